@@ -21,7 +21,11 @@ function luaBinary(): Plugin {
     name: 'lua-binary',
     generateBundle() {
       this.emitFile({ type: 'asset', fileName: 'liblua5.1.wasm', source: readFileSync(source) })
-      this.emitFile({ type: 'asset', fileName: 'liblua5.1.licence.txt', source: licences.map((file) => readFileSync(file, 'utf8')).join('') })
+      this.emitFile({
+        type: 'asset',
+        fileName: 'liblua5.1.licence.txt',
+        source: licences.map((file) => readFileSync(file, 'utf8')).join(''),
+      })
     },
   }
 }
@@ -41,7 +45,17 @@ function testingEntry(): Plugin {
     name: 'testing-entry',
     async writeBundle() {
       const output = { format: 'cjs', entryFileNames: 'testing.cjs' } as const
-      await build({ configFile: false, logLevel: 'warn', publicDir: false, build: { ssr: at('src-main/testing/testing.ts'), outDir: at('out/testing'), target: 'node20', rolldownOptions: { output } } })
+      await build({
+        configFile: false,
+        logLevel: 'warn',
+        publicDir: false,
+        build: {
+          ssr: at('src-main/testing/testing.ts'),
+          outDir: at('out/testing'),
+          target: 'node20',
+          rolldownOptions: { output },
+        },
+      })
       writeFileSync(at('out/testing/testing.d.cts'), TESTING_TYPES)
     },
   }

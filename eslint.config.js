@@ -15,19 +15,29 @@ const impure = [
   ['Buffer', 'The pure core works on byte strings.'],
 ].map(([name, message]) => ({ name, message }))
 
-const noDefaultExport = { selector: 'ExportDefaultDeclaration', message: 'Export by name: a thing has one name everywhere.' }
+const noDefaultExport = {
+  selector: 'ExportDefaultDeclaration',
+  message: 'Export by name: a thing has one name everywhere.',
+}
 
 /** Commands that take keys away, as words of a command or in a script. */
 const losesKeys = 'DEL|UNLINK|GETDEL|FLUSHALL|FLUSHDB|RESET|SHUTDOWN|MIGRATE|REPLACE'
-const deletion = [`ArrayExpression > Literal[value=/^(${losesKeys})$/i]`, `TemplateElement[value.raw=/call\\(.(${losesKeys})\\b/i]`].map((selector) => ({
+const deletion = [
+  `ArrayExpression > Literal[value=/^(${losesKeys})$/i]`,
+  `TemplateElement[value.raw=/call\\(.(${losesKeys})\\b/i]`,
+].map((selector) => ({
   selector,
   message: 'Only the files that look first whether keys are safe elsewhere send this: see src-main/trib/README.md.',
 }))
 
 /** They know letters and blanks beyond ASCII: the byte A0 is a blank to them, though it is a part of 忠, à and many more characters. */
-const textFunctions = ['CallExpression[arguments.length=0] > MemberExpression.callee[property.name=/^(trim|trimStart|trimEnd|toLowerCase|toUpperCase|toLocaleLowerCase|toLocaleUpperCase)$/]', 'Literal[regex.pattern=/\\\\[sS]/]'].map((selector) => ({
+const textFunctions = [
+  'CallExpression[arguments.length=0] > MemberExpression.callee[property.name=/^(trim|trimStart|trimEnd|toLowerCase|toUpperCase|toLocaleLowerCase|toLocaleUpperCase)$/]',
+  'Literal[regex.pattern=/\\\\[sS]/]',
+].map((selector) => ({
   selector,
-  message: 'Byte strings must not meet the text functions of JavaScript: src-main/engine/ascii.ts has the same for ASCII; for a blank in a pattern write [ \\t-\\r].',
+  message:
+    'Byte strings must not meet the text functions of JavaScript: src-main/engine/ascii.ts has the same for ASCII; for a blank in a pattern write [ \\t-\\r].',
 }))
 
 const spreadNumbers = {
@@ -39,7 +49,9 @@ const spreadNumbers = {
 const everywhere = [noDefaultExport, ...textFunctions, spreadNumbers]
 
 /** Its rules would read every other file, too, and find nothing there. */
-const svelteConfigs = svelte.configs.recommended.map((config) => (config.rules !== undefined && config.files === undefined ? { ...config, files: ['src-renderer/**'] } : config))
+const svelteConfigs = svelte.configs.recommended.map((config) =>
+  config.rules !== undefined && config.files === undefined ? { ...config, files: ['src-renderer/**'] } : config,
+)
 
 export default ts.config(
   { ignores: ['.cache/', '.svelte-check/', 'out/', 'dist/', 'node_modules/', 'coverage/', 'test/e2e/results/'] },
@@ -61,16 +73,37 @@ export default ts.config(
       'max-lines': ['error', { max: 500, skipBlankLines: true, skipComments: true }],
     },
   },
-  { files: ['src-main/**/*.ts', 'bin/*.js', '*.config.ts', '*.config.js', '*.cjs', 'test/**/*.{ts,js}'], languageOptions: { globals: globals.node } },
+  {
+    files: ['src-main/**/*.ts', 'bin/*.js', '*.config.ts', '*.config.js', '*.cjs', 'test/**/*.{ts,js}'],
+    languageOptions: { globals: globals.node },
+  },
   // What other programs load by its default export.
-  { files: ['**/*.config.ts', '*.config.js', '*.cjs', 'test/tools/suite/unhandled-errors.ts'], rules: { 'no-restricted-syntax': 'off' } },
+  {
+    files: ['**/*.config.ts', '*.config.js', '*.cjs', 'test/tools/suite/unhandled-errors.ts'],
+    rules: { 'no-restricted-syntax': 'off' },
+  },
   { files: ['src-main/**/*.ts'], rules: { 'no-restricted-syntax': ['error', ...everywhere] } },
-  { files: ['src-main/**/*.ts', 'src-renderer/**/*.{ts,svelte}', 'bin/*.js'], rules: { 'max-lines-per-function': ['error', { max: 60, IIFEs: true }] } },
+  {
+    files: ['src-main/**/*.ts', 'src-renderer/**/*.{ts,svelte}', 'bin/*.js'],
+    rules: { 'max-lines-per-function': ['error', { max: 60, IIFEs: true }] },
+  },
   { files: ['src-main/engine/ascii.ts'], rules: { 'no-restricted-syntax': ['error', noDefaultExport, spreadNumbers] } },
   {
-    files: ['src-main/engine/cluster/**/*.ts', 'src-main/trib/plan/**/*.ts', 'src-main/engine/sentinel/core/**/*.ts', 'src-main/simulator/**/*.ts', 'src-main/gossip/**/*.ts'],
+    files: [
+      'src-main/engine/cluster/**/*.ts',
+      'src-main/trib/plan/**/*.ts',
+      'src-main/engine/sentinel/core/**/*.ts',
+      'src-main/simulator/**/*.ts',
+      'src-main/gossip/**/*.ts',
+    ],
     ignores: ['src-main/gossip/playback-thread.ts', 'src-main/gossip/player.ts'],
-    rules: { 'no-restricted-globals': ['error', ...impure], 'no-restricted-properties': ['error', { object: 'Math', property: 'random', message: 'Take chance from the injected random source.' }] },
+    rules: {
+      'no-restricted-globals': ['error', ...impure],
+      'no-restricted-properties': [
+        'error',
+        { object: 'Math', property: 'random', message: 'Take chance from the injected random source.' },
+      ],
+    },
   },
   {
     files: ['src-main/engine/**/*.ts'],
@@ -85,7 +118,15 @@ export default ts.config(
   },
   {
     files: ['src-main/trib/**/*.ts'],
-    ignores: ['safe-deletion.ts', 'mover/hand-over-script.ts', 'mover/migrate-command.ts', 'steps/reset.ts', 'steps/membership.ts', 'backup/key-restorer.ts', 'carry-libraries.ts'].map((file) => `src-main/trib/${file}`),
+    ignores: [
+      'safe-deletion.ts',
+      'mover/hand-over-script.ts',
+      'mover/migrate-command.ts',
+      'steps/reset.ts',
+      'steps/membership.ts',
+      'backup/key-restorer.ts',
+      'carry-libraries.ts',
+    ].map((file) => `src-main/trib/${file}`),
     rules: { 'no-restricted-syntax': ['error', ...everywhere, ...deletion] },
   },
   {

@@ -1,7 +1,12 @@
 import { defineConfig } from 'vitest/config'
 import { longestFirst } from './test/tools/suite/longest-first.ts'
 
-const withServers = { testTimeout: 120_000, hookTimeout: 120_000, fsModuleCache: true, globalSetup: ['test/tools/suite/build-first.ts'] }
+const withServers = {
+  testTimeout: 120_000,
+  hookTimeout: 120_000,
+  fsModuleCache: true,
+  globalSetup: ['test/tools/suite/build-first.ts'],
+}
 
 export default defineConfig({
   test: {
@@ -10,7 +15,16 @@ export default defineConfig({
     sequence: { sequencer: longestFirst() },
     projects: [
       // They need no server, process or thread beside this one, and can share their workers.
-      { test: { name: 'unit', include: ['test/unit/**/*.test.ts'], testTimeout: 30_000, hookTimeout: 60_000, fsModuleCache: true, isolate: false } },
+      {
+        test: {
+          name: 'unit',
+          include: ['test/unit/**/*.test.ts'],
+          testTimeout: 30_000,
+          hookTimeout: 60_000,
+          fsModuleCache: true,
+          isolate: false,
+        },
+      },
       { test: { ...withServers, name: 'integration', include: ['test/integration/**/*.test.ts'] } },
       { test: { ...withServers, name: 'e2e', include: ['test/e2e/**/*.test.ts'] } },
     ],

@@ -17,8 +17,10 @@ function fits(version) {
 /** Node 22 and later can keep compiled code. Its usual place is in /tmp, where another user could have prepared it. */
 function keepCompiledCode() {
   const { XDG_CACHE_HOME, LOCALAPPDATA, HOME } = process.env
-  const folder = XDG_CACHE_HOME || LOCALAPPDATA || (HOME && join(HOME, process.platform === 'darwin' ? 'Library/Caches' : '.cache'))
-  if (folder && existsSync(dirname(folder))) process.getBuiltinModule?.('node:module').enableCompileCache?.(join(folder, 'slotscope'))
+  const folder =
+    XDG_CACHE_HOME || LOCALAPPDATA || (HOME && join(HOME, process.platform === 'darwin' ? 'Library/Caches' : '.cache'))
+  if (folder && existsSync(dirname(folder)))
+    process.getBuiltinModule?.('node:module').enableCompileCache?.(join(folder, 'slotscope'))
 }
 
 async function start() {

@@ -19,11 +19,16 @@ const page = await browser.newPage()
 
 async function draw(sizePx: number, view: keyof typeof VIEWS): Promise<SizedPicture> {
   await page.setViewportSize({ width: sizePx, height: sizePx })
-  await page.setContent(`<style>body { margin: 0 } svg { display: block; width: 100vw; height: 100vh }</style>${drawing}`)
-  await page.locator('svg').evaluate((svg, [box, name]) => {
-    svg.setAttribute('viewBox', box)
-    svg.setAttribute('class', name)
-  }, [VIEWS[view], sizePx <= SMALL_PX ? 'small' : ''] as const)
+  await page.setContent(
+    `<style>body { margin: 0 } svg { display: block; width: 100vw; height: 100vh }</style>${drawing}`,
+  )
+  await page.locator('svg').evaluate(
+    (svg, [box, name]) => {
+      svg.setAttribute('viewBox', box)
+      svg.setAttribute('class', name)
+    },
+    [VIEWS[view], sizePx <= SMALL_PX ? 'small' : ''] as const,
+  )
   return { sizePx, png: await page.screenshot({ omitBackground: true }) }
 }
 
@@ -34,7 +39,8 @@ const drawAll = async (sizesPx: readonly number[], view: keyof typeof VIEWS): Pr
 }
 
 mkdirSync(FOLDER, { recursive: true })
-for (const { sizePx, png } of await drawAll([16, 24, 32, 48, 64, 128, 256, 512], 'other')) writeFileSync(join(FOLDER, `${sizePx}x${sizePx}.png`), png)
+for (const { sizePx, png } of await drawAll([16, 24, 32, 48, 64, 128, 256, 512], 'other'))
+  writeFileSync(join(FOLDER, `${sizePx}x${sizePx}.png`), png)
 writeFileSync(join(FOLDER, 'icon.ico'), windowsIcon(await drawAll([16, 20, 24, 32, 40, 48, 64, 256], 'other')))
 writeFileSync(join(FOLDER, 'icon.icns'), appleIcon(await drawAll([32, 64, 128, 256, 512, 1024], 'apple')))
 await browser.close()

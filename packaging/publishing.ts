@@ -15,6 +15,10 @@ export function publishing(env: Readonly<Record<string, string | undefined>>): P
     return { everywhere: { publish: null }, mac: { identity: '-', hardenedRuntime: false } }
   }
   const [owner, repo, ...rest] = repository.split('/')
-  if (!owner || !repo || rest.length > 0) throw new Error(`SLOTSCOPE_PUBLISH_TO must be owner/name, not "${repository}"`)
-  return { everywhere: { publish: { provider: 'github', owner, repo, releaseType: 'draft' }, forceCodeSigning: true }, mac: { hardenedRuntime: true } }
+  if (!owner || !repo || rest.length > 0)
+    throw new Error(`SLOTSCOPE_PUBLISH_TO must be owner/name, not "${repository}"`)
+  return {
+    everywhere: { publish: { provider: 'github', owner, repo, releaseType: 'draft' }, forceCodeSigning: true },
+    mac: { hardenedRuntime: true },
+  }
 }

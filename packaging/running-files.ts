@@ -2,7 +2,13 @@ import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, posix } from 'node:path'
 
 /** What Electron and the app start by name. Another script in out/main runs only if one of these imports it. */
-const STARTED = ['src-main/main.ts', 'src-main/engine/worker.ts', 'src-main/engine/sentinel/script-thread.ts', 'src-main/gossip/playback-thread.ts', 'src-main/keys/formats/format-thread.ts']
+const STARTED = [
+  'src-main/main.ts',
+  'src-main/engine/worker.ts',
+  'src-main/engine/sentinel/script-thread.ts',
+  'src-main/gossip/playback-thread.ts',
+  'src-main/keys/formats/format-thread.ts',
+]
 /** For people and for this file: the licences are packed outside the archive, where they can be read. */
 const NOT_READ = /licence|\/chunks\.json$/
 
@@ -30,11 +36,15 @@ export function runningFiles(root: string): string[] {
     for (const imported of [...(chunk.imports ?? []), ...(chunk.dynamicImports ?? [])]) follow(imported)
   }
   STARTED.forEach(follow)
-  const read = ['out/main', 'out/preload', 'out/renderer'].flatMap((folder) => filesIn(root, folder)).filter((file) => !/^out\/main\/.*\.js$/.test(file) && !NOT_READ.test(file))
+  const read = ['out/main', 'out/preload', 'out/renderer']
+    .flatMap((folder) => filesIn(root, folder))
+    .filter((file) => !/^out\/main\/.*\.js$/.test(file) && !NOT_READ.test(file))
   return [...scripts, ...read].sort()
 }
 
 function filesIn(root: string, folder: string): string[] {
-  const names = readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) => posix.join(folder, name.replaceAll('\\', '/')))
+  const names = readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) =>
+    posix.join(folder, name.replaceAll('\\', '/')),
+  )
   return names.filter((name) => statSync(join(root, name)).isFile())
 }

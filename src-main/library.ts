@@ -9,7 +9,17 @@ import type { SandboxNode, SandboxSnapshot } from './sandbox/snapshot.ts'
 export { SandboxRefusal } from './sandbox/refusal.ts'
 export type { SandboxRefusalCode } from './sandbox/refusal.ts'
 export type { SandboxEngine } from './sandbox/engines.ts'
-export type { Address, FaultCalls, LinkOptions, Ports, SandboxNode, SandboxOptions, SandboxSnapshot, SandboxTls, StandingFaults }
+export type {
+  Address,
+  FaultCalls,
+  LinkOptions,
+  Ports,
+  SandboxNode,
+  SandboxOptions,
+  SandboxSnapshot,
+  SandboxTls,
+  StandingFaults,
+}
 
 /** Nodes that run for tests. `await using` stops them at the end of the block. */
 export interface RunningSandbox extends SandboxFacts, FaultCalls, AsyncDisposable {
@@ -30,11 +40,15 @@ export interface RunningSandbox extends SandboxFacts, FaultCalls, AsyncDisposabl
 export async function startSandbox(options: SandboxOptions = {}): Promise<RunningSandbox> {
   const sandbox = new Sandbox(besideTests(options))
   const { readyMs = 0 } = await sandbox.start()
-  return Object.assign(factsOf(sandbox), faultCalls((fault) => sandbox.inject(fault)), {
-    readyMs,
-    addNodes: (count?: number) => sandbox.addNodes(count),
-    removeNode: (port: number) => sandbox.remove(port),
-    stop: () => sandbox.stop(),
-    [Symbol.asyncDispose]: () => sandbox.stop(),
-  })
+  return Object.assign(
+    factsOf(sandbox),
+    faultCalls((fault) => sandbox.inject(fault)),
+    {
+      readyMs,
+      addNodes: (count?: number) => sandbox.addNodes(count),
+      removeNode: (port: number) => sandbox.remove(port),
+      stop: () => sandbox.stop(),
+      [Symbol.asyncDispose]: () => sandbox.stop(),
+    },
+  )
 }

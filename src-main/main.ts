@@ -32,7 +32,13 @@ guardPages()
 app.on('open-url', (_event, url) => request(addressRequest(url)))
 app.on('open-file', (_event, path) => request(fileRequest(path)))
 
-if (isFirstInstance((argv, folder) => (running === undefined ? early.push(...requestsIn(argv.slice(1), folder)) : running.startedAgain(requestsIn(argv.slice(1), folder))))) {
+if (
+  isFirstInstance((argv, folder) =>
+    running === undefined
+      ? early.push(...requestsIn(argv.slice(1), folder))
+      : running.startedAgain(requestsIn(argv.slice(1), folder)),
+  )
+) {
   // A top-level await would never end: Electron becomes ready only after this module has run.
   void app.whenReady().then(boot)
 } else {
@@ -42,7 +48,13 @@ if (isFirstInstance((argv, folder) => (running === undefined ? early.push(...req
 function boot(): void {
   limitPermissions()
   servePage(join(import.meta.dirname, '..', 'renderer'))
-  const services = createServices({ version: app.getVersion(), shell: 'electron', log, terminal: { trib: (access) => promptTrib(access, process.env), historyFile: historyPath(process.env) }, secrets: new KeychainSecrets(join(appDataFolder(), 'secrets.json')) })
+  const services = createServices({
+    version: app.getVersion(),
+    shell: 'electron',
+    log,
+    terminal: { trib: (access) => promptTrib(access, process.env), historyFile: historyPath(process.env) },
+    secrets: new KeychainSecrets(join(appDataFolder(), 'secrets.json')),
+  })
   running = openApp(services, log)
   for (const wanted of [...early, ...requestsIn(process.argv.slice(1), process.cwd())]) running.request(wanted)
   // Not before Electron is ready: until then it sets handlers of its own, which quit at the first signal and kill at its echo.

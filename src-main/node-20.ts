@@ -22,6 +22,9 @@ export function mapGroupBy<K, T>(items: Iterable<T>, keyOf: (item: T, index: num
   return groups
 }
 
-export function objectGroupBy<K extends PropertyKey, T>(items: Iterable<T>, keyOf: (item: T, index: number) => K): Partial<Record<K, T[]>> {
+export function objectGroupBy<K extends PropertyKey, T>(
+  items: Iterable<T>,
+  keyOf: (item: T, index: number) => K,
+): Partial<Record<K, T[]>> {
   return Object.fromEntries(mapGroupBy(items, keyOf)) as Partial<Record<K, T[]>>
 }

@@ -59,11 +59,23 @@
   })
 </script>
 
-<svelte:window onpagehide={() => app.keepVisit()} onpopstate={(event) => back.went(event.state)} bind:innerWidth={layout.windowWidth} onkeydowncapture={(event) => runShortcut(event, app)} ondragover={allowFiles} ondrop={(event) => void takeFiles(event, app)} />
+<svelte:window
+  onpagehide={() => app.keepVisit()}
+  onpopstate={(event) => back.went(event.state)}
+  bind:innerWidth={layout.windowWidth}
+  onkeydowncapture={(event) => runShortcut(event, app)}
+  ondragover={allowFiles}
+  ondrop={(event) => void takeFiles(event, app)}
+/>
 
 <div class="window">
   <LinkBanner />
-  <div class="body" style:--rail-width="{layout.sizes.rail}px" style:--inspector-width="{layout.sizes.inspector}px" style:--dock-height="{layout.sizes.dock}px">
+  <div
+    class="body"
+    style:--rail-width="{layout.sizes.rail}px"
+    style:--inspector-width="{layout.sizes.inspector}px"
+    style:--dock-height="{layout.sizes.dock}px"
+  >
     <Rail />
     <main>
       <SplitHandle pane="rail" label={text.resize(app.messages.rail.label)} direction="column" sign={1} />
@@ -120,7 +132,15 @@
   <CommandPalette onclose={() => (layout.dialog = undefined)} />
 {:else if layout.dialog === 'confirm' && layout.confirmation !== undefined}
   {@const { title, lead, action, isHarmless, run } = layout.confirmation}
-  <ConfirmDialog {title} {lead} {action} grave={isHarmless !== true} testId="confirm" onclose={() => (layout.dialog = undefined)} onconfirm={run} />
+  <ConfirmDialog
+    {title}
+    {lead}
+    {action}
+    grave={isHarmless !== true}
+    testId="confirm"
+    onclose={() => (layout.dialog = undefined)}
+    onconfirm={run}
+  />
 {:else if layout.dialog === 'question'}
   {#key layout.question}
     <CommandPalette question={layout.question} onclose={() => (layout.dialog = undefined)} />

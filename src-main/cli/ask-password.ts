@@ -7,17 +7,26 @@ import { attach, columnsOf } from './raw-terminal.ts'
 /** Asks for a password and shows asterisks. From a pipe it takes the first line. */
 export async function askPassword(io: CliIo, question: string): Promise<string> {
   if (io.stdin.isTTY !== true) return firstLine(io)
-  const editor = new LineEditor({ columns: columnsOf(io), history: new History(), complete: () => [], hint: () => undefined })
+  const editor = new LineEditor({
+    columns: columnsOf(io),
+    history: new History(),
+    complete: () => [],
+    hint: () => undefined,
+  })
   const decoder = new KeyDecoder()
   const answered = Promise.withResolvers<string>()
-  const release = attach(io, (data) => {
-    for (const key of decoder.decode(data)) {
-      const step = editor.press(key)
-      io.stderr.write(step.output)
-      if (step.event?.kind === 'line') answered.resolve(step.event.line)
-      else if (step.event !== undefined) answered.resolve('')
-    }
-  }, () => editor.resize(columnsOf(io)))
+  const release = attach(
+    io,
+    (data) => {
+      for (const key of decoder.decode(data)) {
+        const step = editor.press(key)
+        io.stderr.write(step.output)
+        if (step.event?.kind === 'line') answered.resolve(step.event.line)
+        else if (step.event !== undefined) answered.resolve('')
+      }
+    },
+    () => editor.resize(columnsOf(io)),
+  )
   io.stderr.write(editor.start(question, true))
   io.stdin.once('end', () => answered.resolve(''))
   const password = await answered.promise

@@ -10,10 +10,20 @@ const UNASKED = ['del-node', 'import', 'set-timeout']
 
 /** `slotscope cli --cluster …` is `slotscope trib …` with the connection options and exit codes of redis-cli. */
 export async function runClusterManager(subcommand: string, options: CliOptions, io: CliIo): Promise<number> {
-  if (options.db !== 0 && subcommand === 'call') throw new BadArgument(`--cluster call works in database 0. For database ${options.db}, use: slotscope cli -c -n ${options.db} :masters COMMAND`, 'stderr')
+  if (options.db !== 0 && subcommand === 'call')
+    throw new BadArgument(
+      `--cluster call works in database 0. For database ${options.db}, use: slotscope cli -c -n ${options.db} :masters COMMAND`,
+      'stderr',
+    )
   const words = (await commandArguments(options, io)).map(textFromRawBytes)
   // With an option of trib's own, such as --drain or --live, it is no script for redis-cli.
-  const isUnasked = UNASKED.includes(subcommand) && words.every((word) => !word.startsWith('--') || word.startsWith('--cluster-'))
-  const exitCode = await tribCommand([subcommand, ...words, ...(isUnasked ? ['--cluster-yes'] : [])], io, linkAccess(options), options.db)
+  const isUnasked =
+    UNASKED.includes(subcommand) && words.every((word) => !word.startsWith('--') || word.startsWith('--cluster-'))
+  const exitCode = await tribCommand(
+    [subcommand, ...words, ...(isUnasked ? ['--cluster-yes'] : [])],
+    io,
+    linkAccess(options),
+    options.db,
+  )
   return Math.min(exitCode, 1)
 }

@@ -24,13 +24,25 @@ export async function interactiveSession({ options, io, link, format }: Interact
   for (const line of readHistory(file)) history.add(line)
   const ended = Promise.withResolvers<void>()
   const session = new TerminalSession({
-    link, format, history, trib: promptTrib(linkAccess(options), io.env), preferences: readPreferences(io.env),
-    cluster: options.cluster, db: options.db, columns: columnsOf(io), interruptCloses: true, showPushes: options.showPushes ?? true,
+    link,
+    format,
+    history,
+    trib: promptTrib(linkAccess(options), io.env),
+    preferences: readPreferences(io.env),
+    cluster: options.cluster,
+    db: options.db,
+    columns: columnsOf(io),
+    interruptCloses: true,
+    showPushes: options.showPushes ?? true,
     output: (data) => io.stdout.write(data),
     onClose: ended.resolve,
-    onHistory: (line) => appendHistory(file, line)
+    onHistory: (line) => appendHistory(file, line),
   })
-  const release = attach(io, (data) => session.input(data), () => session.resize(columnsOf(io)))
+  const release = attach(
+    io,
+    (data) => session.input(data),
+    () => session.resize(columnsOf(io)),
+  )
   io.stdin.once('end', ended.resolve)
   await ended.promise
   session.close()

@@ -19,24 +19,46 @@ export async function openLink(options: CliOptions, screen: Screen): Promise<Ter
   const link = nodeOrClusterLink(options, screen)
   if (options.sentinel === undefined) return link
   const { credentials, tls } = linkAccess(options)
-  const [{ SentinelLink }, { PrimaryFinder }] = await Promise.all([import('../terminal/sentinel-link.ts'), import('../explorer/sentinel/primary-finder.ts')])
+  const [{ SentinelLink }, { PrimaryFinder }] = await Promise.all([
+    import('../terminal/sentinel-link.ts'),
+    import('../explorer/sentinel/primary-finder.ts'),
+  ])
   const sentinels = [{ host: options.host, port: options.port }, ...options.moreSeeds]
   const { path = new NetworkPath({ seeds: sentinels, tls, trustsAnnounced: options.allowsForeignHosts }) } = options
-  return new SentinelLink(link, new PrimaryFinder({ name: options.sentinel, sentinels, credentials: sentinelLogin(options) ?? credentials, path }))
+  return new SentinelLink(
+    link,
+    new PrimaryFinder({ name: options.sentinel, sentinels, credentials: sentinelLogin(options) ?? credentials, path }),
+  )
 }
 
 /** The sentinels' own login; undefined if they get that of the servers. */
-export function sentinelLogin({ sentinelUsername: username, sentinelPassword: password }: CliOptions): Credentials | undefined {
+export function sentinelLogin({
+  sentinelUsername: username,
+  sentinelPassword: password,
+}: CliOptions): Credentials | undefined {
   return givenCredentials(username, password)
 }
 
 /** With --trace every hop is printed to standard error, so that standard output holds only replies. */
 function nodeOrClusterLink(options: CliOptions, screen: Screen): TerminalLink {
   const address = { host: options.socketPath ?? options.host, port: options.port }
-  const access = { ...linkAccess(options), connectTimeoutMs: options.connectTimeoutMs, followForeignHosts: options.allowsForeignHosts }
-  if (!options.cluster && !options.trace && options.path === undefined) return new NodeLink({ address, ...access, protocol: options.protocol })
-  const client = new ClusterClient({ seed: address, ...access, isUntraced: !options.trace && (options.command.length > 0 || options.tool !== undefined), mode: options.cluster ? 'follow' : 'direct', protocol: options.protocol === 2 ? 2 : 3 })
-  const onTrace = options.trace ? (trace: CommandTrace): void => screen.problem(`${storyOf(trace).join('\n')}\n`) : undefined
+  const access = {
+    ...linkAccess(options),
+    connectTimeoutMs: options.connectTimeoutMs,
+    followForeignHosts: options.allowsForeignHosts,
+  }
+  if (!options.cluster && !options.trace && options.path === undefined)
+    return new NodeLink({ address, ...access, protocol: options.protocol })
+  const client = new ClusterClient({
+    seed: address,
+    ...access,
+    isUntraced: !options.trace && (options.command.length > 0 || options.tool !== undefined),
+    mode: options.cluster ? 'follow' : 'direct',
+    protocol: options.protocol === 2 ? 2 : 3,
+  })
+  const onTrace = options.trace
+    ? (trace: CommandTrace): void => screen.problem(`${storyOf(trace).join('\n')}\n`)
+    : undefined
   return new ClusterLink({ client, onTrace })
 }
 
@@ -45,6 +67,8 @@ export function linkAccess(options: CliOptions): TribAccess {
   return {
     path: options.path,
     credentials: givenCredentials(options.username, options.password),
-    tls: options.tls ? readTlsSettings({ ...options.tlsFiles, servername: options.servername, insecure: options.insecure }) : undefined
+    tls: options.tls
+      ? readTlsSettings({ ...options.tlsFiles, servername: options.servername, insecure: options.insecure })
+      : undefined,
   }
 }

@@ -31,7 +31,9 @@ export async function runOnce({ conversation, runner, options, io }: CliParts): 
 
 /** The command with what -x, -X and --quoted-input make of it. @throws BadArgument */
 export async function commandArguments(options: CliOptions, io: CliIo): Promise<Bytes[]> {
-  const args = options.command.map(bytesFromText).map((argument) => (options.quotedInput ? unquoted(argument) : argument))
+  const args = options.command
+    .map(bytesFromText)
+    .map((argument) => (options.quotedInput ? unquoted(argument) : argument))
   if (options.lastArgumentFromStdin) return [...args, await readAll(io)]
   if (options.tagFromStdin === undefined) return args
   const at = options.command.indexOf(options.tagFromStdin)

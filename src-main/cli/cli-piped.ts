@@ -14,7 +14,8 @@ const SLOW_MS = 500
 export async function runPiped(parts: CliParts): Promise<number> {
   await parts.conversation.connect()
   await runLines(parts)
-  if (parts.conversation.state.meansTransaction) parts.conversation.refuse('The input ends in the middle of a transaction. None of its commands has run.')
+  if (parts.conversation.state.meansTransaction)
+    parts.conversation.refuse('The input ends in the middle of a transaction. None of its commands has run.')
   return parts.conversation.hasLostTheWay ? 1 : 0
 }
 
@@ -38,7 +39,8 @@ async function runAlone({ conversation, runner, io }: CliParts, command: LineCom
   const startedAt = performance.now()
   await runner.run(command)
   const elapsedMs = performance.now() - startedAt
-  if (command.kind === 'command' && elapsedMs >= SLOW_MS && conversation.format.mode === 'standard') io.stdout.write(`(${(elapsedMs / 1000).toFixed(2)}s)\n`)
+  if (command.kind === 'command' && elapsedMs >= SLOW_MS && conversation.format.mode === 'standard')
+    io.stdout.write(`(${(elapsedMs / 1000).toFixed(2)}s)\n`)
 }
 
 /** The whole lines of each chunk, without their newlines. The last line of the input may lack one. */

@@ -15,7 +15,7 @@ export function cliScreen(io: CliIo): Screen {
     problem: (bytes) => writeBytes(io.stderr, bytes, stderrIsTty),
     notice: (text) => {
       io.stdout.write(io.isTty ? text : withoutColour(text))
-    }
+    },
   }
 }
 

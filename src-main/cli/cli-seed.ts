@@ -30,10 +30,19 @@ async function askAs(credentials: Credentials | undefined, options: CliOptions):
   const { host, socketPath = host, port, connectTimeoutMs } = options
   let connection: NodeConnection | undefined
   try {
-    connection = await NodeConnection.open({ ...linkAccess(options), address: { host: socketPath, port }, credentials, connectTimeoutMs })
+    connection = await NodeConnection.open({
+      ...linkAccess(options),
+      address: { host: socketPath, port },
+      credentials,
+      connectTimeoutMs,
+    })
     const mode = await modeOf(connection)
-    const primaries = mode === 'sentinel' ? replyItems(await connection.send(['SENTINEL', 'MASTERS'], ANSWER_WITHIN_MS)) : undefined
-    return { mode, groups: (primaries ?? []).map((primary) => textFromBytes(replyBytes(fieldMap(primary).get('name')) ?? '')) }
+    const primaries =
+      mode === 'sentinel' ? replyItems(await connection.send(['SENTINEL', 'MASTERS'], ANSWER_WITHIN_MS)) : undefined
+    return {
+      mode,
+      groups: (primaries ?? []).map((primary) => textFromBytes(replyBytes(fieldMap(primary).get('name')) ?? '')),
+    }
   } catch (error) {
     if (!(error instanceof ConnectFailure)) throw error
     return undefined
@@ -45,5 +54,8 @@ async function askAs(credentials: Credentials | undefined, options: CliOptions):
 /** Every user may send HELLO, but servers before 6.2 only tell their mode in INFO. */
 async function modeOf(connection: NodeConnection): Promise<string | undefined> {
   const mode = replyBytes(fieldMap(await connection.send(['HELLO'], ANSWER_WITHIN_MS)).get('mode'))
-  return mode ?? parseInfoFields(replyBytes(await connection.send(['INFO', 'server'], ANSWER_WITHIN_MS)) ?? '').get('redis_mode')
+  return (
+    mode ??
+    parseInfoFields(replyBytes(await connection.send(['INFO', 'server'], ANSWER_WITHIN_MS)) ?? '').get('redis_mode')
+  )
 }

@@ -12,7 +12,16 @@ import { Questions } from './trib-questions.ts'
 
 const CLEAR_LINE = '\x1b[0G\x1b[2K'
 /** At Ctrl-C these tell how far they got, or clean up. It ends the others at once, as it ends redis-cli. */
-const STOP_GENTLY: readonly ToolName[] = ['scan', 'bigkeys', 'memkeys', 'hotkeys', 'intrinsic-latency', 'pipe', 'rdb', 'functions-rdb']
+const STOP_GENTLY: readonly ToolName[] = [
+  'scan',
+  'bigkeys',
+  'memkeys',
+  'hotkeys',
+  'intrinsic-latency',
+  'pipe',
+  'rdb',
+  'functions-rdb',
+]
 
 /** Runs --scan, --pipe or another tool with the streams of this process. @returns the exit code */
 export async function runShellTool(tool: ToolName, parts: CliParts): Promise<number> {
@@ -39,24 +48,32 @@ export async function runShellTool(tool: ToolName, parts: CliParts): Promise<num
 
 async function doubtAboutWrites(link: SentinelLink, primary: NodeAddress): Promise<string | undefined> {
   try {
-    return (await link.staysPrimary(primary)) ? undefined : `The sentinels are replacing ${formatAddress(primary)}, or have replaced it, so the writes that it took may be lost. Check the new primary.`
+    return (await link.staysPrimary(primary))
+      ? undefined
+      : `The sentinels are replacing ${formatAddress(primary)}, or have replaced it, so the writes that it took may be lost. Check the new primary.`
   } catch (error) {
     if (!(error instanceof ConnectFailure)) throw error
     return `It could not be checked that ${formatAddress(primary)} is still the primary. ${error.message}`
   }
 }
 
-function shellConsole({ options, io, screen, conversation }: CliParts, questions: Questions, signal: AbortSignal): ToolConsole {
+function shellConsole(
+  { options, io, screen, conversation }: CliParts,
+  questions: Questions,
+  signal: AbortSignal,
+): ToolConsole {
   // In a pipeline, the next program prints to the same terminal.
   const isWatched = io.isTty && 'isTTY' in io.stderr && io.stderr.isTTY === true
   let shown = ''
   const progress = (text: string): void => {
     if (isWatched && text !== shown) io.stderr.write(CLEAR_LINE + (shown = text))
   }
-  const overProgress = (write: (text: string) => unknown) => (text: string): void => {
-    progress('')
-    write(text)
-  }
+  const overProgress =
+    (write: (text: string) => unknown) =>
+    (text: string): void => {
+      progress('')
+      write(text)
+    }
   return {
     print: overProgress(screen.reply),
     problem: overProgress(screen.problem),
@@ -66,6 +83,9 @@ function shellConsole({ options, io, screen, conversation }: CliParts, questions
     ask: (prompt) => questions.ask(io.stdin.isTTY === true ? safeLine(prompt) : ''),
     input: () => addAbortSignal(signal, io.stdin),
     issue: (args) => conversation.issue(args, options.repeat, options.intervalMs),
-    progress, signal, mode: conversation.format.mode, mayOverwriteFiles: true
+    progress,
+    signal,
+    mode: conversation.format.mode,
+    mayOverwriteFiles: true,
   }
 }

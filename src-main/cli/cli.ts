@@ -31,47 +31,80 @@ export async function cliCommand(argv: string[], io: CliIo): Promise<number> {
       io.stderr.write(`${parsed.message}\n`)
       return 1
     case 'options':
-      return run(parsed.options, io).catch((error: unknown) => {
-        if (!(error instanceof UnreadableFile || error instanceof BadArgument)) throw error
-        io[error instanceof BadArgument ? error.stream : 'stderr'].write(`${error.message}\n`)
-        return 1
-      }).finally(() => parsed.options.path?.close())
+      return run(parsed.options, io)
+        .catch((error: unknown) => {
+          if (!(error instanceof UnreadableFile || error instanceof BadArgument)) throw error
+          io[error instanceof BadArgument ? error.stream : 'stderr'].write(`${error.message}\n`)
+          return 1
+        })
+        .finally(() => parsed.options.path?.close())
   }
 }
 
 async function run(options: CliOptions, io: CliIo): Promise<number> {
   if (options.warnAboutPassword) {
-    io.stderr.write("Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n")
+    io.stderr.write(
+      "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n",
+    )
   }
-  if (options.unusedUriParts.length > 0) io.stderr.write(`Warning: These parts of the URI are not used: ${options.unusedUriParts.join(', ')}.\n`)
+  if (options.unusedUriParts.length > 0)
+    io.stderr.write(`Warning: These parts of the URI are not used: ${options.unusedUriParts.join(', ')}.\n`)
   const unusedTlsWords = options.tls ? [] : options.given.filter((word) => TLS_DETAILS.includes(word))
-  if (unusedTlsWords.length > 0) io.stderr.write(`Warning: Without --tls the connection is not encrypted, and these options are not used: ${unusedTlsWords.join(', ')}.\n`)
-  if (options.askPassword) options.password = await (await import('./ask-password.ts')).askPassword(io, 'Please input password: ')
-  if (options.askSentinelPassword) options.sentinelPassword = await (await import('./ask-password.ts')).askPassword(io, 'Password of the sentinels: ')
-  if (options.connection !== undefined) await (await import('./cli-saved.ts')).useSavedConnection(options.connection, options, io)
+  if (unusedTlsWords.length > 0)
+    io.stderr.write(
+      `Warning: Without --tls the connection is not encrypted, and these options are not used: ${unusedTlsWords.join(', ')}.\n`,
+    )
+  if (options.askPassword)
+    options.password = await (await import('./ask-password.ts')).askPassword(io, 'Please input password: ')
+  if (options.askSentinelPassword)
+    options.sentinelPassword = await (await import('./ask-password.ts')).askPassword(io, 'Password of the sentinels: ')
+  if (options.connection !== undefined)
+    await (await import('./cli-saved.ts')).useSavedConnection(options.connection, options, io)
   if (options.addressOrder !== undefined) setDefaultResultOrder(options.addressOrder)
   if (options.tool === 'eval' && options.cluster && options.connection === undefined && !options.given.includes('-c')) {
     // Only a cluster redirects. Elsewhere a MOVED is the script's own reply, and the script has run.
     options.cluster = (await (await import('./cli-seed.ts')).askSeed(options))?.mode !== 'standalone'
   }
-  if (options.tribSubcommand !== undefined) return (await import('./cli-cluster.ts')).runClusterManager(options.tribSubcommand, options, io)
+  if (options.tribSubcommand !== undefined)
+    return (await import('./cli-cluster.ts')).runClusterManager(options.tribSubcommand, options, io)
   const format = replyFormat(options, io)
   const screen = cliScreen(io)
   const link = await openLink(options, screen)
   const readsLines = options.command.length === 0 && options.tool === undefined
-  if (readsLines && io.stdin.isTTY === true) return (await import('./cli-interactive.ts')).interactiveSession({ options, io, link, format })
+  if (readsLines && io.stdin.isTTY === true)
+    return (await import('./cli-interactive.ts')).interactiveSession({ options, io, link, format })
   const conversation = new Conversation({
-    link, screen, format, interactive: readsLines, cluster: options.cluster, explain: io.isTty, db: options.db,
-    failOnError: options.errorExitCode && !readsLines, showPushes: options.showPushes ?? io.isTty
+    link,
+    screen,
+    format,
+    interactive: readsLines,
+    cluster: options.cluster,
+    explain: io.isTty,
+    db: options.db,
+    failOnError: options.errorExitCode && !readsLines,
+    showPushes: options.showPushes ?? io.isTty,
   })
   const trib: TribRunner = async (args, dialog) => {
-    const [{ promptTrib }, { seeded }] = await Promise.all([import('./trib-prompt.ts'), import('../terminal/trib-line.ts')])
+    const [{ promptTrib }, { seeded }] = await Promise.all([
+      import('./trib-prompt.ts'),
+      import('../terminal/trib-line.ts'),
+    ])
     return seeded(promptTrib(linkAccess(options), io.env), link)(args, dialog)
   }
-  const parts = { options, io, link, screen, conversation, runner: new LineRunner({ conversation, link, screen, reader: {}, trib }) }
+  const parts = {
+    options,
+    io,
+    link,
+    screen,
+    conversation,
+    runner: new LineRunner({ conversation, link, screen, reader: {}, trib }),
+  }
   try {
     if (readsLines) return await (await import('./cli-piped.ts')).runPiped(parts)
-    const code = options.tool === undefined ? await runOnce(parts) : await (await import('./cli-tool.ts')).runShellTool(options.tool, parts)
+    const code =
+      options.tool === undefined
+        ? await runOnce(parts)
+        : await (await import('./cli-tool.ts')).runShellTool(options.tool, parts)
     return code || Number(conversation.hasLostTheWay)
   } finally {
     link.close()
@@ -84,6 +117,6 @@ function replyFormat(options: CliOptions, io: CliIo): ReplyFormat {
   return {
     mode: options.mode ?? (standard ? 'standard' : 'raw'),
     elementDelimiter: bytesFromText(options.elementDelimiter),
-    replyDelimiter: bytesFromText(options.replyDelimiter)
+    replyDelimiter: bytesFromText(options.replyDelimiter),
   }
 }

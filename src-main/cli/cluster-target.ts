@@ -28,7 +28,10 @@ export interface ClusterTarget {
 
 export function withClusterOptions(program: Command): Command {
   return withLoginOptions(program)
-    .option('--connection <name>', 'instead of HOST:PORT, a connection saved in the app, with its TLS, SSH tunnel and address map')
+    .option(
+      '--connection <name>',
+      'instead of HOST:PORT, a connection saved in the app, with its TLS, SSH tunnel and address map',
+    )
     .option('--allow-foreign-hosts', 'connect to other machines that a node on this one names')
 }
 
@@ -40,20 +43,47 @@ export function addressOperand(text: string): NodeAddress {
 }
 
 /** Ends the program with a usage error unless exactly one of the two is given. @throws UnreadableFile, ConnectFailure */
-export function clusterTarget(program: Command, seed: NodeAddress | undefined, options: ClusterOptions, io: CliIo): ClusterTarget {
+export function clusterTarget(
+  program: Command,
+  seed: NodeAddress | undefined,
+  options: ClusterOptions,
+  io: CliIo,
+): ClusterTarget {
   const name = options.connection
   if (seed !== undefined && name === undefined) {
-    return { seed, credentials: targetCredentials(options, io), path: new NetworkPath({ seeds: [seed], tls: targetTls(options), trustsAnnounced: options.allowForeignHosts }) }
+    return {
+      seed,
+      credentials: targetCredentials(options, io),
+      path: new NetworkPath({ seeds: [seed], tls: targetTls(options), trustsAnnounced: options.allowForeignHosts }),
+    }
   }
-  if (seed !== undefined || name === undefined) return program.error('error: name the cluster by HOST:PORT or by --connection, and not by both')
+  if (seed !== undefined || name === undefined)
+    return program.error('error: name the cluster by HOST:PORT or by --connection, and not by both')
   const saved = new ProfileStore(join(appDataFolder(), 'connections.json')).list()
   const profile = saved.find((each) => each.name === name)
-  if (profile === undefined) return program.error(`error: no saved connection is called ${JSON.stringify(name)}. There are: ${saved.flatMap((each) => (each.name === undefined ? [] : [JSON.stringify(each.name)])).join(', ') || 'none'}`)
-  const hasTlsOptions = (['tls', 'cacert', 'cert', 'key', 'sni', 'insecure'] as const).some((option) => options[option] !== undefined)
-  if (hasTlsOptions && profile.tls === undefined) return program.error('error: a saved connection has its own settings for TLS, and this one uses none')
-  if (hasTlsOptions) io.stderr.write('Warning: a saved connection has its own settings for TLS, so those options have no effect.\n')
+  if (profile === undefined)
+    return program.error(
+      `error: no saved connection is called ${JSON.stringify(name)}. There are: ${saved.flatMap((each) => (each.name === undefined ? [] : [JSON.stringify(each.name)])).join(', ') || 'none'}`,
+    )
+  const hasTlsOptions = (['tls', 'cacert', 'cert', 'key', 'sni', 'insecure'] as const).some(
+    (option) => options[option] !== undefined,
+  )
+  if (hasTlsOptions && profile.tls === undefined)
+    return program.error('error: a saved connection has its own settings for TLS, and this one uses none')
+  if (hasTlsOptions)
+    io.stderr.write('Warning: a saved connection has its own settings for TLS, so those options have no effect.\n')
   // The app keeps its secrets in the keychain, which only the app can read.
-  const secrets = { password: options.pass ?? (passwordOfEnvironment(io.env) || undefined), sshPassword: io.env['SLOTSCOPE_SSH_PASSWORD'], sshPassphrase: io.env['SLOTSCOPE_SSH_PASSPHRASE'], tlsPassphrase: io.env['SLOTSCOPE_TLS_PASSPHRASE'] }
+  const secrets = {
+    password: options.pass ?? (passwordOfEnvironment(io.env) || undefined),
+    sshPassword: io.env['SLOTSCOPE_SSH_PASSWORD'],
+    sshPassphrase: io.env['SLOTSCOPE_SSH_PASSPHRASE'],
+    tlsPassphrase: io.env['SLOTSCOPE_TLS_PASSPHRASE'],
+  }
   const path = pathOfProfile(profile, secrets)
-  return { seed: path.natMap.announcedOf(profile.seeds[0]!), path, db: profile.db, credentials: credentialsOf({ ...profile, username: options.user ?? profile.username }, secrets) }
+  return {
+    seed: path.natMap.announcedOf(profile.seeds[0]!),
+    path,
+    db: profile.db,
+    credentials: credentialsOf({ ...profile, username: options.user ?? profile.username }, secrets),
+  }
 }

@@ -18,7 +18,10 @@ const SUBCOMMANDS: ReadonlyMap<string, () => Promise<CliCommand>> = new Map<stri
   ['export', async () => (await import('./export.ts')).exportCommand],
   ['review', async () => (await import('./review.ts')).reviewCommand],
   ['cli', async () => (await import('./cli.ts')).cliCommand],
-  ['completion', async () => async (argv, io) => (await import('./completion.ts')).completionCommand(argv, io, runSlotscope)]
+  [
+    'completion',
+    async () => async (argv, io) => (await import('./completion.ts')).completionCommand(argv, io, runSlotscope),
+  ],
 ])
 
 const openDesktop = async (): Promise<CliCommand> => (await import('./desktop.ts')).desktopCommand
@@ -30,7 +33,8 @@ const openDesktop = async (): Promise<CliCommand> => (await import('./desktop.ts
 export async function runSlotscope(argv: readonly string[], io: CliIo): Promise<number> {
   const [first, ...rest] = argv
   if (first === undefined) return (await openDesktop())([], io)
-  if (first === 'help' && rest.length > 0) return (await import('./help-command.ts')).helpCommand(rest, io, runSlotscope)
+  if (first === 'help' && rest.length > 0)
+    return (await import('./help-command.ts')).helpCommand(rest, io, runSlotscope)
   if (first === '--help' || first === '-h' || first === 'help') return say(io, overview())
   if (first === '--version' || first === '-v' || first === 'version') return say(io, `${versionLine()}\n`)
   if (first.startsWith('-')) return (await openDesktop())([...argv], io)

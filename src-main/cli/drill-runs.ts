@@ -17,7 +17,11 @@ export interface RunOptions {
 }
 
 /** Runs the same on each engine, one after the other, and prints the results side by side. @returns the exit code @throws BadDrill */
-export async function rehearse(rehearsed: Rehearsed, { engine: engines, json }: RunOptions, io: CliIo): Promise<number> {
+export async function rehearse(
+  rehearsed: Rehearsed,
+  { engine: engines, json }: RunOptions,
+  io: CliIo,
+): Promise<number> {
   const all = engines.map((engine): RunSettings => ({ ...rehearsed, engine }))
   all.forEach(playOf)
   const { signalled, cancel } = untilSignalled()
@@ -32,7 +36,10 @@ export async function rehearse(rehearsed: Rehearsed, { engine: engines, json }: 
   }
   cancel()
   const reported = runs.filter(({ report }) => report !== undefined)
-  if (!json && reported.length > 0) io.stdout.write(`${tableLines({ head: ['', ...reported.map(({ settings }) => settings.engine)], rows: sideBySide(reported.map(({ report }) => rowsOf(report!))) }).join('\n')}\n`)
+  if (!json && reported.length > 0)
+    io.stdout.write(
+      `${tableLines({ head: ['', ...reported.map(({ settings }) => settings.engine)], rows: sideBySide(reported.map(({ report }) => rowsOf(report!))) }).join('\n')}\n`,
+    )
   return Number(!runs.every(({ status, report }) => status === 'done' && hasPassed(report!)))
 }
 
@@ -48,7 +55,18 @@ function narrator(io: CliIo): (run: Run) => void {
 }
 
 function newsOf({ status, reason, report }: Run): string[] {
-  const steps = report?.kind === 'drill' ? report.steps.filter((step) => step.status !== 'ahead').map(({ say, action }, index) => `${index + 1}. ${say?.en ?? action?.kind ?? 'checking'}`) : []
-  const state = { starting: ['starting a cluster'], running: report?.kind === 'drill' ? [] : ['measuring'], done: [], cancelled: ['cancelled'], failed: [`failed: ${reason}`] }[status]
+  const steps =
+    report?.kind === 'drill'
+      ? report.steps
+          .filter((step) => step.status !== 'ahead')
+          .map(({ say, action }, index) => `${index + 1}. ${say?.en ?? action?.kind ?? 'checking'}`)
+      : []
+  const state = {
+    starting: ['starting a cluster'],
+    running: report?.kind === 'drill' ? [] : ['measuring'],
+    done: [],
+    cancelled: ['cancelled'],
+    failed: [`failed: ${reason}`],
+  }[status]
   return [...steps, ...state]
 }

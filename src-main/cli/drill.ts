@@ -19,40 +19,93 @@ const KNOWN_DRILLS = `The drills that come with Slotscope are ${[...BUILT_IN_DRI
 /** `slotscope drill …`: drills and experiments, each on a sandbox of its own. */
 export async function drillCommand(argv: string[], io: CliIo): Promise<number> {
   let exitCode = 0
-  const program = quietProgram('slotscope drill', io).description('Rehearses bad days on a cluster that is started for it. The exit code is 1 if the cluster has not done what it should.')
-  const run = async (settings: () => Rehearsed, options: RunOptions): Promise<void> => void (exitCode = await refusingBadDrills(io, () => rehearse(settings(), options, io)))
-  program.command('list').description('list the drills that come with Slotscope').action(() => {
-    for (const { name, title } of builtInDrills()) io.stdout.write(`${name.padEnd(24)} ${title.en}\n`)
-  })
-  program.command('show <name>').description('print such a drill as YAML, to make one of your own from it').action((name: string) => {
-    const yaml = BUILT_IN_DRILLS.get(name)
-    if (yaml === undefined) io.stderr.write(`slotscope drill: there is no such drill. ${KNOWN_DRILLS}\n`)
-    else io.stdout.write(yaml)
-    exitCode = Number(yaml === undefined)
-  })
-  withEngines(program.command('run <drill>').description('run a drill, given by its name or its YAML file, and score it'))
-    .action((name: string, options: RunOptions) => run(() => ({ kind: 'drill', yaml: drillText(name), isGuided: false }), options))
-  withEngines(program.command('stopwatch').description('time each step of a failover, beside what the node timeout predicts'))
-    .addOption(new Option('--fault <fault>', 'how the primary is lost').choices(['kill', 'pause', 'cut']).default('kill'))
+  const program = quietProgram('slotscope drill', io).description(
+    'Rehearses bad days on a cluster that is started for it. The exit code is 1 if the cluster has not done what it should.',
+  )
+  const run = async (settings: () => Rehearsed, options: RunOptions): Promise<void> =>
+    void (exitCode = await refusingBadDrills(io, () => rehearse(settings(), options, io)))
+  program
+    .command('list')
+    .description('list the drills that come with Slotscope')
+    .action(() => {
+      for (const { name, title } of builtInDrills()) io.stdout.write(`${name.padEnd(24)} ${title.en}\n`)
+    })
+  program
+    .command('show <name>')
+    .description('print such a drill as YAML, to make one of your own from it')
+    .action((name: string) => {
+      const yaml = BUILT_IN_DRILLS.get(name)
+      if (yaml === undefined) io.stderr.write(`slotscope drill: there is no such drill. ${KNOWN_DRILLS}\n`)
+      else io.stdout.write(yaml)
+      exitCode = Number(yaml === undefined)
+    })
+  withEngines(
+    program.command('run <drill>').description('run a drill, given by its name or its YAML file, and score it'),
+  ).action((name: string, options: RunOptions) =>
+    run(() => ({ kind: 'drill', yaml: drillText(name), isGuided: false }), options),
+  )
+  withEngines(
+    program.command('stopwatch').description('time each step of a failover, beside what the node timeout predicts'),
+  )
+    .addOption(
+      new Option('--fault <fault>', 'how the primary is lost').choices(['kill', 'pause', 'cut']).default('kill'),
+    )
     .addOption(nodeTimeout())
-    .action((options) => run(() => ({ kind: 'stopwatch', fault: options.fault, nodeTimeoutMs: options.nodeTimeout }), options))
+    .action((options) =>
+      run(() => ({ kind: 'stopwatch', fault: options.fault, nodeTimeoutMs: options.nodeTimeout }), options),
+    )
   withEngines(program.command('write-loss').description('find out which acknowledged writes a fault loses, and why'))
-    .addOption(new Option('--fault <fault>', 'what happens to the primary').choices(LOSS_FAULTS).default('minority-cut'))
+    .addOption(
+      new Option('--fault <fault>', 'what happens to the primary').choices(LOSS_FAULTS).default('minority-cut'),
+    )
     .addOption(nodeTimeout())
-    .addOption(new Option('--wait <n>', 'count a write only when WAIT has confirmed it for so many replicas').argParser(wholeNumber(0, 1)).default(0))
+    .addOption(
+      new Option('--wait <n>', 'count a write only when WAIT has confirmed it for so many replicas')
+        .argParser(wholeNumber(0, 1))
+        .default(0),
+    )
     .addOption(new Option('--min-replicas <n>', 'min-replicas-to-write').argParser(wholeNumber(0, 1)).default(0))
-    .action((options) => run(() => ({ kind: 'write-loss', fault: options.fault, nodeTimeoutMs: options.nodeTimeout, waitReplicas: options.wait, minReplicasToWrite: options.minReplicas }), options))
+    .action((options) =>
+      run(
+        () => ({
+          kind: 'write-loss',
+          fault: options.fault,
+          nodeTimeoutMs: options.nodeTimeout,
+          waitReplicas: options.wait,
+          minReplicasToWrite: options.minReplicas,
+        }),
+        options,
+      ),
+    )
   withEngines(program.command('resharding').description('show what a client meets while slots move'))
     .addOption(new Option('--slots <n>', 'how many move').argParser(wholeNumber(1, 5000)).default(2000))
-    .addOption(new Option('--keys <n>', 'how many the cluster has').argParser(wholeNumber(1000, 1_000_000)).default(100_000))
-    .addOption(new Option('--client <habit>', 'after MOVED it learns that slot, reloads its table, or forgets').choices(CLIENT_HABITS).default('learns'))
-    .action((options) => run(() => ({ kind: 'resharding', slotCount: options.slots, keyCount: options.keys, habit: options.client }), options))
+    .addOption(
+      new Option('--keys <n>', 'how many the cluster has').argParser(wholeNumber(1000, 1_000_000)).default(100_000),
+    )
+    .addOption(
+      new Option('--client <habit>', 'after MOVED it learns that slot, reloads its table, or forgets')
+        .choices(CLIENT_HABITS)
+        .default('learns'),
+    )
+    .action((options) =>
+      run(
+        () => ({ kind: 'resharding', slotCount: options.slots, keyCount: options.keys, habit: options.client }),
+        options,
+      ),
+    )
   return runProgram(program, argv, () => exitCode)
 }
 
 function withEngines(command: Command): Command {
   return command
-    .addOption(new Option('--engine <engines>', `${SANDBOX_ENGINES.join(', ')}; several, with commas between them, stand side by side`).argParser(engines).default(['embedded'], 'embedded'))
+    .addOption(
+      new Option(
+        '--engine <engines>',
+        `${SANDBOX_ENGINES.join(', ')}; several, with commas between them, stand side by side`,
+      )
+        .argParser(engines)
+        .default(['embedded'], 'embedded'),
+    )
     .option('--json', 'print one JSON object for each run', false)
 }
 
@@ -72,7 +125,8 @@ function engines(text: string): RunEngine[] {
 function drillText(nameOrPath: string): string {
   try {
     if (BUILT_IN_DRILLS.has(nameOrPath)) return BUILT_IN_DRILLS.get(nameOrPath)!
-    if (statSync(nameOrPath).size > 4 * MOST_DRILL_CHARS) throw new BadDrill(`A drill may have at most ${MOST_DRILL_CHARS} characters.`)
+    if (statSync(nameOrPath).size > 4 * MOST_DRILL_CHARS)
+      throw new BadDrill(`A drill may have at most ${MOST_DRILL_CHARS} characters.`)
     return textOfFile(readFileSync(nameOrPath))
   } catch (error) {
     if (error instanceof UnreadableText) throw new BadDrill(error.message)

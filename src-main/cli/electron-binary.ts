@@ -49,13 +49,19 @@ function binaryOf(packageFolder: string | undefined): string | undefined {
 /** Fetches Electron and shows how far it is. @returns the path of its binary, or why there is none */
 export async function fetchElectron(io: CliIo): Promise<string | Obstacle> {
   const folder = fetchedTo()
-  io.stderr.write(`slotscope: fetching Electron ${version} for the desktop window, once (about 120 MB). \`slotscope web\` does without.\n`)
+  io.stderr.write(
+    `slotscope: fetching Electron ${version} for the desktop window, once (about 120 MB). \`slotscope web\` does without.\n`,
+  )
   try {
     await installPinned(pinned, folder, (draft) => fetchBinary(join(draft, 'node_modules', 'electron'), io))
   } catch (error) {
     return { obstacle: `Electron can’t be fetched: ${(error as Error).message}` }
   }
-  return binaryOf(join(folder, 'node_modules', 'electron')) ?? { obstacle: `Electron’s installer left no program in ${folder}` }
+  return (
+    binaryOf(join(folder, 'node_modules', 'electron')) ?? {
+      obstacle: `Electron’s installer left no program in ${folder}`,
+    }
+  )
 }
 
 /**
@@ -66,14 +72,18 @@ async function fetchBinary(packageFolder: string, io: CliIo): Promise<void> {
   const require = createRequire(join(packageFolder, 'package.json'))
   const { env } = process
   if (env['HTTPS_PROXY'] ?? env['https_proxy']) env['ELECTRON_GET_USE_PROXY'] ??= 'true'
-  const { downloadArtifact } = (await import(pathToFileURL(require.resolve('@electron/get')).href)) as typeof ElectronGet
+  const { downloadArtifact } = (await import(
+    pathToFileURL(require.resolve('@electron/get')).href
+  )) as typeof ElectronGet
   await downloadArtifact({
     version,
     artifactName: 'electron',
     platform: process.platform,
     arch: process.arch,
     ...(env['electron_config_cache'] === undefined ? {} : { cacheRoot: env['electron_config_cache'] }),
-    ...(env['electron_use_remote_checksums'] ? {} : { checksums: require('./checksums.json') as Record<string, string> }),
+    ...(env['electron_use_remote_checksums']
+      ? {}
+      : { checksums: require('./checksums.json') as Record<string, string> }),
     downloadOptions: { quiet: true, getProgressCallback: progressOn(io) },
   })
   await run(process.execPath, ['--no-warnings', 'install.js'], packageFolder)

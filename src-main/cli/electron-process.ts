@@ -21,7 +21,8 @@ function causeIn(said: string, binary: string, env: CliIo['env']): string | unde
   if (/SUID sandbox helper binary was found, but|No usable sandbox!/.test(said)) {
     return `this system doesn’t let Chromium isolate its processes. Either give ${join(dirname(binary), 'chrome-sandbox')} to root, with mode 4755, or do without: slotscope -- --no-sandbox`
   }
-  if (/The platform failed to initialize|Missing X server or \$DISPLAY/.test(said)) return `the display ${env['WAYLAND_DISPLAY'] || env['DISPLAY']} doesn’t answer`
+  if (/The platform failed to initialize|Missing X server or \$DISPLAY/.test(said))
+    return `the display ${env['WAYLAND_DISPLAY'] || env['DISPLAY']} doesn’t answer`
   const lacking = /error while loading shared libraries: ([^ :]+)|version `([^ ']+)' not found/.exec(said)
   return lacking === null ? undefined : `this system lacks ${lacking[1] ?? lacking[2]}, which Electron needs`
 }
@@ -34,7 +35,11 @@ export async function runElectron(binary: string, args: readonly string[], io: C
   // With this variable Electron is a plain Node. Terminals in Electron apps pass it on.
   const { ELECTRON_RUN_AS_NODE: _, ...env } = io.env
   // Electron cleans up after one signal, and dies of a second. In a process group of its own it gets only those that we send.
-  const child = spawn(binary, args, { env, stdio: ['ignore', 'inherit', 'pipe'], detached: process.platform !== 'win32' })
+  const child = spawn(binary, args, {
+    env,
+    stdio: ['ignore', 'inherit', 'pipe'],
+    detached: process.platform !== 'win32',
+  })
   const signals = passSignalsOn(child)
   const start = watchStart(child, binary, io)
   const { code, failure } = await endOf(child)
@@ -74,7 +79,11 @@ interface Start {
 /** Passes on what the app says, and looks in it for the reason of a failed start. */
 function watchStart(child: ChildProcess, binary: string, io: CliIo): Start {
   let said = ''
-  const start: Start = { at: performance.now(), cause: undefined, lastLine: () => said.split('\n').findLast((line) => line !== '') }
+  const start: Start = {
+    at: performance.now(),
+    cause: undefined,
+    lastLine: () => said.split('\n').findLast((line) => line !== ''),
+  }
   child.stderr!.setEncoding('utf8').on('data', (text: string) => {
     io.stderr.write(text)
     said = (said + text).slice(-MOST_KEPT_CHARS)

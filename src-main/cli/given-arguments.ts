@@ -11,7 +11,8 @@ const OWN_WORDS = 2
 export function givenArguments(): string[] {
   const read = process.argv.slice(OWN_WORDS)
   if (process.platform !== 'linux' || !read.some((word) => word.includes('\ufffd'))) return read
-  const isWhole = (raw: readonly Bytes[]): boolean => !raw.every(isUtf8) && raw.every((word, at) => textFromBytes(word) === read[at])
+  const isWhole = (raw: readonly Bytes[]): boolean =>
+    !raw.every(isUtf8) && raw.every((word, at) => textFromBytes(word) === read[at])
   const whole = ['self', String(process.ppid)].map((name) => lastArguments(name, read.length)).find(isWhole)
   return whole?.map(textFromRawBytes) ?? read
 }

@@ -15,14 +15,18 @@ export async function helpCommand(argv: string[], io: CliIo, slotscope: CliComma
   const { notice } = cliScreen(io)
   const words = argv.map((word) => asciiLower(word))
   const topics = [...SUBCOMMAND_HELP.keys()].map((name) => [name])
-  for (const name of WITH_SUBCOMMANDS) topics.push(...subcommandsIn(await helpOf(slotscope, [name])).map((subcommand) => [name, subcommand]))
+  for (const name of WITH_SUBCOMMANDS)
+    topics.push(...subcommandsIn(await helpOf(slotscope, [name])).map((subcommand) => [name, subcommand]))
   const topic = topics.find((one) => one.join(' ') === words.join(' ')) ?? topics.find((one) => one.at(-1) === words[0])
   if (words[0] === '--man') notice(await manualPage(slotscope))
   else if (words[0] === 'help' || words[0] === '--help') notice(overview())
   else if (topic !== undefined) notice(await helpOf(slotscope, topic))
-  else if (fallbackDocs().commands.some((command) => asciiLower(command.words[0]) === words[0])) notice(helpText(words, fallbackDocs()))
+  else if (fallbackDocs().commands.some((command) => asciiLower(command.words[0]) === words[0]))
+    notice(helpText(words, fallbackDocs()))
   else {
-    io.stderr.write(`slotscope: no help for ${JSON.stringify(argv[0])}. ${didYouMean(words[0]!, topics.flat()) ?? 'Try `slotscope --help`.'}\n`)
+    io.stderr.write(
+      `slotscope: no help for ${JSON.stringify(argv[0])}. ${didYouMean(words[0]!, topics.flat()) ?? 'Try `slotscope --help`.'}\n`,
+    )
     return 2
   }
   return 0

@@ -10,7 +10,7 @@ export async function helpOf(slotscope: CliCommand, words: readonly string[]): P
     write(chunk: Buffer, _encoding, done) {
       text += chunk.toString()
       done()
-    }
+    },
   })
   await slotscope([...words, '--help'], { stdin: Readable.from([]), stdout, stderr: stdout, env: {}, isTty: false })
   return text
@@ -18,11 +18,15 @@ export async function helpOf(slotscope: CliCommand, words: readonly string[]): P
 
 /** The subcommands that a help lists. Only those of `trib`, `sandbox` and `drill` have any. */
 export function subcommandsIn(help: string): string[] {
-  return /^Usage: .*(<command>|\[command\])/.test(help) ? Array.from(help.matchAll(/^ {2}([a-z][a-z-]*) /gm), (match) => match[1]!) : []
+  return /^Usage: .*(<command>|\[command\])/.test(help)
+    ? Array.from(help.matchAll(/^ {2}([a-z][a-z-]*) /gm), (match) => match[1]!)
+    : []
 }
 
 /** The options that a help lists, each with whether a value follows it. */
 export function optionsIn(help: string): Map<string, boolean> {
   const rows = [...help.matchAll(/^ {2}(-[\w-]+(?:, -[\w-]+)*)( [^ \n])?/gm)]
-  return new Map(rows.flatMap(([, names, value]) => names!.split(', ').map((name) => [name, value !== undefined] as const)))
+  return new Map(
+    rows.flatMap(([, names, value]) => names!.split(', ').map((name) => [name, value !== undefined] as const)),
+  )
 }

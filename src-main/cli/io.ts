@@ -20,7 +20,10 @@ export function processIo(): CliIo {
     get stdin() {
       return process.stdin
     },
-    stdout: process.stdout, stderr: process.stderr, env: process.env, isTty: process.stdout.isTTY === true
+    stdout: process.stdout,
+    stderr: process.stderr,
+    env: process.env,
+    isTty: process.stdout.isTTY === true,
   }
 }
 

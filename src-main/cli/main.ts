@@ -23,7 +23,8 @@ function finish(exitCode: number): void {
 
 async function start(): Promise<void> {
   const argv = givenArguments()
-  for (const stream of [process.stdout, process.stderr]) handleBrokenPipe(stream, OUTLIVING_COMMANDS.includes(argv[0] ?? ''))
+  for (const stream of [process.stdout, process.stderr])
+    handleBrokenPipe(stream, OUTLIVING_COMMANDS.includes(argv[0] ?? ''))
   try {
     finish(await runSlotscope(argv, processIo()))
   } catch (error) {

@@ -23,11 +23,19 @@ interface DaemonReport {
 
 /** @param title what the list of processes shows after `node` @returns the exit code of the first process */
 export function startDaemon(order: DaemonOrder, title: string, io: CliIo): Promise<number> {
-  const daemon = fork(process.argv[1]!, ['node', title], { detached: true, stdio: ['ignore', 'ignore', 'ignore', 'ipc'], env: { ...io.env, [DAEMON_MARK]: '1' } })
+  const daemon = fork(process.argv[1]!, ['node', title], {
+    detached: true,
+    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+    env: { ...io.env, [DAEMON_MARK]: '1' },
+  })
   return new Promise<DaemonReport>((resolve) => {
     daemon.once('message', (report) => resolve(report as DaemonReport))
-    daemon.on('error', (error) => resolve({ failure: `slotscope node: can't start in the background: ${error.message}` }))
-    daemon.once('disconnect', () => resolve({ failure: 'slotscope node: the process in the background ended before it listened' }))
+    daemon.on('error', (error) =>
+      resolve({ failure: `slotscope node: can't start in the background: ${error.message}` }),
+    )
+    daemon.once('disconnect', () =>
+      resolve({ failure: 'slotscope node: the process in the background ended before it listened' }),
+    )
     daemon.send(order)
   }).then(({ failure }) => {
     if (daemon.connected) daemon.disconnect()

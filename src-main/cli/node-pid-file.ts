@@ -21,7 +21,10 @@ export function writePidFile(node: Pick<NodeServices, 'config' | 'log'>, isDaemo
       act()
       return true
     } catch (error) {
-      node.log('warning', `Failed to ${verb} PID file: ${bytesFromText(error instanceof Error ? error.message : String(error))}`)
+      node.log(
+        'warning',
+        `Failed to ${verb} PID file: ${bytesFromText(error instanceof Error ? error.message : String(error))}`,
+      )
       return false
     }
   }

@@ -23,7 +23,9 @@ export class Supervisor {
   constructor(setting: string, env: CliIo['env']) {
     this.#setting = setting
     this.#env = env
-    this.name = (['upstart', 'systemd'] as const).find((name) => (setting === name || setting === 'auto') && (env[SIGNS[name]] ?? '') !== '')
+    this.name = (['upstart', 'systemd'] as const).find(
+      (name) => (setting === name || setting === 'auto') && (env[SIGNS[name]] ?? '') !== '',
+    )
   }
 
   /** Resolves when all notifications have been sent. */
@@ -34,8 +36,13 @@ export class Supervisor {
   loading(log: Log): void {
     this.#log = log
     const asked = this.#setting
-    if (this.name === 'systemd') log('notice', 'Supervised by systemd. Notifications are sent by systemd-notify, so the service unit needs NotifyAccess=all.')
-    if (this.name === undefined && (asked === 'systemd' || asked === 'upstart')) log('warning', `${asked} supervision requested, but ${SIGNS[asked]} not found!`)
+    if (this.name === 'systemd')
+      log(
+        'notice',
+        'Supervised by systemd. Notifications are sent by systemd-notify, so the service unit needs NotifyAccess=all.',
+      )
+    if (this.name === undefined && (asked === 'systemd' || asked === 'upstart'))
+      log('warning', `${asked} supervision requested, but ${SIGNS[asked]} not found!`)
     this.#notify('STATUS=Redis is loading...')
   }
 
@@ -53,12 +60,21 @@ export class Supervisor {
   /** systemd listens on a Unix socket for datagrams, which Node.js can't open. Its own program can. */
   #notify(...assignments: string[]): void {
     if (this.name !== 'systemd') return
-    this.#sending = this.#sending.then(() => new Promise((resolve) => {
-      execFile('systemd-notify', assignments, { env: this.#env, timeout: NOTIFY_TIMEOUT_MS }, (error, _, stderr) => {
-        if (error !== null && !this.#hasFailed) this.#log?.('warning', `Can't notify systemd: ${bytesFromText(asciiTrim(stderr || error.message))}`)
-        this.#hasFailed ||= error !== null
-        resolve()
-      })
-    }))
+    this.#sending = this.#sending.then(
+      () =>
+        new Promise((resolve) => {
+          execFile(
+            'systemd-notify',
+            assignments,
+            { env: this.#env, timeout: NOTIFY_TIMEOUT_MS },
+            (error, _, stderr) => {
+              if (error !== null && !this.#hasFailed)
+                this.#log?.('warning', `Can't notify systemd: ${bytesFromText(asciiTrim(stderr || error.message))}`)
+              this.#hasFailed ||= error !== null
+              resolve()
+            },
+          )
+        }),
+    )
   }
 }

@@ -69,7 +69,8 @@ export async function nodeCommand(argv: string[], io: CliIo): Promise<number> {
     const config = readNodeConfig(given, { ...files, stdin: () => (stdin ??= files.stdin()) })
     const supervisor = new Supervisor(config.get('supervised'), io.env)
     // A service manager watches the process that it has started, so that one must stay.
-    if (config.boolean('daemonize') && supervisor.name === undefined && !isDaemon) return await startDaemon({ argv, stdin: stdin ?? '' }, `:${mainPortOf(config)}`, io)
+    if (config.boolean('daemonize') && supervisor.name === undefined && !isDaemon)
+      return await startDaemon({ argv, stdin: stdin ?? '' }, `:${mainPortOf(config)}`, io)
     return await runNode({ argv: given, config, supervisor, isDaemon }, io).finally(() => supervisor.told)
   } catch (error) {
     io.stderr.write(`${startFailure(error)}\n`)
@@ -100,14 +101,22 @@ async function runNode({ argv, config, supervisor, isDaemon }: NodeRun, io: CliI
     supervisor.loading((level, message) => node.services.log(level, message))
     if (isDaemon) void reportToStarter({})
   }
-  const events = { onListening, onStopping: () => supervisor.stopping(), onCrash: () => ended.resolve(1), onShutdown: () => ended.resolve(0) }
-  startNode({ argv, log: log.write, supervisor: supervisor.name, ...events }, config).then(() => supervisor.ready(), (error: unknown) => {
-    // It was asked to stop, and onShutdown tells of the end.
-    if (error instanceof StoppedWhileLoading) return
-    // Once a daemon has listened, only its log can tell why it ended.
-    if (isDaemon) log.node?.services.log('warning', bytesFromText(startFailure(error)))
-    ended.reject(error)
-  })
+  const events = {
+    onListening,
+    onStopping: () => supervisor.stopping(),
+    onCrash: () => ended.resolve(1),
+    onShutdown: () => ended.resolve(0),
+  }
+  startNode({ argv, log: log.write, supervisor: supervisor.name, ...events }, config).then(
+    () => supervisor.ready(),
+    (error: unknown) => {
+      // It was asked to stop, and onShutdown tells of the end.
+      if (error instanceof StoppedWhileLoading) return
+      // Once a daemon has listened, only its log can tell why it ended.
+      if (isDaemon) log.node?.services.log('warning', bytesFromText(startFailure(error)))
+      ended.reject(error)
+    },
+  )
   return ended.promise
 }
 
@@ -147,7 +156,12 @@ function stopOnSignals(node: EmbeddedNode): void {
     process.on(signal, () => {
       if (signal === 'SIGINT' && isInterrupted && node.services.orderlyShutdown.isAsked) insist(node)
       isInterrupted ||= signal === 'SIGINT'
-      node.services.log('warning', node.services.isLoading ? 'Received shutdown signal during loading, scheduling shutdown.' : `Received ${signal} scheduling shutdown...`)
+      node.services.log(
+        'warning',
+        node.services.isLoading
+          ? 'Received shutdown signal during loading, scheduling shutdown.'
+          : `Received ${signal} scheduling shutdown...`,
+      )
       node.services.orderlyShutdown.startBySignal(signal)
     })
   }

@@ -18,7 +18,11 @@ export function programFolder(name: string): string {
  * is left to do. A folder with this name is always complete, because it is filled under another name.
  * @throws Error whose message is for users
  */
-export async function installPinned(pinned: PinnedPackages, folder: string, finish: (draft: string) => Promise<void> = async () => undefined): Promise<void> {
+export async function installPinned(
+  pinned: PinnedPackages,
+  folder: string,
+  finish: (draft: string) => Promise<void> = async () => undefined,
+): Promise<void> {
   const draft = `${folder}.${process.pid}`
   const removeDraft = (): void => rmSync(draft, { recursive: true, force: true })
   process.once('exit', removeDraft)
@@ -26,7 +30,11 @@ export async function installPinned(pinned: PinnedPackages, folder: string, fini
     mkdirSync(draft, { recursive: true })
     writeFileSync(join(draft, 'package.json'), JSON.stringify(pinned.packages['']))
     writeFileSync(join(draft, 'package-lock.json'), JSON.stringify(pinned))
-    await run('npm', ['ci', '--ignore-scripts', '--no-global', '--include=optional', '--no-audit', '--no-fund', '--loglevel=error'], draft)
+    await run(
+      'npm',
+      ['ci', '--ignore-scripts', '--no-global', '--include=optional', '--no-audit', '--no-fund', '--loglevel=error'],
+      draft,
+    )
     await finish(draft)
     moveIntoPlace(draft, folder)
   } finally {
@@ -49,8 +57,20 @@ function moveIntoPlace(draft: string, folder: string): void {
 export function run(program: string, args: readonly string[], cwd: string): Promise<void> {
   return new Promise((resolve, reject) => {
     // On Windows npm is a script, which only a shell can start.
-    const child = spawn(program, args, { cwd, stdio: ['ignore', process.stderr, process.stderr], shell: program === 'npm' && process.platform === 'win32' })
-    child.once('error', (error: NodeJS.ErrnoException) => reject(new Error(error.code === 'ENOENT' ? `${program} is not installed` : `${program} does not start: ${error.message}`)))
-    child.once('close', (code, signal) => (code === 0 ? resolve() : reject(new Error(`${program} ended with ${signal ?? `code ${code}`}`))))
+    const child = spawn(program, args, {
+      cwd,
+      stdio: ['ignore', process.stderr, process.stderr],
+      shell: program === 'npm' && process.platform === 'win32',
+    })
+    child.once('error', (error: NodeJS.ErrnoException) =>
+      reject(
+        new Error(
+          error.code === 'ENOENT' ? `${program} is not installed` : `${program} does not start: ${error.message}`,
+        ),
+      ),
+    )
+    child.once('close', (code, signal) =>
+      code === 0 ? resolve() : reject(new Error(`${program} ended with ${signal ?? `code ${code}`}`)),
+    )
   })
 }

@@ -21,7 +21,8 @@ export function attach(io: CliIo, onData: (data: string) => void, onResize: () =
 }
 
 function setRawMode(io: CliIo, raw: boolean): void {
-  if (io.stdin.isTTY === true && 'setRawMode' in io.stdin && typeof io.stdin.setRawMode === 'function') io.stdin.setRawMode(raw)
+  if (io.stdin.isTTY === true && 'setRawMode' in io.stdin && typeof io.stdin.setRawMode === 'function')
+    io.stdin.setRawMode(raw)
 }
 
 export function columnsOf(io: CliIo): number {

@@ -16,7 +16,11 @@ export function accessFacts(sandboxPath: string | undefined): AccessFacts | unde
   if (sandboxPath === undefined) return undefined
   const access = accessIn(sandboxPath)
   if (isOpen(access)) return undefined
-  return { tls: access.tls ? tlsFilesIn(sandboxPath) : undefined, hasPassword: access.password !== undefined, users: userNames(access.users?.lines ?? []) }
+  return {
+    tls: access.tls ? tlsFilesIn(sandboxPath) : undefined,
+    hasPassword: access.password !== undefined,
+    users: userNames(access.users?.lines ?? []),
+  }
 }
 
 /** The options for `slotscope cli`, `slotscope trib` and redis-cli, each after a space. */
@@ -29,15 +33,24 @@ export function accessFlags(facts: AccessFacts | undefined): string {
 /** Tells how clients connect. */
 export function connectingLines(facts: AccessFacts, { mode, nodes }: SandboxSnapshot): string[] {
   const { tls, hasPassword, users } = facts
-  const { host, port } = nodes.find(({ role, membership }) => role === 'primary' && membership === 'member') ?? nodes[0]!
+  const { host, port } =
+    nodes.find(({ role, membership }) => role === 'primary' && membership === 'member') ?? nodes[0]!
   const login = hasPassword ? 'default:PASSWORD@' : users.length > 0 ? 'USER:PASSWORD@' : ''
-  const ofDefault = users.includes('default') ? [] : [hasPassword ? 'default' : 'default (needs no password and may do everything)']
+  const ofDefault = users.includes('default')
+    ? []
+    : [hasPassword ? 'default' : 'default (needs no password and may do everything)']
   return [
     'Clients connect like this:',
     `  shell        slotscope cli${SANDBOX_MODES[mode].hasBus === true ? ' -c' : ''} -p ${port}${accessFlags(facts)}`,
     `  address      ${tls === undefined ? 'redis' : 'rediss'}://${login}${host}:${port}`,
     ...(users.length === 0 ? [] : [`  users        ${[...users, ...ofDefault].join(', ')}`]),
-    ...(tls === undefined ? [] : [`  authority    ${tls.caFile}`, `  certificate  ${tls.certFile} (clients may show it)`, `  its key      ${tls.keyFile}`]),
+    ...(tls === undefined
+      ? []
+      : [
+          `  authority    ${tls.caFile}`,
+          `  certificate  ${tls.certFile} (clients may show it)`,
+          `  its key      ${tls.keyFile}`,
+        ]),
   ]
 }
 

@@ -36,8 +36,16 @@ export function addFault(program: Command, io: CliIo, done: (exitCode: number) =
     .description(`cause a fault in a running sandbox: ${FAULT_KINDS.join(', ')}; nodes are given by their ports or ids`)
     .option('--from <nodes>', 'for links: the nodes at the other end, with commas between them (default: all others)')
     .option('--one-way', 'for links: only what the named nodes send')
-    .addOption(new Option('--delay <ms>', 'for slow: how long each packet is under way').argParser(wholeNumber(slow.least, slow.most)))
-    .addOption(new Option('--loss <percent>', 'for lossy: how many packets must be sent again').argParser(wholeNumber(lossy.least, lossy.most)))
+    .addOption(
+      new Option('--delay <ms>', 'for slow: how long each packet is under way').argParser(
+        wholeNumber(slow.least, slow.most),
+      ),
+    )
+    .addOption(
+      new Option('--loss <percent>', 'for lossy: how many packets must be sent again').argParser(
+        wholeNumber(lossy.least, lossy.most),
+      ),
+    )
     .addOption(new Option('--by <ms>', 'for clock-jump: how far ahead, or back if negative').argParser(signedNumber))
     .action(async (name: string, word: string, nodes: string[], options: FaultOptions) => {
       const kind = FAULT_KINDS.find((known) => known === word)
@@ -49,7 +57,8 @@ export function addFault(program: Command, io: CliIo, done: (exitCode: number) =
 
 function mistakeIn(kind: FaultKind | undefined, nodes: readonly string[], options: FaultOptions): string | undefined {
   const needsNodes = kind !== 'heal' || options.from !== undefined
-  if (kind === undefined || (needsNodes && nodes.length === 0)) return `fault needs the name of a sandbox, one of ${FAULT_KINDS.join(', ')}, and a node's port or id`
+  if (kind === undefined || (needsNodes && nodes.length === 0))
+    return `fault needs the name of a sandbox, one of ${FAULT_KINDS.join(', ')}, and a node's port or id`
   for (const { key, flag, kinds, isNeeded } of OPTIONS) {
     const takesIt = kinds.some((each) => each === kind)
     if (!takesIt && options[key] !== undefined) return `${kind} takes no ${flag}`
@@ -58,17 +67,33 @@ function mistakeIn(kind: FaultKind | undefined, nodes: readonly string[], option
   return undefined
 }
 
-async function inject(name: string, kind: FaultKind, nodes: readonly string[], options: FaultOptions, io: CliIo): Promise<void> {
+async function inject(
+  name: string,
+  kind: FaultKind,
+  nodes: readonly string[],
+  options: FaultOptions,
+  io: CliIo,
+): Promise<void> {
   // A sandbox that an older version runs knows these requests, too.
   const verb = NODE_ACTIONS.find((action) => action === kind)
   if (verb !== undefined && nodes.length === 1) return void (await controlSandbox(name, { verb, node: nodes[0] }))
   const known = nodesIn(runningSandbox(name))
-  const portsOf = (names: readonly string[]): number[] | undefined => (names.length === 0 ? undefined : names.map((words) => findNode(known, words).port))
+  const portsOf = (names: readonly string[]): number[] | undefined =>
+    names.length === 0 ? undefined : names.map((words) => findNode(known, words).port)
   const { from, oneWay, delay: delayMs, loss: lossPercent, by: byMs } = options
-  const fault = { kind, ports: portsOf(nodes), others: from === undefined ? undefined : (portsOf(apart([from])) ?? []), oneWay, delayMs, lossPercent, byMs } as Fault
+  const fault = {
+    kind,
+    ports: portsOf(nodes),
+    others: from === undefined ? undefined : (portsOf(apart([from])) ?? []),
+    oneWay,
+    delayMs,
+    lossPercent,
+    byMs,
+  } as Fault
   await controlSandbox(name, { verb: 'fault', fault })
   const { faults } = runningSandbox(name)
-  if (verb === undefined && kind !== 'restart-empty' && faults !== undefined) io.stdout.write(`${standingInWords(faults).join('\n')}\n`)
+  if (verb === undefined && kind !== 'restart-empty' && faults !== undefined)
+    io.stdout.write(`${standingInWords(faults).join('\n')}\n`)
 }
 
 function apart(lists: readonly string[]): string[] {

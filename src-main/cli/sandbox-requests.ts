@@ -19,10 +19,14 @@ export function addRequests(program: Command, io: CliIo, done: (exitCode: number
     .description('start empty nodes beside those of a running cluster, for slotscope trib grow')
     .addOption(new Option('--count <n>', 'how many').argParser(wholeNumber(1, 100)).default(1))
     .option('--json', 'print one JSON object per line', false)
-    .action(async (name: string | undefined, { count, json }: { count: number; json: boolean }) => done(await addNodes(name, count, json, io)))
+    .action(async (name: string | undefined, { count, json }: { count: number; json: boolean }) =>
+      done(await addNodes(name, count, json, io)),
+    )
   program
     .command('remove-node <name> <node>')
-    .description('end a node that has not joined the cluster or has left it, and delete its data; the node is given by its port or id')
+    .description(
+      'end a node that has not joined the cluster or has left it, and delete its data; the node is given by its port or id',
+    )
     .action(async (name: string, node: string) => done(await ask(name, { verb: 'remove', node }, io)))
   addFault(program, io, done)
   program
@@ -42,9 +46,15 @@ function addNodes(name: string | undefined, count: number, json: boolean, io: Cl
     if (json) return nodes.forEach(({ host, port }) => io.stdout.write(`${JSON.stringify({ host, port })}\n`))
     const addresses = nodes.map(formatAddress).join(' ')
     io.stdout.write(`Started ${addresses}\n`)
-    const members = sandbox.description === undefined ? [] : nodesIn(sandbox.description).filter(({ membership }) => membership === 'member')
+    const members =
+      sandbox.description === undefined
+        ? []
+        : nodesIn(sandbox.description).filter(({ membership }) => membership === 'member')
     const seed = members.find(({ status }) => status === 'running')
-    if (seed !== undefined) io.stdout.write(`To let ${count === 1 ? 'it' : 'them'} join: slotscope trib grow${accessFlags(accessFacts(sandbox.path))}${replicasOption(members, count)} ${formatAddress(seed)} ${addresses}\n`)
+    if (seed !== undefined)
+      io.stdout.write(
+        `To let ${count === 1 ? 'it' : 'them'} join: slotscope trib grow${accessFlags(accessFacts(sandbox.path))}${replicasOption(members, count)} ${formatAddress(seed)} ${addresses}\n`,
+      )
   })
 }
 
@@ -56,10 +66,15 @@ function replicasOption(members: readonly SandboxNode[], count: number): string 
 }
 
 /** The sandbox of that name, or the only one that runs. @throws SandboxRefusal NOT_FOUND */
-function chosenSandbox(name: string | undefined): Pick<SandboxListing, 'name' | 'description'> & { readonly path?: string } {
+function chosenSandbox(
+  name: string | undefined,
+): Pick<SandboxListing, 'name' | 'description'> & { readonly path?: string } {
   const running = listSandboxes().filter(({ pid }) => pid !== undefined)
   if (name !== undefined) return running.find((one) => one.name === name) ?? { name, description: undefined }
   if (running.length === 1) return running[0]!
   const names = running.map((one) => `"${one.name}"`).join(', ')
-  throw new SandboxRefusal('NOT_FOUND', running.length === 0 ? 'no sandbox is running' : `several sandboxes are running, so say which: ${names}`)
+  throw new SandboxRefusal(
+    'NOT_FOUND',
+    running.length === 0 ? 'no sandbox is running' : `several sandboxes are running, so say which: ${names}`,
+  )
 }

@@ -51,19 +51,53 @@ export async function sandboxCommand(argv: string[], io: CliIo): Promise<number>
   return runProgram(program, argv, () => exitCode)
 }
 
-const ROLE_WORDS = [['primary', 'primary', 'primaries'], ['replica', 'replica', 'replicas'], ['sentinel', 'sentinel', 'sentinels']] as const
+const ROLE_WORDS = [
+  ['primary', 'primary', 'primaries'],
+  ['replica', 'replica', 'replicas'],
+  ['sentinel', 'sentinel', 'sentinels'],
+] as const
 
 function addUpOptions(up: Command): Command {
   return up
     .option('--name <name>', 'name of the sandbox (default: "sandbox-1", or the next free number)')
-    .addOption(new Option('--mode <mode>', 'what the nodes form; "empty" starts the nodes of a cluster without joining them (default: "cluster")').choices(Object.keys(SANDBOX_MODES)))
-    .addOption(new Option('--masters <n>', 'number of primaries (default: 3 in a cluster; other modes have one)').argParser(wholeNumber(1, 100)))
-    .addOption(new Option('--replicas <n>', 'number of replicas per primary (default: 1 in a cluster, 2 in other modes)').argParser(wholeNumber(0, 5)))
+    .addOption(
+      new Option(
+        '--mode <mode>',
+        'what the nodes form; "empty" starts the nodes of a cluster without joining them (default: "cluster")',
+      ).choices(Object.keys(SANDBOX_MODES)),
+    )
+    .addOption(
+      new Option('--masters <n>', 'number of primaries (default: 3 in a cluster; other modes have one)').argParser(
+        wholeNumber(1, 100),
+      ),
+    )
+    .addOption(
+      new Option(
+        '--replicas <n>',
+        'number of replicas per primary (default: 1 in a cluster, 2 in other modes)',
+      ).argParser(wholeNumber(0, 5)),
+    )
     .option('--chain', 'with --mode replication: each replica copies from the one before it')
-    .addOption(new Option('--port <n>', 'first client port (default: the first free ports from 7000)').argParser(wholeNumber(1024, 55_535)))
-    .addOption(new Option('--engine <engine>', 'which kind of nodes to run (default: "embedded")').choices([...SANDBOX_ENGINES]))
-    .addOption(new Option('--node-timeout <ms>', "cluster-node-timeout, or Sentinel's down-after-milliseconds (default: 5000)").argParser(wholeNumber(100, 600_000)))
-    .addOption(new Option('--atomic-slot-migration <dialect>', "embedded nodes offer Valkey 9's CLUSTER MIGRATESLOTS, Redis 8.4's CLUSTER MIGRATION, or both (default: \"none\")").choices([...ATOMIC_DIALECTS]))
+    .addOption(
+      new Option('--port <n>', 'first client port (default: the first free ports from 7000)').argParser(
+        wholeNumber(1024, 55_535),
+      ),
+    )
+    .addOption(
+      new Option('--engine <engine>', 'which kind of nodes to run (default: "embedded")').choices([...SANDBOX_ENGINES]),
+    )
+    .addOption(
+      new Option(
+        '--node-timeout <ms>',
+        "cluster-node-timeout, or Sentinel's down-after-milliseconds (default: 5000)",
+      ).argParser(wholeNumber(100, 600_000)),
+    )
+    .addOption(
+      new Option(
+        '--atomic-slot-migration <dialect>',
+        'embedded nodes offer Valkey 9\'s CLUSTER MIGRATESLOTS, Redis 8.4\'s CLUSTER MIGRATION, or both (default: "none")',
+      ).choices([...ATOMIC_DIALECTS]),
+    )
     .option('--relay', 'put real servers behind a relay, so that their links can be cut or slowed')
     .option('--tls', 'speak only TLS, with certificates of an authority made for this sandbox')
     .addOption(new Option('--password <password>', 'password of the default user').env('SLOTSCOPE_SANDBOX_PASSWORD'))
@@ -100,7 +134,9 @@ async function runSandbox(options: UpOptions, io: CliIo): Promise<number> {
   try {
     const ready = await sandbox.start()
     const access = accessFacts(sandbox.folder)
-    const lines = options.json ? [readyJson(ready, access)] : [readyLine(ready), ...(access === undefined ? [] : connectingLines(access, ready))]
+    const lines = options.json
+      ? [readyJson(ready, access)]
+      : [readyLine(ready), ...(access === undefined ? [] : connectingLines(access, ready))]
     io.stdout.write(`${lines.join('\n')}\n`)
   } catch (failure) {
     return refused(failure, io, cancel)
@@ -140,8 +176,12 @@ function readyLine({ name, engine, mode, nodes, readyMs }: SandboxSnapshot): str
 
 /** "1 primary, 2 replicas and 3 sentinels" */
 function inWords(roles: readonly NodeRole[]): string {
-  const counts = ROLE_WORDS.map(([role, one, many]) => [roles.filter((each) => each === role).length, one, many] as const)
-  const parts = counts.filter(([count, one]) => count > 0 || one === 'replica').map(([count, one, many]) => `${count} ${count === 1 ? one : many}`)
+  const counts = ROLE_WORDS.map(
+    ([role, one, many]) => [roles.filter((each) => each === role).length, one, many] as const,
+  )
+  const parts = counts
+    .filter(([count, one]) => count > 0 || one === 'replica')
+    .map(([count, one, many]) => `${count} ${count === 1 ? one : many}`)
   return `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`
 }
 
@@ -150,11 +190,15 @@ function nodesInWords(nodes: readonly SandboxNode[], mode: SandboxModeName | und
   if (mode === 'empty') return `${nodes.length} nodes that are not a cluster yet`
   const members = nodes.filter(({ membership }) => membership === 'member')
   const others = nodes.length - members.length
-  const beside = others === 0 ? '' : `, with ${others === 1 ? '1 node that is no member' : `${others} nodes that are no members`}`
+  const beside =
+    others === 0 ? '' : `, with ${others === 1 ? '1 node that is no member' : `${others} nodes that are no members`}`
   return `${inWords(members.map(({ role }) => role))}${beside}`
 }
 
-function readyJson({ sandboxId, name, engine, mode, readyMs, nodes }: SandboxSnapshot, access: AccessFacts | undefined): string {
+function readyJson(
+  { sandboxId, name, engine, mode, readyMs, nodes }: SandboxSnapshot,
+  access: AccessFacts | undefined,
+): string {
   return JSON.stringify({
     event: 'ready',
     sandboxId,
@@ -171,12 +215,16 @@ function readyJson({ sandboxId, name, engine, mode, readyMs, nodes }: SandboxSna
 function list(io: CliIo, json: boolean): void {
   const found = listSandboxes()
   if (json) {
-    for (const { name, path, pid, description } of found) io.stdout.write(`${JSON.stringify({ name, path, pid, ...description })}\n`)
+    for (const { name, path, pid, description } of found)
+      io.stdout.write(`${JSON.stringify({ name, path, pid, ...description })}\n`)
     return
   }
   if (found.length === 0) io.stdout.write('No sandboxes. `slotscope sandbox up` starts one.\n')
   for (const { name, pid, description } of found) {
-    const what = description === undefined ? '' : `, ${nodesInWords(nodesIn(description), description.mode)} (${description.engine}) from port ${description.ports[0]}`
+    const what =
+      description === undefined
+        ? ''
+        : `, ${nodesInWords(nodesIn(description), description.mode)} (${description.engine}) from port ${description.ports[0]}`
     io.stdout.write(`${name}: ${pid === undefined ? 'data kept' : `running as process ${pid}`}${what}\n`)
   }
 }

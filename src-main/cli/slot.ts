@@ -11,7 +11,14 @@ import { keySlotFacts, type KeySlotFacts } from '../explorer/key-slot-facts.ts'
 import { keyFromTyped } from '../explorer/typed-key.ts'
 import { runProgram } from './arguments.ts'
 import type { CliIo } from './io.ts'
-import { namedTarget, targetCredentials, targetProgram, targetTls, tellFailure, type TargetOptions } from './target-options.ts'
+import {
+  namedTarget,
+  targetCredentials,
+  targetProgram,
+  targetTls,
+  tellFailure,
+  type TargetOptions,
+} from './target-options.ts'
 
 interface SlotOptions extends TargetOptions {
   readonly steps?: boolean
@@ -38,10 +45,13 @@ export async function slotCommand(argv: string[], io: CliIo): Promise<number> {
   const program = targetProgram('slot', io)
     .description('Shows the CRC16, hash slot and hash tag of keys; with -h or -p also the node that serves them.')
     .option('--steps', 'show CRC16 byte by byte')
-    .addOption(new Option('--find <slot>', 'print keys that begin with KEY and hash to this slot').argParser(slotNumber))
+    .addOption(
+      new Option('--find <slot>', 'print keys that begin with KEY and hash to this slot').argParser(slotNumber),
+    )
     .argument('<key...>', 'keys; a key with its own quotes, as in \'"\\xac\\xed"\', may use the escapes of redis-cli')
     .action(async (keys: string[], options: SlotOptions) => {
-      exitCode = options.find === undefined ? await answerKeys(keys, options, io) : findNames(keys, options.find, options, io)
+      exitCode =
+        options.find === undefined ? await answerKeys(keys, options, io) : findNames(keys, options.find, options, io)
     })
   return runProgram(program, argv, () => exitCode)
 }
@@ -57,7 +67,8 @@ function findNames(prefixes: readonly string[], slot: number, options: SlotOptio
   if (options.json === true) io.stdout.write(`${found.map((names) => JSON.stringify(names)).join('\n')}\n`)
   else for (const { keys } of found) for (const key of keys) io.stdout.write(`${key}\n`)
   const decided = prefixes.filter((_, i) => found[i]!.keys.length === 0)
-  for (const prefix of decided) io.stderr.write(`${prefix}: its hash tag already decides the slot, no matter what follows\n`)
+  for (const prefix of decided)
+    io.stderr.write(`${prefix}: its hash tag already decides the slot, no matter what follows\n`)
   return decided.length > 0 ? 1 : 0
 }
 
@@ -76,7 +87,12 @@ async function lookUp(keys: readonly string[], options: TargetOptions, io: CliIo
   const facts = keys.map((key) => ({ key, facts: keySlotFacts(keyFromTyped(key)) }))
   const seed = namedTarget(options)
   if (seed === undefined) return facts.map((one) => ({ ...one, owner: undefined }))
-  const client = new ClusterClient({ seed, mode: 'smart', credentials: targetCredentials(options, io), tls: targetTls(options) })
+  const client = new ClusterClient({
+    seed,
+    mode: 'smart',
+    credentials: targetCredentials(options, io),
+    tls: targetTls(options),
+  })
   try {
     await client.connect()
     return facts.map((one) => ({ ...one, owner: ownerIn(client, one.facts.slot) }))
@@ -95,7 +111,9 @@ function textLines(answers: readonly KeyAnswer[], withSteps: boolean): string[] 
     argumentText(facts.key),
     `  slot   ${facts.slot}`,
     `  CRC16  ${facts.crc16} (0x${facts.crc16.toString(16).padStart(4, '0')}), mod 16384 is the slot`,
-    facts.tag ? `  tag    {${argumentText(bytesFromText(facts.tag.text))}}: only the part in braces is hashed` : '  tag    none: the whole key is hashed',
+    facts.tag
+      ? `  tag    {${argumentText(bytesFromText(facts.tag.text))}}: only the part in braces is hashed`
+      : '  tag    none: the whole key is hashed',
     ...ownerLines(owner),
     ...(withSteps ? crcStory(facts.key).map((line) => `  ${line}`) : []),
   ])
@@ -112,11 +130,22 @@ function ownerLines(owner: KeyAnswer['owner']): string[] {
 function togetherLines(facts: readonly KeySlotFacts[]): string[] {
   const slots = new Set(facts.map(({ slot }) => slot))
   if (slots.size === 1) return [`All ${facts.length} keys are in slot ${facts[0]!.slot}: one command may use them all.`]
-  return [`One command cannot use all of these keys (CROSSSLOT): they are in ${slots.size} slots.`, ...explainCrossSlot(facts.map(({ key }) => key))]
+  return [
+    `One command cannot use all of these keys (CROSSSLOT): they are in ${slots.size} slots.`,
+    ...explainCrossSlot(facts.map(({ key }) => key)),
+  ]
 }
 
 function jsonLines(answers: readonly KeyAnswer[]): string[] {
-  const lines = answers.map(({ key, facts: { crc16, slot, tag }, owner }) => JSON.stringify({ key, crc16, slot, tag: tag?.text ?? null, ...(owner === undefined ? {} : { owner: owner === 'nobody' ? null : owner }) }))
+  const lines = answers.map(({ key, facts: { crc16, slot, tag }, owner }) =>
+    JSON.stringify({
+      key,
+      crc16,
+      slot,
+      tag: tag?.text ?? null,
+      ...(owner === undefined ? {} : { owner: owner === 'nobody' ? null : owner }),
+    }),
+  )
   if (answers.length < 2) return lines
   return [...lines, JSON.stringify({ together: new Set(answers.map(({ facts }) => facts.slot)).size === 1 })]
 }

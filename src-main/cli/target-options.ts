@@ -41,16 +41,21 @@ export function withLoginOptions(program: Command): Command {
     .option('--user <name>', 'user name')
     .option('-a, --pass <password>', 'password; REDISCLI_AUTH is safer, because other users cannot see it')
     .option('--tls', 'connect with TLS')
-    .option('--cacert <file>', 'CA certificates, PEM (default: the system\'s)')
+    .option('--cacert <file>', "CA certificates, PEM (default: the system's)")
     .option('--cert <file>', 'client certificate, PEM')
     .option('--key <file>', 'its private key, PEM')
     .option('--sni <host>', 'server name to ask for and verify')
-    .option('--insecure', 'accept any certificate; anyone between you and the server can then read and change everything')
+    .option(
+      '--insecure',
+      'accept any certificate; anyone between you and the server can then read and change everything',
+    )
 }
 
 /** The TLS settings from the options; undefined without --tls. @throws UnreadableFile */
 export function targetTls({ tls, cacert, cert, key, sni, insecure }: TargetOptions): TlsSettings | undefined {
-  return tls === true ? readTlsSettings({ caFile: cacert, certFile: cert, keyFile: key, servername: sni, insecure }) : undefined
+  return tls === true
+    ? readTlsSettings({ caFile: cacert, certFile: cert, keyFile: key, servername: sni, insecure })
+    : undefined
 }
 
 /** Prints why a node cannot be used to standard error. @returns the exit code. @throws `error` itself if it is anything else */

@@ -13,7 +13,15 @@ import { TopologyWatch } from '../explorer/topology-watch.ts'
 import { traceMermaid } from '../explorer/trace-mermaid.ts'
 import { runProgram } from './arguments.ts'
 import type { CliIo } from './io.ts'
-import { DEFAULT_TARGET, namedTarget, targetCredentials, targetProgram, targetTls, tellFailure, type TargetOptions } from './target-options.ts'
+import {
+  DEFAULT_TARGET,
+  namedTarget,
+  targetCredentials,
+  targetProgram,
+  targetTls,
+  tellFailure,
+  type TargetOptions,
+} from './target-options.ts'
 
 interface TraceOptions extends TargetOptions {
   readonly mode: 'follow' | 'smart'
@@ -26,9 +34,20 @@ interface TraceOptions extends TargetOptions {
 export async function traceCommand(argv: string[], io: CliIo): Promise<number> {
   let exitCode = 0
   const program = targetProgram('trace', io)
-    .description('Runs a command, or one per line from standard input, and shows which nodes were asked, what they replied and why.')
-    .addOption(new Option('--mode <mode>', 'follow: like redis-cli -c; smart: route by the slot table').choices(['follow', 'smart']).default('follow'))
-    .addOption(new Option('--table <how>', 'route by a slot table that is wrong on purpose, and watch MOVED correct it: shifted gives each shard\'s slots to the next shard, single gives all slots to one node').choices(['shifted', 'single']))
+    .description(
+      'Runs a command, or one per line from standard input, and shows which nodes were asked, what they replied and why.',
+    )
+    .addOption(
+      new Option('--mode <mode>', 'follow: like redis-cli -c; smart: route by the slot table')
+        .choices(['follow', 'smart'])
+        .default('follow'),
+    )
+    .addOption(
+      new Option(
+        '--table <how>',
+        "route by a slot table that is wrong on purpose, and watch MOVED correct it: shifted gives each shard's slots to the next shard, single gives all slots to one node",
+      ).choices(['shifted', 'single']),
+    )
     .option('--mermaid', 'print a Mermaid sequence diagram of all commands at the end')
     .option('--allow-foreign-hosts', 'follow a redirect from this machine to another one')
     .argument('[command...]', 'the command and its arguments')
@@ -49,10 +68,19 @@ async function traceAll(command: readonly string[], options: TraceOptions, io: C
 
 /** @throws UnreadableFile */
 function pathOf(options: TraceOptions): NetworkPath {
-  return new NetworkPath({ seeds: [namedTarget(options) ?? DEFAULT_TARGET], tls: targetTls(options), trustsAnnounced: options.allowForeignHosts })
+  return new NetworkPath({
+    seeds: [namedTarget(options) ?? DEFAULT_TARGET],
+    tls: targetTls(options),
+    trustsAnnounced: options.allowForeignHosts,
+  })
 }
 
-async function traceOver(path: NetworkPath, command: readonly string[], options: TraceOptions, io: CliIo): Promise<number> {
+async function traceOver(
+  path: NetworkPath,
+  command: readonly string[],
+  options: TraceOptions,
+  io: CliIo,
+): Promise<number> {
   const seed = namedTarget(options) ?? DEFAULT_TARGET
   const credentials = targetCredentials(options, io)
   const directory = new TopologyWatch({ seed, credentials, path })

@@ -28,7 +28,7 @@ export function processConsole(io: CliIo): TribConsole & { close(): void } {
     hasTerminal: () => io.stdin.isTTY === true,
     onStop: stopOnSignal,
     env: io.env,
-    close: () => questions.close()
+    close: () => questions.close(),
   }
 }
 

@@ -23,7 +23,7 @@ export function promptTrib(access: TribAccess, env: Readonly<Record<string, stri
       },
       env,
       database: dialog.database,
-      access: { ...access, credentials: dialog.credentials ?? access.credentials }
+      access: { ...access, credentials: dialog.credentials ?? access.credentials },
     })
     if (exitCode !== 0) dialog.onFailure?.()
   }

@@ -34,7 +34,12 @@ export async function webCommand(argv: string[], io: CliIo): Promise<number> {
   let exitCode = 0
   const program = quietProgram('slotscope web', io)
     .description('serve the workbench to a browser on this machine')
-    .addOption(new Option('--port <n>', `port to listen on (default: ${USUAL_PORT}, or any free port if it is in use)`).argParser(wholeNumber(0, 65_535)))
+    .addOption(
+      new Option(
+        '--port <n>',
+        `port to listen on (default: ${USUAL_PORT}, or any free port if it is in use)`,
+      ).argParser(wholeNumber(0, 65_535)),
+    )
     .option('--host <address>', 'loopback address to listen on', '127.0.0.1')
     .option('--open', 'open the page in the browser', false)
     .option('--sandbox', 'also start a sandbox with three primaries and one replica each', false)
@@ -49,11 +54,18 @@ export async function webCommand(argv: string[], io: CliIo): Promise<number> {
 export async function serveUntilSignalled(options: WebOptions, io: CliIo): Promise<number> {
   const log = (line: string): void => void io.stderr.write(`slotscope: ${line}\n`)
   if (!LOOPBACK_HOSTS.has(options.host)) {
-    log(`--host ${options.host} is refused: anyone who can open the page can control your clusters, so it is served on loopback only. From another machine, use an SSH tunnel (ssh -L).`)
+    log(
+      `--host ${options.host} is refused: anyone who can open the page can control your clusters, so it is served on loopback only. From another machine, use an SSH tunnel (ssh -L).`,
+    )
     return 1
   }
   const { signalled, cancel } = untilSignalled()
-  const services = createServices({ version: SLOTSCOPE_VERSION, shell: 'web', log, terminal: { trib: (access) => promptTrib(access, io.env), historyFile: historyPath(io.env) } })
+  const services = createServices({
+    version: SLOTSCOPE_VERSION,
+    shell: 'web',
+    log,
+    terminal: { trib: (access) => promptTrib(access, io.env), historyFile: historyPath(io.env) },
+  })
   const shell = await listen(services, options, log)
   if (shell === undefined) {
     cancel()
@@ -73,7 +85,11 @@ function wordsOf(url: string, { json, announce }: WebOptions): string {
   return announce?.(url) ?? `Slotscope is at ${url}`
 }
 
-async function listen(services: Services, options: WebOptions, log: (line: string) => void): Promise<WebShell | undefined> {
+async function listen(
+  services: Services,
+  options: WebOptions,
+  log: (line: string) => void,
+): Promise<WebShell | undefined> {
   const { host, port } = options
   const root = join(import.meta.dirname, '..', 'renderer')
   try {
@@ -81,7 +97,11 @@ async function listen(services: Services, options: WebOptions, log: (line: strin
   } catch (failure) {
     const { code, message } = failure as { code?: unknown; message: string }
     if (code === 'EADDRINUSE' && port === undefined) return listen(services, { ...options, port: 0 }, log)
-    log(code === 'EADDRINUSE' ? `port ${port} on ${host} is in use; choose another with --port` : `cannot listen on ${host}: ${message}`)
+    log(
+      code === 'EADDRINUSE'
+        ? `port ${port} on ${host} is in use; choose another with --port`
+        : `cannot listen on ${host}: ${message}`,
+    )
     return undefined
   }
 }

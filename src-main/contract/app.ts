@@ -27,7 +27,18 @@ export interface AppAnswers {
 
 /** What the desktop around the page asks it to do: a menu item, an address or a file that was opened with the app. */
 export type AppRequest =
-  | { readonly kind: 'start-sandbox' | 'connect' | 'exchange' | 'new-terminal' | 'home' | 'tour' | 'settings' | 'shortcuts' | 'glossary' }
+  | {
+      readonly kind:
+        | 'start-sandbox'
+        | 'connect'
+        | 'exchange'
+        | 'new-terminal'
+        | 'home'
+        | 'tour'
+        | 'settings'
+        | 'shortcuts'
+        | 'glossary'
+    }
   /** The app is about to end: what closes from now on was not closed by the user. */
   | { readonly kind: 'remember' }
   /** A `redis://` address, as it was typed or clicked. */

@@ -4,7 +4,17 @@ import { id, key, keyFilter as filter, keyspace, scanSpeed as speed } from './fi
 
 /* Work on many keys: delete, expire, copy, export and import. */
 
-export type { BulkOrder, BulkPreview, ExportFormat, JobReport, NodeMemory, NodeTally, Outcome, Problem, Remark } from '../keys/bulk/bulk-data.ts'
+export type {
+  BulkOrder,
+  BulkPreview,
+  ExportFormat,
+  JobReport,
+  NodeMemory,
+  NodeTally,
+  Outcome,
+  Problem,
+  Remark,
+} from '../keys/bulk/bulk-data.ts'
 
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 const name = v.pipe(v.string(), v.minLength(1), v.maxLength(4096))
@@ -12,9 +22,22 @@ const name = v.pipe(v.string(), v.minLength(1), v.maxLength(4096))
 const order = v.variant('kind', [
   v.object({ kind: v.literal('delete'), filter }),
   v.object({ kind: v.literal('expire'), filter, seconds: v.optional(v.pipe(whole, v.minValue(1), v.maxValue(1e11))) }),
-  v.object({ kind: v.literal('copy'), filter, targetId: id, targetKeyspace: keyspace, oldPrefix: key, newPrefix: key, replaces: v.boolean() }),
+  v.object({
+    kind: v.literal('copy'),
+    filter,
+    targetId: id,
+    targetKeyspace: keyspace,
+    oldPrefix: key,
+    newPrefix: key,
+    replaces: v.boolean(),
+  }),
   v.object({ kind: v.literal('export'), filter, format: v.picklist(['jsonl', 'csv']), path: name }),
-  v.object({ kind: v.literal('import'), fileName: name, replaces: v.boolean(), restartsExpiries: v.optional(v.boolean()) }),
+  v.object({
+    kind: v.literal('import'),
+    fileName: name,
+    replaces: v.boolean(),
+    restartsExpiries: v.optional(v.boolean()),
+  }),
 ])
 
 export const bulkSchemas = {

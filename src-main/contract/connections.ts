@@ -34,25 +34,40 @@ const draft = {
   readOnly: v.optional(v.boolean()),
   /** Follow the cluster to machines it names, not only to those the user named. */
   trustsAnnounced: v.optional(v.boolean()),
-  tls: v.optional(v.object({
-    caFile: file,
-    certFile: file,
-    keyFile: file,
-    passphrase: secret,
-    servername: v.optional(text(255)),
-    skipVerify: v.optional(v.boolean()),
-  })),
-  tunnel: v.optional(v.object({
-    host,
-    port,
-    username: v.pipe(v.string(), v.minLength(1), v.maxLength(512)),
-    password: secret,
-    keyFile: file,
-    passphrase: secret,
-    useAgent: v.optional(v.boolean()),
-    hostKey: v.optional(v.pipe(v.string(), v.regex(/^SHA256:[A-Za-z0-9+/]{43}$/))),
-  })),
-  natMap: v.optional(v.pipe(v.array(v.object({ announced: address, actual: address, nodeId: v.optional(v.pipe(v.string(), v.regex(/^[0-9a-f]{40}$/))) })), v.maxLength(1000))),
+  tls: v.optional(
+    v.object({
+      caFile: file,
+      certFile: file,
+      keyFile: file,
+      passphrase: secret,
+      servername: v.optional(text(255)),
+      skipVerify: v.optional(v.boolean()),
+    }),
+  ),
+  tunnel: v.optional(
+    v.object({
+      host,
+      port,
+      username: v.pipe(v.string(), v.minLength(1), v.maxLength(512)),
+      password: secret,
+      keyFile: file,
+      passphrase: secret,
+      useAgent: v.optional(v.boolean()),
+      hostKey: v.optional(v.pipe(v.string(), v.regex(/^SHA256:[A-Za-z0-9+/]{43}$/))),
+    }),
+  ),
+  natMap: v.optional(
+    v.pipe(
+      v.array(
+        v.object({
+          announced: address,
+          actual: address,
+          nodeId: v.optional(v.pipe(v.string(), v.regex(/^[0-9a-f]{40}$/))),
+        }),
+      ),
+      v.maxLength(1000),
+    ),
+  ),
 }
 
 export const connectionSchemas = {
@@ -65,7 +80,13 @@ export const connectionSchemas = {
   /** Looks for other addresses of nodes that cannot be reached where the cluster says they are. */
   'connection.probe': v.object(draft),
   /** Changes the name, environment or colour of an open connection, or switches read-only mode. */
-  'connection.update': v.object({ connectionId: id, name: v.optional(text(60)), environment: v.optional(environment), color: v.optional(v.nullable(color)), readOnly: v.optional(v.boolean()) }),
+  'connection.update': v.object({
+    connectionId: id,
+    name: v.optional(text(60)),
+    environment: v.optional(environment),
+    color: v.optional(v.nullable(color)),
+    readOnly: v.optional(v.boolean()),
+  }),
   'profile.list': v.object({}),
   /** Saves a connection. Secrets go to the system's keychain; without one, and in the web shell, they stay in memory until the process ends. */
   'profile.save': v.object(draft),
@@ -90,7 +111,9 @@ export interface ConnectionInfo {
   /** The database that it was opened with. */
   readonly db: number
   /** Only for a connection to a sentinel. `group` is the one that it was opened with, or the only one; else each call has to name one. */
-  readonly sentinel?: { readonly group: string | undefined; readonly username: string | undefined; readonly hasPassword: boolean } | undefined
+  readonly sentinel?:
+    | { readonly group: string | undefined; readonly username: string | undefined; readonly hasPassword: boolean }
+    | undefined
   readonly kind: ServerKind
   readonly status: 'connecting' | 'open' | 'broken' | 'closed'
   /** When it got this status, in Unix milliseconds. */

@@ -56,12 +56,51 @@ export const callSchemas = {
 } as const
 
 /** Answer types by call name. */
-export interface CallAnswers extends AppAnswers, ClientRedirectAnswers, ConnectionAnswers, DeployAnswers, DrillAnswers, GossipAnswers, LabAnswers, PartitionAnswers, ProxyAnswers, ReviewAnswers, SandboxAnswers, SlotAnswers, TerminalAnswers, TopologyAnswers, TraceAnswers, TribAnswers,
-  KeyAnswers, ValueAnswers, BulkAnswers, BulkMemoryAnswers, SizeAnswers, FigureAnswers, ListeningAnswers, TourAnswers {}
+export interface CallAnswers
+  extends
+    AppAnswers,
+    ClientRedirectAnswers,
+    ConnectionAnswers,
+    DeployAnswers,
+    DrillAnswers,
+    GossipAnswers,
+    LabAnswers,
+    PartitionAnswers,
+    ProxyAnswers,
+    ReviewAnswers,
+    SandboxAnswers,
+    SlotAnswers,
+    TerminalAnswers,
+    TopologyAnswers,
+    TraceAnswers,
+    TribAnswers,
+    KeyAnswers,
+    ValueAnswers,
+    BulkAnswers,
+    BulkMemoryAnswers,
+    SizeAnswers,
+    FigureAnswers,
+    ListeningAnswers,
+    TourAnswers {}
 
 /** Payload types by event name. Frequent events come in batches that say how many were dropped. */
-export interface Events extends AppEvents, ClientRedirectEvents, ConnectionEvents, DrillEvents, GossipEvents, SandboxEvents, TerminalEvents, TopologyEvents, TraceEvents, TribEvents,
-  ValueEvents, BulkEvents, SizeEvents, FigureEvents, ListeningEvents {}
+export interface Events
+  extends
+    AppEvents,
+    ClientRedirectEvents,
+    ConnectionEvents,
+    DrillEvents,
+    GossipEvents,
+    SandboxEvents,
+    TerminalEvents,
+    TopologyEvents,
+    TraceEvents,
+    TribEvents,
+    ValueEvents,
+    BulkEvents,
+    SizeEvents,
+    FigureEvents,
+    ListeningEvents {}
 
 export type CallName = keyof typeof callSchemas
 export type CallArgument<N extends CallName> = v.InferInput<(typeof callSchemas)[N]>

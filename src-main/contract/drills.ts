@@ -18,8 +18,21 @@ export const drillSchemas = {
   'drill.start': v.variant('kind', [
     v.object({ kind: v.literal('drill'), engine, yaml, isGuided: v.boolean() }),
     v.object({ kind: v.literal('stopwatch'), engine, fault: v.picklist(['kill', 'pause', 'cut']), nodeTimeoutMs }),
-    v.object({ kind: v.literal('write-loss'), engine, fault: v.picklist(['kill', 'minority-cut', 'slow-replica', 'restart-empty']), nodeTimeoutMs, waitReplicas: between(0, 1), minReplicasToWrite: between(0, 1) }),
-    v.object({ kind: v.literal('resharding'), engine, slotCount: between(1, 5000), keyCount: between(1000, 1_000_000), habit: v.picklist(['learns', 'reloads', 'forgets']) }),
+    v.object({
+      kind: v.literal('write-loss'),
+      engine,
+      fault: v.picklist(['kill', 'minority-cut', 'slow-replica', 'restart-empty']),
+      nodeTimeoutMs,
+      waitReplicas: between(0, 1),
+      minReplicasToWrite: between(0, 1),
+    }),
+    v.object({
+      kind: v.literal('resharding'),
+      engine,
+      slotCount: between(1, 5000),
+      keyCount: between(1000, 1_000_000),
+      habit: v.picklist(['learns', 'reloads', 'forgets']),
+    }),
   ]),
   /** Does the step that a guided drill waits for. */
   'drill.act': v.object({ runId: id }),

@@ -24,10 +24,31 @@ export type ErrorCode = (typeof ERROR_CODES)[number]
 /** The answer to every call. Expected failures are data, not exceptions. */
 export type Result<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly code: ErrorCode; readonly message: string; readonly about?: RefusedField | undefined }
+  | {
+      readonly ok: false
+      readonly code: ErrorCode
+      readonly message: string
+      readonly about?: RefusedField | undefined
+    }
 
 /** The field of a form that caused the refusal. The later ones are choices for a change of a cluster. */
-export type RefusedField = 'name' | 'port' | 'engine' | 'from' | 'to' | 'weights' | 'by' | 'replicas' | 'mode' | 'drain' | 'migration' | 'eviction' | 'givesUpLost' | 'nodes' | 'source' | 'folder'
+export type RefusedField =
+  | 'name'
+  | 'port'
+  | 'engine'
+  | 'from'
+  | 'to'
+  | 'weights'
+  | 'by'
+  | 'replicas'
+  | 'mode'
+  | 'drain'
+  | 'migration'
+  | 'eviction'
+  | 'givesUpLost'
+  | 'nodes'
+  | 'source'
+  | 'folder'
 
 /** Thrown by services to refuse a call. The bridge turns it into a {@link Result}. */
 export class Refusal extends Error {

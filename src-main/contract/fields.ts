@@ -10,11 +10,22 @@ export const slot = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(16
 export const key = v.pipe(v.string(), v.maxLength(65536))
 export const db = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(999_999_999))
 /** Without one, a call means the database and the Sentinel group that the connection was opened with. */
-export const keyspace = v.optional(v.object({ db, group: v.optional(v.pipe(v.string(), v.minLength(1), v.maxLength(512))), fromReplica: v.optional(v.boolean()) }))
+export const keyspace = v.optional(
+  v.object({
+    db,
+    group: v.optional(v.pipe(v.string(), v.minLength(1), v.maxLength(512))),
+    fromReplica: v.optional(v.boolean()),
+  }),
+)
 export const scanSpeed = v.picklist(['gentle', 'normal', 'fast'])
 export const keyFilter = v.object({
   pattern: v.pipe(v.string(), v.maxLength(4096)),
   type: v.optional(v.pipe(v.string(), v.regex(/^[!-~]{1,40}$/))),
   expiry: v.optional(v.union([v.picklist(['never', 'some']), v.pipe(v.number(), v.integer(), v.minValue(1))])),
-  slots: v.optional(v.custom<readonly [number, number]>((given) => v.is(v.strictTuple([slot, slot]), given) && given[0] <= given[1], 'must be a first and a last slot')),
+  slots: v.optional(
+    v.custom<readonly [number, number]>(
+      (given) => v.is(v.strictTuple([slot, slot]), given) && given[0] <= given[1],
+      'must be a first and a last slot',
+    ),
+  ),
 })

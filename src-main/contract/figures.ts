@@ -1,6 +1,15 @@
 import * as v from 'valibot'
 import type { FigureHistory, Glance } from '../figures/history/history-data.ts'
-import type { BigCommands, ClientRow, CommandCost, CommandLog, Differences, LatencyEvents, NodeReport, Rows } from '../figures/tables/table-data.ts'
+import type {
+  BigCommands,
+  ClientRow,
+  CommandCost,
+  CommandLog,
+  Differences,
+  LatencyEvents,
+  NodeReport,
+  Rows,
+} from '../figures/tables/table-data.ts'
 import { id } from './fields.ts'
 
 export type * from '../figures/history/history-data.ts'
@@ -27,14 +36,22 @@ export const figureSchemas = {
   'figures.bigCommands': ofConnection,
   'figures.differences': ofConnection,
   /** Rows of a table as lines of a CSV file. */
-  'figures.csv': v.object({ rows: v.pipe(v.array(v.pipe(v.array(cell), v.maxLength(30))), v.maxLength(200)), isFirst: v.boolean() }),
+  'figures.csv': v.object({
+    rows: v.pipe(v.array(v.pipe(v.array(cell), v.maxLength(30))), v.maxLength(200)),
+    isFirst: v.boolean(),
+  }),
 } as const
 
 /** Nodes are asked in turns, and each that hangs takes some seconds of its turn. */
 const SURVEY_S = 180
 
 export const figureTimeLimitsS = {
-  'figures.slowLog': SURVEY_S, 'figures.latency': SURVEY_S, 'figures.clients': SURVEY_S, 'figures.commands': SURVEY_S, 'figures.bigCommands': SURVEY_S, 'figures.differences': SURVEY_S,
+  'figures.slowLog': SURVEY_S,
+  'figures.latency': SURVEY_S,
+  'figures.clients': SURVEY_S,
+  'figures.commands': SURVEY_S,
+  'figures.bigCommands': SURVEY_S,
+  'figures.differences': SURVEY_S,
 } as const
 
 export interface FigureAnswers {

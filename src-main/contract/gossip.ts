@@ -9,8 +9,29 @@ import { id } from './fields.ts'
 
 export type * from '../gossip/gossip-data.ts'
 
-const PACKET_TYPES = ['ping', 'pong', 'meet', 'fail', 'publish', 'auth-req', 'auth-ack', 'update', 'mfstart', 'module', 'publishshard', 'unknown'] as const satisfies readonly PacketType[]
-const NEWS_KINDS = ['suspected', 'failed', 'back', 'promoted', 'follows', 'joined', 'forgotten'] as const satisfies readonly NewsKind[]
+const PACKET_TYPES = [
+  'ping',
+  'pong',
+  'meet',
+  'fail',
+  'publish',
+  'auth-req',
+  'auth-ack',
+  'update',
+  'mfstart',
+  'module',
+  'publishshard',
+  'unknown',
+] as const satisfies readonly PacketType[]
+const NEWS_KINDS = [
+  'suspected',
+  'failed',
+  'back',
+  'promoted',
+  'follows',
+  'joined',
+  'forgotten',
+] as const satisfies readonly NewsKind[]
 
 const whole = (least: number, most: number) => v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most))
 const seed = whole(0, 2 ** 32 - 1)
@@ -26,7 +47,13 @@ export const gossipSchemas = {
     what: v.variant('from', [
       /** The seed draws the number of nodes, too, unless it is given. */
       v.object({ from: v.literal('seed'), seed, nodes: v.optional(whole(3, 1000)) }),
-      v.object({ from: v.literal('large'), seed, nodes: whole(6, 1000), kill: whole(0, 1000), nodeTimeoutMs: whole(100, 600_000) }),
+      v.object({
+        from: v.literal('large'),
+        seed,
+        nodes: whole(6, 1000),
+        kill: whole(0, 1000),
+        nodeTimeoutMs: whole(100, 600_000),
+      }),
       v.object({ from: v.literal('scenario'), text: v.pipe(v.string(), v.maxLength(500_000)) }),
     ]),
     speed,
@@ -38,7 +65,11 @@ export const gossipSchemas = {
     v.object({ do: v.literal('step'), to: v.picklist(['packet', 'tick', 'news']) }),
   ]),
   'gossip.stop': v.object({}),
-  'gossip.look': v.object({ of, packets: v.picklist([...PACKET_TYPES, 'all', 'held']), news: v.picklist([...NEWS_KINDS, 'all']) }),
+  'gossip.look': v.object({
+    of,
+    packets: v.picklist([...PACKET_TYPES, 'all', 'held']),
+    news: v.picklist([...NEWS_KINDS, 'all']),
+  }),
   'gossip.spread': v.object({ of, newsId: v.number() }),
   /** One of the last two lists of packets, or of the last spread. */
   'gossip.packet': v.object({ of, packetId: v.number() }),

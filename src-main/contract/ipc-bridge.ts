@@ -51,13 +51,18 @@ export function serveIpc<Message>(
     if (!isTrustedSender(message)) return
     session?.close()
     untaken = 0
-    session = services.openSession({ emit, isCongested: () => untaken > CONGESTED_EVENTS, ...(onGreeting === undefined ? {} : { onGreeting }) })
+    session = services.openSession({
+      emit,
+      isCongested: () => untaken > CONGESTED_EVENTS,
+      ...(onGreeting === undefined ? {} : { onGreeting }),
+    })
   })
   window.ipc.on(TAKEN_CHANNEL, (message) => {
     if (isTrustedSender(message) && untaken > 0) untaken--
   })
   window.ipc.handle(CALL_CHANNEL, async (message, call, arg) => {
-    if (session === undefined || !isTrustedSender(message)) return { ok: false, code: 'REFUSED', message: 'calls are taken from the app’s own page only' }
+    if (session === undefined || !isTrustedSender(message))
+      return { ok: false, code: 'REFUSED', message: 'calls are taken from the app’s own page only' }
     return session.handle(call, arg)
   })
   return {

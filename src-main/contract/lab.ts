@@ -1,6 +1,13 @@
 import * as v from 'valibot'
 import type { CommandTrace } from '../explorer/hop-trace.ts'
-import type { BelievedTable, CommandKeys, CrcWalk, MigrationPicture, NamesForSlot, TagSkew } from '../explorer/lab-data.ts'
+import type {
+  BelievedTable,
+  CommandKeys,
+  CrcWalk,
+  MigrationPicture,
+  NamesForSlot,
+  TagSkew,
+} from '../explorer/lab-data.ts'
 import { id, key, slot } from './fields.ts'
 
 /* The key-slot lab: how keys map to slots, and redirects caused on purpose. */
@@ -11,7 +18,11 @@ export const labSchemas = {
   /** The CRC16 of a key, byte by byte. */
   'lab.crc': v.object({ key }),
   /** Keys that hash to a slot. */
-  'lab.names': v.object({ slot, prefix: v.pipe(v.string(), v.maxLength(256)), count: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(20)) }),
+  'lab.names': v.object({
+    slot,
+    prefix: v.pipe(v.string(), v.maxLength(256)),
+    count: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(20)),
+  }),
   /** The keys in up to 50 command lines, found with the cluster's own command table. */
   'lab.commands': v.object({ connectionId: id, lines: v.pipe(v.array(line), v.maxLength(50)) }),
   /** How keys, one a line, are spread over the slots. */
@@ -23,7 +34,10 @@ export const labSchemas = {
   /** Plans the migration of one slot in a sandbox; nothing is sent. If a migration is already open, its current state is returned. */
   'lab.migration.plan': v.object({ connectionId: id, slot, toNodeId: id }),
   'lab.migration.state': v.object({ connectionId: id }),
-  'lab.migration.step': v.object({ connectionId: id, step: v.picklist(['open', 'move-one', 'move-all', 'finish', 'undo']) }),
+  'lab.migration.step': v.object({
+    connectionId: id,
+    step: v.picklist(['open', 'move-one', 'move-all', 'finish', 'undo']),
+  }),
 } as const
 
 /** Seconds that a page waits for an answer, where half a minute is too short: this moves keys. */

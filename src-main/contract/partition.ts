@@ -22,7 +22,10 @@ export const partitionSchemas = {
     v.object({ from: v.literal('cluster'), connectionId: id }),
   ]),
   /** `history` has the nodes at the start and after each change. */
-  'partition.compare': v.object({ history: v.pipe(v.array(nodes), v.minLength(1), v.maxLength(PARTITION_LIMITS.changes + 1)), virtualNodes: count(1, PARTITION_LIMITS.virtualNodes) }),
+  'partition.compare': v.object({
+    history: v.pipe(v.array(nodes), v.minLength(1), v.maxLength(PARTITION_LIMITS.changes + 1)),
+    virtualNodes: count(1, PARTITION_LIMITS.virtualNodes),
+  }),
 } as const
 
 export interface PartitionAnswers {

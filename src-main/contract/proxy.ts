@@ -19,7 +19,9 @@ export const proxySchemas = {
     lendsLogin: v.boolean(),
     password: v.optional(v.pipe(v.string(), v.minLength(1), v.maxLength(1024))),
     /** For all clients together. One may use half of it. */
-    maxMemoryMb: v.optional(v.pipe(v.number(), v.integer(), v.minValue(PROXY_MEMORY_MB.least), v.maxValue(PROXY_MEMORY_MB.most))),
+    maxMemoryMb: v.optional(
+      v.pipe(v.number(), v.integer(), v.minValue(PROXY_MEMORY_MB.least), v.maxValue(PROXY_MEMORY_MB.most)),
+    ),
     /** TLS toward applications, as paths of PEM files. */
     tls: v.optional(v.object({ certFile: path, keyFile: path, caFile: v.optional(path) })),
   }),

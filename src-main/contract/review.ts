@@ -7,12 +7,17 @@ export const MOST_REVIEWED = { files: 1000, chars: 4_000_000, depth: 6 } as cons
 
 /** Folders of other people's code. */
 export const UNREVIEWED_FOLDER = /^(node_modules|\.git|\.github|vendor|\.?venv)$/
-const REVIEWED_NAME = /\.(ya?ml|conf(ig)?|cfg|cnf|acl|(ba)?sh|bat|cmd|ps1|env|tmpl|template|tpl|service|target|dockerfile)$|\.conf\.\w+$|^\.env\.|^(docker|container)file([.-]|$)|^(make|proc)file$|nodes[^.]*\.txt$|^[\w-]*(entrypoint|start|run|init)[\w-]*$/i
+const REVIEWED_NAME =
+  /\.(ya?ml|conf(ig)?|cfg|cnf|acl|(ba)?sh|bat|cmd|ps1|env|tmpl|template|tpl|service|target|dockerfile)$|\.conf\.\w+$|^\.env\.|^(docker|container)file([.-]|$)|^(make|proc)file$|nodes[^.]*\.txt$|^[\w-]*(entrypoint|start|run|init)[\w-]*$/i
 
 /** Whether a file of a folder is read, by its path in that folder. */
 export function isReviewed(path: string): boolean {
   const folders = path.split('/')
-  return REVIEWED_NAME.test(folders.pop()!) && folders.length <= MOST_REVIEWED.depth && !folders.some((folder) => UNREVIEWED_FOLDER.test(folder))
+  return (
+    REVIEWED_NAME.test(folders.pop()!) &&
+    folders.length <= MOST_REVIEWED.depth &&
+    !folders.some((folder) => UNREVIEWED_FOLDER.test(folder))
+  )
 }
 
 /** Whether the review may say that this file doesn't exist. A name without an ending may be that of a folder with other files. */
@@ -24,7 +29,10 @@ const text = (mostChars: number) => v.pipe(v.string(), v.maxLength(mostChars))
 
 export const reviewSchemas = {
   'deploy.review': v.object({
-    files: v.pipe(v.array(v.object({ path: text(4096), text: text(MOST_REVIEWED.chars) })), v.maxLength(MOST_REVIEWED.files)),
+    files: v.pipe(
+      v.array(v.object({ path: text(4096), text: text(MOST_REVIEWED.chars) })),
+      v.maxLength(MOST_REVIEWED.files),
+    ),
     /** These are all files of a folder that are reviewed, so one that is not among them doesn't exist. */
     isFolder: v.optional(v.boolean()),
   }),

@@ -9,7 +9,10 @@ import type { ConnectionInfo } from './connections.ts'
 const ports = v.pipe(v.array(port), v.minLength(1), v.maxLength(1000))
 const links = { ports, others: v.optional(ports), oneWay: v.optional(v.boolean()) }
 const fault = v.variant('kind', [
-  v.object({ kind: v.picklist(['kill', 'shutdown', 'pause', 'resume', 'restart', 'restart-empty', 'disk-full']), ports }),
+  v.object({
+    kind: v.picklist(['kill', 'shutdown', 'pause', 'resume', 'restart', 'restart-empty', 'disk-full']),
+    ports,
+  }),
   v.object({ kind: v.literal('clock-jump'), ports, byMs: v.number() }),
   v.object({ kind: v.literal('cut'), ...links }),
   v.object({ kind: v.literal('slow'), ...links, delayMs: v.number() }),
@@ -47,13 +50,24 @@ export const sandboxSchemas = {
    */
   'sandbox.grow': v.object({ sandboxId: id, count: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100)) }),
   /** Does something to one node of a running sandbox. `restart` also starts a node that has ended; `remove` is for nodes that are no members. */
-  'sandbox.node': v.object({ sandboxId: id, port, action: v.picklist(['kill', 'shutdown', 'restart', 'pause', 'resume', 'remove']) }),
+  'sandbox.node': v.object({
+    sandboxId: id,
+    port,
+    action: v.picklist(['kill', 'shutdown', 'restart', 'pause', 'resume', 'remove']),
+  }),
   /** A delay is from 1 ms to a minute, a loss from 1 to 90 %, a jump at most ten years. */
   'sandbox.fault': v.object({ sandboxId: id, fault }),
 } as const
 
 /** Seconds that a page waits for an answer, where half a minute is too short: these start or stop nodes. */
-export const sandboxTimeLimitsS = { 'sandbox.up': 120, 'sandbox.again': 120, 'sandbox.stop': 120, 'sandbox.grow': 120, 'sandbox.node': 120, 'sandbox.fault': 120 } as const
+export const sandboxTimeLimitsS = {
+  'sandbox.up': 120,
+  'sandbox.again': 120,
+  'sandbox.stop': 120,
+  'sandbox.grow': 120,
+  'sandbox.node': 120,
+  'sandbox.fault': 120,
+} as const
 
 export interface SandboxNodeInfo {
   readonly nodeId: string

@@ -57,7 +57,8 @@ const PARAMETERS: readonly (readonly [RegExp, keyof UrlSettings])[] = [
   [/^sentinelpassword$/i, 'sentinelPassword'],
 ]
 /** They tune a client, and have no say in where its commands go. */
-const TUNING = /timeout|^(pool|max|min|conn|retry|library|ssl|socket)|^(protocol|clientname|family|healthcheckinterval|decoderesponses|encoding|skipverify|verifypeer)$/i
+const TUNING =
+  /timeout|^(pool|max|min|conn|retry|library|ssl|socket)|^(protocol|clientname|family|healthcheckinterval|decoderesponses|encoding|skipverify|verifypeer)$/i
 /** With any other value, a parameter such as `sslmode` or `ssl_ca_certs` is from someone who counts on TLS. */
 const ALLOWS_PLAIN = /^(disabled?|allow|prefer(red)?|none|false|off|no|0|)$/i
 
@@ -72,30 +73,42 @@ export function isServerUrl(text: string): boolean {
  * @throws BadUrl
  */
 export function readServerUrl(text: string, loneLogin: 'username' | 'password'): ServerUrl {
-  return joinUrls(text.split(new RegExp(String.raw`\s*[,;]\s*(?=${URL_START})`, 'i')).map((one) => readOne(one, loneLogin)))
+  return joinUrls(
+    text.split(new RegExp(String.raw`\s*[,;]\s*(?=${URL_START})`, 'i')).map((one) => readOne(one, loneLogin)),
+  )
 }
 
 /** Several addresses of one deployment. The first one's login counts. @throws BadUrl if they differ in where commands go */
 export function joinUrls([first, ...more]: readonly ServerUrl[]): ServerUrl {
   const { settings } = first!
-  const differing = more.flatMap((url) => (Object.keys(url.settings) as (keyof UrlSettings)[]).filter((name) => url.settings[name] !== ({ db: 0, tls: false, ...settings })[name]))
+  const differing = more.flatMap((url) =>
+    (Object.keys(url.settings) as (keyof UrlSettings)[]).filter(
+      (name) => url.settings[name] !== { db: 0, tls: false, ...settings }[name],
+    ),
+  )
   const conflict = differing.find((name) => name === 'db' || name === 'tls' || name === 'sentinelGroup')
   if (conflict !== undefined) throw new BadUrl('conflict', conflict)
   const all = [first!, ...more]
-  return { ...first!, addresses: all.flatMap(({ addresses }) => addresses), unused: [...new Set([...all.flatMap(({ unused }) => unused), ...differing])] }
+  return {
+    ...first!,
+    addresses: all.flatMap(({ addresses }) => addresses),
+    unused: [...new Set([...all.flatMap(({ unused }) => unused), ...differing])],
+  }
 }
 
 function readOne(text: string, loneLogin: 'username' | 'password'): ServerUrl {
   if (!isServerUrl(text)) throw new BadUrl('scheme')
   const scheme = text.slice(0, text.indexOf(':'))
   const rest = text.slice(scheme.length + 3)
-  const readWithLoginTo = (at: number): ServerUrl => readParts(scheme, rest.slice(0, Math.max(0, at)), rest.slice(at + 1), loneLogin)
+  const readWithLoginTo = (at: number): ServerUrl =>
+    readParts(scheme, rest.slice(0, Math.max(0, at)), rest.slice(at + 1), loneLogin)
   const at = rest.split(/[?#]/, 1)[0]!.lastIndexOf('@')
   try {
     return readWithLoginTo(at)
   } catch (error) {
     // People leave a ? or a # in a password unescaped.
-    if (rest.lastIndexOf('@') === at || !rest.slice(0, rest.lastIndexOf('@')).includes(':') || /\?[^=@]+=/.test(rest)) throw error
+    if (rest.lastIndexOf('@') === at || !rest.slice(0, rest.lastIndexOf('@')).includes(':') || /\?[^=@]+=/.test(rest))
+      throw error
     return readWithLoginTo(rest.lastIndexOf('@'))
   }
 }
@@ -107,15 +120,28 @@ function readParts(scheme: string, login: string, rest: string, loneLogin: 'user
   const parts = new UrlParts()
   parts.hosts.push(...hosts.split(/ *, */))
   if (/^(rediss|valkeys)/i.test(scheme)) parts.set('tls', 'true')
-  const segments = path.split('/').filter((each) => each !== '').map(decoded)
+  const segments = path
+    .split('/')
+    .filter((each) => each !== '')
+    .map(decoded)
   const startsWithGroup = segments.length === 2 && DB.test(segments[1]!)
-  segments.forEach((segment, at) => parts.set(isSentinelScheme && (!DB.test(segment) || (at === 0 && startsWithGroup)) ? 'sentinelGroup' : 'db', segment))
+  segments.forEach((segment, at) =>
+    parts.set(
+      isSentinelScheme && (!DB.test(segment) || (at === 0 && startsWithGroup)) ? 'sentinelGroup' : 'db',
+      segment,
+    ),
+  )
   if (fragment !== '' && !isSentinelScheme) throw new BadUrl('unknown', '#…')
   parts.set('sentinelGroup', decoded(fragment))
   for (const pair of query.split('&').filter((each) => each !== '')) parts.takeParameter(pair)
   const areSentinels = isSentinelScheme || parts.settings.sentinelGroup !== undefined
   parts.takeLogin(login, isSentinelScheme ? 'password' : loneLogin, areSentinels)
-  return { addresses: parts.hosts.map((host) => addressOf(host, areSentinels)), areSentinels, settings: parts.settings, unused: parts.unused }
+  return {
+    addresses: parts.hosts.map((host) => addressOf(host, areSentinels)),
+    areSentinels,
+    settings: parts.settings,
+    unused: parts.unused,
+  }
 }
 
 class UrlParts {
@@ -134,7 +160,11 @@ class UrlParts {
     const [given, value] = splitAt(pair, '=')
     const name = given.replace(/[_-]/g, '')
     // Lettuce also separates parameters by semicolons, and people append a second question mark.
-    if (/[;?]/.test(pair) && !/password|^user/i.test(name)) return pair.split(/[;?]/).filter((each) => each !== '').forEach((each) => this.takeParameter(each))
+    if (/[;?]/.test(pair) && !/password|^user/i.test(name))
+      return pair
+        .split(/[;?]/)
+        .filter((each) => each !== '')
+        .forEach((each) => this.takeParameter(each))
     const setting = PARAMETERS.find(([pattern]) => pattern.test(name))?.[1]
     if (setting !== undefined && value !== undefined) this.set(setting, decoded(value))
     else if (/^addr$/i.test(name)) this.hosts.push(decoded(value ?? ''))

@@ -2,7 +2,15 @@ import * as v from 'valibot'
 import type { SizeReport } from '../keys/sizes/size-data.ts'
 import { id, keyFilter, keyspace, scanSpeed } from './fields.ts'
 
-export type { Amount, KeyGroup, ShardSizes, SizedKey, SizeReport, SizeTable, SlotSizes } from '../keys/sizes/size-data.ts'
+export type {
+  Amount,
+  KeyGroup,
+  ShardSizes,
+  SizedKey,
+  SizeReport,
+  SizeTable,
+  SlotSizes,
+} from '../keys/sizes/size-data.ts'
 
 /* Big and hot keys, skew, and memory by type and prefix. */
 
@@ -19,7 +27,11 @@ export const sizeSchemas = {
   }),
   'sizes.stop': v.object({ connectionId: id, keyspace }),
   'sizes.report': v.object({ connectionId: id, keyspace }),
-  'sizes.export': v.object({ connectionId: id, keyspace, table: v.picklist(['biggest', 'longest', 'hottest', 'nodes', 'slotsByKeys', 'slotsBySize', 'types', 'prefixes']) }),
+  'sizes.export': v.object({
+    connectionId: id,
+    keyspace,
+    table: v.picklist(['biggest', 'longest', 'hottest', 'nodes', 'slotsByKeys', 'slotsBySize', 'types', 'prefixes']),
+  }),
 } as const
 
 export const sizeTimeLimitsS = {} as const

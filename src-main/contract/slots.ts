@@ -8,9 +8,17 @@ export const slotSchemas = {
   /** Slot and hash tag of each key, and with a connection also its owner. */
   'slot.lookup': v.object({ connectionId: v.optional(id), keys: v.pipe(v.array(key), v.maxLength(1000)) }),
   /** The load of each slot. A call keeps the survey running for a few seconds. */
-  'slots.load': v.object({ connectionId: id, metric: v.picklist(['keys', 'memory', 'cpu', 'traffic']), knownVersion: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))) }),
+  'slots.load': v.object({
+    connectionId: id,
+    metric: v.picklist(['keys', 'memory', 'cpu', 'traffic']),
+    knownVersion: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
+  }),
   /** Some of the keys in a slot. */
-  'slots.keys': v.object({ connectionId: id, slot, limit: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(200))) }),
+  'slots.keys': v.object({
+    connectionId: id,
+    slot,
+    limit: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(200))),
+  }),
 } as const
 
 export interface KeySlotAnswer {
@@ -20,7 +28,8 @@ export interface KeySlotAnswer {
   readonly slot: number
   /** Character offsets of the hash tag in the key; undefined if the whole key is hashed. */
   readonly tag: { readonly start: number; readonly end: number; readonly text: string } | undefined
-  readonly owner: { readonly nodeId: string; readonly host: string; readonly port: number; readonly shard: string } | undefined
+  readonly owner:
+    { readonly nodeId: string; readonly host: string; readonly port: number; readonly shard: string } | undefined
 }
 
 export interface SlotAnswers {

@@ -7,9 +7,21 @@ import { address, db, id } from './fields.ts'
 
 export const terminalSchemas = {
   /** With `follows`, commands go to the primary that sentinels watch under this name, whoever that is. Without `db`, it is the connection's. */
-  'terminal.open': v.object({ connectionId: id, node: v.optional(address), db: v.optional(db), follows: v.optional(v.pipe(v.string(), v.minLength(1), v.maxLength(512))), columns: v.optional(v.number()), rows: v.optional(v.number()), language: v.optional(v.picklist(['en', 'zh-CN'])) }),
+  'terminal.open': v.object({
+    connectionId: id,
+    node: v.optional(address),
+    db: v.optional(db),
+    follows: v.optional(v.pipe(v.string(), v.minLength(1), v.maxLength(512))),
+    columns: v.optional(v.number()),
+    rows: v.optional(v.number()),
+    language: v.optional(v.picklist(['en', 'zh-CN'])),
+  }),
   'terminal.input': v.object({ terminalId: id, data: v.pipe(v.string(), v.maxLength(1024 * 1024)) }),
-  'terminal.resize': v.object({ terminalId: id, columns: v.pipe(v.number(), v.integer()), rows: v.pipe(v.number(), v.integer()) }),
+  'terminal.resize': v.object({
+    terminalId: id,
+    columns: v.pipe(v.number(), v.integer()),
+    rows: v.pipe(v.number(), v.integer()),
+  }),
   'terminal.close': v.object({ terminalId: id }),
   /** Like `:set format` and `:set target` at the prompt. */
   'terminal.prefer': v.object({

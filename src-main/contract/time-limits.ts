@@ -12,8 +12,15 @@ import { valueTimeLimitsS } from './values.ts'
 const DEFAULT_S = 30
 /** Apart from contract.ts, so that the page's bundle doesn't carry all schemas. */
 const LIMITS_S: Readonly<Partial<Record<CallName, number>>> = {
-  ...connectionTimeLimitsS, ...labTimeLimitsS, ...sandboxTimeLimitsS, ...tribTimeLimitsS,
-  ...valueTimeLimitsS, ...bulkTimeLimitsS, ...sizeTimeLimitsS, ...figureTimeLimitsS, ...listeningTimeLimitsS,
+  ...connectionTimeLimitsS,
+  ...labTimeLimitsS,
+  ...sandboxTimeLimitsS,
+  ...tribTimeLimitsS,
+  ...valueTimeLimitsS,
+  ...bulkTimeLimitsS,
+  ...sizeTimeLimitsS,
+  ...figureTimeLimitsS,
+  ...listeningTimeLimitsS,
 }
 
 /** Seconds after which a page gives up waiting for an answer. */

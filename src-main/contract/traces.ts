@@ -7,7 +7,10 @@ import { id } from './fields.ts'
 
 export const traceSchemas = {
   /** The newest traces, oldest first, at most `limit` (1000). */
-  'trace.list': v.object({ connectionId: id, limit: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1000))) }),
+  'trace.list': v.object({
+    connectionId: id,
+    limit: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1000))),
+  }),
   'trace.clear': v.object({ connectionId: id }),
   'trace.tallies': v.object({ connectionId: id }),
   /** Exports the traces with these ids, or all that are kept. */
@@ -33,5 +36,10 @@ export interface TraceAnswers {
 }
 
 export interface TraceEvents {
-  'trace.batch': { readonly connectionId: string; readonly traces: readonly CommandTrace[]; readonly dropped: number; readonly counters: TraceCounters }
+  'trace.batch': {
+    readonly connectionId: string
+    readonly traces: readonly CommandTrace[]
+    readonly dropped: number
+    readonly counters: TraceCounters
+  }
 }

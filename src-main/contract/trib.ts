@@ -14,23 +14,40 @@ const operationId = v.pipe(v.string(), v.maxLength(100), v.regex(/^[\w-]+$/))
 /** A node id, the start of one, or host:port. */
 const node = v.pipe(v.string(), v.minLength(1), v.maxLength(300), v.regex(/^[A-Za-z0-9.:_%[\]-]+$/))
 const flag = v.optional(v.boolean())
-const slotRange = v.pipe(v.tuple([slot, slot]), v.check(([first, last]) => first <= last, 'a range goes from a lower to a higher slot'))
+const slotRange = v.pipe(
+  v.tuple([slot, slot]),
+  v.check(([first, last]) => first <= last, 'a range goes from a lower to a higher slot'),
+)
 const speed = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100_000_000))
-const newcomers = { nodes: v.pipe(v.array(address), v.minLength(1), v.maxLength(1000)), replicas: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(100)) }
+const newcomers = {
+  nodes: v.pipe(v.array(address), v.minLength(1), v.maxLength(1000)),
+  replicas: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(100)),
+}
 const words = v.pipe(v.string(), v.minLength(1), v.maxLength(4096), v.excludes('\0'))
 const credentials = v.optional(v.object({ username: v.optional(words), password: words }))
 /** For the servers that keys are imported from, and for their sentinels if these have another one. It is kept in memory only. */
 const login = v.optional(v.object({ servers: credentials, sentinels: credentials }))
 
 const wanted = v.variant('kind', [
-  v.object({ kind: v.literal('reshard'), slotCount: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(16384)), to: node, from: v.pipe(v.array(node), v.minLength(1), v.maxLength(1000)) }),
-  v.object({ kind: v.literal('move-slots'), ranges: v.pipe(v.array(slotRange), v.minLength(1), v.maxLength(16384)), to: node }),
+  v.object({
+    kind: v.literal('reshard'),
+    slotCount: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(16384)),
+    to: node,
+    from: v.pipe(v.array(node), v.minLength(1), v.maxLength(1000)),
+  }),
+  v.object({
+    kind: v.literal('move-slots'),
+    ranges: v.pipe(v.array(slotRange), v.minLength(1), v.maxLength(16384)),
+    to: node,
+  }),
   v.object({
     kind: v.literal('rebalance'),
     by: v.optional(v.picklist(['slots', 'keys', 'memory', 'cpu'])),
     thresholdPercent: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(100))),
     useEmptyPrimaries: flag,
-    weights: v.optional(v.pipe(v.array(v.pipe(v.string(), v.maxLength(400), v.regex(/^[^=]+=\d+(\.\d+)?$/))), v.maxLength(1000))),
+    weights: v.optional(
+      v.pipe(v.array(v.pipe(v.string(), v.maxLength(400), v.regex(/^[^=]+=\d+(\.\d+)?$/))), v.maxLength(1000)),
+    ),
   }),
   v.object({
     kind: v.literal('add-node'),
@@ -41,7 +58,11 @@ const wanted = v.variant('kind', [
   }),
   v.object({ kind: v.literal('del-node'), nodeId: node, drain: flag, shutdown: flag }),
   v.object({ kind: v.literal('grow'), ...newcomers }),
-  v.object({ kind: v.literal('shrink'), nodeIds: v.pipe(v.array(node), v.minLength(1), v.maxLength(1000)), shutdown: flag }),
+  v.object({
+    kind: v.literal('shrink'),
+    nodeIds: v.pipe(v.array(node), v.minLength(1), v.maxLength(1000)),
+    shutdown: flag,
+  }),
   v.object({ kind: v.literal('replicate'), nodeId: node, primaryId: node }),
   v.object({ kind: v.literal('forget'), nodeId: node }),
   v.object({ kind: v.literal('failover'), nodeId: node, mode: v.picklist(['plain', 'force', 'takeover']) }),
@@ -94,7 +115,11 @@ export const tribSchemas = {
   /** All output of a change, in redis-trib's format. */
   'trib.log': v.object({ changeId: id }),
   /** What an operation did and which commands it sent, in lines that begin with their time. Also for operations of a shell. `since` leaves out the first lines. */
-  'trib.record': v.object({ connectionId: id, operationId, since: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))) }),
+  'trib.record': v.object({
+    connectionId: id,
+    operationId,
+    since: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
+  }),
 } as const
 
 /** Seconds that a page waits for an answer, where half a minute is too short: these look at every node, and count keys. */
@@ -105,7 +130,11 @@ export type SourceLogin = NonNullable<v.InferOutput<typeof login>>
 export interface TribReport {
   /** Lines in redis-trib's format. */
   readonly lines: readonly string[]
-  readonly findings: readonly { readonly code: FindingCode; readonly sentence: string; readonly details: readonly string[] }[]
+  readonly findings: readonly {
+    readonly code: FindingCode
+    readonly sentence: string
+    readonly details: readonly string[]
+  }[]
   /** Nodes that the cluster looks for at the wrong address, but that answer at an address the user has named in this app. */
   readonly moved: readonly MovedNode[]
   /** Nodes that do not answer and have no other known address. */
@@ -190,7 +219,11 @@ export interface TribAnswers {
   'trib.backups': readonly KnownBackup[]
   'trib.resume': ChangeInfo
   'trib.rollback': ChangeInfo
-  'trib.changes': { readonly changes: readonly ChangeInfo[]; readonly unfinished: readonly UnfinishedOperation[]; readonly ended: readonly EndedOperation[] }
+  'trib.changes': {
+    readonly changes: readonly ChangeInfo[]
+    readonly unfinished: readonly UnfinishedOperation[]
+    readonly ended: readonly EndedOperation[]
+  }
   'trib.log': { readonly lines: readonly string[] }
   'trib.record': { readonly lines: readonly string[] }
 }

@@ -1,5 +1,13 @@
 import * as v from 'valibot'
-import type { EditOutcome, GroupDetail, KeyHead, MemberPage, OpenedValue, StreamGroups, ValuePiece } from '../keys/values/value-data.ts'
+import type {
+  EditOutcome,
+  GroupDetail,
+  KeyHead,
+  MemberPage,
+  OpenedValue,
+  StreamGroups,
+  ValuePiece,
+} from '../keys/values/value-data.ts'
 import { id, key, keyspace, scanSpeed } from './fields.ts'
 
 /* Reading and editing the value of one key. */
@@ -36,7 +44,11 @@ const member = v.variant('type', [
   v.object({ type: v.literal('hash'), name, value }),
   v.object({ type: v.literal('list'), end: v.picklist(['head', 'tail']), value }),
   v.object({ type: v.literal('zset'), score: short, value }),
-  v.object({ type: v.literal('stream'), id: v.pipe(v.string(), v.regex(/^(\*|\d{1,20}(-(\d{1,20}|\*))?)$/)), fields: v.pipe(v.array(v.object({ name, value })), v.minLength(1), v.maxLength(100)) }),
+  v.object({
+    type: v.literal('stream'),
+    id: v.pipe(v.string(), v.regex(/^(\*|\d{1,20}(-(\d{1,20}|\*))?)$/)),
+    fields: v.pipe(v.array(v.object({ name, value })), v.minLength(1), v.maxLength(100)),
+  }),
 ])
 
 const edit = v.variant('kind', [
@@ -54,9 +66,23 @@ const edit = v.variant('kind', [
 export const valueSchemas = {
   'values.head': v.object(ofKey),
   /** One page of a collection. */
-  'values.members': v.object({ ...ofKey, type: v.picklist(['hash', 'list', 'set', 'zset', 'stream']), cursor, pattern: v.optional(key), isReversed: v.optional(v.boolean()), speed: v.optional(scanSpeed) }),
+  'values.members': v.object({
+    ...ofKey,
+    type: v.picklist(['hash', 'list', 'set', 'zset', 'stream']),
+    cursor,
+    pattern: v.optional(key),
+    isReversed: v.optional(v.boolean()),
+    speed: v.optional(scanSpeed),
+  }),
   /** One part of a string or of a member, in a format. */
-  'values.open': v.object({ ...ofKey, place, format: v.optional(v.picklist(['auto', 'text', 'exact', 'hex', 'json', 'msgpack', 'gzip', 'zstd', 'java', 'php', 'pickle'])), part: v.optional(v.pipe(count, v.maxValue(2 ** 24))) }),
+  'values.open': v.object({
+    ...ofKey,
+    place,
+    format: v.optional(
+      v.picklist(['auto', 'text', 'exact', 'hex', 'json', 'msgpack', 'gzip', 'zstd', 'java', 'php', 'pickle']),
+    ),
+    part: v.optional(v.pipe(count, v.maxValue(2 ** 24))),
+  }),
   /** The next bytes of a value that is being saved to a file. */
   'values.piece': v.object({ ...ofKey, place, startByte: count }),
   'values.groups': v.object(ofKey),

@@ -57,8 +57,20 @@ export const DEFAULT_VERSION = '7.2.11'
 /** A cluster that exists only as numbers. Its slots are dealt as `redis-cli --cluster create` deals them. */
 export function plannedBlueprint(primaries: number, replicasEach: number): Blueprint {
   const firstOf = (index: number): number => Math.round((index * SLOT_COUNT) / primaries)
-  const shards = Array.from({ length: primaries }, (_, index) => ({ slotRanges: [[firstOf(index), firstOf(index + 1) - 1] as const], replicaCount: replicasEach }))
-  return { server: 'redis', version: DEFAULT_VERSION, shards, settings: DEFAULT_SETTINGS, needsPassword: false, tls: undefined, usedBytes: 0, warnings: [] }
+  const shards = Array.from({ length: primaries }, (_, index) => ({
+    slotRanges: [[firstOf(index), firstOf(index + 1) - 1] as const],
+    replicaCount: replicasEach,
+  }))
+  return {
+    server: 'redis',
+    version: DEFAULT_VERSION,
+    shards,
+    settings: DEFAULT_SETTINGS,
+    needsPassword: false,
+    tls: undefined,
+    usedBytes: 0,
+    warnings: [],
+  }
 }
 
 /** 0 if it is not set. */

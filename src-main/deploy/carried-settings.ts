@@ -3,40 +3,69 @@ import type { Directive } from '../engine/config/directive.ts'
 import type { Blueprint } from './blueprint.ts'
 
 /** Written even where they have their defaults, because those who deploy look for them, or because Redis 6.2 has another default. */
-const ALWAYS = ['cluster-node-timeout', 'cluster-require-full-coverage', 'cluster-migration-barrier', 'appendonly', 'appendfsync', 'save', 'maxmemory', 'maxmemory-policy', 'min-replicas-to-write', 'min-replicas-max-lag', 'notify-keyspace-events', 'acl-pubsub-default']
+const ALWAYS = [
+  'cluster-node-timeout',
+  'cluster-require-full-coverage',
+  'cluster-migration-barrier',
+  'appendonly',
+  'appendfsync',
+  'save',
+  'maxmemory',
+  'maxmemory-policy',
+  'min-replicas-to-write',
+  'min-replicas-max-lag',
+  'notify-keyspace-events',
+  'acl-pubsub-default',
+]
 /** The table has the defaults of Redis, and Valkey has others for these. */
 const OTHER_IN_VALKEY = /^(lazyfree-|replica-lazy-flush$|repl-backlog-size$)/
 /** Addresses, files, logins, logs and the start of syncs are the export's own. */
-const OWN = /^tls-(cluster|replication|auth-clients)$|port$|announce-(ip|hostname)$|^bind|^unixsocket|(?<!dh-params-)file(name)?$|dir(name)?$|^syslog-|^repl-diskless-sync|^(protected-mode|cluster-enabled|replicaof|daemonize|supervised|databases|always-show-logo|rdb-del-sync-files)$/
+const OWN =
+  /^tls-(cluster|replication|auth-clients)$|port$|announce-(ip|hostname)$|^bind|^unixsocket|(?<!dh-params-)file(name)?$|dir(name)?$|^syslog-|^repl-diskless-sync|^(protected-mode|cluster-enabled|replicaof|daemonize|supervised|databases|always-show-logo|rdb-del-sync-files)$/
 /** These suit one node, machine or build, or would keep the export's scripts from failing over. */
-const LEFT = /^io-threads|cpulist$|^oom-score|^enable-|^shutdown-on|^tls-dh-params-file$|^(activedefrag|socket-mark-id|ignore-warnings|replica-priority|replica-announced|replica-serve-stale-data|cluster-replica-no-failover|cluster-preferred-endpoint-type)$/
+const LEFT =
+  /^io-threads|cpulist$|^oom-score|^enable-|^shutdown-on|^tls-dh-params-file$|^(activedefrag|socket-mark-id|ignore-warnings|replica-priority|replica-announced|replica-serve-stale-data|cluster-replica-no-failover|cluster-preferred-endpoint-type)$/
 /** With 0, a replica that has restarted stands for election however old its keys are, and its primary then copies it. */
-const electsStaleReplica = (name: string, value: string): boolean => name === 'cluster-replica-validity-factor' && value === '0'
+const electsStaleReplica = (name: string, value: string): boolean =>
+  name === 'cluster-replica-validity-factor' && value === '0'
 /** A server's words go into files that others run. These can't be more than one line. */
 const PLAIN_VALUE = /^[\w .%$:!+@=-]{0,200}$/
 /** Before 7.0, each line of these takes one group of words. */
-const GROUPS: Readonly<Record<string, RegExp>> = { 'save': /\d+ \d+/g, 'client-output-buffer-limit': /[a-z]+ \d+ \d+ \d+/g }
+const GROUPS: Readonly<Record<string, RegExp>> = {
+  save: /\d+ \d+/g,
+  'client-output-buffer-limit': /[a-z]+ \d+ \d+ \d+/g,
+}
 
 type Setting = Pick<Directive, 'name' | 'alias' | 'defaultValue' | 'multi'>
 
 const SETTINGS: readonly Setting[] = [
   ...ALWAYS.map((name) => allDirectives.find((directive) => directive.name === name)!),
   { name: 'cluster-databases', defaultValue: '1' },
-  ...allDirectives.filter(({ name, sensitive, hidden }) => !ALWAYS.includes(name) && !OWN.test(name) && !sensitive && !hidden),
+  ...allDirectives.filter(
+    ({ name, sensitive, hidden }) => !ALWAYS.includes(name) && !OWN.test(name) && !sensitive && !hidden,
+  ),
 ]
 
 /** What to ask the source for. Redis 6.2 knows some settings only by their older names. */
 export const SETTING_NAMES: readonly string[] = SETTINGS.flatMap(namesOf)
 
 /** The lines that give an export the source's settings, and the names of those that it does not get. */
-export function carrySettings(values: ReadonlyMap<string, string | undefined>, server: Blueprint['server']): { lines: string[]; left: string[] } {
+export function carrySettings(
+  values: ReadonlyMap<string, string | undefined>,
+  server: Blueprint['server'],
+): { lines: string[]; left: string[] } {
   const lines: string[] = []
   const left: string[] = []
   for (const setting of SETTINGS) {
     const name = namesOf(setting).find((each) => values.get(each) !== undefined)
     if (name === undefined) continue
     const value = values.get(name)!
-    if (value === (setting.defaultValue ?? '') && !ALWAYS.includes(setting.name) && !(server === 'valkey' && OTHER_IN_VALKEY.test(name))) continue
+    if (
+      value === (setting.defaultValue ?? '') &&
+      !ALWAYS.includes(setting.name) &&
+      !(server === 'valkey' && OTHER_IN_VALKEY.test(name))
+    )
+      continue
     if (LEFT.test(setting.name) || electsStaleReplica(setting.name, value) || !PLAIN_VALUE.test(value)) left.push(name)
     else lines.push(...wordsOf(setting, value).map((words) => `${name} ${words}`))
   }

@@ -20,10 +20,18 @@ export const DOCKER_GATEWAY = '172.30.0.1'
 
 /** @throws DeployRefusal */
 export function deploymentOf(format: DeployFormat, blueprint: Blueprint, layout: Layout): Deployment {
-  if (!/^[a-z]([a-z0-9-]{0,38}[a-z0-9])?$/.test(layout.name)) throw new DeployRefusal('The name may have up to 40 lower-case letters, digits and hyphens, and must begin with a letter.')
+  if (!/^[a-z]([a-z0-9-]{0,38}[a-z0-9])?$/.test(layout.name))
+    throw new DeployRefusal(
+      'The name may have up to 40 lower-case letters, digits and hyphens, and must begin with a letter.',
+    )
   const isScheduled = format === 'kubernetes'
-  const hosts = hostsOf((isScheduled ? undefined : layout.host) ?? (format === 'compose' ? DOCKER_GATEWAY : '127.0.0.1'))
-  if (format === 'compose' && hosts.some(isLoopbackIp)) throw new DeployRefusal('Inside a container, a loopback address is the container itself. Give an address of the machine, or none.')
+  const hosts = hostsOf(
+    (isScheduled ? undefined : layout.host) ?? (format === 'compose' ? DOCKER_GATEWAY : '127.0.0.1'),
+  )
+  if (format === 'compose' && hosts.some(isLoopbackIp))
+    throw new DeployRefusal(
+      'Inside a container, a loopback address is the container itself. Give an address of the machine, or none.',
+    )
   const nodes = placeNodes(blueprint.shards, hosts, layout.firstPort)
   const isLocalTrial = format === 'redis-conf' && hosts.every(isLoopbackIp) && !blueprint.needsPassword
   const isPersistent = layout.withoutPersistence !== true
@@ -36,8 +44,17 @@ export function deploymentOf(format: DeployFormat, blueprint: Blueprint, layout:
     ...(isScheduled ? [] : placementWarnings(nodes, hosts)),
   ]
   return {
-    ...blueprint, ...programOf(blueprint, isScheduled || format === 'compose' ? layout.image : undefined), layout, isPersistent, hosts, nodes, warnings,
-    settings: [...withPersistence(blueprint.settings, isPersistent), ...replicationSettings(isScheduled || hosts.length > 1)],
+    ...blueprint,
+    ...programOf(blueprint, isScheduled || format === 'compose' ? layout.image : undefined),
+    layout,
+    isPersistent,
+    hosts,
+    nodes,
+    warnings,
+    settings: [
+      ...withPersistence(blueprint.settings, isPersistent),
+      ...replicationSettings(isScheduled || hosts.length > 1),
+    ],
     needsPassword: !isLocalTrial && layout.withoutPassword !== true,
     tls: blueprint.tls ?? (layout.withTls === true ? { authClients: 'no' } : undefined),
   }
@@ -54,22 +71,39 @@ function shapeWarnings({ shards, settings }: Blueprint): ExportWarning[] {
 }
 
 function programOf({ server, version }: Blueprint, image: string | undefined): Pick<Deployment, 'server' | 'image'> {
-  if (image === undefined) return { server, image: server === 'valkey' ? `valkey/valkey:${version}` : `redis:${version}` }
-  if (!/^[a-z0-9][\w./:@-]{0,254}$/i.test(image)) throw new DeployRefusal('The image must be a name such as redis:7.4.7 or registry.example.com/valkey:9.0.3.')
+  if (image === undefined)
+    return { server, image: server === 'valkey' ? `valkey/valkey:${version}` : `redis:${version}` }
+  if (!/^[a-z0-9][\w./:@-]{0,254}$/i.test(image))
+    throw new DeployRefusal('The image must be a name such as redis:7.4.7 or registry.example.com/valkey:9.0.3.')
   const named = /redis|valkey/.exec(image.split('/').at(-1)!)?.[0]
   return { server: named === 'redis' || named === 'valkey' ? named : server, image }
 }
 
 function withPersistence(settings: readonly string[], isPersistent: boolean): readonly string[] {
   // Without the last line, a replica would keep the snapshot of its first sync, and load those old keys at its next start.
-  if (!isPersistent) return [...settings.filter((line) => !/^(appendonly|appendfsync|save) /.test(line)), 'appendonly no', 'save ""', 'rdb-del-sync-files yes']
-  return settings.includes('appendonly yes') ? settings : [...settings.filter((line) => !line.startsWith('appendonly ')), 'appendonly yes']
+  if (!isPersistent)
+    return [
+      ...settings.filter((line) => !/^(appendonly|appendfsync|save) /.test(line)),
+      'appendonly no',
+      'save ""',
+      'rdb-del-sync-files yes',
+    ]
+  return settings.includes('appendonly yes')
+    ? settings
+    : [...settings.filter((line) => !line.startsWith('appendonly ')), 'appendonly yes']
 }
 
 function replicationSettings(isSpread: boolean): string[] {
   return [
-    '# start-node.sh holds full syncs back until the node has its place, which works only for diskless ones.', 'repl-diskless-sync yes',
-    '# Nodes restart one at a time, so there is no second replica to wait for.', 'repl-diskless-sync-delay 0',
-    ...(isSpread ? ['# A replica that moved to another shard could share a machine with its new primary.', 'cluster-allow-replica-migration no'] : []),
+    '# start-node.sh holds full syncs back until the node has its place, which works only for diskless ones.',
+    'repl-diskless-sync yes',
+    '# Nodes restart one at a time, so there is no second replica to wait for.',
+    'repl-diskless-sync-delay 0',
+    ...(isSpread
+      ? [
+          '# A replica that moved to another shard could share a machine with its new primary.',
+          'cluster-allow-replica-migration no',
+        ]
+      : []),
   ]
 }

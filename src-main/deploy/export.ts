@@ -11,7 +11,12 @@ import { redisConfFiles } from './formats/redis-conf.ts'
 import { systemdFiles } from './formats/systemd.ts'
 import { withChecksum } from './review/export-checksum.ts'
 
-export const FORMATS: Readonly<Record<DeployFormat, (deployment: Deployment) => ExportedFile[]>> = { 'compose': composeFiles, 'redis-conf': redisConfFiles, 'systemd': systemdFiles, 'kubernetes': kubernetesFiles }
+export const FORMATS: Readonly<Record<DeployFormat, (deployment: Deployment) => ExportedFile[]>> = {
+  compose: composeFiles,
+  'redis-conf': redisConfFiles,
+  systemd: systemdFiles,
+  kubernetes: kubernetesFiles,
+}
 export const DEFAULT_LAYOUT: Layout = { name: 'redis-cluster', firstPort: 7000, host: undefined }
 
 /** The files that deploy a cluster. Nothing is written. @throws DeployRefusal */
@@ -22,7 +27,10 @@ export function exportFiles(format: DeployFormat, blueprint: Blueprint, layout: 
 /** Writes the files into a folder. If any of them is there already, nothing is written: it may have been edited. @throws DeployRefusal */
 export function writeFiles(folder: string, files: readonly DeployFile[]): void {
   const there = files.find(({ path }) => existsSync(join(folder, path)))
-  if (there !== undefined) throw new DeployRefusal(`${join(folder, there.path)} exists already, so nothing was written. Choose another folder.`)
+  if (there !== undefined)
+    throw new DeployRefusal(
+      `${join(folder, there.path)} exists already, so nothing was written. Choose another folder.`,
+    )
   try {
     for (const { path, text, isExecutable } of files) {
       mkdirSync(dirname(join(folder, path)), { recursive: true })

@@ -22,16 +22,21 @@ export function isLoopbackIp(host: string): boolean {
 /** The addresses in a list that the user typed. @throws DeployRefusal */
 export function hostsOf(typed: string): string[] {
   const hosts = asciiTrim(typed).split(/[ \t,，]+/)
-  if (hosts.some((host) => !isIPv4(host) || host === '0.0.0.0')) throw new DeployRefusal('The address must be one IPv4 address for each machine, such as 192.168.1.20 or 10.0.0.1,10.0.0.2,10.0.0.3.')
+  if (hosts.some((host) => !isIPv4(host) || host === '0.0.0.0'))
+    throw new DeployRefusal(
+      'The address must be one IPv4 address for each machine, such as 192.168.1.20 or 10.0.0.1,10.0.0.2,10.0.0.3.',
+    )
   if (new Set(hosts).size < hosts.length) throw new DeployRefusal('An address is given twice.')
-  if (new Set(hosts.map(isLoopbackIp)).size > 1) throw new DeployRefusal('Other machines cannot reach a loopback address. Give an address of each machine.')
+  if (new Set(hosts.map(isLoopbackIp)).size > 1)
+    throw new DeployRefusal('Other machines cannot reach a loopback address. Give an address of each machine.')
   return hosts
 }
 
 /** The primaries, then their replicas, on ports in a row. With several machines, no two nodes of a shard share one. @throws DeployRefusal */
 export function placeNodes(shards: Blueprint['shards'], hosts: readonly string[], firstPort: number): PlannedNode[] {
   const largestShard = 1 + greatest(shards.map(({ replicaCount }) => replicaCount))
-  if (hosts.length > 1 && hosts.length < largestShard) throw new DeployRefusal(`A shard has ${largestShard} nodes, so keeping them apart takes ${largestShard} machines.`)
+  if (hosts.length > 1 && hosts.length < largestShard)
+    throw new DeployRefusal(`A shard has ${largestShard} nodes, so keeping them apart takes ${largestShard} machines.`)
   const nodes: PlannedNode[] = []
   const loads = new Map(hosts.map((host) => [host, 0]))
   const add = (candidates: readonly string[], slotRanges: SlotRanges, primaryIndex: number | undefined): string => {
@@ -49,7 +54,10 @@ export function placeNodes(shards: Blueprint['shards'], hosts: readonly string[]
   })
   if (nodes.length < hosts.length) throw new DeployRefusal(`There are more machines than the ${nodes.length} nodes.`)
   const lastPort = 65535 - BUS_OFFSET
-  if (nodes.at(-1)!.port > lastPort) throw new DeployRefusal(`Ports must stay at or below ${lastPort}, because each node's bus takes the port ${BUS_OFFSET} above.`)
+  if (nodes.at(-1)!.port > lastPort)
+    throw new DeployRefusal(
+      `Ports must stay at or below ${lastPort}, because each node's bus takes the port ${BUS_OFFSET} above.`,
+    )
   return nodes
 }
 

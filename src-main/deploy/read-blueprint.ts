@@ -13,7 +13,26 @@ import { warnIf } from './warnings.ts'
 const ASK_TIMEOUT_MS = 10_000
 const ASKED = [...SETTING_NAMES, 'port', 'tls-port', 'tls-auth-clients']
 /** The commands that operators usually disable. CONFIG GET does not show rename-command. */
-const GUARDED_COMMANDS = ['FLUSHALL', 'FLUSHDB', 'KEYS', 'CONFIG', 'DEBUG', 'SHUTDOWN', 'SAVE', 'BGSAVE', 'BGREWRITEAOF', 'MONITOR', 'EVAL', 'SCRIPT', 'MODULE', 'REPLICAOF', 'SLAVEOF', 'MIGRATE', 'DEL', 'RENAME']
+const GUARDED_COMMANDS = [
+  'FLUSHALL',
+  'FLUSHDB',
+  'KEYS',
+  'CONFIG',
+  'DEBUG',
+  'SHUTDOWN',
+  'SAVE',
+  'BGSAVE',
+  'BGREWRITEAOF',
+  'MONITOR',
+  'EVAL',
+  'SCRIPT',
+  'MODULE',
+  'REPLICAOF',
+  'SLAVEOF',
+  'MIGRATE',
+  'DEL',
+  'RENAME',
+]
 /** These are compiled into the server. */
 const BUILT_IN_MODULES = new Set(['lua', 'vectorset'])
 
@@ -21,8 +40,20 @@ const BUILT_IN_MODULES = new Set(['lua', 'vectorset'])
 export async function readBlueprint(options: NodeConnectionOptions): Promise<Blueprint> {
   const connection = await NodeConnection.open({ ...options, commandTimeoutMs: ASK_TIMEOUT_MS })
   try {
-    const [nodes, hello, server, memory, modules, commands, ...replies] = await connection.pipeline([['CLUSTER', 'NODES'], ['HELLO'], ['INFO', 'server'], ['INFO', 'memory'], ['INFO', 'modules'], ['COMMAND', 'INFO', ...GUARDED_COMMANDS], ...ASKED.map((name) => ['CONFIG', 'GET', name])])
-    if (nodes!.type === 'error') throw failureOfReply(nodes!.message, options.address) ?? new ConnectFailure('refused', options.address, nodes!.message)
+    const [nodes, hello, server, memory, modules, commands, ...replies] = await connection.pipeline([
+      ['CLUSTER', 'NODES'],
+      ['HELLO'],
+      ['INFO', 'server'],
+      ['INFO', 'memory'],
+      ['INFO', 'modules'],
+      ['COMMAND', 'INFO', ...GUARDED_COMMANDS],
+      ...ASKED.map((name) => ['CONFIG', 'GET', name]),
+    ])
+    if (nodes!.type === 'error')
+      throw (
+        failureOfReply(nodes!.message, options.address) ??
+        new ConnectFailure('refused', options.address, nodes!.message)
+      )
     const config = new Map(ASKED.map((name, at) => [name, replyBytes(fieldMap(replies[at]).get(name))]))
     const info = parseInfoFields(replyBytes(server) ?? '')
     const program = programOf(server!.type === 'error' ? versionFields(hello) : info)
@@ -31,19 +62,33 @@ export async function readBlueprint(options: NodeConnectionOptions): Promise<Blu
     const hasTls = options.path?.speaksTls === true || Number(config.get('tls-port')) > 0
     const lines = parseClusterNodes(replyBytes(nodes) ?? '')
     const shards = checkedShards(shardsOf(lines))
-    const renamed = GUARDED_COMMANDS.filter((_, at) => commands!.type === 'array' && commands!.items[at]?.type === 'nil')
-    const failed = lines.filter(({ role, slotRanges, flags }) => role === 'primary' && slotRanges.length === 0 && (flags.has('fail') || flags.has('fail?')) && !flags.has('noaddr'))
+    const renamed = GUARDED_COMMANDS.filter(
+      (_, at) => commands!.type === 'array' && commands!.items[at]?.type === 'nil',
+    )
+    const failed = lines.filter(
+      ({ role, slotRanges, flags }) =>
+        role === 'primary' &&
+        slotRanges.length === 0 &&
+        (flags.has('fail') || flags.has('fail?')) &&
+        !flags.has('noaddr'),
+    )
     return {
       ...program,
       shards,
       // Hosted servers often don't allow CONFIG.
       settings: settings.length > 0 ? settings : DEFAULT_SETTINGS,
       needsPassword: (options.credentials?.password ?? '') !== '',
-      tls: hasTls ? { authClients: /^(no|optional)$/.exec(config.get('tls-auth-clients') ?? '')?.[0] ?? 'yes' } : undefined,
+      tls: hasTls
+        ? { authClients: /^(no|optional)$/.exec(config.get('tls-auth-clients') ?? '')?.[0] ?? 'yes' }
+        : undefined,
       ...(await readMemory(options, lines, usedBytesOf(memory))),
       warnings: [
         ...program.warnings,
-        ...warnIf([server, memory, modules].some((reply) => reply!.type === 'error'), 'info-unread', `${program.server} ${program.version}`),
+        ...warnIf(
+          [server, memory, modules].some((reply) => reply!.type === 'error'),
+          'info-unread',
+          `${program.server} ${program.version}`,
+        ),
         ...warnIf(settings.length === 0, 'settings-unread'),
         ...warnIf(left.length > 0, 'settings-left', left.join(', ')),
         ...warnIf(renamed.length > 0, 'commands-renamed', renamed.join(', ')),
@@ -58,14 +103,23 @@ export async function readBlueprint(options: NodeConnectionOptions): Promise<Blu
 }
 
 /** @param ownBytes what the node that gave the lines uses */
-async function readMemory(options: NodeConnectionOptions, lines: readonly ClusterNodeLine[], ownBytes: number | undefined): Promise<Pick<Blueprint, 'usedBytes' | 'unmeasured'>> {
+async function readMemory(
+  options: NodeConnectionOptions,
+  lines: readonly ClusterNodeLine[],
+  ownBytes: number | undefined,
+): Promise<Pick<Blueprint, 'usedBytes' | 'unmeasured'>> {
   const others = lines.filter(({ slotRanges, flags }) => slotRanges.length > 0 && !flags.has('myself'))
-  const answers = await Promise.allSettled(others.map(async ({ address }) => {
-    const connection = await NodeConnection.open({ ...options, address, commandTimeoutMs: ASK_TIMEOUT_MS })
-    return usedBytesOf((await connection.pipeline([['INFO', 'memory']]).finally(() => connection.close()))[0])
-  }))
+  const answers = await Promise.allSettled(
+    others.map(async ({ address }) => {
+      const connection = await NodeConnection.open({ ...options, address, commandTimeoutMs: ASK_TIMEOUT_MS })
+      return usedBytesOf((await connection.pipeline([['INFO', 'memory']]).finally(() => connection.close()))[0])
+    }),
+  )
   const sizes = answers.map((answer) => (answer.status === 'fulfilled' ? answer.value : undefined))
-  return { usedBytes: greatest([ownBytes, ...sizes].map((bytes) => bytes ?? 0)), unmeasured: others.filter((_, at) => sizes[at] === undefined).map(addressText) }
+  return {
+    usedBytes: greatest([ownBytes, ...sizes].map((bytes) => bytes ?? 0)),
+    unmeasured: others.filter((_, at) => sizes[at] === undefined).map(addressText),
+  }
 }
 
 function usedBytesOf(info: RespValue | undefined): number | undefined {
@@ -80,23 +134,41 @@ function addressText({ address }: ClusterNodeLine): string {
 
 /** The cluster that a saved plan of `trib create` would make. @throws DeployRefusal */
 export function blueprintOfPlan({ kind, nodes, steps }: OperationPlan): Blueprint {
-  if (kind !== 'create') throw new DeployRefusal('Only a plan of `trib create` describes a whole cluster. Carry this one out, and export the cluster then.')
-  const shards = steps.flatMap((step) => (step.do === 'add-slots' ? [step] : [])).map(({ nodeId, ranges }) => ({
-    slotRanges: ranges,
-    replicaCount: steps.filter((step) => step.do === 'replicate' && step.primaryId === nodeId && nodes.some((node) => node.nodeId === step.nodeId)).length,
-  }))
+  if (kind !== 'create')
+    throw new DeployRefusal(
+      'Only a plan of `trib create` describes a whole cluster. Carry this one out, and export the cluster then.',
+    )
+  const shards = steps
+    .flatMap((step) => (step.do === 'add-slots' ? [step] : []))
+    .map(({ nodeId, ranges }) => ({
+      slotRanges: ranges,
+      replicaCount: steps.filter(
+        (step) =>
+          step.do === 'replicate' && step.primaryId === nodeId && nodes.some((node) => node.nodeId === step.nodeId),
+      ).length,
+    }))
   return { ...plannedBlueprint(1, 0), shards: checkedShards(shards) }
 }
 
 function shardsOf(lines: readonly ClusterNodeLine[]): Blueprint['shards'] {
-  const primaries = lines.filter(({ role, slotRanges }) => role === 'primary' && slotRanges.length > 0).sort((a, b) => a.slotRanges[0]![0] - b.slotRanges[0]![0])
-  return primaries.map(({ nodeId, slotRanges }) => ({ slotRanges, replicaCount: lines.filter(({ primaryId, flags }) => primaryId === nodeId && !flags.has('noaddr')).length }))
+  const primaries = lines
+    .filter(({ role, slotRanges }) => role === 'primary' && slotRanges.length > 0)
+    .sort((a, b) => a.slotRanges[0]![0] - b.slotRanges[0]![0])
+  return primaries.map(({ nodeId, slotRanges }) => ({
+    slotRanges,
+    replicaCount: lines.filter(({ primaryId, flags }) => primaryId === nodeId && !flags.has('noaddr')).length,
+  }))
 }
 
 function checkedShards(shards: Blueprint['shards']): Blueprint['shards'] {
   const ranges = shards.flatMap(({ slotRanges }) => slotRanges)
-  const isSound = ranges.every((range) => Array.isArray(range) && range.every(Number.isInteger)) && ranges.toSorted((a, b) => a[0] - b[0]).every(([first], at, sorted) => first === (sorted[at - 1]?.[1] ?? -1) + 1)
-  if (!isSound || countSlots(ranges) !== SLOT_COUNT) throw new DeployRefusal(`Not each of the ${SLOT_COUNT} slots has exactly one owner, so a copy would not work either. Run \`trib check\`.`)
+  const isSound =
+    ranges.every((range) => Array.isArray(range) && range.every(Number.isInteger)) &&
+    ranges.toSorted((a, b) => a[0] - b[0]).every(([first], at, sorted) => first === (sorted[at - 1]?.[1] ?? -1) + 1)
+  if (!isSound || countSlots(ranges) !== SLOT_COUNT)
+    throw new DeployRefusal(
+      `Not each of the ${SLOT_COUNT} slots has exactly one owner, so a copy would not work either. Run \`trib check\`.`,
+    )
   return shards
 }
 
@@ -112,9 +184,15 @@ function programOf(info: ReadonlyMap<string, string>): Pick<Blueprint, 'server' 
   const isBefore = (other: string): boolean => version.localeCompare(other, 'en', { numeric: true }) < 0
   // Built-in nodes state an early 7.2, whose image lacks security fixes.
   const isEarlyPatch = server === 'redis' && !isBefore('7.2.0') && isBefore(DEFAULT_VERSION)
-  return { server, version: isEarlyPatch || isBefore('6.2.0') ? DEFAULT_VERSION : version, warnings: warnIf(isBefore('6.2.0'), 'old-server', version) }
+  return {
+    server,
+    version: isEarlyPatch || isBefore('6.2.0') ? DEFAULT_VERSION : version,
+    warnings: warnIf(isBefore('6.2.0'), 'old-server', version),
+  }
 }
 
 function modulesOf(info: string): string[] {
-  return [...info.matchAll(/^module:name=([\w.-]{1,60}),/gm)].map(([, name]) => name!).filter((name) => !BUILT_IN_MODULES.has(name))
+  return [...info.matchAll(/^module:name=([\w.-]{1,60}),/gm)]
+    .map(([, name]) => name!)
+    .filter((name) => !BUILT_IN_MODULES.has(name))
 }

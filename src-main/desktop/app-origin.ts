@@ -6,7 +6,13 @@ export const APP_PAGE = `${APP_ORIGIN}/`
 /** Whether a URL belongs to our own page. Decides which navigations and which senders are allowed. */
 export function isOwnUrl(url: string): boolean {
   const parsed = URL.parse(url)
-  return parsed !== null && parsed.protocol === `${APP_SCHEME}:` && parsed.host === 'slotscope' && parsed.username === '' && parsed.port === ''
+  return (
+    parsed !== null &&
+    parsed.protocol === `${APP_SCHEME}:` &&
+    parsed.host === 'slotscope' &&
+    parsed.username === '' &&
+    parsed.port === ''
+  )
 }
 
 /** The sender of a bridge call. Electron's WebFrameMain has this shape. */
@@ -29,5 +35,10 @@ const DOCUMENTATION_HOSTS: ReadonlySet<string> = new Set(['redis.io', 'valkey.io
 
 export function mayOpenExternally(url: string): boolean {
   const parsed = URL.parse(url)
-  return parsed !== null && parsed.protocol === 'https:' && parsed.username === '' && DOCUMENTATION_HOSTS.has(parsed.hostname)
+  return (
+    parsed !== null &&
+    parsed.protocol === 'https:' &&
+    parsed.username === '' &&
+    DOCUMENTATION_HOSTS.has(parsed.hostname)
+  )
 }

@@ -26,9 +26,29 @@ export function openApp(services: Services, log: (line: string) => void): Deskto
     tray.hide()
     windows.show()
   }
-  const tray = new TrayEntry({ open, quit: () => void (services.underWay().changes.length === 0 ? ending.stop() : app.quit()) })
-  const ending = new Ending({ services, words, log, openWindows: () => windows.count, remember: () => windows.remember(), keepRunning: () => tray.show(words(), services.underWay().sandboxes.map(({ name }) => name)) })
-  const windows = new AppWindows({ services, words, log, mayClose: (window, changes) => ending.mayClose(window, changes), onLanguage: speak })
+  const tray = new TrayEntry({
+    open,
+    quit: () => void (services.underWay().changes.length === 0 ? ending.stop() : app.quit()),
+  })
+  const ending = new Ending({
+    services,
+    words,
+    log,
+    openWindows: () => windows.count,
+    remember: () => windows.remember(),
+    keepRunning: () =>
+      tray.show(
+        words(),
+        services.underWay().sandboxes.map(({ name }) => name),
+      ),
+  })
+  const windows = new AppWindows({
+    services,
+    words,
+    log,
+    mayClose: (window, changes) => ending.mayClose(window, changes),
+    onLanguage: speak,
+  })
   const request = (wanted: AppRequest): void => {
     open()
     windows.request(wanted)
@@ -42,7 +62,11 @@ export function openApp(services: Services, log: (line: string) => void): Deskto
 
   function installMenu(): void {
     const actions = { newWindow: () => void windows.open(), request, openInBrowser }
-    Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(words(), actions, { isMac: process.platform === 'darwin', isPackaged: app.isPackaged })))
+    Menu.setApplicationMenu(
+      Menu.buildFromTemplate(
+        menuTemplate(words(), actions, { isMac: process.platform === 'darwin', isPackaged: app.isPackaged }),
+      ),
+    )
   }
 
   installMenu()

@@ -55,7 +55,9 @@ export class Ending {
     if (this.#isEnding) return
     this.#state = 'stopping'
     this.#options.remember()
-    await this.#options.services.close().catch((failure: unknown) => this.#options.log(`could not stop cleanly: ${String(failure)}`))
+    await this.#options.services
+      .close()
+      .catch((failure: unknown) => this.#options.log(`could not stop cleanly: ${String(failure)}`))
     this.#state = 'stopped'
     // Chromium writes down what pages have stored some seconds later, and would not come to it.
     session.defaultSession.flushStorageData()

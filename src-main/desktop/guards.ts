@@ -11,8 +11,12 @@ const ALLOWED: readonly string[] = ['clipboard-sanitized-write', 'notifications'
  */
 export function limitPermissions(): void {
   const { defaultSession } = session
-  defaultSession.setPermissionRequestHandler((_contents, permission, decide, { requestingUrl }) => decide(ALLOWED.includes(permission) && isOwnUrl(requestingUrl)))
-  defaultSession.setPermissionCheckHandler((_contents, permission, origin) => ALLOWED.includes(permission) && isOwnUrl(origin))
+  defaultSession.setPermissionRequestHandler((_contents, permission, decide, { requestingUrl }) =>
+    decide(ALLOWED.includes(permission) && isOwnUrl(requestingUrl)),
+  )
+  defaultSession.setPermissionCheckHandler(
+    (_contents, permission, origin) => ALLOWED.includes(permission) && isOwnUrl(origin),
+  )
   defaultSession.setDevicePermissionHandler(() => false)
 }
 

@@ -10,7 +10,12 @@ const MOST_FILE_BYTES = 4_000_000
 
 /** What the arguments of a start ask for: addresses to connect to, and files with saved connections. Other arguments are Chromium's. */
 export function requestsIn(args: readonly string[], folder: string): AppRequest[] {
-  return args.flatMap((arg) => addressRequest(arg) ?? (/\.(slotscope|json)$/.test(arg) ? fileRequest(isAbsolute(arg) ? arg : join(folder, arg)) : undefined) ?? [])
+  return args.flatMap(
+    (arg) =>
+      addressRequest(arg) ??
+      (/\.(slotscope|json)$/.test(arg) ? fileRequest(isAbsolute(arg) ? arg : join(folder, arg)) : undefined) ??
+      [],
+  )
 }
 
 /** Any website can hold such a link, so the page asks before it connects. */

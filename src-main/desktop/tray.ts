@@ -14,15 +14,19 @@ export class TrayEntry {
   show(words: DesktopWords, sandboxNames: readonly string[]): void {
     const { open, quit } = this.#actions
     this.hide()
-    const tray = (this.#tray = new Tray(nativeImage.createFromPath(join(import.meta.dirname, '..', 'renderer', 'tray.png'))))
+    const tray = (this.#tray = new Tray(
+      nativeImage.createFromPath(join(import.meta.dirname, '..', 'renderer', 'tray.png')),
+    ))
     tray.setToolTip('Slotscope')
     tray.on('click', open)
-    tray.setContextMenu(Menu.buildFromTemplate([
-      { label: words.openWindow, click: open },
-      { label: words.runs(sandboxNames.join(', ')), enabled: false },
-      { type: 'separator' },
-      { label: words.quitAndStop, click: quit },
-    ]))
+    tray.setContextMenu(
+      Menu.buildFromTemplate([
+        { label: words.openWindow, click: open },
+        { label: words.runs(sandboxNames.join(', ')), enabled: false },
+        { type: 'separator' },
+        { label: words.quitAndStop, click: quit },
+      ]),
+    )
   }
 
   hide(): void {

@@ -42,7 +42,11 @@ export function onScreen(state: WindowState, screens: readonly Required<WindowBo
   if (x === undefined || y === undefined) return state
   const grip = 100
   const isSeen = screens.some(
-    (screen) => x + state.width > (screen.x ?? 0) + grip && x < (screen.x ?? 0) + screen.width - grip && y >= (screen.y ?? 0) && y < (screen.y ?? 0) + screen.height - grip,
+    (screen) =>
+      x + state.width > (screen.x ?? 0) + grip &&
+      x < (screen.x ?? 0) + screen.width - grip &&
+      y >= (screen.y ?? 0) &&
+      y < (screen.y ?? 0) + screen.height - grip,
   )
   return isSeen ? state : { ...state, x: undefined, y: undefined }
 }

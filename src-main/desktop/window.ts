@@ -11,7 +11,10 @@ export function openWindow(log: (line: string) => void): BrowserWindow {
   const statePath = join(app.getPath('userData'), 'window.json')
   const front = BrowserWindow.getFocusedWindow()
   const wanted = front === null ? readWindowState(statePath) : besideOf(front.getNormalBounds())
-  const state = onScreen(wanted, screen.getAllDisplays().map((display) => display.workArea))
+  const state = onScreen(
+    wanted,
+    screen.getAllDisplays().map((display) => display.workArea),
+  )
   const { x, y, width, height } = state
   const window = new BrowserWindow({
     ...(x === undefined || y === undefined ? {} : { x, y }),
@@ -32,7 +35,13 @@ export function openWindow(log: (line: string) => void): BrowserWindow {
     },
   })
   showWhenPainted(window, state)
-  window.on('close', () => writeWindowState(statePath, { ...window.getNormalBounds(), isMaximized: window.isMaximized(), isFullScreen: window.isFullScreen() }, log))
+  window.on('close', () =>
+    writeWindowState(
+      statePath,
+      { ...window.getNormalBounds(), isMaximized: window.isMaximized(), isFullScreen: window.isFullScreen() },
+      log,
+    ),
+  )
   window.loadURL(APP_PAGE).catch((failure: unknown) => log(`the page did not load: ${String(failure)}`))
   return window
 }

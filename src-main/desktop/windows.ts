@@ -48,12 +48,17 @@ export class AppWindows {
     const window = openWindow(log)
     const link: PageLink = { request: undefined }
     this.#links.set(window, link)
-    const bridge = serveIpc<IpcMainEvent | IpcMainInvokeEvent>(services, window.webContents, ({ senderFrame }) => isTrustedFrame(senderFrame), (language) => {
-      link.request = (request) => bridge.emit('app.request', request)
-      onLanguage(language)
-      for (const request of this.#requests) link.request(request)
-      this.#requests = []
-    })
+    const bridge = serveIpc<IpcMainEvent | IpcMainInvokeEvent>(
+      services,
+      window.webContents,
+      ({ senderFrame }) => isTrustedFrame(senderFrame),
+      (language) => {
+        link.request = (request) => bridge.emit('app.request', request)
+        onLanguage(language)
+        for (const request of this.#requests) link.request(request)
+        this.#requests = []
+      },
+    )
     window.on('close', (event) => {
       if (!mayClose(window, bridge.changes())) event.preventDefault()
     })
@@ -104,7 +109,10 @@ export class AppWindows {
       const isFirst = performance.now() - crashedAtMs > CRASHES_APART_MS
       crashedAtMs = performance.now()
       if (isFirst) webContents.reload()
-      else void ask(crashQuestion(words()), window).then((answer) => answer === 'reload' && !window.isDestroyed() && webContents.reload())
+      else
+        void ask(crashQuestion(words()), window).then(
+          (answer) => answer === 'reload' && !window.isDestroyed() && webContents.reload(),
+        )
     })
     let isAsking = false
     window.on('unresponsive', () => {

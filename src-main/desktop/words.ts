@@ -46,8 +46,10 @@ const en = {
   closeQuestion: 'Close this window?',
   stops: (names: string) => `These sandboxes stop: ${names}. Their data is kept, so you can start them again.`,
   stopsForGood: (names: string) => `These sandboxes stop, and their data is lost: ${names}.`,
-  interrupts: (cluster: string, kind: string) => `${cluster} is being changed (${kind}). That stops at its next safe point; “trib resume” goes on with it.`,
-  stopsBulk: (cluster: string, kind: string) => `Bulk work on the keys of ${cluster} (${kind}) stops half done, and its report is lost.`,
+  interrupts: (cluster: string, kind: string) =>
+    `${cluster} is being changed (${kind}). That stops at its next safe point; “trib resume” goes on with it.`,
+  stopsBulk: (cluster: string, kind: string) =>
+    `Bulk work on the keys of ${cluster} (${kind}) stops half done, and its report is lost.`,
   keepRunning: 'Keep Running',
   runs: (names: string) => `Running: ${names}`,
   openWindow: 'Open Slotscope',

@@ -76,7 +76,10 @@ export interface WriteLossReport {
   readonly stretchMs: number
   readonly stretches: readonly WriteStretch[]
   /** What happened when, in milliseconds after the fault. */
-  readonly moments: readonly { readonly what: 'slowed' | 'fault' | 'refusing' | 'promoted' | 'healed'; readonly atMs: number }[]
+  readonly moments: readonly {
+    readonly what: 'slowed' | 'fault' | 'refusing' | 'promoted' | 'healed'
+    readonly atMs: number
+  }[]
   /** On all shards. */
   readonly acknowledged: number
   readonly failed: number
@@ -89,7 +92,12 @@ export interface WriteLossOutcome {
   /** Failed for the writer, but there in the end. */
   readonly failedButKept: number
   /** The windows that the fault opened, also those without a loss, and `unexplained` if a loss fits none. */
-  readonly windows: readonly { readonly window: LossWindow; readonly fromMs: number; readonly toMs: number; readonly lost: number }[]
+  readonly windows: readonly {
+    readonly window: LossWindow
+    readonly fromMs: number
+    readonly toMs: number
+    readonly lost: number
+  }[]
   /** The first and the last few of each window. */
   readonly examples: readonly LostWrite[]
 }
@@ -114,7 +122,11 @@ export type ReshardingPhase = 'before' | 'moving' | 'after'
 
 export interface ReshardingReport {
   readonly stretchMs: number
-  readonly stretches: readonly (ClientFigures & { readonly fromMs: number; readonly phase: ReshardingPhase; readonly slotsMoved: number })[]
+  readonly stretches: readonly (ClientFigures & {
+    readonly fromMs: number
+    readonly phase: ReshardingPhase
+    readonly slotsMoved: number
+  })[]
   readonly phases: Readonly<Partial<Record<ReshardingPhase, ClientFigures & { readonly durationMs: number }>>>
   readonly slotsMoved: number
   readonly slotCount: number
@@ -183,14 +195,26 @@ export interface DrillListing {
 
 /* Runs */
 
-export type RunSettings = { readonly engine: RunEngine } & (
+export type RunSettings = { readonly engine: RunEngine } &
   /** A guided drill waits at each fault and operation until the user has done it. Otherwise it does them itself. */
-  | { readonly kind: 'drill'; readonly yaml: string; readonly isGuided: boolean }
-  | { readonly kind: 'stopwatch'; readonly fault: 'kill' | 'pause' | 'cut'; readonly nodeTimeoutMs: number }
-  /** `waitReplicas`: a write only counts as acknowledged once WAIT has confirmed it for so many replicas. */
-  | { readonly kind: 'write-loss'; readonly fault: LossFault; readonly nodeTimeoutMs: number; readonly waitReplicas: number; readonly minReplicasToWrite: number }
-  | { readonly kind: 'resharding'; readonly slotCount: number; readonly keyCount: number; readonly habit: ClientHabit }
-)
+  (
+    | { readonly kind: 'drill'; readonly yaml: string; readonly isGuided: boolean }
+    | { readonly kind: 'stopwatch'; readonly fault: 'kill' | 'pause' | 'cut'; readonly nodeTimeoutMs: number }
+    /** `waitReplicas`: a write only counts as acknowledged once WAIT has confirmed it for so many replicas. */
+    | {
+        readonly kind: 'write-loss'
+        readonly fault: LossFault
+        readonly nodeTimeoutMs: number
+        readonly waitReplicas: number
+        readonly minReplicasToWrite: number
+      }
+    | {
+        readonly kind: 'resharding'
+        readonly slotCount: number
+        readonly keyCount: number
+        readonly habit: ClientHabit
+      }
+  )
 
 export type RunReport =
   | ({ readonly kind: 'drill' } & DrillReport)

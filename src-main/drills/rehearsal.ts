@@ -43,7 +43,13 @@ export class Rehearsal {
   get run(): Run {
     const report = this.#report
     const state = this.#ending ?? { status: report === undefined ? 'starting' : 'running', reason: undefined }
-    return { runId: this.runId, settings: this.#settings, ...state, sandboxId: this.#hasSandbox ? this.#sandbox?.sandboxId : undefined, report }
+    return {
+      runId: this.runId,
+      settings: this.#settings,
+      ...state,
+      sandboxId: this.#hasSandbox ? this.#sandbox?.sandboxId : undefined,
+      report,
+    }
   }
 
   get isOver(): boolean {
@@ -85,14 +91,20 @@ export class Rehearsal {
     const timer = setInterval(() => this.tell(), TELL_EVERY_MS)
     let stage: Stage | undefined
     try {
-      this.#sandbox = await this.#theatre.open({ ...play.cluster, engine: this.#settings.engine, name: `drill-${this.runId.slice(0, 6)}` })
+      this.#sandbox = await this.#theatre.open({
+        ...play.cluster,
+        engine: this.#settings.engine,
+        name: `drill-${this.runId.slice(0, 6)}`,
+      })
       this.#cancel.signal.throwIfAborted()
       stage = new Stage(this.#sandbox, play.cluster.nodeTimeoutMs, this.#cancel.signal)
       await play.perform(stage)
       this.#ending = { status: 'done', reason: undefined }
     } catch (failure) {
       const isCancelled = this.#cancel.signal.aborted || (this.#sandbox !== undefined && !this.#hasSandbox)
-      this.#ending = isCancelled ? { status: 'cancelled', reason: undefined } : { status: 'failed', reason: failure instanceof Error ? failure.message : String(failure) }
+      this.#ending = isCancelled
+        ? { status: 'cancelled', reason: undefined }
+        : { status: 'failed', reason: failure instanceof Error ? failure.message : String(failure) }
     }
     // Ends whatever the play has left running.
     this.#cancel.abort()

@@ -1,10 +1,27 @@
 import type { Fault } from '../sandbox/faults/fault-data.ts'
-import { type Check, type DrillReport, type Expectation, type Operation, type ReshardingReport, type RunReport, STOPWATCH_MARKS, type StopwatchReading, type WriteLossReport } from './drill-data.ts'
+import {
+  type Check,
+  type DrillReport,
+  type Expectation,
+  type Operation,
+  type ReshardingReport,
+  type RunReport,
+  STOPWATCH_MARKS,
+  type StopwatchReading,
+  type WriteLossReport,
+} from './drill-data.ts'
 
 /** What was measured, and the result. Runs of the same drill have the same names, whatever their ports, so they can stand side by side. */
 export type Row = readonly [name: string, value: string]
 
-const MARK_WORDS = { suspected: 'suspected (PFAIL)', failed: 'failed (FAIL)', asked: 'votes asked for', voted: 'votes of a majority', promoted: 'promoted', written: 'first write' } as const
+const MARK_WORDS = {
+  suspected: 'suspected (PFAIL)',
+  failed: 'failed (FAIL)',
+  asked: 'votes asked for',
+  voted: 'votes of a majority',
+  promoted: 'promoted',
+  written: 'first write',
+} as const
 const PHASE_WORDS = { before: 'before', moving: 'while moving', after: 'after' } as const
 
 export function rowsOf(report: RunReport): Row[] {
@@ -22,8 +39,15 @@ export function rowsOf(report: RunReport): Row[] {
 
 function drillRows({ steps, metCount, checkCount, stopwatches }: DrillReport): Row[] {
   return [
-    ...steps.flatMap(({ action, checks }, index) => checks.map((check, place): Row => [`${index + 1}.${place + 1} ${nameOf(action)}: ${expectationInWords(check.expectation)}`, resultOf(check)])),
-    ...stopwatches.flatMap((reading, index) => stopwatchRows(reading).map(([name, value]): Row => [`failover ${index + 1}: ${name}`, value])),
+    ...steps.flatMap(({ action, checks }, index) =>
+      checks.map((check, place): Row => [
+        `${index + 1}.${place + 1} ${nameOf(action)}: ${expectationInWords(check.expectation)}`,
+        resultOf(check),
+      ]),
+    ),
+    ...stopwatches.flatMap((reading, index) =>
+      stopwatchRows(reading).map(([name, value]): Row => [`failover ${index + 1}: ${name}`, value]),
+    ),
     ['score', `${metCount} of ${checkCount}`],
   ]
 }
@@ -49,10 +73,20 @@ function resultOf({ expectation, status, measured }: Check): string {
   return `${status === 'met' ? 'ok' : 'MISSED'}${amount}`
 }
 
-function stopwatchRows({ marksMs, predictedMs, votes, votesNeeded, withoutServiceMs, resolutionMs }: StopwatchReading): Row[] {
+function stopwatchRows({
+  marksMs,
+  predictedMs,
+  votes,
+  votesNeeded,
+  withoutServiceMs,
+  resolutionMs,
+}: StopwatchReading): Row[] {
   const inMs = (ms: number | undefined): string => (ms === undefined ? 'not seen' : `${ms} ms`)
   return [
-    ...STOPWATCH_MARKS.map((mark): Row => [MARK_WORDS[mark], `${inMs(marksMs[mark])} (expected ${predictedMs[mark].leastMs}-${predictedMs[mark].mostMs})`]),
+    ...STOPWATCH_MARKS.map((mark): Row => [
+      MARK_WORDS[mark],
+      `${inMs(marksMs[mark])} (expected ${predictedMs[mark].leastMs}-${predictedMs[mark].mostMs})`,
+    ]),
     ['votes', `${votes} (needed ${votesNeeded})`],
     ['without service', inMs(withoutServiceMs)],
     ['longest time between looks', inMs(resolutionMs)],
@@ -65,16 +99,25 @@ function writeLossRows({ acknowledged, failed, moments, outcome }: WriteLossRepo
     ['writes acknowledged', String(acknowledged)],
     ['writes failed', `${failed}${outcome === undefined ? '' : ` (${outcome.failedButKept} are there anyway)`}`],
     ['acknowledged and lost', String(outcome?.lost ?? 'unknown')],
-    ...(outcome?.windows ?? []).map(({ window, fromMs, toMs, lost }): Row => [`  ${window}`, `${lost} (${fromMs} to ${toMs} ms)`]),
+    ...(outcome?.windows ?? []).map(({ window, fromMs, toMs, lost }): Row => [
+      `  ${window}`,
+      `${lost} (${fromMs} to ${toMs} ms)`,
+    ]),
   ]
 }
 
 function reshardingRows({ phases, slotsMoved, errorKinds, wrongKeys }: ReshardingReport): Row[] {
   return [
-    ...Object.entries(phases).flatMap(([phase, { operations, durationMs, errors, moved, ask, p50Ms, p99Ms, mostMs }]): Row[] => {
-      const when = PHASE_WORDS[phase as keyof typeof PHASE_WORDS]
-      return [[`${when}: operations`, `${operations} in ${durationMs} ms`], [`${when}: MOVED, ASK, errors`, `${moved}, ${ask}, ${errors}`], [`${when}: median, p99, most`, `${p50Ms}, ${p99Ms}, ${mostMs} ms`]]
-    }),
+    ...Object.entries(phases).flatMap(
+      ([phase, { operations, durationMs, errors, moved, ask, p50Ms, p99Ms, mostMs }]): Row[] => {
+        const when = PHASE_WORDS[phase as keyof typeof PHASE_WORDS]
+        return [
+          [`${when}: operations`, `${operations} in ${durationMs} ms`],
+          [`${when}: MOVED, ASK, errors`, `${moved}, ${ask}, ${errors}`],
+          [`${when}: median, p99, most`, `${p50Ms}, ${p99Ms}, ${mostMs} ms`],
+        ]
+      },
+    ),
     ...Object.entries(errorKinds).map(([word, count]): Row => [`errors ${word}`, String(count)]),
     ['slots moved', String(slotsMoved)],
     ['keys with a wrong value', String(wrongKeys ?? 'unknown')],
@@ -84,6 +127,9 @@ function reshardingRows({ phases, slotsMoved, errorKinds, wrongKeys }: Reshardin
 /** One table of several runs: a row for each name, a column for each run. A name that only a later run has stands after the one before it there. */
 export function sideBySide(runs: readonly (readonly Row[])[]): string[][] {
   const names: string[] = []
-  for (const rows of runs) rows.forEach(([name], index) => names.includes(name) || names.splice(names.indexOf(rows[index - 1]?.[0] ?? '') + 1, 0, name))
+  for (const rows of runs)
+    rows.forEach(
+      ([name], index) => names.includes(name) || names.splice(names.indexOf(rows[index - 1]?.[0] ?? '') + 1, 0, name),
+    )
   return names.map((name) => [name, ...runs.map((rows) => rows.find(([each]) => each === name)?.[1] ?? '-')])
 }

@@ -37,7 +37,11 @@ export function currentSentinelOption(option: string): string {
 /** Why a node would refuse this line by itself; undefined if it takes it. */
 export function refusalOfLine(line: Bytes): string | undefined {
   try {
-    Config.parse(['-'], { readFile: () => '', stdin: () => line }, checkUserLine((config) => commandsOf(config).catalogue))
+    Config.parse(
+      ['-'],
+      { readFile: () => '', stdin: () => line },
+      checkUserLine((config) => commandsOf(config).catalogue),
+    )
     return undefined
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error
@@ -46,7 +50,9 @@ export function refusalOfLine(line: Bytes): string | undefined {
 }
 
 /** The first `sentinel` line that a sentinel would refuse, and why. Scripts that the lines name are taken to exist. */
-export function refusedSentinelLine<Line extends { readonly words: readonly Bytes[] }>(lines: readonly Line[]): { readonly line: Line; readonly reason: string } | undefined {
+export function refusedSentinelLine<Line extends { readonly words: readonly Bytes[] }>(
+  lines: readonly Line[],
+): { readonly line: Line; readonly reason: string } | undefined {
   try {
     openCore(lines, { port: 26379, requirepass: '' }, { isExecutable: () => true }, { nowMs: 0, random: NO_CHANCE })
     return undefined

@@ -37,7 +37,10 @@ async function saveLast(node: SavedNode, isForced: boolean): Promise<void> {
   try {
     await node.persistence.saveAndWait()
   } catch (error) {
-    node.log('warning', isForced ? 'Error trying to save the DB. Exit anyway.' : "Error trying to save the DB, can't exit.")
+    node.log(
+      'warning',
+      isForced ? 'Error trying to save the DB. Exit anyway.' : "Error trying to save the DB, can't exit.",
+    )
     if (!isForced) throw error
   }
 }

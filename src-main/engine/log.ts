@@ -10,7 +10,13 @@ export function isLogged(level: LogLevel, threshold: string): boolean {
 }
 
 /** A log line in Redis's format: `pid:role date mark message` (serverLogRaw). */
-export function logLine(opts: { pid: number; role: 'M' | 'S' | 'X'; atMs: number; level: LogLevel; message: string }): string {
+export function logLine(opts: {
+  pid: number
+  role: 'M' | 'S' | 'X'
+  atMs: number
+  level: LogLevel
+  message: string
+}): string {
   return `${opts.pid}:${opts.role} ${logDate(new Date(opts.atMs))} ${MARKS[opts.level]} ${opts.message}\n`
 }
 

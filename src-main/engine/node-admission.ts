@@ -6,14 +6,32 @@ export function admissionRulesOf(node: NodeServices): AdmissionRules {
   const { acl, appendOnlyFile, config, persistence, replication, scripting } = node
   return {
     config,
-    get asksForPassword() { return acl.asksForPassword },
-    get isReplica() { return replication.role === 'replica' },
-    get isLoading() { return node.isLoading },
-    get isLoadingAside() { return replication.isLoadingAside },
-    get isPrimaryLinkDown() { return replication.linkStatus === 'down' },
-    get aofWriteError() { return appendOnlyFile.writeError },
-    get isSaveFailing() { return persistence.stopsWrites },
-    get lacksGoodReplicas() { return replication.lacksGoodReplicas },
-    get busyRefusal() { return scripting.busy?.refusal },
+    get asksForPassword() {
+      return acl.asksForPassword
+    },
+    get isReplica() {
+      return replication.role === 'replica'
+    },
+    get isLoading() {
+      return node.isLoading
+    },
+    get isLoadingAside() {
+      return replication.isLoadingAside
+    },
+    get isPrimaryLinkDown() {
+      return replication.linkStatus === 'down'
+    },
+    get aofWriteError() {
+      return appendOnlyFile.writeError
+    },
+    get isSaveFailing() {
+      return persistence.stopsWrites
+    },
+    get lacksGoodReplicas() {
+      return replication.lacksGoodReplicas
+    },
+    get busyRefusal() {
+      return scripting.busy?.refusal
+    },
   }
 }

@@ -16,10 +16,25 @@ import { lockFile, type Unlock } from './ports/socket-lock.ts'
 
 /** The directives that the cluster core uses. A change to any of them takes effect at once. */
 const CLUSTER_DIRECTIVES = [
-  'cluster-node-timeout', 'cluster-require-full-coverage', 'cluster-allow-reads-when-down', 'cluster-allow-pubsubshard-when-down',
-  'cluster-allow-replica-migration', 'cluster-migration-barrier', 'cluster-replica-validity-factor', 'cluster-replica-no-failover',
-  'repl-ping-replica-period', 'cluster-preferred-endpoint-type', 'cluster-announce-ip', 'cluster-announce-port',
-  'cluster-announce-bus-port', 'cluster-announce-hostname', 'cluster-announce-tls-port', 'port', 'tls-port', 'tls-cluster', 'tls-replication',
+  'cluster-node-timeout',
+  'cluster-require-full-coverage',
+  'cluster-allow-reads-when-down',
+  'cluster-allow-pubsubshard-when-down',
+  'cluster-allow-replica-migration',
+  'cluster-migration-barrier',
+  'cluster-replica-validity-factor',
+  'cluster-replica-no-failover',
+  'repl-ping-replica-period',
+  'cluster-preferred-endpoint-type',
+  'cluster-announce-ip',
+  'cluster-announce-port',
+  'cluster-announce-bus-port',
+  'cluster-announce-hostname',
+  'cluster-announce-tls-port',
+  'port',
+  'tls-port',
+  'tls-cluster',
+  'tls-replication',
 ] as const
 
 /** The settings of the two client ports. First comes the one of the same kind as the bus. */
@@ -31,7 +46,9 @@ function portNamesOf(config: Config): readonly [first: string, second: string] {
 function busPortOf(config: Config): number {
   const [first, second] = portNamesOf(config)
   if (config.integer(first) === 0 && config.integer(second) !== 0 && config.integer('cluster-port') === 0) {
-    throw new ConfigError(`With tls-cluster ${config.get('tls-cluster')}, other nodes know this one by its ${first}, which is 0. Set ${first}, or change tls-cluster.`)
+    throw new ConfigError(
+      `With tls-cluster ${config.get('tls-cluster')}, other nodes know this one by its ${first}, which is 0. Set ${first}, or change tls-cluster.`,
+    )
   }
   return config.integer('cluster-port') || config.integer(first) + 10000
 }
@@ -75,7 +92,12 @@ export async function lockClusterConfig(config: Config): Promise<Unlock> {
 }
 
 /** Effects that change our dataset or fetch another one. They wait until ours was loaded from disk. */
-const WAITS_FOR_DATASET: ReadonlySet<string> = new Set(['replicate-from', 'stop-replication', 'flush-all-keys', 'delete-keys-in-slot'])
+const WAITS_FOR_DATASET: ReadonlySet<string> = new Set([
+  'replicate-from',
+  'stop-replication',
+  'flush-all-keys',
+  'delete-keys-in-slot',
+])
 
 /** The cluster side of a node that already answers its peers. */
 export interface OpenedCluster {
@@ -97,8 +119,12 @@ export async function openClusterSide(opts: {
   const { config, clock, random, disk } = node
   const configFile = config.get('cluster-config-file')
   const busPort = busPortOf(config)
-  const opened = openCluster({ config: clusterConfigOf(config, busPort), facts: factsOf(node), conf: disk.read(configFile) }, { nowMs: clock.nowMs(), random })
-  if (!opened.ok) throw new ConfigError(`Unrecoverable error: corrupted cluster config file ${configFile}: ${opened.problem}`)
+  const opened = openCluster(
+    { config: clusterConfigOf(config, busPort), facts: factsOf(node), conf: disk.read(configFile) },
+    { nowMs: clock.nowMs(), random },
+  )
+  if (!opened.ok)
+    throw new ConfigError(`Unrecoverable error: corrupted cluster config file ${configFile}: ${opened.problem}`)
   let held: (NodeEffect | ObserverEffect)[] | undefined = []
   const cluster = new ClusterRuntime({
     core: opened.core,
@@ -121,8 +147,11 @@ export async function openClusterSide(opts: {
   await cluster.listen()
   cluster.apply(opened.first)
   for (const warning of opened.warnings) node.log('warning', warning)
-  for (const directive of CLUSTER_DIRECTIVES) config.onChange(directive, () => cluster.configure(clusterConfigOf(config, busPort)))
-  config.onChange('cluster-link-sendbuf-limit', () => cluster.setSendBufferLimit(config.memoryBytes('cluster-link-sendbuf-limit')))
+  for (const directive of CLUSTER_DIRECTIVES)
+    config.onChange(directive, () => cluster.configure(clusterConfigOf(config, busPort)))
+  config.onChange('cluster-link-sendbuf-limit', () =>
+    cluster.setSendBufferLimit(config.memoryBytes('cluster-link-sendbuf-limit')),
+  )
   node.log('notice', `Node id ${cluster.core.myself.id}, cluster bus on port ${busPort}`)
   return {
     cluster,
@@ -153,12 +182,17 @@ function factsOf(node: NodeServices): Parameters<typeof openCluster>[0]['facts']
     dataFlaw: () => node.replication.dataFlaw,
     countKeysInSlot: (slot) => db.slots.countIn(slot),
     keyCount: () => db.size,
-    hasSubscribers: (sharded) => node.pubsub.channelCount(sharded ? 'shard' : 'channel') > 0 || (!sharded && node.pubsub.patternCount > 0),
+    hasSubscribers: (sharded) =>
+      node.pubsub.channelCount(sharded ? 'shard' : 'channel') > 0 || (!sharded && node.pubsub.patternCount > 0),
   }
 }
 
 /** Applies an effect of the cluster core to the rest of the node. Effects must come in the order in which the core gave them. */
-function carryOut(node: NodeServices, effect: NodeEffect | ObserverEffect, onEvent: (event: ClusterEvent) => void): void {
+function carryOut(
+  node: NodeServices,
+  effect: NodeEffect | ObserverEffect,
+  onEvent: (event: ClusterEvent) => void,
+): void {
   switch (effect.kind) {
     case 'replicate-from':
       return node.replication.becomeReplicaOf(effect.host, effect.port)

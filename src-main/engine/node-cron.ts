@@ -42,7 +42,8 @@ function closeIdleClients(node: NodeServices, nowMs: number): void {
   const timeoutMs = node.config.integer('timeout') * 1000
   if (timeoutMs === 0) return
   for (const client of node.clients) {
-    const isWaiting = client.subscriptionCount > 0 || client.isSuspended || client.replica !== undefined || client.isMonitor
+    const isWaiting =
+      client.subscriptionCount > 0 || client.isSuspended || client.replica !== undefined || client.isMonitor
     if (isWaiting || nowMs - client.lastActiveAtMs <= timeoutMs) continue
     node.log('verbose', `Closing idle client ${client.address}`)
     client.destroy()

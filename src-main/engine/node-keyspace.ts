@@ -16,7 +16,10 @@ const UNOBSERVED = { expired: () => undefined, changed: () => undefined }
 /** Creates the node's databases. In cluster mode there is only one. */
 export function databasesOf(node: NodeServices, propagation: Propagation, publish: PublishEvent): Keyspace[] {
   const count = node.config.boolean('cluster-enabled') ? 1 : node.config.integer('databases')
-  const databases = Array.from({ length: count }, (_, index) => new Keyspace(node.datasetClock, keyspaceObserver(index, node, propagation, publish)))
+  const databases = Array.from(
+    { length: count },
+    (_, index) => new Keyspace(node.datasetClock, keyspaceObserver(index, node, propagation, publish)),
+  )
   followEncodingConfig(node.config, databases)
   return databases
 }
@@ -32,7 +35,12 @@ export function emptyDatabasesOf({ clock, databases }: Pick<NodeServices, 'clock
 }
 
 /** Passes on what happens in a database to snapshots, replicas, and clients that watch, track or wait for keys. */
-function keyspaceObserver(dbIndex: number, node: NodeServices, propagation: Propagation, publish: PublishEvent): KeyspaceObserver {
+function keyspaceObserver(
+  dbIndex: number,
+  node: NodeServices,
+  propagation: Propagation,
+  publish: PublishEvent,
+): KeyspaceObserver {
   const { stats, tracking, watchedKeys } = node
   /** Propagates a removal by expiry. It doesn't count as a change by the command that found the key, which may fail or only read. */
   const expiredOf = (command: readonly Bytes[]): void => {

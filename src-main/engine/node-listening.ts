@@ -12,7 +12,12 @@ type WantedAddress = ClientAddress & { readonly isOptional: boolean }
 export async function listenAsConfigured(clientPort: ClientPort, config: Config): Promise<void> {
   await listenOn(clientPort, config, wantedAddresses(config))
   const path = config.get('unixsocket')
-  if (path !== '') await clientPort.listenLocally(resolve(config.get('dir'), path), config.integer('unixsocketperm'), config.integer('tcp-backlog'))
+  if (path !== '')
+    await clientPort.listenLocally(
+      resolve(config.get('dir'), path),
+      config.integer('unixsocketperm'),
+      config.integer('tcp-backlog'),
+    )
 }
 
 /**
@@ -27,7 +32,11 @@ export async function listenAnew(clientPort: ClientPort, config: Config): Promis
   // On one port, addresses may overlap (0.0.0.0 and 127.0.0.1), so the old ones are closed first. An old port is only closed once the new one works.
   for (const address of left) if (wanted.some(({ port }) => port === address.port)) clientPort.stopListening(address)
   try {
-    await listenOn(clientPort, config, wanted.filter((address) => !isIn(before, address)))
+    await listenOn(
+      clientPort,
+      config,
+      wanted.filter((address) => !isIn(before, address)),
+    )
   } catch (error) {
     await goBack(clientPort, config, before)
     throw error
@@ -37,7 +46,10 @@ export async function listenAnew(clientPort: ClientPort, config: Config): Promis
 
 /** Each address of `bind` with each of the two ports. Port 0 means none. */
 function wantedAddresses(config: Config): WantedAddress[] {
-  const ports = [{ port: config.integer('port'), isTls: false }, { port: config.integer('tls-port'), isTls: true }].filter(({ port }) => port !== 0)
+  const ports = [
+    { port: config.integer('port'), isTls: false },
+    { port: config.integer('tls-port'), isTls: true },
+  ].filter(({ port }) => port !== 0)
   return ports.flatMap((port) => bindAddresses(config.get('bind')).map((address) => ({ ...address, ...port })))
 }
 
@@ -64,7 +76,8 @@ async function listenOn(clientPort: ClientPort, config: Config, addresses: reado
 
 function describeListenFailure(error: unknown, { host, port, isTls }: ClientAddress): Error {
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
-  const reason = code === 'EADDRINUSE' ? 'Address already in use' : error instanceof Error ? error.message : String(error)
+  const reason =
+    code === 'EADDRINUSE' ? 'Address already in use' : error instanceof Error ? error.message : String(error)
   const message = `Could not create server TCP listening socket ${host}:${port}: bind: ${reason}\nFailed listening on port ${port} (${isTls ? 'TLS' : 'TCP'}), aborting.`
   return Object.assign(new Error(message, { cause: error }), { code })
 }

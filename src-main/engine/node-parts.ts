@@ -144,7 +144,9 @@ export class NodeParts implements NodeServices {
     this.acl = new Acl(catalogue, config)
     this.tracking = new Tracking({ clients: this.clients, commands: this.commands, config, soon: this.soon })
     this.outputLimits = new OutputLimits(config, this.clock)
-    this.clientPause = new ClientPause(this.clock, (isActive) => this.databases.forEach((db) => void (db.keepsExpired = isActive)))
+    this.clientPause = new ClientPause(this.clock, (isActive) =>
+      this.databases.forEach((db) => void (db.keepsExpired = isActive)),
+    )
     this.slowlog = new Slowlog(config)
     this.monitors = new Monitors(config)
     this.latency = new LatencyMonitor(config)
@@ -153,7 +155,9 @@ export class NodeParts implements NodeServices {
     this.notifications = new KeyspaceNotifications(config, this.pubsub, this.databases)
     this.blockedClients = this.makeBlockedClients()
     this.snapshots = makeSnapshots(config, this.clock, this.soon)
-    this.replication = replicationOf(this, { applyFromPrimary: (dbIndex, args) => this.applyFromPrimary(dbIndex, args) })
+    this.replication = replicationOf(this, {
+      applyFromPrimary: (dbIndex, args) => this.applyFromPrimary(dbIndex, args),
+    })
     this.evictor = new Evictor(this, this.soon)
     this.persistence = rdbPersistenceOf(this)
     this.appendOnlyFile = appendOnlyFileOf(this, {
@@ -176,7 +180,11 @@ export class NodeParts implements NodeServices {
       soon: this.soon,
     })
     this.dispatcher = this.makeDispatcher(undefined)
-    this.appliedStream = new AppliedStream({ client: this.clientWithoutPeer(), databases: this.databases, dispatcher: () => this.dispatcher })
+    this.appliedStream = new AppliedStream({
+      client: this.clientWithoutPeer(),
+      databases: this.databases,
+      dispatcher: () => this.dispatcher,
+    })
   }
 
   get port(): number {
@@ -192,7 +200,12 @@ export class NodeParts implements NodeServices {
 
   memory = (): ReturnType<NodeServices['memory']> => {
     const usage = process.memoryUsage()
-    return { heapUsedBytes: usage.heapUsed, heapTotalBytes: usage.heapTotal, residentBytes: usage.rss, systemTotalBytes: totalmem() }
+    return {
+      heapUsedBytes: usage.heapUsed,
+      heapTotalBytes: usage.heapTotal,
+      residentBytes: usage.rss,
+      systemTotalBytes: totalmem(),
+    }
   }
 
   log(level: LogLevel, message: string): void {
@@ -241,7 +254,14 @@ export class NodeParts implements NodeServices {
   /** From now on, requests for keys in other nodes' slots are redirected. */
   enterCluster(cluster: ClusterRuntime): void {
     this.cluster = cluster
-    this.dispatcher = this.makeDispatcher(new RedirectRules({ cluster, commands: this.commands, db: this.databases[0]!, keysUnderWay: this.migrationTargets.keysUnderWay }))
+    this.dispatcher = this.makeDispatcher(
+      new RedirectRules({
+        cluster,
+        commands: this.commands,
+        db: this.databases[0]!,
+        keysUnderWay: this.migrationTargets.keysUnderWay,
+      }),
+    )
   }
 
   /** Attaches a tap to the dispatcher; undefined removes it. */
@@ -277,7 +297,13 @@ export class NodeParts implements NodeServices {
   }
 
   private makeDispatcher(redirect: RedirectRules | undefined): Dispatcher {
-    const dispatcher = new Dispatcher({ node: this, commands: this.commands, admission: admissionRulesOf(this), redirect, propagation: this.propagation })
+    const dispatcher = new Dispatcher({
+      node: this,
+      commands: this.commands,
+      admission: admissionRulesOf(this),
+      redirect,
+      propagation: this.propagation,
+    })
     dispatcher.tap = this.options.tap
     return dispatcher
   }
@@ -295,7 +321,14 @@ export class NodeParts implements NodeServices {
   }
 
   private giveContext(client: Client): void {
-    const context: CommandContext = { client, reply: client.reply, node: this, db: this.databases[0]!, nowMs: this.clock.nowMs(), propagateAs: undefined }
+    const context: CommandContext = {
+      client,
+      reply: client.reply,
+      node: this,
+      db: this.databases[0]!,
+      nowMs: this.clock.nowMs(),
+      propagateAs: undefined,
+    }
     client.context = context
   }
 }

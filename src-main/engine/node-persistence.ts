@@ -9,7 +9,11 @@ import { StartupLoad } from './persistence/startup-load.ts'
 export function rdbPersistenceOf(node: NodeServices): RdbPersistence {
   const { clock, config, databases, disk, scripting, snapshots } = node
   return new RdbPersistence({
-    clock, config, databases, disk, snapshots,
+    clock,
+    config,
+    databases,
+    disk,
+    snapshots,
     functions: scripting.functions,
     log: (level, message) => node.log(level, message),
     snapshotFacts: () => snapshotFacts(node),
@@ -30,7 +34,13 @@ interface FileWires {
 export function appendOnlyFileOf(node: NodeServices, { apply, onWritten }: FileWires): AppendOnlyFile {
   const { clock, config, databases, disk, scripting, snapshots } = node
   return new AppendOnlyFile({
-    clock, config, databases, disk, snapshots, apply, onWritten,
+    clock,
+    config,
+    databases,
+    disk,
+    snapshots,
+    apply,
+    onWritten,
     functions: scripting.functions,
     log: (level, message) => node.log(level, message),
     snapshotFacts: () => snapshotFacts(node),
@@ -46,7 +56,13 @@ export function appendOnlyFileOf(node: NodeServices, { apply, onWritten }: FileW
 export function startupLoadOf(node: NodeServices, isStopped: () => boolean): StartupLoad {
   const { appendOnlyFile, clock, config, databases, persistence, replication } = node
   return new StartupLoad({
-    appendOnlyFile, clock, config, databases, persistence, replication, isStopped,
+    appendOnlyFile,
+    clock,
+    config,
+    databases,
+    persistence,
+    replication,
+    isStopped,
     log: (level, message) => node.log(level, message),
     soon: (run) => node.surroundings.soon(run),
   })

@@ -20,7 +20,13 @@ interface StreamWires {
 export function replicationOf(node: NodeServices, { applyFromPrimary }: StreamWires): Replication {
   const { clock, config, databases, disk, random, scripting, snapshots } = node
   return new Replication({
-    clock, random, config, databases, disk, snapshots, applyFromPrimary,
+    clock,
+    random,
+    config,
+    databases,
+    disk,
+    snapshots,
+    applyFromPrimary,
     functions: scripting.functions,
     traffic: node.stats,
     saves: backgroundSavesOf(() => node.persistence, config),
@@ -30,7 +36,8 @@ export function replicationOf(node: NodeServices, { applyFromPrimary }: StreamWi
     syncMark: () => node.appendOnlyFile.syncMark(),
     putOff: (run) => scripting.putOff(run),
     onRoleChange: (role) => changeRole(node, role),
-    holdWrites: (isHeld) => (isHeld ? node.clientPause.start('write', Infinity, 'failover') : node.clientPause.end('failover')),
+    holdWrites: (isHeld) =>
+      isHeld ? node.clientPause.start('write', Infinity, 'failover') : node.clientPause.end('failover'),
     onDatasetReplaced: () => takeReplacedDataset(node),
     soon: (run) => node.surroundings.soon(run),
     emptyDatabases: () => emptyDatabasesOf(node),

@@ -28,13 +28,16 @@ export function openSentinelSide(node: NodeServices): OpenedSentinel {
   checkConfigFile(config)
   const { core, effects } = openFromLines(node)
   const sentinel = new SentinelRuntime({
-    core, clock, random,
+    core,
+    clock,
+    random,
     isExecutable: (path) => isExecutable(config, path),
     folder: () => config.get('dir'),
     pubsub: node.pubsub,
     dial: node.surroundings.dialler(node.tls.dialler('tls-replication')),
     lookup: async (hostname) => (await lookup(textFromBytes(hostname))).address,
-    save: (settings) => config.rewrite(node.disk, config.get('aclfile') === '' ? node.acl.lines() : [], { sentinel: settings }),
+    save: (settings) =>
+      config.rewrite(node.disk, config.get('aclfile') === '' ? node.acl.lines() : [], { sentinel: settings }),
     log: (level, message) => node.log(level, message),
     crash: (reason) => node.crash(reason),
   })
@@ -43,7 +46,12 @@ export function openSentinelSide(node: NodeServices): OpenedSentinel {
 
 function openFromLines({ config, clock, random }: NodeServices): ReturnType<typeof openCore> {
   try {
-    return openCore(config.sentinelLines, settingsOf(config), { isExecutable: (path) => isExecutable(config, path) }, { nowMs: clock.nowMs(), random })
+    return openCore(
+      config.sentinelLines,
+      settingsOf(config),
+      { isExecutable: (path) => isExecutable(config, path) },
+      { nowMs: clock.nowMs(), random },
+    )
   } catch (error) {
     if (!(error instanceof LineError)) throw error
     throw fatalConfigError(error.message, (error as LineError<Config['sentinelLines'][number]>).line.place)
@@ -57,7 +65,8 @@ function settingsOf(config: Config): NodeSettings {
 /** A sentinel that forgot its votes or the primary's address would do harm (sentinelCheckConfigFile). */
 function checkConfigFile({ configFile }: Config): void {
   if (configFile === undefined) throw new ConfigError('Sentinel needs config file on disk to save state. Exiting...')
-  if (!isAllowed(configFile, constants.W_OK)) throw new ConfigError(`Sentinel config file ${configFile} is not writable. Exiting...`)
+  if (!isAllowed(configFile, constants.W_OK))
+    throw new ConfigError(`Sentinel config file ${configFile} is not writable. Exiting...`)
 }
 
 /** A relative path starts at `dir`. */

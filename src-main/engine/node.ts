@@ -24,7 +24,11 @@ const CRON_PERIOD_MS = 100
 
 /** Reads the configuration that redis-server's arguments ask for. @throws ConfigError */
 export function readNodeConfig(argv: readonly string[], files: ConfigFiles = systemConfigFiles()): Config {
-  return Config.parse(argv.map(bytesFromText), files, checkUserLine((config) => commandsOf(config).catalogue))
+  return Config.parse(
+    argv.map(bytesFromText),
+    files,
+    checkUserLine((config) => commandsOf(config).catalogue),
+  )
 }
 
 /**
@@ -81,13 +85,21 @@ class Node implements EmbeddedNode, NodeLife {
     const { parts } = this
     const { appendOnlyFile, clientPause, config } = parts
     parts.log('notice', `Slotscope ${SERVER_VERSION} node, speaking as Redis ${REDIS_VERSION}, is starting`)
-    if (config.withoutEffect.size > 0) parts.log('warning', `These settings have no effect on this server: ${[...config.withoutEffect].sort().join(', ')}`)
+    if (config.withoutEffect.size > 0)
+      parts.log(
+        'warning',
+        `These settings have no effect on this server: ${[...config.withoutEffect].sort().join(', ')}`,
+      )
     loadUsers(parts)
     parts.tls.load()
     // Holds all commands until it is clear whether the dataset needs time to load. Small ones are there at once, and nobody then hears LOADING.
     clientPause.start('all', Infinity, 'start')
     await listenAsConfigured(parts.clientPort, config)
-    const begin = config.isSentinel ? this.openSentinel() : config.boolean('cluster-enabled') ? await this.openCluster() : undefined
+    const begin = config.isSentinel
+      ? this.openSentinel()
+      : config.boolean('cluster-enabled')
+        ? await this.openCluster()
+        : undefined
     if (this.isDown) throw new StoppedWhileLoading()
     // Logged only once connections are possible, because whoever waits for this line connects next (redisAsciiArt, after initServer).
     parts.log('notice', `Listening on port ${this.port}, PID: ${process.pid}`)
@@ -104,7 +116,9 @@ class Node implements EmbeddedNode, NodeLife {
   }
 
   stop(): Promise<void> {
-    return this.isDown ? Promise.resolve() : this.parts.orderlyShutdown.finish(this.parts.isLoading ? 'nosave' : 'default')
+    return this.isDown
+      ? Promise.resolve()
+      : this.parts.orderlyShutdown.finish(this.parts.isLoading ? 'nosave' : 'default')
   }
 
   async end(): Promise<void> {
@@ -119,7 +133,10 @@ class Node implements EmbeddedNode, NodeLife {
   crash(reason: string, stack = new Error(reason).stack ?? ''): void {
     if (this.isDown) return
     const { parts } = this
-    parts.log('warning', crashReport({ reason, stack, info: infoText(contextOf(parts.clientWithoutPeer()), ['everything']) }))
+    parts.log(
+      'warning',
+      crashReport({ reason, stack, info: infoText(contextOf(parts.clientWithoutPeer()), ['everything']) }),
+    )
     void this.kill()
     this.options.onCrash?.(reason)
   }

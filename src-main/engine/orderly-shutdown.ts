@@ -96,7 +96,9 @@ export class OrderlyShutdown {
     // The last save may take many ticks.
     if (first === undefined || this.finishing !== undefined) return
     if (this.laggingReplicas().length > 0 && this.node.clock.nowMs() < first.deadlineMs) return
-    this.stopNow(first.request).catch((error: unknown) => this.callOff(error instanceof Error ? error : new Error(String(error))))
+    this.stopNow(first.request).catch((error: unknown) =>
+      this.callOff(error instanceof Error ? error : new Error(String(error))),
+    )
   }
 
   /** Saves and closes without waiting for replicas. Rejects if the node must not stop yet; it then keeps serving. */
@@ -116,7 +118,9 @@ export class OrderlyShutdown {
 
   private startSignalled(signal: 'SIGINT' | 'SIGTERM'): void {
     this.signalled = undefined
-    const words = new Set(this.node.config.get(signal === 'SIGINT' ? 'shutdown-on-sigint' : 'shutdown-on-sigterm').split(' '))
+    const words = new Set(
+      this.node.config.get(signal === 'SIGINT' ? 'shutdown-on-sigint' : 'shutdown-on-sigterm').split(' '),
+    )
     const mode = words.has('save') ? 'save' : words.has('nosave') ? 'nosave' : 'default'
     // Errors are already logged. The node keeps running and can be asked again.
     this.start({ mode, isNow: words.has('now'), isForced: words.has('force') }).catch(() => undefined)
@@ -153,7 +157,10 @@ export class OrderlyShutdown {
     const lagging = this.laggingReplicas()
     for (const link of lagging) {
       const behind = offset - link.ackedOffset
-      node.log('warning', `Lagging replica ${link.name} reported offset ${behind} behind master, lag=${link.lagSeconds}, state=${REPLICA_STATE_WORDS[link.state]}.`)
+      node.log(
+        'warning',
+        `Lagging replica ${link.name} reported offset ${behind} behind master, lag=${link.lagSeconds}, state=${REPLICA_STATE_WORDS[link.state]}.`,
+      )
     }
     node.log('notice', `${replicaCount - lagging.length} of ${replicaCount} replicas are in sync when shutting down.`)
   }

@@ -58,13 +58,21 @@ export class NodeStats {
   /** The counts of a command, by its full name. */
   command(fullName: string): CommandCounts {
     let counts = this.commands.get(fullName)
-    if (counts === undefined) this.commands.set(fullName, (counts = { calls: 0, microseconds: 0, rejected: 0, failed: 0 }))
+    if (counts === undefined)
+      this.commands.set(fullName, (counts = { calls: 0, microseconds: 0, rejected: 0, failed: 0 }))
     return counts
   }
 
   sample(nowMs: number): void {
     const { commandsProcessed: commands, replicationInputBytes, replicationOutputBytes } = this
-    this.samples.push({ atMs: nowMs, commands, inputBytes: this.totalInputBytes, outputBytes: this.totalOutputBytes, replicationInputBytes, replicationOutputBytes })
+    this.samples.push({
+      atMs: nowMs,
+      commands,
+      inputBytes: this.totalInputBytes,
+      outputBytes: this.totalOutputBytes,
+      replicationInputBytes,
+      replicationOutputBytes,
+    })
     if (this.samples.length > 16) this.samples.shift()
   }
 
@@ -110,13 +118,31 @@ export class NodeStats {
   countError(message: string): void {
     this.errorReplies++
     const code = message.split(' ', 1)[0]!
-    if (this.errorsByCode.size < 128 || this.errorsByCode.has(code)) this.errorsByCode.set(code, (this.errorsByCode.get(code) ?? 0) + 1)
+    if (this.errorsByCode.size < 128 || this.errorsByCode.has(code))
+      this.errorsByCode.set(code, (this.errorsByCode.get(code) ?? 0) + 1)
   }
 
   reset(): void {
     Object.assign(this, {
-      connectionsReceived: 0, connectionsRejected: 0, commandsProcessed: 0, netInputBytes: 0, netOutputBytes: 0, replicationInputBytes: 0, replicationOutputBytes: 0,
-      readsProcessed: 0, writesProcessed: 0, expiredKeys: 0, expiredFields: 0, evictedKeys: 0, lazilyFreedValues: 0, evictedClients: 0, keyspaceHits: 0, keyspaceMisses: 0, errorReplies: 0, streamErrors: 0, expireCycleMs: 0,
+      connectionsReceived: 0,
+      connectionsRejected: 0,
+      commandsProcessed: 0,
+      netInputBytes: 0,
+      netOutputBytes: 0,
+      replicationInputBytes: 0,
+      replicationOutputBytes: 0,
+      readsProcessed: 0,
+      writesProcessed: 0,
+      expiredKeys: 0,
+      expiredFields: 0,
+      evictedKeys: 0,
+      lazilyFreedValues: 0,
+      evictedClients: 0,
+      keyspaceHits: 0,
+      keyspaceMisses: 0,
+      errorReplies: 0,
+      streamErrors: 0,
+      expireCycleMs: 0,
     })
     this.errorsByCode.clear()
     this.commands.clear()

@@ -6,7 +6,10 @@ const RAW_BYTE = /((?<![\ud800-\udbff])[\udc80-\udcff])/
 /** The UTF-8 bytes of ordinary text. Text from {@link textFromRawBytes} becomes its original bytes again. */
 export function bytesFromText(text: string): Bytes {
   if (text.isWellFormed()) return utf8(text)
-  return text.split(RAW_BYTE).map((part, at) => (at % 2 === 1 ? String.fromCharCode(part.charCodeAt(0) & 0xff) : utf8(part))).join('')
+  return text
+    .split(RAW_BYTE)
+    .map((part, at) => (at % 2 === 1 ? String.fromCharCode(part.charCodeAt(0) & 0xff) : utf8(part)))
+    .join('')
 }
 
 function utf8(text: string): Bytes {
@@ -22,8 +25,11 @@ export function textFromBytes(bytes: Bytes): string {
 export function textFromRawBytes(bytes: Bytes): string {
   const text = textFromBytes(bytes)
   if (utf8(text) === bytes) return text
-  return bytes.replace(UTF8_OR_BYTE, (part) => (part.length > 1 ? textFromBytes(part) : String.fromCharCode(0xdc00 + part.charCodeAt(0))))
+  return bytes.replace(UTF8_OR_BYTE, (part) =>
+    part.length > 1 ? textFromBytes(part) : String.fromCharCode(0xdc00 + part.charCodeAt(0)),
+  )
 }
 
 /** One multi-byte character of UTF-8, or a single byte beyond ASCII. */
-const UTF8_OR_BYTE = /[\xc2-\xdf][\x80-\xbf]|\xe0[\xa0-\xbf][\x80-\xbf]|[\xe1-\xec\xee\xef][\x80-\xbf]{2}|\xed[\x80-\x9f][\x80-\xbf]|\xf0[\x90-\xbf][\x80-\xbf]{2}|[\xf1-\xf3][\x80-\xbf]{3}|\xf4[\x80-\x8f][\x80-\xbf]{2}|[\x80-\xff]/g
+const UTF8_OR_BYTE =
+  /[\xc2-\xdf][\x80-\xbf]|\xe0[\xa0-\xbf][\x80-\xbf]|[\xe1-\xec\xee\xef][\x80-\xbf]{2}|\xed[\x80-\x9f][\x80-\xbf]|\xf0[\x90-\xbf][\x80-\xbf]{2}|[\xf1-\xf3][\x80-\xbf]{3}|\xf4[\x80-\x8f][\x80-\xbf]{2}|[\x80-\xff]/g

@@ -28,7 +28,13 @@ export type WorkerRequest =
   | { readonly kind: 'bus-taken' }
 
 export type WorkerReport =
-  | { readonly kind: 'started'; readonly key: string; readonly port: number; readonly busPort: number | undefined; readonly nodeId: string | undefined }
+  | {
+      readonly kind: 'started'
+      readonly key: string
+      readonly port: number
+      readonly busPort: number | undefined
+      readonly nodeId: string | undefined
+    }
   /** The node could not start. `code` is the system's (EADDRINUSE), CONFIG or INTERNAL. */
   | { readonly kind: 'failed'; readonly key: string; readonly code: string; readonly reason: string }
   /** Answers `found`. `refusal` is the first error of a node that refused, in Redis's words; undefined if all are members. */

@@ -60,7 +60,12 @@ async function start(request: Extract<WorkerRequest, { kind: 'start' }>): Promis
     report({ kind: 'started', key, port: node.port, busPort: node.busPort, nodeId: node.nodeId })
   } catch (error) {
     nodes.delete(key)
-    report({ kind: 'failed', key, code: failureCode(error), reason: error instanceof Error ? error.message : String(error) })
+    report({
+      kind: 'failed',
+      key,
+      code: failureCode(error),
+      reason: error instanceof Error ? error.message : String(error),
+    })
   }
 }
 
@@ -70,8 +75,14 @@ function failureCode(error: unknown): string {
 }
 
 function found(members: readonly FoundingMember[]): void {
-  const replies = [...nodes.values()].map((node): AdminReply => node.services.cluster?.admin({ kind: 'found', members }) ?? { ok: false, error: 'ERR cluster support is off' })
-  report({ kind: 'founded', refusal: replies.map((reply) => (reply.ok ? undefined : reply.error)).find((error) => error !== undefined) })
+  const replies = [...nodes.values()].map(
+    (node): AdminReply =>
+      node.services.cluster?.admin({ kind: 'found', members }) ?? { ok: false, error: 'ERR cluster support is off' },
+  )
+  report({
+    kind: 'founded',
+    refusal: replies.map((reply) => (reply.ok ? undefined : reply.error)).find((error) => error !== undefined),
+  })
 }
 
 function observe(on: boolean): void {
@@ -129,7 +140,8 @@ function crashed(key: string, reason: string): void {
 parentPort?.on('message', (request: WorkerRequest) => {
   if (request.kind === 'start') void start(request)
   else if (request.kind === 'found') found(request.members)
-  else if (request.kind === 'stop') void stop(request.key).catch((error: unknown) => crashed(request.key, String(error)))
+  else if (request.kind === 'stop')
+    void stop(request.key).catch((error: unknown) => crashed(request.key, String(error)))
   else if (request.kind === 'pause') pause(request.key, request.on)
   else if (request.kind === 'impose') impose(request.faults)
   else if (request.kind === 'observe') observe(request.on)

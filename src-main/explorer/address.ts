@@ -33,7 +33,12 @@ export function sameAddress(a: NodeAddress, b: NodeAddress): boolean {
 /** 127.0.0.0/8, ::1 and localhost. */
 export function isLoopback(host: string): boolean {
   const lower = asciiLower(host)
-  return lower === 'localhost' || lower.endsWith('.localhost') || lower === '::1' || /^(::ffff:)?127(\.\d{1,3}){3}$/.test(lower)
+  return (
+    lower === 'localhost' ||
+    lower.endsWith('.localhost') ||
+    lower === '::1' ||
+    /^(::ffff:)?127(\.\d{1,3}){3}$/.test(lower)
+  )
 }
 
 /** Whether the host is this machine: loopback, or the address of one of its interfaces. */

@@ -64,7 +64,14 @@ export class ClientRedirectLog {
   get totals(): ClientRedirectTotals {
     const applications = [...this.#tallies.values()].map(applicationOf).sort((a, b) => countOf(b) - countOf(a))
     const [moved, ask, refused] = [this.#moved, this.#ask, this.#refused]
-    return { redirects: moved + ask + refused, moved, ask, refused, dropped: this.#dropped, applications: applications.slice(0, SHOWN_APPLICATIONS) }
+    return {
+      redirects: moved + ask + refused,
+      moved,
+      ask,
+      refused,
+      dropped: this.#dropped,
+      applications: applications.slice(0, SHOWN_APPLICATIONS),
+    }
   }
 
   /** Forgets all redirects and counts. Ids go on counting up. */
@@ -104,13 +111,23 @@ export class ClientRedirectLog {
     const known = this.#tallies.get(label)
     if (known !== undefined) return known
     if (this.#tallies.size >= MAX_APPLICATIONS) this.#tallies.delete(this.#leastRecent())
-    const tally: Tally = { label, connections: new Set(), told: new Map(), moved: 0, ask: 0, refused: 0, repeated: 0, lastAtMs: report.atMs }
+    const tally: Tally = {
+      label,
+      connections: new Set(),
+      told: new Map(),
+      moved: 0,
+      ask: 0,
+      refused: 0,
+      repeated: 0,
+      lastAtMs: report.atMs,
+    }
     this.#tallies.set(label, tally)
     return tally
   }
 
   #leastRecent(): string {
-    return [...this.#tallies.values()].reduce((oldest, tally) => (tally.lastAtMs < oldest.lastAtMs ? tally : oldest)).label
+    return [...this.#tallies.values()].reduce((oldest, tally) => (tally.lastAtMs < oldest.lastAtMs ? tally : oldest))
+      .label
   }
 }
 

@@ -63,7 +63,9 @@ export class ClusterClient {
 
   constructor(options: ClusterClientOptions) {
     this.options = options
-    this.path = options.path ?? new NetworkPath({ seeds: [options.seed], tls: options.tls, trustsAnnounced: options.followForeignHosts })
+    this.path =
+      options.path ??
+      new NetworkPath({ seeds: [options.seed], tls: options.tls, trustsAnnounced: options.followForeignHosts })
     this.at = options.seed
     this.credentials = options.credentials
     this.protocol = options.protocol
@@ -87,7 +89,13 @@ export class ClusterClient {
   }
 
   get access(): ClientAccess {
-    return { seed: this.at, path: this.path, credentials: this.credentials, db: this.db, connectTimeoutMs: this.options.connectTimeoutMs }
+    return {
+      seed: this.at,
+      path: this.path,
+      credentials: this.credentials,
+      db: this.db,
+      connectTimeoutMs: this.options.connectTimeoutMs,
+    }
   }
 
   /** Connects to the current node; in `smart` mode also reads the slot table and the command table. @throws ConnectFailure */
@@ -96,7 +104,12 @@ export class ClusterClient {
     if (this.options.mode !== 'smart') return
     await this.commandTable()
     const reply = await connection.send(['CLUSTER', 'SLOTS'], HOUSEKEEPING_TIMEOUT_MS)
-    if (reply.type === 'error') throw new ConnectFailure(reply.message.includes('cluster support disabled') ? 'not-a-cluster' : 'refused', this.at, reply.message)
+    if (reply.type === 'error')
+      throw new ConnectFailure(
+        reply.message.includes('cluster support disabled') ? 'not-a-cluster' : 'refused',
+        this.at,
+        reply.message,
+      )
     this.slots.load(reply, this.at.host)
   }
 
@@ -116,7 +129,11 @@ export class ClusterClient {
   }
 
   /** Sends a command to one node. Follows no redirects and records no trace. @throws ConnectFailure */
-  async sendTo(address: NodeAddress, args: readonly Bytes[], timeoutMs: number | undefined = HOUSEKEEPING_TIMEOUT_MS): Promise<RespValue> {
+  async sendTo(
+    address: NodeAddress,
+    args: readonly Bytes[],
+    timeoutMs: number | undefined = HOUSEKEEPING_TIMEOUT_MS,
+  ): Promise<RespValue> {
     return (await this.connectionTo(address)).send(args, timeoutMs)
   }
 
@@ -131,7 +148,10 @@ export class ClusterClient {
     const table = this.inTransaction ? await this.table : await this.commandTable()
     const keys = table?.keysOf(args) ?? []
     const slot = slotOfKeys(keys)
-    const run = new CommandRun({ ...this.host, mode: 'direct' }, { args, keys, slot: slot === 'mixed' ? undefined : slot, timeoutMs })
+    const run = new CommandRun(
+      { ...this.host, mode: 'direct' },
+      { args, keys, slot: slot === 'mixed' ? undefined : slot, timeoutMs },
+    )
     return this.traced(run, () => run.run({ address, reason: 'broadcast', asking: false }))
   }
 
@@ -214,7 +234,11 @@ export class ClusterClient {
   /** Closes every connection. Commands still running fail. */
   close(): void {
     this.closed = true
-    for (const connection of this.connections.values()) void connection.then((open) => open.close(), () => undefined)
+    for (const connection of this.connections.values())
+      void connection.then(
+        (open) => open.close(),
+        () => undefined,
+      )
     this.connections.clear()
   }
 
@@ -281,12 +305,21 @@ export class ClusterClient {
 
   private async connectionTo(address: NodeAddress): Promise<NodeConnection> {
     if (this.closed) throw new ConnectFailure('lost', address, 'Connection closed')
-    if (this.isUnasked(address)) throw new ConnectFailure('foreign', address, 'not asked, as it is another machine than the one you connected to')
+    if (this.isUnasked(address))
+      throw new ConnectFailure('foreign', address, 'not asked, as it is another machine than the one you connected to')
     const key = formatAddress(address)
     const known = await this.connections.get(key)
     if (known?.isOpen === true) return known
     const { connectTimeoutMs, commandTimeoutMs } = this.options
-    const opening = NodeConnection.open({ address, credentials: this.credentials, path: this.path, protocol: this.protocol, db: this.db, connectTimeoutMs, commandTimeoutMs })
+    const opening = NodeConnection.open({
+      address,
+      credentials: this.credentials,
+      path: this.path,
+      protocol: this.protocol,
+      db: this.db,
+      connectTimeoutMs,
+      commandTimeoutMs,
+    })
     this.connections.set(key, opening)
     opening.catch(() => this.connections.delete(key))
     return opening
@@ -310,6 +343,9 @@ export class ClusterClient {
   private closeConnection(key: string): void {
     const connection = this.connections.get(key)
     this.connections.delete(key)
-    void connection?.then((open) => open.close(), () => undefined)
+    void connection?.then(
+      (open) => open.close(),
+      () => undefined,
+    )
   }
 }

@@ -29,9 +29,16 @@ export async function askClusterNodes(send: Send, asked: NodeAddress): Promise<R
 }
 
 /** @param refusal the error that CLUSTER NODES got @returns undefined if this is no cluster, or it lists no node to this user @throws ConnectFailure */
-export async function substituteClusterNodes(refusal: string, send: Send, asked: NodeAddress): Promise<string | undefined> {
+export async function substituteClusterNodes(
+  refusal: string,
+  send: Send,
+  asked: NodeAddress,
+): Promise<string | undefined> {
   if (!/^(NOPERM|ERR unknown subcommand)/i.test(refusal) || !isClusterHello(await send(['HELLO']))) return undefined
-  const members = joined(membersOfShards(await send(['CLUSTER', 'SHARDS']), asked), membersOfSlots(await send(['CLUSTER', 'SLOTS'])))
+  const members = joined(
+    membersOfShards(await send(['CLUSTER', 'SHARDS']), asked),
+    membersOfSlots(await send(['CLUSTER', 'SLOTS'])),
+  )
   if (members.length === 0) return undefined
   const myId = textOf(await send(['CLUSTER', 'MYID']))
   return members.map((member) => lineOf(member, myId, asked)).join('')
@@ -45,23 +52,39 @@ export function isClusterHello(reply: RespValue): boolean {
 function joined(inShards: readonly Member[], inSlots: readonly Member[]): readonly Member[] {
   if (inSlots.length === 0) return inShards
   const members = new Map<string, Member>(inShards.map((member) => [member.nodeId, { ...member, slotRanges: [] }]))
-  for (const member of inSlots) members.set(member.nodeId, { ...member, hasFailed: members.get(member.nodeId)?.hasFailed ?? false })
+  for (const member of inSlots)
+    members.set(member.nodeId, { ...member, hasFailed: members.get(member.nodeId)?.hasFailed ?? false })
   return [...members.values()]
 }
 
 function membersOfShards(reply: RespValue, asked: NodeAddress): Member[] {
-  const shards = (replyItems(reply) ?? []).map(fieldMap).map((shard) => ({ slots: (replyItems(shard.get('slots')) ?? []).map(textOf), nodes: (replyItems(shard.get('nodes')) ?? []).map(fieldMap) }))
-  const isOverTls = shards.some(({ nodes }) => nodes.some((node) => Number(textOf(node.get('tls-port'))) === asked.port))
+  const shards = (replyItems(reply) ?? []).map(fieldMap).map((shard) => ({
+    slots: (replyItems(shard.get('slots')) ?? []).map(textOf),
+    nodes: (replyItems(shard.get('nodes')) ?? []).map(fieldMap),
+  }))
+  const isOverTls = shards.some(({ nodes }) =>
+    nodes.some((node) => Number(textOf(node.get('tls-port'))) === asked.port),
+  )
   return shards.flatMap(({ slots, nodes }) => {
     const members = nodes.map((node) => ({
-      nodeId: textOf(node.get('id')), ip: textOf(node.get('ip')), hostname: textOf(node.get('hostname')),
+      nodeId: textOf(node.get('id')),
+      ip: textOf(node.get('ip')),
+      hostname: textOf(node.get('hostname')),
       port: Number(textOf(node.get(isOverTls ? 'tls-port' : 'port') ?? node.get('tls-port') ?? node.get('port'))),
-      isPrimary: textOf(node.get('role')) === 'master', hasFailed: textOf(node.get('health')).startsWith('fail'), offset: Number(textOf(node.get('replication-offset'))),
+      isPrimary: textOf(node.get('role')) === 'master',
+      hasFailed: textOf(node.get('health')).startsWith('fail'),
+      offset: Number(textOf(node.get('replication-offset'))),
     }))
     // After a failover, the former primary is listed beside its successor, which has got further.
-    const [owner] = members.filter(({ isPrimary }) => isPrimary).sort((a, b) => Number(a.hasFailed) - Number(b.hasFailed) || b.offset - a.offset)
+    const [owner] = members
+      .filter(({ isPrimary }) => isPrimary)
+      .sort((a, b) => Number(a.hasFailed) - Number(b.hasFailed) || b.offset - a.offset)
     const slotRanges = slots.flatMap((first, at) => (at % 2 === 0 ? [`${first}-${slots[at + 1]}`] : []))
-    return members.map((member) => ({ ...member, primaryId: member.isPrimary ? undefined : owner?.nodeId, slotRanges: member === owner ? slotRanges : [] }))
+    return members.map((member) => ({
+      ...member,
+      primaryId: member.isPrimary ? undefined : owner?.nodeId,
+      slotRanges: member === owner ? slotRanges : [],
+    }))
   })
 }
 
@@ -75,7 +98,16 @@ function membersOfSlots(reply: RespValue): Member[] {
       const [nodeId, ip, hostname] = [textOf(id), fieldMap(more).get('ip'), fieldMap(more).get('hostname')]
       const isPrimary = nodeId === ownerId
       const names = { ip: textOf(ip ?? endpoint), hostname: textOf(hostname ?? (ip && endpoint)).replace(/^\?$/, '') }
-      if (!members.has(nodeId)) members.set(nodeId, { nodeId, ...names, port: Number(textOf(port)), isPrimary, primaryId: isPrimary ? undefined : ownerId, hasFailed: false, slotRanges: [] })
+      if (!members.has(nodeId))
+        members.set(nodeId, {
+          nodeId,
+          ...names,
+          port: Number(textOf(port)),
+          isPrimary,
+          primaryId: isPrimary ? undefined : ownerId,
+          hasFailed: false,
+          slotRanges: [],
+        })
     }
     members.get(ownerId)?.slotRanges.push(`${textOf(first)}-${textOf(last)}`)
   }
@@ -83,7 +115,11 @@ function membersOfSlots(reply: RespValue): Member[] {
 }
 
 /** @param myId empty for a user without CLUSTER MYID */
-function lineOf({ nodeId, ip, port, hostname, primaryId = '-', isPrimary, hasFailed, slotRanges }: Member, myId: string, asked: NodeAddress): string {
+function lineOf(
+  { nodeId, ip, port, hostname, primaryId = '-', isPrimary, hasFailed, slotRanges }: Member,
+  myId: string,
+  asked: NodeAddress,
+): string {
   const isMyself = myId === '' ? port === asked.port && [ip, hostname].includes(asked.host) : nodeId === myId
   const flags = [...(isMyself ? ['myself'] : []), isPrimary ? 'master' : 'slave', ...(hasFailed ? ['fail'] : [])]
   // A node that has met no other doesn't know its own address.

@@ -27,13 +27,17 @@ const MOST_HOST_CHARS = 255
 
 /** Parses CLUSTER NODES (3.0 to 8, Valkey). Skips lines that are no valid node, so that the others still show. */
 export function parseClusterNodes(text: string): ClusterNodeLine[] {
-  return text.split('\n').map(parseLine).filter((line) => line !== undefined)
+  return text
+    .split('\n')
+    .map(parseLine)
+    .filter((line) => line !== undefined)
 }
 
 function parseLine(line: string): ClusterNodeLine | undefined {
   const fields = asciiTrim(line).split(' ')
   const [nodeId, endpoint, flagText, primary, , , configEpoch, linkState, ...slots] = fields
-  if (nodeId === undefined || endpoint === undefined || flagText === undefined || !/^[0-9a-f]{40}$/i.test(nodeId)) return undefined
+  if (nodeId === undefined || endpoint === undefined || flagText === undefined || !/^[0-9a-f]{40}$/i.test(nodeId))
+    return undefined
   const flags = new Set(flagText.split(',').filter((flag) => flag !== 'noflags'))
   return {
     nodeId,
@@ -55,7 +59,11 @@ function parseEndpoint(endpoint: string): { address: NodeAddress; busPort: numbe
   const colon = hostPort.lastIndexOf(':')
   const port = Number(hostPort.slice(colon + 1)) || 0
   const busPort = at === -1 ? port + 10000 : Number(main.slice(at + 1)) || 0
-  return { address: { host: hostPort.slice(0, colon).slice(0, MOST_HOST_CHARS), port }, busPort, hostname: (extras.find((extra) => !extra.includes('=')) ?? '').slice(0, MOST_HOST_CHARS) }
+  return {
+    address: { host: hostPort.slice(0, colon).slice(0, MOST_HOST_CHARS), port },
+    busPort,
+    hostname: (extras.find((extra) => !extra.includes('=')) ?? '').slice(0, MOST_HOST_CHARS),
+  }
 }
 
 function parseSlots(fields: readonly string[]): Pick<ClusterNodeLine, 'slotRanges' | 'migrating' | 'importing'> {

@@ -17,14 +17,26 @@ export async function commandKeys(line: string, client: ClusterClient): Promise<
   const isKnown = table.size === 0 || table.has(args)
   const keys = isKnown ? await client.keysOf(args) : []
   const positions = keyPositions(args, keys, isKnown ? table.keyPositionsOf(args) : [])
-  const words = args.slice(0, MAX_WORDS).map((arg, at) => ({ text: argumentText(arg), slot: positions.has(at) ? keySlot(arg) : undefined }))
+  const words = args
+    .slice(0, MAX_WORDS)
+    .map((arg, at) => ({ text: argumentText(arg), slot: positions.has(at) ? keySlot(arg) : undefined }))
   const slots = new Set(keys.map((key) => keySlot(key)))
-  const verdict = !isKnown ? 'unknown-command' : slots.size === 0 ? 'no-keys' : slots.size === 1 ? 'one-slot' : 'crossslot'
+  const verdict = !isKnown
+    ? 'unknown-command'
+    : slots.size === 0
+      ? 'no-keys'
+      : slots.size === 1
+        ? 'one-slot'
+        : 'crossslot'
   return { words, wordCount: args.length, keys: keys.map(typedFromKey), verdict }
 }
 
 /** COMMAND GETKEYS returns keys without positions, so each key is matched to the first equal word that is still free. */
-function keyPositions(args: readonly Bytes[], keys: readonly Bytes[], known: readonly number[] | undefined): ReadonlySet<number> {
+function keyPositions(
+  args: readonly Bytes[],
+  keys: readonly Bytes[],
+  known: readonly number[] | undefined,
+): ReadonlySet<number> {
   if (known !== undefined) return new Set(known)
   const taken = new Set<number>()
   for (const key of keys) {

@@ -72,7 +72,16 @@ export class CommandRun {
   private stopped: CommandTrace['stopped']
 
   /** @param command `timeoutMs`: how long one node may take; undefined uses the connection's own timeout */
-  constructor(host: RunHost, command: { args: readonly Bytes[]; keys: readonly Bytes[]; slot: number | undefined; timeoutMs?: number | undefined }, listener?: RedirectListener) {
+  constructor(
+    host: RunHost,
+    command: {
+      args: readonly Bytes[]
+      keys: readonly Bytes[]
+      slot: number | undefined
+      timeoutMs?: number | undefined
+    },
+    listener?: RedirectListener,
+  ) {
     this.host = host
     this.args = command.args
     this.keys = command.keys
@@ -118,7 +127,9 @@ export class CommandRun {
     try {
       const connection = await this.host.connectionTo(target.address)
       // Nothing may come between ASKING and the command, so both go out in one write.
-      const reply = target.asking ? (await connection.pipeline([['ASKING'], this.args]))[1]! : await connection.send(this.args, this.timeoutMs)
+      const reply = target.asking
+        ? (await connection.pipeline([['ASKING'], this.args]))[1]!
+        : await connection.send(this.args, this.timeoutMs)
       this.addHop(target, sentAtMs, performance.now() - sentAt, hopReplyOf(reply, target.address.host))
       return reply
     } catch (error) {
@@ -132,7 +143,16 @@ export class CommandRun {
   private addHop(target: Target, sentAtMs: number, durationMs: number, reply: HopReply): void {
     const known = this.host.directory?.lookup(target.address)
     const nodeId = known?.nodeId ?? this.host.slots.nodeIdAt(target.address)
-    const hop: Hop = { node: target.address, nodeId, shard: known?.shard, reason: target.reason, asking: target.asking, sentAtMs, durationMs, reply }
+    const hop: Hop = {
+      node: target.address,
+      nodeId,
+      shard: known?.shard,
+      reason: target.reason,
+      asking: target.asking,
+      sentAtMs,
+      durationMs,
+      reply,
+    }
     this.hops.push(hop)
     this.listener?.onHop?.(hop)
   }

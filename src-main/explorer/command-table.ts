@@ -77,7 +77,10 @@ export class CommandTable {
   private find(args: readonly Bytes[]): CommandEntry | undefined {
     if (args[0] !== this.lastName) this.lastEntry = this.commands.get(asciiLower((this.lastName = args[0])) ?? '')
     const entry = this.lastEntry
-    return (args.length > 1 && entry?.subcommands.size !== 0 ? entry?.subcommands.get(asciiLower(args[1]!)) : undefined) ?? entry
+    return (
+      (args.length > 1 && entry?.subcommands.size !== 0 ? entry?.subcommands.get(asciiLower(args[1]!)) : undefined) ??
+      entry
+    )
   }
 }
 

@@ -61,23 +61,30 @@ const TLS_TEXTS: ReadonlyMap<string, string> = new Map([
 export function failureOfError(error: unknown, address: NodeAddress): ConnectFailure {
   if (error instanceof ConnectFailure) return error
   if (!(error instanceof Error)) return new ConnectFailure('lost', address, String(error))
-  if (error.name === 'ReplyProtocolError' || error.name === 'ParserError') return new ConnectFailure('not-redis', address, error.message)
+  if (error.name === 'ReplyProtocolError' || error.name === 'ParserError')
+    return new ConnectFailure('not-redis', address, error.message)
   // ioredis's parser throws plain errors.
-  if (error.message.startsWith('Unknown RESP type')) return new ConnectFailure('not-redis', address, error.message.replace(' Please report this.', ''))
+  if (error.message.startsWith('Unknown RESP type'))
+    return new ConnectFailure('not-redis', address, error.message.replace(' Please report this.', ''))
   // ioredis says this when a connection ends while in use.
-  if (error.message === 'Connection is closed.') return new ConnectFailure('lost', address, 'Server closed the connection')
+  if (error.message === 'Connection is closed.')
+    return new ConnectFailure('lost', address, 'Server closed the connection')
   // ioredis says this when the server is there but slow.
   if (error.message === 'Command timed out') return new ConnectFailure('timeout', address, error.message)
   const code = 'code' in error && typeof error.code === 'string' ? error.code : ''
   const detail = systemText(error)
   if (code === 'ETIMEDOUT') return new ConnectFailure('timeout', address, detail)
-  if (/^ERR_(TLS|SSL|OSSL)/.test(code) || code.includes('CERT') || code.startsWith('UNABLE_TO_') || code === 'EPROTO') return new ConnectFailure('tls', address, `TLS: ${TLS_TEXTS.get(code) ?? detail}`)
+  if (/^ERR_(TLS|SSL|OSSL)/.test(code) || code.includes('CERT') || code.startsWith('UNABLE_TO_') || code === 'EPROTO')
+    return new ConnectFailure('tls', address, `TLS: ${TLS_TEXTS.get(code) ?? detail}`)
   if (code === 'ECONNRESET' || code === 'EPIPE') return new ConnectFailure('lost', address, detail)
   return new ConnectFailure('unreachable', address, detail)
 }
 
 export function failureOfDoubt(doubt: ServerDoubt, address: NodeAddress): ConnectFailure {
-  const detail = doubt === 'other' ? 'this address leads to another server than the one that is meant' : 'it can’t be checked whether this address leads to the server that is meant'
+  const detail =
+    doubt === 'other'
+      ? 'this address leads to another server than the one that is meant'
+      : 'it can’t be checked whether this address leads to the server that is meant'
   return new ConnectFailure(doubt === 'other' ? 'wrong-server' : 'unproven-server', address, detail)
 }
 
@@ -94,10 +101,13 @@ export async function unlessLost<T>(step: Promise<T> | undefined): Promise<T | u
 /** Classifies an error reply. @returns undefined when the error is about the command, not the connection */
 export function failureOfReply(message: string, address: NodeAddress): ConnectFailure | undefined {
   if (message.startsWith('NOAUTH')) return new ConnectFailure('no-auth', address, message)
-  if (message.startsWith('WRONGPASS') || message.startsWith('ERR invalid password')) return new ConnectFailure('wrong-password', address, message)
-  if (/^ERR (Client sent AUTH, but no password is set|AUTH <password> called without any password)/.test(message)) return new ConnectFailure('wrong-password', address, message)
+  if (message.startsWith('WRONGPASS') || message.startsWith('ERR invalid password'))
+    return new ConnectFailure('wrong-password', address, message)
+  if (/^ERR (Client sent AUTH, but no password is set|AUTH <password> called without any password)/.test(message))
+    return new ConnectFailure('wrong-password', address, message)
   if (message.startsWith('NOPERM')) return new ConnectFailure('no-permission', address, message)
-  if (message.startsWith('ERR This instance has cluster support disabled')) return new ConnectFailure('not-a-cluster', address, message)
+  if (message.startsWith('ERR This instance has cluster support disabled'))
+    return new ConnectFailure('not-a-cluster', address, message)
   if (message.startsWith('DENIED')) return new ConnectFailure('refused', address, message)
   return undefined
 }

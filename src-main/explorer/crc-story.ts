@@ -16,7 +16,10 @@ export function crcStory(key: Bytes): string[] {
   const more = hashedBytes - steps.length
   return [
     RULES[tagRule],
-    ...steps.map(({ at, byte, before, after }) => `${hex(before, 4)} with ${argumentText(key[at]!).padEnd(6)} ${hex(byte, 2)} -> ${hex(after, 4)}  ${after.toString(2).padStart(16, '0')}`),
+    ...steps.map(
+      ({ at, byte, before, after }) =>
+        `${hex(before, 4)} with ${argumentText(key[at]!).padEnd(6)} ${hex(byte, 2)} -> ${hex(after, 4)}  ${after.toString(2).padStart(16, '0')}`,
+    ),
     ...(more > 0 ? [`and ${more} more bytes`] : []),
     `${hex(crc16, 4)}, its lower 14 bits: slot ${slot}`,
   ]

@@ -29,12 +29,16 @@ export function givenCredentials(username: string | undefined, password: string 
 export function authCommand(credentials: Credentials | undefined): Bytes[] | undefined {
   if (credentials?.password === undefined) return undefined
   const password = bytesFromText(credentials.password)
-  return credentials.username === undefined ? ['AUTH', password] : ['AUTH', bytesFromText(credentials.username), password]
+  return credentials.username === undefined
+    ? ['AUTH', password]
+    : ['AUTH', bytesFromText(credentials.username), password]
 }
 
 /** The credentials in an AUTH command. */
 export function credentialsOf([, second = '', third]: readonly Bytes[]): Credentials {
-  return third === undefined ? { password: textFromBytes(second) } : { username: textFromBytes(second), password: textFromBytes(third) }
+  return third === undefined
+    ? { password: textFromBytes(second) }
+    : { username: textFromBytes(second), password: textFromBytes(third) }
 }
 
 /** The password that redis-cli or valkey-cli would take from the environment. */

@@ -11,7 +11,10 @@ const MAX_SHORT_CHARS = 512
  */
 export function displayText(bytes: Bytes, maxChars: number): { text: string; isExact: boolean } {
   const decoded = decode(bytes, maxChars * 4)
-  const shown = decoded === undefined ? bytes.slice(0, maxChars).replace(/[^ -[\]-~]/g, byteEscape) : decoded.replace(INVISIBLE, characterEscape)
+  const shown =
+    decoded === undefined
+      ? bytes.slice(0, maxChars).replace(/[^ -[\]-~]/g, byteEscape)
+      : decoded.replace(INVISIBLE, characterEscape)
   const isExact = decoded !== undefined && shown === decoded && bytes.length <= maxChars * 4 && shown.length <= maxChars
   return { text: shown.length > maxChars ? `${shown.slice(0, maxChars)}…` : shown, isExact }
 }
@@ -24,7 +27,10 @@ export function visibleText(text: string): string {
 /** Decodes in stream mode, so that a character cut in half at the end is dropped, not taken for invalid UTF-8. */
 function decode(bytes: Bytes, maxBytes: number): string | undefined {
   try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(Buffer.from(bytes.slice(0, maxBytes), 'latin1'), { stream: bytes.length > maxBytes })
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(
+      Buffer.from(bytes.slice(0, maxBytes), 'latin1'),
+      { stream: bytes.length > maxBytes },
+    )
   } catch {
     return undefined // Not UTF-8. The caller shows it byte by byte.
   }

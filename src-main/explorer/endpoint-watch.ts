@@ -21,7 +21,10 @@ export class EndpointWatch {
 
   /** Gives each line of CLUSTER NODES the address at which to dial the node. @throws ConnectFailure */
   async apply(lines: readonly ClusterNodeLine[], from: WatchConnection): Promise<ClusterNodeLine[]> {
-    const members = lines.map(({ nodeId, hostname, slotRanges }) => `${nodeId} ${hostname} ${slotRanges.length > 0}`).sort().join('\n')
+    const members = lines
+      .map(({ nodeId, hostname, slotRanges }) => `${nodeId} ${hostname} ${slotRanges.length > 0}`)
+      .sort()
+      .join('\n')
     if (members !== this.#known || Date.now() - this.#readAtMs > READ_AGAIN_MS) {
       this.#type = preferredEndpointType(await from.askValue('CLUSTER', 'SLOTS'), lines)
       this.#known = members
@@ -34,6 +37,8 @@ export class EndpointWatch {
   #mayDial(named: NodeAddress, listed: NodeAddress): boolean {
     const { natMap } = this.#path
     if (natMap.find(listed) !== undefined && natMap.find(named) === undefined) return false
-    return formatAddress(named) === formatAddress(listed) || !this.#path.isForeign(named) || this.#path.isForeign(listed)
+    return (
+      formatAddress(named) === formatAddress(listed) || !this.#path.isForeign(named) || this.#path.isForeign(listed)
+    )
   }
 }

@@ -14,7 +14,8 @@ export function withHiddenSecrets(args: readonly Bytes[]): readonly Bytes[] | un
   if (name === 'auth') return [args[0]!, HIDDEN]
   if (name === 'acl' && second === 'setuser') return [...args.slice(0, 3), HIDDEN]
   if (name === 'config' && second === 'set') return hideAfter(args, 2, secretsAfterSetting)
-  if (name === 'sentinel' && (second === 'set' || (second === 'config' && asciiLower(args[2]) === 'set'))) return hideAfter(args, 3, secretsAfterSetting)
+  if (name === 'sentinel' && (second === 'set' || (second === 'config' && asciiLower(args[2]) === 'set')))
+    return hideAfter(args, 3, secretsAfterSetting)
   if (name === 'hello') return hideAfter(args, 1, (word) => (asciiLower(word) === 'auth' ? 2 : 0))
   return name === 'migrate' ? hideAfter(args, 6, secretsAfterMigrateOption) : undefined
 }
@@ -30,7 +31,11 @@ function secretsAfterMigrateOption(word: Bytes): number | undefined {
 }
 
 /** @param secretsAfter how many secrets follow a word; undefined if there are no more in the command */
-function hideAfter(args: readonly Bytes[], from: number, secretsAfter: (word: Bytes) => number | undefined): readonly Bytes[] | undefined {
+function hideAfter(
+  args: readonly Bytes[],
+  from: number,
+  secretsAfter: (word: Bytes) => number | undefined,
+): readonly Bytes[] | undefined {
   let shown: Bytes[] | undefined
   for (let at = from; at < args.length - 1; at++) {
     const count = secretsAfter(args[at]!)

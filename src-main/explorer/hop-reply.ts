@@ -12,7 +12,8 @@ export function hopReplyOf(reply: RespValue, askedHost: string): HopReply {
   const redirect = parseRedirect(reply.message, askedHost)
   if (redirect) return redirect
   const kind = classifyError(reply.message)
-  const message = reply.message.length > MOST_MESSAGE_CHARS ? `${reply.message.slice(0, MOST_MESSAGE_CHARS)}…` : reply.message
+  const message =
+    reply.message.length > MOST_MESSAGE_CHARS ? `${reply.message.slice(0, MOST_MESSAGE_CHARS)}…` : reply.message
   if (kind !== 'other') return { kind, message }
   return { kind: 'error', code: /^[A-Z]{1,32}/.exec(message)?.[0] ?? 'ERR', message }
 }

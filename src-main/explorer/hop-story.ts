@@ -16,8 +16,11 @@ export function storyOf(trace: CommandTrace): string[] {
     if (why) lines.push(`     ${why}`)
   })
   lines.push(...changeLines(trace), ...stoppedLines(trace))
-  if (trace.outcome === 'crossslot' && trace.keys.length > 1) lines.push(...explainCrossSlot(trace.keys.map(keyFromTyped)).map((line) => `     ${line}`))
-  lines.push(`  done in ${trace.durationMs.toFixed(2)} ms, ${trace.hops.length} ${trace.hops.length === 1 ? 'hop' : 'hops'}`)
+  if (trace.outcome === 'crossslot' && trace.keys.length > 1)
+    lines.push(...explainCrossSlot(trace.keys.map(keyFromTyped)).map((line) => `     ${line}`))
+  lines.push(
+    `  done in ${trace.durationMs.toFixed(2)} ms, ${trace.hops.length} ${trace.hops.length === 1 ? 'hop' : 'hops'}`,
+  )
   return lines
 }
 
@@ -26,7 +29,9 @@ export function explainCrossSlot(keys: readonly Bytes[]): string[] {
   const shown = keys.slice(0, 20)
   const lines = shown.map((key) => `${argumentText(key)} is in slot ${keySlot(key)}`)
   if (keys.length > shown.length) lines.push(`… and ${keys.length - shown.length} more keys`)
-  lines.push('All keys of one command must share one slot. Give them a common hash tag, for example {tag}:name: only the part in braces is hashed.')
+  lines.push(
+    'All keys of one command must share one slot. Give them a common hash tag, for example {tag}:name: only the part in braces is hashed.',
+  )
   return lines
 }
 
@@ -52,7 +57,8 @@ function nodeName(hop: Hop): string {
 function replyText(hop: Hop): string {
   const { reply } = hop
   if (reply.kind === 'reply') return reply.summary
-  if (reply.kind === 'moved' || reply.kind === 'ask') return `${asciiUpper(reply.kind)} ${reply.slot} ${formatAddress(reply.to)}`
+  if (reply.kind === 'moved' || reply.kind === 'ask')
+    return `${asciiUpper(reply.kind)} ${reply.slot} ${formatAddress(reply.to)}`
   return reply.kind === 'unreachable' ? `no answer: ${printable(reply.message)}` : `(error) ${printable(reply.message)}`
 }
 
@@ -73,13 +79,20 @@ function whyLine(hop: Hop): string | undefined {
 }
 
 function broadcastWhy({ reply }: Hop): string | undefined {
-  return reply.kind === 'moved' || reply.kind === 'ask' ? 'Not followed: the command went to each node for its own answer.' : undefined
+  return reply.kind === 'moved' || reply.kind === 'ask'
+    ? 'Not followed: the command went to each node for its own answer.'
+    : undefined
 }
 
 function changeLines(trace: CommandTrace): string[] {
   const change = trace.slotTableChange
-  const read = trace.tableReadAfterHop === undefined ? [] : [`  slot table: read again from another node after hop ${trace.tableReadAfterHop}`]
-  return change ? [...read, `  slot table: ${change.slot} was ${ownerText(change.before)}, is ${formatAddress(change.after)}`] : read
+  const read =
+    trace.tableReadAfterHop === undefined
+      ? []
+      : [`  slot table: read again from another node after hop ${trace.tableReadAfterHop}`]
+  return change
+    ? [...read, `  slot table: ${change.slot} was ${ownerText(change.before)}, is ${formatAddress(change.after)}`]
+    : read
 }
 
 function ownerText(owner: NodeAddress | undefined): string {

@@ -17,7 +17,8 @@ export interface CommandTrace {
   /** Number of hops after which the client read the whole slot table again because a node did not answer; absent if it did not. */
   readonly tableReadAfterHop?: number | undefined
   /** What the command changed in the client's slot table; undefined if nothing. */
-  readonly slotTableChange: { readonly slot: number; readonly before: NodeAddress | undefined; readonly after: NodeAddress } | undefined
+  readonly slotTableChange:
+    { readonly slot: number; readonly before: NodeAddress | undefined; readonly after: NodeAddress } | undefined
 }
 
 export interface NodeAddress {

@@ -62,7 +62,10 @@ function keysUnderHeader(rows: readonly Row[]): string[] | undefined {
   const header = rows[at]!
   if (rows.slice(0, at).some((row) => filled(row) >= filled(header) && !row[0]!.startsWith('#'))) return undefined
   const column = header.findIndex(isKeyHeader)
-  return rows.slice(at + 1).map((row) => row[column] ?? '').filter((key) => key !== '')
+  return rows
+    .slice(at + 1)
+    .map((row) => row[column] ?? '')
+    .filter((key) => key !== '')
 }
 
 function isKeyHeader(text: string): boolean {
@@ -76,7 +79,11 @@ function filled(row: Row): number {
 /** Keys may contain commas and semicolons. These separate columns only if all cells are quoted, all look alike, or a column has types. */
 function isTableWithoutHeader({ rows, separator, isQuoted }: Table): boolean {
   const width = rows[0]?.length ?? 0
-  return width > 1 && rows.every((row) => row.length === width) && (isQuoted || separator === '\t' || rows.every(areAlike) || rows[0]!.some((_, column) => hasTypes(rows, column)))
+  return (
+    width > 1 &&
+    rows.every((row) => row.length === width) &&
+    (isQuoted || separator === '\t' || rows.every(areAlike) || rows[0]!.some((_, column) => hasTypes(rows, column)))
+  )
 }
 
 /** Whether cells differ only in their numbers: `user:1` and `user:2` are alike, `geo:12.5` and `45.1` are not. */
@@ -93,7 +100,10 @@ function hasTypes(rows: readonly Row[], column: number): boolean {
 /** Rejects a table with types, sizes or TTLs in it: it is unclear which cells are keys. */
 function keysOfCells(cells: Row): string[] {
   const keys = cells.filter((cell) => cell !== '')
-  if (keys.some((key) => TYPE.test(key) || NUMBER.test(key))) throw new UnreadableText('This table has several columns, and none is called "key". Rename the column with the keys to "key", or remove the others.')
+  if (keys.some((key) => TYPE.test(key) || NUMBER.test(key)))
+    throw new UnreadableText(
+      'This table has several columns, and none is called "key". Rename the column with the keys to "key", or remove the others.',
+    )
   return keys
 }
 
@@ -105,10 +115,18 @@ function keysOfLines(lines: readonly string[]): string[] {
 
 /** The index of the first key. Skips a header, or a title: a first line with spaces, then an empty line, then keys without spaces. */
 function firstKeyAt(lines: readonly string[]): number {
-  const header = lines.slice(0, MOST_ROWS_ABOVE).findIndex((line, at) => isKeyHeader(line) && (at === 0 || isBlank(lines[at - 1]!) || lines[at - 1]!.startsWith('#')))
+  const header = lines
+    .slice(0, MOST_ROWS_ABOVE)
+    .findIndex(
+      (line, at) => isKeyHeader(line) && (at === 0 || isBlank(lines[at - 1]!) || lines[at - 1]!.startsWith('#')),
+    )
   if (header !== -1 && lines.slice(header + 1).some((line) => !isBlank(line))) return header + 1
   const [title = '', gap = 'none', ...keys] = lines
-  const isTitle = asciiTrim(title).includes(' ') && isBlank(gap) && keys.some((key) => !isBlank(key)) && !keys.some((key) => asciiTrim(key).includes(' '))
+  const isTitle =
+    asciiTrim(title).includes(' ') &&
+    isBlank(gap) &&
+    keys.some((key) => !isBlank(key)) &&
+    !keys.some((key) => asciiTrim(key).includes(' '))
   return isTitle ? 2 : 0
 }
 

@@ -4,7 +4,10 @@ import { replyBytes, replyItems, type RespValue } from '../engine/resp/reply-val
 
 /** Where a command has its keys (see "Key specifications" in the documentation of COMMAND). */
 export interface KeySpec {
-  readonly begin: { readonly type: 'index'; readonly index: number } | { readonly type: 'keyword'; readonly keyword: string; readonly startFrom: number } | { readonly type: 'unknown' }
+  readonly begin:
+    | { readonly type: 'index'; readonly index: number }
+    | { readonly type: 'keyword'; readonly keyword: string; readonly startFrom: number }
+    | { readonly type: 'unknown' }
   readonly find:
     | { readonly type: 'range'; readonly lastKey: number; readonly step: number; readonly limit: number }
     | { readonly type: 'keynum'; readonly keyNumIndex: number; readonly firstKey: number; readonly step: number }
@@ -29,15 +32,32 @@ function parseBegin(fields: ReadonlyMap<string, RespValue>): KeySpec['begin'] {
   const type = replyBytes(fields.get('type'))
   const spec = fieldMap(fields.get('spec'))
   if (type === 'index') return { type, index: numberOf(spec.get('index')) }
-  if (type === 'keyword') return { type, keyword: asciiLower((replyBytes(spec.get('keyword')) ?? '')), startFrom: numberOf(spec.get('startfrom')) }
+  if (type === 'keyword')
+    return {
+      type,
+      keyword: asciiLower(replyBytes(spec.get('keyword')) ?? ''),
+      startFrom: numberOf(spec.get('startfrom')),
+    }
   return { type: 'unknown' }
 }
 
 function parseFind(fields: ReadonlyMap<string, RespValue>): KeySpec['find'] {
   const type = replyBytes(fields.get('type'))
   const spec = fieldMap(fields.get('spec'))
-  if (type === 'range') return { type, lastKey: numberOf(spec.get('lastkey')), step: numberOf(spec.get('keystep')) || 1, limit: numberOf(spec.get('limit')) }
-  if (type === 'keynum') return { type, keyNumIndex: numberOf(spec.get('keynumidx')), firstKey: numberOf(spec.get('firstkey')), step: numberOf(spec.get('keystep')) || 1 }
+  if (type === 'range')
+    return {
+      type,
+      lastKey: numberOf(spec.get('lastkey')),
+      step: numberOf(spec.get('keystep')) || 1,
+      limit: numberOf(spec.get('limit')),
+    }
+  if (type === 'keynum')
+    return {
+      type,
+      keyNumIndex: numberOf(spec.get('keynumidx')),
+      firstKey: numberOf(spec.get('firstkey')),
+      step: numberOf(spec.get('keystep')) || 1,
+    }
   return { type: 'unknown' }
 }
 
@@ -45,7 +65,9 @@ function parseFind(fields: ReadonlyMap<string, RespValue>): KeySpec['find'] {
 export function positionsOf(spec: KeySpec, args: readonly Bytes[]): number[] | undefined {
   const begin = beginOf(spec.begin, args)
   if (begin === 'unknown' || spec.find.type === 'unknown') return undefined
-  return spec.find.type === 'range' ? rangePositions(spec.find, begin, args.length) : keynumPositions(spec.find, begin, args)
+  return spec.find.type === 'range'
+    ? rangePositions(spec.find, begin, args.length)
+    : keynumPositions(spec.find, begin, args)
 }
 
 /** Where the search begins: past the end if the keyword is missing. */
@@ -54,12 +76,17 @@ function beginOf(begin: KeySpec['begin'], args: readonly Bytes[]): number | 'unk
   if (begin.type === 'index') return begin.index
   const backwards = begin.startFrom < 0
   const start = backwards ? args.length + begin.startFrom : begin.startFrom
-  for (let i = start; i > 0 && i < args.length; i += backwards ? -1 : 1) if (asciiLower(args[i]!) === begin.keyword) return i + 1
+  for (let i = start; i > 0 && i < args.length; i += backwards ? -1 : 1)
+    if (asciiLower(args[i]!) === begin.keyword) return i + 1
   return args.length
 }
 
 /** `lastKey` counts from the first key, or from the end of the arguments if negative. */
-function rangePositions(find: { lastKey: number; step: number; limit: number }, first: number, count: number): number[] {
+function rangePositions(
+  find: { lastKey: number; step: number; limit: number },
+  first: number,
+  count: number,
+): number[] {
   let last = find.lastKey >= 0 ? first + find.lastKey : count + find.lastKey
   if (find.lastKey === -1 && find.limit > 1) last = first + Math.floor((count - first) / find.limit) - 1
   const positions: number[] = []
@@ -67,11 +94,17 @@ function rangePositions(find: { lastKey: number; step: number; limit: number }, 
   return positions
 }
 
-function keynumPositions(find: { keyNumIndex: number; firstKey: number; step: number }, begin: number, args: readonly Bytes[]): number[] {
+function keynumPositions(
+  find: { keyNumIndex: number; firstKey: number; step: number },
+  begin: number,
+  args: readonly Bytes[],
+): number[] {
   const digits = args[begin + find.keyNumIndex]
   if (digits === undefined || !/^\d{1,9}$/.test(digits)) return []
   const first = begin + find.firstKey
-  return Array.from({ length: Math.min(Number(digits), args.length) }, (_, i) => first + i * find.step).filter((at) => at < args.length)
+  return Array.from({ length: Math.min(Number(digits), args.length) }, (_, i) => first + i * find.step).filter(
+    (at) => at < args.length,
+  )
 }
 
 /** The fields of a map reply by name. Also reads the flat array that RESP2 sends instead. */

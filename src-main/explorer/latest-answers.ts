@@ -4,7 +4,8 @@ import type { NodeAddress } from './hop-trace.ts'
 import { inTime } from './in-time.ts'
 
 /** What a server said last, or why it did not. */
-export type LatestAnswer<T> = { readonly report: T; readonly failure: undefined } | { readonly report: undefined; readonly failure: ConnectFailure }
+export type LatestAnswer<T> =
+  { readonly report: T; readonly failure: undefined } | { readonly report: undefined; readonly failure: ConnectFailure }
 
 /** How long a round waits for one server. */
 const ANSWER_WITHIN_MS = 700
@@ -26,7 +27,12 @@ export class LatestAnswers<T> {
     const key = formatAddress(address)
     const pending = this.#pending.get(key) ?? this.#begin(key, address)
     await inTime(pending, ANSWER_WITHIN_MS)
-    return this.#answers.get(key) ?? { report: undefined, failure: new ConnectFailure('timeout', address, `no answer within ${ANSWER_WITHIN_MS} ms`) }
+    return (
+      this.#answers.get(key) ?? {
+        report: undefined,
+        failure: new ConnectFailure('timeout', address, `no answer within ${ANSWER_WITHIN_MS} ms`),
+      }
+    )
   }
 
   #begin(key: string, address: NodeAddress): Promise<void> {

@@ -19,13 +19,23 @@ const BUS_PORT_OFFSET = 10_000
  * @param members the nodes that one node of the cluster lists
  * @param found nodes that answered at addresses the user gave
  */
-export function movedNodes(members: readonly Pick<ClusterNodeLine, 'nodeId' | 'address' | 'ip'>[], found: readonly Whereabouts[]): MovedNode[] {
+export function movedNodes(
+  members: readonly Pick<ClusterNodeLine, 'nodeId' | 'address' | 'ip'>[],
+  found: readonly Whereabouts[],
+): MovedNode[] {
   return members.flatMap(({ nodeId, address, ip }) => {
     const place = found.find(({ myself }) => myself.nodeId === nodeId)
-    if (place === undefined || place.myself.address.port === address.port || place.myself.address.port !== place.address.port) return []
+    if (
+      place === undefined ||
+      place.myself.address.port === address.port ||
+      place.myself.address.port !== place.address.port
+    )
+      return []
     const host = place.myself.ip ?? (place.myself.address.host || ip || address.host)
     const actual = { host, port: place.address.port }
-    return sameAddress(actual, address) ? [] : [{ nodeId, listed: address, actual, command: meetCommand(actual, place.myself.busPort) }]
+    return sameAddress(actual, address)
+      ? []
+      : [{ nodeId, listed: address, actual, command: meetCommand(actual, place.myself.busPort) }]
   })
 }
 

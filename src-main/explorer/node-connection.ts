@@ -91,7 +91,9 @@ export class NodeConnection {
     const connection = new NodeConnection(await path.dial(options.address, timeoutMs), options)
     try {
       await connection.greet(options, timeoutMs)
-      await checkIdentity(options.address, path.expectedIdAt(options.address), (args) => connection.send(args, timeoutMs))
+      await checkIdentity(options.address, path.expectedIdAt(options.address), (args) =>
+        connection.send(args, timeoutMs),
+      )
       await connection.applyGuard(timeoutMs)
       return connection
     } catch (error) {
@@ -122,11 +124,16 @@ export class NodeConnection {
    * Sends commands that are already encoded, in one write, and waits for all replies. Made for very many small commands.
    * @throws ConnectFailure when the connection is lost or they take longer than `timeoutMs` in all
    */
-  exchange(encoded: Bytes | Buffer, replyCount: number, timeoutMs: number | undefined = this.commandTimeoutMs): Promise<RespValue[]> {
+  exchange(
+    encoded: Bytes | Buffer,
+    replyCount: number,
+    timeoutMs: number | undefined = this.commandTimeoutMs,
+  ): Promise<RespValue[]> {
     if (this.failure) return Promise.reject(this.failure)
     if (replyCount === 0) return Promise.resolve([])
     // The guard cannot check encoded commands, so it allows none.
-    if (this.guard?.isOn === true) return Promise.reject(new ConnectFailure('refused', this.address, 'this connection is read-only'))
+    if (this.guard?.isOn === true)
+      return Promise.reject(new ConnectFailure('refused', this.address, 'this connection is read-only'))
     return new Promise((resolve, reject) => {
       this.expect(replyCount, resolve, reject, timeoutMs)
       this.writeEncoded(encoded)
@@ -139,7 +146,8 @@ export class NodeConnection {
    */
   exchangeRaw(encoded: Bytes | Buffer, timeoutMs: number | undefined = this.commandTimeoutMs): Promise<Buffer> {
     if (this.failure) return Promise.reject(this.failure)
-    if (this.guard?.isOn === true) return Promise.reject(new ConnectFailure('refused', this.address, 'this connection is read-only'))
+    if (this.guard?.isOn === true)
+      return Promise.reject(new ConnectFailure('refused', this.address, 'this connection is read-only'))
     return new Promise((resolve, reject) => {
       this.expect(1, () => undefined, reject, timeoutMs, resolve)
       this.writeEncoded(encoded)
@@ -147,9 +155,15 @@ export class NodeConnection {
   }
 
   /** Sends several commands in one write and waits for all their replies. @throws ConnectFailure */
-  async pipeline(commands: readonly (readonly Bytes[])[], timeoutMs: number | undefined = this.commandTimeoutMs): Promise<RespValue[]> {
+  async pipeline(
+    commands: readonly (readonly Bytes[])[],
+    timeoutMs: number | undefined = this.commandTimeoutMs,
+  ): Promise<RespValue[]> {
     const refusals = commands.map((args) => this.guard?.refusal(this.address, args))
-    const replies = await this.writeTogether(commands.filter((_, i) => refusals[i] === undefined), timeoutMs)
+    const replies = await this.writeTogether(
+      commands.filter((_, i) => refusals[i] === undefined),
+      timeoutMs,
+    )
     let next = 0
     return refusals.map((refusal) => (refusal === undefined ? replies[next++]! : { type: 'error', message: refusal }))
   }
@@ -226,9 +240,19 @@ export class NodeConnection {
     this.fail(new ConnectFailure('lost', this.address, 'Connection closed'))
   }
 
-  private expect(missing: number, resolve: Waiting['resolve'], reject: Waiting['reject'], timeoutMs: number | undefined, resolveRaw?: Waiting['resolveRaw']): void {
+  private expect(
+    missing: number,
+    resolve: Waiting['resolve'],
+    reject: Waiting['reject'],
+    timeoutMs: number | undefined,
+    resolveRaw?: Waiting['resolveRaw'],
+  ): void {
     const waiting: Waiting = { missing, replies: [], resolve, reject, timer: undefined, resolveRaw }
-    if (timeoutMs !== undefined) waiting.timer = setTimeout(() => this.fail(new ConnectFailure('timeout', this.address, `no reply within ${timeoutMs} ms`)), timeoutMs)
+    if (timeoutMs !== undefined)
+      waiting.timer = setTimeout(
+        () => this.fail(new ConnectFailure('timeout', this.address, `no reply within ${timeoutMs} ms`)),
+        timeoutMs,
+      )
     this.waiting.push(waiting)
   }
 
@@ -253,7 +277,8 @@ export class NodeConnection {
     const reply = await this.send(auth, timeoutMs)
     if (reply.type !== 'error') return
     const info = textFromBytes(replyBytes(await this.send(['INFO', 'server'], timeoutMs)) ?? '')
-    if (!isSentinelInfo(parseInfoFields(info))) throw failureOfReply(reply.message, this.address) ?? new ConnectFailure('refused', this.address, reply.message)
+    if (!isSentinelInfo(parseInfoFields(info)))
+      throw failureOfReply(reply.message, this.address) ?? new ConnectFailure('refused', this.address, reply.message)
   }
 
   private async select(db: number, timeoutMs: number): Promise<void> {
@@ -311,7 +336,11 @@ export class NodeConnection {
       return waiting.resolve(waiting.replies)
     }
     // A server sends a reply without a command only to reject the connection (maxclients, protected mode).
-    this.fail(value.type === 'error' ? (failureOfReply(value.message, this.address) ?? new ConnectFailure('refused', this.address, value.message)) : new ConnectFailure('not-redis', this.address, 'it sent a reply without a command'))
+    this.fail(
+      value.type === 'error'
+        ? (failureOfReply(value.message, this.address) ?? new ConnectFailure('refused', this.address, value.message))
+        : new ConnectFailure('not-redis', this.address, 'it sent a reply without a command'),
+    )
   }
 
   private fail(failure: ConnectFailure): void {

@@ -35,19 +35,35 @@ export interface ProbeWithView {
 export function probeOf(nodeId: string, probe: NodeProbe, address: NodeAddress): NodeProbe {
   const found = probe.myself?.nodeId
   if (found === undefined || found === nodeId) return probe
-  return failedProbe(new ConnectFailure('wrong-node', address, `expected ${nodeId.slice(0, 8)}…, found ${found.slice(0, 8)}…`))
+  return failedProbe(
+    new ConnectFailure('wrong-node', address, `expected ${nodeId.slice(0, 8)}…, found ${found.slice(0, 8)}…`),
+  )
 }
 
 /** Limits the version and product name that a hostile server can send. */
 const MOST_NAME_CHARS = 64
 
 export function failedProbe(failure: ConnectFailure): NodeProbe {
-  return { failure, barred: [], keyCount: undefined, version: undefined, server: undefined, replicationOffset: undefined, primaryLink: undefined, replication: undefined, myself: undefined }
+  return {
+    failure,
+    barred: [],
+    keyCount: undefined,
+    version: undefined,
+    server: undefined,
+    replicationOffset: undefined,
+    primaryLink: undefined,
+    replication: undefined,
+    myself: undefined,
+  }
 }
 
 /** Asks one node about itself, in one round trip. @throws ConnectFailure */
 export async function probeNode(connection: WatchConnection, withView: boolean): Promise<ProbeWithView> {
-  const [info, size, nodes] = await Promise.all([connection.ask('INFO'), connection.ask('DBSIZE'), connection.ask('CLUSTER', 'NODES')])
+  const [info, size, nodes] = await Promise.all([
+    connection.ask('INFO'),
+    connection.ask('DBSIZE'),
+    connection.ask('CLUSTER', 'NODES'),
+  ])
   const fields = parseInfoFields(info.ok ? info.text : '')
   const barred = barredAmong({ INFO: info, DBSIZE: size, 'CLUSTER NODES': nodes })
   const refusal = [info, size].find((answer) => !answer.ok && !isBarred(answer))
@@ -55,7 +71,9 @@ export async function probeNode(connection: WatchConnection, withView: boolean):
   const probe: NodeProbe = {
     failure: refusal?.ok === false ? failureOfReply(refusal.message, connection.address) : undefined,
     barred,
-    keyCount: size.ok ? databaseSizesIn(fields).reduce((sum, { db, keyCount }) => (db === 0 ? sum : sum + keyCount), Number(size.text)) : undefined,
+    keyCount: size.ok
+      ? databaseSizesIn(fields).reduce((sum, { db, keyCount }) => (db === 0 ? sum : sum + keyCount), Number(size.text))
+      : undefined,
     version: (fields.get('valkey_version') ?? fields.get('redis_version'))?.slice(0, MOST_NAME_CHARS),
     server: serverOf(fields)?.slice(0, MOST_NAME_CHARS),
     replicationOffset: offsetOf(fields),

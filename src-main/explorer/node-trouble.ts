@@ -24,7 +24,8 @@ export type ConnectFailureReason =
   | 'foreign'
 
 /** Troubles that we learn from gossip or from the node itself, not from a failed connection. */
-export type ToldTrouble = 'failed' | 'doubted' | 'down' | 'suspected' | 'no-address' | 'joining' | 'link-down' | 'copying'
+export type ToldTrouble =
+  'failed' | 'doubted' | 'down' | 'suspected' | 'no-address' | 'joining' | 'link-down' | 'copying'
 
 /** Why a node is not ok, as data that can be shown in any language. Plain data: it goes to the renderer as it is. */
 export interface NodeTrouble {

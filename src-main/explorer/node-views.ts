@@ -38,8 +38,11 @@ export class NodeViews {
 
   /** Stores a node's view. `askedAt` is used as the node's address while it does not know its own. */
   take(viewerId: string, lines: readonly ClusterNodeLine[], askedAt: NodeAddress, atMs: number): void {
-    if (this.#beliefs.length > MAX_BELIEFS || this.#subjectNumbers.size > 4 * (lines.length + ALL_SHOWN_TO)) this.#forgetAll()
-    const numbered = lines.map((line) => [this.#subjectNumber(line.nodeId), this.#beliefNumber(beliefOf(line, askedAt))] as const)
+    if (this.#beliefs.length > MAX_BELIEFS || this.#subjectNumbers.size > 4 * (lines.length + ALL_SHOWN_TO))
+      this.#forgetAll()
+    const numbered = lines.map(
+      (line) => [this.#subjectNumber(line.nodeId), this.#beliefNumber(beliefOf(line, askedAt))] as const,
+    )
     const beliefs = new Int32Array(this.#subjectNumbers.size).fill(UNKNOWN)
     for (const [subject, belief] of numbered) beliefs[subject] = belief
     this.#views.set(viewerId, { atMs, beliefs })
@@ -101,9 +104,14 @@ export class NodeViews {
       subjects,
       disputedCount: disputed.length,
       beliefs: used.map((belief) => this.#beliefs[belief]!),
-      groups: shown.map((group) => ({ ...group, beliefs: group.beliefs.map((belief) => places.get(belief) ?? UNKNOWN) })),
+      groups: shown.map((group) => ({
+        ...group,
+        beliefs: group.beliefs.map((belief) => places.get(belief) ?? UNKNOWN),
+      })),
       hiddenGroupCount: groups.length - shown.length,
-      silent: nodeIds.filter((nodeId) => !this.#views.has(nodeId)).map((nodeId) => ({ nodeId, reason: this.#silences.get(nodeId) })),
+      silent: nodeIds
+        .filter((nodeId) => !this.#views.has(nodeId))
+        .map((nodeId) => ({ nodeId, reason: this.#silences.get(nodeId) })),
     }
   }
 

@@ -71,16 +71,24 @@ export class OutdatedClient {
 }
 
 /** Makes a client's slot table wrong as {@link TableMaking} says. Does nothing if the topology is unknown or has no slots. */
-export function spoilTable(client: ClusterClient, making: Exclude<TableMaking, 'fresh'>, topology: Topology | undefined): void {
+export function spoilTable(
+  client: ClusterClient,
+  making: Exclude<TableMaking, 'fresh'>,
+  topology: Topology | undefined,
+): void {
   const primaries = servingPrimaries(topology)
   if (primaries.length === 0) return
-  const next = new Map(primaries.map((node, index) => [formatAddress(node), primaries[(index + 1) % primaries.length]!]))
+  const next = new Map(
+    primaries.map((node, index) => [formatAddress(node), primaries[(index + 1) % primaries.length]!]),
+  )
   client.rewriteTable((_slot, owner) => (making === 'single' ? primaries[0] : owner && next.get(formatAddress(owner))))
 }
 
 function servingPrimaries(topology: Topology | undefined): NodeAddress[] {
   const serving = topology?.shards.filter(({ slotCount }) => slotCount > 0) ?? []
-  return serving.flatMap(({ primaryId }) => topology?.nodes.find(({ nodeId }) => nodeId === primaryId) ?? []).map(({ host, port }) => ({ host, port }))
+  return serving
+    .flatMap(({ primaryId }) => topology?.nodes.find(({ nodeId }) => nodeId === primaryId) ?? [])
+    .map(({ host, port }) => ({ host, port }))
 }
 
 function addressText(address: NodeAddress | undefined): string {

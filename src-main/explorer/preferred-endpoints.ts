@@ -17,7 +17,9 @@ export type EndpointType = 'ip' | 'hostname' | 'unknown-endpoint'
  */
 export function preferredEndpointType(clusterSlots: RespValue, lines: readonly ClusterNodeLine[]): EndpointType {
   const names = new Map(lines.map(({ nodeId, hostname }) => [nodeId, hostname]))
-  const told = (replyItems(clusterSlots) ?? []).flatMap((row) => (replyItems(row) ?? []).slice(2)).map((node) => replyItems(node) ?? [])
+  const told = (replyItems(clusterSlots) ?? [])
+    .flatMap((row) => (replyItems(row) ?? []).slice(2))
+    .map((node) => replyItems(node) ?? [])
   if (told.some(([host]) => host?.type === 'nil')) return 'unknown-endpoint'
   return told.some(([host, , nodeId]) => isNamed(textOf(host), names.get(textOf(nodeId)))) ? 'hostname' : 'ip'
 }
@@ -45,7 +47,9 @@ export function withPreferredEndpoints(
   return lines.map((line) => {
     const host = type === 'ip' || line.address.host === '' ? '' : type === 'hostname' ? line.hostname : asked.host
     const named = { host, port: line.address.port }
-    return host === '' || host === line.address.host || !mayDial(named, line.address) ? line : { ...line, address: named, ip: line.address.host }
+    return host === '' || host === line.address.host || !mayDial(named, line.address)
+      ? line
+      : { ...line, address: named, ip: line.address.host }
   })
 }
 

@@ -10,7 +10,12 @@ export interface Membership {
 }
 
 export function membershipOfLines(lines: readonly ClusterNodeLine[]): Membership {
-  return { nodeIds: lines.map(({ nodeId }) => nodeId), owners: lines.filter(({ slotRanges }) => slotRanges.length > 0).map(({ nodeId, slotRanges }) => ({ primaryId: nodeId, slotRanges })) }
+  return {
+    nodeIds: lines.map(({ nodeId }) => nodeId),
+    owners: lines
+      .filter(({ slotRanges }) => slotRanges.length > 0)
+      .map(({ nodeId, slotRanges }) => ({ primaryId: nodeId, slotRanges })),
+  }
 }
 
 export function membershipOf({ nodes, shards }: Topology): Membership {
@@ -23,8 +28,19 @@ export function membershipOf({ nodes, shards }: Topology): Membership {
  */
 export function isSameCluster(before: Topology, now: Membership): boolean {
   const { nodeIds, owners } = membershipOf(before)
-  const keepsSlot = before.shards.some(({ primaryId, replicaIds, slotRanges }) => now.owners.some((owner) => (owner.primaryId === primaryId || replicaIds.includes(owner.primaryId)) && overlap(owner.slotRanges, slotRanges)))
-  return keepsSlot || owners.length === 0 || (owners.every(({ primaryId }) => now.nodeIds.includes(primaryId)) && now.owners.every(({ primaryId }) => nodeIds.includes(primaryId)))
+  const keepsSlot = before.shards.some(({ primaryId, replicaIds, slotRanges }) =>
+    now.owners.some(
+      (owner) =>
+        (owner.primaryId === primaryId || replicaIds.includes(owner.primaryId)) &&
+        overlap(owner.slotRanges, slotRanges),
+    ),
+  )
+  return (
+    keepsSlot ||
+    owners.length === 0 ||
+    (owners.every(({ primaryId }) => now.nodeIds.includes(primaryId)) &&
+      now.owners.every(({ primaryId }) => nodeIds.includes(primaryId)))
+  )
 }
 
 function overlap(some: SlotRanges, others: SlotRanges): boolean {

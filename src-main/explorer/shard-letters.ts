@@ -17,23 +17,35 @@ export class ShardLetters {
 
   /** The shards of a cluster, sorted by their first slot. Those without slots come last. */
   shardsOf(lines: readonly ClusterNodeLine[]): Shard[] {
-    if (lines.some(({ nodeId, role }) => role === 'replica' && (this.indexByPrimary.get(nodeId) ?? -1) >= this.firstProvisional)) this.dropProvisional()
-    const replicas = Map.groupBy(lines.filter((line) => line.role === 'replica'), (line) => line.primaryId)
+    if (
+      lines.some(
+        ({ nodeId, role }) => role === 'replica' && (this.indexByPrimary.get(nodeId) ?? -1) >= this.firstProvisional,
+      )
+    )
+      this.dropProvisional()
+    const replicas = Map.groupBy(
+      lines.filter((line) => line.role === 'replica'),
+      (line) => line.primaryId,
+    )
     const all = lines.filter((line) => line.role === 'primary').sort(byFirstSlot)
     this.replaced = this.replacedAmong(all, replicas)
     const primaries = all.filter(({ nodeId }) => !this.replaced.has(nodeId))
     // A node that is no primary any more loses its claim to the letter, so that it does not take it along to another shard.
-    for (const { nodeId, role } of lines) if (role === 'replica' || this.replaced.has(nodeId)) this.indexByPrimary.delete(nodeId)
+    for (const { nodeId, role } of lines)
+      if (role === 'replica' || this.replaced.has(nodeId)) this.indexByPrimary.delete(nodeId)
     this.nameAll(primaries)
     const shards = primaries.map((primary) => this.shardOf(primary, replicas.get(primary.nodeId) ?? []))
-    for (const shard of shards) for (const id of [shard.primaryId, ...shard.replicaIds]) this.indexByMember.set(id, shard.colorIndex)
-    for (const { slotCount, colorIndex } of shards) if (slotCount > 0) this.firstProvisional = Math.max(this.firstProvisional, colorIndex + 1)
+    for (const shard of shards)
+      for (const id of [shard.primaryId, ...shard.replicaIds]) this.indexByMember.set(id, shard.colorIndex)
+    for (const { slotCount, colorIndex } of shards)
+      if (slotCount > 0) this.firstProvisional = Math.max(this.firstProvisional, colorIndex + 1)
     return shards
   }
 
   /** Every node joins as a primary. One that then becomes a replica was never a shard, and must leave no gap in the letters. */
   private dropProvisional(): void {
-    for (const indexes of [this.indexByPrimary, this.indexByMember]) for (const [nodeId, index] of indexes) if (index >= this.firstProvisional) indexes.delete(nodeId)
+    for (const indexes of [this.indexByPrimary, this.indexByMember])
+      for (const [nodeId, index] of indexes) if (index >= this.firstProvisional) indexes.delete(nodeId)
     this.next = this.firstProvisional
   }
 
@@ -41,8 +53,13 @@ export class ShardLetters {
    * Finds failed primaries whose shard has a new primary. CLUSTER NODES still lists them as primaries, without slots. They stay with their
    * shard while they come back too, until they are its replica or have slots again.
    */
-  private replacedAmong(primaries: readonly ClusterNodeLine[], replicas: ReadonlyMap<string | undefined, unknown>): ReadonlyMap<string, number> {
-    const leading = new Set(primaries.filter(({ slotRanges }) => slotRanges.length > 0).map(({ nodeId }) => this.indexByMember.get(nodeId)))
+  private replacedAmong(
+    primaries: readonly ClusterNodeLine[],
+    replicas: ReadonlyMap<string | undefined, unknown>,
+  ): ReadonlyMap<string, number> {
+    const leading = new Set(
+      primaries.filter(({ slotRanges }) => slotRanges.length > 0).map(({ nodeId }) => this.indexByMember.get(nodeId)),
+    )
     const replaced = new Map<string, number>()
     for (const { nodeId, slotRanges, flags } of primaries) {
       const index = this.indexByMember.get(nodeId)
@@ -57,7 +74,8 @@ export class ShardLetters {
     const nameless: ClusterNodeLine[] = []
     for (const primary of primaries) {
       const index = this.indexByPrimary.get(primary.nodeId)
-      if (index !== undefined && (primary.slotRanges.length > 0 || !this.promotedWithin(index, primaries))) taken.add(index)
+      if (index !== undefined && (primary.slotRanges.length > 0 || !this.promotedWithin(index, primaries)))
+        taken.add(index)
       else nameless.push(primary)
     }
     for (const primary of nameless) {
@@ -70,7 +88,12 @@ export class ShardLetters {
 
   /** Whether a former replica of this shard now has slots. It then is the shard's primary, whatever the old one still claims. */
   private promotedWithin(index: number, primaries: readonly ClusterNodeLine[]): boolean {
-    return primaries.some((other) => other.slotRanges.length > 0 && this.indexByMember.get(other.nodeId) === index && this.indexByPrimary.get(other.nodeId) !== index)
+    return primaries.some(
+      (other) =>
+        other.slotRanges.length > 0 &&
+        this.indexByMember.get(other.nodeId) === index &&
+        this.indexByPrimary.get(other.nodeId) !== index,
+    )
   }
 
   private shardOf(primary: ClusterNodeLine, replicas: readonly ClusterNodeLine[]): Shard {

@@ -81,7 +81,10 @@ export class SlotCache {
     const [host, port, nodeId] = fields
     if (port?.type !== 'integer' || port.value < 1n || port.value > 65535n) return undefined
     const named = replyBytes(host)
-    const address = { host: named === undefined || named === '' || named === '?' ? askedHost : named, port: Number(port.value) }
+    const address = {
+      host: named === undefined || named === '' || named === '?' ? askedHost : named,
+      port: Number(port.value),
+    }
     const id = replyBytes(nodeId) ?? formatAddress(address)
     this.remember(id, address)
     return id

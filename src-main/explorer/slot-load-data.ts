@@ -33,7 +33,12 @@ export interface SlotKey {
 
 /** The keys of one slot on one node. */
 export interface SlotKeysAt {
-  readonly node: { readonly nodeId: string; readonly host: string; readonly port: number; readonly shard: string | undefined }
+  readonly node: {
+    readonly nodeId: string
+    readonly host: string
+    readonly port: number
+    readonly shard: string | undefined
+  }
   readonly why: 'owner' | 'importing'
   readonly count: number
   /** At most as many as asked for. */

@@ -40,11 +40,14 @@ export class SlotMigration {
     this.#topology = topology
     this.#slot = slot
     const known = topology()
-    const owner = known?.shards.find(({ slotRanges }) => slotRanges.some(([first, last]) => first <= slot && slot <= last))
+    const owner = known?.shards.find(({ slotRanges }) =>
+      slotRanges.some(([first, last]) => first <= slot && slot <= last),
+    )
     if (known === undefined || owner === undefined) throw new MigrationRefusal(`nobody serves slot ${slot}`)
     this.#from = endOf(known, owner.primaryId)
     this.#to = endOf(known, toNodeId)
-    if (this.#from.nodeId === this.#to.nodeId) throw new MigrationRefusal(`${formatAddress(this.#to)} owns slot ${slot} already: choose another shard`)
+    if (this.#from.nodeId === this.#to.nodeId)
+      throw new MigrationRefusal(`${formatAddress(this.#to)} owns slot ${slot} already: choose another shard`)
     if (isOpen(known, slot)) throw new MigrationRefusal(`slot ${slot} is open already; finish or fix that first`)
   }
 
@@ -56,7 +59,16 @@ export class SlotMigration {
   async picture(): Promise<MigrationPicture> {
     const [keysAtSource, keysAtTarget] = await Promise.all([this.#countKeys(this.#from), this.#countKeys(this.#to)])
     const next = this.#possible(keysAtSource).map((step) => ({ step, commands: this.#preview(step) }))
-    return { slot: this.#slot, from: this.#from, to: this.#to, phase: this.#phase, keysAtSource, keysAtTarget, next, sent: this.#sent }
+    return {
+      slot: this.#slot,
+      from: this.#from,
+      to: this.#to,
+      phase: this.#phase,
+      keysAtSource,
+      keysAtTarget,
+      next,
+      sent: this.#sent,
+    }
   }
 
   /** Takes one step. @throws MigrationRefusal when it is not possible now or a node refuses; ConnectFailure */
@@ -93,7 +105,10 @@ export class SlotMigration {
 
   async #open(): Promise<void> {
     const keys = await this.#countKeys(this.#from)
-    if (keys > MAX_KEYS) throw new MigrationRefusal(`slot ${this.#slot} holds ${keys} keys; this is for slots of up to ${MAX_KEYS}. \`slotscope trib reshard\` moves any`)
+    if (keys > MAX_KEYS)
+      throw new MigrationRefusal(
+        `slot ${this.#slot} holds ${keys} keys; this is for slots of up to ${MAX_KEYS}. \`slotscope trib reshard\` moves any`,
+      )
     const [importing, migrating] = this.#openCommands()
     await this.#send(importing!)
     // Set before the source is asked: if it refuses, the target's importing state still has to be undone.
@@ -114,11 +129,17 @@ export class SlotMigration {
    */
   async #untilEpochIsKnown(): Promise<void> {
     for (let look = 0; look < EPOCH_LOOKS; look++) {
-      const [source, target] = await Promise.all([this.#from, this.#to].map(async (end) => parseInfoFields(replyBytes(await this.#ask(end, ['CLUSTER', 'INFO'])) ?? '')))
+      const [source, target] = await Promise.all(
+        [this.#from, this.#to].map(async (end) =>
+          parseInfoFields(replyBytes(await this.#ask(end, ['CLUSTER', 'INFO'])) ?? ''),
+        ),
+      )
       if (BigInt(target!.get('cluster_current_epoch') ?? 0) >= BigInt(source!.get('cluster_my_epoch') ?? 0)) return
       await delay(EPOCH_PAUSE_MS)
     }
-    throw new MigrationRefusal(`${formatAddress(this.#to)} has not heard of the epoch of ${formatAddress(this.#from)} yet: try again in a moment`)
+    throw new MigrationRefusal(
+      `${formatAddress(this.#to)} has not heard of the epoch of ${formatAddress(this.#from)} yet: try again in a moment`,
+    )
   }
 
   /**
@@ -143,7 +164,10 @@ export class SlotMigration {
     const reply = await this.#ask(from, ['CLUSTER', 'GETKEYSINSLOT', String(this.#slot), String(count)])
     const keys = (replyItems(reply) ?? []).map(replyBytes).filter((key) => key !== undefined)
     if (keys.length === 0) return false
-    await this.#send({ node: from, args: ['MIGRATE', to.ip ?? to.host, String(to.port), '', '0', String(MIGRATE_TIMEOUT_MS), 'KEYS', ...keys] })
+    await this.#send({
+      node: from,
+      args: ['MIGRATE', to.ip ?? to.host, String(to.port), '', '0', String(MIGRATE_TIMEOUT_MS), 'KEYS', ...keys],
+    })
     return true
   }
 
@@ -166,12 +190,21 @@ export class SlotMigration {
 
   /** The target first, so that some node always considers itself the owner. Then the others, so that they need not wait for gossip. */
   #assignCommands(): OutgoingCommand[] {
-    const others = (this.#topology()?.nodes ?? []).filter(({ role, nodeId, health }) => role === 'primary' && health === 'ok' && nodeId !== this.#to.nodeId && nodeId !== this.#from.nodeId)
-    return [this.#to, this.#from, ...others].map((node) => ({ node, args: ['CLUSTER', 'SETSLOT', String(this.#slot), 'NODE', this.#to.nodeId] }))
+    const others = (this.#topology()?.nodes ?? []).filter(
+      ({ role, nodeId, health }) =>
+        role === 'primary' && health === 'ok' && nodeId !== this.#to.nodeId && nodeId !== this.#from.nodeId,
+    )
+    return [this.#to, this.#from, ...others].map((node) => ({
+      node,
+      args: ['CLUSTER', 'SETSLOT', String(this.#slot), 'NODE', this.#to.nodeId],
+    }))
   }
 
   #moveShown(from: End, to: End): MigrationCommand {
-    return asShown({ node: from, args: ['MIGRATE', to.ip ?? to.host, String(to.port), '""', '0', String(MIGRATE_TIMEOUT_MS), 'KEYS', '…'] })
+    return asShown({
+      node: from,
+      args: ['MIGRATE', to.ip ?? to.host, String(to.port), '""', '0', String(MIGRATE_TIMEOUT_MS), 'KEYS', '…'],
+    })
   }
 
   async #countKeys(end: End): Promise<number> {
@@ -215,5 +248,8 @@ function endOf(topology: Topology, nodeId: string): End {
 }
 
 function isOpen(topology: Topology, slot: number): boolean {
-  return topology.nodes.some(({ migrating, importing }) => migrating.some((move) => move.slot === slot) || importing.some((move) => move.slot === slot))
+  return topology.nodes.some(
+    ({ migrating, importing }) =>
+      migrating.some((move) => move.slot === slot) || importing.some((move) => move.slot === slot),
+  )
 }

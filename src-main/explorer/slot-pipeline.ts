@@ -63,7 +63,12 @@ const MAY_WAIT = /^(b[lrz]|xread|migrate)/
 /** Whether a command just reads or writes its keys: it doesn't wait, run a script or change the connection. */
 export function isPlain(args: readonly Bytes[], table: CommandTable): boolean {
   const flags = table.flagsOf(args)
-  return (flags.has('write') || flags.has('readonly')) && !flags.has('blocking') && !flags.has('noscript') && !MAY_WAIT.test(asciiLower(args[0]!))
+  return (
+    (flags.has('write') || flags.has('readonly')) &&
+    !flags.has('blocking') &&
+    !flags.has('noscript') &&
+    !MAY_WAIT.test(asciiLower(args[0]!))
+  )
 }
 
 /**
@@ -103,8 +108,13 @@ export class SlotPipeline {
 
   /** Nearly all queues of a node share one address object, so few addresses have to be compared as text. */
   private byNode(queues: readonly Queue[]): Queue[][] {
-    const byText = Map.groupBy(Map.groupBy(queues, (queue) => this.nodeOf(queue)), ([node]) => formatAddress(node))
-    return Array.from(byText.values(), (groups) => (groups.length === 1 ? groups[0]![1] : groups.flatMap(([, own]) => own)))
+    const byText = Map.groupBy(
+      Map.groupBy(queues, (queue) => this.nodeOf(queue)),
+      ([node]) => formatAddress(node),
+    )
+    return Array.from(byText.values(), (groups) =>
+      groups.length === 1 ? groups[0]![1] : groups.flatMap(([, own]) => own),
+    )
   }
 
   private async visit(node: NodeAddress, queues: readonly Queue[]): Promise<void> {
@@ -131,7 +141,8 @@ export class SlotPipeline {
 
   private bundleSize({ requests, next, bundlesFrom }: Queue): number {
     let size = 0
-    if (this.mayUseMulti && next >= bundlesFrom) while (size < MOST_IN_BUNDLE && requests[next + size]?.mayBundle === true) size++
+    if (this.mayUseMulti && next >= bundlesFrom)
+      while (size < MOST_IN_BUNDLE && requests[next + size]?.mayBundle === true) size++
     return Math.max(1, size)
   }
 
@@ -170,7 +181,8 @@ export class SlotPipeline {
 
   private mayRetry(queue: Queue, leastRetries: number): boolean {
     if (queue.retries++ === 0) queue.stuckSinceMs = performance.now()
-    const isPatient = performance.now() - queue.stuckSinceMs < this.options.patienceMs && this.options.signal?.aborted !== true
+    const isPatient =
+      performance.now() - queue.stuckSinceMs < this.options.patienceMs && this.options.signal?.aborted !== true
     if (isPatient || queue.retries <= leastRetries) return true
     this.hasGivenUp = true
     return false
@@ -181,7 +193,8 @@ export class SlotPipeline {
     queue.askAt = undefined
     if (queue.sentCount === 0 && ['unreachable', 'timeout'].includes(failure.reason) && this.mayRetry(queue, 0)) return
     this.hasGivenUp = true
-    for (const [index, request] of queue.requests.slice(queue.next).entries()) request.outcome = { kind: index < queue.sentCount ? 'unanswered' : 'unsent', failure }
+    for (const [index, request] of queue.requests.slice(queue.next).entries())
+      request.outcome = { kind: index < queue.sentCount ? 'unanswered' : 'unsent', failure }
     queue.next = queue.requests.length
   }
 }
@@ -191,7 +204,17 @@ function queuesOf(requests: readonly Request[]): Queue[] {
   for (const request of requests) {
     const { slot } = request
     const queue = queues.get(slot)
-    if (queue === undefined) queues.set(slot, { slot, requests: [request], next: 0, sentCount: 0, bundlesFrom: 0, askAt: undefined, retries: 0, stuckSinceMs: 0 })
+    if (queue === undefined)
+      queues.set(slot, {
+        slot,
+        requests: [request],
+        next: 0,
+        sentCount: 0,
+        bundlesFrom: 0,
+        askAt: undefined,
+        retries: 0,
+        stuckSinceMs: 0,
+      })
     else queue.requests.push(request)
   }
   return [...queues.values()]
@@ -199,7 +222,8 @@ function queuesOf(requests: readonly Request[]): Queue[] {
 
 function bytesOf({ requests, next, sentCount, askAt }: Queue): Bytes {
   let bytes = ''
-  for (let at = next; at < next + sentCount; at++) for (const args of requests[at]!.commands) bytes += requestBytes(args)
+  for (let at = next; at < next + sentCount; at++)
+    for (const args of requests[at]!.commands) bytes += requestBytes(args)
   return (askAt === undefined ? '' : ASKING) + (sentCount > 1 ? MULTI + bytes + EXEC : bytes)
 }
 

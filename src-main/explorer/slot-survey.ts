@@ -106,7 +106,13 @@ export class SlotSurvey {
   async #readStats(node: TopologyNode): Promise<boolean> {
     const id = `${node.nodeId} ${node.version ?? ''}`
     if (this.#withoutStats.has(id)) return false
-    const stats = readSlotStats(await this.#asker.sendTo(node, ['CLUSTER', 'SLOT-STATS', 'SLOTSRANGE', '0', String(SLOT_COUNT - 1)], PASS_TIMEOUT_MS))
+    const stats = readSlotStats(
+      await this.#asker.sendTo(
+        node,
+        ['CLUSTER', 'SLOT-STATS', 'SLOTSRANGE', '0', String(SLOT_COUNT - 1)],
+        PASS_TIMEOUT_MS,
+      ),
+    )
     if (stats === undefined) {
       this.#withoutStats.add(id)
       return false
@@ -119,7 +125,9 @@ export class SlotSurvey {
   async #countKeys(node: TopologyNode, slots: readonly number[]): Promise<void> {
     for (let from = 0; from < slots.length && this.#isWanted; from += COUNT_BATCH) {
       const batch = slots.slice(from, from + COUNT_BATCH)
-      const replies = await Promise.all(batch.map((slot) => this.#asker.sendTo(node, ['CLUSTER', 'COUNTKEYSINSLOT', String(slot)], PASS_TIMEOUT_MS)))
+      const replies = await Promise.all(
+        batch.map((slot) => this.#asker.sendTo(node, ['CLUSTER', 'COUNTKEYSINSLOT', String(slot)], PASS_TIMEOUT_MS)),
+      )
       replies.forEach((reply, index) => {
         if (reply.type === 'integer') this.#meter.takeKeyCount(batch[index]!, Number(reply.value))
         else this.#meter.forget(batch[index]!)

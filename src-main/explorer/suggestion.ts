@@ -26,6 +26,12 @@ function editDistance(from: string, to: string): number {
 
 /** `Did you mean --scan?` for a mistyped option or subcommand. Short options are all alike, so they get none. */
 export function didYouMean(typed: string, known: readonly string[]): string | undefined {
-  const nearest = typed.length > 3 && !known.includes(typed) ? nearestWord(typed, known.filter((word) => word.length > 2)) : undefined
+  const nearest =
+    typed.length > 3 && !known.includes(typed)
+      ? nearestWord(
+          typed,
+          known.filter((word) => word.length > 2),
+        )
+      : undefined
   return nearest && `Did you mean ${nearest}?`
 }

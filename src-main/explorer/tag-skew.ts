@@ -8,7 +8,11 @@ const FEW_KEYS = 30
 const UNEVEN = 1.5
 
 /** Counts keys by tag, slot and shard. @param shards the cluster's shards with their slot counts; empty without a cluster */
-export function tagSkew(keys: readonly string[], shards: readonly { readonly shard: string; readonly slotCount: number }[], shardOf: (slot: number) => string | undefined): TagSkew {
+export function tagSkew(
+  keys: readonly string[],
+  shards: readonly { readonly shard: string; readonly slotCount: number }[],
+  shardOf: (slot: number) => string | undefined,
+): TagSkew {
   const bySlot = new Uint32Array(SLOT_COUNT)
   const byTag = new Map<string, { slot: number; keyCount: number }>()
   let taggedCount = 0
@@ -26,7 +30,9 @@ export function tagSkew(keys: readonly string[], shards: readonly { readonly sha
   }
   const slots = Array.from(bySlot, (keyCount, slot) => ({ slot, keyCount })).filter(({ keyCount }) => keyCount > 0)
   const ofShards = countShards(slots, shards, shardOf)
-  const tags = [...byTag].map(([tag, { slot, keyCount }]) => ({ tag: textFromBytes(tag), slot, keyCount })).sort(byKeyCount)
+  const tags = [...byTag]
+    .map(([tag, { slot, keyCount }]) => ({ tag: textFromBytes(tag), slot, keyCount }))
+    .sort(byKeyCount)
   const imbalance = imbalanceOf(ofShards, slots)
   return {
     keyCount: keys.length,
@@ -34,18 +40,27 @@ export function tagSkew(keys: readonly string[], shards: readonly { readonly sha
     taggedCount,
     tagCount: byTag.size,
     tags: tags.slice(0, SHOWN),
-    slots: slots.toSorted(byKeyCount).slice(0, SHOWN).map((entry) => ({ ...entry, shard: shardOf(entry.slot) })),
+    slots: slots
+      .toSorted(byKeyCount)
+      .slice(0, SHOWN)
+      .map((entry) => ({ ...entry, shard: shardOf(entry.slot) })),
     shards: ofShards,
     imbalance,
     verdict: verdictOf(keys.length, tags[0]?.keyCount ?? 0, shards.length, imbalance),
   }
 }
 
-function countShards(slots: readonly { slot: number; keyCount: number }[], shards: readonly { shard: string; slotCount: number }[], shardOf: (slot: number) => string | undefined): SkewOfShard[] {
+function countShards(
+  slots: readonly { slot: number; keyCount: number }[],
+  shards: readonly { shard: string; slotCount: number }[],
+  shardOf: (slot: number) => string | undefined,
+): SkewOfShard[] {
   if (shards.length === 0) return []
   const counts = new Map<string | undefined, number>()
   for (const { slot, keyCount } of slots) counts.set(shardOf(slot), (counts.get(shardOf(slot)) ?? 0) + keyCount)
-  const served = shards.filter(({ slotCount }) => slotCount > 0).map(({ shard, slotCount }) => ({ shard, slotCount, keyCount: counts.get(shard) ?? 0 }))
+  const served = shards
+    .filter(({ slotCount }) => slotCount > 0)
+    .map(({ shard, slotCount }) => ({ shard, slotCount, keyCount: counts.get(shard) ?? 0 }))
   const unserved = counts.get(undefined)
   return unserved === undefined ? served : [...served, { shard: undefined, slotCount: 0, keyCount: unserved }]
 }

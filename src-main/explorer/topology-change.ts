@@ -33,15 +33,41 @@ export type TopologyChange =
   /** A replica lost its link to its primary, or has it again. */
   | { readonly kind: 'unlinked' | 'linked'; readonly node: NodeName; readonly primary: NodeName | undefined }
   /** Replicas got what they missed. `replica` is undefined if it can't be told which; `why` if nobody could see it. */
-  | { readonly kind: 'resynced'; readonly how: Resync['how']; readonly why: Resync['why'] | undefined; readonly missedBytes: number | undefined; readonly replica: NodeName | undefined; readonly primary: NodeName }
-  | { readonly kind: 'health'; readonly node: NodeName; readonly before: TopologyNode['health']; readonly after: TopologyNode['health']; readonly reason: string | undefined; readonly trouble?: NodeTrouble | undefined }
+  | {
+      readonly kind: 'resynced'
+      readonly how: Resync['how']
+      readonly why: Resync['why'] | undefined
+      readonly missedBytes: number | undefined
+      readonly replica: NodeName | undefined
+      readonly primary: NodeName
+    }
+  | {
+      readonly kind: 'health'
+      readonly node: NodeName
+      readonly before: TopologyNode['health']
+      readonly after: TopologyNode['health']
+      readonly reason: string | undefined
+      readonly trouble?: NodeTrouble | undefined
+    }
   | { readonly kind: 'epoch'; readonly node: NodeName; readonly before: string; readonly after: string }
   | { readonly kind: 'address'; readonly node: NodeName; readonly before: string }
   | { readonly kind: 'version'; readonly node: NodeName; readonly before: string; readonly after: string }
   /** Slots moved to another shard; undefined means no owner. */
-  | { readonly kind: 'slots'; readonly ranges: readonly (readonly [number, number])[]; readonly count: number; readonly from: string | undefined; readonly to: string | undefined }
+  | {
+      readonly kind: 'slots'
+      readonly ranges: readonly (readonly [number, number])[]
+      readonly count: number
+      readonly from: string | undefined
+      readonly to: string | undefined
+    }
   /** Slots were opened (at the source, the target or both), or closed again. */
-  | { readonly kind: 'opened' | 'closed'; readonly slots: readonly (readonly [number, number])[]; readonly count: number; readonly from: NodeName; readonly to: NodeName }
+  | {
+      readonly kind: 'opened' | 'closed'
+      readonly slots: readonly (readonly [number, number])[]
+      readonly count: number
+      readonly from: NodeName
+      readonly to: NodeName
+    }
   | { readonly kind: 'state'; readonly before: string; readonly after: string }
   /** The topology now comes from another node, because the previous one did not answer. */
   | { readonly kind: 'viewer'; readonly before: string; readonly after: string }

@@ -16,11 +16,15 @@ export function topologyChanges(before: Topology, after: Topology): TopologyChan
   return [
     ...(before.state === after.state ? [] : [{ kind: 'state' as const, before: before.state, after: after.state }]),
     ...after.nodes.flatMap((node) => nodeChanges(old.get(node.nodeId), node, names)),
-    ...before.nodes.filter(({ nodeId }) => !now.has(nodeId)).map((node): TopologyChange => ({ kind: 'left', node: names.of(node.nodeId), role: node.role })),
+    ...before.nodes
+      .filter(({ nodeId }) => !now.has(nodeId))
+      .map((node): TopologyChange => ({ kind: 'left', node: names.of(node.nodeId), role: node.role })),
     ...slotChanges(before, after),
     ...openSlotChanges(before, after, names),
     ...replicationChanges(before, after, (nodeId) => names.of(nodeId)),
-    ...(before.viewOf === after.viewOf ? [] : [{ kind: 'viewer' as const, before: before.viewOf, after: after.viewOf }]),
+    ...(before.viewOf === after.viewOf
+      ? []
+      : [{ kind: 'viewer' as const, before: before.viewOf, after: after.viewOf }]),
   ]
 }
 
@@ -28,14 +32,27 @@ function nodeChanges(before: TopologyNode | undefined, node: TopologyNode, names
   const name = names.of(node.nodeId)
   if (before === undefined) return [{ kind: 'joined', node: name, role: node.role }]
   const changes: TopologyChange[] = []
-  if (before.health !== node.health && before.health !== 'unknown') changes.push({ kind: 'health', node: name, before: before.health, after: node.health, reason: node.reason, trouble: node.trouble })
+  if (before.health !== node.health && before.health !== 'unknown')
+    changes.push({
+      kind: 'health',
+      node: name,
+      before: before.health,
+      after: node.health,
+      reason: node.reason,
+      trouble: node.trouble,
+    })
   const primary = node.primaryId === undefined ? undefined : names.of(node.primaryId)
-  if (before.role !== node.role && before.role !== 'unknown' && node.role === 'primary') changes.push({ kind: 'promoted', node: name, configEpoch: node.configEpoch })
+  if (before.role !== node.role && before.role !== 'unknown' && node.role === 'primary')
+    changes.push({ kind: 'promoted', node: name, configEpoch: node.configEpoch })
   else if (before.role === 'primary' && node.role === 'replica') changes.push({ kind: 'demoted', node: name, primary })
-  else if (node.role === 'replica' && before.primaryId !== node.primaryId) changes.push({ kind: 'follows', node: name, primary })
-  else if (node.role === 'primary' && before.configEpoch !== node.configEpoch) changes.push({ kind: 'epoch', node: name, before: before.configEpoch, after: node.configEpoch })
-  if (before.host !== '' && (before.host !== node.host || before.port !== node.port)) changes.push({ kind: 'address', node: name, before: formatAddress(before) })
-  if (before.version !== undefined && node.version !== undefined && before.version !== node.version) changes.push({ kind: 'version', node: name, before: before.version, after: node.version })
+  else if (node.role === 'replica' && before.primaryId !== node.primaryId)
+    changes.push({ kind: 'follows', node: name, primary })
+  else if (node.role === 'primary' && before.configEpoch !== node.configEpoch)
+    changes.push({ kind: 'epoch', node: name, before: before.configEpoch, after: node.configEpoch })
+  if (before.host !== '' && (before.host !== node.host || before.port !== node.port))
+    changes.push({ kind: 'address', node: name, before: formatAddress(before) })
+  if (before.version !== undefined && node.version !== undefined && before.version !== node.version)
+    changes.push({ kind: 'version', node: name, before: before.version, after: node.version })
   return changes
 }
 
@@ -53,7 +70,13 @@ function slotChanges(before: Topology, after: Topology): TopologyChange[] {
     move.slots.push(slot)
     moves.set(key, move)
   }
-  return [...moves.values()].map(({ from, to, slots }) => ({ kind: 'slots', ranges: rangesOf(slots), count: slots.length, from, to }))
+  return [...moves.values()].map(({ from, to, slots }) => ({
+    kind: 'slots',
+    ranges: rangesOf(slots),
+    count: slots.length,
+    from,
+    to,
+  }))
 }
 
 function slotTable({ shards }: Topology): string {
@@ -62,7 +85,8 @@ function slotTable({ shards }: Topology): string {
 
 function ownersOf(topology: Topology): (string | undefined)[] {
   const owners = new Array<string | undefined>(SLOT_COUNT).fill(undefined)
-  for (const { letter, slotRanges } of topology.shards) for (const [first, last] of slotRanges) owners.fill(letter, first, last + 1)
+  for (const { letter, slotRanges } of topology.shards)
+    for (const [first, last] of slotRanges) owners.fill(letter, first, last + 1)
   return owners
 }
 
@@ -71,13 +95,18 @@ function openSlotChanges(before: Topology, after: Topology, names: Names): Topol
   return [...pairChanges('opened', now, old, names), ...pairChanges('closed', old, now, names)]
 }
 
-type OpenSlots = ReadonlyMap<string, { readonly fromId: string; readonly toId: string; readonly slots: ReadonlySet<number> }>
+type OpenSlots = ReadonlyMap<
+  string,
+  { readonly fromId: string; readonly toId: string; readonly slots: ReadonlySet<number> }
+>
 
 function pairChanges(kind: 'opened' | 'closed', here: OpenSlots, there: OpenSlots, names: Names): TopologyChange[] {
   return [...here].flatMap(([key, { fromId, toId, slots }]) => {
     const others = there.get(key)?.slots
     const only = [...slots].filter((slot) => others?.has(slot) !== true).sort((a, b) => a - b)
-    return only.length === 0 ? [] : [{ kind, slots: rangesOf(only), count: only.length, from: names.of(fromId), to: names.of(toId) }]
+    return only.length === 0
+      ? []
+      : [{ kind, slots: rangesOf(only), count: only.length, from: names.of(fromId), to: names.of(toId) }]
   })
 }
 
@@ -105,8 +134,17 @@ class Names {
 
   constructor(before: Topology, after: Topology) {
     for (const { shards, nodes } of [before, after]) {
-      const letters = new Map(shards.flatMap(({ letter, primaryId, replicaIds, formerPrimaryIds = [] }) => [primaryId, ...replicaIds, ...formerPrimaryIds].map((nodeId) => [nodeId, letter] as const)))
-      for (const node of nodes) this.#names.set(node.nodeId, { nodeId: node.nodeId, address: formatAddress(node), shard: letters.get(node.nodeId) })
+      const letters = new Map(
+        shards.flatMap(({ letter, primaryId, replicaIds, formerPrimaryIds = [] }) =>
+          [primaryId, ...replicaIds, ...formerPrimaryIds].map((nodeId) => [nodeId, letter] as const),
+        ),
+      )
+      for (const node of nodes)
+        this.#names.set(node.nodeId, {
+          nodeId: node.nodeId,
+          address: formatAddress(node),
+          shard: letters.get(node.nodeId),
+        })
     }
   }
 

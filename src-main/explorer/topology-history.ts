@@ -43,7 +43,9 @@ export class TopologyHistory {
 
   /** The entries after the one with this id, or all entries without an id. */
   since(id = -1): HistoryPicture {
-    const entries = this.#moments.filter((moment) => moment.id > id).map(({ id: entryId, atMs, changes, moreChanges }) => ({ id: entryId, atMs, changes, moreChanges }))
+    const entries = this.#moments
+      .filter((moment) => moment.id > id)
+      .map(({ id: entryId, atMs, changes, moreChanges }) => ({ id: entryId, atMs, changes, moreChanges }))
     return { openedAtMs: this.#openedAtMs, entries, firstId: this.#moments[0]?.id ?? 0 }
   }
 
@@ -62,7 +64,8 @@ export class TopologyHistory {
       weight,
     })
     this.#weight += weight
-    while (this.#moments.length > MAX_ENTRIES || (this.#weight > MAX_NODES_KEPT && this.#moments.length > 1)) this.#weight -= this.#moments.shift()!.weight
+    while (this.#moments.length > MAX_ENTRIES || (this.#weight > MAX_NODES_KEPT && this.#moments.length > 1))
+      this.#weight -= this.#moments.shift()!.weight
   }
 
   #replaceLast(last: Moment, picture: Topology, weight: number): void {

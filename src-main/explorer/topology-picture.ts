@@ -29,8 +29,13 @@ export interface Sightings {
 /** Builds the topology from one round. Pure: equal sightings give equal topologies. */
 export function pictureOf(sightings: Sightings, shards: readonly Shard[]): Topology {
   const state = sightings.clusterInfo.get('cluster_state')
-  const nodes = sightings.lines.map((line) => nodeOf(line, sightings)).sort((a, b) => (a.host < b.host ? -1 : a.host > b.host ? 1 : a.port - b.port))
-  const slotsAssigned = Number(numberIn(sightings.clusterInfo, 'cluster_slots_assigned') ?? shards.reduce((sum, shard) => sum + shard.slotCount, 0))
+  const nodes = sightings.lines
+    .map((line) => nodeOf(line, sightings))
+    .sort((a, b) => (a.host < b.host ? -1 : a.host > b.host ? 1 : a.port - b.port))
+  const slotsAssigned = Number(
+    numberIn(sightings.clusterInfo, 'cluster_slots_assigned') ??
+      shards.reduce((sum, shard) => sum + shard.slotCount, 0),
+  )
   return {
     takenAtMs: sightings.takenAtMs,
     kind: sightings.kind,
@@ -38,7 +43,10 @@ export function pictureOf(sightings: Sightings, shards: readonly Shard[]): Topol
     viewOf: formatAddress(sightings.viewOf),
     currentEpoch: numberIn(sightings.clusterInfo, 'cluster_current_epoch') ?? '0',
     slotsAssigned,
-    slotsServed: Math.min(Number(numberIn(sightings.clusterInfo, 'cluster_slots_ok') ?? slotsAssigned), slotsAssigned - slotsOutOfReach(shards, nodes)),
+    slotsServed: Math.min(
+      Number(numberIn(sightings.clusterInfo, 'cluster_slots_ok') ?? slotsAssigned),
+      slotsAssigned - slotsOutOfReach(shards, nodes),
+    ),
     disputedCount: sightings.disputedCount,
     barred: barredIn(sightings),
     sentinelGroups: sightings.sentinelGroups,
@@ -52,7 +60,11 @@ export function pictureOf(sightings: Sightings, shards: readonly Shard[]): Topol
  * does not flag anyone as failed yet.
  */
 function slotsOutOfReach(shards: readonly Shard[], nodes: readonly TopologyNode[]): number {
-  const lost = new Set(nodes.filter(({ health, linkState }) => health === 'unreachable' && linkState === 'disconnected').map(({ nodeId }) => nodeId))
+  const lost = new Set(
+    nodes
+      .filter(({ health, linkState }) => health === 'unreachable' && linkState === 'disconnected')
+      .map(({ nodeId }) => nodeId),
+  )
   return shards.reduce((sum, { primaryId, slotCount }) => (lost.has(primaryId) ? sum + slotCount : sum), 0)
 }
 
@@ -117,7 +129,11 @@ function told(health: TopologyNode['health'], kind: ToldTrouble): Health {
 }
 
 function seen(health: TopologyNode['health'], { reason, address, detail, message }: ConnectFailure): Health {
-  return { health, reason: visibleText(message), trouble: { kind: reason, at: visibleText(formatAddress(address)), detail: visibleText(detail) } }
+  return {
+    health,
+    reason: visibleText(message),
+    trouble: { kind: reason, at: visibleText(formatAddress(address)), detail: visibleText(detail) },
+  }
 }
 
 function lagOf(line: ClusterNodeLine, probes: ReadonlyMap<string, NodeProbe>): number | undefined {
@@ -132,7 +148,8 @@ function lagOf(line: ClusterNodeLine, probes: ReadonlyMap<string, NodeProbe>): n
 function replicationOf(line: ClusterNodeLine, { kind, probes }: Sightings): ReplicationFacts | undefined {
   const own = probes.get(line.nodeId)?.replication
   const primary = line.primaryId === undefined ? undefined : probes.get(line.primaryId)?.replication
-  if (kind === 'cluster' || own?.link === undefined || own.link.state === 'connected' || primary === undefined) return kind === 'cluster' ? undefined : own
+  if (kind === 'cluster' || own?.link === undefined || own.link.state === 'connected' || primary === undefined)
+    return kind === 'cluster' ? undefined : own
   return { ...own, link: { ...own.link, next: resyncOf(own, primary) } }
 }
 

@@ -91,12 +91,23 @@ export class TopologyWatch {
 
   constructor(options: TopologyWatchOptions) {
     this.options = options
-    this.path = options.path ?? new NetworkPath({ seeds: [options.seed, ...(options.moreSeeds ?? [])], tls: options.tls })
+    this.path =
+      options.path ?? new NetworkPath({ seeds: [options.seed, ...(options.moreSeeds ?? [])], tls: options.tls })
     this.endpoints = new EndpointWatch(this.path)
-    const connectionsAs = (credentials: Credentials | undefined): WatchConnections => new WatchConnections({ path: this.path, credentials, timeoutMs: options.timeoutMs ?? 2000 })
+    const connectionsAs = (credentials: Credentials | undefined): WatchConnections =>
+      new WatchConnections({ path: this.path, credentials, timeoutMs: options.timeoutMs ?? 2000 })
     this.connections = connectionsAs(options.credentials)
-    this.sentinelConnections = options.sentinelCredentials === undefined ? this.connections : connectionsAs(options.sentinelCredentials)
-    this.deployment = new Deployment({ connections: this.connections, sentinelConnections: this.sentinelConnections, sentinelGroup: options.sentinelGroup, onSentinelEvent: (note) => this.events.add(note) }, this.path)
+    this.sentinelConnections =
+      options.sentinelCredentials === undefined ? this.connections : connectionsAs(options.sentinelCredentials)
+    this.deployment = new Deployment(
+      {
+        connections: this.connections,
+        sentinelConnections: this.sentinelConnections,
+        sentinelGroup: options.sentinelGroup,
+        onSentinelEvent: (note) => this.events.add(note),
+      },
+      this.path,
+    )
   }
 
   /** Reads the first topology and starts watching. @throws ConnectFailure when no seed can be used */
@@ -124,13 +135,19 @@ export class TopologyWatch {
   lookup(address: NodeAddress): { nodeId: string; shard: string | undefined } | undefined {
     const nodes = this.picture?.nodes ?? []
     const selfId = this.identities.get(formatAddress(address))
-    const node = nodes.find((candidate) => candidate.port === address.port && ([candidate.host, candidate.hostname, candidate.ip].includes(address.host))) ?? nodes.find(({ nodeId }) => nodeId === selfId)
+    const node =
+      nodes.find(
+        (candidate) =>
+          candidate.port === address.port && [candidate.host, candidate.hostname, candidate.ip].includes(address.host),
+      ) ?? nodes.find(({ nodeId }) => nodeId === selfId)
     return node && { nodeId: node.nodeId, shard: this.letterOf(node) }
   }
 
   /** The primary that owns a slot in the latest topology. */
   ownerOf(slot: number): { node: TopologyNode; shard: string } | undefined {
-    const shard = this.picture?.shards.find((candidate) => candidate.slotRanges.some(([first, last]) => first <= slot && slot <= last))
+    const shard = this.picture?.shards.find((candidate) =>
+      candidate.slotRanges.some(([first, last]) => first <= slot && slot <= last),
+    )
     const node = shard && this.picture?.nodes.find((candidate) => candidate.nodeId === shard.primaryId)
     return shard && node && { node, shard: shard.letter }
   }
@@ -172,8 +189,12 @@ export class TopologyWatch {
   /** The nodes that answer at the seeds. Skips seeds that do not answer. */
   async whereabouts(): Promise<Whereabouts[]> {
     const { seed, moreSeeds = [] } = this.options
-    const found = await Promise.allSettled((this.picture?.kind === 'sentinel' ? [] : [seed, ...moreSeeds]).map((address) => this.whoIsAt(address)))
-    return found.flatMap((answer) => (answer.status === 'fulfilled' && answer.value !== undefined ? [answer.value] : []))
+    const found = await Promise.allSettled(
+      (this.picture?.kind === 'sentinel' ? [] : [seed, ...moreSeeds]).map((address) => this.whoIsAt(address)),
+    )
+    return found.flatMap((answer) =>
+      answer.status === 'fulfilled' && answer.value !== undefined ? [answer.value] : [],
+    )
   }
 
   private async whoIsAt(address: NodeAddress): Promise<Whereabouts | undefined> {
@@ -184,10 +205,14 @@ export class TopologyWatch {
 
   private letterOf(node: TopologyNode): string | undefined {
     const primaryId = node.role === 'replica' ? node.primaryId : node.nodeId
-    return this.picture?.shards.find((shard) => shard.primaryId === primaryId || shard.formerPrimaryIds?.includes(node.nodeId) === true)?.letter
+    return this.picture?.shards.find(
+      (shard) => shard.primaryId === primaryId || shard.formerPrimaryIds?.includes(node.nodeId) === true,
+    )?.letter
   }
 
-  private schedule(delayMs = Date.now() < this.busyUntilMs ? (this.options.busyMs ?? 500) : (this.options.calmMs ?? 2000)): void {
+  private schedule(
+    delayMs = Date.now() < this.busyUntilMs ? (this.options.busyMs ?? 500) : (this.options.calmMs ?? 2000),
+  ): void {
     clearTimeout(this.timer)
     this.timer = setTimeout(() => void this.tick(), delayMs)
   }
@@ -213,8 +238,14 @@ export class TopologyWatch {
     if (this.picture !== undefined || view.lines.length <= PROBES_PER_ROUND) await this.probeAll(view)
     else this.busyUntilMs = Date.now() + BUSY_AFTER_CHANGE_MS
     if (this.stopped) throw new ConnectFailure('lost', view.viewOf, 'Connection closed')
-    const disputedCount = this.nodeViews.lastingDisputeCount(view.lines.map(({ nodeId }) => nodeId), Date.now())
-    const topology = pictureOf({ takenAtMs: Date.now(), ...view, probes: this.probes, disputedCount }, view.kind === 'cluster' ? this.letters.shardsOf(view.lines) : this.deployment.shardsOf(view, this.letters))
+    const disputedCount = this.nodeViews.lastingDisputeCount(
+      view.lines.map(({ nodeId }) => nodeId),
+      Date.now(),
+    )
+    const topology = pictureOf(
+      { takenAtMs: Date.now(), ...view, probes: this.probes, disputedCount },
+      view.kind === 'cluster' ? this.letters.shardsOf(view.lines) : this.deployment.shardsOf(view, this.letters),
+    )
     this.reportFailure(undefined)
     this.show(topology)
     return topology
@@ -257,19 +288,26 @@ export class TopologyWatch {
 
   /** A node that was removed from its cluster knows only itself. As long as one of the others answers, it is no seed any more. */
   private hasLeft(view: View | AnsweredVisit): boolean {
-    if ('report' in view || view.kind !== 'cluster' || view.lines.length !== 1 || this.picture?.kind !== 'cluster') return false
+    if ('report' in view || view.kind !== 'cluster' || view.lines.length !== 1 || this.picture?.kind !== 'cluster')
+      return false
     const [{ nodeId, slotRanges }] = view.lines as readonly [ClusterNodeLine]
     return slotRanges.length === 0 && this.picture.nodes.some((node) => node.nodeId !== nodeId)
   }
 
   /** Such a node is passed over too, as long as one of the known cluster answers. */
   private isOfOtherCluster(view: View | AnsweredVisit): boolean {
-    return !('report' in view) && this.picture?.kind === 'cluster' && !isSameCluster(this.picture, membershipOfLines(view.lines))
+    return (
+      !('report' in view) &&
+      this.picture?.kind === 'cluster' &&
+      !isSameCluster(this.picture, membershipOfLines(view.lines))
+    )
   }
 
   /** Whom to ask for the view: the seeds first, then healthy nodes, then the others. */
   private candidates(): NodeAddress[] {
-    const known = (this.picture?.nodes ?? []).filter((node) => node.host !== '' && node.port > 0 && !this.path.isForeign(node))
+    const known = (this.picture?.nodes ?? []).filter(
+      (node) => node.host !== '' && node.port > 0 && !this.path.isForeign(node),
+    )
     const sorted = known.toSorted((a, b) => Number(b.health === 'ok') - Number(a.health === 'ok'))
     const { seed, moreSeeds = [] } = this.options
     const sentinels = this.picture?.kind === 'sentinel' ? this.deployment.sentinels : []
@@ -279,13 +317,17 @@ export class TopologyWatch {
 
   /** Only a login tells whether a seed is a sentinel, so both are tried until that is known. */
   private async readViewOfAny(address: NodeAddress): Promise<View | AnsweredVisit> {
-    if (this.sentinelConnections === this.connections || this.lookup(address) !== undefined) return this.readViewOf(address, this.connections)
+    if (this.sentinelConnections === this.connections || this.lookup(address) !== undefined)
+      return this.readViewOf(address, this.connections)
     try {
       const found = await this.readViewOf(address, this.sentinelConnections)
       if ('report' in found && found.report.isSentinel) return found
     } catch (error) {
-      if (!(error instanceof ConnectFailure) || !LOGIN_REASONS.has(error.reason) || this.picture?.kind === 'sentinel') throw error
-      const found = await this.readViewOf(address, this.connections).catch((second: unknown) => Promise.reject(this.options.credentials === undefined ? error : second))
+      if (!(error instanceof ConnectFailure) || !LOGIN_REASONS.has(error.reason) || this.picture?.kind === 'sentinel')
+        throw error
+      const found = await this.readViewOf(address, this.connections).catch((second: unknown) =>
+        Promise.reject(this.options.credentials === undefined ? error : second),
+      )
       if ('report' in found && found.report.isSentinel) throw error
       return found
     }
@@ -296,10 +338,15 @@ export class TopologyWatch {
   private async readViewOf(address: NodeAddress, connections: WatchConnections): Promise<View | AnsweredVisit> {
     const connection = await connections.to(address)
     const [nodes, info] = await Promise.all([connection.ask('CLUSTER', 'NODES'), connection.ask('CLUSTER', 'INFO')])
-    const text = nodes.ok ? nodes.text : await substituteClusterNodes(nodes.message, (args) => connection.askValue(...args), address)
+    const text = nodes.ok
+      ? nodes.text
+      : await substituteClusterNodes(nodes.message, (args) => connection.askValue(...args), address)
     if (text !== undefined) {
       const lines = await this.endpoints.apply(parseClusterNodes(text), connection)
-      return { ...this.clusterView(address, lines, parseInfoFields(info.ok ? info.text : '')), barred: barredAmong({ 'CLUSTER INFO': info, 'CLUSTER NODES': nodes }) }
+      return {
+        ...this.clusterView(address, lines, parseInfoFields(info.ok ? info.text : '')),
+        barred: barredAmong({ 'CLUSTER INFO': info, 'CLUSTER NODES': nodes }),
+      }
     }
     const refusal = nodes.ok ? '' : nodes.message
     const failure = failureOfReply(refusal, address) ?? new ConnectFailure('not-a-cluster', address, refusal)
@@ -331,12 +378,20 @@ export class TopologyWatch {
 
   /** The nodes to probe in this round. True for those that should send their view too, which are the ones with the oldest views. */
   private dueForProbe(lines: readonly ClusterNodeLine[]): Map<ClusterNodeLine, boolean> {
-    const usable = lines.filter((line) => line.address.host !== '' && line.address.port > 0 && !line.flags.has('handshake') && !this.probing.has(line.nodeId))
+    const usable = lines.filter(
+      (line) =>
+        line.address.host !== '' &&
+        line.address.port > 0 &&
+        !line.flags.has('handshake') &&
+        !this.probing.has(line.nodeId),
+    )
     if (lines.length <= PROBES_PER_ROUND) return new Map(usable.map((line) => [line, true]))
     // Starts half a round away from the nodes whose views are due, so that the two groups do not overlap while other nodes are left out.
     const start = (this.probeCursor + Math.floor(usable.length / 2)) % Math.max(1, usable.length)
     this.probeCursor += PROBES_PER_ROUND - VIEWS_PER_ROUND
-    const viewers = usable.toSorted((a, b) => this.nodeViews.readAtMs(a.nodeId) - this.nodeViews.readAtMs(b.nodeId)).slice(0, VIEWS_PER_ROUND)
+    const viewers = usable
+      .toSorted((a, b) => this.nodeViews.readAtMs(a.nodeId) - this.nodeViews.readAtMs(b.nodeId))
+      .slice(0, VIEWS_PER_ROUND)
     const others = [...usable.slice(start), ...usable.slice(0, start)].slice(0, PROBES_PER_ROUND - VIEWS_PER_ROUND)
     return new Map([...others.map((line) => [line, false] as const), ...viewers.map((line) => [line, true] as const)])
   }
@@ -370,5 +425,9 @@ async function lacksClusterMode({ reason }: ConnectFailure, connection: WatchCon
 
 /** Fills in the asked node's address: a node that has not met any other does not know its own. */
 function withHost(lines: ClusterNodeLine[], asked: NodeAddress): ClusterNodeLine[] {
-  return lines.map((line) => (line.flags.has('myself') && line.address.host === '' ? { ...line, address: { host: asked.host, port: line.address.port || asked.port } } : line))
+  return lines.map((line) =>
+    line.flags.has('myself') && line.address.host === ''
+      ? { ...line, address: { host: asked.host, port: line.address.port || asked.port } }
+      : line,
+  )
 }

@@ -11,7 +11,13 @@ export interface TraceTotals {
   readonly errors: number
 }
 
-const ERROR_OUTCOMES: ReadonlySet<CommandTrace['outcome']> = new Set(['error', 'tryagain', 'clusterdown', 'crossslot', 'unreachable'])
+const ERROR_OUTCOMES: ReadonlySet<CommandTrace['outcome']> = new Set([
+  'error',
+  'tryagain',
+  'clusterdown',
+  'crossslot',
+  'unreachable',
+])
 
 /**
  * The newest traces of one connection, in a ring buffer, so that recording stays cheap. The totals include traces that were dropped

@@ -8,7 +8,12 @@ import type { CommandTrace, Hop, NodeAddress } from './hop-trace.ts'
  */
 export function traceMermaid(traces: readonly CommandTrace[]): string {
   const names = participants(traces)
-  return ['sequenceDiagram', '  participant C as client', ...[...names.values()].map(({ id, label }) => `  participant ${id} as ${label}`), ...traces.flatMap((trace) => linesOf(trace, names))].join('\n')
+  return [
+    'sequenceDiagram',
+    '  participant C as client',
+    ...[...names.values()].map(({ id, label }) => `  participant ${id} as ${label}`),
+    ...traces.flatMap((trace) => linesOf(trace, names)),
+  ].join('\n')
 }
 
 interface Participant {
@@ -20,7 +25,8 @@ function participants(traces: readonly CommandTrace[]): ReadonlyMap<string, Part
   const names = new Map<string, Participant>()
   for (const { node, shard } of traces.flatMap(({ hops }) => hops)) {
     const key = formatAddress(node)
-    if (!names.has(key)) names.set(key, { id: `N${names.size + 1}`, label: label(shard === undefined ? key : `${shard} ${key}`) })
+    if (!names.has(key))
+      names.set(key, { id: `N${names.size + 1}`, label: label(shard === undefined ? key : `${shard} ${key}`) })
   }
   return names
 }
@@ -30,14 +36,19 @@ function linesOf(trace: CommandTrace, names: ReadonlyMap<string, Participant>): 
   const lines = trace.hops.flatMap((hop) => hopLines(hop, nameOf(hop.node), trace.command))
   const change = trace.slotTableChange
   const slot = trace.slot === undefined ? '' : `, slot ${trace.slot}`
-  const table = change === undefined ? 'slot table unchanged' : `slot table: ${change.slot} is now ${formatAddress(change.after)}`
+  const table =
+    change === undefined ? 'slot table unchanged' : `slot table: ${change.slot} is now ${formatAddress(change.after)}`
   return [...lines, `  Note over C: ${label(`${table}${slot}, ${trace.durationMs.toFixed(2)} ms`)}`]
 }
 
 function hopLines(hop: Hop, name: string, command: string): string[] {
   const asking = hop.asking ? [`  C->>${name}: ASKING`] : []
   const arrow = hop.reply.kind === 'unreachable' ? '--x' : '-->>'
-  return [...asking, `  C->>${name}: ${label(command)}`, `  ${name}${arrow}C: ${label(`${answerText(hop)} (${hop.durationMs.toFixed(2)} ms)`)}`]
+  return [
+    ...asking,
+    `  C->>${name}: ${label(command)}`,
+    `  ${name}${arrow}C: ${label(`${answerText(hop)} (${hop.durationMs.toFixed(2)} ms)`)}`,
+  ]
 }
 
 function answerText({ reply }: Hop): string {

@@ -34,7 +34,12 @@ export function offsetInTyped(text: string, byteOffset: number): number {
   let bytes = 0
   for (const [unit] of text.slice(at).matchAll(text[at - 1] === '"' ? IN_DOUBLE_QUOTES : IN_SINGLE_QUOTES)) {
     if (bytes >= byteOffset) break
-    bytes += unit.length > 1 && unit.startsWith('\\') ? (unit.length === 4 ? 1 : bytesFromText(unit.slice(1)).length) : bytesFromText(unit).length
+    bytes +=
+      unit.length > 1 && unit.startsWith('\\')
+        ? unit.length === 4
+          ? 1
+          : bytesFromText(unit.slice(1)).length
+        : bytesFromText(unit).length
     at += unit.length
   }
   return at

@@ -17,7 +17,11 @@ export function textOfFile(bytes: Uint8Array): string {
   try {
     return new TextDecoder(order ?? 'utf-8', { fatal: true }).decode(bytes)
   } catch {
-    throw new UnreadableText(order === undefined ? `This file is not in UTF-8, and its encoding is unknown. ${WAY_OUT}` : `This file is in UTF-16, but damaged. ${WAY_OUT}`)
+    throw new UnreadableText(
+      order === undefined
+        ? `This file is not in UTF-8, and its encoding is unknown. ${WAY_OUT}`
+        : `This file is in UTF-16, but damaged. ${WAY_OUT}`,
+    )
   }
 }
 
@@ -34,7 +38,9 @@ export function textOfBrowser(read: string): string {
   const order = orderByZeros(bytes)
   const isWhole = !text.includes('\ufffd', isMarked && order !== undefined ? 2 : 0)
   if (isWhole) return order === undefined ? text : textOfFile(bytes)
-  throw new UnreadableText(`This text is not in UTF-8${order === undefined ? '' : ' but in UTF-16'}, and some of its characters are lost. ${WAY_OUT}`)
+  throw new UnreadableText(
+    `This text is not in UTF-8${order === undefined ? '' : ' but in UTF-16'}, and some of its characters are lost. ${WAY_OUT}`,
+  )
 }
 
 /**
@@ -65,6 +71,11 @@ function orderByZeros(bytes: Uint8Array): ByteOrder | undefined {
   const zeros = [0, 0]
   for (let at = bytes.indexOf(0); at !== -1; at = bytes.indexOf(0, at + 1)) zeros[at % 2]!++
   const [even, odd] = zeros as [number, number]
-  if (Math.max(even, odd) < (LEAST_SHARE_OF_ZEROS * bytes.length) / 2 || Math.max(even, odd) < 4 * Math.min(even, odd) || even === odd) return undefined
+  if (
+    Math.max(even, odd) < (LEAST_SHARE_OF_ZEROS * bytes.length) / 2 ||
+    Math.max(even, odd) < 4 * Math.min(even, odd) ||
+    even === odd
+  )
+    return undefined
   return odd > even ? 'utf-16le' : 'utf-16be'
 }

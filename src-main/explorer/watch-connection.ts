@@ -20,7 +20,8 @@ export interface WatchConnectionOptions {
 }
 
 /** The text of a reply, or the message of an error reply. */
-export type WatchAnswer = { readonly ok: true; readonly text: string } | { readonly ok: false; readonly message: string }
+export type WatchAnswer =
+  { readonly ok: true; readonly text: string } | { readonly ok: false; readonly message: string }
 
 /**
  * A connection for watching one node. Uses ioredis, with plain text replies and without its offline queue and retries: the watch decides
@@ -53,7 +54,9 @@ export class WatchConnection {
       await connection.login(options.credentials)
       await checkIdentity(options.address, path.expectedIdAt(options.address), async ([first = '', ...rest]) => {
         const answer = await connection.ask(first, ...rest)
-        return answer.ok ? { type: 'bulk', bytes: bytesFromText(answer.text) } : { type: 'error', message: answer.message }
+        return answer.ok
+          ? { type: 'bulk', bytes: bytesFromText(answer.text) }
+          : { type: 'error', message: answer.message }
       })
       return connection
     } catch (error) {
@@ -110,7 +113,8 @@ export class WatchConnection {
     try {
       return valueOf(await this.redis.call(...args))
     } catch (error) {
-      if (error instanceof Error && error.name === 'ReplyError') return { type: 'error', message: bytesFromText(error.message) }
+      if (error instanceof Error && error.name === 'ReplyError')
+        return { type: 'error', message: bytesFromText(error.message) }
       this.close()
       throw failureOfError(error, this.address)
     }
@@ -144,7 +148,8 @@ export class WatchConnection {
     const { username, password } = credentials
     const answer = await this.ask('AUTH', ...(username === undefined ? [password] : [username, password]))
     if (!answer.ok && isOpenSentinel(await this.ask('INFO', 'server'))) return
-    if (!answer.ok) throw failureOfReply(answer.message, this.address) ?? new ConnectFailure('refused', this.address, answer.message)
+    if (!answer.ok)
+      throw failureOfReply(answer.message, this.address) ?? new ConnectFailure('refused', this.address, answer.message)
   }
 }
 
@@ -156,7 +161,9 @@ function isOpenSentinel(info: WatchAnswer): boolean {
 function valueOf(reply: unknown): RespValue {
   if (reply === null || reply === undefined) return { type: 'nil' }
   if (Array.isArray(reply)) return { type: 'array', items: reply.map(valueOf) }
-  return typeof reply === 'number' ? { type: 'integer', value: BigInt(reply) } : { type: 'bulk', bytes: bytesFromText(String(reply)) }
+  return typeof reply === 'number'
+    ? { type: 'integer', value: BigInt(reply) }
+    : { type: 'bulk', bytes: bytesFromText(String(reply)) }
 }
 
 const CLOSE_WITHIN_MS = 500
@@ -165,7 +172,11 @@ const CLOSE_WITHIN_MS = 500
 function greetingFailure(error: unknown, { address }: WatchConnectionOptions, overTls: boolean): ConnectFailure {
   const failure = failureOfError(error, address)
   if (failure.reason !== 'lost') return failure
-  return new ConnectFailure('lost', address, `it closed the connection without a reply; ${overTls ? 'does it ask for a client certificate?' : 'is this a TLS port?'}`)
+  return new ConnectFailure(
+    'lost',
+    address,
+    `it closed the connection without a reply; ${overTls ? 'does it ask for a client certificate?' : 'is this a TLS port?'}`,
+  )
 }
 
 /** Makes ioredis use a stream that is already open. Works once. */

@@ -47,7 +47,11 @@ export class WatchConnections {
 
   close(): void {
     this.#closed = true
-    for (const opening of this.#byAddress.values()) void opening.then((connection) => connection.close(), () => undefined)
+    for (const opening of this.#byAddress.values())
+      void opening.then(
+        (connection) => connection.close(),
+        () => undefined,
+      )
     this.#byAddress.clear()
   }
 }

@@ -14,7 +14,9 @@ const LONGEST_TEXT_BYTES = 1000
 
 /** Each server once. A node that came back with a new id leaves a failed twin at its address, which would count its figures twice. */
 export function serversOf(reach: Pick<Reach, 'nodes' | 'topology'>): NodeLabel[] {
-  const failedIds = new Set(reach.topology.nodes.filter(({ health }) => health === 'fail' || health === 'noaddr').map(({ nodeId }) => nodeId))
+  const failedIds = new Set(
+    reach.topology.nodes.filter(({ health }) => health === 'fail' || health === 'noaddr').map(({ nodeId }) => nodeId),
+  )
   const byAddress = new Map<string, NodeLabel>()
   for (const node of reach.nodes) {
     const twin = byAddress.get(formatAddress(node))
@@ -30,7 +32,11 @@ export function unanswered(node: NodeLabel, error: unknown): Silence {
 }
 
 export function late(node: NodeLabel): Silence {
-  return { kind: 'unanswered', node, trouble: { kind: 'timeout', at: formatAddress(node), detail: 'Command timed out' } }
+  return {
+    kind: 'unanswered',
+    node,
+    trouble: { kind: 'timeout', at: formatAddress(node), detail: 'Command timed out' },
+  }
 }
 
 export function refused(node: NodeLabel, command: string, message: Bytes): Silence {

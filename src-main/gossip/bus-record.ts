@@ -48,12 +48,14 @@ export class BusRecord {
     }
     const ids = members.filter((member) => member.isRunning && isInCluster(member)).map(({ nodeId }) => nodeId)
     // Many pieces of news share one set.
-    if (ids.length !== this.#runningIds.size || ids.some((nodeId) => !this.#runningIds.has(nodeId))) this.#runningIds = new Set(ids)
+    if (ids.length !== this.#runningIds.size || ids.some((nodeId) => !this.#runningIds.has(nodeId)))
+      this.#runningIds = new Set(ids)
   }
 
   add({ tallies, packets, learnings, dropped }: BusReport): void {
     for (const tally of tallies) this.#meter.add(tally)
-    for (const [type, fresh] of Map.groupBy(packets, (packet) => packet.type)) this.#packets.set(type, newestOf([...(this.#packets.get(type) ?? []), ...fresh]))
+    for (const [type, fresh] of Map.groupBy(packets, (packet) => packet.type))
+      this.#packets.set(type, newestOf([...(this.#packets.get(type) ?? []), ...fresh]))
     for (const learning of learnings) this.#board.add(learning, this.#runningIds)
     this.#dropped += dropped
   }
@@ -62,7 +64,12 @@ export class BusRecord {
   look(query: GossipQuery, nowMs: number, reportedMs = nowMs): GossipPicture {
     const running = this.#runningIds.size
     const { knownNodes = 0, nodeTimeoutMs = 0 } = this.#members.find(({ nodeId }) => this.#runningIds.has(nodeId)) ?? {}
-    const traffic = this.#meter.read(this.#originMs / 1000, Math.ceil(this.#startMs / 1000), Math.floor(reportedMs / 1000), { nodes: running, nodeTimeoutMs })
+    const traffic = this.#meter.read(
+      this.#originMs / 1000,
+      Math.ceil(this.#startMs / 1000),
+      Math.floor(reportedMs / 1000),
+      { nodes: running, nodeTimeoutMs },
+    )
     return {
       nowMs: nowMs - this.#originMs,
       nodes: this.#members.length,
@@ -72,7 +79,11 @@ export class BusRecord {
       news: this.#board.newest(query.news).map((news) => this.#rowOf(news)),
       newsCounts: { ...this.#board.counts },
       dropped: this.#dropped,
-      traffic: { ...traffic, predicted: running < 2 || nodeTimeoutMs <= 0 ? undefined : predictHeartbeats(running, { knownNodes, nodeTimeoutMs }) },
+      traffic: {
+        ...traffic,
+        predicted:
+          running < 2 || nodeTimeoutMs <= 0 ? undefined : predictHeartbeats(running, { knownNodes, nodeTimeoutMs }),
+      },
     }
   }
 
@@ -83,7 +94,14 @@ export class BusRecord {
     const learnings = [...news.learnings.values()].sort((one, other) => one.atMs - other.atMs)
     this.#told = learnings.flatMap(({ packet }) => packet ?? [])
     const learners = learnings.map(({ learnerId, atMs, way, fromId, by, packet }) => {
-      return { node: this.#nameOf(learnerId), afterMs: atMs - news.firstMs, way, from: fromId && this.#nameOf(fromId), by, packetId: packet && this.#idOf(packet) }
+      return {
+        node: this.#nameOf(learnerId),
+        afterMs: atMs - news.firstMs,
+        way,
+        from: fromId && this.#nameOf(fromId),
+        by,
+        packetId: packet && this.#idOf(packet),
+      }
     })
     return { ...this.#rowOf(news), learners, unaware: unawareOf(news).map(this.#nameOf) }
   }
@@ -91,19 +109,33 @@ export class BusRecord {
   /** @returns null if it is no longer kept */
   packet(packetId: number): PacketDetails | null {
     const packet = [...this.#listed.flat(), ...this.#told].find((each) => this.#packetIds.get(each) === packetId)
-    return packet === undefined ? null : { ...packetDetails(packet, packetId, this.#nameOf), atMs: packet.atMs - this.#originMs }
+    return packet === undefined
+      ? null
+      : { ...packetDetails(packet, packetId, this.#nameOf), atMs: packet.atMs - this.#originMs }
   }
 
   #list(type: PacketType | 'all'): PacketRow[] {
     const packets = type === 'all' ? newestOf([...this.#packets.values()].flat()) : (this.#packets.get(type) ?? [])
     this.#listed = [packets, this.#listed[0] ?? []]
-    return packets.map((packet) => ({ ...packetRow(packet, this.#idOf(packet), this.#nameOf), atMs: packet.atMs - this.#originMs }))
+    return packets.map((packet) => ({
+      ...packetRow(packet, this.#idOf(packet), this.#nameOf),
+      atMs: packet.atMs - this.#originMs,
+    }))
   }
 
   #rowOf(news: News): NewsRow {
     const { newsId, kind, aboutId, primaryId, firstMs, lastMs, learnings } = news
     const [about, primary] = [this.#nameOf(aboutId), primaryId && this.#nameOf(primaryId)]
-    return { newsId, kind, about, primary, firstMs: firstMs - this.#originMs, lastMs: lastMs - this.#originMs, known: learnings.size, audience: learnings.size + unawareOf(news).length }
+    return {
+      newsId,
+      kind,
+      about,
+      primary,
+      firstMs: firstMs - this.#originMs,
+      lastMs: lastMs - this.#originMs,
+      known: learnings.size,
+      audience: learnings.size + unawareOf(news).length,
+    }
   }
 
   #idOf(packet: SeenPacket): number {

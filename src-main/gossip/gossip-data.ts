@@ -24,10 +24,36 @@ export interface PacketRow {
 
 /** As cluster.h names them. */
 export type FieldName =
-  | 'sig' | 'totlen' | 'ver' | 'port' | 'type' | 'count' | 'currentEpoch' | 'configEpoch' | 'offset' | 'sender' | 'myslots' | 'slaveof' | 'myip'
-  | 'extensions' | 'pport' | 'cport' | 'flags' | 'state' | 'mflags'
-  | 'fail.nodename' | 'update.configEpoch' | 'update.nodename' | 'update.slots' | 'publish.channel' | 'publish.message' | 'module.id' | 'module.type'
-  | 'ext.hostname' | 'ext.shard_id' | 'ext.forgotten_node'
+  | 'sig'
+  | 'totlen'
+  | 'ver'
+  | 'port'
+  | 'type'
+  | 'count'
+  | 'currentEpoch'
+  | 'configEpoch'
+  | 'offset'
+  | 'sender'
+  | 'myslots'
+  | 'slaveof'
+  | 'myip'
+  | 'extensions'
+  | 'pport'
+  | 'cport'
+  | 'flags'
+  | 'state'
+  | 'mflags'
+  | 'fail.nodename'
+  | 'update.configEpoch'
+  | 'update.nodename'
+  | 'update.slots'
+  | 'publish.channel'
+  | 'publish.message'
+  | 'module.id'
+  | 'module.type'
+  | 'ext.hostname'
+  | 'ext.shard_id'
+  | 'ext.forgotten_node'
 
 export interface PacketField {
   readonly name: FieldName
@@ -108,7 +134,9 @@ export interface Traffic {
   /** The last whole seconds, oldest first. */
   readonly seconds: readonly { readonly second: number; readonly heartbeatBytes: number; readonly otherBytes: number }[]
   /** Means over the last `overS` of them; undefined before the first is over. */
-  readonly measured: { readonly overS: number; readonly bytesPerS: number; readonly pingsPerS: number; readonly packetBytes: number } | undefined
+  readonly measured:
+    | { readonly overS: number; readonly bytesPerS: number; readonly pingsPerS: number; readonly packetBytes: number }
+    | undefined
   readonly predicted: Prediction | undefined
 }
 

@@ -24,7 +24,15 @@ export const NEWS_OF_A_KIND = 100
 const LEARNERS_WITH_PACKET = 12
 const MOST_TOPICS = 10_000
 
-const TOPICS: Readonly<Record<NewsKind, string>> = { suspected: 'health', failed: 'health', back: 'health', promoted: 'role', follows: 'role', joined: 'membership', forgotten: 'membership' }
+const TOPICS: Readonly<Record<NewsKind, string>> = {
+  suspected: 'health',
+  failed: 'health',
+  back: 'health',
+  promoted: 'role',
+  follows: 'role',
+  joined: 'membership',
+  forgotten: 'membership',
+}
 
 /**
  * Sorts what single nodes learn into pieces of news. A piece is open until the opposite is said, or until a node learns it a second time: a node
@@ -43,7 +51,10 @@ export class NewsBoard {
     // The rest of a piece that is no longer kept would look like one that began later and elsewhere.
     if (open?.learnings.size === 0) return
     const news = open === undefined || open.learnings.has(learnerId) ? (topic.news[kind] = this.#open(learning)) : open
-    news.learnings.set(learnerId, news.learnings.size < LEARNERS_WITH_PACKET ? learning : { ...learning, packet: undefined })
+    news.learnings.set(
+      learnerId,
+      news.learnings.size < LEARNERS_WITH_PACKET ? learning : { ...learning, packet: undefined },
+    )
     news.firstMs = Math.min(news.firstMs, atMs)
     news.lastMs = Math.max(news.lastMs, atMs)
     news.runningIds = runningIds
@@ -51,7 +62,9 @@ export class NewsBoard {
 
   newest(kind: NewsKind | 'all'): News[] {
     const news = kind === 'all' ? [...this.#kept.values()].flat() : (this.#kept.get(kind) ?? [])
-    return news.toSorted((one, other) => other.firstMs - one.firstMs || other.newsId - one.newsId).slice(0, NEWS_OF_A_KIND)
+    return news
+      .toSorted((one, other) => other.firstMs - one.firstMs || other.newsId - one.newsId)
+      .slice(0, NEWS_OF_A_KIND)
   }
 
   find(newsId: number): News | undefined {
@@ -71,7 +84,16 @@ export class NewsBoard {
   }
 
   #open({ kind, aboutId, primaryId, atMs }: Learning): News {
-    const news: News = { newsId: ++this.#lastId, kind, aboutId, primaryId, learnings: new Map(), firstMs: atMs, lastMs: atMs, runningIds: new Set() }
+    const news: News = {
+      newsId: ++this.#lastId,
+      kind,
+      aboutId,
+      primaryId,
+      learnings: new Map(),
+      firstMs: atMs,
+      lastMs: atMs,
+      runningIds: new Set(),
+    }
     const kept = this.#kept.get(kind) ?? []
     this.#kept.set(kind, kept)
     if (kept.push(news) > NEWS_OF_A_KIND) letGo(kept.shift()!)

@@ -78,7 +78,8 @@ export class Pace {
   /** An event has happened. */
   passed(virtualMs: number, isPacket: boolean, isNews: boolean): void {
     this.shownMs = virtualMs
-    if (this.#motion === 'stepping' && ((this.#goal === 'packet' && isPacket) || (this.#goal === 'news' && isNews))) this.#motion = 'paused'
+    if (this.#motion === 'stepping' && ((this.#goal === 'packet' && isPacket) || (this.#goal === 'news' && isNews)))
+      this.#motion = 'paused'
   }
 
   #startAnew(): void {

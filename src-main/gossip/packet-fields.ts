@@ -1,8 +1,22 @@
 import type { SeenPacket } from '../engine/bus/bus-report.ts'
 import { readU16 } from '../engine/bus/big-endian.ts'
 import { decodeMessage } from '../engine/bus/decode.ts'
-import { AT, HEADER_SIZE_BYTES, NODE_ID_SIZE_BYTES, PROTOCOL_VERSION, SIGNATURE, SLOT_BITMAP_SIZE_BYTES } from '../engine/bus/layout.ts'
-import { type BusMessage, type GossipEntry, MFLAG_EXT_DATA, MFLAG_FORCEACK, MFLAG_PAUSED, type PingExtensions } from '../engine/bus/message.ts'
+import {
+  AT,
+  HEADER_SIZE_BYTES,
+  NODE_ID_SIZE_BYTES,
+  PROTOCOL_VERSION,
+  SIGNATURE,
+  SLOT_BITMAP_SIZE_BYTES,
+} from '../engine/bus/layout.ts'
+import {
+  type BusMessage,
+  type GossipEntry,
+  MFLAG_EXT_DATA,
+  MFLAG_FORCEACK,
+  MFLAG_PAUSED,
+  type PingExtensions,
+} from '../engine/bus/message.ts'
 import type { Bytes } from '../engine/bytes.ts'
 import { FLAG_FAIL, FLAG_PFAIL, flagNames } from '../engine/cluster/flags.ts'
 import { hasSlot } from '../engine/cluster/slot-bitmap.ts'
@@ -15,30 +29,52 @@ import type { FieldName, GossipLine, PacketDetails, PacketField, PacketRow } fro
 export type NameOf = (nodeId: string) => string
 
 const MOST_RANGES = 24
-const MESSAGE_FLAGS = [[MFLAG_PAUSED, 'PAUSED'], [MFLAG_FORCEACK, 'FORCEACK'], [MFLAG_EXT_DATA, 'EXT_DATA']] as const
+const MESSAGE_FLAGS = [
+  [MFLAG_PAUSED, 'PAUSED'],
+  [MFLAG_FORCEACK, 'FORCEACK'],
+  [MFLAG_EXT_DATA, 'EXT_DATA'],
+] as const
 
 /** A packet in one line. */
 export function packetRow(packet: SeenPacket, packetId: number, nameOf: NameOf): PacketRow {
   const { atMs, type, sizeBytes, receiverId } = packet
   const decoded = decodeMessage(packet.bytes)
   const row = { packetId, atMs, type, sizeBytes, to: nameOf(receiverId) }
-  return decoded.ok ? { ...row, from: nameOf(decoded.message.header.sender), ...gistOf(decoded.message, nameOf) } : { ...row, from: undefined }
+  return decoded.ok
+    ? { ...row, from: nameOf(decoded.message.header.sender), ...gistOf(decoded.message, nameOf) }
+    : { ...row, from: undefined }
 }
 
 /** Every field of a packet, read by the nodes' own decoder. */
 export function packetDetails(packet: SeenPacket, packetId: number, nameOf: NameOf): PacketDetails {
   const { bytes, sizeBytes, receiverClockMs } = packet
   const decoded = decodeMessage(bytes)
-  const parts = { headerBytes: HEADER_SIZE_BYTES - SLOT_BITMAP_SIZE_BYTES, slotsBytes: SLOT_BITMAP_SIZE_BYTES, bodyBytes: Math.max(0, sizeBytes - HEADER_SIZE_BYTES) }
+  const parts = {
+    headerBytes: HEADER_SIZE_BYTES - SLOT_BITMAP_SIZE_BYTES,
+    slotsBytes: SLOT_BITMAP_SIZE_BYTES,
+    bodyBytes: Math.max(0, sizeBytes - HEADER_SIZE_BYTES),
+  }
   const details = { ...packetRow(packet, packetId, nameOf), parts, isCut: bytes.length < sizeBytes }
-  if (!decoded.ok) return { ...details, fields: [], lines: [], rejection: details.isCut ? undefined : `${decoded.code}: ${decoded.detail}` }
+  if (!decoded.ok)
+    return {
+      ...details,
+      fields: [],
+      lines: [],
+      rejection: details.isCut ? undefined : `${decoded.code}: ${decoded.detail}`,
+    }
   const { message } = decoded
   const lines = 'gossip' in message ? message.gossip.map((entry) => lineOf(entry, receiverClockMs, nameOf)) : []
-  return { ...details, fields: [...headerFields(packet, message, nameOf), ...bodyFields(message, nameOf)], lines, rejection: undefined }
+  return {
+    ...details,
+    fields: [...headerFields(packet, message, nameOf), ...bodyFields(message, nameOf)],
+    lines,
+    rejection: undefined,
+  }
 }
 
 function gistOf(message: BusMessage, nameOf: NameOf): Partial<PacketRow> {
-  if ('gossip' in message) return { gossip: { entries: message.gossip.length, doubts: message.gossip.filter(isDoubted).length } }
+  if ('gossip' in message)
+    return { gossip: { entries: message.gossip.length, doubts: message.gossip.filter(isDoubted).length } }
   if (message.type === 'fail') return { about: nameOf(message.failing) }
   if (message.type === 'update') return { about: nameOf(message.nodeId) }
   return message.type === 'auth-req' || message.type === 'auth-ack' ? { epoch: `${message.header.currentEpoch}` } : {}
@@ -48,12 +84,19 @@ function field(name: FieldName, atByte: number | undefined, value: string | numb
   return { name, atByte, value: `${value}` }
 }
 
-function nodeField(name: FieldName, atByte: number | undefined, nodeId: string | undefined, nameOf: NameOf): PacketField {
+function nodeField(
+  name: FieldName,
+  atByte: number | undefined,
+  nodeId: string | undefined,
+  nameOf: NameOf,
+): PacketField {
   return nodeId === undefined ? field(name, atByte, '') : { ...field(name, atByte, nodeId), node: nameOf(nodeId) }
 }
 
 function headerFields({ bytes, sizeBytes }: SeenPacket, { header }: BusMessage, nameOf: NameOf): PacketField[] {
-  const messageFlags = MESSAGE_FLAGS.filter(([flag]) => bytes.charCodeAt(AT.messageFlags) & flag).map(([, name]) => name)
+  const messageFlags = MESSAGE_FLAGS.filter(([flag]) => bytes.charCodeAt(AT.messageFlags) & flag).map(
+    ([, name]) => name,
+  )
   return [
     field('sig', 0, SIGNATURE),
     field('totlen', AT.totalLength, sizeBytes),
@@ -79,7 +122,11 @@ function headerFields({ bytes, sizeBytes }: SeenPacket, { header }: BusMessage, 
 
 function bodyFields(message: BusMessage, nameOf: NameOf): PacketField[] {
   if ('gossip' in message) return extensionFields(message.extensions, nameOf)
-  if ('channel' in message) return [field('publish.channel', AT.body + 8, textFromBytes(message.channel)), field('publish.message', undefined, textFromBytes(message.message))]
+  if ('channel' in message)
+    return [
+      field('publish.channel', AT.body + 8, textFromBytes(message.channel)),
+      field('publish.message', undefined, textFromBytes(message.message)),
+    ]
   switch (message.type) {
     case 'fail':
       return [nodeField('fail.nodename', AT.body, message.failing, nameOf)]
@@ -106,7 +153,10 @@ function extensionFields({ hostname, shardId, forgotten = [] }: PingExtensions, 
 
 function slotsText(bitmap: Bytes): string {
   const ranges = ownedRanges(Array.from({ length: SLOT_COUNT }, (_, slot) => hasSlot(bitmap, slot) || undefined))
-  return [...ranges.slice(0, MOST_RANGES).map(rangeText), ...(ranges.length > MOST_RANGES ? [`… +${ranges.length - MOST_RANGES}`] : [])].join(' ')
+  return [
+    ...ranges.slice(0, MOST_RANGES).map(rangeText),
+    ...(ranges.length > MOST_RANGES ? [`… +${ranges.length - MOST_RANGES}`] : []),
+  ].join(' ')
 }
 
 function isDoubted({ flags }: GossipEntry): boolean {
@@ -114,7 +164,8 @@ function isDoubted({ flags }: GossipEntry): boolean {
 }
 
 function lineOf(entry: GossipEntry, clockMs: number, nameOf: NameOf): GossipLine {
-  const ageS = (seconds: number): number | undefined => (seconds === 0 ? undefined : Math.floor(clockMs / 1000) - seconds)
+  const ageS = (seconds: number): number | undefined =>
+    seconds === 0 ? undefined : Math.floor(clockMs / 1000) - seconds
   return {
     node: nameOf(entry.nodeId),
     nodeId: entry.nodeId,

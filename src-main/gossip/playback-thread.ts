@@ -20,6 +20,10 @@ function nextRequest(waitMs: number): PlaybackRequest | undefined {
   return receiveMessageOnPort(port)!.message as PlaybackRequest
 }
 
-const playback = new Playback(order, { realMs: () => performance.now(), nextRequest, answer: (answer) => port.postMessage(answer) })
+const playback = new Playback(order, {
+  realMs: () => performance.now(),
+  nextRequest,
+  answer: (answer) => port.postMessage(answer),
+})
 playback.play()
 port.on('message', (request: PlaybackRequest) => port.postMessage(playback.answer(request)))

@@ -68,7 +68,11 @@ export class Playback {
       after: (node, input, { effects }) => {
         const isNews = this.#watch.see({ core: node.core, input, effects, clockMs: node.nowMs }, timeline.nowMs)
         this.#pace.passed(timeline.nowMs, input.kind === 'packet', isNews)
-        if (timeline.nowMs - this.#recordedMs >= RECORD_EVERY_MS || this.#watch.waitingLearnings >= LEARNINGS_WITH_PACKET / 2) this.#updateRecord()
+        if (
+          timeline.nowMs - this.#recordedMs >= RECORD_EVERY_MS ||
+          this.#watch.waitingLearnings >= LEARNINGS_WITH_PACKET / 2
+        )
+          this.#updateRecord()
       },
     })
     this.#pace.hurry(true)
@@ -83,7 +87,10 @@ export class Playback {
     switch (request.kind) {
       case 'look':
         this.#updateRecord()
-        return { ...this.#record.look(request.query, this.#pace.shownMs), playback: { ...this.#run!.state(), ...this.#pace.state() } }
+        return {
+          ...this.#record.look(request.query, this.#pace.shownMs),
+          playback: { ...this.#run!.state(), ...this.#pace.state() },
+        }
       case 'spread':
         return this.#record.spread(request.newsId)
       case 'packet':
@@ -111,7 +118,11 @@ export class Playback {
   #updateRecord(): void {
     if (this.#nodes === undefined) return
     this.#recordedMs = this.#pace.shownMs
-    this.#record.setMembers(this.#nodes.filter((node) => node.isStarted).map((node) => ({ ...memberOf(node.core), name: simulatedName(node.index), isRunning: node.responsive })))
+    this.#record.setMembers(
+      this.#nodes
+        .filter((node) => node.isStarted)
+        .map((node) => ({ ...memberOf(node.core), name: simulatedName(node.index), isRunning: node.responsive })),
+    )
     this.#record.add(this.#watch.take())
   }
 }

@@ -10,7 +10,10 @@ export class PlaybackEnded extends Error {
 }
 
 /** Past this the thread ends, and the app goes on. In Electron the heaps of all threads share 4 GB. */
-const MOST_HEAP_MB = Math.min(process.versions['electron'] === undefined ? 8192 : 3072, Math.floor(totalmem() / 2 ** 21))
+const MOST_HEAP_MB = Math.min(
+  process.versions['electron'] === undefined ? 8192 : 3072,
+  Math.floor(totalmem() / 2 ** 21),
+)
 /** Room for a wave of pings in a large cluster. Messages that outlive a collection would pile up in the old generation. */
 const YOUNG_GENERATION_MB = Math.min(384, Math.floor(MOST_HEAP_MB / 8))
 
@@ -27,7 +30,11 @@ export class Player {
     this.#worker = new Worker(threadEntry(), { name: 'slotscope-simulator', workerData, resourceLimits, execArgv: [] })
     this.#worker.on('message', (answer) => this.#waiting.shift()?.resolve(answer as never))
     this.#worker.on('error', (error: NodeJS.ErrnoException) => {
-      this.#end(error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? `The simulation needs more than ${mostHeapMb} MB. Try fewer nodes or a longer node timeout.` : `The simulation broke: ${error.message}`)
+      this.#end(
+        error.code === 'ERR_WORKER_OUT_OF_MEMORY'
+          ? `The simulation needs more than ${mostHeapMb} MB. Try fewer nodes or a longer node timeout.`
+          : `The simulation broke: ${error.message}`,
+      )
     })
     // It must not keep the app from ending.
     this.#worker.unref()

@@ -45,9 +45,11 @@ export class SandboxBus {
   }
 
   #nameMembers(record: BusRecord): void {
-    record.setMembers(this.#sandbox.snapshot.nodes.map(({ port, nodeId, status }) => {
-      const member = this.#members.get(port) ?? { nodeId, knownNodes: 0, nodeTimeoutMs: 0 }
-      return { ...member, name: String(port), isRunning: status === 'running' }
-    }))
+    record.setMembers(
+      this.#sandbox.snapshot.nodes.map(({ port, nodeId, status }) => {
+        const member = this.#members.get(port) ?? { nodeId, knownNodes: 0, nodeTimeoutMs: 0 }
+        return { ...member, name: String(port), isRunning: status === 'running' }
+      }),
+    )
   }
 }

@@ -4,7 +4,9 @@ import type { LargeCluster } from '../simulator/large.ts'
 import { type Schedule, WEATHERS } from '../simulator/schedule.ts'
 
 /** What the simulator can play: a schedule of faults as in test/tools/sim/scenarios, or a large cluster that loses primaries. */
-export type Scenario = { readonly about: string; readonly family: string; readonly schedule: Schedule } | { readonly about: string; readonly large: LargeCluster }
+export type Scenario =
+  | { readonly about: string; readonly family: string; readonly schedule: Schedule }
+  | { readonly about: string; readonly large: LargeCluster }
 
 /** The message says what is wrong with the scenario. */
 export class ScenarioRefusal extends Error {
@@ -44,9 +46,24 @@ const nodeTimeoutMs = whole(100, 600_000)
 const text = v.optional(v.string('must be text'), '')
 
 const fault = v.pipe(
-  record({ kind: oneOf(FAULT_KINDS), atMs: number(0, HOUR_MS), nodes: list(whole(0, MOST_NODES - 1), MOST_NODES), forMs: number(0, HOUR_MS), amount: number(-24 * HOUR_MS, 24 * HOUR_MS) }),
-  v.forward(v.check(({ kind, amount }) => kind !== 'clock-drift' || Math.abs(amount) <= MOST_DRIFT_PERCENT, `must be a number from -${MOST_DRIFT_PERCENT} to ${MOST_DRIFT_PERCENT}`), ['amount']),
-  v.forward(v.check(({ kind, amount }) => kind.startsWith('clock-') || amount >= 0, 'must not be negative'), ['amount']),
+  record({
+    kind: oneOf(FAULT_KINDS),
+    atMs: number(0, HOUR_MS),
+    nodes: list(whole(0, MOST_NODES - 1), MOST_NODES),
+    forMs: number(0, HOUR_MS),
+    amount: number(-24 * HOUR_MS, 24 * HOUR_MS),
+  }),
+  v.forward(
+    v.check(
+      ({ kind, amount }) => kind !== 'clock-drift' || Math.abs(amount) <= MOST_DRIFT_PERCENT,
+      `must be a number from -${MOST_DRIFT_PERCENT} to ${MOST_DRIFT_PERCENT}`,
+    ),
+    ['amount'],
+  ),
+  v.forward(
+    v.check(({ kind, amount }) => kind.startsWith('clock-') || amount >= 0, 'must not be negative'),
+    ['amount'],
+  ),
 )
 
 const schedule = v.pipe(
@@ -65,18 +82,26 @@ const schedule = v.pipe(
     faultPhaseMs: number(0, HOUR_MS),
     faults: list(fault, MOST_FAULTS),
   }),
-  v.forward(v.check(({ nodes, primaries }) => primaries <= nodes, 'must not be more than the nodes'), ['primaries']),
+  v.forward(
+    v.check(({ nodes, primaries }) => primaries <= nodes, 'must not be more than the nodes'),
+    ['primaries'],
+  ),
 )
 
 const OF_SCHEDULE = record({ about: text, family: text, schedule })
-const OF_LARGE = record({ about: text, large: record({ nodes: whole(6, MOST_NODES), kill: whole(0, MOST_NODES), nodeTimeoutMs, seed }) })
+const OF_LARGE = record({
+  about: text,
+  large: record({ nodes: whole(6, MOST_NODES), kill: whole(0, MOST_NODES), nodeTimeoutMs, seed }),
+})
 
 /** @throws ScenarioRefusal */
 export function readScenario(json: string): Scenario {
   const data = parsed(json.replace(/^\ufeff/, ''))
-  if (typeof data !== 'object' || data === null || !('schedule' in data || 'large' in data)) throw new ScenarioRefusal('This is no scenario: it has neither "schedule" nor "large".')
+  if (typeof data !== 'object' || data === null || !('schedule' in data || 'large' in data))
+    throw new ScenarioRefusal('This is no scenario: it has neither "schedule" nor "large".')
   const result = v.safeParse('large' in data ? OF_LARGE : OF_SCHEDULE, data, { abortEarly: true })
-  if (!result.success) throw new ScenarioRefusal(`In the scenario, ${v.getDotPath(result.issues[0])} ${result.issues[0].message}.`)
+  if (!result.success)
+    throw new ScenarioRefusal(`In the scenario, ${v.getDotPath(result.issues[0])} ${result.issues[0].message}.`)
   if ('large' in result.output) checkLarge(result.output.large)
   return result.output
 }
@@ -89,7 +114,8 @@ export function scenarioText(scenario: Scenario): string {
 export function checkLarge({ nodes, kill }: LargeCluster): void {
   const primaries = Math.floor(nodes / 2)
   const most = Math.ceil(primaries / 2) - 1
-  if (kill > most) throw new ScenarioRefusal(`Of ${primaries} primaries at most ${most} can be lost: a majority must be left to vote.`)
+  if (kill > most)
+    throw new ScenarioRefusal(`Of ${primaries} primaries at most ${most} can be lost: a majority must be left to vote.`)
 }
 
 function parsed(json: string): unknown {

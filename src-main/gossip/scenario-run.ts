@@ -28,11 +28,18 @@ export class ScenarioRun {
   constructor(scenario: Scenario) {
     this.#scenario = scenario
     const { nodes } = (this.world = new World(scheduleOf(scenario)))
-    this.#progress = () => nodes.reduce((sum, node) => sum + (node.isStarted ? this.world.knows(node) : 0), 0) / nodes.length ** 2
+    this.#progress = () =>
+      nodes.reduce((sum, node) => sum + (node.isStarted ? this.world.knows(node) : 0), 0) / nodes.length ** 2
   }
 
   state(): Pick<PlaybackState, 'phase' | 'progress' | 'formedMs' | 'idleFaults' | 'problem'> {
-    return { phase: this.#phase, progress: Math.min(1, this.#progress()), formedMs: this.#formedMs, idleFaults: [...this.#idleFaults], problem: this.#problem }
+    return {
+      phase: this.#phase,
+      progress: Math.min(1, this.#progress()),
+      formedMs: this.#formedMs,
+      idleFaults: [...this.#idleFaults],
+      problem: this.#problem,
+    }
   }
 
   /** Returns when the scenario is over. */
@@ -53,7 +60,10 @@ export class ScenarioRun {
   #disturb(): void {
     const { world } = this
     const { faults, faultPhaseMs, nodeTimeoutMs } = world.schedule
-    this.#enterFor('faults', faults.reduce((longestMs, { atMs, forMs }) => Math.max(longestMs, atMs + forMs), faultPhaseMs))
+    this.#enterFor(
+      'faults',
+      faults.reduce((longestMs, { atMs, forMs }) => Math.max(longestMs, atMs + forMs), faultPhaseMs),
+    )
     disturb(world, (fault) => {
       if (!applyFault(world, fault)) this.#idleFaults.push(faults.indexOf(fault))
     })
@@ -68,7 +78,8 @@ export class ScenarioRun {
     this.#enter('faults', () => heirs.filter((node) => node.isPrimary).length / Math.max(1, kill))
     world.run(IDLE_MS)
     if (losePrimaries(world, kill)) this.#recover(Math.max(LEAST_RECOVERY_MS, nodeTimeoutMs + SPARE_MS))
-    else if (!world.failed) this.#problem = `not all primaries were replaced within ${REPLACED_WITHIN_TIMEOUTS} node timeouts`
+    else if (!world.failed)
+      this.#problem = `not all primaries were replaced within ${REPLACED_WITHIN_TIMEOUTS} node timeouts`
   }
 
   #recover(forMs: number): void {

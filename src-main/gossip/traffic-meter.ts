@@ -25,7 +25,10 @@ export class TrafficMeter {
     const sums = this.#sumsOf(second)
     for (const [type, { packets, sizeBytes }] of Object.entries(byType) as [PacketType, PacketCount][]) {
       const total = this.#totals.get(type)
-      this.#totals.set(type, { packets: (total?.packets ?? 0) + packets, sizeBytes: (total?.sizeBytes ?? 0) + sizeBytes })
+      this.#totals.set(type, {
+        packets: (total?.packets ?? 0) + packets,
+        sizeBytes: (total?.sizeBytes ?? 0) + sizeBytes,
+      })
       if (type === 'ping') sums.pings += packets
       if (type === 'ping' || type === 'pong') {
         sums.heartbeats += packets
@@ -35,21 +38,32 @@ export class TrafficMeter {
   }
 
   /** The seconds from `first` to before `end`, as far as they are kept. They are numbered from `origin`. */
-  read(origin: number, first: number, end: number, { nodes, nodeTimeoutMs }: { nodes: number; nodeTimeoutMs: number }): Omit<Traffic, 'predicted'> {
+  read(
+    origin: number,
+    first: number,
+    end: number,
+    { nodes, nodeTimeoutMs }: { nodes: number; nodeTimeoutMs: number },
+  ): Omit<Traffic, 'predicted'> {
     const from = Math.max(first, end - KEPT_SECONDS)
-    const seconds = Array.from({ length: Math.max(0, end - from) }, (_, at) => ({ second: from + at - origin, ...(this.#seconds.get(from + at) ?? SILENT) }))
+    const seconds = Array.from({ length: Math.max(0, end - from) }, (_, at) => ({
+      second: from + at - origin,
+      ...(this.#seconds.get(from + at) ?? SILENT),
+    }))
     // Nodes that met at the same time ping in waves, one every half node timeout.
     const recent = seconds.slice(-Math.max(LEAST_MEAN_S, Math.ceil(nodeTimeoutMs / 1000)))
     const sum = (name: keyof Second): number => recent.reduce((total, second) => total + second[name], 0)
     const overS = recent.length
     return {
       seconds: seconds.map(({ second, heartbeatBytes, otherBytes }) => ({ second, heartbeatBytes, otherBytes })),
-      measured: overS === 0 ? undefined : {
-        overS,
-        bytesPerS: (sum('heartbeatBytes') + sum('otherBytes')) / overS,
-        pingsPerS: sum('pings') / overS / Math.max(1, nodes),
-        packetBytes: sum('heartbeatBytes') / Math.max(1, sum('heartbeats')),
-      },
+      measured:
+        overS === 0
+          ? undefined
+          : {
+              overS,
+              bytesPerS: (sum('heartbeatBytes') + sum('otherBytes')) / overS,
+              pingsPerS: sum('pings') / overS / Math.max(1, nodes),
+              packetBytes: sum('heartbeatBytes') / Math.max(1, sum('heartbeats')),
+            },
     }
   }
 

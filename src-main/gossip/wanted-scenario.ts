@@ -11,7 +11,8 @@ export type WantedScenario =
 export function scenarioFor(wanted: WantedScenario): Scenario {
   if (wanted.from === 'scenario') return readScenario(wanted.text)
   const { seed, nodes } = wanted
-  if (wanted.from === 'seed') return { about: '', family: '', schedule: drawSchedule({ seed, ...(nodes === undefined ? {} : { nodes }) }) }
+  if (wanted.from === 'seed')
+    return { about: '', family: '', schedule: drawSchedule({ seed, ...(nodes === undefined ? {} : { nodes }) }) }
   const large = { nodes: wanted.nodes, kill: wanted.kill, nodeTimeoutMs: wanted.nodeTimeoutMs, seed }
   checkLarge(large)
   return { about: '', large }

@@ -4,11 +4,19 @@ import { type Placement, SCHEMES, type Situation } from './schemes.ts'
 
 /** What the last change of the nodes does to the same keys under each scheme. There must be at least one key. */
 export function compareSchemes(situation: Situation): Comparison {
-  const { keySet: { keys }, history } = situation
+  const {
+    keySet: { keys },
+    history,
+  } = situation
   const [now, before = now] = [history.at(-1)!, history.at(-2)]
   const gained = now.reduce((sum, { id }) => sum + Math.max(0, fairShare(id, now) - fairShare(id, before)), 0)
   const schemes = (Object.keys(SCHEMES) as SchemeName[]).map((scheme) => resultOf(scheme, situation))
-  return { keyCount: keys.length, exampleKey: typedFromKey(keys[0]!.slice(0, 64)), leastMovedCount: Math.round(gained * keys.length), schemes }
+  return {
+    keyCount: keys.length,
+    exampleKey: typedFromKey(keys[0]!.slice(0, 64)),
+    leastMovedCount: Math.round(gained * keys.length),
+    schemes,
+  }
 }
 
 /**
@@ -19,7 +27,9 @@ function resultOf(scheme: SchemeName, situation: Situation): SchemeResult {
   const { history } = situation
   const after = SCHEMES[scheme](situation)
   const before = history.length > 1 ? SCHEMES[scheme]({ ...situation, history: history.slice(0, -1) }) : undefined
-  const moved = after.positions.filter((position) => before !== undefined && before.ownerAt(position) !== after.ownerAt(position))
+  const moved = after.positions.filter(
+    (position) => before !== undefined && before.ownerAt(position) !== after.ownerAt(position),
+  )
   const position = after.positions[0]!
   return {
     scheme,
@@ -38,8 +48,16 @@ function spreadOf({ positions, ownerAt, stretches }: Placement, nodes: readonly 
     const owner = ownerAt(position)
     counts.set(owner, counts.get(owner)! + 1)
   }
-  const keyCounts = nodes.map(({ id }) => ({ nodeId: id, count: counts.get(id)!, fairCount: fairShare(id, nodes) * positions.length }))
-  return { stretches, keyCounts, imbalance: keyCounts.reduce((most, { count, fairCount }) => Math.max(most, count / fairCount), 0) }
+  const keyCounts = nodes.map(({ id }) => ({
+    nodeId: id,
+    count: counts.get(id)!,
+    fairCount: fairShare(id, nodes) * positions.length,
+  }))
+  return {
+    stretches,
+    keyCounts,
+    imbalance: keyCounts.reduce((most, { count, fairCount }) => Math.max(most, count / fairCount), 0),
+  }
 }
 
 function fairShare(nodeId: number, nodes: readonly WeightedNode[]): number {

@@ -16,7 +16,12 @@ export interface KeySet {
 export function keySetOf(all: readonly Bytes[]): KeySet {
   const keys = [...new Set(all)]
   const rankOf = new Map(keys.toSorted().map((key, rank) => [key, rank]))
-  return { keys, ranks: Uint32Array.from(keys, (key) => rankOf.get(key)!), hashes: Uint32Array.from(keys, hash32), slots: Uint32Array.from(keys, keySlot) }
+  return {
+    keys,
+    ranks: Uint32Array.from(keys, (key) => rankOf.get(key)!),
+    hashes: Uint32Array.from(keys, hash32),
+    slots: Uint32Array.from(keys, keySlot),
+  }
 }
 
 /** The first four bytes of MD5, read as ketama reads them. */
@@ -26,5 +31,12 @@ export function hash32(bytes: Bytes): number {
 
 /** Keys as an application has them: a few kinds, each numbered. */
 export function exampleKeys(): Bytes[] {
-  return ([['user', 4000], ['session', 3000], ['order', 2000], ['cart', 1000]] as const).flatMap(([kind, count]) => Array.from({ length: count }, (_, at) => `${kind}:${at + 1}`))
+  return (
+    [
+      ['user', 4000],
+      ['session', 3000],
+      ['order', 2000],
+      ['cart', 1000],
+    ] as const
+  ).flatMap(([kind, count]) => Array.from({ length: count }, (_, at) => `${kind}:${at + 1}`))
 }

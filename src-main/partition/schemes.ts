@@ -22,18 +22,22 @@ export interface Situation {
 }
 
 export const SCHEMES: Readonly<Record<SchemeName, (situation: Situation) => Placement>> = {
-  'range': ({ keySet, history }) => byTable(keySet.ranks, dealtInOrder(keySet.keys.length, history.at(-1)!)),
-  'modulo': ({ keySet, history }) => byModulo(keySet, history.at(-1)!),
-  'ring': ({ keySet, history }) => byRing(keySet, history.at(-1)!, 1),
+  range: ({ keySet, history }) => byTable(keySet.ranks, dealtInOrder(keySet.keys.length, history.at(-1)!)),
+  modulo: ({ keySet, history }) => byModulo(keySet, history.at(-1)!),
+  ring: ({ keySet, history }) => byRing(keySet, history.at(-1)!, 1),
   'virtual-ring': ({ keySet, history, virtualNodes }) => byRing(keySet, history.at(-1)!, virtualNodes),
-  'slots': ({ keySet, history }) => byTable(keySet.slots, history.slice(1).reduce(rebalanced, dealtInOrder(SLOT_COUNT, history[0]!))),
+  slots: ({ keySet, history }) =>
+    byTable(keySet.slots, history.slice(1).reduce(rebalanced, dealtInOrder(SLOT_COUNT, history[0]!))),
 }
 
 /** How many of `total` each node gets. The counts add up to it exactly. */
 function sharesOf(total: number, nodes: readonly WeightedNode[]): number[] {
   const allWeight = nodes.reduce((sum, { weight }) => sum + weight, 0)
   let weightSoFar = 0
-  return nodes.map(({ weight }) => -Math.round((total * weightSoFar) / allWeight) + Math.round((total * (weightSoFar += weight)) / allWeight))
+  return nodes.map(
+    ({ weight }) =>
+      -Math.round((total * weightSoFar) / allWeight) + Math.round((total * (weightSoFar += weight)) / allWeight),
+  )
 }
 
 function dealtInOrder(total: number, nodes: readonly WeightedNode[]): number[] {
@@ -53,19 +57,33 @@ function rebalanced(owners: readonly number[], nodes: readonly WeightedNode[]): 
 }
 
 function byTable(positions: Uint32Array, owners: readonly number[]): Placement {
-  return { positions, ownerAt: (position) => owners[position]!, stretches: joined(owners.map((nodeId, at) => ({ start: at / owners.length, nodeId }))) }
+  return {
+    positions,
+    ownerAt: (position) => owners[position]!,
+    stretches: joined(owners.map((nodeId, at) => ({ start: at / owners.length, nodeId }))),
+  }
 }
 
 /** A node counts as often as its weight. */
 function byModulo({ hashes }: KeySet, nodes: readonly WeightedNode[]): Placement {
   const buckets = nodes.flatMap(({ id, weight }) => new Array<number>(weight).fill(id))
   const ownerAt = (hash: number): number => buckets[hash % buckets.length]!
-  return { positions: hashes, ownerAt, stretches: joined(Array.from({ length: HASHES_SHOWN }, (_, hash) => ({ start: hash / HASHES_SHOWN, nodeId: ownerAt(hash) }))) }
+  return {
+    positions: hashes,
+    ownerAt,
+    stretches: joined(
+      Array.from({ length: HASHES_SHOWN }, (_, hash) => ({ start: hash / HASHES_SHOWN, nodeId: ownerAt(hash) })),
+    ),
+  }
 }
 
 /** A key belongs to the node of the next point on the ring. */
 function byRing({ hashes }: KeySet, nodes: readonly WeightedNode[], pointsPerWeight: number): Placement {
-  const points = nodes.flatMap(({ id, weight }) => Array.from({ length: weight * pointsPerWeight }, (_, at) => ({ hash: hash32(`node-${id}#${at}`), nodeId: id }))).sort((a, b) => a.hash - b.hash)
+  const points = nodes
+    .flatMap(({ id, weight }) =>
+      Array.from({ length: weight * pointsPerWeight }, (_, at) => ({ hash: hash32(`node-${id}#${at}`), nodeId: id })),
+    )
+    .sort((a, b) => a.hash - b.hash)
   const ownerAt = (hash: number): number => {
     let [low, high] = [0, points.length]
     while (low < high) {
@@ -75,7 +93,10 @@ function byRing({ hashes }: KeySet, nodes: readonly WeightedNode[], pointsPerWei
     }
     return points[low % points.length]!.nodeId
   }
-  const stretches = [{ start: 0, nodeId: points[0]!.nodeId }, ...points.map(({ hash }, at) => ({ start: hash / HASH_SPACE, nodeId: points[(at + 1) % points.length]!.nodeId }))]
+  const stretches = [
+    { start: 0, nodeId: points[0]!.nodeId },
+    ...points.map(({ hash }, at) => ({ start: hash / HASH_SPACE, nodeId: points[(at + 1) % points.length]!.nodeId })),
+  ]
   return { positions: hashes, ownerAt, stretches: joined(stretches) }
 }
 

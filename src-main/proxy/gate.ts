@@ -12,7 +12,9 @@ import { errorReply, OK } from './replies.ts'
  * As whom applications act. `own`: they log in with users of the cluster, whose ACL decides. `lent`: they act as the proxy's user, after
  * giving this password if there is one.
  */
-export type ProxyLogin = { readonly kind: 'own' } | { readonly kind: 'lent'; readonly username?: string | undefined; readonly password?: string | undefined }
+export type ProxyLogin =
+  | { readonly kind: 'own' }
+  | { readonly kind: 'lent'; readonly username?: string | undefined; readonly password?: string | undefined }
 
 const NOAUTH = errorReply('NOAUTH Authentication required.')
 const WRONGPASS = errorReply('WRONGPASS invalid username-password pair or user is disabled.')
@@ -62,7 +64,10 @@ export class Gate implements Session {
   take(name: string, args: readonly Bytes[]): boolean {
     if (name === 'auth') return this.#say(this.#auth(args))
     const login = name === 'hello' ? helloOption(args, 'auth') : undefined
-    if (login !== undefined) return this.#admits(args[login + 1]!, args[login + 2]!) ? this.#session.take(name, withoutLogins(args)) : this.#say(WRONGPASS)
+    if (login !== undefined)
+      return this.#admits(args[login + 1]!, args[login + 2]!)
+        ? this.#session.take(name, withoutLogins(args))
+        : this.#say(WRONGPASS)
     if (!this.#isOpen && name !== 'quit') return this.#say(NOAUTH)
     if (!this.#session.take(name, args)) return false
     if (name === 'reset' && args.length === 1) this.#setOpen(this.#login.password === undefined)
@@ -74,14 +79,18 @@ export class Gate implements Session {
   }
 
   #auth(args: readonly Bytes[]): Bytes {
-    if (args.length < 2 || args.length > 3) return errorReply(args.length < 2 ? "ERR wrong number of arguments for 'auth' command" : 'ERR syntax error')
+    if (args.length < 2 || args.length > 3)
+      return errorReply(args.length < 2 ? "ERR wrong number of arguments for 'auth' command" : 'ERR syntax error')
     return this.#admits(args.length === 3 ? args[1]! : 'default', args.at(-1)!) ? OK : WRONGPASS
   }
 
   /** Without a password of its own the proxy takes any, so that an application's settings need no change. */
   #admits(username: Bytes, password: Bytes): boolean {
     const wanted = this.#login
-    const isRight = wanted.password === undefined || (timingSafeEqual(digestOf(password), digestOf(bytesFromText(wanted.password))) && username === bytesFromText(wanted.username ?? 'default'))
+    const isRight =
+      wanted.password === undefined ||
+      (timingSafeEqual(digestOf(password), digestOf(bytesFromText(wanted.password))) &&
+        username === bytesFromText(wanted.username ?? 'default'))
     if (isRight) this.#setOpen(true)
     return isRight
   }
@@ -101,7 +110,11 @@ export class Gate implements Session {
 /** A node would log in with any of HELLO's AUTH options. */
 function withoutLogins(hello: readonly Bytes[]): readonly Bytes[] {
   const nameAt = helloOption(hello, 'setname')
-  return [...hello.slice(0, 2), ...(nameAt === undefined ? [] : hello.slice(nameAt, nameAt + 2)), ...hello.slice(endOfHelloOptions(hello))]
+  return [
+    ...hello.slice(0, 2),
+    ...(nameAt === undefined ? [] : hello.slice(nameAt, nameAt + 2)),
+    ...hello.slice(endOfHelloOptions(hello)),
+  ]
 }
 
 function digestOf(secret: Bytes): Buffer {

@@ -19,7 +19,12 @@ export function firstGreeting(auth: readonly Bytes[] | undefined, logsOut = fals
 }
 
 export function commandsOf({ logsOut, auth, protocol, db, readsFromReplicas }: Greeting): (readonly Bytes[])[] {
-  return [...(auth ? [auth] : logsOut ? [['RESET']] : []), ...(protocol === 3 ? [['HELLO', '3']] : []), ...(db === '0' ? [] : [['SELECT', db]]), ...(readsFromReplicas ? [['READONLY']] : [])]
+  return [
+    ...(auth ? [auth] : logsOut ? [['RESET']] : []),
+    ...(protocol === 3 ? [['HELLO', '3']] : []),
+    ...(db === '0' ? [] : [['SELECT', db]]),
+    ...(readsFromReplicas ? [['READONLY']] : []),
+  ]
 }
 
 export function userOf({ auth }: Greeting): Bytes {
@@ -42,7 +47,11 @@ export function greetingAfter(greeting: Greeting, name: string, args: readonly B
   if (name === 'readonly' || name === 'readwrite') return { ...greeting, readsFromReplicas: name === 'readonly' }
   if (name !== 'hello') return undefined
   const login = helloOption(args, 'auth')
-  return { ...greeting, protocol: args[1] === undefined ? greeting.protocol : args[1] === '3' ? 3 : 2, auth: login === undefined ? greeting.auth : ['AUTH', ...args.slice(login + 1, login + 3)] }
+  return {
+    ...greeting,
+    protocol: args[1] === undefined ? greeting.protocol : args[1] === '3' ? 3 : 2,
+    auth: login === undefined ? greeting.auth : ['AUTH', ...args.slice(login + 1, login + 3)],
+  }
 }
 
 /** Where a word stands that is no whole option, at which a node would stop; else the number of words. */
@@ -53,7 +62,7 @@ export function endOfHelloOptions(args: readonly Bytes[]): number {
 /** Where an option stands in `HELLO 3 AUTH user password SETNAME name`; undefined if it is not there, or not whole. Of several, the last counts. */
 export function helloOption(args: readonly Bytes[], option: 'auth' | 'setname'): number | undefined {
   let found: number | undefined
-  for (let at = 2; at < args.length; ) {
+  for (let at = 2; at < args.length;) {
     const isAuth = /^auth$/i.test(args[at]!)
     const end = at + (isAuth ? 3 : 2)
     if (end > args.length || !(isAuth || /^setname$/i.test(args[at]!))) break

@@ -34,13 +34,20 @@ export interface Listener {
 }
 
 /** Listens, and passes on each connection before anything is read from it. @throws ProxyRefusal */
-export async function listen({ host, port, tls }: ListenPlace, onConnection: (socket: Socket) => void): Promise<Listener> {
-  const server = tls === undefined ? createServer({ pauseOnConnect: true, allowHalfOpen: true }, onConnection) : tlsServer(tls, onConnection)
+export async function listen(
+  { host, port, tls }: ListenPlace,
+  onConnection: (socket: Socket) => void,
+): Promise<Listener> {
+  const server =
+    tls === undefined
+      ? createServer({ pauseOnConnect: true, allowHalfOpen: true }, onConnection)
+      : tlsServer(tls, onConnection)
   try {
     await once(server.listen({ host, port, backlog: 4096 }), 'listening')
   } catch (error) {
     const failure = error as NodeJS.ErrnoException
-    if (failure.code === 'EADDRINUSE') throw new ProxyRefusal(`Port ${port} is in use. Choose another one.`, 'port-in-use')
+    if (failure.code === 'EADDRINUSE')
+      throw new ProxyRefusal(`Port ${port} is in use. Choose another one.`, 'port-in-use')
     throw new ProxyRefusal(`Cannot listen on ${host}:${port}: ${systemText(failure)}.`)
   }
   // Out of file descriptors: the client that was turned away notices, and the others go on.
@@ -50,8 +57,13 @@ export async function listen({ host, port, tls }: ListenPlace, onConnection: (so
 
 function tlsServer({ cert, key, ca }: ListenTls, onConnection: (socket: Socket) => void): Server {
   try {
-    return createTlsServer({ cert, key, ca, requestCert: ca !== undefined, handshakeTimeout: 10_000 }, onConnection).on('tlsClientError', (_, socket) => socket.destroy())
+    return createTlsServer({ cert, key, ca, requestCert: ca !== undefined, handshakeTimeout: 10_000 }, onConnection).on(
+      'tlsClientError',
+      (_, socket) => socket.destroy(),
+    )
   } catch (error) {
-    throw new ProxyRefusal(`The proxy's certificate or key cannot be used: ${error instanceof Error ? error.message : String(error)}.`)
+    throw new ProxyRefusal(
+      `The proxy's certificate or key cannot be used: ${error instanceof Error ? error.message : String(error)}.`,
+    )
   }
 }

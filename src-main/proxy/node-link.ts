@@ -18,7 +18,9 @@ const SILENCE_MS = 2000
 /** More is written at once, without a wait for the end of the turn. */
 const MOST_GATHERED_BYTES = 256 * 1024
 const LINK_BYTES = 4096
-const CERTIFICATE_LOGIN = errorReply('ERR A node takes the certificate of the proxy for a login, and has no RESET to end it. Give the proxy another certificate, or lend its login.')
+const CERTIFICATE_LOGIN = errorReply(
+  'ERR A node takes the certificate of the proxy for a login, and has no RESET to end it. Give the proxy another certificate, or lend its login.',
+)
 
 /** Whoever waits for the reply to a command. Exactly one of the two is called. */
 export interface Waiter {
@@ -83,7 +85,9 @@ export class NodeLink {
   constructor(address: NodeAddress, path: NetworkPath, greeting: Greeting, onTraffic: () => void) {
     this.address = address
     this.#onTraffic = onTraffic
-    this.opened = this.#open(path, greeting).catch((error: unknown) => this.close(failureOfError(error, address))).then(() => this.#failure)
+    this.opened = this.#open(path, greeting)
+      .catch((error: unknown) => this.close(failureOfError(error, address)))
+      .then(() => this.#failure)
   }
 
   get isClosed(): boolean {
@@ -151,7 +155,8 @@ export class NodeLink {
   closeIfSilent(): void {
     const waiter = this.#waiters.first
     const check = (): void => {
-      if (this.#waiters.first === waiter) this.close(new ConnectFailure('timeout', this.address, 'the cluster has given this node up'))
+      if (this.#waiters.first === waiter)
+        this.close(new ConnectFailure('timeout', this.address, 'the cluster has given this node up'))
     }
     if (waiter !== undefined) setTimeout(check, SILENCE_MS).unref()
   }
@@ -165,7 +170,8 @@ export class NodeLink {
     this.#early.length = 0
     this.#output = ''
     for (const listener of this.#closeListeners) listener(failure)
-    for (let waiter = this.#waiters.shift(); waiter !== undefined; waiter = this.#waiters.shift()) waiter.onLost(failure, this.#isOpen)
+    for (let waiter = this.#waiters.shift(); waiter !== undefined; waiter = this.#waiters.shift())
+      waiter.onLost(failure, this.#isOpen)
   }
 
   async #open(path: NetworkPath, greeting: Greeting): Promise<void> {
@@ -177,12 +183,16 @@ export class NodeLink {
     for (const args of commandsOf(greeting)) {
       const reply = await this.#greet(args)
       if (isError(reply) && args[0] !== 'RESET') throw new GreetingRefused(address, reply)
-      if (isError(reply) && isOtherUser(await this.#greet(['ACL', 'WHOAMI']))) throw new GreetingRefused(address, CERTIFICATE_LOGIN)
+      if (isError(reply) && isOtherUser(await this.#greet(['ACL', 'WHOAMI'])))
+        throw new GreetingRefused(address, CERTIFICATE_LOGIN)
     }
     // A node doesn't tell its id before a login. The slot map's own connections check it, then.
-    await checkIdentity(address, path.expectedIdAt(address), async (args) => decoded(await this.#greet(args))).catch((error: unknown) => {
-      if (!(error instanceof ConnectFailure) || (error.reason !== 'no-auth' && error.reason !== 'no-permission')) throw error
-    })
+    await checkIdentity(address, path.expectedIdAt(address), async (args) => decoded(await this.#greet(args))).catch(
+      (error: unknown) => {
+        if (!(error instanceof ConnectFailure) || (error.reason !== 'no-auth' && error.reason !== 'no-permission'))
+          throw error
+      },
+    )
     if (this.isClosed) return
     this.#isOpen = true
     this.setPaused(this.#isPaused)
@@ -198,7 +208,8 @@ export class NodeLink {
     stream.on('drain', this.#onTraffic)
     stream.on('error', (error) => this.close(failureOfError(error, this.address)))
     stream.on('close', () => this.close(new ConnectFailure('lost', this.address, 'Server closed the connection')))
-    if (stream.destroyed) throw stream.errored ?? new ConnectFailure('lost', this.address, 'Server closed the connection')
+    if (stream.destroyed)
+      throw stream.errored ?? new ConnectFailure('lost', this.address, 'Server closed the connection')
   }
 
   async #greet(args: readonly Bytes[]): Promise<Bytes> {
@@ -207,7 +218,8 @@ export class NodeLink {
     this.#greeters.push(resolve)
     this.#stream!.write(requestBytes(args), 'latin1')
     const reply = await inTime(promise, CONNECT_TIMEOUT_MS).finally(unlisten)
-    if (reply === undefined) throw new ConnectFailure('timeout', this.address, `no reply within ${CONNECT_TIMEOUT_MS} ms`)
+    if (reply === undefined)
+      throw new ConnectFailure('timeout', this.address, `no reply within ${CONNECT_TIMEOUT_MS} ms`)
     return reply
   }
 

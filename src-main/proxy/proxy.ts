@@ -63,8 +63,21 @@ export class ClusterProxy {
     this.recorder = new Recorder(map, options)
     this.#budget = new MemoryBudget(options)
     this.#closing = new ClosingClients(map)
-    const greeting = firstGreeting(login.kind === 'lent' ? authCommand(credentials) : undefined, login.kind === 'own' && path.speaksTls)
-    this.#parts = { path, map, recorder: this.recorder, greeting, scripts: new KnownScripts(this.#budget.scriptBytes), cursors: new LongCursors(), writeOrder: new WriteOrder(this.#budget.writtenKeyBytes), hasParallelPipelines: options.hasParallelPipelines === true, refusalOf: refusalReply }
+    const greeting = firstGreeting(
+      login.kind === 'lent' ? authCommand(credentials) : undefined,
+      login.kind === 'own' && path.speaksTls,
+    )
+    this.#parts = {
+      path,
+      map,
+      recorder: this.recorder,
+      greeting,
+      scripts: new KnownScripts(this.#budget.scriptBytes),
+      cursors: new LongCursors(),
+      writeOrder: new WriteOrder(this.#budget.writtenKeyBytes),
+      hasParallelPipelines: options.hasParallelPipelines === true,
+      refusalOf: refusalReply,
+    }
     this.#timer = setInterval(() => this.recorder.sweep(performance.now()), SWEEP_EVERY_MS)
     // A transaction that is open, or a command that blocks, might still write.
     this.#unlisten = path.guard?.onTurnedOn(() => this.#dropClients())
@@ -124,7 +137,16 @@ export class ClusterProxy {
       this.recorder.disconnected(visitor, reason)
       onDisconnected?.(client, reason)
     }
-    const port: ClientPort = new ClientPort(socket, { path: this.#parts.path, time: this.#time, budget: this.#budget, closing: this.#closing, onDisconnected: tell, onGone: () => (visitor.hasGivenUp = true), onDropped: () => this.recorder.dropped(visitor), onFinished: () => this.#clients.delete(port) })
+    const port: ClientPort = new ClientPort(socket, {
+      path: this.#parts.path,
+      time: this.#time,
+      budget: this.#budget,
+      closing: this.#closing,
+      onDisconnected: tell,
+      onGone: () => (visitor.hasGivenUp = true),
+      onDropped: () => this.recorder.dropped(visitor),
+      onFinished: () => this.#clients.delete(port),
+    })
     this.#clients.add(port)
     port.socket.on('close', () => this.recorder.closed(visitor, performance.now()))
     const session = this.#sessionFor(port, visitor, node, host)
@@ -134,7 +156,14 @@ export class ClusterProxy {
   #sessionFor(port: ClientPort, visitor: Visitor, node: NodeAddress | undefined, host: string): Session {
     if (this.#options.mode === 'single') return new SingleSession(this.#parts, port, visitor)
     const { path, map } = this.#parts
-    const editor = new ReplyEditor({ map, ports: this.#nodePorts!, port, host, isTls: this.#options.place.tls !== undefined, isClusterTls: path.speaksTls })
+    const editor = new ReplyEditor({
+      map,
+      ports: this.#nodePorts!,
+      port,
+      host,
+      isTls: this.#options.place.tls !== undefined,
+      isClusterTls: path.speaksTls,
+    })
     return new RecordingSession(this.#parts, port, visitor, node === undefined ? map.entrances : [node], editor)
   }
 

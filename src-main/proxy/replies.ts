@@ -67,24 +67,39 @@ export function decoded(reply: Bytes): RespValue {
 export function encoded(value: RespValue, protocol: Protocol): Bytes {
   const all = (items: readonly RespValue[]): Bytes[] => items.map((item) => encoded(item, protocol))
   switch (value.type) {
-    case 'simple': return `+${value.text}\r\n`
-    case 'error': return errorReply(value.message)
-    case 'integer': return `:${value.value}\r\n`
-    case 'bulk': return bulkReply(value.bytes)
-    case 'nil': return nilReply(protocol)
-    case 'array': return arrayReply(all(value.items))
-    case 'set': return arrayReply(all(value.items), '~')
-    case 'push': return arrayReply(all(value.items), '>')
-    case 'map': return `%${value.entries.length}\r\n${all(value.entries.flat()).join('')}`
-    case 'double': return `,${value.text}\r\n`
-    case 'boolean': return value.value ? '#t\r\n' : '#f\r\n'
-    case 'bignum': return `(${value.text}\r\n`
-    case 'verbatim': return `=${value.bytes.length + 4}\r\n${value.format}:${value.bytes}\r\n`
+    case 'simple':
+      return `+${value.text}\r\n`
+    case 'error':
+      return errorReply(value.message)
+    case 'integer':
+      return `:${value.value}\r\n`
+    case 'bulk':
+      return bulkReply(value.bytes)
+    case 'nil':
+      return nilReply(protocol)
+    case 'array':
+      return arrayReply(all(value.items))
+    case 'set':
+      return arrayReply(all(value.items), '~')
+    case 'push':
+      return arrayReply(all(value.items), '>')
+    case 'map':
+      return `%${value.entries.length}\r\n${all(value.entries.flat()).join('')}`
+    case 'double':
+      return `,${value.text}\r\n`
+    case 'boolean':
+      return value.value ? '#t\r\n' : '#f\r\n'
+    case 'bignum':
+      return `(${value.text}\r\n`
+    case 'verbatim':
+      return `=${value.bytes.length + 4}\r\n${value.format}:${value.bytes}\r\n`
   }
 }
 
 /** A bulk or verbatim string with another text in it. */
 export function withText(reply: Bytes, change: (text: Bytes) => Bytes): Bytes {
   const value = decoded(reply)
-  return value.type === 'bulk' || value.type === 'verbatim' ? encoded({ ...value, bytes: change(value.bytes) }, 2) : reply
+  return value.type === 'bulk' || value.type === 'verbatim'
+    ? encoded({ ...value, bytes: change(value.bytes) }, 2)
+    : reply
 }

@@ -114,7 +114,8 @@ export class SlotMap {
   /** The one object for an address, by which links and ports are looked up. @throws ConnectFailure if the cluster has named too many */
   node({ host, port }: NodeAddress): NodeAddress {
     const key = formatAddress({ host, port })
-    if (!this.#nodes.has(key) && this.#nodes.size >= MOST_NODES) throw new ConnectFailure('refused', { host, port }, `the cluster has named more than ${MOST_NODES} addresses`)
+    if (!this.#nodes.has(key) && this.#nodes.size >= MOST_NODES)
+      throw new ConnectFailure('refused', { host, port }, `the cluster has named more than ${MOST_NODES} addresses`)
     if (!this.#nodes.has(key)) this.#nodes.set(key, { host, port })
     return this.#nodes.get(key)!
   }
@@ -130,9 +131,18 @@ export class SlotMap {
   async membersAmong(addresses: readonly NodeAddress[], askedHost: string): Promise<NodeAddress[]> {
     if (addresses.some((address) => this.knownNode(address) === undefined)) await this.refresh()
     const isKnown = (address: NodeAddress): boolean => this.knownNode(address) !== undefined
-    const reply = addresses.every(isKnown) ? undefined : await this.#connection?.send(['CLUSTER', 'NODES']).catch(noReply)
+    const reply = addresses.every(isKnown)
+      ? undefined
+      : await this.#connection?.send(['CLUSTER', 'NODES']).catch(noReply)
     const lines = parseClusterNodes(replyBytes(reply) ?? '')
-    return addresses.filter((stated) => isKnown(stated) || lines.some(({ address, hostname }) => address.port === stated.port && [address.host, hostname, askedHost].includes(stated.host)))
+    return addresses.filter(
+      (stated) =>
+        isKnown(stated) ||
+        lines.some(
+          ({ address, hostname }) =>
+            address.port === stated.port && [address.host, hostname, askedHost].includes(stated.host),
+        ),
+    )
   }
 
   nodeWithId(nodeId: string): NodeAddress | undefined {
@@ -171,7 +181,9 @@ export class SlotMap {
     if (performance.now() - this.#commandsAtMs < COMMANDS_EVERY_MS) return this.#readingCommands
     this.#commandsAtMs = performance.now()
     return (this.#readingCommands = this.refresh(0).then(async () => {
-      const table = CommandTable.fromReply((await this.#connection?.send(['COMMAND']).catch(noReply)) ?? { type: 'nil' })
+      const table = CommandTable.fromReply(
+        (await this.#connection?.send(['COMMAND']).catch(noReply)) ?? { type: 'nil' },
+      )
       if (table.size > 0) this.commands = table
     }))
   }
@@ -181,7 +193,8 @@ export class SlotMap {
     if (performance.now() - this.#searchedAtMs < SEARCH_EVERY_MS) return
     this.#searchedAtMs = performance.now()
     const others = this.entrances.slice(1).filter((node) => !this.#access.path.isForeign(node))
-    for (let count = 0; count < Math.min(SEARCHED_NODES, others.length); count++) void this.#offerSource(others[this.#searchCount++ % others.length]!)
+    for (let count = 0; count < Math.min(SEARCHED_NODES, others.length); count++)
+      void this.#offerSource(others[this.#searchCount++ % others.length]!)
   }
 
   /** Calls `listener` after each reading, also a failed one, with the nodes that have failed or left. @returns a function that removes the listener */
@@ -213,7 +226,13 @@ export class SlotMap {
 
   #open(address: NodeAddress): Promise<NodeConnection> {
     const { path, credentials } = this.#access
-    return NodeConnection.open({ address, path, credentials, connectTimeoutMs: ASK_TIMEOUT_MS, commandTimeoutMs: ASK_TIMEOUT_MS })
+    return NodeConnection.open({
+      address,
+      path,
+      credentials,
+      connectTimeoutMs: ASK_TIMEOUT_MS,
+      commandTimeoutMs: ASK_TIMEOUT_MS,
+    })
   }
 
   async #readFromAny(): Promise<void> {
@@ -242,9 +261,13 @@ export class SlotMap {
     this.#readAtMs = performance.now()
     if (this.#connection?.isOpen !== true) this.#connection = await this.#open(node)
     if (this.#isClosed) return this.#connection.close()
-    const [isDown, table] = await Promise.all([this.#seesClusterDown(this.#connection), this.#ask(['CLUSTER', 'SLOTS'])])
+    const [isDown, table] = await Promise.all([
+      this.#seesClusterDown(this.#connection),
+      this.#ask(['CLUSTER', 'SLOTS']),
+    ])
     // A node that was taken out of the cluster knows no slots.
-    if (table.type !== 'array' || table.items.length === 0) throw new ConnectFailure('refused', node, 'it knows of no node that serves a slot')
+    if (table.type !== 'array' || table.items.length === 0)
+      throw new ConnectFailure('refused', node, 'it knows of no node that serves a slot')
     this.#cache.load(table, node.host)
     this.isDoubtful = isDown
     this.#take()
@@ -254,7 +277,11 @@ export class SlotMap {
   async #ask(args: readonly string[]): Promise<RespValue> {
     const connection = this.#connection!
     const reply = await connection.send(args)
-    if (reply.type === 'error') throw failureOfReply(reply.message, connection.address) ?? new ConnectFailure('refused', connection.address, reply.message)
+    if (reply.type === 'error')
+      throw (
+        failureOfReply(reply.message, connection.address) ??
+        new ConnectFailure('refused', connection.address, reply.message)
+      )
     return reply
   }
 
@@ -271,9 +298,15 @@ export class SlotMap {
     const gone = [...this.#listed].filter((node) => !listed.has(node))
     const primariesBefore = this.primaries
     this.#listed = listed
-    this.primaries = [...new Set(this.#owners)].filter((node) => node !== undefined).sort((a, b) => (formatAddress(a) < formatAddress(b) ? -1 : 1))
+    this.primaries = [...new Set(this.#owners)]
+      .filter((node) => node !== undefined)
+      .sort((a, b) => (formatAddress(a) < formatAddress(b) ? -1 : 1))
     if (primariesBefore.length === 0) this.primariesVersion = crc16(this.primaries.map(formatAddress).join())
-    else if (this.primaries.length !== primariesBefore.length || this.primaries.some((node, at) => node !== primariesBefore[at])) this.primariesVersion++
+    else if (
+      this.primaries.length !== primariesBefore.length ||
+      this.primaries.some((node, at) => node !== primariesBefore[at])
+    )
+      this.primariesVersion++
     if (this.#home === undefined || !this.primaries.includes(this.#home)) this.#home = this.primaries[0]
     this.#tellFailovers(primariesBefore)
     this.#tellListeners(gone)

@@ -59,7 +59,8 @@ export class ClusterWatch implements RoleKeeper {
   /** Nodes that the new cluster doesn't know have not left it. They can still join. */
   #noteBuilt(lines: NodeBeliefs): void {
     if (this.#onBuilt === undefined) return
-    for (const node of this.#board.list) if (lineOf(node, lines) === undefined) this.#board.setMembership(node.port, 'waiting')
+    for (const node of this.#board.list)
+      if (lineOf(node, lines) === undefined) this.#board.setMembership(node.port, 'waiting')
     this.#onBuilt()
     this.#onBuilt = undefined
   }
@@ -71,7 +72,14 @@ export class ClusterWatch implements RoleKeeper {
       return
     }
     this.#board.setMembership(port, 'member')
-    this.#board.identify([{ port, nodeId: line.nodeId, role: line.role === 'unknown' ? role : line.role === 'replica' || this.#isReplaced(line) ? 'replica' : 'primary' }])
+    this.#board.identify([
+      {
+        port,
+        nodeId: line.nodeId,
+        role:
+          line.role === 'unknown' ? role : line.role === 'replica' || this.#isReplaced(line) ? 'replica' : 'primary',
+      },
+    ])
   }
 
   /** A primary that ended, and whose slots another serves now, will be a replica when it comes back. */
@@ -85,12 +93,15 @@ export class ClusterWatch implements RoleKeeper {
    */
   async #ask(): Promise<NodeBeliefs | undefined> {
     const last = this.#connection?.address.port
-    const running = this.#board.list.filter(({ status, membership }) => status === 'running' && membership === 'member').map(({ port }) => port)
+    const running = this.#board.list
+      .filter(({ status, membership }) => status === 'running' && membership === 'member')
+      .map(({ port }) => port)
     let ofMinority: NodeBeliefs | undefined
     for (const port of running.sort((a, b) => Number(b === last) - Number(a === last))) {
       const beliefs = await this.#beliefsOf(port)
       if (beliefs === undefined || (myselfIn(beliefs)?.slotRanges.length ?? 0) === 0) continue
-      if (this.#onBuilt !== undefined && countSlots(beliefs.flatMap(({ slotRanges }) => slotRanges)) !== SLOT_COUNT) continue
+      if (this.#onBuilt !== undefined && countSlots(beliefs.flatMap(({ slotRanges }) => slotRanges)) !== SLOT_COUNT)
+        continue
       if (seesMajority(beliefs)) return beliefs
       ofMinority ??= beliefs
     }
@@ -120,6 +131,9 @@ function seesMajority(beliefs: NodeBeliefs): boolean {
 
 /** A node that was reset may have another id than before. Its old line stays for a while, as one that has failed. */
 function lineOf({ port }: SandboxNode, lines: NodeBeliefs): ClusterNodeLine | undefined {
-  const there = lines.filter(({ address, flags }) => address.port === port && (address.host === HOST || address.host === '') && !flags.has('handshake'))
+  const there = lines.filter(
+    ({ address, flags }) =>
+      address.port === port && (address.host === HOST || address.host === '') && !flags.has('handshake'),
+  )
   return there.find(({ flags }) => !flags.has('fail')) ?? there[0]
 }

@@ -4,8 +4,17 @@ import type { NodePlace } from './modes/mode.ts'
 const ANSWER_TIMEOUT_MS = 10_000
 
 /** @throws ConnectFailure */
-export function connectTo({ host, port, username, password, tls }: NodePlace, timeoutMs = ANSWER_TIMEOUT_MS): Promise<NodeConnection> {
-  return NodeConnection.open({ address: { host, port }, credentials: { username, password }, tls, connectTimeoutMs: timeoutMs, commandTimeoutMs: timeoutMs })
+export function connectTo(
+  { host, port, username, password, tls }: NodePlace,
+  timeoutMs = ANSWER_TIMEOUT_MS,
+): Promise<NodeConnection> {
+  return NodeConnection.open({
+    address: { host, port },
+    credentials: { username, password },
+    tls,
+    connectTimeoutMs: timeoutMs,
+    commandTimeoutMs: timeoutMs,
+  })
 }
 
 /** Connects to a node for as long as `ask` takes. @throws ConnectFailure */

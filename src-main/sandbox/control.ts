@@ -31,7 +31,9 @@ export interface ControlRequest {
   readonly count?: number | undefined
 }
 
-type ControlAnswer = { readonly ok: true; readonly nodes?: readonly NodeAddress[] | undefined } | { readonly ok: false; readonly message: string }
+type ControlAnswer =
+  | { readonly ok: true; readonly nodes?: readonly NodeAddress[] | undefined }
+  | { readonly ok: false; readonly message: string }
 
 /** Carries out a request. The answer has the nodes that it added. */
 export type Obey = (request: ControlRequest) => Promise<readonly NodeAddress[] | void>
@@ -76,24 +78,38 @@ export async function openControl(folder: string, sandboxId: string, obey: Obey)
  * @returns the nodes that it has added
  * @throws SandboxRefusal NOT_FOUND, NODE_FAILED if it can't be reached, UNSUPPORTED with the sandbox's own words if it refuses
  */
-export async function controlSandbox(name: string, request: ControlRequest, root?: string): Promise<readonly NodeAddress[]> {
+export async function controlSandbox(
+  name: string,
+  request: ControlRequest,
+  root?: string,
+): Promise<readonly NodeAddress[]> {
   const socket = connect(runningSandbox(name, root).control)
-  socket.setTimeout(ANSWER_TIMEOUT_MS, () => socket.destroy(new Error(`it did not answer within ${ANSWER_TIMEOUT_MS} ms`)))
+  socket.setTimeout(ANSWER_TIMEOUT_MS, () =>
+    socket.destroy(new Error(`it did not answer within ${ANSWER_TIMEOUT_MS} ms`)),
+  )
   const failed = new Promise<never>((_resolve, reject) => {
-    socket.once('error', (failure) => reject(new SandboxRefusal('NODE_FAILED', `the sandbox "${name}" could not be reached: ${failure.message}`)))
+    socket.once('error', (failure) =>
+      reject(new SandboxRefusal('NODE_FAILED', `the sandbox "${name}" could not be reached: ${failure.message}`)),
+    )
   })
   socket.write(`${JSON.stringify(request)}\n`)
   const line = await Promise.race([firstLine(socket), failed])
   socket.destroy()
   const reply = parse(line) as ControlAnswer | undefined
   if (reply?.ok === true) return reply.nodes ?? []
-  if (reply?.message === NO_REQUEST) throw new SandboxRefusal('UNSUPPORTED', `the sandbox "${name}" runs in another version of Slotscope, which can't do this`)
+  if (reply?.message === NO_REQUEST)
+    throw new SandboxRefusal(
+      'UNSUPPORTED',
+      `the sandbox "${name}" runs in another version of Slotscope, which can't do this`,
+    )
   throw new SandboxRefusal('UNSUPPORTED', reply?.message ?? `the sandbox "${name}" ended without an answer`)
 }
 
 /** What the sandbox of that name says of itself. @throws SandboxRefusal NOT_FOUND unless it runs and is ready */
 export function runningSandbox(name: string, root?: string): SandboxDescription & { readonly control: string } {
-  const description = listSandboxes(root).find((listing) => listing.name === name && listing.pid !== undefined)?.description
+  const description = listSandboxes(root).find(
+    (listing) => listing.name === name && listing.pid !== undefined,
+  )?.description
   if (description?.control === undefined) throw new SandboxRefusal('NOT_FOUND', unknownName(name, listSandboxes(root)))
   return { ...description, control: description.control }
 }
@@ -105,7 +121,8 @@ function unknownName(name: string, all: readonly SandboxListing[]): string {
 
 async function answer(line: string, obey: Obey): Promise<ControlAnswer> {
   const request = parse(line) as Partial<ControlRequest> | undefined
-  if (request === undefined || !CONTROL_VERBS.some((verb) => verb === request.verb)) return { ok: false, message: NO_REQUEST }
+  if (request === undefined || !CONTROL_VERBS.some((verb) => verb === request.verb))
+    return { ok: false, message: NO_REQUEST }
   try {
     return { ok: true, nodes: (await obey(request as ControlRequest)) ?? undefined }
   } catch (failure) {

@@ -50,7 +50,18 @@ export function rolesIn({ ports, roles, masters }: SandboxDescription): readonly
 /** The nodes as they were last. */
 export function nodesIn(description: SandboxDescription): readonly SandboxNode[] {
   const roles = rolesIn(description)
-  return description.nodes ?? description.ports.map((port, index) => ({ nodeId: '', host: HOST, port, role: roles[index] ?? 'replica', membership: 'member', status: 'running', reason: undefined }))
+  return (
+    description.nodes ??
+    description.ports.map((port, index) => ({
+      nodeId: '',
+      host: HOST,
+      port,
+      role: roles[index] ?? 'replica',
+      membership: 'member',
+      status: 'running',
+      reason: undefined,
+    }))
+  )
 }
 
 /** The folder of one sandbox, locked for this process until `release`. */
@@ -127,7 +138,9 @@ export function leftNodeFolders(root = sandboxesFolder()): LeftNodeFolder[] {
     const isKept = readKept(path) !== undefined
     return foldersIn(path).flatMap((node) => {
       const port = Number(/^node-(\d+)$/.exec(node)?.[1] ?? 0)
-      return port === 0 ? [] : [{ path: join(path, node), host: description?.relay === true ? hiddenHostOf(port) : HOST, port, isKept }]
+      return port === 0
+        ? []
+        : [{ path: join(path, node), host: description?.relay === true ? hiddenHostOf(port) : HOST, port, isKept }]
     })
   })
 }
@@ -137,7 +150,8 @@ export function leftNodeFolders(root = sandboxesFolder()): LeftNodeFolder[] {
  * @throws SandboxRefusal NAME_TAKEN while it runs, NOT_FOUND if there is no such data
  */
 export function removeKept(name: string, root = sandboxesFolder()): void {
-  if (!listSandboxes(root).some((listing) => listing.name === name)) throw new SandboxRefusal('NOT_FOUND', `there are no data of a sandbox called "${name}"`)
+  if (!listSandboxes(root).some((listing) => listing.name === name))
+    throw new SandboxRefusal('NOT_FOUND', `there are no data of a sandbox called "${name}"`)
   // Under the lock, so that nobody can start on this data meanwhile.
   take(root, name).release({ keep: false })
 }
@@ -145,7 +159,8 @@ export function removeKept(name: string, root = sandboxesFolder()): void {
 function take(root: string, name: string): DataFolder {
   const path = join(root, folderName(name))
   const holder = lockFolder(path)
-  if (holder !== undefined) throw new SandboxRefusal('NAME_TAKEN', `a sandbox called "${name}" is already running (process ${holder})`)
+  if (holder !== undefined)
+    throw new SandboxRefusal('NAME_TAKEN', `a sandbox called "${name}" is already running (process ${holder})`)
   return lockedFolder(name, path)
 }
 

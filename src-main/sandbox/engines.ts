@@ -12,7 +12,10 @@ export function enginesFound(env: Readonly<Record<string, string | undefined>> =
 }
 
 /** The full path of an executable on PATH; undefined if it is not there. */
-export function findOnPath(program: string, env: Readonly<Record<string, string | undefined>> = process.env): string | undefined {
+export function findOnPath(
+  program: string,
+  env: Readonly<Record<string, string | undefined>> = process.env,
+): string | undefined {
   const suffixes = process.platform === 'win32' ? ['.exe', ''] : ['']
   const folders = (env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '')
   return folders.flatMap((folder) => suffixes.map((suffix) => join(folder, program + suffix))).find(isExecutable)

@@ -33,7 +33,10 @@ export interface SandboxFacts {
 export function factsOf(sandbox: Sandbox): SandboxFacts {
   const { name, mode } = sandbox.snapshot
   const { tls, password } = accessIn(sandbox.folder!)
-  const addressesOf = (isSentinel: boolean): Address[] => sandbox.snapshot.nodes.filter(({ role, membership }) => membership === 'member' && (role === 'sentinel') === isSentinel).map(({ host, port }) => ({ host, port }))
+  const addressesOf = (isSentinel: boolean): Address[] =>
+    sandbox.snapshot.nodes
+      .filter(({ role, membership }) => membership === 'member' && (role === 'sentinel') === isSentinel)
+      .map(({ host, port }) => ({ host, port }))
   return {
     name,
     get addresses() {

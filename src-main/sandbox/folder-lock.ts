@@ -39,9 +39,11 @@ export function lockFolder(path: string): number | undefined {
 
 /** Deletes everything in a folder that this process has locked, except the lock. */
 export function emptyFolder(path: string): void {
-  const isLeft = (name: string): boolean => Date.now() - (statSync(join(path, name), { throwIfNoEntry: false })?.mtimeMs ?? Infinity) > LEFT_AFTER_MS
+  const isLeft = (name: string): boolean =>
+    Date.now() - (statSync(join(path, name), { throwIfNoEntry: false })?.mtimeMs ?? Infinity) > LEFT_AFTER_MS
   for (const name of existsSync(path) ? readdirSync(path) : []) {
-    if (name !== LOCK_FILE && (!name.startsWith(LOCK_FILE) || isLeft(name))) rmSync(join(path, name), { recursive: true, force: true, maxRetries: 3 })
+    if (name !== LOCK_FILE && (!name.startsWith(LOCK_FILE) || isLeft(name)))
+      rmSync(join(path, name), { recursive: true, force: true, maxRetries: 3 })
   }
 }
 
@@ -61,7 +63,9 @@ function lockAlone(path: string, mark: ProcessMark): number | undefined {
   mkdirSync(path, { recursive: true, mode: 0o700 })
   writeFileSync(join(path, mine), JSON.stringify(mark), { mode: 0o600 })
   try {
-    const rivals = readdirSync(path).filter((name) => name.startsWith(ASKING) && name !== mine).map((name) => livingHolder(join(path, name)))
+    const rivals = readdirSync(path)
+      .filter((name) => name.startsWith(ASKING) && name !== mine)
+      .map((name) => livingHolder(join(path, name)))
     return (rivals.find((rival) => rival !== undefined) ?? takeLockFile(join(path, LOCK_FILE), mark))?.pid
   } finally {
     rmSync(join(path, mine), { force: true })

@@ -16,23 +16,31 @@ const MOST_NODES_AT_ONCE = 100
  * @throws SandboxRefusal after removing them again
  */
 export async function addNodes(nodes: SandboxNodes, count: number): Promise<NodeAddress[]> {
-  if (SANDBOX_MODES[nodes.plan.mode].hasBus !== true) throw new SandboxRefusal('UNSUPPORTED', 'only a cluster takes further nodes')
-  if (!Number.isInteger(count) || count < 1 || count > MOST_NODES_AT_ONCE) throw new SandboxRefusal('BAD_OPTIONS', `1 to ${MOST_NODES_AT_ONCE} nodes can be added at once, not ${count}`)
+  if (SANDBOX_MODES[nodes.plan.mode].hasBus !== true)
+    throw new SandboxRefusal('UNSUPPORTED', 'only a cluster takes further nodes')
+  if (!Number.isInteger(count) || count < 1 || count > MOST_NODES_AT_ONCE)
+    throw new SandboxRefusal('BAD_OPTIONS', `1 to ${MOST_NODES_AT_ONCE} nodes can be added at once, not ${count}`)
   const { board } = nodes
-  const ports = await nodes.startNew(() => reserveUnused(nodes, count), async (reserved) => {
-    board.add(HOST, reserved, 'waiting')
-    try {
-      await Promise.all(reserved.map((port) => startNewcomer(nodes, port)))
-    } catch (failure) {
-      board.remove(reserved)
-      throw failure
-    }
-  })
+  const ports = await nodes.startNew(
+    () => reserveUnused(nodes, count),
+    async (reserved) => {
+      board.add(HOST, reserved, 'waiting')
+      try {
+        await Promise.all(reserved.map((port) => startNewcomer(nodes, port)))
+      } catch (failure) {
+        board.remove(reserved)
+        throw failure
+      }
+    },
+  )
   return ports.map((port) => ({ host: HOST, port }))
 }
 
 /** Ports that no node of the sandbox has. One that is stopped doesn't hold its port, but its data is there. */
-export async function reserveUnused(nodes: Pick<SandboxNodes, 'board' | 'hold'>, count: number): Promise<PortReservation> {
+export async function reserveUnused(
+  nodes: Pick<SandboxNodes, 'board' | 'hold'>,
+  count: number,
+): Promise<PortReservation> {
   const known = nodes.board.list.map(({ port }) => port)
   for (;;) {
     const reservation = await reserveNear(HOST, count, greatest(known))
@@ -43,6 +51,8 @@ export async function reserveUnused(nodes: Pick<SandboxNodes, 'board' | 'hold'>,
 
 async function startNewcomer(nodes: SandboxNodes, port: number): Promise<void> {
   await nodes.start(port)
-  const nodeId = await withNode(placeOf(nodes.folder, port), async (connection) => replyBytes(await connection.send(['CLUSTER', 'MYID'])))
+  const nodeId = await withNode(placeOf(nodes.folder, port), async (connection) =>
+    replyBytes(await connection.send(['CLUSTER', 'MYID'])),
+  )
   nodes.board.identify([{ port, nodeId: nodeId ?? '', role: 'primary' }])
 }

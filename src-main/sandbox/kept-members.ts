@@ -9,7 +9,10 @@ import type { Membership } from './snapshot.ts'
  * How the stopped nodes of a cluster stand to it, by what they have written down. Started together with the others, one that is no member
  * would keep them from agreeing.
  */
-export function keptMemberships(ports: readonly number[], folderOf: (port: number) => string): ReadonlyMap<number, Membership> {
+export function keptMemberships(
+  ports: readonly number[],
+  folderOf: (port: number) => string,
+): ReadonlyMap<number, Membership> {
   const beliefs = new Map(ports.map((port) => [port, beliefsIn(folderOf(port))]))
   const members = memberIds([...beliefs.values()])
   return new Map(ports.map((port) => [port, members.size === 0 ? 'member' : membershipOf(beliefs.get(port)!, members)]))

@@ -23,7 +23,10 @@ export class KeptRoles implements RoleKeeper {
   constructor(folder: DataFolder, board: NodeBoard) {
     this.#folder = folder
     this.#board = board
-    this.#watch = new RoleWatch(() => placesOf(folder, this.#runningServers), (port, primary) => this.#onRole(port, primary))
+    this.#watch = new RoleWatch(
+      () => placesOf(folder, this.#runningServers),
+      (port, primary) => this.#onRole(port, primary),
+    )
   }
 
   note(): Promise<void> {
@@ -35,21 +38,29 @@ export class KeptRoles implements RoleKeeper {
   }
 
   get #runningServers(): number[] {
-    return this.#board.list.filter(({ role, status }) => role !== 'sentinel' && status === 'running').map(({ port }) => port)
+    return this.#board.list
+      .filter(({ role, status }) => role !== 'sentinel' && status === 'running')
+      .map(({ port }) => port)
   }
 
   /** Only Sentinel tells servers to rewrite their files. A user who gives a server another role rarely thinks of it. */
   #onRole(port: number, primary: NodeAddress | undefined): void {
     const folder = this.#folder.nodeFolder(port)
     if (!isDeepStrictEqual(primaryIn(folder), primary)) setPrimaryIn(folder, primary)
-    this.#board.identify([{ port, nodeId: '', role: primary === undefined ? 'primary' : 'replica' }, ...this.#replaced(port, primary)])
+    this.#board.identify([
+      { port, nodeId: '', role: primary === undefined ? 'primary' : 'replica' },
+      ...this.#replaced(port, primary),
+    ])
   }
 
   /** Where sentinels watch, a primary that ended and was replaced will be a replica when it comes back. */
   #replaced(port: number, primary: NodeAddress | undefined): { port: number; nodeId: string; role: NodeRole }[] {
     const { list } = this.#board
     if (primary !== undefined || !list.some(({ role }) => role === 'sentinel')) return []
-    const ended = list.filter((node) => node.port !== port && node.role === 'primary' && node.status !== 'running' && node.status !== 'starting')
+    const ended = list.filter(
+      (node) =>
+        node.port !== port && node.role === 'primary' && node.status !== 'running' && node.status !== 'starting',
+    )
     return ended.map((node) => ({ port: node.port, nodeId: '', role: 'replica' }))
   }
 }

@@ -46,7 +46,10 @@ async function connectIn(path: string, host: string, port: number): Promise<Node
 
 /** The folder in which a server runs. Sentinels have no CONFIG, but they say where their configuration file is. */
 async function folderOf(connection: NodeConnection): Promise<Bytes | undefined> {
-  const [config, info] = await connection.pipeline([['CONFIG', 'GET', 'dir'], ['INFO', 'server']])
+  const [config, info] = await connection.pipeline([
+    ['CONFIG', 'GET', 'dir'],
+    ['INFO', 'server'],
+  ])
   const [, folder] = replyItems(config) ?? []
   if (folder !== undefined) return replyBytes(folder)
   const file = parseInfoFields(replyBytes(info) ?? '').get('config_file')

@@ -18,7 +18,7 @@ export async function countLoneKeys(node: NodeConnection, ownerOf: OwnerOf): Pro
   // Only the first database of a cluster's node can be compared. Valkey 9 may have others.
   let lone = [...databases].reduce((sum, [database, keyCount]) => (database === 0 ? sum : sum + keyCount), 0)
   if ((databases.get(0) ?? 0) === 0) return lone
-  for (let cursor: Bytes = '0'; ; ) {
+  for (let cursor: Bytes = '0'; ;) {
     const [next, found] = replyItems(await node.send(['SCAN', cursor, 'COUNT', SCANNED_AT_ONCE])) ?? []
     cursor = replyBytes(next) ?? refuseSilent(node)
     const keys = (replyItems(found) ?? []).map((key) => replyBytes(key) ?? '')
@@ -31,15 +31,19 @@ export async function countLoneKeys(node: NodeConnection, ownerOf: OwnerOf): Pro
 async function keyCounts(node: NodeConnection): Promise<Map<number, number>> {
   const reply = await node.send(['INFO', 'keyspace'])
   const text = (reply.type === 'error' ? undefined : replyBytes(reply)) ?? refuseSilent(node)
-  return new Map([...text.matchAll(/^db(\d+):keys=(\d+)/gm)].map(([, database, keyCount]) => [Number(database), Number(keyCount)]))
+  return new Map(
+    [...text.matchAll(/^db(\d+):keys=(\d+)/gm)].map(([, database, keyCount]) => [Number(database), Number(keyCount)]),
+  )
 }
 
 async function countSeen(keys: readonly Bytes[], ownerOf: OwnerOf): Promise<number> {
   const byOwner = Map.groupBy(keys, (key) => ownerOf(keySlot(key)))
-  const counts = await Promise.all([...byOwner].map(async ([owner, own]) => {
-    const replies = (await owner?.pipeline(own.map((key) => ['EXISTS', key]))) ?? []
-    return replies.filter((reply) => reply.type === 'integer' && reply.value === 1n).length
-  }))
+  const counts = await Promise.all(
+    [...byOwner].map(async ([owner, own]) => {
+      const replies = (await owner?.pipeline(own.map((key) => ['EXISTS', key]))) ?? []
+      return replies.filter((reply) => reply.type === 'integer' && reply.value === 1n).length
+    }),
+  )
   return counts.reduce((sum, count) => sum + count, 0)
 }
 

@@ -18,10 +18,16 @@ export function memberIds(all: readonly NodeBeliefs[]): ReadonlySet<string> {
     return myself === undefined ? [] : [{ beliefs, myself }]
   })
   const isTaken = new Uint8Array(SLOT_COUNT)
-  const serving = claims.sort((a, b) => Number(BigInt(b.myself.configEpoch) - BigInt(a.myself.configEpoch))).filter(({ myself }) => {
-    const free = myself.slotRanges.filter(([first, last]) => isTaken.subarray(first, last + 1).includes(0))
-    for (const [first, last] of free) isTaken.fill(1, first, last + 1)
-    return free.length > 0
-  })
-  return new Set(serving.flatMap(({ beliefs }) => beliefs.filter(({ flags }) => !flags.has('handshake')).map(({ nodeId }) => nodeId)))
+  const serving = claims
+    .sort((a, b) => Number(BigInt(b.myself.configEpoch) - BigInt(a.myself.configEpoch)))
+    .filter(({ myself }) => {
+      const free = myself.slotRanges.filter(([first, last]) => isTaken.subarray(first, last + 1).includes(0))
+      for (const [first, last] of free) isTaken.fill(1, first, last + 1)
+      return free.length > 0
+    })
+  return new Set(
+    serving.flatMap(({ beliefs }) =>
+      beliefs.filter(({ flags }) => !flags.has('handshake')).map(({ nodeId }) => nodeId),
+    ),
+  )
 }

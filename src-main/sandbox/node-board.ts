@@ -23,7 +23,16 @@ export class NodeBoard {
   }
 
   add(host: string, ports: readonly number[], membership: Membership): void {
-    for (const port of ports) this.#nodes.set(port, { nodeId: '', host, port, role: 'primary', membership, status: 'starting', reason: undefined })
+    for (const port of ports)
+      this.#nodes.set(port, {
+        nodeId: '',
+        host,
+        port,
+        role: 'primary',
+        membership,
+        status: 'starting',
+        reason: undefined,
+      })
     this.#onChange()
   }
 
@@ -69,11 +78,19 @@ export class NodeBoard {
  * @throws SandboxRefusal NOT_FOUND if no node or several match
  */
 export function findNode(nodes: readonly SandboxNode[], words: string): SandboxNode {
-  const found = nodes.filter((node) => words === String(node.port) || words === `${node.host}:${node.port}` || (words.length >= 4 && node.nodeId.startsWith(words)))
+  const found = nodes.filter(
+    (node) =>
+      words === String(node.port) ||
+      words === `${node.host}:${node.port}` ||
+      (words.length >= 4 && node.nodeId.startsWith(words)),
+  )
   const [node] = found
   if (node === undefined || found.length > 1) {
     const ports = nodes.map(({ port }) => port).join(', ')
-    throw new SandboxRefusal('NOT_FOUND', `${found.length > 1 ? 'several nodes are' : 'no node is'} called "${words}"; its ports are ${ports}`)
+    throw new SandboxRefusal(
+      'NOT_FOUND',
+      `${found.length > 1 ? 'several nodes are' : 'no node is'} called "${words}"; its ports are ${ports}`,
+    )
   }
   return node
 }

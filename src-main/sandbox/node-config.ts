@@ -25,7 +25,9 @@ export function serverSettings({ host, port }: NodeAddress, plan: SandboxPlan): 
 
 function engineSettings({ engine, mode, atomicSlotMigration }: SandboxPlan): Setting[] {
   if (engine !== 'embedded') return [['daemonize', 'no']]
-  return SANDBOX_MODES[mode].takes.includes('atomicSlotMigration') ? [['atomic-slot-migration', atomicSlotMigration]] : []
+  return SANDBOX_MODES[mode].takes.includes('atomicSlotMigration')
+    ? [['atomic-slot-migration', atomicSlotMigration]]
+    : []
 }
 
 /** A new node's settings as command-line arguments. */
@@ -34,12 +36,18 @@ export function nodeArguments(address: NodeAddress, plan: SandboxPlan): string[]
 }
 
 /** Gives each new node its configuration file, if it needs one in this mode. */
-export function writeConfigFiles(nodes: readonly NodeAddress[], plan: SandboxPlan, folderOf: (port: number) => string): void {
+export function writeConfigFiles(
+  nodes: readonly NodeAddress[],
+  plan: SandboxPlan,
+  folderOf: (port: number) => string,
+): void {
   const files = SANDBOX_MODES[plan.mode].files?.(nodes, plan) ?? []
   files.forEach(({ kind, settings }, index) => {
     const node = nodes[index]!
-    const shared: readonly Setting[] = kind === 'server' ? serverSettings(node, plan) : [...portSettings(node.port, plan.access), ['bind', node.host]]
-    const logins = kind === 'server' ? serverLogins(plan.access) : sentinelLogins(plan.access, primaryNameOf(plan.mode)!)
+    const shared: readonly Setting[] =
+      kind === 'server' ? serverSettings(node, plan) : [...portSettings(node.port, plan.access), ['bind', node.host]]
+    const logins =
+      kind === 'server' ? serverLogins(plan.access) : sentinelLogins(plan.access, primaryNameOf(plan.mode)!)
     writeConfigFile(folderOf(node.port), kind, [...shared, ...settings, ...logins])
   })
 }

@@ -20,7 +20,9 @@ const REPLICA_OF = ['replicaof', 'slaveof']
 
 /** The path of the node's configuration file; undefined if it has none. */
 export function configFileIn(folder: string): string | undefined {
-  return Object.values(NAMES).map((name) => join(folder, name)).find((path) => existsSync(path))
+  return Object.values(NAMES)
+    .map((name) => join(folder, name))
+    .find((path) => existsSync(path))
 }
 
 export function isSentinelFolder(folder: string): boolean {
@@ -67,20 +69,27 @@ export interface Watched {
 /** Undefined for nodes that are no sentinels, and if the sentinel doesn't watch that name. */
 export function watchedIn(folder: string, name: string): Watched | undefined {
   if (!isSentinelFolder(folder)) return undefined
-  const valuesOf = (what: string): readonly Bytes[] => linesIn(folder).find(([word, each, of]) => word === 'sentinel' && each === what && of === name)?.slice(3) ?? []
+  const valuesOf = (what: string): readonly Bytes[] =>
+    linesIn(folder)
+      .find(([word, each, of]) => word === 'sentinel' && each === what && of === name)
+      ?.slice(3) ?? []
   const [host, port] = valuesOf('monitor')
   const [[epoch = 0], [votedEpoch = 0]] = [valuesOf('config-epoch'), valuesOf('leader-epoch')]
-  return host === undefined ? undefined : { primary: { host, port: Number(port) }, epoch: Number(epoch), votedEpoch: Number(votedEpoch) }
+  return host === undefined
+    ? undefined
+    : { primary: { host, port: Number(port) }, epoch: Number(epoch), votedEpoch: Number(votedEpoch) }
 }
 
 /** Makes a sentinel that doesn't run watch another server under that name. */
 export function setWatchedIn(folder: string, name: string, { host, port }: NodeAddress): void {
-  change(join(folder, NAMES.sentinel), (lines) => lines.flatMap((line) => {
-    const [word, what, of, ...values] = splitInlineArguments(line) ?? []
-    if (word !== 'sentinel' || of !== name) return line
-    if (what === 'monitor') return `sentinel monitor ${name} ${host} ${port} ${values[2]}`
-    return /^known-(?:replica|slave)$/.test(what ?? '') && values[1] === String(port) ? [] : line
-  }))
+  change(join(folder, NAMES.sentinel), (lines) =>
+    lines.flatMap((line) => {
+      const [word, what, of, ...values] = splitInlineArguments(line) ?? []
+      if (word !== 'sentinel' || of !== name) return line
+      if (what === 'monitor') return `sentinel monitor ${name} ${host} ${port} ${values[2]}`
+      return /^known-(?:replica|slave)$/.test(what ?? '') && values[1] === String(port) ? [] : line
+    }),
+  )
 }
 
 /** Changes from whom the node copies when it starts next. Everything else in its file stays as it is. */
@@ -93,17 +102,26 @@ export function setPrimaryIn(folder: string, primary: NodeAddress | undefined): 
 
 /** Writes a file anew, as a whole. */
 function change(path: string, edit: (lines: readonly Bytes[]) => readonly Bytes[]): void {
-  writeFileSync(`${path}.new`, edit(readFileSync(path, 'latin1').split('\n')).join('\n'), { encoding: 'latin1', mode: 0o600 })
+  writeFileSync(`${path}.new`, edit(readFileSync(path, 'latin1').split('\n')).join('\n'), {
+    encoding: 'latin1',
+    mode: 0o600,
+  })
   renameSync(`${path}.new`, path)
 }
 
 /** The words after the setting's name, in its last line. */
 function settingIn(folder: string, names: readonly string[]): readonly Bytes[] | undefined {
-  return linesIn(folder).findLast(([name = '']) => names.includes(asciiLower(name)))?.slice(1)
+  return linesIn(folder)
+    .findLast(([name = '']) => names.includes(asciiLower(name)))
+    ?.slice(1)
 }
 
 /** Each line of the node's configuration file as words; none if it has no file. */
 function linesIn(folder: string): readonly (readonly Bytes[])[] {
   const path = configFileIn(folder)
-  return path === undefined ? [] : readFileSync(path, 'latin1').split('\n').map((line) => splitInlineArguments(line) ?? [])
+  return path === undefined
+    ? []
+    : readFileSync(path, 'latin1')
+        .split('\n')
+        .map((line) => splitInlineArguments(line) ?? [])
 }

@@ -54,37 +54,77 @@ export interface SandboxPlan extends ModePlan {
 
 /** The options with every default filled in. */
 export function planOf(options: SandboxOptions, access = OPEN_ACCESS): SandboxPlan {
-  const { engine = 'embedded', mode = 'cluster', chain = false, nodeTimeoutMs = 5_000, atomicSlotMigration = 'none', keep = false } = options
+  const {
+    engine = 'embedded',
+    mode = 'cluster',
+    chain = false,
+    nodeTimeoutMs = 5_000,
+    atomicSlotMigration = 'none',
+    keep = false,
+  } = options
   const { masters = SANDBOX_MODES[mode].masters.usual, replicas = SANDBOX_MODES[mode].replicas.usual } = options
   const threads = options.threads ?? defaultThreadCount(nodeCount({ masters, replicas, mode }))
   const relay = options.relay === true && engine !== 'embedded'
-  return { masters, replicas, chain, engine, mode, nodeTimeoutMs, atomicSlotMigration, threads, relay, keep, appendOnly: keep, access }
+  return {
+    masters,
+    replicas,
+    chain,
+    engine,
+    mode,
+    nodeTimeoutMs,
+    atomicSlotMigration,
+    threads,
+    relay,
+    keep,
+    appendOnly: keep,
+    access,
+  }
 }
 
 export function nodeCount({ masters, replicas, mode }: Pick<SandboxPlan, 'masters' | 'replicas' | 'mode'>): number {
   return masters * (replicas + 1) + SANDBOX_MODES[mode].sentinels
 }
 
-const WORDS = { chain: 'chain of replicas', nodeTimeoutMs: 'node timeout', atomicSlotMigration: 'atomic slot migration' } as const
+const WORDS = {
+  chain: 'chain of replicas',
+  nodeTimeoutMs: 'node timeout',
+  atomicSlotMigration: 'atomic slot migration',
+} as const
 
 /** @throws SandboxRefusal BAD_OPTIONS if the mode can't do what the options ask for */
 export function checkOptions(options: SandboxOptions): void {
   const { mode = 'cluster', masters, replicas, chain = false, nodeTimeoutMs, atomicSlotMigration = 'none' } = options
-  const asked = { chain, nodeTimeoutMs: nodeTimeoutMs !== undefined, atomicSlotMigration: atomicSlotMigration !== 'none' }
+  const asked = {
+    chain,
+    nodeTimeoutMs: nodeTimeoutMs !== undefined,
+    atomicSlotMigration: atomicSlotMigration !== 'none',
+  }
   checkAmount(mode, masters, SANDBOX_MODES[mode].masters, ['primary', 'primaries'])
   checkAmount(mode, replicas, SANDBOX_MODES[mode].replicas, ['replica for each primary', 'replicas for each primary'])
   for (const name of ['chain', 'nodeTimeoutMs', 'atomicSlotMigration'] as const) {
-    if (asked[name] && !SANDBOX_MODES[mode].takes.includes(name)) throw new SandboxRefusal('BAD_OPTIONS', `the mode "${mode}" has no ${WORDS[name]}`)
+    if (asked[name] && !SANDBOX_MODES[mode].takes.includes(name))
+      throw new SandboxRefusal('BAD_OPTIONS', `the mode "${mode}" has no ${WORDS[name]}`)
   }
   if (options.acl !== undefined && SANDBOX_MODES[mode].sentinels > 0) {
-    throw new SandboxRefusal('BAD_OPTIONS', `the mode "${mode}" takes a password but no ACL file, because sentinels don't know the commands in its rules`)
+    throw new SandboxRefusal(
+      'BAD_OPTIONS',
+      `the mode "${mode}" takes a password but no ACL file, because sentinels don't know the commands in its rules`,
+    )
   }
 }
 
-function checkAmount(mode: SandboxModeName, amount: number | undefined, { least, most }: Amount, what: readonly [one: string, many: string]): void {
+function checkAmount(
+  mode: SandboxModeName,
+  amount: number | undefined,
+  { least, most }: Amount,
+  what: readonly [one: string, many: string],
+): void {
   if (amount === undefined || (amount >= least && amount <= most)) return
   const [bound, words] = amount < least ? [least, 'at least'] : [most, 'at most']
-  throw new SandboxRefusal('BAD_OPTIONS', `the mode "${mode}" has ${words} ${bound} ${what[bound === 1 ? 0 : 1]}, not ${amount}`)
+  throw new SandboxRefusal(
+    'BAD_OPTIONS',
+    `the mode "${mode}" has ${words} ${bound} ${what[bound === 1 ? 0 : 1]}, not ${amount}`,
+  )
 }
 
 /**

@@ -10,7 +10,10 @@ import { configFileIn, passwordIn } from './node-files.ts'
 export function placeIn(nodeFolder: string, port: number): NodePlace {
   const sandboxPath = dirname(nodeFolder)
   const access = accessIn(sandboxPath)
-  const credentials = access.users === undefined && configFileIn(nodeFolder) !== undefined ? { password: passwordIn(nodeFolder) } : ownCredentials(access)
+  const credentials =
+    access.users === undefined && configFileIn(nodeFolder) !== undefined
+      ? { password: passwordIn(nodeFolder) }
+      : ownCredentials(access)
   return { host: HOST, port, ...credentials, tls: access.tls ? readTls(tlsFilesIn(sandboxPath)) : undefined }
 }
 

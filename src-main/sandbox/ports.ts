@@ -30,17 +30,29 @@ export interface PortReservation {
  * Reserves `count` consecutive client ports whose bus ports are free too.
  * @throws SandboxRefusal PORT_IN_USE naming the port that is taken, or NO_FREE_PORTS
  */
-export function reservePorts(host: string, count: number, first?: number, offsets: readonly number[] = WITH_BUS): Promise<PortReservation> {
+export function reservePorts(
+  host: string,
+  count: number,
+  first?: number,
+  offsets: readonly number[] = WITH_BUS,
+): Promise<PortReservation> {
   if (first !== undefined) return reserveThese(host, consecutive(first, count), offsets)
   return inTurn(async () => {
     const found = await searchPorts(host, count, offsets, [FIRST_PORT, LAST_PORT])
     if (found !== undefined) return found
-    throw new SandboxRefusal('NO_FREE_PORTS', `no ${count} consecutive free ports${offsets === WITH_BUS ? ' (with their bus ports)' : ''} between ${FIRST_PORT} and ${LAST_PORT} on ${host}`)
+    throw new SandboxRefusal(
+      'NO_FREE_PORTS',
+      `no ${count} consecutive free ports${offsets === WITH_BUS ? ' (with their bus ports)' : ''} between ${FIRST_PORT} and ${LAST_PORT} on ${host}`,
+    )
   })
 }
 
 /** @throws SandboxRefusal PORT_IN_USE naming the port that is taken */
-export function reserveThese(host: string, ports: readonly number[], offsets: readonly number[] = WITH_BUS): Promise<PortReservation> {
+export function reserveThese(
+  host: string,
+  ports: readonly number[],
+  offsets: readonly number[] = WITH_BUS,
+): Promise<PortReservation> {
   return inTurn(async () => {
     const claims = await claimAll(host, ports, offsets, (port) => reserved.has(port))
     if ('port' in claims) throw new SandboxRefusal('PORT_IN_USE', inUse(host, claims))
@@ -65,7 +77,9 @@ export function setAside(host: string, ports: readonly number[]): Promise<Releas
  * @throws SandboxRefusal NO_FREE_PORTS
  */
 export async function reserveNear(host: string, count: number, port: number): Promise<PortReservation> {
-  const near = await inTurn(() => searchPorts(host, count, WITH_BUS, [port + 1, Math.min(port + NEAR, MOST_CLIENT_PORT)]))
+  const near = await inTurn(() =>
+    searchPorts(host, count, WITH_BUS, [port + 1, Math.min(port + NEAR, MOST_CLIENT_PORT)]),
+  )
   return near ?? reservePorts(host, count)
 }
 
@@ -78,8 +92,13 @@ function inTurn<T>(reserveNow: () => Promise<T>): Promise<T> {
   return mine
 }
 
-async function searchPorts(host: string, count: number, offsets: readonly number[], [least, most]: readonly [number, number]): Promise<PortReservation | undefined> {
-  for (let start = least; start + count - 1 <= most; ) {
+async function searchPorts(
+  host: string,
+  count: number,
+  offsets: readonly number[],
+  [least, most]: readonly [number, number],
+): Promise<PortReservation | undefined> {
+  for (let start = least; start + count - 1 <= most;) {
     const run = consecutive(start, count)
     // From the last port down: of two processes that try the same run, one then skips all of it instead of taking the other's next port.
     const claims = await claimAll(host, run.toReversed(), offsets, isClaimedHere)
@@ -98,7 +117,12 @@ interface Taken {
 type Claims = ReadonlyMap<number, ReleaseClaim>
 
 /** Claims all ports or none. A port is only probed once it is claimed, because a probe would keep another sandbox's node from listening. */
-async function claimAll(host: string, run: readonly number[], offsets: readonly number[], isHeld: (port: number) => boolean): Promise<Claims | Taken> {
+async function claimAll(
+  host: string,
+  run: readonly number[],
+  offsets: readonly number[],
+  isHeld: (port: number) => boolean,
+): Promise<Claims | Taken> {
   const claims = new Map<number, ReleaseClaim>()
   let isComplete = false
   try {
@@ -106,7 +130,8 @@ async function claimAll(host: string, run: readonly number[], offsets: readonly 
       for (const port of offsets.map((offset) => clientPort + offset)) {
         const claim = isHeld(port) ? undefined : await claimPort(host, port)
         if (claim !== undefined) claims.set(port, claim)
-        if (claim === undefined || !(await isFree(host, port))) return { clientPort, port, isClaimed: claim === undefined }
+        if (claim === undefined || !(await isFree(host, port)))
+          return { clientPort, port, isClaimed: claim === undefined }
       }
     }
     isComplete = true
@@ -136,7 +161,8 @@ function consecutive(first: number, count: number): number[] {
 
 function reserve(ports: readonly number[], offsets: readonly number[], claims: Claims): PortReservation {
   const held = new Set(ports)
-  const withBus = (some: Iterable<number>): number[] => [...some].flatMap((port) => offsets.map((offset) => port + offset))
+  const withBus = (some: Iterable<number>): number[] =>
+    [...some].flatMap((port) => offsets.map((offset) => port + offset))
   for (const port of withBus(held)) reserved.add(port)
   return {
     ports,

@@ -21,13 +21,22 @@ interface Member {
  * @throws SandboxRefusal UNSUPPORTED while members know it, or if it has keys that the cluster lacks
  */
 export async function removeNode(nodes: SandboxNodes, port: number): Promise<void> {
-  if (nodes.board.at(port).membership === 'member') throw new SandboxRefusal('UNSUPPORTED', `node ${port} is a member of the cluster, which has to remove it first`)
+  if (nodes.board.at(port).membership === 'member')
+    throw new SandboxRefusal('UNSUPPORTED', `node ${port} is a member of the cluster, which has to remove it first`)
   const members = await membersOf(nodes)
   try {
-    if (members.length === 0) throw new SandboxRefusal('UNSUPPORTED', 'no node of the cluster answers, which could say whether it still needs this one')
-    if (members.some(({ beliefs }) => isKnownIn(beliefs, port))) throw new SandboxRefusal('UNSUPPORTED', `node ${port} is still known to members of the cluster`)
-    const loneCount = await whileItRuns(nodes, port, (connection) => countLoneKeys(connection, (slot) => members.find(({ beliefs }) => serves(beliefs, slot))?.connection))
-    if (loneCount > 0) throw new SandboxRefusal('UNSUPPORTED', `node ${port} has ${loneCount} key(s) that the cluster does not have`)
+    if (members.length === 0)
+      throw new SandboxRefusal(
+        'UNSUPPORTED',
+        'no node of the cluster answers, which could say whether it still needs this one',
+      )
+    if (members.some(({ beliefs }) => isKnownIn(beliefs, port)))
+      throw new SandboxRefusal('UNSUPPORTED', `node ${port} is still known to members of the cluster`)
+    const loneCount = await whileItRuns(nodes, port, (connection) =>
+      countLoneKeys(connection, (slot) => members.find(({ beliefs }) => serves(beliefs, slot))?.connection),
+    )
+    if (loneCount > 0)
+      throw new SandboxRefusal('UNSUPPORTED', `node ${port} has ${loneCount} key(s) that the cluster does not have`)
   } finally {
     for (const { connection } of members) connection.close()
   }
@@ -47,10 +56,12 @@ export async function removeIdleNodes(nodes: SandboxNodes): Promise<void> {
 
 async function membersOf({ board, folder }: SandboxNodes): Promise<Member[]> {
   const running = board.list.filter(({ membership, status }) => membership === 'member' && status === 'running')
-  const asked = await Promise.allSettled(running.map(async ({ port }): Promise<Member> => {
-    const connection = await connectTo(placeOf(folder, port))
-    return { connection, beliefs: parseClusterNodes(replyBytes(await connection.send(['CLUSTER', 'NODES'])) ?? '') }
-  }))
+  const asked = await Promise.allSettled(
+    running.map(async ({ port }): Promise<Member> => {
+      const connection = await connectTo(placeOf(folder, port))
+      return { connection, beliefs: parseClusterNodes(replyBytes(await connection.send(['CLUSTER', 'NODES'])) ?? '') }
+    }),
+  )
   return asked.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []))
 }
 
@@ -63,7 +74,11 @@ function serves(beliefs: NodeBeliefs, slot: number): boolean {
 }
 
 /** Asks a node. One that has ended is started for it without cluster mode, so that it neither finds the others nor copies from them. */
-async function whileItRuns<T>(nodes: SandboxNodes, port: number, ask: (connection: NodeConnection) => Promise<T>): Promise<T> {
+async function whileItRuns<T>(
+  nodes: SandboxNodes,
+  port: number,
+  ask: (connection: NodeConnection) => Promise<T>,
+): Promise<T> {
   const { status } = nodes.board.at(port)
   if (status === 'paused') await nodes.resume(port)
   if (status === 'running' || status === 'paused') return withNode(placeOf(nodes.folder, port), ask)

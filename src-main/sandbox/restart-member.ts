@@ -7,9 +7,18 @@ import { listSandboxes, nodesIn } from './data-folder.ts'
  * @returns false if no sandbox of this user has that node
  * @throws SandboxRefusal
  */
-export async function restartMember({ nodeId, port }: { readonly nodeId: string; readonly port: number }): Promise<boolean> {
-  const isThere = (node: { readonly nodeId: string; readonly port: number }): boolean => node.nodeId === nodeId && node.port === port
-  const sandbox = listSandboxes().find(({ pid, description }) => pid !== undefined && description !== undefined && nodesIn(description).some(isThere))
+export async function restartMember({
+  nodeId,
+  port,
+}: {
+  readonly nodeId: string
+  readonly port: number
+}): Promise<boolean> {
+  const isThere = (node: { readonly nodeId: string; readonly port: number }): boolean =>
+    node.nodeId === nodeId && node.port === port
+  const sandbox = listSandboxes().find(
+    ({ pid, description }) => pid !== undefined && description !== undefined && nodesIn(description).some(isThere),
+  )
   if (sandbox === undefined) return false
   await controlSandbox(sandbox.name, { verb: 'restart', node: String(port) })
   return true

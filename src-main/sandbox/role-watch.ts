@@ -47,7 +47,9 @@ export class RoleWatch {
 
   /** @returns undefined if it doesn't answer: it may be paused, or has just ended */
   async #ask(place: NodePlace): Promise<RespValue | undefined> {
-    return this.#connectionTo(place).then((connection) => connection.send(['ROLE'])).catch(() => undefined)
+    return this.#connectionTo(place)
+      .then((connection) => connection.send(['ROLE']))
+      .catch(() => undefined)
   }
 
   async #connectionTo(place: NodePlace): Promise<NodeConnection> {

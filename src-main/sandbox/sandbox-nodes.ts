@@ -54,7 +54,11 @@ export class SandboxNodes {
    * if `reserve` may choose.
    * @throws SandboxRefusal after removing the nodes again
    */
-  async startNew(reserve: () => Promise<PortReservation>, startAll: (ports: readonly number[]) => Promise<void>, mayChoose = true): Promise<readonly number[]> {
+  async startNew(
+    reserve: () => Promise<PortReservation>,
+    startAll: (ports: readonly number[]) => Promise<void>,
+    mayChoose = true,
+  ): Promise<readonly number[]> {
     for (let attempt = 1; ; attempt++) {
       const reservation = await reserve()
       this.hold(reservation)
@@ -83,7 +87,12 @@ export class SandboxNodes {
 
   #startWith(port: number, more: readonly string[]): Promise<void> {
     const folder = this.folder.nodeFolder(port)
-    return this.host.start({ host: HOST, port, folder, argv: [...prepareStart({ host: HOST, port }, this.plan, folder), ...more] })
+    return this.host.start({
+      host: HOST,
+      port,
+      folder,
+      argv: [...prepareStart({ host: HOST, port }, this.plan, folder), ...more],
+    })
   }
 
   /** Like kill -9. */
@@ -143,7 +152,9 @@ export class SandboxNodes {
 
   /** Sentinels end first. Otherwise they might replace a primary that takes its time to save. */
   async stopAll(savesData: boolean): Promise<void> {
-    const [sentinels, servers] = [true, false].map((isSentinel) => this.board.list.filter(({ role }) => (role === 'sentinel') === isSentinel))
+    const [sentinels, servers] = [true, false].map((isSentinel) =>
+      this.board.list.filter(({ role }) => (role === 'sentinel') === isSentinel),
+    )
     await Promise.allSettled(sentinels!.map(({ port }) => this.stop(port, savesData)))
     await Promise.allSettled(servers!.map(({ port }) => this.stop(port, savesData)))
   }

@@ -25,7 +25,11 @@ export class SandboxStart {
   readonly #signal: AbortSignal
   readonly #onStep: (step: SandboxStep, done: number, total: number) => void
 
-  constructor(nodes: SandboxNodes, signal: AbortSignal, onStep: (step: SandboxStep, done: number, total: number) => void) {
+  constructor(
+    nodes: SandboxNodes,
+    signal: AbortSignal,
+    onStep: (step: SandboxStep, done: number, total: number) => void,
+  ) {
     this.#nodes = nodes
     this.#signal = signal
     this.#onStep = onStep
@@ -37,12 +41,20 @@ export class SandboxStart {
     if (folder.kept !== undefined) return this.#openKept(folder.kept.ports)
     const count = nodeCount(plan)
     this.#onStep('ports', 0, count)
-    await this.#nodes.startNew(() => reservePorts(HOST, count, firstPort, this.#offsets), async (ports) => {
-      board.open(HOST, ports)
-      this.#onStep('ports', count, count)
-      writeConfigFiles(ports.map((port) => ({ host: HOST, port })), plan, (port) => folder.nodeFolder(port))
-      await this.#startInOrder(ports)
-    }, firstPort === undefined)
+    await this.#nodes.startNew(
+      () => reservePorts(HOST, count, firstPort, this.#offsets),
+      async (ports) => {
+        board.open(HOST, ports)
+        this.#onStep('ports', count, count)
+        writeConfigFiles(
+          ports.map((port) => ({ host: HOST, port })),
+          plan,
+          (port) => folder.nodeFolder(port),
+        )
+        await this.#startInOrder(ports)
+      },
+      firstPort === undefined,
+    )
   }
 
   /** Joins new nodes, and waits until all are ready. Nodes on kept data know each other already. @throws SandboxRefusal */
@@ -50,7 +62,10 @@ export class SandboxStart {
     const { folder, board, host, plan } = this.#nodes
     const members = board.list.filter(({ membership }) => membership === 'member')
     this.#checkCancelled()
-    const places = placesOf(folder, members.map(({ port }) => port))
+    const places = placesOf(
+      folder,
+      members.map(({ port }) => port),
+    )
     if (folder.kept === undefined && this.#mode.form !== undefined) {
       this.#onStep('create', 0, 1)
       await this.#mode.form(host, places, plan, this.#signal)
@@ -78,7 +93,8 @@ export class SandboxStart {
       board.setStatus(port, 'stopped')
     }
     this.#onStep('ports', ports.length, ports.length)
-    if (this.#mode.primaryName !== undefined) settleRoles(ports, folder.kept?.roles ?? [], folderOf, this.#mode.primaryName)
+    if (this.#mode.primaryName !== undefined)
+      settleRoles(ports, folder.kept?.roles ?? [], folderOf, this.#mode.primaryName)
     await this.#startInOrder(ports)
   }
 
@@ -89,7 +105,8 @@ export class SandboxStart {
     this.#onStep('nodes', 0, ports.length)
     for (const group of startOrder(ports, (port) => folder.nodeFolder(port))) {
       this.#checkCancelled()
-      if (started.length > 0 && folder.kept === undefined) await untilInSync(placesOf(folder, started), this.#readyOptions(started.length))
+      if (started.length > 0 && folder.kept === undefined)
+        await untilInSync(placesOf(folder, started), this.#readyOptions(started.length))
       const outcomes = await Promise.allSettled(
         group.map(async (port) => {
           await this.#nodes.start(port)
@@ -104,7 +121,10 @@ export class SandboxStart {
   /** Data that was kept opens in whatever state it is: a cluster may have lost a node that was never part of the sandbox. */
   #readyOptions(nodes: number): ReadyOptions {
     const isKept = this.#nodes.folder.kept !== undefined
-    const timeoutMs = isKept && this.#mode.files !== undefined ? KEPT_REPLICAS_TIMEOUT_MS : Math.max(LEAST_AGREE_TIMEOUT_MS, nodes * AGREE_TIMEOUT_PER_NODE_MS)
+    const timeoutMs =
+      isKept && this.#mode.files !== undefined
+        ? KEPT_REPLICAS_TIMEOUT_MS
+        : Math.max(LEAST_AGREE_TIMEOUT_MS, nodes * AGREE_TIMEOUT_PER_NODE_MS)
     return { timeoutMs, signal: this.#signal, mayStayInDoubt: isKept }
   }
 

@@ -189,18 +189,40 @@ export class Sandbox {
     this.#plan = kept === undefined ? plan : { ...plan, appendOnly: kept.appendOnly ?? false }
     const host = makeHost(this.#plan, (port, end) => this.#board.setStatus(port, end.status, end.reason))
     const nodes = (this.#nodes = new SandboxNodes({ host, folder, board: this.#board, plan: this.#plan }))
-    this.#faults = new SandboxFaults({ nodes, keepsData: () => this.keepsData, noteRoles: async () => this.#roles?.note(), onChange: () => this.#faultsChanged() })
+    this.#faults = new SandboxFaults({
+      nodes,
+      keepsData: () => this.keepsData,
+      noteRoles: async () => this.#roles?.note(),
+      onChange: () => this.#faultsChanged(),
+    })
     const start = new SandboxStart(nodes, this.#cancel.signal, (step, done, total) => this.#progress(step, done, total))
     await start.openNodes(options.port)
     const { engine, mode, masters, replicas, chain, keep, appendOnly, relay } = this.#plan
     const ports = this.#board.list.map(({ port }) => port)
-    this.#describe({ name: folder.name, engine, mode, firstMode: kept?.firstMode ?? mode, masters, replicas, chain, ports, firstPort: options.port ?? ports[0], keep, appendOnly, relay, roles: kept?.roles })
+    this.#describe({
+      name: folder.name,
+      engine,
+      mode,
+      firstMode: kept?.firstMode ?? mode,
+      masters,
+      replicas,
+      chain,
+      ports,
+      firstPort: options.port ?? ports[0],
+      keep,
+      appendOnly,
+      relay,
+      roles: kept?.roles,
+    })
     await start.join()
     this.#isFormed = true
     this.#control = await openControl(folder.path, this.sandboxId, (request) => this.#obey(request))
     this.#describe({ control: this.#control.path })
     const onBuilt = mode === 'empty' ? () => this.#becomeCluster() : undefined
-    this.#roles = SANDBOX_MODES[mode].files === undefined ? new ClusterWatch(this.#board, (port) => placeOf(folder, port), onBuilt) : new KeptRoles(folder, this.#board)
+    this.#roles =
+      SANDBOX_MODES[mode].files === undefined
+        ? new ClusterWatch(this.#board, (port) => placeOf(folder, port), onBuilt)
+        : new KeptRoles(folder, this.#board)
   }
 
   /** From now on it is a cluster like any other, also at its next start. */

@@ -9,7 +9,12 @@ import { isSentinelFolder, primaryIn, setPrimaryIn, setWatchedIn, watchedIn } fr
  *
  * @param roles as the sandbox saw them last, in the order of the ports
  */
-export function settleRoles(ports: readonly number[], roles: readonly NodeRole[], folderOf: (port: number) => string, name: string): void {
+export function settleRoles(
+  ports: readonly number[],
+  roles: readonly NodeRole[],
+  folderOf: (port: number) => string,
+  name: string,
+): void {
   const primaryPort = latestPrimary(ports, roles, folderOf, name)
   if (primaryPort === undefined || primaryIn(folderOf(primaryPort)) !== undefined) return
   const primary = { host: HOST, port: primaryPort }
@@ -17,12 +22,18 @@ export function settleRoles(ports: readonly number[], roles: readonly NodeRole[]
     const folder = folderOf(port)
     if (!isSentinelFolder(folder)) {
       if (port !== primaryPort && primaryIn(folder)?.port !== primaryPort) setPrimaryIn(folder, primary)
-    } else if ((watchedIn(folder, name)?.primary.port ?? primaryPort) !== primaryPort) setWatchedIn(folder, name, primary)
+    } else if ((watchedIn(folder, name)?.primary.port ?? primaryPort) !== primaryPort)
+      setWatchedIn(folder, name, primary)
   }
 }
 
 /** The primary of the last failover that ended. If another one was running, it had already promoted whom the sandbox saw as the primary. */
-function latestPrimary(ports: readonly number[], roles: readonly NodeRole[], folderOf: (port: number) => string, name: string): number | undefined {
+function latestPrimary(
+  ports: readonly number[],
+  roles: readonly NodeRole[],
+  folderOf: (port: number) => string,
+  name: string,
+): number | undefined {
   const watched = ports.flatMap((port) => watchedIn(folderOf(port), name) ?? []).sort((a, b) => b.epoch - a.epoch)
   const [latest] = watched
   if (latest === undefined) return undefined

@@ -16,7 +16,7 @@ export function startOrder(ports: readonly number[], folderOf: (port: number) =>
 /** How many nodes of the sandbox stand above this one. Nodes that copy from each other in a circle end the count. */
 function depthOf(port: number, ports: readonly number[], folderOf: (port: number) => string): number {
   const above = new Set([port])
-  for (let at = port; ; ) {
+  for (let at = port; ;) {
     const primary = primaryIn(folderOf(at))
     if (primary === undefined || above.has(primary.port) || !ports.includes(primary.port)) return above.size - 1
     above.add((at = primary.port))

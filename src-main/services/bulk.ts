@@ -26,7 +26,10 @@ export class BulkJobs {
   readonly #jobs = new Map<string, { readonly job: Job; readonly ended: Promise<void> }>()
   readonly #previews = new Map<string, Preview>()
   /** The data that each page's dialog has counted, which is what its user confirms. */
-  readonly #counted = new Map<string, { readonly connectionId: string; readonly reach: Reach; readonly swap: () => Promise<string | undefined> }>()
+  readonly #counted = new Map<
+    string,
+    { readonly connectionId: string; readonly reach: Reach; readonly swap: () => Promise<string | undefined> }
+  >()
   readonly #spools = new Map<string, Spool>()
 
   constructor(grounds: Grounds) {
@@ -39,7 +42,9 @@ export class BulkJobs {
   }
 
   get running(): { readonly connectionId: string; readonly kind: string }[] {
-    return [...this.#jobs.values()].filter(({ job }) => !job.isOver).map(({ job: { options } }) => ({ connectionId: options.connectionId, kind: options.order.kind }))
+    return [...this.#jobs.values()]
+      .filter(({ job }) => !job.isOver)
+      .map(({ job: { options } }) => ({ connectionId: options.connectionId, kind: options.order.kind }))
   }
 
   get(jobId: string): Job {
@@ -48,9 +53,15 @@ export class BulkJobs {
     return job
   }
 
-  preview({ previewId, connectionId, keyspace, filter, speed }: ValidArgument<'bulk.preview'>, { sessionId, emit }: CallerScope): void {
+  preview(
+    { previewId, connectionId, keyspace, filter, speed }: ValidArgument<'bulk.preview'>,
+    { sessionId, emit }: CallerScope,
+  ): void {
     const preview = new Preview(previewId)
-    const work = filter === undefined ? preview.ofFile(this.#spools.get(sessionId) ?? new Spool()) : preview.ofKeys(this.#pinForDialog(sessionId, connectionId, keyspace), filter, speed)
+    const work =
+      filter === undefined
+        ? preview.ofFile(this.#spools.get(sessionId) ?? new Spool())
+        : preview.ofKeys(this.#pinForDialog(sessionId, connectionId, keyspace), filter, speed)
     this.#previews.get(sessionId)?.stop()
     this.#previews.set(sessionId, preview)
     void this.#follow(work, () => this.#previews.get(sessionId) === preview && emit('bulk.previewed', preview.report))
@@ -60,7 +71,10 @@ export class BulkJobs {
     this.#previews.get(sessionId)?.stop()
     this.#previews.delete(sessionId)
     this.#counted.delete(sessionId)
-    this.#spools.get(sessionId)?.close().catch((error: unknown) => this.#log(error))
+    this.#spools
+      .get(sessionId)
+      ?.close()
+      .catch((error: unknown) => this.#log(error))
     this.#spools.delete(sessionId)
   }
 
@@ -74,29 +88,52 @@ export class BulkJobs {
     await spool.append(Buffer.from(base64, 'base64'))
   }
 
-  async start({ connectionId, keyspace, order, speed }: ValidArgument<'bulk.start'>, sessionId: string): Promise<JobReport> {
+  async start(
+    { connectionId, keyspace, order, speed }: ValidArgument<'bulk.start'>,
+    sessionId: string,
+  ): Promise<JobReport> {
     const { connections } = this.#grounds
     const source = connections.get(connectionId)
-    const target = order.kind === 'export' ? undefined : connections.getForChange(order.kind === 'copy' ? order.targetId : connectionId)
-    if (this.running.length >= MOST_RUNNING) throw new BulkRefusal(`${MOST_RUNNING} jobs are running already; wait for one, or stop it`)
+    const target =
+      order.kind === 'export'
+        ? undefined
+        : connections.getForChange(order.kind === 'copy' ? order.targetId : connectionId)
+    if (this.running.length >= MOST_RUNNING)
+      throw new BulkRefusal(`${MOST_RUNNING} jobs are running already; wait for one, or stop it`)
     const from = this.#confirmed(sessionId, connectionId, source.reachOf(keyspace))
     const sameKeyspace = target === source ? from.keyspace : undefined
-    const toChange = target && connections.reachForChange(target.connectionId, order.kind === 'copy' ? (order.targetKeyspace ?? sameKeyspace) : sameKeyspace)
+    const toChange =
+      target &&
+      connections.reachForChange(
+        target.connectionId,
+        order.kind === 'copy' ? (order.targetKeyspace ?? sameKeyspace) : sameKeyspace,
+      )
     const to = toChange && (order.kind === 'copy' ? toChange.pinned() : from)
     const doubt = from.doubt ?? to?.doubt
     if (doubt !== undefined) throw new BulkRefusal(doubt)
     const counted = this.#counted.get(sessionId)
-    const breach = (await from.identify()) ?? (await to?.identify()) ?? (counted?.reach === from ? await counted.swap() : undefined)
+    const breach =
+      (await from.identify()) ?? (await to?.identify()) ?? (counted?.reach === from ? await counted.swap() : undefined)
     if (breach !== undefined) throw new BulkRefusal(`${breach} Open this dialog again.`)
-    const job = new Job({ connectionId, connectionName: source.info.name, order, speed, source: from, target: to, targetName: target?.info.name })
+    const job = new Job({
+      connectionId,
+      connectionName: source.info.name,
+      order,
+      speed,
+      source: from,
+      target: to,
+      targetName: target?.info.name,
+    })
     const work = await workOf(job.options, () => this.#takeSpool(sessionId))
     this.dismiss(sessionId)
     const ended = this.#follow(job.run(work), () => this.tell())
     for (const entry of new Set([source, target ?? source])) {
-      void ended.then(entry.onClosed(() => {
-        job.stop('The connection was closed.')
-        return ended
-      }))
+      void ended.then(
+        entry.onClosed(() => {
+          job.stop('The connection was closed.')
+          return ended
+        }),
+      )
     }
     this.#jobs.set(job.jobId, { job, ended })
     const oldest = [...this.#jobs.values()].find((each) => each.job.isOver)
@@ -129,8 +166,11 @@ export class BulkJobs {
 
   #confirmed(sessionId: string, connectionId: string, asked: Reach): Reach {
     const counted = this.#counted.get(sessionId)
-    const nameOf = ({ keyspace: { db, group, fromReplica = false } }: Reach): string => JSON.stringify([db, group, fromReplica])
-    return counted?.connectionId === connectionId && nameOf(counted.reach) === nameOf(asked) ? counted.reach : asked.pinned()
+    const nameOf = ({ keyspace: { db, group, fromReplica = false } }: Reach): string =>
+      JSON.stringify([db, group, fromReplica])
+    return counted?.connectionId === connectionId && nameOf(counted.reach) === nameOf(asked)
+      ? counted.reach
+      : asked.pinned()
   }
 
   #takeSpool(sessionId: string): Spool {
@@ -162,7 +202,11 @@ export function bulkCalls(jobs: BulkJobs): CallTable<keyof BulkAnswers> {
     'bulk.stop': ({ jobId }) => (jobs.get(jobId).stop(), null),
     'bulk.forget': ({ jobId }) => (jobs.forget(jobId), null),
     'bulk.jobs': () => jobs.reports,
-    'bulk.problems': ({ jobId }) => jobs.get(jobId).ledger.entries(0, MOST_SHOWN_PROBLEMS).map(({ key, ...entry }) => ({ ...entry, key: key === undefined ? undefined : shownName(key) })),
+    'bulk.problems': ({ jobId }) =>
+      jobs
+        .get(jobId)
+        .ledger.entries(0, MOST_SHOWN_PROBLEMS)
+        .map(({ key, ...entry }) => ({ ...entry, key: key === undefined ? undefined : shownName(key) })),
     'bulk.report': ({ jobId, from }) => reportTable(jobs.get(jobId), from),
   }
 }

@@ -10,7 +10,10 @@ export interface CallerScope {
 }
 
 /** The implementation of one call. Throws a Refusal to refuse. */
-export type Call<N extends CallName> = (arg: ValidArgument<N>, caller: CallerScope) => CallAnswers[N] | Promise<CallAnswers[N]>
+export type Call<N extends CallName> = (
+  arg: ValidArgument<N>,
+  caller: CallerScope,
+) => CallAnswers[N] | Promise<CallAnswers[N]>
 
 /** The implementations of a group of calls, or of all of them. */
 export type CallTable<N extends CallName = CallName> = { readonly [K in N]: Call<K> }

@@ -11,7 +11,11 @@ export function fieldOfRefusal({ kind }: WantedChange, { code, message }: TribRe
     case 'move-slots':
       return code === 'NO_SOURCES' || code === 'BAD_ARGUMENT' ? 'from' : code === 'UNKNOWN_NODE' ? 'to' : undefined
     case 'rebalance':
-      return code === 'COMMAND_FAILED' ? 'by' : code === 'BAD_ARGUMENT' || code === 'UNKNOWN_NODE' ? 'weights' : undefined
+      return code === 'COMMAND_FAILED'
+        ? 'by'
+        : code === 'BAD_ARGUMENT' || code === 'UNKNOWN_NODE'
+          ? 'weights'
+          : undefined
     case 'grow':
       return code === 'BAD_ARGUMENT' ? 'replicas' : undefined
     case 'failover':

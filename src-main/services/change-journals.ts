@@ -13,8 +13,16 @@ export function isAbout(plan: OperationPlan, members: ReadonlySet<string>): bool
   return plan.nodes.some(({ nodeId }) => members.has(nodeId))
 }
 
-export function originOf({ plan, command, startedBy }: ChangeOrigin & { readonly plan: OperationPlan | undefined }): ChangeOrigin {
-  return { command: command?.replace(SENTINEL_PASSWORD, ''), startedBy, keysStay: plan?.steps.every(staysAfterRollback) }
+export function originOf({
+  plan,
+  command,
+  startedBy,
+}: ChangeOrigin & { readonly plan: OperationPlan | undefined }): ChangeOrigin {
+  return {
+    command: command?.replace(SENTINEL_PASSWORD, ''),
+    startedBy,
+    keysStay: plan?.steps.every(staysAfterRollback),
+  }
 }
 
 /** Whether it is done, and can still be taken back. */
@@ -22,17 +30,41 @@ export function isReversible({ header, outcome }: JournalState): boolean {
   return outcome === 'done' && canBeUndoneLater(header.plan)
 }
 
-export function unfinishedOf({ header, done, isRollingBack, failure }: JournalState, place: JournalPlace): UnfinishedOperation {
+export function unfinishedOf(
+  { header, done, isRollingBack, failure }: JournalState,
+  place: JournalPlace,
+): UnfinishedOperation {
   const { operationId, plan } = header
-  const isHeld = isUnderWay(folderOfJournal(place, operationId), operationId, plan.nodes.map(({ nodeId }) => nodeId))
+  const isHeld = isUnderWay(
+    folderOfJournal(place, operationId),
+    operationId,
+    plan.nodes.map(({ nodeId }) => nodeId),
+  )
   return { ...factsOf(header), stepsDone: done.size, isRollingBack, isUnderWay: isHeld, failure }
 }
 
 export function endedOf(journal: JournalState): EndedOperation {
-  return { ...factsOf(journal.header), endedAt: journal.endedAt, outcome: journal.outcome ?? 'done', isReversible: isReversible(journal), verified: journal.verified }
+  return {
+    ...factsOf(journal.header),
+    endedAt: journal.endedAt,
+    outcome: journal.outcome ?? 'done',
+    isReversible: isReversible(journal),
+    verified: journal.verified,
+  }
 }
 
 function factsOf(header: JournalState['header']): Omit<EndedOperation, 'endedAt' | 'outcome'> {
-  const { operationId, startedAt, plan: { kind, nodes, steps } } = header
-  return { ...originOf(header), operationId, kind, startedAt, stepCount: steps.length, steps: wordsOfPlan({ nodes, steps: steps.slice(0, MOST_STEPS) }) }
+  const {
+    operationId,
+    startedAt,
+    plan: { kind, nodes, steps },
+  } = header
+  return {
+    ...originOf(header),
+    operationId,
+    kind,
+    startedAt,
+    stepCount: steps.length,
+    steps: wordsOfPlan({ nodes, steps: steps.slice(0, MOST_STEPS) }),
+  }
 }

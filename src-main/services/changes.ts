@@ -5,7 +5,22 @@ import type { Emit } from '../contract/session.ts'
 import type { ChangeInfo, ChangeOrigin, SourceLogin } from '../contract/trib.ts'
 import { NetworkPath } from '../explorer/connect/network-path.ts'
 import { restartMember } from '../sandbox/restart-member.ts'
-import { backupPath, carryOutSaved, ChangeRun, DEFAULT_MOVE_SETTINGS, folderOfJournal, knownBackups, listAllJournals, makeChange, previewChange, readOperationLog, refuseImportInto, resumeOperation, rollBackOperation, runsWithoutPlan } from '../trib/api.ts'
+import {
+  backupPath,
+  carryOutSaved,
+  ChangeRun,
+  DEFAULT_MOVE_SETTINGS,
+  folderOfJournal,
+  knownBackups,
+  listAllJournals,
+  makeChange,
+  previewChange,
+  readOperationLog,
+  refuseImportInto,
+  resumeOperation,
+  rollBackOperation,
+  runsWithoutPlan,
+} from '../trib/api.ts'
 import type { ChangeRequest, JournalPlace, OperationPlan, RunHandles, RunStart, WantedChange } from '../trib/api.ts'
 import { fieldOfRefusal } from './change-fields.ts'
 import { endedOf, isAbout, isReversible, originOf, unfinishedOf } from './change-journals.ts'
@@ -66,7 +81,12 @@ export class Changes {
   async plan({ connectionId, wanted: typed, settings }: ValidArgument<'trib.plan'>): Promise<CallAnswers['trib.plan']> {
     const wanted = 'folder' in typed ? { ...typed, folder: backupPath(typed.folder, this.#place) } : typed
     const login = wanted.kind === 'import' ? wanted.login : undefined
-    const moveSettings = { ...DEFAULT_MOVE_SETTINGS, ...settings, replace: settings?.replace === true, moveBigKeys: settings?.moveBigKeys === true }
+    const moveSettings = {
+      ...DEFAULT_MOVE_SETTINGS,
+      ...settings,
+      replace: settings?.replace === true,
+      moveBigKeys: settings?.moveBigKeys === true,
+    }
     const request = { ...this.#requestFor(connectionId, login), settings: moveSettings }
     const previewed = async (): ReturnType<typeof previewChange> => {
       if (wanted.kind === 'import') refuseImportInto(this.#connections.get(connectionId).info.db ?? 0)
@@ -87,28 +107,51 @@ export class Changes {
     this.#connections.getForChange(connectionId)
     if (plan === undefined && !runsWithoutPlan(wanted)) throw new Refusal('REFUSED', 'there is nothing to do')
     const facts = { connectionId, kind: wanted.kind, operationKind: wanted.kind, ...originOf({ ...request, plan }) }
-    const info = this.#start({ ...facts, plan, login, start: { keysPerSecond: request.settings?.keysPerSecond } }, (handles) =>
-      plan === undefined ? makeChange(wanted, { ...request, ...handles }) : carryOutSaved(plan, { ...request, ...handles }),
+    const info = this.#start(
+      { ...facts, plan, login, start: { keysPerSecond: request.settings?.keysPerSecond } },
+      (handles) =>
+        plan === undefined
+          ? makeChange(wanted, { ...request, ...handles })
+          : carryOutSaved(plan, { ...request, ...handles }),
     )
     this.#plans.delete(planId)
     return info
   }
 
   /** Resumes or rolls back an operation that was interrupted, here or in a shell. */
-  finish({ connectionId, operationId, login: given }: ValidArgument<'trib.resume'>, how: 'resume' | 'rollback'): ChangeInfo {
+  finish(
+    { connectionId, operationId, login: given }: ValidArgument<'trib.resume'>,
+    how: 'resume' | 'rollback',
+  ): ChangeInfo {
     this.#connections.getForChange(connectionId)
-    const journal = listAllJournals(this.#place).find((one) => one.header.operationId === operationId && (one.outcome === undefined || (how === 'rollback' && isReversible(one))))
+    const journal = listAllJournals(this.#place).find(
+      (one) =>
+        one.header.operationId === operationId &&
+        (one.outcome === undefined || (how === 'rollback' && isReversible(one))),
+    )
     if (journal === undefined) throw new Refusal('NOT_FOUND', 'there is no unfinished operation with this name')
-    const login = given ?? [...this.#changes.values()].findLast(({ run }) => run.progress.operationId === operationId)?.login
+    const login =
+      given ?? [...this.#changes.values()].findLast(({ run }) => run.progress.operationId === operationId)?.login
     const request = this.#requestFor(connectionId, login)
     const carryOn = how === 'resume' ? resumeOperation : rollBackOperation
     const { plan, settings } = journal.header
-    const start = { operationId, stepCount: plan.steps.length, stepsDone: how === 'resume' ? journal.done.size : plan.steps.length - (journal.begun.size - journal.undone.size), keysPerSecond: settings.keysPerSecond }
-    return this.#start({ connectionId, kind: how, operationKind: plan.kind, ...originOf(journal.header), plan, login, start }, (handles) => carryOn(operationId, { ...request, ...handles }))
+    const start = {
+      operationId,
+      stepCount: plan.steps.length,
+      stepsDone: how === 'resume' ? journal.done.size : plan.steps.length - (journal.begun.size - journal.undone.size),
+      keysPerSecond: settings.keysPerSecond,
+    }
+    return this.#start(
+      { connectionId, kind: how, operationKind: plan.kind, ...originOf(journal.header), plan, login, start },
+      (handles) => carryOn(operationId, { ...request, ...handles }),
+    )
   }
 
   #requestFor(connectionId: string, { servers, sentinels = servers }: SourceLogin = {}): KeptPlan['request'] {
-    const { access, info: { name, username } } = this.#connections.get(connectionId)
+    const {
+      access,
+      info: { name, username },
+    } = this.#connections.get(connectionId)
     // A source is outside the cluster, so it has its own path. It shares the guard, because what is sent to it writes to the cluster.
     const path = new NetworkPath({ guard: access.path?.guard })
     return {
@@ -136,18 +179,27 @@ export class Changes {
     const members = this.#membersOf(connectionId)
     const own = [...this.#changes.values()].filter((change) => change.connectionId === connectionId).reverse()
     const running = new Set(own.filter(({ run }) => run.isRunning).map(({ run }) => run.progress.operationId))
-    const journals = listAllJournals(this.#place).filter(({ header }) => !running.has(header.operationId) && isAbout(header.plan, members)).reverse()
+    const journals = listAllJournals(this.#place)
+      .filter(({ header }) => !running.has(header.operationId) && isAbout(header.plan, members))
+      .reverse()
     return {
       changes: own.map(infoOf),
-      unfinished: journals.filter(({ outcome }) => outcome === undefined).map((journal) => unfinishedOf(journal, this.#place)),
-      ended: journals.filter(({ outcome }) => outcome !== undefined).slice(0, MOST_ENDED).map(endedOf),
+      unfinished: journals
+        .filter(({ outcome }) => outcome === undefined)
+        .map((journal) => unfinishedOf(journal, this.#place)),
+      ended: journals
+        .filter(({ outcome }) => outcome !== undefined)
+        .slice(0, MOST_ENDED)
+        .map(endedOf),
     }
   }
 
   /** What an operation did and sent. @throws Refusal NOT_FOUND if it changed another cluster */
   recordOf(connectionId: string, operationId: string): readonly string[] {
     const members = this.#membersOf(connectionId)
-    const known = listAllJournals(this.#place).some(({ header }) => header.operationId === operationId && isAbout(header.plan, members))
+    const known = listAllJournals(this.#place).some(
+      ({ header }) => header.operationId === operationId && isAbout(header.plan, members),
+    )
     if (!known) throw new Refusal('NOT_FOUND', 'there is no such operation')
     return readOperationLog(folderOfJournal(this.#place, operationId), operationId)
   }
@@ -165,23 +217,39 @@ export class Changes {
     const running = [...this.#changes.values()].map(({ run }) => run).filter(({ isRunning }) => isRunning)
     for (const run of running) run.stop()
     let timer: NodeJS.Timeout | undefined
-    await Promise.race([Promise.all(running.map(({ ended }) => ended)), new Promise((resolve) => (timer = setTimeout(resolve, CLOSE_MS)))])
+    await Promise.race([
+      Promise.all(running.map(({ ended }) => ended)),
+      new Promise((resolve) => (timer = setTimeout(resolve, CLOSE_MS))),
+    ])
     clearTimeout(timer)
   }
 
   #start({ plan, start, ...facts }: Begun, act: (handles: RunHandles) => Promise<unknown>): ChangeInfo {
     const { connectionId } = facts
-    if ([...this.#changes.values()].some((one) => one.connectionId === connectionId && one.run.isRunning)) throw new Refusal('REFUSED', 'another change of this cluster is under way')
+    if ([...this.#changes.values()].some((one) => one.connectionId === connectionId && one.run.isRunning))
+      throw new Refusal('REFUSED', 'another change of this cluster is under way')
     const names = new Map(plan?.nodes.map(({ nodeId, host, port }) => [nodeId, `${host}:${port}`]))
     const tell = (): void => this.#emit('trib.changed', infoOf(change))
-    const run = new ChangeRun(act, (nodeId) => names.get(nodeId) ?? nodeId, () => {
-      if (!run.isRunning) this.#end(change)
-      tell()
-      this.#connections.expectChange(connectionId)
-    }, start)
+    const run = new ChangeRun(
+      act,
+      (nodeId) => names.get(nodeId) ?? nodeId,
+      () => {
+        if (!run.isRunning) this.#end(change)
+        tell()
+        this.#connections.expectChange(connectionId)
+      },
+      start,
+    )
     const { access, watch } = this.#connections.get(connectionId)
     const latency = new ClientLatency(nodesConcerned(plan, watch.topology), access, tell)
-    const change: Change = { changeId: randomUUID(), ...facts, startedAtMs: Date.now(), endedAtMs: undefined, run, latency }
+    const change: Change = {
+      changeId: randomUUID(),
+      ...facts,
+      startedAtMs: Date.now(),
+      endedAtMs: undefined,
+      run,
+      latency,
+    }
     this.#changes.set(change.changeId, change)
     forgetOldest(this.#changes, MOST_CHANGES, (one) => !one.run.isRunning)
     return infoOf(change)
@@ -194,7 +262,21 @@ export class Changes {
 }
 
 /** Calls that change a cluster. */
-export function changeCalls(changes: Changes): CallTable<'trib.plan' | 'trib.execute' | 'trib.stop' | 'trib.slow' | 'trib.switchOver' | 'trib.backups' | 'trib.resume' | 'trib.rollback' | 'trib.changes' | 'trib.log' | 'trib.record'> {
+export function changeCalls(
+  changes: Changes,
+): CallTable<
+  | 'trib.plan'
+  | 'trib.execute'
+  | 'trib.stop'
+  | 'trib.slow'
+  | 'trib.switchOver'
+  | 'trib.backups'
+  | 'trib.resume'
+  | 'trib.rollback'
+  | 'trib.changes'
+  | 'trib.log'
+  | 'trib.record'
+> {
   return {
     'trib.plan': (request) => changes.plan(request),
     'trib.execute': ({ planId }) => changes.execute(planId),
@@ -215,7 +297,9 @@ export function changeCalls(changes: Changes): CallTable<'trib.plan' | 'trib.exe
     'trib.rollback': (request) => changes.finish(request, 'rollback'),
     'trib.changes': ({ connectionId }) => changes.listOf(connectionId),
     'trib.log': ({ changeId }) => ({ lines: [...changes.runOf(changeId).lines] }),
-    'trib.record': ({ connectionId, operationId, since }) => ({ lines: changes.recordOf(connectionId, operationId).slice(since) }),
+    'trib.record': ({ connectionId, operationId, since }) => ({
+      lines: changes.recordOf(connectionId, operationId).slice(since),
+    }),
   }
 }
 

@@ -75,7 +75,10 @@ export class ClientLatency {
     const reply = await connection.send(['PING']).catch(() => undefined)
     if (reply === undefined || this.isStopped) return
     // What this process was busy with meanwhile, moving keys for instance, no client had to wait for.
-    this.take(Math.max(0, performance.now() - sentAtMs - (this.lateness.totalMs - lateMs)), formatAddress(connection.address))
+    this.take(
+      Math.max(0, performance.now() - sentAtMs - (this.lateness.totalMs - lateMs)),
+      formatAddress(connection.address),
+    )
     this.onChange()
   }
 
@@ -84,7 +87,12 @@ export class ClientLatency {
     this.waits.push(waitMs)
     if (this.waits.length > MOST_WAITS) this.waits.shift()
     const usualMs = this.waits.toSorted((a, b) => a - b)[Math.floor(this.waits.length / 2)]!
-    this.seen = { usualMs, ...(this.seen === undefined || waitMs > this.seen.worstMs ? { worstMs: waitMs, worstAt: at } : { worstMs: this.seen.worstMs, worstAt: this.seen.worstAt }) }
+    this.seen = {
+      usualMs,
+      ...(this.seen === undefined || waitMs > this.seen.worstMs
+        ? { worstMs: waitMs, worstAt: at }
+        : { worstMs: this.seen.worstMs, worstAt: this.seen.worstAt }),
+    }
   }
 
   private pause(): Promise<void> {

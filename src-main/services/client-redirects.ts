@@ -49,7 +49,8 @@ export class ClientRedirects {
 
   unwatch(connectionId: string, sessionId: string): void {
     const watched = this.#watched.get(connectionId)
-    if (watched?.readers.delete(sessionId) === true && watched.readers.size === 0) this.#sandboxOf(connectionId)?.observeRedirects(undefined)
+    if (watched?.readers.delete(sessionId) === true && watched.readers.size === 0)
+      this.#sandboxOf(connectionId)?.observeRedirects(undefined)
   }
 
   /** Stops all watching by one page. */
@@ -76,7 +77,9 @@ export class ClientRedirects {
 }
 
 /** Calls about the redirects of any client. */
-export function clientRedirectCalls(redirects: ClientRedirects): CallTable<'redirects.watch' | 'redirects.unwatch' | 'redirects.clear'> {
+export function clientRedirectCalls(
+  redirects: ClientRedirects,
+): CallTable<'redirects.watch' | 'redirects.unwatch' | 'redirects.clear'> {
   return {
     'redirects.watch': ({ connectionId }, caller) => {
       const source = redirects.watch(connectionId, caller)
@@ -99,6 +102,11 @@ function flush(connectionId: string, entry: Watched): void {
   const fresh = entry.log.recorded - entry.sentId
   entry.sentId = entry.log.recorded
   const redirects = entry.log.newest(Math.min(fresh, MAX_PER_FRAME))
-  const batch: ClientRedirectBatch = { connectionId, redirects, notShown: Math.max(0, fresh - redirects.length), totals: entry.log.totals }
+  const batch: ClientRedirectBatch = {
+    connectionId,
+    redirects,
+    notShown: Math.max(0, fresh - redirects.length),
+    totals: entry.log.totals,
+  }
   for (const emit of entry.readers.values()) emit('redirects.batch', batch)
 }

@@ -3,7 +3,20 @@ import type { ConnectionProfile, ConnectionSecrets } from '../explorer/connect/p
 
 /** The part of a draft without secrets, which may be saved and shown. */
 export function profileOf(draft: ConnectionDraft): ConnectionProfile {
-  const { name, host, port, moreSeeds = [], username, environment = 'none', color, readOnly = false, trustsAnnounced = false, tls, tunnel, natMap = [] } = draft
+  const {
+    name,
+    host,
+    port,
+    moreSeeds = [],
+    username,
+    environment = 'none',
+    color,
+    readOnly = false,
+    trustsAnnounced = false,
+    tls,
+    tunnel,
+    natMap = [],
+  } = draft
   return {
     name: filled(name),
     seeds: [{ host, port }, ...moreSeeds],
@@ -11,14 +24,34 @@ export function profileOf(draft: ConnectionDraft): ConnectionProfile {
     db: draft.db || undefined,
     sentinelGroup: filled(draft.sentinelGroup),
     sentinelUsername: filled(draft.sentinelUsername),
-    environment, color, readOnly, trustsAnnounced, natMap,
-    tls: tls && { caFile: filled(tls.caFile), certFile: filled(tls.certFile), keyFile: filled(tls.keyFile), servername: filled(tls.servername), skipVerify: tls.skipVerify },
-    tunnel: tunnel && { host: tunnel.host, port: tunnel.port, username: tunnel.username, keyFile: filled(tunnel.keyFile), useAgent: tunnel.useAgent, hostKey: tunnel.hostKey },
+    environment,
+    color,
+    readOnly,
+    trustsAnnounced,
+    natMap,
+    tls: tls && {
+      caFile: filled(tls.caFile),
+      certFile: filled(tls.certFile),
+      keyFile: filled(tls.keyFile),
+      servername: filled(tls.servername),
+      skipVerify: tls.skipVerify,
+    },
+    tunnel: tunnel && {
+      host: tunnel.host,
+      port: tunnel.port,
+      username: tunnel.username,
+      keyFile: filled(tunnel.keyFile),
+      useAgent: tunnel.useAgent,
+      hostKey: tunnel.hostKey,
+    },
   }
 }
 
 /** The secrets of a draft. Those that are left out are taken from `kept`. */
-export function secretsOf({ password, sentinelPassword, tls, tunnel }: ConnectionDraft, kept: ConnectionSecrets): ConnectionSecrets {
+export function secretsOf(
+  { password, sentinelPassword, tls, tunnel }: ConnectionDraft,
+  kept: ConnectionSecrets,
+): ConnectionSecrets {
   return {
     password: filled(password) ?? kept.password,
     sentinelPassword: filled(sentinelPassword) ?? kept.sentinelPassword,

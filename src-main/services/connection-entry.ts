@@ -24,7 +24,8 @@ import { feedTraces } from './trace-feed.ts'
 
 /** The lab has no use for blocking commands, and one that hangs would hold up all later ones. */
 const LAB_TIMEOUT_MS = 10_000
-const OTHER_CLUSTER = 'This address leads to another cluster now, so the connection was made read-only. To change that cluster, connect again or turn read-only off.'
+const OTHER_CLUSTER =
+  'This address leads to another cluster now, so the connection was made read-only. To change that cluster, connect again or turn read-only off.'
 
 export interface ConnectionRequest {
   readonly profile: ConnectionProfile
@@ -34,7 +35,9 @@ export interface ConnectionRequest {
 }
 
 /** The properties of a connection that can change while it is open. */
-export type ConnectionMarks = Partial<Pick<ConnectionInfo, 'name' | 'environment' | 'readOnly'>> & { readonly color?: number | null | undefined }
+export type ConnectionMarks = Partial<Pick<ConnectionInfo, 'name' | 'environment' | 'readOnly'>> & {
+  readonly color?: number | null | undefined
+}
 
 /** One open connection: the cluster's live topology, its traces, and the network path and credentials for its nodes. */
 export class ConnectionEntry {
@@ -89,9 +92,16 @@ export class ConnectionEntry {
         this.#noteKind(topology.kind)
         emit('topology.changed', { connectionId, topology })
       },
-      onFailure: (failure) => (failure === undefined ? this.#setStatus('open') : this.#setStatus('broken', failure.message)),
+      onFailure: (failure) =>
+        failure === undefined ? this.#setStatus('open') : this.#setStatus('broken', failure.message),
     })
-    this.#reach = new Reach({ seed: profile.seeds[0]!, moreSeeds: profile.seeds.slice(1), path: this.#path, credentials: this.credentials, watch: this.watch })
+    this.#reach = new Reach({
+      seed: profile.seeds[0]!,
+      moreSeeds: profile.seeds.slice(1),
+      path: this.#path,
+      credentials: this.credentials,
+      watch: this.watch,
+    })
     this.#endFeed = feedTraces(this.traceLog, (batch) => emit('trace.batch', { connectionId, ...batch }))
   }
 
@@ -105,7 +115,13 @@ export class ConnectionEntry {
       port,
       username,
       db: this.#keyspace.db,
-      sentinel: this.#isToSentinel ? { group: this.#group, username: this.#profile.sentinelUsername, hasPassword: Boolean(this.#sentinelCredentials?.password) } : undefined,
+      sentinel: this.#isToSentinel
+        ? {
+            group: this.#group,
+            username: this.#profile.sentinelUsername,
+            hasPassword: Boolean(this.#sentinelCredentials?.password),
+          }
+        : undefined,
       kind: this.watch.topology?.kind ?? 'cluster',
       status: this.#status,
       statusSinceMs: this.#statusSinceMs,
@@ -117,14 +133,20 @@ export class ConnectionEntry {
       readOnly,
       tls,
       hasPassword: this.credentials?.password !== undefined && this.credentials.password !== '',
-      via: { tls: tls !== undefined, tunnel: tunnel && `${tunnel.username}@${tunnel.host}`, mappedCount: natMap.length },
+      via: {
+        tls: tls !== undefined,
+        tunnel: tunnel && `${tunnel.username}@${tunnel.host}`,
+        mappedCount: natMap.length,
+      },
     }
   }
 
   /** The first seed, unless it has left the cluster. */
   get #address(): NodeAddress {
     const seed = this.#profile.seeds[0]!
-    return this.watch.topology?.kind === 'cluster' && this.watch.lookup(seed) === undefined ? this.watch.viewedNode : seed
+    return this.watch.topology?.kind === 'cluster' && this.watch.lookup(seed) === undefined
+      ? this.watch.viewedNode
+      : seed
   }
 
   /** What trib needs to reach this cluster. Read-only mode applies to it too. */
@@ -157,7 +179,10 @@ export class ConnectionEntry {
   /** Whether a terminal on this address talks to a sentinel, which has its own login and no databases. */
   isSentinelAt(address: NodeAddress): boolean {
     const named = this.watch.topology?.sentinelGroups?.flatMap(({ sentinels }) => sentinels) ?? []
-    return [...named, ...(this.#isToSentinel ? this.#profile.seeds : [])].some((each) => sameAddress(each, address)) && this.watch.lookup(address) === undefined
+    return (
+      [...named, ...(this.#isToSentinel ? this.#profile.seeds : [])].some((each) => sameAddress(each, address)) &&
+      this.watch.lookup(address) === undefined
+    )
   }
 
   /** Reads the topology for the first time. @throws ConnectFailure, or a Refusal of the group or the database */
@@ -192,7 +217,8 @@ export class ConnectionEntry {
     return new ClusterClient({
       seed,
       mode: 'follow',
-      credentials: !followsPrimary && this.isSentinelAt(seed) ? (this.#sentinelCredentials ?? this.credentials) : this.credentials,
+      credentials:
+        !followsPrimary && this.isSentinelAt(seed) ? (this.#sentinelCredentials ?? this.credentials) : this.credentials,
       path: this.#path,
       traceLog: this.traceLog,
       directory: this.watch,
@@ -207,15 +233,38 @@ export class ConnectionEntry {
   newPrimaryFinder(name = this.#group): PrimaryFinder | undefined {
     if (name === undefined) return undefined
     checkGroup(name, this.#groupNames, formatAddress(this.#address))
-    const sentinels = this.watch.topology!.sentinelGroups!.find((each) => each.name === name)!.sentinels.map(({ host, port }) => ({ host, port }))
+    const sentinels = this.watch
+      .topology!.sentinelGroups!.find((each) => each.name === name)!
+      .sentinels.map(({ host, port }) => ({ host, port }))
     // A user without SENTINEL SENTINELS learns of no others than those that were typed.
-    return new PrimaryFinder({ name, sentinels: [...sentinels, ...(this.#isToSentinel ? this.#profile.seeds.filter((seed) => !sentinels.some((each) => sameAddress(each, seed))) : [])], path: this.#path, credentials: this.#sentinelCredentials ?? this.credentials })
+    return new PrimaryFinder({
+      name,
+      sentinels: [
+        ...sentinels,
+        ...(this.#isToSentinel
+          ? this.#profile.seeds.filter((seed) => !sentinels.some((each) => sameAddress(each, seed)))
+          : []),
+      ],
+      path: this.#path,
+      credentials: this.#sentinelCredentials ?? this.credentials,
+    })
   }
 
   /** A client whose slot table can be made wrong on purpose. Its commands appear in this connection's traces. */
   newOutdatedClient(): OutdatedClient {
     const { credentials, traceLog, watch } = this
-    return new OutdatedClient({ seed: this.#home, db: this.#profile.db, credentials, path: this.#path, traceLog, directory: watch, commandTimeoutMs: LAB_TIMEOUT_MS }, watch)
+    return new OutdatedClient(
+      {
+        seed: this.#home,
+        db: this.#profile.db,
+        credentials,
+        path: this.#path,
+        traceLog,
+        directory: watch,
+        commandTimeoutMs: LAB_TIMEOUT_MS,
+      },
+      watch,
+    )
   }
 
   /**
@@ -244,7 +293,10 @@ export class ConnectionEntry {
   get #home(): NodeAddress {
     const { topology, viewedNode } = this.watch
     if (!this.#isToSentinel) return this.#path.natMap.announcedOf(viewedNode)
-    return (this.#group === undefined ? undefined : this.reach.primaries[0]) ?? (topology?.kind === 'sentinel' ? viewedNode : this.#address)
+    return (
+      (this.#group === undefined ? undefined : this.reach.primaries[0]) ??
+      (topology?.kind === 'sentinel' ? viewedNode : this.#address)
+    )
   }
 
   /** Name and environment were chosen for the first cluster, so edits and terminals must not go on in another one unasked. */

@@ -14,11 +14,20 @@ import type { Connections } from './connections.ts'
 import type { Profiles } from './profiles.ts'
 import { refusing } from './refusals.ts'
 
-type ConnectionCalls = CallTable<'connection.open' | 'connection.list' | 'connection.close' | 'connection.test' | 'connection.probe' | 'connection.update'>
+type ConnectionCalls = CallTable<
+  | 'connection.open'
+  | 'connection.list'
+  | 'connection.close'
+  | 'connection.test'
+  | 'connection.probe'
+  | 'connection.update'
+>
 
 /** Calls about connections. */
 export function connectionCalls(connections: Connections, profiles: Profiles): ConnectionCalls {
-  const requestOf = async (draft: ConnectionDraft): Promise<{ profile: ConnectionProfile; secrets: ConnectionSecrets; profileId: string | undefined }> => ({
+  const requestOf = async (
+    draft: ConnectionDraft,
+  ): Promise<{ profile: ConnectionProfile; secrets: ConnectionSecrets; profileId: string | undefined }> => ({
     profile: profileOf(draft),
     secrets: secretsOf(draft, await profiles.secretsOf(draft.profileId)),
     profileId: draft.profileId,
@@ -32,15 +41,20 @@ export function connectionCalls(connections: Connections, profiles: Profiles): C
     },
     'connection.test': async (draft) => {
       const { profile, secrets } = await requestOf(draft)
-      const report = await refusing(withPath(profile, secrets, (access) => testConnection({ seeds: profile.seeds, ...access })))
-      if (report.kind !== undefined && (profile.db ?? profile.sentinelGroup) !== undefined) await refusing(tryKeyspace({ profile, secrets }))
+      const report = await refusing(
+        withPath(profile, secrets, (access) => testConnection({ seeds: profile.seeds, ...access })),
+      )
+      if (report.kind !== undefined && (profile.db ?? profile.sentinelGroup) !== undefined)
+        await refusing(tryKeyspace({ profile, secrets }))
       return report
     },
     'connection.probe': async (draft) => {
       const { profile, secrets } = await requestOf(draft)
       // Leaves out the node ids, because the probe is meant to find out which node answers where.
       const natMap = profile.natMap.map(({ announced, actual }) => ({ announced, actual }))
-      return refusing(withPath({ ...profile, natMap }, secrets, (access) => searchNodes({ seeds: profile.seeds, ...access })))
+      return refusing(
+        withPath({ ...profile, natMap }, secrets, (access) => searchNodes({ seeds: profile.seeds, ...access })),
+      )
     },
     'connection.update': ({ connectionId, ...marks }) => {
       const entry = connections.get(connectionId)
@@ -58,7 +72,11 @@ export function connectionCalls(connections: Connections, profiles: Profiles): C
 
 /** Refuses what opening the connection would refuse of its database and group. */
 async function tryKeyspace(request: ConnectionRequest): Promise<void> {
-  const entry = new ConnectionEntry(request, () => undefined, () => undefined)
+  const entry = new ConnectionEntry(
+    request,
+    () => undefined,
+    () => undefined,
+  )
   await entry.open().finally(() => entry.close())
 }
 
@@ -67,19 +85,32 @@ async function searchNodes(test: ConnectionTest): Promise<readonly NatProposal[]
   try {
     return await proposeNatMap(test)
   } catch (error) {
-    if (!(error instanceof ConnectFailure) || !['not-a-cluster', 'no-auth', 'wrong-password'].includes(error.reason)) throw error
+    if (!(error instanceof ConnectFailure) || !['not-a-cluster', 'no-auth', 'wrong-password'].includes(error.reason))
+      throw error
     const { kind, nodes } = await testConnection(test)
     if (kind === undefined || kind === 'cluster') throw error
     const silent = nodes.filter(({ answers }) => !answers).map(({ address }) => formatAddress(address))
-    throw new Refusal('REFUSED', `Only the nodes of a cluster can be searched for. ${silent.length === 0 ? 'All these servers answer, so they need no more rows.' : `Type a row for each server that does not answer: ${silent.join(', ')}.`}`)
+    throw new Refusal(
+      'REFUSED',
+      `Only the nodes of a cluster can be searched for. ${silent.length === 0 ? 'All these servers answer, so they need no more rows.' : `Type a row for each server that does not answer: ${silent.join(', ')}.`}`,
+    )
   }
 }
 
 /** Opens a network path, runs `work` with it, and closes it. */
-async function withPath<T>(profile: ConnectionProfile, secrets: ConnectionSecrets, work: (access: Omit<ConnectionTest, 'seeds'>) => Promise<T>): Promise<T> {
+async function withPath<T>(
+  profile: ConnectionProfile,
+  secrets: ConnectionSecrets,
+  work: (access: Omit<ConnectionTest, 'seeds'>) => Promise<T>,
+): Promise<T> {
   const path = pathOfProfile(profile, secrets)
   try {
-    return await work({ path, credentials: credentialsOf(profile, secrets), sentinelCredentials: sentinelCredentialsOf(profile, secrets), sentinelGroup: profile.sentinelGroup })
+    return await work({
+      path,
+      credentials: credentialsOf(profile, secrets),
+      sentinelCredentials: sentinelCredentialsOf(profile, secrets),
+      sentinelGroup: profile.sentinelGroup,
+    })
   } finally {
     path.close()
   }

@@ -61,7 +61,11 @@ export class Connections {
     const reach = this.getForChange(connectionId).reachOf(keyspace)
     if (reach.isReadOnly) throw new Refusal('READ_ONLY', 'a replica is being read, so nothing can be changed')
     // What a writable replica takes reaches nobody else, and is gone with its next full sync.
-    if (reach.primaries.some(({ role }) => role === 'replica')) throw new Refusal('REFUSED', 'this server is a replica, and its primary is not known to this user; connect to the primary')
+    if (reach.primaries.some(({ role }) => role === 'replica'))
+      throw new Refusal(
+        'REFUSED',
+        'this server is a replica, and its primary is not known to this user; connect to the primary',
+      )
     return reach
   }
 

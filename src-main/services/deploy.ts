@@ -18,9 +18,15 @@ export function deployCalls(connections: Connections): CallTable<keyof DeployAns
     const { seed, path, credentials } = connections.get(source.connectionId).access
     return (await import('../deploy/read-blueprint.ts')).readBlueprint({ address: seed, path, credentials })
   }
-  const filesOf = async ({ format, source, host, ...layout }: Choices): Promise<ExportedFile[]> => (await import('../deploy/export.ts')).exportFiles(format, await blueprintOf(source), { ...layout, host })
+  const filesOf = async ({ format, source, host, ...layout }: Choices): Promise<ExportedFile[]> =>
+    (await import('../deploy/export.ts')).exportFiles(format, await blueprintOf(source), { ...layout, host })
   const save = async (choices: Choices, typed: string): Promise<DeployAnswers['deploy.save']> => {
-    const folder = resolve(homedir(), asciiTrim(typed).replace(/^(["'])(.*)\1$/, '$2').replace(/^~(?=$|[/\\])/, '.'))
+    const folder = resolve(
+      homedir(),
+      asciiTrim(typed)
+        .replace(/^(["'])(.*)\1$/, '$2')
+        .replace(/^~(?=$|[/\\])/, '.'),
+    )
     const files = await filesOf(choices)
     const { writeFiles } = await import('../deploy/export.ts')
     writeFiles(folder, files)

@@ -7,7 +7,16 @@ import { safePayload } from './safe-payload.ts'
 import type { Call, CallerScope, CallTable } from './call-table.ts'
 
 /** Answers that must not be changed by {@link safePayload}: they contain only the page's own input with offsets into it, or a file to save. */
-const ECHOES: ReadonlySet<CallName> = new Set<CallName>(['slot.lookup', 'lab.crc', 'profile.export', 'bulk.report', 'figures.csv', 'sizes.export', 'pubsub.export', 'monitor.export'])
+const ECHOES: ReadonlySet<CallName> = new Set<CallName>([
+  'slot.lookup',
+  'lab.crc',
+  'profile.export',
+  'bulk.report',
+  'figures.csv',
+  'sizes.export',
+  'pubsub.export',
+  'monitor.export',
+])
 
 /**
  * Checks the name and argument of a call, and runs it. No other place checks them.
@@ -29,7 +38,13 @@ export async function dispatch(
     const value = await (table[call] as Call<CallName>)(parsed.output as never, caller)
     return { ok: true, value: ECHOES.has(call) ? value : safePayload(value, call === 'values.open') }
   } catch (failure) {
-    if (failure instanceof Refusal) return { ok: false, code: failure.code, message: safePayload(failure.message), ...(failure.about === undefined ? {} : { about: failure.about }) }
+    if (failure instanceof Refusal)
+      return {
+        ok: false,
+        code: failure.code,
+        message: safePayload(failure.message),
+        ...(failure.about === undefined ? {} : { about: failure.about }),
+      }
     log(`${call} failed: ${withoutSecrets(traceOf(failure), arg)}`)
     return { ok: false, code: 'INTERNAL', message: 'something went wrong inside Slotscope; see its log' }
   }

@@ -23,7 +23,9 @@ export class Rehearsals {
     this.#theatre = {
       async open(options) {
         // Faults mostly hit the first shard, and a node that is cut off would show the page only its own view.
-        const { sandboxId } = await sandboxes.start(options, (nodes) => nodes.findLast(({ role }) => role === 'primary'))
+        const { sandboxId } = await sandboxes.start(options, (nodes) =>
+          nodes.findLast(({ role }) => role === 'primary'),
+        )
         const sandbox = sandboxes.find(sandboxId)
         if (sandbox === undefined) throw new Refusal('REFUSED', 'stopped while starting')
         return sandbox
@@ -37,7 +39,10 @@ export class Rehearsals {
   }
 
   async start(settings: RunSettings): Promise<Run> {
-    const [{ playOf }, { Rehearsal }] = await Promise.all([import('../drills/plays.ts'), import('../drills/rehearsal.ts')])
+    const [{ playOf }, { Rehearsal }] = await Promise.all([
+      import('../drills/plays.ts'),
+      import('../drills/rehearsal.ts'),
+    ])
     // A drill that can't be read leaves the run before it as it is.
     readable(() => playOf(settings))
     this.#refuseWhileOneRuns()

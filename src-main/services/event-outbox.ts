@@ -60,7 +60,11 @@ export class EventOutbox {
     const pending = this.#redirects.get(batch.connectionId)
     const all = pending === undefined ? batch.redirects : [...pending.redirects, ...batch.redirects]
     const overflow = Math.max(0, all.length - MAX_TRACES_PER_FRAME)
-    this.#redirects.set(batch.connectionId, { ...batch, redirects: all.slice(overflow), notShown: (pending?.notShown ?? 0) + batch.notShown + overflow })
+    this.#redirects.set(batch.connectionId, {
+      ...batch,
+      redirects: all.slice(overflow),
+      notShown: (pending?.notShown ?? 0) + batch.notShown + overflow,
+    })
   }
 
   #addOutput({ terminalId, data }: Events['terminal.output']): void {

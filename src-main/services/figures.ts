@@ -34,10 +34,12 @@ export function figureCalls({ connections, log }: Grounds): CallTable<keyof Figu
     'figures.history': ({ connectionId, fromMs }) => samplerOf(connectionId).history(fromMs),
     'figures.slowLog': ({ connectionId }) => survey(connections.get(connectionId).reach, readSlowLog),
     'figures.latency': ({ connectionId }) => survey(connections.get(connectionId).reach, readLatencyEvents),
-    'figures.clients': ({ connectionId, filter }) => survey(connections.get(connectionId).reach, (asker) => readClients(asker, bytesFromExact(filter))),
+    'figures.clients': ({ connectionId, filter }) =>
+      survey(connections.get(connectionId).reach, (asker) => readClients(asker, bytesFromExact(filter))),
     'figures.commands': ({ connectionId }) => survey(connections.get(connectionId).reach, readCommandCosts),
     'figures.bigCommands': ({ connectionId }) => survey(connections.get(connectionId).reach, readBigCommands),
-    'figures.differences': async ({ connectionId }) => differencesIn(await survey(connections.get(connectionId).reach, readSetup)),
+    'figures.differences': async ({ connectionId }) =>
+      differencesIn(await survey(connections.get(connectionId).reach, readSetup)),
     'figures.csv': ({ rows, isFirst }) => csvPortion(rows, isFirst),
   }
 }

@@ -64,7 +64,10 @@ export class GossipWatches {
     return planOf(scenario)
   }
 
-  async ask<Request extends PlaybackRequest>(sessionId: string, request: Request): Promise<PlaybackAnswers[Request['kind']]> {
+  async ask<Request extends PlaybackRequest>(
+    sessionId: string,
+    request: Request,
+  ): Promise<PlaybackAnswers[Request['kind']]> {
     const player = this.#players.get(sessionId)
     if (player === undefined) throw new Refusal('NOT_FOUND', 'no simulation is being played')
     try {
@@ -104,7 +107,13 @@ export function gossipCalls(watches: GossipWatches): CallTable<keyof GossipAnswe
       const { bus, record } = watches.watchOf(sessionId)
       return bus.look(record, query)
     },
-    'gossip.spread': ({ of, newsId }, { sessionId }) => (of === 'simulator' ? watches.ask(sessionId, { kind: 'spread', newsId }) : watches.watchOf(sessionId).record.spread(newsId)),
-    'gossip.packet': ({ of, packetId }, { sessionId }) => (of === 'simulator' ? watches.ask(sessionId, { kind: 'packet', packetId }) : watches.watchOf(sessionId).record.packet(packetId)),
+    'gossip.spread': ({ of, newsId }, { sessionId }) =>
+      of === 'simulator'
+        ? watches.ask(sessionId, { kind: 'spread', newsId })
+        : watches.watchOf(sessionId).record.spread(newsId),
+    'gossip.packet': ({ of, packetId }, { sessionId }) =>
+      of === 'simulator'
+        ? watches.ask(sessionId, { kind: 'packet', packetId })
+        : watches.watchOf(sessionId).record.packet(packetId),
   }
 }

@@ -61,7 +61,13 @@ export interface Services extends SessionOpener {
 }
 
 /** Creates the services of one app. All sessions share its sandboxes and connections; a terminal belongs to one session. */
-export function createServices({ version, shell, log, terminal, secrets = new SessionSecrets() }: ServicesOptions): Services {
+export function createServices({
+  version,
+  shell,
+  log,
+  terminal,
+  secrets = new SessionSecrets(),
+}: ServicesOptions): Services {
   const outboxes = new Map<string, EventOutbox>()
   const broadcast: Emit = (event, payload) => {
     for (const outbox of outboxes.values()) outbox.emit(event, payload)
@@ -76,7 +82,11 @@ export function createServices({ version, shell, log, terminal, secrets = new Se
   const gossip = new GossipWatches(connections, sandboxes)
   const rehearsals = new Rehearsals(sandboxes, broadcast)
   const keySets = new Map<string, KeySet>()
-  const pageListeners = [terminals, clientRedirects, gossip, lab].map((part) => (sessionId: string): void => part.closeOf(sessionId))
+  const pageListeners = [terminals, clientRedirects, gossip, lab].map(
+    (part) =>
+      (sessionId: string): void =>
+        part.closeOf(sessionId),
+  )
   const grounds: Grounds = { connections, broadcast, log, onPageClosed: (listener) => pageListeners.push(listener) }
   const bulk = new BulkJobs(grounds)
   const table: CallTable = {
@@ -126,10 +136,22 @@ function applicationCalls(connections: Connections) {
 }
 
 function dataCalls(grounds: Grounds, bulk: BulkJobs) {
-  return { ...keyCalls(grounds), ...valueCalls(grounds), ...bulkCalls(bulk), ...bulkMemoryCalls(grounds), ...sizeCalls(grounds), ...figureCalls(grounds), ...listeningCalls(grounds), ...tourCalls(grounds) }
+  return {
+    ...keyCalls(grounds),
+    ...valueCalls(grounds),
+    ...bulkCalls(bulk),
+    ...bulkMemoryCalls(grounds),
+    ...sizeCalls(grounds),
+    ...figureCalls(grounds),
+    ...listeningCalls(grounds),
+    ...tourCalls(grounds),
+  }
 }
 
-async function closeAll({ connections, sandboxes, terminals, changes, bulk }: Parameters<typeof workUnderWay>[0], rehearsals: Rehearsals): Promise<void> {
+async function closeAll(
+  { connections, sandboxes, terminals, changes, bulk }: Parameters<typeof workUnderWay>[0],
+  rehearsals: Rehearsals,
+): Promise<void> {
   terminals.closeAll()
   await rehearsals.close()
   await Promise.all([changes.close(), bulk.close()])

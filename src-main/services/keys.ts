@@ -13,7 +13,10 @@ import type { Grounds } from './grounds.ts'
 /** The one search of each page. It ends with its page or its connection. */
 class Searches {
   readonly #grounds: Grounds
-  readonly #ofPage = new Map<string, { readonly searchId: string; readonly search: KeySearch; readonly unlisten: () => void }>()
+  readonly #ofPage = new Map<
+    string,
+    { readonly searchId: string; readonly search: KeySearch; readonly unlisten: () => void }
+  >()
 
   constructor(grounds: Grounds) {
     this.#grounds = grounds
@@ -48,7 +51,13 @@ class Searches {
 export function keyCalls(grounds: Grounds): CallTable<keyof KeyAnswers> {
   const searches = new Searches(grounds)
   return {
-    'keys.search': ({ connectionId, keyspace, filter, separator, speed }, { sessionId }) => ({ searchId: searches.begin(sessionId, connectionId, keyspace, { filter, speed, separator: separator && bytesFromText(separator) }) }),
+    'keys.search': ({ connectionId, keyspace, filter, separator, speed }, { sessionId }) => ({
+      searchId: searches.begin(sessionId, connectionId, keyspace, {
+        filter,
+        speed,
+        separator: separator && bytesFromText(separator),
+      }),
+    }),
     'keys.rows': ({ searchId, first, count, speed }, { sessionId }) => {
       const search = searches.get(sessionId, searchId)
       search.setSpeed(speed)
@@ -74,8 +83,14 @@ export function keyCalls(grounds: Grounds): CallTable<keyof KeyAnswers> {
       await tree.reveal(bytesFromExact(added))
       return null
     },
-    'keys.facts': ({ connectionId, keyspace, names }) => factsOfKeys(grounds.connections.get(connectionId).reachOf(keyspace), names),
-    'keys.databases': ({ connectionId, keyspace }) => readDatabases(grounds.connections.get(connectionId).reachOf(keyspace)),
-    'keys.destination': ({ connectionId, keyspace, key }) => grounds.connections.get(connectionId).reachOf(keyspace).destinationOf(key === undefined ? undefined : bytesFromExact(key)),
+    'keys.facts': ({ connectionId, keyspace, names }) =>
+      factsOfKeys(grounds.connections.get(connectionId).reachOf(keyspace), names),
+    'keys.databases': ({ connectionId, keyspace }) =>
+      readDatabases(grounds.connections.get(connectionId).reachOf(keyspace)),
+    'keys.destination': ({ connectionId, keyspace, key }) =>
+      grounds.connections
+        .get(connectionId)
+        .reachOf(keyspace)
+        .destinationOf(key === undefined ? undefined : bytesFromExact(key)),
   }
 }

@@ -68,12 +68,20 @@ export class LabBenches {
   planMigration({ connectionId, slot, toNodeId }: ValidArgument<'lab.migration.plan'>): SlotMigration {
     const bench = this.of(connectionId)
     const { info, watch } = this.#connections.get(connectionId)
-    if (info.sandboxId === undefined) throw new Refusal('REFUSED', 'the lab moves slots only in sandboxes; use `slotscope trib reshard` for other clusters')
-    if (bench.migration?.isOpen !== true) bench.migration = planned(() => new SlotMigration(slot, toNodeId, bench.hands, () => watch.topology))
+    if (info.sandboxId === undefined)
+      throw new Refusal(
+        'REFUSED',
+        'the lab moves slots only in sandboxes; use `slotscope trib reshard` for other clusters',
+      )
+    if (bench.migration?.isOpen !== true)
+      bench.migration = planned(() => new SlotMigration(slot, toNodeId, bench.hands, () => watch.topology))
     return bench.migration
   }
 
-  async stepMigration(connectionId: string, step: ValidArgument<'lab.migration.step'>['step']): Promise<LabAnswers['lab.migration.step']> {
+  async stepMigration(
+    connectionId: string,
+    step: ValidArgument<'lab.migration.step'>['step'],
+  ): Promise<LabAnswers['lab.migration.step']> {
     this.#connections.getForChange(connectionId)
     const { migration } = this.of(connectionId)
     if (migration === undefined) throw new Refusal('NOT_FOUND', 'no slot was chosen to be put on its way')
@@ -100,8 +108,10 @@ export function labCalls(benches: LabBenches, connections: Connections): CallTab
       const { hands } = benches.of(connectionId)
       return refusing(Promise.all(lines.map((line) => commandKeys(line, hands))))
     },
-    'lab.skew': ({ connectionId, text }) => skewOf(text, connectionId === undefined ? undefined : connections.get(connectionId)),
-    'lab.table': async ({ connectionId, making }, { sessionId }) => refusing((await benches.clientOf(connectionId, sessionId)).makeTable(making)),
+    'lab.skew': ({ connectionId, text }) =>
+      skewOf(text, connectionId === undefined ? undefined : connections.get(connectionId)),
+    'lab.table': async ({ connectionId, making }, { sessionId }) =>
+      refusing((await benches.clientOf(connectionId, sessionId)).makeTable(making)),
     'lab.send': async ({ connectionId, line }, { sessionId }) => {
       const args = argumentsOf(line)
       const client = await benches.clientOf(connectionId, sessionId)
@@ -111,18 +121,26 @@ export function labCalls(benches: LabBenches, connections: Connections): CallTab
       return { trace, table: client.table }
     },
     'lab.migration.plan': async (choice) => refusing(benches.planMigration(choice).picture()),
-    'lab.migration.state': async ({ connectionId }) => ({ migration: await refusing(benches.of(connectionId).migration?.picture() ?? Promise.resolve(undefined)) }),
+    'lab.migration.state': async ({ connectionId }) => ({
+      migration: await refusing(benches.of(connectionId).migration?.picture() ?? Promise.resolve(undefined)),
+    }),
     'lab.migration.step': ({ connectionId, step }) => benches.stepMigration(connectionId, step),
   }
 }
 
 /** Undoes an open slot migration, because the app could no longer do that once the connection is closed. */
-async function closeBench({ hands, clients, migration }: Bench, connectionId: string, log: (line: string) => void): Promise<void> {
+async function closeBench(
+  { hands, clients, migration }: Bench,
+  connectionId: string,
+  log: (line: string) => void,
+): Promise<void> {
   for (const client of clients.values()) client.close()
   try {
     if (migration?.isOpen === true) await migration.take('undo')
   } catch (failure) {
-    log(`connection ${connectionId} closed with a slot left open: ${failure instanceof Error ? failure.message : String(failure)}`)
+    log(
+      `connection ${connectionId} closed with a slot left open: ${failure instanceof Error ? failure.message : String(failure)}`,
+    )
   } finally {
     hands.close()
   }
@@ -131,8 +149,13 @@ async function closeBench({ hands, clients, migration }: Bench, connectionId: st
 /** Splits a typed line as redis-cli does. @throws Refusal for what the lab's client can't send */
 function argumentsOf(line: string): string[] {
   const args = splitInlineArguments(bytesFromText(line))
-  if (args === undefined || args.length === 0) throw new Refusal('BAD_REQUEST', 'that is no command line: its quotes do not match')
-  if (isStreamCommand(args)) throw new Refusal('REFUSED', `${asciiUpper(args[0]!)} answers for ever, so this client could not send anything else; use a terminal`)
+  if (args === undefined || args.length === 0)
+    throw new Refusal('BAD_REQUEST', 'that is no command line: its quotes do not match')
+  if (isStreamCommand(args))
+    throw new Refusal(
+      'REFUSED',
+      `${asciiUpper(args[0]!)} answers for ever, so this client could not send anything else; use a terminal`,
+    )
   return args
 }
 

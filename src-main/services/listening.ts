@@ -29,27 +29,39 @@ function pubSubCalls(grounds: Grounds): Calls<'pubsub'> {
     const group = keyspace?.group ?? reach.keyspace.group
     const known = subscribers.get(connectionId, caller)
     if (known !== undefined && groups.get(known) === group) return known
-    const subscriber = new Subscriber(reach.in({ db: 0, group }), (failure) => log(`a subscription failed: ${String(failure)}`))
+    const subscriber = new Subscriber(reach.in({ db: 0, group }), (failure) =>
+      log(`a subscription failed: ${String(failure)}`),
+    )
     groups.set(subscriber, group)
     return subscribers.set(connectionId, caller, subscriber)
   }
-  const reachOf = ({ connectionId, keyspace }: Where): Reach => connections.get(connectionId).reachOf({ db: 0, group: keyspace?.group })
+  const reachOf = ({ connectionId, keyspace }: Where): Reach =>
+    connections.get(connectionId).reachOf({ db: 0, group: keyspace?.group })
 
   return {
     'pubsub.subscribe': ({ kind, name, ...where }, caller) => {
       // Refuses while no group is chosen.
       reachOf(where)
-      if (!subscriberOf(where, caller).subscribe(kind, bytesFromExact(name))) throw new Refusal('REFUSED', `at most ${MOST_SUBSCRIPTIONS} subscriptions at a time; a pattern covers many channels`)
+      if (!subscriberOf(where, caller).subscribe(kind, bytesFromExact(name)))
+        throw new Refusal(
+          'REFUSED',
+          `at most ${MOST_SUBSCRIPTIONS} subscriptions at a time; a pattern covers many channels`,
+        )
       return null
     },
-    'pubsub.unsubscribe': ({ kind, name, ...where }, caller) => subscriberOf(where, caller).unsubscribe(kind, bytesFromExact(name)) ?? null,
-    'pubsub.read': ({ connectionId, keyspace, ...place }, caller) => subscriberOf({ connectionId, keyspace }, caller).read(place),
+    'pubsub.unsubscribe': ({ kind, name, ...where }, caller) =>
+      subscriberOf(where, caller).unsubscribe(kind, bytesFromExact(name)) ?? null,
+    'pubsub.read': ({ connectionId, keyspace, ...place }, caller) =>
+      subscriberOf({ connectionId, keyspace }, caller).read(place),
     'pubsub.clear': (where, caller) => subscriberOf(where, caller).ring.clear() ?? null,
-    'pubsub.export': async ({ filter, ...where }, caller) => ({ text: await lineCsv(subscriberOf(where, caller).ring.kept, 'message', filter) }),
+    'pubsub.export': async ({ filter, ...where }, caller) => ({
+      text: await lineCsv(subscriberOf(where, caller).ring.kept, 'message', filter),
+    }),
     'pubsub.channels': ({ pattern, ...where }) => activeChannels(reachOf(where), bytesFromExact(pattern)),
     'pubsub.publish': async ({ kind, name, message, ...where }) => {
       const reach = reachOf(where)
-      if (reach.isReadOnly) throw new Refusal('READ_ONLY', 'a message reaches applications, so a read-only connection sends none')
+      if (reach.isReadOnly)
+        throw new Refusal('READ_ONLY', 'a message reaches applications, so a read-only connection sends none')
       const outcome = await publish(reach, kind, bytesFromExact(name), bytesFromExact(message))
       if (typeof outcome === 'string') throw new Refusal('REFUSED', outcome)
       return outcome
@@ -68,7 +80,11 @@ function monitorCalls(grounds: Grounds): Calls<'monitor'> {
       const wanted = new Set(nodeIds)
       const nodes = reach.nodes.filter(({ nodeId }) => wanted.has(nodeId))
       if (nodes.length < wanted.size) throw new Refusal('NOT_FOUND', 'one of the chosen nodes is no longer there')
-      const run = runs.set(connectionId, caller, new MonitorRun(reach.in({ db: (keyspace ?? reach.keyspace).db }), nodes, durationS))
+      const run = runs.set(
+        connectionId,
+        caller,
+        new MonitorRun(reach.in({ db: (keyspace ?? reach.keyspace).db }), nodes, durationS),
+      )
       run.filterBy(filter)
       run.run().catch((failure: unknown) => log(`MONITOR failed: ${String(failure)}`))
       return null

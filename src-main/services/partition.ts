@@ -13,11 +13,18 @@ import type { Connections } from './connections.ts'
 import { readable, refusing } from './refusals.ts'
 
 /** Calls of the partitioning lab. @param keySets the keys that each page has chosen, by session id */
-export function partitionCalls(connections: Connections, keySets: Map<string, KeySet>): CallTable<keyof PartitionAnswers> {
+export function partitionCalls(
+  connections: Connections,
+  keySets: Map<string, KeySet>,
+): CallTable<keyof PartitionAnswers> {
   return {
     'partition.keys': async (source, { sessionId }) => {
       const { keys, isSample } = await keysOf(source, connections)
-      if (keys.length === 0) throw new Refusal('REFUSED', source.from === 'cluster' ? 'this cluster has no keys' : 'there are no keys in this text')
+      if (keys.length === 0)
+        throw new Refusal(
+          'REFUSED',
+          source.from === 'cluster' ? 'this cluster has no keys' : 'there are no keys in this text',
+        )
       keySets.set(sessionId, keySetOf(keys))
       return { keyCount: keySets.get(sessionId)!.keys.length, isSample }
     },
@@ -28,16 +35,33 @@ export function partitionCalls(connections: Connections, keySets: Map<string, Ke
   }
 }
 
-async function keysOf(source: ValidArgument<'partition.keys'>, connections: Connections): Promise<{ readonly keys: readonly Bytes[]; readonly isSample: boolean }> {
+async function keysOf(
+  source: ValidArgument<'partition.keys'>,
+  connections: Connections,
+): Promise<{ readonly keys: readonly Bytes[]; readonly isSample: boolean }> {
   if (source.from === 'example') return { keys: exampleKeys(), isSample: false }
   if (source.from === 'text') {
     const all = readable(() => keysOfList(textOfBrowser(source.text)))
     // Lists are often sorted, so their first keys would be no fair sample.
     const step = Math.max(1, all.length / MOST_KEYS)
-    return { keys: Array.from({ length: Math.min(all.length, MOST_KEYS) }, (_, at) => bytesFromText(all[Math.floor(at * step)]!)), isSample: step > 1 }
+    return {
+      keys: Array.from({ length: Math.min(all.length, MOST_KEYS) }, (_, at) =>
+        bytesFromText(all[Math.floor(at * step)]!),
+      ),
+      isSample: step > 1,
+    }
   }
-  const { watch, access: { path, credentials } } = connections.get(source.connectionId)
+  const {
+    watch,
+    access: { path, credentials },
+  } = connections.get(source.connectionId)
   const { nodes = [], shards = [], kind } = watch.topology ?? {}
-  const primaries = nodes.filter(({ role, nodeId }) => role === 'primary' && (kind !== 'cluster' || shards.some(({ primaryId, slotCount }) => primaryId === nodeId && slotCount > 0)))
-  return refusing(scanKeys(primaries.map(({ host, port, keyCount }) => ({ address: { host, port }, path, credentials, keyCount }))))
+  const primaries = nodes.filter(
+    ({ role, nodeId }) =>
+      role === 'primary' &&
+      (kind !== 'cluster' || shards.some(({ primaryId, slotCount }) => primaryId === nodeId && slotCount > 0)),
+  )
+  return refusing(
+    scanKeys(primaries.map(({ host, port, keyCount }) => ({ address: { host, port }, path, credentials, keyCount }))),
+  )
 }

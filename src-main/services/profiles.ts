@@ -51,7 +51,13 @@ export class Profiles {
   /** A connection that has taken the only group of its sentinels must not take another one the next time. */
   async keepGroup({ profileId, sentinel, host, port }: ConnectionInfo): Promise<void> {
     const saved = profileId === undefined ? undefined : this.#store.get(profileId)
-    if (saved === undefined || saved.sentinelGroup !== undefined || sentinel?.group === undefined || !sameAddress(saved.seeds[0]!, { host, port })) return
+    if (
+      saved === undefined ||
+      saved.sentinelGroup !== undefined ||
+      sentinel?.group === undefined ||
+      !sameAddress(saved.seeds[0]!, { host, port })
+    )
+      return
     this.#store.save({ ...saved, sentinelGroup: sentinel.group }, profileId)
     await this.#changed()
   }
@@ -85,7 +91,12 @@ export class Profiles {
 }
 
 /** Calls about saved connections. */
-export function profileCalls(profiles: Profiles, connections: Connections): CallTable<'profile.list' | 'profile.save' | 'profile.open' | 'profile.remove' | 'profile.export' | 'profile.import'> {
+export function profileCalls(
+  profiles: Profiles,
+  connections: Connections,
+): CallTable<
+  'profile.list' | 'profile.save' | 'profile.open' | 'profile.remove' | 'profile.export' | 'profile.import'
+> {
   return {
     'profile.list': () => profiles.list(),
     'profile.save': (draft) => profiles.save(draft),
@@ -103,4 +114,3 @@ export function profileCalls(profiles: Profiles, connections: Connections): Call
     'profile.import': ({ text }) => profiles.import(text),
   }
 }
-

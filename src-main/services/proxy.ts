@@ -29,7 +29,8 @@ export class Proxies {
 
   async start(start: Start): Promise<ProxyState> {
     const { connectionId, mode, tls } = start
-    if (this.#kept.get(connectionId)?.isRunning === true || this.#starting.has(connectionId)) throw new Refusal('REFUSED', 'this connection has a proxy already')
+    if (this.#kept.get(connectionId)?.isRunning === true || this.#starting.has(connectionId))
+      throw new Refusal('REFUSED', 'this connection has a proxy already')
     this.#starting.add(connectionId)
     const proxy = await this.#open(start).finally(() => this.#starting.delete(connectionId))
     if (!this.#connections.list.some((each) => each.connectionId === connectionId)) proxy.close()
@@ -56,7 +57,16 @@ export class Proxies {
 
   stateOf(connectionId: string): ProxyState | undefined {
     const kept = this.#kept.get(connectionId)
-    return kept && { isRunning: kept.isRunning, mode: kept.start.mode, port: kept.proxy.port, isTls: kept.start.tls !== undefined, nodePorts: kept.proxy.nodePorts, report: kept.proxy.recorder.report }
+    return (
+      kept && {
+        isRunning: kept.isRunning,
+        mode: kept.start.mode,
+        port: kept.proxy.port,
+        isTls: kept.start.tls !== undefined,
+        nodePorts: kept.proxy.nodePorts,
+        report: kept.proxy.recorder.report,
+      }
+    )
   }
 
   #of(connectionId: string): Kept {
@@ -66,11 +76,27 @@ export class Proxies {
   }
 
   async #open({ connectionId, mode, port, lendsLogin, password, tls, maxMemoryMb }: Start): Promise<ClusterProxy> {
-    const { access: { seed, credentials, path }, watch, traceLog } = this.#connections.get(connectionId)
+    const {
+      access: { seed, credentials, path },
+      watch,
+      traceLog,
+    } = this.#connections.get(connectionId)
     const place = { host: '127.0.0.1', port, tls: tls && readable(() => readTlsSettings(tls) as ListenTls) }
     const login = lendsLogin ? ({ kind: 'lent', password } as const) : ({ kind: 'own' } as const)
     const { ClusterProxy } = await import('../proxy/proxy.ts')
-    return refusing(ClusterProxy.start({ seed, credentials, path: path!, mode, place, login, maxMemoryMb, directory: watch, onTrace: (trace) => traceLog.record(trace) }))
+    return refusing(
+      ClusterProxy.start({
+        seed,
+        credentials,
+        path: path!,
+        mode,
+        place,
+        login,
+        maxMemoryMb,
+        directory: watch,
+        onTrace: (trace) => traceLog.record(trace),
+      }),
+    )
   }
 }
 

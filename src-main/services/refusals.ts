@@ -25,25 +25,29 @@ const OF_SANDBOX: Readonly<Record<SandboxRefusalCode, ErrorCode>> = {
   UNSUPPORTED: 'REFUSED',
 }
 
-const FIELDS: Readonly<Partial<Record<SandboxRefusalCode, RefusedField>>> = { NAME_TAKEN: 'name', PORT_IN_USE: 'port', ENGINE_MISSING: 'engine' }
+const FIELDS: Readonly<Partial<Record<SandboxRefusalCode, RefusedField>>> = {
+  NAME_TAKEN: 'name',
+  PORT_IN_USE: 'port',
+  ENGINE_MISSING: 'engine',
+}
 
 const OF_CONNECT: Readonly<Record<ConnectFailureReason, ErrorCode>> = {
-  'unreachable': 'UNREACHABLE',
-  'timeout': 'TIMEOUT',
+  unreachable: 'UNREACHABLE',
+  timeout: 'TIMEOUT',
   'not-a-cluster': 'NOT_A_CLUSTER',
   'not-redis': 'NOT_A_CLUSTER',
   'no-auth': 'NO_AUTH',
   'wrong-password': 'WRONG_PASSWORD',
   'no-permission': 'REFUSED',
-  'lost': 'UNREACHABLE',
-  'refused': 'REFUSED',
-  'tls': 'TLS_FAILED',
-  'tunnel': 'TUNNEL_FAILED',
+  lost: 'UNREACHABLE',
+  refused: 'REFUSED',
+  tls: 'TLS_FAILED',
+  tunnel: 'TUNNEL_FAILED',
   'host-key': 'HOST_KEY',
   'wrong-node': 'WRONG_NODE',
   'wrong-server': 'REFUSED',
   'unproven-server': 'REFUSED',
-  'foreign': 'REFUSED',
+  foreign: 'REFUSED',
 }
 
 const OF_TRIB: Readonly<Record<TribRefusalCode, ErrorCode>> = {
@@ -80,14 +84,20 @@ const OF_TRIB: Readonly<Record<TribRefusalCode, ErrorCode>> = {
  * Awaits `step` and turns the known errors of the modules below into a Refusal. Other errors are thrown unchanged.
  * @param fieldOf the field that caused a refusal of trib
  */
-export async function refusing<T>(step: Promise<T>, fieldOf: (refusal: TribRefusal) => RefusedField | undefined = () => undefined): Promise<T> {
+export async function refusing<T>(
+  step: Promise<T>,
+  fieldOf: (refusal: TribRefusal) => RefusedField | undefined = () => undefined,
+): Promise<T> {
   try {
     return await step
   } catch (failure) {
-    if (failure instanceof SandboxRefusal) throw new Refusal(OF_SANDBOX[failure.code], failure.message, FIELDS[failure.code])
+    if (failure instanceof SandboxRefusal)
+      throw new Refusal(OF_SANDBOX[failure.code], failure.message, FIELDS[failure.code])
     if (failure instanceof ConnectFailure) throw new Refusal(OF_CONNECT[failure.reason], failure.message)
-    if (failure instanceof ProxyRefusal) throw new Refusal('REFUSED', failure.message, failure.reason === 'port-in-use' ? 'port' : undefined)
-    if (failure instanceof MigrationRefusal || failure instanceof DeployRefusal) throw new Refusal('REFUSED', failure.message)
+    if (failure instanceof ProxyRefusal)
+      throw new Refusal('REFUSED', failure.message, failure.reason === 'port-in-use' ? 'port' : undefined)
+    if (failure instanceof MigrationRefusal || failure instanceof DeployRefusal)
+      throw new Refusal('REFUSED', failure.message)
     if (failure instanceof TribRefusal) throw new Refusal(OF_TRIB[failure.code], failure.message, fieldOf(failure))
     throw failure
   }

@@ -6,8 +6,11 @@ import type { CallTable } from './call-table.ts'
 export function reviewCalls(): CallTable<keyof ReviewAnswers> {
   return {
     'deploy.review': async ({ files, isFolder }) => {
-      if (files.reduce((sum, { text }) => sum + text.length, 0) > MOST_REVIEWED.chars) throw new Refusal('BAD_REQUEST', 'these files are too large to be a deployment')
-      return (await import('../deploy/review/review.ts')).reviewFiles(files, { wouldBeOpened: isFolder === true ? isMissedIfAbsent : undefined })
+      if (files.reduce((sum, { text }) => sum + text.length, 0) > MOST_REVIEWED.chars)
+        throw new Refusal('BAD_REQUEST', 'these files are too large to be a deployment')
+      return (await import('../deploy/review/review.ts')).reviewFiles(files, {
+        wouldBeOpened: isFolder === true ? isMissedIfAbsent : undefined,
+      })
     },
   }
 }

@@ -2,7 +2,8 @@
  * Characters that are invisible or change how the text around them is read: C0 except tab and line ends, DEL, C1, bidirectional
  * controls ("Trojan Source", CVE-2021-42574), zero-width characters and tag characters.
  */
-const HIDDEN = /[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u00ad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb]|\udb40[\udc00-\udc7f]/g
+const HIDDEN =
+  /[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u00ad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb]|\udb40[\udc00-\udc7f]/g
 
 /** The same without the two joiners, which are part of Persian words and of emoji. */
 const HIDDEN_IN_PROSE = new RegExp(`(?!\\u200c|\\u200d)(?:${HIDDEN.source})`, 'g')
@@ -27,7 +28,11 @@ function made(value: unknown, hidden: RegExp): unknown {
 
 function safeString(text: string, hidden: RegExp): string {
   const cut = text.length > MOST_CHARS ? `${text.slice(0, MOST_CHARS)}…` : text
-  return cut.replace(hidden, (characters) => [...Array(characters.length).keys()].map((i) => `\\u${characters.charCodeAt(i).toString(16).padStart(4, '0')}`).join(''))
+  return cut.replace(hidden, (characters) =>
+    [...Array(characters.length).keys()]
+      .map((i) => `\\u${characters.charCodeAt(i).toString(16).padStart(4, '0')}`)
+      .join(''),
+  )
 }
 
 /** Returns the same array if none of its items changes. */

@@ -41,13 +41,19 @@ export class Sandboxes {
 
   get list(): SandboxInfo[] {
     const own = [...this.#entries.values()].map(infoOf)
-    const others = otherSandboxes().map(({ info }) => ({ ...info, connectionId: this.#connections.idOfSandbox(info.sandboxId) }))
+    const others = otherSandboxes().map(({ info }) => ({
+      ...info,
+      connectionId: this.#connections.idOfSandbox(info.sandboxId),
+    }))
     return [...own, ...others.filter(({ name }) => !own.some((sandbox) => sandbox.name === name))]
   }
 
   /** Those that this app runs. */
   get own(): { readonly name: string; readonly keepsData: boolean }[] {
-    return [...this.#entries.values()].map(({ sandbox }) => ({ name: sandbox.snapshot.name, keepsData: sandbox.keepsData }))
+    return [...this.#entries.values()].map(({ sandbox }) => ({
+      name: sandbox.snapshot.name,
+      keepsData: sandbox.keepsData,
+    }))
   }
 
   onChange(listener: () => void): void {
@@ -61,7 +67,11 @@ export class Sandboxes {
 
   /** @param seedOf the node through whose eyes the page sees the cluster */
   async start(options: SandboxOptions, seedOf = firstPrimary): Promise<SandboxInfo> {
-    const sandbox = new Sandbox({ ...options, onChange: () => this.#follow(entry), onProgress: (progress) => this.#emit('sandbox.progress', progress) })
+    const sandbox = new Sandbox({
+      ...options,
+      onChange: () => this.#follow(entry),
+      onProgress: (progress) => this.#emit('sandbox.progress', progress),
+    })
     const entry: Entry = { sandbox, connectionId: undefined }
     this.#entries.set(sandbox.sandboxId, entry)
     await refusing(sandbox.start())
@@ -95,22 +105,31 @@ export class Sandboxes {
   async grow({ sandboxId, count }: ValidArgument<'sandbox.grow'>): Promise<readonly NodeAddress[]> {
     const entry = this.#entries.get(sandboxId)
     const { name, nodes } = entry?.sandbox.snapshot ?? otherOf(sandboxId).info
-    const waiting = nodes.filter(({ membership, status }) => membership === 'waiting' && status === 'running').slice(0, count).map(({ host, port }) => ({ host, port }))
+    const waiting = nodes
+      .filter(({ membership, status }) => membership === 'waiting' && status === 'running')
+      .slice(0, count)
+      .map(({ host, port }) => ({ host, port }))
     const missing = count - waiting.length
     if (missing === 0) return waiting
-    const started = await refusing(entry?.sandbox.addNodes(missing) ?? controlSandbox(name, { verb: 'add-nodes', count: missing }))
+    const started = await refusing(
+      entry?.sandbox.addNodes(missing) ?? controlSandbox(name, { verb: 'add-nodes', count: missing }),
+    )
     this.#look()
     return [...waiting, ...started]
   }
 
   async actOnNode({ sandboxId, port, action }: ValidArgument<'sandbox.node'>): Promise<void> {
     const sandbox = this.find(sandboxId)
-    await refusing<unknown>(sandbox?.[action](port) ?? controlSandbox(otherOf(sandboxId).info.name, { verb: action, node: String(port) }))
+    await refusing<unknown>(
+      sandbox?.[action](port) ?? controlSandbox(otherOf(sandboxId).info.name, { verb: action, node: String(port) }),
+    )
     this.#look()
   }
 
   async inject({ sandboxId, fault }: ValidArgument<'sandbox.fault'>): Promise<void> {
-    await refusing<unknown>(this.find(sandboxId)?.inject(fault) ?? controlSandbox(otherOf(sandboxId).info.name, { verb: 'fault', fault }))
+    await refusing<unknown>(
+      this.find(sandboxId)?.inject(fault) ?? controlSandbox(otherOf(sandboxId).info.name, { verb: 'fault', fault }),
+    )
     this.#look()
   }
 
@@ -132,13 +151,25 @@ export class Sandboxes {
     await sandbox.stop()
   }
 
-  async #connectTo({ name, nodes, sandboxId }: SandboxInfo, seedOf = firstPrimary): Promise<ConnectionInfo | undefined> {
+  async #connectTo(
+    { name, nodes, sandboxId }: SandboxInfo,
+    seedOf = firstPrimary,
+  ): Promise<ConnectionInfo | undefined> {
     const seed = seedOf(nodes)
     if (seed === undefined) return undefined
     const path = this.find(sandboxId)?.folder ?? listSandboxes().find((listing) => listing.name === name)?.path
     const access = path === undefined ? OPEN_ACCESS : accessIn(path)
     const { username, password } = ownCredentials(access)
-    const profile = { name, username, tls: access.tls ? tlsFilesIn(path!) : undefined, seeds: [{ host: seed.host, port: seed.port }], environment: 'none', readOnly: false, trustsAnnounced: false, natMap: [] } as const
+    const profile = {
+      name,
+      username,
+      tls: access.tls ? tlsFilesIn(path!) : undefined,
+      seeds: [{ host: seed.host, port: seed.port }],
+      environment: 'none',
+      readOnly: false,
+      trustsAnnounced: false,
+      natMap: [],
+    } as const
     return refusing(this.#connections.open({ profile, secrets: { password }, sandboxId }))
   }
 
@@ -155,7 +186,8 @@ export class Sandboxes {
   #look(): void {
     const running = new Set(this.list.filter(({ status }) => status === 'ready').map(({ sandboxId }) => sandboxId))
     for (const { connectionId, sandboxId } of this.#connections.list) {
-      if (sandboxId !== undefined && !this.#entries.has(sandboxId) && !running.has(sandboxId)) void this.#connections.close(connectionId)
+      if (sandboxId !== undefined && !this.#entries.has(sandboxId) && !running.has(sandboxId))
+        void this.#connections.close(connectionId)
     }
     if (JSON.stringify(this.list) !== this.#told) this.#changed()
   }
@@ -169,7 +201,19 @@ export class Sandboxes {
 }
 
 /** Calls about sandboxes. */
-export function sandboxCalls(sandboxes: Sandboxes): CallTable<'sandbox.list' | 'sandbox.up' | 'sandbox.stop' | 'sandbox.again' | 'sandbox.connect' | 'sandbox.remove' | 'sandbox.grow' | 'sandbox.node' | 'sandbox.fault'> {
+export function sandboxCalls(
+  sandboxes: Sandboxes,
+): CallTable<
+  | 'sandbox.list'
+  | 'sandbox.up'
+  | 'sandbox.stop'
+  | 'sandbox.again'
+  | 'sandbox.connect'
+  | 'sandbox.remove'
+  | 'sandbox.grow'
+  | 'sandbox.node'
+  | 'sandbox.fault'
+> {
   return {
     'sandbox.list': () => sandboxes.list,
     'sandbox.up': (options) => sandboxes.start(options),

@@ -29,6 +29,9 @@ function answerFor(key: string, watch: TopologyWatch | undefined): KeySlotAnswer
 }
 
 /** Converts the tag's byte offsets into offsets in the typed text. */
-function tagInTyped({ start, end, text }: NonNullable<KeySlotFacts['tag']>, typed: string): NonNullable<KeySlotAnswer['tag']> {
+function tagInTyped(
+  { start, end, text }: NonNullable<KeySlotFacts['tag']>,
+  typed: string,
+): NonNullable<KeySlotAnswer['tag']> {
   return { start: offsetInTyped(typed, start), end: offsetInTyped(typed, end), text }
 }

@@ -6,7 +6,8 @@ const KEYS_SHOWN = 20
 
 /** 简体中文：终端除 redis-cli 原有输出以外的提示语。 */
 export const CHINESE: TerminalWords = {
-  sendToSeveral: (command, nodeCount, db) => `${command} 可能会改变${nodeCount === 1 ? '这个节点' : `这 ${nodeCount} 个节点`}${db === 0 ? '' : `的数据库 ${db}`}。要发送吗？(y/N) `,
+  sendToSeveral: (command, nodeCount, db) =>
+    `${command} 可能会改变${nodeCount === 1 ? '这个节点' : `这 ${nodeCount} 个节点`}${db === 0 ? '' : `的数据库 ${db}`}。要发送吗？(y/N) `,
   crossSlot: (keys) => [
     ...keys.slice(0, KEYS_SHOWN).map((key) => `${argumentText(key)} 在槽 ${keySlot(key)}`),
     ...(keys.length > KEYS_SHOWN ? [`……还有 ${keys.length - KEYS_SHOWN} 个键`] : []),

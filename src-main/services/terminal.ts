@@ -60,8 +60,12 @@ export class Terminals {
   }
 
   /** @returns the new terminal's id */
-  async open({ connectionId, node, db, follows, columns = DEFAULT_COLUMNS, language }: ValidArgument<'terminal.open'>, { sessionId, emit }: CallerScope): Promise<string> {
-    if (this.#entries.size >= MAX_TERMINALS) throw new Refusal('REFUSED', `${MAX_TERMINALS} terminals are open already; close one first`)
+  async open(
+    { connectionId, node, db, follows, columns = DEFAULT_COLUMNS, language }: ValidArgument<'terminal.open'>,
+    { sessionId, emit }: CallerScope,
+  ): Promise<string> {
+    if (this.#entries.size >= MAX_TERMINALS)
+      throw new Refusal('REFUSED', `${MAX_TERMINALS} terminals are open already; close one first`)
     const connection = this.#connections.get(connectionId)
     const link = await refusing(Promise.resolve().then(() => linkOf(connection, node, follows, language)))
     const terminalId = randomUUID()
@@ -115,24 +119,31 @@ export class Terminals {
   #tribFor(connectionId: string, sessionId: string): TribRunner | undefined {
     const run = this.#means?.trib(this.#connections.get(connectionId).access)
     const expectChange = (): void => this.#connections.expectChange(connectionId)
-    return run && (async (args, dialog) => {
-      const change = { sessionId, connectionId, kind: args[0] ?? '' }
-      if (!HARMLESS.has(args[0])) this.#changes.add(change)
-      expectChange()
-      try {
-        await run(args, { ...dialog, progress: (progress) => {
-          expectChange()
-          dialog.progress(progress)
-        } })
-      } finally {
-        this.#changes.delete(change)
-      }
-      expectChange()
-    })
+    return (
+      run &&
+      (async (args, dialog) => {
+        const change = { sessionId, connectionId, kind: args[0] ?? '' }
+        if (!HARMLESS.has(args[0])) this.#changes.add(change)
+        expectChange()
+        try {
+          await run(args, {
+            ...dialog,
+            progress: (progress) => {
+              expectChange()
+              dialog.progress(progress)
+            },
+          })
+        } finally {
+          this.#changes.delete(change)
+        }
+        expectChange()
+      })
+    )
   }
 }
 
-type TerminalCall = 'terminal.open' | 'terminal.input' | 'terminal.resize' | 'terminal.close' | 'terminal.prefer' | 'terminal.stop'
+type TerminalCall =
+  'terminal.open' | 'terminal.input' | 'terminal.resize' | 'terminal.close' | 'terminal.prefer' | 'terminal.stop'
 
 /** Calls about terminals. */
 export function terminalCalls(terminals: Terminals): CallTable<TerminalCall> {
@@ -164,7 +175,12 @@ export function terminalCalls(terminals: Terminals): CallTable<TerminalCall> {
 }
 
 /** A link to one node, or to the primary that sentinels name. A terminal on a sentinel's connection follows the primary of its group; without a group it talks to the sentinel. */
-function linkOf(connection: ConnectionEntry, node: NodeAddress | undefined, follows: string | undefined, language: Language): TerminalLink {
+function linkOf(
+  connection: ConnectionEntry,
+  node: NodeAddress | undefined,
+  follows: string | undefined,
+  language: Language,
+): TerminalLink {
   const finder = node === undefined ? connection.newPrimaryFinder(follows) : undefined
   const link = new ClusterLink({ client: connection.newClient(node, finder !== undefined), words: wordsOf(language) })
   return finder === undefined ? link : new SentinelLink(link, finder)

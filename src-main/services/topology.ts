@@ -3,7 +3,9 @@ import type { CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'
 
 /** Calls about the topology of a cluster, what each node believes of it, and its history. */
-export function topologyCalls(connections: Connections): CallTable<'topology.get' | 'topology.views' | 'topology.history' | 'topology.at'> {
+export function topologyCalls(
+  connections: Connections,
+): CallTable<'topology.get' | 'topology.views' | 'topology.history' | 'topology.at'> {
   return {
     'topology.get': ({ connectionId }) => {
       const { topology } = connections.get(connectionId).watch

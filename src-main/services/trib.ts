@@ -11,14 +11,26 @@ export function tribCalls(connections: Connections): CallTable<'trib.check'> {
   return {
     'trib.check': async ({ connectionId }) => {
       const lines: string[] = []
-      const { findings } = await refusing(checkCluster({ ...connections.get(connectionId).access, onEvent: (event) => void lines.push(...linesOf(event)) }))
-      return { lines, findings: findings.map(({ code, sentence, details }) => ({ code, sentence, details })), ...(await lookForLost(connectionId, connections)) }
+      const { findings } = await refusing(
+        checkCluster({
+          ...connections.get(connectionId).access,
+          onEvent: (event) => void lines.push(...linesOf(event)),
+        }),
+      )
+      return {
+        lines,
+        findings: findings.map(({ code, sentence, details }) => ({ code, sentence, details })),
+        ...(await lookForLost(connectionId, connections)),
+      }
     },
   }
 }
 
 /** Nodes in trouble may now run at other addresses. Only addresses that the user has named are asked, on this or another connection. */
-async function lookForLost(connectionId: string, connections: Connections): Promise<Pick<TribReport, 'moved' | 'astray'>> {
+async function lookForLost(
+  connectionId: string,
+  connections: Connections,
+): Promise<Pick<TribReport, 'moved' | 'astray'>> {
   const nodes = connections.get(connectionId).watch.topology?.nodes ?? []
   const lost = nodes.filter(({ health }) => health === 'fail' || health === 'pfail' || health === 'unreachable')
   if (lost.length === 0) return { moved: [], astray: [] }

@@ -22,19 +22,25 @@ interface KeyAddress {
 export function valueCalls({ connections }: Grounds): CallTable<keyof ValueAnswers> {
   const formatter = new Formatter()
 
-  async function withKey<T>({ connectionId, keyspace, key }: KeyAddress, work: (line: KeyLine) => Promise<T>): Promise<T> {
+  async function withKey<T>(
+    { connectionId, keyspace, key }: KeyAddress,
+    work: (line: KeyLine) => Promise<T>,
+  ): Promise<T> {
     try {
       return await work(new KeyLine(connections.get(connectionId).reachOf(keyspace), bytesFromExact(key)))
     } catch (failure) {
       // The page takes UNREACHABLE and TIMEOUT to mean that its own call was lost, so that an edit may have run.
-      throw failure instanceof ValueRefusal || failure instanceof ConnectFailure ? new Refusal('REFUSED', failure.message) : failure
+      throw failure instanceof ValueRefusal || failure instanceof ConnectFailure
+        ? new Refusal('REFUSED', failure.message)
+        : failure
     }
   }
 
   return {
     'values.head': (arg) => withKey(arg, readHead),
     'values.members': (arg) => withKey(arg, (line) => readMembers(line, arg)),
-    'values.open': (arg) => withKey(arg, (line) => openValue(line, formatter, arg.place, arg.format ?? 'auto', arg.part ?? 0)),
+    'values.open': (arg) =>
+      withKey(arg, (line) => openValue(line, formatter, arg.place, arg.format ?? 'auto', arg.part ?? 0)),
     'values.piece': (arg) => withKey(arg, (line) => readPiece(line, arg.place, arg.startByte)),
     'values.groups': (arg) => withKey(arg, readGroups),
     'values.group': (arg) => withKey(arg, (line) => readGroup(line, arg.group, arg.cursor)),

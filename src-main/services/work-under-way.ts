@@ -21,14 +21,25 @@ interface Parts {
 /** What the end of the app would stop or interrupt. */
 export function workUnderWay({ connections, sandboxes, terminals, changes, bulk }: Parts): WorkUnderWay {
   const jobs = bulk.running.map((job) => ({ ...named(job, connections), isBulk: true }))
-  return { sandboxes: sandboxes.own, changes: [...[...changes.running, ...terminals.changes].map((change) => named(change, connections)), ...jobs] }
+  return {
+    sandboxes: sandboxes.own,
+    changes: [...[...changes.running, ...terminals.changes].map((change) => named(change, connections)), ...jobs],
+  }
 }
 
 /** What the end of one page would interrupt: its terminals go with it. */
-export function changesOfPage(sessionId: string, { connections, terminals }: Pick<Parts, 'connections' | 'terminals'>): ChangeUnderWay[] {
-  return terminals.changes.filter((change) => change.sessionId === sessionId).map((change) => named(change, connections))
+export function changesOfPage(
+  sessionId: string,
+  { connections, terminals }: Pick<Parts, 'connections' | 'terminals'>,
+): ChangeUnderWay[] {
+  return terminals.changes
+    .filter((change) => change.sessionId === sessionId)
+    .map((change) => named(change, connections))
 }
 
-function named({ connectionId, kind }: { readonly connectionId: string; readonly kind: string }, connections: Connections): ChangeUnderWay {
+function named(
+  { connectionId, kind }: { readonly connectionId: string; readonly kind: string },
+  connections: Connections,
+): ChangeUnderWay {
   return { cluster: connections.list.find((one) => one.connectionId === connectionId)?.name ?? '', kind }
 }

@@ -17,7 +17,16 @@ export const REPLACED_WITHIN_TIMEOUTS = 40
 
 export function largeSchedule({ seed, nodes, nodeTimeoutMs }: LargeCluster): Schedule {
   const base = drawSchedule({ seed, nodes: 6, weather: 'calm' })
-  return { ...base, nodes, primaries: Math.floor(nodes / 2), nodeTimeoutMs, clients: 0, baseDelayMs: 1, jitterMs: 2, faults: [] }
+  return {
+    ...base,
+    nodes,
+    primaries: Math.floor(nodes / 2),
+    nodeTimeoutMs,
+    clients: 0,
+    baseDelayMs: 1,
+    jitterMs: 2,
+    faults: [],
+  }
 }
 
 /** Takes the power from the first `kill` primaries. Answers whether every living node saw each of them replaced in time. */
@@ -25,7 +34,10 @@ export function losePrimaries(world: World, kill: number): boolean {
   const victims = world.nodes.slice(0, kill)
   const living = world.nodes.slice(kill)
   for (const node of victims) node.losePower()
-  return world.runUntil(() => living.every((node) => node.core.state === 'ok' && sawReplaced(node, victims)), REPLACED_WITHIN_TIMEOUTS * world.schedule.nodeTimeoutMs)
+  return world.runUntil(
+    () => living.every((node) => node.core.state === 'ok' && sawReplaced(node, victims)),
+    REPLACED_WITHIN_TIMEOUTS * world.schedule.nodeTimeoutMs,
+  )
 }
 
 function sawReplaced(node: SimNode, victims: readonly SimNode[]): boolean {

@@ -22,7 +22,14 @@ export class Ledger {
   acked = 0
 
   call(slot: number, key: string, nowMs: number): Write {
-    const write: Write = { id: this.writes.length, slot, key, calledMs: nowMs, execution: undefined, ackedMs: undefined }
+    const write: Write = {
+      id: this.writes.length,
+      slot,
+      key,
+      calledMs: nowMs,
+      execution: undefined,
+      ackedMs: undefined,
+    }
     this.writes.push(write)
     return write
   }

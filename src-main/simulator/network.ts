@@ -159,7 +159,10 @@ export class Network {
   }
 
   #schedule(from: End, parcel: Parcel): void {
-    from.readyMs = Math.max(from.readyMs, this.#timeline.nowMs + this.#paths.delayMs(from.host.index, from.peer.host.index))
+    from.readyMs = Math.max(
+      from.readyMs,
+      this.#timeline.nowMs + this.#paths.delayMs(from.host.index, from.peer.host.index),
+    )
     this.#timeline.at(from.readyMs, () => this.#arrive(from, parcel))
   }
 
@@ -275,7 +278,8 @@ function routeOf(end: End): string {
 
 /** Whole messages are handed on as they come; only what is cut in two needs to be put together. */
 function push(end: End, bytes: Bytes, isWhole: boolean): void {
-  const deliver = (message: Bytes): void => end.host.deliver(end.life, { kind: 'packet', linkId: end.linkId, bytes: message })
+  const deliver = (message: Bytes): void =>
+    end.host.deliver(end.life, { kind: 'packet', linkId: end.linkId, bytes: message })
   if (isWhole && !end.framer) return deliver(bytes)
   end.framer ??= new MessageFramer()
   const refusal = end.framer.push(bytes, deliver)

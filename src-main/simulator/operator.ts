@@ -36,7 +36,8 @@ export class Reshard {
     this.#world.observers.migrating(this.#slot)
     if (!this.#target.admin({ kind: 'set-slot-importing', slot: this.#slot, nodeId: sourceId }).ok) return
     this.#then(() => {
-      if (this.#source.admin({ kind: 'set-slot-migrating', slot: this.#slot, nodeId: targetId }).ok) this.#then(() => this.#moveKey())
+      if (this.#source.admin({ kind: 'set-slot-migrating', slot: this.#slot, nodeId: targetId }).ok)
+        this.#then(() => this.#moveKey())
     })
   }
 
@@ -94,7 +95,9 @@ function moveValue(world: World, source: SimNode, target: SimNode, slot: number,
 
 /** Whether any reachable node thinks a slot is on the move. */
 export function anyOpenSlot(nodes: readonly SimNode[]): boolean {
-  return nodes.some((node) => node.running && (node.core.view.migratingTo.size > 0 || node.core.view.importingFrom.size > 0))
+  return nodes.some(
+    (node) => node.running && (node.core.view.migratingTo.size > 0 || node.core.view.importingFrom.size > 0),
+  )
 }
 
 /** Closes every open slot in favour of its newest claimant, to which keys left elsewhere are carried first. */

@@ -138,7 +138,8 @@ export class ReplicaRole<Node extends Machine<Node>> {
       const node = this.#node
       if (!node.running || node.life !== life) return
       const held = this.#now < node.writesHeldUntilMs
-      if (!node.paused && this.following === undefined && this.#followers.size > 0 && !held) this.produce({ kind: 'ping' })
+      if (!node.paused && this.following === undefined && this.#followers.size > 0 && !held)
+        this.produce({ kind: 'ping' })
       this.#pingLoop(life)
     })
   }

@@ -36,7 +36,8 @@ export class SimDisk {
   losePower(aftermath: Aftermath, cutAt: (sizeBytes: number) => number): void {
     if (!this.unsynced) return
     if (aftermath === 'old') this.#cached = this.#durable
-    if (aftermath === 'torn' && this.#cached !== undefined) this.#cached = this.#cached.slice(0, cutAt(this.#cached.length))
+    if (aftermath === 'torn' && this.#cached !== undefined)
+      this.#cached = this.#cached.slice(0, cutAt(this.#cached.length))
     this.#durable = this.#cached
   }
 

@@ -76,7 +76,8 @@ export class Store {
 
   /** Whether a replica at (replId, offset) can go on from the backlog (PSYNC). */
   canContinue(replId: string, offset: number): boolean {
-    const known = replId === this.replId ? offset <= this.offset : replId === this.#previousReplId && offset <= this.#previousUpTo
+    const known =
+      replId === this.replId ? offset <= this.offset : replId === this.#previousReplId && offset <= this.#previousUpTo
     return known && offset >= this.offset - this.#backlog.length
   }
 
@@ -93,7 +94,8 @@ export class Store {
   /** Throws everything away for a copy of the primary (full synchronization). */
   copyFrom(primary: Store): void {
     this.slots.clear()
-    for (const [slot, keys] of primary.slots) this.slots.set(slot, new Map([...keys].map(([key, ids]) => [key, [...ids]])))
+    for (const [slot, keys] of primary.slots)
+      this.slots.set(slot, new Map([...keys].map(([key, ids]) => [key, [...ids]])))
     this.replId = primary.replId
     this.offset = primary.offset
     this.#previousReplId = ''
@@ -122,7 +124,10 @@ export class Store {
     for (const { atMs, slot, key, id } of this.#recent) {
       const ids = this.slots.get(slot)?.get(key)
       if (atMs < nowMs - FSYNC_PERIOD_MS || !ids) continue
-      this.#keys(slot).set(key, ids.filter((kept) => kept !== id))
+      this.#keys(slot).set(
+        key,
+        ids.filter((kept) => kept !== id),
+      )
       lost.push(id)
     }
     this.#recent.length = 0

@@ -132,9 +132,11 @@ export class World {
       node.admin({ kind: 'add-slots', slots: Array.from({ length: end - start + 1 }, (_, at) => start + at) })
     }
     for (const node of nodes) node.admin({ kind: 'set-config-epoch', epoch: BigInt(node.index + 1) })
-    for (const node of nodes.slice(1)) node.admin({ kind: 'meet', ip: this.node(0).ip, port: CLIENT_PORT, busPort: BUS_PORT })
+    for (const node of nodes.slice(1))
+      node.admin({ kind: 'meet', ip: this.node(0).ip, port: CLIENT_PORT, busPort: BUS_PORT })
     if (!this.#untilConnected()) return this.#unformed('meet')
-    for (const node of nodes.slice(schedule.primaries)) node.admin({ kind: 'replicate', nodeId: this.node(node.index % schedule.primaries).core.myself.id })
+    for (const node of nodes.slice(schedule.primaries))
+      node.admin({ kind: 'replicate', nodeId: this.node(node.index % schedule.primaries).core.myself.id })
     this.#startClientsWhenReady()
   }
 
@@ -173,12 +175,17 @@ export class World {
   }
 
   #untilConnected(): boolean {
-    return this.runUntil(() => this.nodes.every((node) => this.knows(node) === this.nodes.length), FORMATION_LIMIT_MS + this.network.connectingSpreadMs)
+    return this.runUntil(
+      () => this.nodes.every((node) => this.knows(node) === this.nodes.length),
+      FORMATION_LIMIT_MS + this.network.connectingSpreadMs,
+    )
   }
 
   #startClientsWhenReady(): void {
-    if (!this.runUntil(() => this.nodes.every((node) => this.#ready(node)), FORMATION_LIMIT_MS)) return this.#unformed('become ready')
-    for (let client = 0; client < this.schedule.clients; client++) new Client(this, this.random.fork(`client ${client}`)).start()
+    if (!this.runUntil(() => this.nodes.every((node) => this.#ready(node)), FORMATION_LIMIT_MS))
+      return this.#unformed('become ready')
+    for (let client = 0; client < this.schedule.clients; client++)
+      new Client(this, this.random.fork(`client ${client}`)).start()
     this.writing = true
   }
 

@@ -78,8 +78,10 @@ export class ClusterLink implements TerminalLink {
   async sendMany(requests: readonly Request[]): Promise<boolean> {
     if (this.options.onTrace !== undefined || !this.isOpen) return false
     const { host } = this.client
-    if (this.slotsReply === undefined) host.slots.load((this.slotsReply = await this.ask(['CLUSTER', 'SLOTS'])), this.address.host)
-    if (this.slotsReply.type === 'error') return this.slotsReply.message.includes('cluster support disabled') && this.line.sendMany(requests)
+    if (this.slotsReply === undefined)
+      host.slots.load((this.slotsReply = await this.ask(['CLUSTER', 'SLOTS'])), this.address.host)
+    if (this.slotsReply.type === 'error')
+      return this.slotsReply.message.includes('cluster support disabled') && this.line.sendMany(requests)
     // Until the first redirect, the current node may go by another name than the cluster has for it.
     if (!host.slots.nodes().some((node) => sameAddress(node, this.address))) return false
     const pipeline = new SlotPipeline(host, { seed: this.address, patienceMs: 0 })
@@ -97,7 +99,11 @@ export class ClusterLink implements TerminalLink {
   }
 
   /** Goes back to the old node if a redirect leads to a node that fails. The next commands must not go there too. */
-  private async sendFrom(start: NodeAddress, args: readonly Bytes[], onRedirect: (redirect: FollowedRedirect) => void): Promise<TracedReply> {
+  private async sendFrom(
+    start: NodeAddress,
+    args: readonly Bytes[],
+    onRedirect: (redirect: FollowedRedirect) => void,
+  ): Promise<TracedReply> {
     try {
       return await this.client.sendTraced(args, { onRedirect })
     } catch (error) {
@@ -117,7 +123,11 @@ export class ClusterLink implements TerminalLink {
     return reply
   }
 
-  async stream(args: readonly Bytes[], onReply: (reply: RespValue) => boolean, onLost: (detail: string) => void): Promise<void> {
+  async stream(
+    args: readonly Bytes[],
+    onReply: (reply: RespValue) => boolean,
+    onLost: (detail: string) => void,
+  ): Promise<void> {
     streamOver(await this.client.currentConnection(), args, onReply, onLost)
   }
 

@@ -53,9 +53,18 @@ export class CommandBatch {
   take(line: LineCommand): boolean {
     if (line.kind === 'connect') this.isOff = true
     if (line.kind !== 'command' || this.isOff) return false
-    const { table, conversation: { state } } = this
+    const {
+      table,
+      conversation: { state },
+    } = this
     const { args } = line
-    const fits = table !== undefined && line.repeat === 1 && !state.meansTransaction && state.target === 'node' && state.format.mode !== 'table' && isPlain(args, table)
+    const fits =
+      table !== undefined &&
+      line.repeat === 1 &&
+      !state.meansTransaction &&
+      state.target === 'node' &&
+      state.format.mode !== 'table' &&
+      isPlain(args, table)
     const slot = fits ? slotOfKeys(table.keysOf(args) ?? []) : undefined
     if (typeof slot === 'number') this.requests.push({ commands: [args], slot, mayBundle: true })
     else if (asciiLower(args[0]) === 'auth') this.table = undefined
@@ -65,14 +74,24 @@ export class CommandBatch {
 
   async flush(): Promise<void> {
     const all = this.requests.splice(0)
-    for (let at = 0; at < all.length; ) {
+    for (let at = 0; at < all.length;) {
       const requests = all.slice(at, at + this.size)
       const from = this.link.address
       const { db, wantedDb, isLoginLost, isSelectLost } = this.conversation.state
       // A read-only connection checks each command by itself.
-      if (requests.length > 1 && this.link.access.path?.guard?.isOn !== true && db === wantedDb && !isLoginLost && !isSelectLost && (await this.link.sendMany!(requests).catch(leaveToNextCommand)) === true) {
+      if (
+        requests.length > 1 &&
+        this.link.access.path?.guard?.isOn !== true &&
+        db === wantedDb &&
+        !isLoginLost &&
+        !isSelectLost &&
+        (await this.link.sendMany!(requests).catch(leaveToNextCommand)) === true
+      ) {
         const replyBytes = await this.show(requests, from)
-        this.size = Math.max(2, Math.min(MOST_BATCH, this.size * 4, Math.floor((WANTED_REPLY_BYTES * requests.length) / (replyBytes + 1))))
+        this.size = Math.max(
+          2,
+          Math.min(MOST_BATCH, this.size * 4, Math.floor((WANTED_REPLY_BYTES * requests.length) / (replyBytes + 1))),
+        )
         at += requests.length
       } else await this.conversation.issue(all[at++]!.commands[0]!)
     }
@@ -89,7 +108,8 @@ export class CommandBatch {
       }
       const { node, replies } = outcome!
       const reply = replies[0]!
-      if (!sameAddress(node, current) && !(reply.type === 'error' && BEFORE_REDIRECT.test(reply.message))) this.unprinted += redirectLine({ slot, to: (current = node) })
+      if (!sameAddress(node, current) && !(reply.type === 'error' && BEFORE_REDIRECT.test(reply.message)))
+        this.unprinted += redirectLine({ slot, to: (current = node) })
       if (reply.type !== 'error') this.unprinted += formatReply(reply, this.conversation.format)
       if (reply.type === 'error' || this.unprinted.length > PRINT_BYTES) sizeBytes += this.print()
       if (reply.type === 'error') await this.conversation.show(commands[0]!, reply)
@@ -102,7 +122,9 @@ export class CommandBatch {
   private tellFailure(args: readonly Bytes[], wasSent: boolean, failure: ConnectFailure): void {
     this.print()
     this.conversation.hasLostTheWay = true
-    this.screen.problem(`${connectFailureLine(failure)} (${wasSent ? 'may have run' : 'not sent'}: ${bytesFromText(commandText(args))})\n`)
+    this.screen.problem(
+      `${connectFailureLine(failure)} (${wasSent ? 'may have run' : 'not sent'}: ${bytesFromText(commandText(args))})\n`,
+    )
   }
 
   private print(): number {

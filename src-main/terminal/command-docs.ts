@@ -34,7 +34,14 @@ export function docsFromCommandDocs(reply: RespValue | undefined): CommandDocs |
  * (redis-cli.c, cliOldIntegrateHelp).
  */
 export function fallbackDocs(commandReply?: RespValue): CommandDocs {
-  const commands = fallbackRows().map(([name, group, params, summary]): CommandDoc => ({ words: name.split(' '), name, params, summary, since: undefined, group }))
+  const commands = fallbackRows().map(([name, group, params, summary]): CommandDoc => ({
+    words: name.split(' '),
+    name,
+    params,
+    summary,
+    since: undefined,
+    group,
+  }))
   const known = new Set(commands.map((doc) => doc.words[0]!))
   for (const row of replyItems(commandReply) ?? []) {
     const doc = docFromCommandRow(row)
@@ -47,7 +54,7 @@ function collect(commands: readonly CommandDoc[]): CommandDocs {
   const byName = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
   return {
     commands: commands.toSorted((a, b) => byName(a.name, b.name)),
-    groups: [...new Set(commands.map((doc) => doc.group))].sort(byName)
+    groups: [...new Set(commands.map((doc) => doc.group))].sort(byName),
   }
 }
 
@@ -60,10 +67,13 @@ function docsOf(command: string, subcommand: readonly string[], specs: RespValue
     params: joined(replyItems(fields.get('arguments')), ' '),
     summary: replyBytes(fields.get('summary')) ?? '',
     since: replyBytes(fields.get('since')),
-    group: replyBytes(fields.get('group')) ?? 'generic'
+    group: replyBytes(fields.get('group')) ?? 'generic',
   }
   const subcommands = [...(pairs(fields.get('subcommands')) ?? [])]
-  return [doc, ...subcommands.flatMap(([name, sub]) => docsOf(command, [asciiUpper(name.slice(name.indexOf('|') + 1))], sub))]
+  return [
+    doc,
+    ...subcommands.flatMap(([name, sub]) => docsOf(command, [asciiUpper(name.slice(name.indexOf('|') + 1))], sub)),
+  ]
 }
 
 function docFromCommandRow(row: RespValue): CommandDoc | undefined {
@@ -75,7 +85,14 @@ function docFromCommandRow(row: RespValue): CommandDoc | undefined {
   const argumentCount = Math.abs(arity) - 1
   const params = Array.from({ length: argumentCount }, (_, index): string => (index === 0 && hasKey ? 'key' : 'arg'))
   if (arity < 0) params.push('...options...')
-  return { words: [name], name, params: params.join(' '), summary: 'Help not available', since: undefined, group: 'generic' }
+  return {
+    words: [name],
+    name,
+    params: params.join(' '),
+    summary: 'Help not available',
+    since: undefined,
+    group: 'generic',
+  }
 }
 
 /** One argument of COMMAND DOCS as text, with redis-cli's punctuation (redis-cli.c 7.0, cliAddArgument). */
@@ -94,10 +111,14 @@ function argumentText(argument: RespValue): string {
 
 function valueText(type: string | undefined, fields: ReadonlyMap<string, RespValue>): string {
   switch (type) {
-    case 'pure-token': return ''
-    case 'oneof': return joined(replyItems(fields.get('arguments')), '|')
-    case 'block': return joined(replyItems(fields.get('arguments')), ' ')
-    default: return orEmptyQuotes(replyBytes(fields.get('name')) ?? '')
+    case 'pure-token':
+      return ''
+    case 'oneof':
+      return joined(replyItems(fields.get('arguments')), '|')
+    case 'block':
+      return joined(replyItems(fields.get('arguments')), ' ')
+    default:
+      return orEmptyQuotes(replyBytes(fields.get('name')) ?? '')
   }
 }
 

@@ -6,10 +6,18 @@ export function connectFailureLine(error: unknown): string {
   const { host, port } = error.address
   if (error.detail.startsWith('TLS: ')) return `Could not connect to Redis at ${host}:${port}: ${error.detail}`
   switch (error.reason) {
-    case 'lost': return `Error: ${error.detail}`
-    case 'not-redis': return `Error: Protocol error, ${error.detail}`
-    case 'no-auth': case 'wrong-password': return `AUTH failed: ${error.detail}`
-    case 'refused': case 'no-permission': case 'not-a-cluster': return `Error: ${error.detail}`
-    default: return `Could not connect to Redis at ${host.startsWith('/') ? host : `${host}:${port}`}: ${error.detail}`
+    case 'lost':
+      return `Error: ${error.detail}`
+    case 'not-redis':
+      return `Error: Protocol error, ${error.detail}`
+    case 'no-auth':
+    case 'wrong-password':
+      return `AUTH failed: ${error.detail}`
+    case 'refused':
+    case 'no-permission':
+    case 'not-a-cluster':
+      return `Error: ${error.detail}`
+    default:
+      return `Could not connect to Redis at ${host.startsWith('/') ? host : `${host}:${port}`}: ${error.detail}`
   }
 }

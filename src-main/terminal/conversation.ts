@@ -156,7 +156,10 @@ export class Conversation {
     if (isKnownToLook(args) || isStreamCommand(args)) return true
     if (isLoginLost) return this.refuse(this.words.withheld.login)
     if (isSelectLost) return this.refuse(this.words.withheld.select)
-    return db === wantedDb || this.refuse(`Not sent, because database ${wantedDb} is not selected. Log in, or choose a database with SELECT.`)
+    return (
+      db === wantedDb ||
+      this.refuse(`Not sent, because database ${wantedDb} is not selected. Log in, or choose a database with SELECT.`)
+    )
   }
 
   /** Notes that one of several nodes gave an error reply, or none. */
@@ -202,7 +205,11 @@ export class Conversation {
 
   /** Answers a command of a transaction that no server has. DISCARD succeeds: what it asks for has happened. */
   private async withhold(args: readonly Bytes[]): Promise<boolean> {
-    const { state, link, words: { withheld } } = this
+    const {
+      state,
+      link,
+      words: { withheld },
+    } = this
     const reason = withheld[endsTransaction(args) ? 'exec' : state.missing!]
     state.noteWithheld(args)
     // Keys that are still watched must not guard the next transaction.
@@ -210,7 +217,9 @@ export class Conversation {
       state.isWatching = false
       link.drop()
     }
-    return endsTransaction(args) && asciiLower(args[0]!) === 'discard' ? this.show(args, { type: 'simple', text: 'OK' }) : this.refuse(reason)
+    return endsTransaction(args) && asciiLower(args[0]!) === 'discard'
+      ? this.show(args, { type: 'simple', text: 'OK' })
+      : this.refuse(reason)
   }
 
   private async once(args: readonly Bytes[]): Promise<boolean> {
@@ -234,8 +243,12 @@ export class Conversation {
 
   /** A transaction may follow the MOVED of its first command: it leaves nothing behind. */
   private moveOfTransaction(reply: RespValue): FollowedRedirect | undefined {
-    const { state: { inTransaction, isJustBegun, isWatching }, link } = this
-    if (!this.options.cluster || !inTransaction || !isJustBegun || isWatching || reply.type !== 'error') return undefined
+    const {
+      state: { inTransaction, isJustBegun, isWatching },
+      link,
+    } = this
+    if (!this.options.cluster || !inTransaction || !isJustBegun || isWatching || reply.type !== 'error')
+      return undefined
     const redirect = parseRedirect(reply.message, link.address.host)
     return redirect?.kind === 'moved' && link.access.path?.isForeign(redirect.to) === false ? redirect : undefined
   }
@@ -277,7 +290,11 @@ export class Conversation {
     }
     if (!this.options.explain && this.options.cluster && this.isRedirect(reply)) return this.tellUnfollowed(args)
     const isTable = this.format.mode === 'table'
-    this.options.screen.reply(isTable ? formatTable(args, reply, this.options.columns?.()) : formatReply(reply, this.format, repliesWithText(args)))
+    this.options.screen.reply(
+      isTable
+        ? formatTable(args, reply, this.options.columns?.())
+        : formatReply(reply, this.format, repliesWithText(args)),
+    )
     if (this.options.explain && this.lastReplyFailed) await this.explain(args)
     return true
   }
@@ -304,7 +321,8 @@ export class Conversation {
   }
 
   private async explanationOf(args: readonly Bytes[]): Promise<readonly string[]> {
-    const isKeptHere = this.options.cluster && this.state.inTransaction && this.isRedirect({ type: 'error', message: this.lastError })
+    const isKeptHere =
+      this.options.cluster && this.state.inTransaction && this.isRedirect({ type: 'error', message: this.lastError })
     return isKeptHere ? [this.words.redirectInTransaction] : this.link.explainError(args, this.lastError)
   }
 
@@ -322,7 +340,10 @@ export class Conversation {
 
   /** Runs SUBSCRIBE or MONITOR: prints replies until `abort`, an error reply, or the end of the connection. */
   private async follow(args: readonly Bytes[]): Promise<boolean> {
-    const { format, options: { screen } } = this
+    const {
+      format,
+      options: { screen },
+    } = this
     const isMonitor = asciiLower(args[0]!) === 'monitor'
     const orType = this.options.typesOverStream === true ? ' or any key to type command' : ''
     if (!isMonitor && format.mode !== 'raw') screen.reply(`Reading messages... (press Ctrl-C to quit${orType})\n`)
@@ -356,7 +377,8 @@ export class Conversation {
 
   private streamReply(reply: RespValue): StreamEnd | undefined {
     this.noteError(reply)
-    const redirect = this.options.cluster && reply.type === 'error' ? parseRedirect(reply.message, this.link.address.host) : undefined
+    const redirect =
+      this.options.cluster && reply.type === 'error' ? parseRedirect(reply.message, this.link.address.host) : undefined
     if (redirect !== undefined) return { kind: 'redirected', redirect }
     this.options.screen.reply(formatReply(reply, this.format))
     if (reply.type === 'error') return this.state.isSubscribed ? undefined : { kind: 'over' }
@@ -369,7 +391,10 @@ export class Conversation {
   }
 
   private showPush(push: RespValue): void {
-    const { format, options: { screen } } = this
+    const {
+      format,
+      options: { screen },
+    } = this
     screen.reply(format.mode === 'standard' || format.mode === 'table' ? formatPush(push) : formatReply(push, format))
   }
 
@@ -395,7 +420,9 @@ export class Conversation {
 
   private tellUnreachable(address: NodeAddress): void {
     this.hasLostTheWay = true
-    this.options.screen.problem(`The cluster redirects its clients to ${formatAddress(address)}, which cannot be used from here. Run this on a machine where it can be used, or make the node announce another address (cluster-announce-ip, cluster-announce-port).\n`)
+    this.options.screen.problem(
+      `The cluster redirects its clients to ${formatAddress(address)}, which cannot be used from here. Run this on a machine where it can be used, or make the node announce another address (cluster-announce-ip, cluster-announce-port).\n`,
+    )
   }
 
   private async pause(intervalMs: number): Promise<void> {

@@ -14,7 +14,7 @@ export const GENERAL_HELP = [
   'To set preferences:',
   '      ":set hints" enable online hints',
   '      ":set nohints" disable online hints',
-  ''
+  '',
 ].join('\n')
 
 /**
@@ -26,10 +26,15 @@ export function helpText(topic: readonly Bytes[], docs: CommandDocs): string {
   const [first] = topic
   if (first!.startsWith('@')) {
     const group = asciiLower(first!.slice(1))
-    return `${docs.commands.filter((doc) => asciiLower(doc.group) === group).map((doc) => entry(doc, false)).join('')}\n`
+    return `${docs.commands
+      .filter((doc) => asciiLower(doc.group) === group)
+      .map((doc) => entry(doc, false))
+      .join('')}\n`
   }
   const words = topic.map((word) => asciiUpper(word))
-  const found = docs.commands.filter((doc) => words.length <= doc.words.length && words.every((word, index) => doc.words[index] === word))
+  const found = docs.commands.filter(
+    (doc) => words.length <= doc.words.length && words.every((word, index) => doc.words[index] === word),
+  )
   return `${found.map((doc) => entry(doc, true)).join('')}\n`
 }
 

@@ -19,7 +19,9 @@ export function hintFor(line: string, docs: CommandDocs): string | undefined {
 
 function longestMatch(args: readonly string[], docs: CommandDocs): CommandDoc | undefined {
   const typed = args.slice(0, 2).map((word) => asciiUpper(word))
-  const matches = docs.commands.filter((doc) => doc.words.length <= typed.length && doc.words.every((word, index) => word === typed[index]))
+  const matches = docs.commands.filter(
+    (doc) => doc.words.length <= typed.length && doc.words.every((word, index) => word === typed[index]),
+  )
   return matches.toSorted((a, b) => b.words.length - a.words.length)[0]
 }
 

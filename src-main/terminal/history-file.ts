@@ -16,7 +16,9 @@ export function historyPath(env: Readonly<Record<string, string | undefined>>): 
 export function readHistory(path: string | undefined): string[] {
   if (path === undefined) return []
   try {
-    const lines = readFileSync(path, 'utf8').split('\n').filter((line) => line !== '')
+    const lines = readFileSync(path, 'utf8')
+      .split('\n')
+      .filter((line) => line !== '')
     const kept = lines.slice(-KEPT_LINES)
     if (kept.length < lines.length) writeFileSync(path, `${kept.join('\n')}\n`, { mode: OWNER_ONLY })
     return kept

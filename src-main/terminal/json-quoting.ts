@@ -2,7 +2,13 @@ import type { Bytes } from '../engine/bytes.ts'
 import { quoted } from '../engine/resp/quoted.ts'
 
 const NAMED: ReadonlyMap<string, string> = new Map([
-  ['\\', '\\\\'], ['"', '\\"'], ['\n', '\\n'], ['\f', '\\f'], ['\r', '\\r'], ['\t', '\\t'], ['\b', '\\b']
+  ['\\', '\\\\'],
+  ['"', '\\"'],
+  ['\n', '\\n'],
+  ['\f', '\\f'],
+  ['\r', '\\r'],
+  ['\t', '\\t'],
+  ['\b', '\\b'],
 ])
 
 /** Bytes as a JSON string. Leaves bytes from 0x20 up as they are, so UTF-8 stays UTF-8 (escapeJsonString in cli_common.c). */

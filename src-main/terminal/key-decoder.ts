@@ -1,7 +1,24 @@
 /** A key that types no text. Ctrl and Alt combinations are named by their letter. */
 export type KeyName =
-  | 'enter' | 'tab' | 'backtab' | 'backspace' | 'delete' | 'escape' | 'up' | 'down' | 'left' | 'right' | 'home' | 'end'
-  | 'word-left' | 'word-right' | 'alt-b' | 'alt-f' | 'alt-d' | 'alt-backspace' | `ctrl-${string}`
+  | 'enter'
+  | 'tab'
+  | 'backtab'
+  | 'backspace'
+  | 'delete'
+  | 'escape'
+  | 'up'
+  | 'down'
+  | 'left'
+  | 'right'
+  | 'home'
+  | 'end'
+  | 'word-left'
+  | 'word-right'
+  | 'alt-b'
+  | 'alt-f'
+  | 'alt-d'
+  | 'alt-backspace'
+  | `ctrl-${string}`
 
 export type Key =
   | { readonly kind: 'text'; readonly text: string }
@@ -17,11 +34,33 @@ const MAX_PASTE_LENGTH = 64 * 1024 * 1024
 const MAX_SEQUENCE_LENGTH = 4096
 
 const SEQUENCES: ReadonlyMap<string, KeyName> = new Map<string, KeyName>([
-  ['[A', 'up'], ['[B', 'down'], ['[C', 'right'], ['[D', 'left'], ['[H', 'home'], ['[F', 'end'], ['[Z', 'backtab'],
-  ['OA', 'up'], ['OB', 'down'], ['OC', 'right'], ['OD', 'left'], ['OH', 'home'], ['OF', 'end'],
-  ['[1~', 'home'], ['[7~', 'home'], ['[4~', 'end'], ['[8~', 'end'], ['[3~', 'delete'],
-  ['[1;5C', 'word-right'], ['[1;5D', 'word-left'], ['[1;3C', 'word-right'], ['[1;3D', 'word-left'],
-  ['b', 'alt-b'], ['f', 'alt-f'], ['d', 'alt-d'], ['\x7f', 'alt-backspace'], ['\b', 'alt-backspace']
+  ['[A', 'up'],
+  ['[B', 'down'],
+  ['[C', 'right'],
+  ['[D', 'left'],
+  ['[H', 'home'],
+  ['[F', 'end'],
+  ['[Z', 'backtab'],
+  ['OA', 'up'],
+  ['OB', 'down'],
+  ['OC', 'right'],
+  ['OD', 'left'],
+  ['OH', 'home'],
+  ['OF', 'end'],
+  ['[1~', 'home'],
+  ['[7~', 'home'],
+  ['[4~', 'end'],
+  ['[8~', 'end'],
+  ['[3~', 'delete'],
+  ['[1;5C', 'word-right'],
+  ['[1;5D', 'word-left'],
+  ['[1;3C', 'word-right'],
+  ['[1;3D', 'word-left'],
+  ['b', 'alt-b'],
+  ['f', 'alt-f'],
+  ['d', 'alt-d'],
+  ['\x7f', 'alt-backspace'],
+  ['\b', 'alt-backspace'],
 ])
 
 /**

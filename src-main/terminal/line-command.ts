@@ -37,7 +37,8 @@ export function readLineCommand(line: Bytes): LineCommand {
   if (first === undefined) return { kind: 'nothing' }
   const counted = words.length > 1 && /^[ \t-\r]*[+-]?\d*$/.test(first)
   const repeat = counted ? Number(first) : 1
-  if (counted && !(repeat > 0 && Number.isSafeInteger(repeat))) return { kind: 'say', text: 'Invalid redis-cli repeat command option value.' }
+  if (counted && !(repeat > 0 && Number.isSafeInteger(repeat)))
+    return { kind: 'say', text: 'Invalid redis-cli repeat command option value.' }
   return readWords(words, counted ? words.slice(1) : words, repeat)
 }
 
@@ -58,12 +59,15 @@ function readWords(words: readonly Bytes[], args: readonly Bytes[], repeat: numb
 export function readSeveral(words: readonly Bytes[]): LineCommand | undefined {
   const target = asciiLower(/^:(\w+)$/.exec(words[0] ?? '')?.[1]) ?? ''
   if (!isTarget(target) || target === 'node') return undefined
-  return words.length > 1 ? { kind: 'several', target, args: words.slice(1) } : { kind: 'say', text: `Give a command after ${words[0]}, such as ${words[0]} DBSIZE` }
+  return words.length > 1
+    ? { kind: 'several', target, args: words.slice(1) }
+    : { kind: 'say', text: `Give a command after ${words[0]}, such as ${words[0]} DBSIZE` }
 }
 
 function readPreference(words: readonly Bytes[]): LineCommand {
   const [first, name, value] = words
-  if (asciiLower(first!) !== ':set' || name === undefined) return { kind: 'say', text: `unknown redis-cli internal command '${first}'` }
+  if (asciiLower(first!) !== ':set' || name === undefined)
+    return { kind: 'say', text: `unknown redis-cli internal command '${first}'` }
   if (asciiLower(name) === 'hints') return { kind: 'hints', shown: true }
   if (asciiLower(name) === 'nohints') return { kind: 'hints', shown: false }
   if (asciiLower(name) === 'format') return readMode(value)
@@ -73,12 +77,16 @@ function readPreference(words: readonly Bytes[]): LineCommand {
 
 function readMode(word: Bytes | undefined): LineCommand {
   const mode = modeNamed(asciiLower(word) ?? '')
-  return mode === undefined ? { kind: 'say', text: 'Formats are: redis-cli, json, quoted-json, raw, csv, table' } : { kind: 'mode', mode }
+  return mode === undefined
+    ? { kind: 'say', text: 'Formats are: redis-cli, json, quoted-json, raw, csv, table' }
+    : { kind: 'mode', mode }
 }
 
 function readTarget(word: Bytes | undefined): LineCommand {
   const target = asciiLower(word) ?? ''
-  return isTarget(target) ? { kind: 'target', target } : { kind: 'say', text: 'Targets are: node, masters, replicas, all' }
+  return isTarget(target)
+    ? { kind: 'target', target }
+    : { kind: 'say', text: 'Targets are: node, masters, replicas, all' }
 }
 
 function readConnect(host: Bytes, digits: Bytes): LineCommand {
@@ -89,7 +97,8 @@ function readConnect(host: Bytes, digits: Bytes): LineCommand {
 
 /** Whether a line may contain a password and must stay out of the history. */
 export function isSecretLine(command: LineCommand, line: Bytes): boolean {
-  if (command.kind === 'trib' || command.kind === 'tool') return command.args.some((word) => SECRET_OPTIONS.includes(word.split('=')[0]!))
+  if (command.kind === 'trib' || command.kind === 'tool')
+    return command.args.some((word) => SECRET_OPTIONS.includes(word.split('=')[0]!))
   if (command.kind === 'command' || command.kind === 'several') return withHiddenSecrets(command.args) !== undefined
   return splitInlineArguments(line) === undefined && isSecretAttempt(line)
 }

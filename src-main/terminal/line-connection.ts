@@ -45,8 +45,12 @@ export class LineConnection {
     const { current } = this
     if (current?.isOpen !== true) return false
     try {
-      const replies = await current.exchange(requests.map(({ commands }) => requestBytes(commands[0]!)).join(''), requests.length)
-      for (const [index, request] of requests.entries()) request.outcome = { kind: 'answered', replies: [replies[index]!], node: current.address }
+      const replies = await current.exchange(
+        requests.map(({ commands }) => requestBytes(commands[0]!)).join(''),
+        requests.length,
+      )
+      for (const [index, request] of requests.entries())
+        request.outcome = { kind: 'answered', replies: [replies[index]!], node: current.address }
     } catch (failure) {
       if (!(failure instanceof ConnectFailure)) throw failure
       for (const request of requests) request.outcome = { kind: 'unanswered', failure }
@@ -69,7 +73,12 @@ export class LineConnection {
 }
 
 /** Starts a command with endless replies, as described at TerminalLink.stream. @throws ConnectFailure */
-export function streamOver(connection: NodeConnection, args: readonly Bytes[], onReply: (reply: RespValue) => boolean, onLost: (detail: string) => void): void {
+export function streamOver(
+  connection: NodeConnection,
+  args: readonly Bytes[],
+  onReply: (reply: RespValue) => boolean,
+  onLost: (detail: string) => void,
+): void {
   connection.onClosed((failure) => onLost(failure.detail))
   connection.startStream(args, (reply) => {
     if (!onReply(reply)) connection.endStream()

@@ -105,41 +105,87 @@ export class LineEditor {
 
   private pressNamed(name: KeyName): EditorStep {
     switch (name) {
-      case 'enter': return this.enter()
-      case 'ctrl-c': return this.interrupt()
-      case 'ctrl-d': return this.deleteOrEnd()
+      case 'enter':
+        return this.enter()
+      case 'ctrl-c':
+        return this.interrupt()
+      case 'ctrl-d':
+        return this.deleteOrEnd()
       case 'ctrl-l':
         this.view.forget()
         return { output: CLEAR_SCREEN + this.refresh() }
-      case 'tab': return this.complete('forward')
-      case 'backtab': return this.complete('backward')
-      case 'up': case 'ctrl-p': return this.recall(this.back + 1)
-      case 'down': case 'ctrl-n': return this.recall(this.back - 1)
+      case 'tab':
+        return this.complete('forward')
+      case 'backtab':
+        return this.complete('backward')
+      case 'up':
+      case 'ctrl-p':
+        return this.recall(this.back + 1)
+      case 'down':
+      case 'ctrl-n':
+        return this.recall(this.back - 1)
       case 'ctrl-r':
         if (!this.masked) this.search = new HistorySearch(this.options.history, this.buffer.text)
         return this.shown()
-      default: return this.edit(name)
+      default:
+        return this.edit(name)
     }
   }
 
   private edit(name: KeyName): EditorStep {
     const { buffer } = this
     switch (name) {
-      case 'left': case 'ctrl-b': buffer.left(); break
-      case 'right': case 'ctrl-f': buffer.right(); break
-      case 'home': case 'ctrl-a': buffer.home(); break
-      case 'end': case 'ctrl-e': buffer.end(); break
-      case 'word-left': case 'alt-b': buffer.wordLeft(); break
-      case 'word-right': case 'alt-f': buffer.wordRight(); break
-      case 'backspace': buffer.deleteBack(); break
-      case 'delete': buffer.deleteForward(); break
-      case 'ctrl-k': buffer.killToEnd(); break
-      case 'ctrl-u': buffer.killLine(); break
-      case 'ctrl-w': case 'alt-backspace': buffer.killWordBack(); break
-      case 'alt-d': buffer.killWordForward(); break
-      case 'ctrl-y': buffer.yank(); break
-      case 'ctrl-t': buffer.transpose(); break
-      default: return { output: '' }
+      case 'left':
+      case 'ctrl-b':
+        buffer.left()
+        break
+      case 'right':
+      case 'ctrl-f':
+        buffer.right()
+        break
+      case 'home':
+      case 'ctrl-a':
+        buffer.home()
+        break
+      case 'end':
+      case 'ctrl-e':
+        buffer.end()
+        break
+      case 'word-left':
+      case 'alt-b':
+        buffer.wordLeft()
+        break
+      case 'word-right':
+      case 'alt-f':
+        buffer.wordRight()
+        break
+      case 'backspace':
+        buffer.deleteBack()
+        break
+      case 'delete':
+        buffer.deleteForward()
+        break
+      case 'ctrl-k':
+        buffer.killToEnd()
+        break
+      case 'ctrl-u':
+        buffer.killLine()
+        break
+      case 'ctrl-w':
+      case 'alt-backspace':
+        buffer.killWordBack()
+        break
+      case 'alt-d':
+        buffer.killWordForward()
+        break
+      case 'ctrl-y':
+        buffer.yank()
+        break
+      case 'ctrl-t':
+        buffer.transpose()
+        break
+      default:
+        return { output: '' }
     }
     return this.shown()
   }
@@ -196,10 +242,17 @@ export class LineEditor {
       return this.shown()
     }
     switch (key.name) {
-      case 'ctrl-r': search.step('older'); return this.shown()
-      case 'ctrl-s': search.step('newer'); return this.shown()
-      case 'backspace': search.erase(); return this.shown()
-      default: return this.leaveSearch(key, search)
+      case 'ctrl-r':
+        search.step('older')
+        return this.shown()
+      case 'ctrl-s':
+        search.step('newer')
+        return this.shown()
+      case 'backspace':
+        search.erase()
+        return this.shown()
+      default:
+        return this.leaveSearch(key, search)
     }
   }
 
@@ -252,6 +305,11 @@ export class LineEditor {
     if (this.masked) return this.view.draw({ prompt: this.prompt, text: '*'.repeat(text.length), cursor })
     const line = this.cycle?.shown ?? text
     const hint = this.options.hint(line)
-    return this.view.draw({ prompt: this.prompt, text: line, cursor: this.cycle === undefined ? cursor : line.length, hint })
+    return this.view.draw({
+      prompt: this.prompt,
+      text: line,
+      cursor: this.cycle === undefined ? cursor : line.length,
+      hint,
+    })
   }
 }

@@ -67,24 +67,38 @@ export class LineRunner {
 
   /** Runs a line. While messages come in, only commands are sent. */
   async run(command: LineCommand): Promise<void> {
-    const { conversation, state, options: { reader } } = this
+    const {
+      conversation,
+      state,
+      options: { reader },
+    } = this
     if (state.isSubscribed && !DURING_STREAM.has(command.kind)) return
     switch (command.kind) {
-      case 'nothing': return
-      case 'say': return this.say(command.text)
-      case 'quit': return reader.quit?.()
-      case 'clear': return reader.clear?.()
+      case 'nothing':
+        return
+      case 'say':
+        return this.say(command.text)
+      case 'quit':
+        return reader.quit?.()
+      case 'clear':
+        return reader.clear?.()
       case 'hints':
         state.hintsShown = command.shown
         return
-      case 'mode': case 'target': return state.prefer(command)
+      case 'mode':
+      case 'target':
+        return state.prefer(command)
       case 'connect':
         state.isLoginLost = false
         return this.during('command', () => conversation.connect(false, { host: command.host, port: command.port }))
-      case 'command': return this.runCommand(command.args, command.repeat)
-      case 'several': return this.during('several', () => this.runAtSeveral(command.target, command.args))
-      case 'trib': return this.during('trib', () => this.runTrib(command.args))
-      case 'tool': return this.during('tool', () => this.runTool(command.args))
+      case 'command':
+        return this.runCommand(command.args, command.repeat)
+      case 'several':
+        return this.during('several', () => this.runAtSeveral(command.target, command.args))
+      case 'trib':
+        return this.during('trib', () => this.runTrib(command.args))
+      case 'tool':
+        return this.during('tool', () => this.runTool(command.args))
     }
   }
 
@@ -111,9 +125,13 @@ export class LineRunner {
   }
 
   private async runCommand(args: readonly Bytes[], repeat: number): Promise<void> {
-    const { conversation, state: { isSubscribed, target } } = this
+    const {
+      conversation,
+      state: { isSubscribed, target },
+    } = this
     if (isSubscribed) return conversation.sendWhileSubscribed(args)
-    if (target !== 'node' && !ALWAYS_HERE.has(asciiLower(args[0]!))) return this.during('several', () => this.runAtSeveral(target, args))
+    if (target !== 'node' && !ALWAYS_HERE.has(asciiLower(args[0]!)))
+      return this.during('several', () => this.runAtSeveral(target, args))
     return this.during(isStreamCommand(args) ? 'stream' : 'command', () => conversation.issue(args, repeat))
   }
 
@@ -153,7 +171,9 @@ export class LineRunner {
   private async isConfirmed(args: readonly Bytes[], nodeCount: number): Promise<boolean> {
     const { link, reader } = this.options
     if (reader.ask === undefined || !(await mayChange(link, args))) return true
-    const answer = await reader.ask((this.options.words ?? ENGLISH).sendToSeveral(asciiUpper(args[0]!), nodeCount, this.state.db))
+    const answer = await reader.ask(
+      (this.options.words ?? ENGLISH).sendToSeveral(asciiUpper(args[0]!), nodeCount, this.state.db),
+    )
     return /^y(es)?$/i.test(asciiTrim(answer) ?? '')
   }
 
@@ -172,7 +192,7 @@ export class LineRunner {
         onFailure: () => void (this.conversation.hasLostTheWay = true),
         print: (line) => screen.notice(`${line}\n`),
         progress: (progress) => reader.progress?.(progress),
-        ask: async (question) => (signal.aborted ? undefined : reader.ask?.(question))
+        ask: async (question) => (signal.aborted ? undefined : reader.ask?.(question)),
       })
     } finally {
       this.stop = undefined
@@ -180,7 +200,12 @@ export class LineRunner {
   }
 
   private async runTool(args: readonly string[]): Promise<void> {
-    const { conversation, link, screen, reader: { status, ask } } = this.options
+    const {
+      conversation,
+      link,
+      screen,
+      reader: { status, ask },
+    } = this.options
     // In a pipe such a line is a comment or a mistake, and gets the server's error as with redis-cli.
     if (status === undefined || ask === undefined) return void (await conversation.issue(args.map(bytesFromText)))
     const { signal } = (this.stop = new AbortController())

@@ -79,7 +79,11 @@ function layOut(frame: LineFrame, columns: number): Layout {
   const promptWidth = displayWidth(frame.prompt.replace(COLOUR, ''))
   if (ONE_COLUMN_EACH.test(frame.text)) {
     const placeAt = (width: number): Place => ({ row: Math.floor(width / columns), column: width % columns })
-    return { shown: frame.text, cursor: placeAt(promptWidth + frame.cursor), end: placeAt(promptWidth + frame.text.length) }
+    return {
+      shown: frame.text,
+      cursor: placeAt(promptWidth + frame.cursor),
+      end: placeAt(promptWidth + frame.text.length),
+    }
   }
   let place: Place = { row: Math.floor(promptWidth / columns), column: promptWidth % columns }
   let cursor = place

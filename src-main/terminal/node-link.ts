@@ -49,7 +49,13 @@ export class NodeLink implements TerminalLink {
 
   get access(): ClientAccess {
     const { credentials, tls, connectTimeoutMs, followForeignHosts } = this.options
-    return { seed: this.address, credentials: this.typedCredentials ?? credentials, tls, connectTimeoutMs, followForeignHosts }
+    return {
+      seed: this.address,
+      credentials: this.typedCredentials ?? credentials,
+      tls,
+      connectTimeoutMs,
+      followForeignHosts,
+    }
   }
 
   async open(db: number, address?: NodeAddress, isSuccessor = false): Promise<OpenedLink> {
@@ -88,7 +94,8 @@ export class NodeLink implements TerminalLink {
   async sendBeside(address: NodeAddress, args: readonly Bytes[], timeoutMs: number): Promise<RespValue> {
     const { seed, credentials, tls, connectTimeoutMs, followForeignHosts } = this.access
     const path = new NetworkPath({ seeds: [this.options.address, seed], tls, trustsAnnounced: followForeignHosts })
-    if (path.isForeign(address)) throw new ConnectFailure('foreign', address, 'not asked, as it is another machine than the one you connected to')
+    if (path.isForeign(address))
+      throw new ConnectFailure('foreign', address, 'not asked, as it is another machine than the one you connected to')
     const connection = await NodeConnection.open({ address, credentials, path, db: this.db, connectTimeoutMs })
     try {
       return await connection.send(args, timeoutMs)
@@ -97,7 +104,11 @@ export class NodeLink implements TerminalLink {
     }
   }
 
-  async stream(args: readonly Bytes[], onReply: (reply: RespValue) => boolean, onLost: (detail: string) => void): Promise<void> {
+  async stream(
+    args: readonly Bytes[],
+    onReply: (reply: RespValue) => boolean,
+    onLost: (detail: string) => void,
+  ): Promise<void> {
     const { connection } = this.line
     if (connection === undefined) throw this.closed()
     streamOver(connection, args, onReply, onLost)
@@ -142,10 +153,16 @@ export class NodeLink implements TerminalLink {
     const authError = auth === undefined ? undefined : await this.refusalOf(auth)
     // A user whose password is missing, as from an unset variable, must not go on as `default`.
     const lacksPassword = this.access.credentials?.username !== undefined && this.access.credentials.password === ''
-    if (authError !== undefined) return { db: 0, problems: [`AUTH failed: ${authError}`], ...((this.typedCredentials || lacksPassword) && { isLoginLost: true }) }
+    if (authError !== undefined)
+      return {
+        db: 0,
+        problems: [`AUTH failed: ${authError}`],
+        ...((this.typedCredentials || lacksPassword) && { isLoginLost: true }),
+      }
     const selectError = db === 0 ? undefined : await this.refusalOf(['SELECT', String(db)])
     if (selectError !== undefined) return { db: 0, problems: [`SELECT ${db} failed: ${selectError}`] }
-    const helloError = (this.typedProtocol ?? this.options.protocol ?? 2) === 2 ? undefined : await this.refusalOf(['HELLO', '3'])
+    const helloError =
+      (this.typedProtocol ?? this.options.protocol ?? 2) === 2 ? undefined : await this.refusalOf(['HELLO', '3'])
     return { db, problems: helloError === undefined ? [] : [`HELLO 3 failed: ${helloError}`] }
   }
 

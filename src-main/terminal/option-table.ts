@@ -22,7 +22,11 @@ export function readOption<T>(rows: readonly OptionRow<T>[], options: T, words: 
   const row = rowNamed(rows, word)
   const next = at + (row?.[0].endsWith('>') === true ? 2 : 1)
   if (row === undefined || next > words.length) {
-    throw new BadOption([`Unrecognized option or bad number of args for: '${word}'`, didYouMean(word, rows.flatMap(namesOf)) ?? []].flat().join('\n'))
+    throw new BadOption(
+      [`Unrecognized option or bad number of args for: '${word}'`, didYouMean(word, rows.flatMap(namesOf)) ?? []]
+        .flat()
+        .join('\n'),
+    )
   }
   row[2](options, words[at + 1] ?? '')
   return next

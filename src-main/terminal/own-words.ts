@@ -27,11 +27,13 @@ const PROMPT_WORDS: readonly CommandDoc[] = [
   word('--latency', '[--this-node]', 'Measures how long PING takes'),
   word('--pipe', '< file', 'Sends the commands of a file, each to the owner of its slot'),
   word('--rdb', 'file.rdb [--this-node]', 'Saves a snapshot of each primary'),
-  word('--eval', 'file.lua [key ...] [, arg ...]', 'Runs a Lua script where its keys are')
+  word('--eval', 'file.lua [key ...] [, arg ...]', 'Runs a Lua script where its keys are'),
 ]
 
 /** Adds the words of our own prompt after the server's commands, for hints and completion. */
 export function withOwnWords(docs: CommandDocs): CommandDocs {
-  const trib = SUBCOMMAND_WORDS.map(({ name, operands, summary }) => word(`trib ${name}`, asciiTrim(`[options] ${operands.replace(/^host:port\b/, '[host:port]')}`), summary))
+  const trib = SUBCOMMAND_WORDS.map(({ name, operands, summary }) =>
+    word(`trib ${name}`, asciiTrim(`[options] ${operands.replace(/^host:port\b/, '[host:port]')}`), summary),
+  )
   return { commands: [...docs.commands, ...PROMPT_WORDS, ...trib], groups: [...docs.groups, GROUP] }
 }

@@ -72,7 +72,8 @@ export class SentinelLink implements TerminalLink {
     if ((this.movedTo !== undefined || this.opening !== undefined) && !this.inTransaction) await this.reopen()
     const reply = await this.inner.send(args, onRedirect)
     this.noteTransaction(args, reply)
-    if (reply.type !== 'error' || !reply.message.startsWith('READONLY') || this.inTransaction || this.isElsewhere) return reply
+    if (reply.type !== 'error' || !reply.message.startsWith('READONLY') || this.inTransaction || this.isElsewhere)
+      return reply
     const primary = await this.finder.find()
     if (sameAddress(primary, this.address)) return reply
     this.movedListener?.(primary)
@@ -103,7 +104,11 @@ export class SentinelLink implements TerminalLink {
     return this.inner.sendBeside(address, args, timeoutMs)
   }
 
-  stream(args: readonly Bytes[], onReply: (reply: RespValue) => boolean, onLost: (detail: string) => void): Promise<void> {
+  stream(
+    args: readonly Bytes[],
+    onReply: (reply: RespValue) => boolean,
+    onLost: (detail: string) => void,
+  ): Promise<void> {
     return this.inner.stream(args, onReply, onLost)
   }
 

@@ -74,7 +74,8 @@ export class SessionState {
   noteUnanswered(args: readonly Bytes[]): void {
     this.disconnected()
     if (this.missing === 'multi') return this.noteWithheld(args)
-    if (asciiLower(args[0]!) === 'select' && args.length === 2 && /^\d{1,9}$/.test(args[1]!)) this.wantedDb = Number(args[1])
+    if (asciiLower(args[0]!) === 'select' && args.length === 2 && /^\d{1,9}$/.test(args[1]!))
+      this.wantedDb = Number(args[1])
     if (loginOf(args) !== undefined) this.isLoginLost = true
     this.noteWithheld(args)
   }

@@ -70,22 +70,42 @@ export class TerminalSession {
     const columns = (): number => this.columns
     this.docs = new KnownDocs(this.link)
     this.conversation = new Conversation({
-      link: this.link, screen, docs: this.docs, format: options.format ?? STANDARD_FORMAT, interactive: true, columns,
-      cluster: options.cluster ?? options.client !== undefined, explain: true, typesOverStream: true, words: options.words,
-      showPushes: options.showPushes ?? true, ...(options.db === undefined ? {} : { db: options.db })
+      link: this.link,
+      screen,
+      docs: this.docs,
+      format: options.format ?? STANDARD_FORMAT,
+      interactive: true,
+      columns,
+      cluster: options.cluster ?? options.client !== undefined,
+      explain: true,
+      typesOverStream: true,
+      words: options.words,
+      showPushes: options.showPushes ?? true,
+      ...(options.db === undefined ? {} : { db: options.db }),
     })
     this.state = this.conversation.state
     this.runner = new LineRunner({
-      conversation: this.conversation, link: this.link, screen, trib: options.trib && seeded(options.trib, this.link), onAnswers: options.onAnswers, words: options.words,
+      conversation: this.conversation,
+      link: this.link,
+      screen,
+      trib: options.trib && seeded(options.trib, this.link),
+      onAnswers: options.onAnswers,
+      words: options.words,
       reader: {
-        ask: (question) => this.ask(question), progress: (progress) => this.showProgress(progress), columns, stateChanged: () => this.tellState(),
-        status: (text) => this.screen.write(this.progressLine.showText(safeLine(text))), clear: () => this.screen.write(CLEAR_SCREEN), quit: () => this.quit()
-      }
+        ask: (question) => this.ask(question),
+        progress: (progress) => this.showProgress(progress),
+        columns,
+        stateChanged: () => this.tellState(),
+        status: (text) => this.screen.write(this.progressLine.showText(safeLine(text))),
+        clear: () => this.screen.write(CLEAR_SCREEN),
+        quit: () => this.quit(),
+      },
     })
     this.editor = new LineEditor({
-      columns: options.columns, history: this.history,
+      columns: options.columns,
+      history: this.history,
       complete: (line) => completions(line, this.docs.all),
-      hint: (line) => (this.state.hintsShown ? hintFor(line, this.docs.all) : undefined)
+      hint: (line) => (this.state.hintsShown ? hintFor(line, this.docs.all) : undefined),
     })
     this.link.onLost(() => this.showLink())
     this.link.onMoved?.((to) => this.attend(this.followTo(to)))
@@ -144,7 +164,8 @@ export class TerminalSession {
 
   /** Updates the prompt when the connection was lost or replaced. A line being typed stays. */
   private showLink(): void {
-    if (this.phase === 'editing' && !this.state.isSubscribed) this.screen.write(this.editor.hide() + this.editor.redraw(this.conversation.prompt))
+    if (this.phase === 'editing' && !this.state.isSubscribed)
+      this.screen.write(this.editor.hide() + this.editor.redraw(this.conversation.prompt))
     this.tellState()
   }
 
@@ -166,10 +187,12 @@ export class TerminalSession {
 
   /** Reads the server's documentation for hints and completion, in the background. */
   private learnDocs(): void {
-    this.attend(this.docs.learn(this.state).then((isNew) => {
-      // Redraws the line being typed, which may have a hint now.
-      if (isNew && this.phase === 'editing') this.screen.above('')
-    }))
+    this.attend(
+      this.docs.learn(this.state).then((isNew) => {
+        // Redraws the line being typed, which may have a hint now.
+        if (isNew && this.phase === 'editing') this.screen.above('')
+      }),
+    )
   }
 
   private take(keys: readonly Key[]): void {
@@ -333,7 +356,15 @@ export class TerminalSession {
     if (this.isClosed()) return
     const { activity, format, target, progress, wantedDb } = this.state
     const { host, port } = this.link.address
-    const state: TerminalState = { activity, address: { host, port }, db: wantedDb, isConnected: this.link.isOpen, mode: format.mode, target, progress }
+    const state: TerminalState = {
+      activity,
+      address: { host, port },
+      db: wantedDb,
+      isConnected: this.link.isOpen,
+      mode: format.mode,
+      target,
+      progress,
+    }
     const text = JSON.stringify(state)
     if (text === this.toldState) return
     this.toldState = text

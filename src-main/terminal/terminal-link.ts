@@ -54,7 +54,11 @@ export interface TerminalLink {
    * Sends a command with endless replies. Each goes to `onReply`, which returns false to end the stream and go back to normal commands.
    * Calls `onLost` when the connection is lost. @throws ConnectFailure
    */
-  stream(args: readonly Bytes[], onReply: (reply: RespValue) => boolean, onLost: (detail: string) => void): Promise<void>
+  stream(
+    args: readonly Bytes[],
+    onReply: (reply: RespValue) => boolean,
+    onLost: (detail: string) => void,
+  ): Promise<void>
   /** Sends a command during a stream. Its reply arrives in the stream. */
   sendToStream(args: readonly Bytes[]): void
   /** Sets who gets RESP3 pushes that arrive outside a stream, on this connection and later ones. */

@@ -19,12 +19,15 @@ export interface TerminalWords {
 }
 
 export const ENGLISH: TerminalWords = {
-  sendToSeveral: (command, nodeCount, db) => `${command} may change ${db === 0 ? '' : `database ${db} of `}${nodeCount === 1 ? 'this node' : `these ${nodeCount} nodes`}. Send it? (y/N) `,
+  sendToSeveral: (command, nodeCount, db) =>
+    `${command} may change ${db === 0 ? '' : `database ${db} of `}${nodeCount === 1 ? 'this node' : `these ${nodeCount} nodes`}. Send it? (y/N) `,
   crossSlot: explainCrossSlot,
   movedTo: (address) => `-> The primary is now ${address}`,
   withheld: {
-    multi: 'Not sent, because its MULTI is not in effect: it failed, or its connection has ended. End the transaction with DISCARD, and begin again.',
-    watch: 'Not sent, because the WATCH before it is not in effect: it failed, or its connection has ended. End the transaction with DISCARD, and begin again.',
+    multi:
+      'Not sent, because its MULTI is not in effect: it failed, or its connection has ended. End the transaction with DISCARD, and begin again.',
+    watch:
+      'Not sent, because the WATCH before it is not in effect: it failed, or its connection has ended. End the transaction with DISCARD, and begin again.',
     exec: 'Not sent. No command of this transaction has run.',
     select: 'Not sent, because the SELECT in a transaction has not run. Choose a database with SELECT.',
     login: 'Not sent, because the login was lost with its connection. Log in again with AUTH.',
@@ -33,6 +36,7 @@ export const ENGLISH: TerminalWords = {
   stopped: {
     'too-many-hops': 'Not followed any further: too many redirects.',
     'redirect-loop': 'Not followed any further: the nodes redirect to each other in a loop.',
-    'foreign-host': 'Not followed: a server on this machine names another machine. Connect to that address if you trust it.',
+    'foreign-host':
+      'Not followed: a server on this machine names another machine. Connect to that address if you trust it.',
   },
 }

@@ -14,7 +14,19 @@ const LOOK_EVERY_MS = 2
 
 /** `run_id` is new at each start of a server, so it tells that this is still the very node that the sandbox started. */
 const INFO_FIELDS = ['run_id', 'role', 'master_host', 'master_port', 'master_link_status', 'connected_slaves']
-const WATCH_FIELDS = ['name', 'ip', 'port', 'flags', 'quorum', 'num-slaves', 'num-other-sentinels', 'config-epoch', 'down-after-milliseconds', 'failover-timeout', 'parallel-syncs']
+const WATCH_FIELDS = [
+  'name',
+  'ip',
+  'port',
+  'flags',
+  'quorum',
+  'num-slaves',
+  'num-other-sentinels',
+  'config-epoch',
+  'down-after-milliseconds',
+  'failover-timeout',
+  'parallel-syncs',
+]
 
 interface NodeLook {
   readonly connection: NodeConnection
@@ -37,7 +49,11 @@ export async function flushIfUnchanged(sandbox: Sandbox, setup: string): Promise
   const { status, nodes } = sandbox.snapshot
   if (status !== 'ready' || nodes.some((node) => node.status !== 'running')) return false
   try {
-    return await withNodes(sandbox, async (looks) => setupIn(sandbox, looks) === setup && (await flush(looks.filter(({ role }) => role !== undefined))))
+    return await withNodes(
+      sandbox,
+      async (looks) =>
+        setupIn(sandbox, looks) === setup && (await flush(looks.filter(({ role }) => role !== undefined))),
+    )
   } catch (failure) {
     if (failure instanceof ConnectFailure) return false
     throw failure
@@ -49,9 +65,17 @@ function setupIn(sandbox: Sandbox, looks: readonly NodeLook[]): string {
 }
 
 async function withNodes<T>(sandbox: Sandbox, use: (looks: readonly NodeLook[]) => Promise<T>): Promise<T> {
-  const opened = await Promise.allSettled(sandbox.snapshot.nodes.map(async ({ port }) => connectTo(placeIn(join(sandbox.folder!, `node-${port}`), port), ANSWER_TIMEOUT_MS)))
+  const opened = await Promise.allSettled(
+    sandbox.snapshot.nodes.map(async ({ port }) =>
+      connectTo(placeIn(join(sandbox.folder!, `node-${port}`), port), ANSWER_TIMEOUT_MS),
+    ),
+  )
   try {
-    return await use(await Promise.all(opened.map((one) => (one.status === 'fulfilled' ? lookAt(one.value) : Promise.reject(one.reason)))))
+    return await use(
+      await Promise.all(
+        opened.map((one) => (one.status === 'fulfilled' ? lookAt(one.value) : Promise.reject(one.reason))),
+      ),
+    )
   } finally {
     for (const one of opened) if (one.status === 'fulfilled') one.value.close()
   }
@@ -59,15 +83,26 @@ async function withNodes<T>(sandbox: Sandbox, use: (looks: readonly NodeLook[]) 
 
 /** A command that a node doesn't have in its mode gives an error, and so nothing to compare. */
 async function lookAt(connection: NodeConnection): Promise<NodeLook> {
-  const [info, config, users, members, watched] = await connection.pipeline([['INFO'], ['CONFIG', 'GET', '*'], ['ACL', 'LIST'], ['CLUSTER', 'NODES'], ['SENTINEL', 'MASTERS']])
+  const [info, config, users, members, watched] = await connection.pipeline([
+    ['INFO'],
+    ['CONFIG', 'GET', '*'],
+    ['ACL', 'LIST'],
+    ['CLUSTER', 'NODES'],
+    ['SENTINEL', 'MASTERS'],
+  ])
   const fields = parseInfoFields(replyBytes(info) ?? '')
   const setup = [
     INFO_FIELDS.map((name) => fields.get(name)),
     [...pairsOf(config)].sort(),
     replyItems(users)?.map(replyBytes),
     // Without the times, the epoch and the state of the link, which change by themselves.
-    replyBytes(members)?.split('\n').map((line) => line.split(' ').toSpliced(4, 4).join(' ')).sort(),
-    replyItems(watched)?.map(pairsOf).map((primary) => WATCH_FIELDS.map((name) => primary.get(name))),
+    replyBytes(members)
+      ?.split('\n')
+      .map((line) => line.split(' ').toSpliced(4, 4).join(' '))
+      .sort(),
+    replyItems(watched)
+      ?.map(pairsOf)
+      .map((primary) => WATCH_FIELDS.map((name) => primary.get(name))),
   ]
   return { connection, role: fields.get('role'), setup }
 }
@@ -78,17 +113,33 @@ function pairsOf(reply: RespValue | undefined): Map<string, string> {
 }
 
 async function flush(servers: readonly NodeLook[]): Promise<boolean> {
-  const replies = await Promise.all(servers.map(({ connection, role }) => connection.pipeline(role === 'master' ? [['FLUSHALL'], ['SCRIPT', 'FLUSH'], ['FUNCTION', 'FLUSH']] : [['SCRIPT', 'FLUSH']])))
+  const replies = await Promise.all(
+    servers.map(({ connection, role }) =>
+      connection.pipeline(
+        role === 'master' ? [['FLUSHALL'], ['SCRIPT', 'FLUSH'], ['FUNCTION', 'FLUSH']] : [['SCRIPT', 'FLUSH']],
+      ),
+    ),
+  )
   // Servers before Redis 7.0 have no functions.
   if (replies.flat().some((reply) => reply.type === 'error' && !reply.message.includes('unknown command'))) return false
-  const streams = await Promise.all(servers.filter(({ role }) => role === 'master').map(({ connection }) => streamOf(connection)))
+  const streams = await Promise.all(
+    servers.filter(({ role }) => role === 'master').map(({ connection }) => streamOf(connection)),
+  )
   const offsets = new Map(streams.map(({ id, offset }) => [id, offset]))
-  return (await Promise.all(servers.filter(({ role }) => role !== 'master').map(({ connection }) => catchesUp(connection, offsets)))).every(Boolean)
+  return (
+    await Promise.all(
+      servers.filter(({ role }) => role !== 'master').map(({ connection }) => catchesUp(connection, offsets)),
+    )
+  ).every(Boolean)
 }
 
 /** Tests may read from replicas. WAIT would not see those further down a chain. */
 async function catchesUp(replica: NodeConnection, offsets: ReadonlyMap<string | undefined, number>): Promise<boolean> {
-  for (const deadline = performance.now() + ANSWER_TIMEOUT_MS; performance.now() < deadline; await sleep(LOOK_EVERY_MS)) {
+  for (
+    const deadline = performance.now() + ANSWER_TIMEOUT_MS;
+    performance.now() < deadline;
+    await sleep(LOOK_EVERY_MS)
+  ) {
     const { id, offset } = await streamOf(replica)
     if (offset >= (offsets.get(id) ?? Infinity)) return true
   }

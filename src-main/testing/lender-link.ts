@@ -28,7 +28,11 @@ export async function reachLender(runner: number): Promise<Socket> {
   if (running !== undefined) return running
   const said = await startLender(path, runner)
   const started = await dial(path)
-  if (started === undefined) throw new SandboxRefusal('NODE_FAILED', `the process that runs the tests' sandboxes did not start${said === '' ? '' : `: ${said}`}`)
+  if (started === undefined)
+    throw new SandboxRefusal(
+      'NODE_FAILED',
+      `the process that runs the tests' sandboxes did not start${said === '' ? '' : `: ${said}`}`,
+    )
   return started
 }
 
@@ -41,7 +45,9 @@ export async function stopLender(runner: number): Promise<void> {
 }
 
 function lenderEntry(): string {
-  return import.meta.filename.endsWith('.ts') ? join(import.meta.dirname, 'lender.ts') : join(import.meta.dirname, '..', 'main', 'lender.js')
+  return import.meta.filename.endsWith('.ts')
+    ? join(import.meta.dirname, 'lender.ts')
+    : join(import.meta.dirname, '..', 'main', 'lender.js')
 }
 
 /** Other users, other installations of Slotscope, and containers that share this folder have lenders of their own. */
@@ -55,7 +61,8 @@ function lenderPath(runner: number): string {
 /** @returns undefined if nobody listens there */
 function dial(path: string): Promise<Socket | undefined> {
   const owner = process.platform === 'win32' ? undefined : lstatSync(path, { throwIfNoEntry: false })?.uid
-  if (owner !== undefined && owner !== process.geteuid?.()) throw new SandboxRefusal('NODE_FAILED', `${path} belongs to another user; set TMPDIR to a folder of your own`)
+  if (owner !== undefined && owner !== process.geteuid?.())
+    throw new SandboxRefusal('NODE_FAILED', `${path} belongs to another user; set TMPDIR to a folder of your own`)
   return new Promise((resolve) => {
     const socket = connect(path, () => resolve(socket))
     socket.on('error', () => resolve(undefined))
@@ -65,9 +72,18 @@ function dial(path: string): Promise<Socket | undefined> {
 /** Resolves when a lender listens, be it this one or one that was faster, or when this one has failed. @returns what it said about that */
 function startLender(path: string, runner: number): Promise<string> {
   // A debugger, a loader or a coverage tool is meant for the tests. Only Yarn's own loader is needed, to find our files.
-  const env = { ...process.env, NODE_V8_COVERAGE: '', ...(process.versions['pnp'] === undefined ? { NODE_OPTIONS: '' } : {}) }
+  const env = {
+    ...process.env,
+    NODE_V8_COVERAGE: '',
+    ...(process.versions['pnp'] === undefined ? { NODE_OPTIONS: '' } : {}),
+  }
   // In its own process group, so that it can tidy up after whatever ends the runner's.
-  const child = spawn(process.execPath, [lenderEntry(), path, String(runner)], { env, stdio: ['ignore', 'pipe', 'pipe'], detached: true, windowsHide: true })
+  const child = spawn(process.execPath, [lenderEntry(), path, String(runner)], {
+    env,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    detached: true,
+    windowsHide: true,
+  })
   let said = ''
   child.stderr.setEncoding('utf8').on('data', (text: string) => (said += text))
   return new Promise<string>((resolve) => {

@@ -46,7 +46,10 @@ async function end(): Promise<void> {
 async function listen(on: Server): Promise<boolean> {
   // Only this user may connect.
   const mask = process.umask(0o077)
-  const failure = await once(on.listen(path), 'listening').then(() => undefined, (error: NodeJS.ErrnoException) => error)
+  const failure = await once(on.listen(path), 'listening').then(
+    () => undefined,
+    (error: NodeJS.ErrnoException) => error,
+  )
   process.umask(mask)
   if (failure === undefined) return true
   if (failure.code !== 'EADDRINUSE') throw failure
@@ -60,7 +63,10 @@ async function listen(on: Server): Promise<boolean> {
 async function isAnswered(): Promise<boolean> {
   for (let attempt = 1; attempt <= 2; attempt++) {
     const socket = connect(path)
-    const isThere = await once(socket, 'connect').then(() => true, () => false)
+    const isThere = await once(socket, 'connect').then(
+      () => true,
+      () => false,
+    )
     socket.destroy()
     if (isThere) return true
     await new Promise((resolve) => setTimeout(resolve, 100))
@@ -74,6 +80,7 @@ for (const stream of [process.stdout, process.stderr]) stream.on('error', () => 
 if (await listen(server)) {
   process.stdout.write('listening\n')
   setInterval(() => {
-    if (!isStillAlive({ pid: Number(runner) }) || (connections === 0 && performance.now() - idleSinceMs > IDLE_MS)) void end()
+    if (!isStillAlive({ pid: Number(runner) }) || (connections === 0 && performance.now() - idleSinceMs > IDLE_MS))
+      void end()
   }, LOOK_EVERY_MS)
 }

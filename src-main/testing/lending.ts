@@ -31,7 +31,9 @@ export class Lending {
       if (request.verb === 'stop') return this.#onStop()
       void this.#obey(socket, request)
         .then((added): Answer => ({ added, facts: this.#borrowers.get(socket)?.sandbox?.facts }))
-        .catch((failure: unknown): Answer => ({ refusal: { code: asRefusal(failure).code, message: asRefusal(failure).message } }))
+        .catch((failure: unknown): Answer => ({
+          refusal: { code: asRefusal(failure).code, message: asRefusal(failure).message },
+        }))
         .then((answer) => send(socket, { ...answer, id: request.id }))
     })
     socket.once('close', () => {
@@ -48,8 +50,10 @@ export class Lending {
 
   async #obey(socket: Socket, request: Exclude<Request, { verb: 'stop' }>): Promise<Answer['added']> {
     const borrower = this.#borrowers.get(socket)
-    if (request.verb === 'take' && borrower === undefined) return (await this.#waitForTurn(socket, request.worker, request.order)).grant({ verb: 'clean' })
-    if (request.verb === 'take' || borrower?.sandbox === undefined) throw new SandboxRefusal('UNSUPPORTED', "it is not this file's turn on the sandbox")
+    if (request.verb === 'take' && borrower === undefined)
+      return (await this.#waitForTurn(socket, request.worker, request.order)).grant({ verb: 'clean' })
+    if (request.verb === 'take' || borrower?.sandbox === undefined)
+      throw new SandboxRefusal('UNSUPPORTED', "it is not this file's turn on the sandbox")
     if (request.verb !== 'finish') return borrower.sandbox.grant(request)
     borrower.isFinished = true
     return undefined

@@ -74,7 +74,12 @@ export class LentSandbox {
   }
 
   async #clean(): Promise<void> {
-    if (this.#running !== undefined && !this.#hadFault && (await flushIfUnchanged(this.#running.sandbox, this.#running.setup))) return
+    if (
+      this.#running !== undefined &&
+      !this.#hadFault &&
+      (await flushIfUnchanged(this.#running.sandbox, this.#running.setup))
+    )
+      return
     this.#running = undefined
     this.#hadFault = false
     await this.#sandbox?.stop()
@@ -93,7 +98,9 @@ export class LentSandbox {
       onChange: () => this.#running !== undefined && this.#onChange(this.#running.facts),
       // At this step the sandbox has its folder, and no node has read the certificates yet.
       onProgress: ({ step }) => {
-        if (step === 'ports') for (const [name, content] of this.#lasting?.certificates ?? []) writeFileSync(join(sandbox.folder!, TLS_FOLDER, name), content)
+        if (step === 'ports')
+          for (const [name, content] of this.#lasting?.certificates ?? [])
+            writeFileSync(join(sandbox.folder!, TLS_FOLDER, name), content)
       },
     })
     return sandbox
@@ -104,5 +111,8 @@ async function lastingOf(sandbox: Sandbox): Promise<Lasting> {
   const ports = sandbox.snapshot.nodes.map(({ port }) => port)
   const names = factsOf(sandbox).tls === undefined ? [] : Object.values(TLS_FILES)
   await setAside(HOST, ports)
-  return { port: ports[0]!, certificates: new Map(names.map((name) => [name, readFileSync(join(sandbox.folder!, TLS_FOLDER, name))])) }
+  return {
+    port: ports[0]!,
+    certificates: new Map(names.map((name) => [name, readFileSync(join(sandbox.folder!, TLS_FOLDER, name))])),
+  }
 }

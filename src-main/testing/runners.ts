@@ -8,7 +8,11 @@ type Hook<Limit> = (run: () => Promise<unknown>, limit: Limit) => unknown
 
 export type RunnerHooks =
   | { readonly beforeAll: Hook<number>; readonly beforeEach: Hook<number>; readonly afterAll: Hook<number> }
-  | { readonly before: Hook<{ timeout: number }>; readonly beforeEach: Hook<{ timeout: number }>; readonly after: Hook<{ timeout: number }> }
+  | {
+      readonly before: Hook<{ timeout: number }>
+      readonly beforeEach: Hook<{ timeout: number }>
+      readonly after: Hook<{ timeout: number }>
+    }
 
 /** What vitest and node:test give a hook. jest gives nothing, and runs no such hook for tests that run at once. */
 interface TestContext {
@@ -45,12 +49,19 @@ export function hookInto(hooks: RunnerHooks, turn: Turn, cleansBetweenTests: boo
 }
 
 function namesOf(hooks: RunnerHooks): Record<'first' | 'each' | 'last', Hook<number>> {
-  const has = (...names: string[]): boolean => names.every((name) => typeof (hooks as Record<string, unknown> | undefined)?.[name] === 'function')
+  const has = (...names: string[]): boolean =>
+    names.every((name) => typeof (hooks as Record<string, unknown> | undefined)?.[name] === 'function')
   if (!has('beforeAll', 'beforeEach', 'afterAll') && !has('before', 'beforeEach', 'after')) {
-    throw new SandboxRefusal('BAD_OPTIONS', "useSandbox() first takes the runner's hooks: { beforeAll, beforeEach, afterAll } of vitest or jest, or { before, beforeEach, after } of node:test")
+    throw new SandboxRefusal(
+      'BAD_OPTIONS',
+      "useSandbox() first takes the runner's hooks: { beforeAll, beforeEach, afterAll } of vitest or jest, or { before, beforeEach, after } of node:test",
+    )
   }
   if ('beforeAll' in hooks) return { first: hooks.beforeAll, each: hooks.beforeEach, last: hooks.afterAll }
-  const inMs = (hook: Hook<{ timeout: number }>): Hook<number> => (run, timeout) => hook(run, { timeout })
+  const inMs =
+    (hook: Hook<{ timeout: number }>): Hook<number> =>
+    (run, timeout) =>
+      hook(run, { timeout })
   return { first: inMs(hooks.before), each: inMs(hooks.beforeEach), last: inMs(hooks.after) }
 }
 
@@ -79,7 +90,10 @@ function endAfterLastHook(turn: Turn): void {
   let waitedMs = 0
   const timer = setInterval(() => {
     waitedMs += LOOK_EVERY_MS
-    const isOver = typeof jest !== 'undefined' && jest.isEnvironmentTornDown !== undefined ? jest.isEnvironmentTornDown() : waitedMs >= LAST_HOOKS_MS
+    const isOver =
+      typeof jest !== 'undefined' && jest.isEnvironmentTornDown !== undefined
+        ? jest.isEnvironmentTornDown()
+        : waitedMs >= LAST_HOOKS_MS
     if (isOver) turn.end()
     if (!turn.isOn) clearInterval(timer)
   }, LOOK_EVERY_MS).unref()

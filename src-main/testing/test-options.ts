@@ -23,8 +23,13 @@ export interface Order {
 
 /** @throws SandboxRefusal BAD_OPTIONS */
 export function orderOf({ parallel = 1, cleanBetweenTests: _, ...options }: TestSandboxOptions): Order {
-  if (!Number.isInteger(parallel) || parallel < 1) throw new SandboxRefusal('BAD_OPTIONS', `parallel is a whole number from 1 on, not ${JSON.stringify(parallel)}`)
-  if (parallel > 1 && options.port !== undefined) throw new SandboxRefusal('BAD_OPTIONS', "sandboxes that run at once can't have the same port; leave out port or parallel")
+  if (!Number.isInteger(parallel) || parallel < 1)
+    throw new SandboxRefusal('BAD_OPTIONS', `parallel is a whole number from 1 on, not ${JSON.stringify(parallel)}`)
+  if (parallel > 1 && options.port !== undefined)
+    throw new SandboxRefusal(
+      'BAD_OPTIONS',
+      "sandboxes that run at once can't have the same port; leave out port or parallel",
+    )
   const acl = typeof options.acl === 'string' ? resolve(options.acl) : options.acl
   return { options: sharedOptions({ ...options, acl }), parallel }
 }
@@ -32,6 +37,10 @@ export function orderOf({ parallel = 1, cleanBetweenTests: _, ...options }: Test
 /** @throws SandboxRefusal BAD_OPTIONS */
 export function sharedOptions(options: SandboxOptions): SharedOptions {
   const refused = REFUSED.find((name) => options[name] !== undefined)
-  if (refused !== undefined) throw new SandboxRefusal('BAD_OPTIONS', `a sandbox that test files share has no option "${refused}"; startSandbox() has`)
+  if (refused !== undefined)
+    throw new SandboxRefusal(
+      'BAD_OPTIONS',
+      `a sandbox that test files share has no option "${refused}"; startSandbox() has`,
+    )
   return Object.fromEntries(Object.entries(options).sort(([one], [other]) => (one < other ? -1 : 1)))
 }

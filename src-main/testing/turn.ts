@@ -9,7 +9,8 @@ import type { Order } from './test-options.ts'
 /** A lender that nobody has needed for a while may end just as we connect. */
 const MOST_ATTEMPTS = 3
 const LOST = "the process that runs the tests' sandboxes has ended"
-const TOO_EARLY = 'the sandbox is not there yet: use it in a test or a hook, and begin a top-level before() of node:test with "await sandbox.ready()"'
+const TOO_EARLY =
+  'the sandbox is not there yet: use it in a test or a hook, and begin a top-level before() of node:test with "await sandbox.ready()"'
 const TOO_LATE = "this file's turn on the sandbox is over"
 
 /** One test file's time with a sandbox. */
@@ -68,7 +69,11 @@ export class Turn {
   async #take(): Promise<void> {
     for (let attempt = 1; attempt <= MOST_ATTEMPTS && !this.#isFinished; attempt++) {
       this.#listenTo(await reachLender(runnerPid()))
-      const answer = await this.#exchange({ verb: 'take', worker: `${process.pid}/${threadId}`, order: this.#order }).catch((refusal: unknown) => {
+      const answer = await this.#exchange({
+        verb: 'take',
+        worker: `${process.pid}/${threadId}`,
+        order: this.#order,
+      }).catch((refusal: unknown) => {
         this.#socket?.destroy()
         throw refusal
       })

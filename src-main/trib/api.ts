@@ -34,7 +34,12 @@ export type { JournalState } from './operation/journal-record.ts'
 export { isUnderWay } from './operation/node-locks.ts'
 export { readOperationLog } from './operation/operation-log.ts'
 export { journalPlace, tribDataFolder, whyNotWritable, type JournalPlace } from './operation/data-folder.ts'
-export { DEFAULT_MOVE_SETTINGS, MIGRATION_CHOICES, type MigrationChoice, type MoveSettings } from './mover/move-settings.ts'
+export {
+  DEFAULT_MOVE_SETTINGS,
+  MIGRATION_CHOICES,
+  type MigrationChoice,
+  type MoveSettings,
+} from './mover/move-settings.ts'
 export type { OperationKind, OperationPlan } from './plan/operation-plan.ts'
 export type { Step } from './plan/step.ts'
 export { wordsOfPlan } from './plan/step-words.ts'

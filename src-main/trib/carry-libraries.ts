@@ -37,7 +37,9 @@ interface LibraryPlan {
 }
 
 /** Also those without slots, which may get some later. @throws TribRefusal, ConnectFailure */
-export async function presentPrimaries(context: Pick<OperationContext, 'nodes' | 'onEvent' | 'signal'>): Promise<TribNode[]> {
+export async function presentPrimaries(
+  context: Pick<OperationContext, 'nodes' | 'onEvent' | 'signal'>,
+): Promise<TribNode[]> {
   const nodeIds = await Promise.all(context.nodes.primaryIds.map((nodeId) => presentPrimary(nodeId, context)))
   return context.nodes.all([...new Set(nodeIds)])
 }
@@ -53,8 +55,13 @@ export async function announceLibraries(wanted: Libraries, view: ClusterView, ch
   const { rivals, obstacles } = await planLibraries(wanted, primaries, choices)
   const coming = [...wanted.keys()].filter((name) => !obstacles.has(name))
   const replaced = coming.filter((name) => rivals.some(([other]) => other === name))
-  if (coming.length > 0) choices.onEvent({ kind: 'note', text: `Function libraries for all primaries: ${coming.join(', ')}` })
-  if (replaced.length > 0) choices.onEvent({ kind: 'warning', text: `The cluster has other code for these function libraries. It is saved, and then replaced: ${replaced.join(', ')}` })
+  if (coming.length > 0)
+    choices.onEvent({ kind: 'note', text: `Function libraries for all primaries: ${coming.join(', ')}` })
+  if (replaced.length > 0)
+    choices.onEvent({
+      kind: 'warning',
+      text: `The cluster has other code for these function libraries. It is saved, and then replaced: ${replaced.join(', ')}`,
+    })
   warnOfObstacles(obstacles, choices.onEvent)
   return replaced
 }
@@ -64,10 +71,17 @@ export async function announceLibraries(wanted: Libraries, view: ClusterView, ch
  * @returns the names of the libraries that all primaries have now; it has warned of the others
  * @throws ConnectFailure
  */
-export async function carryLibraries(wanted: Libraries, primaries: readonly TribNode[], choices: CarryChoices): Promise<Bytes[]> {
+export async function carryLibraries(
+  wanted: Libraries,
+  primaries: readonly TribNode[],
+  choices: CarryChoices,
+): Promise<Bytes[]> {
   if (wanted.size === 0) return []
   const { holdings, rivals, obstacles } = await planLibraries(wanted, primaries, choices)
-  saveRivals(rivals.filter(([name]) => !obstacles.has(name)), choices)
+  saveRivals(
+    rivals.filter(([name]) => !obstacles.has(name)),
+    choices,
+  )
   for (const [name, code] of wanted) {
     const lacking = obstacles.has(name) ? [] : holdings.filter(({ present }) => present.get(name) !== code)
     if (lacking.length === 0) continue
@@ -82,7 +96,11 @@ export async function carryLibraries(wanted: Libraries, primaries: readonly Trib
   return [...wanted.keys()].filter((name) => !obstacles.has(name))
 }
 
-async function planLibraries(wanted: Libraries, primaries: readonly TribNode[], { replace, isOwn }: CarryChoices): Promise<LibraryPlan> {
+async function planLibraries(
+  wanted: Libraries,
+  primaries: readonly TribNode[],
+  { replace, isOwn }: CarryChoices,
+): Promise<LibraryPlan> {
   const holdings: Holding[] = []
   const rivals: [Bytes, Bytes][] = []
   const obstacles = new Map<Bytes, string>()
@@ -110,5 +128,6 @@ function saveRivals(rivals: LibraryPlan['rivals'], { asideFolder, onEvent }: Car
 }
 
 function warnOfObstacles(obstacles: LibraryPlan['obstacles'], onEvent: TribListener): void {
-  for (const [name, why] of obstacles) onEvent({ kind: 'warning', text: `Function library ${name} is left out: ${why}` })
+  for (const [name, why] of obstacles)
+    onEvent({ kind: 'warning', text: `Function library ${name} is left out: ${why}` })
 }

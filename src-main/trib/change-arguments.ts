@@ -3,13 +3,27 @@ import type { MoveSettings } from './mover/move-settings.ts'
 import type { WantedChange, WantedImport } from './wanted-change.ts'
 
 /** The kinds that may move keys, and so take settings for it. */
-const MOVING: ReadonlySet<WantedChange['kind']> = new Set(['reshard', 'move-slots', 'rebalance', 'del-node', 'grow', 'shrink', 'fix', 'import'])
+const MOVING: ReadonlySet<WantedChange['kind']> = new Set([
+  'reshard',
+  'move-slots',
+  'rebalance',
+  'del-node',
+  'grow',
+  'shrink',
+  'fix',
+  'import',
+])
 
 /** The arguments of `slotscope trib` that do the same. */
 export function argumentsFor(wanted: WantedChange, seed: string, settings?: MoveSettings): string[] {
   const [name = '', ...rest] = ownArguments(wanted, seed)
   const eviction = settings?.allowsEviction === true ? ['--allow-eviction'] : []
-  return [name, ...(settings !== undefined && MOVING.has(wanted.kind) ? settingArguments(settings) : []), ...eviction, ...rest]
+  return [
+    name,
+    ...(settings !== undefined && MOVING.has(wanted.kind) ? settingArguments(settings) : []),
+    ...eviction,
+    ...rest,
+  ]
 }
 
 function settingArguments({ migration = 'auto', keysPerSecond, replace, moveBigKeys }: MoveSettings): string[] {
@@ -26,15 +40,43 @@ function ownArguments(wanted: WantedChange, seed: string): string[] {
     case 'reshard':
       return ['reshard', '--from', wanted.from.join(','), '--to', wanted.to, '--slots', String(wanted.slotCount), seed]
     case 'move-slots':
-      return ['reshard', '--ranges', wanted.ranges.map(([first, last]) => (first === last ? String(first) : `${first}-${last}`)).join(','), '--to', wanted.to, seed]
+      return [
+        'reshard',
+        '--ranges',
+        wanted.ranges.map(([first, last]) => (first === last ? String(first) : `${first}-${last}`)).join(','),
+        '--to',
+        wanted.to,
+        seed,
+      ]
     case 'rebalance': {
-      const options = [['--by', wanted.by], ['--threshold', wanted.thresholdPercent]].flatMap(([name, value]) => (value === undefined ? [] : [String(name), String(value)]))
-      return ['rebalance', ...options, ...(wanted.useEmptyPrimaries === true ? ['--use-empty-masters'] : []), ...(wanted.weights ?? []).flatMap((weight) => ['--weight', weight]), seed]
+      const options = [
+        ['--by', wanted.by],
+        ['--threshold', wanted.thresholdPercent],
+      ].flatMap(([name, value]) => (value === undefined ? [] : [String(name), String(value)]))
+      return [
+        'rebalance',
+        ...options,
+        ...(wanted.useEmptyPrimaries === true ? ['--use-empty-masters'] : []),
+        ...(wanted.weights ?? []).flatMap((weight) => ['--weight', weight]),
+        seed,
+      ]
     }
     case 'add-node':
-      return ['add-node', ...(wanted.asReplica === true ? ['--slave'] : []), ...(wanted.primaryId === undefined ? [] : ['--master-id', wanted.primaryId]), `${wanted.host}:${wanted.port}`, seed]
+      return [
+        'add-node',
+        ...(wanted.asReplica === true ? ['--slave'] : []),
+        ...(wanted.primaryId === undefined ? [] : ['--master-id', wanted.primaryId]),
+        `${wanted.host}:${wanted.port}`,
+        seed,
+      ]
     case 'del-node':
-      return ['del-node', ...(wanted.drain === true ? ['--drain'] : []), ...(wanted.shutdown === true ? ['--shutdown'] : []), seed, wanted.nodeId]
+      return [
+        'del-node',
+        ...(wanted.drain === true ? ['--drain'] : []),
+        ...(wanted.shutdown === true ? ['--shutdown'] : []),
+        seed,
+        wanted.nodeId,
+      ]
     case 'grow':
       return ['grow', '--replicas', String(wanted.replicas), seed, ...wanted.nodes.map(formatAddress)]
     case 'shrink':
@@ -56,14 +98,22 @@ function ownArguments(wanted: WantedChange, seed: string): string[] {
     case 'backup':
       return ['backup', seed, wanted.folder]
     case 'restore':
-      return ['restore', ...(wanted.replace === true ? ['--replace'] : []), ...(wanted.renewsTtl === true ? ['--renew-ttl'] : []), ...(wanted.isPartial === true ? ['--partial'] : []), seed, wanted.folder]
+      return [
+        'restore',
+        ...(wanted.replace === true ? ['--replace'] : []),
+        ...(wanted.renewsTtl === true ? ['--renew-ttl'] : []),
+        ...(wanted.isPartial === true ? ['--partial'] : []),
+        seed,
+        wanted.folder,
+      ]
   }
 }
 
 function importArguments({ source, way, db = 0, isSentinel, primaryName }: WantedImport): string[] {
   return [
     ...(way === 'move' ? [] : [`--${way}`]),
-    isSentinel === true ? '--from-sentinel' : '--from', formatAddress(source),
+    isSentinel === true ? '--from-sentinel' : '--from',
+    formatAddress(source),
     ...(primaryName === undefined ? [] : ['--from-name', primaryName]),
     ...(db === 0 ? [] : ['--from-db', String(db)]),
   ]

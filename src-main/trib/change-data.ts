@@ -3,7 +3,23 @@ import type { SlotRange } from './plan/allocate-slots.ts'
 
 /* Plain data that describes a change of a cluster. It crosses the bridge to the renderer as it is. */
 
-export type ChangeKind = 'reshard' | 'move-slots' | 'rebalance' | 'add-node' | 'del-node' | 'grow' | 'shrink' | 'replicate' | 'forget' | 'failover' | 'restart' | 'fix' | 'create' | 'import' | 'backup' | 'restore'
+export type ChangeKind =
+  | 'reshard'
+  | 'move-slots'
+  | 'rebalance'
+  | 'add-node'
+  | 'del-node'
+  | 'grow'
+  | 'shrink'
+  | 'replicate'
+  | 'forget'
+  | 'failover'
+  | 'restart'
+  | 'fix'
+  | 'create'
+  | 'import'
+  | 'backup'
+  | 'restore'
 
 /** Slots that would change hands. */
 export interface PlannedMove {
@@ -39,9 +55,23 @@ export interface ChangePreview {
   /** The nodes of a new cluster as they will be. */
   readonly layout?: readonly NodeBlock[]
   readonly moves: readonly PlannedMove[]
-  readonly estimate: { readonly slotCount: number; readonly keyCount: number; readonly sizeBytes: number; readonly estimatedMs: number } | undefined
+  readonly estimate:
+    | {
+        readonly slotCount: number
+        readonly keyCount: number
+        readonly sizeBytes: number
+        readonly estimatedMs: number
+      }
+    | undefined
   /** For each pair of nodes: whether the slots move as a whole (and by which command) or key by key, and why. */
-  readonly ways: readonly { readonly source: string; readonly target: string; readonly slotCount: number; readonly way: 'keys' | 'atomic'; readonly command: string | undefined; readonly why: string }[]
+  readonly ways: readonly {
+    readonly source: string
+    readonly target: string
+    readonly slotCount: number
+    readonly way: 'keys' | 'atomic'
+    readonly command: string | undefined
+    readonly why: string
+  }[]
   readonly bigKeys: readonly PlannedBigKey[]
   /** For repairs: why each is needed, and what may go wrong. */
   readonly repairs: readonly { readonly why: string; readonly risk: string }[]

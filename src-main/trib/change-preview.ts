@@ -22,20 +22,42 @@ export interface PreviewedChange {
  * Plans a change without changing anything.
  * @throws TribRefusal
  */
-export async function previewChange(wanted: WantedChange, request: Omit<ChangeRequest, 'onEvent' | 'isDryRun' | 'savePlan' | 'confirm'>): Promise<PreviewedChange> {
+export async function previewChange(
+  wanted: WantedChange,
+  request: Omit<ChangeRequest, 'onEvent' | 'isDryRun' | 'savePlan' | 'confirm'>,
+): Promise<PreviewedChange> {
   const events: TribEvent[] = []
   const plans: OperationPlan[] = []
-  await makeChange(wanted, { ...request, isDryRun: true, onEvent: (event) => void events.push(event), savePlan: (plan) => void plans.push(plan) })
+  await makeChange(wanted, {
+    ...request,
+    isDryRun: true,
+    onEvent: (event) => void events.push(event),
+    savePlan: (plan) => void plans.push(plan),
+  })
   const nodes = new Map(plans.flatMap((plan) => plan.nodes).map((node) => [node.nodeId, formatAddress(node)]))
   const steps = plans.flatMap((plan) => plan.steps)
   const costs = costsOf(events)
   const ways = events.filter((event) => event.kind === 'move-way')
   const preview: ChangePreview = {
     kind: wanted.kind,
-    steps: wanted.kind === 'backup' ? [{ do: 'backup', words: `save all keys in ${wanted.folder}`, commands: 'SCAN, DUMP, PTTL' }] : shownSteps(steps, ways, (nodeId) => nodes.get(nodeId) ?? nodeId),
+    steps:
+      wanted.kind === 'backup'
+        ? [{ do: 'backup', words: `save all keys in ${wanted.folder}`, commands: 'SCAN, DUMP, PTTL' }]
+        : shownSteps(steps, ways, (nodeId) => nodes.get(nodeId) ?? nodeId),
     keyCount: lastOf(events, 'key-count')?.keyCount,
     layout: events.filter((event) => event.kind === 'planned-node'),
-    moves: steps.flatMap((step) => (step.do === 'move-slots' ? [{ sourceId: step.sourceId, targetId: step.targetId, ranges: step.ranges, cost: costs.get(`${step.sourceId} ${step.targetId}`) }] : [])),
+    moves: steps.flatMap((step) =>
+      step.do === 'move-slots'
+        ? [
+            {
+              sourceId: step.sourceId,
+              targetId: step.targetId,
+              ranges: step.ranges,
+              cost: costs.get(`${step.sourceId} ${step.targetId}`),
+            },
+          ]
+        : [],
+    ),
     estimate: lastOf(events, 'estimate'),
     ways,
     bigKeys: bigKeysOf(events),
@@ -48,23 +70,46 @@ export async function previewChange(wanted: WantedChange, request: Omit<ChangeRe
   return { preview, plan: runsWithoutPlan(wanted) ? undefined : plans[0] }
 }
 
-function shownSteps(steps: readonly Step[], ways: ChangePreview['ways'], nameOf: (nodeId: string) => string): ChangePreview['steps'] {
+function shownSteps(
+  steps: readonly Step[],
+  ways: ChangePreview['ways'],
+  nameOf: (nodeId: string) => string,
+): ChangePreview['steps'] {
   const atomicCommands = new Map(ways.map(({ source, target, command }) => [`${source} ${target}`, command]))
   return steps.map((step) => {
-    const atomic = step.do === 'move-slots' ? atomicCommands.get(`${nameOf(step.sourceId)} ${nameOf(step.targetId)}`) : undefined
+    const atomic =
+      step.do === 'move-slots' ? atomicCommands.get(`${nameOf(step.sourceId)} ${nameOf(step.targetId)}`) : undefined
     return { do: step.do, words: stepWords(step, nameOf), commands: atomic ?? commandsOfStep(step.do) }
   })
 }
 
 /** By source and target. */
 function costsOf(events: readonly TribEvent[]): ReadonlyMap<string, MoveCost> {
-  return new Map(events.flatMap((event) => (event.kind === 'move-estimate' ? [[`${event.sourceId} ${event.targetId}`, { keyCount: event.keyCount, sizeBytes: event.sizeBytes, estimatedMs: event.estimatedMs }] as const] : [])))
+  return new Map(
+    events.flatMap((event) =>
+      event.kind === 'move-estimate'
+        ? [
+            [
+              `${event.sourceId} ${event.targetId}`,
+              { keyCount: event.keyCount, sizeBytes: event.sizeBytes, estimatedMs: event.estimatedMs },
+            ] as const,
+          ]
+        : [],
+    ),
+  )
 }
 
 function bigKeysOf(events: readonly TribEvent[]): PlannedBigKey[] {
-  return events.flatMap((event) => (event.kind === 'move-estimate' ? event.bigKeys.map(({ key, ...facts }) => ({ ...facts, key: textFromBytes(key), node: event.source })) : []))
+  return events.flatMap((event) =>
+    event.kind === 'move-estimate'
+      ? event.bigKeys.map(({ key, ...facts }) => ({ ...facts, key: textFromBytes(key), node: event.source }))
+      : [],
+  )
 }
 
-function lastOf<K extends TribEvent['kind']>(events: readonly TribEvent[], kind: K): Extract<TribEvent, { readonly kind: K }> | undefined {
+function lastOf<K extends TribEvent['kind']>(
+  events: readonly TribEvent[],
+  kind: K,
+): Extract<TribEvent, { readonly kind: K }> | undefined {
   return events.findLast((event): event is Extract<TribEvent, { readonly kind: K }> => event.kind === kind)
 }

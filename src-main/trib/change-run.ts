@@ -29,7 +29,18 @@ export class ChangeRun {
   /** Resolves when the run has ended, whatever its outcome. */
   readonly ended: Promise<void>
   private state: Omit<ChangeProgress, 'recentLines'> = {
-    status: 'running', operationId: undefined, stepCount: 0, stepsDone: 0, step: undefined, moving: undefined, lanes: [], slotsMoved: 0, mostKeysPerSecond: undefined, migration: undefined, message: undefined, isUnfinished: false,
+    status: 'running',
+    operationId: undefined,
+    stepCount: 0,
+    stepsDone: 0,
+    step: undefined,
+    moving: undefined,
+    lanes: [],
+    slotsMoved: 0,
+    mostKeysPerSecond: undefined,
+    migration: undefined,
+    message: undefined,
+    isUnfinished: false,
   }
   private readonly throttle: Throttle
   private readonly abort = new AbortController()
@@ -41,7 +52,12 @@ export class ChangeRun {
    * @param nameOf the name to show for a node id
    * @param start the throttle to begin with, and how far an earlier run of the same operation came
    */
-  constructor(act: (handles: RunHandles) => Promise<unknown>, nameOf: (nodeId: string) => string, onChange: () => void, start: RunStart = {}) {
+  constructor(
+    act: (handles: RunHandles) => Promise<unknown>,
+    nameOf: (nodeId: string) => string,
+    onChange: () => void,
+    start: RunStart = {},
+  ) {
     const { keysPerSecond, ...past } = start
     this.throttle = { keysPerSecond }
     this.state = { ...this.state, ...past, mostKeysPerSecond: keysPerSecond }
@@ -86,7 +102,12 @@ export class ChangeRun {
     try {
       // The caller gets the new object before the first event arrives.
       await Promise.resolve()
-      await act({ signal: this.abort.signal, throttle: this.throttle, askSwitchOver: () => this.askSwitchOver(), onEvent: (event) => this.take(event) })
+      await act({
+        signal: this.abort.signal,
+        throttle: this.throttle,
+        askSwitchOver: () => this.askSwitchOver(),
+        onEvent: (event) => this.take(event),
+      })
       this.change({ status: 'done', lanes: [], isUnfinished: false })
     } catch (error) {
       this.fail(asRefusal(error))
@@ -94,11 +115,18 @@ export class ChangeRun {
   }
 
   private fail(error: unknown): void {
-    const message = error instanceof TribRefusal ? reasonOf(error) : error instanceof Error ? error.message : String(error)
+    const message =
+      error instanceof TribRefusal ? reasonOf(error) : error instanceof Error ? error.message : String(error)
     if (error instanceof TribRefusal) this.keep(error.lines)
     const operationId = (error instanceof TribRefusal ? error.operationId : undefined) ?? this.state.operationId
     const isStopped = error instanceof TribRefusal && error.code === 'CANCELLED'
-    this.change({ status: isStopped ? 'stopped' : 'failed', lanes: [], message, operationId, isUnfinished: operationId !== undefined })
+    this.change({
+      status: isStopped ? 'stopped' : 'failed',
+      lanes: [],
+      message,
+      operationId,
+      isUnfinished: operationId !== undefined,
+    })
   }
 
   private take(event: TribEvent): void {
@@ -107,12 +135,21 @@ export class ChangeRun {
       case 'journal':
         return this.change({ operationId: event.operationId })
       case 'step-begun':
-        return this.change({ step: stepWords(event.step, this.nameOf), stepCount: event.stepCount, lanes: [...this.lanesWithout(event.step), ...laneOf(event.step)] })
+        return this.change({
+          step: stepWords(event.step, this.nameOf),
+          stepCount: event.stepCount,
+          lanes: [...this.lanesWithout(event.step), ...laneOf(event.step)],
+        })
       case 'request':
         return this.change({ request: event.text })
       case 'step-done':
       case 'step-undone':
-        return this.change({ request: undefined, stepsDone: this.state.stepsDone + 1, stepCount: event.stepCount, lanes: this.lanesWithout(event.step) })
+        return this.change({
+          request: undefined,
+          stepsDone: this.state.stepsDone + 1,
+          stepCount: event.stepCount,
+          lanes: this.lanesWithout(event.step),
+        })
       case 'progress': {
         const { kind: _kind, ...moving } = event
         // A live import that copies again has stopped following for now.
@@ -142,7 +179,9 @@ export class ChangeRun {
 
   private lanesWithout(step: Step): ChangeProgress['lanes'] {
     const [ended] = laneOf(step)
-    return this.state.lanes.filter(({ sourceId, targetId }) => sourceId !== ended?.sourceId || targetId !== ended.targetId)
+    return this.state.lanes.filter(
+      ({ sourceId, targetId }) => sourceId !== ended?.sourceId || targetId !== ended.targetId,
+    )
   }
 
   private keep(lines: readonly string[]): void {
@@ -162,5 +201,8 @@ function laneOf(step: Step): ChangeProgress['lanes'] {
 
 /** Without the last lines, which name the commands that go on or back: the app has buttons for that. */
 function reasonOf({ code, lines }: TribRefusal): string {
-  return new TribRefusal(code, lines.filter((line) => !/^ +To (continue|undo): /.test(line))).message
+  return new TribRefusal(
+    code,
+    lines.filter((line) => !/^ +To (continue|undo): /.test(line)),
+  ).message
 }

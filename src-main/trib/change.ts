@@ -75,7 +75,9 @@ export async function withLoadedCluster<T>(request: ChangeRequest, act: (view: C
  */
 export function refuseUnhealthy(view: ClusterView, options: ReportOptions, doing: string): void {
   const { findings } = reportCheck(view, options)
-  const serious = findings.filter(({ code }) => code !== 'NODE_FAILED' && code !== 'NODE_UNREACHABLE' && code !== 'NODE_JOINING')
+  const serious = findings.filter(
+    ({ code }) => code !== 'NODE_FAILED' && code !== 'NODE_UNREACHABLE' && code !== 'NODE_JOINING',
+  )
   if (serious.length > 0) throw new TribRefusal('NEEDS_FIX', [`*** Please fix your cluster problems before ${doing}`])
 }
 
@@ -99,9 +101,16 @@ async function surveyMoves(view: ClusterView, moves: readonly SlotMove[]): Promi
  * a node that is blocked by one is not taken for failed. `newcomers` join as part of the same plan.
  * @throws TribRefusal BIG_KEYS if there are big keys and the settings don't allow them
  */
-export async function planMoves(view: ClusterView, moves: readonly SlotMove[], request: ChangeRequest, newcomers: readonly PlannedNode[] = []): Promise<Step[]> {
+export async function planMoves(
+  view: ClusterView,
+  moves: readonly SlotMove[],
+  request: ChangeRequest,
+  newcomers: readonly PlannedNode[] = [],
+): Promise<Step[]> {
   // First, because a plan that is refused has cost such a node keys, too.
-  const full = await Promise.all(view.loaded.filter(({ myself }) => myself.role === 'primary').map(({ node }) => fullNodeWarning(node)))
+  const full = await Promise.all(
+    view.loaded.filter(({ myself }) => myself.role === 'primary').map(({ node }) => fullNodeWarning(node)),
+  )
   for (const text of full) if (text !== undefined) request.onEvent({ kind: 'warning', text })
   const surveyed = await surveyMoves(view, moves)
   // Held back, because the estimates are announced first.
@@ -119,7 +128,15 @@ export async function planMoves(view: ClusterView, moves: readonly SlotMove[], r
     if (stopping !== undefined && request.isDryRun !== true) throw refuseBigKeys(stopping.bigKeys, stopping.sourceName)
     return steps
   }
-  const longestMs = Math.max(0, greatest(byKeys.flatMap(({ bigKeys, isSearchComplete }) => [...bigKeys.map(({ stopMs }) => stopMs), isSearchComplete ? 0 : 60_000])))
+  const longestMs = Math.max(
+    0,
+    greatest(
+      byKeys.flatMap(({ bigKeys, isSearchComplete }) => [
+        ...bigKeys.map(({ stopMs }) => stopMs),
+        isSearchComplete ? 0 : 60_000,
+      ]),
+    ),
+  )
   return longestMs === 0 ? steps : withTimeoutRaised(view, steps, longestMs)
 }
 
@@ -128,32 +145,54 @@ export async function planMoves(view: ClusterView, moves: readonly SlotMove[], r
  * @returns the moves that will go key by key: only there does a big key block its nodes
  * @throws TribRefusal
  */
-async function chooseWays(view: ClusterView, estimates: readonly MoveEstimate[], settings = DEFAULT_MOVE_SETTINGS, keyByKey: Preflight['keyByKey'], onEvent: TribListener): Promise<MoveEstimate[]> {
+async function chooseWays(
+  view: ClusterView,
+  estimates: readonly MoveEstimate[],
+  settings = DEFAULT_MOVE_SETTINGS,
+  keyByKey: Preflight['keyByKey'],
+  onEvent: TribListener,
+): Promise<MoveEstimate[]> {
   const byKeys: MoveEstimate[] = []
   for (const estimate of estimates) {
     const { move } = estimate
-    const [source, target] = [move.sourceId, move.targetId].map((nodeId) => view.loaded.find(({ myself }) => myself.nodeId === nodeId)?.node)
+    const [source, target] = [move.sourceId, move.targetId].map(
+      (nodeId) => view.loaded.find(({ myself }) => myself.nodeId === nodeId)?.node,
+    )
     // A node that joins as part of this plan is asked when its turn comes.
     if (source === undefined || target === undefined) {
       byKeys.push(estimate)
       continue
     }
     const { way, why } = await chooseWay(move, source, target, settings, keyByKey)
-    if (way === 'keys' && settings.migration === 'atomic') throw new TribRefusal('MOVE_FAILED', [`[ERR] The slots cannot be moved as a whole: ${why}`])
+    if (way === 'keys' && settings.migration === 'atomic')
+      throw new TribRefusal('MOVE_FAILED', [`[ERR] The slots cannot be moved as a whole: ${why}`])
     if (way === 'keys') byKeys.push(estimate)
     const command = way === 'keys' ? undefined : ATOMIC_SERVERS[way].command
-    onEvent({ kind: 'move-way', source: source.name, target: target.name, slotCount: move.slots.length, way: way === 'keys' ? 'keys' : 'atomic', command, why })
+    onEvent({
+      kind: 'move-way',
+      source: source.name,
+      target: target.name,
+      slotCount: move.slots.length,
+      way: way === 'keys' ? 'keys' : 'atomic',
+      command,
+      why,
+    })
   }
   return byKeys
 }
 
 /** The estimate for the way that was chosen. A throttle makes it take longer. */
 function timed(estimate: MoveEstimate, isByKeys: boolean, settings: MoveSettings | undefined): MoveEstimate {
-  const throttledMs = settings?.keysPerSecond === undefined ? 0 : Math.round((estimate.keyCount * 1000) / settings.keysPerSecond)
+  const throttledMs =
+    settings?.keysPerSecond === undefined ? 0 : Math.round((estimate.keyCount * 1000) / settings.keysPerSecond)
   const keyPace = settings?.batchKeys === undefined ? estimate.keyPace : 'migrated'
   // As a whole, slots move without stopping their nodes, however big a key is.
   const search = isByKeys ? {} : { bigKeys: [], isSearchComplete: true }
-  return { ...estimate, ...search, estimatedMs: Math.max(throttledMs, moveMs(estimate.load, isByKeys ? keyPace : 'atomic')) }
+  return {
+    ...estimate,
+    ...search,
+    estimatedMs: Math.max(throttledMs, moveMs(estimate.load, isByKeys ? keyPace : 'atomic')),
+  }
 }
 
 async function withTimeoutRaised(view: ClusterView, steps: readonly Step[], longestMs: number): Promise<Step[]> {
@@ -163,7 +202,11 @@ async function withTimeoutRaised(view: ClusterView, steps: readonly Step[], long
     if (timeoutMs !== undefined) previous.push({ nodeId: myself.nodeId, timeoutMs })
   }
   const timeoutMs = Math.max(longestMs * 6, 60_000, greatest(previous.map((one) => one.timeoutMs)))
-  const restores = previous.map((one): NodeTimeoutStep => ({ do: 'node-timeout', timeoutMs: one.timeoutMs, previous: [one] }))
+  const restores = previous.map((one): NodeTimeoutStep => ({
+    do: 'node-timeout',
+    timeoutMs: one.timeoutMs,
+    previous: [one],
+  }))
   return [{ do: 'node-timeout', timeoutMs, previous }, ...steps, ...restores]
 }
 
@@ -182,8 +225,18 @@ export interface PlannedChange {
  * Saves the plan, asks, and carries it out, as far as the request wants.
  * @throws TribRefusal
  */
-export async function carryOut(view: ClusterView, change: PlannedChange, request: ChangeRequest): Promise<ChangeOutcome> {
-  const plan: OperationPlan = { version: 1, kind: change.kind, nodes: [...plannedNodes(view), ...(change.newcomers ?? [])], steps: change.steps, ...(change.kind === 'fix' && { claims: claimsOf(change.steps, await freshViews(view)) }) }
+export async function carryOut(
+  view: ClusterView,
+  change: PlannedChange,
+  request: ChangeRequest,
+): Promise<ChangeOutcome> {
+  const plan: OperationPlan = {
+    version: 1,
+    kind: change.kind,
+    nodes: [...plannedNodes(view), ...(change.newcomers ?? [])],
+    steps: change.steps,
+    ...(change.kind === 'fix' && { claims: claimsOf(change.steps, await freshViews(view)) }),
+  }
   await preflightMembers(plan, view, request)
   request.savePlan?.(plan)
   if (plan.steps.length === 0) return 'nothing-to-do'
@@ -191,7 +244,8 @@ export async function carryOut(view: ClusterView, change: PlannedChange, request
     announceDryRun(plan, request.onEvent, change.dryRunWords)
     return 'planned'
   }
-  if (change.question !== undefined && request.confirm !== undefined && !(await request.confirm(change.question))) throw new TribRefusal('DECLINED', ['*** Aborting...'])
+  if (change.question !== undefined && request.confirm !== undefined && !(await request.confirm(change.question)))
+    throw new TribRefusal('DECLINED', ['*** Aborting...'])
   await runOperation(plan, request)
   return 'done'
 }
@@ -205,23 +259,44 @@ async function preflightMembers(plan: OperationPlan, view: ClusterView, request:
   await refuseEndangeredCopies(plan, view.loaded, true)
   await refuseMovingOntoCopies(plan, view, request)
   await preflightNewPrimaries(plan, view, request)
-  const warnings = [...(await preflightNewReplicas(plan, view, request)), ...(await preflightUsers(plan, view, request))]
-  for (const ask of [tooFewReplicasWarnings, leavingPersistenceWarnings, restartWarnings]) warnings.push(...(await ask(plan, view.loaded)))
+  const warnings = [
+    ...(await preflightNewReplicas(plan, view, request)),
+    ...(await preflightUsers(plan, view, request)),
+  ]
+  for (const ask of [tooFewReplicasWarnings, leavingPersistenceWarnings, restartWarnings])
+    warnings.push(...(await ask(plan, view.loaded)))
   for (const text of warnings) request.onEvent({ kind: 'warning', text })
 }
 
-async function preflightNewPrimaries({ nodes, steps }: OperationPlan, view: ClusterView, access: TribAccess): Promise<void> {
+async function preflightNewPrimaries(
+  { nodes, steps }: OperationPlan,
+  view: ClusterView,
+  access: TribAccess,
+): Promise<void> {
   const joiningIds = steps.flatMap((step) => (step.do === 'meet' ? (step.newcomerIds ?? []) : []))
-  const joining = nodes.filter(({ nodeId, role }) => role === 'primary' && joiningIds.includes(nodeId) && !view.loaded.some(({ myself }) => myself.nodeId === nodeId))
-  const newcomers = await connectAll(joining.map(({ host, port }) => ({ host, port })), access)
+  const joining = nodes.filter(
+    ({ nodeId, role }) =>
+      role === 'primary' && joiningIds.includes(nodeId) && !view.loaded.some(({ myself }) => myself.nodeId === nodeId),
+  )
+  const newcomers = await connectAll(
+    joining.map(({ host, port }) => ({ host, port })),
+    access,
+  )
   try {
-    await refuseSharedShardIds(newcomers, view.loaded.map(({ node }) => node))
+    await refuseSharedShardIds(
+      newcomers,
+      view.loaded.map(({ node }) => node),
+    )
   } finally {
     for (const node of newcomers) node.close()
   }
 }
 
-function announceDryRun(plan: OperationPlan, onEvent: TribListener, words = `${plan.steps.length} step(s) would be done: ${stepWords(plan.steps)}`): void {
+function announceDryRun(
+  plan: OperationPlan,
+  onEvent: TribListener,
+  words = `${plan.steps.length} step(s) would be done: ${stepWords(plan.steps)}`,
+): void {
   onEvent({ kind: 'note', text: `Dry run: nothing was changed. ${words}` })
 }
 
@@ -241,13 +316,22 @@ export function carryOutSaved(plan: OperationPlan, request: ChangeRequest): Prom
     refuseStale(plan, view)
     if (plan.kind !== 'create') await preflightMembers(plan, view, request)
     await preflightIncoming(plan.steps, async () => new KeyOwners(view.loaded), request)
-    const moves = plan.steps.flatMap((step) => (step.do === 'move-slots' && plan.kind !== 'fix' ? [{ ...step, slots: slotsOf(step.ranges) }] : []))
-    for (const text of (await preflightPlanned(view, moves, plan.nodes, request)).warnings) request.onEvent({ kind: 'warning', text })
+    const moves = plan.steps.flatMap((step) =>
+      step.do === 'move-slots' && plan.kind !== 'fix' ? [{ ...step, slots: slotsOf(step.ranges) }] : [],
+    )
+    for (const text of (await preflightPlanned(view, moves, plan.nodes, request)).warnings)
+      request.onEvent({ kind: 'warning', text })
     if (request.isDryRun === true) {
       announceDryRun(plan, request.onEvent)
       return 'planned'
     }
-    if (request.confirm !== undefined && !(await request.confirm(`Carry out this plan for ${plan.kind} with ${plan.steps.length} step(s)? (type 'yes' to accept): `))) throw new TribRefusal('DECLINED', ['*** Aborting...'])
+    if (
+      request.confirm !== undefined &&
+      !(await request.confirm(
+        `Carry out this plan for ${plan.kind} with ${plan.steps.length} step(s)? (type 'yes' to accept): `,
+      ))
+    )
+      throw new TribRefusal('DECLINED', ['*** Aborting...'])
     await refuseUsedNewcomers(plan, view, request)
     await runOperation(plan, request)
     return 'done'
@@ -255,11 +339,20 @@ export function carryOutSaved(plan: OperationPlan, request: ChangeRequest): Prom
 }
 
 /** A node that was empty when the plan was made may belong to another cluster by now. Meeting it would merge the two. */
-async function refuseUsedNewcomers({ steps, nodes }: OperationPlan, view: ClusterView, access: TribAccess): Promise<void> {
+async function refuseUsedNewcomers(
+  { steps, nodes }: OperationPlan,
+  view: ClusterView,
+  access: TribAccess,
+): Promise<void> {
   const members = new Set(view.loaded.map(({ myself }) => myself.nodeId))
-  const joining = steps.flatMap((step) => (step.do === 'meet' ? (step.newcomerIds ?? []) : [])).filter((nodeId) => !members.has(nodeId))
+  const joining = steps
+    .flatMap((step) => (step.do === 'meet' ? (step.newcomerIds ?? []) : []))
+    .filter((nodeId) => !members.has(nodeId))
   const ids = new Set([...joining, ...steps.flatMap((step) => (step.do === 'fresh-nodes' ? step.nodeIds : []))])
-  const newcomers = await connectAll(nodes.filter(({ nodeId }) => ids.has(nodeId)).map(({ host, port }) => ({ host, port })), access)
+  const newcomers = await connectAll(
+    nodes.filter(({ nodeId }) => ids.has(nodeId)).map(({ host, port }) => ({ host, port })),
+    access,
+  )
   try {
     await readNewcomers(newcomers)
   } finally {
@@ -268,10 +361,21 @@ async function refuseUsedNewcomers({ steps, nodes }: OperationPlan, view: Cluste
 }
 
 function refuseStale(plan: OperationPlan, view: ClusterView): void {
-  if (plan.kind !== 'create' && !plan.nodes.some(({ nodeId }) => view.loaded.some(({ myself }) => myself.nodeId === nodeId))) throw new TribRefusal('BAD_PLAN', [`[ERR] This plan is for another cluster than that of ${view.loaded[0]!.node.name}.`])
+  if (
+    plan.kind !== 'create' &&
+    !plan.nodes.some(({ nodeId }) => view.loaded.some(({ myself }) => myself.nodeId === nodeId))
+  )
+    throw new TribRefusal('BAD_PLAN', [
+      `[ERR] This plan is for another cluster than that of ${view.loaded[0]!.node.name}.`,
+    ])
   // It would not be told to forget a node.
-  const stranger = plan.steps.some((step) => step.do === 'forget') ? view.loaded.find(({ myself }) => !plan.nodes.some(({ nodeId }) => nodeId === myself.nodeId)) : undefined
-  if (stranger !== undefined) throw new TribRefusal('BAD_PLAN', [`[ERR] The cluster has changed since the plan was made: node ${stranger.node.name} has joined. Plan again.`])
+  const stranger = plan.steps.some((step) => step.do === 'forget')
+    ? view.loaded.find(({ myself }) => !plan.nodes.some(({ nodeId }) => nodeId === myself.nodeId))
+    : undefined
+  if (stranger !== undefined)
+    throw new TribRefusal('BAD_PLAN', [
+      `[ERR] The cluster has changed since the plan was made: node ${stranger.node.name} has joined. Plan again.`,
+    ])
   const joining = new Set(plan.steps.flatMap((step) => (step.do === 'meet' ? step.newcomerIds : [])))
   for (const step of plan.steps) {
     if (step.do === 'forget' && plan.kind === 'forget') refuseForgettingKeys(view, step.nodeId)
@@ -279,8 +383,14 @@ function refuseStale(plan: OperationPlan, view: ClusterView): void {
     const source = view.loaded.find(({ myself }) => myself.nodeId === step.sourceId)
     const owned = new Set(slotsOf(source?.myself.slotRanges ?? []))
     const missing = slotsOf(step.ranges).find((slot) => !owned.has(slot))
-    if (missing !== undefined) throw new TribRefusal('BAD_PLAN', [`[ERR] The cluster has changed since the plan was made: node ${step.sourceId} does not serve slot ${missing}. Plan again.`])
+    if (missing !== undefined)
+      throw new TribRefusal('BAD_PLAN', [
+        `[ERR] The cluster has changed since the plan was made: node ${step.sourceId} does not serve slot ${missing}. Plan again.`,
+      ])
     const isPrimary = view.loaded.some(({ myself }) => myself.nodeId === step.targetId && myself.role !== 'replica')
-    if (!isPrimary && !joining.has(step.targetId)) throw new TribRefusal('BAD_PLAN', [`[ERR] The cluster has changed since the plan was made: node ${step.targetId} is not one of its primaries. Plan again.`])
+    if (!isPrimary && !joining.has(step.targetId))
+      throw new TribRefusal('BAD_PLAN', [
+        `[ERR] The cluster has changed since the plan was made: node ${step.targetId} is not one of its primaries. Plan again.`,
+      ])
   }
 }

@@ -41,7 +41,11 @@ async function waitUntil(wait: JoinWait, lackOf: LackOf): Promise<void> {
     const lack = await firstLack(wait.nodes, lackOf)
     if (lack === undefined) return
     const now = performance.now()
-    if (now - startedAt > wait.timeoutMs) throw new TribRefusal('JOIN_TIMEOUT', [`[ERR] The cluster did not join within ${Math.round(wait.timeoutMs / 1000)} s.`, `      ${lack}`])
+    if (now - startedAt > wait.timeoutMs)
+      throw new TribRefusal('JOIN_TIMEOUT', [
+        `[ERR] The cluster did not join within ${Math.round(wait.timeoutMs / 1000)} s.`,
+        `      ${lack}`,
+      ])
     if (now - saidAt > SAY_EVERY_MS) {
       saidAt = now
       wait.onEvent({ kind: 'waiting', text: lack, elapsedMs: Math.round(now - startedAt) })
@@ -62,10 +66,16 @@ async function firstLack(nodes: readonly JoiningNode[], lackOf: LackOf): Promise
  */
 export function waitUntilMet(wait: JoinWait): Promise<void> {
   return waitUntil(wait, ({ node }, view, views) => {
-    const known = new Set(view.lines.filter((line) => !line.flags.has('handshake') && line.linkState === 'connected').map((line) => line.nodeId))
+    const known = new Set(
+      view.lines
+        .filter((line) => !line.flags.has('handshake') && line.linkState === 'connected')
+        .map((line) => line.nodeId),
+    )
     const absent = wait.nodes.filter(({ nodeId }) => !known.has(nodeId))
     if (absent.length === 0) {
-      const isGreetingAgain = view.lines.some((line) => line.flags.has('handshake') && views.some(({ myself }) => sameAddress(myself.address, line.address)))
+      const isGreetingAgain = view.lines.some(
+        (line) => line.flags.has('handshake') && views.some(({ myself }) => sameAddress(myself.address, line.address)),
+      )
       return isGreetingAgain ? `${node.name} is still in a handshake.` : undefined
     }
     const { busPort } = views[wait.nodes.indexOf(absent[0]!)]!.myself
@@ -77,7 +87,8 @@ export function waitUntilMet(wait: JoinWait): Promise<void> {
 /** Waits until all agree on the slots, every node sees every role as planned, and no handshake is under way. */
 export function waitUntilAgreed(wait: JoinWait): Promise<void> {
   return waitUntil(wait, ({ node }, view, [first]) => {
-    if (slotSignature(view.lines) !== slotSignature(first!.lines)) return `${node.name} and ${wait.nodes[0]!.node.name} do not agree on the slots yet.`
+    if (slotSignature(view.lines) !== slotSignature(first!.lines))
+      return `${node.name} and ${wait.nodes[0]!.node.name} do not agree on the slots yet.`
     const primaryOf = new Map(view.lines.map((line) => [line.nodeId, line.primaryId]))
     const stale = wait.nodes.find(({ nodeId, primaryId }) => primaryOf.get(nodeId) !== primaryId)
     if (stale) return `${node.name} does not know the role of ${stale.node.name} yet.`
@@ -97,5 +108,6 @@ export function waitUntilOk(wait: JoinWait): Promise<void> {
 }
 
 export function refuseCancelled(signal: AbortSignal | undefined): void {
-  if (signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Cancelled. The nodes keep what was done so far.'])
+  if (signal?.aborted === true)
+    throw new TribRefusal('CANCELLED', ['*** Cancelled. The nodes keep what was done so far.'])
 }

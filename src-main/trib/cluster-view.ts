@@ -37,7 +37,9 @@ export async function loadCluster(seed: NodeAddress, access: TribAccess): Promis
   const others = first.lines.filter((line) => !line.flags.has('myself'))
   const results = await Promise.all(others.map((line) => loadOther(line, seed, access)))
   const loaded = results.filter((result) => 'node' in result).sort((a, b) => byAddress(a.node.address, b.node.address))
-  const missing = results.filter((result): result is MissingNode => !('node' in result)).sort((a, b) => byAddress(a.line.address, b.line.address))
+  const missing = results
+    .filter((result): result is MissingNode => !('node' in result))
+    .sort((a, b) => byAddress(a.line.address, b.line.address))
   return {
     loaded: [first, ...loaded],
     missing,
@@ -64,7 +66,9 @@ export function blockOf(one: LoadedNode, view: ClusterView): NodeBlock {
 
 export function replicasOf(primary: TribNode, members: readonly Pick<LoadedNode, 'node' | 'myself'>[]): TribNode[] {
   const primaryId = members.find(({ node }) => node === primary)?.myself.nodeId
-  return members.filter(({ myself }) => primaryId !== undefined && myself.primaryId === primaryId).map(({ node }) => node)
+  return members
+    .filter(({ myself }) => primaryId !== undefined && myself.primaryId === primaryId)
+    .map(({ node }) => node)
 }
 
 async function loadSeed(seed: NodeAddress, access: TribAccess): Promise<LoadedNode> {
@@ -78,19 +82,28 @@ async function loadSeed(seed: NodeAddress, access: TribAccess): Promise<LoadedNo
   }
 }
 
-async function loadOther(line: ClusterNodeLine, seed: NodeAddress, access: TribAccess): Promise<LoadedNode | MissingNode> {
+async function loadOther(
+  line: ClusterNodeLine,
+  seed: NodeAddress,
+  access: TribAccess,
+): Promise<LoadedNode | MissingNode> {
   if (NOT_ASKED.some((flag) => line.flags.has(flag))) return { line, failure: undefined }
   return loadDespiteGossip(line, seed, access)
 }
 
 /** Asks the node of a line of CLUSTER NODES, whatever its flags. The caller closes the connection. */
-export async function loadDespiteGossip(line: ClusterNodeLine, seed: NodeAddress, access: TribAccess): Promise<LoadedNode | MissingNode> {
+export async function loadDespiteGossip(
+  line: ClusterNodeLine,
+  seed: NodeAddress,
+  access: TribAccess,
+): Promise<LoadedNode | MissingNode> {
   if (line.address.port === 0) return { line, failure: undefined }
   let node: TribNode | undefined
   try {
     // Our password doesn't go to a foreign address that only the cluster names. But if the user named a foreign seed, the other nodes may
     // be foreign too.
-    if (access.path?.isForeign(line.address) === true && !access.path.isForeign(seed)) throw new ConnectFailure('foreign', line.address, '')
+    if (access.path?.isForeign(line.address) === true && !access.path.isForeign(seed))
+      throw new ConnectFailure('foreign', line.address, '')
     node = await TribNode.connect(line.address, access)
     const view = await node.view()
     if (view.myself.nodeId === line.nodeId) return { node, ...view }

@@ -21,7 +21,8 @@ export async function databaseSizes(node: TribNode): Promise<DatabaseSize[]> {
   for (const [field, value] of parseInfoFields(replyBytes(keyspace) ?? '')) {
     const database = /^db(\d+)$/.exec(field)?.[1]
     const keyCount = /^keys=(\d+)/.exec(value)?.[1]
-    if (database !== undefined && keyCount !== undefined && keyCount !== '0') sizes.push({ database: Number(database), keyCount: Number(keyCount) })
+    if (database !== undefined && keyCount !== undefined && keyCount !== '0')
+      sizes.push({ database: Number(database), keyCount: Number(keyCount) })
   }
   return sizes.sort((a, b) => a.database - b.database)
 }
@@ -39,7 +40,8 @@ export async function keyCountOf(node: TribNode): Promise<number> {
 export async function inEachDatabase(node: TribNode): Promise<TribNode[]> {
   if (!(await node.hasManyDatabases())) return [node]
   const others = (await databaseSizes(node)).filter(({ database }) => database !== node.database)
-  for (const { database } of others) if ((await node.accessTo(database)) === 'forbidden') throw unseenDatabase(node, `has keys in database ${database}`)
+  for (const { database } of others)
+    if ((await node.accessTo(database)) === 'forbidden') throw unseenDatabase(node, `has keys in database ${database}`)
   return [node, ...(await Promise.all(others.map(({ database }) => node.inDatabase(database))))]
 }
 
@@ -50,7 +52,9 @@ export async function inEachDatabase(node: TribNode): Promise<TribNode[]> {
 export async function refuseMissingDatabases(source: TribNode, target: TribNode): Promise<void> {
   for (const { database } of await inEachDatabase(source)) {
     if (database === 0 || (await target.hasDatabase(database))) continue
-    throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${source.name} has keys in database ${database}, and node ${target.name} has no such database. Start it with more cluster-databases.`])
+    throw new TribRefusal('MOVE_FAILED', [
+      `[ERR] Node ${source.name} has keys in database ${database}, and node ${target.name} has no such database. Start it with more cluster-databases.`,
+    ])
   }
 }
 
@@ -59,10 +63,14 @@ async function probedSizes(node: TribNode): Promise<DatabaseSize[]> {
   const sizes: DatabaseSize[] = []
   for (let database = 0; ; database++) {
     const access = database === 0 ? 'allowed' : await node.accessTo(database)
-    if (access === 'forbidden' && (await node.hasManyDatabases())) throw unseenDatabase(node, `may have keys in database ${database}`)
+    if (access === 'forbidden' && (await node.hasManyDatabases()))
+      throw unseenDatabase(node, `may have keys in database ${database}`)
     if (access !== 'allowed') return sizes
     const reply = await (await node.inDatabase(database)).send(['DBSIZE'])
-    if (reply.type === 'error') throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} does not say how many keys it has. It replied to DBSIZE: ${reply.message}`])
+    if (reply.type === 'error')
+      throw new TribRefusal('COMMAND_FAILED', [
+        `[ERR] Node ${node.name} does not say how many keys it has. It replied to DBSIZE: ${reply.message}`,
+      ])
     const keyCount = Number(replyBytes(reply))
     if (keyCount > 0) sizes.push({ database, keyCount })
   }
@@ -70,7 +78,9 @@ async function probedSizes(node: TribNode): Promise<DatabaseSize[]> {
 
 /** A node deletes the keys of a slot that it gives away in all its databases, also in those that we can't see. */
 function unseenDatabase(node: TribNode, what: string): TribRefusal {
-  return new TribRefusal('NO_AUTH', [`[ERR] Node ${node.name} ${what}, which this user may not select. Give a user who may use all databases.`])
+  return new TribRefusal('NO_AUTH', [
+    `[ERR] Node ${node.name} ${what}, which this user may not select. Give a user who may use all databases.`,
+  ])
 }
 
 /**
@@ -79,12 +89,20 @@ function unseenDatabase(node: TribNode, what: string): TribRefusal {
  * @throws ConnectFailure
  */
 export async function limitToVisibleDatabase(node: TribNode): Promise<string | undefined> {
-  if (!(await node.hasManyDatabases()) || (await node.accessTo(1)) !== 'forbidden' || (await node.send(['INFO', 'keyspace'])).type !== 'error') return undefined
+  if (
+    !(await node.hasManyDatabases()) ||
+    (await node.accessTo(1)) !== 'forbidden' ||
+    (await node.send(['INFO', 'keyspace'])).type !== 'error'
+  )
+    return undefined
   node.assumeOneDatabase()
   return `This user may not select other databases at ${node.name}. If they have keys, those are left out.`
 }
 
 /** An import writes to database 0, which must not surprise a user who has chosen another. @throws TribRefusal */
 export function refuseImportInto(database: number): void {
-  if (database !== 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] This import writes to database 0, but database ${database} is chosen. Choose database 0, or copy the keys with Keys › Bulk work.`])
+  if (database !== 0)
+    throw new TribRefusal('BAD_ARGUMENT', [
+      `[ERR] This import writes to database 0, but database ${database} is chosen. Choose database 0, or copy the keys with Keys › Bulk work.`,
+    ])
 }

@@ -3,7 +3,15 @@ import type { SlotRange } from './plan/allocate-slots.ts'
 import type { Step } from './plan/step.ts'
 
 /** Everything that `check` can find wrong with a cluster. */
-export type FindingCode = 'CONFIG_DISAGREES' | 'OPEN_SLOT' | 'UNCOVERED_SLOTS' | 'MULTIPLE_OWNERS' | 'NODE_UNREACHABLE' | 'NODE_FAILED' | 'NODE_JOINING' | 'REPLICA_LINK_DOWN'
+export type FindingCode =
+  | 'CONFIG_DISAGREES'
+  | 'OPEN_SLOT'
+  | 'UNCOVERED_SLOTS'
+  | 'MULTIPLE_OWNERS'
+  | 'NODE_UNREACHABLE'
+  | 'NODE_FAILED'
+  | 'NODE_JOINING'
+  | 'REPLICA_LINK_DOWN'
 
 export interface Finding {
   readonly code: FindingCode
@@ -84,7 +92,8 @@ export interface Verified {
   /** By how many keys slots have shrunk. Keys that clients have added to other slots don't make up for them. */
   readonly fewerCount: number
   /** What the servers have counted meanwhile; undefined if this user may not ask. */
-  readonly meanwhile?: { readonly expired: number; readonly evicted: number; readonly deletingCommands: number } | undefined
+  readonly meanwhile?:
+    { readonly expired: number; readonly evicted: number; readonly deletingCommands: number } | undefined
   /** Keys that an earlier verification of this operation found missing. */
   readonly writtenOffCount: number
   /** Replicas that have failed to run commands of their primary meanwhile. A failover to them may lose keys. */
@@ -106,27 +115,83 @@ export type TribEvent =
   /** A node as it is. */
   | ({ readonly kind: 'node' } & NodeBlock)
   | ({ readonly kind: 'finding' } & Finding)
-  | { readonly kind: 'primary-info'; readonly nodeId: string; readonly address: string; readonly keyCount: number; readonly slotCount: number; readonly replicaCount: number }
+  | {
+      readonly kind: 'primary-info'
+      readonly nodeId: string
+      readonly address: string
+      readonly keyCount: number
+      readonly slotCount: number
+      readonly replicaCount: number
+    }
   /** What one move in a plan costs. Keys that stop their node are only named where they move one by one. */
-  | { readonly kind: 'move-estimate'; readonly sourceId: string; readonly targetId: string; readonly slotCount: number; readonly keyCount: number; readonly sizeBytes: number; readonly estimatedMs: number; readonly source: string; readonly bigKeys: readonly BigKey[] }
+  | {
+      readonly kind: 'move-estimate'
+      readonly sourceId: string
+      readonly targetId: string
+      readonly slotCount: number
+      readonly keyCount: number
+      readonly sizeBytes: number
+      readonly estimatedMs: number
+      readonly source: string
+      readonly bigKeys: readonly BigKey[]
+    }
   /** The total of all moves in a plan. */
-  | { readonly kind: 'estimate'; readonly slotCount: number; readonly keyCount: number; readonly sizeBytes: number; readonly estimatedMs: number }
+  | {
+      readonly kind: 'estimate'
+      readonly slotCount: number
+      readonly keyCount: number
+      readonly sizeBytes: number
+      readonly estimatedMs: number
+    }
   /** How many keys a backup, a restore or an import would take. Only dry runs tell it. */
   | { readonly kind: 'key-count'; readonly keyCount: number }
   /** How the slots of one move will go: key by key, or as a whole by this command. */
-  | { readonly kind: 'move-way'; readonly source: string; readonly target: string; readonly slotCount: number; readonly way: 'keys' | 'atomic'; readonly command: string | undefined; readonly why: string }
+  | {
+      readonly kind: 'move-way'
+      readonly source: string
+      readonly target: string
+      readonly slotCount: number
+      readonly way: 'keys' | 'atomic'
+      readonly command: string | undefined
+      readonly why: string
+    }
   /** A server's own slot migration has changed its state. State and message are in the server's words. */
-  | { readonly kind: 'migration'; readonly source: string; readonly target: string; readonly ranges: readonly SlotRange[]; readonly state: string; readonly message: string }
+  | {
+      readonly kind: 'migration'
+      readonly source: string
+      readonly target: string
+      readonly ranges: readonly SlotRange[]
+      readonly state: string
+      readonly message: string
+    }
   /** A slot is at its new primary, or its stray keys are where they belong. */
-  | { readonly kind: 'slot-moved'; readonly slot: number; readonly source: string; readonly target: string; readonly keyCount: number }
+  | {
+      readonly kind: 'slot-moved'
+      readonly slot: number
+      readonly source: string
+      readonly target: string
+      readonly keyCount: number
+    }
   /** These keys are deleted at one node, because they were just seen at another place, which `seenAt` describes. It takes one DEL each, unless `commandCount` says otherwise. With `isFlush`, an empty node was flushed. */
-  | { readonly kind: 'deletion'; readonly node: string; readonly seenAt: string; readonly keys: readonly Bytes[]; readonly commandCount?: number; readonly isFlush?: true }
+  | {
+      readonly kind: 'deletion'
+      readonly node: string
+      readonly seenAt: string
+      readonly keys: readonly Bytes[]
+      readonly commandCount?: number
+      readonly isFlush?: true
+    }
   | ({ readonly kind: 'verified' } & Verified)
   | ({ readonly kind: 'progress' } & Progress)
   | ({ readonly kind: 'following' } & Following)
   /** The journal of the operation that starts now. Resume and rollback take its id. */
   | { readonly kind: 'journal'; readonly operationId: string; readonly path: string }
-  | { readonly kind: 'step-begun' | 'step-done' | 'step-undone'; readonly index: number; readonly stepCount: number; readonly step: Step }
+  | {
+      readonly kind: 'step-begun' | 'step-done' | 'step-undone'
+      readonly index: number
+      readonly stepCount: number
+      readonly step: Step
+    }
   /** The user has to do this by hand, and the operation waits for it. */
   | { readonly kind: 'request'; readonly text: string }
   | { readonly kind: 'waiting'; readonly text: string; readonly elapsedMs: number }

@@ -15,38 +15,81 @@ export function missingNodeFindings(view: ClusterView): Finding[] {
 
 export function missingFinding({ line, failure, strangerId }: MissingNode): Finding {
   const name = formatAddress(line.address)
-  if (line.flags.has('handshake')) return { code: 'NODE_JOINING', level: 'warning', sentence: `Node ${name} is still joining (handshake).`, details: [] }
-  if (line.flags.has('fail')) return { code: 'NODE_FAILED', level: 'error', sentence: `Node ${name} (${line.nodeId}) is marked as failed (FAIL).`, details: [] }
+  if (line.flags.has('handshake'))
+    return {
+      code: 'NODE_JOINING',
+      level: 'warning',
+      sentence: `Node ${name} is still joining (handshake).`,
+      details: [],
+    }
+  if (line.flags.has('fail'))
+    return {
+      code: 'NODE_FAILED',
+      level: 'error',
+      sentence: `Node ${name} (${line.nodeId}) is marked as failed (FAIL).`,
+      details: [],
+    }
   if (strangerId !== undefined) return strangerFinding(name, line.nodeId, strangerId)
-  if (failure === undefined) return { code: 'NODE_UNREACHABLE', level: 'error', sentence: `Node ${line.nodeId} has no known address.`, details: [] }
-  return { code: 'NODE_UNREACHABLE', level: 'error', sentence: `Sorry, can't connect to node ${name}`, details: [failure.message] }
+  if (failure === undefined)
+    return {
+      code: 'NODE_UNREACHABLE',
+      level: 'error',
+      sentence: `Node ${line.nodeId} has no known address.`,
+      details: [],
+    }
+  return {
+    code: 'NODE_UNREACHABLE',
+    level: 'error',
+    sentence: `Sorry, can't connect to node ${name}`,
+    details: [failure.message],
+  }
 }
 
 /** The stranger's CLUSTER NODES describes its own cluster. If it were counted in, we would plan with slots and keys that nobody here can reach. */
 function strangerFinding(name: string, nodeId: string, strangerId: string): Finding {
-  const details = [`A node that this cluster does not know answers there: ${strangerId}. If it lost its nodes.conf, forget the old id and add the node again.`]
-  return { code: 'NODE_UNREACHABLE', level: 'error', sentence: `Node ${name} (${nodeId}) is no longer at its address.`, details }
+  const details = [
+    `A node that this cluster does not know answers there: ${strangerId}. If it lost its nodes.conf, forget the old id and add the node again.`,
+  ]
+  return {
+    code: 'NODE_UNREACHABLE',
+    level: 'error',
+    sentence: `Node ${name} (${nodeId}) is no longer at its address.`,
+    details,
+  }
 }
 
 /** Undefined when all nodes agree on who serves what. */
 export function agreementFinding(view: ClusterView): Finding | undefined {
   const details = disagreements(view.loaded.map(({ node, lines }) => ({ name: node.name, lines })))
-  return details.length === 0 ? undefined : { code: 'CONFIG_DISAGREES', level: 'error', sentence: "Nodes don't agree about configuration!", details }
+  return details.length === 0
+    ? undefined
+    : { code: 'CONFIG_DISAGREES', level: 'error', sentence: "Nodes don't agree about configuration!", details }
 }
 
 /**
  * Slots left migrating or importing, by node. Replicas don't count: Valkey 8's repeat their primary's state (perhaps late), redirect no
  * client because of it, and can't be told otherwise ("Please use SETSLOT only with masters").
  */
-export function openSlotFindings(view: ClusterView): { readonly findings: readonly Finding[]; readonly slots: readonly number[] } {
+export function openSlotFindings(view: ClusterView): {
+  readonly findings: readonly Finding[]
+  readonly slots: readonly number[]
+} {
   const findings: Finding[] = []
   const slots = new Set<number>()
   for (const { node, myself } of view.loaded.filter(({ myself }) => myself.role !== 'replica')) {
-    const states = [['migrating', myself.migrating], ['importing', myself.importing]] as const
+    const states = [
+      ['migrating', myself.migrating],
+      ['importing', myself.importing],
+    ] as const
     for (const [word, open] of states) {
       if (open.length === 0) continue
       for (const { slot } of open) slots.add(slot)
-      findings.push({ code: 'OPEN_SLOT', level: 'warning', sentence: `Node ${node.name} has slots in ${word} state (${open.map(({ slot }) => slot).join(',')}).`, details: [] })
+      findings.push({
+        code: 'OPEN_SLOT',
+        level: 'warning',
+        sentence: `Node ${node.name} has slots in ${word} state (${open.map(({ slot }) => slot).join(',')}).`,
+        details: [],
+      })
     }
   }
   return { findings, slots: [...slots].sort((a, b) => a - b) }
@@ -66,18 +109,31 @@ export function contestedSlots(view: ClusterView): number[] {
 export function coverageFinding(view: ClusterView): Finding | undefined {
   const uncovered = uncoveredSlots(view)
   if (uncovered.length === 0) return undefined
-  return { code: 'UNCOVERED_SLOTS', level: 'error', sentence: `Not all ${SLOT_COUNT} slots are covered by nodes.`, details: [`Without an owner: ${rangesText(rangesOf(uncovered))} (${counted(uncovered.length, 'slot')})`] }
+  return {
+    code: 'UNCOVERED_SLOTS',
+    level: 'error',
+    sentence: `Not all ${SLOT_COUNT} slots are covered by nodes.`,
+    details: [`Without an owner: ${rangesText(rangesOf(uncovered))} (${counted(uncovered.length, 'slot')})`],
+  }
 }
 
 /** Slots that several primaries claim at once. */
 export function multipleOwnerFindings(view: ClusterView): Finding[] {
   const slotsByOwners = new Map<string, number[]>()
   for (const slot of contestedSlots(view)) {
-    const owners = view.loaded.filter(({ myself }) => myself.role !== 'replica' && myself.slotRanges.some(([first, last]) => first <= slot && slot <= last))
+    const owners = view.loaded.filter(
+      ({ myself }) =>
+        myself.role !== 'replica' && myself.slotRanges.some(([first, last]) => first <= slot && slot <= last),
+    )
     const key = owners.map(({ node }) => node.name).join(', ')
     slotsByOwners.set(key, [...(slotsByOwners.get(key) ?? []), slot])
   }
-  return [...slotsByOwners].map(([owners, slots]) => ({ code: 'MULTIPLE_OWNERS', level: 'warning', sentence: `Slots ${rangesText(rangesOf(slots))} have ${owners.split(', ').length} owners:`, details: owners.split(', ') }))
+  return [...slotsByOwners].map(([owners, slots]) => ({
+    code: 'MULTIPLE_OWNERS',
+    level: 'warning',
+    sentence: `Slots ${rangesText(rangesOf(slots))} have ${owners.split(', ').length} owners:`,
+    details: owners.split(', '),
+  }))
 }
 
 /**
@@ -91,8 +147,16 @@ export function strayKeyFindings(factsBySlot: ReadonlyMap<number, readonly SlotF
     // While the slot is moving, clients are redirected to these keys.
     const isMoving = owners.some(({ migratingTo }) => migratingTo !== undefined)
     if (strangers.length === 0 || owners.length + strangers.length < 2 || isMoving) return []
-    const details = [...owners.map(({ name }) => name), ...strangers.map(({ name, keyCount }) => `${name} does not serve it, but has ${keyCount} key(s) of it, which no client finds there`)]
-    return [{ code: 'MULTIPLE_OWNERS', level: 'warning', sentence: `Slot ${slot} has ${details.length} owners:`, details }]
+    const details = [
+      ...owners.map(({ name }) => name),
+      ...strangers.map(
+        ({ name, keyCount }) =>
+          `${name} does not serve it, but has ${keyCount} key(s) of it, which no client finds there`,
+      ),
+    ]
+    return [
+      { code: 'MULTIPLE_OWNERS', level: 'warning', sentence: `Slot ${slot} has ${details.length} owners:`, details },
+    ]
   })
 }
 

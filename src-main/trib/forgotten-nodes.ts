@@ -19,7 +19,10 @@ const COUNTS_ALL_LINKS_SINCE = 7_002_000
  * of the new owner. No node lists it, but it goes on pinging them, so they receive more pings than they send each other.
  * @throws TribRefusal NOT_REPAIRED, ConnectFailure
  */
-export async function refuseForgottenNodes(members: readonly LoadedNode[], signal: AbortSignal | undefined): Promise<void> {
+export async function refuseForgottenNodes(
+  members: readonly LoadedNode[],
+  signal: AbortSignal | undefined,
+): Promise<void> {
   if (!(await Promise.all(members.map(mayHaveForgotten))).includes(true)) return
   // In this order, pings between the two readings can only lower the growth.
   const sentCount = await pingsOf(members, 'sent')
@@ -52,7 +55,8 @@ async function isContacted(member: LoadedNode): Promise<boolean> {
   const pingCount = await pingsOf([member], 'received')
   if (pingCount === 0) return false
   const countsLinks = ((await serverFacts(member.node)).redisVersion ?? 0) >= COUNTS_ALL_LINKS_SINCE
-  const hasLinks = async (): Promise<boolean> => Number((await infoOf(member.node, 'memory')).get('mem_cluster_links') ?? 0) > 0
+  const hasLinks = async (): Promise<boolean> =>
+    Number((await infoOf(member.node, 'memory')).get('mem_cluster_links') ?? 0) > 0
   // The links of a node that was just removed close in a moment.
   for (let waitedMs = 0; waitedMs < LISTEN_MS; waitedMs += POLL_MS) {
     if (countsLinks && !(await hasLinks())) return false
@@ -65,12 +69,17 @@ async function isContacted(member: LoadedNode): Promise<boolean> {
 /** Before 7.0, servers count all subcommands of CLUSTER together. */
 async function mayHaveForgotten({ node }: LoadedNode): Promise<boolean> {
   const stats = await commandStatsOf(node)
-  return stats === undefined || ['cluster|forget', 'cluster|reset', 'cluster'].some((command) => stats.has(`cmdstat_${command}`))
+  return (
+    stats === undefined ||
+    ['cluster|forget', 'cluster|reset', 'cluster'].some((command) => stats.has(`cmdstat_${command}`))
+  )
 }
 
 async function pingsOf(members: readonly LoadedNode[], direction: 'sent' | 'received'): Promise<number> {
   const views = await Promise.all(members.map(({ node }) => node.view()))
   // Valkey sends MEET in place of a ping to a node that does not connect to it.
-  const counts = views.flatMap(({ info }) => ['ping', 'meet'].map((type) => Number(info.get(`cluster_stats_messages_${type}_${direction}`) ?? 0)))
+  const counts = views.flatMap(({ info }) =>
+    ['ping', 'meet'].map((type) => Number(info.get(`cluster_stats_messages_${type}_${direction}`) ?? 0)),
+  )
   return counts.reduce((sum, count) => sum + count, 0)
 }

@@ -17,22 +17,35 @@ export async function librariesOf(node: TribNode): Promise<Libraries | { readonl
 }
 
 /** The same for those who can go on without them: any refusal is returned. @throws ConnectFailure */
-export async function listLibraries(node: TribNode): Promise<Libraries | { readonly refusal: string; readonly isUnsupported: boolean }> {
+export async function listLibraries(
+  node: TribNode,
+): Promise<Libraries | { readonly refusal: string; readonly isUnsupported: boolean }> {
   const reply = await node.send(['FUNCTION', 'LIST', 'WITHCODE'])
-  if (reply.type === 'error') return { refusal: serverWords(reply.message), isUnsupported: /unknown command/i.test(reply.message) }
-  return new Map((replyItems(reply) ?? []).map((library) => [fieldOf(library, 'library_name'), fieldOf(library, 'library_code')]))
+  if (reply.type === 'error')
+    return { refusal: serverWords(reply.message), isUnsupported: /unknown command/i.test(reply.message) }
+  return new Map(
+    (replyItems(reply) ?? []).map((library) => [fieldOf(library, 'library_name'), fieldOf(library, 'library_code')]),
+  )
 }
 
 /** What a node has to pass on. If it doesn't say, that is none, with a warning. @throws ConnectFailure */
 export async function librariesToCarry(node: TribNode, onEvent: TribListener): Promise<Libraries> {
   const listed = await listLibraries(node)
   if (!('refusal' in listed)) return listed
-  if (!listed.isUnsupported) onEvent({ kind: 'warning', text: `If ${node.name} has function libraries, they are left out. It replied to FUNCTION LIST: ${listed.refusal}` })
+  if (!listed.isUnsupported)
+    onEvent({
+      kind: 'warning',
+      text: `If ${node.name} has function libraries, they are left out. It replied to FUNCTION LIST: ${listed.refusal}`,
+    })
   return new Map()
 }
 
 /** @returns the server's words if it refuses @throws ConnectFailure */
-export async function loadLibrary(node: TribNode, code: Bytes, options: readonly Bytes[] = []): Promise<string | undefined> {
+export async function loadLibrary(
+  node: TribNode,
+  code: Bytes,
+  options: readonly Bytes[] = [],
+): Promise<string | undefined> {
   const reply = await node.send(['FUNCTION', 'LOAD', ...options, code])
   return reply.type === 'error' ? serverWords(reply.message) : undefined
 }

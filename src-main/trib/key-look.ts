@@ -40,7 +40,10 @@ function lookFor(type: Bytes, key: Bytes): Look | undefined {
  * @throws TribRefusal, ConnectFailure
  */
 export async function keyLook(node: TribNode, key: Bytes): Promise<string> {
-  const [type, ttl] = await askAll(node, [['TYPE', key], ['PTTL', key]])
+  const [type, ttl] = await askAll(node, [
+    ['TYPE', key],
+    ['PTTL', key],
+  ])
   const word = replyBytes(type) ?? ''
   if (word === 'none') return 'gone meanwhile'
   const look = lookFor(word, key)
@@ -54,7 +57,12 @@ export async function keyLook(node: TribNode, key: Bytes): Promise<string> {
 
 /** ASKING makes a node that is importing the slot answer. At the slot's owner it changes nothing. */
 async function askAll(node: TribNode, commands: readonly Bytes[][]): Promise<RespValue[]> {
-  const replies = (await node.sendAll(commands.flatMap((command) => [['ASKING'], command]), PATIENT_MS)).filter((_, i) => i % 2 === 1)
+  const replies = (
+    await node.sendAll(
+      commands.flatMap((command) => [['ASKING'], command]),
+      PATIENT_MS,
+    )
+  ).filter((_, i) => i % 2 === 1)
   replies.forEach((reply, i) => {
     if (reply.type === 'error') throw commandFailed(node, commands[i]![0]!, reply)
   })

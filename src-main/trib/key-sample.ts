@@ -23,23 +23,42 @@ export interface SampledKey {
  * @param counts how many keys the node has of each slot
  * @throws TribRefusal, ConnectFailure
  */
-export async function sampleKeys(node: TribNode, counts: ReadonlyMap<number, number>, most: number): Promise<SampledKey[]> {
+export async function sampleKeys(
+  node: TribNode,
+  counts: ReadonlyMap<number, number>,
+  most: number,
+): Promise<SampledKey[]> {
   const sample: SampledKey[] = []
-  for await (const { database, names } of sampleNames(node, counts, most)) for (const one of await lookAtKeys(database, names)) if (one !== undefined) sample.push(one)
+  for await (const { database, names } of sampleNames(node, counts, most))
+    for (const one of await lookAtKeys(database, names)) if (one !== undefined) sample.push(one)
   return sample
 }
 
 /** Only the names, a few slots at a time, with the connection that has their database selected. @throws TribRefusal, ConnectFailure */
-export async function* sampleNames(node: TribNode, counts: ReadonlyMap<number, number>, most: number): AsyncGenerator<{ readonly database: TribNode; readonly names: readonly Bytes[] }> {
+export async function* sampleNames(
+  node: TribNode,
+  counts: ReadonlyMap<number, number>,
+  most: number,
+): AsyncGenerator<{ readonly database: TribNode; readonly names: readonly Bytes[] }> {
   const databases = counts.size === 0 ? [] : await inEachDatabase(node)
   const slots = [...counts.keys()]
   for (const database of databases) {
     const shares = sharesOf(databases.length === 1 ? [...counts.values()] : await countSelected(database, slots), most)
     const wanted = [...slots.keys()].filter((i) => shares[i]! > 0)
-    for (let at = 0; at < wanted.length; ) {
+    for (let at = 0; at < wanted.length;) {
       const some: number[] = []
-      for (let count = 0; at < wanted.length && count < NAMES_AT_ONCE; count += shares[wanted[at++]!]!) some.push(wanted[at]!)
-      yield { database, names: (await keysInSlots(database, some.map((i) => slots[i]!), some.map((i) => shares[i]!))).flat() }
+      for (let count = 0; at < wanted.length && count < NAMES_AT_ONCE; count += shares[wanted[at++]!]!)
+        some.push(wanted[at]!)
+      yield {
+        database,
+        names: (
+          await keysInSlots(
+            database,
+            some.map((i) => slots[i]!),
+            some.map((i) => shares[i]!),
+          )
+        ).flat(),
+      }
     }
   }
 }
@@ -61,16 +80,30 @@ function sharesOf(counts: readonly number[], most: number): number[] {
  * @param importedSlots slots in which the node shows a key only after ASKING
  * @throws ConnectFailure
  */
-export async function lookAtKeys(node: TribNode, keys: readonly Bytes[], importedSlots: ReadonlySet<number> = new Set()): Promise<(SampledKey | undefined)[]> {
+export async function lookAtKeys(
+  node: TribNode,
+  keys: readonly Bytes[],
+  importedSlots: ReadonlySet<number> = new Set(),
+): Promise<(SampledKey | undefined)[]> {
   if (keys.length === 0) return []
-  const questions = keys.flatMap((key) => [['TYPE', key], ['PTTL', key]].flatMap((question) => (importedSlots.has(keySlot(key)) ? [['ASKING'], question] : [question])))
+  const questions = keys.flatMap((key) =>
+    [
+      ['TYPE', key],
+      ['PTTL', key],
+    ].flatMap((question) => (importedSlots.has(keySlot(key)) ? [['ASKING'], question] : [question])),
+  )
   const replies = (await sendInPortions(node, questions)).filter((_, i) => questions[i]![0] !== 'ASKING')
   const nowMs = Date.now()
   return keys.map((key, i) => {
     const [type, ttl] = [replies[2 * i]!, replies[2 * i + 1]!]
     if (type.type === 'error' || ttl.type !== 'integer') return undefined
     const ttlMs = Number(ttl.value)
-    return { database: node.database, key, type: ttlMs === -2 ? 'none' : (replyBytes(type) ?? 'none'), endsAtMs: ttlMs >= 0 ? nowMs + ttlMs : undefined }
+    return {
+      database: node.database,
+      key,
+      type: ttlMs === -2 ? 'none' : (replyBytes(type) ?? 'none'),
+      endsAtMs: ttlMs >= 0 ? nowMs + ttlMs : undefined,
+    }
   })
 }
 

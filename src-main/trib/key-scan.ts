@@ -53,7 +53,10 @@ interface Census {
 async function census(node: TribNode): Promise<Census> {
   const [persistence, size] = await node.sendAll([['INFO', 'persistence'], ['DBSIZE']])
   const changes = parseInfoFields(replyBytes(persistence) ?? '').get('rdb_changes_since_last_save')
-  return { keyCount: size?.type === 'integer' ? Number(size.value) : undefined, changeCount: changes === undefined ? undefined : Number(changes) }
+  return {
+    keyCount: size?.type === 'integer' ? Number(size.value) : undefined,
+    changeCount: changes === undefined ? undefined : Number(changes),
+  }
 }
 
 /**
@@ -62,9 +65,18 @@ async function census(node: TribNode): Promise<Census> {
  * meanwhile, we can't tell.
  */
 function refuseHidden(node: TribNode, namedCount: number, before: Census, after: Census): void {
-  if (before.keyCount === undefined || after.keyCount === undefined || before.changeCount === undefined || after.changeCount === undefined) return
+  if (
+    before.keyCount === undefined ||
+    after.keyCount === undefined ||
+    before.changeCount === undefined ||
+    after.changeCount === undefined
+  )
+    return
   const missingCount = Math.min(before.keyCount, after.keyCount) - namedCount
   const changeCount = after.changeCount - before.changeCount
   if (changeCount < 0 || missingCount <= changeCount) return
-  throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} has ${after.keyCount} keys, but SCAN names only ${namedCount} to this user. Give a user who sees all keys.`, '      In a cluster, they may also be keys of slots that the node does not serve: slotscope trib check --search-multiple-owners shows those, and trib fix brings them to their owners.'])
+  throw new TribRefusal('COMMAND_FAILED', [
+    `[ERR] Node ${node.name} has ${after.keyCount} keys, but SCAN names only ${namedCount} to this user. Give a user who sees all keys.`,
+    '      In a cluster, they may also be keys of slots that the node does not serve: slotscope trib check --search-multiple-owners shows those, and trib fix brings them to their owners.',
+  ])
 }

@@ -52,7 +52,10 @@ export async function findLastCopies(replica: Member, question: LastCopiesQuesti
 }
 
 /** 0 if the replica only lags. */
-async function countLastCopies({ node, myself }: Member, { keepers, slots = ALL_SLOTS, isSettled }: LastCopiesQuestion): Promise<number> {
+async function countLastCopies(
+  { node, myself }: Member,
+  { keepers, slots = ALL_SLOTS, isSettled }: LastCopiesQuestion,
+): Promise<number> {
   const primary = keepers.find((keeper) => keeper.myself.nodeId === myself.primaryId)?.node
   const link = primary && (await readReplicaLink(node, primary))
   if (link?.state === 'synced' || (await keyCountOf(node)) === 0) return 0
@@ -68,8 +71,13 @@ async function countLastCopies({ node, myself }: Member, { keepers, slots = ALL_
 /** Whether the replica has run commands that are not part of its primary's replication history. */
 async function hasOtherHistory(replica: TribNode, primary: TribNode): Promise<boolean> {
   const [own, theirs] = await Promise.all([infoOf(replica, 'replication'), infoOf(primary, 'replication')])
-  const ends = new Map([[theirs.get('master_replid2'), theirs.get('second_repl_offset')], [theirs.get('master_replid'), theirs.get('master_repl_offset')]])
-  return own.has('master_replid') && Number(own.get('master_repl_offset')) > Number(ends.get(own.get('master_replid')) ?? -1)
+  const ends = new Map([
+    [theirs.get('master_replid2'), theirs.get('second_repl_offset')],
+    [theirs.get('master_replid'), theirs.get('master_repl_offset')],
+  ])
+  return (
+    own.has('master_replid') && Number(own.get('master_repl_offset')) > Number(ends.get(own.get('master_replid')) ?? -1)
+  )
 }
 
 function sum(counts: readonly number[]): number {

@@ -19,26 +19,40 @@ type Nodes = Pick<ClusterView, 'loaded' | 'missing'>
 
 /** The primaries that we can't ask, and that may have keys: they serve slots, or a slot is on its way to them. */
 export function missingPrimaries(view: Nodes): MissingNode[] {
-  const targetIds = new Set(view.loaded.flatMap(({ myself }) => (myself.role === 'primary' ? myself.migrating.map(({ toNodeId }) => toNodeId) : [])))
-  return view.missing.filter(({ line }) => line.role === 'primary' && (line.slotRanges.length > 0 || targetIds.has(line.nodeId)))
+  const targetIds = new Set(
+    view.loaded.flatMap(({ myself }) =>
+      myself.role === 'primary' ? myself.migrating.map(({ toNodeId }) => toNodeId) : [],
+    ),
+  )
+  return view.missing.filter(
+    ({ line }) => line.role === 'primary' && (line.slotRanges.length > 0 || targetIds.has(line.nodeId)),
+  )
 }
 
 /** Primaries with slots that the seed has forgotten, and other nodes know. */
 export function unlistedPrimaries({ loaded, missing }: Nodes): MissingNode[] {
   const knownIds = new Set([...loaded.map(({ myself }) => myself.nodeId), ...missing.map(({ line }) => line.nodeId)])
-  const unlisted = loaded.flatMap(({ lines }) => lines.filter(({ nodeId, slotRanges }) => !knownIds.has(nodeId) && slotRanges.length > 0))
+  const unlisted = loaded.flatMap(({ lines }) =>
+    lines.filter(({ nodeId, slotRanges }) => !knownIds.has(nodeId) && slotRanges.length > 0),
+  )
   return [...new Map(unlisted.map((line) => [line.nodeId, { line, failure: undefined }])).values()]
 }
 
 /** Those of them that have a replica, which cannot forget its own primary. */
 export function forgottenPrimaries(view: Nodes): MissingNode[] {
-  return unlistedPrimaries(view).filter(({ line }) => view.loaded.some(({ myself }) => myself.primaryId === line.nodeId))
+  return unlistedPrimaries(view).filter(({ line }) =>
+    view.loaded.some(({ myself }) => myself.primaryId === line.nodeId),
+  )
 }
 
 /** Whether a node that we can't ask is still there for the cluster and its clients. */
 async function isStillServing(view: Nodes, { line: { nodeId }, failure }: MissingNode): Promise<boolean> {
   if (failure !== undefined && ANSWERS.includes(failure.reason)) return true
-  const isLinked = ({ lines }: NodeView): boolean => lines.some((line) => line.nodeId === nodeId && line.linkState === 'connected' && !line.flags.has('fail') && !line.flags.has('fail?'))
+  const isLinked = ({ lines }: NodeView): boolean =>
+    lines.some(
+      (line) =>
+        line.nodeId === nodeId && line.linkState === 'connected' && !line.flags.has('fail') && !line.flags.has('fail?'),
+    )
   let witnesses = view.loaded.filter(isLinked)
   for (let look = 0; look < LOOKS && witnesses.length > 0; look++) {
     await delay(LOOK_MS)
@@ -67,19 +81,31 @@ export async function refuseServingPrimaries(view: Nodes, missing: readonly Miss
  * A repair knows only the nodes that answered when it was planned, which may be long ago. Call this right before it begins.
  * @throws TribRefusal NOT_REPAIRED if a primary that it takes for lost is back; ConnectFailure
  */
-export async function refuseReturnedPrimaries({ nodes, access }: Pick<OperationContext, 'nodes' | 'access'>): Promise<void> {
+export async function refuseReturnedPrimaries({
+  nodes,
+  access,
+}: Pick<OperationContext, 'nodes' | 'access'>): Promise<void> {
   const plannedIds = nodes.members.map(({ nodeId }) => nodeId)
   const loaded = await reachable(nodes, nodes.primaryIds)
-  const unplanned = new Map(loaded.flatMap(({ lines }) => lines).filter(({ nodeId }) => !plannedIds.includes(nodeId)).map((line) => [line.nodeId, line]))
+  const unplanned = new Map(
+    loaded
+      .flatMap(({ lines }) => lines)
+      .filter(({ nodeId }) => !plannedIds.includes(nodeId))
+      .map((line) => [line.nodeId, line]),
+  )
   const view = { loaded, missing: [...unplanned.values()].map((line) => ({ line, failure: undefined })) }
   for (const missing of missingPrimaries(view)) {
     const asked = loadDespiteGossip(missing.line, loaded[0]!.node.address, access).then((one) => {
       if (!('node' in one)) return isStillServing(view, one)
       one.node.close()
       // One that is cut off from the others answers, too.
-      return one.lines.some(({ nodeId, flags }) => plannedIds.includes(nodeId) && !flags.has('fail') && !flags.has('fail?'))
+      return one.lines.some(
+        ({ nodeId, flags }) => plannedIds.includes(nodeId) && !flags.has('fail') && !flags.has('fail?'),
+      )
     })
     if (!(await Promise.race([asked, delay(ANSWER_MS, false, { ref: false })]))) continue
-    throw new TribRefusal('NOT_REPAIRED', [`*** Master ${formatAddress(missing.line.address)} is back, and this repair was planned without it. Run fix again once the other nodes have noticed it.`])
+    throw new TribRefusal('NOT_REPAIRED', [
+      `*** Master ${formatAddress(missing.line.address)} is back, and this repair was planned without it. Run fix again once the other nodes have noticed it.`,
+    ])
   }
 }

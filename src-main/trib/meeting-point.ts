@@ -14,13 +14,16 @@ const BUS_PORT_OFFSET = 10_000
 
 /** Where the other nodes know a node to be, according to their views of the cluster; undefined if none of them knows it. */
 export function listedPoint(nodeId: string, views: readonly (readonly ClusterNodeLine[])[]): MeetingPoint | undefined {
-  const lines = views.flat().filter((line) => line.nodeId === nodeId && !['myself', 'handshake', 'noaddr'].some((flag) => line.flags.has(flag)))
+  const lines = views
+    .flat()
+    .filter((line) => line.nodeId === nodeId && !['myself', 'handshake', 'noaddr'].some((flag) => line.flags.has(flag)))
   return beyondLoopback(lines.flatMap(pointOf))
 }
 
 /** Where to reach a node that no other node knows yet: at the address its user gave or, if that is 127.0.0.1, at the one it reports itself. */
 export function newcomersPoint(found: Pick<MeetingPoint, 'ip' | 'port'>, myself: ClusterNodeLine): MeetingPoint {
-  const busPort = myself.busPort === myself.address.port + BUS_PORT_OFFSET ? found.port + BUS_PORT_OFFSET : myself.busPort
+  const busPort =
+    myself.busPort === myself.address.port + BUS_PORT_OFFSET ? found.port + BUS_PORT_OFFSET : myself.busPort
   return beyondLoopback([{ ...found, busPort }, ...pointOf(myself)])!
 }
 
@@ -28,7 +31,10 @@ export function newcomersPoint(found: Pick<MeetingPoint, 'ip' | 'port'>, myself:
  * Which of the nodes the others can be told to meet. To a node on another machine, 127.0.0.1 is itself. So a node that is known only by
  * that address has to meet the others, and they see where it connects from.
  */
-export function whoIsMet(points: readonly MeetingPoint[], isHere: (host: string) => boolean = isThisMachine): boolean[] {
+export function whoIsMet(
+  points: readonly MeetingPoint[],
+  isHere: (host: string) => boolean = isThisMachine,
+): boolean[] {
   const isOneMachine = points.every(({ ip }) => isHere(ip))
   return points.map(({ ip }) => isOneMachine || !isLoopback(ip))
 }

@@ -10,12 +10,18 @@ import { allOrFirstFailure, type TribNode } from './trib-node.ts'
  * keys, and can be reached by the others.
  * @throws TribRefusal NOT_EMPTY, DUPLICATE_NODE, BAD_ARGUMENT
  */
-export async function readNewcomers(nodes: readonly TribNode[], members: readonly LoadedNode[] = []): Promise<LoadedNode[]> {
+export async function readNewcomers(
+  nodes: readonly TribNode[],
+  members: readonly LoadedNode[] = [],
+): Promise<LoadedNode[]> {
   const newcomers = await allOrFirstFailure(nodes.map(readNewcomer))
   const nameById = new Map<string, string>()
   for (const { myself, node } of newcomers) {
     const twin = nameById.get(myself.nodeId)
-    if (twin !== undefined) throw new TribRefusal('DUPLICATE_NODE', [`[ERR] ${twin} and ${node.name} are the same node, or have the same node id ${myself.nodeId}.`])
+    if (twin !== undefined)
+      throw new TribRefusal('DUPLICATE_NODE', [
+        `[ERR] ${twin} and ${node.name} are the same node, or have the same node id ${myself.nodeId}.`,
+      ])
     nameById.set(myself.nodeId, node.name)
   }
   const knownIds = new Set(members.flatMap(({ lines }) => lines.map(({ nodeId }) => nodeId)))
@@ -27,7 +33,13 @@ export async function readNewcomers(nodes: readonly TribNode[], members: readonl
 async function readNewcomer(node: TribNode): Promise<LoadedNode> {
   const [view, sizes] = await Promise.all([node.view(), databaseSizes(node)])
   const database = sizes[0]?.database ?? 0
-  if (view.lines.length > 1 || sizes.length > 0) throw new TribRefusal('NOT_EMPTY', [`[ERR] Node ${node.name} is not empty. Either the node already knows other nodes (check with CLUSTER NODES) or contains some key in database ${database}.`])
-  if (view.myself.slotRanges.length > 0) throw new TribRefusal('NOT_EMPTY', [`[ERR] Node ${node.name} is not empty. It serves slots already (check with CLUSTER NODES).`])
+  if (view.lines.length > 1 || sizes.length > 0)
+    throw new TribRefusal('NOT_EMPTY', [
+      `[ERR] Node ${node.name} is not empty. Either the node already knows other nodes (check with CLUSTER NODES) or contains some key in database ${database}.`,
+    ])
+  if (view.myself.slotRanges.length > 0)
+    throw new TribRefusal('NOT_EMPTY', [
+      `[ERR] Node ${node.name} is not empty. It serves slots already (check with CLUSTER NODES).`,
+    ])
   return { node, ...view }
 }

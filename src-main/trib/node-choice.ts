@@ -32,7 +32,10 @@ export async function findNode(view: ClusterView, text: string): Promise<LoadedN
  */
 export async function choosePrimary(view: ClusterView, text: string): Promise<LoadedNode> {
   const found = await findNode(view, text)
-  if (found === undefined || found.myself.role === 'replica') throw new TribRefusal('UNKNOWN_NODE', [`*** The specified node (${text}) is not known or not a master, please retry.`])
+  if (found === undefined || found.myself.role === 'replica')
+    throw new TribRefusal('UNKNOWN_NODE', [
+      `*** The specified node (${text}) is not known or not a master, please retry.`,
+    ])
   return found
 }
 
@@ -40,31 +43,49 @@ export async function choosePrimary(view: ClusterView, text: string): Promise<Lo
  * Finds a node that answers.
  * @throws TribRefusal in redis-trib's words; for a member that can't be asked, it says why, and how to remove it
  */
-export async function chooseNode(view: ClusterView, text: string, role: 'node' | 'master' = 'node'): Promise<LoadedNode> {
+export async function chooseNode(
+  view: ClusterView,
+  text: string,
+  role: 'node' | 'master' = 'node',
+): Promise<LoadedNode> {
   const member = await findAny(view, text)
   const found = view.loaded.find(({ myself }) => myself.nodeId === member?.nodeId)
   if (found !== undefined) return found
   const missing = view.missing.find(({ line }) => line.nodeId === member?.nodeId)
-  throw new TribRefusal('UNKNOWN_NODE', missing === undefined ? [`[ERR] No such ${role} ID ${text}`] : reasonsOf(missing, view))
+  throw new TribRefusal(
+    'UNKNOWN_NODE',
+    missing === undefined ? [`[ERR] No such ${role} ID ${text}`] : reasonsOf(missing, view),
+  )
 }
 
 /**
  * The member that a text means: by its whole id, by address, or by at least `leastIdChars` characters from the beginning of its id.
  * @throws TribRefusal that lists the members if there may be several
  */
-export async function findMember(members: readonly KnownMember[], text: string, leastIdChars = LEAST_ID_CHARS): Promise<KnownMember | undefined> {
+export async function findMember(
+  members: readonly KnownMember[],
+  text: string,
+  leastIdChars = LEAST_ID_CHARS,
+): Promise<KnownMember | undefined> {
   const id = asciiLower(text)
   const exact = members.find(({ nodeId }) => nodeId === id)
   if (exact !== undefined) return exact
   const isBeginning = /^[0-9a-f]+$/.test(id) && id.length >= leastIdChars
   const matching = isBeginning ? members.filter(({ nodeId }) => nodeId.startsWith(id)) : await membersAt(members, text)
-  if (matching.length > 1) throw new TribRefusal('UNKNOWN_NODE', [`[ERR] '${text}' may mean ${matching.length} nodes. Give more of the id:`, ...matching.map(({ nodeId, addresses }) => `      ${nodeId} ${formatAddress(addresses[0]!)}`)])
+  if (matching.length > 1)
+    throw new TribRefusal('UNKNOWN_NODE', [
+      `[ERR] '${text}' may mean ${matching.length} nodes. Give more of the id:`,
+      ...matching.map(({ nodeId, addresses }) => `      ${nodeId} ${formatAddress(addresses[0]!)}`),
+    ])
   return matching[0]
 }
 
 /** A node that answers at an address comes before members that were listed there earlier. */
 async function findAny({ loaded, missing }: ClusterView, text: string): Promise<KnownMember | undefined> {
-  const answering = loaded.map(({ node, myself }) => ({ nodeId: myself.nodeId, addresses: [node.address, ...addressesOf(myself)] }))
+  const answering = loaded.map(({ node, myself }) => ({
+    nodeId: myself.nodeId,
+    addresses: [node.address, ...addressesOf(myself)],
+  }))
   const silent = missing.map(({ line }) => ({ nodeId: line.nodeId, addresses: addressesOf(line) }))
   if (readTypedAddress(text) === undefined) return findMember([...answering, ...silent], text)
   return (await findMember(answering, text)) ?? findMember(silent, text)
@@ -78,7 +99,10 @@ export function addressesOf({ address, hostname }: Pick<MissingNode['line'], 'ad
 async function membersAt(members: readonly KnownMember[], text: string): Promise<readonly KnownMember[]> {
   const typed = readTypedAddress(text)
   if (typed === undefined) return []
-  const at = (hosts: readonly string[]): KnownMember[] => members.filter(({ addresses }) => addresses.some(({ host, port }) => port === typed.port && hosts.includes(hostForm(host))))
+  const at = (hosts: readonly string[]): KnownMember[] =>
+    members.filter(({ addresses }) =>
+      addresses.some(({ host, port }) => port === typed.port && hosts.includes(hostForm(host))),
+    )
   const named = at([hostForm(typed.host === '' ? '127.0.0.1' : typed.host)])
   return named.length > 0 || typed.host === '' || isIP(typed.host) !== 0 ? named : at(await addressesBehind(typed.host))
 }

@@ -59,7 +59,15 @@ export function strayCountOf({ bySlot, hiddenCount }: NodeKeys, myself: ClusterN
  * @throws TribRefusal JOIN_TIMEOUT, CANCELLED; ConnectFailure
  */
 export function waitForTrim(node: TribNode, { onEvent, signal }: Waiting): Promise<void> {
-  return waitFor({ onEvent, signal }, async () => (isTrimming(await node.view()) ? `${node.name} is still deleting the keys of slots that it has given away.` : undefined), TRIM_MS, POLL_MS)
+  return waitFor(
+    { onEvent, signal },
+    async () =>
+      isTrimming(await node.view())
+        ? `${node.name} is still deleting the keys of slots that it has given away.`
+        : undefined,
+    TRIM_MS,
+    POLL_MS,
+  )
 }
 
 /**
@@ -72,7 +80,10 @@ export async function readSettledKeys(node: TribNode, context: Waiting): Promise
     const before = await node.view()
     const keys = await readNodeKeys(node, before.myself)
     const after = await node.view()
-    const isSettled = !isTrimming(before) && !isTrimming(after) && servedSlots(before.myself).join() === servedSlots(after.myself).join()
+    const isSettled =
+      !isTrimming(before) &&
+      !isTrimming(after) &&
+      servedSlots(before.myself).join() === servedSlots(after.myself).join()
     if (isSettled || count === LOOKS) return { ...keys, ...after }
   }
 }
@@ -122,18 +133,28 @@ interface Look {
 async function look(node: TribNode, slots: readonly number[], isAtomic: boolean): Promise<Look> {
   const counting = slots.map((slot) => ['CLUSTER', 'COUNTKEYSINSLOT', String(slot)])
   const exact = isAtomic ? await inTransaction(node, [['DBSIZE'], ...counting]) : undefined
-  if (exact !== undefined) return { keys: keysOf(node, slots, exact.slice(1), Number(textOrRefuse(exact[0]!, node, 'DBSIZE'))), isExact: true }
+  if (exact !== undefined)
+    return { keys: keysOf(node, slots, exact.slice(1), Number(textOrRefuse(exact[0]!, node, 'DBSIZE'))), isExact: true }
   const before = await totalOf(node)
   const replies = await sendInPortions(node, counting)
   const after = await totalOf(node)
-  const [least, most] = [keysOf(node, slots, replies, Math.min(before, after)), keysOf(node, slots, replies, Math.max(before, after))]
+  const [least, most] = [
+    keysOf(node, slots, replies, Math.min(before, after)),
+    keysOf(node, slots, replies, Math.max(before, after)),
+  ]
   return { keys: { ...least, doubtCount: most.hiddenCount - least.hiddenCount }, isExact: false }
 }
 
 function keysOf(node: TribNode, slots: readonly number[], replies: readonly RespValue[], totalCount: number): NodeKeys {
   const counts = replies.map((reply) => Number(textOrRefuse(reply, node, 'CLUSTER COUNTKEYSINSLOT')))
   const bySlot = new Map(slots.flatMap((slot, i) => (counts[i]! > 0 ? [[slot, counts[i]!] as const] : [])))
-  return { bySlot, hiddenCount: Math.max(0, counts.reduce((left, count) => left - count, totalCount)) }
+  return {
+    bySlot,
+    hiddenCount: Math.max(
+      0,
+      counts.reduce((left, count) => left - count, totalCount),
+    ),
+  }
 }
 
 /** The keys of the selected database; by INFO for users who may not run DBSIZE. */
@@ -148,7 +169,10 @@ async function totalOf(node: TribNode): Promise<number> {
  * @returns undefined if it is refused: the connection is read-only, this user may not, or the server's memory is full
  * @throws ConnectFailure
  */
-export async function inTransaction(node: TribNode, commands: readonly (readonly Bytes[])[]): Promise<readonly RespValue[] | undefined> {
+export async function inTransaction(
+  node: TribNode,
+  commands: readonly (readonly Bytes[])[],
+): Promise<readonly RespValue[] | undefined> {
   const replies = await node.sendAll([['MULTI'], ...commands, ['EXEC']], PATIENT_MS)
   const items = replyItems(replies.at(-1))
   return items?.length === commands.length ? items : undefined

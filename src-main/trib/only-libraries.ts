@@ -24,7 +24,12 @@ export async function saveOnlyLibraries(node: TribNode, heirs: Heirs, context: S
  * The same around a move of a primary's last slots. The server decides when it becomes a replica, and clients may load a library until then.
  * @throws what `move` throws
  */
-export async function savingOnlyLibraries(source: TribNode, heirs: Heirs, context: Saving & Pick<OperationContext, 'access'>, move: () => Promise<void>): Promise<void> {
+export async function savingOnlyLibraries(
+  source: TribNode,
+  heirs: Heirs,
+  context: Saving & Pick<OperationContext, 'access'>,
+  move: () => Promise<void>,
+): Promise<void> {
   const ended = new AbortController()
   const watching = watchLibraries(source, context, ended.signal)
   try {
@@ -36,7 +41,11 @@ export async function savingOnlyLibraries(source: TribNode, heirs: Heirs, contex
 }
 
 /** On a connection of its own, so that it never comes between a mover's commands. @returns what the node last had as a primary, and has in the end */
-async function watchLibraries({ address }: TribNode, { access }: Pick<OperationContext, 'access'>, signal: AbortSignal): Promise<(Libraries | undefined)[]> {
+async function watchLibraries(
+  { address }: TribNode,
+  { access }: Pick<OperationContext, 'access'>,
+  signal: AbortSignal,
+): Promise<(Libraries | undefined)[]> {
   let node: TribNode | undefined
   let asPrimary: Libraries | undefined
   const look = async (): Promise<Libraries | undefined> => {
@@ -46,13 +55,19 @@ async function watchLibraries({ address }: TribNode, { access }: Pick<OperationC
     if (!isKnownEmpty && (await node.view()).myself.role !== 'replica') asPrimary = libraries
     return libraries
   }
-  while (!signal.aborted) await Promise.all([unlessGone(look), delay(POLL_MS, undefined, { signal }).catch(() => undefined)])
+  while (!signal.aborted)
+    await Promise.all([unlessGone(look), delay(POLL_MS, undefined, { signal }).catch(() => undefined)])
   const last = await unlessGone(look).finally(() => node?.close())
   return [asPrimary, last]
 }
 
 /** @param looks the latest last */
-async function saveSeen(name: string, looks: readonly (Libraries | undefined)[], heirs: Heirs, { asideFolder, onEvent }: Saving): Promise<void> {
+async function saveSeen(
+  name: string,
+  looks: readonly (Libraries | undefined)[],
+  heirs: Heirs,
+  { asideFolder, onEvent }: Saving,
+): Promise<void> {
   const seen = looks.flatMap((libraries) => [...(libraries ?? [])])
   if (seen.length === 0 || asideFolder === undefined) return
   const others = await Promise.all((await heirs()).map((heir) => unlessGone(() => librariesIfListed(heir))))
@@ -60,5 +75,8 @@ async function saveSeen(name: string, looks: readonly (Libraries | undefined)[],
   if (only.size === 0) return
   const folder = `${asideFolder}-libraries`
   keepLibrariesAside([...only], folder)
-  onEvent({ kind: 'warning', text: `${name} loses its function libraries ${[...only.keys()].map(keyText).join(', ')}, so they are saved. To load them in the cluster: ${shellLine(['restore', 'HOST:PORT', folder])}` })
+  onEvent({
+    kind: 'warning',
+    text: `${name} loses its function libraries ${[...only.keys()].map(keyText).join(', ')}, so they are saved. To load them in the cluster: ${shellLine(['restore', 'HOST:PORT', folder])}`,
+  })
 }

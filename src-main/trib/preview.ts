@@ -6,16 +6,34 @@ import { counted } from './transcript/counted.ts'
 import { bytesText, rangesText } from './transcript/lines.ts'
 
 /** Announces what a plan's moves add up to: changes of the slot map, keys, bytes, time, and keys that are too big. */
-export function announceEstimates(estimates: readonly MoveEstimate[], nameOf: (nodeId: string) => string, onEvent: TribListener): void {
+export function announceEstimates(
+  estimates: readonly MoveEstimate[],
+  nameOf: (nodeId: string) => string,
+  onEvent: TribListener,
+): void {
   onEvent({ kind: 'note', text: '  Slot map changes:' })
   for (const { move, keyCount, sizeBytes } of estimates) {
     const ranges = rangesText(rangesOf([...move.slots].sort((a, b) => a - b)))
-    onEvent({ kind: 'note', text: `    ${nameOf(move.sourceId)} -> ${nameOf(move.targetId)}: ${ranges} (${counted(move.slots.length, 'slot')}, ${counted(keyCount, 'key')}, about ${bytesText(sizeBytes)})` })
+    onEvent({
+      kind: 'note',
+      text: `    ${nameOf(move.sourceId)} -> ${nameOf(move.targetId)}: ${ranges} (${counted(move.slots.length, 'slot')}, ${counted(keyCount, 'key')}, about ${bytesText(sizeBytes)})`,
+    })
   }
   for (const { move, keyCount, sizeBytes, estimatedMs, sourceName, bigKeys } of estimates) {
-    onEvent({ kind: 'move-estimate', sourceId: move.sourceId, targetId: move.targetId, slotCount: move.slots.length, keyCount, sizeBytes, estimatedMs, source: sourceName, bigKeys })
+    onEvent({
+      kind: 'move-estimate',
+      sourceId: move.sourceId,
+      targetId: move.targetId,
+      slotCount: move.slots.length,
+      keyCount,
+      sizeBytes,
+      estimatedMs,
+      source: sourceName,
+      bigKeys,
+    })
   }
-  const total = (of: (estimate: MoveEstimate) => number): number => estimates.reduce((sum, estimate) => sum + of(estimate), 0)
+  const total = (of: (estimate: MoveEstimate) => number): number =>
+    estimates.reduce((sum, estimate) => sum + of(estimate), 0)
   onEvent({
     kind: 'estimate',
     slotCount: total(({ move }) => move.slots.length),
@@ -25,6 +43,10 @@ export function announceEstimates(estimates: readonly MoveEstimate[], nameOf: (n
   })
   for (const { bigKeys, sourceName, isSearchComplete } of estimates) {
     for (const key of bigKeys) onEvent({ kind: 'warning', text: bigKeySentence(key, sourceName) })
-    if (!isSearchComplete) onEvent({ kind: 'warning', text: `Not every key of ${sourceName} could be checked in time. Big ones will be found before their slot is opened.` })
+    if (!isSearchComplete)
+      onEvent({
+        kind: 'warning',
+        text: `Not every key of ${sourceName} could be checked in time. Big ones will be found before their slot is opened.`,
+      })
   }
 }

@@ -11,7 +11,12 @@ import type { TribNode } from './trib-node.ts'
  */
 export function meetingPoints(nodes: readonly LoadedNode[]): Promise<MeetingPoint[]> {
   const views = nodes.map(({ lines }) => lines)
-  return Promise.all(nodes.map(async ({ node, myself }) => listedPoint(myself.nodeId, views) ?? newcomersPoint({ ip: await node.ip(), port: node.address.port }, myself)))
+  return Promise.all(
+    nodes.map(
+      async ({ node, myself }) =>
+        listedPoint(myself.nodeId, views) ?? newcomersPoint({ ip: await node.ip(), port: node.address.port }, myself),
+    ),
+  )
 }
 
 /**

@@ -25,6 +25,13 @@ export async function readPortions(node: TribNode, keys: readonly Bytes[]): Prom
   const brief = await briefPortions(node, keys, (key) => key)
   if (mostBytes === Infinity) return brief
   const portions: Bytes[][] = []
-  for (const some of brief) portions.push(...portionsOf(some, (await keySizes(node, some)).map((size) => size || mostBytes / UNMEASURED_KEYS), mostBytes))
+  for (const some of brief)
+    portions.push(
+      ...portionsOf(
+        some,
+        (await keySizes(node, some)).map((size) => size || mostBytes / UNMEASURED_KEYS),
+        mostBytes,
+      ),
+    )
   return portions
 }

@@ -79,7 +79,8 @@ const CODES: Readonly<Record<ConnectFailureReason, TribRefusalCode>> = {
 export function refusalOfFailure(failure: ConnectFailure): TribRefusal {
   const node = `${failure.address.host}:${failure.address.port}`
   const code = CODES[failure.reason]
-  if (failure.reason === 'not-a-cluster') return new TribRefusal(code, [`[ERR] Node ${node} is not configured as a cluster node.`])
+  if (failure.reason === 'not-a-cluster')
+    return new TribRefusal(code, [`[ERR] Node ${node} is not configured as a cluster node.`])
   return new TribRefusal(code, [`[ERR] Sorry, can't connect to node ${node}`, `      ${failure.message}`])
 }
 

@@ -14,7 +14,11 @@ const PONG_FIELD = 5
  * @param witnesses the nodes whose last contact with the primary counts
  * @throws ConnectFailure
  */
-export async function missedSeconds(replica: TribNode, primaryId: string, witnesses: readonly TribNode[]): Promise<number> {
+export async function missedSeconds(
+  replica: TribNode,
+  primaryId: string,
+  witnesses: readonly TribNode[],
+): Promise<number> {
   const downSeconds = Number((await infoOf(replica, 'replication')).get('master_link_down_since_seconds') ?? 0)
   if (downSeconds === -1) return Infinity
   if (downSeconds <= ROUNDING_S) return 0
@@ -26,6 +30,11 @@ export async function missedSeconds(replica: TribNode, primaryId: string, witnes
 /** By the witness's own clock. */
 async function silentSeconds(witness: TribNode, nodeId: string): Promise<number> {
   const [nodes, time] = await witness.sendAll([['CLUSTER', 'NODES'], ['TIME']])
-  const pongAtMs = Number((replyBytes(nodes) ?? '').split('\n').find((line) => line.startsWith(nodeId))?.split(' ')[PONG_FIELD] ?? 0)
+  const pongAtMs = Number(
+    (replyBytes(nodes) ?? '')
+      .split('\n')
+      .find((line) => line.startsWith(nodeId))
+      ?.split(' ')[PONG_FIELD] ?? 0,
+  )
   return ((unixTimeMs(time!) ?? Date.now()) - pongAtMs) / 1000
 }

@@ -9,11 +9,14 @@ import type { TribNode } from './trib-node.ts'
 import { readActivity } from './verify/activity.ts'
 
 /** Whether a replica holds its primary's data. syncing: not yet, but a full sync is under way or about to start. down: no sync is in sight. */
-export type ReplicaLink = { readonly state: 'synced' } | { readonly state: 'syncing' | 'down'; readonly sentence: string }
+export type ReplicaLink =
+  { readonly state: 'synced' } | { readonly state: 'syncing' | 'down'; readonly sentence: string }
 
-export const LINK_ADVICE = "The replica's log says why. Often its masterauth is missing or wrong, or it is older than its master and cannot load its data."
+export const LINK_ADVICE =
+  "The replica's log says why. Often its masterauth is missing or wrong, or it is older than its master and cannot load its data."
 
-export const RESYNC_ADVICE = 'Its log says why. If it is older than its master, update it. Then let it sync in full: remove it with trib del-node, restart it, and add it again.'
+export const RESYNC_ADVICE =
+  'Its log says why. If it is older than its master, update it. Then let it sync in full: remove it with trib del-node, restart it, and add it again.'
 
 /** Where neither INFO nor ROLE is allowed, keys are counted. Clients write meanwhile, so a replica may lack this share of them. */
 const LAGGING_SHARE = 0.01
@@ -28,7 +31,8 @@ export async function readReplicaLink(replica: TribNode, primary: TribNode): Pro
   if (own?.link === undefined || theirs === undefined) return linkWithoutInfo(replica, primary)
   const listed = entriesOf(replica, listedReplicas(primaryInfo))
   const isOnline = listed.length > 0 && listed.every((entry) => entry.isOnline)
-  if (own.link.state === 'connected') return isOnline && own.historyId === theirs.historyId ? { state: 'synced' } : syncing(replica, primary)
+  if (own.link.state === 'connected')
+    return isOnline && own.historyId === theirs.historyId ? { state: 'synced' } : syncing(replica, primary)
   // A replica that its primary turns away says that a sync is in progress, too. During repl-diskless-sync-delay only the primary knows of one.
   const isReceiving = own.link.state === 'sync' && replicaInfo.get('master_sync_read_bytes') !== '0'
   return isReceiving || listed.some((entry) => !entry.isOnline) ? syncing(replica, primary) : down(replica, primary)
@@ -45,14 +49,22 @@ async function linkWithoutInfo(replica: TribNode, primary: TribNode): Promise<Re
   const state = replyBytes(replyItems(await replica.send(['ROLE']))?.[3])
   if (state === 'connected') return { state: 'synced' }
   // Some versions call it a handshake until the first byte of the data arrives.
-  if (state !== undefined) return state === 'sync' || state === 'handshake' ? syncing(replica, primary) : down(replica, primary)
+  if (state !== undefined)
+    return state === 'sync' || state === 'handshake' ? syncing(replica, primary) : down(replica, primary)
   const [ownCount, theirCount] = await Promise.all([keyCountOf(replica), keyCountOf(primary)])
-  if (ownCount >= theirCount * (1 - LAGGING_SHARE) && (theirCount === 0 || (await shardKeyCount(replica)) > 0)) return { state: 'synced' }
-  return { state: 'syncing', sentence: `Replica ${replica.name} has ${ownCount} key(s), and its master ${primary.name} has ${theirCount}.` }
+  if (ownCount >= theirCount * (1 - LAGGING_SHARE) && (theirCount === 0 || (await shardKeyCount(replica)) > 0))
+    return { state: 'synced' }
+  return {
+    state: 'syncing',
+    sentence: `Replica ${replica.name} has ${ownCount} key(s), and its master ${primary.name} has ${theirCount}.`,
+  }
 }
 
 function syncing(replica: TribNode, primary: TribNode): ReplicaLink {
-  return { state: 'syncing', sentence: `Replica ${replica.name} does not have the data of its master ${primary.name} yet.` }
+  return {
+    state: 'syncing',
+    sentence: `Replica ${replica.name} does not have the data of its master ${primary.name} yet.`,
+  }
 }
 
 function down(replica: TribNode, primary: TribNode): ReplicaLink {
@@ -78,11 +90,15 @@ export async function replicaHolding(replica: TribNode): Promise<'keys' | 'nothi
   if ((await keyCountOf(replica)) === 0) return 'nothing'
   // A primary that is getting its first slot has keys, but serves none.
   const { myself, lines } = await replica.view()
-  return lines.some(({ nodeId, slotRanges }) => nodeId === myself.primaryId && slotRanges.length === 0) ? 'keys' : 'never-synced'
+  return lines.some(({ nodeId, slotRanges }) => nodeId === myself.primaryId && slotRanges.length === 0)
+    ? 'keys'
+    : 'never-synced'
 }
 
 /** Says so if a replica has failed to run commands of its primary since its start. @throws ConnectFailure */
 export async function skippedCommands(replica: TribNode): Promise<string | undefined> {
   const count = (await readActivity(replica))?.activity.streamErrors ?? 0
-  return count === 0 ? undefined : `Replica ${replica.name} has failed to run ${count} command(s) of its master, and may not hold all its data.`
+  return count === 0
+    ? undefined
+    : `Replica ${replica.name} has failed to run ${count} command(s) of its master, and may not hold all its data.`
 }

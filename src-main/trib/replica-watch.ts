@@ -50,14 +50,22 @@ export class ReplicaWatch {
    */
   static async of(primary: TribNode, { myself, lines }: NodeView, nodes: NodePool): Promise<ReplicaWatch> {
     const lineOf = new Map(lines.map((line) => [line.nodeId, line]))
-    const areReplicas = await Promise.all(nodes.members.map(async ({ nodeId, primaryId }) => {
-      const line = lineOf.get(nodeId)
-      if (line?.primaryId === myself.nodeId) return true
-      const isUnused = line === undefined || (line.role === 'primary' && line.slotRanges.length === 0)
-      if (nodeId === myself.nodeId || !(isUnused || primaryId === myself.nodeId)) return false
-      return (await inTime(unlessGone(async () => (await nodes.get(nodeId)).view())))?.myself.primaryId === myself.nodeId
-    }))
-    return new ReplicaWatch(primary, nodes.members.filter((_, i) => areReplicas[i]).map(({ nodeId }) => nodeId), nodes)
+    const areReplicas = await Promise.all(
+      nodes.members.map(async ({ nodeId, primaryId }) => {
+        const line = lineOf.get(nodeId)
+        if (line?.primaryId === myself.nodeId) return true
+        const isUnused = line === undefined || (line.role === 'primary' && line.slotRanges.length === 0)
+        if (nodeId === myself.nodeId || !(isUnused || primaryId === myself.nodeId)) return false
+        return (
+          (await inTime(unlessGone(async () => (await nodes.get(nodeId)).view())))?.myself.primaryId === myself.nodeId
+        )
+      }),
+    )
+    return new ReplicaWatch(
+      primary,
+      nodes.members.filter((_, i) => areReplicas[i]).map(({ nodeId }) => nodeId),
+      nodes,
+    )
   }
 
   /**
@@ -72,22 +80,44 @@ export class ReplicaWatch {
     if (own === undefined) return { replicas, offset: 0, replicatedOffset: Infinity }
     const listed = listedReplicas(info)
     // Only a majority marks a node as failed, so a primary that has heard of it is not the one that is cut off.
-    const isSilent = this.replicaIds.some((replicaId, i) => states[i] === undefined && !lines.some(({ nodeId, flags }) => nodeId === replicaId && flags.has('fail')))
+    const isSilent = this.replicaIds.some(
+      (replicaId, i) =>
+        states[i] === undefined && !lines.some(({ nodeId, flags }) => nodeId === replicaId && flags.has('fail')),
+    )
     // Gossip may not have told the primary yet that a replica has gone to another shard.
-    const staying = replicas.filter(({ myself: { primaryId } }) => !lines.some(({ nodeId, flags, slotRanges }) => nodeId === primaryId && !flags.has('myself') && slotRanges.length > 0 && !this.replicaIds.includes(nodeId)))
-    const offsets = [...staying.flatMap((replica) => this.offsetsOf(replica, own, listed, countsOldLinks)), ...(isSilent ? listed.filter(({ isOnline }) => isOnline).map(({ offset }) => offset) : [])]
-    return { replicas, offset: own.offset, replicatedOffset: offsets.length === 0 ? Infinity : offsets.reduce((most, offset) => Math.max(most, offset)) }
+    const staying = replicas.filter(
+      ({ myself: { primaryId } }) =>
+        !lines.some(
+          ({ nodeId, flags, slotRanges }) =>
+            nodeId === primaryId && !flags.has('myself') && slotRanges.length > 0 && !this.replicaIds.includes(nodeId),
+        ),
+    )
+    const offsets = [
+      ...staying.flatMap((replica) => this.offsetsOf(replica, own, listed, countsOldLinks)),
+      ...(isSilent ? listed.filter(({ isOnline }) => isOnline).map(({ offset }) => offset) : []),
+    ]
+    return {
+      replicas,
+      offset: own.offset,
+      replicatedOffset: offsets.length === 0 ? Infinity : offsets.reduce((most, offset) => Math.max(most, offset)),
+    }
   }
 
   /** None for a replica that is getting everything anew, or that never had anything. */
-  private offsetsOf({ myself: { nodeId }, facts }: ReplicaState, primary: ReplicationFacts, listed: readonly ListedReplica[], countsOldLinks: boolean): number[] {
+  private offsetsOf(
+    { myself: { nodeId }, facts }: ReplicaState,
+    primary: ReplicationFacts,
+    listed: readonly ListedReplica[],
+    countsOldLinks: boolean,
+  ): number[] {
     if (facts?.link === undefined) return []
     const downSeconds = facts.link.downSeconds ?? Infinity
     // A link can come up and go down again between two looks.
     const wasLinked = downSeconds < (countsOldLinks ? Infinity : (this.downSecondsById.get(nodeId) ?? 0))
     this.downSecondsById.set(nodeId, downSeconds)
     if (facts.link.state === 'connected' || wasLinked) this.linkedIds.add(nodeId)
-    const isSyncing = facts.link.state === 'sync' || (facts.link.state !== 'connected' && listed.some(({ isOnline }) => !isOnline))
+    const isSyncing =
+      facts.link.state === 'sync' || (facts.link.state !== 'connected' && listed.some(({ isOnline }) => !isOnline))
     if (isSyncing || !this.linkedIds.has(nodeId)) return []
     return [facts.historyId === primary.historyId ? facts.offset : -1]
   }
@@ -105,10 +135,15 @@ export class ReplicaWatch {
 }
 
 /** What the replicas of a primary say of its place. */
-export function takeoverIn({ replicas }: ShardLook, primaryId: string): { readonly successor: { readonly name: string } | undefined; readonly isSuspected: boolean } {
+export function takeoverIn(
+  { replicas }: ShardLook,
+  primaryId: string,
+): { readonly successor: { readonly name: string } | undefined; readonly isSuspected: boolean } {
   return {
     successor: replicas.find(({ myself }) => myself.role === 'primary' && myself.slotRanges.length > 0),
-    isSuspected: replicas.some(({ lines }) => lines.some(({ nodeId, flags }) => nodeId === primaryId && (flags.has('fail') || flags.has('fail?')))),
+    isSuspected: replicas.some(({ lines }) =>
+      lines.some(({ nodeId, flags }) => nodeId === primaryId && (flags.has('fail') || flags.has('fail?'))),
+    ),
   }
 }
 

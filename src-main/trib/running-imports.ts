@@ -22,9 +22,21 @@ interface Listing {
 }
 
 const LISTINGS: Readonly<Record<AtomicDialect, Listing>> = {
-  valkey: { command: ['CLUSTER', 'GETSLOTMIGRATIONS'], operation: 'IMPORT', slotsField: 'slot_ranges', sourceField: 'source_node', endStates: ['success', 'failed', 'cancelled'] },
+  valkey: {
+    command: ['CLUSTER', 'GETSLOTMIGRATIONS'],
+    operation: 'IMPORT',
+    slotsField: 'slot_ranges',
+    sourceField: 'source_node',
+    endStates: ['success', 'failed', 'cancelled'],
+  },
   // Redis retries a failed import until it is cancelled.
-  redis: { command: ['CLUSTER', 'MIGRATION', 'STATUS', 'ALL'], operation: 'import', slotsField: 'slots', sourceField: 'source', endStates: ['completed', 'canceled'] },
+  redis: {
+    command: ['CLUSTER', 'MIGRATION', 'STATUS', 'ALL'],
+    operation: 'import',
+    slotsField: 'slots',
+    sourceField: 'source',
+    endStates: ['completed', 'canceled'],
+  },
 }
 
 /**
@@ -32,13 +44,24 @@ const LISTINGS: Readonly<Record<AtomicDialect, Listing>> = {
  * @throws ConnectFailure
  */
 export async function runningImports(node: TribNode): Promise<RunningImport[]> {
-  const lists = await Promise.all([...(await offeredDialects(node))].map((dialect) => listImports(node, LISTINGS[dialect])))
+  const lists = await Promise.all(
+    [...(await offeredDialects(node))].map((dialect) => listImports(node, LISTINGS[dialect])),
+  )
   return lists.flat()
 }
 
-async function listImports(node: TribNode, { command, operation, slotsField, sourceField, endStates }: Listing): Promise<RunningImport[]> {
-  const imports = (migrationFields(await node.send(command)) ?? []).filter((fields) => fields.get('operation') === operation)
+async function listImports(
+  node: TribNode,
+  { command, operation, slotsField, sourceField, endStates }: Listing,
+): Promise<RunningImport[]> {
+  const imports = (migrationFields(await node.send(command)) ?? []).filter(
+    (fields) => fields.get('operation') === operation,
+  )
   return imports
-    .map((fields) => ({ ranges: readRanges(fields.get(slotsField) ?? ''), sourceId: fields.get(sourceField) ?? '', state: fields.get('state') ?? '' }))
+    .map((fields) => ({
+      ranges: readRanges(fields.get(slotsField) ?? ''),
+      sourceId: fields.get(sourceField) ?? '',
+      state: fields.get('state') ?? '',
+    }))
     .filter(({ state }) => !endStates.includes(state))
 }

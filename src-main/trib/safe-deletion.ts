@@ -83,7 +83,11 @@ export function dropKept(request: Omit<CopiesToDrop, 'owner'>, path: string): Pr
  * @returns whether it was deleted; undefined if it is safe, but this user may not run such a transaction
  * @throws ConnectFailure, and what `isSafe` throws
  */
-export async function dropUnlessChanged({ holder, owner, onEvent }: Omit<CopiesToDrop, 'keys'>, key: Bytes, isSafe: () => Promise<boolean>): Promise<boolean | undefined> {
+export async function dropUnlessChanged(
+  { holder, owner, onEvent }: Omit<CopiesToDrop, 'keys'>,
+  key: Bytes,
+  isSafe: () => Promise<boolean>,
+): Promise<boolean | undefined> {
   const isWatched = (await holder.send(['WATCH', key], PATIENT_MS)).type !== 'error'
   try {
     if (!(await isSafe())) return false
@@ -118,9 +122,15 @@ export async function whatIsThere(holder: TribNode, keys: readonly Bytes[]): Pro
   const there: Bytes[] = []
   for (let at = 0; at < keys.length; at += BATCH) {
     const some = keys.slice(at, at + BATCH)
-    const replies = await holder.sendAll(some.flatMap((key) => [['ASKING'], ['EXISTS', key]]), PATIENT_MS)
+    const replies = await holder.sendAll(
+      some.flatMap((key) => [['ASKING'], ['EXISTS', key]]),
+      PATIENT_MS,
+    )
     const isForbidden = replies.some((reply) => reply.type === 'error' && /^NOPERM .*'exists'/.test(reply.message))
-    if (isForbidden) throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${holder.name} does not say which keys it has: this user may not run EXISTS`])
+    if (isForbidden)
+      throw new TribRefusal('COMMAND_FAILED', [
+        `[ERR] Node ${holder.name} does not say which keys it has: this user may not run EXISTS`,
+      ])
     refuseUnanswered(holder, replies, /^(CLUSTERDOWN|LOADING|BUSY|MASTERDOWN) /)
     there.push(...some.filter((_, i) => isOne(replies[2 * i + 1])))
   }
@@ -146,7 +156,10 @@ type Whereabouts = 'here' | 'gone' | 'elsewhere'
 async function whereabouts(node: TribNode, keys: readonly Bytes[]): Promise<Whereabouts[]> {
   const words: Whereabouts[] = []
   for (let at = 0; at < keys.length; at += BATCH) {
-    const replies = await node.sendAll(keys.slice(at, at + BATCH).map((key) => ['EXISTS', key]), PATIENT_MS)
+    const replies = await node.sendAll(
+      keys.slice(at, at + BATCH).map((key) => ['EXISTS', key]),
+      PATIENT_MS,
+    )
     refuseUnanswered(node, replies, /^(?!MOVED |ASK )/)
     for (const reply of replies) words.push(reply.type !== 'integer' ? 'elsewhere' : isOne(reply) ? 'here' : 'gone')
   }
@@ -155,18 +168,31 @@ async function whereabouts(node: TribNode, keys: readonly Bytes[]): Promise<Wher
 
 function refuseUnanswered(node: TribNode, replies: readonly RespValue[], errors: RegExp): void {
   const failed = replies.find((reply) => reply.type === 'error' && errors.test(reply.message))
-  if (failed?.type === 'error') throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} does not say which keys it has: ${failed.message}`])
+  if (failed?.type === 'error')
+    throw new TribRefusal('COMMAND_FAILED', [
+      `[ERR] Node ${node.name} does not say which keys it has: ${failed.message}`,
+    ])
 }
 
-async function deleteSeen({ holder, onEvent }: Pick<CopiesToDrop, 'holder' | 'onEvent'>, keys: readonly Bytes[], seenAt: string): Promise<void> {
+async function deleteSeen(
+  { holder, onEvent }: Pick<CopiesToDrop, 'holder' | 'onEvent'>,
+  keys: readonly Bytes[],
+  seenAt: string,
+): Promise<void> {
   if (keys.length === 0) return
   onEvent({ kind: 'deletion', node: holder.name, seenAt, keys })
   for (let at = 0; at < keys.length; at += BATCH) {
     // ASKING makes a node that is importing the slot accept the command. At the slot's owner it changes nothing, and a server without
     // cluster mode refuses it, which does no harm.
-    const replies = await holder.sendAll(keys.slice(at, at + BATCH).flatMap((key) => [['ASKING'], ['DEL', key]]), PATIENT_MS)
+    const replies = await holder.sendAll(
+      keys.slice(at, at + BATCH).flatMap((key) => [['ASKING'], ['DEL', key]]),
+      PATIENT_MS,
+    )
     const failed = replies.find((reply, i) => i % 2 === 1 && reply.type === 'error')
-    if (failed?.type === 'error') throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${holder.name} could not drop copies of keys that ${seenAt} has: ${failed.message}`])
+    if (failed?.type === 'error')
+      throw new TribRefusal('MOVE_FAILED', [
+        `[ERR] Node ${holder.name} could not drop copies of keys that ${seenAt} has: ${failed.message}`,
+      ])
   }
 }
 
@@ -267,19 +293,28 @@ export interface NewCopy extends SealedCopy {
  * What a node made of each copy. taken: something else is there, and stays. elsewhere: the node doesn't serve the slot now, or can't answer
  * at the moment.
  */
-export type CopyOutcome = { readonly kind: 'done'; readonly seal: string } | { readonly kind: 'taken' | 'elsewhere' } | { readonly kind: 'refused'; readonly message: Bytes }
+export type CopyOutcome =
+  | { readonly kind: 'done'; readonly seal: string }
+  | { readonly kind: 'taken' | 'elsewhere' }
+  | { readonly kind: 'refused'; readonly message: Bytes }
 
 /**
  * Puts copies into the cluster, where nothing is or where this import has left a copy that nobody has changed.
  * @throws ConnectFailure
  */
 export function placeCopies(owner: TribNode, copies: readonly NewCopy[]): Promise<CopyOutcome[]> {
-  return onSealedCopies(owner, copies.map(({ key, seal, endsAtMs, dump }) => [key, 'place', seal, String(endsAtMs), dump]))
+  return onSealedCopies(
+    owner,
+    copies.map(({ key, seal, endsAtMs, dump }) => [key, 'place', seal, String(endsAtMs), dump]),
+  )
 }
 
 /** The seals of what a node has of these keys, whoever wrote it; '' for nothing. @throws ConnectFailure */
 export function sealsAt(owner: TribNode, keys: readonly Bytes[]): Promise<CopyOutcome[]> {
-  return onSealedCopies(owner, keys.map((key) => [key, 'look', '']))
+  return onSealedCopies(
+    owner,
+    keys.map((key) => [key, 'look', '']),
+  )
 }
 
 export interface CopiesToTakeBack {
@@ -300,14 +335,34 @@ export interface CopiesToTakeBack {
  * @returns the outcome of each; undefined where the source says the opposite
  * @throws TribRefusal, ConnectFailure
  */
-export async function takeBackCopies({ source, owner, copies, whose, onEvent }: CopiesToTakeBack): Promise<(CopyOutcome | undefined)[]> {
-  const answers = await source.sendAll(copies.map(({ key }) => ['EXISTS', key]), PATIENT_MS)
+export async function takeBackCopies({
+  source,
+  owner,
+  copies,
+  whose,
+  onEvent,
+}: CopiesToTakeBack): Promise<(CopyOutcome | undefined)[]> {
+  const answers = await source.sendAll(
+    copies.map(({ key }) => ['EXISTS', key]),
+    PATIENT_MS,
+  )
   const refused = answers.find(({ type }) => type !== 'integer')
-  if (refused !== undefined) throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${source.name} does not say which keys it has: ${refused.type === 'error' ? refused.message : refused.type}`])
+  if (refused !== undefined)
+    throw new TribRefusal('COMMAND_FAILED', [
+      `[ERR] Node ${source.name} does not say which keys it has: ${refused.type === 'error' ? refused.message : refused.type}`,
+    ])
   const due = copies.filter((_, i) => isOne(answers[i]) === (whose === 'there'))
   if (due.length === 0) return copies.map(() => undefined)
-  onEvent({ kind: 'deletion', node: owner.name, seenAt: whose === 'there' ? source.name : `${source.name}, which has no such key any more`, keys: due.map(({ key }) => key) })
-  const outcomes = await onSealedCopies(owner, due.map(({ key, seal }) => [key, 'drop', seal]))
+  onEvent({
+    kind: 'deletion',
+    node: owner.name,
+    seenAt: whose === 'there' ? source.name : `${source.name}, which has no such key any more`,
+    keys: due.map(({ key }) => key),
+  })
+  const outcomes = await onSealedCopies(
+    owner,
+    due.map(({ key, seal }) => [key, 'drop', seal]),
+  )
   const byKey = new Map(due.map(({ key }, i) => [key, outcomes[i]]))
   return copies.map(({ key }) => byKey.get(key))
 }
@@ -315,17 +370,23 @@ export async function takeBackCopies({ source, owner, copies, whose, onEvent }: 
 /** Runs the script for each key. A node that doesn't know it gets it first. */
 async function onSealedCopies(owner: TribNode, calls: readonly (readonly Bytes[])[]): Promise<CopyOutcome[]> {
   const outcomes: CopyOutcome[][] = []
-  for (const some of await briefPortions(owner, calls, ([key]) => key!, SEAL_SLOWNESS)) outcomes.push(await runSealScript(owner, some))
+  for (const some of await briefPortions(owner, calls, ([key]) => key!, SEAL_SLOWNESS))
+    outcomes.push(await runSealScript(owner, some))
   return outcomes.flat()
 }
 
 async function runSealScript(owner: TribNode, calls: readonly (readonly Bytes[])[]): Promise<CopyOutcome[]> {
-  const send = (some: readonly (readonly Bytes[])[]): Promise<RespValue[]> => owner.sendAll(some.map((args) => ['EVALSHA', SEALED_COPY_SHA, '1', ...args]), PATIENT_MS)
+  const send = (some: readonly (readonly Bytes[])[]): Promise<RespValue[]> =>
+    owner.sendAll(
+      some.map((args) => ['EVALSHA', SEALED_COPY_SHA, '1', ...args]),
+      PATIENT_MS,
+    )
   const replies = await send(calls)
   const unknown = calls.filter((_, i) => isWithoutScript(replies[i]))
   if (unknown.length === 0) return replies.map(outcomeOf)
   const loaded = await owner.send(['SCRIPT', 'LOAD', SEALED_COPY_SCRIPT], PATIENT_MS)
-  if (loaded.type === 'error') throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${owner.name} replied to SCRIPT LOAD: ${loaded.message}`])
+  if (loaded.type === 'error')
+    throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${owner.name} replied to SCRIPT LOAD: ${loaded.message}`])
   const later = await send(unknown)
   return replies.map((reply) => outcomeOf(isWithoutScript(reply) ? later.shift()! : reply))
 }
@@ -337,7 +398,9 @@ function isWithoutScript(reply: RespValue | undefined): boolean {
 function outcomeOf(reply: RespValue): CopyOutcome {
   if (reply.type !== 'error') return { kind: 'done', seal: replyBytes(reply) ?? '' }
   if (/^(ERR )?TAKEN/.test(reply.message)) return { kind: 'taken' }
-  return /^(MOVED|ASK|TRYAGAIN|CLUSTERDOWN|LOADING|READONLY|MASTERDOWN|NOSCRIPT) ?/.test(reply.message) ? { kind: 'elsewhere' } : { kind: 'refused', message: reply.message }
+  return /^(MOVED|ASK|TRYAGAIN|CLUSTERDOWN|LOADING|READONLY|MASTERDOWN|NOSCRIPT) ?/.test(reply.message)
+    ? { kind: 'elsewhere' }
+    : { kind: 'refused', message: reply.message }
 }
 
 /** How long to wait for expired keys, which count until the server has removed them. */
@@ -354,7 +417,10 @@ const POLL_MS = 100
  * a primary that answers and has them, too.
  * @throws TribRefusal NOT_EMPTY, ConnectFailure
  */
-export async function refuseLosingNode(node: TribNode, context: Pick<OperationContext, 'nodes'> & Waiting): Promise<void> {
+export async function refuseLosingNode(
+  node: TribNode,
+  context: Pick<OperationContext, 'nodes'> & Waiting,
+): Promise<void> {
   await waitForTrim(node, context)
   const startedAt = performance.now()
   for (;;) {
@@ -363,16 +429,31 @@ export async function refuseLosingNode(node: TribNode, context: Pick<OperationCo
     const { myself } = await node.view()
     const elapsedMs = performance.now() - startedAt
     if (myself.primaryId !== undefined) {
-      const role = await context.nodes.get(myself.primaryId).then(async (primary) => (await primary.view()).myself.role, () => undefined)
+      const role = await context.nodes.get(myself.primaryId).then(
+        async (primary) => (await primary.view()).myself.role,
+        () => undefined,
+      )
       if (role === 'primary') return refuseLastCopies({ node, myself }, { keepers: await primariesOf(context) })
-      if (role === undefined || elapsedMs > GOSSIP_MS) throw new TribRefusal('NOT_EMPTY', [`[ERR] Node ${node.name} has ${keyCount} key(s), and its master does not answer: they may be the only copies.`])
-    } else if (elapsedMs > EXPIRING_MS) throw new TribRefusal('NOT_EMPTY', [`[ERR] Node ${node.name} has ${keyCount} key(s) that would be lost.`, '      slotscope trib fix brings them to the nodes that serve their slots.'])
+      if (role === undefined || elapsedMs > GOSSIP_MS)
+        throw new TribRefusal('NOT_EMPTY', [
+          `[ERR] Node ${node.name} has ${keyCount} key(s), and its master does not answer: they may be the only copies.`,
+        ])
+    } else if (elapsedMs > EXPIRING_MS)
+      throw new TribRefusal('NOT_EMPTY', [
+        `[ERR] Node ${node.name} has ${keyCount} key(s) that would be lost.`,
+        '      slotscope trib fix brings them to the nodes that serve their slots.',
+      ])
     await delay(POLL_MS)
   }
 }
 
 async function primariesOf({ nodes }: Pick<OperationContext, 'nodes'>): Promise<LoadedNode[]> {
-  return (await reachable(nodes, nodes.members.map(({ nodeId }) => nodeId))).filter(({ myself }) => myself.role !== 'replica')
+  return (
+    await reachable(
+      nodes,
+      nodes.members.map(({ nodeId }) => nodeId),
+    )
+  ).filter(({ myself }) => myself.role !== 'replica')
 }
 
 /**
@@ -381,11 +462,18 @@ async function primariesOf({ nodes }: Pick<OperationContext, 'nodes'>): Promise<
  * already, for its new epoch strengthens these claims, too.
  * @throws TribRefusal NEEDS_FIX, ConnectFailure
  */
-export async function refuseLosingClaims(claimant: TribNode, slots: readonly number[], others: readonly TribNode[]): Promise<void> {
+export async function refuseLosingClaims(
+  claimant: TribNode,
+  slots: readonly number[],
+  others: readonly TribNode[],
+): Promise<void> {
   const claims = [...new Set([...slots, ...slotsOf((await claimant.view()).myself.slotRanges)])]
   const rival = await rivalWithKeys(claims, others)
   if (rival === undefined) return
-  throw new TribRefusal('NEEDS_FIX', [`[ERR] ${rival.words}, which it would delete if ${claimant.name} took the slot.`, '      The cluster has changed since it was checked. Roll this repair back, and run slotscope trib fix again.'])
+  throw new TribRefusal('NEEDS_FIX', [
+    `[ERR] ${rival.words}, which it would delete if ${claimant.name} took the slot.`,
+    '      The cluster has changed since it was checked. Roll this repair back, and run slotscope trib fix again.',
+  ])
 }
 
 /**
@@ -399,9 +487,17 @@ export async function refuseLosingRivals(replica: TribNode, others: readonly Tri
     const rival = await rivalWithKeys(slotsOf(primary?.slotRanges ?? []), others, myself.primaryId)
     if (rival === undefined) return
     const danger = `[ERR] ${rival.words}, which it would delete if ${replica.name} took over from its master.`
-    if (!(await disowns(myself.primaryId, rival.slot, others))) throw new TribRefusal('NEEDS_FIX', [danger, `      Send CLUSTER DELSLOTS ${rival.slot} to ${rival.name} first. The keys stay there, and slotscope trib fix brings them to the slot's owner.`])
+    if (!(await disowns(myself.primaryId, rival.slot, others)))
+      throw new TribRefusal('NEEDS_FIX', [
+        danger,
+        `      Send CLUSTER DELSLOTS ${rival.slot} to ${rival.name} first. The keys stay there, and slotscope trib fix brings them to the slot's owner.`,
+      ])
     // A Valkey replica that catches up replays old changes of slots, until gossip corrects it.
-    if (performance.now() - startedAt > GOSSIP_MS) throw new TribRefusal('NEEDS_FIX', [danger, '      The replica has an old view of that slot. Try again when slotscope trib check finds that all nodes agree.'])
+    if (performance.now() - startedAt > GOSSIP_MS)
+      throw new TribRefusal('NEEDS_FIX', [
+        danger,
+        '      The replica has an old view of that slot. Try again when slotscope trib check finds that all nodes agree.',
+      ])
   }
 }
 
@@ -418,7 +514,11 @@ interface Rival {
 }
 
 /** The first primary that takes one of these slots for its own and has keys of it. `exceptId` is not asked. */
-async function rivalWithKeys(claims: readonly number[], others: readonly TribNode[], exceptId?: string): Promise<Rival | undefined> {
+async function rivalWithKeys(
+  claims: readonly number[],
+  others: readonly TribNode[],
+  exceptId?: string,
+): Promise<Rival | undefined> {
   for (const other of others) {
     const { myself } = await other.view()
     if (myself.role !== 'primary' || myself.nodeId === exceptId) continue
@@ -426,7 +526,12 @@ async function rivalWithKeys(claims: readonly number[], others: readonly TribNod
     const claimed = claims.filter((slot) => owned.has(slot))
     const counts = await countKeys(other, claimed)
     const at = counts.findIndex((count) => count > 0)
-    if (at !== -1) return { name: other.name, slot: claimed[at]!, words: `Node ${other.name} serves slot ${claimed[at]} with ${counts[at]} key(s)` }
+    if (at !== -1)
+      return {
+        name: other.name,
+        slot: claimed[at]!,
+        words: `Node ${other.name} serves slot ${claimed[at]} with ${counts[at]} key(s)`,
+      }
   }
   return undefined
 }
@@ -445,5 +550,8 @@ export async function refuseLosingStrays(replica: TribNode): Promise<void> {
   const counts = await countKeys(replica, foreign)
   const at = counts.findIndex((count) => count > 0)
   if (at === -1) return
-  throw new TribRefusal('NEEDS_FIX', [`[ERR] Node ${replica.name} has ${counts[at]} key(s) of slot ${foreign[at]}, which its master does not serve. It would delete them when it takes over.`, '      slotscope trib fix brings them to the nodes that serve their slots.'])
+  throw new TribRefusal('NEEDS_FIX', [
+    `[ERR] Node ${replica.name} has ${counts[at]} key(s) of slot ${foreign[at]}, which its master does not serve. It would delete them when it takes over.`,
+    '      slotscope trib fix brings them to the nodes that serve their slots.',
+  ])
 }

@@ -61,7 +61,11 @@ const known = new WeakMap<TribNode, Promise<ServerFacts>>()
  * @throws ConnectFailure
  */
 export function serverFacts(node: TribNode): Promise<ServerFacts> {
-  const facts = known.get(node) ?? node.send(['INFO', 'server']).then((reply) => readServerFacts(reply.type === 'error' ? '' : (replyBytes(reply) ?? '')))
+  const facts =
+    known.get(node) ??
+    node
+      .send(['INFO', 'server'])
+      .then((reply) => readServerFacts(reply.type === 'error' ? '' : (replyBytes(reply) ?? '')))
   known.set(node, facts)
   return facts
 }
@@ -73,7 +77,8 @@ export function readServerFacts(infoServer: string): ServerFacts {
   const isRedisOrOurs = fields.has('redis_version') && NAMES.has(fields.get('server_name')) && !isFork
   const redisVersion = versionNumber(fields.get('redis_version'))
   const valkeyVersion = versionNumber(fields.get('valkey_version'))
-  const isUntested = valkeyVersion === undefined ? (redisVersion ?? 0) >= UNTESTED_REDIS : valkeyVersion >= UNTESTED_VALKEY
+  const isUntested =
+    valkeyVersion === undefined ? (redisVersion ?? 0) >= UNTESTED_REDIS : valkeyVersion >= UNTESTED_VALKEY
   return {
     release: releaseOf(fields),
     untestedName: isUntested ? releaseOf(fields) : undefined,
@@ -91,7 +96,9 @@ export function readServerFacts(infoServer: string): ServerFacts {
 
 function releaseOf(fields: ReadonlyMap<string, string>): string | undefined {
   if (fields.has('valkey_version')) return `Valkey ${fields.get('valkey_version')}`
-  return fields.has('redis_version') ? `${fields.get('server_name') ?? 'Redis'} ${fields.get('redis_version')}` : undefined
+  return fields.has('redis_version')
+    ? `${fields.get('server_name') ?? 'Redis'} ${fields.get('redis_version')}`
+    : undefined
 }
 
 function versionNumber(text: string | undefined): number | undefined {

@@ -27,7 +27,9 @@ export async function shardTwinOf(node: TribNode, others: readonly TribNode[]): 
 export async function refuseSharedShardIds(joining: readonly TribNode[], members: readonly TribNode[]): Promise<void> {
   const nodes = [...members, ...joining]
   const shardIds = joining.length === 0 ? [] : await Promise.all(nodes.map(shardIdOf))
-  const at = shardIds.findIndex((shardId, i) => i >= members.length && shardId !== undefined && shardIds.indexOf(shardId) < i)
+  const at = shardIds.findIndex(
+    (shardId, i) => i >= members.length && shardId !== undefined && shardIds.indexOf(shardId) < i,
+  )
   if (at === -1) return
   throw new TribRefusal('NOT_EMPTY', [
     `[ERR] Node ${nodes[at]!.name} still has the shard id of ${nodes[shardIds.indexOf(shardIds[at])]!.name}. Clients would take the two for one shard.`,

@@ -63,7 +63,13 @@ export class TribNode {
 
   /** @throws ConnectFailure, also if the server refuses the database */
   static async connect(address: NodeAddress, access: TribAccess, database = 0): Promise<TribNode> {
-    const connection = await NodeConnection.open({ address, ...access, db: database, connectTimeoutMs: CONNECT_TIMEOUT_MS, commandTimeoutMs: COMMAND_TIMEOUT_MS })
+    const connection = await NodeConnection.open({
+      address,
+      ...access,
+      db: database,
+      connectTimeoutMs: CONNECT_TIMEOUT_MS,
+      commandTimeoutMs: COMMAND_TIMEOUT_MS,
+    })
     return new TribNode(address, access, database, connection)
   }
 
@@ -137,7 +143,10 @@ export class TribNode {
   private async isValkey9(): Promise<boolean> {
     const [hello, info] = await this.connection.pipeline([['HELLO'], ['INFO', 'server']])
     const fields = fieldMap(hello)
-    const version = replyBytes(fields.get('server')) === 'valkey' ? replyBytes(fields.get('version')) : parseInfoFields(replyBytes(info) ?? '').get('valkey_version')
+    const version =
+      replyBytes(fields.get('server')) === 'valkey'
+        ? replyBytes(fields.get('version'))
+        : parseInfoFields(replyBytes(info) ?? '').get('valkey_version')
     return Number.parseInt(version ?? '0') >= 9
   }
 
@@ -156,7 +165,8 @@ export class TribNode {
       return 'allowed'
     } catch (error) {
       if (error instanceof ConnectFailure && error.reason === 'no-permission') return 'forbidden'
-      if (error instanceof ConnectFailure && /out of range|not allowed in cluster mode/.test(error.detail)) return 'absent'
+      if (error instanceof ConnectFailure && /out of range|not allowed in cluster mode/.test(error.detail))
+        return 'absent'
       throw error
     }
   }
@@ -168,17 +178,22 @@ export class TribNode {
 
   /** Reads CLUSTER NODES and CLUSTER INFO in one round trip. @throws ConnectFailure */
   async view(): Promise<NodeView> {
-    const [nodes, info] = await this.connection.pipeline([['CLUSTER', 'NODES'], ['CLUSTER', 'INFO']])
+    const [nodes, info] = await this.connection.pipeline([
+      ['CLUSTER', 'NODES'],
+      ['CLUSTER', 'INFO'],
+    ])
     const lines = parseClusterNodes(this.textOf(nodes!))
     const myself = lines.find((line) => line.flags.has('myself'))
-    if (myself === undefined) throw new ConnectFailure('not-a-cluster', this.address, 'CLUSTER NODES without a line of its own')
+    if (myself === undefined)
+      throw new ConnectFailure('not-a-cluster', this.address, 'CLUSTER NODES without a line of its own')
     return { myself, lines, info: parseInfoFields(this.textOf(info!)) }
   }
 
   /** Number of keys in the selected database. @throws ConnectFailure; TribRefusal if this user may not ask, which no new connection changes */
   async databaseSize(): Promise<number> {
     const reply = await this.connection.send(['DBSIZE'])
-    if (reply.type === 'error' && /^NOPERM|unknown command/.test(reply.message)) throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${this.name} replied to DBSIZE: ${reply.message}`])
+    if (reply.type === 'error' && /^NOPERM|unknown command/.test(reply.message))
+      throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${this.name} replied to DBSIZE: ${reply.message}`])
     return Number(this.textOf(reply))
   }
 
@@ -190,7 +205,10 @@ export class TribNode {
     this.onSent?.(this, commands)
     const replies = await this.connection.pipeline(commands)
     replies.forEach((reply, i) => {
-      if (reply.type === 'error') throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${this.name} replied to ${commands[i]!.slice(0, 3).join(' ')}: ${reply.message}`])
+      if (reply.type === 'error')
+        throw new TribRefusal('COMMAND_FAILED', [
+          `[ERR] Node ${this.name} replied to ${commands[i]!.slice(0, 3).join(' ')}: ${reply.message}`,
+        ])
     })
   }
 
@@ -256,18 +274,25 @@ export class TribNode {
       const found = await lookup(this.address.host, { all: true })
       return (found.find(({ family }) => family === 4) ?? found[0]!).address
     } catch {
-      throw new TribRefusal('UNREACHABLE', [`[ERR] The name of node ${this.name} has no address here, and CLUSTER MEET takes addresses only.`])
+      throw new TribRefusal('UNREACHABLE', [
+        `[ERR] The name of node ${this.name} has no address here, and CLUSTER MEET takes addresses only.`,
+      ])
     }
   }
 
   close(): void {
-    for (const sibling of this.siblings.values()) void sibling.then((node) => node.close(), () => undefined)
+    for (const sibling of this.siblings.values())
+      void sibling.then(
+        (node) => node.close(),
+        () => undefined,
+      )
     this.siblings.clear()
     this.connection.close()
   }
 
   private textOf(reply: RespValue): Bytes {
-    if (reply.type === 'error') throw failureOfReply(reply.message, this.address) ?? new ConnectFailure('refused', this.address, reply.message)
+    if (reply.type === 'error')
+      throw failureOfReply(reply.message, this.address) ?? new ConnectFailure('refused', this.address, reply.message)
     return replyBytes(reply) ?? ''
   }
 }
@@ -281,7 +306,11 @@ export async function connectAll(addresses: readonly NodeAddress[], access: Trib
   try {
     return await allOrFirstFailure(attempts)
   } catch (error) {
-    for (const attempt of attempts) void attempt.then((node) => node.close(), () => undefined)
+    for (const attempt of attempts)
+      void attempt.then(
+        (node) => node.close(),
+        () => undefined,
+      )
     throw asRefusal(error)
   }
 }

@@ -26,9 +26,26 @@ export type WantedChange =
   | { readonly kind: 'reshard'; readonly slotCount: number; readonly to: string; readonly from: readonly string[] }
   /** These slots, whoever serves them. */
   | { readonly kind: 'move-slots'; readonly ranges: readonly SlotRange[]; readonly to: string }
-  | { readonly kind: 'rebalance'; readonly by?: 'slots' | LoadMeasure | undefined; readonly thresholdPercent?: number | undefined; readonly useEmptyPrimaries?: boolean | undefined; readonly weights?: readonly string[] | undefined }
-  | { readonly kind: 'add-node'; readonly host: string; readonly port: number; readonly asReplica?: boolean | undefined; readonly primaryId?: string | undefined }
-  | { readonly kind: 'del-node'; readonly nodeId: string; readonly drain?: boolean | undefined; readonly shutdown?: boolean | undefined }
+  | {
+      readonly kind: 'rebalance'
+      readonly by?: 'slots' | LoadMeasure | undefined
+      readonly thresholdPercent?: number | undefined
+      readonly useEmptyPrimaries?: boolean | undefined
+      readonly weights?: readonly string[] | undefined
+    }
+  | {
+      readonly kind: 'add-node'
+      readonly host: string
+      readonly port: number
+      readonly asReplica?: boolean | undefined
+      readonly primaryId?: string | undefined
+    }
+  | {
+      readonly kind: 'del-node'
+      readonly nodeId: string
+      readonly drain?: boolean | undefined
+      readonly shutdown?: boolean | undefined
+    }
   /** Nodes that run and are empty join, take their share of the slots, and get `replicas` replicas each. */
   | { readonly kind: 'grow'; readonly nodes: readonly NodeAddress[]; readonly replicas: number }
   /** These nodes give their slots to the others and leave. */
@@ -44,7 +61,13 @@ export type WantedChange =
   | { readonly kind: 'create'; readonly nodes: readonly NodeAddress[]; readonly replicas: number }
   | WantedImport
   | { readonly kind: 'backup'; readonly folder: string }
-  | { readonly kind: 'restore'; readonly folder: string; readonly replace?: boolean | undefined; readonly renewsTtl?: boolean | undefined; readonly isPartial?: boolean | undefined }
+  | {
+      readonly kind: 'restore'
+      readonly folder: string
+      readonly replace?: boolean | undefined
+      readonly renewsTtl?: boolean | undefined
+      readonly isPartial?: boolean | undefined
+    }
 
 /** Keys of a server outside the cluster. Only a live import can ask a sentinel for that server. */
 export interface WantedImport {
@@ -67,9 +90,20 @@ export async function makeChange(wanted: WantedChange, request: ChangeRequest): 
     case 'move-slots':
       return reshard({ ...request, ranges: wanted.ranges, to: wanted.to })
     case 'rebalance':
-      return rebalance({ ...request, by: wanted.by, thresholdPercent: wanted.thresholdPercent, useEmptyMasters: wanted.useEmptyPrimaries, weights: wanted.weights })
+      return rebalance({
+        ...request,
+        by: wanted.by,
+        thresholdPercent: wanted.thresholdPercent,
+        useEmptyMasters: wanted.useEmptyPrimaries,
+        weights: wanted.weights,
+      })
     case 'add-node':
-      return addNode({ ...request, newcomer: { host: wanted.host, port: wanted.port }, asReplica: wanted.asReplica, primary: wanted.primaryId })
+      return addNode({
+        ...request,
+        newcomer: { host: wanted.host, port: wanted.port },
+        asReplica: wanted.asReplica,
+        primary: wanted.primaryId,
+      })
     case 'del-node':
       return delNode({ ...request, nodeId: wanted.nodeId, drain: wanted.drain, shutdown: wanted.shutdown })
     case 'grow':
@@ -98,8 +132,12 @@ export async function makeChange(wanted: WantedChange, request: ChangeRequest): 
   }
 }
 
-function importAsWanted({ source, way, db = 0, isSentinel = false, primaryName }: WantedImport, request: ChangeRequest): Promise<unknown> {
-  if (way === 'live') return importLiveFrom({ ...request, source: { address: source, isSentinel, name: primaryName, db } })
+function importAsWanted(
+  { source, way, db = 0, isSentinel = false, primaryName }: WantedImport,
+  request: ChangeRequest,
+): Promise<unknown> {
+  if (way === 'live')
+    return importLiveFrom({ ...request, source: { address: source, isSentinel, name: primaryName, db } })
   return importKeysFrom({ ...request, source, db, copy: way === 'copy' })
 }
 

@@ -9,7 +9,8 @@ export async function answerHttp(
   response: ServerResponse,
   page: { readonly root: string; readonly hosts: ReadonlySet<string> },
 ): Promise<void> {
-  if (!isOwnRequest(request, page.hosts)) return refuse(response, 403, 'Forbidden: the Host or Origin header does not belong to this page.')
+  if (!isOwnRequest(request, page.hosts))
+    return refuse(response, 403, 'Forbidden: the Host or Origin header does not belong to this page.')
   if (request.method !== 'GET' && request.method !== 'HEAD') {
     response.setHeader('Allow', 'GET, HEAD')
     return refuse(response, 405, 'Method Not Allowed')
@@ -30,7 +31,11 @@ export async function answerHttp(
 /** Ends a response with a one-line plain text message. */
 export function refuse(response: ServerResponse, status: number, sentence: string): void {
   setSecurityHeaders(response)
-  response.writeHead(status, { 'Content-Type': 'text/plain; charset=utf-8', 'Cache-Control': 'no-store', 'Connection': 'close' })
+  response.writeHead(status, {
+    'Content-Type': 'text/plain; charset=utf-8',
+    'Cache-Control': 'no-store',
+    Connection: 'close',
+  })
   response.end(`${sentence}\n`)
 }
 

@@ -37,7 +37,11 @@ const HEADERS_TIMEOUT_MS = 10_000
 export async function startWebShell(options: WebShellOptions): Promise<WebShell> {
   const { services, root, host = '127.0.0.1', port = 0, log = () => undefined } = options
   const token = randomBytes(32).toString('base64url')
-  const server = createServer({ headersTimeout: HEADERS_TIMEOUT_MS, requestTimeout: HEADERS_TIMEOUT_MS, maxHeaderSize: 16 * 1024 })
+  const server = createServer({
+    headersTimeout: HEADERS_TIMEOUT_MS,
+    requestTimeout: HEADERS_TIMEOUT_MS,
+    maxHeaderSize: 16 * 1024,
+  })
   await listen(server, host, port)
   const { port: boundPort } = server.address() as AddressInfo
   const hosts = allowedHosts(boundPort)

@@ -16,7 +16,8 @@ interface PendingCall {
   readonly settle: (result: Result<never>) => void
 }
 
-type Incoming = { readonly id: number; readonly result: Result<never> } | { readonly event: string; readonly payload: unknown }
+type Incoming =
+  { readonly id: number; readonly result: Result<never> } | { readonly event: string; readonly payload: unknown }
 
 /**
  * Calls over a WebSocket, as JSON: sends `{id, call, arg}`, receives `{id, result}` and `{event, payload}`. Reconnects on its own,
@@ -42,11 +43,15 @@ export class WebSocketBridge implements Bridge {
   }
 
   call<N extends CallName>(name: N, arg: CallArgument<N>): Promise<Result<CallAnswers[N]>> {
-    if (this.#status === 'refused') return Promise.resolve({ ok: false, code: 'UNREACHABLE', message: 'session token refused' })
+    if (this.#status === 'refused')
+      return Promise.resolve({ ok: false, code: 'UNREACHABLE', message: 'session token refused' })
     const id = this.#nextId++
     return new Promise((resolve) => {
       const limitS = timeLimitS(name)
-      const timer = setTimeout(() => this.#settle(id, { ok: false, code: 'TIMEOUT', message: `${name}: no answer within ${limitS} s` }), limitS * 1000)
+      const timer = setTimeout(
+        () => this.#settle(id, { ok: false, code: 'TIMEOUT', message: `${name}: no answer within ${limitS} s` }),
+        limitS * 1000,
+      )
       const settle = (result: Result<never>) => {
         clearTimeout(timer)
         resolve(result)
@@ -87,7 +92,8 @@ export class WebSocketBridge implements Bridge {
     this.#failSentCalls()
     if (code === CLOSE_POLICY_VIOLATION || (this.#failuresInARow >= REFUSALS && this.#status === 'connecting')) {
       this.#setStatus('refused')
-      for (const id of [...this.#pending.keys()]) this.#settle(id, { ok: false, code: 'UNREACHABLE', message: 'session token refused' })
+      for (const id of [...this.#pending.keys()])
+        this.#settle(id, { ok: false, code: 'UNREACHABLE', message: 'session token refused' })
       return
     }
     if (this.#status !== 'connecting') this.#setStatus('offline')
@@ -97,7 +103,12 @@ export class WebSocketBridge implements Bridge {
 
   #failSentCalls(): void {
     for (const [id, call] of this.#pending) {
-      if (call.sent) this.#settle(id, { ok: false, code: 'UNREACHABLE', message: 'the link to Slotscope broke before an answer came' })
+      if (call.sent)
+        this.#settle(id, {
+          ok: false,
+          code: 'UNREACHABLE',
+          message: 'the link to Slotscope broke before an answer came',
+        })
     }
   }
 

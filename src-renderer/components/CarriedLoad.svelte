@@ -6,16 +6,28 @@
   /** What the user drags, beside the pointer, and where it would go. */
   const app = getApp()
   const { carrying } = app
-  const shards = $derived(carrying.load === undefined || app.topology === undefined ? undefined : shardsByNode(app.topology))
+  const shards = $derived(
+    carrying.load === undefined || app.topology === undefined ? undefined : shardsByNode(app.topology),
+  )
   const over = $derived(app.topology?.nodes.find(({ nodeId }) => nodeId === carrying.overId))
   const isAtTheEdge = $derived(carrying.at.x > innerWidth / 2)
   const shard = $derived(over && shards?.get(over.nodeId))
 </script>
 
 {#if carrying.load}
-  <div class:ready={over !== undefined} style:transform="translate({carrying.at.x}px, {carrying.at.y}px){isAtTheEdge ? ' translateX(calc(-100% - 28px))' : ''}" data-testid="carried" role="status">
+  <div
+    class:ready={over !== undefined}
+    style:transform="translate({carrying.at.x}px, {carrying.at.y}px){isAtTheEdge
+      ? ' translateX(calc(-100% - 28px))'
+      : ''}"
+    data-testid="carried"
+    role="status"
+  >
     <span>{carrying.load.label}</span>
-    {#if over}<span aria-hidden="true">→</span><ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} /><code>{formatAddress(over)}</code>{/if}
+    {#if over}<span aria-hidden="true">→</span><ShardBadge
+        letter={shard?.letter}
+        colorIndex={shard?.colorIndex}
+      /><code>{formatAddress(over)}</code>{/if}
   </div>
 {/if}
 

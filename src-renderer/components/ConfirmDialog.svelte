@@ -25,7 +25,9 @@
 <Dialog {title} {lead} {testId} {onclose}>
   <footer>
     <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
-    <button type="button" class="button primary" class:grave data-testid="{testId}-confirm" onclick={confirm}>{action}</button>
+    <button type="button" class="button primary" class:grave data-testid="{testId}-confirm" onclick={confirm}>
+      {action}
+    </button>
   </footer>
 </Dialog>
 

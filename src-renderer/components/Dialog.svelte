@@ -33,14 +33,24 @@
 </script>
 
 <!-- Keyboard users close the dialog with Escape, so clicking beside it needs no keyboard equivalent. -->
-<dialog class:wide={wide === true} class:all={wide === 'all'} {@attach openModal} aria-labelledby={headingId} data-testid={testId} onclose={closed} onmousedown={closeOnBackdrop}>
+<dialog
+  class:wide={wide === true}
+  class:all={wide === 'all'}
+  {@attach openModal}
+  aria-labelledby={headingId}
+  data-testid={testId}
+  onclose={closed}
+  onmousedown={closeOnBackdrop}
+>
   <div class="sheet">
     <header>
       <div>
         <h2 id={headingId}>{title}</h2>
         {#if lead}<p>{lead}</p>{/if}
       </div>
-      <button type="button" class="icon-button" onclick={onclose} aria-label={app.messages.app.close}><Icon name="close" /></button>
+      <button type="button" class="icon-button" onclick={onclose} aria-label={app.messages.app.close}>
+        <Icon name="close" />
+      </button>
     </header>
     {@render children()}
   </div>

@@ -3,7 +3,8 @@
   import { getApp } from '../state/app.svelte.ts'
   import Icon from './Icon.svelte'
 
-  const { failure, testId }: { failure: { readonly code: ErrorCode; readonly message: string }; testId?: string } = $props()
+  const { failure, testId }: { failure: { readonly code: ErrorCode; readonly message: string }; testId?: string } =
+    $props()
   const app = getApp()
   const hints: Readonly<Partial<Record<ErrorCode, string>>> = $derived(app.messages.errorHints)
   const hint = $derived(hints[failure.code])

@@ -15,7 +15,16 @@
   }
 </script>
 
-<label class="button">{label}<input class="visually-hidden" type="file" data-testid={testId} multiple={kind === 'files'} webkitdirectory={kind === 'folder' || undefined} onchange={take} /></label>
+<label class="button">
+  {label}<input
+    class="visually-hidden"
+    type="file"
+    data-testid={testId}
+    multiple={kind === 'files'}
+    webkitdirectory={kind === 'folder' || undefined}
+    onchange={take}
+  />
+</label>
 
 <style>
   label {

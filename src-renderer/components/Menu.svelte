@@ -35,7 +35,12 @@
   function steer(event: KeyboardEvent & { currentTarget: HTMLElement }) {
     const all = items(event.currentTarget)
     const at = all.indexOf(document.activeElement as HTMLElement)
-    const steps: ReadonlyMap<string, number> = new Map([['ArrowDown', at + 1], ['ArrowUp', at - 1 + all.length], ['Home', 0], ['End', all.length - 1]])
+    const steps: ReadonlyMap<string, number> = new Map([
+      ['ArrowDown', at + 1],
+      ['ArrowUp', at - 1 + all.length],
+      ['Home', 0],
+      ['End', all.length - 1],
+    ])
     const next = steps.get(event.key) ?? beginningWith(event.key, at, all)
     if (event.key === 'Escape' || event.key === 'Tab') {
       giveFocusBack()
@@ -60,11 +65,29 @@
 
 <svelte:window onresize={onclose} />
 
-<div popover="auto" role="menu" tabindex="-1" aria-label={menu.label} data-testid="menu" {@attach open} ontoggle={toggled} onkeydown={steer} oncontextmenu={(event) => event.preventDefault()}>
+<div
+  popover="auto"
+  role="menu"
+  tabindex="-1"
+  aria-label={menu.label}
+  data-testid="menu"
+  {@attach open}
+  ontoggle={toggled}
+  onkeydown={steer}
+  oncontextmenu={(event) => event.preventDefault()}
+>
   <p aria-hidden="true">{menu.label}</p>
   {#each menu.entries as entry, index (entry.id)}
     {#if entry.isApart && index > 0}<hr />{/if}
-    <button type="button" role="menuitem" tabindex="-1" data-testid="action-{entry.id}" aria-disabled={entry.whyNot !== undefined} aria-describedby={entry.whyNot === undefined ? undefined : `${id}-${index}`} onclick={() => choose(entry)}>
+    <button
+      type="button"
+      role="menuitem"
+      tabindex="-1"
+      data-testid="action-{entry.id}"
+      aria-disabled={entry.whyNot !== undefined}
+      aria-describedby={entry.whyNot === undefined ? undefined : `${id}-${index}`}
+      onclick={() => choose(entry)}
+    >
       <Icon name={entry.icon} size={14} />
       <span>{entry.label}</span>
       {#if entry.whyNot}<small id="{id}-{index}">{entry.whyNot}</small>{/if}

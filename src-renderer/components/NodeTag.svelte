@@ -5,7 +5,11 @@
   const { node }: { node: NodeLabel } = $props()
 </script>
 
-<span class="node-tag"><ShardBadge letter={node.shard} colorIndex={node.colorIndex} hollow={node.role === 'replica'} /><span>{node.host}:{node.port}</span></span>
+<span class="node-tag">
+  <ShardBadge letter={node.shard} colorIndex={node.colorIndex} hollow={node.role === 'replica'} /><span>
+    {node.host}:{node.port}
+  </span>
+</span>
 
 <style>
   .node-tag {

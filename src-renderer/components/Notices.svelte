@@ -13,7 +13,12 @@
         <strong>{notice.tone === 'bad' ? app.messages.errors[notice.code] : notice.title}</strong>
         {#if notice.message}<p>{app.messages.told(notice.message)}</p>{/if}
       </div>
-      <button type="button" class="icon-button" onclick={() => app.notices.dismiss(notice.id)} aria-label={app.messages.app.dismiss}>
+      <button
+        type="button"
+        class="icon-button"
+        onclick={() => app.notices.dismiss(notice.id)}
+        aria-label={app.messages.app.dismiss}
+      >
         <Icon name="close" size={14} />
       </button>
     </li>

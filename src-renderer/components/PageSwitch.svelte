@@ -22,7 +22,14 @@
     {@render start?.()}
     <div class="segmented">
       {#each pages as page (page)}
-        <button type="button" data-testid="{testId}-{page}" aria-pressed={selected === page} onclick={() => onselect(page)}>{names[page]}</button>
+        <button
+          type="button"
+          data-testid="{testId}-{page}"
+          aria-pressed={selected === page}
+          onclick={() => onselect(page)}
+        >
+          {names[page]}
+        </button>
       {/each}
     </div>
   </nav>

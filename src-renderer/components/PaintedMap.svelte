@@ -39,10 +39,28 @@
 
 <!-- A picture on a canvas, steered by pointer, wheel and keys. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="map" class:dragged={isDragged} role="application" tabindex="0" aria-label={label} aria-describedby={spokenId} bind:clientWidth={width} bind:clientHeight={height} {...rest}>
+<div
+  class="map"
+  class:dragged={isDragged}
+  role="application"
+  tabindex="0"
+  aria-label={label}
+  aria-describedby={spokenId}
+  bind:clientWidth={width}
+  bind:clientHeight={height}
+  {...rest}
+>
   <canvas bind:this={canvas}></canvas>
   {#if tip}
-    <span class="tip" class:left={tip.at.x > width / 2} class:up={tip.at.y > height * 0.8} style:left="{tip.at.x}px" style:top="{tip.at.y}px">{tip.text}</span>
+    <span
+      class="tip"
+      class:left={tip.at.x > width / 2}
+      class:up={tip.at.y > height * 0.8}
+      style:left="{tip.at.x}px"
+      style:top="{tip.at.y}px"
+    >
+      {tip.text}
+    </span>
   {/if}
 </div>
 <span class="visually-hidden" id={spokenId} role="status">{spoken}</span>

@@ -29,7 +29,8 @@
   /** The tabs scroll where they don't fit. */
   function bringIntoSight(tab: HTMLElement) {
     const list = tab.parentElement
-    if (list !== null && list.scrollWidth > list.clientWidth) tab.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+    if (list !== null && list.scrollWidth > list.clientWidth)
+      tab.scrollIntoView({ block: 'nearest', inline: 'nearest' })
   }
 </script>
 

@@ -28,7 +28,16 @@
   }
 </script>
 
-<button bind:this={button} type="button" popovertarget={id} aria-haspopup="dialog" aria-expanded={isOpen} data-testid="term-{term}">{text}</button><span
+<button
+  bind:this={button}
+  type="button"
+  popovertarget={id}
+  aria-haspopup="dialog"
+  aria-expanded={isOpen}
+  data-testid="term-{term}"
+>
+  {text}
+</button><span
   bind:this={note}
   {id}
   class:open={isOpen}
@@ -40,7 +49,9 @@
   ontoggle={({ newState }) => (isOpen = newState === 'open')}
   onfocusout={closeIfLeft}
 >
-  {#if isOpen}<strong>{words.name}</strong><span id="{id}-meaning">{#each words.meaning as paragraph (paragraph)}<span class="paragraph">{paragraph}</span>{/each}</span><TermSource {term} />{/if}
+  {#if isOpen}<strong>{words.name}</strong><span id="{id}-meaning">
+      {#each words.meaning as paragraph (paragraph)}<span class="paragraph">{paragraph}</span>{/each}
+    </span><TermSource {term} />{/if}
 </span>
 
 <style>

@@ -8,7 +8,11 @@
   const source = $derived(TERM_SOURCES[term])
 </script>
 
-<span>{app.messages.termSource}<a href={source.url} target="_blank" rel="noreferrer" lang="en" data-testid="term-source">{source.title}</a></span>
+<span>
+  {app.messages.termSource}<a href={source.url} target="_blank" rel="noreferrer" lang="en" data-testid="term-source">
+    {source.title}
+  </a>
+</span>
 
 <style>
   span {

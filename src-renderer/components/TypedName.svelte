@@ -20,5 +20,13 @@
 
 <!-- Nobody changes a cluster in production by a slip: its name has to be typed. -->
 {#if isAsked}
-  <label class="field"><span>{app.messages.guard.offType(connection.name)}</span><input class="input" data-testid={testId} bind:value={typed} autocomplete="off" spellcheck="false" /></label>
+  <label class="field">
+    <span>{app.messages.guard.offType(connection.name)}</span><input
+      class="input"
+      data-testid={testId}
+      bind:value={typed}
+      autocomplete="off"
+      spellcheck="false"
+    />
+  </label>
 {/if}

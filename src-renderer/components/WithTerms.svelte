@@ -6,7 +6,11 @@
   const { text }: { text: string } = $props()
 </script>
 
-<span>{#each partsOf(text) as part, index (index)}{#if part.term === undefined}{part.text}{:else}<span class="unbroken"><Term term={part.term} text={part.text} />{part.mark}</span>{/if}{/each}</span>
+<span>
+  {#each partsOf(text) as part, index (index)}{#if part.term === undefined}{part.text}{:else}<span class="unbroken">
+        <Term term={part.term} text={part.text} />{part.mark}
+      </span>{/if}{/each}
+</span>
 
 <style>
   .unbroken {

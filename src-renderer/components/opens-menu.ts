@@ -11,17 +11,25 @@ export function opensMenu(open: Open): (element: Element) => () => void {
       event.preventDefault()
       event.stopPropagation()
     }
-    element.addEventListener('contextmenu', (event) => {
-      take(event)
-      const { clientX, clientY } = event as MouseEvent
-      open({ x: clientX, y: clientY }, element, event as MouseEvent)
-    }, { signal })
-    element.addEventListener('keydown', (event) => {
-      const { key, shiftKey } = event as KeyboardEvent
-      if (key !== 'ContextMenu' && !(key === 'F10' && shiftKey)) return
-      take(event)
-      open(below(element), element, event as KeyboardEvent)
-    }, { signal })
+    element.addEventListener(
+      'contextmenu',
+      (event) => {
+        take(event)
+        const { clientX, clientY } = event as MouseEvent
+        open({ x: clientX, y: clientY }, element, event as MouseEvent)
+      },
+      { signal },
+    )
+    element.addEventListener(
+      'keydown',
+      (event) => {
+        const { key, shiftKey } = event as KeyboardEvent
+        if (key !== 'ContextMenu' && !(key === 'F10' && shiftKey)) return
+        take(event)
+        open(below(element), element, event as KeyboardEvent)
+      },
+      { signal },
+    )
     return () => controller.abort()
   }
 }

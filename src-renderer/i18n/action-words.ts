@@ -14,5 +14,7 @@ const SANDBOX_ACTIONS: Readonly<Record<SandboxActionName, NodeAction | 'start'>>
 
 /** An action's name where it is clear what it is done to. */
 export function actionText(name: ActionName, { actions, nodeActions }: Messages): string {
-  return name in SANDBOX_ACTIONS ? nodeActions[SANDBOX_ACTIONS[name as SandboxActionName]] : actions.names[name as keyof Messages['actions']['names']]
+  return name in SANDBOX_ACTIONS
+    ? nodeActions[SANDBOX_ACTIONS[name as SandboxActionName]]
+    : actions.names[name as keyof Messages['actions']['names']]
 }

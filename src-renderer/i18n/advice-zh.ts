@@ -6,14 +6,20 @@ import { listZh } from './forms-zh.ts'
 
 export const adviceZh: Wording<typeof adviceEn> = {
   advice: {
-    tells: { INFO: '复制进度和版本', DBSIZE: '键的数量', 'CLUSTER INFO': '集群状态', 'CLUSTER NODES': '迁移中的槽和各节点自己的视角' },
+    tells: {
+      INFO: '复制进度和版本',
+      DBSIZE: '键的数量',
+      'CLUSTER INFO': '集群状态',
+      'CLUSTER NODES': '迁移中的槽和各节点自己的视角',
+    },
     and: '、',
     barred: (user, commands, missing) => `用户 ${user} 无权发送 ${listZh(commands)}，因此这里无法显示：${missing}。`,
     barredFix: '管理员可以这样授权：',
     silentSince: (time) => `自 ${time} 起没有响应，这里显示的是当时的状态。`,
     silentShort: (time) => `最后更新于 ${time}`,
     moved: (count) => `${count} 个节点换了新地址，而集群并不知道`,
-    movedWhy: '它们以新地址重新启动时，没有其他节点在运行，所以集群无从得知。下面的命令会让它们重新加入集群，不会改动任何数据。',
+    movedWhy:
+      '它们以新地址重新启动时，没有其他节点在运行，所以集群无从得知。下面的命令会让它们重新加入集群，不会改动任何数据。',
     movedFrom: (actual, listed) => `${actual}，而集群认为它在 ${listed}`,
     sendTo: (address) => `发送到 ${address}：`,
     astray: (addresses) => `${listZh(addresses)} 没有响应。`,
@@ -23,12 +29,15 @@ export const adviceZh: Wording<typeof adviceEn> = {
     checkAgain: '重新检查',
   },
   matters: {
-    'primary-failed': (letter, count) => `分片 ${letter} 的主节点已下线，没有副本接管，它的 ${count} 个槽目前无人服务。`,
+    'primary-failed': (letter, count) =>
+      `分片 ${letter} 的主节点已下线，没有副本接管，它的 ${count} 个槽目前无人服务。`,
     blank: () => '这台服务器是空的，还不属于任何集群。',
-    'slots-uncovered': (_about, count) => `有 ${count} 个槽未分配。默认情况下，所有槽都分配之前，集群会拒绝访问任何键。`,
+    'slots-uncovered': (_about, count) =>
+      `有 ${count} 个槽未分配。默认情况下，所有槽都分配之前，集群会拒绝访问任何键。`,
     'slots-open': (_slot, count) => `有 ${count} 个槽标记为正在迁移，但没有进展。访问其中的键时，部分命令可能被拒绝。`,
     'replica-behind': (address) => `${address} 与主节点的连接已断开。它收不到新的写入。`,
-    'no-replica': (letter, count) => `${count === '1' ? `分片 ${letter} ` : `${count} 个分片`}没有副本，主节点发生故障时无人接管。`,
+    'no-replica': (letter, count) =>
+      `${count === '1' ? `分片 ${letter} ` : `${count} 个分片`}没有副本，主节点发生故障时无人接管。`,
     'slots-uneven': (letter, _count, share) => `分片 ${letter} 拥有全部槽的 ${share}，负载不均衡。`,
     'no-slots': (address) => `${address} 没有槽，因此不存储任何数据。`,
     'one-host': (host, count) => `有 ${count} 个主节点运行在 ${host} 上。如果这台机器发生故障，它们会同时下线。`,

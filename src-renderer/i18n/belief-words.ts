@@ -5,7 +5,12 @@ import type { Aspect } from '../model/view-matrix.ts'
 import type { Messages } from './en.ts'
 
 /** What a belief says on one aspect, in a few words. @param nameOf the short name of a node */
-export function beliefText(aspect: Aspect, belief: Belief | undefined, messages: Messages, nameOf: (nodeId: string) => string): string {
+export function beliefText(
+  aspect: Aspect,
+  belief: Belief | undefined,
+  messages: Messages,
+  nameOf: (nodeId: string) => string,
+): string {
   const { says } = messages.views
   if (belief === undefined) return says.unknown
   switch (aspect) {

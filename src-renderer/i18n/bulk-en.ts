@@ -7,11 +7,18 @@ export const bulkEn = {
     importFile: 'Import a file…',
     readOnly: 'This connection is read-only. Its keys can be exported, or copied to another connection.',
     none: 'No bulk work yet',
-    noneHint: 'Choose keys above, then what to do with them. You see what matches before anything changes, and get a report for each node afterwards.',
+    noneHint:
+      'Choose keys above, then what to do with them. You see what matches before anything changes, and get a report for each node afterwards.',
     reports: 'Reports',
     notice: (name: string, count: string) => `${name}: ${keys(count)} done. The report is in Keys › Bulk work.`,
 
-    titles: { delete: 'Delete keys', expire: 'Change the expiry of keys', copy: 'Copy keys', export: 'Export keys', import: 'Import keys' },
+    titles: {
+      delete: 'Delete keys',
+      expire: 'Change the expiry of keys',
+      copy: 'Copy keys',
+      export: 'Export keys',
+      import: 'Import keys',
+    },
     leads: {
       delete: (name: string) => `They are deleted from ${name}. That can’t be undone.`,
       expire: (name: string) => `They lose the expiry that they have in ${name} now.`,
@@ -32,9 +39,13 @@ export const bulkEn = {
     ignoredColumns: 'Columns ignored',
     noColumns: 'none',
     expiries: 'Expiries',
-    ttlsFromNow: (count: string) => `A table has no times of expiry. The TTL of ${keys(count)} counts from now, however old the file is.`,
+    ttlsFromNow: (count: string) =>
+      `A table has no times of expiry. The TTL of ${keys(count)} counts from now, however old the file is.`,
     keepExpiries: 'Keep the times of expiry in the file',
-    expired: (count: string) => (count === '0' ? 'Keys that have expired by then are not written.' : `Already expired, and so not written: ${keys(count)}.`),
+    expired: (count: string) =>
+      count === '0'
+        ? 'Keys that have expired by then are not written.'
+        : `Already expired, and so not written: ${keys(count)}.`,
     restartExpiries: 'Count expiries from now',
     restartHint: (time: string) => `Each key gets the time that it had left at the export (${time}).`,
     memoryFree: (size: string, policy: string) => `${size} free, policy ${policy}.`,
@@ -59,13 +70,24 @@ export const bulkEn = {
     replacesHint: 'Their values are lost. Without this, they stay as they are and are reported as skipped.',
     format: 'Format',
     formats: { jsonl: 'JSON Lines', csv: 'CSV' },
-    formatHints: { jsonl: 'For importing again: every type and any bytes. A vector set, JSON, array or other module’s value may have 8 MB, and is only read by servers like this one.', csv: 'For spreadsheets: one row a key, with its slot and node. Values that don’t fit in a cell are left out, and TTLs are rounded up to seconds.' },
+    formatHints: {
+      jsonl:
+        'For importing again: every type and any bytes. A vector set, JSON, array or other module’s value may have 8 MB, and is only read by servers like this one.',
+      csv: 'For spreadsheets: one row a key, with its slot and node. Values that don’t fit in a cell are left out, and TTLs are rounded up to seconds.',
+    },
     path: 'Save as',
     pathHint: 'A plain name goes into your home folder, on the machine where Slotscope runs.',
     typeForAll: (name: string) => `This takes all keys. Type the connection’s name to continue: ${name}`,
     isReadOnly: (name: string) => `${name} is connected read-only.`,
 
-    states: { working: 'Running', checking: 'Checking', stopping: 'Stopping', complete: 'Complete', incomplete: 'Incomplete', stopped: 'Stopped' },
+    states: {
+      working: 'Running',
+      checking: 'Checking',
+      stopping: 'Stopping',
+      complete: 'Complete',
+      incomplete: 'Incomplete',
+      stopped: 'Stopped',
+    },
     stoppedHint: 'Keys that the job had not reached are not counted here.',
     expiresIn: (time: string) => `to expire after ${time}`,
     expiresNever: 'never to expire',

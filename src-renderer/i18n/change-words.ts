@@ -24,7 +24,11 @@ export function changeText(change: TopologyChange, messages: Messages): string {
     case 'linked':
       return words[change.kind](nameText(change.node), nameText(change.primary))
     case 'resynced':
-      return words.resynced[change.how](nameText(change.replica), nameText(change.primary), change.why === undefined ? '' : messages.replication.why[change.why])
+      return words.resynced[change.how](
+        nameText(change.replica),
+        nameText(change.primary),
+        change.why === undefined ? '' : messages.replication.why[change.why],
+      )
     case 'sentinel':
       return messages.sentinelEvents.told(change.sentinel, eventText(change, messages))
     case 'health':
@@ -36,10 +40,18 @@ export function changeText(change: TopologyChange, messages: Messages): string {
     case 'version':
       return words.version(nameText(change.node), change.before, change.after)
     case 'slots':
-      return words.slots(words.slotNames(slotsText(change.ranges), change.count), change.from ?? words.nobody, change.to ?? words.nobody)
+      return words.slots(
+        words.slotNames(slotsText(change.ranges), change.count),
+        change.from ?? words.nobody,
+        change.to ?? words.nobody,
+      )
     case 'opened':
     case 'closed':
-      return words[change.kind](words.slotNames(slotsText(change.slots), change.count), nameText(change.from), nameText(change.to))
+      return words[change.kind](
+        words.slotNames(slotsText(change.slots), change.count),
+        nameText(change.from),
+        nameText(change.to),
+      )
     case 'state':
       return words.state(stateText(change.after, messages))
     case 'viewer':

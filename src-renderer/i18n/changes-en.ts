@@ -3,7 +3,8 @@ import { jobsEn } from './jobs-en.ts'
 
 /* Texts about changing a cluster. */
 
-const plural = (count: number, one: string, many: string) => (count === 1 ? `1 ${one}` : `${formatCount(count)} ${many}`)
+const plural = (count: number, one: string, many: string) =>
+  count === 1 ? `1 ${one}` : `${formatCount(count)} ${many}`
 
 export const changesEn = {
   jobs: jobsEn,
@@ -30,11 +31,13 @@ export const changesEn = {
     lead: (name: string) => `${name}. Nothing changes until you start it.`,
     planning: 'Planning…',
     nothingToDo: 'It is like that already, so there is nothing to do.',
-    balanced: 'The primaries are balanced, so nothing has to move. A lower threshold would even out smaller differences.',
+    balanced:
+      'The primaries are balanced, so nothing has to move. A lower threshold would even out smaller differences.',
     healthy: 'Nothing is broken, so there is nothing to repair.',
     start: 'Start',
     disconnectTitle: 'This cluster is being changed',
-    disconnectLead: (name: string) => `Disconnecting from ${name} interrupts the change. It can be finished or taken back when you are connected again.`,
+    disconnectLead: (name: string) =>
+      `Disconnecting from ${name} interrupts the change. It can be finished or taken back when you are connected again.`,
     disconnect: 'Disconnect',
     starting: 'Starting…',
     planAgain: 'Plan again',
@@ -48,8 +51,10 @@ export const changesEn = {
     map: {
       now: 'Now',
       after: 'After',
-      label: (slots: number) => `All 16,384 slots before and after. ${plural(slots, 'slot changes', 'slots change')} hands; the table says whose.`,
-      total: (slots: number, keys: number, bytes: number, ms: number) => `${plural(slots, 'slot', 'slots')}, ${plural(keys, 'key', 'keys')}, about ${formatBytes(bytes)}, in about ${formatDuration(ms)}`,
+      label: (slots: number) =>
+        `All 16,384 slots before and after. ${plural(slots, 'slot changes', 'slots change')} hands; the table says whose.`,
+      total: (slots: number, keys: number, bytes: number, ms: number) =>
+        `${plural(slots, 'slot', 'slots')}, ${plural(keys, 'key', 'keys')}, about ${formatBytes(bytes)}, in about ${formatDuration(ms)}`,
       from: 'From',
       to: 'To',
       slots: 'Slots',
@@ -61,25 +66,33 @@ export const changesEn = {
     },
     noticed: 'What clients notice',
     effects: {
-      asked: 'While a slot moves, clients get ASK for keys that have left, and MOVED afterwards. Cluster clients follow both by themselves. Commands with several keys may have to be sent again (TRYAGAIN).',
+      asked:
+        'While a slot moves, clients get ASK for keys that have left, and MOVED afterwards. Cluster clients follow both by themselves. Commands with several keys may have to be sent again (TRYAGAIN).',
       whole: 'Slots change hands as a whole. Writes to them pause for a moment then, and clients get MOVED.',
-      paused: 'Writes to this shard wait until the replica has everything, usually for much less than a second. Then clients get MOVED.',
+      paused:
+        'Writes to this shard wait until the replica has everything, usually for much less than a second. Then clients get MOVED.',
       forced: 'The old primary is not asked. Writes that its replica has not received yet are lost.',
-      unvoted: 'Neither the old primary nor the others are asked. If the old one is alive, both take writes for a moment, and some are lost.',
+      unvoted:
+        'Neither the old primary nor the others are asked. If the old one is alive, both take writes for a moment, and some are lost.',
       copied: 'The replica copies everything from its primary, which makes work for that primary and for the network.',
       leaves: 'Clients that are connected to the node lose that connection, and go to the others.',
-      restarted: 'Each node closes its connections when its turn comes, and clients go to the others. A replica takes over from each primary first; its writes wait for that, usually for much less than a second.',
+      restarted:
+        'Each node closes its connections when its turn comes, and clients go to the others. A replica takes over from each primary first; its writes wait for that, usually for much less than a second.',
       patient: 'Until it is done, nodes wait longer before they call one another failed.',
       live: 'Clients go on using the old server while the cluster follows every change. When you switch over, writes wait for a moment, and then the old servers refuse them.',
       copy: 'The old server keeps its keys. What clients write there after a key was copied does not reach the cluster.',
       move: 'Each key is deleted at the old server once the cluster has it, so clients of that server no longer find it.',
-      clusterClients: 'Applications need a cluster client afterwards. Keys that one command uses together need the same hash tag.',
-      scanned: 'The primaries have more to do, and go on serving. Each key is saved as it is when its turn comes, so this is not a snapshot of one moment.',
+      clusterClients:
+        'Applications need a cluster client afterwards. Keys that one command uses together need the same hash tag.',
+      scanned:
+        'The primaries have more to do, and go on serving. Each key is saved as it is when its turn comes, so this is not a snapshot of one moment.',
       kept: 'Keys that the cluster has already stay as they are.',
-      overwritten: 'Keys that the cluster has already get their value from the backup. Their present values are saved first, and can be restored like a backup. What clients write to them during the restore may be lost.',
+      overwritten:
+        'Keys that the cluster has already get their value from the backup. Their present values are saved first, and can be restored like a backup. What clients write to them during the restore may be lost.',
       nothing: 'Nothing.',
     },
-    bigKey: (key: string, slot: number, node: string, bytes: number, ms: number) => `“${key}” (${formatBytes(bytes)}, slot ${slot}) stops ${node} and its new node for about ${formatDuration(ms)}.`,
+    bigKey: (key: string, slot: number, node: string, bytes: number, ms: number) =>
+      `“${key}” (${formatBytes(bytes)}, slot ${slot}) stops ${node} and its new node for about ${formatDuration(ms)}.`,
     bigKeysRefused: 'These keys would stop their nodes for long. Allow that, or choose other slots.',
     way: 'How slots move',
     whole: (slots: number, command: string) => `${plural(slots, 'slot', 'slots')} as a whole, by ${command}`,
@@ -112,7 +125,11 @@ export const changesEn = {
       shutdown: 'Shut it down afterwards. Otherwise it is emptied, and can be used again.',
       mode: 'How',
       modes: { plain: 'Together with the primary', force: 'Without the primary', takeover: 'Without anybody' },
-      modeHints: { plain: 'No write is lost', force: 'If it does not answer; the others vote', takeover: 'If most primaries are gone' },
+      modeHints: {
+        plain: 'No write is lost',
+        force: 'If it does not answer; the others vote',
+        takeover: 'If most primaries are gone',
+      },
       givesUpLost: 'Give up the keys of primaries that do not answer. Others get their slots, empty.',
       pace: 'Most keys a second',
       noLimit: 'no limit',
@@ -122,7 +139,8 @@ export const changesEn = {
       eviction: 'Allow a full node to evict keys to make room',
       replace: 'Overwrite keys that the new node has with another value',
       more: 'How keys move',
-      wholeNumber: (least: number, most: number) => `Give a whole number from ${formatCount(least)} to ${formatCount(most)}.`,
+      wholeNumber: (least: number, most: number) =>
+        `Give a whole number from ${formatCount(least)} to ${formatCount(most)}.`,
       rangesInvalid: 'Give slots from 0 to 16383, for example 0-99, 300.',
       sourceNeeded: 'Choose at least one.',
     },
@@ -135,7 +153,8 @@ export const changesEn = {
       keys: (count: number, rate: number) => `${plural(count, 'key', 'keys')}, ${formatCount(rate)} a second`,
       most: (rate: number) => `at most ${formatCount(rate)}`,
       left: (ms: number) => `${formatDuration(ms)} left`,
-      clients: (usualMs: number, worstMs: number) => `clients wait ${formatDuration(usualMs)}, at worst ${formatDuration(worstMs)}`,
+      clients: (usualMs: number, worstMs: number) =>
+        `clients wait ${formatDuration(usualMs)}, at worst ${formatDuration(worstMs)}`,
       clientsHint: (at: string) => `A PING each second to every node concerned. The slowest was at ${at}.`,
       slower: 'Slower',
       faster: 'Faster',
@@ -150,7 +169,11 @@ export const changesEn = {
       elsewhere: 'Under way in another program',
       goingBack: 'Being taken back',
       others: (count: number) => `and ${count} more`,
-      finishTitle: { goOn: 'Go on with it?', takeBack: 'Take it back?', giveUp: 'Give it up? The keys written so far stay.' },
+      finishTitle: {
+        goOn: 'Go on with it?',
+        takeBack: 'Take it back?',
+        giveUp: 'Give it up? The keys written so far stay.',
+      },
     },
     ended: {
       done: (title: string) => `${title}: done`,
@@ -161,25 +184,39 @@ export const changesEn = {
     },
     verified: {
       title: (isComplete: boolean): string => (isComplete ? 'Verified' : 'Not fully verified'),
-      inShort: (isComplete: boolean, before: number, after: number) => `${isComplete ? 'Verified' : 'Not fully verified'}: ${plural(before, 'key', 'keys')} before, ${formatCount(after)} after`,
-      counts: (before: number, after: number, slots: number) => `${plural(before, 'key', 'keys')} before and ${formatCount(after)} after, counted in ${plural(slots, 'slot', 'slots')}.`,
+      inShort: (isComplete: boolean, before: number, after: number) =>
+        `${isComplete ? 'Verified' : 'Not fully verified'}: ${plural(before, 'key', 'keys')} before, ${formatCount(after)} after`,
+      counts: (before: number, after: number, slots: number) =>
+        `${plural(before, 'key', 'keys')} before and ${formatCount(after)} after, counted in ${plural(slots, 'slot', 'slots')}.`,
       sample: (count: number, types: string) => `Type and expiry of ${plural(count, 'key', 'keys')}: ${types}.`,
-      arrived: (count: number, sampled: number) => `${plural(count, 'key was', 'keys were')} to arrive: counted by slot, and ${formatCount(sampled)} looked up by name.`,
+      arrived: (count: number, sampled: number) =>
+        `${plural(count, 'key was', 'keys were')} to arrive: counted by slot, and ${formatCount(sampled)} looked up by name.`,
       absent: (count: number) => `Not there: ${formatCount(count)}.`,
       diverged: (name: string) => `Replica ${name} has failed to run commands of its primary, and may lack keys.`,
       libraries: (count: number) => `${plural(count, 'function library', 'function libraries')}.`,
       gone: (count: number) => `At least ${plural(count, 'key', 'keys')} went meanwhile.`,
-      counters: (expired: number, evicted: number, commands: number) => `The servers counted ${formatCount(expired)} expired, ${formatCount(evicted)} evicted, and ${plural(commands, 'deleting command', 'deleting commands')} of clients.`,
+      counters: (expired: number, evicted: number, commands: number) =>
+        `The servers counted ${formatCount(expired)} expired, ${formatCount(evicted)} evicted, and ${plural(commands, 'deleting command', 'deleting commands')} of clients.`,
       noCounters: 'This user may not read INFO, which would show whether clients deleted them.',
-      writtenOff: (count: number) => `This leaves out ${plural(count, 'key', 'keys')} that an earlier verification found missing.`,
+      writtenOff: (count: number) =>
+        `This leaves out ${plural(count, 'key', 'keys')} that an earlier verification found missing.`,
       node: 'Node',
       before: 'Keys before',
       after: 'After',
     },
     history: {
       none: 'No changes yet',
-      noneHint: 'What changes this cluster from here or by trib in a shell is listed here, with its steps and commands.',
-      state: { running: 'running', elsewhere: 'running elsewhere', unfinished: 'unfinished', done: 'done', 'rolled-back': 'taken back', 'given-up': 'given up', failed: 'failed' },
+      noneHint:
+        'What changes this cluster from here or by trib in a shell is listed here, with its steps and commands.',
+      state: {
+        running: 'running',
+        elsewhere: 'running elsewhere',
+        unfinished: 'unfinished',
+        done: 'done',
+        'rolled-back': 'taken back',
+        'given-up': 'given up',
+        failed: 'failed',
+      },
       choose: 'Choose a change to see what it did.',
       startedBy: 'Connection',
       started: 'Started',

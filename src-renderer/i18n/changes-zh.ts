@@ -49,7 +49,8 @@ export const changesZh: Wording<typeof changesEn> = {
       now: '现在',
       after: '之后',
       label: (slots) => `全部 16,384 个槽的前后对比。${formatCount(slots)} 个槽将更换所属节点，详见表格。`,
-      total: (slots, keys, bytes, ms) => `${formatCount(slots)} 个槽，${formatCount(keys)} 个键，约 ${formatBytes(bytes)}，约需 ${formatDuration(ms)}`,
+      total: (slots, keys, bytes, ms) =>
+        `${formatCount(slots)} 个槽，${formatCount(keys)} 个键，约 ${formatBytes(bytes)}，约需 ${formatDuration(ms)}`,
       from: '从',
       to: '到',
       slots: '槽',
@@ -61,14 +62,17 @@ export const changesZh: Wording<typeof changesEn> = {
     },
     noticed: '客户端会注意到什么',
     effects: {
-      asked: '槽迁移期间，客户端访问已迁走的键会收到 ASK，迁移后会收到 MOVED。集群客户端会自动处理。涉及多个键的命令可能需要重发（TRYAGAIN）。',
+      asked:
+        '槽迁移期间，客户端访问已迁走的键会收到 ASK，迁移后会收到 MOVED。集群客户端会自动处理。涉及多个键的命令可能需要重发（TRYAGAIN）。',
       whole: '槽整体移交。移交时对它们的写入会暂停片刻，之后客户端会收到 MOVED。',
       paused: '在副本追上全部数据之前，对该分片的写入会等待，通常远不到一秒。之后客户端会收到 MOVED。',
       forced: '不与原主节点协调。副本尚未收到的写入会丢失。',
-      unvoted: '既不询问原主节点，也不询问其他主节点。如果原主节点仍在运行，两者会短暂地同时接受写入，其中一部分会丢失。',
+      unvoted:
+        '既不询问原主节点，也不询问其他主节点。如果原主节点仍在运行，两者会短暂地同时接受写入，其中一部分会丢失。',
       copied: '副本会从主节点复制全部数据，这会增加该主节点和网络的负担。',
       leaves: '连接到该节点的客户端会断开，并转向其他节点。',
-      restarted: '轮到每个节点时，它会关闭连接，客户端转到其他节点。主节点重启前先由副本接替，期间写入会短暂等待，通常远不到一秒。',
+      restarted:
+        '轮到每个节点时，它会关闭连接，客户端转到其他节点。主节点重启前先由副本接替，期间写入会短暂等待，通常远不到一秒。',
       patient: '完成之前，各节点会等待更久才判定彼此已下线。',
       live: '客户端继续使用原服务器，集群同步每一项变更。切换时写入会等待片刻，之后原服务器将拒绝写入。',
       copy: '原服务器保留它的键。某个键复制之后，客户端在原服务器上对它的写入不会到达集群。',
@@ -76,10 +80,12 @@ export const changesZh: Wording<typeof changesEn> = {
       clusterClients: '之后应用需要使用集群客户端。同一条命令中的多个键需要有相同的哈希标签。',
       scanned: '主节点的负载会增加，但服务不中断。每个键按读到它时的值保存，因此这不是某一时刻的快照。',
       kept: '集群中已有的键保持不变。',
-      overwritten: '集群中已有的键会改为备份中的值。它们现在的值会先保存下来，可以像备份一样恢复。恢复期间客户端写入这些键的内容可能丢失。',
+      overwritten:
+        '集群中已有的键会改为备份中的值。它们现在的值会先保存下来，可以像备份一样恢复。恢复期间客户端写入这些键的内容可能丢失。',
       nothing: '不会注意到任何变化。',
     },
-    bigKey: (key, slot, node, bytes, ms) => `“${key}”（${formatBytes(bytes)}，槽 ${slot}）会使 ${node} 和它的新节点停顿约 ${formatDuration(ms)}。`,
+    bigKey: (key, slot, node, bytes, ms) =>
+      `“${key}”（${formatBytes(bytes)}，槽 ${slot}）会使 ${node} 和它的新节点停顿约 ${formatDuration(ms)}。`,
     bigKeysRefused: '这些键会使所在节点长时间停顿。请允许这样做，或选择其他槽。',
     way: '槽的迁移方式',
     whole: (slots, command) => `${formatCount(slots)} 个槽整体迁移，使用 ${command}`,
@@ -112,7 +118,11 @@ export const changesZh: Wording<typeof changesEn> = {
       shutdown: '之后关闭它。否则它会被清空，可以再次使用。',
       mode: '方式',
       modes: { plain: '与主节点协调', force: '不经主节点', takeover: '不经任何节点' },
-      modeHints: { plain: '不会丢失写入', force: '用于主节点没有响应时；由其他主节点投票', takeover: '用于大多数主节点都已失效时' },
+      modeHints: {
+        plain: '不会丢失写入',
+        force: '用于主节点没有响应时；由其他主节点投票',
+        takeover: '用于大多数主节点都已失效时',
+      },
       givesUpLost: '放弃没有响应的主节点上的键。其他节点会接管它们的槽，但槽是空的。',
       pace: '每秒最多处理的键数',
       noLimit: '不限',
@@ -161,15 +171,19 @@ export const changesZh: Wording<typeof changesEn> = {
     },
     verified: {
       title: (isComplete) => (isComplete ? '已验证' : '未能完全验证'),
-      inShort: (isComplete, before, after) => `${isComplete ? '已验证' : '未能完全验证'}：之前 ${formatCount(before)} 个键，之后 ${formatCount(after)} 个`,
-      counts: (before, after, slots) => `之前 ${formatCount(before)} 个键，之后 ${formatCount(after)} 个，逐一统计了 ${formatCount(slots)} 个槽。`,
+      inShort: (isComplete, before, after) =>
+        `${isComplete ? '已验证' : '未能完全验证'}：之前 ${formatCount(before)} 个键，之后 ${formatCount(after)} 个`,
+      counts: (before, after, slots) =>
+        `之前 ${formatCount(before)} 个键，之后 ${formatCount(after)} 个，逐一统计了 ${formatCount(slots)} 个槽。`,
       sample: (count, types) => `核对了 ${formatCount(count)} 个键的类型和过期时间：${types}。`,
-      arrived: (count, sampled) => `应到达 ${formatCount(count)} 个键：已按槽统计，并按名称查找了 ${formatCount(sampled)} 个。`,
+      arrived: (count, sampled) =>
+        `应到达 ${formatCount(count)} 个键：已按槽统计，并按名称查找了 ${formatCount(sampled)} 个。`,
       absent: (count) => `其中 ${formatCount(count)} 个不在集群中。`,
       diverged: (name) => `副本 ${name} 未能执行主节点的部分命令，可能缺少键。`,
       libraries: (count) => `${formatCount(count)} 个函数库。`,
       gone: (count) => `其间至少减少了 ${formatCount(count)} 个键。`,
-      counters: (expired, evicted, commands) => `服务器统计到 ${formatCount(expired)} 个过期、${formatCount(evicted)} 个被淘汰，以及客户端的 ${formatCount(commands)} 条删除命令。`,
+      counters: (expired, evicted, commands) =>
+        `服务器统计到 ${formatCount(expired)} 个过期、${formatCount(evicted)} 个被淘汰，以及客户端的 ${formatCount(commands)} 条删除命令。`,
       noCounters: '此用户无权读取 INFO，无法确认它们是否由客户端删除。',
       writtenOff: (count) => `不包括先前验证时发现缺失的 ${formatCount(count)} 个键。`,
       node: '节点',
@@ -179,7 +193,15 @@ export const changesZh: Wording<typeof changesEn> = {
     history: {
       none: '还没有更改',
       noneHint: '从这里或在 shell 中用 trib 对此集群所做的更改会列在这里，包括步骤和命令。',
-      state: { running: '进行中', elsewhere: '在别处进行中', unfinished: '未完成', done: '已完成', 'rolled-back': '已撤回', 'given-up': '已放弃', failed: '失败' },
+      state: {
+        running: '进行中',
+        elsewhere: '在别处进行中',
+        unfinished: '未完成',
+        done: '已完成',
+        'rolled-back': '已撤回',
+        'given-up': '已放弃',
+        failed: '失败',
+      },
       choose: '选择一项更改，查看它做了什么。',
       startedBy: '连接',
       started: '开始时间',

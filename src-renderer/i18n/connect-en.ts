@@ -14,7 +14,8 @@ export const connectEn = {
     addressHint: 'You can enter several, separated by commas. The first one that answers is used.',
     addressInvalid: 'Enter host:port, [IPv6]:port or redis://user:password@host:port/db (rediss:// for TLS).',
     urlProblems: {
-      unknown: (part: string) => `Slotscope does not know what “${part}” means in this URL. Take it out, or use the fields.`,
+      unknown: (part: string) =>
+        `Slotscope does not know what “${part}” means in this URL. Take it out, or use the fields.`,
       conflict: (part: string) => `The address has two different values for ${part}.`,
     },
     urlUnused: (parts: string) => `These parts of the URL are not used: ${parts}.`,
@@ -23,7 +24,8 @@ export const connectEn = {
     sentinel: {
       group: 'Group',
       groupPlaceholder: 'such as mymaster',
-      groupHint: 'If the address is a sentinel’s: the name under which it watches the primary. It may stay empty if there is only one. “Test” lists them.',
+      groupHint:
+        'If the address is a sentinel’s: the name under which it watches the primary. It may stay empty if there is only one. “Test” lists them.',
       watched: (names: string) => `This sentinel watches: ${names}.`,
       groupInvalid: 'The URL names another group.',
       username: 'User of the sentinels',
@@ -43,9 +45,11 @@ export const connectEn = {
     colorOwn: 'by environment',
     colors: ['Blue', 'Orange', 'Green', 'Magenta', 'Ochre', 'Cyan', 'Pink', 'Violet'],
     readOnly: 'Read-only',
-    readOnlyHint: 'Write and admin commands are never sent, whether from the terminal, from trib or from anywhere else.',
+    readOnlyHint:
+      'Write and admin commands are never sent, whether from the terminal, from trib or from anywhere else.',
     trust: 'Follow the cluster to other machines',
-    trustHint: 'If you connect to an address on this machine, nodes on other machines are contacted only with this option. A hostile server could name any machine to collect your password there.',
+    trustHint:
+      'If you connect to an address on this machine, nodes on other machines are contacted only with this option. A hostile server could name any machine to collect your password there.',
     useTls: 'Connect with TLS',
     caFile: 'CA certificates',
     caPlaceholder: 'system default, or /path/ca.crt',
@@ -56,7 +60,8 @@ export const connectEn = {
     servername: 'Server name (SNI)',
     servernamePlaceholder: 'same as host',
     skipVerify: 'Do not verify the server’s certificate',
-    skipVerifyHint: 'Nothing then proves that this is your server. Anyone in between can read and change everything, including passwords.',
+    skipVerifyHint:
+      'Nothing then proves that this is your server. Anyone in between can read and change everything, including passwords.',
     useTunnel: 'Connect through an SSH server',
     tunnelLead: 'Enter addresses as the SSH server sees them. All nodes are reached through it, also after a failover.',
     sshTarget: 'SSH server',
@@ -67,10 +72,12 @@ export const connectEn = {
     useAgent: 'Use the SSH agent',
     hostKey: 'Host key',
     hostKeyNone: 'Not accepted yet. You will see it on the first attempt to connect.',
-    hostKeyOffer: (key: string) => `The SSH server’s host key is ${key}. Compare it with the fingerprint its administrator gives you (ssh-keygen -lf), then accept it.`,
+    hostKeyOffer: (key: string) =>
+      `The SSH server’s host key is ${key}. Compare it with the fingerprint its administrator gives you (ssh-keygen -lf), then accept it.`,
     acceptKey: 'Accept this key',
     forgetKey: 'Forget this key',
-    mapLead: 'Nodes in Docker, Kubernetes or behind port forwarding often announce addresses that cannot be reached from here. Enter the addresses that work instead.',
+    mapLead:
+      'Nodes in Docker, Kubernetes or behind port forwarding often announce addresses that cannot be reached from here. Enter the addresses that work instead.',
     announced: 'Announced',
     actual: 'Reached at',
     boundTo: 'Node',
@@ -94,12 +101,19 @@ export const connectEn = {
     seeds: 'Addresses entered',
     nodes: 'Nodes found',
     answers: (time: string) => `answered in ${time}`,
-    kind: { cluster: 'Cluster', replication: 'Primary with replicas', sentinel: 'Sentinel', standalone: 'Standalone server' },
+    kind: {
+      cluster: 'Cluster',
+      replication: 'Primary with replicas',
+      sentinel: 'Sentinel',
+      standalone: 'Standalone server',
+    },
     summary: (kind: string, ok: number, all: number) => `${kind}: ${ok} of ${plural(all, 'node', 'nodes')} reached`,
     noneAnswers: 'No server answers at these addresses.',
-    strangers: (addresses: string) => `Another cluster answers at ${addresses}. A connection is for one cluster only, so leave that out.`,
+    strangers: (addresses: string) =>
+      `Another cluster answers at ${addresses}. A connection is for one cluster only, so leave that out.`,
     notAsked: 'on another machine, not contacted',
-    foreignNote: 'Nodes on other machines were not contacted, because a hostile server could announce any address. If you know them, add them to the address map, or choose “Follow the cluster to other machines”.',
+    foreignNote:
+      'Nodes on other machines were not contacted, because a hostile server could announce any address. If you know them, add them to the address map, or choose “Follow the cluster to other machines”.',
     tryMap: 'Find missing nodes in the address map',
     submit: 'Connect',
     busy: 'Connecting…',
@@ -122,7 +136,8 @@ export const connectEn = {
     importHint: 'Paste an export, or choose its file.',
     chooseFile: 'Choose file…',
     importNow: 'Import',
-    imported: (count: number, skipped: number) => `${plural(count, 'connection', 'connections')} imported${skipped === 0 ? '' : `, ${skipped} skipped because they are not valid`}.`,
+    imported: (count: number, skipped: number) =>
+      `${plural(count, 'connection', 'connections')} imported${skipped === 0 ? '' : `, ${skipped} skipped because they are not valid`}.`,
   },
   guard: {
     readOnly: 'Read-only',
@@ -130,7 +145,8 @@ export const connectEn = {
     turnOn: 'Make this connection read-only',
     turnOff: 'Allow writes on this connection',
     offTitle: 'Allow writes?',
-    offLead: (name: string) => `Write and admin commands will be sent to ${name} again, whether from the terminal, from trib or from anywhere else.`,
+    offLead: (name: string) =>
+      `Write and admin commands will be sent to ${name} again, whether from the terminal, from trib or from anywhere else.`,
     offType: (name: string) => `This is a production connection. Type its name to continue: ${name}`,
     offSubmit: 'Allow writes',
     via: (tunnel: string) => `through ${tunnel}`,

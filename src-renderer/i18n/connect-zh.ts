@@ -101,7 +101,8 @@ export const connectZh: Wording<typeof connectEn> = {
     noneAnswers: '这些地址都没有响应。',
     strangers: (addresses) => `${listZh(addresses)} 属于另一个集群。一个连接只能对应一个集群，请将其删除。`,
     notAsked: '位于其他机器，未访问',
-    foreignNote: '没有访问位于其他机器的节点，因为恶意服务器可以公布任意地址。如果你认识这些节点，请把它们加入地址映射，或选择“跟随集群到其他机器”。',
+    foreignNote:
+      '没有访问位于其他机器的节点，因为恶意服务器可以公布任意地址。如果你认识这些节点，请把它们加入地址映射，或选择“跟随集群到其他机器”。',
     tryMap: '在地址映射中查找缺少的节点',
     submit: '连接',
     busy: '正在连接…',

@@ -34,7 +34,8 @@ export const deployEn = {
       warning: (warning: ExportWarning) => warning.text,
       folder: 'Folder',
       save: 'Save',
-      saved: (count: number, folder: string) => `Saved ${counted(count, 'file')} in ${folder}. README.md says how to start it.`,
+      saved: (count: number, folder: string) =>
+        `Saved ${counted(count, 'file')} in ${folder}. README.md says how to start it.`,
       file: 'File to show',
       fileCount: (count: number) => counted(count, 'file'),
     },

@@ -24,7 +24,14 @@ export function stepActionText(action: StepAction, messages: Messages): string {
   }
 }
 
-export function expectationText(expectation: Expectation, { drills: { drill: { expects } } }: Messages): string {
+export function expectationText(
+  expectation: Expectation,
+  {
+    drills: {
+      drill: { expects },
+    },
+  }: Messages,
+): string {
   switch (expectation.kind) {
     case 'serves':
     case 'healthy':
@@ -42,5 +49,7 @@ export function expectationText(expectation: Expectation, { drills: { drill: { e
 
 export function measuredText({ expectation: { kind }, measured }: Check, { drills: { drill } }: Messages): string {
   if (measured === undefined) return ''
-  return kind === 'lost-writes' ? drill.measured.lost(formatCount(measured)) : drill.measured[kind === 'outage' ? 'longest' : 'after'](formatMs(measured))
+  return kind === 'lost-writes'
+    ? drill.measured.lost(formatCount(measured))
+    : drill.measured[kind === 'outage' ? 'longest' : 'after'](formatMs(measured))
 }

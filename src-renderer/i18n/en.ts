@@ -69,7 +69,8 @@ export const en = {
     offline: 'Connection to Slotscope lost. Trying again…',
     offlineHint: 'This page may be out of date. Is `slotscope web` still running?',
     refused: 'This address does not open Slotscope.',
-    refusedHint: 'Open the full address that `slotscope web` printed when it started, including #token=… at the end. The address changes with every start.',
+    refusedHint:
+      'Open the full address that `slotscope web` printed when it started, including #token=… at the end. The address changes with every start.',
     connecting: 'Connecting to Slotscope…',
     dismiss: 'Dismiss',
     close: 'Close',
@@ -174,7 +175,18 @@ export const en = {
     NO_AUTH: 'Enter the user and password.',
     PORT_IN_USE: 'Choose another first port. Each node also uses its port + 10000.',
   },
-  tabs: { label: 'Views', topology: 'Topology', slots: 'Slots', lookup: 'Key-slot lab', proxy: 'Proxy', deploy: 'Deploy', drills: 'Drills', keys: 'Keys', figures: 'Figures', home: 'Home' },
+  tabs: {
+    label: 'Views',
+    topology: 'Topology',
+    slots: 'Slots',
+    lookup: 'Key-slot lab',
+    proxy: 'Proxy',
+    deploy: 'Deploy',
+    drills: 'Drills',
+    keys: 'Keys',
+    figures: 'Figures',
+    home: 'Home',
+  },
   topology: {
     label: 'Cluster topology',
     graph: 'Graph',
@@ -188,7 +200,8 @@ export const en = {
     states: { ok: 'ok', fail: 'fail', unknown: 'unknown' },
     slotsServed: (assigned: string, total: string) => `${assigned} of ${total} slots served`,
     slotsShort: 'slots',
-    howNodesAgree: 'A node marks one that does not answer as PFAIL, and a quorum makes that FAIL. Of two claims to a slot, the one with the higher epoch wins.',
+    howNodesAgree:
+      'A node marks one that does not answer as PFAIL, and a quorum makes that FAIL. Of two claims to a slot, the one with the higher epoch wins.',
     epoch: (epoch: string) => `epoch ${epoch}`,
     role: { primary: 'primary', replica: 'replica', unknown: 'role unknown' },
     health: {
@@ -214,9 +227,21 @@ export const en = {
     becameReplica: 'now replica',
     moving: (count: number) => `${plural(count, 'slot', 'slots')} migrating`,
     movingOneEnd: 'marked on one node only',
-    nodeLabel: (address: string, role: string, shard: string, health: string) => `${address}, ${role}${shard === '' ? '' : ` of shard ${shard}`}, ${health}`,
+    nodeLabel: (address: string, role: string, shard: string, health: string) =>
+      `${address}, ${role}${shard === '' ? '' : ` of shard ${shard}`}, ${health}`,
     ringLabel: (shards: number) => `Ring of all 16,384 slots, divided among ${plural(shards, 'shard', 'shards')}`,
-    columns: { shard: 'Shard', node: 'Node', role: 'Role', health: 'Health', slots: 'Slots', share: 'Share', keys: 'Keys', lag: 'Lag', epoch: 'Epoch', version: 'Version' },
+    columns: {
+      shard: 'Shard',
+      node: 'Node',
+      role: 'Role',
+      health: 'Health',
+      slots: 'Slots',
+      share: 'Share',
+      keys: 'Keys',
+      lag: 'Lag',
+      epoch: 'Epoch',
+      version: 'Version',
+    },
     staleView: (address: string) => `as ${address} sees it`,
   },
   inspector: {
@@ -259,14 +284,22 @@ export const en = {
     back: 'Back to the cluster',
     more: (count: number) => `+${count} more`,
   },
-  dock: { label: 'Bottom panel', terminal: 'Terminal', trace: 'Trace', changes: 'Changes', hide: 'Hide panel', show: 'Show panel' },
+  dock: {
+    label: 'Bottom panel',
+    terminal: 'Terminal',
+    trace: 'Trace',
+    changes: 'Changes',
+    hide: 'Hide panel',
+    show: 'Show panel',
+  },
   terminal: {
     label: (name: string) => `Terminal: ${name}`,
     tabs: 'Terminals',
     add: 'New terminal',
     close: (name: string) => `Close terminal ${name}`,
     none: 'A redis-cli for your cluster',
-    noneHint: 'It follows redirects as redis-cli -c does, and shows each of them. Try :masters dbsize to ask all primaries at once, or trib check.',
+    noneHint:
+      'It follows redirects as redis-cli -c does, and shows each of them. Try :masters dbsize to ask all primaries at once, or trib check.',
     needsConnection: 'Start a sandbox or connect to a cluster first.',
     open: 'Open terminal',
     closed: (reason: string) => `This session has ended${reason === '' ? '' : `: ${reason}`}.`,
@@ -286,7 +319,8 @@ export const en = {
     counters: { commands: 'commands', moved: 'MOVED', ask: 'ASK', errors: 'errors' },
     dropped: (count: string) => `${count} traces are missing here, because they came too fast to be kept.`,
     empty: 'No commands yet',
-    emptyHint: 'Run a command in the terminal. You will see each of its hops here: which node was asked, what it answered, and why.',
+    emptyHint:
+      'Run a command in the terminal. You will see each of its hops here: which node was asked, what it answered, and why.',
     noMatch: 'No matching traces.',
     noConnection: 'Start a sandbox or connect to a cluster first.',
     hop: (place: string, reply: string, time: string) => `${place} answered ${reply} in ${time}`,
@@ -311,16 +345,25 @@ export const en = {
     keySlots: 'Slot of each key',
   },
   why: {
-    direct: (place: string, slot: number | undefined) => (slot === undefined ? `${place} answered. The command has no key, so any node can run it.` : `${place} owns slot ${slot}, so it answered directly.`),
-    plain: (place: string) => `${place} answered. It does not run in cluster mode, so there are no slots and no redirects.`,
+    direct: (place: string, slot: number | undefined) =>
+      slot === undefined
+        ? `${place} answered. The command has no key, so any node can run it.`
+        : `${place} owns slot ${slot}, so it answered directly.`,
+    plain: (place: string) =>
+      `${place} answered. It does not run in cluster mode, so there are no slots and no redirects.`,
     broadcast: (place: string) => `The command was sent to several nodes at once. This is the answer from ${place}.`,
     broadcastRedirect: 'Its redirect was not followed, because the other nodes were asked anyway.',
     moved: (slot: number, from: string, to: string) => `${from} does not own slot ${slot}; ${to} does.`,
-    movedUpdated: (slot: number, to: string) => `MOVED is permanent, so the client’s slot table now says ${to} for slot ${slot}, and the next command goes there directly.`,
-    movedStays: (to: string) => `MOVED is permanent. The terminal now stays connected to ${to} and asks it first, whatever the next key is, as redis-cli -c does.`,
-    replicaMoved: (from: string, to: string) => `${from} is a replica of ${to}. It redirects all writes there, and reads too unless READONLY was sent on the connection.`,
-    replicaRead: (place: string, slot: number) => `${place} is a replica of the node that owns slot ${slot}. After READONLY it answers reads itself, but its data may be slightly old.`,
-    replicaRefused: (place: string, primary: string) => `${place} is a replica${primary === '' ? '' : ` of ${primary}`} and does not accept writes. Send them to its primary.`,
+    movedUpdated: (slot: number, to: string) =>
+      `MOVED is permanent, so the client’s slot table now says ${to} for slot ${slot}, and the next command goes there directly.`,
+    movedStays: (to: string) =>
+      `MOVED is permanent. The terminal now stays connected to ${to} and asks it first, whatever the next key is, as redis-cli -c does.`,
+    replicaMoved: (from: string, to: string) =>
+      `${from} is a replica of ${to}. It redirects all writes there, and reads too unless READONLY was sent on the connection.`,
+    replicaRead: (place: string, slot: number) =>
+      `${place} is a replica of the node that owns slot ${slot}. After READONLY it answers reads itself, but its data may be slightly old.`,
+    replicaRefused: (place: string, primary: string) =>
+      `${place} is a replica${primary === '' ? '' : ` of ${primary}`} and does not accept writes. Send them to its primary.`,
     ended: (place: string) => `${place} shut down, as the command asked.`,
     movedKept: 'The slot table already said so. The session was just connected to another node.',
     movedFailed: 'That node then refused the command.',
@@ -331,12 +374,17 @@ export const en = {
       `${slot === undefined ? 'The slot' : `Slot ${slot}`} is migrating, and neither of its two nodes has all keys of this command: some have moved, or do not exist.`,
     tryagainDone: 'A moment later the command went through.',
     tryagainGaveUp: 'The command will work once the keys have arrived, at the latest when the migration ends.',
-    crossslot: 'A cluster runs a command only if all its keys are in one slot, because only then does one node have them all.',
-    crossslotAdvice: (example: string) => `Give the keys a common hash tag, so that only the part in braces is hashed: ${example}`,
-    clusterdown: (slot: string, message: string) => `The cluster refuses ${slot === '' ? 'the command' : `commands for ${slot}`}: ${message} This happens when a slot has no working primary, or when most primaries cannot be reached.`,
+    crossslot:
+      'A cluster runs a command only if all its keys are in one slot, because only then does one node have them all.',
+    crossslotAdvice: (example: string) =>
+      `Give the keys a common hash tag, so that only the part in braces is hashed: ${example}`,
+    clusterdown: (slot: string, message: string) =>
+      `The cluster refuses ${slot === '' ? 'the command' : `commands for ${slot}`}: ${message} This happens when a slot has no working primary, or when most primaries cannot be reached.`,
     unreachable: (place: string, message: string) => `${place} could not be reached: ${message}`,
-    loop: (hops: number) => `After ${hops} hops the nodes were still redirecting to each other, so the client stopped. They disagree about who owns the slot. Check the cluster.`,
-    error: (place: string, code: string) => `${place} refused the command itself with ${code}. This has nothing to do with redirects.`,
+    loop: (hops: number) =>
+      `After ${hops} hops the nodes were still redirecting to each other, so the client stopped. They disagree about who owns the slot. Check the cluster.`,
+    error: (place: string, code: string) =>
+      `${place} refused the command itself with ${code}. This has nothing to do with redirects.`,
     unsent: 'The command was not sent, because there was no node to send it to.',
   },
   lookup: {
@@ -354,8 +402,10 @@ export const en = {
     wholeKey: 'No hash tag, so the whole key is hashed.',
     stepHashed: 'hashed',
     stepSlot: 'slot',
-    together: (keys: number, slot: number) => `All ${keys} keys are in slot ${slot}, so you can use them in one command, transaction or script.`,
-    crossslot: (slots: number) => `CROSSSLOT: these keys are in ${slots} different slots, so no command can use them together.`,
+    together: (keys: number, slot: number) =>
+      `All ${keys} keys are in slot ${slot}, so you can use them in one command, transaction or script.`,
+    crossslot: (slots: number) =>
+      `CROSSSLOT: these keys are in ${slots} different slots, so no command can use them together.`,
     advice: 'These names share a hash tag, and therefore a slot:',
     useAdvice: 'Use these names',
     command: 'Equivalent command',
@@ -391,7 +441,11 @@ export const en = {
 }
 
 /** The shape of another language's words for the same things. */
-export type Wording<T> = T extends string ? string : T extends (...args: infer A) => string ? (...args: A) => string : { readonly [K in keyof T]: Wording<T[K]> }
+export type Wording<T> = T extends string
+  ? string
+  : T extends (...args: infer A) => string
+    ? (...args: A) => string
+    : { readonly [K in keyof T]: Wording<T[K]> }
 
 /** What a language must provide: every sentence, with the same parameters. A missing one does not compile. */
 export type Messages = Wording<typeof en>

@@ -12,13 +12,20 @@ export function explainStep(row: SequenceRow, messages: Messages): string {
   return explainReply(row, place, messages)
 }
 
-function explainTable({ change, isRead, isUsed }: Extract<SequenceRow, { kind: 'table' }>, { traceView: { say } }: Messages): string {
+function explainTable(
+  { change, isRead, isUsed }: Extract<SequenceRow, { kind: 'table' }>,
+  { traceView: { say } }: Messages,
+): string {
   if (isRead) return change === undefined ? say.tableRead : say.tableReadChanged(change.slot, placeName(change.after))
   if (change === undefined) return say.tableSame
   return (isUsed ? say.tableChanged : say.tableNoted)(change.slot, placeName(change.after))
 }
 
-function explainReply(row: Extract<SequenceRow, { kind: 'reply' }>, place: string, { traceView: { say } }: Messages): string {
+function explainReply(
+  row: Extract<SequenceRow, { kind: 'reply' }>,
+  place: string,
+  { traceView: { say } }: Messages,
+): string {
   const { reply } = row.hop
   const to = row.to === undefined ? '' : placeName(row.to)
   switch (reply.kind) {

@@ -13,11 +13,17 @@ export function explain(explanation: Explanation, messages: Messages): string {
     case 'moved':
       return explainMoved(explanation, messages)
     case 'replica-moved':
-      return inSequence(why.replicaMoved(placeName(explanation.from), placeName(explanation.to)), ...(explanation.finalOk ? [] : [why.movedFailed]))
+      return inSequence(
+        why.replicaMoved(placeName(explanation.from), placeName(explanation.to)),
+        ...(explanation.finalOk ? [] : [why.movedFailed]),
+      )
     case 'replica-read':
       return why.replicaRead(placeName(explanation.at), explanation.slot)
     case 'replica-refused':
-      return why.replicaRefused(placeName(explanation.at), explanation.primary === undefined ? '' : formatAddress(explanation.primary))
+      return why.replicaRefused(
+        placeName(explanation.at),
+        explanation.primary === undefined ? '' : formatAddress(explanation.primary),
+      )
     case 'ended':
       return why.ended(placeName(explanation.at))
     case 'ask':
@@ -25,9 +31,14 @@ export function explain(explanation: Explanation, messages: Messages): string {
     case 'tryagain':
       return inSequence(why.tryagain(explanation.slot), explanation.succeeded ? why.tryagainDone : why.tryagainGaveUp)
     case 'crossslot':
-      return explanation.keys.length < 2 ? why.crossslot : inSequence(why.crossslot, why.crossslotAdvice(tagAdvice(explanation.keys).keys.slice(0, 3).join(' ')))
+      return explanation.keys.length < 2
+        ? why.crossslot
+        : inSequence(why.crossslot, why.crossslotAdvice(tagAdvice(explanation.keys).keys.slice(0, 3).join(' ')))
     case 'clusterdown':
-      return why.clusterdown(explanation.slot === undefined ? '' : trace.slot(explanation.slot), asSentence(explanation.message))
+      return why.clusterdown(
+        explanation.slot === undefined ? '' : trace.slot(explanation.slot),
+        asSentence(explanation.message),
+      )
     case 'unreachable':
       return why.unreachable(placeName(explanation.at), asSentence(messages.told(explanation.message)))
     case 'loop':
@@ -37,7 +48,10 @@ export function explain(explanation: Explanation, messages: Messages): string {
     case 'plain':
       return why.plain(placeName(explanation.at))
     case 'broadcast':
-      return inSequence(why.broadcast(placeName(explanation.at)), ...(explanation.redirected ? [why.broadcastRedirect] : []))
+      return inSequence(
+        why.broadcast(placeName(explanation.at)),
+        ...(explanation.redirected ? [why.broadcastRedirect] : []),
+      )
     case 'unsent':
       return why.unsent
   }
@@ -50,7 +64,11 @@ export function placeName(place: Place): string {
 }
 
 function explainMoved(moved: Extract<Explanation, { kind: 'moved' }>, { why }: Messages): string {
-  const table = !moved.usesTable ? why.movedStays(placeName(moved.to)) : moved.tableUpdated ? why.movedUpdated(moved.slot, placeName(moved.to)) : why.movedKept
+  const table = !moved.usesTable
+    ? why.movedStays(placeName(moved.to))
+    : moved.tableUpdated
+      ? why.movedUpdated(moved.slot, placeName(moved.to))
+      : why.movedKept
   const parts = [why.moved(moved.slot, placeName(moved.from), placeName(moved.to)), table]
   return inSequence(...parts, ...(moved.finalOk ? [] : [why.movedFailed]))
 }

@@ -33,7 +33,10 @@ export function faultText(fault: Fault, messages: Messages): string {
 /** A fault that lasts, in few words: "Slow 200 ms: 7000 → 7003". */
 export function standingText(fault: StandingFault, messages: Messages): string {
   const { marks, allOthers } = messages.faults
-  const far = 'others' in fault ? ` ${'oneWay' in fault && fault.oneWay ? '→' : '↔'} ${fault.others === undefined ? allOthers : portsText(fault.others, messages)}` : ''
+  const far =
+    'others' in fault
+      ? ` ${'oneWay' in fault && fault.oneWay ? '→' : '↔'} ${fault.others === undefined ? allOthers : portsText(fault.others, messages)}`
+      : ''
   return `${marks[fault.kind]}${amountOf(fault)}${messages.app.colon}${portsText(fault.ports, messages)}${far}`
 }
 

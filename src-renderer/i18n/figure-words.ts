@@ -4,5 +4,7 @@ import type { Messages } from './en.ts'
 /** Why a node's figures are missing. It doesn't name the node, so that all with the same cause can share a line. */
 export function silenceText(silence: Silence, { figures, told }: Messages): string {
   if (silence.kind === 'refused') return figures.silence.refused(silence.command, told(silence.message))
-  return silence.trouble.kind === 'foreign' ? figures.silence.foreign : figures.silence.unanswered(told(silence.trouble.detail))
+  return silence.trouble.kind === 'foreign'
+    ? figures.silence.foreign
+    : figures.silence.unanswered(told(silence.trouble.detail))
 }

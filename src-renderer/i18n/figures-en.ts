@@ -2,8 +2,24 @@ const nodes = (count: number): string => (count === 1 ? '1 node' : `${count} nod
 
 export const figuresEn = {
   figures: {
-    pages: { charts: 'Charts', memory: 'Memory', slow: 'Slow log', latency: 'Latency', clients: 'Clients', commands: 'Commands', big: 'Big commands', differences: 'Differences', pubsub: 'Pub/Sub', monitor: 'Monitor' },
-    sheet: { shard: 'Shard', role: 'Role', remark: 'Remark', roles: { primary: 'primary', replica: 'replica', unknown: 'unknown' } },
+    pages: {
+      charts: 'Charts',
+      memory: 'Memory',
+      slow: 'Slow log',
+      latency: 'Latency',
+      clients: 'Clients',
+      commands: 'Commands',
+      big: 'Big commands',
+      differences: 'Differences',
+      pubsub: 'Pub/Sub',
+      monitor: 'Monitor',
+    },
+    sheet: {
+      shard: 'Shard',
+      role: 'Role',
+      remark: 'Remark',
+      roles: { primary: 'primary', replica: 'replica', unknown: 'unknown' },
+    },
     units: { bytes: 'bytes', bytesPerS: 'bytes/s', share: '0 to 1', cores: 'cores', us: 'µs', ms: 'ms', s: 's' },
     silence: {
       unanswered: (detail: string) => `No answer (${detail}):`,
@@ -36,12 +52,22 @@ export const figuresEn = {
       next: 'Next',
     },
     charts: {
-      titles: { ops: 'Operations/s', memory: 'Memory', clients: 'Clients', hits: 'Hit rate', lag: 'Replica lag', cpu: 'Processor', network: 'Network', evictions: 'Evictions/s' },
+      titles: {
+        ops: 'Operations/s',
+        memory: 'Memory',
+        clients: 'Clients',
+        hits: 'Hit rate',
+        lag: 'Replica lag',
+        cpu: 'Processor',
+        network: 'Network',
+        evictions: 'Evictions/s',
+      },
       headings: { ops: 'Ops/s', hits: 'Hits', lag: 'Lag', evictions: 'Evicted/s' },
       processTitle: 'Processor (process)',
       nothing: 'Not known',
       ownHits: 'With Slotscope’s lookups',
-      ownHitsWhy: 'The hit rate includes Slotscope’s own lookups, also in other monitoring: 2 hits for each key in sight in Keys every 3 s, and 2 or more for each key that a survey or a bulk job reads.',
+      ownHitsWhy:
+        'The hit rate includes Slotscope’s own lookups, also in other monitoring: 2 hits for each key in sight in Keys every 3 s, and 2 or more for each key that a survey or a bulk job reads.',
       noReads: 'No key was looked up',
       noReplicas: 'No replica is shown',
       each: 'each',
@@ -69,8 +95,10 @@ export const figuresEn = {
       out: 'Out',
       silent: 'no answer',
       process: 'process',
-      cost: (seconds: number) => `Each node is asked for INFO every ${seconds} s, which counts among its operations. Replicas are dashed. A gap means no answer.`,
-      shared: 'Built-in nodes tell the processor time of their whole process, in which other nodes and Slotscope itself may run.',
+      cost: (seconds: number) =>
+        `Each node is asked for INFO every ${seconds} s, which counts among its operations. Replicas are dashed. A gap means no answer.`,
+      shared:
+        'Built-in nodes tell the processor time of their whole process, in which other nodes and Slotscope itself may run.',
     },
     slow: {
       took: 'Took',
@@ -100,7 +128,8 @@ export const figuresEn = {
       output: 'Output',
       hideOwn: 'Hide Slotscope’s own',
       empty: 'No clients',
-      cut: (shown: string, all: string) => `These are the ${shown} of ${all} clients that hold the most memory on their nodes. The filter searches all of them.`,
+      cut: (shown: string, all: string) =>
+        `These are the ${shown} of ${all} clients that hold the most memory on their nodes. The filter searches all of them.`,
     },
     commands: {
       calls: 'Calls',
@@ -111,7 +140,8 @@ export const figuresEn = {
       p99: 'p99',
       failed: 'Failed',
       rejected: 'Rejected',
-      since: 'Counted since each node started, or since CONFIG RESETSTAT. The share is a command’s part of its node’s time on commands.',
+      since:
+        'Counted since each node started, or since CONFIG RESETSTAT. The share is a command’s part of its node’s time on commands.',
       empty: 'No commands yet',
       cut: (shown: string, all: string) => `These are the ${shown} most costly of ${all} rows.`,
     },
@@ -119,7 +149,8 @@ export const figuresEn = {
       what: 'Big',
       size: 'Size',
       kinds: { requests: 'request', replies: 'reply' },
-      from: (request: string, reply: string) => `Requests (threshold: ${request}) and replies (threshold: ${reply}) are logged on`,
+      from: (request: string, reply: string) =>
+        `Requests (threshold: ${request}) and replies (threshold: ${reply}) are logged on`,
       off: 'off',
       unable: 'Only Valkey 8.1 and later log big requests and replies (COMMANDLOG). That log is missing on',
       empty: 'No big commands',
@@ -130,15 +161,29 @@ export const figuresEn = {
       name: 'Name',
       value: 'Value',
       nodes: 'Nodes',
-      areas: { version: 'Version', config: 'Setting', user: 'ACL user', password: 'ACL passwords', function: 'Functions', module: 'Module' },
+      areas: {
+        version: 'Version',
+        config: 'Setting',
+        user: 'ACL user',
+        password: 'ACL passwords',
+        function: 'Functions',
+        module: 'Module',
+      },
       hidden: (number: number) => `secret ${number}, not shown`,
       absent: 'not there',
       natures: { own: 'each node’s own', partial: 'not on every server' },
       showExpected: (count: number) => `Show ${count} expected`,
-      allOf: { version: 'version', config: 'settings', user: 'ACL users', function: 'function libraries', module: 'modules' },
+      allOf: {
+        version: 'version',
+        config: 'settings',
+        user: 'ACL users',
+        function: 'function libraries',
+        module: 'modules',
+      },
       onSome: (area: string, count: number, all: number) => `${area} (on ${count} of ${all} nodes)`,
       compared: (areas: readonly string[]) => `Compared: ${areas.join(', ')}.`,
-      notCompared: (areas: readonly string[]) => `Not compared, since fewer than two nodes told them: ${areas.join(', ')}.`,
+      notCompared: (areas: readonly string[]) =>
+        `Not compared, since fewer than two nodes told them: ${areas.join(', ')}.`,
       expected: 'Ports, files and addresses are expected to differ, and so are settings that only some versions have.',
       emptyInPart: 'No unexpected difference in what could be compared',
       empty: 'Nothing differs',

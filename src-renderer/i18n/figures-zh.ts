@@ -2,8 +2,24 @@ import type { figuresEn } from './figures-en.ts'
 
 export const figuresZh: typeof figuresEn = {
   figures: {
-    pages: { charts: '图表', memory: '内存', slow: '慢日志', latency: '延迟', clients: '客户端', commands: '命令', big: '大命令', differences: '差异', pubsub: '发布订阅', monitor: '监视' },
-    sheet: { shard: '分片', role: '角色', remark: '备注', roles: { primary: '主节点', replica: '副本', unknown: '未知' } },
+    pages: {
+      charts: '图表',
+      memory: '内存',
+      slow: '慢日志',
+      latency: '延迟',
+      clients: '客户端',
+      commands: '命令',
+      big: '大命令',
+      differences: '差异',
+      pubsub: '发布订阅',
+      monitor: '监视',
+    },
+    sheet: {
+      shard: '分片',
+      role: '角色',
+      remark: '备注',
+      roles: { primary: '主节点', replica: '副本', unknown: '未知' },
+    },
     units: { bytes: '字节', bytesPerS: '字节/秒', share: '0 到 1', cores: '核', us: '微秒', ms: '毫秒', s: '秒' },
     silence: {
       unanswered: (detail) => `没有响应（${detail}）：`,
@@ -36,12 +52,22 @@ export const figuresZh: typeof figuresEn = {
       next: '下一页',
     },
     charts: {
-      titles: { ops: '操作数/秒', memory: '内存', clients: '客户端', hits: '命中率', lag: '副本落后', cpu: '处理器', network: '网络', evictions: '淘汰数/秒' },
+      titles: {
+        ops: '操作数/秒',
+        memory: '内存',
+        clients: '客户端',
+        hits: '命中率',
+        lag: '副本落后',
+        cpu: '处理器',
+        network: '网络',
+        evictions: '淘汰数/秒',
+      },
       headings: { ops: '操作/秒', hits: '命中率', lag: '落后', evictions: '淘汰/秒' },
       processTitle: '处理器（整个进程）',
       nothing: '未知',
       ownHits: '含 Slotscope 自己的查找',
-      ownHitsWhy: '命中率包含 Slotscope 自己的查找，其他监控看到的也是如此：“键”页面中每个可见的键每 3 秒计 2 次命中，测量或批量任务读取的每个键计 2 次或更多。',
+      ownHitsWhy:
+        '命中率包含 Slotscope 自己的查找，其他监控看到的也是如此：“键”页面中每个可见的键每 3 秒计 2 次命中，测量或批量任务读取的每个键计 2 次或更多。',
       noReads: '没有查找过键',
       noReplicas: '没有显示副本',
       each: '均为',
@@ -69,7 +95,8 @@ export const figuresZh: typeof figuresEn = {
       out: '流出',
       silent: '无响应',
       process: '进程',
-      cost: (seconds) => `每 ${seconds} 秒向每个节点发送一次 INFO，它也计入节点的操作数。虚线是副本，断开处表示没有响应。`,
+      cost: (seconds) =>
+        `每 ${seconds} 秒向每个节点发送一次 INFO，它也计入节点的操作数。虚线是副本，断开处表示没有响应。`,
       shared: '内置节点报告的是整个进程的处理器时间，其他节点和 Slotscope 本身也可能运行在该进程中。',
     },
     slow: {
@@ -130,7 +157,14 @@ export const figuresZh: typeof figuresEn = {
       name: '名称',
       value: '值',
       nodes: '节点',
-      areas: { version: '版本', config: '配置项', user: 'ACL 用户', password: 'ACL 密码', function: '函数库', module: '模块' },
+      areas: {
+        version: '版本',
+        config: '配置项',
+        user: 'ACL 用户',
+        password: 'ACL 密码',
+        function: '函数库',
+        module: '模块',
+      },
       hidden: (number) => `机密 ${number}，不显示`,
       absent: '不存在',
       natures: { own: '各节点本就不同', partial: '部分服务器没有' },

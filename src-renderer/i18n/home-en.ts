@@ -9,23 +9,36 @@ const home = {
   stoppedSandbox: 'Sandbox · stopped',
   shellSandbox: 'Sandbox · runs in a shell',
   health: { well: 'Healthy', troubled: 'Needs attention', down: 'Down', lost: 'Unreachable', unknown: 'Unknown' },
-  figures: { slots: 'Slots served', primaries: 'Primaries', replicas: 'Replicas', keys: 'Keys', memory: 'Memory', clients: 'Clients', operations: 'Operations/s' },
-  partial: (answered: number, all: number) => `Memory, clients and operations are those of ${answered} of ${all} nodes.`,
+  figures: {
+    slots: 'Slots served',
+    primaries: 'Primaries',
+    replicas: 'Replicas',
+    keys: 'Keys',
+    memory: 'Memory',
+    clients: 'Clients',
+    operations: 'Operations/s',
+  },
+  partial: (answered: number, all: number) =>
+    `Memory, clients and operations are those of ${answered} of ${all} nodes.`,
   noAlerts: 'No alerts.',
   alertsOf: (name: string) => `Alerts of ${name}`,
   alerts: {
     'connection-lost': (_node: string, time: string) => `No node has answered since ${time}.`,
     'cluster-down': () => 'The cluster is down and refuses commands for keys.',
-    'primary-failed': (node: string, count: string) => `Primary ${node} has failed, and no replica has taken over. Its ${count} slots are not served.`,
-    'slots-uncovered': (_node: string, count: string) => `${count === '1' ? 'A slot has' : `${count} slots have`} no owner.`,
+    'primary-failed': (node: string, count: string) =>
+      `Primary ${node} has failed, and no replica has taken over. Its ${count} slots are not served.`,
+    'slots-uncovered': (_node: string, count: string) =>
+      `${count === '1' ? 'A slot has' : `${count} slots have`} no owner.`,
     fail: (node: string) => `${node} has failed.`,
     pfail: (node: string) => `${node} is suspected of having failed.`,
     unreachable: (node: string) => `${node} can’t be reached from here.`,
     noaddr: (node: string) => `The cluster has lost the address of ${node}.`,
     'link-down': (node: string) => `Replica ${node} has lost the link to its primary.`,
     'no-replica': (node: string) => `Primary ${node} has no working replica, so nobody can take over.`,
-    'slots-open': (node: string, count: string) => `${count === '1' ? 'A slot is' : `${count} slots are`} open for migration at ${node}.`,
-    'views-differ': (_node: string, count: string) => `The nodes disagree about ${count === '1' ? 'one of them' : `${count} of them`}.`,
+    'slots-open': (node: string, count: string) =>
+      `${count === '1' ? 'A slot is' : `${count} slots are`} open for migration at ${node}.`,
+    'views-differ': (_node: string, count: string) =>
+      `The nodes disagree about ${count === '1' ? 'one of them' : `${count} of them`}.`,
     memory: (node: string, share: string) => `${node} uses ${share} of the memory it may use.`,
     clients: (node: string, share: string) => `${node} has ${share} of the clients it may have.`,
     evictions: (node: string, count: string) => `${node} evicts keys to make room, ${count} a second.`,
@@ -75,13 +88,34 @@ const tour = {
       title: 'A real cluster on your machine',
       says: 'Each primary serves a part of the 16,384 slots, and its replicas stand by. Click a node to see more. The next step adds a few keys named tour:… to this sandbox. It overwrites nothing, and touches no other connection.',
     },
-    terminal: { title: 'Ask the wrong node', says: 'The terminal asks for tour:greeting at a node that doesn’t have its slot. That node answers MOVED, and the terminal follows to the right one, as redis-cli -c does. Try any command.' },
-    trace: { title: 'See the way it took', says: 'The trace keeps each command with all nodes that it visited. Click one to learn why it was redirected, by MOVED or by ASK.' },
-    slots: { title: 'Who has which slot', says: 'Each cell is a slot, in the colour of its owner. Search for a key such as tour:greeting to find its place. Keys with the same hash tag share a cell.' },
-    keys: { title: 'The keys of all nodes', says: 'One list covers all primaries, in folders. The sample keys in “tour” have different types: open one to read or edit it.' },
-    figures: { title: 'Figures, node by node', says: 'Operations, memory, clients and lag, each with its node and its history. The other pages have the slow log, what differs between nodes, and more.' },
-    drills: { title: 'Break it on purpose', says: 'A drill starts a sandbox of its own, kills a node or cuts a link, and measures what clients notice until the failover is done.' },
-    home: { title: 'Everything at a glance', says: 'Home shows all connections with their alerts. The settings, the shortcuts and the glossary are at the bottom left. A word with a dotted line, such as epoch, explains itself when you click it.' },
+    terminal: {
+      title: 'Ask the wrong node',
+      says: 'The terminal asks for tour:greeting at a node that doesn’t have its slot. That node answers MOVED, and the terminal follows to the right one, as redis-cli -c does. Try any command.',
+    },
+    trace: {
+      title: 'See the way it took',
+      says: 'The trace keeps each command with all nodes that it visited. Click one to learn why it was redirected, by MOVED or by ASK.',
+    },
+    slots: {
+      title: 'Who has which slot',
+      says: 'Each cell is a slot, in the colour of its owner. Search for a key such as tour:greeting to find its place. Keys with the same hash tag share a cell.',
+    },
+    keys: {
+      title: 'The keys of all nodes',
+      says: 'One list covers all primaries, in folders. The sample keys in “tour” have different types: open one to read or edit it.',
+    },
+    figures: {
+      title: 'Figures, node by node',
+      says: 'Operations, memory, clients and lag, each with its node and its history. The other pages have the slow log, what differs between nodes, and more.',
+    },
+    drills: {
+      title: 'Break it on purpose',
+      says: 'A drill starts a sandbox of its own, kills a node or cuts a link, and measures what clients notice until the failover is done.',
+    },
+    home: {
+      title: 'Everything at a glance',
+      says: 'Home shows all connections with their alerts. The settings, the shortcuts and the glossary are at the bottom left. A word with a dotted line, such as epoch, explains itself when you click it.',
+    },
   },
 }
 
@@ -95,7 +129,14 @@ const glossary = {
 
 const shortcuts = {
   title: 'Keyboard shortcuts',
-  groups: { window: 'Everywhere', terminal: 'Terminal', graph: 'Graph', slots: 'Slot map', keys: 'List of keys', tour: 'Tour' },
+  groups: {
+    window: 'Everywhere',
+    terminal: 'Terminal',
+    graph: 'Graph',
+    slots: 'Slot map',
+    keys: 'List of keys',
+    tour: 'Tour',
+  },
   does: {
     terminal: 'Into the terminal and out',
     deselect: 'Clear the selection',

@@ -14,7 +14,15 @@ const home: Words['home'] = {
   stoppedSandbox: '沙箱 · 已停止',
   shellSandbox: '沙箱 · 在命令行中运行',
   health: { well: '健康', troubled: '需要关注', down: '不可用', lost: '无法连接', unknown: '未知' },
-  figures: { slots: '可用的槽', primaries: '主节点', replicas: '副本', keys: '键', memory: '内存', clients: '客户端', operations: '每秒操作数' },
+  figures: {
+    slots: '可用的槽',
+    primaries: '主节点',
+    replicas: '副本',
+    keys: '键',
+    memory: '内存',
+    clients: '客户端',
+    operations: '每秒操作数',
+  },
   partial: (answered, all) => `内存、客户端和操作数只含 ${all} 个节点中的 ${answered} 个。`,
   noAlerts: '没有告警。',
   alertsOf: (name) => `${name} 的告警`,
@@ -76,14 +84,38 @@ const tour: Words['tour'] = {
   nextCommand: '导览：下一步',
   leave: '退出导览',
   steps: {
-    topology: { title: '本机上的真实集群', says: '每个主节点负责 16,384 个槽中的一部分，它的副本随时待命。点击节点可查看详情。下一步会向这个沙箱添加几个名为 tour:… 的键，不会覆盖任何数据，也不会动其他连接。' },
-    terminal: { title: '故意问错节点', says: '终端向一个不负责相应槽的节点读取 tour:greeting。该节点回复 MOVED，终端便像 redis-cli -c 一样转向正确的节点。你也可以试试其他命令。' },
-    trace: { title: '查看命令走过的路', says: '追踪会记下每条命令及它经过的所有节点。点击一条，就能知道它为什么被 MOVED 或 ASK 重定向。' },
-    slots: { title: '哪个槽归谁', says: '每一格是一个槽，颜色代表所属节点。搜索一个键（如 tour:greeting）即可找到它的位置。哈希标签相同的键在同一格。' },
-    keys: { title: '所有节点上的键', says: '一个列表涵盖所有主节点，并按文件夹归类。“tour”中的示例键类型各异，打开即可查看或编辑。' },
-    figures: { title: '逐个节点看指标', says: '操作数、内存、客户端和复制落后量，都标明节点并带有历史。其他页面还有慢日志、节点间的差异等。' },
-    drills: { title: '故意制造故障', says: '演练会启动专用的沙箱，杀掉节点或切断链路，并测量故障转移完成之前客户端受到的影响。' },
-    home: { title: '一切尽收眼底', says: '主页显示所有连接及其告警。设置、快捷键和术语表在左下角。带虚线的词（如纪元）点击后会显示解释。' },
+    topology: {
+      title: '本机上的真实集群',
+      says: '每个主节点负责 16,384 个槽中的一部分，它的副本随时待命。点击节点可查看详情。下一步会向这个沙箱添加几个名为 tour:… 的键，不会覆盖任何数据，也不会动其他连接。',
+    },
+    terminal: {
+      title: '故意问错节点',
+      says: '终端向一个不负责相应槽的节点读取 tour:greeting。该节点回复 MOVED，终端便像 redis-cli -c 一样转向正确的节点。你也可以试试其他命令。',
+    },
+    trace: {
+      title: '查看命令走过的路',
+      says: '追踪会记下每条命令及它经过的所有节点。点击一条，就能知道它为什么被 MOVED 或 ASK 重定向。',
+    },
+    slots: {
+      title: '哪个槽归谁',
+      says: '每一格是一个槽，颜色代表所属节点。搜索一个键（如 tour:greeting）即可找到它的位置。哈希标签相同的键在同一格。',
+    },
+    keys: {
+      title: '所有节点上的键',
+      says: '一个列表涵盖所有主节点，并按文件夹归类。“tour”中的示例键类型各异，打开即可查看或编辑。',
+    },
+    figures: {
+      title: '逐个节点看指标',
+      says: '操作数、内存、客户端和复制落后量，都标明节点并带有历史。其他页面还有慢日志、节点间的差异等。',
+    },
+    drills: {
+      title: '故意制造故障',
+      says: '演练会启动专用的沙箱，杀掉节点或切断链路，并测量故障转移完成之前客户端受到的影响。',
+    },
+    home: {
+      title: '一切尽收眼底',
+      says: '主页显示所有连接及其告警。设置、快捷键和术语表在左下角。带虚线的词（如纪元）点击后会显示解释。',
+    },
   },
 }
 

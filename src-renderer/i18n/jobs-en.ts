@@ -7,7 +7,8 @@ const keys = (count: number) => (count === 1 ? '1 key' : `${formatCount(count)} 
 export const jobsEn = {
   keys,
   missing: {
-    nodes: 'Type or paste the addresses of the other servers, then press Tab. Six servers make three shards with a replica each.',
+    nodes:
+      'Type or paste the addresses of the other servers, then press Tab. Six servers make three shards with a replica each.',
     source: 'Type the address of the server that has the keys, and press Enter.',
     folder: 'Choose a folder to see the plan.',
   },
@@ -33,17 +34,21 @@ export const jobsEn = {
     same: 'the same',
     ways: { live: 'Copy, follow changes, then switch over', copy: 'Copy once', move: 'Move the keys' },
     database: 'Database',
-    following: (count: number, rate: number, behindMs: number) => `${keys(count)} copied. Following ${formatCount(rate)} changes a second, ${formatDuration(behindMs)} behind`,
+    following: (count: number, rate: number, behindMs: number) =>
+      `${keys(count)} copied. Following ${formatCount(rate)} changes a second, ${formatDuration(behindMs)} behind`,
     switchOver: 'Switch over',
     switchTitle: 'Switch over to the cluster?',
-    switchLead: 'The last changes are copied, and then the old servers refuse writes. Start your applications with a cluster client right afterwards.',
-    takeBackLead: 'The old servers have the keys and take writes again. After a live import, what clients have written to the cluster stays there.',
+    switchLead:
+      'The last changes are copied, and then the old servers refuse writes. Start your applications with a cluster client right afterwards.',
+    takeBackLead:
+      'The old servers have the keys and take writes again. After a live import, what clients have written to the cluster stays there.',
     loginAgain: 'If Slotscope was closed in between, it needs the password of the old servers again.',
   },
   backup: {
     folder: 'Folder',
     otherFolder: 'Or another folder',
-    folderHint: 'A name, or a full path. Backups with a plain name go into Slotscope’s data folder and are listed under Restore.',
+    folderHint:
+      'A name, or a full path. Backups with a plain name go into Slotscope’s data folder and are listed under Restore.',
     known: 'Backup',
     aside: (operation: string) => `Values saved by ${operation}`,
     replace: 'Overwrite keys that exist',

@@ -6,7 +6,11 @@ import type { jobsEn } from './jobs-en.ts'
 
 export const jobsZh: Wording<typeof jobsEn> = {
   keys: (count) => `${formatCount(count)} 个键`,
-  missing: { nodes: '请输入或粘贴其他服务器的地址，然后按 Tab。六台服务器可以组成三个分片，各带一个副本。', source: '请输入源服务器的地址，然后按回车。', folder: '选择文件夹后即可看到计划。' },
+  missing: {
+    nodes: '请输入或粘贴其他服务器的地址，然后按 Tab。六台服务器可以组成三个分片，各带一个副本。',
+    source: '请输入源服务器的地址，然后按回车。',
+    folder: '选择文件夹后即可看到计划。',
+  },
   create: {
     others: (first) => `${first} 之外的服务器`,
     othersHint: '每行一个 host:port。它们必须以集群模式运行、没有数据，并使用相同的密码。',
@@ -29,7 +33,8 @@ export const jobsZh: Wording<typeof jobsEn> = {
     same: '同上',
     ways: { live: '复制并持续同步，然后切换', copy: '只复制一次', move: '移动键' },
     database: '数据库',
-    following: (count, rate, behindMs) => `已复制 ${formatCount(count)} 个键。每秒同步 ${formatCount(rate)} 项变更，落后 ${formatDuration(behindMs)}`,
+    following: (count, rate, behindMs) =>
+      `已复制 ${formatCount(count)} 个键。每秒同步 ${formatCount(rate)} 项变更，落后 ${formatDuration(behindMs)}`,
     switchOver: '切换',
     switchTitle: '切换到集群？',
     switchLead: '复制完最后的变更后，原服务器将拒绝写入。请随即使用集群客户端启动你的应用。',

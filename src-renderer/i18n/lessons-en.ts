@@ -11,16 +11,26 @@ export const lessonsEn = {
     stepCommand: (task: string) => `Next step: ${task}`,
     next: (title: string) => `Next: ${title}`,
     back: (title: string) => `Back to “${title}”`,
-    emptyNodes: (count: number, ports: string) => `The ${count} nodes on ports ${ports} are not a cluster yet. The picture shows the first one and those it has met.`,
+    emptyNodes: (count: number, ports: string) =>
+      `The ${count} nodes on ports ${ports} are not a cluster yet. The picture shows the first one and those it has met.`,
     done: 'Done',
     startSandbox: 'Start a new sandbox for it',
     barred: 'This step needs a writable connection.',
     leaveHint: 'If you end now, the cluster stays as it is.',
-    actions: { plan: 'Open the plan', grow: 'Open the plan', kill: 'Kill the node', restart: 'Start the node', check: 'Run the check' },
+    actions: {
+      plan: 'Open the plan',
+      grow: 'Open the plan',
+      kill: 'Kill the node',
+      restart: 'Start the node',
+      check: 'Run the check',
+    },
     obstacles: {
-      notSandbox: 'This lesson needs a cluster that it may change, so it takes place in a writable sandbox. What you are connected to stays as it is.',
-      notEmpty: 'This lesson begins with six empty nodes, in a sandbox of their own. What you are connected to stays as it is.',
-      notWhole: 'This lesson needs a healthy cluster with at least two primaries and no open slots. Mend this one first, or take a new one.',
+      notSandbox:
+        'This lesson needs a cluster that it may change, so it takes place in a writable sandbox. What you are connected to stays as it is.',
+      notEmpty:
+        'This lesson begins with six empty nodes, in a sandbox of their own. What you are connected to stays as it is.',
+      notWhole:
+        'This lesson needs a healthy cluster with at least two primaries and no open slots. Mend this one first, or take a new one.',
       noReplica: 'This lesson needs at least three primaries, with a replica each.',
       changing: 'This cluster is being changed. Wait until that is over, or take a new one.',
     },
@@ -64,11 +74,13 @@ export const lessonsEn = {
     steps: {
       findSlot: {
         task: () => 'Ask which slot a key belongs to.',
-        why: ({ slot }: StepNames) => `It is in slot ${slot}. That follows from the key’s name alone, so every node and every client gets the same number.`,
+        why: ({ slot }: StepNames) =>
+          `It is in slot ${slot}. That follows from the key’s name alone, so every node and every client gets the same number.`,
       },
       askWrong: {
         task: ({ other }: StepNames) => `Send the key to ${other}, which does not own that slot.`,
-        why: ({ node, other }: StepNames) => `${other} answered MOVED and named the owner, ${node}. Nodes never pass a command on, so the terminal sent it again. Trace shows both hops.`,
+        why: ({ node, other }: StepNames) =>
+          `${other} answered MOVED and named the owner, ${node}. Nodes never pass a command on, so the terminal sent it again. Trace shows both hops.`,
       },
       askOwner: {
         task: ({ node }: StepNames) => `Read the key at its owner, ${node}.`,
@@ -80,23 +92,28 @@ export const lessonsEn = {
       },
       crossSlots: {
         task: () => 'Read two keys in one command.',
-        why: () => 'The node refused with CROSSSLOT. The keys are in different slots, and those can be on different nodes at any time.',
+        why: () =>
+          'The node refused with CROSSSLOT. The keys are in different slots, and those can be on different nodes at any time.',
       },
       findTagSlot: {
         task: () => 'Put braces around the part that both names share.',
-        why: ({ slot }: StepNames) => `Only the text in the braces was hashed. That is a hash tag: every key with {lesson} is in slot ${slot}.`,
+        why: ({ slot }: StepNames) =>
+          `Only the text in the braces was hashed. That is a hash tag: every key with {lesson} is in slot ${slot}.`,
       },
       sameSlot: {
         task: () => 'Read two keys that have this tag.',
-        why: () => 'One node answered for both, because they share a slot. (nil) only means that nobody has written that key.',
+        why: () =>
+          'One node answered for both, because they share a slot. (nil) only means that nobody has written that key.',
       },
       writeKey: {
         task: () => 'Write a key to follow.',
-        why: ({ node, slot }: StepNames) => `The key is in slot ${slot} on ${node}. If it was there already, NX left it alone and the answer was (nil).`,
+        why: ({ node, slot }: StepNames) =>
+          `The key is in slot ${slot} on ${node}. If it was there already, NX left it alone and the answer was (nil).`,
       },
       markImporting: {
         task: ({ other, slot }: StepNames) => `Tell ${other} to expect slot ${slot}.`,
-        why: ({ other }: StepNames) => `${other} is importing the slot. The target comes first, so that it is ready when clients are sent to it.`,
+        why: ({ other }: StepNames) =>
+          `${other} is importing the slot. The target comes first, so that it is ready when clients are sent to it.`,
       },
       markMigrating: {
         task: ({ node }: StepNames) => `Tell ${node} to give it away.`,
@@ -108,15 +125,18 @@ export const lessonsEn = {
       },
       moveKey: {
         task: ({ other }: StepNames) => `Move the key to ${other}.`,
-        why: ({ node, other }: StepNames) => `MIGRATE copied the key, and removed it from ${node} only after ${other} had confirmed.`,
+        why: ({ node, other }: StepNames) =>
+          `MIGRATE copied the key, and removed it from ${node} only after ${other} had confirmed.`,
       },
       followAsk: {
         task: ({ node }: StepNames) => `Read it at ${node} again.`,
-        why: ({ node, other }: StepNames) => `${node} answered ASK, so the terminal sent ASKING and the command to ${other}. That holds for one command only, since other keys of the slot may not have moved yet.`,
+        why: ({ node, other }: StepNames) =>
+          `${node} answered ASK, so the terminal sent ASKING and the command to ${other}. That holds for one command only, since other keys of the slot may not have moved yet.`,
       },
       finishMove: {
         task: () => 'Let a repair plan finish the move.',
-        why: ({ other }: StepNames) => `Any keys that were left have moved, and ${other} owns the slot. Its claim has the higher epoch, so all nodes accept it.`,
+        why: ({ other }: StepNames) =>
+          `Any keys that were left have moved, and ${other} owns the slot. Its claim has the higher epoch, so all nodes accept it.`,
       },
       followMoved: {
         task: ({ node }: StepNames) => `Read the key at ${node} once more.`,
@@ -124,19 +144,23 @@ export const lessonsEn = {
       },
       awaitCopy: {
         task: () => 'Make sure that a replica has it.',
-        why: () => 'A replica has confirmed. A primary normally answers without waiting for that, so a crash can lose its last writes.',
+        why: () =>
+          'A replica has confirmed. A primary normally answers without waiting for that, so a crash can lose its last writes.',
       },
       killOwner: {
         task: ({ node }: StepNames) => `Crash the primary, ${node}.`,
-        why: ({ node }: StepNames) => `${node} no longer answers. The others wait for the node timeout first, because it might only be slow.`,
+        why: ({ node }: StepNames) =>
+          `${node} no longer answers. The others wait for the node timeout first, because it might only be slow.`,
       },
       awaitFail: {
         task: () => 'Wait until the others give up on it.',
-        why: () => 'First each node suspected it on its own: PFAIL. When a quorum of primaries said so, that became FAIL for everyone.',
+        why: () =>
+          'First each node suspected it on its own: PFAIL. When a quorum of primaries said so, that became FAIL for everyone.',
       },
       awaitElection: {
         task: () => 'Wait for the election.',
-        why: ({ node }: StepNames) => `A replica asked for votes in a new epoch, and most primaries gave theirs. It now serves the slots that ${node} had.`,
+        why: ({ node }: StepNames) =>
+          `A replica asked for votes in a new epoch, and most primaries gave theirs. It now serves the slots that ${node} had.`,
       },
       readAtHeir: {
         task: ({ other }: StepNames) => `Ask ${other} for the key.`,
@@ -144,35 +168,43 @@ export const lessonsEn = {
       },
       restartOwner: {
         task: ({ node }: StepNames) => `Start ${node} again.`,
-        why: ({ node }: StepNames) => `${node} found its slots claimed with a higher epoch, so it became a replica of the new primary.`,
+        why: ({ node }: StepNames) =>
+          `${node} found its slots claimed with a higher epoch, so it became a replica of the new primary.`,
       },
       handBack: {
         task: ({ node }: StepNames) => `Make ${node} the primary again.`,
-        why: ({ node }: StepNames) => `This time the primary held writes back until ${node} had caught up. A planned failover loses nothing and needs no timeout.`,
+        why: ({ node }: StepNames) =>
+          `This time the primary held writes back until ${node} had caught up. A planned failover loses nothing and needs no timeout.`,
       },
       addShard: {
         task: () => 'Start another shard and let it join.',
-        why: () => 'The cluster has met a new node. Joining alone gives it no work, because a cluster never moves slots by itself.',
+        why: () =>
+          'The cluster has met a new node. Joining alone gives it no work, because a cluster never moves slots by itself.',
       },
       awaitShare: {
         task: () => 'Watch it get its share of the slots.',
-        why: () => 'The other primaries gave up some of their slots, with the keys in them. They served clients all the while.',
+        why: () =>
+          'The other primaries gave up some of their slots, with the keys in them. They served clients all the while.',
       },
       readAfterGrowth: {
         task: () => 'Read your key.',
-        why: ({ slot }: StepNames) => `It is still in slot ${slot}. Growing can change who owns a slot, but never which slot a key is in.`,
+        why: ({ slot }: StepNames) =>
+          `It is still in slot ${slot}. Growing can change who owns a slot, but never which slot a key is in.`,
       },
       abandonMove: {
         task: () => 'Begin to move a slot, and leave it at that.',
-        why: ({ other, slot }: StepNames) => `${other} now waits for slot ${slot}, and would wait for ever. A tool that crashes in the middle of a move leaves this behind.`,
+        why: ({ other, slot }: StepNames) =>
+          `${other} now waits for slot ${slot}, and would wait for ever. A tool that crashes in the middle of a move leaves this behind.`,
       },
       dropSlot: {
         task: ({ node, slot }: StepNames) => `Make ${node} drop slot ${slot}, which has no keys.`,
-        why: ({ node }: StepNames) => `As ${node} sees it, nobody owns that slot now. The other nodes may still believe that ${node} does.`,
+        why: ({ node }: StepNames) =>
+          `As ${node} sees it, nobody owns that slot now. The other nodes may still believe that ${node} does.`,
       },
       readDown: {
         task: () => 'Read a key of another slot there.',
-        why: () => 'CLUSTERDOWN. By default, a node refuses all keys while any slot has no owner (cluster-require-full-coverage).',
+        why: () =>
+          'CLUSTERDOWN. By default, a node refuses all keys while any slot has no owner (cluster-require-full-coverage).',
       },
       findDamage: {
         task: () => 'Find out what is wrong.',
@@ -180,7 +212,8 @@ export const lessonsEn = {
       },
       mend: {
         task: () => 'Read the repair plan, then start it.',
-        why: () => 'Every slot has one owner again, and none is open. The plan looked at where the keys are before it decided.',
+        why: () =>
+          'Every slot has one owner again, and none is open. The plan looked at where the keys are before it decided.',
       },
       readMended: {
         task: ({ node }: StepNames) => `Read the key at ${node}.`,
@@ -188,16 +221,19 @@ export const lessonsEn = {
       },
       readEmpty: {
         task: () => 'Ask an empty node for a key.',
-        why: () => 'CLUSTERDOWN. A new node knows only itself and owns no slot. That is also why the others are not in the picture at first.',
+        why: () =>
+          'CLUSTERDOWN. A new node knows only itself and owns no slot. That is also why the others are not in the picture at first.',
       },
       meetFirst: {
         task: ({ node, other }: StepNames) => `Introduce ${other} to ${node}.`,
-        why: () => 'They shook hands on the cluster bus. Meeting one member is enough, because nodes tell each other whom they know.',
+        why: () =>
+          'They shook hands on the cluster bus. Meeting one member is enough, because nodes tell each other whom they know.',
       },
       meetMore: { task: ({ other }: StepNames) => `Introduce ${other}.` },
       assignFirst: {
         task: ({ node, slot }: StepNames) => `Give ${node} slots ${slot}.`,
-        why: ({ node }: StepNames) => `${node} announces these slots with every heartbeat. The cluster stays down until all 16,384 have an owner.`,
+        why: ({ node }: StepNames) =>
+          `${node} announces these slots with every heartbeat. The cluster stays down until all 16,384 have an owner.`,
       },
       assignMore: { task: ({ node, slot }: StepNames) => `Give ${node} slots ${slot}.` },
       awaitOk: {
@@ -206,7 +242,8 @@ export const lessonsEn = {
       },
       replicateFirst: {
         task: ({ node, other }: StepNames) => `Make ${node} a replica of ${other}.`,
-        why: ({ node, other }: StepNames) => `${node} copies the data of ${other}, and can take over if it fails. The command names the primary by its id, because addresses can change.`,
+        why: ({ node, other }: StepNames) =>
+          `${node} copies the data of ${other}, and can take over if it fails. The command names the primary by its id, because addresses can change.`,
       },
       replicateMore: { task: ({ node, other }: StepNames) => `Make ${node} a replica of ${other}.` },
       useBuilt: {

@@ -12,7 +12,8 @@ export const lessonsZh: Wording<typeof lessonsEn> = {
     stepCommand: (task) => `下一步：${task}`,
     next: (title) => `下一课：${title}`,
     back: (title) => `回到“${title}”`,
-    emptyNodes: (count, ports) => `端口 ${ports} 上的 ${count} 个节点还没有组成集群。图中只显示第一个节点和它已认识的节点。`,
+    emptyNodes: (count, ports) =>
+      `端口 ${ports} 上的 ${count} 个节点还没有组成集群。图中只显示第一个节点和它已认识的节点。`,
     done: '已完成',
     startSandbox: '为此启动新沙箱',
     barred: '这一步需要可写的连接。',
@@ -69,7 +70,8 @@ export const lessonsZh: Wording<typeof lessonsEn> = {
       },
       askWrong: {
         task: ({ other }) => `把这个键发给 ${other}，该槽并不归它。`,
-        why: ({ node, other }) => `${other} 回复了 MOVED，指出所属节点是 ${node}。节点从不转发命令，所以终端重新发送了一次。在“追踪”中可以看到这两跳。`,
+        why: ({ node, other }) =>
+          `${other} 回复了 MOVED，指出所属节点是 ${node}。节点从不转发命令，所以终端重新发送了一次。在“追踪”中可以看到这两跳。`,
       },
       askOwner: {
         task: ({ node }) => `直接在所属节点 ${node} 上读取。`,
@@ -113,7 +115,8 @@ export const lessonsZh: Wording<typeof lessonsEn> = {
       },
       followAsk: {
         task: ({ node }) => `再到 ${node} 上读取一次。`,
-        why: ({ node, other }) => `${node} 回复了 ASK，于是终端向 ${other} 先发 ASKING，再发命令。这只对一条命令有效，因为该槽的其他键可能还没迁走。`,
+        why: ({ node, other }) =>
+          `${node} 回复了 ASK，于是终端向 ${other} 先发 ASKING，再发命令。这只对一条命令有效，因为该槽的其他键可能还没迁走。`,
       },
       finishMove: {
         task: () => '用修复计划完成这次迁移。',
@@ -149,7 +152,8 @@ export const lessonsZh: Wording<typeof lessonsEn> = {
       },
       handBack: {
         task: ({ node }) => `让 ${node} 重新成为主节点。`,
-        why: ({ node }) => `这一次，主节点先暂停写入，等 ${node} 追上后才交接。计划内的故障转移不丢数据，也不用等待超时。`,
+        why: ({ node }) =>
+          `这一次，主节点先暂停写入，等 ${node} 追上后才交接。计划内的故障转移不丢数据，也不用等待超时。`,
       },
       addShard: {
         task: () => '启动一个新分片并让它加入。',
@@ -207,7 +211,8 @@ export const lessonsZh: Wording<typeof lessonsEn> = {
       },
       replicateFirst: {
         task: ({ node, other }) => `让 ${node} 成为 ${other} 的副本。`,
-        why: ({ node, other }) => `${node} 会复制 ${other} 的数据，并能在它故障时接替。命令用节点 ID 指定主节点，因为地址可能会变。`,
+        why: ({ node, other }) =>
+          `${node} 会复制 ${other} 的数据，并能在它故障时接替。命令用节点 ID 指定主节点，因为地址可能会变。`,
       },
       replicateMore: { task: ({ node, other }) => `让 ${node} 成为 ${other} 的副本。` },
       useBuilt: {

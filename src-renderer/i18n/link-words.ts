@@ -7,7 +7,8 @@ export function linkText({ replication, replicationLagBytes }: TopologyNode, mes
   const words = messages.replication
   const link = replication?.link
   if (link === undefined) return undefined
-  if (link.state === 'connected' && (replicationLagBytes ?? 0) > 0) return messages.topology.lag(formatBytes(replicationLagBytes ?? 0))
+  if (link.state === 'connected' && (replicationLagBytes ?? 0) > 0)
+    return messages.topology.lag(formatBytes(replicationLagBytes ?? 0))
   if (link.state === 'sync' && link.copied !== undefined) return words.copied(`${Math.floor(link.copied * 100)}%`)
   if (link.state === 'connect' && link.downSeconds !== undefined) return words.downFor(formatSeconds(link.downSeconds))
   return words.link[link.state]

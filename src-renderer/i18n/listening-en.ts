@@ -14,7 +14,8 @@ export const listeningEn = {
       count: (count: string) => counted(count, 'line', 'lines'),
       waiting: (count: string) => `${count} waiting`,
       dropped: (count: string) => `${count} dropped`,
-      droppedRow: (count: string) => `${counted(count, 'line', 'lines')} came faster than the list takes them, and ${count === '1' ? 'was' : 'were'} dropped.`,
+      droppedRow: (count: string) =>
+        `${counted(count, 'line', 'lines')} came faster than the list takes them, and ${count === '1' ? 'was' : 'were'} dropped.`,
       moved: 'Gap: the slot has left this node.',
       lost: (reason: string) => `Gap: ${reason}`,
       back: (time: string) => `Listening again after ${time}. What was sent meanwhile is lost.`,
@@ -48,10 +49,12 @@ export const listeningEn = {
       messageHint: 'Text, or bytes in quotes: "\\x00\\xff"',
       readOnly: 'This connection is read-only, and a message would reach applications.',
       askTitle: (connection: string) => `Publish in “${connection}”?`,
-      askLead: (channel: string) => `This is production. Every application that listens to ${channel} gets the message, and it can’t be taken back.`,
+      askLead: (channel: string) =>
+        `This is production. Every application that listens to ${channel} gets the message, and it can’t be taken back.`,
       received: (count: string) => `${counted(count, 'receiver', 'receivers')} on`,
       receivedHints: {
-        channel: 'A node only counts its own subscribers. Those on other nodes get the message too, so 0 doesn’t mean that nobody did.',
+        channel:
+          'A node only counts its own subscribers. Those on other nodes get the message too, so 0 doesn’t mean that nobody did.',
         shard: 'Only the slot’s primary counts. Subscribers on its replicas get the message too; other shards don’t.',
         plain: 'Subscribers on its replicas get the message too, but are not counted.',
       },
@@ -72,7 +75,8 @@ export const listeningEn = {
       start: 'Start MONITOR',
       stop: 'Stop',
       askTitle: (connection: string) => `Run MONITOR in “${connection}”?`,
-      askLead: (count: number, time: string) => `For up to ${time}, ${count === 1 ? 'one node' : `${count} nodes`} may serve only half as many commands, and applications may notice.`,
+      askLead: (count: number, time: string) =>
+        `For up to ${time}, ${count === 1 ? 'one node' : `${count} nodes`} may serve only half as many commands, and applications may notice.`,
       left: (time: string) => `Running. It ends in ${time}, or when you leave this page.`,
       ends: { 'timed-out': 'It has ended by itself.', stopped: 'It has ended.' },
       states: { connecting: 'Connecting…', silent: 'Does not answer.', lost: 'Lost:', refused: 'Refused:' },

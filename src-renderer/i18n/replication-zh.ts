@@ -34,7 +34,8 @@ export const replicationZh: Wording<typeof replicationEn> = {
     holds: (held) => `已存 ${held}`,
     noBacklog: '还没有积压缓冲区。有了第一个副本后，主节点才会保留它。',
     unknownBacklog: '主节点没有响应，积压缓冲区的状况未知。',
-    backlogHint: '复制流中最新的部分，保存在一个环里。每个数字是一个副本所在的位置。连接断开后，只要该位置还没有被新数据覆盖，副本就能从那里继续；否则必须复制全部数据。',
+    backlogHint:
+      '复制流中最新的部分，保存在一个环里。每个数字是一个副本所在的位置。连接断开后，只要该位置还没有被新数据覆盖，副本就能从那里继续；否则必须复制全部数据。',
     markLabel: (number, address, missed) => `${number}：${address}，落后 ${missed}`,
     beyond: '已被覆盖',
     watchedBy: (name) => `监视 ${name} 的哨兵`,
@@ -76,8 +77,10 @@ export const replicationZh: Wording<typeof replicationEn> = {
     noAnswer: '无响应',
     follow: (name) => `${name}：始终是当前的主节点`,
     openTerminal: '在这个哨兵上打开终端',
-    noQuorum: (answering, majority) => `只有 ${answering} 个哨兵响应。少于 ${majority} 个就无法选出领导者，主节点出现故障也不会被替换。`,
-    shortOfQuorum: (quorum, answering) => `法定人数是 ${quorum}，但只有 ${answering} 个哨兵响应。主节点出现故障不会被确认。`,
+    noQuorum: (answering, majority) =>
+      `只有 ${answering} 个哨兵响应。少于 ${majority} 个就无法选出领导者，主节点出现故障也不会被替换。`,
+    shortOfQuorum: (quorum, answering) =>
+      `法定人数是 ${quorum}，但只有 ${answering} 个哨兵响应。主节点出现故障不会被确认。`,
     story: {
       none: '主节点出现故障时会发生什么',
       running: (primary) => `正在替换 ${primary}`,

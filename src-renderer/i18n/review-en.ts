@@ -15,9 +15,11 @@ export const reviewEn = {
     example: 'Try an example',
     exampleName: 'Example',
     empty: 'No files yet',
-    emptyHint: 'Open the whole folder, so that mounted files, scripts and .env are read too. A nodes.conf can be opened as well.',
+    emptyHint:
+      'Open the whole folder, so that mounted files, scripts and .env are read too. A nodes.conf can be opened as well.',
     tooLarge: 'These are more than 1,000 files, or more than 4 MB. Open the folder that has only the deployment.',
-    shape: (primaries: number, replicas: number, sentinels: number | undefined) => `${counted(primaries, 'primary', 'primaries')}, ${counted(replicas, 'replica')}${sentinels === undefined ? '' : `, ${counted(sentinels, 'sentinel')}`}`,
+    shape: (primaries: number, replicas: number, sentinels: number | undefined) =>
+      `${counted(primaries, 'primary', 'primaries')}, ${counted(replicas, 'replica')}${sentinels === undefined ? '' : `, ${counted(sentinels, 'sentinel')}`}`,
     nodeCount: (count: number) => counted(count, 'node'),
     finding: (finding: ReviewFinding) => finding.text,
     caution: (english: string) => english,
@@ -25,7 +27,21 @@ export const reviewEn = {
     nothing: 'Nothing is wrong.',
     notJudged: 'Not judged',
     others: (names: string) => `No server was seen in these, and they were not reviewed: ${names}.`,
-    columns: { node: 'Node', role: 'Role', ports: 'Port, bus', announced: 'Announces', published: 'Publishes', slots: 'Slots' },
-    roles: { cluster: 'cluster node', primary: 'primary', replica: 'replica', sentinel: 'sentinel', standalone: 'standalone', unknown: 'unknown' },
+    columns: {
+      node: 'Node',
+      role: 'Role',
+      ports: 'Port, bus',
+      announced: 'Announces',
+      published: 'Publishes',
+      slots: 'Slots',
+    },
+    roles: {
+      cluster: 'cluster node',
+      primary: 'primary',
+      replica: 'replica',
+      sentinel: 'sentinel',
+      standalone: 'standalone',
+      unknown: 'unknown',
+    },
   },
 }

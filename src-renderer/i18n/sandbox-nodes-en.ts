@@ -3,7 +3,8 @@
 export const sandboxNodesEn = {
   growth: {
     addShard: 'Add a shard',
-    addShardHint: 'Starts a primary with as many replicas as the others have, and plans how it gets its share of the slots',
+    addShardHint:
+      'Starts a primary with as many replicas as the others have, and plans how it gets its share of the slots',
     starting: 'Starting nodes…',
     waiting: (count: number) => (count === 1 ? '1 node has not joined' : `${count} nodes have not joined`),
     idle: (count: number) => (count === 1 ? '1 node is no member' : `${count} nodes are no members`),

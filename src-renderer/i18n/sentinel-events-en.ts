@@ -21,7 +21,8 @@ export const sentinelEventsEn = {
     known: {
       '+sdown': ({ who }: ToldEvent) => `gets no answer from ${who} (SDOWN)`,
       '-sdown': ({ who }: ToldEvent) => `gets answers from ${who} again`,
-      '+odown': ({ who, quorum }: ToldEvent) => `counts enough sentinels that say ${who} is down (ODOWN${quorum === '' ? '' : `, ${quorum}`})`,
+      '+odown': ({ who, quorum }: ToldEvent) =>
+        `counts enough sentinels that say ${who} is down (ODOWN${quorum === '' ? '' : `, ${quorum}`})`,
       '-odown': ({ who }: ToldEvent) => `no longer counts enough sentinels that say ${who} is down`,
       '+new-epoch': ({ epoch }: ToldEvent) => `starts epoch ${epoch}`,
       '+try-failover': () => 'asks the others for their votes',
@@ -46,7 +47,8 @@ export const sentinelEventsEn = {
       '+config-update-from': ({ who }: ToldEvent) => `takes over the new configuration from ${who}`,
       '+convert-to-slave': ({ who }: ToldEvent) => `tells ${who} to become a replica`,
       '+fix-slave-config': ({ who }: ToldEvent) => `corrects whom ${who} copies`,
-      '-role-change': ({ who, isPrimary }: ToldEvent) => `hears from ${who} that it is a ${isPrimary ? 'primary' : 'replica'} now`,
+      '-role-change': ({ who, isPrimary }: ToldEvent) =>
+        `hears from ${who} that it is a ${isPrimary ? 'primary' : 'replica'} now`,
       '+slave': ({ who }: ToldEvent) => `has found the replica ${who}`,
       '+sentinel': ({ who }: ToldEvent) => `has found the sentinel ${who}`,
       '+reboot': ({ who }: ToldEvent) => `sees that ${who} has restarted`,

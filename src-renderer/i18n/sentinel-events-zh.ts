@@ -10,7 +10,8 @@ export const sentinelEventsZh: Wording<typeof sentinelEventsEn> = {
     known: {
       '+sdown': ({ who }) => `收不到 ${who} 的响应（主观下线 SDOWN）`,
       '-sdown': ({ who }) => `又收到了 ${who} 的响应`,
-      '+odown': ({ who, quorum }) => `确认有足够多的哨兵认为 ${who} 已下线（客观下线 ODOWN${quorum === '' ? '' : `，${quorum}`}）`,
+      '+odown': ({ who, quorum }) =>
+        `确认有足够多的哨兵认为 ${who} 已下线（客观下线 ODOWN${quorum === '' ? '' : `，${quorum}`}）`,
       '-odown': ({ who }) => `发现认为 ${who} 已下线的哨兵不再足够`,
       '+new-epoch': ({ epoch }) => `进入纪元 ${epoch}`,
       '+try-failover': () => '请其他哨兵投票',

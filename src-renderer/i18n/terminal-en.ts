@@ -7,7 +7,14 @@ export const terminalEn = {
     target: 'Send commands to',
     targets: { node: 'This node', masters: 'All primaries', replicas: 'All replicas', all: 'All nodes' },
     mode: 'Show replies as',
-    modes: { standard: 'redis-cli', table: 'Table', json: 'JSON', 'quoted-json': 'JSON (ASCII)', raw: 'Raw', csv: 'CSV' },
+    modes: {
+      standard: 'redis-cli',
+      table: 'Table',
+      json: 'JSON',
+      'quoted-json': 'JSON (ASCII)',
+      raw: 'Raw',
+      csv: 'CSV',
+    },
     /** The line that does the same at the prompt. */
     same: (what: string, line: string) => `${what} (${line})`,
     stop: 'Stop',
@@ -18,7 +25,8 @@ export const terminalEn = {
     operation: 'trib is running',
     tool: 'Running',
     question: 'Waiting for your answer',
-    progress: (slots: string, slotCount: string, keys: string, keyCount: string) => `${slots} of ${slotCount} slots, ${keys} of ${keyCount} keys`,
+    progress: (slots: string, slotCount: string, keys: string, keyCount: string) =>
+      `${slots} of ${slotCount} slots, ${keys} of ${keyCount} keys`,
     speed: (keysPerSecond: string) => `${keysPerSecond} keys/s`,
     left: (time: string) => `${time} left`,
     on: 'New terminal on…',
@@ -30,7 +38,8 @@ export const terminalEn = {
     label: (command: string) => `Answers to ${command}`,
     same: (nodes: number) => `${plural(nodes, 'node', 'nodes')}, the same answer`,
     differ: (nodes: number) => `${plural(nodes, 'node', 'nodes')}, answers differ`,
-    differing: (nodes: number, rows: number, of: number) => `${plural(nodes, 'node', 'nodes')}, ${rows} of ${plural(of, 'line', 'lines')} ${rows === 1 ? 'differs' : 'differ'}`,
+    differing: (nodes: number, rows: number, of: number) =>
+      `${plural(nodes, 'node', 'nodes')}, ${rows} of ${plural(of, 'line', 'lines')} ${rows === 1 ? 'differs' : 'differ'}`,
     only: 'Only differences',
     copy: 'Copy as text',
     close: 'Close answers',

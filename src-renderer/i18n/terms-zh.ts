@@ -170,10 +170,7 @@ export const termsZh: Wording<typeof termsEn> = {
     },
     'consumer-group': {
       name: '消费组（consumer group）',
-      meaning: [
-        '共同处理一个流的一组读取者：每个条目只交给其中一个。',
-        '组会记住已读到的位置，以及哪些条目尚未确认。',
-      ],
+      meaning: ['共同处理一个流的一组读取者：每个条目只交给其中一个。', '组会记住已读到的位置，以及哪些条目尚未确认。'],
     },
     'pending-entry': {
       name: '待确认条目（pending entry）',

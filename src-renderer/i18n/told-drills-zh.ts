@@ -3,11 +3,23 @@ import { type Rule, translated } from './told-rules.ts'
 /* 简体中文：故障、演练文件和演练被拒绝或失败的原因。 */
 
 const FAULTS: readonly Rule[] = [
-  [/^the links between real servers can only be disturbed/, '只有带中继（--relay）启动的沙箱，才能干扰真实服务器之间的链路'],
-  [/^a real server uses this machine's own disk and clock/, '真实服务器使用本机的磁盘和时钟，只有内置节点才能有这种故障'],
-  [/^a relay needs loopback addresses/, '中继需要 127.0.0.1 以外的回环地址，而此系统没有。内置节点的链路不用中继也能切断'],
+  [
+    /^the links between real servers can only be disturbed/,
+    '只有带中继（--relay）启动的沙箱，才能干扰真实服务器之间的链路',
+  ],
+  [
+    /^a real server uses this machine's own disk and clock/,
+    '真实服务器使用本机的磁盘和时钟，只有内置节点才能有这种故障',
+  ],
+  [
+    /^a relay needs loopback addresses/,
+    '中继需要 127.0.0.1 以外的回环地址，而此系统没有。内置节点的链路不用中继也能切断',
+  ],
   [/^(.+) is too old for a relay/, (program) => `${program} 版本太旧。中继需要 Redis 7 或 Valkey`],
-  [/^node (\d+) can't save its keys, because its disk is full/, (port) => `节点 ${port} 的磁盘已满，无法保存键。请先解除故障，或者强制终止它`],
+  [
+    /^node (\d+) can't save its keys, because its disk is full/,
+    (port) => `节点 ${port} 的磁盘已满，无法保存键。请先解除故障，或者强制终止它`,
+  ],
   [/^these are all nodes of the sandbox/, '这些是沙箱的全部节点，另一侧没有节点了'],
   [/^node (\w+) can't be on both sides of a link$/, (node) => `节点 ${node} 不能同时位于链路的两侧`],
   [/^\S+ needs a .*, a whole number from (\S+) to (\S+)$/, (least, most) => `需要 ${least} 到 ${most} 之间的整数`],

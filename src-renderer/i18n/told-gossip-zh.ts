@@ -18,12 +18,21 @@ export const GOSSIP: readonly Rule[] = [
   [/^In the scenario, (\S+) (.+)\.$/, (path, words) => `场景中的 ${path} ${translated(words, OF_FIELD) ?? words}。`],
   [/^This is no scenario: it has neither /, '这不是场景文件：其中既没有 "schedule"，也没有 "large"。'],
   [/^This is no scenario: it is not JSON \((.*)\)\.$/s, (why) => `这不是场景文件：它不是 JSON（${why}）。`],
-  [/^Of (\d+) primaries at most (\d+) can be lost: /, (primaries, most) => `${primaries} 个主节点中最多只能失去 ${most} 个：必须留下多数来投票。`],
-  [/^The simulation needs more than (\d+) MB\./, (size) => `模拟需要的内存超过了 ${size} MB。请减少节点数或加长节点超时。`],
+  [
+    /^Of (\d+) primaries at most (\d+) can be lost: /,
+    (primaries, most) => `${primaries} 个主节点中最多只能失去 ${most} 个：必须留下多数来投票。`,
+  ],
+  [
+    /^The simulation needs more than (\d+) MB\./,
+    (size) => `模拟需要的内存超过了 ${size} MB。请减少节点数或加长节点超时。`,
+  ],
   [/^The simulation broke: (.*)$/s, (why) => `模拟出错：${why}`],
   [/^The simulation was stopped\.$/, '模拟已停止。'],
   [/^no simulation is being played$/, '没有正在播放的模拟'],
   [/^no sandbox is being watched$/, '没有正在观察的沙箱'],
-  [/^not all primaries were replaced within (\d+) node timeouts$/, (count) => `在 ${count} 倍节点超时内，仍有主节点未被取代`],
+  [
+    /^not all primaries were replaced within (\d+) node timeouts$/,
+    (count) => `在 ${count} 倍节点超时内，仍有主节点未被取代`,
+  ],
   [/^the nodes did not (?:meet|become ready) within (\d+) ms$/, (ms) => `节点在 ${ms} 毫秒内未能组成集群`],
 ]

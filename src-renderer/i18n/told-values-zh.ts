@@ -7,11 +7,23 @@ export const VALUES: readonly Rule[] = [
   [/^The slot of this key is moving\. /, '这个键所在的槽正在迁移。请在迁移完成后重试。'],
   [/^The key is written so often /, '这个键写入太频繁，编辑无法完成。有权运行脚本（EVAL）的用户可以编辑它。'],
   [/^The entries of a stream can’t be changed\.$/, '流的条目不能修改。'],
-  [/^The new name is in another slot, and only keys of up to (\d+) MB /, (size) => `新键名属于另一个槽，只有不超过 ${size} MB 的键才能移过去。如果新键名的哈希标签相同，则不限大小。`],
+  [
+    /^The new name is in another slot, and only keys of up to (\d+) MB /,
+    (size) => `新键名属于另一个槽，只有不超过 ${size} MB 的键才能移过去。如果新键名的哈希标签相同，则不限大小。`,
+  ],
   [/^The copy under the new name was gone at once/, '新键名下的副本随即消失了，例如节点正在淘汰键。原键名保持不变。'],
-  [/^RESTORE is refused, and other commands can’t copy /, 'RESTORE 被拒绝，而其他命令无法完整复制这个流的待确认条目或 IDMP 状态。原键名保持不变。'],
-  [/^RESTORE is refused, and the key can’t be copied element by element: (.*)$/s, (why) => `RESTORE 被拒绝，也无法逐个元素复制这个键：${why}`],
-  [/^The list has several items with this value\. /, '列表中有多个元素是这个值。只有有权运行 EVAL，或 WATCH 和 MULTI 的用户才能编辑这一个。'],
+  [
+    /^RESTORE is refused, and other commands can’t copy /,
+    'RESTORE 被拒绝，而其他命令无法完整复制这个流的待确认条目或 IDMP 状态。原键名保持不变。',
+  ],
+  [
+    /^RESTORE is refused, and the key can’t be copied element by element: (.*)$/s,
+    (why) => `RESTORE 被拒绝，也无法逐个元素复制这个键：${why}`,
+  ],
+  [
+    /^The list has several items with this value\. /,
+    '列表中有多个元素是这个值。只有有权运行 EVAL，或 WATCH 和 MULTI 的用户才能编辑这一个。',
+  ],
   [/^An item of this size can only be removed /, '这么大的元素只能在脚本或事务中用 LSET 移除。'],
   [/^Only a value that was read whole can be changed\.$/, '只有完整读取的值才能修改。'],
   [/^Only members of up to (\d+) MB can be saved\.$/, (size) => `只能保存不超过 ${size} MB 的成员。`],

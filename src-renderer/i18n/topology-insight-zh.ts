@@ -27,7 +27,8 @@ export const topologyInsightZh: Wording<typeof topologyInsightEn> = {
     lead: '每一列是一个节点的视角，来自它自己的 CLUSTER NODES；每一行是被描述的节点。',
     allAgree: (count) => (count === 1 ? '只有一个节点响应，无法比较。' : `全部 ${count} 个节点的看法一致。`),
     differ: (count) => `各节点对 ${count} 个节点的看法不一致。`,
-    differHint: '集群发生变化后，在 gossip 传播完成之前，各节点的看法会短暂不一致。如果一直不一致，可能是发生了网络分区、某个节点错过了配置更新，或者一个槽有两个所属节点。',
+    differHint:
+      '集群发生变化后，在 gossip 传播完成之前，各节点的看法会短暂不一致。如果一直不一致，可能是发生了网络分区、某个节点错过了配置更新，或者一个槽有两个所属节点。',
     onlyDisputed: '只看差异',
     about: '节点',
     saidBy: '视角来自',
@@ -38,7 +39,16 @@ export const topologyInsightZh: Wording<typeof topologyInsightEn> = {
     unknownNode: '不认识该节点',
     noAnswer: '无响应',
     age: (time) => `${durationZh(time)}前读取`,
-    aspects: { known: '成员', health: '健康状态', role: '角色', primary: '主节点', slots: '槽', epoch: '配置纪元', link: '总线连接', address: '地址' },
+    aspects: {
+      known: '成员',
+      health: '健康状态',
+      role: '角色',
+      primary: '主节点',
+      slots: '槽',
+      epoch: '配置纪元',
+      link: '总线连接',
+      address: '地址',
+    },
     says: {
       known: '认识该节点',
       unknown: '不认识该节点',
@@ -69,7 +79,15 @@ export const topologyInsightZh: Wording<typeof topologyInsightEn> = {
     opened: '连接已打开',
     nothing: '还没有变化。故障转移、槽迁移、节点加入或离开都会显示在这里。',
     changes: (count) => `${count} 次变化`,
-    marks: { trouble: '异常', promotion: '新主节点', recovery: '恢复', slots: '槽', members: '节点加入', gone: '节点离开', other: '其他' },
+    marks: {
+      trouble: '异常',
+      promotion: '新主节点',
+      recovery: '恢复',
+      slots: '槽',
+      members: '节点加入',
+      gone: '节点离开',
+      other: '其他',
+    },
     more: (count) => `以及另外 ${count} 处`,
     showGraph: '在拓扑图上显示',
     historyLead: '自连接打开以来集群的变化。选择一个时刻，即可查看当时的集群。',
@@ -83,8 +101,10 @@ export const topologyInsightZh: Wording<typeof topologyInsightEn> = {
       unlinked: (node, primary) => `${node} 与 ${primary} 的复制连接断开`,
       linked: (node, primary) => `${node} 重新跟随 ${primary}`,
       resynced: {
-        full: (replica, primary, why) => `${replica === '' ? '一个副本' : replica} 复制了 ${primary} 的全部数据（全量同步${why === '' ? '' : `：${why}`}）`,
-        partial: (replica, primary, why) => `${replica === '' ? '一个副本' : replica} 只从 ${primary} 补上了缺少的部分（部分同步${why === '' ? '' : `：${why}`}）`,
+        full: (replica, primary, why) =>
+          `${replica === '' ? '一个副本' : replica} 复制了 ${primary} 的全部数据（全量同步${why === '' ? '' : `：${why}`}）`,
+        partial: (replica, primary, why) =>
+          `${replica === '' ? '一个副本' : replica} 只从 ${primary} 补上了缺少的部分（部分同步${why === '' ? '' : `：${why}`}）`,
       },
       health: (node, health, reason) => `${node}：${health}${reason === '' ? '' : `（${reason}）`}`,
       epoch: (node, before, after) => `${node} 的配置纪元从 ${before} 升到 ${after}`,

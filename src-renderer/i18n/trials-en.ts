@@ -5,7 +5,8 @@ export const trialsEn = {
     heading: 'Try it',
     offer: 'Try what replicas and sentinels do',
     lead: 'Each takes a minute. You type real commands, and the page notices what happens.',
-    notHere: 'These break things on purpose. To try them, connect to a test deployment, writable and not marked as production.',
+    notHere:
+      'These break things on purpose. To try them, connect to a test deployment, writable and not marked as production.',
     noScene: 'This needs a replica that follows its primary.',
     progress: (done: number, all: number) => `${done} of ${all}`,
     type: 'Type it for me',
@@ -18,14 +19,38 @@ export const trialsEn = {
     leaveHint: 'Settings that you changed stay as they are. The steps that are left would restore them.',
     toSentinels: 'Watch the sentinels',
     names: {
-      readOnly: { title: 'Write to a replica', end: 'A replica refuses writes, because they would never reach the others. Write to the primary, read from any.' },
-      lag: { title: 'Read a replica that lags', end: 'Replication does not wait: the primary answers before its replicas have the data. Whoever reads from a replica may get an old value.' },
-      overflow: { title: 'Overflow the backlog', end: 'The backlog had lost what the replica needed, so it copied everything. With a backlog that outlasts your usual interruptions, that stays rare.' },
-      stale: { title: 'Refuse old data', end: 'With replica-serve-stale-data no, a replica without its primary answers no reads at all. By default it serves what it has.' },
-      password: { title: 'Forget the password', end: 'A replica logs in to its primary like any client. It needs masterauth as soon as the primary has requirepass.' },
-      expired: { title: 'Let a key expire', end: 'A replica hides expired keys, but deletes none itself. It waits until the primary tells it to, so both always have the same data.' },
-      failover: { title: 'Lose the primary', end: 'The sentinels agreed, elected a leader and replaced the primary. When the old one came back, they made it a replica.' },
-      quorum: { title: 'Lose the quorum', end: 'A single sentinel may suspect the primary, but cannot replace it. Otherwise, two sides of a broken network would each choose a primary of their own.' },
+      readOnly: {
+        title: 'Write to a replica',
+        end: 'A replica refuses writes, because they would never reach the others. Write to the primary, read from any.',
+      },
+      lag: {
+        title: 'Read a replica that lags',
+        end: 'Replication does not wait: the primary answers before its replicas have the data. Whoever reads from a replica may get an old value.',
+      },
+      overflow: {
+        title: 'Overflow the backlog',
+        end: 'The backlog had lost what the replica needed, so it copied everything. With a backlog that outlasts your usual interruptions, that stays rare.',
+      },
+      stale: {
+        title: 'Refuse old data',
+        end: 'With replica-serve-stale-data no, a replica without its primary answers no reads at all. By default it serves what it has.',
+      },
+      password: {
+        title: 'Forget the password',
+        end: 'A replica logs in to its primary like any client. It needs masterauth as soon as the primary has requirepass.',
+      },
+      expired: {
+        title: 'Let a key expire',
+        end: 'A replica hides expired keys, but deletes none itself. It waits until the primary tells it to, so both always have the same data.',
+      },
+      failover: {
+        title: 'Lose the primary',
+        end: 'The sentinels agreed, elected a leader and replaced the primary. When the old one came back, they made it a replica.',
+      },
+      quorum: {
+        title: 'Lose the quorum',
+        end: 'A single sentinel may suspect the primary, but cannot replace it. Otherwise, two sides of a broken network would each choose a primary of their own.',
+      },
     },
     steps: {
       shrinkBacklog: 'Make the backlog small, so that it overflows soon.',

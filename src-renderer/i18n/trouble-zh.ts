@@ -13,7 +13,8 @@ const trouble: Required<TroubleWords> = {
   copying: () => '它正在从主节点复制全部数据（全量同步）',
   unreachable: (at, detail) => `${at} 没有响应（${detail}）。请检查主机和端口，以及服务器是否在运行。`,
   timeout: (at, detail) => `${at} 响应超时（${detail}）。请检查地址、防火墙，以及服务器是否被阻塞。`,
-  'not-a-cluster': (at) => `${at} 是未开启集群模式的 Redis 服务器。请以 cluster-enabled yes 启动它，或改用集群中的节点。`,
+  'not-a-cluster': (at) =>
+    `${at} 是未开启集群模式的 Redis 服务器。请以 cluster-enabled yes 启动它，或改用集群中的节点。`,
   'not-redis': (at, detail) => `${at} 使用的不是 Redis 协议（${detail}）。请检查端口；TLS 端口需要启用 TLS。`,
   'no-auth': (at) => `${at} 需要密码，请填写。`,
   'wrong-password': (at, detail) => `${at} 不接受该用户名或密码（${detail}）。`,
@@ -26,7 +27,8 @@ const trouble: Required<TroubleWords> = {
   'wrong-server': (at) => `从本机访问 ${at}，到达的不是副本或哨兵所指的服务器。请直接连接那台服务器，或映射其地址。`,
   'unproven-server': (at) => `无法确认从本机访问 ${at} 到达的就是副本或哨兵所指的服务器。请直接连接那台服务器。`,
   'wrong-node': (at, detail) => `${at} 上是另一个节点（${detail}）。请检查地址映射：不能把两个集群混在一起。`,
-  foreign: (at) => `${at} 位于另一台机器，因此没有访问：恶意服务器可以公布任意地址。请选择“跟随集群到其他机器”，或为它设置地址映射。`,
+  foreign: (at) =>
+    `${at} 位于另一台机器，因此没有访问：恶意服务器可以公布任意地址。请选择“跟随集群到其他机器”，或为它设置地址映射。`,
 }
 
 export const troubleZh: { readonly trouble: TroubleWords } = { trouble }

@@ -172,7 +172,18 @@ export const zhCN: Messages = {
     NO_AUTH: '请填写用户和密码。',
     PORT_IN_USE: '请换一个起始端口。每个节点还会占用“端口 + 10000”。',
   },
-  tabs: { label: '视图', topology: '拓扑', slots: '槽', lookup: '键槽实验室', proxy: '代理', deploy: '部署', drills: '演练', keys: '键', figures: '指标', home: '主页' },
+  tabs: {
+    label: '视图',
+    topology: '拓扑',
+    slots: '槽',
+    lookup: '键槽实验室',
+    proxy: '代理',
+    deploy: '部署',
+    drills: '演练',
+    keys: '键',
+    figures: '指标',
+    home: '主页',
+  },
   topology: {
     label: '集群拓扑',
     graph: '拓扑图',
@@ -212,9 +223,21 @@ export const zhCN: Messages = {
     becameReplica: '转为副本',
     moving: (count) => `${count} 个槽迁移中`,
     movingOneEnd: '仅在一个节点上标记',
-    nodeLabel: (address, role, shard, health) => `${address}，${role}${shard === '' ? '' : `（分片 ${shard}）`}，${health}`,
+    nodeLabel: (address, role, shard, health) =>
+      `${address}，${role}${shard === '' ? '' : `（分片 ${shard}）`}，${health}`,
     ringLabel: (shards) => `全部 16,384 个槽组成的环，分布在 ${shards} 个分片上`,
-    columns: { shard: '分片', node: '节点', role: '角色', health: '健康状态', slots: '槽', share: '占比', keys: '键', lag: '复制落后', epoch: '纪元', version: '版本' },
+    columns: {
+      shard: '分片',
+      node: '节点',
+      role: '角色',
+      health: '健康状态',
+      slots: '槽',
+      share: '占比',
+      keys: '键',
+      lag: '复制落后',
+      epoch: '纪元',
+      version: '版本',
+    },
     staleView: (address) => `${address} 的视角`,
   },
   inspector: {
@@ -264,7 +287,8 @@ export const zhCN: Messages = {
     add: '新建终端',
     close: (name) => `关闭终端 ${name}`,
     none: '集群专用的 redis-cli',
-    noneHint: '它像 redis-cli -c 一样跟随重定向，并显示每一次重定向。可以试试 :masters dbsize，一次询问所有主节点；或者试试 trib check。',
+    noneHint:
+      '它像 redis-cli -c 一样跟随重定向，并显示每一次重定向。可以试试 :masters dbsize，一次询问所有主节点；或者试试 trib check。',
     needsConnection: '请先启动沙箱或连接到集群。',
     open: '打开终端',
     closed: (reason) => `会话已结束${reason === '' ? '' : `：${reason}`}。`,
@@ -309,29 +333,40 @@ export const zhCN: Messages = {
     keySlots: '各键所在的槽',
   },
   why: {
-    direct: (place, slot) => (slot === undefined ? `${place} 回复了结果。此命令不涉及键，任何节点都可以执行。` : `槽 ${slot} 属于 ${place}，所以它直接回复了结果。`),
+    direct: (place, slot) =>
+      slot === undefined
+        ? `${place} 回复了结果。此命令不涉及键，任何节点都可以执行。`
+        : `槽 ${slot} 属于 ${place}，所以它直接回复了结果。`,
     plain: (place) => `${place} 回复了结果。它没有开启集群模式，因此没有槽，也没有重定向。`,
     broadcast: (place) => `命令同时发往多个节点，这是 ${place} 的回复。`,
     broadcastRedirect: '没有跟随它的重定向，因为命令已经发往其他节点。',
     moved: (slot, from, to) => `槽 ${slot} 不属于 ${from}，而属于 ${to}。`,
-    movedUpdated: (slot, to) => `MOVED 表示永久变更，所以客户端的槽表已将槽 ${slot} 改为 ${to}，下一条命令会直接发给它。`,
-    movedStays: (to) => `MOVED 表示永久变更。终端现在保持连接 ${to}，无论下一个键是什么都先发给它，与 redis-cli -c 一样。`,
-    replicaMoved: (from, to) => `${from} 是 ${to} 的副本。它把所有写命令重定向到主节点；如果此连接没有发送过 READONLY，读命令也一样。`,
-    replicaRead: (place, slot) => `${place} 是槽 ${slot} 所属节点的副本。发送 READONLY 之后，它会自己回复读命令，但数据可能稍旧。`,
-    replicaRefused: (place, primary) => `${primary === '' ? `${place} 是副本` : `${place} 是 ${primary} 的副本`}，不接受写入。请把写命令发给它的主节点。`,
+    movedUpdated: (slot, to) =>
+      `MOVED 表示永久变更，所以客户端的槽表已将槽 ${slot} 改为 ${to}，下一条命令会直接发给它。`,
+    movedStays: (to) =>
+      `MOVED 表示永久变更。终端现在保持连接 ${to}，无论下一个键是什么都先发给它，与 redis-cli -c 一样。`,
+    replicaMoved: (from, to) =>
+      `${from} 是 ${to} 的副本。它把所有写命令重定向到主节点；如果此连接没有发送过 READONLY，读命令也一样。`,
+    replicaRead: (place, slot) =>
+      `${place} 是槽 ${slot} 所属节点的副本。发送 READONLY 之后，它会自己回复读命令，但数据可能稍旧。`,
+    replicaRefused: (place, primary) =>
+      `${primary === '' ? `${place} 是副本` : `${place} 是 ${primary} 的副本`}，不接受写入。请把写命令发给它的主节点。`,
     ended: (place) => `${place} 已按命令的要求关闭。`,
     movedKept: '槽表中本来就是这样记录的，只是会话当时连接着另一个节点。',
     movedFailed: '随后，该节点拒绝了命令。',
     ask: (slot, from, to) =>
       `槽 ${slot} 正从 ${from} 迁移到 ${to}，而 ${from} 没有这个键：它可能已迁走，也可能从未存在。${to} 还不拥有该槽，ASKING 让它可以执行这一条命令。槽表保持不变，因为在迁移结束之前，该槽仍属于 ${from}。`,
-    tryagain: (slot) => `${slot === undefined ? '该槽' : `槽 ${slot} `}正在迁移，两个节点都没有此命令的全部键：有的已迁走，或者不存在。`,
+    tryagain: (slot) =>
+      `${slot === undefined ? '该槽' : `槽 ${slot} `}正在迁移，两个节点都没有此命令的全部键：有的已迁走，或者不存在。`,
     tryagainDone: '片刻之后，命令执行成功。',
     tryagainGaveUp: '等键全部到达后即可执行，最迟到迁移结束时。',
     crossslot: '只有当一条命令的所有键都在同一个槽时，集群才会执行它，因为只有这样才有一个节点拥有全部的键。',
     crossslotAdvice: (example) => `请给这些键相同的哈希标签，这样只对花括号内的部分计算哈希：${example}`,
-    clusterdown: (slot, message) => `集群拒绝执行${slot === '' ? '命令' : `${slot} 的命令`}：${message} 当有槽没有可用的主节点，或多数主节点无法访问时，就会这样。`,
+    clusterdown: (slot, message) =>
+      `集群拒绝执行${slot === '' ? '命令' : `${slot} 的命令`}：${message} 当有槽没有可用的主节点，或多数主节点无法访问时，就会这样。`,
     unreachable: (place, message) => `无法访问 ${place}：${message}`,
-    loop: (hops) => `经过 ${hops} 跳后，各节点仍在互相重定向，因此客户端停止了。它们对该槽的所属节点意见不一，请检查集群。`,
+    loop: (hops) =>
+      `经过 ${hops} 跳后，各节点仍在互相重定向，因此客户端停止了。它们对该槽的所属节点意见不一，请检查集群。`,
     error: (place, code) => `${place} 以 ${code} 拒绝了命令本身，与重定向无关。`,
     unsent: '命令没有发送，因为没有可以接收它的节点。',
   },

@@ -1,5 +1,13 @@
 import type { CallArgument } from '../../src-main/contract/contract.ts'
-import type { Fault, FaultBar, NodeAddress, SandboxInfo, Shard, Topology, TopologyNode } from '../../src-main/contract/model.ts'
+import type {
+  Fault,
+  FaultBar,
+  NodeAddress,
+  SandboxInfo,
+  Shard,
+  Topology,
+  TopologyNode,
+} from '../../src-main/contract/model.ts'
 import type { NodeAction } from './node-actions.ts'
 import { shardsByNode } from './shard-groups.ts'
 
@@ -90,7 +98,8 @@ export interface Choice {
 
 export type WhyNot = 'no-other-primary' | 'no-replica' | 'has-slots' | FaultBar
 
-export type Action = { readonly name: ActionName; readonly act: Act } | { readonly name: ActionName; readonly whyNot: WhyNot }
+export type Action =
+  { readonly name: ActionName; readonly act: Act } | { readonly name: ActionName; readonly whyNot: WhyNot }
 
 /** A cluster as the actions look at it. */
 export interface Scene {

@@ -1,4 +1,12 @@
-import { BadUrl, isServerUrl, joinUrls, readServerUrl, type ServerUrl, URL_START, type UrlSettings } from '../../src-main/contract/server-url.ts'
+import {
+  BadUrl,
+  isServerUrl,
+  joinUrls,
+  readServerUrl,
+  type ServerUrl,
+  URL_START,
+  type UrlSettings,
+} from '../../src-main/contract/server-url.ts'
 
 interface Address {
   readonly host: string
@@ -43,7 +51,10 @@ export function parseAddressInput(text: string): AddressInput | undefined {
  * @returns undefined if one of them is no address, or is a URL that says more than an address: that would be lost
  */
 export function parseAddressList(text: string): Address[] | undefined {
-  const read = (text.match(ONE) ?? []).flatMap((part) => part.trim().split(/(?<=\d)[\s;；]+/)).filter((part) => part !== '').map(parseAddress)
+  const read = (text.match(ONE) ?? [])
+    .flatMap((part) => part.trim().split(/(?<=\d)[\s;；]+/))
+    .filter((part) => part !== '')
+    .map(parseAddress)
   return read.every((one) => one !== undefined) ? read : undefined
 }
 
@@ -68,7 +79,9 @@ function readOne(trimmed: string): ServerUrl {
   if (/[\s/@?#]/.test(text)) throw new BadUrl('form')
   const isBareIpv6 = !text.startsWith('[') && (text.match(/:/g)?.length ?? 0) > 1
   if (text.endsWith(':') && !isBareIpv6) throw new BadUrl('form')
-  return isBareIpv6 ? { addresses: [{ host: text, port: undefined }], areSentinels: false, settings: {}, unused: [] } : readServerUrl(`redis://${text}`, 'username')
+  return isBareIpv6
+    ? { addresses: [{ host: text, port: undefined }], areSentinels: false, settings: {}, unused: [] }
+    : readServerUrl(`redis://${text}`, 'username')
 }
 
 /** Converts the digits and punctuation of Chinese and Japanese keyboards to ASCII: `１２７。０。０。１：７０００`. */

@@ -24,5 +24,7 @@ export function shownRows({ rows }: Answers, onlyDifferences: boolean): readonly
 /** Tab-separated lines with the node addresses in the first one, for pasting into a spreadsheet. */
 export function answersAsText({ nodes, rows }: Answers): string {
   const head = ['', ...nodes.map(({ host, port }) => `${host}:${port}`)]
-  return [head, ...rows.map(({ label, cells }) => [label, ...cells.map((cell) => cell ?? '')])].map((line) => line.join('\t')).join('\n')
+  return [head, ...rows.map(({ label, cells }) => [label, ...cells.map((cell) => cell ?? '')])]
+    .map((line) => line.join('\t'))
+    .join('\n')
 }

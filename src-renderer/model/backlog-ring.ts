@@ -72,7 +72,13 @@ export function backlogRing(
   return {
     sizeBytes,
     heldBytes,
-    heldPath: ringSegmentPath(centre, radius.inner, radius.outer, FULL_TURN - (heldBytes / wholeBytes) * FULL_TURN, FULL_TURN),
+    heldPath: ringSegmentPath(
+      centre,
+      radius.inner,
+      radius.outer,
+      FULL_TURN - (heldBytes / wholeBytes) * FULL_TURN,
+      FULL_TURN,
+    ),
     marks,
   }
 }
@@ -81,7 +87,8 @@ export function backlogRing(
 function freeAngle(wanted: number, taken: readonly number[]): number {
   for (let step = 0; ; step++) {
     const angle = wanted + (step % 2 === 0 ? -1 : 1) * Math.ceil(step / 2) * MARK_ANGLE
-    if (step * MARK_ANGLE > FULL_TURN || taken.every((other) => angleBetween(other, angle) >= MARK_ANGLE - 0.01)) return angle
+    if (step * MARK_ANGLE > FULL_TURN || taken.every((other) => angleBetween(other, angle) >= MARK_ANGLE - 0.01))
+      return angle
   }
 }
 

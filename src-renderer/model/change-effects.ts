@@ -4,10 +4,24 @@ import type { ChangePreview } from '../../src-main/contract/trib.ts'
 export type WantedChange = CallArgument<'trib.plan'>['wanted']
 
 /** What clients of the cluster notice of a change. */
-export type ChangeEffect = 'asked' | 'whole' | 'paused' | 'forced' | 'unvoted' | 'copied' | 'leaves' | 'patient' | 'restarted' | 'nothing' | JobEffect
+export type ChangeEffect =
+  | 'asked'
+  | 'whole'
+  | 'paused'
+  | 'forced'
+  | 'unvoted'
+  | 'copied'
+  | 'leaves'
+  | 'patient'
+  | 'restarted'
+  | 'nothing'
+  | JobEffect
 type JobEffect = 'live' | 'copy' | 'move' | 'clusterClients' | 'scanned' | 'kept' | 'overwritten'
 
-export function effectsOf(wanted: WantedChange, { steps, ways, moves }: Pick<ChangePreview, 'steps' | 'ways' | 'moves'>): ChangeEffect[] {
+export function effectsOf(
+  wanted: WantedChange,
+  { steps, ways, moves }: Pick<ChangePreview, 'steps' | 'ways' | 'moves'>,
+): ChangeEffect[] {
   if (wanted.kind === 'create') return []
   if (wanted.kind === 'import') return [wanted.way, 'kept', 'clusterClients']
   if (wanted.kind === 'backup') return ['scanned']

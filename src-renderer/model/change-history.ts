@@ -1,5 +1,11 @@
 import type { CallAnswers } from '../../src-main/contract/contract.ts'
-import type { ChangeInfo, ChangeOrigin, EndedOperation, UnfinishedOperation, Verified } from '../../src-main/contract/trib.ts'
+import type {
+  ChangeInfo,
+  ChangeOrigin,
+  EndedOperation,
+  UnfinishedOperation,
+  Verified,
+} from '../../src-main/contract/trib.ts'
 import { isUnderWay } from './change-progress.ts'
 
 export type HistoryState = 'running' | 'elsewhere' | 'unfinished' | 'done' | 'rolled-back' | 'given-up' | 'failed'
@@ -30,7 +36,11 @@ export interface HistoryEntry {
 /** What is not over comes first, then the newest. */
 export function historyOf({ changes, unfinished, ended }: CallAnswers['trib.changes']): HistoryEntry[] {
   const open = unfinished.map((operation): HistoryEntry => ({
-    ...ofJournal(operation, changes), state: operation.isUnderWay ? 'elsewhere' : 'unfinished', endedAtMs: undefined, message: operation.failure, isRollingBack: operation.isRollingBack,
+    ...ofJournal(operation, changes),
+    state: operation.isUnderWay ? 'elsewhere' : 'unfinished',
+    endedAtMs: undefined,
+    message: operation.failure,
+    isRollingBack: operation.isRollingBack,
   }))
   const over = ended.map((operation): HistoryEntry => ({
     ...ofJournal(operation, changes),
@@ -42,8 +52,12 @@ export function historyOf({ changes, unfinished, ended }: CallAnswers['trib.chan
     verified: operation.verified,
   }))
   const journalled = new Set([...open, ...over].map(({ operationId }) => operationId))
-  const others = changes.filter(({ operationId }) => operationId === undefined || !journalled.has(operationId)).map(ofChange)
-  const rest = [...over, ...others.filter(({ state }) => state !== 'running')].sort((a, b) => b.startedAtMs - a.startedAtMs)
+  const others = changes
+    .filter(({ operationId }) => operationId === undefined || !journalled.has(operationId))
+    .map(ofChange)
+  const rest = [...over, ...others.filter(({ state }) => state !== 'running')].sort(
+    (a, b) => b.startedAtMs - a.startedAtMs,
+  )
   return [...others.filter(({ state }) => state === 'running'), ...open, ...rest]
 }
 
@@ -51,13 +65,58 @@ function undoneState({ keysStay }: ChangeOrigin): HistoryState {
   return keysStay === true ? 'given-up' : 'rolled-back'
 }
 
-function ofJournal({ operationId, kind, startedAt, steps, stepCount, command, startedBy }: EndedOperation | UnfinishedOperation, changes: readonly ChangeInfo[]) {
+function ofJournal(
+  { operationId, kind, startedAt, steps, stepCount, command, startedBy }: EndedOperation | UnfinishedOperation,
+  changes: readonly ChangeInfo[],
+) {
   const changeId = changes.find((change) => change.operationId === operationId)?.changeId
-  return { id: operationId, operationId, changeId, kind, startedAtMs: Date.parse(startedAt), stepCount, steps, command, startedBy }
+  return {
+    id: operationId,
+    operationId,
+    changeId,
+    kind,
+    startedAtMs: Date.parse(startedAt),
+    stepCount,
+    steps,
+    command,
+    startedBy,
+  }
 }
 
-function ofChange({ changeId, operationId, operationKind, status, startedAtMs, endedAtMs, message, kind, ...change }: ChangeInfo): HistoryEntry {
-  const state = isUnderWay({ status }) ? 'running' : status === 'done' ? (kind === 'rollback' ? undoneState(change) : 'done') : status === 'stopped' && operationId === undefined ? 'given-up' : 'failed'
+function ofChange({
+  changeId,
+  operationId,
+  operationKind,
+  status,
+  startedAtMs,
+  endedAtMs,
+  message,
+  kind,
+  ...change
+}: ChangeInfo): HistoryEntry {
+  const state = isUnderWay({ status })
+    ? 'running'
+    : status === 'done'
+      ? kind === 'rollback'
+        ? undoneState(change)
+        : 'done'
+      : status === 'stopped' && operationId === undefined
+        ? 'given-up'
+        : 'failed'
   const steps = change.step === undefined ? [] : [change.step]
-  return { id: operationId ?? changeId, operationId, changeId, kind: operationKind, state, startedAtMs, endedAtMs, stepCount: steps.length, steps, command: change.command, startedBy: change.startedBy, message, isRollingBack: kind === 'rollback' }
+  return {
+    id: operationId ?? changeId,
+    operationId,
+    changeId,
+    kind: operationKind,
+    state,
+    startedAtMs,
+    endedAtMs,
+    stepCount: steps.length,
+    steps,
+    command: change.command,
+    startedBy: change.startedBy,
+    message,
+    isRollingBack: kind === 'rollback',
+  }
 }

@@ -23,7 +23,10 @@ export interface ChangeMap {
 }
 
 /** Who has which slots before and after a plan. */
-export function changeMap({ shards, nodes }: Pick<Topology, 'shards' | 'nodes'>, { moves, nodes: planned }: Pick<ChangePreview, 'moves' | 'nodes'>): ChangeMap {
+export function changeMap(
+  { shards, nodes }: Pick<Topology, 'shards' | 'nodes'>,
+  { moves, nodes: planned }: Pick<ChangePreview, 'moves' | 'nodes'>,
+): ChangeMap {
   const before = slotOwners({ shards })
   const after = before.slice()
   const indexes = new Map(shards.map(({ primaryId }, index) => [primaryId, index]))
@@ -31,12 +34,22 @@ export function changeMap({ shards, nodes }: Pick<Topology, 'shards' | 'nodes'>,
     if (!indexes.has(targetId)) indexes.set(targetId, indexes.size)
     for (const [first, last] of ranges) after.fill(indexes.get(targetId)!, first, last + 1)
   }
-  const addresses = new Map([...planned.map(({ nodeId, address }) => [nodeId, address] as const), ...nodes.map((node) => [node.nodeId, formatAddress(node)] as const)])
+  const addresses = new Map([
+    ...planned.map(({ nodeId, address }) => [nodeId, address] as const),
+    ...nodes.map((node) => [node.nodeId, formatAddress(node)] as const),
+  ])
   const nextColor = shards.reduce((most, { colorIndex }) => Math.max(most, colorIndex), -1) + 1
   const [counts, countsAfter] = [before, after].map((owners) => countsOf(owners, indexes.size)) as [number[], number[]]
   const holders = [...indexes].map(([nodeId, index]): Holder => {
     const shard = shards[index]
-    return { nodeId, address: addresses.get(nodeId) ?? nodeId, letter: shard?.letter, colorIndex: shard?.colorIndex ?? nextColor + index - shards.length, before: counts[index]!, after: countsAfter[index]! }
+    return {
+      nodeId,
+      address: addresses.get(nodeId) ?? nodeId,
+      letter: shard?.letter,
+      colorIndex: shard?.colorIndex ?? nextColor + index - shards.length,
+      before: counts[index]!,
+      after: countsAfter[index]!,
+    }
   })
   return { holders, before, after }
 }
@@ -78,6 +91,11 @@ export interface MoveRow {
 export function moveRows(moves: ChangePreview['moves'], holders: readonly Holder[]): MoveRow[] {
   const byId = new Map(holders.map((holder) => [holder.nodeId, holder]))
   return moves
-    .map(({ sourceId, targetId, ranges, cost }) => ({ source: byId.get(sourceId), target: byId.get(targetId), slotCount: countSlots(ranges), cost }))
+    .map(({ sourceId, targetId, ranges, cost }) => ({
+      source: byId.get(sourceId),
+      target: byId.get(targetId),
+      slotCount: countSlots(ranges),
+      cost,
+    }))
     .sort((a, b) => b.slotCount - a.slotCount)
 }

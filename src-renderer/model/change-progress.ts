@@ -5,8 +5,17 @@ export function isUnderWay({ status }: Pick<ChangeInfo, 'status'>): boolean {
 }
 
 /** How much of a change is done, from 0 to 1. */
-export function shareDone({ moving, stepsDone, stepCount }: Pick<ChangeInfo, 'moving' | 'stepsDone' | 'stepCount'>): number {
-  const [done, all] = moving === undefined || moving.slotCount + moving.keyCount === 0 ? [stepsDone, stepCount] : moving.keyCount > 0 ? [moving.keysDone, moving.keyCount] : [moving.slotsDone, moving.slotCount]
+export function shareDone({
+  moving,
+  stepsDone,
+  stepCount,
+}: Pick<ChangeInfo, 'moving' | 'stepsDone' | 'stepCount'>): number {
+  const [done, all] =
+    moving === undefined || moving.slotCount + moving.keyCount === 0
+      ? [stepsDone, stepCount]
+      : moving.keyCount > 0
+        ? [moving.keysDone, moving.keyCount]
+        : [moving.slotsDone, moving.slotCount]
   return all === 0 ? 0 : Math.min(1, done / all)
 }
 
@@ -20,8 +29,12 @@ const FACTOR = 4
 const NO_LIMIT_FROM = 100_000
 
 /** The next limit in keys per second, rounded to what people read easily. @returns null for none */
-export function nextPace({ mostKeysPerSecond, moving }: Pick<ChangeInfo, 'mostKeysPerSecond' | 'moving'>, direction: 'slower' | 'faster'): number | null {
-  if (direction === 'slower') return Math.max(1, easy((mostKeysPerSecond ?? Math.max(moving?.keysPerSecond ?? 0, FACTOR)) / FACTOR))
+export function nextPace(
+  { mostKeysPerSecond, moving }: Pick<ChangeInfo, 'mostKeysPerSecond' | 'moving'>,
+  direction: 'slower' | 'faster',
+): number | null {
+  if (direction === 'slower')
+    return Math.max(1, easy((mostKeysPerSecond ?? Math.max(moving?.keysPerSecond ?? 0, FACTOR)) / FACTOR))
   const next = easy((mostKeysPerSecond ?? NO_LIMIT_FROM) * FACTOR)
   return next >= NO_LIMIT_FROM ? null : next
 }

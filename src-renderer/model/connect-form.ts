@@ -51,10 +51,34 @@ export interface ConnectFields {
 export type FieldName = 'address' | 'db' | 'sentinelGroup' | 'sshTarget' | 'natMap'
 
 export const NEW_CONNECTION: ConnectFields = {
-  profileId: undefined, address: '127.0.0.1:7000', name: '', username: '', password: '', environment: 'none', color: '', readOnly: false, trustsAnnounced: false,
-  db: '', sentinelGroup: '', sentinelUsername: '', sentinelPassword: '',
-  useTls: false, caFile: '', certFile: '', keyFile: '', tlsPassphrase: '', servername: '', skipVerify: false,
-  useTunnel: false, sshTarget: '', sshPassword: '', sshKeyFile: '', sshPassphrase: '', useAgent: false, hostKey: '', natMap: [],
+  profileId: undefined,
+  address: '127.0.0.1:7000',
+  name: '',
+  username: '',
+  password: '',
+  environment: 'none',
+  color: '',
+  readOnly: false,
+  trustsAnnounced: false,
+  db: '',
+  sentinelGroup: '',
+  sentinelUsername: '',
+  sentinelPassword: '',
+  useTls: false,
+  caFile: '',
+  certFile: '',
+  keyFile: '',
+  tlsPassphrase: '',
+  servername: '',
+  skipVerify: false,
+  useTunnel: false,
+  sshTarget: '',
+  sshPassword: '',
+  sshKeyFile: '',
+  sshPassphrase: '',
+  useAgent: false,
+  hostKey: '',
+  natMap: [],
 }
 
 /** The fields for a saved connection. The secret fields stay empty, because secrets never leave the place where they are kept. */
@@ -84,7 +108,11 @@ export function fieldsOf(saved: SavedConnection): ConnectFields {
     sshKeyFile: tunnel?.keyFile ?? '',
     useAgent: tunnel?.useAgent ?? false,
     hostKey: tunnel?.hostKey ?? '',
-    natMap: saved.natMap.map(({ announced, actual, nodeId }) => ({ announced: formatAddress(announced), actual: formatAddress(actual), nodeId: nodeId ?? '' })),
+    natMap: saved.natMap.map(({ announced, actual, nodeId }) => ({
+      announced: formatAddress(announced),
+      actual: formatAddress(actual),
+      nodeId: nodeId ?? '',
+    })),
   }
 }
 
@@ -99,12 +127,23 @@ export function draftOf(fields: ConnectFields): { readonly draft: ConnectionDraf
   if (sentinelGroup !== (target.sentinelGroup ?? sentinelGroup)) return { invalid: 'sentinelGroup' }
   const tunnel = fields.useTunnel ? tunnelOf(fields) : undefined
   if (fields.useTunnel && tunnel === undefined) return { invalid: 'sshTarget' }
-  const rows = fields.natMap.filter(({ announced, actual }) => announced.trim() !== '' || actual.trim() !== '').map(entryOf)
+  const rows = fields.natMap
+    .filter(({ announced, actual }) => announced.trim() !== '' || actual.trim() !== '')
+    .map(entryOf)
   if (rows.includes(undefined)) return { invalid: 'natMap' }
   return {
     draft: {
-      ...filled({ profileId: fields.profileId, name: fields.name, username: fields.username || target.username, password: fields.password || target.password }),
-      ...filled({ sentinelGroup, sentinelUsername: fields.sentinelUsername || target.sentinelUsername, sentinelPassword: fields.sentinelPassword || target.sentinelPassword }),
+      ...filled({
+        profileId: fields.profileId,
+        name: fields.name,
+        username: fields.username || target.username,
+        password: fields.password || target.password,
+      }),
+      ...filled({
+        sentinelGroup,
+        sentinelUsername: fields.sentinelUsername || target.sentinelUsername,
+        sentinelPassword: fields.sentinelPassword || target.sentinelPassword,
+      }),
       ...(db === undefined ? {} : { db }),
       host: target.host,
       port: target.port,
@@ -122,37 +161,79 @@ export function draftOf(fields: ConnectFields): { readonly draft: ConnectionDraf
 
 /** The parts of a URL that the connection will not use: those that tune a client, and logins for which a field has another value. */
 export function unusedParts(target: AddressInput, fields: ConnectFields): string[] {
-  const overruled = (['username', 'password', 'sentinelUsername', 'sentinelPassword'] as const).filter((name) => target[name] !== undefined && ![target[name], ''].includes(fields[name]))
+  const overruled = (['username', 'password', 'sentinelUsername', 'sentinelPassword'] as const).filter(
+    (name) => target[name] !== undefined && ![target[name], ''].includes(fields[name]),
+  )
   return [...(target.unused ?? []), ...overruled]
 }
 
-function tlsOf({ caFile, certFile, keyFile, tlsPassphrase, servername, skipVerify }: ConnectFields): NonNullable<ConnectionDraft['tls']> {
+function tlsOf({
+  caFile,
+  certFile,
+  keyFile,
+  tlsPassphrase,
+  servername,
+  skipVerify,
+}: ConnectFields): NonNullable<ConnectionDraft['tls']> {
   return { ...filled({ caFile, certFile, keyFile, passphrase: tlsPassphrase, servername }), skipVerify }
 }
 
-function tunnelOf({ sshTarget, sshPassword, sshKeyFile, sshPassphrase, useAgent, hostKey }: ConnectFields): ConnectionDraft['tunnel'] {
+function tunnelOf({
+  sshTarget,
+  sshPassword,
+  sshKeyFile,
+  sshPassphrase,
+  useAgent,
+  hostKey,
+}: ConnectFields): ConnectionDraft['tunnel'] {
   const at = sshTarget.lastIndexOf('@')
   const address = sshTarget.slice(at + 1).trim()
   const server = parseAddress(/:\d+$/.test(address) ? address : `${address}:22`)
   const username = sshTarget.slice(0, at).trim()
   if (at === -1 || username === '' || server === undefined) return undefined
-  return { host: server.host, port: server.port, username, ...filled({ password: sshPassword, keyFile: sshKeyFile, passphrase: sshPassphrase, hostKey }), useAgent }
+  return {
+    host: server.host,
+    port: server.port,
+    username,
+    ...filled({ password: sshPassword, keyFile: sshKeyFile, passphrase: sshPassphrase, hostKey }),
+    useAgent,
+  }
 }
 
 function entryOf({ announced, actual, nodeId }: MapRow): NonNullable<ConnectionDraft['natMap']>[number] | undefined {
   const from = parseAddress(announced)
   const to = parseAddress(actual)
   if (from === undefined || to === undefined) return undefined
-  return { announced: { host: from.host, port: from.port }, actual: { host: to.host, port: to.port }, ...filled({ nodeId }) }
+  return {
+    announced: { host: from.host, port: from.port },
+    actual: { host: to.host, port: to.port },
+    ...filled({ nodeId }),
+  }
 }
 
 /** Leaves out empty fields. */
 function filled<T extends Record<string, string | undefined>>(texts: T): { [K in keyof T]?: string } {
-  return Object.fromEntries(Object.entries(texts).filter(([, text]) => text !== undefined && text.trim() !== '')) as { [K in keyof T]?: string }
+  return Object.fromEntries(Object.entries(texts).filter(([, text]) => text !== undefined && text.trim() !== '')) as {
+    [K in keyof T]?: string
+  }
 }
 
 /** The command that opens the same connection in a shell. It leaves out an SSH tunnel, which the user has to open with ssh. */
-export function shellCommandOf({ host, port, username, password, tls, db, sentinelGroup, sentinelUsername, sentinelPassword }: ConnectionDraft): string {
+export function shellCommandOf({
+  host,
+  port,
+  username,
+  password,
+  tls,
+  db,
+  sentinelGroup,
+  sentinelUsername,
+  sentinelPassword,
+}: ConnectionDraft): string {
   const sentinel = { group: sentinelGroup, username: sentinelUsername, hasPassword: sentinelPassword !== undefined }
-  return cliCommand({ host, port }, { username, tls, hasPassword: password !== undefined, db: db ?? 0, sentinel }, { routes: sentinelGroup === undefined, follows: sentinelGroup })
+  return cliCommand(
+    { host, port },
+    { username, tls, hasPassword: password !== undefined, db: db ?? 0, sentinel },
+    { routes: sentinelGroup === undefined, follows: sentinelGroup },
+  )
 }

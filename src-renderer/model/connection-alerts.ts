@@ -7,7 +7,18 @@ import { formatAddress } from './shard-groups.ts'
 import { slotMoves } from './slot-moves.ts'
 
 export type AlertKind =
-  | 'connection-lost' | 'cluster-down' | 'primary-failed' | 'slots-uncovered' | 'fail' | 'pfail' | 'unreachable' | 'noaddr' | 'link-down' | 'no-replica' | 'slots-open' | 'views-differ'
+  | 'connection-lost'
+  | 'cluster-down'
+  | 'primary-failed'
+  | 'slots-uncovered'
+  | 'fail'
+  | 'pfail'
+  | 'unreachable'
+  | 'noaddr'
+  | 'link-down'
+  | 'no-replica'
+  | 'slots-open'
+  | 'views-differ'
   | FigureAlert['kind']
 
 /** Something about a connection that its operator should know. */
@@ -39,7 +50,12 @@ export function alertsOf({ connection, topology, sandbox, figureAlerts }: AlertS
   return [...alerts.filter(({ tone }) => tone === 'bad'), ...alerts.filter(({ tone }) => tone === 'warn')]
 }
 
-function alert(kind: AlertKind, tone: Alert['tone'], node?: Pick<TopologyNode, 'nodeId' | 'host' | 'port'>, value = 1): Alert {
+function alert(
+  kind: AlertKind,
+  tone: Alert['tone'],
+  node?: Pick<TopologyNode, 'nodeId' | 'host' | 'port'>,
+  value = 1,
+): Alert {
   return { kind, tone, node: node && { nodeId: node.nodeId, address: formatAddress(node) }, value }
 }
 
@@ -51,7 +67,9 @@ function topologyAlerts(scene: Scene): Alert[] {
     ...(topology.kind === 'cluster' && topology.state === 'fail' ? [alert('cluster-down', 'bad')] : []),
     ...ofShards,
     ...topology.nodes.filter(({ nodeId }) => !failedIds.has(nodeId)).flatMap(nodeAlerts),
-    ...slotMoves(topology).map(({ fromNodeId, toNodeId, slots }) => alert('slots-open', 'warn', nodes.get(fromNodeId) ?? nodes.get(toNodeId), slots.length)),
+    ...slotMoves(topology).map(({ fromNodeId, toNodeId, slots }) =>
+      alert('slots-open', 'warn', nodes.get(fromNodeId) ?? nodes.get(toNodeId), slots.length),
+    ),
     ...(topology.disputedCount ? [alert('views-differ', 'warn', undefined, topology.disputedCount)] : []),
   ]
 }
@@ -60,13 +78,15 @@ function topologyAlerts(scene: Scene): Alert[] {
 function shardAlerts(scene: Scene): Alert[] {
   const primaries = new Map(scene.topology.shards.map(({ letter, primaryId }) => [letter, scene.nodes.get(primaryId)]))
   return adviceFor({ ...scene, labSlot: undefined }).flatMap(({ name, about, count }) => {
-    if (name === 'primary-failed' || name === 'slots-uncovered') return [alert(name, 'bad', primaries.get(about), count)]
+    if (name === 'primary-failed' || name === 'slots-uncovered')
+      return [alert(name, 'bad', primaries.get(about), count)]
     return name === 'no-replica' ? about.split(' ').map((letter) => alert(name, 'warn', primaries.get(letter))) : []
   })
 }
 
 function nodeAlerts(node: TopologyNode): Alert[] {
   const { health, trouble } = node
-  if (health === 'ok' || health === 'unknown' || health === 'handshake') return trouble?.kind === 'link-down' ? [alert('link-down', 'warn', node)] : []
+  if (health === 'ok' || health === 'unknown' || health === 'handshake')
+    return trouble?.kind === 'link-down' ? [alert('link-down', 'warn', node)] : []
   return [alert(health, healthLook(health).tone === 'bad' ? 'bad' : 'warn', node)]
 }

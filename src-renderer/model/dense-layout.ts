@@ -65,9 +65,21 @@ function tileSize(count: number, size: Size): { columns: number; width: number; 
 }
 
 function partsOf(group: ShardGroup): DenseNode[] {
-  const primary = group.primary === undefined ? [] : [{ nodeId: group.primary.nodeId, isPrimary: true, part: { x: 0, y: 0, width: 1, height: group.replicas.length === 0 ? 1 : PRIMARY_SHARE } }]
+  const primary =
+    group.primary === undefined
+      ? []
+      : [
+          {
+            nodeId: group.primary.nodeId,
+            isPrimary: true,
+            part: { x: 0, y: 0, width: 1, height: group.replicas.length === 0 ? 1 : PRIMARY_SHARE },
+          },
+        ]
   const top = group.shard === undefined ? 0 : PRIMARY_SHARE
-  const columns = group.shard === undefined ? Math.max(1, Math.ceil(Math.sqrt(group.replicas.length))) : Math.max(1, Math.min(REPLICA_COLUMNS, group.replicas.length))
+  const columns =
+    group.shard === undefined
+      ? Math.max(1, Math.ceil(Math.sqrt(group.replicas.length)))
+      : Math.max(1, Math.min(REPLICA_COLUMNS, group.replicas.length))
   const rows = Math.max(1, Math.ceil(group.replicas.length / columns))
   const [width, height] = [1 / columns, (1 - top) / rows]
   const replicas = group.replicas.map((node, index) => ({
@@ -102,16 +114,30 @@ function clampDense({ zoom, x, y }: DenseView, { width, height }: Size): DenseVi
 }
 
 export function tileShown(view: DenseView, tile: DenseTile): Box {
-  return { x: tile.x * view.zoom + view.x, y: tile.y * view.zoom + view.y, width: tile.width * view.zoom, height: tile.height * view.zoom }
+  return {
+    x: tile.x * view.zoom + view.x,
+    y: tile.y * view.zoom + view.y,
+    width: tile.width * view.zoom,
+    height: tile.height * view.zoom,
+  }
 }
 
 export function nodeShown(view: DenseView, tile: DenseTile, node: DenseNode): Box {
   const box = tileShown(view, tile)
-  return { x: box.x + node.part.x * box.width, y: box.y + node.part.y * box.height, width: node.part.width * box.width, height: node.part.height * box.height }
+  return {
+    x: box.x + node.part.x * box.width,
+    y: box.y + node.part.y * box.height,
+    width: node.part.width * box.width,
+    height: node.part.height * box.height,
+  }
 }
 
 /** The tile and the node at a point in the window. */
-export function hitDense(layout: DenseLayout, view: DenseView, at: Point): { tile: DenseTile; node: DenseNode | undefined } | undefined {
+export function hitDense(
+  layout: DenseLayout,
+  view: DenseView,
+  at: Point,
+): { tile: DenseTile; node: DenseNode | undefined } | undefined {
   const tile = layout.tiles.find((each) => contains(tileShown(view, each), at))
   return tile && { tile, node: tile.nodes.find((node) => contains(nodeShown(view, tile, node), at)) }
 }
@@ -119,13 +145,19 @@ export function hitDense(layout: DenseLayout, view: DenseView, at: Point): { til
 /** Pans just far enough to show the whole tile. */
 export function revealTile(view: DenseView, tile: DenseTile, size: Size): DenseView {
   const box = tileShown(view, tile)
-  const shift = (start: number, length: number, room: number) => (start < MARGIN ? MARGIN - start : start + length > room - MARGIN ? room - MARGIN - start - length : 0)
+  const shift = (start: number, length: number, room: number) =>
+    start < MARGIN ? MARGIN - start : start + length > room - MARGIN ? room - MARGIN - start - length : 0
   return panDense(view, shift(box.x, box.width, size.width), shift(box.y, box.height, size.height), size)
 }
 
 /** The index of the tile that an arrow key, Home or End leads to; undefined for other keys. */
 export function tileByKey({ columns, tiles }: DenseLayout, key: string, from: number): number | undefined {
-  const steps: ReadonlyMap<string, number> = new Map([['ArrowLeft', -1], ['ArrowRight', 1], ['ArrowUp', -columns], ['ArrowDown', columns]])
+  const steps: ReadonlyMap<string, number> = new Map([
+    ['ArrowLeft', -1],
+    ['ArrowRight', 1],
+    ['ArrowUp', -columns],
+    ['ArrowDown', columns],
+  ])
   if (key === 'Home') return 0
   if (key === 'End') return tiles.length - 1
   const step = steps.get(key)

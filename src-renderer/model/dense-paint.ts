@@ -1,5 +1,12 @@
 import type { TopologyNode } from '../../src-main/contract/model.ts'
-import { type DenseLayout, type DenseNode, type DenseTile, type DenseView, nodeShown, tileShown } from './dense-layout.ts'
+import {
+  type DenseLayout,
+  type DenseNode,
+  type DenseTile,
+  type DenseView,
+  nodeShown,
+  tileShown,
+} from './dense-layout.ts'
 import { type Box, centreOf, type Point } from './geometry.ts'
 import { healthLook } from './node-health.ts'
 import { formatAddress } from './shard-groups.ts'
@@ -62,7 +69,11 @@ export function paintDense(ctx: CanvasRenderingContext2D, picture: DensePicture)
     if (isSeen(tileShown(view, tile), size)) paintTile(ctx, picture, tile)
   }
   for (const [from, to] of picture.moves) paintMove(ctx, places.get(from), places.get(to), picture.ink)
-  paintVisits(ctx, picture.visited.map((nodeId) => places.get(nodeId)).filter((box) => box !== undefined), picture.ink)
+  paintVisits(
+    ctx,
+    picture.visited.map((nodeId) => places.get(nodeId)).filter((box) => box !== undefined),
+    picture.ink,
+  )
 }
 
 function isSeen(box: Box, { width, height }: Size): boolean {
@@ -71,7 +82,10 @@ function isSeen(box: Box, { width, height }: Size): boolean {
 
 function paintTile(ctx: CanvasRenderingContext2D, picture: DensePicture, tile: DenseTile): void {
   const box = tileShown(picture.view, tile)
-  const color = tile.colorIndex === undefined ? picture.ink.none : (picture.ink.shards[tile.colorIndex % picture.ink.shards.length] ?? picture.ink.none)
+  const color =
+    tile.colorIndex === undefined
+      ? picture.ink.none
+      : (picture.ink.shards[tile.colorIndex % picture.ink.shards.length] ?? picture.ink.none)
   for (const node of tile.nodes) paintNode(ctx, picture, tile, node, color)
   ctx.globalAlpha = 1
   ctx.lineWidth = 1
@@ -81,7 +95,13 @@ function paintTile(ctx: CanvasRenderingContext2D, picture: DensePicture, tile: D
   if (tile.letter !== undefined && tile.letter === picture.selectedLetter) outline(ctx, box, picture.ink.ink, 2.5)
 }
 
-function paintNode(ctx: CanvasRenderingContext2D, picture: DensePicture, tile: DenseTile, part: DenseNode, color: string): void {
+function paintNode(
+  ctx: CanvasRenderingContext2D,
+  picture: DensePicture,
+  tile: DenseTile,
+  part: DenseNode,
+  color: string,
+): void {
   const node = picture.nodes.get(part.nodeId)
   if (node === undefined) return
   const { ink } = picture
@@ -95,14 +115,23 @@ function paintNode(ctx: CanvasRenderingContext2D, picture: DensePicture, tile: D
   if (picture.changed(node.nodeId)) outline(ctx, box, ink.accent, 2.5)
   const textColor = isTroubled ? (look.tone === 'bad' ? ink.bad : ink.warn) : part.isPrimary ? ink.shardInk : ink.ink
   if (box.width >= ADDRESS_FROM_PX && box.height >= 20) paintWords(ctx, picture, tile, part, node, box, textColor)
-  else if (part.isPrimary && box.width >= LETTER_FROM_PX && box.height >= 12) paintLetter(ctx, tile.letter ?? '?', centreOf(box), box.width, textColor, ink)
+  else if (part.isPrimary && box.width >= LETTER_FROM_PX && box.height >= 12)
+    paintLetter(ctx, tile.letter ?? '?', centreOf(box), box.width, textColor, ink)
   else if (!isTroubled && !part.isPrimary) paintPip(ctx, centreOf(box), box, color)
   if (isTroubled) paintTrouble(ctx, box, look.tone === 'bad' ? ink.bad : ink.warn, look.tone === 'bad')
   if (node.nodeId === picture.selectedId) outline(ctx, box, ink.ink, 3)
 }
 
 /** Writes the letter, the address and, for a primary, its share of the slots, as far as they fit. */
-function paintWords(ctx: CanvasRenderingContext2D, { ink, shareOf }: DensePicture, tile: DenseTile, part: DenseNode, node: TopologyNode, box: Box, color: string): void {
+function paintWords(
+  ctx: CanvasRenderingContext2D,
+  { ink, shareOf }: DensePicture,
+  tile: DenseTile,
+  part: DenseNode,
+  node: TopologyNode,
+  box: Box,
+  color: string,
+): void {
   const hasTwoLines = part.isPrimary && box.height >= 40
   const y = box.y + box.height / 2 - (hasTwoLines ? 8 : 0)
   const letter = part.isPrimary ? `${tile.letter ?? '?'} ` : ''
@@ -118,7 +147,14 @@ function paintWords(ctx: CanvasRenderingContext2D, { ink, shareOf }: DensePictur
   ctx.fillText(clipText(shareOf(tile.letter ?? ''), Math.floor(box.width / 7)), box.x + 8, y + 17)
 }
 
-function paintLetter(ctx: CanvasRenderingContext2D, letter: string, at: Point, width: number, color: string, ink: DenseInk): void {
+function paintLetter(
+  ctx: CanvasRenderingContext2D,
+  letter: string,
+  at: Point,
+  width: number,
+  color: string,
+  ink: DenseInk,
+): void {
   ctx.fillStyle = color
   ctx.textAlign = 'center'
   ctx.textBaseline = 'middle'
@@ -179,7 +215,12 @@ function paintVisits(ctx: CanvasRenderingContext2D, boxes: readonly Box[], ink: 
 function curve(ctx: CanvasRenderingContext2D, start: Point, end: Point, color: string, width: number): void {
   ctx.beginPath()
   ctx.moveTo(start.x, start.y)
-  ctx.quadraticCurveTo((start.x + end.x) / 2 + (end.y - start.y) * 0.15, (start.y + end.y) / 2 - (end.x - start.x) * 0.15, end.x, end.y)
+  ctx.quadraticCurveTo(
+    (start.x + end.x) / 2 + (end.y - start.y) * 0.15,
+    (start.y + end.y) / 2 - (end.x - start.x) * 0.15,
+    end.x,
+    end.y,
+  )
   ctx.strokeStyle = color
   ctx.lineWidth = width
   ctx.stroke()

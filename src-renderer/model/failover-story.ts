@@ -41,7 +41,8 @@ const STEP_OF: Readonly<Record<string, FailoverStep>> = {
 export function latestFailover(entries: readonly HistoryEntry[], group: string): FailoverStory | undefined {
   let story: Draft | undefined
   for (const { changes } of entries) {
-    for (const change of changes) if (change.kind === 'sentinel' && isAbout(change.event, group)) story = next(story, change)
+    for (const change of changes)
+      if (change.kind === 'sentinel' && isAbout(change.event, group)) story = next(story, change)
   }
   return story
 }
@@ -54,14 +55,19 @@ function isAbout({ name, group }: SentinelEvent, wanted: string): boolean {
 function next(story: Draft | undefined, note: SentinelNote): Draft | undefined {
   const { name, about } = note.event
   const isOfPrimary = about?.role === 'primary'
-  const begins = isOfPrimary && (name === '+sdown' || name === '+try-failover') && (story === undefined || isOver(story, note))
+  const begins =
+    isOfPrimary && (name === '+sdown' || name === '+try-failover') && (story === undefined || isOver(story, note))
   if (begins) story = begin(note, story)
   if (story === undefined) return undefined
   const step = STEP_OF[name]
   if (step !== undefined && (isOfPrimary || !['suspect', 'agree'].includes(step))) addAction(story, step, note)
   if (name === '-sdown' && isOfPrimary) takeBack(story, note)
   if (name === '+switch-master' && story.outcome !== 'done') end(story, 'done', note)
-  if (name.startsWith('-failover-abort') && story.outcome === 'running' && story.actions.lead.every(({ sentinel }) => sentinel === note.sentinel)) {
+  if (
+    name.startsWith('-failover-abort') &&
+    story.outcome === 'running' &&
+    story.actions.lead.every(({ sentinel }) => sentinel === note.sentinel)
+  ) {
     story.gaveUp = note
     end(story, 'gaveUp', note)
   }
@@ -77,7 +83,14 @@ function isOver({ outcome, primary }: Draft, { event }: SentinelNote): boolean {
 function begin({ atMs, event }: SentinelNote, before: Draft | undefined): Draft {
   const { suspect, agree } = before?.outcome === 'gaveUp' ? before.actions : { suspect: [], agree: [] }
   const actions = { suspect, agree, vote: [], lead: [], choose: [], promote: [], switch: [] }
-  return { startedAtMs: atMs, primary: event.about?.address ?? '', actions, outcome: 'running', endedAtMs: undefined, gaveUp: undefined }
+  return {
+    startedAtMs: atMs,
+    primary: event.about?.address ?? '',
+    actions,
+    outcome: 'running',
+    endedAtMs: undefined,
+    gaveUp: undefined,
+  }
 }
 
 function addAction({ actions }: Draft, step: FailoverStep, { sentinel, atMs, event }: SentinelNote): void {

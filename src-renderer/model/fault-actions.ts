@@ -21,7 +21,14 @@ export function setActions(ports: readonly number[], scene: Scene): Action[] {
   const running = RUNNING.flatMap((kind): Action[] => {
     const able = nodes.filter((node) => nodeActions(sandbox, node).includes(kind))
     const haveEnded = able.every(({ status }) => status !== 'running')
-    return able.length === 0 ? [] : [{ name: kind === 'restart' && haveEnded ? 'sandbox-start' : `sandbox-${kind}`, act: cause(sandbox, { kind, ports: able.map(({ port }) => port) }) }]
+    return able.length === 0
+      ? []
+      : [
+          {
+            name: kind === 'restart' && haveEnded ? 'sandbox-start' : `sandbox-${kind}`,
+            act: cause(sandbox, { kind, ports: able.map(({ port }) => port) }),
+          },
+        ]
   })
   return [...running, ...faultActions(ports, scene)]
 }
@@ -33,12 +40,21 @@ export function faultActions(wanted: readonly number[], scene: Scene): Action[] 
   if (sandbox === undefined || ports.length === 0) return []
   const { sandboxId } = sandbox
   const { links, fullDisks, clocks } = sandbox.faults
-  const faulty = new Set([...links.flatMap(({ from, to }) => [from, to]), ...fullDisks, ...clocks.map(({ port }) => port)])
+  const faulty = new Set([
+    ...links.flatMap(({ from, to }) => [from, to]),
+    ...fullDisks,
+    ...clocks.map(({ port }) => port),
+  ])
   const hasOthers = ports.length < sandbox.nodes.length
   const needsHealing = ports.some((port) => faulty.has(port))
   return [
     unlessBarred('fault-restart-empty', 'restart-empty', sandbox, cause(sandbox, { kind: 'restart-empty', ports })),
-    ...(hasOthers ? [unlessBarred('fault-cut', 'cut', sandbox, cause(sandbox, { kind: 'cut', ports })), unlessBarred('fault-links', 'slow', sandbox, { do: 'ask-fault', sandboxId, about: 'links', ports })] : []),
+    ...(hasOthers
+      ? [
+          unlessBarred('fault-cut', 'cut', sandbox, cause(sandbox, { kind: 'cut', ports })),
+          unlessBarred('fault-links', 'slow', sandbox, { do: 'ask-fault', sandboxId, about: 'links', ports }),
+        ]
+      : []),
     unlessBarred('fault-disk-full', 'disk-full', sandbox, cause(sandbox, { kind: 'disk-full', ports })),
     unlessBarred('fault-clock-jump', 'clock-jump', sandbox, { do: 'ask-fault', sandboxId, about: 'clock', ports }),
     ...(needsHealing ? [{ name: 'fault-heal', act: cause(sandbox, { kind: 'heal', ports }) } as const] : []),
@@ -50,10 +66,19 @@ export function linkActions(one: number, other: number, scene: Scene): Action[] 
   const sandbox = breakable(scene)
   if (sandbox === undefined) return []
   const ends = { ports: [one], others: [other] }
-  const ways = sandbox.faults.links.filter(({ from, to }) => (from === one && to === other) || (from === other && to === one))
+  const ways = sandbox.faults.links.filter(
+    ({ from, to }) => (from === one && to === other) || (from === other && to === one),
+  )
   return [
-    ...(ways.filter(({ isCut }) => isCut).length === 2 ? [] : [unlessBarred('fault-cut-link', 'cut', sandbox, cause(sandbox, { kind: 'cut', ...ends }))]),
-    unlessBarred('fault-links', 'slow', sandbox, { do: 'ask-fault', sandboxId: sandbox.sandboxId, about: 'links', ...ends }),
+    ...(ways.filter(({ isCut }) => isCut).length === 2
+      ? []
+      : [unlessBarred('fault-cut-link', 'cut', sandbox, cause(sandbox, { kind: 'cut', ...ends }))]),
+    unlessBarred('fault-links', 'slow', sandbox, {
+      do: 'ask-fault',
+      sandboxId: sandbox.sandboxId,
+      about: 'links',
+      ...ends,
+    }),
     ...(ways.length === 0 ? [] : [{ name: 'fault-heal', act: cause(sandbox, { kind: 'heal', ...ends }) } as const]),
   ]
 }
@@ -63,7 +88,10 @@ export function healAll(scene: Scene): Action | undefined {
   const sandbox = breakable(scene)
   if (sandbox === undefined) return undefined
   const paused = sandbox.nodes.filter(({ status }) => status === 'paused').map(({ port }) => port)
-  const cures: Fault[] = [...(isFaulty(sandbox.faults) ? [{ kind: 'heal' } as const] : []), ...(paused.length === 0 ? [] : [{ kind: 'resume', ports: paused } as const])]
+  const cures: Fault[] = [
+    ...(isFaulty(sandbox.faults) ? [{ kind: 'heal' } as const] : []),
+    ...(paused.length === 0 ? [] : [{ kind: 'resume', ports: paused } as const]),
+  ]
   return cures.length === 0 ? undefined : { name: 'heal-all', act: cause(sandbox, ...cures) }
 }
 

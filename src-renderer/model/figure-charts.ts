@@ -18,7 +18,14 @@ export const CHARTS: readonly ChartKind[] = [
   { id: 'hits', unit: 'share', leastTop: 1, of: ({ hitShare }) => hitShare, format: formatShare, isLowBad: true },
   { id: 'lag', unit: 'bytes', leastTop: 1024, of: ({ lagBytes }) => lagBytes, format: formatBytes },
   { id: 'cpu', unit: 'share', leastTop: 0.1, of: ({ cpuShare }) => cpuShare, format: formatShare },
-  { id: 'network', unit: 'bytes', leastTop: 1024, of: ({ inBytesPerS, outBytesPerS }) => (inBytesPerS === undefined || outBytesPerS === undefined ? undefined : inBytesPerS + outBytesPerS), format: formatByteRate },
+  {
+    id: 'network',
+    unit: 'bytes',
+    leastTop: 1024,
+    of: ({ inBytesPerS, outBytesPerS }) =>
+      inBytesPerS === undefined || outBytesPerS === undefined ? undefined : inBytesPerS + outBytesPerS,
+    format: formatByteRate,
+  },
   { id: 'evictions', unit: 'count', leastTop: 4, of: ({ evictionsPerS }) => evictionsPerS, format: formatRate },
 ]
 
@@ -50,7 +57,9 @@ export function formatDateAndTime(unixMs: number): string {
 
 /** The date is left out if it is today's. */
 export function formatMoment(unixMs: number, nowMs: number): string {
-  return new Date(unixMs).toDateString() === new Date(nowMs).toDateString() ? formatTimeOfDay(unixMs) : formatDateAndTime(unixMs)
+  return new Date(unixMs).toDateString() === new Date(nowMs).toDateString()
+    ? formatTimeOfDay(unixMs)
+    : formatDateAndTime(unixMs)
 }
 
 /** Short enough for an axis: `1.5 MB`, `20k`, `50%`. */

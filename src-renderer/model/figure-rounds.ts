@@ -30,13 +30,22 @@ export function addressOf({ host, port }: { readonly host: string; readonly port
 }
 
 /** The known rounds with those of an answer, which replace all from their time on. */
-export function withRounds(known: readonly KeptRound[], { nodes, rounds }: Pick<FigureHistory, 'nodes' | 'rounds'>): readonly KeptRound[] {
+export function withRounds(
+  known: readonly KeptRound[],
+  { nodes, rounds }: Pick<FigureHistory, 'nodes' | 'rounds'>,
+): readonly KeptRound[] {
   const [first, last] = [rounds[0], rounds.at(-1)]
   if (first === undefined || last === undefined) return known
   const addresses = nodes.map(({ node }) => addressOf(node))
   const before = known.at(-1)?.places
-  const places = before?.size === addresses.length && addresses.every((address, place) => before.get(address) === place) ? before : new Map(addresses.map((address, place) => [address, place]))
-  return [...known.filter(({ atMs }) => atMs < first.atMs && atMs > last.atMs - KEPT_MS), ...rounds.map((round) => ({ ...round, places }))]
+  const places =
+    before?.size === addresses.length && addresses.every((address, place) => before.get(address) === place)
+      ? before
+      : new Map(addresses.map((address, place) => [address, place]))
+  return [
+    ...known.filter(({ atMs }) => atMs < first.atMs && atMs > last.atMs - KEPT_MS),
+    ...rounds.map((round) => ({ ...round, places })),
+  ]
 }
 
 /** @returns null if the node did not answer, undefined if it was not known then */
@@ -51,18 +60,27 @@ export function rangeOf(rounds: readonly KeptRound[], spanMs: number): TimeRange
 }
 
 export function nearestRound(rounds: readonly KeptRound[], atMs: number): KeptRound | undefined {
-  return rounds.reduce<KeptRound | undefined>((best, round) => (best === undefined || Math.abs(round.atMs - atMs) < Math.abs(best.atMs - atMs) ? round : best), undefined)
+  return rounds.reduce<KeptRound | undefined>(
+    (best, round) => (best === undefined || Math.abs(round.atMs - atMs) < Math.abs(best.atMs - atMs) ? round : best),
+    undefined,
+  )
 }
 
 /** Where rounds are too many to draw, a point stands for several: it has their worst value, and is a gap if the node missed one of them. */
-export function linesOf(rounds: readonly KeptRound[], addresses: readonly string[], measure: Measure, { mostPoints, longestStepMs }: { mostPoints: number; longestStepMs: number }): Lines {
+export function linesOf(
+  rounds: readonly KeptRound[],
+  addresses: readonly string[],
+  measure: Measure,
+  { mostPoints, longestStepMs }: { mostPoints: number; longestStepMs: number },
+): Lines {
   const spanMs = (rounds.at(-1)?.atMs ?? 0) - (rounds[0]?.atMs ?? 0)
   // Whole seconds, so that the points stay where they are while the history moves on.
   const stretchMs = rounds.length > mostPoints ? Math.ceil(spanMs / mostPoints / 1000) * 1000 : 1
   const points: { atMs: number; rounds: KeptRound[] }[] = []
   for (const round of rounds) {
     const point = points.at(-1)
-    if (point !== undefined && round.atMs - point.atMs > longestStepMs) points.push({ atMs: point.atMs + 1, rounds: [] })
+    if (point !== undefined && round.atMs - point.atMs > longestStepMs)
+      points.push({ atMs: point.atMs + 1, rounds: [] })
     else if (point !== undefined && Math.floor(round.atMs / stretchMs) === Math.floor(point.atMs / stretchMs)) {
       point.atMs = round.atMs
       point.rounds.push(round)
@@ -70,7 +88,10 @@ export function linesOf(rounds: readonly KeptRound[], addresses: readonly string
     }
     points.push({ atMs: round.atMs, rounds: [round] })
   }
-  return { timesMs: points.map(({ atMs }) => atMs), values: addresses.map((address) => points.map((point) => worstOf(point.rounds, address, measure))) }
+  return {
+    timesMs: points.map(({ atMs }) => atMs),
+    values: addresses.map((address) => points.map((point) => worstOf(point.rounds, address, measure))),
+  }
 }
 
 function worstOf(rounds: readonly KeptRound[], address: string, measure: Measure): number | null {

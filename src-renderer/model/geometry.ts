@@ -29,7 +29,12 @@ export function centreOf(box: Box): Point {
 }
 
 export function boxesOverlap(a: Box, b: Box, margin = 0): boolean {
-  return a.x < b.x + b.width + margin && b.x < a.x + a.width + margin && a.y < b.y + b.height + margin && b.y < a.y + a.height + margin
+  return (
+    a.x < b.x + b.width + margin &&
+    b.x < a.x + a.width + margin &&
+    a.y < b.y + b.height + margin &&
+    b.y < a.y + a.height + margin
+  )
 }
 
 /** Distance from a point to the nearest point of a box; 0 inside. */
@@ -48,7 +53,13 @@ export function nearestEdgePoint(box: Box, from: Point): Point {
 }
 
 /** The SVG path of a ring segment. A full circle is drawn as two halves, because an SVG arc cannot end where it starts. */
-export function ringSegmentPath(centre: Point, innerRadius: number, outerRadius: number, start: ClockAngle, end: ClockAngle): string {
+export function ringSegmentPath(
+  centre: Point,
+  innerRadius: number,
+  outerRadius: number,
+  start: ClockAngle,
+  end: ClockAngle,
+): string {
   if (end - start >= FULL_TURN - 1e-6) {
     const middle = start + Math.PI
     return `${ringSegmentPath(centre, innerRadius, outerRadius, start, middle)} ${ringSegmentPath(centre, innerRadius, outerRadius, middle, start + FULL_TURN - 1e-5)}`

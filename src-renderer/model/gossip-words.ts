@@ -3,19 +3,47 @@ import { formatBytes } from './quantities.ts'
 
 /** As cluster.h names them, in the order in which the inspector lists them. They are the same in all languages. */
 export const PACKET_NAMES: Readonly<Record<PacketType, string>> = {
-  'ping': 'PING', 'pong': 'PONG', 'meet': 'MEET', 'fail': 'FAIL', 'auth-req': 'AUTH_REQUEST', 'auth-ack': 'AUTH_ACK', 'update': 'UPDATE', 'mfstart': 'MFSTART',
-  'publish': 'PUBLISH', 'publishshard': 'PUBLISHSHARD', 'module': 'MODULE', 'unknown': '?',
+  ping: 'PING',
+  pong: 'PONG',
+  meet: 'MEET',
+  fail: 'FAIL',
+  'auth-req': 'AUTH_REQUEST',
+  'auth-ack': 'AUTH_ACK',
+  update: 'UPDATE',
+  mfstart: 'MFSTART',
+  publish: 'PUBLISH',
+  publishshard: 'PUBLISHSHARD',
+  module: 'MODULE',
+  unknown: '?',
 }
 
 /** The names of colours in styles/tokens.css. */
 type Tone = 'muted' | 'ok' | 'warn' | 'bad' | 'redirect' | 'ask'
 
 export const PACKET_TONES: Readonly<Record<PacketType, Tone>> = {
-  'ping': 'muted', 'pong': 'muted', 'meet': 'ok', 'fail': 'bad', 'auth-req': 'ask', 'auth-ack': 'ask', 'update': 'warn', 'mfstart': 'ask',
-  'publish': 'redirect', 'publishshard': 'redirect', 'module': 'redirect', 'unknown': 'bad',
+  ping: 'muted',
+  pong: 'muted',
+  meet: 'ok',
+  fail: 'bad',
+  'auth-req': 'ask',
+  'auth-ack': 'ask',
+  update: 'warn',
+  mfstart: 'ask',
+  publish: 'redirect',
+  publishshard: 'redirect',
+  module: 'redirect',
+  unknown: 'bad',
 }
 
-export const NEWS_TONES: Readonly<Record<NewsKind, Tone>> = { suspected: 'warn', failed: 'bad', promoted: 'ask', follows: 'redirect', back: 'ok', joined: 'ok', forgotten: 'muted' }
+export const NEWS_TONES: Readonly<Record<NewsKind, Tone>> = {
+  suspected: 'warn',
+  failed: 'bad',
+  promoted: 'ask',
+  follows: 'redirect',
+  back: 'ok',
+  joined: 'ok',
+  forgotten: 'muted',
+}
 
 /** A moment on the inspector's clock: `12.345 s`. */
 export function formatMoment(atMs: number): string {

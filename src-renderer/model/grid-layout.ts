@@ -31,5 +31,12 @@ export function gridLayout(groups: readonly ShardGroup[], width: number, height:
   // If the tiles do not fill the height, a third of the free space goes above them.
   const drop = Math.max(0, (height - needed) / 3)
   const lowered = <T extends Box>(boxes: readonly T[]): T[] => boxes.map((box) => ({ ...box, y: box.y + drop }))
-  return { width, height: Math.max(height, needed), ring: undefined, client: { x: width / 2, y: STRIP_HEIGHT / 2 }, shards: lowered(shards), nodes: lowered(nodes) }
+  return {
+    width,
+    height: Math.max(height, needed),
+    ring: undefined,
+    client: { x: width / 2, y: STRIP_HEIGHT / 2 },
+    shards: lowered(shards),
+    nodes: lowered(nodes),
+  }
 }

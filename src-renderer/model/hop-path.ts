@@ -35,7 +35,14 @@ export function hopLegs(trace: CommandTrace, topology: Topology, layout: Topolog
     const start = fromBox === undefined || fromBox === box ? from : nearestEdgePoint(fromBox, centreOf(box))
     const end = nearestEdgePoint(box, start)
     const bow = fromBox === undefined ? CLIENT_BOW : NODE_BOW
-    legs.push({ nodeId, path: bowedPath(start, end, bow), middle: bowedMiddle(start, end, bow), end, number: legs.length + 1, tone: replyTone(hop.reply) })
+    legs.push({
+      nodeId,
+      path: bowedPath(start, end, bow),
+      middle: bowedMiddle(start, end, bow),
+      end,
+      number: legs.length + 1,
+      tone: replyTone(hop.reply),
+    })
     from = end
     fromBox = box
   }

@@ -16,13 +16,19 @@ export function isBlank({ topology }: Scene): boolean {
 
 /** The server that the page shows comes first. A sandbox knows the others. */
 export function create({ topology, sandbox }: Scene): Action {
-  const others = (sandbox?.nodes ?? []).filter(({ port, status }) => status === 'running' && port !== topology.nodes[0]?.port)
+  const others = (sandbox?.nodes ?? []).filter(
+    ({ port, status }) => status === 'running' && port !== topology.nodes[0]?.port,
+  )
   return { name: 'create', act: plan(createOf([...topology.nodes, ...others])) }
 }
 
 /** Each primary gets a replica if that leaves enough primaries. */
 export function createOf(nodes: readonly NodeAddress[]): WantedChange {
-  return { kind: 'create', nodes: nodes.map(({ host, port }) => ({ host, port })), replicas: nodes.length >= 2 * LEAST_PRIMARIES ? 1 : 0 }
+  return {
+    kind: 'create',
+    nodes: nodes.map(({ host, port }) => ({ host, port })),
+    replicas: nodes.length >= 2 * LEAST_PRIMARIES ? 1 : 0,
+  }
 }
 
 /** Their dialogs ask for the server or the folder. */
@@ -41,7 +47,11 @@ export function missingChoice(wanted: WantedChange): 'nodes' | 'source' | 'folde
 
 /** A name for a backup's folder that every file system takes, with the local time. */
 export function backupName(clusterName: string, at: Date): string {
-  const time = new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 19).replace('T', '-').replaceAll(':', '')
+  const time = new Date(at.getTime() - at.getTimezoneOffset() * 60_000)
+    .toISOString()
+    .slice(0, 19)
+    .replace('T', '-')
+    .replaceAll(':', '')
   return [...(clusterName.slice(0, 40).match(/[\p{L}\p{M}\p{N}]+/gu) ?? []), time].join('-')
 }
 
@@ -57,9 +67,16 @@ export interface PlannedShard {
 export function plannedShards(layout: NonNullable<ChangePreview['layout']>): PlannedShard[] {
   const hostOf = (address: string): string => address.slice(0, address.lastIndexOf(':'))
   const byPrimary = Map.groupBy(layout, ({ primaryId }) => primaryId)
-  const shards = layout.filter(({ role }) => role === 'primary').map(({ nodeId, address, slotRanges }): PlannedShard => {
-    const replicas = (byPrimary.get(nodeId) ?? []).map((replica) => replica.address)
-    return { slotRanges, primary: address, replicas, outlivesHost: replicas.some((replica) => hostOf(replica) !== hostOf(address)) }
-  })
+  const shards = layout
+    .filter(({ role }) => role === 'primary')
+    .map(({ nodeId, address, slotRanges }): PlannedShard => {
+      const replicas = (byPrimary.get(nodeId) ?? []).map((replica) => replica.address)
+      return {
+        slotRanges,
+        primary: address,
+        replicas,
+        outlivesHost: replicas.some((replica) => hostOf(replica) !== hostOf(address)),
+      }
+    })
   return shards.sort((a, b) => (a.slotRanges[0]?.[0] ?? 0) - (b.slotRanges[0]?.[0] ?? 0))
 }

@@ -34,9 +34,14 @@ export function keysVerdict(answers: readonly KeySlotAnswer[]): KeysVerdict {
  */
 export function tagAdvice(keys: readonly string[]): TagAdvice {
   const existing = keys.map(hashTag).find((tag) => tag !== undefined)
-  if (existing !== undefined) return { tag: existing, keys: keys.map((key) => (hashTag(key) === existing ? key : `{${existing}}:${withoutBraces(key)}`)) }
+  if (existing !== undefined)
+    return {
+      tag: existing,
+      keys: keys.map((key) => (hashTag(key) === existing ? key : `{${existing}}:${withoutBraces(key)}`)),
+    }
   const prefix = commonPrefix(keys).replace(/[:._\-/]+$/, '')
-  if (prefix === '' || /[{}]/.test(prefix)) return { tag: 'tag', keys: keys.map((key) => `{tag}:${withoutBraces(key)}`) }
+  if (prefix === '' || /[{}]/.test(prefix))
+    return { tag: 'tag', keys: keys.map((key) => `{tag}:${withoutBraces(key)}`) }
   return { tag: prefix, keys: keys.map((key) => `{${prefix}}${withoutBraces(key.slice(prefix.length))}`) }
 }
 
@@ -48,8 +53,14 @@ export function hashTag(key: string): string | undefined {
 }
 
 /** The command that answers the same question in a shell. */
-export function slotCommand(keys: readonly string[], connection?: { readonly host: string; readonly port: number } & Parameters<typeof accessOptions>[0]): string {
-  const where = connection === undefined ? '' : ` -h ${shellWord(connection.host)} -p ${connection.port}${accessOptions(connection)}`
+export function slotCommand(
+  keys: readonly string[],
+  connection?: { readonly host: string; readonly port: number } & Parameters<typeof accessOptions>[0],
+): string {
+  const where =
+    connection === undefined
+      ? ''
+      : ` -h ${shellWord(connection.host)} -p ${connection.port}${accessOptions(connection)}`
   // A key that starts with a dash would be read as an option.
   const guard = keys.some((key) => key.startsWith('-')) ? ' --' : ''
   return `slotscope slot${where}${guard} ${keys.map(shellWord).join(' ')}`.trimEnd()

@@ -35,16 +35,24 @@ export function areDrawn(ways: readonly FaultyLink[]): boolean {
   return ways.length <= 2 * MOST_LINES && faultyLinks(ways).length <= MOST_LINES
 }
 
-export function linkLines(ways: readonly FaultyLink[], offered: readonly (readonly [number, number])[], places: ReadonlyMap<number, Box>, disc?: Disc): LinkLine[] {
+export function linkLines(
+  ways: readonly FaultyLink[],
+  offered: readonly (readonly [number, number])[],
+  places: ReadonlyMap<number, Box>,
+  disc?: Disc,
+): LinkLine[] {
   const isOffered = new Set(offered.map(([one, other]) => keyOf(one, other)))
   const faulty = faultyLinks(areDrawn(ways) ? ways : ways.filter(({ from, to }) => isOffered.has(keyOf(from, to))))
   const links = new Map<string, Link>(faulty.map((link) => [keyOf(link.from, link.to), link]))
-  for (const [from, to] of offered) if (!links.has(keyOf(from, to))) links.set(keyOf(from, to), { from, to, trouble: undefined, isOneWay: false })
+  for (const [from, to] of offered)
+    if (!links.has(keyOf(from, to))) links.set(keyOf(from, to), { from, to, trouble: undefined, isOneWay: false })
   const boxes = [...places.values()]
   const middleX = boxes.reduce((sum, box) => sum + centreOf(box).x, 0) / boxes.length
   const handles: Point[] = []
-  const isOffDisc = ({ x, y }: Point): boolean => disc === undefined || Math.hypot(x - disc.centre.x, y - disc.centre.y) >= disc.radius + HANDLE_RADIUS
-  const isBeside = (point: Point): boolean => isOffDisc(point) && boxes.every((box) => distanceToBox(point, box) >= HANDLE_RADIUS)
+  const isOffDisc = ({ x, y }: Point): boolean =>
+    disc === undefined || Math.hypot(x - disc.centre.x, y - disc.centre.y) >= disc.radius + HANDLE_RADIUS
+  const isBeside = (point: Point): boolean =>
+    isOffDisc(point) && boxes.every((box) => distanceToBox(point, box) >= HANDLE_RADIUS)
   return [...links.values()].flatMap((link) => {
     const [from, to] = [places.get(link.from), places.get(link.to)]
     if (from === undefined || to === undefined) return []
@@ -72,16 +80,40 @@ function curvesBetween(from: Box, to: Box, middleX: number): Curve[] {
   const [a, b] = [centreOf(from), centreOf(to)]
   const [start, end] = [exitOf(from, b), exitOf(to, a)]
   const length = Math.hypot(end.x - start.x, end.y - start.y)
-  const across = length < LEAST_GAP ? [] : BOWS.map((bow): Curve => [start, { x: (start.x + end.x) / 2 + (bow * (end.y - start.y)) / length, y: (start.y + end.y) / 2 - (bow * (end.x - start.x)) / length }, end])
+  const across =
+    length < LEAST_GAP
+      ? []
+      : BOWS.map((bow): Curve => [
+          start,
+          {
+            x: (start.x + end.x) / 2 + (bow * (end.y - start.y)) / length,
+            y: (start.y + end.y) / 2 - (bow * (end.x - start.x)) / length,
+          },
+          end,
+        ])
   if (Math.abs(a.y - b.y) < (from.height + to.height) / 2) {
     const [fromY, toY] = [from.y + from.height, to.y + to.height]
-    return [...across, [{ x: a.x, y: fromY }, { x: (a.x + b.x) / 2, y: Math.max(fromY, toY) + 1.5 * BULGE }, { x: b.x, y: toY }]]
+    return [
+      ...across,
+      [
+        { x: a.x, y: fromY },
+        { x: (a.x + b.x) / 2, y: Math.max(fromY, toY) + 1.5 * BULGE },
+        { x: b.x, y: toY },
+      ],
+    ]
   }
   const inward = a.x <= middleX ? 1 : -1
-  return [...across, ...[inward, -inward].map((side): Curve => {
-    const [fromX, toX] = [a.x + (side * from.width) / 2, b.x + (side * to.width) / 2]
-    return [{ x: fromX, y: a.y }, { x: (fromX + toX) / 2 + side * 2 * BULGE, y: (a.y + b.y) / 2 }, { x: toX, y: b.y }]
-  })]
+  return [
+    ...across,
+    ...[inward, -inward].map((side): Curve => {
+      const [fromX, toX] = [a.x + (side * from.width) / 2, b.x + (side * to.width) / 2]
+      return [
+        { x: fromX, y: a.y },
+        { x: (fromX + toX) / 2 + side * 2 * BULGE, y: (a.y + b.y) / 2 },
+        { x: toX, y: b.y },
+      ]
+    }),
+  ]
 }
 
 /** Where the way from the middle of a box to a point leaves the box. */
@@ -93,10 +125,19 @@ function exitOf(box: Box, towards: Point): Point {
 }
 
 /** The first curve that has room for a button, beside the nodes and the other buttons. */
-function withFreePlace(curves: readonly Curve[], isBeside: (point: Point) => boolean, handles: readonly Point[]): { readonly curve: Curve; readonly handle: Point } {
+function withFreePlace(
+  curves: readonly Curve[],
+  isBeside: (point: Point) => boolean,
+  handles: readonly Point[],
+): { readonly curve: Curve; readonly handle: Point } {
   const all = curves.flatMap((curve) => HANDLE_PLACES.map((share) => ({ curve, handle: pointOn(curve, share) })))
-  const isApart = ({ x, y }: Point): boolean => handles.every((other) => Math.hypot(x - other.x, y - other.y) > 2 * HANDLE_RADIUS + 2)
-  return all.find(({ handle }) => isApart(handle) && isBeside(handle)) ?? all.find(({ handle }) => isApart(handle)) ?? all[0]!
+  const isApart = ({ x, y }: Point): boolean =>
+    handles.every((other) => Math.hypot(x - other.x, y - other.y) > 2 * HANDLE_RADIUS + 2)
+  return (
+    all.find(({ handle }) => isApart(handle) && isBeside(handle)) ??
+    all.find(({ handle }) => isApart(handle)) ??
+    all[0]!
+  )
 }
 
 function pointOn([start, control, end]: Curve, share: number): Point {

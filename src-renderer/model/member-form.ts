@@ -28,9 +28,20 @@ export function memberOf(type: NewMember['type'], { as, fields, score, end, id }
 /** The time that is left, in its two largest units: `3 d 4 h`, `59 s`. */
 export function formatTimeLeft(leftMs: number): string {
   const seconds = Math.max(0, Math.ceil(leftMs / 1000))
-  const parts = [[Math.floor(seconds / 86_400), 'd'], [Math.floor(seconds / 3600) % 24, 'h'], [Math.floor(seconds / 60) % 60, 'min'], [seconds % 60, 's']] as const
+  const parts = [
+    [Math.floor(seconds / 86_400), 'd'],
+    [Math.floor(seconds / 3600) % 24, 'h'],
+    [Math.floor(seconds / 60) % 60, 'min'],
+    [seconds % 60, 's'],
+  ] as const
   const first = parts.findIndex(([count]) => count > 0)
-  return first === -1 ? '0 s' : parts.slice(first, first + 2).filter(([count]) => count > 0).map((part) => part.join(' ')).join(' ')
+  return first === -1
+    ? '0 s'
+    : parts
+        .slice(first, first + 2)
+        .filter(([count]) => count > 0)
+        .map((part) => part.join(' '))
+        .join(' ')
 }
 
 /** When a stream's entry was added, if its id is a time. */

@@ -10,7 +10,10 @@ export interface NodeFilter {
 /** Whether a node matches: every word must occur in its address, host name, id, role or health, or be its shard's letter. */
 export function nodeFits(node: TopologyNode, shard: Shard | undefined, { text, troubledOnly }: NodeFilter): boolean {
   if (troubledOnly && node.health === 'ok') return false
-  const words = text.toLowerCase().split(/\s+/).filter((word) => word !== '')
+  const words = text
+    .toLowerCase()
+    .split(/\s+/)
+    .filter((word) => word !== '')
   if (words.length === 0) return true
   const letter = shard?.letter.toLowerCase()
   const told = `${formatAddress(node)} ${node.hostname} ${node.nodeId} ${node.role} ${node.health}`.toLowerCase()

@@ -20,8 +20,13 @@ export function healthLook(health: NodeHealth): { readonly tone: Tone; readonly 
 }
 
 /** Like {@link healthLook}, but a replica without a link to its primary is not well either, although it answers. */
-export function serverLook({ health, trouble }: Pick<TopologyNode, 'health' | 'trouble'>): { readonly tone: Tone; readonly shape: HealthShape } {
-  return health === 'ok' && trouble !== undefined ? { tone: 'warn', shape: trouble.kind === 'copying' ? 'dots' : 'bang' } : LOOKS[health]
+export function serverLook({ health, trouble }: Pick<TopologyNode, 'health' | 'trouble'>): {
+  readonly tone: Tone
+  readonly shape: HealthShape
+} {
+  return health === 'ok' && trouble !== undefined
+    ? { tone: 'warn', shape: trouble.kind === 'copying' ? 'dots' : 'bang' }
+    : LOOKS[health]
 }
 
 /** The worst tone among the nodes, for the cluster's dot in the rail. */

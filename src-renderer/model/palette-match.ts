@@ -33,12 +33,18 @@ const IS_LATIN = /^[!-~]+$/
 /** Whether hidden words match: by their beginnings only, in any order, because nobody sees why else a command is there. Chinese has no blanks between words. */
 function isAlsoCalled(phrases: readonly string[], query: string): boolean {
   const wanted = wordsOf(query)
-  const has = (word: string): boolean => phrases.some((phrase) => (IS_LATIN.test(word) ? wordsOf(phrase).some((each) => each.startsWith(word)) : phrase.includes(word)))
+  const has = (word: string): boolean =>
+    phrases.some((phrase) =>
+      IS_LATIN.test(word) ? wordsOf(phrase).some((each) => each.startsWith(word)) : phrase.includes(word),
+    )
   return query.trim().length > 1 && wanted.every(has)
 }
 
 function wordsOf(text: string): string[] {
-  return text.toLowerCase().split(/[\s-]+/).filter((word) => word !== '')
+  return text
+    .toLowerCase()
+    .split(/[\s-]+/)
+    .filter((word) => word !== '')
 }
 
 /** Better than any score of single letters. */
@@ -52,10 +58,13 @@ export function bestMatches<T extends Findable>(items: readonly T[], query: stri
   const wanted = query.trim().toLowerCase()
   const scored = items.flatMap((item) => {
     const score = matchScore(item.name, query)
-    const isNamed = wanted !== '' && ` ${item.name.toLowerCase()}`.includes(IS_LATIN.test(wanted[0] ?? '') ? ` ${wanted}` : wanted)
+    const isNamed =
+      wanted !== '' && ` ${item.name.toLowerCase()}`.includes(IS_LATIN.test(wanted[0] ?? '') ? ` ${wanted}` : wanted)
     const isCalled = isAlsoCalled(item.words ?? [], query)
     const rank = isNamed ? AS_NAMED : isCalled ? AS_ALSO_CALLED : 0
-    return score === undefined && !isCalled ? [] : [{ item, score: (score ?? 0) + (item.isAside === true ? Math.min(rank, AS_ASIDE) : rank) }]
+    return score === undefined && !isCalled
+      ? []
+      : [{ item, score: (score ?? 0) + (item.isAside === true ? Math.min(rank, AS_ASIDE) : rank) }]
   })
   return scored.toSorted((a, b) => b.score - a.score).map(({ item }) => item)
 }

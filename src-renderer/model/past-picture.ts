@@ -10,7 +10,14 @@ export function asPast(topology: Topology): Topology {
     ...topology,
     state: 'unknown',
     disputedCount: undefined,
-    nodes: topology.nodes.map((node) => ({ ...node, health: 'unknown', answers: false, reason: undefined, trouble: undefined, replicationLagBytes: undefined })),
+    nodes: topology.nodes.map((node) => ({
+      ...node,
+      health: 'unknown',
+      answers: false,
+      reason: undefined,
+      trouble: undefined,
+      replicationLagBytes: undefined,
+    })),
   }
   PASTS.set(topology, past)
   return past

@@ -19,7 +19,12 @@ export function formatMs(durationMs: number): string {
   return `${formatCount(Math.round(durationMs)).replace('-', '−')} ms`
 }
 
-const TIME_UNITS = [['d', 86_400_000], ['h', 3_600_000], ['min', 60_000], ['s', 1000]] as const
+const TIME_UNITS = [
+  ['d', 86_400_000],
+  ['h', 3_600_000],
+  ['min', 60_000],
+  ['s', 1000],
+] as const
 
 /** A time that somebody has chosen, in the largest unit that needs no rounding: `1,500 ms`, `90 s`, `2 d`. */
 export function formatExactly(durationMs: number): string {

@@ -31,7 +31,9 @@ export function replicationTree({ primary, replicas }: ShardGroup, width: number
   const members = primary === undefined ? [...replicas] : [primary, ...replicas]
   const ids = new Set(members.map(({ nodeId }) => nodeId))
   const children = Map.groupBy(
-    members.filter(({ nodeId, primaryId }) => nodeId !== primary?.nodeId && primaryId !== undefined && ids.has(primaryId)),
+    members.filter(
+      ({ nodeId, primaryId }) => nodeId !== primary?.nodeId && primaryId !== undefined && ids.has(primaryId),
+    ),
     ({ primaryId }) => primaryId,
   )
   const places = new Map<string, { readonly depth: number; readonly row: number }>()
@@ -39,17 +41,23 @@ export function replicationTree({ primary, replicas }: ShardGroup, width: number
   const place = (node: TopologyNode, depth: number): number => {
     if (places.has(node.nodeId)) return places.get(node.nodeId)!.row
     places.set(node.nodeId, { depth, row: 0 })
-    const rows = (children.get(node.nodeId) ?? []).filter(({ nodeId }) => !places.has(nodeId)).map((child) => place(child, depth + 1))
+    const rows = (children.get(node.nodeId) ?? [])
+      .filter(({ nodeId }) => !places.has(nodeId))
+      .map((child) => place(child, depth + 1))
     // A server stands at the height of the first that copies it, so that chains are straight lines.
     const row = rows[0] ?? nextRow++
     places.set(node.nodeId, { depth, row })
     return row
   }
-  for (const node of members) if (node.nodeId === primary?.nodeId || node.primaryId === undefined || !ids.has(node.primaryId)) place(node, 0)
+  for (const node of members)
+    if (node.nodeId === primary?.nodeId || node.primaryId === undefined || !ids.has(node.primaryId)) place(node, 0)
   // What is left copies each other in a circle.
   for (const node of members) place(node, 0)
   const columns = Math.max(0, ...[...places.values()].map(({ depth }) => depth)) + 1
-  const cardWidth = Math.min(CARD.most, Math.max(CARD.least, Math.floor((width - (columns - 1) * COLUMN_GAP) / columns)))
+  const cardWidth = Math.min(
+    CARD.most,
+    Math.max(CARD.least, Math.floor((width - (columns - 1) * COLUMN_GAP) / columns)),
+  )
   const fromTop = members
     .toSorted((a, b) => rankOf(places.get(a.nodeId)!) - rankOf(places.get(b.nodeId)!))
     .filter(({ nodeId, role }) => nodeId !== primary?.nodeId || (role === 'replica' && replicas.length === 0))
@@ -64,7 +72,12 @@ export function replicationTree({ primary, replicas }: ShardGroup, width: number
       height: CARD.height,
     }
   })
-  return { width: columns * (cardWidth + COLUMN_GAP) - COLUMN_GAP, height: nextRow * (CARD.height + ROW_GAP) - ROW_GAP, cards, edges: edgesOf(cards) }
+  return {
+    width: columns * (cardWidth + COLUMN_GAP) - COLUMN_GAP,
+    height: nextRow * (CARD.height + ROW_GAP) - ROW_GAP,
+    cards,
+    edges: edgesOf(cards),
+  }
 }
 
 /** Sorts places row by row, from left to right. */
@@ -82,6 +95,11 @@ function edgesOf(cards: readonly TreeCard[]): TreeEdge[] {
       { x: card.x, y: card.y + card.height / 2 },
     ]
     const middle = (from.x + to.x) / 2
-    return [{ replicaId: card.node.nodeId, path: `M${from.x} ${from.y} C${middle} ${from.y} ${middle} ${to.y} ${to.x - 5} ${to.y}` }]
+    return [
+      {
+        replicaId: card.node.nodeId,
+        path: `M${from.x} ${from.y} C${middle} ${from.y} ${middle} ${to.y} ${to.x - 5} ${to.y}`,
+      },
+    ]
   })
 }

@@ -1,4 +1,14 @@
-import { type Box, boxesOverlap, centreOf, distanceToBox, FULL_TURN, nearestEdgePoint, type Point, pointOnCircle, ringSegmentPath } from './geometry.ts'
+import {
+  type Box,
+  boxesOverlap,
+  centreOf,
+  distanceToBox,
+  FULL_TURN,
+  nearestEdgePoint,
+  type Point,
+  pointOnCircle,
+  ringSegmentPath,
+} from './geometry.ts'
 import { placeShard, ROOMY, shardHeight } from './shard-box.ts'
 import type { ShardGroup } from './shard-groups.ts'
 import { SLOT_COUNT } from './slot-ranges.ts'
@@ -30,7 +40,14 @@ export function ringLayout(groups: readonly ShardGroup[], width: number, height:
   if (chosen === undefined) return undefined
   const { placed, boxes, centre, outerRadius } = chosen
   const ring = slotRing(groups, boxes, centre, outerRadius)
-  return { width, height, ring, client: { x: centre.x, y: centre.y + CLIENT_DROP }, shards: boxes, nodes: placed.flatMap((each) => each.nodes) }
+  return {
+    width,
+    height,
+    ring,
+    client: { x: centre.x, y: centre.y + CLIENT_DROP },
+    shards: boxes,
+    nodes: placed.flatMap((each) => each.nodes),
+  }
 }
 
 interface Arrangement {
@@ -41,11 +58,21 @@ interface Arrangement {
 }
 
 /** Places the shards and finds the largest ring that fits between them; undefined if none fits. */
-function arrangement(groups: readonly ShardGroup[], corners: readonly Point[], width: number, height: number): Arrangement | undefined {
+function arrangement(
+  groups: readonly ShardGroup[],
+  corners: readonly Point[],
+  width: number,
+  height: number,
+): Arrangement | undefined {
   const placed = groups.map((group, index) => placeShard(group, corners[index] ?? { x: 0, y: 0 }, ROOMY))
   const boxes = placed.map((each) => each.shard)
   const centre = ringCentre(boxes, width, height)
-  const outerRadius = Math.min(MAX_RADIUS, centre.y - MARGIN, height - MARGIN - centre.y, ...boxes.map((box) => distanceToBox(centre, box) - CLEARANCE))
+  const outerRadius = Math.min(
+    MAX_RADIUS,
+    centre.y - MARGIN,
+    height - MARGIN - centre.y,
+    ...boxes.map((box) => distanceToBox(centre, box) - CLEARANCE),
+  )
   return outerRadius < MIN_RADIUS || collide(boxes, width, height) ? undefined : { placed, boxes, centre, outerRadius }
 }
 
@@ -69,9 +96,15 @@ function cornersInColumns(groups: readonly ShardGroup[], width: number, height: 
   const column = (side: readonly ShardGroup[], centreX: number): Point[] => {
     const heights = side.map((group) => shardHeight(group, ROOMY))
     const gap = (height - heights.reduce((sum, each) => sum + each, 0)) / (side.length + 1)
-    return heights.map((_, index) => ({ x: centreX - ROOMY.width / 2, y: heights.slice(0, index).reduce((sum, each) => sum + each, 0) + gap * (index + 1) }))
+    return heights.map((_, index) => ({
+      x: centreX - ROOMY.width / 2,
+      y: heights.slice(0, index).reduce((sum, each) => sum + each, 0) + gap * (index + 1),
+    }))
   }
-  return [...column(groups.slice(0, half), width / 2 + reach), ...column(groups.slice(half).toReversed(), width / 2 - reach).toReversed()]
+  return [
+    ...column(groups.slice(0, half), width / 2 + reach),
+    ...column(groups.slice(half).toReversed(), width / 2 - reach).toReversed(),
+  ]
 }
 
 /** Places the ring where it has the most room, which is not always the exact middle. With three shards it is higher up. */
@@ -81,7 +114,11 @@ function ringCentre(boxes: readonly Box[], width: number, height: number): Point
   let bestDistance = -1
   const bottom = Math.max(...boxes.map((box) => box.y + box.height))
   for (let y = MIN_RADIUS + MARGIN; y <= bottom - MIN_RADIUS; y += 4) {
-    const distance = Math.min(y - MARGIN + CLEARANCE, height - y - MARGIN + CLEARANCE, ...boxes.map((box) => distanceToBox({ x, y }, box)))
+    const distance = Math.min(
+      y - MARGIN + CLEARANCE,
+      height - y - MARGIN + CLEARANCE,
+      ...boxes.map((box) => distanceToBox({ x, y }, box)),
+    )
     if (distance > bestDistance) {
       best = { x, y }
       bestDistance = distance
@@ -91,7 +128,9 @@ function ringCentre(boxes: readonly Box[], width: number, height: number): Point
 }
 
 function collide(boxes: readonly Box[], width: number, height: number): boolean {
-  const outside = boxes.some((box) => box.x < 0 || box.y < 0 || box.x + box.width > width || box.y + box.height > height)
+  const outside = boxes.some(
+    (box) => box.x < 0 || box.y < 0 || box.x + box.width > width || box.y + box.height > height,
+  )
   return outside || boxes.some((box, index) => boxes.slice(index + 1).some((other) => boxesOverlap(box, other, 8)))
 }
 
@@ -110,7 +149,13 @@ function slotRing(groups: readonly ShardGroup[], boxes: readonly Box[], centre: 
     const widest = own.toSorted((a, b) => b.last - b.first - (a.last - a.first)).slice(0, SPOKES_PER_SHARD)
     const facing = widest.filter((arc) => facesBox(arc, box, centre))
     const drawn = facing.length > 0 ? facing : widest.slice(0, 1)
-    spokes.push(...drawn.map((arc) => ({ letter: arc.letter, colorIndex: arc.colorIndex, path: spokePath(arc, box, centre, outerRadius) })))
+    spokes.push(
+      ...drawn.map((arc) => ({
+        letter: arc.letter,
+        colorIndex: arc.colorIndex,
+        path: spokePath(arc, box, centre, outerRadius),
+      })),
+    )
   })
   return { centre, innerRadius, outerRadius, arcs, spokes }
 }

@@ -11,11 +11,21 @@ export interface RunbookWords {
 }
 
 /** A change as a Markdown document: what was done, how to do the same, and every command that changed something. */
-export function runbook({ steps }: Pick<HistoryEntry, 'steps'>, command: string | undefined, log: readonly string[], words: RunbookWords): string {
+export function runbook(
+  { steps }: Pick<HistoryEntry, 'steps'>,
+  command: string | undefined,
+  log: readonly string[],
+  words: RunbookWords,
+): string {
   const parts = [
     `# ${plain(words.title)}`,
     words.facts.map(([name, value]) => `- ${plain(name)}: ${plain(value)}`).join('\n'),
-    ...(steps.length === 0 ? [] : [`## ${plain(words.steps)}`, steps.map((step, index) => `${index + 1}. ${plain(words.told(step))}`).join('\n')]),
+    ...(steps.length === 0
+      ? []
+      : [
+          `## ${plain(words.steps)}`,
+          steps.map((step, index) => `${index + 1}. ${plain(words.told(step))}`).join('\n'),
+        ]),
     ...(command === undefined ? [] : [`## ${plain(words.command)}`, fenced('sh', [command])]),
     ...(log.length === 0 ? [] : [`## ${plain(words.log)}`, fenced('text', log)]),
   ]
@@ -29,7 +39,11 @@ function plain(text: string): string {
 
 /** A block of code with a fence that its lines can't end. */
 function fenced(language: string, lines: readonly string[]): string {
-  const longest = lines.join('\n').match(/`+/g)?.reduce((most, run) => Math.max(most, run.length), 0) ?? 0
+  const longest =
+    lines
+      .join('\n')
+      .match(/`+/g)
+      ?.reduce((most, run) => Math.max(most, run.length), 0) ?? 0
   const fence = '`'.repeat(Math.max(3, longest + 1))
   return `${fence}${language}\n${lines.join('\n')}\n${fence}`
 }

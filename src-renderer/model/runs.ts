@@ -1,9 +1,19 @@
-import type { DrillStep, Run, RunReport, RunSettings, StopwatchMark, StopwatchReading } from '../../src-main/contract/model.ts'
+import type {
+  DrillStep,
+  Run,
+  RunReport,
+  RunSettings,
+  StopwatchMark,
+  StopwatchReading,
+} from '../../src-main/contract/model.ts'
 
 /* Runs of drills and experiments, as the page looks at them. */
 
 export type RunKind = RunSettings['kind']
-export type RunOf<K extends RunKind> = Run & { readonly settings: Extract<RunSettings, { kind: K }>; readonly report: Extract<RunReport, { kind: K }> | undefined }
+export type RunOf<K extends RunKind> = Run & {
+  readonly settings: Extract<RunSettings, { kind: K }>
+  readonly report: Extract<RunReport, { kind: K }> | undefined
+}
 export type StepAction = NonNullable<DrillStep['action']>
 
 export const MARKS: readonly StopwatchMark[] = ['suspected', 'failed', 'asked', 'voted', 'promoted', 'written']
@@ -20,13 +30,17 @@ export function isGoing({ status }: Run): boolean {
 }
 
 export function withRun(runs: readonly Run[], run: Run): readonly Run[] {
-  return runs.some(({ runId }) => runId === run.runId) ? runs.map((each) => (each.runId === run.runId ? run : each)) : [...runs, run].slice(-MOST_RUNS)
+  return runs.some(({ runId }) => runId === run.runId)
+    ? runs.map((each) => (each.runId === run.runId ? run : each))
+    : [...runs, run].slice(-MOST_RUNS)
 }
 
 /** How far a run is, from 0 to 1; undefined where nobody can tell. */
 export function progressOf({ report }: Run): number | undefined {
-  if (report?.kind === 'drill') return report.steps.filter(({ status }) => status === 'done').length / report.steps.length
-  if (report?.kind === 'stopwatch') return MARKS.filter((mark) => report.marksMs[mark] !== undefined).length / MARKS.length
+  if (report?.kind === 'drill')
+    return report.steps.filter(({ status }) => status === 'done').length / report.steps.length
+  if (report?.kind === 'stopwatch')
+    return MARKS.filter((mark) => report.marksMs[mark] !== undefined).length / MARKS.length
   return report?.kind === 'resharding' ? report.slotsMoved / report.slotCount : undefined
 }
 
@@ -42,7 +56,9 @@ export function dueAction(run: Run | undefined): StepAction | undefined {
 }
 
 /** Whether the user can do it in the graph. Operations are only done by the button. */
-export function isFault(action: StepAction): action is Exclude<StepAction, { kind: 'reshard' | 'finish-reshard' | 'failover' | 'wait' }> {
+export function isFault(
+  action: StepAction,
+): action is Exclude<StepAction, { kind: 'reshard' | 'finish-reshard' | 'failover' | 'wait' }> {
   return !['reshard', 'finish-reshard', 'failover', 'wait'].includes(action.kind)
 }
 
@@ -65,12 +81,19 @@ export function readingGroups(runs: readonly Run[]): ReadingRow[][] {
     if (isOfKind(run, 'drill') && run.report !== undefined) return [{ run, readings: run.report.stopwatches }]
     return isOfKind(run, 'stopwatch') && run.report !== undefined ? [{ run, readings: [run.report] }] : []
   })
-  const groups = Map.groupBy(rows, ({ run: { settings } }) => (settings.kind === 'drill' ? settings.yaml : `${settings.fault} ${settings.nodeTimeoutMs}`))
-  return [...groups.values()].map((group) => group.toSorted((a, b) => ENGINE_ORDER.indexOf(a.run.settings.engine) - ENGINE_ORDER.indexOf(b.run.settings.engine)))
+  const groups = Map.groupBy(rows, ({ run: { settings } }) =>
+    settings.kind === 'drill' ? settings.yaml : `${settings.fault} ${settings.nodeTimeoutMs}`,
+  )
+  return [...groups.values()].map((group) =>
+    group.toSorted((a, b) => ENGINE_ORDER.indexOf(a.run.settings.engine) - ENGINE_ORDER.indexOf(b.run.settings.engine)),
+  )
 }
 
 /** Where a mark lies beside its prediction. It may have been seen late by the time between two looks. */
-export function verdictOf({ marksMs, predictedMs, resolutionMs }: StopwatchReading, mark: StopwatchMark): 'early' | 'within' | 'late' | undefined {
+export function verdictOf(
+  { marksMs, predictedMs, resolutionMs }: StopwatchReading,
+  mark: StopwatchMark,
+): 'early' | 'within' | 'late' | undefined {
   const atMs = marksMs[mark]
   if (atMs === undefined) return undefined
   return atMs < predictedMs[mark].leastMs ? 'early' : atMs > predictedMs[mark].mostMs + resolutionMs ? 'late' : 'within'

@@ -12,8 +12,12 @@ export function withNewNode(nodes: readonly WeightedNode[]): WeightedNode[] {
 }
 
 /** For each node, one SVG path with all its arcs on a circle around 0,0. The space begins at the top and runs clockwise. */
-export function arcsByNode(stretches: readonly Stretch[], radius: number): { readonly nodeId: number; readonly path: string }[] {
-  const point = (share: number): string => `${(radius * Math.sin(2 * Math.PI * share)).toFixed(2)} ${(-radius * Math.cos(2 * Math.PI * share)).toFixed(2)}`
+export function arcsByNode(
+  stretches: readonly Stretch[],
+  radius: number,
+): { readonly nodeId: number; readonly path: string }[] {
+  const point = (share: number): string =>
+    `${(radius * Math.sin(2 * Math.PI * share)).toFixed(2)} ${(-radius * Math.cos(2 * Math.PI * share)).toFixed(2)}`
   const paths = new Map<number, string>()
   stretches.forEach(({ start, nodeId }, at) => {
     const end = stretches[at + 1]?.start ?? 1

@@ -12,7 +12,11 @@ const LOOKS: Readonly<Record<OpinionWord, { readonly tone: Tone; readonly shape:
 }
 
 /** How to show what a sentinel believes of the primary. */
-export function opinionLook(opinion: Sentinel['opinion']): { readonly word: OpinionWord; readonly tone: Tone; readonly shape: HealthShape } {
+export function opinionLook(opinion: Sentinel['opinion']): {
+  readonly word: OpinionWord
+  readonly tone: Tone
+  readonly shape: HealthShape
+} {
   const word = wordOf(opinion)
   return { word, ...LOOKS[word] }
 }

@@ -35,7 +35,11 @@ export function shardHeight(group: ShardGroup, measures: ShardMeasures): number 
 }
 
 /** Places a shard's primary on top and its replicas under it, from the box's top left corner. */
-export function placeShard(group: ShardGroup, at: Point, measures: ShardMeasures): { shard: ShardBox; nodes: NodeBox[] } {
+export function placeShard(
+  group: ShardGroup,
+  at: Point,
+  measures: ShardMeasures,
+): { shard: ShardBox; nodes: NodeBox[] } {
   const shard: ShardBox = {
     ...at,
     width: measures.width,

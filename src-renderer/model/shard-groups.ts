@@ -18,8 +18,16 @@ export function groupByShard(topology: Topology): ShardGroup[] {
   const claimed = new Set<string>()
   const groups = topology.shards.toSorted(byLetter).map((shard): ShardGroup => {
     for (const id of memberIds(shard)) claimed.add(id)
-    const nodesOf = (ids: readonly string[]): TopologyNode[] => ids.map((id) => byId.get(id)).filter((node) => node !== undefined).toSorted(byAddress)
-    return { shard, primary: byId.get(shard.primaryId), replicas: [...nodesOf(shard.replicaIds), ...nodesOf(shard.formerPrimaryIds ?? [])] }
+    const nodesOf = (ids: readonly string[]): TopologyNode[] =>
+      ids
+        .map((id) => byId.get(id))
+        .filter((node) => node !== undefined)
+        .toSorted(byAddress)
+    return {
+      shard,
+      primary: byId.get(shard.primaryId),
+      replicas: [...nodesOf(shard.replicaIds), ...nodesOf(shard.formerPrimaryIds ?? [])],
+    }
   })
   const loose = topology.nodes.filter((node) => !claimed.has(node.nodeId)).toSorted(byAddress)
   return loose.length === 0 ? groups : [...groups, { shard: undefined, primary: undefined, replicas: loose }]
@@ -37,7 +45,9 @@ export function isFormerPrimary(shard: Shard | undefined, nodeId: string): boole
 
 /** The shard that a node belongs to, or belonged to until it failed. */
 export function shardOf(topology: Topology, nodeId: string): Shard | undefined {
-  return topology.shards.find((shard) => shard.primaryId === nodeId || shard.replicaIds.includes(nodeId) || isFormerPrimary(shard, nodeId))
+  return topology.shards.find(
+    (shard) => shard.primaryId === nodeId || shard.replicaIds.includes(nodeId) || isFormerPrimary(shard, nodeId),
+  )
 }
 
 /** The shard that owns a slot. */
@@ -54,12 +64,21 @@ export function shardsByNode(topology: Topology): ReadonlyMap<string, Shard> {
 export function isDown(shard: Shard, { nodes }: Pick<Topology, 'nodes'>): boolean {
   const primary = nodes.find(({ nodeId }) => nodeId === shard.primaryId)
   if (primary === undefined || shard.slotCount === 0) return false
-  return primary.health === 'fail' || primary.health === 'pfail' || (primary.health === 'unreachable' && primary.linkState === 'disconnected')
+  return (
+    primary.health === 'fail' ||
+    primary.health === 'pfail' ||
+    (primary.health === 'unreachable' && primary.linkState === 'disconnected')
+  )
 }
 
 /** The node with this address. The host may be an IP address or a hostname. */
-export function nodeAt(topology: Topology, address: { readonly host: string; readonly port: number }): TopologyNode | undefined {
-  return topology.nodes.find((node) => node.port === address.port && (node.host === address.host || node.hostname === address.host))
+export function nodeAt(
+  topology: Topology,
+  address: { readonly host: string; readonly port: number },
+): TopologyNode | undefined {
+  return topology.nodes.find(
+    (node) => node.port === address.port && (node.host === address.host || node.hostname === address.host),
+  )
 }
 
 /** `host:port`, with brackets around an IPv6 address. */

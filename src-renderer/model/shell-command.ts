@@ -16,17 +16,31 @@ export function accessOptions({ username, tls, hasPassword }: Access, { asksPass
     ...(username === undefined ? [] : ['--user', username]),
     ...(asksPassword && hasPassword === true ? ['--askpass'] : []),
     ...(tls === undefined ? [] : ['--tls']),
-    ...([['--cacert', tls?.caFile], ['--cert', tls?.certFile], ['--key', tls?.keyFile], ['--sni', tls?.servername]] as const).flatMap(([flag, value]) => (value === undefined ? [] : [flag, value])),
+    ...(
+      [
+        ['--cacert', tls?.caFile],
+        ['--cert', tls?.certFile],
+        ['--key', tls?.keyFile],
+        ['--sni', tls?.servername],
+      ] as const
+    ).flatMap(([flag, value]) => (value === undefined ? [] : [flag, value])),
     ...(tls?.skipVerify === true ? ['--insecure'] : []),
   ]
   return words.map((word) => ` ${shellWord(word)}`).join('')
 }
 
 /** A `slotscope cli` command for a node. `routes` adds -c, for clusters. With `follows`, the node is a sentinel that watches this name. */
-export function cliCommand(address: { readonly host: string; readonly port: number }, access: Access, options: { readonly routes: boolean; readonly command?: string; readonly follows?: string | undefined }): string {
+export function cliCommand(
+  address: { readonly host: string; readonly port: number },
+  access: Access,
+  options: { readonly routes: boolean; readonly command?: string; readonly follows?: string | undefined },
+): string {
   const { routes, command, follows } = options
   const { db = 0, sentinel } = access
-  const login = [...(sentinel?.username === undefined ? [] : ['--sentinel-user', sentinel.username]), ...(sentinel?.hasPassword === true ? ['--sentinel-askpass'] : [])]
+  const login = [
+    ...(sentinel?.username === undefined ? [] : ['--sentinel-user', sentinel.username]),
+    ...(sentinel?.hasPassword === true ? ['--sentinel-askpass'] : []),
+  ]
   const following = follows === undefined ? '' : ` ${['--sentinel', follows, ...login].map(shellWord).join(' ')}`
   return `slotscope cli${routes ? ' -c' : ''}${following} -h ${shellWord(address.host)} -p ${address.port}${db === 0 ? '' : ` -n ${db}`}${accessOptions(access, { asksPassword: true })}${command === undefined ? '' : ` ${command}`}`
 }

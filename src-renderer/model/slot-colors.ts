@@ -37,10 +37,18 @@ const LEAST_SHADE = 0.3
  * @param values the load of each slot, -1 if unknown; undefined to show only the owners
  * @param down letters of the shards that currently serve nothing
  */
-export function slotColors(topology: Pick<Topology, 'shards'>, owners: Int32Array, values: readonly number[] | undefined, palette: SlotPalette, down: ReadonlySet<string> = new Set()): Uint8ClampedArray<ArrayBuffer> {
+export function slotColors(
+  topology: Pick<Topology, 'shards'>,
+  owners: Int32Array,
+  values: readonly number[] | undefined,
+  palette: SlotPalette,
+  down: ReadonlySet<string> = new Set(),
+): Uint8ClampedArray<ArrayBuffer> {
   const pixels = new Uint8ClampedArray(SLOT_COUNT * 4)
   const most = Math.log1p(mostOf(values))
-  const hues = topology.shards.map(({ letter, colorIndex }) => (down.has(letter) ? undefined : (palette.shards[colorIndex % SHARD_COLOR_COUNT] ?? palette.ground)))
+  const hues = topology.shards.map(({ letter, colorIndex }) =>
+    down.has(letter) ? undefined : (palette.shards[colorIndex % SHARD_COLOR_COUNT] ?? palette.ground),
+  )
   for (let slot = 0; slot < SLOT_COUNT; slot++) {
     const hue = hues[owners[slot] ?? -1]
     const shade = hue === undefined ? 1 : shadeOf(values?.[slot], values !== undefined, most)

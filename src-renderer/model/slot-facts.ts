@@ -12,7 +12,12 @@ export interface OwnerPart {
 }
 
 /** The owners of a range of slots, ordered by the first slot of each. */
-export function ownerParts(topology: Topology, owners: Int32Array, [first, last]: SlotRange, values: readonly number[] | undefined): OwnerPart[] {
+export function ownerParts(
+  topology: Topology,
+  owners: Int32Array,
+  [first, last]: SlotRange,
+  values: readonly number[] | undefined,
+): OwnerPart[] {
   const parts = new Map<number, { slotCount: number; sum: number | undefined }>()
   for (let slot = first; slot <= last; slot++) {
     const owner = owners[slot] ?? -1
@@ -33,5 +38,7 @@ export interface OpenSlot {
 }
 
 export function openSlots(topology: Topology): OpenSlot[] {
-  return slotMoves(topology).flatMap(({ fromNodeId, toNodeId, slots }) => slots.map((slot) => ({ slot, fromNodeId, toNodeId })))
+  return slotMoves(topology).flatMap(({ fromNodeId, toNodeId, slots }) =>
+    slots.map((slot) => ({ slot, fromNodeId, toNodeId })),
+  )
 }

@@ -37,7 +37,8 @@ export function panGrid(view: GridView, dx: number, dy: number, size: Size): Gri
 /** Keeps a grid that is larger than the window from leaving empty space at its edges, and centres a smaller one. */
 export function clampGrid(view: GridView, size: Size): GridView {
   const extent = view.cell * GRID_COLUMNS
-  const along = (offset: number, room: number) => (extent <= room ? (room - extent) / 2 : Math.min(0, Math.max(room - extent, offset)))
+  const along = (offset: number, room: number) =>
+    extent <= room ? (room - extent) / 2 : Math.min(0, Math.max(room - extent, offset))
   return { cell: view.cell, x: along(view.x, size.width), y: along(view.y, size.height) }
 }
 
@@ -49,14 +50,20 @@ export function slotAtPoint(view: GridView, point: Point): number | undefined {
 }
 
 export function cellBox(view: GridView, slot: number): Box {
-  return { x: view.x + (slot % GRID_COLUMNS) * view.cell, y: view.y + Math.floor(slot / GRID_COLUMNS) * view.cell, width: view.cell, height: view.cell }
+  return {
+    x: view.x + (slot % GRID_COLUMNS) * view.cell,
+    y: view.y + Math.floor(slot / GRID_COLUMNS) * view.cell,
+    width: view.cell,
+    height: view.cell,
+  }
 }
 
 /** Pans just far enough to show a slot and some of its neighbours. */
 export function revealSlot(view: GridView, slot: number, size: Size): GridView {
   const box = cellBox(view, slot)
   const margin = Math.min(view.cell * 2, size.width / 4, size.height / 4)
-  const shift = (start: number, room: number) => (start < margin ? margin - start : start + view.cell > room - margin ? room - margin - start - view.cell : 0)
+  const shift = (start: number, room: number) =>
+    start < margin ? margin - start : start + view.cell > room - margin ? room - margin - start - view.cell : 0
   return panGrid(view, shift(box.x, size.width), shift(box.y, size.height), size)
 }
 
@@ -66,7 +73,16 @@ export function rangeOutline([first, last]: SlotRange): Point[] {
   const [row2, column2] = [Math.floor(last / GRID_COLUMNS), last % GRID_COLUMNS]
   const at = (x: number, y: number) => ({ x, y })
   if (row1 === row2) return [at(column1, row1), at(column2 + 1, row1), at(column2 + 1, row1 + 1), at(column1, row1 + 1)]
-  return [at(column1, row1), at(GRID_COLUMNS, row1), at(GRID_COLUMNS, row2), at(column2 + 1, row2), at(column2 + 1, row2 + 1), at(0, row2 + 1), at(0, row1 + 1), at(column1, row1 + 1)]
+  return [
+    at(column1, row1),
+    at(GRID_COLUMNS, row1),
+    at(GRID_COLUMNS, row2),
+    at(column2 + 1, row2),
+    at(column2 + 1, row2 + 1),
+    at(0, row2 + 1),
+    at(0, row1 + 1),
+    at(column1, row1 + 1),
+  ]
 }
 
 const KEY_STEPS: ReadonlyMap<string, number> = new Map([
@@ -87,7 +103,9 @@ export function slotByKey(key: string, from: number): number | undefined {
 }
 
 /** Reads the search field: a number is a slot, anything else is a key. A key that is a number needs quotes. `beyond`: there is no such slot. */
-export function slotOrKey(text: string): { readonly slot: number } | { readonly key: string } | { readonly beyond: true } | undefined {
+export function slotOrKey(
+  text: string,
+): { readonly slot: number } | { readonly key: string } | { readonly beyond: true } | undefined {
   const trimmed = text.trim()
   if (trimmed === '') return undefined
   if (!/^-?\d+$/.test(trimmed)) return { key: trimmed }

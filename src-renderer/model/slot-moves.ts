@@ -1,5 +1,14 @@
 import type { Topology } from '../../src-main/contract/model.ts'
-import { bowedMiddle, bowedPath, type Box, centreOf, enclosing, nearestEdgePoint, type Point, straightPath } from './geometry.ts'
+import {
+  bowedMiddle,
+  bowedPath,
+  type Box,
+  centreOf,
+  enclosing,
+  nearestEdgePoint,
+  type Point,
+  straightPath,
+} from './geometry.ts'
 import type { SlotRange } from './slot-ranges.ts'
 import type { TopologyLayout } from './topology-layout.ts'
 
@@ -56,7 +65,9 @@ export function moveEdges(moves: readonly SlotMove[], layout: TopologyLayout): M
     const from = boxes.get(move.fromNodeId)
     const to = boxes.get(move.toNodeId)
     if (from === undefined || to === undefined) return []
-    return [{ ...move, ...(isAbove(from, to) || isAbove(to, from) ? edgeDown(from, to, layout) : edgeAcross(from, to)) }]
+    return [
+      { ...move, ...(isAbove(from, to) || isAbove(to, from) ? edgeDown(from, to, layout) : edgeAcross(from, to)) },
+    ]
   })
 }
 
@@ -76,8 +87,18 @@ function edgeDown(from: Box, to: Box, { shards }: TopologyLayout): Pick<MoveEdge
   const [top, bottom] = [upper.y + upper.height, lower.y]
   const gapTop = enclosing(shards, upper)
   const gapBottom = enclosing(shards, lower)
-  const middle = { x, y: gapTop === undefined || gapBottom === undefined ? (top + bottom) / 2 : (gapTop.y + gapTop.height + gapBottom.y) / 2 }
-  return { path: from === upper ? straightPath({ x, y: top }, { x, y: bottom }) : straightPath({ x, y: bottom }, { x, y: top }), middle }
+  const middle = {
+    x,
+    y:
+      gapTop === undefined || gapBottom === undefined
+        ? (top + bottom) / 2
+        : (gapTop.y + gapTop.height + gapBottom.y) / 2,
+  }
+  return {
+    path:
+      from === upper ? straightPath({ x, y: top }, { x, y: bottom }) : straightPath({ x, y: bottom }, { x, y: top }),
+    middle,
+  }
 }
 
 function isAbove(upper: Box, lower: Box): boolean {

@@ -50,9 +50,17 @@ export function paintSlots(ctx: CanvasRenderingContext2D, picture: SlotPicture):
 }
 
 /** The visible columns and rows. `right` and `bottom` are exclusive. */
-function inSight({ cell, x, y }: GridView, { width, height }: Size): { left: number; right: number; top: number; bottom: number } {
+function inSight(
+  { cell, x, y }: GridView,
+  { width, height }: Size,
+): { left: number; right: number; top: number; bottom: number } {
   const clamp = (value: number) => Math.min(GRID_COLUMNS, Math.max(0, value))
-  return { left: clamp(Math.floor(-x / cell)), right: clamp(Math.ceil((width - x) / cell)), top: clamp(Math.floor(-y / cell)), bottom: clamp(Math.ceil((height - y) / cell)) }
+  return {
+    left: clamp(Math.floor(-x / cell)),
+    right: clamp(Math.ceil((width - x) / cell)),
+    top: clamp(Math.floor(-y / cell)),
+    bottom: clamp(Math.ceil((height - y) / cell)),
+  }
 }
 
 function paintLines(ctx: CanvasRenderingContext2D, view: GridView, size: Size, color: string): void {
@@ -72,8 +80,10 @@ function paintBorders(ctx: CanvasRenderingContext2D, { view, size, owners, ink }
   for (let row = top; row < bottom; row++) {
     for (let column = left; column < right; column++) {
       const slot = row * GRID_COLUMNS + column
-      if (column + 1 < GRID_COLUMNS && owners[slot] !== owners[slot + 1]) line(ctx, view, column + 1, row, column + 1, row + 1)
-      if (slot + GRID_COLUMNS < SLOT_COUNT && owners[slot] !== owners[slot + GRID_COLUMNS]) line(ctx, view, column, row + 1, column + 1, row + 1)
+      if (column + 1 < GRID_COLUMNS && owners[slot] !== owners[slot + 1])
+        line(ctx, view, column + 1, row, column + 1, row + 1)
+      if (slot + GRID_COLUMNS < SLOT_COUNT && owners[slot] !== owners[slot + GRID_COLUMNS])
+        line(ctx, view, column, row + 1, column + 1, row + 1)
     }
   }
   ctx.strokeStyle = ink.ground
@@ -121,7 +131,10 @@ const LEAST_RING_PX = 8
 
 function paintSelection(ctx: CanvasRenderingContext2D, { view, ink }: SlotPicture, range: SlotRange): void {
   if (range[0] === range[1] && view.cell < LEAST_RING_PX) return ringCell(ctx, view, range[0], ink)
-  const [start, ...rest] = rangeOutline(range).map((corner) => ({ x: view.x + corner.x * view.cell, y: view.y + corner.y * view.cell }))
+  const [start, ...rest] = rangeOutline(range).map((corner) => ({
+    x: view.x + corner.x * view.cell,
+    y: view.y + corner.y * view.cell,
+  }))
   if (start === undefined) return
   const path = new Path2D()
   path.moveTo(start.x, start.y)
@@ -139,7 +152,10 @@ function paintSelection(ctx: CanvasRenderingContext2D, { view, ink }: SlotPictur
 /** Draws a ring around a single slot, which is only a few pixels wide on the zoomed-out map and hard to find otherwise. */
 function ringCell(ctx: CanvasRenderingContext2D, view: GridView, slot: number, ink: SlotInk): void {
   const box = cellBox(view, slot)
-  for (const [color, width] of [[ink.ground, 6], [ink.ink, 2.5]] as const) {
+  for (const [color, width] of [
+    [ink.ground, 6],
+    [ink.ink, 2.5],
+  ] as const) {
     ctx.strokeStyle = color
     ctx.lineWidth = width
     circle(ctx, box.x + view.cell / 2, box.y + view.cell / 2, LEAST_RING_PX)

@@ -4,7 +4,10 @@ export const SLOT_COUNT = 16384
 export type SlotRange = readonly [first: number, last: number]
 
 /** Formats ranges as `0–5460, 9252`. Shows at most `limit` of them; `hiddenCount` is the number of the others. */
-export function formatSlotRanges(ranges: readonly SlotRange[], limit = Number.POSITIVE_INFINITY): { text: string; hiddenCount: number } {
+export function formatSlotRanges(
+  ranges: readonly SlotRange[],
+  limit = Number.POSITIVE_INFINITY,
+): { text: string; hiddenCount: number } {
   const shown = ranges.slice(0, limit)
   const text = shown.map(([first, last]) => (first === last ? String(first) : `${first}–${last}`)).join(', ')
   return { text, hiddenCount: ranges.length - shown.length }

@@ -22,7 +22,8 @@ export function marksByPort(sandbox: Sandbox): ReadonlyMap<number, readonly Faul
   for (const fault of standingFaults(sandbox)) {
     const others = ('others' in fault && fault.others) || []
     const isPartition = others.length > 0 && fault.ports.length + others.length === sandbox.nodes.length
-    for (const port of isPartition ? others : [...fault.ports, ...others]) marks.set(port, [...new Set([...(marks.get(port) ?? []), fault.kind])])
+    for (const port of isPartition ? others : [...fault.ports, ...others])
+      marks.set(port, [...new Set([...(marks.get(port) ?? []), fault.kind])])
   }
   return marks
 }
@@ -34,11 +35,27 @@ export function standingFaults({ faults: { links, fullDisks, clocks }, nodes }: 
   const between = (ways: readonly FaultyLink[]) => sidesOf(ways, nodes.length)
   return [
     ...between(links.filter(({ isCut }) => isCut)).map((sides) => ({ kind: 'cut' as const, ...sides })),
-    ...[...Map.groupBy(whole.filter(({ delayMs }) => delayMs > 0), ({ delayMs }) => delayMs)].flatMap(([delayMs, ways]) => between(ways).map((sides) => ({ kind: 'slow' as const, delayMs, ...sides }))),
-    ...[...Map.groupBy(whole.filter(({ lossPercent }) => lossPercent > 0), ({ lossPercent }) => lossPercent)].flatMap(([lossPercent, ways]) => between(ways).map((sides) => ({ kind: 'lossy' as const, lossPercent, ...sides }))),
+    ...[
+      ...Map.groupBy(
+        whole.filter(({ delayMs }) => delayMs > 0),
+        ({ delayMs }) => delayMs,
+      ),
+    ].flatMap(([delayMs, ways]) => between(ways).map((sides) => ({ kind: 'slow' as const, delayMs, ...sides }))),
+    ...[
+      ...Map.groupBy(
+        whole.filter(({ lossPercent }) => lossPercent > 0),
+        ({ lossPercent }) => lossPercent,
+      ),
+    ].flatMap(([lossPercent, ways]) =>
+      between(ways).map((sides) => ({ kind: 'lossy' as const, lossPercent, ...sides })),
+    ),
     ...(paused.length === 0 ? [] : [{ kind: 'pause' as const, ports: paused }]),
     ...(fullDisks.length === 0 ? [] : [{ kind: 'disk-full' as const, ports: fullDisks }]),
-    ...[...Map.groupBy(clocks, ({ offsetMs }) => offsetMs)].map(([byMs, shifted]) => ({ kind: 'clock-jump' as const, byMs, ports: shifted.map(({ port }) => port) })),
+    ...[...Map.groupBy(clocks, ({ offsetMs }) => offsetMs)].map(([byMs, shifted]) => ({
+      kind: 'clock-jump' as const,
+      byMs,
+      ports: shifted.map(({ port }) => port),
+    })),
   ]
 }
 
@@ -56,7 +73,11 @@ function sidesOf(ways: readonly FaultyLink[], nodeCount: number): Sides[] {
     let left = ways.filter((way) => hasWayBack(way) !== oneWay)
     while (left.length > 0) {
       const { ports, others } = widestGroup(left)
-      sides.push({ ports, others: ports.length + others.length === nodeCount && ports.length <= others.length ? undefined : others, oneWay })
+      sides.push({
+        ports,
+        others: ports.length + others.length === nodeCount && ports.length <= others.length ? undefined : others,
+        oneWay,
+      })
       const taken = new Set(ports)
       left = left.filter(({ from, to }) => !taken.has(from) && (oneWay || !taken.has(to)))
     }
@@ -71,5 +92,10 @@ function widestGroup(ways: readonly FaultyLink[]): { readonly ports: number[]; r
     .sort((a, b) => b.others.length - a.others.length || a.port - b.port)
   const { others } = senders[0]!
   const key = others.join()
-  return { ports: senders.filter((sender) => sender.others.length === others.length && sender.others.join() === key).map(({ port }) => port), others }
+  return {
+    ports: senders
+      .filter((sender) => sender.others.length === others.length && sender.others.join() === key)
+      .map(({ port }) => port),
+    others,
+  }
 }

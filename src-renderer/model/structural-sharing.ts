@@ -17,5 +17,8 @@ export function isSame(a: unknown, b: unknown): boolean {
   const [first, second] = [Object.entries(a), Object.entries(b)]
   // JSON does not distinguish an absent property from one that is undefined.
   const other = new Map<string, unknown>(second)
-  return first.every(([key, value]) => isSame(value, other.get(key))) && second.every(([key, value]) => value === undefined || Object.hasOwn(a, key))
+  return (
+    first.every(([key, value]) => isSame(value, other.get(key))) &&
+    second.every(([key, value]) => value === undefined || Object.hasOwn(a, key))
+  )
 }

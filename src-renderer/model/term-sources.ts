@@ -7,7 +7,16 @@ export interface TermSource {
 /** The site makes a heading's anchor from its words. */
 function page(title: string, path: string): (section?: string) => TermSource {
   const url = `https://redis.io/docs/latest/${path}/`
-  return (section) => (section === undefined ? { title, url } : { title: `${title}, “${section}”`, url: `${url}#${section.toLowerCase().replace(/[^\w -]/g, '').replaceAll(' ', '-')}` })
+  return (section) =>
+    section === undefined
+      ? { title, url }
+      : {
+          title: `${title}, “${section}”`,
+          url: `${url}#${section
+            .toLowerCase()
+            .replace(/[^\w -]/g, '')
+            .replaceAll(' ', '-')}`,
+        }
 }
 
 const specification = page('Redis cluster specification', 'operate/oss_and_stack/reference/cluster-spec')

@@ -47,9 +47,13 @@ export function partsOf(text: string): TextPart[] {
 }
 
 /** The terms that have all words of a query: first those that are called so, then those whose explanation has them. */
-export function termsMatching(query: string, terms: Readonly<Record<TermId, { readonly name: string; readonly meaning: readonly string[] }>>): TermId[] {
+export function termsMatching(
+  query: string,
+  terms: Readonly<Record<TermId, { readonly name: string; readonly meaning: readonly string[] }>>,
+): TermId[] {
   const words = query.toLowerCase().split(/\s+/)
-  const hasAll = (...texts: string[]): boolean => words.every((word) => texts.some((text) => text.toLowerCase().includes(word)))
+  const hasAll = (...texts: string[]): boolean =>
+    words.every((word) => texts.some((text) => text.toLowerCase().includes(word)))
   const exact = TERM_IDS.filter((id) => id === words.join('-'))
   const named = TERM_IDS.filter((id) => hasAll(id, terms[id].name))
   return [...new Set([...exact, ...named, ...TERM_IDS.filter((id) => hasAll(terms[id].name, ...terms[id].meaning))])]

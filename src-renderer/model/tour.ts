@@ -12,5 +12,7 @@ export const TOUR_SLOT = 7429
 /** A primary that answers MOVED for the tour's key; undefined unless the cluster works and has one. */
 export function wrongNodeIn(topology: Topology): TopologyNode | undefined {
   const ownerId = shardOfSlot(topology, TOUR_SLOT)?.primaryId
-  return topology.state === 'ok' && ownerId !== undefined ? servingPrimaries(topology).find(({ nodeId }) => nodeId !== ownerId) : undefined
+  return topology.state === 'ok' && ownerId !== undefined
+    ? servingPrimaries(topology).find(({ nodeId }) => nodeId !== ownerId)
+    : undefined
 }

@@ -35,5 +35,7 @@ function isAt(hop: Hop, wanted: string): boolean {
 
 function mentions(trace: CommandTrace, wanted: string): boolean {
   if (trace.command.toLowerCase().includes(wanted) || String(trace.slot ?? '').includes(wanted)) return true
-  return trace.hops.some((hop) => replyLabel(hop.reply).toLowerCase().includes(wanted) || formatAddress(hop.node).includes(wanted))
+  return trace.hops.some(
+    (hop) => replyLabel(hop.reply).toLowerCase().includes(wanted) || formatAddress(hop.node).includes(wanted),
+  )
 }

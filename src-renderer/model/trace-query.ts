@@ -18,13 +18,16 @@ export function parseTraceQuery(input: string): TraceQuery {
   let node: string | undefined
   let key: string | undefined
   let minMs: number | undefined
-  const rest = input.replaceAll(TERMS, (_all, name: string | undefined, value: string, number: string | undefined, unit: string | undefined) => {
-    if (number !== undefined) minMs = Number(number) * (unit?.toLowerCase() === 's' ? 1000 : 1)
-    else if (name?.toLowerCase() === 'slot') slot = /^\d+$/.test(value) ? Number(value) : -1
-    else if (name?.toLowerCase() === 'node') node = value.toLowerCase()
-    else key = value.toLowerCase()
-    return ''
-  })
+  const rest = input.replaceAll(
+    TERMS,
+    (_all, name: string | undefined, value: string, number: string | undefined, unit: string | undefined) => {
+      if (number !== undefined) minMs = Number(number) * (unit?.toLowerCase() === 's' ? 1000 : 1)
+      else if (name?.toLowerCase() === 'slot') slot = /^\d+$/.test(value) ? Number(value) : -1
+      else if (name?.toLowerCase() === 'node') node = value.toLowerCase()
+      else key = value.toLowerCase()
+      return ''
+    },
+  )
   return { words: rest.trim().toLowerCase(), slot, node, key, minMs }
 }
 

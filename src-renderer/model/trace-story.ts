@@ -16,7 +16,15 @@ export interface Place {
 /** The explanation of a trace, as data. Each language has its own sentence for it. */
 export type Explanation =
   | { readonly kind: 'direct'; readonly at: Place; readonly slot: number | undefined }
-  | { readonly kind: 'moved'; readonly slot: number; readonly from: Place; readonly to: Place; readonly tableUpdated: boolean; readonly usesTable: boolean; readonly finalOk: boolean }
+  | {
+      readonly kind: 'moved'
+      readonly slot: number
+      readonly from: Place
+      readonly to: Place
+      readonly tableUpdated: boolean
+      readonly usesTable: boolean
+      readonly finalOk: boolean
+    }
   /** A replica redirected the client to its own primary, because a replica does not serve the slot itself. */
   | { readonly kind: 'replica-moved'; readonly from: Place; readonly to: Place; readonly finalOk: boolean }
   | { readonly kind: 'replica-read'; readonly at: Place; readonly slot: number }
@@ -43,11 +51,22 @@ export function placeOf(hop: Hop, topology: Topology | undefined): Place {
 }
 
 export function placeAt(address: NodeAddress, topology: Topology | undefined, nodeId?: string): Place {
-  const node = topology === undefined ? undefined : nodeId === undefined ? nodeAt(topology, address) : topology.nodes.find((each) => each.nodeId === nodeId)
+  const node =
+    topology === undefined
+      ? undefined
+      : nodeId === undefined
+        ? nodeAt(topology, address)
+        : topology.nodes.find((each) => each.nodeId === nodeId)
   const id = nodeId ?? node?.nodeId
   const shard = topology === undefined || id === undefined ? undefined : shardOf(topology, id)
   const primary = node?.role === 'replica' ? topology?.nodes.find((each) => each.nodeId === node.primaryId) : undefined
-  return { address, letter: shard?.letter, colorIndex: shard?.colorIndex, isReplica: node?.role === 'replica', ...(primary === undefined ? {} : { primary: { host: primary.host, port: primary.port } }) }
+  return {
+    address,
+    letter: shard?.letter,
+    colorIndex: shard?.colorIndex,
+    isReplica: node?.role === 'replica',
+    ...(primary === undefined ? {} : { primary: { host: primary.host, port: primary.port } }),
+  }
 }
 
 /**
@@ -56,8 +75,11 @@ export function placeAt(address: NodeAddress, topology: Topology | undefined, no
  */
 export function explainTrace(trace: CommandTrace, topology: Topology | undefined): Explanation {
   const last = trace.hops.at(-1)
-  if (last === undefined) return trace.outcome === 'crossslot' ? { kind: 'crossslot', keys: trace.keys } : { kind: 'unsent' }
-  return explainFailure(trace, last, topology) ?? explainRedirect(trace, topology) ?? explainDirect(trace, last, topology)
+  if (last === undefined)
+    return trace.outcome === 'crossslot' ? { kind: 'crossslot', keys: trace.keys } : { kind: 'unsent' }
+  return (
+    explainFailure(trace, last, topology) ?? explainRedirect(trace, topology) ?? explainDirect(trace, last, topology)
+  )
 }
 
 function explainFailure(trace: CommandTrace, last: Hop, topology: Topology | undefined): Explanation | undefined {
@@ -78,7 +100,9 @@ function explainFailure(trace: CommandTrace, last: Hop, topology: Topology | und
     case 'error':
       if (last.reason === 'broadcast') return { kind: 'broadcast', at, redirected: false }
       if (last.reply.code === 'READONLY' && at.isReplica) return { kind: 'replica-refused', at, primary: at.primary }
-      return trace.hops.some((hop) => isRedirect(hop.reply)) ? undefined : { kind: 'error', code: last.reply.code, message: last.reply.message, at }
+      return trace.hops.some((hop) => isRedirect(hop.reply))
+        ? undefined
+        : { kind: 'error', code: last.reply.code, message: last.reply.message, at }
     case 'reply':
       return undefined
   }
@@ -87,7 +111,12 @@ function explainFailure(trace: CommandTrace, last: Hop, topology: Topology | und
 function explainRedirect(trace: CommandTrace, topology: Topology | undefined): Explanation | undefined {
   const asked = trace.hops.find((hop) => hop.reply.kind === 'ask')
   if (asked?.reply.kind === 'ask') {
-    return { kind: 'ask', slot: asked.reply.slot, from: placeOf(asked, topology), to: placeAt(asked.reply.to, topology) }
+    return {
+      kind: 'ask',
+      slot: asked.reply.slot,
+      from: placeOf(asked, topology),
+      to: placeAt(asked.reply.to, topology),
+    }
   }
   if (trace.hops.some((hop) => hop.reply.kind === 'tryagain')) {
     const at = trace.hops.at(-1)
@@ -99,15 +128,26 @@ function explainRedirect(trace: CommandTrace, topology: Topology | undefined): E
   const finalOk = trace.outcome === 'reply'
   const [from, to] = [placeOf(first, topology), placeAt(moved.reply.to, topology)]
   if (from.isReplica && !to.isReplica && from.letter === to.letter) return { kind: 'replica-moved', from, to, finalOk }
-  return { kind: 'moved', slot: moved.reply.slot, from, to, tableUpdated: trace.slotTableChange !== undefined, usesTable: routesByTable(trace), finalOk }
+  return {
+    kind: 'moved',
+    slot: moved.reply.slot,
+    from,
+    to,
+    tableUpdated: trace.slotTableChange !== undefined,
+    usesTable: routesByTable(trace),
+    finalOk,
+  }
 }
 
 function explainDirect(trace: CommandTrace, last: Hop, topology: Topology | undefined): Explanation {
   const at = placeOf(last, topology)
   if (last.reply.kind === 'error') return { kind: 'error', code: last.reply.code, message: last.reply.message, at }
   if (topology !== undefined && topology.kind !== 'cluster') return { kind: 'plain', at }
-  if (at.isReplica && trace.slot !== undefined && last.reason !== 'broadcast') return { kind: 'replica-read', at, slot: trace.slot }
-  return last.reason === 'broadcast' ? { kind: 'broadcast', at, redirected: false } : { kind: 'direct', at, slot: trace.slot }
+  if (at.isReplica && trace.slot !== undefined && last.reason !== 'broadcast')
+    return { kind: 'replica-read', at, slot: trace.slot }
+  return last.reason === 'broadcast'
+    ? { kind: 'broadcast', at, redirected: false }
+    : { kind: 'direct', at, slot: trace.slot }
 }
 
 /**

@@ -12,6 +12,8 @@ export function traceAsText(trace: CommandTrace, why: string): string {
     return `  ${index + 1}. ${shard}${formatAddress(hop.node)}: ${asking}${replyLabel(hop.reply)}  ${formatDuration(hop.durationMs)}`
   })
   const change = trace.slotTableChange
-  const table = change && `  slot ${change.slot}: ${change.before === undefined ? '?' : formatAddress(change.before)} -> ${formatAddress(change.after)}`
+  const table =
+    change &&
+    `  slot ${change.slot}: ${change.before === undefined ? '?' : formatAddress(change.before)} -> ${formatAddress(change.after)}`
   return [head, ...hops, ...(table === undefined ? [] : [table]), `  ${why}`].join('\n')
 }

@@ -1,4 +1,11 @@
-import type { ConnectionInfo, NodeAddress, Sentinel, SentinelGroup, Topology, TopologyNode } from '../../src-main/contract/model.ts'
+import type {
+  ConnectionInfo,
+  NodeAddress,
+  Sentinel,
+  SentinelGroup,
+  Topology,
+  TopologyNode,
+} from '../../src-main/contract/model.ts'
 
 /** The servers that take part in a trial. They keep their parts until it is over, whatever role they have by then. */
 export interface Scene {
@@ -14,9 +21,14 @@ export interface Scene {
 const DEFAULT_BACKLOG_BYTES = 1024 * 1024
 
 /** Casts the first primary that answers and has a replica in sync; undefined if there is none. */
-export function sceneIn(topology: Topology, { hasPassword, username }: Pick<ConnectionInfo, 'hasPassword' | 'username'>): Scene | undefined {
+export function sceneIn(
+  topology: Topology,
+  { hasPassword, username }: Pick<ConnectionInfo, 'hasPassword' | 'username'>,
+): Scene | undefined {
   for (const replica of topology.nodes) {
-    const primary = topology.nodes.find(({ nodeId, role, health }) => nodeId === replica.primaryId && role === 'primary' && health === 'ok')
+    const primary = topology.nodes.find(
+      ({ nodeId, role, health }) => nodeId === replica.primaryId && role === 'primary' && health === 'ok',
+    )
     if (primary === undefined || replica.replication?.link?.state !== 'connected') continue
     return {
       primary: addressOf(primary),

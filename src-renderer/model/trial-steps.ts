@@ -57,9 +57,12 @@ function typed(id: TrialStepId, at: NodeAddress, command: string, expected: RegE
 function isAnswer({ hops, command }: CommandTrace, at: NodeAddress, wanted: string, expected: RegExp): boolean {
   const last = hops.at(-1)
   const [name = '', key = ''] = wanted.toLowerCase().split(' ')
-  if (last === undefined || last.node.port !== at.port || !command.toLowerCase().startsWith(`${name} ${key}`.trim())) return false
+  if (last === undefined || last.node.port !== at.port || !command.toLowerCase().startsWith(`${name} ${key}`.trim()))
+    return false
   const { reply } = last
-  return expected.test(reply.kind === 'reply' ? reply.summary : reply.kind === 'error' ? `${reply.code} ${reply.message}` : '')
+  return expected.test(
+    reply.kind === 'reply' ? reply.summary : reply.kind === 'error' ? `${reply.code} ${reply.message}` : '',
+  )
 }
 
 function isFollowing(node: TopologyNode | undefined): boolean {
@@ -95,7 +98,12 @@ export function overflowSteps(scene: Scene): Steps {
     ({ topology }: TrialFacts): boolean =>
       serverAt(topology, primary)?.replication?.backlog?.sizeBytes === bytes
   return [
-    { id: 'shrinkBacklog', at: primary, command: `CONFIG SET repl-backlog-size ${SMALL_BACKLOG}`, isDone: sizeIs(SMALL_BACKLOG) },
+    {
+      id: 'shrinkBacklog',
+      at: primary,
+      command: `CONFIG SET repl-backlog-size ${SMALL_BACKLOG}`,
+      isDone: sizeIs(SMALL_BACKLOG),
+    },
     ...cut(scene),
     {
       id: 'fillBacklog',
@@ -104,7 +112,12 @@ export function overflowSteps(scene: Scene): Steps {
       isDone: ({ topology }) => serverAt(topology, replica)?.replication?.link?.next?.how === 'full',
     },
     heal(scene, 'healFull'),
-    { id: 'restoreBacklog', at: primary, command: `CONFIG SET repl-backlog-size ${backlogBytes}`, isDone: sizeIs(backlogBytes) },
+    {
+      id: 'restoreBacklog',
+      at: primary,
+      command: `CONFIG SET repl-backlog-size ${backlogBytes}`,
+      isDone: sizeIs(backlogBytes),
+    },
   ]
 }
 
@@ -179,12 +192,18 @@ export function failoverSteps({ primary, group }: Scene): Steps {
   const pauseMs = (group?.downAfterMs ?? 0) + PAUSE_BEYOND_MS
   return [
     typed('hangPrimary', primary, `CLIENT PAUSE ${pauseMs} ALL`, /OK/),
-    { id: 'awaitDecision', at: undefined, command: undefined, isDone: ({ topology }) => !isStillPrimary(topology, primary, group?.name) },
+    {
+      id: 'awaitDecision',
+      at: undefined,
+      command: undefined,
+      isDone: ({ topology }) => !isStillPrimary(topology, primary, group?.name),
+    },
     {
       id: 'awaitReturn',
       at: undefined,
       command: undefined,
-      isDone: ({ topology }) => serverAt(topology, primary)?.role === 'replica' && isFollowing(serverAt(topology, primary)),
+      isDone: ({ topology }) =>
+        serverAt(topology, primary)?.role === 'replica' && isFollowing(serverAt(topology, primary)),
     },
   ]
 }

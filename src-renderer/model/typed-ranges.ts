@@ -5,7 +5,9 @@ export function readSlotRanges(text: string): SlotRange[] | undefined {
   const parts = text.split(/[\s,，、]+/).filter((part) => part !== '')
   const ranges = parts.map((part): SlotRange | undefined => {
     const [, first, last = first] = /^(\d{1,5})(?:[-–](\d{1,5}))?$/.exec(part) ?? []
-    return first === undefined || Number(first) > Number(last) || Number(last) >= SLOT_COUNT ? undefined : [Number(first), Number(last)]
+    return first === undefined || Number(first) > Number(last) || Number(last) >= SLOT_COUNT
+      ? undefined
+      : [Number(first), Number(last)]
   })
   const known = ranges.filter((range) => range !== undefined)
   return known.length === 0 || known.length < ranges.length ? undefined : known

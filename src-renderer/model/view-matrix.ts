@@ -71,7 +71,11 @@ function singleColumns({ groups }: NodeViewsPicture, order: readonly string[]): 
     .sort((a, b) => (place.get(a.viewerIds[0] ?? '') ?? 0) - (place.get(b.viewerIds[0] ?? '') ?? 0))
 }
 
-function mostBelieved(aspect: Aspect, beliefs: readonly (Belief | undefined)[], weights: readonly number[]): string | undefined {
+function mostBelieved(
+  aspect: Aspect,
+  beliefs: readonly (Belief | undefined)[],
+  weights: readonly number[],
+): string | undefined {
   const counts = new Map<string, number>()
   beliefs.forEach((belief, index) => {
     const value = aspectOf(aspect, belief)

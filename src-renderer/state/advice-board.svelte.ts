@@ -21,7 +21,9 @@ export class AdviceBoard {
     this.#since = Object.fromEntries(keys.map((key) => [key, this.#since[key] ?? nowMs]))
     this.#nowMs = nowMs
     clearTimeout(this.#timer)
-    const next = Object.values(this.#since).map((sinceMs) => sinceMs + CALM_MS).filter((atMs) => atMs > nowMs)
+    const next = Object.values(this.#since)
+      .map((sinceMs) => sinceMs + CALM_MS)
+      .filter((atMs) => atMs > nowMs)
     if (next.length > 0) this.#timer = setTimeout(() => (this.#nowMs = Date.now()), Math.min(...next) - nowMs + 1)
   }
 
@@ -29,7 +31,10 @@ export class AdviceBoard {
     return advice.filter(({ id, name }) => {
       const key = keyOf(connectionId, id)
       // An empty server stays empty, so there is nothing to wait for.
-      return !this.#putAway.has(key) && (name === 'blank' || this.#nowMs - (this.#since[key] ?? Number.MAX_SAFE_INTEGER) >= CALM_MS)
+      return (
+        !this.#putAway.has(key) &&
+        (name === 'blank' || this.#nowMs - (this.#since[key] ?? Number.MAX_SAFE_INTEGER) >= CALM_MS)
+      )
     })
   }
 

@@ -47,7 +47,13 @@ import { Values } from './values.svelte.ts'
 import { keepVisit, recallVisit, Screens, type Visit, withNewIds } from './visit.ts'
 
 /** What the connect dialog can mend when a saved connection does not open: a password may be gone with the keychain. */
-const MENDED_IN_DIALOG: ReadonlySet<ErrorCode> = new Set(['NO_AUTH', 'WRONG_PASSWORD', 'TLS_FAILED', 'TUNNEL_FAILED', 'HOST_KEY'])
+const MENDED_IN_DIALOG: ReadonlySet<ErrorCode> = new Set([
+  'NO_AUTH',
+  'WRONG_PASSWORD',
+  'TLS_FAILED',
+  'TUNNEL_FAILED',
+  'HOST_KEY',
+])
 
 export const [getApp, setApp] = createContext<App>()
 
@@ -118,7 +124,10 @@ export class App {
     this.traces = new Traces(bridge)
     this.clientRedirects = new ClientRedirects(bridge, this.notices)
     this.checks = new HealthChecks(bridge)
-    this.changes = new Changes(bridge, { ended: (change) => tellEnded(change, this), failed: (failure) => this.notices.fail(failure) })
+    this.changes = new Changes(bridge, {
+      ended: (change) => tellEnded(change, this),
+      failed: (failure) => this.notices.fail(failure),
+    })
     this.terminals = new Terminals(bridge)
     this.terminalInsights = new TerminalInsights(bridge, this.notices)
     this.lookup = new KeyLookup(bridge)
@@ -163,13 +172,18 @@ export class App {
   get shownTopology() {
     const { topology } = this
     const isSilent = this.connections.selected?.status === 'broken'
-    return this.timeLine.pictureOf(this.connections.selectedId) ?? (isSilent && topology !== undefined ? asPast(topology) : topology)
+    return (
+      this.timeLine.pictureOf(this.connections.selectedId) ??
+      (isSilent && topology !== undefined ? asPast(topology) : topology)
+    )
   }
 
   /** The sandbox whose faults belong to the topology that is shown. Those of the past are not known. */
   get shownSandbox(): SandboxInfo | undefined {
     const { selectedId } = this.connections
-    return selectedId === undefined || this.timeLine.pictureOf(selectedId) !== undefined ? undefined : this.sandboxes.ofConnection(selectedId)
+    return selectedId === undefined || this.timeLine.pictureOf(selectedId) !== undefined
+      ? undefined
+      : this.sandboxes.ofConnection(selectedId)
   }
 
   /** @returns whether it started; `sandboxes.failure` says why not */
@@ -177,7 +191,12 @@ export class App {
     const started = await this.sandboxes.start(options)
     if (started === undefined) {
       // The start view and the start dialog show the failure themselves. Everywhere else it needs a notice.
-      if (this.sandboxes.failure !== undefined && this.connections.selected !== undefined && this.layout.dialog !== 'start') this.notices.fail(this.sandboxes.failure)
+      if (
+        this.sandboxes.failure !== undefined &&
+        this.connections.selected !== undefined &&
+        this.layout.dialog !== 'start'
+      )
+        this.notices.fail(this.sandboxes.failure)
       return false
     }
     await this.#showSandbox(started)
@@ -210,7 +229,8 @@ export class App {
   /** Starts a node for a sandbox's cluster, and opens the plan by which it becomes a replica of this primary. */
   async addSandboxReplica(sandboxId: string, primaryId: string): Promise<void> {
     const sandbox = this.sandboxes.list.find((each) => each.sandboxId === sandboxId)
-    if (sandbox !== undefined) await this.#proposeWithNodes(sandbox, 1, ([node]) => ({ kind: 'add-node', ...node!, asReplica: true, primaryId }))
+    if (sandbox !== undefined)
+      await this.#proposeWithNodes(sandbox, 1, ([node]) => ({ kind: 'add-node', ...node!, asReplica: true, primaryId }))
   }
 
   /** Stops, starts or freezes a node of a sandbox, or removes one that is no member. `nodeActions` says what is possible. */
@@ -226,7 +246,11 @@ export class App {
     }
   }
 
-  async #proposeWithNodes({ sandboxId, connectionId }: SandboxInfo, count: number, wantedFor: (nodes: NodeAddress[]) => WantedChange): Promise<void> {
+  async #proposeWithNodes(
+    { sandboxId, connectionId }: SandboxInfo,
+    count: number,
+    wantedFor: (nodes: NodeAddress[]) => WantedChange,
+  ): Promise<void> {
     if (this.sandboxes.growing !== undefined) return
     if (connectionId === undefined) await this.connectSandbox(sandboxId)
     else if (this.connections.selectedId !== connectionId) await this.showConnection(connectionId)
@@ -244,7 +268,9 @@ export class App {
 
   async #showSandbox(started: SandboxInfo): Promise<void> {
     await Promise.all([this.sandboxes.refresh(), this.connections.refresh()])
-    const connectionId = this.sandboxes.list.find((sandbox) => sandbox.sandboxId === started.sandboxId)?.connectionId ?? started.connectionId
+    const connectionId =
+      this.sandboxes.list.find((sandbox) => sandbox.sandboxId === started.sandboxId)?.connectionId ??
+      started.connectionId
     if (connectionId !== undefined) await this.showConnection(connectionId)
   }
 
@@ -259,7 +285,12 @@ export class App {
     if (this.changes.runningAt(connectionId) === undefined) return this.#disconnect(connectionId)
     const { disconnectTitle, disconnectLead, disconnect } = this.messages.changes
     const name = this.connections.list.find((connection) => connection.connectionId === connectionId)?.name ?? ''
-    this.layout.confirm({ title: disconnectTitle, lead: disconnectLead(name), action: disconnect, run: () => void this.#disconnect(connectionId) })
+    this.layout.confirm({
+      title: disconnectTitle,
+      lead: disconnectLead(name),
+      action: disconnect,
+      run: () => void this.#disconnect(connectionId),
+    })
   }
 
   async #disconnect(connectionId: string): Promise<void> {
@@ -273,7 +304,10 @@ export class App {
   async openSaved(profileId: string): Promise<void> {
     const result = await this.connections.openSaved(profileId)
     await this.connections.refresh()
-    if (!result.ok) return MENDED_IN_DIALOG.has(result.code) ? this.layout.openConnect({ profileId, failure: result }) : this.notices.fail(result)
+    if (!result.ok)
+      return MENDED_IN_DIALOG.has(result.code)
+        ? this.layout.openConnect({ profileId, failure: result })
+        : this.notices.fail(result)
     await this.showConnection(result.value.connectionId)
   }
 
@@ -285,7 +319,14 @@ export class App {
     const results = await Promise.all(offered.map(async (kept) => ({ kept, result: await this.lastUse.reopen(kept) })))
     await Promise.all([this.sandboxes.refresh(), this.connections.refresh()])
     for (const { result } of results) if (!result.ok) this.notices.fail(result)
-    this.#returnTo(withNewIds(visit, Object.fromEntries(results.map(({ kept, result }) => [kept.connectionId, result.ok ? result.value : undefined]))))
+    this.#returnTo(
+      withNewIds(
+        visit,
+        Object.fromEntries(
+          results.map(({ kept, result }) => [kept.connectionId, result.ok ? result.value : undefined]),
+        ),
+      ),
+    )
     this.lastUse.visit = undefined
     this.goingOn = false
     if (this.connections.selectedId !== undefined) await this.#select(this.connections.selectedId)
@@ -311,7 +352,11 @@ export class App {
     else this.terminals.showFor(connectionId)
     // Nobody has asked for this terminal.
     this.layout.isSpread = isSpread
-    await Promise.all([this.topologies.load(connectionId), this.traces.load(connectionId), this.changes.load(connectionId)])
+    await Promise.all([
+      this.topologies.load(connectionId),
+      this.traces.load(connectionId),
+      this.changes.load(connectionId),
+    ])
   }
 
   /** Opens the plan of a change to the selected cluster. Nothing is done until the user starts it there. */
@@ -340,7 +385,13 @@ export class App {
     const isThere = ({ host, port }: NodeTarget): boolean => host === node.host && port === node.port
     const tab = this.terminals.tabs.find(({ connectionId, closedReason, follows, terminalId, ...each }) => {
       const at = this.terminalInsights.stateOf(terminalId)?.address ?? each.node
-      return connectionId === connection.connectionId && closedReason === undefined && follows === undefined && at !== undefined && isThere(at)
+      return (
+        connectionId === connection.connectionId &&
+        closedReason === undefined &&
+        follows === undefined &&
+        at !== undefined &&
+        isThere(at)
+      )
     })
     if (tab === undefined) this.openTerminal(connection, node)
     else {
@@ -362,13 +413,27 @@ export class App {
     if (this.#isRemembered || !this.loaded || this.goingOn || (!this.inUse && this.lastUse.visit !== undefined)) return
     const { terminals, connections, layout } = this
     const tabs = terminals.tabs.map(({ tabId, connectionId, label, node, follows, db, terminalId }) => ({
-      connectionId, label, node, follows, db: this.terminalInsights.stateOf(terminalId)?.db ?? db, at: this.terminalInsights.stateOf(terminalId)?.address, isActive: tabId === terminals.activeId, lines: this.screens.linesOf(tabId),
+      connectionId,
+      label,
+      node,
+      follows,
+      db: this.terminalInsights.stateOf(terminalId)?.db ?? db,
+      at: this.terminalInsights.stateOf(terminalId)?.address,
+      isActive: tabId === terminals.activeId,
+      lines: this.screens.linesOf(tabId),
     }))
-    keepVisit({ connections: this.lastUse.open, connectionId: connections.selectedId, view: layout.view, dockTab: layout.dockTab, tabs })
+    keepVisit({
+      connections: this.lastUse.open,
+      connectionId: connections.selectedId,
+      view: layout.view,
+      dockTab: layout.dockTab,
+      tabs,
+    })
   }
 
   #returnTo({ connectionId, view, dockTab, tabs }: Visit): void {
-    const isOpen = (id: string | undefined): boolean => this.connections.list.some((connection) => connection.connectionId === id)
+    const isOpen = (id: string | undefined): boolean =>
+      this.connections.list.some((connection) => connection.connectionId === id)
     if (isOpen(connectionId)) this.connections.select(connectionId)
     this.layout.view = VIEWS.find((known) => known === view) ?? this.layout.view
     this.layout.dockTab = DOCK_TABS.find((known) => known === dockTab) ?? 'terminal'
@@ -376,7 +441,11 @@ export class App {
   }
 
   async #load(): Promise<void> {
-    const [info] = await Promise.all([this.bridge.call('app.info', {}), this.sandboxes.refresh(), this.connections.refresh()])
+    const [info] = await Promise.all([
+      this.bridge.call('app.info', {}),
+      this.sandboxes.refresh(),
+      this.connections.refresh(),
+    ])
     if (info.ok) this.info = info.value
     void this.clientRedirects.resume()
     void this.drills.load()
@@ -397,12 +466,14 @@ export class App {
   /** Shows a connection that was opened elsewhere and became selected because there was no other. */
   #showFirstSelected(): void {
     const { selectedId } = this.connections
-    if (this.loaded && !this.goingOn && selectedId !== undefined && !this.#shown.includes(selectedId)) void this.#select(selectedId)
+    if (this.loaded && !this.goingOn && selectedId !== undefined && !this.#shown.includes(selectedId))
+      void this.#select(selectedId)
   }
 
   #dropTerminalsOfGone(): void {
     for (const tab of this.terminals.tabs) {
-      if (!this.connections.list.some((connection) => connection.connectionId === tab.connectionId)) this.terminals.close(tab.tabId)
+      if (!this.connections.list.some((connection) => connection.connectionId === tab.connectionId))
+        this.terminals.close(tab.tabId)
     }
   }
 }

@@ -60,7 +60,11 @@ export class Bulk {
   }
 
   proposeImport(connectionId: string, file: File): void {
-    void this.#open({ ...this.around.connections.addressOf(connectionId), order: { kind: 'import', fileName: file.name, replaces: false }, file })
+    void this.#open({
+      ...this.around.connections.addressOf(connectionId),
+      order: { kind: 'import', fileName: file.name, replaces: false },
+      file,
+    })
   }
 
   /** After a reload, the page no longer has the file of an import. */
@@ -69,7 +73,12 @@ export class Bulk {
   }
 
   proposeAgain({ jobId, connectionId, keyspace, order }: JobReport): void {
-    void this.#open({ connectionId, keyspace, order: order.kind === 'export' ? { ...order, path: '' } : order, file: this.#files.find((each) => each.jobId === jobId)?.file })
+    void this.#open({
+      connectionId,
+      keyspace,
+      order: order.kind === 'export' ? { ...order, path: '' } : order,
+      file: this.#files.find((each) => each.jobId === jobId)?.file,
+    })
   }
 
   dismiss(): void {
@@ -83,12 +92,21 @@ export class Bulk {
     const { proposal } = this
     if (proposal === undefined || this.isStarting) return false
     this.isStarting = true
-    const result = await this.around.bridge.call('bulk.start', { connectionId: proposal.connectionId, keyspace: proposal.keyspace, order, speed: this.around.settings.scanSpeed })
+    const result = await this.around.bridge.call('bulk.start', {
+      connectionId: proposal.connectionId,
+      keyspace: proposal.keyspace,
+      order,
+      speed: this.around.settings.scanSpeed,
+    })
     this.isStarting = false
     this.failure = result.ok ? undefined : result
     if (!result.ok) return false
     const { jobId } = result.value
-    if (proposal.file !== undefined) this.#files = [...this.#files.filter((each) => this.jobs.some((job) => job.jobId === each.jobId)), { jobId, file: proposal.file }]
+    if (proposal.file !== undefined)
+      this.#files = [
+        ...this.#files.filter((each) => this.jobs.some((job) => job.jobId === each.jobId)),
+        { jobId, file: proposal.file },
+      ]
     // News of it may have come before the answer.
     if (!this.jobs.some((job) => job.jobId === jobId)) this.jobs = [result.value, ...this.jobs]
     this.#close()
@@ -117,7 +135,9 @@ export class Bulk {
   async reportOf({ jobId }: JobReport): Promise<string | undefined> {
     let text = ''
     for (let from: number | undefined = 0; from !== undefined;) {
-      const part: { text: string; next: number | undefined } | undefined = this.#valueOf(await this.around.bridge.call('bulk.report', { jobId, from }))
+      const part: { text: string; next: number | undefined } | undefined = this.#valueOf(
+        await this.around.bridge.call('bulk.report', { jobId, from }),
+      )
       if (part === undefined) return undefined
       text += part.text
       from = part.next
@@ -131,7 +151,13 @@ export class Bulk {
     const { connectionId, keyspace, order, file } = proposal
     if (file !== undefined && !(await this.#send(file, proposal))) return
     const filter = order.kind === 'import' ? undefined : order.filter
-    const result = await this.around.bridge.call('bulk.preview', { previewId: String(this.#previewCount), connectionId, keyspace, filter, speed: this.around.settings.scanSpeed })
+    const result = await this.around.bridge.call('bulk.preview', {
+      previewId: String(this.#previewCount),
+      connectionId,
+      keyspace,
+      filter,
+      speed: this.around.settings.scanSpeed,
+    })
     if (!result.ok && this.proposal === proposal) this.failure = result
   }
 
@@ -146,7 +172,10 @@ export class Bulk {
       this.sentShare = offset / Math.max(1, file.size)
       const base64 = await base64Of(file.slice(offset, offset + UPLOAD_BYTES))
       if (this.proposal !== proposal) return false
-      const result = base64 === undefined ? ({ ok: false, code: 'REFUSED', message: 'the file has to be chosen again' } as const) : await this.around.bridge.call('bulk.upload', { offset, base64 })
+      const result =
+        base64 === undefined
+          ? ({ ok: false, code: 'REFUSED', message: 'the file has to be chosen again' } as const)
+          : await this.around.bridge.call('bulk.upload', { offset, base64 })
       if (this.proposal !== proposal) return false
       if (result.ok) continue
       this.failure = result
@@ -170,7 +199,11 @@ export class Bulk {
       if (isRunning(job) || (known !== undefined && !isRunning(known))) continue
       if (job.order.kind !== 'export') this.hasChangedKeys = true
       if (known === undefined || job.connectionId === this.shownId) continue
-      this.around.notices.tell(`${text.kinds[job.order.kind]}: ${text.states[job.state]}`, text.notice(job.connectionName, formatCount(job.total.done)), job.state === 'complete' ? 'ok' : 'warn')
+      this.around.notices.tell(
+        `${text.kinds[job.order.kind]}: ${text.states[job.state]}`,
+        text.notice(job.connectionName, formatCount(job.total.done)),
+        job.state === 'complete' ? 'ok' : 'warn',
+      )
     }
     // A report that has ended doesn't change, so its card need not be drawn again.
     this.jobs = jobs.map((job) => (before(job.jobId)?.endedAtMs === undefined ? job : before(job.jobId)!))

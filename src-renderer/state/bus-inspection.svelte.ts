@@ -1,5 +1,14 @@
 import type { Result } from '../../src-main/contract/errors.ts'
-import type { GossipPicture, GossipSource, NewsKind, NewsRow, PacketDetails, PacketRow, PacketType, Spread } from '../../src-main/contract/gossip.ts'
+import type {
+  GossipPicture,
+  GossipSource,
+  NewsKind,
+  NewsRow,
+  PacketDetails,
+  PacketRow,
+  PacketType,
+  Spread,
+} from '../../src-main/contract/gossip.ts'
 import type { Bridge } from '../bridge.ts'
 
 export type GossipFailure = Extract<Result<unknown>, { ok: false }>
@@ -65,7 +74,11 @@ export class BusInspection {
   }
 
   async #look(): Promise<void> {
-    const result = await this.#bridge.call('gossip.look', { of: this.#of, packets: this.isHeld ? 'held' : this.packetType, news: this.newsKind })
+    const result = await this.#bridge.call('gossip.look', {
+      of: this.#of,
+      packets: this.isHeld ? 'held' : this.packetType,
+      news: this.newsKind,
+    })
     this.failure = result.ok ? undefined : result
     if (!result.ok) return
     this.picture = result.value
@@ -81,6 +94,8 @@ export class BusInspection {
     if (this.chosenNewsId !== undefined) return news.find(({ newsId }) => newsId === this.chosenNewsId)
     const [newest] = news
     const shown = news.find(({ newsId }) => newsId === this.spread?.newsId)
-    return shown !== undefined && shown.kind === newest?.kind && newest.firstMs - shown.firstMs < SAME_WAVE_MS ? shown : newest
+    return shown !== undefined && shown.kind === newest?.kind && newest.firstMs - shown.firstMs < SAME_WAVE_MS
+      ? shown
+      : newest
   }
 }

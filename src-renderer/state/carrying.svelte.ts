@@ -38,24 +38,32 @@ export class Carrying {
       document.documentElement.classList.remove('carrying')
       this.#end = this.load = this.overId = undefined
     }
-    addEventListener('pointermove', ({ clientX: x, clientY: y }) => {
-      if (this.load === undefined && Math.hypot(x - start.x, y - start.y) < DRAG_FROM_PX) return
-      this.load ??= grip.load()
-      if (this.load === undefined) return this.#end?.()
-      document.documentElement.classList.add('carrying')
-      cancelAnimationFrame(frame)
-      frame = requestAnimationFrame(() => this.#moveTo({ x, y }))
-    }, options)
+    addEventListener(
+      'pointermove',
+      ({ clientX: x, clientY: y }) => {
+        if (this.load === undefined && Math.hypot(x - start.x, y - start.y) < DRAG_FROM_PX) return
+        this.load ??= grip.load()
+        if (this.load === undefined) return this.#end?.()
+        document.documentElement.classList.add('carrying')
+        cancelAnimationFrame(frame)
+        frame = requestAnimationFrame(() => this.#moveTo({ x, y }))
+      },
+      options,
+    )
     addEventListener('pointerup', ({ clientX: x, clientY: y }) => this.#release({ x, y }, grip), options)
     addEventListener('pointercancel', () => this.giveUp(), options)
     // Elements lose the focus, too.
     addEventListener('blur', (event) => event.target === window && this.giveUp(), options)
-    addEventListener('keydown', (pressed) => {
-      if (pressed.key !== 'Escape') return
-      // Only the drag ends, and what was selected stays so.
-      pressed.stopPropagation()
-      this.giveUp()
-    }, options)
+    addEventListener(
+      'keydown',
+      (pressed) => {
+        if (pressed.key !== 'Escape') return
+        // Only the drag ends, and what was selected stays so.
+        pressed.stopPropagation()
+        this.giveUp()
+      },
+      options,
+    )
   }
 
   giveUp(): void {

@@ -129,7 +129,12 @@ export class Changes {
     return this.#bridge.call('trib.backups', {})
   }
 
-  async finish(connectionId: string, operationId: string, how: 'resume' | 'rollback', login?: SourceLogin): Promise<Result<ChangeInfo>> {
+  async finish(
+    connectionId: string,
+    operationId: string,
+    how: 'resume' | 'rollback',
+    login?: SourceLogin,
+  ): Promise<Result<ChangeInfo>> {
     return this.#begun(await this.#bridge.call(`trib.${how}`, { connectionId, operationId, login }))
   }
 
@@ -140,8 +145,13 @@ export class Changes {
   }
 
   /** What an operation did and sent, from a line on; of one that never began, what it printed. */
-  async record(connectionId: string, of: { readonly operationId?: string | undefined; readonly changeId?: string | undefined }, since: number): Promise<Result<{ readonly lines: readonly string[] }>> {
-    if (of.operationId !== undefined) return this.#bridge.call('trib.record', { connectionId, operationId: of.operationId, since })
+  async record(
+    connectionId: string,
+    of: { readonly operationId?: string | undefined; readonly changeId?: string | undefined },
+    since: number,
+  ): Promise<Result<{ readonly lines: readonly string[] }>> {
+    if (of.operationId !== undefined)
+      return this.#bridge.call('trib.record', { connectionId, operationId: of.operationId, since })
     const printed = await this.#bridge.call('trib.log', { changeId: of.changeId ?? '' })
     return printed.ok ? { ok: true, value: { lines: printed.value.lines.slice(since) } } : printed
   }
@@ -157,13 +167,17 @@ export class Changes {
     // The answer to a start may come after the first events.
     const known = lists.changes.find(({ changeId }) => changeId === change.changeId)
     const newest = known !== undefined && known.status !== 'running' && change.status === 'running' ? known : change
-    this.#lists.set(change.connectionId, { ...lists, changes: [newest, ...others].sort((a, b) => b.startedAtMs - a.startedAtMs) })
+    this.#lists.set(change.connectionId, {
+      ...lists,
+      changes: [newest, ...others].sort((a, b) => b.startedAtMs - a.startedAtMs),
+    })
     if (isUnderWay(change) || (known !== undefined && !isUnderWay(known))) return
     // What is unfinished, and what has ended, is read from the journals.
     void this.load(change.connectionId)
     const isTurning = this.#turning.includes(change.changeId)
     this.#turning = this.#turning.filter((changeId) => changeId !== change.changeId)
-    if (isTurning && change.status === 'stopped' && change.operationId !== undefined) void this.#takeBack(change.connectionId, change.operationId)
+    if (isTurning && change.status === 'stopped' && change.operationId !== undefined)
+      void this.#takeBack(change.connectionId, change.operationId)
     else this.#told.ended(change)
   }
 

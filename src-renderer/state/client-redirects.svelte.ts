@@ -68,7 +68,9 @@ export class ClientRedirects {
 
   /** After a reconnect the server no longer knows what this page was watching, so start again. */
   async resume(): Promise<void> {
-    const watched = [...this.#byConnection].filter(([, record]) => record.isWatched).map(([connectionId]) => connectionId)
+    const watched = [...this.#byConnection]
+      .filter(([, record]) => record.isWatched)
+      .map(([connectionId]) => connectionId)
     this.#byConnection.clear()
     await Promise.all(watched.map((connectionId) => this.watch(connectionId)))
   }
@@ -78,7 +80,12 @@ function withBatches(record: RedirectRecord, batches: readonly ClientRedirectBat
   const lastId = record.redirects.at(-1)?.id ?? 0
   const fresh = batches.flatMap(({ redirects }) => redirects).filter(({ id }) => id > lastId)
   const notShown = batches.reduce((sum, batch) => sum + batch.notShown, 0)
-  return { ...record, redirects: [...record.redirects, ...fresh].slice(-KEPT), totals: batches.at(-1)?.totals ?? record.totals, notShownCount: record.notShownCount + notShown }
+  return {
+    ...record,
+    redirects: [...record.redirects, ...fresh].slice(-KEPT),
+    totals: batches.at(-1)?.totals ?? record.totals,
+    notShownCount: record.notShownCount + notShown,
+  }
 }
 
 function recordOf({ source, redirects, totals }: RedirectsPicture): RedirectRecord {

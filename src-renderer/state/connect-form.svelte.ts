@@ -3,7 +3,14 @@ import type { Result } from '../../src-main/contract/errors.ts'
 import type { ConnectionInfo, ConnectionReport, NatProposal } from '../../src-main/contract/model.ts'
 import type { Bridge } from '../bridge.ts'
 import type { ConnectStart } from './layout.svelte.ts'
-import { draftOf, fieldsOf, NEW_CONNECTION, type ConnectFields, type ConnectionDraft, type FieldName } from '../model/connect-form.ts'
+import {
+  draftOf,
+  fieldsOf,
+  NEW_CONNECTION,
+  type ConnectFields,
+  type ConnectionDraft,
+  type FieldName,
+} from '../model/connect-form.ts'
 
 type Failure = Extract<Result<unknown>, { ok: false }>
 
@@ -16,7 +23,10 @@ export class ConnectForm {
   report = $state.raw<ConnectionReport | undefined>(undefined)
   proposals = $state.raw<readonly NatProposal[] | undefined>(undefined)
   /** The SSH server's key waiting to be accepted. */
-  readonly offeredKey = $derived(this.report?.hostKey ?? (this.failure?.code === 'HOST_KEY' ? /SHA256:[A-Za-z0-9+/]{43}/.exec(this.failure.message)?.[0] : undefined))
+  readonly offeredKey = $derived(
+    this.report?.hostKey ??
+      (this.failure?.code === 'HOST_KEY' ? /SHA256:[A-Za-z0-9+/]{43}/.exec(this.failure.message)?.[0] : undefined),
+  )
   /** Nodes that answer, though not where the cluster says they are. */
   readonly found = $derived(this.proposals?.filter(({ verdict }) => verdict === 'found') ?? [])
   readonly #bridge: Bridge
@@ -54,7 +64,11 @@ export class ConnectForm {
 
   /** Adds the addresses that the probe has found to the address map, each bound to the node that answered there. */
   takeFound(): void {
-    const rows = this.found.map(({ announced, actual, nodeId }) => ({ announced: addressText(announced), actual: addressText(actual!), nodeId }))
+    const rows = this.found.map(({ announced, actual, nodeId }) => ({
+      announced: addressText(announced),
+      actual: addressText(actual!),
+      nodeId,
+    }))
     const kept = this.fields.natMap.filter((row) => !rows.some(({ announced }) => announced === row.announced))
     this.fields = { ...this.fields, natMap: [...kept, ...rows] }
     this.proposals = undefined
@@ -67,7 +81,10 @@ export class ConnectForm {
     this.failure = undefined
   }
 
-  async #run<T>(what: NonNullable<ConnectForm['busy']>, call: (draft: ConnectionDraft) => Promise<Result<T>>): Promise<T | undefined> {
+  async #run<T>(
+    what: NonNullable<ConnectForm['busy']>,
+    call: (draft: ConnectionDraft) => Promise<Result<T>>,
+  ): Promise<T | undefined> {
     const read = draftOf(this.fields)
     this.invalid = 'invalid' in read ? read.invalid : undefined
     this.failure = undefined

@@ -37,7 +37,10 @@ export class Connections {
   }
 
   async refresh(): Promise<void> {
-    const [open, saved] = await Promise.all([this.#bridge.call('connection.list', {}), this.#bridge.call('profile.list', {})])
+    const [open, saved] = await Promise.all([
+      this.#bridge.call('connection.list', {}),
+      this.#bridge.call('profile.list', {}),
+    ])
     if (open.ok) this.#take(open.value)
     if (saved.ok) this.saved = saved.value
   }
@@ -58,7 +61,10 @@ export class Connections {
   addressOf(connectionId: string): KeyspaceAddress {
     const connection = this.list.find((each) => each.connectionId === connectionId)
     const chosen = this.#chosen.get(connectionId)
-    return { connectionId, keyspace: { db: connection?.db ?? 0, ...chosen, group: chosen?.group ?? connection?.sentinel?.group } }
+    return {
+      connectionId,
+      keyspace: { db: connection?.db ?? 0, ...chosen, group: chosen?.group ?? connection?.sentinel?.group },
+    }
   }
 
   choose({ connectionId, keyspace }: KeyspaceAddress): void {
@@ -66,7 +72,9 @@ export class Connections {
   }
 
   /** Saved connections that are not open. Those that are open are in `list`. */
-  readonly resting = $derived(this.saved.filter(({ profileId }) => !this.list.some((connection) => connection.profileId === profileId)))
+  readonly resting = $derived(
+    this.saved.filter(({ profileId }) => !this.list.some((connection) => connection.profileId === profileId)),
+  )
 
   async update(arg: CallArgument<'connection.update'>): Promise<Result<ConnectionInfo>> {
     const result = await this.#bridge.call('connection.update', arg)

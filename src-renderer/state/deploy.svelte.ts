@@ -11,8 +11,22 @@ type Choices = CallArgument<'deploy.preview'>
 export class Deploy {
   page = $state<'export' | 'review'>('export')
   form = $state({
-    format: 'compose' as DeployFormat, isPlanned: false, primaries: 3, replicas: 1, name: 'redis-cluster', firstPort: 7000, host: '', folder: '',
-    withoutPersistence: false, withoutPassword: false, withTls: false, image: '', memory: '', storage: '', withMetrics: false, mayShareHosts: false,
+    format: 'compose' as DeployFormat,
+    isPlanned: false,
+    primaries: 3,
+    replicas: 1,
+    name: 'redis-cluster',
+    firstPort: 7000,
+    host: '',
+    folder: '',
+    withoutPersistence: false,
+    withoutPassword: false,
+    withTls: false,
+    image: '',
+    memory: '',
+    storage: '',
+    withMetrics: false,
+    mayShareHosts: false,
   })
   preview = $state.raw<Result<DeployAnswers['deploy.preview']> | undefined>(undefined)
   shownPath = $state('')
@@ -28,10 +42,39 @@ export class Deploy {
 
   /** @param connectionId of the cluster that is shown, if one is */
   choices(connectionId: string | undefined): Choices {
-    const { format, isPlanned, primaries, replicas, name, firstPort, host, image, memory, storage, withoutPersistence, withoutPassword, withTls, withMetrics, mayShareHosts } = this.form
+    const {
+      format,
+      isPlanned,
+      primaries,
+      replicas,
+      name,
+      firstPort,
+      host,
+      image,
+      memory,
+      storage,
+      withoutPersistence,
+      withoutPassword,
+      withTls,
+      withMetrics,
+      mayShareHosts,
+    } = this.form
     const source = connectionId === undefined || isPlanned ? { primaries, replicas } : { connectionId }
-    const typed = Object.entries({ host, image, memory, storage }).flatMap(([field, text]) => (text.trim() === '' ? [] : [[field, text.trim()] as const]))
-    return { format, source, name: name.trim(), firstPort, withoutPersistence, withoutPassword, withTls, withMetrics, mayShareHosts, ...Object.fromEntries(typed) }
+    const typed = Object.entries({ host, image, memory, storage }).flatMap(([field, text]) =>
+      text.trim() === '' ? [] : [[field, text.trim()] as const],
+    )
+    return {
+      format,
+      source,
+      name: name.trim(),
+      firstPort,
+      withoutPersistence,
+      withoutPassword,
+      withTls,
+      withMetrics,
+      mayShareHosts,
+      ...Object.fromEntries(typed),
+    }
   }
 
   async showPreview(choices: Choices): Promise<void> {

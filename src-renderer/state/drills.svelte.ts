@@ -1,7 +1,23 @@
 import type { ErrorCode } from '../../src-main/contract/errors.ts'
-import type { ClientHabit, DrillListing, LossFault, Run, RunEngine, RunSettings } from '../../src-main/contract/model.ts'
+import type {
+  ClientHabit,
+  DrillListing,
+  LossFault,
+  Run,
+  RunEngine,
+  RunSettings,
+} from '../../src-main/contract/model.ts'
 import type { Bridge } from '../bridge.ts'
-import { dueAction, isGoing, isOfKind, portsOf, type RunKind, type RunOf, type StepAction, withRun } from '../model/runs.ts'
+import {
+  dueAction,
+  isGoing,
+  isOfKind,
+  portsOf,
+  type RunKind,
+  type RunOf,
+  type StepAction,
+  withRun,
+} from '../model/runs.ts'
 import type { Notices } from './notices.svelte.ts'
 import { recall, remember } from './remembered.ts'
 
@@ -27,7 +43,12 @@ export class Drills {
   engine = $state<RunEngine>('embedded')
   isGuided = $state(true)
   stopwatch = $state({ fault: 'kill' as 'kill' | 'pause' | 'cut', nodeTimeoutMs: 2000 })
-  writeLoss = $state({ fault: 'minority-cut' as LossFault, nodeTimeoutMs: 2000, waitReplicas: 0, minReplicasToWrite: 0 })
+  writeLoss = $state({
+    fault: 'minority-cut' as LossFault,
+    nodeTimeoutMs: 2000,
+    waitReplicas: 0,
+    minReplicasToWrite: 0,
+  })
   resharding = $state({ slotCount: 2000, keyCount: 100_000, habit: 'learns' as ClientHabit })
   /** While a call is on its way, so that a double click does not make it twice. */
   isAsking = $state(false)
@@ -102,7 +123,8 @@ export class Drills {
     await this.#ask(async () => {
       const result = await this.#bridge.call('drill.start', settings)
       // News of it may have come before the answer.
-      if (result.ok && !this.runs.some(({ runId }) => runId === result.value.runId)) this.runs = withRun(this.runs, result.value)
+      if (result.ok && !this.runs.some(({ runId }) => runId === result.value.runId))
+        this.runs = withRun(this.runs, result.value)
       return result
     })
   }

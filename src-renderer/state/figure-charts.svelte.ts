@@ -73,7 +73,10 @@ export class FigureCharts {
   async #catchUp(isOn: () => boolean): Promise<void> {
     let { rounds } = this.#live
     while (isOn()) {
-      const result = await this.#bridge.call('figures.history', { connectionId: this.connectionId, fromMs: rounds.at(-1)?.atMs ?? 0 })
+      const result = await this.#bridge.call('figures.history', {
+        connectionId: this.connectionId,
+        fromMs: rounds.at(-1)?.atMs ?? 0,
+      })
       this.failure = result.ok ? undefined : result
       if (!result.ok) return
       const { hasMore, ...history } = result.value

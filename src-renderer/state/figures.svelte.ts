@@ -4,7 +4,18 @@ import { formatDateAndTime } from '../model/figure-charts.ts'
 import { FigureCharts } from './figure-charts.svelte.ts'
 import type { Surroundings } from './surroundings.ts'
 
-export const FIGURE_PAGES = ['charts', 'memory', 'slow', 'latency', 'clients', 'commands', 'big', 'differences', 'pubsub', 'monitor'] as const
+export const FIGURE_PAGES = [
+  'charts',
+  'memory',
+  'slow',
+  'latency',
+  'clients',
+  'commands',
+  'big',
+  'differences',
+  'pubsub',
+  'monitor',
+] as const
 export type FigurePage = (typeof FIGURE_PAGES)[number]
 
 const ROWS_A_CALL = 200

@@ -15,7 +15,10 @@ export class FileReview {
   /** @param isFolder whether these are all files of a folder that are reviewed */
   async show(name: string, files: readonly DeployFile[], isFolder = false): Promise<void> {
     const request = ++this.#lastRequest
-    const result = await this.#bridge.call('deploy.review', { files: files.map(({ path, text }) => ({ path, text })), isFolder })
+    const result = await this.#bridge.call('deploy.review', {
+      files: files.map(({ path, text }) => ({ path, text })),
+      isFolder,
+    })
     if (request === this.#lastRequest) this.shown = { name, result }
   }
 

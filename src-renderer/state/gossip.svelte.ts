@@ -13,7 +13,14 @@ export class Gossip {
   access = $state<BusAccess | undefined>(undefined)
   live = $state.raw<BusInspection | undefined>(undefined)
   played = $state.raw<{ readonly plan: PlaybackPlan; readonly inspection: BusInspection } | undefined>(undefined)
-  form = $state({ seed: 1, seedNodes: undefined as number | undefined, nodes: 100, kill: 10, nodeTimeoutMs: 15_000, isPaused: false })
+  form = $state({
+    seed: 1,
+    seedNodes: undefined as number | undefined,
+    nodes: 100,
+    kill: 10,
+    nodeTimeoutMs: 15_000,
+    isPaused: false,
+  })
   speed = $state<Speed>(1)
   failure = $state.raw<GossipFailure | undefined>(undefined)
   readonly #bridge: Bridge

@@ -38,5 +38,9 @@ export class HealthChecks {
 
 /** The parts of a topology that a check looks at: the nodes, their health and roles, and who owns which slots. */
 export function shapeOf({ nodes, shards, state }: Topology): string {
-  return JSON.stringify([state, nodes.map(({ nodeId, health, role, migrating, importing }) => [nodeId, health, role, migrating, importing]), shards.map(({ primaryId, slotRanges }) => [primaryId, slotRanges])])
+  return JSON.stringify([
+    state,
+    nodes.map(({ nodeId, health, role, migrating, importing }) => [nodeId, health, role, migrating, importing]),
+    shards.map(({ primaryId, slotRanges }) => [primaryId, slotRanges]),
+  ])
 }

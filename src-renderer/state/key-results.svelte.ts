@@ -39,7 +39,9 @@ export class KeyResults {
     this.#onFoundByName = onFoundByName
     this.address = address
     this.filter = filter
-    this.#searchId = around.bridge.call('keys.search', { ...address, filter, separator, speed: around.settings.scanSpeed }).then((result) => this.#valueOf(result)?.searchId)
+    this.#searchId = around.bridge
+      .call('keys.search', { ...address, filter, separator, speed: around.settings.scanSpeed })
+      .then((result) => this.#valueOf(result)?.searchId)
     void this.load()
   }
 
@@ -65,7 +67,9 @@ export class KeyResults {
       this.#isLoadDue = false
       const first = Math.max(0, this.#inSight.first - SPARE_ROWS)
       const count = Math.min(MOST_ROWS, this.#inSight.end + SPARE_ROWS - first)
-      const view = this.#valueOf(await this.#around.bridge.call('keys.rows', { searchId, first, count, speed: this.#around.settings.scanSpeed }))
+      const view = this.#valueOf(
+        await this.#around.bridge.call('keys.rows', { searchId, first, count, speed: this.#around.settings.scanSpeed }),
+      )
       if (view !== undefined) this.#take(view)
     }
     this.#isLoading = false
@@ -74,7 +78,8 @@ export class KeyResults {
   #take(view: KeyListView): void {
     const hasJustEnded = view.state === 'ended' && this.view?.state !== 'ended'
     this.view = view
-    if (hasJustEnded && view.progress === undefined && view.keyCount === 1) this.#onFoundByName(view.rows.find(({ kind }) => kind === 'key')?.name ?? this.filter.pattern)
+    if (hasJustEnded && view.progress === undefined && view.keyCount === 1)
+      this.#onFoundByName(view.rows.find(({ kind }) => kind === 'key')?.name ?? this.filter.pattern)
   }
 
   /** The names of the keys in sight. */
@@ -90,7 +95,17 @@ export class KeyResults {
     if (this.#isReadingFacts || !names.some((name) => areAllDue || this.facts[name] === undefined)) return
     this.#isReadingFacts = true
     const result = await this.#around.bridge.call('keys.facts', { ...this.address, names })
-    this.facts = byName(result.ok ? result.value : names.map((name) => ({ name, type: undefined, ttlMs: undefined, sizeBytes: undefined, failure: result.message })))
+    this.facts = byName(
+      result.ok
+        ? result.value
+        : names.map((name) => ({
+            name,
+            type: undefined,
+            ttlMs: undefined,
+            sizeBytes: undefined,
+            failure: result.message,
+          })),
+    )
     this.#isReadingFacts = false
   }
 

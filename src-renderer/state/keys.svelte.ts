@@ -25,7 +25,9 @@ export class Keys {
 
   /** Undefined until the chosen keyspace has been searched. */
   get results(): KeyResults | undefined {
-    return this.#results !== undefined && keyspaceId(this.#results.address) === this.#around.connections.shownId ? this.#results : undefined
+    return this.#results !== undefined && keyspaceId(this.#results.address) === this.#around.connections.shownId
+      ? this.#results
+      : undefined
   }
 
   get needsScan(): boolean {
@@ -75,7 +77,11 @@ export class Keys {
   #begin(filter: KeyFilter, onFoundByName?: (name: string) => void): void {
     const { selectedId } = this.#around.connections
     if (selectedId === undefined) return
-    const results: KeyResults = new KeyResults(this.#around, { address: this.#around.connections.addressOf(selectedId), filter, separator: this.separator }, (name) => results === this.results && onFoundByName?.(name))
+    const results: KeyResults = new KeyResults(
+      this.#around,
+      { address: this.#around.connections.addressOf(selectedId), filter, separator: this.separator },
+      (name) => results === this.results && onFoundByName?.(name),
+    )
     this.#results = results
     this.#isOutdated = false
   }

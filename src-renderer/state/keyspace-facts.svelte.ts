@@ -8,16 +8,33 @@ import { Latest } from './open-key.svelte.ts'
 /* For components, which call these while they are made. */
 
 /** The servers behind a keyspace, or behind one key of it. Each new picture may name others. */
-export function watchDestination(app: App, asked: () => (KeyspaceAddress & { readonly key?: string | undefined }) | undefined): Latest<Destination> {
-  return watch(app, asked, (address) => app.topologies.of(address.connectionId), (address) => app.bridge.call('keys.destination', address))
+export function watchDestination(
+  app: App,
+  asked: () => (KeyspaceAddress & { readonly key?: string | undefined }) | undefined,
+): Latest<Destination> {
+  return watch(
+    app,
+    asked,
+    (address) => app.topologies.of(address.connectionId),
+    (address) => app.bridge.call('keys.destination', address),
+  )
 }
 
 /** The databases beside a keyspace. They are counted again when something changes that `reason` reads. */
-export function watchDatabases(app: App, asked: () => KeyspaceAddress | undefined, reason: () => unknown = () => undefined): Latest<Databases> {
+export function watchDatabases(
+  app: App,
+  asked: () => KeyspaceAddress | undefined,
+  reason: () => unknown = () => undefined,
+): Latest<Databases> {
   return watch(app, asked, reason, (address) => app.bridge.call('keys.databases', address))
 }
 
-function watch<A extends KeyspaceAddress, T>(app: App, asked: () => A | undefined, reason: (address: A) => unknown, call: (address: A) => Promise<Result<T>>): Latest<T> {
+function watch<A extends KeyspaceAddress, T>(
+  app: App,
+  asked: () => A | undefined,
+  reason: (address: A) => unknown,
+  call: (address: A) => Promise<Result<T>>,
+): Latest<T> {
   const latest = new Latest<T>()
   let shownId: string | undefined
   $effect(() => {

@@ -1,5 +1,11 @@
 import type { Result } from '../../src-main/contract/errors.ts'
-import type { BelievedTable, CommandTrace, MigrationPicture, MigrationStep, TableMaking } from '../../src-main/contract/model.ts'
+import type {
+  BelievedTable,
+  CommandTrace,
+  MigrationPicture,
+  MigrationStep,
+  TableMaking,
+} from '../../src-main/contract/model.ts'
 import type { Bridge } from '../bridge.ts'
 
 export type LabPage = 'keys' | 'line' | 'names' | 'skew' | 'redirects' | 'schemes'

@@ -56,11 +56,17 @@ export class Layout {
   isSpread = $state(false)
   #inspectorShown = $state(recall('inspectorShown', ['yes', 'no'] as const) !== 'no')
   #dockShown = $state(true)
-  sizes = $state<Record<Pane, number>>({ rail: initialSize('rail'), inspector: initialSize('inspector'), dock: initialSize('dock') })
+  sizes = $state<Record<Pane, number>>({
+    rail: initialSize('rail'),
+    inspector: initialSize('inspector'),
+    dock: initialSize('dock'),
+  })
   windowWidth = $state(innerWidth)
   /** Whether the user has opened the inspector in a narrow window without selecting anything. */
   inspectorAsked = $state(false)
-  dialog = $state<'connect' | 'start' | 'palette' | 'question' | 'confirm' | 'exchange' | 'change' | 'fault' | Sheet | undefined>(undefined)
+  dialog = $state<
+    'connect' | 'start' | 'palette' | 'question' | 'confirm' | 'exchange' | 'change' | 'fault' | Sheet | undefined
+  >(undefined)
   /** What the palette asks while `dialog` is 'question'. */
   question = $state.raw<Question | undefined>(undefined)
   confirmation = $state.raw<Confirmation | undefined>(undefined)

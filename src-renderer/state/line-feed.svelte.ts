@@ -26,9 +26,14 @@ export class LineFeed<News extends LineBatch> {
 
   /** The rows that fit the filter, and all gaps. It is no `$derived`, which would end with the page that made the feed. */
   get fitting(): readonly FeedRow[] {
-    const words = this.filter.toLowerCase().split(' ').filter((word) => word !== '')
+    const words = this.filter
+      .toLowerCase()
+      .split(' ')
+      .filter((word) => word !== '')
     const fits = (text: string): boolean => words.every((word) => text.includes(word))
-    return words.length === 0 ? this.rows : this.rows.filter((row) => row.kind !== 'heard' || fits(`${row.source} ${row.text}`.toLowerCase()))
+    return words.length === 0
+      ? this.rows
+      : this.rows.filter((row) => row.kind !== 'heard' || fits(`${row.source} ${row.text}`.toLowerCase()))
   }
 
   /** @returns what ends the fetching */
@@ -43,7 +48,11 @@ export class LineFeed<News extends LineBatch> {
   /** A call fails while the link or the connection is down, which the window shows elsewhere. */
   async #refresh(): Promise<void> {
     const asked = ++this.#askedCount
-    const result = await this.#read({ listId: this.news?.listId, afterId: this.news?.lastId ?? 0, isPaused: this.isPaused })
+    const result = await this.#read({
+      listId: this.news?.listId,
+      afterId: this.news?.lastId ?? 0,
+      isPaused: this.isPaused,
+    })
     if (asked !== this.#askedCount) return
     if (result.ok) this.#take(result.value ?? undefined)
     this.#timer = setTimeout(() => void this.#refresh(), REFRESH_MS)
@@ -58,12 +67,20 @@ export class LineFeed<News extends LineBatch> {
     if (news === undefined || news.lines.length + news.droppedCount === 0) return
     const { lines, droppedCount, lastId } = news
     this.droppedCount += droppedCount
-    this.rows = newest([...this.rows, ...(droppedCount > 0 ? [{ kind: 'dropped', id: -lastId, count: droppedCount } as const] : []), ...lines])
+    this.rows = newest([
+      ...this.rows,
+      ...(droppedCount > 0 ? [{ kind: 'dropped', id: -lastId, count: droppedCount } as const] : []),
+      ...lines,
+    ])
   }
 }
 
 function newest(rows: readonly FeedRow[]): readonly FeedRow[] {
   let chars = 0
-  const lastTooMany = rows.findLastIndex((row, at) => (chars += row.kind === 'heard' ? row.source.length + row.text.length : 0) > MOST_CHARS || rows.length - at > MOST_ROWS)
+  const lastTooMany = rows.findLastIndex(
+    (row, at) =>
+      (chars += row.kind === 'heard' ? row.source.length + row.text.length : 0) > MOST_CHARS ||
+      rows.length - at > MOST_ROWS,
+  )
   return rows.slice(lastTooMany + 1)
 }

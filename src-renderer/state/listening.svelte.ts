@@ -22,14 +22,22 @@ export class Listening {
   feedsOf(connectionId: string): Feeds {
     if (this.#feeds?.connectionId === connectionId) return this.#feeds
     const { bridge, connections } = this.#around
-    const messages = new LineFeed<PubSubNews>((place) => bridge.call('pubsub.read', { ...connections.addressOf(connectionId), ...place }))
+    const messages = new LineFeed<PubSubNews>((place) =>
+      bridge.call('pubsub.read', { ...connections.addressOf(connectionId), ...place }),
+    )
     const commands = new LineFeed<MonitorNews>((place) => bridge.call('monitor.read', { connectionId, ...place }))
     return (this.#feeds = { connectionId, messages, commands })
   }
 
   /** @returns undefined if the call has failed, which a notice then says */
-  async ask<N extends Extract<CallName, `${'pubsub' | 'monitor'}.${string}`>>(call: N, arg: CallArgument<N>): Promise<CallAnswers[N] | undefined> {
-    const result = await this.#around.bridge.call(call, { ...arg, ...this.#around.connections.addressOf(arg.connectionId) })
+  async ask<N extends Extract<CallName, `${'pubsub' | 'monitor'}.${string}`>>(
+    call: N,
+    arg: CallArgument<N>,
+  ): Promise<CallAnswers[N] | undefined> {
+    const result = await this.#around.bridge.call(call, {
+      ...arg,
+      ...this.#around.connections.addressOf(arg.connectionId),
+    })
     if (result.ok) return result.value
     this.#around.notices.fail(result)
     return undefined

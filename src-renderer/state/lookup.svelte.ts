@@ -31,7 +31,10 @@ export class KeyLookup {
     await new Promise((resolve) => setTimeout(resolve, PAUSE_MS))
     if (run !== this.#run) return
     const asked = keys.slice(0, MAX_KEYS)
-    const result = await this.#bridge.call('slot.lookup', { keys: asked, ...(connectionId === undefined ? {} : { connectionId }) })
+    const result = await this.#bridge.call('slot.lookup', {
+      keys: asked,
+      ...(connectionId === undefined ? {} : { connectionId }),
+    })
     if (run !== this.#run) return
     this.failure = result.ok ? undefined : result
     if (result.ok) this.answers = result.value

@@ -4,7 +4,11 @@ export interface PaletteCommand {
   readonly name: string
   readonly icon: IconName
   /** In place of the icon, for what belongs to a shard. */
-  readonly shard?: { readonly letter: string | undefined; readonly colorIndex: number | undefined; readonly hollow: boolean }
+  readonly shard?: {
+    readonly letter: string | undefined
+    readonly colorIndex: number | undefined
+    readonly hollow: boolean
+  }
   /** A few words beside the name. */
   readonly note?: string
   readonly keys?: string

@@ -5,7 +5,17 @@ import type { Bridge } from '../bridge.ts'
 
 /** The form that starts a proxy, and the proxy of the connection that is shown. */
 export class ProxyDesk {
-  form = $state({ mode: 'recording' as ProxyMode, port: 6400, maxMemoryMb: PROXY_MEMORY_MB.usual as number, lendsLogin: false, password: '', isTls: false, certFile: '', keyFile: '', caFile: '' })
+  form = $state({
+    mode: 'recording' as ProxyMode,
+    port: 6400,
+    maxMemoryMb: PROXY_MEMORY_MB.usual as number,
+    lendsLogin: false,
+    password: '',
+    isTls: false,
+    certFile: '',
+    keyFile: '',
+    caFile: '',
+  })
   state = $state.raw<ProxyState | undefined>(undefined)
   failure = $state.raw<Extract<Result<unknown>, { ok: false }> | undefined>(undefined)
   isBusy = $state(false)
@@ -25,8 +35,26 @@ export class ProxyDesk {
 
   start(connectionId: string): Promise<void> {
     const { mode, port, maxMemoryMb, lendsLogin, password, isTls, certFile, keyFile, caFile } = this.form
-    const tls = isTls ? { tls: { certFile: certFile.trim(), keyFile: keyFile.trim(), ...(caFile.trim() === '' ? {} : { caFile: caFile.trim() }) } } : {}
-    return this.#run(this.#bridge.call('proxy.start', { connectionId, mode, port, maxMemoryMb, lendsLogin, ...(lendsLogin && password !== '' ? { password } : {}), ...tls }))
+    const tls = isTls
+      ? {
+          tls: {
+            certFile: certFile.trim(),
+            keyFile: keyFile.trim(),
+            ...(caFile.trim() === '' ? {} : { caFile: caFile.trim() }),
+          },
+        }
+      : {}
+    return this.#run(
+      this.#bridge.call('proxy.start', {
+        connectionId,
+        mode,
+        port,
+        maxMemoryMb,
+        lendsLogin,
+        ...(lendsLogin && password !== '' ? { password } : {}),
+        ...tls,
+      }),
+    )
   }
 
   stop(connectionId: string): Promise<void> {

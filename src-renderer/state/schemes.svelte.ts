@@ -14,7 +14,11 @@ export class Schemes {
   /** The nodes at the start and after each change. */
   history = $state.raw<readonly Nodes[]>([THREE_NODES])
   virtualNodes = $state(100)
-  keys = $state.raw<{ readonly from: KeySource['from']; readonly name: string; readonly isSample: boolean }>({ from: 'example', name: '', isSample: false })
+  keys = $state.raw<{ readonly from: KeySource['from']; readonly name: string; readonly isSample: boolean }>({
+    from: 'example',
+    name: '',
+    isSample: false,
+  })
   comparison = $state.raw<Comparison | undefined>(undefined)
   failure = $state.raw<Extract<Result<unknown>, { ok: false }> | undefined>(undefined)
   isLoading = $state(false)
@@ -58,7 +62,10 @@ export class Schemes {
     this.#isComparing = true
     while (this.#isOutdated) {
       this.#isOutdated = false
-      const result = await this.#bridge.call('partition.compare', { history: this.history.map((nodes) => [...nodes]), virtualNodes: this.virtualNodes })
+      const result = await this.#bridge.call('partition.compare', {
+        history: this.history.map((nodes) => [...nodes]),
+        virtualNodes: this.virtualNodes,
+      })
       if (result.ok) this.comparison = result.value
       else this.failure = result
     }

@@ -38,7 +38,14 @@ export class Sizes {
   async start(connectionId: string): Promise<void> {
     const { bridge, notices, settings } = this.#around
     const asked = this.#interrupt()
-    const result = await bridge.call('sizes.start', { ...this.#addressOf(connectionId), filter: this.filter, oneIn: this.oneIn, depth: this.depth, speed: settings.scanSpeed, separator: settings.separator })
+    const result = await bridge.call('sizes.start', {
+      ...this.#addressOf(connectionId),
+      filter: this.filter,
+      oneIn: this.oneIn,
+      depth: this.depth,
+      speed: settings.scanSpeed,
+      separator: settings.separator,
+    })
     if (!result.ok) notices.fail(result)
     if (asked === this.#askedCount) await this.#refresh(connectionId)
   }
@@ -50,7 +57,12 @@ export class Sizes {
 
   async save(connectionId: string, table: SizeTable): Promise<void> {
     const result = await this.#around.bridge.call('sizes.export', { ...this.#addressOf(connectionId), table })
-    if (result.ok) saveTextFile(`keys-${table.replace(/[A-Z]/g, (capital) => `-${capital.toLowerCase()}`)}.csv`, result.value.text, 'text/csv')
+    if (result.ok)
+      saveTextFile(
+        `keys-${table.replace(/[A-Z]/g, (capital) => `-${capital.toLowerCase()}`)}.csv`,
+        result.value.text,
+        'text/csv',
+      )
     else this.#around.notices.fail(result)
   }
 

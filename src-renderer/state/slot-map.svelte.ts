@@ -61,7 +61,11 @@ export class SlotMap {
   async refresh(connectionId: string): Promise<void> {
     const { metric } = this
     const known = this.loads?.metric === metric ? this.loads.version : undefined
-    const result = await this.#bridge.call('slots.load', { connectionId, metric, ...(known === undefined ? {} : { knownVersion: known }) })
+    const result = await this.#bridge.call('slots.load', {
+      connectionId,
+      metric,
+      ...(known === undefined ? {} : { knownVersion: known }),
+    })
     if (!result.ok || metric !== this.metric || connectionId !== this.#connectionId) return
     this.loads = result.value
     if (result.value.values !== undefined) this.values = result.value.values

@@ -31,7 +31,8 @@ export interface TerminalTab {
 }
 
 /** The part of a tab that survives a reload. */
-export interface KeptTab extends Pick<TerminalTab, 'connectionId' | 'label' | 'node' | 'follows' | 'db'>, NonNullable<TerminalTab['before']> {
+export interface KeptTab
+  extends Pick<TerminalTab, 'connectionId' | 'label' | 'node' | 'follows' | 'db'>, NonNullable<TerminalTab['before']> {
   readonly isActive: boolean
 }
 
@@ -55,7 +56,16 @@ export class Terminals {
   /** Opens a tab. Its session starts once the screen knows its size. */
   open(connection: ConnectionInfo, node?: NodeTarget, follows?: string, db?: number): void {
     const label = node === undefined ? (follows ?? connection.name) : formatAddress(node)
-    const tab = { tabId: this.#nextTabId++, connectionId: connection.connectionId, label, node, follows, db, terminalId: undefined, closedReason: undefined }
+    const tab = {
+      tabId: this.#nextTabId++,
+      connectionId: connection.connectionId,
+      label,
+      node,
+      follows,
+      db,
+      terminalId: undefined,
+      closedReason: undefined,
+    }
     this.tabs = [...this.tabs, tab]
     this.activate(tab.tabId)
   }
@@ -63,7 +73,17 @@ export class Terminals {
   /** Restores the tabs from before a reload. Each gets a new session. */
   restore(kept: readonly KeptTab[]): void {
     for (const { connectionId, label, node, follows, db, lines, at, isActive } of kept) {
-      const tab = { tabId: this.#nextTabId++, connectionId, label, node, follows, db, terminalId: undefined, closedReason: undefined, before: { lines, at } }
+      const tab = {
+        tabId: this.#nextTabId++,
+        connectionId,
+        label,
+        node,
+        follows,
+        db,
+        terminalId: undefined,
+        closedReason: undefined,
+        before: { lines, at },
+      }
       this.tabs = [...this.tabs, tab]
       if (isActive) this.activeId = tab.tabId
     }
@@ -92,10 +112,22 @@ export class Terminals {
   }
 
   /** Starts the session of a tab. */
-  async startSession(tab: TerminalTab, screen: TerminalScreen, size: { readonly columns: number; readonly rows: number }, language: LanguageTag): Promise<Result<{ readonly terminalId: string }>> {
+  async startSession(
+    tab: TerminalTab,
+    screen: TerminalScreen,
+    size: { readonly columns: number; readonly rows: number },
+    language: LanguageTag,
+  ): Promise<Result<{ readonly terminalId: string }>> {
     const { connectionId, follows, db } = tab
     const node = follows === undefined ? (tab.before?.at ?? tab.node) : undefined
-    const result = await this.#bridge.call('terminal.open', { connectionId, db, ...size, language, ...(node === undefined ? {} : { node }), ...(follows === undefined ? {} : { follows }) })
+    const result = await this.#bridge.call('terminal.open', {
+      connectionId,
+      db,
+      ...size,
+      language,
+      ...(node === undefined ? {} : { node }),
+      ...(follows === undefined ? {} : { follows }),
+    })
     if (!result.ok) {
       this.#markEnded(tab.tabId, result.message)
       return result

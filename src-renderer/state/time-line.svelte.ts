@@ -13,7 +13,9 @@ const NOTHING: Past = { openedAtMs: 0, entries: [] }
 export class TimeLine {
   readonly #byConnection = new SvelteMap<string, Past>()
   /** The past entry that is shown instead of the live topology. */
-  chosen = $state.raw<{ readonly connectionId: string; readonly entryId: number; readonly picture: Topology } | undefined>(undefined)
+  chosen = $state.raw<
+    { readonly connectionId: string; readonly entryId: number; readonly picture: Topology } | undefined
+  >(undefined)
   readonly #bridge: Bridge
   #loading: readonly string[] = []
   #again: readonly string[] = []
@@ -39,7 +41,9 @@ export class TimeLine {
   shownEntry(connectionId: string | undefined): HistoryEntry | undefined {
     const { entries } = this.of(connectionId)
     const { chosen } = this
-    return chosen?.connectionId === connectionId ? entries.find((entry) => entry.id === chosen?.entryId) : entries.at(-1)
+    return chosen?.connectionId === connectionId
+      ? entries.find((entry) => entry.id === chosen?.entryId)
+      : entries.at(-1)
   }
 
   /** Loads what has happened since the last entry. After the first call, every topology change triggers another one. */
@@ -51,11 +55,18 @@ export class TimeLine {
     }
     this.#loading = [...this.#loading, connectionId]
     const lastId = this.of(connectionId).entries.at(-1)?.id
-    const result = await this.#bridge.call('topology.history', { connectionId, ...(lastId === undefined ? {} : { sinceId: lastId }) })
+    const result = await this.#bridge.call('topology.history', {
+      connectionId,
+      ...(lastId === undefined ? {} : { sinceId: lastId }),
+    })
     this.#loading = this.#loading.filter((each) => each !== connectionId)
     if (!result.ok) return
     const { openedAtMs, entries, firstId } = result.value
-    if (lastId === undefined || entries.length > 0) this.#byConnection.set(connectionId, { openedAtMs, entries: [...this.of(connectionId).entries.filter((entry) => entry.id >= firstId), ...entries] })
+    if (lastId === undefined || entries.length > 0)
+      this.#byConnection.set(connectionId, {
+        openedAtMs,
+        entries: [...this.of(connectionId).entries.filter((entry) => entry.id >= firstId), ...entries],
+      })
     if (!this.#again.includes(connectionId)) return
     this.#again = this.#again.filter((each) => each !== connectionId)
     await this.load(connectionId)

@@ -7,11 +7,15 @@ import { typeInOneTerminal } from './trial-actions.ts'
 /** Starts the tour on a sandbox that is fit for it, or else on a new one. */
 export async function startTour(app: App): Promise<void> {
   const { connections, sandboxes, tour } = app
-  const fit = [connections.selected, ...connections.list].find((connection) => connection !== undefined && isFit(connection, app))
+  const fit = [connections.selected, ...connections.list].find(
+    (connection) => connection !== undefined && isFit(connection, app),
+  )
   const known = new Set(sandboxes.list.map(({ sandboxId }) => sandboxId))
   if (fit === undefined && !(await app.startSandbox())) return
   // Not the selected connection: the user may have chosen another while the sandbox started.
-  const connectionId = fit?.connectionId ?? sandboxes.list.find(({ sandboxId, origin }) => origin === 'app' && !known.has(sandboxId))?.connectionId
+  const connectionId =
+    fit?.connectionId ??
+    sandboxes.list.find(({ sandboxId, origin }) => origin === 'app' && !known.has(sandboxId))?.connectionId
   if (connectionId === undefined) return
   tour.begin(connectionId)
   await turnTour(0, app)
@@ -23,7 +27,12 @@ function isFit(connection: ConnectionInfo, { sandboxes, topologies, drills, chan
   const sandbox = sandboxes.ofConnection(connectionId)
   const topology = topologies.of(connectionId)
   if (sandbox?.origin !== 'app' || status !== 'open' || !mayWrite({ connection, sandbox })) return false
-  return topology !== undefined && wrongNodeIn(topology) !== undefined && drills.runIn(sandbox.sandboxId) === undefined && changes.runningAt(connectionId) === undefined
+  return (
+    topology !== undefined &&
+    wrongNodeIn(topology) !== undefined &&
+    drills.runIn(sandbox.sandboxId) === undefined &&
+    changes.runningAt(connectionId) === undefined
+  )
 }
 
 /** Goes on or back. Past the last step the tour is over. */

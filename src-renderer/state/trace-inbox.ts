@@ -38,5 +38,10 @@ export class TraceInbox {
 function joined(first: Batch, second: Batch): Batch {
   const traces = [...first.traces, ...second.traces]
   const over = Math.max(0, traces.length - KEPT_PER_CONNECTION)
-  return { connectionId: first.connectionId, traces: traces.slice(over), dropped: first.dropped + second.dropped, counters: second.counters }
+  return {
+    connectionId: first.connectionId,
+    traces: traces.slice(over),
+    dropped: first.dropped + second.dropped,
+    counters: second.counters,
+  }
 }

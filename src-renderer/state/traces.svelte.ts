@@ -28,7 +28,11 @@ export class Traces {
     this.keySlots = new KeySlots(bridge)
     const inbox = new TraceInbox(({ connectionId, traces, dropped, counters }) => {
       const record = this.of(connectionId)
-      this.#byConnection.set(connectionId, { traces: append(record.traces, traces), counters, droppedCount: record.droppedCount + dropped })
+      this.#byConnection.set(connectionId, {
+        traces: append(record.traces, traces),
+        counters,
+        droppedCount: record.droppedCount + dropped,
+      })
       const newest = traces.findLast((trace) => trace.hops.length > 1) ?? traces.at(-1)
       void this.keySlots.askFor(traces)
       if (newest !== undefined) this.latest = { connectionId, trace: newest }
@@ -45,7 +49,11 @@ export class Traces {
     if (!result.ok) return
     const record = this.of(connectionId)
     // A batch may have arrived while the list was being loaded.
-    this.#byConnection.set(connectionId, { ...record, traces: append(result.value.traces, record.traces), counters: result.value.counters })
+    this.#byConnection.set(connectionId, {
+      ...record,
+      traces: append(result.value.traces, record.traces),
+      counters: result.value.counters,
+    })
   }
 
   async clear(connectionId: string): Promise<void> {

@@ -8,7 +8,14 @@ import type { Sight } from './trials.svelte.ts'
 
 export function sightOf(connectionId: string, { topologies, traces, checks, changes }: App): Sight | undefined {
   const topology = topologies.of(connectionId)
-  return topology && { topology, traces: traces.of(connectionId).traces, check: checks.of(connectionId), isChanging: changes.runningAt(connectionId) !== undefined }
+  return (
+    topology && {
+      topology,
+      traces: traces.of(connectionId).traces,
+      check: checks.of(connectionId),
+      isChanging: changes.runningAt(connectionId) !== undefined,
+    }
+  )
 }
 
 /** For an effect of the whole window, because a step may be done while the trial is out of sight. */
@@ -28,12 +35,19 @@ export function showTrial({ layout, selection }: App): void {
 export function isBarred({ connections: { selected: connection }, trials, sandboxes }: App): boolean {
   const trial = trials.of(connection?.connectionId)
   if (connection === undefined || trial === undefined) return true
-  return isLesson(trial.id) && needsSandbox(trial.id) && !mayWrite({ connection, sandbox: sandboxes.ofConnection(connection.connectionId) })
+  return (
+    isLesson(trial.id) &&
+    needsSandbox(trial.id) &&
+    !mayWrite({ connection, sandbox: sandboxes.ofConnection(connection.connectionId) })
+  )
 }
 
 /** Does the present step for the user. It only counts as done once its effect is seen. */
 export async function doStep(app: App): Promise<void> {
-  const { trials: { step }, connections: { selected } } = app
+  const {
+    trials: { step },
+    connections: { selected },
+  } = app
   if (step === undefined || selected === undefined || isBarred(app)) return
   const { action, at, command, isOpenEnded = false } = step
   if (action !== undefined) return act(action, selected.connectionId, app)
@@ -44,9 +58,16 @@ export async function doStep(app: App): Promise<void> {
 }
 
 /** Redirects move a terminal from node to node, so one for each node would soon be a dozen. A new one opens only if the present one is taken. */
-export function typeInOneTerminal(connection: ConnectionInfo, { host, port }: NodeAddress, data: string, app: App): void {
+export function typeInOneTerminal(
+  connection: ConnectionInfo,
+  { host, port }: NodeAddress,
+  data: string,
+  app: App,
+): void {
   const { terminals } = app
-  const tab = terminals.tabs.find(({ tabId, connectionId }) => tabId === terminals.activeId && connectionId === connection.connectionId)
+  const tab = terminals.tabs.find(
+    ({ tabId, connectionId }) => tabId === terminals.activeId && connectionId === connection.connectionId,
+  )
   const state = app.terminalInsights.stateOf(tab?.terminalId)
   const isFree = state?.activity === 'idle' && state.target === 'node'
   const isThere = state?.isConnected === true && state.address.host === host && state.address.port === port

@@ -22,18 +22,32 @@ export async function startTrial(id: Trial['id'], app: App): Promise<void> {
 }
 
 function startWithReplicas(id: TrialId, app: App): void {
-  const { topology, connections: { selected } } = app
+  const {
+    topology,
+    connections: { selected },
+  } = app
   const scene = topology && selected && sceneIn(topology, selected)
-  if (selected !== undefined && scene !== undefined) begin({ id, connectionId: selected.connectionId, steps: stepsOf(id, scene) }, app)
+  if (selected !== undefined && scene !== undefined)
+    begin({ id, connectionId: selected.connectionId, steps: stepsOf(id, scene) }, app)
 }
 
 /** Where the selected cluster won't do, it says why and offers a sandbox. */
 async function startLesson(id: LessonId, app: App): Promise<void> {
-  const { topology, connections: { selected: connection } } = app
-  if (topology === undefined || connection === undefined) return offerSandbox(id, app.messages.lessons.obstacles.notWhole, app)
+  const {
+    topology,
+    connections: { selected: connection },
+  } = app
+  if (topology === undefined || connection === undefined)
+    return offerSandbox(id, app.messages.lessons.obstacles.notWhole, app)
   const { connectionId } = connection
-  const place: LessonPlace = { topology, connection, sandbox: app.sandboxes.ofConnection(connectionId), isChanging: app.changes.runningAt(connectionId) !== undefined }
-  const emptySlot = id === 'repair' && place.sandbox !== undefined ? await findEmptySlot(place, connectionId, app) : undefined
+  const place: LessonPlace = {
+    topology,
+    connection,
+    sandbox: app.sandboxes.ofConnection(connectionId),
+    isChanging: app.changes.runningAt(connectionId) !== undefined,
+  }
+  const emptySlot =
+    id === 'repair' && place.sandbox !== undefined ? await findEmptySlot(place, connectionId, app) : undefined
   const steps = lessonAt(id, { ...place, emptySlot })
   if (typeof steps === 'string') offerSandbox(id, app.messages.lessons.obstacles[steps], app)
   else begin({ id, connectionId, steps }, app)
@@ -41,7 +55,13 @@ async function startLesson(id: LessonId, app: App): Promise<void> {
 
 function offerSandbox(id: LessonId, lead: string, app: App): void {
   const { names, startSandbox } = app.messages.lessons
-  app.layout.confirm({ title: names[id].title, lead, action: startSandbox, isHarmless: true, run: () => void startInNewSandbox(id, app) })
+  app.layout.confirm({
+    title: names[id].title,
+    lead,
+    action: startSandbox,
+    isHarmless: true,
+    run: () => void startInNewSandbox(id, app),
+  })
 }
 
 async function startInNewSandbox(id: LessonId, app: App): Promise<void> {
@@ -52,7 +72,11 @@ async function startInNewSandbox(id: LessonId, app: App): Promise<void> {
 }
 
 /** A slot whose keys can't be counted does not pass as empty. */
-async function findEmptySlot({ topology }: LessonPlace, connectionId: string, { bridge }: App): Promise<number | undefined> {
+async function findEmptySlot(
+  { topology }: LessonPlace,
+  connectionId: string,
+  { bridge }: App,
+): Promise<number | undefined> {
   const scene = clusterSceneIn(topology)
   for (const slot of scene === undefined ? [] : slotsToDrop(scene)) {
     const found = await bridge.call('slots.keys', { connectionId, slot, limit: 1 })

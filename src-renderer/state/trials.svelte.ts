@@ -54,7 +54,8 @@ export class Trials {
     if (current === undefined || step === undefined) return
     const lastTraceId = this.#since?.traces.at(-1)?.id ?? -1
     const isChecked = check !== this.#since?.check && check?.result.ok === true
-    if (!step.isDone({ topology, traces: sight.traces.filter(({ id }) => id > lastTraceId), isChecked, isChanging })) return
+    if (!step.isDone({ topology, traces: sight.traces.filter(({ id }) => id > lastTraceId), isChecked, isChanging }))
+      return
     if (step.action?.kind === 'check') this.check = check
     this.doneCount += 1
     this.#since = sight

@@ -20,7 +20,10 @@ export class ValueDownload {
     this.#around = around
   }
 
-  async start(from: KeyspaceAddress & { readonly key: string; readonly place: Place }, sizeBytes: number): Promise<void> {
+  async start(
+    from: KeyspaceAddress & { readonly key: string; readonly place: Place },
+    sizeBytes: number,
+  ): Promise<void> {
     const run = ++this.#run
     const { bridge, language, notices } = this.#around
     const pieces: Blob[] = []
@@ -32,16 +35,27 @@ export class ValueDownload {
       if (run !== this.#run) return
       const piece = result.ok ? result.value : null
       first ??= piece ?? undefined
-      if (piece === null || piece.sizeBytes !== first?.sizeBytes || piece.version !== first.version || (piece.base64 === '' && piece.sizeBytes > 0)) {
+      if (
+        piece === null ||
+        piece.sizeBytes !== first?.sizeBytes ||
+        piece.version !== first.version ||
+        (piece.base64 === '' && piece.sizeBytes > 0)
+      ) {
         this.cancel()
-        return notices.fail(result.ok ? { code: 'REFUSED', message: language.messages.values.changedWhileSaved } : result)
+        return notices.fail(
+          result.ok ? { code: 'REFUSED', message: language.messages.values.changedWhileSaved } : result,
+        )
       }
       pieces.push(blobOf(piece.base64))
       doneBytes += pieces.at(-1)!.size
     } while (doneBytes < first.sizeBytes)
     this.cancel()
-    if (doneBytes > first.sizeBytes) return notices.fail({ code: 'REFUSED', message: language.messages.values.changedWhileSaved })
-    save(`${from.key.replace(/[^\p{L}\p{N}_-]+/gu, '_').slice(0, 60)}.bin`, new Blob(pieces, { type: 'application/octet-stream' }))
+    if (doneBytes > first.sizeBytes)
+      return notices.fail({ code: 'REFUSED', message: language.messages.values.changedWhileSaved })
+    save(
+      `${from.key.replace(/[^\p{L}\p{N}_-]+/gu, '_').slice(0, 60)}.bin`,
+      new Blob(pieces, { type: 'application/octet-stream' }),
+    )
   }
 
   cancel(): void {

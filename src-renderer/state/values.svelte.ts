@@ -43,7 +43,9 @@ export class Values {
     const result = await this.around.bridge.call('values.edit', { ...address, edit })
     if (result.ok) return { outcome: result.value }
     // With these, the call itself was lost on its way.
-    return ['UNREACHABLE', 'TIMEOUT', 'INTERNAL'].includes(result.code) ? { outcome: 'unknown' } : { outcome: 'refused', message: result.message }
+    return ['UNREACHABLE', 'TIMEOUT', 'INTERNAL'].includes(result.code)
+      ? { outcome: 'unknown' }
+      : { outcome: 'refused', message: result.message }
   }
 
   /** Why an edit was not done, in the user's language. */

@@ -87,9 +87,17 @@ export function withNewIds(visit: Visit, newIds: Readonly<Record<string, string 
 function visitOf(value: unknown): Visit | undefined {
   const kept = fieldsOf(value)
   if (kept === undefined) return undefined
-  const connections = Array.isArray(kept['connections']) ? kept['connections'].flatMap((one) => connectionOf(fieldsOf(one)) ?? []) : []
+  const connections = Array.isArray(kept['connections'])
+    ? kept['connections'].flatMap((one) => connectionOf(fieldsOf(one)) ?? [])
+    : []
   const tabs = Array.isArray(kept['tabs']) ? kept['tabs'].flatMap((tab) => tabOf(fieldsOf(tab)) ?? []) : []
-  return { connections, connectionId: textOf(kept['connectionId']), view: textOf(kept['view']), dockTab: textOf(kept['dockTab']), tabs }
+  return {
+    connections,
+    connectionId: textOf(kept['connectionId']),
+    view: textOf(kept['view']),
+    dockTab: textOf(kept['dockTab']),
+    tabs,
+  }
 }
 
 type Fields = Readonly<Record<string, unknown>>
@@ -99,7 +107,13 @@ function connectionOf(fields: Fields | undefined): KeptConnection | undefined {
   const name = textOf(fields?.['name'])
   if (fields === undefined || connectionId === undefined || name === undefined) return undefined
   // The services check the draft, as they check any.
-  return { connectionId, name, profileId: textOf(fields['profileId']), sandboxName: textOf(fields['sandboxName']), draft: fieldsOf(fields['draft']) as ConnectionDraft | undefined }
+  return {
+    connectionId,
+    name,
+    profileId: textOf(fields['profileId']),
+    sandboxName: textOf(fields['sandboxName']),
+    draft: fieldsOf(fields['draft']) as ConnectionDraft | undefined,
+  }
 }
 
 function tabOf(fields: Fields | undefined): KeptTab | undefined {
@@ -107,7 +121,16 @@ function tabOf(fields: Fields | undefined): KeptTab | undefined {
   const label = textOf(fields?.['label'])
   if (fields === undefined || connectionId === undefined || label === undefined) return undefined
   const lines = Array.isArray(fields['lines']) ? fields['lines'].filter((line) => typeof line === 'string') : []
-  return { connectionId, label, node: addressOf(fields['node']), follows: textOf(fields['follows']), db: typeof fields['db'] === 'number' ? fields['db'] : undefined, at: addressOf(fields['at']), lines, isActive: fields['isActive'] === true }
+  return {
+    connectionId,
+    label,
+    node: addressOf(fields['node']),
+    follows: textOf(fields['follows']),
+    db: typeof fields['db'] === 'number' ? fields['db'] : undefined,
+    at: addressOf(fields['at']),
+    lines,
+    isActive: fields['isActive'] === true,
+  }
 }
 
 function addressOf(value: unknown): NodeTarget | undefined {

@@ -36,7 +36,12 @@
   // A set of nodes has its menu, and the graph must not move while the user adds to it.
   const isDetailed = $derived(app.selection.current.kind !== 'none' && app.selection.current.kind !== 'ports')
   // In a narrow window the inspector is inside the view, so that the panel below keeps the full width.
-  const inspectorWithin = $derived(layout.narrow && layout.view === 'topology' && (layout.inspectorAsked || isDetailed) && app.connections.selected !== undefined)
+  const inspectorWithin = $derived(
+    layout.narrow &&
+      layout.view === 'topology' &&
+      (layout.inspectorAsked || isDetailed) &&
+      app.connections.selected !== undefined,
+  )
   const inspectorShown = $derived(layout.narrow ? inspectorWithin : layout.inspectorShown)
   const isMarked = $derived.by(() => {
     const { environment = 'none', via } = app.connections.selected ?? {}
@@ -52,15 +57,36 @@
 </script>
 
 <header class:marked={isMarked}>
-  <TabList label={app.messages.tabs.label} {tabs} selected={isHome ? undefined : layout.view} panel="view-panel" onselect={(view) => (layout.view = view)} />
+  <TabList
+    label={app.messages.tabs.label}
+    {tabs}
+    selected={isHome ? undefined : layout.view}
+    panel="view-panel"
+    onselect={(view) => (layout.view = view)}
+  />
   <!-- Home is of all connections, but a terminal below it is of one. -->
   {#if !isHome || layout.dockShown}<ConnectionMarks />{/if}
   {#if app.inUse}
     <div class="tools">
-      <button type="button" class="icon-button" aria-pressed={layout.dockShown} onclick={() => (layout.dockShown = !layout.dockShown)} aria-label={text.dock} title={text.dock}>
+      <button
+        type="button"
+        class="icon-button"
+        aria-pressed={layout.dockShown}
+        onclick={() => (layout.dockShown = !layout.dockShown)}
+        aria-label={text.dock}
+        title={text.dock}
+      >
         <Icon name="dock" />
       </button>
-      <button type="button" class="icon-button" data-testid="inspector-toggle" aria-pressed={inspectorShown} onclick={toggleInspector} aria-label={text.inspector} title={text.inspector}>
+      <button
+        type="button"
+        class="icon-button"
+        data-testid="inspector-toggle"
+        aria-pressed={inspectorShown}
+        onclick={toggleInspector}
+        aria-label={text.inspector}
+        title={text.inspector}
+      >
         <Icon name="sidebar" />
       </button>
     </div>

@@ -15,7 +15,9 @@
     const { moved, ask } = app.traces.of(app.connections.selectedId).counters
     return moved + ask
   })
-  const unfinished = $derived(app.connections.selectedId === undefined ? 0 : app.changes.of(app.connections.selectedId).unfinished.length)
+  const unfinished = $derived(
+    app.connections.selectedId === undefined ? 0 : app.changes.of(app.connections.selectedId).unfinished.length,
+  )
   const tabs = $derived<readonly { id: DockTab; label: string; icon: IconName; count?: number }[]>([
     { id: 'terminal', label: text.terminal, icon: 'terminal' },
     { id: 'trace', label: text.trace, icon: 'trace', count: redirects },
@@ -26,8 +28,22 @@
 <!-- The dock is hidden, not removed, so that the terminals keep their screens. -->
 <section class="dock" aria-label={text.label} hidden={!layout.dockShown}>
   <header>
-    <TabList label={text.label} {tabs} selected={layout.dockTab} panel="dock-panel" onselect={(tab) => layout.showDock(tab)} />
-    <button type="button" class="icon-button" aria-label={text.hide} title={text.hide} onclick={() => (layout.dockShown = false)}><Icon name="close" size={14} /></button>
+    <TabList
+      label={text.label}
+      {tabs}
+      selected={layout.dockTab}
+      panel="dock-panel"
+      onselect={(tab) => layout.showDock(tab)}
+    />
+    <button
+      type="button"
+      class="icon-button"
+      aria-label={text.hide}
+      title={text.hide}
+      onclick={() => (layout.dockShown = false)}
+    >
+      <Icon name="close" size={14} />
+    </button>
   </header>
   <div class="panel" id="dock-panel" role="tabpanel" aria-label={text[layout.dockTab]}>
     <div class="fill" hidden={layout.dockTab !== 'terminal'}><TerminalPanel /></div>

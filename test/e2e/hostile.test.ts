@@ -21,13 +21,19 @@ interface Damage {
 function lookForDamage(): Damage {
   const HIDDEN = /[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/
   const all = [...document.querySelectorAll('*')]
-  const words = [document.body.innerText, ...all.flatMap((element) => [...element.attributes].map(({ value }) => value))]
+  const words = [
+    document.body.innerText,
+    ...all.flatMap((element) => [...element.attributes].map(({ value }) => value)),
+  ]
   const found = words.map((word) => HIDDEN.exec(word)).find((match) => match !== null)
   return {
     taken: (window as { taken?: unknown }).taken,
     title: document.title,
-    elements: document.querySelectorAll('img,iframe,object,embed,video,audio,marquee,base,math,script,a,template').length,
-    hidden: found && `${JSON.stringify(found[0])} in ${JSON.stringify(found.input.slice(Math.max(0, found.index - 20), found.index + 20))}`,
+    elements: document.querySelectorAll('img,iframe,object,embed,video,audio,marquee,base,math,script,a,template')
+      .length,
+    hidden:
+      found &&
+      `${JSON.stringify(found[0])} in ${JSON.stringify(found.input.slice(Math.max(0, found.index - 20), found.index + 20))}`,
   }
 }
 
@@ -94,15 +100,23 @@ describe.skipIf(isMissing(CHROMIUM, 'hostile bytes in a real browser'))('a hosti
     const bridge = await BridgePage.open(workbench.url)
     const [connection] = await bridge.value('connection.list', {})
     const { terminalId } = await bridge.value('terminal.open', { connectionId: connection!.connectionId })
-    for (let i = 0; i < HOSTILE_CORPUS.length; i++) await bridge.value('terminal.input', { terminalId, data: `err ${i}\rget ${i}\r` })
-    await until('all were asked', () => server.heard.filter((name) => name === 'ERR').length >= HOSTILE_CORPUS.length, 60_000)
+    for (let i = 0; i < HOSTILE_CORPUS.length; i++)
+      await bridge.value('terminal.input', { terminalId, data: `err ${i}\rget ${i}\r` })
+    await until(
+      'all were asked',
+      () => server.heard.filter((name) => name === 'ERR').length >= HOSTILE_CORPUS.length,
+      60_000,
+    )
     await showDock(page, 'trace')
     const list = page.getByRole('listbox').first()
     for (let step = 0; step < 60; step++) {
       await unharmed()
       if (step % 10 === 0) await page.getByTestId('trace-item').first().click()
       const more = await list.evaluate((element) => {
-        const scroller = [element, ...element.querySelectorAll('*'), element.parentElement!].find((each) => each.scrollHeight > each.clientHeight + 20) ?? element
+        const scroller =
+          [element, ...element.querySelectorAll('*'), element.parentElement!].find(
+            (each) => each.scrollHeight > each.clientHeight + 20,
+          ) ?? element
         const at = scroller.scrollTop
         scroller.scrollTop += scroller.clientHeight
         return scroller.scrollTop > at

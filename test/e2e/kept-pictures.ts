@@ -23,7 +23,10 @@ export function hasPicturesFont(): boolean {
 export async function differenceFromKept(page: Page, name: string, screenshot: Buffer): Promise<string | undefined> {
   const file = join(FOLDER, `${name}.png`)
   const picture = PNG.sync.read(screenshot)
-  for (const box of await page.locator(RESTLESS).evaluateAll((parts) => parts.map((part) => part.getBoundingClientRect().toJSON() as Box))) cover(picture, box)
+  for (const box of await page
+    .locator(RESTLESS)
+    .evaluateAll((parts) => parts.map((part) => part.getBoundingClientRect().toJSON() as Box)))
+    cover(picture, box)
   const thumbnail = thumbnailOf(picture)
   if (IS_RENEWING) {
     mkdirSync(FOLDER, { recursive: true })

@@ -38,7 +38,14 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
     alone = await startNodes(KIND, 1, ['--save', ''])
     await alone[0]!.call('set', 'key:test:2', 'alone')
     // A replica that never finished its first copy does not stand for election.
-    await until('the replicas follow', async () => (await Promise.all(nodes.slice(3).map((node) => node.text('info', 'replication')))).every((info) => info.includes('master_link_status:up')), 40_000)
+    await until(
+      'the replicas follow',
+      async () =>
+        (await Promise.all(nodes.slice(3).map((node) => node.text('info', 'replication')))).every((info) =>
+          info.includes('master_link_status:up'),
+        ),
+      40_000,
+    )
     workbench = await Workbench.open()
   }, 120_000)
   afterAll(async () => {
@@ -46,34 +53,38 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
     await stopNodes([...nodes, ...alone])
   })
 
-  it.each(LOCALES)('before anything is connected: %s', async (locale) => {
-    const { page, picture, done } = await visit(locale)
-    await page.getByTestId('start-view').waitFor()
-    await picture('start')
-    await page.getByTestId('tab-lookup').click()
-    await picture('lab-empty')
-    await page.getByTestId('lab-page-redirects').click()
-    await picture('lab-redirects-empty')
-    await page.getByTestId('tab-slots').click()
-    await picture('slots-empty')
-    await page.keyboard.press('Control+k')
-    await page.getByTestId('palette').waitFor()
-    await picture('palette')
-    await page.keyboard.press('Escape')
-    await page.locator('.actions .more').click()
-    await picture('start-dialog')
-    await page.keyboard.press('Escape')
-    await page.getByTestId('exchange').click()
-    await picture('exchange')
-    await page.keyboard.press('Escape')
-    await page.getByTestId('connect').first().click()
-    for (const part of ['server', 'tls', 'tunnel', 'map']) {
-      await page.getByTestId(`tab-${part}`).click()
-      if (part === 'map') await page.getByTestId('map-add').click()
-      await picture(`connect-${part}`)
-    }
-    await done()
-  }, ENOUGH_MS)
+  it.each(LOCALES)(
+    'before anything is connected: %s',
+    async (locale) => {
+      const { page, picture, done } = await visit(locale)
+      await page.getByTestId('start-view').waitFor()
+      await picture('start')
+      await page.getByTestId('tab-lookup').click()
+      await picture('lab-empty')
+      await page.getByTestId('lab-page-redirects').click()
+      await picture('lab-redirects-empty')
+      await page.getByTestId('tab-slots').click()
+      await picture('slots-empty')
+      await page.keyboard.press('Control+k')
+      await page.getByTestId('palette').waitFor()
+      await picture('palette')
+      await page.keyboard.press('Escape')
+      await page.locator('.actions .more').click()
+      await picture('start-dialog')
+      await page.keyboard.press('Escape')
+      await page.getByTestId('exchange').click()
+      await picture('exchange')
+      await page.keyboard.press('Escape')
+      await page.getByTestId('connect').first().click()
+      for (const part of ['server', 'tls', 'tunnel', 'map']) {
+        await page.getByTestId(`tab-${part}`).click()
+        if (part === 'map') await page.getByTestId('map-add').click()
+        await picture(`connect-${part}`)
+      }
+      await done()
+    },
+    ENOUGH_MS,
+  )
 
   it('a cluster is made to be looked at, another loses a primary, a server stands alone', async () => {
     const { page, context } = await workbench.visit(LARGE)
@@ -89,94 +100,122 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
     await askWrongNodes(ports)
     await page.getByTestId('trace-mode-list').click()
     await showDock(page, 'terminal')
-    for (const command of ['get {user1000}.a', 'mset a 1 b 2', 'hset key:test:1 name Grace born 1906', 'get key:test:2', 'ping']) await type(page, command)
+    for (const command of [
+      'get {user1000}.a',
+      'mset a 1 b 2',
+      'hset key:test:1 name Grace born 1906',
+      'get key:test:2',
+      'ping',
+    ])
+      await type(page, command)
     close()
     await connect(page, alone[0]!.port)
     await type(page, 'get key:test:2')
     await connect(page, nodes[1]!.port)
     await nodes[0]!.stop('SIGKILL')
-    await until('a replica took over', async () => (await Promise.all(nodes.slice(3).map((node) => node.text('role')))).some((role) => role.startsWith('master')), 30_000)
-    await until('the page knows', async () => (await page.locator('g.node[data-role=primary][data-shard=A]').count()) === 2, 20_000)
+    await until(
+      'a replica took over',
+      async () =>
+        (await Promise.all(nodes.slice(3).map((node) => node.text('role')))).some((role) => role.startsWith('master')),
+      30_000,
+    )
+    await until(
+      'the page knows',
+      async () => (await page.locator('g.node[data-role=primary][data-shard=A]').count()) === 2,
+      20_000,
+    )
     await context.close()
   }, 120_000)
 
-  it.each(LOCALES)('of clusters: %s', async (locale) => {
-    const { page, picture, done } = await visit(locale)
-    await page.getByTestId('sandbox-ready').click()
-    await page.locator('[data-testid^=node-health-]').nth(5).waitFor()
-    // Advice comes some seconds later, and moves everything below it.
-    await page.locator('[data-testid=advice][data-matter=slots-open]').waitFor()
-    await picture('topology')
-    await page.getByTestId('topology-table').click()
-    await picture('table')
-    await page.getByTestId('topology-graph').click()
-    await showDock(page, 'trace')
-    await page.getByTestId('trace-item').filter({ hasText: 'get {user1000}.a' }).click()
-    await picture('trace')
-    await page.getByTestId('trace-mode-sequence').click()
-    await page.getByTestId('sequence').waitFor()
-    await picture('trace-sequence')
-    await page.getByTestId('trace-mode-counters').click()
-    await page.getByTestId('trace-tallies').waitFor()
-    await picture('trace-counters')
-    await page.getByTestId('trace-mode-clients').click()
-    await page.getByTestId('watch-clients').click()
-    await page.getByTestId('redirected-applications').waitFor()
-    await picture('trace-clients')
-    await page.getByTestId('trace-mode-list').click()
-    await page.getByTestId('trace-export').click()
-    await picture('trace-export')
-    await page.keyboard.press('Escape')
-    await page.keyboard.press('Escape')
-    await showDock(page, 'terminal')
-    await type(page, ':set target all')
-    await type(page, 'cluster info')
-    await page.getByTestId('answers').waitFor()
-    await picture('terminal')
-    await page.getByTestId('answers-close').click()
-    await page.keyboard.press('Control+3')
-    await page.getByTestId('slot-panel').waitFor()
-    await page.waitForTimeout(1500) // Keys are counted a moment after the map is in sight.
-    await picture('slots')
-    await page.getByTestId('slot-find').fill('3443')
-    await page.getByTestId('slot-go').click()
-    await page.getByTestId('slot-show-keys').click()
-    await page.getByTestId('slot-key').first().waitFor()
-    await picture('slots-one')
-    await lab(page, picture)
-    await page.keyboard.press('Control+1')
-    await page.getByTestId('rail-connection').filter({ hasText: String(nodes[1]!.port) }).click()
-    await page.locator('[data-testid^=node-health-]').nth(5).waitFor()
-    await page.getByTestId('time-mark').first().waitFor()
-    await page.getByTestId('advice').waitFor()
-    await picture('failover')
-    await page.getByTestId('time-line-toggle').click()
-    await picture('without-time-line')
-    await page.getByTestId('topology-views').click()
-    await page.getByTestId('matrix-row').first().waitFor()
-    await picture('views')
-    await page.getByTestId('topology-history').click()
-    await page.getByTestId('history').waitFor()
-    await picture('history')
-    await page.getByTestId('topology-graph').click()
-    await page.getByTestId('rail-connection').filter({ hasText: String(alone[0]!.port) }).click()
-    await page.getByTestId(`node-${alone[0]!.port}`).first().waitFor()
-    await picture('alone')
-    await page.getByTestId('topology-views').click()
-    await picture('alone-views')
-    await page.getByTestId('tab-slots').click()
-    await picture('alone-slots')
-    await page.getByTestId('tab-lookup').click()
-    await picture('alone-lab')
-    await done()
-  }, ENOUGH_MS)
+  it.each(LOCALES)(
+    'of clusters: %s',
+    async (locale) => {
+      const { page, picture, done } = await visit(locale)
+      await page.getByTestId('sandbox-ready').click()
+      await page.locator('[data-testid^=node-health-]').nth(5).waitFor()
+      // Advice comes some seconds later, and moves everything below it.
+      await page.locator('[data-testid=advice][data-matter=slots-open]').waitFor()
+      await picture('topology')
+      await page.getByTestId('topology-table').click()
+      await picture('table')
+      await page.getByTestId('topology-graph').click()
+      await showDock(page, 'trace')
+      await page.getByTestId('trace-item').filter({ hasText: 'get {user1000}.a' }).click()
+      await picture('trace')
+      await page.getByTestId('trace-mode-sequence').click()
+      await page.getByTestId('sequence').waitFor()
+      await picture('trace-sequence')
+      await page.getByTestId('trace-mode-counters').click()
+      await page.getByTestId('trace-tallies').waitFor()
+      await picture('trace-counters')
+      await page.getByTestId('trace-mode-clients').click()
+      await page.getByTestId('watch-clients').click()
+      await page.getByTestId('redirected-applications').waitFor()
+      await picture('trace-clients')
+      await page.getByTestId('trace-mode-list').click()
+      await page.getByTestId('trace-export').click()
+      await picture('trace-export')
+      await page.keyboard.press('Escape')
+      await page.keyboard.press('Escape')
+      await showDock(page, 'terminal')
+      await type(page, ':set target all')
+      await type(page, 'cluster info')
+      await page.getByTestId('answers').waitFor()
+      await picture('terminal')
+      await page.getByTestId('answers-close').click()
+      await page.keyboard.press('Control+3')
+      await page.getByTestId('slot-panel').waitFor()
+      await page.waitForTimeout(1500) // Keys are counted a moment after the map is in sight.
+      await picture('slots')
+      await page.getByTestId('slot-find').fill('3443')
+      await page.getByTestId('slot-go').click()
+      await page.getByTestId('slot-show-keys').click()
+      await page.getByTestId('slot-key').first().waitFor()
+      await picture('slots-one')
+      await lab(page, picture)
+      await page.keyboard.press('Control+1')
+      await page
+        .getByTestId('rail-connection')
+        .filter({ hasText: String(nodes[1]!.port) })
+        .click()
+      await page.locator('[data-testid^=node-health-]').nth(5).waitFor()
+      await page.getByTestId('time-mark').first().waitFor()
+      await page.getByTestId('advice').waitFor()
+      await picture('failover')
+      await page.getByTestId('time-line-toggle').click()
+      await picture('without-time-line')
+      await page.getByTestId('topology-views').click()
+      await page.getByTestId('matrix-row').first().waitFor()
+      await picture('views')
+      await page.getByTestId('topology-history').click()
+      await page.getByTestId('history').waitFor()
+      await picture('history')
+      await page.getByTestId('topology-graph').click()
+      await page
+        .getByTestId('rail-connection')
+        .filter({ hasText: String(alone[0]!.port) })
+        .click()
+      await page.getByTestId(`node-${alone[0]!.port}`).first().waitFor()
+      await picture('alone')
+      await page.getByTestId('topology-views').click()
+      await picture('alone-views')
+      await page.getByTestId('tab-slots').click()
+      await picture('alone-slots')
+      await page.getByTestId('tab-lookup').click()
+      await picture('alone-lab')
+      await done()
+    },
+    ENOUGH_MS,
+  )
 
   it('complained of nothing', () => {
     expect(workbench.problems).toEqual([])
   })
 
   /** A page with a camera; findings are gathered until the end, so that all pictures are taken. */
-  async function visit(locale: Look['locale']): Promise<{ page: Page; picture: (name: string) => Promise<void>; done: () => Promise<void> }> {
+  async function visit(
+    locale: Look['locale'],
+  ): Promise<{ page: Page; picture: (name: string) => Promise<void>; done: () => Promise<void> }> {
     const { page, context } = await workbench.visit({ ...LARGE, locale })
     await page.emulateMedia({ reducedMotion: 'reduce' })
     const findings: string[] = []
@@ -185,14 +224,19 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
       async picture(name) {
         // Words change no contrast and no structure.
         const isLanguageChecked = locale === 'en-US'
-        for (const { size, colorScheme, isChecked } of SHOTS.filter((shot) => ARE_ALL_WANTED || (shot.isChecked && isLanguageChecked))) {
+        for (const { size, colorScheme, isChecked } of SHOTS.filter(
+          (shot) => ARE_ALL_WANTED || (shot.isChecked && isLanguageChecked),
+        )) {
           await page.setViewportSize({ width: size.width, height: size.height })
           await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
           await page.waitForTimeout(300) // The terminal and the maps take over a theme a moment after the page.
           const title = `${name}-${size.width}-${colorScheme}-${locale.slice(0, 2)}`
           const shot = await screenshot(page, title)
           if (!isChecked || !isLanguageChecked) continue
-          const found = [...(await seriousFindings(page)), isCompared ? await differenceFromKept(page, title, shot) : undefined]
+          const found = [
+            ...(await seriousFindings(page)),
+            isCompared ? await differenceFromKept(page, title, shot) : undefined,
+          ]
           findings.push(...found.filter((finding) => finding !== undefined).map((finding) => `${title}: ${finding}`))
         }
       },

@@ -3,7 +3,10 @@ import { expect } from 'vitest'
 import { screenshot } from '../tools/support/browser.ts'
 import { seriousFindings } from './accessible.ts'
 
-const LOOKS = [{ width: 1440, height: 900, colorScheme: 'light' }, { width: 1024, height: 700, colorScheme: 'dark' }] as const
+const LOOKS = [
+  { width: 1440, height: 900, colorScheme: 'light' },
+  { width: 1024, height: 700, colorScheme: 'dark' },
+] as const
 
 /** Lets axe look at the page, and takes pictures of it in both languages, themes and sizes if SLOTSCOPE_PICTURES is set. */
 export async function picturesOf(page: Page, name: string): Promise<void> {

@@ -2,10 +2,19 @@ import type { Look } from '../tools/support/browser.ts'
 
 type LookName = `${'en' | 'zh'} ${Look['colorScheme']} ${1440 | 1024}`
 
-const SIZES = [{ width: 1440, height: 900 }, { width: 1024, height: 700 }]
-const ALL: readonly Look[] = (['en-US', 'zh-CN'] as const).flatMap((locale) => (['light', 'dark'] as const).flatMap((colorScheme) => SIZES.map((size) => ({ ...size, colorScheme, locale }))))
+const SIZES = [
+  { width: 1440, height: 900 },
+  { width: 1024, height: 700 },
+]
+const ALL: readonly Look[] = (['en-US', 'zh-CN'] as const).flatMap((locale) =>
+  (['light', 'dark'] as const).flatMap((colorScheme) => SIZES.map((size) => ({ ...size, colorScheme, locale }))),
+)
 
 /** The languages, themes and sizes in which a story is told: these, or all eight with SLOTSCOPE_STORIES=all. */
 export function storyLooks(...usual: readonly LookName[]): readonly Look[] {
-  return ALL.filter(({ locale, colorScheme, width }) => process.env.SLOTSCOPE_STORIES === 'all' || usual.some((name) => name === `${locale.slice(0, 2)} ${colorScheme} ${width}`))
+  return ALL.filter(
+    ({ locale, colorScheme, width }) =>
+      process.env.SLOTSCOPE_STORIES === 'all' ||
+      usual.some((name) => name === `${locale.slice(0, 2)} ${colorScheme} ${width}`),
+  )
 }

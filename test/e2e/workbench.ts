@@ -31,7 +31,14 @@ export class Workbench {
   /** `slotscope` without a display, and Chromium. @param env what its environment has beyond ours */
   static async open(env: Record<string, string> = {}): Promise<Workbench> {
     const home = mkdtempSync(join(tmpdir(), 'slotscope-home-'))
-    const surroundings = { ...env, SLOTSCOPE_HOME: home, XDG_DATA_HOME: home, SLOTSCOPE_HISTFILE: join(home, 'history'), DISPLAY: '', WAYLAND_DISPLAY: '' }
+    const surroundings = {
+      ...env,
+      SLOTSCOPE_HOME: home,
+      XDG_DATA_HOME: home,
+      SLOTSCOPE_HISTFILE: join(home, 'history'),
+      DISPLAY: '',
+      WAYLAND_DISPLAY: '',
+    }
     const { app, url } = await startApp(surroundings)
     return new Workbench(app, url, await launchChromium(), home, surroundings)
   }
@@ -45,7 +52,10 @@ export class Workbench {
     await page.goto(this.url)
   }
 
-  async visit(look: Look, onSocket: (socket: WebSocket) => void = () => undefined): Promise<{ page: Page; context: BrowserContext }> {
+  async visit(
+    look: Look,
+    onSocket: (socket: WebSocket) => void = () => undefined,
+  ): Promise<{ page: Page; context: BrowserContext }> {
     const context = await openPage(this.browser, look)
     const page = await context.newPage()
     page.on('websocket', onSocket)
@@ -64,7 +74,10 @@ export class Workbench {
 
 async function startApp(env: Record<string, string>): Promise<Pick<Workbench, 'app' | 'url'>> {
   const app = startSlotscope([], { env })
-  return { app, url: await until('a URL is printed', () => /http:\/\/127\.0\.0\.1:\d+\/#token=\S+/.exec(app.output())?.[0]) }
+  return {
+    app,
+    url: await until('a URL is printed', () => /http:\/\/127\.0\.0\.1:\d+\/#token=\S+/.exec(app.output())?.[0]),
+  }
 }
 
 /**
@@ -78,11 +91,17 @@ export async function startSandbox(page: Page, firstPort?: number): Promise<numb
     await page.getByTestId('start-dialog').getByLabel('First port').fill(String(firstPort))
     await page.getByTestId('start-dialog-submit').click()
   }
-  await page.getByTestId('sandbox-ready').first().waitFor({ timeout: SANDBOX_START_MS }).catch(async (cause: unknown) => {
-    throw new Error(`No sandbox is ready. The page says: ${await page.locator('body').innerText()}`, { cause })
-  })
+  await page
+    .getByTestId('sandbox-ready')
+    .first()
+    .waitFor({ timeout: SANDBOX_START_MS })
+    .catch(async (cause: unknown) => {
+      throw new Error(`No sandbox is ready. The page says: ${await page.locator('body').innerText()}`, { cause })
+    })
   await page.locator('[data-testid^=node-health-]').nth(5).waitFor()
-  const marks = await page.locator('[data-testid^=node-health-]').evaluateAll((elements) => elements.map((element) => element.getAttribute('data-testid')!))
+  const marks = await page
+    .locator('[data-testid^=node-health-]')
+    .evaluateAll((elements) => elements.map((element) => element.getAttribute('data-testid')!))
   return [...new Set(marks.map((mark) => Number(mark.split('-').at(-1))))].sort((a, b) => a - b)
 }
 
@@ -103,7 +122,9 @@ export async function openTerminalOn(page: Page, port: number): Promise<void> {
   await page.keyboard.press('Control+1')
   await page.getByTestId(`node-${port}`).first().click()
   await page.getByTestId('open-node-terminal').click()
-  await until('the prompt shows the node', async () => (await terminalText(page)).trimEnd().endsWith(`127.0.0.1:${port}>`))
+  await until('the prompt shows the node', async () =>
+    (await terminalText(page)).trimEnd().endsWith(`127.0.0.1:${port}>`),
+  )
 }
 
 export async function type(page: Page, command: string): Promise<void> {
@@ -123,7 +144,9 @@ export async function openSlot(ports: readonly number[], slot: number, key: stri
   const nodes = ports.map((port) => new Redis({ port, host: '127.0.0.1' }))
   const ids = await Promise.all(nodes.map(async (node) => String(await node.cluster('MYID'))))
   const roles = await Promise.all(nodes.map(async (node) => String(((await node.call('role')) as unknown[])[0])))
-  const counts = await Promise.all(nodes.map(async (node, i) => (roles[i] === 'master' ? Number(await node.cluster('COUNTKEYSINSLOT', slot)) : 0)))
+  const counts = await Promise.all(
+    nodes.map(async (node, i) => (roles[i] === 'master' ? Number(await node.cluster('COUNTKEYSINSLOT', slot)) : 0)),
+  )
   const source = counts.findIndex((count) => count > 0)
   const target = roles.findIndex((role, i) => role === 'master' && i !== source)
   await nodes[target]!.call('cluster', 'setslot', slot, 'importing', ids[source]!)

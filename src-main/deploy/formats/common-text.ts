@@ -7,7 +7,18 @@ export const IMAGE_UID = 999
 
 /** @param secrets the folder with the certificates, as the server finds it */
 export function confText({ settings, tls }: Deployment, own: readonly string[], secrets: string): string {
-  const tlsLines = tls === undefined ? [] : ['', `tls-cert-file ${secrets}/tls.crt`, `tls-key-file ${secrets}/tls.key`, `tls-ca-cert-file ${secrets}/ca.crt`, `tls-auth-clients ${tls.authClients}`, 'tls-cluster yes', 'tls-replication yes']
+  const tlsLines =
+    tls === undefined
+      ? []
+      : [
+          '',
+          `tls-cert-file ${secrets}/tls.crt`,
+          `tls-key-file ${secrets}/tls.key`,
+          `tls-ca-cert-file ${secrets}/ca.crt`,
+          `tls-auth-clients ${tls.authClients}`,
+          'tls-cluster yes',
+          'tls-replication yes',
+        ]
   return `${[...own, ...tlsLines, '', 'cluster-enabled yes', 'cluster-config-file nodes.conf', ...settings].join('\n')}\n`
 }
 
@@ -27,7 +38,12 @@ export function protectedModeLine({ needsPassword }: Deployment): string {
 
 /** The lines of a node that runs on the host itself. */
 export function hostNodeLines(deployment: Deployment, { host, port }: PlannedNode): string[] {
-  return [...portLines(deployment, port), `bind ${host}`, `cluster-announce-ip ${host}`, ...(host === '127.0.0.1' ? [] : [protectedModeLine(deployment)])]
+  return [
+    ...portLines(deployment, port),
+    `bind ${host}`,
+    `cluster-announce-ip ${host}`,
+    ...(host === '127.0.0.1' ? [] : [protectedModeLine(deployment)]),
+  ]
 }
 
 /** Some readers follow YAML 1.1, where `yes` is no text and `22:22` is a number. */

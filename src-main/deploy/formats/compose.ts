@@ -23,39 +23,71 @@ const SECRETS = '/run/secrets'
  */
 export function composeFiles(deployment: Deployment): ExportedFile[] {
   const { hosts, nodes } = deployment
-  const inside = hosts.find((host) => host !== DOCKER_GATEWAY && Object.values(SUBNETS).some((subnet) => host.startsWith(`${subnet}.`)))
-  if (inside !== undefined) throw new DeployRefusal(`${inside} is in a network that the containers get (${Object.values(SUBNETS).map((subnet) => `${subnet}.0/24`).join(', ')}), so they could not reach it. Give another address.`)
+  const inside = hosts.find(
+    (host) => host !== DOCKER_GATEWAY && Object.values(SUBNETS).some((subnet) => host.startsWith(`${subnet}.`)),
+  )
+  if (inside !== undefined)
+    throw new DeployRefusal(
+      `${inside} is in a network that the containers get (${Object.values(SUBNETS)
+        .map((subnet) => `${subnet}.0/24`)
+        .join(', ')}), so they could not reach it. Give another address.`,
+    )
   const first = serviceName(nodes[0]!)
   return machineFiles(deployment, {
     files: (own) => ownFiles(deployment, own),
     // Compose names its project and volumes after the folder, and would take over those of another cluster's folder of that name.
     folderPrefix: `${deployment.layout.name}-`,
-    afterSecrets: '# The containers read them as another user. The folder keeps the users of this machine out.\nchmod 644 secrets/*\n',
+    afterSecrets:
+      '# The containers read them as another user. The folder keeps the users of this machine out.\nchmod 644 secrets/*\n',
     start: ['docker compose up -d'],
     create: [`docker compose exec -T ${first} sh ${SCRIPTS}/wait-ready.sh`],
     connect: `docker compose exec ${first} sh ${SCRIPTS}/cli.sh`,
-    change: 'Edit `redis.conf`, or the image in `compose.yaml`, and run this. `docker compose up` would restart all nodes at once.',
+    change:
+      'Edit `redis.conf`, or the image in `compose.yaml`, and run this. `docker compose up` would restart all nodes at once.',
     restart: ['./restart.sh'],
     stop: 'docker compose down',
     notes: [
       'The service `create` makes the cluster, and then ends; `docker compose logs create` says why it could not. The volumes with the keys are named after the folder that has `compose.yaml`, so do not rename it, and give no other cluster on the machine a folder of that name. `docker compose down --volumes` deletes them.',
       'Nodes publish their ports only at the address that they announce. Both the containers and your clients must reach it.',
-      ...(hosts.length > 1 ? [] : [`On Linux, ${DOCKER_GATEWAY} is the host itself. With Docker Desktop, or for clients on other machines, put the host's own address into .env as ANNOUNCE_IP=… before the first start${deployment.tls === undefined ? '' : ', and into the certificate'}.`]),
+      ...(hosts.length > 1
+        ? []
+        : [
+            `On Linux, ${DOCKER_GATEWAY} is the host itself. With Docker Desktop, or for clients on other machines, put the host's own address into .env as ANNOUNCE_IP=… before the first start${deployment.tls === undefined ? '' : ', and into the certificate'}.`,
+          ]),
     ],
   })
 }
 
 function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFile[] {
-  if (own.length > MOST_NODES) throw new DeployRefusal(`A compose file is for one machine, and takes at most ${MOST_NODES} nodes.`)
-  const addressOf = deployment.hosts.length > 1 ? hostAddress : ({ port }: PlannedNode): string => `$ANNOUNCE_IP:${port}`
+  if (own.length > MOST_NODES)
+    throw new DeployRefusal(`A compose file is for one machine, and takes at most ${MOST_NODES} nodes.`)
+  const addressOf =
+    deployment.hosts.length > 1 ? hostAddress : ({ port }: PlannedNode): string => `$ANNOUNCE_IP:${port}`
   return [
     { path: 'compose.yaml', text: yamlText(composeOf(deployment, own)) },
-    { path: 'redis.conf', text: confText(deployment, ['# Ports and addresses are in compose.yaml.', 'bind 0.0.0.0', protectedModeLine(deployment), 'dir /data'], SECRETS) },
-    restartScript(deployment, own, (script) => `docker compose exec -T ${serviceName(own[0]!)} sh ${SCRIPTS}/${script}`, [
-      `docker compose exec -T "node-$port" sh ${SCRIPTS}/pre-stop.sh "127.0.0.1:$port"`,
-      'docker compose up -d --no-deps --force-recreate "node-$port"',
+    {
+      path: 'redis.conf',
+      text: confText(
+        deployment,
+        ['# Ports and addresses are in compose.yaml.', 'bind 0.0.0.0', protectedModeLine(deployment), 'dir /data'],
+        SECRETS,
+      ),
+    },
+    restartScript(
+      deployment,
+      own,
+      (script) => `docker compose exec -T ${serviceName(own[0]!)} sh ${SCRIPTS}/${script}`,
+      [
+        `docker compose exec -T "node-$port" sh ${SCRIPTS}/pre-stop.sh "127.0.0.1:$port"`,
+        'docker compose up -d --no-deps --force-recreate "node-$port"',
+      ],
+    ),
+    ...inFolder('scripts', [
+      cliScript('"$ANNOUNCE_IP"', own[0]!.port),
+      startNodeScript(identityOf(deployment), THROUGH_ENTRYPOINT),
+      probeScript(),
+      ...machineScripts(deployment, SECRETS, addressOf),
     ]),
-    ...inFolder('scripts', [cliScript('"$ANNOUNCE_IP"', own[0]!.port), startNodeScript(identityOf(deployment), THROUGH_ENTRYPOINT), probeScript(), ...machineScripts(deployment, SECRETS, addressOf)]),
   ]
 }
 
@@ -71,12 +103,34 @@ function composeOf(deployment: Deployment, own: readonly PlannedNode[]): unknown
     environment: { ANNOUNCE_IP: host },
     ...(secrets.length === 0 ? {} : { secrets }),
   }
-  const create = { ...common, restart: 'on-failure', command: ['sh', `${SCRIPTS}/create-cluster.sh`], networks: ['primaries'], volumes: [`./scripts:${SCRIPTS}:ro`], depends_on: own.map(serviceName) }
+  const create = {
+    ...common,
+    restart: 'on-failure',
+    command: ['sh', `${SCRIPTS}/create-cluster.sh`],
+    networks: ['primaries'],
+    volumes: [`./scripts:${SCRIPTS}:ro`],
+    depends_on: own.map(serviceName),
+  }
   return {
-    services: { ...Object.fromEntries(own.map((node, at) => [serviceName(node), { ...common, ...nodeService(deployment, node, host, FIRST_HOST + at) }])), ...(own[0]!.index === 0 ? { create } : {}) },
-    networks: Object.fromEntries(Object.entries(SUBNETS).map(([name, subnet]) => [name, { driver: 'bridge', ipam: { config: [{ subnet: `${subnet}.0/24`, gateway: `${subnet}.1` }] } }])),
+    services: {
+      ...Object.fromEntries(
+        own.map((node, at) => [
+          serviceName(node),
+          { ...common, ...nodeService(deployment, node, host, FIRST_HOST + at) },
+        ]),
+      ),
+      ...(own[0]!.index === 0 ? { create } : {}),
+    },
+    networks: Object.fromEntries(
+      Object.entries(SUBNETS).map(([name, subnet]) => [
+        name,
+        { driver: 'bridge', ipam: { config: [{ subnet: `${subnet}.0/24`, gateway: `${subnet}.1` }] } },
+      ]),
+    ),
     volumes: Object.fromEntries(own.map((node) => [serviceName(node), {}])),
-    ...(secrets.length === 0 ? {} : { secrets: Object.fromEntries(secrets.map((name) => [name, { file: `./secrets/${name}` }])) }),
+    ...(secrets.length === 0
+      ? {}
+      : { secrets: Object.fromEntries(secrets.map((name) => [name, { file: `./secrets/${name}` }])) }),
   }
 }
 
@@ -87,7 +141,12 @@ function serviceName({ port }: PlannedNode): string {
 function nodeService(deployment: Deployment, node: PlannedNode, host: string, lastOctet: number): object {
   const { port, busPort, primaryIndex } = node
   const network = primaryIndex === undefined ? 'primaries' : 'replicas'
-  const lines = [...portLines(deployment, port), `cluster-announce-ip ${host}`, `cluster-announce-${deployment.tls === undefined ? '' : 'tls-'}port ${port}`, `cluster-announce-bus-port ${busPort}`]
+  const lines = [
+    ...portLines(deployment, port),
+    `cluster-announce-ip ${host}`,
+    `cluster-announce-${deployment.tls === undefined ? '' : 'tls-'}port ${port}`,
+    `cluster-announce-bus-port ${busPort}`,
+  ]
   return {
     restart: 'unless-stopped',
     entrypoint: ['sh', `${SCRIPTS}/start-node.sh`],
@@ -97,6 +156,12 @@ function nodeService(deployment: Deployment, node: PlannedNode, host: string, la
     ports: [port, busPort].map((each) => `${host}:${each}:${each}`),
     networks: { [network]: { ipv4_address: `${SUBNETS[network]}.${lastOctet}` } },
     volumes: [`./redis.conf:${CONF}:ro`, `./scripts:${SCRIPTS}:ro`, `${serviceName(node)}:/data`],
-    healthcheck: { test: ['CMD', 'sh', `${SCRIPTS}/probe.sh`, 'ready', String(port)], interval: '5s', timeout: '3s', retries: 3, start_period: '2m' },
+    healthcheck: {
+      test: ['CMD', 'sh', `${SCRIPTS}/probe.sh`, 'ready', String(port)],
+      interval: '5s',
+      timeout: '3s',
+      retries: 3,
+      start_period: '2m',
+    },
   }
 }

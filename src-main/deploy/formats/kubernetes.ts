@@ -19,7 +19,15 @@ export function kubernetesFiles(planned: Deployment): ExportedFile[] {
   const deployment = { ...planned, settings: sized.settings, warnings }
   const { nodesService, clientService, labels } = namesOf(deployment)
   const data = {
-    'redis.conf': confText(deployment, ['# Ports are in the StatefulSets. Each shard has its own, so that no replica copies a pod of another shard that has got its primary\'s address.', protectedModeLine(deployment), 'dir /data'], TLS_FOLDER),
+    'redis.conf': confText(
+      deployment,
+      [
+        "# Ports are in the StatefulSets. Each shard has its own, so that no replica copies a pod of another shard that has got its primary's address.",
+        protectedModeLine(deployment),
+        'dir /data',
+      ],
+      TLS_FOLDER,
+    ),
     ...Object.fromEntries(podScripts(deployment).map(({ path, text }) => [path, text])),
   }
   // A running pod sees each change of its ConfigMap, and scripts for another server or for TLS would fail its probes. So other contents get another name.
@@ -28,9 +36,29 @@ export function kubernetesFiles(planned: Deployment): ExportedFile[] {
   const documents = [
     { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: configMap, labels }, data },
     // Pods must find each other before any of them can be ready.
-    { apiVersion: 'v1', kind: 'Service', metadata: { name: nodesService, labels }, spec: { clusterIP: 'None', publishNotReadyAddresses: true, selector: labels, ports: [client, { name: 'bus', port: PORTS.bus, targetPort: 'bus' }] } },
-    { apiVersion: 'v1', kind: 'Service', metadata: { name: clientService, labels }, spec: { selector: labels, ports: [client] } },
-    { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: nodesService, labels }, spec: { maxUnavailable: 1, selector: { matchLabels: labels } } },
+    {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: nodesService, labels },
+      spec: {
+        clusterIP: 'None',
+        publishNotReadyAddresses: true,
+        selector: labels,
+        ports: [client, { name: 'bus', port: PORTS.bus, targetPort: 'bus' }],
+      },
+    },
+    {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: clientService, labels },
+      spec: { selector: labels, ports: [client] },
+    },
+    {
+      apiVersion: 'policy/v1',
+      kind: 'PodDisruptionBudget',
+      metadata: { name: nodesService, labels },
+      spec: { maxUnavailable: 1, selector: { matchLabels: labels } },
+    },
     // An apply leaves a shard that the file lacks running, so each has its own copy of what depends on the shards.
     ...deployment.shards.flatMap((_, shard) => [shardsConfigMap(deployment, shard), networkPolicy(deployment, shard)]),
     ...deployment.shards.map((_, shard) => statefulSet(deployment, shard, sized, configMap)),
@@ -45,7 +73,12 @@ export function kubernetesFiles(planned: Deployment): ExportedFile[] {
 /** Its name is fixed, so another number of replicas or shards restarts no pod. */
 function shardsConfigMap(deployment: Deployment, shard: number): unknown {
   const names = namesOf(deployment)
-  return { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: names.statefulSet(shard), labels: names.labels }, data: { shards: shardsTable(deployment) } }
+  return {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: names.statefulSet(shard), labels: names.labels },
+    data: { shards: shardsTable(deployment) },
+  }
 }
 
 /** The bus has no password, so only the cluster's own pods may reach it. */
@@ -53,11 +86,21 @@ function networkPolicy(deployment: Deployment, shard: number): unknown {
   const { statefulSet: nameOf, clientService, metricsLabel, labels } = namesOf(deployment)
   // Not every network plugin knows named ports.
   const { bus, client } = portsOf(shard)
-  const ownOrLabelled = (label: string): unknown[] => [{ podSelector: {} }, { namespaceSelector: { matchLabels: { [label]: 'true' } } }]
+  const ownOrLabelled = (label: string): unknown[] => [
+    { podSelector: {} },
+    { namespaceSelector: { matchLabels: { [label]: 'true' } } },
+  ]
   const ingress = [
     { from: [{ podSelector: { matchLabels: labels } }], ports: [{ port: bus }] },
     { from: ownOrLabelled(clientService), ports: [{ port: client }] },
-    ...(deployment.layout.withMetrics === true ? [{ from: ownOrLabelled(metricsLabel), ports: [{ port: PORTS.metrics }] }] : []),
+    ...(deployment.layout.withMetrics === true
+      ? [{ from: ownOrLabelled(metricsLabel), ports: [{ port: PORTS.metrics }] }]
+      : []),
   ]
-  return { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: nameOf(shard), labels }, spec: { podSelector: { matchLabels: { ...labels, shard: String(shard) } }, policyTypes: ['Ingress'], ingress } }
+  return {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: nameOf(shard), labels },
+    spec: { podSelector: { matchLabels: { ...labels, shard: String(shard) } }, policyTypes: ['Ingress'], ingress },
+  }
 }

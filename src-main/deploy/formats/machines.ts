@@ -29,7 +29,8 @@ export interface MachineFormat {
   readonly notes: readonly string[]
 }
 
-const FAIL_BACK = 'The cluster stops if it loses a machine that has half of the primaries or more. `restart.sh` moves them back to their first machines. After a reboot or another failover, run `fail-back.sh`, which is beside `wait-ready.sh`.'
+const FAIL_BACK =
+  'The cluster stops if it loses a machine that has half of the primaries or more. `restart.sh` moves them back to their first machines. After a reboot or another failover, run `fail-back.sh`, which is beside `wait-ready.sh`.'
 const LOST_FILES = [
   'If a node has lost its files, repeat the commands under Start, on the first machine too. A replica takes over with its keys, and the empty node becomes a replica. Remove its old id with `slotscope trib forget`.',
   `Where it is not certain which replica has the newest keys, none takes over, and \`create-cluster.sh\` says so. ${CHOOSE_BY_HAND}. Then repeat the commands under Start.`,
@@ -40,18 +41,38 @@ export function machineFiles(deployment: Deployment, format: MachineFormat): Exp
   const { hosts, nodes } = deployment
   const isSpread = hosts.length > 1
   const { folderPrefix = '' } = format
-  const files = hosts.flatMap((host) => inFolder(isSpread ? `${folderPrefix}${host}` : '', format.files(nodes.filter((node) => node.host === host))))
+  const files = hosts.flatMap((host) =>
+    inFolder(isSpread ? `${folderPrefix}${host}` : '', format.files(nodes.filter((node) => node.host === host))),
+  )
   const copying = isSpread ? `for host in ${hosts.join(' ')}; do cp -Rp secrets "${folderPrefix}$host"; done\n` : ''
   const names = [...new Set([...hosts, '127.0.0.1'])].map((host) => `IP:${host}`)
   const onEach = isSpread ? ' Do this on one machine after the other, in its folder.' : ''
-  return [...files, ...secretsScripts(deployment, names, `${format.afterSecrets ?? ''}${copying}`), readme(deployment, {
-    start: isSpread ? spreadStart(deployment, format) : [chained([...format.start, ...format.create])],
-    connect: [[format.connect], `Applications start from ${nodes.slice(0, 3).map(hostAddress).join(', ')}.`],
-    change: [`${format.change} The nodes restart one by one, and a primary fails over before it stops.${onEach}`, chained(format.restart)],
-    stop: [[format.stop], `${deployment.isPersistent ? 'The keys stay on disk.' : 'All keys are lost.'} To start again, repeat the commands under Start.`],
-    recover: LOST_FILES,
-    notes: [...format.notes, ...(isSpread ? [FAIL_BACK] : []), ...(deployment.needsPassword ? ['Nodes log in to each other with the password, so a rolling restart cannot change it. Stop all nodes, change `secrets/password`, and repeat the commands under Start.'] : [])],
-  })]
+  return [
+    ...files,
+    ...secretsScripts(deployment, names, `${format.afterSecrets ?? ''}${copying}`),
+    readme(deployment, {
+      start: isSpread ? spreadStart(deployment, format) : [chained([...format.start, ...format.create])],
+      connect: [[format.connect], `Applications start from ${nodes.slice(0, 3).map(hostAddress).join(', ')}.`],
+      change: [
+        `${format.change} The nodes restart one by one, and a primary fails over before it stops.${onEach}`,
+        chained(format.restart),
+      ],
+      stop: [
+        [format.stop],
+        `${deployment.isPersistent ? 'The keys stay on disk.' : 'All keys are lost.'} To start again, repeat the commands under Start.`,
+      ],
+      recover: LOST_FILES,
+      notes: [
+        ...format.notes,
+        ...(isSpread ? [FAIL_BACK] : []),
+        ...(deployment.needsPassword
+          ? [
+              'Nodes log in to each other with the password, so a rolling restart cannot change it. Stop all nodes, change `secrets/password`, and repeat the commands under Start.',
+            ]
+          : []),
+      ],
+    }),
+  ]
 }
 
 /** Pasted commands would go on after one has refused. */
@@ -61,7 +82,15 @@ function chained(commands: readonly string[]): string[] {
 
 function spreadStart(deployment: Deployment, { start, create }: MachineFormat): Part[] {
   const { hosts, nodes } = deployment
-  const rows = hosts.map((host) => `| ${host} | ${nodes.filter((node) => node.host === host).map(({ port, primaryIndex }) => (primaryIndex === undefined ? `${port}` : `${port} (replica of ${nodes[primaryIndex]!.port})`)).join(', ')} |`)
+  const rows = hosts.map(
+    (host) =>
+      `| ${host} | ${nodes
+        .filter((node) => node.host === host)
+        .map(({ port, primaryIndex }) =>
+          primaryIndex === undefined ? `${port}` : `${port} (replica of ${nodes[primaryIndex]!.port})`,
+        )
+        .join(', ')} |`,
+  )
   return [
     ['| machine | ports |', '|---|---|', ...rows].join('\n'),
     `The machines must reach each other on these ports, and on the bus ports 10000 above. Close the bus ports to everybody else. Copy each machine's folder to it${secretNames(deployment).length === 0 ? '' : ', with `secrets` and its permissions'}. In that folder, on each machine:`,
@@ -83,5 +112,13 @@ export function inFolder(folder: string, files: readonly DeployFile[]): DeployFi
 export function machineScripts(deployment: Deployment, secrets: string, addressOf: AddressOf): DeployFile[] {
   const primaries = deployment.nodes.filter(({ primaryIndex }) => primaryIndex === undefined)
   const failBack = deployment.hosts.length > 1 ? [failBackScript(primaries.map(addressOf))] : []
-  return [...failBack, createScript(deployment.nodes, addressOf), waitReadyScript(deployment.nodes, addressOf), beforeStartScript(deployment, addressOf), allowSyncsScript(), preStopScript({ replicaSeconds: 3, drainSeconds: 2 }), commonScript(deployment, secrets)]
+  return [
+    ...failBack,
+    createScript(deployment.nodes, addressOf),
+    waitReadyScript(deployment.nodes, addressOf),
+    beforeStartScript(deployment, addressOf),
+    allowSyncsScript(),
+    preStopScript({ replicaSeconds: 3, drainSeconds: 2 }),
+    commonScript(deployment, secrets),
+  ]
 }

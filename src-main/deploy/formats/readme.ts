@@ -13,7 +13,8 @@ export interface Manual {
   readonly notes: readonly string[]
 }
 
-const NO_SECRETS = 'These files have the shards, their slots and the main settings. They have no keys, ACL users, certificates or passwords.'
+const NO_SECRETS =
+  'These files have the shards, their slots and the main settings. They have no keys, ACL users, certificates or passwords.'
 
 export function readme(deployment: Deployment, { start, connect, change, stop, recover, notes }: Manual): ExportedFile {
   const { server, shards, nodes, warnings } = deployment
@@ -27,21 +28,33 @@ export function readme(deployment: Deployment, { start, connect, change, stop, r
     ['Notes', [list([...notes, NO_SECRETS])]],
   ]
   const title = `# A ${server === 'valkey' ? 'Valkey' : 'Redis'} cluster: ${shards.length} primaries, ${nodes.length - shards.length} replicas`
-  const paragraphs = sections.flatMap(([heading, parts]) => (parts.length === 0 ? [] : [`## ${heading}`, ...parts.map(partText)]))
+  const paragraphs = sections.flatMap(([heading, parts]) =>
+    parts.length === 0 ? [] : [`## ${heading}`, ...parts.map(partText)],
+  )
   return { path: 'README.md', text: `${[title, ...paragraphs].join('\n\n')}\n`, warnings }
 }
 
 function secretsParts({ needsPassword, tls }: Deployment): Part[] {
   const sentences = [
-    ...(needsPassword ? ['`make-secrets.sh` writes a random password into `secrets/password`, or the one in REDIS_PASSWORD. It keeps a file that is there.'] : []),
-    ...(tls === undefined ? [] : ['For TLS, put your `tls.crt`, `tls.key` and `ca.crt` into `secrets`; the certificate must be valid for servers and for clients. Otherwise `make-secrets.sh` makes a CA, whose key is `ca.key`, and a certificate for 825 days.']),
+    ...(needsPassword
+      ? [
+          '`make-secrets.sh` writes a random password into `secrets/password`, or the one in REDIS_PASSWORD. It keeps a file that is there.',
+        ]
+      : []),
+    ...(tls === undefined
+      ? []
+      : [
+          'For TLS, put your `tls.crt`, `tls.key` and `ca.crt` into `secrets`; the certificate must be valid for servers and for clients. Otherwise `make-secrets.sh` makes a CA, whose key is `ca.key`, and a certificate for 825 days.',
+        ]),
   ]
   return sentences.length === 0 ? [] : [sentences.join(' '), ['./make-secrets.sh']]
 }
 
 function tlsParts({ tls }: Deployment): Part[] {
   if (tls === undefined) return []
-  return [`The nodes take only TLS. Clients must trust \`secrets/ca.crt\`${tls.authClients === 'yes' ? ', and show a certificate that this CA has signed' : ''}.`]
+  return [
+    `The nodes take only TLS. Clients must trust \`secrets/ca.crt\`${tls.authClients === 'yes' ? ', and show a certificate that this CA has signed' : ''}.`,
+  ]
 }
 
 function partText(part: Part): string {

@@ -29,12 +29,26 @@ export function redisConfFiles(deployment: Deployment): ExportedFile[] {
 
 function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFile[] {
   const { host, port } = own[0]!
-  const conf = (node: PlannedNode): string[] => [...hostNodeLines(deployment, node), 'daemonize yes', `dir data/${node.port}`, '# Other paths are relative to dir.', 'pidfile redis.pid', `logfile ../../log/redis-${node.port}.log`]
+  const conf = (node: PlannedNode): string[] => [
+    ...hostNodeLines(deployment, node),
+    'daemonize yes',
+    `dir data/${node.port}`,
+    '# Other paths are relative to dir.',
+    'pidfile redis.pid',
+    `logfile ../../log/redis-${node.port}.log`,
+  ]
   return [
-    ...own.map((node) => ({ path: `conf/redis-${node.port}.conf`, text: confText(deployment, conf(node), '../../secrets') })),
+    ...own.map((node) => ({
+      path: `conf/redis-${node.port}.conf`,
+      text: confText(deployment, conf(node), '../../secrets'),
+    })),
     startScript(deployment, own),
     stopScript(own),
-    restartScript(deployment, own, (script) => `./${script}`, [`./pre-stop.sh "${host}:$port"`, './stop.sh "$port"', './start.sh "$port"']),
+    restartScript(deployment, own, (script) => `./${script}`, [
+      `./pre-stop.sh "${host}:$port"`,
+      './stop.sh "$port"',
+      './start.sh "$port"',
+    ]),
     cliScript(host, port),
     // On one machine, two exports may differ in nothing but their folder.
     startNodeScript(deployment.hosts.length > 1 ? identityOf(deployment) : `$(pwd -P | cksum | cut -d ' ' -f 1)`),
@@ -53,7 +67,10 @@ is_running() { pid=$(pid_of "$1") && [ "$(field "$HOST:$1" process_id info serve
 }
 
 function startScript({ server }: Deployment, own: readonly PlannedNode[]): DeployFile {
-  return clusterScript('start.sh', 'start.sh [PORT...]: starts each node that is not running.', `${ownPorts(own)}
+  return clusterScript(
+    'start.sh',
+    'start.sh [PORT...]: starts each node that is not running.',
+    `${ownPorts(own)}
 # A password from the environment is in no file, so another shell would start a node without it.
 [ -n "$REDIS_PASSWORD" ] || ! is_there "$HERE"/data/*/needs-password || fail "These nodes had a password. Put it into secrets/password or REDIS_PASSWORD. To do without one, stop all nodes and remove data/*/needs-password."
 for port in "$@"; do
@@ -73,11 +90,15 @@ for port in "$@"; do
 done
 [ -z "$busy" ] || fail "Nothing was started at these ports, where a server answers that is busy, or is not the one in redis.pid:$busy."
 echo "Started. Logs are in $HERE/log."
-`)
+`,
+  )
 }
 
 function stopScript(own: readonly PlannedNode[]): DeployFile {
-  return clusterScript('stop.sh', 'stop.sh [PORT...]: stops the nodes that start.sh has started, and waits until they have saved their keys.', `${ownPorts(own)}# A node removes this file when it has saved. It refuses to stop while it cannot save.
+  return clusterScript(
+    'stop.sh',
+    'stop.sh [PORT...]: stops the nodes that start.sh has started, and waits until they have saved their keys.',
+    `${ownPorts(own)}# A node removes this file when it has saved. It refuses to stop while it cannot save.
 has_stopped() { ! pid_of "$1" >/dev/null || { ask "$HOST:$1" shutdown >/dev/null; false; }; }
 has_ended() { ! kill -0 "$1" 2>/dev/null; }
 has_no_node() { ! is_live "$HOST:$1" || has "$(check_node "$HOST:$1" 2>&1)" 'Another server .*'; }
@@ -93,5 +114,6 @@ for port in "$@"; do
   within 5 has_ended "$pid" || echo "The node at port $port has saved, and process $pid is still ending."
 done
 echo "Stopped."
-`)
+`,
+  )
 }

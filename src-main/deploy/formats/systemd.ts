@@ -14,7 +14,10 @@ const CHECK_INSTALL = 'sudo ./check-install.sh'
 
 /** A template unit for the nodes, a unit that creates the cluster, and a target for all of them. */
 export function systemdFiles(deployment: Deployment): ExportedFile[] {
-  const { server, layout: { name } } = deployment
+  const {
+    server,
+    layout: { name },
+  } = deployment
   const etc = `/etc/${name}`
   const secrets = secretNames(deployment).map((file) => `secrets/${file}`)
   const installConf = `sudo install -D -m 644 -t ${etc} conf/*.conf`
@@ -24,7 +27,12 @@ export function systemdFiles(deployment: Deployment): ExportedFile[] {
       CHECK_INSTALL,
       installConf,
       `sudo install -m 755 -t ${etc} scripts/*`,
-      ...(secrets.length === 0 ? [] : [`sudo install -d -m 750 -g ${server} ${etc}/secrets`, `sudo install -m 640 -g ${server} -t ${etc}/secrets ${secrets.join(' ')}`]),
+      ...(secrets.length === 0
+        ? []
+        : [
+            `sudo install -d -m 750 -g ${server} ${etc}/secrets`,
+            `sudo install -m 640 -g ${server} -t ${etc}/secrets ${secrets.join(' ')}`,
+          ]),
       'sudo install -m 644 -t /etc/systemd/system units/*',
       'sudo systemctl daemon-reload',
       `sudo systemctl enable --now ${name}.target`,
@@ -43,7 +51,10 @@ export function systemdFiles(deployment: Deployment): ExportedFile[] {
 }
 
 function checkInstallScript({ layout: { name } }: Deployment, own: readonly PlannedNode[]): DeployFile {
-  return script('check-install.sh', `Fails if another cluster is installed as ${name}. This export would replace its password, scripts and target.`, `cd "$(dirname "$0")"
+  return script(
+    'check-install.sh',
+    `Fails if another cluster is installed as ${name}. This export would replace its password, scripts and target.`,
+    `cd "$(dirname "$0")"
 TARGET=/etc/systemd/system/${name}.target
 # No export has installed its scripts here, so whatever has its names belongs to something else.
 if [ ! -e /etc/${name}/start-node.sh ] && ! grep -qsx 'Description=The cluster ${name}' "$TARGET"; then
@@ -63,7 +74,8 @@ for port in $(grep -o '@[0-9]*' "$TARGET" | tr -d @); do
 done
 installed=$(password_in /etc/${name}/secrets)
 [ "$installed" = "$(password_in secrets)" ] || refuse 'another password'
-`)
+`,
+  )
 }
 
 function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFile[] {
@@ -73,10 +85,16 @@ function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFi
   return [
     checkInstallScript(deployment, own),
     ...inFolder('units', units(deployment, own)),
-    ...own.map((node) => ({ path: `conf/redis-${node.port}.conf`, text: confText(deployment, [...hostNodeLines(deployment, node), `dir /var/lib/${name}/${node.port}`], secrets) })),
+    ...own.map((node) => ({
+      path: `conf/redis-${node.port}.conf`,
+      text: confText(deployment, [...hostNodeLines(deployment, node), `dir /var/lib/${name}/${node.port}`], secrets),
+    })),
     ...inFolder('scripts', [
       // The unit stops its node even if no replica took over, so the script asks first.
-      restartScript(deployment, own, (script) => `./${script}`, [`./pre-stop.sh "${host}:$port"`, `systemctl restart "${name}@$port.service"`]),
+      restartScript(deployment, own, (script) => `./${script}`, [
+        `./pre-stop.sh "${host}:$port"`,
+        `systemctl restart "${name}@$port.service"`,
+      ]),
       cliScript(host, port),
       startNodeScript(identityOf(deployment)),
       ...machineScripts(deployment, secrets, hostAddress),
@@ -119,6 +137,9 @@ ${common}
   return [
     { path: `${name}@.service`, text: node },
     { path: `${name}-create.service`, text: create },
-    { path: `${name}.target`, text: `[Unit]\nDescription=The cluster ${name}\nWants=${instances}\n\n[Install]\nWantedBy=multi-user.target\n` },
+    {
+      path: `${name}.target`,
+      text: `[Unit]\nDescription=The cluster ${name}\nWants=${instances}\n\n[Install]\nWantedBy=multi-user.target\n`,
+    },
   ]
 }

@@ -28,7 +28,12 @@ export interface Place {
   readonly ip: string
   readonly published: Publication[]
   /** Services of Kubernetes that lead here. */
-  readonly routes: { readonly name: string; readonly port: number; readonly targetPort: number; readonly isExposed: boolean }[]
+  readonly routes: {
+    readonly name: string
+    readonly port: number
+    readonly targetPort: number
+    readonly isExposed: boolean
+  }[]
   /** The profiles of Compose in which alone it is started. */
   readonly profiles?: string
   /** The service of which `deploy.replicas` makes it a copy. Swarm lets such copies share a published port. */
@@ -165,7 +170,8 @@ export class Deployment {
 
   /** @throws NotFollowed */
   spend(steps: number): void {
-    if ((this.#budget.steps += steps) > (this.isExport ? MOST_EXPORT_STEPS : MOST_STEPS)) throw new NotFollowed('too many commands')
+    if ((this.#budget.steps += steps) > (this.isExport ? MOST_EXPORT_STEPS : MOST_STEPS))
+      throw new NotFollowed('too many commands')
   }
 
   addPlace(kind: Place['kind'], name: string, more: Partial<Place>): Place {
@@ -178,7 +184,18 @@ export class Deployment {
 }
 
 function newPlace(kind: Place['kind'], name: string, ip: string): Place {
-  return { kind, name, ip, names: [], networks: new Map(), published: [], routes: [], extraHosts: [], hasOthers: false, hasUnknownPorts: false }
+  return {
+    kind,
+    name,
+    ip,
+    names: [],
+    networks: new Map(),
+    published: [],
+    routes: [],
+    extraHosts: [],
+    hasOthers: false,
+    hasUnknownPorts: false,
+  }
 }
 
 /** Whether the address only stands for one that a place will get. */
@@ -209,14 +226,34 @@ export function isClustered(server: Settings): boolean {
 }
 
 /** The ports that a server listens on and those that it announces to a cluster. One that is not known is NaN. */
-export function portsOf(server: Settings): { readonly port: number; readonly busPort: number; readonly announcedPort: number; readonly announcedBusPort: number; readonly clientPorts: readonly number[] } {
-  const numberOf = (name: string): number | undefined => (isUnknown(valueOf(server, name) ?? '') ? NaN : Number(valueOf(server, name)) || undefined)
+export function portsOf(server: Settings): {
+  readonly port: number
+  readonly busPort: number
+  readonly announcedPort: number
+  readonly announcedBusPort: number
+  readonly clientPorts: readonly number[]
+} {
+  const numberOf = (name: string): number | undefined =>
+    isUnknown(valueOf(server, name) ?? '') ? NaN : Number(valueOf(server, name)) || undefined
   const isTls = isOn(server, 'tls-cluster')
-  const plain = server.directives.has('port') ? numberOf('port') : server.isWhole ? (server.isSentinel ? 26379 : 6379) : NaN
+  const plain = server.directives.has('port')
+    ? numberOf('port')
+    : server.isWhole
+      ? server.isSentinel
+        ? 26379
+        : 6379
+      : NaN
   const port = (isTls ? numberOf('tls-port') : undefined) ?? plain ?? numberOf('tls-port') ?? 0
   const busPort = numberOf('cluster-port') ?? port + 10_000
-  const announcedPort = (isTls ? numberOf('cluster-announce-tls-port') : undefined) ?? numberOf('cluster-announce-port') ?? port
-  return { port, busPort, announcedPort, announcedBusPort: numberOf('cluster-announce-bus-port') ?? busPort, clientPorts: [plain, numberOf('tls-port')].filter((each) => each !== undefined) }
+  const announcedPort =
+    (isTls ? numberOf('cluster-announce-tls-port') : undefined) ?? numberOf('cluster-announce-port') ?? port
+  return {
+    port,
+    busPort,
+    announcedPort,
+    announcedBusPort: numberOf('cluster-announce-bus-port') ?? busPort,
+    clientPorts: [plain, numberOf('tls-port')].filter((each) => each !== undefined),
+  }
 }
 
 export function listeningPorts(server: Settings): number[] {
@@ -225,6 +262,12 @@ export function listeningPorts(server: Settings): number[] {
 }
 
 /** The words after `sentinel OPTION` in the last such line. @param group the name of a primary, for the options that have one */
-export function sentinelOption({ sentinelLines }: Settings, option: string, group?: string): readonly string[] | undefined {
-  return sentinelLines.findLast((words) => words[0] === option && (group === undefined || words[1] === group))?.slice(group === undefined ? 1 : 2)
+export function sentinelOption(
+  { sentinelLines }: Settings,
+  option: string,
+  group?: string,
+): readonly string[] | undefined {
+  return sentinelLines
+    .findLast((words) => words[0] === option && (group === undefined || words[1] === group))
+    ?.slice(group === undefined ? 1 : 2)
 }

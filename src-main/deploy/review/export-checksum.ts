@@ -6,11 +6,15 @@ import type { DeployFile } from '../deploy-data.ts'
 const LABEL = '# Checksum for slotscope review: '
 const CHECKSUM_LINE = new RegExp(`^${LABEL}(\\w+)\\r?$`, 'm')
 /** Settings and fields on which no script relies. */
-const TUNING_LINE = /^ *((maxmemory|lazyfree|slowlog|latency|auto-aof|repl-backlog)[\w-]*|appendfsync|save|loglevel|hz|io-threads|tcp-(backlog|keepalive)|cluster-node-timeout|notify-keyspace-events|(cpu|storageClassName):|(memory|storage):(?= \d+[MGT]i?$)) [\w ."%$-]*$/
+const TUNING_LINE =
+  /^ *((maxmemory|lazyfree|slowlog|latency|auto-aof|repl-backlog)[\w-]*|appendfsync|save|loglevel|hz|io-threads|tcp-(backlog|keepalive)|cluster-node-timeout|notify-keyspace-events|(cpu|storageClassName):|(memory|storage):(?= \d+[MGT]i?$)) [\w ."%$-]*$/
 
 function checksumOf(text: string): string {
   const lines = text.split(/\r?\n/).filter((line) => line !== '' && !line.startsWith(LABEL) && !TUNING_LINE.test(line))
-  return createHash('sha256').update(lines.map((line) => line.replace(/^( *image: [^ ]*):[\w.-]+$/, '$1')).join('\n')).digest('hex').slice(0, 16)
+  return createHash('sha256')
+    .update(lines.map((line) => line.replace(/^( *image: [^ ]*):[\w.-]+$/, '$1')).join('\n'))
+    .digest('hex')
+    .slice(0, 16)
 }
 
 /** The file of an export with its checksum as the last line. A README gets none. */

@@ -101,7 +101,9 @@ export class FileTree {
 
   locate(path: string): { readonly store: Store; readonly path: string; readonly mount: Mount | undefined } {
     const mount = this.#mounts.find(({ target }) => isWithin(path, target))
-    return mount === undefined ? { store: this.own, path, mount } : { store: mount.store, path: posix.resolve(mount.source, posix.relative(mount.target, path)), mount }
+    return mount === undefined
+      ? { store: this.own, path, mount }
+      : { store: mount.store, path: posix.resolve(mount.source, posix.relative(mount.target, path)), mount }
   }
 
   copiedMounts(): Mount[] {
@@ -120,7 +122,12 @@ export class FileTree {
 
   /** Its text, which is unknown if the file is. */
   textOf(path: string): string {
-    return this.read(path)?.text ?? (path === '/dev/null' ? '' : `${/secret|pass/i.test(path) ? filled(unknown(posix.basename(path))) : unknown(path)}\n`)
+    return (
+      this.read(path)?.text ??
+      (path === '/dev/null'
+        ? ''
+        : `${/secret|pass/i.test(path) ? filled(unknown(posix.basename(path))) : unknown(path)}\n`)
+    )
   }
 
   /** undefined if the files don't tell. */
@@ -133,7 +140,11 @@ export class FileTree {
 
   hasFolder(path: string): boolean {
     const { store, path: stored, mount } = this.locate(path)
-    return store.folders.has(stored) || (mount?.target === path && store.find(stored) === undefined) || this.#mounts.some(({ target }) => target !== path && isWithin(target, path))
+    return (
+      store.folders.has(stored) ||
+      (mount?.target === path && store.find(stored) === undefined) ||
+      this.#mounts.some(({ target }) => target !== path && isWithin(target, path))
+    )
   }
 
   /** Notes a change that a read-only mount refuses. @param isReplaced whether the path is removed or renamed over, which no mount point can be */
@@ -144,7 +155,11 @@ export class FileTree {
 
   /** The same for a folder with all that is mounted in it. */
   changeWithin(folder: string): void {
-    for (const path of [folder, ...this.#mounts.map(({ target }) => target).filter((target) => isWithin(target, folder))]) this.change(path)
+    for (const path of [
+      folder,
+      ...this.#mounts.map(({ target }) => target).filter((target) => isWithin(target, folder)),
+    ])
+      this.change(path)
   }
 
   write(path: string, text: string): void {
@@ -187,7 +202,10 @@ export class FileTree {
     const inside = from.#paths().filter((each) => isWithin(each, source) && from.has(each) === true)
     for (const each of inside) {
       const origin = from.locate(each)
-      store.put(posix.join(path, posix.relative(source, each)), origin.store.files.get(origin.store.find(origin.path)!)!)
+      store.put(
+        posix.join(path, posix.relative(source, each)),
+        origin.store.files.get(origin.store.find(origin.path)!)!,
+      )
     }
     store.unknownPlaces.push(path)
   }
@@ -195,12 +213,18 @@ export class FileTree {
   /** The files and folders that match a pattern of the shell, sorted. */
   glob(pattern: string): string[] {
     const matcher = globPattern(pattern, { any: '[^/]*' })
-    return this.#paths().filter((path) => matcher.test(path)).sort()
+    return this.#paths()
+      .filter((path) => matcher.test(path))
+      .sort()
   }
 
   #paths(): string[] {
     const inStore = ({ files, folders }: Store): string[] => [...files.keys(), ...folders]
-    const mounted = this.#mounts.flatMap(({ store, source, target }) => inStore(store).filter((path) => isWithin(path, source)).map((path) => posix.join(target, posix.relative(source, path))))
+    const mounted = this.#mounts.flatMap(({ store, source, target }) =>
+      inStore(store)
+        .filter((path) => isWithin(path, source))
+        .map((path) => posix.join(target, posix.relative(source, path))),
+    )
     return [...new Set([...inStore(this.own), ...mounted])]
   }
 }

@@ -12,7 +12,8 @@ import { printUnknown } from './shell/text-tools.ts'
 import { isUnknown, unknown } from './unknown.ts'
 
 /** Programs that neither start a server nor change its settings. */
-const HARMLESS = /^(apk|apt|apt-get|yum|dnf|microdnf|brew|gem|pip3?|npm|chmod|chown|chgrp|umask|ulimit|sysctl|trap|kill|pkill|killall|pgrep|pidof|ps|date|id|whoami|uname|ls|stat|df|du|free|wc|sort|uniq|jq|base64|sha\d+sum|md5sum|cksum|od|xxd|openssl|uuidgen|nc|netcat|netstat|ss|lsof|ip|ifconfig|route|clear|tput|logger|sync|shopt|hash|getopts|useradd|adduser|groupadd|addgroup|usermod|rmdir|tail|paste|bc|nproc|diff|cmp|printenv|find|wait-for(-it|-port)?(\.sh)?)$/
+const HARMLESS =
+  /^(apk|apt|apt-get|yum|dnf|microdnf|brew|gem|pip3?|npm|chmod|chown|chgrp|umask|ulimit|sysctl|trap|kill|pkill|killall|pgrep|pidof|ps|date|id|whoami|uname|ls|stat|df|du|free|wc|sort|uniq|jq|base64|sha\d+sum|md5sum|cksum|od|xxd|openssl|uuidgen|nc|netcat|netstat|ss|lsof|ip|ifconfig|route|clear|tput|logger|sync|shopt|hash|getopts|useradd|adduser|groupadd|addgroup|usermod|rmdir|tail|paste|bc|nproc|diff|cmp|printenv|find|wait-for(-it|-port)?(\.sh)?)$/
 /** Of those, the uses that may end a server or take its files or its network. */
 const MAY_HARM = /^(p?kill|killall|trap) |^find .*-(delete|exec)|^(ip|route) .*\b(add|del|set|flush)\b/
 const BRINGS_FILES = /^(wget|curl|tar|unzip|git)$/
@@ -108,37 +109,49 @@ export class Machine implements System {
   /** The name of a downloaded file says nothing about what it does. */
   #isDownloaded({ program, args, scope }: Call): boolean {
     const script = program === 'ruby' ? (args[0] ?? '') : program
-    const path = new ScriptReader(this, scope).scriptAt(program === 'ruby' && !script.includes('/') ? `./${script}` : script)
+    const path = new ScriptReader(this, scope).scriptAt(
+      program === 'ruby' && !script.includes('/') ? `./${script}` : script,
+    )
     return path !== undefined && this.files.textOf(path).startsWith('⟦')
   }
 
   /** Of what is downloaded, only the files with the name of a known program matter. */
   #download({ program, args, scope }: Call): void {
     const { options, operands } = optionsOf(args, program.endsWith('wget') ? 'OP' : 'o')
-    const named = options.get(program.endsWith('wget') ? 'O' : 'o') ?? operands.filter((word) => word.includes('://')).map((url) => posix.basename(url))
-    for (const path of named) if (this.program(posix.basename(path)) !== undefined) this.files.write(posix.resolve(scope.folder, options.get('P')?.[0] ?? '', path), unknown('download'))
+    const named =
+      options.get(program.endsWith('wget') ? 'O' : 'o') ??
+      operands.filter((word) => word.includes('://')).map((url) => posix.basename(url))
+    for (const path of named)
+      if (this.program(posix.basename(path)) !== undefined)
+        this.files.write(posix.resolve(scope.folder, options.get('P')?.[0] ?? '', path), unknown('download'))
   }
 
   readonly otherProgram: Program = (call) => {
     const { program, args, scope } = call
     const name = posix.basename(program)
     if (name === 'tail' && args.some((arg) => /^(-[a-z]*f|--follow)/i.test(arg))) this.keepsRunning()
-    if (/^(apk|apt|apt-get|yum|dnf|openssl)$/.test(name) && args.some((arg) => /redis|valkey|^-(key)?out$/.test(arg))) this.files.doubt('/')
+    if (/^(apk|apt|apt-get|yum|dnf|openssl)$/.test(name) && args.some((arg) => /redis|valkey|^-(key)?out$/.test(arg)))
+      this.files.doubt('/')
     if (name === 'apk' && args.includes('bash')) this.files.own.put('/bin/bash', { text: '' })
-    if (BRINGS_FILES.test(name) && args.some((arg) => !/^-|^https?:/.test(arg) || name === 'wget')) this.files.doubt('/')
+    if (BRINGS_FILES.test(name) && args.some((arg) => !/^-|^https?:/.test(arg) || name === 'wget'))
+      this.files.doubt('/')
     if (name === 'wget' || name === 'curl') this.#download(call)
-    if (this.setup.image !== undefined && MAY_HARM.test([name, ...args].join(' '))) this.findings.add('run-time-step', [this.setup.name], name)
+    if (this.setup.image !== undefined && MAY_HARM.test([name, ...args].join(' ')))
+      this.findings.add('run-time-step', [this.setup.name], name)
     if (/^ch(mod|own|grp)$/.test(name)) this.#changeAttributes(call)
     if (HARMLESS.test(name) || BRINGS_FILES.test(name)) return printUnknown(call)
     this.keepsRunning()
     this.setup.place.hasOthers = true
     const path = posix.resolve(scope.folder, program)
-    if (program.includes('/') && name.endsWith('.sh')) reportAbsent(path, { name: this.setup.name, files: this.files, findings: this.findings })
+    if (program.includes('/') && name.endsWith('.sh'))
+      reportAbsent(path, { name: this.setup.name, files: this.files, findings: this.findings })
     else if (isUnknown(program)) this.findings.addUnknown(this.setup.name, 'command', program)
     else this.findings.add('unknown-command', [this.setup.name], name)
     // It may have written anywhere, and most likely to the files that it was given.
     this.files.doubt('/')
-    for (const arg of args) if (arg.endsWith('.conf') && this.files.has(posix.resolve(scope.folder, arg)) === true) this.files.write(posix.resolve(scope.folder, arg), unknown(name))
+    for (const arg of args)
+      if (arg.endsWith('.conf') && this.files.has(posix.resolve(scope.folder, arg)) === true)
+        this.files.write(posix.resolve(scope.folder, arg), unknown(name))
     return printUnknown(call)
   }
 
@@ -163,11 +176,21 @@ export class Machine implements System {
 
   get progress(): System['progress'] {
     const { servers, creations, roleCommands, places } = this.setup.deployment
-    return { found: servers.length + creations.length + roleCommands.length + places.length + this.findings.size + this.files.writeCount, asked: this.askedCount }
+    return {
+      found:
+        servers.length +
+        creations.length +
+        roleCommands.length +
+        places.length +
+        this.findings.size +
+        this.files.writeCount,
+      asked: this.askedCount,
+    }
   }
 
   usesBash(): void {
-    if (/alpine|busybox/.test(this.setup.image?.name ?? '') && !this.files.own.files.has('/bin/bash')) this.findings.add('unknown-value', [this.setup.name], `bash (${this.setup.image!.name})`)
+    if (/alpine|busybox/.test(this.setup.image?.name ?? '') && !this.files.own.files.has('/bin/bash'))
+      this.findings.add('unknown-value', [this.setup.name], `bash (${this.setup.image!.name})`)
   }
 
   mayStop(script: string): void {
@@ -182,7 +205,8 @@ export class Machine implements System {
   /** For a command without which the deployment doesn't come up. On the user's machine, conditions are about its arguments and programs. */
   mustReach({ isCertain, scope }: Call): void {
     const script = this.#stoppedScript ?? (isCertain ? undefined : posix.basename(scope.scriptPath))
-    if (script !== undefined && this.setup.image !== undefined) this.findings.add('run-time-step', [this.setup.name], script === 'sh' ? 'command' : script)
+    if (script !== undefined && this.setup.image !== undefined)
+      this.findings.add('run-time-step', [this.setup.name], script === 'sh' ? 'command' : script)
   }
 
   keepsRunning(): void {
@@ -200,8 +224,10 @@ export class Machine implements System {
     deployment.pings.push(...this.pings.splice(0))
     for (const { file, asked, found } of this.files.reads) {
       if (file.origin !== undefined) deployment.used.add(file.origin)
-      if (file.madeBy !== undefined && file.madeBy !== name) deployment.findings.add('made-by-script', [name], file.madeBy)
-      if (asked !== found && image !== undefined && !isWithin(asked, OPENED)) deployment.findings.add('taken-from', [name], commonPart(shownPath(asked), shownPath(found)))
+      if (file.madeBy !== undefined && file.madeBy !== name)
+        deployment.findings.add('made-by-script', [name], file.madeBy)
+      if (asked !== found && image !== undefined && !isWithin(asked, OPENED))
+        deployment.findings.add('taken-from', [name], commonPart(shownPath(asked), shownPath(found)))
     }
   }
 }

@@ -16,7 +16,8 @@ export class OpenedFiles extends Store {
     super('', (path) => isWithin(path, OPENED) && wouldBeOpened?.(shownPath(path)) === true)
     this.#wouldBeOpened = wouldBeOpened
     this.addFolder(OPENED)
-    for (const { path, text } of files) this.put(openedPath(path), { text: withoutMark(text), origin: path, hasMark: text !== withoutMark(text) })
+    for (const { path, text } of files)
+      this.put(openedPath(path), { text: withoutMark(text), origin: path, hasMark: text !== withoutMark(text) })
   }
 
   /** Files name each other by paths of the machine that they were written for. Such a path stands for the opened file that ends most like it. */

@@ -12,7 +12,10 @@ export function createScript(nodes: readonly PlannedNode[], addressOf: AddressOf
   const primaries = nodes.filter(({ primaryIndex }) => primaryIndex === undefined)
   const replicas = nodes.filter(({ primaryIndex }) => primaryIndex !== undefined)
   const sizeOf = (primary: number): number => 1 + replicas.filter(({ primaryIndex }) => primaryIndex === primary).length
-  return clusterScript('create-cluster.sh', 'Makes a cluster of the running nodes. It can run again at any time: a cluster that exists keeps its slots,\nand a node that has lost its files becomes a replica in its shard. It joins no node of another cluster.', `NODES="${nodes.map(addressOf).join(' ')}"
+  return clusterScript(
+    'create-cluster.sh',
+    'Makes a cluster of the running nodes. It can run again at any time: a cluster that exists keeps its slots,\nand a node that has lost its files becomes a replica in its shard. It joins no node of another cluster.',
+    `NODES="${nodes.map(addressOf).join(' ')}"
 FIRST="${addressOf(nodes[0]!)}"
 NEW_REPLICAS=
 
@@ -39,18 +42,23 @@ ${primaries.map((node) => `rejoin ${sizeOf(node.index)} ${[node, ...replicas.fil
   for id in $NEW_REPLICAS; do wait_for "$node knows all replicas" knows_replica "$node" "$id"; done
 done
 ${primaries.map((node) => `check_size ${sizeOf(node.index)} "${addressOf(node)}"\n`).join('')}sh "$HERE/wait-ready.sh"
-`)
+`,
+  )
 }
 
 export function waitReadyScript(nodes: readonly PlannedNode[], addressOf: AddressOf): DeployFile {
-  return clusterScript('wait-ready.sh', 'Waits until each node sees the cluster as ok and each replica is in sync. It gives up on a node after WAIT_SECONDS (300).', `for node in ${nodes.map((node) => `"${addressOf(node)}"`).join(' ')}; do
+  return clusterScript(
+    'wait-ready.sh',
+    'Waits until each node sees the cluster as ok and each replica is in sync. It gives up on a node after WAIT_SECONDS (300).',
+    `for node in ${nodes.map((node) => `"${addressOf(node)}"`).join(' ')}; do
   check_node "$node"
   wait_for "$node is ready" is_ready "$node"
   check_node "$node"
   same_cluster "${addressOf(nodes[0]!)}" "$node" || fail "$node and ${addressOf(nodes[0]!)} are in different clusters."
 done
 echo "The cluster is ready at ${addressOf(nodes[0]!)}."
-`)
+`,
+  )
 }
 
 const FUNCTIONS = `info() { field "$1" "$2" cluster info; }

@@ -12,7 +12,10 @@ export const THROUGH_ENTRYPOINT = `# The image's entrypoint adds the modules tha
  * @param first lines that run just before the server
  */
 export function startNodeScript(identity: string, first = ''): DeployFile {
-  return clusterScript('start-node.sh', 'start-node.sh SERVER CONF [OPTION...]: runs the server, and gives it the password through a pipe.', String.raw`sh "$HERE/before-start.sh" "$@"
+  return clusterScript(
+    'start-node.sh',
+    'start-node.sh SERVER CONF [OPTION...]: runs the server, and gives it the password through a pipe.',
+    String.raw`sh "$HERE/before-start.sh" "$@"
 ${useSyncUser(identity)}SERVER_PID=$$ sh "$HERE/allow-syncs.sh" "$@" >/dev/null &
 # With a validity factor other than 0, a replica stands for election only after a sync. The priority tells the other scripts.
 if has_old_keys "$(setting dir "$@")"; then set -- "$@" --cluster-replica-validity-factor 10 --replica-priority 0; fi
@@ -29,16 +32,24 @@ exec "$@" --include /dev/fd/3 3<<END
 requirepass "$escaped"
 masterauth "$escaped"
 END
-`)
+`,
+  )
 }
 
 /** @param first lines that run before the client */
 export function cliScript(host: string, port: number | string, first = ''): DeployFile {
-  return clusterScript('cli.sh', 'cli.sh [COMMAND...]: the command-line client, logged in.', `${first}TIMEOUT=\ncli -c -h ${host} -p ${port} "$@"\n`)
+  return clusterScript(
+    'cli.sh',
+    'cli.sh [COMMAND...]: the command-line client, logged in.',
+    `${first}TIMEOUT=\ncli -c -h ${host} -p ${port} "$@"\n`,
+  )
 }
 
 export function probeScript(): DeployFile {
-  return clusterScript('probe.sh', 'probe.sh live|ready PORT. A node that is loading or busy is live. Ready means that the cluster is ok, and a replica is in sync.', `# The caller has a time limit, and BusyBox's timeout would leave a process behind each time.
+  return clusterScript(
+    'probe.sh',
+    'probe.sh live|ready PORT. A node that is loading or busy is live. Ready means that the cluster is ok, and a replica is in sync.',
+    `# The caller has a time limit, and BusyBox's timeout would leave a process behind each time.
 TIMEOUT=
 node=127.0.0.1:$2
 case $1 in
@@ -46,7 +57,8 @@ case $1 in
   # An ordinary rewrite of the append-only file leaves a replica ready, where its files tell the two apart.
   *) if is_there /data/appendonlydir/*.manifest && ! has_stale_aof /data/appendonlydir && ! has_failed_rewrite "$(ask "$node" info persistence)"; then is_in_sync "$node"; else is_ready "$node"; fi || fail 'The cluster is not ok, or the node is not in sync, or has not saved its sync.' ;;
 esac
-`)
+`,
+  )
 }
 
 /** For how long no slot must have moved before a failover. */
@@ -116,7 +128,10 @@ fail_over_to() {
 
 /** Each failover moves a primary to another machine, until one machine may have most of them. */
 export function failBackScript(primaries: readonly string[]): DeployFile {
-  return clusterScript('fail-back.sh', 'Makes the first primary of each shard its primary again, so that the primaries are spread over the machines.', `${FAIL_OVER}
+  return clusterScript(
+    'fail-back.sh',
+    'Makes the first primary of each shard its primary again, so that the primaries are spread over the machines.',
+    `${FAIL_OVER}
 version_of() { ask "$1" info server | grep -E '^(redis|valkey)_version:'; }
 fail_back() {
   is_replica "$1" || return 0
@@ -132,7 +147,8 @@ for first in ${primaries.map((address) => `"${address}"`).join(' ')}; do
   within 30 fail_back "$first" || { [ $? != ${NEEDS_OPERATOR} ] || exit 1; false; } || fail "$first has not become a primary again. One machine may have most of the primaries. No failover is done while a slot is being moved."
 done
 sh "$HERE/wait-ready.sh"
-`)
+`,
+  )
 }
 
 export interface StopTimes {
@@ -144,7 +160,10 @@ export interface StopTimes {
 
 /** @param first lines that run before the node hands over */
 export function preStopScript({ replicaSeconds, drainSeconds }: StopTimes, first = ''): DeployFile {
-  return clusterScript('pre-stop.sh', 'pre-stop.sh NODE: a primary fails over to a replica that is in sync. It ends with 1 if none took over.\nThe node must be stopped afterwards: until it restarts, it takes no part in failovers.', `self=$1
+  return clusterScript(
+    'pre-stop.sh',
+    'pre-stop.sh NODE: a primary fails over to a replica that is in sync. It ends with 1 if none took over.\nThe node must be stopped afterwards: until it restarts, it takes no part in failovers.',
+    `self=$1
 check_node "$self"
 ! is_down "$self" || exit 0
 
@@ -183,5 +202,6 @@ must_hand_over
 # A server refuses to stop while it writes its first append-only file after a sync.
 within 3600 has_written_aof || echo "$self is still rewriting its append-only file."
 trap - EXIT
-`)
+`,
+  )
 }

@@ -28,7 +28,10 @@ mark_failed_rewrite() {
 `
 
 export function allowSyncsScript(): DeployFile {
-  return clusterScript('allow-syncs.sh', 'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, makes the user that nodes log in with, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node at the address of a lost primary, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.\nIt then stays, to mark an append-only file that the server has failed to rewrite after a sync.', `# It must outlive the terminal, as a daemon does.
+  return clusterScript(
+    'allow-syncs.sh',
+    'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, makes the user that nodes log in with, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node at the address of a lost primary, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.\nIt then stays, to mark an append-only file that the server has failed to rewrite after a sync.',
+    `# It must outlive the terminal, as a daemon does.
 trap '' HUP
 self=$(own_address "$@")
 folder=$(setting dir "$@")
@@ -85,7 +88,8 @@ while kill -0 "\${pid:-$SERVER_PID}" 2>/dev/null; do
   [ ! -d "$aof_folder" ] || mark_failed_rewrite || :
   sleep 2
 done
-`)
+`,
+  )
 }
 
 /** For a node whose nodes.conf is at `$STATE`, in a script that has the server's command line. */
@@ -127,7 +131,8 @@ elif [ -s "$STATE" ] && [ "$saves" = aof ] && ! has_aof && grep -q myself,slave 
 fi
 `
 
-export const BEFORE_START_PURPOSE = 'Keeps a node that comes back from replacing good keys with wrong ones, or with none.'
+export const BEFORE_START_PURPOSE =
+  'Keeps a node that comes back from replacing good keys with wrong ones, or with none.'
 
 /** Ends the script if the node at `$STATE` has its keys on disk. Its settings may have been edited since the export, so those of this start decide. */
 export const EXIT_WITH_KEYS = `${REFUSE_WITHOUT_KEYS}if [ "$saves" != aof ] && has_aof; then
@@ -147,7 +152,8 @@ fi
 `
 
 /** How an operator chooses where the scripts can't. It goes between double quotes of the shell. */
-export const CHOOSE_BY_HAND = 'Save the files of the replicas, and compare their logs, the times of their append-only files, and keys that you know (READONLY, then GET). If the shard still has no primary, run CLUSTER FAILOVER TAKEOVER on the newest: the others then copy it'
+export const CHOOSE_BY_HAND =
+  'Save the files of the replicas, and compare their logs, the times of their append-only files, and keys that you know (READONLY, then GET). If the shard still has no primary, run CLUSTER FAILOVER TAKEOVER on the newest: the others then copy it'
 
 const NEWEST_OF = `# newest_of REPLICA...: the one that has all that the others have. It fails, and says why, unless that is certain.
 # An append-only file keeps no replication offset, so only replicas that have not restarted since their sync can be compared.
@@ -265,7 +271,10 @@ replace_lost_primary() (
 export function beforeStartScript(deployment: Deployment, addressOf: AddressOf): DeployFile {
   const shards = Map.groupBy(deployment.nodes, ({ index, primaryIndex }) => primaryIndex ?? index)
   const shardLines = [...shards.values()].map((nodes) => nodes.map((node) => `${addressOf(node)} `).join(''))
-  return clusterScript('before-start.sh', `before-start.sh SERVER CONF [OPTION VALUE...]\n${BEFORE_START_PURPOSE}`, `SELF=$(own_address "$@")
+  return clusterScript(
+    'before-start.sh',
+    `before-start.sh SERVER CONF [OPTION VALUE...]\n${BEFORE_START_PURPOSE}`,
+    `SELF=$(own_address "$@")
 HOST=\${SELF%:*} PORT=\${SELF##*:}
 dir=$(setting dir "$@")
 STATE=\${dir:-.}/nodes.conf
@@ -295,5 +304,6 @@ may_start() { spares_replicas $(for node in $(printf '%s\\n' $MATES $(listed_rep
 # This node has no keys, so a replica that waits for it takes over first. Without slots it may start anyway, since it then sends no copy.
 [ -n "$OWN_ID" ] || { within 10 has_no_orphans || :; exit 0; }
 wait_for "a replica of $HOST:$PORT has taken over, or each has answered that it has no keys. If most primaries are down, start them, or choose a replica yourself. ${CHOOSE_BY_HAND}" may_start
-`)
+`,
+  )
 }

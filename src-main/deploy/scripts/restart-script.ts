@@ -7,8 +7,16 @@ import { script } from './script.ts'
  * @param commandOf the command that runs one of the shared scripts
  * @param restartNode the commands that hand over and restart the node at `$port`
  */
-export function restartScript({ hosts }: Deployment, own: readonly PlannedNode[], commandOf: (script: string) => string, restartNode: readonly string[]): DeployFile {
-  return script('restart.sh', 'Restarts the nodes of this machine one by one. A primary fails over first, and no node stops unless all are ready.', `cd "$(dirname "$0")"
+export function restartScript(
+  { hosts }: Deployment,
+  own: readonly PlannedNode[],
+  commandOf: (script: string) => string,
+  restartNode: readonly string[],
+): DeployFile {
+  return script(
+    'restart.sh',
+    'Restarts the nodes of this machine one by one. A primary fails over first, and no node stops unless all are ready.',
+    `cd "$(dirname "$0")"
 for port in ${own.map(({ port }) => port).join(' ')}; do
   ${commandOf('wait-ready.sh')}
   echo "Restarting the node at port $port."
@@ -19,5 +27,6 @@ ${restartNode.map((line) => `  ${line}\n`).join('')}  trap - EXIT
 done
 ${commandOf(hosts.length > 1 ? 'fail-back.sh' : 'wait-ready.sh')}
 echo "Restarted the nodes of this machine."
-`)
+`,
+  )
 }

@@ -18,7 +18,8 @@ export function clusterScript(path: string, purpose: string, body: string): Depl
 
 /** @param secrets the folder with the password and the certificates, as a word of the shell */
 export function commonScript({ server, needsPassword, tls }: Deployment, secrets: string): DeployFile {
-  const tlsOptions = tls === undefined ? '' : ' --tls --cacert "$SECRETS/ca.crt" --cert "$SECRETS/tls.crt" --key "$SECRETS/tls.key"'
+  const tlsOptions =
+    tls === undefined ? '' : ' --tls --cacert "$SECRETS/ca.crt" --cert "$SECRETS/tls.crt" --key "$SECRETS/tls.key"'
   const text = String.raw`# What the other scripts share. A NODE is HOST:PORT.
 SECRETS="${secrets}"
 

@@ -16,13 +16,23 @@ export function secretNames({ needsPassword, tls }: Deployment): string[] {
  */
 export function secretsScripts(deployment: Deployment, names: readonly string[], last = ''): DeployFile[] {
   if (secretNames(deployment).length === 0) return []
-  const parts = [deployment.needsPassword ? PASSWORD : '', deployment.tls === undefined ? '' : certificates(deployment.layout.name, names), last]
-  return [script('make-secrets.sh', 'Makes what is missing in the folder secrets, and replaces nothing.', `cd "$(dirname "$0")"
+  const parts = [
+    deployment.needsPassword ? PASSWORD : '',
+    deployment.tls === undefined ? '' : certificates(deployment.layout.name, names),
+    last,
+  ]
+  return [
+    script(
+      'make-secrets.sh',
+      'Makes what is missing in the folder secrets, and replaces nothing.',
+      `cd "$(dirname "$0")"
 umask 077
 mkdir -p secrets
 chmod 700 secrets
 ${parts.join('')}echo "The secrets are in $PWD/secrets. Keep them out of version control$([ ! -e ca.key ] || echo ', and ca.key too')."
-`)]
+`,
+    ),
+  ]
 }
 
 const PASSWORD = `[ -s secrets/password ] || printf %s "\${REDIS_PASSWORD:-$(od -An -N24 -tx1 /dev/urandom | tr -d ' \\n')}" > secrets/password

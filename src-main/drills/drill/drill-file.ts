@@ -36,7 +36,11 @@ export function readDrill(yaml: string): Drill {
 
 /** Without what editors and web pages add: a byte-order mark, lone CRs, no-break spaces, a Markdown fence. Each line keeps its number. */
 function tidied(yaml: string): string {
-  return yaml.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n').replaceAll('\u00a0', ' ').replace(/^```.*$/gm, '')
+  return yaml
+    .replace(/^\ufeff/, '')
+    .replace(/\r\n?/g, '\n')
+    .replaceAll('\u00a0', ' ')
+    .replace(/^```.*$/gm, '')
 }
 
 function contentOf(document: Document): unknown {
@@ -70,16 +74,25 @@ function checkSteps({ cluster, steps }: Drill, refuse: (index: number, reason: s
   const names = nodeNames(cluster)
   let isResharding = false
   steps.forEach((written, index) => {
-    const { action } = playedStep(written, (name) => names.indexOf(name) + 1 || refuse(index, `this cluster has no node ${name}`), () => undefined)
-    if (action?.kind === 'reshard' && isResharding) refuse(index, 'the reshard before this one needs its finish-reshard first')
-    if (action?.kind === 'reshard' && action.from === action.to) refuse(index, 'a reshard needs two different primaries')
+    const { action } = playedStep(
+      written,
+      (name) => names.indexOf(name) + 1 || refuse(index, `this cluster has no node ${name}`),
+      () => undefined,
+    )
+    if (action?.kind === 'reshard' && isResharding)
+      refuse(index, 'the reshard before this one needs its finish-reshard first')
+    if (action?.kind === 'reshard' && action.from === action.to)
+      refuse(index, 'a reshard needs two different primaries')
     if (action?.kind === 'finish-reshard' && !isResharding) refuse(index, 'there is no reshard to finish')
     isResharding = action?.kind === 'reshard' || (isResharding && action?.kind !== 'finish-reshard')
     try {
       if (action !== undefined && isFault(action)) checkFault(action)
     } catch (failure) {
       if (!(failure instanceof SandboxRefusal)) throw failure
-      refuse(index, failure.message.replace(/^node (\d+)/, (_, number: string) => `node ${names[Number(number) - 1]}`))
+      refuse(
+        index,
+        failure.message.replace(/^node (\d+)/, (_, number: string) => `node ${names[Number(number) - 1]}`),
+      )
     }
   })
 }

@@ -44,7 +44,12 @@ export class DrillPlay implements Play {
     const { primaries, replicas, nodeTimeout } = drill.cluster
     this.#drill = drill
     this.#isGuided = isGuided
-    this.cluster = { masters: primaries, replicas, nodeTimeoutMs: nodeTimeout, relay: drill.steps.some((step) => LINK_FAULTS.includes(step.do)) }
+    this.cluster = {
+      masters: primaries,
+      replicas,
+      nodeTimeoutMs: nodeTimeout,
+      relay: drill.steps.some((step) => LINK_FAULTS.includes(step.do)),
+    }
   }
 
   get report(): RunReport | undefined {
@@ -91,14 +96,20 @@ export class DrillPlay implements Play {
     const portOf = (name: string): number => ports[names.indexOf(name)]!
     return this.#drill.steps.map((written) => {
       const { say, action, expectations }: PlayedStep = playedStep(written, portOf, portOf)
-      return { say, action, status: 'ahead', checks: expectations.map((expectation) => ({ expectation, status: 'ahead', measured: undefined })) }
+      return {
+        say,
+        action,
+        status: 'ahead',
+        checks: expectations.map((expectation) => ({ expectation, status: 'ahead', measured: undefined })),
+      }
     })
   }
 
   async #take(step: Step, examiner: Examiner): Promise<void> {
     const { action, checks } = step
     const stopwatches = await this.#arm(action)
-    const isDone = this.#isGuided && action !== undefined && action.kind !== 'wait' && (await this.#awaitUser(step, action))
+    const isDone =
+      this.#isGuided && action !== undefined && action.kind !== 'wait' && (await this.#awaitUser(step, action))
     step.status = 'acting'
     const sinceMs = performance.now()
     for (const stopwatch of stopwatches) {
@@ -108,16 +119,21 @@ export class DrillPlay implements Play {
     if (!isDone && action !== undefined) await this.#carryOut(action)
     for (const [index, check] of checks.entries()) {
       checks[index] = { ...check, status: 'checking' }
-      checks[index] = await examiner.check(check.expectation, action?.kind === 'wait' ? sinceMs + action.forMs : sinceMs)
+      checks[index] = await examiner.check(
+        check.expectation,
+        action?.kind === 'wait' ? sinceMs + action.forMs : sinceMs,
+      )
     }
     step.status = 'done'
   }
 
   /** A stopwatch for each primary that the action takes away. Earlier ones that still wait would take its failover for theirs. */
   async #arm(action: Step['action']): Promise<Stopwatch[]> {
-    const isLoss = action?.kind === 'kill' || action?.kind === 'shutdown' || action?.kind === 'pause' || action?.kind === 'cut'
+    const isLoss =
+      action?.kind === 'kill' || action?.kind === 'shutdown' || action?.kind === 'pause' || action?.kind === 'cut'
     if (!isLoss && action?.kind !== 'failover') return []
-    for (const earlier of this.#stopwatches) if (!isLoss || action.ports.includes(earlier.reading.lostPort)) earlier.stop()
+    for (const earlier of this.#stopwatches)
+      if (!isLoss || action.ports.includes(earlier.reading.lostPort)) earlier.stop()
     if (!isLoss) return []
     const armed = await Promise.all(action.ports.map((port) => Stopwatch.arm(this.#stage, port, action.ports)))
     return armed.filter((stopwatch) => stopwatch !== undefined)
@@ -128,7 +144,11 @@ export class DrillPlay implements Play {
     const notice = await noticeOf(this.#stage, action)
     this.#isAsked = false
     step.status = 'due'
-    const who = await this.#stage.until(async () => ((await notice.hasHappened()) ? 'user' : this.#isAsked && 'drill'), MOST_WAIT_MINUTES * 60_000, notice.everyMs)
+    const who = await this.#stage.until(
+      async () => ((await notice.hasHappened()) ? 'user' : this.#isAsked && 'drill'),
+      MOST_WAIT_MINUTES * 60_000,
+      notice.everyMs,
+    )
     if (who === undefined) throw new RunFailure(`nobody has done this step for ${MOST_WAIT_MINUTES} minutes`)
     return who === 'user'
   }
@@ -140,9 +160,16 @@ export class DrillPlay implements Play {
       case 'wait':
         return stage.sleep(action.forMs)
       case 'failover':
-        return void (await makeChange({ kind: 'failover', nodeId: `${HOST}:${action.port}`, mode: 'plain' }, changeRequestOf(stage)))
+        return void (await makeChange(
+          { kind: 'failover', nodeId: `${HOST}:${action.port}`, mode: 'plain' },
+          changeRequestOf(stage),
+        ))
       case 'reshard':
-        this.#move = new SlotMove(stage, action, Math.max(1, Math.ceil((this.#drill.cluster.keys * action.slotCount) / SLOT_COUNT / RESHARD_S)))
+        this.#move = new SlotMove(
+          stage,
+          action,
+          Math.max(1, Math.ceil((this.#drill.cluster.keys * action.slotCount) / SLOT_COUNT / RESHARD_S)),
+        )
         return this.#move.untilUnderWay()
       case 'finish-reshard':
         await this.#move?.finish()

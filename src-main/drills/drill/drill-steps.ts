@@ -23,10 +23,19 @@ export function isFault(action: Fault | Operation): action is Fault {
 }
 
 /** @param portInText for a name between braces in a text; undefined leaves it as it is */
-export function playedStep(step: WrittenStep, portOf: PortOf, portInText: (name: string) => number | undefined): PlayedStep {
-  const withPorts = (text: string): string => text.replace(/\{([A-Z][1-9]?)\}/g, (whole, name: string) => String(portInText(name) ?? whole))
+export function playedStep(
+  step: WrittenStep,
+  portOf: PortOf,
+  portInText: (name: string) => number | undefined,
+): PlayedStep {
+  const withPorts = (text: string): string =>
+    text.replace(/\{([A-Z][1-9]?)\}/g, (whole, name: string) => String(portInText(name) ?? whole))
   const say = step.say && { en: withPorts(step.say.en), zh: step.say.zh && withPorts(step.say.zh) }
-  return { say, action: actionOf(step, portOf), expectations: step.expect.map((written) => expectationOf(written, portOf)) }
+  return {
+    say,
+    action: actionOf(step, portOf),
+    expectations: step.expect.map((written) => expectationOf(written, portOf)),
+  }
 }
 
 function actionOf(step: WrittenStep, portOf: PortOf): PlayedStep['action'] {
@@ -51,7 +60,9 @@ function actionOf(step: WrittenStep, portOf: PortOf): PlayedStep['action'] {
     case 'lossy': {
       const links = { ports: step.nodes.map(portOf), others: step.from?.map(portOf), oneWay: step.oneWay }
       if (step.do === 'cut') return { kind: step.do, ...links }
-      return step.do === 'slow' ? { kind: step.do, ...links, delayMs: step.delay } : { kind: step.do, ...links, lossPercent: step.loss }
+      return step.do === 'slow'
+        ? { kind: step.do, ...links, delayMs: step.delay }
+        : { kind: step.do, ...links, lossPercent: step.loss }
     }
     default:
       return { kind: step.do, ports: step.nodes.map(portOf) }

@@ -39,8 +39,13 @@ export class Examiner {
   async #measure(expectation: Expectation, sinceMs: number): Promise<[measured: number | undefined, limit: number]> {
     const { stage, writers } = this.#examined
     if (expectation.kind === 'outage') return [writers.longestSilenceMs(), expectation.atMostMs]
-    if (expectation.kind === 'lost-writes') return [await stage.until(() => this.#countLost(), READABLE_WITHIN_MS, LOOK_EVERY_MS), expectation.atMost]
-    const hasHeld = await stage.until(() => this.#holds(expectation), sinceMs + expectation.withinMs - performance.now(), LOOK_EVERY_MS)
+    if (expectation.kind === 'lost-writes')
+      return [await stage.until(() => this.#countLost(), READABLE_WITHIN_MS, LOOK_EVERY_MS), expectation.atMost]
+    const hasHeld = await stage.until(
+      () => this.#holds(expectation),
+      sinceMs + expectation.withinMs - performance.now(),
+      LOOK_EVERY_MS,
+    )
     return [hasHeld && Math.round(performance.now() - sinceMs), expectation.withinMs]
   }
 
@@ -52,9 +57,15 @@ export class Examiner {
       case 'role':
         return (await stage.links.myself(expectation.port))?.role === expectation.role
       case 'serves':
-        return (await Promise.all(this.#probes.map((probe) => client.send(probe)))).every(({ replies }) => isAccepted(replies?.[0]))
+        return (await Promise.all(this.#probes.map((probe) => client.send(probe)))).every(({ replies }) =>
+          isAccepted(replies?.[0]),
+        )
       case 'refuses':
-        return (await stage.links.pipeline(expectation.port, this.#probes))?.some((reply) => REFUSALS.includes(errorWordOf(reply) ?? '')) ?? false
+        return (
+          (await stage.links.pipeline(expectation.port, this.#probes))?.some((reply) =>
+            REFUSALS.includes(errorWordOf(reply) ?? ''),
+          ) ?? false
+        )
     }
   }
 
@@ -63,6 +74,8 @@ export class Examiner {
     const { writers, keys } = this.#examined
     const results = await writers.readBack()
     const wrongKeys = results && (await keys.countWrong())
-    return wrongKeys === undefined ? undefined : wrongKeys + results!.filter(({ write, isThere }) => write.isAcknowledged && !isThere).length
+    return wrongKeys === undefined
+      ? undefined
+      : wrongKeys + results!.filter(({ write, isThere }) => write.isAcknowledged && !isThere).length
   }
 }

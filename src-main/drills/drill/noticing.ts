@@ -16,11 +16,19 @@ const ON_THE_WIRE_MS = 100
 
 /** How a guided drill notices that the user has done a step. It goes by the result, so any way of getting there counts. */
 export async function noticeOf(stage: Stage, action: Fault | Operation): Promise<Notice> {
-  if (action.kind === 'failover') return { everyMs: ON_THE_WIRE_MS, hasHappened: async () => (await stage.links.myself(action.port))?.role === 'primary' }
-  if (action.kind !== 'restart' && action.kind !== 'restart-empty') return { everyMs: IN_SANDBOX_MS, hasHappened: inSandbox(stage, action) }
+  if (action.kind === 'failover')
+    return {
+      everyMs: ON_THE_WIRE_MS,
+      hasHappened: async () => (await stage.links.myself(action.port))?.role === 'primary',
+    }
+  if (action.kind !== 'restart' && action.kind !== 'restart-empty')
+    return { everyMs: IN_SANDBOX_MS, hasHappened: inSandbox(stage, action) }
   const runIds = (): Promise<(string | undefined)[]> => Promise.all(action.ports.map((port) => runIdOf(stage, port)))
   const before = await runIds()
-  return { everyMs: ON_THE_WIRE_MS, hasHappened: async () => (await runIds()).every((runId, index) => runId !== undefined && runId !== before[index]) }
+  return {
+    everyMs: ON_THE_WIRE_MS,
+    hasHappened: async () => (await runIds()).every((runId, index) => runId !== undefined && runId !== before[index]),
+  }
 }
 
 /** A server draws a new one at each start. Undefined if it doesn't run. */
@@ -32,7 +40,10 @@ async function runIdOf(stage: Stage, port: number): Promise<string | undefined> 
 
 function inSandbox(stage: Stage, action: Fault | Operation): () => boolean {
   const faults = () => stage.sandbox.snapshot.faults
-  const allAre = (ports: readonly number[], ...statuses: readonly string[]) => (): boolean => ports.every((port) => statuses.includes(stage.statusOf(port) ?? ''))
+  const allAre =
+    (ports: readonly number[], ...statuses: readonly string[]) =>
+    (): boolean =>
+      ports.every((port) => statuses.includes(stage.statusOf(port) ?? ''))
   switch (action.kind) {
     case 'kill':
     case 'shutdown':
@@ -44,7 +55,10 @@ function inSandbox(stage: Stage, action: Fault | Operation): () => boolean {
     case 'cut':
     case 'slow':
     case 'lossy':
-      return () => waysOf(action, stage.ports).every(([from, to]) => faults().links.some((link) => link.from === from && link.to === to && hasFault(link, action)))
+      return () =>
+        waysOf(action, stage.ports).every(([from, to]) =>
+          faults().links.some((link) => link.from === from && link.to === to && hasFault(link, action)),
+        )
     case 'clock-jump': {
       const offsetOf = (port: number): number => faults().clocks.find((clock) => clock.port === port)?.offsetMs ?? 0
       const before = action.ports.map(offsetOf)

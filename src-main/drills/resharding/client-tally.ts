@@ -22,7 +22,16 @@ export class ClientTally {
 
   #count(): ClientFigures {
     const sorted = Float64Array.from(this.#latenciesMs).sort()
-    const atShare = (share: number): number => Math.round((sorted[Math.ceil(share * sorted.length) - 1] ?? 0) * 100) / 100
-    return { operations: sorted.length, errors: this.#errors, moved: this.#moved, ask: this.#ask, p50Ms: atShare(0.5), p99Ms: atShare(0.99), mostMs: atShare(1) }
+    const atShare = (share: number): number =>
+      Math.round((sorted[Math.ceil(share * sorted.length) - 1] ?? 0) * 100) / 100
+    return {
+      operations: sorted.length,
+      errors: this.#errors,
+      moved: this.#moved,
+      ask: this.#ask,
+      p50Ms: atShare(0.5),
+      p99Ms: atShare(0.99),
+      mostMs: atShare(1),
+    }
   }
 }

@@ -30,7 +30,12 @@ export class ReshardingPlay implements Play {
   readonly #settings: Settings
   readonly #stretches: Stretch[] = []
   /** The last one is going on. */
-  readonly #phases: { readonly phase: ReshardingPhase; readonly tally: ClientTally; readonly fromMs: number; toMs?: number }[] = []
+  readonly #phases: {
+    readonly phase: ReshardingPhase
+    readonly tally: ClientTally
+    readonly fromMs: number
+    toMs?: number
+  }[] = []
   readonly #errorKinds = new Map<string, number>()
   #move: SlotMove | undefined
   #wrongKeys: number | undefined
@@ -44,8 +49,18 @@ export class ReshardingPlay implements Play {
     return {
       kind: 'resharding',
       stretchMs: STRETCH_MS,
-      stretches: this.#stretches.map(({ tally, phase, slotsMoved }, index) => ({ ...tally.figures, fromMs: index * STRETCH_MS, phase, slotsMoved })),
-      phases: Object.fromEntries(this.#phases.map(({ phase, tally, fromMs, toMs = performance.now() }) => [phase, { ...tally.figures, durationMs: Math.round(toMs - fromMs) }])),
+      stretches: this.#stretches.map(({ tally, phase, slotsMoved }, index) => ({
+        ...tally.figures,
+        fromMs: index * STRETCH_MS,
+        phase,
+        slotsMoved,
+      })),
+      phases: Object.fromEntries(
+        this.#phases.map(({ phase, tally, fromMs, toMs = performance.now() }) => [
+          phase,
+          { ...tally.figures, durationMs: Math.round(toMs - fromMs) },
+        ]),
+      ),
       slotsMoved: this.#move?.slotsMoved ?? 0,
       slotCount: this.#settings.slotCount,
       errorKinds: Object.fromEntries(this.#errorKinds),
@@ -82,13 +97,19 @@ export class ReshardingPlay implements Play {
       const index = Math.floor(Math.random() * Math.floor(keys.count / CONNECTIONS)) * CONNECTIONS + lane
       const isWrite = turn % 2 === 0
       const sentAtMs = performance.now()
-      const outcome = await client.send(isWrite ? ['SET', keys.nameOf(index), keys.valueOf(index, turn)] : ['GET', keys.nameOf(index)])
+      const outcome = await client.send(
+        isWrite ? ['SET', keys.nameOf(index), keys.valueOf(index, turn)] : ['GET', keys.nameOf(index)],
+      )
       const latencyMs = performance.now() - sentAtMs
       const reply = outcome.replies?.[0]
-      const error = reply === undefined ? 'NOANSWER' : (errorWordOf(reply) ?? (isWrite || keys.isRight(index, reply) ? undefined : 'WRONGVALUE'))
+      const error =
+        reply === undefined
+          ? 'NOANSWER'
+          : (errorWordOf(reply) ?? (isWrite || keys.isRight(index, reply) ? undefined : 'WRONGVALUE'))
       if (isWrite) keys.note(index, error === undefined ? turn : undefined)
       if (error !== undefined) this.#errorKinds.set(error, (this.#errorKinds.get(error) ?? 0) + 1)
-      for (const { tally } of [this.#currentStretch(), this.#phases.at(-1)!]) tally.add(latencyMs, outcome, error !== undefined)
+      for (const { tally } of [this.#currentStretch(), this.#phases.at(-1)!])
+        tally.add(latencyMs, outcome, error !== undefined)
       await stage.sleep(PAUSE_MS)
     }
   }
@@ -96,7 +117,8 @@ export class ReshardingPlay implements Play {
   #currentStretch(): Stretch {
     const slotsMoved = this.#move?.slotsMoved ?? 0
     const index = Math.floor((performance.now() - this.#phases[0]!.fromMs) / STRETCH_MS)
-    while (this.#stretches.length <= index) this.#stretches.push({ tally: new ClientTally(), phase: this.#phases.at(-1)!.phase, slotsMoved })
+    while (this.#stretches.length <= index)
+      this.#stretches.push({ tally: new ClientTally(), phase: this.#phases.at(-1)!.phase, slotsMoved })
     const stretch = this.#stretches[index]!
     stretch.slotsMoved = slotsMoved
     return stretch

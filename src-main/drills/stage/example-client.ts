@@ -39,8 +39,10 @@ export class ExampleClient {
     const slot = keySlot(commands[0]![1]!)
     const counts = { moved: 0, ask: 0 }
     let isAsking = false
-    for (let port = this.#table.ownerOf(slot)?.port ?? this.#ports[0]!; ; ) {
-      const replies: RespValue[] | undefined = (await this.#links.pipeline(port, isAsking ? [['ASKING'], ...commands] : commands))?.slice(Number(isAsking))
+    for (let port = this.#table.ownerOf(slot)?.port ?? this.#ports[0]!; ;) {
+      const replies: RespValue[] | undefined = (
+        await this.#links.pipeline(port, isAsking ? [['ASKING'], ...commands] : commands)
+      )?.slice(Number(isAsking))
       const first: RespValue | undefined = replies?.[0]
       const redirect: Redirect | undefined = first?.type === 'error' ? parseRedirect(first.message, HOST) : undefined
       if (first === undefined || errorWordOf(first) === 'CLUSTERDOWN') await this.reload(port)

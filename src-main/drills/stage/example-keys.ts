@@ -41,17 +41,26 @@ export class ExampleKeys {
 
   /** @throws RunFailure */
   async fill(): Promise<void> {
-    const refused = await this.#countUnfit((index) => ['SET', this.nameOf(index), this.valueOf(index)], () => true)
+    const refused = await this.#countUnfit(
+      (index) => ['SET', this.nameOf(index), this.valueOf(index)],
+      () => true,
+    )
     if (refused === undefined) throw new RunFailure('the cluster did not take the example keys')
   }
 
   /** How many keys are gone or have another value; undefined if not all can be read. */
   countWrong(): Promise<number | undefined> {
-    return this.#countUnfit((index) => ['GET', this.nameOf(index)], (index, reply) => this.isRight(index, reply))
+    return this.#countUnfit(
+      (index) => ['GET', this.nameOf(index)],
+      (index, reply) => this.isRight(index, reply),
+    )
   }
 
   /** Sends a command for each key to the owner of its slot. Undefined if one is refused. */
-  async #countUnfit(commandOf: (index: number) => Command, isFit: (index: number, reply: RespValue) => boolean): Promise<number | undefined> {
+  async #countUnfit(
+    commandOf: (index: number) => Command,
+    isFit: (index: number, reply: RespValue) => boolean,
+  ): Promise<number | undefined> {
     const links = this.#stage.openLinks(BATCH_TIMEOUT_MS)
     const table = new SlotCache()
     let unfit = 0

@@ -61,7 +61,10 @@ export class NodeLinks {
 
 function closeOnceOpen(opening: Promise<NodeConnection>): void {
   // One that never opened has nothing to close.
-  opening.then((connection) => connection.close(), () => undefined)
+  opening.then(
+    (connection) => connection.close(),
+    () => undefined,
+  )
 }
 
 export function isAccepted(reply: RespValue | undefined): boolean {

@@ -4,7 +4,9 @@ import type { Stage } from './stage.ts'
 
 /** A drill or an experiment: which cluster it needs, and what it does there. */
 export interface Play {
-  readonly cluster: Required<Pick<SandboxOptions, 'masters' | 'replicas' | 'relay'>> & { readonly nodeTimeoutMs: number }
+  readonly cluster: Required<Pick<SandboxOptions, 'masters' | 'replicas' | 'relay'>> & {
+    readonly nodeTimeoutMs: number
+  }
   /** What has been seen so far; undefined while it is being prepared. */
   readonly report: RunReport | undefined
   perform(stage: Stage): Promise<void>

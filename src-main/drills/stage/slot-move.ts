@@ -5,7 +5,12 @@ import type { Stage } from './stage.ts'
 
 /** What trib needs to change the stage's cluster. Its journals lie with the sandbox, and go with it. */
 export function changeRequestOf(stage: Stage, onEvent: ChangeRequest['onEvent'] = () => undefined): ChangeRequest {
-  return { seed: { host: HOST, port: stage.runningPorts[0] ?? 0 }, journalFolder: join(stage.sandbox.folder!, 'journals'), signal: stage.signal, onEvent }
+  return {
+    seed: { host: HOST, port: stage.runningPorts[0] ?? 0 },
+    journalFolder: join(stage.sandbox.folder!, 'journals'),
+    signal: stage.signal,
+    onEvent,
+  }
 }
 
 /** A reshard by trib that runs beside whatever else happens. It moves key by key on all servers, so that clients meet ASK. */
@@ -18,11 +23,23 @@ export class SlotMove {
   #hasEnded = false
   #hasMovedKeys = false
 
-  constructor(stage: Stage, { from, to, slotCount }: { readonly from: number; readonly to: number; readonly slotCount: number }, keysPerSecond: number) {
+  constructor(
+    stage: Stage,
+    { from, to, slotCount }: { readonly from: number; readonly to: number; readonly slotCount: number },
+    keysPerSecond: number,
+  ) {
     this.#stage = stage
     this.#throttle = { keysPerSecond }
-    const moving = makeChange({ kind: 'reshard', slotCount, from: [`${HOST}:${from}`], to: `${HOST}:${to}` }, this.#request)
-    this.ended = moving.then(() => undefined, (failure: unknown) => failure).finally(() => (this.#hasEnded = true))
+    const moving = makeChange(
+      { kind: 'reshard', slotCount, from: [`${HOST}:${from}`], to: `${HOST}:${to}` },
+      this.#request,
+    )
+    this.ended = moving
+      .then(
+        () => undefined,
+        (failure: unknown) => failure,
+      )
+      .finally(() => (this.#hasEnded = true))
   }
 
   get slotsMoved(): number {

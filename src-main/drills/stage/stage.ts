@@ -66,13 +66,20 @@ export class Stage {
 
   /** The shards in the order of their slots, once each replica is getting its primary's writes. */
   async cast(): Promise<CastShard[]> {
-    const lines = await this.await('the nodes answer', async () => this.links.beliefs(this.ports[0]!).then((beliefs) => beliefs.length > 0 && beliefs))
-    const shards = lines.filter(({ slotRanges }) => slotRanges.length > 0).map(({ nodeId, address, slotRanges }) => ({
-      primary: address.port,
-      replicas: lines.filter(({ primaryId }) => primaryId === nodeId).map((replica) => replica.address.port).sort((a, b) => a - b),
-      firstSlot: slotRanges[0]![0],
-      lastSlot: slotRanges[0]![1],
-    }))
+    const lines = await this.await('the nodes answer', async () =>
+      this.links.beliefs(this.ports[0]!).then((beliefs) => beliefs.length > 0 && beliefs),
+    )
+    const shards = lines
+      .filter(({ slotRanges }) => slotRanges.length > 0)
+      .map(({ nodeId, address, slotRanges }) => ({
+        primary: address.port,
+        replicas: lines
+          .filter(({ primaryId }) => primaryId === nodeId)
+          .map((replica) => replica.address.port)
+          .sort((a, b) => a - b),
+        firstSlot: slotRanges[0]![0],
+        lastSlot: slotRanges[0]![1],
+      }))
     await Promise.all(shards.map((shard) => this.#untilReplicating(shard)))
     return shards.sort((a, b) => a.firstSlot - b.firstSlot)
   }
@@ -80,8 +87,15 @@ export class Stage {
   /** redis-server sends a new replica nothing before its first confirmation, which may take a second. */
   async #untilReplicating({ primary, replicas, firstSlot }: CastShard): Promise<void> {
     const key = keyInSlot(firstSlot, 'first:')
-    const commands = [['SET', key, ''], ['DEL', key], ['WAIT', String(replicas.length), '500']]
-    await this.await(`the replicas of ${primary} follow it`, async () => Number(replyBytes((await this.links.pipeline(primary, commands))?.[2])) >= replicas.length)
+    const commands = [
+      ['SET', key, ''],
+      ['DEL', key],
+      ['WAIT', String(replicas.length), '500'],
+    ]
+    await this.await(
+      `the replicas of ${primary} follow it`,
+      async () => Number(replyBytes((await this.links.pipeline(primary, commands))?.[2])) >= replicas.length,
+    )
   }
 
   /** Sends a command to every node. @throws RunFailure */
@@ -97,7 +111,10 @@ export class Stage {
     const { ports } = this
     if (this.runningPorts.length < ports.length) return false
     try {
-      await untilAgreed(ports.map((port) => ({ host: HOST, port })), { timeoutMs: -1, signal: this.signal })
+      await untilAgreed(
+        ports.map((port) => ({ host: HOST, port })),
+        { timeoutMs: -1, signal: this.signal },
+      )
     } catch (failure) {
       if (failure instanceof SandboxRefusal || failure instanceof ConnectFailure) return false
       throw failure
@@ -111,7 +128,11 @@ export class Stage {
   }
 
   /** Asks until the answer is neither false nor undefined, and gives it. Undefined if the time is over first; it asks at least once. */
-  async until<T>(ask: () => T | false | undefined | Promise<T | false | undefined>, timeoutMs: number, everyMs = LOOK_EVERY_MS): Promise<T | undefined> {
+  async until<T>(
+    ask: () => T | false | undefined | Promise<T | false | undefined>,
+    timeoutMs: number,
+    everyMs = LOOK_EVERY_MS,
+  ): Promise<T | undefined> {
     for (const deadlineMs = performance.now() + timeoutMs; ; await this.sleep(everyMs)) {
       const answer = await ask()
       if (answer !== false && answer !== undefined) return answer
@@ -120,7 +141,11 @@ export class Stage {
   }
 
   /** The same for what must happen. @throws RunFailure */
-  async await<T>(what: string, ask: () => T | false | undefined | Promise<T | false | undefined>, everyMs?: number): Promise<T> {
+  async await<T>(
+    what: string,
+    ask: () => T | false | undefined | Promise<T | false | undefined>,
+    everyMs?: number,
+  ): Promise<T> {
     const timeoutMs = PATIENCE_MS + 6 * this.nodeTimeoutMs
     const answer = await this.until(ask, timeoutMs, everyMs)
     if (answer === undefined) throw new RunFailure(`waited ${Math.round(timeoutMs / 1000)} s in vain until ${what}`)

@@ -37,7 +37,9 @@ export class Writers {
   constructor(stage: Stage, cast: readonly CastShard[], settings: WriterSettings) {
     this.#stage = stage
     this.#settings = settings
-    this.all = cast.flatMap(({ firstSlot, lastSlot }, shard) => [(firstSlot + lastSlot) >> 1, lastSlot].map((slot) => ({ key: keyInSlot(slot, 'log:'), shard, writes: [] })))
+    this.all = cast.flatMap(({ firstSlot, lastSlot }, shard) =>
+      [(firstSlot + lastSlot) >> 1, lastSlot].map((slot) => ({ key: keyInSlot(slot, 'log:'), shard, writes: [] })),
+    )
   }
 
   async start(): Promise<void> {
@@ -62,15 +64,22 @@ export class Writers {
       if (items === undefined) return undefined
       lists.push(new Set(items.map((item) => Number(replyBytes(item)))))
     }
-    return this.all.flatMap(({ writes }, index) => writes.slice(0, counts[index]).map((write) => ({ write, isThere: lists[index]!.has(write.number) })))
+    return this.all.flatMap(({ writes }, index) =>
+      writes.slice(0, counts[index]).map((write) => ({ write, isThere: lists[index]!.has(write.number) })),
+    )
   }
 
   /** The longest time for which a writer got no acknowledgement, up to now. */
   longestSilenceMs(): number {
     let longestMs = 0
     for (const { writes } of this.all) {
-      const timesMs = [writes[0]?.sentAtMs ?? performance.now(), ...writes.filter(({ isAcknowledged }) => isAcknowledged).map(({ endedAtMs }) => endedAtMs), performance.now()]
-      for (let next = 1; next < timesMs.length; next++) longestMs = Math.max(longestMs, timesMs[next]! - timesMs[next - 1]!)
+      const timesMs = [
+        writes[0]?.sentAtMs ?? performance.now(),
+        ...writes.filter(({ isAcknowledged }) => isAcknowledged).map(({ endedAtMs }) => endedAtMs),
+        performance.now(),
+      ]
+      for (let next = 1; next < timesMs.length; next++)
+        longestMs = Math.max(longestMs, timesMs[next]! - timesMs[next - 1]!)
     }
     return Math.round(longestMs)
   }
@@ -81,8 +90,17 @@ export class Writers {
     while (!this.#isStopped && !this.#stage.signal.aborted) {
       const [number, sentAtMs] = [writes.length, performance.now()]
       const { replies, port } = await client.send(['RPUSH', key, String(number)], ...wait)
-      const isAcknowledged = isAccepted(replies?.[0]) && (waitReplicas === 0 || Number(replyBytes(replies?.[1])) >= waitReplicas)
-      writes.push({ key, number, port, sentAtMs, endedAtMs: performance.now(), isAcknowledged, isRefused: replies?.[0]?.type === 'error' })
+      const isAcknowledged =
+        isAccepted(replies?.[0]) && (waitReplicas === 0 || Number(replyBytes(replies?.[1])) >= waitReplicas)
+      writes.push({
+        key,
+        number,
+        port,
+        sentAtMs,
+        endedAtMs: performance.now(),
+        isAcknowledged,
+        isRefused: replies?.[0]?.type === 'error',
+      })
       await sleep(isAcknowledged ? pauseMs : BACK_OFF_MS)
     }
   }

@@ -11,7 +11,10 @@ export function predictFailover(nodeTimeoutMs: number, engine: RunEngine): Recor
   const suspected = { leastMs: nodeTimeoutMs, mostMs: 1.5 * nodeTimeoutMs + 2 * CRON_MS }
   // Suspicions travel with the same pings.
   const failed = { leastMs: nodeTimeoutMs, mostMs: suspected.mostMs + nodeTimeoutMs / 2 + CRON_MS }
-  const asked = { leastMs: failed.leastMs + (engine === 'valkey-server' ? 0 : ELECTION_DELAY.leastMs), mostMs: failed.mostMs + ELECTION_DELAY.mostMs + 2 * CRON_MS }
+  const asked = {
+    leastMs: failed.leastMs + (engine === 'valkey-server' ? 0 : ELECTION_DELAY.leastMs),
+    mostMs: failed.mostMs + ELECTION_DELAY.mostMs + 2 * CRON_MS,
+  }
   const won = { ...asked, mostMs: asked.mostMs + CRON_MS }
   return { suspected, failed, asked, voted: won, promoted: won, written: won }
 }

@@ -50,22 +50,37 @@ export class Stopwatch {
   static async arm(stage: Stage, lostPort: number, gonePorts: readonly number[]): Promise<Stopwatch | undefined> {
     const lines = await stage.links.beliefs(lostPort)
     const lost = lines.find(({ flags }) => flags.has('myself'))
-    const leftOf = (some: readonly ClusterNodeLine[]): number[] => some.map(({ address }) => address.port).filter((port) => !gonePorts.includes(port) && stage.statusOf(port) === 'running')
+    const leftOf = (some: readonly ClusterNodeLine[]): number[] =>
+      some
+        .map(({ address }) => address.port)
+        .filter((port) => !gonePorts.includes(port) && stage.statusOf(port) === 'running')
     const replicas = leftOf(lines.filter(({ primaryId }) => primaryId === lost?.nodeId))
     if (lost?.slotRanges[0] === undefined || replicas.length === 0) return undefined
     const primaries = lines.filter(({ slotRanges }) => slotRanges.length > 0)
     const links = stage.openLinks()
-    const candidates = new Map(await Promise.all(replicas.map(async (port) => [port, ballotsIn(await links.send(port, 'CLUSTER', 'INFO'))] as const)))
+    const candidates = new Map(
+      await Promise.all(
+        replicas.map(async (port) => [port, ballotsIn(await links.send(port, 'CLUSTER', 'INFO'))] as const),
+      ),
+    )
     // A reshard takes the first slots away, so the last one is the safest.
     const probe = probeOf(lost.slotRanges.at(-1)![1])
-    return new Stopwatch(stage, links, { lostPort, probe, votesNeeded: Math.floor(primaries.length / 2) + 1, witnesses: leftOf(primaries).slice(0, MOST_WITNESSES), candidates })
+    return new Stopwatch(stage, links, {
+      lostPort,
+      probe,
+      votesNeeded: Math.floor(primaries.length / 2) + 1,
+      witnesses: leftOf(primaries).slice(0, MOST_WITNESSES),
+      candidates,
+    })
   }
 
   get reading(): StopwatchReading {
     const { nodeTimeoutMs, sandbox } = this.#stage
     const { lostPort, votesNeeded } = this.#scene
     return {
-      nodeTimeoutMs, lostPort, votesNeeded,
+      nodeTimeoutMs,
+      lostPort,
+      votesNeeded,
       successorPort: this.#successorPort,
       marksMs: { ...this.#marksMs },
       predictedMs: predictFailover(nodeTimeoutMs, sandbox.snapshot.engine),
@@ -97,15 +112,19 @@ export class Stopwatch {
     const { candidates, probe } = this.#scene
     const commands = candidates.has(port) ? [['CLUSTER', 'NODES'], ['CLUSTER', 'INFO'], probe] : [['CLUSTER', 'NODES']]
     let lastLookMs: number | undefined
-    await this.#stage.until(async () => {
-      const replies = await this.#links.pipeline(port, commands)
-      if (replies === undefined || this.hasEnded) return this.hasEnded
-      const atMs = performance.now() - faultAtMs
-      this.#resolutionMs = Math.max(this.#resolutionMs, atMs - (lastLookMs ?? atMs))
-      lastLookMs = atMs
-      this.#mark(this.#furthestMark(port, replies), Math.round(atMs))
-      return this.hasEnded
-    }, Infinity, LOOK_EVERY_MS)
+    await this.#stage.until(
+      async () => {
+        const replies = await this.#links.pipeline(port, commands)
+        if (replies === undefined || this.hasEnded) return this.hasEnded
+        const atMs = performance.now() - faultAtMs
+        this.#resolutionMs = Math.max(this.#resolutionMs, atMs - (lastLookMs ?? atMs))
+        lastLookMs = atMs
+        this.#mark(this.#furthestMark(port, replies), Math.round(atMs))
+        return this.hasEnded
+      },
+      Infinity,
+      LOOK_EVERY_MS,
+    )
   }
 
   #furthestMark(port: number, [nodes, info, probed]: readonly RespValue[]): StopwatchMark | undefined {

@@ -39,21 +39,49 @@ export function minorityBoundMs(nodeTimeoutMs: number): number {
 }
 
 /** Sorts the lost writes into the windows of the Redis Cluster specification ("Write safety") and of the manual on replication. */
-export function judge(evidence: Evidence, results: readonly { readonly write: Write; readonly isThere: boolean }[]): WriteLossOutcome {
+export function judge(
+  evidence: Evidence,
+  results: readonly { readonly write: Write; readonly isThere: boolean }[],
+): WriteLossOutcome {
   const acknowledged = results.filter(({ write }) => write.isAcknowledged)
-  const windows = windowsOf(evidence, acknowledged.map(({ write }) => write).filter(({ port }) => port === evidence.port))
-  const lost = acknowledged.filter(({ isThere }) => !isThere).map(({ write }) => write).sort((a, b) => a.endedAtMs - b.endedAtMs)
-  const windowOf = (write: Write): LossWindow => windows.find(({ covers }) => write.port === evidence.port && covers(write))?.window ?? 'unexplained'
+  const windows = windowsOf(
+    evidence,
+    acknowledged.map(({ write }) => write).filter(({ port }) => port === evidence.port),
+  )
+  const lost = acknowledged
+    .filter(({ isThere }) => !isThere)
+    .map(({ write }) => write)
+    .sort((a, b) => a.endedAtMs - b.endedAtMs)
+  const windowOf = (write: Write): LossWindow =>
+    windows.find(({ covers }) => write.port === evidence.port && covers(write))?.window ?? 'unexplained'
   const byWindow = Map.groupBy(lost, windowOf)
   const strays = byWindow.get('unexplained')
-  const spans = strays === undefined ? windows : [...windows, { window: 'unexplained' as const, fromMs: strays[0]!.sentAtMs, toMs: strays.at(-1)!.endedAtMs }]
+  const spans =
+    strays === undefined
+      ? windows
+      : [...windows, { window: 'unexplained' as const, fromMs: strays[0]!.sentAtMs, toMs: strays.at(-1)!.endedAtMs }]
   const afterFault = (atMs: number): number => Math.round(atMs - evidence.faultFromMs)
-  const exampleOf = (write: Write): LostWrite => ({ key: write.key, value: String(write.number), port: write.port, atMs: afterFault(write.endedAtMs), window: windowOf(write) })
+  const exampleOf = (write: Write): LostWrite => ({
+    key: write.key,
+    value: String(write.number),
+    port: write.port,
+    atMs: afterFault(write.endedAtMs),
+    window: windowOf(write),
+  })
   return {
     lost: lost.length,
     failedButKept: results.filter(({ write, isThere }) => isThere && !write.isAcknowledged).length,
-    windows: spans.map(({ window, fromMs, toMs }) => ({ window, fromMs: afterFault(fromMs), toMs: afterFault(toMs), lost: byWindow.get(window)?.length ?? 0 })),
-    examples: [...byWindow.values()].flatMap((writes) => writes.filter((_, index) => index < EXAMPLES_AT_EACH_END || index >= writes.length - EXAMPLES_AT_EACH_END).map(exampleOf)),
+    windows: spans.map(({ window, fromMs, toMs }) => ({
+      window,
+      fromMs: afterFault(fromMs),
+      toMs: afterFault(toMs),
+      lost: byWindow.get(window)?.length ?? 0,
+    })),
+    examples: [...byWindow.values()].flatMap((writes) =>
+      writes
+        .filter((_, index) => index < EXAMPLES_AT_EACH_END || index >= writes.length - EXAMPLES_AT_EACH_END)
+        .map(exampleOf),
+    ),
   }
 }
 
@@ -61,10 +89,24 @@ export function judge(evidence: Evidence, results: readonly { readonly write: Wr
 function windowsOf(evidence: Evidence, taken: readonly Write[]): Window[] {
   const { fault, faultFromMs, faultToMs, replicated, returning } = evidence
   const isBefore = ({ sentAtMs }: Write): boolean => sentAtMs <= faultToMs
-  const sinceFirst = (window: LossWindow, covers: Window['covers']): Window => ({ window, fromMs: least([faultFromMs, ...taken.filter(covers).map(({ sentAtMs }) => sentAtMs)]), toMs: faultToMs, covers })
+  const sinceFirst = (window: LossWindow, covers: Window['covers']): Window => ({
+    window,
+    fromMs: least([faultFromMs, ...taken.filter(covers).map(({ sentAtMs }) => sentAtMs)]),
+    toMs: faultToMs,
+    covers,
+  })
   if (evidence.wasCopiedEmpty) return [sinceFirst('restarted-empty', isBefore)]
-  const windows = [sinceFirst('not-replicated', (write) => isBefore(write) && write.number > (replicated.get(write.key) ?? -1))]
-  if (fault === 'minority-cut') windows.push(between('minority', faultToMs, Math.min(faultToMs + minorityBoundMs(evidence.nodeTimeoutMs), returning?.fromMs ?? Infinity)))
+  const windows = [
+    sinceFirst('not-replicated', (write) => isBefore(write) && write.number > (replicated.get(write.key) ?? -1)),
+  ]
+  if (fault === 'minority-cut')
+    windows.push(
+      between(
+        'minority',
+        faultToMs,
+        Math.min(faultToMs + minorityBoundMs(evidence.nodeTimeoutMs), returning?.fromMs ?? Infinity),
+      ),
+    )
   return returning === undefined ? windows : [...windows, between('stale-route', returning.fromMs, returning.toMs)]
 }
 

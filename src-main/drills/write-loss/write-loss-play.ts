@@ -36,7 +36,12 @@ export class WriteLossPlay implements Play {
 
   constructor(settings: Settings) {
     const { fault, nodeTimeoutMs } = (this.#settings = settings)
-    this.cluster = { masters: 3, replicas: 1, nodeTimeoutMs, relay: fault === 'minority-cut' || fault === 'slow-replica' }
+    this.cluster = {
+      masters: 3,
+      replicas: 1,
+      nodeTimeoutMs,
+      relay: fault === 'minority-cut' || fault === 'slow-replica',
+    }
   }
 
   get report(): RunReport | undefined {
@@ -45,9 +50,13 @@ export class WriteLossPlay implements Play {
     const acknowledged = writes.filter(({ isAcknowledged }) => isAcknowledged).length
     const stretchMs = LEAST_STRETCH_MS * Math.ceil(this.#settings.nodeTimeoutMs / 3000)
     return {
-      kind: 'write-loss', stretchMs, acknowledged,
+      kind: 'write-loss',
+      stretchMs,
+      acknowledged,
       stretches: stretchesOf(this.#hitWrites, this.#lost, this.#faultAtMs, stretchMs),
-      moments: [...this.#moments, ...this.#refusing].map(({ what, atMs }) => ({ what, atMs: Math.round(atMs - this.#faultAtMs) })).sort((a, b) => a.atMs - b.atMs),
+      moments: [...this.#moments, ...this.#refusing]
+        .map(({ what, atMs }) => ({ what, atMs: Math.round(atMs - this.#faultAtMs) }))
+        .sort((a, b) => a.atMs - b.atMs),
       failed: writes.length - acknowledged,
       outcome: this.#outcome,
     }
@@ -62,9 +71,19 @@ export class WriteLossPlay implements Play {
     await stage.sleep(TAIL_MS)
     await writers.stop()
     const { fault, nodeTimeoutMs } = this.#settings
-    const evidence = { fault, nodeTimeoutMs, port: this.#primary, faultFromMs: this.#faultAtMs, faultToMs, replicated: this.#replicated, ...recovery }
+    const evidence = {
+      fault,
+      nodeTimeoutMs,
+      port: this.#primary,
+      faultFromMs: this.#faultAtMs,
+      faultToMs,
+      replicated: this.#replicated,
+      ...recovery,
+    }
     const results = await stage.await('the lists can be read', () => writers.readBack())
-    this.#lost = new Set(results.filter(({ write, isThere }) => write.isAcknowledged && !isThere).map(({ write }) => write))
+    this.#lost = new Set(
+      results.filter(({ write, isThere }) => write.isAcknowledged && !isThere).map(({ write }) => write),
+    )
     this.#outcome = judge(evidence, results)
   }
 
@@ -85,7 +104,13 @@ export class WriteLossPlay implements Play {
   async #lead(): Promise<void> {
     await this.#watchReplica(LEAD_MS - SLOW_FOR_MS)
     if (this.#settings.fault === 'slow-replica') {
-      await this.#stage.sandbox.inject({ kind: 'slow', ports: [this.#primary], others: [this.#replica], oneWay: true, delayMs: SLOW_DELAY_MS })
+      await this.#stage.sandbox.inject({
+        kind: 'slow',
+        ports: [this.#primary],
+        others: [this.#replica],
+        oneWay: true,
+        delayMs: SLOW_DELAY_MS,
+      })
       this.#note('slowed')
     }
     await this.#watchReplica(SLOW_FOR_MS)
@@ -95,7 +120,11 @@ export class WriteLossPlay implements Play {
   async #watchReplica(forMs: number): Promise<void> {
     const keys = this.#writers!.all.filter(({ shard }) => shard === 0).map(({ key }) => key)
     await this.#stage.until(async () => {
-      const replies = await this.#stage.links.pipeline(this.#replica, [['READONLY'], ...keys.map((key) => ['LINDEX', key, '-1']), ['READWRITE']])
+      const replies = await this.#stage.links.pipeline(this.#replica, [
+        ['READONLY'],
+        ...keys.map((key) => ['LINDEX', key, '-1']),
+        ['READWRITE'],
+      ])
       keys.forEach((key, index) => {
         const last = replyBytes(replies?.[index + 1])
         if (last !== undefined) this.#replicated.set(key, Number(last))
@@ -107,7 +136,10 @@ export class WriteLossPlay implements Play {
   /** @returns when the fault was in place */
   async #strike(): Promise<number> {
     this.#faultAtMs = this.#note('fault')
-    await this.#stage.sandbox.inject({ kind: this.#settings.fault === 'minority-cut' ? 'cut' : 'kill', ports: [this.#primary] })
+    await this.#stage.sandbox.inject({
+      kind: this.#settings.fault === 'minority-cut' ? 'cut' : 'kill',
+      ports: [this.#primary],
+    })
     return performance.now()
   }
 
@@ -116,22 +148,37 @@ export class WriteLossPlay implements Play {
     const { fault, nodeTimeoutMs } = this.#settings
     const stage = this.#stage
     if (fault !== 'restart-empty') {
-      await stage.await('the replica takes over', async () => (await stage.links.myself(this.#replica))?.role === 'primary')
+      await stage.await(
+        'the replica takes over',
+        async () => (await stage.links.myself(this.#replica))?.role === 'primary',
+      )
       this.#note('promoted')
       // Long enough to see a primary that goes on taking writes beyond its window.
-      await stage.sleep(Math.max(TAIL_MS, fault === 'minority-cut' ? this.#faultAtMs + minorityBoundMs(nodeTimeoutMs) + TAIL_MS - performance.now() : 0))
+      await stage.sleep(
+        Math.max(
+          TAIL_MS,
+          fault === 'minority-cut' ? this.#faultAtMs + minorityBoundMs(nodeTimeoutMs) + TAIL_MS - performance.now() : 0,
+        ),
+      )
     }
     const fromMs = this.#note('healed')
     await stage.sandbox.inject({ kind: 'heal' })
     if (fault !== 'minority-cut') await stage.sandbox.inject({ kind: 'restart-empty', ports: [this.#primary] })
     let toMs: number | undefined
-    await stage.await('the cluster is whole again', async () => {
-      const isHealthy = await stage.isHealthy()
-      if ((await stage.links.myself(this.#primary))?.role === 'replica') toMs ??= performance.now()
-      return isHealthy
-    }, 50)
+    await stage.await(
+      'the cluster is whole again',
+      async () => {
+        const isHealthy = await stage.isHealthy()
+        if ((await stage.links.myself(this.#primary))?.role === 'replica') toMs ??= performance.now()
+        return isHealthy
+      },
+      50,
+    )
     const fullSyncs = Number((await stage.links.fields(this.#primary, 'INFO', 'stats')).get('sync_full'))
-    return { returning: toMs === undefined ? undefined : { fromMs, toMs }, wasCopiedEmpty: fault === 'restart-empty' && fullSyncs > 0 }
+    return {
+      returning: toMs === undefined ? undefined : { fromMs, toMs },
+      wasCopiedEmpty: fault === 'restart-empty' && fullSyncs > 0,
+    }
   }
 
   get #hitWrites(): Write[] {
@@ -141,8 +188,13 @@ export class WriteLossPlay implements Play {
   /** When the primary that is cut off first said no. */
   get #refusing(): Moment[] {
     if (this.#settings.fault !== 'minority-cut') return []
-    const refused = this.#hitWrites.filter(({ port, isRefused, sentAtMs }) => isRefused && port === this.#primary && sentAtMs > this.#faultAtMs)
-    return refused.sort((a, b) => a.sentAtMs - b.sentAtMs).slice(0, 1).map(({ sentAtMs }) => ({ what: 'refusing', atMs: sentAtMs }))
+    const refused = this.#hitWrites.filter(
+      ({ port, isRefused, sentAtMs }) => isRefused && port === this.#primary && sentAtMs > this.#faultAtMs,
+    )
+    return refused
+      .sort((a, b) => a.sentAtMs - b.sentAtMs)
+      .slice(0, 1)
+      .map(({ sentAtMs }) => ({ what: 'refusing', atMs: sentAtMs }))
   }
 
   #note(what: Moment['what']): number {

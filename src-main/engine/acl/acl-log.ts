@@ -28,9 +28,17 @@ export class AclLog {
   private nextId = 0
 
   add(event: AclEvent, nowMs: number, maxLength: number): void {
-    const alike = this.entries.slice(0, MOST_COMPARED).find((entry) => isAlike(entry, event) && Math.abs(nowMs - entry.updatedAtMs) <= GROUPED_FOR_MS)
+    const alike = this.entries
+      .slice(0, MOST_COMPARED)
+      .find((entry) => isAlike(entry, event) && Math.abs(nowMs - entry.updatedAtMs) <= GROUPED_FOR_MS)
     const others = this.entries.filter((entry) => entry !== alike)
-    const entry = { ...event, id: alike?.id ?? this.nextId++, count: (alike?.count ?? 0) + 1, createdAtMs: alike?.createdAtMs ?? nowMs, updatedAtMs: nowMs }
+    const entry = {
+      ...event,
+      id: alike?.id ?? this.nextId++,
+      count: (alike?.count ?? 0) + 1,
+      createdAtMs: alike?.createdAtMs ?? nowMs,
+      updatedAtMs: nowMs,
+    }
     this.entries = [entry, ...others].slice(0, alike === undefined ? maxLength : undefined)
   }
 

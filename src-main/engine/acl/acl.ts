@@ -85,6 +85,7 @@ export class Acl {
 
   /** `requirepass` is the default user's only password. If it is empty, that user needs none (ACLUpdateDefaultUserPassword). */
   private setDefaultPassword(password: Bytes): void {
-    for (const rule of password === '' ? ['nopass'] : ['resetpass', `>${password}`]) applyUserRule(this.defaultUser, rule, this.ruleContext)
+    for (const rule of password === '' ? ['nopass'] : ['resetpass', `>${password}`])
+      applyUserRule(this.defaultUser, rule, this.ruleContext)
   }
 }

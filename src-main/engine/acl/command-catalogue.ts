@@ -25,7 +25,11 @@ export class CommandCatalogue {
     }
     this.all = [...this.names.keys()]
     const categories = this.all.map(aclCategoriesOf)
-    for (const category of ACL_CATEGORIES) this.byCategory.set(category, this.all.filter((_, index) => categories[index]!.includes(category)))
+    for (const category of ACL_CATEGORIES)
+      this.byCategory.set(
+        category,
+        this.all.filter((_, index) => categories[index]!.includes(category)),
+      )
   }
 
   /** Finds a command by its full name, like "get" or "config|set", in any case. */

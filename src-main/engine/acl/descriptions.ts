@@ -23,7 +23,8 @@ export function userLine(user: User, commands: CommandCatalogue): Bytes {
 export function userFlags({ isEnabled, needsNoPassword, payloadChecking }: User): Bytes[] {
   const flags = [isEnabled ? 'on' : 'off']
   if (needsNoPassword) flags.push('nopass')
-  if (payloadChecking !== undefined) flags.push(payloadChecking === 'skip' ? 'skip-sanitize-payload' : 'sanitize-payload')
+  if (payloadChecking !== undefined)
+    flags.push(payloadChecking === 'skip' ? 'skip-sanitize-payload' : 'sanitize-payload')
   return flags
 }
 
@@ -42,7 +43,9 @@ function keyPrefix({ access }: KeyPattern): string {
 
 function describeSelector(selector: Selector, commands: CommandCatalogue): Bytes {
   const channels = selector.allChannels ? '&*' : asciiTrim(`resetchannels ${describeChannels(selector)}`)
-  return [describeKeys(selector), channels, describeCommands(selector, commands)].filter((part) => part !== '').join(' ')
+  return [describeKeys(selector), channels, describeCommands(selector, commands)]
+    .filter((part) => part !== '')
+    .join(' ')
 }
 
 /**
@@ -64,7 +67,8 @@ export function describeCommands(selector: Selector, commands: CommandCatalogue)
       rules.push(`${isAllowed ? '+' : '-'}${commands.fullName(spec)}`)
       draft.change(spec, isAllowed)
     }
-    if (!isAllowed) for (const word of selector.firstArguments.get(spec) ?? []) rules.push(`+${commands.fullName(spec)}|${word}`)
+    if (!isAllowed)
+      for (const word of selector.firstArguments.get(spec) ?? []) rules.push(`+${commands.fullName(spec)}|${word}`)
   }
   return rules.join(' ')
 }
@@ -81,7 +85,12 @@ function bestCategories(selector: Selector, commands: CommandCatalogue, isAdditi
   }
 }
 
-function closestCategory(allowed: ReadonlySet<AnyCommand>, commands: CommandCatalogue, chosen: readonly AclCategory[], isAdditive: boolean): AclCategory | undefined {
+function closestCategory(
+  allowed: ReadonlySet<AnyCommand>,
+  commands: CommandCatalogue,
+  chosen: readonly AclCategory[],
+  isAdditive: boolean,
+): AclCategory | undefined {
   let best: { readonly category: AclCategory; readonly different: number; readonly same: number } | undefined
   for (const category of ACL_CATEGORIES) {
     if (chosen.includes(category)) continue
@@ -89,7 +98,8 @@ function closestCategory(allowed: ReadonlySet<AnyCommand>, commands: CommandCata
     const on = all.filter((spec) => allowed.has(spec)).length
     const [same, different] = isAdditive ? [on, all.length - on] : [all.length - on, on]
     if (same <= different) continue
-    if (best === undefined || different < best.different || (different === best.different && same > best.same)) best = { category, different, same }
+    if (best === undefined || different < best.different || (different === best.different && same > best.same))
+      best = { category, different, same }
   }
   return best?.category
 }

@@ -27,12 +27,20 @@ export function closeSubscribersOf(node: NodeServices, before: User, after: User
 }
 
 function keepsAllChannels(before: User, allowed: readonly ChannelPattern[]): boolean {
-  return before.selectors.every(({ allChannels, channelPatterns }) => !allChannels && channelPatterns.every(({ text }) => allowed.some((pattern) => pattern.text === text)))
+  return before.selectors.every(
+    ({ allChannels, channelPatterns }) =>
+      !allChannels && channelPatterns.every(({ text }) => allowed.some((pattern) => pattern.text === text)),
+  )
 }
 
-function listensToForbidden({ patterns, channels, shardChannels }: Client, allowed: readonly ChannelPattern[]): boolean {
-  return [...patterns].some((pattern) => !allowsChannel(allowed, pattern, true))
-    || [...channels, ...shardChannels].some((channel) => !allowsChannel(allowed, channel, false))
+function listensToForbidden(
+  { patterns, channels, shardChannels }: Client,
+  allowed: readonly ChannelPattern[],
+): boolean {
+  return (
+    [...patterns].some((pattern) => !allowsChannel(allowed, pattern, true)) ||
+    [...channels, ...shardChannels].some((channel) => !allowsChannel(allowed, channel, false))
+  )
 }
 
 function close(client: Client, by: Client | undefined): void {

@@ -71,7 +71,9 @@ class CheckedRequest {
     const { spec, args } = this
     if (selector.allCommands || selector.allowed.has(spec) || spec.flags.includes('no_auth')) return true
     const word = asciiLower(args[1])
-    return word !== undefined && selector.firstArguments.get(spec)?.some((allowed) => asciiLower(allowed) === word) === true
+    return (
+      word !== undefined && selector.firstArguments.get(spec)?.some((allowed) => asciiLower(allowed) === word) === true
+    )
   }
 
   private keyDenial(selector: Selector): Denial | undefined {

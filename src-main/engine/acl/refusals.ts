@@ -36,11 +36,20 @@ export function loggedDenial(
 
 /** Logs a failed login. */
 export function logFailedLogin(node: RefusingNode, client: Client, userName: Bytes, object: Bytes): void {
-  logEvent(node, client, { reason: 'auth', context: client.transaction === undefined ? 'toplevel' : 'multi', object, userName })
+  logEvent(node, client, {
+    reason: 'auth',
+    context: client.transaction === undefined ? 'toplevel' : 'multi',
+    object,
+    userName,
+  })
 }
 
 function logEvent(node: RefusingNode, client: Client, event: Omit<AclEvent, 'clientInfo'>): void {
-  node.acl.log.add({ ...event, clientInfo: clientInfoLine(client, node) }, node.clock.nowMs(), node.config.integer('acllog-max-len'))
+  node.acl.log.add(
+    { ...event, clientInfo: clientInfoLine(client, node) },
+    node.clock.nowMs(),
+    node.config.integer('acllog-max-len'),
+  )
 }
 
 /** The error for a client's own request (processCommand). */
@@ -63,8 +72,10 @@ const LOST = {
 
 /** The error for a queued request whose user lost the right to it before EXEC (execCommand). */
 export function lostRightText({ reason }: Denial): Bytes {
-  return 'NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC call. ' +
+  return (
+    'NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC call. ' +
     `This command is no longer allowed for the following reason: ${LOST[reason]}`
+  )
 }
 
 const IN_SCRIPT = {

@@ -31,25 +31,37 @@ export function applySelectorRule(selector: Selector, rule: Bytes, commands: Com
 }
 
 const allowKeys = (selector: Selector): void => void Object.assign(selector, { allKeys: true, keyPatterns: [] })
-const allowChannels = (selector: Selector): void => void Object.assign(selector, { allChannels: true, channelPatterns: [] })
+const allowChannels = (selector: Selector): void =>
+  void Object.assign(selector, { allChannels: true, channelPatterns: [] })
 const allowCommands = (selector: Selector, commands: CommandCatalogue): void => selector.allowEverything(commands.all)
 const forbidCommands = (selector: Selector): void => selector.forbidEverything()
 
 const WHOLE_RULES: ReadonlyMap<string, (selector: Selector, commands: CommandCatalogue) => void> = new Map([
-  ['allkeys', allowKeys], ['~*', allowKeys],
+  ['allkeys', allowKeys],
+  ['~*', allowKeys],
   ['resetkeys', (selector) => void Object.assign(selector, { allKeys: false, keyPatterns: [] })],
-  ['allchannels', allowChannels], ['&*', allowChannels],
+  ['allchannels', allowChannels],
+  ['&*', allowChannels],
   ['resetchannels', (selector) => void Object.assign(selector, { allChannels: false, channelPatterns: [] })],
-  ['allcommands', allowCommands], ['+@all', allowCommands],
-  ['nocommands', forbidCommands], ['-@all', forbidCommands],
+  ['allcommands', allowCommands],
+  ['+@all', allowCommands],
+  ['nocommands', forbidCommands],
+  ['-@all', forbidCommands],
 ])
 
-const ACCESS = new Map([['', 0], ['r', READ_KEYS], ['w', WRITE_KEYS], ['rw', READ_KEYS | WRITE_KEYS], ['wr', READ_KEYS | WRITE_KEYS]])
+const ACCESS = new Map([
+  ['', 0],
+  ['r', READ_KEYS],
+  ['w', WRITE_KEYS],
+  ['rw', READ_KEYS | WRITE_KEYS],
+  ['wr', READ_KEYS | WRITE_KEYS],
+])
 
 function addKeys(selector: Selector, rule: Bytes): void {
   if (selector.allKeys) throw new AclRuleError('all-keys')
   const tilde = rule.indexOf('~')
-  const access = rule[0] === '~' ? READ_KEYS | WRITE_KEYS : ACCESS.get(asciiLower(rule.slice(1, tilde === -1 ? undefined : tilde)))
+  const access =
+    rule[0] === '~' ? READ_KEYS | WRITE_KEYS : ACCESS.get(asciiLower(rule.slice(1, tilde === -1 ? undefined : tilde)))
   // A pattern that allows neither reading nor writing is refused. (Redis 7.0 accepts "%~a" and then panics when it describes the user.)
   if (!access || tilde === -1 || hasSpaces(rule.slice(tilde + 1))) throw new AclRuleError('syntax')
   selector.addKeyPattern(rule.slice(tilde + 1), access)

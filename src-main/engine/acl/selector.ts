@@ -49,8 +49,11 @@ export class Selector {
   clone(): Selector {
     const copy = new Selector(this.allChannels)
     Object.assign(copy, {
-      allKeys: this.allKeys, allCommands: this.allCommands, allowsFutureCommands: this.allowsFutureCommands,
-      keyPatterns: this.keyPatterns, channelPatterns: this.channelPatterns,
+      allKeys: this.allKeys,
+      allCommands: this.allCommands,
+      allowsFutureCommands: this.allowsFutureCommands,
+      keyPatterns: this.keyPatterns,
+      channelPatterns: this.channelPatterns,
     })
     for (const spec of this.allowed) copy.allowed.add(spec)
     for (const [spec, words] of this.firstArguments) copy.firstArguments.set(spec, words)
@@ -90,7 +93,10 @@ export class Selector {
   addKeyPattern(text: Bytes, access: number): void {
     const known = this.keyPatterns.find((pattern) => pattern.text === text)
     if (known === undefined) this.keyPatterns = [...this.keyPatterns, { text, access, glob: new GlobPattern(text) }]
-    else this.keyPatterns = this.keyPatterns.map((pattern) => (pattern === known ? { ...known, access: known.access | access } : pattern))
+    else
+      this.keyPatterns = this.keyPatterns.map((pattern) =>
+        pattern === known ? { ...known, access: known.access | access } : pattern,
+      )
   }
 
   addChannelPattern(text: Bytes): void {

@@ -13,8 +13,16 @@ const BOTH_SOURCES =
 /** Returns the check for the `user` lines of a configuration, which runs while the file is read. */
 export function checkUserLine(commandsOf: (config: Config) => CommandCatalogue): UserCheck {
   return (config, words, earlier) => {
-    const context = { commands: commandsOf(config), allChannelsByDefault: config.get('acl-pubsub-default') === 'allchannels' }
-    checkDeclaration(words, earlier.map(([name]) => name!), new User('', context.allChannelsByDefault), context)
+    const context = {
+      commands: commandsOf(config),
+      allChannelsByDefault: config.get('acl-pubsub-default') === 'allchannels',
+    }
+    checkDeclaration(
+      words,
+      earlier.map(([name]) => name!),
+      new User('', context.allChannelsByDefault),
+      context,
+    )
   }
 }
 

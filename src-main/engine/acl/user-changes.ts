@@ -16,7 +16,8 @@ export function changeUser(node: NodeServices, name: Bytes, words: readonly Byte
   const known = acl.user(name)
   const draft = known?.clone() ?? acl.newUser(name)
   const merged = mergeSelectorWords(words)
-  if ('unmatched' in merged) throw new ReplyError(`ERR Unmatched parenthesis in acl selector starting at '${merged.unmatched}'.`)
+  if ('unmatched' in merged)
+    throw new ReplyError(`ERR Unmatched parenthesis in acl selector starting at '${merged.unmatched}'.`)
   for (const rule of merged.rules) {
     try {
       applyUserRule(draft, rule, acl.ruleContext)

@@ -14,7 +14,12 @@ import { applyUserRule, type RuleContext } from './user-rules.ts'
  * @param known names declared so far.
  * @throws DirectiveError in Redis's words.
  */
-export function checkDeclaration(words: readonly Bytes[], known: readonly Bytes[], scratch: User, context: RuleContext): void {
+export function checkDeclaration(
+  words: readonly Bytes[],
+  known: readonly Bytes[],
+  scratch: User,
+  context: RuleContext,
+): void {
   const [name, ...rules] = words
   if (known.includes(name!)) throw refusal(name!, new AclRuleError('duplicate-user').message)
   const merged = mergeSelectorWords(rules)
@@ -37,7 +42,11 @@ function refusal(word: Bytes, reason: string): DirectiveError {
  * Creates the users that the configuration declares (ACLLoadConfiguredUsers).
  * @throws ConfigError if one is invalid: the node must not start with other rights than the user asked for.
  */
-export function loadDeclaredUsers(acl: Acl, declarations: readonly (readonly Bytes[])[], log: (level: 'notice' | 'warning', message: string) => void): void {
+export function loadDeclaredUsers(
+  acl: Acl,
+  declarations: readonly (readonly Bytes[])[],
+  log: (level: 'notice' | 'warning', message: string) => void,
+): void {
   for (const [name, ...rules] of declarations) {
     if (hasSpaces(name!)) throw critical('Spaces not allowed in ACL usernames')
     const user = acl.user(name!) ?? acl.newUser(name!)
@@ -45,7 +54,10 @@ export function loadDeclaredUsers(acl: Acl, declarations: readonly (readonly Byt
     applyDeclared(user, rules, acl.ruleContext)
     acl.add(user)
     if (!user.isEnabled) {
-      log('notice', `The user '${name}' is disabled (there is no 'on' modifier in the user description). Make sure this is not a configuration error.`)
+      log(
+        'notice',
+        `The user '${name}' is disabled (there is no 'on' modifier in the user description). Make sure this is not a configuration error.`,
+      )
     }
   }
 }

@@ -38,7 +38,10 @@ export function applyUserRule(user: User, rule: Bytes, context: RuleContext): vo
   }
 }
 
-const WHOLE_RULES: ReadonlyMap<string, (user: User, context: RuleContext) => void> = new Map<string, (user: User, context: RuleContext) => void>([
+const WHOLE_RULES: ReadonlyMap<string, (user: User, context: RuleContext) => void> = new Map<
+  string,
+  (user: User, context: RuleContext) => void
+>([
   ['on', (user) => void (user.isEnabled = true)],
   ['off', (user) => void (user.isEnabled = false)],
   ['sanitize-payload', (user) => void (user.payloadChecking = 'sanitize')],

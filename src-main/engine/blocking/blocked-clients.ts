@@ -12,7 +12,8 @@ import { WaitingLines } from './waiting-lines.ts'
 const LONGEST_TIMER_MS = 0x7fffffff
 
 /** What blocked clients are told when their node becomes a replica. Then their connections are closed. */
-export const ROLE_CHANGED = 'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)'
+export const ROLE_CHANGED =
+  'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)'
 
 export interface BlockedClientsDeps {
   readonly clock: Clock
@@ -72,7 +73,13 @@ export class BlockedClients {
 
   /** Blocks a client. Its requests stay unread until it is served, it times out, or `unblock` is called (blockForKeys). */
   block(client: Client, wait: BlockingWait): void {
-    const entry: BlockedClient = { client, dbIndex: client.dbIndex, wait, resume: client.suspend(), cancelTimer: undefined }
+    const entry: BlockedClient = {
+      client,
+      dbIndex: client.dbIndex,
+      wait,
+      resume: client.suspend(),
+      cancelTimer: undefined,
+    }
     this.blocked.set(client, entry)
     this.lines.join(entry, entry.dbIndex, wait.keys)
     client.unblock = (how) => this.endWait(entry, how)
@@ -88,7 +95,8 @@ export class BlockedClients {
     if (line === undefined) return
     // An expired key still counts: its DEL must come after the command that touched it.
     const value = this.deps.databases[dbIndex]!.slots.get(keySlot(key), key)
-    if (awaitedTypeOf(value) !== undefined || [...line].some(({ wait }) => wait.refusalWhenGone !== undefined)) this.ready.add(dbIndex, key)
+    if (awaitedTypeOf(value) !== undefined || [...line].some(({ wait }) => wait.refusalWhenGone !== undefined))
+      this.ready.add(dbIndex, key)
   }
 
   /** A database got other keys. Clients may be waiting for some of them (scanDatabaseForReadyKeys). */
@@ -145,7 +153,11 @@ export class BlockedClients {
     const { client, wait } = entry
     if (wait.refusalWhenGone === undefined) return
     this.remove(entry)
-    this.answer(entry, () => this.deps.asCommand(client, () => { throw new ReplyError(wait.refusalWhenGone) }))
+    this.answer(entry, () =>
+      this.deps.asCommand(client, () => {
+        throw new ReplyError(wait.refusalWhenGone)
+      }),
+    )
   }
 
   private serve(entry: BlockedClient, key: Bytes): void {
@@ -202,6 +214,9 @@ export class BlockedClients {
   private startTimer(entry: BlockedClient, endsAtMs: number): void {
     const leftMs = endsAtMs - this.deps.clock.monotonicMs()
     if (leftMs <= 0) return this.endWait(entry, 'timeout')
-    entry.cancelTimer = this.deps.clock.setTimeout(() => this.startTimer(entry, endsAtMs), Math.min(Math.ceil(leftMs), LONGEST_TIMER_MS))
+    entry.cancelTimer = this.deps.clock.setTimeout(
+      () => this.startTimer(entry, endsAtMs),
+      Math.min(Math.ceil(leftMs), LONGEST_TIMER_MS),
+    )
   }
 }

@@ -1,7 +1,16 @@
 import type { Client } from '../client/client.ts'
 
 const BLOCKING_COMMANDS: ReadonlySet<string> = new Set([
-  'blpop', 'brpop', 'blmove', 'blmpop', 'brpoplpush', 'bzpopmin', 'bzpopmax', 'bzmpop', 'xread', 'xreadgroup',
+  'blpop',
+  'brpop',
+  'blmove',
+  'blmpop',
+  'brpoplpush',
+  'bzpopmin',
+  'bzpopmax',
+  'bzmpop',
+  'xread',
+  'xreadgroup',
 ])
 
 /**

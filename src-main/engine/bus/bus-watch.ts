@@ -4,7 +4,16 @@ import type { ClusterEffect } from '../cluster/effects.ts'
 import type { ClusterEvent } from '../cluster/events.ts'
 import type { ClusterInput } from '../cluster/inputs.ts'
 import { inHandshake } from '../cluster/node.ts'
-import type { BusMember, BusReport, Learning, LearningWay, NewsKind, PacketType, SecondTally, SeenPacket } from './bus-report.ts'
+import type {
+  BusMember,
+  BusReport,
+  Learning,
+  LearningWay,
+  NewsKind,
+  PacketType,
+  SecondTally,
+  SeenPacket,
+} from './bus-report.ts'
 import { decodeMessage, messageTypeOf } from './decode.ts'
 import { encodeMessage } from './encode.ts'
 import { AT, HEADER_SIZE_BYTES, NODE_ID_SIZE_BYTES } from './layout.ts'
@@ -65,7 +74,15 @@ export class BusWatch {
     const count = (this.#tallyAt(atMs).byType[type] ??= { packets: 0, sizeBytes: 0 })
     count.packets++
     count.sizeBytes += bytes.length
-    const packet = { atMs, serial: this.#serial++, receiverClockMs: clockMs, receiverId: core.myself.id, type, sizeBytes: bytes.length, bytes } as const
+    const packet = {
+      atMs,
+      serial: this.#serial++,
+      receiverClockMs: clockMs,
+      receiverId: core.myself.id,
+      type,
+      sizeBytes: bytes.length,
+      bytes,
+    } as const
     const ofType = this.#packets.get(type)
     if (ofType === undefined) this.#packets.set(type, [packet])
     else if (ofType.push(packet) === 2 * PACKETS_OF_A_TYPE) ofType.splice(0, PACKETS_OF_A_TYPE)
@@ -132,7 +149,8 @@ function wayOf({ core, input, effects }: WatchedStep, event: ClusterEvent): Lear
   if (event.kind === 'possibly-failing') return 'timeout'
   if (event.kind === 'failed' && event.reportedBy === core.myself.id) return 'quorum'
   const isOwnRole = event.kind === 'role-changed' && event.nodeId === core.myself.id
-  if (isOwnRole && effects.some((effect) => effect.kind === 'event' && effect.event.kind === 'election-won')) return 'elected'
+  if (isOwnRole && effects.some((effect) => effect.kind === 'event' && effect.event.kind === 'election-won'))
+    return 'elected'
   if (input.kind === 'packet') return 'told'
   return input.kind === 'admin' ? 'command' : 'itself'
 }
@@ -147,10 +165,18 @@ function senderOf(core: ClusterCore, bytes: Bytes): string {
 function shortened(packet: SeenPacket): SeenPacket {
   const { type, bytes } = packet
   const isPublished = type === 'publish' || type === 'publishshard'
-  const decoded = isPublished && bytes.length > HEADER_SIZE_BYTES + MOST_PUBLISHED_BYTES ? decodeMessage(bytes) : undefined
+  const decoded =
+    isPublished && bytes.length > HEADER_SIZE_BYTES + MOST_PUBLISHED_BYTES ? decodeMessage(bytes) : undefined
   if (decoded?.ok === true && 'channel' in decoded.message) {
     const { channel, message } = decoded.message
-    return { ...packet, bytes: encodeMessage({ ...decoded.message, channel: channel.slice(0, MOST_PUBLISHED_BYTES), message: message.slice(0, MOST_PUBLISHED_BYTES) }) }
+    return {
+      ...packet,
+      bytes: encodeMessage({
+        ...decoded.message,
+        channel: channel.slice(0, MOST_PUBLISHED_BYTES),
+        message: message.slice(0, MOST_PUBLISHED_BYTES),
+      }),
+    }
   }
   return bytes.length > MOST_KEPT_BYTES ? { ...packet, bytes: '' } : packet
 }

@@ -217,7 +217,11 @@ export class ClusterRuntime {
   }
 
   #take(input: ClusterInput): void {
-    if (this.#droppedTypeNumber !== undefined && input.kind === 'packet' && readU16(input.bytes, AT.type) === this.#droppedTypeNumber) {
+    if (
+      this.#droppedTypeNumber !== undefined &&
+      input.kind === 'packet' &&
+      readU16(input.bytes, AT.type) === this.#droppedTypeNumber
+    ) {
       this.#options.apply({ kind: 'log', level: 'warning', message: 'Dropping packet that matches debug drop filter' })
       return
     }

@@ -94,19 +94,35 @@ function framed(
 
 function gossipTimes({ pingSentSeconds: pinged, pongReceivedSeconds: answered }: GossipEntry): Bytes {
   return String.fromCharCode(
-    (pinged >>> 24) & 255, (pinged >>> 16) & 255, (pinged >>> 8) & 255, pinged & 255,
-    (answered >>> 24) & 255, (answered >>> 16) & 255, (answered >>> 8) & 255, answered & 255,
+    (pinged >>> 24) & 255,
+    (pinged >>> 16) & 255,
+    (pinged >>> 8) & 255,
+    pinged & 255,
+    (answered >>> 24) & 255,
+    (answered >>> 16) & 255,
+    (answered >>> 8) & 255,
+    answered & 255,
   )
 }
 
 /** The last tail of each node. It seldom changes, and a heartbeat of a large cluster has fifty. */
-const TAILS = new Map<string, Pick<GossipEntry, 'ip' | 'port' | 'busPort' | 'flags' | 'plainPort'> & { readonly bytes: Bytes }>()
+const TAILS = new Map<
+  string,
+  Pick<GossipEntry, 'ip' | 'port' | 'busPort' | 'flags' | 'plainPort'> & { readonly bytes: Bytes }
+>()
 const MAX_TAILS = 4096
 
 /** What follows the times in a gossip entry: address and flags. */
 function gossipTail({ nodeId, ip, port, busPort, flags, plainPort }: GossipEntry): Bytes {
   const last = TAILS.get(nodeId)
-  if (last?.ip === ip && last.port === port && last.busPort === busPort && last.flags === flags && last.plainPort === plainPort) return last.bytes
+  if (
+    last?.ip === ip &&
+    last.port === port &&
+    last.busPort === busPort &&
+    last.flags === flags &&
+    last.plainPort === plainPort
+  )
+    return last.bytes
   const bytes = [padded(ip, IP_SIZE_BYTES), u16(port), u16(busPort), u16(flags), u16(plainPort), u16(0)].join('')
   if (TAILS.size >= MAX_TAILS) TAILS.clear()
   TAILS.set(nodeId, { ip, port, busPort, flags, plainPort, bytes })

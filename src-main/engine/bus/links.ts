@@ -73,7 +73,9 @@ export class BusLinks {
     const { tls } = this.#options
     const accept = (socket: Socket): void => this.#accept(new SocketWire(socket, true))
     this.#tlsGate = tls && new TlsGate(tls.options, { passed: accept, refused: tls.onRefused })
-    const server = createServer({ noDelay: true }, (socket) => (tls?.isOn() === true ? this.#tlsGate?.take(socket) : accept(socket)))
+    const server = createServer({ noDelay: true }, (socket) =>
+      tls?.isOn() === true ? this.#tlsGate?.take(socket) : accept(socket),
+    )
     this.#server = server
     return new Promise((resolve, reject) => {
       server.once('error', reject)
@@ -81,7 +83,9 @@ export class BusLinks {
         server.off('error', reject)
         // A failed accept, for example without free file descriptors, must not end the server: the next one may succeed.
         server.on('error', () => undefined)
-        this.#closeLocalPort = openLocalPort(this.#options.bindHost, this.#options.busPort, (wire) => this.#accept(wire))
+        this.#closeLocalPort = openLocalPort(this.#options.bindHost, this.#options.busPort, (wire) =>
+          this.#accept(wire),
+        )
         resolve()
       })
     })
@@ -146,12 +150,22 @@ export class BusLinks {
   }
 
   #dial(id: number, host: string, port: number): void {
-    this.#watch(id, dialLocal(host, port) ?? new SocketWire(this.#options.tls?.dial(host, port) ?? dial({ host, port }), false), port)
+    this.#watch(
+      id,
+      dialLocal(host, port) ?? new SocketWire(this.#options.tls?.dial(host, port) ?? dial({ host, port }), false),
+      port,
+    )
   }
 
   #watch(id: number, bare: Wire, dialledPort: number | undefined): void {
     const wire = this.#options.surroundings?.wire(bare, dialledPort) ?? bare
-    const link: OpenLink = { id, wire, framer: new MessageFramer(), openedMs: this.#options.monotonicMs(), introduced: false }
+    const link: OpenLink = {
+      id,
+      wire,
+      framer: new MessageFramer(),
+      openedMs: this.#options.monotonicMs(),
+      introduced: false,
+    }
     this.#links.set(id, link)
     wire.watch({
       up: () => {

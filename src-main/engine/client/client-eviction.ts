@@ -20,12 +20,16 @@ export class ClientEviction {
     this.node = node
     this.close = close
     this.isLimited = this.limitBytes > 0
-    for (const directive of ['maxmemory-clients', 'maxmemory'] as const) node.config.onChange(directive, () => this.weighAll())
+    for (const directive of ['maxmemory-clients', 'maxmemory'] as const)
+      node.config.onChange(directive, () => this.weighAll())
   }
 
   /** Updates the total with a client's current size. Replicas and CLIENT NO-EVICT clients count as 0, because they are never closed. */
   weigh(client: Client): void {
-    const isCounted = !client.noEvict && client.replica === undefined && (clientType(client) === 'normal' || clientType(client) === 'pubsub')
+    const isCounted =
+      !client.noEvict &&
+      client.replica === undefined &&
+      (clientType(client) === 'normal' || clientType(client) === 'pubsub')
     const bytes = isCounted ? clientMemoryBytes(client) : 0
     this.totalBytes += bytes - (this.weights.get(client) ?? 0)
     this.weights.set(client, bytes)

@@ -9,7 +9,11 @@ import { clientMemoryBytes, queuedBytes } from './client-memory.ts'
 export type ClientType = 'normal' | 'master' | 'slave' | 'pubsub'
 
 const TYPES: ReadonlyMap<string, ClientType> = new Map([
-  ['normal', 'normal'], ['master', 'master'], ['slave', 'slave'], ['replica', 'slave'], ['pubsub', 'pubsub'],
+  ['normal', 'normal'],
+  ['master', 'master'],
+  ['slave', 'slave'],
+  ['replica', 'slave'],
+  ['pubsub', 'pubsub'],
 ])
 
 /** The client type named by an argument of CLIENT LIST TYPE or CLIENT KILL TYPE. Throws ReplyError for an unknown one. */
@@ -30,13 +34,36 @@ export function clientInfoLine(client: Client, { clock }: { readonly clock: Cloc
   const queued = client.transaction?.queue
   const outputBytes = client.outputBufferBytes
   const fields: readonly (readonly [string, string | number])[] = [
-    ['id', client.id], ['addr', client.address], ['laddr', localAddress(client)], ['fd', -1], ['name', client.name],
-    ['age', seconds(nowMs - client.connectedAtMs)], ['idle', seconds(nowMs - client.lastActiveAtMs)], ['flags', flagsOf(client)],
-    ['db', client.dbIndex], ['sub', client.channels.size], ['psub', client.patterns.size], ['ssub', client.shardChannels.size],
-    ['multi', queued?.length ?? -1], ['qbuf', client.decoder.heldBytes], ['qbuf-free', 0], ['argv-mem', client.decoder.argumentBytes], ['multi-mem', queuedBytes(client)],
-    ['rbs', 0], ['rbp', 0], ['obl', client.reply.length], ['oll', outputBytes > client.reply.length ? 1 : 0], ['omem', outputBytes],
-    ['tot-mem', clientMemoryBytes(client)], ['events', outputBytes > 0 ? 'rw' : 'r'], ['cmd', client.lastCommand],
-    ['user', client.user?.name ?? '(superuser)'], ['redir', client.tracking?.redirectTo ?? -1], ['resp', client.reply.protocol], ['lib-name', client.libName], ['lib-ver', client.libVersion],
+    ['id', client.id],
+    ['addr', client.address],
+    ['laddr', localAddress(client)],
+    ['fd', -1],
+    ['name', client.name],
+    ['age', seconds(nowMs - client.connectedAtMs)],
+    ['idle', seconds(nowMs - client.lastActiveAtMs)],
+    ['flags', flagsOf(client)],
+    ['db', client.dbIndex],
+    ['sub', client.channels.size],
+    ['psub', client.patterns.size],
+    ['ssub', client.shardChannels.size],
+    ['multi', queued?.length ?? -1],
+    ['qbuf', client.decoder.heldBytes],
+    ['qbuf-free', 0],
+    ['argv-mem', client.decoder.argumentBytes],
+    ['multi-mem', queuedBytes(client)],
+    ['rbs', 0],
+    ['rbp', 0],
+    ['obl', client.reply.length],
+    ['oll', outputBytes > client.reply.length ? 1 : 0],
+    ['omem', outputBytes],
+    ['tot-mem', clientMemoryBytes(client)],
+    ['events', outputBytes > 0 ? 'rw' : 'r'],
+    ['cmd', client.lastCommand],
+    ['user', client.user?.name ?? '(superuser)'],
+    ['redir', client.tracking?.redirectTo ?? -1],
+    ['resp', client.reply.protocol],
+    ['lib-name', client.libName],
+    ['lib-ver', client.libVersion],
   ]
   return fields.map(([name, value]) => `${name}=${value}`).join(' ')
 }
@@ -45,12 +72,36 @@ export function clientInfoLine(client: Client, { clock }: { readonly clock: Cloc
 export function peerInfoLine(peer: ReplicationPeer, nowMs: number): Bytes {
   const { outputBufferBytes } = peer
   const fields: readonly (readonly [string, string | number])[] = [
-    ['id', peer.id], ['addr', hostPort(peer.ip, peer.port)], ['laddr', hostPort(peer.localIp, peer.localPort)], ['fd', -1], ['name', peer.name],
-    ['age', seconds(nowMs - peer.connectedAtMs)], ['idle', seconds(nowMs - peer.lastActiveAtMs)], ['flags', peer.type === 'master' ? 'M' : 'S'],
-    ['db', 0], ['sub', 0], ['psub', 0], ['ssub', 0], ['multi', -1], ['qbuf', 0], ['qbuf-free', 0], ['argv-mem', 0], ['multi-mem', 0],
-    ['rbs', 0], ['rbp', 0], ['obl', 0], ['oll', outputBufferBytes > 0 ? 1 : 0], ['omem', outputBufferBytes], ['tot-mem', outputBufferBytes],
-    ['events', outputBufferBytes > 0 ? 'rw' : 'r'], ['cmd', peer.lastCommand], ['user', peer.userName ?? '(superuser)'],
-    ['redir', -1], ['resp', 2], ['lib-name', ''], ['lib-ver', ''],
+    ['id', peer.id],
+    ['addr', hostPort(peer.ip, peer.port)],
+    ['laddr', hostPort(peer.localIp, peer.localPort)],
+    ['fd', -1],
+    ['name', peer.name],
+    ['age', seconds(nowMs - peer.connectedAtMs)],
+    ['idle', seconds(nowMs - peer.lastActiveAtMs)],
+    ['flags', peer.type === 'master' ? 'M' : 'S'],
+    ['db', 0],
+    ['sub', 0],
+    ['psub', 0],
+    ['ssub', 0],
+    ['multi', -1],
+    ['qbuf', 0],
+    ['qbuf-free', 0],
+    ['argv-mem', 0],
+    ['multi-mem', 0],
+    ['rbs', 0],
+    ['rbp', 0],
+    ['obl', 0],
+    ['oll', outputBufferBytes > 0 ? 1 : 0],
+    ['omem', outputBufferBytes],
+    ['tot-mem', outputBufferBytes],
+    ['events', outputBufferBytes > 0 ? 'rw' : 'r'],
+    ['cmd', peer.lastCommand],
+    ['user', peer.userName ?? '(superuser)'],
+    ['redir', -1],
+    ['resp', 2],
+    ['lib-name', ''],
+    ['lib-ver', ''],
   ]
   return fields.map(([name, value]) => `${name}=${value}`).join(' ')
 }

@@ -17,7 +17,8 @@ export function queuedBytes({ transaction }: Client): number {
 export function clientMemoryBytes(client: Client): number {
   const { decoder, patterns, channels, shardChannels, tracking, watched } = client
   let sum = BASE_BYTES + decoder.heldBytes + decoder.argumentBytes + client.outputBufferBytes + queuedBytes(client)
-  for (const names of [patterns, channels, shardChannels, tracking?.prefixes, ...watched.values()]) sum += namesBytes(names)
+  for (const names of [patterns, channels, shardChannels, tracking?.prefixes, ...watched.values()])
+    sum += namesBytes(names)
   return sum
 }
 

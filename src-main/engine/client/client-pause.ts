@@ -48,7 +48,11 @@ export class ClientPause {
     if (this.mode === undefined || client.replica !== undefined) return false
     if (spec.name === 'pause' || spec.name === 'unpause') return false
     if (this.mode === 'all') return true
-    return spec.flags.includes('write') || spec.flags.includes('may_replicate') || (spec.name === 'exec' && hasQueuedWrite(client))
+    return (
+      spec.flags.includes('write') ||
+      spec.flags.includes('may_replicate') ||
+      (spec.name === 'exec' && hasQueuedWrite(client))
+    )
   }
 
   /** Holds a command, and leaves its client's further requests unread. `run` runs the command later. */
@@ -99,5 +103,7 @@ export class ClientPause {
 }
 
 function hasQueuedWrite(client: Client): boolean {
-  return client.transaction?.queue.some(({ flags }) => flags.includes('write') || flags.includes('may_replicate')) ?? false
+  return (
+    client.transaction?.queue.some(({ flags }) => flags.includes('write') || flags.includes('may_replicate')) ?? false
+  )
 }

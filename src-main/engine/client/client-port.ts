@@ -5,7 +5,12 @@ import type { Bytes } from '../bytes.ts'
 import type { NodeServices } from '../node-services.ts'
 import { systemPath } from '../ports/system-path.ts'
 import { TlsGate } from '../ports/tls-gate.ts'
-import { AUTHENTICATED_LIMITS, ProtocolError, type RequestLimits, UNAUTHENTICATED_LIMITS } from '../resp/request-decoder.ts'
+import {
+  AUTHENTICATED_LIMITS,
+  ProtocolError,
+  type RequestLimits,
+  UNAUTHENTICATED_LIMITS,
+} from '../resp/request-decoder.ts'
 import { textFromBytes } from '../text.ts'
 import { deauthenticate } from './authentication.ts'
 import { Client, type TakenSocket } from './client.ts'
@@ -80,7 +85,9 @@ export class ClientPort {
   /** Starts listening on one more address. Rejects with the system's error (EADDRINUSE, EACCES, EADDRNOTAVAIL). */
   async listen(address: ClientAddress, backlog: number): Promise<void> {
     const { host, port, isTls } = address
-    const server = createServer({ noDelay: true, keepAlive: true, pauseOnConnect: !isTls }, (socket) => (isTls ? this.tlsGate.take(socket) : this.accept(socket)))
+    const server = createServer({ noDelay: true, keepAlive: true, pauseOnConnect: !isTls }, (socket) =>
+      isTls ? this.tlsGate.take(socket) : this.accept(socket),
+    )
     await this.open(server, { host, port, backlog, exclusive: true, ipv6Only: host.includes(':') })
     this.listening.set(address, server)
   }
@@ -192,7 +199,9 @@ export class ClientPort {
       this.receive(client, socket, chunk)
       client.decoder.keepRest()
     }
-    input.start((chunk) => (this.node.surroundings.isPaused ? this.takeAfterPause(socket, Buffer.from(chunk), take) : take(chunk)))
+    input.start((chunk) =>
+      this.node.surroundings.isPaused ? this.takeAfterPause(socket, Buffer.from(chunk), take) : take(chunk),
+    )
     socket.on('error', (error) => this.node.log('verbose', `Reading from client ${client.address}: ${error.message}`))
     socket.on('close', () => this.forget(client))
     socket.on('end', () => socket.end())
@@ -249,7 +258,12 @@ export class ClientPort {
     client.turnInputBytes += chunk.length
     this.serve(client)
     // The socket resumes at the end of the turn, when the replies are sent. A long value that is still arriving needs no pause: it costs no time.
-    if (!client.isSuspended && client.turnInputBytes >= TURN_INPUT_BYTES && client.decoder.pendingBytes < TURN_INPUT_BYTES) socket.pause()
+    if (
+      !client.isSuspended &&
+      client.turnInputBytes >= TURN_INPUT_BYTES &&
+      client.decoder.pendingBytes < TURN_INPUT_BYTES
+    )
+      socket.pause()
     if (this.eviction.isLimited && !this.evictAfter(client)) return
     this.scheduleFlush(client)
   }
@@ -267,7 +281,10 @@ export class ClientPort {
   }
 
   private refuseForeign(client: Client, socket: Socket, foreign: 'http' | 'tls'): void {
-    this.node.log('warning', `Possible SECURITY ATTACK detected. ${client.address} spoke ${asciiUpper(foreign)} on the Redis port: connection aborted.`)
+    this.node.log(
+      'warning',
+      `Possible SECURITY ATTACK detected. ${client.address} spoke ${asciiUpper(foreign)} on the Redis port: connection aborted.`,
+    )
     if (foreign === 'http') {
       socket.write(HTTP_ANSWER)
       // Not `end`: a peer that stays would keep a connection that maxclients no longer counts.
@@ -278,7 +295,9 @@ export class ClientPort {
 
   private isInputTooLong(client: Client): boolean {
     if (client.decoder.pendingBytes <= LEAST_INPUT_LIMIT_BYTES) return false
-    const limit = client.isAuthenticated ? this.node.config.memoryBytes('client-query-buffer-limit') : UNAUTHENTICATED_INPUT_BYTES
+    const limit = client.isAuthenticated
+      ? this.node.config.memoryBytes('client-query-buffer-limit')
+      : UNAUTHENTICATED_INPUT_BYTES
     if (client.decoder.pendingBytes <= limit) return false
     this.node.log('warning', `Closing client that reached max query buffer length: ${client.address}`)
     client.destroy()
@@ -294,7 +313,10 @@ export class ClientPort {
         const args = client.decoder.next()
         if (args === undefined) break
         if (isHttpHeaderCommand(args[0]!)) {
-          this.node.log('warning', `Possible SECURITY ATTACK detected. It looks like somebody is sending POST or Host: commands to Redis. Connection from ${client.address} aborted.`)
+          this.node.log(
+            'warning',
+            `Possible SECURITY ATTACK detected. It looks like somebody is sending POST or Host: commands to Redis. Connection from ${client.address} aborted.`,
+          )
           client.destroy()
           return
         }

@@ -90,7 +90,8 @@ export class Client {
   /** Where its changes go. A script may leave out replicas, the append-only file, or both (redis.set_repl). */
   changesGoTo = EVERYWHERE
   /** The command it is blocked in, and how long that ran before it blocked. Unset once the client is served. */
-  blockedRequest: { readonly found: FoundCommand; readonly args: readonly Bytes[]; readonly microseconds: number } | undefined
+  blockedRequest:
+    { readonly found: FoundCommand; readonly args: readonly Bytes[]; readonly microseconds: number } | undefined
   transaction: Transaction | undefined
   /** Watched keys by database index. `isWatchDirty` is set when one of them changes. */
   readonly watched = new Map<number, Set<Bytes>>()

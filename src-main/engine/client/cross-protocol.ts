@@ -25,7 +25,8 @@ export function isHttpHeaderCommand(name: string): boolean {
   return word === 'post' || word === 'host:'
 }
 
-const HTTP_ANSWER_TEXT = 'This port speaks the Redis protocol, not HTTP. Connect with redis-cli or a Redis client library.\n'
+const HTTP_ANSWER_TEXT =
+  'This port speaks the Redis protocol, not HTTP. Connect with redis-cli or a Redis client library.\n'
 
 /** What somebody sees who opens the port in a browser. */
 export const HTTP_ANSWER = `HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nContent-Length: ${HTTP_ANSWER_TEXT.length}\r\nConnection: close\r\n\r\n${HTTP_ANSWER_TEXT}`

@@ -11,7 +11,9 @@ export function detachedClient(id: number, nowMs: number): Client {
     onResume: ignore,
     onFlush: ignore,
     onDestroy: ignore,
-    onDetach: () => { throw new Error('A client without a peer has no socket to hand over.') },
+    onDetach: () => {
+      throw new Error('A client without a peer has no socket to hand over.')
+    },
   })
   client.isAuthenticated = true
   return client

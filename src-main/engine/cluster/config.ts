@@ -63,6 +63,10 @@ export function announcedBusPort(config: ClusterConfig): number {
 }
 
 /** The port at which a node serves those who speak TLS, or those who don't. If only one is known, that one (getNodeClientPort). */
-export function clientPortOf(config: ClusterConfig, node: { readonly port: number; readonly plainPort: number }, isTls = false): number {
+export function clientPortOf(
+  config: ClusterConfig,
+  node: { readonly port: number; readonly plainPort: number },
+  isTls = false,
+): number {
   return isTls === (config.isTls ?? false) ? node.port : node.plainPort || node.port
 }

@@ -21,7 +21,10 @@ function claimSlotWithKeys(step: Step, slot: number): void {
   step.later('saveConfig', 'fsyncConfig', 'updateState')
   step.slotMapChanged()
   if (owner) {
-    step.log('warning', `I have keys for slot ${slot}, but the slot is assigned to another node. Setting it to importing state.`)
+    step.log(
+      'warning',
+      `I have keys for slot ${slot}, but the slot is assigned to another node. Setting it to importing state.`,
+    )
     state.importingFrom.set(slot, owner)
     return
   }

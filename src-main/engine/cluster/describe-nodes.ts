@@ -31,7 +31,8 @@ function describeAll(state: ClusterState, leaveOut: number, portOf: PortOf): Byt
   const rangesOf = rangeFinder(state)
   prefetch(state.nodes)
   let text = ''
-  for (const node of state.nodes) if (!(node.flags & leaveOut)) text = `${appendLine(text, state, node, rangesOf(node), portOf)}\n`
+  for (const node of state.nodes)
+    if (!(node.flags & leaveOut)) text = `${appendLine(text, state, node, rangesOf(node), portOf)}\n`
   return text
 }
 
@@ -40,7 +41,8 @@ function rangeFinder(state: ClusterState): (node: ClusterNode) => readonly SlotR
   let byOwner: Map<ClusterNode, SlotRange[]> | undefined
   return (node) => {
     if (node.slotCount === 0) return []
-    if (node.slotCount === node.highestSlot - node.lowestSlot + 1) return [{ start: node.lowestSlot, end: node.highestSlot }]
+    if (node.slotCount === node.highestSlot - node.lowestSlot + 1)
+      return [{ start: node.lowestSlot, end: node.highestSlot }]
     return (byOwner ??= rangesByOwner(state)).get(node) ?? []
   }
 }
@@ -55,11 +57,28 @@ function rangesByOwner(state: ClusterState): Map<ClusterNode, SlotRange[]> {
   return byOwner
 }
 
-function appendLine(text: Bytes, state: ClusterState, node: ClusterNode, ranges: readonly SlotRange[], portOf: PortOf): Bytes {
+function appendLine(
+  text: Bytes,
+  state: ClusterState,
+  node: ClusterNode,
+  ranges: readonly SlotRange[],
+  portOf: PortOf,
+): Bytes {
   const { id, ip, busPort, hostname, flags, replicaOf } = node
   const configEpoch = isReplica(node) && replicaOf ? replicaOf.configEpoch : node.configEpoch
   const isConnected = node.link !== undefined || node === state.myself
-  const { before, after } = lineParts({ id, ip, port: portOf(node), busPort, hostname, flags, primaryId: replicaOf?.id, configEpoch, isConnected, ranges })
+  const { before, after } = lineParts({
+    id,
+    ip,
+    port: portOf(node),
+    busPort,
+    hostname,
+    flags,
+    primaryId: replicaOf?.id,
+    configEpoch,
+    isConnected,
+    ranges,
+  })
   const longer = `${text}${before}${`${node.pingSentMs} `}${node.pongReceivedMs}${after}`
   return flags & FLAG_MYSELF ? [longer, ...openSlots(state)].join(' ') : longer
 }

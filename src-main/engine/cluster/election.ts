@@ -82,7 +82,10 @@ function schedule(step: Step): void {
   }
   const delayMs = election.startMs - step.nowMs
   const offset = step.facts.replicationOffset()
-  step.log('warning', `Start of election delayed for ${delayMs} milliseconds (rank #${election.rank}, offset ${offset}).`)
+  step.log(
+    'warning',
+    `Start of election delayed for ${delayMs} milliseconds (rank #${election.rank}, offset ${offset}).`,
+  )
   step.event({ kind: 'election-scheduled', delayMs, rank: election.rank })
   // The other replicas need our offset to know their own rank.
   broadcastPong(step, 'shard-replicas')

@@ -38,9 +38,6 @@ export function resolveEpochCollision(step: Step, sender: ClusterNode): void {
   state.currentEpoch++
   myself.configEpoch = state.currentEpoch
   step.later('saveConfig', 'fsyncConfig')
-  step.log(
-    'verbose',
-    `WARNING: configEpoch collision with node ${sender.id}. configEpoch set to ${myself.configEpoch}`,
-  )
+  step.log('verbose', `WARNING: configEpoch collision with node ${sender.id}. configEpoch set to ${myself.configEpoch}`)
   step.event({ kind: 'config-epoch', nodeId: myself.id, configEpoch: myself.configEpoch, why: 'collision' })
 }

@@ -12,8 +12,7 @@ export const FLAG_MIGRATE_TO = 256
 export const FLAG_NOFAILOVER = 512
 
 /** The flags that a node discovered through gossip may start with: what peers say about it, never our own bookkeeping. */
-export const GOSSIPED_FLAGS =
-  FLAG_PRIMARY | FLAG_REPLICA | FLAG_PFAIL | FLAG_FAIL | FLAG_MIGRATE_TO | FLAG_NOFAILOVER
+export const GOSSIPED_FLAGS = FLAG_PRIMARY | FLAG_REPLICA | FLAG_PFAIL | FLAG_FAIL | FLAG_MIGRATE_TO | FLAG_NOFAILOVER
 
 /** Names in the order in which CLUSTER NODES prints them. Redis still prints `master` and `slave`. */
 const NAMES: readonly (readonly [number, string])[] = [

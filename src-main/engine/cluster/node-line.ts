@@ -42,7 +42,12 @@ export function lineParts(facts: LineFacts): LineParts {
 function spell(facts: LineFacts): LineParts {
   const address = `${facts.ip}:${facts.port}@${facts.busPort}${facts.hostname === '' ? '' : `,${facts.hostname}`}`
   const before = [facts.id, address, flagNames(facts.flags), facts.primaryId ?? '-', '']
-  const after = ['', facts.configEpoch, facts.isConnected ? 'connected' : 'disconnected', ...facts.ranges.map(rangeText)]
+  const after = [
+    '',
+    facts.configEpoch,
+    facts.isConnected ? 'connected' : 'disconnected',
+    ...facts.ranges.map(rangeText),
+  ]
   return { facts, before: before.join(' '), after: after.join(' ') }
 }
 

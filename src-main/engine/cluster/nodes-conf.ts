@@ -65,11 +65,14 @@ export function parseNodesConf(text: Bytes): ParsedNodesConf {
   const lines = text.split('\n')
   for (const [index, line] of lines.entries()) {
     if (asciiTrim(line) === '') continue
-    const problem = parseLine(line, draft) ?? (index === lines.length - 1 ? 'the last line has no end: the file was cut off' : undefined)
+    const problem =
+      parseLine(line, draft) ??
+      (index === lines.length - 1 ? 'the last line has no end: the file was cut off' : undefined)
     if (problem !== undefined) return { ok: false, line: index + 1, problem }
   }
   const { lastVoteEpoch } = draft
-  if (lastVoteEpoch === undefined) return { ok: false, line: lines.length, problem: 'no vars line with lastVoteEpoch: the file was cut off' }
+  if (lastVoteEpoch === undefined)
+    return { ok: false, line: lines.length, problem: 'no vars line with lastVoteEpoch: the file was cut off' }
   return { ok: true, conf: { ...draft, lastVoteEpoch } }
 }
 
@@ -125,7 +128,13 @@ function parseAddress(text: string): Pick<NodeLine, 'ip' | 'port' | 'tlsPort' | 
   if (!match || !isAddress(match[1] ?? '') || !isHostname(hostname)) return `no valid address in '${text}'`
   const port = Number(match[2])
   const tlsPort = Number(/,tls-port=(\d{1,5})(?:,|$)/.exec(text)?.[1] ?? 0)
-  return { ip: match[1] ?? '', port, ...(tlsPort !== 0 && { tlsPort }), busPort: match[3] === undefined ? port + 10000 : Number(match[3]), hostname }
+  return {
+    ip: match[1] ?? '',
+    port,
+    ...(tlsPort !== 0 && { tlsPort }),
+    busPort: match[3] === undefined ? port + 10000 : Number(match[3]),
+    hostname,
+  }
 }
 
 function parseFlags(text: string): number | undefined {

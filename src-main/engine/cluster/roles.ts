@@ -45,7 +45,12 @@ export function followPrimary(step: Step, primary: ClusterNode): void {
 /** Tells the rest of the node which primary to replicate from. */
 export function replicateFrom(step: Step, primary: ClusterNode): void {
   step.state.replicatingFrom = `${primary.ip}:${primary.port}`
-  step.node({ kind: 'replicate-from', nodeId: primary.id, host: primary.ip, port: clientPortOf(step.config, primary, step.config.isReplicationTls) })
+  step.node({
+    kind: 'replicate-from',
+    nodeId: primary.id,
+    host: primary.ip,
+    port: clientPortOf(step.config, primary, step.config.isReplicationTls),
+  })
 }
 
 export function stopReplication(step: Step): void {

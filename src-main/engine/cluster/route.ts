@@ -59,12 +59,7 @@ function whyDown(core: ClusterCore, request: RouteRequest): 'state' | 'writes' |
 }
 
 /** A request for an open slot is served by the node that has the keys (Redis Cluster specification, ASK redirection). */
-function openSlotRoute(
-  core: ClusterCore,
-  request: RouteRequest,
-  slot: number,
-  owner: ClusterNode,
-): Route | undefined {
+function openSlotRoute(core: ClusterCore, request: RouteRequest, slot: number, owner: ClusterNode): Route | undefined {
   const target = owner === core.myself ? core.migratingTo(slot) : undefined
   const importing = target === undefined && core.importingFrom(slot) !== undefined
   if (!target && !importing) return undefined

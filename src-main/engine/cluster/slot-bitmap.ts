@@ -63,7 +63,9 @@ export function bitmapOf(span: SlotSpan): Bytes {
 /** Whether `bitmap` and `span` hold the same slots. */
 export function isBitmapOf(bitmap: Bytes, span: SlotSpan): boolean {
   const endAt = span.at + span.bytes.length
-  return bitmap.slice(span.at, endAt) === span.bytes && isEmpty(bitmap.slice(0, span.at)) && isEmpty(bitmap.slice(endAt))
+  return (
+    bitmap.slice(span.at, endAt) === span.bytes && isEmpty(bitmap.slice(0, span.at)) && isEmpty(bitmap.slice(endAt))
+  )
 }
 
 /** `===` compares memory in blocks, where `startsWith` takes one character after the other. */

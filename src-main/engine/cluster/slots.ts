@@ -48,7 +48,8 @@ export function releaseAllSlots(step: Step, node: ClusterNode): void {
 export function slotsOf(state: ClusterState, node: ClusterNode): number[] {
   const slots: number[] = []
   if (node.slotCount === 0) return slots
-  for (let slot = node.lowestSlot; slot <= node.highestSlot; slot++) if (state.slotOwners[slot] === node) slots.push(slot)
+  for (let slot = node.lowestSlot; slot <= node.highestSlot; slot++)
+    if (state.slotOwners[slot] === node) slots.push(slot)
   return slots
 }
 

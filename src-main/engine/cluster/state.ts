@@ -121,7 +121,15 @@ export function createState(myself: ClusterNode, startedWithSlots: boolean): Clu
     newcomers: new Map(),
     announceNewcomers: false,
     replicatingFrom: undefined,
-    election: { startMs: -Infinity, sent: false, rank: 0, epoch: 0n, voters: new Set(), cantReason: 'none', cantLoggedMs: -Infinity },
+    election: {
+      startMs: -Infinity,
+      sent: false,
+      rank: 0,
+      epoch: 0n,
+      voters: new Set(),
+      cantReason: 'none',
+      cantLoggedMs: -Infinity,
+    },
     manualFailover: { endMs: 0, replica: undefined, primaryOffset: undefined, canStart: false },
     todo: {
       handleFailover: false,

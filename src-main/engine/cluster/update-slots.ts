@@ -28,7 +28,8 @@ export function updateSlotsWith(step: Step, sender: ClusterNode, senderConfigEpo
   }
   const changes: Changes = { senderSlots: 0, taken: 0, takenFromOurShard: 0, dirtySlots: [] }
   const [claimedAt, claimedEndAt] = usedBytes(slots)
-  const [ownedAt, ownedEndAt] = sender.slotCount === 0 ? [SLOT_BITMAP_SIZE_BYTES, 0] : [sender.lowestSlot >> 3, (sender.highestSlot >> 3) + 1]
+  const [ownedAt, ownedEndAt] =
+    sender.slotCount === 0 ? [SLOT_BITMAP_SIZE_BYTES, 0] : [sender.lowestSlot >> 3, (sender.highestSlot >> 3) + 1]
   for (let at = Math.min(claimedAt, ownedAt); at < Math.max(claimedEndAt, ownedEndAt); at++) {
     // Most bytes of a claim are empty. Skip those for which the sender has no recorded slots either.
     if (slots.charCodeAt(at) === 0 && (at < ownedAt || at >= ownedEndAt)) continue

@@ -2,8 +2,27 @@ import type { AclCategory, AnyCommand } from './any-command.ts'
 
 /** All categories, in the order in which ACL CAT lists them (ACLCommandCategories). */
 export const ACL_CATEGORIES: readonly AclCategory[] = [
-  'keyspace', 'read', 'write', 'set', 'sortedset', 'list', 'hash', 'string', 'bitmap', 'hyperloglog', 'geo', 'stream',
-  'pubsub', 'admin', 'fast', 'slow', 'blocking', 'dangerous', 'connection', 'transaction', 'scripting',
+  'keyspace',
+  'read',
+  'write',
+  'set',
+  'sortedset',
+  'list',
+  'hash',
+  'string',
+  'bitmap',
+  'hyperloglog',
+  'geo',
+  'stream',
+  'pubsub',
+  'admin',
+  'fast',
+  'slow',
+  'blocking',
+  'dangerous',
+  'connection',
+  'transaction',
+  'scripting',
 ]
 
 /** The categories of a command: its own ones and those that its flags imply (setImplicitACLCategories), in the order of ACL CAT. */

@@ -2,29 +2,69 @@ import type { Bytes } from '../bytes.ts'
 
 /** The flags of COMMAND INFO, with Redis's names (commands.c, server.h CMD_*). */
 export type CommandFlag =
-  | 'write' | 'readonly' | 'denyoom' | 'admin' | 'pubsub' | 'noscript' | 'blocking' | 'loading' | 'stale'
-  | 'skip_monitor' | 'skip_slowlog' | 'asking' | 'fast' | 'no_auth' | 'may_replicate' | 'no_mandatory_keys'
-  | 'no_async_loading' | 'no_multi' | 'movablekeys' | 'allow_busy' | 'protected'
+  | 'write'
+  | 'readonly'
+  | 'denyoom'
+  | 'admin'
+  | 'pubsub'
+  | 'noscript'
+  | 'blocking'
+  | 'loading'
+  | 'stale'
+  | 'skip_monitor'
+  | 'skip_slowlog'
+  | 'asking'
+  | 'fast'
+  | 'no_auth'
+  | 'may_replicate'
+  | 'no_mandatory_keys'
+  | 'no_async_loading'
+  | 'no_multi'
+  | 'movablekeys'
+  | 'allow_busy'
+  | 'protected'
   | 'touches_arbitrary_keys'
 
 export type AclCategory =
-  | 'keyspace' | 'read' | 'write' | 'set' | 'sortedset' | 'list' | 'hash' | 'string' | 'bitmap' | 'hyperloglog'
-  | 'geo' | 'stream' | 'pubsub' | 'admin' | 'fast' | 'slow' | 'blocking' | 'dangerous' | 'connection' | 'transaction' | 'scripting'
+  | 'keyspace'
+  | 'read'
+  | 'write'
+  | 'set'
+  | 'sortedset'
+  | 'list'
+  | 'hash'
+  | 'string'
+  | 'bitmap'
+  | 'hyperloglog'
+  | 'geo'
+  | 'stream'
+  | 'pubsub'
+  | 'admin'
+  | 'fast'
+  | 'slow'
+  | 'blocking'
+  | 'dangerous'
+  | 'connection'
+  | 'transaction'
+  | 'scripting'
 
 /** Hints for clients that distribute commands over a cluster (Redis documentation, Command tips). */
 export type CommandTip =
-  | 'nondeterministic_output' | 'nondeterministic_output_order'
+  | 'nondeterministic_output'
+  | 'nondeterministic_output_order'
   | `request_policy:${'all_nodes' | 'all_shards' | 'multi_shard' | 'special'}`
   | `response_policy:${'one_succeeded' | 'all_succeeded' | 'agg_logical_and' | 'agg_min' | 'agg_sum' | 'special'}`
 
-export type KeySpecFlag = 'RO' | 'RW' | 'OW' | 'RM' | 'access' | 'update' | 'insert' | 'delete' | 'not_key' | 'incomplete' | 'variable_flags'
+export type KeySpecFlag =
+  'RO' | 'RW' | 'OW' | 'RM' | 'access' | 'update' | 'insert' | 'delete' | 'not_key' | 'incomplete' | 'variable_flags'
 
 /** Where the keys are among the arguments (Redis documentation, Command key specifications). */
 export interface KeySpec {
   /** For readers: the reason for the flags. */
   readonly notes?: string
   readonly flags: readonly KeySpecFlag[]
-  readonly begin: { readonly index: number } | { readonly keyword: string; readonly startFrom: number } | { readonly unknown: true }
+  readonly begin:
+    { readonly index: number } | { readonly keyword: string; readonly startFrom: number } | { readonly unknown: true }
   readonly find:
     | { readonly lastKey: number; readonly step: number; readonly limit: number }
     | { readonly keyNumIndex: number; readonly firstKey: number; readonly step: number }

@@ -29,8 +29,29 @@ export interface CommandFacts {
 
 /** Commands that write, but whose lookups count as reads. SET is one of them only with GET; without it, it looks up nothing. */
 const LOOKING_UP: ReadonlySet<string> = new Set([
-  'set', 'getset', 'getdel', 'getex', 'bitop', 'copy', 'sort', 'sinterstore', 'sunionstore', 'sdiffstore', 'zrangestore', 'zunionstore', 'zinterstore', 'zdiffstore',
-  'geosearchstore', 'georadius', 'georadiusbymember', 'pfcount', 'pfmerge', 'xreadgroup', 'xack', 'xclaim', 'xautoclaim',
+  'set',
+  'getset',
+  'getdel',
+  'getex',
+  'bitop',
+  'copy',
+  'sort',
+  'sinterstore',
+  'sunionstore',
+  'sdiffstore',
+  'zrangestore',
+  'zunionstore',
+  'zinterstore',
+  'zdiffstore',
+  'geosearchstore',
+  'georadius',
+  'georadiusbymember',
+  'pfcount',
+  'pfmerge',
+  'xreadgroup',
+  'xack',
+  'xclaim',
+  'xautoclaim',
 ])
 
 const NEVER_QUEUED: ReadonlySet<string> = new Set(['exec', 'discard', 'multi', 'watch', 'quit', 'reset'])

@@ -22,7 +22,13 @@ export function helpCommand(opts: {
     acl: opts.acl ?? [],
     doc: { summary: 'Lists the subcommands.', since: opts.since, group: opts.group, complexity: 'O(1)', syntax: '' },
     run({ reply }) {
-      const lines = helpLines(opts.container, opts.subcommands.map(({ name, doc }) => [asciiTrim(`${asciiUpper(name)} ${shownSyntax(doc.syntax)}`), doc.summary]))
+      const lines = helpLines(
+        opts.container,
+        opts.subcommands.map(({ name, doc }) => [
+          asciiTrim(`${asciiUpper(name)} ${shownSyntax(doc.syntax)}`),
+          doc.summary,
+        ]),
+      )
       reply.array(lines.length)
       for (const line of lines) reply.simple(line)
     },
@@ -30,7 +36,10 @@ export function helpCommand(opts: {
 }
 
 /** The lines of a help text in Redis's format. */
-export function helpLines(container: string, subcommands: readonly (readonly [usage: string, summary: string])[]): readonly string[] {
+export function helpLines(
+  container: string,
+  subcommands: readonly (readonly [usage: string, summary: string])[],
+): readonly string[] {
   return [
     `${asciiUpper(container)} <subcommand> [<arg> [value] [opt] ...]. Subcommands are:`,
     ...subcommands.flatMap(([usage, summary]) => [usage, `    ${summary}`]),

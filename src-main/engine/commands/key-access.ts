@@ -66,7 +66,7 @@ function flagsOfRequest({ name, keys }: AnyCommand, args: readonly Bytes[]): rea
 
 /** Whether there are only GET and OVERFLOW operations. A malformed request counts as one that writes (bitfieldGetKeys). */
 function onlyReadsBits(args: readonly Bytes[]): boolean {
-  for (let at = 2; at < args.length; ) {
+  for (let at = 2; at < args.length;) {
     const operands = READING_BIT_OPERATIONS.get(asciiLower(args[at]!))
     if (operands === undefined || at + operands >= args.length) return false
     at += operands + 1
@@ -75,4 +75,7 @@ function onlyReadsBits(args: readonly Bytes[]): boolean {
 }
 
 /** How many arguments follow each operation. */
-const READING_BIT_OPERATIONS: ReadonlyMap<string, number> = new Map([['get', 2], ['overflow', 1]])
+const READING_BIT_OPERATIONS: ReadonlyMap<string, number> = new Map([
+  ['get', 2],
+  ['overflow', 1],
+])

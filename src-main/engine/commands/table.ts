@@ -23,7 +23,11 @@ export class CommandTable<Context = never> {
    * @param hidden full names of subcommands that this node doesn't offer
    * @throws ConfigError if a command to be renamed doesn't exist, or the new name is taken
    */
-  constructor(specs: Iterable<AnyCommand<Context>>, renames: readonly { readonly from: Bytes; readonly to: Bytes }[] = [], hidden: ReadonlySet<string> = new Set()) {
+  constructor(
+    specs: Iterable<AnyCommand<Context>>,
+    renames: readonly { readonly from: Bytes; readonly to: Bytes }[] = [],
+    hidden: ReadonlySet<string> = new Set(),
+  ) {
     this.hidden = hidden
     for (const spec of specs) this.add(spec)
     for (const { from, to } of renames) this.rename(asciiLower(from), asciiLower(to))
@@ -64,8 +68,10 @@ export class CommandTable<Context = never> {
     if (top === undefined) throw unknownCommand(args)
     const spec = top.subcommands === undefined ? top : this.lookupSubcommand(top, args)
     const found = this.found.get(spec)!
-    if (!found.hasArity(args.length)) throw new ReplyError(`ERR wrong number of arguments for '${found.fullName}' command`)
-    if (top.subcommands === undefined && this.plainByWrittenName.size < MOST_WRITTEN_NAMES) this.plainByWrittenName.set(name, found)
+    if (!found.hasArity(args.length))
+      throw new ReplyError(`ERR wrong number of arguments for '${found.fullName}' command`)
+    if (top.subcommands === undefined && this.plainByWrittenName.size < MOST_WRITTEN_NAMES)
+      this.plainByWrittenName.set(name, found)
     return found
   }
 
@@ -87,7 +93,10 @@ export class CommandTable<Context = never> {
     const top = this.byName.get(asciiLower(args[0]!))
     if (top === undefined) return { name: args[0]!.slice(0, 128), touchesKeys: false }
     const spec = this.subcommand(top, args[1] ?? '') ?? top
-    return { name: this.fullName(spec), touchesKeys: spec.flags.some((flag) => flag === 'readonly' || flag === 'write' || flag === 'may_replicate') }
+    return {
+      name: this.fullName(spec),
+      touchesKeys: spec.flags.some((flag) => flag === 'readonly' || flag === 'write' || flag === 'may_replicate'),
+    }
   }
 
   private lookupSubcommand(container: AnyCommand<Context>, args: readonly Bytes[]): AnyCommand<Context> {
@@ -118,7 +127,10 @@ export class CommandTable<Context = never> {
       if (this.hidden.has(`${spec.name}|${sub.name}`)) continue
       subcommands.set(sub.name, sub)
       // Inside MULTI, CLUSTER RESET is queued, but RESET is not.
-      this.found.set(sub, new FoundCommand(sub, `${spec.name}|${sub.name}`, { ...commandFacts(sub), isNeverQueued: false }))
+      this.found.set(
+        sub,
+        new FoundCommand(sub, `${spec.name}|${sub.name}`, { ...commandFacts(sub), isNeverQueued: false }),
+      )
     }
     this.subcommandsOf.set(spec, subcommands)
   }
@@ -133,7 +145,8 @@ export class CommandTable<Context = never> {
     if (spec.keys === undefined) return []
     const indexes: number[] = []
     try {
-      for (const keySpec of spec.keys) if (withChannels || !keySpec.flags.includes('not_key')) collectKeys(keySpec, args, indexes)
+      for (const keySpec of spec.keys)
+        if (withChannels || !keySpec.flags.includes('not_key')) collectKeys(keySpec, args, indexes)
     } catch (error) {
       // A malformed request counts as having no keys. The command itself then refuses it (getKeysUsingKeySpecs).
       if (error instanceof ReplyError) return []
@@ -152,7 +165,12 @@ function unknownCommand(args: readonly Bytes[]): ReplyError {
 
 /** Adds the indexes of the keys that a key spec describes. @throws ReplyError if the number of keys in the request is invalid */
 export function collectKeys(keySpec: KeySpec, args: readonly Bytes[], into: number[]): void {
-  const begin = 'index' in keySpec.begin ? keySpec.begin.index : 'keyword' in keySpec.begin ? keywordIndex(keySpec.begin, args) : undefined
+  const begin =
+    'index' in keySpec.begin
+      ? keySpec.begin.index
+      : 'keyword' in keySpec.begin
+        ? keywordIndex(keySpec.begin, args)
+        : undefined
   if (begin === undefined || begin >= args.length) return
   const { find } = keySpec
   if ('unknown' in find) return
@@ -160,7 +178,8 @@ export function collectKeys(keySpec: KeySpec, args: readonly Bytes[], into: numb
     const count = Number(args[begin + find.keyNumIndex])
     const first = begin + find.firstKey
     const last = first + (count - 1) * find.step
-    if (!Number.isSafeInteger(count) || count < 1 || last >= args.length) throw new ReplyError('ERR Invalid arguments specified for command')
+    if (!Number.isSafeInteger(count) || count < 1 || last >= args.length)
+      throw new ReplyError('ERR Invalid arguments specified for command')
     for (let i = first; i <= last; i += find.step) into.push(i)
     return
   }
@@ -176,7 +195,10 @@ function lastOfAll(count: number, begin: number, lastKey: number, limit: number)
   return begin + Math.floor((count - begin) / limit) + lastKey
 }
 
-function keywordIndex(begin: { readonly keyword: string; readonly startFrom: number }, args: readonly Bytes[]): number | undefined {
+function keywordIndex(
+  begin: { readonly keyword: string; readonly startFrom: number },
+  args: readonly Bytes[],
+): number | undefined {
   const step = begin.startFrom > 0 ? 1 : -1
   const start = begin.startFrom > 0 ? begin.startFrom : args.length + begin.startFrom
   for (let i = start; i > 0 && i < args.length; i += step) if (asciiUpper(args[i]!) === begin.keyword) return i + 1

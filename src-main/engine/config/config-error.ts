@@ -13,7 +13,10 @@ export class ConfigError extends Error {
 }
 
 /** Words an error as loadServerConfigFromString does. Without a line, the error concerns the whole configuration. */
-export function fatalConfigError(reason: Bytes, at?: { readonly lineNumber: number; readonly line: Bytes }): ConfigError {
+export function fatalConfigError(
+  reason: Bytes,
+  at?: { readonly lineNumber: number; readonly line: Bytes },
+): ConfigError {
   const where = at ? `Reading the configuration file, at line ${at.lineNumber}\n>>> '${at.line}'\n` : ''
   return new ConfigError(`\n*** FATAL CONFIG FILE ERROR (Redis ${REDIS_VERSION}) ***\n${where}${reason}`)
 }

@@ -61,6 +61,8 @@ function readOne(path: Bytes, files: ConfigFiles): Bytes {
   try {
     return plainText(files.readFile(path))
   } catch (error) {
-    throw new ConfigError(`Fatal error, can't open config file '${path}': ${error instanceof Error ? error.message : String(error)}`)
+    throw new ConfigError(
+      `Fatal error, can't open config file '${path}': ${error instanceof Error ? error.message : String(error)}`,
+    )
   }
 }

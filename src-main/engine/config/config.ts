@@ -86,7 +86,10 @@ export class Config {
     const config = new Config(files, checkUser)
     const line = readCommandLine(argv)
     // Made absolute first, because `dir` changes what a relative path means (getAbsolutePath in main).
-    config.configFile = line.configFile === undefined || files.folder === undefined ? line.configFile : resolve(files.folder, line.configFile)
+    config.configFile =
+      line.configFile === undefined || files.folder === undefined
+        ? line.configFile
+        : resolve(files.folder, line.configFile)
     config.isSentinel = line.isSentinel
     if (line.isSentinel) for (const [name, value] of Object.entries(SENTINEL_DEFAULTS)) config.note(name, value)
     let text = line.configFile === undefined ? '' : readConfigFile(line.configFile, files)
@@ -183,11 +186,20 @@ export class Config {
    * @param sentinel the `sentinel` lines, each under its first two words. Without them, those lines stay as they are.
    * @throws ReplyError if there is no configuration file or it can't be written.
    */
-  rewrite(disk: Disk, userLines: readonly Bytes[], { isComplete = false, sentinel = [] }: { readonly isComplete?: boolean; readonly sentinel?: readonly RewrittenDirective[] } = {}): void {
+  rewrite(
+    disk: Disk,
+    userLines: readonly Bytes[],
+    {
+      isComplete = false,
+      sentinel = [],
+    }: { readonly isComplete?: boolean; readonly sentinel?: readonly RewrittenDirective[] } = {},
+  ): void {
     if (this.configFile === undefined) throw new ReplyError('ERR The server is running without a config file')
     try {
       const directives = [...this.rewritten(userLines, isComplete), ...sentinel]
-      const text = rewriteConfigText(plainText(disk.read(this.configFile) ?? ''), directives, (first, words) => this.rewrittenName(first, words))
+      const text = rewriteConfigText(plainText(disk.read(this.configFile) ?? ''), directives, (first, words) =>
+        this.rewrittenName(first, words),
+      )
       disk.writeAtomic(this.configFile, text, { fsync: true })
     } catch (error) {
       throw new ReplyError(`ERR Rewriting config file: ${error instanceof Error ? error.message : String(error)}`)
@@ -196,12 +208,16 @@ export class Config {
 
   private rewrittenName(first: string, words: readonly Bytes[]): string | undefined {
     if (first === 'user') return 'user'
-    if (first !== 'sentinel' || !this.isSentinel) return this.settings.get(NEWER_NAMES.get(first) ?? first)?.directive.name
+    if (first !== 'sentinel' || !this.isSentinel)
+      return this.settings.get(NEWER_NAMES.get(first) ?? first)?.directive.name
     const option = asciiLower(words[1] ?? '')
     return `sentinel ${OTHER_SENTINEL_NAMES.get(option) ?? option}`
   }
 
-  private *rewritten(userLines: readonly Bytes[], isComplete: boolean): Iterable<{ name: string; lines: ReturnType<Directive['rewrite']> }> {
+  private *rewritten(
+    userLines: readonly Bytes[],
+    isComplete: boolean,
+  ): Iterable<{ name: string; lines: ReturnType<Directive['rewrite']> }> {
     for (const directive of allDirectives) {
       // In a cluster, nodes.conf says which primary to replicate (rewriteConfigReplicaOfOption).
       if (directive.name === 'replicaof' && this.boolean('cluster-enabled')) continue
@@ -233,12 +249,14 @@ export class Config {
   private load(text: Bytes, files: ConfigFiles): void {
     const seen = new Set<Directive>()
     readConfigText(text, files, (line) => this.applyLine(line, seen))
-    if (this.boolean('cluster-enabled') && this.get('replicaof') !== '') throw fatalConfigError('replicaof directive not allowed in cluster mode')
+    if (this.boolean('cluster-enabled') && this.get('replicaof') !== '')
+      throw fatalConfigError('replicaof directive not allowed in cluster mode')
   }
 
   private applyLine({ name, words, place }: ConfigLine, seen: Set<Directive>): void {
     const setting = this.settings.get(NEWER_NAMES.get(name) ?? name)
-    if (setting === undefined) return name === 'sentinel' ? this.applySentinelLine({ words, place }) : this.applySpecialLine(name, words)
+    if (setting === undefined)
+      return name === 'sentinel' ? this.applySentinelLine({ words, place }) : this.applySpecialLine(name, words)
     const { directive } = setting
     if (!directive.multi && words.length !== 1) throw new DirectiveError('wrong number of arguments')
     // `--bind "127.0.0.1 ::1"` passes several values as one word.
@@ -252,9 +270,11 @@ export class Config {
   private applySpecialLine(name: string, words: readonly Bytes[]): void {
     const skipped = skippedAs(name, words)
     if (skipped !== undefined) this.withoutEffect.add(skipped)
-    else if (name === 'rename-command' && words.length === 2) this.renamedCommands.push({ from: words[0]!, to: words[1]! })
+    else if (name === 'rename-command' && words.length === 2)
+      this.renamedCommands.push({ from: words[0]!, to: words[1]! })
     else if (name === 'user' && words.length >= 1) this.addUserLine(words)
-    else if (name === 'loadmodule' && words.length >= 1) throw new DirectiveError(`Modules cannot be loaded by this server: ${words[0]}`)
+    else if (name === 'loadmodule' && words.length >= 1)
+      throw new DirectiveError(`Modules cannot be loaded by this server: ${words[0]}`)
     else throw new DirectiveError('Bad directive or wrong number of arguments')
   }
 
@@ -267,10 +287,17 @@ export class Config {
     if (line.words.length === 0) return
     if (!this.isSentinel) throw new DirectiveError('sentinel directive while not in sentinel mode')
     const option = line.words[0]!
-    this.sentinelLines.push({ ...line, words: line.words.with(0, OTHER_SENTINEL_NAMES.get(asciiLower(option)) ?? option) })
+    this.sentinelLines.push({
+      ...line,
+      words: line.words.with(0, OTHER_SENTINEL_NAMES.get(asciiLower(option)) ?? option),
+    })
   }
 
-  private change(setting: Setting, words: readonly Bytes[], from: { isFromFile: boolean; isFirstLine: boolean } = { isFromFile: false, isFirstLine: false }): void {
+  private change(
+    setting: Setting,
+    words: readonly Bytes[],
+    from: { isFromFile: boolean; isFirstLine: boolean } = { isFromFile: false, isFirstLine: false },
+  ): void {
     const value = setting.directive.parse(words, { previous: setting.value, ...from })
     this.put(setting, setting.directive.name === 'dir' ? this.enterFolder(setting.value, value) : value)
   }
@@ -287,15 +314,21 @@ export class Config {
     return this.settings.get(asciiLower(name))?.directive.multi ? value.split(' ') : [value]
   }
 
-  private resolve(pairs: readonly (readonly [Bytes, Bytes])[], conditions: ConfigSetConditions): { setting: Setting; name: string; value: Bytes }[] {
+  private resolve(
+    pairs: readonly (readonly [Bytes, Bytes])[],
+    conditions: ConfigSetConditions,
+  ): { setting: Setting; name: string; value: Bytes }[] {
     const changes = new Map<Setting, { setting: Setting; name: string; value: Bytes }>()
     for (const [name, value] of pairs) {
       const setting = this.settings.get(asciiLower(name))
-      if (setting === undefined) throw new ReplyError(`ERR Unknown option or number of arguments for CONFIG SET - '${name}'`)
+      if (setting === undefined)
+        throw new ReplyError(`ERR Unknown option or number of arguments for CONFIG SET - '${name}'`)
       const { directive } = setting
       if (directive.immutable) throw setFailure(name, "can't set immutable config")
-      if (directive.protected && !this.allowsProtected('enable-protected-configs', conditions.isLocalClient)) throw setFailure(name, "can't set protected config")
-      if (conditions.isLoading && directive.deniedWhileLoading) throw new ReplyError('LOADING Redis is loading the dataset in memory')
+      if (directive.protected && !this.allowsProtected('enable-protected-configs', conditions.isLocalClient))
+        throw setFailure(name, "can't set protected config")
+      if (conditions.isLoading && directive.deniedWhileLoading)
+        throw new ReplyError('LOADING Redis is loading the dataset in memory')
       if (changes.has(setting)) throw setFailure(name, 'duplicate parameter')
       changes.set(setting, { setting, name, value })
     }
@@ -303,7 +336,10 @@ export class Config {
   }
 
   /** Whether `enable-debug-command` or a similar directive allows a client: yes, or local and the client is (allowProtectedAction). */
-  allowsProtected(directive: 'enable-protected-configs' | 'enable-debug-command' | 'enable-module-command', isLocalClient = false): boolean {
+  allowsProtected(
+    directive: 'enable-protected-configs' | 'enable-debug-command' | 'enable-module-command',
+    isLocalClient = false,
+  ): boolean {
     const value = this.get(directive)
     return value === 'yes' || (value === 'local' && isLocalClient)
   }

@@ -10,6 +10,12 @@ import { tlsDirectives } from './directives/tls.ts'
 
 /** Every directive of Redis 7.0. */
 export const allDirectives: readonly Directive[] = [
-  ...networkDirectives, ...generalDirectives, ...diagnosticsDirectives, ...memoryDirectives,
-  ...persistenceDirectives, ...replicationDirectives, ...clusterDirectives, ...tlsDirectives,
+  ...networkDirectives,
+  ...generalDirectives,
+  ...diagnosticsDirectives,
+  ...memoryDirectives,
+  ...persistenceDirectives,
+  ...replicationDirectives,
+  ...clusterDirectives,
+  ...tlsDirectives,
 ]

@@ -7,10 +7,13 @@ const DEFAULT_SAVE = '3600 1 300 100 60 10000'
 
 /** `save <seconds> <changes> …`: when to save a snapshot. In a file, the first line replaces the default and later ones add to it. */
 export const saveDirective: Directive = {
-  name: 'save', multi: true, defaultValue: DEFAULT_SAVE,
+  name: 'save',
+  multi: true,
+  defaultValue: DEFAULT_SAVE,
   parse(words, { previous, isFromFile, isFirstLine }) {
     if (words.length === 1 && words[0] === '') return ''
-    if (words.length % 2 !== 0 || words.some((word, index) => !isSaveWord(word, index))) throw new DirectiveError('Invalid save parameters')
+    if (words.length % 2 !== 0 || words.some((word, index) => !isSaveWord(word, index)))
+      throw new DirectiveError('Invalid save parameters')
     const rules = words.map(Number).join(' ')
     return isFromFile && !isFirstLine && previous !== '' ? asciiTrim(`${previous} ${rules}`) : rules
   },
@@ -29,12 +32,15 @@ const DEFAULT_LIMITS = 'normal 0 0 0 slave 268435456 67108864 60 pubsub 33554432
 
 /** `client-output-buffer-limit <class> <hard> <soft> <soft seconds> …`. Classes that are not named keep their limits. */
 export const outputBufferLimitDirective: Directive = {
-  name: 'client-output-buffer-limit', multi: true, defaultValue: DEFAULT_LIMITS,
+  name: 'client-output-buffer-limit',
+  multi: true,
+  defaultValue: DEFAULT_LIMITS,
   parse(words, { previous }) {
     if (words.length === 1 && words[0] === '') return previous
     if (words.length % 4 !== 0) throw new DirectiveError('Wrong number of arguments in buffer limit configuration.')
     const limits = new Map(inGroups(previous.split(' '), 4).map(([name, ...rest]) => [name!, rest]))
-    for (const [name, hard, soft, seconds] of inGroups(words, 4)) limits.set(clientClass(name!), bufferLimit(hard!, soft!, seconds!))
+    for (const [name, hard, soft, seconds] of inGroups(words, 4))
+      limits.set(clientClass(name!), bufferLimit(hard!, soft!, seconds!))
     return CLIENT_CLASSES.map((name) => `${name} ${limits.get(name)!.join(' ')}`).join(' ')
   },
   rewrite(value) {
@@ -63,7 +69,9 @@ function bufferLimit(hard: Bytes, soft: Bytes, seconds: Bytes): string[] {
 
 /** Accepted for compatibility. An embedded node never changes the order in which the operating system kills processes. */
 export const oomScoreAdjValuesDirective: Directive = {
-  name: 'oom-score-adj-values', multi: true, defaultValue: '0 200 800',
+  name: 'oom-score-adj-values',
+  multi: true,
+  defaultValue: '0 200 800',
   parse(words) {
     if (words.length !== 3) throw new DirectiveError('wrong number of arguments')
     if (words.some((word) => !/^[+-]?\d{1,9}$/.test(word) || Math.abs(Number(word)) > 2000)) {
@@ -79,7 +87,9 @@ const DEFAULT_BIND = '127.0.0.1 -::1'
 const MOST_BIND_ADDRESSES = 16
 
 export const bindDirective: Directive = {
-  name: 'bind', multi: true, defaultValue: DEFAULT_BIND,
+  name: 'bind',
+  multi: true,
+  defaultValue: DEFAULT_BIND,
   parse(words) {
     if (words.length > MOST_BIND_ADDRESSES) throw new DirectiveError('Too many bind addresses specified.')
     return words.join(' ')
@@ -89,7 +99,11 @@ export const bindDirective: Directive = {
 
 /** `replicaof host port`, or `replicaof no one`. Shown as "host port"; empty on a primary. */
 export const replicaOfDirective: Directive = {
-  name: 'replicaof', alias: 'slaveof', immutable: true, multi: true, defaultValue: '',
+  name: 'replicaof',
+  alias: 'slaveof',
+  immutable: true,
+  multi: true,
+  defaultValue: '',
   parse(words) {
     if (words.length !== 2) throw new DirectiveError('wrong number of arguments')
     const [host, port] = words as readonly [Bytes, Bytes]
@@ -103,7 +117,9 @@ export const replicaOfDirective: Directive = {
 const DEFAULT_PERCENTILES = '50 99 99.9'
 
 export const latencyPercentilesDirective: Directive = {
-  name: 'latency-tracking-info-percentiles', multi: true, defaultValue: DEFAULT_PERCENTILES,
+  name: 'latency-tracking-info-percentiles',
+  multi: true,
+  defaultValue: DEFAULT_PERCENTILES,
   parse(words) {
     if (words.length === 1 && words[0] === '') return ''
     return words.map(percentile).join(' ')
@@ -114,8 +130,10 @@ export const latencyPercentilesDirective: Directive = {
 
 function percentile(word: Bytes): string {
   const value = Number(word)
-  if (asciiTrim(word) !== word || word === '' || Number.isNaN(value)) throw new DirectiveError('Invalid latency-tracking-info-percentiles parameters')
-  if (value > 100 || value < 0) throw new DirectiveError('latency-tracking-info-percentiles parameters should sit between [0.0,100.0]')
+  if (asciiTrim(word) !== word || word === '' || Number.isNaN(value))
+    throw new DirectiveError('Invalid latency-tracking-info-percentiles parameters')
+  if (value > 100 || value < 0)
+    throw new DirectiveError('latency-tracking-info-percentiles parameters should sit between [0.0,100.0]')
   return String(Number(value.toFixed(6)))
 }
 
@@ -124,11 +142,13 @@ const ALL_EVENT_CLASSES = 'g$lshzxetd'
 const EVENT_CLASSES = `${ALL_EVENT_CLASSES}nKEm`
 
 export const notifyKeyspaceEventsDirective: Directive = {
-  name: 'notify-keyspace-events', defaultValue: '',
+  name: 'notify-keyspace-events',
+  defaultValue: '',
   parse(words) {
     const given = new Set<string>()
     for (const char of words[0]!) {
-      if (char !== 'A' && !EVENT_CLASSES.includes(char)) throw new DirectiveError("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.")
+      if (char !== 'A' && !EVENT_CLASSES.includes(char))
+        throw new DirectiveError("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.")
       for (const name of char === 'A' ? ALL_EVENT_CLASSES : char) given.add(name)
     }
     const isAll = [...ALL_EVENT_CLASSES].every((name) => given.has(name))
@@ -141,5 +161,7 @@ export const notifyKeyspaceEventsDirective: Directive = {
 }
 
 function inGroups<T>(items: readonly T[], size: number): T[][] {
-  return Array.from({ length: Math.ceil(items.length / size) }, (_, index) => items.slice(index * size, (index + 1) * size))
+  return Array.from({ length: Math.ceil(items.length / size) }, (_, index) =>
+    items.slice(index * size, (index + 1) * size),
+  )
 }

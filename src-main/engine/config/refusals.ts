@@ -5,11 +5,22 @@ import { quoted } from '../resp/quoted.ts'
 
 /** Host names must be shorter than this (NET_HOST_STR_LEN). */
 const MOST_HOST_CHARACTERS = 256
-const TITLE_VARIABLES = new Set(['title', 'listen-addr', 'server-mode', 'port', 'tls-port', 'unixsocket', 'config-file'])
+const TITLE_VARIABLES = new Set([
+  'title',
+  'listen-addr',
+  'server-mode',
+  'port',
+  'tls-port',
+  'unixsocket',
+  'config-file',
+])
 
 /** The working folder. Config turns the value into an absolute path and refuses a folder that doesn't exist. */
 export const dirDirective: Directive = {
-  name: 'dir', protected: true, deniedWhileLoading: true, defaultValue: '',
+  name: 'dir',
+  protected: true,
+  deniedWhileLoading: true,
+  defaultValue: '',
   parse(words) {
     if (words.length !== 1) throw new DirectiveError('wrong number of arguments')
     return words[0]!
@@ -31,17 +42,21 @@ export function refuseHostname(value: Bytes): string | undefined {
 
 /** Accepts only the name of a file in the working folder, never a path. */
 export function refusePath(directive: string, what: string) {
-  return (value: Bytes): string | undefined => (/[/\\]/.test(value) ? `${directive} can't be a path, just a ${what}` : undefined)
+  return (value: Bytes): string | undefined =>
+    /[/\\]/.test(value) ? `${directive} can't be a path, just a ${what}` : undefined
 }
 
 export function refuseEmptyOrPath(directive: string, what: string) {
-  return (value: Bytes): string | undefined => (value === '' ? `${directive} can't be empty` : refusePath(directive, what)(value))
+  return (value: Bytes): string | undefined =>
+    value === '' ? `${directive} can't be empty` : refusePath(directive, what)(value)
 }
 
 export function refuseTitleTemplate(value: Bytes): string | undefined {
   const variables = [...value.matchAll(/\{([^}]*)\}/g)].map((found) => found[1]!)
   const isWhole = asciiTrim(value) !== '' && !value.replace(/\{[^}]*\}/g, '').includes('{')
-  return isWhole && variables.every((name) => TITLE_VARIABLES.has(name)) ? undefined : 'template format is invalid or contains unknown variables'
+  return isWhole && variables.every((name) => TITLE_VARIABLES.has(name))
+    ? undefined
+    : 'template format is invalid or contains unknown variables'
 }
 
 export function refuseSaveAndNoSave(flags: readonly Bytes[]): string | undefined {

@@ -31,7 +31,9 @@ export function rewriteConfigText(old: Bytes, directives: Iterable<RewrittenDire
     written.add(name)
   }
   for (const name of written) for (const place of draft.placesOf.get(name) ?? []) draft.lines[place] = ''
-  return withoutRunsOfBlanks(draft.lines).map((line) => `${line}\n`).join('')
+  return withoutRunsOfBlanks(draft.lines)
+    .map((line) => `${line}\n`)
+    .join('')
 }
 
 /** The setting that a line is about, given its words, the first of them in lower case. Undefined if it is none. */
@@ -61,7 +63,10 @@ function addOldLine(draft: Draft, line: Bytes, nameOf: NameOf): void {
   const words = splitInlineArguments(line) ?? []
   const word = asciiLower(words[0])
   const name = word === undefined ? undefined : nameOf(word, words)
-  if (name === undefined && (word === undefined || (!KEPT.has(word) && skippedAs(word, words.slice(1)) === undefined))) {
+  if (
+    name === undefined &&
+    (word === undefined || (!KEPT.has(word) && skippedAs(word, words.slice(1)) === undefined))
+  ) {
     // Unknown lines are kept as comments, so that they don't prevent the next start.
     draft.lines.push(`# ??? ${line}`)
     return

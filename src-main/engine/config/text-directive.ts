@@ -4,10 +4,17 @@ import { quoted } from '../resp/quoted.ts'
 import { type Directive, DirectiveError, type DirectiveTraits, rewriteOneLine } from './directive.ts'
 
 /** A yes/no setting. */
-export function booleanDirective(name: string, defaultValue: 'yes' | 'no', traits: DirectiveTraits & { refuse?: (value: 'yes' | 'no') => string | undefined } = {}): Directive {
+export function booleanDirective(
+  name: string,
+  defaultValue: 'yes' | 'no',
+  traits: DirectiveTraits & { refuse?: (value: 'yes' | 'no') => string | undefined } = {},
+): Directive {
   const { refuse, ...rest } = traits
   return {
-    ...rest, name, defaultValue, toNumber: (value) => (value === 'yes' ? 1 : 0),
+    ...rest,
+    name,
+    defaultValue,
+    toNumber: (value) => (value === 'yes' ? 1 : 0),
     parse(words) {
       const value = asciiLower(words[0]!)
       if (value !== 'yes' && value !== 'no') throw new DirectiveError("argument must be 'yes' or 'no'")
@@ -19,10 +26,16 @@ export function booleanDirective(name: string, defaultValue: 'yes' | 'no', trait
 }
 
 /** Any text. An unset one shows as empty, and CONFIG REWRITE removes it from the file. */
-export function textDirective(name: string, defaultValue: Bytes | undefined, traits: DirectiveTraits & { refuse?: (value: Bytes) => string | undefined } = {}): Directive {
+export function textDirective(
+  name: string,
+  defaultValue: Bytes | undefined,
+  traits: DirectiveTraits & { refuse?: (value: Bytes) => string | undefined } = {},
+): Directive {
   const { refuse, ...rest } = traits
   return {
-    ...rest, name, defaultValue: defaultValue ?? '',
+    ...rest,
+    name,
+    defaultValue: defaultValue ?? '',
     parse(words) {
       throwIfRefused(refuse?.(words[0]!))
       return words[0]!
@@ -38,13 +51,21 @@ export function textDirective(name: string, defaultValue: Bytes | undefined, tra
  * One of several words, in any case. `synonyms` maps a word to the one that CONFIG GET shows for it. `newer` are words that came after
  * Redis 7.0, whose refusal doesn't list them.
  */
-export function choiceDirective(name: string, defaultValue: string, choices: readonly string[], traits: DirectiveTraits & { synonyms?: ReadonlyMap<string, string>; newer?: readonly string[] } = {}): Directive {
+export function choiceDirective(
+  name: string,
+  defaultValue: string,
+  choices: readonly string[],
+  traits: DirectiveTraits & { synonyms?: ReadonlyMap<string, string>; newer?: readonly string[] } = {},
+): Directive {
   const { synonyms, newer = [], ...rest } = traits
   return {
-    ...rest, name, defaultValue,
+    ...rest,
+    name,
+    defaultValue,
     parse(words) {
       const value = words.length === 1 ? asciiLower(words[0]!) : ''
-      if (!choices.includes(value) && !newer.includes(value)) throw new DirectiveError(`argument(s) must be one of the following: ${choices.join(', ')}`)
+      if (!choices.includes(value) && !newer.includes(value))
+        throw new DirectiveError(`argument(s) must be one of the following: ${choices.join(', ')}`)
       return synonyms?.get(value) ?? value
     },
     rewrite: (value) => rewriteOneLine(name, value, value, defaultValue),
@@ -52,10 +73,18 @@ export function choiceDirective(name: string, defaultValue: string, choices: rea
 }
 
 /** Any of several words; `none` is the word for an empty selection (shutdown-on-sigterm). */
-export function flagsDirective(name: string, none: string, flags: readonly string[], traits: DirectiveTraits & { refuse?: (words: readonly Bytes[]) => string | undefined } = {}): Directive {
+export function flagsDirective(
+  name: string,
+  none: string,
+  flags: readonly string[],
+  traits: DirectiveTraits & { refuse?: (words: readonly Bytes[]) => string | undefined } = {},
+): Directive {
   const { refuse, ...rest } = traits
   return {
-    ...rest, multi: true, name, defaultValue: none,
+    ...rest,
+    multi: true,
+    name,
+    defaultValue: none,
     parse(words) {
       const given = words.map((word) => asciiLower(word))
       if (given.length === 0 || given.some((word) => word !== none && !flags.includes(word))) {

@@ -37,7 +37,8 @@ export class LatencyMonitor {
     event.maxMs = Math.max(event.maxMs, sample.latencyMs)
     const last = event.samples.at(-1)
     // Only the longest one of each second is kept.
-    if (last?.atSeconds === sample.atSeconds) event.samples[event.samples.length - 1] = last.latencyMs > sample.latencyMs ? last : sample
+    if (last?.atSeconds === sample.atSeconds)
+      event.samples[event.samples.length - 1] = last.latencyMs > sample.latencyMs ? last : sample
     else event.samples.push(sample)
     if (event.samples.length > MOST_SAMPLES) event.samples.shift()
   }

@@ -12,11 +12,22 @@ export function redacted(args: readonly Bytes[], config: Config): readonly Bytes
     case 'hello':
       return hiddenAfter(args, 2, new Map([['auth', 2]]))
     case 'migrate':
-      return hiddenAfter(args, 6, new Map([['auth', 1], ['auth2', 2]]))
+      return hiddenAfter(
+        args,
+        6,
+        new Map([
+          ['auth', 1],
+          ['auth2', 2],
+        ]),
+      )
     case 'acl':
       return asciiLower(args[1]) === 'setuser' ? args.map((arg, index) => (index < 2 ? arg : HIDDEN)) : args
     case 'config':
-      return asciiLower(args[1]) === 'set' ? args.map((arg, index) => (index > 2 && index % 2 === 1 && config.isSensitive(args[index - 1]!) ? HIDDEN : arg)) : args
+      return asciiLower(args[1]) === 'set'
+        ? args.map((arg, index) =>
+            index > 2 && index % 2 === 1 && config.isSensitive(args[index - 1]!) ? HIDDEN : arg,
+          )
+        : args
     default:
       return args
   }

@@ -40,8 +40,12 @@ export class Slowlog {
     const threshold = this.slowerThan.number
     if (threshold < 0 || microseconds < threshold) return
     this.newestFirst.unshift({
-      id: this.nextId++, atSeconds: Math.floor(client.context.nowMs / 1000), microseconds: Math.round(microseconds),
-      args: shortened(redacted(args, this.config)), clientAddress: client.address, clientName: client.name,
+      id: this.nextId++,
+      atSeconds: Math.floor(client.context.nowMs / 1000),
+      microseconds: Math.round(microseconds),
+      args: shortened(redacted(args, this.config)),
+      clientAddress: client.address,
+      clientName: client.name,
     })
     const limit = this.config.integer('slowlog-max-len')
     while (this.newestFirst.length > limit) this.newestFirst.pop()
@@ -59,7 +63,11 @@ export class Slowlog {
 
 function shortened(args: readonly Bytes[]): readonly Bytes[] {
   const shown = args.length > MOST_ARGUMENTS ? args.slice(0, MOST_ARGUMENTS - 1) : args
-  const kept = shown.map((arg) => (arg.length > MOST_ARGUMENT_BYTES ? `${arg.slice(0, MOST_ARGUMENT_BYTES)}... (${arg.length - MOST_ARGUMENT_BYTES} more bytes)` : arg))
+  const kept = shown.map((arg) =>
+    arg.length > MOST_ARGUMENT_BYTES
+      ? `${arg.slice(0, MOST_ARGUMENT_BYTES)}... (${arg.length - MOST_ARGUMENT_BYTES} more bytes)`
+      : arg,
+  )
   if (shown.length < args.length) kept.push(`... (${args.length - MOST_ARGUMENTS + 1} more arguments)`)
   return kept
 }

@@ -21,10 +21,14 @@ export function sparkline(event: LatencyEvent, nowSeconds: number): string {
 function bandRows(shares: readonly number[]): string[] {
   return Array.from({ length: ROWS }, (_, row) => {
     const below = (ROWS - 1 - row) * LEVELS.length
-    return asciiTrimEnd(shares.map((share) => {
-      const steps = Math.round(share * (ROWS * LEVELS.length - 1)) + 1 - below
-      return steps <= 0 ? ' ' : LEVELS[Math.min(steps, LEVELS.length) - 1]!
-    }).join(''))
+    return asciiTrimEnd(
+      shares
+        .map((share) => {
+          const steps = Math.round(share * (ROWS * LEVELS.length - 1)) + 1 - below
+          return steps <= 0 ? ' ' : LEVELS[Math.min(steps, LEVELS.length) - 1]!
+        })
+        .join(''),
+    )
   })
 }
 

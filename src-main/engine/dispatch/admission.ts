@@ -25,7 +25,15 @@ export interface AdmissionRules extends DiskTrouble {
 
 /** Allowed while subscribed over RESP2 (processCommand). */
 const ALLOWED_WHILE_SUBSCRIBED: ReadonlySet<string> = new Set([
-  'ping', 'subscribe', 'unsubscribe', 'psubscribe', 'punsubscribe', 'ssubscribe', 'sunsubscribe', 'quit', 'reset',
+  'ping',
+  'subscribe',
+  'unsubscribe',
+  'psubscribe',
+  'punsubscribe',
+  'ssubscribe',
+  'sunsubscribe',
+  'quit',
+  'reset',
 ])
 
 /**
@@ -33,7 +41,11 @@ const ALLOWED_WHILE_SUBSCRIBED: ReadonlySet<string> = new Set([
  * there is none. Redirects are checked next, then {@link nodeRefusalOf}: so a replica redirects a write to its primary instead of
  * answering READONLY.
  */
-export function clientRefusalOf(rules: Pick<AdmissionRules, 'config' | 'asksForPassword'>, client: Client, found: FoundCommand): string | undefined {
+export function clientRefusalOf(
+  rules: Pick<AdmissionRules, 'config' | 'asksForPassword'>,
+  client: Client,
+  found: FoundCommand,
+): string | undefined {
   const { facts, fullName } = found
   if (facts.isProtected) {
     const refusal = protectedRefusal(rules.config, client, fullName)
@@ -50,7 +62,15 @@ export function clientRefusalOf(rules: Pick<AdmissionRules, 'config' | 'asksForP
  */
 export function isUnhindered(rules: AdmissionRules): boolean {
   const { isReplica, isLoading, isLoadingAside, busyRefusal, isSaveFailing, aofWriteError, lacksGoodReplicas } = rules
-  return !isReplica && !isLoading && !isLoadingAside && busyRefusal === undefined && !isSaveFailing && aofWriteError === undefined && !lacksGoodReplicas
+  return (
+    !isReplica &&
+    !isLoading &&
+    !isLoadingAside &&
+    busyRefusal === undefined &&
+    !isSaveFailing &&
+    aofWriteError === undefined &&
+    !lacksGoodReplicas
+  )
 }
 
 /** Checks whether the node can serve a command in its current state. Returns the refusal; undefined if there is none. */
@@ -71,10 +91,20 @@ export function nodeRefusalOf(rules: AdmissionRules, client: Client, found: Foun
   if (client.reply.protocol === 2 && client.subscriptionCount > 0 && !ALLOWED_WHILE_SUBSCRIBED.has(fullName)) {
     return `ERR Can't execute '${fullName}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`
   }
-  if (rules.isReplica && rules.isPrimaryLinkDown && !(facts.servesWhileStale && all(queue, 'stale')) && !rules.config.boolean('replica-serve-stale-data')) {
+  if (
+    rules.isReplica &&
+    rules.isPrimaryLinkDown &&
+    !(facts.servesWhileStale && all(queue, 'stale')) &&
+    !rules.config.boolean('replica-serve-stale-data')
+  ) {
     return "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'."
   }
-  if (rules.isLoading ? !(facts.servesWhileLoading && all(queue, 'loading')) : rules.isLoadingAside && spec.flags.includes('no_async_loading')) return 'LOADING Redis is loading the dataset in memory'
+  if (
+    rules.isLoading
+      ? !(facts.servesWhileLoading && all(queue, 'loading'))
+      : rules.isLoadingAside && spec.flags.includes('no_async_loading')
+  )
+    return 'LOADING Redis is loading the dataset in memory'
   if (rules.busyRefusal !== undefined && !spec.flags.includes('allow_busy')) return rules.busyRefusal
   if (client.transaction !== undefined && facts.isRefusedInMulti) return 'ERR Command not allowed inside a transaction'
   return undefined
@@ -98,7 +128,9 @@ function protectedRefusal(config: Config, client: Client, fullName: string): str
 
 function writeRefusal(rules: AdmissionRules): string | undefined {
   if (rules.isReplica) {
-    return rules.config.boolean('replica-read-only') ? "READONLY You can't write against a read only replica." : undefined
+    return rules.config.boolean('replica-read-only')
+      ? "READONLY You can't write against a read only replica."
+      : undefined
   }
   return diskRefusalOf(rules) ?? (rules.lacksGoodReplicas ? 'NOREPLICAS Not enough good replicas to write.' : undefined)
 }

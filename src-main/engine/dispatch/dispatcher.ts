@@ -45,7 +45,13 @@ export class Dispatcher {
   private readonly accounting: Accounting
   private readonly turn: TurnClock
 
-  constructor(deps: { node: NodeServices; commands: CommandTable<CommandContext>; admission: AdmissionRules; redirect: RedirectRules | undefined; propagation: Propagation }) {
+  constructor(deps: {
+    node: NodeServices
+    commands: CommandTable<CommandContext>
+    admission: AdmissionRules
+    redirect: RedirectRules | undefined
+    propagation: Propagation
+  }) {
     this.node = deps.node
     this.commands = deps.commands
     this.admission = deps.admission
@@ -85,8 +91,10 @@ export class Dispatcher {
     if (found !== undefined) {
       if (this.node.tracking.isActive) this.node.tracking.hold()
       // Commands that would only be queued are held too (processCommand).
-      if (clientPause.isActive && clientPause.mustHold(client, this.asAsked(client, found, args).spec)) return clientPause.hold(client, () => this.dispatchHeld(client, args))
-      if (client.transaction !== undefined && !found.facts.isNeverQueued) enqueue(client, { spec: found.spec, args, flags: this.asAsked(client, found, args).spec.flags })
+      if (clientPause.isActive && clientPause.mustHold(client, this.asAsked(client, found, args).spec))
+        return clientPause.hold(client, () => this.dispatchHeld(client, args))
+      if (client.transaction !== undefined && !found.facts.isNeverQueued)
+        enqueue(client, { spec: found.spec, args, flags: this.asAsked(client, found, args).spec.flags })
       else this.call(client, found, args)
       if (this.node.scripting.busy?.run.caller === client) return
     }
@@ -127,12 +135,20 @@ export class Dispatcher {
       client.reply.truncate(written)
       this.replyWithError(client, error, args)
     }
-    if (node.scripting.busy === busyBefore) this.conclude(client, found, args, startedMs, propagation.dirty !== dirtyBefore, client.isSuspended)
+    if (node.scripting.busy === busyBefore)
+      this.conclude(client, found, args, startedMs, propagation.dirty !== dirtyBefore, client.isSuspended)
     else this.concludeLater(client, found, args, { written, startedMs, dirtyBefore })
   }
 
   /** What follows a command's own work: monitors, replicas, statistics, and clients that waited for its changes (call). */
-  private conclude(client: Client, found: FoundCommand, args: readonly Bytes[], startedMs: number, changed: boolean, isWaiting: boolean): void {
+  private conclude(
+    client: Client,
+    found: FoundCommand,
+    args: readonly Bytes[],
+    startedMs: number,
+    changed: boolean,
+    isWaiting: boolean,
+  ): void {
     const { node, propagation, turn } = this
     // Fed after the command has run, so that EXEC comes after the commands it ran.
     if (node.monitors.isWatched && found.facts.isShownToMonitors) node.monitors.feed(client, args)
@@ -152,12 +168,18 @@ export class Dispatcher {
   private leave(client: Client, { facts }: FoundCommand, args: readonly Bytes[], changed: boolean): void {
     const stated = contextOf(client).propagateAs
     if (stated !== undefined) this.propagation.leave(client.dbIndex, stated, client.changesGoTo)
-    else if (changed && (facts.isWrite || facts.mayReplicate)) this.propagation.leaveWith(client.dbIndex, args, client.changesGoTo)
+    else if (changed && (facts.isWrite || facts.mayReplicate))
+      this.propagation.leaveWith(client.dbIndex, args, client.changesGoTo)
     else this.propagation.leave(client.dbIndex, NOTHING)
   }
 
   /** Concludes a script that paused for other clients, once it has ended. Errors of others in the meantime don't count as its own. */
-  private concludeLater(client: Client, found: FoundCommand, args: readonly Bytes[], begun: { readonly written: number; readonly startedMs: number; readonly dirtyBefore: number }): void {
+  private concludeLater(
+    client: Client,
+    found: FoundCommand,
+    args: readonly Bytes[],
+    begun: { readonly written: number; readonly startedMs: number; readonly dirtyBefore: number },
+  ): void {
     this.isUnhindered = false
     this.node.scripting.busy!.whenOver = (hasFailed) => {
       this.errorsAccountedFor = this.node.stats.errorReplies - (hasFailed ? 1 : 0)
@@ -205,7 +227,8 @@ export class Dispatcher {
     let problem: string | undefined
     try {
       found = this.commands.lookup(args)
-      if (primary.transaction !== undefined && !found.facts.isNeverQueued) primary.transaction.queue.push({ spec: found.spec, args, flags: found.spec.flags })
+      if (primary.transaction !== undefined && !found.facts.isNeverQueued)
+        primary.transaction.queue.push({ spec: found.spec, args, flags: found.spec.flags })
       else this.call(primary, found, args)
     } catch (error) {
       problem = error instanceof Error ? error.message : String(error)
@@ -214,13 +237,19 @@ export class Dispatcher {
     if (answer.startsWith('-')) problem = asciiTrimEnd(answer.slice(1))
     if (problem === undefined) return undefined
     this.node.stats.streamErrors++
-    this.node.log('warning', `== CRITICAL == This replica is sending an error to its master: '${problem}' after processing the command '${args[0]}'`)
+    this.node.log(
+      'warning',
+      `== CRITICAL == This replica is sending an error to its master: '${problem}' after processing the command '${args[0]}'`,
+    )
     return found !== undefined && this.isToBeExpected(found, problem) ? undefined : problem
   }
 
   /** Whether an error is no sign of a different dataset: a script failed at the primary too, or clients wrote to this writable replica. */
   private isToBeExpected(found: FoundCommand, problem: string): boolean {
-    return found.flagsFor !== undefined || (!this.node.config.boolean('replica-read-only') && !problem.startsWith('ERR syntax error'))
+    return (
+      found.flagsFor !== undefined ||
+      (!this.node.config.boolean('replica-read-only') && !problem.startsWith('ERR syntax error'))
+    )
   }
 
   /**
@@ -264,7 +293,11 @@ export class Dispatcher {
     client.transaction = undefined
     this.node.watchedKeys.unwatch(client)
     const isAbort = error instanceof ReplyError && !(error instanceof RedirectError)
-    this.replyWithError(client, isAbort ? new ReplyError(`EXECABORT Transaction discarded because of: ${error.message}`) : error, args)
+    this.replyWithError(
+      client,
+      isAbort ? new ReplyError(`EXECABORT Transaction discarded because of: ${error.message}`) : error,
+      args,
+    )
     if (isAbort && this.node.monitors.isWatched) this.node.monitors.feed(client, args)
   }
 
@@ -273,14 +306,25 @@ export class Dispatcher {
     const found = this.asAsked(client, asked, args)
     const clientRefusal = clientRefusalOf(this.admission, client, found)
     if (clientRefusal !== undefined) throw new ReplyError(clientRefusal)
-    const denial = loggedDenial(this.node, client, asked.spec, args, client.transaction === undefined ? 'toplevel' : 'multi')
+    const denial = loggedDenial(
+      this.node,
+      client,
+      asked.spec,
+      args,
+      client.transaction === undefined ? 'toplevel' : 'multi',
+    )
     if (denial !== undefined) throw new ReplyError(refusalText(denial, asked.fullName))
     const redirect = found.facts.isRouted ? this.redirect?.redirectOf(client, found, args) : undefined
     if (redirect !== undefined) {
       this.tap?.redirected?.(client, args, redirect)
       throw new RedirectError(redirect)
     }
-    if (this.node.evictor.isOn && this.node.scripting.busy === undefined && this.node.evictor.makeRoom() === 'full' && deniesOutOfMemory(client, found.spec)) {
+    if (
+      this.node.evictor.isOn &&
+      this.node.scripting.busy === undefined &&
+      this.node.evictor.makeRoom() === 'full' &&
+      deniesOutOfMemory(client, found.spec)
+    ) {
       throw new ReplyError(OUT_OF_MEMORY)
     }
     if (this.isUnhindered && client.subscriptionCount === 0 && client.transaction === undefined) return

@@ -23,7 +23,12 @@ export class RedirectRules {
   private readonly db: Keyspace
   private readonly keysUnderWay: ReadonlySet<Bytes>
 
-  constructor(deps: { cluster: ClusterRuntime; commands: CommandTable; db: Keyspace; keysUnderWay: ReadonlySet<Bytes> }) {
+  constructor(deps: {
+    cluster: ClusterRuntime
+    commands: CommandTable
+    db: Keyspace
+    keysUnderWay: ReadonlySet<Bytes>
+  }) {
     this.cluster = deps.cluster
     this.commands = deps.commands
     this.db = deps.db
@@ -49,7 +54,9 @@ export class RedirectRules {
 
   private routeOfAll(client: Client, requests: readonly Request[]): Redirection | undefined {
     const { core } = this.cluster
-    const keys = requests.flatMap(({ spec, args }) => this.commands.keyIndexes(spec, args, true).map((index) => args[index]!))
+    const keys = requests.flatMap(({ spec, args }) =>
+      this.commands.keyIndexes(spec, args, true).map((index) => args[index]!),
+    )
     const route = routeCommand(core, {
       keys,
       slots: keys.map((key) => keySlot(key)),

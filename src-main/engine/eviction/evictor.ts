@@ -157,7 +157,9 @@ export class Evictor {
 
   /** A candidate may be gone by now. An expired key takes memory until it is removed, so it is as good as any other. */
   private isEligible(database: Keyspace, key: string): boolean {
-    return this.policy.from === 'all' ? database.slots.keysIn(keySlot(key)).has(key) : database.expiresAtMs(key) !== undefined
+    return this.policy.from === 'all'
+      ? database.slots.keysIn(keySlot(key)).has(key)
+      : database.expiresAtMs(key) !== undefined
   }
 
   /** Replicas leave eviction to their primary, and a paused or loading dataset must not change (isSafeToPerformEvictions). */
@@ -193,14 +195,21 @@ export class Evictor {
     this.policy = evictionPolicy(config.get('maxmemory-policy'))
     this.pool.clear()
     const { by } = this.policy
-    const rules = (): { logFactor: number; decayMinutes: number } => ({ logFactor: config.integer('lfu-log-factor'), decayMinutes: config.integer('lfu-decay-time') })
-    for (const database of databases) database.uses.track(by === 'lru' || by === 'lfu' ? new KeyUses(by, random, rules) : undefined)
+    const rules = (): { logFactor: number; decayMinutes: number } => ({
+      logFactor: config.integer('lfu-log-factor'),
+      decayMinutes: config.integer('lfu-decay-time'),
+    })
+    for (const database of databases)
+      database.uses.track(by === 'lru' || by === 'lfu' ? new KeyUses(by, random, rules) : undefined)
   }
 
   private warnOfSmallLimit(): void {
     const used = this.node.usedMemory.bytes
     if (!this.isOn || used <= this.limitBytes) return
-    this.node.log('warning', `WARNING: the new maxmemory value set via CONFIG SET (${this.limitBytes}) is smaller than the current memory usage (${used}). This will result in key eviction and/or the inability to accept new write commands depending on the maxmemory-policy.`)
+    this.node.log(
+      'warning',
+      `WARNING: the new maxmemory value set via CONFIG SET (${this.limitBytes}) is smaller than the current memory usage (${used}). This will result in key eviction and/or the inability to accept new write commands depending on the maxmemory-policy.`,
+    )
   }
 }
 

@@ -43,7 +43,11 @@ export class UsedMemory {
 
   get bytes(): number {
     const { node } = this
-    let total = STARTUP_BYTES + node.replication.backlogState.memoryBytes + this.recentClientBytes() + node.scripting.scripts.size.bodyBytes
+    let total =
+      STARTUP_BYTES +
+      node.replication.backlogState.memoryBytes +
+      this.recentClientBytes() +
+      node.scripting.scripts.size.bodyBytes
     for (const database of node.databases) total += estimatedBytes(database)
     this.peakBytes = Math.max(this.peakBytes, total)
     return total
@@ -79,7 +83,8 @@ export class UsedMemory {
     if (nowMs - this.clientsSummedAtMs < CLIENTS_FRESH_MS) return this.clientBytes
     this.clientsSummedAtMs = nowMs
     this.clientBytes = 0
-    for (const client of this.node.clients) this.clientBytes += client.outputBufferBytes + client.decoder.pendingBytes + client.decoder.argumentBytes
+    for (const client of this.node.clients)
+      this.clientBytes += client.outputBufferBytes + client.decoder.pendingBytes + client.decoder.argumentBytes
     return this.clientBytes
   }
 }

@@ -62,7 +62,11 @@ export class FaultyMachine implements Surroundings {
   }
 
   wire(wire: Wire, busPort: number | undefined): Wire {
-    return new FaultyWire(wire, this.pause, busPort === undefined ? undefined : this.#network.lanes(this.#port, busPort - BUS_PORT_OFFSET))
+    return new FaultyWire(
+      wire,
+      this.pause,
+      busPort === undefined ? undefined : this.#network.lanes(this.#port, busPort - BUS_PORT_OFFSET),
+    )
   }
 
   handedOver(socket: Socket): void {

@@ -29,7 +29,8 @@ export class FaultyWire implements Wire {
 
   watch(events: WireEvents): void {
     const { after } = this.#pause
-    const receive = (sizeBytes: number, tell: () => void): void => (this.#lanes === undefined ? after(tell) : this.#lanes.inward.send(sizeBytes, () => after(tell)))
+    const receive = (sizeBytes: number, tell: () => void): void =>
+      this.#lanes === undefined ? after(tell) : this.#lanes.inward.send(sizeBytes, () => after(tell))
     this.#wire.watch({
       up: () => receive(0, () => events.up()),
       bytes: (chunk) => receive(chunk.length, () => events.bytes(chunk)),

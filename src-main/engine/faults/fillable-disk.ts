@@ -21,7 +21,8 @@ function fillableFile(file: AppendFile, isFull: () => boolean): AppendFile {
       if (isFull()) throw noSpace()
       file.append(bytes)
     },
-    appendInBackground: (bytes, done) => (isFull() ? void setImmediate(done, noSpace()) : file.appendInBackground(bytes, done)),
+    appendInBackground: (bytes, done) =>
+      isFull() ? void setImmediate(done, noSpace()) : file.appendInBackground(bytes, done),
     sync: () => file.sync(),
     syncInBackground: (done) => file.syncInBackground(done),
     close: () => file.close(),

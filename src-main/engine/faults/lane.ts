@@ -58,7 +58,12 @@ export class Lane {
     if (this.#isClosed) return
     if (this.isClear) return deliver()
     this.#waitingBytes += sizeBytes
-    this.#parcels.push({ sentAtMs: this.#setting.clock.monotonicMs(), resendingMs: this.#drawResendingMs(), sizeBytes, deliver })
+    this.#parcels.push({
+      sentAtMs: this.#setting.clock.monotonicMs(),
+      resendingMs: this.#drawResendingMs(),
+      sizeBytes,
+      deliver,
+    })
     if (this.#parcels.length === 1) this.review()
   }
 
@@ -70,7 +75,11 @@ export class Lane {
     if (first === undefined) return void busyLanes.delete(this)
     busyLanes.add(this)
     const dueMs = this.#dueMs(first)
-    if (dueMs < Infinity) this.#cancelTimer = clock.setTimeout(() => this.#deliverDue(), Math.max(0, Math.ceil(dueMs - clock.monotonicMs())))
+    if (dueMs < Infinity)
+      this.#cancelTimer = clock.setTimeout(
+        () => this.#deliverDue(),
+        Math.max(0, Math.ceil(dueMs - clock.monotonicMs())),
+      )
   }
 
   /** What is still under way is lost, as it is when a machine dies. */

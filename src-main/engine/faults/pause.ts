@@ -30,23 +30,30 @@ export class Pause {
 
   /** A clock whose timers wait for the end of the pause. Its time goes on. A timer that repeats fires once for all that it has missed. */
   clockOf(clock: Clock): Clock {
-    const gated = (set: 'setTimeout' | 'setInterval') => (run: () => void, delayMs: number): Cancel => {
-      let isDue = false
-      const fire = (): void => {
-        if (!isDue) return
-        isDue = false
-        run()
+    const gated =
+      (set: 'setTimeout' | 'setInterval') =>
+      (run: () => void, delayMs: number): Cancel => {
+        let isDue = false
+        const fire = (): void => {
+          if (!isDue) return
+          isDue = false
+          run()
+        }
+        const cancel = clock[set](() => {
+          if (isDue) return
+          isDue = true
+          this.after(fire)
+        }, delayMs)
+        return () => {
+          isDue = false
+          cancel()
+        }
       }
-      const cancel = clock[set](() => {
-        if (isDue) return
-        isDue = true
-        this.after(fire)
-      }, delayMs)
-      return () => {
-        isDue = false
-        cancel()
-      }
+    return {
+      nowMs: () => clock.nowMs(),
+      monotonicMs: () => clock.monotonicMs(),
+      setTimeout: gated('setTimeout'),
+      setInterval: gated('setInterval'),
     }
-    return { nowMs: () => clock.nowMs(), monotonicMs: () => clock.monotonicMs(), setTimeout: gated('setTimeout'), setInterval: gated('setInterval') }
   }
 }

@@ -13,7 +13,10 @@ const DIRECTIVES: readonly (readonly [string, keyof EncodingLimits, 'integer' | 
 ]
 
 /** Keeps the encoding limits of these databases in step with the configuration, now and after each CONFIG SET. */
-export function followEncodingConfig(config: Config, databases: readonly { readonly encodingLimits: EncodingLimits }[]): void {
+export function followEncodingConfig(
+  config: Config,
+  databases: readonly { readonly encodingLimits: EncodingLimits }[],
+): void {
   for (const [directive, limit, kind] of DIRECTIVES) {
     const apply = (): void => {
       for (const { encodingLimits } of databases) encodingLimits[limit] = config[kind](directive)

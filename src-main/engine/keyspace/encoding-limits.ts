@@ -25,4 +25,12 @@ export const DEFAULT_ENCODING_LIMITS: Readonly<EncodingLimits> = {
 }
 
 /** For temporary results that are never stored: they skip the compact encodings. */
-export const NEVER_COMPACT: Readonly<EncodingLimits> = { hashEntries: 0, hashValueBytes: 0, setIntegers: 0, sortedSetEntries: 0, sortedSetValueBytes: 0, streamNodeBytes: 0, streamNodeEntries: 0 }
+export const NEVER_COMPACT: Readonly<EncodingLimits> = {
+  hashEntries: 0,
+  hashValueBytes: 0,
+  setIntegers: 0,
+  sortedSetEntries: 0,
+  sortedSetValueBytes: 0,
+  streamNodeBytes: 0,
+  streamNodeEntries: 0,
+}

@@ -74,7 +74,8 @@ export class ExpiryCycle {
 
   private expirePart(slot: number, expiries: ReadonlyMap<Bytes, unknown>, limit: number): number {
     // Keys that come meanwhile wait for the next time round, or the other slots might never have their turn.
-    const rest = this.rest?.expiries === expiries ? this.rest : { expiries, keys: expiries.keys(), count: expiries.size }
+    const rest =
+      this.rest?.expiries === expiries ? this.rest : { expiries, keys: expiries.keys(), count: expiries.size }
     let removed = 0
     for (let left = Math.min(limit, rest.count); left > 0; left--) {
       const { done, value: key } = rest.keys.next()

@@ -35,11 +35,30 @@ export function valueBytes(value: Value, samples: number): number {
     case 'list':
       return OBJECT_BYTES + extrapolate(value.values(), value.length, samples, (item) => 8 + stringBytes(item))
     case 'set':
-      return OBJECT_BYTES + extrapolate(value.members, value.members.size, samples, (member) => ENTRY_BYTES + stringBytes(member))
+      return (
+        OBJECT_BYTES +
+        extrapolate(value.members, value.members.size, samples, (member) => ENTRY_BYTES + stringBytes(member))
+      )
     case 'hash':
-      return OBJECT_BYTES + extrapolate(value.fields, value.fields.size, samples, ([field, text]) => ENTRY_BYTES + stringBytes(field) + stringBytes(text))
+      return (
+        OBJECT_BYTES +
+        extrapolate(
+          value.fields,
+          value.fields.size,
+          samples,
+          ([field, text]) => ENTRY_BYTES + stringBytes(field) + stringBytes(text),
+        )
+      )
     case 'zset':
-      return OBJECT_BYTES + extrapolate(value.scores, value.scores.size, samples, ([member]) => 2 * ENTRY_BYTES + NUMBER_BYTES + stringBytes(member))
+      return (
+        OBJECT_BYTES +
+        extrapolate(
+          value.scores,
+          value.scores.size,
+          samples,
+          ([member]) => 2 * ENTRY_BYTES + NUMBER_BYTES + stringBytes(member),
+        )
+      )
     case 'stream':
       return streamBytes(value, samples)
   }
@@ -47,7 +66,9 @@ export function valueBytes(value: Value, samples: number): number {
 
 /** Nodes are sampled like elements. Pending entries count too (streamRadixTreeMemoryUsage). */
 function streamBytes(stream: StreamValue, samples: number): number {
-  let bytes = 2 * OBJECT_BYTES + extrapolate(stream.nodes, stream.nodes.length, samples, (node) => 2 * OBJECT_BYTES + node.sizeBytes)
+  let bytes =
+    2 * OBJECT_BYTES +
+    extrapolate(stream.nodes, stream.nodes.length, samples, (node) => 2 * OBJECT_BYTES + node.sizeBytes)
   for (const { name, pending, consumers } of stream.groups.values()) {
     bytes += ENTRY_BYTES + OBJECT_BYTES + stringBytes(name) + pending.size * PENDING_BYTES
     for (const consumer of consumers.values()) bytes += ENTRY_BYTES + OBJECT_BYTES + stringBytes(consumer.name)

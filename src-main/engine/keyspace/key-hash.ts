@@ -43,7 +43,9 @@ export function keyHash(key: Bytes): number {
 }
 
 function wordAt(key: Bytes, at: number): number {
-  return key.charCodeAt(at) | (key.charCodeAt(at + 1) << 8) | (key.charCodeAt(at + 2) << 16) | (key.charCodeAt(at + 3) << 24)
+  return (
+    key.charCodeAt(at) | (key.charCodeAt(at + 1) << 8) | (key.charCodeAt(at + 2) << 16) | (key.charCodeAt(at + 3) << 24)
+  )
 }
 
 function lastWord(key: Bytes, start: number): number {

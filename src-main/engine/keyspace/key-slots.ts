@@ -78,7 +78,8 @@ export class KeySlots {
   *entriesIn(slot: number): Generator<KeyEntry> {
     const keys = this.keys[slot]
     if (keys === undefined) return
-    for (const key of keys) yield { key, value: this.get(slot, key)!, expiresAtMs: this.expiries.bySlot[slot]?.get(key) }
+    for (const key of keys)
+      yield { key, value: this.get(slot, key)!, expiresAtMs: this.expiries.bySlot[slot]?.get(key) }
   }
 
   /** All keys, slot by slot. */

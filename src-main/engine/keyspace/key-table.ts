@@ -140,7 +140,8 @@ export class KeyTable {
   private grow(): void {
     const before = this.cells
     this.resize((this.mask + 1) * 2)
-    for (let at = 0; at < before.length; at += 2) if (before[at + 1] !== 0) this.occupy(before[at]!, before[at + 1]! - 1)
+    for (let at = 0; at < before.length; at += 2)
+      if (before[at + 1] !== 0) this.occupy(before[at]!, before[at + 1]! - 1)
   }
 
   /** Shrinks the table and its pages after most keys have been removed. */

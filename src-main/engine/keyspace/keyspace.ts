@@ -66,7 +66,11 @@ export class Keyspace {
   private readonly observer: KeyspaceObserver
 
   /** @param encodingLimits pass another database's if the values are going to be moved there */
-  constructor(clock: Clock, observer: KeyspaceObserver, encodingLimits: EncodingLimits = { ...DEFAULT_ENCODING_LIMITS }) {
+  constructor(
+    clock: Clock,
+    observer: KeyspaceObserver,
+    encodingLimits: EncodingLimits = { ...DEFAULT_ENCODING_LIMITS },
+  ) {
     this.clock = clock
     this.encodingLimits = encodingLimits
     this.observer = observer

@@ -69,7 +69,10 @@ export class LastUses {
   }
 
   /** Sets the idle time or frequency that a key had elsewhere (RESTORE's IDLETIME and FREQ). Each has an effect only under the matching policy. */
-  setPast(key: Bytes, past: { readonly idleSeconds?: number | undefined; readonly frequency?: number | undefined }): void {
+  setPast(
+    key: Bytes,
+    past: { readonly idleSeconds?: number | undefined; readonly frequency?: number | undefined },
+  ): void {
     if (past.idleSeconds !== undefined) this.perKey?.setIdle(key, past.idleSeconds, secondsOf(this.clock))
     if (past.frequency !== undefined) this.perKey?.setFrequency(key, past.frequency, secondsOf(this.clock))
   }
@@ -78,7 +81,8 @@ export class LastUses {
   track(perKey: KeyUses | undefined): void {
     this.perKey = perKey
     if (perKey === undefined) return
-    for (const keys of this.slots) if (keys !== undefined) for (const key of keys.keys()) perKey.made(key, this.coarseSeconds)
+    for (const keys of this.slots)
+      if (keys !== undefined) for (const key of keys.keys()) perKey.made(key, this.coarseSeconds)
   }
 
   /** Records per key if the other database does. */

@@ -15,7 +15,8 @@ const ITEMS_PER_COMMAND = 64
 /** The commands that recreate an item of a snapshot (rewriteAppendOnlyFileRio). */
 export function* commandsOf(item: RdbItem): Generator<readonly Bytes[]> {
   if (item.kind === 'function') yield ['FUNCTION', 'LOAD', item.source]
-  if (item.kind === 'auxiliary' && item.name === FIELD_EXPIRIES) yield* fieldExpiryCommands(readFieldExpiries(item.text))
+  if (item.kind === 'auxiliary' && item.name === FIELD_EXPIRIES)
+    yield* fieldExpiryCommands(readFieldExpiries(item.text))
   if (item.kind !== 'entry') return
   if (typeof item.value === 'string') yield ['SET', item.key, item.value]
   else yield* elementCommands(item.key, item.value)
@@ -30,11 +31,17 @@ function* elementCommands(key: Bytes, value: Exclude<Value, Bytes>): Generator<r
   if (value instanceof ListValue) yield* inPieces('RPUSH', key, value.values(), (element) => [element])
   else if (value instanceof SetValue) yield* inPieces('SADD', key, value.values(), (member) => [member])
   else if (value instanceof HashValue) yield* inPieces('HMSET', key, value.fields, (entry) => entry)
-  else if (value instanceof SortedSetValue) yield* inPieces('ZADD', key, value.entries(), ([member, score]) => [formatDouble(score), member])
+  else if (value instanceof SortedSetValue)
+    yield* inPieces('ZADD', key, value.entries(), ([member, score]) => [formatDouble(score), member])
   else yield* streamCommandsOf(key, value)
 }
 
-function* inPieces<Item>(name: Bytes, key: Bytes, items: Iterable<Item>, argsOf: (item: Item) => readonly Bytes[]): Generator<readonly Bytes[]> {
+function* inPieces<Item>(
+  name: Bytes,
+  key: Bytes,
+  items: Iterable<Item>,
+  argsOf: (item: Item) => readonly Bytes[],
+): Generator<readonly Bytes[]> {
   let command: Bytes[] = [name, key]
   let count = 0
   for (const item of items) {

@@ -32,7 +32,10 @@ export class AofFolder {
   /** The total size of the base and the increments. History files don't count. */
   get sizeBytes(): number {
     const { base, increments } = this.manifest
-    return [...(base ? [base] : []), ...increments].reduce((sum, { name }) => sum + (this.disk.size(this.pathOf(name)) ?? 0), 0)
+    return [...(base ? [base] : []), ...increments].reduce(
+      (sum, { name }) => sum + (this.disk.size(this.pathOf(name)) ?? 0),
+      0,
+    )
   }
 
   /** The size of the base; 0 if there is none. */

@@ -34,18 +34,29 @@ export interface AofLoadDeps {
  * Loads the files of a manifest in order, command by command (loadAppendOnlyFiles). Each step yields the bytes read so far.
  * @throws AofLoadError if a file is missing or damaged
  */
-export function* aofLoading(manifest: AofManifest, pathOf: (name: Bytes) => string, deps: AofLoadDeps): Generator<number, void> & LoadSteps {
+export function* aofLoading(
+  manifest: AofManifest,
+  pathOf: (name: Bytes) => string,
+  deps: AofLoadDeps,
+): Generator<number, void> & LoadSteps {
   const files = [...(manifest.base ? [manifest.base] : []), ...manifest.increments]
   for (const { name } of files) {
-    if (deps.disk.size(pathOf(name)) === undefined) throw new AofLoadError(`The AOF file ${name} cannot be read: No such file or directory`)
+    if (deps.disk.size(pathOf(name)) === undefined)
+      throw new AofLoadError(`The AOF file ${name} cannot be read: No such file or directory`)
   }
   yield* keepingExpired(deps.databases, loadFiles(manifest, files, pathOf, deps))
 }
 
-function* loadFiles({ base }: AofManifest, files: readonly AofFile[], pathOf: (name: Bytes) => string, deps: AofLoadDeps): Generator<number, void> {
+function* loadFiles(
+  { base }: AofManifest,
+  files: readonly AofFile[],
+  pathOf: (name: Bytes) => string,
+  deps: AofLoadDeps,
+): Generator<number, void> {
   let passedBytes = 0
   for (const [index, { name }] of files.entries()) {
-    for (const bytes of new AofFileLoader(name, pathOf(name), deps).load(index === files.length - 1)) yield passedBytes + bytes
+    for (const bytes of new AofFileLoader(name, pathOf(name), deps).load(index === files.length - 1))
+      yield passedBytes + bytes
     passedBytes += deps.disk.size(pathOf(name)) ?? 0
     deps.log('notice', `DB loaded from ${index === 0 && base ? 'base' : 'incr'} file ${name}`)
   }
@@ -84,10 +95,15 @@ class AofFileLoader {
       const first = chunks.next()
       if (first.done === true) return
       const hasPreamble = first.value.latin1Slice(0, 5) === 'REDIS'
-      const { tail, bytes } = hasPreamble ? yield* this.loadPreamble(first.value, chunks) : { tail: first.value, bytes: 0 }
+      const { tail, bytes } = hasPreamble
+        ? yield* this.loadPreamble(first.value, chunks)
+        : { tail: first.value, bytes: 0 }
       const end = yield* this.run(chain(tail, { [Symbol.iterator]: () => chunks }), bytes)
       if (end.kind === 'malformed') throw this.malformed()
-      if (end.kind === 'too-long') throw new AofLoadError(`The AOF file ${this.name} holds a string that exceeds the ${LONGEST_BYTES} bytes that this node can hold as one`)
+      if (end.kind === 'too-long')
+        throw new AofLoadError(
+          `The AOF file ${this.name} holds a string that exceeds the ${LONGEST_BYTES} bytes that this node can hold as one`,
+        )
       if (end.kind === 'cut') this.cutTail(bytes + end.validUntil, isLast)
     } finally {
       chunks.return?.()
@@ -147,14 +163,19 @@ class AofFileLoader {
   private apply(name: Bytes, args: readonly Bytes[]): void {
     if (name === 'select') {
       this.dbIndex = Number(args[1])
-      if (this.deps.databases[this.dbIndex] === undefined) throw new AofLoadError(`The AOF file ${this.name} selects database ${args[1]}, of ${this.deps.databases.length}`)
+      if (this.deps.databases[this.dbIndex] === undefined)
+        throw new AofLoadError(
+          `The AOF file ${this.name} selects database ${args[1]}, of ${this.deps.databases.length}`,
+        )
       return
     }
     try {
       this.deps.apply(this.dbIndex, args)
     } catch (error) {
       if (!(error instanceof ReplyError)) throw error
-      throw new AofLoadError(`Unknown command '${args[0]!.slice(0, 128)}' reading the append only file ${this.name}: ${error.message}`)
+      throw new AofLoadError(
+        `Unknown command '${args[0]!.slice(0, 128)}' reading the append only file ${this.name}: ${error.message}`,
+      )
     }
   }
 

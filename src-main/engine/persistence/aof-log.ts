@@ -97,7 +97,13 @@ export class AofLog {
 
   /** Starts a background sync if the last one was over a second ago. Does nothing with the policy `no`. Call often. */
   tick(): void {
-    if (this.deps.policy() === 'no' || this.isSyncing || this.syncedBytes === this.file.sizeBytes || this.deps.putsOffSync()) return
+    if (
+      this.deps.policy() === 'no' ||
+      this.isSyncing ||
+      this.syncedBytes === this.file.sizeBytes ||
+      this.deps.putsOffSync()
+    )
+      return
     if (this.deps.clock.monotonicMs() - this.syncedAtMs >= SYNC_PERIOD_MS) this.syncInBackground()
   }
 

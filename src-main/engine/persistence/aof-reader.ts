@@ -25,7 +25,11 @@ export interface AofEnd {
   readonly validUntil: number
 }
 
-type Parsed = { readonly args: readonly Bytes[] | undefined; readonly next: number } | 'malformed' | 'too-long' | { readonly needed: number }
+type Parsed =
+  | { readonly args: readonly Bytes[] | undefined; readonly next: number }
+  | 'malformed'
+  | 'too-long'
+  | { readonly needed: number }
 
 /** Reads commands from the chunks of an append-only file (loadSingleAppendOnlyFile). Skips annotation lines. */
 export function* readAof(chunks: Iterable<Buffer>): Generator<AofCommand, AofEnd> {

@@ -74,7 +74,11 @@ export class AofRewrite {
     }
   }
 
-  private writeCommands(requests: Generator<readonly Bytes[] | undefined, void>, file: AppendFile, text = new LongBytes()): void {
+  private writeCommands(
+    requests: Generator<readonly Bytes[] | undefined, void>,
+    file: AppendFile,
+    text = new LongBytes(),
+  ): void {
     if (this.isOver) return closeBoth(requests, file)
     const write = (): void => text.drain((part) => file.append(Buffer.from(part, 'latin1')))
     try {

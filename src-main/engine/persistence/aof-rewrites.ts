@@ -162,7 +162,11 @@ export class AofRewrites {
   private installBase(): void {
     const { folder, owner, writer } = this
     const { disk, config, log } = this.deps
-    const renewed = withNewBase(folder.manifest, folder.fileName, config.boolean('aof-use-rdb-preamble') ? 'rdb' : 'aof')
+    const renewed = withNewBase(
+      folder.manifest,
+      folder.fileName,
+      config.boolean('aof-use-rdb-preamble') ? 'rdb' : 'aof',
+    )
     disk.rename(folder.draftBase, folder.pathOf(renewed.base.name))
     let { manifest } = renewed
     if (owner.state === 'waiting') {

@@ -9,7 +9,15 @@ export function* streamCommandsOf(key: Bytes, stream: StreamValue): Generator<re
   if (stream.length > 0) for (const node of stream.nodes) yield* additions(key, node)
   // XADD with MAXLEN 0 removes the new entry at once, which leaves an empty stream.
   else yield ['XADD', key, 'MAXLEN', '0', '0-1', 'x', 'y']
-  yield ['XSETID', key, idText(stream.lastId), 'ENTRIESADDED', String(stream.entriesAdded), 'MAXDELETEDID', idText(stream.maxDeletedId)]
+  yield [
+    'XSETID',
+    key,
+    idText(stream.lastId),
+    'ENTRIESADDED',
+    String(stream.entriesAdded),
+    'MAXDELETEDID',
+    idText(stream.maxDeletedId),
+  ]
   for (const group of stream.sortedGroups()) yield* groupCommands(key, group)
 }
 
@@ -24,7 +32,20 @@ function* groupCommands(key: Bytes, group: ConsumerGroup): Generator<readonly By
   for (const { name, pending } of group.sortedConsumers()) {
     if (pending.size === 0) yield ['XGROUP', 'CREATECONSUMER', key, group.name, name]
     for (const { id, deliveredAtMs, deliveryCount } of pending) {
-      yield ['XCLAIM', key, group.name, name, '0', idText(id), 'TIME', String(deliveredAtMs), 'RETRYCOUNT', String(deliveryCount), 'JUSTID', 'FORCE']
+      yield [
+        'XCLAIM',
+        key,
+        group.name,
+        name,
+        '0',
+        idText(id),
+        'TIME',
+        String(deliveredAtMs),
+        'RETRYCOUNT',
+        String(deliveryCount),
+        'JUSTID',
+        'FORCE',
+      ]
     }
   }
 }

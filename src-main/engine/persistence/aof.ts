@@ -70,7 +70,9 @@ export class AppendOnlyFile {
     const { baseBytes } = folder
     if (folder.isEmpty) this.writeFirstBase()
     const last = folder.manifest.increments.at(-1)
-    const { manifest, increment } = last ? { manifest: folder.manifest, increment: last } : withNewIncrement(folder.manifest, folder.fileName)
+    const { manifest, increment } = last
+      ? { manifest: folder.manifest, increment: last }
+      : withNewIncrement(folder.manifest, folder.fileName)
     writer.turnTo(writer.open(increment.name))
     folder.save(manifest)
     folder.removeHistory()
@@ -121,7 +123,9 @@ export class AppendOnlyFile {
     try {
       this.start()
     } catch (error) {
-      this.deps.onFatal(`FATAL: this replica instance finished the synchronization with its master, but the AOF can't be turned on: ${systemReason(error)}`)
+      this.deps.onFatal(
+        `FATAL: this replica instance finished the synchronization with its master, but the AOF can't be turned on: ${systemReason(error)}`,
+      )
     }
   }
 

@@ -17,7 +17,11 @@ interface Surroundings {
  * INFO's persistence section, with the field names of genRedisInfoString. Nothing is forked here, so the copy-on-write fields report the bytes
  * that a snapshot wrote ahead of their turn. As in Redis, a snapshot for replicas counts as a running save.
  */
-export function persistenceInfo(persistence: RdbPersistence, appendOnlyFile: AppendOnlyFile, { replication, snapshots, startupLoad }: Surroundings): string[] {
+export function persistenceInfo(
+  persistence: RdbPersistence,
+  appendOnlyFile: AppendOnlyFile,
+  { replication, snapshots, startupLoad }: Surroundings,
+): string[] {
   const { clock } = persistence.deps
   const since = persistence.savingSinceMs
   return [

@@ -50,7 +50,8 @@ export function loadAtOnce(steps: LoadSteps): void {
 /** Runs one turn; true if the load has ended. */
 function takeTurn(steps: LoadSteps, { config, progress }: LoadTurnsDeps): boolean {
   const delay = keyDelayOf(config.integer('key-load-delay'))
-  const untilBytes = delay === undefined ? progress.loadedBytes + config.integer('loading-process-events-interval-bytes') : Infinity
+  const untilBytes =
+    delay === undefined ? progress.loadedBytes + config.integer('loading-process-events-interval-bytes') : Infinity
   for (let left = delay?.keys ?? STEPS_PER_TURN; left > 0 && progress.loadedBytes < untilBytes; left--) {
     const step = steps.next()
     if (step.done === true) return true

@@ -31,7 +31,12 @@ export interface RdbLoadingDeps {
  */
 export function* rdbLoading(fileName: string, deps: RdbLoadingDeps): Generator<number, LoadReport> {
   const { disk, config, databases, dropExpiredAtMs, onExpired } = deps
-  const loader = new DatasetLoader(undefined, { databases, dropExpiredAtMs, onExpired, verifiesChecksum: config.boolean('rdbchecksum') })
+  const loader = new DatasetLoader(undefined, {
+    databases,
+    dropExpiredAtMs,
+    onExpired,
+    verifiesChecksum: config.boolean('rdbchecksum'),
+  })
   const pieces = disk.chunks(fileName)[Symbol.iterator]()
   deps.onBegin(loader.report)
   try {
@@ -58,15 +63,24 @@ export function* loadPieces(loader: DatasetLoader, pieces: Iterator<Buffer>): Ge
 }
 
 /** Runs a load and passes its report to `onEnd`. */
-export function* stepsOf(loading: Generator<number, LoadReport>, onEnd: (report: LoadReport) => void): Generator<number, void> & LoadSteps {
+export function* stepsOf(
+  loading: Generator<number, LoadReport>,
+  onEnd: (report: LoadReport) => void,
+): Generator<number, void> & LoadSteps {
   onEnd(yield* loading)
 }
 
 function refusal(error: unknown, atByte: number, { log }: RdbLoadingDeps): RdbLoadError {
-  if (!(error instanceof RdbFormatError)) return logged(log, `Fatal error loading the DB: ${systemReason(error)}. Exiting.`)
+  if (!(error instanceof RdbFormatError))
+    return logged(log, `Fatal error loading the DB: ${systemReason(error)}. Exiting.`)
   if (error.fault === 'truncated') log('warning', 'Short read or OOM loading DB. Unrecoverable error, aborting now.')
   if (error instanceof RdbChecksumError) log('warning', `${error.message}. Aborting now.`)
-  const what = error instanceof RdbChecksumError ? 'RDB CRC error' : error.fault === 'truncated' ? `Unexpected EOF reading RDB file: ${error.message}` : error.message
+  const what =
+    error instanceof RdbChecksumError
+      ? 'RDB CRC error'
+      : error.fault === 'truncated'
+        ? `Unexpected EOF reading RDB file: ${error.message}`
+        : error.message
   log('warning', `Internal error in RDB reading offset ${atByte} -> ${what}`)
   log('warning', `--- RDB ERROR DETECTED --- [offset ${atByte}] ${what}`)
   return logged(log, 'Terminating server after rdb file reading failure.', `the RDB file cannot be read: ${what}`)

@@ -191,7 +191,11 @@ export class RdbPersistence {
     if (this.isClosed || this.isSaving || this.deps.isOtherwiseBusy()) return
     const { nowMs, mayRetry } = this.retry
     if (this.isScheduled && mayRetry) return void this.saveInBackground()
-    const point = reachedSavePoint(parseSavePoints(this.deps.config.get('save')), this.changesSinceSave, (nowMs - this.lastSaveAtMs) / 1000)
+    const point = reachedSavePoint(
+      parseSavePoints(this.deps.config.get('save')),
+      this.changesSinceSave,
+      (nowMs - this.lastSaveAtMs) / 1000,
+    )
     if (point === undefined || !mayRetry) return
     this.deps.log('notice', `${point.changes} changes in ${point.seconds} seconds. Saving...`)
     this.saveInBackground()
@@ -283,7 +287,10 @@ export class RdbPersistence {
     try {
       disk.rename(draftName, fileName)
     } catch (error) {
-      log('warning', `Error moving temp DB file ${draftName} on the final destination ${fileName}: ${systemReason(error)}`)
+      log(
+        'warning',
+        `Error moving temp DB file ${draftName} on the final destination ${fileName}: ${systemReason(error)}`,
+      )
       disk.remove(draftName)
       throw error
     }
@@ -308,7 +315,10 @@ export class RdbPersistence {
     this.dirtyAtSave = this.dirty
     for (const key of report.empty) this.deps.log('notice', `Loading the RDB file: skipping empty key: ${key}`)
     const skipped = report.emptyKeys === 0 ? '' : `, empty keys skipped: ${report.emptyKeys}`
-    this.deps.log('notice', `Done loading RDB, keys loaded: ${report.loadedKeys}, keys expired: ${report.expiredKeys}${skipped}.`)
+    this.deps.log(
+      'notice',
+      `Done loading RDB, keys loaded: ${report.loadedKeys}, keys expired: ${report.expiredKeys}${skipped}.`,
+    )
     for (const { key, why } of report.unsupported) this.deps.log('warning', `Key '${key}' was not loaded: ${why}`)
   }
 }

@@ -13,6 +13,10 @@ export function parseSavePoints(directive: string): SavePoint[] {
 }
 
 /** The first save point that has been reached, if any (serverCron). */
-export function reachedSavePoint(points: readonly SavePoint[], changes: number, secondsSinceSave: number): SavePoint | undefined {
+export function reachedSavePoint(
+  points: readonly SavePoint[],
+  changes: number,
+  secondsSinceSave: number,
+): SavePoint | undefined {
   return points.find((point) => changes >= point.changes && secondsSinceSave > point.seconds)
 }

@@ -53,7 +53,10 @@ export class StartupLoad {
       appendOnlyFile.open()
       return true
     }
-    const steps = persistence.loading({ keepExpired: isReplica, onExpired: (dbIndex, key) => replication.noteExpired(dbIndex, key) })
+    const steps = persistence.loading({
+      keepExpired: isReplica,
+      onExpired: (dbIndex, key) => replication.noteExpired(dbIndex, key),
+    })
     if (steps === undefined) {
       this.isRunning = false
       return true

@@ -14,7 +14,12 @@ export interface DialOptions {
 export function dial(options: DialOptions, contextOf?: () => SecureContext): Socket {
   try {
     if (contextOf === undefined) return connect(options)
-    return connectSecurely({ ...options, secureContext: contextOf(), rejectUnauthorized: true, checkServerIdentity: () => undefined }).setNoDelay(true)
+    return connectSecurely({
+      ...options,
+      secureContext: contextOf(),
+      rejectUnauthorized: true,
+      checkServerIdentity: () => undefined,
+    }).setNoDelay(true)
   } catch (error) {
     // Node.js itself refuses the port or address. That is reported later, like a failed connection.
     return new Socket().destroy(error instanceof Error ? error : new Error(String(error)))

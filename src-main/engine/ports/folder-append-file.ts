@@ -17,7 +17,7 @@ export function openAppendFile(path: string | Buffer): AppendFile {
     },
     append(bytes) {
       try {
-        for (let written = 0; written < bytes.length; ) written += writeSync(descriptor, bytes, written)
+        for (let written = 0; written < bytes.length;) written += writeSync(descriptor, bytes, written)
         sizeBytes += bytes.length
       } catch (error) {
         ftruncateSync(descriptor, sizeBytes)
@@ -51,7 +51,12 @@ export function openAppendFile(path: string | Buffer): AppendFile {
 }
 
 /** Writes all bytes, in several calls if necessary: write(2) may write only part of them. */
-function writeAll(descriptor: number, bytes: Buffer, done: (error: Error | undefined, writtenBytes: number) => void, startsAt = 0): void {
+function writeAll(
+  descriptor: number,
+  bytes: Buffer,
+  done: (error: Error | undefined, writtenBytes: number) => void,
+  startsAt = 0,
+): void {
   write(descriptor, bytes, startsAt, bytes.length - startsAt, null, (error, takenBytes) => {
     const writtenBytes = startsAt + (error === null ? takenBytes : 0)
     if (error !== null) done(error, writtenBytes)

@@ -1,4 +1,17 @@
-import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readFileSync, readSync, renameSync, rmSync, statSync, truncateSync, writeSync } from 'node:fs'
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  readSync,
+  renameSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeSync,
+} from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import type { Bytes } from '../bytes.ts'
 import type { AppendDisk } from './append-disk.ts'
@@ -53,7 +66,7 @@ function writeWhole(path: string | Buffer, content: Bytes, fsync: boolean, mode 
   const file = openSync(path, 'w', mode & 0o777)
   try {
     const bytes = Buffer.from(content, 'latin1')
-    for (let written = 0; written < bytes.length; ) written += writeSync(file, bytes, written)
+    for (let written = 0; written < bytes.length;) written += writeSync(file, bytes, written)
     if (fsync) fsyncSync(file)
   } finally {
     closeSync(file)

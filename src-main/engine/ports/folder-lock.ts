@@ -72,7 +72,9 @@ export class FolderLock {
 
   /** The claims and locks of other living processes. Removes those of dead ones. */
   private async others(): Promise<string[]> {
-    const names = readdirSync(this.folder).flatMap((name) => (name.startsWith(this.prefix) && !name.endsWith('.new') ? [name.slice(this.prefix.length)] : []))
+    const names = readdirSync(this.folder).flatMap((name) =>
+      name.startsWith(this.prefix) && !name.endsWith('.new') ? [name.slice(this.prefix.length)] : [],
+    )
     const others = names.filter((name) => !name.startsWith(this.own))
     const states = await Promise.all(others.map((name) => stateOf(this.path(name))))
     for (const [i, name] of others.entries()) if (states[i] === 'left') rmSync(this.path(name), { force: true })

@@ -28,11 +28,17 @@ function isAlive(pid: number): boolean {
 /** When a process started, in the system's own format. */
 function startOf(pid: number): string | undefined {
   if (process.platform === 'win32') return undefined
-  if (process.platform !== 'linux') return spawnSync('ps', ['-o', 'lstart=', '-p', String(pid)], { encoding: 'ascii', env: { ...process.env, LC_ALL: 'C' } }).stdout || undefined
+  if (process.platform !== 'linux')
+    return (
+      spawnSync('ps', ['-o', 'lstart=', '-p', String(pid)], { encoding: 'ascii', env: { ...process.env, LC_ALL: 'C' } })
+        .stdout || undefined
+    )
   try {
     const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'ascii').slice(0, 36)
     // The program's name is in brackets and may contain anything. The start time is the 20th word after it (proc_pid_stat(5)).
-    const words = readFileSync(`/proc/${pid}/stat`, 'latin1').replace(/^.*\) /s, '').split(' ')
+    const words = readFileSync(`/proc/${pid}/stat`, 'latin1')
+      .replace(/^.*\) /s, '')
+      .split(' ')
     return `${boot} ${words[19]}`
   } catch {
     return undefined

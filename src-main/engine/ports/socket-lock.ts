@@ -9,7 +9,16 @@ import { systemPath } from './system-path.ts'
 export type Unlock = () => void
 
 /** Errors of folders that can't hold sockets, as on some network and virtual machine disks, or that are not writable. */
-const NO_SOCKETS: readonly unknown[] = ['EPERM', 'EACCES', 'EROFS', 'EINVAL', 'ENOTSUP', 'EOPNOTSUPP', 'ENAMETOOLONG', 'ENOSYS']
+const NO_SOCKETS: readonly unknown[] = [
+  'EPERM',
+  'EACCES',
+  'EROFS',
+  'EINVAL',
+  'ENOTSUP',
+  'EOPNOTSUPP',
+  'ENAMETOOLONG',
+  'ENOSYS',
+]
 
 /**
  * Locks a file against all other nodes that can reach it: in this process, in another one or in another container. The lock lasts until it
@@ -24,7 +33,9 @@ export async function lockFile(path: Bytes): Promise<Unlock | undefined> {
   } catch (error) {
     if (!NO_SOCKETS.includes((error as NodeJS.ErrnoException).code)) throw error
     // Second best: a name that belongs to this machine or container instead of the file.
-    return process.platform === 'linux' ? lockByName(`\0slotscope-lock-${placeOf(absolute)}`) : lockBeside(join(tmpdir(), placeOf(absolute)))
+    return process.platform === 'linux'
+      ? lockByName(`\0slotscope-lock-${placeOf(absolute)}`)
+      : lockBeside(join(tmpdir(), placeOf(absolute)))
   }
 }
 

@@ -15,11 +15,20 @@ export function systemConfigFiles(folder: Bytes = bytesFromText(process.cwd())):
   return {
     folder,
     readFile: (path) => withStrerror(() => readFileSync(systemPath(resolve(folder, path)), 'latin1')),
-    readFolder: (path) => withStrerror(() => readdirSync(systemPath(resolve(folder, path)), 'latin1')).flatMap((name) => contentIfReadable(resolve(folder, path, name)) ?? []),
+    readFolder: (path) =>
+      withStrerror(() => readdirSync(systemPath(resolve(folder, path)), 'latin1')).flatMap(
+        (name) => contentIfReadable(resolve(folder, path, name)) ?? [],
+      ),
     stdin: () => readFileSync(STDIN_FILE_DESCRIPTOR, 'latin1'),
     glob(pattern) {
       // As glob(3) finds them for redis-server: folders count, and braces are letters like others.
-      const options = { cwd: textFromBytes(folder), absolute: isAbsolute(pattern), onlyFiles: false, expandDirectories: false, braceExpansion: false }
+      const options = {
+        cwd: textFromBytes(folder),
+        absolute: isAbsolute(pattern),
+        onlyFiles: false,
+        expandDirectories: false,
+        braceExpansion: false,
+      }
       return globSync(textFromBytes(pattern), options).map(bytesFromText).sort()
     },
     enterFolder(from, to) {

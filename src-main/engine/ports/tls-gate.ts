@@ -43,7 +43,9 @@ export class TlsGate {
       if (socket.authorized || socket.getPeerX509Certificate() === undefined) this.#events.passed(socket)
       else this.#refuse(socket, 'certificate verify failed')
     })
-    return server.on('tlsClientError', (error: Error & { reason?: string }, socket) => this.#refuse(socket, error.reason ?? error.message))
+    return server.on('tlsClientError', (error: Error & { reason?: string }, socket) =>
+      this.#refuse(socket, error.reason ?? error.message),
+    )
   }
 
   #refuse(socket: TLSSocket, reason: string): void {

@@ -105,7 +105,9 @@ export class CoordinatedFailover {
   /** The replicas at an address, or all replicas if none is given (findReplica). */
   candidates(target: FailoverTarget | undefined): ReplicaLink[] {
     const host = asciiLower(target?.host)
-    return this.deps.replicas().filter((link) => target === undefined || (asciiLower(link.ip) === host && link.port === target.port))
+    return this.deps
+      .replicas()
+      .filter((link) => target === undefined || (asciiLower(link.ip) === host && link.port === target.port))
   }
 
   private timeOut({ target, isForced }: FailoverRequest): void {

@@ -34,14 +34,25 @@ export interface LoadOptions {
 
 /** Loads an RDB file into databases, in steps, so that other work can run during a long load. Without `file`, the bytes come through `push`. */
 export class DatasetLoader {
-  readonly report: LoadReport = { loadedKeys: 0, expiredKeys: 0, emptyKeys: 0, empty: [], unsupportedKeys: 0, unsupported: [], auxiliary: new Map(), functions: [] }
+  readonly report: LoadReport = {
+    loadedKeys: 0,
+    expiredKeys: 0,
+    emptyKeys: 0,
+    empty: [],
+    unsupportedKeys: 0,
+    unsupported: [],
+    auxiliary: new Map(),
+    functions: [],
+  }
   /** The last step ran out of bytes, and more will come. */
   isStarved = false
   private readonly reader: RdbReader
   private readonly options: LoadOptions
 
   constructor(file: Buffer | undefined, options: LoadOptions) {
-    this.reader = new RdbReader(options.databases[0]?.encodingLimits, { verifiesChecksum: options.verifiesChecksum !== false })
+    this.reader = new RdbReader(options.databases[0]?.encodingLimits, {
+      verifiesChecksum: options.verifiesChecksum !== false,
+    })
     this.options = options
     if (file === undefined) return
     this.reader.push(file)
@@ -122,7 +133,8 @@ export class DatasetLoader {
 
   private put({ dbIndex, key, value, expiresAtMs }: Extract<RdbItem, { kind: 'entry' }>): void {
     const database = this.options.databases[dbIndex]
-    if (database === undefined) throw new RdbFormatError('corrupt', `the file holds database ${dbIndex}, of ${this.options.databases.length}`)
+    if (database === undefined)
+      throw new RdbFormatError('corrupt', `the file holds database ${dbIndex}, of ${this.options.databases.length}`)
     const { dropExpiredAtMs } = this.options
     if (expiresAtMs !== undefined && dropExpiredAtMs !== undefined && expiresAtMs < dropExpiredAtMs) {
       this.report.expiredKeys++

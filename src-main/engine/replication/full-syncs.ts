@@ -64,7 +64,10 @@ export class FullSyncs {
    */
   abandon(): void {
     for (const link of this.sync?.waiting ?? []) {
-      this.deps.log('warning', `SYNC failed for replica ${link.name}: the dataset was flushed while its snapshot was made`)
+      this.deps.log(
+        'warning',
+        `SYNC failed for replica ${link.name}: the dataset was flushed while its snapshot was made`,
+      )
       link.close()
     }
   }
@@ -81,9 +84,13 @@ export class FullSyncs {
     const waiting = this.stream.replicas().filter((link) => link.state === 'waiting')
     const first = waiting[0]
     if (first === undefined) return
-    const batch = waiting.filter(({ facts }) => facts.excludesData === first.facts.excludesData && facts.excludesFunctions === first.facts.excludesFunctions)
+    const batch = waiting.filter(
+      ({ facts }) =>
+        facts.excludesData === first.facts.excludesData && facts.excludesFunctions === first.facts.excludesFunctions,
+    )
     // A partial snapshot must not become the node's own RDB file.
-    const isWanted = this.deps.config.boolean('repl-diskless-sync') || first.facts.excludesData || first.facts.excludesFunctions
+    const isWanted =
+      this.deps.config.boolean('repl-diskless-sync') || first.facts.excludesData || first.facts.excludesFunctions
     const isDiskless = isWanted && batch.every(({ facts }) => facts.understandsEofMark)
     if (isDiskless ? !this.mayStart(batch) : this.deps.saves.isSaving) return
     this.stream.flush()
@@ -152,7 +159,11 @@ export class FullSyncs {
     const { log } = this.deps
     log('notice', transferEnd(receivers.length))
     for (const link of receivers) {
-      if (!link.facts.wantsSnapshotOnly) log('notice', `Streamed RDB transfer with replica ${link.name} succeeded (socket). Waiting for REPLCONF ACK from replica to enable streaming`)
+      if (!link.facts.wantsSnapshotOnly)
+        log(
+          'notice',
+          `Streamed RDB transfer with replica ${link.name} succeeded (socket). Waiting for REPLCONF ACK from replica to enable streaming`,
+        )
     }
     this.endSync()
   }
@@ -163,13 +174,25 @@ export class FullSyncs {
   }
 
   private auxiliary(): (readonly [Bytes, Bytes])[] {
-    return [...this.deps.snapshotFacts(), ...positionFields({ id: this.history.id, offset: this.history.offset, selectedDb: this.stream.isRelay() ? this.history.selectedDb : 0 })]
+    return [
+      ...this.deps.snapshotFacts(),
+      ...positionFields({
+        id: this.history.id,
+        offset: this.history.offset,
+        selectedDb: this.stream.isRelay() ? this.history.selectedDb : 0,
+      }),
+    ]
   }
 
   /** If the node keeps no data on disk, deletes the RDB file that was made for replicas (removeRDBUsedToSyncReplicas). */
   private removeSyncFile(): void {
     const { config, disk, log, saves } = this.deps
-    if (!this.mustRemoveFile || !saves.keepsNothing || this.stream.replicas().some(({ state }) => state === 'waiting' || state === 'taking')) return
+    if (
+      !this.mustRemoveFile ||
+      !saves.keepsNothing ||
+      this.stream.replicas().some(({ state }) => state === 'waiting' || state === 'taking')
+    )
+      return
     this.mustRemoveFile = false
     log('notice', 'Removing the RDB file used to feed replicas in a persistence-less instance')
     disk.remove(config.get('dbfilename'))

@@ -73,7 +73,8 @@ export class Handshake {
 
   /** A primary that wants a password refuses PING, but still accepts AUTH. */
   private onPong(line: Bytes): HandshakeOutcome {
-    if (!/^(\+|-NOAUTH|-NOPERM|-ERR operation not permitted)/.test(line)) return { kind: 'failed', reason: `Error reply to PING from master: '${line}'` }
+    if (!/^(\+|-NOAUTH|-NOPERM|-ERR operation not permitted)/.test(line))
+      return { kind: 'failed', reason: `Error reply to PING from master: '${line}'` }
     const { user, password, listeningPort, announcedIp } = this.facts
     let bytes = ''
     if (password !== '') bytes += this.ask('auth', user === '' ? ['AUTH', password] : ['AUTH', user, password])
@@ -101,12 +102,18 @@ export class Handshake {
 
 function onPsyncReply(line: Bytes): HandshakeOutcome {
   const full = FULL_RESYNC.exec(line)
-  if (full !== null && full[1]!.length === REPLICATION_ID_LENGTH) return { kind: 'full-sync', id: asciiLower(full[1]!), offset: BigInt(full[2]!) }
+  if (full !== null && full[1]!.length === REPLICATION_ID_LENGTH)
+    return { kind: 'full-sync', id: asciiLower(full[1]!), offset: BigInt(full[2]!) }
   const resumed = CONTINUE.exec(line)
   if (resumed !== null) {
     const id = resumed[1]
     return { kind: 'continue', id: id?.length === REPLICATION_ID_LENGTH ? asciiLower(id) : undefined }
   }
-  if (/^-(NOMASTERLINK|LOADING)/.test(line)) return { kind: 'failed', reason: `Master is currently unable to PSYNC but should be in the future: ${line}`, isPsyncRefused: true }
+  if (/^-(NOMASTERLINK|LOADING)/.test(line))
+    return {
+      kind: 'failed',
+      reason: `Master is currently unable to PSYNC but should be in the future: ${line}`,
+      isPsyncRefused: true,
+    }
   return { kind: 'failed', reason: `Unexpected reply to PSYNC from master: ${line}`, isPsyncRefused: true }
 }

@@ -13,7 +13,8 @@ export function replicationInfo(replication: Replication, deps: InfoDeps): strin
     `connected_slaves:${replication.replicaCount}`,
     ...goodReplicaLines(replication, deps),
     ...replication.replicas.map(
-      (link, index) => `slave${index}:ip=${link.ip},port=${link.port},state=${REPLICA_STATE_WORDS[link.state]},offset=${link.ackedOffset},lag=${link.lagSeconds}`,
+      (link, index) =>
+        `slave${index}:ip=${link.ip},port=${link.port},state=${REPLICA_STATE_WORDS[link.state]},offset=${link.ackedOffset},lag=${link.lagSeconds}`,
     ),
     `master_failover_state:${replication.failover.state}`,
     `master_replid:${history.id}`,
@@ -49,7 +50,10 @@ function primaryLinkLines(replication: Replication, { clock, config }: InfoDeps)
   ]
 }
 
-function transferLines({ totalBytes, receivedBytes }: { totalBytes: number; receivedBytes: number }, idleSeconds: number): string[] {
+function transferLines(
+  { totalBytes, receivedBytes }: { totalBytes: number; receivedBytes: number },
+  idleSeconds: number,
+): string[] {
   const percent = totalBytes === 0 ? 0 : (receivedBytes / totalBytes) * 100
   return [
     `master_sync_total_bytes:${totalBytes}`,

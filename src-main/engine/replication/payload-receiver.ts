@@ -59,14 +59,19 @@ export class PayloadReceiver {
   }
 
   private readHeader(line: string): void {
-    if (line.startsWith('-')) throw new RdbFormatError('corrupt', `MASTER aborted replication with an error: ${line.slice(1)}`)
+    if (line.startsWith('-'))
+      throw new RdbFormatError('corrupt', `MASTER aborted replication with an error: ${line.slice(1)}`)
     const mark = /^\$EOF:(.{40})$/s.exec(line)
     if (mark !== null) {
       this.endMark = Buffer.from(mark[1]!, 'latin1')
       return
     }
     const length = /^\$(\d{1,15})$/.exec(line)
-    if (length === null) throw new RdbFormatError('corrupt', `Bad protocol from MASTER, the first byte is not '$' (we received '${line}'), are you sure the host and port are right?`)
+    if (length === null)
+      throw new RdbFormatError(
+        'corrupt',
+        `Bad protocol from MASTER, the first byte is not '$' (we received '${line}'), are you sure the host and port are right?`,
+      )
     this.totalBytes = Number(length[1])
   }
 

@@ -5,7 +5,11 @@ const MAX_OFFSET = 2n ** 63n - 1n
 
 /** A stream position as auxiliary fields of an RDB file (rdbSaveInfoAuxFields). */
 export function positionFields({ id, offset, selectedDb }: StreamPosition): (readonly [Bytes, Bytes])[] {
-  return [['repl-stream-db', String(selectedDb)], ['repl-id', id], ['repl-offset', String(offset)]]
+  return [
+    ['repl-stream-db', String(selectedDb)],
+    ['repl-id', id],
+    ['repl-offset', String(offset)],
+  ]
 }
 
 /** The stream position at which an RDB file was made. Undefined if the file has none or an invalid one (rdbLoadRioWithLoadingCtx). */

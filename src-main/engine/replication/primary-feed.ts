@@ -81,7 +81,8 @@ export class PrimaryFeed {
       this.limit = effectiveOutputLimit(deps.config)
     })
     deps.config.onChange('repl-backlog-size', () => {
-      if (deps.config.memoryBytes('repl-backlog-size') < LEAST_BACKLOG_BYTES) deps.config.note('repl-backlog-size', String(LEAST_BACKLOG_BYTES))
+      if (deps.config.memoryBytes('repl-backlog-size') < LEAST_BACKLOG_BYTES)
+        deps.config.note('repl-backlog-size', String(LEAST_BACKLOG_BYTES))
       this.limit = effectiveOutputLimit(deps.config)
       this.backlog?.resize(deps.config.memoryBytes('repl-backlog-size'))
     })
@@ -109,7 +110,13 @@ export class PrimaryFeed {
     const { backlog } = this
     const sizeBytes = this.deps.config.memoryBytes('repl-backlog-size')
     if (backlog === undefined) return { isActive: false, sizeBytes, firstOffset: 0n, keptBytes: 0, memoryBytes: 0 }
-    return { isActive: true, sizeBytes, firstOffset: backlog.firstOffset, keptBytes: backlog.keptBytes, memoryBytes: backlog.memoryBytes }
+    return {
+      isActive: true,
+      sizeBytes,
+      firstOffset: backlog.firstOffset,
+      keptBytes: backlog.keptBytes,
+      memoryBytes: backlog.memoryBytes,
+    }
   }
 
   /** The number of replicas that are online and were heard from within `min-replicas-max-lag` seconds (refreshGoodSlavesCount). */
@@ -219,7 +226,12 @@ export class PrimaryFeed {
   /** Called once a second: pings, newlines, timeouts, limits, and the end of an idle backlog (replicationCron). */
   tick(options: { isPrimary: boolean; isPaused: boolean }): void {
     const { config } = this.deps
-    if (options.isPrimary && !options.isPaused && this.links.size > 0 && this.seconds % config.integer('repl-ping-replica-period') === 0) {
+    if (
+      options.isPrimary &&
+      !options.isPaused &&
+      this.links.size > 0 &&
+      this.seconds % config.integer('repl-ping-replica-period') === 0
+    ) {
       this.propagate(this.selectedDb, ['PING'])
     }
     this.seconds++
@@ -250,12 +262,17 @@ export class PrimaryFeed {
   private continues(link: ReplicaLink, { id, nextOffset }: ContinuationRequest): boolean {
     const { log } = this.deps
     if (!this.history.includes(id, nextOffset)) {
-      const reason = id.startsWith('?') ? `Full resync requested by replica ${link.name}` : `Partial resynchronization not accepted: Replication ID mismatch (Replica asked for '${id}', my replication IDs are '${this.history.id}' and '${this.history.previousId}')`
+      const reason = id.startsWith('?')
+        ? `Full resync requested by replica ${link.name}`
+        : `Partial resynchronization not accepted: Replication ID mismatch (Replica asked for '${id}', my replication IDs are '${this.history.id}' and '${this.history.previousId}')`
       log('notice', reason)
       return false
     }
     if (this.backlog?.covers(nextOffset) !== true) {
-      log('notice', `Unable to partial resync with replica ${link.name} for lack of backlog (Replica request was: ${nextOffset}).`)
+      log(
+        'notice',
+        `Unable to partial resync with replica ${link.name} for lack of backlog (Replica request was: ${nextOffset}).`,
+      )
       return false
     }
     const cursor = this.backlog.openCursor(nextOffset)
@@ -264,7 +281,10 @@ export class PrimaryFeed {
     link.putOnline()
     link.follow(cursor)
     link.startStream()
-    log('notice', `Partial resynchronization request from ${link.name} accepted. Sending ${missedBytes} bytes of backlog starting from offset ${nextOffset}.`)
+    log(
+      'notice',
+      `Partial resynchronization request from ${link.name} accepted. Sending ${missedBytes} bytes of backlog starting from offset ${nextOffset}.`,
+    )
     return true
   }
 
@@ -273,15 +293,25 @@ export class PrimaryFeed {
     if (this.backlog !== undefined) return
     this.history.startAfresh()
     this.keepBacklog()
-    this.deps.log('notice', `Replication backlog created, my new replication IDs are '${this.history.id}' and '${this.history.previousId}'`)
+    this.deps.log(
+      'notice',
+      `Replication backlog created, my new replication IDs are '${this.history.id}' and '${this.history.previousId}'`,
+    )
   }
 
   /** Disconnects a replica that sent a command: the answer would look like part of its stream (prepareClientToWrite). */
   private refuse(link: ReplicaLink, request: readonly Bytes[]): void {
     const { name, touchesKeys } = this.deps.describeCommand(request)
     const error = "-ERR Replica can't interact with the keyspace"
-    if (touchesKeys) this.deps.log('warning', `== CRITICAL == This master is sending an error to its replica: '${error}' after processing the command '${name}'`)
-    this.deps.log('warning', `Replica generated a reply to command '${name}', disconnecting it: ${touchesKeys ? error : 'a reply'}`)
+    if (touchesKeys)
+      this.deps.log(
+        'warning',
+        `== CRITICAL == This master is sending an error to its replica: '${error}' after processing the command '${name}'`,
+      )
+    this.deps.log(
+      'warning',
+      `Replica generated a reply to command '${name}', disconnecting it: ${touchesKeys ? error : 'a reply'}`,
+    )
     link.close()
   }
 
@@ -296,7 +326,10 @@ export class PrimaryFeed {
     const nowMs = this.deps.clock.monotonicMs()
     for (const link of [...this.links]) {
       if (!isSilent(link, nowMs, timeoutMs)) continue
-      this.deps.log('warning', `Disconnecting timedout replica (${link.state === 'online' ? 'streaming' : 'full'} sync): ${link.name}`)
+      this.deps.log(
+        'warning',
+        `Disconnecting timedout replica (${link.state === 'online' ? 'streaming' : 'full'} sync): ${link.name}`,
+      )
       link.close()
     }
   }
@@ -304,7 +337,10 @@ export class PrimaryFeed {
   private dropOverLimit(): void {
     for (const link of [...this.links]) {
       if (!link.exceeds(this.limit)) continue
-      this.deps.log('warning', `Client ${link.name} scheduled to be closed ASAP for overcoming of output buffer limits.`)
+      this.deps.log(
+        'warning',
+        `Client ${link.name} scheduled to be closed ASAP for overcoming of output buffer limits.`,
+      )
       link.close()
     }
   }

@@ -19,7 +19,12 @@ const SEND_AHEAD_BYTES = 256 * 1024
 export type ReplicaState = 'waiting' | 'receiving' | 'taking' | 'online'
 
 /** Redis's words for these states. While a snapshot is streamed, Redis still says that the replica waits for the child that makes it. */
-export const REPLICA_STATE_WORDS: Readonly<Record<ReplicaState, string>> = { waiting: 'wait_bgsave', receiving: 'wait_bgsave', taking: 'send_bulk', online: 'online' }
+export const REPLICA_STATE_WORDS: Readonly<Record<ReplicaState, string>> = {
+  waiting: 'wait_bgsave',
+  receiving: 'wait_bgsave',
+  taking: 'send_bulk',
+  online: 'online',
+}
 
 export interface ReplicaLinkEvents {
   acknowledged(link: ReplicaLink): void

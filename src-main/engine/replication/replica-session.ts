@@ -88,7 +88,13 @@ export class ReplicaSession {
   private clientId = 0
   private upSinceMs = 0
 
-  constructor(host: string, port: number, deps: ReplicationDeps, history: ReplicationHistory, events: ReplicaSessionEvents) {
+  constructor(
+    host: string,
+    port: number,
+    deps: ReplicationDeps,
+    history: ReplicationHistory,
+    events: ReplicaSessionEvents,
+  ) {
     this.host = host
     this.port = port
     this.deps = deps
@@ -139,14 +145,25 @@ export class ReplicaSession {
     const mine = (run: () => void) => (): void => {
       if (this.socket === socket) run()
     }
-    socket.on(openEventOf(socket), mine(() => this.shakeHands(socket)))
+    socket.on(
+      openEventOf(socket),
+      mine(() => this.shakeHands(socket)),
+    )
     socket.on('data', (chunk: Buffer) => {
       if (this.socket === socket) this.receive(socket, chunk)
     })
-    socket.on('error', (error: Error) => mine(() => this.lose(`Error condition on socket for SYNC: ${error.message}`))())
+    socket.on('error', (error: Error) =>
+      mine(() => this.lose(`Error condition on socket for SYNC: ${error.message}`))(),
+    )
     // `end` comes before other input of the same turn, `close` after it. A client that asks in between must not hear that the link is up.
-    socket.on('end', mine(() => this.lose('Connection with master lost.')))
-    socket.on('close', mine(() => this.lose('Connection with master lost.')))
+    socket.on(
+      'end',
+      mine(() => this.lose('Connection with master lost.')),
+    )
+    socket.on(
+      'close',
+      mine(() => this.lose('Connection with master lost.')),
+    )
   }
 
   close(): void {
@@ -164,7 +181,8 @@ export class ReplicaSession {
   tick(): void {
     const timeoutMs = this.deps.config.integer('repl-timeout') * 1000
     const isItsTurn = this.state !== 'connect' && this.intake?.isWaitingForPrimary !== false
-    if (isItsTurn && this.deps.clock.monotonicMs() - this.lastInputAtMs > timeoutMs) return this.lose(TIMEOUT_WORDS[this.state])
+    if (isItsTurn && this.deps.clock.monotonicMs() - this.lastInputAtMs > timeoutMs)
+      return this.lose(TIMEOUT_WORDS[this.state])
     this.acknowledge()
     // A newline during the load keeps the primary from disconnecting us (rdbLoadProgressCallback).
     if (this.intake?.isLoading === true) this.socket?.write('\n')
@@ -188,7 +206,8 @@ export class ReplicaSession {
       password: config.get('masterauth'),
       listeningPort: config.integer('replica-announce-port') || this.deps.ownPort(),
       announcedIp: config.get('replica-announce-ip'),
-      position: this.history.flaw === undefined ? { id: this.history.id, nextOffset: this.history.offset + 1n } : undefined,
+      position:
+        this.history.flaw === undefined ? { id: this.history.id, nextOffset: this.history.offset + 1n } : undefined,
       isFailover: this.asksForFailover,
     })
     socket.write(this.handshake.start(), 'latin1')
@@ -213,7 +232,8 @@ export class ReplicaSession {
       else if (this.intake !== undefined) this.intake.receive(chunk)
       else this.receiveLines(chunk)
     } catch (error) {
-      if (!(error instanceof RdbFormatError) && !(error instanceof ProtocolError) && !(error instanceof LostTrackError)) throw error
+      if (!(error instanceof RdbFormatError) && !(error instanceof ProtocolError) && !(error instanceof LostTrackError))
+        throw error
       if (this.isUp) this.loseTrack(error.message)
       else this.loseForAWhile(error.message)
     }
@@ -325,15 +345,20 @@ export class ReplicaSession {
   }
 
   private apply(dbIndex: number, args: readonly Bytes[]): void {
-    if (this.deps.databases[dbIndex] === undefined) throw new ProtocolError(`The primary writes to database ${dbIndex}, of ${this.deps.databases.length} here.`)
+    if (this.deps.databases[dbIndex] === undefined)
+      throw new ProtocolError(`The primary writes to database ${dbIndex}, of ${this.deps.databases.length} here.`)
     const problem = this.deps.applyFromPrimary(dbIndex, args)
-    if (problem !== undefined) throw new LostTrackError(`The primary's command '${args[0]}' cannot be followed: ${problem}`)
+    if (problem !== undefined)
+      throw new LostTrackError(`The primary's command '${args[0]}' cannot be followed: ${problem}`)
   }
 
   /** From now on, the dataset lacks something that the primary has. Only a full resync can mend that. */
   private loseTrack(reason: string): void {
     this.history.flaw = reason
-    this.deps.log('warning', 'This replica lacks data of its master. It will not take its place before a full synchronization has succeeded.')
+    this.deps.log(
+      'warning',
+      'This replica lacks data of its master. It will not take its place before a full synchronization has succeeded.',
+    )
     this.loseForAWhile(reason)
   }
 

@@ -40,7 +40,12 @@ export class Replication {
     this.goodReplicasWanted = deps.config.live('min-replicas-to-write')
     this.history = new ReplicationHistory(deps.random)
     this.waiters = new AckWaiters(deps.clock, (offset) => this.feed.countAcknowledged(offset))
-    this.feed = new PrimaryFeed(deps, this.history, () => this.session !== undefined, () => this.onAcknowledged())
+    this.feed = new PrimaryFeed(
+      deps,
+      this.history,
+      () => this.session !== undefined,
+      () => this.onAcknowledged(),
+    )
     this.failover = this.makeFailover()
     this.stopTicking = deps.clock.setInterval(() => this.tick(), TICK_MS)
   }
@@ -145,7 +150,8 @@ export class Replication {
   /** Whether writes must be refused with -NOREPLICAS (min-replicas-to-write). */
   get lacksGoodReplicas(): boolean {
     const wanted = this.goodReplicasWanted.number
-    if (wanted === 0 || this.session !== undefined || this.deps.config.integer('min-replicas-max-lag') === 0) return false
+    if (wanted === 0 || this.session !== undefined || this.deps.config.integer('min-replicas-max-lag') === 0)
+      return false
     return this.feed.countGoodReplicas() < wanted
   }
 
@@ -194,7 +200,8 @@ export class Replication {
   /** Why a SYNC or PSYNC cannot be served now, in Redis's words. */
   get syncRefusal(): string | undefined {
     if (this.failover.isUnderWay) return "NOMASTERLINK Can't SYNC while failing over"
-    if (this.session !== undefined && !this.session.isUp) return "NOMASTERLINK Can't SYNC while not connected with my master"
+    if (this.session !== undefined && !this.session.isUp)
+      return "NOMASTERLINK Can't SYNC while not connected with my master"
     return undefined
   }
 
@@ -217,7 +224,12 @@ export class Replication {
   }
 
   /** See {@link AckWaiters.add}. Also asks the replicas to acknowledge now. */
-  waitForReplicas(offset: bigint, wanted: number, timeoutMs: number, done: (acknowledged: number | undefined) => void): () => void {
+  waitForReplicas(
+    offset: bigint,
+    wanted: number,
+    timeoutMs: number,
+    done: (acknowledged: number | undefined) => void,
+  ): () => void {
     const stop = this.waiters.add(offset, wanted, timeoutMs, done)
     this.feed.requestAcknowledgement()
     return stop
@@ -233,8 +245,13 @@ export class Replication {
    * dataset is known not to match it.
    */
   get savedPosition(): StreamPosition | undefined {
-    if (this.session === undefined ? !this.feed.backlogState.isActive : this.history.flaw !== undefined) return undefined
-    return { id: this.history.id, offset: this.offset, selectedDb: this.session === undefined ? this.feed.streamDb : this.history.selectedDb }
+    if (this.session === undefined ? !this.feed.backlogState.isActive : this.history.flaw !== undefined)
+      return undefined
+    return {
+      id: this.history.id,
+      offset: this.offset,
+      selectedDb: this.session === undefined ? this.feed.streamDb : this.history.selectedDb,
+    }
   }
 
   /** A key was left out while loading at start, because it has expired. Replicas that come back must be told (RDBFLAGS_FEED_REPL). */
@@ -325,7 +342,10 @@ export class Replication {
   private endPendingSave(): void {
     const { log, saves } = this.deps
     if (!saves.isSaving) return
-    log('notice', "Replica is about to load its primary's data, but a background save is under way. It is given up to avoid any race")
+    log(
+      'notice',
+      "Replica is about to load its primary's data, but a background save is under way. It is given up to avoid any race",
+    )
     saves.cancel()
   }
 

@@ -67,7 +67,8 @@ export class SavedSync implements FullSync {
     const { disk } = this.request
     const path = this.request.path()
     const sizeBytes = disk.size(path)
-    if (sizeBytes === undefined) return this.fail(replica, "SYNC failed. Can't open/stat DB after BGSAVE: there is no such file")
+    if (sizeBytes === undefined)
+      return this.fail(replica, "SYNC failed. Can't open/stat DB after BGSAVE: there is no such file")
     replica.state = 'taking'
     replica.send(`$${sizeBytes}\r\n`)
     replica.sendPieces(disk.chunks(path)[Symbol.iterator](), (error) => {

@@ -86,14 +86,16 @@ export class SnapshotIntake {
     if (rest === undefined || this.isOver) return
     this.rest = rest
     this.hold(true)
-    if (this.spool !== undefined) this.spool.complete(this.deps.config.get('dbfilename'), (error) => this.loadFile(error))
+    if (this.spool !== undefined)
+      this.spool.complete(this.deps.config.get('dbfilename'), (error) => this.loadFile(error))
     else this.endStreaming()
   }
 
   /** Gives up, because the link is lost. */
   abandon(): void {
     if (this.isOver) return
-    if (this.isLoading) for (const line of this.failureLines('Unexpected EOF reading RDB file')) this.deps.log('warning', line)
+    if (this.isLoading)
+      for (const line of this.failureLines('Unexpected EOF reading RDB file')) this.deps.log('warning', line)
     this.finish()
   }
 
@@ -105,7 +107,10 @@ export class SnapshotIntake {
     this.deps.log('notice', `MASTER <-> REPLICA sync: receiving ${what} ${target}`)
     if (this.way !== 'file') return this.startLoading()
     try {
-      this.spool = new SnapshotSpool(this.deps.disk, `temp-${Math.floor(this.deps.clock.nowMs() / 1000)}.${process.pid}.rdb`)
+      this.spool = new SnapshotSpool(
+        this.deps.disk,
+        `temp-${Math.floor(this.deps.clock.nowMs() / 1000)}.${process.pid}.rdb`,
+      )
     } catch (error) {
       this.fail(`Opening the temp file needed for MASTER <-> REPLICA synchronization: ${messageOf(error)}`)
     }
@@ -128,7 +133,9 @@ export class SnapshotIntake {
     try {
       spool.append(chunk)
     } catch (error) {
-      this.fail(`Write error or short write writing to the DB dump file needed for MASTER <-> REPLICA synchronization: ${messageOf(error)}`)
+      this.fail(
+        `Write error or short write writing to the DB dump file needed for MASTER <-> REPLICA synchronization: ${messageOf(error)}`,
+      )
     }
   }
 
@@ -140,7 +147,8 @@ export class SnapshotIntake {
 
   private loadFile(error: Error | undefined): void {
     if (this.isOver || this.isPutOff(() => this.loadFile(error))) return
-    if (error !== undefined) return this.fail(`Failed trying to rename the temp DB in MASTER <-> REPLICA synchronization: ${error.message}`)
+    if (error !== undefined)
+      return this.fail(`Failed trying to rename the temp DB in MASTER <-> REPLICA synchronization: ${error.message}`)
     this.fileChunks = this.deps.disk.chunks(this.deps.config.get('dbfilename'))[Symbol.iterator]()
     this.startLoading()
     // Now, so that clients don't get LOADING if one turn is enough to load everything.
@@ -152,7 +160,10 @@ export class SnapshotIntake {
     else this.deps.log('notice', 'MASTER <-> REPLICA sync: Flushing old data')
     this.deps.log('notice', 'MASTER <-> REPLICA sync: Loading DB in memory')
     this.events.loading(this.way)
-    this.loader = new DatasetLoader(undefined, { databases: this.beside ?? this.deps.databases, dropExpiredAtMs: undefined })
+    this.loader = new DatasetLoader(undefined, {
+      databases: this.beside ?? this.deps.databases,
+      dropExpiredAtMs: undefined,
+    })
   }
 
   private wake(): void {
@@ -200,7 +211,8 @@ export class SnapshotIntake {
     this.isLoaded = true
     if (this.way !== 'file' && this.rest === undefined) {
       // Only the end mark may follow the last byte of the file.
-      if (loader.pendingBytes > 0 && this.receiver.totalBytes === 0) return this.failLoading('Replication stream EOF marker is broken')
+      if (loader.pendingBytes > 0 && this.receiver.totalBytes === 0)
+        return this.failLoading('Replication stream EOF marker is broken')
       return this.hold(false)
     }
     this.succeed()

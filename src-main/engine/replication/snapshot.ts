@@ -96,7 +96,8 @@ export class Snapshot {
   /** A slot is about to change: writes it now, unless it has already been written. */
   beforeWrite(dbIndex: number, slot: number): void {
     if (this.finished || dbIndex < this.dbIndex || (dbIndex === this.dbIndex && slot < this.slot)) return
-    if (this.entries !== undefined && dbIndex === this.dbIndex && slot === this.slot) return this.writeRestAhead(this.entries)
+    if (this.entries !== undefined && dbIndex === this.dbIndex && slot === this.slot)
+      return this.writeRestAhead(this.entries)
     const ahead = this.ahead[dbIndex]
     if (ahead === undefined || ahead.has(slot)) return
     ahead.add(slot)
@@ -176,7 +177,8 @@ export class Snapshot {
 
   private announceSizes(): void {
     const database = this.databases[this.dbIndex]
-    if (database !== undefined && database.size > 0) this.writer.writeSizes(this.dbIndex, database.size, database.expiries.count)
+    if (database !== undefined && database.size > 0)
+      this.writer.writeSizes(this.dbIndex, database.size, database.expiries.count)
   }
 
   private finish(): void {

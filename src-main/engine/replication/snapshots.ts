@@ -48,7 +48,13 @@ export class Snapshots {
    * Starts a snapshot of the dataset as it is at this moment. It is written in steps. While `mayGoOn` returns false (a
    * slow receiver), the next step is put off. `onEnd` is called once after the last chunk, but not after `cancel`.
    */
-  start(request: SnapshotRequest & { readonly onEnd: () => void; readonly mayGoOn?: () => boolean; readonly retry?: (run: () => void) => void }): SnapshotRun {
+  start(
+    request: SnapshotRequest & {
+      readonly onEnd: () => void
+      readonly mayGoOn?: () => boolean
+      readonly retry?: (run: () => void) => void
+    },
+  ): SnapshotRun {
     const snapshot = new Snapshot({ format: this.pace?.format(), ...request })
     this.running.add(snapshot)
     // For how many keys the delay has passed. Keys that are written ahead of a change cost as much as the others.

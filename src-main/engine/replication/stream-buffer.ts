@@ -186,7 +186,8 @@ class Cursor implements StreamCursor {
     const from = this.position - block.start
     const bytes = block.bytes.subarray(from, Math.min(block.usedBytes, from + limitBytes))
     this.position += bytes.length
-    if (bytes.length === 0 || this.position === block.start + block.bytes.length) return this.leave(block, bytes, limitBytes)
+    if (bytes.length === 0 || this.position === block.start + block.bytes.length)
+      return this.leave(block, bytes, limitBytes)
     return bytes
   }
 

@@ -1,7 +1,13 @@
 import { isBlank } from '../ascii.ts'
 import type { Bytes } from '../bytes.ts'
 
-const ESCAPES: ReadonlyMap<string, string> = new Map([['n', '\n'], ['r', '\r'], ['t', '\t'], ['b', '\b'], ['a', '\x07']])
+const ESCAPES: ReadonlyMap<string, string> = new Map([
+  ['n', '\n'],
+  ['r', '\r'],
+  ['t', '\t'],
+  ['b', '\b'],
+  ['a', '\x07'],
+])
 /** Matches up to a quote or the end of a word. A form feed or vertical tab doesn't end a word, although both are skipped before one. */
 const PLAIN = /[^ \n\r\t"']*/y
 /** Matches up to the closing double quote or an escape. */

@@ -1,6 +1,14 @@
 import type { Bytes } from '../bytes.ts'
 
-const NAMED: ReadonlyMap<string, string> = new Map([['\\', '\\\\'], ['"', '\\"'], ['\n', '\\n'], ['\r', '\\r'], ['\t', '\\t'], ['\x07', '\\a'], ['\b', '\\b']])
+const NAMED: ReadonlyMap<string, string> = new Map([
+  ['\\', '\\\\'],
+  ['"', '\\"'],
+  ['\n', '\\n'],
+  ['\r', '\\r'],
+  ['\t', '\\t'],
+  ['\x07', '\\a'],
+  ['\b', '\\b'],
+])
 
 /** Puts bytes in double quotes and escapes what is not printable (sdscatrepr). `splitInlineArguments` reads the result back. */
 export function quoted(bytes: Bytes): Bytes {

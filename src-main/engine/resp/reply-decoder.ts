@@ -10,7 +10,12 @@ export interface ReplyLimits {
   readonly lineBytes: number
 }
 
-export const REPLY_LIMITS: ReplyLimits = { depth: 64, bulkBytes: LONGEST_BYTES, elementCount: 2 ** 30, lineBytes: 1024 * 1024 }
+export const REPLY_LIMITS: ReplyLimits = {
+  depth: 64,
+  bulkBytes: LONGEST_BYTES,
+  elementCount: 2 ** 30,
+  lineBytes: 1024 * 1024,
+}
 
 /** A byte stream that is not RESP, or exceeds a limit. The connection can't be used any further. */
 export class ReplyProtocolError extends Error {
@@ -121,7 +126,8 @@ export class ReplyDecoder {
       }
       at = lineEnd + 2
       if (marker === DOLLAR && number >= 0) {
-        if (number > limits.bulkBytes) throw new ReplyProtocolError(`bulk length ${number} is over the limit of ${limits.bulkBytes}`)
+        if (number > limits.bulkBytes)
+          throw new ReplyProtocolError(`bulk length ${number} is over the limit of ${limits.bulkBytes}`)
         at += number + 2
       } else if (marker === ASTERISK && number > 0) missing += number
       if (at > buffer.length) return undefined
@@ -134,7 +140,10 @@ export class ReplyDecoder {
     const ahead = this.buffer.length - this.at
     if (ahead + this.queuedBytes < this.wanted) return false
     if (this.queuedBytes > 0) {
-      this.buffer = ahead === 0 && this.chunks.length === 1 ? this.chunks[0]! : Buffer.concat([this.buffer.subarray(this.at), ...this.chunks])
+      this.buffer =
+        ahead === 0 && this.chunks.length === 1
+          ? this.chunks[0]!
+          : Buffer.concat([this.buffer.subarray(this.at), ...this.chunks])
       this.at = 0
       this.chunks = []
       this.queuedBytes = 0
@@ -166,7 +175,8 @@ export class ReplyDecoder {
     const { buffer, at } = this
     const first = buffer[at]
     if (first === PLUS) {
-      if (buffer[at + 1] !== 79 || buffer[at + 2] !== 75 || buffer[at + 3] !== CR || buffer[at + 4] !== LF) return undefined
+      if (buffer[at + 1] !== 79 || buffer[at + 2] !== 75 || buffer[at + 3] !== CR || buffer[at + 4] !== LF)
+        return undefined
       this.at = at + 5
       this.wanted = 1
       return OK
@@ -174,9 +184,20 @@ export class ReplyDecoder {
     if (first !== DOLLAR) return undefined
     let length = 0
     let lineEnd = at + 1
-    for (let digit = buffer[lineEnd]! - ZERO; digit >= 0 && digit <= 9 && lineEnd <= at + 6; digit = buffer[++lineEnd]! - ZERO) length = length * 10 + digit
+    for (
+      let digit = buffer[lineEnd]! - ZERO;
+      digit >= 0 && digit <= 9 && lineEnd <= at + 6;
+      digit = buffer[++lineEnd]! - ZERO
+    )
+      length = length * 10 + digit
     const end = lineEnd + 2 + length
-    const isPlain = lineEnd > at + 1 && length <= this.limits.bulkBytes && buffer[lineEnd] === CR && buffer[lineEnd + 1] === LF && buffer[end] === CR && buffer[end + 1] === LF
+    const isPlain =
+      lineEnd > at + 1 &&
+      length <= this.limits.bulkBytes &&
+      buffer[lineEnd] === CR &&
+      buffer[lineEnd + 1] === LF &&
+      buffer[end] === CR &&
+      buffer[end + 1] === LF
     if (!isPlain) return undefined
     this.at = end + 2
     this.wanted = 1
@@ -203,7 +224,8 @@ export class ReplyDecoder {
     }
     const end = bodyAt + length
     if (end + 2 > this.buffer.length) return this.wait(end + 2 - this.at)
-    if (this.buffer[end] !== 13 || this.buffer[end + 1] !== 10) throw new ReplyProtocolError('bulk does not end with CRLF')
+    if (this.buffer[end] !== 13 || this.buffer[end + 1] !== 10)
+      throw new ReplyProtocolError('bulk does not end with CRLF')
     const bytes = this.buffer.toString('latin1', bodyAt, end)
     this.at = end + 2
     this.wanted = 1
@@ -217,7 +239,8 @@ export class ReplyDecoder {
     const count = parseLength(digits, this.limits.elementCount, 'aggregate')
     if (count === -1) return { type: 'nil' }
     const missing = marker === '%' || marker === '|' ? count * 2 : count
-    if (this.open.length >= this.limits.depth) throw new ReplyProtocolError(`reply nested deeper than ${this.limits.depth} levels`)
+    if (this.open.length >= this.limits.depth)
+      throw new ReplyProtocolError(`reply nested deeper than ${this.limits.depth} levels`)
     if (missing > 0) {
       this.open.push({ marker, missing, items: [] })
       return 'opened'

@@ -10,7 +10,11 @@ export interface RequestLimits {
   readonly bulkBytes: number
 }
 
-export const AUTHENTICATED_LIMITS: RequestLimits = { inlineBytes: 64 * 1024, argumentCount: 1024 * 1024, bulkBytes: 512 * 1024 ** 2 }
+export const AUTHENTICATED_LIMITS: RequestLimits = {
+  inlineBytes: 64 * 1024,
+  argumentCount: 1024 * 1024,
+  bulkBytes: 512 * 1024 ** 2,
+}
 export const UNAUTHENTICATED_LIMITS: RequestLimits = { inlineBytes: 64 * 1024, argumentCount: 10, bulkBytes: 16384 }
 
 /** A request that is not RESP. The client is told `message`, and its connection is closed. */
@@ -138,7 +142,8 @@ export class RequestDecoder {
     const count = this.takeLength('too big mbulk count string')
     if (count === 'more') return undefined
     if (count === undefined || count > this.limits.argumentCount) {
-      if (count !== undefined && count > 10 && this.limits === UNAUTHENTICATED_LIMITS) throw new ProtocolError('unauthenticated multibulk length')
+      if (count !== undefined && count > 10 && this.limits === UNAUTHENTICATED_LIMITS)
+        throw new ProtocolError('unauthenticated multibulk length')
       throw new ProtocolError('invalid multibulk length')
     }
     if (count <= 0) return []
@@ -157,7 +162,10 @@ export class RequestDecoder {
         this.wantedBytes = end + 2 - this.at
         return undefined
       }
-      this.args[this.read++] = this.bulkLength <= SHORT_STRING_BYTES ? shortString(this.buffer, this.at, end) : mediumString(this.buffer, this.at, end)
+      this.args[this.read++] =
+        this.bulkLength <= SHORT_STRING_BYTES
+          ? shortString(this.buffer, this.at, end)
+          : mediumString(this.buffer, this.at, end)
       this.at = end + 2
       this.bulkLength = -1
       this.missing--
@@ -176,10 +184,12 @@ export class RequestDecoder {
     const length = this.takeLength('too big bulk count string')
     if (length === 'more') return false
     if (length === undefined || length < 0 || length > this.limits.bulkBytes) {
-      if (length !== undefined && length > 16384 && this.limits === UNAUTHENTICATED_LIMITS) throw new ProtocolError('unauthenticated bulk length')
+      if (length !== undefined && length > 16384 && this.limits === UNAUTHENTICATED_LIMITS)
+        throw new ProtocolError('unauthenticated bulk length')
       throw new ProtocolError('invalid bulk length')
     }
-    if (length > LONGEST_VALUE_BYTES) throw new ProtocolError(`invalid bulk length: this node can hold ${LONGEST_VALUE_BYTES} bytes`)
+    if (length > LONGEST_VALUE_BYTES)
+      throw new ProtocolError(`invalid bulk length: this node can hold ${LONGEST_VALUE_BYTES} bytes`)
     this.bulkLength = length
     return true
   }

@@ -43,7 +43,9 @@ export class BusyScript {
       )
     }
     if (kind !== this.kind) throw new ReplyError(this.refusal)
-    this.sandbox.end(kind === 'eval' ? 'Script killed by user with SCRIPT KILL.' : 'Script killed by user with FUNCTION KILL.')
+    this.sandbox.end(
+      kind === 'eval' ? 'Script killed by user with SCRIPT KILL.' : 'Script killed by user with FUNCTION KILL.',
+    )
   }
 
   /** The node stops: ends the script as soon as possible, without telling anybody. */

@@ -94,7 +94,14 @@ export class EvalScripts {
   evaluate(caller: Client, { command, script: text, isSha, isReadOnlyCommand, keys, argv }: Evaluation): void {
     const script = isSha ? this.bySha.get(asciiLower(text)) : this.loaded(text)
     if (script === undefined) throw new ReplyError(NO_SCRIPT)
-    const run = prepareRun(this.node, { caller, name: script.sha, command, flags: script.flags, isReadOnlyCommand, keys })
+    const run = prepareRun(this.node, {
+      caller,
+      name: script.sha,
+      command,
+      flags: script.flags,
+      isReadOnlyCommand,
+      keys,
+    })
     this.compileAgain(script)
     this.host.invoke(run, (sandbox) => {
       setArguments(sandbox, keys, argv)
@@ -126,9 +133,12 @@ export class EvalScripts {
     const compiled = this.host.guarded((sandbox) => {
       const { lua } = sandbox
       sandbox.useGlobals(sandbox.globals)
-      return lua.load(lua.main, body.slice(codeAt), '@user_script') === 0 ? lua.ref(lua.main) : (lua.toBytes(lua.main, -1) ?? '')
+      return lua.load(lua.main, body.slice(codeAt), '@user_script') === 0
+        ? lua.ref(lua.main)
+        : (lua.toBytes(lua.main, -1) ?? '')
     })
-    if (typeof compiled === 'string') throw new ReplyError(`ERR Error compiling script (new function): ${errorLine(compiled)}`)
+    if (typeof compiled === 'string')
+      throw new ReplyError(`ERR Error compiling script (new function): ${errorLine(compiled)}`)
     return compiled
   }
 }

@@ -107,11 +107,27 @@ export class FunctionLibraries {
   }
 
   /** Calls a function and writes the caller's reply. @throws ReplyError if there is none of that name, or it may not run here. */
-  call(caller: Client, name: Bytes, call: { readonly command: readonly Bytes[]; readonly isReadOnlyCommand: boolean; readonly keys: readonly Bytes[]; readonly argv: readonly Bytes[] }): void {
+  call(
+    caller: Client,
+    name: Bytes,
+    call: {
+      readonly command: readonly Bytes[]
+      readonly isReadOnlyCommand: boolean
+      readonly keys: readonly Bytes[]
+      readonly argv: readonly Bytes[]
+    },
+  ): void {
     this.reloadIfLost()
     const found = this.functions.get(foldedName(name))
     if (found === undefined) throw new ReplyError('ERR Function not found')
-    const run = prepareRun(this.node, { caller, name, command: call.command, flags: found.flags, isReadOnlyCommand: call.isReadOnlyCommand, keys: call.keys })
+    const run = prepareRun(this.node, {
+      caller,
+      name,
+      command: call.command,
+      flags: found.flags,
+      isReadOnlyCommand: call.isReadOnlyCommand,
+      keys: call.keys,
+    })
     this.machine.host.invoke(run, (sandbox) => {
       sandbox.lua.pushRef(sandbox.lua.main, found.ref)
       pushArray(sandbox, call.keys)
@@ -124,11 +140,15 @@ export class FunctionLibraries {
    * Loads libraries and makes the node's what `choose` returns, given the loaded ones.
    * @throws ReplyError if one of them is refused; the machine then keeps nothing of them.
    */
-  private adoptLoaded(sources: Iterable<readonly [name: Bytes, source: Bytes]>, choose: (loaded: Map<Bytes, Library>) => Map<Bytes, Library>): void {
+  private adoptLoaded(
+    sources: Iterable<readonly [name: Bytes, source: Bytes]>,
+    choose: (loaded: Map<Bytes, Library>) => Map<Bytes, Library>,
+  ): void {
     const loaded = new Map<Bytes, Library>()
     const { generation } = this.machine
     try {
-      for (const [name, source] of sources) loaded.set(name, { name, source, functions: this.machine.load(source.slice(source.indexOf('\n'))) })
+      for (const [name, source] of sources)
+        loaded.set(name, { name, source, functions: this.machine.load(source.slice(source.indexOf('\n'))) })
       this.adopt(choose(loaded))
     } catch (error) {
       for (const { functions } of loaded.values()) this.machine.release(functions.values(), generation)
@@ -146,7 +166,8 @@ export class FunctionLibraries {
       }
     }
     const kept = new Set(libraries.values())
-    for (const old of this.libraries.values()) if (!kept.has(old)) this.machine.release(old.functions.values(), this.generation)
+    for (const old of this.libraries.values())
+      if (!kept.has(old)) this.machine.release(old.functions.values(), this.generation)
     this.libraries = libraries
     this.functions = functions
     this.generation = this.machine.generation
@@ -155,7 +176,10 @@ export class FunctionLibraries {
   /** Reloads the libraries from their sources if a function broke the machine. */
   private reloadIfLost(): void {
     if (this.libraries.size === 0 || this.generation === this.machine.generation) return
-    this.adoptLoaded([...this.libraries.values()].map(({ name, source }) => [name, source]), (reloaded) => reloaded)
+    this.adoptLoaded(
+      [...this.libraries.values()].map(({ name, source }) => [name, source]),
+      (reloaded) => reloaded,
+    )
   }
 }
 

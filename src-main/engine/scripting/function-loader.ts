@@ -6,7 +6,8 @@ import type { LuaMachine } from './lua/lua-machine.ts'
 import { pushError } from './reply-to-lua.ts'
 import { SCRIPT_FLAGS, type ScriptFlag, type ScriptFlags } from './script-flags.ts'
 
-export const INVALID_NAME = 'Library names can only contain letters, numbers, or underscores(_) and must be at least one character long'
+export const INVALID_NAME =
+  'Library names can only contain letters, numbers, or underscores(_) and must be at least one character long'
 const NAME = /^\w+$/
 /** Where the callback is on the stack once the arguments are read. */
 const CALLBACK_AT = 2
@@ -29,8 +30,13 @@ export function isFunctionName(name: Bytes): boolean {
  * redis.register_function(name, callback) or redis.register_function{function_name=…, callback=…, flags=…, description=…} (luaRegisterFunction).
  * @param into receives the function; undefined unless a library is being loaded.
  */
-export function registerFunction(lua: LuaMachine, thread: LuaThread, into: Map<Bytes, ScriptFunction> | undefined): number {
-  if (into === undefined) return raise(lua, thread, 'redis.register_function can only be called on FUNCTION LOAD command')
+export function registerFunction(
+  lua: LuaMachine,
+  thread: LuaThread,
+  into: Map<Bytes, ScriptFunction> | undefined,
+): number {
+  if (into === undefined)
+    return raise(lua, thread, 'redis.register_function can only be called on FUNCTION LOAD command')
   try {
     const added = readFunction(lua, thread)
     if (!isFunctionName(added.name)) throw new ReplyError(INVALID_NAME)
@@ -59,27 +65,33 @@ function readFunction(lua: LuaMachine, thread: LuaThread): Description {
 function readPositional(lua: LuaMachine, thread: LuaThread): Description {
   const name = lua.toBytes(thread, 1)
   if (name === undefined) throw new ReplyError('first argument to redis.register_function must be a string')
-  if (lua.api.lua_type(thread, CALLBACK_AT) !== LUA.function) throw new ReplyError('second argument to redis.register_function must be a function')
+  if (lua.api.lua_type(thread, CALLBACK_AT) !== LUA.function)
+    throw new ReplyError('second argument to redis.register_function must be a function')
   return { name, description: undefined, flags: new Set() }
 }
 
 function readNamed(lua: LuaMachine, thread: LuaThread): Description {
   const { api } = lua
   if (api.lua_type(thread, 1) !== LUA.table) {
-    throw new ReplyError('calling redis.register_function with a single argument is only applicable to Lua table (representing named arguments).')
+    throw new ReplyError(
+      'calling redis.register_function with a single argument is only applicable to Lua table (representing named arguments).',
+    )
   }
   const read: { name?: Bytes; description?: Bytes; flags?: ScriptFlags } = {}
   // The first one is the place of the callback, the second one starts lua_next.
   api.lua_pushnil(thread)
   api.lua_pushnil(thread)
   while (api.lua_next(thread, 1) !== 0) {
-    if (api.lua_type(thread, -2) === LUA.number) throw new ReplyError('unknown argument given to redis.register_function')
-    if (api.lua_type(thread, -2) !== LUA.string) throw new ReplyError('named argument key given to redis.register_function is not a string')
+    if (api.lua_type(thread, -2) === LUA.number)
+      throw new ReplyError('unknown argument given to redis.register_function')
+    if (api.lua_type(thread, -2) !== LUA.string)
+      throw new ReplyError('named argument key given to redis.register_function is not a string')
     readNamedArgument(lua, thread, asciiLower(lua.toBytes(thread, -2)!), read)
     api.lua_settop(thread, CALLBACK_AT + 1)
   }
   if (read.name === undefined) throw new ReplyError('redis.register_function must get a function name argument')
-  if (api.lua_type(thread, CALLBACK_AT) === LUA.nil) throw new ReplyError('redis.register_function must get a callback argument')
+  if (api.lua_type(thread, CALLBACK_AT) === LUA.nil)
+    throw new ReplyError('redis.register_function must get a callback argument')
   return { name: read.name, description: read.description, flags: read.flags ?? new Set() }
 }
 
@@ -93,11 +105,13 @@ function readNamedArgument(
   if (key === 'function_name') read.name = text(lua, thread, key)
   else if (key === 'description') read.description = text(lua, thread, key)
   else if (key === 'callback') {
-    if (type !== LUA.function) throw new ReplyError('callback argument given to redis.register_function must be a function')
+    if (type !== LUA.function)
+      throw new ReplyError('callback argument given to redis.register_function must be a function')
     lua.api.lua_pushvalue(thread, -1)
     lua.api.lua_replace(thread, CALLBACK_AT)
   } else if (key === 'flags') {
-    if (type !== LUA.table) throw new ReplyError('flags argument to redis.register_function must be a table representing function flags')
+    if (type !== LUA.table)
+      throw new ReplyError('flags argument to redis.register_function must be a table representing function flags')
     read.flags = readFlags(lua, thread)
   } else throw new ReplyError('unknown argument given to redis.register_function')
 }

@@ -75,7 +75,8 @@ export class FunctionMachine {
     const { lua } = sandbox
     const globals = this.prepared(sandbox)
     sandbox.useGlobals(globals.seen)
-    if (lua.load(lua.main, code, '@user_function') !== 0) return `ERR Error compiling function: ${lua.toBytes(lua.main, -1) ?? ''}`
+    if (lua.load(lua.main, code, '@user_function') !== 0)
+      return `ERR Error compiling function: ${lua.toBytes(lua.main, -1) ?? ''}`
     this.show(sandbox, globals, globals.whileLoading)
     this.loading = functions
     try {
@@ -92,7 +93,10 @@ export class FunctionMachine {
     const { generation } = this.host.current()
     if (this.globals !== undefined && this.preparedGeneration === generation) return this.globals
     const { lua } = sandbox
-    sandbox.pushTable({ ...sharedApi(this.host), register_function: (thread) => registerFunction(lua, thread, this.loading) })
+    sandbox.pushTable({
+      ...sharedApi(this.host),
+      register_function: (thread) => registerFunction(lua, thread, this.loading),
+    })
     sandbox.protectTop()
     sandbox.locked.pushStandIn(lua.main)
     lua.api.lua_createtable(lua.main, 0, 2)

@@ -88,7 +88,12 @@ function unpack(lua: LuaMachine, thread: LuaThread, native: (thread: LuaThread) 
 }
 
 /** All scripts share the metatables of locked tables and strings, so they only get a locked version, or nil. */
-function metatable(lua: LuaMachine, locked: LockedTables, thread: LuaThread, native: (thread: LuaThread) => number): number {
+function metatable(
+  lua: LuaMachine,
+  locked: LockedTables,
+  thread: LuaThread,
+  native: (thread: LuaThread) => number,
+): number {
   const { api } = lua
   const isShared = api.lua_type(thread, 1) === LUA.string || locked.isLocked(thread, 1)
   if (!isShared) return native(thread)

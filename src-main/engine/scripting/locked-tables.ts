@@ -54,7 +54,9 @@ export class LockedTables {
   }
 
   isLocked(thread: LuaThread, index: number): boolean {
-    return this.lua.api.lua_type(thread, index) === LUA.table && this.realOf.has(this.lua.api.lua_topointer(thread, index))
+    return (
+      this.lua.api.lua_type(thread, index) === LUA.table && this.realOf.has(this.lua.api.lua_topointer(thread, index))
+    )
   }
 
   /** Replaces a stand-in with its real table, so that one of Lua's own functions can read it. */

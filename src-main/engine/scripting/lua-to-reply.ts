@@ -40,7 +40,10 @@ class ValueWriter {
   }
 
   write(): void {
-    const { sandbox: { lua }, reply } = this
+    const {
+      sandbox: { lua },
+      reply,
+    } = this
     const { api, main } = lua
     this.sandbox.spend()
     if (api.lua_checkstack(main, 4) === 0 || this.depth > MAX_DEPTH || reply.length > MAX_REPLY_BYTES) {
@@ -125,7 +128,8 @@ class ValueWriter {
     const text = format === undefined ? undefined : this.textField('string')
     this.drop()
     if (format === undefined || text === undefined) return false
-    if (this.reply.protocol === 3) this.reply.raw(`=${text.length + 4}\r\n${cString(format).slice(0, 3).padEnd(3)}:${text}\r\n`)
+    if (this.reply.protocol === 3)
+      this.reply.raw(`=${text.length + 4}\r\n${cString(format).slice(0, 3).padEnd(3)}:${text}\r\n`)
     else this.reply.bulk(text)
     return true
   }
@@ -180,7 +184,10 @@ class ValueWriter {
   }
 
   /** Inserts the header before the elements written since `from`, because their count is only known now. */
-  private aggregate(head: (reply: ReplyWriter, count: number) => void, { from, count }: { from: number; count: number }): void {
+  private aggregate(
+    head: (reply: ReplyWriter, count: number) => void,
+    { from, count }: { from: number; count: number },
+  ): void {
     const { reply } = this
     const whole = reply.take()
     reply.raw(whole.slice(0, from))

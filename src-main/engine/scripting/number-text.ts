@@ -3,7 +3,8 @@
  * numbers with 14 digits; Redis uses 17 for numbers that become arguments of commands (luaArgsToRedisArgv).
  */
 export function generalNumberText(value: number, precision: number): string {
-  if (Number.isInteger(value) && Math.abs(value) < 1e14 && precision >= 14 && !Object.is(value, -0)) return String(value)
+  if (Number.isInteger(value) && Math.abs(value) < 1e14 && precision >= 14 && !Object.is(value, -0))
+    return String(value)
   // NaN prints as -nan, because 0/0 is a negative NaN on the machines Redis runs on.
   if (Number.isNaN(value)) return '-nan'
   if (!Number.isFinite(value)) return value > 0 ? 'inf' : '-inf'

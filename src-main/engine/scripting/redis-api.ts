@@ -34,7 +34,10 @@ export function sharedApi(host: RedisApiHost): LuaTable {
   const [major, minor, patch] = REDIS_VERSION.split('.').map(Number) as [number, number, number]
   return {
     log: (thread) => log(host, thread),
-    LOG_DEBUG: 0, LOG_VERBOSE: 1, LOG_NOTICE: 2, LOG_WARNING: 3,
+    LOG_DEBUG: 0,
+    LOG_VERBOSE: 1,
+    LOG_NOTICE: 2,
+    LOG_WARNING: 3,
     REDIS_VERSION,
     REDIS_VERSION_NUM: (major << 16) | (minor << 8) | patch,
   }
@@ -57,16 +60,22 @@ export function redisApi(host: RedisApiHost): LuaTable {
     setresp: (thread) => setProtocol(host, thread),
     set_repl: (thread) => setReplication(host, thread),
     acl_check_cmd: (thread) => aclCheck(host, thread),
-    REPL_NONE: REPLICATION.none, REPL_AOF: REPLICATION.aof, REPL_SLAVE: REPLICATION.replica, REPL_REPLICA: REPLICATION.replica, REPL_ALL: REPLICATION.all,
+    REPL_NONE: REPLICATION.none,
+    REPL_AOF: REPLICATION.aof,
+    REPL_SLAVE: REPLICATION.replica,
+    REPL_REPLICA: REPLICATION.replica,
+    REPL_ALL: REPLICATION.all,
   }
 }
 
 /** What only EVAL's `redis` table has: remains of the debugger and of script replication (eval.c). */
 export function evalApi(host: RedisApiHost): LuaTable {
-  const give = (value: number) => (thread: LuaThread): number => {
-    host.lua.api.lua_pushboolean(thread, value)
-    return 1
-  }
+  const give =
+    (value: number) =>
+    (thread: LuaThread): number => {
+      host.lua.api.lua_pushboolean(thread, value)
+      return 1
+    }
   return { breakpoint: give(0), debug: () => 0, replicate_commands: give(1) }
 }
 
@@ -91,7 +100,12 @@ function command(host: RedisApiHost, thread: LuaThread, raises: boolean): number
 }
 
 /** The command's reply; undefined if it was refused, with the refusal pushed as an error. */
-function replyOf({ lua, commands }: RedisApiHost, run: ScriptRun, thread: LuaThread, args: readonly Bytes[]): Bytes | undefined {
+function replyOf(
+  { lua, commands }: RedisApiHost,
+  run: ScriptRun,
+  thread: LuaThread,
+  args: readonly Bytes[],
+): Bytes | undefined {
   try {
     return commands.call(run, args)
   } catch (error) {
@@ -110,7 +124,10 @@ function commandArguments(lua: LuaMachine, thread: LuaThread): Bytes[] | string 
   if (count === 0) return 'Please specify at least one argument for this redis lib call'
   const args: Bytes[] = []
   for (let i = 1; i <= count; i++) {
-    const arg = api.lua_type(thread, i) === LUA.number ? generalNumberText(api.lua_tonumber(thread, i), 17) : lua.toBytes(thread, i)
+    const arg =
+      api.lua_type(thread, i) === LUA.number
+        ? generalNumberText(api.lua_tonumber(thread, i), 17)
+        : lua.toBytes(thread, i)
     if (arg === undefined) break
     args.push(arg)
   }
@@ -152,11 +169,15 @@ function setProtocol(host: RedisApiHost, thread: LuaThread): number {
 }
 
 function setReplication(host: RedisApiHost, thread: LuaThread): number {
-  const { lua: { api }, run } = host
+  const {
+    lua: { api },
+    run,
+  } = host
   if (run === undefined) return raise(host, thread, 'redis.set_repl can only be called inside a script invocation')
   if (api.lua_gettop(thread) !== 1) raise(host, thread, 'redis.set_repl() requires two arguments.')
   const flags = Math.trunc(api.lua_tonumber(thread, 1))
-  if ((flags & ~REPLICATION.all) !== 0) raise(host, thread, 'Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.')
+  if ((flags & ~REPLICATION.all) !== 0)
+    raise(host, thread, 'Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.')
   run.changesGoTo = { replicas: (flags & REPLICATION.replica) !== 0, appendOnlyFile: (flags & REPLICATION.aof) !== 0 }
   return 0
 }

@@ -40,7 +40,8 @@ class ReplyPusher {
 
   push(): void {
     const { lua, thread } = this
-    if (lua.api.lua_checkstack(thread, 5) === 0) throw new MachineLost('Lua stack limit reached while converting a reply')
+    if (lua.api.lua_checkstack(thread, 5) === 0)
+      throw new MachineLost('Lua stack limit reached while converting a reply')
     const marker = this.reply[this.at]
     const line = this.line()
     switch (marker) {
@@ -95,7 +96,10 @@ class ReplyPusher {
   }
 
   private array(length: Bytes): void {
-    const { lua: { api }, thread } = this
+    const {
+      lua: { api },
+      thread,
+    } = this
     if (length === '-1') return api.lua_pushboolean(thread, 0)
     const count = Number(length)
     api.lua_createtable(thread, count, 0)
@@ -118,7 +122,10 @@ class ReplyPusher {
   }
 
   private map(count: number): void {
-    const { lua: { api }, thread } = this
+    const {
+      lua: { api },
+      thread,
+    } = this
     this.nested('map', () => {
       for (let i = 0; i < count; i++) {
         this.push()
@@ -129,7 +136,10 @@ class ReplyPusher {
   }
 
   private set(count: number): void {
-    const { lua: { api }, thread } = this
+    const {
+      lua: { api },
+      thread,
+    } = this
     this.nested('set', () => {
       for (let i = 0; i < count; i++) {
         this.push()

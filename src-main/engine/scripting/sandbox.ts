@@ -71,7 +71,10 @@ export class Sandbox {
    * @param mayPause whether the script may be suspended past its time limit, while others are served.
    * @param limitMs ends the script after this time, instead of the configured limit.
    */
-  startClock({ mayPause = false, limitMs }: { readonly mayPause?: boolean; readonly limitMs?: number | undefined } = {}): void {
+  startClock({
+    mayPause = false,
+    limitMs,
+  }: { readonly mayPause?: boolean; readonly limitMs?: number | undefined } = {}): void {
     this.deadlineMs = this.deps.clock.monotonicMs() + (limitMs ?? this.deps.timeLimitMs())
     this.pausedMs = this.deadlineMs
     this.unbrokenLimitMs = limitMs === undefined ? UNBROKEN_LIMIT_MS : 0
@@ -135,13 +138,20 @@ export class Sandbox {
   private requireTime(nowMs: number): void {
     if (this.endedBy !== undefined) throw new MachineLost(this.endedBy)
     if (nowMs - this.pausedMs <= this.unbrokenLimitMs || nowMs <= this.deadlineMs) return
-    throw new ScriptOverdue(`Script ran for ${UNBROKEN_LIMIT_MS} milliseconds past the ${this.deps.timeLimitMs()} of busy-reply-threshold without making way, and was ended.`)
+    throw new ScriptOverdue(
+      `Script ran for ${UNBROKEN_LIMIT_MS} milliseconds past the ${this.deps.timeLimitMs()} of busy-reply-threshold without making way, and was ended.`,
+    )
   }
 
   private openLibraries(redis: LuaTable): number {
     const { lua } = this
     const { api, main } = lua
-    for (const [name, open] of [['', api.luaopen_base], ['table', api.luaopen_table], ['string', api.luaopen_string], ['math', api.luaopen_math]] as const) {
+    for (const [name, open] of [
+      ['', api.luaopen_base],
+      ['table', api.luaopen_table],
+      ['string', api.luaopen_string],
+      ['math', api.luaopen_math],
+    ] as const) {
       lua.pushNative(main, open)
       lua.pushBytes(main, name)
       api.lua_call(main, 1, 0)
@@ -191,7 +201,8 @@ export class Sandbox {
     const { api, main } = lua
     api.lua_pushnil(main)
     while (api.lua_next(main, GLOBALS) !== 0) {
-      if (api.lua_type(main, -1) === 5 && api.lua_topointer(main, -1) !== api.lua_topointer(main, GLOBALS)) this.lockField()
+      if (api.lua_type(main, -1) === 5 && api.lua_topointer(main, -1) !== api.lua_topointer(main, GLOBALS))
+        this.lockField()
       else api.lua_settop(main, -2)
     }
     this.lockStrings()
@@ -227,7 +238,8 @@ export class Sandbox {
 
   private missingGlobal(thread: LuaThread): number {
     const { lua } = this
-    if (lua.api.lua_isstring(thread, -1) === 0) return lua.fail(thread, 'Second argument to luaProtectedTableError must be a string or number')
+    if (lua.api.lua_isstring(thread, -1) === 0)
+      return lua.fail(thread, 'Second argument to luaProtectedTableError must be a string or number')
     return lua.fail(thread, `Script attempted to access nonexistent global variable '${lua.toBytes(thread, -1)!}'`)
   }
 }

@@ -75,7 +75,8 @@ export class ScriptCommands {
       this.requireLocalKeys(run, client, spec, args)
       return spec
     } catch (error) {
-      if (error instanceof ReplyError) this.node.countRejected(spec, error.message.startsWith('-') ? error.message.slice(1) : 'ERR')
+      if (error instanceof ReplyError)
+        this.node.countRejected(spec, error.message.startsWith('-') ? error.message.slice(1) : 'ERR')
       throw error
     }
   }
@@ -86,7 +87,9 @@ export class ScriptCommands {
     } catch (error) {
       if (!(error instanceof ReplyError)) throw error
       const isArity = error.message.startsWith('ERR wrong number')
-      throw new ReplyError(isArity ? 'Wrong number of args calling Redis command from script' : 'Unknown Redis command called from script')
+      throw new ReplyError(
+        isArity ? 'Wrong number of args calling Redis command from script' : 'Unknown Redis command called from script',
+      )
     }
   }
 
@@ -94,27 +97,37 @@ export class ScriptCommands {
     const { name, flags } = spec
     const { replication, config } = this.node
     const isDenied = flags.includes('noscript') || ANSWERS_LATER.has(name)
-    if (isDenied && !this.node.debugSwitches.scriptsMayCallAnything) throw new ReplyError('This Redis command is not allowed from script')
+    if (isDenied && !this.node.debugSwitches.scriptsMayCallAnything)
+      throw new ReplyError('This Redis command is not allowed from script')
     const isReplica = replication.role === 'replica'
-    if (isReplica && replication.linkStatus === 'down' && !flags.includes('stale') && !config.boolean('replica-serve-stale-data')) {
+    if (
+      isReplica &&
+      replication.linkStatus === 'down' &&
+      !flags.includes('stale') &&
+      !config.boolean('replica-serve-stale-data')
+    ) {
       throw new ReplyError('Can not execute the command on a stale replica')
     }
     const denial = loggedDenial(this.node, this.client!, spec, args, 'lua', run.caller)
     if (denial !== undefined) throw new ReplyError(scriptRefusalText(denial))
     const isWrite = flags.includes('write')
-    if (run.isReadOnly && (isWrite || flags.includes('may_replicate'))) throw new ReplyError('Write commands are not allowed from read-only scripts.')
+    if (run.isReadOnly && (isWrite || flags.includes('may_replicate')))
+      throw new ReplyError('Write commands are not allowed from read-only scripts.')
     this.requireMemory(run, flags)
     if (!isWrite || run.hasWritten) return
-    if (isReplica && config.boolean('replica-read-only') && !run.caller.isPrimaryStream) throw new ReplyError("-READONLY You can't write against a read only replica.")
+    if (isReplica && config.boolean('replica-read-only') && !run.caller.isPrimaryStream)
+      throw new ReplyError("-READONLY You can't write against a read only replica.")
     const diskRefusal = isReplica ? undefined : diskRefusalOf(diskTroubleOf(this.node))
     if (diskRefusal !== undefined) throw new ReplyError(`-${diskRefusal}`)
-    if (!isReplica && replication.lacksGoodReplicas) throw new ReplyError('-NOREPLICAS Not enough good replicas to write.')
+    if (!isReplica && replication.lacksGoodReplicas)
+      throw new ReplyError('-NOREPLICAS Not enough good replicas to write.')
   }
 
   /** Refuses commands that need memory while it is full, except after a write: a script can't be stopped halfway (scriptVerifyOOM). */
   private requireMemory(run: ScriptRun, flags: readonly CommandFlag[]): void {
     const { evictor } = this.node
-    if (!evictor.isOn || !evictor.wasFull || run.hasWritten || run.allowsOutOfMemory || run.caller.isPrimaryStream) return
+    if (!evictor.isOn || !evictor.wasFull || run.hasWritten || run.allowsOutOfMemory || run.caller.isPrimaryStream)
+      return
     if (flags.includes('denyoom')) throw new ReplyError(`-${OUT_OF_MEMORY}`)
   }
 
@@ -125,7 +138,8 @@ export class ScriptCommands {
     if (route?.kind === 'clusterdown' && route.why === 'writes') {
       throw new ReplyError('Script attempted to execute a write command while the cluster is down and readonly')
     }
-    if (route?.kind === 'clusterdown' && route.why === 'state') throw new ReplyError('Script attempted to execute a command while the cluster is down')
+    if (route?.kind === 'clusterdown' && route.why === 'state')
+      throw new ReplyError('Script attempted to execute a command while the cluster is down')
     if (route !== undefined) throw new ReplyError('Script attempted to access a non local key in a cluster node')
     if (!run.allowsCrossSlot) this.requireOneSlot(run, spec, args)
   }

@@ -35,7 +35,12 @@ export class ScriptHost implements RedisApiHost {
   private generations = 0
   private errorHandler = 0
 
-  constructor(kind: ScriptKind, node: ScriptingNode, commands: ScriptCommands, apiOf: (host: RedisApiHost) => LuaTable) {
+  constructor(
+    kind: ScriptKind,
+    node: ScriptingNode,
+    commands: ScriptCommands,
+    apiOf: (host: RedisApiHost) => LuaTable,
+  ) {
     this.kind = kind
     this.node = node
     this.commands = commands
@@ -121,7 +126,10 @@ export class ScriptHost implements RedisApiHost {
     const { run, commands, node } = this
     if (commands.busy === undefined && run !== undefined) {
       const elapsedMs = Math.round(node.clock.monotonicMs() - run.startedMs)
-      node.log('warning', `Slow script detected: still in execution after ${elapsedMs} milliseconds. You can try killing the script using the ${this.kind === 'eval' ? 'SCRIPT' : 'FUNCTION'} KILL command. Script name is: ${run.name}.`)
+      node.log(
+        'warning',
+        `Slow script detected: still in execution after ${elapsedMs} milliseconds. You can try killing the script using the ${this.kind === 'eval' ? 'SCRIPT' : 'FUNCTION'} KILL command. Script name is: ${run.name}.`,
+      )
       commands.busy = new BusyScript(run, this.kind, this.current().sandbox)
     }
     return new Promise((resolve) => setImmediate(resolve))
@@ -137,7 +145,8 @@ export class ScriptHost implements RedisApiHost {
     try {
       return lua.call(push(sandbox), 1)
     } catch (error) {
-      if (error instanceof MachineLost) return new MachineLost('The arguments of the script take more memory than it may use.')
+      if (error instanceof MachineLost)
+        return new MachineLost('The arguments of the script take more memory than it may use.')
       return error instanceof Error ? error : new Error(String(error))
     }
   }
@@ -164,7 +173,10 @@ export class ScriptHost implements RedisApiHost {
   }
 
   private replyOutcome(sandbox: Sandbox, run: ScriptRun, outcome: number): void {
-    if (outcome === OUTCOME.ok) writeLuaValue(sandbox, run.caller.reply, this.commands.protocol, (line, isCounted) => this.noteError(run, line, isCounted))
+    if (outcome === OUTCOME.ok)
+      writeLuaValue(sandbox, run.caller.reply, this.commands.protocol, (line, isCounted) =>
+        this.noteError(run, line, isCounted),
+      )
     else this.replyScriptError(sandbox.lua, run)
   }
 

@@ -33,12 +33,24 @@ export interface ScriptRun {
  */
 export function prepareRun(
   node: ScriptingNode,
-  run: { readonly caller: Client; readonly name: string; readonly command: readonly Bytes[]; readonly flags: ScriptFlags | undefined; readonly isReadOnlyCommand: boolean; readonly keys: readonly Bytes[] },
+  run: {
+    readonly caller: Client
+    readonly name: string
+    readonly command: readonly Bytes[]
+    readonly flags: ScriptFlags | undefined
+    readonly isReadOnlyCommand: boolean
+    readonly keys: readonly Bytes[]
+  },
 ): ScriptRun {
   const { caller, flags, isReadOnlyCommand } = run
-  const isStale = node.replication.role === 'replica' && node.replication.linkStatus === 'down' && !node.config.boolean('replica-serve-stale-data')
-  if (flags === undefined && isStale) throw new ReplyError("MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.")
-  if (flags !== undefined) requireAllowed(node, flags, { isStale, isReadOnlyCommand, obeysPrimary: caller.isPrimaryStream })
+  const isStale =
+    node.replication.role === 'replica' &&
+    node.replication.linkStatus === 'down' &&
+    !node.config.boolean('replica-serve-stale-data')
+  if (flags === undefined && isStale)
+    throw new ReplyError("MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.")
+  if (flags !== undefined)
+    requireAllowed(node, flags, { isStale, isReadOnlyCommand, obeysPrimary: caller.isPrimaryStream })
   const allowsCrossSlot = flags?.has('allow-cross-slot-keys') ?? true
   const [firstKey] = run.keys
   return {
@@ -60,9 +72,12 @@ function requireAllowed(
   flags: ScriptFlags,
   { isStale, isReadOnlyCommand, obeysPrimary }: { isStale: boolean; isReadOnlyCommand: boolean; obeysPrimary: boolean },
 ): void {
-  if (flags.has('no-cluster') && node.cluster !== undefined) throw new ReplyError("ERR Can not run script on cluster, 'no-cluster' flag is set.")
+  if (flags.has('no-cluster') && node.cluster !== undefined)
+    throw new ReplyError("ERR Can not run script on cluster, 'no-cluster' flag is set.")
   if (isStale && !flags.has('allow-stale')) {
-    throw new ReplyError("MASTERDOWN Link with MASTER is down, replica-serve-stale-data is set to 'no' and 'allow-stale' flag is not set on the script.")
+    throw new ReplyError(
+      "MASTERDOWN Link with MASTER is down, replica-serve-stale-data is set to 'no' and 'allow-stale' flag is not set on the script.",
+    )
   }
   if (flags.has('no-writes')) return
   const isReplica = node.replication.role === 'replica'
@@ -75,5 +90,6 @@ function requireAllowed(
     throw new ReplyError("OOM allow-oom flag is not set on the script, can not run it when used memory > 'maxmemory'")
   }
   if (isReadOnlyCommand) throw new ReplyError('ERR Can not execute a script with write flag using *_ro command.')
-  if (!isReplica && node.replication.lacksGoodReplicas) throw new ReplyError('NOREPLICAS Not enough good replicas to write.')
+  if (!isReplica && node.replication.lacksGoodReplicas)
+    throw new ReplyError('NOREPLICAS Not enough good replicas to write.')
 }

@@ -18,7 +18,11 @@ export interface ScriptingNode extends RefusingNode, SavingNode {
   readonly stats: NodeStats
   readonly debugSwitches: DebugSwitches
   readonly evictor: { readonly isOn: boolean; readonly wasFull: boolean }
-  readonly replication: { readonly role: ReplicationRole; readonly linkStatus: 'up' | 'down'; readonly lacksGoodReplicas: boolean }
+  readonly replication: {
+    readonly role: ReplicationRole
+    readonly linkStatus: 'up' | 'down'
+    readonly lacksGoodReplicas: boolean
+  }
   /** undefined outside cluster mode. */
   readonly cluster: object | undefined
   /** True inside a command of a transaction or script. */

@@ -62,7 +62,8 @@ export class SentinelConnections {
     decoder.push(chunk)
     try {
       // A reply may make the core close this very connection.
-      for (let reply = decoder.next(); reply !== undefined && this.sockets.has(connectionId); reply = decoder.next()) this.events.reply(connectionId, reply)
+      for (let reply = decoder.next(); reply !== undefined && this.sockets.has(connectionId); reply = decoder.next())
+        this.events.reply(connectionId, reply)
     } catch (error) {
       if (!(error instanceof ReplyProtocolError)) throw error
       this.sockets.get(connectionId)?.destroy()

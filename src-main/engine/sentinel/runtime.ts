@@ -136,7 +136,10 @@ export class SentinelRuntime {
       case 'kill-script':
         return scripts.kill(effect.scriptId)
       case 'log':
-        return options.log(effect.level, effect.atMs === undefined ? effect.message : `${effect.message} ${localTime(effect.atMs)}`)
+        return options.log(
+          effect.level,
+          effect.atMs === undefined ? effect.message : `${effect.message} ${localTime(effect.atMs)}`,
+        )
       case 'event':
         options.log(effect.level, `${effect.type} ${effect.text}`)
         if (effect.level !== 'debug') options.pubsub.publish('channel', effect.type, effect.text)
@@ -151,7 +154,10 @@ export class SentinelRuntime {
     try {
       save(settings)
     } catch (error) {
-      log('warning', `WARNING: Sentinel was not able to save the new configuration on disk!!!: ${error instanceof Error ? error.message : String(error)}`)
+      log(
+        'warning',
+        `WARNING: Sentinel was not able to save the new configuration on disk!!!: ${error instanceof Error ? error.message : String(error)}`,
+      )
       return false
     }
     log('notice', 'Sentinel new configuration saved on disk')

@@ -1,6 +1,12 @@
 /** What a sentinel asks of the thread that runs its scripts. */
 export type ScriptRequest =
-  | { readonly kind: 'run'; readonly scriptId: number; readonly path: string; readonly args: readonly string[]; readonly folder: string }
+  | {
+      readonly kind: 'run'
+      readonly scriptId: number
+      readonly path: string
+      readonly args: readonly string[]
+      readonly folder: string
+    }
   | { readonly kind: 'kill'; readonly scriptId: number }
 
 /** What that thread tells. `signal` is its number, 0 if there was none. */

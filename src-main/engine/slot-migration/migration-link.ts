@@ -74,7 +74,8 @@ export class MigrationLink {
     if (rest === undefined || this.isClosed) return
     try {
       this.decoder.push(rest)
-      for (let args = this.decoder.next(); args !== undefined && !this.isClosed; args = this.decoder.next()) this.events.requested(args)
+      for (let args = this.decoder.next(); args !== undefined && !this.isClosed; args = this.decoder.next())
+        this.events.requested(args)
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error
       this.close()

@@ -72,7 +72,8 @@ export abstract class MigrationSession {
   tick(nowMs: number): void {
     if (!this.isActive) return
     const silenceMs = nowMs - this.job.ackedAtMs
-    if (this.job.state !== 'granted' && silenceMs > this.deps.node.config.integer('repl-timeout') * 1000) return this.fail('Timed out after too long with no interaction')
+    if (this.job.state !== 'granted' && silenceMs > this.deps.node.config.integer('repl-timeout') * 1000)
+      return this.fail('Timed out after too long with no interaction')
     if (this.openings.length === 0 && nowMs - this.sentAckAtMs >= ACK_PERIOD_MS) {
       this.sentAckAtMs = nowMs
       this.link?.say('ACK')
@@ -81,7 +82,10 @@ export abstract class MigrationSession {
   }
 
   enter(state: MigrationState): void {
-    const { job, deps: { node } } = this
+    const {
+      job,
+      deps: { node },
+    } = this
     node.log('notice', `Slot migration ${describeJob(job)} state transition: ${job.state} -> ${state}`)
     job.state = state
     job.updatedAtMs = node.clock.nowMs()
@@ -93,12 +97,18 @@ export abstract class MigrationSession {
 
   end(state: 'success' | 'failed' | 'cancelled', message = ''): void {
     if (!this.isActive) return
-    const { job, deps: { node } } = this
+    const {
+      job,
+      deps: { node },
+    } = this
     job.stoppedIn = job.state
     this.enter(state)
     job.message = message
     if (isOver(job)) job.endedAtMs = node.clock.nowMs()
-    node.log(state === 'failed' ? 'warning' : 'notice', `Slot migration ${describeJob(job)} finished. State: ${state}, Message: ${message === '' ? 'none' : message}`)
+    node.log(
+      state === 'failed' ? 'warning' : 'notice',
+      `Slot migration ${describeJob(job)} finished. State: ${state}, Message: ${message === '' ? 'none' : message}`,
+    )
     this.release()
     this.link?.close()
     this.link = undefined
@@ -134,7 +144,8 @@ export abstract class MigrationSession {
   private answered(line: Bytes): void {
     if (!this.isActive) return
     const said = this.openings.shift()
-    if (line.startsWith('-')) return this.fail(said?.[0] === 'AUTH' ? `Failed to AUTH to the other node: ${line.slice(1)}` : line.slice(1))
+    if (line.startsWith('-'))
+      return this.fail(said?.[0] === 'AUTH' ? `Failed to AUTH to the other node: ${line.slice(1)}` : line.slice(1))
     this.job.ackedAtMs = this.deps.node.clock.nowMs()
     if (this.openings.length > 0) this.sayNext()
     else this.opened()

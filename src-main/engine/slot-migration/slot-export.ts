@@ -23,7 +23,17 @@ export class SlotExport extends MigrationSession {
   /** Dials the target. */
   begin(): void {
     const { name, spans, sourceId, targetId } = this.job
-    this.dial(targetId, ['CLUSTER', 'SYNCSLOTS', 'ESTABLISH', 'SOURCE', sourceId, 'NAME', name, 'SLOTSRANGE', ...spanArguments(spans)])
+    this.dial(targetId, [
+      'CLUSTER',
+      'SYNCSLOTS',
+      'ESTABLISH',
+      'SOURCE',
+      sourceId,
+      'NAME',
+      name,
+      'SLOTSRANGE',
+      ...spanArguments(spans),
+    ])
   }
 
   get isPausing(): boolean {
@@ -40,7 +50,11 @@ export class SlotExport extends MigrationSession {
     if (!this.isActive || !spansHave(this.job.spans, slot)) return
     if (this.job.state !== 'granted') return this.sender?.changed(slot, args)
     // After the grant, the target takes over without reading any further changes. The deletes that follow once it owns the slot are expected.
-    if (this.owns(slot)) this.deps.node.log('warning', `Slot ${slot} was changed by ${args[0]} after it was handed over: the change is lost if the new owner takes it`)
+    if (this.owns(slot))
+      this.deps.node.log(
+        'warning',
+        `Slot ${slot} was changed by ${args[0]} after it was handed over: the change is lost if the new owner takes it`,
+      )
   }
 
   /** The owner of some slot has changed. */
@@ -48,8 +62,14 @@ export class SlotExport extends MigrationSession {
     if (!this.isActive) return
     const slots = slotsOfSpans(this.job.spans)
     const { core } = this.deps.cluster
-    if (this.job.state === 'granted' && slots.every((slot) => core.slotOwner(slot)?.id === this.job.targetId)) return this.end('success')
-    if (slots.some((slot) => !this.owns(slot) && (this.job.state !== 'granted' || core.slotOwner(slot)?.id !== this.job.targetId))) this.fail('Slots are no longer owned by myself')
+    if (this.job.state === 'granted' && slots.every((slot) => core.slotOwner(slot)?.id === this.job.targetId))
+      return this.end('success')
+    if (
+      slots.some(
+        (slot) => !this.owns(slot) && (this.job.state !== 'granted' || core.slotOwner(slot)?.id !== this.job.targetId),
+      )
+    )
+      this.fail('Slots are no longer owned by myself')
   }
 
   protected opened(): void {
@@ -65,7 +85,10 @@ export class SlotExport extends MigrationSession {
   protected request(word: string): void {
     const { state } = this.job
     if (word === 'ack') return
-    if (word === 'finish') return this.fail('The target did not take the slots over. Check CLUSTER GETSLOTMIGRATIONS on the target node for more information.')
+    if (word === 'finish')
+      return this.fail(
+        'The target did not take the slots over. Check CLUSTER GETSLOTMIGRATIONS on the target node for more information.',
+      )
     if (word === 'request-pause') {
       if (state !== 'replicating') return this.outOfTurn()
       this.enter('waiting-to-pause')
@@ -87,12 +110,14 @@ export class SlotExport extends MigrationSession {
     if (state === 'snapshotting' || state === 'waiting-to-pause') return this.drained()
     if (nowMs < this.pauseEndsAtMs) return
     if (state === 'paused') this.fail('Timed out before streaming completed')
-    else if (state === 'granted') this.fail('Unpaused before migration completed (migration may have succeeded with lost writes)')
+    else if (state === 'granted')
+      this.fail('Unpaused before migration completed (migration may have succeeded with lost writes)')
   }
 
   /** After the grant, the target may already have taken over. Writes then wait until the cluster tells us so, or until the pause ends. */
   protected linkClosed(): void {
-    if (this.job.state !== 'granted') this.fail('Connection lost to target. Check CLUSTER GETSLOTMIGRATIONS on the target node for more information.')
+    if (this.job.state !== 'granted')
+      this.fail('Connection lost to target. Check CLUSTER GETSLOTMIGRATIONS on the target node for more information.')
   }
 
   protected release(): void {

@@ -56,14 +56,19 @@ export class SlotImport extends MigrationSession {
   }
 
   protected linkClosed(): void {
-    if (this.job.state !== 'taking-over') this.fail('Connection lost to source. Check CLUSTER GETSLOTMIGRATIONS on the source node for more information.')
+    if (this.job.state !== 'taking-over')
+      this.fail('Connection lost to source. Check CLUSTER GETSLOTMIGRATIONS on the source node for more information.')
   }
 
   protected release(): void {
     this.staged = undefined
   }
 
-  private goOn(from: 'receiving-snapshot' | 'waiting-for-paused', to: 'waiting-for-paused' | 'failover-requested', word: Bytes): void {
+  private goOn(
+    from: 'receiving-snapshot' | 'waiting-for-paused',
+    to: 'waiting-for-paused' | 'failover-requested',
+    word: Bytes,
+  ): void {
     if (this.job.state !== from) return this.outOfTurn()
     this.enter(to)
     this.link?.say(word)
@@ -79,7 +84,10 @@ export class SlotImport extends MigrationSession {
 
   private get mayTakeOver(): boolean {
     const { core } = this.deps.cluster
-    return !isReplica(core.myself) && slotsOfSpans(this.job.spans).every((slot) => core.slotOwner(slot)?.id === this.job.sourceId)
+    return (
+      !isReplica(core.myself) &&
+      slotsOfSpans(this.job.spans).every((slot) => core.slotOwner(slot)?.id === this.job.sourceId)
+    )
   }
 
   /** Waits while a script is suspended: until it ends, it counts as one command. */
@@ -89,7 +97,9 @@ export class SlotImport extends MigrationSession {
     if (staged === undefined || node.scripting.busy !== undefined) return
     if (!this.mayTakeOver || this.isLate) return this.giveUp('Slots could not be taken over in time')
     staged.adopt()
-    const reply = this.isLate ? undefined : cluster.admin({ kind: 'take-over-slots', slots: slotsOfSpans(this.job.spans), sourceId: this.job.sourceId })
+    const reply = this.isLate
+      ? undefined
+      : cluster.admin({ kind: 'take-over-slots', slots: slotsOfSpans(this.job.spans), sourceId: this.job.sourceId })
     if (reply?.ok === true) return this.end('success')
     staged.dropServed()
     this.giveUp(reply === undefined ? 'Slots could not be taken over in time' : reply.error)

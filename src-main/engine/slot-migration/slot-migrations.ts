@@ -131,7 +131,9 @@ export class SlotMigrations {
     if (this.jobs.length === 0) return
     const nowMs = this.node.clock.nowMs()
     for (const session of [...this.exports, ...this.imports]) session.tick(nowMs)
-    for (const job of this.jobs) if (isRetried(job) && this.sessionOf(job) === undefined && nowMs - job.updatedAtMs >= RETRY_MS) this.pull(this.reset(job))
+    for (const job of this.jobs)
+      if (isRetried(job) && this.sessionOf(job) === undefined && nowMs - job.updatedAtMs >= RETRY_MS)
+        this.pull(this.reset(job))
     if (this.jobs.length > LOG_LENGTH) this.jobs = this.jobs.filter((job, i) => i < LOG_LENGTH || !isOver(job))
   }
 
@@ -145,8 +147,22 @@ export class SlotMigrations {
     const { clock, random } = this.node
     const nowMs = clock.nowMs()
     const job: MigrationJob = {
-      name: name ?? random.hex(NAME_LENGTH), role, spans, sourceId, targetId, isPulled, state: 'waiting', message: '', stoppedIn: 'waiting', retries: 0,
-      createdAtMs: nowMs, startedAtMs: nowMs, updatedAtMs: nowMs, ackedAtMs: nowMs, endedAtMs: undefined, pausedAtMs: undefined,
+      name: name ?? random.hex(NAME_LENGTH),
+      role,
+      spans,
+      sourceId,
+      targetId,
+      isPulled,
+      state: 'waiting',
+      message: '',
+      stoppedIn: 'waiting',
+      retries: 0,
+      createdAtMs: nowMs,
+      startedAtMs: nowMs,
+      updatedAtMs: nowMs,
+      ackedAtMs: nowMs,
+      endedAtMs: undefined,
+      pausedAtMs: undefined,
     }
     this.jobs = [job, ...this.jobs]
     this.node.log('notice', `Slot migration begins: ${describeJob(job)}`)
@@ -154,13 +170,19 @@ export class SlotMigrations {
   }
 
   private newExport(job: MigrationJob): SlotExport {
-    const session = new SlotExport(job, this.deps(() => this.exports.delete(session)))
+    const session = new SlotExport(
+      job,
+      this.deps(() => this.exports.delete(session)),
+    )
     this.exports.add(session)
     return session
   }
 
   private newImport(job: MigrationJob): SlotImport {
-    const session = new SlotImport(job, this.deps(() => this.imports.delete(session)))
+    const session = new SlotImport(
+      job,
+      this.deps(() => this.imports.delete(session)),
+    )
     this.imports.add(session)
     return session
   }
@@ -185,7 +207,9 @@ export class SlotMigrations {
   private deps(ended: () => void): MigrationDeps {
     const { node, connect, soon } = this
     return {
-      node, connect, soon,
+      node,
+      connect,
+      soon,
       cluster: node.cluster!,
       ended: () => {
         ended()
@@ -209,6 +233,8 @@ export class SlotMigrations {
 
   /** Whether a running migration exports or imports this slot. */
   isOnItsWay(slot: number, role: MigrationRole): boolean {
-    return this.jobs.some((job) => job.role === role && isUnderWay(job) && job.spans.some(([first, last]) => slot >= first && slot <= last))
+    return this.jobs.some(
+      (job) => job.role === role && isUnderWay(job) && job.spans.some(([first, last]) => slot >= first && slot <= last),
+    )
   }
 }

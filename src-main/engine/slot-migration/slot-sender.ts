@@ -31,7 +31,7 @@ export class SlotSender {
 
   /** Writes keys for one turn. @returns true once the keys of all slots have been written */
   step(): boolean {
-    for (let work = 0; work < KEYS_PER_STEP; ) {
+    for (let work = 0; work < KEYS_PER_STEP;) {
       if (this.current === undefined && !this.begin()) return true
       const written = this.write(KEYS_PER_STEP - work)
       work += written + 1 / SLOTS_PER_KEY
@@ -84,5 +84,7 @@ export class SlotSender {
 /** The command that recreates a key, with its expiry. */
 export function restoreArguments({ key, value, expiresAtMs }: KeyEntry): Bytes[] {
   const payload = dumpPayloadBytes(value)
-  return expiresAtMs === undefined ? ['RESTORE', key, '0', payload, 'REPLACE'] : ['RESTORE', key, String(expiresAtMs), payload, 'REPLACE', 'ABSTTL']
+  return expiresAtMs === undefined
+    ? ['RESTORE', key, '0', payload, 'REPLACE']
+    : ['RESTORE', key, String(expiresAtMs), payload, 'REPLACE', 'ABSTTL']
 }

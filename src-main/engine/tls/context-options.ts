@@ -8,7 +8,12 @@ import type { ConfigFiles } from '../ports/config-files.ts'
 import { textFromBytes } from '../text.ts'
 
 /** Each version, and the option of OpenSSL that turns it off. */
-const VERSIONS = [['TLSv1', constants.SSL_OP_NO_TLSv1], ['TLSv1.1', constants.SSL_OP_NO_TLSv1_1], ['TLSv1.2', constants.SSL_OP_NO_TLSv1_2], ['TLSv1.3', constants.SSL_OP_NO_TLSv1_3]] as const
+const VERSIONS = [
+  ['TLSv1', constants.SSL_OP_NO_TLSv1],
+  ['TLSv1.1', constants.SSL_OP_NO_TLSv1_1],
+  ['TLSv1.2', constants.SSL_OP_NO_TLSv1_2],
+  ['TLSv1.3', constants.SSL_OP_NO_TLSv1_3],
+] as const
 const USUAL_VERSIONS = 'TLSv1.2 TLSv1.3'
 
 /**
@@ -30,7 +35,9 @@ export function contextOptions(config: Config, files: ConfigFiles, side: 'client
     honorCipherOrder: config.boolean('tls-prefer-server-ciphers'),
     sessionTimeout: config.integer('tls-session-cache-timeout'),
     minVersion: 'TLSv1',
-    secureOptions: versionsTurnedOff(config.get('tls-protocols') || USUAL_VERSIONS) | (config.boolean('tls-session-caching') ? 0 : constants.SSL_OP_NO_TICKET),
+    secureOptions:
+      versionsTurnedOff(config.get('tls-protocols') || USUAL_VERSIONS) |
+      (config.boolean('tls-session-caching') ? 0 : constants.SSL_OP_NO_TICKET),
   }
 }
 
@@ -66,13 +73,19 @@ function load<T>(config: Config, name: string, read: (path: Bytes) => T): T | un
 function ciphers(config: Config): string | undefined {
   const [suites, older] = [config.get('tls-ciphersuites'), config.get('tls-ciphers')]
   if (suites === '' && older === '') return undefined
-  const usual = (isSuite: boolean): string => DEFAULT_CIPHERS.split(':').filter((name) => name.startsWith('TLS_') === isSuite).join(':')
+  const usual = (isSuite: boolean): string =>
+    DEFAULT_CIPHERS.split(':')
+      .filter((name) => name.startsWith('TLS_') === isSuite)
+      .join(':')
   return `${suites || usual(true)}:${older || usual(false)}`
 }
 
 function versionsTurnedOff(protocols: Bytes): number {
   const named = new Set(asciiLower(protocols).split(' '))
   const others = VERSIONS.filter(([version]) => !named.has(asciiLower(version)))
-  if (others.length + named.size !== VERSIONS.length) throw new Error("Invalid tls-protocols specified. Use a combination of 'TLSv1', 'TLSv1.1', 'TLSv1.2' and 'TLSv1.3'.")
+  if (others.length + named.size !== VERSIONS.length)
+    throw new Error(
+      "Invalid tls-protocols specified. Use a combination of 'TLSv1', 'TLSv1.1', 'TLSv1.2' and 'TLSv1.3'.",
+    )
   return others.reduce((all, [, option]) => all | option, 0)
 }

@@ -55,7 +55,10 @@ export class NodeTls {
   dialler(setting: 'tls-cluster' | 'tls-replication'): Dial {
     return (host, port) => {
       const localAddress = this.#config.get('bind-source-addr')
-      return dial({ host, port, ...(localAddress !== '' && { localAddress }) }, this.#config.boolean(setting) ? () => this.#current.forDialling : undefined)
+      return dial(
+        { host, port, ...(localAddress !== '' && { localAddress }) },
+        this.#config.boolean(setting) ? () => this.#current.forDialling : undefined,
+      )
     }
   }
 
@@ -68,10 +71,22 @@ export class NodeTls {
 function checkComplete(config: Config): void {
   // A sentinel can watch without a certificate of its own, and trusts the well-known authorities unless it is given others.
   if (config.isSentinel && config.integer('tls-port') === 0) return
-  const needed = ['tls-cert-file', 'tls-key-file', ...(config.get('tls-client-cert-file') === '' ? [] : ['tls-client-key-file'])]
+  const needed = [
+    'tls-cert-file',
+    'tls-key-file',
+    ...(config.get('tls-client-cert-file') === '' ? [] : ['tls-client-key-file']),
+  ]
   for (const name of needed) if (config.get(name) === '') throw new Error(`No ${name} configured!`)
-  const checksPeers = config.get('tls-auth-clients') !== 'no' || config.boolean('tls-cluster') || config.boolean('tls-replication')
-  if (checksPeers && !config.isSentinel && config.get('tls-ca-cert-file') === '' && config.get('tls-ca-cert-dir') === '') {
-    throw new Error('Either tls-ca-cert-file or tls-ca-cert-dir must be specified when tls-cluster, tls-replication or tls-auth-clients are enabled!')
+  const checksPeers =
+    config.get('tls-auth-clients') !== 'no' || config.boolean('tls-cluster') || config.boolean('tls-replication')
+  if (
+    checksPeers &&
+    !config.isSentinel &&
+    config.get('tls-ca-cert-file') === '' &&
+    config.get('tls-ca-cert-dir') === ''
+  ) {
+    throw new Error(
+      'Either tls-ca-cert-file or tls-ca-cert-dir must be specified when tls-cluster, tls-replication or tls-auth-clients are enabled!',
+    )
   }
 }

@@ -45,7 +45,13 @@ export class Broadcasts {
     for (const { clients, changes } of this.groups.values()) {
       if (changes.size === 0) continue
       const all = [...changes.keys()]
-      const told = [...clients].map((client) => [client, client.tracking?.skipsOwnChanges === true ? all.filter((key) => changes.get(key) !== client) : all] as const)
+      const told = [...clients].map(
+        (client) =>
+          [
+            client,
+            client.tracking?.skipsOwnChanges === true ? all.filter((key) => changes.get(key) !== client) : all,
+          ] as const,
+      )
       changes.clear()
       for (const [client, keys] of told) if (keys.length > 0) send(client, keys)
     }

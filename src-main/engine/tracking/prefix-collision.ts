@@ -20,5 +20,7 @@ function overlap(a: Bytes, b: Bytes): boolean {
 }
 
 function collision(prefix: Bytes, what: string, other: Bytes): ReplyError {
-  return new ReplyError(`ERR Prefix '${prefix}' overlaps with ${what} prefix '${other}'. Prefixes for a single client must not overlap.`)
+  return new ReplyError(
+    `ERR Prefix '${prefix}' overlaps with ${what} prefix '${other}'. Prefixes for a single client must not overlap.`,
+  )
 }

@@ -67,7 +67,13 @@ export class Tracking {
   /** CLIENT TRACKING ON. If the client tracks already, the new prefixes are added and everything else is replaced. */
   enable(client: Client, options: TrackingOptions, prefixes: readonly Bytes[]): void {
     const before = client.tracking
-    const state = { ...options, prefixes: before?.prefixes ?? new Set<Bytes>(), isCachingGiven: before?.isCachingGiven ?? false, isRedirectBroken: false, request: before?.request }
+    const state = {
+      ...options,
+      prefixes: before?.prefixes ?? new Set<Bytes>(),
+      isCachingGiven: before?.isCachingGiven ?? false,
+      isRedirectBroken: false,
+      request: before?.request,
+    }
     client.tracking = state
     this.clients.add(client)
     if (!options.isBroadcast) return
@@ -104,7 +110,8 @@ export class Tracking {
     this.pending = []
     for (const send of pending) send()
     const state = current?.tracking
-    if (state?.isCachingGiven && current!.transaction === undefined && !current!.lastCommand.startsWith('client|')) state.isCachingGiven = false
+    if (state?.isCachingGiven && current!.transaction === undefined && !current!.lastCommand.startsWith('client|'))
+      state.isCachingGiven = false
   }
 
   /** A client was served a reading command, directly or in a script it runs: its keys are tracked (trackingRememberKeys). */
@@ -153,7 +160,8 @@ export class Tracking {
   }
 
   private note(key: Bytes, by: Client | undefined): void {
-    if (this.broadcasts.note(key, by)) this.deps.soon(() => this.broadcasts.tell((client, keys) => this.tell(client, keys)))
+    if (this.broadcasts.note(key, by))
+      this.deps.soon(() => this.broadcasts.tell((client, keys) => this.tell(client, keys)))
   }
 
   private invalidate(key: Bytes): void {

@@ -6,8 +6,34 @@ import type { CommandTable } from '../command-table.ts'
 
 /** Commands that only affect the connection or only read. They may be sent before the server's command table is known. */
 const SESSION = new Set([
-  'auth', 'hello', 'select', 'ping', 'echo', 'quit', 'reset', 'command', 'info', 'readonly', 'readwrite', 'asking', 'multi', 'exec', 'discard',
-  'watch', 'unwatch', 'subscribe', 'psubscribe', 'ssubscribe', 'unsubscribe', 'punsubscribe', 'sunsubscribe', 'role', 'time', 'lolwut', 'wait', 'waitaof',
+  'auth',
+  'hello',
+  'select',
+  'ping',
+  'echo',
+  'quit',
+  'reset',
+  'command',
+  'info',
+  'readonly',
+  'readwrite',
+  'asking',
+  'multi',
+  'exec',
+  'discard',
+  'watch',
+  'unwatch',
+  'subscribe',
+  'psubscribe',
+  'ssubscribe',
+  'unsubscribe',
+  'punsubscribe',
+  'sunsubscribe',
+  'role',
+  'time',
+  'lolwut',
+  'wait',
+  'waitaof',
 ])
 
 /**
@@ -16,8 +42,47 @@ const SESSION = new Set([
  */
 const LOOKING: ReadonlyMap<string, ReadonlySet<string>> = new Map([
   ['acl', new Set(['cat', 'dryrun', 'genpass', 'getuser', 'help', 'list', 'log', 'users', 'whoami'])],
-  ['client', new Set(['caching', 'capa', 'getname', 'getredir', 'help', 'id', 'info', 'list', 'no-touch', 'reply', 'setinfo', 'setname', 'tracking', 'trackinginfo'])],
-  ['cluster', new Set(['count-failure-reports', 'countkeysinslot', 'getkeysinslot', 'help', 'info', 'keyslot', 'links', 'myid', 'myshardid', 'nodes', 'replicas', 'shards', 'slaves', 'slot-stats', 'slots', 'getslotmigrations', 'migration status'])],
+  [
+    'client',
+    new Set([
+      'caching',
+      'capa',
+      'getname',
+      'getredir',
+      'help',
+      'id',
+      'info',
+      'list',
+      'no-touch',
+      'reply',
+      'setinfo',
+      'setname',
+      'tracking',
+      'trackinginfo',
+    ]),
+  ],
+  [
+    'cluster',
+    new Set([
+      'count-failure-reports',
+      'countkeysinslot',
+      'getkeysinslot',
+      'help',
+      'info',
+      'keyslot',
+      'links',
+      'myid',
+      'myshardid',
+      'nodes',
+      'replicas',
+      'shards',
+      'slaves',
+      'slot-stats',
+      'slots',
+      'getslotmigrations',
+      'migration status',
+    ]),
+  ],
   ['commandlog', new Set(['get', 'help', 'len'])],
   ['config', new Set(['get', 'help'])],
   ['debug', new Set(['digest-value', 'help', 'object'])],
@@ -28,7 +93,25 @@ const LOOKING: ReadonlyMap<string, ReadonlySet<string>> = new Map([
   ['module', new Set(['help', 'list'])],
   ['pubsub', new Set(['channels', 'help', 'numpat', 'numsub', 'shardchannels', 'shardnumsub'])],
   ['script', new Set(['exists', 'help', 'show'])],
-  ['sentinel', new Set(['ckquorum', 'config get', 'get-master-addr-by-name', 'get-primary-addr-by-name', 'help', 'info-cache', 'master', 'masters', 'myid', 'primaries', 'primary', 'replicas', 'sentinels', 'slaves'])],
+  [
+    'sentinel',
+    new Set([
+      'ckquorum',
+      'config get',
+      'get-master-addr-by-name',
+      'get-primary-addr-by-name',
+      'help',
+      'info-cache',
+      'master',
+      'masters',
+      'myid',
+      'primaries',
+      'primary',
+      'replicas',
+      'sentinels',
+      'slaves',
+    ]),
+  ],
   ['slowlog', new Set(['get', 'help', 'len'])],
 ])
 
@@ -58,13 +141,16 @@ export function refusalOf(args: readonly Bytes[], table: CommandTable | undefine
   const name = asciiLower(args[0] ?? '')
   if (isKnownToLook(args) || name === 'monitor') return undefined
   if (LOOKING.has(name)) return refused(args, 'this subcommand may change something')
-  if (table === undefined || table.size === 0) return refused(args, 'the server does not say what its commands do (this user may not run COMMAND)')
+  if (table === undefined || table.size === 0)
+    return refused(args, 'the server does not say what its commands do (this user may not run COMMAND)')
   if (!table.has(args)) return refused(args, 'this node does not know the command, so its effect is unknown')
   const flags = table.flagsOf(args)
   const change = CHANGES.find(([flag]) => flags.has(flag))
   if (change !== undefined) return refused(args, `${change[1]} (COMMAND says: ${change[0]})`)
   if (flags.has('readonly')) return undefined
-  return flags.has('may_replicate') || MAY_CHANGE.has(name) ? refused(args, 'it may write or send messages to applications') : undefined
+  return flags.has('may_replicate') || MAY_CHANGE.has(name)
+    ? refused(args, 'it may write or send messages to applications')
+    : undefined
 }
 
 function refused(args: readonly Bytes[], why: string): string {

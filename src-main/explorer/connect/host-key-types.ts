@@ -1,7 +1,10 @@
 import type { ServerHostKeyAlgorithm } from 'ssh2'
 
 /** Host key types and their signature algorithms, in ssh2's order. A server has keys of several types and shows the one asked for. */
-const SIGNATURES: ReadonlyMap<string, readonly ServerHostKeyAlgorithm[]> = new Map<string, readonly ServerHostKeyAlgorithm[]>([
+const SIGNATURES: ReadonlyMap<string, readonly ServerHostKeyAlgorithm[]> = new Map<
+  string,
+  readonly ServerHostKeyAlgorithm[]
+>([
   ['ssh-ed25519', ['ssh-ed25519']],
   ['ecdsa-sha2-nistp256', ['ecdsa-sha2-nistp256']],
   ['ecdsa-sha2-nistp384', ['ecdsa-sha2-nistp384']],
@@ -15,7 +18,10 @@ export function kindOfHostKey(key: Buffer): string {
 }
 
 /** The algorithms to ask for: the known key's type first, and without the types whose key turned out to be another one. */
-export function signaturesFor(knownKind: string | undefined, otherKinds: ReadonlySet<string>): ServerHostKeyAlgorithm[] {
+export function signaturesFor(
+  knownKind: string | undefined,
+  otherKinds: ReadonlySet<string>,
+): ServerHostKeyAlgorithm[] {
   const kinds = [...SIGNATURES.keys()].filter((kind) => !otherKinds.has(kind))
   const [known, others] = [kinds.filter((kind) => kind === knownKind), kinds.filter((kind) => kind !== knownKind)]
   return [...known, ...others].flatMap((kind) => SIGNATURES.get(kind)!)

@@ -9,7 +9,11 @@ const MOST_NEIGHBOURS = 64
  * announce (published one to one), those ports shifted by the seed's own offset, and the ports around the seed's
  * (nodes that all announce 6379, forwarded to consecutive ports).
  */
-export function neighbourAddresses(seed: NodeAddress, seedAnnounced: NodeAddress | undefined, missing: readonly NodeAddress[]): NodeAddress[] {
+export function neighbourAddresses(
+  seed: NodeAddress,
+  seedAnnounced: NodeAddress | undefined,
+  missing: readonly NodeAddress[],
+): NodeAddress[] {
   const offset = seed.port - (seedAnnounced?.port ?? seed.port)
   const reach = Math.min(MOST_NEIGHBOURS, Math.max(6, missing.length * PORTS_PER_NODE))
   const around = Array.from({ length: reach }, (_, i) => [seed.port + i + 1, seed.port - i - 1]).flat()

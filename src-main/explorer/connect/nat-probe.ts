@@ -34,19 +34,37 @@ type Answer = { readonly nodeId: string } | { readonly failure: ConnectFailure }
  * if the node there has the right id. The password goes only to a server that asks for one as Redis does.
  * @throws ConnectFailure when no seed answers, or the seed is not in cluster mode
  */
-export async function proposeNatMap({ seeds, credentials, path, timeoutMs = TIMEOUT_MS }: NatProbe): Promise<readonly NatProposal[]> {
+export async function proposeNatMap({
+  seeds,
+  credentials,
+  path,
+  timeoutMs = TIMEOUT_MS,
+}: NatProbe): Promise<readonly NatProposal[]> {
   const ask = (address: NodeAddress): Promise<Answer> => identify(address, credentials, path, timeoutMs)
   const { seed, lines } = await firstToAnswer(seeds, (address) => readNodes(address, credentials, path, timeoutMs))
-  const named = lines.filter(({ address, flags }) => address.port > 0 && address.host !== '' && !flags.has('noaddr') && !flags.has('handshake')).toSorted(byAddress)
-  const answers = await inTurns(named, AT_ONCE, ({ address }) => (path.isForeign(address) ? Promise.resolve({ failure: new ConnectFailure('foreign', address, '') }) : ask(address)))
+  const named = lines
+    .filter(
+      ({ address, flags }) =>
+        address.port > 0 && address.host !== '' && !flags.has('noaddr') && !flags.has('handshake'),
+    )
+    .toSorted(byAddress)
+  const answers = await inTurns(named, AT_ONCE, ({ address }) =>
+    path.isForeign(address) ? Promise.resolve({ failure: new ConnectFailure('foreign', address, '') }) : ask(address),
+  )
   const missing = named.filter((line, i) => idOf(answers[i]!) !== line.nodeId)
-  const places = missing.length === 0 ? [] : candidates(seed, seeds, lines, missing).filter((place) => !path.isForeign(place))
+  const places =
+    missing.length === 0 ? [] : candidates(seed, seeds, lines, missing).filter((place) => !path.isForeign(place))
   const found = await inTurns(places, AT_ONCE, ask)
   const placeOf = new Map(places.map((place, i) => [idOf(found[i]!), place]))
   return named.map((line, i) => proposalFor(line, answers[i]!, placeOf.get(line.nodeId), path))
 }
 
-function proposalFor(line: ClusterNodeLine, answer: Answer, place: NodeAddress | undefined, path: NetworkPath): NatProposal {
+function proposalFor(
+  line: ClusterNodeLine,
+  answer: Answer,
+  place: NodeAddress | undefined,
+  path: NetworkPath,
+): NatProposal {
   const { nodeId, address: announced, role } = line
   const base = { nodeId, announced, role, detail: undefined }
   if (idOf(answer) === nodeId) {
@@ -55,21 +73,46 @@ function proposalFor(line: ClusterNodeLine, answer: Answer, place: NodeAddress |
   }
   const detail = 'failure' in answer ? answer.failure.message : `node ${answer.nodeId} answers there`
   if (place !== undefined) return { ...base, verdict: 'found', actual: place, detail }
-  return { ...base, verdict: 'failure' in answer && answer.failure.reason !== 'wrong-node' ? 'lost' : 'stranger', actual: undefined, detail }
+  return {
+    ...base,
+    verdict: 'failure' in answer && answer.failure.reason !== 'wrong-node' ? 'lost' : 'stranger',
+    actual: undefined,
+    detail,
+  }
 }
 
-function candidates(seed: NodeAddress, seeds: readonly NodeAddress[], lines: readonly ClusterNodeLine[], missing: readonly ClusterNodeLine[]): NodeAddress[] {
+function candidates(
+  seed: NodeAddress,
+  seeds: readonly NodeAddress[],
+  lines: readonly ClusterNodeLine[],
+  missing: readonly ClusterNodeLine[],
+): NodeAddress[] {
   const announced = lines.find(({ flags }) => flags.has('myself'))?.address
-  const all = [...seeds, ...neighbourAddresses(seed, announced, missing.map(({ address }) => address))]
+  const all = [
+    ...seeds,
+    ...neighbourAddresses(
+      seed,
+      announced,
+      missing.map(({ address }) => address),
+    ),
+  ]
   const tried = missing.map(({ address }) => formatAddress(address))
-  return all.filter((place, i) => !tried.includes(formatAddress(place)) && all.findIndex((other) => sameAddress(other, place)) === i)
+  return all.filter(
+    (place, i) => !tried.includes(formatAddress(place)) && all.findIndex((other) => sameAddress(other, place)) === i,
+  )
 }
 
-async function readNodes(address: NodeAddress, credentials: Credentials | undefined, path: NetworkPath, timeoutMs: number): Promise<{ seed: NodeAddress; lines: ClusterNodeLine[] }> {
+async function readNodes(
+  address: NodeAddress,
+  credentials: Credentials | undefined,
+  path: NetworkPath,
+  timeoutMs: number,
+): Promise<{ seed: NodeAddress; lines: ClusterNodeLine[] }> {
   const connection = await NodeConnection.open({ address, credentials, path, connectTimeoutMs: timeoutMs })
   try {
     const reply = await askClusterNodes((args) => connection.send(args, timeoutMs), address)
-    if (reply.type === 'error') throw failureOfReply(reply.message, address) ?? new ConnectFailure('not-a-cluster', address, reply.message)
+    if (reply.type === 'error')
+      throw failureOfReply(reply.message, address) ?? new ConnectFailure('not-a-cluster', address, reply.message)
     const lines = parseClusterNodes(replyBytes(reply) ?? '')
     const type = preferredEndpointType(await connection.send(['CLUSTER', 'SLOTS'], timeoutMs), lines)
     return { seed: path.natMap.actualOf(address), lines: withPreferredEndpoints(lines, type, address) }
@@ -79,7 +122,12 @@ async function readNodes(address: NodeAddress, credentials: Credentials | undefi
 }
 
 /** The id of the node that answers at an address, or why none does. */
-async function identify(address: NodeAddress, credentials: Credentials | undefined, path: NetworkPath, timeoutMs: number): Promise<Answer> {
+async function identify(
+  address: NodeAddress,
+  credentials: Credentials | undefined,
+  path: NetworkPath,
+  timeoutMs: number,
+): Promise<Answer> {
   let connection: NodeConnection | undefined
   try {
     connection = await NodeConnection.open({ address, path, connectTimeoutMs: timeoutMs })
@@ -90,7 +138,8 @@ async function identify(address: NodeAddress, credentials: Credentials | undefin
       const login = await send(auth)
       reply = login.type === 'error' ? login : await send(['CLUSTER', 'MYID'])
     }
-    if (reply.type === 'error') throw failureOfReply(reply.message, address) ?? new ConnectFailure('refused', address, reply.message)
+    if (reply.type === 'error')
+      throw failureOfReply(reply.message, address) ?? new ConnectFailure('refused', address, reply.message)
     return { nodeId: replyBytes(reply) ?? '' }
   } catch (error) {
     return { failure: failureOfError(error, address) }

@@ -48,7 +48,8 @@ export class NetworkPath {
   /** Opens a stream to a node. @throws ConnectFailure */
   async dial(announced: NodeAddress, timeoutMs: number): Promise<NodeStream> {
     const actual = this.natMap.actualOf(announced)
-    const stream = this.#tunnel === undefined ? await openTcp(actual, timeoutMs) : await this.#tunnel.forward(actual, timeoutMs)
+    const stream =
+      this.#tunnel === undefined ? await openTcp(actual, timeoutMs) : await this.#tunnel.forward(actual, timeoutMs)
     if (this.#tls === undefined) return stream
     // Loading TLS takes a fifth of the time in which a short command starts.
     const { secured } = await import('./tls-layer.ts')

@@ -8,10 +8,16 @@ import type { NodeAddress } from '../hop-trace.ts'
  * never be mixed. Does nothing if no id is expected.
  * @throws ConnectFailure with reason `wrong-node`, or with the reason why the node did not give its id
  */
-export async function checkIdentity(address: NodeAddress, expectedId: string | undefined, ask: (args: readonly Bytes[]) => Promise<RespValue>): Promise<void> {
+export async function checkIdentity(
+  address: NodeAddress,
+  expectedId: string | undefined,
+  ask: (args: readonly Bytes[]) => Promise<RespValue>,
+): Promise<void> {
   if (expectedId === undefined) return
   const reply = await ask(['CLUSTER', 'MYID'])
-  if (reply.type === 'error') throw failureOfReply(reply.message, address) ?? new ConnectFailure('refused', address, reply.message)
+  if (reply.type === 'error')
+    throw failureOfReply(reply.message, address) ?? new ConnectFailure('refused', address, reply.message)
   const nodeId = replyBytes(reply) ?? ''
-  if (nodeId !== expectedId) throw new ConnectFailure('wrong-node', address, `expected ${expectedId.slice(0, 8)}…, found ${nodeId.slice(0, 8)}…`)
+  if (nodeId !== expectedId)
+    throw new ConnectFailure('wrong-node', address, `expected ${expectedId.slice(0, 8)}…, found ${nodeId.slice(0, 8)}…`)
 }

@@ -59,7 +59,12 @@ function timedOut(): Error {
 }
 
 /** Waits for a socket's `event`. Destroys the socket if it fails or takes longer than `timeoutMs`. @throws ConnectFailure */
-export function opened<T extends Socket>(socket: T, event: 'connect' | 'secureConnect', address: NodeAddress, timeoutMs: number): Promise<T> {
+export function opened<T extends Socket>(
+  socket: T,
+  event: 'connect' | 'secureConnect',
+  address: NodeAddress,
+  timeoutMs: number,
+): Promise<T> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => socket.destroy(timedOut()), timeoutMs)
     const onError = (error: Error): void => {
@@ -67,7 +72,8 @@ export function opened<T extends Socket>(socket: T, event: 'connect' | 'secureCo
       socket.destroy()
       reject(failureOfError(error, address))
     }
-    const onClose = (): void => onError(Object.assign(new Error('Server closed the connection'), { code: 'ECONNRESET' }))
+    const onClose = (): void =>
+      onError(Object.assign(new Error('Server closed the connection'), { code: 'ECONNRESET' }))
     socket.once('error', onError)
     socket.once('close', onClose)
     socket.once(event, () => {

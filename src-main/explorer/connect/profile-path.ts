@@ -22,12 +22,18 @@ export function pathOfProfile(profile: ConnectionProfile, secrets: ConnectionSec
 }
 
 /** Undefined if there is nothing to log in with. A user name alone means an ACL user with `nopass`, for whom any password will do. */
-export function credentialsOf({ username }: Pick<ConnectionProfile, 'username'>, { password }: ConnectionSecrets): Credentials | undefined {
+export function credentialsOf(
+  { username }: Pick<ConnectionProfile, 'username'>,
+  { password }: ConnectionSecrets,
+): Credentials | undefined {
   return givenCredentials(username, password)
 }
 
 /** Undefined if sentinels have no login of their own. */
-export function sentinelCredentialsOf({ sentinelUsername }: Pick<ConnectionProfile, 'sentinelUsername'>, { sentinelPassword }: ConnectionSecrets): Credentials | undefined {
+export function sentinelCredentialsOf(
+  { sentinelUsername }: Pick<ConnectionProfile, 'sentinelUsername'>,
+  { sentinelPassword }: ConnectionSecrets,
+): Credentials | undefined {
   return credentialsOf({ username: sentinelUsername }, { password: sentinelPassword })
 }
 
@@ -44,11 +50,17 @@ function tlsOf({ tls, seeds }: ConnectionProfile, { tlsPassphrase }: ConnectionS
   }
 }
 
-function tunnelOf({ tunnel }: ConnectionProfile, { sshPassword, sshPassphrase }: ConnectionSecrets): SshTunnel | undefined {
+function tunnelOf(
+  { tunnel }: ConnectionProfile,
+  { sshPassword, sshPassphrase }: ConnectionSecrets,
+): SshTunnel | undefined {
   if (tunnel === undefined) return undefined
   const { host, port, username, keyFile, useAgent, hostKey } = tunnel
   return new SshTunnel({
-    host, port, username, hostKey,
+    host,
+    port,
+    username,
+    hostKey,
     password: sshPassword,
     privateKey: fileOf(keyFile, 'tunnel', tunnel),
     passphrase: sshPassphrase,

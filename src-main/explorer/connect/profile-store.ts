@@ -9,7 +9,8 @@ import { textOfFile } from '../user-text.ts'
 export class ProfileStore {
   readonly #file: string
   /** What the file held when it was last read. An entry without an id keeps the one that it got for as long as the text is the same. */
-  #known: { readonly text: string; readonly profiles: readonly SavedProfile[]; readonly skippedCount: number } | undefined
+  #known:
+    { readonly text: string; readonly profiles: readonly SavedProfile[]; readonly skippedCount: number } | undefined
 
   constructor(file: string) {
     this.#file = file
@@ -20,7 +21,11 @@ export class ProfileStore {
     const text = this.#read()
     if (text !== this.#known?.text) {
       const { profiles, skippedCount } = readProfiles(text)
-      this.#known = { text, skippedCount, profiles: profiles.map((profile) => ({ ...profile, profileId: profile.profileId ?? randomUUID() })) }
+      this.#known = {
+        text,
+        skippedCount,
+        profiles: profiles.map((profile) => ({ ...profile, profileId: profile.profileId ?? randomUUID() })),
+      }
     }
     return this.#known.profiles
   }
@@ -61,7 +66,8 @@ export class ProfileStore {
   /** Writes a new file and renames it over the old one, so that a crash leaves one of the two intact. A file with entries that can't be read is kept beside it. */
   #write(profiles: readonly SavedProfile[]): void {
     mkdirSync(dirname(this.#file), { recursive: true, mode: 0o700 })
-    if (this.#known!.skippedCount > 0) writeFileSync(`${this.#file}.${Date.now()}.unread`, this.#known!.text, { mode: 0o600 })
+    if (this.#known!.skippedCount > 0)
+      writeFileSync(`${this.#file}.${Date.now()}.unread`, this.#known!.text, { mode: 0o600 })
     const beside = `${this.#file}.${process.pid}.new`
     writeFileSync(beside, profilesText(profiles), { mode: 0o600 })
     renameSync(beside, this.#file)

@@ -1,7 +1,13 @@
 import { asciiLower, asciiTrim } from '../../engine/ascii.ts'
 import type { NodeAddress } from '../hop-trace.ts'
 import type { NatEntry } from './nat-map.ts'
-import { ENVIRONMENTS, type ConnectionProfile, type SavedProfile, type TlsProfile, type TunnelProfile } from './profile.ts'
+import {
+  ENVIRONMENTS,
+  type ConnectionProfile,
+  type SavedProfile,
+  type TlsProfile,
+  type TunnelProfile,
+} from './profile.ts'
 import { bareHost } from './typed-address.ts'
 
 /* Profiles as JSON, for the connections file and for import and export. The text may come from anywhere, so every field is checked. */
@@ -25,12 +31,19 @@ export function profilesText(connections: readonly ConnectionProfile[]): string 
 }
 
 /** Reads the output of {@link exportText}. Skips and counts entries that are no valid connection. @throws Error for any other file */
-export function readProfiles(text: string): { profiles: readonly (ConnectionProfile & { readonly profileId?: string })[]; skippedCount: number } {
+export function readProfiles(text: string): {
+  profiles: readonly (ConnectionProfile & { readonly profileId?: string })[]
+  skippedCount: number
+} {
   const { value, problem } = parsed(text)
   const file = fieldsOf(value)
   const rows = file?.['connections']
-  if (!FORMATS.includes(file?.['slotscopeConnections']) || !Array.isArray(rows)) throw new Error(`This is no list of Slotscope connections.${problem}`)
-  const profiles = rows.slice(0, MOST_PROFILES).map(profileOf).filter((profile) => profile !== undefined)
+  if (!FORMATS.includes(file?.['slotscopeConnections']) || !Array.isArray(rows))
+    throw new Error(`This is no list of Slotscope connections.${problem}`)
+  const profiles = rows
+    .slice(0, MOST_PROFILES)
+    .map(profileOf)
+    .filter((profile) => profile !== undefined)
   return { profiles, skippedCount: rows.length - profiles.length }
 }
 
@@ -62,7 +75,8 @@ function profileOf(row: unknown): (ConnectionProfile & { profileId?: string }) |
     username: textOf(fields['username'], 512),
     ...keyspace,
     sentinelUsername: textOf(fields['sentinelUsername'], 512),
-    environment: ENVIRONMENTS.find((one) => one === asciiLower(asciiTrim(textOf(fields['environment'], 60) ?? ''))) ?? 'none',
+    environment:
+      ENVIRONMENTS.find((one) => one === asciiLower(asciiTrim(textOf(fields['environment'], 60) ?? ''))) ?? 'none',
     color: typeof color === 'number' && Number.isInteger(color) && color >= 0 && color < 14 ? color : undefined,
     readOnly: isOn(fields['readOnly']),
     trustsAnnounced: fields['trustsAnnounced'] === true,
@@ -76,7 +90,12 @@ function profileOf(row: unknown): (ConnectionProfile & { profileId?: string }) |
 function keyspaceOf(fields: Fields): Pick<ConnectionProfile, 'db' | 'sentinelGroup'> | undefined {
   const [db, group] = [fields['db'] ?? 0, fields['sentinelGroup'] ?? '']
   const sentinelGroup = textOf(group, 512)
-  if ((typeof db !== 'number' && typeof db !== 'string') || !/^\d{1,9}$/.test(String(db)) || (group !== '' && sentinelGroup === undefined)) return undefined
+  if (
+    (typeof db !== 'number' && typeof db !== 'string') ||
+    !/^\d{1,9}$/.test(String(db)) ||
+    (group !== '' && sentinelGroup === undefined)
+  )
+    return undefined
   return { db: Number(db) || undefined, sentinelGroup }
 }
 
@@ -103,7 +122,13 @@ function tunnelOf(value: unknown): TunnelProfile | undefined {
   const username = textOf(fields?.['username'], 512)
   if (fields === undefined || address === undefined || username === undefined) return undefined
   const hostKey = textOf(fields['hostKey'], 128)
-  return { ...address, username, keyFile: textOf(fields['keyFile'], 4096), useAgent: fields['useAgent'] === true, hostKey }
+  return {
+    ...address,
+    username,
+    keyFile: textOf(fields['keyFile'], 4096),
+    useAgent: fields['useAgent'] === true,
+    hostKey,
+  }
 }
 
 function natEntryOf(value: unknown): NatEntry | undefined {
@@ -119,12 +144,25 @@ function addressOf(value: unknown): NodeAddress | undefined {
   const fields = fieldsOf(value)
   const host = textOf(fields?.['host'], 255)
   const port = fields?.['port']
-  if (host === undefined || !/^[A-Za-z0-9.:_%[\]-]+$/.test(host) || typeof port !== 'number' || !Number.isInteger(port) || port < 1 || port > 65535) return undefined
+  if (
+    host === undefined ||
+    !/^[A-Za-z0-9.:_%[\]-]+$/.test(host) ||
+    typeof port !== 'number' ||
+    !Number.isInteger(port) ||
+    port < 1 ||
+    port > 65535
+  )
+    return undefined
   return { host: bareHost(host), port }
 }
 
 function listOf<T>(value: unknown, most: number, read: (one: unknown) => T | undefined): T[] {
-  return Array.isArray(value) ? value.slice(0, most).map(read).filter((one) => one !== undefined) : []
+  return Array.isArray(value)
+    ? value
+        .slice(0, most)
+        .map(read)
+        .filter((one) => one !== undefined)
+    : []
 }
 
 function fieldsOf(value: unknown): Fields | undefined {

@@ -9,7 +9,10 @@ const HEAD_START_MS = 300
  * Tries addresses in order, each with a head start over the next. @returns the first success
  * @throws ConnectFailure that names all addresses when every one has failed
  */
-export function firstToAnswer<T>(addresses: readonly NodeAddress[], attempt: (address: NodeAddress) => Promise<T>): Promise<T> {
+export function firstToAnswer<T>(
+  addresses: readonly NodeAddress[],
+  attempt: (address: NodeAddress) => Promise<T>,
+): Promise<T> {
   return new Promise((resolve, reject) => {
     const failures: ConnectFailure[] = []
     let next = 0
@@ -40,8 +43,17 @@ export function firstToAnswer<T>(addresses: readonly NodeAddress[], attempt: (ad
 
 /** Puts the most telling failure first: a refused password says more than a closed port. */
 function allFailed(failures: readonly ConnectFailure[], first: NodeAddress): ConnectFailure {
-  const told = failures.find(({ reason }) => reason !== 'unreachable' && reason !== 'timeout') ?? failures.find(({ address }) => address === first) ?? failures[0]!
+  const told =
+    failures.find(({ reason }) => reason !== 'unreachable' && reason !== 'timeout') ??
+    failures.find(({ address }) => address === first) ??
+    failures[0]!
   if (failures.length === 1) return told
-  const others = failures.filter((failure) => failure !== told).map((failure) => `${formatAddress(failure.address)}: ${failure.detail}`)
-  return new ConnectFailure(told.reason, told.address, `${told.detail}; also tried ${others.slice(0, 8).join(', ')}${others.length > 8 ? ' …' : ''}`)
+  const others = failures
+    .filter((failure) => failure !== told)
+    .map((failure) => `${formatAddress(failure.address)}: ${failure.detail}`)
+  return new ConnectFailure(
+    told.reason,
+    told.address,
+    `${told.detail}; also tried ${others.slice(0, 8).join(', ')}${others.length > 8 ? ' …' : ''}`,
+  )
 }

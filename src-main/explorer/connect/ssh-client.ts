@@ -74,7 +74,10 @@ class LoginAttempt {
   constructor(settings: TunnelSettings, signatures: ReturnType<typeof signaturesFor>) {
     this.#settings = settings
     this.#signatures = signatures
-    this.#agentTrouble = settings.usesAgent === true && settings.agentSocket === undefined ? 'no SSH agent is running (SSH_AUTH_SOCK is not set)' : ''
+    this.#agentTrouble =
+      settings.usesAgent === true && settings.agentSocket === undefined
+        ? 'no SSH agent is running (SSH_AUTH_SOCK is not set)'
+        : ''
   }
 
   /** Whether the server showed another key than the accepted one. */
@@ -113,7 +116,9 @@ class LoginAttempt {
     })
     return new Promise<Client>((resolve, reject) => {
       client.once('ready', () => resolve(client))
-      client.on('change password', () => reject(new Error(`the SSH server wants a new password for ${username} first; log in there once with ssh`)))
+      client.on('change password', () =>
+        reject(new Error(`the SSH server wants a new password for ${username} first; log in there once with ssh`)),
+      )
       // Stays on after 'ready': an error without a listener would end the process.
       client.on('error', (error) => {
         // Not final: ssh2 goes on with the next login method.
@@ -130,7 +135,11 @@ class LoginAttempt {
       return await openTcp({ host, port }, timeoutMs)
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
-      throw new ConnectFailure('tunnel', error.address, error.reason === 'timeout' ? 'no SSH server answered in time' : error.detail)
+      throw new ConnectFailure(
+        'tunnel',
+        error.address,
+        error.reason === 'timeout' ? 'no SSH server answered in time' : error.detail,
+      )
     }
   }
 
@@ -138,7 +147,10 @@ class LoginAttempt {
     const { host, port, username, password, privateKey, passphrase, agentSocket } = this.#settings
     const order = new LoginOrder(this.#ways())
     return {
-      host, port, username, readyTimeout,
+      host,
+      port,
+      username,
+      readyTimeout,
       hostVerifier: (key: Buffer) => this.#isKnown(key),
       algorithms: { serverHostKey: this.#signatures },
       authHandler: (methodsLeft, isPartialSuccess) => order.next(methodsLeft, isPartialSuccess),
@@ -174,7 +186,11 @@ class LoginAttempt {
     if (this.#seenKey !== '' && hostKey === undefined) return new ConnectFailure('host-key', at, this.#seenKey)
     if (this.sawStranger) return new ConnectFailure('host-key', at, `${this.#seenKey}, expected ${hostKey}`)
     const isRefused = levelOf(error) === 'client-authentication'
-    return new ConnectFailure('tunnel', at, isRefused && this.#agentTrouble !== '' ? `${sshWords(error)}; ${this.#agentTrouble}` : sshWords(error))
+    return new ConnectFailure(
+      'tunnel',
+      at,
+      isRefused && this.#agentTrouble !== '' ? `${sshWords(error)}; ${this.#agentTrouble}` : sshWords(error),
+    )
   }
 }
 
@@ -188,7 +204,10 @@ function sshWords(error: unknown): string {
   const level = levelOf(error)
   if (level === 'client-authentication') return 'the SSH server did not accept the user name, password or key'
   if (level === 'client-timeout') return 'no SSH server answered in time'
-  if (/Cannot parse privateKey/.test(error.message)) return /passphrase/.test(error.message) ? 'the passphrase of the SSH key is missing or wrong' : 'the SSH key file contains no readable private key'
+  if (/Cannot parse privateKey/.test(error.message))
+    return /passphrase/.test(error.message)
+      ? 'the passphrase of the SSH key is missing or wrong'
+      : 'the SSH key file contains no readable private key'
   return error.message
 }
 

@@ -18,7 +18,12 @@ function keyOf(privateKey: string | Buffer, passphrase: string | undefined): Key
     return createPrivateKey({ key: privateKey, passphrase: passphrase ?? '' })
   } catch (error) {
     const isLocked = privateKey.toString('latin1').includes('BEGIN ENCRYPTED')
-    throw new Error(isLocked ? 'the passphrase of the SSH key is missing or wrong' : 'the SSH key file contains no readable private key', { cause: error })
+    throw new Error(
+      isLocked
+        ? 'the passphrase of the SSH key is missing or wrong'
+        : 'the SSH key file contains no readable private key',
+      { cause: error },
+    )
   }
 }
 
@@ -30,7 +35,15 @@ function openSshPem({ x = '', d = '' }: JsonWebKey): string {
   const secrets = Buffer.concat([check, publicKey, field(Buffer.concat([seed, publicPart])), field('')])
   const padding = Buffer.from(Array.from({ length: (8 - (secrets.length % 8)) % 8 }, (_, i) => i + 1))
   const count = Buffer.from([0, 0, 0, 1])
-  const all = Buffer.concat([Buffer.from('openssh-key-v1\0'), field('none'), field('none'), field(''), count, field(publicKey), field(Buffer.concat([secrets, padding]))])
+  const all = Buffer.concat([
+    Buffer.from('openssh-key-v1\0'),
+    field('none'),
+    field('none'),
+    field(''),
+    count,
+    field(publicKey),
+    field(Buffer.concat([secrets, padding])),
+  ])
   return `-----BEGIN OPENSSH PRIVATE KEY-----\n${all.toString('base64').replace(/.{70}/g, '$&\n')}\n-----END OPENSSH PRIVATE KEY-----\n`
 }
 

@@ -54,7 +54,10 @@ export class SshTunnel implements Tunnel {
 
   close(): void {
     this.#closed = true
-    void this.#client?.then((client) => client.end(), () => undefined)
+    void this.#client?.then(
+      (client) => client.end(),
+      () => undefined,
+    )
     this.#client = undefined
   }
 
@@ -81,8 +84,17 @@ const PROHIBITED = 1
 
 function forwardFailure(error: Error, address: NodeAddress, { host, port }: TunnelSettings): ConnectFailure {
   const reason = 'reason' in error ? error.reason : undefined
-  if (reason === PROHIBITED) return new ConnectFailure('tunnel', { host, port }, `it does not allow forwarding to ${formatAddress(address)} (AllowTcpForwarding, PermitOpen)`)
-  return new ConnectFailure('unreachable', address, `through the SSH tunnel: ${error.message.replace('(SSH) Channel open failure: ', '')}`)
+  if (reason === PROHIBITED)
+    return new ConnectFailure(
+      'tunnel',
+      { host, port },
+      `it does not allow forwarding to ${formatAddress(address)} (AllowTcpForwarding, PermitOpen)`,
+    )
+  return new ConnectFailure(
+    'unreachable',
+    address,
+    `through the SSH tunnel: ${error.message.replace('(SSH) Channel open failure: ', '')}`,
+  )
 }
 
 /** Adds the socket methods that a channel lacks. They do nothing: the SSH connection has its own keepalives. */

@@ -11,7 +11,13 @@ export function tlsContext(settings: TlsSettings): SecureContext {
   if (known !== undefined) return known
   const { ca, cert, key, passphrase, ciphers, rejectUnauthorized } = settings
   const authorities = ca !== undefined ? inPem(ca) : rejectUnauthorized === false ? undefined : authoritiesOfSystem()
-  const context = tls.createSecureContext({ ca: authorities, cert: cert === undefined ? undefined : inPem(cert), key, passphrase, ciphers })
+  const context = tls.createSecureContext({
+    ca: authorities,
+    cert: cert === undefined ? undefined : inPem(cert),
+    key,
+    passphrase,
+    ciphers,
+  })
   contexts.set(settings, context)
   return context
 }

@@ -27,13 +27,25 @@ const USUAL_CIPHERS = 'HIGH:!aNULL'
 const USUAL_SUITES = 'TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256:TLS_AES_128_GCM_SHA256'
 
 /** Reads the certificate and key files. @throws UnreadableFile */
-export function readTlsSettings({ caFile, caFolder, certFile, keyFile, servername, ciphers, cipherSuites, insecure }: TlsFiles): TlsSettings {
+export function readTlsSettings({
+  caFile,
+  caFolder,
+  certFile,
+  keyFile,
+  servername,
+  ciphers,
+  cipherSuites,
+  insecure,
+}: TlsFiles): TlsSettings {
   return {
     ca: caFolder === undefined ? pem(caFile) : [caFile, ...certificatesIn(caFolder)].map(pem).join('\n'),
     cert: pem(certFile),
     key: pem(keyFile),
     servername,
-    ciphers: ciphers === undefined && cipherSuites === undefined ? undefined : `${cipherSuites ?? USUAL_SUITES}:${ciphers ?? USUAL_CIPHERS}`,
+    ciphers:
+      ciphers === undefined && cipherSuites === undefined
+        ? undefined
+        : `${cipherSuites ?? USUAL_SUITES}:${ciphers ?? USUAL_CIPHERS}`,
     rejectUnauthorized: insecure !== true,
   }
 }
@@ -41,7 +53,9 @@ export function readTlsSettings({ caFile, caFolder, certFile, keyFile, servernam
 /** OpenSSL finds certificates by names such as `5ad8a5d6.0`. In a folder that has none of those, the usual endings count. */
 function certificatesIn(folder: string): string[] {
   const names = reading(folder, () => readdirSync(folder))
-  const found = [/^[0-9a-f]{8}\.\d+$/, /\.(pem|crt|cer)$/i].map((form) => names.filter((name) => form.test(name))).find((some) => some.length > 0)
+  const found = [/^[0-9a-f]{8}\.\d+$/, /\.(pem|crt|cer)$/i]
+    .map((form) => names.filter((name) => form.test(name)))
+    .find((some) => some.length > 0)
   if (found === undefined) throw new UnreadableFile(`There is no certificate in ${folder}`)
   return found.map((name) => join(folder, name))
 }

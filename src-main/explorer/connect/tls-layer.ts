@@ -11,12 +11,24 @@ import { tlsContext } from './tls-context.ts'
  * not sent as SNI, which carries names only (RFC 6066), but are still checked against the certificate.
  * @throws ConnectFailure with reason `tls`
  */
-export async function secured(stream: NodeStream, address: NodeAddress, settings: TlsSettings, timeoutMs: number): Promise<TLSSocket> {
+export async function secured(
+  stream: NodeStream,
+  address: NodeAddress,
+  settings: TlsSettings,
+  timeoutMs: number,
+): Promise<TLSSocket> {
   const { host } = address
   const named = isIP(host) === 0 && !host.startsWith('/') ? { servername: host } : {}
   try {
     const { servername, rejectUnauthorized } = settings
-    const socket = connect({ socket: stream, host, ...named, ...(servername === undefined ? {} : { servername }), rejectUnauthorized, secureContext: tlsContext(settings) })
+    const socket = connect({
+      socket: stream,
+      host,
+      ...named,
+      ...(servername === undefined ? {} : { servername }),
+      rejectUnauthorized,
+      secureContext: tlsContext(settings),
+    })
     return await opened(socket, 'secureConnect', address, timeoutMs)
   } catch (error) {
     stream.destroy()

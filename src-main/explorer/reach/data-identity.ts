@@ -72,7 +72,11 @@ export class DataIdentity {
   /** @throws ConnectFailure */
   async admit(connection: NodeConnection): Promise<NodeConnection> {
     if (this.breach === undefined) {
-      if (!this.#proofs.has(connection)) this.#proofs.set(connection, this.#picture.kind === 'cluster' ? this.#proveNode(connection) : this.#proveServer(connection))
+      if (!this.#proofs.has(connection))
+        this.#proofs.set(
+          connection,
+          this.#picture.kind === 'cluster' ? this.#proveNode(connection) : this.#proveServer(connection),
+        )
       await this.#proofs.get(connection)!.catch((error: unknown) => {
         this.#proofs.delete(connection)
         throw error
@@ -85,7 +89,10 @@ export class DataIdentity {
   #follow(): void {
     const now = this.#sources.topology()
     if (now === this.#picture || this.#breach !== undefined) return
-    const isSame = this.#picture.kind === 'cluster' ? now.kind === 'cluster' && isSameCluster(this.#picture, membershipOf(now)) : now.kind !== 'cluster'
+    const isSame =
+      this.#picture.kind === 'cluster'
+        ? now.kind === 'cluster' && isSameCluster(this.#picture, membershipOf(now))
+        : now.kind !== 'cluster'
     if (isSame) this.#picture = now
     else this.#breach = `${now.viewOf} does not belong to the cluster that the job was confirmed for.`
   }
@@ -97,7 +104,8 @@ export class DataIdentity {
       if (membershipOf(this.#picture).owners.some(({ primaryId }) => primaryId === nodeId)) return
     }
     const lines = parseClusterNodes(textOf(await askClusterNodes((args) => connection.send(args), address), address))
-    if (!isSameCluster(this.topology, membershipOfLines(lines))) this.#breach ??= `${formatAddress(address)} does not belong to the cluster that the job was confirmed for.`
+    if (!isSameCluster(this.topology, membershipOfLines(lines)))
+      this.#breach ??= `${formatAddress(address)} does not belong to the cluster that the job was confirmed for.`
   }
 
   async #proveServer(connection: NodeConnection): Promise<void> {
@@ -111,20 +119,35 @@ export class DataIdentity {
     if (isNew || this.#holder === undefined) this.#holder = server
   }
 
-  async #doubtAbout({ connection: { address }, runId, historyIds, isReplica, isSingleEndpoint }: Server): Promise<string | undefined> {
-    if (isSingleEndpoint) return 'is the single endpoint of a proxy, through which a job can’t check each node. Connect to the cluster itself'
+  async #doubtAbout({
+    connection: { address },
+    runId,
+    historyIds,
+    isReplica,
+    isSingleEndpoint,
+  }: Server): Promise<string | undefined> {
+    if (isSingleEndpoint)
+      return 'is the single endpoint of a proxy, through which a job can’t check each node. Connect to the cluster itself'
     const holder = this.#holder
     if (holder === undefined && this.#home !== undefined && sameAddress(address, this.#home)) return undefined
     if (runId === undefined || (holder !== undefined && holder.runId === undefined)) {
       // While the first socket lives, its server has not left this address.
-      const isStillThere = holder !== undefined && sameAddress(address, holder.connection.address) && (await unlessLost(holder.connection.send(['PING']))) !== undefined
-      return isStillThere ? undefined : 'was connected anew, and without INFO it can’t be checked whether it holds the data that the job was confirmed for'
+      const isStillThere =
+        holder !== undefined &&
+        sameAddress(address, holder.connection.address) &&
+        (await unlessLost(holder.connection.send(['PING']))) !== undefined
+      return isStillThere
+        ? undefined
+        : 'was connected anew, and without INFO it can’t be checked whether it holds the data that the job was confirmed for'
     }
     if (this.#runIds.has(runId)) return undefined
     const former = await this.#formerPrimary()
-    if (!historyIds.some((id) => this.#historyIds.has(id))) return 'is not the server that the job was confirmed for, or it has restarted'
+    if (!historyIds.some((id) => this.#historyIds.has(id)))
+      return 'is not the server that the job was confirmed for, or it has restarted'
     if (isReplica) throw new ConnectFailure('lost', address, 'it is not the primary yet')
-    return this.#sources.isNamedBySentinels(address) || former?.isReplica === true ? undefined : 'has a copy of the data that the job was confirmed for, but neither a sentinel nor the old primary says that it has taken over'
+    return this.#sources.isNamedBySentinels(address) || former?.isReplica === true
+      ? undefined
+      : 'has a copy of the data that the job was confirmed for, but neither a sentinel nor the old primary says that it has taken over'
   }
 
   /** Asks the server that held the data until now, unless sentinels know better. One that is down says nothing. */
@@ -137,9 +160,18 @@ export class DataIdentity {
 }
 
 async function serverAt(connection: NodeConnection): Promise<Server> {
-  const replies = await connection.pipeline([['INFO', 'server'], ['INFO', 'replication']])
+  const replies = await connection.pipeline([
+    ['INFO', 'server'],
+    ['INFO', 'replication'],
+  ])
   const info = parseInfoFields(replies.map((reply) => textOf(reply, connection.address)).join('\r\n'))
-  return { connection, runId: info.get('run_id') || undefined, historyIds: historyIdsIn(info), isReplica: replicationFactsIn(info)?.link !== undefined, isSingleEndpoint: info.has(SINGLE_ENDPOINT_FIELD) }
+  return {
+    connection,
+    runId: info.get('run_id') || undefined,
+    historyIds: historyIdsIn(info),
+    isReplica: replicationFactsIn(info)?.link !== undefined,
+    isSingleEndpoint: info.has(SINGLE_ENDPOINT_FIELD),
+  }
 }
 
 /** @returns nothing for a refusal @throws ConnectFailure if the server may answer later */

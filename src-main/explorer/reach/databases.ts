@@ -19,13 +19,27 @@ export async function readDatabases(reach: Reach): Promise<Databases> {
   const first = reach.in({ ...reach.keyspace, db: 0 })
   const all = await inTurns(first.primaries, NODES_AT_ONCE, (node) => databasesAt(first, node).catch(unknownIfLost))
   const counts = all.flatMap(({ count }) => count ?? [])
-  const filled = [...Map.groupBy(all.flatMap((each) => each.filled), ({ db }) => db)].map(([db, sizes]) => ({ db, keyCount: sizes.reduce((sum, { keyCount }) => sum + keyCount, 0) }))
-  return { count: counts.length === 0 ? undefined : least(counts), filled: filled.sort((a, b) => a.db - b.db), isCounted: all.length > 0 && all.every(({ isCounted }) => isCounted) }
+  const filled = [
+    ...Map.groupBy(
+      all.flatMap((each) => each.filled),
+      ({ db }) => db,
+    ),
+  ].map(([db, sizes]) => ({ db, keyCount: sizes.reduce((sum, { keyCount }) => sum + keyCount, 0) }))
+  return {
+    count: counts.length === 0 ? undefined : least(counts),
+    filled: filled.sort((a, b) => a.db - b.db),
+    isCounted: all.length > 0 && all.every(({ isCounted }) => isCounted),
+  }
 }
 
 async function databasesAt(reach: Reach, node: NodeLabel): Promise<Databases> {
   const setting = reach.topology.kind === 'cluster' ? 'cluster-databases' : 'databases'
-  const [info, config] = await (await reach.sharedTo(node)).pipeline([['INFO', 'keyspace'], ['CONFIG', 'GET', setting]])
+  const [info, config] = await (
+    await reach.sharedTo(node)
+  ).pipeline([
+    ['INFO', 'keyspace'],
+    ['CONFIG', 'GET', setting],
+  ])
   if (info!.type === 'error') return tryEach(reach, node)
   // A cluster without that setting has only database 0.
   const count = config!.type === 'error' ? undefined : Number(replyBytes(replyItems(config)?.[1]) ?? 1)
@@ -39,7 +53,10 @@ async function tryEach(reach: Reach, node: NodeLabel): Promise<Databases> {
   try {
     for (let db = 0; db < MOST_TRIED; db++) {
       const [selected, size] = await connection.pipeline([db === 0 ? ['PING'] : ['SELECT', String(db)], ['DBSIZE']])
-      if (db > 0 && selected!.type === 'error') return selected!.message.startsWith('NOPERM') && !hasOneDatabase(await connection.send(['HELLO'])) ? { ...UNKNOWN, filled } : { count: db, filled, isCounted: true }
+      if (db > 0 && selected!.type === 'error')
+        return selected!.message.startsWith('NOPERM') && !hasOneDatabase(await connection.send(['HELLO']))
+          ? { ...UNKNOWN, filled }
+          : { count: db, filled, isCounted: true }
       if (size!.type !== 'integer') break
       if (size!.value > 0n) filled.push({ db, keyCount: Number(size!.value) })
     }

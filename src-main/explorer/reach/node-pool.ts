@@ -54,8 +54,17 @@ export class NodePool {
 
   /** @throws ConnectFailure, also if the database can't be selected */
   async open({ address, db, isClusterReplica }: PoolTarget): Promise<NodeConnection> {
-    if (this.#path.isForeign(address)) throw new ConnectFailure('foreign', address, 'not asked, as it is another machine than the one you connected to')
-    const connection = this.#isClosed ? undefined : await NodeConnection.open({ address, db, path: this.#path, credentials: this.#credentials, commandTimeoutMs: REPLY_LIMIT_MS })
+    if (this.#path.isForeign(address))
+      throw new ConnectFailure('foreign', address, 'not asked, as it is another machine than the one you connected to')
+    const connection = this.#isClosed
+      ? undefined
+      : await NodeConnection.open({
+          address,
+          db,
+          path: this.#path,
+          credentials: this.#credentials,
+          commandTimeoutMs: REPLY_LIMIT_MS,
+        })
     if (connection === undefined || this.#isClosed) {
       connection?.close()
       throw new ConnectFailure('lost', address, 'Connection closed')

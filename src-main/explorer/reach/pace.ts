@@ -38,9 +38,13 @@ export class Pace {
     const turns = this.#lastTurns()
     const sum = (of: (turn: Turn) => number): number => turns.reduce((total, turn) => total + of(turn), 0)
     // Each turn is measured with the rest that follows it.
-    const spanMs = Math.max(this.#clock.nowMs(), this.#freeAtMs) - (turns[0] === undefined ? 0 : turns[0].endMs - turns[0].busyMs)
+    const spanMs =
+      Math.max(this.#clock.nowMs(), this.#freeAtMs) - (turns[0] === undefined ? 0 : turns[0].endMs - turns[0].busyMs)
     if (turns.length === 0 || spanMs <= 0) return { commandsPerS: 0, busyShare: 0 }
-    return { commandsPerS: Math.round((sum(({ commandCount }) => commandCount) * 1000) / spanMs), busyShare: sum(({ busyMs }) => busyMs) / spanMs }
+    return {
+      commandsPerS: Math.round((sum(({ commandCount }) => commandCount) * 1000) / spanMs),
+      busyShare: sum(({ busyMs }) => busyMs) / spanMs,
+    }
   }
 
   /** Times a command that costs the node nothing. The quickest one counts. */

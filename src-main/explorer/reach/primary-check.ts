@@ -44,27 +44,36 @@ export class PrimaryCheck {
 
   /** Covers the primaries that answer from now on, also before they get a command. */
   async meetPrimaries(): Promise<void> {
-    await Promise.all(this.#reach.primaries.map(async (node) => {
-      const contact = this.#contact(node)
-      if ((await contact) !== undefined) this.#met.set(formatAddress(node), { node, contact })
-    }))
+    await Promise.all(
+      this.#reach.primaries.map(async (node) => {
+        const contact = this.#contact(node)
+        if ((await contact) !== undefined) this.#met.set(formatAddress(node), { node, contact })
+      }),
+    )
   }
 
   /** Call it after the last command was answered. */
   async doubts(): Promise<Doubt[]> {
     const isConfirmed = await this.#lookAfresh()
-    const doubts = await Promise.all([...this.#met.values()].map(async ({ node, contact }): Promise<Doubt[]> => {
-      const isDemoted = node.role === 'primary' && this.#reach.labelAt(node).role === 'replica'
-      if (isDemoted || !this.#reach.staysPrimary(node) || !(await this.#isSameProcess(node, await contact))) return [{ node, why: 'replaced' }]
-      const why = isConfirmed ? await this.#doubtBySigns(node, await contact) : 'unconfirmed'
-      return why === undefined ? [] : [{ node, why }]
-    }))
+    const doubts = await Promise.all(
+      [...this.#met.values()].map(async ({ node, contact }): Promise<Doubt[]> => {
+        const isDemoted = node.role === 'primary' && this.#reach.labelAt(node).role === 'replica'
+        if (isDemoted || !this.#reach.staysPrimary(node) || !(await this.#isSameProcess(node, await contact)))
+          return [{ node, why: 'replaced' }]
+        const why = isConfirmed ? await this.#doubtBySigns(node, await contact) : 'unconfirmed'
+        return why === undefined ? [] : [{ node, why }]
+      }),
+    )
     return doubts.flat()
   }
 
   /** Whether sentinels that can't be asked have promoted a replica of this node, by the latest picture. */
   async isOvertaken(node: NodeLabel): Promise<boolean> {
-    return this.#mayHaveUnknownSentinels(node) && hasPromotedReplica(this.#reach.topology, node.nodeId) && (await this.#ask(node, isWatched)) === true
+    return (
+      this.#mayHaveUnknownSentinels(node) &&
+      hasPromotedReplica(this.#reach.topology, node.nodeId) &&
+      (await this.#ask(node, isWatched)) === true
+    )
   }
 
   #mayHaveUnknownSentinels({ role }: NodeLabel): boolean {
@@ -75,16 +84,22 @@ export class PrimaryCheck {
   async #doubtBySigns(node: NodeLabel, first: Contact | undefined): Promise<Doubt['why'] | undefined> {
     const reach = this.#reach
     if (!this.#mayHaveUnknownSentinels(node)) return undefined
-    const watched = first?.replicaCount !== undefined || (await this.#ask(node, (connection) => isWatched(connection, hasPromotedReplica(reach.topology, node.nodeId))))
+    const watched =
+      first?.replicaCount !== undefined ||
+      (await this.#ask(node, (connection) => isWatched(connection, hasPromotedReplica(reach.topology, node.nodeId))))
     if (watched === false) return undefined
     const { nodes } = reach.topology
-    if (watched === true && (nodes.length < 2 || nodes.some(({ answers }) => answers !== true))) await sleep(PROMOTION_SHOWS_WITHIN_MS)
+    if (watched === true && (nodes.length < 2 || nodes.some(({ answers }) => answers !== true)))
+      await sleep(PROMOTION_SHOWS_WITHIN_MS)
     await reach.lookNow()
     // Their first hello may have come only now.
-    if (reach.sentinelGroup !== undefined) return !(await this.#lookAfresh()) ? 'unconfirmed' : reach.staysPrimary(node) ? undefined : 'replaced'
+    if (reach.sentinelGroup !== undefined)
+      return !(await this.#lookAfresh()) ? 'unconfirmed' : reach.staysPrimary(node) ? undefined : 'replaced'
     if (!reach.staysPrimary(node)) return 'replaced'
     if (hasPromotedReplica(reach.topology, node.nodeId)) return watched === true ? 'replaced' : 'unconfirmed'
-    return watched === true && ((await this.#ask(node, replicaCountAt)) ?? 0) < Math.max(1, first?.replicaCount ?? 0) ? 'unconfirmed' : undefined
+    return watched === true && ((await this.#ask(node, replicaCountAt)) ?? 0) < Math.max(1, first?.replicaCount ?? 0)
+      ? 'unconfirmed'
+      : undefined
   }
 
   #ask<T>(node: NodeLabel, question: (connection: NodeConnection) => Promise<T>): Promise<T | undefined> {
@@ -109,7 +124,10 @@ export class PrimaryCheck {
     return this.#ask(node, async (connection) => ({
       connection,
       runId: parseInfoFields(replyBytes(await connection.send(['INFO', 'server'])) ?? '').get('run_id'),
-      replicaCount: this.#mayHaveUnknownSentinels(node) && (await isWatched(connection)) === true ? await replicaCountAt(connection) : undefined,
+      replicaCount:
+        this.#mayHaveUnknownSentinels(node) && (await isWatched(connection)) === true
+          ? await replicaCountAt(connection)
+          : undefined,
     }))
   }
 }

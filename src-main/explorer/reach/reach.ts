@@ -45,7 +45,11 @@ export class Reach {
   #memberIds: ReadonlySet<string> | undefined
   #identity: DataIdentity | undefined
 
-  constructor(options: ReachOptions, keyspace: Keyspace = { db: 0 }, pool = new NodePool(options.path, options.credentials)) {
+  constructor(
+    options: ReachOptions,
+    keyspace: Keyspace = { db: 0 },
+    pool = new NodePool(options.path, options.credentials),
+  ) {
     this.keyspace = keyspace
     this.#options = options
     this.#pool = pool
@@ -64,15 +68,23 @@ export class Reach {
   pinned(): Reach {
     const reach = this.in(this.keyspace)
     const [primary] = this.#ownPrimaries
-    if (this.topology.kind !== 'cluster' && this.keyspace.group === undefined) reach.#memberIds = new Set(this.nodes.filter(({ shard }) => shard === primary?.shard).map(({ nodeId }) => nodeId))
+    if (this.topology.kind !== 'cluster' && this.keyspace.group === undefined)
+      reach.#memberIds = new Set(this.nodes.filter(({ shard }) => shard === primary?.shard).map(({ nodeId }) => nodeId))
     // They vouch for a replica that takes over from a primary that is down already.
     const shardIds = new Set(this.nodes.filter(({ shard }) => shard === primary?.shard).map(({ nodeId }) => nodeId))
-    const historyIds = this.topology.nodes.flatMap(({ nodeId, replication }) => (shardIds.has(nodeId) ? (replication?.historyId ?? []) : []))
-    reach.#identity = new DataIdentity({
-      topology: () => this.#options.watch.topology!,
-      isNamedBySentinels: (address) => reach.sentinelGroup !== undefined && reach.#ownPrimaries.some((node) => sameAddress(node, address)),
-      connect: (address) => this.#pool.sharedTo(this.#targetAt(address)),
-    }, reach.primaries[0], historyIds)
+    const historyIds = this.topology.nodes.flatMap(({ nodeId, replication }) =>
+      shardIds.has(nodeId) ? (replication?.historyId ?? []) : [],
+    )
+    reach.#identity = new DataIdentity(
+      {
+        topology: () => this.#options.watch.topology!,
+        isNamedBySentinels: (address) =>
+          reach.sentinelGroup !== undefined && reach.#ownPrimaries.some((node) => sameAddress(node, address)),
+        connect: (address) => this.#pool.sharedTo(this.#targetAt(address)),
+      },
+      reach.primaries[0],
+      historyIds,
+    )
     return reach
   }
 
@@ -123,7 +135,9 @@ export class Reach {
   /** The sentinels that decide who the primary of these keys is, if there are any. */
   get sentinelGroup(): SentinelGroup | undefined {
     const { group } = this.keyspace
-    return this.topology.sentinelGroups?.find(({ name, primaryId, promotedId = primaryId }) => (group === undefined ? promotedId === this.#ownPrimaries[0]?.nodeId : name === group))
+    return this.topology.sentinelGroups?.find(({ name, primaryId, promotedId = primaryId }) =>
+      group === undefined ? promotedId === this.#ownPrimaries[0]?.nodeId : name === group,
+    )
   }
 
   /** By the latest picture, which may be some seconds old; undefined if nobody serves the key's slot. */
@@ -147,14 +161,26 @@ export class Reach {
       group: this.keyspace.group ?? this.sentinelGroup?.name,
       isCluster: kind === 'cluster',
       servers,
-      typedReplica: typed?.role === 'replica' && !servers.some(({ nodeId }) => nodeId === typed.nodeId) ? formatAddress(seed) : undefined,
+      typedReplica:
+        typed?.role === 'replica' && !servers.some(({ nodeId }) => nodeId === typed.nodeId)
+          ? formatAddress(seed)
+          : undefined,
       downPrimaries: primaries.filter((primary) => this.#isDown(primary) && this.#bestReplicaOf(primary) !== undefined),
     }
   }
 
   /** The label of the node that a redirect names, also if the picture doesn't have it yet. */
   labelAt(address: NodeAddress): NodeLabel {
-    return this.nodes.find((node) => sameAddress(node, address)) ?? { nodeId: '', host: address.host, port: address.port, role: 'unknown', shard: undefined, colorIndex: undefined }
+    return (
+      this.nodes.find((node) => sameAddress(node, address)) ?? {
+        nodeId: '',
+        host: address.host,
+        port: address.port,
+        role: 'unknown',
+        shard: undefined,
+        colorIndex: undefined,
+      }
+    )
   }
 
   /**
@@ -163,8 +189,12 @@ export class Reach {
    */
   staysPrimary(address: NodeAddress): boolean {
     const { kind, sentinelGroups = [] } = this.topology
-    const node = [...this.primaries, ...this.nodes.filter(({ role }) => kind === 'cluster' && role === 'primary')].find((each) => sameAddress(each, address))
-    return node !== undefined && !sentinelGroups.some((group) => group.primaryId === node.nodeId && isBeingReplaced(group))
+    const node = [...this.primaries, ...this.nodes.filter(({ role }) => kind === 'cluster' && role === 'primary')].find(
+      (each) => sameAddress(each, address),
+    )
+    return (
+      node !== undefined && !sentinelGroups.some((group) => group.primaryId === node.nodeId && isBeingReplaced(group))
+    )
   }
 
   /** Something says that the picture is out of date. */
@@ -175,7 +205,10 @@ export class Reach {
   /** Takes a new picture, but waits for it only for a moment: a node that hangs holds it up. @returns whether it came */
   lookNow(limitMs = LOOK_LIMIT_MS): Promise<boolean> {
     // If no node answers, the old picture stays, and the connection shows that it is broken.
-    const looked = this.#options.watch.refresh().then(() => true, () => false)
+    const looked = this.#options.watch.refresh().then(
+      () => true,
+      () => false,
+    )
     return Promise.race([looked, sleep(limitMs, false, { ref: false })])
   }
 
@@ -183,7 +216,10 @@ export class Reach {
   async askSentinels(): Promise<boolean> {
     // The first may join a look that has asked them already.
     await this.lookNow(SENTINELS_LIMIT_MS)
-    return (await this.lookNow(SENTINELS_LIMIT_MS)) && this.sentinelGroup?.sentinels.some(({ opinion }) => opinion !== undefined) === true
+    return (
+      (await this.lookNow(SENTINELS_LIMIT_MS)) &&
+      this.sentinelGroup?.sentinels.some(({ opinion }) => opinion !== undefined) === true
+    )
   }
 
   /** Every scan of a node goes through this. */
@@ -212,21 +248,28 @@ export class Reach {
 
   async #admit(connection: NodeConnection): Promise<NodeConnection> {
     if (this.topology.kind !== 'cluster') {
-      const nodeNow = (): TopologyNode | undefined => this.topology.nodes.find((node) => sameAddress(node, connection.address))
+      const nodeNow = (): TopologyNode | undefined =>
+        this.topology.nodes.find((node) => sameAddress(node, connection.address))
       // One that was silent until now has not been compared with what its replica or sentinel says.
       if (nodeNow()?.answers === false && nodeNow()?.doubt === undefined) await this.lookNow()
       const doubt = nodeNow()?.doubt
       if (doubt !== undefined) throw failureOfDoubt(doubt, connection.address)
     } else if (this.#identity === undefined) {
       const there = this.topology.nodes.filter((node) => sameAddress(node, connection.address))
-      if (there.length > 0 && there.every(({ trouble }) => trouble?.kind === 'wrong-node')) throw new ConnectFailure('wrong-node', connection.address, there[0]!.trouble!.detail)
+      if (there.length > 0 && there.every(({ trouble }) => trouble?.kind === 'wrong-node'))
+        throw new ConnectFailure('wrong-node', connection.address, there[0]!.trouble!.detail)
     }
     return this.#identity?.admit(connection) ?? connection
   }
 
   #targetAt({ host, port }: NodeAddress): PoolTarget {
     const address = { host, port }
-    return { address, db: this.keyspace.db, isClusterReplica: this.topology.kind === 'cluster' && [...this.#standIns.values()].some((node) => sameAddress(node, address)) }
+    return {
+      address,
+      db: this.keyspace.db,
+      isClusterReplica:
+        this.topology.kind === 'cluster' && [...this.#standIns.values()].some((node) => sameAddress(node, address)),
+    }
   }
 
   get #ownPrimaries(): readonly NodeLabel[] {
@@ -236,8 +279,16 @@ export class Reach {
       return this.nodes.filter(({ nodeId }) => nodeId === primaryId && this.#memberIds?.has(nodeId) !== false)
     }
     if (this.keyspace.group !== undefined || this.#memberIds !== undefined) return []
-    const isEmpty = ({ importing, keyCount = 0, answers }: TopologyNode): boolean => importing.length === 0 && (keyCount === 0 || answers !== true)
-    const holders = new Set(shards.filter(({ primaryId, slotCount }) => slotCount > 0 || nodes.some((node) => node.nodeId === primaryId && !isEmpty(node))).map(({ primaryId }) => primaryId))
+    const isEmpty = ({ importing, keyCount = 0, answers }: TopologyNode): boolean =>
+      importing.length === 0 && (keyCount === 0 || answers !== true)
+    const holders = new Set(
+      shards
+        .filter(
+          ({ primaryId, slotCount }) =>
+            slotCount > 0 || nodes.some((node) => node.nodeId === primaryId && !isEmpty(node)),
+        )
+        .map(({ primaryId }) => primaryId),
+    )
     return this.nodes.filter(({ nodeId }) => holders.has(nodeId))
   }
 
@@ -246,8 +297,15 @@ export class Reach {
     const { shards, sentinelGroups = [] } = this.topology
     const { group } = this.keyspace
     const seedId = this.#seedId
-    const shard = shards.length === 1 ? shards[0] : shards.find(({ primaryId, replicaIds }) => seedId !== undefined && [primaryId, ...replicaIds].includes(seedId))
-    const watched = sentinelGroups.find(({ name, primaryId }) => (group === undefined ? primaryId === shard?.primaryId : name === group))
+    const shard =
+      shards.length === 1
+        ? shards[0]
+        : shards.find(
+            ({ primaryId, replicaIds }) => seedId !== undefined && [primaryId, ...replicaIds].includes(seedId),
+          )
+    const watched = sentinelGroups.find(({ name, primaryId }) =>
+      group === undefined ? primaryId === shard?.primaryId : name === group,
+    )
     return watched?.promotedId ?? watched?.primaryId ?? (group === undefined ? shard?.primaryId : undefined)
   }
 
@@ -259,7 +317,8 @@ export class Reach {
   /** A primary that comes back may be empty, so without cluster mode the replica is read until the user says otherwise. */
   #chooseStandIns(): void {
     for (const primary of this.#ownPrimaries) {
-      const replica = this.topology.kind !== 'cluster' || this.#isDown(primary) ? this.#bestReplicaOf(primary) : undefined
+      const replica =
+        this.topology.kind !== 'cluster' || this.#isDown(primary) ? this.#bestReplicaOf(primary) : undefined
       if (replica !== undefined) this.#standIns.set(primary.shard, replica)
     }
   }
@@ -272,9 +331,13 @@ export class Reach {
   #bestReplicaOf({ nodeId: primaryId }: NodeLabel): NodeLabel | undefined {
     const { shards, nodes } = this.topology
     const replicaIds = shards.find((shard) => shard.primaryId === primaryId)?.replicaIds ?? []
-    const answering = nodes.filter(({ nodeId, role, answers }) => role === 'replica' && answers === true && replicaIds.includes(nodeId))
+    const answering = nodes.filter(
+      ({ nodeId, role, answers }) => role === 'replica' && answers === true && replicaIds.includes(nodeId),
+    )
     const seedId = this.#seedId
-    const best = answering.find(({ nodeId }) => nodeId === seedId) ?? answering.sort((a, b) => (b.replication?.offset ?? 0) - (a.replication?.offset ?? 0))[0]
+    const best =
+      answering.find(({ nodeId }) => nodeId === seedId) ??
+      answering.sort((a, b) => (b.replication?.offset ?? 0) - (a.replication?.offset ?? 0))[0]
     return this.nodes.find(({ nodeId }) => nodeId === best?.nodeId)
   }
 }
@@ -284,7 +347,10 @@ function isBeingReplaced({ sentinels, isPartlyKnown }: SentinelGroup): boolean {
   const opinions = sentinels.flatMap(({ opinion }) => opinion ?? [])
   // The leader's failover goes on until each replica follows, which may take minutes after the others have switched.
   const hasSwitchedTo = (promoted: string | undefined): boolean => opinions.some(({ primary }) => primary === promoted)
-  return opinions.some(({ isFailingOver, promoted, primary }) => (isFailingOver && !hasSwitchedTo(promoted)) || (isPartlyKnown === true && primary !== opinions[0]!.primary))
+  return opinions.some(
+    ({ isFailingOver, promoted, primary }) =>
+      (isFailingOver && !hasSwitchedTo(promoted)) || (isPartlyKnown === true && primary !== opinions[0]!.primary),
+  )
 }
 
 function labelsOf({ shards, nodes }: Topology): NodeLabel[] {
@@ -294,7 +360,14 @@ function labelsOf({ shards, nodes }: Topology): NodeLabel[] {
     return { nodeId, host, port, role, shard, colorIndex }
   }
   const inShards = shards.flatMap(({ letter, colorIndex, primaryId, replicaIds, formerPrimaryIds = [] }) =>
-    [primaryId, ...replicaIds, ...formerPrimaryIds].flatMap((nodeId) => (rest.has(nodeId) ? [label(rest.get(nodeId)!, letter, colorIndex)] : [])),
+    [primaryId, ...replicaIds, ...formerPrimaryIds].flatMap((nodeId) =>
+      rest.has(nodeId) ? [label(rest.get(nodeId)!, letter, colorIndex)] : [],
+    ),
   )
-  return [...inShards, ...[...rest.values()].filter(({ health }) => health !== 'handshake' && health !== 'noaddr').map((node) => label(node))]
+  return [
+    ...inShards,
+    ...[...rest.values()]
+      .filter(({ health }) => health !== 'handshake' && health !== 'noaddr')
+      .map((node) => label(node)),
+  ]
 }

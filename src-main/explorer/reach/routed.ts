@@ -50,19 +50,30 @@ const MOST_HOPS = 5
  * Sends commands about single keys, one pipeline a node, and follows MOVED and ASK. No command is sent again after it may have run.
  * Never rejects. @returns the outcomes in the order of the commands
  */
-export async function sendRouted(reach: Reach, commands: readonly KeyCommand[], { first, speed }: RouteOptions = {}): Promise<Routed[]> {
+export async function sendRouted(
+  reach: Reach,
+  commands: readonly KeyCommand[],
+  { first, speed }: RouteOptions = {},
+): Promise<Routed[]> {
   const message = reach.topology.kind === 'cluster' ? 'CLUSTERDOWN Hash slot not served' : NO_PRIMARY
-  const outcomes: Routed[] = commands.map(() => ({ reply: { type: 'error', message }, fate: 'unsent', at: undefined, isAsked: false }))
+  const outcomes: Routed[] = commands.map(() => ({
+    reply: { type: 'error', message },
+    fate: 'unsent',
+    at: undefined,
+    isAsked: false,
+  }))
   let legs = commands.flatMap(({ key }, index): Leg[] => {
     const to = first ?? reach.ownerOf(key)
     return to === undefined ? [] : [{ index, to, isAsked: false }]
   })
   for (let hop = 0; hop < MOST_HOPS && legs.length > 0; hop++) {
     if (hop === 1) reach.lookAgain()
-    await Promise.all([...Map.groupBy(legs, ({ to }) => formatAddress(to)).values()].map(async (together) => {
-      const answers = await sendTogether(reach, together, commands, speed)
-      together.forEach(({ index }, at) => (outcomes[index] = answers[at]!))
-    }))
+    await Promise.all(
+      [...Map.groupBy(legs, ({ to }) => formatAddress(to)).values()].map(async (together) => {
+        const answers = await sendTogether(reach, together, commands, speed)
+        together.forEach(({ index }, at) => (outcomes[index] = answers[at]!))
+      }),
+    )
     legs = legs.flatMap(({ index, to }): Leg[] => {
       const { reply } = outcomes[index]!
       const redirect = reply.type === 'error' ? parseRedirect(reply.message, to.host) : undefined
@@ -72,7 +83,12 @@ export async function sendRouted(reach: Reach, commands: readonly KeyCommand[], 
   return outcomes
 }
 
-async function sendTogether(reach: Reach, legs: readonly Leg[], commands: readonly KeyCommand[], speed: ScanSpeed | undefined): Promise<Routed[]> {
+async function sendTogether(
+  reach: Reach,
+  legs: readonly Leg[],
+  commands: readonly KeyCommand[],
+  speed: ScanSpeed | undefined,
+): Promise<Routed[]> {
   const at = legs[0]!.to
   const lineCount = legs.length + legs.filter(({ isAsked }) => isAsked).length
   let isSent = false
@@ -80,16 +96,26 @@ async function sendTogether(reach: Reach, legs: readonly Leg[], commands: readon
   const send = (connection: NodeConnection): Promise<RespValue[]> => {
     isSent = connection.isOpen
     sentAtMs = Date.now()
-    return connection.pipeline(legs.flatMap(({ index, isAsked }) => {
-      const { args } = commands[index]!
-      return [...(isAsked ? [['ASKING']] : []), typeof args === 'function' ? args(at) : args]
-    }))
+    return connection.pipeline(
+      legs.flatMap(({ index, isAsked }) => {
+        const { args } = commands[index]!
+        return [...(isAsked ? [['ASKING']] : []), typeof args === 'function' ? args(at) : args]
+      }),
+    )
   }
   try {
     const connection = await reach.sharedTo(at)
-    const replies = await (speed === undefined ? send(connection) : reach.paceOf(at).take(speed, lineCount, () => send(connection)))
+    const replies = await (speed === undefined
+      ? send(connection)
+      : reach.paceOf(at).take(speed, lineCount, () => send(connection)))
     let next = -1
-    return legs.map(({ isAsked }) => ({ reply: replies[(next += isAsked ? 2 : 1)]!, fate: 'answered', at, isAsked, sentAtMs }))
+    return legs.map(({ isAsked }) => ({
+      reply: replies[(next += isAsked ? 2 : 1)]!,
+      fate: 'answered',
+      at,
+      isAsked,
+      sentAtMs,
+    }))
   } catch (error) {
     reach.lookAgain()
     const reply: RespValue = { type: 'error', message: bytesFromText(failureOfError(error, at).message) }

@@ -15,7 +15,8 @@ const watchedBefore = new WeakSet<NodeConnection>()
 /** @param isSuspected something points to a failover @returns undefined if the user may not ask */
 export async function isWatched(connection: NodeConnection, isSuspected = false): Promise<boolean | undefined> {
   let watched = await hasSubscribers(connection)
-  if (watched === false && (isSuspected || watchedBefore.has(connection))) watched = await sleep(BACK_WITHIN_MS).then(() => hasSubscribers(connection))
+  if (watched === false && (isSuspected || watchedBefore.has(connection)))
+    watched = await sleep(BACK_WITHIN_MS).then(() => hasSubscribers(connection))
   if (watched === true) watchedBefore.add(connection)
   else watchedBefore.delete(connection)
   return watched
@@ -29,7 +30,9 @@ async function hasSubscribers(connection: NodeConnection): Promise<boolean | und
 
 /** @returns 0 if the user may not ask */
 export async function replicaCountAt(connection: NodeConnection): Promise<number> {
-  const listed = parseInfoFields(replyBytes(await connection.send(['INFO', 'replication'])) ?? '').get('connected_slaves')
+  const listed = parseInfoFields(replyBytes(await connection.send(['INFO', 'replication'])) ?? '').get(
+    'connected_slaves',
+  )
   if (listed !== undefined) return Number(listed)
   const acknowledged = await connection.send(['WAIT', '1', WAIT_LIMIT_MS])
   return acknowledged.type === 'integer' ? Number(acknowledged.value) : 0
@@ -38,5 +41,11 @@ export async function replicaCountAt(connection: NodeConnection): Promise<number
 /** Whether a former replica of this primary is a primary too. */
 export function hasPromotedReplica({ nodes }: Topology, primaryId: string): boolean {
   const historyId = nodes.find(({ nodeId }) => nodeId === primaryId)?.replication?.historyId
-  return nodes.some(({ nodeId, role, answers, replication }) => nodeId !== primaryId && role === 'primary' && answers === true && (historyId === undefined || replication?.earlier?.historyId === historyId))
+  return nodes.some(
+    ({ nodeId, role, answers, replication }) =>
+      nodeId !== primaryId &&
+      role === 'primary' &&
+      answers === true &&
+      (historyId === undefined || replication?.earlier?.historyId === historyId),
+  )
 }

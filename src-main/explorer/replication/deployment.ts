@@ -47,13 +47,26 @@ export class Deployment {
 
   /** What the whole deployment looks like, starting from one server that has answered. */
   async view({ address: asked, report: first }: AnsweredVisit): Promise<View> {
-    const { groups, watched } = await this.#sentinels.look(first.isSentinel ? asked : undefined, [asked, ...this.#members.addresses])
-    const starts = [...(first.isSentinel ? [] : [asked]), ...watched.map(({ address }) => address), ...this.#members.addresses]
-    const visits = await walkServers(starts, async (address) => (sameAddress(address, asked) ? first : (await this.#reports.from(address)).report))
+    const { groups, watched } = await this.#sentinels.look(first.isSentinel ? asked : undefined, [
+      asked,
+      ...this.#members.addresses,
+    ])
+    const starts = [
+      ...(first.isSentinel ? [] : [asked]),
+      ...watched.map(({ address }) => address),
+      ...this.#members.addresses,
+    ]
+    const visits = await walkServers(starts, async (address) =>
+      sameAddress(address, asked) ? first : (await this.#reports.from(address)).report,
+    )
     // Sentinels may know a server by another name than its replicas do.
     const idOf = (address: NodeAddress): string => idOfAddress(visits.get(formatAddress(address))?.address ?? address)
     const ids = new Map(watched.map(({ address }) => [idOfAddress(address), idOf(address)]))
-    this.#toldSources = new Map(watched.flatMap(({ address, primary }) => (primary === undefined ? [] : [[idOf(address), idOf(primary)] as const])))
+    this.#toldSources = new Map(
+      watched.flatMap(({ address, primary }) =>
+        primary === undefined ? [] : [[idOf(address), idOf(primary)] as const],
+      ),
+    )
     const lines = this.#members.update(visits, watched, asked, Date.now())
     const isAlone = lines.length < 2 && lines[0]?.role !== 'replica' && groups.length === 0
     return {
@@ -62,7 +75,14 @@ export class Deployment {
       lines,
       doubts: this.#proofs.update(visits, watched, asked, Date.now()),
       clusterInfo: new Map([['cluster_state', stateOf(lines, first.isSentinel)]]),
-      sentinelGroups: groups.length === 0 ? undefined : groups.map((group) => ({ ...group, primaryId: ids.get(group.primaryId) ?? group.primaryId, promotedId: group.promotedId && ids.get(group.promotedId) })),
+      sentinelGroups:
+        groups.length === 0
+          ? undefined
+          : groups.map((group) => ({
+              ...group,
+              primaryId: ids.get(group.primaryId) ?? group.primaryId,
+              promotedId: group.promotedId && ids.get(group.promotedId),
+            })),
     }
   }
 

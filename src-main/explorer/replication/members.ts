@@ -29,7 +29,12 @@ export class Members {
   }
 
   /** Takes the answers of one round. @returns a line for each server, including the silent ones */
-  update(visits: ReadonlyMap<string, Visit>, told: readonly WatchedServer[], asked: NodeAddress, nowMs: number): ClusterNodeLine[] {
+  update(
+    visits: ReadonlyMap<string, Visit>,
+    told: readonly WatchedServer[],
+    asked: NodeAddress,
+    nowMs: number,
+  ): ClusterNodeLine[] {
     const placeOf = (address: NodeAddress): NodeAddress => visits.get(formatAddress(address))?.address ?? address
     const servers = new Map([...visits.values()].map((visit) => [formatAddress(visit.address), visit]))
     const sentinelSays = new Map(told.map((server) => [formatAddress(placeOf(server.address)), server]))
@@ -37,13 +42,23 @@ export class Members {
     return [...servers].flatMap(([key, { address, report }]) => {
       const [watched, named] = [sentinelSays.get(key), othersSay.get(key)]
       const source = report?.hidesPrimary === true ? (watched?.primary ?? named?.primary) : report?.primary
-      const own: Standing | undefined = report && { primary: source && placeOf(source), hidesPrimary: report.hidesPrimary, isConnected: report.isLinkUp }
+      const own: Standing | undefined = report && {
+        primary: source && placeOf(source),
+        hidesPrimary: report.hidesPrimary,
+        isConnected: report.isLinkUp,
+      }
       const standing: Standing | undefined =
-        own ?? (watched && { primary: watched.primary && placeOf(watched.primary), isConnected: false }) ?? named ?? this.#recall(key, nowMs)
+        own ??
+        (watched && { primary: watched.primary && placeOf(watched.primary), isConnected: false }) ??
+        named ??
+        this.#recall(key, nowMs)
       if (standing === undefined) return []
       if (own !== undefined) this.#known.set(key, { ...own, address, answeredAtMs: nowMs })
       const isListed =
-        standing.primary === undefined || standing.hidesPrimary === true || servers.get(formatAddress(standing.primary))?.report === undefined || named?.isConnected === true
+        standing.primary === undefined ||
+        standing.hidesPrimary === true ||
+        servers.get(formatAddress(standing.primary))?.report === undefined ||
+        named?.isConnected === true
       const isConnected = standing.isConnected && isListed && watched?.isConnected !== false
       return plainLine({
         address,
@@ -59,19 +74,27 @@ export class Members {
 
   #recall(key: string, nowMs: number): Standing | undefined {
     const member = this.#known.get(key)
-    if (member === undefined || nowMs - member.answeredAtMs <= REMEMBERED_MS) return member && { ...member, isConnected: false }
+    if (member === undefined || nowMs - member.answeredAtMs <= REMEMBERED_MS)
+      return member && { ...member, isConnected: false }
     this.#known.delete(key)
     return undefined
   }
 }
 
 /** What servers say of each other. A primary's word about its replicas counts more than a replica's word about its primary. */
-function standings(visits: readonly Visit[], placeOf: (address: NodeAddress) => NodeAddress): ReadonlyMap<string, Standing> {
+function standings(
+  visits: readonly Visit[],
+  placeOf: (address: NodeAddress) => NodeAddress,
+): ReadonlyMap<string, Standing> {
   const primaries = visits.flatMap(({ report }) =>
-    report?.primary === undefined ? [] : [[formatAddress(placeOf(report.primary)), { primary: undefined, isConnected: false }] as const],
+    report?.primary === undefined
+      ? []
+      : [[formatAddress(placeOf(report.primary)), { primary: undefined, isConnected: false }] as const],
   )
   const replicas = visits.flatMap(({ address, report }) =>
-    (report?.replicas ?? []).map((row) => [formatAddress(placeOf(row.address)), { primary: address, isConnected: row.isOnline }] as const),
+    (report?.replicas ?? []).map(
+      (row) => [formatAddress(placeOf(row.address)), { primary: address, isConnected: row.isOnline }] as const,
+    ),
   )
   return new Map<string, Standing>([...primaries, ...replicas])
 }

@@ -23,7 +23,15 @@ export interface PlainServer {
   readonly isConnected: boolean
 }
 
-export function plainLine({ address, primary, hidesPrimary, isMyself, isSuspected, isDown, isConnected }: PlainServer): ClusterNodeLine {
+export function plainLine({
+  address,
+  primary,
+  hidesPrimary,
+  isMyself,
+  isSuspected,
+  isDown,
+  isConnected,
+}: PlainServer): ClusterNodeLine {
   const isReplica = primary !== undefined || hidesPrimary === true
   return {
     nodeId: idOfAddress(address),

@@ -20,7 +20,9 @@ export class PlainShards {
     letters: ShardLetters,
   ): Shard[] {
     const sources = new Map(
-      lines.flatMap(({ nodeId, primaryId = toldSources.get(nodeId) }) => (primaryId === undefined ? [] : [[nodeId, primaryId] as const])),
+      lines.flatMap(({ nodeId, primaryId = toldSources.get(nodeId) }) =>
+        primaryId === undefined ? [] : [[nodeId, primaryId] as const],
+      ),
     )
     const swap = this.#swapIds(groups)
     const named = letters.shardsOf(
@@ -34,7 +36,11 @@ export class PlainShards {
         }
       }),
     )
-    return named.map((shard) => ({ ...shard, primaryId: swap(shard.primaryId), replicaIds: shard.replicaIds.map(swap).sort() }))
+    return named.map((shard) => ({
+      ...shard,
+      primaryId: swap(shard.primaryId),
+      replicaIds: shard.replicaIds.map(swap).sort(),
+    }))
   }
 
   /** A function that exchanges the ids of each group's first and present primary, so that letters see no failover. */

@@ -11,7 +11,10 @@ export function replicationChanges(before: Topology, after: Topology, nameOf: Na
   const old = new Map(before.nodes.map((node) => [node.nodeId, node]))
   const now = new Map(after.nodes.map((node) => [node.nodeId, node]))
   return [
-    ...after.nodes.flatMap((node) => [...linkChange(old.get(node.nodeId), node, nameOf), ...returnOf(node, old, now, nameOf)]),
+    ...after.nodes.flatMap((node) => [
+      ...linkChange(old.get(node.nodeId), node, nameOf),
+      ...returnOf(node, old, now, nameOf),
+    ]),
     ...after.nodes.flatMap((node) => blinksAt(node, old, now, nameOf)),
   ]
 }
@@ -20,7 +23,11 @@ function linkChange(before: TopologyNode | undefined, node: TopologyNode, nameOf
   const [was, is] = [before?.replication?.link, node.replication?.link]
   if (was === undefined || is === undefined || isUp(was) === isUp(is)) return []
   return [
-    { kind: isUp(is) ? 'linked' : 'unlinked', node: nameOf(node.nodeId), primary: node.primaryId === undefined ? undefined : nameOf(node.primaryId) },
+    {
+      kind: isUp(is) ? 'linked' : 'unlinked',
+      node: nameOf(node.nodeId),
+      primary: node.primaryId === undefined ? undefined : nameOf(node.primaryId),
+    },
   ]
 }
 
@@ -32,9 +39,20 @@ function returnOf(node: TopologyNode, old: NodesById, now: NodesById, nameOf: Na
   if (missed === undefined || source?.replication === undefined || !isUp(is?.link) || wasThere) return []
   const how = isCopiedAnew(missed, is!) ? 'full' : 'partial'
   // The backlog may have moved on since the last look, so its present state comes first.
-  const known = [source.replication, old.get(source.nodeId)?.replication].flatMap((facts) => (facts === undefined ? [] : [resyncOf(missed, facts)]))
+  const known = [source.replication, old.get(source.nodeId)?.replication].flatMap((facts) =>
+    facts === undefined ? [] : [resyncOf(missed, facts)],
+  )
   const reason = known.find((each) => each.how === how)
-  return [{ kind: 'resynced', how, why: reason?.why, missedBytes: reason?.missedBytes, replica: nameOf(node.nodeId), primary: nameOf(source.nodeId) }]
+  return [
+    {
+      kind: 'resynced',
+      how,
+      why: reason?.why,
+      missedBytes: reason?.missedBytes,
+      replica: nameOf(node.nodeId),
+      primary: nameOf(source.nodeId),
+    },
+  ]
 }
 
 /** A full copy starts the replica's own backlog anew, after everything that it had before. */
@@ -48,13 +66,23 @@ function blinksAt(source: TopologyNode, old: NodesById, now: NodesById, nameOf: 
   const replicas = [...now.values()].filter(({ primaryId }) => primaryId === source.nodeId)
   // Those that were apart are told of when they are back.
   const areAllThere = replicas.every(
-    ({ nodeId, replication }) => isUp(replication?.link) && isUp(old.get(nodeId)?.replication?.link) && old.get(nodeId)?.primaryId === source.nodeId,
+    ({ nodeId, replication }) =>
+      isUp(replication?.link) &&
+      isUp(old.get(nodeId)?.replication?.link) &&
+      old.get(nodeId)?.primaryId === source.nodeId,
   )
   if (was === undefined || is === undefined || !areAllThere) return []
   const replica = replicas.length === 1 ? nameOf(replicas[0]!.nodeId) : undefined
   return (['full', 'partial'] as const satisfies readonly Resync['how'][])
     .filter((how) => is[how] > was[how])
-    .map((how) => ({ kind: 'resynced', how, why: undefined, missedBytes: undefined, replica, primary: nameOf(source.nodeId) }))
+    .map((how) => ({
+      kind: 'resynced',
+      how,
+      why: undefined,
+      missedBytes: undefined,
+      replica,
+      primary: nameOf(source.nodeId),
+    }))
 }
 
 function isUp(link: ReplicationFacts['link']): boolean {

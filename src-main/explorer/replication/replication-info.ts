@@ -32,10 +32,18 @@ function earlierIn(info: Fields): ReplicationFacts['earlier'] {
 }
 
 function backlogIn(info: Fields): Backlog | undefined {
-  const [sizeBytes, heldBytes, firstOffset] = ['repl_backlog_size', 'repl_backlog_histlen', 'repl_backlog_first_byte_offset'].map((name) =>
-    countIn(info, name),
+  const [sizeBytes, heldBytes, firstOffset] = [
+    'repl_backlog_size',
+    'repl_backlog_histlen',
+    'repl_backlog_first_byte_offset',
+  ].map((name) => countIn(info, name))
+  if (
+    info.get('repl_backlog_active') !== '1' ||
+    sizeBytes === undefined ||
+    heldBytes === undefined ||
+    firstOffset === undefined
   )
-  if (info.get('repl_backlog_active') !== '1' || sizeBytes === undefined || heldBytes === undefined || firstOffset === undefined) return undefined
+    return undefined
   return { sizeBytes, heldBytes, firstOffset }
 }
 

@@ -9,9 +9,11 @@ type Position = Pick<ReplicationFacts, 'historyId' | 'offset'>
 export function resyncOf(replica: Position, primary: ReplicationFacts): Resync {
   const { backlog, earlier } = primary
   const isSame = replica.historyId === primary.historyId
-  if (!isSame && replica.historyId !== earlier?.historyId) return { how: 'full', why: 'history', missedBytes: undefined }
+  if (!isSame && replica.historyId !== earlier?.historyId)
+    return { how: 'full', why: 'history', missedBytes: undefined }
   const wanted = replica.offset + 1
-  if (!isSame && earlier !== undefined && wanted > earlier.untilOffset) return { how: 'full', why: 'history', missedBytes: undefined }
+  if (!isSame && earlier !== undefined && wanted > earlier.untilOffset)
+    return { how: 'full', why: 'history', missedBytes: undefined }
   const missedBytes = Math.max(0, primary.offset - replica.offset)
   if (backlog === undefined) return { how: 'full', why: 'no-backlog', missedBytes }
   if (wanted < backlog.firstOffset) return { how: 'full', why: 'overrun', missedBytes }

@@ -28,16 +28,24 @@ export class ServerProofs {
   }
 
   /** Takes the answers of one round. @returns the doubts by node id */
-  update(visits: ReadonlyMap<string, Visit>, watched: readonly WatchedServer[], asked: NodeAddress, nowMs: number): ReadonlyMap<string, ServerDoubt> {
+  update(
+    visits: ReadonlyMap<string, Visit>,
+    watched: readonly WatchedServer[],
+    asked: NodeAddress,
+    nowMs: number,
+  ): ReadonlyMap<string, ServerDoubt> {
     const found = new Map<Visit, Evidence>()
     for (const { address, runId } of watched) {
       const visit = visits.get(formatAddress(address))
       if (visit?.report !== undefined) found.set(visit, runIdEvidence(runId, visit.report.runId))
     }
     // The asked server's word counts more, since the sentinels may be strangers too.
-    for (const [visit, evidence] of this.#chainFrom(visits.get(formatAddress(asked)), visits)) found.set(visit, evidence)
+    for (const [visit, evidence] of this.#chainFrom(visits.get(formatAddress(asked)), visits))
+      found.set(visit, evidence)
     for (const [{ address }, evidence] of found) this.#judge(address, evidence, nowMs)
-    return new Map([...this.#verdicts].flatMap(([nodeId, verdict]) => (verdict === 'same' ? [] : [[nodeId, verdict] as const])))
+    return new Map(
+      [...this.#verdicts].flatMap(([nodeId, verdict]) => (verdict === 'same' ? [] : [[nodeId, verdict] as const])),
+    )
   }
 
   /** The asked server, the one that it copies, and so on. */
@@ -48,7 +56,8 @@ export class ServerProofs {
       if (visit !== first || evidence === 'same') chain.set(visit, evidence)
       const next = visit.report.primary && visits.get(formatAddress(visit.report.primary))
       if (next === first) break
-      if (next?.report !== undefined && (evidence === 'same' || evidence === undefined)) evidence = linkEvidence(visit.report, next.report)
+      if (next?.report !== undefined && (evidence === 'same' || evidence === undefined))
+        evidence = linkEvidence(visit.report, next.report)
       visit = next
     }
     return chain
@@ -60,8 +69,13 @@ export class ServerProofs {
     if (evidence !== 'other') this.#contradictedSinceMs.delete(nodeId)
     else if (!this.#contradictedSinceMs.has(nodeId)) this.#contradictedSinceMs.set(nodeId, nowMs)
     if (evidence === 'same') this.#verdicts.set(nodeId, evidence)
-    else if (evidence === 'other' && (before !== 'same' || nowMs - this.#contradictedSinceMs.get(nodeId)! > RESTART_SHOWS_WITHIN_MS)) this.#verdicts.set(nodeId, evidence)
-    else if (before === undefined && (evidence === 'unproven' || this.#path.isLoopbackElsewhere(address))) this.#verdicts.set(nodeId, 'unproven')
+    else if (
+      evidence === 'other' &&
+      (before !== 'same' || nowMs - this.#contradictedSinceMs.get(nodeId)! > RESTART_SHOWS_WITHIN_MS)
+    )
+      this.#verdicts.set(nodeId, evidence)
+    else if (before === undefined && (evidence === 'unproven' || this.#path.isLoopbackElsewhere(address)))
+      this.#verdicts.set(nodeId, 'unproven')
   }
 }
 

@@ -32,7 +32,14 @@ export async function askServer(connection: WatchConnection): Promise<ServerRepo
   if (info.ok) return reportOfInfo(parseInfoFields(info.text))
   if (role.length > 0) return reportOfRole(role)
   const hello = await connection.askHello()
-  return { runId: '', isSentinel: hello.mode === 'sentinel', primary: undefined, hidesPrimary: hello.role === 'replica', isLinkUp: true, replicas: [] }
+  return {
+    runId: '',
+    isSentinel: hello.mode === 'sentinel',
+    primary: undefined,
+    hidesPrimary: hello.role === 'replica',
+    isLinkUp: true,
+    replicas: [],
+  }
 }
 
 export function reportOfInfo(info: Fields): ServerReport {

@@ -32,7 +32,9 @@ export async function walkServers(
         .slice(0, MOST_SERVERS - reports.size)
         .map((address) => [formatAddress(address), address]),
     )
-    const answers = await Promise.all([...due.values()].map(async (address) => ({ address, report: await ask(address) })))
+    const answers = await Promise.all(
+      [...due.values()].map(async (address) => ({ address, report: await ask(address) })),
+    )
     for (const answer of answers) reports.set(formatAddress(answer.address), answer)
     next = answers.flatMap(({ report }) => (report === undefined ? [] : neighboursOf(report)))
     for (const address of next) named.add(formatAddress(address))

@@ -36,7 +36,9 @@ export class PrimaryFinder {
   #timer: NodeJS.Timeout | undefined
   #closed = false
   /** Of the primary, as the sentinel last read it. */
-  #told: { readonly address: NodeAddress | undefined; readonly runId: string | undefined; readonly isFailingOver: boolean } | undefined
+  #told:
+    | { readonly address: NodeAddress | undefined; readonly runId: string | undefined; readonly isFailingOver: boolean }
+    | undefined
 
   constructor(options: PrimaryFinderOptions) {
     this.#options = options
@@ -68,14 +70,18 @@ export class PrimaryFinder {
         connection.close()
       }
     })
-    if (path.isForeign(primary)) throw new ConnectFailure('foreign', primary, 'not asked, as it is another machine than the one you connected to')
+    if (path.isForeign(primary))
+      throw new ConnectFailure('foreign', primary, 'not asked, as it is another machine than the one you connected to')
     return primary
   }
 
   /** Whether the server that answers from here, with this run id, may be another than the one that `find` has just named. */
   doubtAbout(primary: NodeAddress, runId: string | undefined): ServerDoubt | undefined {
     const told = this.#told
-    const evidence = runIdEvidence(told?.address !== undefined && sameAddress(told.address, primary) ? told.runId : undefined, runId)
+    const evidence = runIdEvidence(
+      told?.address !== undefined && sameAddress(told.address, primary) ? told.runId : undefined,
+      runId,
+    )
     if (evidence === undefined) return this.#options.path.isLoopbackElsewhere(primary) ? 'unproven' : undefined
     return evidence === 'same' ? undefined : evidence
   }
@@ -134,7 +140,11 @@ export class PrimaryFinder {
 
   #noteRunId(master: RespValue): void {
     const fields = fieldsOf((replyItems(master) ?? []).map((field) => textFromBytes(replyBytes(field) ?? '')))
-    this.#told = { address: addressOf(fields.get('ip'), fields.get('port')), runId: fields.get('runid'), isFailingOver: fields.get('flags')?.includes('failover_in_progress') === true }
+    this.#told = {
+      address: addressOf(fields.get('ip'), fields.get('port')),
+      runId: fields.get('runid'),
+      isFailingOver: fields.get('flags')?.includes('failover_in_progress') === true,
+    }
   }
 
   /** Puts the sentinel that answered first, since the next question is likely to succeed there. */
@@ -143,7 +153,11 @@ export class PrimaryFinder {
       const fields = (replyItems(row) ?? []).map((field) => textFromBytes(replyBytes(field) ?? ''))
       return addressOf(fields[fields.indexOf('ip') + 1], fields[fields.indexOf('port') + 1]) ?? []
     })
-    const all = [answering, ...this.#options.sentinels, ...named.filter((address) => !this.#options.path.isForeign(address))]
+    const all = [
+      answering,
+      ...this.#options.sentinels,
+      ...named.filter((address) => !this.#options.path.isForeign(address)),
+    ]
     this.#sentinels = [...new Map(all.map((address) => [formatAddress(address), address])).values()]
   }
 
@@ -159,7 +173,8 @@ function addressIn(reply: RespValue): NodeAddress | undefined {
 }
 
 function fail(sentinel: NodeAddress, reply: RespValue, name: string): never {
-  if (reply.type !== 'error') throw new ConnectFailure('refused', sentinel, `this sentinel watches no primary named ${name}`)
+  if (reply.type !== 'error')
+    throw new ConnectFailure('refused', sentinel, `this sentinel watches no primary named ${name}`)
   const message = textFromBytes(reply.message)
   throw (
     failureOfReply(message, sentinel) ??

@@ -14,14 +14,32 @@ const MOST_CHARS = 512
  * `slave NAME IP PORT @ MASTER-NAME MASTER-IP MASTER-PORT DETAIL` (sentinelEvent in sentinel.c).
  * @param addressOf the address of the sentinel with this id
  */
-export function parseSentinelEvent(channel: string, message: string, addressOf: (sentinelId: string) => string | undefined): SentinelEvent {
+export function parseSentinelEvent(
+  channel: string,
+  message: string,
+  addressOf: (sentinelId: string) => string | undefined,
+): SentinelEvent {
   const name = visibleText(channel.slice(0, MOST_CHARS))
   const words = visibleText(message.slice(0, MOST_CHARS)).split(' ')
-  const nothing = { name, group: undefined, about: undefined, successor: undefined, epoch: undefined, leader: undefined, detail: '' }
+  const nothing = {
+    name,
+    group: undefined,
+    about: undefined,
+    successor: undefined,
+    epoch: undefined,
+    leader: undefined,
+    detail: '',
+  }
   const [first = '', second = '', third = '', fourth = '', fifth = ''] = words
   if (channel === '+switch-master')
-    return { ...nothing, group: first, about: { role: 'primary', address: `${second}:${third}` }, successor: `${fourth}:${fifth}` }
-  if (channel === '+vote-for-leader') return { ...nothing, leader: addressOf(first) ?? first, epoch: wholeNumber(second) }
+    return {
+      ...nothing,
+      group: first,
+      about: { role: 'primary', address: `${second}:${third}` },
+      successor: `${fourth}:${fifth}`,
+    }
+  if (channel === '+vote-for-leader')
+    return { ...nothing, leader: addressOf(first) ?? first, epoch: wholeNumber(second) }
   if (channel === '+new-epoch') return { ...nothing, epoch: wholeNumber(first) }
   const role = ROLES.get(first as 'master')
   if (role === undefined || words.length < 4) return { ...nothing, detail: words.join(' ') }

@@ -24,15 +24,28 @@ export function sentinelGroups(visits: readonly SentinelVisit[]): SentinelGroup[
     const { quorum, downAfterMs, failoverTimeoutMs, isPartlyKnown, primary, promoted } = newest(said).group
     const others = said.flatMap(({ group }) => group.others)
     const answering = said.map(({ visit, group }): Sentinel => {
-      const sentinelId = visit.report?.sentinelId || (others.find(({ address }) => isSame(address, visit.address))?.sentinelId ?? '')
-      const address = others.find((other) => sentinelId !== '' && other.sentinelId === sentinelId)?.address ?? visit.address
+      const sentinelId =
+        visit.report?.sentinelId || (others.find(({ address }) => isSame(address, visit.address))?.sentinelId ?? '')
+      const address =
+        others.find((other) => sentinelId !== '' && other.sentinelId === sentinelId)?.address ?? visit.address
       return { ...placeOf(sentinelId, address), opinion: group.opinion, reason: undefined, trouble: undefined }
     })
     const silent = others
-      .filter(({ sentinelId, address }) => !answering.some((one) => one.sentinelId === sentinelId || isSame(one, address)))
+      .filter(
+        ({ sentinelId, address }) => !answering.some((one) => one.sentinelId === sentinelId || isSame(one, address)),
+      )
       .map((other) => silentOne(other, visits))
     const all = new Map([...silent, ...answering].map((one) => [formatAddress(one), one]))
-    return { name, primaryId: idOfAddress(primary.address), promotedId: promoted && idOfAddress(promoted), quorum, downAfterMs, failoverTimeoutMs, isPartlyKnown, sentinels: [...all.values()].sort(byAddress) }
+    return {
+      name,
+      primaryId: idOfAddress(primary.address),
+      promotedId: promoted && idOfAddress(promoted),
+      quorum,
+      downAfterMs,
+      failoverTimeoutMs,
+      isPartlyKnown,
+      sentinels: [...all.values()].sort(byAddress),
+    }
   })
 }
 
@@ -44,14 +57,22 @@ export function watchedServers(visits: readonly SentinelVisit[]): WatchedServer[
     return [primary, ...replicas].map((server) => {
       const same = all.filter(({ address }) => isSame(address, server.address))
       // The sentinel that the user named comes first.
-      return { ...server, runId: same.find(({ runId }) => runId !== undefined)?.runId, isSuspected: same.some(({ isSuspected }) => isSuspected), isDown: same.some(({ isDown }) => isDown) }
+      return {
+        ...server,
+        runId: same.find(({ runId }) => runId !== undefined)?.runId,
+        isSuspected: same.some(({ isSuspected }) => isSuspected),
+        isDown: same.some(({ isDown }) => isDown),
+      }
     })
   })
 }
 
 /** The same groups when none of their sentinels answers any more. */
 export function silencedGroups(groups: readonly SentinelGroup[], visits: readonly SentinelVisit[]): SentinelGroup[] {
-  return groups.map((group) => ({ ...group, sentinels: group.sentinels.map((one) => ({ ...one, opinion: undefined, ...troubleAt(one, visits) })) }))
+  return groups.map((group) => ({
+    ...group,
+    sentinels: group.sentinels.map((one) => ({ ...one, opinion: undefined, ...troubleAt(one, visits) })),
+  }))
 }
 
 function reportsByName(visits: readonly SentinelVisit[]): Map<string, Said[]> {
@@ -79,7 +100,11 @@ function troubleAt(address: NodeAddress, visits: readonly SentinelVisit[]): Pick
   if (failure === undefined) return { reason: undefined, trouble: undefined }
   return {
     reason: visibleText(failure.message),
-    trouble: { kind: failure.reason, at: visibleText(formatAddress(failure.address)), detail: visibleText(failure.detail) },
+    trouble: {
+      kind: failure.reason,
+      at: visibleText(formatAddress(failure.address)),
+      detail: visibleText(failure.detail),
+    },
   }
 }
 

@@ -56,8 +56,13 @@ const MOST_GROUPS = 256
  * @throws ConnectFailure
  */
 export async function askSentinel(connection: WatchConnection, wantedName?: string): Promise<SentinelReport> {
-  const [id, listed] = await Promise.all([connection.ask('SENTINEL', 'MYID'), connection.tryList('SENTINEL', 'MASTERS')])
-  const masters = listed ?? (await Promise.all((await groupNames(connection, wantedName)).map((name) => masterNamed(name, connection))))
+  const [id, listed] = await Promise.all([
+    connection.ask('SENTINEL', 'MYID'),
+    connection.tryList('SENTINEL', 'MASTERS'),
+  ])
+  const masters =
+    listed ??
+    (await Promise.all((await groupNames(connection, wantedName)).map((name) => masterNamed(name, connection))))
   const groups = await Promise.all(masters.slice(0, MOST_GROUPS).map((master) => groupOf(fieldsOf(master), connection)))
   return { sentinelId: id.ok ? visibleText(id.text) : '', groups: groups.filter((group) => group !== undefined) }
 }
@@ -66,7 +71,13 @@ export async function askSentinel(connection: WatchConnection, wantedName?: stri
 async function groupNames(connection: WatchConnection, wantedName: string | undefined): Promise<string[]> {
   const [info, [, inRole]] = await Promise.all([connection.ask('INFO', 'sentinel'), connection.askList('ROLE')])
   const inInfo = [...(info.ok ? info.text : '').matchAll(/^master\d+:name=(.+),status=/gm)].map(([, name]) => name!)
-  return [...new Set([...(wantedName === undefined ? [] : [wantedName]), ...inInfo, ...(Array.isArray(inRole) ? inRole.map(String) : [])])].slice(0, MOST_GROUPS)
+  return [
+    ...new Set([
+      ...(wantedName === undefined ? [] : [wantedName]),
+      ...inInfo,
+      ...(Array.isArray(inRole) ? inRole.map(String) : []),
+    ]),
+  ].slice(0, MOST_GROUPS)
 }
 
 /** A row as in SENTINEL MASTERS. Client libraries need no more than its address, so that may be all that the user gets. */
@@ -81,10 +92,16 @@ async function groupOf(master: Fields, connection: WatchConnection): Promise<Gro
   const name = master.get('name')
   const primary = watchedIn(master, undefined)
   if (name === undefined || primary === undefined) return undefined
-  const [slaves, sentinels] = await Promise.all([connection.tryList('SENTINEL', 'SLAVES', name), connection.tryList('SENTINEL', 'SENTINELS', name)])
+  const [slaves, sentinels] = await Promise.all([
+    connection.tryList('SENTINEL', 'SLAVES', name),
+    connection.tryList('SENTINEL', 'SENTINELS', name),
+  ])
   const replicas = slaves ?? (await connection.askList('SENTINEL', 'REPLICAS', name))
   const others = (sentinels ?? []).map(fieldsOf)
-  const promoted = master.get('failover-state') === 'reconf_slaves' ? replicas.map(fieldsOf).find((replica) => flagsOf(replica).has('promoted')) : undefined
+  const promoted =
+    master.get('failover-state') === 'reconf_slaves'
+      ? replicas.map(fieldsOf).find((replica) => flagsOf(replica).has('promoted'))
+      : undefined
   const promotedAt = promoted && addressOf(promoted.get('ip'), promoted.get('port'))
   return {
     name: visibleText(name),
@@ -112,7 +129,16 @@ async function groupOf(master: Fields, connection: WatchConnection): Promise<Gro
 function watchedIn(fields: Fields, primary: NodeAddress | undefined): WatchedServer | undefined {
   const address = addressOf(fields.get('ip'), fields.get('port'))
   const flags = flagsOf(fields)
-  return address && { address, runId: fields.get('runid') || undefined, primary, isSuspected: flags.has('s_down'), isDown: flags.has('o_down'), isConnected: !flags.has('disconnected') }
+  return (
+    address && {
+      address,
+      runId: fields.get('runid') || undefined,
+      primary,
+      isSuspected: flags.has('s_down'),
+      isDown: flags.has('o_down'),
+      isConnected: !flags.has('disconnected'),
+    }
+  )
 }
 
 function otherIn(fields: Fields): OtherSentinel | undefined {

@@ -43,7 +43,9 @@ export class SentinelWatch {
 
   constructor(options: SentinelWatchOptions) {
     const { connections, sentinelConnections = connections, onSentinelEvent } = options
-    this.#reports = new LatestAnswers(async (address) => askSentinel(await sentinelConnections.to(address), options.sentinelGroup))
+    this.#reports = new LatestAnswers(async (address) =>
+      askSentinel(await sentinelConnections.to(address), options.sentinelGroup),
+    )
     this.#hellos = new Subscriptions(connections, HELLO_CHANNEL, ({ text }) => this.#know(senderOfHello(text)))
     this.#events = new Subscriptions(sentinelConnections, '*', ({ from, channel, text }) => {
       if (!ROUTINE.has(channel))
@@ -73,9 +75,12 @@ export class SentinelWatch {
       due = [...this.#known.values()].filter((address) => !visits.has(formatAddress(address)))
     ) {
       const unique = new Map(due.map((address) => [formatAddress(address), address]))
-      for (const visit of await Promise.all([...unique.values()].map(async (address) => ({ address, ...(await this.#reports.from(address)) }))))
+      for (const visit of await Promise.all(
+        [...unique.values()].map(async (address) => ({ address, ...(await this.#reports.from(address)) })),
+      ))
         visits.set(formatAddress(visit.address), visit)
-      for (const { report } of visits.values()) for (const { others } of report?.groups ?? []) for (const { address } of others) this.#know(address)
+      for (const { report } of visits.values())
+        for (const { others } of report?.groups ?? []) for (const { address } of others) this.#know(address)
     }
     const all = seed === undefined ? withGroupsOf(members, [...visits.values()]) : [...visits.values()]
     const isAnswered = all.some(({ report }) => report !== undefined)
@@ -96,7 +101,9 @@ export class SentinelWatch {
   }
 
   #addressOf(sentinelId: string): string | undefined {
-    const found = this.#groups.flatMap(({ sentinels }) => sentinels).find((sentinel) => sentinel.sentinelId === sentinelId)
+    const found = this.#groups
+      .flatMap(({ sentinels }) => sentinels)
+      .find((sentinel) => sentinel.sentinelId === sentinelId)
     return found && formatAddress(found)
   }
 
@@ -113,6 +120,10 @@ export class SentinelWatch {
 
 function withGroupsOf(members: readonly NodeAddress[], visits: readonly SentinelVisit[]): SentinelVisit[] {
   const wanted = new Set(members.map(formatAddress))
-  const isOurs = ({ primary, replicas }: GroupReport): boolean => [primary, ...replicas].some(({ address }) => wanted.has(formatAddress(address)))
-  return visits.map((visit) => ({ ...visit, report: visit.report && { ...visit.report, groups: visit.report.groups.filter(isOurs) } }))
+  const isOurs = ({ primary, replicas }: GroupReport): boolean =>
+    [primary, ...replicas].some(({ address }) => wanted.has(formatAddress(address)))
+  return visits.map((visit) => ({
+    ...visit,
+    report: visit.report && { ...visit.report, groups: visit.report.groups.filter(isOurs) },
+  }))
 }

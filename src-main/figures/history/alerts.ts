@@ -7,7 +7,12 @@ const MUCH_LAG_BYTES = 1024 * 1024
 const SAVE_STATES = ['rdb_last_bgsave_status', 'aof_last_bgrewrite_status', 'aof_last_write_status']
 
 /** @param lastingLagBytes the lesser lag of two rounds, since one large write on its way is no trouble */
-export function alertsOf(node: NodeLabel, now: Reading, before: Reading | undefined, lastingLagBytes: number): FigureAlert[] {
+export function alertsOf(
+  node: NodeLabel,
+  now: Reading,
+  before: Reading | undefined,
+  lastingLagBytes: number,
+): FigureAlert[] {
   const share = (used: number, limit: string): number => (amount(now, limit) ? used / amount(now, limit)! : 0)
   const rate = (counter: string): number => (before && ratePerS(counter, now, before)) ?? 0
   // The server leaves the buffers of replicas and of the append-only file out when it compares with maxmemory.

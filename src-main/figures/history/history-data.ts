@@ -1,7 +1,16 @@
 import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
 import type { Silence } from '../silence.ts'
 
-export type FigureName = 'opsPerS' | 'usedBytes' | 'clientCount' | 'hitShare' | 'lagBytes' | 'cpuShare' | 'inBytesPerS' | 'outBytesPerS' | 'evictionsPerS'
+export type FigureName =
+  | 'opsPerS'
+  | 'usedBytes'
+  | 'clientCount'
+  | 'hitShare'
+  | 'lagBytes'
+  | 'cpuShare'
+  | 'inBytesPerS'
+  | 'outBytesPerS'
+  | 'evictionsPerS'
 
 /** One node at one moment. What its server doesn't tell is missing. */
 export type NodeFigures = Readonly<Partial<Record<FigureName, number | undefined>>>

@@ -9,7 +9,16 @@ export interface Reading {
 }
 
 /** CONFIG RESETSTAT sets all of these back. A busy counter may have passed its old value again, so one that fell speaks for all. */
-const COUNTERS = ['total_commands_processed', 'total_connections_received', 'total_net_input_bytes', 'total_net_output_bytes', 'keyspace_hits', 'keyspace_misses', 'evicted_keys', 'rejected_connections']
+const COUNTERS = [
+  'total_commands_processed',
+  'total_connections_received',
+  'total_net_input_bytes',
+  'total_net_output_bytes',
+  'keyspace_hits',
+  'keyspace_misses',
+  'evicted_keys',
+  'rejected_connections',
+]
 /** A server's clock that disagrees with ours by more than this factor has been set. */
 const MOST_CLOCK_FACTOR = 4
 /** Offsets that were told further apart differ by what was written in between. */
@@ -40,11 +49,14 @@ export function ratePerS(counter: string, now: Reading, before: Reading): number
 /** How far a replica is behind. Offsets of different histories can't be compared, as before a full resync. */
 export function lagBytes(replica: Reading, primary: Reading): number | undefined {
   const history = replica.fields.get('master_replid')
-  const isSameHistory = history === primary.fields.get('master_replid') || history === primary.fields.get('master_replid2')
+  const isSameHistory =
+    history === primary.fields.get('master_replid') || history === primary.fields.get('master_replid2')
   const [copied, written] = [amount(replica, 'slave_repl_offset'), amount(primary, 'master_repl_offset')]
   const isSameMoment = Math.abs(primary.atMs - replica.atMs) <= SAME_MOMENT_MS
   // The replica may have answered a moment after its primary.
-  return !isSameHistory || !isSameMoment || copied === undefined || written === undefined ? undefined : Math.max(0, written - copied)
+  return !isSameHistory || !isSameMoment || copied === undefined || written === undefined
+    ? undefined
+    : Math.max(0, written - copied)
 }
 
 export function amount({ fields }: Reading, name: string): number | undefined {
@@ -58,7 +70,11 @@ function ownRates(now: Reading): NodeFigures {
     const kilobytes = amount(now, name)
     return kilobytes === undefined ? undefined : kilobytes * 1024
   }
-  return { opsPerS: amount(now, 'instantaneous_ops_per_sec'), inBytesPerS: bytes('instantaneous_input_kbps'), outBytesPerS: bytes('instantaneous_output_kbps') }
+  return {
+    opsPerS: amount(now, 'instantaneous_ops_per_sec'),
+    inBytesPerS: bytes('instantaneous_input_kbps'),
+    outBytesPerS: bytes('instantaneous_output_kbps'),
+  }
 }
 
 /** 1 is one core. CONFIG RESETSTAT leaves these counters alone. */
@@ -70,7 +86,14 @@ function cpuShare(now: Reading, before: Reading): number | undefined {
 function growthPerS(counter: string, now: Reading, before: Reading): number | undefined {
   const [to, from] = [amount(now, counter), amount(before, counter)]
   const stepMs = msBetween(now, before)
-  if (to === undefined || from === undefined || to < from || stepMs <= 0 || now.fields.get('run_id') !== before.fields.get('run_id')) return undefined
+  if (
+    to === undefined ||
+    from === undefined ||
+    to < from ||
+    stepMs <= 0 ||
+    now.fields.get('run_id') !== before.fields.get('run_id')
+  )
+    return undefined
   return ((to - from) * 1000) / stepMs
 }
 

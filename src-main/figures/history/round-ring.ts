@@ -1,6 +1,16 @@
 import type { FigureName, FigureRound, NodeFigures } from './history-data.ts'
 
-const NAMES: readonly FigureName[] = ['opsPerS', 'usedBytes', 'clientCount', 'hitShare', 'lagBytes', 'cpuShare', 'inBytesPerS', 'outBytesPerS', 'evictionsPerS']
+const NAMES: readonly FigureName[] = [
+  'opsPerS',
+  'usedBytes',
+  'clientCount',
+  'hitShare',
+  'lagBytes',
+  'cpuShare',
+  'inBytesPerS',
+  'outBytesPerS',
+  'evictionsPerS',
+]
 /** A node's first number says whether it answered. */
 const WIDTH = NAMES.length + 1
 const KEPT_MS = 3_600_000
@@ -46,7 +56,8 @@ export class Round {
   /** @returns undefined if no node told this figure */
   sum(name: FigureName): number | undefined {
     let sum: number | undefined
-    for (let at = 1 + NAMES.indexOf(name); at < this.#values.length; at += WIDTH) if (Number.isFinite(this.#values[at])) sum = (sum ?? 0) + this.#values[at]!
+    for (let at = 1 + NAMES.indexOf(name); at < this.#values.length; at += WIDTH)
+      if (Number.isFinite(this.#values[at])) sum = (sum ?? 0) + this.#values[at]!
     return sum
   }
 }
@@ -64,7 +75,10 @@ export class RoundRing {
 
   /** Times only go up: after the clock was set back, the rounds that now lie in the future go. */
   add(round: Round): void {
-    this.#rounds = [...this.#rounds.filter(({ atMs }) => atMs > round.atMs - KEPT_MS && atMs < round.atMs), round].slice(-MOST_ROUNDS)
+    this.#rounds = [
+      ...this.#rounds.filter(({ atMs }) => atMs > round.atMs - KEPT_MS && atMs < round.atMs),
+      round,
+    ].slice(-MOST_ROUNDS)
   }
 
   last(count: number): Round[] {
@@ -75,6 +89,9 @@ export class RoundRing {
   from(fromMs: number, addresses: readonly string[], most: number): { rounds: FigureRound[]; hasMore: boolean } {
     const later = this.#rounds.filter(({ atMs }) => atMs >= fromMs)
     const taken = later.length === 0 ? this.last(1) : later.slice(0, most)
-    return { rounds: taken.map((round) => ({ atMs: round.atMs, figures: addresses.map((address) => round.of(address)) })), hasMore: later.length > most }
+    return {
+      rounds: taken.map((round) => ({ atMs: round.atMs, figures: addresses.map((address) => round.of(address)) })),
+      hasMore: later.length > most,
+    }
   }
 }

@@ -58,7 +58,11 @@ export class Sampler {
     const nodes = serversOf(this.#reach)
     return {
       nodes: nodes.map((node) => this.#watched(node)),
-      ...this.#ring.from(fromMs, nodes.map(formatAddress), Math.max(2, Math.floor(MOST_FIGURES_AN_ANSWER / nodes.length))),
+      ...this.#ring.from(
+        fromMs,
+        nodes.map(formatAddress),
+        Math.max(2, Math.floor(MOST_FIGURES_AN_ANSWER / nodes.length)),
+      ),
       everyMs: this.#everyMs(EVERY_MS.charts),
       longestStepMs: 2 * this.#everyMs(EVERY_MS.nobody),
       silences: nodes.flatMap((node) => this.#silenceOf(node) ?? []),
@@ -109,7 +113,10 @@ export class Sampler {
     if (this.#isStopped) return
     const nowMs = performance.now()
     const looker = (['charts', 'glance'] as const).find((by) => nowMs - this.#lookedAtMs[by] < LOOK_MS) ?? 'nobody'
-    this.#timer = setTimeout(() => void this.#sample(), Math.max(0, this.#begunAtMs + this.#everyMs(EVERY_MS[looker]) - nowMs)).unref()
+    this.#timer = setTimeout(
+      () => void this.#sample(),
+      Math.max(0, this.#begunAtMs + this.#everyMs(EVERY_MS[looker]) - nowMs),
+    ).unref()
   }
 
   async #sample(): Promise<void> {
@@ -140,7 +147,9 @@ export class Sampler {
       const state = this.#stateOf(node)
       const isAwaited = state.silence === undefined
       if (state.isAsked) continue
-      const answer = this.#ask(node, state, round).then(() => this.#noteLags(round, pairs.get(formatAddress(node)) ?? []))
+      const answer = this.#ask(node, state, round).then(() =>
+        this.#noteLags(round, pairs.get(formatAddress(node)) ?? []),
+      )
       if (isAwaited) answers.push(answer)
     }
     await inTime(Promise.all(answers), PATIENCE_MS)
@@ -174,16 +183,22 @@ export class Sampler {
   }
 
   #noteLags(round: Round, pairs: readonly Pair[]): void {
-    const readingAt = (address: string): Reading | undefined => (this.#states.get(address)?.round === round ? this.#states.get(address)!.now : undefined)
+    const readingAt = (address: string): Reading | undefined =>
+      this.#states.get(address)?.round === round ? this.#states.get(address)!.now : undefined
     for (const pair of pairs) {
       const [replica, primary] = [readingAt(pair.replica), readingAt(pair.primary)]
-      if (replica !== undefined && primary !== undefined) round.note(pair.replica, { lagBytes: lagBytes(replica, primary) })
+      if (replica !== undefined && primary !== undefined)
+        round.note(pair.replica, { lagBytes: lagBytes(replica, primary) })
     }
   }
 
   #watched(node: NodeLabel): WatchedNode {
     const { now } = this.#states.get(formatAddress(node)) ?? {}
-    return { node, maxBytes: now && amount(now, 'maxmemory'), sharesProcess: now?.fields.get('server_name') === 'slotscope' }
+    return {
+      node,
+      maxBytes: now && amount(now, 'maxmemory'),
+      sharesProcess: now?.fields.get('server_name') === 'slotscope',
+    }
   }
 
   /** It answered in the round before the newest, and may still answer in that one. */
@@ -213,7 +228,8 @@ function copyingPairs({ topology }: SampledReach, nodes: readonly NodeLabel[]): 
   const pairs = new Map(nodes.map((node): [string, Pair[]] => [formatAddress(node), []]))
   for (const { nodeId, primaryId } of topology.nodes) {
     const [replica, primary] = [addresses.get(nodeId), primaryId === undefined ? undefined : addresses.get(primaryId)]
-    if (replica !== undefined && primary !== undefined) for (const address of [replica, primary]) pairs.get(address)!.push({ replica, primary })
+    if (replica !== undefined && primary !== undefined)
+      for (const address of [replica, primary]) pairs.get(address)!.push({ replica, primary })
   }
   return pairs
 }

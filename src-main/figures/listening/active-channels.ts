@@ -11,7 +11,10 @@ import type { ActiveChannel, ActiveChannels } from './listening-data.ts'
 import { reasonOf } from './refusal-words.ts'
 import { MOST_CHANNEL_BYTES } from './subscriber.ts'
 
-const KINDS = [{ kind: 'channel', list: 'CHANNELS', count: 'NUMSUB' }, { kind: 'shard', list: 'SHARDCHANNELS', count: 'SHARDNUMSUB' }] as const
+const KINDS = [
+  { kind: 'channel', list: 'CHANNELS', count: 'NUMSUB' },
+  { kind: 'shard', list: 'SHARDCHANNELS', count: 'SHARDNUMSUB' },
+] as const
 /** Of each kind. */
 const MOST_CHANNELS = 100
 const NODES_AT_ONCE = 16
@@ -23,9 +26,16 @@ export async function activeChannels(reach: Reach, pattern: Bytes): Promise<Acti
   const names = KINDS.map(() => new Set<Bytes>())
   let isCut = false
   const answering = await inTurns(nodes, NODES_AT_ONCE, async (node) => {
-    const replies = await ask(reach, node, KINDS.map(({ list }) => ['PUBSUB', list, ...(pattern === '' ? [] : [pattern])]), failures)
+    const replies = await ask(
+      reach,
+      node,
+      KINDS.map(({ list }) => ['PUBSUB', list, ...(pattern === '' ? [] : [pattern])]),
+      failures,
+    )
     replies.forEach((reply, at) => {
-      for (const name of (replyItems(reply) ?? []).slice(0, MOST_CHANNELS + 1).flatMap((item) => replyBytes(item) ?? [])) {
+      for (const name of (replyItems(reply) ?? [])
+        .slice(0, MOST_CHANNELS + 1)
+        .flatMap((item) => replyBytes(item) ?? [])) {
         if (names[at]!.size < MOST_CHANNELS) names[at]!.add(name)
         else isCut ||= !names[at]!.has(name)
       }
@@ -33,9 +43,14 @@ export async function activeChannels(reach: Reach, pattern: Bytes): Promise<Acti
     return replies.length === 0 ? [] : [node]
   })
   const commands = [...KINDS.map(({ count }, at) => ['PUBSUB', count, ...names[at]!]), ['PUBSUB', 'NUMPAT']]
-  const counted = await inTurns(answering.flat(), NODES_AT_ONCE, async (node) => ({ node, replies: await ask(reach, node, commands, failures) }))
+  const counted = await inTurns(answering.flat(), NODES_AT_ONCE, async (node) => ({
+    node,
+    replies: await ask(reach, node, commands, failures),
+  }))
   const countsIn = (pick: (replies: readonly RespValue[]) => RespValue | undefined): ActiveChannel['subscribers'] =>
-    counted.map(({ node, replies }) => ({ node, count: Number(replyBytes(pick(replies))) })).filter(({ count }) => count > 0 && Number.isFinite(count))
+    counted
+      .map(({ node, replies }) => ({ node, count: Number(replyBytes(pick(replies))) }))
+      .filter(({ count }) => count > 0 && Number.isFinite(count))
   const channels = KINDS.flatMap(({ kind }, at) =>
     [...names[at]!].map((name, index): ActiveChannel => ({
       kind,
@@ -45,16 +60,28 @@ export async function activeChannels(reach: Reach, pattern: Bytes): Promise<Acti
       subscribers: countsIn((replies) => replyItems(replies[at])?.[2 * index + 1]),
     })),
   )
-  return { channels: channels.sort((a, b) => (a.name < b.name ? -1 : 1)), isCut, patterns: countsIn((replies) => replies[KINDS.length]), failures: [...failures].map(([node, reason]) => ({ node, reason })) }
+  return {
+    channels: channels.sort((a, b) => (a.name < b.name ? -1 : 1)),
+    isCut,
+    patterns: countsIn((replies) => replies[KINDS.length]),
+    failures: [...failures].map(([node, reason]) => ({ node, reason })),
+  }
 }
 
 /** On a connection of its own, for the list of channels can be long. @returns no replies if the node can't be asked */
-async function ask(reach: Reach, node: NodeLabel, commands: readonly (readonly Bytes[])[], failures: Map<NodeLabel, string>): Promise<RespValue[]> {
+async function ask(
+  reach: Reach,
+  node: NodeLabel,
+  commands: readonly (readonly Bytes[])[],
+  failures: Map<NodeLabel, string>,
+): Promise<RespValue[]> {
   try {
     const connection = await reach.open(node)
     const replies = await connection.pipeline(commands).finally(() => connection.close())
     // Servers before 7.0 have no shard channels, which is no failure.
-    const refusal = replies.find((reply) => reply.type === 'error' && !/^ERR unknown subcommand.*'SHARD/i.test(reply.message))
+    const refusal = replies.find(
+      (reply) => reply.type === 'error' && !/^ERR unknown subcommand.*'SHARD/i.test(reply.message),
+    )
     if (refusal?.type === 'error') failures.set(node, reasonOf(refusal.message))
     return replies
   } catch (error) {

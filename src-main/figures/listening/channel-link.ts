@@ -27,7 +27,11 @@ export interface LinkEars {
 }
 
 const PREFIXES: Readonly<Record<ChannelKind, string>> = { channel: '', pattern: 'P', shard: 'S' }
-const KINDS: ReadonlyMap<Bytes | undefined, ChannelKind> = new Map([['message', 'channel'], ['pmessage', 'pattern'], ['smessage', 'shard']])
+const KINDS: ReadonlyMap<Bytes | undefined, ChannelKind> = new Map([
+  ['message', 'channel'],
+  ['pmessage', 'pattern'],
+  ['smessage', 'shard'],
+])
 const RETRY_MS = 250
 /** A slot that has just moved is found with so many tries, so they don't wait. */
 const QUICK_TRIES = 3
@@ -85,7 +89,8 @@ export class ChannelLink {
         if (this.#isClosed) return
         this.#reach.lookAgain()
         // A node that drops us again and again, as it does in a flood, is not asked without a pause either.
-        if (Date.now() - this.#confirmedAtMs < RETRY_MS || ++this.#tryCount > QUICK_TRIES) await sleep(RETRY_MS, undefined, { ref: false })
+        if (Date.now() - this.#confirmedAtMs < RETRY_MS || ++this.#tryCount > QUICK_TRIES)
+          await sleep(RETRY_MS, undefined, { ref: false })
       }
     } finally {
       clearInterval(beat)
@@ -134,7 +139,13 @@ export class ChannelLink {
     const items = replyItems(reply) ?? []
     const word = replyBytes(items[0])
     const kind = KINDS.get(word)
-    if (kind !== undefined) return this.#deliver(kind, replyBytes(items[1]) ?? '', replyBytes(items.at(-2)) ?? '', replyBytes(items.at(-1)) ?? '')
+    if (kind !== undefined)
+      return this.#deliver(
+        kind,
+        replyBytes(items[1]) ?? '',
+        replyBytes(items.at(-2)) ?? '',
+        replyBytes(items.at(-1)) ?? '',
+      )
     this.#last = undefined
     // We never ask for this. The server sends it when the channel's slot has left.
     if (word === 'sunsubscribe') return this.#break('moved')
@@ -148,7 +159,8 @@ export class ChannelLink {
     if (wish === undefined) return
     wish.messageCount++
     const last = this.#last
-    if (last?.channel === channel && last.message === message && !last.through.includes(wish)) return void last.through.push(wish)
+    if (last?.channel === channel && last.message === message && !last.through.includes(wish))
+      return void last.through.push(wish)
     this.#last = { channel, message, through: [wish] }
     this.#ears.onMessage(this.node!, channel, message)
   }
@@ -172,7 +184,8 @@ export class ChannelLink {
 
   #beat(): void {
     if (this.#connection === undefined) return
-    if (++this.#silentBeats > MOST_SILENT_BEATS) return this.#break('lost', `no reply within ${MOST_SILENT_BEATS * BEAT_MS} ms`)
+    if (++this.#silentBeats > MOST_SILENT_BEATS)
+      return this.#break('lost', `no reply within ${MOST_SILENT_BEATS * BEAT_MS} ms`)
     this.node = this.#reach.labelAt(this.node!)
     if (this.#hasOwnerChanged()) return this.#break('moved')
     this.#send(['PING'], undefined)
@@ -181,7 +194,11 @@ export class ChannelLink {
   /** A primary that was replaced keeps its subscribers, and Redis 7.0 doesn't tell them when the slot leaves the shard later. */
   #hasOwnerChanged(): boolean {
     const owner = this.#shardChannel === undefined ? undefined : this.#reach.ownerOf(this.#shardChannel)
-    return owner !== undefined && !sameAddress(owner, this.node!) && this.#reach.topology.takenAtMs > this.#confirmedAtMs + 2 * BEAT_MS
+    return (
+      owner !== undefined &&
+      !sameAddress(owner, this.node!) &&
+      this.#reach.topology.takenAtMs > this.#confirmedAtMs + 2 * BEAT_MS
+    )
   }
 
   #break(kind: 'moved' | 'lost', reason?: string): void {
@@ -197,7 +214,9 @@ export class ChannelLink {
   }
 
   #tell(gap: Pick<Gap, 'kind' | 'reason' | 'lastedMs'>): void {
-    const names = this.#wishes.filter(({ state }) => state !== 'refused').map(({ name }) => exactText(name.slice(0, 100)))
+    const names = this.#wishes
+      .filter(({ state }) => state !== 'refused')
+      .map(({ name }) => exactText(name.slice(0, 100)))
     this.#ears.onGap({ ...gap, atMs: Date.now(), node: this.node!, names })
   }
 }

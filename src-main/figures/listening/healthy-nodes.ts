@@ -7,6 +7,8 @@ import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
  */
 export function healthyNodes({ topology, nodes, primaries }: Reach): readonly NodeLabel[] {
   if (topology.kind !== 'cluster') return primaries
-  const healthy = new Set(topology.nodes.filter(({ health, answers }) => health === 'ok' && answers !== false).map(({ nodeId }) => nodeId))
+  const healthy = new Set(
+    topology.nodes.filter(({ health, answers }) => health === 'ok' && answers !== false).map(({ nodeId }) => nodeId),
+  )
   return healthy.size === 0 ? nodes : nodes.filter(({ nodeId }) => healthy.has(nodeId))
 }

@@ -15,7 +15,7 @@ export class LineCutter {
   }
 
   push(chunk: Buffer): void {
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       const found = chunk.indexOf(LINE_FEED, at)
       const end = found === -1 ? chunk.length : found
       this.#start += chunk.toString('latin1', at, Math.min(end, at + this.#mostBytes - this.#start.length))

@@ -27,7 +27,8 @@ export class LineRing<T> {
   }
 
   add(raw: T, keptBytes: number): void {
-    while (this.#count === RING.lines || (this.#count > 0 && this.#keptBytes + keptBytes > RING.bytes)) this.#dropOldest()
+    while (this.#count === RING.lines || (this.#count > 0 && this.#keptBytes + keptBytes > RING.bytes))
+      this.#dropOldest()
     this.#entries[(this.#first + this.#count++) % RING.lines] = { id: ++this.#lastId, raw, keptBytes }
     this.#keptBytes += keptBytes
   }
@@ -48,19 +49,33 @@ export class LineRing<T> {
   read({ listId, afterId, isPaused }: ListPlace): LineBatch {
     const fromId = listId === this.#listId ? afterId : 0
     this.#held = isPaused ? (this.#held ?? this.kept) : undefined
-    if (isPaused) return { listId: this.#listId, lines: [], lastId: fromId, droppedCount: 0, waitingCount: this.#lastId - fromId }
+    if (isPaused)
+      return { listId: this.#listId, lines: [], lastId: fromId, droppedCount: 0, waitingCount: this.#lastId - fromId }
     const unread = this.#after(fromId)
     let batchBytes = 0
-    const taken = unread.slice(0, BATCH.lines).filter(({ keptBytes }, at) => (batchBytes += keptBytes) <= BATCH.bytes || at === 0)
+    const taken = unread
+      .slice(0, BATCH.lines)
+      .filter(({ keptBytes }, at) => (batchBytes += keptBytes) <= BATCH.bytes || at === 0)
     const lastId = taken.length === unread.length ? this.#lastId : taken.at(-1)!.id
-    const lines = [...taken.map((entry) => this.#lineOf(entry)), ...this.#gaps.filter(({ id }) => id > fromId && id <= lastId)].sort((a, b) => a.id - b.id)
-    return { listId: this.#listId, lines, lastId, droppedCount: Math.max(0, lastId - fromId - lines.length), waitingCount: this.#lastId - lastId }
+    const lines = [
+      ...taken.map((entry) => this.#lineOf(entry)),
+      ...this.#gaps.filter(({ id }) => id > fromId && id <= lastId),
+    ].sort((a, b) => a.id - b.id)
+    return {
+      listId: this.#listId,
+      lines,
+      lastId,
+      droppedCount: Math.max(0, lastId - fromId - lines.length),
+      waitingCount: this.#lastId - lastId,
+    }
   }
 
   /** What an export has, oldest first. Each line is made when it is asked for, so that the work can be spread. */
   get kept(): (() => Line)[] {
     if (this.#held !== undefined) return this.#held
-    return [...this.#after(0), ...this.#gaps].sort((a, b) => a.id - b.id).map((each) => () => ('raw' in each ? this.#lineOf(each) : each))
+    return [...this.#after(0), ...this.#gaps]
+      .sort((a, b) => a.id - b.id)
+      .map((each) => () => ('raw' in each ? this.#lineOf(each) : each))
   }
 
   #lineOf({ id, raw }: Entry<T>): Line {
@@ -68,7 +83,9 @@ export class LineRing<T> {
   }
 
   #after(id: number): Entry<T>[] {
-    return Array.from({ length: this.#count }, (_, at) => this.#entries[(this.#first + at) % RING.lines]!).filter((entry) => entry.id > id)
+    return Array.from({ length: this.#count }, (_, at) => this.#entries[(this.#first + at) % RING.lines]!).filter(
+      (entry) => entry.id > id,
+    )
   }
 
   #dropOldest(): void {

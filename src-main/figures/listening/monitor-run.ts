@@ -36,7 +36,10 @@ export class MonitorRun {
     this.#durationMs = durationS * 1000
     this.#tally = new UseTally(nodes.length)
     this.#tally.db = reach.keyspace.db
-    this.#monitors = nodes.map((node) => new NodeMonitor(reach, node, { onLine: (raw) => this.#hear(raw), onGap: (gap) => this.ring.addGap(gap) }))
+    this.#monitors = nodes.map(
+      (node) =>
+        new NodeMonitor(reach, node, { onLine: (raw) => this.#hear(raw), onGap: (gap) => this.ring.addGap(gap) }),
+    )
   }
 
   /** Ends when its time is over or it is stopped. */
@@ -72,16 +75,37 @@ export class MonitorRun {
   read(place: ListPlace): MonitorNews {
     const leftMs = this.#durationMs - (this.#startedAtMs === undefined ? 0 : performance.now() - this.#startedAtMs)
     const batch = this.ring.read(place)
-    const lines = batch.lines.every(({ kind }) => kind === 'heard') ? [...batch.lines].sort((a, b) => a.atMs - b.atMs) : batch.lines
-    return { ...batch, lines, ...this.#uses, state: this.#state, leftS: this.#state === 'running' ? Math.max(0, Math.ceil(leftMs / 1000)) : 0, nodes: this.#monitors.map(({ status }) => status) }
+    const lines = batch.lines.every(({ kind }) => kind === 'heard')
+      ? [...batch.lines].sort((a, b) => a.atMs - b.atMs)
+      : batch.lines
+    return {
+      ...batch,
+      lines,
+      ...this.#uses,
+      state: this.#state,
+      leftS: this.#state === 'running' ? Math.max(0, Math.ceil(leftMs / 1000)) : 0,
+      nodes: this.#monitors.map(({ status }) => status),
+    }
   }
 
   async csv(table: 'lines' | 'keys' | 'commands', filter: string): Promise<string> {
     if (table === 'lines') return lineCsv(this.ring.kept, 'command', filter)
     const { keys, commands } = this.#uses
     const how = (isExact: boolean): string => (isExact ? 'exact' : 'at least')
-    if (table === 'commands') return csvText([['command', 'uses', 'count'], ...commands.map(({ name, count, isExact }) => [{ bytes: bytesFromExact(name) }, count, how(isExact)])])
-    const rows = keys.map(({ name, isCut, count, isExact, slot, node }) => [{ bytes: bytesFromExact(name) }, isCut ? 'yes' : 'no', count, how(isExact), slot, node.shard, formatAddress(node)])
+    if (table === 'commands')
+      return csvText([
+        ['command', 'uses', 'count'],
+        ...commands.map(({ name, count, isExact }) => [{ bytes: bytesFromExact(name) }, count, how(isExact)]),
+      ])
+    const rows = keys.map(({ name, isCut, count, isExact, slot, node }) => [
+      { bytes: bytesFromExact(name) },
+      isCut ? 'yes' : 'no',
+      count,
+      how(isExact),
+      slot,
+      node.shard,
+      formatAddress(node),
+    ])
     return csvText([['key', 'name is cut', 'uses', 'count', 'slot', 'shard', 'node'], ...rows])
   }
 
@@ -97,7 +121,9 @@ export class MonitorRun {
 
   #tick(elapsedMs: number): void {
     const labels = new Map(this.#reach.nodes.map((node) => [node.nodeId, node]))
-    const silent = new Set(this.#reach.topology.nodes.filter(({ answers }) => answers === false).map(({ nodeId }) => nodeId))
+    const silent = new Set(
+      this.#reach.topology.nodes.filter(({ answers }) => answers === false).map(({ nodeId }) => nodeId),
+    )
     for (const monitor of this.#monitors) {
       const { nodeId } = monitor.status.node
       monitor.tick(elapsedMs, labels.get(nodeId), !silent.has(nodeId))

@@ -41,7 +41,14 @@ export class NodeMonitor {
 
   get status(): MonitoredNode {
     const { linesPerS, bytesPerS } = this.#isOver ? { linesPerS: 0, bytesPerS: 0 } : this.#lastTick
-    return { node: this.#node, state: this.#state, reason: this.#reason, lineCount: this.#lineCount, linesPerS, bytesPerS }
+    return {
+      node: this.#node,
+      state: this.#state,
+      reason: this.#reason,
+      lineCount: this.#lineCount,
+      linesPerS,
+      bytesPerS,
+    }
   }
 
   async run(): Promise<void> {
@@ -58,7 +65,12 @@ export class NodeMonitor {
     const perS = (count: number): number => Math.round((1000 * count) / Math.max(1, elapsedMs))
     const [lineCount, byteCount] = [this.#lineCount, this.#byteCount]
     const isSilent = !answers && lineCount === this.#lastTick.lineCount
-    this.#lastTick = { lineCount, byteCount, linesPerS: perS(lineCount - this.#lastTick.lineCount), bytesPerS: perS(byteCount - this.#lastTick.byteCount) }
+    this.#lastTick = {
+      lineCount,
+      byteCount,
+      linesPerS: perS(lineCount - this.#lastTick.lineCount),
+      bytesPerS: perS(byteCount - this.#lastTick.byteCount),
+    }
     this.#node = node ?? this.#node
     if (this.#state === 'listening' || this.#state === 'silent') this.#state = isSilent ? 'silent' : 'listening'
   }
@@ -90,7 +102,9 @@ export class NodeMonitor {
         else if (reply.type === 'error') this.#refuse(reply.message)
       })
     }
-    const cutter = new LineCutter(MOST_LINE_BYTES + 1, (start, sizeBytes) => (start.startsWith('+') ? this.#hear(start.slice(1), sizeBytes - 1) : this.#refuse(start.slice(1))))
+    const cutter = new LineCutter(MOST_LINE_BYTES + 1, (start, sizeBytes) =>
+      start.startsWith('+') ? this.#hear(start.slice(1), sizeBytes - 1) : this.#refuse(start.slice(1)),
+    )
     const socket = connection.takeSocket()
     socket.on('data', (chunk: Buffer) => cutter.push(chunk)).resume()
     socket.write(requestBytes(['MONITOR']), 'latin1')
@@ -105,7 +119,14 @@ export class NodeMonitor {
   }
 
   #confirm(): void {
-    if (this.#lostAtMs !== undefined) this.#ears.onGap({ kind: 'back', atMs: Date.now(), node: this.#node, names: [], lastedMs: Date.now() - this.#lostAtMs })
+    if (this.#lostAtMs !== undefined)
+      this.#ears.onGap({
+        kind: 'back',
+        atMs: Date.now(),
+        node: this.#node,
+        names: [],
+        lastedMs: Date.now() - this.#lostAtMs,
+      })
     this.#state = 'listening'
     this.#reason = this.#lostAtMs = undefined
   }
@@ -119,7 +140,8 @@ export class NodeMonitor {
   }
 
   #lose(reason: string): void {
-    if (this.#lostAtMs === undefined) this.#ears.onGap({ kind: 'lost', atMs: Date.now(), node: this.#node, names: [], reason })
+    if (this.#lostAtMs === undefined)
+      this.#ears.onGap({ kind: 'lost', atMs: Date.now(), node: this.#node, names: [], reason })
     this.#lostAtMs ??= Date.now()
     this.#state = 'lost'
     this.#reason = reason

@@ -28,7 +28,10 @@ export class Subscriber {
   readonly #reach: Reach
   readonly #onFault: (failure: unknown) => void
   readonly #links = new Map<Wish, ChannelLink>()
-  readonly #ears: LinkEars = { onMessage: (node, channel, message) => this.#keep(node, channel, message), onGap: (gap) => this.ring.addGap(gap) }
+  readonly #ears: LinkEars = {
+    onMessage: (node, channel, message) => this.#keep(node, channel, message),
+    onGap: (gap) => this.ring.addGap(gap),
+  }
 
   /** @param onFault gets what nobody expected */
   constructor(reach: Reach, onFault: (failure: unknown) => void) {
@@ -59,7 +62,12 @@ export class Subscriber {
 
   read(place: ListPlace): PubSubNews {
     const isCluster = this.#reach.topology.kind === 'cluster'
-    const subscriptions = [...this.#links].map(([{ name, ...wish }, { node }]) => ({ ...wish, name: exactText(name), slot: isCluster && wish.kind === 'shard' ? keySlot(name) : undefined, node: wish.state === 'seeking' ? undefined : node }))
+    const subscriptions = [...this.#links].map(([{ name, ...wish }, { node }]) => ({
+      ...wish,
+      name: exactText(name),
+      slot: isCluster && wish.kind === 'shard' ? keySlot(name) : undefined,
+      node: wish.state === 'seeking' ? undefined : node,
+    }))
     return { ...this.ring.read(place), subscriptions }
   }
 
@@ -74,7 +82,17 @@ export class Subscriber {
 
   #keep(node: NodeLabel, wholeChannel: Bytes, message: Bytes): void {
     const [channel, start] = [cutBytes(wholeChannel, MOST_CHANNEL_BYTES), cutBytes(message, MOST_MESSAGE_BYTES)]
-    this.ring.add({ atMs: Date.now(), node, channel, start, sizeBytes: message.length, isCut: start.length < message.length || channel.length < wholeChannel.length }, channel.length + start.length)
+    this.ring.add(
+      {
+        atMs: Date.now(),
+        node,
+        channel,
+        start,
+        sizeBytes: message.length,
+        isCut: start.length < message.length || channel.length < wholeChannel.length,
+      },
+      channel.length + start.length,
+    )
   }
 }
 

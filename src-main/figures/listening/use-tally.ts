@@ -57,7 +57,8 @@ export class UseTally {
   report(isCluster: boolean): Pick<MonitorNews, 'commandCount' | 'talliedCount' | 'knowsKeys' | 'keys' | 'commands'> {
     const isWhole = this.#talliedCount === this.#commandCount
     const keys = new TopList<readonly [Bytes, number, boolean, NodeLabel]>(LISTED)
-    for (const each of this.#nodes.values()) for (const [key, { count, isExact }] of each.keys.names) keys.offer(count, [key, count, isExact, each.node])
+    for (const each of this.#nodes.values())
+      for (const [key, { count, isExact }] of each.keys.names) keys.offer(count, [key, count, isExact, each.node])
     const commands = [...this.#commands.names].sort(([, a], [, b]) => b.count - a.count).slice(0, LISTED)
     return {
       commandCount: this.#commandCount,
@@ -65,9 +66,20 @@ export class UseTally {
       knowsKeys: this.table !== undefined,
       keys: keys.items.map(([key, count, isExact, node]) => {
         const isCut = key.length > MOST_NAME_BYTES
-        return { name: exactText(cutBytes(key, MOST_NAME_BYTES)), isCut, count, isExact: isExact && isWhole, node, slot: isCluster && !isCut ? keySlot(key) : undefined }
+        return {
+          name: exactText(cutBytes(key, MOST_NAME_BYTES)),
+          isCut,
+          count,
+          isExact: isExact && isWhole,
+          node,
+          slot: isCluster && !isCut ? keySlot(key) : undefined,
+        }
       }),
-      commands: commands.map(([name, { count, isExact }]) => ({ name: exactText(name), count, isExact: isExact && isWhole })),
+      commands: commands.map(([name, { count, isExact }]) => ({
+        name: exactText(name),
+        count,
+        isExact: isExact && isWhole,
+      })),
     }
   }
 
@@ -82,6 +94,7 @@ export class UseTally {
     ofNode.node = raw.node
     this.#nodes.set(raw.node.nodeId, ofNode)
     const wholeCount = args.length - (raw.sizeBytes > raw.start.length ? 1 : 0)
-    for (const at of this.table === undefined ? [] : usedKeyPositions(this.table, args)) if (at < wholeCount) ofNode.keys.add(args[at]!.slice(0, MOST_NAME_BYTES + 1), 0)
+    for (const at of this.table === undefined ? [] : usedKeyPositions(this.table, args))
+      if (at < wholeCount) ofNode.keys.add(args[at]!.slice(0, MOST_NAME_BYTES + 1), 0)
   }
 }

@@ -25,7 +25,10 @@ export async function clientsIn(list: Bytes, wanted: Bytes, mostRows: number): P
     const end = list.indexOf('\n', start)
     const line = list.slice(start, end < 0 ? undefined : end)
     start += line.length + 1
-    if (line !== '' && (wanted === '' || [...line.matchAll(SEARCHED)].some(([, text]) => asciiLower(text!).includes(wanted)))) {
+    if (
+      line !== '' &&
+      (wanted === '' || [...line.matchAll(SEARCHED)].some(([, text]) => asciiLower(text!).includes(wanted)))
+    ) {
       totalCount += 1
       kept.push({ line, memoryBytes: numberIn(/ tot-mem=(\d+)/.exec(line)?.[1]) ?? 0 })
     }

@@ -23,11 +23,21 @@ export async function readBigCommands(asker: Asker): Promise<BigCommands | undef
   if (info === undefined) return undefined
   const [major = 0, minor = 0] = (infoFields(info).get('valkey_version') ?? '0').split('.').map(Number)
   if (!(major > 8 || (major === 8 && minor >= 1))) return { requests: undefined, replies: undefined }
-  const [requests, replies] = await Promise.all(['request', 'reply'].map((kind) => readLog(asker, 'COMMANDLOG', [`large-${kind}`], `commandlog-${kind}-larger-than`, Math.ceil(asker.mostRows / 2))))
+  const [requests, replies] = await Promise.all(
+    ['request', 'reply'].map((kind) =>
+      readLog(asker, 'COMMANDLOG', [`large-${kind}`], `commandlog-${kind}-larger-than`, Math.ceil(asker.mostRows / 2)),
+    ),
+  )
   return requests && replies && { requests, replies }
 }
 
-async function readLog(asker: Asker, command: string, kind: readonly string[], setting: string, mostRows: number): Promise<CommandLog | undefined> {
+async function readLog(
+  asker: Asker,
+  command: string,
+  kind: readonly string[],
+  setting: string,
+  mostRows: number,
+): Promise<CommandLog | undefined> {
   const count = Math.min(mostRows, MOST_ENTRIES)
   const entries = await asker.ask(command, 'GET', String(count), ...kind)
   if (entries === undefined) return undefined

@@ -9,10 +9,33 @@ const NATURES: readonly Difference['nature'][] = ['differs', 'partial', 'own']
 /** Errs on the side of hiding, because modules bring settings of their own. */
 const SECRET_SETTING = /pass|secret|token|credential|(?:api|access|private)[-_.]?key|auth(?!-clients)/i
 /** Addresses, ports, files and places in the cluster. */
-const OWN_SETTING = new RegExp(`^(?:${[
-  'port', 'tls-port', 'cluster-port', 'rdma-port', 'bind', 'bind-source-addr', 'rdma-bind', 'unixsocket', 'dir', 'dbfilename', 'appendfilename', 'appenddirname', 'logfile', 'pidfile', 'aclfile',
-  'cluster-config-file', 'tls-(?:client-)?(?:cert|key)-file', '(?:cluster|replica|slave)-announce-.*', 'replicaof', 'slaveof', 'syslog-ident', 'availability-zone', '.*[-_]cpulist',
-].join('|')})$`)
+const OWN_SETTING = new RegExp(
+  `^(?:${[
+    'port',
+    'tls-port',
+    'cluster-port',
+    'rdma-port',
+    'bind',
+    'bind-source-addr',
+    'rdma-bind',
+    'unixsocket',
+    'dir',
+    'dbfilename',
+    'appendfilename',
+    'appenddirname',
+    'logfile',
+    'pidfile',
+    'aclfile',
+    'cluster-config-file',
+    'tls-(?:client-)?(?:cert|key)-file',
+    '(?:cluster|replica|slave)-announce-.*',
+    'replicaof',
+    'slaveof',
+    'syslog-ident',
+    'availability-zone',
+    '.*[-_]cpulist',
+  ].join('|')})$`,
+)
 const MOST_GROUPS = 5000
 const VALUES_A_TURN = 20_000
 /** Of a long value, this much is shown before the place where it differs. */
@@ -29,7 +52,9 @@ export async function differencesIn({ answers, ...report }: NodeReport<NodeSetup
   const found: Difference[] = []
   let comparedCount = 0
   for (const area of AREAS) {
-    const told = answers.flatMap(({ value }, place): Told[] => (value[area] === undefined ? [] : [{ place, things: value[area] }]))
+    const told = answers.flatMap(({ value }, place): Told[] =>
+      value[area] === undefined ? [] : [{ place, things: value[area] }],
+    )
     if (told.length < 2) continue
     const names = new Set<Bytes>()
     for (const { things } of told) for (const name of things.keys()) names.add(name)
@@ -40,9 +65,20 @@ export async function differencesIn({ answers, ...report }: NodeReport<NodeSetup
     }
   }
   let groupCount = 0
-  const rows = NATURES.flatMap((nature) => found.filter((each) => each.nature === nature)).filter(({ groups }) => (groupCount += groups.length) <= MOST_GROUPS)
-  const toldCounts = Object.fromEntries(AREAS.map((area) => [area, answers.filter(({ value }) => value[area] !== undefined).length])) as Differences['toldCounts']
-  return { ...report, toldCounts, nodes: answers.map(({ node }) => node), rows, totalCount: found.length, comparedCount }
+  const rows = NATURES.flatMap((nature) => found.filter((each) => each.nature === nature)).filter(
+    ({ groups }) => (groupCount += groups.length) <= MOST_GROUPS,
+  )
+  const toldCounts = Object.fromEntries(
+    AREAS.map((area) => [area, answers.filter(({ value }) => value[area] !== undefined).length]),
+  ) as Differences['toldCounts']
+  return {
+    ...report,
+    toldCounts,
+    nodes: answers.map(({ node }) => node),
+    rows,
+    totalCount: found.length,
+    comparedCount,
+  }
 }
 
 function differenceOf(area: DifferenceArea, name: Bytes, told: readonly Told[]): Difference | undefined {
@@ -58,18 +94,22 @@ function differenceOf(area: DifferenceArea, name: Bytes, told: readonly Told[]):
   const isSecret = area === 'password' || (area === 'config' && SECRET_SETTING.test(name))
   const values = [...byValue.keys()].filter((value) => value !== undefined)
   const skippedBytes = sharedStart(values)
-  const groups = [...byValue].sort(([, a], [, b]) => b.length - a.length).map(([value, places]): ValueGroup => {
-    if (value === undefined) return { kind: 'absent', text: '', places }
-    if (isSecret && value !== '') return { kind: 'hidden', text: '', places }
-    return { kind: 'shown', text: shortText(skippedBytes > 0 ? `...${value.slice(skippedBytes)}` : value), places }
-  })
-  const nature = area !== 'config' ? 'differs' : OWN_SETTING.test(name) ? 'own' : values.length === 1 ? 'partial' : 'differs'
+  const groups = [...byValue]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([value, places]): ValueGroup => {
+      if (value === undefined) return { kind: 'absent', text: '', places }
+      if (isSecret && value !== '') return { kind: 'hidden', text: '', places }
+      return { kind: 'shown', text: shortText(skippedBytes > 0 ? `...${value.slice(skippedBytes)}` : value), places }
+    })
+  const nature =
+    area !== 'config' ? 'differs' : OWN_SETTING.test(name) ? 'own' : values.length === 1 ? 'partial' : 'differs'
   return { area, name: shortText(name), nature, groups }
 }
 
 /** How much to leave out of long values that begin alike, or they would look the same once they are cut. */
 function sharedStart([first = '', ...others]: readonly Bytes[]): number {
   let length = 0
-  while (length < first.length && others.length > 0 && others.every((other) => other[length] === first[length])) length += 1
+  while (length < first.length && others.length > 0 && others.every((other) => other[length] === first[length]))
+    length += 1
   return length < LONG_BYTES ? 0 : wholeLetters(first, length - LEAD_BYTES).length
 }

@@ -11,12 +11,18 @@ export async function readLatencyEvents(asker: Asker): Promise<LatencyEvents | u
   const latest = await asker.ask('LATENCY', 'LATEST')
   if (latest === undefined) return undefined
   const events = itemsOf(latest).slice(0, MOST_EVENTS).map(itemsOf)
-  const spikes = await Promise.all(events.map(async ([name, time, duration, worst]): Promise<LatencySpike[]> => {
-    const event = replyBytes(name) ?? ''
-    const history = itemsOf(await asker.ask('LATENCY', 'HISTORY', event)).map(itemsOf)
-    const about = { event: shortText(event), worstMs: numberOf(worst) }
-    return (history.length > 0 ? history : [[time, duration]]).map(([at, took]) => ({ ...about, atMs: timeOf(at), durationMs: numberOf(took) }))
-  }))
+  const spikes = await Promise.all(
+    events.map(async ([name, time, duration, worst]): Promise<LatencySpike[]> => {
+      const event = replyBytes(name) ?? ''
+      const history = itemsOf(await asker.ask('LATENCY', 'HISTORY', event)).map(itemsOf)
+      const about = { event: shortText(event), worstMs: numberOf(worst) }
+      return (history.length > 0 ? history : [[time, duration]]).map(([at, took]) => ({
+        ...about,
+        atMs: timeOf(at),
+        durationMs: numberOf(took),
+      }))
+    }),
+  )
   return {
     rows: spikes.flatMap((ofEvent) => ofEvent.slice(-Math.ceil(asker.mostRows / events.length)).reverse()),
     totalCount: spikes.reduce((count, ofEvent) => count + ofEvent.length, 0),

@@ -13,17 +13,27 @@ export type NodeSetup = Readonly<Partial<Record<DifferenceArea, Things | undefin
 
 const DIGEST_LENGTH = 12
 /** Servers list renamed settings under both names. */
-const SECOND_NAMES: readonly (readonly [RegExp, string])[] = [[/slave/, 'replica'], [/ziplist/, 'listpack'], [/^primary(?=auth$|user$)/, 'master'], [/^lua-time-limit$/, 'busy-reply-threshold']]
+const SECOND_NAMES: readonly (readonly [RegExp, string])[] = [
+  [/slave/, 'replica'],
+  [/ziplist/, 'listpack'],
+  [/^primary(?=auth$|user$)/, 'master'],
+  [/^lua-time-limit$/, 'busy-reply-threshold'],
+]
 
 export async function readSetup(asker: Asker): Promise<NodeSetup> {
   const [info, config, users, functions, modules] = await Promise.all([
-    asker.ask('INFO', 'server'), asker.ask('CONFIG', 'GET', '*'), asker.ask('ACL', 'LIST'), asker.ask('FUNCTION', 'LIST', 'WITHCODE'), asker.ask('MODULE', 'LIST'),
+    asker.ask('INFO', 'server'),
+    asker.ask('CONFIG', 'GET', '*'),
+    asker.ask('ACL', 'LIST'),
+    asker.ask('FUNCTION', 'LIST', 'WITHCODE'),
+    asker.ask('MODULE', 'LIST'),
   ])
   return {
     version: info && new Map([['server', versionOf(info)]]),
     config: config && settingsOf(config),
     ...(users && usersOf(users)),
-    function: functions && named(functions, 'library_name', (fields) => digestOf(replyBytes(fields.get('library_code')) ?? '')),
+    function:
+      functions && named(functions, 'library_name', (fields) => digestOf(replyBytes(fields.get('library_code')) ?? '')),
     // A module's arguments are left out, because they may have passwords in them.
     module: modules && named(modules, 'name', (fields) => replyBytes(fields.get('ver')) ?? ''),
   }
@@ -36,8 +46,11 @@ function versionOf(info: RespValue): Bytes {
 
 function settingsOf(reply: RespValue): Things {
   const all = pairsOf(reply)
-  const isSecondName = (name: Bytes): boolean => SECOND_NAMES.some(([part, first]) => part.test(name) && all.has(name.replace(part, first)))
-  return new Map([...all].filter(([name]) => !isSecondName(name)).map(([name, value]) => [name, replyBytes(value) ?? '']))
+  const isSecondName = (name: Bytes): boolean =>
+    SECOND_NAMES.some(([part, first]) => part.test(name) && all.has(name.replace(part, first)))
+  return new Map(
+    [...all].filter(([name]) => !isSecondName(name)).map(([name, value]) => [name, replyBytes(value) ?? '']),
+  )
 }
 
 /** Lines such as `user app on #5e88… ~app:* +@read`. A word that begins with `#` is the hash of a password. */
@@ -53,7 +66,11 @@ function usersOf(reply: RespValue): NodeSetup {
 }
 
 function named(list: RespValue, nameField: string, valueOf: (fields: ReadonlyMap<Bytes, RespValue>) => Bytes): Things {
-  return new Map(itemsOf(list).map(pairsOf).map((fields) => [replyBytes(fields.get(nameField)) ?? '', valueOf(fields)]))
+  return new Map(
+    itemsOf(list)
+      .map(pairsOf)
+      .map((fields) => [replyBytes(fields.get(nameField)) ?? '', valueOf(fields)]),
+  )
 }
 
 function digestOf(code: Bytes): Bytes {

@@ -40,12 +40,20 @@ export async function survey<T>(reach: Reach, read: NodeReader<T>): Promise<Node
   const outcomes = await inTurns(nodes, NODES_AT_ONCE, async (node): Promise<Outcome<T>> => {
     const opening = reach.open(node)
     try {
-      return (await inTime(opening.then((connection) => readNode(node, connection, mostRows, read)), NODE_LIMIT_MS)) ?? { node, value: undefined, silences: [late(node)] }
+      return (
+        (await inTime(
+          opening.then((connection) => readNode(node, connection, mostRows, read)),
+          NODE_LIMIT_MS,
+        )) ?? { node, value: undefined, silences: [late(node)] }
+      )
     } catch (error) {
       return { node, value: undefined, silences: [unanswered(node, error)] }
     } finally {
       // A failure to open is in the outcome already.
-      opening.then((connection) => connection.close(), () => undefined)
+      opening.then(
+        (connection) => connection.close(),
+        () => undefined,
+      )
     }
   })
   return {
@@ -56,7 +64,12 @@ export async function survey<T>(reach: Reach, read: NodeReader<T>): Promise<Node
   }
 }
 
-async function readNode<T>(node: NodeLabel, connection: NodeConnection, mostRows: number, read: NodeReader<T>): Promise<Outcome<T>> {
+async function readNode<T>(
+  node: NodeLabel,
+  connection: NodeConnection,
+  mostRows: number,
+  read: NodeReader<T>,
+): Promise<Outcome<T>> {
   const refusals = new Map<string, Silence>()
   const value = await read({
     mostRows,
@@ -96,8 +109,10 @@ export function pairsOf(reply: RespValue | undefined): Map<Bytes, RespValue> {
 
 /** `a=1,b=2`, with any separator. */
 export function fieldsOf(text: Bytes, separator: string): Map<Bytes, Bytes> {
-  return new Map(text.split(separator).map((field) => {
-    const equals = field.indexOf('=')
-    return equals < 0 ? [field, ''] : [field.slice(0, equals), field.slice(equals + 1)]
-  }))
+  return new Map(
+    text.split(separator).map((field) => {
+      const equals = field.indexOf('=')
+      return equals < 0 ? [field, ''] : [field.slice(0, equals), field.slice(equals + 1)]
+    }),
+  )
 }

@@ -10,7 +10,9 @@ const MOST_FAILURE_CHARS = 300
 
 /** Type, expiry and size of some keys. None of these commands counts as a use of the key, so looking changes nothing about eviction. */
 export async function factsOfKeys(reach: Reach, names: readonly string[]): Promise<KeyFacts[]> {
-  const commands = names.map(bytesFromExact).flatMap((key) => [['TYPE'], ['PTTL'], ['MEMORY', 'USAGE']].map((words) => ({ key, args: [...words, key] })))
+  const commands = names
+    .map(bytesFromExact)
+    .flatMap((key) => [['TYPE'], ['PTTL'], ['MEMORY', 'USAGE']].map((words) => ({ key, args: [...words, key] })))
   const replies = (await sendRouted(reach, commands)).map(({ reply }) => reply)
   return names.map((name, index) => {
     const [type, ttl, size] = replies.slice(3 * index, 3 * index + 3) as [RespValue, RespValue, RespValue]

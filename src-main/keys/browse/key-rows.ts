@@ -13,7 +13,11 @@ const MOST_NAME_BYTES = 16_000
 export const MOST_PATTERN_CHARS = 4096
 
 /** A row as the page gets it. */
-export function shownRow({ kind, name: bytes, parent, depth, isOpen }: TreeRow, tree: KeyTree, reach: Reach): KeyRow | FolderRow {
+export function shownRow(
+  { kind, name: bytes, parent, depth, isOpen }: TreeRow,
+  tree: KeyTree,
+  reach: Reach,
+): KeyRow | FolderRow {
   const name = bytes.length > MOST_NAME_BYTES ? undefined : exactText(bytes)
   if (kind === 'key') {
     const slot = reach.topology.kind === 'cluster' ? keySlot(bytes) : undefined
@@ -21,7 +25,15 @@ export function shownRow({ kind, name: bytes, parent, depth, isOpen }: TreeRow, 
   }
   const pattern = name === undefined ? undefined : exactText(`${patternOfName(bytes)}*`)
   const label = labelOf(bytes.slice(parent.length, -tree.separator!.length))
-  return { kind, name, depth, label, isOpen, keyCount: tree.keyCountIn(bytes), pattern: pattern !== undefined && pattern.length <= MOST_PATTERN_CHARS ? pattern : undefined }
+  return {
+    kind,
+    name,
+    depth,
+    label,
+    isOpen,
+    keyCount: tree.keyCountIn(bytes),
+    pattern: pattern !== undefined && pattern.length <= MOST_PATTERN_CHARS ? pattern : undefined,
+  }
 }
 
 function labelOf(part: Bytes): string {

@@ -62,8 +62,18 @@ export class KeySearch {
   view(first: number, count: number): KeyListView {
     const { tree } = this
     const { keyCount, rowCount } = tree
-    const rows = Array.from({ length: Math.max(0, Math.min(count, rowCount - first)) }, (_, at) => shownRow(tree.rowAt(first + at)!, tree, this.#reach))
-    return { state: this.#state, keyCount, rowCount, first, rows, progress: this.#walk?.progress, exactName: this.#exactName }
+    const rows = Array.from({ length: Math.max(0, Math.min(count, rowCount - first)) }, (_, at) =>
+      shownRow(tree.rowAt(first + at)!, tree, this.#reach),
+    )
+    return {
+      state: this.#state,
+      keyCount,
+      rowCount,
+      first,
+      rows,
+      progress: this.#walk?.progress,
+      exactName: this.#exactName,
+    }
   }
 
   setSpeed(speed: ScanSpeed): void {

@@ -68,7 +68,7 @@ export class KeyTree {
   /** Folders that it leaves empty go with it. */
   delete(key: Bytes): void {
     if (!this.#all.delete(key)) return
-    for (let folder: OpenFolder | undefined = this.#root; folder !== undefined; ) {
+    for (let folder: OpenFolder | undefined = this.#root; folder !== undefined;) {
       const child = this.#folderIn(folder, key)
       if (child === undefined) return void folder.keys.delete(key)
       if (this.keyCountIn(child) === 0) {
@@ -133,7 +133,11 @@ export class KeyTree {
 
   /** In turns, for it may have a million rows. Keys that arrive meanwhile find their way in by themselves. @returns false if it was closed before the end */
   async #fill(folder: OpenFolder): Promise<boolean> {
-    for (let least = this.#fillSome(folder, folder.prefix); least !== undefined; least = this.#fillSome(folder, least)) {
+    for (
+      let least = this.#fillSome(folder, folder.prefix);
+      least !== undefined;
+      least = this.#fillSome(folder, least)
+    ) {
       await nextTurn()
       if (this.#deepestOpen(folder.prefix) !== folder) return false
     }
@@ -177,5 +181,7 @@ function rowIn({ prefix, folders, keys, opened }: OpenFolder, index: number, dep
   }
   const kind = rank < folders.size ? 'folder' : 'key'
   const name = kind === 'folder' ? folders.at(rank) : keys.at(rank - folders.size)
-  return name === undefined ? undefined : { kind, name, parent: prefix, depth, isOpen: kind === 'folder' && opened.has(name) }
+  return name === undefined
+    ? undefined
+    : { kind, name, parent: prefix, depth, isOpen: kind === 'folder' && opened.has(name) }
 }

@@ -5,7 +5,11 @@ import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { Reach } from '../../explorer/reach/reach.ts'
 
 /** @returns nothing if the node doesn't answer */
-export async function ask(reach: Reach, node: NodeAddress, commands: readonly (readonly Bytes[])[]): Promise<RespValue[]> {
+export async function ask(
+  reach: Reach,
+  node: NodeAddress,
+  commands: readonly (readonly Bytes[])[],
+): Promise<RespValue[]> {
   return (await unlessLost(reach.sharedTo(node).then((connection) => connection.pipeline(commands)))) ?? []
 }
 

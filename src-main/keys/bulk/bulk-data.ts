@@ -8,10 +8,23 @@ export type BulkOrder =
   | { readonly kind: 'delete'; readonly filter: KeyFilter }
   /** Without `seconds` the expiry is removed. */
   | { readonly kind: 'expire'; readonly filter: KeyFilter; readonly seconds?: number | undefined }
-  | { readonly kind: 'copy'; readonly filter: KeyFilter; readonly targetId: string; readonly targetKeyspace?: Keyspace | undefined; readonly oldPrefix: string; readonly newPrefix: string; readonly replaces: boolean }
+  | {
+      readonly kind: 'copy'
+      readonly filter: KeyFilter
+      readonly targetId: string
+      readonly targetKeyspace?: Keyspace | undefined
+      readonly oldPrefix: string
+      readonly newPrefix: string
+      readonly replaces: boolean
+    }
   | { readonly kind: 'export'; readonly filter: KeyFilter; readonly format: ExportFormat; readonly path: string }
   /** `restartsExpiries`: each key gets the time that it had left at the export, instead of the time of expiry that is in the file. */
-  | { readonly kind: 'import'; readonly fileName: string; readonly replaces: boolean; readonly restartsExpiries?: boolean | undefined }
+  | {
+      readonly kind: 'import'
+      readonly fileName: string
+      readonly replaces: boolean
+      readonly restartsExpiries?: boolean | undefined
+    }
 
 /** `gone`: the key had expired or was deleted before its turn. `unknown`: the command was sent but not answered. */
 export type Outcome = 'done' | 'gone' | 'skipped' | 'failed' | 'unknown'

@@ -13,7 +13,8 @@ if ARGV[1] ~= '' and redis.call('TYPE', KEYS[1]).ok ~= ARGV[1] then return -1 en
 if ARGV[2] ~= '' and ((ARGV[2] == 'never') ~= (ttl == -1) or ttl > (tonumber(ARGV[2]) or math.huge) * 1000) then return -1 end
 return redis.call(ARGV[3], KEYS[1], unpack(ARGV, 4))`
 const NO_SCRIPTS = /^(?:NOPERM|ERR unknown command).*\beval\b/i
-const NO_UNLINK = /^(?:NOPERM|ERR unknown command).*\bunlink\b|^ERR.*Unknown \w+ command called from|^ERR.*can't run this command|^ERR.*ACL failure in script.*\bunlink\b/i
+const NO_UNLINK =
+  /^(?:NOPERM|ERR unknown command).*\bunlink\b|^ERR.*Unknown \w+ command called from|^ERR.*can't run this command|^ERR.*ACL failure in script.*\bunlink\b/i
 
 export async function deleteKeys(job: Job, filter: KeyFilter): Promise<void> {
   const wipes = await WipeWatch.begin(job)
@@ -24,7 +25,8 @@ export async function deleteKeys(job: Job, filter: KeyFilter): Promise<void> {
   const checked = await job.check(filter, scanned)
   await wipes.stopIfSwapped()
   job.remarkOnMoves(checked)
-  if (checked.shards.some(({ foundCount }) => foundCount > 0)) job.remark({ text: 'A last scan found keys that still match.', isGap: true })
+  if (checked.shards.some(({ foundCount }) => foundCount > 0))
+    job.remark({ text: 'A last scan found keys that still match.', isGap: true })
   if (job.isFlawless) await job.remarkOnShakenNodes(job.reader)
 }
 
@@ -34,7 +36,8 @@ export async function expireKeys(job: Job, filter: KeyFilter, seconds: number | 
   const scanned = await changeAll(job, filter, seconds === undefined ? ['PERSIST'] : ['EXPIRE', String(seconds)], wipes)
   job.remarkOnMoves(scanned)
   const expiry = expiryIfUnchanged(filter, seconds)
-  if (expiry !== undefined && job.isFlawless) await job.check({ ...filter, expiry }, scanned, (key) => job.findings.add('unchangedExpiries', key))
+  if (expiry !== undefined && job.isFlawless)
+    await job.check({ ...filter, expiry }, scanned, (key) => job.findings.add('unchangedExpiries', key))
   await wipes.stopIfSwapped()
   await job.remarkOnShakenNodes()
 }
@@ -83,18 +86,24 @@ class Change {
 
   #commandFor(key: Bytes): Command {
     const { type = '', expiry = '' } = this.#filter
-    return this.#usesScript ? ['EVAL', IF_IT_MATCHES, '1', key, type, String(expiry), ...this.#words] : [this.#words[0]!, key, ...this.#words.slice(1)]
+    return this.#usesScript
+      ? ['EVAL', IF_IT_MATCHES, '1', key, type, String(expiry), ...this.#words]
+      : [this.#words[0]!, key, ...this.#words.slice(1)]
   }
 
   #doWithoutScript(): void {
     this.#usesScript = false
-    this.#job.remark({ text: 'Scripts are not allowed here, so type and expiry were looked at a moment before each key was changed.', isGap: false })
+    this.#job.remark({
+      text: 'Scripts are not allowed here, so type and expiry were looked at a moment before each key was changed.',
+      isGap: false,
+    })
   }
 
   #resultOf(delivery: Delivery): Result {
     const answer = replyBytes(delivery.replies[0])
     if (answer === '1') return { outcome: 'done' }
-    if (answer === '0') return this.#words[0] === 'PERSIST' ? undone(delivery, 'it has no expiry, or is gone') : { outcome: 'gone' }
+    if (answer === '0')
+      return this.#words[0] === 'PERSIST' ? undone(delivery, 'it has no expiry, or is gone') : { outcome: 'gone' }
     if (answer === '-1') return undone(delivery, 'it has changed and no longer matches')
     return undone({ ...delivery, failure: delivery.failure ?? 'the reply makes no sense' })
   }

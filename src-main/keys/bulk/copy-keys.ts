@@ -39,7 +39,12 @@ class Copy {
   readonly #replaced = new Set<Bytes>()
   #usesDumps = true
 
-  constructor(job: Job, { oldPrefix, newPrefix }: CopyOrder, isSamePlace: boolean, { reader, writer, check }: { reader: KeyReader; writer: KeyWriter; check: WriteCheck }) {
+  constructor(
+    job: Job,
+    { oldPrefix, newPrefix }: CopyOrder,
+    isSamePlace: boolean,
+    { reader, writer, check }: { reader: KeyReader; writer: KeyWriter; check: WriteCheck },
+  ) {
     this.#job = job
     this.#reader = reader
     this.#writer = writer
@@ -59,10 +64,17 @@ class Copy {
     const refused: Bytes[] = []
     const asDump = this.#usesDumps
     const record = (key: Bytes, result: WriteResult): void => this.#record(key, node, result)
-    await this.#reader.read(keys, this.#sink((key, result) => (asDump && refusesDumps(result) ? void refused.push(key) : record(key, result))), { asDump, foundAt: node })
+    await this.#reader.read(
+      keys,
+      this.#sink((key, result) => (asDump && refusesDumps(result) ? void refused.push(key) : record(key, result))),
+      { asDump, foundAt: node },
+    )
     if (refused.length > 0) {
       this.#usesDumps = false
-      this.#job.remark({ text: 'DUMP and RESTORE don’t work between these servers, so values were copied element by element.', isGap: false })
+      this.#job.remark({
+        text: 'DUMP and RESTORE don’t work between these servers, so values were copied element by element.',
+        isGap: false,
+      })
       await this.#reader.read(refused, this.#sink(record))
     }
     await this.#check.afterBatch()
@@ -73,14 +85,18 @@ class Copy {
   }
 
   #record(key: Bytes, node: NodeLabel, result: WriteResult): void {
-    if (this.#isSamePlace && result.written?.isNew === false && !this.#job.ledger.hasForgotten) this.#replaced.add(result.written.key)
+    if (this.#isSamePlace && result.written?.isNew === false && !this.#job.ledger.hasForgotten)
+      this.#replaced.add(result.written.key)
     this.#check.record({ key, node }, result)
   }
 
   /** A copy that this job has just made is not worth a line in the report. */
   #leaveOut(key: Bytes, node: NodeLabel): void {
     const { ledger, findings } = this.#job
-    const original = this.#isSamePlace && key.startsWith(this.#newPrefix) ? ledger.stateOf(this.#oldPrefix + key.slice(this.#newPrefix.length)) : undefined
+    const original =
+      this.#isSamePlace && key.startsWith(this.#newPrefix)
+        ? ledger.stateOf(this.#oldPrefix + key.slice(this.#newPrefix.length))
+        : undefined
     if (original === 'taken') return void this.#doubtful.push([key, node])
     if ((original === 'done' && !this.#replaced.has(key)) || original === 'unknown' || !ledger.take(key)) return
     ledger.record(key, node, { outcome: 'skipped', reason: this.#whyNot(key) })
@@ -91,7 +107,10 @@ class Copy {
     const renamed = (piece: Piece): Piece => ({ ...piece, key: this.#newName(piece.key) })
     return {
       miss: record,
-      takeWhole: async (pieces) => (await this.#writer.writeWhole(pieces.map(renamed))).forEach((result, index) => record(pieces[index]!.key, result)),
+      takeWhole: async (pieces) =>
+        (await this.#writer.writeWhole(pieces.map(renamed))).forEach((result, index) =>
+          record(pieces[index]!.key, result),
+        ),
       takeLarge: async ({ key }, pieces) => {
         const arrival = this.#writer.begin()
         try {
@@ -115,7 +134,8 @@ class Copy {
   #whyNot(key: Bytes): string | undefined {
     if (!key.startsWith(this.#oldPrefix)) return 'its name does not begin with the old prefix'
     if (!this.#isSamePlace) return undefined
-    if (this.#newPrefix.startsWith(this.#oldPrefix)) return key.startsWith(this.#newPrefix) ? 'its name has the new prefix already' : undefined
+    if (this.#newPrefix.startsWith(this.#oldPrefix))
+      return key.startsWith(this.#newPrefix) ? 'its name has the new prefix already' : undefined
     return this.#newName(key).startsWith(this.#oldPrefix) ? 'its copy would have the old prefix too' : undefined
   }
 }

@@ -82,9 +82,15 @@ export class Courier {
     const deliveries: Delivery[] = []
     let open = errands.map((_, index) => index)
     while (open.length > 0) {
-      await this.#clocks.learn(open.flatMap((index) => (errands[index]!.commands.every(isPlain) ? [] : [errands[index]!.key])))
+      await this.#clocks.learn(
+        open.flatMap((index) => (errands[index]!.commands.every(isPlain) ? [] : [errands[index]!.key])),
+      )
       const triedAtMs = Date.now()
-      const routed = await sendRouted(this.reach, open.flatMap((index) => errands[index]!.commands.map((words) => this.#keyCommand(errands[index]!.key, words))), { speed: this.speed })
+      const routed = await sendRouted(
+        this.reach,
+        open.flatMap((index) => errands[index]!.commands.map((words) => this.#keyCommand(errands[index]!.key, words))),
+        { speed: this.speed },
+      )
       let next = 0
       const troubled = open.filter((index) => {
         const own = routed.slice(next, (next += errands[index]!.commands.length))
@@ -112,7 +118,12 @@ export class Courier {
       this.primaryCheck.note(node)
     }
     for (const shard of troubledShards) {
-      if (!this.#giveUpAtMs.has(shard)) this.#giveUpAtMs.set(shard, performance.now() + PATIENCE_MS[this.reach.nodes.some(({ role }) => role === 'replica') ? 'withReplicas' : 'without'])
+      if (!this.#giveUpAtMs.has(shard))
+        this.#giveUpAtMs.set(
+          shard,
+          performance.now() +
+            PATIENCE_MS[this.reach.nodes.some(({ role }) => role === 'replica') ? 'withReplicas' : 'without'],
+        )
     }
   }
 }
@@ -130,5 +141,13 @@ function deliveryOf(own: readonly Routed[], before: Delivery | undefined, triedA
   const { reply, at, isAsked } = own.find((each) => each.reply.type === 'error') ?? own.at(-1)!
   const lost = own.find(({ fate }) => fate === 'lost')?.reply
   const loss = before?.loss ?? (lost?.type === 'error' ? reasonOf(lost.message) : undefined)
-  return { replies: own.map((each) => each.reply), failure: reply.type === 'error' ? reasonOf(reply.message) : undefined, loss, at, isAsked, sentAtMs, answeredAtMs: Date.now() }
+  return {
+    replies: own.map((each) => each.reply),
+    failure: reply.type === 'error' ? reasonOf(reply.message) : undefined,
+    loss,
+    at,
+    isAsked,
+    sentAtMs,
+    answeredAtMs: Date.now(),
+  }
 }

@@ -28,9 +28,12 @@ export class Digest {
 
   add(value: Value): void {
     if ('bytes' in value) this.#addElement(String(this.#position++), value.bytes)
-    else if ('members' in value) for (const member of value.members) this.#addElement(value.form === 'list' ? String(this.#position++) : '', member)
+    else if ('members' in value)
+      for (const member of value.members)
+        this.#addElement(value.form === 'list' ? String(this.#position++) : '', member)
     else if (value.form === 'zset') for (const [member, score] of value.scored) this.#addElement(score, member)
-    else if (value.form === 'hash') for (const [name, content, expiresAtMs] of value.fields) this.#addElement(name, content, expiresAtMs)
+    else if (value.form === 'hash')
+      for (const [name, content, expiresAtMs] of value.fields) this.#addElement(name, content, expiresAtMs)
   }
 
   /** A field that has expired since this reading is no change. */
@@ -38,7 +41,11 @@ export class Digest {
     const dueMs = Date.now() + EXPIRY_SLACK_MS
     const isKept = ([hash, expiresAtMs]: [bigint, number]): boolean => later.#expiring.has(hash) || expiresAtMs <= dueMs
     if (this.#expiring.size >= MOST_EXPIRING_FIELDS) return this.#total === later.#total
-    return this.#sum === later.#sum && [...this.#expiring].every(isKept) && [...later.#expiring.keys()].every((hash) => this.#expiring.has(hash))
+    return (
+      this.#sum === later.#sum &&
+      [...this.#expiring].every(isKept) &&
+      [...later.#expiring.keys()].every((hash) => this.#expiring.has(hash))
+    )
   }
 
   get #total(): bigint {
@@ -47,7 +54,11 @@ export class Digest {
 
   #addElement(label: Bytes, content: Bytes, expiresAtMs?: number): void {
     this.count++
-    const hash = createHash('sha256').update(`${label.length}:${label}`, 'latin1').update(content, 'latin1').digest().readBigUInt64BE()
+    const hash = createHash('sha256')
+      .update(`${label.length}:${label}`, 'latin1')
+      .update(content, 'latin1')
+      .digest()
+      .readBigUInt64BE()
     if (expiresAtMs === undefined || this.#expiring.size >= MOST_EXPIRING_FIELDS) this.#sum += hash
     else this.#expiring.set(hash, expiresAtMs)
   }

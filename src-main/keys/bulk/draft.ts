@@ -58,7 +58,13 @@ export class Draft implements Extent {
   errandFor(piece: Piece, lacking: ReadonlySet<StreamFeature>): Errand {
     const value = this.#withoutExpiredFields(piece.value)
     const measure = [LENGTH_COMMANDS.get(value.form) ?? 'EXISTS', this.name]
-    const commands = [...(piece.part === 1 ? [clearCommand(this.name)] : []), ...fillCommands(this.name, value, lacking), ...this.#trialFor(piece), ['PEXPIRE', this.name, DRAFT_TTL_MS], measure]
+    const commands = [
+      ...(piece.part === 1 ? [clearCommand(this.name)] : []),
+      ...fillCommands(this.name, value, lacking),
+      ...this.#trialFor(piece),
+      ['PEXPIRE', this.name, DRAFT_TTL_MS],
+      measure,
+    ]
     this.#sent = { value, commands }
     this.losses.push(...unreadParts(value), ...lossesWithout(lacking, value))
     return { key: this.name, commands, isOnce: piece.part > 1 }
@@ -67,8 +73,10 @@ export class Draft implements Extent {
   /** Takes the answer to the last errand. A full node may have evicted the draft, and a replica that took over may lack parts. @returns what is wrong */
   confirm({ failure, replies, answeredAtMs }: Delivery): string | undefined {
     const { value, commands } = this.#sent!
-    const repliesTo = (...names: readonly unknown[]): Delivery['replies'] => replies.filter((_, index) => names.includes(commands[index]![0]))
-    if (isUnknownCommand(failure) && /hpexpire/i.test(failure!)) return 'some of its fields expire, which the target can’t do (it takes Redis 7.4 or Valkey 9)'
+    const repliesTo = (...names: readonly unknown[]): Delivery['replies'] =>
+      replies.filter((_, index) => names.includes(commands[index]![0]))
+    if (isUnknownCommand(failure) && /hpexpire/i.test(failure!))
+      return 'some of its fields expire, which the target can’t do (it takes Redis 7.4 or Valkey 9)'
     if (failure !== undefined) return failure
     const length = Number(replyBytes(replies.at(-1)))
     if (value.form === 'dump') {
@@ -78,8 +86,14 @@ export class Draft implements Extent {
     // A scan may give a member twice, so for those types the server says how many were new.
     this.length = this.length! + (countOf(value) ?? Number(replyBytes(repliesTo('HSET', 'SADD', 'ZADD')[0]) ?? 0))
     for (const expiresAtMs of fieldExpiriesOf(value)) this.fieldExpiries.push(expiresAtMs)
-    this.losses.push(['deletedPending', repliesTo('XCLAIM', 'XNACK').filter((reply) => replyItems(reply)?.length === 0 || replyBytes(reply) === '0').length])
-    return length === this.length || (length < this.length && length >= leastLength(this, answeredAtMs)) ? undefined : PART_LOST
+    this.losses.push([
+      'deletedPending',
+      repliesTo('XCLAIM', 'XNACK').filter((reply) => replyItems(reply)?.length === 0 || replyBytes(reply) === '0')
+        .length,
+    ])
+    return length === this.length || (length < this.length && length >= leastLength(this, answeredAtMs))
+      ? undefined
+      : PART_LOST
   }
 
   /** The rename follows the last change of the expiry in one pipeline, so a refusal of that change has to show before. */

@@ -17,11 +17,20 @@ const FEW_KEYS = 100
  * @param sample keys that were seen early in the job
  * @returns undefined if many keys went, but no key of the sample belongs to this node
  */
-export async function wasEmptied(courier: Courier, before: SourceState, now: SourceState, sample: readonly Bytes[]): Promise<boolean | undefined> {
+export async function wasEmptied(
+  courier: Courier,
+  before: SourceState,
+  now: SourceState,
+  sample: readonly Bytes[],
+): Promise<boolean | undefined> {
   const { keyCount = NaN } = before
   // A flush frees as many objects as there were keys, also where clients have filled the database again.
   const freedCount = (now.freedCount ?? NaN) - (before.freedCount ?? NaN)
-  if (!(keyCount >= FEW_KEYS && (unexpiredFall(before, now) > keyCount * (1 - LEAST_KEPT_SHARE) || freedCount >= keyCount * NEARLY_ALL_SHARE))) return false
+  if (!(
+    keyCount >= FEW_KEYS &&
+    (unexpiredFall(before, now) > keyCount * (1 - LEAST_KEPT_SHARE) || freedCount >= keyCount * NEARLY_ALL_SHARE)
+  ))
+    return false
   const deliveries = await courier.deliver(sample.map((key) => ({ key, commands: [['PTTL', key]] })))
   const own = deliveries.filter(({ at }) => at === undefined || sameAddress(at, before.node))
   const goneCount = own.filter(({ replies: [ttl] }) => (replyBytes(ttl) ?? '-2') === '-2').length
@@ -30,10 +39,14 @@ export async function wasEmptied(courier: Courier, before: SourceState, now: Sou
 
 /** Whether a node has lost nearly all its keys, and neither to expiries nor to other nodes. */
 export function hasLostNearlyAll(before: SourceState, now: SourceState): boolean {
-  const hasMovedKeys = [...(now.callCounts ?? [])].some(([name, count]) => /migrat|syncslots/.test(name) && count > (before.callCounts?.get(name) ?? 0))
+  const hasMovedKeys = [...(now.callCounts ?? [])].some(
+    ([name, count]) => /migrat|syncslots/.test(name) && count > (before.callCounts?.get(name) ?? 0),
+  )
   return !hasMovedKeys && unexpiredFall(before, now) >= (before.keyCount ?? NaN) * NEARLY_ALL_SHARE
 }
 
 function unexpiredFall(before: SourceState, now: SourceState): number {
-  return (before.keyCount ?? NaN) - (now.keyCount ?? NaN) - Math.max(0, (now.expiredCount ?? 0) - (before.expiredCount ?? 0))
+  return (
+    (before.keyCount ?? NaN) - (now.keyCount ?? NaN) - Math.max(0, (now.expiredCount ?? 0) - (before.expiredCount ?? 0))
+  )
 }

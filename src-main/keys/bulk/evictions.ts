@@ -16,14 +16,24 @@ interface Counts extends Partial<SourceState> {
 }
 
 export function memoryOfPrimaries(reach: Reach): Promise<NodeMemory[]> {
-  return Promise.all(reach.primaries.map(async (node) => {
-    const [info] = await ask(reach, node, [['INFO', 'memory']])
-    const fields = parseInfoFields(replyBytes(info) ?? '')
-    const [mostBytes, usedBytes, uncountedBytes = 0] = ['maxmemory', 'used_memory', 'mem_not_counted_for_evict'].map((name) => wholeIn(fields.get(name)))
-    const policy = /^[a-z-]{1,40}$/.exec(fields.get('maxmemory_policy') ?? '')?.[0]
-    if (mostBytes === undefined || usedBytes === undefined || policy === undefined) return { node, memory: undefined }
-    return { node, memory: { freeBytes: mostBytes === 0 ? undefined : Math.max(0, mostBytes - usedBytes + uncountedBytes), policy } }
-  }))
+  return Promise.all(
+    reach.primaries.map(async (node) => {
+      const [info] = await ask(reach, node, [['INFO', 'memory']])
+      const fields = parseInfoFields(replyBytes(info) ?? '')
+      const [mostBytes, usedBytes, uncountedBytes = 0] = ['maxmemory', 'used_memory', 'mem_not_counted_for_evict'].map(
+        (name) => wholeIn(fields.get(name)),
+      )
+      const policy = /^[a-z-]{1,40}$/.exec(fields.get('maxmemory_policy') ?? '')?.[0]
+      if (mostBytes === undefined || usedBytes === undefined || policy === undefined) return { node, memory: undefined }
+      return {
+        node,
+        memory: {
+          freeBytes: mostBytes === 0 ? undefined : Math.max(0, mostBytes - usedBytes + uncountedBytes),
+          policy,
+        },
+      }
+    }),
+  )
 }
 
 /** Notices keys that the target evicts to make room for those of a job. */
@@ -52,16 +62,30 @@ export class EvictionWatch {
 
   /** @param addedCount by how many keys the job has made the target grow, if `countsKeys` */
   async end(addedCount: number): Promise<void> {
-    const { reach, primaryCheck: { nodes: answeredNodes } } = this.#job.writer
+    const {
+      reach,
+      primaryCheck: { nodes: answeredNodes },
+    } = this.#job.writer
     if (reach.isClosed || answeredNodes.length === 0) return
-    const nodes = new Map([...this.#before.map(({ node }) => node), ...answeredNodes].map((node) => [formatAddress(node), node]))
+    const nodes = new Map(
+      [...this.#before.map(({ node }) => node), ...answeredNodes].map((node) => [formatAddress(node), node]),
+    )
     const after = await Promise.all([...nodes.values()].map((node) => countsAt(reach, node)))
     // A node that no longer answers is reported as one that has failed.
-    const evictedCounts = after.filter(({ node, isAnswering }) => isAnswering && answeredNodes.some((each) => sameAddress(each, node))).map((now) => this.#remarkOnEvictions(now))
+    const evictedCounts = after
+      .filter(({ node, isAnswering }) => isAnswering && answeredNodes.some((each) => sameAddress(each, node)))
+      .map((now) => this.#remarkOnEvictions(now))
     if (!evictedCounts.includes(undefined)) return
     const missingCount = this.countsKeys ? keyCountOf(this.#before) + addedCount - keyCountOf(after) : NaN
-    if (Number.isNaN(missingCount)) return this.#job.remark({ text: 'It could not be checked whether the target evicted other keys, since INFO did not tell.', isGap: true })
-    this.#job.remark({ text: 'INFO did not tell whether the target evicted other keys, so only their number was compared.', isGap: false })
+    if (Number.isNaN(missingCount))
+      return this.#job.remark({
+        text: 'It could not be checked whether the target evicted other keys, since INFO did not tell.',
+        isGap: true,
+      })
+    this.#job.remark({
+      text: 'INFO did not tell whether the target evicted other keys, so only their number was compared.',
+      isGap: false,
+    })
     this.#job.findings.add('fewerKeys', undefined, Math.max(0, missingCount) + (await this.#missingElsewhere()))
   }
 
@@ -70,20 +94,33 @@ export class EvictionWatch {
     const { reach } = this.#job.writer
     const [before, after] = [this.#databases!, await readDatabases(reach)]
     if (!before.isCounted || !after.isCounted) {
-      this.#job.remark({ text: 'Without INFO and SELECT it can’t be checked whether the target evicted keys of its other databases.', isGap: true })
+      this.#job.remark({
+        text: 'Without INFO and SELECT it can’t be checked whether the target evicted keys of its other databases.',
+        isGap: true,
+      })
       return 0
     }
     const others = before.filled.filter(({ db }) => db !== reach.keyspace.db)
-    return others.reduce((sum, { db, keyCount }) => sum + Math.max(0, keyCount - (after.filled.find((each) => each.db === db)?.keyCount ?? 0)), 0)
+    return others.reduce(
+      (sum, { db, keyCount }) =>
+        sum + Math.max(0, keyCount - (after.filled.find((each) => each.db === db)?.keyCount ?? 0)),
+      0,
+    )
   }
 
   /** @returns undefined if nobody knows, as after CONFIG RESETSTAT */
   #remarkOnEvictions({ node, evictedCount, callCounts }: Counts): number | undefined {
-    const { evictedCount: before, callCounts: callsBefore } = this.#before.find((each) => sameAddress(each.node, node)) ?? {}
+    const { evictedCount: before, callCounts: callsBefore } =
+      this.#before.find((each) => sameAddress(each.node, node)) ?? {}
     if (wereReset(callsBefore, callCounts)) return undefined
     if (evictedCount === 0) return 0
     if (evictedCount === undefined || before === undefined || evictedCount < before) return undefined
-    if (evictedCount > before) this.#job.remark({ text: `Keys that this primary evicted during the job, since its memory was full: ${(evictedCount - before).toLocaleString('en-US')}.`, node, isGap: true })
+    if (evictedCount > before)
+      this.#job.remark({
+        text: `Keys that this primary evicted during the job, since its memory was full: ${(evictedCount - before).toLocaleString('en-US')}.`,
+        node,
+        isGap: true,
+      })
     return evictedCount - before
   }
 }

@@ -24,7 +24,12 @@ export class ExportFile {
 
   /** @param typed as people type or paste it; a plain name lies in the home folder @throws BulkRefusal */
   static async create(typed: string, extension: string): Promise<ExportFile> {
-    const given = resolve(homedir(), asciiTrim(typed).replace(/^(["'])(.*)\1$/, '$2').replace(/^~(?=$|[/\\])/, '.'))
+    const given = resolve(
+      homedir(),
+      asciiTrim(typed)
+        .replace(/^(["'])(.*)\1$/, '$2')
+        .replace(/^~(?=$|[/\\])/, '.'),
+    )
     const path = extname(given) === '' ? `${given}.${extension}` : given
     await claim(path)
     await rm(path)

@@ -21,16 +21,32 @@ import { KeyTrouble } from './trouble.ts'
 const MOST_CELL_CHARS = 32_767
 const TOO_LARGE = 'its value is too large for a cell of a spreadsheet (JSON Lines has no such limit)'
 
-export async function exportKeys(job: Job, { filter, format }: Extract<BulkOrder, { kind: 'export' }>, file: ExportFile): Promise<void> {
+export async function exportKeys(
+  job: Job,
+  { filter, format }: Extract<BulkOrder, { kind: 'export' }>,
+  file: ExportFile,
+): Promise<void> {
   const { ledger } = job
   const { db, group } = job.options.source.keyspace
   const reader = new KeyReader(job.reader)
   const sinkAt = (node: NodeLabel): KeySink => (format === 'csv' ? tableSink : linesSink)(job, file, node)
   try {
-    await file.write([format === 'csv' ? BYTE_ORDER_MARK + csvLine(CSV_COLUMNS) : `${jsonText({ format: FORMAT_NAME, version: FORMAT_VERSION, madeAt: new Date().toISOString(), db, group, filter })}\n`])
-    await scanToRead(job, filter, (keys, node) => reader.read(keys.filter((key) => !isDraft(key) && ledger.take(key)), sinkAt(node), { foundAt: node }))
-    if (format === 'jsonl') await file.write([`${jsonText({ end: true, keyCount: ledger.total.done, isComplete: job.isFlawless })}\n`])
-    else if (!job.isFlawless) await file.write([csvLine(CSV_COLUMNS.map((column) => (column === 'note' ? CSV_NOTES.incomplete : undefined)))])
+    await file.write([
+      format === 'csv'
+        ? BYTE_ORDER_MARK + csvLine(CSV_COLUMNS)
+        : `${jsonText({ format: FORMAT_NAME, version: FORMAT_VERSION, madeAt: new Date().toISOString(), db, group, filter })}\n`,
+    ])
+    await scanToRead(job, filter, (keys, node) =>
+      reader.read(
+        keys.filter((key) => !isDraft(key) && ledger.take(key)),
+        sinkAt(node),
+        { foundAt: node },
+      ),
+    )
+    if (format === 'jsonl')
+      await file.write([`${jsonText({ end: true, keyCount: ledger.total.done, isComplete: job.isFlawless })}\n`])
+    else if (!job.isFlawless)
+      await file.write([csvLine(CSV_COLUMNS.map((column) => (column === 'note' ? CSV_NOTES.incomplete : undefined)))])
     await file.finish()
   } finally {
     reader.close()
@@ -72,7 +88,10 @@ function linesSink(job: Job, file: ExportFile, node: NodeLabel): KeySink {
           return []
         }
       })
-      return save(lines.map(({ key }) => key), [lines.map(({ text }) => text).join('')])
+      return save(
+        lines.map(({ key }) => key),
+        [lines.map(({ text }) => text).join('')],
+      )
     },
     takeLarge: ({ key }, pieces) => save([key], linesOf(job, pieces)),
   }
@@ -90,17 +109,31 @@ function tableSink(job: Job, file: ExportFile, node: NodeLabel): KeySink {
   const { ledger, options } = job
   const save = async (keys: readonly (Piece | Sighting)[]): Promise<void> => {
     const rows = keys.map((each) => ({ ...each, cell: 'value' in each ? cellOf(each) : undefined }))
-    await file.write([rows.map(({ key, type, expiresAtMs, cell }) => {
-      const ttlS = expiresAtMs === undefined ? undefined : Math.max(1, Math.ceil((expiresAtMs - Date.now()) / 1000))
-      return csvLine([{ bytes: key }, { bytes: type }, ttlS, cell ?? CSV_LEFT_OUT, options.source.topology.kind === 'cluster' ? keySlot(key) : undefined, formatAddress(node), cell === undefined ? CSV_NOTES.tooLarge : undefined])
-    }).join('')])
+    await file.write([
+      rows
+        .map(({ key, type, expiresAtMs, cell }) => {
+          const ttlS = expiresAtMs === undefined ? undefined : Math.max(1, Math.ceil((expiresAtMs - Date.now()) / 1000))
+          return csvLine([
+            { bytes: key },
+            { bytes: type },
+            ttlS,
+            cell ?? CSV_LEFT_OUT,
+            options.source.topology.kind === 'cluster' ? keySlot(key) : undefined,
+            formatAddress(node),
+            cell === undefined ? CSV_NOTES.tooLarge : undefined,
+          ])
+        })
+        .join(''),
+    ])
     for (const each of keys) if ('value' in each) noteLosses(job, each)
-    for (const { key, cell } of rows) ledger.record(key, node, cell === undefined ? { outcome: 'failed', reason: TOO_LARGE } : { outcome: 'done' })
+    for (const { key, cell } of rows)
+      ledger.record(key, node, cell === undefined ? { outcome: 'failed', reason: TOO_LARGE } : { outcome: 'done' })
   }
   return {
     miss: (key, result) => ledger.record(key, node, result),
     takeWhole: save,
-    takeLarge: async (sighting, pieces) => save([((sighting.sizeBytes ?? 0) > PIECE_BYTES ? undefined : await joined(pieces)) ?? sighting]),
+    takeLarge: async (sighting, pieces) =>
+      save([((sighting.sizeBytes ?? 0) > PIECE_BYTES ? undefined : await joined(pieces)) ?? sighting]),
   }
 }
 
@@ -116,7 +149,9 @@ async function joined(pieces: AsyncIterable<Piece>): Promise<Piece | undefined> 
   for await (const piece of pieces) {
     const [before, { value }] = [all?.value, piece]
     if (before?.form === 'string') return undefined
-    const lists = Object.entries(before ?? {}).flatMap(([name, list]) => (Array.isArray(list) ? [[name, list.concat((value as Record<string, unknown>)[name])]] : []))
+    const lists = Object.entries(before ?? {}).flatMap(([name, list]) =>
+      Array.isArray(list) ? [[name, list.concat((value as Record<string, unknown>)[name])]] : [],
+    )
     all = { ...piece, value: { ...value, ...Object.fromEntries(lists) } }
     if (cellOf(all) === undefined) return undefined
   }

@@ -20,31 +20,57 @@ export function fillCommands(key: Bytes, value: Value, lacking: ReadonlySet<Stre
     case 'set':
       return add('SADD', value.members)
     case 'zset':
-      return add('ZADD', value.scored.flatMap(([member, score]) => [score, member]))
+      return add(
+        'ZADD',
+        value.scored.flatMap(([member, score]) => [score, member]),
+      )
     case 'hash':
-      return [...add('HSET', value.fields.flatMap(([name, content]) => [name, content])), ...value.fields.flatMap((field) => expiryCommands(key, field))]
+      return [
+        ...add(
+          'HSET',
+          value.fields.flatMap(([name, content]) => [name, content]),
+        ),
+        ...value.fields.flatMap((field) => expiryCommands(key, field)),
+      ]
     case 'stream':
-      return [...value.entries.map(([id, fields]) => ['XADD', key, id, ...fields]), ...(value.state === undefined ? [] : stateCommands(key, value.state, lacking))]
+      return [
+        ...value.entries.map(([id, fields]) => ['XADD', key, id, ...fields]),
+        ...(value.state === undefined ? [] : stateCommands(key, value.state, lacking)),
+      ]
   }
 }
 
 export function featuresOf(value: Value): StreamFeature[] {
   if (value.form !== 'stream' || value.state === undefined) return []
   const { entriesAdded, idmp } = value.state
-  const needs = { counters: entriesAdded !== undefined, XCFGSET: idmp !== undefined, XNACK: releasedCount(value.state) > 0 }
+  const needs = {
+    counters: entriesAdded !== undefined,
+    XCFGSET: idmp !== undefined,
+    XNACK: releasedCount(value.state) > 0,
+  }
   return (['counters', 'XCFGSET', 'XNACK'] as const).filter((feature) => needs[feature])
 }
 
 /** A command that changes nothing, since its last word is wrong. Its error shows whether the node has the feature. */
 export function probeOf(feature: StreamFeature, key: Bytes): Command {
-  return { counters: ['XSETID', key, '0-0', 'ENTRIESADDED', '?'], XCFGSET: ['XCFGSET', key, 'IDMP-DURATION', '?'], XNACK: ['XNACK', key, 'group', 'FAIL', 'IDS', '1', '?'] }[feature]
+  return {
+    counters: ['XSETID', key, '0-0', 'ENTRIESADDED', '?'],
+    XCFGSET: ['XCFGSET', key, 'IDMP-DURATION', '?'],
+    XNACK: ['XNACK', key, 'group', 'FAIL', 'IDS', '1', '?'],
+  }[feature]
 }
 
 /** What a value loses for the features that a node lacks. */
 export function lossesWithout(lacking: ReadonlySet<StreamFeature>, value: Value): Loss[] {
   if (value.form !== 'stream' || value.state === undefined) return []
-  const losses = { counters: ['streamCounters', 1], XCFGSET: ['idmpSettings', 1], XNACK: ['releasedPending', releasedCount(value.state)] } as const
-  return featuresOf(value).filter((feature) => lacking.has(feature)).map((feature) => losses[feature])
+  const losses = {
+    counters: ['streamCounters', 1],
+    XCFGSET: ['idmpSettings', 1],
+    XNACK: ['releasedPending', releasedCount(value.state)],
+  } as const
+  return featuresOf(value)
+    .filter((feature) => lacking.has(feature))
+    .map((feature) => losses[feature])
 }
 
 function expiryCommands(key: Bytes, [name, , untilMs]: Field): TimedCommand[] {
@@ -52,18 +78,39 @@ function expiryCommands(key: Bytes, [name, , untilMs]: Field): TimedCommand[] {
 }
 
 /** As a server writes a stream into its append-only file. The first two commands make a stream that has no entries. */
-function stateCommands(key: Bytes, { lastId, entriesAdded, maxDeletedId, idmp, groups }: StreamState, lacking: ReadonlySet<StreamFeature>): Command[] {
-  const counter = (name: string, value: string | undefined): string[] => (value === undefined || lacking.has('counters') ? [] : [name, value])
+function stateCommands(
+  key: Bytes,
+  { lastId, entriesAdded, maxDeletedId, idmp, groups }: StreamState,
+  lacking: ReadonlySet<StreamFeature>,
+): Command[] {
+  const counter = (name: string, value: string | undefined): string[] =>
+    value === undefined || lacking.has('counters') ? [] : [name, value]
   const claim = (group: StreamGroup, entry: PendingEntry): Command => {
     const [id, consumer, deliveredAtMs, count] = entry
-    if (isReleased(group, entry) && !lacking.has('XNACK')) return ['XNACK', key, group.name, 'FAIL', 'IDS', '1', id, 'RETRYCOUNT', count, 'FORCE']
-    return ['XCLAIM', key, group.name, consumer, '0', id, 'TIME', String(isReleased(group, entry) ? 0 : deliveredAtMs), 'RETRYCOUNT', count, 'FORCE', 'JUSTID']
+    if (isReleased(group, entry) && !lacking.has('XNACK'))
+      return ['XNACK', key, group.name, 'FAIL', 'IDS', '1', id, 'RETRYCOUNT', count, 'FORCE']
+    return [
+      'XCLAIM',
+      key,
+      group.name,
+      consumer,
+      '0',
+      id,
+      'TIME',
+      String(isReleased(group, entry) ? 0 : deliveredAtMs),
+      'RETRYCOUNT',
+      count,
+      'FORCE',
+      'JUSTID',
+    ]
   }
   return [
     ['XGROUP', 'CREATE', key, 'new', '0', 'MKSTREAM'],
     ['XGROUP', 'DESTROY', key, 'new'],
     ['XSETID', key, lastId, ...counter('ENTRIESADDED', entriesAdded), ...counter('MAXDELETEDID', maxDeletedId)],
-    ...(idmp === undefined || lacking.has('XCFGSET') ? [] : [['XCFGSET', key, 'IDMP-DURATION', idmp.durationS, 'IDMP-MAXSIZE', idmp.maxSize]]),
+    ...(idmp === undefined || lacking.has('XCFGSET')
+      ? []
+      : [['XCFGSET', key, 'IDMP-DURATION', idmp.durationS, 'IDMP-MAXSIZE', idmp.maxSize]]),
     ...groups.flatMap((group) => [
       ['XGROUP', 'CREATE', key, group.name, group.lastId, ...counter('ENTRIESREAD', group.entriesRead)],
       ...group.consumers.map((consumer) => ['XGROUP', 'CREATECONSUMER', key, group.name, consumer]),

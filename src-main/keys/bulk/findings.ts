@@ -48,7 +48,11 @@ export class Findings {
   readonly #found = new Map<Finding, { count: number; readonly keys: Set<string> }>()
 
   get remarks(): Remark[] {
-    return [...this.#found].map(([finding, { count, keys }]) => ({ text: `${FINDING_TEXTS[finding]}: ${count.toLocaleString('en-US')}.`, keys: [...keys], isGap: isGap(finding) }))
+    return [...this.#found].map(([finding, { count, keys }]) => ({
+      text: `${FINDING_TEXTS[finding]}: ${count.toLocaleString('en-US')}.`,
+      keys: [...keys],
+      isGap: isGap(finding),
+    }))
   }
 
   add(finding: Finding, key?: Bytes, count = 1): void {
@@ -63,7 +67,10 @@ export class Findings {
 /** What a value had on its server, but doesn't have once it is read element by element. */
 export function unreadParts(value: Value): Loss[] {
   if (value.form !== 'stream' || value.state === undefined) return []
-  return [['idmpIds', value.state.idmpIdCount ?? 0], ['idleTimes', value.state.groups.reduce((sum, { consumers }) => sum + consumers.length, 0)]]
+  return [
+    ['idmpIds', value.state.idmpIdCount ?? 0],
+    ['idleTimes', value.state.groups.reduce((sum, { consumers }) => sum + consumers.length, 0)],
+  ]
 }
 
 /** What may be a slip in a file. @param seen remembers its keys */
@@ -73,5 +80,6 @@ export function noteOddities(item: FileItem, seen: Ledger, findings: Findings): 
   const { key } = item.piece
   if (!seen.take(key)) findings.add('repeatedKeys', key)
   if (item.hasQuotes === true) findings.add('quotedCells', key)
-  if (item.hasQuotes !== undefined && /^[\t\p{Zs}\u200b\ufeff]|[\t\p{Zs}\u200b\ufeff]$/u.test(textFromBytes(key))) findings.add('blankNames', key)
+  if (item.hasQuotes !== undefined && /^[\t\p{Zs}\u200b\ufeff]|[\t\p{Zs}\u200b\ufeff]$/u.test(textFromBytes(key)))
+    findings.add('blankNames', key)
 }

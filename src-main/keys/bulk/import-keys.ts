@@ -75,8 +75,13 @@ class Intake {
       if ('piece' in item) await this.#takePiece({ line: item.line, piece: this.#withExpiries(item.piece) })
       else if ('bad' in item) {
         await this.abandon()
-        if (item.line !== this.#settledLine) this.#job.ledger.recordLine(item.line, item.key, undefined, { outcome: 'failed', reason: item.bad })
-      } else if ('repeatsHeader' in item) this.#job.ledger.recordLine(item.line, undefined, undefined, { outcome: 'skipped', reason: 'it repeats the header' })
+        if (item.line !== this.#settledLine)
+          this.#job.ledger.recordLine(item.line, item.key, undefined, { outcome: 'failed', reason: item.bad })
+      } else if ('repeatsHeader' in item)
+        this.#job.ledger.recordLine(item.line, undefined, undefined, {
+          outcome: 'skipped',
+          reason: 'it repeats the header',
+        })
       else if ('flaw' in item) this.#job.remark({ text: item.flaw, isGap: true })
       else if ('columns' in item) this.#takeColumns(item.columns)
       else if ('madeAtMs' in item) this.#ageMs = Math.max(0, Date.now() - item.madeAtMs)
@@ -91,13 +96,17 @@ class Intake {
 
   #takeColumns({ ignored }: TableColumns): void {
     this.#isTable = true
-    if (ignored.length > 0) this.#job.remark({ text: `These columns were ignored: ${ignored.join(', ')}`, isGap: false })
+    if (ignored.length > 0)
+      this.#job.remark({ text: `These columns were ignored: ${ignored.join(', ')}`, isGap: false })
   }
 
   #withExpiries(piece: Piece): Piece {
     if (!this.#restartsExpiries || this.#isTable) return piece
     if (this.#ageMs !== undefined) return putOff(piece, this.#ageMs)
-    this.#job.remark({ text: 'The file does not say when it was made, so its expiries could not be counted from now.', isGap: true })
+    this.#job.remark({
+      text: 'The file does not say when it was made, so its expiries could not be counted from now.',
+      isGap: true,
+    })
     return piece
   }
 
@@ -128,11 +137,21 @@ class Intake {
     const { findings, writer } = this.#job
     this.#check.record({ key, line, node: writer.labelOf(result.at) ?? writer.reach.ownerOf(key) }, result)
     if (result.outcome === 'gone') findings.add('expiredKeys', key)
-    if (result.outcome === 'done' && expiresAtMs !== undefined && (this.#isTable || (this.#restartsExpiries && this.#ageMs !== undefined))) findings.add('restartedExpiries')
+    if (
+      result.outcome === 'done' &&
+      expiresAtMs !== undefined &&
+      (this.#isTable || (this.#restartsExpiries && this.#ageMs !== undefined))
+    )
+      findings.add('restartedExpiries')
   }
 }
 
 function putOff({ value, expiresAtMs, ...rest }: Piece, byMs: number): Piece {
-  const later = ([name, content, atMs]: Field): Field => (atMs === undefined ? [name, content] : [name, content, atMs + byMs])
-  return { ...rest, value: value.form === 'hash' ? { form: 'hash', fields: value.fields.map(later) } : value, expiresAtMs: expiresAtMs === undefined ? undefined : expiresAtMs + byMs }
+  const later = ([name, content, atMs]: Field): Field =>
+    atMs === undefined ? [name, content] : [name, content, atMs + byMs]
+  return {
+    ...rest,
+    value: value.form === 'hash' ? { form: 'hash', fields: value.fields.map(later) } : value,
+    expiresAtMs: expiresAtMs === undefined ? undefined : expiresAtMs + byMs,
+  }
 }

@@ -61,17 +61,42 @@ export class Job {
   /** Whether nothing so far stands against calling the job complete. */
   get isFlawless(): boolean {
     const { failed, unknown } = this.ledger.total
-    return !this.#isStopped && this.#breach === undefined && failed + unknown === 0 && ![...this.#remarks, ...this.findings.remarks].some(({ isGap }) => isGap)
+    return (
+      !this.#isStopped &&
+      this.#breach === undefined &&
+      failed + unknown === 0 &&
+      ![...this.#remarks, ...this.findings.remarks].some(({ isGap }) => isGap)
+    )
   }
 
   get report(): JobReport {
-    const { jobId, ledger, saved, options: { connectionId, connectionName, order, source, target, targetName } } = this
+    const {
+      jobId,
+      ledger,
+      saved,
+      options: { connectionId, connectionName, order, source, target, targetName },
+    } = this
     const walk = this.#walk?.progress ?? this.#lastWalk
     const doneShare = this.checkedShare ?? (walk === undefined ? this.fileShare : this.#doneShareOf(walk))
     return {
-      jobId, connectionId, connectionName, keyspace: source.keyspace, order, targetName, targetKeyspace: target?.keyspace,
-      state: this.#state, startedAtMs: this.#startedAtMs, endedAtMs: this.#endedAtMs, doneShare, total: ledger.total,
-      nodes: this.#nodes(walk), walk, remarks: [...this.#remarks, ...this.findings.remarks], listedCount: ledger.listedCount, unlistedCount: ledger.unlistedCount, saved,
+      jobId,
+      connectionId,
+      connectionName,
+      keyspace: source.keyspace,
+      order,
+      targetName,
+      targetKeyspace: target?.keyspace,
+      state: this.#state,
+      startedAtMs: this.#startedAtMs,
+      endedAtMs: this.#endedAtMs,
+      doneShare,
+      total: ledger.total,
+      nodes: this.#nodes(walk),
+      walk,
+      remarks: [...this.#remarks, ...this.findings.remarks],
+      listedCount: ledger.listedCount,
+      unlistedCount: ledger.unlistedCount,
+      saved,
     }
   }
 
@@ -80,11 +105,18 @@ export class Job {
     try {
       await work(this)
     } catch (error) {
-      this.remark({ text: error instanceof BulkRefusal ? error.message : 'something went wrong inside Slotscope; see its log', isGap: true })
+      this.remark({
+        text: error instanceof BulkRefusal ? error.message : 'something went wrong inside Slotscope; see its log',
+        isGap: true,
+      })
       if (!(error instanceof BulkRefusal)) throw error
     } finally {
       this.#abortOnBreach()
-      if (this.ledger.hasForgotten) this.remark({ text: 'There were too many keys to remember them all, so a key that came twice may be counted twice.', isGap: false })
+      if (this.ledger.hasForgotten)
+        this.remark({
+          text: 'There were too many keys to remember them all, so a key that came twice may be counted twice.',
+          isGap: false,
+        })
       this.ledger.close()
       this.#endedAtMs = Date.now()
     }
@@ -110,7 +142,8 @@ export class Job {
   }
 
   remark(remark: Remark): void {
-    if (!this.#remarks.some(({ text, node }) => text === remark.text && node?.nodeId === remark.node?.nodeId)) this.#remarks = [...this.#remarks, remark]
+    if (!this.#remarks.some(({ text, node }) => text === remark.text && node?.nodeId === remark.node?.nodeId))
+      this.#remarks = [...this.#remarks, remark]
   }
 
   /** Hands over all matching keys. A scan can miss keys whose slots move, so it is then made a second time. @returns the last scan */
@@ -118,31 +151,61 @@ export class Job {
     // The picture may be from before the last move or failover.
     await this.options.source.lookNow()
     const first = await this.#walkOnce({ filter, onKeys })
-    const last = first.haveSlotsMoved && first.shards.every(({ state }) => state === 'done') ? await this.#walkOnce({ filter, onKeys }) : first
+    const last =
+      first.haveSlotsMoved && first.shards.every(({ state }) => state === 'done')
+        ? await this.#walkOnce({ filter, onKeys })
+        : first
     this.#remarkOnShards(last, 'This primary was not scanned to its end, so it may have more such keys.')
     return last
   }
 
   /** Counts the keys that still match. */
-  async check(filter: KeyFilter, scanned: WalkProgress, onLeft = (key: Bytes, node: NodeLabel): void => this.ledger.recordLeft(key, node)): Promise<WalkProgress> {
+  async check(
+    filter: KeyFilter,
+    scanned: WalkProgress,
+    onLeft = (key: Bytes, node: NodeLabel): void => this.ledger.recordLeft(key, node),
+  ): Promise<WalkProgress> {
     this.#isChecking = true
     const hasFailed = scanned.shards.some(({ state }) => state === 'failed')
-    const checked = await this.#walkOnce({ filter, patienceMs: hasFailed ? SECOND_PATIENCE_MS : undefined, onKeys: (keys, node) => keys.forEach((key) => onLeft(key, node)) })
-    const isNews = ({ node }: WalkProgress['shards'][number]): boolean => !scanned.shards.some((shard) => shard.node.nodeId === node.nodeId && shard.state === 'failed')
-    this.#remarkOnShards({ ...checked, shards: checked.shards.filter(isNews) }, 'This primary could not be checked afterwards, so the changes may be undone by it or its replica.')
+    const checked = await this.#walkOnce({
+      filter,
+      patienceMs: hasFailed ? SECOND_PATIENCE_MS : undefined,
+      onKeys: (keys, node) => keys.forEach((key) => onLeft(key, node)),
+    })
+    const isNews = ({ node }: WalkProgress['shards'][number]): boolean =>
+      !scanned.shards.some((shard) => shard.node.nodeId === node.nodeId && shard.state === 'failed')
+    this.#remarkOnShards(
+      { ...checked, shards: checked.shards.filter(isNews) },
+      'This primary could not be checked afterwards, so the changes may be undone by it or its replica.',
+    )
     return checked
   }
 
   remarkOnMoves({ haveSlotsMoved }: WalkProgress): void {
     if (haveSlotsMoved) this.remark({ text: 'Slots were moving, so the scan may have missed keys.', isGap: true })
     const { kind, barred = [] } = this.options.source.topology
-    if (kind === 'cluster' && barred.includes('CLUSTER NODES')) this.remark({ text: 'Without CLUSTER NODES it can’t be checked whether slots were moving, which can hide keys from a scan.', isGap: true })
+    if (kind === 'cluster' && barred.includes('CLUSTER NODES'))
+      this.remark({
+        text: 'Without CLUSTER NODES it can’t be checked whether slots were moving, which can hide keys from a scan.',
+        isGap: true,
+      })
   }
 
   /** A primary confirms a write before its replicas have it. */
-  async remarkOnShakenNodes(courier = this.writer, ifReplaced = 'This primary failed or was replaced during the job, so writes that it had confirmed may be lost.'): Promise<void> {
+  async remarkOnShakenNodes(
+    courier = this.writer,
+    ifReplaced = 'This primary failed or was replaced during the job, so writes that it had confirmed may be lost.',
+  ): Promise<void> {
     if (this.isHalted()) return
-    for (const { node, why } of await courier.primaryCheck.doubts()) this.remark({ text: why === 'replaced' ? ifReplaced : 'No sentinel answered, so it could not be checked whether this server is still the primary.', node, isGap: true })
+    for (const { node, why } of await courier.primaryCheck.doubts())
+      this.remark({
+        text:
+          why === 'replaced'
+            ? ifReplaced
+            : 'No sentinel answered, so it could not be checked whether this server is still the primary.',
+        node,
+        isGap: true,
+      })
   }
 
   get #breach(): string | undefined {
@@ -169,11 +232,20 @@ export class Job {
 
   #remarkOnShards({ shards, unservedSlotCount, forbiddenCount }: WalkProgress, ofFailed: string): void {
     for (const { node, state, failure, restartCount } of shards) {
-      if (state === 'failed' || (state === 'stopped' && !this.#isStopped)) this.remark({ text: ofFailed, node, detail: failure, isGap: true })
-      else if (restartCount > 0) this.remark({ text: 'The scan of this shard began anew here, after a failover or a broken connection.', node, detail: failure, isGap: false })
+      if (state === 'failed' || (state === 'stopped' && !this.#isStopped))
+        this.remark({ text: ofFailed, node, detail: failure, isGap: true })
+      else if (restartCount > 0)
+        this.remark({
+          text: 'The scan of this shard began anew here, after a failover or a broken connection.',
+          node,
+          detail: failure,
+          isGap: false,
+        })
     }
-    if (forbiddenCount > 0) this.remark({ text: `Keys that this user may not read were left out: ${forbiddenCount}.`, isGap: true })
-    if (unservedSlotCount > 0 || this.options.source.primaries.length === 0) this.remark({ text: 'Some slots have no primary, so nobody could be asked for their keys.', isGap: true })
+    if (forbiddenCount > 0)
+      this.remark({ text: `Keys that this user may not read were left out: ${forbiddenCount}.`, isGap: true })
+    if (unservedSlotCount > 0 || this.options.source.primaries.length === 0)
+      this.remark({ text: 'Some slots have no primary, so nobody could be asked for their keys.', isGap: true })
   }
 
   /** A scan is ahead of the work on the keys that it has found. */
@@ -181,7 +253,9 @@ export class Job {
     const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0)
     const foundCount = this.#isChecking ? 0 : sum(shards.map((shard) => shard.foundCount))
     const scannedShare = sum(shards.map(({ doneShare }) => doneShare)) / Math.max(1, shards.length)
-    return foundCount === 0 ? scannedShare : scannedShare * Math.min(1, sum(Object.values(this.ledger.total)) / foundCount)
+    return foundCount === 0
+      ? scannedShare
+      : scannedShare * Math.min(1, sum(Object.values(this.ledger.total)) / foundCount)
   }
 
   get #state(): JobReport['state'] {
@@ -194,7 +268,11 @@ export class Job {
   #nodes(walk: WalkProgress | undefined): NodeTally[] {
     for (const { node } of walk?.shards ?? []) this.ledger.rowOf(node)
     const checked = this.#isChecking ? walk?.shards.filter(({ state }) => state === 'done') : undefined
-    const rows = this.ledger.rows.map(({ node, tally }) => ({ node, ...tally, leftCount: node && checked?.find((shard) => sameAddress(shard.node, node))?.foundCount }))
+    const rows = this.ledger.rows.map(({ node, tally }) => ({
+      node,
+      ...tally,
+      leftCount: node && checked?.find((shard) => sameAddress(shard.node, node))?.foundCount,
+    }))
     const order = ({ node }: NodeTally): string => (node?.shard ?? 'zzzz').padStart(4)
     return rows.sort((a, b) => (order(a) < order(b) ? -1 : Number(order(a) > order(b))))
   }

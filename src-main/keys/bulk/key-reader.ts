@@ -7,7 +7,17 @@ import { type Command, type Courier, type Delivery, reasonOf, tookMs } from './c
 import { type Field, type Piece, PIECE_BYTES, type Value } from './piece.ts'
 import { portionsOf as partsOf } from './portions.ts'
 import { PieceReader, type Sighting } from './read-in-pieces.ts'
-import { areSameExpiries, bytesIn, collectionOf, expiryIn, fieldExpiryCommand, isExpiryVague, isUnknownCommand, listIn, withFieldExpiries } from './replies.ts'
+import {
+  areSameExpiries,
+  bytesIn,
+  collectionOf,
+  expiryIn,
+  fieldExpiryCommand,
+  isExpiryVague,
+  isUnknownCommand,
+  listIn,
+  withFieldExpiries,
+} from './replies.ts'
 import { CHANGED, KeyTrouble, type Result } from './trouble.ts'
 
 /** Gets each key in one of three ways. */
@@ -18,7 +28,13 @@ export interface KeySink {
   miss(key: Bytes, result: Result): void
 }
 
-const READS: ReadonlyMap<string, Command> = new Map([['string', ['GET']], ['list', ['LRANGE', '0', '-1']], ['set', ['SMEMBERS']], ['hash', ['HGETALL']], ['zset', ['ZRANGE', '0', '-1', 'WITHSCORES']]])
+const READS: ReadonlyMap<string, Command> = new Map([
+  ['string', ['GET']],
+  ['list', ['LRANGE', '0', '-1']],
+  ['set', ['SMEMBERS']],
+  ['hash', ['HGETALL']],
+  ['zset', ['ZRANGE', '0', '-1', 'WITHSCORES']],
+])
 const SAMPLE_COUNT = '64'
 /** On the high side, since a small value is read with one command. */
 const GUESSED_ELEMENT_BYTES = 4096
@@ -41,9 +57,14 @@ export class KeyReader {
   }
 
   /** `asDump`: whether small values come as DUMP gives them. `foundAt`: where a scan found the keys. */
-  async read(keys: readonly Bytes[], sink: KeySink, { asDump = false, foundAt }: { asDump?: boolean; foundAt?: NodeLabel } = {}): Promise<void> {
+  async read(
+    keys: readonly Bytes[],
+    sink: KeySink,
+    { asDump = false, foundAt }: { asDump?: boolean; foundAt?: NodeLabel } = {},
+  ): Promise<void> {
     const sightings = await this.#withGuessedSizes(await this.#look(keys, foundAt, sink))
-    const isSmall = (sighting: Sighting): boolean => bytesOf(sighting) <= PIECE_BYTES && (asDump || sighting.type !== 'stream')
+    const isSmall = (sighting: Sighting): boolean =>
+      bytesOf(sighting) <= PIECE_BYTES && (asDump || sighting.type !== 'stream')
     const large = sightings.filter((sighting) => !isSmall(sighting))
     for (const portion of portionsOf(sightings.filter(isSmall))) {
       if (this.#courier.isHalted()) return
@@ -66,30 +87,64 @@ export class KeyReader {
     } catch (error) {
       const hasChanged = error instanceof KeyTrouble && error.outcome === 'failed' && error.message === CHANGED
       if (!hasChanged || !READS.has(sighting.type) || bytesOf(sighting) > MOST_BUSY_BYTES) throw error
-      const inParts: KeySink = { ...sink, takeWhole: async ([whole]) => whole && sink.takeLarge(sighting, piecesOf(whole)) }
+      const inParts: KeySink = {
+        ...sink,
+        takeWhole: async ([whole]) => whole && sink.takeLarge(sighting, piecesOf(whole)),
+      }
       if ((await this.#readWhole([sighting], inParts, false)).length > 0) throw error
     }
   }
 
   async #look(keys: readonly Bytes[], foundAt: NodeLabel | undefined, sink: KeySink): Promise<Sighting[]> {
-    const deliveries = await this.#courier.deliver(keys.map((key) => ({ key, commands: [['TYPE', key], ['PTTL', key], ['MEMORY', 'USAGE', key, 'SAMPLES', SAMPLE_COUNT]] })))
-    return keys.flatMap((key, index) => unlessMissed(key, sink, () => {
-      const { replies: [typeReply, pttl, usage], at, isAsked, answeredAtMs } = deliveries[index]!
-      for (const reply of [typeReply, pttl]) if (reply?.type === 'error') throw new KeyTrouble(reasonOf(reply.message))
-      const type = bytesIn(typeReply)
-      if (type === 'none' && foundAt !== undefined && !isAsked && this.#courier.labelOf(at)?.shard !== foundAt.shard) throw new KeyTrouble('it is on a node that does not serve its slot, so it can’t be read')
-      if (type === 'none') throw new KeyTrouble('', 'gone')
-      return [{ key, type, sizeBytes: usage?.type === 'integer' ? Number(usage.value) : undefined, expiresAtMs: expiryIn(pttl, answeredAtMs), at: at!, isAsked }]
-    }))
+    const deliveries = await this.#courier.deliver(
+      keys.map((key) => ({
+        key,
+        commands: [
+          ['TYPE', key],
+          ['PTTL', key],
+          ['MEMORY', 'USAGE', key, 'SAMPLES', SAMPLE_COUNT],
+        ],
+      })),
+    )
+    return keys.flatMap((key, index) =>
+      unlessMissed(key, sink, () => {
+        const {
+          replies: [typeReply, pttl, usage],
+          at,
+          isAsked,
+          answeredAtMs,
+        } = deliveries[index]!
+        for (const reply of [typeReply, pttl])
+          if (reply?.type === 'error') throw new KeyTrouble(reasonOf(reply.message))
+        const type = bytesIn(typeReply)
+        if (type === 'none' && foundAt !== undefined && !isAsked && this.#courier.labelOf(at)?.shard !== foundAt.shard)
+          throw new KeyTrouble('it is on a node that does not serve its slot, so it can’t be read')
+        if (type === 'none') throw new KeyTrouble('', 'gone')
+        return [
+          {
+            key,
+            type,
+            sizeBytes: usage?.type === 'integer' ? Number(usage.value) : undefined,
+            expiresAtMs: expiryIn(pttl, answeredAtMs),
+            at: at!,
+            isAsked,
+          },
+        ]
+      }),
+    )
   }
 
   async #withGuessedSizes(sightings: readonly Sighting[]): Promise<Sighting[]> {
     const isUnsized = ({ type, sizeBytes }: Sighting): boolean => sizeBytes === undefined && LENGTH_COMMANDS.has(type)
     const unsized = sightings.filter(isUnsized)
-    const deliveries = await this.#courier.deliver(unsized.map(({ key, type }) => ({ key, commands: [[LENGTH_COMMANDS.get(type)!, key]] })))
+    const deliveries = await this.#courier.deliver(
+      unsized.map(({ key, type }) => ({ key, commands: [[LENGTH_COMMANDS.get(type)!, key]] })),
+    )
     const guessed = unsized.map((sighting, index) => {
       const [length] = deliveries[index]!.replies
-      return length?.type === 'integer' ? { ...sighting, guessedBytes: Number(length.value) * (sighting.type === 'string' ? 1 : GUESSED_ELEMENT_BYTES) } : sighting
+      return length?.type === 'integer'
+        ? { ...sighting, guessedBytes: Number(length.value) * (sighting.type === 'string' ? 1 : GUESSED_ELEMENT_BYTES) }
+        : sighting
     })
     return [...sightings.filter((sighting) => !isUnsized(sighting)), ...guessed]
   }
@@ -100,20 +155,34 @@ export class KeyReader {
    */
   async #readWhole(portion: readonly Sighting[], sink: KeySink, asDump: boolean): Promise<Sighting[]> {
     const readOf = (type: string): Command => (asDump ? undefined : READS.get(type)) ?? ['DUMP']
-    const deliveries = await this.#courier.deliver(portion.map(({ key, type }) => ({ key, commands: [[readOf(type)[0]!, key, ...readOf(type).slice(1)], ['PTTL', key]] })))
+    const deliveries = await this.#courier.deliver(
+      portion.map(({ key, type }) => ({
+        key,
+        commands: [
+          [readOf(type)[0]!, key, ...readOf(type).slice(1)],
+          ['PTTL', key],
+        ],
+      })),
+    )
     const unsure = new Set<Bytes>()
     const hashes: Piece[] = []
-    const read = portion.flatMap((sighting, index) => unlessMissed(sighting.key, sink, (): Piece[] => {
-      const { key, type, at } = sighting
-      const piece = wholePieceOf(key, type, deliveries[index]!, readOf(type)[0] === 'DUMP' ? 'dump' : type)
-      const { value } = piece
-      // In a dump, fields expire by the clock of its server.
-      const mayHaveFieldExpiries = type === 'hash' && (value.form === 'dump' ? !PLAIN_HASH_DUMP.test(value.bytes) : !this.#withoutFieldExpiry.has(formatAddress(at)))
-      if (!isSettled(piece, sighting, deliveries[index]!)) unsure.add(key)
-      else if (mayHaveFieldExpiries) hashes.push(piece)
-      else return [piece]
-      return []
-    }))
+    const read = portion.flatMap((sighting, index) =>
+      unlessMissed(sighting.key, sink, (): Piece[] => {
+        const { key, type, at } = sighting
+        const piece = wholePieceOf(key, type, deliveries[index]!, readOf(type)[0] === 'DUMP' ? 'dump' : type)
+        const { value } = piece
+        // In a dump, fields expire by the clock of its server.
+        const mayHaveFieldExpiries =
+          type === 'hash' &&
+          (value.form === 'dump'
+            ? !PLAIN_HASH_DUMP.test(value.bytes)
+            : !this.#withoutFieldExpiry.has(formatAddress(at)))
+        if (!isSettled(piece, sighting, deliveries[index]!)) unsure.add(key)
+        else if (mayHaveFieldExpiries) hashes.push(piece)
+        else return [piece]
+        return []
+      }),
+    )
     await sink.takeWhole([...read, ...(await this.#withFieldExpiries(hashes, sink, unsure))])
     return portion.filter(({ key }) => unsure.has(key))
   }
@@ -127,12 +196,16 @@ export class KeyReader {
     const whole: Piece[] = []
     let open = hashes
     for (let round = 0; round < MOST_HASH_READS && open.length > 0; round++) {
-      const deliveries = await this.#courier.deliver(open.map(({ key, value }) => ({ key, commands: hashQuestions(key, value) })))
-      open = open.flatMap((before, index) => unlessMissed(before.key, sink, (): Piece[] => {
-        const { now, isWhole } = this.#judgeHash(before, deliveries[index]!)
-        if (isWhole) whole.push(now)
-        return isWhole ? [] : [now]
-      }))
+      const deliveries = await this.#courier.deliver(
+        open.map(({ key, value }) => ({ key, commands: hashQuestions(key, value) })),
+      )
+      open = open.flatMap((before, index) =>
+        unlessMissed(before.key, sink, (): Piece[] => {
+          const { now, isWhole } = this.#judgeHash(before, deliveries[index]!)
+          if (isWhole) whole.push(now)
+          return isWhole ? [] : [now]
+        }),
+      )
     }
     for (const { key } of open) unsure.add(key)
     return whole
@@ -144,22 +217,39 @@ export class KeyReader {
     const replies = delivery.replies.slice(1, 3)
     const lacksCommand = hpttl?.type === 'error' && isUnknownCommand(hpttl.message)
     const failed = (lacksCommand ? replies : delivery.replies).find((reply) => reply.type === 'error')
-    if (failed !== undefined) throw new KeyTrouble(failed.message.startsWith('WRONGTYPE') ? CHANGED : reasonOf(failed.message))
+    if (failed !== undefined)
+      throw new KeyTrouble(failed.message.startsWith('WRONGTYPE') ? CHANGED : reasonOf(failed.message))
     if (lacksCommand) this.#withoutFieldExpiry.add(formatAddress(delivery.at!))
     const reading = { ...delivery, replies, failure: undefined }
     const now = wholePieceOf(before.key, 'hash', reading, 'hash')
-    if (!isSettled(now, before, reading) || before.value.form !== 'hash' || now.value.form !== 'hash') return { now, isWhole: false }
+    if (!isSettled(now, before, reading) || before.value.form !== 'hash' || now.value.form !== 'hash')
+      return { now, isWhole: false }
     if (lacksCommand) return { now, isWhole: true }
-    const expiries = new Map(withFieldExpiries(before.value.fields, hpttl, delivery.answeredAtMs).map(([name, , expiresAtMs]) => [name, expiresAtMs]))
-    if (isExpiryVague(hpttl, tookMs(delivery)) || !areSameExpiries(hpttl, hpttlAfter, tookMs(delivery)) || now.value.fields.some(([name]) => !expiries.has(name))) return { now, isWhole: false }
-    const fields = now.value.fields.map(([name, content]): Field => (expiries.get(name) === undefined ? [name, content] : [name, content, expiries.get(name)!]))
+    const expiries = new Map(
+      withFieldExpiries(before.value.fields, hpttl, delivery.answeredAtMs).map(([name, , expiresAtMs]) => [
+        name,
+        expiresAtMs,
+      ]),
+    )
+    if (
+      isExpiryVague(hpttl, tookMs(delivery)) ||
+      !areSameExpiries(hpttl, hpttlAfter, tookMs(delivery)) ||
+      now.value.fields.some(([name]) => !expiries.has(name))
+    )
+      return { now, isWhole: false }
+    const fields = now.value.fields.map(([name, content]): Field =>
+      expiries.get(name) === undefined ? [name, content] : [name, content, expiries.get(name)!],
+    )
     return { now: { ...now, value: { form: 'hash', fields } }, isWhole: true }
   }
 }
 
 /** A dump doesn't tell the names of its fields. */
 function hashQuestions(key: Bytes, value: Value): Command[] {
-  const reading = [['HGETALL', key], ['PTTL', key]]
+  const reading = [
+    ['HGETALL', key],
+    ['PTTL', key],
+  ]
   if (value.form !== 'hash') return [['TYPE', key], ...reading]
   const expiries = fieldExpiryCommand(key, value.fields)
   return [expiries, ...reading, expiries]
@@ -167,15 +257,30 @@ function hashQuestions(key: Bytes, value: Value): Command[] {
 
 /** @param delivery of the command that reads the value, and PTTL @throws KeyTrouble */
 function wholePieceOf(key: Bytes, type: string, delivery: Delivery, form: string): Piece {
-  return { key, type, value: valueOf(delivery, form), expiresAtMs: expiryIn(delivery.replies[1], delivery.answeredAtMs), part: 1, hasMore: false }
+  return {
+    key,
+    type,
+    value: valueOf(delivery, form),
+    expiresAtMs: expiryIn(delivery.replies[1], delivery.answeredAtMs),
+    part: 1,
+    hasMore: false,
+  }
 }
 
 function isSettled(now: Piece, before: Pick<Piece, 'expiresAtMs'>, delivery: Delivery): boolean {
-  return (now.expiresAtMs === undefined) === (before.expiresAtMs === undefined) && !isExpiryVague(delivery.replies[1], tookMs(delivery))
+  return (
+    (now.expiresAtMs === undefined) === (before.expiresAtMs === undefined) &&
+    !isExpiryVague(delivery.replies[1], tookMs(delivery))
+  )
 }
 
 async function* piecesOf(whole: Piece): AsyncGenerator<Piece> {
-  yield* partsOf(whole.value).map((value, index, all) => ({ ...whole, value, part: index + 1, hasMore: index + 1 < all.length }))
+  yield* partsOf(whole.value).map((value, index, all) => ({
+    ...whole,
+    value,
+    part: index + 1,
+    hasMore: index + 1 < all.length,
+  }))
 }
 
 function bytesOf({ sizeBytes, guessedBytes }: Sighting): number {

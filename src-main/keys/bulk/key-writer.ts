@@ -10,7 +10,8 @@ import { isUnavailable } from './replies.ts'
 import type { Result } from './trouble.ts'
 
 export const FOREIGN_DUMP = /^ERR (DUMP payload version|Bad data format)/
-export const DUMP_REFUSED = 'a value of this type can only go as a dump, which the target refuses: it is older or of another kind, or the dump is damaged'
+export const DUMP_REFUSED =
+  'a value of this type can only go as a dump, which the target refuses: it is older or of another kind, or the dump is damaged'
 /** By how much a key may expire later at the target than was meant. */
 export const WRITE_TOLERANCE_MS = 3000
 const FIELDS_LATE = 'the target took so long that its fields would expire too late'
@@ -18,7 +19,8 @@ const FORBIDDEN_KEY = /^NOPERM.* access .*key/
 const HELD_UP_MS = 1000
 const MOST_EXPIRY_ROUNDS = 2
 const EXISTS = 'a key of that name exists already'
-const NO_DRAFT = 'this user may write neither slotscope:draft:* nor a name that begins with this key’s, where its value is built'
+const NO_DRAFT =
+  'this user may write neither slotscope:draft:* nor a name that begins with this key’s, where its value is built'
 
 /** What the target should have now. */
 export interface Written extends Extent {
@@ -78,7 +80,9 @@ export class KeyWriter {
   /** @returns what became of each piece */
   async writeWhole(pieces: readonly Piece[]): Promise<WriteResult[]> {
     const writes = pieces.map((piece): Write => ({ piece }))
-    await this.#fill(writes.filter(({ piece }) => piece.value.form !== 'string' && piece.value.form !== 'dump' && !hasExpired(piece)))
+    await this.#fill(
+      writes.filter(({ piece }) => piece.value.form !== 'string' && piece.value.form !== 'dump' && !hasExpired(piece)),
+    )
     await this.#publish(writes)
     await this.#discard(writes)
     return writes.map(({ result }) => result!)
@@ -112,10 +116,17 @@ export class KeyWriter {
     const forbidden = writes.filter((write, index) => {
       const reason = write.draft!.confirm(deliveries[index]!)
       const isForbidden = FORBIDDEN_KEY.test(reason ?? '') && write.piece.part === 1
-      write.result = reason === undefined ? undefined : { outcome: 'failed', reason: isForbidden ? NO_DRAFT : explained(reason), at: deliveries[index]!.at }
+      write.result =
+        reason === undefined
+          ? undefined
+          : { outcome: 'failed', reason: isForbidden ? NO_DRAFT : explained(reason), at: deliveries[index]!.at }
       return isForbidden
     })
-    await this.#correctFieldExpiries(writes.flatMap((write, index) => (write.result === undefined ? [{ write, errand: errands[index]!, delivery: deliveries[index]! }] : [])))
+    await this.#correctFieldExpiries(
+      writes.flatMap((write, index) =>
+        write.result === undefined ? [{ write, errand: errands[index]!, delivery: deliveries[index]! }] : [],
+      ),
+    )
     if (isBeside || forbidden.length === 0) return
     this.#draftsBeside = true
     await this.#fill(forbidden)
@@ -155,10 +166,28 @@ export class KeyWriter {
   async #publish(writes: readonly Write[]): Promise<void> {
     for (const write of writes) if (isGone(write)) write.result ??= { outcome: 'gone' }
     const due = writes.filter(({ result }) => result === undefined)
-    const existing = this.#replaces && this.#tellsNew ? await this.#courier.deliver(due.map(({ piece: { key } }) => ({ key, commands: [['EXISTS', key]] }))) : []
+    const existing =
+      this.#replaces && this.#tellsNew
+        ? await this.#courier.deliver(due.map(({ piece: { key } }) => ({ key, commands: [['EXISTS', key]] })))
+        : []
     const deliveries = await this.#courier.deliver(due.map((write) => this.#publishErrand(write)))
-    due.forEach((write, index) => (write.result = resultOf(write, deliveries[index]!, !this.#replaces || replyBytes(existing[index]?.replies[0]) === '0')))
-    await this.#publishByCopy(due.filter(({ draft, isCopied, result }) => draft !== undefined && isCopied !== true && result!.outcome === 'failed' && (FORBIDDEN_KEY.test(result!.reason ?? '') || isUnavailable(result!.reason))))
+    due.forEach(
+      (write, index) =>
+        (write.result = resultOf(
+          write,
+          deliveries[index]!,
+          !this.#replaces || replyBytes(existing[index]?.replies[0]) === '0',
+        )),
+    )
+    await this.#publishByCopy(
+      due.filter(
+        ({ draft, isCopied, result }) =>
+          draft !== undefined &&
+          isCopied !== true &&
+          result!.outcome === 'failed' &&
+          (FORBIDDEN_KEY.test(result!.reason ?? '') || isUnavailable(result!.reason)),
+      ),
+    )
   }
 
   async #publishByCopy(writes: readonly Write[]): Promise<void> {
@@ -167,8 +196,16 @@ export class KeyWriter {
   }
 
   /** A field's TTL counts from when the node runs the command, so one that waited there ends too late. No client writes to a draft, so it can be set again. */
-  async #correctFieldExpiries(sent: readonly { readonly write: Write; readonly errand: Errand; readonly delivery: Delivery }[]): Promise<void> {
-    let due = sent.map(({ errand: { key, commands }, ...rest }) => ({ ...rest, key, commands: commands.filter(([name]) => name === 'HPEXPIRE') })).filter(({ commands }) => commands.length > 0)
+  async #correctFieldExpiries(
+    sent: readonly { readonly write: Write; readonly errand: Errand; readonly delivery: Delivery }[],
+  ): Promise<void> {
+    let due = sent
+      .map(({ errand: { key, commands }, ...rest }) => ({
+        ...rest,
+        key,
+        commands: commands.filter(([name]) => name === 'HPEXPIRE'),
+      }))
+      .filter(({ commands }) => commands.length > 0)
     for (let round = 0; round < MOST_EXPIRY_ROUNDS; round++) {
       const late = due.filter(({ delivery }) => tookMs(delivery) > HELD_UP_MS || delivery.failure !== undefined)
       due = (await this.#courier.deliver(late)).map((delivery, index) => ({ ...late[index]!, delivery }))
@@ -182,19 +219,43 @@ export class KeyWriter {
   #publishErrand({ piece: { key, value, expiresAtMs }, draft, isCopied }: Write): Errand {
     const ttlMs = expiresAtMs === undefined ? undefined : { untilMs: expiresAtMs }
     if (draft !== undefined) {
-      const placing = isCopied === true ? [['EXISTS', draft.name], ['COPY', draft.name, key, ...(this.#replaces ? ['REPLACE'] : [])]] : [[this.#replaces ? 'RENAME' : 'RENAMENX', draft.name, key]]
+      const placing =
+        isCopied === true
+          ? [
+              ['EXISTS', draft.name],
+              ['COPY', draft.name, key, ...(this.#replaces ? ['REPLACE'] : [])],
+            ]
+          : [[this.#replaces ? 'RENAME' : 'RENAMENX', draft.name, key]]
       // A draft that stays has just lost its expiry.
-      return { key, commands: [expiryCommand(draft.name, expiresAtMs), ...placing, ['PEXPIRE', draft.name, DRAFT_TTL_MS]] }
+      return {
+        key,
+        commands: [expiryCommand(draft.name, expiresAtMs), ...placing, ['PEXPIRE', draft.name, DRAFT_TTL_MS]],
+      }
     }
     const { bytes } = value as Extract<Value, { bytes: Bytes }>
-    if (value.form === 'dump') return { key, commands: [['RESTORE', key, ttlMs ?? '0', bytes, ...(this.#replaces ? ['REPLACE'] : [])]] }
-    return { key, commands: [['SET', key, bytes, ...(ttlMs === undefined ? [] : ['PX', ttlMs]), ...(this.#replaces ? [] : ['NX'])]] }
+    if (value.form === 'dump')
+      return { key, commands: [['RESTORE', key, ttlMs ?? '0', bytes, ...(this.#replaces ? ['REPLACE'] : [])]] }
+    return {
+      key,
+      commands: [['SET', key, bytes, ...(ttlMs === undefined ? [] : ['PX', ttlMs]), ...(this.#replaces ? [] : ['NX'])]],
+    }
   }
 
   /** The short expiry is for a user who may not send UNLINK. */
   async #discard(writes: readonly Write[]): Promise<void> {
-    const names = writes.flatMap(({ draft, isCopied, result }) => (draft === undefined || (result?.outcome === 'done' && isCopied !== true) ? [] : [draft.name]))
-    await this.#courier.deliver(names.map((name) => ({ key: name, commands: [['PEXPIRE', name, '1000'], ['UNLINK', name]], isOnce: true })))
+    const names = writes.flatMap(({ draft, isCopied, result }) =>
+      draft === undefined || (result?.outcome === 'done' && isCopied !== true) ? [] : [draft.name],
+    )
+    await this.#courier.deliver(
+      names.map((name) => ({
+        key: name,
+        commands: [
+          ['PEXPIRE', name, '1000'],
+          ['UNLINK', name],
+        ],
+        isOnce: true,
+      })),
+    )
   }
 }
 
@@ -217,11 +278,27 @@ function resultOf(write: Write, delivery: Delivery, isNew: boolean): WriteResult
   // A key that was renamed is written, whatever became of its expiry. That shows when it is read back.
   const failure = placed?.type === 'error' ? delivery.failure : undefined
   // The draft got its expiry first, and may not have lived until it was renamed.
-  if (failure === 'ERR no such key' || (write.isCopied === true && replyBytes(replies[1]) === '0')) return isGone(write) ? { outcome: 'gone', at } : undone({ ...delivery, failure: PART_LOST })
+  if (failure === 'ERR no such key' || (write.isCopied === true && replyBytes(replies[1]) === '0'))
+    return isGone(write) ? { outcome: 'gone', at } : undone({ ...delivery, failure: PART_LOST })
   if (failure?.startsWith('BUSYKEY') === true) return keptResult(write, { ...delivery, failure: undefined })
   if (failure !== undefined) return undone({ ...delivery, failure: explained(failure) })
   if (!['OK', '1'].includes(replyBytes(placed) ?? '')) return keptResult(write, delivery)
-  const { piece: { key, type, value, expiresAtMs }, draft } = write
+  const {
+    piece: { key, type, value, expiresAtMs },
+    draft,
+  } = write
   const length = draft === undefined && value.form === 'string' ? value.bytes.length : draft?.length
-  return { outcome: 'done', at, losses: draft?.losses ?? [], written: { key, type: value.form === 'dump' ? type : value.form, expiresAtMs, length, fieldExpiries: draft?.fieldExpiries ?? [], isNew } }
+  return {
+    outcome: 'done',
+    at,
+    losses: draft?.losses ?? [],
+    written: {
+      key,
+      type: value.form === 'dump' ? type : value.form,
+      expiresAtMs,
+      length,
+      fieldExpiries: draft?.fieldExpiries ?? [],
+      isNew,
+    },
+  }
 }

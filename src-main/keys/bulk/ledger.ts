@@ -62,7 +62,9 @@ export class Ledger {
   }
 
   get total(): Tally {
-    return Object.fromEntries(OUTCOMES.map((outcome) => [outcome, this.#rows.reduce((sum, { tally }) => sum + tally[outcome], 0)])) as Tally
+    return Object.fromEntries(
+      OUTCOMES.map((outcome) => [outcome, this.#rows.reduce((sum, { tally }) => sum + tally[outcome], 0)]),
+    ) as Tally
   }
 
   get listedCount(): number {
@@ -78,7 +80,11 @@ export class Ledger {
   rowOf(node: NodeLabel | undefined): Row {
     const address = node === undefined ? '' : formatAddress(node)
     if (!this.#rowByAddress.has(address)) {
-      this.#rows.push({ index: this.#rows.length, node, tally: { done: 0, gone: 0, skipped: 0, failed: 0, unknown: 0 } })
+      this.#rows.push({
+        index: this.#rows.length,
+        node,
+        tally: { done: 0, gone: 0, skipped: 0, failed: 0, unknown: 0 },
+      })
       this.#rowByAddress.set(address, this.#rows.at(-1)!)
     }
     return this.#rowByAddress.get(address)!
@@ -113,7 +119,12 @@ export class Ledger {
   }
 
   /** Each line of a file counts, also if another has the same key. */
-  recordLine(line: number, key: Bytes | undefined, node: NodeLabel | undefined, { outcome, reason = '' }: Result): void {
+  recordLine(
+    line: number,
+    key: Bytes | undefined,
+    node: NodeLabel | undefined,
+    { outcome, reason = '' }: Result,
+  ): void {
     this.rowOf(node).tally[outcome]++
     if (outcome !== 'done' && outcome !== 'gone') this.#list(line, { outcome, key, line, node, reason })
   }
@@ -129,8 +140,16 @@ export class Ledger {
   /** Lists a key that still matches after a delete, unless it is listed with a better reason. */
   recordLeft(key: Bytes, node: NodeLabel): void {
     const code = this.#mapOf(key).get(key)
-    if (this.#failures.has(key) || this.#others.has(key) || (code !== undefined && !['done', 'gone'].includes(outcomeOf(code)))) return
-    const reason = code === undefined ? 'the scan did not meet it, so it may have been written since' : 'it was deleted but is there again: a client wrote it, or a replica that still had it took over'
+    if (
+      this.#failures.has(key) ||
+      this.#others.has(key) ||
+      (code !== undefined && !['done', 'gone'].includes(outcomeOf(code)))
+    )
+      return
+    const reason =
+      code === undefined
+        ? 'the scan did not meet it, so it may have been written since'
+        : 'it was deleted but is there again: a client wrote it, or a replica that still had it took over'
     this.#list(key, { outcome: 'left', key, line: undefined, node, reason })
   }
 
@@ -153,7 +172,10 @@ export class Ledger {
   }
 
   #list(id: Bytes | number, entry: Entry): void {
-    const [list, most] = entry.outcome === 'failed' || entry.outcome === 'unknown' ? [this.#failures, this.#limits.failures] : [this.#others, this.#limits.others]
+    const [list, most] =
+      entry.outcome === 'failed' || entry.outcome === 'unknown'
+        ? [this.#failures, this.#limits.failures]
+        : [this.#others, this.#limits.others]
     if (list.size >= most || this.#listedBytes >= this.#limits.memoryBytes / 8) return void this.unlistedCount++
     this.#listedBytes += entry.key?.length ?? 0
     list.set(id, entry)

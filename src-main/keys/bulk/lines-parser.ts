@@ -48,7 +48,8 @@ export class LinesParser implements ItemParser {
   #begin({ version, madeAt, db = 0, group }: Record<string, unknown>): FileItem[] {
     if (Number(version) !== FORMAT_VERSION) throw new BulkRefusal('this export is from a newer version of Slotscope')
     const keyspace = JSON.stringify([db, group])
-    if ((this.#keyspace ??= keyspace) !== keyspace) throw new BulkRefusal('this file joins exports of different databases or Sentinel groups; import each on its own')
+    if ((this.#keyspace ??= keyspace) !== keyspace)
+      throw new BulkRefusal('this file joins exports of different databases or Sentinel groups; import each on its own')
     const items = [...this.#breakOpen(), ...(this.#awaitsEnd ? [{ flaw: FLAWS.cut }] : [])]
     this.#awaitsEnd = true
     this.#keyCount = 0
@@ -58,12 +59,21 @@ export class LinesParser implements ItemParser {
 
   #end({ keyCount, isComplete }: Record<string, unknown>): FileItem[] {
     this.#awaitsEnd = false
-    return [...this.#breakOpen(), ...(isComplete === true ? [] : [{ flaw: FLAWS.incomplete }]), ...(keyCount === this.#keyCount ? [] : [{ flaw: FLAWS.miscounted }])]
+    return [
+      ...this.#breakOpen(),
+      ...(isComplete === true ? [] : [{ flaw: FLAWS.incomplete }]),
+      ...(keyCount === this.#keyCount ? [] : [{ flaw: FLAWS.miscounted }]),
+    ]
   }
 
   #take(piece: Piece, line: number): FileItem[] {
     const open = this.#open
-    if (open !== undefined && piece.key === open.last.key && piece.type === open.last.type && piece.part === open.last.part + 1) {
+    if (
+      open !== undefined &&
+      piece.key === open.last.key &&
+      piece.type === open.last.type &&
+      piece.part === open.last.part + 1
+    ) {
       this.#open = piece.hasMore ? { line: open.line, last: piece } : undefined
       return [{ line: open.line, piece }]
     }
@@ -90,7 +100,11 @@ export class LinesParser implements ItemParser {
 
 function originOf(db: unknown, group: unknown): FileItem[] {
   if (typeof db !== 'number' || (db === 0 && typeof group !== 'string')) return []
-  return [{ origin: `This file was exported from database ${db}${typeof group === 'string' ? ` of the Sentinel group ${shownName(bytesFromText(group))}` : ''}.` }]
+  return [
+    {
+      origin: `This file was exported from database ${db}${typeof group === 'string' ? ` of the Sentinel group ${shownName(bytesFromText(group))}` : ''}.`,
+    },
+  ]
 }
 
 export function jsonIn(text: string, trouble: string): unknown {

@@ -39,16 +39,27 @@ export class NodeClocks {
   /** Reads the clocks of the nodes that serve these keys, unless they are known. */
   async learn(keys: readonly Bytes[]): Promise<void> {
     const keysByOwner = new Map(keys.map((key) => [this.#reach.ownerOf(key), key]))
-    await Promise.all([...keysByOwner].map(async ([node, key]) => {
-      if (node === undefined || performance.now() - (this.#clocks.get(formatAddress(node))?.readAtMs ?? -Infinity) < KEPT_MS) return
-      this.#clocks.set(formatAddress(node), { aheadMs: await this.#aheadMsOf(node, key), readAtMs: performance.now() })
-    }))
+    await Promise.all(
+      [...keysByOwner].map(async ([node, key]) => {
+        if (
+          node === undefined ||
+          performance.now() - (this.#clocks.get(formatAddress(node))?.readAtMs ?? -Infinity) < KEPT_MS
+        )
+          return
+        this.#clocks.set(formatAddress(node), {
+          aheadMs: await this.#aheadMsOf(node, key),
+          readAtMs: performance.now(),
+        })
+      }),
+    )
   }
 
   argsAt(node: NodeAddress, words: TimedCommand): Bytes[] {
     const absolute = ABSOLUTE.get(words[0])
     const aheadMs = absolute && this.#clocks.get(formatAddress(node))?.aheadMs
-    const args = words.map((word) => (typeof word === 'string' ? word : String(Math.max(1, word.untilMs + (aheadMs ?? -Date.now())))))
+    const args = words.map((word) =>
+      typeof word === 'string' ? word : String(Math.max(1, word.untilMs + (aheadMs ?? -Date.now()))),
+    )
     return aheadMs === undefined ? args : absolute!(args)
   }
 
@@ -58,14 +69,20 @@ export class NodeClocks {
       const [time] = await ask(this.#reach, node, [['TIME']])
       const nodeMs = time && unixTimeMs(time)
       if (nodeMs === undefined) return undefined
-      if (Date.now() - askedAtMs <= MOST_ROUND_TRIP_MS) return (await this.#takesUnixTimes(node, key)) ? Math.ceil(nodeMs - askedAtMs) : undefined
+      if (Date.now() - askedAtMs <= MOST_ROUND_TRIP_MS)
+        return (await this.#takesUnixTimes(node, key)) ? Math.ceil(nodeMs - askedAtMs) : undefined
     }
     return undefined
   }
 
   /** Neither command changes anything, since its last word is no number. A node says so only if it knows the command and the user may run it. */
   async #takesUnixTimes(node: NodeAddress, key: Bytes): Promise<boolean> {
-    const replies = await ask(this.#reach, node, [['PEXPIREAT', key, '?'], ['SET', key, '', 'PXAT', '?']])
-    return replies.length > 0 && replies.every((reply) => reply.type === 'error' && reply.message.includes('not an integer'))
+    const replies = await ask(this.#reach, node, [
+      ['PEXPIREAT', key, '?'],
+      ['SET', key, '', 'PXAT', '?'],
+    ])
+    return (
+      replies.length > 0 && replies.every((reply) => reply.type === 'error' && reply.message.includes('not an integer'))
+    )
   }
 }

@@ -10,12 +10,19 @@ export async function* inPortions(values: AsyncIterable<Value>): AsyncGenerator<
 }
 
 export function portionsOf(value: Value): Value[] {
-  if (value.form === 'string' && value.bytes.length > MOST_BYTES) return Array.from({ length: Math.ceil(value.bytes.length / MOST_BYTES) }, (_, at) => ({ form: 'string', bytes: value.bytes.slice(at * MOST_BYTES, (at + 1) * MOST_BYTES) }))
+  if (value.form === 'string' && value.bytes.length > MOST_BYTES)
+    return Array.from({ length: Math.ceil(value.bytes.length / MOST_BYTES) }, (_, at) => ({
+      form: 'string',
+      bytes: value.bytes.slice(at * MOST_BYTES, (at + 1) * MOST_BYTES),
+    }))
   if ('members' in value) return cut(value.members, ({ length }) => length).map((members) => ({ ...value, members }))
-  if (value.form === 'hash') return cut(value.fields, ([name, content]) => name.length + content.length).map((fields) => ({ ...value, fields }))
+  if (value.form === 'hash')
+    return cut(value.fields, ([name, content]) => name.length + content.length).map((fields) => ({ ...value, fields }))
   if (value.form === 'zset') return cut(value.scored, bytesOf).map((scored) => ({ ...value, scored }))
   if (value.form !== 'stream') return [value]
-  return cut(value.entries, ([, fields]) => bytesOf(fields)).map((entries, index, all) => (index === all.length - 1 ? { ...value, entries } : { form: 'stream', entries }))
+  return cut(value.entries, ([, fields]) => bytesOf(fields)).map((entries, index, all) =>
+    index === all.length - 1 ? { ...value, entries } : { form: 'stream', entries },
+  )
 }
 
 function cut<T>(elements: readonly T[], sizeOf: (element: T) => number): T[][] {

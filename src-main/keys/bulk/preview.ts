@@ -36,18 +36,39 @@ export class Preview {
   get report(): BulkPreview {
     const walk = this.#walk?.progress
     const keyCount = walk?.shards.reduce((sum, { foundCount }) => sum + foundCount, 0) ?? this.#keyCount
-    return { previewId: this.#previewId, isOver: this.#isOver, keyCount, names: [...new Set([...this.#names, ...this.#spareNames])].slice(0, MOST_NAMES), walk, file: this.#file }
+    return {
+      previewId: this.#previewId,
+      isOver: this.#isOver,
+      keyCount,
+      names: [...new Set([...this.#names, ...this.#spareNames])].slice(0, MOST_NAMES),
+      walk,
+      file: this.#file,
+    }
   }
 
   async ofKeys(reach: Reach, filter: KeyFilter, speed: ScanSpeed): Promise<void> {
-    const onKeys = (keys: readonly Bytes[]): void => keys.slice(0, MOST_NAMES).forEach((key, index) => name(index < NAMES_A_BATCH ? this.#names : this.#spareNames, key))
+    const onKeys = (keys: readonly Bytes[]): void =>
+      keys
+        .slice(0, MOST_NAMES)
+        .forEach((key, index) => name(index < NAMES_A_BATCH ? this.#names : this.#spareNames, key))
     this.#walk = new KeyWalk(reach, { filter, speed, onKeys })
     await this.#walk.run().finally(() => (this.#isOver = true))
   }
 
   async ofFile(spool: Spool): Promise<void> {
     const [seen, findings] = [new Ledger(), new Findings()]
-    this.#file = { doneShare: 0, badCount: 0, firstBad: [], flaw: undefined, refusal: undefined, columns: undefined, madeAtMs: undefined, expiringCount: 0, expiredCount: 0, remarks: [] }
+    this.#file = {
+      doneShare: 0,
+      badCount: 0,
+      firstBad: [],
+      flaw: undefined,
+      refusal: undefined,
+      columns: undefined,
+      madeAtMs: undefined,
+      expiringCount: 0,
+      expiredCount: 0,
+      remarks: [],
+    }
     try {
       for await (const items of itemsOfFile(spool.chunks((doneShare) => this.#note({ doneShare })))) {
         if (this.#isStopped) return
@@ -55,7 +76,9 @@ export class Preview {
           noteOddities(item, seen, findings)
           this.#take(item, this.#file)
         }
-        this.#note({ remarks: [...(this.#origin === undefined ? [] : [{ text: this.#origin, isGap: false }]), ...findings.remarks] })
+        this.#note({
+          remarks: [...(this.#origin === undefined ? [] : [{ text: this.#origin, isGap: false }]), ...findings.remarks],
+        })
       }
       spool.isReadable = true
     } catch (error) {
@@ -73,14 +96,19 @@ export class Preview {
 
   #take(item: FileItem, { flaw, badCount, firstBad, expiringCount, expiredCount }: FilePreview): void {
     if ('flaw' in item) this.#note({ flaw: flaw ?? item.flaw })
-    else if ('bad' in item) this.#note({ badCount: badCount + 1, firstBad: [...firstBad, { line: item.line, reason: item.bad }].slice(0, MOST_BAD_LINES) })
+    else if ('bad' in item)
+      this.#note({
+        badCount: badCount + 1,
+        firstBad: [...firstBad, { line: item.line, reason: item.bad }].slice(0, MOST_BAD_LINES),
+      })
     else if ('origin' in item) this.#origin = item.origin
     else if ('columns' in item || 'madeAtMs' in item) this.#note(item)
     else if ('piece' in item && !item.piece.hasMore) {
       const { key, value, expiresAtMs } = item.piece
       this.#keyCount++
       name(this.#names, key)
-      if (expiresAtMs !== undefined || fieldExpiriesOf(value).length > 0) this.#note({ expiringCount: expiringCount + 1, expiredCount: expiredCount + Number(hasExpired(item.piece)) })
+      if (expiresAtMs !== undefined || fieldExpiriesOf(value).length > 0)
+        this.#note({ expiringCount: expiringCount + 1, expiredCount: expiredCount + Number(hasExpired(item.piece)) })
     }
   }
 

@@ -12,7 +12,8 @@ export async function* itemsOfFile(chunks: AsyncIterable<Buffer> | Iterable<Buff
   let decoder: InstanceType<typeof TextDecoder> | undefined
   let parser: ItemParser | undefined
   for await (const chunk of chunks) {
-    if (decoder === undefined && OTHER_FILES.test(chunk.toString('latin1', 0, 9))) throw new BulkRefusal('this is a workbook, an archive or a snapshot; only CSV and JSON Lines can be imported')
+    if (decoder === undefined && OTHER_FILES.test(chunk.toString('latin1', 0, 9)))
+      throw new BulkRefusal('this is a workbook, an archive or a snapshot; only CSV and JSON Lines can be imported')
     decoder ??= new TextDecoder(encodingOfFile(chunk), { fatal: true })
     const text = decoded(decoder, chunk)
     parser ??= parserFor(text)
@@ -23,7 +24,8 @@ export async function* itemsOfFile(chunks: AsyncIterable<Buffer> | Iterable<Buff
 }
 
 function parserFor(head: string): ItemParser {
-  if (/^[ \t\r\n]*(\[[ \t\r\n]*\{|\{[ \t]*[\r\n])/.test(head)) throw new BulkRefusal('this file is one JSON document, but JSON Lines has one object in each line')
+  if (/^[ \t\r\n]*(\[[ \t\r\n]*\{|\{[ \t]*[\r\n])/.test(head))
+    throw new BulkRefusal('this file is one JSON document, but JSON Lines has one object in each line')
   // A comment may come first. It is then reported as a bad line.
   return /^((#|\/\/|```)[^\r\n]*[\r\n]|[ \t\r\n])*\{[ \t]*"/.test(head) ? new LinesParser() : new TableParser(head)
 }
@@ -32,7 +34,9 @@ function decoded(decoder: InstanceType<typeof TextDecoder>, chunk: Buffer): stri
   try {
     return decoder.decode(chunk, { stream: true })
   } catch {
-    throw new BulkRefusal('this file is neither in UTF-8 nor in UTF-16; save it as UTF-8 (spreadsheets call that "CSV UTF-8") and choose it again')
+    throw new BulkRefusal(
+      'this file is neither in UTF-8 nor in UTF-16; save it as UTF-8 (spreadsheets call that "CSV UTF-8") and choose it again',
+    )
   }
 }
 

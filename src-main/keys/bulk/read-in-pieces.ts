@@ -10,7 +10,21 @@ import { Digest } from './digest.ts'
 import { type Piece, PIECE_BYTES, type Value } from './piece.ts'
 import { inPortions } from './portions.ts'
 import { streamValues } from './read-stream.ts'
-import { type Ask, bytesIn, collectionOf, expiryIn, fieldExpiryCommand, FIRST_COUNT, isExpiryVague, isUnavailable, isUnknownCommand, itemsIn, listIn, nextCount, withFieldExpiries } from './replies.ts'
+import {
+  type Ask,
+  bytesIn,
+  collectionOf,
+  expiryIn,
+  fieldExpiryCommand,
+  FIRST_COUNT,
+  isExpiryVague,
+  isUnavailable,
+  isUnknownCommand,
+  itemsIn,
+  listIn,
+  nextCount,
+  withFieldExpiries,
+} from './replies.ts'
 import { CHANGED, KeyTrouble } from './trouble.ts'
 
 /** A key that a first look has found. */
@@ -26,7 +40,11 @@ export interface Sighting {
   readonly isAsked: boolean
 }
 
-const SCANS: ReadonlyMap<string, string> = new Map([['hash', 'HSCAN'], ['set', 'SSCAN'], ['zset', 'ZSCAN']])
+const SCANS: ReadonlyMap<string, string> = new Map([
+  ['hash', 'HSCAN'],
+  ['set', 'SSCAN'],
+  ['zset', 'ZSCAN'],
+])
 /** The types of modules can only be read at once. */
 const MOST_DUMP_BYTES = 8 * 1024 * 1024
 const MOST_EXPIRY_READS = 3
@@ -118,7 +136,10 @@ async function isStillSame(ask: Ask, sighting: Sighting, first: Digest): Promise
   const second = new Digest()
   for await (const value of valuesOf(ask, sighting)) second.add(value)
   if (!first.equals(second)) return false
-  return !SCANS.has(type) || Number(bytesIn(await ask([LENGTH_COMMANDS.get(type)!, key]))) <= second.count + first.expiredCount
+  return (
+    !SCANS.has(type) ||
+    Number(bytesIn(await ask([LENGTH_COMMANDS.get(type)!, key]))) <= second.count + first.expiredCount
+  )
 }
 
 function askerOf({ reach, speed, isHalted }: Courier, connection: NodeConnection, { at, isAsked }: Sighting): Ask {
@@ -131,7 +152,13 @@ function askerOf({ reach, speed, isHalted }: Courier, connection: NodeConnection
     })
     const replies = isAsked ? all.filter((_, index) => index % 2 === 1) : all
     for (const reply of replies) if (reply.type === 'error') throw new KeyTrouble(reasonOf(reply.message))
-    if (!commands.some(([name], index) => (name === 'PTTL' || name === 'HPTTL') && isExpiryVague(replies[index], performance.now() - sentAtMs))) return replies
+    if (
+      !commands.some(
+        ([name], index) =>
+          (name === 'PTTL' || name === 'HPTTL') && isExpiryVague(replies[index], performance.now() - sentAtMs),
+      )
+    )
+      return replies
     if (readCount === MOST_EXPIRY_READS) throw new KeyTrouble('the server answers too slowly to tell when it expires')
     return together(commands, readCount + 1)
   }
@@ -148,7 +175,8 @@ async function* valuesOf(ask: Ask, { key, type, sizeBytes }: Sighting): AsyncGen
   else if (type === 'list') yield* listValues(ask, key)
   else if (type === 'stream') yield* streamValues(ask, key, sizeBytes)
   else if (SCANS.has(type)) yield* scannedValues(ask, key, type)
-  else if ((sizeBytes ?? 0) > MOST_DUMP_BYTES) throw new KeyTrouble('a value of this type can only be read at once, and this one has more than 8 MB')
+  else if ((sizeBytes ?? 0) > MOST_DUMP_BYTES)
+    throw new KeyTrouble('a value of this type can only be read at once, and this one has more than 8 MB')
   else yield await dumpOf(ask, key)
 }
 
@@ -160,7 +188,11 @@ async function dumpOf(ask: Ask, key: Bytes): Promise<Value> {
 
 async function* stringValues(ask: Ask, key: Bytes): AsyncGenerator<Value> {
   const sizeBytes = Number(bytesIn(await ask(['STRLEN', key])))
-  for (let start = 0; start === 0 || start < sizeBytes; start += PIECE_BYTES) yield { form: 'string', bytes: bytesIn(await ask(['GETRANGE', key, String(start), String(start + PIECE_BYTES - 1)])) }
+  for (let start = 0; start === 0 || start < sizeBytes; start += PIECE_BYTES)
+    yield {
+      form: 'string',
+      bytes: bytesIn(await ask(['GETRANGE', key, String(start), String(start + PIECE_BYTES - 1)])),
+    }
 }
 
 async function* listValues(ask: Ask, key: Bytes): AsyncGenerator<Value> {
@@ -180,7 +212,11 @@ async function* scannedValues(ask: Ask, key: Bytes, type: string): AsyncGenerato
     const flat = listIn(items)
     let value = collectionOf(type, flat)
     try {
-      if (value.form === 'hash' && flat.length > 0 && asksFieldExpiry) value = { form: 'hash', fields: withFieldExpiries(value.fields, await ask(fieldExpiryCommand(key, value.fields))) }
+      if (value.form === 'hash' && flat.length > 0 && asksFieldExpiry)
+        value = {
+          form: 'hash',
+          fields: withFieldExpiries(value.fields, await ask(fieldExpiryCommand(key, value.fields))),
+        }
     } catch (error) {
       if (!(error instanceof KeyTrouble && isUnknownCommand(error.message))) throw error
       asksFieldExpiry = false

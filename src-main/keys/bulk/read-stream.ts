@@ -1,6 +1,13 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
-import { type PendingEntry, PIECE_BYTES, type StreamEntry, type StreamGroup, type StreamState, type Value } from './piece.ts'
+import {
+  type PendingEntry,
+  PIECE_BYTES,
+  type StreamEntry,
+  type StreamGroup,
+  type StreamState,
+  type Value,
+} from './piece.ts'
 import { type Ask, bytesIn, FIRST_COUNT, itemsIn, listIn, nextCount } from './replies.ts'
 import { CHANGED, KeyTrouble } from './trouble.ts'
 
@@ -20,18 +27,27 @@ export async function* streamValues(ask: Ask, key: Bytes, sizeBytes: number | un
   // The groups are read first, so that none of them is ahead of the last id.
   const groups = await groupsOf(ask, key)
   let count = await firstCount(ask, key, sizeBytes)
-  const [infoReply, range] = await ask.together([['XINFO', 'STREAM', key], ['XRANGE', key, '-', '+', 'COUNT', String(count)]])
+  const [infoReply, range] = await ask.together([
+    ['XINFO', 'STREAM', key],
+    ['XRANGE', key, '-', '+', 'COUNT', String(count)],
+  ])
   const info = namedIn(infoReply!)
   const state = stateIn(info, groups)
   let entries = entriesIn(range!).filter(([id]) => !isAfter(id, state.lastId))
   let missingCount = Number(bytesIn(info.get('length'))) - entries.length
   while (entries.length === count && entries.at(-1)![0] !== state.lastId) {
     yield { form: 'stream', entries }
-    count = nextCount(count, entries.flatMap(([, fields]) => fields))
+    count = nextCount(
+      count,
+      entries.flatMap(([, fields]) => fields),
+    )
     entries = entriesIn(await ask(['XRANGE', key, idAfter(entries.at(-1)![0]), state.lastId, 'COUNT', String(count)]))
     missingCount -= entries.length
   }
-  if (missingCount !== 0) throw new KeyTrouble(missingCount > 0 ? `${missingCount} of its entries were trimmed or deleted before they could be read` : CHANGED)
+  if (missingCount !== 0)
+    throw new KeyTrouble(
+      missingCount > 0 ? `${missingCount} of its entries were trimmed or deleted before they could be read` : CHANGED,
+    )
   yield { form: 'stream', entries, state }
 }
 
@@ -47,22 +63,39 @@ function entriesIn(range: RespValue): StreamEntry[] {
 }
 
 function stateIn(info: Named, groups: readonly StreamGroup[]): StreamState {
-  const [durationS = USUAL_IDMP, maxSize = USUAL_IDMP, idmpIdCount = '0'] = ['idmp-duration', 'idmp-maxsize', 'iids-tracked'].map((name) => replyBytes(info.get(name)))
+  const [durationS = USUAL_IDMP, maxSize = USUAL_IDMP, idmpIdCount = '0'] = [
+    'idmp-duration',
+    'idmp-maxsize',
+    'iids-tracked',
+  ].map((name) => replyBytes(info.get(name)))
   return {
-    lastId: bytesIn(info.get('last-generated-id')), entriesAdded: replyBytes(info.get('entries-added')), maxDeletedId: replyBytes(info.get('max-deleted-entry-id')),
-    idmp: durationS === USUAL_IDMP && maxSize === USUAL_IDMP ? undefined : { durationS, maxSize }, idmpIdCount: Number(idmpIdCount) || undefined, groups,
+    lastId: bytesIn(info.get('last-generated-id')),
+    entriesAdded: replyBytes(info.get('entries-added')),
+    maxDeletedId: replyBytes(info.get('max-deleted-entry-id')),
+    idmp: durationS === USUAL_IDMP && maxSize === USUAL_IDMP ? undefined : { durationS, maxSize },
+    idmpIdCount: Number(idmpIdCount) || undefined,
+    groups,
   }
 }
 
 async function groupsOf(ask: Ask, key: Bytes): Promise<StreamGroup[]> {
   const infos = itemsIn(await ask(['XINFO', 'GROUPS', key])).map(namedIn)
-  if (infos.reduce((sum, info) => sum + Number(bytesIn(info.get('pending'))), 0) > MOST_PENDING) throw new KeyTrouble('its groups have more than 20,000 pending entries')
+  if (infos.reduce((sum, info) => sum + Number(bytesIn(info.get('pending'))), 0) > MOST_PENDING)
+    throw new KeyTrouble('its groups have more than 20,000 pending entries')
   const groups: StreamGroup[] = []
   for (const info of infos) {
     const name = bytesIn(info.get('name'))
-    const consumers = itemsIn(await ask(['XINFO', 'CONSUMERS', key, name])).map((consumer) => bytesIn(namedIn(consumer).get('name')))
+    const consumers = itemsIn(await ask(['XINFO', 'CONSUMERS', key, name])).map((consumer) =>
+      bytesIn(namedIn(consumer).get('name')),
+    )
     const lastId = bytesIn(info.get('last-delivered-id'))
-    groups.push({ name, lastId, entriesRead: replyBytes(info.get('entries-read')), consumers, pending: await pendingOf(ask, key, name) })
+    groups.push({
+      name,
+      lastId,
+      entriesRead: replyBytes(info.get('entries-read')),
+      consumers,
+      pending: await pendingOf(ask, key, name),
+    })
   }
   return groups
 }
@@ -72,7 +105,8 @@ async function pendingOf(ask: Ask, key: Bytes, group: Bytes): Promise<PendingEnt
   const pending: PendingEntry[] = []
   for (let start = '-'; pending.length <= MOST_PENDING;) {
     const rows = itemsIn(await ask(['XPENDING', key, group, start, '+', String(PENDING_AT_ONCE)])).map(listIn)
-    for (const [id = '', consumer = '', idleMs, count = ''] of rows) pending.push([id, consumer, idleMs === '-1' ? 0 : Math.max(0, Date.now() - Number(idleMs)), count])
+    for (const [id = '', consumer = '', idleMs, count = ''] of rows)
+      pending.push([id, consumer, idleMs === '-1' ? 0 : Math.max(0, Date.now() - Number(idleMs)), count])
     if (rows.length < PENDING_AT_ONCE || rows.at(-1)![0] === `${LAST_SEQUENCE}-${LAST_SEQUENCE}`) return pending
     start = idAfter(rows.at(-1)![0]!)
   }

@@ -34,7 +34,9 @@ export function listIn(reply: RespValue | undefined): Bytes[] {
 
 export function collectionOf(type: string, flat: readonly Bytes[]): Value {
   if (type === 'hash') return { form: 'hash', fields: pairsOf(flat) }
-  return type === 'zset' ? { form: 'zset', scored: pairsOf(flat) } : { form: type === 'set' ? 'set' : 'list', members: flat }
+  return type === 'zset'
+    ? { form: 'zset', scored: pairsOf(flat) }
+    : { form: type === 'set' ? 'set' : 'list', members: flat }
 }
 
 /** @throws KeyTrouble if the key is gone */
@@ -55,14 +57,24 @@ export function fieldExpiryCommand(key: Bytes, fields: readonly Field[]): Comman
 }
 
 /** Whether two replies to the same HPTTL differ by no more than the time between them. A field that has gone counts as expired. */
-export function areSameExpiries(first: RespValue | undefined, second: RespValue | undefined, betweenMs: number): boolean {
+export function areSameExpiries(
+  first: RespValue | undefined,
+  second: RespValue | undefined,
+  betweenMs: number,
+): boolean {
   const leftMsOf = (ttl: Bytes): number => (ttl === MISSING ? 0 : ttl === '-1' ? Infinity : Number(ttl))
   const later = listIn(second).map(leftMsOf)
-  return listIn(first).map(leftMsOf).every((leftMs, index) => leftMs === later[index] || Math.abs(leftMs - later[index]!) <= betweenMs + CLOCK_STEP_MS)
+  return listIn(first)
+    .map(leftMsOf)
+    .every((leftMs, index) => leftMs === later[index] || Math.abs(leftMs - later[index]!) <= betweenMs + CLOCK_STEP_MS)
 }
 
 /** Leaves out the fields that have expired or were deleted since they were read. */
-export function withFieldExpiries(fields: readonly Field[], hpttl: RespValue | undefined, answeredAtMs = Date.now()): Field[] {
+export function withFieldExpiries(
+  fields: readonly Field[],
+  hpttl: RespValue | undefined,
+  answeredAtMs = Date.now(),
+): Field[] {
   const ttls = itemsIn(hpttl)
   return fields.flatMap(([name, value], index): Field[] => {
     if ((replyBytes(ttls[index]) ?? MISSING) === MISSING) return []

@@ -18,16 +18,35 @@ export function reportTable(job: Job, from: number): { text: string; next: numbe
   return { text, next: next < job.ledger.listedCount ? next : undefined }
 }
 
-function summaryOf({ report: { state, order, keyspace, targetKeyspace, nodes, remarks, unlistedCount } }: Job): Cell[][] {
-  const said = (what: string, node: NodeLabel | undefined, count: number | undefined, reason?: string): Cell[] => [what, addressOf(node), count, undefined, undefined, reason]
+function summaryOf({
+  report: { state, order, keyspace, targetKeyspace, nodes, remarks, unlistedCount },
+}: Job): Cell[][] {
+  const said = (what: string, node: NodeLabel | undefined, count: number | undefined, reason?: string): Cell[] => [
+    what,
+    addressOf(node),
+    count,
+    undefined,
+    undefined,
+    reason,
+  ]
   return [
     ['what', 'node', 'count', 'key', 'line', 'reason'],
     said('verdict', undefined, undefined, `${order.kind}: ${state}`),
     ...(order.kind === 'import' ? [] : [said('source', undefined, undefined, nameOf(keyspace))]),
-    ...(order.kind === 'copy' || order.kind === 'import' ? [said('target', undefined, undefined, nameOf(targetKeyspace!))] : []),
-    ...remarks.map(({ text, node, detail, keys = [] }) => said('remark', node, undefined, [text, ...(detail === undefined ? [] : [detail]), ...keys].join(' '))),
-    ...nodes.flatMap(({ node, leftCount, ...tally }) => Object.entries({ ...tally, left: leftCount }).flatMap(([what, count]) => (count === undefined ? [] : [said(`total ${what}`, node, count)]))),
-    ...(unlistedCount === 0 ? [] : [said('not listed', undefined, unlistedCount, 'the list holds 50,000 failures and 10,000 other keys')]),
+    ...(order.kind === 'copy' || order.kind === 'import'
+      ? [said('target', undefined, undefined, nameOf(targetKeyspace!))]
+      : []),
+    ...remarks.map(({ text, node, detail, keys = [] }) =>
+      said('remark', node, undefined, [text, ...(detail === undefined ? [] : [detail]), ...keys].join(' ')),
+    ),
+    ...nodes.flatMap(({ node, leftCount, ...tally }) =>
+      Object.entries({ ...tally, left: leftCount }).flatMap(([what, count]) =>
+        count === undefined ? [] : [said(`total ${what}`, node, count)],
+      ),
+    ),
+    ...(unlistedCount === 0
+      ? []
+      : [said('not listed', undefined, unlistedCount, 'the list holds 50,000 failures and 10,000 other keys')]),
   ]
 }
 

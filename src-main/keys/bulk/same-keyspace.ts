@@ -17,7 +17,8 @@ const PROBE_TTL_MS = '60000'
  */
 export async function isSameKeyspace(one: Reach, other: Reach): Promise<boolean | undefined> {
   if (one.keyspace.db !== other.keyspace.db) return false
-  if (one.topology.kind === 'cluster' || other.topology.kind === 'cluster') return one.nodes.some(({ nodeId }) => other.nodes.some((node) => node.nodeId === nodeId))
+  if (one.topology.kind === 'cluster' || other.topology.kind === 'cluster')
+    return one.nodes.some(({ nodeId }) => other.nodes.some((node) => node.nodeId === nodeId))
   const [primary, otherPrimary] = [one.primaries[0], other.primaries[0]]
   if (primary === undefined || otherPrimary === undefined) return undefined
   try {
@@ -39,12 +40,21 @@ export async function isSameKeyspace(one: Reach, other: Reach): Promise<boolean 
 export async function showsKeyOf(source: Reach, target: Reach): Promise<boolean | undefined> {
   const [from, to] = [source.primaries[0], target.primaries[0]]
   if (from === undefined || to === undefined || source.keyspace.fromReplica === true) return undefined
-  const stems = (await ask(source, from, Array.from({ length: PROBED_STEMS }, () => ['RANDOMKEY']))).flatMap((reply) => replyBytes(reply) ?? [])
+  const stems = (
+    await ask(
+      source,
+      from,
+      Array.from({ length: PROBED_STEMS }, () => ['RANDOMKEY']),
+    )
+  ).flatMap((reply) => replyBytes(reply) ?? [])
   for (const stem of ['', ...stems]) {
     const key = `${stem}slotscope:draft:${randomUUID()}`
     if (replyBytes((await ask(target, to, [['SET', key, '', 'PX', PROBE_TTL_MS]]))[0]) !== 'OK') continue
     const [found] = await ask(source, from, [['EXISTS', key]])
-    const [kept] = await ask(target, to, [['EXISTS', key], ['PEXPIRE', key, '0']])
+    const [kept] = await ask(target, to, [
+      ['EXISTS', key],
+      ['PEXPIRE', key, '0'],
+    ])
     if (found?.type === 'integer' && replyBytes(kept) === '1') return found.value > 0
   }
   return undefined
@@ -60,7 +70,9 @@ async function idsOf(reach: Reach): Promise<string[]> {
 /** A server numbers its clients in the order in which they come, so a number out of that order is another server's. */
 async function mayShareClients(one: Reach, other: Reach): Promise<boolean | undefined> {
   const [first, between, last] = [await newClientId(one), await newClientId(other), await newClientId(one)]
-  return first === undefined || between === undefined || last === undefined ? undefined : first < between && between < last
+  return first === undefined || between === undefined || last === undefined
+    ? undefined
+    : first < between && between < last
 }
 
 async function newClientId(reach: Reach): Promise<bigint | undefined> {

@@ -28,14 +28,24 @@ export interface SourceState {
 
 /** The commands that have emptied or exchanged the database. */
 export function wipesBetween(before: SourceState, now: SourceState): string[] {
-  const hasRun = (name: string): boolean => before.callCounts !== undefined && (now.callCounts?.get(asciiLower(name)) ?? 0) > (before.callCounts.get(asciiLower(name)) ?? 0)
+  const hasRun = (name: string): boolean =>
+    before.callCounts !== undefined &&
+    (now.callCounts?.get(asciiLower(name)) ?? 0) > (before.callCounts.get(asciiLower(name)) ?? 0)
   // A primary also gets a new replication id when its first replica comes, so the id alone says nothing.
-  const wasReplicaMeanwhile = before.replication?.link === undefined && now.replication?.link === undefined && (hasRun('REPLICAOF') || hasRun('SLAVEOF'))
-  return [...WIPING.filter(hasRun).map((name) => name.replace('|', ' ')), ...(wasReplicaMeanwhile && hasOtherHistory(before, now) ? ['REPLICAOF'] : [])]
+  const wasReplicaMeanwhile =
+    before.replication?.link === undefined &&
+    now.replication?.link === undefined &&
+    (hasRun('REPLICAOF') || hasRun('SLAVEOF'))
+  return [
+    ...WIPING.filter(hasRun).map((name) => name.replace('|', ' ')),
+    ...(wasReplicaMeanwhile && hasOtherHistory(before, now) ? ['REPLICAOF'] : []),
+  ]
 }
 
 export function hasOtherHistory({ replication: before }: SourceState, { replication: now }: SourceState): boolean {
-  return before !== undefined && now !== undefined && ![now.historyId, now.earlier?.historyId].includes(before.historyId)
+  return (
+    before !== undefined && now !== undefined && ![now.historyId, now.earlier?.historyId].includes(before.historyId)
+  )
 }
 
 /** By CONFIG RESETSTAT or a restart. Then no counter tells what has happened in between. */
@@ -45,15 +55,29 @@ export function wereReset(before: SourceState['callCounts'], now: SourceState['c
 
 /** @returns undefined if the node doesn't answer */
 export async function stateAt(reach: Reach, node: NodeLabel): Promise<SourceState | undefined> {
-  const [size, ...sections] = await ask(reach, node, [['DBSIZE'], ['INFO', 'stats'], ['INFO', 'replication'], ['INFO', 'keyspace'], ['INFO', 'memory'], ['INFO', 'commandstats']])
+  const [size, ...sections] = await ask(reach, node, [
+    ['DBSIZE'],
+    ['INFO', 'stats'],
+    ['INFO', 'replication'],
+    ['INFO', 'keyspace'],
+    ['INFO', 'memory'],
+    ['INFO', 'commandstats'],
+  ])
   if (size === undefined) return undefined
   const info = parseInfoFields(sections.map((section) => replyBytes(section) ?? '').join('\r\n'))
-  const calls = [...info].filter(([name]) => name.startsWith(CALLS)).map(([name, text]) => [name.slice(CALLS.length), Number(/^calls=(\d+)/.exec(text)?.[1] ?? 0)] as const)
+  const calls = [...info]
+    .filter(([name]) => name.startsWith(CALLS))
+    .map(([name, text]) => [name.slice(CALLS.length), Number(/^calls=(\d+)/.exec(text)?.[1] ?? 0)] as const)
   const replication = replicationFactsIn(info)
   const freedCount = wholeIn(info.get('lazyfreed_objects'))
   return {
-    node, replication, keyCount: wholeIn(replyBytes(size)), evictedCount: wholeIn(info.get('evicted_keys')),
-    expiredCount: wholeIn(info.get('expired_keys')), freedCount: freedCount === undefined ? undefined : freedCount + (wholeIn(info.get('lazyfree_pending_objects')) ?? 0),
+    node,
+    replication,
+    keyCount: wholeIn(replyBytes(size)),
+    evictedCount: wholeIn(info.get('evicted_keys')),
+    expiredCount: wholeIn(info.get('expired_keys')),
+    freedCount:
+      freedCount === undefined ? undefined : freedCount + (wholeIn(info.get('lazyfree_pending_objects')) ?? 0),
     hasExpiringFields: /\b(subexpiry|keys_with_volatile_items)=[1-9]/.test(info.get(`db${reach.keyspace.db}`) ?? ''),
     callCounts: sections.at(-1)!.type === 'error' ? undefined : new Map(calls),
   }

@@ -22,23 +22,41 @@ export interface Header {
 }
 
 const NAMES: readonly (readonly [Column, RegExp])[] = [
-  ['key', /^(redis[ _-]?)?keys?([ _-]?names?)?$|^键(名称?)?$/], ['value', /^values?$|^值$/], ['type', /^type$|^类型$/],
-  ['ttl', /^(ttl|expiry|expires?)([ _-]?\(?(s|secs?|seconds)\)?)?$|^过期时间$/], ['note', /^note$/],
+  ['key', /^(redis[ _-]?)?keys?([ _-]?names?)?$|^键(名称?)?$/],
+  ['value', /^values?$|^值$/],
+  ['type', /^type$|^类型$/],
+  ['ttl', /^(ttl|expiry|expires?)([ _-]?\(?(s|secs?|seconds)\)?)?$|^过期时间$/],
+  ['note', /^note$/],
 ]
 /** Columns without which the keys would come out wrong, by the words of their names, and what to do about each. */
 const TELLING: readonly (readonly [RegExp, what: string, advice: string])[] = [
   [
     /\b[ph]{0,2}ttl|ttls?\b|expir|\b(exp|[ep]x(at)?|time ?out|life ?(time|span)|deadline|max ?age|retention)\b|time ?to ?live|\bvalid ?(until|till|to|thru|through|for)\b|\b(until|ends? ?at)\b|\b((milli)?seconds|secs|millis|duration|remaining|validity|lease)\b|^ ?(minutes|hours|days|ms|eol|end ?(time|date)) ?$|\b(minutes|hours|days|ms) left\b|\b(time ?left|(delete|evict) ?at|keep ?for|cache ?(time|for|age|period))\b|ttlms|ablauf|caducid|vencimiento|durée|срок|만료|g[üÜ]ltig|过期|到期|失效|有效期|有効期|期限|生存|存活|超时/,
-    'an expiry', 'give the seconds that are left in a column named "ttl"',
+    'an expiry',
+    'give the seconds that are left in a column named "ttl"',
   ],
-  [/\b(h|hash ?)?fields?(names?)?\b|\b(feld|attr|attribute|sub ?key|hash ?key|hkey|members?|scores?)\b|字段|成员|分数|分值/, 'a field or member', 'give each key one row, with a column "type" and a value like [["field","value"]]'],
+  [
+    /\b(h|hash ?)?fields?(names?)?\b|\b(feld|attr|attribute|sub ?key|hash ?key|hkey|members?|scores?)\b|字段|成员|分数|分值/,
+    'a field or member',
+    'give each key one row, with a column "type" and a value like [["field","value"]]',
+  ],
   [/(?<!proto|geno|pheno|stereo|arche)types?\b|\b(kind|typ|tipo)\b|^тип|类型/, 'a type', 'name it "type"'],
-  [/\b(redis)?db(index|idx|name|num|number|id|no)?\b|data ?base|key ?space|datenbank|数据库|^库/, 'a database', 'make a file without this column for each database and import that there'],
+  [
+    /\b(redis)?db(index|idx|name|num|number|id|no)?\b|data ?base|key ?space|datenbank|数据库|^库/,
+    'a database',
+    'make a file without this column for each database and import that there',
+  ],
 ]
 /** Files that have no header since they are no such table. */
 const OTHER_FORMS: readonly (readonly [RegExp, string])[] = [
-  [/^[0-9a-f]*[,;\t](?:[0-9a-f]{2}){12,}(?:[,;\t]-?\d+)?\r?$/im, 'this file holds keys and DUMP payloads in hex, as some other Redis GUIs export them; import it with the tool that wrote it'],
-  [/^(?:\*\d+\r?\n\$\d|(?:SET|SETEX|MSET|HM?SET|[LR]PUSH|[SZX]ADD|JSON\.SET|RESTORE|SELECT) [^ ])/im, 'this file is a list of commands, not a table; run it with: npx slotscope cli -c -h HOST -p PORT < FILE'],
+  [
+    /^[0-9a-f]*[,;\t](?:[0-9a-f]{2}){12,}(?:[,;\t]-?\d+)?\r?$/im,
+    'this file holds keys and DUMP payloads in hex, as some other Redis GUIs export them; import it with the tool that wrote it',
+  ],
+  [
+    /^(?:\*\d+\r?\n\$\d|(?:SET|SETEX|MSET|HM?SET|[LR]PUSH|[SZX]ADD|JSON\.SET|RESTORE|SELECT) [^ ])/im,
+    'this file is a list of commands, not a table; run it with: npx slotscope cli -c -h HOST -p PORT < FILE',
+  ],
 ]
 const DELIMITERS = [',', ';', '\t', '|']
 const MOST_LINES_ABOVE = 20
@@ -50,32 +68,60 @@ export function headerIn(head: string): Header {
   const lines = head.split(/(?<=\n|\r(?!\n))/, MOST_LINES_ABOVE)
   for (const [index, text] of lines.entries()) {
     for (const delimiter of DELIMITERS) {
-      const cellsOf = (line: string): string[] => Papa.parse<string[]>(line.replace(/[\r\n]+$/, ''), { delimiter }).data[0] ?? []
+      const cellsOf = (line: string): string[] =>
+        Papa.parse<string[]>(line.replace(/[\r\n]+$/, ''), { delimiter }).data[0] ?? []
       const cells = cellsOf(text)
-      const isExport = ['slot', 'node', 'note'].filter((name) => cells.map(nameOf).includes(name)).length >= 2 && cells.map(columnOf).includes('type')
-      const named = cells.map(columnOf).flatMap((column, at) => (column === undefined || (column === 'note' && !isExport) ? [] : [[column, at] as const]))
+      const isExport =
+        ['slot', 'node', 'note'].filter((name) => cells.map(nameOf).includes(name)).length >= 2 &&
+        cells.map(columnOf).includes('type')
+      const named = cells
+        .map(columnOf)
+        .flatMap((column, at) =>
+          column === undefined || (column === 'note' && !isExport) ? [] : [[column, at] as const],
+        )
       const columns = new Map(named)
       if (!columns.has('key') || !columns.has('value')) continue
-      if (columns.size < named.length) throw new BulkRefusal(`two columns in line ${index + 1} have the same meaning; remove one of them`)
+      if (columns.size < named.length)
+        throw new BulkRefusal(`two columns in line ${index + 1} have the same meaning; remove one of them`)
       cells.filter((cell) => columnOf(cell) === undefined).forEach(refuseTelling)
-      const namesSeconds = /^ttl|(s|secs?|seconds)\)$|[ _-]s$|secs?$|seconds$/.test(nameOf(cells[columns.get('ttl') ?? -1] ?? ''))
-      return { line: index + 1, delimiter, newline: text.endsWith('\r') ? '\r' : '\n', cells, above: lines.slice(0, index).map(cellsOf), columns, isExport, namesSeconds }
+      const namesSeconds = /^ttl|(s|secs?|seconds)\)$|[ _-]s$|secs?$|seconds$/.test(
+        nameOf(cells[columns.get('ttl') ?? -1] ?? ''),
+      )
+      return {
+        line: index + 1,
+        delimiter,
+        newline: text.endsWith('\r') ? '\r' : '\n',
+        cells,
+        above: lines.slice(0, index).map(cellsOf),
+        columns,
+        isExport,
+        namesSeconds,
+      }
     }
   }
-  throw new BulkRefusal(OTHER_FORMS.find(([form]) => form.test(lines.join('')))?.[1] ?? 'this file has no header with the columns "key" and "value"; add one as its first line')
+  throw new BulkRefusal(
+    OTHER_FORMS.find(([form]) => form.test(lines.join('')))?.[1] ??
+      'this file has no header with the columns "key" and "value"; add one as its first line',
+  )
 }
 
 export function columnsOf({ cells, columns }: Header): TableColumns {
   const used = [...columns.values()]
   const names = cells.map((cell, at) => (asciiTrim(cell) === '' ? `#${at + 1}` : shown(cell)))
   const ignored = names.filter((_, at) => !used.includes(at))
-  return { used: names.filter((_, at) => used.includes(at)), ignored: ignored.length > MOST_SHOWN_COLUMNS ? [...ignored.slice(0, MOST_SHOWN_COLUMNS), '…'] : ignored }
+  return {
+    used: names.filter((_, at) => used.includes(at)),
+    ignored: ignored.length > MOST_SHOWN_COLUMNS ? [...ignored.slice(0, MOST_SHOWN_COLUMNS), '…'] : ignored,
+  }
 }
 
 function refuseTelling(cell: string): void {
   const words = asciiLower(cell.normalize('NFKC').replace(/(?<=[a-z])(?=[A-Z])/g, ' ')).replace(/[^\p{L}]+/gu, ' ')
   const [, what, advice] = TELLING.find(([pattern]) => pattern.test(words)) ?? []
-  if (what !== undefined) throw new BulkRefusal(`the column "${shown(cell)}" looks like ${what}, but would be ignored; ${advice}, or remove it if it means something else`)
+  if (what !== undefined)
+    throw new BulkRefusal(
+      `the column "${shown(cell)}" looks like ${what}, but would be ignored; ${advice}, or remove it if it means something else`,
+    )
 }
 
 function shown(cell: string): string {

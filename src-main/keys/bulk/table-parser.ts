@@ -48,11 +48,25 @@ export class TableParser implements ItemParser {
       this.#line += raw.match(LINE_END)?.length ?? 0
       // An export ends every row with a line end.
       const isUnended = isLast && index === rows.length - 1 && /[^\r\n]$/.test(raw)
-      if (isUnended && this.#header.cells.join() === CSV_COLUMNS.join() && (isBroken || cells.length < CSV_COLUMNS.length)) return [{ line, bad: 'it is cut off' }, { flaw: FLAWS.cut }]
-      if (isUnended && !isBroken && cells.length < this.#header.cells.length && asciiTrim(raw) !== '') return [{ line, bad: 'it has fewer cells than the header and no line end, so it may be cut off' }]
-      return isBroken ? [{ line, bad: `its quotes do not match, so nothing was read up to line ${this.#line - Number(/[\r\n]$/.test(raw))}` }] : this.#itemsOf(cells, line, raw)
+      if (
+        isUnended &&
+        this.#header.cells.join() === CSV_COLUMNS.join() &&
+        (isBroken || cells.length < CSV_COLUMNS.length)
+      )
+        return [{ line, bad: 'it is cut off' }, { flaw: FLAWS.cut }]
+      if (isUnended && !isBroken && cells.length < this.#header.cells.length && asciiTrim(raw) !== '')
+        return [{ line, bad: 'it has fewer cells than the header and no line end, so it may be cut off' }]
+      return isBroken
+        ? [
+            {
+              line,
+              bad: `its quotes do not match, so nothing was read up to line ${this.#line - Number(/[\r\n]$/.test(raw))}`,
+            },
+          ]
+        : this.#itemsOf(cells, line, raw)
     })
-    if (this.#rest.length > MOST_ROW_CHARS) throw new BulkRefusal(`the row at line ${this.#line} is longer than 2 MB; a closing quote may be missing`)
+    if (this.#rest.length > MOST_ROW_CHARS)
+      throw new BulkRefusal(`the row at line ${this.#line} is longer than 2 MB; a closing quote may be missing`)
     return [...head, ...items]
   }
 
@@ -60,8 +74,17 @@ export class TableParser implements ItemParser {
   #itemsAbove(): FileItem[] {
     const { above, columns } = this.#header
     return above.flatMap((cells, index): FileItem[] => {
-      const isRow = cells.filter((cell) => asciiTrim(cell) !== '').length > 1 && cells.length > Math.max(columns.get('key')!, columns.get('value')!)
-      return isRow ? [{ line: index + 1, bad: 'it looks like a row, but stands above the header; move the header up, or remove this line' }] : []
+      const isRow =
+        cells.filter((cell) => asciiTrim(cell) !== '').length > 1 &&
+        cells.length > Math.max(columns.get('key')!, columns.get('value')!)
+      return isRow
+        ? [
+            {
+              line: index + 1,
+              bad: 'it looks like a row, but stands above the header; move the header up, or remove this line',
+            },
+          ]
+        : []
     })
   }
 
@@ -88,20 +111,37 @@ export class TableParser implements ItemParser {
     const cell = (column: Column): string => cells[columns.get(column) ?? -1] ?? ''
     if (cells.every((each) => asciiTrim(each) === '')) return []
     // Exports that were joined repeat their header. In another table, the row may be a key.
-    if (row.length === names.length && row.every((each, index) => each.replace(/^\ufeff/, '') === names[index])) return isExport ? [] : [{ line, repeatsHeader: true }]
-    if (cell('note') === CSV_NOTES.incomplete || (cell('key') === '' && cells.includes(CSV_NOTES.incomplete))) return [{ flaw: FLAWS.incomplete }]
+    if (row.length === names.length && row.every((each, index) => each.replace(/^\ufeff/, '') === names[index]))
+      return isExport ? [] : [{ line, repeatsHeader: true }]
+    if (cell('note') === CSV_NOTES.incomplete || (cell('key') === '' && cells.includes(CSV_NOTES.incomplete)))
+      return [{ flaw: FLAWS.incomplete }]
     const key = cell('key') === '' ? undefined : this.#bytesOf(cell('key'))
     try {
       if (key === undefined) throw new KeyTrouble('it has no key')
-      if (row.some((each) => SPLIT_IN_QUOTES.test(each) && raw.includes(delimiter + each))) throw new KeyTrouble('a space before an opening quote has split its cell; remove that space')
-      if (cells.slice(names.length).some((each) => each !== '')) throw new KeyTrouble('it has more cells than the header (a value with the separator in it needs quotes)')
+      if (row.some((each) => SPLIT_IN_QUOTES.test(each) && raw.includes(delimiter + each)))
+        throw new KeyTrouble('a space before an opening quote has split its cell; remove that space')
+      if (cells.slice(names.length).some((each) => each !== ''))
+        throw new KeyTrouble('it has more cells than the header (a value with the separator in it needs quotes)')
       if (cells.length <= columns.get('value')!) throw new KeyTrouble('it has no cell for the value')
       if (this.#isLeftOut(cells, cell)) throw new KeyTrouble('the export left out its value, which was too large')
       if (cell('value') === '' && TOTALS.test(cell('key'))) throw new KeyTrouble('it looks like a row of totals')
       const type = asciiTrim(textFromBytes(bytesFromExact(cell('type')))) || 'string'
       const value = this.#valueOf(asciiLower(type), cell('value'))
       const hasQuotes = !isExport && (isQuoted(cell('key')) || (value.form === 'string' && isQuoted(cell('value'))))
-      return [{ line, piece: { key, type, value, expiresAtMs: expiryOf(asciiTrim(cell('ttl')), this.#header), part: 1, hasMore: false }, hasQuotes }]
+      return [
+        {
+          line,
+          piece: {
+            key,
+            type,
+            value,
+            expiresAtMs: expiryOf(asciiTrim(cell('ttl')), this.#header),
+            part: 1,
+            hasMore: false,
+          },
+          hasQuotes,
+        },
+      ]
     } catch (error) {
       if (!(error instanceof KeyTrouble)) throw error
       return [{ line, key, bad: error.message }]
@@ -117,7 +157,11 @@ export class TableParser implements ItemParser {
 
   #valueOf(type: string, text: string): Value {
     if (type === 'string') return { form: 'string', bytes: this.#bytesOf(text) }
-    return valueOfJson(type, jsonIn(textFromBytes(bytesFromExact(text)), 'only a string can have a value that is not JSON'), true)
+    return valueOfJson(
+      type,
+      jsonIn(textFromBytes(bytesFromExact(text)), 'only a string can have a value that is not JSON'),
+      true,
+    )
   }
 
   /** Only an export has the quotes of redis-cli. In other tables, quotes in a cell belong to its text. */
@@ -132,9 +176,16 @@ function isQuoted(text: string): boolean {
 
 function expiryOf(ttl: string, { isExport, namesSeconds }: Header): number | undefined {
   if (ttl === '' || ttl === '-1') return undefined
-  if (!/^0*[1-9]\d{0,11}([.,]0{1,2})?$/.test(ttl)) throw new KeyTrouble('its ttl is not a whole number of seconds above 0 (write it in plain digits, like 86400)')
+  if (!/^0*[1-9]\d{0,11}([.,]0{1,2})?$/.test(ttl))
+    throw new KeyTrouble('its ttl is not a whole number of seconds above 0 (write it in plain digits, like 86400)')
   const ttlS = parseInt(ttl, 10)
-  if (!isExport && ttlS >= DECADES_S) throw new KeyTrouble('its ttl looks like a Unix time, but must be the seconds that the key has left (under 20 years; leave it empty for no expiry)')
-  if (!namesSeconds && DATE.test(String(ttlS))) throw new KeyTrouble('its expiry looks like a date; give the seconds that the key has left, in a column named "ttl"')
+  if (!isExport && ttlS >= DECADES_S)
+    throw new KeyTrouble(
+      'its ttl looks like a Unix time, but must be the seconds that the key has left (under 20 years; leave it empty for no expiry)',
+    )
+  if (!namesSeconds && DATE.test(String(ttlS)))
+    throw new KeyTrouble(
+      'its expiry looks like a date; give the seconds that the key has left, in a column named "ttl"',
+    )
   return Date.now() + ttlS * 1000
 }

@@ -28,7 +28,13 @@ export class KeyTrouble extends Error {
 }
 
 const DISK_TEXTS: Readonly<Record<string, string>> = {
-  ENOSPC: 'the disk is full', EDQUOT: 'the disk is full', EACCES: 'Permission denied', EPERM: 'Permission denied', EROFS: 'Permission denied', ENOENT: 'its folder does not exist', ENOTDIR: 'its folder does not exist',
+  ENOSPC: 'the disk is full',
+  EDQUOT: 'the disk is full',
+  EACCES: 'Permission denied',
+  EPERM: 'Permission denied',
+  EROFS: 'Permission denied',
+  ENOENT: 'its folder does not exist',
+  ENOTDIR: 'its folder does not exist',
 }
 
 /** Turns an error of the file system into a refusal that names the file. */
@@ -38,6 +44,10 @@ export async function onDisk<T>(path: string, step: Promise<T>): Promise<T> {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     if (code === undefined) throw error
-    throw new BulkRefusal(code === 'EEXIST' ? `${path} exists already; choose another name` : `${path} can't be written: ${DISK_TEXTS[code] ?? code}`)
+    throw new BulkRefusal(
+      code === 'EEXIST'
+        ? `${path} exists already; choose another name`
+        : `${path} can't be written: ${DISK_TEXTS[code] ?? code}`,
+    )
   }
 }

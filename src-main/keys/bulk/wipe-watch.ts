@@ -27,7 +27,9 @@ function hasCopiedOtherData(before: SourceState, now: SourceState): boolean {
 
 function whyExchanged(wipes: readonly string[]): string | undefined {
   const name = wipes.find((each) => each === 'SWAPDB' || each === 'REPLICAOF')
-  return name && `${name} ran on this server, so the database may hold other keys than those that the job was confirmed for.`
+  return (
+    name && `${name} ran on this server, so the database may hold other keys than those that the job was confirmed for.`
+  )
 }
 
 /** Notices commands that empty or exchange the database that a job writes to. */
@@ -45,7 +47,10 @@ export class WipeWatch {
   static async begin(job: Job): Promise<WipeWatch> {
     const { reach } = job.writer
     const states = await Promise.all(reach.primaries.map((node) => stateAt(reach, node)))
-    return new WipeWatch(job, states.flatMap((state) => (state ?? [])))
+    return new WipeWatch(
+      job,
+      states.flatMap((state) => state ?? []),
+    )
   }
 
   /** After SWAPDB or REPLICAOF the same socket leads to other keys. Clusters don't have these commands. */
@@ -63,13 +68,24 @@ export class WipeWatch {
   async end(): Promise<void> {
     const { writer } = this.#job
     const wipes = await this.#wipes()
-    for (const { name, node } of wipes) this.#job.remark({ text: `${name} ran on this server during the job, so what was written may be lost.`, node, isGap: true })
+    for (const { name, node } of wipes)
+      this.#job.remark({
+        text: `${name} ran on this server during the job, so what was written may be lost.`,
+        node,
+        isGap: true,
+      })
     if (wipes.length > 0 || this.#kept.length === 0 || this.#job.isHalted()) return
-    await Promise.all(this.#before.map(async (before) => {
-      const now = writer.reach.staysPrimary(before.node) ? await stateAt(writer.reach, before.node) : undefined
-      if (now === undefined || (await wasEmptied(writer, before, now, this.#kept)) !== true) return
-      this.#job.remark({ text: 'This server seems to have been emptied during the job, so keys that were skipped as existing are gone.', node: before.node, isGap: true })
-    }))
+    await Promise.all(
+      this.#before.map(async (before) => {
+        const now = writer.reach.staysPrimary(before.node) ? await stateAt(writer.reach, before.node) : undefined
+        if (now === undefined || (await wasEmptied(writer, before, now, this.#kept)) !== true) return
+        this.#job.remark({
+          text: 'This server seems to have been emptied during the job, so keys that were skipped as existing are gone.',
+          node: before.node,
+          isGap: true,
+        })
+      }),
+    )
   }
 
   /** Nobody has seen a promoted replica's counters before, so any SWAPDB among them may have come since the confirmation. */
@@ -77,16 +93,22 @@ export class WipeWatch {
     const { reach } = this.#job.writer
     const node = reach.primaries.find((primary) => !this.#before.some((known) => sameAddress(known.node, primary)))
     const state = node && (await stateAt(reach, node))
-    if (state !== undefined) this.#before.push({ ...state, callCounts: state.callCounts && new Map([...state.callCounts, ['swapdb', 0]]) })
+    if (state !== undefined)
+      this.#before.push({ ...state, callCounts: state.callCounts && new Map([...state.callCounts, ['swapdb', 0]]) })
   }
 
   /** A node that no longer answers is reported as one that has failed. */
   async #wipes(): Promise<{ readonly name: string; readonly node: SourceState['node'] }[]> {
     const { reach } = this.#job.writer
-    const found = await Promise.all(this.#before.map(async (before) => {
-      const now = before.callCounts !== undefined && !this.#job.isHalted() && reach.staysPrimary(before.node) ? await stateAt(reach, before.node) : undefined
-      return now === undefined ? [] : wipesBetween(before, now).map((name) => ({ name, node: before.node }))
-    }))
+    const found = await Promise.all(
+      this.#before.map(async (before) => {
+        const now =
+          before.callCounts !== undefined && !this.#job.isHalted() && reach.staysPrimary(before.node)
+            ? await stateAt(reach, before.node)
+            : undefined
+        return now === undefined ? [] : wipesBetween(before, now).map((name) => ({ name, node: before.node }))
+      }),
+    )
     return found.flat()
   }
 }

@@ -10,7 +10,10 @@ import type { Spool } from './spool.ts'
 import { BulkRefusal } from './trouble.ts'
 
 /** Prepares the work of an order. What stands against it is said now, before there is a job. @throws BulkRefusal */
-export async function workOf({ order, source, target }: JobOptions, takeSpool: () => Spool): Promise<(job: Job) => Promise<void>> {
+export async function workOf(
+  { order, source, target }: JobOptions,
+  takeSpool: () => Spool,
+): Promise<(job: Job) => Promise<void>> {
   switch (order.kind) {
     case 'delete':
       return (job) => deleteKeys(job, order.filter)
@@ -20,9 +23,14 @@ export async function workOf({ order, source, target }: JobOptions, takeSpool: (
       const keepsNames = bytesFromExact(order.oldPrefix) === bytesFromExact(order.newPrefix)
       // Each key would be written back as it was read a moment before, and undo what clients wrote meanwhile.
       const mustKnow = keepsNames && order.replaces
-      const isSame = (await isSameKeyspace(source, target!)) ?? (mustKnow ? await showsKeyOf(source, target!) : undefined)
-      if (isSame === true && keepsNames) throw new BulkRefusal('each key would be copied onto itself; choose another prefix, database or server')
-      if (isSame === undefined && mustKnow) throw new BulkRefusal('it can’t be told whether source and target are one server; copy without replacing keys, or connect to both as a user with INFO')
+      const isSame =
+        (await isSameKeyspace(source, target!)) ?? (mustKnow ? await showsKeyOf(source, target!) : undefined)
+      if (isSame === true && keepsNames)
+        throw new BulkRefusal('each key would be copied onto itself; choose another prefix, database or server')
+      if (isSame === undefined && mustKnow)
+        throw new BulkRefusal(
+          'it can’t be told whether source and target are one server; copy without replacing keys, or connect to both as a user with INFO',
+        )
       // In doubt the copy must not copy its own copies. With the same names there are none.
       return (job) => copyKeys(job, order, isSame ?? !keepsNames)
     }

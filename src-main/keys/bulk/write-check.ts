@@ -25,7 +25,11 @@ interface Entry {
 }
 
 /** Lets `write` write keys, and then checks what has become of them and of the target's other keys, also if it fails halfway. */
-export async function withCheckedWrites(job: Job, { replaces, tellsNew = false }: { replaces: boolean; tellsNew?: boolean }, write: (writer: KeyWriter, check: WriteCheck) => Promise<void>): Promise<void> {
+export async function withCheckedWrites(
+  job: Job,
+  { replaces, tellsNew = false }: { replaces: boolean; tellsNew?: boolean },
+  write: (writer: KeyWriter, check: WriteCheck) => Promise<void>,
+): Promise<void> {
   const evictions = await EvictionWatch.begin(job)
   const wipes = await WipeWatch.begin(job)
   const check = new WriteCheck(job, wipes)
@@ -65,7 +69,8 @@ export class WriteCheck {
     for (const [finding, count] of losses) findings.add(finding, origin.key, count)
     this.#samples.delete(written.key)
     const replaced = this.#unchecked.get(written.key)?.origin
-    if (replaced?.line !== undefined) ledger.takeBack(replaced, { outcome: 'skipped', reason: 'a later line has the same key' })
+    if (replaced?.line !== undefined)
+      ledger.takeBack(replaced, { outcome: 'skipped', reason: 'a later line has the same key' })
     else if (written.isNew) this.addedCount++
     this.#unchecked.set(written.key, { origin, written })
     this.#uncheckedBytes += ENTRY_BYTES + origin.key.length + written.key.length + 8 * written.fieldExpiries.length
@@ -83,7 +88,11 @@ export class WriteCheck {
   async finish(onProgress: (share: number) => void): Promise<void> {
     await this.#readBack(this.#takeUnchecked(), onProgress)
     const intact = await this.#readBack([...this.#samples.values()])
-    if (intact.length < this.#samples.size && !this.#job.isHalted()) this.#job.remark({ text: 'Of the keys that were read back early, only a sample was read again at the end, so more of them may be lost.', isGap: true })
+    if (intact.length < this.#samples.size && !this.#job.isHalted())
+      this.#job.remark({
+        text: 'Of the keys that were read back early, only a sample was read again at the end, so more of them may be lost.',
+        isGap: true,
+      })
   }
 
   #takeUnchecked(): Entry[] {
@@ -99,7 +108,9 @@ export class WriteCheck {
     for (let start = 0; start < all.length && !this.#job.isHalted(); start += KEYS_AT_ONCE) {
       onProgress?.(start / all.length)
       const some = all.slice(start, start + KEYS_AT_ONCE)
-      const deliveries = await this.#job.writer.deliver(some.map(({ written }) => ({ key: written.key, commands: questionsAbout(written) })))
+      const deliveries = await this.#job.writer.deliver(
+        some.map(({ written }) => ({ key: written.key, commands: questionsAbout(written) })),
+      )
       intact.push(...some.filter((entry, index) => this.#judge(entry, deliveries[index]!)))
     }
     return intact
@@ -115,13 +126,18 @@ export class WriteCheck {
     const least = leastLength(written, delivery.answeredAtMs + CLOCK_SLACK_MS)
     if (type === 'none' || pttl === '-2' || (length === '0' && type !== 'string' && type !== 'stream')) {
       if (written.isNew && !this.#samples.has(written.key)) this.addedCount--
-      const hasExpired = (written.expiresAtMs ?? Infinity) <= delivery.answeredAtMs + CLOCK_SLACK_MS || (least === 0 && written.fieldExpiries.length > 0)
+      const hasExpired =
+        (written.expiresAtMs ?? Infinity) <= delivery.answeredAtMs + CLOCK_SLACK_MS ||
+        (least === 0 && written.fieldExpiries.length > 0)
       if (hasExpired) return true
       fail('lostKeys', 'it was written, but was gone when it was read back')
-    } else if (type !== undefined && type !== written.type) fail('alteredKeys', 'it had another type when it was read back')
+    } else if (type !== undefined && type !== written.type)
+      fail('alteredKeys', 'it had another type when it was read back')
     else if (delivery.failure !== undefined) findings.add('uncheckedKeys', origin.key)
-    else if (written.length !== undefined && !(least <= Number(length) && Number(length) <= written.length)) fail('alteredKeys', `its length was ${Number(length)} instead of ${written.length} when it was read back`)
-    else if (!hasExpiry(written, Number(pttl), delivery)) fail('alteredKeys', 'it had another expiry when it was read back')
+    else if (written.length !== undefined && !(least <= Number(length) && Number(length) <= written.length))
+      fail('alteredKeys', `its length was ${Number(length)} instead of ${written.length} when it was read back`)
+    else if (!hasExpiry(written, Number(pttl), delivery))
+      fail('alteredKeys', 'it had another expiry when it was read back')
     else return true
     return false
   }
@@ -133,5 +149,7 @@ function questionsAbout({ key, type, length }: Written): Command[] {
 
 function hasExpiry({ expiresAtMs }: Written, ttlMs: number, { sentAtMs, answeredAtMs }: Delivery): boolean {
   if (expiresAtMs === undefined || ttlMs === -1) return expiresAtMs === undefined && ttlMs === -1
-  return sentAtMs + ttlMs - WRITE_TOLERANCE_MS <= expiresAtMs && expiresAtMs <= answeredAtMs + ttlMs + WRITE_TOLERANCE_MS
+  return (
+    sentAtMs + ttlMs - WRITE_TOLERANCE_MS <= expiresAtMs && expiresAtMs <= answeredAtMs + ttlMs + WRITE_TOLERANCE_MS
+  )
 }

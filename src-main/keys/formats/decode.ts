@@ -14,7 +14,13 @@ import { typedJson } from './typed-value.ts'
 export type Decoding = Compression | Serialisation | 'auto'
 
 const MOST_LAYERS = 3
-const OUTLINES: Readonly<Record<Serialisation, (bytes: Buffer) => string>> = { json: jsonOutline, msgpack: msgpackOutline, java: javaOutline, php: phpOutline, pickle: pickleOutline }
+const OUTLINES: Readonly<Record<Serialisation, (bytes: Buffer) => string>> = {
+  json: jsonOutline,
+  msgpack: msgpackOutline,
+  java: javaOutline,
+  php: phpOutline,
+  pickle: pickleOutline,
+}
 
 /** Hostile data can make this take any time and memory, so only the format thread calls it. What can't be decoded is shown plainly. */
 export function decode(value: Buffer, choice: Decoding, part: number): Shown {
@@ -22,10 +28,19 @@ export function decode(value: Buffer, choice: Decoding, part: number): Shown {
   const isCompression = choice === 'gzip' || choice === 'zstd'
   let bytes = value
   let isExpected = true
-  const inLayers = (shown: Shown): Shown => ({ ...shown, formats: [...layers, ...shown.formats], ...(layers.length > 0 && { editable: undefined, storedBase64: undefined }) })
-  const plainly = (problem?: string): Shown => inLayers({ ...plainView(wholeStretch(bytes), plainFormatOf(wholeStretch(bytes)), part), problem })
+  const inLayers = (shown: Shown): Shown => ({
+    ...shown,
+    formats: [...layers, ...shown.formats],
+    ...(layers.length > 0 && { editable: undefined, storedBase64: undefined }),
+  })
+  const plainly = (problem?: string): Shown =>
+    inLayers({ ...plainView(wholeStretch(bytes), plainFormatOf(wholeStretch(bytes)), part), problem })
   try {
-    for (let layer = isCompression ? choice : compressionOf(bytes); layer !== undefined && layers.length < MOST_LAYERS; layer = compressionOf(bytes)) {
+    for (
+      let layer = isCompression ? choice : compressionOf(bytes);
+      layer !== undefined && layers.length < MOST_LAYERS;
+      layer = compressionOf(bytes)
+    ) {
       bytes = decompress(bytes, layer)
       layers.push(layer)
     }
@@ -41,7 +56,13 @@ export function decode(value: Buffer, choice: Decoding, part: number): Shown {
 function decodedView(bytes: Buffer, format: Serialisation, part: number): Shown {
   const shown = plainView(wholeStretch(Buffer.from(OUTLINES[format](bytes))), 'text', part)
   const { editable, isTooLongToEdit } = plainView(wholeStretch(bytes), 'text', 0)
-  return { ...shown, formats: [format], isTooLongToEdit, storedBase64: format === 'json' ? forClipboard(bytes) : undefined, editable: format === 'json' && editable !== undefined ? typedJson(editable) : undefined }
+  return {
+    ...shown,
+    formats: [format],
+    isTooLongToEdit,
+    storedBase64: format === 'json' ? forClipboard(bytes) : undefined,
+    editable: format === 'json' && editable !== undefined ? typedJson(editable) : undefined,
+  }
 }
 
 function jsonOutline(bytes: Buffer): string {
@@ -55,5 +76,7 @@ function jsonOutline(bytes: Buffer): string {
 function reasonOf(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error)
   if (message.includes('call stack')) return TOO_DEEP
-  return error instanceof RangeError || error instanceof TypeError ? 'it is damaged or has another format' : message.slice(0, 200)
+  return error instanceof RangeError || error instanceof TypeError
+    ? 'it is damaged or has another format'
+    : message.slice(0, 200)
 }

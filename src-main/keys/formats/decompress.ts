@@ -24,7 +24,7 @@ function unzstd(bytes: Buffer): Buffer {
     if ((sizeBytes += chunk.length) > DECODED_BYTES) throw new Error(TOO_LARGE)
     chunks.push(Buffer.from(chunk))
   }
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const isSkipped = bytes.readUInt32LE(at) >>> 4 === SKIPPABLE_MAGIC
     const end = isSkipped ? at + 8 + bytes.readUInt32LE(at + 4) : frameEnd(bytes, at)
     if (!isSkipped) new Decompress(keep).push(new Uint8Array(bytes.subarray(at, end)), true)
@@ -45,7 +45,7 @@ function frameEnd(bytes: Buffer, start: number): number {
   const windowBytes = isOneSegment ? declaredBytes : 2 ** (10 + (bytes.readUInt8(start + 5) >> 3))
   if (Math.max(declaredBytes, windowBytes) > DECODED_BYTES) throw new Error(TOO_LARGE)
   at += sizeLength
-  for (let isLast = false; !isLast; ) {
+  for (let isLast = false; !isLast;) {
     const header = bytes.readUIntLE(at, 3)
     isLast = (header & 1) === 1
     at += 3 + (((header >> 1) & 3) === RLE_BLOCK ? 1 : header >> 3)

@@ -10,5 +10,7 @@ export interface FormatOrder {
 // The library for Java warns of each class that it has no code for, and here it has none for any.
 globalThis.console.warn = () => undefined
 
-parentPort!.on('message', ({ bytes, choice, part }: FormatOrder) => parentPort!.postMessage(decode(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length), choice, part)))
+parentPort!.on('message', ({ bytes, choice, part }: FormatOrder) =>
+  parentPort!.postMessage(decode(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length), choice, part)),
+)
 parentPort!.postMessage('ready')

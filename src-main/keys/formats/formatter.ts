@@ -31,10 +31,14 @@ export class Formatter {
     if (isPlain(choice)) return plainView(stretch, choice, part)
     const { bytes, sizeBytes } = stretch
     const isWhole = bytes.length === sizeBytes
-    const plainly = (problem?: string): Shown => ({ ...plainView(stretch, plainFormatOf(stretch), isWhole ? part : 0), problem })
+    const plainly = (problem?: string): Shown => ({
+      ...plainView(stretch, plainFormatOf(stretch), isWhole ? part : 0),
+      problem,
+    })
     const guess = serialisationOf(bytes)
     const isExpected = choice !== 'auto' || compressionOf(bytes) !== undefined || guess?.isSure === true
-    if (!isWhole) return plainly(isExpected ? `only values of up to ${WHOLE_BYTES / 1024 / 1024} MB are decoded` : undefined)
+    if (!isWhole)
+      return plainly(isExpected ? `only values of up to ${WHOLE_BYTES / 1024 / 1024} MB are decoded` : undefined)
     if (!isExpected && guess === undefined) return plainly()
     const turn = this.#queue.then(() => this.#ask({ bytes, choice, part }))
     // The caller gets the failure. The next turn only needs to know that this one is over.
@@ -69,8 +73,15 @@ export class Formatter {
 }
 
 async function startThread(): Promise<Worker> {
-  const entry = join(import.meta.dirname, import.meta.filename.endsWith('.ts') ? 'format-thread.ts' : 'format-thread.js')
-  const worker = new Worker(entry, { name: 'slotscope-formats', resourceLimits: { maxOldGenerationSizeMb: MOST_HEAP_MB }, execArgv: [] })
+  const entry = join(
+    import.meta.dirname,
+    import.meta.filename.endsWith('.ts') ? 'format-thread.ts' : 'format-thread.js',
+  )
+  const worker = new Worker(entry, {
+    name: 'slotscope-formats',
+    resourceLimits: { maxOldGenerationSizeMb: MOST_HEAP_MB },
+    execArgv: [],
+  })
   // A thread that is being ended may still run out of memory. While an answer is awaited, `once` reports its errors.
   worker.on('error', () => undefined)
   await once(worker, 'message')

@@ -40,7 +40,9 @@ class ExactReader extends Reader {
   /** Externalizable classes, such as those of java.time, write what a class with `writeObject` and no fields writes. */
   override readClassDescInfo(): ClassInfo {
     const info = super.readClassDescInfo()
-    return info.flags === (EXTERNALIZABLE | IN_BLOCKS) ? { ...info, flags: SERIALIZABLE | WRITES_ITSELF, superClassDesc: null } : info
+    return info.flags === (EXTERNALIZABLE | IN_BLOCKS)
+      ? { ...info, flags: SERIALIZABLE | WRITES_ITSELF, superClassDesc: null }
+      : info
   }
 }
 
@@ -56,11 +58,14 @@ function shapeOf(value: unknown): Shape | undefined {
     const { buffer, byteOffset, byteLength } = (value as unknown as { readonly buffer: DataView }).buffer
     return `0x${Buffer.from(buffer, byteOffset, byteLength).toString('hex')}`
   }
-  if (typeof value === 'object' && value !== null && 'enumConstantName' in value && 'classDesc' in value) return `${(value.classDesc as { className: string }).className}.${String(value.enumConstantName)}`
+  if (typeof value === 'object' && value !== null && 'enumConstantName' in value && 'classDesc' in value)
+    return `${(value.classDesc as { className: string }).className}.${String(value.enumConstantName)}`
   if (!(value instanceof objectStream.JavaObject)) return undefined
   const { className: name, fields, annotations } = value
   const members: unknown[] = annotations.filter((each) => !(each instanceof dataStream.DataStream))
-  if (BOXED.test(name)) return name.endsWith('Character') ? JSON.stringify(fields.get('value') ?? null) : String(fields.get('value'))
-  if (MAP.test(name)) return { name, pairs: members.flatMap((key, at) => (at % 2 === 0 ? [[key, members[at + 1]] as const] : [])) }
+  if (BOXED.test(name))
+    return name.endsWith('Character') ? JSON.stringify(fields.get('value') ?? null) : String(fields.get('value'))
+  if (MAP.test(name))
+    return { name, pairs: members.flatMap((key, at) => (at % 2 === 0 ? [[key, members[at + 1]] as const] : [])) }
   return COLLECTION.test(name) ? { name, items: members } : { name, pairs: fields, items: annotations }
 }

@@ -36,7 +36,9 @@ export function indented(json: string): string {
 
 /** @param json must be valid */
 export function inOneLine(json: string, style: 'compact' | 'spaced'): string {
-  return json.replace(TOKEN, (token) => (style === 'spaced' && (token === ',' || token === ':') ? `${token} ` : withoutBlanks(token)))
+  return json.replace(TOKEN, (token) =>
+    style === 'spaced' && (token === ',' || token === ':') ? `${token} ` : withoutBlanks(token),
+  )
 }
 
 function withoutBlanks(token: string): string {

@@ -12,7 +12,8 @@ export function msgpackOutline(bytes: Buffer): string {
   return outline(root, (value) => {
     if (value instanceof Date) return `timestamp ${value.toJSON()}`
     if (value instanceof ExtData) return { name: `extension ${value.type}`, items: [value.data] }
-    if (typeof value !== 'object' || value === null || Array.isArray(value) || value instanceof Uint8Array) return undefined
+    if (typeof value !== 'object' || value === null || Array.isArray(value) || value instanceof Uint8Array)
+      return undefined
     return { pairs: Object.entries(value).map(([place, item]) => [keys[Number(place.slice(1))], item]) }
   })
 }

@@ -2,7 +2,13 @@ import { inQuotes } from '../../explorer/exact-text.ts'
 import { DECODED_BYTES, DEEPEST_LEVEL, TOO_DEEP, TOO_LARGE } from './limits.ts'
 
 /** What an object of a decoded value looks like: one word, or a name with items and pairs in brackets. */
-export type Shape = string | { readonly name?: string; readonly items?: Iterable<unknown>; readonly pairs?: Iterable<readonly [unknown, unknown]> | undefined }
+export type Shape =
+  | string
+  | {
+      readonly name?: string
+      readonly items?: Iterable<unknown>
+      readonly pairs?: Iterable<readonly [unknown, unknown]> | undefined
+    }
 
 /** Knows a format's own kinds of values. @returns undefined for the usual ones */
 export type ShapeOf = (value: unknown) => Shape | undefined

@@ -5,16 +5,19 @@ import { outline } from './outline.ts'
 const CLASS_NAME = Symbol('class name')
 
 /** Every class is known, and is nothing but its name. One that serialises itself shows what it wrote. */
-const ANY_CLASS = new Proxy({}, {
-  get: (_, name) => ({
-    prototype: {
-      [CLASS_NAME]: name,
-      unserialize(this: { serialized?: string }, payload: string): void {
-        this.serialized = payload
+const ANY_CLASS = new Proxy(
+  {},
+  {
+    get: (_, name) => ({
+      prototype: {
+        [CLASS_NAME]: name,
+        unserialize(this: { serialized?: string }, payload: string): void {
+          this.serialized = payload
+        },
       },
-    },
-  }),
-})
+    }),
+  },
+)
 
 export function phpOutline(bytes: Buffer): string {
   return outline(read(bytes), (value) => {
@@ -30,6 +33,8 @@ function read(bytes: Buffer): unknown {
     return unserialize(bytes, ANY_CLASS, { encoding: 'binary' })
   } catch (error) {
     const afterType = /^Unknown type at index (\d+)/.exec((error as Error).message)?.[1]
-    throw afterType !== undefined && /^[rRE]:/.test(bytes.toString('latin1', Number(afterType) - 2)) ? new Error('references and enums of PHP can’t be read') : error
+    throw afterType !== undefined && /^[rRE]:/.test(bytes.toString('latin1', Number(afterType) - 2))
+      ? new Error('references and enums of PHP can’t be read')
+      : error
   }
 }

@@ -4,7 +4,11 @@ import { outline, type Shape } from './outline.ts'
 const [INT, LONG, PERSID, UNICODE, LONG1, LONG4] = [0x49, 0x4c, 0x50, 0x56, 0x8a, 0x8b]
 /** Python itself refuses to print more than 4,300 digits. */
 const LONGEST_NUMBER_BYTES = 4300
-const WORDS = new Map<unknown, string>([[null, 'None'], [true, 'True'], [false, 'False']])
+const WORDS = new Map<unknown, string>([
+  [null, 'None'],
+  [true, 'True'],
+  [false, 'False'],
+])
 
 /** Stands for the result of any call that a pickle asks for. It only notes what is done to it. */
 class Call {
@@ -72,11 +76,15 @@ class ExactReader extends pickleparser.BufferReader {
   }
 
   #valueAfter(opcode: number): unknown {
-    if (opcode === LONG1 || opcode === LONG4) return signedNumber(Buffer.from(this.bytes(opcode === LONG1 ? super.byte() : this.uint32())))
+    if (opcode === LONG1 || opcode === LONG4)
+      return signedNumber(Buffer.from(this.bytes(opcode === LONG1 ? super.byte() : this.uint32())))
     if (opcode !== INT && opcode !== LONG && opcode !== UNICODE) return undefined
     let line = ''
     for (let byte = super.byte(); byte !== 0x0a; byte = super.byte()) line += String.fromCharCode(byte)
-    if (opcode === UNICODE) return line.replace(/\\(u[\da-fA-F]{4}|U[\da-fA-F]{8})/g, (_, code: string) => String.fromCodePoint(parseInt(code.slice(1), 16)))
+    if (opcode === UNICODE)
+      return line.replace(/\\(u[\da-fA-F]{4}|U[\da-fA-F]{8})/g, (_, code: string) =>
+        String.fromCodePoint(parseInt(code.slice(1), 16)),
+      )
     return opcode === INT && /^0[01]$/.test(line) ? line === '01' : BigInt(line.replace(/L$/, ''))
   }
 }
@@ -99,9 +107,15 @@ export function pickleOutline(bytes: Buffer): string {
     names.set(call, fullName)
     return call
   }
-  const parser = new pickleparser.Parser({ nameResolver: { resolve }, persistentResolver: reader, unpicklingTypeOfDictionary: 'Map', unpicklingTypeOfSet: 'Set' })
+  const parser = new pickleparser.Parser({
+    nameResolver: { resolve },
+    persistentResolver: reader,
+    unpicklingTypeOfDictionary: 'Map',
+    unpicklingTypeOfSet: 'Set',
+  })
   return outline(parser.read(reader), (value): Shape | undefined => {
-    if (value instanceof Call) return { name: value.name, items: value.items, pairs: value.pairs.length === 0 ? undefined : value.pairs }
+    if (value instanceof Call)
+      return { name: value.name, items: value.items, pairs: value.pairs.length === 0 ? undefined : value.pairs }
     return WORDS.get(value) ?? names.get(value)
   })
 }

@@ -44,7 +44,8 @@ export function plainView(stretch: Stretch, format: PlainFormat, wantedPart: num
   const partCount = partCountOf(format, stretch.sizeBytes)
   const part = Math.min(wantedPart, partCount - 1)
   const startByte = part * PART_BYTES[format]
-  const edge = (at: number): number => (format === 'hex' || at === 0 ? at - stretch.startByte : characterStart(stretch.bytes, at - stretch.startByte))
+  const edge = (at: number): number =>
+    format === 'hex' || at === 0 ? at - stretch.startByte : characterStart(stretch.bytes, at - stretch.startByte)
   const bytes = stretch.bytes.subarray(edge(startByte), edge(startByte + PART_BYTES[format]))
   const shown = { formats: [format], part, partCount }
   const isWhole = bytes.length === stretch.sizeBytes
@@ -52,7 +53,12 @@ export function plainView(stretch: Stretch, format: PlainFormat, wantedPart: num
   if (format === 'text') {
     const typed = typedText(bytes)
     const text = typed?.text ?? bytes.toString('utf8')
-    return { ...shown, text, storedBase64: forClipboard(bytes), ...(isWhole && fitsTextField(text) ? { editable: typed } : { isTooLongToEdit: true }) }
+    return {
+      ...shown,
+      text,
+      storedBase64: forClipboard(bytes),
+      ...(isWhole && fitsTextField(text) ? { editable: typed } : { isTooLongToEdit: true }),
+    }
   }
   const text = inQuotes(bytes.toString('latin1'))
   return isWhole ? { ...shown, text, editable: { text, as: 'exact' } } : { ...shown, text, isTooLongToEdit: true }
@@ -74,8 +80,13 @@ function hexDump(bytes: Buffer, startByte: number): string {
   const lines: string[] = []
   for (let at = 0; at < bytes.length; at += LINE_BYTES) {
     const line = bytes.subarray(at, at + LINE_BYTES)
-    const digits = line.toString('hex').replace(/.{4}/g, '$& ').padEnd(2.5 * LINE_BYTES)
-    lines.push(`${(startByte + at).toString(16).padStart(8, '0')}  ${digits} ${line.toString('latin1').replace(/[^ -~]/g, '.')}`)
+    const digits = line
+      .toString('hex')
+      .replace(/.{4}/g, '$& ')
+      .padEnd(2.5 * LINE_BYTES)
+    lines.push(
+      `${(startByte + at).toString(16).padStart(8, '0')}  ${digits} ${line.toString('latin1').replace(/[^ -~]/g, '.')}`,
+    )
   }
   return lines.join('\n')
 }

@@ -8,7 +8,9 @@ export function compressionOf(bytes: Buffer): Compression | undefined {
 }
 
 /** What the first bytes suggest. Unless it is sure, other data may start so by chance. */
-export function serialisationOf(bytes: Buffer): { readonly format: Serialisation; readonly isSure: boolean } | undefined {
+export function serialisationOf(
+  bytes: Buffer,
+): { readonly format: Serialisation; readonly isSure: boolean } | undefined {
   const start = bytes.toString('latin1', 0, 64)
   if (start.startsWith('\xac\xed\x00\x05')) return { format: 'java', isSure: true }
   if (/^\x80[\x02-\x05]/.test(start)) return { format: 'pickle', isSure: bytes.at(-1) === 0x2e }

@@ -35,7 +35,9 @@ export function typedJson(typed: TypedValue): TypedValue {
   const oneLine = (['compact', 'spaced'] as const).find((style) => inOneLine(typed.text, style) === typed.text)
   const text = oneLine === undefined ? typed.text : indented(typed.text)
   // If indents make it too long for a text field, it is edited as it is stored.
-  return hasFewLines(text) && text.length <= 2 * EDITED.bytes ? { ...typed, as: 'json', oneLine, text } : { ...typed, as: 'json' }
+  return hasFewLines(text) && text.length <= 2 * EDITED.bytes
+    ? { ...typed, as: 'json', oneLine, text }
+    : { ...typed, as: 'json' }
 }
 
 /** @throws Error if the text is not what it claims to be */
@@ -51,6 +53,7 @@ export function bytesFromTyped({ text, as, hasBom, isCrlf, oneLine }: TypedValue
 function bytesFromQuoted(text: string): Bytes {
   const line = asciiTrim(bytesFromText(text))
   const words = line.startsWith('"') && !line.includes('\0') ? splitInlineArguments(line) : undefined
-  if (words?.length !== 1) throw new Error('Exact bytes stand between two double quotes. Write a quote inside them as \\".')
+  if (words?.length !== 1)
+    throw new Error('Exact bytes stand between two double quotes. Write a quote inside them as \\".')
   return words[0]!
 }

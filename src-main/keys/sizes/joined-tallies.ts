@@ -21,26 +21,47 @@ const LISTED_GROUPS = 100
 
 /** The tables of a report, from the tallies of all shards. @param filter which keys were surveyed */
 export function joinedTallies(shards: readonly TalliedShard[], filter: KeyFilter, isCluster: boolean): Tables {
-  const top = (most: number, listOf: (tally: ShardTally) => TopList<Ranked> | undefined, score: 'sizeBytes' | 'length' | 'frequency'): SizedKey[] => {
+  const top = (
+    most: number,
+    listOf: (tally: ShardTally) => TopList<Ranked> | undefined,
+    score: 'sizeBytes' | 'length' | 'frequency',
+  ): SizedKey[] => {
     const list = new TopList<readonly [Ranked, NodeLabel]>(most)
-    for (const { node, tally } of shards) for (const ranked of listOf(tally)?.items ?? []) list.offer(ranked[score]!, [ranked, node], ([other]) => isSameKey(other, ranked))
-    return list.items.map(([{ key, type, slot, ...figures }, node]) => ({ ...figures, name: exactText(key), type: exactText(type), slot: isCluster ? slot : undefined, node }))
+    for (const { node, tally } of shards)
+      for (const ranked of listOf(tally)?.items ?? [])
+        list.offer(ranked[score]!, [ranked, node], ([other]) => isSameKey(other, ranked))
+    return list.items.map(([{ key, type, slot, ...figures }, node]) => ({
+      ...figures,
+      name: exactText(key),
+      type: exactText(type),
+      slot: isCluster ? slot : undefined,
+      node,
+    }))
   }
   const types = new Set(shards.flatMap(({ tally }) => [...tally.longest.keys()]))
   return {
     biggest: top(LISTED_KEYS, ({ biggest }) => biggest, 'sizeBytes'),
-    longest: [...types].flatMap((type) => top(LISTED_KEYS_A_TYPE, ({ longest }) => longest.get(type), 'length')).sort((a, b) => b.length! - a.length!),
+    longest: [...types]
+      .flatMap((type) => top(LISTED_KEYS_A_TYPE, ({ longest }) => longest.get(type), 'length'))
+      .sort((a, b) => b.length! - a.length!),
     hottest: top(LISTED_KEYS, ({ hottest }) => hottest, 'frequency'),
     slotsByKeys: isCluster ? fullestSlots(shards, 'keyCount') : [],
     slotsBySize: isCluster ? fullestSlots(shards, 'sizeBytes') : [],
-    types: groups(shards.map(({ tally }) => tally.types), (type) => (/^[!-~]{1,40}$/.test(type) ? { ...filter, type } : undefined)),
-    prefixes: groups(shards.map(({ tally }) => tally.prefixes), (prefix) => (prefix === '' ? undefined : { ...filter, pattern: exactText(`${patternOfName(prefix)}*`) })),
+    types: groups(
+      shards.map(({ tally }) => tally.types),
+      (type) => (/^[!-~]{1,40}$/.test(type) ? { ...filter, type } : undefined),
+    ),
+    prefixes: groups(
+      shards.map(({ tally }) => tally.prefixes),
+      (prefix) => (prefix === '' ? undefined : { ...filter, pattern: exactText(`${patternOfName(prefix)}*`) }),
+    ),
   }
 }
 
 function fullestSlots(shards: readonly TalliedShard[], by: keyof Amount): SlotSizes[] {
   const list = new TopList<readonly [number, Amount, TalliedShard]>(LISTED_SLOTS)
-  for (const shard of shards) for (const [slot, amount] of shard.tally.slots) list.offer(amount[by], [slot, amount, shard])
+  for (const shard of shards)
+    for (const [slot, amount] of shard.tally.slots) list.offer(amount[by], [slot, amount, shard])
   const { items } = list
   const tags = new Map<number, SlotSizes['tag']>()
   const listed = new Set(items.map(([slot]) => slot))
@@ -48,7 +69,8 @@ function fullestSlots(shards: readonly TalliedShard[], by: keyof Amount): SlotSi
     for (const [name, { count, sizeBytes }] of tally.tags.names) {
       const slot = keySlot(`{${name}}`)
       // A tag that only one key has brings nothing together.
-      if (count > 1 && listed.has(slot) && 2 * (by === 'keyCount' ? count : sizeBytes) >= tally.slots.get(slot)![by]) tags.set(slot, { name: exactText(`{${name}}`), keyCount: count })
+      if (count > 1 && listed.has(slot) && 2 * (by === 'keyCount' ? count : sizeBytes) >= tally.slots.get(slot)![by])
+        tags.set(slot, { name: exactText(`{${name}}`), keyCount: count })
     }
   }
   return items.map(([slot, amount, { node }]) => ({ ...amount, slot, node, tag: tags.get(slot) }))
@@ -57,14 +79,23 @@ function fullestSlots(shards: readonly TalliedShard[], by: keyof Amount): SlotSi
 function groups(tallies: readonly NameTally[], filterOf: (name: Bytes) => KeyFilter | undefined): KeyGroup[] {
   // Keys weigh in too, so that there is an order where MEMORY USAGE is refused.
   const weights = new Map<Bytes, number>()
-  for (const { names } of tallies) for (const [name, { count, sizeBytes }] of names) weights.set(name, (weights.get(name) ?? 0) + (sizeBytes || count))
+  for (const { names } of tallies)
+    for (const [name, { count, sizeBytes }] of names) weights.set(name, (weights.get(name) ?? 0) + (sizeBytes || count))
   const list = new TopList<Bytes>(LISTED_GROUPS)
   for (const [name, weight] of weights) list.offer(weight, name)
   return list.items.map((name) => {
     const keyCounts = tallies.map(({ names }) => names.get(name)?.count ?? 0)
     const sizesBytes = tallies.map(({ names }) => names.get(name)?.sizeBytes ?? 0)
     const isExact = tallies.every(({ names, hasForgotten }) => names.get(name)?.isExact ?? !hasForgotten)
-    return { name: name === '' ? undefined : exactText(name), filter: filterOf(name), isExact, keyCount: sum(keyCounts), sizeBytes: sum(sizesBytes), keyCounts, sizesBytes }
+    return {
+      name: name === '' ? undefined : exactText(name),
+      filter: filterOf(name),
+      isExact,
+      keyCount: sum(keyCounts),
+      sizeBytes: sum(sizesBytes),
+      keyCounts,
+      sizesBytes,
+    }
   })
 }
 

@@ -10,7 +10,14 @@ import { cutBytes } from './cut-bytes.ts'
 import type { Measured } from './shard-tally.ts'
 import type { NodeLimits } from './size-data.ts'
 
-const LENGTH_COMMANDS: ReadonlyMap<Bytes, Bytes> = new Map([['string', 'STRLEN'], ['list', 'LLEN'], ['hash', 'HLEN'], ['set', 'SCARD'], ['zset', 'ZCARD'], ['stream', 'XLEN']])
+const LENGTH_COMMANDS: ReadonlyMap<Bytes, Bytes> = new Map([
+  ['string', 'STRLEN'],
+  ['list', 'LLEN'],
+  ['hash', 'HLEN'],
+  ['set', 'SCARD'],
+  ['zset', 'ZCARD'],
+  ['stream', 'XLEN'],
+])
 /** While another shard fails over, this one can be scanned but refuses commands about keys. */
 const PASSING = /^(CLUSTERDOWN|TRYAGAIN|LOADING|BUSY)\b/
 const PATIENCE_MS = 25_000
@@ -44,24 +51,43 @@ export class KeyMeter {
     const outcomes = await this.#askPatiently(keys, asked)
     if (this.#signal.aborted) return []
     const found = keys.flatMap((key, index): Measured[] => {
-      const [type, size, frequency] = outcomes.slice(index * asked.length, (index + 1) * asked.length).map(({ reply }) => reply)
+      const [type, size, frequency] = outcomes
+        .slice(index * asked.length, (index + 1) * asked.length)
+        .map(({ reply }) => reply)
       if (replyBytes(type) === 'none' || size?.type === 'nil') return []
       const refusal = [type, size, frequency].find((reply) => reply?.type === 'error')
       if (refusal !== undefined) this.#note(refusal)
       const name = replyBytes(type)
       if (name === undefined) this.missedCount++
-      return name === undefined ? [] : [{ key, type: cutBytes(name, MOST_TYPE_BYTES), sizeBytes: numberIn(size), length: undefined, frequency: numberIn(frequency) }]
+      return name === undefined
+        ? []
+        : [
+            {
+              key,
+              type: cutBytes(name, MOST_TYPE_BYTES),
+              sizeBytes: numberIn(size),
+              length: undefined,
+              frequency: numberIn(frequency),
+            },
+          ]
     })
     return this.limits?.skipsLengths === false ? ((await this.#unlessLost(this.#withLengths(found))) ?? found) : found
   }
 
   async #learnLimits(): Promise<NodeLimits> {
     const connection = await this.#reach.sharedTo(this.#node)
-    const [info, noTouch] = await connection.pipeline([['INFO', 'memory'], ['CLIENT', 'NO-TOUCH', 'OFF']])
+    const [info, noTouch] = await connection.pipeline([
+      ['INFO', 'memory'],
+      ['CLIENT', 'NO-TOUCH', 'OFF'],
+    ])
     const policy = /^maxmemory_policy:([a-z-]{1,40})\r?$/m.exec(replyBytes(info) ?? '')?.[1]
     this.#hasNoTouch = noTouch?.type === 'simple'
     // A node that keeps its policy to itself is treated as if it counted uses.
-    return { policy, countsUses: policy?.endsWith('lfu') ?? true, skipsLengths: !this.#hasNoTouch && /(lfu|lru)$/.test(policy ?? 'lfu') }
+    return {
+      policy,
+      countsUses: policy?.endsWith('lfu') ?? true,
+      skipsLengths: !this.#hasNoTouch && /(lfu|lru)$/.test(policy ?? 'lfu'),
+    }
   }
 
   async #askPatiently(keys: readonly Bytes[], asked: readonly (readonly Bytes[])[]): Promise<Routed[]> {
@@ -83,9 +109,13 @@ export class KeyMeter {
     const countable = found.filter(({ type }) => LENGTH_COMMANDS.has(type))
     if (countable.length === 0) return [...found]
     const commands = countable.map(({ key, type }) => [LENGTH_COMMANDS.get(type)!, key])
-    const lines = this.#hasNoTouch ? [['CLIENT', 'NO-TOUCH', 'ON'], ...commands, ['CLIENT', 'NO-TOUCH', 'OFF']] : commands
+    const lines = this.#hasNoTouch
+      ? [['CLIENT', 'NO-TOUCH', 'ON'], ...commands, ['CLIENT', 'NO-TOUCH', 'OFF']]
+      : commands
     const connection = await this.#reach.sharedTo(this.#node)
-    const replies = await this.#reach.paceOf(this.#node).take(this.#speed, lines.length, () => connection.pipeline(lines))
+    const replies = await this.#reach
+      .paceOf(this.#node)
+      .take(this.#speed, lines.length, () => connection.pipeline(lines))
     const refusal = replies.find((reply) => reply.type === 'error' && !/^(MOVED|ASK|WRONGTYPE) /.test(reply.message))
     if (refusal !== undefined) this.#note(refusal)
     let next = this.#hasNoTouch ? 1 : 0
@@ -104,7 +134,8 @@ export class KeyMeter {
 
   #note(reply: RespValue): void {
     if (reply.type !== 'error') return
-    if (this.limits !== undefined && reply.message.startsWith('ERR An LFU')) this.limits = { ...this.limits, countsUses: false }
+    if (this.limits !== undefined && reply.message.startsWith('ERR An LFU'))
+      this.limits = { ...this.limits, countsUses: false }
     else this.failure = displayText(reply.message, MOST_FAILURE_CHARS).text
   }
 }

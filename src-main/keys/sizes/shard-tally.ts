@@ -61,7 +61,8 @@ export class ShardTally {
     this.types.add(type, sizeBytes)
     this.prefixes.add(prefixOf(key, this.#rules), sizeBytes)
     const tag = hashTagRange(key)
-    if (tag !== undefined && tag.end - tag.start <= MOST_PREFIX_BYTES) this.tags.add(key.slice(tag.start, tag.end), sizeBytes)
+    if (tag !== undefined && tag.end - tag.start <= MOST_PREFIX_BYTES)
+      this.tags.add(key.slice(tag.start, tag.end), sizeBytes)
     const inSlot = this.slots.get(slot) ?? { keyCount: 0, sizeBytes: 0 }
     inSlot.keyCount++
     inSlot.sizeBytes += sizeBytes

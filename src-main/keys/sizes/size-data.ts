@@ -92,4 +92,5 @@ export interface SizeReport extends Amount {
   readonly prefixes: readonly KeyGroup[]
 }
 
-export type SizeTable = 'biggest' | 'longest' | 'hottest' | 'nodes' | 'slotsByKeys' | 'slotsBySize' | 'types' | 'prefixes'
+export type SizeTable =
+  'biggest' | 'longest' | 'hottest' | 'nodes' | 'slotsByKeys' | 'slotsBySize' | 'types' | 'prefixes'

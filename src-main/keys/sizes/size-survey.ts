@@ -35,13 +35,27 @@ export class SizeSurvey {
   constructor(reach: Reach, choices: SurveyChoices) {
     this.#reach = reach
     this.#choices = choices
-    this.#walk = new KeyWalk(reach, { filter: choices.filter, speed: choices.speed, onKeys: (keys, node) => this.#take(keys, node) })
+    this.#walk = new KeyWalk(reach, {
+      filter: choices.filter,
+      speed: choices.speed,
+      onKeys: (keys, node) => this.#take(keys, node),
+    })
   }
 
   get report(): SizeReport {
     const progress = this.#progressAtStop ?? this.#walk.progress
     const passes = progress.shards.map((_, index) => this.#passOf(progress.shards, index))
-    const shards = passes.map(({ node, tally: { keyCount, sizeBytes, unsizedCount }, meter: { limits, missedCount, failure } }) => ({ node, keyCount, sizeBytes, unsizedCount, limits, missedCount, failure }))
+    const shards = passes.map(
+      ({ node, tally: { keyCount, sizeBytes, unsizedCount }, meter: { limits, missedCount, failure } }) => ({
+        node,
+        keyCount,
+        sizeBytes,
+        unsizedCount,
+        limits,
+        missedCount,
+        failure,
+      }),
+    )
     return {
       choices: this.#choices,
       state: this.#progressAtStop !== undefined ? 'stopped' : this.#hasEnded ? 'ended' : 'running',
@@ -67,7 +81,9 @@ export class SizeSurvey {
   stop(): void {
     if (this.#hasEnded || this.#stopped.signal.aborted) return
     const { progress } = this.#walk
-    const shards = progress.shards.map((shard) => (shard.state === 'scanning' || shard.state === 'waiting' ? { ...shard, state: 'stopped' as const } : shard))
+    const shards = progress.shards.map((shard) =>
+      shard.state === 'scanning' || shard.state === 'waiting' ? { ...shard, state: 'stopped' as const } : shard,
+    )
     this.#progressAtStop = { ...progress, shards, isComplete: false }
     this.#stopped.abort()
     this.#walk.stop()
@@ -76,7 +92,10 @@ export class SizeSurvey {
   /** A sample is drawn from the whole scan, and not from its start: newer servers scan slot by slot. */
   async #take(keys: readonly Bytes[], node: NodeLabel): Promise<void> {
     const { shards } = this.#walk.progress
-    const pass = this.#passOf(shards, shards.findIndex((shard) => shard.node === node))
+    const pass = this.#passOf(
+      shards,
+      shards.findIndex((shard) => shard.node === node),
+    )
     const chosen = keys.filter(() => pass.foundCount++ % this.#choices.oneIn === 0)
     for (let at = 0; at < chosen.length; at += KEYS_A_STEP) {
       const measured = await pass.meter.measure(chosen.slice(at, at + KEYS_A_STEP))
@@ -91,7 +110,17 @@ export class SizeSurvey {
     const known = this.#passes[index]
     if (known?.restartCount === restartCount && known.node.nodeId === node.nodeId) return known
     const { separator, depth, speed } = this.#choices
-    const tally = new ShardTally({ separator: bytesFromText(separator), depth, mostNames: Math.max(FEWEST_NAMES_A_SHARD, Math.floor(MOST_NAMES / shards.length)) })
-    return (this.#passes[index] = { node, restartCount, tally, meter: new KeyMeter(this.#reach, node, speed, this.#stopped.signal), foundCount: 0 })
+    const tally = new ShardTally({
+      separator: bytesFromText(separator),
+      depth,
+      mostNames: Math.max(FEWEST_NAMES_A_SHARD, Math.floor(MOST_NAMES / shards.length)),
+    })
+    return (this.#passes[index] = {
+      node,
+      restartCount,
+      tally,
+      meter: new KeyMeter(this.#reach, node, speed, this.#stopped.signal),
+      foundCount: 0,
+    })
   }
 }

@@ -25,7 +25,8 @@ export interface CheckedWrite {
 
 const MOST_TRIES = 20
 /** A command in the script is forbidden or renamed. Only outside of scripts do all servers say which. */
-const BARRED_IN_SCRIPT = /Unknown (Redis )?command called|Invalid command passed|ACL failure in script|The user executing the script can't/
+const BARRED_IN_SCRIPT =
+  /Unknown (Redis )?command called|Invalid command passed|ACL failure in script|The user executing the script can't/
 /** A full server takes these, but Redis 6.2 not in a transaction. */
 const FREEING = /^(HDEL|SREM|ZREM|LREM|UNLINK|DEL)$/
 
@@ -55,8 +56,21 @@ return 0`
 export async function writeChecked(line: KeyLine, plan: CheckedWrite): Promise<EditOutcome> {
   const { checks, writes } = plan
   await requireRights(line, writes.slice(1))
-  const commands = [...checks.map(({ command }) => command), ...writes].flatMap((command) => [String(command.length), ...command])
-  const [sent] = await line.send([['EVAL', SCRIPT, '1', line.key, String(checks.length), ...checks.map(({ version, isDenied }) => (isDenied === true ? `!${version}` : version)), ...commands]])
+  const commands = [...checks.map(({ command }) => command), ...writes].flatMap((command) => [
+    String(command.length),
+    ...command,
+  ])
+  const [sent] = await line.send([
+    [
+      'EVAL',
+      SCRIPT,
+      '1',
+      line.key,
+      String(checks.length),
+      ...checks.map(({ version, isDenied }) => (isDenied === true ? `!${version}` : version)),
+      ...commands,
+    ],
+  ])
   if (sent!.fate === 'lost') return 'unknown'
   if (lacksScripts(sent!.reply) || (sent!.reply.type === 'error' && BARRED_IN_SCRIPT.test(sent!.reply.message))) {
     const outcome = await writeWatched(line, plan)
@@ -79,14 +93,23 @@ async function writeWatched(line: KeyLine, plan: CheckedWrite): Promise<EditOutc
       connection.close()
     }
   }
-  throw new ValueRefusal('The key is written so often that no edit gets through. A user who may run scripts (EVAL) can edit it.')
+  throw new ValueRefusal(
+    'The key is written so often that no edit gets through. A user who may run scripts (EVAL) can edit it.',
+  )
 }
 
 /** @returns undefined if the key was written or has moved meanwhile, so that nothing has run */
-async function tryWatched(connection: NodeConnection, { key }: KeyLine, { checks, writes }: CheckedWrite, isAsked: boolean): Promise<EditOutcome | 'no-transaction' | undefined> {
+async function tryWatched(
+  connection: NodeConnection,
+  { key }: KeyLine,
+  { checks, writes }: CheckedWrite,
+  isAsked: boolean,
+): Promise<EditOutcome | 'no-transaction' | undefined> {
   const asking = isAsked ? [['ASKING']] : []
   const looks = [['WATCH', key], ...checks.map(({ command }) => command)]
-  const [watched, ...replies] = (await connection.pipeline(looks.flatMap((command) => [...asking, command]))).filter((_, at) => !isAsked || at % 2 === 1)
+  const [watched, ...replies] = (await connection.pipeline(looks.flatMap((command) => [...asking, command]))).filter(
+    (_, at) => !isAsked || at % 2 === 1,
+  )
   if ([watched!, ...replies].some(isRedirect)) return undefined
   if (isBarred(watched!)) return 'no-transaction'
   accepted(watched!)
@@ -98,7 +121,11 @@ async function tryWatched(connection: NodeConnection, { key }: KeyLine, { checks
   accepted(begun)
   const queued = await connection.pipeline(writes)
   if (queued.some(isRedirect)) return undefined
-  if (queued.some((reply) => reply.type === 'error' && reply.message.startsWith('OOM ')) && writes.every(([name]) => FREEING.test(name!))) return 'no-transaction'
+  if (
+    queued.some((reply) => reply.type === 'error' && reply.message.startsWith('OOM ')) &&
+    writes.every(([name]) => FREEING.test(name!))
+  )
+    return 'no-transaction'
   queued.forEach(accepted)
   try {
     const result = await connection.send(['EXEC'])
@@ -112,7 +139,10 @@ async function tryWatched(connection: NodeConnection, { key }: KeyLine, { checks
 }
 
 /** Nothing can keep another client from writing after the checks. So they are sent once more right before the write, which shows whether one did. */
-async function writeUnwatched(line: KeyLine, { checks, writes: [first, ...rest], withoutTransaction }: CheckedWrite): Promise<EditOutcome> {
+async function writeUnwatched(
+  line: KeyLine,
+  { checks, writes: [first, ...rest], withoutTransaction }: CheckedWrite,
+): Promise<EditOutcome> {
   const looks = checks.map(({ command }) => command)
   const failed = failedCheck(checks, await line.ask(...looks))
   if (failed !== undefined) return failed.otherwise
@@ -145,7 +175,11 @@ function isRedirect(reply: RespValue): boolean {
 }
 
 /** A single command that needs no check: the first of several with the same effect that this user may run. @throws ValueRefusal */
-export async function writeOnce<T>(line: KeyLine, [command, ...others]: readonly Command[], outcomeOf: (reply: RespValue) => T): Promise<T | 'unknown'> {
+export async function writeOnce<T>(
+  line: KeyLine,
+  [command, ...others]: readonly Command[],
+  outcomeOf: (reply: RespValue) => T,
+): Promise<T | 'unknown'> {
   const [sent] = await line.send([command!])
   if (isBarred(sent!.reply) && others.length > 0) return writeOnce(line, others, outcomeOf)
   return sent!.fate === 'lost' ? 'unknown' : outcomeOf(sent!.reply)

@@ -46,8 +46,15 @@ return clip(redis.pcall(unpack(ARGV, 3)))`
 export type Clipped = Clip | undefined | readonly Clipped[]
 
 /** Reads members, which may be of any size. A user without scripts gets them whole, and they are shortened here. @throws ValueRefusal */
-export async function readClipped(line: KeyLine, command: Command, { wanted = 0, startByte = 0, speed }: ClipOptions = {}): Promise<Clipped> {
-  const [scripted] = await line.send([['EVAL_RO', SCRIPT, '1', line.key, String(wanted), String(startByte), ...command]], speed)
+export async function readClipped(
+  line: KeyLine,
+  command: Command,
+  { wanted = 0, startByte = 0, speed }: ClipOptions = {},
+): Promise<Clipped> {
+  const [scripted] = await line.send(
+    [['EVAL_RO', SCRIPT, '1', line.key, String(wanted), String(startByte), ...command]],
+    speed,
+  )
   const { reply } = lacksScripts(scripted!.reply) ? (await line.send([command], speed))[0]! : scripted!
   let count = 0
   let leftBytes = REPLY_BYTES
@@ -59,7 +66,12 @@ export async function readClipped(line: KeyLine, command: Command, { wanted = 0,
     if (bytes === undefined) return undefined
     count++
     if (sizeBytes !== undefined) return { bytes, sizeBytes, version: bytesOf(items?.[2]) }
-    if (count === wanted) return { bytes: bytes.length <= WHOLE_BYTES ? bytes : bytes.slice(startByte, startByte + STRETCH_BYTES), sizeBytes: bytes.length, version: versionOf(bytes) }
+    if (count === wanted)
+      return {
+        bytes: bytes.length <= WHOLE_BYTES ? bytes : bytes.slice(startByte, startByte + STRETCH_BYTES),
+        sizeBytes: bytes.length,
+        version: versionOf(bytes),
+      }
     const isKept = bytes.length <= Math.min(leftBytes, NAME_BYTES)
     if (isKept) leftBytes -= bytes.length
     return { bytes: isKept ? bytes : bytes.slice(0, PREVIEW_BYTES), sizeBytes: bytes.length, version: '' }

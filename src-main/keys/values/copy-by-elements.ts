@@ -14,23 +14,28 @@ export async function copyByElements(source: KeyLine, target: KeyLine): Promise<
   const writer = new KeyWriter(courier, false)
   let result: WriteResult | undefined
   const reader = new KeyReader(courier)
-  await reader.read([source.key], {
-    miss: (_, missed) => (result = missed),
-    takeWhole: async (pieces) => {
-      if (pieces.length > 0) [result] = await writer.writeWhole(pieces.map((piece) => ({ ...piece, key: target.key })))
-    },
-    takeLarge: async (_, pieces) => {
-      const arrival = writer.begin()
-      try {
-        for await (const piece of pieces) if ((result = await arrival.add({ ...piece, key: target.key })) !== undefined) return
-      } catch (error) {
-        await arrival.abandon()
-        throw error
-      }
-    },
-  }).finally(() => reader.close())
+  await reader
+    .read([source.key], {
+      miss: (_, missed) => (result = missed),
+      takeWhole: async (pieces) => {
+        if (pieces.length > 0)
+          [result] = await writer.writeWhole(pieces.map((piece) => ({ ...piece, key: target.key })))
+      },
+      takeLarge: async (_, pieces) => {
+        const arrival = writer.begin()
+        try {
+          for await (const piece of pieces)
+            if ((result = await arrival.add({ ...piece, key: target.key })) !== undefined) return
+        } catch (error) {
+          await arrival.abandon()
+          throw error
+        }
+      },
+    })
+    .finally(() => reader.close())
   const { outcome, reason, losses = [] } = result!
-  if (outcome === 'failed') throw new ValueRefusal(`RESTORE is refused, and the key can’t be copied element by element: ${reason}`)
+  if (outcome === 'failed')
+    throw new ValueRefusal(`RESTORE is refused, and the key can’t be copied element by element: ${reason}`)
   if (losses.some(([finding, count]) => count > 0 && isGap(finding))) return 'lacking'
   return outcome === 'skipped' ? 'exists' : outcome
 }
@@ -38,12 +43,14 @@ export async function copyByElements(source: KeyLine, target: KeyLine): Promise<
 /** Reads a key as a copy would, and keeps nothing. */
 export async function readThrough({ reach, key }: KeyLine): Promise<void> {
   const reader = new KeyReader(new Courier(reach, 'fast', () => false))
-  await reader.read([key], {
-    // What keeps the key from being read stops the copy too, which says so.
-    miss: () => undefined,
-    takeWhole: () => Promise.resolve(),
-    takeLarge: async (_, pieces) => {
-      for await (const { hasMore } of pieces) if (!hasMore) return
-    },
-  }).finally(() => reader.close())
+  await reader
+    .read([key], {
+      // What keeps the key from being read stops the copy too, which says so.
+      miss: () => undefined,
+      takeWhole: () => Promise.resolve(),
+      takeLarge: async (_, pieces) => {
+        for await (const { hasMore } of pieces) if (!hasMore) return
+      },
+    })
+    .finally(() => reader.close())
 }

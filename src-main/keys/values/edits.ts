@@ -30,7 +30,10 @@ export async function applyEdit(line: KeyLine, edit: Edit): Promise<EditOutcome>
       return remove(line, edit.place, edit.version)
     case 'score': {
       const name = bytesFromExact(edit.name)
-      return writeChecked(line, { checks: [hasType(key, 'zset'), replyIs(['ZSCORE', key, name], edit.seenScore, 'changed')], writes: [['ZADD', key, 'XX', scoreOf(edit.score), name]] })
+      return writeChecked(line, {
+        checks: [hasType(key, 'zset'), replyIs(['ZSCORE', key, name], edit.seenScore, 'changed')],
+        writes: [['ZADD', key, 'XX', scoreOf(edit.score), name]],
+      })
     }
     case 'expire':
       return expire(line, edit.field, edit.ttlMs)
@@ -39,61 +42,110 @@ export async function applyEdit(line: KeyLine, edit: Edit): Promise<EditOutcome>
     case 'rename':
       return rename(line, bytesFromExact(edit.to))
     case 'delete':
-      return writeOnce(line, DELETIONS.map((name) => [name, key]), doneIfCounted)
+      return writeOnce(
+        line,
+        DELETIONS.map((name) => [name, key]),
+        doneIfCounted,
+      )
   }
 }
 
 function create(line: KeyLine, member: NewMember, ttlMs: number | undefined): Promise<EditOutcome> {
   const { key } = line
   const checks = [replyIs(['TYPE', key], 'none', 'exists')]
-  if (member.type === 'string') return writeChecked(line, { checks, writes: [['SET', key, valueOf(member.value), 'NX', ...(ttlMs === undefined ? [] : ['PX', String(ttlMs)])]] })
+  if (member.type === 'string')
+    return writeChecked(line, {
+      checks,
+      writes: [['SET', key, valueOf(member.value), 'NX', ...(ttlMs === undefined ? [] : ['PX', String(ttlMs)])]],
+    })
   // In a transaction, the expiry is set also if the first write fails. That does no harm, for then there is no key.
   const expiry = ttlMs === undefined ? [] : [['PEXPIRE', key, String(ttlMs)]]
   return writeChecked(line, { checks, writes: [...addition(key, member).writes, ...expiry] })
 }
 
 function addition(key: Bytes, member: NewMember): CheckedWrite {
-  if (member.type === 'stream') return { checks: [], writes: [['XADD', key, member.id, ...member.fields.flatMap(({ name, value }) => [bytesFromExact(name), valueOf(value)])]] }
+  if (member.type === 'stream')
+    return {
+      checks: [],
+      writes: [
+        ['XADD', key, member.id, ...member.fields.flatMap(({ name, value }) => [bytesFromExact(name), valueOf(value)])],
+      ],
+    }
   const value = valueOf(member.value)
   switch (member.type) {
     case 'string':
       return { checks: [replyIs(['TYPE', key], 'none', 'exists')], writes: [['SET', key, value, 'NX']] }
     case 'hash':
-      return { checks: [replyIs(['HEXISTS', key, bytesFromExact(member.name)], '0', 'exists')], writes: [['HSET', key, bytesFromExact(member.name), value]] }
+      return {
+        checks: [replyIs(['HEXISTS', key, bytesFromExact(member.name)], '0', 'exists')],
+        writes: [['HSET', key, bytesFromExact(member.name), value]],
+      }
     case 'list':
       return { checks: [], writes: [[member.end === 'head' ? 'LPUSH' : 'RPUSH', key, value]] }
     case 'set':
       return { checks: [replyIs(['SISMEMBER', key, value], '0', 'exists')], writes: [['SADD', key, value]] }
     case 'zset':
-      return { checks: [replyIs(['ZSCORE', key, value], undefined, 'exists')], writes: [['ZADD', key, 'NX', scoreOf(member.score), value]] }
+      return {
+        checks: [replyIs(['ZSCORE', key, value], undefined, 'exists')],
+        writes: [['ZADD', key, 'NX', scoreOf(member.score), value]],
+      }
   }
 }
 
 async function change(line: KeyLine, place: Place, version: string, value: Bytes): Promise<EditOutcome> {
   const { key } = line
   if (place.type === 'stream') throw new ValueRefusal('The entries of a stream can’t be changed.')
-  if (!(parseInt(version, 10) <= WHOLE_BYTES)) throw new ValueRefusal('Only a value that was read whole can be changed.')
+  if (!(parseInt(version, 10) <= WHOLE_BYTES))
+    throw new ValueRefusal('Only a value that was read whole can be changed.')
   const checks = isUnchanged(key, place, version)
   if (place.type === 'string') return writeChecked(line, { checks, writes: [['SET', key, value, 'XX', 'KEEPTTL']] })
   if (place.type === 'list') return changeItem(line, { index: place.index, version, checks }, value)
   return writeChecked(line, await namedChange(line, place, checks, value))
 }
 
-async function namedChange(line: KeyLine, place: Extract<Place, { name: string }>, checks: readonly Check[], value: Bytes): Promise<CheckedWrite> {
+async function namedChange(
+  line: KeyLine,
+  place: Extract<Place, { name: string }>,
+  checks: readonly Check[],
+  value: Bytes,
+): Promise<CheckedWrite> {
   const { key } = line
   const name = bytesFromExact(place.name)
   if (place.type === 'hash') {
     // HSET drops the field's expiry, so that is set again.
     const asking = ['HPEXPIRETIME', key, 'FIELDS', '1', name]
     const expiresAtMs = await fieldExpiry(line, name, asking)
-    const expiry = expiresAtMs !== undefined && expiresAtMs > 0 ? [['HPEXPIREAT', key, String(expiresAtMs), 'FIELDS', '1', name]] : []
-    return { checks: expiresAtMs === undefined ? checks : [...checks, replyIs(asking, String(expiresAtMs), 'changed')], writes: [['HSET', key, name, value], ...expiry] }
+    const expiry =
+      expiresAtMs !== undefined && expiresAtMs > 0
+        ? [['HPEXPIREAT', key, String(expiresAtMs), 'FIELDS', '1', name]]
+        : []
+    return {
+      checks: expiresAtMs === undefined ? checks : [...checks, replyIs(asking, String(expiresAtMs), 'changed')],
+      writes: [['HSET', key, name, value], ...expiry],
+    }
   }
   if (value === name) return { checks, writes: [] }
   // The new member comes first: without its only member, the key would go, and its expiry with it.
-  if (place.type === 'set') return { checks: [...checks, replyIs(['SISMEMBER', key, value], '0', 'exists')], writes: [['SADD', key, value], ['SREM', key, name]] }
+  if (place.type === 'set')
+    return {
+      checks: [...checks, replyIs(['SISMEMBER', key, value], '0', 'exists')],
+      writes: [
+        ['SADD', key, value],
+        ['SREM', key, name],
+      ],
+    }
   const score = replyBytes(await line.read(['ZSCORE', key, name])) ?? '0'
-  return { checks: [...checks, replyIs(['ZSCORE', key, name], score, 'changed'), replyIs(['ZSCORE', key, value], undefined, 'exists')], writes: [['ZADD', key, score, value], ['ZREM', key, name]] }
+  return {
+    checks: [
+      ...checks,
+      replyIs(['ZSCORE', key, name], score, 'changed'),
+      replyIs(['ZSCORE', key, value], undefined, 'exists'),
+    ],
+    writes: [
+      ['ZADD', key, score, value],
+      ['ZREM', key, name],
+    ],
+  }
 }
 
 /** @returns undefined if the server has no expiry of fields */
@@ -114,7 +166,10 @@ function remove(line: KeyLine, place: Place, version: string): Promise<EditOutco
   if (place.type === 'stream') return writeOnce(line, [['XDEL', key, place.id]], doneIfCounted)
   const checks = isUnchanged(key, place, version)
   if (place.type === 'list') return removeItem(line, { index: place.index, version, checks })
-  return writeChecked(line, { checks, writes: [[{ hash: 'HDEL', set: 'SREM', zset: 'ZREM' }[place.type], key, bytesFromExact(place.name)]] })
+  return writeChecked(line, {
+    checks,
+    writes: [[{ hash: 'HDEL', set: 'SREM', zset: 'ZREM' }[place.type], key, bytesFromExact(place.name)]],
+  })
 }
 
 function isUnchanged(key: Bytes, place: Exclude<Place, { type: 'stream' }>, version: string): Check[] {
@@ -125,7 +180,13 @@ function isUnchanged(key: Bytes, place: Exclude<Place, { type: 'stream' }>, vers
   if (place.type === 'string') return [typed, hasLength(['STRLEN', key]), hasVersion(['GET', key])]
   if (place.type === 'list') return [typed, hasVersion(['LINDEX', key, String(place.index)])]
   const name = bytesFromExact(place.name)
-  if (place.type === 'hash') return [typed, replyIs(['HEXISTS', key, name], '1', 'gone'), hasLength(['HSTRLEN', key, name]), hasVersion(['HGET', key, name])]
+  if (place.type === 'hash')
+    return [
+      typed,
+      replyIs(['HEXISTS', key, name], '1', 'gone'),
+      hasLength(['HSTRLEN', key, name]),
+      hasVersion(['HGET', key, name]),
+    ]
   if (place.type === 'set') return [typed, replyIs(['SISMEMBER', key, name], '1', 'gone')]
   return [typed, { command: ['ZSCORE', key, name], version: '', isDenied: true, otherwise: 'gone' }]
 }
@@ -135,9 +196,16 @@ async function expire(line: KeyLine, field: string | undefined, ttlMs: number | 
   if (field !== undefined) {
     const fields = ['FIELDS', '1', bytesFromExact(field)]
     const command = ttlMs === undefined ? ['HPERSIST', key, ...fields] : ['HPEXPIRE', key, String(ttlMs), ...fields]
-    return writeOnce(line, [command], (reply) => ((numberOf(replyItems(accepted(reply))?.[0]) ?? -2) === -2 ? 'gone' : 'done'))
+    return writeOnce(line, [command], (reply) =>
+      (numberOf(replyItems(accepted(reply))?.[0]) ?? -2) === -2 ? 'gone' : 'done',
+    )
   }
-  if (ttlMs !== undefined) return writeOnce(line, [['PEXPIRE', key, String(ttlMs)], ...(ttlMs % 1000 === 0 ? [['EXPIRE', key, String(ttlMs / 1000)]] : [])], doneIfCounted)
+  if (ttlMs !== undefined)
+    return writeOnce(
+      line,
+      [['PEXPIRE', key, String(ttlMs)], ...(ttlMs % 1000 === 0 ? [['EXPIRE', key, String(ttlMs / 1000)]] : [])],
+      doneIfCounted,
+    )
   const outcome = await writeOnce(line, [['PERSIST', key]], doneIfCounted)
   // PERSIST also answers 0 for a key that has no expiry.
   return outcome === 'gone' ? doneIfCounted(await line.read(['EXISTS', key])) : outcome

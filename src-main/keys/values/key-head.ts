@@ -4,12 +4,24 @@ import { exactText } from '../../explorer/exact-text.ts'
 import { accepted, bytesOf, type KeyLine, numberOf } from './key-line.ts'
 import type { KeyHead } from './value-data.ts'
 
-export const LENGTH_COMMANDS: ReadonlyMap<string, string> = new Map([['string', 'STRLEN'], ['hash', 'HLEN'], ['list', 'LLEN'], ['set', 'SCARD'], ['zset', 'ZCARD'], ['stream', 'XLEN']])
+export const LENGTH_COMMANDS: ReadonlyMap<string, string> = new Map([
+  ['string', 'STRLEN'],
+  ['hash', 'HLEN'],
+  ['list', 'LLEN'],
+  ['set', 'SCARD'],
+  ['zset', 'ZCARD'],
+  ['stream', 'XLEN'],
+])
 
 /** @throws ValueRefusal */
 export async function readHead(line: KeyLine): Promise<KeyHead> {
   const { key, reach } = line
-  const [typed, ttl, encoding, memory] = await line.send([['TYPE', key], ['PTTL', key], ['OBJECT', 'ENCODING', key], ['MEMORY', 'USAGE', key]])
+  const [typed, ttl, encoding, memory] = await line.send([
+    ['TYPE', key],
+    ['PTTL', key],
+    ['OBJECT', 'ENCODING', key],
+    ['MEMORY', 'USAGE', key],
+  ])
   const ttlMs = numberOf(ttl!.reply)
   // It may have expired between the two commands.
   const type = ttlMs === -2 ? 'none' : bytesOf(accepted(typed!.reply))

@@ -33,7 +33,11 @@ export class KeyLine {
   }
 
   send(commands: readonly Command[], speed?: ScanSpeed): Promise<Routed[]> {
-    return sendRouted(this.reach, commands.map((args) => ({ key: this.key, args })), { speed })
+    return sendRouted(
+      this.reach,
+      commands.map((args) => ({ key: this.key, args })),
+      { speed },
+    )
   }
 
   /** Errors are replies, too. */
@@ -52,7 +56,8 @@ export function accepted(reply: RespValue): RespValue {
   if (reply.type !== 'error') return reply
   if (reply.message.includes('WRONGTYPE')) throw new ValueRefusal('The key has another type by now.')
   // A user who may not send ASKING is sent back and forth.
-  if (/^(TRYAGAIN|ASK|MOVED) /.test(reply.message)) throw new ValueRefusal('The slot of this key is moving. Try again when it has arrived.')
+  if (/^(TRYAGAIN|ASK|MOVED) /.test(reply.message))
+    throw new ValueRefusal('The slot of this key is moving. Try again when it has arrived.')
   throw new ValueRefusal(textFromBytes(reply.message.replace(SCRIPT_WORDS, '')), reply)
 }
 

@@ -15,7 +15,8 @@ export async function applyLastingEdit(line: KeyLine, edit: Edit): Promise<EditO
   if (reach.sentinelGroup !== undefined) await reach.askSentinels()
   const [primary] = reach.primaries
   const check = new PrimaryCheck(reach)
-  if (primary !== undefined && (!reach.staysPrimary(primary) || (await check.isOvertaken(primary)))) throw new ValueRefusal('Sentinels are replacing the primary, so nothing was written. Try again in a moment.')
+  if (primary !== undefined && (!reach.staysPrimary(primary) || (await check.isOvertaken(primary))))
+    throw new ValueRefusal('Sentinels are replacing the primary, so nothing was written. Try again in a moment.')
   if (primary !== undefined) check.note(primary)
   const outcome = await applyEdit(line, edit)
   return outcome === 'done' && (await check.doubts()).length > 0 ? 'unconfirmed' : outcome

@@ -19,11 +19,16 @@ export interface SeenItem {
   readonly checks: readonly Check[]
 }
 
-const AMONG_EQUALS = 'The list has several items with this value. Only a user who may run EVAL, or WATCH and MULTI, can edit this one.'
+const AMONG_EQUALS =
+  'The list has several items with this value. Only a user who may run EVAL, or WATCH and MULTI, can edit this one.'
 
 /** @throws ValueRefusal */
 export function changeItem(line: KeyLine, item: SeenItem, value: Bytes): Promise<EditOutcome> {
-  return writeChecked(line, { checks: item.checks, writes: [['LSET', line.key, String(item.index), value]], withoutTransaction: () => changeByValue(line, item, value) })
+  return writeChecked(line, {
+    checks: item.checks,
+    writes: [['LSET', line.key, String(item.index), value]],
+    withoutTransaction: () => changeByValue(line, item, value),
+  })
 }
 
 async function changeByValue(line: KeyLine, item: SeenItem, value: Bytes): Promise<EditOutcome> {
@@ -35,8 +40,14 @@ async function changeByValue(line: KeyLine, item: SeenItem, value: Bytes): Promi
   if (first !== item.index) return (await hasEquals(line, old)) ? refuse(AMONG_EQUALS) : 'changed'
   const removal = ['LREM', key, '1', old]
   await requireRights(line, [removal])
-  const inserted = await writeOnce(line, [['LINSERT', key, 'BEFORE', old, value]], (reply) => (numberOf(accepted(reply))! > 0 ? 'done' : 'changed'))
-  return inserted === 'done' ? writeOnce(line, [removal], (reply) => (reply.type === 'error' ? 'partial' : numberOf(reply) === 1 ? 'done' : 'raced')) : inserted
+  const inserted = await writeOnce(line, [['LINSERT', key, 'BEFORE', old, value]], (reply) =>
+    numberOf(accepted(reply))! > 0 ? 'done' : 'changed',
+  )
+  return inserted === 'done'
+    ? writeOnce(line, [removal], (reply) =>
+        reply.type === 'error' ? 'partial' : numberOf(reply) === 1 ? 'done' : 'raced',
+      )
+    : inserted
 }
 
 /** No command removes by index, so the item is overwritten with a mark, which is then removed. @throws ValueRefusal */
@@ -45,12 +56,23 @@ export async function removeItem(line: KeyLine, item: SeenItem): Promise<EditOut
   const unmark = ['LREM', line.key, '1', mark]
   const writes = [['LSET', line.key, String(item.index), mark], unmark]
   try {
-    return await writeChecked(line, { checks: item.checks, writes, withoutTransaction: async () => (await removeByValue(line, item)) ?? refuse(AMONG_EQUALS) })
+    return await writeChecked(line, {
+      checks: item.checks,
+      writes,
+      withoutTransaction: async () => (await removeByValue(line, item)) ?? refuse(AMONG_EQUALS),
+    })
   } catch (error) {
     const reply = error instanceof ValueRefusal ? error.reply : undefined
     if (reply?.type !== 'error' || !(isBarred(reply) || reply.message.includes('OOM '))) throw error
     // A full server refuses LSET, but not in a script that has begun with another write. That one reads the whole list, so it comes last.
-    return (await removeByValue(line, item)) ?? writeChecked(line, { checks: item.checks, writes: [unmark, ...writes], withoutTransaction: () => Promise.reject(error) })
+    return (
+      (await removeByValue(line, item)) ??
+      writeChecked(line, {
+        checks: item.checks,
+        writes: [unmark, ...writes],
+        withoutTransaction: () => Promise.reject(error),
+      })
+    )
   }
 }
 
@@ -67,9 +89,14 @@ async function removeByValue(line: KeyLine, item: SeenItem): Promise<EditOutcome
     if (numberOf(await line.read(find(rank))) !== item.index) continue
     const removal = ['LREM', key, String(direction), value]
     return writeChecked(line, {
-      checks: [...item.checks, replyIs(find(direction), String(end), 'changed'), replyIs(find(rank), String(item.index), 'changed')],
+      checks: [
+        ...item.checks,
+        replyIs(find(direction), String(end), 'changed'),
+        replyIs(find(rank), String(item.index), 'changed'),
+      ],
       writes: [removal],
-      withoutTransaction: () => writeOnce(line, [removal], (reply) => (numberOf(accepted(reply)) === 1 ? 'done' : 'gone')),
+      withoutTransaction: () =>
+        writeOnce(line, [removal], (reply) => (numberOf(accepted(reply)) === 1 ? 'done' : 'gone')),
     })
   }
   return (await hasEquals(line, value)) ? undefined : 'changed'
@@ -83,7 +110,9 @@ async function hasEquals(line: KeyLine, value: Bytes): Promise<boolean> {
 async function valueOf(line: KeyLine, { index, version }: SeenItem): Promise<Bytes | undefined> {
   const clip = clipOf(await readClipped(line, ['LINDEX', line.key, String(index)], { wanted: 1 }))
   if (clip?.version !== version) return undefined
-  return isWhole(clip) ? clip.bytes : refuse('An item of this size can only be removed with LSET, in a script or a transaction.')
+  return isWhole(clip)
+    ? clip.bytes
+    : refuse('An item of this size can only be removed with LSET, in a script or a transaction.')
 }
 
 function refuse(why: string): never {

@@ -31,26 +31,58 @@ const SCANS = { hash: 'HSCAN', set: 'SSCAN', zset: 'ZSCAN' } as const
 /** @throws ValueRefusal */
 export async function readMembers(line: KeyLine, order: PageOrder): Promise<MemberPage> {
   const { type, pattern = '' } = order
-  const [length = 0, memoryBytes = 0] = (await line.ask([LENGTH_COMMANDS.get(type)!, line.key], ['MEMORY', 'USAGE', line.key])).map(numberOf)
-  const count = memoryBytes === 0 ? MOST_ROWS : Math.max(FEWEST_ROWS, Math.min(MOST_ROWS, Math.floor((PAGE_BYTES * length) / memoryBytes)))
+  const [length = 0, memoryBytes = 0] = (
+    await line.ask([LENGTH_COMMANDS.get(type)!, line.key], ['MEMORY', 'USAGE', line.key])
+  ).map(numberOf)
+  const count =
+    memoryBytes === 0
+      ? MOST_ROWS
+      : Math.max(FEWEST_ROWS, Math.min(MOST_ROWS, Math.floor((PAGE_BYTES * length) / memoryBytes)))
   if (type === 'stream') return entryPage(line, order, count)
   if (type === 'list') return listPage(line, order, count, length)
   return type === 'zset' && pattern === '' ? rankPage(line, order, count) : scanPage(line, type, order, count)
 }
 
-async function listPage(line: KeyLine, { cursor, isReversed = false }: PageOrder, count: number, length: number): Promise<MemberPage> {
+async function listPage(
+  line: KeyLine,
+  { cursor, isReversed = false }: PageOrder,
+  count: number,
+  length: number,
+): Promise<MemberPage> {
   const from = cursor === undefined ? (isReversed ? Math.max(0, length - 1) : 0) : indexOf(cursor)
   const [first, last] = isReversed ? [Math.max(0, from - count + 1), from] : [from, from + count - 1]
   const items = clipsOf(await readClipped(line, ['LRANGE', line.key, String(first), String(last)]))
-  const rows = items.map((item, at): MemberRow => ({ place: { type: 'list', index: first + at }, label: String(first + at), preview: previewOf(item), sizeBytes: item.sizeBytes }))
+  const rows = items.map((item, at): MemberRow => ({
+    place: { type: 'list', index: first + at },
+    label: String(first + at),
+    preview: previewOf(item),
+    sizeBytes: item.sizeBytes,
+  }))
   if (isReversed) return { rows: rows.reverse(), next: first > 0 ? String(first - 1) : undefined }
   return { rows, next: last + 1 < length ? String(last + 1) : undefined }
 }
 
-async function rankPage(line: KeyLine, { cursor = '0', isReversed = false }: PageOrder, count: number): Promise<MemberPage> {
+async function rankPage(
+  line: KeyLine,
+  { cursor = '0', isReversed = false }: PageOrder,
+  count: number,
+): Promise<MemberPage> {
   const first = indexOf(cursor)
-  const pairs = inPairs(clipsOf(await readClipped(line, [isReversed ? 'ZREVRANGE' : 'ZRANGE', line.key, String(first), String(first + count), 'WITHSCORES'])))
-  return { rows: pairs.slice(0, count).map((pair) => namedRow('zset', pair)), next: pairs.length > count ? String(first + count) : undefined }
+  const pairs = inPairs(
+    clipsOf(
+      await readClipped(line, [
+        isReversed ? 'ZREVRANGE' : 'ZRANGE',
+        line.key,
+        String(first),
+        String(first + count),
+        'WITHSCORES',
+      ]),
+    ),
+  )
+  return {
+    rows: pairs.slice(0, count).map((pair) => namedRow('zset', pair)),
+    next: pairs.length > count ? String(first + count) : undefined,
+  }
 }
 
 async function entryPage(line: KeyLine, { cursor, isReversed = false }: PageOrder, count: number): Promise<MemberPage> {
@@ -60,13 +92,23 @@ async function entryPage(line: KeyLine, { cursor, isReversed = false }: PageOrde
     const strings = clipsOf(listOf(entry)[1])
     const fields = inPairs(strings.slice(0, 2 * PREVIEWED_FIELDS)).map((pair) => pair.map(previewOf).join(': '))
     const preview = [...fields, ...(strings.length > 2 * PREVIEWED_FIELDS ? ['…'] : [])].join(', ')
-    return { place: { type: 'stream', id, fieldIndex: 0 }, label: id, preview, sizeBytes: strings.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) }
+    return {
+      place: { type: 'stream', id, fieldIndex: 0 },
+      label: id,
+      preview,
+      sizeBytes: strings.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+    }
   })
   return { rows: rows.slice(0, count), next: rows[count]?.label }
 }
 
 /** A small collection comes at once, whatever COUNT says. Then the cursor is `0-N`, where N members were shown already. */
-async function scanPage(line: KeyLine, type: keyof typeof SCANS, { cursor = '0', pattern = '', speed }: PageOrder, count: number): Promise<MemberPage> {
+async function scanPage(
+  line: KeyLine,
+  type: keyof typeof SCANS,
+  { cursor = '0', pattern = '', speed }: PageOrder,
+  count: number,
+): Promise<MemberPage> {
   const [start = '0', skipped = '0'] = cursor.split('-')
   const match = pattern === '' ? [] : ['MATCH', globOf(bytesFromExact(pattern))]
   const untilMs = performance.now() + SEARCH_MS
@@ -74,8 +116,13 @@ async function scanPage(line: KeyLine, type: keyof typeof SCANS, { cursor = '0',
   let at = start
   let roundCount = 0
   do {
-    const [next, strings] = listOf(await readClipped(line, [SCANS[type], line.key, at, ...match, 'COUNT', String(count)], { speed: roundCount++ === 0 ? undefined : speed }))
-    for (const member of type === 'set' ? clipsOf(strings).map((each) => [each]) : inPairs(clipsOf(strings))) found.set(isWhole(member[0]!) ? member[0]!.bytes : member[0]!, member)
+    const [next, strings] = listOf(
+      await readClipped(line, [SCANS[type], line.key, at, ...match, 'COUNT', String(count)], {
+        speed: roundCount++ === 0 ? undefined : speed,
+      }),
+    )
+    for (const member of type === 'set' ? clipsOf(strings).map((each) => [each]) : inPairs(clipsOf(strings)))
+      found.set(isWhole(member[0]!) ? member[0]!.bytes : member[0]!, member)
     at = clipOf(next)?.bytes ?? '0'
   } while (at !== '0' && found.size < count / 2 && performance.now() < untilMs)
   const isCompact = start === '0' && at === '0' && roundCount === 1
@@ -84,9 +131,21 @@ async function scanPage(line: KeyLine, type: keyof typeof SCANS, { cursor = '0',
   // A name such as `a[b]` doesn't match itself as a pattern. It leads the first page, and is on no other.
   const name = bytesFromExact(pattern)
   const named = /[*?[]/.test(name) ? await memberNamed(line, type, name) : undefined
-  const members = named === undefined ? scanned : [...(cursor === '0' ? [named] : []), ...scanned.filter(([each]) => each!.bytes !== name)]
-  const ttls = type === 'hash' ? await fieldTtls(line, members.map(([each]) => each!.bytes)) : []
-  const rows = members.map((member, index) => ({ ...namedRow(type, member), ttlMs: isWhole(member[0]!) && (ttls[index] ?? -1) >= 0 ? ttls[index] : undefined }))
+  const members =
+    named === undefined
+      ? scanned
+      : [...(cursor === '0' ? [named] : []), ...scanned.filter(([each]) => each!.bytes !== name)]
+  const ttls =
+    type === 'hash'
+      ? await fieldTtls(
+          line,
+          members.map(([each]) => each!.bytes),
+        )
+      : []
+  const rows = members.map((member, index) => ({
+    ...namedRow(type, member),
+    ttlMs: isWhole(member[0]!) && (ttls[index] ?? -1) >= 0 ? ttls[index] : undefined,
+  }))
   return { rows, next: at !== '0' ? at : end < found.size ? `0-${end}` : undefined }
 }
 
@@ -105,14 +164,24 @@ export async function fieldTtls(line: KeyLine, names: readonly Bytes[]): Promise
 }
 
 function namedRow(type: keyof typeof SCANS, [name, value]: readonly Clip[]): MemberRow {
-  return { place: isWhole(name!) ? { type, name: exactText(name!.bytes) } : undefined, label: previewOf(name!), preview: value === undefined ? '' : previewOf(value), sizeBytes: (type === 'hash' ? value! : name!).sizeBytes }
+  return {
+    place: isWhole(name!) ? { type, name: exactText(name!.bytes) } : undefined,
+    label: previewOf(name!),
+    preview: value === undefined ? '' : previewOf(value),
+    sizeBytes: (type === 'hash' ? value! : name!).sizeBytes,
+  }
 }
 
 export function previewOf({ bytes, sizeBytes }: Clip): string {
   if (sizeBytes <= PREVIEW_BYTES) return exactText(bytes)
   // A character that is cut in half would turn all letters before it into escapes.
-  const start = [0, 1, 2, 3].map((less) => bytes.slice(0, PREVIEW_BYTES - less)).find((each) => isUtf8(Buffer.from(each, 'latin1')))
-  return exactText(start === undefined ? bytes.slice(0, PREVIEW_BYTES) : `${start}\xe2\x80\xa6`) + (start === undefined ? '…' : '')
+  const start = [0, 1, 2, 3]
+    .map((less) => bytes.slice(0, PREVIEW_BYTES - less))
+    .find((each) => isUtf8(Buffer.from(each, 'latin1')))
+  return (
+    exactText(start === undefined ? bytes.slice(0, PREVIEW_BYTES) : `${start}\xe2\x80\xa6`) +
+    (start === undefined ? '…' : '')
+  )
 }
 
 function globOf(pattern: Bytes): Bytes {

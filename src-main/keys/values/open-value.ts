@@ -17,23 +17,36 @@ const PIECE_BYTES = 512 * 1024
 const MOST_FIELD_NAMES = 500
 
 /** @returns null if nothing is at that place @throws ValueRefusal */
-export async function openValue(line: KeyLine, formatter: Formatter, place: Place, choice: FormatChoice, part: number): Promise<OpenedValue | null> {
+export async function openValue(
+  line: KeyLine,
+  formatter: Formatter,
+  place: Place,
+  choice: FormatChoice,
+  part: number,
+): Promise<OpenedValue | null> {
   const startByte = isPlain(choice) ? part * PART_BYTES[choice] : 0
   const found = place.type === 'string' ? await findString(line, startByte) : await findMember(line, place, startByte)
   if (found === undefined) return null
   const { bytes, ...facts } = found
   const lastStart = isPlain(choice) ? partStart(choice, part, facts.sizeBytes) : 0
-  if (!isWhole(found) && isPlain(choice) && lastStart < startByte) return openValue(line, formatter, place, choice, lastStart / PART_BYTES[choice])
-  const shown = await formatter.show({ bytes: Buffer.from(bytes, 'latin1'), startByte: isWhole(found) ? 0 : startByte, sizeBytes: facts.sizeBytes }, choice, part)
+  if (!isWhole(found) && isPlain(choice) && lastStart < startByte)
+    return openValue(line, formatter, place, choice, lastStart / PART_BYTES[choice])
+  const shown = await formatter.show(
+    { bytes: Buffer.from(bytes, 'latin1'), startByte: isWhole(found) ? 0 : startByte, sizeBytes: facts.sizeBytes },
+    choice,
+    part,
+  )
   return { ...facts, ...shown, canBeSaved: place.type === 'string' || isWhole(found) }
 }
 
 /** The next bytes for a file. @returns null if nothing is at that place @throws ValueRefusal */
 export async function readPiece(line: KeyLine, place: Place, startByte: number): Promise<ValuePiece | null> {
-  const found = place.type === 'string' ? await findRange(line, startByte, PIECE_BYTES) : await findMember(line, place, 0)
+  const found =
+    place.type === 'string' ? await findRange(line, startByte, PIECE_BYTES) : await findMember(line, place, 0)
   if (found === undefined) return null
   // For each piece of a member, the server would have to read all of it.
-  if (place.type !== 'string' && !isWhole(found)) throw new ValueRefusal(`Only members of up to ${WHOLE_BYTES / 1024 / 1024} MB can be saved.`)
+  if (place.type !== 'string' && !isWhole(found))
+    throw new ValueRefusal(`Only members of up to ${WHOLE_BYTES / 1024 / 1024} MB can be saved.`)
   const bytes = place.type === 'string' ? found.bytes : found.bytes.slice(startByte, startByte + PIECE_BYTES)
   return { base64: Buffer.from(bytes, 'latin1').toString('base64'), sizeBytes: found.sizeBytes, version: found.version }
 }
@@ -43,25 +56,50 @@ async function findString(line: KeyLine, startByte: number): Promise<Found | und
     // One more byte shows whether it has grown meanwhile.
     const found = await findRange(line, 0, WHOLE_BYTES + 1)
     if (found === undefined) return undefined
-    if (found.bytes.length <= WHOLE_BYTES) return { bytes: found.bytes, sizeBytes: found.bytes.length, version: versionOf(found.bytes) }
+    if (found.bytes.length <= WHOLE_BYTES)
+      return { bytes: found.bytes, sizeBytes: found.bytes.length, version: versionOf(found.bytes) }
   }
   return findRange(line, startByte, STRETCH_BYTES)
 }
 
 async function findRange(line: KeyLine, startByte: number, countBytes: number): Promise<Found | undefined> {
-  const [range, length, type] = (await line.ask(['GETRANGE', line.key, String(startByte), String(startByte + countBytes - 1)], ['STRLEN', line.key], ['TYPE', line.key])).map(accepted)
+  const [range, length, type] = (
+    await line.ask(
+      ['GETRANGE', line.key, String(startByte), String(startByte + countBytes - 1)],
+      ['STRLEN', line.key],
+      ['TYPE', line.key],
+    )
+  ).map(accepted)
   return bytesOf(type) === 'none' ? undefined : { bytes: bytesOf(range), sizeBytes: numberOf(length) ?? 0, version: '' }
 }
 
-async function findMember(line: KeyLine, place: Exclude<Place, { type: 'string' }>, startByte: number): Promise<Found | undefined> {
+async function findMember(
+  line: KeyLine,
+  place: Exclude<Place, { type: 'string' }>,
+  startByte: number,
+): Promise<Found | undefined> {
   const { key } = line
-  if (place.type === 'list') return clipOf(await readClipped(line, ['LINDEX', key, String(place.index)], { wanted: 1, startByte }))
+  if (place.type === 'list')
+    return clipOf(await readClipped(line, ['LINDEX', key, String(place.index)], { wanted: 1, startByte }))
   if (place.type === 'stream') {
     // The entry's id comes first, and then each field's name and value.
-    const [entry] = listOf(await readClipped(line, ['XRANGE', key, place.id, place.id, 'COUNT', '1'], { wanted: 2 * place.fieldIndex + 3, startByte }))
+    const [entry] = listOf(
+      await readClipped(line, ['XRANGE', key, place.id, place.id, 'COUNT', '1'], {
+        wanted: 2 * place.fieldIndex + 3,
+        startByte,
+      }),
+    )
     const strings = clipsOf(listOf(entry)[1])
     const value = strings[2 * place.fieldIndex + 1]
-    return value && { ...value, fieldNames: strings.slice(0, 2 * MOST_FIELD_NAMES).filter((_, at) => at % 2 === 0).map(previewOf) }
+    return (
+      value && {
+        ...value,
+        fieldNames: strings
+          .slice(0, 2 * MOST_FIELD_NAMES)
+          .filter((_, at) => at % 2 === 0)
+          .map(previewOf),
+      }
+    )
   }
   const name = bytesFromExact(place.name)
   if (place.type === 'hash') {

@@ -19,7 +19,8 @@ const MOST_MEMORY_BYTES = 8 * WHOLE_BYTES
 const TOO_LARGE = `The new name is in another slot, and only keys of up to ${WHOLE_BYTES / 1024 / 1024} MB are moved there. A name with the same hash tag works for any size.`
 
 const NOT_KEPT = 'The copy under the new name was gone at once, as on a node that evicts keys. The key keeps its name.'
-const LACKING = 'RESTORE is refused, and other commands can’t copy all of this stream’s pending entries or IDMP state. The key keeps its name.'
+const LACKING =
+  'RESTORE is refused, and other commands can’t copy all of this stream’s pending entries or IDMP state. The key keeps its name.'
 /** By how much two readings of one expiry may differ, beyond the time that they took. */
 const EXPIRY_SLACK_MS = 50
 const MOST_READS = 3
@@ -40,7 +41,8 @@ interface Original {
 
 /** Never overwrites a key. @throws ValueRefusal */
 export async function rename(line: KeyLine, to: Bytes): Promise<EditOutcome> {
-  if (line.reach.topology.kind === 'cluster' && keySlot(line.key) !== keySlot(to)) return moveToSlot(line, new KeyLine(line.reach, to))
+  if (line.reach.topology.kind === 'cluster' && keySlot(line.key) !== keySlot(to))
+    return moveToSlot(line, new KeyLine(line.reach, to))
   return writeOnce(line, [['RENAMENX', line.key, to]], (reply) => {
     if (reply.type === 'error' && reply.message.startsWith('ERR no such key')) return 'gone'
     return numberOf(accepted(reply)) === 1 ? 'done' : 'exists'
@@ -53,12 +55,18 @@ async function moveToSlot(source: KeyLine, target: KeyLine): Promise<EditOutcome
   if (seen === undefined) return 'gone'
   if ((await readHead(target)).type !== 'none') return 'exists'
   const writtenOver = await connectionTo(target)
-  const restored = await writeOnce(target, [['RESTORE', target.key, String(Math.max(0, seen.ttlMs)), seen.dump.bytes]], outcomeOfRestore)
+  const restored = await writeOnce(
+    target,
+    [['RESTORE', target.key, String(Math.max(0, seen.ttlMs)), seen.dump.bytes]],
+    outcomeOfRestore,
+  )
   const original = restored === 'refused' && seen.head.type === 'hash' ? await settled(source, seen) : seen
   if (original === undefined) return 'gone'
   const copied = restored === 'refused' ? await copyByElements(source, target) : restored
   if (copied !== 'done' && copied !== 'lacking') return copied
-  const end = await (copied === 'done' ? finish(source, target, original, writtenOver) : takeBack(source, target)).catch((error: unknown) => {
+  const end = await (
+    copied === 'done' ? finish(source, target, original, writtenOver) : takeBack(source, target)
+  ).catch((error: unknown) => {
     // The user must hear of the copy, whatever has kept the old key from being deleted.
     if (error instanceof ValueRefusal || error instanceof ConnectFailure) return 'both' as const
     throw error
@@ -87,7 +95,9 @@ async function readOriginal(source: KeyLine): Promise<Original | undefined> {
 async function settled(source: KeyLine, before: Original, readCount = 1): Promise<Original | undefined> {
   await readThrough(source)
   const now = await readOriginal(source)
-  return now === undefined || now.dump.version === before.dump.version || readCount === MOST_READS ? now : settled(source, now, readCount + 1)
+  return now === undefined || now.dump.version === before.dump.version || readCount === MOST_READS
+    ? now
+    : settled(source, now, readCount + 1)
 }
 
 function outcomeOfRestore(reply: RespValue): EditOutcome | 'refused' {
@@ -98,7 +108,12 @@ function outcomeOfRestore(reply: RespValue): EditOutcome | 'refused' {
 }
 
 /** Looks at the copy, and deletes the original. @returns a refusal if no copy is left */
-async function finish(source: KeyLine, target: KeyLine, original: Original, writtenOver: NodeConnection): Promise<EditOutcome | ValueRefusal> {
+async function finish(
+  source: KeyLine,
+  target: KeyLine,
+  original: Original,
+  writtenOver: NodeConnection,
+): Promise<EditOutcome | ValueRefusal> {
   const { head, dump, deletion } = original
   const copy = await readHead(target)
   if (copy.type === 'none') return (await readHead(source)).type === 'none' ? 'gone' : new ValueRefusal(NOT_KEPT)
@@ -107,7 +122,11 @@ async function finish(source: KeyLine, target: KeyLine, original: Original, writ
   const sameExpiry = await expiryCheck(source, original)
   if (sameExpiry === undefined) return 'both'
   const checks = [sameExpiry, { command: ['DUMP', source.key], version: dump.version, otherwise: 'both' } as const]
-  return writeChecked(source, { checks, writes: [deletion], withoutTransaction: () => deleteUnwatched(source, target, original) })
+  return writeChecked(source, {
+    checks,
+    writes: [deletion],
+    withoutTransaction: () => deleteUnwatched(source, target, original),
+  })
 }
 
 /** The connection that all edits share to the node that serves the key now. In a moving slot, that may not be the slot's owner. */
@@ -133,7 +152,13 @@ function outlives({ ttlMs: copyTtlMs = -1 }: KeyHead, { ttlMs, askedAtMs }: Orig
 /** Deletes a copy that is not good enough, unless the original has gone meanwhile. */
 async function takeBack(source: KeyLine, target: KeyLine): Promise<EditOutcome | ValueRefusal> {
   if ((await readHead(source)).type === 'none') return 'both'
-  return (await writeOnce(target, DELETIONS.map((name) => [name, target.key]), numberOf)) === 1 ? new ValueRefusal(LACKING) : 'both'
+  return (await writeOnce(
+    target,
+    DELETIONS.map((name) => [name, target.key]),
+    numberOf,
+  )) === 1
+    ? new ValueRefusal(LACKING)
+    : 'both'
 }
 
 /** @returns undefined if the expiry has changed already */
@@ -143,7 +168,9 @@ async function expiryCheck(source: KeyLine, { expiry, ttlMs, askedAtMs }: Origin
   const lasts = replyIs(asking, '-1', 'both')
   if (ttlMs === -1) return lasts
   const passedMs = ttlMs - numberOf(await source.read(asking))!
-  return passedMs >= 0 && passedMs <= performance.now() - askedAtMs + EXPIRY_SLACK_MS ? { ...lasts, isDenied: true } : undefined
+  return passedMs >= 0 && passedMs <= performance.now() - askedAtMs + EXPIRY_SLACK_MS
+    ? { ...lasts, isDenied: true }
+    : undefined
 }
 
 /** A client may write between the check and the deletion. So the key is read once more as it is deleted, and the copy follows if it differs. */
@@ -156,7 +183,10 @@ async function deleteUnwatched(source: KeyLine, target: KeyLine, { dump, deletio
   if (bytes === dump.bytes) return 'done'
   if (bytes === undefined || copy === undefined) return 'raced'
   const writes = [['RESTORE', target.key, String(Math.max(0, numberOf(ttl!.reply) ?? 0)), bytes, 'REPLACE']]
-  return writeChecked(target, { checks: [{ command: ['DUMP', target.key], version: versionOf(copy), otherwise: 'raced' }], writes }).catch((error: unknown) => {
+  return writeChecked(target, {
+    checks: [{ command: ['DUMP', target.key], version: versionOf(copy), otherwise: 'raced' }],
+    writes,
+  }).catch((error: unknown) => {
     if (error instanceof ValueRefusal || error instanceof ConnectFailure) return 'raced'
     throw error
   })

@@ -37,7 +37,9 @@ export async function deletionOf(line: KeyLine): Promise<Command> {
   const [renamed] = await line.send([['RENAMENX', key, key]])
   if (renamed!.fate !== 'answered' || isAboutKey(renamed!.reply)) accepted(renamed!.reply)
   // No redirect is followed: it only comes once this node has let the command through.
-  const replies = await (await reach.sharedTo(renamed!.at!)).pipeline(DELETIONS.map((name) => [name, key + randomUUID()]))
+  const replies = await (
+    await reach.sharedTo(renamed!.at!)
+  ).pipeline(DELETIONS.map((name) => [name, key + randomUUID()]))
   const name = DELETIONS.find((_, at) => !isBarred(replies[at]!) || isAboutKey(replies[at]!))
   if (name === undefined) accepted(replies.at(-1)!)
   return [name!, key]

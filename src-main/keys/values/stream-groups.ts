@@ -24,12 +24,28 @@ export async function readGroups(line: KeyLine): Promise<StreamGroups> {
 /** @param cursor the id of the first pending entry to show @throws ValueRefusal */
 export async function readGroup(line: KeyLine, name: string, cursor = '-'): Promise<GroupDetail> {
   const group = bytesFromExact(name)
-  const [all = [], entries = []] = (await Promise.all([line.read(['XINFO', 'CONSUMERS', line.key, group]), line.read(['XPENDING', line.key, group, cursor, '+', String(PAGE_ROWS + 1)])])).map(replyItems)
-  const busiest = all.map((reply) => ({ reply, pendingCount: numberOf(fieldOf(reply, 'pending')) ?? 0 })).sort((one, other) => other.pendingCount - one.pendingCount)
-  const consumers = busiest.slice(0, MOST_CONSUMERS).map(({ reply, pendingCount }) => ({ name: nameOf(fieldOf(reply, 'name')), pendingCount, idleMs: numberOf(fieldOf(reply, 'idle')) ?? 0 }))
+  const [all = [], entries = []] = (
+    await Promise.all([
+      line.read(['XINFO', 'CONSUMERS', line.key, group]),
+      line.read(['XPENDING', line.key, group, cursor, '+', String(PAGE_ROWS + 1)]),
+    ])
+  ).map(replyItems)
+  const busiest = all
+    .map((reply) => ({ reply, pendingCount: numberOf(fieldOf(reply, 'pending')) ?? 0 }))
+    .sort((one, other) => other.pendingCount - one.pendingCount)
+  const consumers = busiest.slice(0, MOST_CONSUMERS).map(({ reply, pendingCount }) => ({
+    name: nameOf(fieldOf(reply, 'name')),
+    pendingCount,
+    idleMs: numberOf(fieldOf(reply, 'idle')) ?? 0,
+  }))
   const pending = entries.map((entry) => {
     const [id, consumer, idle, deliveries] = replyItems(entry) ?? []
-    return { id: nameOf(id), consumer: nameOf(consumer), idleMs: numberOf(idle) ?? 0, deliveryCount: numberOf(deliveries) ?? 0 }
+    return {
+      id: nameOf(id),
+      consumer: nameOf(consumer),
+      idleMs: numberOf(idle) ?? 0,
+      deliveryCount: numberOf(deliveries) ?? 0,
+    }
   })
   return { consumers, consumerCount: all.length, pending: pending.slice(0, PAGE_ROWS), next: pending[PAGE_ROWS]?.id }
 }

@@ -83,7 +83,12 @@ export interface GroupDetail {
   /** Those with the most pending entries. */
   readonly consumers: readonly { readonly name: string; readonly pendingCount: number; readonly idleMs: number }[]
   readonly consumerCount: number
-  readonly pending: readonly { readonly id: string; readonly consumer: string; readonly idleMs: number; readonly deliveryCount: number }[]
+  readonly pending: readonly {
+    readonly id: string
+    readonly consumer: string
+    readonly idleMs: number
+    readonly deliveryCount: number
+  }[]
   readonly next: string | undefined
 }
 
@@ -92,7 +97,11 @@ export type NewMember =
   | { readonly type: 'hash'; readonly name: string; readonly value: TypedValue }
   | { readonly type: 'list'; readonly end: 'head' | 'tail'; readonly value: TypedValue }
   | { readonly type: 'zset'; readonly score: string; readonly value: TypedValue }
-  | { readonly type: 'stream'; readonly id: string; readonly fields: { readonly name: string; readonly value: TypedValue }[] }
+  | {
+      readonly type: 'stream'
+      readonly id: string
+      readonly fields: { readonly name: string; readonly value: TypedValue }[]
+    }
 
 export type Edit =
   | { readonly kind: 'create'; readonly member: NewMember; readonly ttlMs?: number | undefined }
@@ -112,4 +121,5 @@ export type Edit =
  * who may run neither scripts nor transactions. `raced`: the key changed between the check and the write. `partial`: of several writes,
  * only the first is known to have run.
  */
-export type EditOutcome = 'done' | 'changed' | 'exists' | 'gone' | 'unknown' | 'unconfirmed' | 'both' | 'raced' | 'partial'
+export type EditOutcome =
+  'done' | 'changed' | 'exists' | 'gone' | 'unknown' | 'unconfirmed' | 'both' | 'raced' | 'partial'

@@ -4,7 +4,9 @@ import { WHOLE_BYTES } from '../formats/limits.ts'
 
 /** Tells values apart by their length and their first megabytes, which is all of any value that can be edited. Empty for one that isn't there. */
 export function versionOf(bytes: Bytes | undefined): string {
-  return bytes === undefined ? '' : `${bytes.length}:${createHash('sha1').update(bytes.slice(0, WHOLE_BYTES), 'latin1').digest('hex')}`
+  return bytes === undefined
+    ? ''
+    : `${bytes.length}:${createHash('sha1').update(bytes.slice(0, WHOLE_BYTES), 'latin1').digest('hex')}`
 }
 
 /** The same for scripts. */

@@ -59,14 +59,33 @@ export class KeyWalk {
     this.#slotsAtStart = slotsText(topology)
     this.#shardsAtStart = topology.shards
     this.#unservedSlotCount = unservedSlotCount(topology, options.filter)
-    this.#lanes = reach.primaries.filter((node) => mayHold(topology, node, options.filter)).map((node) => ({ node, scan: undefined, state: 'scanning', foundCount: 0, restartCount: 0, failure: undefined }))
+    this.#lanes = reach.primaries
+      .filter((node) => mayHold(topology, node, options.filter))
+      .map((node) => ({ node, scan: undefined, state: 'scanning', foundCount: 0, restartCount: 0, failure: undefined }))
   }
 
   get progress(): WalkProgress {
-    const shards = this.#lanes.map(({ scan, ...lane }): ShardProgress => ({ ...lane, doneShare: scan?.doneShare ?? 0, keyCount: scan?.keyCount, load: this.#reach.paceOf(lane.node).load }))
+    const shards = this.#lanes.map(({ scan, ...lane }): ShardProgress => ({
+      ...lane,
+      doneShare: scan?.doneShare ?? 0,
+      keyCount: scan?.keyCount,
+      load: this.#reach.paceOf(lane.node).load,
+    }))
     const forbiddenCount = this.#lanes.reduce((sum, { scan }) => sum + (scan?.forbiddenCount ?? 0), 0)
-    const isComplete = shards.length > 0 && forbiddenCount === 0 && shards.every(({ state }) => state === 'done') && !this.#haveSlotsMoved && this.#unservedSlotCount === 0
-    return { shards, isComplete, forbiddenCount, haveSlotsMoved: this.#haveSlotsMoved, unservedSlotCount: this.#unservedSlotCount, mostBusyShare: BUSY_SHARES[this.speed] }
+    const isComplete =
+      shards.length > 0 &&
+      forbiddenCount === 0 &&
+      shards.every(({ state }) => state === 'done') &&
+      !this.#haveSlotsMoved &&
+      this.#unservedSlotCount === 0
+    return {
+      shards,
+      isComplete,
+      forbiddenCount,
+      haveSlotsMoved: this.#haveSlotsMoved,
+      unservedSlotCount: this.#unservedSlotCount,
+      mostBusyShare: BUSY_SHARES[this.speed],
+    }
   }
 
   /** Ends when every shard is done, has failed or was stopped; `progress` says which. Rejects only if `onKeys` does, after the other shards have stopped. */
@@ -122,7 +141,8 @@ export class KeyWalk {
     while (!this.#isOver) {
       try {
         const primary = this.#primaryOf(lane)
-        if (lane.scan === undefined || lane.state === 'waiting' || primary.nodeId !== lane.node.nodeId) this.#beginAt(lane, primary)
+        if (lane.scan === undefined || lane.state === 'waiting' || primary.nodeId !== lane.node.nodeId)
+          this.#beginAt(lane, primary)
         return await lane.scan!.next()
       } catch (error) {
         if (!(error instanceof ConnectFailure || error instanceof ScanRefusal)) throw error
@@ -165,7 +185,10 @@ export class KeyWalk {
   /** A short scan ends before the next picture is due, and would not learn of a move. */
   async #lookAtSlotsOnceMore(): Promise<void> {
     if (this.#isOver) return
-    await Promise.all([this.#reach.lookNow(), ...this.#lanes.filter(({ state }) => state === 'done').map(({ node }) => this.#askForOwnSlots(node))])
+    await Promise.all([
+      this.#reach.lookNow(),
+      ...this.#lanes.filter(({ state }) => state === 'done').map(({ node }) => this.#askForOwnSlots(node)),
+    ])
     this.#noteMoves()
   }
 
@@ -173,11 +196,16 @@ export class KeyWalk {
   async #askForOwnSlots(node: NodeLabel): Promise<void> {
     const { kind, barred = [] } = this.#reach.topology
     if (kind !== 'cluster' || barred.includes('CLUSTER NODES') || this.#isOver) return
-    const reply = await unlessLost(this.#reach.sharedTo(node).then((connection) => connection.send(['CLUSTER', 'NODES'])))
+    const reply = await unlessLost(
+      this.#reach.sharedTo(node).then((connection) => connection.send(['CLUSTER', 'NODES'])),
+    )
     const own = parseClusterNodes(replyBytes(reply) ?? '').find(({ flags }) => flags.has('myself'))
     if (own?.role !== 'primary') return
     const expected = this.#shardsAtStart.find(({ letter }) => letter === node.shard)?.slotRanges ?? []
-    this.#haveSlotsMoved ||= own.migrating.length + own.importing.length > 0 || own.slotRanges.join(' ') !== expected.join(' ') || own.configEpoch !== (this.#epochs.get(own.nodeId) ?? own.configEpoch)
+    this.#haveSlotsMoved ||=
+      own.migrating.length + own.importing.length > 0 ||
+      own.slotRanges.join(' ') !== expected.join(' ') ||
+      own.configEpoch !== (this.#epochs.get(own.nodeId) ?? own.configEpoch)
     this.#epochs.set(own.nodeId, own.configEpoch)
   }
 
@@ -185,7 +213,9 @@ export class KeyWalk {
     const { topology } = this.#reach
     if (topology === this.#lastSeen || topology.kind !== 'cluster') return
     this.#lastSeen = topology
-    this.#haveSlotsMoved ||= slotsText(topology) !== this.#slotsAtStart || topology.nodes.some(({ migrating, importing }) => migrating.length + importing.length > 0)
+    this.#haveSlotsMoved ||=
+      slotsText(topology) !== this.#slotsAtStart ||
+      topology.nodes.some(({ migrating, importing }) => migrating.length + importing.length > 0)
   }
 }
 
@@ -195,18 +225,25 @@ function mayPass(failure: ConnectFailure | ScanRefusal): boolean {
 
 /** By letter, which a shard keeps in a failover. */
 function slotsText({ shards }: Topology): string {
-  return shards.filter(({ slotCount }) => slotCount > 0).map(({ letter, slotRanges }) => `${letter} ${slotRanges.join(' ')}`).sort().join()
+  return shards
+    .filter(({ slotCount }) => slotCount > 0)
+    .map(({ letter, slotRanges }) => `${letter} ${slotRanges.join(' ')}`)
+    .sort()
+    .join()
 }
 
 function mayHold({ kind, shards, nodes }: Topology, { nodeId }: NodeLabel, { slots }: KeyFilter): boolean {
   if (slots === undefined || kind !== 'cluster') return true
   const owned = shards.find(({ primaryId }) => primaryId === nodeId)?.slotRanges ?? []
-  const imported = nodes.find((node) => node.nodeId === nodeId)?.importing.map(({ slot }) => [slot, slot] as const) ?? []
+  const imported =
+    nodes.find((node) => node.nodeId === nodeId)?.importing.map(({ slot }) => [slot, slot] as const) ?? []
   return [...owned, ...imported].some(([first, last]) => first <= slots[1] && slots[0] <= last)
 }
 
 function unservedSlotCount({ kind, shards }: Topology, { slots: [from, to] = [0, SLOT_COUNT - 1] }: KeyFilter): number {
   if (kind !== 'cluster') return 0
-  const served = shards.flatMap(({ slotRanges }) => slotRanges).reduce((sum, [first, last]) => sum + Math.max(0, Math.min(last, to) - Math.max(first, from) + 1), 0)
+  const served = shards
+    .flatMap(({ slotRanges }) => slotRanges)
+    .reduce((sum, [first, last]) => sum + Math.max(0, Math.min(last, to) - Math.max(first, from) + 1), 0)
   return Math.max(0, to - from + 1 - served)
 }

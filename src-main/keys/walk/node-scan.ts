@@ -64,7 +64,14 @@ export class NodeScan {
     }
     const { pattern, type } = this.#filter
     const withType = type !== undefined && this.#canScanForType
-    const reply = await this.#send(['SCAN', this.#cursor, ...(pattern === '' ? [] : ['MATCH', bytesFromExact(pattern)]), 'COUNT', String(KEYS_A_STEP), ...(withType ? ['TYPE', type] : [])])
+    const reply = await this.#send([
+      'SCAN',
+      this.#cursor,
+      ...(pattern === '' ? [] : ['MATCH', bytesFromExact(pattern)]),
+      'COUNT',
+      String(KEYS_A_STEP),
+      ...(withType ? ['TYPE', type] : []),
+    ])
     if (withType && reply.type === 'error' && /^ERR (syntax|unknown type)/.test(reply.message)) {
       this.#canScanForType = false
       return []
@@ -92,8 +99,11 @@ export class NodeScan {
 
   async #keysOfOneSlot(): Promise<Bytes[] | undefined> {
     const { slots, pattern } = this.#filter
-    if (slots === undefined || slots[0] !== slots[1] || pattern !== '' || this.#reach.topology.kind !== 'cluster') return undefined
-    const keys = namesIn(await this.#send(['CLUSTER', 'GETKEYSINSLOT', String(slots[0]), String(MOST_KEYS_OF_SLOT + 1)]))
+    if (slots === undefined || slots[0] !== slots[1] || pattern !== '' || this.#reach.topology.kind !== 'cluster')
+      return undefined
+    const keys = namesIn(
+      await this.#send(['CLUSTER', 'GETKEYSINSLOT', String(slots[0]), String(MOST_KEYS_OF_SLOT + 1)]),
+    )
     return keys !== undefined && keys.length <= MOST_KEYS_OF_SLOT ? keys : undefined
   }
 
@@ -111,7 +121,11 @@ export class NodeScan {
   }
 
   async #keep(keys: Bytes[], command: Bytes, isKept: (answer: Bytes | undefined) => boolean): Promise<Bytes[]> {
-    const outcomes = await sendRouted(this.#reach, keys.map((key) => ({ key, args: [command, key] })), { first: this.#node, speed: this.#speed() })
+    const outcomes = await sendRouted(
+      this.#reach,
+      keys.map((key) => ({ key, args: [command, key] })),
+      { first: this.#node, speed: this.#speed() },
+    )
     return keys.filter((_, index) => {
       const { reply, fate, at, isAsked } = outcomes[index]!
       if (reply.type === 'error' && FORBIDDEN_KEY.test(reply.message)) {

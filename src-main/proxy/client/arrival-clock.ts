@@ -15,7 +15,9 @@ export class ArrivalClock {
 
   /** For what is read now, by `performance.now()`. */
   get arrivedAtMs(): number {
-    return this.#behindSinceMs !== undefined && this.#time.nowMs - this.#resumedAtMs <= CAUGHT_UP_MS ? this.#behindSinceMs : performance.now()
+    return this.#behindSinceMs !== undefined && this.#time.nowMs - this.#resumedAtMs <= CAUGHT_UP_MS
+      ? this.#behindSinceMs
+      : performance.now()
   }
 
   notePause(): void {

@@ -1,5 +1,10 @@
 import type { Bytes } from '../../engine/bytes.ts'
-import { AUTHENTICATED_LIMITS, ProtocolError, RequestDecoder, type RequestLimits } from '../../engine/resp/request-decoder.ts'
+import {
+  AUTHENTICATED_LIMITS,
+  ProtocolError,
+  RequestDecoder,
+  type RequestLimits,
+} from '../../engine/resp/request-decoder.ts'
 import { Fifo } from '../fifo.ts'
 import { sizeBytesOf } from './memory-budget.ts'
 
@@ -57,7 +62,8 @@ export class ClientInput {
     if (args === undefined) return undefined
     this.aheadBytes = this.#decoder.pendingBytes + this.#chunkBytes
     this.#waitingBytes = sizeBytesOf(args)
-    if (this.#waitingBytes > MOST_REQUEST_BYTES) throw new ProtocolError('the proxy takes no command of more than 500 MB')
+    if (this.#waitingBytes > MOST_REQUEST_BYTES)
+      throw new ProtocolError('the proxy takes no command of more than 500 MB')
     return (this.waiting = args)
   }
 

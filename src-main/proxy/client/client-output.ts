@@ -50,7 +50,9 @@ export class ClientOutput {
   }
 
   get owedRequests(): (readonly Bytes[])[] {
-    return [...this.#turns].map((turn) => (turn instanceof TurnSeries ? undefined : turn.request)).filter((request) => request !== undefined)
+    return [...this.#turns]
+      .map((turn) => (turn instanceof TurnSeries ? undefined : turn.request))
+      .filter((request) => request !== undefined)
   }
 
   /** Written, but not yet taken by the system. */

@@ -87,7 +87,11 @@ export class ClientPort implements MemoryUser, ClosingClient {
     this.socket.allowHalfOpen = true
     this.socket.setNoDelay(true).setKeepAlive(true, 60_000)
     // 'close' follows an error.
-    this.socket.on('error', () => undefined).on('drain', this.wake).on('end', () => this.#onEnd()).on('close', () => this.#onEnd())
+    this.socket
+      .on('error', () => undefined)
+      .on('drain', this.wake)
+      .on('end', () => this.#onEnd())
+      .on('close', () => this.#onEnd())
   }
 
   /** Whether all requests so far are answered. */
@@ -115,7 +119,13 @@ export class ClientPort implements MemoryUser, ClosingClient {
   }
 
   get heldBytes(): number {
-    return CONNECTION_BYTES + this.#input.heldBytes + this.#output.heldBytes + this.links.heldBytes + (this.isClosed ? 0 : this.#session!.heldBytes)
+    return (
+      CONNECTION_BYTES +
+      this.#input.heldBytes +
+      this.#output.heldBytes +
+      this.links.heldBytes +
+      (this.isClosed ? 0 : this.#session!.heldBytes)
+    )
   }
 
   set limits(limits: RequestLimits) {
@@ -201,7 +211,11 @@ export class ClientPort implements MemoryUser, ClosingClient {
   /** Closes with an error that gives the reason. A client that doesn't read can't be told. */
   disconnect(reason: string): void {
     const wasReading = this.#output.unreadBytes === 0
-    this.push(errorReply(`ERR The proxy has closed this connection: ${reason}.${this.isIdle ? '' : ' Commands without a reply may or may not have run.'}`))
+    this.push(
+      errorReply(
+        `ERR The proxy has closed this connection: ${reason}.${this.isIdle ? '' : ' Commands without a reply may or may not have run.'}`,
+      ),
+    )
     this.close()
     if (!wasReading || this.#output.unreadBytes > MOST_UNREAD_BYTES) this.socket.destroy()
     this.#parts.onDisconnected(reason)
@@ -251,7 +265,12 @@ export class ClientPort implements MemoryUser, ClosingClient {
     // Nobody reads replies after a reset. Closing resets the links too, so that the system does not resend what a node has not received.
     if (this.socket.destroyed && this.presence.hasWaited) return this.close()
     this.#parts.closing.release(this)
-    if (isDropping) this.say(errorReply('ERR The proxy did not run this command and those after it: the connection was closed while they had to wait.'))
+    if (isDropping)
+      this.say(
+        errorReply(
+          'ERR The proxy did not run this command and those after it: the connection was closed while they had to wait.',
+        ),
+      )
     this.links.end()
     this.end()
   }
@@ -280,7 +299,9 @@ export class ClientPort implements MemoryUser, ClosingClient {
   #controlFlow(): void {
     if (this.isClosed) return
     const { aheadBytes, waiting } = this.#input
-    const isFarAhead = this.hasLogin ? waiting !== undefined && aheadBytes >= MOST_AHEAD_BYTES + this.#output.unreadBytes : aheadBytes >= MOST_BYTES_BEFORE_LOGIN
+    const isFarAhead = this.hasLogin
+      ? waiting !== undefined && aheadBytes >= MOST_AHEAD_BYTES + this.#output.unreadBytes
+      : aheadBytes >= MOST_BYTES_BEFORE_LOGIN
     // A client that writes a whole pipeline before it reads would wait for ever. So its requests or its replies are kept, whichever are fewer.
     this.links.setPaused(this.#isReadingSlowly && !isFarAhead, this.#session!.awaitedLink)
     if (isFarAhead && !this.hasLogin && !this.#isBusy) void this.#checkLogin()
@@ -297,7 +318,11 @@ export class ClientPort implements MemoryUser, ClosingClient {
 
   #checkStall(): void {
     this.#stallTimer = undefined
-    this.#isStalled = this.presence.isRetrying || this.links.isConnecting || (this.#session!.isBlocked && !this.isIdle) || this.presence.mayHaveGivenUp
+    this.#isStalled =
+      this.presence.isRetrying ||
+      this.links.isConnecting ||
+      (this.#session!.isBlocked && !this.isIdle) ||
+      this.presence.mayHaveGivenUp
     this.#work()
   }
 

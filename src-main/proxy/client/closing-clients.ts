@@ -46,7 +46,8 @@ export class ClosingClients {
 
   hold(client: ClosingClient): void {
     const writes = this.#writesOf(client)
-    if (writes.isForAll || writes.keys.size > 0) this.#holds.set(client, { ...writes, number: ++this.#lastHold, wakers: new Set() })
+    if (writes.isForAll || writes.keys.size > 0)
+      this.#holds.set(client, { ...writes, number: ++this.#lastHold, wakers: new Set() })
   }
 
   /** Nobody waits for this client any longer. */
@@ -62,7 +63,12 @@ export class ClosingClients {
   }
 
   /** @param isClosing the request's own client has closed too */
-  mustWait({ lastHold, sinceMs, wake }: Ticket, args: readonly Bytes[], client: ClosingClient, isClosing: boolean): boolean {
+  mustWait(
+    { lastHold, sinceMs, wake }: Ticket,
+    args: readonly Bytes[],
+    client: ClosingClient,
+    isClosing: boolean,
+  ): boolean {
     const leftMs = sinceMs + BETWEEN_CLOSING_MS - performance.now()
     const { keys } = factsOf(asciiLower(args[0]!), args, this.#map.commands)
     if ((isClosing && leftMs <= 0) || (keys.length === 0 && !this.#writes(args))) return false

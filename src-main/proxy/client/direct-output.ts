@@ -27,7 +27,8 @@ export class DirectOutput {
     const socket = this.#socket
     // Once it is closed, its descriptor may be another file's.
     if (!socket.writable) return
-    const written = this.#fd >= 0 && bytes.length <= MOST_DIRECT_BYTES && socket.writableLength === 0 ? this.#writeNow(bytes) : 0
+    const written =
+      this.#fd >= 0 && bytes.length <= MOST_DIRECT_BYTES && socket.writableLength === 0 ? this.#writeNow(bytes) : 0
     if (written < bytes.length) socket.write(bytes.slice(written), 'latin1')
   }
 

@@ -68,11 +68,16 @@ export class MemoryBudget {
 
   /** To be called whenever a client may hold more than before. */
   check(user: MemoryUser): void {
-    if (this.#measure(user) > this.#clientMb * MB) this.#disconnect(user, `it needed more than the ${this.#clientMb} MB that one client may use`)
+    if (this.#measure(user) > this.#clientMb * MB)
+      this.#disconnect(user, `it needed more than the ${this.#clientMb} MB that one client may use`)
     if (this.#usedBytes > (this.#totalMb * MB) / 4) this.#onPressure?.()
     if (this.#usedBytes <= this.#totalMb * MB) return
     for (const each of this.#costs.keys()) this.#measure(each)
-    while (this.#usedBytes > this.#totalMb * MB) this.#disconnect(this.#heaviest(), `it held much memory while all clients together needed more than ${this.#totalMb} MB`)
+    while (this.#usedBytes > this.#totalMb * MB)
+      this.#disconnect(
+        this.#heaviest(),
+        `it held much memory while all clients together needed more than ${this.#totalMb} MB`,
+      )
   }
 
   #measure(user: MemoryUser): number {
@@ -88,7 +93,10 @@ export class MemoryBudget {
   /** Of equal ones, the newest. */
   #heaviest(): MemoryUser {
     const nowMs = performance.now()
-    const weighed = [...this.#costs].map(([user, { costBytes, largeSinceMs = nowMs }]) => ({ user, weight: costBytes * (1 + Math.min(LONG_MS, nowMs - largeSinceMs)) }))
+    const weighed = [...this.#costs].map(([user, { costBytes, largeSinceMs = nowMs }]) => ({
+      user,
+      weight: costBytes * (1 + Math.min(LONG_MS, nowMs - largeSinceMs)),
+    }))
     return weighed.reduce((heaviest, each) => (each.weight >= heaviest.weight ? each : heaviest)).user
   }
 

@@ -30,7 +30,8 @@ export class NodePorts {
   /** Gives a port to each of these nodes that has none. @throws ProxyRefusal */
   open(nodes: readonly NodeAddress[]): Promise<void> {
     const opened = this.#opening.then(async () => {
-      for (const node of nodes) if (!this.#listeners.has(node) && !this.#isClosed) this.#listeners.set(node, await this.#listenFor(node))
+      for (const node of nodes)
+        if (!this.#listeners.has(node) && !this.#isClosed) this.#listeners.set(node, await this.#listenFor(node))
       if (this.#isClosed) this.close()
     })
     // The caller gets the failure. Later ones only wait for their turn.

@@ -14,7 +14,15 @@ import type { Edit, ReplyEditor } from './reply-editor.ts'
 import { asksForAddresses, rewrittenRedirect, rewrittenTable } from './rewritten-addresses.ts'
 
 /** After these, replies no longer come one for each command. */
-const STREAMING: ReadonlySet<string> = new Set(['subscribe', 'psubscribe', 'ssubscribe', 'unsubscribe', 'punsubscribe', 'sunsubscribe', 'monitor'])
+const STREAMING: ReadonlySet<string> = new Set([
+  'subscribe',
+  'psubscribe',
+  'ssubscribe',
+  'unsubscribe',
+  'punsubscribe',
+  'sunsubscribe',
+  'monitor',
+])
 /** They would end the proxy's reading of replies: a snapshot is not RESP. */
 const REPLICATING: ReadonlySet<string> = new Set(['sync', 'psync'])
 /** The session needs to know which reply is theirs. */
@@ -77,7 +85,13 @@ export class RecordingSession implements Session {
   #streamedTables: number | undefined
 
   /** @param nodes the first that can be reached is taken */
-  constructor(parts: ProxyParts, port: ClientPort, visitor: Visitor, nodes: readonly NodeAddress[], editor: ReplyEditor) {
+  constructor(
+    parts: ProxyParts,
+    port: ClientPort,
+    visitor: Visitor,
+    nodes: readonly NodeAddress[],
+    editor: ReplyEditor,
+  ) {
     this.#parts = parts
     this.#port = port
     this.#visitor = visitor
@@ -98,7 +112,8 @@ export class RecordingSession implements Session {
     if (link === undefined || (this.#port.isFull && link.unsentBytes > MOST_UNSENT_BYTES)) return false
     const refusal = this.#refusalOf(name, args)
     // Only the node can put the error between the replies of a stream. It repeats the name of an unknown command.
-    if (refusal !== undefined) return this.#streamedTables === undefined ? this.#refuse(refusal) : this.#stream('', [messageOf(refusal)], link)
+    if (refusal !== undefined)
+      return this.#streamedTables === undefined ? this.#refuse(refusal) : this.#stream('', [messageOf(refusal)], link)
     if (name === 'client') this.#parts.recorder.noteName(this.#visitor, args)
     if (name === 'exec' && this.#transaction === 'spoilt') return this.#discard(link)
     if (name === 'quit') this.#isQuitting = true
@@ -106,7 +121,15 @@ export class RecordingSession implements Session {
     const command = factsOf(name, args, this.#parts.map.commands)
     if (command.mayBlock) this.#blockedCount++
     if (this.#port.isFull && !command.mayBlock && !ABOUT_CONNECTION.has(name)) this.#sendUntraced(command, link)
-    else link.send(args, new Sent(this, { command, visitor: this.#visitor, node: link.address, asking: this.#isAsking, sentAtMs: performance.now() }, this.#port.nextTurn()))
+    else
+      link.send(
+        args,
+        new Sent(
+          this,
+          { command, visitor: this.#visitor, node: link.address, asking: this.#isAsking, sentAtMs: performance.now() },
+          this.#port.nextTurn(),
+        ),
+      )
     this.#noteSent(name)
     return true
   }
@@ -120,8 +143,10 @@ export class RecordingSession implements Session {
     if (isError(outcome)) return this.#answerError(sent.turn, outcome, isScript(name))
     this.#port.hasLogin = name !== 'reset'
     if (name === 'reset') this.#protocol = 2
-    if (name === 'hello' && outcome !== '+QUEUED\r\n') this.#protocol = greetingAfter({ ...this.#parts.greeting, protocol: this.#protocol }, name, args)!.protocol
-    if (asksForAddresses(name, args)) this.#edit(sent.turn, { reply: outcome, rewrite: rewrittenTable, mayBeFromScript: false })
+    if (name === 'hello' && outcome !== '+QUEUED\r\n')
+      this.#protocol = greetingAfter({ ...this.#parts.greeting, protocol: this.#protocol }, name, args)!.protocol
+    if (asksForAddresses(name, args))
+      this.#edit(sent.turn, { reply: outcome, rewrite: rewrittenTable, mayBeFromScript: false })
     else this.#port.answer(sent.turn, outcome)
   }
 
@@ -160,7 +185,11 @@ export class RecordingSession implements Session {
   #use(link: NodeLink): void {
     this.#link = link
     link.takesPush = (reply) => this.#takePush(reply)
-    link.onClosed(() => (this.#port.isClosed || this.#isQuitting || this.#port.presence.hasSentAll ? this.#port.close() : this.#closeFor(link.address)))
+    link.onClosed(() =>
+      this.#port.isClosed || this.#isQuitting || this.#port.presence.hasSentAll
+        ? this.#port.close()
+        : this.#closeFor(link.address),
+    )
     this.#port.wake()
   }
 
@@ -172,9 +201,11 @@ export class RecordingSession implements Session {
   }
 
   #refusalOf(name: string, args: readonly Bytes[]): Bytes | undefined {
-    if (REPLICATING.has(name)) return errorReply('ERR The proxy does not carry replication. Connect to the node itself.')
+    if (REPLICATING.has(name))
+      return errorReply('ERR The proxy does not carry replication. Connect to the node itself.')
     // It would log the connection out, and the application doesn't know the login.
-    if (name === 'reset' && this.#parts.greeting.auth !== undefined) return errorReply('ERR RESET is not available while the proxy lends its login.')
+    if (name === 'reset' && this.#parts.greeting.auth !== undefined)
+      return errorReply('ERR RESET is not available while the proxy lends its login.')
     return this.#parts.refusalOf(args)
   }
 
@@ -196,7 +227,12 @@ export class RecordingSession implements Session {
   #sendUntraced(command: CommandFacts, link: NodeLink): void {
     const series = this.#port.nextInSeries()
     // A lost link closes the client's connection.
-    if (this.#untraced?.series !== series) this.#untraced = { series, onReply: (reply) => this.#answerUntraced(series.nextTurn(), reply), onLost: () => undefined }
+    if (this.#untraced?.series !== series)
+      this.#untraced = {
+        series,
+        onReply: (reply) => this.#answerUntraced(series.nextTurn(), reply),
+        onLost: () => undefined,
+      }
     this.#untracedCount++
     this.#parts.recorder.countCommand(command, this.#visitor.library)
     link.send(command.args, this.#untraced)
@@ -223,7 +259,9 @@ export class RecordingSession implements Session {
     }
     const turn = this.#port.nextTurn()
     // Of all that such a connection gets, only tables begin with a node's id or with an aggregate in an aggregate.
-    const isTable = this.#streamedTables > 0 && /^(\*\d+\r\n[*%]|(\*\d+\r\n)?[$=]\d+\r\n(txt:)?[0-9a-f]{40} )/.test(reply.slice(0, 80))
+    const isTable =
+      this.#streamedTables > 0 &&
+      /^(\*\d+\r\n[*%]|(\*\d+\r\n)?[$=]\d+\r\n(txt:)?[0-9a-f]{40} )/.test(reply.slice(0, 80))
     if (isTable) this.#streamedTables--
     if (isError(reply)) this.#answerError(turn, reply, true)
     else if (isTable) this.#edit(turn, { reply, rewrite: rewrittenTable, mayBeFromScript: true })
@@ -248,5 +286,9 @@ export class RecordingSession implements Session {
 }
 
 function beginsStream(name: string, args: readonly Bytes[]): boolean {
-  return STREAMING.has(name) || (name === 'client' && /^reply$/i.test(args[1] ?? '')) || (name === 'script' && /^debug$/i.test(args[1] ?? ''))
+  return (
+    STREAMING.has(name) ||
+    (name === 'client' && /^reply$/i.test(args[1] ?? '')) ||
+    (name === 'script' && /^debug$/i.test(args[1] ?? ''))
+  )
 }

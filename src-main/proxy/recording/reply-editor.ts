@@ -40,7 +40,10 @@ export class ReplyEditor {
     const unknown: NodeAddress[] = []
     const reply = this.#rewritten(edit, unknown)
     if (unknown.length === 0) return port.answer(turn, reply)
-    void this.#openPorts(unknown, edit).then(() => this.#rewritten(edit, [])).catch(failureReply).then((later) => port.answer(turn, later))
+    void this.#openPorts(unknown, edit)
+      .then(() => this.#rewritten(edit, []))
+      .catch(failureReply)
+      .then((later) => port.answer(turn, later))
   }
 
   /** @param unknown gets the addresses that have no port, and stay as they are */

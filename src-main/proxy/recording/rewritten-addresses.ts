@@ -35,16 +35,28 @@ export function rewrittenRedirect(error: Bytes, { askedHost, addressFor }: Rewri
 export function rewrittenTable(reply: Bytes, rewriting: Rewriting): Bytes {
   if (isError(reply)) return reply
   const value = decoded(reply)
-  const table = value.type === 'array' ? { ...value, items: value.items.map((row) => rewrittenRow(row, rewriting)) } : rewrittenLines(value, rewriting)
+  const table =
+    value.type === 'array'
+      ? { ...value, items: value.items.map((row) => rewrittenRow(row, rewriting)) }
+      : rewrittenLines(value, rewriting)
   return encoded(table, rewriting.protocol)
 }
 
 function rewrittenRow(row: RespValue, rewriting: Rewriting): RespValue {
   const items = replyItems(row)
   if (items === undefined) return rewrittenLines(row, rewriting)
-  if (items[0]?.type === 'integer') return { type: 'array', items: items.map((item, at) => (at < 2 ? item : rewrittenSlotsNode(item, rewriting))) }
+  if (items[0]?.type === 'integer')
+    return { type: 'array', items: items.map((item, at) => (at < 2 ? item : rewrittenSlotsNode(item, rewriting))) }
   const nodes = replyItems(fieldMap(row).get('nodes'))
-  return nodes === undefined ? row : withFields(row, new Map([...fieldMap(row), ['nodes', { type: 'array', items: nodes.map((node) => rewrittenShardsNode(node, rewriting)) }]]))
+  return nodes === undefined
+    ? row
+    : withFields(
+        row,
+        new Map([
+          ...fieldMap(row),
+          ['nodes', { type: 'array', items: nodes.map((node) => rewrittenShardsNode(node, rewriting)) }],
+        ]),
+      )
 }
 
 /** The fourth element names the node's other addresses, which applications would then use. */
@@ -52,8 +64,12 @@ function rewrittenSlotsNode(node: RespValue, rewriting: Rewriting): RespValue {
   const [host, port, nodeId, more] = replyItems(node) ?? []
   if (port?.type !== 'integer') return node
   const address = proxyAddress(replyBytes(host), Number(port.value), replyBytes(nodeId), rewriting)
-  const kept = more && withFields(more, new Map([...fieldMap(more)].filter(([name]) => name !== 'ip' && name !== 'hostname')))
-  return { type: 'array', items: [bulk(address.host), integer(address.port), nodeId, kept].filter((item) => item !== undefined) }
+  const kept =
+    more && withFields(more, new Map([...fieldMap(more)].filter(([name]) => name !== 'ip' && name !== 'hostname')))
+  return {
+    type: 'array',
+    items: [bulk(address.host), integer(address.port), nodeId, kept].filter((item) => item !== undefined),
+  }
 }
 
 function rewrittenShardsNode(node: RespValue, rewriting: Rewriting): RespValue {
@@ -73,16 +89,24 @@ function rewrittenShardsNode(node: RespValue, rewriting: Rewriting): RespValue {
 /** Lines of CLUSTER NODES: `id host:port@bus,hostname flags …`. */
 function rewrittenLines(value: RespValue, rewriting: Rewriting): RespValue {
   if (value.type !== 'bulk' && value.type !== 'verbatim') return value
-  const bytes = value.bytes.replace(/^([0-9a-f]{40}) ([^ @,]+)(@\d+)?[^ ]* /gm, (line, nodeId: string, written: string, bus: string | undefined) => {
-    const stated = parseAddress(written)
-    if (stated === undefined) return line
-    const { host, port } = proxyAddress(stated.host, stated.port, nodeId, rewriting)
-    return `${nodeId} ${host}:${port}${bus ?? ''} `
-  })
+  const bytes = value.bytes.replace(
+    /^([0-9a-f]{40}) ([^ @,]+)(@\d+)?[^ ]* /gm,
+    (line, nodeId: string, written: string, bus: string | undefined) => {
+      const stated = parseAddress(written)
+      if (stated === undefined) return line
+      const { host, port } = proxyAddress(stated.host, stated.port, nodeId, rewriting)
+      return `${nodeId} ${host}:${port}${bus ?? ''} `
+    },
+  )
   return { ...value, bytes }
 }
 
-function proxyAddress(host: Bytes | undefined, port: number, nodeId: string | undefined, { askedHost, addressFor }: Rewriting): NodeAddress {
+function proxyAddress(
+  host: Bytes | undefined,
+  port: number,
+  nodeId: string | undefined,
+  { askedHost, addressFor }: Rewriting,
+): NodeAddress {
   return addressFor({ host: host === undefined || host === '' || host === '?' ? askedHost : host, port }, nodeId)
 }
 

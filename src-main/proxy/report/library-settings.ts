@@ -4,44 +4,60 @@ type Settings = Readonly<Partial<Record<FindingCode, string>>>
 
 /** By the name that each library gives in CLIENT SETINFO. Frameworks add their own in brackets behind it. */
 const SETTINGS: readonly (readonly [name: RegExp, settings: Settings])[] = [
-  [/^(ioredis|iovalkey)/i, {
-    'redirects': 'new Cluster(nodes, { slotsRefreshInterval: 5000 })',
-    'stale-table': 'new Cluster(nodes, { slotsRefreshInterval: 5000, slotsRefreshTimeout: 5000 })',
-    'moved-loop': 'new Cluster(nodes, { retryDelayOnMoved: 100 })',
-    'crossslot': 'await Promise.all(keys.map((key) => cluster.get(key)))',
-    'replica-moved': "new Cluster(nodes, { scaleReads: 'slave' })",
-    'replica-reads': "new Cluster(nodes, { scaleReads: 'master' })",
-    'crossslot-transaction': 'client.pipeline() in place of client.multi()',
-    'churn': 'export const cluster = new Cluster(nodes)',
-  }],
-  [/^node-redis/i, {
-    'redirects': 'createCluster({ rootNodes })',
-    'stale-table': 'createCluster({ rootNodes })',
-    'moved-loop': 'createCluster({ rootNodes, maxCommandRedirections: 32 })',
-    'crossslot': 'await Promise.all(keys.map((key) => cluster.get(key)))',
-    'replica-moved': 'createCluster({ rootNodes, useReplicas: true })',
-    'replica-reads': 'createCluster({ rootNodes, useReplicas: false })',
-    'churn': 'export const cluster = await createCluster({ rootNodes }).connect()',
-  }],
-  [/^(redis|valkey)-py/i, {
-    'redirects': 'RedisCluster(host, port, reinitialize_steps=1)',
-    'stale-table': 'RedisCluster(host, port, reinitialize_steps=1)',
-    'crossslot-transaction': 'client.pipeline(transaction=False)',
-    'replica-moved': 'RedisCluster(host, port, read_from_replicas=True)',
-    'replica-reads': 'RedisCluster(host, port, read_from_replicas=False)',
-  }],
-  [/^lettuce/i, {
-    'redirects': 'ClusterTopologyRefreshOptions.builder().enableAllAdaptiveRefreshTriggers()',
-    'stale-table': 'ClusterTopologyRefreshOptions.builder().enableAllAdaptiveRefreshTriggers().enablePeriodicRefresh()',
-    'replica-moved': 'connection.setReadFrom(ReadFrom.REPLICA_PREFERRED)',
-    'replica-reads': 'connection.setReadFrom(ReadFrom.UPSTREAM)',
-  }],
-  [/^go-redis/i, {
-    'moved-loop': 'redis.ClusterOptions{MaxRedirects: 8}',
-    'replica-moved': 'redis.ClusterOptions{ReadOnly: true}',
-    'replica-reads': 'redis.ClusterOptions{ReadOnly: false, RouteByLatency: false, RouteRandomly: false}',
-    'churn': 'redis.ClusterOptions{MinIdleConns: 4}',
-  }],
+  [
+    /^(ioredis|iovalkey)/i,
+    {
+      redirects: 'new Cluster(nodes, { slotsRefreshInterval: 5000 })',
+      'stale-table': 'new Cluster(nodes, { slotsRefreshInterval: 5000, slotsRefreshTimeout: 5000 })',
+      'moved-loop': 'new Cluster(nodes, { retryDelayOnMoved: 100 })',
+      crossslot: 'await Promise.all(keys.map((key) => cluster.get(key)))',
+      'replica-moved': "new Cluster(nodes, { scaleReads: 'slave' })",
+      'replica-reads': "new Cluster(nodes, { scaleReads: 'master' })",
+      'crossslot-transaction': 'client.pipeline() in place of client.multi()',
+      churn: 'export const cluster = new Cluster(nodes)',
+    },
+  ],
+  [
+    /^node-redis/i,
+    {
+      redirects: 'createCluster({ rootNodes })',
+      'stale-table': 'createCluster({ rootNodes })',
+      'moved-loop': 'createCluster({ rootNodes, maxCommandRedirections: 32 })',
+      crossslot: 'await Promise.all(keys.map((key) => cluster.get(key)))',
+      'replica-moved': 'createCluster({ rootNodes, useReplicas: true })',
+      'replica-reads': 'createCluster({ rootNodes, useReplicas: false })',
+      churn: 'export const cluster = await createCluster({ rootNodes }).connect()',
+    },
+  ],
+  [
+    /^(redis|valkey)-py/i,
+    {
+      redirects: 'RedisCluster(host, port, reinitialize_steps=1)',
+      'stale-table': 'RedisCluster(host, port, reinitialize_steps=1)',
+      'crossslot-transaction': 'client.pipeline(transaction=False)',
+      'replica-moved': 'RedisCluster(host, port, read_from_replicas=True)',
+      'replica-reads': 'RedisCluster(host, port, read_from_replicas=False)',
+    },
+  ],
+  [
+    /^lettuce/i,
+    {
+      redirects: 'ClusterTopologyRefreshOptions.builder().enableAllAdaptiveRefreshTriggers()',
+      'stale-table':
+        'ClusterTopologyRefreshOptions.builder().enableAllAdaptiveRefreshTriggers().enablePeriodicRefresh()',
+      'replica-moved': 'connection.setReadFrom(ReadFrom.REPLICA_PREFERRED)',
+      'replica-reads': 'connection.setReadFrom(ReadFrom.UPSTREAM)',
+    },
+  ],
+  [
+    /^go-redis/i,
+    {
+      'moved-loop': 'redis.ClusterOptions{MaxRedirects: 8}',
+      'replica-moved': 'redis.ClusterOptions{ReadOnly: true}',
+      'replica-reads': 'redis.ClusterOptions{ReadOnly: false, RouteByLatency: false, RouteRandomly: false}',
+      churn: 'redis.ClusterOptions{MinIdleConns: 4}',
+    },
+  ],
 ]
 
 /** How a library's own code follows the advice for a finding. */

@@ -11,7 +11,24 @@ const SETTLED_AFTER_MS = 60_000
 export type Counts = { -readonly [K in keyof ProxyCounts]: number }
 
 export function noCounts(): Counts {
-  return { commands: 0, moved: 0, ask: 0, staleMoved: 0, loops: 0, crossSlot: 0, crossSlotScripts: 0, crossSlotTransactions: 0, replicaReads: 0, replicaMoved: 0, errors: 0, connections: 0, shortConnections: 0, disconnected: 0, abandoned: 0, notAvailable: 0 }
+  return {
+    commands: 0,
+    moved: 0,
+    ask: 0,
+    staleMoved: 0,
+    loops: 0,
+    crossSlot: 0,
+    crossSlotScripts: 0,
+    crossSlotTransactions: 0,
+    replicaReads: 0,
+    replicaMoved: 0,
+    errors: 0,
+    connections: 0,
+    shortConnections: 0,
+    disconnected: 0,
+    abandoned: 0,
+    notAvailable: 0,
+  }
 }
 
 export function addCounts(sum: Counts, more: ProxyCounts, factor = 1): void {

@@ -23,7 +23,11 @@ export interface CommandSummary {
 }
 
 export function summaryOf({ args, slot, keys }: CommandFacts): CommandSummary {
-  return { command: detached(commandText(args)), slot: typeof slot === 'number' ? slot : undefined, keys: keys.slice(0, 100).map((key) => typedFromKey(detached(key.slice(0, 1000)))) }
+  return {
+    command: detached(commandText(args)),
+    slot: typeof slot === 'number' ? slot : undefined,
+    keys: keys.slice(0, 100).map((key) => typedFromKey(detached(key.slice(0, 1000)))),
+  }
 }
 
 /** A command with the hops that it has made. */
@@ -80,7 +84,11 @@ export class OpenJourneys {
     const overdue = [...this.#waiting.values()].flat().filter(isOverdue)
     for (const [signature, journeys] of this.#waiting) {
       if (journeys.every(isOverdue)) this.#waiting.delete(signature)
-      else this.#waiting.set(signature, journeys.filter((journey) => !isOverdue(journey)))
+      else
+        this.#waiting.set(
+          signature,
+          journeys.filter((journey) => !isOverdue(journey)),
+        )
     }
     for (const journey of overdue) this.#add(journey, -1)
     return overdue

@@ -34,7 +34,9 @@ export class Outages {
 
   /** A command that was sent at this time has got no reply until now. */
   noteSilence(node: NodeAddress, sentAtMs: number, nowMs: number): void {
-    const past = this.#ended.findLast((each) => each.node === node && each.successor === undefined && sentAtMs < each.untilMs!)
+    const past = this.#ended.findLast(
+      (each) => each.node === node && each.successor === undefined && sentAtMs < each.untilMs!,
+    )
     if (past !== undefined) return void (past.sinceMs = Math.min(past.sinceMs, sentAtMs))
     this.#forgetOldSilence(node, sentAtMs)
     const outage = this.#outageOf(node, sentAtMs)
@@ -54,7 +56,8 @@ export class Outages {
 
   noteReply(node: NodeAddress, nowMs: number): void {
     const outage = this.#open.size === 0 ? undefined : this.#open.get(node)
-    if (outage !== undefined && (outage.isDown || outage.silentAtMs - outage.sinceMs >= HUNG_MS)) this.#end(outage, outage.isDown ? nowMs : Math.min(nowMs, outage.silentAtMs + HUNG_MS))
+    if (outage !== undefined && (outage.isDown || outage.silentAtMs - outage.sinceMs >= HUNG_MS))
+      this.#end(outage, outage.isDown ? nowMs : Math.min(nowMs, outage.silentAtMs + HUNG_MS))
     else if (outage !== undefined) this.#open.delete(node)
   }
 
@@ -66,13 +69,19 @@ export class Outages {
   }
 
   /** Whether what a client did at this time may have followed from one. */
-  readonly explains = (atMs: number): boolean => this.#certain.some(({ sinceMs, untilMs = Infinity }) => atMs >= sinceMs - BEFORE_MS && atMs <= untilMs + AFTER_MS)
+  readonly explains = (atMs: number): boolean =>
+    this.#certain.some(({ sinceMs, untilMs = Infinity }) => atMs >= sinceMs - BEFORE_MS && atMs <= untilMs + AFTER_MS)
 
   /** The oldest first. */
   list(nowMs: number): ProxyOutage[] {
-    return this.#certain.map(({ node, successor, sinceMs, untilMs, closedConnections }) => (
-      { node, successor, closedConnections, sinceMs: Math.round(performance.timeOrigin + sinceMs), lengthMs: Math.round((untilMs ?? nowMs) - sinceMs), isOver: untilMs !== undefined }
-    ))
+    return this.#certain.map(({ node, successor, sinceMs, untilMs, closedConnections }) => ({
+      node,
+      successor,
+      closedConnections,
+      sinceMs: Math.round(performance.timeOrigin + sinceMs),
+      lengthMs: Math.round((untilMs ?? nowMs) - sinceMs),
+      isOver: untilMs !== undefined,
+    }))
   }
 
   clear(): void {
@@ -93,7 +102,9 @@ export class Outages {
   #outageOf(node: NodeAddress, atMs: number): Outage | undefined {
     const isPrimary = this.#map.primaries.includes(node)
     if (isPrimary && !this.#open.has(node)) this.#open.set(node, newOutage(node, atMs))
-    const outage = isPrimary ? this.#open.get(node) : this.#ended.findLast((each) => each.node === node && atMs <= each.untilMs! + AFTER_MS)
+    const outage = isPrimary
+      ? this.#open.get(node)
+      : this.#ended.findLast((each) => each.node === node && atMs <= each.untilMs! + AFTER_MS)
     if (outage !== undefined) outage.sinceMs = Math.min(outage.sinceMs, atMs)
     return outage
   }
@@ -106,5 +117,13 @@ export class Outages {
 }
 
 function newOutage(node: NodeAddress, sinceMs: number): Outage {
-  return { node, sinceMs, silentAtMs: sinceMs, untilMs: undefined, successor: undefined, closedConnections: 0, isDown: false }
+  return {
+    node,
+    sinceMs,
+    silentAtMs: sinceMs,
+    untilMs: undefined,
+    successor: undefined,
+    closedConnections: 0,
+    isDown: false,
+  }
 }

@@ -21,7 +21,13 @@ const MOST_LIBRARIES = 32
 const HOT_SLOTS_SHOWN = 8
 /** More hops of one command are counted, but not kept. */
 const MOST_HOPS = 32
-const NEXT_REASONS: Readonly<Partial<Record<HopReply['kind'], Hop['reason']>>> = { moved: 'moved', ask: 'ask', tryagain: 'tryagain', clusterdown: 'tryagain', unreachable: 'random' }
+const NEXT_REASONS: Readonly<Partial<Record<HopReply['kind'], Hop['reason']>>> = {
+  moved: 'moved',
+  ask: 'ask',
+  tryagain: 'tryagain',
+  clusterdown: 'tryagain',
+  unreachable: 'random',
+}
 
 type RecordedMap = Pick<SlotMap, 'isReplica' | 'ownerOf' | 'nodeIdAt' | 'primaries' | 'failure'>
 
@@ -108,12 +114,21 @@ export class Recorder {
     const { command, visitor } = attempt
     const earlier = this.#journeys.isEmpty ? undefined : this.#journeys.take(command, attempt.sentAtMs)
     if (earlier === undefined) this.countCommand(command, visitor.library)
-    if (typeof outcome !== 'string' || visitor.hasGivenUp) this.outages.noteSilence(attempt.node, command.mayBlock ? nowMs : attempt.sentAtMs, nowMs)
+    if (typeof outcome !== 'string' || visitor.hasGivenUp)
+      this.outages.noteSilence(attempt.node, command.mayBlock ? nowMs : attempt.sentAtMs, nowMs)
     if (typeof outcome === 'string') this.outages.noteReply(attempt.node, nowMs)
     const isPlain = typeof outcome === 'string' && !isError(outcome)
-    if (isPlain && command.isRead && command.hasKeys && this.#map.isReplica(attempt.node)) visitor.library.counts.replicaReads++
+    if (isPlain && command.isRead && command.hasKeys && this.#map.isReplica(attempt.node))
+      visitor.library.counts.replicaReads++
     if (isPlain && this.#options.onTrace === undefined) return
-    const journey = earlier ?? { summary: summaryOf(command), library: visitor.library, hops: [], startedAtMs: attempt.sentAtMs, repliedAtMs: nowMs, isLoop: false }
+    const journey = earlier ?? {
+      summary: summaryOf(command),
+      library: visitor.library,
+      hops: [],
+      startedAtMs: attempt.sentAtMs,
+      repliedAtMs: nowMs,
+      isLoop: false,
+    }
     const hop = this.#hopOf(attempt, outcome, journey, nowMs)
     this.#countHop(hop, attempt, journey, nowMs)
     journey.hops[Math.min(journey.hops.length, MOST_HOPS - 1)] = hop
@@ -131,7 +146,9 @@ export class Recorder {
     const tallies = [...this.#libraries.values()].filter(({ counts }) => counts.commands + counts.connections > 0)
     const totals = noCounts()
     for (const { counts } of tallies) addCounts(totals, counts)
-    const busy = [...this.#slotKeys].map(([slot, key]): HotSlot => ({ slot, key, commands: this.#slotCounts[slot]!, owner: this.#map.ownerOf(slot) })).sort((a, b) => b.commands - a.commands || a.slot - b.slot)
+    const busy = [...this.#slotKeys]
+      .map(([slot, key]): HotSlot => ({ slot, key, commands: this.#slotCounts[slot]!, owner: this.#map.ownerOf(slot) }))
+      .sort((a, b) => b.commands - a.commands || a.slot - b.slot)
     return {
       sinceMs: this.#sinceMs,
       openConnections: this.#openConnections,
@@ -140,7 +157,15 @@ export class Recorder {
       hotSlots: busy.slice(0, HOT_SLOTS_SHOWN),
       tableFailure: this.#map.failure?.message,
       outages: this.outages.list(performance.now()),
-      findings: findingsOf(this.#options.mode, tallies.map((tally) => ({ name: tally.name, examples: tally.examples, counts: tally.ownCounts(this.outages.explains) })), busy),
+      findings: findingsOf(
+        this.#options.mode,
+        tallies.map((tally) => ({
+          name: tally.name,
+          examples: tally.examples,
+          counts: tally.ownCounts(this.outages.explains),
+        })),
+        busy,
+      ),
     }
   }
 
@@ -166,7 +191,12 @@ export class Recorder {
     if ((count & (count - 1)) === 0) this.#slotKeys.set(slot, typedFromKey(detached(keys[0]!.slice(0, 200))))
   }
 
-  #countHop({ reply, node }: Hop, { command, visitor: { library }, sentAtMs }: Attempt, journey: Journey, nowMs: number): void {
+  #countHop(
+    { reply, node }: Hop,
+    { command, visitor: { library }, sentAtMs }: Attempt,
+    journey: Journey,
+    nowMs: number,
+  ): void {
     const note = (count: keyof ProxyCounts, code: FindingCode): void => {
       library.countSymptom(count, nowMs)
       library.noteExample(code, command.args)
@@ -180,15 +210,38 @@ export class Recorder {
       note('loops', 'moved-loop')
     }
     if (this.#map.isReplica(node)) note('replicaMoved', 'replica-moved')
-    else if (library.wasTold(reply.slot, reply.to, sentAtMs) && journey.hops.length === 0) note('staleMoved', 'stale-table')
+    else if (library.wasTold(reply.slot, reply.to, sentAtMs) && journey.hops.length === 0)
+      note('staleMoved', 'stale-table')
   }
 
-  #hopOf({ command, node, asking, sentAtMs }: Attempt, outcome: Bytes | ConnectFailure, { hops }: Journey, nowMs: number): Hop {
+  #hopOf(
+    { command, node, asking, sentAtMs }: Attempt,
+    outcome: Bytes | ConnectFailure,
+    { hops }: Journey,
+    nowMs: number,
+  ): Hop {
     const known = this.#options.directory?.lookup(node)
     const before = hops.at(-1)
-    const reason = before !== undefined ? NEXT_REASONS[before.reply.kind]! : typeof command.slot === 'number' ? 'slot-table' : 'connected'
-    const reply: HopReply = outcome instanceof ConnectFailure ? { kind: 'unreachable', message: outcome.detail } : structuredClone(hopReplyOfBytes(outcome, node))
-    return { node, nodeId: known?.nodeId ?? this.#map.nodeIdAt(node), shard: known?.shard, reason, asking, sentAtMs: Math.round(performance.timeOrigin + sentAtMs), durationMs: nowMs - sentAtMs, reply }
+    const reason =
+      before !== undefined
+        ? NEXT_REASONS[before.reply.kind]!
+        : typeof command.slot === 'number'
+          ? 'slot-table'
+          : 'connected'
+    const reply: HopReply =
+      outcome instanceof ConnectFailure
+        ? { kind: 'unreachable', message: outcome.detail }
+        : structuredClone(hopReplyOfBytes(outcome, node))
+    return {
+      node,
+      nodeId: known?.nodeId ?? this.#map.nodeIdAt(node),
+      shard: known?.shard,
+      reason,
+      asking,
+      sentAtMs: Math.round(performance.timeOrigin + sentAtMs),
+      durationMs: nowMs - sentAtMs,
+      reply,
+    }
   }
 
   #end({ summary, library, hops, startedAtMs, repliedAtMs, isLoop }: Journey): void {
@@ -210,13 +263,22 @@ function countCrossSlot({ name, args }: CommandFacts, library: LibraryTally): vo
   library.counts.crossSlot++
   if (name === 'exec') library.counts.crossSlotTransactions++
   if (isScript(name)) library.counts.crossSlotScripts++
-  library.noteExample(name === 'exec' ? 'crossslot-transaction' : isScript(name) ? 'crossslot-script' : 'crossslot', args)
+  library.noteExample(
+    name === 'exec' ? 'crossslot-transaction' : isScript(name) ? 'crossslot-script' : 'crossslot',
+    args,
+  )
 }
 
 /** Large replies are not decoded for a summary. */
 function hopReplyOfBytes(reply: Bytes, { host }: NodeAddress): HopReply {
   if (isError(reply)) return hopReplyOf({ type: 'error', message: messageOf(reply) }, host)
-  if (reply[1] !== '-' && '*~%>|'.includes(reply[0]!)) return { kind: 'reply', summary: `(${parseInt(reply.slice(1, 12))} ${reply[0] === '%' ? 'pairs' : 'items'})` }
+  if (reply[1] !== '-' && '*~%>|'.includes(reply[0]!))
+    return { kind: 'reply', summary: `(${parseInt(reply.slice(1, 12))} ${reply[0] === '%' ? 'pairs' : 'items'})` }
   if (reply[0] === '+') return { kind: 'reply', summary: replySummary({ type: 'simple', text: reply.slice(1, -2) }) }
-  return { kind: 'reply', summary: replySummary(reply[0] === '$' && reply[1] !== '-' ? { type: 'bulk', bytes: bytesOf(reply) } : decoded(reply)) }
+  return {
+    kind: 'reply',
+    summary: replySummary(
+      reply[0] === '$' && reply[1] !== '-' ? { type: 'bulk', bytes: bytesOf(reply) } : decoded(reply),
+    ),
+  }
 }

@@ -35,8 +35,20 @@ export interface ProxyCounts {
 }
 
 export type FindingCode =
-  | 'redirects' | 'stale-table' | 'moved-loop' | 'crossslot' | 'crossslot-script' | 'crossslot-transaction' | 'replica-moved' | 'replica-reads' | 'hot-slot' | 'hot-tag'
-  | 'churn' | 'disconnected' | 'abandoned' | 'not-available'
+  | 'redirects'
+  | 'stale-table'
+  | 'moved-loop'
+  | 'crossslot'
+  | 'crossslot-script'
+  | 'crossslot-transaction'
+  | 'replica-moved'
+  | 'replica-reads'
+  | 'hot-slot'
+  | 'hot-tag'
+  | 'churn'
+  | 'disconnected'
+  | 'abandoned'
+  | 'not-available'
 
 export interface ProxyFinding {
   readonly code: FindingCode

@@ -15,7 +15,8 @@ export interface Change {
   readonly elements: readonly Bytes[]
 }
 
-const ADDING = /^((h|z)?(incr|decr)(by|byfloat)?|[lr]pushx?|xadd|pfadd|append|h?setnx|b?(rpoplpush|lmove)|x(ack|readgroup|claim|autoclaim)|s?publish)$/
+const ADDING =
+  /^((h|z)?(incr|decr)(by|byfloat)?|[lr]pushx?|xadd|pfadd|append|h?setnx|b?(rpoplpush|lmove)|x(ack|readgroup|claim|autoclaim)|s?publish)$/
 const POPPING = /^b?[lrsz]m?pop(min|max)?$/
 const EXPIRING = /^p?expire(at)?$/
 const ZADD_OPTION = /^([nx]x|[gl]t|ch|incr)$/i
@@ -27,9 +28,19 @@ export function changeOf({ name, args, keys, hasKeys }: CommandFacts): Change {
   if (name === 'function' && /^(load|delete|flush)$/i.test(args[1] ?? '')) return FUNCTIONS
   const elements = elementsOf(name, args)
   if (elements !== undefined) return { kind: 'element', keys, elements }
-  const kind = POPPING.test(name) ? 'pop' : ADDING.test(name) ? 'add' : EXPIRING.test(name) && !hasPassed(name, Number(args[2])) ? 'expire' : 'replace'
+  const kind = POPPING.test(name)
+    ? 'pop'
+    : ADDING.test(name)
+      ? 'add'
+      : EXPIRING.test(name) && !hasPassed(name, Number(args[2]))
+        ? 'expire'
+        : 'replace'
   // Where only the server can tell the keys, as of ZUNIONSTORE before Redis 7, any argument may be one.
-  return { kind, keys: name === 'sort' ? keys.slice(1) : hasKeys && keys.length === 0 ? args.slice(1) : keys, elements: NONE }
+  return {
+    kind,
+    keys: name === 'sort' ? keys.slice(1) : hasKeys && keys.length === 0 ? args.slice(1) : keys,
+    elements: NONE,
+  }
 }
 
 /** Such an expiry deletes the key. */
@@ -40,9 +51,17 @@ function hasPassed(name: string, time: number): boolean {
 function elementsOf(name: string, args: readonly Bytes[]): Bytes[] | undefined {
   const everyOther = (first: number): Bytes[] => args.filter((_, at) => at >= first && (at - first) % 2 === 0)
   switch (name) {
-    case 'hset': case 'hmset': return everyOther(2)
-    case 'zadd': return everyOther(1 + args.findIndex((word, at) => at >= 2 && !ZADD_OPTION.test(word)))
-    case 'hdel': case 'sadd': case 'srem': case 'zrem': return args.slice(2)
-    default: return undefined
+    case 'hset':
+    case 'hmset':
+      return everyOther(2)
+    case 'zadd':
+      return everyOther(1 + args.findIndex((word, at) => at >= 2 && !ZADD_OPTION.test(word)))
+    case 'hdel':
+    case 'sadd':
+    case 'srem':
+    case 'zrem':
+      return args.slice(2)
+    default:
+      return undefined
   }
 }

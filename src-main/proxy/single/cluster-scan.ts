@@ -30,9 +30,12 @@ export async function scanCluster(command: CommandFacts, courier: Courier): Prom
     const isValid = (cursor / PLACES) % MARKS === mark && cursor % PLACES < primaries.length
     const [place, own] = isValid ? [cursor % PLACES, cursor / PLACES / MARKS] : [0n, 0n]
     const node = primaries[Number(place)]!
-    const errand = await courier.errand({ ...command, args: command.args.with(1, courier.lostNodes.has(node) ? '0' : String(own)) }, node).attempt()
+    const errand = await courier
+      .errand({ ...command, args: command.args.with(1, courier.lostNodes.has(node) ? '0' : String(own)) }, node)
+      .attempt()
     if (errand.reply !== undefined && !isError(errand.reply)) courier.lostNodes.delete(node)
-    if (errand.reply !== undefined) return isError(errand.reply) ? errand.reply : withNextCursor(errand.reply, place, mark, primaries.length, cursors)
+    if (errand.reply !== undefined)
+      return isError(errand.reply) ? errand.reply : withNextCursor(errand.reply, place, mark, primaries.length, cursors)
     const hopeless = errand.hopelessReply()
     if (hopeless !== undefined || !(await courier.mayRetry(startedAtMs))) return hopeless ?? errand.lastReply()
   }
@@ -42,5 +45,8 @@ function withNextCursor(reply: Bytes, place: bigint, mark: bigint, primaryCount:
   const [cursor, keys] = elementsOf(reply) as [Bytes, Bytes]
   const own = BigInt(bytesOf(cursor))
   const next = own === 0n ? place + 1n : place
-  return arrayReply([bulkReply(next >= primaryCount ? '0' : String(cursors.shortened((own * MARKS + mark) * PLACES + next))), keys])
+  return arrayReply([
+    bulkReply(next >= primaryCount ? '0' : String(cursors.shortened((own * MARKS + mark) * PLACES + next))),
+    keys,
+  ])
 }

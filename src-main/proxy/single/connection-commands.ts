@@ -30,7 +30,9 @@ export class ConnectionCommands {
     if (name !== 'hello' || isError(reply)) return reply
     const nameAt = helloOption(args, 'setname')
     if (nameAt !== undefined) this.#name = args[nameAt + 1]!
-    return reply.replace(`${bulkReply('mode')}${bulkReply('cluster')}`, () => `${bulkReply('mode')}${bulkReply('standalone')}`).replace(/(\$2\r\nid\r\n):\d+/, `$1:${this.#id}`)
+    return reply
+      .replace(`${bulkReply('mode')}${bulkReply('cluster')}`, () => `${bulkReply('mode')}${bulkReply('standalone')}`)
+      .replace(/(\$2\r\nid\r\n):\d+/, `$1:${this.#id}`)
   }
 
   async client(command: CommandFacts): Promise<Bytes> {
@@ -40,7 +42,8 @@ export class ConnectionCommands {
     const reply = await this.#courier.probe(command.args)
     if (isError(reply)) return reply
     if (subcommand === 'setname') this.#name = command.args[2]!
-    if (subcommand === 'getname') return this.#name === '' ? nilReply(this.#courier.greeting.protocol) : bulkReply(this.#name)
+    if (subcommand === 'getname')
+      return this.#name === '' ? nilReply(this.#courier.greeting.protocol) : bulkReply(this.#name)
     return subcommand === 'id' ? integerReply(this.#id) : reply
   }
 

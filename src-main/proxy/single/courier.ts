@@ -13,7 +13,9 @@ import type { Visitor } from '../report/recorder.ts'
 import { Errand, PATIENCE_MS, type Sender } from './errand.ts'
 import { OVERTAKEN_BY_OTHER, OVERTAKEN_IN_PART } from './write-order.ts'
 
-export const PRIMARIES_UNKNOWN = errorReply('CLUSTERDOWN The cluster is down, so this command may not have reached all of its primaries')
+export const PRIMARIES_UNKNOWN = errorReply(
+  'CLUSTERDOWN The cluster is down, so this command may not have reached all of its primaries',
+)
 const FULL = '-ERR max number of clients'
 const RETRY_PAUSE_MS = 100
 /** What any primary can answer is then asked of the next one. */
@@ -114,12 +116,17 @@ export class Courier implements Sender {
       if (needsAll && map.refusal !== undefined) return tableRefused(map.refusal, replies.size > 0)
       const { primaries } = map
       const isDoubtful = needsAll && map.isDoubtful
-      const errands = await Promise.all(primaries.filter((node) => !replies.has(node)).map((node) => this.errand(command, node).attempt()))
-      for (const { node, reply } of errands) if (reply !== undefined && !reply.startsWith('-READONLY')) replies.set(node, reply)
+      const errands = await Promise.all(
+        primaries.filter((node) => !replies.has(node)).map((node) => this.errand(command, node).attempt()),
+      )
+      for (const { node, reply } of errands)
+        if (reply !== undefined && !reply.startsWith('-READONLY')) replies.set(node, reply)
       const late = errands.filter(({ node }) => !replies.has(node))
       const all = primaries.map((node) => replies.get(node)!)
-      if (all.includes(OVERTAKEN_BY_OTHER)) return all.every((reply) => reply === OVERTAKEN_BY_OTHER) ? OVERTAKEN_BY_OTHER : OVERTAKEN_IN_PART
-      if (late.length === 0 && (!isDoubtful || all.some(isError))) return all.some(isError) ? firstErrorOf(command, all) : all
+      if (all.includes(OVERTAKEN_BY_OTHER))
+        return all.every((reply) => reply === OVERTAKEN_BY_OTHER) ? OVERTAKEN_BY_OTHER : OVERTAKEN_IN_PART
+      if (late.length === 0 && (!isDoubtful || all.some(isError)))
+        return all.some(isError) ? firstErrorOf(command, all) : all
       const hopeless = late.map((errand) => errand.hopelessReply()).find((reply) => reply !== undefined)
       if (hopeless !== undefined) return hopeless
       if (!(await this.mayRetry(startedAtMs))) return late[0]?.lastReply() ?? PRIMARIES_UNKNOWN
@@ -159,7 +166,8 @@ export class Courier implements Sender {
     const isAfterLogin = (reply: Bytes): boolean => !isError(reply) || AFTER_LOGIN.test(reply)
     let reply = await this.probe(['PING'], slot)
     this.noteReply(reply)
-    if (this.lacksLogin && isAfterLogin(reply)) reply = await this.#askAny(this.#linkedNode(), (node) => this.#pingAnew(node))
+    if (this.lacksLogin && isAfterLogin(reply))
+      reply = await this.#askAny(this.#linkedNode(), (node) => this.#pingAnew(node))
     this.port.hasLogin = isAfterLogin(reply)
     return this.port.hasLogin ? undefined : reply
   }
@@ -217,8 +225,12 @@ export class Courier implements Sender {
   async #disconnectIfLockedOut(node: NodeAddress): Promise<void> {
     if (this.port.isClosed || this.port.presence.hasSentAll) return
     const { greeting } = this
-    const isLockedOut = await this.#pingAnew(node).then(() => false, (failure: unknown) => failure instanceof GreetingRefused && failure.reply.startsWith('-WRONGPASS'))
-    if (isLockedOut && greeting === this.greeting && !this.port.isClosed) this.port.closeAsNodeDid('a node has closed its connection, and no longer accepts its login')
+    const isLockedOut = await this.#pingAnew(node).then(
+      () => false,
+      (failure: unknown) => failure instanceof GreetingRefused && failure.reply.startsWith('-WRONGPASS'),
+    )
+    if (isLockedOut && greeting === this.greeting && !this.port.isClosed)
+      this.port.closeAsNodeDid('a node has closed its connection, and no longer accepts its login')
   }
 
   #linkedNode(): NodeAddress {
@@ -235,15 +247,17 @@ export class Courier implements Sender {
   /** Tries each primary in turn. */
   async #askAny(first: NodeAddress, ask: (node: NodeAddress) => Promise<Bytes>): Promise<Bytes> {
     const startedAtMs = performance.now()
-    for (let nodes = [first, ...this.parts.map.primaries.filter((node) => node !== first)]; ; ) {
+    for (let nodes = [first, ...this.parts.map.primaries.filter((node) => node !== first)]; ;) {
       if (this.port.presence.isGone) return failureReply(new Error('The connection is closed.'))
       const node = nodes.shift()!
       const answer = ask(node).catch((failure: ConnectFailure) => failure)
       const outcome = nodes.length === 0 ? await answer : ((await inTime(answer, HUNG_MS)) ?? this.#giveUpOn(node))
       // A node that is full says so as soon as it has accepted the link, and closes it.
-      const reply = typeof outcome === 'string' && outcome.startsWith(FULL) ? new GreetingRefused(node, outcome) : outcome
+      const reply =
+        typeof outcome === 'string' && outcome.startsWith(FULL) ? new GreetingRefused(node, outcome) : outcome
       if (typeof reply === 'string') return reply
-      const triesNext = reply instanceof GreetingRefused ? nodes.length > 0 && reply.reply.startsWith(FULL) : isOutOfReach(reply)
+      const triesNext =
+        reply instanceof GreetingRefused ? nodes.length > 0 && reply.reply.startsWith(FULL) : isOutOfReach(reply)
       if (!triesNext || (nodes.length === 0 && !(await this.mayRetry(startedAtMs)))) {
         this.unaskedCount++
         return reply instanceof GreetingRefused ? reply.reply : failureReply(reply)
@@ -254,10 +268,16 @@ export class Courier implements Sender {
 }
 
 export function tableRefused({ message }: ConnectFailure, hasRunInPart = false): Bytes {
-  return failureReply(new Error(`The proxy can't read the slot table, so it may not know all primaries.${hasRunInPart ? ' Some have run this command.' : ''} ${message}`))
+  return failureReply(
+    new Error(
+      `The proxy can't read the slot table, so it may not know all primaries.${hasRunInPart ? ' Some have run this command.' : ''} ${message}`,
+    ),
+  )
 }
 
 function firstErrorOf({ name }: CommandFacts, replies: readonly Bytes[]): Bytes {
   const error = replies.find(isError)!
-  return /^(flushall|flushdb|function)$/.test(name) && !replies.every(isError) ? `${error.slice(0, -2)} (other primaries have run this command)\r\n` : error
+  return /^(flushall|flushdb|function)$/.test(name) && !replies.every(isError)
+    ? `${error.slice(0, -2)} (other primaries have run this command)\r\n`
+    : error
 }

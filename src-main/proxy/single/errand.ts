@@ -24,9 +24,11 @@ const QUICK_HOPS = 3
 /** The node has not run the command, and it or another may do so soon. */
 const PASSING = /^-(TRYAGAIN|CLUSTERDOWN|LOADING|MASTERDOWN|UNBLOCKED force)/
 /** The same in the servers' own words. A script may return any error after it has written. */
-const PASSING_BEFORE_SCRIPT = /^-(TRYAGAIN Multiple keys|CLUSTERDOWN (The cluster is down|Hash slot not served)|LOADING \w+ is loading|MASTERDOWN Link)(?!.* script: )/
+const PASSING_BEFORE_SCRIPT =
+  /^-(TRYAGAIN Multiple keys|CLUSTERDOWN (The cluster is down|Hash slot not served)|LOADING \w+ is loading|MASTERDOWN Link)(?!.* script: )/
 /** Any other error may come from a script that has written. */
-const BEFORE_SCRIPT = /^-(NOAUTH|NOPERM|NOSCRIPT|CROSSSLOT|TRYAGAIN|BUSY|ERR (max number|Error compiling|Function not found))/
+const BEFORE_SCRIPT =
+  /^-(NOAUTH|NOPERM|NOSCRIPT|CROSSSLOT|TRYAGAIN|BUSY|ERR (max number|Error compiling|Function not found))/
 const NONE = [] as const
 const IGNORED: Waiter = { onReply: () => undefined, onLost: () => undefined }
 
@@ -89,7 +91,9 @@ export class Errand implements Attempt, Waiter {
     const { outcome } = this
     if (typeof outcome !== 'string') return undefined
     if (!isError(outcome) || outcome === OVERTAKEN_BY_OTHER) return outcome
-    return (isScript(this.command.name) ? PASSING_BEFORE_SCRIPT : PASSING).test(outcome) || this.#redirect !== undefined ? undefined : outcome
+    return (isScript(this.command.name) ? PASSING_BEFORE_SCRIPT : PASSING).test(outcome) || this.#redirect !== undefined
+      ? undefined
+      : outcome
   }
 
   /** Makes one attempt, unless the application has gone. */
@@ -137,7 +141,8 @@ export class Errand implements Attempt, Waiter {
     if (this.command.mayBlock && performance.now() - this.sentAtMs > SAME_OUTAGE_MS) this.#failedAtMs = undefined
     if (isError(reply)) this.#failedAtMs ??= performance.now()
     else sender.port.hasLogin = true
-    if (!isError(reply) || (isScript(this.command.name) && this.reply !== undefined && !BEFORE_SCRIPT.test(reply))) this.#noteRun()
+    if (!isError(reply) || (isScript(this.command.name) && this.reply !== undefined && !BEFORE_SCRIPT.test(reply)))
+      this.#noteRun()
     sender.parts.recorder.hop(this, reply, performance.now())
     this.#endAttempt()
   }
@@ -146,7 +151,8 @@ export class Errand implements Attempt, Waiter {
     const { parts, port } = this.sender
     this.outcome = { failure, wasSent }
     this.#failedAtMs ??= performance.now()
-    if (!wasSent && isOutOfReach(failure) && !(failure instanceof LinkClosed)) parts.recorder.outages.noteDown(this.node, this.sentAtMs)
+    if (!wasSent && isOutOfReach(failure) && !(failure instanceof LinkClosed))
+      parts.recorder.outages.noteDown(this.node, this.sentAtMs)
     // That is how a blocked command ends when its client closes.
     if (!this.command.mayBlock || !port.presence.hasSentAll) parts.recorder.hop(this, failure, performance.now())
     this.#endAttempt()
@@ -171,7 +177,9 @@ export class Errand implements Attempt, Waiter {
   lastReply(): Bytes {
     const outcome = this.outcome!
     if (typeof outcome !== 'string') return failureReply(outcome.failure)
-    return this.#redirect === undefined ? outcome : errorReply(`TRYAGAIN The nodes keep redirecting this command: ${messageOf(outcome)}`)
+    return this.#redirect === undefined
+      ? outcome
+      : errorReply(`TRYAGAIN The nodes keep redirecting this command: ${messageOf(outcome)}`)
   }
 
   /** What it runs. */
@@ -213,7 +221,11 @@ export class Errand implements Attempt, Waiter {
     const { sender } = this
     for (const args of this.preparations) link.send(args, IGNORED)
     this.#askingRefusal = undefined
-    if (this.asking) link.send(['ASKING'], { ...IGNORED, onReply: (reply) => void (this.#askingRefusal = reply.startsWith('-NOPERM') ? reply : undefined) })
+    if (this.asking)
+      link.send(['ASKING'], {
+        ...IGNORED,
+        onReply: (reply) => void (this.#askingRefusal = reply.startsWith('-NOPERM') ? reply : undefined),
+      })
     this.write(link)
     if (!this.command.mayBlock) return
     sender.blockedLink = link
@@ -252,7 +264,11 @@ export class Errand implements Attempt, Waiter {
   /** A command that was blocked has written only now. Its own client's next commands must not count as earlier, though. */
   #noteRun(): void {
     const { parts, port } = this.sender
-    if (this.#write !== undefined) parts.writeOrder.noteRun(this.#write, this.command.mayBlock && !port.hasBacklog ? performance.now() : this.arrivedAtMs)
+    if (this.#write !== undefined)
+      parts.writeOrder.noteRun(
+        this.#write,
+        this.command.mayBlock && !port.hasBacklog ? performance.now() : this.arrivedAtMs,
+      )
   }
 
   #givesUp(): boolean {
@@ -264,14 +280,19 @@ export class Errand implements Attempt, Waiter {
 
   get #redirect(): Redirect | undefined {
     const { outcome, command, node } = this
-    const redirect = typeof outcome === 'string' && isError(outcome) ? parseRedirect(messageOf(outcome), node.host) : undefined
+    const redirect =
+      typeof outcome === 'string' && isError(outcome) ? parseRedirect(messageOf(outcome), node.host) : undefined
     return isScript(command.name) && redirect?.slot !== command.slot ? undefined : redirect
   }
 
   /** A script can return a redirect to any address, where the login must not be sent. */
   async #isFromNode(): Promise<boolean> {
     const redirect = this.#redirect
-    return redirect === undefined || !isScript(this.command.name) || (await this.sender.parts.map.membersAmong([redirect.to], this.node.host)).length > 0
+    return (
+      redirect === undefined ||
+      !isScript(this.command.name) ||
+      (await this.sender.parts.map.membersAmong([redirect.to], this.node.host)).length > 0
+    )
   }
 
   #likeliestNode(): NodeAddress {
@@ -282,7 +303,10 @@ export class Errand implements Attempt, Waiter {
 
   /** @returns false if the application has closed its connection */
   async #waitForRetry(retries: number): Promise<boolean> {
-    const { parts: { map }, port: { presence } } = this.sender
+    const {
+      parts: { map },
+      port: { presence },
+    } = this.sender
     const isRedirected = this.#redirect !== undefined
     if (isRedirected && retries < QUICK_HOPS) return !presence.isGone
     // It has waited behind an earlier command, which has read the table.
@@ -300,7 +324,10 @@ export class Errand implements Attempt, Waiter {
     const { map } = this.sender.parts
     const redirect = this.#redirect
     // Without a table, only another node's redirect tells of a successor.
-    const other = map.failure !== undefined && typeof this.outcome === 'object' ? map.listed[(map.listed.indexOf(this.node) + 1) % map.listed.length] : undefined
+    const other =
+      map.failure !== undefined && typeof this.outcome === 'object'
+        ? map.listed[(map.listed.indexOf(this.node) + 1) % map.listed.length]
+        : undefined
     this.node = redirect === undefined ? (other ?? this.#likeliestNode()) : map.node(redirect.to)
     this.asking = redirect?.kind === 'ask'
     if (redirect?.kind === 'moved') map.learn(redirect.slot, this.node)

@@ -33,12 +33,17 @@ const union: Join = (replies) => arrayReply([...new Set(replies.flatMap(elements
 /** A key is at two nodes only if it moves just then. To look for it among millions would take many times their memory. */
 const allKeys: Join = (replies) => {
   const count = replies.reduce((total, reply) => total + parseInt(reply.slice(1, 12)), 0)
-  return count <= MOST_COMPARED_KEYS ? union(replies) : replies.reduce((joined, reply) => joined + reply.slice(reply.indexOf('\n') + 1), `*${count}\r\n`)
+  return count <= MOST_COMPARED_KEYS
+    ? union(replies)
+    : replies.reduce((joined, reply) => joined + reply.slice(reply.indexOf('\n') + 1), `*${count}\r\n`)
 }
 /** Names and counts in turn. */
 const countsByName: Join = (replies) => {
   const lists = replies.map(elementsOf)
-  return replies[0]!.slice(0, replies[0]!.indexOf('\n') + 1) + lists[0]!.map((element, at) => (at % 2 === 0 ? element : sum(lists.map((list) => list[at]!)))).join('')
+  return (
+    replies[0]!.slice(0, replies[0]!.indexOf('\n') + 1) +
+    lists[0]!.map((element, at) => (at % 2 === 0 ? element : sum(lists.map((list) => list[at]!)))).join('')
+  )
 }
 
 let randomTurn = 0
@@ -69,20 +74,30 @@ function thenScripts(note: (scripts: KnownScripts, args: readonly Bytes[]) => vo
 const scriptExists: Way = (command, courier) => {
   const join: Join = (replies) => {
     const lists = replies.map(elementsOf)
-    return arrayReply(command.args.slice(2).map((sha, at) => integerReply(Number(courier.parts.scripts.has(sha) || lists.every((list) => integerOf(list[at]!) === 1)))))
+    return arrayReply(
+      command.args
+        .slice(2)
+        .map((sha, at) =>
+          integerReply(Number(courier.parts.scripts.has(sha) || lists.every((list) => integerOf(list[at]!) === 1))),
+        ),
+    )
   }
   return allPrimaries(join)(command, courier)
 }
 
 const WAYS: ReadonlyMap<string, Way> = new Map([
-  ...['ping', 'echo', 'time', 'lolwut', 'command', 'config|get', 'acl|whoami', 'function|list', 'function|dump'].map((name) => [name, harmless] as const),
+  ...['ping', 'echo', 'time', 'lolwut', 'command', 'config|get', 'acl|whoami', 'function|list', 'function|dump'].map(
+    (name) => [name, harmless] as const,
+  ),
   ['publish', anyPrimary],
   ['info', info],
   ['scan', scanCluster],
   ['dbsize', allPrimaries(sum)],
   ['keys', allPrimaries(allKeys)],
   ['randomkey', allPrimaries(anyKey)],
-  ...['flushall', 'flushdb', 'function|load', 'function|delete', 'function|flush'].map((name) => [name, allPrimaries(first)] as const),
+  ...['flushall', 'flushdb', 'function|load', 'function|delete', 'function|flush'].map(
+    (name) => [name, allPrimaries(first)] as const,
+  ),
   ['script|load', thenScripts((scripts, args) => scripts.keep(args[2]!))],
   ['script|flush', thenScripts((scripts) => scripts.clear())],
   ['script|exists', scriptExists],
@@ -96,16 +111,35 @@ const WAYS: ReadonlyMap<string, Way> = new Map([
 
 export function runKeyless(command: CommandFacts, courier: Courier): Promise<Bytes> | Bytes {
   const { name, args } = command
-  const way = WAYS.get(name) ?? WAYS.get(`${name}|${asciiLower(args[1] ?? '')}`) ?? (/^help$/i.test(args[1] ?? '') && args.length === 2 && CONTAINERS.has(name) ? harmless : undefined)
+  const way =
+    WAYS.get(name) ??
+    WAYS.get(`${name}|${asciiLower(args[1] ?? '')}`) ??
+    (/^help$/i.test(args[1] ?? '') && args.length === 2 && CONTAINERS.has(name) ? harmless : undefined)
   return way === undefined ? notAvailable(command) : way(command, courier)
 }
 
 const NOT_AVAILABLE = 'through a single endpoint: there are several servers behind it'
-const CONTAINERS: ReadonlySet<string> = new Set(['object', 'xinfo', 'xgroup', 'memory', 'script', 'function', 'pubsub', 'config', 'client', 'acl'])
+const CONTAINERS: ReadonlySet<string> = new Set([
+  'object',
+  'xinfo',
+  'xgroup',
+  'memory',
+  'script',
+  'function',
+  'pubsub',
+  'config',
+  'client',
+  'acl',
+])
 
 /** For commands about one server, where the application believes that there is only one. */
 export function notAvailable({ name, args }: CommandFacts, where = ''): Bytes {
-  const words = asciiUpper(args.slice(0, CONTAINERS.has(name) ? 2 : 1).join(' ').slice(0, 64))
+  const words = asciiUpper(
+    args
+      .slice(0, CONTAINERS.has(name) ? 2 : 1)
+      .join(' ')
+      .slice(0, 64),
+  )
   return errorReply(`ERR ${words} is not available ${where}${NOT_AVAILABLE}`)
 }
 

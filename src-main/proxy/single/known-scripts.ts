@@ -39,7 +39,8 @@ export class KnownScripts {
 
   /** Keeps the script of an EVAL, unless the reply says that the node didn't keep it. */
   noteReply(name: string, args: readonly Bytes[], reply: Bytes): void {
-    if ((name === 'eval' || name === 'eval_ro') && (reply[0] !== '-' || / script: [0-9a-f]{40}/.test(reply))) this.keep(args[1]!)
+    if ((name === 'eval' || name === 'eval_ro') && (reply[0] !== '-' || / script: [0-9a-f]{40}/.test(reply)))
+      this.keep(args[1]!)
   }
 
   /** EVALSHA as EVAL; undefined for other commands and for scripts that are not known. */

@@ -31,7 +31,8 @@ export class LaterWrites {
     const bucket = this.#bucketOf(kind, key)
     let oldest = bucket * WAYS
     for (let at = oldest; at < (bucket + 1) * WAYS; at++) {
-      if (this.#fingerprints[at] === this.#fingerprint) return void (this.#arrivalsMs[at] = Math.max(arrivedAtMs, this.#arrivalsMs[at]!))
+      if (this.#fingerprints[at] === this.#fingerprint)
+        return void (this.#arrivalsMs[at] = Math.max(arrivedAtMs, this.#arrivalsMs[at]!))
       if (this.#arrivalsMs[at]! < this.#arrivalsMs[oldest]!) oldest = at
     }
     this.#forgottenMs[bucket] = Math.max(this.#forgottenMs[bucket]!, Math.min(arrivedAtMs, this.#arrivalsMs[oldest]!))

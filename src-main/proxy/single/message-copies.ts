@@ -45,6 +45,7 @@ export class MessageCopies {
   }
 
   #forgetUntil(oldestMs: number): void {
-    while (this.#order.size > MOST_REMEMBERED || (this.#order.first?.atMs ?? Infinity) < oldestMs) this.#counts.delete(this.#order.shift()!.id)
+    while (this.#order.size > MOST_REMEMBERED || (this.#order.first?.atMs ?? Infinity) < oldestMs)
+      this.#counts.delete(this.#order.shift()!.id)
   }
 }

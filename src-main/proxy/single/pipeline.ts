@@ -11,7 +11,9 @@ import type { Errand } from './errand.ts'
 const MOST_WAITING_BYTES = 1024 ** 2
 const NOSCRIPT = /^-NOSCRIPT No matching script\.( Please use EVAL\.)?\r\n$/
 const EVAL_FORBIDDEN = /^-NOPERM .* to run the 'eval(_ro)?' command/
-const OVERTAKEN = errorReply('TRYAGAIN A node turned this command away, and then ran a later one on the same key. It has not run.')
+const OVERTAKEN = errorReply(
+  'TRYAGAIN A node turned this command away, and then ran a later one on the same key. It has not run.',
+)
 
 interface Flight {
   readonly errand: Errand
@@ -51,7 +53,11 @@ export class Pipeline {
   /** @returns false if the command has to wait */
   send(command: CommandFacts, slot: number): boolean {
     const { version } = this.#courier.parts.map
-    if (this.#flights.size > 0 && (this.#isTroubled || this.#newest!.isHeld || version !== this.#tableVersion || this.#touchySlots.has(slot))) return false
+    if (
+      this.#flights.size > 0 &&
+      (this.#isTroubled || this.#newest!.isHeld || version !== this.#tableVersion || this.#touchySlots.has(slot))
+    )
+      return false
     const errand = this.#courier.errand(command)
     if (!this.#keepsOrder(errand)) return false
     this.#tableVersion = version
@@ -98,12 +104,15 @@ export class Pipeline {
       const { errand } = flight
       if (errand.outcome === undefined) return
       const reply = finalReplyOf(errand) ?? errand.hopelessReply()
-      if (reply !== undefined && errand.command.name.startsWith('eval')) this.#courier.parts.scripts.noteReply(errand.command.name, errand.command.args, reply)
+      if (reply !== undefined && errand.command.name.startsWith('eval'))
+        this.#courier.parts.scripts.noteReply(errand.command.name, errand.command.args, reply)
       const later = reply === undefined ? this.#laterOnSameKey(errand) : []
       if ((this.#awaited = later.findLast(({ outcome }) => outcome === undefined)) !== undefined) return
       // Sent again now, it would undo a write that comes after it.
       const isOvertaken = later.some(({ outcome }) => typeof outcome === 'string' && !isError(outcome))
-      const mayBeOvertaken = later.some(({ outcome, command }) => typeof outcome === 'object' && outcome.wasSent && !command.isRead)
+      const mayBeOvertaken = later.some(
+        ({ outcome, command }) => typeof outcome === 'object' && outcome.wasSent && !command.isRead,
+      )
       if (reply === undefined && !isOvertaken && !mayBeOvertaken) return this.#retry(errand)
       this.#land(reply ?? (isOvertaken ? OVERTAKEN : errand.lastReply()))
     }
@@ -112,16 +121,21 @@ export class Pipeline {
   #laterOnSameKey(first: Errand): Errand[] {
     const { slot, keys, isRead } = first.command
     const later = [...this.#flights].slice(1).map(({ errand }) => errand)
-    return later.filter(({ command }) => command.slot === slot && !(isRead && command.isRead) && command.keys.some((key) => keys.includes(key)))
+    return later.filter(
+      ({ command }) =>
+        command.slot === slot && !(isRead && command.isRead) && command.keys.some((key) => keys.includes(key)),
+    )
   }
 
   #retry(errand: Errand): void {
     this.#isRetrying = true
-    void this.finish(errand).catch(failureReply).then((reply) => {
-      this.#isRetrying = false
-      this.#land(reply)
-      this.#advance()
-    })
+    void this.finish(errand)
+      .catch(failureReply)
+      .then((reply) => {
+        this.#isRetrying = false
+        this.#land(reply)
+        this.#advance()
+      })
   }
 
   #land(reply: Bytes): void {

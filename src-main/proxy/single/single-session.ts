@@ -27,7 +27,14 @@ const PREPARING: ReadonlySet<string> = new Set(['auth', 'hello', 'multi', 'reset
 /** Such an error is about the command. Any other, such as BUSY, is about the node that was asked. */
 const SAME_EVERYWHERE = /^-(ERR|NOPERM|NOAUTH|WRONGPASS|NOPROTO)/
 /** They have keys, but are about more than their slot. */
-const NOT_ROUTED: ReadonlySet<string> = new Set(['watch', 'migrate', 'ssubscribe', 'sunsubscribe', 'restore-asking', 'cluster'])
+const NOT_ROUTED: ReadonlySet<string> = new Set([
+  'watch',
+  'migrate',
+  'ssubscribe',
+  'sunsubscribe',
+  'restore-asking',
+  'cluster',
+])
 
 /** One connection of a client that takes the cluster for a single server. */
 export class SingleSession implements Session {
@@ -52,8 +59,17 @@ export class SingleSession implements Session {
   }
 
   get heldBytes(): number {
-    const { replyBytes, greeting: { auth } } = this.#courier
-    return replyBytes + (auth === undefined ? 0 : sizeBytesOf(auth)) + this.#transaction.heldBytes + this.#subscriptions.heldBytes + this.#connection.heldBytes
+    const {
+      replyBytes,
+      greeting: { auth },
+    } = this.#courier
+    return (
+      replyBytes +
+      (auth === undefined ? 0 : sizeBytesOf(auth)) +
+      this.#transaction.heldBytes +
+      this.#subscriptions.heldBytes +
+      this.#connection.heldBytes
+    )
   }
 
   get awaitedLink(): Session['awaitedLink'] {
@@ -77,7 +93,13 @@ export class SingleSession implements Session {
     const command = this.#courier.factsOf(name, args)
     this.#courier.arrivedAtMs = this.#port.arrivedAtMs
     const refusal = this.#courier.parts.refusalOf(args)
-    const isPlain = refusal === undefined && !command.mayBlock && !NOT_ROUTED.has(name) && !this.#transaction.isOpen && !this.#isOnlyListening && !this.#courier.lacksLogin
+    const isPlain =
+      refusal === undefined &&
+      !command.mayBlock &&
+      !NOT_ROUTED.has(name) &&
+      !this.#transaction.isOpen &&
+      !this.#isOnlyListening &&
+      !this.#courier.lacksLogin
     if (isPlain && typeof command.slot === 'number') return this.#pipeline.send(command, command.slot)
     if (!this.#port.isIdle) return false
     this.#runAlone(command, refusal === undefined ? this.#runOrEnd(command) : this.#refuse(command, refusal))
@@ -123,7 +145,8 @@ export class SingleSession implements Session {
     const running = this.#runIfLoggedIn(command)
     if (typeof running === 'string' || !PREPARING.has(command.name)) return running
     return running.then((reply) => {
-      if (isError(reply) && (this.#courier.unaskedCount > unaskedCount || !SAME_EVERYWHERE.test(reply))) this.#port.end()
+      if (isError(reply) && (this.#courier.unaskedCount > unaskedCount || !SAME_EVERYWHERE.test(reply)))
+        this.#port.end()
       return reply
     })
   }
@@ -134,7 +157,9 @@ export class SingleSession implements Session {
     if (name === 'client') this.#courier.parts.recorder.noteName(this.#courier.visitor, args)
     if (!this.#courier.parts.map.commands.accepts(args)) return this.#runUnknown(command)
     if ((this.#port.hasLogin && !this.#courier.lacksLogin) || WITHOUT_LOGIN.has(name)) return this.#run(command)
-    return this.#courier.checkLogin(slot).then((refusal) => (refusal === undefined ? this.#run(command) : this.#refuse(command, refusal)))
+    return this.#courier
+      .checkLogin(slot)
+      .then((refusal) => (refusal === undefined ? this.#run(command) : this.#refuse(command, refusal)))
   }
 
   #refuse({ name }: CommandFacts, refusal: Bytes): Bytes {
@@ -159,7 +184,11 @@ export class SingleSession implements Session {
     if (this.#isOnlyListening && subscribing === null) return this.#runWhileListening(command)
     const transactional = this.#runTransactional(command)
     if (transactional !== undefined) return transactional
-    if (subscribing !== null) return this.#subscriptions[subscribing[2] === undefined ? 'subscribe' : 'unsubscribe'](subscribing[1] as Kind, args.slice(1))
+    if (subscribing !== null)
+      return this.#subscriptions[subscribing[2] === undefined ? 'subscribe' : 'unsubscribe'](
+        subscribing[1] as Kind,
+        args.slice(1),
+      )
     if (name === 'auth' || name === 'hello' || name === 'select') return this.#greet(command)
     if (name === 'client') return this.#connection.client(command)
     if (command.slot === 'mixed' && canBeSplit(command)) return runSplit(command, this.#courier)
@@ -176,13 +205,23 @@ export class SingleSession implements Session {
   #runTransactional(command: CommandFacts): Promise<Bytes> | Bytes | undefined {
     const transaction = this.#transaction
     // Only a node knows whether the user lacks the right, too.
-    if (!transaction.isOpen && (command.name === 'exec' || command.name === 'discard')) return this.#courier.probe(command.args)
+    if (!transaction.isOpen && (command.name === 'exec' || command.name === 'discard'))
+      return this.#courier.probe(command.args)
     switch (command.name) {
-      case 'multi': return transaction.begin(command)
-      case 'exec': return transaction.run(command)
-      case 'discard': return this.#courier.discardRefusal === undefined ? transaction.discard() : this.#discardIfAllowed(command)
-      case 'watch': return transaction.watch(command)
-      default: return transaction.isOpen ? transaction.queue(command, this.#isRouted(command)) : command.name === 'unwatch' ? transaction.unwatch() : undefined
+      case 'multi':
+        return transaction.begin(command)
+      case 'exec':
+        return transaction.run(command)
+      case 'discard':
+        return this.#courier.discardRefusal === undefined ? transaction.discard() : this.#discardIfAllowed(command)
+      case 'watch':
+        return transaction.watch(command)
+      default:
+        return transaction.isOpen
+          ? transaction.queue(command, this.#isRouted(command))
+          : command.name === 'unwatch'
+            ? transaction.unwatch()
+            : undefined
     }
   }
 
@@ -213,7 +252,9 @@ export class SingleSession implements Session {
   async #askUnknown(command: CommandFacts): Promise<Bytes> {
     const { map } = this.#courier.parts
     const slot = keySlot(command.args[1] ?? '')
-    const keys = map.commands.has(command.args) ? '' : await this.#courier.probe(['COMMAND', 'GETKEYS', ...command.args], slot)
+    const keys = map.commands.has(command.args)
+      ? ''
+      : await this.#courier.probe(['COMMAND', 'GETKEYS', ...command.args], slot)
     if (isError(keys) && keys.includes('has no key arguments')) return notAvailable(command)
     const named = keys[0] === '*' ? elementsOf(keys).map(bytesOf) : []
     const found = named.length === 0 ? { hasKeys: true } : { hasKeys: true, keys: named, slot: slotOfKeys(named) }
@@ -221,7 +262,10 @@ export class SingleSession implements Session {
   }
 
   async #runWhileListening({ name, args }: CommandFacts): Promise<Bytes> {
-    if (name !== 'ping') return errorReply(`ERR Can't execute '${name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`)
+    if (name !== 'ping')
+      return errorReply(
+        `ERR Can't execute '${name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`,
+      )
     const reply = await this.#courier.probe(['PING'])
     return reply.startsWith('-NOPERM') ? reply : arrayReply([bulkReply('pong'), bulkReply(args[1] ?? '')])
   }
@@ -240,7 +284,8 @@ export class SingleSession implements Session {
     // Redis 6.2 wants a login for it, and lets an ACL forbid it.
     const { unaskedCount } = this.#courier
     const reply = await this.#courier.probe(command.args)
-    if (/^-(NOPERM|NOAUTH)/.test(reply) && this.#courier.unaskedCount === unaskedCount) return this.#refuse(command, reply)
+    if (/^-(NOPERM|NOAUTH)/.test(reply) && this.#courier.unaskedCount === unaskedCount)
+      return this.#refuse(command, reply)
     if (this.#transaction.isOpen) this.#transaction.discard()
     this.#transaction.unwatch()
     this.#subscriptions.close()

@@ -19,10 +19,18 @@ interface Splitting {
   join(results: readonly Bytes[]): Bytes
 }
 
-const SUM: Splitting = { wordsPerKey: 1, isWrite: false, split: (reply) => [reply], join: (replies) => integerReply(replies.reduce((sum, reply) => sum + integerOf(reply), 0)) }
+const SUM: Splitting = {
+  wordsPerKey: 1,
+  isWrite: false,
+  split: (reply) => [reply],
+  join: (replies) => integerReply(replies.reduce((sum, reply) => sum + integerOf(reply), 0)),
+}
 
 const SPLITTINGS: ReadonlyMap<string, Splitting> = new Map([
-  ['del', { ...SUM, isWrite: true }], ['unlink', { ...SUM, isWrite: true }], ['exists', SUM], ['touch', SUM],
+  ['del', { ...SUM, isWrite: true }],
+  ['unlink', { ...SUM, isWrite: true }],
+  ['exists', SUM],
+  ['touch', SUM],
   ['mset', { wordsPerKey: 2, isWrite: true, split: () => [], join: () => OK }],
   ['mget', { wordsPerKey: 1, isWrite: false, split: elementsOf, join: arrayReply }],
 ])
@@ -52,7 +60,9 @@ export async function runSplit({ name, args }: CommandFacts, courier: Courier): 
     courier.replyBytes -= parts.length * PART_BYTES
     const error = replies.find(isError)
     if (error !== undefined) return error === OVERTAKEN_BY_OTHER ? OVERTAKEN_IN_PART : error
-    replies.forEach((reply, part) => split(reply).forEach((result, at) => (results[parts[part]!.positions[at]!] = result)))
+    replies.forEach((reply, part) =>
+      split(reply).forEach((result, at) => (results[parts[part]!.positions[at]!] = result)),
+    )
   }
   return join(results)
 }
@@ -60,7 +70,11 @@ export async function runSplit({ name, args }: CommandFacts, courier: Courier): 
 /** One command for each slot of the batch that begins with this key. */
 function partsOf(args: readonly Bytes[], wordsPerKey: number, first: number): Part[] {
   const bySlot = new Map<number, Part>()
-  for (let position = first, at = 1 + first * wordsPerKey; position < first + KEYS_AT_ONCE && at < args.length; position++, at += wordsPerKey) {
+  for (
+    let position = first, at = 1 + first * wordsPerKey;
+    position < first + KEYS_AT_ONCE && at < args.length;
+    position++, at += wordsPerKey
+  ) {
     const slot = keySlot(args[at]!)
     if (!bySlot.has(slot)) bySlot.set(slot, { args: [args[0]!], positions: [] })
     bySlot.get(slot)!.args.push(...args.slice(at, at + wordsPerKey))

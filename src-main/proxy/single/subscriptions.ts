@@ -62,7 +62,12 @@ export class Subscriptions {
       const early: Bytes[] = (this.#early = [])
       const reply = await this.#addAll(kind, names).finally(() => ([this.#early, this.#earlyBytes] = [undefined, 0]))
       // After a refusal, a client that has no subscription would take a message for its next reply.
-      return reply + (isError(reply) ? early.filter((message) => this.#isWanted(message)) : early).map((message) => this.#inProtocol(message)).join('')
+      return (
+        reply +
+        (isError(reply) ? early.filter((message) => this.#isWanted(message)) : early)
+          .map((message) => this.#inProtocol(message))
+          .join('')
+      )
     })
   }
 
@@ -122,7 +127,8 @@ export class Subscriptions {
     this.#isFollowing = true
     void this.#inTurn(async () => {
       this.#isFollowing = false
-      for (const kind of ['', 'p', 's'] as const) for (const name of [...this.#held[kind].keys()]) await this.#placeAgain(kind, name)
+      for (const kind of ['', 'p', 's'] as const)
+        for (const name of [...this.#held[kind].keys()]) await this.#placeAgain(kind, name)
     })
   }
 
@@ -130,8 +136,12 @@ export class Subscriptions {
   async #placeAgain(kind: Kind, name: Bytes): Promise<void> {
     const failure = await this.#place(kind, name)
     if (failure === undefined || this.#port.isClosed) return
-    if (typeof failure === 'string' && !PASSING.test(failure)) this.#port.closeAsNodeDid(`a node refused its subscription to ${argumentText(name)} with ${argumentText(messageOf(failure))}`)
-    else if (this.#courier.parts.map.refusal !== undefined) this.#port.closeAsNodeDid('its subscription has lost its node, and the proxy can’t read the slot table')
+    if (typeof failure === 'string' && !PASSING.test(failure))
+      this.#port.closeAsNodeDid(
+        `a node refused its subscription to ${argumentText(name)} with ${argumentText(messageOf(failure))}`,
+      )
+    else if (this.#courier.parts.map.refusal !== undefined)
+      this.#port.closeAsNodeDid('its subscription has lost its node, and the proxy can’t read the slot table')
   }
 
   /** For a name that it has already, no node would see the command. @returns the error of a user who may no longer subscribe */
@@ -147,7 +157,8 @@ export class Subscriptions {
     for (;;) {
       const failure = await this.#place(kind, name)
       const isPassing = typeof failure === 'string' ? PASSING.test(failure) : failure !== undefined
-      if (!isPassing || !(await this.#courier.mayRetry(startedAtMs))) return typeof failure === 'object' ? failureReply(failure) : failure
+      if (!isPassing || !(await this.#courier.mayRetry(startedAtMs)))
+        return typeof failure === 'object' ? failureReply(failure) : failure
     }
   }
 
@@ -160,7 +171,9 @@ export class Subscriptions {
       if (this.#held[kind].get(name) !== links) return undefined
       const link = this.#linkTo(node)
       if (links.has(link)) continue
-      const reply = await link.ask([`${kind}subscribe`, name]).catch((failure: Error) => (failure instanceof GreetingRefused ? failure.reply : failure))
+      const reply = await link
+        .ask([`${kind}subscribe`, name])
+        .catch((failure: Error) => (failure instanceof GreetingRefused ? failure.reply : failure))
       if (typeof reply !== 'string' || isError(reply)) return reply
       links.add(link)
     }
@@ -170,7 +183,8 @@ export class Subscriptions {
   /** Each node tells only of its own keys, so keyspace notifications are fetched from all. Other messages reach every node. */
   #nodesFor(kind: Kind, name: Bytes, links: ReadonlySet<NodeLink>): readonly NodeAddress[] {
     const { map } = this.#courier.parts
-    if (kind === 's' || !name.startsWith('__key')) return links.size > 0 ? [] : [(kind === 's' ? map.ownerOf(keySlot(name)) : undefined) ?? map.home]
+    if (kind === 's' || !name.startsWith('__key'))
+      return links.size > 0 ? [] : [(kind === 's' ? map.ownerOf(keySlot(name)) : undefined) ?? map.home]
     // A primary that has become a replica would tell of the same keys again.
     const demoted = [...links].map(({ address }) => address).filter((node) => !map.primaries.includes(node))
     // The other subscriptions of their links are made again at once.
@@ -193,7 +207,8 @@ export class Subscriptions {
   async #takeBack(kind: Kind, names: readonly Bytes[]): Promise<void> {
     for (const name of names) {
       // The other subscriptions of these links are made again.
-      if ((await this.#leave(kind, name)) !== undefined) for (const link of this.#held[kind].get(name) ?? []) link.close()
+      if ((await this.#leave(kind, name)) !== undefined)
+        for (const link of this.#held[kind].get(name) ?? []) link.close()
       this.#forget(kind, name)
     }
   }
@@ -224,7 +239,9 @@ export class Subscriptions {
     link.onClosed((failure) => {
       this.#links.delete(node)
       if (!this.isActive || this.#port.isClosed || failure instanceof LinkClosed) return
-      const hadSubscriptions = Object.values(this.#held).some((held) => [...held.values()].some((links) => links.has(link)))
+      const hadSubscriptions = Object.values(this.#held).some((held) =>
+        [...held.values()].some((links) => links.has(link)),
+      )
       if (hadSubscriptions) void this.#disconnectIfAlive(node)
       void parts.map.refresh()
     })
@@ -235,8 +252,17 @@ export class Subscriptions {
   /** A node that still runs has dropped the subscriber on purpose. To subscribe again would hide that messages were thrown away. */
   async #disconnectIfAlive(node: NodeAddress): Promise<void> {
     const link = this.#port.links.open(node, this.#courier.greeting)
-    const isAlive = await link.ask(['PING']).then(() => true, (failure: unknown) => failure instanceof GreetingRefused).finally(() => link.close())
-    if (isAlive && !this.#port.isClosed) this.#port.closeAsNodeDid('a node has dropped its subscriptions, as it does when messages are read too slowly or rights change')
+    const isAlive = await link
+      .ask(['PING'])
+      .then(
+        () => true,
+        (failure: unknown) => failure instanceof GreetingRefused,
+      )
+      .finally(() => link.close())
+    if (isAlive && !this.#port.isClosed)
+      this.#port.closeAsNodeDid(
+        'a node has dropped its subscriptions, as it does when messages are read too slowly or rights change',
+      )
   }
 
   #takePush(reply: Bytes, link: NodeLink): boolean {
@@ -266,7 +292,10 @@ export class Subscriptions {
 
   #confirmation(word: string, name: Bytes | undefined, kind: Kind): Bytes {
     const { protocol } = this.#courier.greeting
-    return arrayReply([bulkReply(word), name === undefined ? nilReply(protocol) : bulkReply(name), integerReply(this.#countOf(kind))], protocol === 3 ? '>' : '*')
+    return arrayReply(
+      [bulkReply(word), name === undefined ? nilReply(protocol) : bulkReply(name), integerReply(this.#countOf(kind))],
+      protocol === 3 ? '>' : '*',
+    )
   }
 
   /** Redis counts channels and patterns together, and shard channels apart. */

@@ -28,7 +28,10 @@ class TransactionErrand extends Errand {
   /** The commands follow only once the node has accepted MULTI. Otherwise each would run by itself. */
   protected override write(link: NodeLink): void {
     const onLost = (failure: ConnectFailure): void => this.onLost(failure, false)
-    link.send(['MULTI'], { onLost, onReply: (reply) => (isError(reply) ? this.onReply(reply) : this.#writeInOrder(link)) })
+    link.send(['MULTI'], {
+      onLost,
+      onReply: (reply) => (isError(reply) ? this.onReply(reply) : this.#writeInOrder(link)),
+    })
   }
 
   /** The link may be in the transaction, or watch keys. */
@@ -47,14 +50,23 @@ class TransactionErrand extends Errand {
       return this.onLost(new LinkClosed(this.node), false)
     }
     let refusal: Bytes | undefined
-    for (const { args } of this.queued) link.send(args, { onReply: (reply) => void (refusal ??= isError(reply) ? reply : undefined), onLost: () => undefined })
-    link.send(['EXEC'], { onReply: (reply) => this.onReply(refusal === undefined ? reply : whyAborted(refusal)), onLost: (failure, wasSent) => this.onLost(failure, wasSent) })
+    for (const { args } of this.queued)
+      link.send(args, {
+        onReply: (reply) => void (refusal ??= isError(reply) ? reply : undefined),
+        onLost: () => undefined,
+      })
+    link.send(['EXEC'], {
+      onReply: (reply) => this.onReply(refusal === undefined ? reply : whyAborted(refusal)),
+      onLost: (failure, wasSent) => this.onLost(failure, wasSent),
+    })
   }
 }
 
 /** A redirect stays one, so that the whole transaction is sent again. */
 export function whyAborted(refusal: Bytes): Bytes {
-  return /^-(MOVED|ASK|TRYAGAIN|CLUSTERDOWN|LOADING|CROSSSLOT) /.test(refusal) ? refusal : errorReply(`EXECABORT Transaction discarded because of: ${messageOf(refusal)}`)
+  return /^-(MOVED|ASK|TRYAGAIN|CLUSTERDOWN|LOADING|CROSSSLOT) /.test(refusal)
+    ? refusal
+    : errorReply(`EXECABORT Transaction discarded because of: ${messageOf(refusal)}`)
 }
 
 /** WATCH, MULTI and EXEC of one connection. The proxy keeps the commands until EXEC, because only their keys tell which node is to run them. */
@@ -100,7 +112,12 @@ export class Transaction {
   }
 
   queue(command: CommandFacts, isRouted: boolean): Bytes {
-    const refusal = command.slot === 'mixed' ? this.#refuseCrossSlot({ ...command, name: 'exec' }) : isRouted || QUEUED_WITHOUT_KEYS.has(command.name) ? undefined : notAvailable(command, 'in a transaction ')
+    const refusal =
+      command.slot === 'mixed'
+        ? this.#refuseCrossSlot({ ...command, name: 'exec' })
+        : isRouted || QUEUED_WITHOUT_KEYS.has(command.name)
+          ? undefined
+          : notAvailable(command, 'in a transaction ')
     if (refusal !== undefined) this.spoil()
     else if (!this.#isSpoilt) {
       this.#queued!.push(command)
@@ -130,7 +147,8 @@ export class Transaction {
   unwatch(): Bytes {
     this.#lacksWatch = false
     this.heldBytes = 0
-    for (const link of new Set(this.#watches.splice(0).map(({ link }) => link!))) link.send(['UNWATCH'], { onReply: () => undefined, onLost: () => undefined })
+    for (const link of new Set(this.#watches.splice(0).map(({ link }) => link!)))
+      link.send(['UNWATCH'], { onReply: () => undefined, onLost: () => undefined })
     return OK
   }
 
@@ -145,9 +163,16 @@ export class Transaction {
     const queued = this.#queued!
     const keys = [...this.#watches.flatMap(({ command }) => command.keys), ...queued.flatMap(({ keys }) => keys)]
     const slot = slotOfKeys(keys)
-    const reply = this.#isSpoilt ? EXECABORT : slot === 'mixed' ? this.#refuseCrossSlot({ ...exec, keys }) : await this.#send({ ...exec, keys, slot, isRead: false }, queued)
+    const reply = this.#isSpoilt
+      ? EXECABORT
+      : slot === 'mixed'
+        ? this.#refuseCrossSlot({ ...exec, keys })
+        : await this.#send({ ...exec, keys, slot, isRead: false }, queued)
     this.discard()
-    if (reply[0] === '*' && queued.some(({ name }) => name.startsWith('eval'))) elementsOf(reply).forEach((element, at) => this.#courier.parts.scripts.noteReply(queued[at]!.name, queued[at]!.args, element))
+    if (reply[0] === '*' && queued.some(({ name }) => name.startsWith('eval')))
+      elementsOf(reply).forEach((element, at) =>
+        this.#courier.parts.scripts.noteReply(queued[at]!.name, queued[at]!.args, element),
+      )
     return reply
   }
 
@@ -155,7 +180,9 @@ export class Transaction {
   #refuseInside({ args }: CommandFacts, redisMessage: string): Promise<Bytes> | Bytes {
     if (!this.#courier.parts.map.commands.flagsOf(args).has('no_multi')) return errorReply(redisMessage)
     this.spoil()
-    return this.#courier.queueOnly(args).then((reply) => (isError(reply) && !/^-(MOVED|ASK) /.test(reply) ? reply : errorReply(redisMessage)))
+    return this.#courier
+      .queueOnly(args)
+      .then((reply) => (isError(reply) && !/^-(MOVED|ASK) /.test(reply) ? reply : errorReply(redisMessage)))
   }
 
   #refuseCrossSlot(command: CommandFacts): Bytes {
@@ -163,7 +190,17 @@ export class Transaction {
     const nowMs = performance.now()
     const [first] = command.keys as [Bytes]
     const other = command.keys.find((key) => keySlot(key) !== keySlot(first))!
-    parts.recorder.hop({ command: { ...command, args: ['MULTI', '...', first, '...', other, '...', 'EXEC'] }, visitor, node: parts.map.home, asking: false, sentAtMs: nowMs }, CROSSSLOT, nowMs)
+    parts.recorder.hop(
+      {
+        command: { ...command, args: ['MULTI', '...', first, '...', other, '...', 'EXEC'] },
+        visitor,
+        node: parts.map.home,
+        asking: false,
+        sentAtMs: nowMs,
+      },
+      CROSSSLOT,
+      nowMs,
+    )
     return CROSSSLOT
   }
 
@@ -173,7 +210,9 @@ export class Transaction {
     const errand = new TransactionErrand(command, this.#courier, watch?.node)
     errand.queued = queued
     // A NOSCRIPT in the middle of a transaction could not be made up for.
-    errand.preparations = [...new Set(queued.flatMap(({ name, args }) => parts.scripts.spelledOut(name, args)?.[1] ?? []))].map((body) => ['SCRIPT', 'LOAD', body])
+    errand.preparations = [
+      ...new Set(queued.flatMap(({ name, args }) => parts.scripts.spelledOut(name, args)?.[1] ?? [])),
+    ].map((body) => ['SCRIPT', 'LOAD', body])
     // Only the link that has watched knows whether the keys have changed. If it can't run the transaction, they count as changed.
     const changed = greeting.protocol === 3 ? '_\r\n' : '*-1\r\n'
     if (this.#lacksWatch) return changed

@@ -4,8 +4,12 @@ import type { ChangeKind } from './change.ts'
 import { LaterWrites } from './later-writes.ts'
 import type { Write, Writer } from './write.ts'
 
-export const OVERTAKEN_BY_OTHER = errorReply('TRYAGAIN This command has had to wait, and could now overwrite what another client has written since. It has not run.')
-export const OVERTAKEN_IN_PART = errorReply('TRYAGAIN This command has had to wait, and could now overwrite what another client has written since. It may have run in part.')
+export const OVERTAKEN_BY_OTHER = errorReply(
+  'TRYAGAIN This command has had to wait, and could now overwrite what another client has written since. It has not run.',
+)
+export const OVERTAKEN_IN_PART = errorReply(
+  'TRYAGAIN This command has had to wait, and could now overwrite what another client has written since. It may have run in part.',
+)
 
 /** Commands that arrive within this time are simply concurrent. */
 const CONCURRENT_MS = 100
@@ -104,10 +108,13 @@ export class WriteOrder {
     const { changes, isFlush } = write
     const limitMs = concurrentUntilMs(write)
     if (isFlush) return this.#later.anyAtMs > limitMs
-    const isLater = (kind: keyof typeof KINDS, key: Bytes): boolean => this.#later.lastArrivalMs(KINDS[kind], key) > limitMs
-    return changes.some(({ kind, keys, elements }) => (
-      keys.some((key) => CONFLICTS[kind].some((other) => isLater(other, key))) || elements.some((element) => isLater('oneElement', `${keys[0]} ${element}`))
-    ))
+    const isLater = (kind: keyof typeof KINDS, key: Bytes): boolean =>
+      this.#later.lastArrivalMs(KINDS[kind], key) > limitMs
+    return changes.some(
+      ({ kind, keys, elements }) =>
+        keys.some((key) => CONFLICTS[kind].some((other) => isLater(other, key))) ||
+        elements.some((element) => isLater('oneElement', `${keys[0]} ${element}`)),
+    )
   }
 }
 
@@ -124,12 +131,15 @@ function isAfter(one: Write, other: Write): boolean {
 }
 
 function concurrentUntilMs({ arrivedAtMs, writer }: Write): number {
-  return writer.presence.hasSentAll && performance.now() - arrivedAtMs > OVERDUE_MS ? arrivedAtMs : arrivedAtMs + CONCURRENT_MS
+  return writer.presence.hasSentAll && performance.now() - arrivedAtMs > OVERDUE_MS
+    ? arrivedAtMs
+    : arrivedAtMs + CONCURRENT_MS
 }
 
 /** FLUSHALL goes to each primary by itself, and of some commands only a node knows the slot. */
 function mayMeet(listed: Write, write: Write): boolean {
-  if (listed.keys.length > MOST_LISTED_KEYS && !write.isFlush && !write.keys.some((key) => listed.hasKey(key))) return false
+  if (listed.keys.length > MOST_LISTED_KEYS && !write.isFlush && !write.keys.some((key) => listed.hasKey(key)))
+    return false
   return (slotOf(listed) !== WHOLE_NODE && slotOf(write) !== WHOLE_NODE) || listed.node === write.node
 }
 
@@ -142,7 +152,15 @@ function firstBefore(write: Write, others: readonly Write[]): Write | undefined 
 /** @param others of one client */
 function sentAfter(write: Write, others: readonly Write[]): Write | undefined {
   if (!isAfter(others.at(-1)!, write)) return undefined
-  const mayUndo = (other: Write): boolean => write.isFlush || other.isFlush || write.changes.some(({ kind }) => other.changes.some((later) => (
-    CONFLICTS[kind].includes(later.kind) || (kind === 'element' && later.kind === 'element'))))
-  return others.findLast((other) => other.sentOn !== undefined && isAfter(other, write) && mayMeet(other, write) && mayUndo(other))
+  const mayUndo = (other: Write): boolean =>
+    write.isFlush ||
+    other.isFlush ||
+    write.changes.some(({ kind }) =>
+      other.changes.some(
+        (later) => CONFLICTS[kind].includes(later.kind) || (kind === 'element' && later.kind === 'element'),
+      ),
+    )
+  return others.findLast(
+    (other) => other.sentOn !== undefined && isAfter(other, write) && mayMeet(other, write) && mayUndo(other),
+  )
 }

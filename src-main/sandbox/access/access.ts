@@ -54,11 +54,18 @@ export function accessIn(sandboxPath: string): SandboxAccess {
  * Settles the access to a sandbox that is about to start, and writes its files. On kept data it is as it was.
  * @throws SandboxRefusal BAD_OPTIONS; NAME_TAKEN if the options ask for something else than the kept data have
  */
-export async function prepareAccess(options: AccessOptions, { name, path, isKept }: { readonly name: string; readonly path: string; readonly isKept: boolean }): Promise<SandboxAccess> {
+export async function prepareAccess(
+  options: AccessOptions,
+  { name, path, isKept }: { readonly name: string; readonly path: string; readonly isKept: boolean },
+): Promise<SandboxAccess> {
   const asked = accessOf(options)
   const access = isKept ? accessIn(path) : asked
   const difference = differenceOf(options, asked, access)
-  if (difference !== undefined) throw new SandboxRefusal('NAME_TAKEN', `"${name}" has kept data of nodes ${difference}; leave that option out, or take another name`)
+  if (difference !== undefined)
+    throw new SandboxRefusal(
+      'NAME_TAKEN',
+      `"${name}" has kept data of nodes ${difference}; leave that option out, or take another name`,
+    )
   if (!isKept && !isOpen(access)) {
     writeFileSync(join(path, `${ACCESS_FILE}.new`), JSON.stringify(access), { mode: 0o600 })
     renameSync(join(path, `${ACCESS_FILE}.new`), join(path, ACCESS_FILE))
@@ -68,17 +75,29 @@ export async function prepareAccess(options: AccessOptions, { name, path, isKept
 }
 
 function accessOf({ tls = false, password, acl }: AccessOptions): SandboxAccess {
-  if (typeof tls !== 'boolean') throw new SandboxRefusal('BAD_OPTIONS', 'tls is true or false: a sandbox makes its own certificates')
-  if (password !== undefined && (typeof password !== 'string' || password === '')) throw new SandboxRefusal('BAD_OPTIONS', 'the password must be a text that is not empty')
+  if (typeof tls !== 'boolean')
+    throw new SandboxRefusal('BAD_OPTIONS', 'tls is true or false: a sandbox makes its own certificates')
+  if (password !== undefined && (typeof password !== 'string' || password === ''))
+    throw new SandboxRefusal('BAD_OPTIONS', 'the password must be a text that is not empty')
   if (acl === undefined) return { tls, password }
   const lines = readUsers(String(acl))
-  if (password !== undefined && userNames(lines).includes('default')) throw new SandboxRefusal('BAD_OPTIONS', `the password is for the user "default", whom ${acl} describes, too; leave out one of the two`)
+  if (password !== undefined && userNames(lines).includes('default'))
+    throw new SandboxRefusal(
+      'BAD_OPTIONS',
+      `the password is for the user "default", whom ${acl} describes, too; leave out one of the two`,
+    )
   return { tls, password, users: { lines, ownPassword: randomBytes(24).toString('hex') } }
 }
 
-function differenceOf({ tls }: AccessOptions, { password, users }: SandboxAccess, kept: SandboxAccess): string | undefined {
+function differenceOf(
+  { tls }: AccessOptions,
+  { password, users }: SandboxAccess,
+  kept: SandboxAccess,
+): string | undefined {
   if (tls !== undefined && tls !== kept.tls) return kept.tls ? 'with TLS' : 'without TLS'
-  if (password !== undefined && password !== kept.password) return kept.password === undefined ? 'without a password' : 'with another password'
-  if (users === undefined || isDeepStrictEqual(users.lines.filter(Boolean), kept.users?.lines.filter(Boolean))) return undefined
+  if (password !== undefined && password !== kept.password)
+    return kept.password === undefined ? 'without a password' : 'with another password'
+  if (users === undefined || isDeepStrictEqual(users.lines.filter(Boolean), kept.users?.lines.filter(Boolean)))
+    return undefined
   return kept.users === undefined ? 'without an ACL file' : 'with other users'
 }

@@ -23,18 +23,36 @@ interface Party {
 }
 
 /** Makes an authority, and with it a certificate for the nodes and one for clients. The authority's key is dropped, so it never signs anything else. */
-export function makeCertificates(nowMs: number): { readonly ca: string; readonly node: Certified; readonly client: Certified } {
+export function makeCertificates(nowMs: number): {
+  readonly ca: string
+  readonly node: Certified
+  readonly client: Certified
+} {
   const authority = newParty(`Slotscope sandbox authority ${randomBytes(4).toString('hex')}`)
   const certified = (name: string, purposes: string[], ...more: x509.Extension[]): Certified => {
     const party = newParty(name)
-    const extensions = [...rights(false), extension(x509.id_ce_extKeyUsage, new x509.ExtendedKeyUsage(purposes)), ...more]
-    return { cert: certify(party, authority, extensions, nowMs), key: String(party.privateKey.export({ type: 'pkcs8', format: 'pem' })) }
+    const extensions = [
+      ...rights(false),
+      extension(x509.id_ce_extKeyUsage, new x509.ExtendedKeyUsage(purposes)),
+      ...more,
+    ]
+    return {
+      cert: certify(party, authority, extensions, nowMs),
+      key: String(party.privateKey.export({ type: 'pkcs8', format: 'pem' })),
+    }
   }
-  const names = new x509.SubjectAlternativeName([new x509.GeneralName({ iPAddress: HOST }), new x509.GeneralName({ dNSName: 'localhost' })])
+  const names = new x509.SubjectAlternativeName([
+    new x509.GeneralName({ iPAddress: HOST }),
+    new x509.GeneralName({ dNSName: 'localhost' }),
+  ])
   return {
     ca: certify(authority, authority, rights(true), nowMs),
     // Nodes are each other's clients, too.
-    node: certified('localhost', [x509.id_kp_serverAuth, x509.id_kp_clientAuth], extension(x509.id_ce_subjectAltName, names)),
+    node: certified(
+      'localhost',
+      [x509.id_kp_serverAuth, x509.id_kp_clientAuth],
+      extension(x509.id_ce_subjectAltName, names),
+    ),
     client: certified('client', [x509.id_kp_clientAuth]),
   }
 }
@@ -42,7 +60,10 @@ export function makeCertificates(nowMs: number): { readonly ca: string; readonly
 function newParty(name: string): Party {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'prime256v1' })
   const encoded = publicKey.export({ type: 'spki', format: 'der' })
-  const commonName = new x509.AttributeTypeAndValue({ type: COMMON_NAME, value: new x509.AttributeValue({ utf8String: name }) })
+  const commonName = new x509.AttributeTypeAndValue({
+    type: COMMON_NAME,
+    value: new x509.AttributeValue({ utf8String: name }),
+  })
   return {
     name: new x509.Name([new x509.RelativeDistinguishedName([commonName])]),
     publicKey: AsnConvert.parse(encoded, x509.SubjectPublicKeyInfo),
@@ -54,7 +75,11 @@ function newParty(name: string): Party {
 function rights(isAuthority: boolean): x509.Extension[] {
   return [
     extension(x509.id_ce_basicConstraints, new x509.BasicConstraints({ cA: isAuthority }), true),
-    extension(x509.id_ce_keyUsage, new x509.KeyUsage(isAuthority ? x509.KeyUsageFlags.keyCertSign : x509.KeyUsageFlags.digitalSignature), true),
+    extension(
+      x509.id_ce_keyUsage,
+      new x509.KeyUsage(isAuthority ? x509.KeyUsageFlags.keyCertSign : x509.KeyUsageFlags.digitalSignature),
+      true,
+    ),
   ]
 }
 
@@ -77,9 +102,18 @@ function certify(subject: Party, issuer: Party, extensions: readonly x509.Extens
       ...extensions,
       // Strict clients insist on both, as Python does since 3.13.
       extension(x509.id_ce_subjectKeyIdentifier, new x509.SubjectKeyIdentifier(subject.keyId)),
-      extension(x509.id_ce_authorityKeyIdentifier, new x509.AuthorityKeyIdentifier({ keyIdentifier: new x509.KeyIdentifier(issuer.keyId) })),
+      extension(
+        x509.id_ce_authorityKeyIdentifier,
+        new x509.AuthorityKeyIdentifier({ keyIdentifier: new x509.KeyIdentifier(issuer.keyId) }),
+      ),
     ]),
   })
-  const signatureValue = Uint8Array.from(sign('sha256', Buffer.from(AsnConvert.serialize(tbsCertificate)), issuer.privateKey)).buffer
-  return new X509Certificate(Buffer.from(AsnConvert.serialize(new x509.Certificate({ tbsCertificate, signatureAlgorithm: algorithm, signatureValue })))).toString()
+  const signatureValue = Uint8Array.from(
+    sign('sha256', Buffer.from(AsnConvert.serialize(tbsCertificate)), issuer.privateKey),
+  ).buffer
+  return new X509Certificate(
+    Buffer.from(
+      AsnConvert.serialize(new x509.Certificate({ tbsCertificate, signatureAlgorithm: algorithm, signatureValue })),
+    ),
+  ).toString()
 }

@@ -18,8 +18,14 @@ export function portSettings(port: number, { tls }: SandboxAccess): Setting[] {
   if (!tls) return [['port', String(port)]]
   const at = (name: string): string => `../${TLS_FOLDER}/${name}`
   return [
-    ['port', '0'], ['tls-port', String(port)], ['tls-cluster', 'yes'], ['tls-replication', 'yes'], ['tls-auth-clients', 'optional'],
-    ['tls-ca-cert-file', at(TLS_FILES.ca)], ['tls-cert-file', at(TLS_FILES.nodeCert)], ['tls-key-file', at(TLS_FILES.nodeKey)],
+    ['port', '0'],
+    ['tls-port', String(port)],
+    ['tls-cluster', 'yes'],
+    ['tls-replication', 'yes'],
+    ['tls-auth-clients', 'optional'],
+    ['tls-ca-cert-file', at(TLS_FILES.ca)],
+    ['tls-cert-file', at(TLS_FILES.nodeCert)],
+    ['tls-key-file', at(TLS_FILES.nodeKey)],
   ]
 }
 
@@ -28,14 +34,26 @@ export function serverLogins(access: SandboxAccess): Setting[] {
   const { username, password } = ownCredentials(access)
   if (password === undefined) return []
   const word = quoted(bytesFromText(password))
-  return username === undefined ? [['requirepass', word], ['masterauth', word]] : [['aclfile', USERS_FILE], ['masteruser', username], ['masterauth', word]]
+  return username === undefined
+    ? [
+        ['requirepass', word],
+        ['masterauth', word],
+      ]
+    : [
+        ['aclfile', USERS_FILE],
+        ['masteruser', username],
+        ['masterauth', word],
+      ]
 }
 
 /** Sentinels log in to each other with the password that they ask for themselves. */
 export function sentinelLogins({ password }: SandboxAccess, primaryName: string): Setting[] {
   if (password === undefined) return []
   const word = quoted(bytesFromText(password))
-  return [['requirepass', word], ['sentinel', `auth-pass ${primaryName} ${word}`]]
+  return [
+    ['requirepass', word],
+    ['sentinel', `auth-pass ${primaryName} ${word}`],
+  ]
 }
 
 /** Gives a new node its own ACL file. From then on only ACL SAVE changes it. */
@@ -43,6 +61,10 @@ export function provideUsersFile(folder: string, { password, users }: SandboxAcc
   const path = join(folder, USERS_FILE)
   if (users === undefined || existsSync(path)) return
   // With an ACL file, servers ignore `requirepass`.
-  const lines = [...users.lines, allPowerfulUser(OWN_USER, users.ownPassword), ...(password === undefined ? [] : [allPowerfulUser('default', password)])]
+  const lines = [
+    ...users.lines,
+    allPowerfulUser(OWN_USER, users.ownPassword),
+    ...(password === undefined ? [] : [allPowerfulUser('default', password)]),
+  ]
   writeFileSync(path, `${lines.join('\n')}\n`, { encoding: 'latin1', mode: 0o600 })
 }

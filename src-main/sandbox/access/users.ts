@@ -14,11 +14,19 @@ export const OWN_USER = 'slotscope'
  * @throws SandboxRefusal BAD_OPTIONS
  */
 export function readUsers(path: string): Bytes[] {
-  const lines = contentOf(path).split('\n').map((line) => asciiTrim(line)).map((line) => (line.startsWith('#') ? '' : line))
+  const lines = contentOf(path)
+    .split('\n')
+    .map((line) => asciiTrim(line))
+    .map((line) => (line.startsWith('#') ? '' : line))
   const odd = lines.findIndex((line) => line !== '' && !/^user [^ ]/.test(line))
-  if (odd >= 0) throw new SandboxRefusal('BAD_OPTIONS', `line ${odd + 1} of ${path} does not begin with "user" and a name`)
+  if (odd >= 0)
+    throw new SandboxRefusal('BAD_OPTIONS', `line ${odd + 1} of ${path} does not begin with "user" and a name`)
   if (userNames(lines).length === 0) throw new SandboxRefusal('BAD_OPTIONS', `${path} has no users`)
-  if (userNames(lines).includes(OWN_USER)) throw new SandboxRefusal('BAD_OPTIONS', `${path} has a user "${OWN_USER}", but the sandbox needs that name for itself`)
+  if (userNames(lines).includes(OWN_USER))
+    throw new SandboxRefusal(
+      'BAD_OPTIONS',
+      `${path} has a user "${OWN_USER}", but the sandbox needs that name for itself`,
+    )
   return lines
 }
 
@@ -35,6 +43,9 @@ function contentOf(path: string): Bytes {
   try {
     return plainText(readFileSync(path, 'latin1'))
   } catch (error) {
-    throw new SandboxRefusal('BAD_OPTIONS', `the ACL file can't be read: ${error instanceof Error ? error.message : String(error)}`)
+    throw new SandboxRefusal(
+      'BAD_OPTIONS',
+      `the ACL file can't be read: ${error instanceof Error ? error.message : String(error)}`,
+    )
   }
 }

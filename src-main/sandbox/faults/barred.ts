@@ -4,12 +4,19 @@ const ONLY_EMBEDDED = { 'disk-full': 'embedded-only', 'clock-jump': 'embedded-on
 const ONLY_WITH_RELAY = { cut: 'needs-relay', slow: 'needs-relay', lossy: 'needs-relay' } as const
 
 export const BAR_WORDS: Readonly<Record<FaultBar, string>> = {
-  'needs-relay': 'the links between real servers can only be disturbed if their sandbox was started with a relay (--relay)',
+  'needs-relay':
+    'the links between real servers can only be disturbed if their sandbox was started with a relay (--relay)',
   'embedded-only': "a real server uses this machine's own disk and clock; only built-in nodes can have this fault",
 }
 
 /** The faults that such a sandbox can't have. */
-export function barredFaultsOf({ engine, relay = false }: { readonly engine: string; readonly relay?: boolean | undefined }): BarredFaults {
+export function barredFaultsOf({
+  engine,
+  relay = false,
+}: {
+  readonly engine: string
+  readonly relay?: boolean | undefined
+}): BarredFaults {
   if (engine === 'embedded') return {}
   return relay ? ONLY_EMBEDDED : { ...ONLY_EMBEDDED, ...ONLY_WITH_RELAY }
 }

@@ -48,7 +48,8 @@ export function faultCalls(inject: (fault: Fault) => Promise<void>): FaultCalls 
     lossy: (ports, options) => inject({ kind: 'lossy', ...linksOf(ports, options), lossPercent: options?.lossPercent }),
     fillDisk: (ports) => inject({ kind: 'disk-full', ports: listOf(ports) }),
     jumpClock: (ports, byMs) => inject({ kind: 'clock-jump', ports: listOf(ports), byMs }),
-    heal: (ports, options) => inject(ports === undefined ? { kind: 'heal' } : { kind: 'heal', ...linksOf(ports, options) }),
+    heal: (ports, options) =>
+      inject(ports === undefined ? { kind: 'heal' } : { kind: 'heal', ...linksOf(ports, options) }),
   }
 }
 

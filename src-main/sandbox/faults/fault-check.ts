@@ -1,7 +1,20 @@
 import { SandboxRefusal } from '../refusal.ts'
 import type { Fault, FaultKind } from './fault-data.ts'
 
-export const FAULT_KINDS = ['kill', 'shutdown', 'pause', 'resume', 'restart', 'restart-empty', 'cut', 'slow', 'lossy', 'disk-full', 'clock-jump', 'heal'] as const satisfies readonly FaultKind[]
+export const FAULT_KINDS = [
+  'kill',
+  'shutdown',
+  'pause',
+  'resume',
+  'restart',
+  'restart-empty',
+  'cut',
+  'slow',
+  'lossy',
+  'disk-full',
+  'clock-jump',
+  'heal',
+] as const satisfies readonly FaultKind[]
 
 const TEN_YEARS_MS = 10 * 366 * 86_400_000
 
@@ -16,10 +29,12 @@ export const FAULT_AMOUNTS = {
 export function checkFault(fault: Fault): void {
   const fields = (fault ?? {}) as unknown as Readonly<Record<string, unknown>>
   const { kind, ports, others } = fields
-  if (!FAULT_KINDS.some((known) => known === kind)) throw bad(`there is no fault "${String(kind)}"; there are ${FAULT_KINDS.join(', ')}`)
+  if (!FAULT_KINDS.some((known) => known === kind))
+    throw bad(`there is no fault "${String(kind)}"; there are ${FAULT_KINDS.join(', ')}`)
   const healsAll = kind === 'heal' && ports === undefined && others === undefined
   if (!healsAll && !isPortList(ports)) throw bad(`${fault.kind} needs the port of at least one node`)
-  if (others !== undefined && !isPortList(others)) throw bad('the other side of a link needs the port of at least one node')
+  if (others !== undefined && !isPortList(others))
+    throw bad('the other side of a link needs the port of at least one node')
   const onBothSides = isPortList(ports) && isPortList(others) ? ports.find((port) => others.includes(port)) : undefined
   if (onBothSides !== undefined) throw bad(`node ${onBothSides} can't be on both sides of a link`)
   if (fault.kind in FAULT_AMOUNTS) checkAmount(fault.kind as keyof typeof FAULT_AMOUNTS, fields)
@@ -28,7 +43,8 @@ export function checkFault(fault: Fault): void {
 function checkAmount(kind: keyof typeof FAULT_AMOUNTS, fields: Readonly<Record<string, unknown>>): void {
   const { field, what, least, most } = FAULT_AMOUNTS[kind]
   const amount = fields[field]
-  if (typeof amount !== 'number' || !Number.isInteger(amount) || amount < least || amount > most) throw bad(`${kind} needs ${what}, a whole number from ${least} to ${most}`)
+  if (typeof amount !== 'number' || !Number.isInteger(amount) || amount < least || amount > most)
+    throw bad(`${kind} needs ${what}, a whole number from ${least} to ${most}`)
 }
 
 function isPortList(value: unknown): value is readonly number[] {

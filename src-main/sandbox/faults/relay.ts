@@ -37,16 +37,21 @@ export class Relay {
     const server = connect({ host: hiddenHostOf(this.#nodePort), port, localAddress: HOST, noDelay: true })
     const callerPort = portOfHidden(caller.remoteAddress)
     const lanes = callerPort === undefined ? undefined : this.#network.lanes(callerPort, this.#nodePort)
-    for (const [from, to, lane] of [[caller, server, lanes?.outward], [server, caller, lanes?.inward]] as const) {
+    for (const [from, to, lane] of [
+      [caller, server, lanes?.outward],
+      [server, caller, lanes?.inward],
+    ] as const) {
       this.#sockets.add(from)
       if (lane === undefined) from.pipe(to)
       else passThrough(from, to, lane)
       // 'close' follows every 'error'.
-      from.on('error', () => undefined).once('close', () => {
-        this.#sockets.delete(from)
-        closeLanes(lanes)
-        to.destroySoon()
-      })
+      from
+        .on('error', () => undefined)
+        .once('close', () => {
+          this.#sockets.delete(from)
+          closeLanes(lanes)
+          to.destroySoon()
+        })
     }
   }
 }

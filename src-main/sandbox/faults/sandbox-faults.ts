@@ -56,18 +56,24 @@ export class SandboxFaults {
     const bar = barredFaultsOf(plan)[fault.kind]
     if (bar !== undefined) throw new SandboxRefusal('UNSUPPORTED', BAR_WORDS[bar])
     const isLinkFault = fault.kind === 'cut' || fault.kind === 'slow' || fault.kind === 'lossy'
-    if (isLinkFault && waysOf(fault, allPorts).length === 0) throw new SandboxRefusal('BAD_OPTIONS', 'these are all nodes of the sandbox, so none is left for the other side')
+    if (isLinkFault && waysOf(fault, allPorts).length === 0)
+      throw new SandboxRefusal('BAD_OPTIONS', 'these are all nodes of the sandbox, so none is left for the other side')
   }
 
   /** An orderly stop promises to keep the keys. On a full disk it would lose them without a word. */
   #checkCanSave(ports: readonly number[]): void {
     const full = ports.find((port) => this.#standing.fullDisks.includes(port) && this.#setting.nodes.isUp(port))
-    if (full !== undefined) throw new SandboxRefusal('UNSUPPORTED', `node ${full} can't save its keys, because its disk is full; heal it first, or kill it`)
+    if (full !== undefined)
+      throw new SandboxRefusal(
+        'UNSUPPORTED',
+        `node ${full} can't save its keys, because its disk is full; heal it first, or kill it`,
+      )
   }
 
   async #onEach({ kind, ports }: RunningFault): Promise<void> {
     const { nodes, keepsData, noteRoles } = this.#setting
-    if (kind === 'shutdown' || kind === 'restart' || (kind === 'restart-empty' && keepsData())) this.#checkCanSave(ports)
+    if (kind === 'shutdown' || kind === 'restart' || (kind === 'restart-empty' && keepsData()))
+      this.#checkCanSave(ports)
     if (kind === 'shutdown' || kind === 'restart' || kind === 'restart-empty') await noteRoles()
     const act = {
       kill: (port: number) => nodes.kill(port),
@@ -77,7 +83,9 @@ export class SandboxFaults {
       restart: (port: number) => nodes.restart(port, keepsData()),
       'restart-empty': (port: number) => nodes.restartEmpty(port, keepsData()),
     }[kind]
-    const failed = (await Promise.allSettled([...new Set(ports)].map(act))).find((outcome) => outcome.status === 'rejected')
+    const failed = (await Promise.allSettled([...new Set(ports)].map(act))).find(
+      (outcome) => outcome.status === 'rejected',
+    )
     if (failed !== undefined) throw failed.reason
   }
 }

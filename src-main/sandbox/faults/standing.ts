@@ -19,17 +19,33 @@ export function withFault(standing: StandingFaults, fault: Fault, allPorts: read
 }
 
 /** Each direction that a fault is about, as the ports of its two ends. */
-export function waysOf({ ports, others, oneWay = false }: Links, allPorts: readonly number[]): (readonly [from: number, to: number])[] {
+export function waysOf(
+  { ports, others, oneWay = false }: Links,
+  allPorts: readonly number[],
+): (readonly [from: number, to: number])[] {
   const farPorts = others ?? allPorts.filter((port) => !ports.includes(port))
   const outward = ports.flatMap((near) => farPorts.map((far) => [near, far] as const))
   return oneWay ? outward : [...outward, ...outward.map(([near, far]) => [far, near] as const)]
 }
 
 function withLinkFault(links: readonly FaultyLink[], fault: LinkFault, allPorts: readonly number[]): FaultyLink[] {
-  const change = fault.kind === 'cut' ? { isCut: true } : fault.kind === 'slow' ? { delayMs: fault.delayMs } : { lossPercent: fault.lossPercent }
+  const change =
+    fault.kind === 'cut'
+      ? { isCut: true }
+      : fault.kind === 'slow'
+        ? { delayMs: fault.delayMs }
+        : { lossPercent: fault.lossPercent }
   const byEnds = new Map(links.map((link) => [`${link.from}>${link.to}`, link]))
   for (const [from, to] of waysOf(fault, allPorts)) {
-    byEnds.set(`${from}>${to}`, { from, to, isCut: false, delayMs: 0, lossPercent: 0, ...byEnds.get(`${from}>${to}`), ...change })
+    byEnds.set(`${from}>${to}`, {
+      from,
+      to,
+      isCut: false,
+      delayMs: 0,
+      lossPercent: 0,
+      ...byEnds.get(`${from}>${to}`),
+      ...change,
+    })
   }
   return [...byEnds.values()]
 }
@@ -45,5 +61,9 @@ function healed(standing: StandingFaults, { ports, others }: Heal): StandingFaul
   const isFar = (port: number): boolean => others?.includes(port) ?? true
   const links = standing.links.filter(({ from, to }) => !(isNear(from) && isFar(to)) && !(isNear(to) && isFar(from)))
   if (others !== undefined) return { ...standing, links }
-  return { links, fullDisks: standing.fullDisks.filter((port) => !isNear(port)), clocks: standing.clocks.filter(({ port }) => !isNear(port)) }
+  return {
+    links,
+    fullDisks: standing.fullDisks.filter((port) => !isNear(port)),
+    clocks: standing.clocks.filter(({ port }) => !isNear(port)),
+  }
 }

@@ -41,7 +41,11 @@ export class EmbeddedHost implements NodeHost {
   async found(plan: (nodeIdOf: (port: number) => string) => readonly FoundingMember[]): Promise<void> {
     const members = plan((port) => this.#nodeIdOf(port))
     const founding = Promise.all(this.#threads.map((thread) => thread?.found(members)))
-    await withDeadline(founding.then(() => undefined), FOUND_TIMEOUT_MS, 'making a cluster of the nodes')
+    await withDeadline(
+      founding.then(() => undefined),
+      FOUND_TIMEOUT_MS,
+      'making a cluster of the nodes',
+    )
   }
 
   observe(listener: SendRedirects | undefined): void {
@@ -72,7 +76,11 @@ export class EmbeddedHost implements NodeHost {
 
   async impose(faults: StandingFaults): Promise<void> {
     this.#faults = faults
-    await withDeadline(Promise.all(this.#threads.map((thread) => thread?.impose(faults))), FAULT_TIMEOUT_MS, 'causing the fault')
+    await withDeadline(
+      Promise.all(this.#threads.map((thread) => thread?.impose(faults))),
+      FAULT_TIMEOUT_MS,
+      'causing the fault',
+    )
   }
 
   async close(): Promise<void> {

@@ -12,7 +12,10 @@ export function makeHost({ engine, threads, relay, mode }: SandboxPlan, onEnd: N
   if (engine === 'embedded') return new EmbeddedHost(threads, onEnd)
   const program = findOnPath(engine)
   if (program === undefined) {
-    throw new SandboxRefusal('ENGINE_MISSING', `${engine} is not on PATH; install it, or use the embedded engine, which needs nothing`)
+    throw new SandboxRefusal(
+      'ENGINE_MISSING',
+      `${engine} is not on PATH; install it, or use the embedded engine, which needs nothing`,
+    )
   }
   return relay ? new RelayedHost(program, SANDBOX_MODES[mode].hasBus === true, onEnd) : new ProcessHost(program, onEnd)
 }

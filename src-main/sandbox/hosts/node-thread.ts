@@ -32,7 +32,12 @@ export class NodeThread {
     this.#onEnd = onEnd
     // A thread inherits Node's flags, and with this one of `node -e` it refuses to run a file.
     const flags = process.execArgv.some((flag) => flag.startsWith('--input-type')) ? { execArgv: [] } : {}
-    this.#worker = new Worker(entry, { ...flags, name: 'slotscope-nodes', env: process.env, resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB } })
+    this.#worker = new Worker(entry, {
+      ...flags,
+      name: 'slotscope-nodes',
+      env: process.env,
+      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
+    })
     this.#worker.on('message', (report: WorkerReport) => this.#onReport(report))
     this.#worker.on('error', (failure) => this.#fail(failure.message))
     this.#worker.on('exit', (code) => this.#fail(`its thread ended with code ${code}`))
@@ -150,7 +155,9 @@ export class NodeThread {
         this.#ended(port, 'stopped', 'it was told to shut down')
         return
       case 'crashed':
-        settle(this.#starting, port)?.reject(new SandboxRefusal('NODE_FAILED', `node ${port} crashed: ${report.reason}`))
+        settle(this.#starting, port)?.reject(
+          new SandboxRefusal('NODE_FAILED', `node ${port} crashed: ${report.reason}`),
+        )
         this.#ended(port, 'crashed', report.reason)
         return
       case 'log':
@@ -169,7 +176,9 @@ export class NodeThread {
     for (const waiter of this.#asking.splice(0)) waiter.resolve()
     this.#founding?.reject(new SandboxRefusal('NODE_FAILED', this.#endedBecause))
     for (const port of [...this.#starting.keys()]) {
-      settle(this.#starting, port)?.reject(new SandboxRefusal('NODE_FAILED', `node ${port} did not start: ${this.#endedBecause}`))
+      settle(this.#starting, port)?.reject(
+        new SandboxRefusal('NODE_FAILED', `node ${port} did not start: ${this.#endedBecause}`),
+      )
     }
     for (const port of [...this.#running]) this.#ended(port, 'crashed', this.#endedBecause)
   }
@@ -182,6 +191,7 @@ function settle(waiters: Map<number, Waiter>, port: number): Waiter | undefined 
 }
 
 function startRefusal(port: number, code: string, reason: string): SandboxRefusal {
-  if (code === 'EADDRINUSE') return new SandboxRefusal('PORT_IN_USE', `port ${port} or its bus port is in use: ${reason}`)
+  if (code === 'EADDRINUSE')
+    return new SandboxRefusal('PORT_IN_USE', `port ${port} or its bus port is in use: ${reason}`)
   return new SandboxRefusal('NODE_FAILED', `node ${port} did not start: ${reason}`)
 }

@@ -42,8 +42,13 @@ export class ProcessHost implements NodeHost {
     const hasStarted = untilListening(spec, () => server.hasEnded)
     if (await withDeadline(hasStarted, START_TIMEOUT_MS, `starting node ${spec.port}`)) return
     const unknown = /^>>> '(tls-port|aclfile) /m.exec(server.output)?.[1]
-    if (unknown !== undefined) throw new SandboxRefusal('UNSUPPORTED', `${this.#program} has no ${unknown === 'aclfile' ? 'ACL users' : 'TLS'}; use a build that has, or the embedded engine`)
-    if (/^>>> 'bind-source-addr /m.test(server.output)) throw new SandboxRefusal('UNSUPPORTED', `${this.#program} is too old for a relay, which needs Redis 7 or Valkey`)
+    if (unknown !== undefined)
+      throw new SandboxRefusal(
+        'UNSUPPORTED',
+        `${this.#program} has no ${unknown === 'aclfile' ? 'ACL users' : 'TLS'}; use a build that has, or the embedded engine`,
+      )
+    if (/^>>> 'bind-source-addr /m.test(server.output))
+      throw new SandboxRefusal('UNSUPPORTED', `${this.#program} is too old for a relay, which needs Redis 7 or Valkey`)
     const [words = ''] = asciiTrim(server.output).split('\n').slice(-1)
     const code = /Address already in use|EADDRINUSE/.test(server.output) ? 'PORT_IN_USE' : 'NODE_FAILED'
     throw new SandboxRefusal(code, `node ${spec.port} did not start: ${words === '' ? 'it said nothing' : words}`)
@@ -89,13 +94,21 @@ export class ProcessHost implements NodeHost {
   #signal(port: number, signal: NodeJS.Signals): void {
     const server = this.#processes.get(port)
     if (server === undefined) throw new SandboxRefusal('UNSUPPORTED', `node ${port} is not running`)
-    if (!signalled(server.child, signal)) throw new SandboxRefusal('UNSUPPORTED', 'this system cannot pause a process; a sandbox of embedded nodes can be paused')
+    if (!signalled(server.child, signal))
+      throw new SandboxRefusal(
+        'UNSUPPORTED',
+        'this system cannot pause a process; a sandbox of embedded nodes can be paused',
+      )
   }
 
   #spawn(spec: NodeSpec): ServerProcess {
     // It gets its own process group, so that Ctrl-C in the terminal reaches only us and we decide how the server stops. On Windows
     // `detached` would open a console window.
-    const child = spawn(this.#program, [...spec.argv, '--dir', spec.folder], { stdio: ['ignore', 'pipe', 'pipe'], detached: process.platform !== 'win32', windowsHide: true })
+    const child = spawn(this.#program, [...spec.argv, '--dir', spec.folder], {
+      stdio: ['ignore', 'pipe', 'pipe'],
+      detached: process.platform !== 'win32',
+      windowsHide: true,
+    })
     const ended = Promise.withResolvers<void>()
     const server: ServerProcess = { child, ended: ended.promise, output: '', isEnding: false, hasEnded: false }
     const collect = (chunk: Buffer): void => {

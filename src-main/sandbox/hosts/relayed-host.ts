@@ -27,7 +27,11 @@ export class RelayedHost implements NodeHost {
 
   async start(spec: NodeSpec): Promise<void> {
     const host = hiddenHostOf(spec.port)
-    if (!(await isFree(host, 0))) throw new SandboxRefusal('UNSUPPORTED', 'a relay needs loopback addresses besides 127.0.0.1, and this system has none; the links of built-in nodes can be cut without one')
+    if (!(await isFree(host, 0)))
+      throw new SandboxRefusal(
+        'UNSUPPORTED',
+        'a relay needs loopback addresses besides 127.0.0.1, and this system has none; the links of built-in nodes can be cut without one',
+      )
     await this.#processes.start({ ...spec, host, argv: [...spec.argv, ...hiding(spec, host)] })
     if (this.#isClosed) throw new SandboxRefusal('CANCELLED', 'the sandbox is stopping')
     const relay = new Relay(spec.port, this.#network)
@@ -37,7 +41,10 @@ export class RelayedHost implements NodeHost {
     } catch (failure) {
       // It has its data by now, and a kill might lose some.
       await this.stop(spec.port)
-      throw new SandboxRefusal('PORT_IN_USE', `port ${spec.port} or its bus port is in use: ${(failure as Error).message}`)
+      throw new SandboxRefusal(
+        'PORT_IN_USE',
+        `port ${spec.port} or its bus port is in use: ${(failure as Error).message}`,
+      )
     }
   }
 

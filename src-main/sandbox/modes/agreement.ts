@@ -14,7 +14,11 @@ import { untilSettled } from './settling.ts'
 export function untilAgreed(places: readonly NodePlace[], options: ReadyOptions): Promise<NodeIdentity[]> {
   return untilSettled(places, options, async (connections) => {
     const views = await Promise.all(connections.map(viewOf))
-    return { identities: views.map((view) => view.identity), doubt: doubtAbout(views), sureNodes: views.filter((view) => view.doubt === undefined).length }
+    return {
+      identities: views.map((view) => view.identity),
+      doubt: doubtAbout(views),
+      sureNodes: views.filter((view) => view.doubt === undefined).length,
+    }
   })
 }
 
@@ -29,7 +33,11 @@ interface NodeView {
 }
 
 async function viewOf(connection: NodeConnection): Promise<NodeView> {
-  const [info, nodes, replication] = await connection.pipeline([['CLUSTER', 'INFO'], ['CLUSTER', 'NODES'], ['INFO', 'replication']])
+  const [info, nodes, replication] = await connection.pipeline([
+    ['CLUSTER', 'INFO'],
+    ['CLUSTER', 'NODES'],
+    ['INFO', 'replication'],
+  ])
   const state = parseInfoFields(replyBytes(info) ?? '').get('cluster_state') ?? 'unknown'
   const text = replyBytes(nodes) ?? ''
   const lines = parseClusterNodes(text)
@@ -53,7 +61,10 @@ function ownDoubt(port: number, state: string, lines: readonly ClusterNodeLine[]
 
 /** Being told about a node is not the same as hearing from it. Until it first answers, its pong-recv (the sixth field of its line) is 0. */
 function unheardOf(port: number, nodesText: string): string | undefined {
-  const silent = nodesText.split('\n').map((line) => line.split(' ')).find(([, , flags, , , pongReceived]) => pongReceived === '0' && !flags?.includes('myself'))
+  const silent = nodesText
+    .split('\n')
+    .map((line) => line.split(' '))
+    .find(([, , flags, , , pongReceived]) => pongReceived === '0' && !flags?.includes('myself'))
   return silent && `node ${port} has not heard from ${silent[0]} yet`
 }
 
@@ -67,8 +78,10 @@ function doubtAbout(views: readonly NodeView[]): string | undefined {
   const [first] = views
   for (const view of views) {
     if (view.doubt !== undefined) return view.doubt
-    if (view.knownNodes !== views.length) return `node ${view.identity.port} knows ${view.knownNodes} of ${views.length} nodes`
-    if (view.signature !== first?.signature) return `nodes ${first?.identity.port} and ${view.identity.port} tell different slot tables`
+    if (view.knownNodes !== views.length)
+      return `node ${view.identity.port} knows ${view.knownNodes} of ${views.length} nodes`
+    if (view.signature !== first?.signature)
+      return `nodes ${first?.identity.port} and ${view.identity.port} tell different slot tables`
   }
   return undefined
 }

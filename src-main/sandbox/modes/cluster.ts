@@ -11,7 +11,11 @@ export const cluster: SandboxMode = {
   sentinels: 0,
   hasBus: true,
   takes: ['nodeTimeoutMs', 'atomicSlotMigration'],
-  settings: ({ nodeTimeoutMs }) => [['cluster-enabled', 'yes'], ['cluster-config-file', CLUSTER_FILE], ['cluster-node-timeout', String(nodeTimeoutMs)]],
+  settings: ({ nodeTimeoutMs }) => [
+    ['cluster-enabled', 'yes'],
+    ['cluster-config-file', CLUSTER_FILE],
+    ['cluster-node-timeout', String(nodeTimeoutMs)],
+  ],
   form: (host, nodes, { replicas }, signal) => formCluster(host, nodes, replicas, signal),
   untilReady: untilAgreed,
 }

@@ -21,13 +21,25 @@ export const empty: SandboxMode = {
 async function lookAt(connections: readonly NodeConnection[]): Promise<Look> {
   const identities = (await Promise.all(connections.map(identityOf))).filter((identity) => identity !== undefined)
   const isWorking = identities.length < connections.length
-  return { identities, doubt: isWorking ? 'a node is still loading its data' : undefined, sureNodes: identities.length, isWorking }
+  return {
+    identities,
+    doubt: isWorking ? 'a node is still loading its data' : undefined,
+    sureNodes: identities.length,
+    isWorking,
+  }
 }
 
 /** Undefined while the node loads its data. */
 async function identityOf(connection: NodeConnection): Promise<NodeIdentity | undefined> {
-  const [persistence, nodes] = await connection.pipeline([['INFO', 'persistence'], ['CLUSTER', 'NODES']])
+  const [persistence, nodes] = await connection.pipeline([
+    ['INFO', 'persistence'],
+    ['CLUSTER', 'NODES'],
+  ])
   if (parseInfoFields(replyBytes(persistence) ?? '').get('loading') === '1') return undefined
   const myself = myselfIn(parseClusterNodes(replyBytes(nodes) ?? ''))
-  return { port: connection.address.port, nodeId: myself?.nodeId ?? '', role: myself?.role === 'replica' ? 'replica' : 'primary' }
+  return {
+    port: connection.address.port,
+    nodeId: myself?.nodeId ?? '',
+    role: myself?.role === 'replica' ? 'replica' : 'primary',
+  }
 }

@@ -30,24 +30,35 @@ export async function serverViewOf(connection: NodeConnection): Promise<ServerVi
     isLinkUp: fields.get('master_link_status') === 'up',
     // A replica whose primary refuses it also says master_sync_in_progress, again and again.
     isWorking: fields.get('loading') === '1' || Number(fields.get('master_sync_read_bytes')) > 0,
-    onlineReplicas: replicas.filter((facts) => facts.includes('state=online')).map((facts) => Number(/port=(\d+)/.exec(facts)?.[1])),
+    onlineReplicas: replicas
+      .filter((facts) => facts.includes('state=online'))
+      .map((facts) => Number(/port=(\d+)/.exec(facts)?.[1])),
   }
 }
 
 export function lookAt(views: readonly ServerView[]): Look {
   const doubts = views.map((view) => doubtAbout(view, views))
   return {
-    identities: views.map(({ port, primaryPort }) => ({ port, nodeId: '', role: primaryPort === undefined ? 'primary' : 'replica' })),
+    identities: views.map(({ port, primaryPort }) => ({
+      port,
+      nodeId: '',
+      role: primaryPort === undefined ? 'primary' : 'replica',
+    })),
     doubt: doubts.find((doubt) => doubt !== undefined),
     sureNodes: doubts.filter((doubt) => doubt === undefined).length,
     isWorking: views.some((view) => view.isWorking),
   }
 }
 
-function doubtAbout({ port, primaryPort, isLinkUp, isWorking }: ServerView, views: readonly ServerView[]): string | undefined {
+function doubtAbout(
+  { port, primaryPort, isLinkUp, isWorking }: ServerView,
+  views: readonly ServerView[],
+): string | undefined {
   if (isWorking && primaryPort === undefined) return `node ${port} is still loading its data`
   if (primaryPort === undefined) return undefined
   if (!isLinkUp || isWorking) return `replica ${port} does not have its primary's data yet`
   const primary = views.find((view) => view.port === primaryPort)
-  return primary === undefined || primary.onlineReplicas.includes(port) ? undefined : `primary ${primaryPort} does not know replica ${port} yet`
+  return primary === undefined || primary.onlineReplicas.includes(port)
+    ? undefined
+    : `primary ${primaryPort} does not know replica ${port} yet`
 }

@@ -24,7 +24,11 @@ export const sentinel: SandboxMode = {
     const servers = nodes.slice(0, -SENTINELS)
     return [...replicationFiles(servers, plan), ...sentinelFiles(nodes.slice(-SENTINELS), servers[0]!, plan)]
   },
-  untilReady: (places, options) => untilWatched({ servers: places.slice(0, -SENTINELS), sentinels: places.slice(-SENTINELS), name: PRIMARY_NAME }, options),
+  untilReady: (places, options) =>
+    untilWatched(
+      { servers: places.slice(0, -SENTINELS), sentinels: places.slice(-SENTINELS), name: PRIMARY_NAME },
+      options,
+    ),
 }
 
 /** Each sentinel is told of the others. Otherwise they would find each other only by the greetings that they send every two seconds. */

@@ -25,14 +25,20 @@ export interface Look {
  * Asks the nodes again and again until no doubt is left.
  * @throws SandboxRefusal TIMEOUT with the last doubt, unless it may stay; CANCELLED when the signal aborts
  */
-export async function untilSettled(places: readonly NodePlace[], options: ReadyOptions, look: (connections: readonly NodeConnection[]) => Promise<Look>): Promise<NodeIdentity[]> {
+export async function untilSettled(
+  places: readonly NodePlace[],
+  options: ReadyOptions,
+  look: (connections: readonly NodeConnection[]) => Promise<Look>,
+): Promise<NodeIdentity[]> {
   let connections = await Promise.all(places.map(connect))
   try {
     const intervalMs = pollIntervalMs(places.length)
     for (let deadline = Date.now() + options.timeoutMs; ; await sleep(intervalMs)) {
       if (options.signal.aborted) throw new SandboxRefusal('CANCELLED', 'stopped while starting')
       // A sentinel that gives a server another role cuts all its connections.
-      connections = await Promise.all(connections.map((connection, index) => (connection.isOpen ? connection : connect(places[index]!))))
+      connections = await Promise.all(
+        connections.map((connection, index) => (connection.isOpen ? connection : connect(places[index]!))),
+      )
       const { identities, doubt, sureNodes, isWorking = false } = await look(connections).catch(cutOff)
       options.onAgreed?.(sureNodes)
       if (doubt === undefined) return [...identities]
@@ -47,7 +53,8 @@ export async function untilSettled(places: readonly NodePlace[], options: ReadyO
 }
 
 function cutOff(failure: unknown): Look {
-  if (failure instanceof ConnectFailure && failure.reason === 'lost') return { identities: [], doubt: failure.message, sureNodes: 0 }
+  if (failure instanceof ConnectFailure && failure.reason === 'lost')
+    return { identities: [], doubt: failure.message, sureNodes: 0 }
   throw failure
 }
 

@@ -16,10 +16,15 @@ export interface WatchedGroup {
  * Waits until every replica follows the primary, and every sentinel sees the same primary, all replicas and enough sentinels to replace it.
  * @throws SandboxRefusal TIMEOUT, CANCELLED
  */
-export function untilWatched({ servers, sentinels, name }: WatchedGroup, options: ReadyOptions): Promise<NodeIdentity[]> {
+export function untilWatched(
+  { servers, sentinels, name }: WatchedGroup,
+  options: ReadyOptions,
+): Promise<NodeIdentity[]> {
   return untilSettled([...servers, ...sentinels], options, async (connections) => {
     const serverViews = await Promise.all(connections.slice(0, servers.length).map(serverViewOf))
-    const sentinelViews = await Promise.all(connections.slice(servers.length).map((connection) => sentinelViewOf(connection, name)))
+    const sentinelViews = await Promise.all(
+      connections.slice(servers.length).map((connection) => sentinelViewOf(connection, name)),
+    )
     return lookAtGroup(serverViews, sentinelViews)
   })
 }
@@ -38,7 +43,12 @@ interface SentinelView {
 
 async function sentinelViewOf(connection: NodeConnection, name: string): Promise<SentinelView> {
   // REPLICAS is unknown before Redis 5, and MYID before 6.2.
-  const [primary, replicas, quorum, id] = await connection.pipeline([['SENTINEL', 'MASTER', name], ['SENTINEL', 'SLAVES', name], ['SENTINEL', 'CKQUORUM', name], ['SENTINEL', 'MYID']])
+  const [primary, replicas, quorum, id] = await connection.pipeline([
+    ['SENTINEL', 'MASTER', name],
+    ['SENTINEL', 'SLAVES', name],
+    ['SENTINEL', 'CKQUORUM', name],
+    ['SENTINEL', 'MYID'],
+  ])
   return {
     port: connection.address.port,
     nodeId: replyBytes(id) ?? '',
@@ -58,23 +68,40 @@ function lookAtGroup(servers: readonly ServerView[], sentinels: readonly Sentine
   const doubts = sentinels.map((view) => doubtOf(view, servers, sentinels.length))
   return {
     ...look,
-    identities: [...look.identities, ...sentinels.map(({ port, nodeId }) => ({ port, nodeId, role: 'sentinel' as const }))],
+    identities: [
+      ...look.identities,
+      ...sentinels.map(({ port, nodeId }) => ({ port, nodeId, role: 'sentinel' as const })),
+    ],
     doubt: look.doubt ?? doubts.find((doubt) => doubt !== undefined),
     sureNodes: look.sureNodes + doubts.filter((doubt) => doubt === undefined).length,
   }
 }
 
-function doubtOf({ port, primary, replicas, objection }: SentinelView, servers: readonly ServerView[], sentinelCount: number): string | undefined {
+function doubtOf(
+  { port, primary, replicas, objection }: SentinelView,
+  servers: readonly ServerView[],
+  sentinelCount: number,
+): string | undefined {
   if (objection !== undefined) return `sentinel ${port} says ${objection}`
   const primaryPort = Number(primary.get('port'))
-  if (servers.find((server) => server.port === primaryPort)?.primaryPort !== undefined) return `sentinel ${port} takes replica ${primaryPort} for the primary`
+  if (servers.find((server) => server.port === primaryPort)?.primaryPort !== undefined)
+    return `sentinel ${port} takes replica ${primaryPort} for the primary`
   if (primary.get('flags') !== 'master') return `sentinel ${port} sees the primary as ${primary.get('flags')}`
-  if (Number(primary.get('num-other-sentinels')) !== sentinelCount - 1) return `sentinel ${port} does not know all sentinels yet`
-  const unseen = servers.find((server) => server.port !== primaryPort && !replicas.some((replica) => Number(replica.get('port')) === server.port && isFit(replica)))
+  if (Number(primary.get('num-other-sentinels')) !== sentinelCount - 1)
+    return `sentinel ${port} does not know all sentinels yet`
+  const unseen = servers.find(
+    (server) =>
+      server.port !== primaryPort &&
+      !replicas.some((replica) => Number(replica.get('port')) === server.port && isFit(replica)),
+  )
   return unseen && `sentinel ${port} has not heard from replica ${unseen.port} yet`
 }
 
 /** Whether a sentinel could promote it. */
 function isFit(replica: Fields): boolean {
-  return replica.get('flags') === 'slave' && replica.get('role-reported') === 'slave' && replica.get('master-link-status') === 'ok'
+  return (
+    replica.get('flags') === 'slave' &&
+    replica.get('role-reported') === 'slave' &&
+    replica.get('master-link-status') === 'ok'
+  )
 }

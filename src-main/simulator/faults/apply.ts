@@ -63,7 +63,10 @@ function cutPairs(world: World, fault: FaultEvent, pairs: readonly (readonly [nu
 }
 
 function bothWays(one: number, other: number): [number, number][] {
-  return [[one, other], [other, one]]
+  return [
+    [one, other],
+    [other, one],
+  ]
 }
 
 function down(world: World, fault: FaultEvent, node: SimNode, how: (node: SimNode) => void): boolean {
@@ -86,7 +89,8 @@ const VERBS: Readonly<Record<FaultKind, Verb>> = {
   kill: (world, fault, nodes) => down(world, fault, first(nodes), (node) => node.kill()),
   stop: (world, fault, nodes) => down(world, fault, first(nodes), (node) => node.stop()),
   'power-loss': (world, fault, nodes) => down(world, fault, first(nodes), (node) => node.losePower()),
-  blackout: (world, fault, nodes) => nodes.map((node) => down(world, fault, node, (dark) => dark.losePower())).some(Boolean),
+  blackout: (world, fault, nodes) =>
+    nodes.map((node) => down(world, fault, node, (dark) => dark.losePower())).some(Boolean),
   pause: (world, fault, nodes) => {
     const node = first(nodes)
     if (!node.responsive) return false
@@ -100,24 +104,37 @@ const VERBS: Readonly<Record<FaultKind, Verb>> = {
     // Some clients' networks go with the minority, some with the majority: they reach one side only.
     const away = fault.amount % 2 === 0 ? nodes : outside
     const pairs = nodes.flatMap((node) => outside.flatMap((other) => bothWays(node.index, other.index)))
-    return cutPairs(world, fault, fault.amount % 3 === 0 ? pairs : [...pairs, ...away.flatMap((node) => bothWays(CLIENTS, node.index))])
+    return cutPairs(
+      world,
+      fault,
+      fault.amount % 3 === 0 ? pairs : [...pairs, ...away.flatMap((node) => bothWays(CLIENTS, node.index))],
+    )
   },
   isolate: (world, fault, nodes) => {
     const node = first(nodes)
     const others = world.nodes.filter((other) => other !== node)
-    return cutPairs(world, fault, others.flatMap((other) => bothWays(node.index, other.index)))
+    return cutPairs(
+      world,
+      fault,
+      others.flatMap((other) => bothWays(node.index, other.index)),
+    )
   },
   'one-way-cut': (world, fault, nodes) => {
     const node = first(nodes)
     const others = fault.amount % 2 === 0 ? world.nodes.filter((other) => other !== node) : nodes.slice(1)
     const outbound = fault.amount % 4 < 2
-    return cutPairs(world, fault, others.map((other) => (outbound ? [node.index, other.index] : [other.index, node.index])))
+    return cutPairs(
+      world,
+      fault,
+      others.map((other) => (outbound ? [node.index, other.index] : [other.index, node.index])),
+    )
   },
   'ring-cut': (world, fault, nodes) => {
     const pairs: [number, number][] = []
     for (const [at, one] of nodes.entries()) {
       // Neighbours in the ring, and the two ends of it, still hear each other.
-      for (const other of nodes.slice(at + 2, at === 0 ? -1 : undefined)) pairs.push(...bothWays(one.index, other.index))
+      for (const other of nodes.slice(at + 2, at === 0 ? -1 : undefined))
+        pairs.push(...bothWays(one.index, other.index))
     }
     return cutPairs(world, fault, pairs)
   },

@@ -6,14 +6,36 @@ const CLOCK_KINDS: readonly FaultKind[] = ['clock-jump', 'clock-drift']
 const HOSTILE_KINDS: readonly FaultKind[] = ['hostile-admin', 'forget-and-meet', 'takeover', 'equal-epochs']
 
 const CALM = FAULT_KINDS.filter(isWork)
-const ROUGH = FAULT_KINDS.filter((kind) => !CLOCK_KINDS.includes(kind) && kind !== 'hostile-admin' && kind !== 'forget-and-meet')
+const ROUGH = FAULT_KINDS.filter(
+  (kind) => !CLOCK_KINDS.includes(kind) && kind !== 'hostile-admin' && kind !== 'forget-and-meet',
+)
 const WILD = [...ROUGH, ...CLOCK_KINDS, ...CLOCK_KINDS, ...CLOCK_KINDS]
-const HOSTILE = [...ROUGH, ...HOSTILE_KINDS, ...HOSTILE_KINDS, ...HOSTILE_KINDS, 'hostile-admin' as const, 'hostile-admin' as const]
+const HOSTILE = [
+  ...ROUGH,
+  ...HOSTILE_KINDS,
+  ...HOSTILE_KINDS,
+  ...HOSTILE_KINDS,
+  'hostile-admin' as const,
+  'hostile-admin' as const,
+]
 
-const KINDS_OF: Readonly<Record<Weather, readonly FaultKind[]>> = { calm: CALM, rough: ROUGH, wild: WILD, hostile: HOSTILE }
+const KINDS_OF: Readonly<Record<Weather, readonly FaultKind[]>> = {
+  calm: CALM,
+  rough: ROUGH,
+  wild: WILD,
+  hostile: HOSTILE,
+}
 
 /** Draws one fault at a random moment; faults of a schedule overlap as they fall. */
-export function drawFault(random: SimRandom, schedule: { readonly weather: Weather; readonly nodes: number; readonly nodeTimeoutMs: number; readonly faultPhaseMs: number }): FaultEvent {
+export function drawFault(
+  random: SimRandom,
+  schedule: {
+    readonly weather: Weather
+    readonly nodes: number
+    readonly nodeTimeoutMs: number
+    readonly faultPhaseMs: number
+  },
+): FaultEvent {
   const kind = random.pick(KINDS_OF[schedule.weather])
   const order = random.shuffled(Array.from({ length: schedule.nodes }, (_, index) => index))
   return {

@@ -22,12 +22,16 @@ export function factsOf(args: readonly Bytes[], reply: RespValue): Fact[] {
   if (pairs !== undefined) return pairs.map(([name, value]) => ({ label: cellText(name), value: cellText(value) }))
   const items = replyItems(reply)
   if (items === undefined) return [{ label: '', value: cellText(reply) }]
-  return items.length === 0 ? [{ label: '', value: '(empty)' }] : items.map((item, index) => ({ label: String(index + 1), value: cellText(item) }))
+  return items.length === 0
+    ? [{ label: '', value: '(empty)' }]
+    : items.map((item, index) => ({ label: String(index + 1), value: cellText(item) }))
 }
 
 function factsOfText(text: string): Fact[] {
   const lines = text.split(/\r?\n/).filter((line) => asciiTrim(line) !== '' && !line.startsWith('#'))
-  return lines.map((line, index) => nodeFact(line) ?? fieldFact(line) ?? { label: String(index + 1), value: safeLine(line) })
+  return lines.map(
+    (line, index) => nodeFact(line) ?? fieldFact(line) ?? { label: String(index + 1), value: safeLine(line) },
+  )
 }
 
 /** A line of CLUSTER NODES, without what always differs between nodes: the flag `myself` and the ping times. */
@@ -35,7 +39,10 @@ function nodeFact(line: string): Fact | undefined {
   const words = line.split(' ')
   if (!/^[0-9a-f]{40}$/.test(words[0]!) || words.length < 8) return undefined
   const [id, address, flags, primary, , , epoch, link, ...slots] = words
-  const shownFlags = flags!.split(',').filter((flag) => flag !== 'myself').join(',')
+  const shownFlags = flags!
+    .split(',')
+    .filter((flag) => flag !== 'myself')
+    .join(',')
   return { label: id!, value: safeLine([address, shownFlags, primary, epoch, link, ...slots].join(' ')) }
 }
 

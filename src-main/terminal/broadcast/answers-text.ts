@@ -29,36 +29,61 @@ export function answerLines(answers: Answers, columns?: number): string[] {
 
 function singleLines(row: AnswerRow, nodes: readonly TargetNode[]): string[] {
   const nameWidth = greatest(nodes.map((node) => nameOf(node).length))
-  return nodes.map((node, at) => `${rowMark(row.odd[at]!)}${padded(nameOf(node), nameWidth)}  ${DIM}${roleOf(node)}${RESET}  ${painted(row, at)}`)
+  return nodes.map(
+    (node, at) =>
+      `${rowMark(row.odd[at]!)}${padded(nameOf(node), nameWidth)}  ${DIM}${roleOf(node)}${RESET}  ${painted(row, at)}`,
+  )
 }
 
-function sideBySide(rows: readonly AnswerRow[], nodes: readonly TargetNode[], columns: number | undefined): string[] | undefined {
+function sideBySide(
+  rows: readonly AnswerRow[],
+  nodes: readonly TargetNode[],
+  columns: number | undefined,
+): string[] | undefined {
   const labels = greatest(rows.map(({ label }) => displayWidth(label)))
-  const natural = nodes.map((node, at) => Math.max(nameOf(node).length, greatest(rows.map((row) => displayWidth(cellOf(row, at))))))
+  const natural = nodes.map((node, at) =>
+    Math.max(nameOf(node).length, greatest(rows.map((row) => displayWidth(cellOf(row, at))))),
+  )
   const widths = columns === undefined ? natural : fitted(natural, columns - 2 - labels - nodes.length * GAP.length)
   if (widths === undefined) return undefined
   const head = `${DIM}${' '.repeat(2 + labels)}${asciiTrimEnd(nodes.map((node, at) => GAP + padded(nameOf(node), widths[at]!)).join(''))}${RESET}`
-  return [head, ...rows.map((row) => {
-    const cells = nodes.map((_, at) => {
-      const cell = padded(cellOf(row, at), widths[at]!)
-      return GAP + (row.odd[at]! ? `${ODD}${asciiTrimEnd(cell)}${RESET}${' '.repeat(cell.length - asciiTrimEnd(cell).length)}` : cell)
-    })
-    return asciiTrimEnd(`${rowMark(row.differs)}${padded(row.label, labels)}${cells.join('')}`)
-  })]
+  return [
+    head,
+    ...rows.map((row) => {
+      const cells = nodes.map((_, at) => {
+        const cell = padded(cellOf(row, at), widths[at]!)
+        return (
+          GAP +
+          (row.odd[at]!
+            ? `${ODD}${asciiTrimEnd(cell)}${RESET}${' '.repeat(cell.length - asciiTrimEnd(cell).length)}`
+            : cell)
+        )
+      })
+      return asciiTrimEnd(`${rowMark(row.differs)}${padded(row.label, labels)}${cells.join('')}`)
+    }),
+  ]
 }
 
 function rowByRow(rows: readonly AnswerRow[], nodes: readonly TargetNode[]): string[] {
   const nameWidth = greatest(nodes.map((node) => nameOf(node).length))
   return rows.flatMap((row) => {
     if (!row.differs) return [`  ${row.label}  ${cellOf(row, 0)}`]
-    return [`${rowMark(true)}${row.label}`, ...nodes.map((node, at) => `    ${padded(nameOf(node), nameWidth)}  ${painted(row, at)}`)]
+    return [
+      `${rowMark(true)}${row.label}`,
+      ...nodes.map((node, at) => `    ${padded(nameOf(node), nameWidth)}  ${painted(row, at)}`),
+    ]
   })
 }
 
 function footer({ rows, nodes }: Answers, hiddenCount: number): string {
   const differing = rows.filter(({ differs }) => differs).length
   const count = nodes.length === 1 ? '1 node' : `${nodes.length} nodes`
-  const verdict = differing === 0 ? 'the same answer' : rows.length === 1 ? 'answers differ' : `${differing} of ${rows.length} lines differ`
+  const verdict =
+    differing === 0
+      ? 'the same answer'
+      : rows.length === 1
+        ? 'answers differ'
+        : `${differing} of ${rows.length} lines differ`
   return `${DIM}${count}: ${verdict}${hiddenCount === 0 ? '' : `; ${hiddenCount} lines not shown`}${RESET}`
 }
 

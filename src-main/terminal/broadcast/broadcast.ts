@@ -33,22 +33,45 @@ export class BroadcastRefusal extends Error {
 /** Lists the nodes for a target, as the prompt's node sees the cluster. @throws BroadcastRefusal, ConnectFailure */
 export async function listTargetNodes(link: TerminalLink, target: Target): Promise<TargetNode[]> {
   const reply = await askClusterNodes((args) => link.ask(args), link.address)
-  if (reply.type === 'error') throw new BroadcastRefusal(`Cannot list the nodes of the cluster: ${safeLine(textFromBytes(reply.message))}`)
+  if (reply.type === 'error')
+    throw new BroadcastRefusal(`Cannot list the nodes of the cluster: ${safeLine(textFromBytes(reply.message))}`)
   const slots = await link.ask(['CLUSTER', 'SLOTS'])
-  const targets = targetNodesIn(textFromBytes(replyBytes(reply) ?? ''), link.address, target, (lines) => withPreferredEndpoints(lines, preferredEndpointType(slots, lines), link.address))
-  if (targets.length === 0) throw new BroadcastRefusal(target === 'replicas' ? 'This cluster has no replicas.' : 'CLUSTER NODES lists no node that can be asked.')
+  const targets = targetNodesIn(textFromBytes(replyBytes(reply) ?? ''), link.address, target, (lines) =>
+    withPreferredEndpoints(lines, preferredEndpointType(slots, lines), link.address),
+  )
+  if (targets.length === 0)
+    throw new BroadcastRefusal(
+      target === 'replicas' ? 'This cluster has no replicas.' : 'CLUSTER NODES lists no node that can be asked.',
+    )
   return targets
 }
 
 /** Sends a command to all `nodes` and compares the answers. For a node that cannot be reached, the reason is its answer. */
-export async function broadcast(link: TerminalLink, nodes: readonly TargetNode[], target: Target, args: readonly Bytes[], onFailure?: FailureListener): Promise<Answers> {
+export async function broadcast(
+  link: TerminalLink,
+  nodes: readonly TargetNode[],
+  target: Target,
+  args: readonly Bytes[],
+  onFailure?: FailureListener,
+): Promise<Answers> {
   const facts = await inTurns(nodes, AT_ONCE, (node) => answerOf(link, node, args, onFailure))
   const rows = compareFacts(facts)
   const shown = rows.slice(0, MAX_ROWS).map((row) => ({ ...row, cells: row.cells.map(cut) }))
-  return { command: safeLine(args.map(textFromBytes).join(' ')).slice(0, MAX_CELL_LENGTH), target, nodes, rows: shown, cutRowCount: rows.length - shown.length }
+  return {
+    command: safeLine(args.map(textFromBytes).join(' ')).slice(0, MAX_CELL_LENGTH),
+    target,
+    nodes,
+    rows: shown,
+    cutRowCount: rows.length - shown.length,
+  }
 }
 
-async function answerOf(link: TerminalLink, { host, port }: TargetNode, args: readonly Bytes[], onFailure: FailureListener | undefined): Promise<Fact[]> {
+async function answerOf(
+  link: TerminalLink,
+  { host, port }: TargetNode,
+  args: readonly Bytes[],
+  onFailure: FailureListener | undefined,
+): Promise<Fact[]> {
   try {
     const reply: RespValue = await link.sendBeside({ host, port }, args, ANSWER_TIMEOUT_MS)
     if (reply.type === 'error') onFailure?.('error')

@@ -8,7 +8,12 @@ import type { AnswerRow } from './answers.ts'
 export function compareFacts(answers: readonly (readonly Fact[])[]): AnswerRow[] {
   const columns = answers.map(byLabel)
   const labels = new Set(columns.flatMap((column) => [...column.keys()]))
-  return [...labels].map((key) => rowOf(key, columns.map((column) => column.get(key) ?? null)))
+  return [...labels].map((key) =>
+    rowOf(
+      key,
+      columns.map((column) => column.get(key) ?? null),
+    ),
+  )
 }
 
 function byLabel(facts: readonly Fact[]): Map<string, string> {

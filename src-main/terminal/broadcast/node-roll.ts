@@ -24,13 +24,23 @@ export function isTarget(word: string): word is Target {
  * without an address and those in a handshake, which cannot be asked. If the asked node does not know its own address, it gets `asked`.
  * @param placed replaces listed addresses with those to connect to, if they differ
  */
-export function targetNodesIn(clusterNodes: string, asked: NodeAddress, target: Target, placed = (lines: ClusterNodeLine[]): ClusterNodeLine[] => lines): TargetNode[] {
-  const lines = placed(parseClusterNodes(clusterNodes)).filter(({ flags }) => !flags.has('noaddr') && !flags.has('handshake'))
+export function targetNodesIn(
+  clusterNodes: string,
+  asked: NodeAddress,
+  target: Target,
+  placed = (lines: ClusterNodeLine[]): ClusterNodeLine[] => lines,
+): TargetNode[] {
+  const lines = placed(parseClusterNodes(clusterNodes)).filter(
+    ({ flags }) => !flags.has('noaddr') && !flags.has('handshake'),
+  )
   const primaries = lines.filter((line) => line.role !== 'replica').toSorted((a, b) => firstSlot(a) - firstSlot(b))
   const known = new Set(primaries.map(({ nodeId }) => nodeId))
   const ordered = [
-    ...primaries.flatMap((primary) => [primary, ...lines.filter((line) => line.role === 'replica' && line.primaryId === primary.nodeId)]),
-    ...lines.filter((line) => line.role === 'replica' && !known.has(line.primaryId ?? ''))
+    ...primaries.flatMap((primary) => [
+      primary,
+      ...lines.filter((line) => line.role === 'replica' && line.primaryId === primary.nodeId),
+    ]),
+    ...lines.filter((line) => line.role === 'replica' && !known.has(line.primaryId ?? '')),
   ]
   return ordered.filter(({ role }) => isMeant(role, target)).map((line) => targetNodeOf(line, asked))
 }
@@ -41,7 +51,9 @@ function isMeant(role: TargetNode['role'], target: Target): boolean {
 
 function targetNodeOf({ nodeId, address, role, flags }: ClusterNodeLine, asked: NodeAddress): TargetNode {
   const { host, port } = address
-  return flags.has('myself') && host === '' ? { nodeId, host: asked.host, port: asked.port, role } : { nodeId, host, port, role }
+  return flags.has('myself') && host === ''
+    ? { nodeId, host: asked.host, port: asked.port, role }
+    : { nodeId, host, port, role }
 }
 
 function firstSlot({ slotRanges }: ClusterNodeLine): number {

@@ -6,8 +6,28 @@ import type { TerminalLink } from '../terminal-link.ts'
 
 /** Commands that only make sense on one connection: they change its state, or never end. */
 const OF_ONE_CONNECTION = new Set([
-  'subscribe', 'psubscribe', 'ssubscribe', 'unsubscribe', 'punsubscribe', 'sunsubscribe', 'monitor', 'multi', 'exec', 'discard', 'watch', 'unwatch',
-  'select', 'auth', 'hello', 'quit', 'reset', 'asking', 'readonly', 'readwrite', 'sync', 'psync'
+  'subscribe',
+  'psubscribe',
+  'ssubscribe',
+  'unsubscribe',
+  'punsubscribe',
+  'sunsubscribe',
+  'monitor',
+  'multi',
+  'exec',
+  'discard',
+  'watch',
+  'unwatch',
+  'select',
+  'auth',
+  'hello',
+  'quit',
+  'reset',
+  'asking',
+  'readonly',
+  'readwrite',
+  'sync',
+  'psync',
 ])
 /** The flags of these commands do not say what the script does. */
 const SCRIPTS = new Set(['eval', 'evalsha', 'fcall'])
@@ -16,7 +36,9 @@ const TELLING_COMMANDS = new Set(['role', 'lastsave', 'info', 'dbsize'])
 /** Why a command makes no sense for several nodes; undefined if it does. */
 export function notForSeveral(args: readonly Bytes[]): string | undefined {
   const name = asciiLower(args[0]!)
-  return OF_ONE_CONNECTION.has(name) ? `${asciiUpper(name)} is for a single connection. Send it to one node only.` : undefined
+  return OF_ONE_CONNECTION.has(name)
+    ? `${asciiUpper(name)} is for a single connection. Send it to one node only.`
+    : undefined
 }
 
 /**

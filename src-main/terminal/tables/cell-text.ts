@@ -10,8 +10,13 @@ import { safeLine } from '../screen-safety.ts'
 /** A reply on one line, for a cell. Strings have quotes only if needed, and aggregates are JSON. */
 export function cellText(reply: RespValue): string {
   if (reply.type === 'bulk' || reply.type === 'verbatim') return stringText(reply.bytes)
-  if (replyItems(reply) !== undefined) return safeLine(asciiTrimEnd(textFromBytes(formatReply(reply, { ...STANDARD_FORMAT, mode: 'json' }))))
-  return safeLine(textFromBytes(formatReply(reply, STANDARD_FORMAT)).replace(/\n$/, '').replace(/^\((?:integer|double|big number)\) /, ''))
+  if (replyItems(reply) !== undefined)
+    return safeLine(asciiTrimEnd(textFromBytes(formatReply(reply, { ...STANDARD_FORMAT, mode: 'json' }))))
+  return safeLine(
+    textFromBytes(formatReply(reply, STANDARD_FORMAT))
+      .replace(/\n$/, '')
+      .replace(/^\((?:integer|double|big number)\) /, ''),
+  )
 }
 
 /** Puts a string in quotes if it is empty, begins or ends with a space, or is not valid UTF-8. */

@@ -4,12 +4,25 @@ import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import type { RespValue } from '../../engine/resp/reply-value.ts'
 
 /** Commands whose RESP2 reply is a flat list: field, value, field, value. */
-const PAIRED = new Set(['hgetall', 'config get', 'memory stats', 'xinfo stream', 'pubsub numsub', 'pubsub shardnumsub', 'acl getuser', 'function stats', 'hello'])
+const PAIRED = new Set([
+  'hgetall',
+  'config get',
+  'memory stats',
+  'xinfo stream',
+  'pubsub numsub',
+  'pubsub shardnumsub',
+  'acl getuser',
+  'function stats',
+  'hello',
+])
 /** Options that turn a reply into a flat list of pairs. */
 const PAIRING_OPTIONS = new Set(['withscores', 'withvalues'])
 
 /** The pairs in a map, or in an array if this command replies with pairs; undefined for any other reply. */
-export function pairsOf(args: readonly Bytes[], reply: RespValue): readonly (readonly [RespValue, RespValue])[] | undefined {
+export function pairsOf(
+  args: readonly Bytes[],
+  reply: RespValue,
+): readonly (readonly [RespValue, RespValue])[] | undefined {
   if (reply.type === 'map') return reply.entries
   if (reply.type !== 'array' || reply.items.length % 2 !== 0 || !repliesInPairs(args)) return undefined
   return couples(reply.items)
@@ -17,7 +30,8 @@ export function pairsOf(args: readonly Bytes[], reply: RespValue): readonly (rea
 
 /** The fields of a record, which is a map or, in RESP2, a flat array of names and values; undefined if the element is no record. */
 export function recordOf(item: RespValue): ReadonlyMap<Bytes, RespValue> | undefined {
-  const entries = item.type === 'map' ? item.entries : item.type === 'array' && item.items.length % 2 === 0 ? couples(item.items) : []
+  const entries =
+    item.type === 'map' ? item.entries : item.type === 'array' && item.items.length % 2 === 0 ? couples(item.items) : []
   const record = new Map<Bytes, RespValue>()
   for (const [name, value] of entries) {
     if (item.type === 'array' && name.type !== 'bulk' && name.type !== 'simple') return undefined

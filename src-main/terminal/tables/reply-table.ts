@@ -25,9 +25,14 @@ export function formatTable(args: readonly Bytes[], reply: RespValue, columns?: 
 function tableOfReply(args: readonly Bytes[], reply: RespValue): TextTable | undefined {
   if (repliesWithText(args) && reply.type !== 'error') return tableOfText(textFromBytes(replyBytes(reply) ?? ''))
   const pairs = pairsOf(args, reply)
-  if (pairs !== undefined && pairs.length > 0) return { head: ['field', 'value'], rows: pairs.map((pair) => pair.map(cellText)) }
+  if (pairs !== undefined && pairs.length > 0)
+    return { head: ['field', 'value'], rows: pairs.map((pair) => pair.map(cellText)) }
   const records = recordsOf(reply)
-  if (records !== undefined) return { head: [...records[0]!.keys()].map(nameText), rows: records.map((record) => [...record.values()].map(cellText)) }
+  if (records !== undefined)
+    return {
+      head: [...records[0]!.keys()].map(nameText),
+      rows: records.map((record) => [...record.values()].map(cellText)),
+    }
   const items = replyItems(reply)
   return items === undefined || items.length === 0 ? undefined : listTable(items)
 }
@@ -37,7 +42,10 @@ function listTable(items: readonly RespValue[]): TextTable {
   const inner = items.map((item) => (item.type === 'array' || item.type === 'set' ? item.items : undefined))
   const width = inner[0]?.length ?? 0
   if (width > 1 && inner.every((cells) => cells?.length === width)) {
-    return { head: ['#', ...Array.from({ length: width }, (_, at) => String(at + 1))], rows: inner.map((cells, index) => [String(index + 1), ...cells!.map(cellText)]) }
+    return {
+      head: ['#', ...Array.from({ length: width }, (_, at) => String(at + 1))],
+      rows: inner.map((cells, index) => [String(index + 1), ...cells!.map(cellText)]),
+    }
   }
   return { head: ['#', 'value'], rows: items.map((item, index) => [String(index + 1), cellText(item)]) }
 }

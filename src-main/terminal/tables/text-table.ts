@@ -15,11 +15,14 @@ const NUMBER = /^-?\d+(\.\d+)?$/
 
 /** The lines of a table: head, rule and rows. Cut to `columns` if given. */
 export function tableLines({ head, rows }: TextTable, columns?: number): string[] {
-  const natural = head.map((name, at) => Math.max(displayWidth(name), greatest(rows.map((row) => displayWidth(row[at] ?? '')))))
+  const natural = head.map((name, at) =>
+    Math.max(displayWidth(name), greatest(rows.map((row) => displayWidth(row[at] ?? '')))),
+  )
   const widths = columns === undefined ? natural : fitted(natural, columns - (head.length - 1) * GAP.length)
   if (widths === undefined) return recordLines({ head, rows }, columns!)
   const right = head.map((_, at) => rows.length > 0 && rows.every((row) => NUMBER.test(row[at] ?? '')))
-  const line = (cells: readonly string[]): string => asciiTrimEnd(widths.map((width, at) => padded(cells[at] ?? '', width, right[at]!)).join(GAP))
+  const line = (cells: readonly string[]): string =>
+    asciiTrimEnd(widths.map((width, at) => padded(cells[at] ?? '', width, right[at]!)).join(GAP))
   return [line(head), widths.map((width) => '─'.repeat(width)).join('─┼─'), ...rows.map(line)]
 }
 
@@ -29,7 +32,9 @@ function recordLines({ head, rows }: TextTable, columns: number): string[] {
   const cellWidth = Math.max(MIN_WIDTH, columns - nameWidth - GAP.length)
   return rows.flatMap((row, index) => [
     ...(index === 0 ? [] : ['─'.repeat(Math.min(columns, nameWidth + GAP.length + MIN_WIDTH))]),
-    ...head.map((name, at) => asciiTrimEnd(`${padded(name, nameWidth, false)}${GAP}${shortened(row[at] ?? '', cellWidth)}`))
+    ...head.map((name, at) =>
+      asciiTrimEnd(`${padded(name, nameWidth, false)}${GAP}${shortened(row[at] ?? '', cellWidth)}`),
+    ),
   ])
 }
 

@@ -18,7 +18,14 @@ interface Tally {
 }
 
 /** In the order of redis-cli's summary. */
-const TYPES = [['list', 'LLEN', 'items'], ['hash', 'HLEN', 'fields'], ['string', 'STRLEN', 'bytes'], ['stream', 'XLEN', 'entries'], ['set', 'SCARD', 'members'], ['zset', 'ZCARD', 'members']] as const
+const TYPES = [
+  ['list', 'LLEN', 'items'],
+  ['hash', 'HLEN', 'fields'],
+  ['string', 'STRLEN', 'bytes'],
+  ['stream', 'XLEN', 'entries'],
+  ['set', 'SCARD', 'members'],
+  ['zset', 'ZCARD', 'members'],
+] as const
 
 /** --bigkeys and --memkeys */
 export async function bigKeys(run: ToolRun): Promise<number> {
@@ -38,8 +45,12 @@ class KeySizes {
   }
 
   async sample({ keys, ask }: KeyPage, lead: string): Promise<number> {
-    const types = (await ask(keys.map((key) => ['TYPE', key]))).map((reply) => replyBytes(unlessError(reply, 'TYPE returned an error')) ?? 'none')
-    const living = types.flatMap((type, index) => (type === 'none' ? [] : [{ key: keys[index]!, tally: this.tallies.get(type) ?? this.addType(type, [], '?') }]))
+    const types = (await ask(keys.map((key) => ['TYPE', key]))).map(
+      (reply) => replyBytes(unlessError(reply, 'TYPE returned an error')) ?? 'none',
+    )
+    const living = types.flatMap((type, index) =>
+      type === 'none' ? [] : [{ key: keys[index]!, tally: this.tallies.get(type) ?? this.addType(type, [], '?') }],
+    )
     for (const { key, tally } of living) {
       tally.keyCount++
       this.nameBytes += key.length
@@ -59,14 +70,24 @@ class KeySizes {
   printSummary(sampled: number): void {
     const average = (sum: number, count: number): string => twoPlaces(sum / Math.max(1, count))
     const tallies = [...this.tallies.values()]
-    this.run.print([
-      `Total key length in bytes is ${this.nameBytes} (avg len ${average(this.nameBytes, sampled)})`,
-      '',
-      ...tallies.filter(({ biggestSize }) => biggestSize > 0).map(({ type, biggestKey, biggestSize, unit }) => `Biggest ${type.padStart(6)} found '${quoted(biggestKey)}' has ${biggestSize} ${unit}`),
-      '',
-      ...tallies.map(({ type, keyCount, totalSize, unit }) => `${keyCount} ${type}s with ${totalSize} ${unit} (${percentText(keyCount, sampled)} of keys, avg size ${average(totalSize, keyCount)})`),
-      ''
-    ].join('\n'))
+    this.run.print(
+      [
+        `Total key length in bytes is ${this.nameBytes} (avg len ${average(this.nameBytes, sampled)})`,
+        '',
+        ...tallies
+          .filter(({ biggestSize }) => biggestSize > 0)
+          .map(
+            ({ type, biggestKey, biggestSize, unit }) =>
+              `Biggest ${type.padStart(6)} found '${quoted(biggestKey)}' has ${biggestSize} ${unit}`,
+          ),
+        '',
+        ...tallies.map(
+          ({ type, keyCount, totalSize, unit }) =>
+            `${keyCount} ${type}s with ${totalSize} ${unit} (${percentText(keyCount, sampled)} of keys, avg size ${average(totalSize, keyCount)})`,
+        ),
+        '',
+      ].join('\n'),
+    )
   }
 
   private note(tally: Tally, key: Bytes, size: number, lead: string): void {
@@ -78,7 +99,8 @@ class KeySizes {
   }
 
   private addType(type: Bytes, command: readonly Bytes[], unit: string): Tally {
-    const measure = this.run.options.tool === 'memkeys' ? { command: ['MEMORY', 'USAGE'], unit: 'bytes' } : { command, unit }
+    const measure =
+      this.run.options.tool === 'memkeys' ? { command: ['MEMORY', 'USAGE'], unit: 'bytes' } : { command, unit }
     const tally = { type, ...measure, keyCount: 0, totalSize: 0, biggestSize: 0, biggestKey: '' }
     this.tallies.set(type, tally)
     return tally

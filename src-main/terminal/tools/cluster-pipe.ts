@@ -43,13 +43,21 @@ export class ClusterPipe {
     this.tally = tally
     this.table = table
     this.timeoutMs = run.options.pipeTimeoutSeconds * 1000 || undefined
-    this.pipeline = new SlotPipeline(run.client.host, { seed: run.client.current, patienceMs: this.timeoutMs ?? Infinity, replyTimeoutMs: this.timeoutMs, signal: run.signal })
+    this.pipeline = new SlotPipeline(run.client.host, {
+      seed: run.client.current,
+      patienceMs: this.timeoutMs ?? Infinity,
+      replyTimeoutMs: this.timeoutMs,
+      signal: run.signal,
+    })
   }
 
   /** @throws ToolFailure */
   static async open(run: ToolRun, tally: PipeTally): Promise<ClusterPipe> {
     const table = await run.client.commandTable()
-    if (table.size === 0) throw new ToolFailure('--pipe finds the keys of commands with COMMAND, which this user may not send. --this-node sends everything to one node.')
+    if (table.size === 0)
+      throw new ToolFailure(
+        '--pipe finds the keys of commands with COMMAND, which this user may not send. --this-node sends everything to one node.',
+      )
     await run.client.host.refreshSlots()
     return new ClusterPipe(run, tally, table)
   }
@@ -70,7 +78,9 @@ export class ClusterPipe {
   private causeOf(error: unknown): Bytes {
     if (this.run.signal.aborted) return 'Stopped.'
     if (error instanceof ToolFailure) return error.message
-    return error instanceof ProtocolError ? `The input is neither RESP nor commands in lines: ${error.message}` : connectFailureLine(error)
+    return error instanceof ProtocolError
+      ? `The input is neither RESP nor commands in lines: ${error.message}`
+      : connectFailureLine(error)
   }
 
   private async read(input: AsyncIterable<Buffer>): Promise<void> {
@@ -78,7 +88,8 @@ export class ClusterPipe {
     for await (const chunk of input) await this.readChunk(decoder, chunk)
     // The last line may lack its end. A value in RESP that lacks bytes must not get these in their place.
     if (decoder.argumentBytes === 0) await this.readChunk(decoder, Buffer.from('\r\n'))
-    if (decoder.argumentBytes + decoder.pendingBytes > 0) throw new ToolFailure('The input ends in the middle of a command.')
+    if (decoder.argumentBytes + decoder.pendingBytes > 0)
+      throw new ToolFailure('The input ends in the middle of a command.')
     if (this.transaction !== undefined) throw new ToolFailure('The input ends in the middle of a transaction.')
   }
 
@@ -86,7 +97,8 @@ export class ClusterPipe {
     decoder.push(chunk)
     try {
       for (let args = decoder.next(); args !== undefined; args = decoder.next()) {
-        const key = this.transaction === undefined && isPlain(args, this.table) ? this.table.keysOf(args)?.[0] : undefined
+        const key =
+          this.transaction === undefined && isPlain(args, this.table) ? this.table.keysOf(args)?.[0] : undefined
         if (key === undefined) await this.takeOther(args)
         else this.waiting.push({ commands: [args], slot: keySlot(key), mayBundle: true })
       }
@@ -98,8 +110,12 @@ export class ClusterPipe {
 
   private async takeOther(args: Command): Promise<void> {
     const name = asciiLower(args[0]!)
-    const isUnfit = UNFIT.test(firstWords(args)) || (this.transaction !== undefined && ['select', 'auth', 'quit'].includes(name))
-    if (isUnfit) throw new ToolFailure(`${asciiUpper(name)} can't be piped into a cluster${this.transaction === undefined ? '' : ' in a transaction'}.`)
+    const isUnfit =
+      UNFIT.test(firstWords(args)) || (this.transaction !== undefined && ['select', 'auth', 'quit'].includes(name))
+    if (isUnfit)
+      throw new ToolFailure(
+        `${asciiUpper(name)} can't be piped into a cluster${this.transaction === undefined ? '' : ' in a transaction'}.`,
+      )
     if (name === 'multi') this.transaction ??= []
     this.transaction?.push(args)
     if (this.transaction !== undefined && name !== 'exec' && name !== 'discard') return
@@ -112,7 +128,12 @@ export class ClusterPipe {
 
   private async firstKeyOf(commands: readonly Command[]): Promise<Bytes | undefined> {
     for (const args of commands) {
-      const key = asciiLower(args[0]) === BY_CHANNEL ? args[1] : this.table.has(args) ? (await this.run.client.keysOf(args))[0] : undefined
+      const key =
+        asciiLower(args[0]) === BY_CHANNEL
+          ? args[1]
+          : this.table.has(args)
+            ? (await this.run.client.keysOf(args))[0]
+            : undefined
       if (key !== undefined) return key
     }
     return undefined
@@ -141,7 +162,9 @@ export class ClusterPipe {
     const args = commands[0]!
     const nodes = FOR_ALL_PRIMARIES.test(firstWords(args)) ? (await toolNodes(this.run)).addresses : [client.current]
     const connections = await Promise.all(nodes.map((node) => client.host.connectionTo(node)))
-    const answers = await Promise.all(connections.map((connection) => connection.pipeline(commands, this.timeoutMs))).catch((failure: unknown) => {
+    const answers = await Promise.all(
+      connections.map((connection) => connection.pipeline(commands, this.timeoutMs)),
+    ).catch((failure: unknown) => {
       if (failure instanceof ConnectFailure) this.report({ commands, outcome: { kind: 'unanswered', failure } })
       throw failure
     })
@@ -158,20 +181,25 @@ export class ClusterPipe {
     } else if (name === 'select') client.setDb(Number(args[1]))
     else if (name === 'auth') client.setCredentials(credentialsOf(args))
     else if (name === 'quit') client.disconnect()
-    else if (name === 'flushall' || name === 'flushdb') this.run.problem(`Warning: ${asciiUpper(name)} went to ${formatAddress(client.current)} only.\n`)
+    else if (name === 'flushall' || name === 'flushdb')
+      this.run.problem(`Warning: ${asciiUpper(name)} went to ${formatAddress(client.current)} only.\n`)
   }
 
   private report({ commands, outcome }: Pick<Request, 'commands' | 'outcome'>): void {
     for (let index = 0; index < commands.length; index++) {
       this.doneCount++
       if (outcome!.kind !== 'answered') {
-        this.tellFailed(`${connectFailureLine(outcome!.failure)}; ${outcome!.kind === 'unsent' ? 'not sent' : 'it may have run'}`, commands[index]!)
+        this.tellFailed(
+          `${connectFailureLine(outcome!.failure)}; ${outcome!.kind === 'unsent' ? 'not sent' : 'it may have run'}`,
+          commands[index]!,
+        )
         continue
       }
       this.tally.replyCount++
       // What a command in a transaction has done is in the reply to EXEC.
       const last = outcome!.replies.at(-1)!
-      const reply = (commands.length > 1 && last.type === 'array' ? last.items[index - 1] : undefined) ?? outcome!.replies[index]!
+      const reply =
+        (commands.length > 1 && last.type === 'array' ? last.items[index - 1] : undefined) ?? outcome!.replies[index]!
       if (reply.type === 'error') this.tellFailed(reply.message, commands[index]!)
     }
   }

@@ -17,7 +17,9 @@ export async function intrinsicLatency(run: ToolRun): Promise<number> {
     await nextTurn()
   } while (measuredMs < run.options.durationSeconds * 1000 && !run.signal.aborted)
   const averageUs = (measuredMs * 1000) / runCount
-  run.print(`\n${runCount} total runs (avg latency: ${averageUs.toFixed(4)} microseconds / ${twoPlaces(averageUs * 1000)} nanoseconds per run).\n`)
+  run.print(
+    `\n${runCount} total runs (avg latency: ${averageUs.toFixed(4)} microseconds / ${twoPlaces(averageUs * 1000)} nanoseconds per run).\n`,
+  )
   run.print(`Worst run took ${Math.round(worstUs / averageUs)}x longer than the average latency.\n`)
   return 0
 }

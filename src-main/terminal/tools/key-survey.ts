@@ -14,9 +14,15 @@ export function percentText(part: number, whole: number): string {
  * @param sample looks at a page and returns how many of its keys count. `lead` begins each line that it prints
  * @returns the number of keys that counted
  */
-export async function surveyKeys(run: ToolRun, sought: string, sample: (page: KeyPage, lead: string) => Promise<number>): Promise<number> {
+export async function surveyKeys(
+  run: ToolRun,
+  sought: string,
+  sample: (page: KeyPage, lead: string) => Promise<number>,
+): Promise<number> {
   const walk = await KeyWalk.open(run)
-  run.print(`\n# Scanning the entire keyspace to find ${sought} as well as\n# average sizes per key type.  You can use -i 0.1 to sleep 0.1 sec\n# per 100 SCAN commands (not usually needed).\n\n`)
+  run.print(
+    `\n# Scanning the entire keyspace to find ${sought} as well as\n# average sizes per key type.  You can use -i 0.1 to sleep 0.1 sec\n# per 100 SCAN commands (not usually needed).\n\n`,
+  )
   let sampled = 0
   let tellAt = TELL_EVERY_KEYS
   let lead = ''

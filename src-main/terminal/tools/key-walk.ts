@@ -33,7 +33,11 @@ export class KeyWalk {
   static async open(run: ToolRun): Promise<KeyWalk> {
     const nodes = await toolNodes(run)
     const sizes = await inTurns(nodes.addresses, NODES_AT_ONCE, (address) => run.client.sendTo(address, ['DBSIZE']))
-    return new KeyWalk(run, nodes, sizes.reduce((sum, size) => sum + Number(replyBytes(size) ?? 0), 0))
+    return new KeyWalk(
+      run,
+      nodes,
+      sizes.reduce((sum, size) => sum + Number(replyBytes(size) ?? 0), 0),
+    )
   }
 
   /** Ends early at Ctrl-C. @param pagesPerPause after how many pages -i pauses @throws ToolFailure, ConnectFailure */
@@ -70,5 +74,9 @@ function readPage(reply: RespValue): { cursor: Bytes; keys: Bytes[] } {
 
 async function askAbout(connection: NodeConnection, commands: readonly (readonly Bytes[])[]): Promise<RespValue[]> {
   const replies = await connection.pipeline(commands)
-  return replies.map((reply) => (reply.type === 'error' && parseRedirect(reply.message, connection.address.host) !== undefined ? { type: 'nil' } : reply))
+  return replies.map((reply) =>
+    reply.type === 'error' && parseRedirect(reply.message, connection.address.host) !== undefined
+      ? { type: 'nil' }
+      : reply,
+  )
 }

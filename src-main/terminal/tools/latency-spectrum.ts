@@ -3,8 +3,42 @@ import type { ToolRun } from './tool.ts'
 
 const MARKS = '.-*#123456789ABCDEFGHIJKLMNOPQ?'
 /** The longest time that each mark stands for. */
-const LIMITS_MS = [0.01, 0.125, 0.25, 0.5, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 20, 30, 40, 50, 100, 200, 300, 400, 500, 1000, 2000, 4000, 8000, 16_000, 30_000, 60_000, Infinity]
-const COLOURS = [0, 233, 234, 235, 237, 239, 241, 243, 245, 247, 144, 143, 142, 184, 226, 214, 208, 202, 196].map((colour) => `\x1b[48;5;${colour}m`)
+const LIMITS_MS = [
+  0.01,
+  0.125,
+  0.25,
+  0.5,
+  1,
+  2,
+  3,
+  4,
+  5,
+  6,
+  7,
+  8,
+  9,
+  10,
+  20,
+  30,
+  40,
+  50,
+  100,
+  200,
+  300,
+  400,
+  500,
+  1000,
+  2000,
+  4000,
+  8000,
+  16_000,
+  30_000,
+  60_000,
+  Infinity,
+]
+const COLOURS = [0, 233, 234, 235, 237, 239, 241, 243, 245, 247, 144, 143, 142, 184, 226, 214, 208, 202, 196].map(
+  (colour) => `\x1b[48;5;${colour}m`,
+)
 const ROWS_PER_LEGEND = 20
 const LEGEND = `---------------------------------------------
 . - * #          .01 .125 .25 .5 milliseconds
@@ -32,6 +66,10 @@ export async function latencySpectrum(run: ToolRun): Promise<number> {
 
 export function spectrumRow(durationsMs: readonly number[]): string {
   const byMark = Map.groupBy(durationsMs, (durationMs) => LIMITS_MS.findIndex((limitMs) => durationMs <= limitMs))
-  const cells = Array.from(MARKS, (mark, index) => COLOURS[Math.ceil(((byMark.get(index)?.length ?? 0) / durationsMs.length) * (COLOURS.length - 1))] + mark)
+  const cells = Array.from(
+    MARKS,
+    (mark, index) =>
+      COLOURS[Math.ceil(((byMark.get(index)?.length ?? 0) / durationsMs.length) * (COLOURS.length - 1))] + mark,
+  )
   return `\x1b[38;5;0m${cells.join('')}\x1b[0m\n`
 }

@@ -61,8 +61,10 @@ export class Period {
     const { node, durationMs } = this.slowest!
     const figures = [Math.floor(this.leastMs), Math.ceil(durationMs), twoPlaces(this.totalMs / this.count), this.count]
     const [min, max, avg, count] = figures
-    if (mode === 'standard') return `min: ${min}, max: ${max}, avg: ${avg} (${count} samples)${this.isCluster ? `, max at ${formatAddress(node)}` : ''}`
-    if (mode === 'json' || mode === 'quoted-json') return `{"min": ${min}, "max": ${max}, "avg": ${avg}, "count": ${count}}`
+    if (mode === 'standard')
+      return `min: ${min}, max: ${max}, avg: ${avg} (${count} samples)${this.isCluster ? `, max at ${formatAddress(node)}` : ''}`
+    if (mode === 'json' || mode === 'quoted-json')
+      return `{"min": ${min}, "max": ${max}, "avg": ${avg}, "count": ${count}}`
     return figures.join(mode === 'csv' ? ',' : ' ')
   }
 }

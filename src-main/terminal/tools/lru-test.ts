@@ -15,7 +15,11 @@ type Sender = (commands: readonly (readonly Bytes[])[]) => Promise<RespValue[]>
 /** --lru-test */
 export async function lruTest(run: ToolRun): Promise<number> {
   const send = await senderFor(run)
-  const someKeys = (): Bytes[] => Array.from({ length: BATCH_KEYS }, () => `lru:${Math.ceil(run.options.lruKeyCount * (1 - Math.random() ** (1 / POWER)))}`)
+  const someKeys = (): Bytes[] =>
+    Array.from(
+      { length: BATCH_KEYS },
+      () => `lru:${Math.ceil(run.options.lruKeyCount * (1 - Math.random() ** (1 / POWER)))}`,
+    )
   while (!run.signal.aborted) {
     let gets = 0
     let misses = 0
@@ -23,7 +27,9 @@ export async function lruTest(run: ToolRun): Promise<number> {
       if (run.signal.aborted) return 0
       // A full server may refuse to write, which shows as misses.
       await send(someKeys().map((key) => ['SET', key, 'value']))
-      misses += (await send(someKeys().map((key) => ['GET', key]))).filter((reply) => unlessError(reply, 'Error').type === 'nil').length
+      misses += (await send(someKeys().map((key) => ['GET', key]))).filter(
+        (reply) => unlessError(reply, 'Error').type === 'nil',
+      ).length
     }
     const share = (count: number): string => `${count} (${twoPlaces((100 * count) / gets)}%)`
     run.print(`${gets} Gets/sec | Hits: ${share(gets - misses)} | Misses: ${share(misses)}\n`)
@@ -33,7 +39,8 @@ export async function lruTest(run: ToolRun): Promise<number> {
 
 async function senderFor(run: ToolRun): Promise<Sender> {
   const { client } = run
-  if ((await toolNodes(run)).layout === undefined) return async (commands) => (await client.currentConnection()).pipeline(commands)
+  if ((await toolNodes(run)).layout === undefined)
+    return async (commands) => (await client.currentConnection()).pipeline(commands)
   await client.host.refreshSlots()
   const pipeline = new SlotPipeline(client.host, { seed: client.current, patienceMs: 0 })
   return async (commands) => {

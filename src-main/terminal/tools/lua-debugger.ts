@@ -9,21 +9,25 @@ import type { NodeConnection } from '../../explorer/node-connection.ts'
 import { formatStandard } from '../reply-format.ts'
 import { ToolFailure, type ToolRun, unlessError } from './tool.ts'
 
-const GREETING = 'Lua debugging session started, please use:\nquit    -- End the session.\nrestart -- Restart the script in debug mode again.\nhelp    -- Show Lua script debugging commands.\n\n'
+const GREETING =
+  'Lua debugging session started, please use:\nquit    -- End the session.\nrestart -- Restart the script in debug mode again.\nhelp    -- Show Lua script debugging commands.\n\n'
 const END = '<endsession>'
 
 /** --ldb: one run of a script in the server's debugger. @throws ToolFailure, ConnectFailure */
 export async function debugScript(run: ToolRun, evalArgs: readonly Bytes[]): Promise<'restart' | 'quit'> {
   const connection = await connectionFor(run, evalArgs)
   // Without a debugger the script would run at once, and its changes would stay.
-  unlessError(await connection.send(['SCRIPT', 'DEBUG', run.options.debugging!]), 'The script was not run, because the debugger is not available')
+  unlessError(
+    await connection.send(['SCRIPT', 'DEBUG', run.options.debugging!]),
+    'The script was not run, because the debugger is not available',
+  )
   run.print(GREETING)
   const nextReply = repliesTo(connection, evalArgs)
   if (!showLog(run, await nextReply())) {
     run.print(`Eval debugging session can't start:\n${formatStandard(await nextReply())}`)
     return 'quit'
   }
-  for (let isDebugging = true; ; ) {
+  for (let isDebugging = true; ;) {
     const line = await run.ask(isDebugging ? 'lua debugger> ' : `${formatAddress(connection.address)}> `)
     const args = line === undefined ? ['quit'] : wordsOf(bytesFromText(line), isDebugging)
     const name = asciiLower(args?.[0])
@@ -37,13 +41,19 @@ export async function debugScript(run: ToolRun, evalArgs: readonly Bytes[]): Pro
     else {
       connection.sendToStream(args)
       isDebugging = showLog(run, await nextReply())
-      if (!isDebugging) run.print(`${formatStandard(await nextReply())}\n(Lua debugging session ended${run.options.debugging === 'sync' ? '' : ' -- dataset changes rolled back'})\n\n`)
+      if (!isDebugging)
+        run.print(
+          `${formatStandard(await nextReply())}\n(Lua debugging session ended${run.options.debugging === 'sync' ? '' : ' -- dataset changes rolled back'})\n\n`,
+        )
     }
   }
 }
 
 /** The debugger belongs to one connection, so the script must start where its keys are. */
-async function connectionFor({ client, options }: ToolRun, [, , keyCount, key]: readonly Bytes[]): Promise<NodeConnection> {
+async function connectionFor(
+  { client, options }: ToolRun,
+  [, , keyCount, key]: readonly Bytes[],
+): Promise<NodeConnection> {
   const isRouted = keyCount !== '0' && !options.thisNodeOnly && (await client.host.refreshSlots())
   return client.host.connectionTo((isRouted ? client.ownerOf(keySlot(key!)) : undefined) ?? client.current)
 }

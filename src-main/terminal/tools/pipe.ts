@@ -24,7 +24,8 @@ async function* withLineEnds(input: AsyncIterable<Buffer>): AsyncGenerator<Buffe
   let hasLineFeed = false
   for await (const chunk of input) {
     hasLineFeed ||= chunk.includes('\n')
-    if (!hasLineFeed && chunk.subarray(0, -1).includes('\r')) throw new ToolFailure('The lines of the input end in CR alone. Save it with LF or CRLF.')
+    if (!hasLineFeed && chunk.subarray(0, -1).includes('\r'))
+      throw new ToolFailure('The lines of the input end in CR alone. Save it with LF or CRLF.')
     yield chunk
   }
 }
@@ -39,15 +40,17 @@ async function pipeToServer(run: ToolRun, input: AsyncIterable<Buffer>, tally: P
   const ended = Promise.withResolvers<'answered' | 'silent'>()
   let silence: NodeJS.Timeout | undefined
   connection.onClosed(() => ended.reject(new ToolFailure('Error reading replies from server')))
-  socket.on('data', (chunk: Buffer) => {
-    silence?.refresh()
-    decoder.push(chunk)
-    try {
-      if (countReplies(decoder, lastWord, tally)) ended.resolve('answered')
-    } catch (error) {
-      ended.reject(failureOfError(error, connection.address))
-    }
-  }).resume()
+  socket
+    .on('data', (chunk: Buffer) => {
+      silence?.refresh()
+      decoder.push(chunk)
+      try {
+        if (countReplies(decoder, lastWord, tally)) ended.resolve('answered')
+      } catch (error) {
+        ended.reject(failureOfError(error, connection.address))
+      }
+    })
+    .resume()
   try {
     await Promise.race([copy(input, socket), ended.promise])
     socket.write(`\r\n${requestBytes(['ECHO', lastWord])}`)

@@ -27,13 +27,15 @@ export async function rdb(run: ToolRun): Promise<number> {
       if (rdbFile === '-') for await (const chunk of chunks) run.print(chunk.toString('latin1'))
       else await files.write(paths[index]!, chunks)
     }
-    if (await warnIfSlotsMoved(run, nodes)) throw new ToolFailure('The snapshots were not kept. Try again when the slots have stopped moving.')
+    if (await warnIfSlotsMoved(run, nodes))
+      throw new ToolFailure('The snapshots were not kept. Try again when the slots have stopped moving.')
     await files.finish()
   } finally {
     await files.discard()
   }
   const stale = shardFile(rdbFile, paths.length)
-  if (nodes.layout !== undefined && existsSync(stale)) run.problem(bytesFromText(`Warning: '${stale}' is older and no part of this snapshot.\n`))
+  if (nodes.layout !== undefined && existsSync(stale))
+    run.problem(bytesFromText(`Warning: '${stale}' is older and no part of this snapshot.\n`))
   return 0
 }
 
@@ -43,7 +45,10 @@ function shardFile(path: string, index: number): string {
 }
 
 function refuseUnfit(run: ToolRun, paths: readonly string[]): void {
-  if (paths.length > 1 && isStream(paths[0]!)) throw new ToolFailure(`This cluster has ${paths.length} primaries, and each needs a file. Name a file, or add --this-node.`)
+  if (paths.length > 1 && isStream(paths[0]!))
+    throw new ToolFailure(
+      `This cluster has ${paths.length} primaries, and each needs a file. Name a file, or add --this-node.`,
+    )
   const taken = run.mayOverwriteFiles ? undefined : paths.find((path) => existsSync(path))
   if (taken !== undefined) throw new ToolFailure(bytesFromText(`'${taken}' is there already. Choose another name.`))
 }
@@ -52,12 +57,17 @@ async function* snapshotOf(run: ToolRun, address: NodeAddress, path: string): As
   const connection = await run.client.host.connectionTo(address)
   await replconf(run, connection, 'capa', 'eof')
   await replconf(run, connection, 'rdb-only', '1')
-  if (run.options.tool === 'functions-rdb' && !(await replconf(run, connection, 'rdb-filter-only', 'functions'))) throw new ToolFailure('Failed requesting functions only RDB from server, aborting')
+  if (run.options.tool === 'functions-rdb' && !(await replconf(run, connection, 'rdb-filter-only', 'functions')))
+    throw new ToolFailure('Failed requesting functions only RDB from server, aborting')
   const socket = connection.takeSocket()
   socket.write(requestBytes(['SYNC']))
   const stream = new SyncStream(socket)
   const sizeBytes = await stream.header()
-  run.problem(bytesFromText(`SYNC sent to master, writing ${sizeBytes === undefined ? 'bytes of bulk transfer until EOF marker' : `${sizeBytes} bytes`} to '${path}'\n`))
+  run.problem(
+    bytesFromText(
+      `SYNC sent to master, writing ${sizeBytes === undefined ? 'bytes of bulk transfer until EOF marker' : `${sizeBytes} bytes`} to '${path}'\n`,
+    ),
+  )
   let readBytes = 0
   for await (const chunk of stream.snapshot()) {
     yield chunk

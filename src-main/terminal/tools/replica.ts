@@ -15,7 +15,9 @@ export async function replica(run: ToolRun): Promise<number> {
   socket.write(requestBytes(['SYNC']))
   const stream = new SyncStream(socket)
   const sizeBytes = await stream.header()
-  run.problem(`SYNC with master, discarding ${sizeBytes === undefined ? 'bytes of bulk transfer until EOF marker' : `${sizeBytes} bytes of bulk transfer`}...\n`)
+  run.problem(
+    `SYNC with master, discarding ${sizeBytes === undefined ? 'bytes of bulk transfer until EOF marker' : `${sizeBytes} bytes of bulk transfer`}...\n`,
+  )
   let readBytes = MARK_BYTES
   for await (const chunk of stream.snapshot()) readBytes += chunk.length
   run.problem(`SYNC done${sizeBytes === undefined ? ` after ${readBytes} bytes` : ''}. Logging commands from master.\n`)
@@ -27,7 +29,8 @@ export async function replica(run: ToolRun): Promise<number> {
       // More of them would make the server count us as a good replica (min-replicas-to-write).
       if (chunk.length > 0) clearInterval(acks)
       decoder.push(chunk)
-      for (let command = decoder.next(); command !== undefined; command = decoder.next()) run.print(formatReply(command, { ...STANDARD_FORMAT, mode: 'csv' }))
+      for (let command = decoder.next(); command !== undefined; command = decoder.next())
+        run.print(formatReply(command, { ...STANDARD_FORMAT, mode: 'csv' }))
     }
     return 0
   } finally {

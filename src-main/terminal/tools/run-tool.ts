@@ -17,8 +17,21 @@ import { type Tool, type ToolConsole, ToolFailure } from './tool.ts'
 import type { ToolName, ToolOptions } from './tool-options.ts'
 
 const TOOLS: Readonly<Record<ToolName, Tool>> = {
-  scan, bigkeys: bigKeys, memkeys: bigKeys, hotkeys: hotKeys, stat, latency, 'latency-history': latency, 'latency-dist': latencySpectrum,
-  'intrinsic-latency': intrinsicLatency, 'lru-test': lruTest, pipe, rdb, 'functions-rdb': rdb, replica, eval: evalFile
+  scan,
+  bigkeys: bigKeys,
+  memkeys: bigKeys,
+  hotkeys: hotKeys,
+  stat,
+  latency,
+  'latency-history': latency,
+  'latency-dist': latencySpectrum,
+  'intrinsic-latency': intrinsicLatency,
+  'lru-test': lruTest,
+  pipe,
+  rdb,
+  'functions-rdb': rdb,
+  replica,
+  eval: evalFile,
 }
 
 /** They write, or make a server fork. */
@@ -28,7 +41,12 @@ const GRACE_MS = 500
 const PROGRESS_EVERY_MS = 250
 
 /** Runs a tool over connections of its own. Prints what goes wrong. @returns the exit code */
-export async function runTool(tool: ToolName, options: Readonly<ToolOptions>, access: ClientAccess, console: ToolConsole): Promise<number> {
+export async function runTool(
+  tool: ToolName,
+  options: Readonly<ToolOptions>,
+  access: ClientAccess,
+  console: ToolConsole,
+): Promise<number> {
   const client = new ClusterClient({ ...access, mode: 'direct' })
   let grace: NodeJS.Timeout | undefined
   const onStop = (): void => {
@@ -37,11 +55,21 @@ export async function runTool(tool: ToolName, options: Readonly<ToolOptions>, ac
   console.signal.addEventListener('abort', onStop)
   try {
     console.signal.throwIfAborted()
-    if (access.path?.guard?.isOn === true && NOT_FOR_READ_ONLY.includes(tool)) throw new ToolFailure(`--${tool} was not run: this connection is read-only.`)
-    return await TOOLS[tool]({ ...console, progress: paced(console.progress), mode: console.mode === 'table' ? 'standard' : console.mode, options, client })
+    if (access.path?.guard?.isOn === true && NOT_FOR_READ_ONLY.includes(tool))
+      throw new ToolFailure(`--${tool} was not run: this connection is read-only.`)
+    return await TOOLS[tool]({
+      ...console,
+      progress: paced(console.progress),
+      mode: console.mode === 'table' ? 'standard' : console.mode,
+      options,
+      client,
+    })
   } catch (error) {
-    console.problem(`${console.signal.aborted ? 'Stopped.' : error instanceof ToolFailure ? error.message : connectFailureLine(error)}\n`)
-    if (error instanceof ConnectFailure && error.address !== access.seed && !console.signal.aborted) console.problem('--this-node uses only the node that you named.\n')
+    console.problem(
+      `${console.signal.aborted ? 'Stopped.' : error instanceof ToolFailure ? error.message : connectFailureLine(error)}\n`,
+    )
+    if (error instanceof ConnectFailure && error.address !== access.seed && !console.signal.aborted)
+      console.problem('--this-node uses only the node that you named.\n')
     return 1
   } finally {
     console.signal.removeEventListener('abort', onStop)

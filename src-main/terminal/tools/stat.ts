@@ -4,14 +4,21 @@ import { databaseSizesIn } from '../../explorer/keyspace-info.ts'
 import { rounds } from './rounds.ts'
 import { type ToolRun, twoPlaces, unlessError } from './tool.ts'
 
-const HEADING = '------- data ------ --------------------- load -------------------- - child -\nkeys       mem      clients blocked requests            connections          \n'
+const HEADING =
+  '------- data ------ --------------------- load -------------------- - child -\nkeys       mem      clients blocked requests            connections          \n'
 const ROWS_PER_HEADING = 20
 const INFO_TIMEOUT_MS = 10_000
-const CHILDREN = [['rdb_bgsave_in_progress', 'SAVE'], ['aof_rewrite_in_progress', 'AOF'], ['loading', 'LOAD']] as const
+const CHILDREN = [
+  ['rdb_bgsave_in_progress', 'SAVE'],
+  ['aof_rewrite_in_progress', 'AOF'],
+  ['loading', 'LOAD'],
+] as const
 
 /** --stat. For a cluster, each row has the sums of its primaries. */
 export async function stat(run: ToolRun): Promise<number> {
-  const infos = rounds(run, { pauseMs: run.options.intervalMs || 1000, atOnce: 32 }, async (connection) => parseInfoFields(replyBytes(unlessError(await connection.send(['INFO'], INFO_TIMEOUT_MS), 'ERROR')) ?? ''))
+  const infos = rounds(run, { pauseMs: run.options.intervalMs || 1000, atOnce: 32 }, async (connection) =>
+    parseInfoFields(replyBytes(unlessError(await connection.send(['INFO'], INFO_TIMEOUT_MS), 'ERROR')) ?? ''),
+  )
   let rowCount = 0
   let lastRequests: number | undefined
   for await (const nodes of infos) {
@@ -25,7 +32,9 @@ export async function stat(run: ToolRun): Promise<number> {
       // A node that has restarted counts from 0 again.
       `${`${requests} (+${Math.max(0, requests - (lastRequests ?? requests))})`.padEnd(19)} `,
       String(sum('total_connections_received')).padEnd(12),
-      CHILDREN.filter(([field]) => sum(field) > 0).map(([, word]) => word).join('+')
+      CHILDREN.filter(([field]) => sum(field) > 0)
+        .map(([, word]) => word)
+        .join('+'),
     ]
     run.print(`${rowCount++ % ROWS_PER_HEADING === 0 ? HEADING : ''}${cells.join('')}\n`)
     lastRequests = requests

@@ -6,7 +6,12 @@ export const MARK_BYTES = 40
 const LONGEST_HEADER_BYTES = 4096
 
 /** Older servers refuse some settings, and work without them. @returns whether it was accepted */
-export async function replconf(run: ToolRun, connection: NodeConnection, name: string, value: string): Promise<boolean> {
+export async function replconf(
+  run: ToolRun,
+  connection: NodeConnection,
+  name: string,
+  value: string,
+): Promise<boolean> {
   run.problem(`sending REPLCONF ${name} ${value}\n`)
   const reply = await connection.send(['REPLCONF', name, value])
   if (reply.type === 'error') run.problem(`REPLCONF ${name} error: ${reply.message}\n`)
@@ -31,7 +36,9 @@ export class SyncStream {
       if (this.unread[0] === 10) this.take(1)
       else await this.more('Error reading bulk length while SYNCing')
     }
-    const line = this.take(this.unread.indexOf('\n') + 1).toString('latin1').replace(/\r?\n$/, '')
+    const line = this.take(this.unread.indexOf('\n') + 1)
+      .toString('latin1')
+      .replace(/\r?\n$/, '')
     const [, size, mark] = /^\$(?:(\d{1,15})|EOF:(.{40}))$/.exec(line) ?? []
     if (size === undefined && mark === undefined) throw new ToolFailure(`SYNC with master failed: ${line}`)
     this.end = mark === undefined ? { sizeBytes: Number(size) } : { mark }
@@ -67,7 +74,9 @@ export class SyncStream {
   }
 
   private async more(messageAtEnd: string): Promise<void> {
-    const next = await this.chunks.next().catch((cause: unknown) => Promise.reject(new ToolFailure(messageAtEnd, { cause })))
+    const next = await this.chunks
+      .next()
+      .catch((cause: unknown) => Promise.reject(new ToolFailure(messageAtEnd, { cause })))
     if (next.done === true) throw new ToolFailure(messageAtEnd)
     this.unread = Buffer.concat([this.unread, next.value])
   }

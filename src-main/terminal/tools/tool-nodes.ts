@@ -30,17 +30,31 @@ export async function toolNodes({ client, options }: ToolRun): Promise<ToolNodes
   if (nodes.type === 'error') {
     // A user who may send neither learns from HELLO what kind of server this is.
     if (info === undefined && !isClusterHello(await connection.send(['HELLO']))) return alone
-    throw new ToolFailure(`Cannot list the nodes of the cluster: ${nodes.message}\n--this-node uses only the node that you named.`)
+    throw new ToolFailure(
+      `Cannot list the nodes of the cluster: ${nodes.message}\n--this-node uses only the node that you named.`,
+    )
   }
   const listed = parseClusterNodes(textFromBytes(replyBytes(nodes) ?? ''))
-  const lines = withPreferredEndpoints(listed, preferredEndpointType(await connection.send(['CLUSTER', 'SLOTS']), listed), seed)
+  const lines = withPreferredEndpoints(
+    listed,
+    preferredEndpointType(await connection.send(['CLUSTER', 'SLOTS']), listed),
+    seed,
+  )
   const myself = lines.find(({ flags }) => flags.has('myself'))
   // A primary without slots has keys while it imports its first slot. One that has failed was replaced.
-  const primaries = lines.filter(({ role, slotRanges, flags }) => role === 'primary' && (slotRanges.length > 0 || !['fail', 'fail?', 'noaddr', 'handshake'].some((flag) => flags.has(flag))))
-  const rankOf = ({ nodeId, slotRanges }: (typeof lines)[number]): number => (nodeId === (myself?.primaryId ?? myself?.nodeId) ? -1 : (slotRanges[0]?.[0] ?? Number.MAX_SAFE_INTEGER))
+  const primaries = lines.filter(
+    ({ role, slotRanges, flags }) =>
+      role === 'primary' &&
+      (slotRanges.length > 0 || !['fail', 'fail?', 'noaddr', 'handshake'].some((flag) => flags.has(flag))),
+  )
+  const rankOf = ({ nodeId, slotRanges }: (typeof lines)[number]): number =>
+    nodeId === (myself?.primaryId ?? myself?.nodeId) ? -1 : (slotRanges[0]?.[0] ?? Number.MAX_SAFE_INTEGER)
   if (primaries.length === 0) return alone
   primaries.sort((a, b) => rankOf(a) - rankOf(b))
-  return { addresses: primaries.map((line) => (line === myself ? seed : line.address)), layout: primaries.map(({ slotRanges }) => slotRanges.join()).join(' ') }
+  return {
+    addresses: primaries.map((line) => (line === myself ? seed : line.address)),
+    layout: primaries.map(({ slotRanges }) => slotRanges.join()).join(' '),
+  }
 }
 
 /** Primaries are read one after the other, so a key that moves meanwhile may be seen twice or never. @returns whether it warned */

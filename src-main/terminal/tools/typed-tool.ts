@@ -26,7 +26,8 @@ export async function runTypedTool(words: readonly string[], prompt: Prompt): Pr
   if (words[0] === '--help') return screen.notice(`${optionLines(TOOL_OPTIONS)}\n`)
   try {
     const { tool, options, inputFile } = readLine(words)
-    if (link.isOpen || (await conversation.connect())) await runTool(tool, options, { ...link.access, db: conversation.state.wantedDb }, consoleOf(prompt, inputFile))
+    if (link.isOpen || (await conversation.connect()))
+      await runTool(tool, options, { ...link.access, db: conversation.state.wantedDb }, consoleOf(prompt, inputFile))
   } catch (error) {
     if (!(error instanceof BadOption)) throw error
     screen.problem(bytesFromText(`${error.message}\n`))
@@ -43,14 +44,16 @@ function readLine(words: readonly string[]): { tool: ToolName; options: ToolOpti
   if (SHELL_ONLY.includes(tool)) throw new BadOption(`Run this in a shell: slotscope cli --${tool}`)
   if (tool === 'pipe') return { tool, options, inputFile: pathOf(command.join(' ').replace(/^< ?/, ''), COMMAND_FILES) }
   if (tool === 'eval') options.scriptFile = pathOf(options.scriptFile, ['.lua'])
-  else if (command.length > 0) throw new BadOption(`--${tool} has no use for '${command[0]}'. --help lists the options.`)
+  else if (command.length > 0)
+    throw new BadOption(`--${tool} has no use for '${command[0]}'. --help lists the options.`)
   if (tool === 'rdb' || tool === 'functions-rdb') options.rdbFile = pathOf(options.rdbFile, ['.rdb'])
   return { tool, options, inputFile: '' }
 }
 
 /** A pasted line, or a page that was taken over, must not send just any file to a server or write just any file. */
 function pathOf(typed: string, endings: readonly string[]): string {
-  if (!endings.includes(asciiLower(extname(typed)))) throw new BadOption(`Name a file that ends in ${endings.join(' or ')}. In a shell, slotscope cli takes any file.`)
+  if (!endings.includes(asciiLower(extname(typed))))
+    throw new BadOption(`Name a file that ends in ${endings.join(' or ')}. In a shell, slotscope cli takes any file.`)
   return resolve(typed.replace(/^~(?=[/\\])/, () => homedir()))
 }
 
@@ -73,6 +76,9 @@ function consoleOf({ conversation, screen, status, ask, signal }: Prompt, inputF
       signal.addEventListener('abort', abort)
       return conversation.issue(args).finally(() => signal.removeEventListener('abort', abort))
     },
-    ask, signal, mode: conversation.format.mode, mayOverwriteFiles: false
+    ask,
+    signal,
+    mode: conversation.format.mode,
+    mayOverwriteFiles: false,
   }
 }

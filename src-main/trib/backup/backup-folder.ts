@@ -1,4 +1,16 @@
-import { appendFileSync, closeSync, existsSync, fsyncSync, mkdirSync, openSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import {
+  appendFileSync,
+  closeSync,
+  existsSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { join } from 'node:path'
 import { KEY_COUNTS, writeKeyCounts } from './key-counts.ts'
 import { storedLine, type StoredKey } from './stored-key.ts'
@@ -30,10 +42,12 @@ export interface KeyFile {
 
 /** The key files in a folder. */
 export function keyFilesIn(folder: string): KeyFile[] {
-  return readdirSync(folder).sort().flatMap((name) => {
-    const match = KEY_FILE.exec(name)
-    return match === null ? [] : [{ name, database: Number(match[1] ?? 0), isFinished: match[2] === undefined }]
-  })
+  return readdirSync(folder)
+    .sort()
+    .flatMap((name) => {
+      const match = KEY_FILE.exec(name)
+      return match === null ? [] : [{ name, database: Number(match[1] ?? 0), isFinished: match[2] === undefined }]
+    })
 }
 
 /** The folder a backup is written to. The new backup replaces an earlier one there only once it is complete. */
@@ -99,12 +113,16 @@ export class BackupFolder {
     const keyFiles = keyFilesIn(this.path).flatMap(({ name, isFinished }) => (isFinished ? [name] : []))
     const totalOf = (names: readonly string[]): number => names.reduce((sum, name) => sum + sizeOf(name), 0)
     // After a failover, a shard's file has another name.
-    const [gone, added] = [keyFiles.filter((name) => !this.names.includes(name)), this.names.filter((name) => KEY_FILE.test(name) && !keyFiles.includes(name))]
+    const [gone, added] = [
+      keyFiles.filter((name) => !this.names.includes(name)),
+      this.names.filter((name) => KEY_FILE.test(name) && !keyFiles.includes(name)),
+    ]
     const hasShrunk = added.length > 0 && totalOf(gone) > 2 * totalOf(added.map((name) => name + UNFINISHED))
     if (!hasShrunk && !this.names.some((name) => sizeOf(name) > 2 * sizeOf(name + UNFINISHED))) return undefined
     const folder = this.freePath('earlier')
     mkdirSync(folder, { mode: 0o700 })
-    for (const name of [LAYOUT_FILE, KEY_COUNTS, DATABASES_GUARD, LIBRARY_FILE, ...keyFiles]) if (existsSync(join(this.path, name))) renameSync(join(this.path, name), join(folder, name))
+    for (const name of [LAYOUT_FILE, KEY_COUNTS, DATABASES_GUARD, LIBRARY_FILE, ...keyFiles])
+      if (existsSync(join(this.path, name))) renameSync(join(this.path, name), join(folder, name))
     return folder
   }
 
@@ -119,7 +137,11 @@ export class BackupFolder {
       this.names.unshift(DATABASES_GUARD)
     }
     const own = new Set(this.names.flatMap((name) => [name, name + UNFINISHED]))
-    const others = readdirSync(this.path).filter((name) => (KEY_FILE.test(name) || [DATABASES_GUARD, LIBRARY_FILE, LIBRARY_FILE + UNFINISHED].includes(name)) && !own.has(name))
+    const others = readdirSync(this.path).filter(
+      (name) =>
+        (KEY_FILE.test(name) || [DATABASES_GUARD, LIBRARY_FILE, LIBRARY_FILE + UNFINISHED].includes(name)) &&
+        !own.has(name),
+    )
     for (const name of others) renameSync(join(this.path, name), this.freePath(`${name}.old`))
     for (const name of this.names) renameSync(join(this.path, name + UNFINISHED), join(this.path, name))
     writeKeyCounts(this.path, this.keyCounts)

@@ -18,7 +18,10 @@ function shelfOf({ journalFolder }: JournalPlace): string {
 /** The full path of a folder as people type or paste it: a name, a path, with `~` or in quotes. */
 export function backupPath(typed: string, place: JournalPlace): string {
   const bare = asciiTrim(typed).replace(/^(["'])(.*)\1$/, '$2')
-  return resolve(shelfOf(place), bare.replace(/^~(?=$|[/\\])/, () => homedir()))
+  return resolve(
+    shelfOf(place),
+    bare.replace(/^~(?=$|[/\\])/, () => homedir()),
+  )
 }
 
 /** Backups that were given a plain name, and values that operations saved before they overwrote or deleted them. The newest first. */
@@ -29,19 +32,35 @@ export function knownBackups(place: JournalPlace): KnownBackup[] {
 
 function backupsIn(parent: string, isAside: boolean): KnownBackup[] {
   if (!existsSync(parent)) return []
-  return readdirSync(parent, { withFileTypes: true }).filter((entry) => entry.isDirectory()).flatMap(({ name }) => {
-    const folder = join(parent, name)
-    const files = keyFilesIn(folder).filter(({ isFinished }) => isFinished).map((file) => statSync(join(folder, file.name)))
-    return files[0] === undefined ? [] : [{ name, folder, isAside, madeAtMs: files[0].mtimeMs, sizeBytes: files.reduce((sum, { size }) => sum + size, 0) }]
-  })
+  return readdirSync(parent, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .flatMap(({ name }) => {
+      const folder = join(parent, name)
+      const files = keyFilesIn(folder)
+        .filter(({ isFinished }) => isFinished)
+        .map((file) => statSync(join(folder, file.name)))
+      return files[0] === undefined
+        ? []
+        : [
+            {
+              name,
+              folder,
+              isAside,
+              madeAtMs: files[0].mtimeMs,
+              sizeBytes: files.reduce((sum, { size }) => sum + size, 0),
+            },
+          ]
+    })
 }
 
 /** An earlier backup may have the last copies of keys, so the app never writes over one. @throws TribRefusal */
 export function refuseUnfitFolder(folder: string): void {
   let nearest = folder
   while (!existsSync(nearest) && nearest !== dirname(nearest)) nearest = dirname(nearest)
-  if (!isWritableFolder(nearest)) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] ${nearest} is not a folder that you may write to.`])
-  if (nearest === folder && (keyFilesIn(folder).length > 0 || existsSync(join(folder, LAYOUT_FILE)))) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] There is a backup in ${folder} already. Choose another folder.`])
+  if (!isWritableFolder(nearest))
+    throw new TribRefusal('BAD_ARGUMENT', [`[ERR] ${nearest} is not a folder that you may write to.`])
+  if (nearest === folder && (keyFilesIn(folder).length > 0 || existsSync(join(folder, LAYOUT_FILE))))
+    throw new TribRefusal('BAD_ARGUMENT', [`[ERR] There is a backup in ${folder} already. Choose another folder.`])
 }
 
 function isWritableFolder(path: string): boolean {

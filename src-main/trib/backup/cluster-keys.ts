@@ -47,9 +47,11 @@ export class ClusterKeys {
    */
   async findElsewhere(saved: () => AsyncIterable<readonly StoredKey[]>): Promise<boolean> {
     for (const primary of this.primaries) {
-      for (const { slot } of (await primary.node.view()).myself.importing) for (const key of await this.keysAt(primary, slot)) this.elsewhere.set(key, primary)
+      for (const { slot } of (await primary.node.view()).myself.importing)
+        for (const key of await this.keysAt(primary, slot)) this.elsewhere.set(key, primary)
     }
-    if (this.elsewhere.size > 0) for await (const keys of saved()) for (const { key } of keys) this.elsewhere.delete(key)
+    if (this.elsewhere.size > 0)
+      for await (const keys of saved()) for (const { key } of keys) this.elsewhere.delete(key)
     return this.elsewhere.size > 0
   }
 
@@ -58,7 +60,8 @@ export class ClusterKeys {
    * @param lost is called with the name and node of each key that no client can reach
    */
   async *readElsewhere(lost: (sentence: string) => void): AsyncGenerator<readonly StoredKey[]> {
-    for (const isAsking of [false, true]) for (const { node } of this.primaries) yield* this.readAt(await node.inDatabase(this.database), isAsking)
+    for (const isAsking of [false, true])
+      for (const { node } of this.primaries) yield* this.readAt(await node.inDatabase(this.database), isAsking)
     // A key that was deleted or has expired is not lost. A key that its holder still has, but that no node serves, is.
     for (const [holder, own] of Map.groupBy(this.elsewhere.keys(), (key) => this.elsewhere.get(key)!)) {
       for (const [slot, keys] of Map.groupBy(own, keySlot)) {

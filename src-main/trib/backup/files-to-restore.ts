@@ -22,19 +22,45 @@ interface RestoreChoices {
  * without either, its RDB files.
  * @throws TribRefusal
  */
-export function filesToRestore({ folder, isPartial, replace }: RestoreChoices, onEvent: TribListener): readonly KeyFile[] {
+export function filesToRestore(
+  { folder, isPartial, replace }: RestoreChoices,
+  onEvent: TribListener,
+): readonly KeyFile[] {
   const own = readFolder(folder)
-  const all = own.length > 0 ? own : snapshotsIn(folder, isPartial === true, onEvent).map((name): KeyFile => ({ name, database: 'snapshot', isFinished: true }))
-  refuseNewerFiles(folder, all.map(({ name }) => name), isPartial === true, onEvent)
-  const [finished, unfinished] = [all.filter(({ isFinished }) => isFinished), all.filter(({ isFinished }) => !isFinished)]
+  const all =
+    own.length > 0
+      ? own
+      : snapshotsIn(folder, isPartial === true, onEvent).map((name): KeyFile => ({
+          name,
+          database: 'snapshot',
+          isFinished: true,
+        }))
+  refuseNewerFiles(
+    folder,
+    all.map(({ name }) => name),
+    isPartial === true,
+    onEvent,
+  )
+  const [finished, unfinished] = [
+    all.filter(({ isFinished }) => isFinished),
+    all.filter(({ isFinished }) => !isFinished),
+  ]
   if (isPartial === true && all.length > 0) {
     // Beside unfinished files, the layout may be older than the finished ones.
-    const current = own.length > 0 && unfinished.length === 0 ? withoutEarlierFiles(folder, finished, new Map(), onEvent) : finished
+    const current =
+      own.length > 0 && unfinished.length === 0 ? withoutEarlierFiles(folder, finished, new Map(), onEvent) : finished
     return replace === true ? [...current, ...unfinished] : [...unfinished, ...current]
   }
-  if (finished.length === 0 && unfinished.length > 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The backup in ${folder} was not finished: keys are missing. --partial restores those it holds.`])
+  if (finished.length === 0 && unfinished.length > 0)
+    throw new TribRefusal('BAD_ARGUMENT', [
+      `[ERR] The backup in ${folder} was not finished: keys are missing. --partial restores those it holds.`,
+    ])
   if (finished.length === 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] There is no backup in ${folder}`])
-  if (unfinished.length > 0) onEvent({ kind: 'warning', text: `A backup into ${folder} was not finished: what it holds in ${unfinished.length} file(s) named *${UNFINISHED} is left out. --partial restores it, too.` })
+  if (unfinished.length > 0)
+    onEvent({
+      kind: 'warning',
+      text: `A backup into ${folder} was not finished: what it holds in ${unfinished.length} file(s) named *${UNFINISHED} is left out. --partial restores it, too.`,
+    })
   return own.length > 0 ? wholeBackup(folder, finished, onEvent) : finished
 }
 
@@ -52,16 +78,26 @@ function wholeBackup(folder: string, files: readonly KeyFile[], onEvent: TribLis
   const ids = presentIds.size > 0 ? primaryIdsIn(folder) : []
   if (presentIds.size > 0) refuseMissingPrimaries(folder, ids.length, ids.filter((id) => presentIds.has(id)).length)
   const keyCounts = readKeyCounts(folder)
-  for (const [name, keyCount] of keyCounts) if (keyCount > 0 && !existsSync(join(folder, name))) throw notWhole(folder, `${name} is missing`)
-  return withoutEarlierFiles(folder, files, keyCounts, onEvent).map((file) => ({ ...file, keyCount: keyCounts.get(file.name) }))
+  for (const [name, keyCount] of keyCounts)
+    if (keyCount > 0 && !existsSync(join(folder, name))) throw notWhole(folder, `${name} is missing`)
+  return withoutEarlierFiles(folder, files, keyCounts, onEvent).map((file) => ({
+    ...file,
+    keyCount: keyCounts.get(file.name),
+  }))
 }
 
 /** A copy of a backup's folder may still have the files of earlier primaries. Those would bring back old keys. */
-function withoutEarlierFiles(folder: string, files: readonly KeyFile[], keyCounts: ReadonlyMap<string, number>, onEvent: TribListener): KeyFile[] {
+function withoutEarlierFiles(
+  folder: string,
+  files: readonly KeyFile[],
+  keyCounts: ReadonlyMap<string, number>,
+  onEvent: TribListener,
+): KeyFile[] {
   const ids = primaryIdsIn(folder)
   return files.filter(({ name }) => {
     const nodeId = OF_A_NODE_IN_ANY_DATABASE.exec(name)?.[1]
-    const isCurrent = nodeId === undefined || (keyCounts.size > 0 ? keyCounts.has(name) : ids.length === 0 || ids.includes(nodeId))
+    const isCurrent =
+      nodeId === undefined || (keyCounts.size > 0 ? keyCounts.has(name) : ids.length === 0 || ids.includes(nodeId))
     if (!isCurrent) onEvent({ kind: 'warning', text: leftOutWords(name) })
     return isCurrent
   })
@@ -71,6 +107,9 @@ function readFolder(folder: string): readonly KeyFile[] {
   try {
     return keyFilesIn(folder)
   } catch (error) {
-    throw new TribRefusal('BAD_ARGUMENT', [`[ERR] There is no backup in ${folder}`, `      ${error instanceof Error ? error.message : String(error)}`])
+    throw new TribRefusal('BAD_ARGUMENT', [
+      `[ERR] There is no backup in ${folder}`,
+      `      ${error instanceof Error ? error.message : String(error)}`,
+    ])
   }
 }

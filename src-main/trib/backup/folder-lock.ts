@@ -12,6 +12,9 @@ import { TribRefusal } from '../refusal.ts'
 export function lockBackupFolder(folder: string): () => void {
   const path = join(folder, '.lock')
   const holder = takeLockFile(path, ownMark())
-  if (holder !== undefined) throw new TribRefusal('LOCKED', [`[ERR] Process ${holder.pid} is writing a backup into ${folder}. Wait for it to end, or choose another folder.`])
+  if (holder !== undefined)
+    throw new TribRefusal('LOCKED', [
+      `[ERR] Process ${holder.pid} is writing a backup into ${folder}. Wait for it to end, or choose another folder.`,
+    ])
   return () => rmSync(path, { force: true })
 }

@@ -7,21 +7,28 @@ import { TribRefusal } from '../refusal.ts'
 export const KEY_COUNTS = 'key-counts.json'
 
 export function writeKeyCounts(folder: string, counts: ReadonlyMap<string, number>): void {
-  writeFileSync(join(folder, KEY_COUNTS), `${JSON.stringify(Object.fromEntries(counts), undefined, 2)}\n`, { mode: 0o600, flush: true })
+  writeFileSync(join(folder, KEY_COUNTS), `${JSON.stringify(Object.fromEntries(counts), undefined, 2)}\n`, {
+    mode: 0o600,
+    flush: true,
+  })
 }
 
 /** By the name of the file. @throws TribRefusal */
 export function readKeyCounts(folder: string): ReadonlyMap<string, number> {
   const path = join(folder, KEY_COUNTS)
   try {
-    return new Map(existsSync(path) ? Object.entries(JSON.parse(textOfFile(readFileSync(path))) as Record<string, number>) : [])
+    return new Map(
+      existsSync(path) ? Object.entries(JSON.parse(textOfFile(readFileSync(path))) as Record<string, number>) : [],
+    )
   } catch (error) {
     throw notWhole(folder, `${KEY_COUNTS} cannot be read (${error instanceof Error ? error.message : String(error)})`)
   }
 }
 
 export function notWhole(folder: string, lack: string): TribRefusal {
-  return new TribRefusal('BAD_ARGUMENT', [`[ERR] The backup in ${folder} is not whole: ${lack}. --partial restores what it holds.`])
+  return new TribRefusal('BAD_ARGUMENT', [
+    `[ERR] The backup in ${folder} is not whole: ${lack}. --partial restores what it holds.`,
+  ])
 }
 
 export function leftOutWords(fileName: string): string {

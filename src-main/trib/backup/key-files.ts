@@ -29,7 +29,8 @@ export async function* readKeyFile(folder: string, name: string): AsyncGenerator
     yield batch
     batch = []
   }
-  if (badLineNumber !== undefined && (badLineNumber !== lineNumber || !name.endsWith(UNFINISHED))) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Line ${badLineNumber} of ${name} is not a key of a backup.`])
+  if (badLineNumber !== undefined && (badLineNumber !== lineNumber || !name.endsWith(UNFINISHED)))
+    throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Line ${badLineNumber} of ${name} is not a key of a backup.`])
   yield batch
 }
 
@@ -40,13 +41,19 @@ export async function* batchesOf(folder: string, { name, database }: KeyFile): A
 }
 
 /** The keys that a restore writes now: those that have not expired, or all if they get their time anew. The fields of a hash never do. */
-export function livingKeys(keys: readonly StoredKey[], { renewsTtl }: { readonly renewsTtl?: boolean | undefined }): readonly StoredKey[] {
+export function livingKeys(
+  keys: readonly StoredKey[],
+  { renewsTtl }: { readonly renewsTtl?: boolean | undefined },
+): readonly StoredKey[] {
   const nowMs = Date.now()
-  return keys.filter(({ dump, endsAtMs = Infinity }) => (renewsTtl === true || endsAtMs > nowMs) && !hasOnlyExpiredFields(dump, nowMs))
+  return keys.filter(
+    ({ dump, endsAtMs = Infinity }) => (renewsTtl === true || endsAtMs > nowMs) && !hasOnlyExpiredFields(dump, nowMs),
+  )
 }
 
 /** The warning for the others. */
 export function expiredWords(keyCount: number, renewsTtl = false): string {
-  if (renewsTtl) return `Left out: ${counted(keyCount, 'key')} whose fields have all expired since the backup. --renew-ttl does not renew the fields of a hash.`
+  if (renewsTtl)
+    return `Left out: ${counted(keyCount, 'key')} whose fields have all expired since the backup. --renew-ttl does not renew the fields of a hash.`
   return `Left out: ${counted(keyCount, 'key')} that expired since the backup. --renew-ttl restores such keys, too.`
 }

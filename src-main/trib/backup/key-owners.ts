@@ -14,7 +14,8 @@ export class KeyOwners {
   private readonly bySlot = new Map<number, TribNode>()
 
   constructor(loaded: readonly Pick<LoadedNode, 'node' | 'myself'>[]) {
-    for (const { node, myself } of loaded) if (myself.role !== 'replica') for (const slot of slotsOf(myself.slotRanges)) this.bySlot.set(slot, node)
+    for (const { node, myself } of loaded)
+      if (myself.role !== 'replica') for (const slot of slotsOf(myself.slotRanges)) this.bySlot.set(slot, node)
     this.loaded = loaded
     this.nodes = [...new Set(this.bySlot.values())]
   }
@@ -33,7 +34,8 @@ export class KeyOwners {
   group<Keyed extends { readonly key: Bytes }>(keys: readonly Keyed[]): ReadonlyMap<TribNode, readonly Keyed[]> {
     return Map.groupBy(keys, ({ key }) => {
       const owner = this.bySlot.get(keySlot(key))
-      if (owner === undefined) throw new TribRefusal('NEEDS_FIX', [`[ERR] Slot ${keySlot(key)} is not served by any node.`])
+      if (owner === undefined)
+        throw new TribRefusal('NEEDS_FIX', [`[ERR] Slot ${keySlot(key)} is not served by any node.`])
       return owner
     })
   }

@@ -27,19 +27,30 @@ const LEAST_TTL_MS = 1
  * @param importedSlots slots in which the node shows a key only after ASKING
  * @throws TribRefusal when the server refuses to read a key; ConnectFailure
  */
-export async function readKeys(node: TribNode, keys: readonly Bytes[], importedSlots: ReadonlySet<number>): Promise<ReadKeys> {
+export async function readKeys(
+  node: TribNode,
+  keys: readonly Bytes[],
+  importedSlots: ReadonlySet<number>,
+): Promise<ReadKeys> {
   const stored: StoredKey[] = []
   const elsewhere: Bytes[] = []
   let left = keys
   for (let round = 0; left.length > 0; round++) {
-    if (round === ROUNDS) throw new TribRefusal('COMMAND_FAILED', [`[ERR] Clients of node ${node.name} keep changing the expiry of ${keyText(left[0]!)}, so it cannot be read.`])
+    if (round === ROUNDS)
+      throw new TribRefusal('COMMAND_FAILED', [
+        `[ERR] Clients of node ${node.name} keep changing the expiry of ${keyText(left[0]!)}, so it cannot be read.`,
+      ])
     const answers: Answers[] = []
-    for (const some of await readPortions(node, left)) for (const answer of await askAll(node, some, importedSlots)) answers.push(answer)
+    for (const some of await readPortions(node, left))
+      for (const answer of await askAll(node, some, importedSlots)) answers.push(answer)
     left = left.filter((key, i) => {
       const { before, dump, after, readAtMs } = answers[i]!
       const refusal = [before, dump, after].find((reply) => reply.type === 'error')
       if (refusal?.type === 'error') {
-        if (!/^(MOVED|ASK) /.test(refusal.message)) throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} did not return key ${keyText(key)}: ${refusal.message}`])
+        if (!/^(MOVED|ASK) /.test(refusal.message))
+          throw new TribRefusal('COMMAND_FAILED', [
+            `[ERR] Node ${node.name} did not return key ${keyText(key)}: ${refusal.message}`,
+          ])
         elsewhere.push(key)
         return false
       }
@@ -63,12 +74,21 @@ interface Answers {
 async function askAll(node: TribNode, keys: readonly Bytes[], importedSlots: ReadonlySet<number>): Promise<Answers[]> {
   const questions = keys.flatMap((key) => {
     const asking = importedSlots.has(keySlot(key)) ? [['ASKING']] : []
-    return [['PTTL', key], ['DUMP', key], ['PTTL', key]].flatMap((question) => [...asking, question])
+    return [
+      ['PTTL', key],
+      ['DUMP', key],
+      ['PTTL', key],
+    ].flatMap((question) => [...asking, question])
   })
   const replies = await node.sendAll(questions, PATIENT_MS)
   const answers = replies.filter((_, i) => questions[i]![0] !== 'ASKING')
   const readAtMs = Date.now()
-  return keys.map((_, i) => ({ before: answers[3 * i]!, dump: answers[3 * i + 1]!, after: answers[3 * i + 2]!, readAtMs }))
+  return keys.map((_, i) => ({
+    before: answers[3 * i]!,
+    dump: answers[3 * i + 1]!,
+    after: answers[3 * i + 2]!,
+    readAtMs,
+  }))
 }
 
 function ttlOf(reply: RespValue): number {

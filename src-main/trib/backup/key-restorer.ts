@@ -44,7 +44,9 @@ export class KeyRestorer {
       onEvent({ kind: 'step', text: `Restoring keys from ${file.name}` })
       for await (const { database, keys: batch } of batchesOf(folder, file)) {
         for (const keys of meter?.portions(batch) ?? [batch]) {
-          await meter?.admit(keys.length, signal, async () => keys.map(({ key, dump }) => key.length + usualMemoryBytes(dump)))
+          await meter?.admit(keys.length, signal, async () =>
+            keys.map(({ key, dump }) => key.length + usualMemoryBytes(dump)),
+          )
           refuseStopped(signal)
           await this.take(keys, database)
           meter?.keysMoved(keys.length)
@@ -59,7 +61,10 @@ export class KeyRestorer {
   }
 
   private tellOthers(): void {
-    const { endedCount, choices: { onEvent, overwritten } } = this
+    const {
+      endedCount,
+      choices: { onEvent, overwritten },
+    } = this
     if (endedCount > 0) onEvent({ kind: 'warning', text: expiredWords(endedCount, this.choices.renewsTtl) })
     overwritten?.tell(this.owners.nodes[0]!.name)
   }
@@ -67,24 +72,47 @@ export class KeyRestorer {
   private async take(keys: readonly StoredKey[], database: number): Promise<void> {
     const living = livingKeys(keys, this.choices)
     this.endedCount += keys.length - living.length
-    await Promise.all([...this.owners.group(living)].map(async ([owner, own]) => this.restoreAt(await owner.inDatabase(database), own)))
+    await Promise.all(
+      [...this.owners.group(living)].map(async ([owner, own]) => this.restoreAt(await owner.inDatabase(database), own)),
+    )
   }
 
   private async restoreAt(node: TribNode, keys: readonly StoredKey[]): Promise<void> {
-    if (this.choices.replace === true) await this.choices.overwritten?.save(node, keys.map(({ key }) => key))
-    const replies = await node.sendAll(keys.map((key) => restoreCommand(key, this.choices)), PATIENT_MS)
+    if (this.choices.replace === true)
+      await this.choices.overwritten?.save(
+        node,
+        keys.map(({ key }) => key),
+      )
+    const replies = await node.sendAll(
+      keys.map((key) => restoreCommand(key, this.choices)),
+      PATIENT_MS,
+    )
     const refused = replies.find((reply) => reply.type === 'error' && !reply.message.includes('BUSYKEY'))
     const busyCount = replies.filter((reply) => reply.type === 'error' && reply.message.includes('BUSYKEY')).length
     this.keptCount += busyCount
     this.keyCount += replies.filter(({ type }) => type !== 'error').length
     if (refused?.type !== 'error') return
-    const advice = refused.message.startsWith('ASK ') ? 'The slot is open: resume its move or run fix, and then restore again.' : 'Remove the cause first.'
-    throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to RESTORE: ${refused.message}`, `      ${counted(this.keyCount, 'key')} had been restored by then. ${advice}`])
+    const advice = refused.message.startsWith('ASK ')
+      ? 'The slot is open: resume its move or run fix, and then restore again.'
+      : 'Remove the cause first.'
+    throw new TribRefusal('COMMAND_FAILED', [
+      `[ERR] Node ${node.name} replied to RESTORE: ${refused.message}`,
+      `      ${counted(this.keyCount, 'key')} had been restored by then. ${advice}`,
+    ])
   }
 }
 
-export function restoreCommand({ key, dump, ttlMs, endsAtMs }: StoredKey, { replace, renewsTtl }: Pick<RestoreChoices, 'replace' | 'renewsTtl'>): Bytes[] {
+export function restoreCommand(
+  { key, dump, ttlMs, endsAtMs }: StoredKey,
+  { replace, renewsTtl }: Pick<RestoreChoices, 'replace' | 'renewsTtl'>,
+): Bytes[] {
   // To RESTORE, 0 means no expiry. So a key that expires this very moment gets a millisecond.
   const leftMs = endsAtMs === undefined || renewsTtl === true ? ttlMs : Math.max(1, endsAtMs - Date.now())
-  return ['RESTORE', key, String(Math.min(leftMs, LATEST_END_MS - Date.now())), dump, ...(replace === true ? ['REPLACE'] : [])]
+  return [
+    'RESTORE',
+    key,
+    String(Math.min(leftMs, LATEST_END_MS - Date.now())),
+    dump,
+    ...(replace === true ? ['REPLACE'] : []),
+  ]
 }

@@ -14,32 +14,53 @@ const LINE = /^\["(\w+)","([A-Za-z0-9+/=]+)"\]$/
 
 /** A JSON line for each: [name, code in base64]. A name comes again where primaries have different code for it. */
 export function libraryLines(libraries: readonly NamedCode[]): string {
-  return [...new Set(libraries.map(([name, code]) => `${JSON.stringify([name, Buffer.from(code, 'latin1').toString('base64')])}\n`))].join('')
+  return [
+    ...new Set(
+      libraries.map(([name, code]) => `${JSON.stringify([name, Buffer.from(code, 'latin1').toString('base64')])}\n`),
+    ),
+  ].join('')
 }
 
 /** None if there is no such file, as in the backups of earlier releases. @throws TribRefusal */
 export function readLibraryFile(folder: string, fileName: string): NamedCode[] {
   const path = join(folder, fileName)
   if (!existsSync(path)) return []
-  return readFileSync(path, 'utf8').split(/\r?\n/).flatMap((line, i): NamedCode[] => {
-    if (line === '') return []
-    const [, name, code] = LINE.exec(line) ?? []
-    if (name === undefined || code === undefined) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Line ${i + 1} of ${fileName} is not a function library of a backup.`])
-    return [[name, Buffer.from(code, 'base64').toString('latin1')]]
-  })
+  return readFileSync(path, 'utf8')
+    .split(/\r?\n/)
+    .flatMap((line, i): NamedCode[] => {
+      if (line === '') return []
+      const [, name, code] = LINE.exec(line) ?? []
+      if (name === undefined || code === undefined)
+        throw new TribRefusal('BAD_ARGUMENT', [
+          `[ERR] Line ${i + 1} of ${fileName} is not a function library of a backup.`,
+        ])
+      return [[name, Buffer.from(code, 'base64').toString('latin1')]]
+    })
 }
 
 /** The function libraries that belong to these files of a backup. @throws TribRefusal */
-export async function librariesToRestore(folder: string, files: readonly KeyFile[], onEvent: TribListener): Promise<Libraries> {
+export async function librariesToRestore(
+  folder: string,
+  files: readonly KeyFile[],
+  onEvent: TribListener,
+): Promise<Libraries> {
   const snapshots = files.filter(({ database }) => database === 'snapshot')
-  const found = snapshots.length > 0 || isLeftOver(folder, files, onEvent) ? [] : readLibraryFile(folder, LIBRARY_FILE + (files.some(({ isFinished }) => isFinished) ? '' : UNFINISHED))
+  const found =
+    snapshots.length > 0 || isLeftOver(folder, files, onEvent)
+      ? []
+      : readLibraryFile(folder, LIBRARY_FILE + (files.some(({ isFinished }) => isFinished) ? '' : UNFINISHED))
   for (const { name } of snapshots) found.push(...(await librariesInSnapshot(folder, name)))
   return firstOfEach(found, onEvent)
 }
 
 /** A copy of a backup's folder may still have the file of an earlier backup. */
 function isLeftOver(folder: string, files: readonly KeyFile[], onEvent: TribListener): boolean {
-  if (files.every(({ keyCount }) => keyCount === undefined) || readKeyCounts(folder).has(LIBRARY_FILE) || !existsSync(join(folder, LIBRARY_FILE))) return false
+  if (
+    files.every(({ keyCount }) => keyCount === undefined) ||
+    readKeyCounts(folder).has(LIBRARY_FILE) ||
+    !existsSync(join(folder, LIBRARY_FILE))
+  )
+    return false
   onEvent({ kind: 'warning', text: leftOutWords(LIBRARY_FILE) })
   return true
 }
@@ -48,6 +69,10 @@ function isLeftOver(folder: string, files: readonly KeyFile[], onEvent: TribList
 export function firstOfEach(found: readonly NamedCode[], onEvent: TribListener): Libraries {
   const libraries = new Map(found.toReversed())
   const disputed = new Set(found.filter(([name, code]) => libraries.get(name) !== code).map(([name]) => name))
-  for (const name of disputed) onEvent({ kind: 'warning', text: `The backup has different code for function library ${name}, from different primaries. The first is restored.` })
+  for (const name of disputed)
+    onEvent({
+      kind: 'warning',
+      text: `The backup has different code for function library ${name}, from different primaries. The first is restored.`,
+    })
   return new Map([...libraries].sort(([a], [b]) => (a < b ? -1 : 1)))
 }

@@ -15,26 +15,44 @@ const INCREMENT = /^[^/\\]*\.incr\.aof$/i
  * @param chosen the files that it does read
  * @throws TribRefusal if one of them is newer, unless the user wants a partial restore
  */
-export function refuseNewerFiles(folder: string, chosen: readonly string[], isPartial: boolean, onEvent: TribListener): void {
+export function refuseNewerFiles(
+  folder: string,
+  chosen: readonly string[],
+  isPartial: boolean,
+  onEvent: TribListener,
+): void {
   if (chosen.length === 0) return
   const changedAtMs = (name: string): number => statSync(join(folder, name)).mtimeMs
   const chosenAtMs = greatest(chosen.map(changedAtMs))
-  const others = [...appendOnlyFiles(folder, onEvent), ...(chosen.some(isSnapshot) ? [] : readdirSync(folder).filter(isSnapshot))].filter((name) => statSync(join(folder, name)).size > 0)
+  const others = [
+    ...appendOnlyFiles(folder, onEvent),
+    ...(chosen.some(isSnapshot) ? [] : readdirSync(folder).filter(isSnapshot)),
+  ].filter((name) => statSync(join(folder, name)).size > 0)
   const newer = others.find((name) => INCREMENT.test(name) || changedAtMs(name) > chosenAtMs)
   if (newer !== undefined && !isPartial) {
-    const advice = isSnapshot(newer) && dirname(newer) === '.' ? 'Put the RDB files and nodes.json into a folder of their own.' : 'Start a server on these files, and use trib import.'
-    throw new TribRefusal('BAD_ARGUMENT', [`[ERR] ${newer} has newer writes than the files beside it, and restore does not read it.`, `      ${advice} --partial restores the older files.`])
+    const advice =
+      isSnapshot(newer) && dirname(newer) === '.'
+        ? 'Put the RDB files and nodes.json into a folder of their own.'
+        : 'Start a server on these files, and use trib import.'
+    throw new TribRefusal('BAD_ARGUMENT', [
+      `[ERR] ${newer} has newer writes than the files beside it, and restore does not read it.`,
+      `      ${advice} --partial restores the older files.`,
+    ])
   }
   const unread = [...new Set([...others, ...snapshotsElsewhere(folder)])]
-  if (unread.length > 0) onEvent({ kind: 'warning', text: `These files may have other keys, and are not read: ${unread.join(', ')}` })
+  if (unread.length > 0)
+    onEvent({ kind: 'warning', text: `These files may have other keys, and are not read: ${unread.join(', ')}` })
 }
 
 /** Numbered copies, as `dump.rdb.1`, and those in a folder for each node. */
 function snapshotsElsewhere(folder: string): string[] {
   return readdirSync(folder).flatMap((entry) => {
-    if (statSync(join(folder, entry), { throwIfNoEntry: false })?.isDirectory() !== true) return /^[^.].*\.rdb\.\d+$/i.test(entry) ? [entry] : []
+    if (statSync(join(folder, entry), { throwIfNoEntry: false })?.isDirectory() !== true)
+      return /^[^.].*\.rdb\.\d+$/i.test(entry) ? [entry] : []
     // `appendOnlyFiles` has warned of a folder that can't be read.
-    return namesIn(join(folder, entry), () => undefined).filter(isSnapshot).map((name) => join(entry, name))
+    return namesIn(join(folder, entry), () => undefined)
+      .filter(isSnapshot)
+      .map((name) => join(entry, name))
   })
 }
 
@@ -45,7 +63,9 @@ function appendOnlyFiles(folder: string, onEvent: TribListener): string[] {
     const stats = statSync(path, { throwIfNoEntry: false })
     if (stats?.isDirectory() !== true) return stats !== undefined && APPEND_ONLY.test(entry) ? [entry] : []
     const names = namesIn(path, onEvent)
-    return names.some((name) => APPEND_ONLY.test(name) || MANIFEST.test(name)) ? names.filter((name) => APPEND_ONLY.test(name) || isSnapshot(name)).map((name) => join(entry, name)) : []
+    return names.some((name) => APPEND_ONLY.test(name) || MANIFEST.test(name))
+      ? names.filter((name) => APPEND_ONLY.test(name) || isSnapshot(name)).map((name) => join(entry, name))
+      : []
   })
 }
 
@@ -53,7 +73,10 @@ function namesIn(folder: string, onEvent: TribListener): string[] {
   try {
     return readdirSync(folder)
   } catch (error) {
-    onEvent({ kind: 'warning', text: `This folder may have other keys, and cannot be read: ${error instanceof Error ? error.message : folder}` })
+    onEvent({
+      kind: 'warning',
+      text: `This folder may have other keys, and cannot be read: ${error instanceof Error ? error.message : folder}`,
+    })
     return []
   }
 }

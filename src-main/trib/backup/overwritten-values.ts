@@ -29,8 +29,13 @@ export class OverwrittenValues {
 
   /** Call it before these keys are written. @throws TribRefusal, ConnectFailure */
   async save(owner: TribNode, keys: readonly Bytes[]): Promise<void> {
-    const saved = await keepAside(owner, keys.filter((key) => !this.saved.has(idOf(owner, key))), this.folder)
-    if (this.saved.size === 0 && saved.length > 0) this.onEvent({ kind: 'warning', text: `The values that are overwritten are saved in ${this.folder}` })
+    const saved = await keepAside(
+      owner,
+      keys.filter((key) => !this.saved.has(idOf(owner, key))),
+      this.folder,
+    )
+    if (this.saved.size === 0 && saved.length > 0)
+      this.onEvent({ kind: 'warning', text: `The values that are overwritten are saved in ${this.folder}` })
     for (const key of saved) this.saved.add(idOf(owner, key))
   }
 
@@ -38,8 +43,16 @@ export class OverwrittenValues {
   async saveEach(owner: TribNode, keys: readonly Bytes[]): Promise<void> {
     const folder = `${this.folder}-later`
     const isKnown = existsSync(folder)
-    const again = await keepAside(owner, keys.filter((key) => this.saved.has(idOf(owner, key))), folder)
-    if (again.length > 0 && !isKnown) this.onEvent({ kind: 'warning', text: `Clients have written to keys again that are overwritten. These values are saved in ${folder}` })
+    const again = await keepAside(
+      owner,
+      keys.filter((key) => this.saved.has(idOf(owner, key))),
+      folder,
+    )
+    if (again.length > 0 && !isKnown)
+      this.onEvent({
+        kind: 'warning',
+        text: `Clients have written to keys again that are overwritten. These values are saved in ${folder}`,
+      })
     await this.save(owner, keys)
   }
 
@@ -47,13 +60,19 @@ export class OverwrittenValues {
   tell(address: string): void {
     const folders = this.folders.reverse()
     const commands = folders.map((folder) => shellLine(['restore', '--replace', address, folder])).join(' && ')
-    if (folders.some((folder) => folder !== this.folder)) this.onEvent({ kind: 'note', text: `Keys were overwritten. To bring the former values back: ${commands}` })
-    else if (this.saved.size > 0) this.onEvent({ kind: 'note', text: `${counted(this.saved.size, 'key')} overwritten. To bring the former values back: ${commands}` })
+    if (folders.some((folder) => folder !== this.folder))
+      this.onEvent({ kind: 'note', text: `Keys were overwritten. To bring the former values back: ${commands}` })
+    else if (this.saved.size > 0)
+      this.onEvent({
+        kind: 'note',
+        text: `${counted(this.saved.size, 'key')} overwritten. To bring the former values back: ${commands}`,
+      })
   }
 
   /** For a rollback that leaves the new values in place. */
   tellLeft({ nodes, verification }: Pick<OperationContext, 'nodes' | 'verification'>): void {
-    if (this.folders.length > 0) verification?.doubt('This rollback does not bring back the values that --replace has overwritten.')
+    if (this.folders.length > 0)
+      verification?.doubt('This rollback does not bring back the values that --replace has overwritten.')
     this.tell(nodes.nameOf(nodes.primaryIds[0]!))
   }
 }
@@ -63,6 +82,9 @@ function idOf({ database }: TribNode, key: Bytes): string {
 }
 
 /** An import saves other things, too. These get a folder of their own, so that they can be restored alone. */
-export function overwrittenByImport({ asideFolder, onEvent }: Pick<OperationContext, 'asideFolder' | 'onEvent'>): OverwrittenValues | undefined {
+export function overwrittenByImport({
+  asideFolder,
+  onEvent,
+}: Pick<OperationContext, 'asideFolder' | 'onEvent'>): OverwrittenValues | undefined {
   return asideFolder === undefined ? undefined : new OverwrittenValues(`${asideFolder}-replaced`, onEvent)
 }

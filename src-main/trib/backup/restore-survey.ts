@@ -43,7 +43,11 @@ export class RestoreSurvey {
 
   /** @throws TribRefusal if a file is damaged, a node lacks a database, or a value is too big; ConnectFailure */
   static async of(files: readonly KeyFile[], owners: KeyOwners, choices: SurveyChoices): Promise<RestoreSurvey> {
-    const survey = new RestoreSurvey(await IncomingKeys.for(owners), await BigValues.at(owners.nodes[0]!, choices.settings), choices.replace === true)
+    const survey = new RestoreSurvey(
+      await IncomingKeys.for(owners),
+      await BigValues.at(owners.nodes[0]!, choices.settings),
+      choices.replace === true,
+    )
     const databases = new Set<number>()
     const overlap = new SnapshotOverlap()
     for (const file of files) {
@@ -60,14 +64,18 @@ export class RestoreSurvey {
         survey.endedCount += keys.length - living.length
         await Promise.all([...owners.group(living)].map(([owner, own]) => survey.look(owner, database, own)))
       }
-      if (readCount < (file.keyCount ?? 0)) throw notWhole(choices.folder, `${file.name} has ${readCount} of its ${file.keyCount} keys`)
+      if (readCount < (file.keyCount ?? 0))
+        throw notWhole(choices.folder, `${file.name} has ${readCount} of its ${file.keyCount} keys`)
     }
     await overlap.refuseDifferences(choices.folder, files)
     return survey
   }
 
   private async look(owner: TribNode, database: number, keys: readonly StoredKey[]): Promise<void> {
-    const present = await whatIsThere(await owner.inDatabase(database), keys.map(({ key }) => key))
+    const present = await whatIsThere(
+      await owner.inDatabase(database),
+      keys.map(({ key }) => key),
+    )
     const presentKeys = new Set(present)
     this.incoming.addStored(owner, keys, presentKeys)
     this.big.refusePayloads(keys.filter(({ key }) => this.replace || !presentKeys.has(key)))
@@ -80,13 +88,19 @@ export class RestoreSurvey {
 function refuseDamaged(keys: readonly StoredKey[], fileName: string): void {
   const damaged = keys.find(({ dump }) => !hasRightChecksum(Buffer.from(dump, 'latin1')))
   if (damaged === undefined) return
-  throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The value of key ${keyText(damaged.key)} in ${fileName} is damaged: its checksum is wrong. Nothing was restored.`, '      To restore the other keys, remove its line from a copy of the backup, and add --partial.'])
+  throw new TribRefusal('BAD_ARGUMENT', [
+    `[ERR] The value of key ${keyText(damaged.key)} in ${fileName} is damaged: its checksum is wrong. Nothing was restored.`,
+    '      To restore the other keys, remove its line from a copy of the backup, and add --partial.',
+  ])
 }
 
 /** A key in the wrong database is worse than none. */
 async function refuseMissingDatabase(owners: KeyOwners, database: number): Promise<void> {
   for (const node of owners.nodes.flatMap((owner) => [owner, ...owners.replicasOf(owner)])) {
     if (await node.hasDatabase(database)) continue
-    throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The backup holds keys of database ${database}, which node ${node.name} does not have, or not for this user. Nothing was restored.`, '      Valkey 9 has as many databases in a cluster as cluster-databases says.'])
+    throw new TribRefusal('BAD_ARGUMENT', [
+      `[ERR] The backup holds keys of database ${database}, which node ${node.name} does not have, or not for this user. Nothing was restored.`,
+      '      Valkey 9 has as many databases in a cluster as cluster-databases says.',
+    ])
   }
 }

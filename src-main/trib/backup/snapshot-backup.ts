@@ -39,7 +39,8 @@ export function snapshotsIn(folder: string, isPartial: boolean, onEvent: TribLis
 /** @throws TribRefusal unless a backup has the files of all primaries of its layout */
 export function refuseMissingPrimaries(folder: string, primaryCount: number, presentCount: number): void {
   if (primaryCount === 0) throw notWhole(folder, `${LAYOUT_FILE} is missing or damaged`)
-  if (presentCount < primaryCount) throw notWhole(folder, `it has files of ${presentCount} of its ${primaryCount} primaries`)
+  if (presentCount < primaryCount)
+    throw notWhole(folder, `it has files of ${presentCount} of its ${primaryCount} primaries`)
 }
 
 /** Read as text, because redis-cli doesn't always write valid JSON. */
@@ -71,7 +72,12 @@ export async function* readSnapshot(folder: string, name: string, cutter = new D
     for await (const dumped of cutter.keysIn(createReadStream(path))) {
       const madeAtMs = cutter.madeAtMs ?? Math.floor(mtimeMs)
       for (const [database, own] of Map.groupBy(dumped, (one) => one.database)) {
-        const keys = own.map(({ key, dump, expiresAtMs }) => ({ key, dump, endsAtMs: expiresAtMs, ttlMs: expiresAtMs === undefined ? 0 : Math.max(1, expiresAtMs - madeAtMs) }))
+        const keys = own.map(({ key, dump, expiresAtMs }) => ({
+          key,
+          dump,
+          endsAtMs: expiresAtMs,
+          ttlMs: expiresAtMs === undefined ? 0 : Math.max(1, expiresAtMs - madeAtMs),
+        }))
         for (let at = 0; at < keys.length; at += BATCH_KEYS) yield { database, keys: keys.slice(at, at + BATCH_KEYS) }
       }
     }
@@ -89,5 +95,7 @@ function readable<T>(name: string, read: () => T): T {
 }
 
 function unreadable(name: string, error: unknown): TribRefusal {
-  return new TribRefusal('BAD_ARGUMENT', [`[ERR] ${name} cannot be read: ${error instanceof Error ? error.message : String(error)}`])
+  return new TribRefusal('BAD_ARGUMENT', [
+    `[ERR] ${name} cannot be read: ${error instanceof Error ? error.message : String(error)}`,
+  ])
 }

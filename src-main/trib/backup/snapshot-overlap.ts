@@ -57,7 +57,8 @@ export class SnapshotOverlap {
     const sorted = this.hashes.subarray(0, this.count).sort()
     const suspects = new Set<bigint>()
     for (let i = 1; i < sorted.length && suspects.size < MOST_SUSPECTS; i++) {
-      if (sorted[i] !== sorted[i - 1] && sorted[i]! >> VALUE_BITS === sorted[i - 1]! >> VALUE_BITS) suspects.add(sorted[i]! >> VALUE_BITS)
+      if (sorted[i] !== sorted[i - 1] && sorted[i]! >> VALUE_BITS === sorted[i - 1]! >> VALUE_BITS)
+        suspects.add(sorted[i]! >> VALUE_BITS)
     }
     return suspects
   }

@@ -27,7 +27,11 @@ export interface KeyBatch {
  * @throws TribRefusal BIG_KEYS
  */
 export function storedLine({ key, dump, ttlMs, endsAtMs }: StoredKey): string {
-  if (key.length + dump.length > MOST_DUMP_BYTES) throw new TribRefusal('BIG_KEYS', [`[ERR] Key ${keyText(key)} takes ${Math.round(dump.length / 1e6)} MB, and trib saves keys of up to ${MOST_DUMP_BYTES / 1e6} MB.`, "      The node's RDB file (BGSAVE) has it."])
+  if (key.length + dump.length > MOST_DUMP_BYTES)
+    throw new TribRefusal('BIG_KEYS', [
+      `[ERR] Key ${keyText(key)} takes ${Math.round(dump.length / 1e6)} MB, and trib saves keys of up to ${MOST_DUMP_BYTES / 1e6} MB.`,
+      "      The node's RDB file (BGSAVE) has it.",
+    ])
   return JSON.stringify([base64(key), ttlMs, base64(dump), ...(endsAtMs === undefined ? [] : [endsAtMs])])
 }
 
@@ -37,7 +41,12 @@ export function readStoredLine(line: string): StoredKey | undefined {
   if (!Array.isArray(fields)) return undefined
   const [key, ttlMs, dump, endsAtMs] = fields as unknown[]
   if (typeof key !== 'string' || typeof ttlMs !== 'number' || typeof dump !== 'string') return undefined
-  return { key: bytesOf(key), ttlMs, dump: bytesOf(dump), endsAtMs: typeof endsAtMs === 'number' ? endsAtMs : undefined }
+  return {
+    key: bytesOf(key),
+    ttlMs,
+    dump: bytesOf(dump),
+    endsAtMs: typeof endsAtMs === 'number' ? endsAtMs : undefined,
+  }
 }
 
 function parsed(line: string): unknown {

@@ -6,7 +6,15 @@ import { SLOT_COUNT } from '../../engine/key-slot.ts'
 import type { SlotRange } from '../plan/allocate-slots.ts'
 import { COMMON_OPTIONS, SOURCE_LOGIN, type OptionSpec } from './options.ts'
 import { readTlsSettings, UnreadableFile } from '../../explorer/connect/tls-files.ts'
-import { DEFAULT_MOVE_SETTINGS, MIGRATION_CHOICES, journalPlace, type JournalPlace, type MigrationChoice, type MoveSettings, type TribAccess } from '../api.ts'
+import {
+  DEFAULT_MOVE_SETTINGS,
+  MIGRATION_CHOICES,
+  journalPlace,
+  type JournalPlace,
+  type MigrationChoice,
+  type MoveSettings,
+  type TribAccess,
+} from '../api.ts'
 
 /** Wrong arguments; the message says which. The exit code is 2. */
 export class UsageError extends Error {
@@ -20,7 +28,7 @@ export function unknownWord(message: string, typed: string, known: readonly stri
 
 /** Common options may come before the subcommand, as in `-a secret info HOST:PORT`. Puts it before them. */
 export function subcommandFirst(argv: readonly string[]): readonly string[] {
-  for (let at = 0; at < argv.length; ) {
+  for (let at = 0; at < argv.length;) {
     const word = argv[at]!
     const option = COMMON_OPTIONS.find(({ spellings }) => spellings.includes(word.split('=')[0]!))
     if (option === undefined) return [word, ...argv.toSpliced(at, 1)]
@@ -68,7 +76,12 @@ export function parseTribArguments(subcommand: SubcommandWords, rest: readonly s
     const option = known.find(({ spellings }) => spellings.includes(spelling))
     if (option !== undefined && CHOOSING.includes(option.name) && options.has(option.name)) replaced.add(option.name)
     if (option === undefined) {
-      if (arg.startsWith('-') && arg !== '-' && subcommand.takesForeignWords !== true) throw unknownWord(`Unrecognized option '${spelling}' for trib ${subcommand.name}`, spelling, known.flatMap(({ spellings }) => spellings))
+      if (arg.startsWith('-') && arg !== '-' && subcommand.takesForeignWords !== true)
+        throw unknownWord(
+          `Unrecognized option '${spelling}' for trib ${subcommand.name}`,
+          spelling,
+          known.flatMap(({ spellings }) => spellings),
+        )
       operands.push(arg)
     } else if (!option.takesValue) setSwitch(options, option, equals === -1 ? 'yes' : arg.slice(equals + 1), spelling)
     else if (equals !== -1) setValue(options, option, arg.slice(equals + 1))
@@ -80,12 +93,25 @@ export function parseTribArguments(subcommand: SubcommandWords, rest: readonly s
 /** The arguments without those about access, so without secrets. */
 export function plainWords({ subcommand, options, operands }: TribArguments): string[] {
   const given = subcommand.options.filter((option) => options.has(option.name) && !SOURCE_LOGIN.includes(option))
-  const words = given.flatMap(({ name, spellings, takesValue }) => (takesValue ? options.get(name)!.split('\n').flatMap((value) => [spellings[0]!, value]) : [spellings[0]!]))
+  const words = given.flatMap(({ name, spellings, takesValue }) =>
+    takesValue
+      ? options
+          .get(name)!
+          .split('\n')
+          .flatMap((value) => [spellings[0]!, value])
+      : [spellings[0]!],
+  )
   return [subcommand.name, ...words, ...operands]
 }
 
 /** @returns the index of the last value */
-function readValues(args: readonly string[], at: number, option: OptionSpec, spelling: string, options: Map<string, string>): number {
+function readValues(
+  args: readonly string[],
+  at: number,
+  option: OptionSpec,
+  spelling: string,
+  options: Map<string, string>,
+): number {
   setValue(options, option, valueAfter(args, at, spelling))
   let last = at + 1
   while (option.isRepeated === true && /^[^-].*=/.test(args[last + 1] ?? '')) setValue(options, option, args[++last]!)
@@ -133,7 +159,10 @@ export function givesAccess(options: ReadonlyMap<string, string>): boolean {
 }
 
 /** @throws UsageError if a certificate or key file cannot be read */
-export function accessOptions(options: ReadonlyMap<string, string>, env: Readonly<Record<string, string | undefined>>): TribAccess {
+export function accessOptions(
+  options: ReadonlyMap<string, string>,
+  env: Readonly<Record<string, string | undefined>>,
+): TribAccess {
   const password = options.get('pass') ?? (passwordOfEnvironment(env) || undefined)
   return {
     credentials: givenCredentials(options.get('user'), password),
@@ -144,8 +173,14 @@ export function accessOptions(options: ReadonlyMap<string, string>, env: Readonl
 function tlsOptions(options: ReadonlyMap<string, string>): TlsSettings {
   try {
     return readTlsSettings({
-      caFile: options.get('cacert'), caFolder: options.get('cacertdir'), certFile: options.get('cert'), keyFile: options.get('key'), servername: options.get('sni'),
-      ciphers: options.get('tls-ciphers'), cipherSuites: options.get('tls-ciphersuites'), insecure: options.has('insecure'),
+      caFile: options.get('cacert'),
+      caFolder: options.get('cacertdir'),
+      certFile: options.get('cert'),
+      keyFile: options.get('key'),
+      servername: options.get('sni'),
+      ciphers: options.get('tls-ciphers'),
+      cipherSuites: options.get('tls-ciphersuites'),
+      insecure: options.has('insecure'),
     })
   } catch (error) {
     if (error instanceof UnreadableFile) throw new UsageError(error.message)
@@ -154,11 +189,17 @@ function tlsOptions(options: ReadonlyMap<string, string>): TlsSettings {
 }
 
 /** The value of an option as a whole number; undefined if it is not given. @throws UsageError */
-export function numberOption(options: ReadonlyMap<string, string>, name: string, least: number, most: number): number | undefined {
+export function numberOption(
+  options: ReadonlyMap<string, string>,
+  name: string,
+  least: number,
+  most: number,
+): number | undefined {
   const text = options.get(name)
   if (text === undefined) return undefined
   const value = Number(text)
-  if (!/^\d{1,9}$/.test(text) || value < least || value > most) throw new UsageError(`Invalid value '${text}' for --${name}: give a whole number from ${least} to ${most}`)
+  if (!/^\d{1,9}$/.test(text) || value < least || value > most)
+    throw new UsageError(`Invalid value '${text}' for --${name}: give a whole number from ${least} to ${most}`)
   return value
 }
 
@@ -174,11 +215,15 @@ export function slotRangesOption(options: ReadonlyMap<string, string>, name: str
 function slotRange(part: string, name: string): SlotRange {
   const [, first, last = first] = /^(\d{1,5})(?:[-–](\d{1,5}))?$/.exec(part) ?? []
   const range = [Number(first), Number(last)] as const
-  if (first === undefined || range[0] > range[1] || range[1] >= SLOT_COUNT) throw new UsageError(`Invalid value '${part}' for --${name}: give slots from 0 to ${SLOT_COUNT - 1}, as 0-99,300`)
+  if (first === undefined || range[0] > range[1] || range[1] >= SLOT_COUNT)
+    throw new UsageError(`Invalid value '${part}' for --${name}: give slots from 0 to ${SLOT_COUNT - 1}, as 0-99,300`)
   return range
 }
 
-export function givenJournalPlace(options: ReadonlyMap<string, string>, env: Readonly<Record<string, string | undefined>>): JournalPlace {
+export function givenJournalPlace(
+  options: ReadonlyMap<string, string>,
+  env: Readonly<Record<string, string | undefined>>,
+): JournalPlace {
   const journalFolder = options.get('journal-dir')
   return journalFolder === undefined ? journalPlace(env) : { journalFolder }
 }
@@ -197,22 +242,33 @@ export function moveSettings(options: ReadonlyMap<string, string>): MoveSettings
 }
 
 const OPTION_OF_SETTING: Readonly<Record<keyof MoveSettings, string>> = {
-  migrateTimeoutMs: 'timeout', batchKeys: 'pipeline', replace: 'replace', keysPerSecond: 'throttle', moveBigKeys: 'move-big-keys', migration: 'migration', allowsEviction: 'allow-eviction',
+  migrateTimeoutMs: 'timeout',
+  batchKeys: 'pipeline',
+  replace: 'replace',
+  keysPerSecond: 'throttle',
+  moveBigKeys: 'move-big-keys',
+  migration: 'migration',
+  allowsEviction: 'allow-eviction',
 }
 
 /** Only the settings that the options name. Those that rule out an atomic migration give way if one is asked for. @throws UsageError */
 export function givenSettings(options: ReadonlyMap<string, string>): Partial<MoveSettings> {
   const settings = moveSettings(options)
   const given = Object.entries(settings).filter(([name]) => options.has(OPTION_OF_SETTING[name as keyof MoveSettings]))
-  return { ...(settings.migration === 'atomic' && { batchKeys: undefined, keysPerSecond: undefined }), ...Object.fromEntries(given) }
+  return {
+    ...(settings.migration === 'atomic' && { batchKeys: undefined, keysPerSecond: undefined }),
+    ...Object.fromEntries(given),
+  }
 }
 
 function migrationChoice(options: ReadonlyMap<string, string>): MigrationChoice | undefined {
   const text = options.get('migration')
   if (text === undefined) return undefined
   const choice = MIGRATION_CHOICES.find((one) => one === text)
-  if (choice === undefined) throw new UsageError(`Invalid value '${text}' for --migration: give ${MIGRATION_CHOICES.join(', ')}`)
-  if (choice === 'atomic' && (options.has('pipeline') || options.has('throttle'))) throw new UsageError('--pipeline and --throttle apply to single keys and cannot be used with --migration atomic')
+  if (choice === undefined)
+    throw new UsageError(`Invalid value '${text}' for --migration: give ${MIGRATION_CHOICES.join(', ')}`)
+  if (choice === 'atomic' && (options.has('pipeline') || options.has('throttle')))
+    throw new UsageError('--pipeline and --throttle apply to single keys and cannot be used with --migration atomic')
   return choice
 }
 

@@ -24,8 +24,19 @@ export const backupCommand: Subcommand = {
 export const restoreCommand: Subcommand = {
   name: 'restore',
   operands: 'host:port backup_directory',
-  summary: 'Restores the keys of a backup, or of a folder of RDB files such as redis-cli makes, into a cluster, whatever its layout is now. Keys expire when they would have; those that have expired since the backup are left out.',
-  options: [option.REPLACE, option.RENEW_TTL, option.PARTIAL, option.YES, option.DRY_RUN, option.JOURNAL_DIR, option.THROTTLE, option.ALLOW_EVICTION, option.MOVE_BIG_KEYS],
+  summary:
+    'Restores the keys of a backup, or of a folder of RDB files such as redis-cli makes, into a cluster, whatever its layout is now. Keys expire when they would have; those that have expired since the backup are left out.',
+  options: [
+    option.REPLACE,
+    option.RENEW_TTL,
+    option.PARTIAL,
+    option.YES,
+    option.DRY_RUN,
+    option.JOURNAL_DIR,
+    option.THROTTLE,
+    option.ALLOW_EVICTION,
+    option.MOVE_BIG_KEYS,
+  ],
   seed: 'first',
   async run(session) {
     const { seed, folder } = seedAndFolder(session)
@@ -46,7 +57,10 @@ export const restoreCommand: Subcommand = {
 function writableJournalFolder({ journalFolder, isDryRun, onEvent }: ChangeRequest): string {
   if (isDryRun === true || whyNotWritable(journalFolder) === undefined) return journalFolder
   const temporary = mkdtempSync(join(tmpdir(), 'slotscope-trib-'))
-  onEvent({ kind: 'warning', text: `${journalFolder} cannot be written, so the journal is in a temporary folder. To resume: --journal-dir ${temporary}` })
+  onEvent({
+    kind: 'warning',
+    text: `${journalFolder} cannot be written, so the journal is in a temporary folder. To resume: --journal-dir ${temporary}`,
+  })
   return temporary
 }
 

@@ -16,7 +16,14 @@ export const callCommand: Subcommand = {
     const [seed, ...command] = operands
     if (seed === undefined || command.length === 0) throw new UsageError('trib call needs a node and a command')
     const only = session.has('only-masters') ? 'masters' : session.has('only-replicas') ? 'replicas' : undefined
-    await callEverywhere({ seed: nodeOperand(seed), command, only, database: session.database, ...session.access, onEvent: session.onEvent })
+    await callEverywhere({
+      seed: nodeOperand(seed),
+      command,
+      only,
+      database: session.database,
+      ...session.access,
+      onEvent: session.onEvent,
+    })
     return 0
   },
 }

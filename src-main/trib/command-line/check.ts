@@ -12,7 +12,12 @@ export const checkCommand: Subcommand = {
   seed: 'alone',
   async run(session) {
     const searchMultipleOwners = session.has('search-multiple-owners')
-    const { findings } = await checkCluster({ seed: seedOperand(session.args), ...session.access, onEvent: session.onEvent, searchMultipleOwners })
+    const { findings } = await checkCluster({
+      seed: seedOperand(session.args),
+      ...session.access,
+      onEvent: session.onEvent,
+      searchMultipleOwners,
+    })
     return findings.length === 0 ? 0 : 1
   },
 }

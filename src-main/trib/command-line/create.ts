@@ -15,9 +15,19 @@ export const createCommand: Subcommand = {
     const replicas = options.get('replicas') ?? '0'
     if (!/^\d{1,4}$/.test(replicas)) throw new UsageError(`Invalid number of replicas '${replicas}'`)
     const nodes = operands.map(nodeOperand)
-    await createCluster({ ...session.changeRequest(nodes[0]!), nodes, replicas: Number(replicas), waitForOk: session.has('wait') })
+    await createCluster({
+      ...session.changeRequest(nodes[0]!),
+      nodes,
+      replicas: Number(replicas),
+      waitForOk: session.has('wait'),
+    })
     if (session.has('dry-run')) return 0
-    const { findings } = await checkCluster({ seed: nodes[0]!, ...session.access, onEvent: session.onEvent, isNew: true })
+    const { findings } = await checkCluster({
+      seed: nodes[0]!,
+      ...session.access,
+      onEvent: session.onEvent,
+      isNew: true,
+    })
     return findings.length === 0 ? 0 : 1
   },
 }

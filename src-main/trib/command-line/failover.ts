@@ -12,7 +12,8 @@ export const failoverCommand: Subcommand = {
   async run(session) {
     const { operands } = session.args
     const [seed, nodeId] = operands
-    if (seed === undefined || operands.length > 2) throw new UsageError('trib failover needs the replica, or a node of the cluster and the id of the replica')
+    if (seed === undefined || operands.length > 2)
+      throw new UsageError('trib failover needs the replica, or a node of the cluster and the id of the replica')
     const mode = session.has('takeover') ? 'takeover' : session.has('force') ? 'force' : 'plain'
     await failOver({ ...session.changeRequest(nodeOperand(seed)), nodeId, mode })
     return 0

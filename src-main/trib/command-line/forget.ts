@@ -11,7 +11,8 @@ export const forgetCommand: Subcommand = {
   seed: 'first',
   async run(session) {
     const { operands } = session.args
-    if (operands.length !== 2) throw new UsageError('trib forget needs a node of the cluster and the id of the node to forget')
+    if (operands.length !== 2)
+      throw new UsageError('trib forget needs a node of the cluster and the id of the node to forget')
     await forgetNode({ ...session.changeRequest(nodeOperand(operands[0]!)), nodeId: operands[1]! })
     return 0
   },

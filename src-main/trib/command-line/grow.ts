@@ -12,8 +12,13 @@ export const growCommand: Subcommand = {
   async run(session) {
     const { operands, options } = session.args
     const [seed, ...newcomers] = operands
-    if (seed === undefined || newcomers.length === 0) throw new UsageError('trib grow needs a node of the cluster and the new nodes')
-    await grow({ ...session.changeRequest(nodeOperand(seed)), newcomers: newcomers.map(nodeOperand), replicas: numberOption(options, 'replicas', 0, 100) ?? 0 })
+    if (seed === undefined || newcomers.length === 0)
+      throw new UsageError('trib grow needs a node of the cluster and the new nodes')
+    await grow({
+      ...session.changeRequest(nodeOperand(seed)),
+      newcomers: newcomers.map(nodeOperand),
+      replicas: numberOption(options, 'replicas', 0, 100) ?? 0,
+    })
     return 0
   },
 }

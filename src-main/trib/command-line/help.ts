@@ -6,7 +6,12 @@ import { SUBCOMMANDS } from './subcommands.ts'
 /** Everything that may follow `trib`, for the help, for hints and for completion. */
 export const SUBCOMMAND_WORDS: readonly SubcommandWords[] = [
   ...SUBCOMMANDS,
-  { name: 'help', operands: '(show this help)', summary: 'Shows this list, or one subcommand with its options explained.', options: [] },
+  {
+    name: 'help',
+    operands: '(show this help)',
+    summary: 'Shows this list, or one subcommand with its options explained.',
+    options: [],
+  },
 ]
 
 /** What `trib help` prints, in redis-trib's layout. */
@@ -16,16 +21,30 @@ export function helpLines(): string[] {
     lines.push(`  ${name.padEnd(15)} ${operands}`)
     for (const one of options) if (!MOVE_OPTIONS.includes(one)) lines.push(`  ${''.padEnd(15)} ${optionText(one)}`)
   }
-  lines.push('', 'Options of commands that change a cluster (those about keys only where slots move):', '', ...MOVE_OPTIONS.map((one) => `  ${optionText(one)}`))
+  lines.push(
+    '',
+    'Options of commands that change a cluster (those about keys only where slots move):',
+    '',
+    ...MOVE_OPTIONS.map((one) => `  ${optionText(one)}`),
+  )
   lines.push('', 'Common options:', '', ...COMMON_OPTIONS.map((one) => `  ${optionText(one)}`))
-  lines.push('', 'Where one host:port is needed, any working node of the cluster will do. The password can also be in REDISCLI_AUTH, and that of the server to import from in SLOTSCOPE_FROM_AUTH.')
+  lines.push(
+    '',
+    'Where one host:port is needed, any working node of the cluster will do. The password can also be in REDISCLI_AUTH, and that of the server to import from in SLOTSCOPE_FROM_AUTH.',
+  )
   return lines
 }
 
 /** What `trib help NAME` prints. */
 export function subcommandHelpLines({ name, operands, summary, options }: SubcommandWords): string[] {
   const width = options.reduce((most, one) => Math.max(most, optionText(one).length), 0)
-  return [`Usage: slotscope trib ${name} <options> ${operands}`, '', summary, '', ...options.map((one) => asciiTrimEnd(`  ${optionText(one).padEnd(width)}  ${one.meaning ?? ''}`))]
+  return [
+    `Usage: slotscope trib ${name} <options> ${operands}`,
+    '',
+    summary,
+    '',
+    ...options.map((one) => asciiTrimEnd(`  ${optionText(one).padEnd(width)}  ${one.meaning ?? ''}`)),
+  ]
 }
 
 function optionText({ spellings, takesValue }: OptionSpec): string {

@@ -9,7 +9,11 @@ export const infoCommand: Subcommand = {
   options: [],
   seed: 'alone',
   async run(session) {
-    const { findings } = await clusterInfo({ seed: seedOperand(session.args), ...session.access, onEvent: session.onEvent })
+    const { findings } = await clusterInfo({
+      seed: seedOperand(session.args),
+      ...session.access,
+      onEvent: session.onEvent,
+    })
     return findings.length === 0 ? 0 : 1
   },
 }

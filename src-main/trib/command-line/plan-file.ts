@@ -23,5 +23,11 @@ export function loadPlan(path: string): OperationPlan {
 function isPlan(value: unknown): value is OperationPlan {
   if (typeof value !== 'object' || value === null) return false
   const { version, kind, nodes, steps } = value as Partial<OperationPlan>
-  return version === 1 && typeof kind === 'string' && Array.isArray(nodes) && Array.isArray(steps) && steps.every((step) => typeof (step as { do?: unknown }).do === 'string')
+  return (
+    version === 1 &&
+    typeof kind === 'string' &&
+    Array.isArray(nodes) &&
+    Array.isArray(steps) &&
+    steps.every((step) => typeof (step as { do?: unknown }).do === 'string')
+  )
 }

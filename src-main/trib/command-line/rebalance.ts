@@ -10,7 +10,15 @@ export const rebalanceCommand: Subcommand = {
   name: 'rebalance',
   operands: 'host:port',
   summary: 'Balances slots by weight, or by measured keys, memory or processor time.',
-  options: [option.WEIGHT, option.AUTO_WEIGHTS, option.USE_EMPTY, option.SIMULATE, option.THRESHOLD, option.BY, ...option.MOVE_OPTIONS],
+  options: [
+    option.WEIGHT,
+    option.AUTO_WEIGHTS,
+    option.USE_EMPTY,
+    option.SIMULATE,
+    option.THRESHOLD,
+    option.BY,
+    ...option.MOVE_OPTIONS,
+  ],
   seed: 'alone',
   async run(session) {
     const { options } = session.args
@@ -19,7 +27,10 @@ export const rebalanceCommand: Subcommand = {
     await rebalance({
       ...session.changeRequest(seedOperand(session.args)),
       confirm: undefined,
-      weights: options.get('weight')?.split(/[\n,]/).filter((text) => text !== ''),
+      weights: options
+        .get('weight')
+        ?.split(/[\n,]/)
+        .filter((text) => text !== ''),
       useEmptyMasters: session.has('use-empty-masters'),
       thresholdPercent: decimalOption(options, 'threshold'),
       isSimulation: session.has('simulate'),

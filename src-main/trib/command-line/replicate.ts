@@ -11,8 +11,15 @@ export const replicateCommand: Subcommand = {
   seed: 'first',
   async run(session) {
     const { operands } = session.args
-    if (operands.length !== 3) throw new UsageError('trib replicate needs a node of the cluster, the id of the new replica and the id of its primary')
-    await replicateNode({ ...session.changeRequest(nodeOperand(operands[0]!)), nodeId: operands[1]!, primaryId: operands[2]! })
+    if (operands.length !== 3)
+      throw new UsageError(
+        'trib replicate needs a node of the cluster, the id of the new replica and the id of its primary',
+      )
+    await replicateNode({
+      ...session.changeRequest(nodeOperand(operands[0]!)),
+      nodeId: operands[1]!,
+      primaryId: operands[2]!,
+    })
     return 0
   },
 }

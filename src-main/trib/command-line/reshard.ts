@@ -12,12 +12,16 @@ export const reshardCommand: Subcommand = {
   async run(session) {
     const { options } = session.args
     const ranges = slotRangesOption(options, 'ranges')
-    if (ranges !== undefined && (options.has('from') || options.has('slots'))) throw new UsageError('--ranges names the slots: leave out --from and --slots')
+    if (ranges !== undefined && (options.has('from') || options.has('slots')))
+      throw new UsageError('--ranges names the slots: leave out --from and --slots')
     await reshard({
       ...session.changeRequest(seedOperand(session.args)),
       slotCount: numberOption(options, 'slots', 1, 16384),
       to: options.get('to'),
-      from: options.get('from')?.split(',').filter((text) => text !== ''),
+      from: options
+        .get('from')
+        ?.split(',')
+        .filter((text) => text !== ''),
       ranges,
       ask: (question) => session.questions.ask(question),
     })

@@ -6,7 +6,7 @@ import type { Subcommand } from './subcommand.ts'
 export const restartCommand: Subcommand = {
   name: 'restart',
   operands: 'host:port',
-  summary: 'Restarts all nodes one by one without a pause; says which, where it can\'t do it itself.',
+  summary: "Restarts all nodes one by one without a pause; says which, where it can't do it itself.",
   options: option.CHANGE_OPTIONS,
   seed: 'first',
   async run(session) {

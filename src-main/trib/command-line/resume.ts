@@ -5,7 +5,15 @@ import { givenJournalPlace, givenSettings, UsageError } from './arguments.ts'
 import * as option from './options.ts'
 import type { Subcommand } from './subcommand.ts'
 
-const MOVE_SETTINGS = [option.THROTTLE, option.PIPELINE, option.TIMEOUT, option.REPLACE, option.MOVE_BIG_KEYS, option.MIGRATION, option.ALLOW_EVICTION]
+const MOVE_SETTINGS = [
+  option.THROTTLE,
+  option.PIPELINE,
+  option.TIMEOUT,
+  option.REPLACE,
+  option.MOVE_BIG_KEYS,
+  option.MIGRATION,
+  option.ALLOW_EVICTION,
+]
 const OPTIONS = [option.YES, ...option.SOURCE_LOGIN, option.JOURNAL_DIR, ...MOVE_SETTINGS, option.ACCEPT_MISSING_KEYS]
 
 export const resumeCommand: Subcommand = {
@@ -18,7 +26,10 @@ export const resumeCommand: Subcommand = {
     if (operationId === undefined) return showUnfinished(session)
     const request = runRequest(session)
     await resumeOperation(operationId, request)
-    session.onEvent({ kind: journalOf(operationId, request).verified?.isComplete === false ? 'note' : 'ok', text: `Operation ${operationId} is done.` })
+    session.onEvent({
+      kind: journalOf(operationId, request).verified?.isComplete === false ? 'note' : 'ok',
+      text: `Operation ${operationId} is done.`,
+    })
     return 0
   },
 }
@@ -30,7 +41,8 @@ export const rollbackCommand: Subcommand = {
   options: OPTIONS,
   async run(session) {
     const [operationId] = session.args.operands
-    if (operationId === undefined) throw new UsageError('trib rollback needs the name of an operation; `trib resume` lists them')
+    if (operationId === undefined)
+      throw new UsageError('trib rollback needs the name of an operation; `trib resume` lists them')
     const request = runRequest(session)
     await rollBackOperation(operationId, request)
     const { header, verified } = journalOf(operationId, request)
@@ -61,7 +73,9 @@ function runRequest(session: TribSession): Parameters<typeof resumeOperation>[1]
 }
 
 function showUnfinished(session: TribSession): number {
-  const unfinished = listAllJournals(givenJournalPlace(session.args.options, session.io.env)).filter(({ outcome }) => outcome === undefined)
+  const unfinished = listAllJournals(givenJournalPlace(session.args.options, session.io.env)).filter(
+    ({ outcome }) => outcome === undefined,
+  )
   if (unfinished.length === 0) session.onEvent({ kind: 'ok', text: 'No operation was interrupted.' })
   for (const state of unfinished) session.onEvent({ kind: 'note', text: sentence(state) })
   return 0

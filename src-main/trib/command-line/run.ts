@@ -29,11 +29,17 @@ async function run(argv: readonly string[], console: TribConsole): Promise<numbe
   const [name, ...rest] = argv
   const subcommand = SUBCOMMANDS.find((candidate) => candidate.name === name)
   if (name === undefined) throw new UsageError('trib needs a subcommand')
-  if (subcommand === undefined) throw unknownWord(`Unknown trib subcommand '${name}'`, name, SUBCOMMAND_WORDS.map((one) => one.name))
+  if (subcommand === undefined)
+    throw unknownWord(
+      `Unknown trib subcommand '${name}'`,
+      name,
+      SUBCOMMAND_WORDS.map((one) => one.name),
+    )
   const args = await withAnswers(parseTribArguments(subcommand, rest), console)
   const session = new TribSession(args, console)
   try {
-    for (const option of args.replaced ?? []) console.problem(console.paint(`[WARNING] --${option} is given more than once. Only the last one counts.`))
+    for (const option of args.replaced ?? [])
+      console.problem(console.paint(`[WARNING] --${option} is given more than once. Only the last one counts.`))
     const planFile = args.options.get('plan')
     return await (planFile === undefined ? subcommand.run(session) : runSavedPlan(planFile, session))
   } catch (error) {
@@ -48,14 +54,24 @@ async function withAnswers(args: TribArguments, { askSecret, saysYes }: TribCons
   const options = new Map(args.options)
   if (saysYes === true) options.set('yes', '')
   if (askSecret !== undefined && options.has('askpass')) options.set('pass', await askSecret('Please input password: '))
-  if (askSecret !== undefined && options.has('from-askpass')) options.set('from-pass', await askSecret('Please input import source node password: '))
+  if (askSecret !== undefined && options.has('from-askpass'))
+    options.set('from-pass', await askSecret('Please input import source node password: '))
   return { ...args, options }
 }
 
 /** Resuming or rolling back an import needs the source's password again. */
 function withSourceAdvice(error: unknown, session: TribSession): unknown {
-  if (!(error instanceof TribRefusal) || error.operationId === undefined || session.sourceAccess.credentials === undefined) return error
-  return new TribRefusal(error.code, [...error.lines, `      Both need the source's credentials again: ${SOURCE_SECRETS}.`], error.operationId)
+  if (
+    !(error instanceof TribRefusal) ||
+    error.operationId === undefined ||
+    session.sourceAccess.credentials === undefined
+  )
+    return error
+  return new TribRefusal(
+    error.code,
+    [...error.lines, `      Both need the source's credentials again: ${SOURCE_SECRETS}.`],
+    error.operationId,
+  )
 }
 
 function showRefusal(refusal: TribRefusal, json: boolean, console: TribConsole): number {

@@ -7,7 +7,14 @@ import { NetworkPath } from '../../explorer/connect/network-path.ts'
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { TribConsole } from './console.ts'
 import { savePlan } from './plan-file.ts'
-import { accessOptions, givenJournalPlace, givesAccess, moveSettings, plainWords, type TribArguments } from './arguments.ts'
+import {
+  accessOptions,
+  givenJournalPlace,
+  givesAccess,
+  moveSettings,
+  plainWords,
+  type TribArguments,
+} from './arguments.ts'
 
 /** One run of a trib subcommand: where it prints, how it asks questions, and how it is stopped. */
 export class TribSession {
@@ -64,7 +71,9 @@ export class TribSession {
   get access(): TribAccess {
     const { options } = this.args
     const { access } = this.console
-    return access !== undefined && !givesAccess(options) ? access : { ...accessOptions(options, this.io.env), path: access?.path }
+    return access !== undefined && !givesAccess(options)
+      ? access
+      : { ...accessOptions(options, this.io.env), path: access?.path }
   }
 
   /** Credentials and network path for the server that keys are imported from. */
@@ -118,7 +127,9 @@ export class TribSession {
       restartNode: this.restartNode,
       command: shellLine(plainWords(this.args)),
       isDryRun: this.has('dry-run'),
-      confirm: this.isInteractive ? async (question) => asciiTrim(await this.questions.ask(question)) === 'yes' : undefined,
+      confirm: this.isInteractive
+        ? async (question) => asciiTrim(await this.questions.ask(question)) === 'yes'
+        : undefined,
       savePlan: planFile === undefined ? undefined : (plan) => this.saveFirstPlan(planFile, plan),
     }
   }
@@ -136,7 +147,8 @@ export class TribSession {
   /** fix makes a plan for each repair, and each relies on those before it. */
   private saveFirstPlan(path: string, plan: OperationPlan): void {
     if (++this.planCount === 1) savePlan(path, plan)
-    else if (this.planCount === 2) this.onEvent({ kind: 'warning', text: `${path} has only the first repair. Run fix again after it.` })
+    else if (this.planCount === 2)
+      this.onEvent({ kind: 'warning', text: `${path} has only the first repair. Run fix again after it.` })
   }
 }
 

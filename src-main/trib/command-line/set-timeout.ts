@@ -11,8 +11,14 @@ export const setTimeoutCommand: Subcommand = {
   async run(session) {
     const { operands } = session.args
     const [seed, timeout] = operands
-    if (operands.length !== 2 || !/^\d{1,9}$/.test(timeout!)) throw new UsageError('trib set-timeout needs a node and milliseconds')
-    const { errorCount } = await setNodeTimeout({ seed: nodeOperand(seed!), timeoutMs: Number(timeout), ...session.access, onEvent: session.onEvent })
+    if (operands.length !== 2 || !/^\d{1,9}$/.test(timeout!))
+      throw new UsageError('trib set-timeout needs a node and milliseconds')
+    const { errorCount } = await setNodeTimeout({
+      seed: nodeOperand(seed!),
+      timeoutMs: Number(timeout),
+      ...session.access,
+      onEvent: session.onEvent,
+    })
     return errorCount === 0 ? 0 : 1
   },
 }

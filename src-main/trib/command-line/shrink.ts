@@ -11,7 +11,8 @@ export const shrinkCommand: Subcommand = {
   seed: 'before-member',
   async run(session) {
     const [seed, ...nodeIds] = session.args.operands
-    if (seed === undefined || nodeIds.length === 0) throw new UsageError('trib shrink needs a node of the cluster and the ids of the nodes to remove')
+    if (seed === undefined || nodeIds.length === 0)
+      throw new UsageError('trib shrink needs a node of the cluster and the ids of the nodes to remove')
     await shrink({ ...session.changeRequest(nodeOperand(seed)), nodeIds, shutdown: session.has('shutdown') })
     return 0
   },

@@ -20,15 +20,23 @@ export class BigImportKeys {
   }
 
   /** @throws TribRefusal, ConnectFailure */
-  static async of(source: TribNode, owners: SlotOwners, { nodes, settings }: Pick<OperationContext, 'nodes' | 'settings'>): Promise<BigImportKeys> {
+  static async of(
+    source: TribNode,
+    owners: SlotOwners,
+    { nodes, settings }: Pick<OperationContext, 'nodes' | 'settings'>,
+  ): Promise<BigImportKeys> {
     const isGuarded = !settings.moveBigKeys && nodes.members.some(({ role }) => role === 'replica')
-    return new BigImportKeys(source, isGuarded ? await BigKeyWatch.of(source, await nodes.get(owners.nodeIds[0]!)) : undefined)
+    return new BigImportKeys(
+      source,
+      isGuarded ? await BigKeyWatch.of(source, await nodes.get(owners.nodeIds[0]!)) : undefined,
+    )
   }
 
   /** The keys that may be sent. @throws ConnectFailure */
   async without(keys: readonly Bytes[]): Promise<readonly Bytes[]> {
     if (this.watch?.isNeeded !== true) return keys
-    for (const big of this.watch.bigOf(0, keys, await keySizes(this.source, keys))) this.found.set(big.key, { ...big, slot: keySlot(big.key) })
+    for (const big of this.watch.bigOf(0, keys, await keySizes(this.source, keys)))
+      this.found.set(big.key, { ...big, slot: keySlot(big.key) })
     return keys.filter((key) => !this.found.has(key))
   }
 
@@ -36,6 +44,9 @@ export class BigImportKeys {
   refuse(): void {
     if (this.found.size === 0) return
     const lines = [...this.found.values()].map((key) => `[ERR] ${bigKeySentence(key, this.source.name)}`)
-    throw new TribRefusal('BIG_KEYS', [...lines, '      All other keys were imported. Raise cluster-node-timeout (trib set-timeout) and continue, or try it with --move-big-keys.'])
+    throw new TribRefusal('BIG_KEYS', [
+      ...lines,
+      '      All other keys were imported. Raise cluster-node-timeout (trib set-timeout) and continue, or try it with --move-big-keys.',
+    ])
   }
 }

@@ -39,7 +39,14 @@ export class BringBack {
   private readonly reaching = new Set<string>()
   private readonly left: string[] = []
 
-  private constructor(source: TribNode, step: ImportKeysStep, owners: SlotOwners, room: RoomWatch | undefined, guard: ReturnGuard, context: StepContext) {
+  private constructor(
+    source: TribNode,
+    step: ImportKeysStep,
+    owners: SlotOwners,
+    room: RoomWatch | undefined,
+    guard: ReturnGuard,
+    context: StepContext,
+  ) {
     this.source = source
     this.step = step
     this.context = context
@@ -66,7 +73,7 @@ export class BringBack {
   async all(movedKeysPath: string): Promise<void> {
     let broughtCount = 0
     // A killed process may have left commands that the nodes are still carrying out. The next pass finds the keys that those have moved.
-    for (let isDone = false; !isDone; ) {
+    for (let isDone = false; !isDone;) {
       let count = 0
       this.left.length = 0
       for await (const batch of readMovedKeys(movedKeysPath)) count += await this.bringBatch(batch)
@@ -77,15 +84,27 @@ export class BringBack {
     this.context.onEvent({ kind: 'note', text: `*** ${broughtCount} keys are back at ${this.source.name}` })
     if (this.left.length === 0) return this.verify(movedKeysPath)
     const more = this.left.length > MOST_NAMED ? [`    and ${this.left.length - MOST_NAMED} more`] : []
-    throw new TribRefusal('BUSY_KEYS', [`*** ${this.left.length} key(s) stay in the cluster, because ${this.source.name} has them, too:`, ...this.left.slice(0, MOST_NAMED).map((key) => `    - ${key}`), ...more, 'Their values may differ. Rename each at one of the two, and roll back again.'])
+    throw new TribRefusal('BUSY_KEYS', [
+      `*** ${this.left.length} key(s) stay in the cluster, because ${this.source.name} has them, too:`,
+      ...this.left.slice(0, MOST_NAMED).map((key) => `    - ${key}`),
+      ...more,
+      'Their values may differ. Rename each at one of the two, and roll back again.',
+    ])
   }
 
   /** Asks the server for every key that had left it. */
   private async verify(movedKeysPath: string): Promise<void> {
-    const { source, context: { verification } } = this
+    const {
+      source,
+      context: { verification },
+    } = this
     let absentCount = 0
-    for await (const { keys, isSettled } of readMovedKeys(movedKeysPath)) if (isSettled) absentCount += keys.length - (await present(source, keys)).length
-    if (absentCount > 0) verification?.doubt(`Neither ${source.name} nor the cluster has ${counted(absentCount, 'key')} that the import had moved. They have expired, or were deleted or lost.`)
+    for await (const { keys, isSettled } of readMovedKeys(movedKeysPath))
+      if (isSettled) absentCount += keys.length - (await present(source, keys)).length
+    if (absentCount > 0)
+      verification?.doubt(
+        `Neither ${source.name} nor the cluster has ${counted(absentCount, 'key')} that the import had moved. They have expired, or were deleted or lost.`,
+      )
     await verification?.watchServer(source)
   }
 
@@ -99,10 +118,19 @@ export class BringBack {
       await this.guard.save(owner, here)
       const busy = new Set(await present(this.source, here))
       // Unless the batch was checked, a key of one that was cut short may be the cluster's own.
-      const dropped = new Set(isSettled || isChecked ? await dropEqualCopies({ holder: owner, owner: this.source, keys: [...busy], onEvent: this.context.onEvent }) : [])
+      const dropped = new Set(
+        isSettled || isChecked
+          ? await dropEqualCopies({ holder: owner, owner: this.source, keys: [...busy], onEvent: this.context.onEvent })
+          : [],
+      )
       count += dropped.size
       if (isSettled) this.left.push(...[...busy].filter((key) => !dropped.has(key)).map(keyText))
-      for (const brief of await briefPortions(owner, here.filter((key) => !busy.has(key)), (key) => key)) count += await this.sendWithinRoom(owner, ownerId, [...brief])
+      for (const brief of await briefPortions(
+        owner,
+        here.filter((key) => !busy.has(key)),
+        (key) => key,
+      ))
+        count += await this.sendWithinRoom(owner, ownerId, [...brief])
     }
     return count
   }
@@ -120,9 +148,13 @@ export class BringBack {
   private async send(owner: TribNode, ownerId: string, keys: readonly Bytes[]): Promise<number> {
     await shortenFarExpiries(owner, keys, this.context.onEvent)
     const first: RespValue[] = []
-    while (!this.reaching.has(ownerId) && first.length < keys.length) first.push(await this.sendFirst(owner, ownerId, keys[first.length]!))
+    while (!this.reaching.has(ownerId) && first.length < keys.length)
+      first.push(await this.sendFirst(owner, ownerId, keys[first.length]!))
     const rest = keys.slice(first.length).map((key) => this.command(key, {}))
-    const replies = [...first, ...(rest.length === 0 ? [] : await owner.sendAll(rest, this.context.settings.migrateTimeoutMs * 2))]
+    const replies = [
+      ...first,
+      ...(rest.length === 0 ? [] : await owner.sendAll(rest, this.context.settings.migrateTimeoutMs * 2)),
+    ]
     for (const reply of replies) refuseFailure(owner, reply)
     this.left.push(...keys.filter((_, i) => isBusy(replies[i]!)).map(keyText))
     return replies.filter((reply) => replyBytes(reply) === 'OK').length
@@ -131,7 +163,11 @@ export class BringBack {
   private async sendFirst(owner: TribNode, ownerId: string, key: Bytes): Promise<RespValue> {
     const { onEvent, settings } = this.context
     const { reply, isReached } = await sendFirstKey({
-      sender: owner, receiver: this.source, key, isCopied: false, onEvent,
+      sender: owner,
+      receiver: this.source,
+      key,
+      isCopied: false,
+      onEvent,
       migrate: (how) => owner.send(this.command(key, how), settings.migrateTimeoutMs * 2),
       advice: 'The imported keys stay in the cluster.',
     })
@@ -142,7 +178,14 @@ export class BringBack {
 
   private command(key: Bytes, how: { readonly copy?: boolean; readonly replace?: boolean }): Bytes[] {
     const { host, port, db } = this.step
-    return migrateCommand({ target: { host, port }, keys: [key], db, timeoutMs: this.context.settings.migrateTimeoutMs, ...how, credentials: this.context.sourceAccess?.credentials })
+    return migrateCommand({
+      target: { host, port },
+      keys: [key],
+      db,
+      timeoutMs: this.context.settings.migrateTimeoutMs,
+      ...how,
+      credentials: this.context.sourceAccess?.credentials,
+    })
   }
 }
 
@@ -155,7 +198,10 @@ function refuseFailure(owner: TribNode, reply: RespValue): void {
  * @throws TribRefusal
  */
 async function present(node: TribNode, keys: readonly Bytes[]): Promise<Bytes[]> {
-  const replies = await node.sendAll(keys.map((key) => ['EXISTS', key]), PATIENT_MS)
+  const replies = await node.sendAll(
+    keys.map((key) => ['EXISTS', key]),
+    PATIENT_MS,
+  )
   return keys.filter((_, i) => {
     const reply = replies[i]!
     if (reply.type !== 'integer') throw commandFailed(node, 'EXISTS', reply)

@@ -25,23 +25,36 @@ export async function warnOfSource(node: TribNode, onEvent: TribListener): Promi
   await warnOfDatabases(node, onEvent, await infoOf(node, 'commandstats'))
 }
 
-async function warnOfDatabases(node: TribNode, onEvent: TribListener, stats: ReadonlyMap<string, string> = new Map()): Promise<void> {
-  const others = (await databaseSizes(node)).map(({ database }) => database).filter((database) => database !== node.database)
+async function warnOfDatabases(
+  node: TribNode,
+  onEvent: TribListener,
+  stats: ReadonlyMap<string, string> = new Map(),
+): Promise<void> {
+  const others = (await databaseSizes(node))
+    .map(({ database }) => database)
+    .filter((database) => database !== node.database)
   for (const text of clusterWarnings(stats, others)) onEvent({ kind: 'warning', text })
 }
 
 async function warnOfNoWayBack(source: TribNode, owners: readonly TribNode[], onEvent: TribListener): Promise<void> {
-  for (const owner of owners) if (await refusesDumpsOf(source, owner)) return onEvent({ kind: 'warning', text: noWayBackWarning(source, owner) })
+  for (const owner of owners)
+    if (await refusesDumpsOf(source, owner)) return onEvent({ kind: 'warning', text: noWayBackWarning(source, owner) })
 }
 
 /** Each kind of difference is named once. */
 async function warnOfSettings(source: TribNode, owners: readonly TribNode[], onEvent: TribListener): Promise<void> {
-  const persistence = (await Promise.all(owners.map((owner) => weakerPersistenceWarning(source, owner)))).find((text) => text !== undefined)
+  const persistence = (await Promise.all(owners.map((owner) => weakerPersistenceWarning(source, owner)))).find(
+    (text) => text !== undefined,
+  )
   const [users] = await differentUsers(source, owners)
   for (const text of [persistence, users]) if (text !== undefined) onEvent({ kind: 'warning', text })
 }
 
-async function refuseUnfitForMigrate(source: TribNode, owners: readonly TribNode[], onEvent: TribListener): Promise<void> {
+async function refuseUnfitForMigrate(
+  source: TribNode,
+  owners: readonly TribNode[],
+  onEvent: TribListener,
+): Promise<void> {
   for (const owner of owners) await refuseWithoutSelect(owner)
   const warning = await refuseSourceWithoutTls(source, owners[0]!)
   if (warning !== undefined) onEvent({ kind: 'warning', text: warning })
@@ -71,7 +84,11 @@ export function overwriteQuestion(keyCount: number): string | undefined {
  * @returns about how many keys of the cluster would be overwritten, and the server's replicas as a plan names them
  * @throws TribRefusal, ConnectFailure
  */
-export async function lookAtSource(place: SourcePlace, view: ClusterView, { sourceAccess, replace = false, settings, isLive, isMove, isDryRun, signal, onEvent }: SourceLook): Promise<{ overwrittenCount: number } & Pick<SourcePlace, 'replicas'>> {
+export async function lookAtSource(
+  place: SourcePlace,
+  view: ClusterView,
+  { sourceAccess, replace = false, settings, isLive, isMove, isDryRun, signal, onEvent }: SourceLook,
+): Promise<{ overwrittenCount: number } & Pick<SourcePlace, 'replicas'>> {
   const node = await connectSource(place, sourceAccess)
   try {
     const owners = new KeyOwners(view.loaded)
@@ -85,7 +102,11 @@ export async function lookAtSource(place: SourcePlace, view: ClusterView, { sour
     if (isMove === true) await warnOfNoWayBack(node, owners.nodes, onEvent)
     await announceLibraries(await librariesToCarry(node, onEvent), view, { replace, onEvent })
     const overwrittenCount = replace ? incoming.presentCount : 0
-    if (overwrittenCount > 0) onEvent({ kind: 'warning', text: `The cluster has about ${counted(overwrittenCount, 'key')} of ${node.name} already. Their values are saved, and then overwritten.` })
+    if (overwrittenCount > 0)
+      onEvent({
+        kind: 'warning',
+        text: `The cluster has about ${counted(overwrittenCount, 'key')} of ${node.name} already. Their values are saved, and then overwritten.`,
+      })
     if (isDryRun === true) {
       onEvent({ kind: 'key-count', keyCount: await node.databaseSize() })
       await warnOfSource(node, onEvent)

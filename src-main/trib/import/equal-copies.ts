@@ -19,9 +19,13 @@ export async function dropEqualCopies({ keys, ...ends }: CopiesToDrop): Promise<
 }
 
 /** Whether both have the same value. Then the key lives no shorter at `owner` afterwards. @throws TribRefusal, ConnectFailure */
-export async function levelEqualCopy({ holder, owner }: Pick<CopiesToDrop, 'holder' | 'owner'>, key: Bytes): Promise<boolean> {
+export async function levelEqualCopy(
+  { holder, owner }: Pick<CopiesToDrop, 'holder' | 'owner'>,
+  key: Bytes,
+): Promise<boolean> {
   const { same } = await compareBusyKeys(holder, owner, [key])
   if (same.length === 0 || !(await haveSameFieldExpiries(holder, owner, key))) return false
-  for (const { endsAtMs } of await longerLivedKeys(holder, owner, same)) await owner.run(endsAtMs === undefined ? ['PERSIST', key] : ['PEXPIRE', key, String(endsAtMs - Date.now())])
+  for (const { endsAtMs } of await longerLivedKeys(holder, owner, same))
+    await owner.run(endsAtMs === undefined ? ['PERSIST', key] : ['PEXPIRE', key, String(endsAtMs - Date.now())])
   return true
 }

@@ -88,19 +88,24 @@ async function copyAndCount(request: FirstKey): Promise<FirstOutcome> {
   const before = await restoreCalls(request.receiver)
   const reply = await request.migrate({ copy: true })
   if (!isAnswerOfServer(reply)) return { reply, isReached: false }
-  if (before === undefined ? !isBusy(reply) : (await restoreCalls(request.receiver)) === before) throw otherServer(request)
+  if (before === undefined ? !isBusy(reply) : (await restoreCalls(request.receiver)) === before)
+    throw otherServer(request)
   return { reply, isReached: before !== undefined }
 }
 
 async function copyThroughThisMachine({ sender, receiver, key }: FirstKey): Promise<RespValue> {
-  const { stored: [stored] } = await readKeys(sender, [key], new Set())
+  const {
+    stored: [stored],
+  } = await readKeys(sender, [key], new Set())
   return stored === undefined ? NO_KEY : receiver.send(restoreCommand(stored, { replace: true }), PATIENT_MS)
 }
 
 /** Undefined if this user may not ask, or the node has not even counted the EXISTS that it has just answered. */
 async function restoreCalls(node: TribNode): Promise<number | undefined> {
   const stats = await commandStatsOf(node)
-  return stats?.has('cmdstat_exists') !== true ? undefined : callsIn(stats.get('cmdstat_restore')) + callsIn(stats.get('cmdstat_restore-asking'))
+  return stats?.has('cmdstat_exists') !== true
+    ? undefined
+    : callsIn(stats.get('cmdstat_restore')) + callsIn(stats.get('cmdstat_restore-asking'))
 }
 
 async function has(node: TribNode, key: Bytes): Promise<boolean> {
@@ -112,5 +117,8 @@ function isAnswerOfServer(reply: RespValue): boolean {
 }
 
 function otherServer({ sender, receiver, advice }: FirstKey): TribRefusal {
-  return new TribRefusal('MOVE_FAILED', [`[ERR] ${sender.name} reaches another server at ${receiver.name} than this machine does. A copy of one key may have gone there.`, `      ${advice}`])
+  return new TribRefusal('MOVE_FAILED', [
+    `[ERR] ${sender.name} reaches another server at ${receiver.name} than this machine does. A copy of one key may have gone there.`,
+    `      ${advice}`,
+  ])
 }

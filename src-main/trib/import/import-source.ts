@@ -10,7 +10,10 @@ import { refuseClusterNode } from './refuse-cluster-node.ts'
  * have that address by the time of a resume or a rollback. The cluster's keys would then pass for their own second copies.
  * @throws TribRefusal, also for a cluster node; ConnectFailure
  */
-export async function connectSource(step: Pick<ImportKeysStep, 'host' | 'port' | 'db'>, access: TribAccess | undefined): Promise<TribNode> {
+export async function connectSource(
+  step: Pick<ImportKeysStep, 'host' | 'port' | 'db'>,
+  access: TribAccess | undefined,
+): Promise<TribNode> {
   const node = await logInAtSource(step, access)
   try {
     await refuseClusterNode(node)
@@ -22,7 +25,10 @@ export async function connectSource(step: Pick<ImportKeysStep, 'host' | 'port' |
 }
 
 /** For a server that may be a sentinel. @throws TribRefusal that names the options to use if it asks for a password; ConnectFailure */
-export async function logInAtSource(step: Pick<ImportKeysStep, 'host' | 'port' | 'db'>, access: TribAccess | undefined): Promise<TribNode> {
+export async function logInAtSource(
+  step: Pick<ImportKeysStep, 'host' | 'port' | 'db'>,
+  access: TribAccess | undefined,
+): Promise<TribNode> {
   let node: TribNode | undefined
   try {
     node = await TribNode.connect({ host: step.host, port: step.port }, access ?? {}, step.db)
@@ -35,6 +41,9 @@ export async function logInAtSource(step: Pick<ImportKeysStep, 'host' | 'port' |
     node?.close()
     if (!(error instanceof ConnectFailure) || !['no-auth', 'wrong-password'].includes(error.reason)) throw error
     const { code, lines } = refusalOfFailure(error)
-    throw new TribRefusal(code, [...lines, `      It is the server that keys are imported from: give ${SOURCE_SECRETS}.`])
+    throw new TribRefusal(code, [
+      ...lines,
+      `      It is the server that keys are imported from: give ${SOURCE_SECRETS}.`,
+    ])
   }
 }

@@ -13,14 +13,21 @@ const SLACK_MS = 2000
  */
 export async function longerLivedKeys(node: TribNode, other: TribNode, keys: readonly Bytes[]): Promise<SampledKey[]> {
   const [own, theirs] = await Promise.all([lookAtKeys(node, keys), lookAtKeys(other, keys)])
-  return own.filter((one, i): one is SampledKey => one !== undefined && one.type !== 'none' && (one.endsAtMs ?? Infinity) > (theirs[i]?.endsAtMs ?? Infinity) + SLACK_MS)
+  return own.filter(
+    (one, i): one is SampledKey =>
+      one !== undefined &&
+      one.type !== 'none' &&
+      (one.endsAtMs ?? Infinity) > (theirs[i]?.endsAtMs ?? Infinity) + SLACK_MS,
+  )
 }
 
 /** Whether the fields of a hash expire at the same times at both nodes. True of other types. @throws ConnectFailure */
 export async function haveSameFieldExpiries(node: TribNode, other: TribNode, key: Bytes): Promise<boolean> {
   const fields = replyItems(await node.send(['HKEYS', key], PATIENT_MS))?.map((field) => replyBytes(field) ?? '') ?? []
   if (fields.length === 0) return true
-  const replies = await Promise.all([node, other].map((one) => one.send(['HPEXPIRETIME', key, 'FIELDS', String(fields.length), ...fields], PATIENT_MS)))
+  const replies = await Promise.all(
+    [node, other].map((one) => one.send(['HPEXPIRETIME', key, 'FIELDS', String(fields.length), ...fields], PATIENT_MS)),
+  )
   // A server that lacks the command has no such expiries.
   const [own, theirs] = replies.map((reply) => replyItems(reply)?.map(replyBytes))
   return fields.every((_, i) => (own?.[i] ?? '-1') === (theirs?.[i] ?? '-1'))

@@ -45,7 +45,11 @@ export class MovedKeys {
    * @throws TribRefusal if that earlier run has not ended
    */
   static refuseBegun(path: string): void {
-    if (existsSync(path)) throw new TribRefusal('BAD_PLAN', ['[ERR] This plan was started before and never finished. Resume that operation or roll it back first: slotscope trib resume', `      If it is not listed there, it has ended: then delete ${path}`])
+    if (existsSync(path))
+      throw new TribRefusal('BAD_PLAN', [
+        '[ERR] This plan was started before and never finished. Resume that operation or roll it back first: slotscope trib resume',
+        `      If it is not listed there, it has ended: then delete ${path}`,
+      ])
   }
 
   /** Call it before the first keys are sent. */
@@ -126,7 +130,9 @@ interface SentKeys {
 }
 
 function unsettled({ keys, ownKeys }: SentKeys): MovedBatch {
-  return ownKeys === undefined ? { keys, isSettled: false } : { keys: keys.filter((key) => !ownKeys.has(key)), isSettled: false, isChecked: true }
+  return ownKeys === undefined
+    ? { keys, isSettled: false }
+    : { keys: keys.filter((key) => !ownKeys.has(key)), isSettled: false, isChecked: true }
 }
 
 /**

@@ -9,7 +9,8 @@ import type { TribNode } from '../trib-node.ts'
  * @throws TribRefusal, ConnectFailure
  */
 export async function refuseClusterNode(node: TribNode): Promise<void> {
-  if (await isClusterNode(node)) throw new TribRefusal('BAD_ARGUMENT', ['[ERR] The source node should not be a cluster node.'])
+  if (await isClusterNode(node))
+    throw new TribRefusal('BAD_ARGUMENT', ['[ERR] The source node should not be a cluster node.'])
 }
 
 /** @throws TribRefusal, ConnectFailure */

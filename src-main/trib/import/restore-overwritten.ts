@@ -29,18 +29,30 @@ export async function restoreOverwritten(source: TribNode, context: OperationCon
   const owners = await KeyOwners.of(context)
   const otherCount = await clearWay(folders, source, owners, context)
   const meter = context.meter.again()
-  meter.memoryGuard = await RoomWatch.over(context.nodes.members.map(({ nodeId }) => nodeId), context)
+  meter.memoryGuard = await RoomWatch.over(
+    context.nodes.members.map(({ nodeId }) => nodeId),
+    context,
+  )
   const restorer = new KeyRestorer(owners, { onEvent, signal, meter })
   for (const folder of folders) {
     // Clients may have used the room that these values had.
-    const { incoming, keyCount } = await RestoreSurvey.of(keyFilesIn(folder), owners, { folder, onEvent, settings: context.settings })
+    const { incoming, keyCount } = await RestoreSurvey.of(keyFilesIn(folder), owners, {
+      folder,
+      onEvent,
+      settings: context.settings,
+    })
     await incoming.refuseUnfit(folder, context)
     meter.expect(0, keyCount)
     await restorer.restoreFiles(folder, keyFilesIn(folder))
   }
-  onEvent({ kind: 'note', text: `Of what the import had overwritten: ${restorer.summary} The former values stay in ${folders.join(', ')}` })
+  onEvent({
+    kind: 'note',
+    text: `Of what the import had overwritten: ${restorer.summary} The former values stay in ${folders.join(', ')}`,
+  })
   if (otherCount === 0) return
-  verification?.doubt(`The cluster has other values than before the import for ${counted(otherCount, 'key')}. Clients may have written them, so they stay.`)
+  verification?.doubt(
+    `The cluster has other values than before the import for ${counted(otherCount, 'key')}. Clients may have written them, so they stay.`,
+  )
   overwritten.tell(owners.nodes[0]!.name)
 }
 
@@ -48,11 +60,17 @@ export async function restoreOverwritten(source: TribNode, context: OperationCon
  * MIGRATE may fail although its key has arrived. This deletes such copies, where the source has the same value.
  * @returns how many of the saved keys have yet another value in the cluster
  */
-async function clearWay(folders: readonly string[], source: TribNode, owners: KeyOwners, { onEvent, signal }: OperationContext): Promise<number> {
+async function clearWay(
+  folders: readonly string[],
+  source: TribNode,
+  owners: KeyOwners,
+  { onEvent, signal }: OperationContext,
+): Promise<number> {
   let otherCount = 0
   for await (const { owner, changed } of compareWithSaved(folders, owners, () => true)) {
     refuseStopped(signal)
-    otherCount += changed.length - (await dropEqualCopies({ holder: owner, owner: source, keys: changed, onEvent })).length
+    otherCount +=
+      changed.length - (await dropEqualCopies({ holder: owner, owner: source, keys: changed, onEvent })).length
   }
   return otherCount
 }
@@ -66,26 +84,37 @@ export async function notOverwritten(keys: ReadonlySet<Bytes>, context: Operatio
 export async function doubtFormerValues(context: OperationContext): Promise<void> {
   const keys = context.verification?.isDisturbed === true ? await withFormerValues(() => true, context) : []
   if (keys.length === 0) return
-  context.verification?.doubt(`A master was restarted or replaced, and ${counted(keys.length, 'key')} have the same value as before the import: ${namesOf(keys, keys.length)}. If the source had other values, the cluster has lost those.`)
+  context.verification?.doubt(
+    `A master was restarted or replaced, and ${counted(keys.length, 'key')} have the same value as before the import: ${namesOf(keys, keys.length)}. If the source had other values, the cluster has lost those.`,
+  )
 }
 
 async function withFormerValues(isWanted: (key: Bytes) => boolean, context: OperationContext): Promise<Bytes[]> {
   const folders = overwrittenByImport(context)?.folders ?? []
   if (folders.length === 0) return []
   const found: Bytes[] = []
-  for await (const { unchanged } of compareWithSaved(folders, await KeyOwners.of(context), isWanted)) found.push(...unchanged)
+  for await (const { unchanged } of compareWithSaved(folders, await KeyOwners.of(context), isWanted))
+    found.push(...unchanged)
   return found
 }
 
 /** Compares what the cluster has of the saved keys with the value that was saved first. */
-async function* compareWithSaved(folders: readonly string[], owners: KeyOwners, isWanted: (key: Bytes) => boolean): AsyncGenerator<{ owner: TribNode; changed: Bytes[]; unchanged: Bytes[] }> {
+async function* compareWithSaved(
+  folders: readonly string[],
+  owners: KeyOwners,
+  isWanted: (key: Bytes) => boolean,
+): AsyncGenerator<{ owner: TribNode; changed: Bytes[]; unchanged: Bytes[] }> {
   const seen = new Set<Bytes>()
   for (const [folder, file] of folders.flatMap((one) => keyFilesIn(one).map((its) => [one, its] as const))) {
     for await (const { keys } of batchesOf(folder, file)) {
-      for (const [owner, own] of owners.group(keys.filter(({ key }) => isWanted(key) && !seen.has(key) && seen.add(key)))) {
+      for (const [owner, own] of owners.group(
+        keys.filter(({ key }) => isWanted(key) && !seen.has(key) && seen.add(key)),
+      )) {
         const former = new Map(own.map(({ key, dump }) => [key, dump]))
         const { stored } = await readKeys(owner, await whatIsThere(owner, [...former.keys()]), new Set())
-        const { changed = [], unchanged = [] } = Object.groupBy(stored, ({ key, dump }) => (dump === former.get(key) ? 'unchanged' : 'changed'))
+        const { changed = [], unchanged = [] } = Object.groupBy(stored, ({ key, dump }) =>
+          dump === former.get(key) ? 'unchanged' : 'changed',
+        )
         yield { owner, changed: changed.map(({ key }) => key), unchanged: unchanged.map(({ key }) => key) }
       }
     }
@@ -98,12 +127,18 @@ async function* compareWithSaved(folders: readonly string[], owners: KeyOwners, 
  * @returns the names of those that have their former code again
  * @throws TribRefusal, ConnectFailure
  */
-export async function restoreReplacedLibraries(isOwn: (name: Bytes, code: Bytes) => boolean, context: OperationContext): Promise<Bytes[]> {
+export async function restoreReplacedLibraries(
+  isOwn: (name: Bytes, code: Bytes) => boolean,
+  context: OperationContext,
+): Promise<Bytes[]> {
   const { asideFolder, onEvent, verification } = context
   const former = new Map(asideFolder === undefined ? [] : readLibraryFile(asideFolder, LIBRARY_FILE).toReversed())
   if (former.size === 0) return []
   const restored = await carryLibraries(former, await presentPrimaries(context), { replace: false, isOwn, onEvent })
-  if (restored.length < former.size) verification?.doubt(`Not all function libraries that --replace had overwritten are back. Their former code is in ${asideFolder}`)
+  if (restored.length < former.size)
+    verification?.doubt(
+      `Not all function libraries that --replace had overwritten are back. Their former code is in ${asideFolder}`,
+    )
   return restored
 }
 

@@ -45,19 +45,27 @@ export class ReturnGuard {
     if ((await keepAside(owner, keys, folder)).length === 0 || this.hasSaved) return
     this.hasSaved = true
     const command = shellLine(['restore', owner.name, folder])
-    this.context.onEvent({ kind: 'note', text: `*** Keys are saved before they go back. If a failover of ${source.name} loses them: ${command}` })
+    this.context.onEvent({
+      kind: 'note',
+      text: `*** Keys are saved before they go back. If a failover of ${source.name} loses them: ${command}`,
+    })
   }
 
   /** @throws TribRefusal, ConnectFailure */
   async refuseReplaced(): Promise<void> {
     const { source, step, context } = this
     const { primary } = await roleOf(source)
-    const [successor] = primary === undefined ? await promotedReplicas(source, step.replicas ?? [], context.sourceAccess ?? {}) : [formatAddress(primary)]
+    const [successor] =
+      primary === undefined
+        ? await promotedReplicas(source, step.replicas ?? [], context.sourceAccess ?? {})
+        : [formatAddress(primary)]
     if (successor === undefined) return
     throw new TribRefusal('MOVE_FAILED', [
       `[ERR] ${successor} has taken the place of ${source.name} as the primary, so keys that go back would be lost.`,
       `      Make ${source.name} the only primary again, and roll back then. Or import the remaining keys from ${successor}.`,
-      ...(this.hasSaved ? [`      The keys that went back are saved: ${shellLine(['restore', 'HOST:PORT', this.folder!])}`] : []),
+      ...(this.hasSaved
+        ? [`      The keys that went back are saved: ${shellLine(['restore', 'HOST:PORT', this.folder!])}`]
+        : []),
     ])
   }
 }

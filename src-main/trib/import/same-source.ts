@@ -17,17 +17,30 @@ export async function sourceFacts(source: TribNode): Promise<SourceFacts> {
  * the number of keys tells that server from one that was restarted.
  * @throws TribRefusal, ConnectFailure
  */
-export async function checkSameSource(source: TribNode, { movedKeysPath, copy }: ImportKeysStep, { verification, acceptsMissingKeys }: StepContext): Promise<void> {
-  const first = movedKeysPath !== undefined && existsSync(movedKeysPath) ? await readSourceAtStart(movedKeysPath) : undefined
+export async function checkSameSource(
+  source: TribNode,
+  { movedKeysPath, copy }: ImportKeysStep,
+  { verification, acceptsMissingKeys }: StepContext,
+): Promise<void> {
+  const first =
+    movedKeysPath !== undefined && existsSync(movedKeysPath) ? await readSourceAtStart(movedKeysPath) : undefined
   if (first === undefined) return
   const now = await sourceFacts(source)
   let [movedCount, unsureCount] = [0, 0]
-  if (!copy) for await (const { keys, isSettled } of readMovedKeys(movedKeysPath!)) [movedCount, unsureCount] = isSettled ? [movedCount + keys.length, unsureCount] : [movedCount, unsureCount + keys.length]
+  if (!copy)
+    for await (const { keys, isSettled } of readMovedKeys(movedKeysPath!))
+      [movedCount, unsureCount] = isSettled
+        ? [movedCount + keys.length, unsureCount]
+        : [movedCount, unsureCount + keys.length]
   const leftCount = Math.max(0, first.keyCount - movedCount)
   const isOtherProcess = now.runId !== first.runId && now.runId !== '' && first.runId !== ''
   if (!isOtherProcess && now.keyCount + movedCount + unsureCount >= first.keyCount / 2) return
   const text = `${source.name} ${isOtherProcess ? 'was restarted or replaced' : 'has lost keys'} since this import began. It has ${counted(now.keyCount, 'key')}, and should have ${leftCount}.`
   const isPlausible = now.keyCount === 0 || (now.keyCount <= leftCount && now.keyCount >= leftCount - unsureCount)
-  if (isOtherProcess && !isPlausible && acceptsMissingKeys !== true) throw new TribRefusal('KEYS_MISSING', [`[ERR] ${text}`, '      Make sure that it is the same server. Then repeat the command with --accept-missing-keys.'])
+  if (isOtherProcess && !isPlausible && acceptsMissingKeys !== true)
+    throw new TribRefusal('KEYS_MISSING', [
+      `[ERR] ${text}`,
+      '      Make sure that it is the same server. Then repeat the command with --accept-missing-keys.',
+    ])
   verification?.doubtForGood(text)
 }

@@ -49,7 +49,11 @@ export class SlotOwners {
   ownerOf(key: Bytes): string {
     const slot = keySlot(key)
     const owner = this.owners.get(slot)
-    if (owner === undefined) throw new TribRefusal('NEEDS_FIX', [`[ERR] Slot ${slot} of key ${keyText(key)} is not served by any node that this operation knows.`, '      If nodes have joined since it began, start a new one for the keys that are left.'])
+    if (owner === undefined)
+      throw new TribRefusal('NEEDS_FIX', [
+        `[ERR] Slot ${slot} of key ${keyText(key)} is not served by any node that this operation knows.`,
+        '      If nodes have joined since it began, start a new one for the keys that are left.',
+      ])
     return owner
   }
 }

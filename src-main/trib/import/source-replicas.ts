@@ -17,17 +17,25 @@ export async function replicaAddresses(server: TribNode): Promise<NodeAddress[]>
  * The names of those former replicas that have left the server, and are primaries now.
  * @throws ConnectFailure
  */
-export async function promotedReplicas(server: TribNode, former: readonly NodeAddress[], access: TribAccess): Promise<string[]> {
+export async function promotedReplicas(
+  server: TribNode,
+  former: readonly NodeAddress[],
+  access: TribAccess,
+): Promise<string[]> {
   if (former.length === 0) return []
   const present = [server.address, ...(await replicaAddresses(server))]
   const left = former.filter((address) => !present.some((one) => sameAddress(one, address)))
-  const arePrimaries = await Promise.all(left.map((address) => unlessGone(async () => {
-    refuseForeign([server.address], address)
-    const node = await TribNode.connect(address, access)
-    const { primary, runId } = await roleOf(node).finally(() => node.close())
-    // The server itself may have two addresses.
-    return primary === undefined && (runId === '' || runId !== (await roleOf(server)).runId)
-  })))
+  const arePrimaries = await Promise.all(
+    left.map((address) =>
+      unlessGone(async () => {
+        refuseForeign([server.address], address)
+        const node = await TribNode.connect(address, access)
+        const { primary, runId } = await roleOf(node).finally(() => node.close())
+        // The server itself may have two addresses.
+        return primary === undefined && (runId === '' || runId !== (await roleOf(server)).runId)
+      }),
+    ),
+  )
   return [...new Set(left.filter((_, i) => arePrimaries[i]).map(formatAddress))]
 }
 
@@ -61,5 +69,7 @@ export async function belongsWith(candidate: TribNode, members: readonly TribNod
 /** None if this user may not ask. */
 async function historiesOf(node: TribNode): Promise<string[]> {
   const facts = replicationFactsIn(await infoOf(node, 'replication'))
-  return [facts?.historyId, facts?.earlier?.historyId].filter((historyId): historyId is string => historyId !== undefined && historyId !== '')
+  return [facts?.historyId, facts?.earlier?.historyId].filter(
+    (historyId): historyId is string => historyId !== undefined && historyId !== '',
+  )
 }

@@ -13,7 +13,12 @@ export async function refuseSourceWithoutTls(source: TribNode, owner: TribNode):
   const advice = 'Use --live, which copies the keys through this machine.'
   const tellsSettings = (await settingOf(source, 'port')) !== undefined
   if (tellsSettings && (await settingOf(source, 'tls-cluster')) !== 'yes') {
-    throw new TribRefusal('TARGET_REFUSES', [`[ERR] The cluster is reached with TLS, and ${source.name} would send it keys and password without (tls-cluster no).`, `      ${advice}`])
+    throw new TribRefusal('TARGET_REFUSES', [
+      `[ERR] The cluster is reached with TLS, and ${source.name} would send it keys and password without (tls-cluster no).`,
+      `      ${advice}`,
+    ])
   }
-  return owner.hasPassword && !source.speaksTls ? `The cluster's password goes to ${source.name} without TLS. ${advice}` : undefined
+  return owner.hasPassword && !source.speaksTls
+    ? `The cluster's password goes to ${source.name} without TLS. ${advice}`
+    : undefined
 }

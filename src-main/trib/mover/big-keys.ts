@@ -59,5 +59,8 @@ export function bigKeySentence({ key, slot, sizeBytes, stopMs }: BigKey, nodeNam
 }
 
 export function refuseBigKeys(keys: readonly BigKey[], nodeName: string): TribRefusal {
-  return new TribRefusal('BIG_KEYS', [...keys.map((key) => `[ERR] ${bigKeySentence(key, nodeName)}`), '      None of these slots was moved. --move-big-keys moves them anyway, and raises the node timeout meanwhile.'])
+  return new TribRefusal('BIG_KEYS', [
+    ...keys.map((key) => `[ERR] ${bigKeySentence(key, nodeName)}`),
+    '      None of these slots was moved. --move-big-keys moves them anyway, and raises the node timeout meanwhile.',
+  ])
 }

@@ -14,7 +14,12 @@ const watches = new WeakMap<TribNode, { readonly atMs: number; readonly watch: P
  * @param slowness how many times as long as for a MIGRATE the node is busy with each
  * @throws ConnectFailure
  */
-export async function briefPortions<T>(node: TribNode, items: readonly T[], keyOf: (item: T) => Bytes, slowness = 1): Promise<(readonly T[])[]> {
+export async function briefPortions<T>(
+  node: TribNode,
+  items: readonly T[],
+  keyOf: (item: T) => Bytes,
+  slowness = 1,
+): Promise<(readonly T[])[]> {
   const watch = items.length > 1 ? await watchOf(node) : undefined
   if (watch === undefined || watch.usedBytes * slowness <= watch.limitBytes) return [items]
   return portionsOf(items, await keySizes(node, items.map(keyOf)), watch.limitBytes / slowness)

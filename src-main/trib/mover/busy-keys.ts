@@ -25,25 +25,34 @@ export interface BusyKeys {
  */
 export async function compareBusyKeys(source: TribNode, target: TribNode, keys: readonly Bytes[]): Promise<BusyKeys> {
   const found: BusyKeys[] = []
-  for (const some of keys.length === 0 ? [] : await briefPortions(source, keys, (key) => key)) found.push(await comparePortion(source, target, some))
+  for (const some of keys.length === 0 ? [] : await briefPortions(source, keys, (key) => key))
+    found.push(await comparePortion(source, target, some))
   return { same: found.flatMap(({ same }) => same), different: found.flatMap(({ different }) => different) }
 }
 
 async function comparePortion(source: TribNode, target: TribNode, keys: readonly Bytes[]): Promise<BusyKeys> {
   const types = await typesOf(source, keys)
-  const { true: plain = [], false: others = [] } = Object.groupBy(keys, (_, i) => String(WHOLLY_DIGESTED.includes(types[i]!)) as 'true' | 'false')
+  const { true: plain = [], false: others = [] } = Object.groupBy(
+    keys,
+    (_, i) => String(WHOLLY_DIGESTED.includes(types[i]!)) as 'true' | 'false',
+  )
   const byDigest = plain.length === 0 ? undefined : await digests(source, target, plain)
   if (byDigest === undefined) return compareValues(source, target, keys)
   const found = compared(plain, ...byDigest)
   const unsure = await expiringAtOne(source, target, found.different)
   const read = await compareValues(source, target, [...unsure, ...others])
-  const [same, different] = [new Set([...found.same, ...read.same]), new Set([...found.different.filter((key) => !unsure.has(key)), ...read.different])]
+  const [same, different] = [
+    new Set([...found.same, ...read.same]),
+    new Set([...found.different.filter((key) => !unsure.has(key)), ...read.different]),
+  ]
   return { same: keys.filter((key) => same.has(key)), different: keys.filter((key) => different.has(key)) }
 }
 
 /** The digests of such keys differ even if their values are the same. */
 async function expiringAtOne(source: TribNode, target: TribNode, keys: readonly Bytes[]): Promise<Set<Bytes>> {
-  const [left, right] = await Promise.all([source, target].map((node) => lookAtKeys(node, keys, new Set(keys.map(keySlot)))))
+  const [left, right] = await Promise.all(
+    [source, target].map((node) => lookAtKeys(node, keys, new Set(keys.map(keySlot)))),
+  )
   return new Set(keys.filter((_, i) => (left![i]?.endsAtMs === undefined) !== (right![i]?.endsAtMs === undefined)))
 }
 
@@ -53,14 +62,29 @@ async function compareValues(source: TribNode, target: TribNode, keys: readonly 
 }
 
 function compared(keys: readonly Bytes[], left: Fingerprints, right: Fingerprints): BusyKeys {
-  const atBoth = keys.flatMap((key, i) => (left[i] === undefined || right[i] === undefined ? [] : [{ key, isSame: left[i] === right[i] }]))
-  return { same: atBoth.filter(({ isSame }) => isSame).map(({ key }) => key), different: atBoth.filter(({ isSame }) => !isSame).map(({ key }) => key) }
+  const atBoth = keys.flatMap((key, i) =>
+    left[i] === undefined || right[i] === undefined ? [] : [{ key, isSame: left[i] === right[i] }],
+  )
+  return {
+    same: atBoth.filter(({ isSame }) => isSame).map(({ key }) => key),
+    different: atBoth.filter(({ isSame }) => !isSame).map(({ key }) => key),
+  }
 }
 
 type Fingerprints = readonly (Bytes | undefined)[]
 
-async function digests(source: TribNode, target: TribNode, keys: readonly Bytes[]): Promise<readonly [Fingerprints, Fingerprints] | undefined> {
-  const replies = await Promise.all([source, target].map((node) => node.send(['DEBUG', 'DIGEST-VALUE', ...keys], PATIENT_MS)))
-  const [left, right] = replies.map((reply) => replyItems(reply)?.map((item) => replyBytes(item)).map((digest) => (digest === NO_KEY ? undefined : digest)))
+async function digests(
+  source: TribNode,
+  target: TribNode,
+  keys: readonly Bytes[],
+): Promise<readonly [Fingerprints, Fingerprints] | undefined> {
+  const replies = await Promise.all(
+    [source, target].map((node) => node.send(['DEBUG', 'DIGEST-VALUE', ...keys], PATIENT_MS)),
+  )
+  const [left, right] = replies.map((reply) =>
+    replyItems(reply)
+      ?.map((item) => replyBytes(item))
+      .map((digest) => (digest === NO_KEY ? undefined : digest)),
+  )
   return left === undefined || right === undefined ? undefined : [left, right]
 }

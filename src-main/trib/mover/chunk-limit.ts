@@ -29,8 +29,13 @@ export class ChunkLimit {
 
   /** @throws ConnectFailure */
   static async of(target: TribNode, { nodes, meter }: Pick<OperationContext, 'nodes' | 'meter'>): Promise<ChunkLimit> {
-    const rooms = await Promise.all(nodes.primaryIds.map((nodeId) => unlessGone(async () => roomAt(await nodes.get(nodeId)))))
-    const most = least([meter.memoryGuard === undefined ? Infinity : GUARDED_SLOTS, ...rooms.map((room) => slotsFitting(room?.freeBytes, 1))])
+    const rooms = await Promise.all(
+      nodes.primaryIds.map((nodeId) => unlessGone(async () => roomAt(await nodes.get(nodeId)))),
+    )
+    const most = least([
+      meter.memoryGuard === undefined ? Infinity : GUARDED_SLOTS,
+      ...rooms.map((room) => slotsFitting(room?.freeBytes, 1)),
+    ])
     return new ChunkLimit((await roomAt(target)) && target, nodes.members.length, most)
   }
 

@@ -26,7 +26,11 @@ export async function clearUp(move: SlotMove, context: StepContext): Promise<voi
     if (isDone || elapsedMs > BACK_MS || context.signal?.aborted === true) return
     if (elapsedMs > SAY_AFTER_MS && !isSaid) {
       isSaid = true
-      context.onEvent({ kind: 'waiting', text: `${context.nodes.nameOf(move.sourceId)} and ${context.nodes.nameOf(move.targetId)} may both have the last keys, or clients may find them at neither. Waiting until both answer.`, elapsedMs })
+      context.onEvent({
+        kind: 'waiting',
+        text: `${context.nodes.nameOf(move.sourceId)} and ${context.nodes.nameOf(move.targetId)} may both have the last keys, or clients may find them at neither. Waiting until both answer.`,
+        elapsedMs,
+      })
     }
     await delay(POLL_MS)
   }
@@ -36,7 +40,8 @@ export async function clearUp(move: SlotMove, context: StepContext): Promise<voi
 async function clearOnce(move: SlotMove, context: StepContext): Promise<boolean> {
   const [source, target] = (await context.nodes.all([move.sourceId, move.targetId])) as [TribNode, TribNode]
   // A node that is loading, or that takes the cluster for down, answers no question about keys.
-  for (const { info } of [await source.view(), await target.view()]) if (info.get('cluster_state') !== 'ok') return false
+  for (const { info } of [await source.view(), await target.view()])
+    if (info.get('cluster_state') !== 'ok') return false
   await dropLeftCopies(move.sourceId, context)
   await settleDoubledKeys(move, source, target, context)
   return true
@@ -46,14 +51,23 @@ async function clearOnce(move: SlotMove, context: StepContext): Promise<boolean>
  * MIGRATE deletes a key at the source once the target has confirmed it. If that reply was lost, both nodes have the key. Nobody notices
  * until a client deletes it at the source: later clients are redirected to the target, where the key still exists.
  */
-async function settleDoubledKeys({ slots, targetId }: SlotMove, source: TribNode, target: TribNode, context: StepContext): Promise<void> {
+async function settleDoubledKeys(
+  { slots, targetId }: SlotMove,
+  source: TribNode,
+  target: TribNode,
+  context: StepContext,
+): Promise<void> {
   const { myself } = await source.view()
   const moving = new Set(slots)
   const open = myself.migrating.flatMap(({ slot }) => (moving.has(slot) ? [slot] : []))
   for (const holder of await inEachDatabase(target)) {
     const counts = await countSelected(holder, open)
     const taken = open.filter((_, i) => counts[i]! > 0)
-    const keys = await keysInSlots(holder, taken, taken.map((slot) => counts[open.indexOf(slot)]!))
+    const keys = await keysInSlots(
+      holder,
+      taken,
+      taken.map((slot) => counts[open.indexOf(slot)]!),
+    )
     const owner = await source.inDatabase(holder.database)
     // If the values differ, only the user can say which one stays.
     const { same } = await compareBusyKeys(owner, holder, keys.flat())

@@ -35,15 +35,28 @@ export async function dropLeftCopies(ownerId: string, context: StepContext): Pro
     await importAgain(holder, ownerId, await stillAt(await context.nodes.get(ownerId), [...named]))
   }
   const { myself } = await holder.view()
-  const byOwner = Map.groupBy(myself.importing.filter(({ slot }) => named.has(slot)), ({ fromNodeId }) => fromNodeId)
+  const byOwner = Map.groupBy(
+    myself.importing.filter(({ slot }) => named.has(slot)),
+    ({ fromNodeId }) => fromNodeId,
+  )
   for (const [ownerId, importing] of byOwner) {
     const owner = await context.nodes.get(await presentPrimary(ownerId, context))
-    const slots = await stillAt(owner, importing.map(({ slot }) => slot))
+    const slots = await stillAt(
+      owner,
+      importing.map(({ slot }) => slot),
+    )
     const counts = await countSelected(holder, slots)
     const left = slots.filter((_, i) => counts[i]! > 0)
-    const keys = await keysInSlots(holder, left, left.map((slot) => counts[slots.indexOf(slot)]! + MORE_KEYS))
+    const keys = await keysInSlots(
+      holder,
+      left,
+      left.map((slot) => counts[slots.indexOf(slot)]! + MORE_KEYS),
+    )
     const opened = new Set((await owner.view()).myself.migrating.map(({ slot }) => slot))
-    const { true: ofOpened = [], false: others = [] } = Object.groupBy(keys.flat(), (key) => String(opened.has(keySlot(key))) as 'true' | 'false')
+    const { true: ofOpened = [], false: others = [] } = Object.groupBy(
+      keys.flat(),
+      (key) => String(opened.has(keySlot(key))) as 'true' | 'false',
+    )
     const copies = new LeftCopies(holder, owner, context)
     await copies.settleOpened(ofOpened, holderId)
     const handedOver = await copies.clear(others)
@@ -62,14 +75,23 @@ export async function dropLeftCopies(ownerId: string, context: StepContext): Pro
  * keys themselves. Makes the new source send clients there, and finds the keys that it has served with another value meanwhile.
  * @throws TribRefusal, ConnectFailure
  */
-export async function reopenAtSuccessor({ sourceId, targetId }: Pick<SlotMove, 'sourceId' | 'targetId'>, context: StepContext): Promise<SplitKeys[]> {
+export async function reopenAtSuccessor(
+  { sourceId, targetId }: Pick<SlotMove, 'sourceId' | 'targetId'>,
+  context: StepContext,
+): Promise<SplitKeys[]> {
   const [owner, holder] = (await context.nodes.all([sourceId, targetId])) as [TribNode, TribNode]
   const [touched, owned] = [new Set(slotsOf(context.touched)), new Set(slotsOf((await owner.view()).myself.slotRanges))]
-  const slots = (await holder.view()).myself.importing.map(({ slot }) => slot).filter((slot) => touched.has(slot) && owned.has(slot))
+  const slots = (await holder.view()).myself.importing
+    .map(({ slot }) => slot)
+    .filter((slot) => touched.has(slot) && owned.has(slot))
   const counts = await countSelected(holder, slots)
   const begun = slots.filter((_, i) => counts[i]! > 0)
   await setEverySlot(owner, begun, ['MIGRATING', targetId])
-  const keys = await keysInSlots(holder, begun, counts.filter((count) => count > 0).map((count) => count + MORE_KEYS))
+  const keys = await keysInSlots(
+    holder,
+    begun,
+    counts.filter((count) => count > 0).map((count) => count + MORE_KEYS),
+  )
   const copies = new LeftCopies(holder, owner, context)
   await copies.settleOpened(keys.flat(), targetId)
   return copies.splits
@@ -102,7 +124,11 @@ async function importAgain(holder: TribNode, ownerId: string, slots: readonly nu
   const others = slots.filter((slot) => !known.has(slot))
   await setEverySlot(holder, others, ['IMPORTING', ownerId])
   const counts = await countKeys(holder, others)
-  await setEverySlot(holder, others.filter((_, i) => counts[i] === 0), ['STABLE'])
+  await setEverySlot(
+    holder,
+    others.filter((_, i) => counts[i] === 0),
+    ['STABLE'],
+  )
 }
 
 class LeftCopies {
@@ -125,7 +151,10 @@ class LeftCopies {
     const { holder, owner, context } = this
     const { same, different } = await compareBusyKeys(owner, holder, keys)
     // A replica, or an owner that has loaded older data, may have missed that a key had gone, while clients went on changing it at the holder.
-    const kept = different.length > 0 && (await this.ownerNow()) !== 'same' ? await this.keepSplit(different) : await this.keepCopies(different)
+    const kept =
+      different.length > 0 && (await this.ownerNow()) !== 'same'
+        ? await this.keepSplit(different)
+        : await this.keepCopies(different)
     await sendDoubledOn([...same, ...kept], { source: owner, target: holder, targetId: holderId }, context)
   }
 
@@ -135,12 +164,18 @@ class LeftCopies {
     const { same, different } = await compareBusyKeys(owner, holder, keys)
     const compared = new Set([...same, ...different])
     // A key that the owner lacked at the comparison counts as gone even if it has one now: a client has just created that.
-    const lacking = await answeredBy(owner, keys.filter((key) => !compared.has(key)))
+    const lacking = await answeredBy(
+      owner,
+      keys.filter((key) => !compared.has(key)),
+    )
     const gone = [...lacking, ...(await dropCopies({ holder, owner, keys: same, onEvent: context.onEvent })).gone]
     const mayHaveGone = gone.length === 0 ? undefined : await this.slotsThatMayHaveGone(keys, gone)
     const handedOver = new Set(gone.map(keySlot).filter((slot) => mayHaveGone?.has(slot)))
     const split = new Set(await this.splitOf(different, same, handedOver))
-    const stale = [...different.filter((key) => !split.has(key)), ...gone.filter((key) => !handedOver.has(keySlot(key)))]
+    const stale = [
+      ...different.filter((key) => !split.has(key)),
+      ...gone.filter((key) => !handedOver.has(keySlot(key))),
+    ]
     const kept = [...(await this.keepSplit([...split])), ...(await this.keepCopies(stale))]
     await dropKept({ holder, keys: kept, onEvent: context.onEvent }, context.asideFolder ?? '')
     return [...handedOver]
@@ -150,7 +185,11 @@ class LeftCopies {
    * Finds the keys that had moved, and that clients have created anew at an owner who didn't know that. A slot was only copied if the owner
    * lacks none of its keys and has some of them unchanged. Where nothing shows that, a successor's keys count as split.
    */
-  private async splitOf(different: readonly Bytes[], same: readonly Bytes[], handedOver: ReadonlySet<number>): Promise<Bytes[]> {
+  private async splitOf(
+    different: readonly Bytes[],
+    same: readonly Bytes[],
+    handedOver: ReadonlySet<number>,
+  ): Promise<Bytes[]> {
     if (different.length === 0) return []
     const isSuccessor = (await this.ownerNow()) === 'successor'
     const onlyCopied = new Set(same.map(keySlot))
@@ -175,12 +214,17 @@ class LeftCopies {
    * on with its slot. Two kinds of owner can't tell: a replica that took the owner's place doesn't know which slots were open, and a
    * restarted owner doesn't know those it opened just before it stopped.
    */
-  private async slotsThatMayHaveGone(keys: readonly Bytes[], gone: readonly Bytes[]): Promise<{ has(slot: number): boolean }> {
+  private async slotsThatMayHaveGone(
+    keys: readonly Bytes[],
+    gone: readonly Bytes[],
+  ): Promise<{ has(slot: number): boolean }> {
     const ownerNow = await this.ownerNow()
     if (ownerNow !== 'restarted') return { has: () => ownerNow === 'successor' }
     // Handing over deletes all keys of a slot at once. Clients don't delete most of them in that same moment.
     const countIn = (some: readonly Bytes[], slot: number): number => some.filter((key) => keySlot(key) === slot).length
-    const emptied = slotsOf(this.context.copied?.unanswered ?? []).filter((slot) => countIn(gone, slot) * 2 > countIn(keys, slot))
+    const emptied = slotsOf(this.context.copied?.unanswered ?? []).filter(
+      (slot) => countIn(gone, slot) * 2 > countIn(keys, slot),
+    )
     return new Set(emptied)
   }
 
@@ -199,7 +243,11 @@ class LeftCopies {
   private async keepCopies(keys: readonly Bytes[]): Promise<Bytes[]> {
     const { asideFolder = '', onEvent } = this.context
     const kept = await this.keep(keys)
-    if (kept.length > 0) onEvent({ kind: 'note', text: `${this.holder.name} had copies of ${kept.length} key(s) that clients have changed or deleted since. They are kept on disk; to bring them back: slotscope trib restore HOST:PORT ${asideFolder}` })
+    if (kept.length > 0)
+      onEvent({
+        kind: 'note',
+        text: `${this.holder.name} had copies of ${kept.length} key(s) that clients have changed or deleted since. They are kept on disk; to bring them back: slotscope trib restore HOST:PORT ${asideFolder}`,
+      })
     return kept
   }
 

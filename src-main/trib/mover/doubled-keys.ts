@@ -18,10 +18,17 @@ export interface OpenSlotEnds {
  * key at the source at this very moment and create it again at the target. MIGRATE skips keys that the source no longer has.
  * @throws TribRefusal, ConnectFailure
  */
-export async function sendDoubledOn(keys: readonly Bytes[], { source, target, targetId }: OpenSlotEnds, context: StepContext): Promise<void> {
+export async function sendDoubledOn(
+  keys: readonly Bytes[],
+  { source, target, targetId }: OpenSlotEnds,
+  context: StepContext,
+): Promise<void> {
   if (keys.length === 0) return
   const targetAddress = await migrationAddress(source, target, targetId, context.access.credentials)
   // The callers have saved the values that differ.
-  const mover = new KeyMover({ source, target, targetAddress, owner: 'source' }, { ...context, asideFolder: undefined, settings: { ...context.settings, replace: true } })
+  const mover = new KeyMover(
+    { source, target, targetAddress, owner: 'source' },
+    { ...context, asideFolder: undefined, settings: { ...context.settings, replace: true } },
+  )
   await mover.move([...Map.groupBy(keys, keySlot).values()])
 }

@@ -46,7 +46,13 @@ export class FailoverGuard {
   private confirmedAtMs = -Infinity
   private timer: NodeJS.Timeout | undefined
 
-  private constructor(target: TribNode, targetId: string, replicas: ReplicaWatch, nodeTimeoutMs: number, context: Context) {
+  private constructor(
+    target: TribNode,
+    targetId: string,
+    replicas: ReplicaWatch,
+    nodeTimeoutMs: number,
+    context: Context,
+  ) {
     this.target = target
     this.targetId = targetId
     this.replicas = replicas
@@ -55,10 +61,19 @@ export class FailoverGuard {
     const { replicaIds } = replicas
     const { migrateTimeoutMs, moveBigKeys } = context.settings
     const isGiven = migrateTimeoutMs !== DEFAULT_MOVE_SETTINGS.migrateTimeoutMs
-    const wantedMs = moveBigKeys || isGiven ? migrateTimeoutMs : Math.max(LEAST_TIMEOUT_MS, nodeTimeoutMs * COMMAND_SHARE)
-    this.timeoutMs = replicaIds.length === 0 ? migrateTimeoutMs : Math.round(Math.min(migrateTimeoutMs, wantedMs, nodeTimeoutMs * BLOCKING_SHARE))
-    if (isGiven && this.timeoutMs < migrateTimeoutMs) context.onEvent({ kind: 'warning', text: `MIGRATE waits only ${this.timeoutMs} ms for ${target.name}, because a replica may replace it after that. To wait longer, raise cluster-node-timeout.` })
-    this.commandsAtOnce = replicaIds.length > 0 ? Math.max(1, Math.floor((nodeTimeoutMs * BLOCKING_SHARE) / this.timeoutMs)) : Infinity
+    const wantedMs =
+      moveBigKeys || isGiven ? migrateTimeoutMs : Math.max(LEAST_TIMEOUT_MS, nodeTimeoutMs * COMMAND_SHARE)
+    this.timeoutMs =
+      replicaIds.length === 0
+        ? migrateTimeoutMs
+        : Math.round(Math.min(migrateTimeoutMs, wantedMs, nodeTimeoutMs * BLOCKING_SHARE))
+    if (isGiven && this.timeoutMs < migrateTimeoutMs)
+      context.onEvent({
+        kind: 'warning',
+        text: `MIGRATE waits only ${this.timeoutMs} ms for ${target.name}, because a replica may replace it after that. To wait longer, raise cluster-node-timeout.`,
+      })
+    this.commandsAtOnce =
+      replicaIds.length > 0 ? Math.max(1, Math.floor((nodeTimeoutMs * BLOCKING_SHARE) / this.timeoutMs)) : Infinity
   }
 
   /** @throws ConnectFailure */
@@ -74,7 +89,13 @@ export class FailoverGuard {
     const nodeTimeoutMs = replicas.replicaIds.length === 0 ? undefined : await nodeTimeoutMsOf(target)
     const { migrateTimeoutMs, moveBigKeys } = context.settings
     const wantsLonger = moveBigKeys || migrateTimeoutMs !== DEFAULT_MOVE_SETTINGS.migrateTimeoutMs
-    return new FailoverGuard(target, view.myself.nodeId, replicas, nodeTimeoutMs ?? (wantsLonger ? DEFAULT_NODE_TIMEOUT_MS : SHORT_NODE_TIMEOUT_MS), context)
+    return new FailoverGuard(
+      target,
+      view.myself.nodeId,
+      replicas,
+      nodeTimeoutMs ?? (wantsLonger ? DEFAULT_NODE_TIMEOUT_MS : SHORT_NODE_TIMEOUT_MS),
+      context,
+    )
   }
 
   /** Call it when the target has keys that their source deletes. */
@@ -90,7 +111,11 @@ export class FailoverGuard {
     this.timer = setTimeout(() => {
       this.timer = undefined
       // The mover meets the same failure at its next `confirm` or at `finish`, and reports it.
-      if (this.unreplicated.batchCount > 0 && this.target.isOpen) this.confirm().then(() => this.confirmSoon(), () => undefined)
+      if (this.unreplicated.batchCount > 0 && this.target.isOpen)
+        this.confirm().then(
+          () => this.confirmSoon(),
+          () => undefined,
+        )
     }, CONFIRMED_MS).unref()
   }
 
@@ -121,18 +146,30 @@ export class FailoverGuard {
     const { target, unreplicated } = this
     const [startedAtMs, batchCount] = [performance.now(), unreplicated.batchCount]
     let [awaitedOffset, hasReplicas] = [Infinity, false]
-    await waitFor(this.context, async () => {
-      const look = await this.replicas.look()
-      const { offset, replicatedOffset } = look
-      awaitedOffset = Math.min(awaitedOffset, offset)
-      hasReplicas = replicatedOffset !== Infinity
-      const { successor, isSuspected } = takeoverIn(look, this.targetId)
-      const isBehind = replicatedOffset < awaitedOffset
-      if (successor !== undefined || isSuspected || (isBehind && performance.now() - startedAtMs > SAVE_AFTER_MS)) await unreplicated.save()
-      if (successor !== undefined) throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${target.name} was replaced by its replica ${successor.name} while it received keys.`, ...unreplicated.advice])
-      if (isSuspected) return `${target.name} was away, and a replica may be about to replace it.`
-      return isBehind ? `No replica of ${target.name} keeps up with it. If one took over, keys would be lost.` : undefined
-    }, JOIN_TIMEOUT_MS, POLL_MS)
+    await waitFor(
+      this.context,
+      async () => {
+        const look = await this.replicas.look()
+        const { offset, replicatedOffset } = look
+        awaitedOffset = Math.min(awaitedOffset, offset)
+        hasReplicas = replicatedOffset !== Infinity
+        const { successor, isSuspected } = takeoverIn(look, this.targetId)
+        const isBehind = replicatedOffset < awaitedOffset
+        if (successor !== undefined || isSuspected || (isBehind && performance.now() - startedAtMs > SAVE_AFTER_MS))
+          await unreplicated.save()
+        if (successor !== undefined)
+          throw new TribRefusal('MOVE_FAILED', [
+            `[ERR] Node ${target.name} was replaced by its replica ${successor.name} while it received keys.`,
+            ...unreplicated.advice,
+          ])
+        if (isSuspected) return `${target.name} was away, and a replica may be about to replace it.`
+        return isBehind
+          ? `No replica of ${target.name} keeps up with it. If one took over, keys would be lost.`
+          : undefined
+      },
+      JOIN_TIMEOUT_MS,
+      POLL_MS,
+    )
     unreplicated.forget(batchCount, hasReplicas)
     this.confirmedAtMs = performance.now()
   }

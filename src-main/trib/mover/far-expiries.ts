@@ -20,22 +20,36 @@ const warned = new WeakSet<TribNode>()
  */
 export async function shortenFarExpiries(node: TribNode, keys: readonly Bytes[], onEvent: TribListener): Promise<void> {
   if (keys.length === 0 || !(await mayHaveExpiries(node))) return
-  const ttls = await sendToHolder(node, keys.map((key) => ['PTTL', key]))
+  const ttls = await sendToHolder(
+    node,
+    keys.map((key) => ['PTTL', key]),
+  )
   // Half a year to spare, so that keys which were shortened before are left alone.
   const mostMs = BigInt(LATEST_END_MS) - BigInt(Date.now()) + 15_000_000_000n
   const far = keys.filter((_, i) => ttls[i]!.type === 'integer' && ttls[i]!.value > mostMs)
   if (far.length === 0) return
-  const replies = await sendToHolder(node, far.map((key) => ['PEXPIREAT', key, String(LATEST_END_MS)]))
+  const replies = await sendToHolder(
+    node,
+    far.map((key) => ['PEXPIREAT', key, String(LATEST_END_MS)]),
+  )
   for (const [i, reply] of replies.entries()) {
-    if (reply.type === 'error') throw new TribRefusal('MOVE_FAILED', [`[ERR] Key ${keyText(far[i]!)} at ${node.name} expires so late that MIGRATE would lose it, and that could not be changed: ${reply.message}`])
+    if (reply.type === 'error')
+      throw new TribRefusal('MOVE_FAILED', [
+        `[ERR] Key ${keyText(far[i]!)} at ${node.name} expires so late that MIGRATE would lose it, and that could not be changed: ${reply.message}`,
+      ])
   }
-  if (!warned.has(node)) onEvent({ kind: 'warning', text: `Keys at ${node.name}, such as ${keyText(far[0]!)}, have the greatest expiry time, with which MIGRATE loses them. They now expire a year earlier, in 292 million years.` })
+  if (!warned.has(node))
+    onEvent({
+      kind: 'warning',
+      text: `Keys at ${node.name}, such as ${keyText(far[0]!)}, have the greatest expiry time, with which MIGRATE loses them. They now expire a year earlier, in 292 million years.`,
+    })
   warned.add(node)
 }
 
 async function mayHaveExpiries(node: TribNode): Promise<boolean> {
   const known = looks.get(node)
-  if (known !== undefined && (known.hasExpiries || performance.now() - known.atMs < LOOK_AGAIN_MS)) return known.hasExpiries
+  if (known !== undefined && (known.hasExpiries || performance.now() - known.atMs < LOOK_AGAIN_MS))
+    return known.hasExpiries
   const hasExpiries = !(await infoOf(node, 'keyspace')).get(`db${node.database}`)?.includes('expires=0,')
   looks.set(node, { atMs: performance.now(), hasExpiries })
   return hasExpiries

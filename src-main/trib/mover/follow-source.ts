@@ -28,7 +28,12 @@ export async function followSources(importerId: string, context: StepContext): P
   }
 }
 
-async function follow(importer: TribNode, sourceId: string, slots: readonly number[], context: StepContext): Promise<void> {
+async function follow(
+  importer: TribNode,
+  sourceId: string,
+  slots: readonly number[],
+  context: StepContext,
+): Promise<void> {
   const source = await context.nodes.get(sourceId)
   const owned = new Set(slotsOf((await source.view()).myself.slotRanges))
   const left = slots.filter((slot) => owned.has(slot))

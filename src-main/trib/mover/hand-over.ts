@@ -24,7 +24,11 @@ const PONG_MS = 5000
  * @returns the error of each slot, in order; undefined for those that went well
  * @throws TribRefusal, ConnectFailure
  */
-export async function takeSlots(target: TribNode, slots: readonly number[], targetId: string): ReturnType<typeof setSlots> {
+export async function takeSlots(
+  target: TribNode,
+  slots: readonly number[],
+  targetId: string,
+): ReturnType<typeof setSlots> {
   const { keepsDoubts, opensSlotsInScripts } = await serverFacts(target)
   const isOnePacket = slots.length > 1 && keepsDoubts && opensSlotsInScripts && (await mayRunTransactions(target))
   // A ping that is still on its way doesn't claim the slots. If the news of them overtook it, it would leave a doubt about them all.
@@ -49,7 +53,10 @@ async function mayRunTransactions(node: TribNode): Promise<boolean> {
  */
 async function takeWithOnePacket(target: TribNode, slots: readonly number[], targetId: string): Promise<boolean> {
   const quiet = slots.slice(0, -1).flatMap((slot) => [setSlot(slot, ['STABLE']), setSlot(slot, ['NODE', targetId])])
-  const replies = await target.sendAll([['MULTI'], ...quiet, setSlot(slots.at(-1)!, ['NODE', targetId]), ['EXEC']], PATIENT_MS)
+  const replies = await target.sendAll(
+    [['MULTI'], ...quiet, setSlot(slots.at(-1)!, ['NODE', targetId]), ['EXEC']],
+    PATIENT_MS,
+  )
   return replyItems(replies.at(-1))?.every(({ type }) => type !== 'error') ?? false
 }
 
@@ -65,12 +72,20 @@ export async function tellNewOwner(slots: readonly number[], ends: Ends, context
   throw failure
 }
 
-async function failureToTell(slots: readonly number[], { sourceId, targetId }: Ends, { nodes }: Nodes): Promise<unknown> {
+async function failureToTell(
+  slots: readonly number[],
+  { sourceId, targetId }: Ends,
+  { nodes }: Nodes,
+): Promise<unknown> {
   try {
     const source = await nodes.get(sourceId)
     const errors = await nameOwner(source, slots, targetId)
     const at = errors.findIndex((error) => error !== undefined)
-    return at === -1 ? undefined : new TribRefusal('MOVE_FAILED', [`[ERR] Node ${source.name} refused the change of slot ${slots[at]}: ${errors[at]}`])
+    return at === -1
+      ? undefined
+      : new TribRefusal('MOVE_FAILED', [
+          `[ERR] Node ${source.name} refused the change of slot ${slots[at]}: ${errors[at]}`,
+        ])
   } catch (error) {
     return error
   }
@@ -83,7 +98,10 @@ async function failureToTell(slots: readonly number[], { sourceId, targetId }: E
 async function hasLet(slots: readonly number[], sourceId: string, { nodes }: Nodes): Promise<boolean> {
   const endsAt = performance.now() + HEARD_MS
   while (performance.now() < endsAt) {
-    const open = await nodes.get(sourceId).then((source) => closeUnowned(source, slots)).catch(() => undefined)
+    const open = await nodes
+      .get(sourceId)
+      .then((source) => closeUnowned(source, slots))
+      .catch(() => undefined)
     if (open === 0) return true
     await delay(POLL_MS)
   }
@@ -106,7 +124,11 @@ async function closeUnowned(source: TribNode, slots: readonly number[]): Promise
 }
 
 /** Saves clients a redirect until gossip has spread the news. A node that can't be told will hear of it by gossip. */
-export async function tellOthers(slots: readonly number[], { sourceId, targetId }: Ends, { nodes, onEvent }: StepContext): Promise<void> {
+export async function tellOthers(
+  slots: readonly number[],
+  { sourceId, targetId }: Ends,
+  { nodes, onEvent }: StepContext,
+): Promise<void> {
   const others = nodes.primaryIds.filter((nodeId) => nodeId !== sourceId && nodeId !== targetId)
   await Promise.all(
     others.map(async (nodeId) => {
@@ -114,7 +136,10 @@ export async function tellOthers(slots: readonly number[], { sourceId, targetId 
         await nameOwner(await nodes.get(nodeId), slots, targetId)
       } catch (error) {
         const why = error instanceof Error ? error.message : String(error)
-        onEvent({ kind: 'warning', text: `Node ${nodes.nameOf(nodeId)} was not told about ${slots.length} moved slots, and will learn of them by gossip: ${why}` })
+        onEvent({
+          kind: 'warning',
+          text: `Node ${nodes.nameOf(nodeId)} was not told about ${slots.length} moved slots, and will learn of them by gossip: ${why}`,
+        })
       }
     }),
   )

@@ -30,7 +30,11 @@ export async function hasHeard(node: TribNode, slots: readonly number[], ownerId
  * @returns the error of each slot, in order; undefined for those that went well
  * @throws TribRefusal, ConnectFailure
  */
-export async function nameOwner(node: TribNode, slots: readonly number[], ownerId: string): ReturnType<typeof setSlots> {
+export async function nameOwner(
+  node: TribNode,
+  slots: readonly number[],
+  ownerId: string,
+): ReturnType<typeof setSlots> {
   if ((await serverFacts(node)).keepsDoubts) await hasHeard(node, slots, ownerId)
   return setSlots(node, slots, ['NODE', ownerId])
 }

@@ -63,7 +63,11 @@ export class KeyMover {
   async move(keysBySlot: readonly (readonly Bytes[])[], { areLight = false } = {}): Promise<void> {
     const { meter, signal } = this.context
     for await (const turn of areLight ? this.turns(keysBySlot) : this.briefTurns(keysBySlot)) {
-      if (isGraceOver(signal)) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.', '      Their slot stays open until you resume or roll back.'])
+      if (isGraceOver(signal))
+        throw new TribRefusal('CANCELLED', [
+          '*** Stopped between two keys.',
+          '      Their slot stays open until you resume or roll back.',
+        ])
       const keyCount = turn.reduce((sum, batch) => sum + batch.length, 0)
       await meter.admit(keyCount, signal, () => keySizes(this.ends.source, turn.flat()), this.ends.target.name)
       const startedAt = performance.now()
@@ -85,7 +89,7 @@ export class KeyMover {
     let turn: Bytes[][] = []
     let room = this.keysAtOnce
     for (const keys of keysBySlot) {
-      for (let at = 0; at < keys.length; ) {
+      for (let at = 0; at < keys.length;) {
         const batch = keys.slice(at, at + room)
         turn.push(batch)
         at += batch.length
@@ -127,7 +131,8 @@ export class KeyMover {
     let error: Bytes | undefined = first
     let hasTimedOut = false
     for (let attempt = 1; error !== undefined; attempt++) {
-      if (error.includes('BUSYKEY')) return hasTimedOut ? this.doubtLateKeys(keys).then(() => this.replaceBusy(keys)) : this.replaceBusy(keys)
+      if (error.includes('BUSYKEY'))
+        return hasTimedOut ? this.doubtLateKeys(keys).then(() => this.replaceBusy(keys)) : this.replaceBusy(keys)
       hasTimedOut ||= error.includes('IOERR') && !error.includes('connecting')
       if (isLoginRefused(error)) return this.settleWithoutLogin(keys, error)
       const attempts = error.includes('CLUSTERDOWN') ? ATTEMPTS_WHEN_DOWN : error.includes('IOERR') ? ATTEMPTS : 1
@@ -154,8 +159,11 @@ export class KeyMover {
     const { source, target, owner } = this.ends
     const back = owner === 'source' ? await whatIsThere(target, await this.goneFromSource(keys)) : []
     if (back.length === 0) return
-    for (const key of back) this.context.onEvent({ kind: 'note', text: `*** May be back although it was deleted: ${keyText(key)}` })
-    this.context.verification?.doubtForGood(`${target.name} got ${counted(back.length, 'key')} after MIGRATE had timed out. Those that clients had removed at ${source.name} meanwhile are back.`)
+    for (const key of back)
+      this.context.onEvent({ kind: 'note', text: `*** May be back although it was deleted: ${keyText(key)}` })
+    this.context.verification?.doubtForGood(
+      `${target.name} got ${counted(back.length, 'key')} after MIGRATE had timed out. Those that clients had removed at ${source.name} meanwhile are back.`,
+    )
   }
 
   /** The keys may be at both nodes now. The connection that has taken them there can still finish their move. */
@@ -174,7 +182,10 @@ export class KeyMover {
     const guard = await FailoverGuard.of(this.ends.target, this.context)
     await shortenFarExpiries(this.ends.source, batches.flat(), this.context.onEvent)
     await guard.confirm()
-    const replies = await this.ends.source.sendAll(batches.map((keys) => this.commandFor(keys, replace, guard.timeoutMs)), this.replyTimeoutMs)
+    const replies = await this.ends.source.sendAll(
+      batches.map((keys) => this.commandFor(keys, replace, guard.timeoutMs)),
+      this.replyTimeoutMs,
+    )
     guard.received(() => batches.flat())
     return replies.map((reply) => (reply.type === 'error' ? reply.message : undefined))
   }
@@ -184,7 +195,14 @@ export class KeyMover {
     // A big key that was let through needs the whole time.
     const timeoutMs = this.isReached || settings.moveBigKeys ? mostMs : Math.min(FIRST_TIMEOUT_MS, mostMs)
     const { source, targetAddress } = this.ends
-    return migrateCommand({ target: targetAddress, db: source.database, keys, timeoutMs, replace, credentials: this.loginError === undefined ? access.credentials : undefined })
+    return migrateCommand({
+      target: targetAddress,
+      db: source.database,
+      keys,
+      timeoutMs,
+      replace,
+      credentials: this.loginError === undefined ? access.credentials : undefined,
+    })
   }
 
   /** MIGRATE's timeout counts idle time only. A batch that makes progress may take longer. */
@@ -217,8 +235,16 @@ export class KeyMover {
     const left = owner === 'target' ? await this.dropSame(keys, same) : keys
     if (!settings.replace || asideFolder === undefined) return left
     const overwritten = new Set(owner === 'target' ? [...same, ...different] : different)
-    const kept = await keepAside(target, left.filter((key) => overwritten.has(key)), asideFolder)
-    if (kept.length > 0) onEvent({ kind: 'note', text: `*** The target's values of ${counted(kept.length, 'key')} are saved in ${asideFolder}` })
+    const kept = await keepAside(
+      target,
+      left.filter((key) => overwritten.has(key)),
+      asideFolder,
+    )
+    if (kept.length > 0)
+      onEvent({
+        kind: 'note',
+        text: `*** The target's values of ${counted(kept.length, 'key')} are saved in ${asideFolder}`,
+      })
     return left
   }
 
@@ -248,11 +274,16 @@ export class KeyMover {
   private failed(error: Bytes): TribRefusal {
     if (isLastingRefusal(error)) return refuseTarget(this.ends.target, error)
     if (error.includes('IOERR')) return this.unreached(error)
-    return new TribRefusal('MOVE_FAILED', [`[ERR] Moving keys from ${this.ends.source.name} to ${this.ends.target.name} failed: ${error}`])
+    return new TribRefusal('MOVE_FAILED', [
+      `[ERR] Moving keys from ${this.ends.source.name} to ${this.ends.target.name} failed: ${error}`,
+    ])
   }
 
   private unreached(error: Bytes): TribRefusal {
     const { source, target, targetAddress } = this.ends
-    return new TribRefusal('MOVE_FAILED', [`[ERR] Node ${source.name} does not reach node ${target.name} at ${formatAddress(targetAddress)}: ${error}`, '      MIGRATE connects to that address: it must be open to the other nodes, not only to you.'])
+    return new TribRefusal('MOVE_FAILED', [
+      `[ERR] Node ${source.name} does not reach node ${target.name} at ${formatAddress(targetAddress)}: ${error}`,
+      '      MIGRATE connects to that address: it must be open to the other nodes, not only to you.',
+    ])
   }
 }

@@ -19,7 +19,8 @@ const STRING_OVERHEAD_BYTES = 48
  * @throws ConnectFailure
  */
 export async function keySizes(node: TribNode, keys: readonly Bytes[]): Promise<number[]> {
-  const ask = (some: readonly Bytes[], command: (key: Bytes) => Bytes[]): Promise<RespValue[]> => sendToHolder(node, some.map(command))
+  const ask = (some: readonly Bytes[], command: (key: Bytes) => Bytes[]): Promise<RespValue[]> =>
+    sendToHolder(node, some.map(command))
   const sizes: number[] = []
   let isAllowed = true
   for (let at = 0; at < keys.length; at += BATCH) {
@@ -27,10 +28,18 @@ export async function keySizes(node: TribNode, keys: readonly Bytes[]): Promise<
     const replies: RespValue[] = isAllowed ? await ask(some, (key) => ['MEMORY', 'USAGE', key]) : []
     isAllowed &&= !replies.some(isForbidden)
     if (isAllowed) sizes.push(...replies.map(numberIn))
-    else sizes.push(...(await ask(some, (key) => ['STRLEN', key])).map((reply, i) => numberIn(reply) && numberIn(reply) + some[i]!.length + STRING_OVERHEAD_BYTES))
+    else
+      sizes.push(
+        ...(await ask(some, (key) => ['STRLEN', key])).map(
+          (reply, i) => numberIn(reply) && numberIn(reply) + some[i]!.length + STRING_OVERHEAD_BYTES,
+        ),
+      )
   }
   for (const positions of isAllowed ? toMeasure(sizes) : []) {
-    const measured = await ask(positions.map((at) => keys[at]!), (key) => ['MEMORY', 'USAGE', key, 'SAMPLES', MOST_SAMPLES])
+    const measured = await ask(
+      positions.map((at) => keys[at]!),
+      (key) => ['MEMORY', 'USAGE', key, 'SAMPLES', MOST_SAMPLES],
+    )
     for (const [i, at] of positions.entries()) sizes[at] = numberIn(measured[i]!) || sizes[at]!
   }
   return sizes
@@ -47,7 +56,8 @@ export function datasetBytes(info: RespValue): number {
   return Math.min(Number(fields.get('used_memory_dataset') ?? Infinity), Number(fields.get('used_memory') ?? Infinity))
 }
 
-const isForbidden = (reply: RespValue): boolean => reply.type === 'error' && /permissions to run|unknown command/i.test(reply.message)
+const isForbidden = (reply: RespValue): boolean =>
+  reply.type === 'error' && /permissions to run|unknown command/i.test(reply.message)
 const numberIn = (reply: RespValue): number => (reply.type === 'integer' ? Number(reply.value) : 0)
 
 /** The positions of the estimates that may be wrong, in groups. */

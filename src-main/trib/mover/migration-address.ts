@@ -19,9 +19,15 @@ const WILDCARD = /^[0.:]+$/
  * which it is asked.
  * @throws TribRefusal before anything has changed, ConnectFailure
  */
-export async function migrationAddress(source: TribNode, target: TribNode, targetId: string, credentials?: Credentials): Promise<NodeAddress> {
+export async function migrationAddress(
+  source: TribNode,
+  target: TribNode,
+  targetId: string,
+  credentials?: Credentials,
+): Promise<NodeAddress> {
   const known = (await source.view()).lines.find(({ nodeId }) => nodeId === targetId)
-  if (known === undefined) throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${source.name} does not know node ${target.name}.`])
+  if (known === undefined)
+    throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${source.name} does not know node ${target.name}.`])
   const listed = known.address.host === '' ? target.address : known.address
   const { host = listed.host, isCertain } = await innerHost(target)
   const address = { host, port: (await portFor(source, target)) ?? listed.port }
@@ -30,11 +36,18 @@ export async function migrationAddress(source: TribNode, target: TribNode, targe
 }
 
 /** The host that nodes use among themselves, if it is not the listed one. Valkey 8 and later may list another one for clients, and then never tell this one. */
-async function innerHost(target: TribNode): Promise<{ readonly host?: string | undefined; readonly isCertain: boolean }> {
-  const outer = await Promise.all(['cluster-announce-client-ipv4', 'cluster-announce-client-ipv6'].map((name) => settingOf(target, name)))
+async function innerHost(
+  target: TribNode,
+): Promise<{ readonly host?: string | undefined; readonly isCertain: boolean }> {
+  const outer = await Promise.all(
+    ['cluster-announce-client-ipv4', 'cluster-announce-client-ipv6'].map((name) => settingOf(target, name)),
+  )
   if (outer.every((host) => host === '')) return { isCertain: true }
-  if (outer.every((host) => host === undefined)) return { isCertain: (await serverFacts(target)).release?.startsWith('Valkey') === false }
-  const [announced = '', bound = ''] = await Promise.all(['cluster-announce-ip', 'bind'].map((name) => settingOf(target, name)))
+  if (outer.every((host) => host === undefined))
+    return { isCertain: (await serverFacts(target)).release?.startsWith('Valkey') === false }
+  const [announced = '', bound = ''] = await Promise.all(
+    ['cluster-announce-ip', 'bind'].map((name) => settingOf(target, name)),
+  )
   return isIP(announced) === 0 ? { host: boundHost(bound), isCertain: false } : { host: announced, isCertain: true }
 }
 
@@ -50,8 +63,12 @@ async function portFor(source: TribNode, target: TribNode): Promise<number | und
   const usesTls = await settingOf(source, 'tls-cluster')
   const [plain, secure] = await Promise.all([settingOf(target, 'port'), settingOf(target, 'tls-port')])
   if (usesTls === undefined || plain === undefined || secure === undefined) return undefined
-  const [announcedPlain, announcedSecure] = await Promise.all([settingOf(target, 'cluster-announce-port'), settingOf(target, 'cluster-announce-tls-port')])
-  const port = usesTls === 'yes' ? portOf(announcedSecure) ?? portOf(secure) : portOf(announcedPlain) ?? portOf(plain)
+  const [announcedPlain, announcedSecure] = await Promise.all([
+    settingOf(target, 'cluster-announce-port'),
+    settingOf(target, 'cluster-announce-tls-port'),
+  ])
+  const port =
+    usesTls === 'yes' ? (portOf(announcedSecure) ?? portOf(secure)) : (portOf(announcedPlain) ?? portOf(plain))
   if (port !== undefined) return port
   throw new TribRefusal('MOVE_FAILED', [
     `[ERR] Node ${source.name} speaks ${usesTls === 'yes' ? 'TLS' : 'no TLS'} to other nodes (tls-cluster ${usesTls}), and node ${target.name} has no such port.`,
@@ -72,5 +89,7 @@ export async function refuseOldAuthentication(source: TribNode, credentials: Cre
   const { redisVersion } = await serverFacts(source)
   const since = credentials.username === undefined ? AUTH_SINCE : AUTH2_SINCE
   if (redisVersion === undefined || redisVersion >= since) return
-  throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${source.name} is too old to log in at other nodes: MIGRATE takes ${credentials.username === undefined ? 'a password since Redis 4.0.7' : 'a user name since Redis 6.0'}. Update it, or remove the password while keys move.`])
+  throw new TribRefusal('MOVE_FAILED', [
+    `[ERR] Node ${source.name} is too old to log in at other nodes: MIGRATE takes ${credentials.username === undefined ? 'a password since Redis 4.0.7' : 'a user name since Redis 6.0'}. Update it, or remove the password while keys move.`,
+  ])
 }

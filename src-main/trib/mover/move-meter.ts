@@ -71,7 +71,12 @@ export class MoveMeter {
    * @param measure finds the keys' sizes in bytes, if a memory guard needs them
    * @param receiver the name of the node that gets them, if it is only one
    */
-  async admit(keys: number, signal?: AbortSignal, measure?: () => Promise<readonly number[]>, receiver?: string): Promise<void> {
+  async admit(
+    keys: number,
+    signal?: AbortSignal,
+    measure?: () => Promise<readonly number[]>,
+    receiver?: string,
+  ): Promise<void> {
     let before = this.queuedKeys()
     this.queue = { keys: this.throttle.keysPerSecond === undefined ? 0 : before + keys, atMs: performance.now() }
     while (before > 0 && signal?.aborted !== true) {
@@ -117,9 +122,17 @@ export class MoveMeter {
     const keysSince = this.keysDone - this.paceStart.keys
     const keysPerSecond = elapsedMs < 1 ? 0 : Math.round((keysSince * 1000) / elapsedMs)
     const [slotCount, keyCount] = [this.slotCount + this.foreseen.slots, this.keyCount + this.foreseen.keys]
-    const done = keyCount > 0 ? keysSince / Math.max(1, keyCount - this.paceStart.keys) : this.slotsDone / Math.max(1, slotCount)
+    const done =
+      keyCount > 0 ? keysSince / Math.max(1, keyCount - this.paceStart.keys) : this.slotsDone / Math.max(1, slotCount)
     const leftMs = done > 0.01 && elapsedMs > 500 ? Math.max(0, Math.round(elapsedMs / done - elapsedMs)) : undefined
-    return { slotsDone: this.slotsDone, slotCount, keysDone: this.keysDone, keyCount: Math.max(keyCount, this.keysDone), keysPerSecond, leftMs }
+    return {
+      slotsDone: this.slotsDone,
+      slotCount,
+      keysDone: this.keysDone,
+      keyCount: Math.max(keyCount, this.keysDone),
+      keysPerSecond,
+      leftMs,
+    }
   }
 
   private say(): void {

@@ -23,7 +23,12 @@ export async function moveSlots(move: SlotMove, context: StepContext): Promise<v
   const [source, target] = await Promise.all([context.nodes.get(move.sourceId), context.nodes.get(move.targetId)])
   if (!(await takesLastSlot(move, source))) return moveBetween(move, source, target, context)
   await refuseLosingStrays(source, context)
-  await savingOnlyLibraries(source, () => otherPrimaries(source, context), context, () => moveBetween(move, source, target, context))
+  await savingOnlyLibraries(
+    source,
+    () => otherPrimaries(source, context),
+    context,
+    () => moveBetween(move, source, target, context),
+  )
 }
 
 async function moveBetween(move: SlotMove, source: TribNode, target: TribNode, context: StepContext): Promise<void> {
@@ -32,16 +37,24 @@ async function moveBetween(move: SlotMove, source: TribNode, target: TribNode, c
   if (way !== 'keys') {
     const outcome = await (await AtomicMover.prepare(move, context, way)).run()
     if (outcome === 'moved') return
-    if (context.settings.migration === 'atomic') throw new TribRefusal('MOVE_FAILED', [`[ERR] The slots cannot be moved as a whole: ${outcome.refusal}`])
-    context.onEvent({ kind: 'warning', text: `Moving slots from ${source.name} to ${target.name} key by key, because they cannot be moved as a whole: ${outcome.refusal}` })
+    if (context.settings.migration === 'atomic')
+      throw new TribRefusal('MOVE_FAILED', [`[ERR] The slots cannot be moved as a whole: ${outcome.refusal}`])
+    context.onEvent({
+      kind: 'warning',
+      text: `Moving slots from ${source.name} to ${target.name} key by key, because they cannot be moved as a whole: ${outcome.refusal}`,
+    })
     await refuseThreadedWrites(source)
-  } else if (context.settings.migration === 'atomic') throw new TribRefusal('MOVE_FAILED', [`[ERR] The slots cannot be moved as a whole: ${why}`])
+  } else if (context.settings.migration === 'atomic')
+    throw new TribRefusal('MOVE_FAILED', [`[ERR] The slots cannot be moved as a whole: ${why}`])
   const msetex = await MsetexCalls.at(source)
   await (await SlotMover.prepare(move, context)).run().finally(() => msetex.doubtUnrouted(context))
 }
 
 async function otherPrimaries(source: TribNode, { nodes }: StepContext): Promise<TribNode[]> {
-  const members = await reachable(nodes, nodes.members.map(({ nodeId }) => nodeId))
+  const members = await reachable(
+    nodes,
+    nodes.members.map(({ nodeId }) => nodeId),
+  )
   return members.filter(({ node, myself }) => node !== source && myself.slotRanges.length > 0).map(({ node }) => node)
 }
 

@@ -47,7 +47,8 @@ export class MsetexCalls {
 
   /** Call it after keys have moved one by one. */
   async doubtUnrouted({ verification }: Pick<OperationContext, 'verification'>): Promise<void> {
-    if ((await this.haveGrown()) && (await unlessGone(() => this.areRouted())) !== true) verification?.doubtForGood(lostWritesText(this.source, { command: 'MSETEX', isDropped: true }))
+    if ((await this.haveGrown()) && (await unlessGone(() => this.areRouted())) !== true)
+      verification?.doubtForGood(lostWritesText(this.source, { command: 'MSETEX', isDropped: true }))
   }
 
   private async haveGrown(): Promise<boolean> {

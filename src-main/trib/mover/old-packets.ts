@@ -48,11 +48,17 @@ async function sendBehindThem({ importer, owner }: Importing, context: Waiting):
   if (subscription === undefined) return false
   let isRefused = false
   try {
-    await waitFor(context, async () => {
-      isRefused = (await owner.send(['PUBLISH', channel, ''])).type === 'error'
-      const isOver = isRefused || (await Promise.race([subscription.firstMessage.then(() => true), delay(AGAIN_MS, false, { ref: false })]))
-      return isOver ? undefined : `Node ${importer.name} does not hear from ${owner.name} on the cluster bus.`
-    }, LIMIT_MS)
+    await waitFor(
+      context,
+      async () => {
+        isRefused = (await owner.send(['PUBLISH', channel, ''])).type === 'error'
+        const isOver =
+          isRefused ||
+          (await Promise.race([subscription.firstMessage.then(() => true), delay(AGAIN_MS, false, { ref: false })]))
+        return isOver ? undefined : `Node ${importer.name} does not hear from ${owner.name} on the cluster bus.`
+      },
+      LIMIT_MS,
+    )
   } finally {
     subscription.close()
   }

@@ -25,7 +25,15 @@ export function listedReplicas(info: ReadonlyMap<string, string>): ListedReplica
   return [...info].flatMap(([field, value]) => {
     if (!/^slave\d+$/.test(field)) return []
     const facts = new Map(value.split(',').map((fact) => fact.split('=') as [string, string]))
-    return [{ host: facts.get('ip') ?? '', port: Number(facts.get('port')), isOnline: facts.get('state') === 'online', lagS: Number(facts.get('lag')), offset: Number(facts.get('offset')) }]
+    return [
+      {
+        host: facts.get('ip') ?? '',
+        port: Number(facts.get('port')),
+        isOnline: facts.get('state') === 'online',
+        lagS: Number(facts.get('lag')),
+        offset: Number(facts.get('offset')),
+      },
+    ]
   })
 }
 
@@ -37,7 +45,9 @@ interface SilentReplica {
 /** Replicas that count as online but have not answered for some seconds: a hung process, or a host that is gone. */
 export async function silentReplicas(node: TribNode): Promise<SilentReplica[]> {
   const listed = listedReplicas(await infoOf(node, 'replication'))
-  return listed.filter(({ isOnline, lagS }) => isOnline && lagS >= SILENT_S).map(({ host, port, lagS }) => ({ name: `${host}:${port}`, silentS: lagS }))
+  return listed
+    .filter(({ isOnline, lagS }) => isOnline && lagS >= SILENT_S)
+    .map(({ host, port, lagS }) => ({ name: `${host}:${port}`, silentS: lagS }))
 }
 
 /**
@@ -48,7 +58,9 @@ export async function refuseSilentReplicas(node: TribNode): Promise<void> {
   const silent = await silentReplicas(node)
   if (silent.length === 0) return
   throw new TribRefusal('MOVE_FAILED', [
-    ...silent.map(({ name, silentS }) => `[ERR] Replica ${name} of node ${node.name} has not answered for ${silentS} s.`),
+    ...silent.map(
+      ({ name, silentS }) => `[ERR] Replica ${name} of node ${node.name} has not answered for ${silentS} s.`,
+    ),
     `      ${node.name} changes the state of a slot only after all its replicas have heard of it. Restart or stop that replica, then continue.`,
   ])
 }

@@ -25,7 +25,10 @@ export function restoreRequest(copies: ReadonlyMap<Bytes, KeyCopy>): Buffer {
     at = put(out, at, endsThereAtMs === 0 ? '*4\r\n$14\r\nRESTORE-ASKING\r\n' : '*5\r\n$14\r\nRESTORE-ASKING\r\n')
     at = put(out, put(out, at, headOf(key.length)), key)
     at = put(out, at, `\r\n${headOf(end.length)}${end}\r\n`)
-    at = kind === 'dump' ? put(out, put(out, at, headOf(bytes.length)), bytes) : endString(out, put(out, beginString(out, at, bytes.length), bytes), bytes.length)
+    at =
+      kind === 'dump'
+        ? put(out, put(out, at, headOf(bytes.length)), bytes)
+        : endString(out, put(out, beginString(out, at, bytes.length), bytes), bytes.length)
     at = put(out, at, endsThereAtMs === 0 ? '\r\n' : '\r\n$6\r\nABSTTL\r\n')
   }
   return out.subarray(0, at)

@@ -21,11 +21,19 @@ const TIMEOUT_MS = 1500
  * or the target's count of refused commands would stay as it is. Does nothing if the source has no such key.
  * @throws TribRefusal, ConnectFailure
  */
-export async function refuseOtherRoute(source: TribNode, target: TribNode, address: NodeAddress, credentials: Credentials | undefined): Promise<void> {
+export async function refuseOtherRoute(
+  source: TribNode,
+  target: TribNode,
+  address: NodeAddress,
+  credentials: Credentials | undefined,
+): Promise<void> {
   const key = await foreignKey(source, target)
   if (key === undefined) return
   const before = await restoreStats(target)
-  const reply = await source.send(migrateCommand({ target: address, keys: [key], timeoutMs: TIMEOUT_MS, copy: true, credentials }), PATIENT_MS)
+  const reply = await source.send(
+    migrateCommand({ target: address, keys: [key], timeoutMs: TIMEOUT_MS, copy: true, credentials }),
+    PATIENT_MS,
+  )
   const words = reply.type === 'error' ? reply.message : replyBytes(reply)
   if (!/^(OK|IOERR)|Target instance/.test(words ?? '')) return
   if (before === undefined ? !/^(OK|IOERR)|BUSYKEY/.test(words!) : (await restoreStats(target)) !== before) return
@@ -39,7 +47,10 @@ async function foreignKey(source: TribNode, target: TribNode): Promise<Bytes | u
   const [{ myself: own }, { myself: theirs }] = await Promise.all([source.view(), target.view()])
   const taken = new Set([...slotsOf(theirs.slotRanges), ...theirs.importing.map(({ slot }) => slot)])
   const slots = new Set(slotsOf(own.slotRanges).filter((slot) => !taken.has(slot)))
-  const drawn = await source.sendAll(Array.from({ length: DRAWS }, () => ['RANDOMKEY']), PATIENT_MS)
+  const drawn = await source.sendAll(
+    Array.from({ length: DRAWS }, () => ['RANDOMKEY']),
+    PATIENT_MS,
+  )
   const keys = drawn.flatMap((reply) => (reply.type === 'bulk' && slots.has(keySlot(reply.bytes)) ? [reply.bytes] : []))
   const sizes = await keySizes(source, keys)
   return keys.find((_, i) => sizes[i]! <= MOST_BYTES)

@@ -40,7 +40,12 @@ export class ChunkSize {
  * @param size is read anew for each chunk
  * @param keysPerSecond the throttle. A chunk has a second's worth of keys, because a stop finishes the open slots at full speed.
  */
-export function* chunksOf(slots: readonly number[], counts: readonly number[], size: { readonly current: number }, keysPerSecond: () => number | undefined = () => undefined): Generator<SlotChunk> {
+export function* chunksOf(
+  slots: readonly number[],
+  counts: readonly number[],
+  size: { readonly current: number },
+  keysPerSecond: () => number | undefined = () => undefined,
+): Generator<SlotChunk> {
   let first = 0
   let keys = 0
   for (let i = 0; i < slots.length; i++) {

@@ -28,7 +28,11 @@ const ATTEMPTS = 3
  * @returns the error of each slot, in order; undefined for those that went well
  * @throws TribRefusal naming a replica that holds up its primary; ConnectFailure
  */
-export async function setSlots(node: TribNode, slots: readonly number[], state: SlotState): Promise<(Bytes | undefined)[]> {
+export async function setSlots(
+  node: TribNode,
+  slots: readonly number[],
+  state: SlotState,
+): Promise<(Bytes | undefined)[]> {
   if (slots.length === 0) return []
   if (!(await serverFacts(node)).waitsForReplicas) return setSome(node, slots, state)
   // The first one goes alone, to see whether the replicas respond.
@@ -36,8 +40,12 @@ export async function setSlots(node: TribNode, slots: readonly number[], state: 
   const rest = slots.slice(1)
   const share = Math.min(SLOTS_AT_ONCE, Math.ceil(rest.length / LANES))
   for (let at = 0; at < rest.length; at += share * LANES) {
-    const shares = Array.from({ length: LANES }, (_, lane) => rest.slice(at + lane * share, at + (lane + 1) * share)).filter((some) => some.length > 0)
-    errors.push(...(await Promise.all(shares.map(async (some, lane) => setSome(await node.lane(lane), some, state)))).flat())
+    const shares = Array.from({ length: LANES }, (_, lane) =>
+      rest.slice(at + lane * share, at + (lane + 1) * share),
+    ).filter((some) => some.length > 0)
+    errors.push(
+      ...(await Promise.all(shares.map(async (some, lane) => setSome(await node.lane(lane), some, state)))).flat(),
+    )
   }
   return errors
 }
@@ -49,7 +57,10 @@ export async function setSlots(node: TribNode, slots: readonly number[], state: 
 export async function setEverySlot(node: TribNode, slots: readonly number[], state: SlotState): Promise<void> {
   const errors = await setSlots(node, slots, state)
   const at = errors.findIndex((error) => error !== undefined)
-  if (at !== -1) throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${node.name} refused the change of slot ${slots[at]}: ${errors[at]}`])
+  if (at !== -1)
+    throw new TribRefusal('MOVE_FAILED', [
+      `[ERR] Node ${node.name} refused the change of slot ${slots[at]}: ${errors[at]}`,
+    ])
 }
 
 async function setSome(node: TribNode, slots: readonly number[], state: SlotState): Promise<(Bytes | undefined)[]> {
@@ -75,11 +86,21 @@ async function setSome(node: TribNode, slots: readonly number[], state: SlotStat
 async function importAgain(node: TribNode, slots: readonly number[], [word]: SlotState): Promise<void> {
   if (word !== 'NODE') return
   const importing = (await node.view()).myself.importing.filter(({ slot }) => slots.includes(slot))
-  await node.sendAll(importing.map(({ slot, fromNodeId }) => setSlot(slot, ['IMPORTING', fromNodeId])), PATIENT_MS)
+  await node.sendAll(
+    importing.map(({ slot, fromNodeId }) => setSlot(slot, ['IMPORTING', fromNodeId])),
+    PATIENT_MS,
+  )
 }
 
-async function sendSetSlots(node: TribNode, slots: readonly number[], state: SlotState): Promise<(Bytes | undefined)[]> {
-  const replies = await node.sendAll(slots.map((slot) => setSlot(slot, state)), PATIENT_MS)
+async function sendSetSlots(
+  node: TribNode,
+  slots: readonly number[],
+  state: SlotState,
+): Promise<(Bytes | undefined)[]> {
+  const replies = await node.sendAll(
+    slots.map((slot) => setSlot(slot, state)),
+    PATIENT_MS,
+  )
   return replies.map((reply) => (reply.type === 'error' ? reply.message : undefined))
 }
 
@@ -102,7 +123,10 @@ export async function countKeys(node: TribNode, slots: readonly number[]): Promi
  * @throws TribRefusal, ConnectFailure
  */
 export async function countSelected(node: TribNode, slots: readonly number[]): Promise<number[]> {
-  const replies = await node.sendAll(slots.map((slot) => ['CLUSTER', 'COUNTKEYSINSLOT', String(slot)]), PATIENT_MS)
+  const replies = await node.sendAll(
+    slots.map((slot) => ['CLUSTER', 'COUNTKEYSINSLOT', String(slot)]),
+    PATIENT_MS,
+  )
   return replies.map((reply) => Number(textOrRefuse(reply, node, 'CLUSTER COUNTKEYSINSLOT')))
 }
 
@@ -110,8 +134,15 @@ export async function countSelected(node: TribNode, slots: readonly number[]): P
  * The keys of each slot in the selected database, up to a limit for each slot.
  * @throws TribRefusal, ConnectFailure
  */
-export async function keysInSlots(node: TribNode, slots: readonly number[], limits: readonly number[]): Promise<Bytes[][]> {
-  const replies = await node.sendAll(slots.map((slot, i) => ['CLUSTER', 'GETKEYSINSLOT', String(slot), String(limits[i])]), PATIENT_MS)
+export async function keysInSlots(
+  node: TribNode,
+  slots: readonly number[],
+  limits: readonly number[],
+): Promise<Bytes[][]> {
+  const replies = await node.sendAll(
+    slots.map((slot, i) => ['CLUSTER', 'GETKEYSINSLOT', String(slot), String(limits[i])]),
+    PATIENT_MS,
+  )
   return replies.map((reply) => {
     const items = replyItems(reply)
     if (items === undefined) throw commandFailed(node, 'CLUSTER GETKEYSINSLOT', reply)
@@ -125,14 +156,16 @@ const PORTION_COMMANDS = 300
 /** For thousands of small questions. @throws ConnectFailure */
 export async function sendInPortions(node: TribNode, commands: readonly (readonly Bytes[])[]): Promise<RespValue[]> {
   const replies: RespValue[] = []
-  for (let at = 0; at < commands.length; at += PORTION_COMMANDS) replies.push(...(await node.sendAll(commands.slice(at, at + PORTION_COMMANDS), PATIENT_MS)))
+  for (let at = 0; at < commands.length; at += PORTION_COMMANDS)
+    replies.push(...(await node.sendAll(commands.slice(at, at + PORTION_COMMANDS), PATIENT_MS)))
   return replies
 }
 
 /** Like `countKeys`, for a node that may be full. @throws TribRefusal, ConnectFailure */
 export async function countInPortions(node: TribNode, slots: readonly number[]): Promise<number[]> {
   const counts: number[] = []
-  for (let at = 0; at < slots.length; at += PORTION_COMMANDS) counts.push(...(await countKeys(node, slots.slice(at, at + PORTION_COMMANDS))))
+  for (let at = 0; at < slots.length; at += PORTION_COMMANDS)
+    counts.push(...(await countKeys(node, slots.slice(at, at + PORTION_COMMANDS))))
   return counts
 }
 
@@ -143,5 +176,7 @@ export function textOrRefuse(reply: RespValue, node: TribNode, command: string):
 }
 
 export function commandFailed(node: TribNode, command: string, reply: RespValue): TribRefusal {
-  return new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to ${command}: ${reply.type === 'error' ? reply.message : `a reply of type ${reply.type}`}`])
+  return new TribRefusal('COMMAND_FAILED', [
+    `[ERR] Node ${node.name} replied to ${command}: ${reply.type === 'error' ? reply.message : `a reply of type ${reply.type}`}`,
+  ])
 }

@@ -50,12 +50,27 @@ export class SlotCopier {
   async copy(slots: readonly SlotWithKeys[], opened: Set<number>): Promise<void> {
     const fitting = slots.filter(({ keyCount }) => keyCount > 0)
     // A memory guard wants small batches first, and a copy takes whole slots.
-    if (fitting.length === 0 || this.isRefused || this.context.meter.memoryGuard !== undefined || !(await canCopySlots(this.ends.source))) return
+    if (
+      fitting.length === 0 ||
+      this.isRefused ||
+      this.context.meter.memoryGuard !== undefined ||
+      !(await canCopySlots(this.ends.source))
+    )
+      return
     if (!(await (this.mayTakeBack ??= mayAskForKeys(this.ends.source)))) return
     // Keys that the target already has must be compared, and only the way by MIGRATE does that.
-    const there = await countKeys(this.ends.target, fitting.map(({ slot }) => slot))
-    const waiting = await worthCopying(this.ends.source, fitting.filter((_, i) => there[i] === 0))
-    const laneCount = Math.max(LEAST_LANES, Math.min(MOST_LANES, Math.floor(KEYS_UNDER_WAY / greatest(waiting.map(({ keyCount }) => keyCount)))))
+    const there = await countKeys(
+      this.ends.target,
+      fitting.map(({ slot }) => slot),
+    )
+    const waiting = await worthCopying(
+      this.ends.source,
+      fitting.filter((_, i) => there[i] === 0),
+    )
+    const laneCount = Math.max(
+      LEAST_LANES,
+      Math.min(MOST_LANES, Math.floor(KEYS_UNDER_WAY / greatest(waiting.map(({ keyCount }) => keyCount)))),
+    )
     const settled = await Promise.allSettled(Array.from({ length: laneCount }, () => this.work(waiting, opened)))
     const failed = settled.find((one) => one.status === 'rejected')
     if (failed !== undefined) throw failed.reason
@@ -63,7 +78,8 @@ export class SlotCopier {
 
   private async work(waiting: SlotWithKeys[], opened: Set<number>): Promise<void> {
     try {
-      for (let next = waiting.shift(); next !== undefined && !this.isRefused; next = waiting.shift()) await this.copySlot(next, opened)
+      for (let next = waiting.shift(); next !== undefined && !this.isRefused; next = waiting.shift())
+        await this.copySlot(next, opened)
     } catch (error) {
       waiting.length = 0
       throw error
@@ -79,7 +95,8 @@ export class SlotCopier {
     if (outcome.isOpen) {
       opened.add(slot)
       this.context.meter.keysMoved(outcome.movedCount)
-    } else if (outcome.why === 'not-taken' && isLastingRefusal(outcome.refusal)) throw refuseTarget(this.ends.target, outcome.refusal)
+    } else if (outcome.why === 'not-taken' && isLastingRefusal(outcome.refusal))
+      throw refuseTarget(this.ends.target, outcome.refusal)
     else if (outcome.why === 'refused' || outcome.why === 'not-taken') this.isRefused = true
     else if (isCrowded({ keyCount })) this.hasCrowdedFailed = true
   }

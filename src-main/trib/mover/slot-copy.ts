@@ -6,7 +6,13 @@ import { dropCopies, dropOwnCopies, whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { FailoverGuard } from './failover-guard.ts'
 import { fingerprintOf } from './fingerprint.ts'
-import { HAND_OVER_SAME_SCRIPT, HAND_OVER_SCRIPT, KEYS_DELETED, KEYS_IN_ONE_DEL, TTLS_CAME } from './hand-over-script.ts'
+import {
+  HAND_OVER_SAME_SCRIPT,
+  HAND_OVER_SCRIPT,
+  KEYS_DELETED,
+  KEYS_IN_ONE_DEL,
+  TTLS_CAME,
+} from './hand-over-script.ts'
 import { restoreRequest, type KeyCopy } from './restore-request.ts'
 import { countSelected, keysInSlots, PATIENT_MS } from './slot-commands.ts'
 import type { SlotTextReader, SlotTexts } from './slot-texts.ts'
@@ -76,14 +82,18 @@ export class SlotCopy {
     if (!(await this.read(keys))) return { isOpen: false, why: 'refused' }
     const refusal = await this.learn(await this.write(restoreRequest(this.copies), this.copies.size))
     if (refusal !== undefined) return this.giveBack(refusal)
-    const reply = await this.handOverSame(fingerprintOf(this.copies, this.hasTtls), this.copies.size, () => this.copies.keys())
+    const reply = await this.handOverSame(fingerprintOf(this.copies, this.hasTtls), this.copies.size, () =>
+      this.copies.keys(),
+    )
     return reply.type === 'integer' ? this.opened() : this.compareAndHandOver(reply)
   }
 
   private async copyTexts(texts: SlotTexts): Promise<CopyOutcome> {
     const written = await this.write(texts.restoreRequest(), texts.count)
     const isTaken = written.count === texts.count && written.replies.every(({ type }) => type === 'simple')
-    const reply = isTaken ? await this.handOverSame(texts.fingerprint(), texts.count, () => texts.copies().keys()) : undefined
+    const reply = isTaken
+      ? await this.handOverSame(texts.fingerprint(), texts.count, () => texts.copies().keys())
+      : undefined
     if (reply?.type === 'integer') return { isOpen: true, movedCount: texts.count }
     for (const [key, copy] of texts.copies()) this.copies.set(key, copy)
     const refusal = await this.learn(written)
@@ -92,7 +102,9 @@ export class SlotCopy {
 
   private async giveBack(refusal: Bytes): Promise<CopyOutcome> {
     await this.takeBack()
-    return refusal.startsWith('BUSYKEY') ? { isOpen: false, why: 'changing' } : { isOpen: false, why: 'not-taken', refusal }
+    return refusal.startsWith('BUSYKEY')
+      ? { isOpen: false, why: 'changing' }
+      : { isOpen: false, why: 'not-taken', refusal }
   }
 
   private opened(): CopyOutcome {
@@ -109,7 +121,10 @@ export class SlotCopy {
       const changed = replyItems(reply)
       if (changed === undefined || round === ROUNDS) {
         await this.takeBack()
-        return { isOpen: false, why: reply.type !== 'error' || reply.message.includes(TTLS_CAME) ? 'changing' : 'refused' }
+        return {
+          isOpen: false,
+          why: reply.type !== 'error' || reply.message.includes(TTLS_CAME) ? 'changing' : 'refused',
+        }
       }
       await this.leaveOut(changed)
     }
@@ -120,11 +135,19 @@ export class SlotCopy {
     if (keys.length === 0) return true
     const { source } = this.ends
     // INFO comes after the values. If the node has no key with an expiry now, and none when it hands over, any in between don't matter.
-    const [values, keyspace] = await source.exchange(requestBytes(['MGET', ...keys]) + requestBytes(['INFO', 'keyspace']), 2, PATIENT_MS)
+    const [values, keyspace] = await source.exchange(
+      requestBytes(['MGET', ...keys]) + requestBytes(['INFO', 'keyspace']),
+      2,
+      PATIENT_MS,
+    )
     const texts = replyItems(values!)
     if (texts === undefined) return false
     const others = keys.filter((_, i) => texts[i]!.type !== 'bulk')
-    const dumps = await source.exchange(others.map((key) => requestBytes(['DUMP', key])).join(''), others.length, PATIENT_MS)
+    const dumps = await source.exchange(
+      others.map((key) => requestBytes(['DUMP', key])).join(''),
+      others.length,
+      PATIENT_MS,
+    )
     if (dumps.some((reply) => reply.type === 'error')) return false
     this.hasTtls = !(replyBytes(keyspace) ?? '').includes('expires=0')
     const ends = this.hasTtls ? await this.endsOf(keys) : undefined
@@ -140,7 +163,12 @@ export class SlotCopy {
 
   private takeDown(key: Bytes, kind: KeyCopy['kind'], value: RespValue, endsAtMs: number): void {
     if (value.type !== 'bulk' || endsAtMs === GONE) return
-    this.copies.set(key, { kind, bytes: value.bytes, endsAtMs, endsThereAtMs: endsAtMs === NEVER ? 0 : endsAtMs + this.ends.clockDifferenceMs })
+    this.copies.set(key, {
+      kind,
+      bytes: value.bytes,
+      endsAtMs,
+      endsThereAtMs: endsAtMs === NEVER ? 0 : endsAtMs + this.ends.clockDifferenceMs,
+    })
   }
 
   /** Undefined if the source can't tell (before 7.0). */
@@ -155,7 +183,10 @@ export class SlotCopy {
   /** Writes the copies, then counts the target's keys before the source deletes anything: the target may have evicted or expired some. */
   private async write(request: Buffer, keyCount: number): Promise<Written> {
     const { target } = this.ends
-    const [replies, [count]] = await Promise.all([target.exchange(request, keyCount, PATIENT_MS), countSelected(target, [this.slot])])
+    const [replies, [count]] = await Promise.all([
+      target.exchange(request, keyCount, PATIENT_MS),
+      countSelected(target, [this.slot]),
+    ])
     return { replies, count: count! }
   }
 
@@ -179,7 +210,18 @@ export class SlotCopy {
   }
 
   private handOverSame(fingerprint: Bytes, keyCount: number, keys: () => Iterable<Bytes>): Promise<RespValue> {
-    return this.evaluate([HAND_OVER_SAME_SCRIPT, '0', String(this.slot), this.ends.targetId, String(keyCount), fingerprint, this.hasTtls ? 'ends' : ''], keys)
+    return this.evaluate(
+      [
+        HAND_OVER_SAME_SCRIPT,
+        '0',
+        String(this.slot),
+        this.ends.targetId,
+        String(keyCount),
+        fingerprint,
+        this.hasTtls ? 'ends' : '',
+      ],
+      keys,
+    )
   }
 
   private async handOver(): Promise<RespValue> {
@@ -187,10 +229,18 @@ export class SlotCopy {
     const copies = entries.map(([, copy]) => copy)
     const textCount = copies.filter(({ kind }) => kind === 'text').length
     const ends = this.hasTtls ? copies.map(({ endsAtMs }) => String(endsAtMs)) : []
-    const args = [String(this.slot), this.ends.targetId, String(textCount), ...copies.map(({ bytes }) => bytes), ...ends]
+    const args = [
+      String(this.slot),
+      this.ends.targetId,
+      String(textCount),
+      ...copies.map(({ bytes }) => bytes),
+      ...ends,
+    ]
     this.copies.clear()
     for (const [key, copy] of entries) this.copies.set(key, copy)
-    return this.evaluate([HAND_OVER_SCRIPT, String(copies.length), ...this.copies.keys(), ...args], () => this.copies.keys())
+    return this.evaluate([HAND_OVER_SCRIPT, String(copies.length), ...this.copies.keys(), ...args], () =>
+      this.copies.keys(),
+    )
   }
 
   /** Runs a hand-over script and reports which keys it has deleted. The target was just seen to have them. */
@@ -204,7 +254,15 @@ export class SlotCopy {
     if (reply.type !== 'integer') return reply
     guard.received(keys)
     // The list of keys is only made if somebody reads it.
-    onEvent({ kind: 'deletion', node: source.name, seenAt: target.name, commandCount: Math.ceil(Number(reply.value) / KEYS_IN_ONE_DEL), get keys() { return [...keys()] } })
+    onEvent({
+      kind: 'deletion',
+      node: source.name,
+      seenAt: target.name,
+      commandCount: Math.ceil(Number(reply.value) / KEYS_IN_ONE_DEL),
+      get keys() {
+        return [...keys()]
+      },
+    })
     return reply
   }
 

@@ -79,7 +79,21 @@ export class SlotMover {
   private telling: Promise<void> = Promise.resolve()
   private finishing: Promise<void> = Promise.resolve()
 
-  private constructor(move: SlotMove, context: StepContext, source: TribNode, target: TribNode, facts: { readonly targetAddress: NodeAddress; readonly watch: BigKeyWatch; readonly guard: FailoverGuard; readonly sourceGuard: SourceGuard; readonly sourceRun: string | undefined; readonly targetHistory: string | undefined; readonly clockDifferenceMs: number | undefined }) {
+  private constructor(
+    move: SlotMove,
+    context: StepContext,
+    source: TribNode,
+    target: TribNode,
+    facts: {
+      readonly targetAddress: NodeAddress
+      readonly watch: BigKeyWatch
+      readonly guard: FailoverGuard
+      readonly sourceGuard: SourceGuard
+      readonly sourceRun: string | undefined
+      readonly targetHistory: string | undefined
+      readonly clockDifferenceMs: number | undefined
+    },
+  ) {
     // A slot that is named twice would be copied twice at the same time.
     this.move = { ...move, slots: [...new Set(move.slots)] }
     this.context = context
@@ -91,7 +105,21 @@ export class SlotMover {
     this.sourceGuard = facts.sourceGuard
     this.marks = { ownerRun: facts.sourceRun, holderHistory: facts.targetHistory }
     const { onEvent, settings } = context
-    this.copier = settings.batchKeys === undefined && facts.clockDifferenceMs !== undefined ? new SlotCopier({ source, target, targetId: move.targetId, guard: facts.guard, onEvent, clockDifferenceMs: facts.clockDifferenceMs, onUnanswered: (slot) => this.unanswered.add(slot) }, context) : undefined
+    this.copier =
+      settings.batchKeys === undefined && facts.clockDifferenceMs !== undefined
+        ? new SlotCopier(
+            {
+              source,
+              target,
+              targetId: move.targetId,
+              guard: facts.guard,
+              onEvent,
+              clockDifferenceMs: facts.clockDifferenceMs,
+              onUnanswered: (slot) => this.unanswered.add(slot),
+            },
+            context,
+          )
+        : undefined
   }
 
   /** @throws TribRefusal if the nodes can't do it, before anything has changed */
@@ -100,8 +128,21 @@ export class SlotMover {
     await refuseOldAuthentication(source, context.access.credentials)
     await Promise.all([cancelDeadExports(source, target, move.slots), cancelDeadExports(target, source, move.slots)])
     await waitForOldPackets({ importer: target, owner: source, ownerId: move.sourceId }, context)
-    const [targetAddress, watch, { runId }, differenceMs] = await Promise.all([migrationAddress(source, target, move.targetId, context.access.credentials), BigKeyWatch.of(source), serverFacts(source), clockDifferenceMs(source, target)])
-    return new SlotMover(move, context, source, target, { targetAddress, watch, guard: await FailoverGuard.of(target, context), sourceGuard: await SourceGuard.of(source, context), targetHistory: await formerHistoryOf(target), sourceRun: runId, clockDifferenceMs: differenceMs })
+    const [targetAddress, watch, { runId }, differenceMs] = await Promise.all([
+      migrationAddress(source, target, move.targetId, context.access.credentials),
+      BigKeyWatch.of(source),
+      serverFacts(source),
+      clockDifferenceMs(source, target),
+    ])
+    return new SlotMover(move, context, source, target, {
+      targetAddress,
+      watch,
+      guard: await FailoverGuard.of(target, context),
+      sourceGuard: await SourceGuard.of(source, context),
+      targetHistory: await formerHistoryOf(target),
+      sourceRun: runId,
+      clockDifferenceMs: differenceMs,
+    })
   }
 
   /** @throws TribRefusal; whatever the reason, the journal knows which slots were touched */
@@ -118,18 +159,28 @@ export class SlotMover {
 
   private async clearUp(): Promise<void> {
     const { targetId } = this.move
-    const [ranges, unanswered] = [[...this.copied], [...this.unanswered]].map((slots) => rangesOf(slots.sort((a, b) => a - b))) as [SlotRange[], SlotRange[]]
+    const [ranges, unanswered] = [[...this.copied], [...this.unanswered]].map((slots) =>
+      rangesOf(slots.sort((a, b) => a - b)),
+    ) as [SlotRange[], SlotRange[]]
     if (unanswered.length > 0) this.context.touch([...this.copied], { copiesAt: targetId, ...this.marks, unanswered })
     await clearUp(this.move, { ...this.context, copied: { nodeId: targetId, ranges, ...this.marks, unanswered } })
   }
 
   private async moveAll(): Promise<void> {
     const [counts] = await Promise.all([countKeys(this.source, this.move.slots), this.findHalfMoved()])
-    this.context.meter.expect(counts.length, counts.reduce((sum, count) => sum + count, 0))
+    this.context.meter.expect(
+      counts.length,
+      counts.reduce((sum, count) => sum + count, 0),
+    )
     const limit = await ChunkLimit.of(this.target, this.context)
     this.chunkSize.mostSlots = await limit.read()
     try {
-      for (const chunk of chunksOf(this.move.slots, counts, this.chunkSize, () => this.context.meter.mostKeysPerSecond)) {
+      for (const chunk of chunksOf(
+        this.move.slots,
+        counts,
+        this.chunkSize,
+        () => this.context.meter.mostKeysPerSecond,
+      )) {
         await this.endIfStopped()
         const begun = await this.begin(chunk)
         await this.takeTurn(begun)
@@ -195,7 +246,12 @@ export class SlotMover {
     const begun = { chunk, owned, opened: new Set<number>(), importMs: performance.now() - startedAt }
     try {
       await this.noteCopies(slots)
-      await this.copier?.copy(slots.flatMap((slot, i) => (owned.has(slot) || large.has(slot) || this.halfMoved.has(slot) ? [] : [{ slot, keyCount: counts[i]! }])), begun.opened)
+      await this.copier?.copy(
+        slots.flatMap((slot, i) =>
+          owned.has(slot) || large.has(slot) || this.halfMoved.has(slot) ? [] : [{ slot, keyCount: counts[i]! }],
+        ),
+        begun.opened,
+      )
       await this.tryTarget(slots.filter((slot, i) => counts[i]! > 0 && !owned.has(slot) && !begun.opened.has(slot)))
     } catch (error) {
       if (error instanceof TribRefusal) await this.backOut(begun)
@@ -221,10 +277,18 @@ export class SlotMover {
    * half moved before stay open, because the source redirects clients to the target for some of their keys.
    */
   private async backOut(begun: BegunChunk): Promise<void> {
-    const { chunk: { slots }, owned, opened } = begun
+    const {
+      chunk: { slots },
+      owned,
+      opened,
+    } = begun
     const halfMoved = new Set((await this.source.view()).myself.migrating.map(({ slot }) => slot))
     await this.closeUnused(slots.filter((slot) => !owned.has(slot) && !opened.has(slot) && !halfMoved.has(slot)))
-    const finishOpened = (): Promise<void> => this.finishSome(begun, slots.filter((slot) => opened.has(slot)))
+    const finishOpened = (): Promise<void> =>
+      this.finishSome(
+        begun,
+        slots.filter((slot) => opened.has(slot)),
+      )
     const [before] = await Promise.allSettled([this.finishing])
     if (before.status === 'fulfilled') return finishOpened()
     // The earlier failure is the one to report. Whatever stays open is in the journal.
@@ -236,16 +300,28 @@ export class SlotMover {
   private async finishSome(begun: BegunChunk, opened: readonly number[]): Promise<void> {
     if (opened.length === 0) return
     const { slots, counts } = begun.chunk
-    await this.finish({ ...begun, opened: new Set(opened), chunk: { slots: opened, counts: opened.map((slot) => counts[slots.indexOf(slot)]!) } })
+    await this.finish({
+      ...begun,
+      opened: new Set(opened),
+      chunk: { slots: opened, counts: opened.map((slot) => counts[slots.indexOf(slot)]!) },
+    })
   }
 
   /** Moves the keys that are left and hands the slots over. Runs while the next chunk is begun. */
   private async finish(begun: BegunChunk): Promise<void> {
-    const { chunk: { slots, counts }, owned, opened, importMs } = begun
+    const {
+      chunk: { slots, counts },
+      owned,
+      opened,
+      importMs,
+    } = begun
     const startedAt = performance.now()
     const refused = await this.migrate(slots.filter((slot) => !owned.has(slot) && !opened.has(slot)))
     if (refused !== undefined) {
-      await this.finishSome(begun, slots.filter((slot) => !refused.slots.has(slot)))
+      await this.finishSome(
+        begun,
+        slots.filter((slot) => !refused.slots.has(slot)),
+      )
       throw refused.refusal
     }
     const openedAt = performance.now()
@@ -254,11 +330,20 @@ export class SlotMover {
       throw error
     })
     const movedAt = performance.now()
-    await this.handOver(slots.filter((slot) => !owned.has(slot)), slots)
+    await this.handOver(
+      slots.filter((slot) => !owned.has(slot)),
+      slots,
+    )
     this.chunkSize.learn(slots.length, performance.now() - movedAt + openedAt - startedAt + importMs)
     slots.forEach((slot, i) => {
       this.context.meter.slotMoved()
-      this.context.onEvent({ kind: 'slot-moved', slot, source: this.source.name, target: this.target.name, keyCount: counts[i]! })
+      this.context.onEvent({
+        kind: 'slot-moved',
+        slot,
+        source: this.source.name,
+        target: this.target.name,
+        keyCount: counts[i]!,
+      })
     })
     await this.context.verification?.afterBatch({ ...this.move, slots })
   }
@@ -267,7 +352,10 @@ export class SlotMover {
   private async finishEmptied(begun: BegunChunk): Promise<void> {
     const { slots } = begun.chunk
     const left = await countKeys(this.source, slots)
-    await this.finishSome(begun, slots.filter((_, i) => left[i] === 0))
+    await this.finishSome(
+      begun,
+      slots.filter((_, i) => left[i] === 0),
+    )
   }
 
   /**
@@ -317,7 +405,12 @@ export class SlotMover {
     const endsAt = performance.now() + TRIM_MS
     for (;;) {
       const errors = await setSlots(this.target, slots, ['IMPORTING', this.move.sourceId])
-      if (!errors.some((error) => error?.includes('pending trim job')) || performance.now() > endsAt || this.context.signal?.aborted === true) return errors
+      if (
+        !errors.some((error) => error?.includes('pending trim job')) ||
+        performance.now() > endsAt ||
+        this.context.signal?.aborted === true
+      )
+        return errors
       await delay(TRIM_POLL_MS)
     }
   }
@@ -326,12 +419,17 @@ export class SlotMover {
    * Tells the source to redirect clients. It refuses slots that it no longer owns; these are closed at the target again.
    * @returns the refused slots and why, if there are any
    */
-  private async migrate(slots: readonly number[]): Promise<{ readonly slots: ReadonlySet<number>; readonly refusal: TribRefusal } | undefined> {
+  private async migrate(
+    slots: readonly number[],
+  ): Promise<{ readonly slots: ReadonlySet<number>; readonly refusal: TribRefusal } | undefined> {
     const errors = await setSlots(this.source, slots, ['MIGRATING', this.move.targetId])
     const refused = slots.filter((_, i) => errors[i] !== undefined)
     if (refused.length === 0) return undefined
     await this.closeUnused(refused)
-    return { slots: new Set(refused), refusal: this.refusalOf(errors[slots.indexOf(refused[0]!)]!, this.source, refused[0]!) }
+    return {
+      slots: new Set(refused),
+      refusal: this.refusalOf(errors[slots.indexOf(refused[0]!)]!, this.source, refused[0]!),
+    }
   }
 
   /**
@@ -340,7 +438,11 @@ export class SlotMover {
    */
   private async closeUnused(slots: readonly number[]): Promise<void> {
     const counts = await countKeys(this.target, slots)
-    await setSlots(this.target, slots.filter((_, i) => counts[i] === 0), ['STABLE'])
+    await setSlots(
+      this.target,
+      slots.filter((_, i) => counts[i] === 0),
+      ['STABLE'],
+    )
   }
 
   private async moveKeys(slots: readonly number[]): Promise<void> {
@@ -357,14 +459,26 @@ export class SlotMover {
     const counts = await countSelected(source, slots)
     const busy = slots.filter((_, i) => counts[i]! > 0)
     if (busy.length === 0) return
-    const keys = await keysInSlots(source, busy, busy.map(() => FETCH_KEYS))
+    const keys = await keysInSlots(
+      source,
+      busy,
+      busy.map(() => FETCH_KEYS),
+    )
     await (await this.keyMoverFor(source)).move(keys, { areLight: !busy.some((slot) => this.heavy.has(slot)) })
   }
 
   private async keyMoverFor(source: TribNode): Promise<KeyMover> {
     const known = this.keyMovers.get(source.database)
     if (known !== undefined) return known
-    const mover = new KeyMover({ source, target: await this.target.inDatabase(source.database), targetAddress: this.targetAddress, owner: 'source' }, this.context)
+    const mover = new KeyMover(
+      {
+        source,
+        target: await this.target.inDatabase(source.database),
+        targetAddress: this.targetAddress,
+        owner: 'source',
+      },
+      this.context,
+    )
     this.keyMovers.set(source.database, mover)
     return mover
   }

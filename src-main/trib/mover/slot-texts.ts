@@ -49,11 +49,19 @@ export class SlotTextReader {
 
   private async readTexts(slot: number, limit: number): Promise<SlotTexts | undefined> {
     const { source } = this
-    const keys = bulksOf(await source.exchangeRaw(requestBytes(['CLUSTER', 'GETKEYSINSLOT', String(slot), String(limit)]), PATIENT_MS))
+    const keys = bulksOf(
+      await source.exchangeRaw(requestBytes(['CLUSTER', 'GETKEYSINSLOT', String(slot), String(limit)]), PATIENT_MS),
+    )
     if (keys === undefined || keys.bounds.length === 0) return undefined
-    const request = Buffer.concat([Buffer.from(`*${keys.bounds.length / 2 + 1}\r\n$4\r\nMGET\r\n`), keys.raw.subarray(keys.bodyAt)])
+    const request = Buffer.concat([
+      Buffer.from(`*${keys.bounds.length / 2 + 1}\r\n$4\r\nMGET\r\n`),
+      keys.raw.subarray(keys.bodyAt),
+    ])
     // INFO comes after the values. If the node has no key with an expiry now, and none when it hands over, any in between don't matter.
-    const [reply, keyspace] = await Promise.all([source.exchangeRaw(request, PATIENT_MS), source.send(['INFO', 'keyspace'], PATIENT_MS)])
+    const [reply, keyspace] = await Promise.all([
+      source.exchangeRaw(request, PATIENT_MS),
+      source.send(['INFO', 'keyspace'], PATIENT_MS),
+    ])
     const values = bulksOf(reply)
     const isTimeless = (replyBytes(keyspace) ?? '').includes('expires=0')
     return isTimeless && values?.bounds.length === keys.bounds.length ? new SlotTexts(keys, values) : undefined
@@ -123,7 +131,12 @@ export class SlotTexts {
     const { keys, values } = this
     const copies = new Map<Bytes, KeyCopy>()
     for (let i = 0; i < keys.bounds.length; i += 2) {
-      copies.set(keys.raw.latin1Slice(keys.bounds[i], keys.bounds[i + 1]), { kind: 'text', bytes: values.raw.latin1Slice(values.bounds[i], values.bounds[i + 1]), endsAtMs: -1, endsThereAtMs: 0 })
+      copies.set(keys.raw.latin1Slice(keys.bounds[i], keys.bounds[i + 1]), {
+        kind: 'text',
+        bytes: values.raw.latin1Slice(values.bounds[i], values.bounds[i + 1]),
+        endsAtMs: -1,
+        endsThereAtMs: 0,
+      })
     }
     return copies
   }

@@ -39,7 +39,10 @@ export class SourceGuard {
     if (this.replicas.replicaIds.length === 0 || performance.now() - this.confirmedAtMs < CONFIRMED_MS) return
     await waitFor(this.context, async () => {
       const { successor, isSuspected } = takeoverIn(await this.replicas.look(), this.sourceId)
-      if (successor !== undefined) throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${this.source.name} was replaced by its replica ${successor.name} while it sent keys.`])
+      if (successor !== undefined)
+        throw new TribRefusal('MOVE_FAILED', [
+          `[ERR] Node ${this.source.name} was replaced by its replica ${successor.name} while it sent keys.`,
+        ])
       return isSuspected ? `${this.source.name} was away, and a replica may be about to replace it.` : undefined
     })
     this.confirmedAtMs = performance.now()

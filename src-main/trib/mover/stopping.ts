@@ -34,13 +34,21 @@ export async function stoppedMove({ slots }: SlotMove, source: TribNode, target:
   const opened = new Set([...atSource.myself.migrating, ...atTarget.myself.importing].map(({ slot }) => slot))
   const open = slots.filter((slot) => opened.has(slot)).sort((a, b) => a - b)
   if (open.length === 0) return stoppedAtSafePoint()
-  const ranges = rangesOf(open).map(([first, last]) => (first === last ? first : `${first}-${last}`)).join(',')
-  return new TribRefusal('CANCELLED', [`*** Stopped with ${open.length} slot(s) still open from ${source.name} to ${target.name}: ${ranges}. Clients reach all their keys. Resume or roll back to close them.`])
+  const ranges = rangesOf(open)
+    .map(([first, last]) => (first === last ? first : `${first}-${last}`))
+    .join(',')
+  return new TribRefusal('CANCELLED', [
+    `*** Stopped with ${open.length} slot(s) still open from ${source.name} to ${target.name}: ${ranges}. Clients reach all their keys. Resume or roll back to close them.`,
+  ])
 }
 
 /** The one to report when moves that ran side by side have all ended early. A safe point of one says nothing about the others. */
 export function gravestFailure(failures: readonly unknown[]): unknown {
   const grave = failures.filter((failure) => !(isStop(failure) && failure.message.startsWith(SAFE_POINT)))
-  if (grave.length > 1 && grave.every(isStop)) return new TribRefusal('CANCELLED', grave.flatMap(({ lines }) => lines))
+  if (grave.length > 1 && grave.every(isStop))
+    return new TribRefusal(
+      'CANCELLED',
+      grave.flatMap(({ lines }) => lines),
+    )
   return grave.find((failure) => !isStop(failure)) ?? grave[0] ?? failures[0]
 }

@@ -12,14 +12,22 @@ const FETCH_KEYS = 1000
  * importing it, or it would answer MIGRATE with MOVED.
  * @returns how many keys it had
  */
-export async function gatherKeys(slot: number, sourceId: string, targetId: string, context: StepContext): Promise<number> {
+export async function gatherKeys(
+  slot: number,
+  sourceId: string,
+  targetId: string,
+  context: StepContext,
+): Promise<number> {
   const [node, owner] = await Promise.all([context.nodes.get(sourceId), context.nodes.get(targetId)])
   await refuseMissingDatabases(node, owner)
   const targetAddress = await migrationAddress(node, owner, targetId, context.access.credentials)
   const [count = 0] = await countKeys(node, [slot])
   const big = await BigValues.at(owner, context.settings)
   for (const source of await inEachDatabase(node)) {
-    const mover = new KeyMover({ source, target: await owner.inDatabase(source.database), targetAddress, owner: 'target' }, context)
+    const mover = new KeyMover(
+      { source, target: await owner.inDatabase(source.database), targetAddress, owner: 'target' },
+      context,
+    )
     for (;;) {
       const [keys = []] = await keysInSlots(source, [slot], [FETCH_KEYS])
       if (keys.length === 0) break

@@ -50,6 +50,9 @@ export async function forbidsRestoring(target: TribNode, slot: number): Promise<
 }
 
 async function sendProbe(target: TribNode, slot: number, dump: Bytes): Promise<Bytes> {
-  const reply = await target.send(['RESTORE-ASKING', `slotscope:probe:{${tagOf(slot)}}`, '1', dump, 'ABSTTL'], PATIENT_MS)
+  const reply = await target.send(
+    ['RESTORE-ASKING', `slotscope:probe:{${tagOf(slot)}}`, '1', dump, 'ABSTTL'],
+    PATIENT_MS,
+  )
   return reply.type === 'error' ? reply.message : ''
 }

@@ -19,7 +19,11 @@ type Ends = Pick<SlotMove, 'sourceId' | 'targetId'>
  * as the node they import from doesn't claim it.
  * @throws TribRefusal, ConnectFailure
  */
-export async function turnRound(slots: readonly number[], { sourceId, targetId }: Ends, context: StepContext): Promise<void> {
+export async function turnRound(
+  slots: readonly number[],
+  { sourceId, targetId }: Ends,
+  context: StepContext,
+): Promise<void> {
   if (slots.length === 0) return
   const [source, target] = (await context.nodes.all([sourceId, targetId])) as [TribNode, TribNode]
   const owned = new Set(slotsOf((await source.view()).myself.slotRanges))
@@ -31,7 +35,9 @@ export async function turnRound(slots: readonly number[], { sourceId, targetId }
   await waitFor(context, async () => {
     const { lines } = await source.view()
     const heard = new Set(slotsOf(lines.find(({ nodeId }) => nodeId === targetId)?.slotRanges ?? []))
-    return slots.every((slot) => heard.has(slot)) ? undefined : `${source.name} has not heard yet that ${target.name} serves ${slots.length} slot(s).`
+    return slots.every((slot) => heard.has(slot))
+      ? undefined
+      : `${source.name} has not heard yet that ${target.name} serves ${slots.length} slot(s).`
   })
   await waitForOldPackets({ importer: source, owner: target, ownerId: targetId }, context)
   await setEverySlot(source, slots, ['IMPORTING', targetId])
@@ -46,7 +52,10 @@ async function takeAndOpen(target: TribNode, slots: readonly number[], ends: End
   const { opensSlotsInScripts } = await serverFacts(target)
   // The first one goes alone, to see whether the replicas respond.
   for (const some of [slots.slice(0, 1), slots.slice(1)]) {
-    const both = some.flatMap((slot) => [setSlot(slot, ['NODE', ends.targetId]), setSlot(slot, ['MIGRATING', ends.sourceId])])
+    const both = some.flatMap((slot) => [
+      setSlot(slot, ['NODE', ends.targetId]),
+      setSlot(slot, ['MIGRATING', ends.sourceId]),
+    ])
     if (both.length > 0) await target.sendAll(opensSlotsInScripts ? [['MULTI'], ...both, ['EXEC']] : both, PATIENT_MS)
     const refused = await notTurned(target, some)
     // Tried once more, so that a refusal comes in the server's own words.

@@ -30,7 +30,11 @@ export class UnreplicatedKeys {
 
   /** For the last lines of a failure; none if nothing is saved. */
   get advice(): string[] {
-    return this.folder === undefined || !existsSync(this.folder) ? [] : [`      Its last keys are saved. Once the nodes agree again, and a resume has closed any open slots: ${this.restoreLine('HOST:PORT', this.folder)}`]
+    return this.folder === undefined || !existsSync(this.folder)
+      ? []
+      : [
+          `      Its last keys are saved. Once the nodes agree again, and a resume has closed any open slots: ${this.restoreLine('HOST:PORT', this.folder)}`,
+        ]
   }
 
   add(keys: () => Iterable<Bytes>): void {
@@ -41,16 +45,23 @@ export class UnreplicatedKeys {
   async save(): Promise<void> {
     const { asideFolder, onEvent } = this.context
     if (asideFolder === undefined || this.batches.length === this.savedBatchCount) return
-    const folder = this.folder ?? unusedFolder(`${asideFolder}-unreplicated-${this.target.name.replace(/\W/g, '_')}-db${this.target.database}`)
+    const folder =
+      this.folder ??
+      unusedFolder(`${asideFolder}-unreplicated-${this.target.name.replace(/\W/g, '_')}-db${this.target.database}`)
     this.folder = folder
     const keys = [...new Set(this.batches.slice(this.savedBatchCount).flatMap((batch) => [...batch()]))]
     this.savedBatchCount = this.batches.length
     let savedCount = 0
     await unlessGone(async () => {
-      for (let at = 0; at < keys.length; at += BATCH) savedCount += (await keepAside(this.target, keys.slice(at, at + BATCH), folder)).length
+      for (let at = 0; at < keys.length; at += BATCH)
+        savedCount += (await keepAside(this.target, keys.slice(at, at + BATCH), folder)).length
     })
     const command = this.restoreLine(this.target.name, folder)
-    if (existsSync(folder)) onEvent({ kind: 'warning', text: `No replica of ${this.target.name} has its last keys yet, so ${savedCount} of them are saved until one has. If a failover loses them: ${command}` })
+    if (existsSync(folder))
+      onEvent({
+        kind: 'warning',
+        text: `No replica of ${this.target.name} has its last keys yet, so ${savedCount} of them are saved until one has. If a failover loses them: ${command}`,
+      })
   }
 
   /** @param isReplicated false if there is no replica left to wait for. What was saved then stays on disk */

@@ -20,10 +20,16 @@ export async function valueTexts(node: TribNode, keys: readonly Bytes[]): Promis
 
 async function readTexts(node: TribNode, keys: readonly Bytes[]): Promise<(Bytes | undefined)[]> {
   const types = await typesOf(node, keys)
-  const replies = await sendToHolder(node, keys.map((key, i) => readCommand(types[i]!, key)))
+  const replies = await sendToHolder(
+    node,
+    keys.map((key, i) => readCommand(types[i]!, key)),
+  )
   // XINFO STREAM FULL exists since 6.0. Older servers get DUMP instead.
   const unread = keys.filter((_, i) => types[i] === 'stream' && isRefused(replies[i]!))
-  const dumps = await sendToHolder(node, unread.map((key) => ['DUMP', key]))
+  const dumps = await sendToHolder(
+    node,
+    unread.map((key) => ['DUMP', key]),
+  )
   const vectorSets = new Map<Bytes, RespValue | undefined>()
   for (const key of keys.filter((_, i) => types[i] === 'vectorset')) vectorSets.set(key, await readVectorSet(node, key))
   return keys.map((key, i) => {
@@ -44,10 +50,20 @@ async function readVectorSet(node: TribNode, key: Bytes): Promise<RespValue | un
   if (size?.type !== 'integer') return undefined
   // One more, so that an element which was added meanwhile shows.
   const [listed] = await sendToHolder(node, [['VRANDMEMBER', key, String(size.value + 1n)]])
-  const elements = replyItems(listed)?.map((element) => replyBytes(element) ?? '').sort()
+  const elements = replyItems(listed)
+    ?.map((element) => replyBytes(element) ?? '')
+    .sort()
   if (elements === undefined) return undefined
-  const replies = await sendToHolder(node, elements.flatMap((element) => [['VEMB', key, element, 'RAW'], ['VGETATTR', key, element]]))
-  return replies.some(({ type }) => type === 'error') ? undefined : { type: 'bulk', bytes: JSON.stringify([elements, replies.map(plainText)]) }
+  const replies = await sendToHolder(
+    node,
+    elements.flatMap((element) => [
+      ['VEMB', key, element, 'RAW'],
+      ['VGETATTR', key, element],
+    ]),
+  )
+  return replies.some(({ type }) => type === 'error')
+    ? undefined
+    : { type: 'bulk', bytes: JSON.stringify([elements, replies.map(plainText)]) }
 }
 
 /**
@@ -55,7 +71,10 @@ async function readVectorSet(node: TribNode, key: Bytes): Promise<RespValue | un
  * @throws TribRefusal
  */
 export async function typesOf(node: TribNode, keys: readonly Bytes[]): Promise<Bytes[]> {
-  const replies = await sendToHolder(node, keys.map((key) => ['TYPE', key]))
+  const replies = await sendToHolder(
+    node,
+    keys.map((key) => ['TYPE', key]),
+  )
   return replies.map((reply) => (isElsewhere(reply) ? NO_TYPE : textOrRefuse(reply, node, 'TYPE')))
 }
 
@@ -92,7 +111,12 @@ function valueText(type: Bytes, reply: RespValue): string {
   if (items === undefined) return replyBytes(reply) ?? JSON.stringify(reply.type)
   if (type === 'stream') return streamText(items)
   const texts = items.map((item) => replyBytes(item) ?? '')
-  const units = type === 'hash' ? pairs(texts) : type === 'zset' ? texts.map((text, i) => (i % 2 === 0 ? text : scoreText(text))) : texts
+  const units =
+    type === 'hash'
+      ? pairs(texts)
+      : type === 'zset'
+        ? texts.map((text, i) => (i % 2 === 0 ? text : scoreText(text)))
+        : texts
   return JSON.stringify(type === 'hash' || type === 'set' ? units.sort() : units)
 }
 
@@ -110,7 +134,15 @@ const PASSING = new Set(['radix-tree-keys', 'radix-tree-nodes', 'seen-time', 'ac
 /** Fields that only newer servers have, and that follow from the others. */
 const DERIVED = new Set(['recorded-first-entry-id', 'nacked-count'])
 /** What a newer server says of a stream that an older one has made. */
-const DEFAULTS = new Set(['max-deleted-entry-id 0-0', 'idmp-duration 100', 'idmp-maxsize 100', 'pids-tracked 0', 'iids-tracked 0', 'iids-added 0', 'iids-duplicates 0'])
+const DEFAULTS = new Set([
+  'max-deleted-entry-id 0-0',
+  'idmp-duration 100',
+  'idmp-maxsize 100',
+  'pids-tracked 0',
+  'iids-tracked 0',
+  'iids-added 0',
+  'iids-duplicates 0',
+])
 
 /** The fields of a stream, of one of its groups, or of a consumer, as a text. */
 function streamText(fields: readonly RespValue[]): string {

@@ -19,19 +19,27 @@ const SYNC_POLL_MS = 100
  * Call this before each move, because the step before may have changed both nodes.
  * @throws TribRefusal JOIN_TIMEOUT, CANCELLED; ConnectFailure
  */
-export async function waitUntilReady({ sourceId, targetId }: Pick<SlotMove, 'sourceId' | 'targetId'>, context: StepContext): Promise<void> {
+export async function waitUntilReady(
+  { sourceId, targetId }: Pick<SlotMove, 'sourceId' | 'targetId'>,
+  context: StepContext,
+): Promise<void> {
   const [source, target] = (await context.nodes.all([sourceId, targetId])) as [TribNode, TribNode]
   await waitUntilServing(target, context.signal)
   await waitFor(context, () => lackOfReplicas(target), SYNC_MS, SYNC_POLL_MS)
   const ownWord = async ({ nodeId }: ClusterNodeLine): Promise<ClusterNodeLine | undefined> => {
-    return context.nodes.get(nodeId).then(async (node) => (await node.view()).myself, () => undefined)
+    return context.nodes.get(nodeId).then(
+      async (node) => (await node.view()).myself,
+      () => undefined,
+    )
   }
   await waitFor(context, async () => rivalEpoch(await source.view(), await target.view(), ownWord), EPOCH_MS)
 }
 
 async function lackOfReplicas(target: TribNode): Promise<string | undefined> {
   const { neededCount = 0, goodCount = Infinity } = (await replicasToWrite(target)) ?? {}
-  return goodCount < neededCount ? `${target.name} refuses writes until ${neededCount} of its replicas follow it (min-replicas-to-write).` : undefined
+  return goodCount < neededCount
+    ? `${target.name} refuses writes until ${neededCount} of its replicas follow it (min-replicas-to-write).`
+    : undefined
 }
 
 /**
@@ -56,12 +64,19 @@ async function waitUntilServing(target: TribNode, signal: AbortSignal | undefine
  * @param ownWord what a node says of itself, if it can be asked. Others remember the greatest epoch that it ever had, even as a replica.
  * @returns why the source could have a greater epoch than the new owner; undefined if it can't
  */
-export async function rivalEpoch(source: NodeView, target: NodeView, ownWord: (line: ClusterNodeLine) => Promise<ClusterNodeLine | undefined>): Promise<string | undefined> {
+export async function rivalEpoch(
+  source: NodeView,
+  target: NodeView,
+  ownWord: (line: ClusterNodeLine) => Promise<ClusterNodeLine | undefined>,
+): Promise<string | undefined> {
   const { nodeId, configEpoch } = source.myself
-  if (BigInt(target.info.get('cluster_current_epoch') ?? 0) < BigInt(configEpoch)) return `Node ${target.myself.nodeId} has not heard of epoch ${configEpoch} of node ${nodeId} yet.`
-  const isTwin = (line: ClusterNodeLine): boolean => line.role === 'primary' && line.nodeId !== nodeId && line.configEpoch === configEpoch
+  if (BigInt(target.info.get('cluster_current_epoch') ?? 0) < BigInt(configEpoch))
+    return `Node ${target.myself.nodeId} has not heard of epoch ${configEpoch} of node ${nodeId} yet.`
+  const isTwin = (line: ClusterNodeLine): boolean =>
+    line.role === 'primary' && line.nodeId !== nodeId && line.configEpoch === configEpoch
   for (const line of [...source.lines, ...target.lines]) {
-    if (isTwin(line) && isHeard(line) && isTwin((await ownWord(line)) ?? line)) return `Nodes ${nodeId} and ${line.nodeId} still have the same epoch, ${configEpoch}.`
+    if (isTwin(line) && isHeard(line) && isTwin((await ownWord(line)) ?? line))
+      return `Nodes ${nodeId} and ${line.nodeId} still have the same epoch, ${configEpoch}.`
   }
   return undefined
 }

@@ -48,6 +48,10 @@ async function isSmallEnough(source: TribNode, crowded: SlotWithKeys): Promise<b
 }
 
 async function sampleSizes(source: TribNode, slots: readonly SlotWithKeys[]): Promise<number[]> {
-  const keys = await keysInSlots(source, slots.map(({ slot }) => slot), slots.map(() => Math.ceil(SAMPLE_KEYS / slots.length)))
+  const keys = await keysInSlots(
+    source,
+    slots.map(({ slot }) => slot),
+    slots.map(() => Math.ceil(SAMPLE_KEYS / slots.length)),
+  )
   return keySizes(source, keys.flat())
 }

@@ -49,7 +49,8 @@ export class ArrivingKeys {
     const looked = [...this.underWay.values()]
     // If a target doesn't answer now, that is for the migration to deal with.
     const arrived = await Promise.all(looked.map((migration) => this.keysAtTarget(migration).catch(() => 0)))
-    const isCurrent = looked.length === this.underWay.size && looked.every((one) => [...this.underWay.values()].includes(one))
+    const isCurrent =
+      looked.length === this.underWay.size && looked.every((one) => [...this.underWay.values()].includes(one))
     const progress = this.meter.progress()
     // The last key counts only when the slots have been handed over. The meter hears of that.
     const keysDone = Math.min(progress.keyCount - 1, progress.keysDone + arrived.reduce((sum, count) => sum + count, 0))
@@ -62,6 +63,9 @@ export class ArrivingKeys {
     const member = this.nodes.members.find((node) => formatAddress(node) === target)
     if (member === undefined) return 0
     // The target doesn't count these keys as its own yet, so it can't say which databases have them. Only the selected one is counted.
-    return (await countSelected(await this.nodes.get(member.nodeId), slotsOf(ranges))).reduce((sum, count) => sum + count, 0)
+    return (await countSelected(await this.nodes.get(member.nodeId), slotsOf(ranges))).reduce(
+      (sum, count) => sum + count,
+      0,
+    )
   }
 }

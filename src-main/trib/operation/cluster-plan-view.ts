@@ -11,7 +11,13 @@ export function plannedNodes(view: ClusterView): PlannedNode[] {
 
 export function plannedNode({ myself, node }: LoadedNode): PlannedNode {
   const busPort = myself.busPort === myself.address.port + 10000 ? undefined : myself.busPort
-  return { nodeId: myself.nodeId, ...node.address, role: myself.role === 'replica' ? 'replica' : 'primary', ...(busPort === undefined ? {} : { busPort }), ...(myself.primaryId === undefined ? {} : { primaryId: myself.primaryId }) }
+  return {
+    nodeId: myself.nodeId,
+    ...node.address,
+    role: myself.role === 'replica' ? 'replica' : 'primary',
+    ...(busPort === undefined ? {} : { busPort }),
+    ...(myself.primaryId === undefined ? {} : { primaryId: myself.primaryId }),
+  }
 }
 
 /** The primaries that answered, in the order they were read. */

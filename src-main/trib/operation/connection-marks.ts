@@ -3,7 +3,8 @@ import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 
 const PREFIX = 'slotscope-trib:'
-const UNLOCKED_WARNING = 'This user may not run CLIENT LIST and CLIENT SETNAME, so trib cannot see operations on other machines. Two that move the same slots can lose keys.'
+const UNLOCKED_WARNING =
+  'This user may not run CLIENT LIST and CLIENT SETNAME, so trib cannot see operations on other machines. Two that move the same slots can lose keys.'
 
 /**
  * Names our connections after the operation, and looks for those of other operations. So an operation that runs on another machine is
@@ -15,11 +16,18 @@ const UNLOCKED_WARNING = 'This user may not run CLIENT LIST and CLIENT SETNAME, 
 export async function markConnections(nodes: readonly TribNode[], operationId: string): Promise<string | undefined> {
   const areMarked = await Promise.all(nodes.map((node) => markConnection(node, operationId)))
   const lists = await Promise.all(nodes.map((node) => node.send(['CLIENT', 'LIST'])))
-  const others = lists.flatMap((list, i) => namesIn(replyBytes(list) ?? '').map((other) => ({ other, node: nodes[i]! })))
+  const others = lists.flatMap((list, i) =>
+    namesIn(replyBytes(list) ?? '').map((other) => ({ other, node: nodes[i]! })),
+  )
   const found = others.find(({ other }) => other !== operationId)
-  if (found === undefined) return nodes.length === 0 || lists.some(({ type }, i) => type !== 'error' && areMarked[i]) ? undefined : UNLOCKED_WARNING
+  if (found === undefined)
+    return nodes.length === 0 || lists.some(({ type }, i) => type !== 'error' && areMarked[i])
+      ? undefined
+      : UNLOCKED_WARNING
   await Promise.all(nodes.map(unmarkConnection))
-  throw new TribRefusal('LOCKED', [`[ERR] Operation ${found.other} is changing this cluster: it has a connection at node ${found.node.name}. Wait for it to end, or stop it first.`])
+  throw new TribRefusal('LOCKED', [
+    `[ERR] Operation ${found.other} is changing this cluster: it has a connection at node ${found.node.name}. Wait for it to end, or stop it first.`,
+  ])
 }
 
 /** Names a connection after the operation. @returns false if the server refuses that (ACL) */

@@ -40,10 +40,17 @@ export class Executor {
    * @throws TribRefusal; the journal then says how far it got
    */
   async run(): Promise<void> {
-    await foreseeMoves(this.steps.filter((_, index) => this.past?.done.has(index) !== true), this.context)
-    for (let at = 0; at < this.steps.length; ) {
+    await foreseeMoves(
+      this.steps.filter((_, index) => this.past?.done.has(index) !== true),
+      this.context,
+    )
+    for (let at = 0; at < this.steps.length;) {
       const moves = this.movesFrom(at)
-      if (moves.length > 0) await runInLanes(moves.filter(({ index }) => this.past?.done.has(index) !== true), ({ index }) => this.perform(index))
+      if (moves.length > 0)
+        await runInLanes(
+          moves.filter(({ index }) => this.past?.done.has(index) !== true),
+          ({ index }) => this.perform(index),
+        )
       else if (this.past?.done.has(at) !== true) await this.perform(at)
       at += Math.max(1, moves.length)
     }
@@ -57,7 +64,9 @@ export class Executor {
    * @throws TribRefusal
    */
   async rollBack(): Promise<void> {
-    const toUndo = [...this.steps.keys()].filter((index) => this.past?.begun.has(index) === true && !this.past.undone.has(index)).reverse()
+    const toUndo = [...this.steps.keys()]
+      .filter((index) => this.past?.begun.has(index) === true && !this.past.undone.has(index))
+      .reverse()
     for (const index of toUndo) {
       await this.settleFrom(index, toUndo)
       await this.failing(index, () => undoStep(this.steps[index]!, this.stepContext(index)))
@@ -72,7 +81,12 @@ export class Executor {
     const splits: SplitKeys[] = []
     for (const index of indexes) {
       const step = this.steps[index]!
-      if (step.do === 'move-slots') splits.push(...(await this.failing(index, async () => dropLeftCopies(await presentPrimary(step.sourceId, this.context), this.stepContext(index)))))
+      if (step.do === 'move-slots')
+        splits.push(
+          ...(await this.failing(index, async () =>
+            dropLeftCopies(await presentPrimary(step.sourceId, this.context), this.stepContext(index)),
+          )),
+        )
     }
     return splits
   }
@@ -86,7 +100,9 @@ export class Executor {
 
   /** Settles the neighbouring moves before the last of them is undone. They ran side by side, so several may have been stopped halfway. */
   private async settleFrom(last: number, toUndo: readonly number[]): Promise<void> {
-    const side = toUndo.filter((index) => index <= last && this.steps.slice(index, last + 1).every((step) => step.do === 'move-slots'))
+    const side = toUndo.filter(
+      (index) => index <= last && this.steps.slice(index, last + 1).every((step) => step.do === 'move-slots'),
+    )
     if (side.length < 2 || this.lookedAt.has(last)) return
     for (const index of side) {
       this.lookedAt.add(index)
@@ -107,7 +123,8 @@ export class Executor {
   }
 
   private async perform(index: number): Promise<void> {
-    if (this.context.signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped at a safe point, between two steps.'])
+    if (this.context.signal?.aborted === true)
+      throw new TribRefusal('CANCELLED', ['*** Stopped at a safe point, between two steps.'])
     this.journal.append({ record: 'begin', step: index })
     this.tell('step-begun', index)
     await this.failing(index, () => performStep(this.steps[index]!, this.stepContext(index)))
@@ -128,14 +145,24 @@ export class Executor {
       return await act()
     } catch (error) {
       const refusal = asRefusal(error)
-      this.journal.append({ record: 'failed', step: index, message: refusal instanceof Error ? refusal.message : String(refusal) })
+      this.journal.append({
+        record: 'failed',
+        step: index,
+        message: refusal instanceof Error ? refusal.message : String(refusal),
+      })
       throw refusal
     }
   }
 
   private stepContext(index: number): StepContext {
     const touched = normalRanges(this.past?.slots.get(index) ?? [])
-    const touch: StepContext['touch'] = (slots, copies) => this.journal.append({ record: 'slots', step: index, ranges: rangesOf([...slots].sort((a, b) => a - b)), ...copies })
+    const touch: StepContext['touch'] = (slots, copies) =>
+      this.journal.append({
+        record: 'slots',
+        step: index,
+        ranges: rangesOf([...slots].sort((a, b) => a - b)),
+        ...copies,
+      })
     // Keys that a node gets after a step was settled are not copies.
     const copied = this.settled.has(index) ? undefined : this.past?.copies.get(index)
     return { ...this.context, touched, copied, touch }
@@ -150,8 +177,15 @@ export class Executor {
 function isLastWord(steps: readonly Step[], index: number): boolean {
   const step = steps[index]!
   const later = steps.slice(index + 1)
-  if (step.do === 'move-slots') return !later.some((other) => (other.do === 'move-slots' && other.sourceId === step.targetId) || (other.do === 'set-owner' && other.nodeId !== step.targetId))
-  if (step.do === 'add-slots' || step.do === 'set-owner') return !later.some((other) => other.do === 'move-slots' || other.do === 'tell-owner' || other.do === 'set-owner')
-  if (step.do === 'replicate') return !later.some((other) => (other.do === 'replicate' || other.do === 'reset') && other.nodeId === step.nodeId)
+  if (step.do === 'move-slots')
+    return !later.some(
+      (other) =>
+        (other.do === 'move-slots' && other.sourceId === step.targetId) ||
+        (other.do === 'set-owner' && other.nodeId !== step.targetId),
+    )
+  if (step.do === 'add-slots' || step.do === 'set-owner')
+    return !later.some((other) => other.do === 'move-slots' || other.do === 'tell-owner' || other.do === 'set-owner')
+  if (step.do === 'replicate')
+    return !later.some((other) => (other.do === 'replicate' || other.do === 'reset') && other.nodeId === step.nodeId)
   return true
 }

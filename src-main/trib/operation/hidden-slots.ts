@@ -22,12 +22,16 @@ export interface HidingNode extends Pick<LoadedNode, 'node' | 'myself'> {
 
 /** Changes nothing. @throws TribRefusal, ConnectFailure */
 export async function findHidingNodes(view: ClusterView, context: Waiting): Promise<HidingNode[]> {
-  const found = await Promise.all(view.loaded.filter(({ myself }) => myself.role !== 'replica').map(async ({ node, myself }): Promise<HidingNode[]> => {
-    const wasMigrating = await hasActiveMigration(node)
-    const hiddenCount = await countHiddenKeys(node, context)
-    const isMigrating = wasMigrating || (await hasActiveMigration(node))
-    return hiddenCount > 0 || isMigrating ? [{ node, myself, hiddenCount, isMigrating }] : []
-  }))
+  const found = await Promise.all(
+    view.loaded
+      .filter(({ myself }) => myself.role !== 'replica')
+      .map(async ({ node, myself }): Promise<HidingNode[]> => {
+        const wasMigrating = await hasActiveMigration(node)
+        const hiddenCount = await countHiddenKeys(node, context)
+        const isMigrating = wasMigrating || (await hasActiveMigration(node))
+        return hiddenCount > 0 || isMigrating ? [{ node, myself, hiddenCount, isMigrating }] : []
+      }),
+  )
   return found.flat()
 }
 
@@ -41,12 +45,16 @@ export function uncountedWords({ name }: TribNode): string {
 }
 
 export function hiddenKeyFindings(hiding: readonly HidingNode[]): Finding[] {
-  return hiding.filter((one) => !one.isMigrating).map(({ node, hiddenCount }) => ({
-    code: 'MULTIPLE_OWNERS',
-    level: 'warning',
-    sentence: `Node ${node.name} has ${hiddenCount} key(s) of slots that it does not serve.`,
-    details: ['No client finds them, and the node deletes them when it restarts. It does not say which slots they are of; slotscope trib fix finds out.'],
-  }))
+  return hiding
+    .filter((one) => !one.isMigrating)
+    .map(({ node, hiddenCount }) => ({
+      code: 'MULTIPLE_OWNERS',
+      level: 'warning',
+      sentence: `Node ${node.name} has ${hiddenCount} key(s) of slots that it does not serve.`,
+      details: [
+        'No client finds them, and the node deletes them when it restarts. It does not say which slots they are of; slotscope trib fix finds out.',
+      ],
+    }))
 }
 
 /**
@@ -55,7 +63,10 @@ export function hiddenKeyFindings(hiding: readonly HidingNode[]): Finding[] {
  * @returns only slots with keys
  * @throws TribRefusal if the node does not allow that; ConnectFailure
  */
-export async function countBySettingImporting(hiding: HidingNode, slots: readonly number[]): Promise<Map<number, number>> {
+export async function countBySettingImporting(
+  hiding: HidingNode,
+  slots: readonly number[],
+): Promise<Map<number, number>> {
   const { node } = hiding
   if (!(await opensSlotsInTransactions(node))) throw cannotLook(hiding)
   const counts = new Map<number, number>()
@@ -65,7 +76,14 @@ export async function countBySettingImporting(hiding: HidingNode, slots: readonl
     const some = slots.slice(at, at + SLOTS_AT_ONCE).filter((slot) => !skipped.has(slot))
     if (some.length === 0) continue
     // Nobody sees whom it imports from, and the node itself is the one primary that it is sure to know.
-    const replies = await inTransaction(node, some.flatMap((slot) => [setSlot(slot, ['IMPORTING', myself.nodeId]), ['CLUSTER', 'COUNTKEYSINSLOT', String(slot)], setSlot(slot, ['STABLE'])]))
+    const replies = await inTransaction(
+      node,
+      some.flatMap((slot) => [
+        setSlot(slot, ['IMPORTING', myself.nodeId]),
+        ['CLUSTER', 'COUNTKEYSINSLOT', String(slot)],
+        setSlot(slot, ['STABLE']),
+      ]),
+    )
     if (replies === undefined) throw cannotLook(hiding)
     for (const [i, slot] of some.entries()) {
       textOrRefuse(replies[3 * i]!, node, `CLUSTER SETSLOT ${slot} IMPORTING`)

@@ -34,7 +34,12 @@ export type JournalRecord =
   | { readonly record: 'undone'; readonly step: number }
   | { readonly record: 'failed'; readonly step: number; readonly message: string }
   /** `at` is ISO 8601; earlier releases did not write it. */
-  | { readonly record: 'end'; readonly outcome: 'done' | 'rolled-back'; readonly at?: string; readonly verified?: Verified }
+  | {
+      readonly record: 'end'
+      readonly outcome: 'done' | 'rolled-back'
+      readonly at?: string
+      readonly verified?: Verified
+    }
 
 /** Which node gets copies, and in which of its runs their owner was at the time (`run_id`, if it tells). */
 export interface CopiesMark {
@@ -105,7 +110,15 @@ export function readJournalText(text: string): JournalState | undefined {
       case 'slots':
         slots.set(record.step, [...(slots.get(record.step) ?? []), ...record.ranges])
         if (record.copiesAt === undefined) copies.delete(record.step)
-        else copies.set(record.step, { nodeId: record.copiesAt, ranges: record.ranges, ownerRun: record.ownerRun, ownerEpoch: record.ownerEpoch, holderHistory: record.holderHistory, unanswered: record.unanswered })
+        else
+          copies.set(record.step, {
+            nodeId: record.copiesAt,
+            ranges: record.ranges,
+            ownerRun: record.ownerRun,
+            ownerEpoch: record.ownerEpoch,
+            holderHistory: record.holderHistory,
+            unanswered: record.unanswered,
+          })
         break
       case 'done':
         done.add(record.step)
@@ -117,7 +130,8 @@ export function readJournalText(text: string): JournalState | undefined {
         failure = undefined
         if (!isRollingBack) break
         // A rollback that was refused may have moved some keys back, so all moves are looked at again.
-        for (const [index, step] of header.plan.steps.entries()) if (step.do === 'move-slots' || step.do === 'import-keys' || undone.has(index)) done.delete(index)
+        for (const [index, step] of header.plan.steps.entries())
+          if (step.do === 'move-slots' || step.do === 'import-keys' || undone.has(index)) done.delete(index)
         undone.clear()
         copies.clear()
         isRollingBack = false

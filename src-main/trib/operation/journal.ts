@@ -21,11 +21,27 @@ export class Journal {
   }
 
   /** Starts the journal of a new operation. The file's name is on disk, too, when this returns. */
-  static create(folder: string, operationId: string, plan: OperationPlan, settings: MoveSettings, { command, startedBy }: Pick<JournalHeader, 'command' | 'startedBy'> = {}): Journal {
+  static create(
+    folder: string,
+    operationId: string,
+    plan: OperationPlan,
+    settings: MoveSettings,
+    { command, startedBy }: Pick<JournalHeader, 'command' | 'startedBy'> = {},
+  ): Journal {
     makePrivateFolder(folder)
     const path = journalPath(folder, operationId)
     const journal = new Journal(operationId, path, openSync(path, 'wx', 0o600))
-    journal.append({ record: 'operation', operationId, startedAt: new Date().toISOString(), pid: process.pid, plan, settings, command, startedBy, isInPlace: true })
+    journal.append({
+      record: 'operation',
+      operationId,
+      startedAt: new Date().toISOString(),
+      pid: process.pid,
+      plan,
+      settings,
+      command,
+      startedBy,
+      isInPlace: true,
+    })
     syncFolder(folder)
     return journal
   }
@@ -57,7 +73,8 @@ export class Journal {
 /** @throws TribRefusal NO_JOURNAL */
 export function findJournal(folder: string, operationId: string): JournalState {
   const state = readJournal(journalPath(folder, operationId))
-  if (state === undefined) throw new TribRefusal('NO_JOURNAL', [`[ERR] There is no journal of an operation ${operationId} in ${folder}`])
+  if (state === undefined)
+    throw new TribRefusal('NO_JOURNAL', [`[ERR] There is no journal of an operation ${operationId} in ${folder}`])
   return state
 }
 
@@ -66,7 +83,10 @@ export function findJournal(folder: string, operationId: string): JournalState {
  * newer releases wrote to the former folder belong to another data folder.
  */
 export function folderOfJournal({ journalFolder, formerJournalFolder }: JournalPlace, operationId: string): string {
-  const isLeft = formerJournalFolder !== undefined && readJournal(journalPath(journalFolder, operationId)) === undefined && isOfEarlierRelease(readJournal(journalPath(formerJournalFolder, operationId)))
+  const isLeft =
+    formerJournalFolder !== undefined &&
+    readJournal(journalPath(journalFolder, operationId)) === undefined &&
+    isOfEarlierRelease(readJournal(journalPath(formerJournalFolder, operationId)))
   return isLeft ? formerJournalFolder : journalFolder
 }
 

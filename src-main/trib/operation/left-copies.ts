@@ -17,32 +17,50 @@ export function journalsWithCopies(place: JournalPlace): JournalState[] {
 }
 
 /** The steps whose copies may be in this cluster, at a node that answers. @throws ConnectFailure */
-export async function stepsWithCopies({ header: { plan }, copies }: JournalState, view: ClusterView): Promise<number[]> {
+export async function stepsWithCopies(
+  { header: { plan }, copies }: JournalState,
+  view: ClusterView,
+): Promise<number[]> {
   const found: number[] = []
   for (const [index, copied] of copies) {
     const step = plan.steps[index]
     if (step?.do !== 'move-slots') continue
     const [owner, holder] = [step.sourceId, copied.nodeId].map((nodeId) => primaryFor(nodeId, plan, view))
-    if (owner !== undefined && holder !== undefined && owner !== holder && (await mayHold(holder, copied))) found.push(index)
+    if (owner !== undefined && holder !== undefined && owner !== holder && (await mayHold(holder, copied)))
+      found.push(index)
   }
   return found
 }
 
 /** Call it before a new move. @throws TribRefusal NEEDS_FIX, ConnectFailure */
-export async function refuseMovingOntoCopies({ kind, steps }: OperationPlan, view: ClusterView, place: JournalPlace): Promise<void> {
-  const moving = new Set(steps.flatMap((step) => (step.do === 'move-slots' && kind !== 'fix' ? slotsOf(step.ranges) : [])))
+export async function refuseMovingOntoCopies(
+  { kind, steps }: OperationPlan,
+  view: ClusterView,
+  place: JournalPlace,
+): Promise<void> {
+  const moving = new Set(
+    steps.flatMap((step) => (step.do === 'move-slots' && kind !== 'fix' ? slotsOf(step.ranges) : [])),
+  )
   for (const journal of moving.size === 0 ? [] : journalsWithCopies(place)) {
-    const slot = (await stepsWithCopies(journal, view)).flatMap((index) => slotsOf(journal.copies.get(index)!.ranges)).find((one) => moving.has(one))
+    const slot = (await stepsWithCopies(journal, view))
+      .flatMap((index) => slotsOf(journal.copies.get(index)!.ranges))
+      .find((one) => moving.has(one))
     if (slot === undefined) continue
     const { operationId } = journal.header
-    throw new TribRefusal('NEEDS_FIX', [`[ERR] Operation ${operationId} is unfinished, and may have left old copies of keys of slot ${slot}.`, '      Resume it, roll it back, or run slotscope trib fix first.'])
+    throw new TribRefusal('NEEDS_FIX', [
+      `[ERR] Operation ${operationId} is unfinished, and may have left old copies of keys of slot ${slot}.`,
+      '      Resume it, roll it back, or run slotscope trib fix first.',
+    ])
   }
 }
 
 /** The node itself or, after a failover, the one that has taken its place. */
 function primaryFor(nodeId: string, { nodes }: OperationPlan, { loaded }: ClusterView): LoadedNode | undefined {
   const own = loaded.find(({ myself }) => myself.nodeId === nodeId)?.myself
-  const ids = own === undefined ? nodes.flatMap((node) => (node.primaryId === nodeId ? [node.nodeId] : [])) : [own.primaryId ?? nodeId]
+  const ids =
+    own === undefined
+      ? nodes.flatMap((node) => (node.primaryId === nodeId ? [node.nodeId] : []))
+      : [own.primaryId ?? nodeId]
   return loaded.find(({ myself }) => myself.role === 'primary' && ids.includes(myself.nodeId))
 }
 

@@ -13,7 +13,10 @@ export interface NumberedMove {
  * Runs moves at the same time if they don't get in each other's way. A source gives slots to one target at a time, because MIGRATE blocks
  * it. After the first failure no new move begins, and the failure is thrown once all running moves have ended.
  */
-export async function runInLanes(moves: readonly NumberedMove[], run: (move: NumberedMove) => Promise<void>): Promise<void> {
+export async function runInLanes(
+  moves: readonly NumberedMove[],
+  run: (move: NumberedMove) => Promise<void>,
+): Promise<void> {
   const waiting = [...moves]
   const running = new Map<NumberedMove, Promise<NumberedMove>>()
   const failures: unknown[] = []
@@ -21,7 +24,10 @@ export async function runInLanes(moves: readonly NumberedMove[], run: (move: Num
     for (const next of failures.length === 0 ? startable(waiting, [...running.keys()]) : []) {
       waiting.splice(waiting.indexOf(next), 1)
       const attempt = run(next).catch((error: unknown) => void failures.push(error))
-      running.set(next, attempt.then(() => next))
+      running.set(
+        next,
+        attempt.then(() => next),
+      )
     }
     if (running.size === 0) break
     running.delete(await Promise.race(running.values()))
@@ -34,7 +40,9 @@ function startable(waiting: readonly NumberedMove[], running: readonly NumberedM
   const chosen: NumberedMove[] = []
   for (const move of waiting) {
     const { sourceId, targetId } = move.step
-    const isSourceBusy = active.some(({ step }) => step.sourceId === sourceId || step.targetId === sourceId || step.sourceId === targetId)
+    const isSourceBusy = active.some(
+      ({ step }) => step.sourceId === sourceId || step.targetId === sourceId || step.sourceId === targetId,
+    )
     const isTargetBusy = active.filter(({ step }) => step.targetId === targetId).length >= SOURCES_PER_TARGET
     if (isSourceBusy || isTargetBusy) continue
     active.push(move)

@@ -15,7 +15,12 @@ export interface Load {
  * Fitted to runs with up to 300,000 keys on a quiet machine with two cores (they are in test/unit/trib/operation/move-pace.test.ts). Timing
  * sample commands at the source would say little: DUMP takes Valkey 9 fifteen times as long as Redis 7, and yet Valkey 9 moves keys faster.
  */
-const PACES: Readonly<Record<MovePace, { readonly startMs: number; readonly slotMs: number; readonly keyMs: number; readonly byteMs: number }>> = {
+const PACES: Readonly<
+  Record<
+    MovePace,
+    { readonly startMs: number; readonly slotMs: number; readonly keyMs: number; readonly byteMs: number }
+  >
+> = {
   copied: { startMs: 50, slotMs: 0.25, keyMs: 0.001, byteMs: 0.00002 },
   'copied-by-ours': { startMs: 50, slotMs: 1.1, keyMs: 0.0008, byteMs: 0.000039 },
   migrated: { startMs: 50, slotMs: 1.15, keyMs: 0.0134, byteMs: 0.0000125 },

@@ -42,7 +42,9 @@ export async function surveyMove(move: SlotMove, source: TribNode): Promise<Move
   const keyCount = counts.reduce((sum, count) => sum + count, 0)
   const sample = await sampleKeys(move, counts, source)
   const watch = await BigKeyWatch.of(source)
-  const { bigKeys, isComplete } = watch.isNeeded ? await searchBigKeys(move, counts, source, watch) : { bigKeys: [], isComplete: true }
+  const { bigKeys, isComplete } = watch.isNeeded
+    ? await searchBigKeys(move, counts, source, watch)
+    : { bigKeys: [], isComplete: true }
   const sizes = await keySizes(source, sample)
   const bytesPerKey = mean(sizes)
   const bigBytes = bigKeys.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)
@@ -73,7 +75,11 @@ async function sampleKeys(move: SlotMove, counts: readonly number[], source: Tri
   const full = move.slots.filter((_, i) => counts[i]! > 0)
   const step = Math.max(1, Math.floor(full.length / SAMPLE_SLOTS))
   const slots = full.filter((_, i) => i % step === 0).slice(0, SAMPLE_SLOTS)
-  const keys = await keysInSlots(source, slots, slots.map(() => Math.ceil(SAMPLE_KEYS / Math.max(1, slots.length))))
+  const keys = await keysInSlots(
+    source,
+    slots,
+    slots.map(() => Math.ceil(SAMPLE_KEYS / Math.max(1, slots.length))),
+  )
   return keys.flat()
 }
 
@@ -81,7 +87,12 @@ function mean(numbers: readonly number[]): number {
   return numbers.length === 0 ? 0 : numbers.reduce((sum, one) => sum + one, 0) / numbers.length
 }
 
-async function searchBigKeys(move: SlotMove, counts: readonly number[], source: TribNode, watch: BigKeyWatch): Promise<{ bigKeys: BigKey[]; isComplete: boolean }> {
+async function searchBigKeys(
+  move: SlotMove,
+  counts: readonly number[],
+  source: TribNode,
+  watch: BigKeyWatch,
+): Promise<{ bigKeys: BigKey[]; isComplete: boolean }> {
   const endsAt = performance.now() + SEARCH_MS
   const bigKeys: BigKey[] = []
   for (const [i, slot] of move.slots.entries()) {

@@ -16,17 +16,28 @@ interface Holder extends ProcessMark {
  * @returns a function that frees the locks
  * @throws TribRefusal LOCKED, or BAD_ARGUMENT if the folder cannot be written
  */
-export function lockNodes(folder: string, nodeIds: readonly string[], operationId: string, formerFolder?: string): () => void {
+export function lockNodes(
+  folder: string,
+  nodeIds: readonly string[],
+  operationId: string,
+  formerFolder?: string,
+): () => void {
   const locks = join(folder, 'locks')
   const why = whyNotWritable(locks)
-  if (why !== undefined) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The journal cannot be kept in ${folder}: ${why}`, '      Name another folder with --journal-dir, or set SLOTSCOPE_HOME.'])
+  if (why !== undefined)
+    throw new TribRefusal('BAD_ARGUMENT', [
+      `[ERR] The journal cannot be kept in ${folder}: ${why}`,
+      '      Name another folder with --journal-dir, or set SLOTSCOPE_HOME.',
+    ])
   const held: string[] = []
   const free = (): void => {
     for (const path of held) rmSync(path, { force: true })
   }
   for (const nodeId of [...new Set(nodeIds)].sort()) {
     const path = join(locks, nodeId)
-    const holder = (formerFolder === undefined ? undefined : livingHolder<Holder>(join(formerFolder, 'locks', nodeId))) ?? takeLockFile<Holder>(path, { ...ownMark(), operationId })
+    const holder =
+      (formerFolder === undefined ? undefined : livingHolder<Holder>(join(formerFolder, 'locks', nodeId))) ??
+      takeLockFile<Holder>(path, { ...ownMark(), operationId })
     if (holder !== undefined) {
       free()
       throw lockedBy(holder)
@@ -43,5 +54,7 @@ export function isUnderWay(folder: string, operationId: string, nodeIds: readonl
 }
 
 function lockedBy({ pid, operationId }: Holder): TribRefusal {
-  return new TribRefusal('LOCKED', [`[ERR] Operation ${operationId} (process ${pid} on this machine) is changing this cluster. Wait for it to end, or stop it first.`])
+  return new TribRefusal('LOCKED', [
+    `[ERR] Operation ${operationId} (process ${pid} on this machine) is changing this cluster. Wait for it to end, or stop it first.`,
+  ])
 }

@@ -20,7 +20,11 @@ export class NodePool {
    * @param access with the node that the user has named just now, if any
    * @param onSent is told of every command that the operation sends
    */
-  constructor(nodes: readonly PlannedNode[], access: TribAccess & { readonly seed?: NodeAddress }, onSent?: SentListener) {
+  constructor(
+    nodes: readonly PlannedNode[],
+    access: TribAccess & { readonly seed?: NodeAddress },
+    onSent?: SentListener,
+  ) {
     this.planned = new Map(nodes.map((node) => [node.nodeId, node]))
     this.access = access
     this.seeds = access.seed === undefined ? [] : [access.seed]
@@ -76,7 +80,11 @@ export class NodePool {
   }
 
   close(): void {
-    for (const node of this.open.values()) void node.then((one) => one.close(), () => undefined)
+    for (const node of this.open.values())
+      void node.then(
+        (one) => one.close(),
+        () => undefined,
+      )
     this.open.clear()
   }
 
@@ -112,6 +120,10 @@ export class NodePool {
 async function refuseOtherNode(node: TribNode, nodeId: string): Promise<void> {
   const reply = await node.send(['CLUSTER', 'MYID'])
   const isStandalone = reply.type === 'error' && /cluster support disabled/i.test(reply.message)
-  if (!isStandalone && (reply.type !== 'bulk' || reply.bytes === nodeId || (await node.view()).lines.length === 1)) return
-  throw new TribRefusal('UNREACHABLE', [`[ERR] Node ${nodeId} is no longer at ${node.name}, where ${reply.type === 'bulk' ? reply.bytes : 'a server without cluster mode'} answers now.`, '      Plan again. slotscope trib fix closes slots that were left open.'])
+  if (!isStandalone && (reply.type !== 'bulk' || reply.bytes === nodeId || (await node.view()).lines.length === 1))
+    return
+  throw new TribRefusal('UNREACHABLE', [
+    `[ERR] Node ${nodeId} is no longer at ${node.name}, where ${reply.type === 'bulk' ? reply.bytes : 'a server without cluster mode'} answers now.`,
+    '      Plan again. slotscope trib fix closes slots that were left open.',
+  ])
 }

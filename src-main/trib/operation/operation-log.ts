@@ -53,10 +53,14 @@ export class OperationLog {
     this.isFull = this.charCount > MOST_CHARS
     try {
       makePrivateFolder(join(this.path, '..'))
-      appendFileSync(this.path, this.isFull ? `${text}${at} This log is full. What follows is not in it.\n` : text, { mode: 0o600 })
+      appendFileSync(this.path, this.isFull ? `${text}${at} This log is full. What follows is not in it.\n` : text, {
+        mode: 0o600,
+      })
     } catch (error) {
       this.isFull = true
-      this.onFailure(`The log of this operation cannot be written: ${error instanceof Error ? error.message : String(error)}`)
+      this.onFailure(
+        `The log of this operation cannot be written: ${error instanceof Error ? error.message : String(error)}`,
+      )
     }
   }
 }

@@ -31,15 +31,24 @@ export class PresentAddresses {
     const found = await loadDespiteGossip(line, gossip.from, this.access)
     if (!('node' in found)) return undefined
     found.node.close()
-    return { ...node, host: line.address.host, port: line.address.port, busPort: line.busPort === line.address.port + 10000 ? undefined : line.busPort }
+    return {
+      ...node,
+      host: line.address.host,
+      port: line.address.port,
+      busPort: line.busPort === line.address.port + 10000 ? undefined : line.busPort,
+    }
   }
 
   private gossipAbout(node: PlannedNode, others: readonly NodeAddress[]): Promise<Gossip | undefined> {
     const known = this.asked.get(node.nodeId)
     if (known !== undefined && performance.now() - known.atMs < FRESH_MS) return known.gossip
-    const addresses = new Map(others.filter((address) => !sameAddress(address, node)).map((address) => [formatAddress(address), address]))
+    const addresses = new Map(
+      others.filter((address) => !sameAddress(address, node)).map((address) => [formatAddress(address), address]),
+    )
     // If nobody knows the node, the caller reports why it could not be reached.
-    const gossip = Promise.any([...addresses.values()].slice(0, MOST_ASKED).map((address) => this.ask(address, node.nodeId))).catch(() => undefined)
+    const gossip = Promise.any(
+      [...addresses.values()].slice(0, MOST_ASKED).map((address) => this.ask(address, node.nodeId)),
+    ).catch(() => undefined)
     this.asked.set(node.nodeId, { atMs: performance.now(), gossip })
     return gossip
   }

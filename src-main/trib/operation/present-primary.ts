@@ -16,7 +16,12 @@ export async function presentPrimary(nodeId: string, context: Nodes, takeoverMs 
     return await primaryOf(nodeId, context)
   } catch (error) {
     const replicas = context.nodes.members.filter(({ primaryId }) => primaryId === nodeId)
-    return successor(nodeId, replicas.map((replica) => replica.nodeId), { ...context, takeoverMs }, error)
+    return successor(
+      nodeId,
+      replicas.map((replica) => replica.nodeId),
+      { ...context, takeoverMs },
+      error,
+    )
   }
 }
 
@@ -35,16 +40,29 @@ async function primaryOf(nodeId: string, { nodes }: Nodes): Promise<string> {
 }
 
 /** Waits until a replica has taken the node's place. The node itself is asked again, too, because only the connection may have been lost. */
-async function successor(nodeId: string, replicaIds: readonly string[], context: Nodes & { readonly takeoverMs: number }, failure: unknown): Promise<string> {
+async function successor(
+  nodeId: string,
+  replicaIds: readonly string[],
+  context: Nodes & { readonly takeoverMs: number },
+  failure: unknown,
+): Promise<string> {
   let found: string | undefined
-  await waitFor(context, async () => {
-    found = await primaryOf(nodeId, context).catch(() => undefined)
-    if (found !== undefined) return undefined
-    const views = await Promise.allSettled(replicaIds.map(async (replicaId) => (await context.nodes.get(replicaId)).view()))
-    const answered = views.flatMap((view) => (view.status === 'fulfilled' ? [view.value.myself] : []))
-    if (answered.length === 0) throw failure
-    found = answered.find(({ role }) => role === 'primary')?.nodeId
-    return found === undefined ? `${context.nodes.nameOf(nodeId)} does not answer, and no replica has taken its place yet.` : undefined
-  }, context.takeoverMs)
+  await waitFor(
+    context,
+    async () => {
+      found = await primaryOf(nodeId, context).catch(() => undefined)
+      if (found !== undefined) return undefined
+      const views = await Promise.allSettled(
+        replicaIds.map(async (replicaId) => (await context.nodes.get(replicaId)).view()),
+      )
+      const answered = views.flatMap((view) => (view.status === 'fulfilled' ? [view.value.myself] : []))
+      if (answered.length === 0) throw failure
+      found = answered.find(({ role }) => role === 'primary')?.nodeId
+      return found === undefined
+        ? `${context.nodes.nameOf(nodeId)} does not answer, and no replica has taken its place yet.`
+        : undefined
+    },
+    context.takeoverMs,
+  )
   return found!
 }

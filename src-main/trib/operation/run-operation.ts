@@ -71,11 +71,22 @@ export async function runOperation(plan: OperationPlan, request: RunRequest): Pr
     // Its warnings were shown with the plan.
     const { keyByKey } = await preflightOperation(plan, 'forward', context)
     context.meter.memoryGuard = await RoomWatch.over(receiversOf(plan, 'forward'), context)
-    await verifying({ plan, operationId, folder: request.journalFolder, acceptsMissingKeys: false, isOneOfSeries: request.isOneOfSeries }, 'done', { ...context, keyByKey, stoppedImportIds }, async (checked) => {
-      const journal = Journal.create(request.journalFolder, operationId, plan, settings, request)
-      request.onEvent({ kind: 'journal', operationId, path: journal.path })
-      await closing(journal, () => new Executor(plan.steps, journal, checked).run())
-    })
+    await verifying(
+      {
+        plan,
+        operationId,
+        folder: request.journalFolder,
+        acceptsMissingKeys: false,
+        isOneOfSeries: request.isOneOfSeries,
+      },
+      'done',
+      { ...context, keyByKey, stoppedImportIds },
+      async (checked) => {
+        const journal = Journal.create(request.journalFolder, operationId, plan, settings, request)
+        request.onEvent({ kind: 'journal', operationId, path: journal.path })
+        await closing(journal, () => new Executor(plan.steps, journal, checked).run())
+      },
+    )
     await renewIds(plan, context)
   })
 }
@@ -84,12 +95,19 @@ export async function runOperation(plan: OperationPlan, request: RunRequest): Pr
  * Carries out a plan without a journal. This is for temporary clusters that nobody will repair.
  * @throws TribRefusal
  */
-export async function runUnjournalled(plan: OperationPlan, request: Omit<RunRequest, keyof JournalPlace>): Promise<void> {
+export async function runUnjournalled(
+  plan: OperationPlan,
+  request: Omit<RunRequest, keyof JournalPlace>,
+): Promise<void> {
   const { onEvent, signal, credentials, tls, path } = request
   const nodes = new NodePool(plan.nodes, request)
   try {
     const settings = request.settings ?? DEFAULT_MOVE_SETTINGS
-    await new Executor(plan.steps, { append: () => undefined }, { nodes, access: { credentials, tls, path }, settings, meter: new MoveMeter(onEvent), onEvent, signal }).run()
+    await new Executor(
+      plan.steps,
+      { append: () => undefined },
+      { nodes, access: { credentials, tls, path }, settings, meter: new MoveMeter(onEvent), onEvent, signal },
+    ).run()
   } catch (error) {
     throw asRefusal(error)
   } finally {
@@ -104,20 +122,45 @@ export async function runUnjournalled(plan: OperationPlan, request: Omit<RunRequ
 export async function resumeOperation(operationId: string, request: RunRequest): Promise<void> {
   const folder = folderOfJournal(request, operationId)
   const { header } = resumable(operationId, folder)
-  await withCluster(header.plan, operationId, { ...(request.settings ?? header.settings), ...request.changedSettings }, request, async (context) => {
-    const past = resumable(operationId, folder)
-    const laterImports = laterImportsOf(past, () => listAllJournals(request), request.journalFolder)
-    if (past.isRollingBack) await refuseHalfUndone(past, context)
-    const found = await noting(folder, operationId, () => preflightResume(past, context))
-    context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'forward'), context)
-    await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: request.acceptsMissingKeys === true, isOneOfSeries: request.isOneOfSeries }, 'done', { ...context, ...found, laterImports }, async (checked) => {
-      const moveRefusal = (await noting(folder, operationId, () => lossInMovedSlots(past, checked))) ?? checked.moveRefusal
-      const { journal } = Journal.reopen(folder, operationId)
-      journal.append({ record: 'resumed', pid: process.pid, at: new Date().toISOString() })
-      await closing(journal, () => new Executor(header.plan.steps, journal, { ...checked, moveRefusal }, findJournal(folder, operationId)).run())
-    })
-    await renewIds(header.plan, context)
-  })
+  await withCluster(
+    header.plan,
+    operationId,
+    { ...(request.settings ?? header.settings), ...request.changedSettings },
+    request,
+    async (context) => {
+      const past = resumable(operationId, folder)
+      const laterImports = laterImportsOf(past, () => listAllJournals(request), request.journalFolder)
+      if (past.isRollingBack) await refuseHalfUndone(past, context)
+      const found = await noting(folder, operationId, () => preflightResume(past, context))
+      context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'forward'), context)
+      await verifying(
+        {
+          plan: header.plan,
+          operationId,
+          folder,
+          acceptsMissingKeys: request.acceptsMissingKeys === true,
+          isOneOfSeries: request.isOneOfSeries,
+        },
+        'done',
+        { ...context, ...found, laterImports },
+        async (checked) => {
+          const moveRefusal =
+            (await noting(folder, operationId, () => lossInMovedSlots(past, checked))) ?? checked.moveRefusal
+          const { journal } = Journal.reopen(folder, operationId)
+          journal.append({ record: 'resumed', pid: process.pid, at: new Date().toISOString() })
+          await closing(journal, () =>
+            new Executor(
+              header.plan.steps,
+              journal,
+              { ...checked, moveRefusal },
+              findJournal(folder, operationId),
+            ).run(),
+          )
+        },
+      )
+      await renewIds(header.plan, context)
+    },
+  )
 }
 
 /**
@@ -127,20 +170,33 @@ export async function resumeOperation(operationId: string, request: RunRequest):
 export async function rollBackOperation(operationId: string, request: RunRequest): Promise<void> {
   const folder = folderOfJournal(request, operationId)
   const { header } = reversible(operationId, folder)
-  await withCluster(header.plan, operationId, { ...(request.settings ?? header.settings), ...request.changedSettings }, request, async (context) => {
-    const past = reversible(operationId, folder)
-    const laterImports = laterImportsOf(past, () => listAllJournals(request), request.journalFolder)
-    await refuseRemovingUsedNodes(past, context)
-    const { keyByKey } = await noting(folder, operationId, () => preflightOperation(header.plan, 'back', context, past))
-    context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'back'), context)
-    // Missing keys are no reason to stay: a rollback may be the first step to bring them back.
-    await verifying({ plan: header.plan, operationId, folder, acceptsMissingKeys: true }, 'rolled-back', { ...context, keyByKey, laterImports }, async (checked) => {
-      const { journal, state } = Journal.reopen(folder, operationId)
-      journal.append({ record: 'rolling-back', pid: process.pid, at: new Date().toISOString() })
-      await closing(journal, () => new Executor(header.plan.steps, journal, checked, state).rollBack())
-    })
-    await renewIdsOfNewcomers(header.plan, context)
-  })
+  await withCluster(
+    header.plan,
+    operationId,
+    { ...(request.settings ?? header.settings), ...request.changedSettings },
+    request,
+    async (context) => {
+      const past = reversible(operationId, folder)
+      const laterImports = laterImportsOf(past, () => listAllJournals(request), request.journalFolder)
+      await refuseRemovingUsedNodes(past, context)
+      const { keyByKey } = await noting(folder, operationId, () =>
+        preflightOperation(header.plan, 'back', context, past),
+      )
+      context.meter.memoryGuard = await RoomWatch.over(receiversOf(header.plan, 'back'), context)
+      // Missing keys are no reason to stay: a rollback may be the first step to bring them back.
+      await verifying(
+        { plan: header.plan, operationId, folder, acceptsMissingKeys: true },
+        'rolled-back',
+        { ...context, keyByKey, laterImports },
+        async (checked) => {
+          const { journal, state } = Journal.reopen(folder, operationId)
+          journal.append({ record: 'rolling-back', pid: process.pid, at: new Date().toISOString() })
+          await closing(journal, () => new Executor(header.plan.steps, journal, checked, state).rollBack())
+        },
+      )
+      await renewIdsOfNewcomers(header.plan, context)
+    },
+  )
 }
 
 /**
@@ -148,7 +204,11 @@ export async function rollBackOperation(operationId: string, request: RunRequest
  * @returns the keys that turned out to be no copies
  * @throws TribRefusal
  */
-export async function dropCopiesOf(operationId: string, steps: readonly number[], request: RunRequest): Promise<SplitKeys[]> {
+export async function dropCopiesOf(
+  operationId: string,
+  steps: readonly number[],
+  request: RunRequest,
+): Promise<SplitKeys[]> {
   let splits: SplitKeys[] = []
   const folder = folderOfJournal(request, operationId)
   const { header } = unfinished(operationId, folder)
@@ -162,9 +222,16 @@ export async function dropCopiesOf(operationId: string, steps: readonly number[]
 }
 
 /** A refusal of moves stops the next of them and not the resume, which first has to bring the keys of half-moved slots within the clients' reach. */
-async function preflightResume(past: JournalState, context: OperationContext): Promise<Pick<OperationContext, 'keyByKey' | 'moveRefusal'>> {
+async function preflightResume(
+  past: JournalState,
+  context: OperationContext,
+): Promise<Pick<OperationContext, 'keyByKey' | 'moveRefusal'>> {
   if (past.header.plan.kind === 'fix') await refuseReturnedPrimaries(context)
-  await preflightIncoming(past.header.plan.steps.filter((_, index) => !past.done.has(index)), () => KeyOwners.of(context), context)
+  await preflightIncoming(
+    past.header.plan.steps.filter((_, index) => !past.done.has(index)),
+    () => KeyOwners.of(context),
+    context,
+  )
   try {
     const { keyByKey, warnings } = await preflightOperation(past.header.plan, 'forward', context, past)
     for (const text of warnings) context.onEvent({ kind: 'warning', text })
@@ -189,16 +256,26 @@ async function noting<T>(folder: string, operationId: string, check: () => Promi
 }
 
 /** A rollback that has failed can be given up, if it has undone nothing but moves, has left no slot open, and all targets are still primaries. */
-async function refuseHalfUndone({ header: { plan, operationId }, undone }: JournalState, context: OperationContext): Promise<void> {
+async function refuseHalfUndone(
+  { header: { plan, operationId }, undone }: JournalState,
+  context: OperationContext,
+): Promise<void> {
   const { nodes } = context
-  const views = await reachable(nodes, nodes.members.map(({ nodeId }) => nodeId))
+  const views = await reachable(
+    nodes,
+    nodes.members.map(({ nodeId }) => nodeId),
+  )
   const isOpen = views.some(({ myself }) => myself.migrating.length + myself.importing.length > 0)
   if (isOpen || [...undone].some((index) => plan.steps[index]!.do !== 'move-slots')) throw beingRolledBack(operationId)
-  for (const step of plan.steps) if (step.do === 'move-slots' && (await hasJoinedOtherShard(step.targetId, context))) throw beingRolledBack(operationId)
+  for (const step of plan.steps)
+    if (step.do === 'move-slots' && (await hasJoinedOtherShard(step.targetId, context)))
+      throw beingRolledBack(operationId)
 }
 
 function beingRolledBack(operationId: string): TribRefusal {
-  return new TribRefusal('BAD_PLAN', [`[ERR] Operation ${operationId} is being rolled back: slotscope trib rollback ${operationId}`])
+  return new TribRefusal('BAD_PLAN', [
+    `[ERR] Operation ${operationId} is being rolled back: slotscope trib rollback ${operationId}`,
+  ])
 }
 
 /** Checked again once the nodes are locked, because another process may have ended the operation meanwhile. */
@@ -217,7 +294,10 @@ function reversible(operationId: string, folder: string): JournalState {
 function unfinished(operationId: string, folder: string): JournalState {
   const state = findJournal(folder, operationId)
   const { outcome } = state
-  if (outcome !== undefined) throw new TribRefusal('NO_JOURNAL', [`[ERR] Operation ${operationId} has ended: it was ${outcome === 'done' ? 'carried out' : 'rolled back'}.`])
+  if (outcome !== undefined)
+    throw new TribRefusal('NO_JOURNAL', [
+      `[ERR] Operation ${operationId} has ended: it was ${outcome === 'done' ? 'carried out' : 'rolled back'}.`,
+    ])
   return state
 }
 
@@ -231,25 +311,71 @@ async function closing(journal: Journal, act: () => Promise<void>): Promise<void
   }
 }
 
-async function withCluster(plan: OperationPlan, operationId: string, settings: MoveSettings, request: RunRequest, act: (context: OperationContext) => Promise<void>): Promise<void> {
-  const { onEvent, signal, sourceAccess, sentinelAccess, askSwitchOver, restartNode, acceptsMissingKeys, credentials, tls, path } = request
-  const log = new OperationLog(folderOfJournal(request, operationId), operationId, (text) => onEvent({ kind: 'warning', text }))
+async function withCluster(
+  plan: OperationPlan,
+  operationId: string,
+  settings: MoveSettings,
+  request: RunRequest,
+  act: (context: OperationContext) => Promise<void>,
+): Promise<void> {
+  const {
+    onEvent,
+    signal,
+    sourceAccess,
+    sentinelAccess,
+    askSwitchOver,
+    restartNode,
+    acceptsMissingKeys,
+    credentials,
+    tls,
+    path,
+  } = request
+  const log = new OperationLog(folderOfJournal(request, operationId), operationId, (text) =>
+    onEvent({ kind: 'warning', text }),
+  )
   const nodes = new NodePool(plan.nodes, request, (node, commands) => log.sent(node.name, commands))
   const meter = new MoveMeter(onEvent, request.throttle ?? { keysPerSecond: settings.keysPerSecond })
   const arriving = new ArrivingKeys(nodes, meter, onEvent)
-  const unlock = lockNodes(request.journalFolder, plan.nodes.map(({ nodeId }) => nodeId), operationId, request.formerJournalFolder)
+  const unlock = lockNodes(
+    request.journalFolder,
+    plan.nodes.map(({ nodeId }) => nodeId),
+    operationId,
+    request.formerJournalFolder,
+  )
   try {
     const primaries = await Promise.allSettled(nodes.primaryIds.map((nodeId) => nodes.get(nodeId)))
-    const unlocked = await markConnections(primaries.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : [])), operationId)
-    if (unlocked !== undefined && plan.steps.some((step) => step.do === 'move-slots')) onEvent({ kind: 'warning', text: unlocked })
+    const unlocked = await markConnections(
+      primaries.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : [])),
+      operationId,
+    )
+    if (unlocked !== undefined && plan.steps.some((step) => step.do === 'move-slots'))
+      onEvent({ kind: 'warning', text: unlocked })
     nodes.setMark(operationId)
     const hear = (event: TribEvent): void => {
       arriving.note(event)
-      if (event.kind === 'step-begun') log.note(`Step ${event.index + 1} of ${event.stepCount}: ${stepWords(event.step, (nodeId) => nodes.nameOf(nodeId))}`)
-      else if (event.kind === 'step-undone' || event.kind === 'warning' || event.kind === 'verified') for (const line of linesOf(event)) log.note(line)
+      if (event.kind === 'step-begun')
+        log.note(
+          `Step ${event.index + 1} of ${event.stepCount}: ${stepWords(event.step, (nodeId) => nodes.nameOf(nodeId))}`,
+        )
+      else if (event.kind === 'step-undone' || event.kind === 'warning' || event.kind === 'verified')
+        for (const line of linesOf(event)) log.note(line)
       onEvent(event)
     }
-    const context = { nodes, access: { credentials, tls, path }, sourceAccess, sentinelAccess, askSwitchOver, settings, meter, onEvent: hear, signal, operationId, restartNode, acceptsMissingKeys, asideFolder: join(folderOfJournal(request, operationId), 'aside', operationId) }
+    const context = {
+      nodes,
+      access: { credentials, tls, path },
+      sourceAccess,
+      sentinelAccess,
+      askSwitchOver,
+      settings,
+      meter,
+      onEvent: hear,
+      signal,
+      operationId,
+      restartNode,
+      acceptsMissingKeys,
+      asideFolder: join(folderOfJournal(request, operationId), 'aside', operationId),
+    }
     await settleEpochs(context)
     await act(context).finally(() => settle(context))
     await closeAtReplicas(context)
@@ -269,5 +395,13 @@ async function withCluster(plan: OperationPlan, operationId: string, settings: M
 function withAdvice(error: unknown, { operationId }: Journal): unknown {
   const refusal = asRefusal(error)
   if (!(refusal instanceof TribRefusal)) return refusal
-  return new TribRefusal(refusal.code, [...refusal.lines, `      To continue: slotscope trib resume ${operationId}`, `      To undo:     slotscope trib rollback ${operationId}`], operationId)
+  return new TribRefusal(
+    refusal.code,
+    [
+      ...refusal.lines,
+      `      To continue: slotscope trib resume ${operationId}`,
+      `      To undo:     slotscope trib rollback ${operationId}`,
+    ],
+    operationId,
+  )
 }

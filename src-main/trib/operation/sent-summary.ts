@@ -9,8 +9,35 @@ import type { SentCommands } from '../trib-node.ts'
 
 /** Commands that only read keys. */
 const READING = new Set([
-  'dbsize', 'debug', 'dump', 'exists', 'get', 'getrange', 'hgetall', 'hlen', 'hscan', 'llen', 'lrange', 'mget', 'object', 'pexpiretime', 'pttl', 'scan', 'scard', 'smembers', 'sscan', 'strlen',
-  'ttl', 'type', 'xinfo', 'xlen', 'xrange', 'xrevrange', 'zcard', 'zrange', 'zscan',
+  'dbsize',
+  'debug',
+  'dump',
+  'exists',
+  'get',
+  'getrange',
+  'hgetall',
+  'hlen',
+  'hscan',
+  'llen',
+  'lrange',
+  'mget',
+  'object',
+  'pexpiretime',
+  'pttl',
+  'scan',
+  'scard',
+  'smembers',
+  'sscan',
+  'strlen',
+  'ttl',
+  'type',
+  'xinfo',
+  'xlen',
+  'xrange',
+  'xrevrange',
+  'zcard',
+  'zrange',
+  'zscan',
 ])
 /** Commands about keys: their number says enough, and their values are nobody's business. */
 const ABOUT_KEYS = /^(?:migrate|restore|restore-asking|del|eval|evalsha)$/i
@@ -37,11 +64,16 @@ export class SentSummary {
     const slotGroups = new Map<Bytes | undefined, { readonly nodeId: Bytes | undefined; readonly group: Group }>()
     for (const command of commands) {
       // Most writes hold many commands of one kind.
-      if (last === undefined || command[0] !== last.command[0] || command[1] !== last.command[1]) last = { command, isChange: changes(command), setsSlot: setsSlot(command) }
+      if (last === undefined || command[0] !== last.command[0] || command[1] !== last.command[1])
+        last = { command, isChange: changes(command), setsSlot: setsSlot(command) }
       if (last.setsSlot) {
         // A move sends tens of thousands that differ only in their slot.
         let known = slotGroups.get(command[3])
-        if (known === undefined || known.nodeId !== command[4]) slotGroups.set(command[3], (known = { nodeId: command[4], group: this.group(node, command.slice(3).join(' ')) }))
+        if (known === undefined || known.nodeId !== command[4])
+          slotGroups.set(
+            command[3],
+            (known = { nodeId: command[4], group: this.group(node, command.slice(3).join(' ')) }),
+          )
         known.group.slots.push(Number(command[2]))
       } else if (keyCountOf(command) === 0) continue
       else if (last.isChange) this.addCommand(node, command)
@@ -59,7 +91,11 @@ export class SentSummary {
 
   private addEncoded(node: string, { encoded, count }: Extract<SentCommands, { encoded: unknown }>): boolean {
     // Each word of a command comes after a line with its length.
-    const words = encoded.slice(0, START_BYTES).toString().split('\r\n').filter((_, line) => line === 2 || line === 4)
+    const words = encoded
+      .slice(0, START_BYTES)
+      .toString()
+      .split('\r\n')
+      .filter((_, line) => line === 2 || line === 4)
     if (count === 0 || !changes(words)) return false
     this.group(node, asciiUpper(words[0]!)).keyCount += count
     return true
@@ -95,9 +131,12 @@ function keyCountOf(command: readonly Bytes[]): number {
 }
 
 function lineOf({ node, words, times, keyCount, slots }: Group): string {
-  if (slots.length > 0) return `${node}> CLUSTER SETSLOT ${rangesText(rangesOf([...new Set(slots)].sort((a, b) => a - b)))} ${words}`
-  if (words === 'EVAL') return `${node}> EVAL: the script that hands slots over, ${keyCount === 1 ? 'once' : `${keyCount} times`}`
-  if (words === 'EVALSHA') return `${node}> EVALSHA: the script that places and drops copies, for ${counted(keyCount, 'key')}`
+  if (slots.length > 0)
+    return `${node}> CLUSTER SETSLOT ${rangesText(rangesOf([...new Set(slots)].sort((a, b) => a - b)))} ${words}`
+  if (words === 'EVAL')
+    return `${node}> EVAL: the script that hands slots over, ${keyCount === 1 ? 'once' : `${keyCount} times`}`
+  if (words === 'EVALSHA')
+    return `${node}> EVALSHA: the script that places and drops copies, for ${counted(keyCount, 'key')}`
   if (keyCount > 0) return `${node}> ${words}: ${counted(keyCount, 'key')}`
   return times === 1 ? `${node}> ${words}` : `${node}> ${words} (${times} times)`
 }

@@ -39,7 +39,10 @@ export function settle(context: Settling): Promise<void> {
   return wait({ ...context, signal: undefined }, 'agree on the slots', async () => {
     if (signal?.aborted === true && performance.now() > endsAtMs) return true
     const views = await viewsOf(nodes, all)
-    return isOne(views.map(({ lines }) => slotSignature(lines))) && isOne(views.filter(({ myself }) => myself.role === 'primary').map(epochOf))
+    return (
+      isOne(views.map(({ lines }) => slotSignature(lines))) &&
+      isOne(views.filter(({ myself }) => myself.role === 'primary').map(epochOf))
+    )
   })
 }
 
@@ -49,14 +52,21 @@ export function settle(context: Settling): Promise<void> {
  * took over, the slot would be open again. Setting the slot to STABLE once more reaches all of them. Never throws.
  */
 export async function closeAtReplicas({ nodes }: Pick<Settling, 'nodes'>): Promise<void> {
-  const views = await viewsOf(nodes, nodes.members.map(({ nodeId }) => nodeId))
+  const views = await viewsOf(
+    nodes,
+    nodes.members.map(({ nodeId }) => nodeId),
+  )
   for (const { myself } of views.filter((view) => view.myself.role === 'replica')) {
     const primary = views.find((view) => view.myself.nodeId === myself.primaryId)?.myself
     if (primary === undefined) continue
     const open = new Set(openSlotsOf(primary))
     const stale = openSlotsOf(myself).filter((slot) => !open.has(slot))
     // The next `check` finds what could not be closed.
-    if (stale.length > 0) await nodes.get(primary.nodeId).then((node) => setSlots(node, stale, ['STABLE'])).catch(() => undefined)
+    if (stale.length > 0)
+      await nodes
+        .get(primary.nodeId)
+        .then((node) => setSlots(node, stale, ['STABLE']))
+        .catch(() => undefined)
   }
 }
 
@@ -64,12 +74,20 @@ function openSlotsOf({ importing, migrating }: NodeView['myself']): number[] {
   return [...importing, ...migrating].map(({ slot }) => slot)
 }
 
-async function wait({ onEvent, signal }: Pick<Settling, 'onEvent' | 'signal'>, what: string, holds: () => Promise<boolean>): Promise<void> {
+async function wait(
+  { onEvent, signal }: Pick<Settling, 'onEvent' | 'signal'>,
+  what: string,
+  holds: () => Promise<boolean>,
+): Promise<void> {
   const startedAt = performance.now()
   let isSaid = false
   while (signal?.aborted !== true && !(await holds())) {
     const elapsedMs = Math.round(performance.now() - startedAt)
-    if (elapsedMs > SETTLE_MS) return onEvent({ kind: 'warning', text: `After ${SETTLE_MS / 1000} s the nodes do not ${what} yet. See: slotscope trib check` })
+    if (elapsedMs > SETTLE_MS)
+      return onEvent({
+        kind: 'warning',
+        text: `After ${SETTLE_MS / 1000} s the nodes do not ${what} yet. See: slotscope trib check`,
+      })
     if (elapsedMs > SAY_AFTER_MS && !isSaid) {
       isSaid = true
       onEvent({ kind: 'settling', text: `The nodes do not ${what} yet.`, elapsedMs })

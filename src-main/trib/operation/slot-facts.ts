@@ -17,7 +17,14 @@ export async function readSlotFacts(view: ClusterView, slots: readonly number[])
     const migrating = new Map(myself.migrating.map(({ slot, toNodeId }) => [slot, toNodeId]))
     const importing = new Map(myself.importing.map(({ slot, fromNodeId }) => [slot, fromNodeId]))
     slots.forEach((slot, j) => {
-      facts.get(slot)!.push({ nodeId: myself.nodeId, name: node.name, owns: owned.has(slot), keyCount: counts[i]![j]!, migratingTo: migrating.get(slot), importingFrom: importing.get(slot) })
+      facts.get(slot)!.push({
+        nodeId: myself.nodeId,
+        name: node.name,
+        owns: owned.has(slot),
+        keyCount: counts[i]![j]!,
+        migratingTo: migrating.get(slot),
+        importingFrom: importing.get(slot),
+      })
     })
   }
   return facts

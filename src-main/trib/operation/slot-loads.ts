@@ -22,7 +22,11 @@ const STAT_NAMES: Readonly<Record<LoadMeasure, string>> = { keys: 'key-count', m
  * estimated from the sizes of keys.
  * @throws TribRefusal if the servers can't tell
  */
-export async function readSlotLoads(view: ClusterView, primaries: readonly PlanPrimary[], measure: LoadMeasure): Promise<Map<number, number>> {
+export async function readSlotLoads(
+  view: ClusterView,
+  primaries: readonly PlanPrimary[],
+  measure: LoadMeasure,
+): Promise<Map<number, number>> {
   const loads = await Promise.all(
     primaries.map(({ nodeId, slots }) => {
       const { node } = view.loaded.find(({ myself }) => myself.nodeId === nodeId)!
@@ -32,10 +36,17 @@ export async function readSlotLoads(view: ClusterView, primaries: readonly PlanP
   return new Map(loads.flat())
 }
 
-async function loadsOfNode(node: TribNode, slots: readonly number[], measure: LoadMeasure): Promise<[slot: number, load: number][]> {
+async function loadsOfNode(
+  node: TribNode,
+  slots: readonly number[],
+  measure: LoadMeasure,
+): Promise<[slot: number, load: number][]> {
   const stats = measure === 'keys' ? undefined : await slotStats(node, measure)
   if (stats !== undefined) return slots.map((slot) => [slot, stats.get(slot) ?? 0])
-  if (measure === 'cpu') throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} does not measure processor time by slot (CLUSTER SLOT-STATS, cluster-slot-stats-enabled).`])
+  if (measure === 'cpu')
+    throw new TribRefusal('COMMAND_FAILED', [
+      `[ERR] Node ${node.name} does not measure processor time by slot (CLUSTER SLOT-STATS, cluster-slot-stats-enabled).`,
+    ])
   const counts = await countKeys(node, slots)
   return measure === 'memory' ? measuredBytes(node, slots, counts) : slots.map((slot, i) => [slot, counts[i]!])
 }
@@ -54,7 +65,11 @@ async function slotStats(node: TribNode, measure: LoadMeasure): Promise<Map<numb
 }
 
 /** Keys that can't be measured, or that the sample has missed, count with the node's bytes per key. */
-async function measuredBytes(node: TribNode, slots: readonly number[], counts: readonly number[]): Promise<[slot: number, load: number][]> {
+async function measuredBytes(
+  node: TribNode,
+  slots: readonly number[],
+  counts: readonly number[],
+): Promise<[slot: number, load: number][]> {
   const found = new Map<number, { readonly keyCount: number; readonly sizeBytes: number }>()
   const usualBytes = await bytesPerKey(node)
   for await (const { database, names } of sampleNames(node, countsBySlot(slots, counts), MEASURED_KEYS)) {

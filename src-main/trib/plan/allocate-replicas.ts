@@ -22,7 +22,11 @@ export function interleaveHosts<N extends PlanNode>(nodes: readonly N[]): N[] {
  * else the first free one. Before that, the list is turned by one: with as many hosts as primaries, the first free node would otherwise be
  * on the first primary's own host (redis-trib's alloc_slots).
  */
-export function allocateReplicas<N extends PlanNode>(primaries: readonly N[], candidates: readonly N[], replicas: number): ReplicaPlacement<N>[] {
+export function allocateReplicas<N extends PlanNode>(
+  primaries: readonly N[],
+  candidates: readonly N[],
+  replicas: number,
+): ReplicaPlacement<N>[] {
   const free = [...candidates.slice(1), ...candidates.slice(0, 1)]
   const placements: ReplicaPlacement<N>[] = []
   const place = (primary: N, extra: boolean): void => {

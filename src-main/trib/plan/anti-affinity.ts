@@ -15,7 +15,10 @@ const REPLICA_WEIGHT = 1
  * Swaps the primaries of pairs of replicas as long as that leaves fewer related nodes on the same host. redis-trib swaps at random. This
  * takes the best swap each time, so that a plan can be printed, saved and repeated.
  */
-export function improveAffinity<N extends PlanNode>(primaries: readonly N[], first: readonly ReplicaPlacement<N>[]): { placements: ReplicaPlacement<N>[]; verdict: AffinityVerdict } {
+export function improveAffinity<N extends PlanNode>(
+  primaries: readonly N[],
+  first: readonly ReplicaPlacement<N>[],
+): { placements: ReplicaPlacement<N>[]; verdict: AffinityVerdict } {
   const placements = [...first]
   if (totalScore(primaries, placements) === 0) return { placements, verdict: 'not-needed' }
   while (takeBestSwap(placements)) {
@@ -67,8 +70,10 @@ function totalScore<N extends PlanNode>(primaries: readonly N[], placements: rea
 /** How badly a primary and its replicas share hosts. */
 function groupScore<N extends PlanNode>(primary: N, placements: readonly ReplicaPlacement<N>[]): number {
   const replicasByHost = new Map<string, number>()
-  for (const { replica, primary: owner } of placements) if (owner === primary) replicasByHost.set(replica.host, (replicasByHost.get(replica.host) ?? 0) + 1)
+  for (const { replica, primary: owner } of placements)
+    if (owner === primary) replicasByHost.set(replica.host, (replicasByHost.get(replica.host) ?? 0) + 1)
   let score = 0
-  for (const [host, count] of replicasByHost) score += host === primary.host ? PRIMARY_WEIGHT * count : REPLICA_WEIGHT * (count - 1)
+  for (const [host, count] of replicasByHost)
+    score += host === primary.host ? PRIMARY_WEIGHT * count : REPLICA_WEIGHT * (count - 1)
   return score
 }

@@ -21,5 +21,8 @@ export function planDrain(source: PlanPrimary, targets: readonly PlanPrimary[]):
 
 /** The primary with the fewest replicas; of several the first (clusterManagerNodeWithLeastReplicas). */
 export function leastReplicas<P extends { readonly replicaCount: number }>(primaries: readonly P[]): P | undefined {
-  return primaries.reduce<P | undefined>((least, one) => (least === undefined || one.replicaCount < least.replicaCount ? one : least), undefined)
+  return primaries.reduce<P | undefined>(
+    (least, one) => (least === undefined || one.replicaCount < least.replicaCount ? one : least),
+    undefined,
+  )
 }

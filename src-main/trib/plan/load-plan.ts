@@ -14,7 +14,11 @@ interface Side {
  * fits to the least loaded one, until every primary is within the threshold of its share by weight, or no slot of any fits.
  * @param loads by slot; a slot without an entry has no load and stays
  */
-export function planByLoad(primaries: readonly WeightedPrimary[], loads: ReadonlyMap<number, number>, thresholdPercent: number): SlotMove[] {
+export function planByLoad(
+  primaries: readonly WeightedPrimary[],
+  loads: ReadonlyMap<number, number>,
+  thresholdPercent: number,
+): SlotMove[] {
   const sides = sidesOf(primaries, loads)
   const moved = new Map<string, { sourceId: string; targetId: string; slots: number[] }>()
   for (let i = 0; i < 16384; i++) {
@@ -33,13 +37,20 @@ export function planByLoad(primaries: readonly WeightedPrimary[], loads: Readonl
 }
 
 /** Whether every primary is within the threshold of its share. */
-export function isEvenlyLoaded(primaries: readonly WeightedPrimary[], loads: ReadonlyMap<number, number>, thresholdPercent: number): boolean {
+export function isEvenlyLoaded(
+  primaries: readonly WeightedPrimary[],
+  loads: ReadonlyMap<number, number>,
+  thresholdPercent: number,
+): boolean {
   const sorted = bySurplus(sidesOf(primaries, loads))
   return sorted.length < 2 || !isOver(sorted[0]!, sorted.at(-1)!, thresholdPercent)
 }
 
 /** One heavy slot may keep the most loaded primary from giving any, while the next one still can. */
-function nextMove(sides: readonly Side[], thresholdPercent: number): { readonly giver: Side; readonly taker: Side; readonly at: number } | undefined {
+function nextMove(
+  sides: readonly Side[],
+  thresholdPercent: number,
+): { readonly giver: Side; readonly taker: Side; readonly at: number } | undefined {
   const givers = bySurplus(sides)
   const taker = givers.pop()!
   for (const giver of givers.filter((one) => isOver(one, taker, thresholdPercent))) {
@@ -65,6 +76,9 @@ function sidesOf(primaries: readonly WeightedPrimary[], loads: ReadonlyMap<numbe
 }
 
 function isOver(giver: Side, taker: Side, thresholdPercent: number): boolean {
-  const worst = Math.max((giver.load - giver.wanted) / Math.max(giver.wanted, 1), (taker.wanted - taker.load) / Math.max(taker.wanted, 1))
+  const worst = Math.max(
+    (giver.load - giver.wanted) / Math.max(giver.wanted, 1),
+    (taker.wanted - taker.load) / Math.max(taker.wanted, 1),
+  )
   return worst * 100 > thresholdPercent
 }

@@ -1,7 +1,22 @@
 import type { SlotRange } from './allocate-slots.ts'
 import type { Step } from './step.ts'
 
-export type OperationKind = 'create' | 'reshard' | 'rebalance' | 'add-node' | 'del-node' | 'fix' | 'import' | 'failover' | 'forget' | 'replicate' | 'grow' | 'shrink' | 'restore' | 'set-timeout' | 'restart'
+export type OperationKind =
+  | 'create'
+  | 'reshard'
+  | 'rebalance'
+  | 'add-node'
+  | 'del-node'
+  | 'fix'
+  | 'import'
+  | 'failover'
+  | 'forget'
+  | 'replicate'
+  | 'grow'
+  | 'shrink'
+  | 'restore'
+  | 'set-timeout'
+  | 'restart'
 
 /** A node that an operation needs, and where it was when the plan was made. */
 export interface PlannedNode {

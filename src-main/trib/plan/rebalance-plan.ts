@@ -8,7 +8,12 @@ export interface WeightedPrimary extends PlanPrimary {
 export type RebalancePlan =
   | { readonly kind: 'balanced' }
   | { readonly kind: 'no-weight' }
-  | { readonly kind: 'moves'; readonly moves: readonly SlotMove[]; readonly nodeCount: number; readonly totalWeight: number }
+  | {
+      readonly kind: 'moves'
+      readonly moves: readonly SlotMove[]
+      readonly nodeCount: number
+      readonly totalWeight: number
+    }
 
 interface Balance {
   readonly node: WeightedPrimary
@@ -65,7 +70,8 @@ function pair(balances: readonly Balance[]): SlotMove[] {
     const to = sorted[taker]!
     const from = sorted[giver]!
     const count = Math.min(Math.abs(to.surplus), Math.abs(from.surplus))
-    if (count > 0) moves.push({ sourceId: from.node.nodeId, targetId: to.node.nodeId, slots: from.left.splice(0, count) })
+    if (count > 0)
+      moves.push({ sourceId: from.node.nodeId, targetId: to.node.nodeId, slots: from.left.splice(0, count) })
     to.surplus += count
     from.surplus -= count
     if (to.surplus === 0) taker++

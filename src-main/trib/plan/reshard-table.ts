@@ -20,16 +20,23 @@ export function computeReshardTable(sources: readonly PlanPrimary[], slotCount: 
     // The original computes in single precision, and a share that is whole there must be whole here.
     const share = total === 0 ? 0 : Math.fround(Math.fround(slotCount / total) * source.slots.length)
     const most = i === 0 ? Math.ceil(share) : Math.floor(share)
-    for (const slot of source.slots.slice(0, Math.min(most, slotCount - table.length))) table.push({ sourceId: source.nodeId, slot })
+    for (const slot of source.slots.slice(0, Math.min(most, slotCount - table.length)))
+      table.push({ sourceId: source.nodeId, slot })
   })
   return table
 }
 
 /** The table for slots that were named: each leaves the primary that serves it. Slots that the target has already stay. */
-export function tableOfSlots(primaries: readonly PlanPrimary[], ranges: readonly SlotRange[], targetId: string): ReshardRow[] {
+export function tableOfSlots(
+  primaries: readonly PlanPrimary[],
+  ranges: readonly SlotRange[],
+  targetId: string,
+): ReshardRow[] {
   const wanted = new Set(slotsOf(normalRanges(ranges)))
   const sources = primaries.filter(({ nodeId }) => nodeId !== targetId)
-  return sources.flatMap(({ nodeId, slots }) => slots.filter((slot) => wanted.has(slot)).map((slot) => ({ sourceId: nodeId, slot })))
+  return sources.flatMap(({ nodeId, slots }) =>
+    slots.filter((slot) => wanted.has(slot)).map((slot) => ({ sourceId: nodeId, slot })),
+  )
 }
 
 /** The table as one move for each source, in the table's order. */

@@ -7,7 +7,11 @@ import type { Step } from './step.ts'
  * stays, that holds.
  */
 export function staysAfterRollback(step: Step): boolean {
-  return step.do === 'settle-key' || step.do === 'restore-keys' || (step.do === 'import-keys' && (step.copy || step.movedKeysPath === undefined))
+  return (
+    step.do === 'settle-key' ||
+    step.do === 'restore-keys' ||
+    (step.do === 'import-keys' && (step.copy || step.movedKeysPath === undefined))
+  )
 }
 
 /** Whether an operation can be rolled back even when it is done. A live import keeps what that needs, because the old servers still have their keys. */

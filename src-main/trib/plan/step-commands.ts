@@ -2,7 +2,8 @@ import type { StepKind } from './step.ts'
 
 /** The commands with which each kind of step changes something, for people to read. An operation's log has them with their arguments. */
 const COMMANDS: Readonly<Record<StepKind, string>> = {
-  'move-slots': 'CLUSTER SETSLOT IMPORTING, CLUSTER SETSLOT MIGRATING, MIGRATE, RESTORE-ASKING, EVAL, CLUSTER SETSLOT NODE',
+  'move-slots':
+    'CLUSTER SETSLOT IMPORTING, CLUSTER SETSLOT MIGRATING, MIGRATE, RESTORE-ASKING, EVAL, CLUSTER SETSLOT NODE',
   'gather-keys': 'CLUSTER SETSLOT, MIGRATE',
   'settle-key': 'CLUSTER SETSLOT, MIGRATE, DEL',
   'add-slots': 'CLUSTER ADDSLOTS',

@@ -198,7 +198,9 @@ export interface SourcePlace {
   /** The server's replicas when the plan was made, if it had any. Older plans lack them. */
   readonly replicas?: readonly { readonly host: string; readonly port: number }[] | undefined
   /** Who is asked for the primary after a failover. */
-  readonly sentinels?: { readonly name: string; readonly addresses: readonly { readonly host: string; readonly port: number }[] } | undefined
+  readonly sentinels?:
+    | { readonly name: string; readonly addresses: readonly { readonly host: string; readonly port: number }[] }
+    | undefined
 }
 
 /** Copies all keys of a server that clients go on writing to, follows their changes, and switches over when the user says so. */

@@ -31,7 +31,8 @@ export class BigValues {
 
   /** @param slowness how many times as long as for a RESTORE the node is busy with each @throws TribRefusal BIG_KEYS */
   refusePayloads(values: readonly { readonly key: Bytes; readonly dump: Bytes }[], slowness = 1): void {
-    for (const { key, dump } of values) if (dump.length * GREATEST_GROWTH * slowness > this.limitBytes) this.refuse(key, usualMemoryBytes(dump), slowness)
+    for (const { key, dump } of values)
+      if (dump.length * GREATEST_GROWTH * slowness > this.limitBytes) this.refuse(key, usualMemoryBytes(dump), slowness)
   }
 
   /** For keys at a node that may not serve their slot. @throws TribRefusal BIG_KEYS, ConnectFailure */
@@ -52,5 +53,8 @@ export class BigValues {
 
 /** A new replica is connected some time before gossip tells of its role. */
 async function knowsOfReplicas(node: TribNode): Promise<boolean> {
-  return (await node.view()).lines.some(({ role }) => role === 'replica') || Number((await infoOf(node, 'replication')).get('connected_slaves') ?? 0) > 0
+  return (
+    (await node.view()).lines.some(({ role }) => role === 'replica') ||
+    Number((await infoOf(node, 'replication')).get('connected_slaves') ?? 0) > 0
+  )
 }

@@ -15,8 +15,12 @@ import { slotsOfStep } from '../verify/scope.ts'
 export function claimsOf(steps: readonly Step[], members: readonly LoadedNode[]): SlotClaim[] {
   const slots = new Set(steps.flatMap(slotsOfStep))
   return primariesOf(members).flatMap(({ myself }) => {
-    const [served, imported] = [slotsOf(myself.slotRanges), importedBy(myself)].map((own) => rangesOf(own.filter((slot) => slots.has(slot))))
-    return served!.length + imported!.length === 0 ? [] : [{ nodeId: myself.nodeId, served: served!, imported: imported! }]
+    const [served, imported] = [slotsOf(myself.slotRanges), importedBy(myself)].map((own) =>
+      rangesOf(own.filter((slot) => slots.has(slot))),
+    )
+    return served!.length + imported!.length === 0
+      ? []
+      : [{ nodeId: myself.nodeId, served: served!, imported: imported! }]
   })
 }
 
@@ -24,7 +28,12 @@ export function claimsOf(steps: readonly Step[], members: readonly LoadedNode[])
  * @param left the steps that are still to be done, or to be undone
  * @throws TribRefusal NEEDS_FIX
  */
-export function refuseChangedSlots(plan: OperationPlan, left: readonly Step[], direction: 'forward' | 'back', members: readonly LoadedNode[]): void {
+export function refuseChangedSlots(
+  plan: OperationPlan,
+  left: readonly Step[],
+  direction: 'forward' | 'back',
+  members: readonly LoadedNode[],
+): void {
   const isRepair = plan.kind === 'fix'
   const slots = new Set(left.flatMap((step) => (isRepair || step.do === 'move-slots' ? slotsOfStep(step) : [])))
   if (slots.size === 0) return
@@ -33,22 +42,35 @@ export function refuseChangedSlots(plan: OperationPlan, left: readonly Step[], d
   const [checksOwners, checksImporters] = [isRepair || direction === 'forward', !isRepair || plan.claims !== undefined]
   for (const { node, myself, lines } of primariesOf(members)) {
     const refuse = (slot: number, what: string): never => {
-      const advice = isRepair ? 'This repair is out of date: run slotscope trib fix anew.' : 'If that slot is open, finish its move or run slotscope trib fix first. Otherwise roll this operation back, or plan anew.'
-      throw new TribRefusal('NEEDS_FIX', [`[ERR] Slot ${slot} has changed since this was planned: ${what}. Nothing was changed.`, `      ${advice}`])
+      const advice = isRepair
+        ? 'This repair is out of date: run slotscope trib fix anew.'
+        : 'If that slot is open, finish its move or run slotscope trib fix first. Otherwise roll this operation back, or plan anew.'
+      throw new TribRefusal('NEEDS_FIX', [
+        `[ERR] Slot ${slot} has changed since this was planned: ${what}. Nothing was changed.`,
+        `      ${advice}`,
+      ])
     }
-    for (const slot of checksOwners ? slotsOf(myself.slotRanges) : []) if (slots.has(slot) && !owners.has(slot, myself.nodeId)) refuse(slot, `${node.name} serves it`)
-    for (const slot of checksImporters ? importedBy(myself) : []) if (slots.has(slot) && !importers.has(slot, myself.nodeId)) refuse(slot, `${node.name} is importing it`)
+    for (const slot of checksOwners ? slotsOf(myself.slotRanges) : [])
+      if (slots.has(slot) && !owners.has(slot, myself.nodeId)) refuse(slot, `${node.name} serves it`)
+    for (const slot of checksImporters ? importedBy(myself) : [])
+      if (slots.has(slot) && !importers.has(slot, myself.nodeId)) refuse(slot, `${node.name} is importing it`)
     // A node that has joined since is not among the members, but these know it.
-    for (const line of lines.filter(({ nodeId, role }) => role === 'primary' && !plan.nodes.some((planned) => planned.nodeId === nodeId))) {
+    for (const line of lines.filter(
+      ({ nodeId, role }) => role === 'primary' && !plan.nodes.some((planned) => planned.nodeId === nodeId),
+    )) {
       const coming = myself.migrating.flatMap(({ slot, toNodeId }) => (toNodeId === line.nodeId ? [slot] : []))
       const slot = [...(checksOwners ? slotsOf(line.slotRanges) : []), ...coming].find((one) => slots.has(one))
-      if (slot !== undefined && !isGone(line) && !owners.has(slot, line.nodeId)) refuse(slot, `node ${line.nodeId} serves or imports it`)
+      if (slot !== undefined && !isGone(line) && !owners.has(slot, line.nodeId))
+        refuse(slot, `node ${line.nodeId} serves or imports it`)
     }
   }
 }
 
 /** Who may serve each slot at some point of the plan, and who may import it. */
-function expectedNodes(plan: OperationPlan, members: readonly LoadedNode[]): { readonly owners: ShardSlots; readonly importers: ShardSlots } {
+function expectedNodes(
+  plan: OperationPlan,
+  members: readonly LoadedNode[],
+): { readonly owners: ShardSlots; readonly importers: ShardSlots } {
   const [owners, importers] = [new ShardSlots(plan, members), new ShardSlots(plan, members)]
   for (const { nodeId, served, imported } of plan.claims ?? []) {
     owners.add(nodeId, slotsOf(served))
@@ -57,7 +79,11 @@ function expectedNodes(plan: OperationPlan, members: readonly LoadedNode[]): { r
   for (const step of plan.steps) {
     const slots = slotsOfStep(step)
     for (const nodeId of ownersIn(step)) owners.add(nodeId, slots)
-    for (const nodeId of [...ownersIn(step), ...(step.do === 'gather-keys' ? [step.sourceId] : step.do === 'open-slot' ? [step.nodeId] : [])]) importers.add(nodeId, slots)
+    for (const nodeId of [
+      ...ownersIn(step),
+      ...(step.do === 'gather-keys' ? [step.sourceId] : step.do === 'open-slot' ? [step.nodeId] : []),
+    ])
+      importers.add(nodeId, slots)
   }
   return { owners, importers }
 }
@@ -83,10 +109,17 @@ class ShardSlots {
   add(nodeId: string, slots: readonly number[]): void {
     const replicaIds = this.plan.nodes.flatMap((node) => (node.primaryId === nodeId ? [node.nodeId] : []))
     const presentId = this.members.find(({ myself }) => myself.nodeId === nodeId)?.myself.primaryId
-    const plannedIds = this.plan.steps.flatMap((step) => (step.do === 'replicate' && step.primaryId === nodeId ? [step.nodeId] : []))
+    const plannedIds = this.plan.steps.flatMap((step) =>
+      step.do === 'replicate' && step.primaryId === nodeId ? [step.nodeId] : [],
+    )
     // A primary that has given away its last slot follows one of another shard, which is no failover.
     const isOtherShard = this.plan.nodes.some((node) => node.nodeId === presentId && node.role === 'primary')
-    for (const id of [nodeId, ...replicaIds, ...plannedIds, ...(presentId === undefined || isOtherShard ? [] : [presentId])]) {
+    for (const id of [
+      nodeId,
+      ...replicaIds,
+      ...plannedIds,
+      ...(presentId === undefined || isOtherShard ? [] : [presentId]),
+    ]) {
       const own = this.slotsById.get(id) ?? new Set()
       for (const slot of slots) own.add(slot)
       this.slotsById.set(id, own)

@@ -12,7 +12,10 @@ const ADVICE = '      Set the clocks right first.'
 export async function clockAhead(replica: TribNode, primary: TribNode): Promise<TribRefusal | undefined> {
   const aheadMs = (await clockDifferenceMs(primary, replica)) ?? 0
   if (aheadMs <= MOST_AHEAD_MS) return undefined
-  return new TribRefusal('NOT_SYNCED', [`[ERR] The clock of ${replica.name} is ${durationText(aheadMs)} ahead of that of ${primary.name}. As a master it would let keys expire early.`, ADVICE])
+  return new TribRefusal('NOT_SYNCED', [
+    `[ERR] The clock of ${replica.name} is ${durationText(aheadMs)} ahead of that of ${primary.name}. As a master it would let keys expire early.`,
+    ADVICE,
+  ])
 }
 
 /**
@@ -26,7 +29,10 @@ export async function refuseEarlyFieldExpiry(source: TribNode, target: TribNode)
   const reading = await readActivity(source)
   if (reading !== undefined && reading.volatileHashes + reading.activity.fieldExpiries === 0) return undefined
   if (aheadMs !== undefined) refuseFieldsAt(target, aheadMs, source.name)
-  return reading && `This user may not compare the clocks of ${source.name} and ${target.name} (TIME). If the second is ahead, fields of hashes expire early there.`
+  return (
+    reading &&
+    `This user may not compare the clocks of ${source.name} and ${target.name} (TIME). If the second is ahead, fields of hashes expire early there.`
+  )
 }
 
 /** The same for hashes with expiring fields from a backup, whose other expiries go by this machine's clock. @throws TribRefusal TARGET_REFUSES, ConnectFailure */
@@ -38,5 +44,8 @@ export async function refuseEarlyRestoredFields(target: TribNode): Promise<void>
 /** Call it before a hash with expiring fields is sent. @throws TribRefusal TARGET_REFUSES */
 export function refuseFieldsAt(target: Pick<TribNode, 'name'>, aheadMs: number, sourceName: string): void {
   if (aheadMs <= MOST_AHEAD_MS) return
-  throw new TribRefusal('TARGET_REFUSES', [`[ERR] The clock of ${target.name} is ${durationText(aheadMs)} ahead of that of ${sourceName}. Fields of hashes would expire early there.`, ADVICE])
+  throw new TribRefusal('TARGET_REFUSES', [
+    `[ERR] The clock of ${target.name} is ${durationText(aheadMs)} ahead of that of ${sourceName}. Fields of hashes would expire early there.`,
+    ADVICE,
+  ])
 }

@@ -29,7 +29,12 @@ interface Difference {
  * @returns whether sizes at the source say too little
  * @throws TribRefusal TARGET_REFUSES if the target could evict for such a value; ConnectFailure
  */
-export async function refuseLargerEncodings(source: TribNode, target: TribNode, room: Room, allowsEviction: boolean): Promise<boolean> {
+export async function refuseLargerEncodings(
+  source: TribNode,
+  target: TribNode,
+  room: Room,
+  allowsEviction: boolean,
+): Promise<boolean> {
   const difference = (await lessCompression(source, target)) ?? (await lowerLimit(source, target))
   if (difference === undefined) return false
   if (!room.evicts || allowsEviction) return true
@@ -52,7 +57,9 @@ async function lowerLimit(source: TribNode, target: TribNode): Promise<Differenc
     const values = await Promise.all(settings.map((setting) => numberOf(source, setting)))
     const [entryCount = 0, lengthBytes = 0] = values
     if (entryCount * (ELEMENT_BYTES + encoding.stringsPerEntry * lengthBytes) <= MOST_COMPACT_BYTES) continue
-    for (const [i, setting] of settings.entries()) if ((await numberOf(target, setting)) < values[i]!) return { setting, value: values[i]!, effect: 'keep large values compact' }
+    for (const [i, setting] of settings.entries())
+      if ((await numberOf(target, setting)) < values[i]!)
+        return { setting, value: values[i]!, effect: 'keep large values compact' }
   }
   return undefined
 }

@@ -22,7 +22,11 @@ const onEvent = (): void => undefined
  * import deletes nothing at its source, and has to begin in order to give that its settings back.
  * @throws TribRefusal TARGET_REFUSES, ConnectFailure
  */
-export async function preflightIncoming(steps: readonly Step[], owners: () => Promise<KeyOwners>, asking: Asking): Promise<void> {
+export async function preflightIncoming(
+  steps: readonly Step[],
+  owners: () => Promise<KeyOwners>,
+  asking: Asking,
+): Promise<void> {
   for (const step of steps) {
     if (step.do === 'restore-keys') await askAboutFiles(step, await owners(), asking)
     if (step.do === 'import-keys') await askAboutServer(step, await owners(), asking)
@@ -34,7 +38,11 @@ async function askAboutFiles(step: RestoreKeysStep, owners: KeyOwners, { setting
   await survey.incoming.refuseUnfit(step.folder, { settings, onEvent })
 }
 
-async function askAboutServer(step: ImportKeysStep, owners: KeyOwners, { sourceAccess, settings, signal }: Asking): Promise<void> {
+async function askAboutServer(
+  step: ImportKeysStep,
+  owners: KeyOwners,
+  { sourceAccess, settings, signal }: Asking,
+): Promise<void> {
   const source = await connectSource(step, sourceAccess)
   try {
     await refuseSourceWithoutTls(source, owners.nodes[0]!)

@@ -1,7 +1,12 @@
 import type { Bytes } from '../../engine/bytes.ts'
 import { least } from '../../engine/extremes.ts'
 import type { KeyOwners } from '../backup/key-owners.ts'
-import { formatOf, hasExpiringFields, leastMemoryBytes, typeOfPayload } from '../../engine/replication/rdb/payload-facts.ts'
+import {
+  formatOf,
+  hasExpiringFields,
+  leastMemoryBytes,
+  typeOfPayload,
+} from '../../engine/replication/rdb/payload-facts.ts'
 import type { StoredKey } from '../backup/stored-key.ts'
 import type { TribListener } from '../event.ts'
 import { lookAtKeys } from '../key-sample.ts'
@@ -13,9 +18,25 @@ import { refuseStopped } from '../refusal.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
 import { refuseEarlyFieldExpiry, refuseEarlyRestoredFields } from './clocks.ts'
-import { isLikeItsPrimary, mostPayloadBytes, refuseUnreadable, refuseUnreadableAtReplica, type Payload } from './readable.ts'
+import {
+  isLikeItsPrimary,
+  mostPayloadBytes,
+  refuseUnreadable,
+  refuseUnreadableAtReplica,
+  type Payload,
+} from './readable.ts'
 import { refuseLargerEncodings } from './encodings.ts'
-import { bytesPerKey, keysToMeasure, refuseWithoutRoom, roomAt, SAMPLE_KEYS, smallestReplica, unknownRoom, unmeasuredWarning, type Room } from './room.ts'
+import {
+  bytesPerKey,
+  keysToMeasure,
+  refuseWithoutRoom,
+  roomAt,
+  SAMPLE_KEYS,
+  smallestReplica,
+  unknownRoom,
+  unmeasuredWarning,
+  type Room,
+} from './room.ts'
 
 /** What one primary would be sent. */
 interface Share {
@@ -53,11 +74,16 @@ export class IncomingKeys {
 
   /** @throws ConnectFailure */
   static async for(owners: KeyOwners): Promise<IncomingKeys> {
-    const shares = await Promise.all(owners.nodes.map(async (node): Promise<[TribNode, Share]> => {
-      const [room, small] = [await roomAt(node), await smallestReplica(node, owners.replicasOf(node))]
-      const tightest = small !== undefined && small.room.freeBytes < (room?.freeBytes ?? Infinity) ? small : { name: node.name, room }
-      return [node, { payloads: new Map(), ...tightest, sizeBytes: 0 }]
-    }))
+    const shares = await Promise.all(
+      owners.nodes.map(async (node): Promise<[TribNode, Share]> => {
+        const [room, small] = [await roomAt(node), await smallestReplica(node, owners.replicasOf(node))]
+        const tightest =
+          small !== undefined && small.room.freeBytes < (room?.freeBytes ?? Infinity)
+            ? small
+            : { name: node.name, room }
+        return [node, { payloads: new Map(), ...tightest, sizeBytes: 0 }]
+      }),
+    )
     return new IncomingKeys(owners, new Map(shares))
   }
 
@@ -66,8 +92,10 @@ export class IncomingKeys {
     const share = this.shares.get(owner)!
     for (const { key, dump } of keys) {
       const format = formatOf(dump)
-      if (dump.length < (share.payloads.get(format)?.dump.length ?? Infinity)) share.payloads.set(format, { type: typeOfPayload(dump), dump })
-      if (share.room !== undefined && !present.has(key)) share.sizeBytes += KEY_OVERHEAD_BYTES + key.length + leastMemoryBytes(dump)
+      if (dump.length < (share.payloads.get(format)?.dump.length ?? Infinity))
+        share.payloads.set(format, { type: typeOfPayload(dump), dump })
+      if (share.room !== undefined && !present.has(key))
+        share.sizeBytes += KEY_OVERHEAD_BYTES + key.length + leastMemoryBytes(dump)
     }
   }
 
@@ -75,7 +103,10 @@ export class IncomingKeys {
    * Adds the keys of a server's selected database, judging by a sample if there are many.
    * @throws TribRefusal, ConnectFailure
    */
-  async addServer(source: TribNode, { replace, signal }: { readonly replace: boolean; readonly signal?: AbortSignal | undefined }): Promise<void> {
+  async addServer(
+    source: TribNode,
+    { replace, signal }: { readonly replace: boolean; readonly signal?: AbortSignal | undefined },
+  ): Promise<void> {
     this.server = source
     const shares = [...this.shares.values()]
     const most = await keysToMeasure(source, least(shares.map(({ room }) => room?.freeBytes ?? Infinity)))
@@ -87,7 +118,12 @@ export class IncomingKeys {
       const usualBytes = sizes.includes(0) ? await bytesPerKey(source) : 0
       const sized = keys.map((key, i) => ({ key, sizeBytes: sizes[i] || usualBytes }))
       for (const [owner, own] of this.owners.group(sized)) {
-        if (seenCount < SAMPLE_KEYS) await this.addPayloads(source, owner, own.filter(({ sizeBytes }) => sizeBytes <= mostBytes))
+        if (seenCount < SAMPLE_KEYS)
+          await this.addPayloads(
+            source,
+            owner,
+            own.filter(({ sizeBytes }) => sizeBytes <= mostBytes),
+          )
         await this.addSizes(owner, own, replace)
       }
       if ((seenCount += keys.length) >= most) break
@@ -99,7 +135,10 @@ export class IncomingKeys {
 
   private async addPayloads(source: TribNode, owner: TribNode, keys: readonly SizedKey[]): Promise<void> {
     const { payloads } = this.shares.get(owner)!
-    for (const one of await lookAtKeys(source, keys.map(({ key }) => key))) {
+    for (const one of await lookAtKeys(
+      source,
+      keys.map(({ key }) => key),
+    )) {
       if (one === undefined || one.type === 'none' || payloads.has(one.type)) continue
       const dump = await source.send(['DUMP', one.key], PATIENT_MS)
       if (dump.type === 'bulk') payloads.set(one.type, { type: one.type, dump: dump.bytes })
@@ -109,7 +148,10 @@ export class IncomingKeys {
   /** A key that is overwritten needs only what it is larger by. */
   private async addSizes(owner: TribNode, keys: readonly SizedKey[], replace: boolean): Promise<void> {
     const share = this.shares.get(owner)!
-    const present = await whatIsThere(owner, keys.map(({ key }) => key))
+    const present = await whatIsThere(
+      owner,
+      keys.map(({ key }) => key),
+    )
     this.presentCount += present.length
     if (share.room === undefined) return
     const sizes = replace ? await keySizes(owner, present) : []
@@ -118,14 +160,24 @@ export class IncomingKeys {
   }
 
   /** @throws TribRefusal TARGET_REFUSES if a primary cannot load its keys, or has no room for them; ConnectFailure */
-  async refuseUnfit(sourceName: string, { settings, onEvent }: { readonly settings?: MoveSettings | undefined; readonly onEvent: TribListener }): Promise<void> {
+  async refuseUnfit(
+    sourceName: string,
+    { settings, onEvent }: { readonly settings?: MoveSettings | undefined; readonly onEvent: TribListener },
+  ): Promise<void> {
     for (const [owner, { payloads, name, room, sizeBytes }] of this.shares) {
       await refuseUnreadable(owner, [...payloads.values()], sourceName)
-      for (const replica of this.owners.replicasOf(owner)) if (!(await isLikeItsPrimary(replica, owner))) await refuseUnreadableAtReplica(replica, owner, [...payloads.values()], sourceName)
-      const warning = room === undefined ? await unknownRoom(owner) : refuseWithoutRoom(name, room, Math.round(sizeBytes), settings?.allowsEviction === true)
-      if (this.server !== undefined && room !== undefined) await refuseLargerEncodings(this.server, owner, room, settings?.allowsEviction === true)
+      for (const replica of this.owners.replicasOf(owner))
+        if (!(await isLikeItsPrimary(replica, owner)))
+          await refuseUnreadableAtReplica(replica, owner, [...payloads.values()], sourceName)
+      const warning =
+        room === undefined
+          ? await unknownRoom(owner)
+          : refuseWithoutRoom(name, room, Math.round(sizeBytes), settings?.allowsEviction === true)
+      if (this.server !== undefined && room !== undefined)
+        await refuseLargerEncodings(this.server, owner, room, settings?.allowsEviction === true)
       const unmeasured = this.server && room && (await unmeasuredWarning(this.server, name, room))
-      for (const text of [warning ?? unmeasured, await this.refuseEarlyExpiry(owner, [...payloads.values()])]) if (text !== undefined) onEvent({ kind: 'warning', text })
+      for (const text of [warning ?? unmeasured, await this.refuseEarlyExpiry(owner, [...payloads.values()])])
+        if (text !== undefined) onEvent({ kind: 'warning', text })
     }
   }
 

@@ -16,11 +16,14 @@ import type { TribNode } from '../trib-node.ts'
  */
 export async function refuseForbiddenKeys(source: TribNode, target: TribNode, slots: readonly number[]): Promise<void> {
   const limited: TribNode[] = []
-  for (const node of [source, target]) if ((await firstForbidden(node, [`slotscope:probe:${randomBytes(8).toString('hex')}`])) !== undefined) limited.push(node)
+  for (const node of [source, target])
+    if ((await firstForbidden(node, [`slotscope:probe:${randomBytes(8).toString('hex')}`])) !== undefined)
+      limited.push(node)
   if (limited.length === 0) return
   for (const database of await inEachDatabase(source)) {
     const counts = await countSelected(database, slots)
-    for (const [i, slot] of slots.entries()) if (counts[i]! > 0) await refuseForbidden(limited, (await keysInSlots(database, [slot], [counts[i]!])).flat())
+    for (const [i, slot] of slots.entries())
+      if (counts[i]! > 0) await refuseForbidden(limited, (await keysInSlots(database, [slot], [counts[i]!])).flat())
   }
 }
 
@@ -35,7 +38,11 @@ export async function refuseWithoutSelect(target: TribNode): Promise<void> {
 }
 
 /** A move key by key would stop at its first key, with the slot open. @throws TribRefusal TARGET_REFUSES, ConnectFailure */
-export async function refuseWithoutRestore(source: TribNode, target: TribNode, slots: readonly number[]): Promise<void> {
+export async function refuseWithoutRestore(
+  source: TribNode,
+  target: TribNode,
+  slots: readonly number[],
+): Promise<void> {
   if (slots.length === 0 || !(await forbidsRestoring(target, slots[0]!))) return
   if ((await countKeys(source, slots)).some((count) => count > 0)) throw lackOfRight('RESTORE-ASKING', target)
 }
@@ -45,13 +52,18 @@ export async function refuseWithoutRestore(source: TribNode, target: TribNode, s
  * @returns a warning where slots can also be copied, which often does without it
  * @throws TribRefusal TARGET_REFUSES, ConnectFailure
  */
-export async function refuseWithoutMigrate(source: TribNode, target: TribNode, slots: readonly number[]): Promise<string | undefined> {
+export async function refuseWithoutMigrate(
+  source: TribNode,
+  target: TribNode,
+  slots: readonly number[],
+): Promise<string | undefined> {
   const withoutKeys = migrateCommand({ target: target.address, keys: [], timeoutMs: 1 })
   if (await passesDryRun(source, withoutKeys)) return undefined
   const reply = await source.send(withoutKeys)
   if (reply.type !== 'error' || !/^NOPERM .*'migrate'|unknown command/i.test(reply.message)) return undefined
   const lack = `This user may not run MIGRATE at ${source.name}, or it was renamed.`
-  if ((await canCopySlots(source)) || (await countKeys(source, slots)).every((count) => count === 0)) return `${lack} The move and its rollback may stop with slots open, and then need a user who may run it.`
+  if ((await canCopySlots(source)) || (await countKeys(source, slots)).every((count) => count === 0))
+    return `${lack} The move and its rollback may stop with slots open, and then need a user who may run it.`
   throw new TribRefusal('TARGET_REFUSES', [`[ERR] ${lack}`, '      Give a user who may (+migrate).'])
 }
 
@@ -62,18 +74,28 @@ async function passesDryRun(node: TribNode, command: readonly Bytes[]): Promise<
 }
 
 function lackOfRight(command: string, target: TribNode): TribRefusal {
-  return new TribRefusal('TARGET_REFUSES', [`[ERR] This user may not run ${command} at ${target.name}, which MIGRATE needs there.`, `      Give a user who may (+${asciiLower(command)}).`])
+  return new TribRefusal('TARGET_REFUSES', [
+    `[ERR] This user may not run ${command} at ${target.name}, which MIGRATE needs there.`,
+    `      Give a user who may (+${asciiLower(command)}).`,
+  ])
 }
 
 async function refuseForbidden(nodes: readonly TribNode[], keys: readonly Bytes[]): Promise<void> {
   for (const node of nodes) {
     const key = await firstForbidden(node, keys)
-    if (key !== undefined) throw new TribRefusal('TARGET_REFUSES', [`[ERR] This user may not access the key ${keyText(key)} at ${node.name}, so it cannot be moved.`, '      Give a user who may access all keys (~*).'])
+    if (key !== undefined)
+      throw new TribRefusal('TARGET_REFUSES', [
+        `[ERR] This user may not access the key ${keyText(key)} at ${node.name}, so it cannot be moved.`,
+        '      Give a user who may access all keys (~*).',
+      ])
   }
 }
 
 /** A server checks the user's rights before it redirects. */
 async function firstForbidden(node: TribNode, keys: readonly Bytes[]): Promise<Bytes | undefined> {
-  const replies = await sendInPortions(node, keys.map((key) => ['TYPE', key]))
+  const replies = await sendInPortions(
+    node,
+    keys.map((key) => ['TYPE', key]),
+  )
   return keys[replies.findIndex((reply) => reply.type === 'error' && /^NOPERM .*access .*key/s.test(reply.message))]
 }

@@ -14,7 +14,16 @@ import { refuseEarlyFieldExpiry } from './clocks.ts'
 import type { ComingMove, Finding } from './coming-move.ts'
 import { refuseReplicaWithoutModules } from './module-keys.ts'
 import { weakerPersistenceWarning } from './persistence.ts'
-import { areAlike, isLikeItsPrimary, modulesLacking, noWayBackWarning, payloadsOf, readabilityAt, refuseUnreadable, refuseUnreadableAtReplica } from './readable.ts'
+import {
+  areAlike,
+  isLikeItsPrimary,
+  modulesLacking,
+  noWayBackWarning,
+  payloadsOf,
+  readabilityAt,
+  refuseUnreadable,
+  refuseUnreadableAtReplica,
+} from './readable.ts'
 
 /** Key by key, a key that the target can't load stays at the source. An atomic migration completes without it. */
 export async function checkTypes({ source, target, slots }: ComingMove): Promise<Finding> {
@@ -22,10 +31,17 @@ export async function checkTypes({ source, target, slots }: ComingMove): Promise
   if (isAlike && (lacking ?? []).length === 0) return {}
   const counts = countsBySlot(slots, await countKeys(source, slots))
   const payloads = await payloadsOf(source, counts)
-  const found = counts.size > 0 ? await refuseUnreadable(target, payloads, source.name) : await readabilityAt(target, payloads)
+  const found =
+    counts.size > 0 ? await refuseUnreadable(target, payloads, source.name) : await readabilityAt(target, payloads)
   if (found === 'readable' && lacking?.length === 0) return {}
   const obstacle = `${target.name} may not be able to load every key of ${source.name}.`
-  return { obstacle, warning: (lacking ?? []).length === 0 ? undefined : `${target.name} lacks modules that ${source.name} has: ${lacking!.map(keyText).join(', ')}. A key of their types will stop the move.` }
+  return {
+    obstacle,
+    warning:
+      (lacking ?? []).length === 0
+        ? undefined
+        : `${target.name} lacks modules that ${source.name} has: ${lacking!.map(keyText).join(', ')}. A key of their types will stop the move.`,
+  }
 }
 
 export async function checkFields({ source, target }: ComingMove): Promise<Finding> {
@@ -39,13 +55,17 @@ export async function checkWayBack({ source, target }: ComingMove): Promise<Find
 }
 
 /** A newcomer gets its libraries before its slots. */
-export async function checkFunctions({ source, target, isNewcomer }: ComingMove, settings: MoveSettings): Promise<Finding> {
+export async function checkFunctions(
+  { source, target, isNewcomer }: ComingMove,
+  settings: MoveSettings,
+): Promise<Finding> {
   const [own, there] = await Promise.all([librariesIfListed(source), librariesIfListed(target)])
   const different = isNewcomer === true || own === undefined || there === undefined ? [] : notIn(own, there)
   const warning = `${target.name} lacks function libraries of ${source.name}, or has other code for them: ${different.map(keyText).join(', ')}.`
   if (different.length > 0) return { warning, obstacle: warning }
   if ((await commonDialect(source, target)) !== 'redis') return {}
-  if (settings.migration === 'atomic' && own !== undefined && there !== undefined) return own.size === 0 ? {} : { warning: replacedLibrariesText(source, target) }
+  if (settings.migration === 'atomic' && own !== undefined && there !== undefined)
+    return own.size === 0 ? {} : { warning: replacedLibrariesText(source, target) }
   return { obstacle: await librariesObstacle(source, target, settings) }
 }
 
@@ -66,11 +86,20 @@ export async function checkLastSlot(source: TribNode, moves: readonly ComingMove
   const owned = slotsOf((await source.view()).myself.slotRanges)
   if (owned.length === 0 || !owned.every((slot) => leaving.has(slot))) return {}
   if ((await settingOf(source, 'cluster-allow-replica-migration')) !== 'no') {
-    await refuseReplicaWithoutModules(source, moves.at(-1)!.target, 'set cluster-allow-replica-migration to no at this node and its replicas')
+    await refuseReplicaWithoutModules(
+      source,
+      moves.at(-1)!.target,
+      'set cluster-allow-replica-migration to no at this node and its replicas',
+    )
   }
   const [own, ...others] = await Promise.all([source, ...moves.map(({ target }) => target)].map(librariesIfListed))
-  if (own === undefined) return { warning: `This user may not list function libraries. Any that only ${source.name} has are lost with its last slot.` }
-  const only = [...own].filter(([name, code]) => others.every((there) => there !== undefined && there.get(name) !== code)).map(([name]) => name)
+  if (own === undefined)
+    return {
+      warning: `This user may not list function libraries. Any that only ${source.name} has are lost with its last slot.`,
+    }
+  const only = [...own]
+    .filter(([name, code]) => others.every((there) => there !== undefined && there.get(name) !== code))
+    .map(([name]) => name)
   if (only.length === 0) return {}
   throw new TribRefusal('TARGET_REFUSES', [
     `[ERR] Node ${source.name} would lose function libraries with its last slot that none of the receiving nodes has: ${only.map(keyText).join(', ')}.`,

@@ -27,7 +27,9 @@ export async function checkVersion({ source, target }: ComingMove, { migration }
     const { untestedName } = await serverFacts(node)
     if (untestedName === undefined) continue
     const fact = `${node.name} runs ${untestedName}, which is newer than any server that trib was tested on.`
-    return migration === 'atomic' ? { warning: fact } : { obstacle: fact, warning: `${fact} Keys move one by one, by MIGRATE.` }
+    return migration === 'atomic'
+      ? { warning: fact }
+      : { obstacle: fact, warning: `${fact} Keys move one by one, by MIGRATE.` }
   }
   return {}
 }
@@ -50,7 +52,10 @@ export async function checkMsetex({ source, target }: ComingMove, { migration }:
   const obstacle = `Clients have sent MSETEX to ${source.name}, which an atomic migration drops.`
   if (await calls.areRouted()) return { obstacle }
   await calls.refuseRunning()
-  return { obstacle, warning: `${source.name} does not redirect MSETEX, which clients have sent. What they write with it to a moving slot may be lost.` }
+  return {
+    obstacle,
+    warning: `${source.name} does not redirect MSETEX, which clients have sent. What they write with it to a moving slot may be lost.`,
+  }
 }
 
 export async function checkThreads({ source }: ComingMove, { migration }: MoveSettings): Promise<Finding> {
@@ -68,7 +73,11 @@ export async function checkUnsafeWrites(source: TribNode, { migration }: MoveSet
 }
 
 /** An atomic migration sends a stream as commands, and XCLAIM drops a pending entry whose message was deleted. */
-export async function checkPendingEntries(source: TribNode, moves: readonly ComingMove[], { migration }: MoveSettings): Promise<Finding> {
+export async function checkPendingEntries(
+  source: TribNode,
+  moves: readonly ComingMove[],
+  { migration }: MoveSettings,
+): Promise<Finding> {
   const key = await streamWithPendingEntries(source, new Set(moves.flatMap(({ slots }) => slots)))
   if (key === undefined) return {}
   const fact = `Stream ${keyText(key)} has pending entries, and an atomic migration drops those whose message was deleted.`
@@ -80,8 +89,15 @@ export async function checkAof({ source, target, targetReplicas }: ComingMove): 
   if ((await commonDialect(source, target)) !== 'valkey') return {}
   for (const node of [target, ...targetReplicas]) {
     const preamble = await settingOf(node, 'aof-use-rdb-preamble')
-    if (preamble === 'yes' || (await settingOf(node, 'appendonly')) === 'no' || (await infoOf(node, 'persistence')).get('aof_enabled') === '0') continue
-    return { obstacle: `${node.name} may leave arriving keys out of its AOF (${preamble === undefined ? 'this user may not read aof-use-rdb-preamble' : 'aof-use-rdb-preamble no'}).` }
+    if (
+      preamble === 'yes' ||
+      (await settingOf(node, 'appendonly')) === 'no' ||
+      (await infoOf(node, 'persistence')).get('aof_enabled') === '0'
+    )
+      continue
+    return {
+      obstacle: `${node.name} may leave arriving keys out of its AOF (${preamble === undefined ? 'this user may not read aof-use-rdb-preamble' : 'aof-use-rdb-preamble no'}).`,
+    }
   }
   return {}
 }
@@ -90,7 +106,8 @@ export async function checkAof({ source, target, targetReplicas }: ComingMove): 
 export async function checkClocks({ source, target }: ComingMove): Promise<Finding> {
   if ((await commonDialect(source, target)) === undefined) return {}
   const aheadMs = await clockDifferenceMs(source, target)
-  if (aheadMs === undefined) return { obstacle: `This user may not compare the clocks of ${source.name} and ${target.name} (TIME).` }
+  if (aheadMs === undefined)
+    return { obstacle: `This user may not compare the clocks of ${source.name} and ${target.name} (TIME).` }
   if (Math.abs(aheadMs) <= SAME_CLOCK_MS) return {}
   const obstacle = `The clock of ${target.name} is ${durationText(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'} that of ${source.name}.`
   return { obstacle, warning: `${obstacle} Keys move one by one, so that they keep their time to live.` }
@@ -99,7 +116,11 @@ export async function checkClocks({ source, target }: ComingMove): Promise<Findi
 /** A client may write its first key to another database at any moment. */
 export async function checkDatabases({ source, target }: ComingMove): Promise<Finding> {
   await refuseMissingDatabases(source, target)
-  return (await source.hasManyDatabases()) ? { obstacle: `${source.name} has several databases, and servers mix up writes to them when slots move as a whole.` } : {}
+  return (await source.hasManyDatabases())
+    ? {
+        obstacle: `${source.name} has several databases, and servers mix up writes to them when slots move as a whole.`,
+      }
+    : {}
 }
 
 /** An older replica does not know the command with which its primary deletes whole slots. It would keep their keys, and could bring them back. */
@@ -107,7 +128,10 @@ export async function checkSourceReplicas({ source, target, sourceReplicas = [] 
   const dialect = sourceReplicas.length === 0 ? undefined : await commonDialect(source, target)
   if (dialect === undefined) return {}
   for (const replica of sourceReplicas) {
-    if (!(await offeredDialects(replica)).has(dialect)) return { obstacle: `Replica ${replica.name} has no atomic migration, and would keep the keys that leave its master.` }
+    if (!(await offeredDialects(replica)).has(dialect))
+      return {
+        obstacle: `Replica ${replica.name} has no atomic migration, and would keep the keys that leave its master.`,
+      }
   }
   return {}
 }
@@ -129,8 +153,11 @@ export async function checkCommands({ source, target, targetReplicas }: ComingMo
   const names = [...new Set([...SNAPSHOT_COMMANDS, ...PROVEN_COMMANDS])]
   const lackingAtSource = await lackingCommands(source, names)
   for (const node of [target, ...targetReplicas]) {
-    const name = (await lackingCommands(node, names)).find((one) => SNAPSHOT_COMMANDS.includes(one) || !lackingAtSource.includes(one))
-    if (name !== undefined) return { obstacle: `${node.name} has no command ${asciiUpper(name)}, which an atomic migration may send.` }
+    const name = (await lackingCommands(node, names)).find(
+      (one) => SNAPSHOT_COMMANDS.includes(one) || !lackingAtSource.includes(one),
+    )
+    if (name !== undefined)
+      return { obstacle: `${node.name} has no command ${asciiUpper(name)}, which an atomic migration may send.` }
   }
   return {}
 }

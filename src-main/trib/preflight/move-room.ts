@@ -4,33 +4,74 @@ import { countKeys } from '../mover/slot-commands.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { ComingMove, Finding } from './coming-move.ts'
 import { refuseLargerEncodings } from './encodings.ts'
-import { keysToMeasure, refuseWithoutRoom, roomAt, sizeOfKeys, smallestReplica, unknownRoom, unmeasuredWarning, type Room } from './room.ts'
+import {
+  keysToMeasure,
+  refuseWithoutRoom,
+  roomAt,
+  sizeOfKeys,
+  smallestReplica,
+  unknownRoom,
+  unmeasuredWarning,
+  type Room,
+} from './room.ts'
 
 /** An atomic import ignores `maxmemory`, and a size is only an estimate. Above this share of the room, the target is asked key by key. */
 const SAFE_SHARE_OF_ROOM = 0.5
 
-export async function checkRoom(target: TribNode, moves: readonly ComingMove[], { allowsEviction }: MoveSettings, signal: AbortSignal | undefined): Promise<Finding> {
+export async function checkRoom(
+  target: TribNode,
+  moves: readonly ComingMove[],
+  { allowsEviction }: MoveSettings,
+  signal: AbortSignal | undefined,
+): Promise<Finding> {
   const room = await roomAt(target)
   if (room === undefined) return unknownRoom(target).then((warning) => ({ warning, obstacle: warning }))
   // A source that has given away its last slot is a replica now. In a rollback it drops what it holds before it gets its keys back.
-  if ((await target.view()).myself.role === 'replica') return { obstacle: `${target.name} has little room left under maxmemory.` }
+  if ((await target.view()).myself.role === 'replica')
+    return { obstacle: `${target.name} has little room left under maxmemory.` }
   const sizeBytes = await sizeOfMoves(moves, room, signal)
   const warning = refuseWithoutRoom(target.name, room, sizeBytes, allowsEviction === true)
-  const mayGrow = (await Promise.all(moves.map(({ source }) => refuseLargerEncodings(source, target, room, allowsEviction === true)))).includes(true)
+  const mayGrow = (
+    await Promise.all(moves.map(({ source }) => refuseLargerEncodings(source, target, room, allowsEviction === true)))
+  ).includes(true)
   if (room.evicts && allowsEviction !== true) {
     const warnings = await Promise.all(moves.map(({ source }) => unmeasuredWarning(source, target.name, room)))
-    return { warning: warnings.find((text) => text !== undefined), obstacle: `${target.name} evicts keys when it is full, so its room is watched while keys move.` }
+    return {
+      warning: warnings.find((text) => text !== undefined),
+      obstacle: `${target.name} evicts keys when it is full, so its room is watched while keys move.`,
+    }
   }
-  return { warning, obstacle: mayGrow || sizeBytes > room.freeBytes * SAFE_SHARE_OF_ROOM ? `${target.name} has little room left under maxmemory.` : undefined }
+  return {
+    warning,
+    obstacle:
+      mayGrow || sizeBytes > room.freeBytes * SAFE_SHARE_OF_ROOM
+        ? `${target.name} has little room left under maxmemory.`
+        : undefined,
+  }
 }
 
-export async function checkReplicaRoom(target: TribNode, moves: readonly ComingMove[], { allowsEviction }: MoveSettings, signal: AbortSignal | undefined): Promise<Finding> {
+export async function checkReplicaRoom(
+  target: TribNode,
+  moves: readonly ComingMove[],
+  { allowsEviction }: MoveSettings,
+  signal: AbortSignal | undefined,
+): Promise<Finding> {
   const small = await smallestReplica(target, moves[0]!.targetReplicas)
-  return { warning: small && refuseWithoutRoom(small.name, small.room, await sizeOfMoves(moves, small.room, signal), allowsEviction === true) }
+  return {
+    warning:
+      small &&
+      refuseWithoutRoom(small.name, small.room, await sizeOfMoves(moves, small.room, signal), allowsEviction === true),
+  }
 }
 
 async function sizeOfMoves(moves: readonly ComingMove[], room: Room, signal: AbortSignal | undefined): Promise<number> {
   let sizeBytes = 0
-  for (const { source, slots } of moves) sizeBytes += await sizeOfKeys(source, countsBySlot(slots, await countKeys(source, slots)), await keysToMeasure(source, room.freeBytes / moves.length), signal)
+  for (const { source, slots } of moves)
+    sizeBytes += await sizeOfKeys(
+      source,
+      countsBySlot(slots, await countKeys(source, slots)),
+      await keysToMeasure(source, room.freeBytes / moves.length),
+      signal,
+    )
   return sizeBytes
 }

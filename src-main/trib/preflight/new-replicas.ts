@@ -15,22 +15,37 @@ import { areAlike, loadsAtReplica, payloadsOf } from './readable.ts'
  * @returns warnings
  * @throws TribRefusal, ConnectFailure
  */
-export async function preflightNewReplicas(plan: OperationPlan, view: ClusterView, access: TribAccess): Promise<string[]> {
+export async function preflightNewReplicas(
+  plan: OperationPlan,
+  view: ClusterView,
+  access: TribAccess,
+): Promise<string[]> {
   const { steps, nodes, kind } = plan
   if (kind !== 'fix') await refuseOldFollowers(plan, view)
   const members = new Map(view.loaded.map(({ myself, node }) => [myself.nodeId, node]))
-  const changes = steps.flatMap((step) => (step.do === 'replicate' && step.primaryId !== step.previousId && members.has(step.primaryId) ? [step] : []))
+  const changes = steps.flatMap((step) =>
+    step.do === 'replicate' && step.primaryId !== step.previousId && members.has(step.primaryId) ? [step] : [],
+  )
   const joining = nodes.filter(({ nodeId }) => !members.has(nodeId) && changes.some((step) => step.nodeId === nodeId))
-  const newcomers = await connectAll(joining.map(({ host, port }) => ({ host, port })), access)
+  const newcomers = await connectAll(
+    joining.map(({ host, port }) => ({ host, port })),
+    access,
+  )
   try {
     const warnings: string[] = []
     for (const { nodeId, primaryId } of changes) {
-      const [replica, primary] = [members.get(nodeId) ?? newcomers[joining.findIndex((node) => node.nodeId === nodeId)]!, members.get(primaryId)!]
+      const [replica, primary] = [
+        members.get(nodeId) ?? newcomers[joining.findIndex((node) => node.nodeId === nodeId)]!,
+        members.get(primaryId)!,
+      ]
       await refuseMissingDatabases(primary, replica)
       await refuseReplicaWithoutModules(replica, primary, 'choose another primary')
       if (await canFollow(replica, primary)) continue
-      if (kind !== 'fix' && !(await triesNewerVersions(replica))) throw tooOld(replica, primary, 'choose another primary, or remove it')
-      warnings.push(`Replica ${replica.name} is older than ${primary.name}, and will not be able to sync with it until it is updated.`)
+      if (kind !== 'fix' && !(await triesNewerVersions(replica)))
+        throw tooOld(replica, primary, 'choose another primary, or remove it')
+      warnings.push(
+        `Replica ${replica.name} is older than ${primary.name}, and will not be able to sync with it until it is updated.`,
+      )
     }
     return warnings
   } finally {
@@ -40,15 +55,32 @@ export async function preflightNewReplicas(plan: OperationPlan, view: ClusterVie
 
 /** A primary that gives away its last slot follows the receiver by itself, and so do its replicas. */
 async function refuseOldFollowers({ steps }: OperationPlan, { loaded }: ClusterView): Promise<void> {
-  const settledIds = new Set(steps.flatMap((step) => (step.do === 'forget' || step.do === 'replicate' ? [step.nodeId] : [])))
-  for (const [sourceId, moves] of Map.groupBy(steps.filter((step) => step.do === 'move-slots'), (step) => step.sourceId)) {
+  const settledIds = new Set(
+    steps.flatMap((step) => (step.do === 'forget' || step.do === 'replicate' ? [step.nodeId] : [])),
+  )
+  for (const [sourceId, moves] of Map.groupBy(
+    steps.filter((step) => step.do === 'move-slots'),
+    (step) => step.sourceId,
+  )) {
     const source = loaded.find(({ myself }) => myself.nodeId === sourceId)
     const leaving = new Set(moves.flatMap(({ ranges }) => slotsOf(ranges)))
     if (source === undefined || !slotsOf(source.myself.slotRanges).every((slot) => leaving.has(slot))) continue
     const receivers = loaded.filter(({ myself }) => moves.some(({ targetId }) => targetId === myself.nodeId))
     for (const { node, myself } of loaded) {
-      if (![myself.nodeId, myself.primaryId].includes(sourceId) || settledIds.has(myself.nodeId) || (await settingOf(node, 'cluster-allow-replica-migration')) === 'no' || (await triesNewerVersions(node))) continue
-      for (const receiver of receivers) if (!(await canFollow(node, receiver.node))) throw tooOld(node, receiver.node, 'remove its shard with trib shrink, or set cluster-allow-replica-migration to no in that shard')
+      if (
+        ![myself.nodeId, myself.primaryId].includes(sourceId) ||
+        settledIds.has(myself.nodeId) ||
+        (await settingOf(node, 'cluster-allow-replica-migration')) === 'no' ||
+        (await triesNewerVersions(node))
+      )
+        continue
+      for (const receiver of receivers)
+        if (!(await canFollow(node, receiver.node)))
+          throw tooOld(
+            node,
+            receiver.node,
+            'remove its shard with trib shrink, or set cluster-allow-replica-migration to no in that shard',
+          )
     }
   }
 }
@@ -63,5 +95,8 @@ async function canFollow(replica: TribNode, primary: TribNode): Promise<boolean>
 }
 
 function tooOld(replica: TribNode, primary: TribNode, otherwise: string): TribRefusal {
-  return new TribRefusal('TARGET_REFUSES', [`[ERR] Node ${replica.name} would become a replica of ${primary.name}, and is too old to sync with it. A failover could elect it without any keys.`, `      Update it first, ${otherwise}.`])
+  return new TribRefusal('TARGET_REFUSES', [
+    `[ERR] Node ${replica.name} would become a replica of ${primary.name}, and is too old to sync with it. A failover could elect it without any keys.`,
+    `      Update it first, ${otherwise}.`,
+  ])
 }

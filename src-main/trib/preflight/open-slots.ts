@@ -13,7 +13,11 @@ export async function refuseOpenSlots({ loaded, missing }: ClusterView, moves: r
   if (moving.size === 0) return
   for (const { node, myself } of loaded.filter((one) => one.myself.role === 'primary')) {
     const open = [...myself.migrating, ...myself.importing].find(({ slot }) => moving.has(slot))
-    if (open !== undefined) throw new TribRefusal('NEEDS_FIX', [`[ERR] Slot ${open.slot} is open at ${node.name}, so its keys may be at two nodes.`, '      Resume its move, or run slotscope trib fix first.'])
+    if (open !== undefined)
+      throw new TribRefusal('NEEDS_FIX', [
+        `[ERR] Slot ${open.slot} is open at ${node.name}, so its keys may be at two nodes.`,
+        '      Resume its move, or run slotscope trib fix first.',
+      ])
   }
   const absent = missing.find(({ line }) => line.role === 'primary' && !line.flags.has('handshake'))?.line
   if (absent === undefined || (await serverFacts(loaded[0]!.node)).release?.startsWith('Valkey') !== true) return
@@ -29,8 +33,13 @@ export async function refuseOpenSlots({ loaded, missing }: ClusterView, moves: r
  * @throws TribRefusal NODE_HAS_SLOTS, NEEDS_FIX
  */
 export function refuseForgettingKeys({ loaded }: ClusterView, nodeId: string): void {
-  if (loaded.some(({ lines }) => lines.some((line) => line.nodeId === nodeId && line.slotRanges.length > 0))) throw new TribRefusal('NODE_HAS_SLOTS', [`[ERR] Node ${nodeId} still serves slots. First give them to other nodes: fix --fix-with-unreachable-masters.`])
-  const open = loaded.flatMap(({ myself }) => (myself.role === 'primary' ? myself.migrating : [])).find(({ toNodeId }) => toNodeId === nodeId)
+  if (loaded.some(({ lines }) => lines.some((line) => line.nodeId === nodeId && line.slotRanges.length > 0)))
+    throw new TribRefusal('NODE_HAS_SLOTS', [
+      `[ERR] Node ${nodeId} still serves slots. First give them to other nodes: fix --fix-with-unreachable-masters.`,
+    ])
+  const open = loaded
+    .flatMap(({ myself }) => (myself.role === 'primary' ? myself.migrating : []))
+    .find(({ toNodeId }) => toNodeId === nodeId)
   if (open === undefined) return
   throw new TribRefusal('NEEDS_FIX', [
     `[ERR] Slot ${open.slot} is on its way to node ${nodeId}, which may have the only copies of some of its keys.`,

@@ -25,17 +25,37 @@ const TURN_MS = 600_000
 const POLL_MS = 100
 
 type Ends = Pick<ComingMove, 'source' | 'target' | 'slots'>
-type RunAccess = TribAccess & Pick<OperationContext, 'onEvent'> & { readonly signal?: AbortSignal | undefined; readonly settings?: MoveSettings | undefined }
+type RunAccess = TribAccess &
+  Pick<OperationContext, 'onEvent'> & {
+    readonly signal?: AbortSignal | undefined
+    readonly settings?: MoveSettings | undefined
+  }
 
 /**
  * The preflight of what is left to do of an operation, or to undo. It comes before the journal says that anything begins.
  * @throws TribRefusal, ConnectFailure
  */
-export async function preflightOperation(plan: OperationPlan, direction: 'forward' | 'back', context: OperationContext, past?: JournalState): Promise<Preflight> {
+export async function preflightOperation(
+  plan: OperationPlan,
+  direction: 'forward' | 'back',
+  context: OperationContext,
+  past?: JournalState,
+): Promise<Preflight> {
   const left = { kind: plan.kind, steps: plan.steps.filter((_, index) => !isBehind(index, direction, past)) }
-  const members = mayEndangerCopies(left) || left.steps.some((step) => slotsOfStep(step).length > 0) ? await reachable(context.nodes, context.nodes.members.map(({ nodeId }) => nodeId)) : []
+  const members =
+    mayEndangerCopies(left) || left.steps.some((step) => slotsOfStep(step).length > 0)
+      ? await reachable(
+          context.nodes,
+          context.nodes.members.map(({ nodeId }) => nodeId),
+        )
+      : []
   await refuseEndangeredCopies(left, members, past === undefined)
-  refuseChangedSlots(plan, direction === 'back' ? left.steps.filter((step) => past?.begun.has(plan.steps.indexOf(step))) : left.steps, direction, members)
+  refuseChangedSlots(
+    plan,
+    direction === 'back' ? left.steps.filter((step) => past?.begun.has(plan.steps.indexOf(step))) : left.steps,
+    direction,
+    members,
+  )
   if (plan.kind === 'fix') return preflightRepair(plan.steps, direction, members)
   const joining = new Set(plan.steps.flatMap((step) => (step.do === 'copy-functions' ? [step.targetId] : [])))
   const moves: ComingMove[] = []
@@ -45,15 +65,26 @@ export async function preflightOperation(plan: OperationPlan, direction: 'forwar
     const touched = slotsOf(past?.slots.get(index) ?? [])
     const move = direction === 'forward' ? await moveOn(step, context) : await moveBack(step, touched, context)
     if (move !== undefined && touched.length > 0) begun.add(move.target)
-    if (move !== undefined && move.slots.length > 0) moves.push({ ...move, targetReplicas: replicasOf(move.target, members), sourceReplicas: replicasOf(move.source, members), isNewcomer: joining.has(step.targetId) })
+    if (move !== undefined && move.slots.length > 0)
+      moves.push({
+        ...move,
+        targetReplicas: replicasOf(move.target, members),
+        sourceReplicas: replicasOf(move.source, members),
+        isNewcomer: joining.has(step.targetId),
+      })
   }
   // An import of this operation's own may still be running. What its target hides was counted before it began.
-  for (const target of new Set(moves.map((move) => move.target))) if (!begun.has(target)) await waitForImports(target, context)
+  for (const target of new Set(moves.map((move) => move.target)))
+    if (!begun.has(target)) await waitForImports(target, context)
   return afterTrim(moves, context.settings, context)
 }
 
 /** A repair moves slots that are half moved. It has to begin even if the target refuses their keys, in order to turn them round. */
-async function preflightRepair(steps: OperationPlan['steps'], direction: 'forward' | 'back', members: readonly Holder[]): Promise<Preflight> {
+async function preflightRepair(
+  steps: OperationPlan['steps'],
+  direction: 'forward' | 'back',
+  members: readonly Holder[],
+): Promise<Preflight> {
   const warnings = new Set<string>()
   for (const step of steps) {
     if (step.do !== 'move-slots' && step.do !== 'gather-keys') continue
@@ -69,8 +100,14 @@ async function preflightRepair(steps: OperationPlan['steps'], direction: 'forwar
 /** During an atomic import, DBSIZE leaves out the keys that a node hides. Our own import would have to wait for its turn anyway. */
 async function waitForImports(target: TribNode, context: OperationContext): Promise<void> {
   if (whyAskedForKeys(context.settings) !== undefined) return
-  const isBusy = async (): Promise<boolean> => Number((await target.view()).info.get('cluster_slot_migration_active_tasks') ?? 0) > 0
-  await waitFor(context, async () => ((await isBusy()) ? `Another migration must end before slots can move to ${target.name}.` : undefined), TURN_MS, POLL_MS)
+  const isBusy = async (): Promise<boolean> =>
+    Number((await target.view()).info.get('cluster_slot_migration_active_tasks') ?? 0) > 0
+  await waitFor(
+    context,
+    async () => ((await isBusy()) ? `Another migration must end before slots can move to ${target.name}.` : undefined),
+    TURN_MS,
+    POLL_MS,
+  )
 }
 
 /** The nodes that need room in an operation, or in its rollback. */
@@ -79,7 +116,10 @@ export function receiversOf({ steps, nodes }: OperationPlan, direction: 'forward
   const receivers = steps.flatMap((step) => {
     // A rollback first moves half-moved slots on, and a source needs room for its replies if slots are copied.
     if (step.do === 'move-slots' || step.do === 'gather-keys') return [step.sourceId, step.targetId]
-    return direction === 'forward' && (step.do === 'import-keys' || step.do === 'import-live' || step.do === 'restore-keys') ? primaryIds : []
+    return direction === 'forward' &&
+      (step.do === 'import-keys' || step.do === 'import-live' || step.do === 'restore-keys')
+      ? primaryIds
+      : []
   })
   // Their replicas get the keys in their place after a failover.
   return nodes.filter(({ nodeId, primaryId = nodeId }) => receivers.includes(primaryId)).map(({ nodeId }) => nodeId)
@@ -90,16 +130,32 @@ function isBehind(index: number, direction: 'forward' | 'back', past: JournalSta
   return direction === 'back' ? past.undone.has(index) : past.done.has(index) && !past.isRollingBack
 }
 
-async function moveOn({ sourceId, targetId, ranges }: MoveSlotsStep, context: OperationContext): Promise<Ends | undefined> {
-  const [source, target] = await context.nodes.all([await presentPrimary(sourceId, context), await presentPrimary(targetId, context)])
+async function moveOn(
+  { sourceId, targetId, ranges }: MoveSlotsStep,
+  context: OperationContext,
+): Promise<Ends | undefined> {
+  const [source, target] = await context.nodes.all([
+    await presentPrimary(sourceId, context),
+    await presentPrimary(targetId, context),
+  ])
   return source === target ? undefined : { source: source!, target: target!, slots: slotsOf(ranges) }
 }
 
-async function moveBack({ sourceId, targetId }: MoveSlotsStep, touched: readonly number[], context: OperationContext): Promise<Ends | undefined> {
+async function moveBack(
+  { sourceId, targetId }: MoveSlotsStep,
+  touched: readonly number[],
+  context: OperationContext,
+): Promise<Ends | undefined> {
   if (touched.length === 0 || (await hasJoinedOtherShard(targetId, context))) return undefined
-  const [presentSource, presentTarget] = [await presentPrimary(sourceId, context), await presentPrimary(targetId, context)]
+  const [presentSource, presentTarget] = [
+    await presentPrimary(sourceId, context),
+    await presentPrimary(targetId, context),
+  ]
   // A source that gave away its last slot is a replica of the target, and has all its keys already. It gives them up first.
-  const [source, target] = await context.nodes.all([presentTarget, presentSource === presentTarget ? sourceId : presentSource])
+  const [source, target] = await context.nodes.all([
+    presentTarget,
+    presentSource === presentTarget ? sourceId : presentSource,
+  ])
   const [{ myself: holder }, { myself: former }] = await Promise.all([source!.view(), target!.view()])
   // Of slots that only the holder has opened it has copies, which are deleted and not moved.
   const migrating = new Set(former.migrating.map(({ slot }) => slot))
@@ -112,15 +168,35 @@ async function moveBack({ sourceId, targetId }: MoveSlotsStep, touched: readonly
  * @param planned where the targets are that are no members yet
  * @throws TribRefusal, ConnectFailure
  */
-export async function preflightPlanned(view: ClusterView, moves: readonly SlotMove[], planned: readonly PlannedNode[], request: RunAccess): Promise<Preflight> {
+export async function preflightPlanned(
+  view: ClusterView,
+  moves: readonly SlotMove[],
+  planned: readonly PlannedNode[],
+  request: RunAccess,
+): Promise<Preflight> {
   await refuseOpenSlots(view, moves)
   const members = new Map(view.loaded.map(({ myself, node }) => [myself.nodeId, node]))
-  const joining = planned.filter(({ nodeId }) => !members.has(nodeId) && moves.some(({ targetId }) => targetId === nodeId))
-  const newcomers = await connectAll(joining.map(({ host, port }) => ({ host, port })), request)
+  const joining = planned.filter(
+    ({ nodeId }) => !members.has(nodeId) && moves.some(({ targetId }) => targetId === nodeId),
+  )
+  const newcomers = await connectAll(
+    joining.map(({ host, port }) => ({ host, port })),
+    request,
+  )
   try {
     const nodes = new Map([...members, ...joining.map(({ nodeId }, i) => [nodeId, newcomers[i]!] as const)])
-    const coming = moves.map(({ sourceId, targetId, slots }) => ({ source: nodes.get(sourceId)!, target: nodes.get(targetId)!, targetReplicas: replicasOf(nodes.get(targetId)!, view.loaded), sourceReplicas: replicasOf(nodes.get(sourceId)!, view.loaded), slots, isNewcomer: !members.has(targetId) }))
-    return await afterTrim(coming, request.settings ?? DEFAULT_MOVE_SETTINGS, { onEvent: request.onEvent, signal: request.signal })
+    const coming = moves.map(({ sourceId, targetId, slots }) => ({
+      source: nodes.get(sourceId)!,
+      target: nodes.get(targetId)!,
+      targetReplicas: replicasOf(nodes.get(targetId)!, view.loaded),
+      sourceReplicas: replicasOf(nodes.get(sourceId)!, view.loaded),
+      slots,
+      isNewcomer: !members.has(targetId),
+    }))
+    return await afterTrim(coming, request.settings ?? DEFAULT_MOVE_SETTINGS, {
+      onEvent: request.onEvent,
+      signal: request.signal,
+    })
   } finally {
     for (const node of newcomers) node.close()
   }

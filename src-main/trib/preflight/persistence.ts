@@ -14,24 +14,41 @@ export async function persistenceOf(node: TribNode): Promise<Persistence | undef
 }
 
 export function isWeaker(persistence: Persistence | undefined, former: Persistence | undefined): boolean {
-  return persistence !== undefined && former !== undefined && persistence !== former && former !== 'none' && persistence !== 'AOF'
+  return (
+    persistence !== undefined &&
+    former !== undefined &&
+    persistence !== former &&
+    former !== 'none' &&
+    persistence !== 'AOF'
+  )
 }
 
 /** A new node or a replica is easily started without the settings of the others. @throws ConnectFailure */
 export async function weakerPersistenceWarning(holder: TribNode, receiver: TribNode): Promise<string | undefined> {
   const [own, there] = await Promise.all([persistenceOf(holder), persistenceOf(receiver)])
-  return isWeaker(there, own) ? `${receiver.name} keeps no ${own} file, unlike the nodes whose keys it gets. A restart may lose them.` : undefined
+  return isWeaker(there, own)
+    ? `${receiver.name} keeps no ${own} file, unlike the nodes whose keys it gets. A restart may lose them.`
+    : undefined
 }
 
 /** Some shards leave persistence to a replica. @throws ConnectFailure */
-export async function leavingPersistenceWarnings({ steps }: Pick<OperationPlan, 'steps'>, members: readonly LoadedNode[]): Promise<string[]> {
+export async function leavingPersistenceWarnings(
+  { steps }: Pick<OperationPlan, 'steps'>,
+  members: readonly LoadedNode[],
+): Promise<string[]> {
   const leavingIds = leavingIdsOf(steps)
   const warnings: string[] = []
-  for (const { node, myself: { nodeId, primaryId } } of members) {
+  for (const {
+    node,
+    myself: { nodeId, primaryId },
+  } of members) {
     if (!leavingIds.has(nodeId) || primaryId === undefined || leavingIds.has(primaryId)) continue
-    const staying = members.filter(({ myself }) => (myself.primaryId ?? myself.nodeId) === primaryId && !leavingIds.has(myself.nodeId))
+    const staying = members.filter(
+      ({ myself }) => (myself.primaryId ?? myself.nodeId) === primaryId && !leavingIds.has(myself.nodeId),
+    )
     const [own, ...others] = await Promise.all([node, ...staying.map((member) => member.node)].map(persistenceOf))
-    if (others.length > 0 && others.every((other) => isWeaker(other, own))) warnings.push(`${node.name} is the only node of its shard that keeps an ${own} file.`)
+    if (others.length > 0 && others.every((other) => isWeaker(other, own)))
+      warnings.push(`${node.name} is the only node of its shard that keeps an ${own} file.`)
   }
   return warnings
 }

@@ -1,7 +1,12 @@
 import { randomBytes } from 'node:crypto'
 import type { Bytes } from '../../engine/bytes.ts'
 import { Crc64 } from '../../engine/replication/rdb/crc64.ts'
-import { FOOTER_BYTES, isModulePayload, usualMemoryBytes, versionOf } from '../../engine/replication/rdb/payload-facts.ts'
+import {
+  FOOTER_BYTES,
+  isModulePayload,
+  usualMemoryBytes,
+  versionOf,
+} from '../../engine/replication/rdb/payload-facts.ts'
 import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
 import { fieldMap } from '../../explorer/key-spec.ts'
 import { sampleKeys } from '../key-sample.ts'
@@ -43,7 +48,10 @@ export async function payloadsOf(node: TribNode, counts: ReadonlyMap<number, num
   const payloads: Payload[] = []
   for (const [type, keys] of Map.groupBy(await sampleKeys(node, counts, SAMPLE_KEYS), (key) => key.type)) {
     const database = await node.inDatabase(keys[0]!.database)
-    const names = keys.filter((key) => key.database === database.database).slice(0, 10).map(({ key }) => key)
+    const names = keys
+      .filter((key) => key.database === database.database)
+      .slice(0, 10)
+      .map(({ key }) => key)
     const [sizes, mostBytes] = [await keySizes(database, names), await mostPayloadBytes(node)]
     const small = names.find((_, i) => sizes[i]! <= mostBytes)
     const dump = small === undefined ? undefined : await database.send(['DUMP', small], PATIENT_MS)
@@ -96,7 +104,10 @@ async function tryRestore(node: TribNode, name: Bytes, { type, dump }: Payload):
 /** For a node that serves no slot. FUNCTION RESTORE checks the version as RESTORE does, and then refuses what is no function. */
 async function tryVersion(node: TribNode, { type, dump }: Payload): Promise<Readability> {
   const version = versionOf(dump)
-  if (await lacksFunctions(node)) return version > LAST_VERSION_WITHOUT_FUNCTIONS ? { type, reply: `it reads no version ${version} of RDB` } : 'unknown'
+  if (await lacksFunctions(node))
+    return version > LAST_VERSION_WITHOUT_FUNCTIONS
+      ? { type, reply: `it reads no version ${version} of RDB` }
+      : 'unknown'
   const reply = await node.send(['FUNCTION', 'RESTORE', emptyString(version).dump], PATIENT_MS)
   const message = reply.type === 'error' ? reply.message : ''
   if (UNREADABLE.test(message)) return { type, reply: message }
@@ -119,7 +130,11 @@ async function lacksFunctions(node: TribNode): Promise<boolean> {
 }
 
 /** @throws TribRefusal TARGET_REFUSES if the node cannot load one of the payloads; ConnectFailure */
-export async function refuseUnreadable(node: TribNode, payloads: readonly Payload[], sourceName: string): Promise<'readable' | 'unknown'> {
+export async function refuseUnreadable(
+  node: TribNode,
+  payloads: readonly Payload[],
+  sourceName: string,
+): Promise<'readable' | 'unknown'> {
   const found = await readabilityAt(node, payloads)
   if (typeof found === 'string') return found
   throw new TribRefusal('TARGET_REFUSES', [
@@ -134,7 +149,8 @@ export async function refuseUnreadable(node: TribNode, payloads: readonly Payloa
  */
 export async function loadsAtReplica(replica: TribNode, payloads: readonly Payload[]): Promise<boolean> {
   const [own] = (await payloadsOf(replica, new Map())).map(({ dump }) => versionOf(dump))
-  const isReadable = (version: number): boolean => own === undefined || version === own || version <= (own >= FIRST_VALKEY_VERSION ? LAST_SHARED_VERSION : own)
+  const isReadable = (version: number): boolean =>
+    own === undefined || version === own || version <= (own >= FIRST_VALKEY_VERSION ? LAST_SHARED_VERSION : own)
   return payloads.every(({ dump }) => isReadable(versionOf(dump)))
 }
 
@@ -151,10 +167,18 @@ export async function isLikeItsPrimary(replica: TribNode, primary: TribNode): Pr
 }
 
 /** @throws TribRefusal TARGET_REFUSES, ConnectFailure */
-export async function refuseUnreadableAtReplica(replica: TribNode, primary: TribNode, payloads: readonly Payload[], sourceName: string): Promise<void> {
+export async function refuseUnreadableAtReplica(
+  replica: TribNode,
+  primary: TribNode,
+  payloads: readonly Payload[],
+  sourceName: string,
+): Promise<void> {
   const lacksModules = payloads.some(isOfModule) && ((await modulesLacking(primary, replica)) ?? []).length > 0
   if (!lacksModules && (await loadsAtReplica(replica, payloads))) return
-  throw new TribRefusal('TARGET_REFUSES', [`[ERR] Replica ${replica.name} cannot load keys from ${sourceName}. It would skip them, and a failover would lose them.`, `      It ${lacksModules ? 'lacks modules that its primary has' : 'is older than the source'}: update it first, or choose another target.`])
+  throw new TribRefusal('TARGET_REFUSES', [
+    `[ERR] Replica ${replica.name} cannot load keys from ${sourceName}. It would skip them, and a failover would lose them.`,
+    `      It ${lacksModules ? 'lacks modules that its primary has' : 'is older than the source'}: update it first, or choose another target.`,
+  ])
 }
 
 /** The names of the modules that the source has loaded and the target has not. Undefined if one of them doesn't say. @throws ConnectFailure */
@@ -164,7 +188,9 @@ export async function modulesLacking(source: TribNode, target: TribNode): Promis
 }
 
 async function moduleNames(node: TribNode): Promise<Bytes[] | undefined> {
-  const names = replyItems(await node.send(['MODULE', 'LIST']))?.map((module) => replyBytes(fieldMap(module).get('name')) ?? '')
+  const names = replyItems(await node.send(['MODULE', 'LIST']))?.map(
+    (module) => replyBytes(fieldMap(module).get('name')) ?? '',
+  )
   // Valkey lists its script engine, which has no type of key.
   return names?.filter((name) => name !== 'lua')
 }

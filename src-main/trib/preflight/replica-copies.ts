@@ -10,16 +10,26 @@ import { readReplicaLink } from '../replica-link.ts'
  * @param isSettled false for an operation that has begun
  * @throws TribRefusal NOT_EMPTY, ConnectFailure
  */
-export async function refuseEndangeredCopies({ kind, steps }: Pick<OperationPlan, 'kind' | 'steps'>, members: readonly LoadedNode[], isSettled: boolean): Promise<void> {
+export async function refuseEndangeredCopies(
+  { kind, steps }: Pick<OperationPlan, 'kind' | 'steps'>,
+  members: readonly LoadedNode[],
+  isSettled: boolean,
+): Promise<void> {
   const successorIds = steps.flatMap((step) => (step.do === 'failover' ? [step.nodeId] : []))
   const keepers = members.filter(({ myself }) => myself.role !== 'replica')
   const replicas = members.filter(({ myself }) => myself.role === 'replica' && !successorIds.includes(myself.nodeId))
-  for (const member of members) if (successorIds.includes(member.myself.nodeId) && (await keepsOwnKeys(member, members))) keepers.push(member)
-  const shardOf = (nodeId: string): string => members.find(({ myself }) => myself.nodeId === nodeId)?.myself.primaryId ?? nodeId
+  for (const member of members)
+    if (successorIds.includes(member.myself.nodeId) && (await keepsOwnKeys(member, members))) keepers.push(member)
+  const shardOf = (nodeId: string): string =>
+    members.find(({ myself }) => myself.nodeId === nodeId)?.myself.primaryId ?? nodeId
   const shards = new Set(steps.flatMap((step) => nodesAtRisk(step, kind)).map(shardOf))
   const covered = steps.flatMap((step) => (step.do === 'add-slots' ? slotsOf(step.ranges) : []))
   for (const replica of replicas) {
-    if (shards.has(shardOf(replica.myself.nodeId)) || steps.some((step) => emptiedBy(step, kind) === replica.myself.nodeId)) await refuseLastCopies(replica, { keepers, isSettled })
+    if (
+      shards.has(shardOf(replica.myself.nodeId)) ||
+      steps.some((step) => emptiedBy(step, kind) === replica.myself.nodeId)
+    )
+      await refuseLastCopies(replica, { keepers, isSettled })
     else if (covered.length > 0) await refuseLastCopies(replica, { keepers, slots: covered })
   }
 }
@@ -32,13 +42,20 @@ async function keepsOwnKeys({ node, myself }: LoadedNode, members: readonly Load
 }
 
 export function mayEndangerCopies({ kind, steps }: Pick<OperationPlan, 'kind' | 'steps'>): boolean {
-  return kind !== 'create' && steps.some((step) => step.do === 'add-slots' || emptiedBy(step, kind) !== undefined || nodesAtRisk(step, kind).length > 0)
+  return (
+    kind !== 'create' &&
+    steps.some(
+      (step) => step.do === 'add-slots' || emptiedBy(step, kind) !== undefined || nodesAtRisk(step, kind).length > 0,
+    )
+  )
 }
 
 /** The node that drops its keys in this step, if it is a replica. */
 function emptiedBy(step: Step, kind: OperationPlan['kind']): string | undefined {
   if (step.do === 'reset' || step.do === 'shutdown') return step.nodeId
-  return step.do === 'replicate' && kind !== 'fix' && step.previousId !== null && step.primaryId !== step.previousId ? step.nodeId : undefined
+  return step.do === 'replicate' && kind !== 'fix' && step.previousId !== null && step.primaryId !== step.previousId
+    ? step.nodeId
+    : undefined
 }
 
 /** A repair only finishes moves that have begun, and clients may be waiting for that. */

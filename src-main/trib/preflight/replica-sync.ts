@@ -38,21 +38,36 @@ interface SyncContext extends Pick<OperationContext, 'onEvent' | 'signal'> {
  * @param primary undefined if it does not answer
  * @throws TribRefusal NOT_SYNCED, UNREACHABLE, JOIN_TIMEOUT, CANCELLED; ConnectFailure
  */
-export async function refuseUnsyncedReplica(replica: TribNode, primary: TribNode | undefined, context: SyncContext): Promise<void> {
+export async function refuseUnsyncedReplica(
+  replica: TribNode,
+  primary: TribNode | undefined,
+  context: SyncContext,
+): Promise<void> {
   if ((context.mode ?? 'plain') !== 'plain') return refuseEmptySuccessor(replica, primary, context)
-  if (primary === undefined) throw new TribRefusal('UNREACHABLE', [`[ERR] The master of ${replica.name} cannot be reached. --force fails over without it, and --takeover also without the other masters.`])
+  if (primary === undefined)
+    throw new TribRefusal('UNREACHABLE', [
+      `[ERR] The master of ${replica.name} cannot be reached. --force fails over without it, and --takeover also without the other masters.`,
+    ])
   let mostSyncs: number | undefined
   let downSince: number | undefined
-  await waitFor(context, async () => {
-    const link = await readReplicaLink(replica, primary)
-    if (link.state === 'synced') return undefined
-    downSince = link.state === 'down' ? (downSince ?? performance.now()) : undefined
-    if (downSince !== undefined && performance.now() - downSince > DOWN_MS) throw notSynced(link.sentence)
-    const syncCount = Number((await infoOf(primary, 'stats')).get('sync_full') ?? 0)
-    mostSyncs ??= syncCount + SYNCS_PER_REPLICA * (await replicaCountOf(primary))
-    if (syncCount > mostSyncs) throw notSynced(`Replica ${replica.name} starts to sync with its master ${primary.name} again and again, and never finishes.`)
-    return link.sentence
-  }, SYNC_MS, POLL_MS)
+  await waitFor(
+    context,
+    async () => {
+      const link = await readReplicaLink(replica, primary)
+      if (link.state === 'synced') return undefined
+      downSince = link.state === 'down' ? (downSince ?? performance.now()) : undefined
+      if (downSince !== undefined && performance.now() - downSince > DOWN_MS) throw notSynced(link.sentence)
+      const syncCount = Number((await infoOf(primary, 'stats')).get('sync_full') ?? 0)
+      mostSyncs ??= syncCount + SYNCS_PER_REPLICA * (await replicaCountOf(primary))
+      if (syncCount > mostSyncs)
+        throw notSynced(
+          `Replica ${replica.name} starts to sync with its master ${primary.name} again and again, and never finishes.`,
+        )
+      return link.sentence
+    },
+    SYNC_MS,
+    POLL_MS,
+  )
 }
 
 /**
@@ -60,15 +75,27 @@ export async function refuseUnsyncedReplica(replica: TribNode, primary: TribNode
  * failover is for emergencies, so it gets these as warnings.
  * @throws TribRefusal, ConnectFailure
  */
-export async function refuseUnfitReplica(replica: TribNode, primary: TribNode | undefined, context: SyncContext & { readonly allowsEviction: boolean }): Promise<void> {
+export async function refuseUnfitReplica(
+  replica: TribNode,
+  primary: TribNode | undefined,
+  context: SyncContext & { readonly allowsEviction: boolean },
+): Promise<void> {
   const { mode = 'plain', allowsEviction, onEvent } = context
   await refuseUnsyncedReplica(replica, primary, context)
   if (mode === 'plain' && primary !== undefined) {
     await refuseThreadedWrites(primary)
-    for (const text of [...(await replicationWarnings(primary)), await weakerPersistenceWarning(primary, replica)]) if (text !== undefined) onEvent({ kind: 'warning', text })
+    for (const text of [...(await replicationWarnings(primary)), await weakerPersistenceWarning(primary, replica)])
+      if (text !== undefined) onEvent({ kind: 'warning', text })
   }
   const ask = async (): Promise<(TribRefusal | undefined)[]> => [
-    ...(primary === undefined ? [] : [await divergenceOf(replica, primary), await lackOfEntries(replica, primary), await unknownOpenSlot(replica, primary), await clockAhead(replica, primary)]),
+    ...(primary === undefined
+      ? []
+      : [
+          await divergenceOf(replica, primary),
+          await lackOfEntries(replica, primary),
+          await unknownOpenSlot(replica, primary),
+          await clockAhead(replica, primary),
+        ]),
     await evictionsOf(replica),
     await lackOfDisk(replica),
     await lackOfRoom(replica, primary),
@@ -82,10 +109,15 @@ export async function refuseUnfitReplica(replica: TribNode, primary: TribNode | 
 
 /** Only Valkey 8 and later tell replicas which slots are open. Another successor would hide from clients the keys that have moved. */
 async function unknownOpenSlot(replica: TribNode, primary: TribNode): Promise<TribRefusal | undefined> {
-  const [known, open] = (await Promise.all([replica.view(), primary.view()])).map(({ myself }) => [...myself.migrating, ...myself.importing].map(({ slot }) => slot)) as [number[], number[]]
+  const [known, open] = (await Promise.all([replica.view(), primary.view()])).map(({ myself }) =>
+    [...myself.migrating, ...myself.importing].map(({ slot }) => slot),
+  ) as [number[], number[]]
   const slot = open.find((one) => !known.includes(one))
   if (slot === undefined) return undefined
-  return new TribRefusal('NEEDS_FIX', [`[ERR] Slot ${slot} is open at ${primary.name}, and its replica does not know that. Clients would miss the keys that have moved.`, '      Resume the move or run fix first.'])
+  return new TribRefusal('NEEDS_FIX', [
+    `[ERR] Slot ${slot} is open at ${primary.name}, and its replica does not know that. Clients would miss the keys that have moved.`,
+    '      Resume the move or run fix first.',
+  ])
 }
 
 function notSynced(sentence: string): TribRefusal {
@@ -97,18 +129,42 @@ async function replicaCountOf(primary: TribNode): Promise<number> {
   return Math.max(1, lines.filter(({ primaryId }) => primaryId === myself.nodeId).length)
 }
 
-async function refuseEmptySuccessor(replica: TribNode, primary: TribNode | undefined, { onEvent }: SyncContext): Promise<void> {
-  const asked = primary === undefined ? undefined : await Promise.all([readReplicaLink(replica, primary), keyCountOf(primary), silentReplicas(primary)]).catch(unanswered)
+async function refuseEmptySuccessor(
+  replica: TribNode,
+  primary: TribNode | undefined,
+  { onEvent }: SyncContext,
+): Promise<void> {
+  const asked =
+    primary === undefined
+      ? undefined
+      : await Promise.all([readReplicaLink(replica, primary), keyCountOf(primary), silentReplicas(primary)]).catch(
+          unanswered,
+        )
   const [link, keyCount = 0, silent = []] = asked ?? []
   if (link?.state === 'synced' && !silent.some(({ name }) => name.endsWith(`:${replica.address.port}`))) return
   const holding = await replicaHolding(replica)
   if (holding !== 'keys' && keyCount > 0) {
-    throw new TribRefusal('NOT_SYNCED', [`[ERR] Replica ${replica.name} has none of the ${keyCount} key(s) of its master, which would lose them all. Let it sync first.`, `      ${LINK_ADVICE}`])
+    throw new TribRefusal('NOT_SYNCED', [
+      `[ERR] Replica ${replica.name} has none of the ${keyCount} key(s) of its master, which would lose them all. Let it sync first.`,
+      `      ${LINK_ADVICE}`,
+    ])
   }
   const heldCount = keyCount > 0 ? await shardKeyCount(replica) : 0
-  if (heldCount < keyCount / 2) throw new TribRefusal('NOT_SYNCED', [`[ERR] Replica ${replica.name} has only ${heldCount} of the ${keyCount} key(s) of its master, which would lose the others. Let it sync first.`, `      ${LINK_ADVICE}`])
-  if (link === undefined && holding === 'never-synced') onEvent({ kind: 'warning', text: `Replica ${replica.name} has never synced and has none of its master's keys. The master will drop them when it returns.` })
-  else if (link !== undefined || (await hadLostLink(replica))) onEvent({ kind: 'warning', text: `Replica ${replica.name} is not in sync with its master. Writes that it has missed will be lost.` })
+  if (heldCount < keyCount / 2)
+    throw new TribRefusal('NOT_SYNCED', [
+      `[ERR] Replica ${replica.name} has only ${heldCount} of the ${keyCount} key(s) of its master, which would lose the others. Let it sync first.`,
+      `      ${LINK_ADVICE}`,
+    ])
+  if (link === undefined && holding === 'never-synced')
+    onEvent({
+      kind: 'warning',
+      text: `Replica ${replica.name} has never synced and has none of its master's keys. The master will drop them when it returns.`,
+    })
+  else if (link !== undefined || (await hadLostLink(replica)))
+    onEvent({
+      kind: 'warning',
+      text: `Replica ${replica.name} is not in sync with its master. Writes that it has missed will be lost.`,
+    })
 }
 
 /** Whether its primary still answered on the cluster bus when it no longer sent its writes. */

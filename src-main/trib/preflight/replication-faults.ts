@@ -15,12 +15,17 @@ export async function lateFieldsWarning(primary: TribNode): Promise<string | und
 /** For a primary that is to be replaced. @throws ConnectFailure */
 export async function replicationWarnings(primary: TribNode): Promise<string[]> {
   const vectors = `Clients have sent VADD to ${primary.name}. Those that changed an element reach a replica only in a full sync, and are lost in a failover.`
-  return [(await wasSent(primary, ['vadd'])) ? vectors : undefined, await lateFieldsWarning(primary)].filter((text) => text !== undefined)
+  return [(await wasSent(primary, ['vadd'])) ? vectors : undefined, await lateFieldsWarning(primary)].filter(
+    (text) => text !== undefined,
+  )
 }
 
 /** The failovers of a restart come long after its confirmation. @throws ConnectFailure */
 export async function restartWarnings({ steps }: OperationPlan, members: readonly LoadedNode[]): Promise<string[]> {
-  const primaries = members.filter(({ myself }) => myself.slotRanges.length > 0 && steps.some((step) => step.do === 'restart' && step.nodeId === myself.nodeId))
+  const primaries = members.filter(
+    ({ myself }) =>
+      myself.slotRanges.length > 0 && steps.some((step) => step.do === 'restart' && step.nodeId === myself.nodeId),
+  )
   return (await Promise.all(primaries.map(({ node }) => replicationWarnings(node)))).flat()
 }
 

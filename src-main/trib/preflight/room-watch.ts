@@ -39,10 +39,15 @@ export class RoomWatch implements MemoryGuard {
   }
 
   /** Undefined if none of these nodes evicts, or if they may. */
-  static async over(nodeIds: readonly string[], { nodes, settings }: { readonly nodes: Servers; readonly settings: OperationContext['settings'] }): Promise<RoomWatch | undefined> {
+  static async over(
+    nodeIds: readonly string[],
+    { nodes, settings }: { readonly nodes: Servers; readonly settings: OperationContext['settings'] },
+  ): Promise<RoomWatch | undefined> {
     if (settings.allowsEviction === true) return undefined
     const looks = await Promise.all(nodeIds.map((nodeId) => unlessGone(async () => lookAt(await nodes.get(nodeId)))))
-    const evicting = new Map(nodeIds.flatMap((nodeId, i) => (looks[i] === undefined ? [] : [[nodeId, looks[i]] as const])))
+    const evicting = new Map(
+      nodeIds.flatMap((nodeId, i) => (looks[i] === undefined ? [] : [[nodeId, looks[i]] as const])),
+    )
     return evicting.size === 0 ? undefined : new RoomWatch(nodes, evicting)
   }
 
@@ -57,15 +62,25 @@ export class RoomWatch implements MemoryGuard {
 
   /** Where sizes are not known, the keys so far tell how much room the next ones need. */
   async admit(keyCount: number, sizes: readonly number[], receiver?: string): Promise<void> {
-    const mostBytes = BATCHES_UNDER_WAY * sizes.reduce((sum, size) => sum + size * (size <= MOST_COMPACT_BYTES ? COMPACT_GROWTH : MARGIN), 0)
+    const mostBytes =
+      BATCHES_UNDER_WAY *
+      sizes.reduce((sum, size) => sum + size * (size <= MOST_COMPACT_BYTES ? COMPACT_GROWTH : MARGIN), 0)
     for (const [nodeId, start] of this.atStart) {
       const name = this.nodes.nameOf(nodeId)
-      const now = (receiver ?? name) === name ? await unlessGone(async () => lookAt(await this.nodes.get(nodeId))) : undefined
+      const now =
+        (receiver ?? name) === name ? await unlessGone(async () => lookAt(await this.nodes.get(nodeId))) : undefined
       if (now === undefined) continue
-      if (now.evictedCount > start.evictedCount) throw new TribRefusal('KEYS_MISSING', [`[ERR] Verification failed: ${name} has evicted ${counted(now.evictedCount - start.evictedCount, 'key')} while it received keys.`, ADVICE])
+      if (now.evictedCount > start.evictedCount)
+        throw new TribRefusal('KEYS_MISSING', [
+          `[ERR] Verification failed: ${name} has evicted ${counted(now.evictedCount - start.evictedCount, 'key')} while it received keys.`,
+          ADVICE,
+        ])
       const usualBytes = (MARGIN * keyCount * (start.room.freeBytes - now.room.freeBytes)) / Math.max(1, this.sentCount)
       if (RESERVE_BYTES + Math.max(mostBytes, usualBytes) <= now.room.freeBytes) continue
-      throw new TribRefusal('TARGET_REFUSES', [`[ERR] Node ${name} has only ${bytesText(now.room.freeBytes)} left under maxmemory, and would evict keys for the next ones (${now.room.policy}).`, ADVICE])
+      throw new TribRefusal('TARGET_REFUSES', [
+        `[ERR] Node ${name} has only ${bytesText(now.room.freeBytes)} left under maxmemory, and would evict keys for the next ones (${now.room.policy}).`,
+        ADVICE,
+      ])
     }
     this.sentCount += keyCount
   }
@@ -74,5 +89,7 @@ export class RoomWatch implements MemoryGuard {
 /** Undefined for a node that does not evict, as a replica doesn't. */
 async function lookAt(node: TribNode): Promise<Look | undefined> {
   const room = await roomAt(node)
-  return room?.evicts === true && (await roleOf(node)).primary === undefined ? { room, evictedCount: Number((await infoOf(node, 'stats')).get('evicted_keys') ?? 0) } : undefined
+  return room?.evicts === true && (await roleOf(node)).primary === undefined
+    ? { room, evictedCount: Number((await infoOf(node, 'stats')).get('evicted_keys') ?? 0) }
+    : undefined
 }

@@ -28,52 +28,87 @@ export const RESERVE_BYTES = 500_000
 /** Undefined if the node has no `maxmemory`, or doesn't say: see `unknownRoom`. @throws ConnectFailure */
 export async function roomAt(node: TribNode): Promise<Room | undefined> {
   const facts = await memoryFacts(node)
-  const [limitBytes, used, exempt] = ['maxmemory', 'used_memory', 'mem_not_counted_for_evict'].map((name) => Number(facts?.get(name) ?? 0)) as [number, number, number]
+  const [limitBytes, used, exempt] = ['maxmemory', 'used_memory', 'mem_not_counted_for_evict'].map((name) =>
+    Number(facts?.get(name) ?? 0),
+  ) as [number, number, number]
   const policy = facts?.get('maxmemory_policy') ?? 'noeviction'
-  return limitBytes === 0 ? undefined : { limitBytes, freeBytes: Math.max(0, limitBytes - used + exempt), excessBytes: Math.max(0, used - exempt - limitBytes), policy, evicts: policy !== 'noeviction' }
+  return limitBytes === 0
+    ? undefined
+    : {
+        limitBytes,
+        freeBytes: Math.max(0, limitBytes - used + exempt),
+        excessBytes: Math.max(0, used - exempt - limitBytes),
+        policy,
+        evicts: policy !== 'noeviction',
+      }
 }
 
 /**
  * The replica with the least room, of those with a lower limit than their primary's. It takes all keys for now, and evicts when it takes over.
  * @throws ConnectFailure
  */
-export async function smallestReplica(primary: TribNode, replicas: readonly TribNode[]): Promise<{ readonly name: string; readonly room: Room } | undefined> {
+export async function smallestReplica(
+  primary: TribNode,
+  replicas: readonly TribNode[],
+): Promise<{ readonly name: string; readonly room: Room } | undefined> {
   if (replicas.length === 0) return undefined
   const [own, ...rooms] = await Promise.all([primary, ...replicas].map(roomAt))
-  const smaller = rooms.flatMap((room, i) => (room !== undefined && room.limitBytes < (own?.limitBytes ?? Infinity) ? [{ name: replicas[i]!.name, room }] : []))
+  const smaller = rooms.flatMap((room, i) =>
+    room !== undefined && room.limitBytes < (own?.limitBytes ?? Infinity) ? [{ name: replicas[i]!.name, room }] : [],
+  )
   return smaller.sort((a, b) => a.room.freeBytes - b.room.freeBytes)[0]
 }
 
 /** A warning if this user may not ask a node how much room it has. @throws ConnectFailure */
 export async function unknownRoom(node: TribNode): Promise<string | undefined> {
-  return (await memoryFacts(node)) === undefined ? `This user may not ask ${node.name} how much room it has. If it is full and evicts, keys will be lost.` : undefined
+  return (await memoryFacts(node)) === undefined
+    ? `This user may not ask ${node.name} how much room it has. If it is full and evicts, keys will be lost.`
+    : undefined
 }
 
 /** A warning if one key of the source might be larger than all the room of a target that evicts. @throws ConnectFailure */
 export async function unmeasuredWarning(source: TribNode, targetName: string, room: Room): Promise<string | undefined> {
-  if (!room.evicts || (await keysToMeasure(source, room.freeBytes)) === SAMPLE_KEYS || (await mayMeasureKeys(source))) return undefined
+  if (!room.evicts || (await keysToMeasure(source, room.freeBytes)) === SAMPLE_KEYS || (await mayMeasureKeys(source)))
+    return undefined
   return `This user may not measure keys at ${source.name} (MEMORY USAGE). If one that is no string is larger than the room at ${targetName}, that node evicts keys.`
 }
 
 /** A warning for a node that has no room even for trib's connections and the packets of a move. @throws ConnectFailure */
 export async function fullNodeWarning(node: TribNode): Promise<string | undefined> {
   const room = await roomAt(node)
-  return room?.evicts === true && room.freeBytes < RESERVE_BYTES ? `${node.name} is full, and may evict keys for the buffers and statistics of trib's commands, also in a dry run.` : undefined
+  return room?.evicts === true && room.freeBytes < RESERVE_BYTES
+    ? `${node.name} is full, and may evict keys for the buffers and statistics of trib's commands, also in a dry run.`
+    : undefined
 }
 
 /** By the names of INFO memory. */
 async function memoryFacts(node: TribNode): Promise<ReadonlyMap<string, string> | undefined> {
   const info = await node.send(['INFO', 'memory'])
   if (info.type !== 'error') return parseInfoFields(replyBytes(info) ?? '')
-  const [settings, stats] = (await node.sendAll([['CONFIG', 'GET', 'maxmemory*'], ['MEMORY', 'STATS']])).map(fieldMap)
-  const [limit, policy, used] = [settings!.get('maxmemory'), settings!.get('maxmemory-policy'), stats!.get('total.allocated')].map((value) => replyBytes(value))
+  const [settings, stats] = (
+    await node.sendAll([
+      ['CONFIG', 'GET', 'maxmemory*'],
+      ['MEMORY', 'STATS'],
+    ])
+  ).map(fieldMap)
+  const [limit, policy, used] = [
+    settings!.get('maxmemory'),
+    settings!.get('maxmemory-policy'),
+    stats!.get('total.allocated'),
+  ].map((value) => replyBytes(value))
   if (limit === undefined || policy === undefined || (limit !== '0' && used === undefined)) return undefined
-  return new Map([['maxmemory', limit], ['maxmemory_policy', policy], ['used_memory', used ?? '0']])
+  return new Map([
+    ['maxmemory', limit],
+    ['maxmemory_policy', policy],
+    ['used_memory', used ?? '0'],
+  ])
 }
 
 /** How many keys to measure. A sample may miss one huge key, so it is enough only if all of the server's data would fit. @throws ConnectFailure */
 export async function keysToMeasure(source: TribNode, freeBytes: number): Promise<number> {
-  return Number((await memoryFacts(source))?.get('used_memory') ?? Infinity) <= freeBytes ? SAMPLE_KEYS : MOST_MEASURED_KEYS
+  return Number((await memoryFacts(source))?.get('used_memory') ?? Infinity) <= freeBytes
+    ? SAMPLE_KEYS
+    : MOST_MEASURED_KEYS
 }
 
 /**
@@ -82,7 +117,12 @@ export async function keysToMeasure(source: TribNode, freeBytes: number): Promis
  * @param most above this many keys, a sample is measured
  * @throws TribRefusal, ConnectFailure
  */
-export async function sizeOfKeys(node: TribNode, counts: ReadonlyMap<number, number>, most: number, signal: AbortSignal | undefined): Promise<number> {
+export async function sizeOfKeys(
+  node: TribNode,
+  counts: ReadonlyMap<number, number>,
+  most: number,
+  signal: AbortSignal | undefined,
+): Promise<number> {
   let [measuredCount, measuredBytes] = [0, 0]
   for await (const { database, names } of sampleNames(node, counts, most)) {
     refuseStopped(signal)
@@ -104,10 +144,17 @@ export async function bytesPerKey(node: TribNode): Promise<number> {
  * @returns a warning if the node will evict keys, as it may
  * @throws TribRefusal TARGET_REFUSES if the keys don't fit
  */
-export function refuseWithoutRoom(name: string, room: Room, sizeBytes: number, allowsEviction: boolean): string | undefined {
+export function refuseWithoutRoom(
+  name: string,
+  room: Room,
+  sizeBytes: number,
+  allowsEviction: boolean,
+): string | undefined {
   if (sizeBytes <= room.freeBytes) return undefined
   const lack = `Node ${name} has ${bytesText(room.freeBytes)} left under maxmemory, and would get about ${bytesText(sizeBytes)}.`
   if (room.evicts && allowsEviction) return `${lack} It will evict keys (${room.policy}).`
-  const advice = room.evicts ? `It would evict keys (${room.policy}). Raise maxmemory, or allow that with --allow-eviction.` : 'Raise maxmemory, free some memory, or send it fewer keys.'
+  const advice = room.evicts
+    ? `It would evict keys (${room.policy}). Raise maxmemory, or allow that with --allow-eviction.`
+    : 'Raise maxmemory, free some memory, or send it fewer keys.'
   throw new TribRefusal('TARGET_REFUSES', [`[ERR] ${lack}`, `      ${advice}`])
 }

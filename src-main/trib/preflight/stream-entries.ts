@@ -29,12 +29,19 @@ export async function lackOfEntries(replica: TribNode, primary: TribNode): Promi
   let keys = await idempotentStreams(primary)
   for (let look = 0; look < LOOKS && keys.length > 0; look++) {
     if (look > 0) await delay(POLL_MS)
-    const [, ...infos] = await replica.sendAll([['READONLY'], ...keys.map((key) => ['XINFO', 'STREAM', key]), ['READWRITE']])
+    const [, ...infos] = await replica.sendAll([
+      ['READONLY'],
+      ...keys.map((key) => ['XINFO', 'STREAM', key]),
+      ['READWRITE'],
+    ])
     const areLacking = await Promise.all(keys.map((key, i) => isLacking(infos[i]!, primary, key)))
     keys = keys.filter((_, i) => areLacking[i])
   }
   if (keys.length === 0) return undefined
-  return new TribRefusal('NOT_SYNCED', [`[ERR] Replica ${replica.name} lacks entries of stream ${keyText(keys[0]!)}, although it is connected.`, `      Stop the clients that send XADD with IDMP. ${RESYNC_ADVICE}`])
+  return new TribRefusal('NOT_SYNCED', [
+    `[ERR] Replica ${replica.name} lacks entries of stream ${keyText(keys[0]!)}, although it is connected.`,
+    `      Stop the clients that send XADD with IDMP. ${RESYNC_ADVICE}`,
+  ])
 }
 
 /** Whether the primary had added more entries than the replica, up to the replica's last one. @param held the replica's XINFO */
@@ -42,10 +49,16 @@ async function isLacking(held: RespValue, primary: TribNode, key: Bytes): Promis
   const own = await primary.send(['XINFO', 'STREAM', key])
   const [heldId, ownId] = [held, own].map((info) => replyBytes(fieldMap(info).get('last-generated-id')))
   if (heldId === undefined || ownId === undefined) return false
-  const later = replyItems(await primary.send(['XRANGE', key, `(${heldId}`, ownId, 'COUNT', String(MOST_LAGGING_ENTRIES)]))?.length ?? MOST_LAGGING_ENTRIES
+  const later =
+    replyItems(await primary.send(['XRANGE', key, `(${heldId}`, ownId, 'COUNT', String(MOST_LAGGING_ENTRIES)]))
+      ?.length ?? MOST_LAGGING_ENTRIES
   // Entries that the replica has yet to get may have been trimmed already.
   const isTrimmed = later > 0 && later >= numberIn(own, 'length')
-  return later < MOST_LAGGING_ENTRIES && !isTrimmed && numberIn(own, 'entries-added') - later > numberIn(held, 'entries-added')
+  return (
+    later < MOST_LAGGING_ENTRIES &&
+    !isTrimmed &&
+    numberIn(own, 'entries-added') - later > numberIn(held, 'entries-added')
+  )
 }
 
 /** No counter shows a command's options, so the streams are asked. */
@@ -69,7 +82,8 @@ async function someStreams(node: TribNode): Promise<Bytes[]> {
   let cursor = '0'
   let scanCount = 0
   do {
-    const [next, found] = replyItems(await node.send(['SCAN', cursor, 'COUNT', String(SCAN_KEYS), 'TYPE', 'stream'])) ?? []
+    const [next, found] =
+      replyItems(await node.send(['SCAN', cursor, 'COUNT', String(SCAN_KEYS), 'TYPE', 'stream'])) ?? []
     keys.push(...(replyItems(found) ?? []).flatMap((key) => replyBytes(key) ?? []))
     cursor = replyBytes(next) ?? '0'
   } while (cursor !== '0' && ++scanCount < MOST_SCANS && keys.length < MOST_STREAMS)

@@ -26,7 +26,11 @@ const FULL_SHARE = 0.05
  */
 export async function divergenceOf(replica: TribNode, primary: TribNode): Promise<TribRefusal | undefined> {
   const lackingCount = await surelyLacking(replica, primary)
-  if (lackingCount > 0) return new TribRefusal('NOT_SYNCED', [`[ERR] Replica ${replica.name} lacks at least ${lackingCount} key(s) of its master, although it is connected.`, `      ${RESYNC_ADVICE}`])
+  if (lackingCount > 0)
+    return new TribRefusal('NOT_SYNCED', [
+      `[ERR] Replica ${replica.name} lacks at least ${lackingCount} key(s) of its master, although it is connected.`,
+      `      ${RESYNC_ADVICE}`,
+    ])
   const sentence = await skippedCommands(replica)
   if (sentence === undefined) return undefined
   return new TribRefusal('NOT_SYNCED', [`[ERR] ${sentence}`, `      ${RESYNC_ADVICE}`])
@@ -44,10 +48,16 @@ async function surelyLacking(replica: TribNode, primary: TribNode): Promise<numb
 }
 
 /** How many more keys the primary has, and how many of them the writes between the two can explain. */
-async function lackingKeys(replica: TribNode, primary: TribNode): Promise<{ readonly fewerCount: number; readonly explainedCount: number }> {
+async function lackingKeys(
+  replica: TribNode,
+  primary: TribNode,
+): Promise<{ readonly fewerCount: number; readonly explainedCount: number }> {
   const [theirs, own] = await Promise.all([positionOf(primary), positionOf(replica)])
   if (theirs !== undefined && own !== undefined) {
-    const fewerCount = [...theirs.keyCounts].reduce((sum, [database, count]) => sum + Math.max(0, count - (own.keyCounts.get(database) ?? 0)), 0)
+    const fewerCount = [...theirs.keyCounts].reduce(
+      (sum, [database, count]) => sum + Math.max(0, count - (own.keyCounts.get(database) ?? 0)),
+      0,
+    )
     return { fewerCount, explainedCount: Math.ceil(Math.abs(theirs.offset - own.offset) / LEAST_BYTES_PER_KEY) }
   }
   const [before, ownCount, after] = [await keyCountOf(primary), await keyCountOf(replica), await keyCountOf(primary)]
@@ -55,10 +65,16 @@ async function lackingKeys(replica: TribNode, primary: TribNode): Promise<{ read
 }
 
 /** One INFO tells both of the same moment. */
-async function positionOf(node: TribNode): Promise<{ readonly offset: number; readonly keyCounts: ReadonlyMap<string, number> } | undefined> {
+async function positionOf(
+  node: TribNode,
+): Promise<{ readonly offset: number; readonly keyCounts: ReadonlyMap<string, number> } | undefined> {
   const info = parseInfoFields(replyBytes(await node.send(['INFO'])) ?? '')
   const offset = info.get('slave_repl_offset') ?? info.get('master_repl_offset')
-  const keyCounts = new Map([...info].filter(([field]) => /^db\d+$/.test(field)).map(([field, value]) => [field, Number(/^keys=(\d+)/.exec(value)?.[1] ?? 0)]))
+  const keyCounts = new Map(
+    [...info]
+      .filter(([field]) => /^db\d+$/.test(field))
+      .map(([field, value]) => [field, Number(/^keys=(\d+)/.exec(value)?.[1] ?? 0)]),
+  )
   return offset === undefined ? undefined : { offset: Number(offset), keyCounts }
 }
 
@@ -71,9 +87,15 @@ export async function lackOfRoom(replica: TribNode, primary: TribNode | undefine
   const [own, theirs] = await Promise.all([roomAt(replica), primary && roomAt(primary)])
   if (own === undefined) {
     const unknown = await unknownRoom(replica)
-    return unknown === undefined ? undefined : new TribRefusal('TARGET_REFUSES', [`[ERR] ${unknown}`, '      Give a user who may run INFO, or take that risk with --allow-eviction.'])
+    return unknown === undefined
+      ? undefined
+      : new TribRefusal('TARGET_REFUSES', [
+          `[ERR] ${unknown}`,
+          '      Give a user who may run INFO, or take that risk with --allow-eviction.',
+        ])
   }
-  const isAlike = theirs !== undefined && own.evicts === theirs.evicts && theirs.freeBytes <= theirs.limitBytes * FULL_SHARE
+  const isAlike =
+    theirs !== undefined && own.evicts === theirs.evicts && theirs.freeBytes <= theirs.limitBytes * FULL_SHARE
   if (own.excessBytes <= (isAlike ? own.limitBytes * FULL_SHARE : 0)) return undefined
   const effect = own.evicts ? `evict keys (${own.policy})` : 'refuse writes'
   return new TribRefusal('TARGET_REFUSES', [

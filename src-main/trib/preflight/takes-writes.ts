@@ -22,10 +22,17 @@ export async function refuseWithoutDisk(target: TribNode): Promise<void> {
  */
 export async function lackOfDisk(replica: TribNode): Promise<TribRefusal | undefined> {
   const [reply, info] = await Promise.all([replica.send(['PING']), infoOf(replica, 'persistence')])
-  const isStoppedByRdb = info.get('rdb_last_bgsave_status') === 'err' && (await settingOf(replica, 'save')) !== '' && (await settingOf(replica, 'stop-writes-on-bgsave-error')) !== 'no'
+  const isStoppedByRdb =
+    info.get('rdb_last_bgsave_status') === 'err' &&
+    (await settingOf(replica, 'save')) !== '' &&
+    (await settingOf(replica, 'stop-writes-on-bgsave-error')) !== 'no'
   const isStoppedByAof = info.get('aof_enabled') === '1' && info.get('aof_last_write_status') === 'err'
-  if (!isStoppedByRdb && !isStoppedByAof && !(reply.type === 'error' && reply.message.startsWith('MISCONF'))) return undefined
-  return new TribRefusal('NOT_SYNCED', [`[ERR] Replica ${replica.name} cannot save to its disk. As a master it would refuse writes (MISCONF).`, '      Its log has the cause. Fix that, and send it BGSAVE.'])
+  if (!isStoppedByRdb && !isStoppedByAof && !(reply.type === 'error' && reply.message.startsWith('MISCONF')))
+    return undefined
+  return new TribRefusal('NOT_SYNCED', [
+    `[ERR] Replica ${replica.name} cannot save to its disk. As a master it would refuse writes (MISCONF).`,
+    '      Its log has the cause. Fix that, and send it BGSAVE.',
+  ])
 }
 
 interface ReplicaNeed {
@@ -41,28 +48,49 @@ export async function replicasToWrite(node: TribNode): Promise<ReplicaNeed | und
   const good = info.get('min_slaves_good_slaves')
   // INFO has the count only while the setting is in force.
   if (good === undefined && (info.size > 0 || needed === '0')) return undefined
-  return { neededCount: Number(needed ?? 1), isAssumed: needed === undefined, goodCount: good === undefined ? undefined : Number(good) }
+  return {
+    neededCount: Number(needed ?? 1),
+    isAssumed: needed === undefined,
+    goodCount: good === undefined ? undefined : Number(good),
+  }
 }
 
 /** Warns of primaries that keep their slots, and will lack the replicas that they need to take writes. @throws ConnectFailure */
-export async function tooFewReplicasWarnings({ steps }: OperationPlan, members: readonly LoadedNode[]): Promise<string[]> {
+export async function tooFewReplicasWarnings(
+  { steps }: OperationPlan,
+  members: readonly LoadedNode[],
+): Promise<string[]> {
   const leavingIds = leavingIdsOf(steps)
   const pausingIds = new Set(steps.flatMap((step) => (step.do === 'restart' ? [step.nodeId] : [])))
   const warnings: string[] = []
-  for (const { node, myself: { nodeId, slotRanges } } of members) {
+  for (const {
+    node,
+    myself: { nodeId, slotRanges },
+  } of members) {
     const replicaIds = members.flatMap(({ myself }) => (myself.primaryId === nodeId ? [myself.nodeId] : []))
     const leavingCount = replicaIds.filter((replicaId) => leavingIds.has(replicaId)).length
     const awayCount = leavingCount || Number(replicaIds.some((replicaId) => pausingIds.has(replicaId)))
-    const needs = awayCount === 0 || slotRanges.length === 0 || leavingIds.has(nodeId) ? undefined : await replicasToWrite(node)
+    const needs =
+      awayCount === 0 || slotRanges.length === 0 || leavingIds.has(nodeId) ? undefined : await replicasToWrite(node)
     if (needs === undefined || replicaIds.length - awayCount >= needs.neededCount) continue
     const when = leavingCount > 0 ? 'afterwards' : 'during each restart'
-    if (needs.isAssumed) warnings.push(`The shard of ${node.name} may refuse writes ${when}: this user may not read min-replicas-to-write.`)
-    else warnings.push(`The shard of ${node.name} will refuse writes ${when}: min-replicas-to-write is ${needs.neededCount}.`)
+    if (needs.isAssumed)
+      warnings.push(
+        `The shard of ${node.name} may refuse writes ${when}: this user may not read min-replicas-to-write.`,
+      )
+    else
+      warnings.push(
+        `The shard of ${node.name} will refuse writes ${when}: min-replicas-to-write is ${needs.neededCount}.`,
+      )
   }
   return warnings
 }
 
 /** The nodes that leave their shard in these steps. */
 export function leavingIdsOf(steps: OperationPlan['steps']): Set<string> {
-  return new Set(steps.flatMap((step) => (step.do === 'forget' || (step.do === 'replicate' && step.primaryId !== step.previousId) ? [step.nodeId] : [])))
+  return new Set(
+    steps.flatMap((step) =>
+      step.do === 'forget' || (step.do === 'replicate' && step.primaryId !== step.previousId) ? [step.nodeId] : [],
+    ),
+  )
 }

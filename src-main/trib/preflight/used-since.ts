@@ -15,13 +15,23 @@ import { reachable } from '../verify/holders.ts'
  * @throws TribRefusal NOT_EMPTY
  */
 export function refuseMergingClusters(views: readonly LoadedNode[]): void {
-  const owners = new Map(views.flatMap(({ node, lines }) => lines.filter(({ slotRanges }) => slotRanges.length > 0).map((line) => [line.nodeId, { line, seenBy: node }] as const)))
+  const owners = new Map(
+    views.flatMap(({ node, lines }) =>
+      lines
+        .filter(({ slotRanges }) => slotRanges.length > 0)
+        .map((line) => [line.nodeId, { line, seenBy: node }] as const),
+    ),
+  )
   for (const { node, lines } of views) {
     const knownIds = new Set(lines.map(({ nodeId }) => nodeId))
     const served = lines.flatMap(({ slotRanges }) => slotRanges)
-    const overlaps = ([first, last]: readonly [number, number]): boolean => served.some(([from, to]) => from <= last && first <= to)
+    const overlaps = ([first, last]: readonly [number, number]): boolean =>
+      served.some(([from, to]) => from <= last && first <= to)
     const rival = [...owners.values()].find(({ line }) => !knownIds.has(line.nodeId) && line.slotRanges.some(overlaps))
-    if (rival !== undefined) throw new TribRefusal('NOT_EMPTY', [`[ERR] ${node.name} and ${rival.seenBy.name} are in different clusters by now. If they met, primaries would drop their keys.`])
+    if (rival !== undefined)
+      throw new TribRefusal('NOT_EMPTY', [
+        `[ERR] ${node.name} and ${rival.seenBy.name} are in different clusters by now. If they met, primaries would drop their keys.`,
+      ])
   }
 }
 
@@ -43,11 +53,17 @@ export async function refuseServingNode(node: TribNode, comingBack: ReadonlySet<
  * Call it before a rollback, which takes the nodes out again that the operation has brought.
  * @throws TribRefusal, ConnectFailure
  */
-export async function refuseRemovingUsedNodes({ header: { plan }, begun, undone, slots }: JournalState, context: OperationContext): Promise<void> {
+export async function refuseRemovingUsedNodes(
+  { header: { plan }, begun, undone, slots }: JournalState,
+  context: OperationContext,
+): Promise<void> {
   const touched = new Set([...slots.values()].flatMap(slotsOf))
   for (const [index, step] of plan.steps.entries()) {
     if (!begun.has(index) || undone.has(index)) continue
-    if (step.do === 'meet') for (const { node } of await reachable(context.nodes, step.newcomerIds ?? [])) await refuseServingNode(node, touched)
-    if (step.do === 'fresh-nodes') for (const { node } of await reachable(context.nodes, step.nodeIds)) await refuseLosingNode(node, context)
+    if (step.do === 'meet')
+      for (const { node } of await reachable(context.nodes, step.newcomerIds ?? []))
+        await refuseServingNode(node, touched)
+    if (step.do === 'fresh-nodes')
+      for (const { node } of await reachable(context.nodes, step.nodeIds)) await refuseLosingNode(node, context)
   }
 }

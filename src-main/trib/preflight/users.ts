@@ -25,20 +25,37 @@ const BY_VERSION = /^((skip-)?sanitize-payload|resetchannels|alldbs)$/
  * @returns warnings
  * @throws ConnectFailure
  */
-export async function preflightUsers({ steps, nodes }: OperationPlan, view: ClusterView, access: TribAccess): Promise<string[]> {
+export async function preflightUsers(
+  { steps, nodes }: OperationPlan,
+  view: ClusterView,
+  access: TribAccess,
+): Promise<string[]> {
   const members = new Map(view.loaded.map(({ myself, node }) => [myself.nodeId, node]))
   const joiningIds = new Set(steps.flatMap((step) => (step.do === 'meet' ? (step.newcomerIds ?? []) : [])))
   const joining = nodes.filter(({ nodeId }) => joiningIds.has(nodeId) && !members.has(nodeId))
-  const newcomers = await connectAll(joining.map(({ host, port }) => ({ host, port })), access)
+  const newcomers = await connectAll(
+    joining.map(({ host, port }) => ({ host, port })),
+    access,
+  )
   try {
     const all = new Map([...members, ...joining.map(({ nodeId }, i) => [nodeId, newcomers[i]!] as const)])
-    const transfers = [...joining.map(({ nodeId }) => ({ sourceId: view.loaded[0]!.myself.nodeId, targetId: nodeId })), ...steps.flatMap(transfersOf)]
+    const transfers = [
+      ...joining.map(({ nodeId }) => ({ sourceId: view.loaded[0]!.myself.nodeId, targetId: nodeId })),
+      ...steps.flatMap(transfersOf),
+    ]
     const warnings = await differentAtTargets(transfers, all)
     for (const step of steps) {
       // In place of a primary that is gone, any other shows which users the cluster has.
-      const [replica, primary] = step.do === 'failover' ? [members.get(step.nodeId), members.get(step.primaryId) ?? view.loaded.find(({ myself }) => myself.slotRanges.length > 0)?.node] : []
+      const [replica, primary] =
+        step.do === 'failover'
+          ? [
+              members.get(step.nodeId),
+              members.get(step.primaryId) ?? view.loaded.find(({ myself }) => myself.slotRanges.length > 0)?.node,
+            ]
+          : []
       if (replica !== undefined && primary !== undefined) warnings.push(...(await differentUsers(primary, [replica])))
-      if (step.do === 'failover' && replica !== undefined) warnings.push(...(await lackOfLogin(members.get(step.primaryId), replica)))
+      if (step.do === 'failover' && replica !== undefined)
+        warnings.push(...(await lackOfLogin(members.get(step.primaryId), replica)))
     }
     return warnings
   } finally {
@@ -48,20 +65,42 @@ export async function preflightUsers({ steps, nodes }: OperationPlan, view: Clus
 
 function transfersOf(step: Step): Transfer[] {
   if (step.do === 'move-slots') return [step]
-  return step.do === 'replicate' && step.primaryId !== step.previousId ? [{ sourceId: step.primaryId, targetId: step.nodeId }] : []
+  return step.do === 'replicate' && step.primaryId !== step.previousId
+    ? [{ sourceId: step.primaryId, targetId: step.nodeId }]
+    : []
 }
 
 /** Each target is named once, as a rebalance may have many sources. */
-async function differentAtTargets(transfers: readonly Transfer[], nodes: ReadonlyMap<string, TribNode>): Promise<string[]> {
+async function differentAtTargets(
+  transfers: readonly Transfer[],
+  nodes: ReadonlyMap<string, TribNode>,
+): Promise<string[]> {
   const known = transfers.filter(({ sourceId, targetId }) => nodes.has(sourceId) && nodes.has(targetId))
-  const found = await Promise.all(known.map(async ({ sourceId, targetId }) => [targetId, await differentUsers(nodes.get(sourceId)!, [nodes.get(targetId)!])] as const))
-  return [...Map.groupBy(found.filter(([, warnings]) => warnings.length > 0), ([targetId]) => targetId).values()].flatMap(([first]) => first![1])
+  const found = await Promise.all(
+    known.map(
+      async ({ sourceId, targetId }) =>
+        [targetId, await differentUsers(nodes.get(sourceId)!, [nodes.get(targetId)!])] as const,
+    ),
+  )
+  return [
+    ...Map.groupBy(
+      found.filter(([, warnings]) => warnings.length > 0),
+      ([targetId]) => targetId,
+    ).values(),
+  ].flatMap(([first]) => first![1])
 }
 
 /** A node that has always been a primary never needed to log in at another. */
 async function lackOfLogin(primary: TribNode | undefined, successor: TribNode): Promise<string[]> {
-  if (primary === undefined || ((await settingOf(successor, 'masterauth')) ?? '') === '' || (await settingOf(primary, 'masterauth')) !== '') return []
-  return [`${primary.name} has no masterauth, unlike ${successor.name}. It may be unable to follow that node afterwards, which leaves the shard without a replica.`]
+  if (
+    primary === undefined ||
+    ((await settingOf(successor, 'masterauth')) ?? '') === '' ||
+    (await settingOf(primary, 'masterauth')) !== ''
+  )
+    return []
+  return [
+    `${primary.name} has no masterauth, unlike ${successor.name}. It may be unable to follow that node afterwards, which leaves the shard without a replica.`,
+  ]
 }
 
 /** A warning for each node whose users are not those of `model`. None if this user may list them at neither. @throws ConnectFailure */
@@ -70,9 +109,16 @@ export async function differentUsers(model: TribNode, nodes: readonly TribNode[]
   const [wanted, ...found] = await Promise.all([model, ...nodes].map(usersOf))
   return nodes.flatMap((node, i) => {
     const own = found[i]
-    if (wanted === undefined || own === undefined) return wanted === own ? [] : [`This user may list the ACL users of only one of ${node.name} and ${model.name}, so they are not the same.`]
+    if (wanted === undefined || own === undefined)
+      return wanted === own
+        ? []
+        : [`This user may list the ACL users of only one of ${node.name} and ${model.name}, so they are not the same.`]
     const names = changedUsers(wanted, own)
-    return names.length === 0 ? [] : [`These ACL users differ between ${node.name} and ${model.name}: ${names.map(keyText).join(', ')}. Nodes don't share users, so clients may be refused there, or get more rights.`]
+    return names.length === 0
+      ? []
+      : [
+          `These ACL users differ between ${node.name} and ${model.name}: ${names.map(keyText).join(', ')}. Nodes don't share users, so clients may be refused there, or get more rights.`,
+        ]
   })
 }
 
@@ -82,17 +128,28 @@ export function changedUsers(before: Users, after: Users): Bytes[] {
 
 /** The rules that say who may log in as a user. */
 export function loginOf(rules: string | undefined): string | undefined {
-  return rules?.split(' ').filter((rule) => /^(on|off|nopass|#.*)$/.test(rule)).join(' ')
+  return rules
+    ?.split(' ')
+    .filter((rule) => /^(on|off|nopass|#.*)$/.test(rule))
+    .join(' ')
 }
 
 /** Undefined if this user may not list them. @throws ConnectFailure */
 export async function usersOf(node: TribNode): Promise<Users | undefined> {
   const lines = replyItems(await node.send(['ACL', 'LIST']))
-  return lines && new Map(lines.map((line) => {
-    const [, name = '', ...rules] = (replyBytes(line) ?? '').split(' ')
-    const passwords = rules.filter((rule) => rule.startsWith('#')).sort()
-    return [name, [...passwords, ...inOrder(rules.filter((rule) => !rule.startsWith('#') && !BY_VERSION.test(rule)))].join(' ')]
-  }))
+  return (
+    lines &&
+    new Map(
+      lines.map((line) => {
+        const [, name = '', ...rules] = (replyBytes(line) ?? '').split(' ')
+        const passwords = rules.filter((rule) => rule.startsWith('#')).sort()
+        return [
+          name,
+          [...passwords, ...inOrder(rules.filter((rule) => !rule.startsWith('#') && !BY_VERSION.test(rule)))].join(' '),
+        ]
+      }),
+    )
+  )
 }
 
 /** A later rule overrides an earlier one. But neighbours that name different commands have no order, and Redis 6.2 lists them in any. */

@@ -19,15 +19,21 @@ export function afterLoading<S extends Step>(spec: StepSpec<S>): StepSpec<S> {
 
 async function retryWhileLoading<T>(context: StepContext, act: () => Promise<T>): Promise<T> {
   let result: T | undefined
-  await waitFor(context, async () => {
-    try {
-      result = await act()
-      return undefined
-    } catch (error) {
-      const refusal = asRefusal(error)
-      if (refusal instanceof TribRefusal && /\bLOADING /.test(refusal.message)) return 'A node is still loading its data.'
-      throw error
-    }
-  }, LOAD_TIMEOUT_MS, POLL_MS)
+  await waitFor(
+    context,
+    async () => {
+      try {
+        result = await act()
+        return undefined
+      } catch (error) {
+        const refusal = asRefusal(error)
+        if (refusal instanceof TribRefusal && /\bLOADING /.test(refusal.message))
+          return 'A node is still loading its data.'
+        throw error
+      }
+    },
+    LOAD_TIMEOUT_MS,
+    POLL_MS,
+  )
   return result as T
 }

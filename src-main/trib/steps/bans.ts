@@ -21,9 +21,18 @@ interface Look {
  * every few seconds, and is dropped each time.
  * @throws TribRefusal CANCELLED
  */
-export async function waitOutBans(nodeIds: readonly string[], newcomerIds: readonly string[], context: OperationContext): Promise<void> {
+export async function waitOutBans(
+  nodeIds: readonly string[],
+  newcomerIds: readonly string[],
+  context: OperationContext,
+): Promise<void> {
   const look = (): Promise<Look> => lookForBan(nodeIds, newcomerIds, context)
-  let last = await firstBan(look, nodeIds.filter((nodeId) => !newcomerIds.includes(nodeId)), newcomerIds, context)
+  let last = await firstBan(
+    look,
+    nodeIds.filter((nodeId) => !newcomerIds.includes(nodeId)),
+    newcomerIds,
+    context,
+  )
   if (last === undefined) return
   const startedAt = performance.now()
   context.onEvent({ kind: 'note', text: `${last.text} For a minute after that, a node cannot come back. Waiting.` })
@@ -31,21 +40,36 @@ export async function waitOutBans(nodeIds: readonly string[], newcomerIds: reado
     const { ban, knows } = await look()
     const leftMs = BAN_MS - (performance.now() - startedAt)
     last = ban ?? (leftMs > 0 && knows(last!.holderId, last!.bannedId) ? last : undefined)
-    return last && `${last.text} ${leftMs > 0 ? `At most ${Math.ceil(leftMs / 1000)} s more.` : 'Its cluster-blacklist-ttl says how long.'}`
+    return (
+      last &&
+      `${last.text} ${leftMs > 0 ? `At most ${Math.ceil(leftMs / 1000)} s more.` : 'Its cluster-blacklist-ttl says how long.'}`
+    )
   }
   await waitFor(context, lackOf, Infinity, POLL_MS)
 }
 
 /** Looks several times if members know a newcomer already. */
-async function firstBan(look: () => Promise<Look>, memberIds: readonly string[], newcomerIds: readonly string[], context: OperationContext): Promise<Look['ban']> {
+async function firstBan(
+  look: () => Promise<Look>,
+  memberIds: readonly string[],
+  newcomerIds: readonly string[],
+  context: OperationContext,
+): Promise<Look['ban']> {
   let found: Look['ban']
   let looks = 0
-  await waitFor(context, async () => {
-    const { ban, knows } = await look()
-    const mayBeHidden = memberIds.some((memberId) => newcomerIds.some((newcomerId) => knows(memberId, newcomerId)))
-    found = ban
-    return ban === undefined && mayBeHidden && ++looks < LOOKS_FOR_HIDDEN_BANS ? 'A MEET may still be on its way.' : undefined
-  }, Infinity, POLL_MS)
+  await waitFor(
+    context,
+    async () => {
+      const { ban, knows } = await look()
+      const mayBeHidden = memberIds.some((memberId) => newcomerIds.some((newcomerId) => knows(memberId, newcomerId)))
+      found = ban
+      return ban === undefined && mayBeHidden && ++looks < LOOKS_FOR_HIDDEN_BANS
+        ? 'A MEET may still be on its way.'
+        : undefined
+    },
+    Infinity,
+    POLL_MS,
+  )
   return found
 }
 
@@ -53,7 +77,11 @@ async function firstBan(look: () => Promise<Look>, memberIds: readonly string[],
  * Uses FORGET to find a ban: a server that spreads bans answers OK for an unknown node that it bans, and does nothing more. Other servers
  * have no such bans.
  */
-async function lookForBan(nodeIds: readonly string[], newcomerIds: readonly string[], { nodes }: OperationContext): Promise<Look> {
+async function lookForBan(
+  nodeIds: readonly string[],
+  newcomerIds: readonly string[],
+  { nodes }: OperationContext,
+): Promise<Look> {
   const newcomers = new Set(newcomerIds)
   const knownBy = new Map<string, ReadonlySet<string>>()
   const bans = await Promise.all(
@@ -61,11 +89,15 @@ async function lookForBan(nodeIds: readonly string[], newcomerIds: readonly stri
       const node = await nodes.get(holderId)
       const known = new Set((await node.view()).lines.map((line) => line.nodeId))
       knownBy.set(holderId, known)
-      const strangers = nodeIds.filter((other) => !known.has(other) && (newcomers.has(holderId) || newcomers.has(other)))
+      const strangers = nodeIds.filter(
+        (other) => !known.has(other) && (newcomers.has(holderId) || newcomers.has(other)),
+      )
       if (strangers.length === 0) return undefined
       const replies = await node.sendAll(strangers.map((other) => ['CLUSTER', 'FORGET', other]))
       const bannedId = strangers.find((_, i) => replies[i]!.type !== 'error')
-      return bannedId === undefined ? undefined : { holderId, bannedId, text: `${node.name} was told to forget ${nodes.nameOf(bannedId)}.` }
+      return bannedId === undefined
+        ? undefined
+        : { holderId, bannedId, text: `${node.name} was told to forget ${nodes.nameOf(bannedId)}.` }
     }),
   )
   return { ban: bans.find((ban) => ban !== undefined), knows: (nodeId, otherId) => knownBy.get(nodeId)!.has(otherId) }

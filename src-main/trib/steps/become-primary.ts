@@ -13,10 +13,16 @@ export async function becomePrimaryAgain(nodeId: string, receiverId: string, con
 }
 
 /** As a replica, it has taken the receiver's shard id. Only a hard reset would change that, and its node id with it. */
-export async function doubtSharedShardId(nodeId: string, receiverId: string, { nodes, verification }: StepContext): Promise<void> {
+export async function doubtSharedShardId(
+  nodeId: string,
+  receiverId: string,
+  { nodes, verification }: StepContext,
+): Promise<void> {
   const [node, receiver] = await nodes.all([nodeId, receiverId])
   if ((await shardTwinOf(node!, [receiver!])) === undefined) return
-  verification?.doubtForGood(`${node!.name} has kept the shard id of ${receiver!.name}, so CLUSTER SHARDS shows them as one. If your clients use that command, remove it with trib shrink, and add it again.`)
+  verification?.doubtForGood(
+    `${node!.name} has kept the shard id of ${receiver!.name}, so CLUSTER SHARDS shows them as one. If your clients use that command, remove it with trib shrink, and add it again.`,
+  )
 }
 
 /**
@@ -28,8 +34,15 @@ export async function returnAsPrimary(nodeId: string, context: StepContext): Pro
   const { myself, lines } = await node.view()
   if (myself.role === 'replica') await resetSafely(node, context)
   else if (lines.length > 1) return
-  const others = await Promise.all(context.nodes.members.map(async (other) => ({ nodeId: other.nodeId, view: await (await context.nodes.get(other.nodeId)).view() })))
-  const knowing = others.filter(({ view }) => view.lines.some((line) => line.nodeId === nodeId)).map((other) => other.nodeId)
+  const others = await Promise.all(
+    context.nodes.members.map(async (other) => ({
+      nodeId: other.nodeId,
+      view: await (await context.nodes.get(other.nodeId)).view(),
+    })),
+  )
+  const knowing = others
+    .filter(({ view }) => view.lines.some((line) => line.nodeId === nodeId))
+    .map((other) => other.nodeId)
   await meetEverybody(knowing, context, [nodeId])
   await waitUntilKnown(context, knowing)
 }

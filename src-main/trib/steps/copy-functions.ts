@@ -18,17 +18,26 @@ export const copyFunctions: StepSpec<CopyFunctionsStep> = {
     onEvent({ kind: 'step', text: 'Getting functions from cluster' })
     const wanted = await clusterLibraries(step, nodes, onEvent)
     if ('unsupported' in wanted) {
-      onEvent({ kind: 'step', text: `Failed retrieving Functions from the cluster, skip this step as Redis version do not support function command (error = '${wanted.unsupported}')` })
+      onEvent({
+        kind: 'step',
+        text: `Failed retrieving Functions from the cluster, skip this step as Redis version do not support function command (error = '${wanted.unsupported}')`,
+      })
       return
     }
     onEvent({ kind: 'step', text: `Send FUNCTION LIST to ${target.name} to verify there is no functions in it` })
     const present = await librariesOf(target)
     if ('unsupported' in present) {
       if (wanted.size === 0) return
-      throw new TribRefusal('COMMAND_FAILED', [`[ERR] New node ${target.name} has no functions (${present.unsupported}), and the cluster uses some: ${[...wanted.keys()].join(', ')}.`, '      Give it the version of the other nodes, or delete the functions (FUNCTION DELETE) if nobody calls them.'])
+      throw new TribRefusal('COMMAND_FAILED', [
+        `[ERR] New node ${target.name} has no functions (${present.unsupported}), and the cluster uses some: ${[...wanted.keys()].join(', ')}.`,
+        '      Give it the version of the other nodes, or delete the functions (FUNCTION DELETE) if nobody calls them.',
+      ])
     }
     // If this step is repeated after a crash, the same functions are there already.
-    if (notIn(present, wanted).length > 0) throw new TribRefusal('NOT_EMPTY', [`[ERR] New node ${target.name} already contains functions and can not be added to the cluster. Use FUNCTION FLUSH and try again.`])
+    if (notIn(present, wanted).length > 0)
+      throw new TribRefusal('NOT_EMPTY', [
+        `[ERR] New node ${target.name} already contains functions and can not be added to the cluster. Use FUNCTION FLUSH and try again.`,
+      ])
     const missing = notIn(wanted, present)
     if (missing.length === 0) return
     onEvent({ kind: 'step', text: `Send FUNCTION LOAD to ${target.name}` })
@@ -50,14 +59,22 @@ export const copyFunctions: StepSpec<CopyFunctionsStep> = {
  * Those of all primaries, because any of them may give slots to the new one. In the midst of an upgrade some are older than functions.
  * @param onEvent is told of libraries whose code differs
  */
-async function clusterLibraries({ sourceId, targetId }: CopyFunctionsStep, nodes: NodePool, onEvent: TribListener = () => undefined): ReturnType<typeof librariesOf> {
+async function clusterLibraries(
+  { sourceId, targetId }: CopyFunctionsStep,
+  nodes: NodePool,
+  onEvent: TribListener = () => undefined,
+): ReturnType<typeof librariesOf> {
   const first = await librariesOf(await nodes.get(sourceId))
   const all = new Map('unsupported' in first ? [] : first)
   for (const nodeId of nodes.primaryIds.filter((other) => other !== sourceId && other !== targetId)) {
     const own = await librariesOf(await nodes.get(nodeId))
     for (const [name, code] of 'unsupported' in own ? [] : own) {
       if (!all.has(name)) all.set(name, code)
-      else if (all.get(name) !== code) onEvent({ kind: 'warning', text: `${nodes.nameOf(nodeId)} has other code for function library ${keyText(name)} than ${nodes.nameOf(targetId)} gets.` })
+      else if (all.get(name) !== code)
+        onEvent({
+          kind: 'warning',
+          text: `${nodes.nameOf(nodeId)} has other code for function library ${keyText(name)} than ${nodes.nameOf(targetId)} gets.`,
+        })
     }
   }
   return all.size === 0 ? first : all
@@ -66,5 +83,8 @@ async function clusterLibraries({ sourceId, targetId }: CopyFunctionsStep, nodes
 async function load(node: TribNode, name: Bytes, code: Bytes): Promise<void> {
   const refusal = await loadLibrary(node, code)
   if (refusal === undefined) return
-  throw new TribRefusal('COMMAND_FAILED', [`[ERR] New node ${node.name} cannot take the cluster's function library ${name}: ${refusal}`, '      Give the node the version of the others, or delete the library (FUNCTION DELETE) if nobody calls it.'])
+  throw new TribRefusal('COMMAND_FAILED', [
+    `[ERR] New node ${node.name} cannot take the cluster's function library ${name}: ${refusal}`,
+    '      Give the node the version of the others, or delete the library (FUNCTION DELETE) if nobody calls it.',
+  ])
 }

@@ -32,7 +32,10 @@ export class DivergenceWatch {
       const sentence = primaryId === undefined ? undefined : await skippedCommands(this.replica)
       if (primaryId === undefined || sentence === undefined) return
       this.found = { primaryId, syncs: await this.syncsAt(primaryId) }
-      this.context.onEvent({ kind: 'warning', text: `${sentence} Start it without its RDB and AOF files, so that it syncs in full.` })
+      this.context.onEvent({
+        kind: 'warning',
+        text: `${sentence} Start it without its RDB and AOF files, so that it syncs in full.`,
+      })
     })
   }
 
@@ -44,7 +47,10 @@ export class DivergenceWatch {
     if (now.fullCount > before.fullCount && now.partialCount === before.partialCount) return
     const text = `Replica ${this.replica.name} had failed to run commands of its master, and ${now.fullCount > before.fullCount ? 'may have come' : 'came'} back without a full sync. It may have wrong values.`
     this.context.verification?.doubtForGood(text)
-    throw new TribRefusal('NOT_SYNCED', [`[ERR] ${text}`, '      Restart it once more without its RDB and AOF files, and resume only then.'])
+    throw new TribRefusal('NOT_SYNCED', [
+      `[ERR] ${text}`,
+      '      Restart it once more without its RDB and AOF files, and resume only then.',
+    ])
   }
 
   private async syncsAt(primaryId: string): Promise<SyncCounts> {

@@ -29,8 +29,15 @@ export const failover: StepSpec<FailoverStep> = {
 /** The replica may have got another primary since the plan was made. One of its former siblings is fine: that was a failover. */
 async function refuseOtherShard({ nodeId, primaryId }: FailoverStep, { nodes }: StepContext): Promise<void> {
   const presentId = (await (await nodes.get(nodeId)).view()).myself.primaryId
-  if (presentId === undefined || presentId === primaryId || shardMembers(nodes, [primaryId, nodeId]).includes(presentId)) return
-  throw new TribRefusal('BAD_PLAN', [`[ERR] The cluster has changed since the plan was made: ${nodes.nameOf(nodeId)} is a replica of ${nodes.nameOf(presentId)} now. Plan again.`])
+  if (
+    presentId === undefined ||
+    presentId === primaryId ||
+    shardMembers(nodes, [primaryId, nodeId]).includes(presentId)
+  )
+    return
+  throw new TribRefusal('BAD_PLAN', [
+    `[ERR] The cluster has changed since the plan was made: ${nodes.nameOf(nodeId)} is a replica of ${nodes.nameOf(presentId)} now. Plan again.`,
+  ])
 }
 
 async function promote(nodeId: string, mode: Mode, context: StepContext): Promise<void> {
@@ -38,16 +45,23 @@ async function promote(nodeId: string, mode: Mode, context: StepContext): Promis
   if (await isPrimary(node)) return
   if (mode !== 'takeover') await waitFor(context, () => lackOfRecognition(node, mode, context), FAILOVER_TIMEOUT_MS)
   await askToTakeOver(node, mode, context)
-  if (mode !== 'plain') context.verification?.doubt(`${node.name} has not waited for its master. Writes that it had not got are lost, and no count shows those that changed a value.`)
+  if (mode !== 'plain')
+    context.verification?.doubt(
+      `${node.name} has not waited for its master. Writes that it had not got are lost, and no count shows those that changed a value.`,
+    )
   let askedAt = performance.now()
-  await waitFor(context, async () => {
-    if (await isPrimary(node)) return undefined
-    if (performance.now() - askedAt > AGAIN_MS) {
-      await askToTakeOver(node, mode, context)
-      askedAt = performance.now()
-    }
-    return `${node.name} is not a primary yet.`
-  }, FAILOVER_TIMEOUT_MS)
+  await waitFor(
+    context,
+    async () => {
+      if (await isPrimary(node)) return undefined
+      if (performance.now() - askedAt > AGAIN_MS) {
+        await askToTakeOver(node, mode, context)
+        askedAt = performance.now()
+      }
+      return `${node.name} is not a primary yet.`
+    },
+    FAILOVER_TIMEOUT_MS,
+  )
 }
 
 async function askToTakeOver(node: TribNode, mode: Mode, context: StepContext): Promise<void> {
@@ -55,7 +69,8 @@ async function askToTakeOver(node: TribNode, mode: Mode, context: StepContext): 
   if (primaryId === undefined) return
   const [primary] = await Promise.allSettled([context.nodes.get(primaryId)])
   await refuseUnfitSuccessor(node, primary.status === 'fulfilled' ? primary.value : undefined, mode, context)
-  if (mode === 'plain' && primary.status === 'fulfilled' && (await lateFieldsWarning(primary.value)) !== undefined) context.verification?.doubtForGood(`${node.name} may lack fields of hashes that clients had made permanent.`)
+  if (mode === 'plain' && primary.status === 'fulfilled' && (await lateFieldsWarning(primary.value)) !== undefined)
+    context.verification?.doubtForGood(`${node.name} may lack fields of hashes that clients had made permanent.`)
   // Keys of foreign slots can only be moved to their owners while the primary answers, so the other modes don't check.
   if (mode === 'plain') await refuseLosingStrays(node)
   await refuseLosingRivals(node, await context.nodes.othersThan(node))
@@ -73,10 +88,28 @@ async function askToTakeOver(node: TribNode, mode: Mode, context: StepContext): 
  * @param primary undefined if there is no connection to it
  * @throws TribRefusal, ConnectFailure
  */
-export async function refuseUnfitSuccessor(replica: TribNode, primary: TribNode | undefined, mode: Mode, { access, onEvent, signal, settings }: Pick<StepContext, 'access' | 'onEvent' | 'signal'> & Partial<Pick<StepContext, 'settings'>>): Promise<void> {
-  const doubted = primary === undefined && (await replicaHolding(replica)) !== 'keys' ? await connectToPrimaryOf(replica, access) : undefined
+export async function refuseUnfitSuccessor(
+  replica: TribNode,
+  primary: TribNode | undefined,
+  mode: Mode,
+  {
+    access,
+    onEvent,
+    signal,
+    settings,
+  }: Pick<StepContext, 'access' | 'onEvent' | 'signal'> & Partial<Pick<StepContext, 'settings'>>,
+): Promise<void> {
+  const doubted =
+    primary === undefined && (await replicaHolding(replica)) !== 'keys'
+      ? await connectToPrimaryOf(replica, access)
+      : undefined
   try {
-    await refuseUnfitReplica(replica, primary ?? doubted, { onEvent, signal, mode, allowsEviction: settings?.allowsEviction === true })
+    await refuseUnfitReplica(replica, primary ?? doubted, {
+      onEvent,
+      signal,
+      mode,
+      allowsEviction: settings?.allowsEviction === true,
+    })
   } finally {
     doubted?.close()
   }
@@ -98,12 +131,18 @@ async function lackOfRecognition(replica: TribNode, mode: Mode, { nodes }: StepC
   if (primaryId === undefined) return undefined
   const asked = await Promise.allSettled((await nodes.othersThan(replica)).map((other) => other.view()))
   const views = asked.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []))
-  const unaware = views.filter(({ lines }) => !lines.some((line) => line.nodeId === nodeId && line.primaryId === primaryId))
+  const unaware = views.filter(
+    ({ lines }) => !lines.some((line) => line.nodeId === nodeId && line.primaryId === primaryId),
+  )
   const voters = views.filter(({ myself }) => myself.slotRanges.length > 0)
   const unawareVoters = voters.filter((view) => unaware.includes(view))
   const lacksVotes = unawareVoters.length * 2 >= voters.length
-  const first = unaware.find(({ myself }) => mode === 'plain' && myself.nodeId === primaryId) ?? (lacksVotes ? unawareVoters[0] : undefined)
-  return first === undefined ? undefined : `${nodes.nameOf(first.myself.nodeId)} does not know yet that ${replica.name} is a replica.`
+  const first =
+    unaware.find(({ myself }) => mode === 'plain' && myself.nodeId === primaryId) ??
+    (lacksVotes ? unawareVoters[0] : undefined)
+  return first === undefined
+    ? undefined
+    : `${nodes.nameOf(first.myself.nodeId)} does not know yet that ${replica.name} is a replica.`
 }
 
 async function isPrimary(node: TribNode): Promise<boolean> {

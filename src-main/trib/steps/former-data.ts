@@ -16,7 +16,10 @@ type Context = Pick<OperationContext, 'onEvent' | 'signal'>
  */
 export async function clearFormerData(node: TribNode, context: Context): Promise<void> {
   const info = await infoOf(node, 'replication')
-  const wasNeverUsed = info.size > 0 && Number(info.get('master_repl_offset') ?? 0) === 0 && Number(info.get('second_repl_offset') ?? -1) === -1
+  const wasNeverUsed =
+    info.size > 0 &&
+    Number(info.get('master_repl_offset') ?? 0) === 0 &&
+    Number(info.get('second_repl_offset') ?? -1) === -1
   if (wasNeverUsed || !(await isEmptyAndAlone(node))) return
   const isFlushed = await flushEmptyNode(node, context.onEvent)
   await replaceRdbFile(node, context)
@@ -24,7 +27,10 @@ export async function clearFormerData(node: TribNode, context: Context): Promise
   // Valkey 9 also writes the reset to its AOF, and would run it again at its next start.
   const isRewritten = aofEnabled === '1' && (await rewriteAof(node, context))
   if (isFlushed || isRewritten || aofEnabled === '0' || (await settingOf(node, 'appendonly')) === 'no') return
-  context.onEvent({ kind: 'warning', text: `The AOF of ${node.name}, if it has one, may still have keys from before its reset. Send it BGREWRITEAOF before it restarts.` })
+  context.onEvent({
+    kind: 'warning',
+    text: `The AOF of ${node.name}, if it has one, may still have keys from before its reset. Send it BGREWRITEAOF before it restarts.`,
+  })
 }
 
 /** Then no client can write to it, either. @throws TribRefusal, ConnectFailure */
@@ -36,7 +42,10 @@ export async function isEmptyAndAlone(node: TribNode): Promise<boolean> {
 /** FLUSHALL saves only where there are save points. A replica writes an RDB file at a full sync all the same, and loads it when it starts. */
 async function replaceRdbFile(node: TribNode, { onEvent }: Context): Promise<void> {
   if (((await settingOf(node, 'save')) ?? '') !== '' || (await node.send(['SAVE'])).type !== 'error') return
-  onEvent({ kind: 'warning', text: `The RDB file of ${node.name}, if it has one, may still have keys from before its reset. Delete it before the node restarts.` })
+  onEvent({
+    kind: 'warning',
+    text: `The RDB file of ${node.name}, if it has one, may still have keys from before its reset. Delete it before the node restarts.`,
+  })
 }
 
 /** @returns whether it has succeeded */
@@ -45,7 +54,8 @@ async function rewriteAof(node: TribNode, context: Context): Promise<boolean> {
     const info = await infoOf(node, 'persistence')
     return info.get('aof_rewrite_in_progress') === '1' || info.get('aof_rewrite_scheduled') === '1'
   }
-  const waitForRewrite = (): Promise<void> => waitFor(context, async () => ((await isBusy()) ? `${node.name} is rewriting its AOF.` : undefined))
+  const waitForRewrite = (): Promise<void> =>
+    waitFor(context, async () => ((await isBusy()) ? `${node.name} is rewriting its AOF.` : undefined))
   await waitForRewrite()
   const isStarted = (await node.send(['BGREWRITEAOF'])).type !== 'error'
   await waitForRewrite()

@@ -14,7 +14,13 @@ import { connectSource } from '../import/import-source.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { namesOf } from '../import/live/live-words.ts'
 import { MovedKeys, readMovedKeys, removeMovedKeys } from '../import/moved-keys.ts'
-import { doubtFormerValues, notOverwritten, restoreOverwritten, restoreReplacedLibraries, stayingLibrariesWarning } from '../import/restore-overwritten.ts'
+import {
+  doubtFormerValues,
+  notOverwritten,
+  restoreOverwritten,
+  restoreReplacedLibraries,
+  stayingLibrariesWarning,
+} from '../import/restore-overwritten.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
 import { promotedReplicas, rivalWarning } from '../import/source-replicas.ts'
 import { checkSameSource, sourceFacts } from '../import/same-source.ts'
@@ -61,7 +67,9 @@ export const importKeys: StepSpec<ImportKeysStep> = {
   },
   async undo(step, context) {
     if (step.copy || step.movedKeysPath === undefined) {
-      const why = step.copy ? 'Clients may have changed the copies in the cluster, so they stay' : 'There is no record of which keys this import has moved, so they stay in the cluster'
+      const why = step.copy
+        ? 'Clients may have changed the copies in the cluster, so they stay'
+        : 'There is no record of which keys this import has moved, so they stay in the cluster'
       context.onEvent({ kind: 'warning', text: `${why}; ${step.host}:${step.port} is left as it is.` })
       overwrittenByImport(context)?.tellLeft(context)
       return
@@ -113,7 +121,13 @@ class ImportRun {
   /** Nodes that the source has been shown to reach. */
   private readonly reachedIds = new Set<string>()
 
-  constructor(source: TribNode, step: ImportKeysStep, context: StepContext, owners: SlotOwners, moved: MovedKeys | undefined) {
+  constructor(
+    source: TribNode,
+    step: ImportKeysStep,
+    context: StepContext,
+    owners: SlotOwners,
+    moved: MovedKeys | undefined,
+  ) {
     this.source = source
     this.step = step
     this.context = context
@@ -136,7 +150,11 @@ class ImportRun {
     const recent = new RecentKeys()
     for await (const keys of scanKeys(this.source)) {
       refuseStopped(this.context.signal)
-      for (const brief of await briefPortions(this.source, await bigKeys.without(await this.notCopied(recent.unseen(keys))), (key) => key)) {
+      for (const brief of await briefPortions(
+        this.source,
+        await bigKeys.without(await this.notCopied(recent.unseen(keys))),
+        (key) => key,
+      )) {
         for (const some of this.context.meter.portions(brief)) await this.importBatch(some)
       }
     }
@@ -161,20 +179,30 @@ class ImportRun {
   }
 
   private async inCluster(keys: Iterable<Bytes>): Promise<Bytes[]> {
-    const present = await Promise.all([...Map.groupBy(keys, (key) => this.owners.ownerOf(key))].map(async ([ownerId, own]) => whatIsThere(await this.context.nodes.get(ownerId), own)))
+    const present = await Promise.all(
+      [...Map.groupBy(keys, (key) => this.owners.ownerOf(key))].map(async ([ownerId, own]) =>
+        whatIsThere(await this.context.nodes.get(ownerId), own),
+      ),
+    )
     return present.flat()
   }
 
   /** The cluster's own keys in the same slots hide a loss from the counts, so after a restart or a failover every key is looked for by name. */
   private async refuseAbsentKeys(): Promise<void> {
-    const { step: { movedKeysPath }, context: { verification } } = this
+    const {
+      step: { movedKeysPath },
+      context: { verification },
+    } = this
     if (verification?.isDisturbed !== true || movedKeysPath === undefined) return
     const absent = new Set<Bytes>()
     for await (const { keys, isSettled } of readMovedKeys(movedKeysPath)) {
       const present = new Set(isSettled ? await this.inCluster(keys) : keys)
       for (const key of keys) if (!present.has(key)) absent.add(key)
     }
-    if (absent.size > 0) verification.refuseAbsent(`A master was restarted or replaced, and the cluster lacks ${counted(absent.size, 'key')} that had arrived: ${namesOf(absent, absent.size)}. Unless they have expired or were deleted, the cluster has lost them.`)
+    if (absent.size > 0)
+      verification.refuseAbsent(
+        `A master was restarted or replaced, and the cluster lacks ${counted(absent.size, 'key')} that had arrived: ${namesOf(absent, absent.size)}. Unless they have expired or were deleted, the cluster has lost them.`,
+      )
   }
 
   /** DBSIZE alone would also count keys that have expired. */
@@ -182,14 +210,20 @@ class ImportRun {
     const { source, context } = this
     for await (const keys of scanKeys(source)) {
       if (keys.length === 0) continue
-      return context.verification?.doubt(`${source.name} still has ${counted(await source.databaseSize(), 'key')}, such as ${keyText(keys[0]!)}: clients have written there meanwhile. Stop them and import again, or use --live.`)
+      return context.verification?.doubt(
+        `${source.name} still has ${counted(await source.databaseSize(), 'key')}, such as ${keyText(keys[0]!)}: clients have written there meanwhile. Stop them and import again, or use --live.`,
+      )
     }
   }
 
   private async doubtStaleSource(): Promise<void> {
     const status = (await infoOf(this.source, 'replication')).get('master_link_status')
-    if (status === 'down') this.context.verification?.doubt(`${this.source.name} is a replica whose link is down, so its keys may be old. Import from its master.`)
-    for (const name of await promotedReplicas(this.source, this.step.replicas ?? [], this.context.sourceAccess ?? {})) this.context.verification?.doubt(rivalWarning(name))
+    if (status === 'down')
+      this.context.verification?.doubt(
+        `${this.source.name} is a replica whose link is down, so its keys may be old. Import from its master.`,
+      )
+    for (const name of await promotedReplicas(this.source, this.step.replicas ?? [], this.context.sourceAccess ?? {}))
+      this.context.verification?.doubt(rivalWarning(name))
   }
 
   /** Loads the function libraries, and lets the verification read the source. */
@@ -197,17 +231,28 @@ class ImportRun {
     const { source, context } = this
     const replace = this.step.replace || context.settings.replace
     // That the source hides its libraries was said when the import was planned.
-    const libraries = await carryLibraries(await librariesToCarry(source, () => undefined), await presentPrimaries(context), { ...context, replace })
+    const libraries = await carryLibraries(
+      await librariesToCarry(source, () => undefined),
+      await presentPrimaries(context),
+      { ...context, replace },
+    )
     const read = (): Promise<ComingKeys> => keysOfServer(source, context.signal, this.movedBefore)
-    await context.verification?.expectArrivals({ read, replaces: (key) => this.replaces(key) && !this.copiedBefore.has(key), libraries, source })
+    await context.verification?.expectArrivals({
+      read,
+      replaces: (key) => this.replaces(key) && !this.copiedBefore.has(key),
+      libraries,
+      source,
+    })
   }
 
   /** Reads what an earlier process has sent. Keys that have arrived must not be overwritten with the source's value again. */
   private async recall(): Promise<void> {
     if (this.step.movedKeysPath === undefined) return
-    for await (const { keys, isSettled } of readMovedKeys(this.step.movedKeysPath)) for (const key of keys) this.recallKey(key, isSettled)
+    for await (const { keys, isSettled } of readMovedKeys(this.step.movedKeysPath))
+      for (const key of keys) this.recallKey(key, isSettled)
     for (const key of await notOverwritten(this.unsure, this.context)) this.unsure.delete(key)
-    if (this.context.verification?.isDisturbed === true) for (const key of await notOverwritten(this.copiedBefore, this.context)) this.copiedBefore.delete(key)
+    if (this.context.verification?.isDisturbed === true)
+      for (const key of await notOverwritten(this.copiedBefore, this.context)) this.copiedBefore.delete(key)
   }
 
   private recallKey(key: Bytes, isSettled: boolean): void {
@@ -223,23 +268,36 @@ class ImportRun {
     refuseStopped(this.context.signal)
     await shortenFarExpiries(this.source, keys, this.context.onEvent)
     const targets = keys.map((key) => this.owners.ownerOf(key))
-    for (const [ownerId, own] of Map.groupBy(keys.filter((key) => this.replaces(key)), (key) => this.owners.ownerOf(key))) await this.overwritten?.saveEach(await this.context.nodes.get(ownerId), own)
+    for (const [ownerId, own] of Map.groupBy(
+      keys.filter((key) => this.replaces(key)),
+      (key) => this.owners.ownerOf(key),
+    ))
+      await this.overwritten?.saveEach(await this.context.nodes.get(ownerId), own)
     const ownerIds = [...new Set(targets)]
     const guards = await this.guardsOf(ownerIds)
     const atOnce = this.step.copy ? keys.length : least(guards.map(({ commandsAtOnce }) => commandsAtOnce))
     for (let at = 0; at < keys.length; at += atOnce) {
       const some = keys.slice(at, at + atOnce)
       await this.migrate(some, targets.slice(at, at + atOnce), guards)
-      if (!this.step.copy) guards.forEach((guard, i) => guard.received(() => some.filter((key) => this.owners.ownerOf(key) === ownerIds[i])))
+      if (!this.step.copy)
+        guards.forEach((guard, i) =>
+          guard.received(() => some.filter((key) => this.owners.ownerOf(key) === ownerIds[i])),
+        )
     }
   }
 
   private guardsOf(ownerIds: readonly string[]): Promise<FailoverGuard[]> {
-    return Promise.all(ownerIds.map(async (ownerId) => FailoverGuard.of(await this.context.nodes.get(ownerId), this.context)))
+    return Promise.all(
+      ownerIds.map(async (ownerId) => FailoverGuard.of(await this.context.nodes.get(ownerId), this.context)),
+    )
   }
 
   /** Sends one MIGRATE for each key, so that each has its own outcome. All of them go out in one write. */
-  private async migrate(keys: readonly Bytes[], targets: readonly string[], guards: readonly FailoverGuard[]): Promise<void> {
+  private async migrate(
+    keys: readonly Bytes[],
+    targets: readonly string[],
+    guards: readonly FailoverGuard[],
+  ): Promise<void> {
     const ownKeys = await this.inCluster(keys.filter((key) => !this.replaces(key) && !this.unsure.has(key)))
     await confirmAll(guards)
     this.moved?.sent(keys, ownKeys)
@@ -248,39 +306,90 @@ class ImportRun {
     const unheardOf: Bytes[] = []
     for (const [i, reply] of replies.entries()) {
       const key = keys[i]!
-      const error = reply.type === 'error' && !(await this.arrivedBefore(key, targets[i]!, reply.message)) ? serverWords(reply.message) : undefined
+      const error =
+        reply.type === 'error' && !(await this.arrivedBefore(key, targets[i]!, reply.message))
+          ? serverWords(reply.message)
+          : undefined
       if (error !== undefined) (error.startsWith('IOERR') || isLoginRefused(error) ? unheardOf : stayed).push(key)
       if (replyBytes(reply) === 'NOKEY') stayed.push(key)
       if (error !== undefined) this.failures.push({ key, message: error })
-      this.context.onEvent({ kind: 'note', text: `Migrating ${keyText(key)} to ${this.context.nodes.nameOf(targets[i]!)}: ${error ?? replyBytes(reply) ?? 'already there'}` })
+      this.context.onEvent({
+        kind: 'note',
+        text: `Migrating ${keyText(key)} to ${this.context.nodes.nameOf(targets[i]!)}: ${error ?? replyBytes(reply) ?? 'already there'}`,
+      })
     }
     this.moved?.settled(stayed, unheardOf)
     this.context.meter.keysMoved(keys.length)
     const refused = replies.find((reply) => reply.type === 'error' && isLoginRefused(reply.message))
-    if (refused?.type === 'error') throw new TribRefusal('MOVE_FAILED', [`[ERR] The cluster refuses the password: ${serverWords(refused.message)}`])
+    if (refused?.type === 'error')
+      throw new TribRefusal('MOVE_FAILED', [`[ERR] The cluster refuses the password: ${serverWords(refused.message)}`])
   }
 
   /** @returns the source's reply for each key */
-  private async send(keys: readonly Bytes[], targets: readonly string[], guards: readonly FailoverGuard[]): Promise<RespValue[]> {
-    const { nodes, access: { credentials }, settings } = this.context
+  private async send(
+    keys: readonly Bytes[],
+    targets: readonly string[],
+    guards: readonly FailoverGuard[],
+  ): Promise<RespValue[]> {
+    const {
+      nodes,
+      access: { credentials },
+      settings,
+    } = this.context
     const timeoutMs = least(guards.map((guard) => guard.timeoutMs))
     const first = await this.sendFirstKeys(keys, targets, timeoutMs, () => confirmAll(guards))
     await confirmAll(guards)
-    const commands = keys.flatMap((key, i) => (first.has(key) ? [] : [migrateCommand({ target: nodes.planOf(targets[i]!), keys: [key], timeoutMs, copy: this.step.copy, replace: this.replaces(key), credentials })]))
+    const commands = keys.flatMap((key, i) =>
+      first.has(key)
+        ? []
+        : [
+            migrateCommand({
+              target: nodes.planOf(targets[i]!),
+              keys: [key],
+              timeoutMs,
+              copy: this.step.copy,
+              replace: this.replaces(key),
+              credentials,
+            }),
+          ],
+    )
     const replies = commands.length === 0 ? [] : await this.source.sendAll(commands, settings.migrateTimeoutMs * 2)
     return keys.map((key) => first.get(key) ?? replies.shift()!)
   }
 
   /** Sends one key after the other to each node, until one is seen there. @returns the replies, but for keys that are to be sent again */
-  private async sendFirstKeys(keys: readonly Bytes[], targets: readonly string[], timeoutMs: number, confirm: () => Promise<void>): Promise<Map<Bytes, RespValue>> {
-    const { source, context: { nodes, access: { credentials }, settings, onEvent } } = this
+  private async sendFirstKeys(
+    keys: readonly Bytes[],
+    targets: readonly string[],
+    timeoutMs: number,
+    confirm: () => Promise<void>,
+  ): Promise<Map<Bytes, RespValue>> {
+    const {
+      source,
+      context: {
+        nodes,
+        access: { credentials },
+        settings,
+        onEvent,
+      },
+    } = this
     const replies = new Map<Bytes, RespValue>()
     for (const [i, ownerId] of targets.entries()) {
       if (this.reachedIds.has(ownerId)) continue
       const key = keys[i]!
       const { reply, isReached } = await sendFirstKey({
-        sender: source, receiver: await nodes.get(ownerId), key, isCopied: this.step.copy, replaces: this.replaces(key), confirm, onEvent,
-        migrate: (how) => source.send(migrateCommand({ target: nodes.planOf(ownerId), keys: [key], timeoutMs, ...how, credentials }), settings.migrateTimeoutMs * 2),
+        sender: source,
+        receiver: await nodes.get(ownerId),
+        key,
+        isCopied: this.step.copy,
+        replaces: this.replaces(key),
+        confirm,
+        onEvent,
+        migrate: (how) =>
+          source.send(
+            migrateCommand({ target: nodes.planOf(ownerId), keys: [key], timeoutMs, ...how, credentials }),
+            settings.migrateTimeoutMs * 2,
+          ),
         advice: 'Use --live, which copies the keys through this machine.',
       })
       if (isReached) this.reachedIds.add(ownerId)
@@ -303,11 +412,15 @@ class ImportRun {
     const [first] = this.failures
     if (first === undefined) return
     const hasBusyKeys = this.failures.some(({ message }) => message.includes('BUSYKEY'))
-    throw new TribRefusal('MOVE_FAILED', [`[ERR] ${this.failures.length} of ${keyCount} keys were not imported; the first: ${keyText(first.key)}: ${first.message}`, ...(hasBusyKeys ? [this.adviceOnBusy()] : [])])
+    throw new TribRefusal('MOVE_FAILED', [
+      `[ERR] ${this.failures.length} of ${keyCount} keys were not imported; the first: ${keyText(first.key)}: ${first.message}`,
+      ...(hasBusyKeys ? [this.adviceOnBusy()] : []),
+    ])
   }
 
   private adviceOnBusy(): string {
-    if (!this.step.replace && !this.context.settings.replace) return '      Keys that are in the cluster already stay as they are there; --replace overwrites them.'
+    if (!this.step.replace && !this.context.settings.replace)
+      return '      Keys that are in the cluster already stay as they are there; --replace overwrites them.'
     return '      They may have arrived before the import was interrupted, and clients have changed them since: delete each of them at the server or in the cluster.'
   }
 }

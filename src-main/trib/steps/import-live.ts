@@ -21,7 +21,8 @@ import { TribRefusal } from '../refusal.ts'
 export const importLive: StepSpec<ImportLiveStep> = {
   async perform(step, context) {
     refuseBegun(step, context)
-    for (const operationId of context.stoppedImportIds ?? []) context.verification?.doubtForGood(stoppedImportWarning(operationId))
+    for (const operationId of context.stoppedImportIds ?? [])
+      context.verification?.doubtForGood(stoppedImportWarning(operationId))
     const cue = new SwitchOverCue(context.askSwitchOver)
     const record = await CopyRecord.open(step.recordPath)
     try {
@@ -52,7 +53,10 @@ export const importLive: StepSpec<ImportLiveStep> = {
       await openAgain(record, 'rollback', context)
       const unknownIds = await leaveLaterKeys(record, context)
       await new TakeBack(step, record, accessOf(context), context).all()
-      for (const operationId of unknownIds) context.verification?.doubt(`Operation ${operationId} has brought keys since. If one had the name and value of a copy, only the source has it now.`)
+      for (const operationId of unknownIds)
+        context.verification?.doubt(
+          `Operation ${operationId} has brought keys since. If one had the name and value of a copy, only the source has it now.`,
+        )
     } finally {
       record.close()
     }
@@ -63,7 +67,9 @@ export const importLive: StepSpec<ImportLiveStep> = {
 /** @returns the ids of the later imports and restores that keep no record of their keys */
 async function leaveLaterKeys(record: CopyRecord, { laterImports = [] }: StepContext): Promise<string[]> {
   const unknownIds: string[] = []
-  for (const { header: { plan, operationId } } of laterImports) {
+  for (const {
+    header: { plan, operationId },
+  } of laterImports) {
     const live = plan.steps.find((step) => step.do === 'import-live')
     if (live === undefined) unknownIds.push(operationId)
     else await record.leaveKeysOf(live.recordPath)
@@ -75,7 +81,9 @@ async function leaveLaterKeys(record: CopyRecord, { laterImports = [] }: StepCon
 function refuseBegun({ recordPath }: ImportLiveStep, context: StepContext): void {
   if (context.touched.length > 0) return
   if (existsSync(recordPath))
-    throw new TribRefusal('BAD_PLAN', ['[ERR] This plan was started before. Resume that operation, roll it back, or plan anew.'])
+    throw new TribRefusal('BAD_PLAN', [
+      '[ERR] This plan was started before. Resume that operation, roll it back, or plan anew.',
+    ])
   context.touch([0])
 }
 
@@ -101,15 +109,28 @@ async function openAgain(record: CopyRecord, purpose: 'resume' | 'rollback', con
   for (const [address, settings] of byServer(record.oldSettings)) {
     const wasKept = record.isSwitched
     await withNode(address, accessOf(context).servers, async (node) => {
-      if (await isClusterNode(node)) return onEvent({ kind: 'warning', text: `${node.name} is a cluster node now, so its settings stay as they are.` })
+      if (await isClusterNode(node))
+        return onEvent({
+          kind: 'warning',
+          text: `${node.name} is a cluster node now, so its settings stay as they are.`,
+        })
       if (await isReliedOn(node, settings)) {
         if (purpose === 'resume') return void stillLocked.push(node.name)
-        onEvent({ kind: 'warning', text: `Another live import has switched over at ${node.name}, whose database takes writes again, too. Roll that one back as well, unless you have.` })
+        onEvent({
+          kind: 'warning',
+          text: `Another live import has switched over at ${node.name}, whose database takes writes again, too. Roll that one back as well, unless you have.`,
+        })
       }
       await restoreSettings(node, settings)
       const warning = wasKept ? await unlockFile(node) : undefined
-      onEvent(warning === undefined ? { kind: 'ok', text: `${node.name} has its old settings again.` } : { kind: 'warning', text: warning })
-    }).catch((error: unknown) => missed.push(`    - ${address.host}:${address.port}: ${error instanceof Error ? error.message : String(error)}`))
+      onEvent(
+        warning === undefined
+          ? { kind: 'ok', text: `${node.name} has its old settings again.` }
+          : { kind: 'warning', text: warning },
+      )
+    }).catch((error: unknown) =>
+      missed.push(`    - ${address.host}:${address.port}: ${error instanceof Error ? error.message : String(error)}`),
+    )
   }
   if (missed.length > 0)
     throw new TribRefusal('UNREACHABLE', [
@@ -117,11 +138,19 @@ async function openAgain(record: CopyRecord, purpose: 'resume' | 'rollback', con
       ...missed,
       '      Start them, and try again.',
     ])
-  if (stillLocked.length > 0) onEvent({ kind: 'warning', text: `Another live import has switched over, so these servers go on refusing writes: ${stillLocked.join(', ')}` })
+  if (stillLocked.length > 0)
+    onEvent({
+      kind: 'warning',
+      text: `Another live import has switched over, so these servers go on refusing writes: ${stillLocked.join(', ')}`,
+    })
   else if (record.oldSettings.length > 0) record.opened()
 }
 
-async function withNode(address: { host: string; port: number }, access: TribAccess, act: (node: TribNode) => Promise<void>): Promise<void> {
+async function withNode(
+  address: { host: string; port: number },
+  access: TribAccess,
+  act: (node: TribNode) => Promise<void>,
+): Promise<void> {
   const node = await TribNode.connect(address, access)
   try {
     await act(node)

@@ -17,12 +17,20 @@ const NEIGHBOURS = 8
  * and leaves the rest to gossip, which takes seconds; a handshake takes a tenth of one. Newcomers and members always meet: gossip doesn't
  * bring back a node that was forgotten less than a minute ago (clusterBlacklistExists), but MEET does.
  */
-export async function meetEverybody(nodeIds: readonly string[], context: OperationContext, newcomerIds: readonly string[] = nodeIds): Promise<void> {
+export async function meetEverybody(
+  nodeIds: readonly string[],
+  context: OperationContext,
+  newcomerIds: readonly string[] = nodeIds,
+): Promise<void> {
   await waitOutBans(nodeIds, newcomerIds, context)
   const all = await context.nodes.all(nodeIds)
   const views = await Promise.all(all.map(async (node) => ({ node, ...(await node.view()) })))
   refuseMergingClusters(views)
-  await Promise.all(views.filter(({ myself, lines }) => lines.length === 1 && myself.slotRanges.length === 0).map(({ node }) => clearFormerData(node, context)))
+  await Promise.all(
+    views
+      .filter(({ myself, lines }) => lines.length === 1 && myself.slotRanges.length === 0)
+      .map(({ node }) => clearFormerData(node, context)),
+  )
   const points = await meetingPoints(views)
   const isMet = whoIsMet(points)
   const isNew = nodeIds.map((nodeId) => newcomerIds.includes(nodeId))
@@ -45,8 +53,16 @@ export async function meetEverybody(nodeIds: readonly string[], context: Operati
  */
 export async function waitUntilKnown(context: OperationContext, nodeIds: readonly string[]): Promise<void> {
   const { nodes, onEvent, signal } = context
-  const joining = await Promise.all(nodeIds.map(async (nodeId) => ({ nodeId, primaryId: undefined, node: await nodes.get(nodeId) })))
-  await waitUntilMet({ nodes: joining, onEvent, signal, timeoutMs: JOIN_TIMEOUT_MS, whileWaiting: () => meetLonely(nodeIds, context) })
+  const joining = await Promise.all(
+    nodeIds.map(async (nodeId) => ({ nodeId, primaryId: undefined, node: await nodes.get(nodeId) })),
+  )
+  await waitUntilMet({
+    nodes: joining,
+    onEvent,
+    signal,
+    timeoutMs: JOIN_TIMEOUT_MS,
+    whileWaiting: () => meetLonely(nodeIds, context),
+  })
 }
 
 /** Helps a node that was restarted while it was being met. It knows nobody again, and those who know it don't meet it by themselves. */

@@ -4,7 +4,17 @@ import { saveOnlyLibraries } from '../only-libraries.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { presentPrimary } from '../operation/present-primary.ts'
 import { JOIN_TIMEOUT_MS, waitFor } from '../operation/wait-joined.ts'
-import type { AgreedStep, ForgetStep, FreshNodesStep, JoinedStep, MeetStep, ReplicateStep, ResetStep, SetEpochStep, ShutdownStep } from '../plan/step.ts'
+import type {
+  AgreedStep,
+  ForgetStep,
+  FreshNodesStep,
+  JoinedStep,
+  MeetStep,
+  ReplicateStep,
+  ResetStep,
+  SetEpochStep,
+  ShutdownStep,
+} from '../plan/step.ts'
 import { waitUntilAgreed as waitForAgreement, waitUntilOk } from '../cluster-join.ts'
 import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import { refuseServingNode } from '../preflight/used-since.ts'
@@ -46,7 +56,11 @@ export const meet: StepSpec<MeetStep> = {
   /** The members forget the newcomers, and the newcomers know nobody again. */
   async undo({ nodeIds, newcomerIds }, context) {
     if (newcomerIds === undefined) return
-    await unmeet(newcomerIds, nodeIds.filter((nodeId) => !newcomerIds.includes(nodeId)), context)
+    await unmeet(
+      newcomerIds,
+      nodeIds.filter((nodeId) => !newcomerIds.includes(nodeId)),
+      context,
+    )
   },
 }
 
@@ -71,7 +85,13 @@ export const joined: StepSpec<JoinedStep> = {
 export const agreed: StepSpec<AgreedStep> = {
   async perform(step, context) {
     const { nodes, onEvent, signal } = context
-    const joining = await Promise.all(step.nodes.map(async ({ nodeId, primaryId }) => ({ nodeId, primaryId: primaryId ?? undefined, node: await nodes.get(nodeId) })))
+    const joining = await Promise.all(
+      step.nodes.map(async ({ nodeId, primaryId }) => ({
+        nodeId,
+        primaryId: primaryId ?? undefined,
+        node: await nodes.get(nodeId),
+      })),
+    )
     const wait = { nodes: joining, onEvent, signal, timeoutMs: JOIN_TIMEOUT_MS }
     await waitForAgreement(wait)
     if (step.waitForOk) await waitUntilOk(wait)
@@ -91,7 +111,9 @@ export const replicate: StepSpec<ReplicateStep> = {
     if (myself.primaryId !== primaryId) {
       // The shard may have failed over since.
       const presentId = await presentPrimary(primaryId, context)
-      return presentId === (myself.primaryId ?? nodeId) ? undefined : `${node.name} does not replicate ${nodes.nameOf(primaryId)}.`
+      return presentId === (myself.primaryId ?? nodeId)
+        ? undefined
+        : `${node.name} does not replicate ${nodes.nameOf(primaryId)}.`
     }
     if (waitsForSync === true) await refuseUnsyncedReplica(node, await nodes.get(primaryId), context)
     return undefined
@@ -112,8 +134,12 @@ async function followShardOf(nodeId: string, previousId: string, context: StepCo
 /** For a primary that has got its slots back. Servers send the replicas of one without slots to the node that took the last. */
 export async function returnReplicas(primaryId: string, receiverId: string, context: StepContext): Promise<void> {
   const { nodes } = context
-  const replicas = await reachable(nodes, nodes.members.filter((member) => member.primaryId === primaryId).map(({ nodeId }) => nodeId))
-  for (const { myself } of replicas) if (myself.primaryId === receiverId) await follow(myself.nodeId, primaryId, context)
+  const replicas = await reachable(
+    nodes,
+    nodes.members.filter((member) => member.primaryId === primaryId).map(({ nodeId }) => nodeId),
+  )
+  for (const { myself } of replicas)
+    if (myself.primaryId === receiverId) await follow(myself.nodeId, primaryId, context)
 }
 
 /** Makes a node the replica of a primary. Waits if it has not heard of that primary yet. */
@@ -123,7 +149,8 @@ async function follow(nodeId: string, primaryId: string, context: StepContext): 
   if (myself.primaryId === primaryId) return
   await waitForTrim(node, context)
   // The server looks for keys in database 0 only, but a replica loses the keys of all databases.
-  if (myself.role === 'primary' && (await keyCountOf(node)) > 0) throw new TribRefusal('NOT_EMPTY', [`[ERR] Node ${node.name} has keys, which it would lose as a replica.`])
+  if (myself.role === 'primary' && (await keyCountOf(node)) > 0)
+    throw new TribRefusal('NOT_EMPTY', [`[ERR] Node ${node.name} has keys, which it would lose as a replica.`])
   // Its keys may be the only copies of what a lost primary had.
   if (myself.role === 'replica') await refuseLosingNode(node, context)
   else await saveOnlyLibraries(node, () => context.nodes.all([primaryId]), context)
@@ -132,7 +159,8 @@ async function follow(nodeId: string, primaryId: string, context: StepContext): 
     if (reply.type !== 'error') return undefined
     const primary = context.nodes.nameOf(primaryId)
     if (reply.message.includes('Unknown node')) return `${node.name} does not know its primary ${primary} yet.`
-    if (reply.message.includes('can only replicate a master') && (await isPrimary(primaryId, context))) return `${node.name} does not know yet that ${primary} is a primary.`
+    if (reply.message.includes('can only replicate a master') && (await isPrimary(primaryId, context)))
+      return `${node.name} does not know yet that ${primary} is a primary.`
     throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to CLUSTER REPLICATE: ${reply.message}`])
   })
 }
@@ -147,14 +175,21 @@ async function isPrimary(nodeId: string, { nodes }: StepContext): Promise<boolea
  */
 export const forget: StepSpec<ForgetStep> = {
   async perform({ nodeId, leavingIds = [] }, context) {
-    const leaving = context.nodes.members.some((member) => member.nodeId === nodeId) ? await context.nodes.get(nodeId) : undefined
+    const leaving = context.nodes.members.some((member) => member.nodeId === nodeId)
+      ? await context.nodes.get(nodeId)
+      : undefined
     if (leaving !== undefined) await refuseServingNode(leaving).then(() => refuseLosingNode(leaving, context))
-    const members = context.nodes.members.filter((member) => member.nodeId !== nodeId && !leavingIds.includes(member.nodeId))
+    const members = context.nodes.members.filter(
+      (member) => member.nodeId !== nodeId && !leavingIds.includes(member.nodeId),
+    )
     await Promise.all(
       members.map(async (member) => {
         const node = await context.nodes.get(member.nodeId)
         const reply = await node.send(['CLUSTER', 'FORGET', nodeId])
-        if (reply.type === 'error' && !reply.message.includes('Unknown node')) throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to CLUSTER FORGET: ${reply.message}`])
+        if (reply.type === 'error' && !reply.message.includes('Unknown node'))
+          throw new TribRefusal('COMMAND_FAILED', [
+            `[ERR] Node ${node.name} replied to CLUSTER FORGET: ${reply.message}`,
+          ])
       }),
     )
   },
@@ -163,7 +198,9 @@ export const forget: StepSpec<ForgetStep> = {
     if (first === undefined) return undefined
     const node = await nodes.get(first.nodeId)
     const { lines } = await node.view()
-    return lines.some((line) => line.nodeId === nodeId) ? `${node.name} still knows ${nodes.nameOf(nodeId)}.` : undefined
+    return lines.some((line) => line.nodeId === nodeId)
+      ? `${node.name} still knows ${nodes.nameOf(nodeId)}.`
+      : undefined
   },
   async undo({ nodeId }, context) {
     if (!context.nodes.members.some((member) => member.nodeId === nodeId)) return // Gone for good: nobody can bring it back.
@@ -195,11 +232,16 @@ export const shutdown: StepSpec<ShutdownStep> = {
       // One that refuses our login, or hangs, is still running.
       if (!(failure instanceof TribRefusal) || failure.code !== 'UNREACHABLE') throw failure
     })
-    if (node === undefined) return context.onEvent({ kind: 'warning', text: `${context.nodes.nameOf(nodeId)} cannot be reached, so it was not told to shut down.` })
+    if (node === undefined)
+      return context.onEvent({
+        kind: 'warning',
+        text: `${context.nodes.nameOf(nodeId)} cannot be reached, so it was not told to shut down.`,
+      })
     await refuseLosingNode(node, context)
     await saveOnlyLibraries(node, () => context.nodes.othersThan(node), context)
     const reply = await node.send(['SHUTDOWN', 'NOSAVE']).catch(() => undefined)
-    if (reply?.type === 'error') throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to SHUTDOWN: ${reply.message}`])
+    if (reply?.type === 'error')
+      throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to SHUTDOWN: ${reply.message}`])
   },
   undo: async () => undefined, // Only its operator can start it again.
 }

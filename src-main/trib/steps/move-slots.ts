@@ -52,7 +52,10 @@ export const moveSlots: StepSpec<MoveSlotsStep> = {
     if (touched.length === 0 || (await hasJoinedOtherShard(step.targetId, context))) return false
     const ends = await presentEnds(step, context)
     if (ends.sourceId === ends.targetId || (await statesOf(touched, ends, context)).open.length === 0) return false
-    await failAfterSplits(await clearMoves(step, ends, context), async () => void (await endMoves(touched, ends, context)))
+    await failAfterSplits(
+      await clearMoves(step, ends, context),
+      async () => void (await endMoves(touched, ends, context)),
+    )
     return true
   },
 
@@ -62,21 +65,30 @@ export const moveSlots: StepSpec<MoveSlotsStep> = {
     if (touched.length === 0) return
     const present = await presentEnds(step, context)
     // An earlier rollback has taken its last slot.
-    if (await hasJoinedOtherShard(step.targetId, context)) return doubtSlotsElsewhere(touched, { sourceId: present.sourceId, targetId: step.targetId }, context)
+    if (await hasJoinedOtherShard(step.targetId, context))
+      return doubtSlotsElsewhere(touched, { sourceId: present.sourceId, targetId: step.targetId }, context)
     // If the source has become a replica of the target, it is made a primary again below.
-    const ends = present.sourceId === present.targetId ? { sourceId: step.sourceId, targetId: present.targetId } : present
+    const ends =
+      present.sourceId === present.targetId ? { sourceId: step.sourceId, targetId: present.targetId } : present
     await failAfterSplits(await clearMoves(step, ends, context), () => moveBack(touched, ends, context))
     await doubtSlotsElsewhere(touched, ends, context)
   },
 }
 
 /** After a failover, or a move by somebody else, a third node may serve slots that were to go back. */
-async function doubtSlotsElsewhere(touched: readonly number[], { sourceId, targetId }: Ends, { nodes, verification }: StepContext): Promise<void> {
+async function doubtSlotsElsewhere(
+  touched: readonly number[],
+  { sourceId, targetId }: Ends,
+  { nodes, verification }: StepContext,
+): Promise<void> {
   const { lines } = await (await nodes.get(sourceId)).view()
   const wanted = new Set(touched)
   for (const { nodeId, slotRanges } of lines.filter((line) => line.nodeId !== sourceId && line.nodeId !== targetId)) {
     const slots = slotsOf(slotRanges).filter((slot) => wanted.has(slot))
-    if (slots.length > 0) verification?.doubt(`Slots ${rangesText(rangesOf(slots))} did not go back to ${nodes.nameOf(sourceId)}: ${nodes.nameOf(nodeId)} serves them.`)
+    if (slots.length > 0)
+      verification?.doubt(
+        `Slots ${rangesText(rangesOf(slots))} did not go back to ${nodes.nameOf(sourceId)}: ${nodes.nameOf(nodeId)} serves them.`,
+      )
   }
 }
 
@@ -101,7 +113,8 @@ async function moveBack(touched: readonly number[], ends: Ends, context: StepCon
   const back = [...moved, ...started].sort((a, b) => a - b)
   if (back.length === 0) return
   // An earlier rollback may have been stopped when it had just reset the source.
-  if ((await (await context.nodes.get(ends.sourceId)).view()).lines.length === 1) await becomePrimaryAgain(ends.sourceId, ends.targetId, context)
+  if ((await (await context.nodes.get(ends.sourceId)).view()).lines.length === 1)
+    await becomePrimaryAgain(ends.sourceId, ends.targetId, context)
   await tellSource(moved, ends, context)
   await becomePrimaryAgain(ends.sourceId, ends.targetId, context)
   await moveThem({ sourceId: ends.targetId, targetId: ends.sourceId, slots: back }, context)
@@ -122,7 +135,11 @@ async function closeReturned(touched: readonly number[], target: TribNode): Prom
  * (an owner that is migrating a slot answers RESTORE of a key it lacks with ASK).
  * @returns the slots that the target owned before (`moved`), and those that it owns only now (`started`)
  */
-async function endMoves(touched: readonly number[], ends: Ends, context: StepContext): Promise<{ readonly moved: readonly number[]; readonly started: readonly number[] }> {
+async function endMoves(
+  touched: readonly number[],
+  ends: Ends,
+  context: StepContext,
+): Promise<{ readonly moved: readonly number[]; readonly started: readonly number[] }> {
   const { open, moved } = await statesOf(touched, ends, context)
   const started = await closeUnstarted(open, ends, context)
   await moveOn(started, ends, context)
@@ -143,7 +160,11 @@ export const CANNOT_MOVE_ON: readonly TribRefusalCode[] = ['TARGET_REFUSES', 'BI
  */
 async function moveOn(started: readonly number[], ends: Ends, context: StepContext): Promise<void> {
   const owned = new Set(slotsOf((await (await context.nodes.get(ends.sourceId)).view()).myself.slotRanges))
-  await turnRound(started.filter((slot) => !owned.has(slot)), ends, context)
+  await turnRound(
+    started.filter((slot) => !owned.has(slot)),
+    ends,
+    context,
+  )
   const slots = started.filter((slot) => owned.has(slot))
   if (slots.length === 0) return
   await waitUntilReady(ends, context)
@@ -159,11 +180,16 @@ async function moveOn(started: readonly number[], ends: Ends, context: StepConte
  * Tells the source that the target owns the slots, because a crash may have come before it heard of that. Otherwise it would take slots
  * that it gets back for its own all along, and keep them open.
  */
-async function tellSource(slots: readonly number[], { sourceId, targetId }: Ends, { nodes }: StepContext): Promise<void> {
+async function tellSource(
+  slots: readonly number[],
+  { sourceId, targetId }: Ends,
+  { nodes }: StepContext,
+): Promise<void> {
   const source = await nodes.get(sourceId)
   const errors = await nameOwner(source, slots, targetId)
   const failed = errors.find((error) => error !== undefined && !isOnlyWithMasters(error))
-  if (failed !== undefined) throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${source.name} replied to CLUSTER SETSLOT: ${failed}`])
+  if (failed !== undefined)
+    throw new TribRefusal('MOVE_FAILED', [`[ERR] Node ${source.name} replied to CLUSTER SETSLOT: ${failed}`])
 }
 
 interface SlotStates {
@@ -173,12 +199,19 @@ interface SlotStates {
   readonly moved: readonly number[]
 }
 
-async function statesOf(touched: readonly number[], { sourceId, targetId }: Ends, { nodes }: StepContext): Promise<SlotStates> {
+async function statesOf(
+  touched: readonly number[],
+  { sourceId, targetId }: Ends,
+  { nodes }: StepContext,
+): Promise<SlotStates> {
   const [source, target] = await nodes.all([sourceId, targetId])
   const [sourceView, targetView] = await Promise.all([source!.view(), target!.view()])
   const owned = new Set(slotsOf(targetView.myself.slotRanges))
   const openSlots = new Set([...sourceView.myself.migrating, ...targetView.myself.importing].map(({ slot }) => slot))
-  return { moved: touched.filter((slot) => owned.has(slot)), open: touched.filter((slot) => !owned.has(slot) && openSlots.has(slot)) }
+  return {
+    moved: touched.filter((slot) => owned.has(slot)),
+    open: touched.filter((slot) => !owned.has(slot) && openSlots.has(slot)),
+  }
 }
 
 /**
@@ -186,7 +219,11 @@ async function statesOf(touched: readonly number[], { sourceId, targetId }: Ends
  * if the target has no key of it yet: a client may be creating one there at this moment, and would not find it afterwards.
  * @returns the slots that stay open
  */
-async function closeUnstarted(open: readonly number[], { sourceId, targetId }: Ends, context: StepContext): Promise<number[]> {
+async function closeUnstarted(
+  open: readonly number[],
+  { sourceId, targetId }: Ends,
+  context: StepContext,
+): Promise<number[]> {
   const [source, target] = (await context.nodes.all([sourceId, targetId])) as [TribNode, TribNode]
   const { myself } = await source.view()
   const [owned, migrating] = [new Set(slotsOf(myself.slotRanges)), new Set(myself.migrating.map(({ slot }) => slot))]

@@ -29,7 +29,11 @@ export async function renewIds({ steps }: OperationPlan, context: Context): Prom
   const removedIds = steps.flatMap((step) => (step.do === 'reset' ? [step.nodeId] : []))
   if (removedIds.length === 0) return
   const isAway = await isMemberAway(context)
-  await resetHard(removedIds, async (node) => isAway || (await shardTwinOf(node, await context.nodes.othersThan(node))) !== undefined, context)
+  await resetHard(
+    removedIds,
+    async (node) => isAway || (await shardTwinOf(node, await context.nodes.othersThan(node))) !== undefined,
+    context,
+  )
 }
 
 /** The same for the nodes that a rollback has taken out again. */
@@ -39,12 +43,21 @@ export async function renewIdsOfNewcomers({ steps }: OperationPlan, context: Con
 }
 
 async function isMemberAway({ nodes }: Context): Promise<boolean> {
-  const views = await reachable(nodes, nodes.members.map(({ nodeId }) => nodeId))
+  const views = await reachable(
+    nodes,
+    nodes.members.map(({ nodeId }) => nodeId),
+  )
   const reachedIds = new Set(views.map(({ myself }) => myself.nodeId))
-  return views.some(({ lines }) => lines.some(({ nodeId, flags }) => !reachedIds.has(nodeId) && !flags.has('handshake')))
+  return views.some(({ lines }) =>
+    lines.some(({ nodeId, flags }) => !reachedIds.has(nodeId) && !flags.has('handshake')),
+  )
 }
 
-async function resetHard(nodeIds: readonly string[], isNeeded: (node: TribNode) => Promise<boolean>, { nodes, onEvent }: Context): Promise<void> {
+async function resetHard(
+  nodeIds: readonly string[],
+  isNeeded: (node: TribNode) => Promise<boolean>,
+  { nodes, onEvent }: Context,
+): Promise<void> {
   for (const { node } of await reachable(nodes, nodeIds)) {
     await unlessGone(async () => {
       if (!(await isNeeded(node)) || !(await isEmptyAndAlone(node))) return

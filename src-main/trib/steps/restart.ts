@@ -35,7 +35,8 @@ export const restart: StepSpec<RestartStep> = {
     await context.verification?.refuseMissingKeys()
     if (persistence !== undefined) await doubtLostPersistence(await context.nodes.get(nodeId), persistence, context)
     if (users !== undefined) await refuseLostUsers(await context.nodes.get(nodeId), users, release, context)
-    else if (step.userNames !== undefined) await doubtLostUsers(await context.nodes.get(nodeId), step.userNames, context)
+    else if (step.userNames !== undefined)
+      await doubtLostUsers(await context.nodes.get(nodeId), step.userNames, context)
     if (unlikeBefore !== undefined) await refuseOutdatedUsers(await context.nodes.get(nodeId), unlikeBefore, context)
   },
   undo: async () => undefined,
@@ -47,22 +48,32 @@ async function askForRestart(step: RestartStep, node: TribNode, context: StepCon
   await refuseDroppingStrays(node, context)
   const divergence = new DivergenceWatch(node, context)
   await divergence.look()
-  if (await restartNode?.(nodes.planOf(step.nodeId)).catch((failure: unknown) => refuseFailed(node, failure))) return divergence
+  if (await restartNode?.(nodes.planOf(step.nodeId)).catch((failure: unknown) => refuseFailed(node, failure)))
+    return divergence
   onEvent({ kind: 'request', text: `Restart ${node.name} now. The next step follows when it is back.` })
-  await waitFor({ signal, onEvent: () => undefined }, async () => {
-    await divergence.look()
-    const objection = await refuseNeededNode(node, context).catch(objectionIn)
-    if (await hasRestarted(step, context)) return undefined
-    if (objection !== undefined) throw new TribRefusal(objection.code, [`[ERR] Do not restart ${node.name} now.`, ...objection.lines])
-    return `${node.name} has not been restarted yet.`
-  }, Infinity, POLL_MS)
+  await waitFor(
+    { signal, onEvent: () => undefined },
+    async () => {
+      await divergence.look()
+      const objection = await refuseNeededNode(node, context).catch(objectionIn)
+      if (await hasRestarted(step, context)) return undefined
+      if (objection !== undefined)
+        throw new TribRefusal(objection.code, [`[ERR] Do not restart ${node.name} now.`, ...objection.lines])
+      return `${node.name} has not been restarted yet.`
+    },
+    Infinity,
+    POLL_MS,
+  )
   return divergence
 }
 
 /** It may come back empty. */
 async function refuseNeededNode(node: TribNode, context: StepContext): Promise<void> {
   const { myself } = await node.view()
-  if (myself.slotRanges.length > 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Node ${node.name} serves slots. Without a replica that takes over, its clients would have to wait.`])
+  if (myself.slotRanges.length > 0)
+    throw new TribRefusal('BAD_ARGUMENT', [
+      `[ERR] Node ${node.name} serves slots. Without a replica that takes over, its clients would have to wait.`,
+    ])
   if (myself.role === 'replica') await refuseLosingNode(node, context)
 }
 
@@ -79,53 +90,95 @@ async function refuseDroppingStrays(node: TribNode, context: StepContext): Promi
   const keys = await readSettledKeys(node, context)
   const strayCount = strayCountOf(keys, keys.myself)
   if (strayCount === 0) return
-  throw new TribRefusal('NEEDS_FIX', [`[ERR] Node ${node.name} has ${strayCount} key(s) of slots that it does not serve. It may delete them when it starts.`, '      slotscope trib fix brings them to their owners first.'])
+  throw new TribRefusal('NEEDS_FIX', [
+    `[ERR] Node ${node.name} has ${strayCount} key(s) of slots that it does not serve. It may delete them when it starts.`,
+    '      slotscope trib fix brings them to their owners first.',
+  ])
 }
 
 async function doubtLostPersistence(node: TribNode, former: Persistence, { verification }: StepContext): Promise<void> {
-  if (isWeaker(await persistenceOf(node), former)) verification?.doubtForGood(`${node.name} has kept no ${former} file since its restart. Was that setting not in its configuration file?`)
+  if (isWeaker(await persistenceOf(node), former))
+    verification?.doubtForGood(
+      `${node.name} has kept no ${former} file since its restart. Was that setting not in its configuration file?`,
+    )
 }
 
 /** Users that were set at run time and never saved end with their process. The other nodes still have them. */
-async function refuseLostUsers(node: TribNode, before: Users, formerRelease: string | undefined, { verification }: StepContext): Promise<void> {
+async function refuseLostUsers(
+  node: TribNode,
+  before: Users,
+  formerRelease: string | undefined,
+  { verification }: StepContext,
+): Promise<void> {
   const after = await usersOf(node)
-  if (after === undefined) throw lostUsers(`This user may no longer list the ACL users of ${node.name}, so they are not as they were before its restart.`)
+  if (after === undefined)
+    throw lostUsers(
+      `This user may no longer list the ACL users of ${node.name}, so they are not as they were before its restart.`,
+    )
   const names = changedUsers(before, after)
   if (names.length === 0) return
   const text = changedUsersText(node, names)
   // An upgrade may list the same rights in other words, but not the same login.
   const isUpgraded = (await serverFacts(node)).release !== formerRelease
-  if (isUpgraded && names.every((name) => loginOf(before.get(name)) === loginOf(after.get(name)))) return verification?.doubtForGood(text)
+  if (isUpgraded && names.every((name) => loginOf(before.get(name)) === loginOf(after.get(name))))
+    return verification?.doubtForGood(text)
   throw lostUsers(text)
 }
 
 /** Users that were changed at all running nodes come back as they were at one that was down, or had not saved them. */
-async function refuseOutdatedUsers(node: TribNode, unlikeBefore: readonly string[], context: StepContext): Promise<void> {
+async function refuseOutdatedUsers(
+  node: TribNode,
+  unlikeBefore: readonly string[],
+  context: StepContext,
+): Promise<void> {
   const names = (await usersUnlikeOthers(node, context)).filter((name) => !unlikeBefore.includes(name))
-  if (names.length > 0) throw lostUsers(`These ACL users were changed at other nodes while ${node.name} restarted, and not at this one: ${names.map(keyText).join(', ')}.`)
+  if (names.length > 0)
+    throw lostUsers(
+      `These ACL users were changed at other nodes while ${node.name} restarted, and not at this one: ${names.map(keyText).join(', ')}.`,
+    )
 }
 
 /** The users that a node has in a way that no other has. Between releases only logins count, as rules may be listed in other words. */
 async function usersUnlikeOthers(node: TribNode, { nodes }: StepContext): Promise<string[]> {
   const [own, { release }] = await Promise.all([usersOf(node), serverFacts(node)])
   if (own === undefined) return []
-  const found = await Promise.all((await nodes.othersThan(node)).map((other) => unlessGone(async () => {
-    const [theirs, facts] = await Promise.all([usersOf(other), serverFacts(other)])
-    return theirs && changedUsers(own, theirs).filter((name) => facts.release === release || loginOf(own.get(name)) !== loginOf(theirs.get(name)))
-  })))
+  const found = await Promise.all(
+    (await nodes.othersThan(node)).map((other) =>
+      unlessGone(async () => {
+        const [theirs, facts] = await Promise.all([usersOf(other), serverFacts(other)])
+        return (
+          theirs &&
+          changedUsers(own, theirs).filter(
+            (name) => facts.release === release || loginOf(own.get(name)) !== loginOf(theirs.get(name)),
+          )
+        )
+      }),
+    ),
+  )
   const [first = [], ...rest] = found.filter((names) => names !== undefined)
   return first.filter((name) => rest.every((names) => names.includes(name)))
 }
 
 function lostUsers(text: string): TribRefusal {
-  return new TribRefusal('COMMAND_FAILED', [`[ERR] ${text}`, '      Unless that was meant, set them again there, and save them at all nodes (ACL SAVE or CONFIG REWRITE).'])
+  return new TribRefusal('COMMAND_FAILED', [
+    `[ERR] ${text}`,
+    '      Unless that was meant, set them again there, and save them at all nodes (ACL SAVE or CONFIG REWRITE).',
+  ])
 }
 
 /** For a node that was restarted while the operation stood still. Its user may have resumed because they don't want these users any more. */
-async function doubtLostUsers(node: TribNode, userNames: readonly string[], { verification }: StepContext): Promise<void> {
+async function doubtLostUsers(
+  node: TribNode,
+  userNames: readonly string[],
+  { verification }: StepContext,
+): Promise<void> {
   const after = await usersOf(node)
   const lost = userNames.filter((name) => after?.has(name) === false)
-  verification?.doubtForGood(lost.length > 0 ? changedUsersText(node, lost) : `${node.name} was restarted before this resume. Its ACL users' passwords and rules could not be compared.`)
+  verification?.doubtForGood(
+    lost.length > 0
+      ? changedUsersText(node, lost)
+      : `${node.name} was restarted before this resume. Its ACL users' passwords and rules could not be compared.`,
+  )
 }
 
 function changedUsersText({ name }: TribNode, userNames: readonly string[]): string {
@@ -133,7 +186,9 @@ function changedUsersText({ name }: TribNode, userNames: readonly string[]): str
 }
 
 function refuseFailed({ name }: TribNode, failure: unknown): never {
-  throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${name} could not be restarted: ${failure instanceof Error ? failure.message : String(failure)}`])
+  throw new TribRefusal('COMMAND_FAILED', [
+    `[ERR] Node ${name} could not be restarted: ${failure instanceof Error ? failure.message : String(failure)}`,
+  ])
 }
 
 /** Changes with every start of a server. */
@@ -153,12 +208,18 @@ async function lackOfReturn(nodeId: string, { nodes }: StepContext): Promise<str
   try {
     const node = await nodes.get(nodeId)
     const [{ myself, lines, info }, fields] = await Promise.all([node.view(), infoOf(node)])
-    if (myself.nodeId !== nodeId) throw new TribRefusal('UNKNOWN_NODE', [`[ERR] Node ${name} came back as another node, ${myself.nodeId}. Did it lose its cluster-config-file?`])
+    if (myself.nodeId !== nodeId)
+      throw new TribRefusal('UNKNOWN_NODE', [
+        `[ERR] Node ${name} came back as another node, ${myself.nodeId}. Did it lose its cluster-config-file?`,
+      ])
     if (fields.get('loading') === '1') return `${name} is still loading its data.`
-    if (fields.get('role') === 'slave' && fields.get('master_link_status') !== 'up') return `${name} does not have its primary's data yet.`
+    if (fields.get('role') === 'slave' && fields.get('master_link_status') !== 'up')
+      return `${name} does not have its primary's data yet.`
     if (info.get('cluster_state') !== 'ok') return `${name} says cluster_state:${info.get('cluster_state')}.`
     const others = await Promise.all((await nodes.othersThan(node)).map((other) => other.view()))
-    const isSeen = others.every((view) => view.lines.some((line) => line.nodeId === nodeId && line.linkState === 'connected' && !line.flags.has('fail')))
+    const isSeen = others.every((view) =>
+      view.lines.some((line) => line.nodeId === nodeId && line.linkState === 'connected' && !line.flags.has('fail')),
+    )
     const sees = lines.every(({ linkState, flags }) => linkState === 'connected' || flags.has('fail'))
     return isSeen && sees ? undefined : `${name} and the others have not all found each other again yet.`
   } catch (failure) {
@@ -169,12 +230,17 @@ async function lackOfReturn(nodeId: string, { nodes }: StepContext): Promise<str
 
 async function infoOf(node: TribNode): Promise<Map<string, string>> {
   const reply = await node.send(['INFO'])
-  if (reply.type === 'error') throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to INFO: ${reply.message}`])
+  if (reply.type === 'error')
+    throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to INFO: ${reply.message}`])
   return parseInfoFields(replyBytes(reply) ?? '')
 }
 
 /** A node that is about to restart, or has not come back yet, is no failure. */
 function unreachable(failure: unknown): undefined {
-  if (failure instanceof ConnectFailure || (failure instanceof TribRefusal && (failure.code === 'UNREACHABLE' || failure.code === 'TIMEOUT'))) return undefined
+  if (
+    failure instanceof ConnectFailure ||
+    (failure instanceof TribRefusal && (failure.code === 'UNREACHABLE' || failure.code === 'TIMEOUT'))
+  )
+    return undefined
   throw failure
 }

@@ -15,14 +15,27 @@ import { keysOfFiles } from '../verify/coming-keys.ts'
 export const restoreKeys: StepSpec<RestoreKeysStep> = {
   async perform(step, context) {
     const { onEvent, signal, meter, verification } = context
-    if (context.settings.replace && !step.replace) onEvent({ kind: 'warning', text: 'This restore was planned without --replace, so keys that are there stay. Start a new one to overwrite them.' })
-    const overwritten = context.asideFolder === undefined ? undefined : new OverwrittenValues(context.asideFolder, onEvent)
+    if (context.settings.replace && !step.replace)
+      onEvent({
+        kind: 'warning',
+        text: 'This restore was planned without --replace, so keys that are there stay. Start a new one to overwrite them.',
+      })
+    const overwritten =
+      context.asideFolder === undefined ? undefined : new OverwrittenValues(context.asideFolder, onEvent)
     // What is left out of the folder was named when the restore was planned.
     const files = filesToRestore(step, () => undefined)
     refuseOtherBackup(step, files)
     const wanted = await librariesToRestore(step.folder, files, () => undefined)
-    const libraries = await carryLibraries(wanted, await presentPrimaries(context), { replace: step.replace, onEvent, asideFolder: overwritten?.folder })
-    await verification?.expectArrivals({ read: () => keysOfFiles(step, files, signal), replaces: () => step.replace, libraries })
+    const libraries = await carryLibraries(wanted, await presentPrimaries(context), {
+      replace: step.replace,
+      onEvent,
+      asideFolder: overwritten?.folder,
+    })
+    await verification?.expectArrivals({
+      read: () => keysOfFiles(step, files, signal),
+      replaces: () => step.replace,
+      libraries,
+    })
     meter.expect(0, step.keyCount)
     const restorer = new KeyRestorer(await KeyOwners.of(context), { ...step, onEvent, signal, meter, overwritten })
     const cluster = await ClusterSide.of(context)
@@ -30,7 +43,11 @@ export const restoreKeys: StepSpec<RestoreKeysStep> = {
     await restorer.restoreFiles(step.folder, files)
     const isComplete = (await verification?.checkArrivals()) === true
     // A primary that loses its latest writes may have overwritten values again, or other keys that hide the loss from the counts.
-    if (await cluster.hasChanged()) throw new TribRefusal('COMMAND_FAILED', ['[ERR] A master was restarted or replaced during the restore, so keys may be gone or have their former values again.', '      A resume writes all keys once more.'])
+    if (await cluster.hasChanged())
+      throw new TribRefusal('COMMAND_FAILED', [
+        '[ERR] A master was restarted or replaced during the restore, so keys may be gone or have their former values again.',
+        '      A resume writes all keys once more.',
+      ])
     onEvent({ kind: isComplete ? 'ok' : 'note', text: restorer.summary })
   },
   async undo(_step, context) {
@@ -45,5 +62,7 @@ function refuseOtherBackup({ folder, keyCount, writtenAtMs }: RestoreKeysStep, f
   const presentCount = files.reduce((sum, file) => sum + (file.keyCount ?? NaN), 0)
   const hasSameCount = Number.isNaN(presentCount) || presentCount === keyCount
   if (hasSameCount && (writtenAtMs === undefined || writtenAtMs === lastWrittenAtMs(folder, files))) return
-  throw new TribRefusal('BAD_PLAN', [`[ERR] The backup in ${folder} has changed since this restore was planned. Roll this restore back, which deletes nothing, and start a new one.`])
+  throw new TribRefusal('BAD_PLAN', [
+    `[ERR] The backup in ${folder} has changed since this restore was planned. Roll this restore back, which deletes nothing, and start a new one.`,
+  ])
 }

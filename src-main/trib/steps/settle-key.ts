@@ -17,9 +17,12 @@ import type { TribNode } from '../trib-node.ts'
 export const settleKey: StepSpec<SettleKeyStep> = {
   async perform(step, context) {
     const key = Buffer.from(step.key, 'base64').toString('latin1')
-    const [holder, owner] = await Promise.all([step.holderId, step.ownerId].map(async (nodeId) => (await context.nodes.get(nodeId)).inDatabase(step.database)))
+    const [holder, owner] = await Promise.all(
+      [step.holderId, step.ownerId].map(async (nodeId) => (await context.nodes.get(nodeId)).inDatabase(step.database)),
+    )
     const { asideFolder, onEvent } = context
-    if (asideFolder === undefined) throw new TribRefusal('NOT_REPAIRED', ['[ERR] There is no folder to keep the other value in.'])
+    if (asideFolder === undefined)
+      throw new TribRefusal('NOT_REPAIRED', ['[ERR] There is no folder to keep the other value in.'])
     const kept = await keepAside(step.keeps === 'owner' ? holder! : owner!, [key], asideFolder)
     if (kept.length > 0) onEvent({ kind: 'note', text: `*** The other value is kept in ${asideFolder}` })
     if (step.keeps === 'owner') await dropCopies({ holder: holder!, owner: owner!, keys: [key], onEvent })
@@ -28,9 +31,25 @@ export const settleKey: StepSpec<SettleKeyStep> = {
   undo: async () => undefined, // The user has decided, and the other value is in the file.
 }
 
-async function overwrite(holder: TribNode, owner: TribNode, key: Bytes, { ownerId, database }: SettleKeyStep, { settings, access, onEvent }: StepContext): Promise<void> {
+async function overwrite(
+  holder: TribNode,
+  owner: TribNode,
+  key: Bytes,
+  { ownerId, database }: SettleKeyStep,
+  { settings, access, onEvent }: StepContext,
+): Promise<void> {
   await shortenFarExpiries(holder, [key], onEvent)
   const target = await migrationAddress(holder, owner, ownerId, access.credentials)
-  const reply = await holder.send(migrateCommand({ target, db: database, keys: [key], timeoutMs: settings.migrateTimeoutMs, replace: true, credentials: access.credentials }), PATIENT_MS)
+  const reply = await holder.send(
+    migrateCommand({
+      target,
+      db: database,
+      keys: [key],
+      timeoutMs: settings.migrateTimeoutMs,
+      replace: true,
+      credentials: access.credentials,
+    }),
+    PATIENT_MS,
+  )
   if (reply.type === 'error') throw commandFailed(holder, 'MIGRATE', reply)
 }

@@ -9,7 +9,14 @@ import { gatherKeys } from '../mover/stray-keys.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { presentPrimary } from '../operation/present-primary.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
-import type { AddSlotsStep, CloseSlotStep, GatherKeysStep, OpenSlotStep, SetOwnerStep, TellOwnerStep } from '../plan/step.ts'
+import type {
+  AddSlotsStep,
+  CloseSlotStep,
+  GatherKeysStep,
+  OpenSlotStep,
+  SetOwnerStep,
+  TellOwnerStep,
+} from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseLosingClaims } from '../safe-deletion.ts'
 import { serverFacts } from '../server-facts.ts'
@@ -46,7 +53,8 @@ export const setOwner: StepSpec<SetOwnerStep> = {
     const slots = slotsOf(ranges)
     await refuseLosingClaims(node, slots, await context.nodes.othersThan(node))
     const [error] = (await setSlots(node, slots, ['STABLE'])).filter((one) => one !== undefined)
-    if (error !== undefined) throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to CLUSTER SETSLOT STABLE: ${error}`])
+    if (error !== undefined)
+      throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to CLUSTER SETSLOT STABLE: ${error}`])
     let refusal: string | undefined
     for (let tries = 0; tries < CLAIM_TRIES; tries += 1) {
       refusal = await claim(node, slots)
@@ -76,9 +84,17 @@ const CLAIM_PAUSE_MS = 200
 async function claim(node: TribNode, slots: readonly number[]): Promise<string | undefined> {
   const missing = await notOwned(node, slots)
   // DELSLOTS refuses a whole list if one of its slots has no owner. So each slot gets its own command, which may fail.
-  const takes = missing.length === 0 ? [] : [...missing.map((slot) => slotsCommand('DELSLOTS', [slot])), slotsCommand('ADDSLOTS', missing)]
+  const takes =
+    missing.length === 0
+      ? []
+      : [...missing.map((slot) => slotsCommand('DELSLOTS', [slot])), slotsCommand('ADDSLOTS', missing)]
   const done = (await node.sendAll([['MULTI'], ...takes, ['CLUSTER', 'BUMPEPOCH'], ['EXEC']], PATIENT_MS)).at(-1)!
-  const refused = done.type === 'error' ? done : replyItems(done)?.slice(missing.length).find((reply) => reply.type === 'error')
+  const refused =
+    done.type === 'error'
+      ? done
+      : replyItems(done)
+          ?.slice(missing.length)
+          .find((reply) => reply.type === 'error')
   return refused?.type === 'error' ? refused.message : undefined
 }
 
@@ -92,12 +108,15 @@ export const tellOwner: StepSpec<TellOwnerStep> = {
     const [node, ownerId] = await Promise.all([presentNode(nodeId, context), presentPrimary(plannedOwnerId, context)])
     const slots = slotsOf(ranges)
     // If Valkey 8 or later is told of an owner that doesn't claim the slot itself yet, it may take the slot back.
-    if (!(await serverFacts(node)).opensSlotsInScripts && (await notOwned(await nodes.get(ownerId), slots)).length > 0) return dropClaim(node, slots)
+    if (!(await serverFacts(node)).opensSlotsInScripts && (await notOwned(await nodes.get(ownerId), slots)).length > 0)
+      return dropClaim(node, slots)
     const errors = await setSlots(node, slots, ['NODE', ownerId])
     const holding = slots.filter((_, i) => errors[i]?.includes('still hold keys') === true)
     for (const [i, error] of errors.entries()) {
       if (error === undefined || isOnlyWithMasters(error) || holding.includes(slots[i]!)) continue
-      throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to CLUSTER SETSLOT ${slots[i]} NODE: ${error}`])
+      throw new TribRefusal('COMMAND_FAILED', [
+        `[ERR] Node ${node.name} replied to CLUSTER SETSLOT ${slots[i]} NODE: ${error}`,
+      ])
     }
     if (holding.length > 0) await handClaimOver(node, holding, ownerId)
   },
@@ -120,7 +139,10 @@ async function handClaimOver(node: TribNode, slots: readonly number[], ownerId: 
   const { opensSlotsInScripts } = await serverFacts(node)
   const replies = await node.sendAll(opensSlotsInScripts ? [['MULTI'], ...commands, ['EXEC']] : commands, PATIENT_MS)
   const failed = replies.find((reply) => reply.type === 'error')
-  if (failed?.type === 'error') throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} did not drop its claim to ${slots.length} slot(s): ${failed.message}`])
+  if (failed?.type === 'error')
+    throw new TribRefusal('COMMAND_FAILED', [
+      `[ERR] Node ${node.name} did not drop its claim to ${slots.length} slot(s): ${failed.message}`,
+    ])
 }
 
 export const openSlot: StepSpec<OpenSlotStep> = {
@@ -142,27 +164,47 @@ async function prepareImport(importer: TribNode, slot: number, ownerId: string, 
 
 async function set(node: TribNode, slot: number, state: SlotState): Promise<void> {
   const [error] = await setSlots(node, [slot], state)
-  if (error !== undefined) throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to CLUSTER SETSLOT ${slot} ${state[0]}: ${error}`])
+  if (error !== undefined)
+    throw new TribRefusal('COMMAND_FAILED', [
+      `[ERR] Node ${node.name} replied to CLUSTER SETSLOT ${slot} ${state[0]}: ${error}`,
+    ])
 }
 
 export const closeSlot: StepSpec<CloseSlotStep> = {
   async perform({ slot, nodeId }, context) {
     const node = await presentNode(nodeId, context)
     const [error] = await setSlots(node, [slot], ['STABLE'])
-    if (error !== undefined && !isOnlyWithMasters(error)) throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to CLUSTER SETSLOT ${slot} STABLE: ${error}`])
+    if (error !== undefined && !isOnlyWithMasters(error))
+      throw new TribRefusal('COMMAND_FAILED', [
+        `[ERR] Node ${node.name} replied to CLUSTER SETSLOT ${slot} STABLE: ${error}`,
+      ])
   },
   async undo({ slot, nodeId, was }, context) {
-    if (was !== undefined) await setSlots(await presentNode(nodeId, context), [slot], [was.state === 'migrating' ? 'MIGRATING' : 'IMPORTING', was.peerId])
+    if (was !== undefined)
+      await setSlots(
+        await presentNode(nodeId, context),
+        [slot],
+        [was.state === 'migrating' ? 'MIGRATING' : 'IMPORTING', was.peerId],
+      )
   },
 }
 
 export const gatherSlotKeys: StepSpec<GatherKeysStep> = {
   async perform({ slot, sourceId: plannedSourceId, targetId: plannedTargetId }, context) {
-    const [sourceId, targetId] = await Promise.all([presentPrimary(plannedSourceId, context), presentPrimary(plannedTargetId, context)])
+    const [sourceId, targetId] = await Promise.all([
+      presentPrimary(plannedSourceId, context),
+      presentPrimary(plannedTargetId, context),
+    ])
     context.touch([slot])
     await followSources(sourceId, context)
     const keyCount = await gatherKeys(slot, sourceId, targetId, context)
-    context.onEvent({ kind: 'slot-moved', slot, source: context.nodes.nameOf(sourceId), target: context.nodes.nameOf(targetId), keyCount })
+    context.onEvent({
+      kind: 'slot-moved',
+      slot,
+      source: context.nodes.nameOf(sourceId),
+      target: context.nodes.nameOf(targetId),
+      keyCount,
+    })
   },
   undo: async () => undefined, // The keys are where clients look for them; scattering them again helps nobody.
 }

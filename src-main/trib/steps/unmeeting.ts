@@ -13,7 +13,11 @@ const CLEAN_LOOKS = 5
  * node back after its reset. So all handshakes are waited for first, which takes a node timeout at most (clusterCron drops older ones).
  * @throws TribRefusal JOIN_TIMEOUT if a node stays all the same
  */
-export async function unmeet(newcomerIds: readonly string[], memberIds: readonly string[], context: OperationContext): Promise<void> {
+export async function unmeet(
+  newcomerIds: readonly string[],
+  memberIds: readonly string[],
+  context: OperationContext,
+): Promise<void> {
   const newcomers = await context.nodes.all(newcomerIds)
   const members = await context.nodes.all(memberIds)
   // Where all nodes are reset, their handshakes go with that.
@@ -32,8 +36,14 @@ export async function unmeet(newcomerIds: readonly string[], memberIds: readonly
   })
 }
 
-async function part(newcomerIds: readonly string[], newcomers: readonly TribNode[], members: readonly TribNode[], context: OperationContext): Promise<void> {
-  for (const newcomerId of newcomerIds) await Promise.all(members.map((member) => member.send(['CLUSTER', 'FORGET', newcomerId]))) // Members that don't know it reply with an error.
+async function part(
+  newcomerIds: readonly string[],
+  newcomers: readonly TribNode[],
+  members: readonly TribNode[],
+  context: OperationContext,
+): Promise<void> {
+  for (const newcomerId of newcomerIds)
+    await Promise.all(members.map((member) => member.send(['CLUSTER', 'FORGET', newcomerId]))) // Members that don't know it reply with an error.
   await Promise.all(newcomers.map((newcomer) => resetSafely(newcomer, context)))
 }
 
@@ -46,11 +56,17 @@ async function handshake(nodes: readonly TribNode[]): Promise<string | undefined
   return undefined
 }
 
-async function acquaintance(newcomerIds: readonly string[], newcomers: readonly TribNode[], members: readonly TribNode[]): Promise<string | undefined> {
+async function acquaintance(
+  newcomerIds: readonly string[],
+  newcomers: readonly TribNode[],
+  members: readonly TribNode[],
+): Promise<string | undefined> {
   for (const member of members) {
     const { lines } = await member.view()
-    if (lines.some(({ nodeId }) => newcomerIds.includes(nodeId))) return `${member.name} still knows a node that was to be taken out.`
+    if (lines.some(({ nodeId }) => newcomerIds.includes(nodeId)))
+      return `${member.name} still knows a node that was to be taken out.`
   }
-  for (const newcomer of newcomers) if ((await newcomer.view()).lines.length > 1) return `${newcomer.name} still knows members.`
+  for (const newcomer of newcomers)
+    if ((await newcomer.view()).lines.length > 1) return `${newcomer.name} still knows members.`
   return undefined
 }

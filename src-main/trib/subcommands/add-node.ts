@@ -27,10 +27,15 @@ export function addNode(request: AddNodeRequest): Promise<ChangeOutcome> {
   onEvent({ kind: 'step', text: `Adding node ${formatAddress(newcomer)} to cluster ${formatAddress(seed)}` })
   return withLoadedCluster(request, async (view) => {
     refuseUnhealthy(view, request, 'adding a node')
-    const primary = request.asReplica === true || request.primary !== undefined ? await choosePrimaryFor(view, request) : undefined
+    const primary =
+      request.asReplica === true || request.primary !== undefined ? await choosePrimaryFor(view, request) : undefined
     const [empty] = await planNewcomers([newcomer], view, request)
     const planned: PlannedNode = { ...empty!, role: primary === undefined ? 'primary' : 'replica' }
-    const outcome = await carryOut(view, { kind: 'add-node', steps: addSteps(view, planned, primary), newcomers: [planned] }, { ...request, onEvent: telling(request, view) })
+    const outcome = await carryOut(
+      view,
+      { kind: 'add-node', steps: addSteps(view, planned, primary), newcomers: [planned] },
+      { ...request, onEvent: telling(request, view) },
+    )
     if (outcome === 'done') onEvent({ kind: 'ok', text: 'New node added correctly.' })
     return outcome
   })
@@ -40,16 +45,32 @@ export function addNode(request: AddNodeRequest): Promise<ChangeOutcome> {
 export function addSteps(view: ClusterView, newcomer: PlannedNode, primary: LoadedNode | undefined): Step[] {
   const members = view.loaded.map(({ myself }) => myself.nodeId)
   const nodeIds = [newcomer.nodeId, ...members]
-  const joins: Step[] = [{ do: 'meet', nodeIds, newcomerIds: [newcomer.nodeId] }, { do: 'joined', nodeIds }]
-  if (primary !== undefined) return [...joins, { do: 'replicate', nodeId: newcomer.nodeId, primaryId: primary.myself.nodeId, previousId: null, waitsForSync: true }]
+  const joins: Step[] = [
+    { do: 'meet', nodeIds, newcomerIds: [newcomer.nodeId] },
+    { do: 'joined', nodeIds },
+  ]
+  if (primary !== undefined)
+    return [
+      ...joins,
+      {
+        do: 'replicate',
+        nodeId: newcomer.nodeId,
+        primaryId: primary.myself.nodeId,
+        previousId: null,
+        waitsForSync: true,
+      },
+    ]
   const source = planPrimaries(view)[0]
-  return source === undefined ? joins : [{ do: 'copy-functions', sourceId: source.nodeId, targetId: newcomer.nodeId }, ...joins]
+  return source === undefined
+    ? joins
+    : [{ do: 'copy-functions', sourceId: source.nodeId, targetId: newcomer.nodeId }, ...joins]
 }
 
 async function choosePrimaryFor(view: ClusterView, { primary, onEvent }: AddNodeRequest): Promise<LoadedNode> {
   if (primary !== undefined) {
     const chosen = await chooseNode(view, primary, 'master')
-    if (chosen.myself.role === 'replica') throw new TribRefusal('UNKNOWN_NODE', [`[ERR] Node ${chosen.node.name} is a replica itself.`])
+    if (chosen.myself.role === 'replica')
+      throw new TribRefusal('UNKNOWN_NODE', [`[ERR] Node ${chosen.node.name} is a replica itself.`])
     return chosen
   }
   const least = leastReplicas(planPrimaries(view))!
@@ -61,7 +82,11 @@ async function choosePrimaryFor(view: ClusterView, { primary, onEvent }: AddNode
  * Checks that empty nodes can join the cluster, and plans them as primaries.
  * @throws TribRefusal
  */
-export async function planNewcomers(addresses: readonly NodeAddress[], view: ClusterView, access: TribAccess): Promise<PlannedNode[]> {
+export async function planNewcomers(
+  addresses: readonly NodeAddress[],
+  view: ClusterView,
+  access: TribAccess,
+): Promise<PlannedNode[]> {
   const nodes = await connectAll(addresses, access)
   try {
     return (await readNewcomers(nodes, view.loaded)).map(plannedNode)
@@ -76,8 +101,16 @@ function telling({ newcomer, onEvent }: AddNodeRequest, view: ClusterView): Chan
     onEvent(event)
     if (event.kind !== 'step-begun') return
     const { step } = event
-    if (step.do === 'meet') onEvent({ kind: 'step', text: `Send CLUSTER MEET to node ${formatAddress(newcomer)} to make it join the cluster.` })
+    if (step.do === 'meet')
+      onEvent({
+        kind: 'step',
+        text: `Send CLUSTER MEET to node ${formatAddress(newcomer)} to make it join the cluster.`,
+      })
     if (step.do === 'joined') onEvent({ kind: 'note', text: 'Waiting for the cluster to join' })
-    if (step.do === 'replicate') onEvent({ kind: 'step', text: `Configure node as replica of ${view.loaded.find(({ myself }) => myself.nodeId === step.primaryId)?.node.name ?? step.primaryId}.` })
+    if (step.do === 'replicate')
+      onEvent({
+        kind: 'step',
+        text: `Configure node as replica of ${view.loaded.find(({ myself }) => myself.nodeId === step.primaryId)?.node.name ?? step.primaryId}.`,
+      })
   }
 }

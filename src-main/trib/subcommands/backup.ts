@@ -59,14 +59,19 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
   try {
     const { findings } = reportCheck(view, request)
     refuseWithoutSlots(view)
-    if (findings.length > 0) onEvent({ kind: 'warning', text: 'The cluster needs repair: the backup holds what its reachable primaries hold.' })
+    if (findings.length > 0)
+      onEvent({
+        kind: 'warning',
+        text: 'The cluster needs repair: the backup holds what its reachable primaries hold.',
+      })
     if (request.isDryRun === true) {
       onEvent({ kind: 'key-count', keyCount: await keysOfPrimaries(view) })
       return { keyCount: 0 }
     }
     folder = new BackupFolder(request.folder)
     unlock = lockBackupFolder(folder.path)
-    for (const text of await Promise.all(primariesOf(view).map(({ node }) => limitToVisibleDatabase(node)))) if (text !== undefined) onEvent({ kind: 'warning', text })
+    for (const text of await Promise.all(primariesOf(view).map(({ node }) => limitToVisibleDatabase(node))))
+      if (text !== undefined) onEvent({ kind: 'warning', text })
     const check = await BackupCheck.begin(primariesOf(view))
     await keepLibraries(view, folder, onEvent)
     const keyCount = await keepKeys(view, folder, request)
@@ -78,9 +83,14 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
     onEvent(report)
     for (const text of lacks) onEvent({ kind: 'warning', text })
     const earlier = folder.keepLargerBackup()
-    if (earlier !== undefined) onEvent({ kind: 'warning', text: `A node has far less data than at the earlier backup, so that one is kept in ${earlier}` })
+    if (earlier !== undefined)
+      onEvent({
+        kind: 'warning',
+        text: `A node has far less data than at the earlier backup, so that one is kept in ${earlier}`,
+      })
     onEvent({ kind: 'note', text: 'Saving cluster configuration to: nodes.json' })
-    for (const name of folder.finish(nodesJson(view))) onEvent({ kind: 'note', text: `'${name}' is from an earlier backup. It was renamed, so that restore ignores it` })
+    for (const name of folder.finish(nodesJson(view)))
+      onEvent({ kind: 'note', text: `'${name}' is from an earlier backup. It was renamed, so that restore ignores it` })
     onEvent({ kind: report.kind === 'warning' ? 'note' : 'ok', text: `Backup created into: ${request.folder}` })
     return { keyCount }
   } catch (error) {
@@ -94,23 +104,46 @@ export async function backup(request: BackupRequest): Promise<{ readonly keyCoun
 /** A node that was taken out of its cluster answers like an empty one. */
 function refuseWithoutSlots({ loaded }: ClusterView): void {
   if (loaded.some(({ lines }) => lines.some(({ slotRanges }) => slotRanges.length > 0))) return
-  throw new TribRefusal('NEEDS_FIX', [`[ERR] ${loaded[0]!.node.name} knows no node that serves slots. Was it removed from its cluster?`])
+  throw new TribRefusal('NEEDS_FIX', [
+    `[ERR] ${loaded[0]!.node.name} knows no node that serves slots. Was it removed from its cluster?`,
+  ])
 }
 
 /** A warning for each replica that may have the only copies of keys. */
 async function lacksOfPrimaries(view: ClusterView): Promise<string[]> {
   const replicas = view.loaded.filter(({ myself }) => myself.role === 'replica')
-  const found = await Promise.all(replicas.map((replica) => unlessGone(() => findLastCopies(replica, { keepers: primariesOf(view), isSettled: true }))))
+  const found = await Promise.all(
+    replicas.map((replica) =>
+      unlessGone(() => findLastCopies(replica, { keepers: primariesOf(view), isSettled: true })),
+    ),
+  )
   return found.flatMap((refusal) => refusal?.lines.join(' ').replaceAll(/ +/g, ' ').replace('[ERR] ', '') ?? [])
 }
 
-function checkedEvent({ keyCount, slotCount, doubtfulCount, evictedCount }: CheckedBackup, lacksKeysOfReplicas: boolean, uncoveredCount: number): TribEvent {
+function checkedEvent(
+  { keyCount, slotCount, doubtfulCount, evictedCount }: CheckedBackup,
+  lacksKeysOfReplicas: boolean,
+  uncoveredCount: number,
+): TribEvent {
   const readBack = `${counted(keyCount, 'key')} in ${counted(slotCount, 'slot')} read back from the files`
-  if (lacksKeysOfReplicas) return { kind: 'warning', text: `Not fully verified: ${readBack}. Keys that only a replica has are missing.` }
-  if (uncoveredCount > 0) return { kind: 'warning', text: `Not fully verified: ${readBack}. No known node serves ${counted(uncoveredCount, 'slot')}, so any keys of those are missing.` }
-  if (evictedCount > 0) return { kind: 'warning', text: `Not fully verified: ${readBack}. The servers evicted ${counted(evictedCount, 'key')} meanwhile, which may be missing.` }
-  if (doubtfulCount === 0) return { kind: 'note', text: `Verified: ${readBack}, and compared with the servers' counts.` }
-  return { kind: 'warning', text: `Not fully verified: ${readBack}, ${doubtfulCount} fewer than the servers count. Clients may have replaced keys meanwhile.` }
+  if (lacksKeysOfReplicas)
+    return { kind: 'warning', text: `Not fully verified: ${readBack}. Keys that only a replica has are missing.` }
+  if (uncoveredCount > 0)
+    return {
+      kind: 'warning',
+      text: `Not fully verified: ${readBack}. No known node serves ${counted(uncoveredCount, 'slot')}, so any keys of those are missing.`,
+    }
+  if (evictedCount > 0)
+    return {
+      kind: 'warning',
+      text: `Not fully verified: ${readBack}. The servers evicted ${counted(evictedCount, 'key')} meanwhile, which may be missing.`,
+    }
+  if (doubtfulCount === 0)
+    return { kind: 'note', text: `Verified: ${readBack}, and compared with the servers' counts.` }
+  return {
+    kind: 'warning',
+    text: `Not fully verified: ${readBack}, ${doubtfulCount} fewer than the servers count. Clients may have replaced keys meanwhile.`,
+  }
 }
 
 function primariesOf(view: ClusterView): LoadedNode[] {
@@ -122,7 +155,11 @@ async function keysOfPrimaries(view: ClusterView): Promise<number> {
   return counts.reduce((sum, count) => sum + count, 0)
 }
 
-async function* metered(batches: AsyncIterable<readonly StoredKey[]>, meter: MoveMeter | undefined, signal: AbortSignal | undefined): AsyncGenerator<readonly StoredKey[]> {
+async function* metered(
+  batches: AsyncIterable<readonly StoredKey[]>,
+  meter: MoveMeter | undefined,
+  signal: AbortSignal | undefined,
+): AsyncGenerator<readonly StoredKey[]> {
   for await (const keys of batches) {
     await meter?.admit(keys.length, signal)
     if (signal?.aborted === true) throw new TribRefusal('CANCELLED', ['*** Stopped between two keys.'])
@@ -136,11 +173,19 @@ async function keepLibraries(view: ClusterView, folder: BackupFolder, onEvent: T
   for (const { node } of primariesOf(view)) found.push(...(await librariesToCarry(node, onEvent)))
   if (found.length === 0) return
   folder.writeLibraries(libraryLines(found))
-  if (libraryLines(readLibraryFile(folder.path, LIBRARY_FILE + UNFINISHED)) !== libraryLines(found)) throw new TribRefusal('COMMAND_FAILED', [`[ERR] ${LIBRARY_FILE} does not read back as it was written.`])
-  onEvent({ kind: 'note', text: `Function libraries written to '${LIBRARY_FILE}': ${[...firstOfEach(found, onEvent).keys()].join(', ')}` })
+  if (libraryLines(readLibraryFile(folder.path, LIBRARY_FILE + UNFINISHED)) !== libraryLines(found))
+    throw new TribRefusal('COMMAND_FAILED', [`[ERR] ${LIBRARY_FILE} does not read back as it was written.`])
+  onEvent({
+    kind: 'note',
+    text: `Function libraries written to '${LIBRARY_FILE}': ${[...firstOfEach(found, onEvent).keys()].join(', ')}`,
+  })
 }
 
-async function keepKeys(view: ClusterView, folder: BackupFolder, { onEvent, signal, throttle }: BackupRequest): Promise<number> {
+async function keepKeys(
+  view: ClusterView,
+  folder: BackupFolder,
+  { onEvent, signal, throttle }: BackupRequest,
+): Promise<number> {
   const meter = throttle && new MoveMeter(onEvent, throttle)
   meter?.expect(0, await keysOfPrimaries(view))
   const primaries = primariesOf(view)
@@ -172,54 +217,95 @@ async function databasesOf(node: TribNode): Promise<ReadonlySet<number>> {
   }
 }
 
-async function* savedKeys({ path, unfinishedKeyFiles }: BackupFolder, database: number): AsyncGenerator<readonly StoredKey[]> {
-  for (const file of keyFilesIn(path)) if (file.database === database && unfinishedKeyFiles.includes(file.name)) yield* readKeyFile(path, file.name)
+async function* savedKeys(
+  { path, unfinishedKeyFiles }: BackupFolder,
+  database: number,
+): AsyncGenerator<readonly StoredKey[]> {
+  for (const file of keyFilesIn(path))
+    if (file.database === database && unfinishedKeyFiles.includes(file.name)) yield* readKeyFile(path, file.name)
 }
 
 async function keepMoved(keys: ClusterKeys, folder: BackupFolder, onEvent: TribListener): Promise<number> {
   if (!(await keys.findElsewhere(() => savedKeys(folder, keys.database)))) return 0
   const lost: string[] = []
   const name = keyFileName(MOVED, keys.database)
-  const count = await folder.write(name, keys.readElsewhere((sentence) => lost.push(sentence)))
+  const count = await folder.write(
+    name,
+    keys.readElsewhere((sentence) => lost.push(sentence)),
+  )
   onEvent({ kind: 'note', text: `${counted(count, 'key')} that moved meanwhile written to '${name}'` })
-  if (keys.unreachableCount > 0) onEvent({ kind: 'warning', text: `No client can reach ${keys.unreachableCount} of them. They may be copies of keys that were deleted: resume or fix, and back up again.` })
+  if (keys.unreachableCount > 0)
+    onEvent({
+      kind: 'warning',
+      text: `No client can reach ${keys.unreachableCount} of them. They may be copies of keys that were deleted: resume or fix, and back up again.`,
+    })
   if (lost.length === 0) return count
   const more = lost.length > MOST_NAMED ? [`    and ${lost.length - MOST_NAMED} more`] : []
-  throw new TribRefusal('NEEDS_FIX', [`[ERR] ${lost.length} key(s) are at nodes that do not serve their slot, where nobody can read them:`, ...lost.slice(0, MOST_NAMED).map((one) => `    ${one}`), ...more, '    Bring them to their owners first: slotscope trib fix'])
+  throw new TribRefusal('NEEDS_FIX', [
+    `[ERR] ${lost.length} key(s) are at nodes that do not serve their slot, where nobody can read them:`,
+    ...lost.slice(0, MOST_NAMED).map((one) => `    ${one}`),
+    ...more,
+    '    Bring them to their owners first: slotscope trib fix',
+  ])
 }
 
 /** @throws TribRefusal if nodes with keys could not be reached, or if slots changed hands meanwhile, so that keys may be missing */
 async function refuseIncomplete(view: ClusterView): Promise<void> {
   const lost = missingPrimaries(view)
-  if (lost.length > 0) throw new TribRefusal('UNREACHABLE', [`[ERR] ${lost.length} master(s) with slots could not be reached; their keys are not in the backup: ${lost.map(({ line }) => line.nodeId).join(', ')}`])
+  if (lost.length > 0)
+    throw new TribRefusal('UNREACHABLE', [
+      `[ERR] ${lost.length} master(s) with slots could not be reached; their keys are not in the backup: ${lost.map(({ line }) => line.nodeId).join(', ')}`,
+    ])
   const [unlisted] = unlistedPrimaries(view)
-  if (unlisted !== undefined) throw new TribRefusal('NEEDS_FIX', [`[ERR] ${view.loaded[0]!.node.name} does not know master ${formatAddress(unlisted.line.address)}, whose keys are not in the backup. Name a node that knows it.`])
+  if (unlisted !== undefined)
+    throw new TribRefusal('NEEDS_FIX', [
+      `[ERR] ${view.loaded[0]!.node.name} does not know master ${formatAddress(unlisted.line.address)}, whose keys are not in the backup. Name a node that knows it.`,
+    ])
   await refuseRivals(primariesOf(view))
   for (const { node, myself } of view.loaded) {
     const now = (await node.view()).myself
     // Slots that have moved there and back show only in the epoch of the node that took them last.
     const hasNewEpoch = myself.role === 'primary' && now.configEpoch !== myself.configEpoch
-    if (now.role !== myself.role || hasNewEpoch || slotSignature([now]) !== slotSignature([myself])) throw new TribRefusal('NEEDS_FIX', [`[ERR] Slots of node ${node.name} moved while keys were read, so some keys may be missing. Back up again when no slots are moving.`])
+    if (now.role !== myself.role || hasNewEpoch || slotSignature([now]) !== slotSignature([myself]))
+      throw new TribRefusal('NEEDS_FIX', [
+        `[ERR] Slots of node ${node.name} moved while keys were read, so some keys may be missing. Back up again when no slots are moving.`,
+      ])
   }
 }
 
 /** Since 8.4, SCAN of Redis passes over the keys of slots that a node does not serve. Without INFO, the version is not known. */
 async function refuseHiddenKeys(view: ClusterView, request: BackupRequest): Promise<void> {
   const versions = await Promise.all(view.loaded.map(async ({ node }) => (await serverFacts(node)).redisVersion ?? 0))
-  const hiding = await findHidingNodes({ ...view, loaded: view.loaded.filter((_, i) => versions[i]! >= 8_004_000) }, request)
+  const hiding = await findHidingNodes(
+    { ...view, loaded: view.loaded.filter((_, i) => versions[i]! >= 8_004_000) },
+    request,
+  )
   const [finding] = hiddenKeyFindings(hiding)
-  if (finding !== undefined) throw new TribRefusal('NEEDS_FIX', [`[ERR] ${finding.sentence}`, '      They cannot be read. Bring them to their owners first: slotscope trib fix'])
+  if (finding !== undefined)
+    throw new TribRefusal('NEEDS_FIX', [
+      `[ERR] ${finding.sentence}`,
+      '      They cannot be read. Bring them to their owners first: slotscope trib fix',
+    ])
 }
 
 /** A primary that is cut off goes on claiming the slots that its replica has taken over. A restore could not tell whose values count. */
 async function refuseRivals(primaries: readonly LoadedNode[]): Promise<void> {
-  const claims = Map.groupBy(primaries.flatMap(({ node, myself }) => slotsOf(myself.slotRanges).map((slot) => ({ node, slot }))), ({ slot }) => slot)
+  const claims = Map.groupBy(
+    primaries.flatMap(({ node, myself }) => slotsOf(myself.slotRanges).map((slot) => ({ node, slot }))),
+    ({ slot }) => slot,
+  )
   const holders = new Map<number, TribNode>()
-  for (const [node, own] of Map.groupBy([...claims.values()].filter(({ length }) => length > 1).flat(), (claim) => claim.node)) {
+  for (const [node, own] of Map.groupBy(
+    [...claims.values()].filter(({ length }) => length > 1).flat(),
+    (claim) => claim.node,
+  )) {
     const slots = own.map(({ slot }) => slot)
     for (const slot of countsBySlot(slots, await countKeys(node, slots)).keys()) {
       const rival = holders.get(slot)
-      if (rival !== undefined) throw new TribRefusal('NEEDS_FIX', [`[ERR] Nodes ${rival.name} and ${node.name} both serve slot ${slot}, and have keys of it. One of them may have old values. Back up again when the nodes agree.`])
+      if (rival !== undefined)
+        throw new TribRefusal('NEEDS_FIX', [
+          `[ERR] Nodes ${rival.name} and ${node.name} both serve slot ${slot}, and have keys of it. One of them may have old values. Back up again when the nodes agree.`,
+        ])
       holders.set(slot, node)
     }
   }
@@ -228,7 +314,10 @@ async function refuseRivals(primaries: readonly LoadedNode[]): Promise<void> {
 /** Says where the unfinished backup is. It stays for users who have nothing better, under file names that show what it is. */
 function namedIncomplete(error: unknown, folder: BackupFolder | undefined): unknown {
   if (!(error instanceof TribRefusal) || folder?.hasKeys !== true) return error
-  return new TribRefusal(error.code, [...error.lines, `*** The backup is incomplete. What was read so far is in ${folder.path}, in files named *${UNFINISHED}, which restore reads only with --partial.`])
+  return new TribRefusal(error.code, [
+    ...error.lines,
+    `*** The backup is incomplete. What was read so far is in ${folder.path}, in files named *${UNFINISHED}, which restore reads only with --partial.`,
+  ])
 }
 
 function nodesJson(view: ClusterView): unknown[] {

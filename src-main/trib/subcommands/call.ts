@@ -21,19 +21,28 @@ export interface CallRequest extends TribAccess {
  * Sends one command to every node at once, and shows the replies in the order of the nodes.
  * @throws TribRefusal
  */
-export async function callEverywhere(request: CallRequest): Promise<readonly { readonly address: string; readonly reply: RespValue }[]> {
+export async function callEverywhere(
+  request: CallRequest,
+): Promise<readonly { readonly address: string; readonly reply: RespValue }[]> {
   const { command, only, database = 0, onEvent } = request
   const view = await loadCluster(request.seed, request)
   try {
     onEvent({ kind: 'step', text: `Calling ${command.join(' ')}${database === 0 ? '' : ` in database ${database}`}` })
-    const isAsked = ({ role }: ClusterNodeLine): boolean => only === undefined || (role === 'replica') === (only === 'replicas')
+    const isAsked = ({ role }: ClusterNodeLine): boolean =>
+      only === undefined || (role === 'replica') === (only === 'replicas')
     const asked = view.loaded.filter(({ myself }) => isAsked(myself))
     const args = command.map(bytesFromText)
     // No node gets the command unless all have the database.
     const selected = await Promise.all(asked.map(({ node }) => node.inDatabase(database)))
     const replies = await Promise.all(selected.map((node) => node.send(args)))
-    for (const [i, reply] of replies.entries()) onEvent({ kind: 'note', text: `${asked[i]!.node.name}: ${replyText(reply)}` })
-    for (const { line } of view.missing) if (isAsked(line)) onEvent({ kind: 'warning', text: `${formatAddress(line.address)} cannot be reached, and did not get the command.` })
+    for (const [i, reply] of replies.entries())
+      onEvent({ kind: 'note', text: `${asked[i]!.node.name}: ${replyText(reply)}` })
+    for (const { line } of view.missing)
+      if (isAsked(line))
+        onEvent({
+          kind: 'warning',
+          text: `${formatAddress(line.address)} cannot be reached, and did not get the command.`,
+        })
     return asked.map(({ node }, i) => ({ address: node.name, reply: replies[i]! }))
   } catch (error) {
     throw asRefusal(error)

@@ -8,10 +8,15 @@ import { rangesText } from '../transcript/lines.ts'
  * @throws ConnectFailure
  */
 export async function reportMigrations(view: ClusterView, onEvent: TribListener): Promise<void> {
-  const nameOf = (nodeId: string): string => view.loaded.find(({ myself }) => myself.nodeId === nodeId)?.node.name ?? nodeId
+  const nameOf = (nodeId: string): string =>
+    view.loaded.find(({ myself }) => myself.nodeId === nodeId)?.node.name ?? nodeId
   const primaries = view.loaded.filter(({ myself }) => myself.role !== 'replica')
   const lists = await Promise.all(primaries.map(({ node }) => runningImports(node)))
   for (const [i, { node }] of primaries.entries()) {
-    for (const { ranges, sourceId, state } of lists[i]!) onEvent({ kind: 'warning', text: `An atomic migration of slots ${rangesText(ranges)} from ${nameOf(sourceId)} to ${node.name} is under way: ${state}.` })
+    for (const { ranges, sourceId, state } of lists[i]!)
+      onEvent({
+        kind: 'warning',
+        text: `An atomic migration of slots ${rangesText(ranges)} from ${nameOf(sourceId)} to ${node.name} is under way: ${state}.`,
+      })
   }
 }

@@ -1,7 +1,14 @@
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import { blockOf, loadCluster, type ClusterView } from '../cluster-view.ts'
 import type { Finding, NodeBlock, TribListener } from '../event.ts'
-import { agreementFinding, coverageFinding, missingNodeFindings, multipleOwnerFindings, openSlotFindings, strayKeyFindings } from '../findings.ts'
+import {
+  agreementFinding,
+  coverageFinding,
+  missingNodeFindings,
+  multipleOwnerFindings,
+  openSlotFindings,
+  strayKeyFindings,
+} from '../findings.ts'
 import { findHidingNodes, hiddenKeyFindings, uncountedWords, type HidingNode } from '../operation/hidden-slots.ts'
 import { readSlotFacts } from '../operation/slot-facts.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
@@ -45,7 +52,10 @@ export async function checkCluster(request: CheckRequest): Promise<CheckResult> 
   }
 }
 
-async function searchStrays(view: ClusterView, onEvent: TribListener): Promise<Pick<ReportOptions, 'strays' | 'hiding'>> {
+async function searchStrays(
+  view: ClusterView,
+  onEvent: TribListener,
+): Promise<Pick<ReportOptions, 'strays' | 'hiding'>> {
   const hiding = await findHidingNodes(view, { onEvent })
   return { hiding, strays: strayKeyFindings(await readSlotFacts(view, slotsOf([[0, SLOT_COUNT - 1]]))) }
 }
@@ -64,7 +74,10 @@ export interface ReportOptions {
 }
 
 /** Reports everything that is wrong with a cluster that has been read already. */
-export function reportCheck(view: ClusterView, { onEvent, searchMultipleOwners, strays = [], hiding = [], isBrief, withoutCoverage }: ReportOptions): CheckResult {
+export function reportCheck(
+  view: ClusterView,
+  { onEvent, searchMultipleOwners, strays = [], hiding = [], isBrief, withoutCoverage }: ReportOptions,
+): CheckResult {
   const findings: Finding[] = []
   const report = (finding: Finding | undefined): void => {
     if (finding === undefined) return
@@ -77,9 +90,12 @@ export function reportCheck(view: ClusterView, { onEvent, searchMultipleOwners, 
   reportOpenSlots(view, onEvent, report)
   if (withoutCoverage !== true) reportCoverage(view, onEvent, report)
   const multiple = [...multipleOwnerFindings(view), ...strays, ...hiddenKeyFindings(hiding)]
-  if (searchMultipleOwners === true || multiple.length > 0) onEvent({ kind: 'step', text: 'Check for multiple slot owners...' })
-  if (searchMultipleOwners === true && multiple.length + hiding.length === 0) onEvent({ kind: 'ok', text: 'No multiple owners found.' })
-  for (const { node } of hiding.filter(({ isMigrating }) => isMigrating)) onEvent({ kind: 'warning', text: uncountedWords(node) })
+  if (searchMultipleOwners === true || multiple.length > 0)
+    onEvent({ kind: 'step', text: 'Check for multiple slot owners...' })
+  if (searchMultipleOwners === true && multiple.length + hiding.length === 0)
+    onEvent({ kind: 'ok', text: 'No multiple owners found.' })
+  for (const { node } of hiding.filter(({ isMigrating }) => isMigrating))
+    onEvent({ kind: 'warning', text: uncountedWords(node) })
   multiple.forEach(report)
   return { findings, nodes }
 }

@@ -18,14 +18,25 @@ export function announcePlan<N extends PlanNode>(plan: CreatePlan<N>, onEvent: T
   announceAffinity(plan.affinity, onEvent)
   announceNodes(plan, onEvent)
   const count = plan.primaries.length
-  if (count < MIN_PRIMARIES_FOR_FAILOVER) onEvent({ kind: 'warning', text: `With ${count} master${count === 1 ? '' : 's'} no replica takes over by itself when one fails. That needs at least ${MIN_PRIMARIES_FOR_FAILOVER}.` })
+  if (count < MIN_PRIMARIES_FOR_FAILOVER)
+    onEvent({
+      kind: 'warning',
+      text: `With ${count} master${count === 1 ? '' : 's'} no replica takes over by itself when one fails. That needs at least ${MIN_PRIMARIES_FOR_FAILOVER}.`,
+    })
 }
 
 function announceAffinity(verdict: AffinityVerdict, onEvent: TribListener): void {
   if (verdict === 'not-needed') return
   onEvent({ kind: 'step', text: 'Trying to optimize slaves allocation for anti-affinity' })
   if (verdict === 'perfect') onEvent({ kind: 'ok', text: 'Perfect anti-affinity obtained!' })
-  else onEvent({ kind: 'warning', text: verdict === 'primary-host' ? 'Some slaves are in the same host as their master' : 'Some slaves of the same master are in the same host' })
+  else
+    onEvent({
+      kind: 'warning',
+      text:
+        verdict === 'primary-host'
+          ? 'Some slaves are in the same host as their master'
+          : 'Some slaves of the same master are in the same host',
+    })
 }
 
 function announceNodes<N extends PlanNode>(plan: CreatePlan<N>, onEvent: TribListener): void {
@@ -35,7 +46,16 @@ function announceNodes<N extends PlanNode>(plan: CreatePlan<N>, onEvent: TribLis
     const range = primaries.get(node)
     const slotRanges = range === undefined ? [] : [range]
     const role = range === undefined ? 'replica' : 'primary'
-    onEvent({ kind: 'planned-node', role, nodeId: node.nodeId, address: nameOf(node), slotRanges, slotCount: countSlots(slotRanges), primaryId: replicas.get(node)?.nodeId, replicaCount: 0 })
+    onEvent({
+      kind: 'planned-node',
+      role,
+      nodeId: node.nodeId,
+      address: nameOf(node),
+      slotRanges,
+      slotCount: countSlots(slotRanges),
+      primaryId: replicas.get(node)?.nodeId,
+      replicaCount: 0,
+    })
   }
 }
 

@@ -64,9 +64,17 @@ export async function createCluster(request: CreateRequest): Promise<CreateResul
   refuseArguments(request)
   const nodes = await connectAll(request.nodes, request)
   try {
-    const candidates = (await readNewcomers(nodes)).map((view): Candidate => ({ nodeId: view.myself.nodeId, ...view.node.address, node: view.node, view }))
+    const candidates = (await readNewcomers(nodes)).map((view): Candidate => ({
+      nodeId: view.myself.nodeId,
+      ...view.node.address,
+      node: view.node,
+      view,
+    }))
     const plan = planCreate(candidates, request.replicas)
-    await refuseSharedShardIds(plan.primaries.map(({ node }) => node.node), [])
+    await refuseSharedShardIds(
+      plan.primaries.map(({ node }) => node.node),
+      [],
+    )
     announcePlan(plan, request.onEvent)
     for (const text of await differentUsers(nodes[0]!, nodes.slice(1))) request.onEvent({ kind: 'warning', text })
     if (request.confirm && !(await request.confirm(QUESTION))) throw new TribRefusal('DECLINED', ['*** Aborting...'])
@@ -79,7 +87,8 @@ export async function createCluster(request: CreateRequest): Promise<CreateResul
 }
 
 function refuseArguments({ nodes, replicas }: CreateRequest): void {
-  if (!Number.isInteger(replicas) || replicas < 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The number of replicas must be a whole number, not ${replicas}.`])
+  if (!Number.isInteger(replicas) || replicas < 0)
+    throw new TribRefusal('BAD_ARGUMENT', [`[ERR] The number of replicas must be a whole number, not ${replicas}.`])
   const seen = new Set<string>()
   for (const name of nodes.map(formatAddress)) {
     if (seen.has(name)) throw new TribRefusal('DUPLICATE_NODE', [`[ERR] Node ${name} is given twice.`])
@@ -104,7 +113,10 @@ async function carryOut(plan: CreatePlan<Candidate>, request: CreateRequest): Pr
   const onEvent = telling(request.onEvent)
   if (request.journalFolder === undefined) await runUnjournalled(operation, { ...request, onEvent })
   else await runOperation(operation, { ...request, journalFolder: request.journalFolder, onEvent })
-  return { nodes: candidatesOf(plan).map((candidate) => createdNode(candidate, plan)), ms: Math.round(performance.now() - startedAt) }
+  return {
+    nodes: candidatesOf(plan).map((candidate) => createdNode(candidate, plan)),
+    ms: Math.round(performance.now() - startedAt),
+  }
 }
 
 /**
@@ -119,16 +131,29 @@ function operationOf(plan: CreatePlan<Candidate>, { waitForOk }: CreateRequest):
   return {
     version: 1,
     kind: 'create',
-    nodes: candidates.map(({ node, nodeId, view }) => ({ ...plannedNode({ node, ...view }), role: primaryOf.has(nodeId) ? 'replica' : 'primary' })),
+    nodes: candidates.map(({ node, nodeId, view }) => ({
+      ...plannedNode({ node, ...view }),
+      role: primaryOf.has(nodeId) ? 'replica' : 'primary',
+    })),
     steps: [
       { do: 'fresh-nodes', nodeIds },
       ...plan.primaries.map(({ node, range }): Step => ({ do: 'add-slots', nodeId: node.nodeId, ranges: [range] })),
       { do: 'set-epoch', epochs: nodeIds.map((nodeId, i) => ({ nodeId, configEpoch: i + 1 })) },
       { do: 'meet', nodeIds },
       { do: 'joined', nodeIds },
-      ...plan.replicas.map(({ replica, primary }): Step => ({ do: 'replicate', nodeId: replica.nodeId, primaryId: primary.nodeId, previousId: null, isFresh: true })),
+      ...plan.replicas.map(({ replica, primary }): Step => ({
+        do: 'replicate',
+        nodeId: replica.nodeId,
+        primaryId: primary.nodeId,
+        previousId: null,
+        isFresh: true,
+      })),
       { do: 'meet', nodeIds },
-      { do: 'agreed', nodes: nodeIds.map((nodeId) => ({ nodeId, primaryId: primaryOf.get(nodeId) ?? null })), waitForOk: waitForOk ?? true },
+      {
+        do: 'agreed',
+        nodes: nodeIds.map((nodeId) => ({ nodeId, primaryId: primaryOf.get(nodeId) ?? null })),
+        waitForOk: waitForOk ?? true,
+      },
     ],
   }
 }
@@ -143,7 +168,8 @@ function telling(onEvent: TribListener): TribListener {
       onEvent({ kind: 'step', text: 'Nodes configuration updated' })
       onEvent({ kind: 'step', text: 'Assign a different config epoch to each node' })
     }
-    if (event.step.do === 'meet' && !hasMet) onEvent({ kind: 'step', text: 'Sending CLUSTER MEET messages to join the cluster' })
+    if (event.step.do === 'meet' && !hasMet)
+      onEvent({ kind: 'step', text: 'Sending CLUSTER MEET messages to join the cluster' })
     if (event.step.do === 'joined') onEvent({ kind: 'note', text: 'Waiting for the cluster to join' })
     hasMet ||= event.step.do === 'meet'
   }

@@ -29,22 +29,38 @@ export function delNode(request: DelNodeRequest): Promise<ChangeOutcome> {
     if (isServing && request.drain !== true) throw hasSlots(leaving)
     const moves = isServing ? await drainSteps(view, [leaving], request) : []
     const steps = [...moves, ...removalSteps(view, [leaving], request.shutdown === true)]
-    return carryOut(view, { kind: 'del-node', steps, question: isServing ? DRAIN_QUESTION : undefined }, { ...request, onEvent: telling(request, view) })
+    return carryOut(
+      view,
+      { kind: 'del-node', steps, question: isServing ? DRAIN_QUESTION : undefined },
+      { ...request, onEvent: telling(request, view) },
+    )
   })
 }
 
 function hasSlots({ node }: LoadedNode): TribRefusal {
-  return new TribRefusal('NODE_HAS_SLOTS', [`[ERR] Node ${node.name} is not empty! Reshard data away and try again.`, '      Or let --drain move its slots to the other masters first.'])
+  return new TribRefusal('NODE_HAS_SLOTS', [
+    `[ERR] Node ${node.name} is not empty! Reshard data away and try again.`,
+    '      Or let --drain move its slots to the other masters first.',
+  ])
 }
 
 /** Moves all slots of the leaving nodes to the primaries that stay and serve slots, in equal parts. */
-export async function drainSteps(view: ClusterView, leaving: readonly LoadedNode[], request: ChangeRequest): Promise<Step[]> {
+export async function drainSteps(
+  view: ClusterView,
+  leaving: readonly LoadedNode[],
+  request: ChangeRequest,
+): Promise<Step[]> {
   const ids = new Set(leaving.map(({ myself }) => myself.nodeId))
   const primaries = planPrimaries(view)
   const staying = primaries.filter(({ nodeId, slots }) => !ids.has(nodeId) && slots.length > 0)
   const sources = primaries.filter(({ nodeId, slots }) => ids.has(nodeId) && slots.length > 0)
-  if (staying.length === 0) throw new TribRefusal('NODE_HAS_SLOTS', ['[ERR] There is no other master that could take the slots.'])
-  return planMoves(view, sources.flatMap((source) => planDrain(source, staying)), request)
+  if (staying.length === 0)
+    throw new TribRefusal('NODE_HAS_SLOTS', ['[ERR] There is no other master that could take the slots.'])
+  return planMoves(
+    view,
+    sources.flatMap((source) => planDrain(source, staying)),
+    request,
+  )
 }
 
 /**
@@ -53,22 +69,38 @@ export async function drainSteps(view: ClusterView, leaving: readonly LoadedNode
  */
 export function removalSteps(view: ClusterView, leaving: readonly LoadedNode[], isShutdown: boolean): Step[] {
   const ids = new Set(leaving.map(({ myself }) => myself.nodeId))
-  const staying = planPrimaries(view).filter(({ nodeId }) => !ids.has(nodeId)).map((primary) => ({ ...primary }))
-  const orphans = view.loaded.filter(({ myself }) => myself.primaryId !== undefined && ids.has(myself.primaryId) && !ids.has(myself.nodeId))
+  const staying = planPrimaries(view)
+    .filter(({ nodeId }) => !ids.has(nodeId))
+    .map((primary) => ({ ...primary }))
+  const orphans = view.loaded.filter(
+    ({ myself }) => myself.primaryId !== undefined && ids.has(myself.primaryId) && !ids.has(myself.nodeId),
+  )
   const rehomes = orphans.map(({ myself }): ReplicateStep => {
     const least = leastReplicas(staying)
-    if (least === undefined) throw new TribRefusal('UNKNOWN_NODE', ['[ERR] There is no other master for the replicas of the removed node.'])
+    if (least === undefined)
+      throw new TribRefusal('UNKNOWN_NODE', ['[ERR] There is no other master for the replicas of the removed node.'])
     staying[staying.indexOf(least)] = { ...least, replicaCount: least.replicaCount + 1 }
     return { do: 'replicate', nodeId: myself.nodeId, primaryId: least.nodeId, previousId: myself.primaryId ?? null }
   })
   const nodeIds = leaving.map(({ myself }) => myself.nodeId)
-  const forgets = nodeIds.map((nodeId): Step => ({ do: 'forget', nodeId, ...(nodeIds.length > 1 ? { leavingIds: nodeIds } : {}) }))
-  return [...rehomes, ...(isShutdown ? [] : remembered(leaving)), ...forgets, ...nodeIds.map((nodeId): Step => ({ do: isShutdown ? 'shutdown' : 'reset', nodeId }))]
+  const forgets = nodeIds.map((nodeId): Step => ({
+    do: 'forget',
+    nodeId,
+    ...(nodeIds.length > 1 ? { leavingIds: nodeIds } : {}),
+  }))
+  return [
+    ...rehomes,
+    ...(isShutdown ? [] : remembered(leaving)),
+    ...forgets,
+    ...nodeIds.map((nodeId): Step => ({ do: isShutdown ? 'shutdown' : 'reset', nodeId })),
+  ]
 }
 
 /** Steps that change nothing, but remember whose replica a leaving node was. Its reset makes it a primary, and undoing has to know. */
 function remembered(leaving: readonly LoadedNode[]): ReplicateStep[] {
-  return leaving.flatMap(({ myself: { nodeId, primaryId } }) => (primaryId === undefined ? [] : [{ do: 'replicate', nodeId, primaryId, previousId: primaryId }]))
+  return leaving.flatMap(({ myself: { nodeId, primaryId } }) =>
+    primaryId === undefined ? [] : [{ do: 'replicate', nodeId, primaryId, previousId: primaryId }],
+  )
 }
 
 /** Adds redis-trib's words for what the steps do. */
@@ -78,7 +110,8 @@ export function telling({ onEvent }: ChangeRequest, view: ClusterView): ChangeRe
     onEvent(event)
     if (event.kind !== 'step-begun') return
     const { step } = event
-    if (step.do === 'replicate' && step.primaryId !== step.previousId) onEvent({ kind: 'step', text: `${nameOf(step.nodeId)} as replica of ${nameOf(step.primaryId)}` })
+    if (step.do === 'replicate' && step.primaryId !== step.previousId)
+      onEvent({ kind: 'step', text: `${nameOf(step.nodeId)} as replica of ${nameOf(step.primaryId)}` })
     if (step.do === 'forget') onEvent({ kind: 'step', text: 'Sending CLUSTER FORGET messages to the cluster...' })
     if (step.do === 'shutdown') onEvent({ kind: 'step', text: 'SHUTDOWN the node.' })
     if (step.do === 'reset') onEvent({ kind: 'step', text: 'Sending CLUSTER RESET SOFT to the deleted node.' })

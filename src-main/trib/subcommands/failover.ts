@@ -14,13 +14,29 @@ export interface FailoverRequest extends ChangeRequest {
 export function failOver(request: FailoverRequest): Promise<ChangeOutcome> {
   return withLoadedCluster(request, async (view) => {
     const { node, myself } = request.nodeId === undefined ? view.loaded[0]! : await chooseNode(view, request.nodeId)
-    if (myself.primaryId === undefined) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Node ${node.name} is a master. Name one of its replicas.`])
+    if (myself.primaryId === undefined)
+      throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Node ${node.name} is a master. Name one of its replicas.`])
     const primary = view.loaded.find((one) => one.myself.nodeId === myself.primaryId)
-    if (primary === undefined && request.mode === 'plain') throw new TribRefusal('UNREACHABLE', [`[ERR] The master of ${node.name} cannot be reached. --force fails over without it, and --takeover also without the other masters.`])
+    if (primary === undefined && request.mode === 'plain')
+      throw new TribRefusal('UNREACHABLE', [
+        `[ERR] The master of ${node.name} cannot be reached. --force fails over without it, and --takeover also without the other masters.`,
+      ])
     // The step checks this when its turn comes. A dry run has none, and a refusal here leaves no unfinished operation.
-    await refuseUnfitSuccessor(node, primary?.node, request.mode, { access: request, onEvent: withoutWarnings(request), signal: request.signal, ...(request.settings && { settings: request.settings }) })
+    await refuseUnfitSuccessor(node, primary?.node, request.mode, {
+      access: request,
+      onEvent: withoutWarnings(request),
+      signal: request.signal,
+      ...(request.settings && { settings: request.settings }),
+    })
     request.onEvent({ kind: 'step', text: `Failing over to ${node.name}` })
-    const outcome = await carryOut(view, { kind: 'failover', steps: [{ do: 'failover', nodeId: myself.nodeId, mode: request.mode, primaryId: myself.primaryId }] }, request)
+    const outcome = await carryOut(
+      view,
+      {
+        kind: 'failover',
+        steps: [{ do: 'failover', nodeId: myself.nodeId, mode: request.mode, primaryId: myself.primaryId }],
+      },
+      request,
+    )
     if (outcome === 'done') request.onEvent({ kind: 'ok', text: `Node ${node.name} is a master now.` })
     return outcome
   })

@@ -24,16 +24,30 @@ interface Pair {
  * Shows both values of every key that stopped a repair, and asks which one stays.
  * @returns the decisions; undefined as soon as the user chooses to keep both values
  */
-export async function askAboutDifferentKeys(view: ClusterView, repair: readonly Step[], ask: Ask, onEvent: TribListener): Promise<SettleKeyStep[] | undefined> {
+export async function askAboutDifferentKeys(
+  view: ClusterView,
+  repair: readonly Step[],
+  ask: Ask,
+  onEvent: TribListener,
+): Promise<SettleKeyStep[] | undefined> {
   const decisions: SettleKeyStep[] = []
   for (const pair of repair.flatMap(pairsOf)) {
-    const [holderNode, ownerNode] = [pair.holderId, pair.ownerId].map((nodeId) => view.loaded.find(({ myself }) => myself.nodeId === nodeId)!.node)
+    const [holderNode, ownerNode] = [pair.holderId, pair.ownerId].map(
+      (nodeId) => view.loaded.find(({ myself }) => myself.nodeId === nodeId)!.node,
+    )
     for (const holder of await inEachDatabase(holderNode!)) {
       const owner = await ownerNode!.inDatabase(holder.database)
       for (const key of await differentKeys(pair.slot, holder, owner)) {
         const keeps = await askWhich(key, holder, owner, ask, onEvent)
         if (keeps === undefined) return undefined
-        decisions.push({ do: 'settle-key', key: Buffer.from(key, 'latin1').toString('base64'), database: holder.database, holderId: pair.holderId, ownerId: pair.ownerId, keeps })
+        decisions.push({
+          do: 'settle-key',
+          key: Buffer.from(key, 'latin1').toString('base64'),
+          database: holder.database,
+          holderId: pair.holderId,
+          ownerId: pair.ownerId,
+          keeps,
+        })
       }
     }
   }
@@ -43,7 +57,8 @@ export async function askAboutDifferentKeys(view: ClusterView, repair: readonly 
 /** While a slot is moving, its source still serves it, and so counts as the owner. */
 function pairsOf(step: Step): Pair[] {
   if (step.do === 'gather-keys') return [{ slot: step.slot, holderId: step.sourceId, ownerId: step.targetId }]
-  if (step.do === 'move-slots') return slotsOf(step.ranges).map((slot) => ({ slot, holderId: step.targetId, ownerId: step.sourceId }))
+  if (step.do === 'move-slots')
+    return slotsOf(step.ranges).map((slot) => ({ slot, holderId: step.targetId, ownerId: step.sourceId }))
   return []
 }
 
@@ -53,7 +68,13 @@ async function differentKeys(slot: number, holder: TribNode, owner: TribNode): P
   return keys.length === 0 ? [] : (await compareBusyKeys(holder, owner, keys)).different
 }
 
-async function askWhich(key: Bytes, holder: TribNode, owner: TribNode, ask: Ask, onEvent: TribListener): Promise<SettleKeyStep['keeps'] | undefined> {
+async function askWhich(
+  key: Bytes,
+  holder: TribNode,
+  owner: TribNode,
+  ask: Ask,
+  onEvent: TribListener,
+): Promise<SettleKeyStep['keeps'] | undefined> {
   const [stray, served] = await Promise.all([keyLook(holder, key), keyLook(owner, key)])
   const where = holder.database === 0 ? '' : ` of database ${holder.database}`
   onEvent({ kind: 'note', text: `*** Key ${keyText(key)}${where} is at two nodes with different values:` })

@@ -15,13 +15,20 @@ export interface RepairFacts {
  * The facts of these slots, with the keys that nodes hide of them.
  * @throws TribRefusal, ConnectFailure
  */
-export async function readRepairFacts(view: ClusterView, slots: readonly number[], request: ChangeRequest): Promise<RepairFacts> {
+export async function readRepairFacts(
+  view: ClusterView,
+  slots: readonly number[],
+  request: ChangeRequest,
+): Promise<RepairFacts> {
   const hiding = await findHidingNodes(view, request)
   const bySlot = await readSlotFacts(view, slots)
   if (request.isDryRun === true) return { bySlot, unseen: hiding }
   for (const one of hiding) {
     for (const [slot, keyCount] of await countBySettingImporting(one, slots)) {
-      bySlot.set(slot, bySlot.get(slot)!.map((fact) => (fact.nodeId === one.myself.nodeId ? { ...fact, keyCount } : fact)))
+      bySlot.set(
+        slot,
+        bySlot.get(slot)!.map((fact) => (fact.nodeId === one.myself.nodeId ? { ...fact, keyCount } : fact)),
+      )
     }
   }
   return { bySlot, unseen: [] }
@@ -31,5 +38,8 @@ export async function readRepairFacts(view: ClusterView, slots: readonly number[
 export function withDoubts(repair: Repair, { unseen }: RepairFacts): Repair {
   if (unseen.length === 0) return repair
   const names = unseen.map(({ node }) => node.name).join(' and ')
-  return { ...repair, risk: `Not known yet: keys at ${names} are hidden from a dry run. The repair itself finds them first, and may then take other steps.` }
+  return {
+    ...repair,
+    risk: `Not known yet: keys at ${names} are hidden from a dry run. The repair itself finds them first, and may then take other steps.`,
+  }
 }

@@ -11,11 +11,16 @@ import { dropCopiesOf } from '../operation/run-operation.ts'
 export async function dropJournalledCopies(request: ChangeRequest): Promise<SplitKeys[]> {
   const journals = journalsWithCopies(request)
   if (journals.length === 0) return []
-  const found = await withLoadedCluster(request, (view) => Promise.all(journals.map(async (journal) => ({ journal, steps: await stepsWithCopies(journal, view) }))))
+  const found = await withLoadedCluster(request, (view) =>
+    Promise.all(journals.map(async (journal) => ({ journal, steps: await stepsWithCopies(journal, view) }))),
+  )
   const splits: SplitKeys[] = []
   for (const { journal, steps } of found) {
     if (steps.length === 0) continue
-    request.onEvent({ kind: 'step', text: `Operation ${journal.header.operationId} is unfinished. The copies that it has left are deleted first` })
+    request.onEvent({
+      kind: 'step',
+      text: `Operation ${journal.header.operationId} is unfinished. The copies that it has left are deleted first`,
+    })
     if (request.isDryRun !== true) splits.push(...(await dropCopiesOf(journal.header.operationId, steps, request)))
   }
   return splits

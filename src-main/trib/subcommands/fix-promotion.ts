@@ -15,7 +15,8 @@ import { replicaHolding } from '../replica-link.ts'
 const ELECTION_MS = 4000
 const RISK = 'writes the master acknowledged in its last moments and had not passed on are lost.'
 const STALE_RISK = 'all writes since the replica lost its link are lost, even if the master returns.'
-const TAKEOVER_RISK = 'if the other masters are only cut off from here, all writes that this master has taken since are lost when they meet again.'
+const TAKEOVER_RISK =
+  'if the other masters are only cut off from here, all writes that this master has taken since are lost when they meet again.'
 const EMPTY_RISK = 'all keys of that master are lost, even if it returns.'
 
 interface PromotionRequest extends ChangeRequest {
@@ -33,7 +34,8 @@ export async function promoteReplicas(view: ClusterView, request: PromotionReque
     await refuseServingPrimaries(later, orphansOf(later, request))
     if (orphansOf(later, request).length > 0 && request.withUnreachable !== true) refuseMinority(later)
     let count = 0
-    for (const { line: dead, replicas } of orphansOf(later, request)) count += await promote(later, dead, await bestSuccessor(later, dead, replicas, request), request)
+    for (const { line: dead, replicas } of orphansOf(later, request))
+      count += await promote(later, dead, await bestSuccessor(later, dead, replicas, request), request)
     return count
   } finally {
     later.close()
@@ -64,15 +66,39 @@ function orphansOf(view: ClusterView, { withUnreachable }: PromotionRequest): Or
  * The replica that has come furthest. To promote one that has never synced, or had lost its link earlier, gives keys up, as covering its slots would.
  * @throws TribRefusal NOT_REPAIRED unless the user has allowed that
  */
-async function bestSuccessor(view: ClusterView, dead: ClusterNodeLine, replicas: readonly LoadedNode[], { withUnreachable }: PromotionRequest): Promise<Successor> {
-  const rated = await Promise.all(replicas.map(async (replica) => {
-    const { offset = 0, historyId } = replicationFactsIn(await infoOf(replica.node, 'replication')) ?? {}
-    const hasNeverSynced = (await replicaHolding(replica.node)) === 'never-synced'
-    return { ...replica, offset, historyId, hasNeverSynced, missedS: hasNeverSynced ? 0 : await missedSeconds(replica.node, dead.nodeId, view.loaded.map(({ node }) => node)) }
-  }))
+async function bestSuccessor(
+  view: ClusterView,
+  dead: ClusterNodeLine,
+  replicas: readonly LoadedNode[],
+  { withUnreachable }: PromotionRequest,
+): Promise<Successor> {
+  const rated = await Promise.all(
+    replicas.map(async (replica) => {
+      const { offset = 0, historyId } = replicationFactsIn(await infoOf(replica.node, 'replication')) ?? {}
+      const hasNeverSynced = (await replicaHolding(replica.node)) === 'never-synced'
+      return {
+        ...replica,
+        offset,
+        historyId,
+        hasNeverSynced,
+        missedS: hasNeverSynced
+          ? 0
+          : await missedSeconds(
+              replica.node,
+              dead.nodeId,
+              view.loaded.map(({ node }) => node),
+            ),
+      }
+    }),
+  )
   // Offsets begin again when a primary restarts, so they only compare within one replication history.
-  const latest = rated.sort((a, b) => Number(a.hasNeverSynced) - Number(b.hasNeverSynced) || Math.sign(a.missedS - b.missedS) || b.offset - a.offset)[0]!
-  const best = rated.filter(({ historyId }) => historyId === latest.historyId).reduce((one, other) => (other.offset > one.offset && !other.hasNeverSynced ? other : one))
+  const latest = rated.sort(
+    (a, b) =>
+      Number(a.hasNeverSynced) - Number(b.hasNeverSynced) || Math.sign(a.missedS - b.missedS) || b.offset - a.offset,
+  )[0]!
+  const best = rated
+    .filter(({ historyId }) => historyId === latest.historyId)
+    .reduce((one, other) => (other.offset > one.offset && !other.hasNeverSynced ? other : one))
   const missedS = Math.min(best.missedS, latest.missedS)
   if ((!best.hasNeverSynced && missedS === 0) || withUnreachable === true) return { ...best, isStale: missedS > 0 }
   if (missedS > 0) {
@@ -112,7 +138,12 @@ function refuseMinority(view: ClusterView): void {
   ])
 }
 
-async function promote(view: ClusterView, dead: ClusterNodeLine, { node, myself, hasNeverSynced, isStale }: Successor, request: ChangeRequest): Promise<number> {
+async function promote(
+  view: ClusterView,
+  dead: ClusterNodeLine,
+  { node, myself, hasNeverSynced, isStale }: Successor,
+  request: ChangeRequest,
+): Promise<number> {
   const { voters, lost } = primariesIn(view)
   // A node that has forgotten the primary does not vote for its replica.
   const isKnown = view.loaded.every(({ lines }) => lines.some(({ nodeId }) => nodeId === dead.nodeId))
@@ -124,7 +155,12 @@ async function promote(view: ClusterView, dead: ClusterNodeLine, { node, myself,
   onEvent({ kind: 'step', text: found })
   onEvent({ kind: 'note', text: `    Command: CLUSTER FAILOVER ${asciiUpper(mode)} at ${node.name}` })
   onEvent({ kind: 'note', text: `    Risk: ${risk}` })
-  if (isDryRun !== true && confirm !== undefined && !(await confirm("Make it the master? (type 'yes' to accept): "))) return 0
-  const outcome = await carryOut(view, { kind: 'fix', steps: [{ do: 'failover', nodeId: myself.nodeId, mode, primaryId: dead.nodeId }] }, request)
+  if (isDryRun !== true && confirm !== undefined && !(await confirm("Make it the master? (type 'yes' to accept): ")))
+    return 0
+  const outcome = await carryOut(
+    view,
+    { kind: 'fix', steps: [{ do: 'failover', nodeId: myself.nodeId, mode, primaryId: dead.nodeId }] },
+    request,
+  )
   return outcome === 'done' ? 1 : 0
 }

@@ -51,7 +51,8 @@ const GOSSIP_MS = 3000
 /** The same for replicas, which can't be told. With a node timeout of 15 s, a node may not hear from another for half of that (clusterCron). */
 const REPLICA_GOSSIP_MS = 10_000
 
-const REPLACE_RISK = 'If a key is at two nodes with different values, the value that moves replaces the other, which is saved first (--replace).'
+const REPLACE_RISK =
+  'If a key is at two nodes with different values, the value that moves replaces the other, which is saved first (--replace).'
 
 /** Failures that stop one repair, but not the others. */
 const TOLD: readonly TribRefusalCode[] = [...CANNOT_MOVE_ON, 'BUSY_KEYS', 'MOVE_FAILED', 'COMMAND_FAILED', 'NEEDS_FIX']
@@ -104,7 +105,12 @@ function tellWhatIsLeft(findings: readonly Finding[], { onEvent }: FixRequest): 
  */
 function hasStrays(facts: readonly SlotFact[]): boolean {
   const [owner, rival] = facts.filter(({ owns }) => owns)
-  return owner !== undefined && rival === undefined && owner.migratingTo === undefined && facts.some(({ owns, keyCount }) => !owns && keyCount > 0)
+  return (
+    owner !== undefined &&
+    rival === undefined &&
+    owner.migratingTo === undefined &&
+    facts.some(({ owns, keyCount }) => !owns && keyCount > 0)
+  )
 }
 
 class FixRun {
@@ -163,7 +169,13 @@ class FixRun {
 
   private async cover(view: ClusterView, slots: readonly number[]): Promise<void> {
     const { onEvent } = this.request
-    onEvent({ kind: 'finding', code: 'UNCOVERED_SLOTS', level: 'error', sentence: 'Not all 16384 slots are covered by nodes.', details: [] })
+    onEvent({
+      kind: 'finding',
+      code: 'UNCOVERED_SLOTS',
+      level: 'error',
+      sentence: 'Not all 16384 slots are covered by nodes.',
+      details: [],
+    })
     await this.refuseUnreachable(view, 'slots coverage')
     for (const member of view.loaded) if (member.lines.length === 1) await refuseFormerMember(member)
     if (this.request.withUnreachable !== true) await refuseForgottenNodes(view.loaded, this.request.signal)
@@ -172,9 +184,24 @@ class FixRun {
     const facts = await readRepairFacts(view, slots, this.request)
     const { none, single, several } = planCoverage(facts.bySlot, counts)
     const doubted = (repairs: readonly Repair[]): Repair[] => repairs.map((repair) => withDoubts(repair, facts))
-    await this.confirmed(view, doubted(none), 'The following uncovered slots have no keys across the cluster:', 'Fix these slots by covering with a random node?')
-    await this.confirmed(view, doubted(single), 'The following uncovered slots have keys in just one node:', 'Fix these slots by covering with those nodes?')
-    await this.confirmed(view, doubted(several), 'The following uncovered slots have keys in multiple nodes:', 'Fix these slots by moving keys into a single node?')
+    await this.confirmed(
+      view,
+      doubted(none),
+      'The following uncovered slots have no keys across the cluster:',
+      'Fix these slots by covering with a random node?',
+    )
+    await this.confirmed(
+      view,
+      doubted(single),
+      'The following uncovered slots have keys in just one node:',
+      'Fix these slots by covering with those nodes?',
+    )
+    await this.confirmed(
+      view,
+      doubted(several),
+      'The following uncovered slots have keys in multiple nodes:',
+      'Fix these slots by moving keys into a single node?',
+    )
   }
 
   async owners(view: ClusterView): Promise<void> {
@@ -203,7 +230,12 @@ class FixRun {
     this.refusals.push(refusal)
   }
 
-  private async confirmed(view: ClusterView, repairs: readonly Repair[], found: string, question: string): Promise<void> {
+  private async confirmed(
+    view: ClusterView,
+    repairs: readonly Repair[],
+    found: string,
+    question: string,
+  ): Promise<void> {
     if (repairs.length === 0) return
     const { onEvent, confirm, isDryRun } = this.request
     onEvent({ kind: 'note', text: found })
@@ -236,7 +268,8 @@ class FixRun {
    * @throws TribRefusal
    */
   private async givesBack({ code, operationId }: TribRefusal, steps: readonly Step[]): Promise<boolean> {
-    if (operationId === undefined || !CANNOT_MOVE_ON.includes(code) || !steps.some((step) => step.do === 'move-slots')) return false
+    if (operationId === undefined || !CANNOT_MOVE_ON.includes(code) || !steps.some((step) => step.do === 'move-slots'))
+      return false
     this.request.onEvent({ kind: 'step', text: 'Taking back what was moved, for the rest cannot follow' })
     await rollBackOperation(operationId, this.request)
     return true
@@ -258,7 +291,10 @@ class FixRun {
         return outcome
       } catch (error) {
         const operationId = error instanceof TribRefusal && error.code === 'BUSY_KEYS' ? error.operationId : undefined
-        const decisions = operationId === undefined || request.ask === undefined ? undefined : await askAboutDifferentKeys(view, steps, request.ask, request.onEvent)
+        const decisions =
+          operationId === undefined || request.ask === undefined
+            ? undefined
+            : await askAboutDifferentKeys(view, steps, request.ask, request.onEvent)
         if (operationId === undefined || decisions === undefined || decisions.length === 0) throw error
         await carryOut(view, { kind: 'fix', steps: decisions }, request)
         act = () => resumeOperation(operationId, request)
@@ -267,7 +303,9 @@ class FixRun {
   }
 
   private withTrueRisk(repair: Repair): Repair {
-    return this.request.settings?.replace === true && repair.risk.includes('different values stops the repair') ? { ...repair, risk: REPLACE_RISK } : repair
+    return this.request.settings?.replace === true && repair.risk.includes('different values stops the repair')
+      ? { ...repair, risk: REPLACE_RISK }
+      : repair
   }
 
   private telling(view: ClusterView): FixRequest['onEvent'] {
@@ -275,7 +313,10 @@ class FixRun {
       this.request.onEvent(event)
       if (event.kind !== 'step-begun' || event.step.do !== 'close-slot') return
       const { slot, nodeId } = event.step
-      this.request.onEvent({ kind: 'step', text: `Setting ${slot} as STABLE in ${view.loaded.find(({ myself }) => myself.nodeId === nodeId)?.node.name ?? nodeId}` })
+      this.request.onEvent({
+        kind: 'step',
+        text: `Setting ${slot} as STABLE in ${view.loaded.find(({ myself }) => myself.nodeId === nodeId)?.node.name ?? nodeId}`,
+      })
     }
   }
 

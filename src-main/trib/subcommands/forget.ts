@@ -18,7 +18,10 @@ export function forgetNode(request: ForgetRequest): Promise<ChangeOutcome> {
     const gone = await findMember(listedByAny(view), request.nodeId, 1)
     if (gone === undefined) throw new TribRefusal('UNKNOWN_NODE', [`[ERR] No such node ID ${request.nodeId}`])
     const { nodeId } = gone
-    if (view.loaded.some(({ myself }) => myself.nodeId === nodeId)) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Node ${nodeId} answers. Remove it with del-node, or it will come back.`])
+    if (view.loaded.some(({ myself }) => myself.nodeId === nodeId))
+      throw new TribRefusal('BAD_ARGUMENT', [
+        `[ERR] Node ${nodeId} answers. Remove it with del-node, or it will come back.`,
+      ])
     refuseForgettingKeys(view, nodeId)
     request.onEvent({ kind: 'step', text: 'Sending CLUSTER FORGET messages to the cluster...' })
     return carryOut(view, { kind: 'forget', steps: [{ do: 'forget', nodeId }] }, request)
@@ -28,6 +31,8 @@ export function forgetNode(request: ForgetRequest): Promise<ChangeOutcome> {
 /** Every node that any member lists, because the seed may have forgotten a node that others still know. */
 function listedByAny(view: ClusterView): KnownMember[] {
   const members = new Map<string, KnownMember>()
-  for (const { lines } of view.loaded) for (const line of lines) if (!members.has(line.nodeId)) members.set(line.nodeId, { nodeId: line.nodeId, addresses: addressesOf(line) })
+  for (const { lines } of view.loaded)
+    for (const line of lines)
+      if (!members.has(line.nodeId)) members.set(line.nodeId, { nodeId: line.nodeId, addresses: addressesOf(line) })
   return [...members.values()]
 }

@@ -1,5 +1,12 @@
 import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import { carryOut, planMoves, refuseUnhealthy, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
+import {
+  carryOut,
+  planMoves,
+  refuseUnhealthy,
+  withLoadedCluster,
+  type ChangeOutcome,
+  type ChangeRequest,
+} from '../change.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import { planPrimaries } from '../operation/cluster-plan-view.ts'
 import { allocateReplicas, interleaveHosts } from '../plan/allocate-replicas.ts'
@@ -23,30 +30,71 @@ export function grow(request: GrowRequest): Promise<ChangeOutcome> {
     refuseUnhealthy(view, request, 'growing')
     const newcomers = await planNewcomers(request.newcomers, view, request)
     const primaryCount = Math.floor(newcomers.length / (request.replicas + 1))
-    if (primaryCount === 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] ${newcomers.length} node(s) are not enough for one primary with ${request.replicas} replica(s).`])
+    if (primaryCount === 0)
+      throw new TribRefusal('BAD_ARGUMENT', [
+        `[ERR] ${newcomers.length} node(s) are not enough for one primary with ${request.replicas} replica(s).`,
+      ])
     const interleaved = interleaveHosts(newcomers)
     const primaries = interleaved.slice(0, primaryCount)
     const placements = allocateReplicas(primaries, interleaved.slice(primaryCount), request.replicas)
-    const all: PlannedNode[] = [...primaries, ...placements.map(({ replica }) => ({ ...replica, role: 'replica' as const }))]
+    const all: PlannedNode[] = [
+      ...primaries,
+      ...placements.map(({ replica }) => ({ ...replica, role: 'replica' as const })),
+    ]
     for (const node of primaries) request.onEvent({ kind: 'note', text: `New master: ${node.host}:${node.port}` })
-    for (const { replica, primary } of placements) request.onEvent({ kind: 'note', text: `Adding replica ${replica.host}:${replica.port} to ${primary.host}:${primary.port}` })
+    for (const { replica, primary } of placements)
+      request.onEvent({
+        kind: 'note',
+        text: `Adding replica ${replica.host}:${replica.port} to ${primary.host}:${primary.port}`,
+      })
     const moves = await planShareOfNewcomers(view, primaries, request)
-    const replicates = placements.map(({ replica, primary }): Step => ({ do: 'replicate', nodeId: replica.nodeId, primaryId: primary.nodeId, previousId: null, waitsForSync: true }))
-    return carryOut(view, { kind: 'grow', steps: [...joinSteps(view, all, primaries), ...replicates, ...moves], question: QUESTION, newcomers: all }, request)
+    const replicates = placements.map(({ replica, primary }): Step => ({
+      do: 'replicate',
+      nodeId: replica.nodeId,
+      primaryId: primary.nodeId,
+      previousId: null,
+      waitsForSync: true,
+    }))
+    return carryOut(
+      view,
+      {
+        kind: 'grow',
+        steps: [...joinSteps(view, all, primaries), ...replicates, ...moves],
+        question: QUESTION,
+        newcomers: all,
+      },
+      request,
+    )
   })
 }
 
 function joinSteps(view: ClusterView, all: readonly PlannedNode[], primaries: readonly PlannedNode[]): Step[] {
   const members = view.loaded.map(({ myself }) => myself.nodeId)
-  const functions = primaries.map(({ nodeId }): Step => ({ do: 'copy-functions', sourceId: planPrimaries(view)[0]!.nodeId, targetId: nodeId }))
+  const functions = primaries.map(({ nodeId }): Step => ({
+    do: 'copy-functions',
+    sourceId: planPrimaries(view)[0]!.nodeId,
+    targetId: nodeId,
+  }))
   const nodeIds = all.map(({ nodeId }) => nodeId)
   const everybody = [...members, ...nodeIds]
   return [...functions, { do: 'meet', nodeIds: everybody, newcomerIds: nodeIds }, { do: 'joined', nodeIds: everybody }]
 }
 
-async function planShareOfNewcomers(view: ClusterView, primaries: readonly PlannedNode[], request: GrowRequest): Promise<Step[]> {
+async function planShareOfNewcomers(
+  view: ClusterView,
+  primaries: readonly PlannedNode[],
+  request: GrowRequest,
+): Promise<Step[]> {
   const present = planPrimaries(view).filter(({ slots }) => slots.length > 0)
-  const fresh = primaries.map(({ nodeId, host, port }) => ({ nodeId, name: `${host}:${port}`, slots: [], replicaCount: 0 }))
-  const plan = planRebalance([...present, ...fresh].map((primary) => ({ ...primary, weight: 1 })), 2)
+  const fresh = primaries.map(({ nodeId, host, port }) => ({
+    nodeId,
+    name: `${host}:${port}`,
+    slots: [],
+    replicaCount: 0,
+  }))
+  const plan = planRebalance(
+    [...present, ...fresh].map((primary) => ({ ...primary, weight: 1 })),
+    2,
+  )
   return plan.kind === 'moves' ? planMoves(view, plan.moves, request, primaries) : []
 }

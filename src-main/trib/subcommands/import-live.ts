@@ -21,21 +21,36 @@ export interface ImportLiveRequest extends ChangeRequest {
  */
 export function importLiveFrom(request: ImportLiveRequest): Promise<ChangeOutcome> {
   const { seed, onEvent, sourceAccess = {}, sentinelAccess = sourceAccess } = request
-  onEvent({ kind: 'step', text: `Importing data from ${formatAddress(request.source.address)} to cluster ${formatAddress(seed)}, live` })
+  onEvent({
+    kind: 'step',
+    text: `Importing data from ${formatAddress(request.source.address)} to cluster ${formatAddress(seed)}, live`,
+  })
   return withLoadedCluster(request, async (view) => {
     refuseUnhealthy(view, request, 'importing')
     const access = { servers: sourceAccess, sentinels: sentinelAccess }
     const source = await findSource(request.source, access)
     if (source.sentinels !== undefined)
-      onEvent({ kind: 'step', text: `The sentinels say that ${formatAddress(source)} is the primary of ${source.sentinels.name}.` })
+      onEvent({
+        kind: 'step',
+        text: `The sentinels say that ${formatAddress(source)} is the primary of ${source.sentinels.name}.`,
+      })
     const { overwrittenCount, ...found } = await lookAtSource(source, view, { ...request, isLive: true })
     // Refuses a server that can't tell its changes, before there is a journal.
     const primary = await LiveSource.open(source, access, { onEvent, signal: request.signal })
     const configFile = (await infoOf(primary.node, 'server').finally(() => primary.close())).get('config_file') ?? ''
     if (configFile !== '') onEvent({ kind: 'warning', text: rewriteWarning(primary.name) })
-    if (primary.name !== formatAddress(source)) onEvent({ kind: 'warning', text: `${formatAddress(source)} is a replica. Its primary ${primary.name} is copied, and takes no writes after the switch-over.` })
+    if (primary.name !== formatAddress(source))
+      onEvent({
+        kind: 'warning',
+        text: `${formatAddress(source)} is a replica. Its primary ${primary.name} is copied, and takes no writes after the switch-over.`,
+      })
     const recordPath = join(request.journalFolder, `import-${randomBytes(8).toString('hex')}.copies`)
-    const step: ImportLiveStep = { do: 'import-live', source: { ...source, ...found }, replace: request.replace === true, recordPath }
+    const step: ImportLiveStep = {
+      do: 'import-live',
+      source: { ...source, ...found },
+      replace: request.replace === true,
+      recordPath,
+    }
     return carryOut(view, { kind: 'import', steps: [step], question: overwriteQuestion(overwrittenCount) }, request)
   })
 }

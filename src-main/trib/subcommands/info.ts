@@ -62,7 +62,9 @@ async function readPrimaries(view: ClusterView): Promise<PrimaryInfo[]> {
 async function countOnce(node: TribNode): Promise<number> {
   const [total, { info, myself }] = await Promise.all([keyCountOf(node), node.view()])
   if (!MIGRATION_FIELDS.some((field) => Number(info.get(field) ?? 0) > 0)) return total
-  const counts = await countKeys(node, [...new Set([...slotsOf(myself.slotRanges), ...myself.importing.map(({ slot }) => slot)])])
+  const counts = await countKeys(node, [
+    ...new Set([...slotsOf(myself.slotRanges), ...myself.importing.map(({ slot }) => slot)]),
+  ])
   return counts.reduce((sum, count) => sum + count, 0)
 }
 

@@ -1,5 +1,12 @@
 import type { ClusterView } from '../cluster-view.ts'
-import { carryOut, planMoves, refuseUnhealthy, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
+import {
+  carryOut,
+  planMoves,
+  refuseUnhealthy,
+  withLoadedCluster,
+  type ChangeOutcome,
+  type ChangeRequest,
+} from '../change.ts'
 import { findNode } from '../node-choice.ts'
 import { planPrimaries } from '../operation/cluster-plan-view.ts'
 import { readSlotLoads, type LoadMeasure } from '../operation/slot-loads.ts'
@@ -32,39 +39,69 @@ export function rebalance(request: RebalanceRequest): Promise<ChangeOutcome> {
     refuseUnhealthy(view, { onEvent: request.onEvent, isBrief: true }, 'rebalancing')
     const involved = involvedPrimaries(view, weights, request.useEmptyMasters === true)
     for (const { node, myself } of view.loaded) {
-      const isLeftOut = (weights.get(myself.nodeId) ?? 0) > 0 && !involved.some(({ nodeId }) => nodeId === myself.nodeId)
-      if (isLeftOut) request.onEvent({ kind: 'warning', text: `${node.name} has no slots, so its weight counts only with --use-empty-masters.` })
+      const isLeftOut =
+        (weights.get(myself.nodeId) ?? 0) > 0 && !involved.some(({ nodeId }) => nodeId === myself.nodeId)
+      if (isLeftOut)
+        request.onEvent({
+          kind: 'warning',
+          text: `${node.name} has no slots, so its weight counts only with --use-empty-masters.`,
+        })
     }
     const moves = await planned(view, involved, request)
     if (moves === undefined) return 'nothing-to-do'
     if (request.isSimulation === true) return simulate(view, moves, request)
     const steps = await planMoves(view, moves, request)
-    return carryOut(view, { kind: 'rebalance', steps, question: QUESTION }, { ...request, onEvent: barsInPlaceOfSlots(view, moves, request) })
+    return carryOut(
+      view,
+      { kind: 'rebalance', steps, question: QUESTION },
+      { ...request, onEvent: barsInPlaceOfSlots(view, moves, request) },
+    )
   })
 }
 
-async function planned(view: ClusterView, involved: readonly WeightedPrimary[], request: RebalanceRequest): Promise<readonly SlotMove[] | undefined> {
+async function planned(
+  view: ClusterView,
+  involved: readonly WeightedPrimary[],
+  request: RebalanceRequest,
+): Promise<readonly SlotMove[] | undefined> {
   const thresholdPercent = request.thresholdPercent ?? DEFAULT_THRESHOLD_PERCENT
   const by = request.by ?? 'slots'
   if (by !== 'slots') return plannedByLoad(view, involved, by, thresholdPercent, request)
   const plan = planRebalance(involved, thresholdPercent)
-  if (plan.kind === 'no-weight') throw new TribRefusal('BAD_ARGUMENT', ['*** Every node has the weight 0, so none can take the slots.'])
+  if (plan.kind === 'no-weight')
+    throw new TribRefusal('BAD_ARGUMENT', ['*** Every node has the weight 0, so none can take the slots.'])
   if (plan.kind === 'balanced') return sayBalanced(thresholdPercent, request)
-  request.onEvent({ kind: 'step', text: `Rebalancing across ${plan.nodeCount} nodes. Total weight = ${plan.totalWeight.toFixed(2)}` })
+  request.onEvent({
+    kind: 'step',
+    text: `Rebalancing across ${plan.nodeCount} nodes. Total weight = ${plan.totalWeight.toFixed(2)}`,
+  })
   return plan.moves
 }
 
-async function plannedByLoad(view: ClusterView, involved: readonly WeightedPrimary[], by: LoadMeasure, thresholdPercent: number, request: RebalanceRequest): Promise<readonly SlotMove[] | undefined> {
+async function plannedByLoad(
+  view: ClusterView,
+  involved: readonly WeightedPrimary[],
+  by: LoadMeasure,
+  thresholdPercent: number,
+  request: RebalanceRequest,
+): Promise<readonly SlotMove[] | undefined> {
   const loads = await readSlotLoads(view, involved, by)
   const plan = planByLoad(involved, loads, thresholdPercent)
   if (isEvenlyLoaded(involved, loads, thresholdPercent)) return sayBalanced(thresholdPercent, request)
-  if (plan.length === 0) return void request.onEvent({ kind: 'warning', text: 'The load is uneven, but every slot that could move is too heavy to even it out.' })
+  if (plan.length === 0)
+    return void request.onEvent({
+      kind: 'warning',
+      text: 'The load is uneven, but every slot that could move is too heavy to even it out.',
+    })
   request.onEvent({ kind: 'step', text: `Rebalancing across ${involved.length} nodes by ${by}` })
   return plan
 }
 
 function sayBalanced(thresholdPercent: number, { onEvent }: RebalanceRequest): undefined {
-  onEvent({ kind: 'note', text: `*** No rebalancing needed! All nodes are within the ${thresholdPercent.toFixed(2)}% threshold.` })
+  onEvent({
+    kind: 'note',
+    text: `*** No rebalancing needed! All nodes are within the ${thresholdPercent.toFixed(2)}% threshold.`,
+  })
   return undefined
 }
 
@@ -73,16 +110,22 @@ async function readWeights(view: ClusterView, texts: readonly string[]): Promise
   for (const text of texts) {
     const equals = text.lastIndexOf('=')
     const weight = /=[ \t]*$/.test(text) ? NaN : Number(text.slice(equals + 1))
-    if (equals < 1 || !Number.isFinite(weight) || weight < 0) throw new TribRefusal('BAD_ARGUMENT', [`*** invalid input ${text}`])
+    if (equals < 1 || !Number.isFinite(weight) || weight < 0)
+      throw new TribRefusal('BAD_ARGUMENT', [`*** invalid input ${text}`])
     const name = text.slice(0, equals)
     const found = await findNode(view, name)
-    if (found === undefined || found.myself.role === 'replica') throw new TribRefusal('UNKNOWN_NODE', [`*** No such master node ${name}`])
+    if (found === undefined || found.myself.role === 'replica')
+      throw new TribRefusal('UNKNOWN_NODE', [`*** No such master node ${name}`])
     weights.set(found.myself.nodeId, weight)
   }
   return weights
 }
 
-function involvedPrimaries(view: ClusterView, weights: ReadonlyMap<string, number>, useEmpty: boolean): WeightedPrimary[] {
+function involvedPrimaries(
+  view: ClusterView,
+  weights: ReadonlyMap<string, number>,
+  useEmpty: boolean,
+): WeightedPrimary[] {
   const all = planPrimaries(view).map((primary) => ({ ...primary, weight: weights.get(primary.nodeId) ?? 1 }))
   return all.filter(({ slots }) => useEmpty || slots.length > 0)
 }
@@ -93,7 +136,11 @@ function simulate(view: ClusterView, moves: readonly SlotMove[], request: Rebala
 }
 
 /** redis-trib's rebalance doesn't name slots. It prints a line for each pair of nodes, and a # for each slot. */
-function barsInPlaceOfSlots(view: ClusterView, moves: readonly SlotMove[], { onEvent }: RebalanceRequest): ChangeRequest['onEvent'] {
+function barsInPlaceOfSlots(
+  view: ClusterView,
+  moves: readonly SlotMove[],
+  { onEvent }: RebalanceRequest,
+): ChangeRequest['onEvent'] {
   return (event) => {
     if (event.kind !== 'slot-moved') onEvent(event)
     if (event.kind !== 'step-done' || event.step.do !== 'move-slots') return

@@ -66,8 +66,12 @@ export class RepairViews {
   private whatIsAway(latest: ClusterView | TribRefusal): string | undefined {
     if (latest instanceof TribRefusal) return this.answered.size === 0 ? undefined : latest.message
     // A node that the cluster has marked as failed is not restarting.
-    const away = this.goneFrom(latest).filter(({ line }) => !line.flags.has('fail')).map(({ line }) => formatAddress(line.address))
-    return away.length === 0 ? undefined : `${away.join(', ')} answered a moment ago and does not now; it may be restarting.`
+    const away = this.goneFrom(latest)
+      .filter(({ line }) => !line.flags.has('fail'))
+      .map(({ line }) => formatAddress(line.address))
+    return away.length === 0
+      ? undefined
+      : `${away.join(', ')} answered a moment ago and does not now; it may be restarting.`
   }
 
   private goneFrom({ missing }: ClusterView): MissingNode[] {

@@ -10,20 +10,25 @@ const MOST_COMMANDS = 12
 
 /** Explains a repair before it is carried out: what was found, why it matters, which commands will be sent, and what may go wrong. */
 export function announceRepair({ lines, why, risk, steps }: Repair, view: ClusterView, onEvent: TribListener): void {
-  for (const line of lines) onEvent(line.startsWith('>>> ') ? { kind: 'step', text: line.slice(4) } : { kind: 'note', text: line })
+  for (const line of lines)
+    onEvent(line.startsWith('>>> ') ? { kind: 'step', text: line.slice(4) } : { kind: 'note', text: line })
   onEvent({ kind: 'repair', why, risk })
   onEvent({ kind: 'note', text: `    Why: ${why}` })
   const commands = steps.flatMap((step) => commandsOf(step, view))
   for (const command of commands.slice(0, MOST_COMMANDS)) onEvent({ kind: 'note', text: `    Command: ${command}` })
-  if (commands.length > MOST_COMMANDS) onEvent({ kind: 'note', text: `    and ${commands.length - MOST_COMMANDS} more` })
+  if (commands.length > MOST_COMMANDS)
+    onEvent({ kind: 'note', text: `    and ${commands.length - MOST_COMMANDS} more` })
   onEvent({ kind: 'note', text: `    Risk: ${risk}` })
 }
 
 function commandsOf(step: Step, view: ClusterView): string[] {
-  const at = (nodeId: string): string => `at ${view.loaded.find(({ myself }) => myself.nodeId === nodeId)?.node.name ?? nodeId}`
+  const at = (nodeId: string): string =>
+    `at ${view.loaded.find(({ myself }) => myself.nodeId === nodeId)?.node.name ?? nodeId}`
   switch (step.do) {
     case 'move-slots':
-      return [`CLUSTER SETSLOT IMPORTING ${at(step.targetId)}, MIGRATING ${at(step.sourceId)}, MIGRATE, SETSLOT NODE everywhere: ${rangesText(step.ranges)}`]
+      return [
+        `CLUSTER SETSLOT IMPORTING ${at(step.targetId)}, MIGRATING ${at(step.sourceId)}, MIGRATE, SETSLOT NODE everywhere: ${rangesText(step.ranges)}`,
+      ]
     case 'gather-keys':
       return [`MIGRATE the keys of slot ${step.slot} ${at(step.sourceId)} to the node ${at(step.targetId)}`]
     case 'set-owner':

@@ -1,6 +1,13 @@
 import { asciiTrim } from '../../engine/ascii.ts'
 import { blockOf, type ClusterView, type LoadedNode } from '../cluster-view.ts'
-import { carryOut, planMoves, refuseUnhealthy, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
+import {
+  carryOut,
+  planMoves,
+  refuseUnhealthy,
+  withLoadedCluster,
+  type ChangeOutcome,
+  type ChangeRequest,
+} from '../change.ts'
 import type { TribListener } from '../event.ts'
 import { choosePrimary } from '../node-choice.ts'
 import { planPrimaries } from '../operation/cluster-plan-view.ts'
@@ -36,7 +43,8 @@ const QUESTION = 'Do you want to proceed with the proposed reshard plan (yes/no)
 export function reshard(request: ReshardRequest): Promise<ChangeOutcome> {
   return withLoadedCluster(request, async (view) => {
     refuseUnhealthy(view, request, 'resharding')
-    const choice = request.ranges === undefined ? await choose(view, request) : await chooseNamed(view, request.ranges, request)
+    const choice =
+      request.ranges === undefined ? await choose(view, request) : await chooseNamed(view, request.ranges, request)
     announce(choice, view, request.onEvent)
     const steps = await planMoves(view, movesOfTable(choice.table, choice.target.myself.nodeId), request)
     return carryOut(view, { kind: 'reshard', steps, question: QUESTION }, request)
@@ -45,23 +53,39 @@ export function reshard(request: ReshardRequest): Promise<ChangeOutcome> {
 
 async function choose(view: ClusterView, request: ReshardRequest): Promise<ReshardChoice> {
   const slotCount = request.slotCount ?? (await askSlotCount(request))
-  if (!Number.isInteger(slotCount) || slotCount < 1 || slotCount > SLOT_COUNT) throw new TribRefusal('BAD_ARGUMENT', [`*** The number of slots must be from 1 to ${SLOT_COUNT}, not ${slotCount}.`])
+  if (!Number.isInteger(slotCount) || slotCount < 1 || slotCount > SLOT_COUNT)
+    throw new TribRefusal('BAD_ARGUMENT', [
+      `*** The number of slots must be from 1 to ${SLOT_COUNT}, not ${slotCount}.`,
+    ])
   const target = await choosePrimary(view, request.to ?? (await askFor(WHO_RECEIVES, request)))
-  const sources = request.from === undefined ? await askSources(view, target, request) : await sourcesOf(request.from, view, target)
+  const sources =
+    request.from === undefined ? await askSources(view, target, request) : await sourcesOf(request.from, view, target)
   if (sources.length === 0) throw new TribRefusal('NO_SOURCES', ['*** No source nodes given, operation aborted.'])
   return { slotCount, target, sources, table: tableOf(view, sources, slotCount) }
 }
 
-async function chooseNamed(view: ClusterView, ranges: readonly SlotRange[], request: ReshardRequest): Promise<ReshardChoice> {
+async function chooseNamed(
+  view: ClusterView,
+  ranges: readonly SlotRange[],
+  request: ReshardRequest,
+): Promise<ReshardChoice> {
   const target = await choosePrimary(view, request.to ?? (await askFor(WHO_RECEIVES, request)))
   const table = tableOfSlots(planPrimaries(view), ranges, target.myself.nodeId)
   const sourceIds = new Set(table.map(({ sourceId }) => sourceId))
-  return { slotCount: table.length, target, sources: view.loaded.filter(({ myself }) => sourceIds.has(myself.nodeId)), table }
+  return {
+    slotCount: table.length,
+    target,
+    sources: view.loaded.filter(({ myself }) => sourceIds.has(myself.nodeId)),
+    table,
+  }
 }
 
 async function askSlotCount(request: ReshardRequest): Promise<number> {
   for (;;) {
-    const answer = Number.parseInt(await askFor(`How many slots do you want to move (from 1 to ${SLOT_COUNT})? `, request), 10)
+    const answer = Number.parseInt(
+      await askFor(`How many slots do you want to move (from 1 to ${SLOT_COUNT})? `, request),
+      10,
+    )
     if (answer >= 1 && answer <= SLOT_COUNT) return answer
   }
 }
@@ -92,16 +116,24 @@ async function askSources(view: ClusterView, target: LoadedNode, request: Reshar
 async function sourcesOf(from: readonly string[], view: ClusterView, target: LoadedNode): Promise<LoadedNode[]> {
   if (from.includes('all')) return view.loaded.filter((one) => one.myself.role !== 'replica' && one !== target)
   const sources = await Promise.all(from.map((text) => choosePrimary(view, text)))
-  if (sources.includes(target)) throw new TribRefusal('BAD_ARGUMENT', ['*** It is not possible to use the target node as source node.'])
+  if (sources.includes(target))
+    throw new TribRefusal('BAD_ARGUMENT', ['*** It is not possible to use the target node as source node.'])
   return [...new Set(sources)]
 }
 
 function tableOf(view: ClusterView, sources: readonly LoadedNode[], slotCount: number): ReshardRow[] {
   const primaries = planPrimaries(view)
-  return computeReshardTable(sources.map(({ myself }) => primaries.find(({ nodeId }) => nodeId === myself.nodeId)!), slotCount)
+  return computeReshardTable(
+    sources.map(({ myself }) => primaries.find(({ nodeId }) => nodeId === myself.nodeId)!),
+    slotCount,
+  )
 }
 
-function announce({ slotCount, sources, target, table }: ReshardChoice, view: ClusterView, onEvent: TribListener): void {
+function announce(
+  { slotCount, sources, target, table }: ReshardChoice,
+  view: ClusterView,
+  onEvent: TribListener,
+): void {
   onEvent({ kind: 'note', text: '' })
   onEvent({ kind: 'note', text: `Ready to move ${slotCount} slots.` })
   onEvent({ kind: 'note', text: '  Source nodes:' })

@@ -15,12 +15,19 @@ const QUESTION = "Restart the nodes in this order? (type 'yes' to accept): "
 export function restartNodes(request: ChangeRequest): Promise<ChangeOutcome> {
   return withLoadedCluster(request, async (view) => {
     refuseUnhealthy(view, request, 'restarting its nodes')
-    const restarts = new Map(await Promise.all(view.loaded.map(async (one) => [one.myself.nodeId, await restartStep(one)] as const)))
+    const restarts = new Map(
+      await Promise.all(view.loaded.map(async (one) => [one.myself.nodeId, await restartStep(one)] as const)),
+    )
     const restartOf = (nodeId: string): Step => restarts.get(nodeId)!
     const steps = [...replicasOf(view).map(({ myself }) => restartOf(myself.nodeId)), ...primarySteps(view, restartOf)]
-    const nameOf = (nodeId: string): string => view.loaded.find(({ myself }) => myself.nodeId === nodeId)?.node.name ?? nodeId
+    const nameOf = (nodeId: string): string =>
+      view.loaded.find(({ myself }) => myself.nodeId === nodeId)?.node.name ?? nodeId
     for (const step of steps) if (step.do !== 'agreed') request.onEvent({ kind: 'note', text: stepWords(step, nameOf) })
-    return carryOut(view, { kind: 'restart', steps, question: QUESTION }, { ...request, onEvent: telling(request, nameOf) })
+    return carryOut(
+      view,
+      { kind: 'restart', steps, question: QUESTION },
+      { ...request, onEvent: telling(request, nameOf) },
+    )
   })
 }
 
@@ -33,21 +40,31 @@ async function restartStep({ myself: { nodeId }, node }: LoadedNode): Promise<St
 function telling({ onEvent }: ChangeRequest, nameOf: (nodeId: string) => string): ChangeRequest['onEvent'] {
   return (event) => {
     onEvent(event)
-    if (event.kind === 'step-begun' && event.step.do !== 'agreed') onEvent({ kind: 'step', text: stepWords(event.step, nameOf) })
+    if (event.kind === 'step-begun' && event.step.do !== 'agreed')
+      onEvent({ kind: 'step', text: stepWords(event.step, nameOf) })
   }
 }
 
 function primarySteps(view: ClusterView, restartOf: (nodeId: string) => Step): Step[] {
   const primaryIds = new Map(view.loaded.map(({ myself }) => [myself.nodeId, myself.primaryId ?? null]))
-  return view.loaded.filter(({ myself }) => myself.role !== 'replica').flatMap(({ myself: { nodeId, slotRanges }, node }): Step[] => {
-    if (slotRanges.length === 0) return [restartOf(nodeId)]
-    const successor = replicasOf(view).find(({ myself }) => myself.primaryId === nodeId)?.myself.nodeId
-    if (successor === undefined) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Node ${node.name} has no replica that could take over while it restarts. Give it one first.`])
-    for (const [id, primaryId] of primaryIds) if (primaryId === nodeId) primaryIds.set(id, successor)
-    primaryIds.set(successor, null).set(nodeId, successor)
-    const agreed: AgreedStep = { do: 'agreed', nodes: [...primaryIds].map(([id, primaryId]) => ({ nodeId: id, primaryId })), waitForOk: true }
-    return [{ do: 'failover', nodeId: successor, mode: 'plain', primaryId: nodeId }, agreed, restartOf(nodeId)]
-  })
+  return view.loaded
+    .filter(({ myself }) => myself.role !== 'replica')
+    .flatMap(({ myself: { nodeId, slotRanges }, node }): Step[] => {
+      if (slotRanges.length === 0) return [restartOf(nodeId)]
+      const successor = replicasOf(view).find(({ myself }) => myself.primaryId === nodeId)?.myself.nodeId
+      if (successor === undefined)
+        throw new TribRefusal('BAD_ARGUMENT', [
+          `[ERR] Node ${node.name} has no replica that could take over while it restarts. Give it one first.`,
+        ])
+      for (const [id, primaryId] of primaryIds) if (primaryId === nodeId) primaryIds.set(id, successor)
+      primaryIds.set(successor, null).set(nodeId, successor)
+      const agreed: AgreedStep = {
+        do: 'agreed',
+        nodes: [...primaryIds].map(([id, primaryId]) => ({ nodeId: id, primaryId })),
+        waitForOk: true,
+      }
+      return [{ do: 'failover', nodeId: successor, mode: 'plain', primaryId: nodeId }, agreed, restartOf(nodeId)]
+    })
 }
 
 function replicasOf(view: ClusterView): LoadedNode[] {

@@ -33,21 +33,48 @@ export async function restore(request: RestoreRequest): Promise<ChangeOutcome> {
   const writtenAtMs = lastWrittenAtMs(request.folder, files)
   return withLoadedCluster(request, async (view) => {
     const { findings } = reportCheck(view, request)
-    if (findings.some(({ level }) => level === 'error')) throw new TribRefusal('NEEDS_FIX', ['*** Please fix your cluster problems before restoring'])
+    if (findings.some(({ level }) => level === 'error'))
+      throw new TribRefusal('NEEDS_FIX', ['*** Please fix your cluster problems before restoring'])
     const survey = await RestoreSurvey.of(files, new KeyOwners(view.loaded), request)
     await survey.incoming.refuseUnfit(request.folder, request)
     announce(survey, request)
-    const replacedLibraries = await announceLibraries(await librariesToRestore(request.folder, files, onEvent), view, { replace, onEvent })
+    const replacedLibraries = await announceLibraries(await librariesToRestore(request.folder, files, onEvent), view, {
+      replace,
+      onEvent,
+    })
     // The operation may be resumed from another working folder.
-    const step: RestoreKeysStep = { do: 'restore-keys', folder: resolve(request.folder), replace, renewsTtl, isPartial, keyCount: survey.keyCount + survey.endedCount, writtenAtMs }
+    const step: RestoreKeysStep = {
+      do: 'restore-keys',
+      folder: resolve(request.folder),
+      replace,
+      renewsTtl,
+      isPartial,
+      keyCount: survey.keyCount + survey.endedCount,
+      writtenAtMs,
+    }
     const question = replace ? questionOf(survey.presentCount, replacedLibraries) : undefined
-    return carryOut(view, { kind: 'restore', steps: [step], question, dryRunWords: dryRunWords(survey, replace) }, request)
+    return carryOut(
+      view,
+      { kind: 'restore', steps: [step], question, dryRunWords: dryRunWords(survey, replace) },
+      request,
+    )
   })
 }
 
-function announce({ keyCount, presentCount, endedCount, hasExpiringFields }: RestoreSurvey, { renewsTtl, replace, isDryRun, onEvent }: RestoreRequest): void {
-  if (replace === true && presentCount > 0) onEvent({ kind: 'warning', text: `The cluster has ${counted(presentCount, 'key')} of this backup already. Their values are saved, and then overwritten.` })
-  if (renewsTtl === true && hasExpiringFields) onEvent({ kind: 'warning', text: 'Only whole keys get their time to live anew. Fields of hashes keep their expiry times, and may have expired.' })
+function announce(
+  { keyCount, presentCount, endedCount, hasExpiringFields }: RestoreSurvey,
+  { renewsTtl, replace, isDryRun, onEvent }: RestoreRequest,
+): void {
+  if (replace === true && presentCount > 0)
+    onEvent({
+      kind: 'warning',
+      text: `The cluster has ${counted(presentCount, 'key')} of this backup already. Their values are saved, and then overwritten.`,
+    })
+  if (renewsTtl === true && hasExpiringFields)
+    onEvent({
+      kind: 'warning',
+      text: 'Only whole keys get their time to live anew. Fields of hashes keep their expiry times, and may have expired.',
+    })
   if (isDryRun !== true) return
   if (endedCount > 0) onEvent({ kind: 'warning', text: expiredWords(endedCount, renewsTtl) })
   onEvent({ kind: 'key-count', keyCount })
@@ -55,7 +82,10 @@ function announce({ keyCount, presentCount, endedCount, hasExpiringFields }: Res
 
 /** Undefined if nothing would be overwritten. */
 function questionOf(keyCount: number, libraries: readonly string[]): string | undefined {
-  const things = [...(keyCount === 0 ? [] : [counted(keyCount, 'key')]), ...libraries.map((name) => `function library ${name}`)]
+  const things = [
+    ...(keyCount === 0 ? [] : [counted(keyCount, 'key')]),
+    ...libraries.map((name) => `function library ${name}`),
+  ]
   return things.length === 0 ? undefined : `Overwrite ${things.join(', ')}? (type 'yes' to accept): `
 }
 

@@ -17,20 +17,42 @@ const LEAST_MS = 100
  * Sets cluster-node-timeout at every node, and saves it in the node's configuration file if there is one.
  * @throws TribRefusal
  */
-export async function setNodeTimeout(request: SetTimeoutRequest): Promise<{ readonly okCount: number; readonly errorCount: number }> {
+export async function setNodeTimeout(
+  request: SetTimeoutRequest,
+): Promise<{ readonly okCount: number; readonly errorCount: number }> {
   const { timeoutMs, onEvent } = request
-  if (timeoutMs < LEAST_MS) throw new TribRefusal('BAD_ARGUMENT', [`Setting a node timeout of less than ${LEAST_MS} milliseconds is a bad idea.`])
+  if (timeoutMs < LEAST_MS)
+    throw new TribRefusal('BAD_ARGUMENT', [
+      `Setting a node timeout of less than ${LEAST_MS} milliseconds is a bad idea.`,
+    ])
   const view = await loadCluster(request.seed, request)
   try {
     onEvent({ kind: 'step', text: 'Reconfiguring node timeout in every cluster node...' })
     let errorCount = view.missing.length
-    for (const { line } of view.missing) onEvent({ kind: 'note', text: `ERR setting node-timeout for ${line.address.host}:${line.address.port}: not reachable` })
+    for (const { line } of view.missing)
+      onEvent({
+        kind: 'note',
+        text: `ERR setting node-timeout for ${line.address.host}:${line.address.port}: not reachable`,
+      })
     for (const { node } of view.loaded) {
-      const [set, rewrite] = await node.sendAll([['CONFIG', 'SET', 'cluster-node-timeout', String(timeoutMs)], ['CONFIG', 'REWRITE']])
+      const [set, rewrite] = await node.sendAll([
+        ['CONFIG', 'SET', 'cluster-node-timeout', String(timeoutMs)],
+        ['CONFIG', 'REWRITE'],
+      ])
       if (set!.type === 'error') errorCount++
-      onEvent({ kind: 'note', text: set!.type === 'error' ? `ERR setting node-timeout for ${node.name}: ${set!.message}` : `*** New timeout set for ${node.name}` })
+      onEvent({
+        kind: 'note',
+        text:
+          set!.type === 'error'
+            ? `ERR setting node-timeout for ${node.name}: ${set!.message}`
+            : `*** New timeout set for ${node.name}`,
+      })
       // A node that was started without a file can't rewrite it. Its timeout is set all the same.
-      if (set!.type !== 'error' && rewrite!.type === 'error' && !rewrite!.message.includes('without a config file')) onEvent({ kind: 'warning', text: `${node.name} has not saved it, and will lose it at a restart: ${serverWords(rewrite!.message)}` })
+      if (set!.type !== 'error' && rewrite!.type === 'error' && !rewrite!.message.includes('without a config file'))
+        onEvent({
+          kind: 'warning',
+          text: `${node.name} has not saved it, and will lose it at a restart: ${serverWords(rewrite!.message)}`,
+        })
     }
     const okCount = view.loaded.length + view.missing.length - errorCount
     onEvent({ kind: 'step', text: `New node timeout set. ${okCount} OK, ${errorCount} ERR.` })

@@ -20,6 +20,10 @@ export function shrink(request: ShrinkRequest): Promise<ChangeOutcome> {
     const moves = await drainSteps(view, leaving, request)
     const steps = [...moves, ...removalSteps(view, leaving, request.shutdown === true)]
     for (const { node } of leaving) request.onEvent({ kind: 'note', text: `Removing ${node.name}` })
-    return carryOut(view, { kind: 'shrink', steps, question: QUESTION }, { ...request, onEvent: telling(request, view) })
+    return carryOut(
+      view,
+      { kind: 'shrink', steps, question: QUESTION },
+      { ...request, onEvent: telling(request, view) },
+    )
   })
 }

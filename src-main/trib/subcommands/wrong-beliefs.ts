@@ -25,7 +25,10 @@ function soleOwners(view: ClusterView): ReadonlyMap<number, LoadedNode> {
 function beliefsOf({ node, myself, lines }: LoadedNode, owners: ReadonlyMap<number, LoadedNode>): WrongBelief[] {
   const believed: string[] = []
   for (const { nodeId, slotRanges } of lines) for (const slot of slotsOf(slotRanges)) believed[slot] = nodeId
-  const wrong = Map.groupBy([...owners].filter(([slot, owner]) => believed[slot] !== owner.myself.nodeId), ([, owner]) => owner)
+  const wrong = Map.groupBy(
+    [...owners].filter(([slot, owner]) => believed[slot] !== owner.myself.nodeId),
+    ([, owner]) => owner,
+  )
   return [...wrong].map(([owner, entries]) => ({
     nodeId: myself.nodeId,
     name: node.name,

@@ -23,22 +23,37 @@ export function linesOf(event: TribEvent): string[] {
     case 'node':
       return nodeLines(event)
     case 'finding':
-      return [`[${event.level === 'error' ? 'ERR' : 'WARNING'}] ${event.sentence}`, ...event.details.map((detail) => `   ${detail}`)]
+      return [
+        `[${event.level === 'error' ? 'ERR' : 'WARNING'}] ${event.sentence}`,
+        ...event.details.map((detail) => `   ${detail}`),
+      ]
     case 'primary-info':
-      return [`${event.address} (${event.nodeId.slice(0, 8)}...) -> ${event.keyCount} keys | ${event.slotCount} slots | ${event.replicaCount} slaves.`]
+      return [
+        `${event.address} (${event.nodeId.slice(0, 8)}...) -> ${event.keyCount} keys | ${event.slotCount} slots | ${event.replicaCount} slaves.`,
+      ]
     case 'estimate':
-      return [`  To move: ${counted(event.slotCount, 'slot')}, ${counted(event.keyCount, 'key')}, about ${bytesText(event.sizeBytes)}, in about ${durationText(event.estimatedMs)}.`]
+      return [
+        `  To move: ${counted(event.slotCount, 'slot')}, ${counted(event.keyCount, 'key')}, about ${bytesText(event.sizeBytes)}, in about ${durationText(event.estimatedMs)}.`,
+      ]
     // Users of redis-trib expect slots to move key by key, so that needs no line.
     case 'move-way':
-      return event.way === 'keys' ? [] : [`    ${event.source} -> ${event.target}: ${counted(event.slotCount, 'slot')} as a whole, by ${event.command}`]
+      return event.way === 'keys'
+        ? []
+        : [
+            `    ${event.source} -> ${event.target}: ${counted(event.slotCount, 'slot')} as a whole, by ${event.command}`,
+          ]
     case 'migration':
-      return [`Migrating slots ${rangesText(event.ranges)} from ${event.source} to ${event.target}: ${event.state}${event.message === '' ? '' : ` (${event.message})`}`]
+      return [
+        `Migrating slots ${rangesText(event.ranges)} from ${event.source} to ${event.target}: ${event.state}${event.message === '' ? '' : ` (${event.message})`}`,
+      ]
     case 'slot-moved':
       return [`Moving slot ${event.slot} from ${event.source} to ${event.target}: ${dots(event.keyCount)}`]
     case 'progress':
       return [progressLine(event)]
     case 'following':
-      return [`    ${counted(event.keyCount, 'key')} copied, ${event.changesPerSecond} changes/s, ${event.waitingCount} waiting, ${durationText(event.behindMs)} behind`]
+      return [
+        `    ${counted(event.keyCount, 'key')} copied, ${event.changesPerSecond} changes/s, ${event.waitingCount} waiting, ${durationText(event.behindMs)} behind`,
+      ]
     // redis-trib has no lines for these. Users get an operation's name when it stops, or from `trib resume`.
     case 'journal':
     case 'repair':
@@ -50,7 +65,9 @@ export function linesOf(event: TribEvent): string[] {
     case 'deletion':
       return []
     case 'step-undone':
-      return [`${staysAfterRollback(event.step) ? 'Stays as it is' : 'Undone'}: step ${event.index + 1} of ${event.stepCount} (${event.step.do})`]
+      return [
+        `${staysAfterRollback(event.step) ? 'Stays as it is' : 'Undone'}: step ${event.index + 1} of ${event.stepCount} (${event.step.do})`,
+      ]
     case 'waiting':
       return [`   ${event.text}`]
   }
@@ -92,7 +109,8 @@ function plannedLines(node: NodeBlock): string[] {
 }
 
 function nodeLines(node: NodeBlock): string[] {
-  if (node.role === 'replica') return [`S: ${node.nodeId} ${node.address}`, slotsLine(node, 'slave'), `   replicates ${node.primaryId ?? '?'}`]
+  if (node.role === 'replica')
+    return [`S: ${node.nodeId} ${node.address}`, slotsLine(node, 'slave'), `   replicates ${node.primaryId ?? '?'}`]
   const lines = [`M: ${node.nodeId} ${node.address}`, slotsLine(node, 'master')]
   return node.replicaCount > 0 ? [...lines, `   ${node.replicaCount} additional replica(s)`] : lines
 }

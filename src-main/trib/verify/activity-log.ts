@@ -27,7 +27,19 @@ const LEAST_UPTIME_MS = 60_000
 const BURST = 10
 
 export function firstReading(name: string, last: Reading): NodeActivity {
-  return { name, last, since: NO_ACTIVITY, ownDeletes: 0, unsureDeletes: 0, unseenRemovals: 0, wasPrimary: last.isPrimary, startedAsPrimary: last.isPrimary, hasRestarted: false, isTarget: false, volatileBefore: last.isPrimary ? last.volatileKeys : 0 }
+  return {
+    name,
+    last,
+    since: NO_ACTIVITY,
+    ownDeletes: 0,
+    unsureDeletes: 0,
+    unseenRemovals: 0,
+    wasPrimary: last.isPrimary,
+    startedAsPrimary: last.isPrimary,
+    hasRestarted: false,
+    isTarget: false,
+    volatileBefore: last.isPrimary ? last.volatileKeys : 0,
+  }
 }
 
 /**
@@ -58,33 +70,74 @@ export function withReading(known: NodeActivity, now: Reading, isAfterCrash: boo
 export function totalActivity(nodes: readonly NodeActivity[]): Activity {
   const total = sumOf(nodes.filter(({ wasPrimary }) => wasPrimary))
   const twice = countedTwice(nodes)
-  return { ...total, deletes: total.deletes - twice.deletes - twice.propagated, removals: total.removals - twice.removals }
+  return {
+    ...total,
+    deletes: total.deletes - twice.deletes - twice.propagated,
+    removals: total.removals - twice.removals,
+  }
 }
 
 /**
  * After a failover the old primary and the new one have both counted the commands of the shard, each for a while as the other's replica.
  * One that synced in full meanwhile has missed some, so these may not be the same commands after all.
  */
-export function countedTwice(nodes: readonly NodeActivity[]): { readonly deletes: number; readonly removals: number; readonly propagated: number } {
-  const [old, promoted] = [nodes.filter((node) => node.startedAsPrimary && !node.last.isPrimary), nodes.filter((node) => !node.startedAsPrimary && node.wasPrimary)]
+export function countedTwice(nodes: readonly NodeActivity[]): {
+  readonly deletes: number
+  readonly removals: number
+  readonly propagated: number
+} {
+  const [old, promoted] = [
+    nodes.filter((node) => node.startedAsPrimary && !node.last.isPrimary),
+    nodes.filter((node) => !node.startedAsPrimary && node.wasPrimary),
+  ]
   if (old.length === 0 || promoted.length === 0) return { deletes: 0, removals: 0, propagated: 0 }
   const [first, second] = [sumOf(old), sumOf(promoted)]
   // A key that expires or is evicted reaches the replica as a DEL.
-  const [atFirst, atSecond] = [Math.min(first.deletes, second.expired + second.evicted), Math.min(second.deletes, first.expired + first.evicted)]
-  return { deletes: Math.min(first.deletes - atFirst, second.deletes - atSecond), removals: Math.min(first.removals, second.removals), propagated: atFirst + atSecond }
+  const [atFirst, atSecond] = [
+    Math.min(first.deletes, second.expired + second.evicted),
+    Math.min(second.deletes, first.expired + first.evicted),
+  ]
+  return {
+    deletes: Math.min(first.deletes - atFirst, second.deletes - atSecond),
+    removals: Math.min(first.removals, second.removals),
+    propagated: atFirst + atSecond,
+  }
 }
 
 function sumOf(nodes: readonly NodeActivity[]): Activity {
   return nodes.reduce((total, node) => {
     const { since, ownDeletes } = node
-    return combined(total, { ...since, deletes: Math.max(0, since.deletes - ownDeletes), rareRemovals: since.rareRemovals - (hasImported(node) ? since.absoluteExpiries : 0) }, 1)
+    return combined(
+      total,
+      {
+        ...since,
+        deletes: Math.max(0, since.deletes - ownDeletes),
+        rareRemovals: since.rareRemovals - (hasImported(node) ? since.absoluteExpiries : 0),
+      },
+      1,
+    )
   }, NO_ACTIVITY)
 }
 
 /** How many keys with an expiry can have gone at most. There is no telling while clients may be adding such keys. */
 export function volatileKeysGone(nodes: readonly NodeActivity[]): number {
-  const isUnknown = nodes.length === 0 || nodes.some((node) => node.hasRestarted || node.wasPrimary !== node.last.isPrimary || (node.wasPrimary && !hasImported(node) && node.since.overwrites + node.since.rareRemovals > 0))
-  return isUnknown ? Infinity : Math.max(0, nodes.reduce((sum, { volatileBefore, last }) => sum + volatileBefore - (last.isPrimary ? last.volatileKeys : 0), 0))
+  const isUnknown =
+    nodes.length === 0 ||
+    nodes.some(
+      (node) =>
+        node.hasRestarted ||
+        node.wasPrimary !== node.last.isPrimary ||
+        (node.wasPrimary && !hasImported(node) && node.since.overwrites + node.since.rareRemovals > 0),
+    )
+  return isUnknown
+    ? Infinity
+    : Math.max(
+        0,
+        nodes.reduce(
+          (sum, { volatileBefore, last }) => sum + volatileBefore - (last.isPrimary ? last.volatileKeys : 0),
+          0,
+        ),
+      )
 }
 
 /** Whether a node has failed to run commands of an atomic migration. They may be clients' last writes, which no count shows. */

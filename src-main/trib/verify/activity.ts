@@ -34,7 +34,22 @@ export interface Activity {
   readonly streamErrors: number
 }
 
-export const NO_ACTIVITY: Activity = { expired: 0, evicted: 0, removals: 0, deletes: 0, rareRemovals: 0, absoluteExpiries: 0, fieldExpiries: 0, slotSyncs: 0, overwrites: 0, restores: 0, flushes: 0, libraryRemovals: 0, duplicates: 0, streamErrors: 0 }
+export const NO_ACTIVITY: Activity = {
+  expired: 0,
+  evicted: 0,
+  removals: 0,
+  deletes: 0,
+  rareRemovals: 0,
+  absoluteExpiries: 0,
+  fieldExpiries: 0,
+  slotSyncs: 0,
+  overwrites: 0,
+  restores: 0,
+  flushes: 0,
+  libraryRemovals: 0,
+  duplicates: 0,
+  streamErrors: 0,
+}
 
 /** A server's counters since its start. */
 export interface Reading {
@@ -51,25 +66,38 @@ export interface Reading {
 const words = (text: string): readonly string[] => text.split(' ')
 const DELETES = words('del unlink')
 const FLUSHES = words('flushall flushdb sflush swapdb')
-const REMOVALS = words('getdel delex delifeq rename renamenx move lpop rpop blpop brpop lmpop blmpop lmove blmove rpoplpush brpoplpush lrem ltrim spop srem smove hdel hgetdel '
-  + 'zrem zpopmin zpopmax bzpopmin bzpopmax zmpop bzmpop zremrangebyrank zremrangebyscore zremrangebylex vrem ardel ardelrange json.del json.forget')
+const REMOVALS = words(
+  'getdel delex delifeq rename renamenx move lpop rpop blpop brpop lmpop blmpop lmove blmove rpoplpush brpoplpush lrem ltrim spop srem smove hdel hgetdel ' +
+    'zrem zpopmin zpopmax bzpopmin bzpopmax zmpop bzmpop zremrangebyrank zremrangebyscore zremrangebylex vrem ardel ardelrange json.del json.forget',
+)
 const FIELD_EXPIRIES = words('hexpire hpexpire hexpireat hgetex hsetex')
-const RARE_REMOVALS = words('expire pexpire expireat pexpireat getex hpexpireat sort bitop sinterstore sunionstore sdiffstore '
-  + 'zinterstore zunionstore zdiffstore zrangestore geosearchstore georadius georadiusbymember')
+const RARE_REMOVALS = words(
+  'expire pexpire expireat pexpireat getex hpexpireat sort bitop sinterstore sunionstore sdiffstore ' +
+    'zinterstore zunionstore zdiffstore zrangestore geosearchstore georadius georadiusbymember',
+)
 const OVERWRITES = words('set setex psetex getset mset msetex persist restore copy increx')
 
 /** Undefined if this user may not ask. @throws ConnectFailure */
 export async function readActivity(node: TribNode): Promise<Reading | undefined> {
-  const replies = await node.sendAll(['server', 'replication', 'stats', 'keyspace', 'commandstats'].map((section) => ['INFO', section]))
-  return replies.some(({ type }) => type === 'error') ? undefined : readingOf(replies.map((reply) => replyBytes(reply) ?? '').join('\n'), Date.now())
+  const replies = await node.sendAll(
+    ['server', 'replication', 'stats', 'keyspace', 'commandstats'].map((section) => ['INFO', section]),
+  )
+  return replies.some(({ type }) => type === 'error')
+    ? undefined
+    : readingOf(replies.map((reply) => replyBytes(reply) ?? '').join('\n'), Date.now())
 }
 
 export function readingOf(infoText: string, atMs: number): Reading {
   // Modules may name their commands in upper case.
   const info = parseInfoFields(asciiLower(infoText))
-  const sum = (fields: readonly string[], pattern: RegExp): number => fields.reduce((total, field) => total + Number(pattern.exec(info.get(field) ?? '')?.[1] ?? 0), 0)
+  const sum = (fields: readonly string[], pattern: RegExp): number =>
+    fields.reduce((total, field) => total + Number(pattern.exec(info.get(field) ?? '')?.[1] ?? 0), 0)
   const numbers = (...fields: string[]): number => sum(fields, /^(\d+)/)
-  const calls = (commands: readonly string[]): number => sum(commands.map((command) => `cmdstat_${command}`), /^calls=(\d+)/)
+  const calls = (commands: readonly string[]): number =>
+    sum(
+      commands.map((command) => `cmdstat_${command}`),
+      /^calls=(\d+)/,
+    )
   const databases = [...info.keys()].filter((field) => /^db\d+$/.test(field))
   // A hash goes with its last field.
   const fieldExpiries = calls(FIELD_EXPIRIES) + numbers('expired_subkeys', 'expired_fields')
@@ -88,7 +116,14 @@ export function readingOf(infoText: string, atMs: number): Reading {
     libraryRemovals: calls(['function|delete', 'function|flush']),
     duplicates: sum(['cmdstat_restore-asking'], /failed_calls=(\d+)/),
     // Valkey passes SETSLOT and SYNCSLOTS on to replicas, which may not know the node or the migration that they name. That costs no key.
-    streamErrors: Math.max(0, numbers('unexpected_error_replies') - sum(['cmdstat_cluster|setslot', ...(info.has('valkey_version') ? ['cmdstat_cluster|syncslots'] : [])], /failed_calls=(\d+)/)),
+    streamErrors: Math.max(
+      0,
+      numbers('unexpected_error_replies') -
+        sum(
+          ['cmdstat_cluster|setslot', ...(info.has('valkey_version') ? ['cmdstat_cluster|syncslots'] : [])],
+          /failed_calls=(\d+)/,
+        ),
+    ),
   }
   return {
     activity,
@@ -103,5 +138,7 @@ export function readingOf(infoText: string, atMs: number): Reading {
 
 /** `one` plus or minus `other`, field by field. */
 export function combined(one: Activity, other: Activity, sign: 1 | -1): Activity {
-  return Object.fromEntries(Object.entries(one).map(([name, count]) => [name, (count as number) + sign * other[name as keyof Activity]])) as unknown as Activity
+  return Object.fromEntries(
+    Object.entries(one).map(([name, count]) => [name, (count as number) + sign * other[name as keyof Activity]]),
+  ) as unknown as Activity
 }

@@ -37,20 +37,39 @@ export class Arrivals {
   }
 
   /** Call it before the first key is sent. @throws TribRefusal, ConnectFailure */
-  static async begin({ read, replaces, libraries, source }: Expectation, scope: VerifiedScope, context: ComparisonContext): Promise<Arrivals> {
+  static async begin(
+    { read, replaces, libraries, source }: Expectation,
+    scope: VerifiedScope,
+    context: ComparisonContext,
+  ): Promise<Arrivals> {
     const startedAtMs = Date.now()
     const reading = source && (await readActivity(source))
     const coming = await read()
     const holders = holdersAmong(await reachable(context.nodes, scope.nodeIds), context.nodes)
-    const { replacing = [], yielding = [] } = Object.groupBy(coming.sample, ({ key }) => (replaces(key) ? 'replacing' : 'yielding'))
+    const { replacing = [], yielding = [] } = Object.groupBy(coming.sample, ({ key }) =>
+      replaces(key) ? 'replacing' : 'yielding',
+    )
     const there = await findKeys(holders, yielding)
-    const sample = [...replacing, ...yielding.map((one, i) => ((there[i]?.type ?? 'none') === 'none' ? one : there[i]!))]
+    const sample = [
+      ...replacing,
+      ...yielding.map((one, i) => ((there[i]?.type ?? 'none') === 'none' ? one : there[i]!)),
+    ]
     const counts = new Map([...sample.map(({ key }) => [keySlot(key), 0] as const), ...coming.lastingCounts])
     const { nodes } = await takeSnapshot(holders, { slots: [], sampleSize: 0 })
-    const expected = { nodes: nodes.map((node) => ({ ...node, libraries })), counts: [...counts], sharedSlots: [], sample }
+    const expected = {
+      nodes: nodes.map((node) => ({ ...node, libraries })),
+      counts: [...counts],
+      sharedSlots: [],
+      sample,
+    }
     const types = [...new Set(coming.sample.map(({ type }) => keyText(type)))].sort()
     const facts = { keyCount: coming.keyCount, sampleCount: sample.length, types, libraryCount: libraries.length }
-    return new Arrivals(expected, facts, source && { node: source, activity: reading && firstReading(source.name, reading) }, startedAtMs)
+    return new Arrivals(
+      expected,
+      facts,
+      source && { node: source, activity: reading && firstReading(source.name, reading) },
+      startedAtMs,
+    )
   }
 
   /** The source counts trib's own DEL commands with those of clients. */
@@ -62,7 +81,11 @@ export class Arrivals {
    * @param activity what the cluster's nodes have counted since the operation began
    * @throws TribRefusal, ConnectFailure
    */
-  async compare(activity: Comparison['activity'], scope: VerifiedScope, context: ComparisonContext): Promise<Compared & { readonly arrived: Arrived }> {
+  async compare(
+    activity: Comparison['activity'],
+    scope: VerifiedScope,
+    context: ComparisonContext,
+  ): Promise<Compared & { readonly arrived: Arrived }> {
     const slots = this.expected.counts.map(([slot]) => slot)
     const { evidence: seen } = await new Comparison(this.expected, activity, { ...scope, slots }, context).compareAll()
     const atSource = await this.sourceActivity()
@@ -71,22 +94,47 @@ export class Arrivals {
       // Stray keys are compared by the verification of the whole operation.
       after: { ...seen.after, nodes: seen.after.nodes.map((node) => ({ ...node, strayCount: 0 })) },
       found: seen.found.map((found, i) => found && this.asExpected(found, this.expected.sample[i]!)),
-      activity: this.source !== undefined && atSource === undefined ? [] : [...seen.activity.map(withoutRestores), ...(atSource === undefined ? [] : [atSource])],
+      activity:
+        this.source !== undefined && atSource === undefined
+          ? []
+          : [...seen.activity.map(withoutRestores), ...(atSource === undefined ? [] : [atSource])],
       mayOverwrite: false,
     }
     const judged = judge(evidence)
     // Outside a cluster, one command may remove keys of any number of slots.
-    const isExcused = judged.outcome === 'failed' && judged.changed.length + judged.lostLibraries.length === 0 && atSource !== undefined && (atSource.since.deletes > atSource.ownDeletes || atSource.since.flushes > 0)
-    const isLost = judged.outcome !== 'verified' && isDisturbed(seen) && judged.fewerCount > largeLossOf(this.facts.keyCount)
-    const verdict = isLost ? { ...judged, outcome: 'failed' as const, hasLostKeys: true } : isExcused ? { ...judged, outcome: 'unsure' as const } : judged
-    return { evidence, verdict, arrived: { ...this.facts, isComplete: verdict.outcome === 'verified' && (verdict.fewerCount === 0 || verdict.activity.evicted === 0), absentCount: verdict.fewerCount } }
+    const isExcused =
+      judged.outcome === 'failed' &&
+      judged.changed.length + judged.lostLibraries.length === 0 &&
+      atSource !== undefined &&
+      (atSource.since.deletes > atSource.ownDeletes || atSource.since.flushes > 0)
+    const isLost =
+      judged.outcome !== 'verified' && isDisturbed(seen) && judged.fewerCount > largeLossOf(this.facts.keyCount)
+    const verdict = isLost
+      ? { ...judged, outcome: 'failed' as const, hasLostKeys: true }
+      : isExcused
+        ? { ...judged, outcome: 'unsure' as const }
+        : judged
+    return {
+      evidence,
+      verdict,
+      arrived: {
+        ...this.facts,
+        isComplete: verdict.outcome === 'verified' && (verdict.fewerCount === 0 || verdict.activity.evicted === 0),
+        absentCount: verdict.fewerCount,
+      },
+    }
   }
 
   private async sourceActivity(): Promise<NodeActivity | undefined> {
     if (this.source?.activity === undefined) return undefined
     const now = await readActivity(this.source.node)
     // What a replica's primary deletes is deleted here, too.
-    return now && { ...withReading({ ...this.source.activity, ownDeletes: this.ownSourceDeletes }, now, false), wasPrimary: true }
+    return (
+      now && {
+        ...withReading({ ...this.source.activity, ownDeletes: this.ownSourceDeletes }, now, false),
+        wasPrimary: true,
+      }
+    )
   }
 
   /** Evens out what could not be known beforehand: the name of a module's type, and when a time to live would begin. */

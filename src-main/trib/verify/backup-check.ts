@@ -41,31 +41,60 @@ export class BackupCheck {
 
   /** Call it before the first key is read. @throws TribRefusal, ConnectFailure */
   static async begin(primaries: readonly LoadedNode[]): Promise<BackupCheck> {
-    return new BackupCheck(await Promise.all(primaries.map(async (primary) => {
-      const reading = await readActivity(primary.node)
-      const slots = slotsOf(primary.myself.slotRanges)
-      return { primary, moveCount: await countMoveCalls(primary), activity: reading && firstReading(primary.node.name, reading), bySlot: countsBySlot(slots, await countInPortions(primary.node, slots)) }
-    })))
+    return new BackupCheck(
+      await Promise.all(
+        primaries.map(async (primary) => {
+          const reading = await readActivity(primary.node)
+          const slots = slotsOf(primary.myself.slotRanges)
+          return {
+            primary,
+            moveCount: await countMoveCalls(primary),
+            activity: reading && firstReading(primary.node.name, reading),
+            bySlot: countsBySlot(slots, await countInPortions(primary.node, slots)),
+          }
+        }),
+      ),
+    )
   }
 
   /** @throws TribRefusal KEYS_MISSING, or if a file cannot be read; ConnectFailure */
   async finish(folder: string, files: readonly string[]): Promise<CheckedBackup> {
     const saved = await countLines(folder, files)
-    const after = await Promise.all(this.before.map((counted) => countAgain(counted, saved, this.before.map(({ primary }) => primary))))
+    const after = await Promise.all(
+      this.before.map((counted) =>
+        countAgain(
+          counted,
+          saved,
+          this.before.map(({ primary }) => primary),
+        ),
+      ),
+    )
     const activity = after.flatMap((one) => one.activity ?? [])
-    const evidence: Evidence = { before: snapshotOf(after.flatMap(({ bySlot }) => [...bySlot])), after: snapshotOf([...saved]), found: [], activity: activity.length === after.length ? activity : [], nowMs: Date.now() }
+    const evidence: Evidence = {
+      before: snapshotOf(after.flatMap(({ bySlot }) => [...bySlot])),
+      after: snapshotOf([...saved]),
+      found: [],
+      activity: activity.length === after.length ? activity : [],
+      nowMs: Date.now(),
+    }
     const verdict = judge(evidence)
     if (verdict.outcome === 'failed') throw new TribRefusal('KEYS_MISSING', failureLines(evidence, verdict))
     // A move deletes keys at their source, and that counts like the commands of clients.
     const hasMoved = after.some(({ moveCount }, i) => moveCount !== this.before[i]!.moveCount)
-    return { keyCount: keyCountOf(evidence.after), slotCount: saved.size, doubtfulCount: verdict.outcome === 'unsure' || hasMoved ? verdict.fewerCount : 0, evictedCount: verdict.activity.evicted }
+    return {
+      keyCount: keyCountOf(evidence.after),
+      slotCount: saved.size,
+      doubtfulCount: verdict.outcome === 'unsure' || hasMoved ? verdict.fewerCount : 0,
+      evictedCount: verdict.activity.evicted,
+    }
   }
 }
 
 async function countLines(folder: string, files: readonly string[]): Promise<Map<number, number>> {
   const bySlot = new Map<number, number>()
   for (const name of files) {
-    for await (const keys of readKeyFile(folder, name)) for (const slot of keys.map(({ key }) => keySlot(key))) bySlot.set(slot, (bySlot.get(slot) ?? 0) + 1)
+    for await (const keys of readKeyFile(folder, name))
+      for (const slot of keys.map(({ key }) => keySlot(key))) bySlot.set(slot, (bySlot.get(slot) ?? 0) + 1)
   }
   return bySlot
 }
@@ -74,14 +103,34 @@ async function countLines(folder: string, files: readonly string[]): Promise<Map
  * Keys that went meanwhile need not be in the files, so a slot that seems to lack some is counted again, wherever its keys have moved.
  * What a flush has removed is lost, and an earlier backup may be all that is left of it.
  */
-async function countAgain({ primary, activity, bySlot }: Counted, saved: ReadonlyMap<number, number>, primaries: readonly LoadedNode[]): Promise<Counted> {
+async function countAgain(
+  { primary, activity, bySlot }: Counted,
+  saved: ReadonlyMap<number, number>,
+  primaries: readonly LoadedNode[],
+): Promise<Counted> {
   const short = [...bySlot].filter(([slot, count]) => count > (saved.get(slot) ?? 0))
-  const counts = await Promise.all(primaries.map(({ node }) => countInPortions(node, short.map(([slot]) => slot))))
+  const counts = await Promise.all(
+    primaries.map(({ node }) =>
+      countInPortions(
+        node,
+        short.map(([slot]) => slot),
+      ),
+    ),
+  )
   const reading = await readActivity(primary.node)
   const since = activity && reading && withReading(activity, reading, false)
   const moveCount = await countMoveCalls(primary)
   if (since !== undefined && isDisturbed({ activity: [since] })) return { primary, moveCount, activity: since, bySlot }
-  const least = short.map(([slot, count], i) => [slot, Math.min(count, counts.reduce((sum, now) => sum + now[i]!, 0))] as const)
+  const least = short.map(
+    ([slot, count], i) =>
+      [
+        slot,
+        Math.min(
+          count,
+          counts.reduce((sum, now) => sum + now[i]!, 0),
+        ),
+      ] as const,
+  )
   return { primary, moveCount, activity: since, bySlot: new Map([...bySlot, ...least]) }
 }
 

@@ -40,13 +40,19 @@ class Listing {
   }
 
   result(): ComingKeys {
-    const sample = new Map([...this.byType.values()].flatMap(({ keys }) => keys).map((one) => [`${one.database} ${one.key}`, one]))
+    const sample = new Map(
+      [...this.byType.values()].flatMap(({ keys }) => keys).map((one) => [`${one.database} ${one.key}`, one]),
+    )
     return { keyCount: this.keyCount, lastingCounts: this.tally.counts(), sample: [...sample.values()] }
   }
 }
 
 /** @throws TribRefusal */
-export async function keysOfFiles({ folder, renewsTtl }: RestoreKeysStep, files: readonly KeyFile[], signal: AbortSignal | undefined): Promise<ComingKeys> {
+export async function keysOfFiles(
+  { folder, renewsTtl }: RestoreKeysStep,
+  files: readonly KeyFile[],
+  signal: AbortSignal | undefined,
+): Promise<ComingKeys> {
   const listing = new Listing()
   for (const file of files) {
     for await (const { database, keys } of batchesOf(folder, file)) {
@@ -67,12 +73,17 @@ export async function keysOfFiles({ folder, renewsTtl }: RestoreKeysStep, files:
  * @param moved keys that an earlier process has taken from there; only their names are known
  * @throws TribRefusal, ConnectFailure
  */
-export async function keysOfServer(source: TribNode, signal: AbortSignal | undefined, moved: Iterable<Bytes> = []): Promise<ComingKeys> {
+export async function keysOfServer(
+  source: TribNode,
+  signal: AbortSignal | undefined,
+  moved: Iterable<Bytes> = [],
+): Promise<ComingKeys> {
   const listing = new Listing()
   for (const key of moved) listing.addName(key)
   for await (const keys of scanKeys(source)) {
     refuseStopped(signal)
-    for (const one of await lookAtKeys(source, keys)) if (one !== undefined && one.type !== 'none') listing.add({ ...one, database: 0 })
+    for (const one of await lookAtKeys(source, keys))
+      if (one !== undefined && one.type !== 'none') listing.add({ ...one, database: 0 })
   }
   return listing.result()
 }

@@ -33,7 +33,12 @@ export class Comparison {
   /** Readings are taken one after the other, for each is added to the last. */
   private reading: Promise<unknown> = Promise.resolve()
 
-  constructor(before: Snapshot, activity: Readonly<Record<string, NodeActivity>>, scope: VerifiedScope, context: ComparisonContext) {
+  constructor(
+    before: Snapshot,
+    activity: Readonly<Record<string, NodeActivity>>,
+    scope: VerifiedScope,
+    context: ComparisonContext,
+  ) {
     this.before = before
     this.log = new Map(Object.entries(activity))
     this.scope = scope
@@ -48,7 +53,9 @@ export class Comparison {
     const holders = holdersAmong(all, nodes, scope.successorIds)
     if (scope.slots === undefined) await Promise.all(holders.map(({ node }) => waitForTrim(node, context)))
     const readings = await Promise.all(all.map(({ node }) => unlessGone(() => readActivity(node))))
-    const activity = all.flatMap(({ node, myself }, i) => (readings[i] === undefined ? [] : [[myself.nodeId, firstReading(node.name, readings[i])] as const]))
+    const activity = all.flatMap(({ node, myself }, i) =>
+      readings[i] === undefined ? [] : [[myself.nodeId, firstReading(node.name, readings[i])] as const],
+    )
     return new Comparison(await takeSnapshot(holders, scope), Object.fromEntries(activity), scope, context)
   }
 
@@ -63,7 +70,11 @@ export class Comparison {
     for (const [nodeId, known] of this.log) {
       if (known.name !== event.node) continue
       const since = { ...known.since, flushes: known.since.flushes - (event.isFlush === true ? 1 : 0) }
-      this.log.set(nodeId, { ...known, since, ownDeletes: known.ownDeletes + (event.commandCount ?? event.keys.length) })
+      this.log.set(nodeId, {
+        ...known,
+        since,
+        ownDeletes: known.ownDeletes + (event.commandCount ?? event.keys.length),
+      })
     }
   }
 
@@ -72,11 +83,18 @@ export class Comparison {
    * @param nodeIds only these; a node that hangs would hold up whoever waits for all
    */
   async readCounters(nodeIds: readonly string[] = this.memberIds, isAfterCrash = false): Promise<void> {
-    const read = (nodeId: string): Promise<void> => unlessGone(async () => {
-      const now = await readActivity(await this.context.nodes.get(nodeId))
-      const known = this.log.get(nodeId)
-      if (now !== undefined) this.log.set(nodeId, known === undefined ? firstReading(this.context.nodes.nameOf(nodeId), now) : withReading(known, now, isAfterCrash))
-    })
+    const read = (nodeId: string): Promise<void> =>
+      unlessGone(async () => {
+        const now = await readActivity(await this.context.nodes.get(nodeId))
+        const known = this.log.get(nodeId)
+        if (now !== undefined)
+          this.log.set(
+            nodeId,
+            known === undefined
+              ? firstReading(this.context.nodes.nameOf(nodeId), now)
+              : withReading(known, now, isAfterCrash),
+          )
+      })
     const done = this.reading.then(() => Promise.all(nodeIds.map(read)))
     this.reading = done.catch(() => undefined)
     await done
@@ -92,13 +110,18 @@ export class Comparison {
   }
 
   /** Others may have given slots of a stopped move to a third shard. Their keys are looked for there. */
-  private async withSlotsElsewhere(holders: readonly Holder[], after: Snapshot): Promise<[readonly Holder[], Snapshot]> {
+  private async withSlotsElsewhere(
+    holders: readonly Holder[],
+    after: Snapshot,
+  ): Promise<[readonly Holder[], Snapshot]> {
     const { nodes } = this.context
     const served = new Set(holders.flatMap(({ myself }) => slotsOf(myself.slotRanges)))
     const slots = new Set(this.scope.sampledSlots?.filter((slot) => !served.has(slot)))
     if (slots.size === 0) return [holders, after]
     const outside = nodes.members.map(({ nodeId }) => nodeId).filter((nodeId) => !this.memberIds.includes(nodeId))
-    const owners = holdersAmong(await reachable(nodes, outside), nodes).filter(({ myself }) => slotsOf(myself.slotRanges).some((slot) => slots.has(slot)))
+    const owners = holdersAmong(await reachable(nodes, outside), nodes).filter(({ myself }) =>
+      slotsOf(myself.slotRanges).some((slot) => slots.has(slot)),
+    )
     const all = [...holders, ...owners]
     const { counts } = await takeSnapshot(all, { slots: [...slots], sampleSize: 0 })
     return [all, { ...after, counts: [...after.counts.filter(([slot]) => !slots.has(slot)), ...counts] }]
@@ -111,21 +134,45 @@ export class Comparison {
     const shared = new Set(this.before.sharedSlots)
     const wanted = new Set(slots.filter((slot) => !shared.has(slot)))
     const counts = this.before.counts.filter(([slot]) => wanted.has(slot))
-    const before = { nodes: [], sharedSlots: [], counts, sample: this.before.sample.filter(({ key }) => wanted.has(keySlot(key))) }
-    return this.lookAgain({ before, isPartial: true }, async () => {
-      const node = await this.context.nodes.get(ownerId)
-      const holders = [{ node, ...(await node.view()) }]
-      return [holders, { ...(await takeSnapshot(holders, { slots: counts.map(([slot]) => slot), sampleSize: 0 })), nodes: [] }]
-    }, [ownerId])
+    const before = {
+      nodes: [],
+      sharedSlots: [],
+      counts,
+      sample: this.before.sample.filter(({ key }) => wanted.has(keySlot(key))),
+    }
+    return this.lookAgain(
+      { before, isPartial: true },
+      async () => {
+        const node = await this.context.nodes.get(ownerId)
+        const holders = [{ node, ...(await node.view()) }]
+        return [
+          holders,
+          { ...(await takeSnapshot(holders, { slots: counts.map(([slot]) => slot), sampleSize: 0 })), nodes: [] },
+        ]
+      },
+      [ownerId],
+    )
   }
 
-  private async lookAgain(given: Pick<Evidence, 'before' | 'strays' | 'isPartial'>, look: () => Promise<[readonly Holder[], Snapshot]>, firstIds?: readonly string[]): Promise<Compared> {
+  private async lookAgain(
+    given: Pick<Evidence, 'before' | 'strays' | 'isPartial'>,
+    look: () => Promise<[readonly Holder[], Snapshot]>,
+    firstIds?: readonly string[],
+  ): Promise<Compared> {
     for (let count = 1; ; count++) {
       const [holders, after] = await look()
       const found = await findKeys(holders, given.before.sample)
       const judged = async (nodeIds?: readonly string[]): Promise<Compared> => {
         await this.readCounters(nodeIds)
-        const evidence = { ...given, after, found, activity: [...this.log.values()], nowMs: Date.now(), mayOverwrite: this.scope.mayOverwrite, changesPrimaries: this.scope.changesPrimaries }
+        const evidence = {
+          ...given,
+          after,
+          found,
+          activity: [...this.log.values()],
+          nowMs: Date.now(),
+          mayOverwrite: this.scope.mayOverwrite,
+          changesPrimaries: this.scope.changesPrimaries,
+        }
         return { evidence, verdict: judge(evidence) }
       }
       const first = await judged(firstIds)
@@ -145,7 +192,9 @@ export class Comparison {
       const served = new Set(holders.flatMap(({ myself }) => slotsOf(myself.slotRanges)))
       const silentId = this.memberIds.find((nodeId) => !all.some(({ myself }) => myself.nodeId === nodeId))
       const unserved = this.before.counts.find(([slot]) => !served.has(slot))
-      return silentId === undefined || unserved === undefined ? undefined : `The keys of slot ${unserved[0]} cannot be verified: ${nodes.nameOf(silentId)} does not answer.`
+      return silentId === undefined || unserved === undefined
+        ? undefined
+        : `The keys of slot ${unserved[0]} cannot be verified: ${nodes.nameOf(silentId)} does not answer.`
     })
     return holders
   }

@@ -43,15 +43,23 @@ export class FirstBatches {
     const batch = chooseFirstBatch(slots, new Map(before.counts), before.sample)
     if (batch.length === 0) return batch
     // A snapshot of its own, because the fewer commands clients send between the two, the fewer missing keys these can excuse.
-    const comparison = await Comparison.begin({ ...this.scope, nodeIds: [sourceId, targetId], slots: batch, sampledSlots: batch }, this.context)
+    const comparison = await Comparison.begin(
+      { ...this.scope, nodeIds: [sourceId, targetId], slots: batch, sampledSlots: batch },
+      this.context,
+    )
     const folder = unusedFolder(this.firstFolder)
     // Another move must not choose the same folder while this one reads its keys.
     mkdirSync(folder, { recursive: true, mode: 0o700 })
     this.open.set(least(batch), { comparison, folder })
-    await saveFirstBatch(await this.context.nodes.get(sourceId), comparison.before.sample, folder).catch((error: unknown) => {
-      if (!(error instanceof TribRefusal)) throw error
-      this.context.onEvent({ kind: 'warning', text: `The first batch moves without a copy on disk: ${error.message}` })
-    })
+    await saveFirstBatch(await this.context.nodes.get(sourceId), comparison.before.sample, folder).catch(
+      (error: unknown) => {
+        if (!(error instanceof TribRefusal)) throw error
+        this.context.onEvent({
+          kind: 'warning',
+          text: `The first batch moves without a copy on disk: ${error.message}`,
+        })
+      },
+    )
     return batch
   }
 
@@ -74,10 +82,17 @@ export class FirstBatches {
  * For each type in the sample, the smallest slot that has a key of it.
  * @param counts how many keys each slot of the move has
  */
-export function chooseFirstBatch(slots: readonly number[], counts: ReadonlyMap<number, number>, sample: readonly SampledKey[]): readonly number[] {
+export function chooseFirstBatch(
+  slots: readonly number[],
+  counts: ReadonlyMap<number, number>,
+  sample: readonly SampledKey[],
+): readonly number[] {
   const full = slots.filter((slot) => counts.has(slot)).sort((a, b) => counts.get(a)! - counts.get(b)!)
   if (full.reduce((sum, slot) => sum + counts.get(slot)!, 0) <= BATCH_KEYS) return slots
-  const sampled = Map.groupBy(sample.filter(({ type }) => type !== 'none'), ({ key }) => keySlot(key))
+  const sampled = Map.groupBy(
+    sample.filter(({ type }) => type !== 'none'),
+    ({ key }) => keySlot(key),
+  )
   const seen = new Set<string>()
   const chosen = full.filter((slot) => {
     const known = seen.size

@@ -5,11 +5,18 @@ import { reachable, shardMembers } from './holders.ts'
 import type { VerifiedScope } from './scope.ts'
 
 /** Warnings about slots of the operation's moves that are still open at a primary. */
-export async function openSlotWarnings({ nodeIds, sampledSlots = [] }: VerifiedScope, { nodes }: ComparisonContext): Promise<string[]> {
+export async function openSlotWarnings(
+  { nodeIds, sampledSlots = [] }: VerifiedScope,
+  { nodes }: ComparisonContext,
+): Promise<string[]> {
   const moved = new Set(sampledSlots)
   if (moved.size === 0) return []
   return (await reachable(nodes, shardMembers(nodes, nodeIds))).flatMap(({ node, myself }) => {
     const open = [...myself.importing, ...myself.migrating].map(({ slot }) => slot).filter((slot) => moved.has(slot))
-    return myself.role === 'replica' || open.length === 0 ? [] : [`Slots ${rangesText(rangesOf(open.sort((a, b) => a - b)))} are still open at ${node.name}. slotscope trib fix closes them.`]
+    return myself.role === 'replica' || open.length === 0
+      ? []
+      : [
+          `Slots ${rangesText(rangesOf(open.sort((a, b) => a - b)))} are still open at ${node.name}. slotscope trib fix closes them.`,
+        ]
   })
 }

@@ -9,17 +9,33 @@ import { holdersAmong, reachable, shardMembers } from './holders.ts'
  * @returns why no more slots may move
  * @throws ConnectFailure
  */
-export async function lossInMovedSlots({ header: { plan }, slots: touched }: JournalState, { nodes, verification }: OperationContext): Promise<TribRefusal | undefined> {
-  const views = await reachable(nodes, nodes.members.map(({ nodeId }) => nodeId))
-  const open = new Set(views.flatMap(({ myself }) => [...myself.migrating, ...myself.importing].map(({ slot }) => slot)))
+export async function lossInMovedSlots(
+  { header: { plan }, slots: touched }: JournalState,
+  { nodes, verification }: OperationContext,
+): Promise<TribRefusal | undefined> {
+  const views = await reachable(
+    nodes,
+    nodes.members.map(({ nodeId }) => nodeId),
+  )
+  const open = new Set(
+    views.flatMap(({ myself }) => [...myself.migrating, ...myself.importing].map(({ slot }) => slot)),
+  )
   try {
     for (const [index, step] of plan.steps.entries()) {
       if (step.do !== 'move-slots') continue
       const shard = shardMembers(nodes, [step.targetId])
-      for (const { myself } of holdersAmong(views.filter((view) => shard.includes(view.myself.nodeId)), nodes)) {
+      for (const { myself } of holdersAmong(
+        views.filter((view) => shard.includes(view.myself.nodeId)),
+        nodes,
+      )) {
         const owned = new Set(slotsOf(myself.slotRanges))
         const slots = slotsOf(touched.get(index) ?? []).filter((slot) => owned.has(slot) && !open.has(slot))
-        if (slots.length > 0) await verification?.afterBatch({ sourceId: step.sourceId, targetId: myself.nodeId, slots: [...new Set(slots)] })
+        if (slots.length > 0)
+          await verification?.afterBatch({
+            sourceId: step.sourceId,
+            targetId: myself.nodeId,
+            slots: [...new Set(slots)],
+          })
       }
     }
     return undefined

@@ -13,11 +13,23 @@ const STALLED_MS = 3000
 const POLL_MS = 10
 
 /** Warnings about the nodes that have got keys: what they have now may not last, or leaves no room for clients. */
-export async function receiverWarnings({ before, after, mayOverwrite, changesPrimaries }: Evidence, context: ComparisonContext): Promise<string[]> {
+export async function receiverWarnings(
+  { before, after, mayOverwrite, changesPrimaries }: Evidence,
+  context: ComparisonContext,
+): Promise<string[]> {
   if (changesPrimaries === true) return []
   const earlier = new Map(before.nodes.map(({ nodeId, keyCount }) => [nodeId, keyCount]))
-  const receivers = after.nodes.filter(({ nodeId, keyCount }) => keyCount > (mayOverwrite === true ? 0 : (earlier.get(nodeId) ?? 0)))
-  const found = await Promise.all(receivers.map(async ({ nodeId, name }) => (await unlessGone(() => warningsOf(nodeId, context))) ?? [`${name} has stopped answering since its keys were counted.`]))
+  const receivers = after.nodes.filter(
+    ({ nodeId, keyCount }) => keyCount > (mayOverwrite === true ? 0 : (earlier.get(nodeId) ?? 0)),
+  )
+  const found = await Promise.all(
+    receivers.map(
+      async ({ nodeId, name }) =>
+        (await unlessGone(() => warningsOf(nodeId, context))) ?? [
+          `${name} has stopped answering since its keys were counted.`,
+        ],
+    ),
+  )
   return found.flat()
 }
 
@@ -25,8 +37,12 @@ async function warningsOf(nodeId: string, { nodes, signal }: ComparisonContext):
   const node = await nodes.get(nodeId)
   const room = await roomAt(node)
   return [
-    ...((await isReplicated(node, nodes, signal)) ? [] : [`No replica of ${node.name} has its last keys yet. A failover now would lose them.`]),
-    ...(room === undefined || room.evicts || room.excessBytes === 0 ? [] : [`${node.name} holds ${bytesText(room.excessBytes)} more than its maxmemory, and refuses writes.`]),
+    ...((await isReplicated(node, nodes, signal))
+      ? []
+      : [`No replica of ${node.name} has its last keys yet. A failover now would lose them.`]),
+    ...(room === undefined || room.evicts || room.excessBytes === 0
+      ? []
+      : [`${node.name} holds ${bytesText(room.excessBytes)} more than its maxmemory, and refuses writes.`]),
   ]
 }
 
@@ -36,11 +52,18 @@ async function isReplicated(primary: TribNode, nodes: NodePool, signal: AbortSig
   if (watch.replicaIds.length === 0) return true
   const first = await watch.look(true)
   let [look, movedAtMs] = [first, performance.now()]
-  while (look.replicatedOffset < first.offset && performance.now() - movedAtMs < STALLED_MS && signal?.aborted !== true) {
+  while (
+    look.replicatedOffset < first.offset &&
+    performance.now() - movedAtMs < STALLED_MS &&
+    signal?.aborted !== true
+  ) {
     await delay(POLL_MS)
     const next = await watch.look(true)
     if (next.replicatedOffset > look.replicatedOffset) movedAtMs = performance.now()
     look = next
   }
-  return look.replicatedOffset >= first.offset && !look.replicas.some(({ myself }) => myself.role === 'primary' && myself.slotRanges.length > 0)
+  return (
+    look.replicatedOffset >= first.offset &&
+    !look.replicas.some(({ myself }) => myself.role === 'primary' && myself.slotRanges.length > 0)
+  )
 }

@@ -13,12 +13,20 @@ import { SAMPLE_SIZE } from './scope.ts'
  * is gone, and unless a repair was refused, none is left where clients can't reach it.
  * @throws TribRefusal KEYS_MISSING, and whatever `repair` throws
  */
-export async function verifyingRepair<R extends ChangeRequest, T extends { readonly refusals: readonly string[] }>(request: R, repair: (request: R) => Promise<T>): Promise<T> {
+export async function verifyingRepair<R extends ChangeRequest, T extends { readonly refusals: readonly string[] }>(
+  request: R,
+  repair: (request: R) => Promise<T>,
+): Promise<T> {
   if (request.isDryRun === true) return repair(request)
   const members = await withLoadedCluster(request, async (view) => plannedNodes(view))
   const nodes = new NodePool(members, request)
   try {
-    const scope = { nodeIds: members.map(({ nodeId }) => nodeId), successorIds: [], sampleSize: SAMPLE_SIZE, mayOverwrite: false }
+    const scope = {
+      nodeIds: members.map(({ nodeId }) => nodeId),
+      successorIds: [],
+      sampleSize: SAMPLE_SIZE,
+      mayOverwrite: false,
+    }
     const comparison = await Comparison.begin(scope, { nodes, onEvent: request.onEvent, signal: request.signal })
     const operationIds: string[] = []
     const doubted: TribEvent[] = []
@@ -33,7 +41,11 @@ export async function verifyingRepair<R extends ChangeRequest, T extends { reado
     const { evidence, verdict } = await comparison.compareAll(result.refusals.length === 0 ? 'none' : 'any')
     if (verdict.outcome === 'failed') throw new TribRefusal('KEYS_MISSING', failureLines(evidence, verdict))
     const verified = verifiedOf(evidence, verdict)
-    request.onEvent({ kind: 'verified', ...verified, isComplete: verified.isComplete && result.refusals.length + doubted.length === 0 })
+    request.onEvent({
+      kind: 'verified',
+      ...verified,
+      isComplete: verified.isComplete && result.refusals.length + doubted.length === 0,
+    })
     return result
   } catch (error) {
     throw asRefusal(error)

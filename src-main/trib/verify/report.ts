@@ -9,22 +9,36 @@ const NAMED_KEYS = 5
 const NAMED_RANGES = 40
 
 /** What was verified, for a verdict that has not failed. */
-export function verifiedOf({ before, after, found, activity: nodes }: Evidence, verdict: Verdict, writtenOffCount = 0): Verified {
+export function verifiedOf(
+  { before, after, found, activity: nodes }: Evidence,
+  verdict: Verdict,
+  writtenOffCount = 0,
+): Verified {
   const sample = before.sample.filter(({ type }, i) => type !== 'none' && found[i] !== undefined)
   const names = new Map([...before.nodes, ...after.nodes].map(({ nodeId, name }) => [nodeId, name]))
-  const countAt = ({ nodes: all }: Evidence['before'], nodeId: string): number => all.find((node) => node.nodeId === nodeId)?.keyCount ?? 0
+  const countAt = ({ nodes: all }: Evidence['before'], nodeId: string): number =>
+    all.find((node) => node.nodeId === nodeId)?.keyCount ?? 0
   const { expired, evicted, removals, deletes } = verdict.activity
-  const divergedReplicas = nodes.filter(({ since, last }) => !last.isPrimary && since.streamErrors > 0).map(({ name }) => name)
+  const divergedReplicas = nodes
+    .filter(({ since, last }) => !last.isPrimary && since.streamErrors > 0)
+    .map(({ name }) => name)
   return {
-    isComplete: verdict.outcome === 'verified' && writtenOffCount === 0 && divergedReplicas.length === 0 && evicted === 0,
+    isComplete:
+      verdict.outcome === 'verified' && writtenOffCount === 0 && divergedReplicas.length === 0 && evicted === 0,
     divergedReplicas,
     keysBefore: keyCountOf(before),
     keysAfter: keyCountOf(after),
     slotCount: before.counts.length,
-    nodes: [...names].map(([nodeId, address]) => ({ address, keysBefore: countAt(before, nodeId), keysAfter: countAt(after, nodeId) })),
+    nodes: [...names].map(([nodeId, address]) => ({
+      address,
+      keysBefore: countAt(before, nodeId),
+      keysAfter: countAt(after, nodeId),
+    })),
     sampleCount: sample.length,
     types: [...new Set(sample.map(({ type }) => keyText(type)))].sort(),
-    libraryCount: after.nodes.some(({ libraries }) => libraries === undefined) ? undefined : new Set(after.nodes.flatMap(({ libraries = [] }) => libraries)).size,
+    libraryCount: after.nodes.some(({ libraries }) => libraries === undefined)
+      ? undefined
+      : new Set(after.nodes.flatMap(({ libraries = [] }) => libraries)).size,
     fewerCount: verdict.fewerCount,
     meanwhile: nodes.length === 0 ? undefined : { expired, evicted, deletingCommands: removals + deletes },
     writtenOffCount,
@@ -34,17 +48,24 @@ export function verifiedOf({ before, after, found, activity: nodes }: Evidence, 
 /** What is wrong, for a verdict that has failed. */
 export function failureLines(evidence: Evidence, verdict: Verdict): string[] {
   const { before, after, activity: nodes, strays } = evidence
-  const { hasLostKeys, fewerCount, slots, missing, changed, strandedCount, lostHiddenCount, lostLibraries, activity } = verdict
+  const { hasLostKeys, fewerCount, slots, missing, changed, strandedCount, lostHiddenCount, lostLibraries, activity } =
+    verdict
   const earlier = new Map(strays === 'none' ? [] : before.nodes.map((node) => [node.nodeId, node]))
-  const stranding = after.nodes.filter(({ nodeId, strayCount }) => strayCount > (earlier.get(nodeId)?.strayCount ?? 0)).map(({ name }) => name)
+  const stranding = after.nodes
+    .filter(({ nodeId, strayCount }) => strayCount > (earlier.get(nodeId)?.strayCount ?? 0))
+    .map(({ name }) => name)
   const facts = [
-    hasLostKeys && `${counted(fewerCount, 'key')} unaccounted for, in ${slots.length === 1 ? 'slot' : 'slots'} ${slotsText(slots)}.`,
-    strandedCount > 0 && `${counted(strandedCount, 'key')} left at ${stranding.join(', ')}, where no client can reach them. slotscope trib fix brings them to their owners.`,
+    hasLostKeys &&
+      `${counted(fewerCount, 'key')} unaccounted for, in ${slots.length === 1 ? 'slot' : 'slots'} ${slotsText(slots)}.`,
+    strandedCount > 0 &&
+      `${counted(strandedCount, 'key')} left at ${stranding.join(', ')}, where no client can reach them. slotscope trib fix brings them to their owners.`,
     lostHiddenCount > 0 && `${counted(lostHiddenCount, 'key')} gone that lay at a node which did not serve their slot.`,
     changed.length > 0 && `${counted(changed.length, 'key')} with another type or expiry: ${namesOf(changed)}.`,
     lostLibraries.length > 0 && `Function libraries are gone: ${lostLibraries.map(keyText).join(', ')}.`,
     hasLostKeys && missing.length > 0 && `Missing from the sample: ${namesOf(missing)}.`,
-    hasLostKeys && nodes.length > 0 && `Meanwhile ${counted(activity.expired, 'key')} expired, and clients sent ${counted(activity.removals + activity.deletes, 'deleting command')}.`,
+    hasLostKeys &&
+      nodes.length > 0 &&
+      `Meanwhile ${counted(activity.expired, 'key')} expired, and clients sent ${counted(activity.removals + activity.deletes, 'deleting command')}.`,
     ...disturbanceLines(evidence),
   ].filter((line) => line !== false)
   return facts.map((line, i) => (i === 0 ? `[ERR] Verification failed: ${line}` : `      ${line}`))
@@ -52,17 +73,25 @@ export function failureLines(evidence: Evidence, verdict: Verdict): string[] {
 
 export function changeWarnings(evidence: Evidence): string[] {
   const keys = unexplainedChanges(evidence)
-  return keys.length === 0 ? [] : [`${keys.length} keys of the sample have another type or expiry, and the servers' counters do not show that clients changed them: ${namesOf(keys)}.`]
+  return keys.length === 0
+    ? []
+    : [
+        `${keys.length} keys of the sample have another type or expiry, and the servers' counters do not show that clients changed them: ${namesOf(keys)}.`,
+      ]
 }
 
 /** What has happened to the nodes that may have cost keys. */
 export function disturbanceLines({ activity: nodes }: Evidence): string[] {
-  const where = (holds: (node: (typeof nodes)[number]) => boolean, words: string): string[] => nodes.filter(holds).map(({ name }) => `${name} ${words}`)
+  const where = (holds: (node: (typeof nodes)[number]) => boolean, words: string): string[] =>
+    nodes.filter(holds).map(({ name }) => `${name} ${words}`)
   return [
     ...where(({ since }) => since.streamErrors > 0, 'could not load all that it was sent: see its log.'),
     ...where(({ since, wasPrimary }) => wasPrimary && since.flushes > 0, 'was flushed meanwhile.'),
     ...where(({ hasRestarted }) => hasRestarted, 'was restarted meanwhile.'),
-    ...where(({ startedAsPrimary, wasPrimary }) => wasPrimary && !startedAsPrimary, 'has taken over from its master meanwhile.'),
+    ...where(
+      ({ startedAsPrimary, wasPrimary }) => wasPrimary && !startedAsPrimary,
+      'has taken over from its master meanwhile.',
+    ),
   ]
 }
 
@@ -72,14 +101,21 @@ function slotsText(slots: readonly number[]): string {
 }
 
 function namesOf(keys: Verdict['missing']): string {
-  const names = keys.slice(0, NAMED_KEYS).map(({ key, type }) => `${keyText(key)} (${keyText(type)})`).join(', ')
+  const names = keys
+    .slice(0, NAMED_KEYS)
+    .map(({ key, type }) => `${keyText(key)} (${keyText(type)})`)
+    .join(', ')
   return keys.length > NAMED_KEYS ? `${names} and ${keys.length - NAMED_KEYS} more` : names
 }
 
 /** The whole of a failure, for a file: every slot with its counts, and every key that is known to be missing. */
 export function failureReport(evidence: Evidence, verdict: Verdict): string {
   const [earlier, now] = [new Map(evidence.before.counts), new Map(evidence.after.counts)]
-  const slots = verdict.slots.map((slot) => `slot ${slot}: ${earlier.get(slot)} keys before, ${now.get(slot) ?? 0} after`)
-  const keys = verdict.missing.map(({ database, key, type }) => `missing in database ${database}: ${keyText(key)} (${keyText(type)})`)
+  const slots = verdict.slots.map(
+    (slot) => `slot ${slot}: ${earlier.get(slot)} keys before, ${now.get(slot) ?? 0} after`,
+  )
+  const keys = verdict.missing.map(
+    ({ database, key, type }) => `missing in database ${database}: ${keyText(key)} (${keyText(type)})`,
+  )
   return `${[...failureLines(evidence, verdict), '', ...slots, ...keys].join('\n')}\n`
 }

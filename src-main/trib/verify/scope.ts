@@ -22,14 +22,24 @@ export function scopeOf({ kind, nodes, steps }: OperationPlan): VerifiedScope | 
   const moves = steps.filter((step) => step.do === 'move-slots')
   const successorIds = steps.flatMap((step) => (step.do === 'failover' ? [step.nodeId] : []))
   const mayOverwrite = steps.some((step) => FROM_OUTSIDE.has(step.do))
-  const scope = { sampleSize: SAMPLE_SIZE, successorIds, mayOverwrite, changesPrimaries: successorIds.length > 0 || kind === 'restart' }
+  const scope = {
+    sampleSize: SAMPLE_SIZE,
+    successorIds,
+    mayOverwrite,
+    changesPrimaries: successorIds.length > 0 || kind === 'restart',
+  }
   const everybody = nodes.map(({ nodeId }) => nodeId)
   if (mayOverwrite || kind === 'restart') return { ...scope, nodeIds: everybody }
-  if (successorIds.length > 0) return { ...scope, nodeIds: [...successorIds, ...moves.flatMap(({ sourceId, targetId }) => [sourceId, targetId])] }
+  if (successorIds.length > 0)
+    return { ...scope, nodeIds: [...successorIds, ...moves.flatMap(({ sourceId, targetId }) => [sourceId, targetId])] }
   // One repair is about a few slots, whoever has keys of them. Other repairs may follow, so stray keys of other slots are not its business.
   if (kind === 'fix') return { ...scope, nodeIds: everybody, slots: [...new Set(steps.flatMap(slotsOfStep))] }
   if (moves.length === 0) return undefined
-  return { ...scope, nodeIds: moves.flatMap(({ sourceId, targetId }) => [sourceId, targetId]), sampledSlots: moves.flatMap(slotsOfStep) }
+  return {
+    ...scope,
+    nodeIds: moves.flatMap(({ sourceId, targetId }) => [sourceId, targetId]),
+    sampledSlots: moves.flatMap(slotsOfStep),
+  }
 }
 
 export function slotsOfStep(step: Step): number[] {

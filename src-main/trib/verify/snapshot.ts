@@ -55,14 +55,30 @@ interface Counted {
 /** @throws TribRefusal, ConnectFailure */
 export async function takeSnapshot(holders: readonly Holder[], scope: SnapshotScope): Promise<Snapshot> {
   const counted = await Promise.all(holders.map((holder) => countAt(holder, scope.slots)))
-  const bySlot = Map.groupBy(counted.flatMap((one) => [...one.bySlot.keys()].map((slot) => ({ slot, one }))), ({ slot }) => slot)
+  const bySlot = Map.groupBy(
+    counted.flatMap((one) => [...one.bySlot.keys()].map((slot) => ({ slot, one }))),
+    ({ slot }) => slot,
+  )
   const counts: [number, number][] = []
   const sharedSlots: number[] = []
   for (const [slot, found] of bySlot) {
     if (found.length > 1) sharedSlots.push(slot)
-    counts.push([slot, found.length === 1 ? found[0]!.one.bySlot.get(slot)! : await countDistinct(slot, found.map(({ one }) => one))])
+    counts.push([
+      slot,
+      found.length === 1
+        ? found[0]!.one.bySlot.get(slot)!
+        : await countDistinct(
+            slot,
+            found.map(({ one }) => one),
+          ),
+    ])
   }
-  return { nodes: counted.map(({ facts }) => facts), counts, sharedSlots, sample: await drawSample(counted, new Set(sharedSlots), scope) }
+  return {
+    nodes: counted.map(({ facts }) => facts),
+    counts,
+    sharedSlots,
+    sample: await drawSample(counted, new Set(sharedSlots), scope),
+  }
 }
 
 async function countAt(holder: Holder, slots: readonly number[] | undefined): Promise<Counted> {
@@ -71,12 +87,28 @@ async function countAt(holder: Holder, slots: readonly number[] | undefined): Pr
   const { bySlot, hiddenCount, doubtCount } = keys
   const keyCount = [...bySlot.values()].reduce((sum, count) => sum + count, hiddenCount)
   const libraries = await librariesIfListed(node)
-  return { holder, bySlot, facts: { nodeId: myself.nodeId, name: node.name, keyCount, servesSlots: myself.slotRanges.length > 0, hiddenCount, strayCount: strayCountOf(keys, myself), doubtCount, libraries: libraries && [...libraries.keys()] } }
+  return {
+    holder,
+    bySlot,
+    facts: {
+      nodeId: myself.nodeId,
+      name: node.name,
+      keyCount,
+      servesSlots: myself.slotRanges.length > 0,
+      hiddenCount,
+      strayCount: strayCountOf(keys, myself),
+      doubtCount,
+      libraries: libraries && [...libraries.keys()],
+    },
+  }
 }
 
 async function countSome(node: TribNode, slots: readonly number[]): Promise<NodeKeys> {
   const counts = await countKeys(node, slots)
-  return { bySlot: countsBySlot(slots, counts), hiddenCount: counts.reduce((left, count) => left - count, await keyCountOf(node)) }
+  return {
+    bySlot: countsBySlot(slots, counts),
+    hiddenCount: counts.reduce((left, count) => left - count, await keyCountOf(node)),
+  }
 }
 
 async function countDistinct(slot: number, all: readonly Counted[]): Promise<number> {
@@ -91,13 +123,26 @@ async function countDistinct(slot: number, all: readonly Counted[]): Promise<num
 }
 
 /** Where two nodes have a key, the user or the repair decides which one stays, so those slots are left out. */
-async function drawSample(counted: readonly Counted[], shared: ReadonlySet<number>, { sampledSlots, sampleSize }: SnapshotScope): Promise<SampledKey[]> {
+async function drawSample(
+  counted: readonly Counted[],
+  shared: ReadonlySet<number>,
+  { sampledSlots, sampleSize }: SnapshotScope,
+): Promise<SampledKey[]> {
   if (sampleSize === 0) return []
   const wanted = sampledSlots && new Set(sampledSlots)
-  const counts = counted.map(({ bySlot }) => new Map([...bySlot].filter(([slot]) => !shared.has(slot) && wanted?.has(slot) !== false)))
+  const counts = counted.map(
+    ({ bySlot }) => new Map([...bySlot].filter(([slot]) => !shared.has(slot) && wanted?.has(slot) !== false)),
+  )
   const totals = counts.map((own) => [...own.values()].reduce((sum, count) => sum + count, 0))
-  const total = Math.max(sampleSize, totals.reduce((sum, count) => sum + count, 0))
-  return (await Promise.all(counted.map(({ holder }, i) => sampleKeys(holder.node, counts[i]!, Math.ceil((sampleSize * totals[i]!) / total))))).flat()
+  const total = Math.max(
+    sampleSize,
+    totals.reduce((sum, count) => sum + count, 0),
+  )
+  return (
+    await Promise.all(
+      counted.map(({ holder }, i) => sampleKeys(holder.node, counts[i]!, Math.ceil((sampleSize * totals[i]!) / total))),
+    )
+  ).flat()
 }
 
 /**
@@ -105,14 +150,23 @@ async function drawSample(counted: readonly Counted[], shared: ReadonlySet<numbe
  * @returns undefined for a key about which no node answers
  * @throws TribRefusal, ConnectFailure
  */
-export async function findKeys(holders: readonly Holder[], keys: readonly Pick<SampledKey, 'database' | 'key'>[]): Promise<(SampledKey | undefined)[]> {
+export async function findKeys(
+  holders: readonly Holder[],
+  keys: readonly Pick<SampledKey, 'database' | 'key'>[],
+): Promise<(SampledKey | undefined)[]> {
   const found: (SampledKey | undefined)[] = keys.map(() => undefined)
   for (const isImport of [false, true]) {
     for (const { node, myself } of holders) {
       const slots = new Set(isImport ? myself.importing.map(({ slot }) => slot) : slotsOf(myself.slotRanges))
-      const open = [...keys.keys()].filter((i) => (found[i]?.type ?? 'none') === 'none' && slots.has(keySlot(keys[i]!.key)))
+      const open = [...keys.keys()].filter(
+        (i) => (found[i]?.type ?? 'none') === 'none' && slots.has(keySlot(keys[i]!.key)),
+      )
       for (const [database, places] of Map.groupBy(open, (i) => keys[i]!.database)) {
-        const answers = await lookAtKeys(await node.inDatabase(database), places.map((i) => keys[i]!.key), isImport ? slots : undefined)
+        const answers = await lookAtKeys(
+          await node.inDatabase(database),
+          places.map((i) => keys[i]!.key),
+          isImport ? slots : undefined,
+        )
         places.forEach((place, i) => (found[place] = answers[i] ?? found[place]))
       }
     }

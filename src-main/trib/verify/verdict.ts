@@ -2,7 +2,14 @@ import type { Bytes } from '../../engine/bytes.ts'
 import { keySlot } from '../../engine/key-slot.ts'
 import type { SampledKey } from '../key-sample.ts'
 import type { Activity } from './activity.ts'
-import { countedTwice, hasImported, hasRefusedImport, totalActivity, volatileKeysGone, type NodeActivity } from './activity-log.ts'
+import {
+  countedTwice,
+  hasImported,
+  hasRefusedImport,
+  totalActivity,
+  volatileKeysGone,
+  type NodeActivity,
+} from './activity-log.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** All that a verdict rests on. */
@@ -72,7 +79,9 @@ export function judge(evidence: Evidence): Verdict {
     lostLibraries: activity.libraryRemovals > 0 ? [] : lostLibraries(before, after),
     activity,
   }
-  const isBroken = facts.changed.length + facts.strandedCount + facts.lostHiddenCount + facts.lostLibraries.length > 0 || evidence.activity.some(hasRefusedImport)
+  const isBroken =
+    facts.changed.length + facts.strandedCount + facts.lostHiddenCount + facts.lostLibraries.length > 0 ||
+    evidence.activity.some(hasRefusedImport)
   const outcome = outcomeOf([...shortfalls.values()], missing, evidence, activity)
   return { ...facts, hasLostKeys: outcome === 'failed', outcome: isBroken ? 'failed' : outcome }
 }
@@ -85,17 +94,26 @@ function isDue({ type, endsAtMs }: SampledKey, nowMs: number): boolean {
 function shortfallsOf(before: Snapshot, after: Snapshot, missing: readonly SampledKey[]): Map<number, number> {
   const now = new Map(after.counts)
   const sampled = Map.groupBy(missing, ({ key }) => keySlot(key))
-  const all = before.counts.map(([slot, count]): [number, number] => [slot, Math.max(count - (now.get(slot) ?? 0), sampled.get(slot)?.length ?? 0)])
+  const all = before.counts.map(([slot, count]): [number, number] => [
+    slot,
+    Math.max(count - (now.get(slot) ?? 0), sampled.get(slot)?.length ?? 0),
+  ])
   return new Map(all.filter(([, count]) => count > 0))
 }
 
 /** A node that gives up its claim to a slot may hide its keys of it, until the next repair fetches them. */
 function withoutNewlyHidden(shortfalls: Map<number, number>, evidence: Evidence): Map<number, number> {
-  return evidence.strays === 'any' && sumOf([...shortfalls.values()]) <= newlyHiddenCount(evidence) ? new Map<number, number>() : shortfalls
+  return evidence.strays === 'any' && sumOf([...shortfalls.values()]) <= newlyHiddenCount(evidence)
+    ? new Map<number, number>()
+    : shortfalls
 }
 
 export function newlyHiddenCount({ before, after }: Evidence): number {
-  return sumOf(after.nodes.map(({ nodeId, hiddenCount }) => Math.max(0, hiddenCount - (before.nodes.find((node) => node.nodeId === nodeId)?.hiddenCount ?? hiddenCount))))
+  return sumOf(
+    after.nodes.map(({ nodeId, hiddenCount }) =>
+      Math.max(0, hiddenCount - (before.nodes.find((node) => node.nodeId === nodeId)?.hiddenCount ?? hiddenCount)),
+    ),
+  )
 }
 
 function strandedKeys({ before, after, strays }: Evidence): number {
@@ -104,11 +122,17 @@ function strandedKeys({ before, after, strays }: Evidence): number {
   return strays === 'any' ? 0 : Math.max(0, now - (strays === 'none' ? 0 : earlier))
 }
 
-function outcomeOf(shortfalls: readonly number[], missing: readonly SampledKey[], evidence: Evidence, activity: Activity): Verdict['outcome'] {
+function outcomeOf(
+  shortfalls: readonly number[],
+  missing: readonly SampledKey[],
+  evidence: Evidence,
+  activity: Activity,
+): Verdict['outcome'] {
   const fewerCount = sumOf(shortfalls)
   const due = dueKeys(evidence)
   if (missing.length === 0 && fewerCount <= due.sure) return 'verified'
-  if (evidence.activity.length === 0) return fewerCount <= due.possible + BLIND_SHARE * keyCountOf(evidence.before) + SUSPECT_KEYS ? 'unsure' : 'failed'
+  if (evidence.activity.length === 0)
+    return fewerCount <= due.possible + BLIND_SHARE * keyCountOf(evidence.before) + SUSPECT_KEYS ? 'unsure' : 'failed'
   if (activity.streamErrors > 0) return 'failed'
   const removed = activity.removals + activity.deletes + activity.evicted
   // A key whose time had not come can only have expired if a client has changed that time.
@@ -120,13 +144,17 @@ function outcomeOf(shortfalls: readonly number[], missing: readonly SampledKey[]
     const isLarge = deletedCount > mostDoubt(evidence) + due.possible
     // Any cache has writes and expiries all the time, so these prove little, too.
     const isUnproven = missing.length - removed >= SUSPECT_KEYS || isSuspect(missing, evidence.before.sample)
-    if (deletedCount <= 0 || !isDisturbed(evidence) || isAsPlanned(evidence)) return isLarge || isUnproven ? 'unsure' : 'verified'
+    if (deletedCount <= 0 || !isDisturbed(evidence) || isAsPlanned(evidence))
+      return isLarge || isUnproven ? 'unsure' : 'verified'
     return isLarge ? 'failed' : 'unsure'
   }
   const ofAnyType = doubtOf(shortfalls, evidence, activity)
   if (missing.filter(({ type }) => type !== 'hash').length > removed + shortened + ofAnyType) return 'failed'
   const doubt = Math.min(ofAnyType + hashesInDoubt(evidence.activity, activity), mostDoubt(evidence))
-  return missing.length <= removed + shortened + doubt && fewerCount <= removed + activity.expired + due.possible + doubt ? 'unsure' : 'failed'
+  return missing.length <= removed + shortened + doubt &&
+    fewerCount <= removed + activity.expired + due.possible + doubt
+    ? 'unsure'
+    : 'failed'
 }
 
 /** After a restart, a flush or a failover, a large loss is far more likely their doing than that of a few commands. */
@@ -140,23 +168,42 @@ export function largeLossOf(keyCount: number): number {
 
 /** Whether a primary was restarted, flushed or replaced. */
 export function isDisturbed({ activity }: Pick<Evidence, 'activity'>): boolean {
-  return activity.some((node) => node.wasPrimary && (node.hasRestarted || node.since.flushes > 0 || (!node.startedAsPrimary && node.last.isPrimary)))
+  return activity.some(
+    (node) =>
+      node.wasPrimary &&
+      (node.hasRestarted || node.since.flushes > 0 || (!node.startedAsPrimary && node.last.isPrimary)),
+  )
 }
 
 /** Whether clients or expiry can have removed any key at all, as far as the servers' counters tell. */
 export function mayHaveRemovedKeys(nodes: readonly NodeActivity[]): boolean {
   const { deletes, removals, rareRemovals, expired, evicted } = totalActivity(nodes)
-  return nodes.length === 0 || deletes + removals + rareRemovals + expired + evicted > 0 || nodes.some(({ last }) => last.volatileKeys + last.volatileHashes > 0)
+  return (
+    nodes.length === 0 ||
+    deletes + removals + rareRemovals + expired + evicted > 0 ||
+    nodes.some(({ last }) => last.volatileKeys + last.volatileHashes > 0)
+  )
 }
 
 /** A planned restart hands a primary's slots to a replica first, and no plan flushes a node. */
 function isAsPlanned({ changesPrimaries, activity, before }: Evidence): boolean {
   const serving = new Set(before.nodes.filter(({ servesSlots }) => servesSlots).map(({ name }) => name))
-  return changesPrimaries === true && !activity.some((node) => node.since.flushes > 0 || (node.hasRestarted && node.startedAsPrimary && node.last.isPrimary && serving.has(node.name)))
+  return (
+    changesPrimaries === true &&
+    !activity.some(
+      (node) =>
+        node.since.flushes > 0 ||
+        (node.hasRestarted && node.startedAsPrimary && node.last.isPrimary && serving.has(node.name)),
+    )
+  )
 }
 
 /** How many keys clients may have removed beyond one for each command. */
-function doubtOf(shortfalls: readonly number[], { activity: nodes, before, isPartial }: Evidence, { deletes, rareRemovals, fieldExpiries }: Activity): number {
+function doubtOf(
+  shortfalls: readonly number[],
+  { activity: nodes, before, isPartial }: Evidence,
+  { deletes, rareRemovals, fieldExpiries }: Activity,
+): number {
   const primaries = nodes.filter(({ wasPrimary }) => wasPrimary)
   const twice = countedTwice(nodes)
   const emptiedSlots = deletes + twice.deletes + sumOf(primaries.map(({ unsureDeletes }) => unsureDeletes))
@@ -175,11 +222,16 @@ function hashesInDoubt(nodes: readonly NodeActivity[], { fieldExpiries }: Activi
  * How many keys were due to expire. Servers count none that they drop while they load or import it. The sample shows some for sure, and
  * lets us estimate the rest.
  */
-function dueKeys({ before, found, nowMs, activity, isPartial }: Evidence): { readonly sure: number; readonly possible: number } {
+function dueKeys({ before, found, nowMs, activity, isPartial }: Evidence): {
+  readonly sure: number
+  readonly possible: number
+} {
   const { sample } = before
   const sure = sample.filter((key, i) => isDue(key, nowMs) && (found[i]?.type ?? 'none') === 'none').length
   const unsampled = keyCountOf(before) - sample.length
-  const hasVolatile = sample.some((key) => key.type === 'none' || key.endsAtMs !== undefined) || activity.some(({ last, since }) => last.volatileKeys + since.expired > 0)
+  const hasVolatile =
+    sample.some((key) => key.type === 'none' || key.endsAtMs !== undefined) ||
+    activity.some(({ last, since }) => last.volatileKeys + since.expired > 0)
   if (unsampled <= 0 || !hasVolatile) return { sure, possible: sure }
   const mostInSample = sure + 4 * Math.sqrt(sure) + 10
   const estimate = Math.ceil(unsampled * Math.min(1, mostInSample / Math.max(1, sample.length)))
@@ -188,13 +240,21 @@ function dueKeys({ before, found, nowMs, activity, isPartial }: Evidence): { rea
 
 function isSuspect(missing: readonly SampledKey[], sample: readonly SampledKey[]): boolean {
   const sampled = Map.groupBy(sample, ({ type }) => type)
-  return [...Map.groupBy(missing, ({ type }) => type)].some(([type, gone]) => gone.length >= SUSPECT_KEYS && gone.length >= SUSPECT_SHARE * sampled.get(type)!.length)
+  return [...Map.groupBy(missing, ({ type }) => type)].some(
+    ([type, gone]) => gone.length >= SUSPECT_KEYS && gone.length >= SUSPECT_SHARE * sampled.get(type)!.length,
+  )
 }
 
 function changedKeys(evidence: Evidence, activity: Activity): SampledKey[] {
   const { activity: nodes, mayOverwrite } = evidence
-  const hasWriters = activity.overwrites + activity.rareRemovals + activity.removals + activity.deletes + activity.evicted > 0
-  return mayOverwrite === true || hasWriters || nodes.length === 0 || nodes.some((node) => node.hasRestarted || node.unsureDeletes > 0) ? [] : differingKeys(evidence)
+  const hasWriters =
+    activity.overwrites + activity.rareRemovals + activity.removals + activity.deletes + activity.evicted > 0
+  return mayOverwrite === true ||
+    hasWriters ||
+    nodes.length === 0 ||
+    nodes.some((node) => node.hasRestarted || node.unsureDeletes > 0)
+    ? []
+    : differingKeys(evidence)
 }
 
 /**
@@ -205,8 +265,12 @@ export function unexplainedChanges(evidence: Evidence): SampledKey[] {
   if (evidence.mayOverwrite === true || evidence.activity.length === 0) return []
   const differing = differingKeys(evidence)
   const { overwrites, rareRemovals } = totalActivity(evidence.activity.filter((node) => !hasImported(node)))
-  const volatileCount = evidence.before.sample.filter((key) => key.endsAtMs !== undefined && !isDue(key, evidence.nowMs)).length
-  return differing.length - overwrites - rareRemovals >= Math.max(SUSPECT_KEYS, SUSPECT_SHARE * volatileCount) ? differing : []
+  const volatileCount = evidence.before.sample.filter(
+    (key) => key.endsAtMs !== undefined && !isDue(key, evidence.nowMs),
+  ).length
+  return differing.length - overwrites - rareRemovals >= Math.max(SUSPECT_KEYS, SUSPECT_SHARE * volatileCount)
+    ? differing
+    : []
 }
 
 function differingKeys({ before, found, nowMs }: Evidence): SampledKey[] {
@@ -225,11 +289,23 @@ function isSameEnd(oneMs: number | undefined, otherMs: number | undefined): bool
 
 /** Hidden keys that come to light raise the count of their slot, unless its owner has them already. */
 function lostHidden({ before, after, activity: nodes }: Evidence, activity: Activity): number {
-  const vanished = sumOf(before.nodes.map((node) => node.hiddenCount)) - sumOf(after.nodes.map((node) => node.hiddenCount))
+  const vanished =
+    sumOf(before.nodes.map((node) => node.hiddenCount)) - sumOf(after.nodes.map((node) => node.hiddenCount))
   if (vanished <= 0 || nodes.length === 0) return 0
   const earlier = new Map(before.counts)
   const gained = sumOf(after.counts.map(([slot, count]) => Math.max(0, count - (earlier.get(slot) ?? 0))))
-  return Math.max(0, vanished - gained - Math.max(0, doubledCountOf(after) - doubledCountOf(before)) - activity.duplicates - activity.expired - activity.evicted - activity.deletes - activity.removals - sumOf(nodes.map(({ ownDeletes }) => ownDeletes)))
+  return Math.max(
+    0,
+    vanished -
+      gained -
+      Math.max(0, doubledCountOf(after) - doubledCountOf(before)) -
+      activity.duplicates -
+      activity.expired -
+      activity.evicted -
+      activity.deletes -
+      activity.removals -
+      sumOf(nodes.map(({ ownDeletes }) => ownDeletes)),
+  )
 }
 
 /** Copies that were counted at a node, but not in their slot, because another node has the same key. */

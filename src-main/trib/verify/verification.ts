@@ -39,7 +39,12 @@ export interface VerificationRequest {
  * @param outcome how the operation has ended if `act` succeeds
  * @throws TribRefusal, ConnectFailure
  */
-export async function verifying(request: VerificationRequest, outcome: 'done' | 'rolled-back', context: OperationContext, act: (context: OperationContext) => Promise<void>): Promise<void> {
+export async function verifying(
+  request: VerificationRequest,
+  outcome: 'done' | 'rolled-back',
+  context: OperationContext,
+  act: (context: OperationContext) => Promise<void>,
+): Promise<void> {
   const verification = await Verification.begin(request, context)
   if (verification === undefined) return act(context)
   const onEvent = (event: TribEvent): void => {
@@ -77,12 +82,21 @@ class Verification implements OperationVerification {
   /** What a node had evicted when this process began. Clients may have caused that while the operation was interrupted. */
   private evictedEarlier: Comparison['activity'] = {}
 
-  private constructor(request: VerificationRequest, scope: VerifiedScope, context: OperationContext, comparison: Comparison) {
+  private constructor(
+    request: VerificationRequest,
+    scope: VerifiedScope,
+    context: OperationContext,
+    comparison: Comparison,
+  ) {
     this.request = request
     this.scope = scope
     this.context = context
     this.comparison = comparison
-    this.firstBatches = new FirstBatches(join(request.folder, 'aside', `${request.operationId}-first-batch`), scope, context)
+    this.firstBatches = new FirstBatches(
+      join(request.folder, 'aside', `${request.operationId}-first-batch`),
+      scope,
+      context,
+    )
   }
 
   /**
@@ -94,7 +108,10 @@ class Verification implements OperationVerification {
     const scope = scopeOf(request.plan)
     if (scope === undefined) return undefined
     const kept = loadBaseline(pathOf(request, 'json'))
-    const comparison = kept === undefined ? await Comparison.begin(scope, context) : new Comparison(kept.snapshot, kept.activity, scope, context)
+    const comparison =
+      kept === undefined
+        ? await Comparison.begin(scope, context)
+        : new Comparison(kept.snapshot, kept.activity, scope, context)
     const verification = new Verification(request, scope, context, comparison)
     if (kept !== undefined) await comparison.readCounters(undefined, !kept.isAtRest)
     for (const text of kept?.lastingDoubts ?? []) verification.lastingDoubts.add(text)
@@ -132,7 +149,8 @@ class Verification implements OperationVerification {
     this.refuseEviction(targetId)
     this.refuseLoss(compared)
     const { since, hasRestarted } = this.comparison.activity[targetId] ?? {}
-    if (hasRestarted === true || (since?.flushes ?? 0) > 0) this.refuseLoss(await this.comparison.compareSlots(this.movedSlots.get(targetId)!, targetId))
+    if (hasRestarted === true || (since?.flushes ?? 0) > 0)
+      this.refuseLoss(await this.comparison.compareSlots(this.movedSlots.get(targetId)!, targetId))
   }
 
   async expectArrivals(expectation: Expectation): Promise<void> {
@@ -150,7 +168,10 @@ class Verification implements OperationVerification {
   refuseAbsent(text: string): void {
     const { acceptsMissingKeys, operationId } = this.request
     if (acceptsMissingKeys || mayHaveRemovedKeys(Object.values(this.comparison.activity))) return this.doubt(text)
-    throw new TribRefusal('KEYS_MISSING', [`[ERR] ${text}`, `      Bring them back first, or go on without them: slotscope trib resume ${operationId} --accept-missing-keys`])
+    throw new TribRefusal('KEYS_MISSING', [
+      `[ERR] ${text}`,
+      `      Bring them back first, or go on without them: slotscope trib resume ${operationId} --accept-missing-keys`,
+    ])
   }
 
   watchServer(server: TribNode): Promise<void> {
@@ -185,16 +206,27 @@ class Verification implements OperationVerification {
     this.refuseLoss(compared)
     this.firstBatches.dropAll()
     // A rollback may have brought them back.
-    if (this.givenUp !== undefined && countOf((await this.givenUp.comparison.compareAll()).verdict) === 0) this.writtenOffCount -= this.givenUp.count
+    if (this.givenUp !== undefined && countOf((await this.givenUp.comparison.compareAll()).verdict) === 0)
+      this.writtenOffCount -= this.givenUp.count
     await this.watchOtherShards()
-    for (const { name, count } of this.others.evictions) this.doubt(`${name} has evicted ${counted(count, 'key')} meanwhile.`)
+    for (const { name, count } of this.others.evictions)
+      this.doubt(`${name} has evicted ${counted(count, 'key')} meanwhile.`)
     for (const text of await receiverWarnings(compared.evidence, this.context)) this.doubt(text)
-    for (const text of [...changeWarnings(compared.evidence), ...(await openSlotWarnings(this.scope, this.context))]) this.doubt(text)
+    for (const text of [...changeWarnings(compared.evidence), ...(await openSlotWarnings(this.scope, this.context))])
+      this.doubt(text)
     if (compared.verdict.outcome === 'unsure') for (const text of disturbanceLines(compared.evidence)) this.doubt(text)
-    const hiddenCount = this.request.plan.kind === 'fix' && this.request.isOneOfSeries !== true ? newlyHiddenCount(compared.evidence) : 0
-    if (hiddenCount > 0) this.doubt(`No client can reach ${counted(hiddenCount, 'key')} now. slotscope trib fix brings them to the nodes that serve their slots.`)
+    const hiddenCount =
+      this.request.plan.kind === 'fix' && this.request.isOneOfSeries !== true ? newlyHiddenCount(compared.evidence) : 0
+    if (hiddenCount > 0)
+      this.doubt(
+        `No client can reach ${counted(hiddenCount, 'key')} now. slotscope trib fix brings them to the nodes that serve their slots.`,
+      )
     const verified = verifiedOf(compared.evidence, compared.verdict, this.writtenOffCount)
-    return { ...verified, isComplete: verified.isComplete && !this.hasDoubts && this.arrived?.isComplete !== false, ...(this.arrived && { arrived: this.arrived }) }
+    return {
+      ...verified,
+      isComplete: verified.isComplete && !this.hasDoubts && this.arrived?.isComplete !== false,
+      ...(this.arrived && { arrived: this.arrived }),
+    }
   }
 
   /** Call it when the process stops working on the operation. The snapshot is kept for as long as that can be resumed or rolled back. */
@@ -207,7 +239,8 @@ class Verification implements OperationVerification {
   private async watchOtherShards(): Promise<void> {
     const { nodes } = this.context
     const compared = shardMembers(nodes, this.scope.nodeIds)
-    const others = this.scope.sampledSlots === undefined ? [] : nodes.primaryIds.filter((nodeId) => !compared.includes(nodeId))
+    const others =
+      this.scope.sampledSlots === undefined ? [] : nodes.primaryIds.filter((nodeId) => !compared.includes(nodeId))
     await Promise.all(others.map((nodeId) => unlessGone(async () => this.others.look(await nodes.get(nodeId)))))
   }
 
@@ -215,7 +248,15 @@ class Verification implements OperationVerification {
   private async reviewFailure(): Promise<void> {
     const { evidence, verdict } = await this.comparison.compareAll()
     if (verdict.outcome !== 'failed') return
-    if (!this.request.acceptsMissingKeys) throw new TribRefusal('KEYS_MISSING', [...failureLines(evidence, verdict), `      Bring them back first, or go on without them: slotscope trib resume ${this.request.operationId} --accept-missing-keys`], this.request.operationId)
+    if (!this.request.acceptsMissingKeys)
+      throw new TribRefusal(
+        'KEYS_MISSING',
+        [
+          ...failureLines(evidence, verdict),
+          `      Bring them back first, or go on without them: slotscope trib resume ${this.request.operationId} --accept-missing-keys`,
+        ],
+        this.request.operationId,
+      )
     this.givenUp = { comparison: this.comparison, count: countOf(verdict) }
     this.writtenOffCount += this.givenUp.count
     this.comparison = await Comparison.begin(this.scope, this.context)
@@ -225,8 +266,15 @@ class Verification implements OperationVerification {
     if (verdict.outcome !== 'failed') return
     const path = pathOf(this.request, 'txt')
     writeFileSync(path, failureReport(evidence, verdict), { mode: 0o600 })
-    const saved = this.firstBatches.folders.map((folder) => `      The keys of a first batch were saved before they moved. Once a node that can load them serves the slots: ${shellLine(['restore', 'HOST:PORT', folder])}`)
-    const refusal = new TribRefusal('KEYS_MISSING', [...failureLines(evidence, verdict), ...saved, `      The counts of each slot are in ${path}`])
+    const saved = this.firstBatches.folders.map(
+      (folder) =>
+        `      The keys of a first batch were saved before they moved. Once a node that can load them serves the slots: ${shellLine(['restore', 'HOST:PORT', folder])}`,
+    )
+    const refusal = new TribRefusal('KEYS_MISSING', [
+      ...failureLines(evidence, verdict),
+      ...saved,
+      `      The counts of each slot are in ${path}`,
+    ])
     this.failure = { count: countOf(verdict), refusal }
     throw refusal
   }
@@ -237,13 +285,24 @@ class Verification implements OperationVerification {
     const count = (now?.since.evicted ?? 0) - (this.evictedEarlier[targetId]?.since.evicted ?? 0)
     if (now === undefined || count <= 0 || this.context.settings.allowsEviction === true) return
     this.evictedCounts.set(targetId, count)
-    throw new TribRefusal('KEYS_MISSING', [`[ERR] Verification failed: ${now.name} has evicted ${counted(count, 'key')} while it received ${received}.`, '      Raise its maxmemory, or allow that with --allow-eviction.'])
+    throw new TribRefusal('KEYS_MISSING', [
+      `[ERR] Verification failed: ${now.name} has evicted ${counted(count, 'key')} while it received ${received}.`,
+      '      Raise its maxmemory, or allow that with --allow-eviction.',
+    ])
   }
 
   private save(isAtRest: boolean): void {
     const { before, activity } = this.comparison
     const writtenOffCount = [...this.evictedCounts.values()].reduce((sum, count) => sum + count, this.writtenOffCount)
-    saveBaseline(pathOf(this.request, 'json'), { version: 1, snapshot: before, activity, isAtRest, failedCount: this.failure?.count, writtenOffCount, lastingDoubts: [...this.lastingDoubts] })
+    saveBaseline(pathOf(this.request, 'json'), {
+      version: 1,
+      snapshot: before,
+      activity,
+      isAtRest,
+      failedCount: this.failure?.count,
+      writtenOffCount,
+      lastingDoubts: [...this.lastingDoubts],
+    })
   }
 }
 

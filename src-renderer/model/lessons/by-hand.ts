@@ -12,9 +12,19 @@ const LEAST_VERSION = 7
 
 /** Whether the lesson can begin on these nodes, or go on where it was left. */
 export function canBuild({ mode, nodes }: SandboxInfo, topology: Topology): boolean {
-  const isAsTaught = topology.shards.every(({ primaryId, slotRanges }) => slotRanges.length === 0 || slotRanges.join() === rangeOf(nodes.findIndex(({ nodeId }) => nodeId === primaryId)).join())
+  const isAsTaught = topology.shards.every(
+    ({ primaryId, slotRanges }) =>
+      slotRanges.length === 0 ||
+      slotRanges.join() === rangeOf(nodes.findIndex(({ nodeId }) => nodeId === primaryId)).join(),
+  )
   const isOld = topology.nodes.some(({ version }) => version !== undefined && Number.parseInt(version) < LEAST_VERSION)
-  return mode === 'empty' && nodes.length <= MOST_NODES && nodes.every(({ status }) => status === 'running') && isAsTaught && !isOld
+  return (
+    mode === 'empty' &&
+    nodes.length <= MOST_NODES &&
+    nodes.every(({ status }) => status === 'running') &&
+    isAsTaught &&
+    !isOld
+  )
 }
 
 /** The first three nodes become primaries, and the others their replicas. */
@@ -48,7 +58,8 @@ function assign(node: SandboxNodeInfo, index: number): LessonStep {
     names: { node: String(node.port), slot: `${first}–${last}` },
     at: node,
     command: `CLUSTER ADDSLOTSRANGE ${first} ${last}`,
-    isDone: ({ topology }) => shardOf(topology, node.nodeId)?.slotRanges.some(([from, to]) => from <= first && last <= to) === true,
+    isDone: ({ topology }) =>
+      shardOf(topology, node.nodeId)?.slotRanges.some(([from, to]) => from <= first && last <= to) === true,
   }
 }
 

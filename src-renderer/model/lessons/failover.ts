@@ -7,7 +7,10 @@ import { answered, isServed, type LessonStep, READ, sent, went, WRITE } from './
 export function failoverSteps({ owner, other }: ClusterScene): LessonStep[] {
   const isReplaced = ({ topology }: TrialFacts): boolean => ![undefined, owner.nodeId].includes(ownerIdIn(topology))
   // The page may miss a state that lasts a moment, so what comes after it counts too.
-  const hasBeen = (...healths: readonly string[]) => (facts: TrialFacts): boolean => healths.includes(nodeAt(facts.topology, owner)?.health ?? '') || isReplaced(facts)
+  const hasBeen =
+    (...healths: readonly string[]) =>
+    (facts: TrialFacts): boolean =>
+      healths.includes(nodeAt(facts.topology, owner)?.health ?? '') || isReplaced(facts)
   return [
     sent('writeKey', owner, WRITE, isServed),
     sent('awaitCopy', owner, 'WAIT 1 5000', answered(/\b[1-9]\d*$/)),

@@ -8,10 +8,17 @@ const FAIR_SHARE = 0.9
 
 export function growthSteps({ before, owner }: ClusterScene): LessonStep[] {
   const known = new Set(before.nodes.map(({ nodeId }) => nodeId))
-  const hasShare = ({ topology: { shards } }: TrialFacts): boolean => shards.some(({ primaryId, slotCount }) => !known.has(primaryId) && slotCount >= (FAIR_SHARE * SLOT_COUNT) / shards.length)
+  const hasShare = ({ topology: { shards } }: TrialFacts): boolean =>
+    shards.some(
+      ({ primaryId, slotCount }) => !known.has(primaryId) && slotCount >= (FAIR_SHARE * SLOT_COUNT) / shards.length,
+    )
   return [
     sent('writeKey', owner, WRITE, isServed),
-    { id: 'addShard', action: { kind: 'grow' }, isDone: ({ topology }) => topology.nodes.some(({ nodeId, health }) => !known.has(nodeId) && health === 'ok') },
+    {
+      id: 'addShard',
+      action: { kind: 'grow' },
+      isDone: ({ topology }) => topology.nodes.some(({ nodeId, health }) => !known.has(nodeId) && health === 'ok'),
+    },
     { id: 'awaitShare', isDone: (facts) => !facts.isChanging && isWhole(facts.topology) && hasShare(facts) },
     sent('readAfterGrowth', owner, READ, isServed),
   ]

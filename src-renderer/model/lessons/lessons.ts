@@ -28,14 +28,15 @@ export type Obstacle = 'notSandbox' | 'notEmpty' | 'notWhole' | 'noReplica' | 'c
 /** With fewer, those that are left are no majority. */
 const PRIMARIES_FOR_ELECTION = 3
 
-const STEPS: Readonly<Record<Exclude<LessonId, 'byHand'>, (scene: ClusterScene, place: LessonPlace) => LessonStep[]>> = {
-  redirects: (scene, place) => redirectSteps(scene, mayWrite(place)),
-  tags: tagSteps,
-  migration: migrationSteps,
-  election: failoverSteps,
-  growth: growthSteps,
-  repair: (scene, { emptySlot }) => repairSteps(scene, emptySlot),
-}
+const STEPS: Readonly<Record<Exclude<LessonId, 'byHand'>, (scene: ClusterScene, place: LessonPlace) => LessonStep[]>> =
+  {
+    redirects: (scene, place) => redirectSteps(scene, mayWrite(place)),
+    tags: tagSteps,
+    migration: migrationSteps,
+    election: failoverSteps,
+    growth: growthSteps,
+    repair: (scene, { emptySlot }) => repairSteps(scene, emptySlot),
+  }
 
 export function isLesson(id: string): id is LessonId {
   return LESSONS.some((lesson) => lesson === id)
@@ -56,11 +57,20 @@ export function needsSandbox(id: LessonId): boolean {
 /** The steps of a lesson in this place, or why there are none. */
 export function lessonAt(id: LessonId, place: LessonPlace): readonly LessonStep[] | Obstacle {
   const { topology, sandbox } = place
-  if (id === 'byHand') return sandbox !== undefined && mayWrite(place) && canBuild(sandbox, topology) ? byHandSteps(sandbox.nodes) : 'notEmpty'
+  if (id === 'byHand')
+    return sandbox !== undefined && mayWrite(place) && canBuild(sandbox, topology)
+      ? byHandSteps(sandbox.nodes)
+      : 'notEmpty'
   if (topology.kind !== 'cluster' || (needsSandbox(id) && !mayWrite(place))) return 'notSandbox'
   if (place.isChanging) return 'changing'
   const scene = clusterSceneIn(topology)
-  if (scene === undefined || !isWhole(topology) || (needsSandbox(id) && topology.nodes.some(({ health }) => health !== 'ok' && health !== 'unknown'))) return 'notWhole'
-  if (id === 'election' && (scene.replica === undefined || servingPrimaries(topology).length < PRIMARIES_FOR_ELECTION)) return 'noReplica'
+  if (
+    scene === undefined ||
+    !isWhole(topology) ||
+    (needsSandbox(id) && topology.nodes.some(({ health }) => health !== 'ok' && health !== 'unknown'))
+  )
+    return 'notWhole'
+  if (id === 'election' && (scene.replica === undefined || servingPrimaries(topology).length < PRIMARIES_FOR_ELECTION))
+    return 'noReplica'
   return STEPS[id](scene, place).map((step) => ({ ...step, names: { ...scene.names, ...step.names } }))
 }

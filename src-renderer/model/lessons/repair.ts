@@ -7,7 +7,9 @@ const CANDIDATES = 8
 /** Some of the owner's slots, among which to look for one without keys. */
 export function slotsToDrop({ before }: ClusterScene): number[] {
   const ranges = shardOfSlot(before, KEY_SLOT)?.slotRanges ?? []
-  const ends = ranges.flatMap(([first, last]) => Array.from({ length: Math.min(CANDIDATES, last - first + 1) }, (_, index) => last - index))
+  const ends = ranges.flatMap(([first, last]) =>
+    Array.from({ length: Math.min(CANDIDATES, last - first + 1) }, (_, index) => last - index),
+  )
   return ends.filter((slot) => slot !== KEY_SLOT).slice(0, CANDIDATES)
 }
 
@@ -22,7 +24,11 @@ export function repairSteps(scene: ClusterScene, emptySlot: number | undefined):
     importing('abandonMove', scene),
     ...(emptySlot === undefined ? [] : hole(emptySlot)),
     { id: 'findDamage', action: { kind: 'check' }, isDone: ({ isChecked }) => isChecked },
-    { id: 'mend', action: { kind: 'plan', wanted: { kind: 'fix' } }, isDone: ({ topology, isChanging }) => !isChanging && isWhole(topology) },
+    {
+      id: 'mend',
+      action: { kind: 'plan', wanted: { kind: 'fix' } },
+      isDone: ({ topology, isChanging }) => !isChanging && isWhole(topology),
+    },
     sent('readMended', owner, READ, isServed),
   ]
 }

@@ -11,14 +11,19 @@ export function redirectSteps({ before, owner, other, replica }: ClusterScene, m
     sent('findSlot', other, `CLUSTER KEYSLOT ${KEY}`, answered(new RegExp(`\\b${KEY_SLOT}$`))),
     sent('askWrong', other, mayWrite ? WRITE : READ, went('moved', 'reply')),
     sent('askOwner', owner, READ, went('reply')),
-    ...(replica === undefined ? [] : [{ ...sent('askReplica', replica, READ, went('moved', 'reply')), names: { other: nameIn(before, replica) } }]),
+    ...(replica === undefined
+      ? []
+      : [{ ...sent('askReplica', replica, READ, went('moved', 'reply')), names: { other: nameIn(before, replica) } }]),
   ]
 }
 
 export function tagSteps({ owner }: ClusterScene): LessonStep[] {
   return [
     sent('crossSlots', owner, 'MGET lesson:name lesson:mail', went('crossslot')),
-    { ...sent('findTagSlot', owner, 'CLUSTER KEYSLOT {lesson}:name', answered(new RegExp(`\\b${TAG_SLOT}$`))), names: { slot: String(TAG_SLOT) } },
+    {
+      ...sent('findTagSlot', owner, 'CLUSTER KEYSLOT {lesson}:name', answered(new RegExp(`\\b${TAG_SLOT}$`))),
+      names: { slot: String(TAG_SLOT) },
+    },
     sent('sameSlot', owner, 'MGET {lesson}:name {lesson}:mail', (trace) => isServed(trace) && trace.keys.length > 1),
   ]
 }

@@ -27,7 +27,13 @@ export function clusterSceneIn(topology: Topology): ClusterScene | undefined {
   const other = primaries.find((node) => node !== owner)
   if (topology.state !== 'ok' || owner === undefined || other === undefined) return undefined
   const replica = topology.nodes.find(({ primaryId, health }) => primaryId === owner.nodeId && health === 'ok')
-  return { before: topology, owner, replica, other, names: { node: nameIn(topology, owner), other: nameIn(topology, other), slot: String(KEY_SLOT) } }
+  return {
+    before: topology,
+    owner,
+    replica,
+    other,
+    names: { node: nameIn(topology, owner), other: nameIn(topology, other), slot: String(KEY_SLOT) },
+  }
 }
 
 export function servingPrimaries({ shards, nodes }: Topology): TopologyNode[] {
@@ -46,5 +52,9 @@ export function ownerIdIn(topology: Topology): string | undefined {
 
 /** Every slot has an owner, and none is on its way. */
 export function isWhole({ state, slotsAssigned, nodes }: Topology): boolean {
-  return state === 'ok' && slotsAssigned === SLOT_COUNT && nodes.every(({ migrating, importing }) => migrating.length + importing.length === 0)
+  return (
+    state === 'ok' &&
+    slotsAssigned === SLOT_COUNT &&
+    nodes.every(({ migrating, importing }) => migrating.length + importing.length === 0)
+  )
 }

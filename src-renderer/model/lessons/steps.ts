@@ -6,13 +6,46 @@ import { type ClusterScene, KEY, KEY_SLOT } from './scene.ts'
 /* What the steps of several lessons have in common. */
 
 export type LessonStepId =
-  | 'findSlot' | 'askWrong' | 'askOwner' | 'askReplica'
-  | 'crossSlots' | 'findTagSlot' | 'sameSlot'
-  | 'writeKey' | 'markImporting' | 'markMigrating' | 'readAtSource' | 'moveKey' | 'followAsk' | 'finishMove' | 'followMoved'
-  | 'awaitCopy' | 'killOwner' | 'awaitFail' | 'awaitElection' | 'readAtHeir' | 'restartOwner' | 'handBack'
-  | 'addShard' | 'awaitShare' | 'readAfterGrowth'
-  | 'abandonMove' | 'dropSlot' | 'readDown' | 'findDamage' | 'mend' | 'readMended'
-  | 'readEmpty' | 'meetFirst' | 'meetMore' | 'assignFirst' | 'assignMore' | 'awaitOk' | 'replicateFirst' | 'replicateMore' | 'useBuilt'
+  | 'findSlot'
+  | 'askWrong'
+  | 'askOwner'
+  | 'askReplica'
+  | 'crossSlots'
+  | 'findTagSlot'
+  | 'sameSlot'
+  | 'writeKey'
+  | 'markImporting'
+  | 'markMigrating'
+  | 'readAtSource'
+  | 'moveKey'
+  | 'followAsk'
+  | 'finishMove'
+  | 'followMoved'
+  | 'awaitCopy'
+  | 'killOwner'
+  | 'awaitFail'
+  | 'awaitElection'
+  | 'readAtHeir'
+  | 'restartOwner'
+  | 'handBack'
+  | 'addShard'
+  | 'awaitShare'
+  | 'readAfterGrowth'
+  | 'abandonMove'
+  | 'dropSlot'
+  | 'readDown'
+  | 'findDamage'
+  | 'mend'
+  | 'readMended'
+  | 'readEmpty'
+  | 'meetFirst'
+  | 'meetMore'
+  | 'assignFirst'
+  | 'assignMore'
+  | 'awaitOk'
+  | 'replicateFirst'
+  | 'replicateMore'
+  | 'useBuilt'
 
 export type LessonStep = Step<LessonStepId>
 
@@ -35,7 +68,8 @@ export function answered(expected: RegExp): TraceTest {
 
 /** A step that is done when a command that begins with the same two words was sent to this node, and went as expected. */
 export function sent(id: LessonStepId, at: NodeAddress, command: string, isExpected: TraceTest): LessonStep {
-  const isIt = ({ command: typed, hops: [first] }: CommandTrace): boolean => first !== undefined && formatAddress(first.node) === formatAddress(at) && headOf(typed) === headOf(command)
+  const isIt = ({ command: typed, hops: [first] }: CommandTrace): boolean =>
+    first !== undefined && formatAddress(first.node) === formatAddress(at) && headOf(typed) === headOf(command)
   return { id, at, command, isDone: ({ traces }) => traces.some((trace) => isIt(trace) && isExpected(trace)) }
 }
 

@@ -18,7 +18,15 @@
 </script>
 
 {#if isShown}
-  <button type="button" class={isSmall ? 'icon-button' : 'button'} aria-haspopup="menu" aria-label={isSmall ? text.actionsFor(name) : undefined} title={text.actionsFor(name)} data-testid="actions" onclick={open}>
+  <button
+    type="button"
+    class={isSmall ? 'icon-button' : 'button'}
+    aria-haspopup="menu"
+    aria-label={isSmall ? text.actionsFor(name) : undefined}
+    title={text.actionsFor(name)}
+    data-testid="actions"
+    onclick={open}
+  >
     {#if isSmall}<Icon name="more" />{:else}{text.button}<Icon name="chevron" size={14} />{/if}
   </button>
 {/if}

@@ -11,21 +11,40 @@ import { ACTION_ICONS } from './action-icons.ts'
 import { runAction, sceneIn } from './run-action.ts'
 
 /** A node or a shard; in a sandbox also a set of nodes, or the link between two. */
-export type Subject = { readonly nodeId: string } | { readonly letter: string } | { readonly ports: readonly number[] } | { readonly link: readonly [number, number] }
+export type Subject =
+  | { readonly nodeId: string }
+  | { readonly letter: string }
+  | { readonly ports: readonly number[] }
+  | { readonly link: readonly [number, number] }
 
 /** A line is drawn above them. */
-const APART: ReadonlySet<ActionName> = new Set(['remove-node', 'remove-shard', 'terminal', 'sandbox-start', 'sandbox-restart', 'sandbox-resume', 'fault-cut', 'fault-heal'])
+const APART: ReadonlySet<ActionName> = new Set([
+  'remove-node',
+  'remove-shard',
+  'terminal',
+  'sandbox-start',
+  'sandbox-restart',
+  'sandbox-resume',
+  'fault-cut',
+  'fault-heal',
+])
 
-export function actionsOf(subject: Subject, app: App): { readonly label: string; readonly actions: readonly Action[] } | undefined {
+export function actionsOf(
+  subject: Subject,
+  app: App,
+): { readonly label: string; readonly actions: readonly Action[] } | undefined {
   const scene = sceneIn(app)
   if (scene === undefined) return undefined
-  if ('link' in subject) return { label: app.messages.faults.link(...subject.link), actions: linkActions(...subject.link, scene) }
-  if ('ports' in subject) return { label: portsText(subject.ports, app.messages), actions: setActions(subject.ports, scene) }
+  if ('link' in subject)
+    return { label: app.messages.faults.link(...subject.link), actions: linkActions(...subject.link, scene) }
+  if ('ports' in subject)
+    return { label: portsText(subject.ports, app.messages), actions: setActions(subject.ports, scene) }
   if ('nodeId' in subject) {
     const node = scene.nodes.get(subject.nodeId)
     const { current } = app.selection
     // A node that is selected with others stands for them all.
-    if (node !== undefined && current.kind === 'ports' && current.ports.includes(node.port)) return actionsOf({ ports: current.ports }, app)
+    if (node !== undefined && current.kind === 'ports' && current.ports.includes(node.port))
+      return actionsOf({ ports: current.ports }, app)
     return node && { label: formatAddress(node), actions: nodeActions(node, scene) }
   }
   const shard = scene.topology.shards.find(({ letter }) => letter === subject.letter)
@@ -33,9 +52,21 @@ export function actionsOf(subject: Subject, app: App): { readonly label: string;
 }
 
 /** Opens the menu of a subject. @param more entries that only this place has */
-export function openActionMenu(subject: Subject, at: Point, opener: Element, app: App, more: readonly Action[] = []): void {
+export function openActionMenu(
+  subject: Subject,
+  at: Point,
+  opener: Element,
+  app: App,
+  more: readonly Action[] = [],
+): void {
   const found = actionsOf(subject, app)
-  if (found !== undefined) app.menu.open({ label: found.label, entries: [...more, ...found.actions].map((action) => entryOf(action, found.label, app)), at, opener })
+  if (found !== undefined)
+    app.menu.open({
+      label: found.label,
+      entries: [...more, ...found.actions].map((action) => entryOf(action, found.label, app)),
+      at,
+      opener,
+    })
 }
 
 function entryOf(action: Action, about: string, app: App): MenuEntry {

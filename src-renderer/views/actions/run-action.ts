@@ -15,7 +15,12 @@ export function sceneIn(app: App): Scene | undefined {
   const connection = connections.selected
   if (topology === undefined || connection === undefined) return undefined
   const mayBreak = !connection.readOnly && timeLine.pictureOf(connection.connectionId) === undefined
-  return sceneOf(topology, mayBreak && connection.status === 'open', sandboxes.ofConnection(connection.connectionId), mayBreak)
+  return sceneOf(
+    topology,
+    mayBreak && connection.status === 'open',
+    sandboxes.ofConnection(connection.connectionId),
+    mayBreak,
+  )
 }
 
 /** Shows the plan of an action, after asking for what is missing, or does what changes no cluster. */
@@ -57,14 +62,21 @@ function answersFor(choices: readonly Choice[], app: App, title: string): Palett
     if (node === undefined) return []
     const shard = scene?.shardOf.get(nodeId)
     const isServing = shard?.primaryId === nodeId
-    return [{
-      name: formatAddress(node),
-      icon: 'topology',
-      shard: { letter: shard?.letter, colorIndex: shard?.colorIndex, hollow: !isServing },
-      note: isServing && shard.slotCount > 0 ? formatShare(shard.slotCount) : isServing ? words.noSlots : words.role[node.role],
-      words: shard === undefined ? [] : [app.messages.inspector.shard(shard.letter)],
-      run: () => run(act, app, title),
-    }]
+    return [
+      {
+        name: formatAddress(node),
+        icon: 'topology',
+        shard: { letter: shard?.letter, colorIndex: shard?.colorIndex, hollow: !isServing },
+        note:
+          isServing && shard.slotCount > 0
+            ? formatShare(shard.slotCount)
+            : isServing
+              ? words.noSlots
+              : words.role[node.role],
+        words: shard === undefined ? [] : [app.messages.inspector.shard(shard.letter)],
+        run: () => run(act, app, title),
+      },
+    ]
   })
 }
 
@@ -75,11 +87,24 @@ function askForAddress(joining: Joining, app: App, title: string): void {
     placeholder: joining.isOne ? text.addresses : text.severalAddresses,
     none: text.addressUnknown,
     hint: text.addressHint,
-    answers: joining.starter === undefined ? [] : [{ name: text.startNodes[joining.isOne ? 'replica' : 'shard'], icon: 'play', run: () => startNodes(joining, app) }],
+    answers:
+      joining.starter === undefined
+        ? []
+        : [
+            {
+              name: text.startNodes[joining.isOne ? 'replica' : 'shard'],
+              icon: 'play',
+              run: () => startNodes(joining, app),
+            },
+          ],
     read: (typed) => {
       const newcomers = newcomersIn(typed)
       if (newcomers === undefined || (joining.isOne && newcomers.length > 1)) return undefined
-      return { name: text.add(newcomers.map(formatAddress).join(', ')), icon: ACTION_ICONS.grow, run: () => app.proposeChange(joining.wanted(newcomers)) }
+      return {
+        name: text.add(newcomers.map(formatAddress).join(', ')),
+        icon: ACTION_ICONS.grow,
+        run: () => app.proposeChange(joining.wanted(newcomers)),
+      }
     },
   })
 }
@@ -106,21 +131,34 @@ function actOnNode({ sandboxId, port, action }: Extract<Act, { do: 'sandbox' }>,
   const run = (): void => void app.actOnSandboxNode(sandboxId, port, action)
   if (action !== 'kill' || !killLosesKeys(sandboxId, app)) return run()
   const text = app.messages.nodeActions[action]
-  app.layout.confirm({ title: `${text}${app.messages.app.colon}${port}`, lead: app.messages.actions.losesKeys, action: text, run })
+  app.layout.confirm({
+    title: `${text}${app.messages.app.colon}${port}`,
+    lead: app.messages.actions.losesKeys,
+    action: text,
+    run,
+  })
 }
 
 function causeFaults({ sandboxId, faults }: Extract<Act, { do: 'faults' }>, app: App): void {
   const run = (): void => void app.causeFaults(sandboxId, faults)
-  const grave = faults.find(({ kind }) => kind === 'restart-empty' || (kind === 'kill' && killLosesKeys(sandboxId, app)))
+  const grave = faults.find(
+    ({ kind }) => kind === 'restart-empty' || (kind === 'kill' && killLosesKeys(sandboxId, app)),
+  )
   if (grave === undefined) return run()
   const { actions, nodeActions, faults: text } = app.messages
-  const words = grave.kind === 'kill' ? { lead: actions.losesKeys, action: nodeActions.kill } : { lead: text.emptyLead, action: nodeActions.restart }
+  const words =
+    grave.kind === 'kill'
+      ? { lead: actions.losesKeys, action: nodeActions.kill }
+      : { lead: text.emptyLead, action: nodeActions.restart }
   app.layout.confirm({ title: faultText(grave, app.messages), ...words, run })
 }
 
 /** A killed node loses what only it has, unless its sandbox keeps all data. The sandbox of a drill is there for that. */
 function killLosesKeys(sandboxId: string, { sandboxes, drills }: App): boolean {
-  return sandboxes.list.find((each) => each.sandboxId === sandboxId)?.keepsData === false && drills.runIn(sandboxId) === undefined
+  return (
+    sandboxes.list.find((each) => each.sandboxId === sandboxId)?.keepsData === false &&
+    drills.runIn(sandboxId) === undefined
+  )
 }
 
 /** The inspector shows what a check finds while nothing is selected. */

@@ -22,5 +22,9 @@
 </script>
 
 {#each bulk.proposal?.connectionId === connection.connectionId ? [bulk.proposal] : [] as proposal (proposal)}
-  <JobDialog {connection} source={{ connectionId: proposal.connectionId, keyspace: proposal.keyspace }} proposed={proposal.order} />
+  <JobDialog
+    {connection}
+    source={{ connectionId: proposal.connectionId, keyspace: proposal.keyspace }}
+    proposed={proposal.order}
+  />
 {/each}

@@ -15,7 +15,13 @@
   const isCluster = $derived(connection.kind === 'cluster')
   let isValid = $state(true)
   /** The reports of a connection that was closed have no other place. */
-  const jobs = $derived(bulk.jobs.filter((job) => job.connectionId === connectionId || !app.connections.list.some((open) => open.connectionId === job.connectionId)))
+  const jobs = $derived(
+    bulk.jobs.filter(
+      (job) =>
+        job.connectionId === connectionId ||
+        !app.connections.list.some((open) => open.connectionId === job.connectionId),
+    ),
+  )
 
   $effect(() => {
     bulk.shownId = connectionId
@@ -38,13 +44,26 @@
       />
       <div class="buttons">
         {#each KINDS as kind (kind)}
-          <button type="button" class="button" data-testid="bulk-{kind}" disabled={!isValid || (readOnly && (kind === 'delete' || kind === 'expire'))} onclick={() => bulk.propose(kind, connectionId, isCluster ? bulk.filter : { ...bulk.filter, slots: undefined })}>{text.kinds[kind]}…</button>
+          <button
+            type="button"
+            class="button"
+            data-testid="bulk-{kind}"
+            disabled={!isValid || (readOnly && (kind === 'delete' || kind === 'expire'))}
+            onclick={() =>
+              bulk.propose(kind, connectionId, isCluster ? bulk.filter : { ...bulk.filter, slots: undefined })}
+          >
+            {text.kinds[kind]}…
+          </button>
         {/each}
         <span class="import">
           {#if readOnly}
             <button type="button" class="button" disabled>{text.importFile}</button>
           {:else}
-            <FileButton label={text.importFile} testId="bulk-file" onchoose={([file]) => bulk.proposeImport(connectionId, file!)} />
+            <FileButton
+              label={text.importFile}
+              testId="bulk-file"
+              onchoose={([file]) => bulk.proposeImport(connectionId, file!)}
+            />
           {/if}
         </span>
       </div>

@@ -3,7 +3,10 @@
   import { formatClock } from '../../model/quantities.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
-  const { proposed, onchange }: { proposed: Extract<BulkOrder, { kind: 'export' }>; onchange: (order: BulkOrder | undefined) => void } = $props()
+  const {
+    proposed,
+    onchange,
+  }: { proposed: Extract<BulkOrder, { kind: 'export' }>; onchange: (order: BulkOrder | undefined) => void } = $props()
   const FORMATS = ['jsonl', 'csv'] as const
   const app = getApp()
   const text = $derived(app.messages.bulk)
@@ -25,11 +28,29 @@
 
 <fieldset aria-label={text.format}>
   {#each FORMATS as each (each)}
-    <label class="check"><input type="radio" name={id} data-testid="bulk-format-{each}" checked={format === each} onchange={() => choose(each)} /><span><strong>{text.formats[each]}</strong><br />{text.formatHints[each]}</span></label>
+    <label class="check">
+      <input
+        type="radio"
+        name={id}
+        data-testid="bulk-format-{each}"
+        checked={format === each}
+        onchange={() => choose(each)}
+      /><span><strong>{text.formats[each]}</strong><br />{text.formatHints[each]}</span>
+    </label>
   {/each}
 </fieldset>
 <div class="field">
-  <label class="field"><span>{text.path}</span><input class="input" data-testid="bulk-path" aria-describedby="{id}-hint" maxlength="4096" autocomplete="off" spellcheck="false" bind:value={path} /></label>
+  <label class="field">
+    <span>{text.path}</span><input
+      class="input"
+      data-testid="bulk-path"
+      aria-describedby="{id}-hint"
+      maxlength="4096"
+      autocomplete="off"
+      spellcheck="false"
+      bind:value={path}
+    />
+  </label>
   <p id="{id}-hint">{text.pathHint}</p>
 </div>
 

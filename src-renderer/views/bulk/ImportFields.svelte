@@ -3,7 +3,10 @@
   import { formatClock, formatCount } from '../../model/quantities.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
-  const { proposed, onchange }: { proposed: Extract<BulkOrder, { kind: 'import' }>; onchange: (order: BulkOrder | undefined) => void } = $props()
+  const {
+    proposed,
+    onchange,
+  }: { proposed: Extract<BulkOrder, { kind: 'import' }>; onchange: (order: BulkOrder | undefined) => void } = $props()
   const app = getApp()
   const text = $derived(app.messages.bulk)
   const id = $props.id()
@@ -21,10 +24,18 @@
     {#if file.columns !== undefined}
       <p>{text.ttlsFromNow(formatCount(file.expiringCount))}</p>
     {:else}
-      <label class="check"><input type="radio" name={id} value={false} bind:group={restartsExpiries} /><span><strong>{text.keepExpiries}</strong><br />{text.expired(formatCount(file.expiredCount))}</span></label>
+      <label class="check">
+        <input type="radio" name={id} value={false} bind:group={restartsExpiries} /><span>
+          <strong>{text.keepExpiries}</strong><br />{text.expired(formatCount(file.expiredCount))}
+        </span>
+      </label>
       {#if file.madeAtMs !== undefined}
         {@const madeAt = `${new Date(file.madeAtMs).toLocaleDateString('sv')} ${formatClock(file.madeAtMs).slice(0, 5)}`}
-        <label class="check"><input type="radio" name={id} value={true} data-testid="bulk-restart" bind:group={restartsExpiries} /><span><strong>{text.restartExpiries}</strong><br />{text.restartHint(madeAt)}</span></label>
+        <label class="check">
+          <input type="radio" name={id} value={true} data-testid="bulk-restart" bind:group={restartsExpiries} /><span>
+            <strong>{text.restartExpiries}</strong><br />{text.restartHint(madeAt)}
+          </span>
+        </label>
       {/if}
     {/if}
   </fieldset>

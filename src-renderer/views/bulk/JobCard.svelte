@@ -21,37 +21,75 @@
   const { order, saved } = $derived(job)
   const started = $derived(formatClock(job.startedAtMs).slice(0, 8))
   const { sourceName } = $derived(app.messages.keys.keyspace)
-  const details = $derived([
-    sourceName(job.connectionName, job.keyspace.db, job.keyspace.group),
-    order.kind === 'expire' && (order.seconds === undefined ? text.expiresNever : text.expiresIn(formatExactly(order.seconds * 1000))),
-    order.kind === 'copy' && text.copiedTo(sourceName(job.targetName ?? '', job.targetKeyspace?.db ?? 0, job.targetKeyspace?.group)),
-    'replaces' in order && order.replaces && text.replacing,
-    started,
-    job.endedAtMs !== undefined && formatDuration(job.endedAtMs - job.startedAtMs),
-  ].filter((words) => words !== false))
+  const details = $derived(
+    [
+      sourceName(job.connectionName, job.keyspace.db, job.keyspace.group),
+      order.kind === 'expire' &&
+        (order.seconds === undefined ? text.expiresNever : text.expiresIn(formatExactly(order.seconds * 1000))),
+      order.kind === 'copy' &&
+        text.copiedTo(sourceName(job.targetName ?? '', job.targetKeyspace?.db ?? 0, job.targetKeyspace?.group)),
+      'replaces' in order && order.replaces && text.replacing,
+      started,
+      job.endedAtMs !== undefined && formatDuration(job.endedAtMs - job.startedAtMs),
+    ].filter((words) => words !== false),
+  )
 
   async function saveReport() {
     const report = await bulk.reportOf(job)
-    if (report !== undefined) saveTextFile(`${order.kind}-report-${started.replaceAll(':', '')}.csv`, report, 'text/csv')
+    if (report !== undefined)
+      saveTextFile(`${order.kind}-report-${started.replaceAll(':', '')}.csv`, report, 'text/csv')
   }
 </script>
 
 <article aria-labelledby={id} data-testid="bulk-job" data-state={job.state} data-kind={order.kind}>
   <header>
     <div class="what">
-      <div class="title"><h3 {id}>{text.titles[order.kind]}</h3><span class="state {job.state}" role="status" data-testid="bulk-state">{text.states[job.state]}</span></div>
+      <div class="title">
+        <h3 {id}>{text.titles[order.kind]}</h3>
+        <span class="state {job.state}" role="status" data-testid="bulk-state">{text.states[job.state]}</span>
+      </div>
       <p>
-        {#if order.kind === 'import'}<code><bdi>{order.fileName}</bdi></code>{:else}<FilterWords filter={order.filter} />{/if}
-        {#if order.kind === 'copy' && order.oldPrefix !== order.newPrefix}· <code><bdi>{order.oldPrefix}</bdi>… → <bdi>{order.newPrefix}</bdi>…</code>{/if}
+        {#if order.kind === 'import'}<code><bdi>{order.fileName}</bdi></code>{:else}<FilterWords
+            filter={order.filter}
+          />{/if}
+        {#if order.kind === 'copy' && order.oldPrefix !== order.newPrefix}· <code>
+            <bdi>{order.oldPrefix}</bdi>… → <bdi>{order.newPrefix}</bdi>…
+          </code>{/if}
         · {details.join(' · ')}
       </p>
     </div>
     {#if isRunning(job)}
-      <button type="button" class="button" data-testid="bulk-stop" disabled={job.state === 'stopping'} onclick={() => bulk.stop(job)}><Icon name="stop" size={14} />{text.stop}</button>
+      <button
+        type="button"
+        class="button"
+        data-testid="bulk-stop"
+        disabled={job.state === 'stopping'}
+        onclick={() => bulk.stop(job)}
+      >
+        <Icon name="stop" size={14} />{text.stop}
+      </button>
     {:else}
-      {#if !isElsewhere && bulk.canRepeat(job)}<button type="button" class="button" data-testid="bulk-again" onclick={() => bulk.proposeAgain(job)}>{text.again}</button>{/if}
-      <button type="button" class="button" data-testid="bulk-save-report" onclick={saveReport}>{text.saveReport}</button>
-      <button type="button" class="icon-button" data-testid="bulk-forget" aria-label={text.forget} title={text.forget} onclick={() => bulk.forget(job)}><Icon name="close" size={14} /></button>
+      {#if !isElsewhere && bulk.canRepeat(job)}<button
+          type="button"
+          class="button"
+          data-testid="bulk-again"
+          onclick={() => bulk.proposeAgain(job)}
+        >
+          {text.again}
+        </button>{/if}
+      <button type="button" class="button" data-testid="bulk-save-report" onclick={saveReport}>
+        {text.saveReport}
+      </button>
+      <button
+        type="button"
+        class="icon-button"
+        data-testid="bulk-forget"
+        aria-label={text.forget}
+        title={text.forget}
+        onclick={() => bulk.forget(job)}
+      >
+        <Icon name="close" size={14} />
+      </button>
     {/if}
   </header>
   {#if isRunning(job)}
@@ -59,11 +97,19 @@
     {#if job.walk !== undefined}<WalkStrip progress={job.walk} />{/if}
   {/if}
   {#if job.remarks.length > 0 || job.state === 'stopped'}
-    <RemarkList remarks={job.state === 'stopped' ? [...job.remarks, { text: text.stoppedHint, isGap: false }] : job.remarks} testId="bulk-remarks" />
+    <RemarkList
+      remarks={job.state === 'stopped' ? [...job.remarks, { text: text.stoppedHint, isGap: false }] : job.remarks}
+      testId="bulk-remarks"
+    />
   {/if}
   <JobTally {job} />
   {#if saved !== undefined}
-    <p class="saved">{text.savedAs(formatBytes(saved.sizeBytes))} <code data-testid="bulk-saved">{saved.path}</code><CopyButton text={() => saved.path} label={app.messages.app.copy} /></p>
+    <p class="saved">
+      {text.savedAs(formatBytes(saved.sizeBytes))} <code data-testid="bulk-saved">{saved.path}</code><CopyButton
+        text={() => saved.path}
+        label={app.messages.app.copy}
+      />
+    </p>
   {/if}
   {#if job.listedCount > 0}<JobProblems {job} />{/if}
 </article>

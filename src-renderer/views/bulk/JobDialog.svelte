@@ -19,7 +19,8 @@
   import TargetMemory from './TargetMemory.svelte'
 
   /** `source` is what was chosen when the dialog opened, or what a job ran on that is run again. */
-  const { connection, source, proposed }: { connection: ConnectionInfo; source: KeyspaceAddress; proposed: BulkOrder } = $props()
+  const { connection, source, proposed }: { connection: ConnectionInfo; source: KeyspaceAddress; proposed: BulkOrder } =
+    $props()
   const app = getApp()
   const { bulk } = app
   const text = $derived(app.messages.bulk)
@@ -31,7 +32,11 @@
   let targetAddress = $state.raw(untrack(firstTarget))
   let typed = $state('')
 
-  const target = $derived(kind === 'export' ? undefined : app.connections.list.find(({ connectionId }) => connectionId === targetAddress.connectionId))
+  const target = $derived(
+    kind === 'export'
+      ? undefined
+      : app.connections.list.find(({ connectionId }) => connectionId === targetAddress.connectionId),
+  )
   const isGrave = $derived(kind === 'delete' || kind === 'expire' || replaces)
   const takesAll = $derived(proposed.kind !== 'import' && takesAllKeys(proposed.filter))
   const onlyReadsSource = $derived(kind === 'export' || kind === 'copy')
@@ -41,11 +46,25 @@
   /** A connection without a name goes by the address that was typed, which may be a replica's or a sentinel's. */
   const sourceName = $derived.by(() => {
     const { isCluster, servers = [] } = (onlyReadsSource ? read : written).value ?? {}
-    return connection.name === `${connection.host}:${connection.port}` && isCluster === false && servers[0] !== undefined ? formatAddress(servers[0]) : connection.name
+    return connection.name === `${connection.host}:${connection.port}` &&
+      isCluster === false &&
+      servers[0] !== undefined
+      ? formatAddress(servers[0])
+      : connection.name
   })
-  const asksName = $derived(target !== undefined && !target.readOnly && (target.environment === 'production' || (takesAll && isGrave)))
-  const isFileReady = $derived(bulk.preview?.isOver === true && bulk.preview.file !== undefined && bulk.preview.file.refusal === undefined)
-  const mayStart = $derived(chosen !== undefined && (kind === 'export' || (target?.readOnly === false && isTargetShown)) && (!asksName || typed === target?.name) && (kind !== 'import' || isFileReady) && !bulk.isStarting)
+  const asksName = $derived(
+    target !== undefined && !target.readOnly && (target.environment === 'production' || (takesAll && isGrave)),
+  )
+  const isFileReady = $derived(
+    bulk.preview?.isOver === true && bulk.preview.file !== undefined && bulk.preview.file.refusal === undefined,
+  )
+  const mayStart = $derived(
+    chosen !== undefined &&
+      (kind === 'export' || (target?.readOnly === false && isTargetShown)) &&
+      (!asksName || typed === target?.name) &&
+      (kind !== 'import' || isFileReady) &&
+      !bulk.isStarting,
+  )
 
   function firstTarget(): KeyspaceAddress {
     if (proposed.kind !== 'copy') return source
@@ -55,11 +74,18 @@
 
   async function start(event: SubmitEvent) {
     event.preventDefault()
-    if (mayStart && chosen !== undefined && (await bulk.start('replaces' in chosen ? { ...chosen, replaces } : chosen))) app.keys.page = 'bulk'
+    if (mayStart && chosen !== undefined && (await bulk.start('replaces' in chosen ? { ...chosen, replaces } : chosen)))
+      app.keys.page = 'bulk'
   }
 </script>
 
-<Dialog title={text.titles[kind]} lead={text.leads[kind](sourceName)} testId="bulk-dialog" wide onclose={() => bulk.dismiss()}>
+<Dialog
+  title={text.titles[kind]}
+  lead={text.leads[kind](sourceName)}
+  testId="bulk-dialog"
+  wide
+  onclose={() => bulk.dismiss()}
+>
   <form class="form-stack" onsubmit={start}>
     {#if onlyReadsSource}<DestinationLine destination={read} verb="reads" />{/if}
     <JobPreview order={proposed} />
@@ -76,19 +102,27 @@
     {#if kind !== 'export'}<DestinationLine destination={written} verb="writes" />{/if}
     {#if 'replaces' in proposed}
       <TargetMemory address={targetAddress} />
-      <label class="check"><input type="checkbox" data-testid="bulk-replaces" bind:checked={replaces} /><span><strong>{text.replaces}</strong><br />{text.replacesHint}</span></label>
+      <label class="check">
+        <input type="checkbox" data-testid="bulk-replaces" bind:checked={replaces} /><span>
+          <strong>{text.replaces}</strong><br />{text.replacesHint}
+        </span>
+      </label>
     {/if}
     {#if target?.readOnly}<p class="problem" data-testid="bulk-read-only">{text.isReadOnly(target.name)}</p>{/if}
     {#if asksName && target !== undefined}
       <label class="field">
-        <span>{target.environment === 'production' ? app.messages.guard.offType(target.name) : text.typeForAll(target.name)}</span>
+        <span>
+          {target.environment === 'production' ? app.messages.guard.offType(target.name) : text.typeForAll(target.name)}
+        </span>
         <input class="input" data-testid="bulk-name" bind:value={typed} autocomplete="off" spellcheck="false" />
       </label>
     {/if}
     {#if bulk.failure !== undefined}<Failure failure={bulk.failure} testId="bulk-failure" />{/if}
     <footer>
       <button type="button" class="button" onclick={() => bulk.dismiss()}>{app.messages.app.cancel}</button>
-      <button type="submit" class="button primary" class:grave={isGrave} data-testid="bulk-start" disabled={!mayStart}>{text.actions[kind]}</button>
+      <button type="submit" class="button primary" class:grave={isGrave} data-testid="bulk-start" disabled={!mayStart}>
+        {text.actions[kind]}
+      </button>
     </footer>
   </form>
 </Dialog>

@@ -18,12 +18,20 @@
     return (preview.walk?.isComplete === false ? text.atLeast : text.counted)(formatCount(preview.keyCount))
   })
   /** Sending the file is the first half, and checking it the second. */
-  const fileShare = $derived(sentShare === undefined ? (preview?.isOver === false && file !== undefined ? 1 + file.doneShare : undefined) : sentShare)
+  const fileShare = $derived(
+    sentShare === undefined
+      ? preview?.isOver === false && file !== undefined
+        ? 1 + file.doneShare
+        : undefined
+      : sentShare,
+  )
 </script>
 
 <div class="preview" data-testid="bulk-preview" data-over={preview?.isOver === true}>
   <div class="head">
-    {#if order.kind === 'import'}<code><bdi>{order.fileName}</bdi></code>{:else}<FilterWords filter={order.filter} />{/if}
+    {#if order.kind === 'import'}<code><bdi>{order.fileName}</bdi></code>{:else}<FilterWords
+        filter={order.filter}
+      />{/if}
     <strong data-testid="bulk-count" aria-live={preview?.isOver ? 'polite' : 'off'}>{count}</strong>
   </div>
   {#if preview?.walk !== undefined}<WalkStrip progress={preview.walk} />{/if}
@@ -36,9 +44,13 @@
   {#if file?.columns !== undefined && file.refusal === undefined}
     <dl data-testid="bulk-columns">
       <dt>{text.usedColumns}</dt>
-      <dd>{#each file.columns.used as name, at (at)}<code><bdi>{name}</bdi></code>{/each}</dd>
+      <dd>
+        {#each file.columns.used as name, at (at)}<code><bdi>{name}</bdi></code>{/each}
+      </dd>
       <dt>{text.ignoredColumns}</dt>
-      <dd>{#each file.columns.ignored as name, at (at)}<code><bdi>{name}</bdi></code>{:else}{text.noColumns}{/each}</dd>
+      <dd>
+        {#each file.columns.ignored as name, at (at)}<code><bdi>{name}</bdi></code>{:else}{text.noColumns}{/each}
+      </dd>
     </dl>
   {/if}
   {#if order.kind !== 'import' && preview?.isOver === false}<p class="hint">{text.needNotWait}</p>{/if}
@@ -48,7 +60,9 @@
     {:else if file !== undefined}
       {#if file.flaw !== undefined}<p class="problem">{app.messages.told(file.flaw)}</p>{/if}
       {#if file.badCount > 0}<p class="problem">{text.badLines(formatCount(file.badCount))}</p>{/if}
-      {#each file.firstBad as { line, reason }, at (at)}<p class="hint">{text.line(formatCount(line))} · {app.messages.told(reason)}</p>{/each}
+      {#each file.firstBad as { line, reason }, at (at)}<p class="hint">
+          {text.line(formatCount(line))} · {app.messages.told(reason)}
+        </p>{/each}
       {#if file.remarks.length > 0}<RemarkList remarks={file.remarks} testId="bulk-file-remarks" />{/if}
     {/if}
   </div>

@@ -14,7 +14,10 @@
 
   $effect(() => {
     const askedFor = asked
-    if (isOpen) void app.bulk.problemsOf(jobId).then((listed) => (problems = askedFor === asked || problems.length === 0 ? listed : problems))
+    if (isOpen)
+      void app.bulk
+        .problemsOf(jobId)
+        .then((listed) => (problems = askedFor === asked || problems.length === 0 ? listed : problems))
   })
 </script>
 
@@ -23,12 +26,24 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, so the keyboard must reach it) -->
   <div class="rows" tabindex="0" role="group" aria-label={text.problems(formatCount(problems.length))}>
     <table>
-      <thead><tr><th class="key">{text.key}</th><th class="node">{text.node}</th><th class="outcome">{text.outcome}</th><th>{text.reason}</th></tr></thead>
+      <thead>
+        <tr>
+          <th class="key">{text.key}</th><th class="node">{text.node}</th><th class="outcome">{text.outcome}</th><th>
+            {text.reason}
+          </th>
+        </tr>
+      </thead>
       <tbody>
         {#each problems as { key, line, node, outcome, reason }, at (at)}
           <tr data-testid="bulk-problem">
-            <td class="truncate" title={key}>{#if line !== undefined}<span class="line">{text.line(formatCount(line))}</span>{/if}<code><bdi>{key}</bdi></code></td>
-            <td class="truncate">{#if node !== undefined}<NodeTag {node} />{/if}</td>
+            <td class="truncate" title={key}>
+              {#if line !== undefined}<span class="line">{text.line(formatCount(line))}</span>{/if}<code>
+                <bdi>{key}</bdi>
+              </code>
+            </td>
+            <td class="truncate">
+              {#if node !== undefined}<NodeTag {node} />{/if}
+            </td>
             <td class:bad={outcome !== 'skipped'}>{text.outcomes[outcome]}</td>
             <td>{app.messages.told(reason)}</td>
           </tr>
@@ -37,7 +52,10 @@
     </table>
   </div>
   {#if problems.length > 0 && job.listedCount > problems.length}
-    <p>{text.moreInReport(formatCount(problems.length), formatCount(job.listedCount))} {job.unlistedCount > 0 ? text.unlisted(formatCount(job.unlistedCount)) : ''}</p>
+    <p>
+      {text.moreInReport(formatCount(problems.length), formatCount(job.listedCount))}
+      {job.unlistedCount > 0 ? text.unlisted(formatCount(job.unlistedCount)) : ''}
+    </p>
   {/if}
 </details>
 

@@ -15,7 +15,13 @@
 
 {#snippet counts(tally: Omit<NodeTally, 'node' | 'leftCount'>)}
   {#each OUTCOMES as outcome (outcome)}
-    <td data-testid="bulk-{outcome}" class:zero={tally[outcome] === 0} class:bad={tally[outcome] > 0 && (outcome === 'failed' || outcome === 'unknown')}>{formatCount(tally[outcome])}</td>
+    <td
+      data-testid="bulk-{outcome}"
+      class:zero={tally[outcome] === 0}
+      class:bad={tally[outcome] > 0 && (outcome === 'failed' || outcome === 'unknown')}
+    >
+      {formatCount(tally[outcome])}
+    </td>
   {/each}
 {/snippet}
 
@@ -30,9 +36,13 @@
   <tbody>
     {#each job.nodes as row, at (at)}
       <tr data-testid="bulk-node" data-port={row.node?.port}>
-        <th scope="row">{#if row.node === undefined}{text.noNode}{:else}<NodeTag node={row.node} />{/if}</th>
+        <th scope="row">
+          {#if row.node === undefined}{text.noNode}{:else}<NodeTag node={row.node} />{/if}
+        </th>
         {@render counts(row)}
-        {#if showsLeft}<td data-testid="bulk-left" class:zero={!row.leftCount} class:bad={(row.leftCount ?? 0) > 0}>{row.leftCount === undefined ? text.notChecked : formatCount(row.leftCount)}</td>{/if}
+        {#if showsLeft}<td data-testid="bulk-left" class:zero={!row.leftCount} class:bad={(row.leftCount ?? 0) > 0}>
+            {row.leftCount === undefined ? text.notChecked : formatCount(row.leftCount)}
+          </td>{/if}
       </tr>
     {/each}
   </tbody>
@@ -44,7 +54,10 @@
     </tr>
   </tfoot>
 </table>
-{#if job.total.gone + job.total.unknown > 0}<p>{job.total.gone > 0 ? text.goneHint : ''} {job.total.unknown > 0 ? text.unknownHint : ''}</p>{/if}
+{#if job.total.gone + job.total.unknown > 0}<p>
+    {job.total.gone > 0 ? text.goneHint : ''}
+    {job.total.unknown > 0 ? text.unknownHint : ''}
+  </p>{/if}
 
 <style>
   table {

@@ -13,7 +13,9 @@
       {#if node !== undefined}<NodeTag {node} /> ·{/if}
       {app.messages.told(text)}
       {#if detail !== undefined}<span class="detail">{app.messages.told(detail)}</span>{/if}
-      {#if keys.length > 0}<span class="detail keys">{#each keys as key (key)}<code class="truncate" title={key}><bdi>{key}</bdi></code>{/each}</span>{/if}
+      {#if keys.length > 0}<span class="detail keys">
+          {#each keys as key (key)}<code class="truncate" title={key}><bdi>{key}</bdi></code>{/each}
+        </span>{/if}
     </li>
   {/each}
 </ul>

@@ -12,7 +12,12 @@
   let nodes = $state.raw<readonly NodeMemory[]>([])
   /** Those that evict first, and of them the fullest. */
   const limited = $derived(
-    nodes.flatMap(({ node, memory }) => (memory?.freeBytes === undefined ? [] : [{ node, freeBytes: memory.freeBytes, policy: memory.policy, evicts: memory.policy !== 'noeviction' }]))
+    nodes
+      .flatMap(({ node, memory }) =>
+        memory?.freeBytes === undefined
+          ? []
+          : [{ node, freeBytes: memory.freeBytes, policy: memory.policy, evicts: memory.policy !== 'noeviction' }],
+      )
       .sort((a, b) => Number(b.evicts) - Number(a.evicts) || a.freeBytes - b.freeBytes),
   )
 
@@ -25,7 +30,10 @@
 
 <div data-testid="bulk-memory">
   {#each limited.slice(0, MOST_SHOWN) as { node, freeBytes, policy, evicts }, at (at)}
-    <p class:evicts><NodeTag {node} /> · {text.memoryFree(formatBytes(freeBytes), policy)} {evicts ? text.memoryEvicts : text.memoryRefuses}</p>
+    <p class:evicts>
+      <NodeTag {node} /> · {text.memoryFree(formatBytes(freeBytes), policy)}
+      {evicts ? text.memoryEvicts : text.memoryRefuses}
+    </p>
   {/each}
   {#if limited.length > MOST_SHOWN}<p>{text.memoryMore(formatCount(limited.length - MOST_SHOWN))}</p>{/if}
   {#if nodes.some(({ memory }) => memory === undefined)}

@@ -20,7 +20,8 @@
   const isKnown = $derived(known.some(({ folder }) => folder === wanted.folder))
 
   onMount(async () => {
-    if (wanted.kind === 'backup') return onchoose({ ...wanted, folder: backupName(app.connections.selected?.name ?? '', new Date()) })
+    if (wanted.kind === 'backup')
+      return onchoose({ ...wanted, folder: backupName(app.connections.selected?.name ?? '', new Date()) })
     const result = await app.changes.backups()
     if (result.ok) known = result.value
     else app.notices.fail(result)
@@ -33,17 +34,41 @@
     <div class="known">
       {#each known as { name, folder, isAside, madeAtMs, sizeBytes } (folder)}
         <label class="check">
-          <input type="radio" name="backup" data-testid="change-backup" checked={wanted.folder === folder} onchange={() => onchoose({ ...wanted, folder })} />
-          <span><strong>{isAside ? text.aside(name) : name}</strong><br />{new Date(madeAtMs).toLocaleString(app.language.tag)} · {formatBytes(sizeBytes)}</span>
+          <input
+            type="radio"
+            name="backup"
+            data-testid="change-backup"
+            checked={wanted.folder === folder}
+            onchange={() => onchoose({ ...wanted, folder })}
+          />
+          <span>
+            <strong>{isAside ? text.aside(name) : name}</strong><br />{new Date(madeAtMs).toLocaleString(
+              app.language.tag,
+            )} · {formatBytes(sizeBytes)}
+          </span>
         </label>
       {/each}
     </div>
   </fieldset>
 {/if}
-<TextField label={known.length > 0 ? text.otherFolder : text.folder} value={isKnown ? '' : wanted.folder} hint={wanted.kind === 'backup' ? text.folderHint : undefined} {problem} testId="change-folder" onchoose={(folder) => onchoose({ ...wanted, folder: folder.trim() })} />
+<TextField
+  label={known.length > 0 ? text.otherFolder : text.folder}
+  value={isKnown ? '' : wanted.folder}
+  hint={wanted.kind === 'backup' ? text.folderHint : undefined}
+  {problem}
+  testId="change-folder"
+  onchoose={(folder) => onchoose({ ...wanted, folder: folder.trim() })}
+/>
 {#if wanted.kind === 'restore'}
   {#each FLAGS as flag (flag)}
-    <label class="check"><input type="checkbox" data-testid="change-{flag}" checked={wanted[flag] === true} onchange={(event) => onchoose({ ...wanted, [flag]: event.currentTarget.checked })} /><span>{text[flag]}</span></label>
+    <label class="check">
+      <input
+        type="checkbox"
+        data-testid="change-{flag}"
+        checked={wanted[flag] === true}
+        onchange={(event) => onchoose({ ...wanted, [flag]: event.currentTarget.checked })}
+      /><span>{text[flag]}</span>
+    </label>
   {/each}
 {/if}
 

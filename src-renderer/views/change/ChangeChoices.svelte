@@ -15,7 +15,8 @@
   import { primaryChoices } from './primary-choices.ts'
   import RebalanceFields from './RebalanceFields.svelte'
 
-  const { draft, preview, topology }: { draft: ChangeDraft; preview: ChangePreview | undefined; topology: Topology } = $props()
+  const { draft, preview, topology }: { draft: ChangeDraft; preview: ChangePreview | undefined; topology: Topology } =
+    $props()
   const app = getApp()
   const { changes } = app
   const primaries = $derived(primaryChoices(topology))
@@ -46,15 +47,34 @@
     <NodeFields wanted={draft.wanted} {primaries} {problemOf} onchoose={choose} />
   {/if}
   {#if (preview?.moves.length ?? 0) > 0 || refusal?.about === 'migration'}
-    <PaceFields settings={draft.settings} hasBigKeys={(preview?.bigKeys.length ?? 0) > 0} problem={problemOf('migration')} onchoose={(settings) => changes.revise(draft.wanted, settings)} />
+    <PaceFields
+      settings={draft.settings}
+      hasBigKeys={(preview?.bigKeys.length ?? 0) > 0}
+      problem={problemOf('migration')}
+      onchoose={(settings) => changes.revise(draft.wanted, settings)}
+    />
   {:else if preview?.keyCount !== undefined}
     {@const { pace, noLimit } = app.messages.changes.fields}
-    <NumberField label={pace} value={draft.settings.keysPerSecond} least={1} most={100_000_000} placeholder={noLimit} testId="change-throttle" onchoose={(keysPerSecond) => changes.revise(draft.wanted, { ...draft.settings, keysPerSecond })} />
+    <NumberField
+      label={pace}
+      value={draft.settings.keysPerSecond}
+      least={1}
+      most={100_000_000}
+      placeholder={noLimit}
+      testId="change-throttle"
+      onchoose={(keysPerSecond) => changes.revise(draft.wanted, { ...draft.settings, keysPerSecond })}
+    />
   {/if}
   {#if refusal?.about === 'eviction' || draft.settings.allowsEviction !== undefined}
     <div class="field">
       <label class="check">
-        <input type="checkbox" data-testid="change-eviction" checked={draft.settings.allowsEviction === true} onchange={(event) => changes.revise(draft.wanted, { ...draft.settings, allowsEviction: event.currentTarget.checked })} />
+        <input
+          type="checkbox"
+          data-testid="change-eviction"
+          checked={draft.settings.allowsEviction === true}
+          onchange={(event) =>
+            changes.revise(draft.wanted, { ...draft.settings, allowsEviction: event.currentTarget.checked })}
+        />
         <span>{app.messages.changes.fields.eviction}</span>
       </label>
       {#if refusal?.about === 'eviction'}<p class="problem" role="alert">{problemOf('eviction')}</p>{/if}

@@ -25,18 +25,30 @@
   })
   const preview = $derived(changes.lastPlan?.preview)
   /** What concerns one of the choices stands there. */
-  const refusal = $derived(changes.plan?.ok === false && changes.plan.about === undefined && !changes.isPlanning ? changes.plan : undefined)
+  const refusal = $derived(
+    changes.plan?.ok === false && changes.plan.about === undefined && !changes.isPlanning ? changes.plan : undefined,
+  )
   const hasChoices = $derived(draft.wanted.kind !== 'forget' && draft.wanted.kind !== 'restart')
   const missing = $derived(missingChoice(draft.wanted))
   const grave = $derived(graveActionOf(draft.wanted))
   const isStopped = $derived((preview?.bigKeys.length ?? 0) > 0 && draft.settings.moveBigKeys !== true)
   const isNothing = $derived(preview !== undefined && preview.steps.length === 0)
-  const nothing = $derived(draft.wanted.kind === 'rebalance' ? text.balanced : draft.wanted.kind === 'fix' ? text.healthy : text.nothingToDo)
+  const nothing = $derived(
+    draft.wanted.kind === 'rebalance' ? text.balanced : draft.wanted.kind === 'fix' ? text.healthy : text.nothingToDo,
+  )
   let isConfirmed = $state(false)
   let starting = $state(false)
   /** The cluster may have changed since the plan was made. */
   let failure = $state.raw<Parameters<typeof app.notices.fail>[0] | undefined>(undefined)
-  const mayStart = $derived(!starting && !changes.isPlanning && changes.plan?.ok === true && !isNothing && !isStopped && isConfirmed && connection?.readOnly === false)
+  const mayStart = $derived(
+    !starting &&
+      !changes.isPlanning &&
+      changes.plan?.ok === true &&
+      !isNothing &&
+      !isStopped &&
+      isConfirmed &&
+      connection?.readOnly === false,
+  )
 
   async function start(event: SubmitEvent) {
     event.preventDefault()
@@ -54,26 +66,57 @@
   }
 </script>
 
-<Dialog title={text.titles[draft.wanted.kind] ?? draft.wanted.kind} lead={text.lead(connection?.name ?? '')} wide="all" testId="change-dialog" {onclose}>
+<Dialog
+  title={text.titles[draft.wanted.kind] ?? draft.wanted.kind}
+  lead={text.lead(connection?.name ?? '')}
+  wide="all"
+  testId="change-dialog"
+  {onclose}
+>
   <form onsubmit={start} aria-busy={changes.isPlanning}>
     <div class="columns" class:single={!hasChoices}>
       {#if hasChoices && topology !== undefined}<ChangeChoices {draft} {preview} {topology} />{/if}
       <div class="consequence" class:old={changes.isPlanning || changes.plan?.ok === false}>
         {#if refusal !== undefined}<Failure failure={refusal} testId="change-refused" />{/if}
         {#if preview === undefined || topology === undefined}
-          {#if changes.plan?.ok !== false}<p class="quiet">{missing === undefined ? text.planning : app.messages.jobs.missing[missing]}</p>{/if}
+          {#if changes.plan?.ok !== false}<p class="quiet">
+              {missing === undefined ? text.planning : app.messages.jobs.missing[missing]}
+            </p>{/if}
         {:else if isNothing}<p data-testid="change-nothing">{nothing}</p>
         {:else}<ChangePicture {preview} wanted={draft.wanted} {topology} />{/if}
-        {#if preview !== undefined && connection !== undefined && !isNothing}<ShellCommand command={preview.command + accessOptions(connection, { asksPassword: true })} />{/if}
+        {#if preview !== undefined && connection !== undefined && !isNothing}<ShellCommand
+            command={preview.command + accessOptions(connection, { asksPassword: true })}
+          />{/if}
       </div>
     </div>
     <footer>
-      {#if failure !== undefined}<div class="wide"><Failure {failure} testId="change-not-started" /><button type="button" class="button" data-testid="change-plan-again" onclick={planAgain}>{text.planAgain}</button></div>{/if}
-      {#if connection !== undefined && !isNothing}<div class="name"><TypedName {connection} testId="change-name" onjudged={(isRight) => (isConfirmed = isRight)} /></div>{/if}
+      {#if failure !== undefined}<div class="wide">
+          <Failure {failure} testId="change-not-started" /><button
+            type="button"
+            class="button"
+            data-testid="change-plan-again"
+            onclick={planAgain}
+          >
+            {text.planAgain}
+          </button>
+        </div>{/if}
+      {#if connection !== undefined && !isNothing}<div class="name">
+          <TypedName {connection} testId="change-name" onjudged={(isRight) => (isConfirmed = isRight)} />
+        </div>{/if}
       <span class="quiet" role="status">{changes.isPlanning ? text.planning : ''}</span>
-      <button type="button" class="button" onclick={onclose}>{isNothing ? app.messages.app.close : app.messages.app.cancel}</button>
+      <button type="button" class="button" onclick={onclose}>
+        {isNothing ? app.messages.app.close : app.messages.app.cancel}
+      </button>
       {#if !isNothing && connection?.readOnly === false}
-        <button type="submit" class="button primary" class:grave={grave !== undefined} data-testid="change-start" disabled={!mayStart}>{starting ? text.starting : grave === undefined ? text.start : text.grave[grave]}</button>
+        <button
+          type="submit"
+          class="button primary"
+          class:grave={grave !== undefined}
+          data-testid="change-start"
+          disabled={!mayStart}
+        >
+          {starting ? text.starting : grave === undefined ? text.start : text.grave[grave]}
+        </button>
       {/if}
     </footer>
   </form>

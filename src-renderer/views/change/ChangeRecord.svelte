@@ -21,7 +21,9 @@
   const LINES_SHOWN = 1000
   let lines = $state.raw<readonly string[]>([])
   let isTakingBack = $state(false)
-  const command = $derived(entry.command === undefined ? undefined : entry.command + accessOptions(connection, { asksPassword: true }))
+  const command = $derived(
+    entry.command === undefined ? undefined : entry.command + accessOptions(connection, { asksPassword: true }),
+  )
 
   const isLive = $derived(entry.state === 'running' || entry.state === 'elsewhere')
   const operationId = $derived(entry.operationId)
@@ -56,12 +58,28 @@
     [text.outcome, text.state[entry.state]],
     ...(entry.startedBy === undefined ? [] : ([[text.startedBy, entry.startedBy]] satisfies [string, string][])),
     [text.started, moment(entry.startedAtMs)],
-    ...(entry.endedAtMs === undefined ? [] : ([[text.ended, moment(entry.endedAtMs)], [text.took, formatDuration(entry.endedAtMs - entry.startedAtMs)]] satisfies [string, string][])),
+    ...(entry.endedAtMs === undefined
+      ? []
+      : ([
+          [text.ended, moment(entry.endedAtMs)],
+          [text.took, formatDuration(entry.endedAtMs - entry.startedAtMs)],
+        ] satisfies [string, string][])),
   ])
 
   function save() {
-    const words = { title: `${title}: ${connection.name}`, facts, steps: text.steps, command: text.command, log: text.log, told: app.messages.told }
-    saveTextFile(`${entry.id}.md`, runbook(entry, command === undefined ? undefined : `npx ${command}`, lines, words), 'text/markdown')
+    const words = {
+      title: `${title}: ${connection.name}`,
+      facts,
+      steps: text.steps,
+      command: text.command,
+      log: text.log,
+      told: app.messages.told,
+    }
+    saveTextFile(
+      `${entry.id}.md`,
+      runbook(entry, command === undefined ? undefined : `npx ${command}`, lines, words),
+      'text/markdown',
+    )
   }
 </script>
 
@@ -69,21 +87,47 @@
 <div class="record" role="region" aria-label={title} tabindex="0" data-testid="change-record">
   <header>
     <h3>{title}</h3>
-    <dl>{#each facts.slice(1) as [name, value] (name)}<div><dt>{name}</dt><dd>{value}</dd></div>{/each}</dl>
-    {#if entry.isReversible && !connection.readOnly}<button type="button" class="button" data-testid="change-reverse" onclick={() => (isTakingBack = true)}>{app.messages.changes.strip.takeBack}</button>{/if}
-    <button type="button" class="button" data-testid="change-runbook" onclick={save}><Icon name="copy" size={14} />{text.save}</button>
+    <dl>
+      {#each facts.slice(1) as [name, value] (name)}<div>
+          <dt>{name}</dt>
+          <dd>{value}</dd>
+        </div>{/each}
+    </dl>
+    {#if entry.isReversible && !connection.readOnly}<button
+        type="button"
+        class="button"
+        data-testid="change-reverse"
+        onclick={() => (isTakingBack = true)}
+      >
+        {app.messages.changes.strip.takeBack}
+      </button>{/if}
+    <button type="button" class="button" data-testid="change-runbook" onclick={save}>
+      <Icon name="copy" size={14} />{text.save}
+    </button>
   </header>
   {#if entry.message}<p class="message">{app.messages.told(entry.message)}</p>{/if}
   {#if entry.verified}<VerifiedKeys verified={entry.verified} />{/if}
   {#if entry.steps.length > 0}
-    <ol>{#each entry.steps as step, index (index)}<li>{app.messages.told(step)}</li>{/each}</ol>
-    {#if entry.stepCount > entry.steps.length}<p>{app.messages.changes.strip.others(entry.stepCount - entry.steps.length)}</p>{/if}
+    <ol>
+      {#each entry.steps as step, index (index)}<li>{app.messages.told(step)}</li>{/each}
+    </ol>
+    {#if entry.stepCount > entry.steps.length}<p>
+        {app.messages.changes.strip.others(entry.stepCount - entry.steps.length)}
+      </p>{/if}
   {/if}
   {#if command !== undefined}<ShellCommand {command} />{/if}
   <h4>{text.log}</h4>
-  {#if lines.length === 0}<p class="soft">{text.noLog}</p>{:else}<pre data-testid="change-log">{lines.slice(-LINES_SHOWN).map(local).join('\n')}</pre>{/if}
+  {#if lines.length === 0}<p class="soft">{text.noLog}</p>{:else}<pre data-testid="change-log">{lines
+        .slice(-LINES_SHOWN)
+        .map(local)
+        .join('\n')}</pre>{/if}
 </div>
-{#if isTakingBack && operationId !== undefined}<FinishDialog {connection} how="rollback" operation={{ ...entry, operationId }} onclose={() => (isTakingBack = false)} />{/if}
+{#if isTakingBack && operationId !== undefined}<FinishDialog
+    {connection}
+    how="rollback"
+    operation={{ ...entry, operationId }}
+    onclose={() => (isTakingBack = false)}
+  />{/if}
 
 <style>
   .record {

@@ -10,9 +10,16 @@
   const connection = $derived(app.connections.selected)
   const unfinished = $derived(connection === undefined ? [] : app.changes.of(connection.connectionId).unfinished)
   /** What runs here comes first, then what runs at other clusters. */
-  const running = $derived(app.changes.running.toSorted((a, b) => Number(b.connectionId === connection?.connectionId) - Number(a.connectionId === connection?.connectionId)))
+  const running = $derived(
+    app.changes.running.toSorted(
+      (a, b) =>
+        Number(b.connectionId === connection?.connectionId) - Number(a.connectionId === connection?.connectionId),
+    ),
+  )
   const isBusyHere = $derived(running.some(({ connectionId }) => connectionId === connection?.connectionId))
-  let asked = $state.raw<{ readonly operation: UnfinishedOperation; readonly how: 'resume' | 'rollback' } | undefined>(undefined)
+  let asked = $state.raw<{ readonly operation: UnfinishedOperation; readonly how: 'resume' | 'rollback' } | undefined>(
+    undefined,
+  )
 
   /** Production asks for its name first, and an import for its password, which journals don't keep. */
   async function finish(operation: UnfinishedOperation, how: 'resume' | 'rollback') {
@@ -26,10 +33,18 @@
 <!-- What changes a cluster right now, or was interrupted: in sight in every view. -->
 {#if running.length > 0 || unfinished.length > 0}
   <section aria-label={text.label} data-testid="change-strip">
-    {#each running as change (change.changeId)}<RunningChange {change} isHere={change.connectionId === connection?.connectionId} />{/each}
+    {#each running as change (change.changeId)}<RunningChange
+        {change}
+        isHere={change.connectionId === connection?.connectionId}
+      />{/each}
     {#if connection !== undefined && !isBusyHere && unfinished[0] !== undefined}
       {@const operation = unfinished[0]}
-      <UnfinishedChange {operation} others={unfinished.length - 1} mayChange={!connection.readOnly} onfinish={(how) => void finish(operation, how)} />
+      <UnfinishedChange
+        {operation}
+        others={unfinished.length - 1}
+        mayChange={!connection.readOnly}
+        onfinish={(how) => void finish(operation, how)}
+      />
     {/if}
   </section>
 {/if}

@@ -12,7 +12,11 @@
   const connection = $derived(app.connections.selected)
   const connectionId = $derived(connection?.connectionId)
   const entries = $derived(connection === undefined ? [] : historyOf(changes.of(connection.connectionId)))
-  const shown = $derived(entries.find(({ id, changeId }) => id === changes.shownId || (changeId !== undefined && changeId === changes.shownId)) ?? entries[0])
+  const shown = $derived(
+    entries.find(
+      ({ id, changeId }) => id === changes.shownId || (changeId !== undefined && changeId === changes.shownId),
+    ) ?? entries[0],
+  )
 
   // Shells may have changed the cluster, too.
   $effect(() => {
@@ -22,7 +26,9 @@
 
   function when(atMs: number): string {
     const [date, today] = [new Date(atMs), new Date()]
-    return date.toDateString() === today.toDateString() ? formatClock(atMs).slice(0, 8) : `${date.toLocaleDateString(app.language.tag)} ${formatClock(atMs).slice(0, 5)}`
+    return date.toDateString() === today.toDateString()
+      ? formatClock(atMs).slice(0, 8)
+      : `${date.toLocaleDateString(app.language.tag)} ${formatClock(atMs).slice(0, 5)}`
   }
 </script>
 
@@ -34,7 +40,13 @@
     <ul>
       {#each entries as entry (entry.id)}
         <li>
-          <button type="button" data-testid="change-entry" data-state={entry.state} aria-current={entry === shown ? 'true' : undefined} onclick={() => (changes.shownId = entry.id)}>
+          <button
+            type="button"
+            data-testid="change-entry"
+            data-state={entry.state}
+            aria-current={entry === shown ? 'true' : undefined}
+            onclick={() => (changes.shownId = entry.id)}
+          >
             <strong class="truncate">{text.titles[entry.kind] ?? entry.kind}</strong>
             <span class="state {entry.state}">{text.history.state[entry.state]}</span>
             <small>{when(entry.startedAtMs)}</small>

@@ -20,7 +20,10 @@
 
   /** People paste all their addresses, the one that they are connected to among them. */
   function takeOthers(typed: string) {
-    const nodes = [first, ...(parseAddressList(typed) ?? []).filter((node) => formatAddress(node) !== formatAddress(first))]
+    const nodes = [
+      first,
+      ...(parseAddressList(typed) ?? []).filter((node) => formatAddress(node) !== formatAddress(first)),
+    ]
     onchoose(isReplicasChosen ? { ...wanted, nodes } : createOf(nodes))
   }
 
@@ -40,4 +43,12 @@
   testId="change-nodes"
   onchoose={takeOthers}
 />
-<NumberField label={text.replicas} value={wanted.replicas} least={0} most={100} problem={problemOf('replicas')} testId="change-replicas" onchoose={takeReplicas} />
+<NumberField
+  label={text.replicas}
+  value={wanted.replicas}
+  least={0}
+  most={100}
+  problem={problemOf('replicas')}
+  testId="change-replicas"
+  onchoose={takeReplicas}
+/>

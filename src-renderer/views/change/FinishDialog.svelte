@@ -34,7 +34,9 @@
 <!-- Asks what is needed to go on with an operation or to take it back. -->
 <Dialog title={text.finishTitle[action]} lead={connection.name} testId="finish-dialog" {onclose}>
   <form onsubmit={submit}>
-    <ol>{#each steps.slice(0, STEPS_SHOWN) as step, index (index)}<li>{app.messages.told(step)}</li>{/each}</ol>
+    <ol>
+      {#each steps.slice(0, STEPS_SHOWN) as step, index (index)}<li>{app.messages.told(step)}</li>{/each}
+    </ol>
     {#if steps.length > STEPS_SHOWN}<p>{text.others(steps.length - STEPS_SHOWN)}</p>{/if}
     {#if operation.kind === 'import' && action !== 'giveUp'}
       {#if action === 'takeBack'}<p>{app.messages.jobs.import.takeBackLead}</p>{/if}
@@ -44,7 +46,9 @@
     <TypedName {connection} testId="finish-name" onjudged={(isRight) => (isConfirmed = isRight)} />
     <footer>
       <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
-      <button type="submit" class="button primary" data-testid="finish-start" disabled={!isConfirmed}>{text[action]}</button>
+      <button type="submit" class="button primary" data-testid="finish-start" disabled={!isConfirmed}>
+        {text[action]}
+      </button>
     </footer>
   </form>
 </Dialog>

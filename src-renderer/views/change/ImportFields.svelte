@@ -24,18 +24,56 @@
   }
 </script>
 
-<TextField label={text.source} value={wanted.source.host === '' ? '' : formatAddress(wanted.source)} placeholder="host:port" {problem} {judge} testId="change-source" onchoose={(typed) => onchoose({ ...wanted, source: parseAddressList(typed)![0]! })} />
-<label class="check"><input type="checkbox" data-testid="change-is-sentinel" checked={isSentinel} onchange={(event) => onchoose({ ...wanted, isSentinel: event.currentTarget.checked, way: 'live', primaryName: undefined })} /><span>{text.isSentinel}</span></label>
+<TextField
+  label={text.source}
+  value={wanted.source.host === '' ? '' : formatAddress(wanted.source)}
+  placeholder="host:port"
+  {problem}
+  {judge}
+  testId="change-source"
+  onchoose={(typed) => onchoose({ ...wanted, source: parseAddressList(typed)![0]! })}
+/>
+<label class="check">
+  <input
+    type="checkbox"
+    data-testid="change-is-sentinel"
+    checked={isSentinel}
+    onchange={(event) =>
+      onchoose({ ...wanted, isSentinel: event.currentTarget.checked, way: 'live', primaryName: undefined })}
+  /><span>{text.isSentinel}</span>
+</label>
 {#if isSentinel}
-  <TextField label={text.primaryName} value={wanted.primaryName ?? ''} placeholder={text.onlyOne} testId="change-primary-name" onchoose={(name) => onchoose({ ...wanted, primaryName: name.trim() || undefined })} />
+  <TextField
+    label={text.primaryName}
+    value={wanted.primaryName ?? ''}
+    placeholder={text.onlyOne}
+    testId="change-primary-name"
+    onchoose={(name) => onchoose({ ...wanted, primaryName: name.trim() || undefined })}
+  />
 {/if}
 <LoginFields hasSentinels={isSentinel} onchoose={(login) => onchoose({ ...wanted, login })} />
 {#if !isSentinel}
   <fieldset>
     <legend class="field-label">{app.messages.changes.fields.mode}</legend>
     {#each WAYS as way (way)}
-      <label class="check"><input type="radio" name="way" data-testid="change-way-{way}" checked={wanted.way === way} onchange={() => onchoose({ ...wanted, way })} /><span>{text.ways[way]}</span></label>
+      <label class="check">
+        <input
+          type="radio"
+          name="way"
+          data-testid="change-way-{way}"
+          checked={wanted.way === way}
+          onchange={() => onchoose({ ...wanted, way })}
+        /><span>{text.ways[way]}</span>
+      </label>
     {/each}
   </fieldset>
 {/if}
-<NumberField label={text.database} value={wanted.db} least={0} most={100_000} placeholder="0" testId="change-database" onchoose={(db) => onchoose({ ...wanted, db })} />
+<NumberField
+  label={text.database}
+  value={wanted.db}
+  least={0}
+  most={100_000}
+  placeholder="0"
+  testId="change-database"
+  onchoose={(db) => onchoose({ ...wanted, db })}
+/>

@@ -4,7 +4,8 @@
   import TextField from './TextField.svelte'
 
   /** How to log in at the servers that keys are imported from. */
-  const { hasSentinels, onchoose }: { hasSentinels: boolean; onchoose: (login: SourceLogin | undefined) => void } = $props()
+  const { hasSentinels, onchoose }: { hasSentinels: boolean; onchoose: (login: SourceLogin | undefined) => void } =
+    $props()
   const app = getApp()
   const text = $derived(app.messages.jobs.import)
   const typed = $state({ username: '', password: '', sentinelPassword: '' })
@@ -18,9 +19,28 @@
 </script>
 
 <div class="form-row">
-  <TextField label={text.user} value={typed.username} placeholder="default" testId="source-user" onchoose={(username) => take({ username })} />
-  <TextField kind="password" label={text.password} value={typed.password} testId="source-password" onchoose={(password) => take({ password })} />
+  <TextField
+    label={text.user}
+    value={typed.username}
+    placeholder="default"
+    testId="source-user"
+    onchoose={(username) => take({ username })}
+  />
+  <TextField
+    kind="password"
+    label={text.password}
+    value={typed.password}
+    testId="source-password"
+    onchoose={(password) => take({ password })}
+  />
 </div>
 {#if hasSentinels}
-  <TextField kind="password" label={text.sentinelPassword} value={typed.sentinelPassword} placeholder={text.same} testId="source-sentinel-password" onchoose={(sentinelPassword) => take({ sentinelPassword })} />
+  <TextField
+    kind="password"
+    label={text.sentinelPassword}
+    value={typed.sentinelPassword}
+    placeholder={text.same}
+    testId="source-sentinel-password"
+    onchoose={(sentinelPassword) => take({ sentinelPassword })}
+  />
 {/if}

@@ -20,8 +20,19 @@
   const app = getApp()
   const text = $derived(app.messages.changes.fields)
   const sources = $derived(primaries.filter(({ nodeId, slotCount }) => nodeId !== wanted.to && slotCount > 0))
-  const isAll = $derived(wanted.kind === 'reshard' && (wanted.from.includes('all') || (sources.length > 1 && sources.every(({ nodeId }) => wanted.from.includes(nodeId)))))
-  const most = $derived(Math.max(1, sources.filter(({ nodeId }) => isAll || (wanted.kind === 'reshard' && wanted.from.includes(nodeId))).reduce((sum, { slotCount }) => sum + slotCount, 0)))
+  const isAll = $derived(
+    wanted.kind === 'reshard' &&
+      (wanted.from.includes('all') ||
+        (sources.length > 1 && sources.every(({ nodeId }) => wanted.from.includes(nodeId)))),
+  )
+  const most = $derived(
+    Math.max(
+      1,
+      sources
+        .filter(({ nodeId }) => isAll || (wanted.kind === 'reshard' && wanted.from.includes(nodeId)))
+        .reduce((sum, { slotCount }) => sum + slotCount, 0),
+    ),
+  )
   // svelte-ignore state_referenced_locally
   let typedRanges = $state(wanted.kind === 'move-slots' ? formatSlotRanges(wanted.ranges).text : '')
   const ranges = $derived(readSlotRanges(typedRanges))
@@ -42,7 +53,14 @@
 </script>
 
 {#if wanted.kind === 'reshard'}
-  <NumberField label={text.slotCount} value={wanted.slotCount} least={1} {most} testId="change-slot-count" onchoose={(slotCount) => slotCount !== undefined && onchoose({ ...wanted, slotCount })} />
+  <NumberField
+    label={text.slotCount}
+    value={wanted.slotCount}
+    least={1}
+    {most}
+    testId="change-slot-count"
+    onchoose={(slotCount) => slotCount !== undefined && onchoose({ ...wanted, slotCount })}
+  />
 {:else}
   <label class="field">
     <span>{text.ranges}</span>
@@ -52,7 +70,8 @@
       autocomplete="off"
       spellcheck="false"
       bind:value={typedRanges}
-      oninput={() => ranges !== undefined && onchoose({ ...wanted, ranges: ranges.map(([first, last]) => [first, last]) })}
+      oninput={() =>
+        ranges !== undefined && onchoose({ ...wanted, ranges: ranges.map(([first, last]) => [first, last]) })}
       aria-invalid={ranges === undefined}
       {@attach (input) => input.setCustomValidity(ranges === undefined ? text.rangesInvalid : '')}
     />
@@ -69,10 +88,27 @@
 {#if wanted.kind === 'reshard'}
   <fieldset>
     <legend class="field-label">{text.from}</legend>
-    <label class="check"><input type="checkbox" data-testid="change-from-all" checked={isAll} disabled={isAll} onchange={() => onchoose({ ...wanted, from: ['all'] })} /><span>{text.fromAll}</span></label>
+    <label class="check">
+      <input
+        type="checkbox"
+        data-testid="change-from-all"
+        checked={isAll}
+        disabled={isAll}
+        onchange={() => onchoose({ ...wanted, from: ['all'] })}
+      /><span>{text.fromAll}</span>
+    </label>
     <div class="list">
       {#each sources as { nodeId, address, letter, colorIndex, slotCount } (nodeId)}
-        <label class="check"><input type="checkbox" data-testid="change-from" checked={!isAll && wanted.from.includes(nodeId)} onchange={(event) => take(nodeId, event.currentTarget.checked)} /><ShardBadge {letter} {colorIndex} /><span class="mono">{address}</span><small>{formatCount(slotCount)}</small></label>
+        <label class="check">
+          <input
+            type="checkbox"
+            data-testid="change-from"
+            checked={!isAll && wanted.from.includes(nodeId)}
+            onchange={(event) => take(nodeId, event.currentTarget.checked)}
+          /><ShardBadge {letter} {colorIndex} /><span class="mono">{address}</span><small>
+            {formatCount(slotCount)}
+          </small>
+        </label>
       {/each}
     </div>
     {#if problemOf('from') !== undefined}<span class="problem" role="alert">{problemOf('from')}</span>{/if}

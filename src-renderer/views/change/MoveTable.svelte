@@ -13,12 +13,20 @@
 </script>
 
 {#snippet place(holder: Holder | undefined)}
-  {#if holder !== undefined}<span class="place"><ShardBadge letter={holder.letter ?? '+'} colorIndex={holder.colorIndex} /><span class="mono">{holder.address}</span>{#if holder.letter === undefined}<small>{text.joins}</small>{/if}</span>{/if}
+  {#if holder !== undefined}<span class="place">
+      <ShardBadge letter={holder.letter ?? '+'} colorIndex={holder.colorIndex} /><span class="mono">
+        {holder.address}
+      </span>{#if holder.letter === undefined}<small>{text.joins}</small>{/if}
+    </span>{/if}
 {/snippet}
 
 <table data-testid="change-moves">
   <thead>
-    <tr><th scope="col">{text.from}</th><th scope="col">{text.to}</th><th scope="col">{text.slots}</th><th scope="col">{text.keys}</th><th scope="col">{text.size}</th><th scope="col">{text.time}</th></tr>
+    <tr>
+      <th scope="col">{text.from}</th><th scope="col">{text.to}</th><th scope="col">{text.slots}</th><th scope="col">
+        {text.keys}
+      </th><th scope="col">{text.size}</th><th scope="col">{text.time}</th>
+    </tr>
   </thead>
   <tbody>
     {#each shown as row, index (index)}
@@ -27,12 +35,16 @@
         <td>{@render place(row.target)}</td>
         <td>{formatCount(row.slotCount)}</td>
         {#if row.cost === undefined}<td></td><td></td><td></td>
-        {:else}<td>{formatCount(row.cost.keyCount)}</td><td>{formatBytes(row.cost.sizeBytes)}</td><td>{formatDuration(row.cost.estimatedMs)}</td>{/if}
+        {:else}<td>{formatCount(row.cost.keyCount)}</td><td>{formatBytes(row.cost.sizeBytes)}</td><td>
+            {formatDuration(row.cost.estimatedMs)}
+          </td>{/if}
       </tr>
     {/each}
   </tbody>
 </table>
-{#if rows.length > shown.length}<button type="button" class="button quiet" onclick={() => (all = true)}>{text.more(rows.length - shown.length)}</button>{/if}
+{#if rows.length > shown.length}<button type="button" class="button quiet" onclick={() => (all = true)}>
+    {text.more(rows.length - shown.length)}
+  </button>{/if}
 
 <style>
   table {

@@ -20,7 +20,10 @@
   // What was typed stays until another value is given, also while it is no number yet.
   let typed = $derived(given)
   const isOptional = $derived(placeholder !== undefined)
-  const isRight = $derived((typed.trim() === '' && isOptional) || (/^\d{1,9}$/.test(typed.trim()) && Number(typed) >= least && Number(typed) <= most))
+  const isRight = $derived(
+    (typed.trim() === '' && isOptional) ||
+      (/^\d{1,9}$/.test(typed.trim()) && Number(typed) >= least && Number(typed) <= most),
+  )
   const complaint = $derived(isRight ? problem : app.messages.changes.fields.wholeNumber(least, most))
 
   function take() {

@@ -30,15 +30,47 @@
   <div class="fields">
     <label class="field">
       <span>{text.migration}</span>
-      <select class="input" data-testid="change-migration" value={settings.migration ?? 'auto'} onchange={(event) => onchoose({ ...settings, migration: WAYS.find((way) => way === event.currentTarget.value), ...(event.currentTarget.value === 'atomic' ? { keysPerSecond: undefined } : {}) })}>
+      <select
+        class="input"
+        data-testid="change-migration"
+        value={settings.migration ?? 'auto'}
+        onchange={(event) =>
+          onchoose({
+            ...settings,
+            migration: WAYS.find((way) => way === event.currentTarget.value),
+            ...(event.currentTarget.value === 'atomic' ? { keysPerSecond: undefined } : {}),
+          })}
+      >
         {#each WAYS as way (way)}<option value={way}>{text.migrations[way]}</option>{/each}
       </select>
       {#if problem !== undefined}<span class="problem" role="alert">{problem}</span>{/if}
     </label>
     {#if !isWhole}
-      <NumberField label={text.pace} value={settings.keysPerSecond} least={1} most={100_000_000} placeholder={text.noLimit} testId="change-throttle" onchoose={(keysPerSecond) => onchoose({ ...settings, keysPerSecond })} />
-      <label class="check"><input type="checkbox" data-testid="change-replace" checked={settings.replace === true} onchange={(event) => onchoose({ ...settings, replace: event.currentTarget.checked })} /><span>{text.replace}</span></label>
-      <label class="check"><input type="checkbox" data-testid="change-big-keys" checked={settings.moveBigKeys === true} onchange={(event) => onchoose({ ...settings, moveBigKeys: event.currentTarget.checked })} /><span>{text.bigKeys}</span></label>
+      <NumberField
+        label={text.pace}
+        value={settings.keysPerSecond}
+        least={1}
+        most={100_000_000}
+        placeholder={text.noLimit}
+        testId="change-throttle"
+        onchoose={(keysPerSecond) => onchoose({ ...settings, keysPerSecond })}
+      />
+      <label class="check">
+        <input
+          type="checkbox"
+          data-testid="change-replace"
+          checked={settings.replace === true}
+          onchange={(event) => onchoose({ ...settings, replace: event.currentTarget.checked })}
+        /><span>{text.replace}</span>
+      </label>
+      <label class="check">
+        <input
+          type="checkbox"
+          data-testid="change-big-keys"
+          checked={settings.moveBigKeys === true}
+          onchange={(event) => onchoose({ ...settings, moveBigKeys: event.currentTarget.checked })}
+        /><span>{text.bigKeys}</span>
+      </label>
       {#if isStopped}<span class="problem" role="alert">{app.messages.changes.bigKeysRefused}</span>{/if}
     {/if}
   </div>

@@ -12,14 +12,26 @@
 </script>
 
 <table data-testid="change-layout">
-  <thead><tr><th>{app.messages.changes.map.slots}</th><th>{text.primary}</th><th>{text.itsReplicas}</th><th>{text.ifHostFails}</th></tr></thead>
+  <thead>
+    <tr>
+      <th>{app.messages.changes.map.slots}</th><th>{text.primary}</th><th>{text.itsReplicas}</th><th>
+        {text.ifHostFails}
+      </th>
+    </tr>
+  </thead>
   <tbody>
     {#each plannedShards(layout) as { slotRanges, primary, replicas, outlivesHost } (primary)}
       <tr>
         <td class="mono">{formatSlotRanges(slotRanges, 1).text}</td>
         <td class="mono">{primary}</td>
-        <td class="mono">{#each replicas as replica (replica)}<div>{replica}</div>{:else}–{/each}</td>
-        <td><span class:lost={!outlivesHost}><Icon name={outlivesHost ? 'done' : 'alert'} size={14} />{outlivesHost ? text.outlives : text.lost}</span></td>
+        <td class="mono">
+          {#each replicas as replica (replica)}<div>{replica}</div>{:else}–{/each}
+        </td>
+        <td>
+          <span class:lost={!outlivesHost}>
+            <Icon name={outlivesHost ? 'done' : 'alert'} size={14} />{outlivesHost ? text.outlives : text.lost}
+          </span>
+        </td>
       </tr>
     {/each}
   </tbody>

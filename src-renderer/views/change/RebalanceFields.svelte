@@ -23,7 +23,14 @@
   const USUAL_THRESHOLD = 2
   const SHOWN = 60
   const after = $derived(new Map(holders.map((holder) => [holder.nodeId, holder.after])))
-  const weights = $derived(new Map((wanted.weights ?? []).map((weight) => [weight.slice(0, weight.lastIndexOf('=')), weight.slice(weight.lastIndexOf('=') + 1)])))
+  const weights = $derived(
+    new Map(
+      (wanted.weights ?? []).map((weight) => [
+        weight.slice(0, weight.lastIndexOf('=')),
+        weight.slice(weight.lastIndexOf('=') + 1),
+      ]),
+    ),
+  )
   let all = $state(false)
   const shown = $derived(all ? primaries : primaries.slice(0, SHOWN))
 
@@ -37,23 +44,60 @@
 <div class="field">
   <span>{text.by}</span>
   <div class="segmented" role="group" aria-label={text.by}>
-    {#each MEASURES as by (by)}<button type="button" data-testid="change-by-{by}" aria-pressed={(wanted.by ?? 'slots') === by} onclick={() => onchoose({ ...wanted, by })}>{text.bys[by]}</button>{/each}
+    {#each MEASURES as by (by)}<button
+        type="button"
+        data-testid="change-by-{by}"
+        aria-pressed={(wanted.by ?? 'slots') === by}
+        onclick={() => onchoose({ ...wanted, by })}
+      >
+        {text.bys[by]}
+      </button>{/each}
   </div>
   {#if problemOf('by') !== undefined}<span class="problem" role="alert">{problemOf('by')}</span>{/if}
 </div>
-<NumberField label={text.threshold} value={wanted.thresholdPercent ?? USUAL_THRESHOLD} least={0} most={100} unit={text.percent} testId="change-threshold" onchoose={(thresholdPercent) => onchoose({ ...wanted, thresholdPercent })} />
-<label class="check"><input type="checkbox" data-testid="change-use-empty" checked={wanted.useEmptyPrimaries === true} onchange={(event) => onchoose({ ...wanted, useEmptyPrimaries: event.currentTarget.checked })} /><span>{text.useEmpty}</span></label>
+<NumberField
+  label={text.threshold}
+  value={wanted.thresholdPercent ?? USUAL_THRESHOLD}
+  least={0}
+  most={100}
+  unit={text.percent}
+  testId="change-threshold"
+  onchoose={(thresholdPercent) => onchoose({ ...wanted, thresholdPercent })}
+/>
+<label class="check">
+  <input
+    type="checkbox"
+    data-testid="change-use-empty"
+    checked={wanted.useEmptyPrimaries === true}
+    onchange={(event) => onchoose({ ...wanted, useEmptyPrimaries: event.currentTarget.checked })}
+  /><span>{text.useEmpty}</span>
+</label>
 <fieldset>
   <legend class="field-label">{text.weights}</legend>
   <div class="list">
     {#each shown as { nodeId, address, letter, colorIndex, slotCount } (nodeId)}
       <ShardBadge {letter} {colorIndex} />
       <span class="mono truncate" title={address}>{address}</span>
-      <small>{formatCount(slotCount)}{#if after.has(nodeId) && after.get(nodeId) !== slotCount}&nbsp;→ {formatCount(after.get(nodeId) ?? 0)}{/if}</small>
-      <input class="input" data-testid="change-weight" inputmode="decimal" pattern={String.raw`\d{1,6}(\.\d+)?`} required aria-label={text.weightOf(address)} value={weights.get(nodeId) ?? '1'} oninput={(event) => weigh(nodeId, event.currentTarget.value)} />
+      <small>
+        {formatCount(slotCount)}{#if after.has(nodeId) && after.get(nodeId) !== slotCount}&nbsp;→ {formatCount(
+            after.get(nodeId) ?? 0,
+          )}{/if}
+      </small>
+      <input
+        class="input"
+        data-testid="change-weight"
+        inputmode="decimal"
+        pattern={String.raw`\d{1,6}(\.\d+)?`}
+        required
+        aria-label={text.weightOf(address)}
+        value={weights.get(nodeId) ?? '1'}
+        oninput={(event) => weigh(nodeId, event.currentTarget.value)}
+      />
     {/each}
   </div>
-  {#if primaries.length > shown.length}<button type="button" class="button quiet" onclick={() => (all = true)}>{app.messages.changes.map.more(primaries.length - shown.length)}</button>{/if}
+  {#if primaries.length > shown.length}<button type="button" class="button quiet" onclick={() => (all = true)}>
+      {app.messages.changes.map.more(primaries.length - shown.length)}
+    </button>{/if}
   {#if problemOf('weights') !== undefined}<span class="problem" role="alert">{problemOf('weights')}</span>{/if}
   <span class="hint">{text.weightsHint}</span>
 </fieldset>

@@ -32,7 +32,12 @@
 
   function switchOver() {
     const { changeId } = change
-    app.layout.confirm({ title: jobs.import.switchTitle, lead: jobs.import.switchLead, action: jobs.import.switchOver, run: () => void tell(app.changes.switchOver(changeId)) })
+    app.layout.confirm({
+      title: jobs.import.switchTitle,
+      lead: jobs.import.switchLead,
+      action: jobs.import.switchOver,
+      run: () => void tell(app.changes.switchOver(changeId)),
+    })
   }
 
   async function showDetails() {
@@ -43,38 +48,94 @@
 </script>
 
 <div class="change" data-testid="change-running" data-status={change.status}>
-  <strong>{title}{#if change.kind === 'rollback'}<span class="soft"> · {text.goingBack}</span>{/if}</strong>
+  <strong>
+    {title}{#if change.kind === 'rollback'}<span class="soft"> · {text.goingBack}</span>{/if}
+  </strong>
   {#if !isHere}<span class="soft truncate">{text.at(connection?.name ?? '')}</span>{/if}
   {#each lanes as { sourceId, targetId } (`${sourceId} ${targetId}`)}
     {@const [source, target] = [shards?.get(sourceId), shards?.get(targetId)]}
-    <span class="lane"><ShardBadge letter={source?.letter ?? '+'} colorIndex={source?.colorIndex} /><Icon name="arrow" size={12} /><ShardBadge letter={target?.letter ?? '+'} colorIndex={target?.colorIndex} /></span>
+    <span class="lane">
+      <ShardBadge letter={source?.letter ?? '+'} colorIndex={source?.colorIndex} /><Icon
+        name="arrow"
+        size={12}
+      /><ShardBadge letter={target?.letter ?? '+'} colorIndex={target?.colorIndex} />
+    </span>
   {/each}
   {#if change.lanes.length > LANES_SHOWN}<span class="soft">+{change.lanes.length - LANES_SHOWN}</span>{/if}
-  {#if change.request !== undefined}<span class="request" role="status" data-testid="change-request"><Icon name="alert" size={14} />{app.messages.told(change.request)}</span>{/if}
+  {#if change.request !== undefined}<span class="request" role="status" data-testid="change-request">
+      <Icon name="alert" size={14} />{app.messages.told(change.request)}
+    </span>{/if}
   <progress max="100" value={percent} aria-label={title}></progress>
   <span class="figures" data-testid="change-figures">
     {#if change.status === 'stopping'}<span>{text.stopping}</span>
     {:else if change.following !== undefined}
-      <span>{jobs.import.following(change.following.keyCount, change.following.changesPerSecond, change.following.behindMs)}</span>
+      <span>
+        {jobs.import.following(change.following.keyCount, change.following.changesPerSecond, change.following.behindMs)}
+      </span>
     {:else}
-      {#if moving !== undefined}<span>{moving.slotCount === 0 ? `${percent}%` : text.slots(moving.slotsDone, moving.slotCount)}</span>
+      {#if moving !== undefined}<span>
+          {moving.slotCount === 0 ? `${percent}%` : text.slots(moving.slotsDone, moving.slotCount)}
+        </span>
       {:else if change.stepCount > 0}<span>{text.steps(change.stepsDone, change.stepCount)}</span>{/if}
-      {#if moving !== undefined && moving.keyCount > 0}<span>{text.keys(moving.keysDone, moving.keysPerSecond)}{#if change.mostKeysPerSecond !== undefined}&nbsp;({text.most(change.mostKeysPerSecond)}){/if}</span>{/if}
+      {#if moving !== undefined && moving.keyCount > 0}<span>
+          {text.keys(
+            moving.keysDone,
+            moving.keysPerSecond,
+          )}{#if change.mostKeysPerSecond !== undefined}&nbsp;({text.most(change.mostKeysPerSecond)}){/if}
+        </span>{/if}
       {#if moving?.leftMs !== undefined}<span>{text.left(moving.leftMs)}</span>{/if}
-      {#if change.clients !== undefined}<span title={text.clientsHint(change.clients.worstAt)} data-testid="change-clients">{text.clients(change.clients.usualMs, change.clients.worstMs)}</span>{/if}
+      {#if change.clients !== undefined}<span
+          title={text.clientsHint(change.clients.worstAt)}
+          data-testid="change-clients"
+        >
+          {text.clients(change.clients.usualMs, change.clients.worstMs)}
+        </span>{/if}
     {/if}
   </span>
   <span class="actions">
     {#if canSlow(change)}
-      <button type="button" class="button quiet" data-testid="change-slower" onclick={() => pace('slower')}>{text.slower}</button>
-      <button type="button" class="button quiet" data-testid="change-faster" disabled={change.mostKeysPerSecond === undefined} onclick={() => pace('faster')}>{text.faster}</button>
+      <button type="button" class="button quiet" data-testid="change-slower" onclick={() => pace('slower')}>
+        {text.slower}
+      </button>
+      <button
+        type="button"
+        class="button quiet"
+        data-testid="change-faster"
+        disabled={change.mostKeysPerSecond === undefined}
+        onclick={() => pace('faster')}
+      >
+        {text.faster}
+      </button>
     {/if}
     {#if change.status === 'running'}
-      {#if change.following !== undefined && change.awaitsSwitchOver}<button type="button" class="button primary" data-testid="change-switch-over" onclick={switchOver}>{jobs.import.switchOver}</button>{/if}
-      <button type="button" class="button" data-testid="change-pause" onclick={() => void tell(app.changes.stop(change.changeId))}>{canGoOn ? text.pause : app.messages.app.cancel}</button>
-      {#if canGoOn && change.kind !== 'rollback' && connection?.readOnly === false}<button type="button" class="button" data-testid="change-turn-back" onclick={() => void tell(app.changes.turnBack(change.changeId))}>{change.keysStay ? text.giveUp : text.takeBack}</button>{/if}
+      {#if change.following !== undefined && change.awaitsSwitchOver}<button
+          type="button"
+          class="button primary"
+          data-testid="change-switch-over"
+          onclick={switchOver}
+        >
+          {jobs.import.switchOver}
+        </button>{/if}
+      <button
+        type="button"
+        class="button"
+        data-testid="change-pause"
+        onclick={() => void tell(app.changes.stop(change.changeId))}
+      >
+        {canGoOn ? text.pause : app.messages.app.cancel}
+      </button>
+      {#if canGoOn && change.kind !== 'rollback' && connection?.readOnly === false}<button
+          type="button"
+          class="button"
+          data-testid="change-turn-back"
+          onclick={() => void tell(app.changes.turnBack(change.changeId))}
+        >
+          {change.keysStay ? text.giveUp : text.takeBack}
+        </button>{/if}
     {/if}
-    <button type="button" class="button quiet" data-testid="change-details" onclick={() => void showDetails()}>{text.details}</button>
+    <button type="button" class="button quiet" data-testid="change-details" onclick={() => void showDetails()}>
+      {text.details}
+    </button>
   </span>
 </div>
 

@@ -26,9 +26,17 @@
       canvas.height = Math.round(HEIGHT * devicePixelRatio)
       for (const { first, last, holder, isMoved } of runs[which]) {
         ctx.globalAlpha = isMoved || movedCount === 0 ? 1 : STAYING
-        ctx.fillStyle = holder === -1 ? style.getPropertyValue('--bad-soft') : (colors[(map.holders[holder]?.colorIndex ?? 0) % SHARD_COLOR_COUNT] ?? '')
+        ctx.fillStyle =
+          holder === -1
+            ? style.getPropertyValue('--bad-soft')
+            : (colors[(map.holders[holder]?.colorIndex ?? 0) % SHARD_COLOR_COUNT] ?? '')
         // A single slot is narrower than a pixel, and has to be seen all the same.
-        ctx.fillRect(first * scale, 0, Math.max(isMoved ? devicePixelRatio : 0, (last - first + 1) * scale), canvas.height)
+        ctx.fillRect(
+          first * scale,
+          0,
+          Math.max(isMoved ? devicePixelRatio : 0, (last - first + 1) * scale),
+          canvas.height,
+        )
       }
     }
   }
@@ -39,9 +47,15 @@
 </script>
 
 <div class="maps" role="img" aria-label={text.label(movedCount)} data-testid="change-map">
-  <span>{text.now}</span><div class="strip" bind:clientWidth={width}><canvas style:height="{HEIGHT}px" {@attach paint(0)}></canvas></div>
-  <span>{text.after}</span><div class="strip"><canvas style:height="{HEIGHT}px" {@attach paint(1)}></canvas></div>
-  <div class="ticks">{#each TICKS as slot (slot)}<small style:left="{(slot / (SLOT_COUNT - 1)) * 100}%" style:transform={anchor(slot)}>{slot}</small>{/each}</div>
+  <span>{text.now}</span>
+  <div class="strip" bind:clientWidth={width}><canvas style:height="{HEIGHT}px" {@attach paint(0)}></canvas></div>
+  <span>{text.after}</span>
+  <div class="strip"><canvas style:height="{HEIGHT}px" {@attach paint(1)}></canvas></div>
+  <div class="ticks">
+    {#each TICKS as slot (slot)}<small style:left="{(slot / (SLOT_COUNT - 1)) * 100}%" style:transform={anchor(slot)}>
+        {slot}
+      </small>{/each}
+  </div>
 </div>
 
 <style>

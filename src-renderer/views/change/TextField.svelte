@@ -26,13 +26,29 @@
     if (refused === undefined) onchoose(typed)
   }
 
-  const shared = $derived({ id, class: 'input', placeholder, autocomplete: 'off', spellcheck: false, 'data-testid': testId, 'aria-invalid': complaint !== undefined, 'aria-describedby': `${id}-note`, onchange: take } as const)
+  const shared = $derived({
+    id,
+    class: 'input',
+    placeholder,
+    autocomplete: 'off',
+    spellcheck: false,
+    'data-testid': testId,
+    'aria-invalid': complaint !== undefined,
+    'aria-describedby': `${id}-note`,
+    onchange: take,
+  } as const)
 </script>
 
 <div class="field">
   <label class="field-label" for={id}>{label}</label>
-  {#if kind === 'lines'}<textarea {...shared} rows="6" bind:value={typed}></textarea>{:else}<input {...shared} type={kind} bind:value={typed} />{/if}
-  {#if complaint !== undefined}<p class="problem" id="{id}-note" role="alert">{complaint}</p>{:else if hint !== undefined}<p class="hint" id="{id}-note">{hint}</p>{/if}
+  {#if kind === 'lines'}<textarea {...shared} rows="6" bind:value={typed}></textarea>{:else}<input
+      {...shared}
+      type={kind}
+      bind:value={typed}
+    />{/if}
+  {#if complaint !== undefined}<p class="problem" id="{id}-note" role="alert">
+      {complaint}
+    </p>{:else if hint !== undefined}<p class="hint" id="{id}-note">{hint}</p>{/if}
 </div>
 
 <style>

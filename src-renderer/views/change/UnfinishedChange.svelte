@@ -28,13 +28,33 @@
   <Icon name="alert" size={14} />
   <strong>{app.messages.changes.titles[operation.kind] ?? operation.kind}</strong>
   <span class="soft">
-    {operation.isUnderWay ? text.elsewhere : operation.isRollingBack ? text.halfBack : isPaused ? text.paused : text.interrupted} · {formatClock(Date.parse(operation.startedAt)).slice(0, 5)} · {text.steps(operation.stepsDone, operation.stepCount)}
+    {operation.isUnderWay
+      ? text.elsewhere
+      : operation.isRollingBack
+        ? text.halfBack
+        : isPaused
+          ? text.paused
+          : text.interrupted} · {formatClock(Date.parse(operation.startedAt)).slice(0, 5)} · {text.steps(
+      operation.stepsDone,
+      operation.stepCount,
+    )}
     {#if others > 0}{text.others(others)}{/if}
   </span>
-  <span class="reason truncate" title={operation.failure}>{operation.failure === undefined || isPaused ? '' : app.messages.told(operation.failure)}</span>
+  <span class="reason truncate" title={operation.failure}>
+    {operation.failure === undefined || isPaused ? '' : app.messages.told(operation.failure)}
+  </span>
   {#if mayChange && !operation.isUnderWay}
-    {#if !operation.isRollingBack}<button type="button" class="button primary" data-testid="change-go-on" onclick={() => onfinish('resume')}>{text.goOn}</button>{/if}
-    <button type="button" class="button" data-testid="change-take-back" onclick={() => onfinish('rollback')}>{operation.keysStay ? text.giveUp : text.takeBack}</button>
+    {#if !operation.isRollingBack}<button
+        type="button"
+        class="button primary"
+        data-testid="change-go-on"
+        onclick={() => onfinish('resume')}
+      >
+        {text.goOn}
+      </button>{/if}
+    <button type="button" class="button" data-testid="change-take-back" onclick={() => onfinish('rollback')}>
+      {operation.keysStay ? text.giveUp : text.takeBack}
+    </button>
   {/if}
   <button type="button" class="button quiet" data-testid="change-details" onclick={showDetails}>{text.details}</button>
 </div>

@@ -21,15 +21,28 @@
       {#each verified.divergedReplicas as name (name)}<li>{text.diverged(name)}</li>{/each}
       {#if verified.libraryCount}<li>{text.libraries(verified.libraryCount)}</li>{/if}
       {#if verified.fewerCount > 0 || verified.meanwhile?.evicted}
-        <li>{verified.fewerCount > 0 ? text.gone(verified.fewerCount) : ''} {verified.meanwhile === undefined ? text.noCounters : text.counters(verified.meanwhile.expired, verified.meanwhile.evicted, verified.meanwhile.deletingCommands)}</li>
+        <li>
+          {verified.fewerCount > 0 ? text.gone(verified.fewerCount) : ''}
+          {verified.meanwhile === undefined
+            ? text.noCounters
+            : text.counters(
+                verified.meanwhile.expired,
+                verified.meanwhile.evicted,
+                verified.meanwhile.deletingCommands,
+              )}
+        </li>
       {/if}
       {#if verified.writtenOffCount > 0}<li>{text.writtenOff(verified.writtenOffCount)}</li>{/if}
     </ul>
   </div>
   <table>
-    <thead><tr><th scope="col">{text.node}</th><th scope="col">{text.before}</th><th scope="col">{text.after}</th></tr></thead>
+    <thead>
+      <tr><th scope="col">{text.node}</th><th scope="col">{text.before}</th><th scope="col">{text.after}</th></tr>
+    </thead>
     <tbody>
-      {#each verified.nodes as node, index (index)}<tr><td>{node.address}</td><td>{formatCount(node.keysBefore)}</td><td>{formatCount(node.keysAfter)}</td></tr>{/each}
+      {#each verified.nodes as node, index (index)}<tr>
+          <td>{node.address}</td><td>{formatCount(node.keysBefore)}</td><td>{formatCount(node.keysAfter)}</td>
+        </tr>{/each}
     </tbody>
   </table>
 </section>

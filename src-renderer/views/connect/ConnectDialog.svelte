@@ -70,14 +70,24 @@
 
   async function showInvalid() {
     if (form.invalid === undefined) return
-    part = ({ address: 'server', db: 'server', sentinelGroup: 'sentinel', sshTarget: 'tunnel', natMap: 'map' } as const)[form.invalid]
+    part = (
+      { address: 'server', db: 'server', sentinelGroup: 'sentinel', sshTarget: 'tunnel', natMap: 'map' } as const
+    )[form.invalid]
     await tick()
   }
 </script>
 
-<Dialog title={saved === undefined ? text.title : text.editTitle} lead={text.lead} testId="connect-dialog" wide {onclose}>
+<Dialog
+  title={saved === undefined ? text.title : text.editTitle}
+  lead={text.lead}
+  testId="connect-dialog"
+  wide
+  {onclose}
+>
   <form onsubmit={connect} novalidate>
-    <div class="tabs"><TabList label={text.parts} {tabs} selected={part} panel="connect-part" onselect={(id) => (part = id)} /></div>
+    <div class="tabs">
+      <TabList label={text.parts} {tabs} selected={part} panel="connect-part" onselect={(id) => (part = id)} />
+    </div>
     <div class="part" id="connect-part" role="tabpanel" aria-label={text.part[part]}>
       {#if part === 'server'}
         <ServerPart {form} secretsKept={saved !== undefined && saved.secretsKept !== 'none'} />
@@ -94,19 +104,40 @@
     {#if form.offeredKey !== undefined}
       <div class="offer" role="status" data-testid="host-key-offer">
         <p>{text.hostKeyOffer(form.offeredKey)}</p>
-        <button type="button" class="button" data-testid="accept-host-key" onclick={() => form.acceptKey()}>{text.acceptKey}</button>
+        <button type="button" class="button" data-testid="accept-host-key" onclick={() => form.acceptKey()}>
+          {text.acceptKey}
+        </button>
       </div>
     {/if}
-    {#if form.failure && (form.failure.code !== 'HOST_KEY' || form.fields.hostKey !== '')}<Failure failure={form.failure} testId="connect-error" />{/if}
+    {#if form.failure && (form.failure.code !== 'HOST_KEY' || form.fields.hostKey !== '')}<Failure
+        failure={form.failure}
+        testId="connect-error"
+      />{/if}
     {#if form.report}<TestReport report={form.report} onmap={() => (part = 'map')} />{/if}
-    {#if form.draft && form.draft.tunnel === undefined && form.draft.natMap?.length === 0}<ShellCommand command={shellCommandOf(form.draft)} />{/if}
+    {#if form.draft && form.draft.tunnel === undefined && form.draft.natMap?.length === 0}<ShellCommand
+        command={shellCommandOf(form.draft)}
+      />{/if}
     <footer>
-      <button type="button" class="button" data-testid="connect-test" disabled={form.busy !== undefined} onclick={test}>{form.busy === 'test' ? text.testing : text.test}</button>
-      {#if saved !== undefined}<button type="button" class="button" class:sure={removing} data-testid="profile-remove" onclick={remove}>{removing ? text.removeSure : text.remove}</button>{/if}
+      <button type="button" class="button" data-testid="connect-test" disabled={form.busy !== undefined} onclick={test}>
+        {form.busy === 'test' ? text.testing : text.test}
+      </button>
+      {#if saved !== undefined}<button
+          type="button"
+          class="button"
+          class:sure={removing}
+          data-testid="profile-remove"
+          onclick={remove}
+        >
+          {removing ? text.removeSure : text.remove}
+        </button>{/if}
       <span></span>
       <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
-      <button type="button" class="button" data-testid="connect-save" disabled={form.busy !== undefined} onclick={save}>{text.save}</button>
-      <button type="submit" class="button primary" data-testid="connect-submit" disabled={form.busy !== undefined}>{form.busy === 'open' ? text.busy : text.submit}</button>
+      <button type="button" class="button" data-testid="connect-save" disabled={form.busy !== undefined} onclick={save}>
+        {text.save}
+      </button>
+      <button type="submit" class="button primary" data-testid="connect-submit" disabled={form.busy !== undefined}>
+        {form.busy === 'open' ? text.busy : text.submit}
+      </button>
     </footer>
   </form>
 </Dialog>

@@ -54,20 +54,53 @@
   <div class="form-stack">
     <h3>{exported.count === 0 ? text.nothing : text.exportHeading(exported.count)}</h3>
     {#if exported.count > 0}
-      <textarea class="input mono" readonly rows="8" aria-label={text.exportHeading(exported.count)} data-testid="export-text" value={exported.text}></textarea>
+      <textarea
+        class="input mono"
+        readonly
+        rows="8"
+        aria-label={text.exportHeading(exported.count)}
+        data-testid="export-text"
+        value={exported.text}></textarea>
       <div class="actions">
-        <button type="button" class="button" onclick={() => saveTextFile('connections.slotscope', exported.text)}>{text.saveFile}</button>
+        <button type="button" class="button" onclick={() => saveTextFile('connections.slotscope', exported.text)}>
+          {text.saveFile}
+        </button>
         <CopyButton text={() => exported.text} label={app.messages.app.copy} showLabel />
       </div>
     {/if}
     <h3>{text.importHeading}</h3>
-    <textarea class="input mono" rows="5" aria-label={text.importHint} placeholder={text.importHint} data-testid="import-text" bind:value={pasted} spellcheck="false"></textarea>
+    <textarea
+      class="input mono"
+      rows="5"
+      aria-label={text.importHint}
+      placeholder={text.importHint}
+      data-testid="import-text"
+      bind:value={pasted}
+      spellcheck="false"></textarea>
     <div class="actions">
-      <button type="button" class="button primary" data-testid="import-now" disabled={pasted.trim() === ''} onclick={() => void take([pasted])}>{text.importNow}</button>
-      <label class="button"><input class="visually-hidden" type="file" multiple accept=".slotscope,.json,application/json" onchange={choose} />{text.chooseFile}</label>
+      <button
+        type="button"
+        class="button primary"
+        data-testid="import-now"
+        disabled={pasted.trim() === ''}
+        onclick={() => void take([pasted])}
+      >
+        {text.importNow}
+      </button>
+      <label class="button">
+        <input
+          class="visually-hidden"
+          type="file"
+          multiple
+          accept=".slotscope,.json,application/json"
+          onchange={choose}
+        />{text.chooseFile}
+      </label>
     </div>
     {#if failure}<Failure {failure} />{/if}
-    {#if outcome}<p role="status" data-testid="import-outcome">{text.imported(outcome.count, outcome.skippedCount)}</p>{/if}
+    {#if outcome}<p role="status" data-testid="import-outcome">
+        {text.imported(outcome.count, outcome.skippedCount)}
+      </p>{/if}
   </div>
 </Dialog>
 

@@ -22,14 +22,47 @@
   <p>{text.mapLead}</p>
   {#if form.fields.natMap.length > 0}
     <table>
-      <thead><tr><th scope="col">{text.announced}</th><th scope="col">{text.actual}</th><th scope="col">{text.boundTo}</th><td></td></tr></thead>
+      <thead>
+        <tr>
+          <th scope="col">{text.announced}</th><th scope="col">{text.actual}</th><th scope="col">{text.boundTo}</th><td
+          ></td>
+        </tr>
+      </thead>
       <tbody>
         {#each form.fields.natMap as row, index (index)}
           <tr>
-            <td><input class="input mono" aria-label={text.announced} placeholder="10.0.0.5:6379" bind:value={row.announced} autocomplete="off" spellcheck="false" /></td>
-            <td><input class="input mono" aria-label={text.actual} placeholder="127.0.0.1:16379" bind:value={row.actual} autocomplete="off" spellcheck="false" /></td>
+            <td>
+              <input
+                class="input mono"
+                aria-label={text.announced}
+                placeholder="10.0.0.5:6379"
+                bind:value={row.announced}
+                autocomplete="off"
+                spellcheck="false"
+              />
+            </td>
+            <td>
+              <input
+                class="input mono"
+                aria-label={text.actual}
+                placeholder="127.0.0.1:16379"
+                bind:value={row.actual}
+                autocomplete="off"
+                spellcheck="false"
+              />
+            </td>
             <td class="mono" title={row.nodeId}>{row.nodeId === '' ? text.anyNode : `${row.nodeId.slice(0, 8)}…`}</td>
-            <td><button type="button" class="icon-button" aria-label={text.removeRow(row.announced)} title={text.removeRow(row.announced)} onclick={() => remove(index)}><Icon name="trash" size={14} /></button></td>
+            <td>
+              <button
+                type="button"
+                class="icon-button"
+                aria-label={text.removeRow(row.announced)}
+                title={text.removeRow(row.announced)}
+                onclick={() => remove(index)}
+              >
+                <Icon name="trash" size={14} />
+              </button>
+            </td>
           </tr>
         {/each}
       </tbody>
@@ -37,9 +70,26 @@
   {/if}
   {#if form.invalid === 'natMap'}<p class="problem" role="alert">{text.mapInvalid}</p>{/if}
   <div class="actions">
-    <button type="button" class="button" data-testid="map-add" onclick={add}><Icon name="plus" size={14} />{text.addRow}</button>
-    <button type="button" class="button" data-testid="map-probe" disabled={form.busy !== undefined} onclick={() => void form.probe()}><Icon name="search" size={14} />{form.busy === 'probe' ? text.probing : text.probe}</button>
-    {#if form.found.length > 0}<button type="button" class="button primary" data-testid="map-take" onclick={() => form.takeFound()}>{text.takeFound(form.found.length)}</button>{/if}
+    <button type="button" class="button" data-testid="map-add" onclick={add}>
+      <Icon name="plus" size={14} />{text.addRow}
+    </button>
+    <button
+      type="button"
+      class="button"
+      data-testid="map-probe"
+      disabled={form.busy !== undefined}
+      onclick={() => void form.probe()}
+    >
+      <Icon name="search" size={14} />{form.busy === 'probe' ? text.probing : text.probe}
+    </button>
+    {#if form.found.length > 0}<button
+        type="button"
+        class="button primary"
+        data-testid="map-take"
+        onclick={() => form.takeFound()}
+      >
+        {text.takeFound(form.found.length)}
+      </button>{/if}
   </div>
   {#if form.proposals !== undefined}
     <ul class="proposals" data-testid="map-proposals">
@@ -48,7 +98,9 @@
           <span class="mono">{formatAddress(proposal.announced)}</span>
           <span class={TONES[proposal.verdict]}>
             {text.verdict[proposal.verdict]}
-            {#if proposal.verdict === 'found' && proposal.actual}<span class="mono">{formatAddress(proposal.actual)}</span>{/if}
+            {#if proposal.verdict === 'found' && proposal.actual}<span class="mono">
+                {formatAddress(proposal.actual)}
+              </span>{/if}
           </span>
           {#if proposal.detail}<small>{app.messages.told(proposal.detail)}</small>{/if}
         </li>

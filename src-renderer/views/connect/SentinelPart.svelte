@@ -14,13 +14,46 @@
 <div class="form-stack">
   <label class="field">
     <span>{text.group}</span>
-    <input class="input mono" name="sentinelGroup" list={listId} maxlength="512" placeholder={url?.sentinelGroup ?? text.groupPlaceholder} bind:value={form.fields.sentinelGroup} oninput={() => (form.invalid = undefined)} aria-invalid={form.invalid === 'sentinelGroup'} autocomplete="off" spellcheck="false" />
-    {#if form.invalid === 'sentinelGroup'}<span class="problem" role="alert">{text.groupInvalid}</span>{:else}<small>{groups.length > 0 ? text.watched(groups.join(', ')) : text.groupHint}</small>{/if}
+    <input
+      class="input mono"
+      name="sentinelGroup"
+      list={listId}
+      maxlength="512"
+      placeholder={url?.sentinelGroup ?? text.groupPlaceholder}
+      bind:value={form.fields.sentinelGroup}
+      oninput={() => (form.invalid = undefined)}
+      aria-invalid={form.invalid === 'sentinelGroup'}
+      autocomplete="off"
+      spellcheck="false"
+    />
+    {#if form.invalid === 'sentinelGroup'}<span class="problem" role="alert">{text.groupInvalid}</span>{:else}<small>
+        {groups.length > 0 ? text.watched(groups.join(', ')) : text.groupHint}
+      </small>{/if}
   </label>
-  <datalist id={listId}>{#each groups as name (name)}<option value={name}></option>{/each}</datalist>
+  <datalist id={listId}>
+    {#each groups as name (name)}<option value={name}></option>{/each}
+  </datalist>
   <div class="form-row">
-    <label class="field"><span>{text.username}</span><input class="input" name="sentinelUsername" placeholder={url?.sentinelUsername ?? app.messages.connect.usernamePlaceholder} bind:value={form.fields.sentinelUsername} autocomplete="off" spellcheck="false" /></label>
-    <label class="field"><span>{text.password}</span><input class="input" type="password" name="sentinelPassword" placeholder={secretsKept ? text.passwordKept : ''} bind:value={form.fields.sentinelPassword} autocomplete="off" /></label>
+    <label class="field">
+      <span>{text.username}</span><input
+        class="input"
+        name="sentinelUsername"
+        placeholder={url?.sentinelUsername ?? app.messages.connect.usernamePlaceholder}
+        bind:value={form.fields.sentinelUsername}
+        autocomplete="off"
+        spellcheck="false"
+      />
+    </label>
+    <label class="field">
+      <span>{text.password}</span><input
+        class="input"
+        type="password"
+        name="sentinelPassword"
+        placeholder={secretsKept ? text.passwordKept : ''}
+        bind:value={form.fields.sentinelPassword}
+        autocomplete="off"
+      />
+    </label>
   </div>
   <small>{text.loginHint}</small>
 </div>

@@ -12,7 +12,11 @@
   const read = $derived(readAddressInput(form.fields.address))
   const url = $derived(read instanceof BadUrl ? undefined : read)
   const unused = $derived(url === undefined ? [] : unusedParts(url, form.fields))
-  const problem = $derived(read instanceof BadUrl && (read.kind === 'unknown' || read.kind === 'conflict') ? text.urlProblems[read.kind](read.part) : text.addressInvalid)
+  const problem = $derived(
+    read instanceof BadUrl && (read.kind === 'unknown' || read.kind === 'conflict')
+      ? text.urlProblems[read.kind](read.part)
+      : text.addressInvalid,
+  )
 
   function selectAll(input: HTMLInputElement) {
     input.focus()
@@ -44,19 +48,53 @@
     {/if}
   </label>
   <div class="form-row login">
-    <label class="field"><span>{text.username}</span><input class="input" name="username" placeholder={text.usernamePlaceholder} bind:value={form.fields.username} autocomplete="off" spellcheck="false" /></label>
+    <label class="field">
+      <span>{text.username}</span><input
+        class="input"
+        name="username"
+        placeholder={text.usernamePlaceholder}
+        bind:value={form.fields.username}
+        autocomplete="off"
+        spellcheck="false"
+      />
+    </label>
     <label class="field">
       <span>{text.password}</span>
-      <input class="input" type="password" name="password" placeholder={secretsKept ? text.passwordKept : text.passwordPlaceholder} bind:value={form.fields.password} autocomplete="off" />
+      <input
+        class="input"
+        type="password"
+        name="password"
+        placeholder={secretsKept ? text.passwordKept : text.passwordPlaceholder}
+        bind:value={form.fields.password}
+        autocomplete="off"
+      />
     </label>
     <label class="field">
       <span>{text.db}</span>
-      <input class="input" name="db" inputmode="numeric" placeholder={String(url?.db ?? 0)} bind:value={form.fields.db} oninput={() => (form.invalid = undefined)} aria-invalid={form.invalid === 'db'} autocomplete="off" />
+      <input
+        class="input"
+        name="db"
+        inputmode="numeric"
+        placeholder={String(url?.db ?? 0)}
+        bind:value={form.fields.db}
+        oninput={() => (form.invalid = undefined)}
+        aria-invalid={form.invalid === 'db'}
+        autocomplete="off"
+      />
     </label>
   </div>
   {#if form.invalid === 'db'}<p class="problem" role="alert">{text.dbInvalid}</p>{/if}
   <div class="form-row three">
-    <label class="field"><span>{text.name}</span><input class="input" name="name" maxlength="60" placeholder={text.namePlaceholder} bind:value={form.fields.name} autocomplete="off" /></label>
+    <label class="field">
+      <span>{text.name}</span><input
+        class="input"
+        name="name"
+        maxlength="60"
+        placeholder={text.namePlaceholder}
+        bind:value={form.fields.name}
+        autocomplete="off"
+      />
+    </label>
     <label class="field">
       <span>{text.environment}</span>
       <select class="input" name="environment" bind:value={form.fields.environment}>
@@ -66,7 +104,11 @@
     <label class="field">
       <span>{text.color}</span>
       <span class="color">
-        <i style:background={form.fields.color === '' ? `var(--environment-${form.fields.environment})` : `var(--shard-${form.fields.color})`}></i>
+        <i
+          style:background={form.fields.color === ''
+            ? `var(--environment-${form.fields.environment})`
+            : `var(--shard-${form.fields.color})`}
+        ></i>
         <select class="input" name="color" bind:value={form.fields.color}>
           <option value="">{text.colorOwn}</option>
           {#each text.colors as name, index (index)}<option value={String(index)}>{name}</option>{/each}

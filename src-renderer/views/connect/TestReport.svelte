@@ -37,9 +37,13 @@
     <strong class="bad">{text.noneAnswers}</strong>
   {:else}
     <strong>{text.summary(text.kind[report.kind], reached, report.nodes.length)}</strong>
-    {#if report.kind === 'cluster'}<span>{app.messages.topology.stateLabel}{app.messages.app.colon}{app.messages.topology.states[report.state]}</span>{/if}
+    {#if report.kind === 'cluster'}<span>
+        {app.messages.topology.stateLabel}{app.messages.app.colon}{app.messages.topology.states[report.state]}
+      </span>{/if}
   {/if}
-  {#if report.strangers.length > 0}<p class="bad">{text.strangers(report.strangers.map(formatAddress).join(', '))}</p>{/if}
+  {#if report.strangers.length > 0}<p class="bad">
+      {text.strangers(report.strangers.map(formatAddress).join(', '))}
+    </p>{/if}
   {#if someForeign}<p>{text.foreignNote}</p>{/if}
   {#if someAstray}<button type="button" class="button" onclick={onmap}>{text.tryMap}</button>{/if}
   <h3>{text.seeds}</h3>
@@ -48,7 +52,11 @@
       <li>
         <HealthMark {...healthLook(seed.failure === undefined ? 'ok' : 'unreachable')} />
         <span class="mono">{formatAddress(seed.address)}</span>
-        <span class="why">{seed.failure === undefined ? text.answers(formatDuration(Math.round(seed.durationMs))) : app.messages.told(seed.failure.message)}</span>
+        <span class="why">
+          {seed.failure === undefined
+            ? text.answers(formatDuration(Math.round(seed.durationMs)))
+            : app.messages.told(seed.failure.message)}
+        </span>
       </li>
     {/each}
   </ul>

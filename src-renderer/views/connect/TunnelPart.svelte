@@ -7,7 +7,11 @@
 </script>
 
 <div class="form-stack">
-  <label class="check"><input type="checkbox" name="useTunnel" bind:checked={form.fields.useTunnel} /><span><strong>{text.useTunnel}</strong><br />{text.tunnelLead}</span></label>
+  <label class="check">
+    <input type="checkbox" name="useTunnel" bind:checked={form.fields.useTunnel} /><span>
+      <strong>{text.useTunnel}</strong><br />{text.tunnelLead}
+    </span>
+  </label>
   <fieldset disabled={!form.fields.useTunnel}>
     <div class="form-row">
       <label class="field">
@@ -24,13 +28,40 @@
         />
         {#if form.invalid === 'sshTarget'}<span class="problem" role="alert">{text.sshTargetInvalid}</span>{/if}
       </label>
-      <label class="field"><span>{text.sshPassword}</span><input class="input" type="password" name="sshPassword" bind:value={form.fields.sshPassword} autocomplete="off" /></label>
+      <label class="field">
+        <span>{text.sshPassword}</span><input
+          class="input"
+          type="password"
+          name="sshPassword"
+          bind:value={form.fields.sshPassword}
+          autocomplete="off"
+        />
+      </label>
     </div>
     <div class="form-row">
-      <label class="field"><span>{text.sshKeyFile}</span><input class="input mono" name="sshKeyFile" placeholder="~/.ssh/id_ed25519" bind:value={form.fields.sshKeyFile} autocomplete="off" spellcheck="false" /></label>
-      <label class="field"><span>{text.passphrase}</span><input class="input" type="password" name="sshPassphrase" bind:value={form.fields.sshPassphrase} autocomplete="off" /></label>
+      <label class="field">
+        <span>{text.sshKeyFile}</span><input
+          class="input mono"
+          name="sshKeyFile"
+          placeholder="~/.ssh/id_ed25519"
+          bind:value={form.fields.sshKeyFile}
+          autocomplete="off"
+          spellcheck="false"
+        />
+      </label>
+      <label class="field">
+        <span>{text.passphrase}</span><input
+          class="input"
+          type="password"
+          name="sshPassphrase"
+          bind:value={form.fields.sshPassphrase}
+          autocomplete="off"
+        />
+      </label>
     </div>
-    <label class="check"><input type="checkbox" name="useAgent" bind:checked={form.fields.useAgent} /><span>{text.useAgent}</span></label>
+    <label class="check">
+      <input type="checkbox" name="useAgent" bind:checked={form.fields.useAgent} /><span>{text.useAgent}</span>
+    </label>
     <div class="key">
       <span class="field-label">{text.hostKey}</span>
       {#if form.fields.hostKey === ''}

@@ -9,6 +9,13 @@
   const PAGES = ['export', 'review'] as const
 </script>
 
-<PageSwitch label={app.messages.tabs.deploy} pages={PAGES} names={app.messages.deploy.pages} selected={deploy.page} testId="deploy-page" onselect={(page) => (deploy.page = page)}>
+<PageSwitch
+  label={app.messages.tabs.deploy}
+  pages={PAGES}
+  names={app.messages.deploy.pages}
+  selected={deploy.page}
+  testId="deploy-page"
+  onselect={(page) => (deploy.page = page)}
+>
   {#if deploy.page === 'export'}<ExportPage />{:else}<ReviewPage />{/if}
 </PageSwitch>

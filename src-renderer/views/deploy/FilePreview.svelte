@@ -11,13 +11,20 @@
 
 <div class="preview">
   <header>
-    <select class="input mono" aria-label={text.file} data-testid="deploy-file" value={shown.path} onchange={({ currentTarget }) => (app.deploy.shownPath = currentTarget.value)}>
+    <select
+      class="input mono"
+      aria-label={text.file}
+      data-testid="deploy-file"
+      value={shown.path}
+      onchange={({ currentTarget }) => (app.deploy.shownPath = currentTarget.value)}
+    >
       {#each files as { path } (path)}<option value={path}>{path}</option>{/each}
     </select>
     <span>{text.fileCount(files.length)}</span>
     <CopyButton text={() => shown.text} label={app.messages.app.copy} showLabel />
   </header>
-  <textarea readonly class="mono" wrap="off" aria-label={shown.path} data-testid="deploy-preview" value={shown.text}></textarea>
+  <textarea readonly class="mono" wrap="off" aria-label={shown.path} data-testid="deploy-preview" value={shown.text}
+  ></textarea>
 </div>
 
 <style>

@@ -28,7 +28,11 @@
       review.shown = { name, result: { ok: false, code: 'REFUSED', message: text.tooLarge } }
       return
     }
-    await review.show(name, await Promise.all(files.map(async (file) => ({ path: pathOf(file), text: await textOf(file) }))), isFolder)
+    await review.show(
+      name,
+      await Promise.all(files.map(async (file) => ({ path: pathOf(file), text: await textOf(file) }))),
+      isFolder,
+    )
   }
 
   function showPasted(pasted: string) {
@@ -37,7 +41,11 @@
   }
 
   function openFolder(all: readonly File[]) {
-    void open(all[0]!.webkitRelativePath.split('/')[0]!, all.filter((file) => isReviewed(pathOf(file))), true)
+    void open(
+      all[0]!.webkitRelativePath.split('/')[0]!,
+      all.filter((file) => isReviewed(pathOf(file))),
+      true,
+    )
   }
 </script>
 
@@ -45,12 +53,30 @@
   {#snippet ask()}
     <div class="actions">
       <FileButton label={text.folder} kind="folder" testId="review-folder" onchoose={openFolder} />
-      <FileButton label={text.files} kind="files" testId="review-files" onchoose={(files) => void open(files.map(({ name }) => name).join(', '), files)} />
-      <button type="button" class="button" data-testid="review-example" onclick={() => void review.show(text.exampleName, [{ path: 'compose.yaml', text: EXAMPLE }])}>{text.example}</button>
+      <FileButton
+        label={text.files}
+        kind="files"
+        testId="review-files"
+        onchoose={(files) => void open(files.map(({ name }) => name).join(', '), files)}
+      />
+      <button
+        type="button"
+        class="button"
+        data-testid="review-example"
+        onclick={() => void review.show(text.exampleName, [{ path: 'compose.yaml', text: EXAMPLE }])}
+      >
+        {text.example}
+      </button>
     </div>
     <label class="field">
       <span>{text.paste}</span>
-      <textarea class="input" rows="5" spellcheck="false" maxlength={MOST_REVIEWED.chars} data-testid="review-paste" oninput={({ currentTarget }) => showPasted(currentTarget.value)}></textarea>
+      <textarea
+        class="input"
+        rows="5"
+        spellcheck="false"
+        maxlength={MOST_REVIEWED.chars}
+        data-testid="review-paste"
+        oninput={({ currentTarget }) => showPasted(currentTarget.value)}></textarea>
     </label>
   {/snippet}
   {#if review.shown === undefined}

@@ -11,14 +11,28 @@
   const hasSlots = $derived(nodes.some(({ slots }) => slots !== undefined))
   const hasRoles = $derived(nodes.some(({ role }) => role !== 'cluster'))
   /** The same fault with another port at each node is one finding to the reader. Each line that a server refuses is one of its own. */
-  const groups = $derived([...Map.groupBy(findings, ({ code, detail }) => (code === 'refused-setting' ? detail : code)).values()].map((same) => ({ ...same[0]!, names: [...new Set(same.flatMap(({ names }) => names))], details: same.map(({ detail }) => detail) })))
+  const groups = $derived(
+    [...Map.groupBy(findings, ({ code, detail }) => (code === 'refused-setting' ? detail : code)).values()].map(
+      (same) => ({
+        ...same[0]!,
+        names: [...new Set(same.flatMap(({ names }) => names))],
+        details: same.map(({ detail }) => detail),
+      }),
+    ),
+  )
   const TONES = { problem: 'bad', warning: 'warn', unjudged: 'note' } as const
 </script>
 
-<h3 data-testid="review-shape">{name}<span>{shape === undefined ? text.nodeCount(nodes.length) : text.shape(shape.primaries, shape.replicas, shape.sentinels)}</span></h3>
+<h3 data-testid="review-shape">
+  {name}<span>
+    {shape === undefined ? text.nodeCount(nodes.length) : text.shape(shape.primaries, shape.replicas, shape.sentinels)}
+  </span>
+</h3>
 {#if review.caution !== undefined}<p class="others" data-testid="review-caution">{text.caution(review.caution)}</p>{/if}
 {#each groups as finding, at (at)}
-  {#if finding.level === 'unjudged' && groups[at - 1]?.level !== 'unjudged'}<h4 data-testid="review-not-judged">{text.notJudged}</h4>{/if}
+  {#if finding.level === 'unjudged' && groups[at - 1]?.level !== 'unjudged'}<h4 data-testid="review-not-judged">
+      {text.notJudged}
+    </h4>{/if}
   <FindingCard tone={TONES[finding.level]} code={finding.code}>
     <strong>{text.finding(finding)}</strong>
     {#if finding.names.length > 0}<p>{finding.names.join(', ')}</p>{/if}

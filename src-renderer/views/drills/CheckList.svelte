@@ -6,7 +6,12 @@
 
   const { checks, isInline = false }: { checks: readonly Check[]; isInline?: boolean } = $props()
   const app = getApp()
-  const LOOKS = { ahead: { tone: 'muted', shape: 'question' }, checking: { tone: 'muted', shape: 'dots' }, met: { tone: 'ok', shape: 'check' }, missed: { tone: 'bad', shape: 'cross' } } as const
+  const LOOKS = {
+    ahead: { tone: 'muted', shape: 'question' },
+    checking: { tone: 'muted', shape: 'dots' },
+    met: { tone: 'ok', shape: 'check' },
+    missed: { tone: 'bad', shape: 'cross' },
+  } as const
 </script>
 
 {#if checks.length > 0}
@@ -15,7 +20,9 @@
       {@const status = app.messages.drills.drill.checks[check.status]}
       <li class={check.status} data-testid="drill-check" data-status={check.status}>
         <span class="mark" role="img" aria-label={status} title={status}><HealthMark {...LOOKS[check.status]} /></span>
-        <span>{expectationText(check.expectation, app.messages)}<strong>{measuredText(check, app.messages)}</strong></span>
+        <span>
+          {expectationText(check.expectation, app.messages)}<strong>{measuredText(check, app.messages)}</strong>
+        </span>
       </li>
     {/each}
   </ul>

@@ -16,4 +16,10 @@
   }
 </script>
 
-{#each CLIENT_COLUMNS as column (column)}<td class="number" class:bad={column === 'errors' && Boolean(figures?.errors)} data-testid={column}>{textOf(column)}</td>{/each}
+{#each CLIENT_COLUMNS as column (column)}<td
+    class="number"
+    class:bad={column === 'errors' && Boolean(figures?.errors)}
+    data-testid={column}
+  >
+    {textOf(column)}
+  </td>{/each}

@@ -19,7 +19,8 @@
 
   async function open(file: File) {
     const yaml = file.size > MOST_CHARS * MOST_BYTES_A_CHAR ? undefined : await readTextFile(file)
-    if (yaml === undefined || yaml.length > MOST_CHARS) drills.fileFailure = { name: file.name, code: 'REFUSED', message: text.tooLarge }
+    if (yaml === undefined || yaml.length > MOST_CHARS)
+      drills.fileFailure = { name: file.name, code: 'REFUSED', message: text.tooLarge }
     else await drills.read(file.name, yaml)
   }
 </script>
@@ -28,8 +29,18 @@
   {#each listings as listing, index (index)}
     {@const isOwn = listing === drills.own}
     <label class="check" class:chosen={listing === chosen}>
-      <input type="radio" name="drill" data-testid="drill-choice-{isOwn ? 'own' : listing.name}" checked={listing === chosen} onchange={() => (drills.chosen = listing)} />
-      <span><strong>{inLanguage(listing.title, app.language.tag)}</strong><br />{isOwn ? `${text.yours} · ` : ''}{text.steps(listing.stepCount)}</span>
+      <input
+        type="radio"
+        name="drill"
+        data-testid="drill-choice-{isOwn ? 'own' : listing.name}"
+        checked={listing === chosen}
+        onchange={() => (drills.chosen = listing)}
+      />
+      <span>
+        <strong>{inLanguage(listing.title, app.language.tag)}</strong><br />{isOwn
+          ? `${text.yours} · `
+          : ''}{text.steps(listing.stepCount)}
+      </span>
     </label>
   {/each}
 </fieldset>
@@ -37,15 +48,39 @@
 <div class="files">
   <FileButton label={text.open} testId="drill-file" onchoose={([file]) => void open(file!)} />
   {#if chosen !== undefined}
-    <button type="button" class="button quiet" data-testid="drill-yaml-toggle" aria-expanded={isYamlShown} onclick={() => (isYamlShown = !isYamlShown)}>{text.yaml}</button>
-    <button type="button" class="button quiet" data-testid="drill-save" onclick={() => saveTextFile(`${chosen.name || 'drill'}.yaml`, chosen.yaml, 'application/yaml')}>{text.save}</button>
+    <button
+      type="button"
+      class="button quiet"
+      data-testid="drill-yaml-toggle"
+      aria-expanded={isYamlShown}
+      onclick={() => (isYamlShown = !isYamlShown)}
+    >
+      {text.yaml}
+    </button>
+    <button
+      type="button"
+      class="button quiet"
+      data-testid="drill-save"
+      onclick={() => saveTextFile(`${chosen.name || 'drill'}.yaml`, chosen.yaml, 'application/yaml')}
+    >
+      {text.save}
+    </button>
     {#if isYamlShown}<CopyButton text={() => chosen.yaml} label={app.messages.app.copy} showLabel />{/if}
   {/if}
 </div>
 {#if drills.fileFailure !== undefined}
-  <div class="refused" data-testid="drill-file-failure"><strong class="mono">{drills.fileFailure.name}</strong><Failure failure={drills.fileFailure} /></div>
+  <div class="refused" data-testid="drill-file-failure">
+    <strong class="mono">{drills.fileFailure.name}</strong><Failure failure={drills.fileFailure} />
+  </div>
 {/if}
-{#if isYamlShown && chosen !== undefined}<textarea readonly class="input mono" wrap="off" rows="14" aria-label="YAML" data-testid="drill-yaml" value={chosen.yaml}></textarea>{/if}
+{#if isYamlShown && chosen !== undefined}<textarea
+    readonly
+    class="input mono"
+    wrap="off"
+    rows="14"
+    aria-label="YAML"
+    data-testid="drill-yaml"
+    value={chosen.yaml}></textarea>{/if}
 
 <style>
   fieldset {

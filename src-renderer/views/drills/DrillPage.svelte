@@ -10,15 +10,31 @@
   const drills = app.drills
   const text = $derived(app.messages.drills.drill)
   const run = $derived(drills.shown('drill'))
-  const title = $derived(run?.report?.title ?? [...drills.builtIn, drills.own].find((listing) => listing?.yaml === run?.settings.yaml)?.title)
+  const title = $derived(
+    run?.report?.title ??
+      [...drills.builtIn, drills.own].find((listing) => listing?.yaml === run?.settings.yaml)?.title,
+  )
 </script>
 
-<RunSheet heading={text.heading} lead={text.lead} settings={drills.chosen && { kind: 'drill', engine: drills.engine, yaml: drills.chosen.yaml, isGuided: drills.isGuided }} {run} title={title === undefined ? text.choice : inLanguage(title, app.language.tag)}>
+<RunSheet
+  heading={text.heading}
+  lead={text.lead}
+  settings={drills.chosen && {
+    kind: 'drill',
+    engine: drills.engine,
+    yaml: drills.chosen.yaml,
+    isGuided: drills.isGuided,
+  }}
+  {run}
+  title={title === undefined ? text.choice : inLanguage(title, app.language.tag)}
+>
   {#snippet choices()}<DrillChoice />{/snippet}
   {#snippet fields()}
     <label class="field">
       <span>{text.who}</span>
-      <select class="input" data-testid="drill-guided" bind:value={drills.isGuided}><option value={true}>{text.guided}</option><option value={false}>{text.unguided}</option></select>
+      <select class="input" data-testid="drill-guided" bind:value={drills.isGuided}>
+        <option value={true}>{text.guided}</option><option value={false}>{text.unguided}</option>
+      </select>
     </label>
   {/snippet}
   {#snippet report()}

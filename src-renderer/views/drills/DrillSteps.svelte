@@ -22,29 +22,56 @@
     const step = list.children[present]
     const inSight = isDone ? list.previousElementSibling : step
     inSight?.scrollIntoView({ block: 'nearest' })
-    if (isDue && document.activeElement === document.body) step?.querySelector<HTMLElement>('[data-testid=drill-act]')?.focus()
+    if (isDue && document.activeElement === document.body)
+      step?.querySelector<HTMLElement>('[data-testid=drill-act]')?.focus()
   })
 </script>
 
 {#if isDone}
   <div role="status" data-testid="drill-score" data-met={report.metCount} data-of={report.checkCount}>
-    <FindingCard tone={report.metCount === report.checkCount ? 'ok' : 'bad'} code="score"><strong>{text.score(report.metCount, report.checkCount)}</strong></FindingCard>
+    <FindingCard tone={report.metCount === report.checkCount ? 'ok' : 'bad'} code="score">
+      <strong>{text.score(report.metCount, report.checkCount)}</strong>
+    </FindingCard>
   </div>
 {/if}
 <ol bind:this={list}>
   {#each report.steps as { say, action, status, checks }, index (index)}
     {@const isNow = index === present}
-    <li class:now={isNow} class:ahead={status === 'ahead'} aria-current={isNow ? 'step' : undefined} data-testid="drill-step" data-status={status}>
+    <li
+      class:now={isNow}
+      class:ahead={status === 'ahead'}
+      aria-current={isNow ? 'step' : undefined}
+      data-testid="drill-step"
+      data-status={status}
+    >
       <StepMark number={index + 1} isDone={status === 'done'} {isNow} />
       <div class="step">
         <div aria-live={isNow ? 'polite' : undefined}>
-          {#if action !== undefined}<strong>{isNow && isDue ? `${text.yourTurn}${app.messages.app.colon}` : ''}{stepActionText(action, app.messages)}</strong>{/if}
+          {#if action !== undefined}<strong>
+              {isNow && isDue ? `${text.yourTurn}${app.messages.app.colon}` : ''}{stepActionText(action, app.messages)}
+            </strong>{/if}
           {#if say !== undefined}<p>{inLanguage(say, app.language.tag)}</p>{/if}
         </div>
         {#if isNow && isDue && action !== undefined}
           <div class="actions">
-            {#if isFault(action)}<button type="button" class="button primary" data-testid="drill-in-graph" disabled={connectionOf(run, app) === undefined} onclick={() => showSandbox(run, app)}><Icon name="topology" size={14} />{text.inGraph}</button>{/if}
-            <button type="button" class="button" class:primary={!isFault(action)} data-testid="drill-act" onclick={() => void app.drills.act(run)}>{isFault(action) ? text.act : text.actNow}</button>
+            {#if isFault(action)}<button
+                type="button"
+                class="button primary"
+                data-testid="drill-in-graph"
+                disabled={connectionOf(run, app) === undefined}
+                onclick={() => showSandbox(run, app)}
+              >
+                <Icon name="topology" size={14} />{text.inGraph}
+              </button>{/if}
+            <button
+              type="button"
+              class="button"
+              class:primary={!isFault(action)}
+              data-testid="drill-act"
+              onclick={() => void app.drills.act(run)}
+            >
+              {isFault(action) ? text.act : text.actNow}
+            </button>
           </div>
         {/if}
         <CheckList {checks} />

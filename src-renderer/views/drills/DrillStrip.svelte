@@ -23,13 +23,23 @@
 
   /** In the words of the node's menu. */
   function taskOf(action: StepAction): string {
-    const haveEnded = action.kind === 'restart' && sandbox?.nodes.every(({ port, status }) => status !== 'running' || !action.ports.includes(port)) === true
-    return haveEnded ? app.messages.faults.do.start(portsText(action.ports, app.messages)) : stepActionText(action, app.messages)
+    const haveEnded =
+      action.kind === 'restart' &&
+      sandbox?.nodes.every(({ port, status }) => status !== 'running' || !action.ports.includes(port)) === true
+    return haveEnded
+      ? app.messages.faults.do.start(portsText(action.ports, app.messages))
+      : stepActionText(action, app.messages)
   }
 
   function howTo(action: StepAction): string {
     const { length } = portsOf(action)
-    return !isFault(action) || app.layout.view !== 'topology' ? '' : length === 0 ? text.how.all : length === 1 ? text.how.one : text.how.several
+    return !isFault(action) || app.layout.view !== 'topology'
+      ? ''
+      : length === 0
+        ? text.how.all
+        : length === 1
+          ? text.how.one
+          : text.how.several
   }
 
   function showAll() {
@@ -40,30 +50,64 @@
 
 {#if run?.report !== undefined}
   {@const { title, steps, metCount, checkCount } = run.report}
-  <section aria-label={app.messages.drills.pages.drills} class:due={due !== undefined} data-testid="drill-strip" data-step={present} data-status={step?.status ?? run.status}>
+  <section
+    aria-label={app.messages.drills.pages.drills}
+    class:due={due !== undefined}
+    data-testid="drill-strip"
+    data-step={present}
+    data-status={step?.status ?? run.status}
+  >
     <div class="words" aria-live="polite">
       {#if step === undefined}
-        <p><strong>{inLanguage(title, app.language.tag)}{app.messages.app.colon}{run.status === 'done' ? text.score(metCount, checkCount) : app.messages.drills.run.status[run.status]}</strong></p>
+        <p>
+          <strong>
+            {inLanguage(title, app.language.tag)}{app.messages.app.colon}{run.status === 'done'
+              ? text.score(metCount, checkCount)
+              : app.messages.drills.run.status[run.status]}
+          </strong>
+        </p>
       {:else}
         <p>
           <small>{text.stepOf(present + 1, steps.length)}</small>
-          <strong data-testid="drill-task">{due !== undefined ? taskOf(due) : step.action?.kind === 'wait' ? stepActionText(step.action, app.messages) : text.acting}</strong>
+          <strong data-testid="drill-task">
+            {due !== undefined
+              ? taskOf(due)
+              : step.action?.kind === 'wait'
+                ? stepActionText(step.action, app.messages)
+                : text.acting}
+          </strong>
           {#if due !== undefined}<small>{howTo(due)}</small>{/if}
         </p>
-        {#if step.say !== undefined && (due !== undefined || step.action === undefined || step.checks.length === 0)}<p class="say">{inLanguage(step.say, app.language.tag)}</p>{/if}
+        {#if step.say !== undefined && (due !== undefined || step.action === undefined || step.checks.length === 0)}<p
+            class="say"
+          >
+            {inLanguage(step.say, app.language.tag)}
+          </p>{/if}
         {#if due === undefined}
           <CheckList checks={step.checks} isInline />
         {:else if present > 0}
           {@const { checks } = steps[present - 1]!}
           {@const met = checks.filter(({ status }) => status === 'met').length}
           <p class="before" data-testid="drill-before">
-            <HealthMark {...met === checks.length ? PASSED : MISSED} size={12} />{text.stepDone(present)}{checks.length === 0 ? '' : `${app.messages.app.colon}${text.score(met, checks.length)}`}
+            <HealthMark {...met === checks.length ? PASSED : MISSED} size={12} />{text.stepDone(
+              present,
+            )}{checks.length === 0 ? '' : `${app.messages.app.colon}${text.score(met, checks.length)}`}
           </p>
         {/if}
       {/if}
     </div>
-    {#if due !== undefined}<button type="button" class="button" class:primary={!isFault(due)} data-testid="drill-act" onclick={() => void app.drills.act(run)}>{isFault(due) ? text.act : text.actNow}</button>{/if}
-    <button type="button" class="button" class:quiet={step !== undefined} data-testid="drill-details" onclick={showAll}>{step === undefined ? text.results : text.details}<Icon name="arrow" size={14} /></button>
+    {#if due !== undefined}<button
+        type="button"
+        class="button"
+        class:primary={!isFault(due)}
+        data-testid="drill-act"
+        onclick={() => void app.drills.act(run)}
+      >
+        {isFault(due) ? text.act : text.actNow}
+      </button>{/if}
+    <button type="button" class="button" class:quiet={step !== undefined} data-testid="drill-details" onclick={showAll}>
+      {step === undefined ? text.results : text.details}<Icon name="arrow" size={14} />
+    </button>
   </section>
 {/if}
 

@@ -19,7 +19,14 @@
   })
 </script>
 
-<PageSwitch label={app.messages.tabs.drills} pages={DRILL_PAGES} names={app.messages.drills.pages} selected={drills.page} testId="drills-page" onselect={(page) => drills.turnTo(page)}>
+<PageSwitch
+  label={app.messages.tabs.drills}
+  pages={DRILL_PAGES}
+  names={app.messages.drills.pages}
+  selected={drills.page}
+  testId="drills-page"
+  onselect={(page) => drills.turnTo(page)}
+>
   {#if drills.page === 'drills'}
     <DrillPage />
   {:else if drills.page === 'stopwatch'}

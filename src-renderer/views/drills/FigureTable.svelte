@@ -16,7 +16,9 @@
   const { label, isHeaded = false, note, words, numbers, testId, children }: Props = $props()
 </script>
 
-{#if isHeaded}<h3>{label}{#if note}<span>{note}</span>{/if}</h3>{/if}
+{#if isHeaded}<h3>
+    {label}{#if note}<span>{note}</span>{/if}
+  </h3>{/if}
 <!-- The keyboard can scroll it sideways. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div role="group" tabindex="0" aria-label={label}>

@@ -10,7 +10,10 @@
 </script>
 
 <dl>
-  {#each figures as { id, name, value, isBad } (id)}<div><dt>{name}</dt><dd class:bad={isBad} data-testid="figure-{id}">{value ?? '–'}</dd></div>{/each}
+  {#each figures as { id, name, value, isBad } (id)}<div>
+      <dt>{name}</dt>
+      <dd class:bad={isBad} data-testid="figure-{id}">{value ?? '–'}</dd>
+    </div>{/each}
 </dl>
 
 <style>

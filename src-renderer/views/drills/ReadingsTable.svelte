@@ -16,14 +16,23 @@
   const STAGES = MARKS.filter((mark) => mark !== 'written')
 
   function nameOf({ run }: ReadingRow): string {
-    return isOfKind(run, 'drill') ? inLanguage(run.report!.title, app.language.tag) : `${text.faults[run.settings.fault]} · ${formatExactly(run.settings.nodeTimeoutMs)}`
+    return isOfKind(run, 'drill')
+      ? inLanguage(run.report!.title, app.language.tag)
+      : `${text.faults[run.settings.fault]} · ${formatExactly(run.settings.nodeTimeoutMs)}`
   }
 
   const count = (timeMs: number | undefined): string => (timeMs === undefined ? '–' : formatCount(Math.round(timeMs)))
 </script>
 
 {#if groups.length > 0}
-  <FigureTable label={app.messages.drills.run.earlier} isHeaded note={text.inMs} words={[text.what, app.messages.drills.run.engine]} numbers={[text.score, ...STAGES.map((mark) => text.marks[mark]), text.withoutService]} testId="readings">
+  <FigureTable
+    label={app.messages.drills.run.earlier}
+    isHeaded
+    note={text.inMs}
+    words={[text.what, app.messages.drills.run.engine]}
+    numbers={[text.score, ...STAGES.map((mark) => text.marks[mark]), text.withoutService]}
+    testId="readings"
+  >
     {#each groups as rows (rows[0]!.run.runId)}
       <tbody>
         {#each rows as row, index (row.run.runId)}
@@ -33,9 +42,15 @@
           <tr data-engine={run.settings.engine}>
             {#if index === 0}<th scope="rowgroup" rowspan={rows.length}>{nameOf(row)}</th>{/if}
             <td><RunLink {run} {shown} /></td>
-            <td class="number" class:bad={score !== undefined && score.metCount < score.checkCount}>{score === undefined ? '' : `${score.metCount}/${score.checkCount}`}</td>
-            {#each STAGES as mark (mark)}<td class="number">{#each readings as reading, at (at)}<div>{count(reading?.marksMs[mark])}</div>{/each}</td>{/each}
-            <td class="number">{#each readings as reading, at (at)}<div><strong>{count(reading?.withoutServiceMs)}</strong></div>{/each}</td>
+            <td class="number" class:bad={score !== undefined && score.metCount < score.checkCount}>
+              {score === undefined ? '' : `${score.metCount}/${score.checkCount}`}
+            </td>
+            {#each STAGES as mark (mark)}<td class="number">
+                {#each readings as reading, at (at)}<div>{count(reading?.marksMs[mark])}</div>{/each}
+              </td>{/each}
+            <td class="number">
+              {#each readings as reading, at (at)}<div><strong>{count(reading?.withoutServiceMs)}</strong></div>{/each}
+            </td>
           </tr>
         {/each}
       </tbody>

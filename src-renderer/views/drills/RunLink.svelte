@@ -7,7 +7,15 @@
   const app = getApp()
 </script>
 
-<button type="button" title={app.messages.drills.run.show} aria-current={run.runId === shown?.runId} data-testid="run-show" onclick={() => app.drills.show(run)}>{app.messages.start.engines[run.settings.engine]}</button>
+<button
+  type="button"
+  title={app.messages.drills.run.show}
+  aria-current={run.runId === shown?.runId}
+  data-testid="run-show"
+  onclick={() => app.drills.show(run)}
+>
+  {app.messages.start.engines[run.settings.engine]}
+</button>
 
 <style>
   button {

@@ -62,23 +62,46 @@
         <label class="field">
           <span>{text.engine}</span>
           <select class="input" data-testid="run-engine" bind:value={drills.engine}>
-            {#each engines as engine (engine)}<option value={engine}>{app.messages.start.engines[engine]}</option>{/each}
+            {#each engines as engine (engine)}<option value={engine}>
+                {app.messages.start.engines[engine]}
+              </option>{/each}
           </select>
         </label>
-        <button type="submit" class="button primary start" data-testid="run-start" disabled={settings === undefined || drills.going !== undefined || drills.isAsking}><Icon name="play" size={14} />{text.start}</button>
+        <button
+          type="submit"
+          class="button primary start"
+          data-testid="run-start"
+          disabled={settings === undefined || drills.going !== undefined || drills.isAsking}
+        >
+          <Icon name="play" size={14} />{text.start}
+        </button>
       </div>
       {@render notes?.()}
     </form>
     {#if other !== undefined}
       {@const { kind } = other.settings}
       <p class="other" role="status" data-testid="run-other">
-        {text.otherGoing(app.messages.drills.pages[kind === 'drill' ? 'drills' : kind])}<button type="button" class="button" onclick={() => drills.show(other)}>{text.showIt}</button>
+        {text.otherGoing(app.messages.drills.pages[kind === 'drill' ? 'drills' : kind])}<button
+          type="button"
+          class="button"
+          onclick={() => drills.show(other)}
+        >
+          {text.showIt}
+        </button>
       </p>
     {/if}
     {#if run === undefined}
       <p class="note">{text.ownSandbox}</p>
     {:else}
-      <section class="result" tabindex="-1" aria-label={title} bind:this={result} data-testid="run" data-status={run.status} data-run={run.runId}>
+      <section
+        class="result"
+        tabindex="-1"
+        aria-label={title}
+        bind:this={result}
+        data-testid="run"
+        data-status={run.status}
+        data-run={run.runId}
+      >
         <RunStatus {run} {title} />
         {@render report()}
       </section>

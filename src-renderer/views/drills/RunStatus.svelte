@@ -16,16 +16,36 @@
   <h3>{title}<span>{app.messages.start.engines[run.settings.engine]}</span></h3>
   <div class="tools">
     {#if isGoing(run)}
-      {#if share === undefined}<progress aria-label={text.status[run.status]}></progress>{:else}<progress aria-label={text.status[run.status]} value={share}></progress>{/if}
+      {#if share === undefined}<progress aria-label={text.status[run.status]}></progress>{:else}<progress
+          aria-label={text.status[run.status]}
+          value={share}
+        ></progress>{/if}
     {/if}
     <span role="status" data-testid="run-status">{text.status[run.status]}</span>
-    {#if connectionOf(run, app) !== undefined}<button type="button" class="button quiet" data-testid="run-watch" onclick={() => showSandbox(run, app)}><Icon name="topology" size={14} />{text.watch}</button>{/if}
+    {#if connectionOf(run, app) !== undefined}<button
+        type="button"
+        class="button quiet"
+        data-testid="run-watch"
+        onclick={() => showSandbox(run, app)}
+      >
+        <Icon name="topology" size={14} />{text.watch}
+      </button>{/if}
     {#if isGoing(run) || run.sandboxId !== undefined}
-      <button type="button" class="button" class:quiet={!isGoing(run)} data-testid="run-end" onclick={() => void app.drills.end(run)}><Icon name="stop" size={14} />{isGoing(run) ? app.messages.app.cancel : text.stop}</button>
+      <button
+        type="button"
+        class="button"
+        class:quiet={!isGoing(run)}
+        data-testid="run-end"
+        onclick={() => void app.drills.end(run)}
+      >
+        <Icon name="stop" size={14} />{isGoing(run) ? app.messages.app.cancel : text.stop}
+      </button>
     {/if}
   </div>
 </header>
-{#if run.status === 'failed'}<FindingCard tone="bad" code="run-failed"><strong>{app.messages.told(run.reason ?? '')}</strong></FindingCard>{/if}
+{#if run.status === 'failed'}<FindingCard tone="bad" code="run-failed">
+    <strong>{app.messages.told(run.reason ?? '')}</strong>
+  </FindingCard>{/if}
 
 <style>
   header,

@@ -10,14 +10,21 @@
   const { reading }: { reading: StopwatchReading } = $props()
   const app = getApp()
   const text = $derived(app.messages.drills.stopwatch)
-  const range = $derived({ fromMs: 0, toMs: 1.04 * Math.max(...MARKS.flatMap((mark) => [reading.predictedMs[mark].mostMs, reading.marksMs[mark] ?? 0])) })
+  const range = $derived({
+    fromMs: 0,
+    toMs: 1.04 * Math.max(...MARKS.flatMap((mark) => [reading.predictedMs[mark].mostMs, reading.marksMs[mark] ?? 0])),
+  })
   const ticks = $derived(ticksIn(range, 6))
   const at = (timeMs: number): string => `${percentAt(timeMs, range)}%`
 </script>
 
 <Figures
   figures={[
-    { id: 'without-service', name: text.withoutService, value: reading.withoutServiceMs === undefined ? undefined : formatMs(reading.withoutServiceMs) },
+    {
+      id: 'without-service',
+      name: text.withoutService,
+      value: reading.withoutServiceMs === undefined ? undefined : formatMs(reading.withoutServiceMs),
+    },
     { id: 'node-timeout', name: app.messages.drills.run.nodeTimeout, value: formatMs(reading.nodeTimeoutMs) },
     { id: 'successor', name: text.successor, value: `${reading.lostPort} → ${reading.successorPort ?? '?'}` },
     { id: 'votes', name: text.votes, value: text.votesOf(reading.votes, reading.votesNeeded) },
@@ -27,7 +34,9 @@
   <thead>
     <tr>
       <th scope="col">{text.stage}</th>
-      <td class="track" aria-hidden="true">{#each ticks as tickMs (tickMs)}<span class="tick" style:left={at(tickMs)}>{formatTick(tickMs)}</span>{/each}</td>
+      <td class="track" aria-hidden="true">
+        {#each ticks as tickMs (tickMs)}<span class="tick" style:left={at(tickMs)}>{formatTick(tickMs)}</span>{/each}
+      </td>
       <th scope="col" class="number"><i class="dot"></i>{text.measured}</th>
       <th scope="col" class="number"><i class="span"></i>{text.predicted}</th>
     </tr>
@@ -44,7 +53,11 @@
           <i class="span" style:left={at(leastMs)} style:width={at(mostMs - leastMs)}></i>
           {#if atMs !== undefined}<i class="dot" style:left={at(atMs)}></i>{/if}
         </td>
-        <td class="number"><strong>{atMs === undefined ? '–' : formatMs(atMs)}</strong>{#if verdict === 'early' || verdict === 'late'}<small>{text.verdicts[verdict]}</small>{/if}</td>
+        <td class="number">
+          <strong>
+            {atMs === undefined ? '–' : formatMs(atMs)}
+          </strong>{#if verdict === 'early' || verdict === 'late'}<small>{text.verdicts[verdict]}</small>{/if}
+        </td>
         <td class="number soft">{formatCount(Math.round(leastMs))}–{formatMs(mostMs)}</td>
       </tr>
     {/each}

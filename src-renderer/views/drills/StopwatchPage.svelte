@@ -12,13 +12,29 @@
   const run = $derived(drills.shown('stopwatch'))
 </script>
 
-<RunSheet heading={text.heading} lead={text.lead} settings={{ ...drills.stopwatch, kind: 'stopwatch', engine: drills.engine }} {run} title={run === undefined ? '' : text.faults[run.settings.fault]}>
+<RunSheet
+  heading={text.heading}
+  lead={text.lead}
+  settings={{ ...drills.stopwatch, kind: 'stopwatch', engine: drills.engine }}
+  {run}
+  title={run === undefined ? '' : text.faults[run.settings.fault]}
+>
   {#snippet fields()}
     <label class="field">
       <span>{app.messages.drills.run.fault}</span>
-      <select class="input" data-testid="run-fault" bind:value={drills.stopwatch.fault}>{#each FAULTS as fault (fault)}<option value={fault}>{text.faults[fault]}</option>{/each}</select>
+      <select class="input" data-testid="run-fault" bind:value={drills.stopwatch.fault}>
+        {#each FAULTS as fault (fault)}<option value={fault}>{text.faults[fault]}</option>{/each}
+      </select>
     </label>
-    <NumberField label={app.messages.drills.run.nodeTimeout} value={drills.stopwatch.nodeTimeoutMs} least={500} most={30_000} unit="ms" testId="run-timeout" onchoose={(value) => (drills.stopwatch.nodeTimeoutMs = value!)} />
+    <NumberField
+      label={app.messages.drills.run.nodeTimeout}
+      value={drills.stopwatch.nodeTimeoutMs}
+      least={500}
+      most={30_000}
+      unit="ms"
+      testId="run-timeout"
+      onchoose={(value) => (drills.stopwatch.nodeTimeoutMs = value!)}
+    />
   {/snippet}
   {#snippet report()}
     {#if run?.report !== undefined}<StopwatchChart reading={run.report} />{/if}

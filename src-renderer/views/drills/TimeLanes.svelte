@@ -36,7 +36,10 @@
   let width = $state(0)
   let pointedMs = $state<number | undefined>(undefined)
 
-  const range = $derived({ fromMs: startsMs[0] ?? 0, toMs: Math.max((startsMs.at(-1) ?? 0) + stretchMs, ...moments.map(({ atMs }) => atMs)) })
+  const range = $derived({
+    fromMs: startsMs[0] ?? 0,
+    toMs: Math.max((startsMs.at(-1) ?? 0) + stretchMs, ...moments.map(({ atMs }) => atMs)),
+  })
   const pointed = $derived(pointedMs === undefined ? -1 : startsMs.findLastIndex((startMs) => startMs <= pointedMs!))
   const above = $derived(placed(moments))
   const below = $derived(placed(bands.map(({ fromMs, name, color }) => ({ atMs: fromMs, name, color }))))
@@ -44,9 +47,16 @@
 
   /** A name begins at its time, as far as the chart has room for that. */
   function placed<T extends { readonly atMs: number; readonly name: string }>(named: readonly T[]) {
-    const labels = named.map((each) => ({ ...each, width: labelWidth(each.name) + 10, left: Math.max(0, Math.min((percentAt(each.atMs, range) * width) / 100, width - labelWidth(each.name) - 10)) }))
+    const labels = named.map((each) => ({
+      ...each,
+      width: labelWidth(each.name) + 10,
+      left: Math.max(0, Math.min((percentAt(each.atMs, range) * width) / 100, width - labelWidth(each.name) - 10)),
+    }))
     const rows = rowsFor(labels)
-    return { labels: labels.map((each, index) => ({ ...each, row: rows[index]! })), heightPx: ROW_PX * (Math.max(-1, ...rows) + 1) }
+    return {
+      labels: labels.map((each, index) => ({ ...each, row: rows[index]! })),
+      heightPx: ROW_PX * (Math.max(-1, ...rows) + 1),
+    }
   }
 </script>
 
@@ -55,28 +65,68 @@
     {#each lanes as { id, name, color, values, format } (id)}
       <p class="name" data-testid="lane-{id}">
         <strong><i style:background={color}></i>{name}</strong>
-        <small>{pointed >= 0 ? format(values[pointed] ?? 0) : values.some((value) => value > 0) ? app.messages.drills.run.upTo(format(Math.max(...values))) : '–'}</small>
+        <small>
+          {pointed >= 0
+            ? format(values[pointed] ?? 0)
+            : values.some((value) => value > 0)
+              ? app.messages.drills.run.upTo(format(Math.max(...values)))
+              : '–'}
+        </small>
       </p>
     {/each}
   </div>
-  <div class="plot" role="presentation" bind:clientWidth={width} onpointermove={(event) => (pointedMs = range.fromMs + (pointOf(event).x / width) * (range.toMs - range.fromMs))} onpointerleave={() => (pointedMs = undefined)}>
+  <div
+    class="plot"
+    role="presentation"
+    bind:clientWidth={width}
+    onpointermove={(event) => (pointedMs = range.fromMs + (pointOf(event).x / width) * (range.toMs - range.fromMs))}
+    onpointerleave={() => (pointedMs = undefined)}
+  >
     <div class="names" style:height="{above.heightPx}px">
-      {#each above.labels as { atMs, row }, index (index)}<i class="moment" style:left={at(atMs)} style:top="{row * ROW_PX}px"></i>{/each}
-      {#each above.labels as { name, left, row }, index (index)}<span class="flag" data-testid="moment" style:left="{left + 1}px" style:top="{row * ROW_PX}px">{name}</span>{/each}
+      {#each above.labels as { atMs, row }, index (index)}<i
+          class="moment"
+          style:left={at(atMs)}
+          style:top="{row * ROW_PX}px"
+        ></i>{/each}
+      {#each above.labels as { name, left, row }, index (index)}<span
+          class="flag"
+          data-testid="moment"
+          style:left="{left + 1}px"
+          style:top="{row * ROW_PX}px"
+        >
+          {name}
+        </span>{/each}
     </div>
     <div class="lanes">
-      {#each bands as { fromMs, toMs, color }, index (index)}<i class="band" style:left={at(fromMs)} style:width="{percentAt(toMs, range) - percentAt(fromMs, range)}%" style:color></i>{/each}
+      {#each bands as { fromMs, toMs, color }, index (index)}<i
+          class="band"
+          style:left={at(fromMs)}
+          style:width="{percentAt(toMs, range) - percentAt(fromMs, range)}%"
+          style:color
+        ></i>{/each}
       {#each lanes as { id, color, values, most } (id)}
-        <svg viewBox="0 0 100 100" preserveAspectRatio="none"><path d={barsPath(values, startsMs, stretchMs, range, most ?? Math.max(...values))} style:fill={color} /></svg>
+        <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+          <path d={barsPath(values, startsMs, stretchMs, range, most ?? Math.max(...values))} style:fill={color} />
+        </svg>
       {/each}
       {#each moments as { atMs }, index (index)}<i class="moment" style:left={at(atMs)}></i>{/each}
       {#if pointedMs !== undefined}<i class="moment pointer" style:left={at(pointedMs)}></i>{/if}
     </div>
     <div class="names" style:height="{ROW_PX}px">
-      {#each ticksIn(range, width / 80) as tickMs (tickMs)}<span class="tick" style:left={at(tickMs)}>{formatTick(tickMs)}</span>{/each}
+      {#each ticksIn(range, width / 80) as tickMs (tickMs)}<span class="tick" style:left={at(tickMs)}>
+          {formatTick(tickMs)}
+        </span>{/each}
     </div>
     <div class="names" style:height="{below.heightPx}px">
-      {#each below.labels as { name, color, left, row }, index (index)}<span class="band-name" data-testid="band" style:left="{left}px" style:top="{row * ROW_PX}px" style:color>{name}</span>{/each}
+      {#each below.labels as { name, color, left, row }, index (index)}<span
+          class="band-name"
+          data-testid="band"
+          style:left="{left}px"
+          style:top="{row * ROW_PX}px"
+          style:color
+        >
+          {name}
+        </span>{/each}
     </div>
   </div>
 </div>

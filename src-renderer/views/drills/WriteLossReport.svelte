@@ -11,14 +11,28 @@
   const app = getApp()
   const text = $derived(app.messages.drills.loss)
   const { stretches, stretchMs, outcome } = $derived(report)
-  const WINDOW_COLORS: Readonly<Record<LossWindow, string>> = { 'not-replicated': 'var(--redirect)', minority: 'var(--warn)', 'stale-route': 'var(--ask)', 'restarted-empty': 'var(--warn)', unexplained: 'var(--bad)' }
+  const WINDOW_COLORS: Readonly<Record<LossWindow, string>> = {
+    'not-replicated': 'var(--redirect)',
+    minority: 'var(--warn)',
+    'stale-route': 'var(--ask)',
+    'restarted-empty': 'var(--warn)',
+    unexplained: 'var(--bad)',
+  }
 
   const lanes = $derived.by((): Lane[] => {
-    const format = (count: number): string => app.messages.drills.run.perSecond(formatCount(Math.round((count * 1000) / stretchMs)))
+    const format = (count: number): string =>
+      app.messages.drills.run.perSecond(formatCount(Math.round((count * 1000) / stretchMs)))
     const acknowledged = stretches.map((each) => each.acknowledged)
     return [
       { id: 'acknowledged', name: text.acknowledged, color: 'var(--accent)', values: acknowledged, format },
-      { id: 'lost', name: text.lostShort, color: 'var(--bad)', values: stretches.map(({ lost }) => lost), format, most: Math.max(...acknowledged) },
+      {
+        id: 'lost',
+        name: text.lostShort,
+        color: 'var(--bad)',
+        values: stretches.map(({ lost }) => lost),
+        format,
+        most: Math.max(...acknowledged),
+      },
       { id: 'failed', name: text.failed, color: 'var(--muted)', values: stretches.map(({ failed }) => failed), format },
     ]
   })
@@ -27,7 +41,12 @@
 <Figures
   figures={[
     { id: 'acknowledged', name: text.acknowledged, value: formatCount(report.acknowledged) },
-    { id: 'lost', name: text.lost, value: outcome && formatCount(outcome.lost), isBad: outcome !== undefined && outcome.lost > 0 },
+    {
+      id: 'lost',
+      name: text.lost,
+      value: outcome && formatCount(outcome.lost),
+      isBad: outcome !== undefined && outcome.lost > 0,
+    },
     { id: 'failed', name: text.failed, value: formatCount(report.failed) },
     { id: 'failed-but-kept', name: text.failedButKept, value: outcome && formatCount(outcome.failedButKept) },
   ]}
@@ -38,7 +57,12 @@
     startsMs={stretches.map(({ fromMs }) => fromMs)}
     {stretchMs}
     {lanes}
-    bands={(outcome?.windows ?? []).map(({ window, fromMs, toMs }) => ({ fromMs, toMs, name: text.windows[window], color: WINDOW_COLORS[window] }))}
+    bands={(outcome?.windows ?? []).map(({ window, fromMs, toMs }) => ({
+      fromMs,
+      toMs,
+      name: text.windows[window],
+      color: WINDOW_COLORS[window],
+    }))}
     moments={report.moments.map(({ what, atMs }) => ({ atMs, name: text.moments[what] }))}
     laneHeightPx={52}
   />
@@ -48,7 +72,11 @@
   <ul>
     {#each outcome.windows as { window, fromMs, toMs, lost }, index (index)}
       <li data-testid="window-{window}" data-lost={lost} style:--window={WINDOW_COLORS[window]}>
-        <h4><span>{text.windows[window]}</span><span class:bad={lost > 0}>{lost === 0 ? text.noneLost : text.lostCount(formatCount(lost))}</span><small>{text.span(formatMs(fromMs), formatMs(toMs))}</small></h4>
+        <h4>
+          <span>{text.windows[window]}</span><span class:bad={lost > 0}>
+            {lost === 0 ? text.noneLost : text.lostCount(formatCount(lost))}
+          </span><small>{text.span(formatMs(fromMs), formatMs(toMs))}</small>
+        </h4>
         <p>{text.explained[window]}</p>
       </li>
     {/each}
@@ -58,10 +86,19 @@
 {#if outcome !== undefined && outcome.examples.length > 0}
   <details>
     <summary data-testid="loss-examples-toggle">{text.examples}</summary>
-    <FigureTable label={text.examples} words={[text.columns.key, text.columns.value, text.columns.window]} numbers={[text.columns.port, text.columns.at]} testId="loss-examples">
+    <FigureTable
+      label={text.examples}
+      words={[text.columns.key, text.columns.value, text.columns.window]}
+      numbers={[text.columns.port, text.columns.at]}
+      testId="loss-examples"
+    >
       <tbody>
         {#each outcome.examples as { key, value, port, atMs, window }, index (index)}
-          <tr><td class="mono">{key}</td><td class="mono">{value}</td><td>{text.windows[window]}</td><td class="number">{port}</td><td class="number">{formatMs(atMs)}</td></tr>
+          <tr>
+            <td class="mono">{key}</td><td class="mono">{value}</td><td>{text.windows[window]}</td><td class="number">
+              {port}
+            </td><td class="number">{formatMs(atMs)}</td>
+          </tr>
         {/each}
       </tbody>
     </FigureTable>

@@ -22,16 +22,32 @@
   let count = $state(Math.ceil(Math.abs(firstMs) / UNIT_MS[firstUnit]))
 </script>
 
-<FaultForm title={text.title} lead={text.lead} {sandboxId} fault={{ kind: 'clock-jump', ports, byMs: (way === 'ahead' ? 1 : -1) * count * UNIT_MS[unit] }}>
+<FaultForm
+  title={text.title}
+  lead={text.lead}
+  {sandboxId}
+  fault={{ kind: 'clock-jump', ports, byMs: (way === 'ahead' ? 1 : -1) * count * UNIT_MS[unit] }}
+>
   <div class="row">
     <label class="field">
       <span>{app.messages.faults.links.way}</span>
-      <select class="input" data-testid="fault-way" bind:value={way}>{#each ['ahead', 'back'] as const as each (each)}<option value={each}>{text.ways[each]}</option>{/each}</select>
+      <select class="input" data-testid="fault-way" bind:value={way}>
+        {#each ['ahead', 'back'] as const as each (each)}<option value={each}>{text.ways[each]}</option>{/each}
+      </select>
     </label>
-    <NumberField label={text.by} value={count} least={1} most={MOST_MS / UNIT_MS[unit]} testId="fault-count" onchoose={(value) => (count = value!)} />
+    <NumberField
+      label={text.by}
+      value={count}
+      least={1}
+      most={MOST_MS / UNIT_MS[unit]}
+      testId="fault-count"
+      onchoose={(value) => (count = value!)}
+    />
     <label class="field">
       <span>{text.unit}</span>
-      <select class="input" data-testid="fault-unit" bind:value={unit}>{#each UNITS as each (each)}<option value={each}>{text.units[each]}</option>{/each}</select>
+      <select class="input" data-testid="fault-unit" bind:value={unit}>
+        {#each UNITS as each (each)}<option value={each}>{text.units[each]}</option>{/each}
+      </select>
     </label>
   </div>
 </FaultForm>

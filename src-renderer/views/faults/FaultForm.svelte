@@ -28,10 +28,14 @@
 <Dialog {title} {lead} testId="fault-dialog" onclose={() => app.layout.closeDialog()}>
   <form class="form-stack" onsubmit={submit}>
     {@render children()}
-    <p role="status" class:problem={typeof fault === 'string'} data-testid="fault-sentence">{typeof fault === 'string' ? fault : faultText(fault, app.messages)}</p>
+    <p role="status" class:problem={typeof fault === 'string'} data-testid="fault-sentence">
+      {typeof fault === 'string' ? fault : faultText(fault, app.messages)}
+    </p>
     <footer>
       <button type="button" class="button" onclick={() => app.layout.closeDialog()}>{app.messages.app.cancel}</button>
-      <button type="submit" class="button primary" data-testid="fault-submit" disabled={typeof fault === 'string'}>{app.messages.faults.apply}</button>
+      <button type="submit" class="button primary" data-testid="fault-submit" disabled={typeof fault === 'string'}>
+        {app.messages.faults.apply}
+      </button>
     </footer>
   </form>
 </Dialog>

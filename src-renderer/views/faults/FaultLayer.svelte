@@ -34,13 +34,22 @@
   const picked = $derived(sandbox === undefined ? [] : pickedPorts(app))
   const offered = $derived.by(() => {
     const [port] = picked
-    if (!mayBreak || port === undefined || picked.length > 1 || places.size > LINKS_OFFERED_UP_TO || sandbox?.barredFaults.cut !== undefined) return []
+    if (
+      !mayBreak ||
+      port === undefined ||
+      picked.length > 1 ||
+      places.size > LINKS_OFFERED_UP_TO ||
+      sandbox?.barredFaults.cut !== undefined
+    )
+      return []
     return (sandbox?.nodes ?? []).filter((node) => node.port !== port).map((node) => [port, node.port] as const)
   })
   const lines = $derived(linkLines(sandbox?.faults.links ?? [], offered, places, disc))
   const marks = $derived.by(() => {
     if (sandbox === undefined) return new Map<number, readonly FaultMark[]>()
-    return marksByPort(areDrawn(sandbox.faults.links) ? { ...sandbox, faults: { ...sandbox.faults, links: [] } } : sandbox)
+    return marksByPort(
+      areDrawn(sandbox.faults.links) ? { ...sandbox, faults: { ...sandbox.faults, links: [] } } : sandbox,
+    )
   })
   const wanted = $derived(app.drills.duePorts(sandbox?.sandboxId))
 </script>
@@ -49,7 +58,17 @@
   <svg role="group" aria-label={text.label} data-testid="fault-layer">
     {#each wanted as port (port)}
       {@const box = places.get(port)}
-      {#if box}<rect class="wanted" role="img" aria-label="{port}{app.messages.app.colon}{text.next}" data-testid="wanted-{port}" x={box.x - 3} y={box.y - 3} width={box.width + 6} height={box.height + 6} rx="11" />{/if}
+      {#if box}<rect
+          class="wanted"
+          role="img"
+          aria-label="{port}{app.messages.app.colon}{text.next}"
+          data-testid="wanted-{port}"
+          x={box.x - 3}
+          y={box.y - 3}
+          width={box.width + 6}
+          height={box.height + 6}
+          rx="11"
+        />{/if}
     {/each}
     {#if app.selection.current.kind === 'ports'}
       {#each picked as port (port)}
@@ -60,7 +79,14 @@
     {#each marks as [port, own] (port)}
       {@const box = places.get(port)}
       {#each box === undefined ? [] : own as mark, index (mark)}
-        <g class="mark" class:cut={mark === 'cut'} role="img" aria-label="{port}{app.messages.app.colon}{text.has[mark]}" data-testid="fault-{mark}-{port}" transform="translate({box!.x + box!.width - 12 - index * MARK_STEP} {box!.y + 1})">
+        <g
+          class="mark"
+          class:cut={mark === 'cut'}
+          role="img"
+          aria-label="{port}{app.messages.app.colon}{text.has[mark]}"
+          data-testid="fault-{mark}-{port}"
+          transform="translate({box!.x + box!.width - 12 - index * MARK_STEP} {box!.y + 1})"
+        >
           <circle r="8.5" />
           <path transform="scale(0.72) translate(-8 -8)" d={ICONS[FAULT_ICONS[mark]]} />
         </g>

@@ -11,7 +11,9 @@
 
 {#each marks as mark (mark)}
   {@const label = app.messages.faults.has[mark]}
-  <span class:cut={mark === 'cut'} role="img" aria-label={label} title={label} data-testid="fault-{mark}-{port}"><Icon name={FAULT_ICONS[mark]} size={14} /></span>
+  <span class:cut={mark === 'cut'} role="img" aria-label={label} title={label} data-testid="fault-{mark}-{port}">
+    <Icon name={FAULT_ICONS[mark]} size={14} />
+  </span>
 {/each}
 
 <style>

@@ -23,11 +23,20 @@
   <div data-testid="fault-strip">
     <ul aria-label={app.messages.faults.label} aria-live="polite">
       {#each faults.slice(0, MOST_SHOWN) as fault, index (index)}
-        <li class:cut={fault.kind === 'cut'}><Icon name={FAULT_ICONS[fault.kind]} size={14} />{standingText(fault, app.messages)}</li>
+        <li class:cut={fault.kind === 'cut'}>
+          <Icon name={FAULT_ICONS[fault.kind]} size={14} />{standingText(fault, app.messages)}
+        </li>
       {/each}
       {#if faults.length > MOST_SHOWN}<li>{app.messages.faults.more(faults.length - MOST_SHOWN)}</li>{/if}
     </ul>
-    {#if cure !== undefined}<button type="button" class="button primary" data-testid="heal-all" onclick={() => runAction(cure, app)}><Icon name="heal" size={14} />{app.messages.actions.names['heal-all']}</button>{/if}
+    {#if cure !== undefined}<button
+        type="button"
+        class="button primary"
+        data-testid="heal-all"
+        onclick={() => runAction(cure, app)}
+      >
+        <Icon name="heal" size={14} />{app.messages.actions.names['heal-all']}
+      </button>{/if}
   </div>
 {/if}
 

@@ -33,9 +33,19 @@
 
   function press(event: PointerEvent, layer: SVGSVGElement) {
     const target = event.target as Element
-    const isOnScrollBar = target instanceof HTMLElement && target.clientWidth > 0 && (event.offsetX > target.clientWidth || event.offsetY > target.clientHeight)
+    const isOnScrollBar =
+      target instanceof HTMLElement &&
+      target.clientWidth > 0 &&
+      (event.offsetX > target.clientWidth || event.offsetY > target.clientHeight)
     // A finger scrolls the picture.
-    if (event.button !== 0 || event.pointerType === 'touch' || isOnScrollBar || target.closest('button, [role=button]') !== null || !begins(event)) return
+    if (
+      event.button !== 0 ||
+      event.pointerType === 'touch' ||
+      isOnScrollBar ||
+      target.closest('button, [role=button]') !== null ||
+      !begins(event)
+    )
+      return
     end()
     drawing = new AbortController()
     const options = { signal: drawing.signal, capture: true }
@@ -60,7 +70,8 @@
     dropNextClick()
     pick(event.shiftKey ? [...pickedPorts(app), ...ports] : ports, app)
     // The click that follows would close the menu again.
-    if (ports.length > 0) setTimeout(() => openActionMenu({ ports: pickedPorts(app) }, { x: event.clientX, y: event.clientY }, layer, app))
+    if (ports.length > 0)
+      setTimeout(() => openActionMenu({ ports: pickedPorts(app) }, { x: event.clientX, y: event.clientY }, layer, app))
   }
 
   function end() {

@@ -18,8 +18,14 @@
   const text = $derived(app.messages.faults)
   const id = $props.id()
   const FAR = 100_000
-  const round = $derived(disc === undefined ? '' : `M${disc.centre.x - disc.radius} ${disc.centre.y}a1 1 0 0 0 ${2 * disc.radius} 0a1 1 0 0 0 ${-2 * disc.radius} 0z`)
-  const open = $derived(`M${-FAR} ${-FAR}H${FAR}V${FAR}H${-FAR}z${boxes.map(({ x, y, width, height }) => `M${x} ${y}h${width}v${height}h${-width}z`).join('')}${round}`)
+  const round = $derived(
+    disc === undefined
+      ? ''
+      : `M${disc.centre.x - disc.radius} ${disc.centre.y}a1 1 0 0 0 ${2 * disc.radius} 0a1 1 0 0 0 ${-2 * disc.radius} 0z`,
+  )
+  const open = $derived(
+    `M${-FAR} ${-FAR}H${FAR}V${FAR}H${-FAR}z${boxes.map(({ x, y, width, height }) => `M${x} ${y}h${width}v${height}h${-width}z`).join('')}${round}`,
+  )
 
   function labelOf({ from, to, trouble, isOneWay }: LinkLine): string {
     return `${text.link(from, to)}${trouble === undefined ? '' : `${app.messages.app.colon}${text.marks[trouble]}`}${isOneWay ? ` (${from} → ${to})` : ''}`
@@ -38,13 +44,28 @@
 
 <defs>
   <clipPath id="{id}-open"><path d={open} clip-rule="evenodd" /></clipPath>
-  <marker id="{id}-arrow" viewBox="0 0 8 8" refX="8" refY="4" markerWidth="11" markerHeight="11" markerUnits="userSpaceOnUse" orient="auto"><path d="M0 0L8 4L0 8z" /></marker>
+  <marker
+    id="{id}-arrow"
+    viewBox="0 0 8 8"
+    refX="8"
+    refY="4"
+    markerWidth="11"
+    markerHeight="11"
+    markerUnits="userSpaceOnUse"
+    orient="auto"
+  >
+    <path d="M0 0L8 4L0 8z" />
+  </marker>
 </defs>
 <g clip-path="url(#{id}-open)" aria-hidden="true">
   {#each lines as line (keyOf(line.from, line.to))}
     <!-- The keyboard reaches a link by its button. -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
-    <g class="link {line.trouble ?? 'sound'}" onclick={({ clientX: x, clientY: y, currentTarget }) => openMenu(line, { x, y }, currentTarget)} {@attach opensMenu((at, opener) => openMenu(line, at, opener))}>
+    <g
+      class="link {line.trouble ?? 'sound'}"
+      onclick={({ clientX: x, clientY: y, currentTarget }) => openMenu(line, { x, y }, currentTarget)}
+      {@attach opensMenu((at, opener) => openMenu(line, at, opener))}
+    >
       <path class="reach" d={line.path} />
       <path class="line" d={line.path} marker-end={line.isOneWay ? `url(#${id}-arrow)` : undefined} />
     </g>
@@ -67,7 +88,10 @@
   >
     <title>{labelOf(line)}</title>
     <circle r="9" />
-    <path transform="scale(0.75) translate(-8 -8)" d={ICONS[line.trouble === undefined ? 'more' : FAULT_ICONS[line.trouble]]} />
+    <path
+      transform="scale(0.75) translate(-8 -8)"
+      d={ICONS[line.trouble === undefined ? 'more' : FAULT_ICONS[line.trouble]]}
+    />
   </g>
 {/each}
 

@@ -1,4 +1,11 @@
 import type { IconName } from '../../components/icons.ts'
 import type { FaultMark } from '../../model/standing-faults.ts'
 
-export const FAULT_ICONS: Readonly<Record<FaultMark, IconName>> = { cut: 'scissors', slow: 'hourglass', lossy: 'gaps', 'disk-full': 'disk', 'clock-jump': 'clock', pause: 'pause' }
+export const FAULT_ICONS: Readonly<Record<FaultMark, IconName>> = {
+  cut: 'scissors',
+  slow: 'hourglass',
+  lossy: 'gaps',
+  'disk-full': 'disk',
+  'clock-jump': 'clock',
+  pause: 'pause',
+}

@@ -17,9 +17,14 @@ export function pick(ports: readonly number[], { selection }: App): void {
 }
 
 /** Selects a node. In a sandbox, Shift adds it to those that are selected, or takes it away. */
-export function pickNode({ port, nodeId }: { readonly port: number; readonly nodeId?: string }, { shiftKey }: MouseEvent | KeyboardEvent, app: App): void {
+export function pickNode(
+  { port, nodeId }: { readonly port: number; readonly nodeId?: string },
+  { shiftKey }: MouseEvent | KeyboardEvent,
+  app: App,
+): void {
   const scene = shiftKey ? sceneIn(app) : undefined
-  if (scene === undefined || breakable(scene) === undefined) return nodeId === undefined ? pick([port], app) : app.selection.node(nodeId)
+  if (scene === undefined || breakable(scene) === undefined)
+    return nodeId === undefined ? pick([port], app) : app.selection.node(nodeId)
   const picked = pickedPorts(app)
   pick(picked.includes(port) ? picked.filter((each) => each !== port) : [...picked, port], app)
 }

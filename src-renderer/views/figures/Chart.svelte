@@ -33,11 +33,15 @@
   let readOutSide = $state<'left' | 'right'>()
 
   /** The worst first. */
-  const values = $derived(charts.drawn.flatMap((node) => {
-    const figures = figuresAt(charts.round, addressOf(node))
-    const value = figures ? kind.of(figures) : undefined
-    return value === undefined ? [] : [{ node, value }]
-  }).sort((a, b) => (kind.isLowBad ? a.value - b.value : b.value - a.value)))
+  const values = $derived(
+    charts.drawn
+      .flatMap((node) => {
+        const figures = figuresAt(charts.round, addressOf(node))
+        const value = figures ? kind.of(figures) : undefined
+        return value === undefined ? [] : [{ node, value }]
+      })
+      .sort((a, b) => (kind.isLowBad ? a.value - b.value : b.value - a.value)),
+  )
   const cursorPercent = $derived(charts.cursor && percentAt(charts.cursor.atMs, charts.range))
   const emptyText = $derived.by(() => {
     if (kind.id === 'lag' && !charts.drawn.some(({ role }) => role === 'replica')) return text.noReplicas
@@ -46,13 +50,21 @@
   })
 
   onMount(() => {
-    import('./plot.ts').then(({ Plot }) => (plot = element && new Plot(element, kind)), (error: unknown) => (loadFailure = String(error)))
+    import('./plot.ts').then(
+      ({ Plot }) => (plot = element && new Plot(element, kind)),
+      (error: unknown) => (loadFailure = String(error)),
+    )
     return () => plot?.destroy()
   })
 
   // Each chart is drawn in a task of its own: all eight at once would hold up the page.
   $effect(() => {
-    const { drawn: nodes, rounds, range, seen: { longestStepMs } } = charts
+    const {
+      drawn: nodes,
+      rounds,
+      range,
+      seen: { longestStepMs },
+    } = charts
     const [target, frame] = [plot, { widthPx, heightPx, edgesPx: EDGES_PX, theme: app.theme.shown }]
     if (target === undefined || widthPx === 0) return
     const timer = setTimeout(() => {
@@ -74,20 +86,42 @@
 
 <figure data-testid="chart-{kind.id}">
   <figcaption>
-    <strong class="truncate">{#if term === undefined}{title}{:else}<Term {term} text={title} />{/if}</strong>
+    <strong class="truncate">
+      {#if term === undefined}{title}{:else}<Term {term} text={title} />{/if}
+    </strong>
     {#if values[0] && (isOfProcess || (values.length > 1 && values[0].value === values.at(-1)?.value))}
-      <span>{#if !isOfProcess}<span class="each">{text.each}</span>{/if}{kind.format(values[0].value)}</span>
+      <span>
+        {#if !isOfProcess}<span class="each">{text.each}</span>{/if}{kind.format(values[0].value)}
+      </span>
     {:else if values[0]}
       {@const { node, value } = values[0]}
-      <span class="worst" title="{kind.isLowBad ? text.lowest : text.highest}: {addressOf(node)}" data-testid="chart-worst">
+      <span
+        class="worst"
+        title="{kind.isLowBad ? text.lowest : text.highest}: {addressOf(node)}"
+        data-testid="chart-worst"
+      >
         {#if values.length > 1}<span class="which">{kind.isLowBad ? text.lowest : text.highest}</span>{/if}
-        <ShardBadge letter={node.shard} colorIndex={node.colorIndex} hollow={node.role === 'replica'} />{kind.format(value)}
+        <ShardBadge letter={node.shard} colorIndex={node.colorIndex} hollow={node.role === 'replica'} />{kind.format(
+          value,
+        )}
       </span>
     {/if}
   </figcaption>
-  <div class="picture" role="img" aria-label={text.picture(title)} bind:clientWidth={widthPx} bind:clientHeight={heightPx}>
+  <div
+    class="picture"
+    role="img"
+    aria-label={text.picture(title)}
+    bind:clientWidth={widthPx}
+    bind:clientHeight={heightPx}
+  >
     <div class="canvas" bind:this={element}></div>
-    {#if kind.id === 'hits' && !isEmpty}<small class="own" style:inset="auto {EDGES_PX.right}px {EDGES_PX.bottom + 2}px {EDGES_PX.left + 4}px" data-testid="chart-own-hits">{text.ownHits}</small>{/if}
+    {#if kind.id === 'hits' && !isEmpty}<small
+        class="own"
+        style:inset="auto {EDGES_PX.right}px {EDGES_PX.bottom + 2}px {EDGES_PX.left + 4}px"
+        data-testid="chart-own-hits"
+      >
+        {text.ownHits}
+      </small>{/if}
     <div
       class="over"
       role="presentation"
@@ -98,11 +132,22 @@
       onpointerleave={() => (charts.pointedMs = readOutSide = undefined)}
     >
       {#if loadFailure !== undefined}<p>{text.notLoaded(loadFailure)}</p>{:else if isEmpty}<p>{emptyText}</p>{/if}
-      {#if cursorPercent !== undefined}<div class="cursor" data-testid="chart-cursor" style:left="{cursorPercent}%"></div>{/if}
+      {#if cursorPercent !== undefined}<div
+          class="cursor"
+          data-testid="chart-cursor"
+          style:left="{cursorPercent}%"
+        ></div>{/if}
       {#if readOutSide && charts.cursor && values.length > 0}
-        <div class="read-out" data-testid="chart-read-out" style:left={readOutSide === 'right' ? `${cursorPercent}%` : undefined} style:right={readOutSide === 'left' ? `${100 - cursorPercent!}%` : undefined}>
+        <div
+          class="read-out"
+          data-testid="chart-read-out"
+          style:left={readOutSide === 'right' ? `${cursorPercent}%` : undefined}
+          style:right={readOutSide === 'left' ? `${100 - cursorPercent!}%` : undefined}
+        >
           <strong>{formatTimeOfDay(charts.cursor.atMs)}</strong>
-          {#each values.slice(0, MOST_READ_OUT) as { node, value }, at (at)}<div><NodeTag {node} />{kind.format(value)}</div>{/each}
+          {#each values.slice(0, MOST_READ_OUT) as { node, value }, at (at)}<div>
+              <NodeTag {node} />{kind.format(value)}
+            </div>{/each}
           {#if values.length > MOST_READ_OUT}{app.messages.figures.table.moreNodes(values.length - MOST_READ_OUT)}{/if}
         </div>
       {/if}

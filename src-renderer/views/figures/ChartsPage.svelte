@@ -34,22 +34,53 @@
     <div class="content">
       <div class="bar">
         <div class="segmented" role="group" aria-label={text.span}>
-          {#each SPANS_MS as spanMs (spanMs)}<button type="button" aria-pressed={charts.spanMs === spanMs} onclick={() => (charts.spanMs = spanMs)}>{text.spanName(spanMs / 60_000)}</button>{/each}
+          {#each SPANS_MS as spanMs (spanMs)}<button
+              type="button"
+              aria-pressed={charts.spanMs === spanMs}
+              onclick={() => (charts.spanMs = spanMs)}
+            >
+              {text.spanName(spanMs / 60_000)}
+            </button>{/each}
         </div>
         <div class="segmented" role="group" aria-label={text.nodes}>
-          {#each ROLE_CHOICES as role (role)}<button type="button" data-testid="figures-role-{role}" aria-pressed={charts.role === role} onclick={() => (charts.role = role)}>{text.roles[role]}</button>{/each}
+          {#each ROLE_CHOICES as role (role)}<button
+              type="button"
+              data-testid="figures-role-{role}"
+              aria-pressed={charts.role === role}
+              onclick={() => (charts.role = role)}
+            >
+              {text.roles[role]}
+            </button>{/each}
         </div>
         <label>
           {text.moment}
-          <input type="range" data-testid="figures-slider" min="0" max={lastIndex} value={charts.rounds.indexOf(charts.round)} aria-valuetext={formatTimeOfDay(charts.round.atMs)} oninput={({ currentTarget }) => pin(currentTarget.valueAsNumber)} />
+          <input
+            type="range"
+            data-testid="figures-slider"
+            min="0"
+            max={lastIndex}
+            value={charts.rounds.indexOf(charts.round)}
+            aria-valuetext={formatTimeOfDay(charts.round.atMs)}
+            oninput={({ currentTarget }) => pin(currentTarget.valueAsNumber)}
+          />
         </label>
-        <button type="button" class="button" class:primary={charts.isPaused} data-testid="figures-pause" onclick={() => charts.togglePause()}>
+        <button
+          type="button"
+          class="button"
+          class:primary={charts.isPaused}
+          data-testid="figures-pause"
+          onclick={() => charts.togglePause()}
+        >
           <Icon name={charts.isPaused ? 'play' : 'pause'} size={14} />{charts.isPaused ? text.resume : text.pause}
         </button>
       </div>
       <Silences silences={charts.seen.silences} nodeCount={charts.seen.nodes.length} />
       <div class="charts">
-        {#each CHARTS as kind (kind.id)}<Chart {kind} {charts} isOfProcess={kind.id === 'cpu' && sharesProcess} />{/each}
+        {#each CHARTS as kind (kind.id)}<Chart
+            {kind}
+            {charts}
+            isOfProcess={kind.id === 'cpu' && sharesProcess}
+          />{/each}
       </div>
       <!-- The table is built a task after the charts, for both at once take a slow machine a tenth of a second. -->
       {#await nextTask() then}<ValuesTable {charts} />{/await}

@@ -16,10 +16,30 @@
   const columns = $derived<Column<Row>[]>([
     nodeColumn(table),
     { id: 'client', title: table.client, kind: 'exact', of: ({ address }) => address },
-    { id: 'name', title: table.clientName, kind: 'exact', of: ({ name }) => name, mark: ({ isOwn }) => (isOwn ? table.own : undefined) },
+    {
+      id: 'name',
+      title: table.clientName,
+      kind: 'exact',
+      of: ({ name }) => name,
+      mark: ({ isOwn }) => (isOwn ? table.own : undefined),
+    },
     { id: 'command', title: text.last, kind: 'exact', of: ({ lastCommand }) => lastCommand },
-    { id: 'memory', title: text.memory, kind: 'number', of: ({ memoryBytes }) => memoryBytes, format: formatBytes, unit: units.bytes },
-    { id: 'output', title: text.output, kind: 'number', of: ({ outputBytes }) => outputBytes, format: formatBytes, unit: units.bytes },
+    {
+      id: 'memory',
+      title: text.memory,
+      kind: 'number',
+      of: ({ memoryBytes }) => memoryBytes,
+      format: formatBytes,
+      unit: units.bytes,
+    },
+    {
+      id: 'output',
+      title: text.output,
+      kind: 'number',
+      of: ({ outputBytes }) => outputBytes,
+      format: formatBytes,
+      unit: units.bytes,
+    },
     { id: 'age', title: text.age, kind: 'number', of: ({ ageS }) => ageS, format: formatSeconds, unit: units.s },
     { id: 'idle', title: text.idle, kind: 'number', of: ({ idleS }) => idleS, format: formatSeconds, unit: units.s },
     { id: 'user', title: text.user, kind: 'exact', of: ({ user }) => user },
@@ -30,13 +50,25 @@
   const read = (report: NodeReport<Rows<ClientRow>>) => ({
     nodes: report.answers.map(({ node }) => node),
     rows: rowsWithNodes(report, ({ rows }) => rows.filter(({ isOwn }) => !(hidesOwn && isOwn))),
-    cut: cutText(report.answers.map(({ value }) => value), text.cut),
+    cut: cutText(
+      report.answers.map(({ value }) => value),
+      text.cut,
+    ),
     empty: text.empty,
   })
 </script>
 
-<ReportPage page="clients" ask={(filter) => app.bridge.call('figures.clients', { connectionId: connection.connectionId, filter })} {read} {columns} sortedBy="memory" isSearched>
+<ReportPage
+  page="clients"
+  ask={(filter) => app.bridge.call('figures.clients', { connectionId: connection.connectionId, filter })}
+  {read}
+  {columns}
+  sortedBy="memory"
+  isSearched
+>
   {#snippet tools()}
-    <label class="check"><input type="checkbox" data-testid="figures-hide-own" bind:checked={hidesOwn} />{text.hideOwn}</label>
+    <label class="check">
+      <input type="checkbox" data-testid="figures-hide-own" bind:checked={hidesOwn} />{text.hideOwn}
+    </label>
   {/snippet}
 </ReportPage>

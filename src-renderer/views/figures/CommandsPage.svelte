@@ -20,9 +20,21 @@
     nodeColumn(table),
     { id: 'command', title: table.command, kind: 'exact', of: ({ command }) => command },
     { id: 'total', title: text.total, ...time, of: ({ totalUs }) => totalUs },
-    { id: 'share', title: text.share, kind: 'number', of: ({ share }) => share, format: formatShare, unit: units.share },
+    {
+      id: 'share',
+      title: text.share,
+      kind: 'number',
+      of: ({ share }) => share,
+      format: formatShare,
+      unit: units.share,
+    },
     { id: 'calls', title: text.calls, ...count, of: ({ callCount }) => callCount },
-    { id: 'mean', title: text.mean, ...time, of: ({ totalUs, callCount }) => (totalUs === undefined || !callCount ? undefined : totalUs / callCount) },
+    {
+      id: 'mean',
+      title: text.mean,
+      ...time,
+      of: ({ totalUs, callCount }) => (totalUs === undefined || !callCount ? undefined : totalUs / callCount),
+    },
     { id: 'p50', title: text.p50, ...time, of: ({ p50Us }) => p50Us },
     { id: 'p99', title: text.p99, ...time, of: ({ p99Us }) => p99Us },
     { id: 'failed', title: text.failed, ...count, of: ({ failedCount }) => failedCount },
@@ -32,11 +44,20 @@
   const read = (report: NodeReport<Rows<CommandCost>>) => ({
     nodes: report.answers.map(({ node }) => node),
     rows: rowsWithNodes(report, ({ rows }) => rows),
-    cut: cutText(report.answers.map(({ value }) => value), text.cut),
+    cut: cutText(
+      report.answers.map(({ value }) => value),
+      text.cut,
+    ),
     empty: text.empty,
   })
 </script>
 
-<ReportPage page="commands" ask={() => app.bridge.call('figures.commands', { connectionId: connection.connectionId })} {read} {columns} sortedBy="total">
+<ReportPage
+  page="commands"
+  ask={() => app.bridge.call('figures.commands', { connectionId: connection.connectionId })}
+  {read}
+  {columns}
+  sortedBy="total"
+>
   {#snippet remarks()}<Remark text={text.since} />{/snippet}
 </ReportPage>

@@ -23,8 +23,21 @@
   const AREAS = ['version', 'config', 'user', 'function', 'module'] as const
   let showsExpected = $state(false)
   const columns = $derived<Column<Row>[]>([
-    { id: 'area', title: text.area, kind: 'words', of: ({ difference }) => text.areas[difference.area], isOfGroup: true },
-    { id: 'name', title: text.name, kind: 'exact', of: ({ difference }) => difference.name, isOfGroup: true, mark: ({ difference: { nature } }) => (nature === 'differs' ? undefined : text.natures[nature]) },
+    {
+      id: 'area',
+      title: text.area,
+      kind: 'words',
+      of: ({ difference }) => text.areas[difference.area],
+      isOfGroup: true,
+    },
+    {
+      id: 'name',
+      title: text.name,
+      kind: 'exact',
+      of: ({ difference }) => difference.name,
+      isOfGroup: true,
+      mark: ({ difference: { nature } }) => (nature === 'differs' ? undefined : text.natures[nature]),
+    },
     { id: 'value', title: text.value, kind: 'exact', of: ({ value }) => value, mark: ({ instead }) => instead },
     { id: 'nodes', title: text.nodes, kind: 'nodes', of: ({ nodes }) => nodes },
   ])
@@ -32,7 +45,10 @@
   function rowsOf(difference: Difference, nodes: readonly NodeLabel[]): Row[] {
     let secretCount = 0
     return difference.groups.map(({ kind, text: value, places }) => ({
-      difference, value, nodes: places.map((place) => nodes[place]!), instead: kind === 'hidden' ? text.hidden(++secretCount) : kind === 'absent' ? text.absent : undefined,
+      difference,
+      value,
+      nodes: places.map((place) => nodes[place]!),
+      instead: kind === 'hidden' ? text.hidden(++secretCount) : kind === 'absent' ? text.absent : undefined,
     }))
   }
 
@@ -40,7 +56,11 @@
     const compared = AREAS.filter((area) => toldCounts[area] >= 2)
     const missed = AREAS.filter((area) => toldCounts[area] < 2)
     return [
-      text.compared(compared.map((area) => (toldCounts[area] < nodeCount ? text.onSome(text.allOf[area], toldCounts[area], nodeCount) : text.allOf[area]))),
+      text.compared(
+        compared.map((area) =>
+          toldCounts[area] < nodeCount ? text.onSome(text.allOf[area], toldCounts[area], nodeCount) : text.allOf[area],
+        ),
+      ),
       ...(missed.length > 0 ? [text.notCompared(missed.map((area) => text.allOf[area]))] : []),
       ...(compared.includes('config') ? [text.expected] : []),
     ].join(' ')
@@ -48,16 +68,35 @@
 
   const read = (found: Differences) => ({
     nodes: found.nodes,
-    rows: found.rows.filter(({ nature }) => showsExpected || nature === 'differs').flatMap((difference) => rowsOf(difference, found.nodes)),
+    rows: found.rows
+      .filter(({ nature }) => showsExpected || nature === 'differs')
+      .flatMap((difference) => rowsOf(difference, found.nodes)),
     cut: cutText([found], text.cut),
-    empty: found.comparedCount === 0 ? text.alone : AREAS.some((area) => found.toldCounts[area] < found.nodeCount) ? text.emptyInPart : found.rows.length > 0 ? text.emptyExpected : text.empty,
+    empty:
+      found.comparedCount === 0
+        ? text.alone
+        : AREAS.some((area) => found.toldCounts[area] < found.nodeCount)
+          ? text.emptyInPart
+          : found.rows.length > 0
+            ? text.emptyExpected
+            : text.empty,
   })
 </script>
 
-<ReportPage page="differences" ask={() => app.bridge.call('figures.differences', { connectionId: connection.connectionId })} {read} {columns} groupOf={({ difference }) => difference}>
+<ReportPage
+  page="differences"
+  ask={() => app.bridge.call('figures.differences', { connectionId: connection.connectionId })}
+  {read}
+  {columns}
+  groupOf={({ difference }) => difference}
+>
   {#snippet tools({ rows })}
     {@const expectedCount = rows.filter(({ nature }) => nature !== 'differs').length}
-    {#if expectedCount > 0}<label class="check"><input type="checkbox" data-testid="figures-expected" bind:checked={showsExpected} />{text.showExpected(expectedCount)}</label>{/if}
+    {#if expectedCount > 0}<label class="check">
+        <input type="checkbox" data-testid="figures-expected" bind:checked={showsExpected} />{text.showExpected(
+          expectedCount,
+        )}
+      </label>{/if}
   {/snippet}
   {#snippet remarks(found)}
     {#if found.comparedCount > 0}<Remark text={summaryOf(found)} testId="figures-compared" />{/if}

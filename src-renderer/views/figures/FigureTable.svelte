@@ -34,7 +34,10 @@
   const shown = $derived(sorted.slice(page * PAGE_ROWS, (page + 1) * PAGE_ROWS))
 
   function sortBy({ id, kind }: Column<R>) {
-    onsort({ columnId: id, isFalling: order?.columnId === id ? !order.isFalling : kind === 'number' || kind === 'time' })
+    onsort({
+      columnId: id,
+      isFalling: order?.columnId === id ? !order.isFalling : kind === 'number' || kind === 'time',
+    })
     wantedPage = 0
   }
 
@@ -46,12 +49,16 @@
 
 {#snippet value(column: Column<R>, row: R)}
   {#if column.kind === 'node'}
-    <NodeTag node={column.of(row)} /><span class="visually-hidden">{app.messages.figures.sheet.roles[column.of(row).role]}</span>
+    <NodeTag node={column.of(row)} /><span class="visually-hidden">
+      {app.messages.figures.sheet.roles[column.of(row).role]}
+    </span>
   {:else if column.kind === 'nodes'}
     <NodeList nodes={column.of(row)} />
   {:else if column.kind === 'number' || column.kind === 'time'}
     {@const number = column.of(row)}
-    {#if number === undefined}<span title={text.unknown} aria-hidden="true">–</span><span class="visually-hidden">{text.unknown}</span>{:else}{column.kind === 'time' ? formatMoment(number, Date.now()) : column.format(number)}{/if}
+    {#if number === undefined}<span title={text.unknown} aria-hidden="true">–</span><span class="visually-hidden">
+        {text.unknown}
+      </span>{:else}{column.kind === 'time' ? formatMoment(number, Date.now()) : column.format(number)}{/if}
   {:else if column.kind === 'exact'}
     <LongText text={column.of(row)} mostLetters={column.isWide ? 110 : 48} />
   {:else}
@@ -67,8 +74,14 @@
           {#if lead}<th scope="col" class="lead"><span class="visually-hidden">{leadTitle}</span></th>{/if}
           {#each columns as column (column.id)}
             {@const isSorted = order?.columnId === column.id}
-            <th scope="col" class:number={column.kind === 'number'} aria-sort={isSorted ? (order?.isFalling ? 'descending' : 'ascending') : undefined}>
-              <button type="button" data-testid="figures-sort-{column.id}" onclick={() => sortBy(column)}>{column.title}{#if isSorted}<span aria-hidden="true">{order?.isFalling ? ' ↓' : ' ↑'}</span>{/if}</button>
+            <th
+              scope="col"
+              class:number={column.kind === 'number'}
+              aria-sort={isSorted ? (order?.isFalling ? 'descending' : 'ascending') : undefined}
+            >
+              <button type="button" data-testid="figures-sort-{column.id}" onclick={() => sortBy(column)}>
+                {column.title}{#if isSorted}<span aria-hidden="true">{order?.isFalling ? ' ↓' : ' ↑'}</span>{/if}
+              </button>
             </th>
           {/each}
         </tr>
@@ -80,9 +93,17 @@
             {#if lead}<td class="lead">{@render lead(row)}</td>{/if}
             {#each columns as column (column.id)}
               {@const mark = column.mark?.(row)}
-              {@const wraps = column.kind === 'nodes' || (column.kind === 'exact' && column.of(row).length > SHORT_LETTERS)}
-              <td class:number={column.kind === 'number'} class:wraps class:wide={'isWide' in column} data-column={column.id}>
-                <span class:visually-hidden={continues && column.isOfGroup}>{@render value(column, row)}{#if mark}<span class="mark">{mark}</span>{/if}</span>
+              {@const wraps =
+                column.kind === 'nodes' || (column.kind === 'exact' && column.of(row).length > SHORT_LETTERS)}
+              <td
+                class:number={column.kind === 'number'}
+                class:wraps
+                class:wide={'isWide' in column}
+                data-column={column.id}
+              >
+                <span class:visually-hidden={continues && column.isOfGroup}>
+                  {@render value(column, row)}{#if mark}<span class="mark">{mark}</span>{/if}
+                </span>
               </td>
             {/each}
           </tr>
@@ -92,9 +113,21 @@
   </div>
   {#if lastPage > 0}
     <div class="pager">
-      <span role="status">{text.rows(page * PAGE_ROWS + 1, page * PAGE_ROWS + shown.length, formatCount(rows.length))}</span>
-      <button type="button" class="icon-button" aria-disabled={page === 0} onclick={() => turnTo(page - 1)}>{text.previous}</button>
-      <button type="button" class="icon-button" data-testid="figures-next" aria-disabled={page === lastPage} onclick={() => turnTo(page + 1)}>{text.next}</button>
+      <span role="status">
+        {text.rows(page * PAGE_ROWS + 1, page * PAGE_ROWS + shown.length, formatCount(rows.length))}
+      </span>
+      <button type="button" class="icon-button" aria-disabled={page === 0} onclick={() => turnTo(page - 1)}>
+        {text.previous}
+      </button>
+      <button
+        type="button"
+        class="icon-button"
+        data-testid="figures-next"
+        aria-disabled={page === lastPage}
+        onclick={() => turnTo(page + 1)}
+      >
+        {text.next}
+      </button>
     </div>
   {/if}
 </div>

@@ -25,7 +25,14 @@
   })
 </script>
 
-<PageSwitch label={app.messages.tabs.figures} pages={FIGURE_PAGES} names={app.messages.figures.pages} selected={figures.page} testId="figures-page" onselect={(page) => (figures.page = page)}>
+<PageSwitch
+  label={app.messages.tabs.figures}
+  pages={FIGURE_PAGES}
+  names={app.messages.figures.pages}
+  selected={figures.page}
+  testId="figures-page"
+  onselect={(page) => (figures.page = page)}
+>
   {#key connection.connectionId}
     {#if figures.page === 'charts'}
       <ChartsPage {connection} />

@@ -17,26 +17,59 @@
     timeColumn(table),
     nodeColumn(table),
     { id: 'event', title: text.event, kind: 'exact', of: ({ event }) => event },
-    { id: 'took', title: slow.took, kind: 'number', of: ({ durationMs }) => durationMs, format: formatMs, unit: units.ms },
+    {
+      id: 'took',
+      title: slow.took,
+      kind: 'number',
+      of: ({ durationMs }) => durationMs,
+      format: formatMs,
+      unit: units.ms,
+    },
     { id: 'worst', title: text.worst, kind: 'number', of: ({ worstMs }) => worstMs, format: formatMs, unit: units.ms },
-    { id: 'threshold', title: slow.threshold, kind: 'number', of: ({ thresholdMs }) => thresholdMs, format: (ms) => (ms === 0 ? big.off : formatMs(ms)), unit: units.ms },
+    {
+      id: 'threshold',
+      title: slow.threshold,
+      kind: 'number',
+      of: ({ thresholdMs }) => thresholdMs,
+      format: (ms) => (ms === 0 ? big.off : formatMs(ms)),
+      unit: units.ms,
+    },
   ])
 
   const read = (report: NodeReport<LatencyEvents>) => ({
     nodes: report.answers.map(({ node }) => node),
     rows: rowsWithNodes(report, ({ rows, thresholdMs }) => rows.map((row) => ({ ...row, thresholdMs }))),
-    cut: cutText(report.answers.map(({ value }) => value), slow.cut),
+    cut: cutText(
+      report.answers.map(({ value }) => value),
+      slow.cut,
+    ),
     empty: text.empty,
   })
 </script>
 
-<ReportPage page="latency" ask={() => app.bridge.call('figures.latency', { connectionId: connection.connectionId })} {read} {columns} sortedBy="time">
+<ReportPage
+  page="latency"
+  ask={() => app.bridge.call('figures.latency', { connectionId: connection.connectionId })}
+  {read}
+  {columns}
+  sortedBy="time"
+>
   {#snippet remarks({ answers, nodeCount })}
     {#each nodesBy(answers, ({ thresholdMs }) => thresholdMs) as [thresholdMs, nodes] (String(thresholdMs))}
       {#if thresholdMs === 0}
-        <Remark text={text.off} {nodes} allCount={nodeCount} isWarning remedy={settingLine(nodeCount, 'latency-monitor-threshold', 100)} />
+        <Remark
+          text={text.off}
+          {nodes}
+          allCount={nodeCount}
+          isWarning
+          remedy={settingLine(nodeCount, 'latency-monitor-threshold', 100)}
+        />
       {:else}
-        <Remark text={thresholdMs === undefined ? slow.untold : text.from(formatMs(thresholdMs))} {nodes} allCount={nodeCount} />
+        <Remark
+          text={thresholdMs === undefined ? slow.untold : text.from(formatMs(thresholdMs))}
+          {nodes}
+          allCount={nodeCount}
+        />
       {/if}
     {/each}
   {/snippet}

@@ -12,7 +12,14 @@
 </script>
 
 <bdi class="mono" dir="ltr">{isLong && !isWhole ? `${letters.slice(0, mostLetters).join('')}…` : text}</bdi>
-{#if isLong}<button type="button" class="icon-button" aria-expanded={isWhole} onclick={() => (wholeText = isWhole ? undefined : text)}>{isWhole ? words.less : words.whole}</button>{/if}
+{#if isLong}<button
+    type="button"
+    class="icon-button"
+    aria-expanded={isWhole}
+    onclick={() => (wholeText = isWhole ? undefined : text)}
+  >
+    {isWhole ? words.less : words.whole}
+  </button>{/if}
 
 <style>
   button {

@@ -17,7 +17,9 @@
   <span class="nodes">
     {#each isWhole ? nodes : nodes.slice(0, MOST_SHOWN) as node, at (at)}<NodeTag {node} />{/each}
     {#if nodes.length > MOST_SHOWN}
-      <button type="button" class="icon-button" aria-expanded={isWhole} onclick={() => (isWhole = !isWhole)}>{isWhole ? text.fewer : text.moreNodes(nodes.length - MOST_SHOWN)}</button>
+      <button type="button" class="icon-button" aria-expanded={isWhole} onclick={() => (isWhole = !isWhole)}>
+        {isWhole ? text.fewer : text.moreNodes(nodes.length - MOST_SHOWN)}
+      </button>
     {/if}
   </span>
 {/if}

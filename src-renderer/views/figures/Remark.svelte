@@ -20,10 +20,17 @@
 
 <div class="remark" class:warning={isWarning} data-testid={testId}>
   <p>
-    <span>{#if isWarning}<Icon name="alert" size={14} />{/if}{text}</span>
+    <span>
+      {#if isWarning}<Icon name="alert" size={14} />{/if}{text}
+    </span>
     {#if nodes}<NodeList {nodes} {allCount} />{/if}
   </p>
-  {#if remedy}<p>{app.messages.figures.slow.turnOn}<code>{remedy}</code><CopyButton text={() => remedy} label={app.messages.figures.copyCommand} /></p>{/if}
+  {#if remedy}<p>
+      {app.messages.figures.slow.turnOn}<code>{remedy}</code><CopyButton
+        text={() => remedy}
+        label={app.messages.figures.copyCommand}
+      />
+    </p>{/if}
 </div>
 
 <style>

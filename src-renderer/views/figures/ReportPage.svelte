@@ -9,7 +9,15 @@
   import { silenceText } from '../../i18n/figure-words.ts'
   import { formatTimeOfDay } from '../../model/figure-charts.ts'
   import { addressOf } from '../../model/figure-rounds.ts'
-  import { matchingRows, sheetHeading, sheetRemark, sheetRow, sortedRows, type Column, type Order } from '../../model/figure-table.ts'
+  import {
+    matchingRows,
+    sheetHeading,
+    sheetRemark,
+    sheetRow,
+    sortedRows,
+    type Column,
+    type Order,
+  } from '../../model/figure-table.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { FigurePage } from '../../state/figures.svelte.ts'
   import FigureTable from './FigureTable.svelte'
@@ -63,7 +71,13 @@
 
   // The nodes are only asked again if the rows that are here can't answer the filter.
   $effect(() => {
-    if (!isSearched || isAsking || filter === askedFilter || (reading?.cut === undefined && filter.includes(askedFilter))) return
+    if (
+      !isSearched ||
+      isAsking ||
+      filter === askedFilter ||
+      (reading?.cut === undefined && filter.includes(askedFilter))
+    )
+      return
     const timer = setTimeout(() => void refresh(), TYPING_MS)
     return () => clearTimeout(timer)
   })
@@ -73,7 +87,9 @@
     void app.figures.save(`figures-${page}`, [
       sheetHeading(columns, words),
       ...sortedRows(rows, columns, order).map((row) => sheetRow(row, columns, words)),
-      ...(answer?.silences ?? []).map((silence) => sheetRemark(silence.node, silenceText(silence, app.messages).replace(/[:：]$/, ''), columns, words)),
+      ...(answer?.silences ?? []).map((silence) =>
+        sheetRemark(silence.node, silenceText(silence, app.messages).replace(/[:：]$/, ''), columns, words),
+      ),
       ...(reading?.cut === undefined ? [] : [sheetRemark(undefined, reading.cut, columns, words)]),
     ])
   }
@@ -81,16 +97,49 @@
 
 <section aria-label={app.messages.figures.pages[page]} aria-busy={isAsking} data-testid="figures-{page}">
   <div class="bar">
-    <input class="input" type="search" maxlength="200" placeholder={text.filter} aria-label={text.filter} data-testid="figures-filter" bind:value={filter} />
-    <select class="input" aria-label={text.node} data-testid="figures-node" value={address} onchange={({ currentTarget }) => (wantedAddress = currentTarget.value)}>
+    <input
+      class="input"
+      type="search"
+      maxlength="200"
+      placeholder={text.filter}
+      aria-label={text.filter}
+      data-testid="figures-filter"
+      bind:value={filter}
+    />
+    <select
+      class="input"
+      aria-label={text.node}
+      data-testid="figures-node"
+      value={address}
+      onchange={({ currentTarget }) => (wantedAddress = currentTarget.value)}
+    >
       <option value="">{text.allNodes}</option>
-      {#each reading?.nodes ?? [] as node (addressOf(node))}<option value={addressOf(node)}>{node.shard ?? '?'} {addressOf(node)}</option>{/each}
+      {#each reading?.nodes ?? [] as node (addressOf(node))}<option value={addressOf(node)}>
+          {node.shard ?? '?'}
+          {addressOf(node)}
+        </option>{/each}
     </select>
     {#if answer}{@render tools?.(answer)}{/if}
     <div class="end">
-      <span role="status" data-testid="figures-taken">{isAsking ? text.asking : answer && reading ? text.taken(reading.nodes.length, answer.nodeCount, formatTimeOfDay(answer.takenAtMs)) : ''}</span>
-      <button type="button" class="button" data-testid="figures-refresh" aria-disabled={isAsking} onclick={refresh}><Icon name="restart" size={14} />{text.refresh}</button>
-      <button type="button" class="button" data-testid="figures-save" disabled={answer === undefined || app.figures.isSaving} onclick={save}><Icon name="disk" size={14} />{text.save}</button>
+      <span role="status" data-testid="figures-taken">
+        {isAsking
+          ? text.asking
+          : answer && reading
+            ? text.taken(reading.nodes.length, answer.nodeCount, formatTimeOfDay(answer.takenAtMs))
+            : ''}
+      </span>
+      <button type="button" class="button" data-testid="figures-refresh" aria-disabled={isAsking} onclick={refresh}>
+        <Icon name="restart" size={14} />{text.refresh}
+      </button>
+      <button
+        type="button"
+        class="button"
+        data-testid="figures-save"
+        disabled={answer === undefined || app.figures.isSaving}
+        onclick={save}
+      >
+        <Icon name="disk" size={14} />{text.save}
+      </button>
     </div>
   </div>
   {#if result?.ok === false}
@@ -101,9 +150,23 @@
     {#if reading.cut}<Remark text={reading.cut} testId="figures-cut" />{/if}
     <div class="body">
       {#if rows.length > 0}
-        {#key `${filter} ${address}`}<FigureTable label={app.messages.figures.pages[page]} {columns} {rows} {groupOf} {order} onsort={(chosen) => (order = chosen)} />{/key}
+        {#key `${filter} ${address}`}<FigureTable
+            label={app.messages.figures.pages[page]}
+            {columns}
+            {rows}
+            {groupOf}
+            {order}
+            onsort={(chosen) => (order = chosen)}
+          />{/key}
       {:else}
-        <EmptyState icon={reading.nodes.length === 0 ? 'alert' : 'list'} title={reading.nodes.length === 0 ? text.noAnswers : filter !== '' || reading.rows.length > 0 ? text.noMatch : reading.empty} />
+        <EmptyState
+          icon={reading.nodes.length === 0 ? 'alert' : 'list'}
+          title={reading.nodes.length === 0
+            ? text.noAnswers
+            : filter !== '' || reading.rows.length > 0
+              ? text.noMatch
+              : reading.empty}
+        />
       {/if}
     </div>
   {/if}

@@ -21,12 +21,21 @@ export function commandColumns<R extends LoggedCommand>(text: TableWords): Colum
   return [
     { id: 'command', title: text.command, kind: 'exact', of: ({ command }) => command, isWide: true },
     { id: 'client', title: text.client, kind: 'exact', of: ({ clientAddress }) => clientAddress },
-    { id: 'name', title: text.clientName, kind: 'exact', of: ({ clientName }) => clientName, mark: ({ isOwn }) => (isOwn ? text.own : undefined) },
+    {
+      id: 'name',
+      title: text.clientName,
+      kind: 'exact',
+      of: ({ clientName }) => clientName,
+      mark: ({ isOwn }) => (isOwn ? text.own : undefined),
+    },
   ]
 }
 
 /** @returns undefined if the nodes have no more rows than these */
-export function cutText(parts: readonly Rows<unknown>[], words: (shown: string, all: string) => string): string | undefined {
+export function cutText(
+  parts: readonly Rows<unknown>[],
+  words: (shown: string, all: string) => string,
+): string | undefined {
   const shownCount = parts.reduce((count, { rows }) => count + rows.length, 0)
   const allCount = parts.reduce((count, { totalCount }) => count + totalCount, 0)
   return shownCount < allCount ? words(formatCount(shownCount), formatCount(allCount)) : undefined

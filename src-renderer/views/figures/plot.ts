@@ -56,11 +56,22 @@ export class Plot {
     const { unit, leastTop, id } = this.#kind
     const style = getComputedStyle(this.#element)
     const token = (name: string): string => style.getPropertyValue(name.replace(/^var\((.*)\)$/, '$1'))
-    const axis: uPlot.Axis = { stroke: token('--ink-faint'), font: `11px ${token('--sans')}`, grid: { stroke: token('--line'), width: 1 }, ticks: { show: false }, gap: 4 }
+    const axis: uPlot.Axis = {
+      stroke: token('--ink-faint'),
+      font: `11px ${token('--sans')}`,
+      grid: { stroke: token('--line'), width: 1 },
+      ticks: { show: false },
+      gap: 4,
+    }
     const lineOf = ({ role, colorIndex }: NodeLabel): uPlot.Series => {
       const stroke = token(shardColor(colorIndex))
       const dash = role === 'replica' ? [4, 3].map((length) => length * devicePixelRatio) : []
-      return { stroke, dash, width: nodes.length > FEW_LINES ? 1 : 1.5, points: { show: false, filter: loneValues, size: 4, fill: stroke } }
+      return {
+        stroke,
+        dash,
+        width: nodes.length > FEW_LINES ? 1 : 1.5,
+        points: { show: false, filter: loneValues, size: 4, fill: stroke },
+      }
     }
     return {
       width: widthPx,
@@ -73,8 +84,21 @@ export class Plot {
         y: { range: (_plot, _least, most) => [0, id === 'hits' ? 1 : Math.max(leastTop, (most ?? 0) * 1.1)] },
       },
       axes: [
-        { ...axis, size: edgesPx.bottom, space: 56, incrs: TIME_STEPS_MS, values: (_plot, times, _axis, _space, stepMs) => times.map((atMs) => formatTimeOfDay(atMs).slice(0, stepMs < 60_000 ? 8 : 5)) },
-        { ...axis, size: edgesPx.left, space: 22, ...(unit === 'bytes' ? { incrs: BYTE_STEPS } : {}), values: (_plot, values) => values.map((value) => formatAxisValue(value, unit)) },
+        {
+          ...axis,
+          size: edgesPx.bottom,
+          space: 56,
+          incrs: TIME_STEPS_MS,
+          values: (_plot, times, _axis, _space, stepMs) =>
+            times.map((atMs) => formatTimeOfDay(atMs).slice(0, stepMs < 60_000 ? 8 : 5)),
+        },
+        {
+          ...axis,
+          size: edgesPx.left,
+          space: 22,
+          ...(unit === 'bytes' ? { incrs: BYTE_STEPS } : {}),
+          values: (_plot, values) => values.map((value) => formatAxisValue(value, unit)),
+        },
       ],
       series: [{}, ...nodes.map(lineOf)],
     }
@@ -84,6 +108,8 @@ export class Plot {
 /** A value between two gaps has no line, so it gets a dot. */
 function loneValues({ data }: uPlot, series: number): number[] | null {
   const values = data[series] as readonly (number | null)[]
-  const lone = [...values.keys()].filter((at) => values[at] !== null && (values[at - 1] ?? null) === null && (values[at + 1] ?? null) === null)
+  const lone = [...values.keys()].filter(
+    (at) => values[at] !== null && (values[at - 1] ?? null) === null && (values[at + 1] ?? null) === null,
+  )
   return lone.length > 0 ? lone : null
 }

@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
 
-  const { heading, testId, tools, children }: { heading: string; testId: string; tools?: Snippet; children: Snippet } = $props()
+  const { heading, testId, tools, children }: { heading: string; testId: string; tools?: Snippet; children: Snippet } =
+    $props()
   const id = $props.id()
 </script>
 

@@ -57,7 +57,14 @@
   <div class="bar">
     <div class="segmented" role="group" aria-label={text.source}>
       {#each SOURCES as source (source)}
-        <button type="button" data-testid="gossip-source-{source}" aria-pressed={gossip.source === source} onclick={() => gossip.show(source)}>{text.sources[source]}</button>
+        <button
+          type="button"
+          data-testid="gossip-source-{source}"
+          aria-pressed={gossip.source === source}
+          onclick={() => gossip.show(source)}
+        >
+          {text.sources[source]}
+        </button>
       {/each}
     </div>
     {#if played !== undefined}
@@ -67,7 +74,9 @@
     {/if}
     {#if picture !== undefined}
       <p class="now">
-        <span data-testid="gossip-running">{text.running(formatCount(picture.running), formatCount(picture.nodes))}</span>
+        <span data-testid="gossip-running">
+          {text.running(formatCount(picture.running), formatCount(picture.nodes))}
+        </span>
         <strong class="mono" data-testid="gossip-clock">{formatMoment(picture.nowMs)}</strong>
       </p>
     {/if}

@@ -3,7 +3,13 @@
 
   interface Props {
     label: string
-    chips: readonly { readonly kind: Kind; readonly name: string; readonly count: number; readonly tone?: string; readonly hint?: string }[]
+    chips: readonly {
+      readonly kind: Kind
+      readonly name: string
+      readonly count: number
+      readonly tone?: string
+      readonly hint?: string
+    }[]
     selected: Kind
     testId: string
     onselect: (kind: Kind) => void
@@ -13,7 +19,14 @@
 
 <div role="group" aria-label={label}>
   {#each chips as { kind, name, count, tone, hint } (kind)}
-    <button type="button" data-testid="{testId}-{kind}" data-count={count} title={hint} aria-pressed={selected === kind} onclick={() => onselect(kind)}>
+    <button
+      type="button"
+      data-testid="{testId}-{kind}"
+      data-count={count}
+      title={hint}
+      aria-pressed={selected === kind}
+      onclick={() => onselect(kind)}
+    >
       {#if tone}<i style:background="var(--{tone})"></i>{/if}{name} <span>{formatCount(count)}</span>
     </button>
   {/each}

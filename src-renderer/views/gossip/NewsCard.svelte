@@ -12,8 +12,15 @@
   const { inspection, picture }: { inspection: BusInspection; picture: GossipPicture } = $props()
   const app = getApp()
   const text = $derived(app.messages.gossip.news)
-  const kinds = $derived((Object.keys(NEWS_TONES) as NewsKind[]).map((kind) => ({ kind, name: text.kinds[kind], count: picture.newsCounts[kind] ?? 0, tone: NEWS_TONES[kind] })).filter(({ count }) => count > 0))
-  const chips = $derived([{ kind: 'all' as const, name: text.all, count: kinds.reduce((sum, { count }) => sum + count, 0) }, ...kinds])
+  const kinds = $derived(
+    (Object.keys(NEWS_TONES) as NewsKind[])
+      .map((kind) => ({ kind, name: text.kinds[kind], count: picture.newsCounts[kind] ?? 0, tone: NEWS_TONES[kind] }))
+      .filter(({ count }) => count > 0),
+  )
+  const chips = $derived([
+    { kind: 'all' as const, name: text.all, count: kinds.reduce((sum, { count }) => sum + count, 0) },
+    ...kinds,
+  ])
   const count = $derived(chips.find(({ kind }) => kind === inspection.newsKind)?.count ?? 0)
   const shownId = $derived(inspection.spread?.newsId)
   const tabStopId = $derived((picture.news.find(({ newsId }) => newsId === shownId) ?? picture.news[0])?.newsId)
@@ -21,7 +28,13 @@
 
 <GossipCard heading={text.heading} testId="gossip-news">
   {#snippet tools()}
-    {#if kinds.length > 0}<KindChips label={text.kind} {chips} selected={inspection.newsKind} testId="gossip-news" onselect={(kind) => inspection.showNews(kind)} />{/if}
+    {#if kinds.length > 0}<KindChips
+        label={text.kind}
+        {chips}
+        selected={inspection.newsKind}
+        testId="gossip-news"
+        onselect={(kind) => inspection.showNews(kind)}
+      />{/if}
   {/snippet}
   {#if picture.dropped > 0}<p class="problem">{text.dropped(formatCount(picture.dropped))}</p>{/if}
   {#if kinds.length === 0}
@@ -32,7 +45,13 @@
         <ul {@attach roving}>
           {#each picture.news as { newsId, kind, about, primary, firstMs, known, audience } (newsId)}
             <li>
-              <button type="button" data-testid="gossip-news-row" tabindex={newsId === tabStopId ? 0 : -1} aria-pressed={newsId === shownId} onclick={() => inspection.chooseNews(newsId)}>
+              <button
+                type="button"
+                data-testid="gossip-news-row"
+                tabindex={newsId === tabStopId ? 0 : -1}
+                aria-pressed={newsId === shownId}
+                onclick={() => inspection.chooseNews(newsId)}
+              >
                 <i style:background="var(--{NEWS_TONES[kind]})"></i>
                 <span class="truncate">{text.says[kind](about, primary ?? '')}</span>
                 <span class="facts">{known}/{audience}</span>
@@ -43,10 +62,19 @@
         </ul>
         <p class="faint">
           {#if count > picture.news.length}{text.newestOnly(picture.news.length, formatCount(count))}{/if}
-          {#if inspection.chosenNewsId !== undefined}<button type="button" class="icon-button" onclick={() => inspection.chooseNews(undefined)}>{text.follow}</button>{/if}
+          {#if inspection.chosenNewsId !== undefined}<button
+              type="button"
+              class="icon-button"
+              onclick={() => inspection.chooseNews(undefined)}
+            >
+              {text.follow}
+            </button>{/if}
         </p>
       </div>
-      {#if inspection.spread !== undefined}<SpreadDetails spread={inspection.spread} onpacket={(packetId) => inspection.choosePacket(packetId)} />{/if}
+      {#if inspection.spread !== undefined}<SpreadDetails
+          spread={inspection.spread}
+          onpacket={(packetId) => inspection.choosePacket(packetId)}
+        />{/if}
     </div>
   {/if}
 </GossipCard>

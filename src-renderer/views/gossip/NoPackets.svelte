@@ -11,8 +11,23 @@
 
 <EmptyState icon="topology" title={text.noPackets} hint={text.why[why]}>
   <div data-testid="gossip-no-packets" data-why={why}>
-    <button type="button" class="button primary" data-testid="gossip-open-simulator" onclick={() => app.gossip.show('simulator')}>{text.openSimulator}</button>
-    <button type="button" class="button" data-testid="gossip-start-sandbox" disabled={app.sandboxes.starting} onclick={() => app.startSandbox()}>{text.start}</button>
+    <button
+      type="button"
+      class="button primary"
+      data-testid="gossip-open-simulator"
+      onclick={() => app.gossip.show('simulator')}
+    >
+      {text.openSimulator}
+    </button>
+    <button
+      type="button"
+      class="button"
+      data-testid="gossip-start-sandbox"
+      disabled={app.sandboxes.starting}
+      onclick={() => app.startSandbox()}
+    >
+      {text.start}
+    </button>
   </div>
   {#if why === 'no-connection' && app.sandboxes.failure !== undefined}<Failure failure={app.sandboxes.failure} />{/if}
 </EmptyState>

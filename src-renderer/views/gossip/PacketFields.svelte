@@ -7,7 +7,15 @@
   const { packet }: { packet: PacketDetails } = $props()
   const app = getApp()
   const text = $derived(app.messages.gossip.packets)
-  const parts = $derived(([['header', packet.parts.headerBytes], ['slots', packet.parts.slotsBytes], ['body', packet.parts.bodyBytes]] as const).filter(([, size]) => size > 0))
+  const parts = $derived(
+    (
+      [
+        ['header', packet.parts.headerBytes],
+        ['slots', packet.parts.slotsBytes],
+        ['body', packet.parts.bodyBytes],
+      ] as const
+    ).filter(([, size]) => size > 0),
+  )
 </script>
 
 <div class="packet" data-testid="gossip-packet">
@@ -21,14 +29,27 @@
   {#if packet.isCut}<p class="problem">{text.cut}</p>{/if}
   {#if packet.rejection !== undefined}<p class="problem">{text.rejected} <code>{packet.rejection}</code></p>{/if}
   {#if packet.fields.length > 0}
-    <div class="parts" aria-hidden="true">{#each parts as [part, size] (part)}<i class={part} style:flex={size}></i>{/each}</div>
-    <p class="legend">{#each parts as [part, size] (part)}<span><i class={part}></i>{text.parts[part]} {formatCount(size)} B</span>{/each}</p>
+    <div class="parts" aria-hidden="true">
+      {#each parts as [part, size] (part)}<i class={part} style:flex={size}></i>{/each}
+    </div>
+    <p class="legend">
+      {#each parts as [part, size] (part)}<span>
+          <i class={part}></i>{text.parts[part]}
+          {formatCount(size)} B
+        </span>{/each}
+    </p>
   {/if}
   {#if packet.lines.length > 0}
     {@const columns = text.lineColumns}
     <h4>{text.lines}</h4>
     <table data-testid="gossip-lines">
-      <thead><tr><th>{columns.node}</th><th class="meaning">{columns.address}</th><th>{columns.flags}</th><th class="number">{columns.ping}</th><th class="number">{columns.pong}</th></tr></thead>
+      <thead>
+        <tr>
+          <th>{columns.node}</th><th class="meaning">{columns.address}</th><th>{columns.flags}</th><th class="number">
+            {columns.ping}
+          </th><th class="number">{columns.pong}</th>
+        </tr>
+      </thead>
       <tbody>
         {#each packet.lines as { node, nodeId, address, flags, isDoubted, pingAgeS, pongAgeS }, index (index)}
           <tr class:doubted={isDoubted}>
@@ -45,13 +66,25 @@
   {#if packet.fields.length > 0}
     <h4>{text.header}</h4>
     <table>
-      <thead><tr><th class="number">{text.columns.at}</th><th>{text.columns.field}</th><th>{text.columns.value}</th><th class="meaning">{text.columns.meaning}</th></tr></thead>
+      <thead>
+        <tr>
+          <th class="number">{text.columns.at}</th><th>{text.columns.field}</th><th>{text.columns.value}</th><th
+            class="meaning"
+          >
+            {text.columns.meaning}
+          </th>
+        </tr>
+      </thead>
       <tbody>
         {#each packet.fields as { name, atByte, value, node }, index (index)}
           <tr data-field={name} title={text.fields[name]}>
             <td class="number faint">{atByte ?? ''}</td>
             <th scope="row" class="mono">{name}</th>
-            <td class="mono value">{#if node !== undefined}<strong>{node}</strong>&nbsp;{/if}<span class:id={node !== undefined}>{value === '' ? '–' : value}</span></td>
+            <td class="mono value">
+              {#if node !== undefined}<strong>{node}</strong>&nbsp;{/if}<span class:id={node !== undefined}>
+                {value === '' ? '–' : value}
+              </span>
+            </td>
             <td class="faint meaning">{text.fields[name]}</td>
           </tr>
         {/each}

@@ -12,13 +12,30 @@
   const { inspection, picture }: { inspection: BusInspection; picture: GossipPicture } = $props()
   const app = getApp()
   const text = $derived(app.messages.gossip.packets)
-  const types = $derived((Object.keys(PACKET_NAMES) as PacketType[]).flatMap((kind) => {
-    const total = picture.totals.find(({ type }) => type === kind)
-    return total === undefined ? [] : [{ kind, name: PACKET_NAMES[kind], count: total.packets, tone: PACKET_TONES[kind], hint: `${formatBytes(total.sizeBytes)} · ${text.types[kind]}` }]
-  }))
-  const chips = $derived([{ kind: 'all' as const, name: text.all, count: types.reduce((sum, { count }) => sum + count, 0) }, ...types])
+  const types = $derived(
+    (Object.keys(PACKET_NAMES) as PacketType[]).flatMap((kind) => {
+      const total = picture.totals.find(({ type }) => type === kind)
+      return total === undefined
+        ? []
+        : [
+            {
+              kind,
+              name: PACKET_NAMES[kind],
+              count: total.packets,
+              tone: PACKET_TONES[kind],
+              hint: `${formatBytes(total.sizeBytes)} · ${text.types[kind]}`,
+            },
+          ]
+    }),
+  )
+  const chips = $derived([
+    { kind: 'all' as const, name: text.all, count: types.reduce((sum, { count }) => sum + count, 0) },
+    ...types,
+  ])
   const chosenId = $derived(inspection.packet?.packetId)
-  const tabStopId = $derived((inspection.packets.find(({ packetId }) => packetId === chosenId) ?? inspection.packets[0])?.packetId)
+  const tabStopId = $derived(
+    (inspection.packets.find(({ packetId }) => packetId === chosenId) ?? inspection.packets[0])?.packetId,
+  )
   let details: HTMLElement
 
   $effect(() => {
@@ -49,7 +66,13 @@
 
 <GossipCard heading={text.heading} testId="gossip-packets">
   {#snippet tools()}
-    <KindChips label={text.type} {chips} selected={inspection.packetType} testId="gossip-type" onselect={(type) => inspection.showPackets(type)} />
+    <KindChips
+      label={text.type}
+      {chips}
+      selected={inspection.packetType}
+      testId="gossip-type"
+      onselect={(type) => inspection.showPackets(type)}
+    />
   {/snippet}
   <div class="both">
     <div class="side">
@@ -64,7 +87,13 @@
         {#each inspection.packets as packet (packet.packetId)}
           {@const { packetId, atMs, type, from, to, gossip } = packet}
           <li>
-            <button type="button" data-testid="gossip-packet-row" tabindex={packetId === tabStopId ? 0 : -1} aria-pressed={packetId === chosenId} onclick={() => inspection.choosePacket(packetId)}>
+            <button
+              type="button"
+              data-testid="gossip-packet-row"
+              tabindex={packetId === tabStopId ? 0 : -1}
+              aria-pressed={packetId === chosenId}
+              onclick={() => inspection.choosePacket(packetId)}
+            >
               <span class="moment">{formatMoment(atMs)}</span>
               <strong style:color="var(--{PACKET_TONES[type]})">{PACKET_NAMES[type]}</strong>
               <span>{from ?? '?'} → {to}</span>
@@ -79,7 +108,9 @@
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="details" role="group" tabindex="0" aria-label={text.fieldsLabel} bind:this={details}>
-      {#if inspection.packet}<PacketFields packet={inspection.packet} />{:else}<p class="faint empty">{inspection.packet === null ? text.gone : text.choose}</p>{/if}
+      {#if inspection.packet}<PacketFields packet={inspection.packet} />{:else}<p class="faint empty">
+          {inspection.packet === null ? text.gone : text.choose}
+        </p>{/if}
     </div>
   </div>
 </GossipCard>

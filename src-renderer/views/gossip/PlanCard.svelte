@@ -17,22 +17,54 @@
   function wordsOf({ kind, nodes, forMs }: PlannedFault): string {
     const more = nodes.length > MOST_NAMED ? [text.more(formatCount(nodes.length - MOST_NAMED))] : []
     const who = [...nodes.slice(0, MOST_NAMED), ...more].join(' ')
-    return [text.kinds[kind], who, forMs === undefined ? '' : text.lasts(formatDuration(forMs))].filter((part) => part !== '').join(' · ')
+    return [text.kinds[kind], who, forMs === undefined ? '' : text.lasts(formatDuration(forMs))]
+      .filter((part) => part !== '')
+      .join(' · ')
   }
 </script>
 
 <section aria-label={text.faults} data-testid="gossip-plan">
   <div class="line">
-    <strong>{text.summary(formatCount(plan.nodes), formatCount(plan.primaries), `${formatAbout(plan.nodeTimeoutMs / 1000)} s`, plan.seed)}</strong>
-    <label><span data-testid="gossip-phase">{text.phases[phase]}</span>{#if phase !== 'over'}<progress value={playback?.progress ?? 0}></progress>{/if}</label>
+    <strong>
+      {text.summary(
+        formatCount(plan.nodes),
+        formatCount(plan.primaries),
+        `${formatAbout(plan.nodeTimeoutMs / 1000)} s`,
+        plan.seed,
+      )}
+    </strong>
+    <label>
+      <span data-testid="gossip-phase">{text.phases[phase]}</span>{#if phase !== 'over'}<progress
+          value={playback?.progress ?? 0}
+        ></progress>{/if}
+    </label>
     <div class="tools">
-      <button type="button" class="button quiet" data-testid="gossip-again" onclick={() => gossip.play({ from: 'scenario', text: plan.scenario }, playback?.motion === 'paused' && phase !== 'over')}>{text.again}</button>
-      <button type="button" class="button quiet" data-testid="gossip-save" onclick={() => saveTextFile(`scenario-${plan.nodes}-nodes-seed-${plan.seed}.json`, plan.scenario)}>{text.save}</button>
-      <button type="button" class="button quiet" data-testid="gossip-close" onclick={() => gossip.stop()}>{text.close}</button>
+      <button
+        type="button"
+        class="button quiet"
+        data-testid="gossip-again"
+        onclick={() =>
+          gossip.play({ from: 'scenario', text: plan.scenario }, playback?.motion === 'paused' && phase !== 'over')}
+      >
+        {text.again}
+      </button>
+      <button
+        type="button"
+        class="button quiet"
+        data-testid="gossip-save"
+        onclick={() => saveTextFile(`scenario-${plan.nodes}-nodes-seed-${plan.seed}.json`, plan.scenario)}
+      >
+        {text.save}
+      </button>
+      <button type="button" class="button quiet" data-testid="gossip-close" onclick={() => gossip.stop()}>
+        {text.close}
+      </button>
     </div>
   </div>
   {#if plan.about !== ''}<p class="about">{plan.about}</p>{/if}
-  {#if playback?.problem !== undefined}<p class="problem" role="alert">{text.ended(app.messages.told(playback.problem))}</p>{/if}
+  {#if playback?.problem !== undefined}<p class="problem" role="alert">
+      {text.ended(app.messages.told(playback.problem))}
+    </p>{/if}
   <ol>
     {#each plan.faults.slice(0, MOST_FAULTS) as fault, index (index)}
       {@const atMs = fault.atMs + (playback?.formedMs ?? 0)}
@@ -40,7 +72,9 @@
       {@const isIdle = playback?.idleFaults.includes(index) === true}
       <li class:begun={hasBegun && !isIdle}>
         <span class="mono">{(atMs / 1000).toFixed(1)} s</span>
-        {wordsOf(fault)}{#if isIdle}&nbsp;({text.idle}){:else if hasBegun}<span class="visually-hidden">{text.done}</span>{/if}
+        {wordsOf(fault)}{#if isIdle}&nbsp;({text.idle}){:else if hasBegun}<span class="visually-hidden">
+            {text.done}
+          </span>{/if}
       </li>
     {/each}
     {#if plan.faults.length > MOST_FAULTS}<li>{text.more(formatCount(plan.faults.length - MOST_FAULTS))}</li>{/if}

@@ -14,18 +14,49 @@
   const text = $derived(app.messages.gossip.playback)
   const isPaused = $derived(state?.motion === 'paused')
   const isOver = $derived(state?.phase === 'over')
-  const reached = $derived(state?.reachedSpeed !== undefined && (state.speed === 'max' || state.reachedSpeed < KEEPS_UP * state.speed) ? state.reachedSpeed : undefined)
+  const reached = $derived(
+    state?.reachedSpeed !== undefined && (state.speed === 'max' || state.reachedSpeed < KEEPS_UP * state.speed)
+      ? state.reachedSpeed
+      : undefined,
+  )
 </script>
 
-<div role="group" aria-label={text.label} data-testid="gossip-playback" data-motion={state?.motion} data-phase={state?.phase}>
-  <button type="button" class="button primary" data-testid="gossip-pause" disabled={isOver} onclick={() => gossip.steer({ do: isPaused ? 'resume' : 'pause' })}>
+<div
+  role="group"
+  aria-label={text.label}
+  data-testid="gossip-playback"
+  data-motion={state?.motion}
+  data-phase={state?.phase}
+>
+  <button
+    type="button"
+    class="button primary"
+    data-testid="gossip-pause"
+    disabled={isOver}
+    onclick={() => gossip.steer({ do: isPaused ? 'resume' : 'pause' })}
+  >
     {#if isPaused}<Icon name="play" size={14} />{text.resume}{:else}<i></i>{text.pause}{/if}
   </button>
   <span>{text.step}</span>
   {#each STEPS as to (to)}
-    <button type="button" class="button" data-testid="gossip-step-{to}" title={text.stepHints[to]} disabled={isOver} onclick={() => gossip.steer({ do: 'step', to })}>{text.steps[to]}</button>
+    <button
+      type="button"
+      class="button"
+      data-testid="gossip-step-{to}"
+      title={text.stepHints[to]}
+      disabled={isOver}
+      onclick={() => gossip.steer({ do: 'step', to })}
+    >
+      {text.steps[to]}
+    </button>
   {/each}
-  <select class="input" aria-label={text.speed} title={text.speed} data-testid="gossip-speed" bind:value={() => gossip.speed, (speed) => gossip.steer({ do: 'speed', speed })}>
+  <select
+    class="input"
+    aria-label={text.speed}
+    title={text.speed}
+    data-testid="gossip-speed"
+    bind:value={() => gossip.speed, (speed) => gossip.steer({ do: 'speed', speed })}
+  >
     {#each SPEEDS as speed (speed)}<option value={speed}>{speed === 'max' ? text.fastest : `${speed}×`}</option>{/each}
   </select>
   {#if reached !== undefined}<span>{text.reached(formatAbout(reached))}</span>{/if}

@@ -16,7 +16,11 @@
 
   function playSeed(event: SubmitEvent) {
     event.preventDefault()
-    void gossip.play({ from: 'seed', seed: form.seed, ...(form.seedNodes === undefined ? {} : { nodes: form.seedNodes }) })
+    void gossip.play({
+      from: 'seed',
+      seed: form.seed,
+      ...(form.seedNodes === undefined ? {} : { nodes: form.seedNodes }),
+    })
   }
 
   function playLarge(event: SubmitEvent) {
@@ -27,7 +31,8 @@
 
   async function open([file]: readonly File[]) {
     if (file === undefined) return
-    if (file.size > MOST_FILE_BYTES) gossip.failure = { ok: false, code: 'REFUSED', message: text.tooLarge(file.name, `${MOST_FILE_BYTES / 1000} KB`) }
+    if (file.size > MOST_FILE_BYTES)
+      gossip.failure = { ok: false, code: 'REFUSED', message: text.tooLarge(file.name, `${MOST_FILE_BYTES / 1000} KB`) }
     else await gossip.play({ from: 'scenario', text: await readTextFile(file) })
   }
 </script>
@@ -35,23 +40,69 @@
 <div class="setup">
   <div class="lead">
     <p><WithTerms text={text.lead} /></p>
-    <label class="check"><input type="checkbox" data-testid="gossip-start-paused" bind:checked={form.isPaused} />{text.startPaused}</label>
+    <label class="check">
+      <input type="checkbox" data-testid="gossip-start-paused" bind:checked={form.isPaused} />{text.startPaused}
+    </label>
   </div>
   <GossipCard heading={text.seedTitle} testId="gossip-seed-card">
     <p>{text.seedHint}</p>
     <form onsubmit={playSeed}>
-      <NumberField label={text.seed} value={form.seed} least={0} most={MOST_SEED} testId="gossip-seed" onchoose={(seed) => (form.seed = seed!)} />
-      <NumberField label={text.nodes} value={form.seedNodes} least={3} most={MOST_NODES} placeholder={text.drawn} testId="gossip-seed-nodes" onchoose={(nodes) => (form.seedNodes = nodes)} />
+      <NumberField
+        label={text.seed}
+        value={form.seed}
+        least={0}
+        most={MOST_SEED}
+        testId="gossip-seed"
+        onchoose={(seed) => (form.seed = seed!)}
+      />
+      <NumberField
+        label={text.nodes}
+        value={form.seedNodes}
+        least={3}
+        most={MOST_NODES}
+        placeholder={text.drawn}
+        testId="gossip-seed-nodes"
+        onchoose={(nodes) => (form.seedNodes = nodes)}
+      />
       <button class="button primary" data-testid="gossip-play-seed">{text.play}</button>
     </form>
   </GossipCard>
   <GossipCard heading={text.largeTitle} testId="gossip-large-card">
     <p>{text.largeHint}</p>
     <form onsubmit={playLarge}>
-      <NumberField label={text.nodes} value={form.nodes} least={6} most={MOST_NODES} testId="gossip-large-nodes" onchoose={(nodes) => (form.nodes = nodes!)} />
-      <NumberField label={text.kill} value={form.kill} least={0} most={MOST_NODES} testId="gossip-large-kill" onchoose={(kill) => (form.kill = kill!)} />
-      <NumberField label={text.timeout} unit="ms" value={form.nodeTimeoutMs} least={100} most={600_000} testId="gossip-large-timeout" onchoose={(ms) => (form.nodeTimeoutMs = ms!)} />
-      <NumberField label={text.seed} value={form.seed} least={0} most={MOST_SEED} testId="gossip-large-seed" onchoose={(seed) => (form.seed = seed!)} />
+      <NumberField
+        label={text.nodes}
+        value={form.nodes}
+        least={6}
+        most={MOST_NODES}
+        testId="gossip-large-nodes"
+        onchoose={(nodes) => (form.nodes = nodes!)}
+      />
+      <NumberField
+        label={text.kill}
+        value={form.kill}
+        least={0}
+        most={MOST_NODES}
+        testId="gossip-large-kill"
+        onchoose={(kill) => (form.kill = kill!)}
+      />
+      <NumberField
+        label={text.timeout}
+        unit="ms"
+        value={form.nodeTimeoutMs}
+        least={100}
+        most={600_000}
+        testId="gossip-large-timeout"
+        onchoose={(ms) => (form.nodeTimeoutMs = ms!)}
+      />
+      <NumberField
+        label={text.seed}
+        value={form.seed}
+        least={0}
+        most={MOST_SEED}
+        testId="gossip-large-seed"
+        onchoose={(seed) => (form.seed = seed!)}
+      />
       <button class="button primary" data-testid="gossip-play-large">{text.play}</button>
     </form>
   </GossipCard>

@@ -21,27 +21,44 @@
   <div class="head">
     <h3>{text.says[spread.kind](spread.about, spread.primary ?? '')}</h3>
     <p data-testid="gossip-reach">
-      {text.reach(formatCount(spread.known), formatCount(spread.audience), formatDuration(spread.lastMs - spread.firstMs))}{#if half !== undefined}&nbsp;· {text.half(formatDuration(half.afterMs))}{/if}
+      {text.reach(
+        formatCount(spread.known),
+        formatCount(spread.audience),
+        formatDuration(spread.lastMs - spread.firstMs),
+      )}{#if half !== undefined}&nbsp;· {text.half(formatDuration(half.afterMs))}{/if}
     </p>
   </div>
   <p class="lesson"><WithTerms text={text.lessons[spread.kind]} /></p>
   <SpreadPicture {spread} />
   <table>
-    <thead><tr><th>{text.columns.node}</th><th class="number">{text.columns.after}</th><th colspan="2">{text.columns.how}</th></tr></thead>
+    <thead>
+      <tr>
+        <th>{text.columns.node}</th><th class="number">{text.columns.after}</th><th colspan="2">{text.columns.how}</th>
+      </tr>
+    </thead>
     <tbody>
       {#each learners.slice(0, most) as { node, afterMs, way, from, by, packetId }, index (index)}
         <tr data-testid="gossip-learner" data-way={way}>
           <th scope="row" class="mono">{node}</th>
           <td class="number">{formatDuration(afterMs)}</td>
           <td>{text.ways[way](from ?? '', by === undefined ? '' : PACKET_NAMES[by])}</td>
-          <td class="number">{#if packetId !== undefined}<button type="button" class="link" onclick={() => onpacket(packetId)}>{text.showPacket}</button>{/if}</td>
+          <td class="number">
+            {#if packetId !== undefined}<button type="button" class="link" onclick={() => onpacket(packetId)}>
+                {text.showPacket}
+              </button>{/if}
+          </td>
         </tr>
       {/each}
     </tbody>
   </table>
-  {#if unaware.length > 0}<p class="faint">{text.unaware} {unaware.slice(0, most).join(' ')}{unaware.length > most ? ' …' : ''}</p>{/if}
+  {#if unaware.length > 0}<p class="faint">
+      {text.unaware}
+      {unaware.slice(0, most).join(' ')}{unaware.length > most ? ' …' : ''}
+    </p>{/if}
   {#if Math.max(learners.length, unaware.length) > most}
-    <button type="button" class="button" onclick={() => (wholeId = spread.newsId)}>{text.showAll(formatCount(spread.audience))}</button>
+    <button type="button" class="button" onclick={() => (wholeId = spread.newsId)}>
+      {text.showAll(formatCount(spread.audience))}
+    </button>
   {/if}
 </div>
 

@@ -17,7 +17,9 @@
   <svg role="img" aria-label={text.picture} height={layout.heightPx}>
     {#each layout.ticks as { afterMs, x } (afterMs)}
       <line x1={x} x2={x} y1={SPREAD_TOP_PX - 4} y2={layout.heightPx} />
-      <text {x} y="13" text-anchor="middle">{afterMs === 0 ? '0' : afterMs < 1000 ? `${afterMs} ms` : `${afterMs / 1000} s`}</text>
+      <text {x} y="13" text-anchor="middle">
+        {afterMs === 0 ? '0' : afterMs < 1000 ? `${afterMs} ms` : `${afterMs / 1000} s`}
+      </text>
     {/each}
     {#each layout.rows as { node, y, knows } (node)}
       <line class="row" x1={SPREAD_LEFT_PX} x2={layout.ticks.at(-1)?.x} y1={y} y2={y} />
@@ -32,7 +34,9 @@
     <path class="first" d={layout.first} stroke-width={layout.dotPx + 1} />
   </svg>
   <figcaption class="faint">
-    <span><i class="first"></i>{text.foundOut}</span><span><i class="told"></i>{text.wasTold}</span><span>{text.logarithmic}</span>
+    <span><i class="first"></i>{text.foundOut}</span><span><i class="told"></i>{text.wasTold}</span><span>
+      {text.logarithmic}
+    </span>
   </figcaption>
 </figure>
 

@@ -12,8 +12,12 @@
   const text = $derived(app.messages.gossip.traffic)
   let width = $state(0)
   const { seconds, predicted } = $derived(traffic)
-  const peak = $derived(seconds.reduce((most, { heartbeatBytes, otherBytes }) => Math.max(most, heartbeatBytes + otherBytes), 1))
-  const top = $derived(predicted === undefined ? peak : Math.min(Math.max(peak, predicted.bytesPerS), MOST_TIMES * predicted.bytesPerS))
+  const peak = $derived(
+    seconds.reduce((most, { heartbeatBytes, otherBytes }) => Math.max(most, heartbeatBytes + otherBytes), 1),
+  )
+  const top = $derived(
+    predicted === undefined ? peak : Math.min(Math.max(peak, predicted.bytesPerS), MOST_TIMES * predicted.bytesPerS),
+  )
   const barPx = $derived(width / Math.max(LEAST_BARS, seconds.length))
   const yOf = (sizeBytes: number): number => BASE_PX - Math.min(1, sizeBytes / top) * (BASE_PX - TOP_PX)
 </script>
@@ -30,13 +34,24 @@
         <rect class="heartbeats" width={barPx * 0.8} y={yOf(heartbeatBytes)} height={BASE_PX - yOf(heartbeatBytes)} />
         <rect class="others" width={barPx * 0.8} y={yOf(all)} height={yOf(heartbeatBytes) - yOf(all)} />
         {#if all > top}<path d="M0 {TOP_PX - 2}h{barPx * 0.8}l{-barPx * 0.4} -5z" />{/if}
-        {#if second % (seconds.length > 2 * LEAST_BARS ? 20 : 10) === 0 && index * barPx < width - 36}<text y={HEIGHT_PX - 2}>{second} s</text>{/if}
+        {#if second % (seconds.length > 2 * LEAST_BARS ? 20 : 10) === 0 && index * barPx < width - 36}<text
+            y={HEIGHT_PX - 2}
+          >
+            {second} s
+          </text>{/if}
       </g>
     {/each}
-    {#if predicted !== undefined}<line class="formula" x2={width} y1={yOf(predicted.bytesPerS)} y2={yOf(predicted.bytesPerS)} />{/if}
+    {#if predicted !== undefined}<line
+        class="formula"
+        x2={width}
+        y1={yOf(predicted.bytesPerS)}
+        y2={yOf(predicted.bytesPerS)}
+      />{/if}
   </svg>
   <figcaption class="faint">
-    <span><i class="heartbeats"></i>{text.heartbeats}</span><span><i class="others"></i>{text.others}</span><span><i class="formula"></i>{text.formula}</span>
+    <span><i class="heartbeats"></i>{text.heartbeats}</span><span><i class="others"></i>{text.others}</span><span>
+      <i class="formula"></i>{text.formula}
+    </span>
   </figcaption>
 </figure>
 

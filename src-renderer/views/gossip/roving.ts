@@ -3,7 +3,9 @@ export function roving(list: HTMLElement): () => void {
   const move = (event: KeyboardEvent): void => {
     const buttons = [...list.querySelectorAll('button')]
     const at = buttons.indexOf(event.target as HTMLButtonElement)
-    const to = ({ ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: buttons.length - 1 } as Partial<Record<string, number>>)[event.key]
+    const to = (
+      { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: buttons.length - 1 } as Partial<Record<string, number>>
+    )[event.key]
     if (to === undefined) return
     event.preventDefault()
     buttons[to]?.focus()

@@ -12,7 +12,17 @@
 
 <Dialog title={text.title} lead={text.lead} testId="glossary" wide onclose={() => app.layout.closeDialog()}>
   <!-- svelte-ignore a11y_autofocus -->
-  <input class="input" type="text" autofocus autocomplete="off" spellcheck="false" data-testid="glossary-search" aria-label={text.search} placeholder={text.search} bind:value={query} />
+  <input
+    class="input"
+    type="text"
+    autofocus
+    autocomplete="off"
+    spellcheck="false"
+    data-testid="glossary-search"
+    aria-label={text.search}
+    placeholder={text.search}
+    bind:value={query}
+  />
   <span class="visually-hidden" role="status">{text.found(found.length)}</span>
   {#key query}
     <div class="list">
@@ -20,7 +30,11 @@
         {#each found as term (term)}
           <div data-testid="glossary-entry" data-term={term}>
             <dt>{app.messages.terms[term].name}</dt>
-            <dd>{#each app.messages.terms[term].meaning as paragraph (paragraph)}<p>{paragraph}</p>{/each}<TermSource {term} /></dd>
+            <dd>
+              {#each app.messages.terms[term].meaning as paragraph (paragraph)}<p>{paragraph}</p>{/each}<TermSource
+                {term}
+              />
+            </dd>
           </div>
         {/each}
       </dl>

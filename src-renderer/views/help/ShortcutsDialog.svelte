@@ -14,7 +14,12 @@
         <h3 class="eyebrow">{text.groups[id]}</h3>
         <dl>
           {#each rows as { name, keys } (name)}
-            <div><dt>{name}</dt><dd>{#each keys as key (key)}<kbd>{key}</kbd>{/each}</dd></div>
+            <div>
+              <dt>{name}</dt>
+              <dd>
+                {#each keys as key (key)}<kbd>{key}</kbd>{/each}
+              </dd>
+            </div>
           {/each}
         </dl>
       </section>

@@ -29,13 +29,25 @@
 <ul aria-label={text.alertsOf(connection.name)}>
   {#each alerts.slice(0, shownCount) as alert, index (index)}
     <li>
-      <button type="button" class="alert {alert.tone}" data-testid="home-alert" data-kind={alert.kind} onclick={() => showAlert(alert, connection.connectionId, app)}>
-        <HealthMark tone={alert.tone} shape={alert.tone === 'bad' ? 'cross' : 'bang'} /><span>{sentence(alert)}</span><Icon name="arrow" size={14} />
+      <button
+        type="button"
+        class="alert {alert.tone}"
+        data-testid="home-alert"
+        data-kind={alert.kind}
+        onclick={() => showAlert(alert, connection.connectionId, app)}
+      >
+        <HealthMark tone={alert.tone} shape={alert.tone === 'bad' ? 'cross' : 'bang'} /><span>
+          {sentence(alert)}
+        </span><Icon name="arrow" size={14} />
       </button>
     </li>
   {/each}
   {#if alerts.length > shownCount}
-    <li><button type="button" class="icon-button" onclick={() => (shownCount += MORE_SHOWN)}>{app.messages.moreMatters(alerts.length - shownCount)}</button></li>
+    <li>
+      <button type="button" class="icon-button" onclick={() => (shownCount += MORE_SHOWN)}>
+        {app.messages.moreMatters(alerts.length - shownCount)}
+      </button>
+    </li>
   {/if}
 </ul>
 

@@ -7,17 +7,38 @@
   import { SLOT_COUNT } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
-  const { kind, topology, glance }: { kind: ConnectionInfo['kind']; topology: Topology | undefined; glance: Glance | undefined } = $props()
+  const {
+    kind,
+    topology,
+    glance,
+  }: { kind: ConnectionInfo['kind']; topology: Topology | undefined; glance: Glance | undefined } = $props()
   const app = getApp()
   const text = $derived(app.messages.home)
   const facts = $derived(topology && factsOf(topology))
   const counted = (count: number | undefined) => (count === undefined ? undefined : formatCount(Math.round(count)))
-  const ofNodes = (nodes: NodeCount | undefined) => ({ value: nodes && (nodes.well < nodes.all ? `${nodes.well} / ${nodes.all}` : String(nodes.all)), isBad: nodes !== undefined && nodes.well < nodes.all })
+  const ofNodes = (nodes: NodeCount | undefined) => ({
+    value: nodes && (nodes.well < nodes.all ? `${nodes.well} / ${nodes.all}` : String(nodes.all)),
+    isBad: nodes !== undefined && nodes.well < nodes.all,
+  })
   const figures = $derived([
-    ...(kind === 'cluster' ? [{ id: 'slots' as const, value: counted(topology?.slotsServed), isBad: topology !== undefined && topology.slotsServed < SLOT_COUNT }] : []),
+    ...(kind === 'cluster'
+      ? [
+          {
+            id: 'slots' as const,
+            value: counted(topology?.slotsServed),
+            isBad: topology !== undefined && topology.slotsServed < SLOT_COUNT,
+          },
+        ]
+      : []),
     { id: 'primaries' as const, ...ofNodes(facts?.primaries) },
     { id: 'replicas' as const, ...ofNodes(facts?.replicas) },
-    { id: 'keys' as const, value: facts?.keyCount === undefined ? undefined : `${facts.areAllKeysCounted ? '' : '≥ '}${formatCount(facts.keyCount)}` },
+    {
+      id: 'keys' as const,
+      value:
+        facts?.keyCount === undefined
+          ? undefined
+          : `${facts.areAllKeysCounted ? '' : '≥ '}${formatCount(facts.keyCount)}`,
+    },
     { id: 'memory' as const, value: glance?.usedBytes === undefined ? undefined : formatBytes(glance.usedBytes) },
     { id: 'clients' as const, value: counted(glance?.clientCount) },
   ])
@@ -25,7 +46,14 @@
   const trail = $derived.by(() => {
     const values = glance?.opsTrail ?? []
     const most = Math.max(1, ...values)
-    return values.length < 2 ? undefined : values.map((value, index) => `${((100 * index) / (values.length - 1)).toFixed(1)},${(29 - (28 * value) / most).toFixed(1)}`).join(' ')
+    return values.length < 2
+      ? undefined
+      : values
+          .map(
+            (value, index) =>
+              `${((100 * index) / (values.length - 1)).toFixed(1)},${(29 - (28 * value) / most).toFixed(1)}`,
+          )
+          .join(' ')
   })
 </script>
 
@@ -33,7 +61,13 @@
   {#each figures as figure (figure.id)}
     <div>
       <dt><WithTerms text={text.figures[figure.id]} /></dt>
-      <dd data-testid="home-{figure.id}" class:unknown={figure.value === undefined} class:bad={'isBad' in figure && figure.isBad}>{figure.value ?? app.messages.app.unknown}</dd>
+      <dd
+        data-testid="home-{figure.id}"
+        class:unknown={figure.value === undefined}
+        class:bad={'isBad' in figure && figure.isBad}
+      >
+        {figure.value ?? app.messages.app.unknown}
+      </dd>
     </div>
   {/each}
   <div class="operations">
@@ -41,12 +75,16 @@
     <dd class:unknown={glance?.opsPerS === undefined}>
       <span data-testid="home-operations">{counted(glance?.opsPerS) ?? app.messages.app.unknown}</span>
       {#if trail !== undefined}
-        <svg viewBox="0 0 100 30" preserveAspectRatio="none" aria-hidden="true" data-testid="home-trail"><polygon points="0,30 {trail} 100,30" /><polyline points={trail} /></svg>
+        <svg viewBox="0 0 100 30" preserveAspectRatio="none" aria-hidden="true" data-testid="home-trail">
+          <polygon points="0,30 {trail} 100,30" /><polyline points={trail} />
+        </svg>
       {/if}
     </dd>
   </div>
 </dl>
-{#if glance !== undefined && glance.answeredCount < glance.nodeCount}<p data-testid="home-partial">{text.partial(glance.answeredCount, glance.nodeCount)}</p>{/if}
+{#if glance !== undefined && glance.answeredCount < glance.nodeCount}<p data-testid="home-partial">
+    {text.partial(glance.answeredCount, glance.nodeCount)}
+  </p>{/if}
 
 <style>
   dl {

@@ -18,7 +18,14 @@
   // What was true once is not told as if it were.
   const topology = $derived(isOpen ? app.topologies.of(connectionId) : undefined)
   let glance = $state.raw<Glance | undefined>(undefined)
-  const alerts = $derived(alertsOf({ connection, topology, sandbox: app.sandboxes.ofConnection(connectionId), figureAlerts: glance?.alerts ?? [] }))
+  const alerts = $derived(
+    alertsOf({
+      connection,
+      topology,
+      sandbox: app.sandboxes.ofConnection(connectionId),
+      figureAlerts: glance?.alerts ?? [],
+    }),
+  )
   const health = $derived.by(() => {
     if (connection.status === 'broken') return 'lost'
     if (topology === undefined || (topology.state === 'unknown' && alerts.length === 0)) return 'unknown'
@@ -26,28 +33,51 @@
     return alerts.length > 0 ? 'troubled' : 'well'
   })
   const MARKS = {
-    well: { tone: 'ok', shape: 'check' }, troubled: { tone: 'warn', shape: 'bang' }, down: { tone: 'bad', shape: 'cross' }, lost: { tone: 'bad', shape: 'slash' }, unknown: { tone: 'muted', shape: 'question' },
+    well: { tone: 'ok', shape: 'check' },
+    troubled: { tone: 'warn', shape: 'bang' },
+    down: { tone: 'bad', shape: 'cross' },
+    lost: { tone: 'bad', shape: 'slash' },
+    unknown: { tone: 'muted', shape: 'question' },
   } as const
-  const edge = $derived(connection.color === undefined ? `var(--environment-${connection.environment})` : `var(--shard-${connection.color})`)
-  const notes = $derived([
-    connection.sandboxId === undefined ? app.messages.connect.kind[connection.kind] : app.messages.rail.sandboxMark,
-    ...(connection.name === formatAddress(connection) ? [] : [formatAddress(connection)]),
-    ...(connection.readOnly ? [app.messages.guard.readOnly] : []),
-  ].join(' · '))
+  const edge = $derived(
+    connection.color === undefined
+      ? `var(--environment-${connection.environment})`
+      : `var(--shard-${connection.color})`,
+  )
+  const notes = $derived(
+    [
+      connection.sandboxId === undefined ? app.messages.connect.kind[connection.kind] : app.messages.rail.sandboxMark,
+      ...(connection.name === formatAddress(connection) ? [] : [formatAddress(connection)]),
+      ...(connection.readOnly ? [app.messages.guard.readOnly] : []),
+    ].join(' · '),
+  )
 
   $effect(() => (isOpen ? watchGlance(app.bridge, connectionId, (latest) => (glance = latest)) : undefined))
 </script>
 
 <li data-testid="home-card" data-health={health} style:--edge={edge}>
   <header>
-    <h3><button type="button" data-testid="home-open" title={connection.name} onclick={() => void app.showConnection(connectionId)}><span class="truncate">{connection.name}</span><Icon name="arrow" size={14} /></button></h3>
+    <h3>
+      <button
+        type="button"
+        data-testid="home-open"
+        title={connection.name}
+        onclick={() => void app.showConnection(connectionId)}
+      >
+        <span class="truncate">{connection.name}</span><Icon name="arrow" size={14} />
+      </button>
+    </h3>
     <span class="health {MARKS[health].tone}"><HealthMark {...MARKS[health]} />{text.health[health]}</span>
     <p class="truncate" title={notes}>
-      {#if connection.environment !== 'none'}<b style:color="var(--environment-{connection.environment})">{app.messages.rail.environments[connection.environment]}</b>&nbsp;·&nbsp;{/if}{notes}
+      {#if connection.environment !== 'none'}<b style:color="var(--environment-{connection.environment})">
+          {app.messages.rail.environments[connection.environment]}
+        </b>&nbsp;·&nbsp;{/if}{notes}
     </p>
   </header>
   <CardFigures kind={connection.kind} {topology} {glance} />
-  {#if alerts.length > 0}<AlertList {alerts} {connection} />{:else if health === 'well'}<p class="calm">{text.noAlerts}</p>{/if}
+  {#if alerts.length > 0}<AlertList {alerts} {connection} />{:else if health === 'well'}<p class="calm">
+      {text.noAlerts}
+    </p>{/if}
 </li>
 
 <style>

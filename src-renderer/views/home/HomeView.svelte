@@ -11,7 +11,9 @@
   const app = getApp()
   const text = $derived(app.messages.home)
   const { connections, sandboxes } = app
-  const unopened = $derived(sandboxes.list.filter(({ origin, connectionId }) => origin !== 'app' && connectionId === undefined))
+  const unopened = $derived(
+    sandboxes.list.filter(({ origin, connectionId }) => origin !== 'app' && connectionId === undefined),
+  )
 
   // The panels belong to one connection.
   $effect(() => {
@@ -24,7 +26,15 @@
   <div class="page">
     <header>
       <h2>{text.heading}</h2>
-      <button type="button" class="button" data-testid="tour-start" disabled={sandboxes.starting} onclick={() => void startTour(app)}><Icon name="flag" size={14} />{app.messages.tour.start}</button>
+      <button
+        type="button"
+        class="button"
+        data-testid="tour-start"
+        disabled={sandboxes.starting}
+        onclick={() => void startTour(app)}
+      >
+        <Icon name="flag" size={14} />{app.messages.tour.start}
+      </button>
     </header>
     {#if sandboxes.starting}<StartProgress progress={sandboxes.progress} />{/if}
     {#if connections.list.length > 0}
@@ -34,8 +44,12 @@
     {:else if app.loaded && !sandboxes.starting}
       <div class="none">
         <p>{text.none}</p>
-        <button type="button" class="button primary" onclick={() => void app.startSandbox()}><Icon name="play" size={14} />{app.messages.start.button}</button>
-        <button type="button" class="button" onclick={() => app.layout.openConnect()}><Icon name="plug" size={14} />{app.messages.rail.connect}</button>
+        <button type="button" class="button primary" onclick={() => void app.startSandbox()}>
+          <Icon name="play" size={14} />{app.messages.start.button}
+        </button>
+        <button type="button" class="button" onclick={() => app.layout.openConnect()}>
+          <Icon name="plug" size={14} />{app.messages.rail.connect}
+        </button>
       </div>
       {#if sandboxes.failure !== undefined}<Failure failure={sandboxes.failure} testId="start-error" />{/if}
     {/if}
@@ -45,13 +59,29 @@
         <ul class="resting">
           {#each connections.resting as { profileId, name, seeds, environment } (profileId)}
             {@const address = formatAddress(seeds[0]!)}
-            <RestingCard name={name ?? address} note={address} {environment} action={text.open} open={() => app.openSaved(profileId)} />
+            <RestingCard
+              name={name ?? address}
+              note={address}
+              {environment}
+              action={text.open}
+              open={() => app.openSaved(profileId)}
+            />
           {/each}
           {#each unopened as { sandboxId, name, origin } (sandboxId)}
             {#if origin === 'kept'}
-              <RestingCard {name} note={text.stoppedSandbox} action={app.messages.start.submit} open={() => app.startAgain(sandboxId)} />
+              <RestingCard
+                {name}
+                note={text.stoppedSandbox}
+                action={app.messages.start.submit}
+                open={() => app.startAgain(sandboxId)}
+              />
             {:else}
-              <RestingCard {name} note={text.shellSandbox} action={text.open} open={() => app.connectSandbox(sandboxId)} />
+              <RestingCard
+                {name}
+                note={text.shellSandbox}
+                action={text.open}
+                open={() => app.connectSandbox(sandboxId)}
+              />
             {/if}
           {/each}
         </ul>

@@ -26,9 +26,21 @@
   <HealthMark tone="muted" shape="question" />
   <span class="words">
     <strong class="truncate" title={name}>{name}</strong>
-    <small class="truncate" title={note}>{#if environment !== 'none'}<b style:color="var(--environment-{environment})">{app.messages.rail.environments[environment]}</b>&nbsp;·&nbsp;{/if}{note}</small>
+    <small class="truncate" title={note}>
+      {#if environment !== 'none'}<b style:color="var(--environment-{environment})">
+          {app.messages.rail.environments[environment]}
+        </b>&nbsp;·&nbsp;{/if}{note}
+    </small>
   </span>
-  <button type="button" class="button" aria-label="{action}{app.messages.app.colon}{name}" disabled={isOpening} onclick={() => void run()}>{isOpening ? app.messages.saved.opening : action}</button>
+  <button
+    type="button"
+    class="button"
+    aria-label="{action}{app.messages.app.colon}{name}"
+    disabled={isOpening}
+    onclick={() => void run()}
+  >
+    {isOpening ? app.messages.saved.opening : action}
+  </button>
 </li>
 
 <style>

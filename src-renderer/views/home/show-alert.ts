@@ -2,7 +2,14 @@ import type { Alert, AlertKind } from '../../model/connection-alerts.ts'
 import type { App } from '../../state/app.svelte.ts'
 import type { FigurePage } from '../../state/figures.svelte.ts'
 
-const FIGURE_PAGES: Partial<Record<AlertKind, FigurePage>> = { memory: 'charts', evictions: 'charts', lag: 'charts', 'save-failed': 'charts', clients: 'clients', rejected: 'clients' }
+const FIGURE_PAGES: Partial<Record<AlertKind, FigurePage>> = {
+  memory: 'charts',
+  evictions: 'charts',
+  lag: 'charts',
+  'save-failed': 'charts',
+  clients: 'clients',
+  rejected: 'clients',
+}
 
 /** Goes to the view that shows more of an alert. */
 export function showAlert({ kind, node }: Alert, connectionId: string, app: App): void {

@@ -8,7 +8,11 @@ const EVERY_MS = 2000
  * @param take gets undefined when they are no longer known
  * @returns what ends it
  */
-export function watchGlance(bridge: Bridge, connectionId: string, take: (glance: Glance | undefined) => void): () => void {
+export function watchGlance(
+  bridge: Bridge,
+  connectionId: string,
+  take: (glance: Glance | undefined) => void,
+): () => void {
   let isOver = false
   let timer: ReturnType<typeof setTimeout> | undefined
   async function ask(): Promise<void> {

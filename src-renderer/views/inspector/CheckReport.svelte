@@ -21,16 +21,24 @@
 </script>
 
 <div class="report" class:clean={isClean && !outdated} class:outdated role="status" data-testid="trib-report">
-  <p class="when">{text.checkedAt(formatClock(atMs).slice(0, 8))}{outdated ? ' · ' : ''}{#if outdated}<strong>{text.outdated}</strong>{/if}</p>
+  <p class="when">
+    {text.checkedAt(formatClock(atMs).slice(0, 8))}{outdated ? ' · ' : ''}{#if outdated}<strong>
+        {text.outdated}
+      </strong>{/if}
+  </p>
   {#if report.moved.length > 0}
     <section data-testid="moved-nodes">
       <strong>{text.moved(report.moved.length)}</strong>
       <p>{text.movedWhy}</p>
       <ul>
-        {#each report.moved as { nodeId, actual, listed } (nodeId)}<li>{text.movedFrom(formatAddress(actual), formatAddress(listed))}</li>{/each}
+        {#each report.moved as { nodeId, actual, listed } (nodeId)}<li>
+            {text.movedFrom(formatAddress(actual), formatAddress(listed))}
+          </li>{/each}
       </ul>
       <p>{text.sendTo(viewOf)}</p>
-      {#each report.moved as { nodeId, command } (nodeId)}<div class="command"><code>{command}</code><CopyButton text={() => command} label={app.messages.app.copy} /></div>{/each}
+      {#each report.moved as { nodeId, command } (nodeId)}<div class="command">
+          <code>{command}</code><CopyButton text={() => command} label={app.messages.app.copy} />
+        </div>{/each}
     </section>
   {/if}
   {#if isClean}

@@ -31,21 +31,42 @@
   const checked = $derived(checks.of(connection.connectionId))
 
   const isCluster = $derived(topology.kind === 'cluster')
-  const uncovered = $derived(slotRangesText(uncoveredRanges(topology.shards.filter((shard) => !isDown(shard, topology)).flatMap((shard) => shard.slotRanges)), 4, text.more))
+  const uncovered = $derived(
+    slotRangesText(
+      uncoveredRanges(topology.shards.filter((shard) => !isDown(shard, topology)).flatMap((shard) => shard.slotRanges)),
+      4,
+      text.more,
+    ),
+  )
   const sandbox = $derived(app.sandboxes.ofConnection(connection.connectionId))
   // The start time does not matter while the cluster is down.
   const readyMs = $derived(topology.state !== 'ok' ? undefined : sandbox?.readyMs)
   const former = $derived(new Set(topology.shards.flatMap(({ formerPrimaryIds = [] }) => formerPrimaryIds)))
-  const sentinelFacts = $derived((topology.sentinelGroups ?? []).map(({ name, quorum, sentinels, isPartlyKnown }, _, groups) => {
-    const { mode } = app.messages.sentinels
-    return { name: groups.length === 1 ? mode : `${mode}: ${name}`, value: isPartlyKnown ? app.messages.replication.quorumUnknown : app.messages.replication.quorum(quorum, sentinels.length), valueTerm: 'quorum' as const }
-  }))
+  const sentinelFacts = $derived(
+    (topology.sentinelGroups ?? []).map(({ name, quorum, sentinels, isPartlyKnown }, _, groups) => {
+      const { mode } = app.messages.sentinels
+      return {
+        name: groups.length === 1 ? mode : `${mode}: ${name}`,
+        value: isPartlyKnown
+          ? app.messages.replication.quorumUnknown
+          : app.messages.replication.quorum(quorum, sentinels.length),
+        valueTerm: 'quorum' as const,
+      }
+    }),
+  )
   const follows = $derived(app.connections.addressOf(connection.connectionId).keyspace.group)
   const facts = $derived<Fact[]>([
     { name: text.state, value: app.messages.topology.states[topology.state], bad: topology.state === 'fail' },
     { name: text.address, value: formatAddress(connection), mono: true },
-    { name: text.primaries, value: String(topology.nodes.filter((node) => node.role === 'primary' && !former.has(node.nodeId)).length) },
-    { name: text.replicas, term: 'replica', value: String(topology.nodes.filter((node) => node.role === 'replica').length) },
+    {
+      name: text.primaries,
+      value: String(topology.nodes.filter((node) => node.role === 'primary' && !former.has(node.nodeId)).length),
+    },
+    {
+      name: text.replicas,
+      term: 'replica',
+      value: String(topology.nodes.filter((node) => node.role === 'replica').length),
+    },
     ...sentinelFacts,
     ...(connection.username === undefined ? [] : [{ name: app.messages.connect.username, value: connection.username }]),
     ...(isCluster ? [{ name: text.currentEpoch, value: topology.currentEpoch, term: 'epoch' as const }] : []),
@@ -70,7 +91,9 @@
 
 <div class="stack">
   {#if readyMs !== undefined}
-    <p class="ready" data-testid="ready-time"><Icon name="done" />{app.messages.start.readyIn(formatDuration(Math.round(readyMs)))}</p>
+    <p class="ready" data-testid="ready-time">
+      <Icon name="done" />{app.messages.start.readyIn(formatDuration(Math.round(readyMs)))}
+    </p>
   {/if}
   {#if sandbox?.mode === 'empty'}<EmptyNodesNote {sandbox} />{/if}
   <FactList {facts} />
@@ -80,33 +103,69 @@
         <button type="button" onclick={() => app.selection.shard(shard.letter)}>
           <ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} />
           {#if isCluster}
-            <span class="mono ranges">{slotRangesText(shard.slotRanges, 2, text.more) || app.messages.topology.noSlots}</span>
-            {#if isDown(shard, topology)}<span class="share lost">{text.uncovered}</span>{:else}<span class="share">{formatShare(shard.slotCount)}</span>{/if}
+            <span class="mono ranges">
+              {slotRangesText(shard.slotRanges, 2, text.more) || app.messages.topology.noSlots}
+            </span>
+            {#if isDown(shard, topology)}<span class="share lost">{text.uncovered}</span>{:else}<span class="share">
+                {formatShare(shard.slotCount)}
+              </span>{/if}
           {:else}
             <span class="mono truncate">{primaryOf(shard)}</span>
           {/if}
         </button>
       </li>
     {/each}
-    {#if topology.shards.length > SHARDS_SHOWN}<li><button type="button" onclick={() => app.layout.chooseTopologyMode('table')}>{text.more(topology.shards.length - SHARDS_SHOWN)}</button></li>{/if}
+    {#if topology.shards.length > SHARDS_SHOWN}<li>
+        <button type="button" onclick={() => app.layout.chooseTopologyMode('table')}>
+          {text.more(topology.shards.length - SHARDS_SHOWN)}
+        </button>
+      </li>{/if}
   </ul>
   {#if actions.length > 0 || isCluster}
     <div class="actions" role="group" aria-label={app.messages.actions.button}>
       {#each actions as action, index (index)}
-        <button type="button" class="button" data-testid="action-{action.name}" disabled={'whyNot' in action} title={'whyNot' in action ? app.messages.actions.whyNot[action.whyNot] : undefined} onclick={() => runAction(action, app)}>
+        <button
+          type="button"
+          class="button"
+          data-testid="action-{action.name}"
+          disabled={'whyNot' in action}
+          title={'whyNot' in action ? app.messages.actions.whyNot[action.whyNot] : undefined}
+          onclick={() => runAction(action, app)}
+        >
           <Icon name={ACTION_ICONS[action.name]} size={14} />{actionText(action.name, app.messages)}
         </button>
       {/each}
-      {#if isCluster}<button type="button" class="button whole" data-testid="trib-check" disabled={checking} onclick={check}><Icon name="done" size={14} />{checking ? text.checking : checked === undefined ? text.runCheck : app.messages.advice.checkAgain}</button>{/if}
+      {#if isCluster}<button
+          type="button"
+          class="button whole"
+          data-testid="trib-check"
+          disabled={checking}
+          onclick={check}
+        >
+          <Icon name="done" size={14} />{checking
+            ? text.checking
+            : checked === undefined
+              ? text.runCheck
+              : app.messages.advice.checkAgain}
+        </button>{/if}
     </div>
   {/if}
   {#if checked?.result.ok === false}
     <Failure failure={checked.result} />
   {:else if checked?.result.ok}
-    <CheckReport report={checked.result.value} atMs={checked.atMs} outdated={checked.shape !== shapeOf(topology)} viewOf={topology.viewOf} />
+    <CheckReport
+      report={checked.result.value}
+      atMs={checked.atMs}
+      outdated={checked.shape !== shapeOf(topology)}
+      viewOf={topology.viewOf}
+    />
   {/if}
   {#if !isCluster}<TrialList topology={app.topology ?? topology} {connection} />{/if}
-  <ShellCommand command={isCluster ? `slotscope trib check ${formatAddress(connection)}${accessOptions(connection, { asksPassword: true })}` : cliCommand(connection, connection, { routes: false, follows })} />
+  <ShellCommand
+    command={isCluster
+      ? `slotscope trib check ${formatAddress(connection)}${accessOptions(connection, { asksPassword: true })}`
+      : cliCommand(connection, connection, { routes: false, follows })}
+  />
   {#if isCluster}<LessonOffer />{/if}
 </div>
 

@@ -19,8 +19,12 @@
 
 <dl>
   {#each facts as fact (fact.name)}
-    <dt title={fact.title}>{#if fact.term === undefined}{fact.name}{:else}<Term term={fact.term} text={fact.name} />{/if}</dt>
-    <dd class:mono={fact.mono} class:bad={fact.bad}>{#if fact.valueTerm === undefined}{fact.value}{:else}<Term term={fact.valueTerm} text={fact.value} />{/if}</dd>
+    <dt title={fact.title}>
+      {#if fact.term === undefined}{fact.name}{:else}<Term term={fact.term} text={fact.name} />{/if}
+    </dt>
+    <dd class:mono={fact.mono} class:bad={fact.bad}>
+      {#if fact.valueTerm === undefined}{fact.value}{:else}<Term term={fact.valueTerm} text={fact.value} />{/if}
+    </dd>
   {/each}
 </dl>
 

@@ -16,25 +16,65 @@
   const topology = $derived(app.shownTopology)
   const connection = $derived(app.connections.selected)
   const selected = $derived(app.selection.current)
-  const node = $derived(selected.kind === 'node' ? topology?.nodes.find((each) => each.nodeId === selected.nodeId) : undefined)
-  const shard = $derived(selected.kind === 'shard' ? topology?.shards.find((each) => each.letter === selected.letter) : undefined)
-  const trace = $derived(selected.kind === 'trace' ? app.traces.of(connection?.connectionId).traces.find((each) => each.id === selected.traceId) : undefined)
+  const node = $derived(
+    selected.kind === 'node' ? topology?.nodes.find((each) => each.nodeId === selected.nodeId) : undefined,
+  )
+  const shard = $derived(
+    selected.kind === 'shard' ? topology?.shards.find((each) => each.letter === selected.letter) : undefined,
+  )
+  const trace = $derived(
+    selected.kind === 'trace'
+      ? app.traces.of(connection?.connectionId).traces.find((each) => each.id === selected.traceId)
+      : undefined,
+  )
   const trial = $derived(connection === undefined ? undefined : app.trials.of(connection.connectionId))
   const shownTrial = $derived(selected.kind === 'trial' ? trial : undefined)
-  const title = $derived(shownTrial ? trialWords(shownTrial.id, app.messages).title : selected.kind === 'ports' && selected.ports.length > 1 ? app.messages.faults.nodeCount(selected.ports.length) : node || selected.kind === 'ports' ? text.node : shard ? text.shard(shard.letter) : trace ? text.trace : topology === undefined || topology.kind === 'cluster' ? text.cluster : app.messages.connect.kind[topology.kind])
+  const title = $derived(
+    shownTrial
+      ? trialWords(shownTrial.id, app.messages).title
+      : selected.kind === 'ports' && selected.ports.length > 1
+        ? app.messages.faults.nodeCount(selected.ports.length)
+        : node || selected.kind === 'ports'
+          ? text.node
+          : shard
+            ? text.shard(shard.letter)
+            : trace
+              ? text.trace
+              : topology === undefined || topology.kind === 'cluster'
+                ? text.cluster
+                : app.messages.connect.kind[topology.kind],
+  )
 </script>
 
 <aside aria-label={text.label} data-testid="inspector">
   <header>
     <h2>{title}</h2>
     {#if selected.kind === 'none' && app.layout.narrow}
-      <button type="button" class="icon-button" aria-label={app.messages.app.close} title={app.messages.app.close} onclick={() => (app.layout.inspectorAsked = false)}><Icon name="close" size={14} /></button>
+      <button
+        type="button"
+        class="icon-button"
+        aria-label={app.messages.app.close}
+        title={app.messages.app.close}
+        onclick={() => (app.layout.inspectorAsked = false)}
+      >
+        <Icon name="close" size={14} />
+      </button>
     {:else if selected.kind !== 'none'}
-      <button type="button" class="icon-button" aria-label={text.back} title={text.back} onclick={() => app.selection.clear()}><Icon name="close" size={14} /></button>
+      <button
+        type="button"
+        class="icon-button"
+        aria-label={text.back}
+        title={text.back}
+        onclick={() => app.selection.clear()}
+      >
+        <Icon name="close" size={14} />
+      </button>
     {/if}
   </header>
   {#if trial !== undefined && shownTrial === undefined}
-    <button type="button" class="back truncate" data-testid="trial-back" onclick={() => app.selection.trial()}>{app.messages.lessons.back(trialWords(trial.id, app.messages).title)}</button>
+    <button type="button" class="back truncate" data-testid="trial-back" onclick={() => app.selection.trial()}>
+      {app.messages.lessons.back(trialWords(trial.id, app.messages).title)}
+    </button>
   {/if}
   <div class="scroll">
     {#if connection === undefined || topology === undefined}

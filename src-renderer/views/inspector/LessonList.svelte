@@ -15,10 +15,17 @@
   {#each LESSONS as id, index (id)}
     {@const { title, hint } = app.messages.lessons.names[id]}
     <li>
-      <button type="button" data-testid="lesson-{id}" disabled={app.sandboxes.starting || app.goingOn} onclick={() => void openTrial(id, app)}>
+      <button
+        type="button"
+        data-testid="lesson-{id}"
+        disabled={app.sandboxes.starting || app.goingOn}
+        onclick={() => void openTrial(id, app)}
+      >
         <StepMark number={index + 1} isDone={trials.finished.has(id)} isNow={current?.id === id} />
         <span class="title">{title}</span>
-        {#if current?.id === id}<small>{app.messages.trials.progress(trials.doneCount, current.steps.length)}</small>{:else if isWide}<small>{hint}</small>{/if}
+        {#if current?.id === id}<small>
+            {app.messages.trials.progress(trials.doneCount, current.steps.length)}
+          </small>{:else if isWide}<small>{hint}</small>{/if}
       </button>
     </li>
   {/each}

@@ -33,22 +33,61 @@
   const RANGES_SHOWN = 12
   const isCluster = $derived(topology.kind === 'cluster')
   const former = $derived(isFormerPrimary(shard, node.nodeId))
-  const health = $derived([...(node.health === 'ok' && node.reason !== undefined ? [] : [words.health[node.health]]), ...(node.reason === undefined ? [] : [troubleText(node, app.messages)])].join(app.messages.app.colon))
+  const health = $derived(
+    [
+      ...(node.health === 'ok' && node.reason !== undefined ? [] : [words.health[node.health]]),
+      ...(node.reason === undefined ? [] : [troubleText(node, app.messages)]),
+    ].join(app.messages.app.colon),
+  )
 
   const facts = $derived<Fact[]>([
     { name: text.role, value: former ? words.replacedBy(nameOf(shard?.primaryId)) : words.role[node.role] },
-    ...(node.role === 'replica' ? [{ name: text.replicaOf, value: nameOf(node.primaryId), mono: true, term: 'replica' as const }] : []),
+    ...(node.role === 'replica'
+      ? [{ name: text.replicaOf, value: nameOf(node.primaryId), mono: true, term: 'replica' as const }]
+      : []),
     ...(isCluster ? [{ name: text.busPort, term: 'gossip' as const, value: String(node.busPort), mono: true }] : []),
     ...(node.ip === undefined ? [] : [{ name: text.ip, value: node.ip, mono: true }]),
-    ...(node.hostname === '' || node.hostname === node.host ? [] : [{ name: text.hostname, value: node.hostname, mono: true }]),
-    ...(isCluster ? [{ name: text.link, value: text.linkState[node.linkState], bad: node.linkState === 'disconnected' }, { name: text.configEpoch, value: node.configEpoch, term: 'epoch' as const }] : []),
+    ...(node.hostname === '' || node.hostname === node.host
+      ? []
+      : [{ name: text.hostname, value: node.hostname, mono: true }]),
+    ...(isCluster
+      ? [
+          { name: text.link, value: text.linkState[node.linkState], bad: node.linkState === 'disconnected' },
+          { name: text.configEpoch, value: node.configEpoch, term: 'epoch' as const },
+        ]
+      : []),
     { name: text.keys, value: node.keyCount === undefined ? unknown : formatCount(node.keyCount) },
-    ...(node.role === 'replica' && node.replication === undefined ? [{ name: text.lag, value: lag(), term: 'lag' as const }] : []),
+    ...(node.role === 'replica' && node.replication === undefined
+      ? [{ name: text.lag, value: lag(), term: 'lag' as const }]
+      : []),
     ...replicationFacts(node, app.messages),
     { name: text.server, value: node.version === undefined ? unknown : `${node.server ?? ''} ${node.version}`.trim() },
-    ...(node.role === 'primary' && shard && !former && isCluster ? [{ name: text.slots, value: formatCount(shard.slotCount), term: 'slot' as const }, { name: text.ranges, value: ranges(), mono: true }] : []),
-    ...(node.migrating.length > 0 ? [{ name: text.migrating, term: 'open-slot' as const, value: node.migrating.map((each) => `${each.slot} → ${nameOf(each.toNodeId)}`).join(', '), mono: true }] : []),
-    ...(node.importing.length > 0 ? [{ name: text.importing, term: 'open-slot' as const, value: node.importing.map((each) => `${each.slot} ← ${nameOf(each.fromNodeId)}`).join(', '), mono: true }] : []),
+    ...(node.role === 'primary' && shard && !former && isCluster
+      ? [
+          { name: text.slots, value: formatCount(shard.slotCount), term: 'slot' as const },
+          { name: text.ranges, value: ranges(), mono: true },
+        ]
+      : []),
+    ...(node.migrating.length > 0
+      ? [
+          {
+            name: text.migrating,
+            term: 'open-slot' as const,
+            value: node.migrating.map((each) => `${each.slot} → ${nameOf(each.toNodeId)}`).join(', '),
+            mono: true,
+          },
+        ]
+      : []),
+    ...(node.importing.length > 0
+      ? [
+          {
+            name: text.importing,
+            term: 'open-slot' as const,
+            value: node.importing.map((each) => `${each.slot} ← ${nameOf(each.fromNodeId)}`).join(', '),
+            mono: true,
+          },
+        ]
+      : []),
   ])
 
   function lag(): string {
@@ -72,7 +111,13 @@
     <ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={node.role !== 'primary' || former} />
     <strong class="mono">{formatAddress(node)}</strong>
   </header>
-  <p class="health {look.tone}"><HealthMark {...look} />{#if isCluster && (node.health === 'pfail' || node.health === 'fail')}<span><Term term={node.health} text={words.health[node.health]} />{node.reason === undefined ? '' : app.messages.app.colon + troubleText(node, app.messages)}</span>{:else}{health}{/if}</p>
+  <p class="health {look.tone}">
+    <HealthMark {...look} />{#if isCluster && (node.health === 'pfail' || node.health === 'fail')}<span>
+        <Term term={node.health} text={words.health[node.health]} />{node.reason === undefined
+          ? ''
+          : app.messages.app.colon + troubleText(node, app.messages)}
+      </span>{:else}{health}{/if}
+  </p>
   <ActionButton subject={{ nodeId: node.nodeId }} name={formatAddress(node)} />
   {#if app.shownSandbox !== undefined && !connection.readOnly}<small>{app.messages.faults.hint}</small>{/if}
   <FactList {facts} />
@@ -82,7 +127,12 @@
       <div><code>{node.nodeId}</code><CopyButton text={() => node.nodeId} label={app.messages.app.copy} /></div>
     </div>
   {/if}
-  <button type="button" class="button" data-testid="open-node-terminal" onclick={() => app.openTerminal(connection, { host: node.host, port: node.port })}>
+  <button
+    type="button"
+    class="button"
+    data-testid="open-node-terminal"
+    onclick={() => app.openTerminal(connection, { host: node.host, port: node.port })}
+  >
     <Icon name="terminal" size={14} />{text.openTerminal}
   </button>
   <ShellCommand command={cliCommand(node, connection, { routes: isCluster })} />

@@ -15,7 +15,13 @@
 <div class="stack" data-testid="node-set">
   <strong class="mono">{portsText(ports, app.messages)}</strong>
   {#each actionsOf({ ports }, app)?.actions ?? [] as action (action.name)}
-    <button type="button" class="button" data-testid="set-{action.name}" disabled={'whyNot' in action} onclick={() => runAction(action, app)}>
+    <button
+      type="button"
+      class="button"
+      data-testid="set-{action.name}"
+      disabled={'whyNot' in action}
+      onclick={() => runAction(action, app)}
+    >
       <Icon name={ACTION_ICONS[action.name]} size={14} />{actionText(action.name, app.messages)}
     </button>
     {#if 'whyNot' in action}<small>{app.messages.actions.whyNot[action.whyNot]}</small>{/if}

@@ -16,17 +16,32 @@
   const RANGES_SHOWN = 24
   const isCluster = $derived(topology.kind === 'cluster')
   const ranges = $derived(formatSlotRanges(shard.slotRanges, RANGES_SHOWN))
-  const nodes = $derived(memberIds(shard).map((id) => topology.nodes.find((node) => node.nodeId === id)).filter((node) => node !== undefined))
+  const nodes = $derived(
+    memberIds(shard)
+      .map((id) => topology.nodes.find((node) => node.nodeId === id))
+      .filter((node) => node !== undefined),
+  )
 </script>
 
 <div class="stack">
-  <header><ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} />{#if isCluster}<strong>{formatShare(shard.slotCount)}</strong>{/if}</header>
+  <header>
+    <ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} />{#if isCluster}<strong>
+        {formatShare(shard.slotCount)}
+      </strong>{/if}
+  </header>
   <ActionButton subject={{ letter: shard.letter }} name={text.shard(shard.letter)} />
   {#if isCluster}
     <FactList
       facts={[
         { name: text.slots, value: formatCount(shard.slotCount), term: 'slot' },
-        { name: text.ranges, value: ranges.hiddenCount > 0 ? `${ranges.text} ${text.more(ranges.hiddenCount)}` : ranges.text || app.messages.topology.noSlots, mono: true },
+        {
+          name: text.ranges,
+          value:
+            ranges.hiddenCount > 0
+              ? `${ranges.text} ${text.more(ranges.hiddenCount)}`
+              : ranges.text || app.messages.topology.noSlots,
+          mono: true,
+        },
       ]}
     />
   {/if}
@@ -36,7 +51,11 @@
         <button type="button" onclick={() => app.selection.node(node.nodeId)}>
           <HealthMark {...healthLook(node.health)} />
           <span class="mono">{formatAddress(node)}</span>
-          <span class="role">{isFormerPrimary(shard, node.nodeId) ? app.messages.topology.replaced : app.messages.topology.role[node.role]}</span>
+          <span class="role">
+            {isFormerPrimary(shard, node.nodeId)
+              ? app.messages.topology.replaced
+              : app.messages.topology.role[node.role]}
+          </span>
         </button>
       </li>
     {/each}

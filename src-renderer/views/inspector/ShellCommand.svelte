@@ -12,7 +12,11 @@
 
 <figure>
   <figcaption class="eyebrow">{caption ?? app.messages.inspector.command}</figcaption>
-  <div><code>{#each words as word, index (index)}<span>{word}</span>{/each}</code><CopyButton text={() => line} label={app.messages.app.copy} /></div>
+  <div>
+    <code>
+      {#each words as word, index (index)}<span>{word}</span>{/each}
+    </code><CopyButton text={() => line} label={app.messages.app.copy} />
+  </div>
 </figure>
 
 <style>

@@ -30,7 +30,10 @@
 <div class="stack" data-testid="trace-details">
   <div>
     <code class="command">{trace.command}</code>
-    <p class="meta">{formatClock(trace.startedAtMs)}{trace.slot === undefined || !isCluster ? '' : ` · ${text.slot(trace.slot)}`} · {text.total} {formatDuration(trace.durationMs)}</p>
+    <p class="meta">
+      {formatClock(trace.startedAtMs)}{trace.slot === undefined || !isCluster ? '' : ` · ${text.slot(trace.slot)}`} · {text.total}
+      {formatDuration(trace.durationMs)}
+    </p>
   </div>
   <HopTimeline {trace} {topology} />
   <section>
@@ -45,25 +48,35 @@
     {/if}
   </section>
   {#if isCluster}<section>
-    <h3 class="eyebrow">{text.tableHeading}</h3>
-    {#if change === undefined}
-      <p class="unchanged" data-testid="slot-table">{text.tableUnchanged}</p>
-    {:else}
-      {@const after = placeAt(change.after, topology)}
-      <dl data-testid="slot-table">
-        <dt>{text.before}</dt>
-        <dd>
-          {#if change.before === undefined}{text.notKnown}{:else}
-            {@const before = placeAt(change.before, topology)}
-            <ShardBadge letter={before.letter} colorIndex={before.colorIndex} /><code>{formatAddress(change.before)}</code>
-          {/if}
-        </dd>
-        <dt>{text.after}</dt>
-        <dd><ShardBadge letter={after.letter} colorIndex={after.colorIndex} /><code>{formatAddress(change.after)}</code></dd>
-      </dl>
-    {/if}
-  </section>{/if}
-  <div><CopyButton text={() => traceAsText(isCluster ? trace : { ...trace, slot: undefined }, why)} label={text.copyOne} showLabel /></div>
+      <h3 class="eyebrow">{text.tableHeading}</h3>
+      {#if change === undefined}
+        <p class="unchanged" data-testid="slot-table">{text.tableUnchanged}</p>
+      {:else}
+        {@const after = placeAt(change.after, topology)}
+        <dl data-testid="slot-table">
+          <dt>{text.before}</dt>
+          <dd>
+            {#if change.before === undefined}{text.notKnown}{:else}
+              {@const before = placeAt(change.before, topology)}
+              <ShardBadge letter={before.letter} colorIndex={before.colorIndex} /><code>
+                {formatAddress(change.before)}
+              </code>
+            {/if}
+          </dd>
+          <dt>{text.after}</dt>
+          <dd>
+            <ShardBadge letter={after.letter} colorIndex={after.colorIndex} /><code>{formatAddress(change.after)}</code>
+          </dd>
+        </dl>
+      {/if}
+    </section>{/if}
+  <div>
+    <CopyButton
+      text={() => traceAsText(isCluster ? trace : { ...trace, slot: undefined }, why)}
+      label={text.copyOne}
+      showLabel
+    />
+  </div>
 </div>
 
 <style>

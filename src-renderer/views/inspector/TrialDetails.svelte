@@ -23,8 +23,12 @@
   const isOver = $derived(doneCount === trial.steps.length)
   const lesson = $derived(isLesson(trial.id) ? trial.id : undefined)
   const next = $derived(lesson && lessonAfter(lesson))
-  const leaveHint = $derived(lesson === undefined ? text.leaveHint : needsSandbox(lesson) ? lessons.leaveHint : undefined)
-  const canStart = $derived(lesson !== undefined || (app.topology !== undefined && sceneIn(app.topology, connection) !== undefined))
+  const leaveHint = $derived(
+    lesson === undefined ? text.leaveHint : needsSandbox(lesson) ? lessons.leaveHint : undefined,
+  )
+  const canStart = $derived(
+    lesson !== undefined || (app.topology !== undefined && sceneIn(app.topology, connection) !== undefined),
+  )
   let list: HTMLElement
   let footer: HTMLElement
 
@@ -41,21 +45,41 @@
   }
 </script>
 
-<div class="stack" class:tall={!app.layout.narrow} data-testid="trial" data-trial={trial.id} data-done={doneCount} data-over={isOver}>
+<div
+  class="stack"
+  class:tall={!app.layout.narrow}
+  data-testid="trial"
+  data-trial={trial.id}
+  data-done={doneCount}
+  data-over={isOver}
+>
   <p class="visually-hidden" role="status">{words[doneCount - 1]?.why} {words[doneCount]?.task ?? end}</p>
   <ol bind:this={list}>
     {#each trial.steps as step, index (index)}
       {@const { task, why } = words[index]!}
       {@const isNow = index === doneCount}
       {@const isLatest = index === doneCount - 1}
-      <li class:now={isNow} class:latest={isLatest} aria-current={isNow ? 'step' : undefined} data-testid="trial-step" data-step={step.id}>
+      <li
+        class:now={isNow}
+        class:latest={isLatest}
+        aria-current={isNow ? 'step' : undefined}
+        data-testid="trial-step"
+        data-step={step.id}
+      >
         <StepMark number={index + 1} isDone={index < doneCount} {isNow} />
         <div>
           <p>{task}</p>
           {#if isNow}<TrialTask {step} sandbox={app.sandboxes.ofConnection(connection.connectionId)} />{/if}
-          {#if index < doneCount && why !== undefined}<p class="why" data-testid="trial-why"><WithTerms text={why} /></p>{/if}
+          {#if index < doneCount && why !== undefined}<p class="why" data-testid="trial-why">
+              <WithTerms text={why} />
+            </p>{/if}
           {#if isLatest && step.action?.kind === 'check' && check?.result.ok}
-            <CheckReport report={check.result.value} atMs={check.atMs} outdated={false} viewOf={app.topology?.viewOf ?? ''} />
+            <CheckReport
+              report={check.result.value}
+              atMs={check.atMs}
+              outdated={false}
+              viewOf={app.topology?.viewOf ?? ''}
+            />
           {/if}
         </div>
       </li>
@@ -64,15 +88,41 @@
   {#if isOver}<p class="end" data-testid="trial-end"><WithTerms text={end} /></p>{/if}
   <div class="actions" bind:this={footer}>
     {#if isOver && next !== undefined}
-      <button type="button" class="button primary next" data-testid="lesson-next" disabled={app.sandboxes.starting} onclick={() => void startTrial(next, app)}>{lessons.next(lessons.names[next].title)}</button>
+      <button
+        type="button"
+        class="button primary next"
+        data-testid="lesson-next"
+        disabled={app.sandboxes.starting}
+        onclick={() => void startTrial(next, app)}
+      >
+        {lessons.next(lessons.names[next].title)}
+      </button>
     {/if}
     {#if trial.id === 'failover' || trial.id === 'quorum'}
-      <button type="button" class="button" onclick={() => app.layout.chooseTopologyMode('views')}>{text.toSentinels}</button>
+      <button type="button" class="button" onclick={() => app.layout.chooseTopologyMode('views')}>
+        {text.toSentinels}
+      </button>
     {/if}
     {#if isOver || (lesson !== undefined && doneCount > 0)}
-      <button type="button" class="button" disabled={!canStart} title={canStart ? undefined : text.noScene} onclick={() => void startTrial(trial.id, app)}>{text.again}</button>
+      <button
+        type="button"
+        class="button"
+        disabled={!canStart}
+        title={canStart ? undefined : text.noScene}
+        onclick={() => void startTrial(trial.id, app)}
+      >
+        {text.again}
+      </button>
     {/if}
-    <button type="button" class="button quiet" data-testid="trial-leave" title={isOver ? undefined : leaveHint} onclick={leave}>{text.leave}</button>
+    <button
+      type="button"
+      class="button quiet"
+      data-testid="trial-leave"
+      title={isOver ? undefined : leaveHint}
+      onclick={leave}
+    >
+      {text.leave}
+    </button>
   </div>
   {#if !isOver && doneCount > 0 && leaveHint !== undefined}<small>{leaveHint}</small>{/if}
 </div>

@@ -17,7 +17,9 @@
   /** How long to wait for an effect before the same command can be typed again. */
   const PATIENCE_MS = 4000
   let isPressed = $state(false)
-  const isWaiting = $derived(isPressed || (step.action !== undefined && app.changes.runningAt(app.connections.selectedId ?? '') !== undefined))
+  const isWaiting = $derived(
+    isPressed || (step.action !== undefined && app.changes.runningAt(app.connections.selectedId ?? '') !== undefined),
+  )
 
   async function press() {
     isPressed = true
@@ -31,21 +33,39 @@
 {#if isBarred(app)}
   <small role="status" data-testid="trial-barred">{app.messages.lessons.barred}</small>
 {:else if step.command !== undefined && step.at !== undefined}
-  <div class="command"><code>{step.command}</code><CopyButton text={() => step.command ?? ''} label={app.messages.app.copy} /></div>
+  <div class="command">
+    <code>{step.command}</code><CopyButton text={() => step.command ?? ''} label={app.messages.app.copy} />
+  </div>
   <div class="actions">
-    <button type="button" class="button primary" data-testid="trial-type" disabled={isWaiting} onclick={() => void press()}>
+    <button
+      type="button"
+      class="button primary"
+      data-testid="trial-type"
+      disabled={isWaiting}
+      onclick={() => void press()}
+    >
       <Icon name="terminal" size={14} />{step.isOpenEnded === true ? text.typeOpen : text.type}
     </button>
     <small role="status">{isWaiting ? text.waiting : text.at(formatAddress(step.at))}</small>
   </div>
 {:else if step.action !== undefined}
   <div class="actions">
-    <button type="button" class="button primary" data-testid="trial-act" disabled={isWaiting} onclick={() => void press()}>{app.messages.lessons.actions[step.action.kind]}</button>
+    <button
+      type="button"
+      class="button primary"
+      data-testid="trial-act"
+      disabled={isWaiting}
+      onclick={() => void press()}
+    >
+      {app.messages.lessons.actions[step.action.kind]}
+    </button>
     <small role="status">{isWaiting ? text.waiting : ''}</small>
   </div>
 {:else}
   {#if sandbox !== undefined}
-    {#each step.stopped ?? [] as { port } (port)}<ShellCommand command="slotscope sandbox fault {shellWord(sandbox.name)} restart {port}" />{/each}
+    {#each step.stopped ?? [] as { port } (port)}<ShellCommand
+        command="slotscope sandbox fault {shellWord(sandbox.name)} restart {port}"
+      />{/each}
   {/if}
   <small role="status">{text.waiting}</small>
 {/if}

@@ -12,11 +12,19 @@ export function replicationFacts(node: TopologyNode, messages: Messages): Fact[]
   const { link, backlog, resyncs, historyId, offset } = replication
   return [
     { name: words.offset, value: formatCount(offset), title: messages.replication.offsetHint },
-    ...(link === undefined ? [] : [{ name: words.link, value: linkText(node, messages) ?? '', bad: link.state !== 'connected' }]),
-    ...(link?.next === undefined ? [] : [{ name: words.next, value: words.nextText[link.next.how](messages.replication.why[link.next.why]) }]),
-    ...(link?.silentSeconds === undefined ? [] : [{ name: words.lastData, value: words.ago(formatSeconds(link.silentSeconds)) }]),
+    ...(link === undefined
+      ? []
+      : [{ name: words.link, value: linkText(node, messages) ?? '', bad: link.state !== 'connected' }]),
+    ...(link?.next === undefined
+      ? []
+      : [{ name: words.next, value: words.nextText[link.next.how](messages.replication.why[link.next.why]) }]),
+    ...(link?.silentSeconds === undefined
+      ? []
+      : [{ name: words.lastData, value: words.ago(formatSeconds(link.silentSeconds)) }]),
     ...(link === undefined ? [] : [{ name: words.writes, value: link.isReadOnly ? words.refused : words.accepted }]),
-    ...(historyId === '' ? [] : [{ name: words.history, value: `${historyId.slice(0, 12)}…`, mono: true, title: words.historyHint }]),
+    ...(historyId === ''
+      ? []
+      : [{ name: words.history, value: `${historyId.slice(0, 12)}…`, mono: true, title: words.historyHint }]),
     ...(backlog === undefined
       ? []
       : [
@@ -27,6 +35,8 @@ export function replicationFacts(node: TopologyNode, messages: Messages): Fact[]
             term: 'backlog' as const,
           },
         ]),
-    ...(resyncs.full + resyncs.partial === 0 ? [] : [{ name: words.served, value: words.counts(resyncs.full, resyncs.partial) }]),
+    ...(resyncs.full + resyncs.partial === 0
+      ? []
+      : [{ name: words.served, value: words.counts(resyncs.full, resyncs.partial) }]),
   ]
 }

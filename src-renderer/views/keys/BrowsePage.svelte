@@ -21,7 +21,11 @@
   let form = $state<HTMLFormElement>()
   let isMaking = $state(false)
   /** What a new key's name begins with: the folder of the one that is open. */
-  const prefix = $derived(opened === undefined || opened.startsWith('"') || !opened.includes(app.settings.separator) ? '' : opened.slice(0, opened.lastIndexOf(app.settings.separator) + app.settings.separator.length))
+  const prefix = $derived(
+    opened === undefined || opened.startsWith('"') || !opened.includes(app.settings.separator)
+      ? ''
+      : opened.slice(0, opened.lastIndexOf(app.settings.separator) + app.settings.separator.length),
+  )
 
   $effect(() => {
     if (keys.needsScan && app.link === 'open' && app.topology !== undefined) untrack(() => keys.scanAgain())
@@ -33,7 +37,12 @@
   }
 
   function focusSearch(event: KeyboardEvent) {
-    if (!(event.ctrlKey || event.metaKey) || event.key !== 'f' || document.querySelector('dialog[open], .xterm:focus-within') !== null) return
+    if (
+      !(event.ctrlKey || event.metaKey) ||
+      event.key !== 'f' ||
+      document.querySelector('dialog[open], .xterm:focus-within') !== null
+    )
+      return
     event.preventDefault()
     form?.querySelector('input')?.select()
   }
@@ -48,8 +57,18 @@
 <svelte:window onkeydown={focusSearch} />
 
 <div class="browse">
-  <form role="search" bind:this={form} onsubmit={search} onchange={(event) => event.target instanceof HTMLSelectElement && search(event)}>
-    <FilterFields filter={searched} isCluster={connection.kind === 'cluster'} testId="keys" onchange={(filter) => (typed = filter)} />
+  <form
+    role="search"
+    bind:this={form}
+    onsubmit={search}
+    onchange={(event) => event.target instanceof HTMLSelectElement && search(event)}
+  >
+    <FilterFields
+      filter={searched}
+      isCluster={connection.kind === 'cluster'}
+      testId="keys"
+      onchange={(filter) => (typed = filter)}
+    />
     <button type="submit" class="button" data-testid="keys-search" disabled={typed === undefined}>{text.search}</button>
   </form>
   <div class="panes">
@@ -64,7 +83,13 @@
       {:else}
         {#key opened}
           {@const name = untrack(() => opened)}
-          <ValuePanel {connection} {name} onchanged={() => void results?.readFacts(true)} onrenamed={(renamed) => replace(name, renamed)} ongone={() => replace(name, undefined)} />
+          <ValuePanel
+            {connection}
+            {name}
+            onchanged={() => void results?.readFacts(true)}
+            onrenamed={(renamed) => replace(name, renamed)}
+            ongone={() => replace(name, undefined)}
+          />
         {/key}
       {/if}
     </div>
@@ -72,14 +97,26 @@
   {#if results?.view?.progress !== undefined}
     <div class="foot">
       <WalkStrip progress={results.view.progress} />
-      <select class="input" data-testid="keys-speed" aria-label={text.speed} title={text.speed} bind:value={app.settings.scanSpeed} onchange={() => results.load()}>
+      <select
+        class="input"
+        data-testid="keys-speed"
+        aria-label={text.speed}
+        title={text.speed}
+        bind:value={app.settings.scanSpeed}
+        onchange={() => results.load()}
+      >
         {#each SCAN_SPEEDS as speed (speed)}<option value={speed}>{text.speeds[speed]}</option>{/each}
       </select>
     </div>
   {/if}
 </div>
 {#if isMaking}
-  <NewKeyDialog {connection} {prefix} oncreated={(name) => replace(undefined, name)} onclose={() => (isMaking = false)} />
+  <NewKeyDialog
+    {connection}
+    {prefix}
+    oncreated={(name) => replace(undefined, name)}
+    onclose={() => (isMaking = false)}
+  />
 {/if}
 
 <style>

@@ -19,7 +19,12 @@
   const text = $derived(app.messages.keys.keyspace)
   const { count, filled = [], isCounted = false } = $derived<Partial<Databases>>(databases ?? {})
   const listedCount = $derived(Math.min(count ?? USUAL_COUNT, MOST_LISTED))
-  const numbers = $derived([...Array(listedCount).keys(), ...[db, ...filled.map((each) => each.db)].filter((each, at, all) => each >= listedCount && all.indexOf(each) === at).sort((a, b) => a - b)])
+  const numbers = $derived([
+    ...Array(listedCount).keys(),
+    ...[db, ...filled.map((each) => each.db)]
+      .filter((each, at, all) => each >= listedCount && all.indexOf(each) === at)
+      .sort((a, b) => a - b),
+  ])
   let isTyping = $state(false)
 
   function labelOf(number: number): string {
@@ -40,7 +45,16 @@
 </script>
 
 {#if isTyping}
-  <input class="input" inputmode="numeric" data-testid="{testId}-number" aria-label={text.number} placeholder={text.number} onblur={take} onkeydown={takeOnEnter} {@attach (input) => input.focus()} />
+  <input
+    class="input"
+    inputmode="numeric"
+    data-testid="{testId}-number"
+    aria-label={text.number}
+    placeholder={text.number}
+    onblur={take}
+    onkeydown={takeOnEnter}
+    {@attach (input) => input.focus()}
+  />
 {:else}
   <select class="input" data-testid={testId} aria-label={text.database} value={String(db)} onchange={take} {onfocus}>
     {#each numbers as number (number)}<option value={String(number)}>{labelOf(number)}</option>{/each}

@@ -11,7 +11,10 @@
   const { value, failure } = $derived(destination)
 
   function serversOf({ servers }: Destination): string {
-    const named = servers.slice(0, MOST_NAMED).map((node) => (node.role === 'replica' ? text.replica(formatAddress(node)) : formatAddress(node))).join(', ')
+    const named = servers
+      .slice(0, MOST_NAMED)
+      .map((node) => (node.role === 'replica' ? text.replica(formatAddress(node)) : formatAddress(node)))
+      .join(', ')
     if (servers.length < 2) return named || text.nobody
     return text.shards(servers.length, servers.length > MOST_NAMED ? `${named}, …` : named)
   }
@@ -27,7 +30,9 @@
       {#if value.group !== undefined}· {text.group} <strong><bdi>{value.group}</bdi></strong>{/if}
       · <strong>{text.database(value.db)}</strong>
     </p>
-    {#if value.typedReplica !== undefined}<p class:warn={verb === 'writes'}>{text.typedReplica[verb](value.typedReplica)}</p>{/if}
+    {#if value.typedReplica !== undefined}<p class:warn={verb === 'writes'}>
+        {text.typedReplica[verb](value.typedReplica)}
+      </p>{/if}
   {/if}
 </div>
 

@@ -16,7 +16,9 @@
 {#if exact}
   <p role="status" data-testid="keys-exact-name">
     {words.exactName}
-    <button type="button" class="button" data-testid="keys-only-name" onclick={() => choose(exact)}>{words.onlyExactName}</button>
+    <button type="button" class="button" data-testid="keys-only-name" onclick={() => choose(exact)}>
+      {words.onlyExactName}
+    </button>
   </p>
 {/if}
 

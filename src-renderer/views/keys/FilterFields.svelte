@@ -28,12 +28,31 @@
   const isValid = $derived(ranges !== undefined && ranges.length <= 1)
 
   function tell() {
-    onchange(isValid ? { pattern, type: type === '' ? undefined : type, expiry: expiry === 'any' ? undefined : expiry, slots: ranges?.[0] } : undefined)
+    onchange(
+      isValid
+        ? {
+            pattern,
+            type: type === '' ? undefined : type,
+            expiry: expiry === 'any' ? undefined : expiry,
+            slots: ranges?.[0],
+          }
+        : undefined,
+    )
   }
 </script>
 
 <div class="fields">
-  <input class="input pattern" data-testid="{testId}-pattern" aria-label={text.pattern} placeholder={text.patternExample} maxlength="4096" spellcheck="false" autocomplete="off" bind:value={pattern} oninput={tell} />
+  <input
+    class="input pattern"
+    data-testid="{testId}-pattern"
+    aria-label={text.pattern}
+    placeholder={text.patternExample}
+    maxlength="4096"
+    spellcheck="false"
+    autocomplete="off"
+    bind:value={pattern}
+    oninput={tell}
+  />
   <select class="input" data-testid="{testId}-type" aria-label={text.type} bind:value={type} onchange={tell}>
     <option value="">{text.anyType}</option>
     {#each new Set([...TYPES, filter.type ?? 'string']) as each (each)}<option value={each}>{each}</option>{/each}
@@ -42,7 +61,18 @@
     {#each EXPIRIES as each (each)}<option value={each}>{text.expiries[each]}</option>{/each}
   </select>
   {#if isCluster}
-    <input class="input slots" data-testid="{testId}-slots" aria-label={text.slots} title={text.slots} placeholder={text.slotsExample} aria-invalid={!isValid} aria-describedby={isValid ? undefined : id} autocomplete="off" bind:value={slotsText} oninput={tell} />
+    <input
+      class="input slots"
+      data-testid="{testId}-slots"
+      aria-label={text.slots}
+      title={text.slots}
+      placeholder={text.slotsExample}
+      aria-invalid={!isValid}
+      aria-describedby={isValid ? undefined : id}
+      autocomplete="off"
+      bind:value={slotsText}
+      oninput={tell}
+    />
   {/if}
   {#if !isValid}<p class="problem" {id}>{text.badSlots}</p>{/if}
 </div>

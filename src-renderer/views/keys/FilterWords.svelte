@@ -9,11 +9,17 @@
   const conditions = $derived.by(() => {
     const { type, expiry, slots } = filter
     const expires = typeof expiry === 'number' ? text.within(formatExactly(expiry * 1000)) : expiry && text[expiry]
-    return [type && text.ofType(type), slots && text.inSlots(...slots), expires].filter((words) => words !== undefined).map((words) => ` ${words}`).join('')
+    return [type && text.ofType(type), slots && text.inSlots(...slots), expires]
+      .filter((words) => words !== undefined)
+      .map((words) => ` ${words}`)
+      .join('')
   })
 </script>
 
-<span>{#if filter.pattern === ''}{text.allKeys}{:else}{text.matching} <code><bdi>{filter.pattern}</bdi></code>{/if}{conditions}</span>
+<span>
+  {#if filter.pattern === ''}{text.allKeys}{:else}{text.matching}
+    <code><bdi>{filter.pattern}</bdi></code>{/if}{conditions}
+</span>
 
 <style>
   code {

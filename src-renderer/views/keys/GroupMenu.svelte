@@ -8,4 +8,9 @@
   const { connectionId, keyspace } = $derived(connections.addressOf(connection.connectionId))
 </script>
 
-<GroupSelect {connectionId} group={keyspace.group} testId="keys-group" onchoose={(group) => connections.choose({ connectionId, keyspace: { db: keyspace.db, group } })} />
+<GroupSelect
+  {connectionId}
+  group={keyspace.group}
+  testId="keys-group"
+  onchoose={(group) => connections.choose({ connectionId, keyspace: { db: keyspace.db, group } })}
+/>

@@ -11,7 +11,9 @@
   const app = getApp()
   const text = $derived(app.messages.keys)
   const isGone = $derived(facts?.type === 'none')
-  const timeLeft = $derived(facts?.ttlMs === undefined || facts.ttlMs < 0 ? undefined : formatSeconds(Math.ceil(facts.ttlMs / 1000)))
+  const timeLeft = $derived(
+    facts?.ttlMs === undefined || facts.ttlMs < 0 ? undefined : formatSeconds(Math.ceil(facts.ttlMs / 1000)),
+  )
 </script>
 
 <span class="indent" style:width="{14 * Math.min(row.depth, MOST_INDENTS)}px"></span>
@@ -20,10 +22,18 @@
   <span class="name truncate"><bdi data-testid="key-label">{row.label}</bdi></span>
   <span class="fact" data-testid="folder-count">{formatCount(row.keyCount)}</span>
 {:else}
-  <span title={row.owner && text.place(row.slot, `${row.owner.host}:${row.owner.port}`)}><ShardBadge letter={row.owner?.shard} colorIndex={row.owner?.colorIndex} /></span>
-  <span class="name truncate" class:gone={isGone} title={row.name?.slice(0, 1000) ?? text.tooLong}><bdi data-testid="key-label">{row.label}</bdi></span>
-  {#if timeLeft !== undefined}<span class="fact expires" title={text.expiresIn(timeLeft)}><Icon name="hourglass" size={11} />{timeLeft}</span>{/if}
-  <span class="fact type truncate" data-testid="key-type" title={facts?.failure && app.messages.told(facts.failure)}>{isGone ? text.gone : (facts?.type ?? (facts === undefined ? '' : '?'))}</span>
+  <span title={row.owner && text.place(row.slot, `${row.owner.host}:${row.owner.port}`)}>
+    <ShardBadge letter={row.owner?.shard} colorIndex={row.owner?.colorIndex} />
+  </span>
+  <span class="name truncate" class:gone={isGone} title={row.name?.slice(0, 1000) ?? text.tooLong}>
+    <bdi data-testid="key-label">{row.label}</bdi>
+  </span>
+  {#if timeLeft !== undefined}<span class="fact expires" title={text.expiresIn(timeLeft)}>
+      <Icon name="hourglass" size={11} />{timeLeft}
+    </span>{/if}
+  <span class="fact type truncate" data-testid="key-type" title={facts?.failure && app.messages.told(facts.failure)}>
+    {isGone ? text.gone : (facts?.type ?? (facts === undefined ? '' : '?'))}
+  </span>
   <span class="fact size">{facts?.sizeBytes === undefined ? '' : formatBytes(facts.sizeBytes)}</span>
 {/if}
 

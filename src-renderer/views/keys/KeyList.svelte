@@ -14,7 +14,8 @@
   import KeyRows from './KeyRows.svelte'
   import OtherDatabases from './OtherDatabases.svelte'
 
-  const { connection, results, onnew }: { connection: ConnectionInfo; results: KeyResults; onnew: () => void } = $props()
+  const { connection, results, onnew }: { connection: ConnectionInfo; results: KeyResults; onnew: () => void } =
+    $props()
   const TICK_MS = 100
   const TICKS_A_LOAD = 3
   /** Keys expire and slots move while the list stands still. */
@@ -25,7 +26,9 @@
   const { view, filter } = $derived(results)
   const isFiltered = $derived(filter.pattern !== '' || (filter.type ?? filter.expiry ?? filter.slots) !== undefined)
   const isPartial = $derived(view?.progress?.isComplete === false)
-  const count = $derived(view && (view.state === 'ended' && isPartial ? text.atLeast : text.counts[view.state])(formatCount(view.keyCount)))
+  const count = $derived(
+    view && (view.state === 'ended' && isPartial ? text.atLeast : text.counts[view.state])(formatCount(view.keyCount)),
+  )
 
   $effect(() => {
     const { separator } = keys
@@ -54,19 +57,74 @@
   <strong class="truncate" data-testid="keys-count" data-state={view?.state}>{count ?? ''}</strong>
   <div class="segmented" role="group" aria-label={text.arrangement}>
     {#each ARRANGEMENTS as each (each)}
-      <button type="button" data-testid="keys-{each}" aria-pressed={keys.arrangement === each} onclick={() => keys.arrange(each)}>{text[each]}</button>
+      <button
+        type="button"
+        data-testid="keys-{each}"
+        aria-pressed={keys.arrangement === each}
+        onclick={() => keys.arrange(each)}
+      >
+        {text[each]}
+      </button>
     {/each}
   </div>
   {#if view?.state === 'scanning'}
-    <button type="button" class="icon-button" data-testid="keys-pause" aria-label={text.pause} title={text.pause} onclick={() => results.pause(true)}><Icon name="pause" /></button>
+    <button
+      type="button"
+      class="icon-button"
+      data-testid="keys-pause"
+      aria-label={text.pause}
+      title={text.pause}
+      onclick={() => results.pause(true)}
+    >
+      <Icon name="pause" />
+    </button>
   {:else}
-    <button type="button" class="icon-button" data-testid="keys-refresh" aria-label={text.refresh} title={text.refresh} onclick={() => keys.scanAgain()}><Icon name="restart" /></button>
+    <button
+      type="button"
+      class="icon-button"
+      data-testid="keys-refresh"
+      aria-label={text.refresh}
+      title={text.refresh}
+      onclick={() => keys.scanAgain()}
+    >
+      <Icon name="restart" />
+    </button>
   {/if}
-  <button type="button" class="icon-button" data-testid="keys-new" aria-label={text.newKey} title={connection.readOnly ? text.readOnly : text.newKey} disabled={connection.readOnly} onclick={onnew}><Icon name="plus" /></button>
-  <button type="button" class="icon-button" data-testid="keys-bulk" aria-haspopup="menu" aria-label={text.bulk} title={text.bulk} onclick={({ currentTarget }) => app.menu.open({ label: text.bulk, entries: jobEntries(app, connection, filter), at: below(currentTarget), opener: currentTarget })}><Icon name="more" /></button>
+  <button
+    type="button"
+    class="icon-button"
+    data-testid="keys-new"
+    aria-label={text.newKey}
+    title={connection.readOnly ? text.readOnly : text.newKey}
+    disabled={connection.readOnly}
+    onclick={onnew}
+  >
+    <Icon name="plus" />
+  </button>
+  <button
+    type="button"
+    class="icon-button"
+    data-testid="keys-bulk"
+    aria-haspopup="menu"
+    aria-label={text.bulk}
+    title={text.bulk}
+    onclick={({ currentTarget }) =>
+      app.menu.open({
+        label: text.bulk,
+        entries: jobEntries(app, connection, filter),
+        at: below(currentTarget),
+        opener: currentTarget,
+      })}
+  >
+    <Icon name="more" />
+  </button>
 </div>
 {#if view?.state === 'paused'}
-  <p class="note">{text.paused}<button type="button" class="button" data-testid="keys-resume" onclick={() => results.pause(false)}>{text.loadAll}</button></p>
+  <p class="note">
+    {text.paused}<button type="button" class="button" data-testid="keys-resume" onclick={() => results.pause(false)}>
+      {text.loadAll}
+    </button>
+  </p>
 {:else if view?.state === 'full'}
   <p class="note">{text.full}</p>
 {/if}
@@ -77,9 +135,19 @@
   {:else if view !== undefined && view.keyCount > 0}
     <KeyRows {connection} {results} />
   {:else if view?.state === 'ended' && view.progress === undefined}
-    <EmptyState icon="search" title={text.noSuchName}><button type="button" class="button" data-testid="keys-search-inside" onclick={searchInside}>{text.searchInside}</button></EmptyState>
+    <EmptyState icon="search" title={text.noSuchName}>
+      <button type="button" class="button" data-testid="keys-search-inside" onclick={searchInside}>
+        {text.searchInside}
+      </button>
+    </EmptyState>
   {:else if view?.state === 'ended' && !isPartial}
-    {#if isFiltered}<EmptyState icon="search" title={text.noMatch} />{:else}<EmptyState icon="key" title={text.none} hint={text.noneHint}><OtherDatabases address={results.address} words="elsewhere" /></EmptyState>{/if}
+    {#if isFiltered}<EmptyState icon="search" title={text.noMatch} />{:else}<EmptyState
+        icon="key"
+        title={text.none}
+        hint={text.noneHint}
+      >
+        <OtherDatabases address={results.address} words="elsewhere" />
+      </EmptyState>{/if}
   {:else if view !== undefined}
     <EmptyState icon="search" title={text.noneYet} />
   {/if}

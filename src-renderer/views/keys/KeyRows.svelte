@@ -55,10 +55,23 @@
   function onkeydown(event: KeyboardEvent) {
     const row = results.rowAt(active)
     const pageRows = Math.max(1, Math.floor(viewHeightPx / ROW_HEIGHT_PX) - 1)
-    const steps: Record<string, number> = { ArrowDown: 1, ArrowUp: -1, PageDown: pageRows, PageUp: -pageRows, Home: -Infinity, End: Infinity }
+    const steps: Record<string, number> = {
+      ArrowDown: 1,
+      ArrowUp: -1,
+      PageDown: pageRows,
+      PageUp: -pageRows,
+      Home: -Infinity,
+      End: Infinity,
+    }
     const isOpen = row?.kind === 'folder' ? row.isOpen : undefined
     if (event.key in steps) moveTo(active + steps[event.key]!)
-    else if (event.key === 'Enter' || event.key === ' ' || (event.key === 'ArrowRight' && isOpen === false) || (event.key === 'ArrowLeft' && isOpen === true)) choose(active)
+    else if (
+      event.key === 'Enter' ||
+      event.key === ' ' ||
+      (event.key === 'ArrowRight' && isOpen === false) ||
+      (event.key === 'ArrowLeft' && isOpen === true)
+    )
+      choose(active)
     else if (event.key === 'ArrowRight' && isOpen === true) moveTo(active + 1)
     else if (event.key === 'ArrowLeft' && row !== undefined) moveToParent(row.depth)
     else return
@@ -78,8 +91,17 @@
   function openMenu(at: Point, opener: Element, event: Event) {
     active = indexAt(event) ?? active
     const row = results.rowAt(active)
-    const { left, bottom } = document.getElementById(`${id}-${active}`)?.getBoundingClientRect() ?? { left: at.x, bottom: at.y }
-    if (row !== undefined) app.menu.open({ label: row.label, entries: rowEntries(app, connection, results.filter, row), at: event instanceof KeyboardEvent ? { x: left, y: bottom } : at, opener })
+    const { left, bottom } = document.getElementById(`${id}-${active}`)?.getBoundingClientRect() ?? {
+      left: at.x,
+      bottom: at.y,
+    }
+    if (row !== undefined)
+      app.menu.open({
+        label: row.label,
+        entries: rowEntries(app, connection, results.filter, row),
+        at: event instanceof KeyboardEvent ? { x: left, y: bottom } : at,
+        opener,
+      })
   }
 </script>
 
@@ -102,8 +124,22 @@
     <div class="rows" style:translate="0 {scrollTopPx - abovePx + inSight.first * ROW_HEIGHT_PX}px">
       {#each Array.from({ length: inSight.end - inSight.first }, (_, at) => inSight.first + at) as index (index)}
         {@const row = results.rowAt(index)}
-        <div class="row" class:active={index === active} id="{id}-{index}" role="treeitem" data-index={index} data-testid={row && `${row.kind}-row`} aria-level={(row?.depth ?? 0) + 1} aria-expanded={row?.kind === 'folder' ? row.isOpen : undefined} aria-selected={row?.kind === 'key' && row.name !== undefined && row.name === app.keys.opened} style:height="{ROW_HEIGHT_PX}px">
-          {#if row === undefined}…{:else}<KeyLine {row} facts={row.kind === 'key' && row.name !== undefined ? results.facts[row.name] : undefined} />{/if}
+        <div
+          class="row"
+          class:active={index === active}
+          id="{id}-{index}"
+          role="treeitem"
+          data-index={index}
+          data-testid={row && `${row.kind}-row`}
+          aria-level={(row?.depth ?? 0) + 1}
+          aria-expanded={row?.kind === 'folder' ? row.isOpen : undefined}
+          aria-selected={row?.kind === 'key' && row.name !== undefined && row.name === app.keys.opened}
+          style:height="{ROW_HEIGHT_PX}px"
+        >
+          {#if row === undefined}…{:else}<KeyLine
+              {row}
+              facts={row.kind === 'key' && row.name !== undefined ? results.facts[row.name] : undefined}
+            />{/if}
         </div>
       {/each}
     </div>

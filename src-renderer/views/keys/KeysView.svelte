@@ -30,7 +30,14 @@
   })
 </script>
 
-<PageSwitch label={app.messages.tabs.keys} pages={KEY_PAGES} names={app.messages.keys.pages} selected={keys.page} testId="keys-page" onselect={(page) => (keys.page = page)}>
+<PageSwitch
+  label={app.messages.tabs.keys}
+  pages={KEY_PAGES}
+  names={app.messages.keys.pages}
+  selected={keys.page}
+  testId="keys-page"
+  onselect={(page) => (keys.page = page)}
+>
   {#snippet start()}
     {#key connection.connectionId}<KeyspaceMenu {connection} />{/key}
   {/snippet}
@@ -40,7 +47,11 @@
   {#key shownId}
     <KeyspaceScope {address}>
       {#if needsGroup}
-        <EmptyState icon="key" title={groups.length === 0 ? text.noGroups : text.chooseGroup} hint={groups.length === 0 ? '' : text.chooseGroupHint} />
+        <EmptyState
+          icon="key"
+          title={groups.length === 0 ? text.noGroups : text.chooseGroup}
+          hint={groups.length === 0 ? '' : text.chooseGroupHint}
+        />
       {:else if keys.page === 'sizes'}
         <SizesPage connection={shown} />
       {:else if keys.page === 'bulk'}

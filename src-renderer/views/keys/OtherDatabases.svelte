@@ -10,7 +10,10 @@
   const text = $derived(app.messages.keys.keyspace)
   const databases = watchDatabases(app, () => address)
   const others = $derived(databases.value?.filled.filter(({ db }) => db !== address.keyspace.db) ?? [])
-  const sizes = $derived([...others.slice(0, MOST_NAMED).map(({ db, keyCount }) => text.size(db, formatCount(keyCount))), ...(others.length > MOST_NAMED ? ['…'] : [])])
+  const sizes = $derived([
+    ...others.slice(0, MOST_NAMED).map(({ db, keyCount }) => text.size(db, formatCount(keyCount))),
+    ...(others.length > MOST_NAMED ? ['…'] : []),
+  ])
 </script>
 
 {#if others.length > 0}

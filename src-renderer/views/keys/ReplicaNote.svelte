@@ -21,12 +21,16 @@
 {#if address.keyspace.fromReplica === true}
   <p role="status" data-testid="keys-replica">
     {replicas.length > 0 || destination.value === undefined ? text.readingReplica(listOf(replicas)) : text.noReplica}
-    <button type="button" class="button" data-testid="keys-read-primary" onclick={() => choose(false)}>{text.readPrimary}</button>
+    <button type="button" class="button" data-testid="keys-read-primary" onclick={() => choose(false)}>
+      {text.readPrimary}
+    </button>
   </p>
 {:else if downPrimaries.length > 0}
   <p role="status" data-testid="keys-replica">
     {text.primaryDown(listOf(downPrimaries))}
-    <button type="button" class="button" data-testid="keys-read-replica" onclick={() => choose(true)}>{text.readReplica}</button>
+    <button type="button" class="button" data-testid="keys-read-replica" onclick={() => choose(true)}>
+      {text.readReplica}
+    </button>
   </p>
 {/if}
 

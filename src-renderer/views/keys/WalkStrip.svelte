@@ -30,22 +30,36 @@
           <ShardBadge letter={shard.node.shard} colorIndex={shard.node.colorIndex} />
           <span class="count">
             {formatCount(shard.foundCount)}
-            <span class="bar" role="progressbar" aria-label={wordsOf(shard)} aria-valuenow={Math.floor(100 * shard.doneShare)} style:--shard={shardColor(shard.node.colorIndex)} style:--done="{100 * shard.doneShare}%"></span>
+            <span
+              class="bar"
+              role="progressbar"
+              aria-label={wordsOf(shard)}
+              aria-valuenow={Math.floor(100 * shard.doneShare)}
+              style:--shard={shardColor(shard.node.colorIndex)}
+              style:--done="{100 * shard.doneShare}%"
+            ></span>
           </span>
         </li>
       {/each}
       {#if shards.length > MOST_SHARDS}<li>{text.more(shards.length - MOST_SHARDS)}</li>{/if}
     </ul>
-    <span class="load" data-testid="walk-load" data-share={isRunning ? busyShare : 0}>{isRunning ? text.load(formatShare(busyShare), most, formatCount(commandsPerS)) : text.idle(most)}</span>
+    <span class="load" data-testid="walk-load" data-share={isRunning ? busyShare : 0}>
+      {isRunning ? text.load(formatShare(busyShare), most, formatCount(commandsPerS)) : text.idle(most)}
+    </span>
   </div>
   <div class="troubles" role="status" data-testid="walk-troubles">
     {#each troubled.slice(0, MOST_SHARDS) as { node, state, failure }, at (at)}
-      <p class={state}><NodeTag {node} /> {state === 'waiting' ? text.waiting : text.failed} <span class="why">{app.messages.told(failure ?? '')}</span></p>
+      <p class={state}>
+        <NodeTag {node} />
+        {state === 'waiting' ? text.waiting : text.failed} <span class="why">{app.messages.told(failure ?? '')}</span>
+      </p>
     {/each}
     {#if troubled.length > MOST_SHARDS}<p>{text.more(troubled.length - MOST_SHARDS)}</p>{/if}
     {#if progress.haveSlotsMoved}<p>{text.moved}</p>{/if}
     {#if progress.forbiddenCount > 0}<p>{text.forbidden(formatCount(progress.forbiddenCount))}</p>{/if}
-    {#if progress.unservedSlotCount > 0}<p class="failed">{text.unserved(formatCount(progress.unservedSlotCount))}</p>{/if}
+    {#if progress.unservedSlotCount > 0}<p class="failed">
+        {text.unserved(formatCount(progress.unservedSlotCount))}
+      </p>{/if}
   </div>
 </div>
 

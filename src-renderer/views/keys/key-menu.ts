@@ -11,7 +11,12 @@ const JOBS = [
 ] as const
 
 /** Bulk work on the keys of a filter. */
-export function jobEntries(app: App, { connectionId, readOnly }: ConnectionInfo, filter: KeyFilter, whyNot?: string): MenuEntry[] {
+export function jobEntries(
+  app: App,
+  { connectionId, readOnly }: ConnectionInfo,
+  filter: KeyFilter,
+  whyNot?: string,
+): MenuEntry[] {
   const text = app.messages.keys
   return JOBS.map(({ kind, icon, writes }) => ({
     id: `keys-${kind}`,
@@ -23,14 +28,28 @@ export function jobEntries(app: App, { connectionId, readOnly }: ConnectionInfo,
   }))
 }
 
-export function rowEntries(app: App, connection: ConnectionInfo, searched: KeyFilter, row: KeyRow | FolderRow): MenuEntry[] {
+export function rowEntries(
+  app: App,
+  connection: ConnectionInfo,
+  searched: KeyFilter,
+  row: KeyRow | FolderRow,
+): MenuEntry[] {
   const text = app.messages.keys
   const { name } = row
   if (name === undefined) return []
-  const copy: MenuEntry = { id: 'keys-copy-name', label: text.copyName, icon: 'copy', run: () => void navigator.clipboard.writeText(name) }
+  const copy: MenuEntry = {
+    id: 'keys-copy-name',
+    label: text.copyName,
+    icon: 'copy',
+    run: () => void navigator.clipboard.writeText(name),
+  }
   if (row.kind === 'key' || row.pattern === undefined) return [copy]
   const filter = { ...searched, pattern: row.pattern }
   // A filter has one pattern, so the folder's would replace the search's and might match more than the list shows.
   const whyNot = ['', '*', row.pattern].includes(searched.pattern) ? undefined : text.notWithPattern
-  return [copy, { id: 'keys-only-folder', label: text.onlyFolder, icon: 'search', run: () => app.keys.search(filter) }, ...jobEntries(app, connection, filter, whyNot)]
+  return [
+    copy,
+    { id: 'keys-only-folder', label: text.onlyFolder, icon: 'search', run: () => app.keys.search(filter) },
+    ...jobEntries(app, connection, filter, whyNot),
+  ]
 }

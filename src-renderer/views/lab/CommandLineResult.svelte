@@ -12,7 +12,13 @@
   const text = $derived(app.messages.lab.line)
   const slots = $derived([...new Set(answer.words.map((word) => word.slot).filter((slot) => slot !== undefined))])
   const tone = $derived(answer.verdict === 'one-slot' || answer.verdict === 'no-keys' ? 'ok' : 'warn')
-  const verdict = $derived(answer.verdict === 'one-slot' ? text['one-slot'](slots[0] ?? 0) : answer.verdict === 'crossslot' ? text.crossslot(slots.length) : text[answer.verdict])
+  const verdict = $derived(
+    answer.verdict === 'one-slot'
+      ? text['one-slot'](slots[0] ?? 0)
+      : answer.verdict === 'crossslot'
+        ? text.crossslot(slots.length)
+        : text[answer.verdict],
+  )
   const advice = $derived(answer.verdict === 'crossslot' ? tagAdvice([...new Set(answer.keys)].slice(0, 6)).keys : [])
 </script>
 
@@ -21,12 +27,19 @@
     {#each answer.words as word, index (index)}
       {#if word.slot === undefined}<code>{word.text}</code>{:else}
         {@const shard = topology === undefined ? undefined : shardOfSlot(topology, word.slot)}
-        <span class="key" style:--shard={shardColor(shard?.colorIndex)}><code>{word.text}</code><small>{word.slot}</small>{#if shard}<ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} />{/if}</span>
+        <span class="key" style:--shard={shardColor(shard?.colorIndex)}>
+          <code>{word.text}</code><small>{word.slot}</small>{#if shard}<ShardBadge
+              letter={shard.letter}
+              colorIndex={shard.colorIndex}
+            />{/if}
+        </span>
       {/if}
     {/each}{#if answer.wordCount > answer.words.length}…{/if}
   </p>
   <p class="verdict"><Icon name={tone === 'ok' ? 'done' : 'alert'} size={14} />{verdict}</p>
-  {#if advice.length > 0}<p class="advice">{text.suggestion}{#each advice as key (key)}<code>{key}</code>{/each}</p>{/if}
+  {#if advice.length > 0}<p class="advice">
+      {text.suggestion}{#each advice as key (key)}<code>{key}</code>{/each}
+    </p>{/if}
 </article>
 
 <style>

@@ -34,9 +34,26 @@
   {#snippet ask()}
     <label class="field">
       <span>{text.input}</span>
-      <textarea class="input mono" rows="6" data-testid="lab-lines" placeholder={text.placeholder} bind:value={lab.lines} spellcheck="false" autocapitalize="off" autocomplete="off"></textarea>
+      <textarea
+        class="input mono"
+        rows="6"
+        data-testid="lab-lines"
+        placeholder={text.placeholder}
+        bind:value={lab.lines}
+        spellcheck="false"
+        autocapitalize="off"
+        autocomplete="off"></textarea>
     </label>
-    {#if lab.lines === ''}<div><button type="button" class="button" data-testid="lab-lines-example" onclick={() => (lab.lines = text.placeholder)}>{text.example}</button></div>{/if}
+    {#if lab.lines === ''}<div>
+        <button
+          type="button"
+          class="button"
+          data-testid="lab-lines-example"
+          onclick={() => (lab.lines = text.placeholder)}
+        >
+          {text.example}
+        </button>
+      </div>{/if}
     {#if lines.length > MAX_LINES}<p class="limit">{text.tooMany(MAX_LINES)}</p>{/if}
   {/snippet}
   {#if failure}<Failure {failure} />{/if}

@@ -37,7 +37,9 @@
     <div class="frame" role="region" tabindex="0" aria-label={text.steps}>
       <table>
         <thead>
-          <tr><th></th><th>{text.stepByte}</th><th>{text.stepBefore}</th><th>{text.stepAfter}</th><th>{text.stepBits}</th></tr>
+          <tr>
+            <th></th><th>{text.stepByte}</th><th>{text.stepBefore}</th><th>{text.stepAfter}</th><th>{text.stepBits}</th>
+          </tr>
         </thead>
         <tbody>
           {#each walk.steps as step, index (step.at)}

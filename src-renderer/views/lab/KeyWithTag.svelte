@@ -6,13 +6,19 @@
   const app = getApp()
   const parts = $derived.by(() => {
     const { key, tag } = answer
-    return tag === undefined ? { before: '', hashed: key, after: '' } : { before: key.slice(0, tag.start), hashed: key.slice(tag.start, tag.end), after: key.slice(tag.end) }
+    return tag === undefined
+      ? { before: '', hashed: key, after: '' }
+      : { before: key.slice(0, tag.start), hashed: key.slice(tag.start, tag.end), after: key.slice(tag.end) }
   })
 </script>
 
-<code class="key"
-  >{#if answer.key === ''}<i>{app.messages.lookup.emptyName}</i>{:else}{parts.before}<mark class:whole={answer.tag === undefined}>{parts.hashed}</mark>{parts.after}{/if}</code
->
+<code class="key">
+  {#if answer.key === ''}<i>{app.messages.lookup.emptyName}</i>{:else}{parts.before}<mark
+      class:whole={answer.tag === undefined}
+    >
+      {parts.hashed}
+    </mark>{parts.after}{/if}
+</code>
 
 <style>
   .key {

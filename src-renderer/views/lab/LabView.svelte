@@ -15,17 +15,35 @@
   const text = $derived(app.messages.lab)
   const connection = $derived(app.connections.selected)
   /** The connection, if it is not to a cluster. Such a server has no slots, so the lab can only show what they would be. */
-  const plain = $derived(connection !== undefined && connection.kind !== 'cluster' && connection.status !== 'connecting' ? connection : undefined)
+  const plain = $derived(
+    connection !== undefined && connection.kind !== 'cluster' && connection.status !== 'connecting'
+      ? connection
+      : undefined,
+  )
   const PAGES: readonly LabPage[] = ['keys', 'line', 'names', 'skew', 'redirects', 'schemes']
 </script>
 
 {#snippet start()}
-  <button type="button" class="button" disabled={app.sandboxes.starting} onclick={() => void app.startSandbox()}><Icon name="play" size={14} />{app.messages.rail.start}</button>
+  <button type="button" class="button" disabled={app.sandboxes.starting} onclick={() => void app.startSandbox()}>
+    <Icon name="play" size={14} />{app.messages.rail.start}
+  </button>
 {/snippet}
 
-<PageSwitch label={text.label} pages={PAGES} names={text.pages} selected={app.lab.page} testId="lab-page" onselect={(page) => (app.lab.page = page)}>
+<PageSwitch
+  label={text.label}
+  pages={PAGES}
+  names={text.pages}
+  selected={app.lab.page}
+  testId="lab-page"
+  onselect={(page) => (app.lab.page = page)}
+>
   {#snippet note()}
-    {#if plain !== undefined && app.lab.page !== 'redirects' && app.lab.page !== 'schemes'}<p class="plain" data-testid="lab-plain"><Icon name="question" size={14} />{app.messages.withoutCluster.lab(plain.name)}</p>{/if}
+    {#if plain !== undefined && app.lab.page !== 'redirects' && app.lab.page !== 'schemes'}<p
+        class="plain"
+        data-testid="lab-plain"
+      >
+        <Icon name="question" size={14} />{app.messages.withoutCluster.lab(plain.name)}
+      </p>{/if}
   {/snippet}
   {#if app.lab.page === 'keys'}
     <LookupView />
@@ -40,7 +58,13 @@
   {:else if app.lab.page === 'line'}
     <CommandLines {connection} />
   {:else if plain !== undefined}
-    <EmptyState icon="trace" title={app.messages.withoutCluster.redirectsTitle} hint={app.messages.withoutCluster.redirects}>{@render start()}</EmptyState>
+    <EmptyState
+      icon="trace"
+      title={app.messages.withoutCluster.redirectsTitle}
+      hint={app.messages.withoutCluster.redirects}
+    >
+      {@render start()}
+    </EmptyState>
   {:else}
     <RedirectLab {connection} />
   {/if}

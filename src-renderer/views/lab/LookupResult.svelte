@@ -9,10 +9,13 @@
   import CrcSteps from './CrcSteps.svelte'
   import KeyWithTag from './KeyWithTag.svelte'
 
-  const { answer, connected, topology }: { answer: KeySlotAnswer; connected: boolean; topology: Topology | undefined } = $props()
+  const { answer, connected, topology }: { answer: KeySlotAnswer; connected: boolean; topology: Topology | undefined } =
+    $props()
   const app = getApp()
   const text = $derived(app.messages.lookup)
-  const shard = $derived(topology === undefined || answer.owner === undefined ? undefined : shardOf(topology, answer.owner.nodeId))
+  const shard = $derived(
+    topology === undefined || answer.owner === undefined ? undefined : shardOf(topology, answer.owner.nodeId),
+  )
   let stepping = $state(false)
 
   function toMap() {
@@ -28,28 +31,51 @@
     <KeyWithTag {answer} />
     <span class="owner" title={connected ? undefined : text.noOwnerHint}>
       {#if answer.owner !== undefined}
-        <ShardBadge letter={answer.owner.shard} colorIndex={shard?.colorIndex} /><code data-testid="lookup-owner">{formatAddress(answer.owner)}</code>
+        <ShardBadge letter={answer.owner.shard} colorIndex={shard?.colorIndex} /><code data-testid="lookup-owner">
+          {formatAddress(answer.owner)}
+        </code>
       {:else}
         <span class="none" data-testid="lookup-owner">{connected ? text.unassigned : text.noOwner}</span>
       {/if}
     </span>
   </header>
   <div class="steps">
-    <span class="step"><small>{text.stepHashed}</small><code class="truncate" title={hashed}>{hashed === '' ? text.emptyName : hashed}</code></span>
+    <span class="step">
+      <small>{text.stepHashed}</small><code class="truncate" title={hashed}>
+        {hashed === '' ? text.emptyName : hashed}
+      </code>
+    </span>
     <span class="sign" aria-hidden="true">→</span>
-    <span class="step"><small>CRC16</small><code>0x{answer.crc16.toString(16).toUpperCase().padStart(4, '0')} = {answer.crc16}</code></span>
+    <span class="step">
+      <small>CRC16</small><code>0x{answer.crc16.toString(16).toUpperCase().padStart(4, '0')} = {answer.crc16}</code>
+    </span>
     <code class="sign">mod {SLOT_COUNT} =</code>
     <span class="step slot"><small>{text.stepSlot}</small><code data-testid="lookup-slot">{answer.slot}</code></span>
   </div>
   <svg class="strip" height="6" preserveAspectRatio="none" viewBox="0 0 16384 6" aria-hidden="true">
     <rect class="track" width="16384" height="6" />
-    {#each shard?.slotRanges ?? [] as [first, last] (first)}<rect class="owned" x={first} width={last - first + 1} height="6" />{/each}
+    {#each shard?.slotRanges ?? [] as [first, last] (first)}<rect
+        class="owned"
+        x={first}
+        width={last - first + 1}
+        height="6"
+      />{/each}
     <rect class="here" x={Math.max(0, answer.slot - 40)} width="80" height="6" />
   </svg>
   <div class="foot">
     <p>{answer.tag === undefined ? text.wholeKey : text.tagNote(answer.tag.text)}</p>
-    {#if connected}<button type="button" class="icon-button" data-testid="lookup-to-map" onclick={toMap}>{app.messages.slots.toMap}</button>{/if}
-    <button type="button" class="icon-button" data-testid="lookup-steps" aria-expanded={stepping} onclick={() => (stepping = !stepping)}>{stepping ? app.messages.lab.hideSteps : app.messages.lab.steps}</button>
+    {#if connected}<button type="button" class="icon-button" data-testid="lookup-to-map" onclick={toMap}>
+        {app.messages.slots.toMap}
+      </button>{/if}
+    <button
+      type="button"
+      class="icon-button"
+      data-testid="lookup-steps"
+      aria-expanded={stepping}
+      onclick={() => (stepping = !stepping)}
+    >
+      {stepping ? app.messages.lab.hideSteps : app.messages.lab.steps}
+    </button>
   </div>
   {#if stepping}<CrcSteps key={answer.key} />{/if}
 </li>

@@ -26,10 +26,27 @@
   {#snippet ask()}
     <label class="field">
       <span>{text.input}</span>
-      <textarea class="input mono" rows="5" data-testid="lookup-input" placeholder={text.placeholder} bind:value={lookup.text} spellcheck="false" autocapitalize="off" autocomplete="off"></textarea>
+      <textarea
+        class="input mono"
+        rows="5"
+        data-testid="lookup-input"
+        placeholder={text.placeholder}
+        bind:value={lookup.text}
+        spellcheck="false"
+        autocapitalize="off"
+        autocomplete="off"></textarea>
     </label>
     {#if lookup.text === ''}
-      <div><button type="button" class="button" data-testid="lookup-example" onclick={() => (lookup.text = text.placeholder)}>{text.example}</button></div>
+      <div>
+        <button
+          type="button"
+          class="button"
+          data-testid="lookup-example"
+          onclick={() => (lookup.text = text.placeholder)}
+        >
+          {text.example}
+        </button>
+      </div>
     {:else}
       <ShellCommand {command} />
     {/if}

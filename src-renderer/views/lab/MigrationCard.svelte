@@ -12,15 +12,23 @@
   const text = $derived(app.messages.lab.redirects)
   let answer = $state.raw<KeySlotAnswer | undefined>(undefined)
   let asking = $state<MigrationStep | undefined>(undefined)
-  const shard = $derived(topology === undefined || answer === undefined ? undefined : shardOfSlot(topology, answer.slot))
+  const shard = $derived(
+    topology === undefined || answer === undefined ? undefined : shardOfSlot(topology, answer.slot),
+  )
   const targets = $derived(
-    (topology?.shards ?? []).filter((each) => each.letter !== shard?.letter).flatMap((each) => {
-      const node = topology?.nodes.find((candidate) => candidate.nodeId === each.primaryId && candidate.health === 'ok')
-      return node === undefined ? [] : [{ nodeId: node.nodeId, label: `${each.letter}  ${formatAddress(node)}` }]
-    }),
+    (topology?.shards ?? [])
+      .filter((each) => each.letter !== shard?.letter)
+      .flatMap((each) => {
+        const node = topology?.nodes.find(
+          (candidate) => candidate.nodeId === each.primaryId && candidate.health === 'ok',
+        )
+        return node === undefined ? [] : [{ nodeId: node.nodeId, label: `${each.letter}  ${formatAddress(node)}` }]
+      }),
   )
   const target = $derived(targets.find(({ nodeId }) => nodeId === lab.toNodeId) ?? targets[0])
-  const planning = $derived(lab.migration === undefined || lab.migration.phase === 'finished' || lab.migration.phase === 'undone')
+  const planning = $derived(
+    lab.migration === undefined || lab.migration.phase === 'finished' || lab.migration.phase === 'undone',
+  )
 
   $effect(() => {
     const asked = lab.key
@@ -41,26 +49,62 @@
   {#if connection.sandboxId === undefined}
     <p class="note">{text.sandboxOnly}</p>
   {:else}
-    {#if lab.migration}<MigrationState migration={lab.migration} {topology} {connection} onask={(step) => (asking = step)} />{/if}
+    {#if lab.migration}<MigrationState
+        migration={lab.migration}
+        {topology}
+        {connection}
+        onask={(step) => (asking = step)}
+      />{/if}
     {#if planning}
       <form onsubmit={plan}>
-        <label class="field"><span>{text.key}</span><input class="input mono" data-testid="migration-key" bind:value={lab.key} spellcheck="false" autocapitalize="off" autocomplete="off" /></label>
+        <label class="field">
+          <span>{text.key}</span><input
+            class="input mono"
+            data-testid="migration-key"
+            bind:value={lab.key}
+            spellcheck="false"
+            autocapitalize="off"
+            autocomplete="off"
+          />
+        </label>
         <p class="note">
-          {#if answer}{#if shard}<ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} />{text.slotOf(answer.slot, shard.letter)}{:else}{text.unserved(answer.slot)}{/if}{/if}
+          {#if answer}{#if shard}<ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} />{text.slotOf(
+                answer.slot,
+                shard.letter,
+              )}{:else}{text.unserved(answer.slot)}{/if}{/if}
         </p>
         <label class="field">
           <span>{text.to}</span>
-          <select class="input" data-testid="migration-to" value={target?.nodeId ?? ''} onchange={(event) => (lab.toNodeId = event.currentTarget.value)}>
+          <select
+            class="input"
+            data-testid="migration-to"
+            value={target?.nodeId ?? ''}
+            onchange={(event) => (lab.toNodeId = event.currentTarget.value)}
+          >
             {#each targets as each (each.nodeId)}<option value={each.nodeId}>{each.label}</option>{/each}
           </select>
         </label>
-        <div><button type="submit" class="button" data-testid="migration-plan" disabled={lab.busy || shard === undefined || target === undefined}>{lab.migration ? text.planAnother : text.plan}</button></div>
+        <div>
+          <button
+            type="submit"
+            class="button"
+            data-testid="migration-plan"
+            disabled={lab.busy || shard === undefined || target === undefined}
+          >
+            {lab.migration ? text.planAnother : text.plan}
+          </button>
+        </div>
       </form>
     {/if}
   {/if}
 </article>
 {#if asking !== undefined && lab.migration}
-  <MigrationDialog migration={lab.migration} step={asking} onclose={() => (asking = undefined)} onconfirm={(step) => void lab.step(connection.connectionId, step)} />
+  <MigrationDialog
+    migration={lab.migration}
+    step={asking}
+    onclose={() => (asking = undefined)}
+    onconfirm={(step) => void lab.step(connection.connectionId, step)}
+  />
 {/if}
 
 <style>

@@ -4,7 +4,17 @@
   import { formatAddress } from '../../model/shard-groups.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
-  const { migration, step, onclose, onconfirm }: { migration: MigrationPicture; step: MigrationStep; onclose: () => void; onconfirm: (step: MigrationStep) => void } = $props()
+  const {
+    migration,
+    step,
+    onclose,
+    onconfirm,
+  }: {
+    migration: MigrationPicture
+    step: MigrationStep
+    onclose: () => void
+    onconfirm: (step: MigrationStep) => void
+  } = $props()
   const app = getApp()
   const text = $derived(app.messages.lab.redirects)
   const commands = $derived(migration.next.find((each) => each.step === step)?.commands ?? [])
@@ -15,14 +25,23 @@
   }
 </script>
 
-<Dialog title={text.confirmTitle(text.stepNames[step], migration.slot)} lead={text.stepHints[step]} testId="migration-dialog" {onclose}>
+<Dialog
+  title={text.confirmTitle(text.stepNames[step], migration.slot)}
+  lead={text.stepHints[step]}
+  testId="migration-dialog"
+  {onclose}
+>
   <p>{text.confirmLead}</p>
   <ol>
-    {#each commands as { node, command }, index (index)}<li><small>{formatAddress(node)}</small><code>{command}</code></li>{/each}
+    {#each commands as { node, command }, index (index)}<li>
+        <small>{formatAddress(node)}</small><code>{command}</code>
+      </li>{/each}
   </ol>
   <footer>
     <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
-    <button type="button" class="button primary" data-testid="migration-confirm" onclick={confirm}>{text.confirm}</button>
+    <button type="button" class="button primary" data-testid="migration-confirm" onclick={confirm}>
+      {text.confirm}
+    </button>
   </footer>
 </Dialog>
 

@@ -18,7 +18,9 @@
   const app = getApp()
   const lab = app.lab
   const text = $derived(app.messages.lab.redirects)
-  const key = $derived(/^[!#-&(-[\]-~]+$/.test(lab.key) ? lab.key : `"${lab.key.replaceAll(/["\\]/g, String.raw`\$&`)}"`)
+  const key = $derived(
+    /^[!#-&(-[\]-~]+$/.test(lab.key) ? lab.key : `"${lab.key.replaceAll(/["\\]/g, String.raw`\$&`)}"`,
+  )
   /** Commands that show how an open slot behaves: SET and GET of the key, and MGET of the key together with a missing one in the same slot. */
   const tries = $derived([`SET ${key} 1`, `GET ${key}`, `MGET ${key} {${tagOf(lab.key)}}:elsewhere`])
 
@@ -30,30 +32,60 @@
 <div class="state" data-testid="migration-state" data-phase={migration.phase}>
   <div class="ends">
     {#each [migration.from, migration.to] as end, index (end.nodeId)}
-      {#if index === 1}<span class="arrow" class:open={migration.phase === 'open'}><small class="mono">{migration.slot}</small><Icon name="arrow" /></span>{/if}
+      {#if index === 1}<span class="arrow" class:open={migration.phase === 'open'}>
+          <small class="mono">{migration.slot}</small><Icon name="arrow" />
+        </span>{/if}
       <span class="end">
-        <span><ShardBadge letter={end.shard} colorIndex={placeAt(end, topology).colorIndex} /><code>{formatAddress(end)}</code></span>
-        <small data-testid={index === 0 ? 'keys-at-source' : 'keys-at-target'}>{text.keysAt(index === 0 ? migration.keysAtSource : migration.keysAtTarget)}</small>
+        <span>
+          <ShardBadge letter={end.shard} colorIndex={placeAt(end, topology).colorIndex} /><code>
+            {formatAddress(end)}
+          </code>
+        </span>
+        <small data-testid={index === 0 ? 'keys-at-source' : 'keys-at-target'}>
+          {text.keysAt(index === 0 ? migration.keysAtSource : migration.keysAtTarget)}
+        </small>
       </span>
     {/each}
   </div>
-  <p class="phase {migration.phase}" role="status">{migration.phase === 'open' ? inSequence(text.phases.open, text.openWarning) : text.phases[migration.phase]}</p>
+  <p class="phase {migration.phase}" role="status">
+    {migration.phase === 'open' ? inSequence(text.phases.open, text.openWarning) : text.phases[migration.phase]}
+  </p>
   <ul>
     {#each migration.next as { step } (step)}
       <li>
-        <button type="button" class="button" class:primary={step === 'open'} data-testid="migration-{step}" disabled={lab.busy} onclick={() => onask(step)}>{text.stepNames[step]}</button>
+        <button
+          type="button"
+          class="button"
+          class:primary={step === 'open'}
+          data-testid="migration-{step}"
+          disabled={lab.busy}
+          onclick={() => onask(step)}
+        >
+          {text.stepNames[step]}
+        </button>
         <span>{text.stepHints[step]}</span>
       </li>
     {/each}
   </ul>
   <div class="tries">
     <span class="eyebrow">{text.tryKeys}</span>
-    {#each tries as command (command)}<button type="button" class="icon-button" disabled={lab.busy} onclick={() => void lab.send(connection.connectionId, command)}><code class="truncate">{command}</code></button>{/each}
+    {#each tries as command (command)}<button
+        type="button"
+        class="icon-button"
+        disabled={lab.busy}
+        onclick={() => void lab.send(connection.connectionId, command)}
+      >
+        <code class="truncate">{command}</code>
+      </button>{/each}
   </div>
   {#if migration.sent.length > 0}
     <details>
       <summary>{text.sent(migration.sent.length)}</summary>
-      <ol>{#each migration.sent as { node, command }, index (index)}<li><code>{formatAddress(node)}&gt; {command}</code></li>{/each}</ol>
+      <ol>
+        {#each migration.sent as { node, command }, index (index)}<li>
+            <code>{formatAddress(node)}&gt; {command}</code>
+          </li>{/each}
+      </ol>
     </details>
   {/if}
 </div>

@@ -41,30 +41,63 @@
   {#snippet ask()}
     <label class="field">
       <span>{text.slot}</span>
-      <input class="input mono" inputmode="numeric" data-testid="lab-slot" placeholder="0 – 16383" aria-invalid={invalid} bind:value={lab.slot} autocomplete="off" />
+      <input
+        class="input mono"
+        inputmode="numeric"
+        data-testid="lab-slot"
+        placeholder="0 – 16383"
+        aria-invalid={invalid}
+        bind:value={lab.slot}
+        autocomplete="off"
+      />
     </label>
     {#if invalid}<p class="problem">{text.slotInvalid}</p>{/if}
     <label class="field">
       <span>{text.prefix}</span>
-      <input class="input mono" data-testid="lab-prefix" maxlength="256" placeholder={text.prefixPlaceholder} bind:value={lab.prefix} autocomplete="off" spellcheck="false" />
+      <input
+        class="input mono"
+        data-testid="lab-prefix"
+        maxlength="256"
+        placeholder={text.prefixPlaceholder}
+        bind:value={lab.prefix}
+        autocomplete="off"
+        spellcheck="false"
+      />
     </label>
   {/snippet}
   {#if found && slot !== undefined}
     <header>
       <b class="mono">{slot}</b>
-      {#if shard && owner}<span>{text.owner} <ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} /> <code>{formatAddress(owner)}</code></span>{/if}
+      {#if shard && owner}<span>
+          {text.owner}
+          <ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} /> <code>{formatAddress(owner)}</code>
+        </span>{/if}
     </header>
     {#if found.keys.length === 0}<p>{text.none}</p>{:else}
       <h3 class="eyebrow">{text.keys}</h3>
       <ul data-testid="lab-names">
-        {#each found.keys as key (key)}<li><code>{key}</code><CopyButton text={() => key} label={app.messages.app.copy} /></li>{/each}
+        {#each found.keys as key (key)}<li>
+            <code>{key}</code><CopyButton text={() => key} label={app.messages.app.copy} />
+          </li>{/each}
       </ul>
     {/if}
     <h3 class="eyebrow">{text.tags}</h3>
     <ul>
-      {#each found.tags as tag (tag)}<li><code>{`{${tag}}${lab.prefix === '' || lab.prefix.includes('{') ? ':…' : `:${lab.prefix}…`}`}</code><CopyButton text={() => `{${tag}}`} label={app.messages.app.copy} /></li>{/each}
+      {#each found.tags as tag (tag)}<li>
+          <code>
+            {`{${tag}}${lab.prefix === '' || lab.prefix.includes('{') ? ':…' : `:${lab.prefix}…`}`}
+          </code><CopyButton text={() => `{${tag}}`} label={app.messages.app.copy} />
+        </li>{/each}
     </ul>
-    <div><button type="button" class="button" onclick={() => lookUp([...(found?.keys ?? []), ...(found?.tags ?? []).map((tag) => `{${tag}}:1`)])}>{text.lookUp}</button></div>
+    <div>
+      <button
+        type="button"
+        class="button"
+        onclick={() => lookUp([...(found?.keys ?? []), ...(found?.tags ?? []).map((tag) => `{${tag}}:1`)])}
+      >
+        {text.lookUp}
+      </button>
+    </div>
   {:else}
     <EmptyState icon="key" title={text.heading} hint={text.slotInvalid} />
   {/if}

@@ -35,8 +35,24 @@
   </div>
   <section class="eyes" aria-label={text.sequence}>
     <form onsubmit={send}>
-      <label class="field"><span>{text.command}</span><input class="input mono" data-testid="lab-command" bind:value={lab.command} spellcheck="false" autocapitalize="off" autocomplete="off" /></label>
-      <button type="submit" class="button primary" data-testid="lab-send" disabled={lab.busy || lab.command.trim() === ''}>{text.send}</button>
+      <label class="field">
+        <span>{text.command}</span><input
+          class="input mono"
+          data-testid="lab-command"
+          bind:value={lab.command}
+          spellcheck="false"
+          autocapitalize="off"
+          autocomplete="off"
+        />
+      </label>
+      <button
+        type="submit"
+        class="button primary"
+        data-testid="lab-send"
+        disabled={lab.busy || lab.command.trim() === ''}
+      >
+        {text.send}
+      </button>
     </form>
     {#if lab.failure}<div class="failure"><Failure failure={lab.failure} /></div>{/if}
     <div class="story">

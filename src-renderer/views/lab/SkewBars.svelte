@@ -21,7 +21,12 @@
         <code class="truncate" title={bar.label}>{bar.label}</code>
         <svg width="100%" height="14" aria-hidden="true" style:--bar={bar.color ?? 'var(--accent)'}>
           <rect width="{(100 * bar.count) / longest}%" height="14" rx="3" />
-          {#if bar.fair !== undefined}<line x1="{(100 * bar.fair * total) / longest}%" x2="{(100 * bar.fair * total) / longest}%" y1="0" y2="14" />{/if}
+          {#if bar.fair !== undefined}<line
+              x1="{(100 * bar.fair * total) / longest}%"
+              x2="{(100 * bar.fair * total) / longest}%"
+              y1="0"
+              y2="14"
+            />{/if}
         </svg>
         <span class="count">{formatCount(bar.count)} · {Math.round((100 * bar.count) / Math.max(1, total))}%</span>
         <span class="note">{bar.note ?? ''}</span>

@@ -13,8 +13,19 @@
   const MAKINGS = ['fresh', 'shifted', 'single'] as const
   // The minimum width of a range, in slots. Otherwise a single slot would be thinner than a pixel.
   const LEAST_WIDTH = 60
-  const wrongCount = $derived(lab.table === undefined ? 0 : topology === undefined ? lab.table.wrongCount : wrongSlotCount(lab.table.ranges, topology))
-  const believed = $derived((lab.table?.ranges ?? []).map((range) => ({ ...range, color: shardColor(range.node && placeAt(range.node, topology).colorIndex) })))
+  const wrongCount = $derived(
+    lab.table === undefined
+      ? 0
+      : topology === undefined
+        ? lab.table.wrongCount
+        : wrongSlotCount(lab.table.ranges, topology),
+  )
+  const believed = $derived(
+    (lab.table?.ranges ?? []).map((range) => ({
+      ...range,
+      color: shardColor(range.node && placeAt(range.node, topology).colorIndex),
+    })),
+  )
 </script>
 
 <article>
@@ -22,19 +33,37 @@
     <span class="field-label" id="table-making">{text.makeTable}</span>
     <div class="segmented" role="group" aria-labelledby="table-making">
       {#each MAKINGS as making (making)}
-        <button type="button" data-testid="table-{making}" aria-pressed={lab.table?.making === making} disabled={lab.busy} onclick={() => void lab.makeTable(connection.connectionId, making)}>{text.makings[making]}</button>
+        <button
+          type="button"
+          data-testid="table-{making}"
+          aria-pressed={lab.table?.making === making}
+          disabled={lab.busy}
+          onclick={() => void lab.makeTable(connection.connectionId, making)}
+        >
+          {text.makings[making]}
+        </button>
       {/each}
     </div>
   </div>
   <div class="strips">
     <span>{text.table}</span>
     <svg height="14" preserveAspectRatio="none" viewBox="0 0 16384 14" aria-hidden="true">
-      {#each believed as range (range.first)}<rect x={range.first} width={Math.max(LEAST_WIDTH, range.last - range.first + 1)} height="14" style:fill={range.color} />{/each}
+      {#each believed as range (range.first)}<rect
+          x={range.first}
+          width={Math.max(LEAST_WIDTH, range.last - range.first + 1)}
+          height="14"
+          style:fill={range.color}
+        />{/each}
     </svg>
     <span>{text.truth}</span>
     <svg height="14" preserveAspectRatio="none" viewBox="0 0 16384 14" aria-hidden="true">
       {#each topology?.shards ?? [] as shard (shard.letter)}
-        {#each shard.slotRanges as [first, last] (first)}<rect x={first} width={Math.max(LEAST_WIDTH, last - first + 1)} height="14" style:fill={shardColor(shard.colorIndex)} />{/each}
+        {#each shard.slotRanges as [first, last] (first)}<rect
+            x={first}
+            width={Math.max(LEAST_WIDTH, last - first + 1)}
+            height="14"
+            style:fill={shardColor(shard.colorIndex)}
+          />{/each}
       {/each}
     </svg>
   </div>

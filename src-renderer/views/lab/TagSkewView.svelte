@@ -31,11 +31,13 @@
       return
     }
     const timer = setTimeout(() => {
-      void app.bridge.call('lab.skew', { text: asked, ...(connectionId === undefined ? {} : { connectionId }) }).then((result) => {
-        if (asked !== lab.skewText) return
-        if (result.ok) skew = result.value
-        else app.notices.fail(result)
-      })
+      void app.bridge
+        .call('lab.skew', { text: asked, ...(connectionId === undefined ? {} : { connectionId }) })
+        .then((result) => {
+          if (asked !== lab.skewText) return
+          if (result.ok) skew = result.value
+          else app.notices.fail(result)
+        })
     }, PAUSE_MS)
     return () => clearTimeout(timer)
   })
@@ -51,7 +53,8 @@
   async function open(event: Event & { currentTarget: HTMLInputElement }) {
     const file = event.currentTarget.files?.[0]
     // A file that is far too large is not read. Instead, a text that is one character too long triggers the usual refusal.
-    if (file !== undefined) lab.skewText = file.size > MAX_CHARS * 4 ? 'x'.repeat(MAX_CHARS + 1) : await readTextFile(file)
+    if (file !== undefined)
+      lab.skewText = file.size > MAX_CHARS * 4 ? 'x'.repeat(MAX_CHARS + 1) : await readTextFile(file)
   }
 
   function example() {
@@ -64,28 +67,70 @@
   {#snippet ask()}
     <label class="field">
       <span>{text.input}</span>
-      <textarea class="input mono" rows="8" data-testid="lab-skew-keys" bind:value={lab.skewText} spellcheck="false" autocapitalize="off" autocomplete="off"></textarea>
+      <textarea
+        class="input mono"
+        rows="8"
+        data-testid="lab-skew-keys"
+        bind:value={lab.skewText}
+        spellcheck="false"
+        autocapitalize="off"
+        autocomplete="off"></textarea>
     </label>
     <div class="actions">
-      <label class="button">{text.open}<input class="visually-hidden" type="file" accept=".txt,.csv,text/plain" onchange={open} /></label>
-      {#if lab.skewText === ''}<button type="button" class="button" data-testid="lab-skew-example" onclick={example}>{text.example}</button>{/if}
+      <label class="button">
+        {text.open}<input class="visually-hidden" type="file" accept=".txt,.csv,text/plain" onchange={open} />
+      </label>
+      {#if lab.skewText === ''}<button type="button" class="button" data-testid="lab-skew-example" onclick={example}>
+          {text.example}
+        </button>{/if}
     </div>
     {#if tooLarge}<p class="problem">{text.tooLarge}</p>{/if}
   {/snippet}
   {#if skew}
-    <p class="verdict {skew.verdict}" data-testid="lab-skew-verdict" data-verdict={skew.verdict}><Icon name={skew.verdict === 'even' ? 'done' : skew.verdict === 'few' ? 'question' : 'alert'} />{verdict}</p>
+    <p class="verdict {skew.verdict}" data-testid="lab-skew-verdict" data-verdict={skew.verdict}>
+      <Icon name={skew.verdict === 'even' ? 'done' : skew.verdict === 'few' ? 'question' : 'alert'} />{verdict}
+    </p>
     <dl>
       {#each [[skew.keyCount, text.keys], [skew.slotCount, text.slots], [skew.taggedCount, text.tagged], [skew.tagCount, text.tags]] as const as [count, name] (name)}
-        <div><dt>{name}</dt><dd>{formatCount(count)}</dd></div>
+        <div>
+          <dt>{name}</dt>
+          <dd>{formatCount(count)}</dd>
+        </div>
       {/each}
     </dl>
     {#if skew.shards.length > 0}
-      <SkewBars heading={text.byShard} total={skew.keyCount} bars={skew.shards.map((shard) => ({ label: shard.shard ?? text.nobody, count: shard.keyCount, fair: shard.slotCount / 16384, color: colorOf(shard.shard) }))} />
+      <SkewBars
+        heading={text.byShard}
+        total={skew.keyCount}
+        bars={skew.shards.map((shard) => ({
+          label: shard.shard ?? text.nobody,
+          count: shard.keyCount,
+          fair: shard.slotCount / 16384,
+          color: colorOf(shard.shard),
+        }))}
+      />
     {/if}
     {#if skew.tags.length > 0}
-      <SkewBars heading={text.largestTags} total={skew.keyCount} bars={skew.tags.slice(0, 8).map((tag) => ({ label: `{${tag.tag}}`, note: text.slot(tag.slot), count: tag.keyCount }))} />
+      <SkewBars
+        heading={text.largestTags}
+        total={skew.keyCount}
+        bars={skew.tags
+          .slice(0, 8)
+          .map((tag) => ({ label: `{${tag.tag}}`, note: text.slot(tag.slot), count: tag.keyCount }))}
+      />
     {/if}
-    <SkewBars heading={text.fullestSlots} total={skew.keyCount} bars={skew.slots.slice(0, 8).map((slot) => ({ label: String(slot.slot), note: slot.shard ?? '', count: slot.keyCount, color: colorOf(slot.shard) }))} />
+    <SkewBars
+      heading={text.fullestSlots}
+      total={skew.keyCount}
+      bars={skew.slots
+        .slice(0, 8)
+        .map((slot) => ({
+          label: String(slot.slot),
+          note: slot.shard ?? '',
+          count: slot.keyCount,
+          color: colorOf(slot.shard),
+        }))}
+    />
   {:else}
     <EmptyState icon="key" title={text.heading} hint={text.lead} />
   {/if}

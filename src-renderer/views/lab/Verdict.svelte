@@ -11,7 +11,10 @@
 </script>
 
 {#if verdict.kind === 'together'}
-  <div class="verdict together" data-testid="lookup-verdict" data-verdict="together"><Icon name="done" /><p>{text.together(verdict.keyCount, verdict.slot)}</p></div>
+  <div class="verdict together" data-testid="lookup-verdict" data-verdict="together">
+    <Icon name="done" />
+    <p>{text.together(verdict.keyCount, verdict.slot)}</p>
+  </div>
 {:else if verdict.kind === 'crossslot'}
   <div class="verdict crossslot" data-testid="lookup-verdict" data-verdict="crossslot">
     <Icon name="alert" />
@@ -19,7 +22,9 @@
       <p><WithTerms text={text.crossslot(verdict.slots.length)} /></p>
       <p class="advice"><WithTerms text={text.advice} /></p>
       <p class="names">
-        {#each verdict.advice.keys.slice(0, ADVICE_SHOWN) as key (key)}<code>{key}</code>{/each}{#if verdict.advice.keys.length > ADVICE_SHOWN}…{/if}
+        {#each verdict.advice.keys.slice(0, ADVICE_SHOWN) as key (key)}<code>
+            {key}
+          </code>{/each}{#if verdict.advice.keys.length > ADVICE_SHOWN}…{/if}
       </p>
       <button type="button" class="button" onclick={() => onuse(verdict.advice.keys)}>{text.useAdvice}</button>
     </div>

@@ -40,33 +40,62 @@
 
 {#snippet perNode(counts: ActiveChannels['patterns'])}
   <div class="counts">
-    {#each counts.slice(0, MOST_NODES) as { node, count }, at (at)}<span class="across"><NodeTag {node} /><strong>{formatCount(count)}</strong></span>{/each}
-    {#if counts.length > MOST_NODES}<span class="hint">{app.messages.sizes.moreNodes(counts.length - MOST_NODES)}</span>{/if}
+    {#each counts.slice(0, MOST_NODES) as { node, count }, at (at)}<span class="across">
+        <NodeTag {node} /><strong>{formatCount(count)}</strong>
+      </span>{/each}
+    {#if counts.length > MOST_NODES}<span class="hint">
+        {app.messages.sizes.moreNodes(counts.length - MOST_NODES)}
+      </span>{/if}
   </div>
 {/snippet}
 
 <form class="part" data-testid="channels" aria-busy={isLooking} onsubmit={submit}>
   <h3>{text.channels}</h3>
   <div class="across">
-    <input class="input" aria-label={text.channelPattern} placeholder="*" maxlength="1024" spellcheck="false" autocomplete="off" bind:value={pattern} />
+    <input
+      class="input"
+      aria-label={text.channelPattern}
+      placeholder="*"
+      maxlength="1024"
+      spellcheck="false"
+      autocomplete="off"
+      bind:value={pattern}
+    />
     <button type="submit" class="button" data-testid="channels-look">{text.look}{isLooking ? '…' : ''}</button>
   </div>
   {#if active !== undefined}
-    {#each active.failures.slice(0, MOST_NODES) as { node, reason }, at (at)}<p class="hint warn"><NodeTag {node} /> {app.messages.told(reason)}</p>{/each}
-    {#if active.failures.length > MOST_NODES}<p class="hint warn">{app.messages.sizes.moreNodes(active.failures.length - MOST_NODES)}</p>{/if}
+    {#each active.failures.slice(0, MOST_NODES) as { node, reason }, at (at)}<p class="hint warn">
+        <NodeTag {node} />
+        {app.messages.told(reason)}
+      </p>{/each}
+    {#if active.failures.length > MOST_NODES}<p class="hint warn">
+        {app.messages.sizes.moreNodes(active.failures.length - MOST_NODES)}
+      </p>{/if}
     {#if active.channels.length === 0}<p class="hint">{text.noChannels}</p>{/if}
     {#if active.isCut}<p class="hint warn">{text.moreChannels}</p>{/if}
     <ul>
       {#each active.channels as { name, isCut, kind, slot, subscribers }, at (at)}
         <li data-testid="channel">
           <div class="across">
-            <div class="name"><NameLink {name} {isCut} label={text.subscribeTo(name)} onclick={() => app.listening.ask('pubsub.subscribe', { connectionId, kind, name })} /></div>
-            {#if kind === 'shard'}<span class="hint">{text.kinds.shard}{slot === undefined ? '' : ` · ${text.slot(slot)}`}</span>{/if}
+            <div class="name">
+              <NameLink
+                {name}
+                {isCut}
+                label={text.subscribeTo(name)}
+                onclick={() => app.listening.ask('pubsub.subscribe', { connectionId, kind, name })}
+              />
+            </div>
+            {#if kind === 'shard'}<span class="hint">
+                {text.kinds.shard}{slot === undefined ? '' : ` · ${text.slot(slot)}`}
+              </span>{/if}
           </div>
           {@render perNode(subscribers)}
         </li>
       {/each}
-      {#if active.patterns.length > 0}<li><p class="hint">{text.patterns}</p>{@render perNode(active.patterns)}</li>{/if}
+      {#if active.patterns.length > 0}<li>
+          <p class="hint">{text.patterns}</p>
+          {@render perNode(active.patterns)}
+        </li>{/if}
     </ul>
   {/if}
 </form>

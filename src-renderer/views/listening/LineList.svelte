@@ -24,7 +24,9 @@
   const shown = $derived(feed.fitting)
   const listId = $derived(feed.news?.listId)
   const waitingCount = $derived(feed.isPaused ? (feed.news?.waitingCount ?? 0) : 0)
-  let picked = $state.raw<{ readonly listId: string | undefined; readonly row: FeedRow; readonly words: string } | undefined>(undefined)
+  let picked = $state.raw<
+    { readonly listId: string | undefined; readonly row: FeedRow; readonly words: string } | undefined
+  >(undefined)
   const chosen = $derived(picked?.listId === listId ? picked : undefined)
 
   $effect(() => {
@@ -40,19 +42,58 @@
 
 <section aria-label={label} data-testid="lines">
   <div class="tools">
-    <input class="input" type="search" data-testid="lines-filter" aria-label={text.filter} placeholder={text.filter} maxlength="200" spellcheck="false" autocomplete="off" bind:value={() => feed.filter, filterBy} />
+    <input
+      class="input"
+      type="search"
+      data-testid="lines-filter"
+      aria-label={text.filter}
+      placeholder={text.filter}
+      maxlength="200"
+      spellcheck="false"
+      autocomplete="off"
+      bind:value={() => feed.filter, filterBy}
+    />
     <span class="counts" data-testid="lines-counts">
       {text.count(formatCount(shown.filter(({ kind }) => kind === 'heard').length))}
       {#if waitingCount > 0}· {text.waiting(formatCount(waitingCount))}{/if}
       {#if feed.droppedCount > 0}· <span class="warn">{text.dropped(formatCount(feed.droppedCount))}</span>{/if}
     </span>
-    <button type="button" class="icon-button" data-testid="lines-pause" onclick={() => (feed.isPaused = !feed.isPaused)}><Icon name={feed.isPaused ? 'play' : 'pause'} />{feed.isPaused ? text.resume : text.pause}</button>
-    <button type="button" class="icon-button" data-testid="lines-clear" disabled={feed.rows.length === 0} onclick={onclear}><Icon name="trash" />{text.clear}</button>
-    <button type="button" class="icon-button" data-testid="lines-save" aria-label={text.save} disabled={feed.rows.length === 0} onclick={onsave}><Icon name="disk" />CSV</button>
+    <button
+      type="button"
+      class="icon-button"
+      data-testid="lines-pause"
+      onclick={() => (feed.isPaused = !feed.isPaused)}
+    >
+      <Icon name={feed.isPaused ? 'play' : 'pause'} />{feed.isPaused ? text.resume : text.pause}
+    </button>
+    <button
+      type="button"
+      class="icon-button"
+      data-testid="lines-clear"
+      disabled={feed.rows.length === 0}
+      onclick={onclear}
+    >
+      <Icon name="trash" />{text.clear}
+    </button>
+    <button
+      type="button"
+      class="icon-button"
+      data-testid="lines-save"
+      aria-label={text.save}
+      disabled={feed.rows.length === 0}
+      onclick={onsave}
+    >
+      <Icon name="disk" />CSV
+    </button>
   </div>
   {#if shown.length > 0}
     {#key `${listId} ${feed.filter}`}
-      <LineRows rows={shown} {label} chosenId={chosen?.row.id} onchoose={(row, words) => (picked = { listId, row, words })} />
+      <LineRows
+        rows={shown}
+        {label}
+        chosenId={chosen?.row.id}
+        onchoose={(row, words) => (picked = { listId, row, words })}
+      />
     {/key}
   {:else if feed.filter.trim() !== ''}
     <EmptyState icon="search" title={text.noMatch} />
@@ -67,8 +108,17 @@
           <span class="mono">{formatClock(row.atMs)}</span>
           <NodeTag node={row.node} />
         {/if}
-        {#if row.kind === 'heard'}<span class:warn={row.isCut}>{row.isCut ? text.cut(formatBytes(row.sizeBytes)) : formatBytes(row.sizeBytes)}</span>{/if}
-        <button type="button" class="icon-button" aria-label={app.messages.app.close} onclick={() => (picked = undefined)}><Icon name="close" /></button>
+        {#if row.kind === 'heard'}<span class:warn={row.isCut}>
+            {row.isCut ? text.cut(formatBytes(row.sizeBytes)) : formatBytes(row.sizeBytes)}
+          </span>{/if}
+        <button
+          type="button"
+          class="icon-button"
+          aria-label={app.messages.app.close}
+          onclick={() => (picked = undefined)}
+        >
+          <Icon name="close" />
+        </button>
       </div>
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <div class="whole mono" role="group" aria-label={text.detail} tabindex="0">

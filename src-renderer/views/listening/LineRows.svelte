@@ -44,7 +44,11 @@
   function wordsOf(row: FeedRow): string {
     if (row.kind === 'heard') return row.text
     if (row.kind === 'dropped') return text.droppedRow(formatCount(row.count))
-    return row.kind === 'back' ? text.back(formatDuration(row.lastedMs ?? 0)) : row.kind === 'moved' ? text.moved : text.lost(app.messages.told(row.reason ?? ''))
+    return row.kind === 'back'
+      ? text.back(formatDuration(row.lastedMs ?? 0))
+      : row.kind === 'moved'
+        ? text.moved
+        : text.lost(app.messages.told(row.reason ?? ''))
   }
 
   function choose(row: FeedRow) {
@@ -64,23 +68,52 @@
 </script>
 
 <div class="frame">
-  <div class="list" role="listbox" tabindex="0" aria-label={label} aria-activedescendant={inSight.some((row) => row.id === chosenId) ? `${id}-${chosenId}` : undefined} bind:this={list} bind:clientHeight={height} onscroll={scrolled} onkeydown={move}>
+  <div
+    class="list"
+    role="listbox"
+    tabindex="0"
+    aria-label={label}
+    aria-activedescendant={inSight.some((row) => row.id === chosenId) ? `${id}-${chosenId}` : undefined}
+    bind:this={list}
+    bind:clientHeight={height}
+    onscroll={scrolled}
+    onkeydown={move}
+  >
     <div role="presentation" style:height="{listed.length * ROW_PX}px" style:padding-top="{first * ROW_PX}px">
       {#each inSight as row, at (at)}
         <!-- The list has the focus and takes the keys. -->
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
-        <div id="{id}-{row.id}" class="row {row.kind}" role="option" aria-selected={row.id === chosenId} aria-posinset={first + at + 1} aria-setsize={listed.length} data-testid="line-{row.kind}" style:height="{ROW_PX}px" onclick={() => choose(row)}>
+        <div
+          id="{id}-{row.id}"
+          class="row {row.kind}"
+          role="option"
+          aria-selected={row.id === chosenId}
+          aria-posinset={first + at + 1}
+          aria-setsize={listed.length}
+          data-testid="line-{row.kind}"
+          style:height="{ROW_PX}px"
+          onclick={() => choose(row)}
+        >
           {#if row.kind !== 'dropped'}
             <span class="time mono">{formatClock(row.atMs)}</span>
             <span class="node" title="{row.node.host}:{row.node.port}"><NodeTag node={row.node} /></span>
-            <span class="source mono truncate">{(row.kind === 'heard' ? row.source : row.names.join(' ')).slice(0, SHOWN_CHARS)}</span>
+            <span class="source mono truncate">
+              {(row.kind === 'heard' ? row.source : row.names.join(' ')).slice(0, SHOWN_CHARS)}
+            </span>
           {/if}
           <span class="text truncate" class:mono={row.kind === 'heard'}>{wordsOf(row).slice(0, SHOWN_CHARS)}</span>
         </div>
       {/each}
     </div>
   </div>
-  {#if held !== undefined}<button type="button" class="button" data-testid="lines-end" onclick={() => (held = undefined)}>↓ {text.toEnd}</button>{/if}
+  {#if held !== undefined}<button
+      type="button"
+      class="button"
+      data-testid="lines-end"
+      onclick={() => (held = undefined)}
+    >
+      ↓ {text.toEnd}
+    </button>{/if}
 </div>
 
 <style>

@@ -21,10 +21,19 @@
   const text = $derived(app.messages.listening.monitor)
   const isRunning = $derived(news?.state === 'running')
   const statuses = $derived(new Map(news?.nodes.map((each) => [each.node.nodeId, each])))
-  const members = $derived(app.topologies.of(connection.connectionId)?.nodes.map(({ nodeId, role }) => nodeId + role).join())
+  const members = $derived(
+    app.topologies
+      .of(connection.connectionId)
+      ?.nodes.map(({ nodeId, role }) => nodeId + role)
+      .join(),
+  )
   let nodes = $state.raw<readonly NodeLabel[]>([])
   let choice = $state.raw<'primaries' | 'all' | readonly string[]>('primaries')
-  const chosen = $derived(nodes.filter(({ nodeId, role }) => (choice === 'primaries' ? role === 'primary' : choice === 'all' || choice.includes(nodeId))))
+  const chosen = $derived(
+    nodes.filter(({ nodeId, role }) =>
+      choice === 'primaries' ? role === 'primary' : choice === 'all' || choice.includes(nodeId),
+    ),
+  )
   const chosenIds = $derived(chosen.map(({ nodeId }) => nodeId))
   let durationS = $state(60)
   let isAsking = $state(false)
@@ -32,7 +41,9 @@
 
   $effect(() => {
     void members
-    void untrack(async () => (nodes = (await app.listening.ask('monitor.nodes', { connectionId: connection.connectionId })) ?? []))
+    void untrack(
+      async () => (nodes = (await app.listening.ask('monitor.nodes', { connectionId: connection.connectionId })) ?? []),
+    )
   })
 
   function submit(event: SubmitEvent) {
@@ -62,16 +73,31 @@
         {#each DURATIONS_S as each (each)}<option value={each}>{formatExactly(each * 1000)}</option>{/each}
       </select>
     </label>
-    <button type="submit" class="button last" class:primary={!isRunning} data-testid={isRunning ? 'monitor-stop' : 'monitor-start'} disabled={!isRunning && chosen.length === 0}>
+    <button
+      type="submit"
+      class="button last"
+      class:primary={!isRunning}
+      data-testid={isRunning ? 'monitor-stop' : 'monitor-start'}
+      disabled={!isRunning && chosen.length === 0}
+    >
       {#if isRunning}<Icon name="stop" />{text.stop}{:else}{text.start}{/if}
     </button>
   </div>
-  {#if news !== undefined}<p class="hint" class:warn={isRunning} data-testid="monitor-state" data-state={news.state}>{news.state === 'running' ? text.left(formatSeconds(news.leftS)) : text.ends[news.state]}</p>{/if}
+  {#if news !== undefined}<p class="hint" class:warn={isRunning} data-testid="monitor-state" data-state={news.state}>
+      {news.state === 'running' ? text.left(formatSeconds(news.leftS)) : text.ends[news.state]}
+    </p>{/if}
   <div class="across">
     <h3>{text.nodes}</h3>
     {#if !isRunning}
       <div class="segmented last" role="group" aria-label={text.nodes}>
-        {#each ['primaries', 'all'] as const as each (each)}<button type="button" data-testid="monitor-{each}" aria-pressed={choice === each} onclick={() => (choice = each)}>{text[each]}</button>{/each}
+        {#each ['primaries', 'all'] as const as each (each)}<button
+            type="button"
+            data-testid="monitor-{each}"
+            aria-pressed={choice === each}
+            onclick={() => (choice = each)}
+          >
+            {text[each]}
+          </button>{/each}
       </div>
     {/if}
   </div>
@@ -84,10 +110,21 @@
           <NodeTag {node} />
           <span class="hint last">{text.rates(formatCount(status!.linesPerS), formatBytes(status!.bytesPerS))}</span>
         {:else}
-          <label class="across"><input type="checkbox" checked={chosenIds.includes(node.nodeId)} onchange={() => toggle(node.nodeId)} /><NodeTag {node} /></label>
-          {#if status !== undefined}<span class="hint last">{app.messages.listening.list.count(formatCount(status.lineCount))}</span>{/if}
+          <label class="across">
+            <input
+              type="checkbox"
+              checked={chosenIds.includes(node.nodeId)}
+              onchange={() => toggle(node.nodeId)}
+            /><NodeTag {node} />
+          </label>
+          {#if status !== undefined}<span class="hint last">
+              {app.messages.listening.list.count(formatCount(status.lineCount))}
+            </span>{/if}
         {/if}
-        {#if status !== undefined && status.state !== 'listening' && status.state !== 'ended'}<p class="hint warn">{text.states[status.state]} {app.messages.told(status.reason ?? '')}</p>{/if}
+        {#if status !== undefined && status.state !== 'listening' && status.state !== 'ended'}<p class="hint warn">
+            {text.states[status.state]}
+            {app.messages.told(status.reason ?? '')}
+          </p>{/if}
       </li>
     {/each}
   </ul>
@@ -95,12 +132,19 @@
 </form>
 
 {#if isAsking}
-  <Dialog title={text.askTitle(connection.name)} lead={text.askLead(chosen.length, formatExactly(durationS * 1000))} testId="monitor-ask" onclose={() => (isAsking = false)}>
+  <Dialog
+    title={text.askTitle(connection.name)}
+    lead={text.askLead(chosen.length, formatExactly(durationS * 1000))}
+    testId="monitor-ask"
+    onclose={() => (isAsking = false)}
+  >
     <form class="form-stack" onsubmit={confirm}>
       <TypedName {connection} testId="monitor-typed" onjudged={(isRight) => (isSure = isRight)} />
       <div class="across">
         <button type="button" class="button last" onclick={() => (isAsking = false)}>{app.messages.app.cancel}</button>
-        <button type="submit" class="button primary" data-testid="monitor-confirm" disabled={!isSure}>{text.start}</button>
+        <button type="submit" class="button primary" data-testid="monitor-confirm" disabled={!isSure}>
+          {text.start}
+        </button>
       </div>
     </form>
   </Dialog>

@@ -17,7 +17,11 @@
   // svelte-ignore state_referenced_locally (each connection gets a page of its own)
   const { connectionId, commands: feed } = listening.feedsOf(connection.connectionId)
   const { news } = $derived(feed)
-  const sample = $derived(news !== undefined && news.talliedCount < news.commandCount ? text.sample(formatCount(news.talliedCount), formatCount(news.commandCount)) : undefined)
+  const sample = $derived(
+    news !== undefined && news.talliedCount < news.commandCount
+      ? text.sample(formatCount(news.talliedCount), formatCount(news.commandCount))
+      : undefined,
+  )
 
   // No node should pay for lines that nobody sees. If the link is down, the services have stopped it themselves.
   $effect(() => () => void app.bridge.call('monitor.stop', { connectionId }))
@@ -36,16 +40,39 @@
   {#snippet side()}
     <MonitorForm {connection} {news} onstart={start} onstop={() => listening.ask('monitor.stop', { connectionId })} />
     {#if news !== undefined && news.commandCount > 0}
-      <TableCard heading={text.keys} hint={news.knowsKeys ? sample : text.noKeys} testId="monitor-keys" columns={[[names.key, 'name'], [names.node], [text.uses, 'number']]} isEmpty={news.keys.length === 0} onsave={() => save('keys')}>
+      <TableCard
+        heading={text.keys}
+        hint={news.knowsKeys ? sample : text.noKeys}
+        testId="monitor-keys"
+        columns={[[names.key, 'name'], [names.node], [text.uses, 'number']]}
+        isEmpty={news.keys.length === 0}
+        onsave={() => save('keys')}
+      >
         {#each news.keys as { name, isCut, count, isExact, node }, at (at)}
           <tr>
             <td class="name"><NameLink {name} {isCut} onclick={() => app.keys.show(name)} /></td>
-            <td title="{node.host}:{node.port}"><span class="across"><ShardBadge letter={node.shard} colorIndex={node.colorIndex} hollow={node.role === 'replica'} /><code>:{node.port}</code></span></td>
+            <td title="{node.host}:{node.port}">
+              <span class="across">
+                <ShardBadge letter={node.shard} colorIndex={node.colorIndex} hollow={node.role === 'replica'} /><code>
+                  :{node.port}
+                </code>
+              </span>
+            </td>
             <td class="number">{isExact ? '' : '≥ '}{formatCount(count)}</td>
           </tr>
         {/each}
       </TableCard>
-      <TableCard heading={text.commands} hint={sample} testId="monitor-commands" columns={[[text.command, 'name'], [text.uses, 'number']]} isEmpty={news.commands.length === 0} onsave={() => save('commands')}>
+      <TableCard
+        heading={text.commands}
+        hint={sample}
+        testId="monitor-commands"
+        columns={[
+          [text.command, 'name'],
+          [text.uses, 'number'],
+        ]}
+        isEmpty={news.commands.length === 0}
+        onsave={() => save('commands')}
+      >
         {#each news.commands as { name, count, isExact }, at (at)}
           <tr>
             <td class="name"><NameLink {name} /></td>

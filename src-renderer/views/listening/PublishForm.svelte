@@ -16,15 +16,23 @@
   let name = $state('')
   let message = $state('')
   let isSending = $state(false)
-  let outcome = $state.raw<{ readonly kind: (typeof KINDS)[number]; readonly result: Result<Published> } | undefined>(undefined)
+  let outcome = $state.raw<{ readonly kind: (typeof KINDS)[number]; readonly result: Result<Published> } | undefined>(
+    undefined,
+  )
 
   function submit(event: SubmitEvent) {
     event.preventDefault()
     const address = app.connections.addressOf(connection.connectionId)
     const { group } = address.keyspace
     if (connection.environment !== 'production') return void publish(address)
-    const where = group === undefined ? connection.name : `${connection.name} (${app.messages.keys.destination.group} ${group})`
-    app.layout.confirm({ title: text.askTitle(where), lead: text.askLead(name), action: text.publish, run: () => void publish(address) })
+    const where =
+      group === undefined ? connection.name : `${connection.name} (${app.messages.keys.destination.group} ${group})`
+    app.layout.confirm({
+      title: text.askTitle(where),
+      lead: text.askLead(name),
+      action: text.publish,
+      run: () => void publish(address),
+    })
   }
 
   async function publish(address: KeyspaceAddress) {
@@ -44,16 +52,35 @@
       <select class="input" data-testid="publish-kind" aria-label={text.kind} bind:value={kind}>
         {#each KINDS as each (each)}<option value={each}>{text.kinds[each]}</option>{/each}
       </select>
-      <input class="input" data-testid="publish-name" aria-label={text.name} placeholder="news" maxlength="1024" spellcheck="false" autocomplete="off" bind:value={name} />
+      <input
+        class="input"
+        data-testid="publish-name"
+        aria-label={text.name}
+        placeholder="news"
+        maxlength="1024"
+        spellcheck="false"
+        autocomplete="off"
+        bind:value={name}
+      />
     </div>
     <div class="across">
-      <textarea class="input" data-testid="publish-message" rows="2" aria-label={text.message} placeholder={text.messageHint} spellcheck="false" bind:value={message}></textarea>
+      <textarea
+        class="input"
+        data-testid="publish-message"
+        rows="2"
+        aria-label={text.message}
+        placeholder={text.messageHint}
+        spellcheck="false"
+        bind:value={message}></textarea>
       <button type="submit" class="button" data-testid="publish" disabled={name === ''}>{text.publish}</button>
     </div>
   </fieldset>
   <div role="status" data-testid="published">
     {#if outcome?.result.ok}
-      <p class="across">{text.received(formatCount(outcome.result.value.receiverCount))} <NodeTag node={outcome.result.value.node} /></p>
+      <p class="across">
+        {text.received(formatCount(outcome.result.value.receiverCount))}
+        <NodeTag node={outcome.result.value.node} />
+      </p>
       <p class="hint">{text.receivedHints[connection.kind === 'cluster' ? outcome.kind : 'plain']}</p>
     {/if}
   </div>

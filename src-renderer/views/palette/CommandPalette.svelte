@@ -18,7 +18,9 @@
   let chosen = $state(0)
   const commands = $derived(question?.answers ?? paletteCommands(app))
   const typed = $derived(question?.read?.(query))
-  const matches = $derived([...(typed === undefined ? [] : [typed]), ...bestMatches(commands, query)].slice(0, MOST_SHOWN))
+  const matches = $derived(
+    [...(typed === undefined ? [] : [typed]), ...bestMatches(commands, query)].slice(0, MOST_SHOWN),
+  )
   const title = $derived(question?.title ?? text.label)
   const placeholder = $derived(question?.placeholder ?? text.placeholder)
   const current = $derived(Math.min(chosen, matches.length - 1))
@@ -63,7 +65,14 @@
   }
 </script>
 
-<dialog {@attach openModal} aria-label={title} data-testid="palette" onclose={closed} oncancel={cancelled} onmousedown={(event) => event.target === event.currentTarget && onclose()}>
+<dialog
+  {@attach openModal}
+  aria-label={title}
+  data-testid="palette"
+  onclose={closed}
+  oncancel={cancelled}
+  onmousedown={(event) => event.target === event.currentTarget && onclose()}
+>
   {#if question}<h2 data-testid="palette-question">{question.title}</h2>{/if}
   <div class="search">
     <Icon name="search" />
@@ -88,7 +97,14 @@
     {#each matches as command, index (command)}
       <!-- The input keeps the focus and handles the keys (WAI-ARIA, "combobox"). -->
       <!-- svelte-ignore a11y_click_events_have_key_events -->
-      <li id="{listId}-{index}" role="option" aria-selected={index === current} {@attach keepInView} onclick={() => run(command)} onpointermove={() => (chosen = index)}>
+      <li
+        id="{listId}-{index}"
+        role="option"
+        aria-selected={index === current}
+        {@attach keepInView}
+        onclick={() => run(command)}
+        onpointermove={() => (chosen = index)}
+      >
         {#if command.shard}<ShardBadge {...command.shard} />{:else}<Icon name={command.icon} />{/if}
         <span class="truncate">{command.name}</span>
         {#if command.note}<small>{command.note}</small>{/if}

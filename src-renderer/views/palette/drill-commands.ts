@@ -24,5 +24,13 @@ export function drillCommands({ messages, layout, drills }: App): PaletteCommand
 export function drillStepCommands({ messages, drills }: App): PaletteCommand[] {
   const { going } = drills
   const action = dueAction(going)
-  return going === undefined || action === undefined ? [] : [{ name: messages.drills.drill.actCommand(stepActionText(action, messages)), icon: 'arrow', run: () => void drills.act(going) }]
+  return going === undefined || action === undefined
+    ? []
+    : [
+        {
+          name: messages.drills.drill.actCommand(stepActionText(action, messages)),
+          icon: 'arrow',
+          run: () => void drills.act(going),
+        },
+      ]
 }

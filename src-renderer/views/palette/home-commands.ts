@@ -5,7 +5,10 @@ import { startTour, turnTour } from '../../state/tour-actions.ts'
 import { HOME_KEYS, keyName, SETTINGS_KEYS, SHORTCUTS_KEYS } from './shortcuts.ts'
 
 export function dataCommands({ messages, layout, keys, figures }: App): PaletteCommand[] {
-  const { tabs, app: { colon } } = messages
+  const {
+    tabs,
+    app: { colon },
+  } = messages
   const keyPages = (['browse', 'sizes', 'bulk'] as const).map((page): PaletteCommand => ({
     name: `${tabs.keys}${colon}${messages.keys.pages[page]}`,
     icon: 'list',
@@ -33,11 +36,48 @@ export function dataCommands({ messages, layout, keys, figures }: App): PaletteC
 export function homeCommands(app: App): PaletteCommand[] {
   const { messages, layout } = app
   return [
-    { name: messages.home.command, icon: 'home', keys: HOME_KEYS, words: ['overview', 'alerts', '概览', '告警'], isAside: true, run: () => (layout.view = 'home') },
-    { name: messages.settings.title, icon: 'gear', keys: SETTINGS_KEYS, words: ['preferences', 'options', '偏好'], isAside: true, run: () => layout.openSheet('settings') },
-    { name: messages.shortcuts.title, icon: 'keyboard', keys: SHORTCUTS_KEYS, words: ['help', '帮助'], isAside: true, run: () => layout.openSheet('shortcuts') },
-    { name: messages.glossary.title, icon: 'book', words: ['help', 'terms', '帮助'], isAside: true, run: () => layout.openSheet('glossary') },
-    ...(app.sandboxes.starting ? [] : [{ name: messages.tour.start, icon: 'flag' as const, words: ['help', '帮助'], isAside: true, run: () => void startTour(app) }]),
+    {
+      name: messages.home.command,
+      icon: 'home',
+      keys: HOME_KEYS,
+      words: ['overview', 'alerts', '概览', '告警'],
+      isAside: true,
+      run: () => (layout.view = 'home'),
+    },
+    {
+      name: messages.settings.title,
+      icon: 'gear',
+      keys: SETTINGS_KEYS,
+      words: ['preferences', 'options', '偏好'],
+      isAside: true,
+      run: () => layout.openSheet('settings'),
+    },
+    {
+      name: messages.shortcuts.title,
+      icon: 'keyboard',
+      keys: SHORTCUTS_KEYS,
+      words: ['help', '帮助'],
+      isAside: true,
+      run: () => layout.openSheet('shortcuts'),
+    },
+    {
+      name: messages.glossary.title,
+      icon: 'book',
+      words: ['help', 'terms', '帮助'],
+      isAside: true,
+      run: () => layout.openSheet('glossary'),
+    },
+    ...(app.sandboxes.starting
+      ? []
+      : [
+          {
+            name: messages.tour.start,
+            icon: 'flag' as const,
+            words: ['help', '帮助'],
+            isAside: true,
+            run: () => void startTour(app),
+          },
+        ]),
   ]
 }
 
@@ -45,5 +85,8 @@ export function homeCommands(app: App): PaletteCommand[] {
 export function tourCommands(app: App): PaletteCommand[] {
   const { tour, messages } = app
   if (tour.step === undefined) return []
-  return [{ name: messages.tour.nextCommand, icon: 'flag', run: () => void turnTour(1, app) }, { name: messages.tour.leave, icon: 'close', run: () => tour.end() }]
+  return [
+    { name: messages.tour.nextCommand, icon: 'flag', run: () => void turnTour(1, app) },
+    { name: messages.tour.leave, icon: 'close', run: () => tour.end() },
+  ]
 }

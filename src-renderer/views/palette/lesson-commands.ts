@@ -10,7 +10,13 @@ const SEARCH_WORDS = ['lesson', 'learn', 'tutorial', '课程', '教程', '学习
 export function lessonCommands(app: App): PaletteCommand[] {
   const { command, names } = app.messages.lessons
   if (app.sandboxes.starting) return []
-  return LESSONS.map((id) => ({ name: command(names[id].title), icon: 'play', words: SEARCH_WORDS, isAside: true, run: () => void openTrial(id, app) }))
+  return LESSONS.map((id) => ({
+    name: command(names[id].title),
+    icon: 'play',
+    words: SEARCH_WORDS,
+    isAside: true,
+    run: () => void openTrial(id, app),
+  }))
 }
 
 /** Goes on with the trial in sight. From the terminal, this is the shortest way by keyboard. */
@@ -20,7 +26,9 @@ export function stepCommands(app: App): PaletteCommand[] {
   if (current === undefined || app.selection.current.kind !== 'trial' || isBarred(app)) return []
   if (step === undefined) {
     const next = isLesson(current.id) ? lessonAfter(current.id) : undefined
-    return next === undefined ? [] : [{ name: text.next(text.names[next].title), icon: 'arrow', run: () => void openTrial(next, app) }]
+    return next === undefined
+      ? []
+      : [{ name: text.next(text.names[next].title), icon: 'arrow', run: () => void openTrial(next, app) }]
   }
   if (step.command === undefined && step.action === undefined) return []
   return [{ name: text.stepCommand(stepWords(step, app.messages).task), icon: 'arrow', run: () => void doStep(app) }]

@@ -14,8 +14,19 @@ import { keyName, TERMINAL_KEYS } from './shortcuts.ts'
 /** The commands that are possible right now, the most useful first. */
 export function paletteCommands(app: App): PaletteCommand[] {
   return [
-    ...tourCommands(app), ...stepCommands(app), ...drillStepCommands(app), ...clusterCommands(app), ...placeCommands(app), ...actionCommands(app), ...terminalCommands(app),
-    ...connectionCommands(app), ...savedCommands(app), ...homeCommands(app), ...dataCommands(app), ...lessonCommands(app), ...appearanceCommands(app),
+    ...tourCommands(app),
+    ...stepCommands(app),
+    ...drillStepCommands(app),
+    ...clusterCommands(app),
+    ...placeCommands(app),
+    ...actionCommands(app),
+    ...terminalCommands(app),
+    ...connectionCommands(app),
+    ...savedCommands(app),
+    ...homeCommands(app),
+    ...dataCommands(app),
+    ...lessonCommands(app),
+    ...appearanceCommands(app),
   ]
 }
 
@@ -34,12 +45,14 @@ function clusterCommands(app: App): PaletteCommand[] {
 function actionCommands(app: App): PaletteCommand[] {
   const scene = sceneIn(app)
   if (scene === undefined) return []
-  return [...clusterActions(scene), ...anyNodeActions(scene)].filter((action) => 'act' in action).map((action) => ({
-    name: app.messages.actions.commands[action.name],
-    icon: ACTION_ICONS[action.name],
-    words: searchWords(action.name),
-    run: () => runAction(action, app),
-  }))
+  return [...clusterActions(scene), ...anyNodeActions(scene)]
+    .filter((action) => 'act' in action)
+    .map((action) => ({
+      name: app.messages.actions.commands[action.name],
+      icon: ACTION_ICONS[action.name],
+      words: searchWords(action.name),
+      run: () => runAction(action, app),
+    }))
 }
 
 function wayCommands({ messages: { palette: text }, layout, lab, deploy }: App): PaletteCommand[] {
@@ -66,8 +79,16 @@ function placeCommands(app: App): PaletteCommand[] {
   return [
     { name: text.showTopology, icon: 'topology', keys: keyName('1'), run: () => (layout.view = 'topology') },
     { name: text.showSlots, icon: 'slots', keys: keyName('3'), run: () => (layout.view = 'slots') },
-    ...(connection === undefined ? [] : (['views', 'history'] as const).map((mode) => ({ name: mode === 'views' ? text.showViews : text.showHistory, icon: 'topology' as const, run: () => showMode(app, mode) }))),
-    ...(connection === undefined || connection.kind === 'cluster' ? [] : [{ name: app.messages.trials.offer, icon: 'play' as const, run: () => showTrials(app) }]),
+    ...(connection === undefined
+      ? []
+      : (['views', 'history'] as const).map((mode) => ({
+          name: mode === 'views' ? text.showViews : text.showHistory,
+          icon: 'topology' as const,
+          run: () => showMode(app, mode),
+        }))),
+    ...(connection === undefined || connection.kind === 'cluster'
+      ? []
+      : [{ name: app.messages.trials.offer, icon: 'play' as const, run: () => showTrials(app) }]),
     ...wayCommands(app),
     ...drillCommands(app),
     { name: text.lookUpKey, icon: 'key', keys: keyName('2'), run: () => (layout.view = 'lookup') },
@@ -81,7 +102,9 @@ function placeCommands(app: App): PaletteCommand[] {
       },
     },
     { name: text.showTraces, icon: 'trace', run: () => layout.showDock('trace') },
-    ...(connection === undefined ? [] : [{ name: text.newTerminal, icon: 'plus' as const, run: () => app.openTerminal(connection) }]),
+    ...(connection === undefined
+      ? []
+      : [{ name: text.newTerminal, icon: 'plus' as const, run: () => app.openTerminal(connection) }]),
   ]
 }
 

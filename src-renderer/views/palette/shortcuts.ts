@@ -36,7 +36,12 @@ export const WINDOW_SHORTCUTS: readonly Shortcut[] = [
     isPressed: (event) => isCommand(event, 'k') && (isMac || event.shiftKey || !isInTerminal(event)),
     run: ({ layout }) => (layout.dialog = layout.dialog === 'palette' ? undefined : 'palette'),
   },
-  { keys: HOME_KEYS, name: ({ tabs }) => tabs.home, isPressed: (event) => isCommand(event, 'h') && event.shiftKey, run: ({ layout }) => (layout.view = 'home') },
+  {
+    keys: HOME_KEYS,
+    name: ({ tabs }) => tabs.home,
+    isPressed: (event) => isCommand(event, 'h') && event.shiftKey,
+    run: ({ layout }) => (layout.view = 'home'),
+  },
   ...TAB_VIEWS.map((view, index): Shortcut => ({
     keys: keyName(String(index + 1)),
     name: ({ tabs }) => tabs[view],
@@ -50,10 +55,26 @@ export const WINDOW_SHORTCUTS: readonly Shortcut[] = [
     isPressed: (event) => event.ctrlKey && !event.altKey && (event.key === '`' || event.code === 'Backquote'),
     run: (app, event) => (isInTerminal(event) ? leaveTerminal() : enterTerminal(app)),
   },
-  { keys: SETTINGS_KEYS, name: ({ settings }) => settings.title, isPressed: (event) => isCommand(event, ','), run: ({ layout }) => toggleSheet('settings', layout) },
+  {
+    keys: SETTINGS_KEYS,
+    name: ({ settings }) => settings.title,
+    isPressed: (event) => isCommand(event, ','),
+    run: ({ layout }) => toggleSheet('settings', layout),
+  },
   // Many keyboards need Shift for the slash.
-  { keys: SHORTCUTS_KEYS, name: ({ shortcuts }) => shortcuts.title, isPressed: (event) => isCommand(event, '/'), run: ({ layout }) => toggleSheet('shortcuts', layout) },
-  { keys: 'Esc', name: ({ shortcuts }) => shortcuts.does.deselect, isPressed: (event, app) => event.key === 'Escape' && !isNeeded(event, app), run: ({ selection }) => selection.clear(), isShared: true },
+  {
+    keys: SHORTCUTS_KEYS,
+    name: ({ shortcuts }) => shortcuts.title,
+    isPressed: (event) => isCommand(event, '/'),
+    run: ({ layout }) => toggleSheet('shortcuts', layout),
+  },
+  {
+    keys: 'Esc',
+    name: ({ shortcuts }) => shortcuts.does.deselect,
+    isPressed: (event, app) => event.key === 'Escape' && !isNeeded(event, app),
+    run: ({ selection }) => selection.clear(),
+    isShared: true,
+  },
 ]
 
 export function runShortcut(event: KeyboardEvent, app: App): void {
@@ -78,7 +99,14 @@ function toggleSheet(sheet: 'settings' | 'shortcuts', layout: Layout): void {
 /** Whether Escape closes or ends something else than the selection. */
 function isNeeded(event: KeyboardEvent, { layout, menu, carrying }: App): boolean {
   const isTermOpen = document.querySelector('[popover=auto]:popover-open') !== null
-  return isTermOpen || layout.dialog !== undefined || menu.current !== undefined || carrying.load !== undefined || isInTerminal(event) || isInField(event)
+  return (
+    isTermOpen ||
+    layout.dialog !== undefined ||
+    menu.current !== undefined ||
+    carrying.load !== undefined ||
+    isInTerminal(event) ||
+    isInField(event)
+  )
 }
 
 function enterTerminal({ layout, terminals }: App): void {

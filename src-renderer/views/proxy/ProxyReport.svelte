@@ -24,26 +24,53 @@
 </script>
 
 <header>
-  <h3 class="truncate">{proxy.isRunning ? text.heading : text.lastHeading}{#if named.length > 0}<span data-testid="proxy-libraries">{named.join(', ')}</span>{/if}</h3>
-  <button type="button" class="button quiet" data-testid="proxy-traces" onclick={() => app.layout.showDock('trace')}>{text.traces}</button>
-  {#if proxy.isRunning}<button type="button" class="button quiet" data-testid="proxy-clear" onclick={() => void app.proxy.clear(connectionId)}>{text.clear}</button>{/if}
+  <h3 class="truncate">
+    {proxy.isRunning ? text.heading : text.lastHeading}{#if named.length > 0}<span data-testid="proxy-libraries">
+        {named.join(', ')}
+      </span>{/if}
+  </h3>
+  <button type="button" class="button quiet" data-testid="proxy-traces" onclick={() => app.layout.showDock('trace')}>
+    {text.traces}
+  </button>
+  {#if proxy.isRunning}<button
+      type="button"
+      class="button quiet"
+      data-testid="proxy-clear"
+      onclick={() => void app.proxy.clear(connectionId)}
+    >
+      {text.clear}
+    </button>{/if}
 </header>
 <dl>
-  {#each figures as [name, figure] (name)}<div><dt>{text.figures[name]}</dt><dd data-testid="proxy-{name}">{figure}</dd></div>{/each}
+  {#each figures as [name, figure] (name)}<div>
+      <dt>{text.figures[name]}</dt>
+      <dd data-testid="proxy-{name}">{figure}</dd>
+    </div>{/each}
 </dl>
 {#if tableFailure !== undefined}
-  <FindingCard tone="warn" code="table"><strong>{text.noTable}</strong><p><code>{tableFailure}</code></p></FindingCard>
+  <FindingCard tone="warn" code="table">
+    <strong>{text.noTable}</strong>
+    <p><code>{tableFailure}</code></p>
+  </FindingCard>
 {/if}
 {#each outages as { node, successor, sinceMs, lengthMs, isOver, closedConnections }, at (at)}
   {@const length = lengthMs === 0 ? undefined : formatDuration(lengthMs)}
   <FindingCard tone="note" code="outage">
-    <strong>{formatClock(sinceMs)} · {successor === undefined ? text.unreachable(formatAddress(node), formatDuration(lengthMs), isOver) : text.failover(formatAddress(node), formatAddress(successor), length)}</strong>
+    <strong>
+      {formatClock(sinceMs)} · {successor === undefined
+        ? text.unreachable(formatAddress(node), formatDuration(lengthMs), isOver)
+        : text.failover(formatAddress(node), formatAddress(successor), length)}
+    </strong>
     <p>{closedConnections === 0 ? '' : text.closed(formatCount(closedConnections))}{text.follows}</p>
   </FindingCard>
 {/each}
 {#each findings as finding (`${finding.code} ${finding.library}`)}
   <FindingCard tone={finding.level === 'problem' ? 'warn' : 'note'} code={finding.code}>
-    <strong>{finding.library === '' ? '' : `${finding.library} · `}{text.seen(finding)}{app.messages.app.colon}{formatCount(finding.count)} ({formatShare(finding.share)})</strong>
+    <strong>
+      {finding.library === '' ? '' : `${finding.library} · `}{text.seen(finding)}{app.messages.app.colon}{formatCount(
+        finding.count,
+      )} ({formatShare(finding.share)})
+    </strong>
     <p>{text.advice(finding)}</p>
     {#if finding.example !== undefined}<p>{text.example}<code>{finding.example}</code></p>{/if}
     {#if finding.setting !== undefined}<p>{text.setting(finding.library)}<code>{finding.setting}</code></p>{/if}
@@ -52,11 +79,20 @@
   {#if totals.commands === 0}
     <FindingCard tone="note" code="none"><strong>{text.waiting}</strong></FindingCard>
   {:else if outages.length === 0 && tableFailure === undefined}
-    <FindingCard tone={totals.errors > 0 ? 'note' : 'ok'} code="none"><strong>{totals.errors > 0 ? text.seeTrace : text.nothing}</strong><p>{text.notSeen}</p></FindingCard>
+    <FindingCard tone={totals.errors > 0 ? 'note' : 'ok'} code="none">
+      <strong>{totals.errors > 0 ? text.seeTrace : text.nothing}</strong>
+      <p>{text.notSeen}</p>
+    </FindingCard>
   {/if}
 {/each}
 {#if hotSlots.length > 0}
-  <SkewBars heading={text.hotSlots} total={totals.commands} bars={hotSlots.slice(0, 5).map(({ slot, key, commands }) => ({ label: key, note: app.messages.lab.skew.slot(slot), count: commands }))} />
+  <SkewBars
+    heading={text.hotSlots}
+    total={totals.commands}
+    bars={hotSlots
+      .slice(0, 5)
+      .map(({ slot, key, commands }) => ({ label: key, note: app.messages.lab.skew.slot(slot), count: commands }))}
+  />
 {/if}
 
 <style>

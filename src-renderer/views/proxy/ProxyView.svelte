@@ -28,9 +28,15 @@
 {#if connection.kind !== 'cluster'}
   <EmptyState icon="exchange" title={text.heading} hint={text.needsCluster} />
 {:else}
-  <LabSheet heading={text.heading} lead={desk.state?.isRunning === true ? text.modes[desk.state.mode].hint : text.lead} isAnnounced={false}>
+  <LabSheet
+    heading={text.heading}
+    lead={desk.state?.isRunning === true ? text.modes[desk.state.mode].hint : text.lead}
+    isAnnounced={false}
+  >
     {#snippet ask()}
-      {#if desk.state?.isRunning === true}<RunningProxy proxy={desk.state} {connectionId} />{:else}<ProxyForm {connection} />{/if}
+      {#if desk.state?.isRunning === true}<RunningProxy proxy={desk.state} {connectionId} />{:else}<ProxyForm
+          {connection}
+        />{/if}
       {#if desk.failure}<Failure failure={desk.failure} testId="proxy-failure" />{/if}
     {/snippet}
     {#if desk.state === undefined}

@@ -14,22 +14,39 @@
   function stop() {
     const run = (): void => void app.proxy.stop(connectionId)
     if (proxy.report.openConnections === 0) run()
-    else app.layout.confirm({ title: text.stop, lead: text.stopLead(proxy.report.openConnections), action: text.stop, run })
+    else
+      app.layout.confirm({
+        title: text.stop,
+        lead: text.stopLead(proxy.report.openConnections),
+        action: text.stop,
+        run,
+      })
   }
 </script>
 
 <div class="address">
   <span class="eyebrow">{text.connectTo(text.modes[proxy.mode].name)}</span>
-  <span><code data-testid="proxy-address">{address}</code><CopyButton text={() => address} label={app.messages.app.copy} /></span>
+  <span>
+    <code data-testid="proxy-address">{address}</code><CopyButton text={() => address} label={app.messages.app.copy} />
+  </span>
 </div>
-<ShellCommand caption={text.tryIt} command="slotscope cli {proxy.mode === 'recording' ? '-c ' : ''}{proxy.isTls ? '--tls ' : ''}-p {proxy.port}" />
+<ShellCommand
+  caption={text.tryIt}
+  command="slotscope cli {proxy.mode === 'recording' ? '-c ' : ''}{proxy.isTls ? '--tls ' : ''}-p {proxy.port}"
+/>
 {#if proxy.nodePorts.length > 0}
   <details>
     <summary>{text.nodePorts}</summary>
-    <ul>{#each proxy.nodePorts as { node, port } (port)}<li><code>{port} → {formatAddress(node)}</code></li>{/each}</ul>
+    <ul>
+      {#each proxy.nodePorts as { node, port } (port)}<li><code>{port} → {formatAddress(node)}</code></li>{/each}
+    </ul>
   </details>
 {/if}
-<div><button type="button" class="button" data-testid="proxy-stop" disabled={app.proxy.isBusy} onclick={stop}><Icon name="stop" size={14} />{text.stop}</button></div>
+<div>
+  <button type="button" class="button" data-testid="proxy-stop" disabled={app.proxy.isBusy} onclick={stop}>
+    <Icon name="stop" size={14} />{text.stop}
+  </button>
+</div>
 
 <style>
   .address {

@@ -13,18 +13,32 @@
   const environment = $derived(connection.environment)
   const tone = $derived(topology && worstTone(topology.nodes.map((node) => node.health)))
   // If the name is already the address, show the kind and size of the cluster instead.
-  const what = $derived(connection.name !== formatAddress(connection) || topology === undefined ? formatAddress(connection) : `${app.messages.connect.kind[topology.kind]} · ${text.nodes(topology.nodes.length)}`)
-  const note = $derived(connection.status === 'open' ? what : `${app.messages.connectionStatus[connection.status]} · ${formatAddress(connection)}`)
+  const what = $derived(
+    connection.name !== formatAddress(connection) || topology === undefined
+      ? formatAddress(connection)
+      : `${app.messages.connect.kind[topology.kind]} · ${text.nodes(topology.nodes.length)}`,
+  )
+  const note = $derived(
+    connection.status === 'open'
+      ? what
+      : `${app.messages.connectionStatus[connection.status]} · ${formatAddress(connection)}`,
+  )
 </script>
 
 <RailEntry
   name={connection.name}
   {note}
   mark={connectionMark(connection, topology, tone)}
-  environmentColor={connection.color === undefined ? `var(--environment-${environment})` : `var(--shard-${connection.color})`}
+  environmentColor={connection.color === undefined
+    ? `var(--environment-${environment})`
+    : `var(--shard-${connection.color})`}
   environmentName={environment === 'none' ? undefined : text.environments[environment]}
   selected={app.layout.view !== 'home' && app.connections.selectedId === connection.connectionId}
   testId="rail-connection"
-  action={{ icon: 'close', label: text.disconnect(connection.name), run: () => void app.disconnect(connection.connectionId) }}
+  action={{
+    icon: 'close',
+    label: text.disconnect(connection.name),
+    run: () => void app.disconnect(connection.connectionId),
+  }}
   onselect={() => void app.showConnection(connection.connectionId)}
 />

@@ -6,7 +6,13 @@
   const app = getApp()
   const text = $derived(app.messages.guard)
   const connection = $derived(app.connections.selected)
-  const color = $derived(connection === undefined ? 'transparent' : connection.color === undefined ? `var(--environment-${connection.environment})` : `var(--shard-${connection.color})`)
+  const color = $derived(
+    connection === undefined
+      ? 'transparent'
+      : connection.color === undefined
+        ? `var(--environment-${connection.environment})`
+        : `var(--shard-${connection.color})`,
+  )
   let asking = $state(false)
 
   async function bind(connectionId: string, readOnly: boolean) {
@@ -18,13 +24,21 @@
 {#if connection !== undefined}
   <div class="strip" style:background={color}></div>
   <div class="marks" role="group" aria-label={text.label} style:--mark={color}>
-    {#if connection.environment !== 'none'}<span class="environment" data-testid="environment-badge"><i></i>{app.messages.rail.environments[connection.environment]}</span>{/if}
+    {#if connection.environment !== 'none'}<span class="environment" data-testid="environment-badge">
+        <i></i>{app.messages.rail.environments[connection.environment]}
+      </span>{/if}
     {#if connection.via.tls}<span class="via">{text.tls}</span>{/if}
     {#if connection.via.tunnel !== undefined}
-      <span class="via" title={text.via(connection.via.tunnel)}><span class="long truncate">{text.via(connection.via.tunnel)}</span><span class="short">SSH</span></span>
+      <span class="via" title={text.via(connection.via.tunnel)}>
+        <span class="long truncate">{text.via(connection.via.tunnel)}</span><span class="short">SSH</span>
+      </span>
     {/if}
     {#if connection.via.mappedCount > 0}
-      <span class="via" title={text.mapped(connection.via.mappedCount)}><span class="long truncate">{text.mapped(connection.via.mappedCount)}</span><span class="short"><Icon name="exchange" size={12} />{connection.via.mappedCount}</span></span>
+      <span class="via" title={text.mapped(connection.via.mappedCount)}>
+        <span class="long truncate">{text.mapped(connection.via.mappedCount)}</span><span class="short">
+          <Icon name="exchange" size={12} />{connection.via.mappedCount}
+        </span>
+      </span>
     {/if}
     <button
       type="button"
@@ -36,7 +50,9 @@
       title={connection.readOnly ? text.turnOff : text.turnOn}
       onclick={() => (connection.readOnly ? (asking = true) : void bind(connection.connectionId, true))}
     >
-      <Icon name={connection.readOnly ? 'lock' : 'unlock'} size={14} /><span class="word">{connection.readOnly ? text.readOnly : text.writable}</span>
+      <Icon name={connection.readOnly ? 'lock' : 'unlock'} size={14} /><span class="word">
+        {connection.readOnly ? text.readOnly : text.writable}
+      </span>
     </button>
   </div>
   {#if asking}

@@ -9,7 +9,9 @@
 
   const app = getApp()
   const text = $derived(app.messages.rail)
-  const sandboxes = $derived(app.sandboxes.list.filter((sandbox) => sandbox.status !== 'stopped' || sandbox.origin === 'kept'))
+  const sandboxes = $derived(
+    app.sandboxes.list.filter((sandbox) => sandbox.status !== 'stopped' || sandbox.origin === 'kept'),
+  )
   const connections = $derived(app.connections.list.filter((connection) => connection.sandboxId === undefined))
 </script>
 
@@ -47,27 +49,52 @@
     <section>
       <div class="heading">
         <h2 class="eyebrow">{app.messages.saved.heading}</h2>
-        <button type="button" class="icon-button" data-testid="exchange" aria-label={app.messages.saved.exchange} title={app.messages.saved.exchange} onclick={() => (app.layout.dialog = 'exchange')}><Icon name="exchange" size={14} /></button>
+        <button
+          type="button"
+          class="icon-button"
+          data-testid="exchange"
+          aria-label={app.messages.saved.exchange}
+          title={app.messages.saved.exchange}
+          onclick={() => (app.layout.dialog = 'exchange')}
+        >
+          <Icon name="exchange" size={14} />
+        </button>
       </div>
       <ul>
         {#each app.connections.resting as profile (profile.profileId)}
           <SavedItem {profile} />
         {/each}
-        {#if app.connections.resting.length === 0}<li class="none">{app.connections.saved.length === 0 ? app.messages.saved.nothing : app.messages.saved.allOpen}</li>{/if}
+        {#if app.connections.resting.length === 0}<li class="none">
+            {app.connections.saved.length === 0 ? app.messages.saved.nothing : app.messages.saved.allOpen}
+          </li>{/if}
       </ul>
     </section>
   </div>
 
   <div class="actions">
     <div class="pair">
-      <button type="button" class="button" data-testid="rail-start-sandbox" disabled={app.sandboxes.starting} onclick={() => void app.startSandbox()}>
+      <button
+        type="button"
+        class="button"
+        data-testid="rail-start-sandbox"
+        disabled={app.sandboxes.starting}
+        onclick={() => void app.startSandbox()}
+      >
         <Icon name="play" size={14} />{text.start}
       </button>
-      <button type="button" class="button more" aria-label={text.startOptions} title={text.startOptions} onclick={() => (app.layout.dialog = 'start')}>
+      <button
+        type="button"
+        class="button more"
+        aria-label={text.startOptions}
+        title={text.startOptions}
+        onclick={() => (app.layout.dialog = 'start')}
+      >
         <Icon name="options" />
       </button>
     </div>
-    <button type="button" class="button" data-testid="connect" onclick={() => app.layout.openConnect()}><Icon name="plug" size={14} />{text.connect}</button>
+    <button type="button" class="button" data-testid="connect" onclick={() => app.layout.openConnect()}>
+      <Icon name="plug" size={14} />{text.connect}
+    </button>
     <RailTools />
   </div>
 </nav>

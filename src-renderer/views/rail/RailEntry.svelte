@@ -20,11 +20,32 @@
     action: { readonly icon: IconName; readonly label: string; readonly run: () => void }
     onselect: () => void
   }
-  const { name, note, mark, environmentColor, environmentName, selected, disabled = false, title, testId, noteTestId, action, onselect }: Props = $props()
+  const {
+    name,
+    note,
+    mark,
+    environmentColor,
+    environmentName,
+    selected,
+    disabled = false,
+    title,
+    testId,
+    noteTestId,
+    action,
+    onselect,
+  }: Props = $props()
 </script>
 
 <li class:selected style:--environment={environmentColor}>
-  <button type="button" class="main" data-testid={testId} aria-current={selected ? 'true' : undefined} {title} {disabled} onclick={onselect}>
+  <button
+    type="button"
+    class="main"
+    data-testid={testId}
+    aria-current={selected ? 'true' : undefined}
+    {title}
+    {disabled}
+    onclick={onselect}
+  >
     <HealthMark {...mark} />
     <span class="words">
       <span class="name truncate" title={name}>{name}</span>
@@ -33,7 +54,9 @@
       </span>
     </span>
   </button>
-  <button type="button" class="icon-button" aria-label={action.label} title={action.label} onclick={action.run}><Icon name={action.icon} size={14} /></button>
+  <button type="button" class="icon-button" aria-label={action.label} title={action.label} onclick={action.run}>
+    <Icon name={action.icon} size={14} />
+  </button>
 </li>
 
 <style>

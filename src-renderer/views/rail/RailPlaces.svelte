@@ -11,7 +11,14 @@
   <button type="button" class="palette" aria-label={text.palette} onclick={() => (app.layout.dialog = 'palette')}>
     <Icon name="search" size={14} /><span class="truncate">{text.paletteShort}</span><kbd>{PALETTE_KEYS}</kbd>
   </button>
-  <button type="button" class="home" data-testid="rail-home" aria-current={app.layout.view === 'home' ? 'page' : undefined} title={HOME_KEYS} onclick={() => (app.layout.view = 'home')}>
+  <button
+    type="button"
+    class="home"
+    data-testid="rail-home"
+    aria-current={app.layout.view === 'home' ? 'page' : undefined}
+    title={HOME_KEYS}
+    onclick={() => (app.layout.view = 'home')}
+  >
     <Icon name="home" size={14} />{app.messages.tabs.home}
   </button>
 </div>

@@ -19,13 +19,29 @@
 </script>
 
 <li>
-  <button type="button" class="button" data-testid="add-shard" disabled={isGrowing || removing || app.connections.selected?.readOnly === true} title={text.addShardHint} onclick={() => void app.growSandbox(sandbox.sandboxId)}>
+  <button
+    type="button"
+    class="button"
+    data-testid="add-shard"
+    disabled={isGrowing || removing || app.connections.selected?.readOnly === true}
+    title={text.addShardHint}
+    onclick={() => void app.growSandbox(sandbox.sandboxId)}
+  >
     <Icon name="plus" size={14} />{isGrowing ? text.starting : text.addShard}
   </button>
   {#if idle.length > 0 && !isGrowing}
     <p data-testid="idle-nodes">
       <span>{waiting.length === idle.length ? text.waiting(idle.length) : text.idle(idle.length)}</span>
-      <button type="button" class="icon-button" disabled={removing} aria-label={text.remove(idle.length)} title={text.remove(idle.length)} onclick={() => void removeIdle()}><Icon name="trash" size={14} /></button>
+      <button
+        type="button"
+        class="icon-button"
+        disabled={removing}
+        aria-label={text.remove(idle.length)}
+        title={text.remove(idle.length)}
+        onclick={() => void removeIdle()}
+      >
+        <Icon name="trash" size={14} />
+      </button>
     </p>
   {/if}
 </li>

@@ -17,17 +17,25 @@
   const tone = $derived(topology && worstTone(topology.nodes.map((node) => node.health)))
   const isKept = $derived(sandbox.origin === 'kept')
   const isFailing = $derived(sandbox.status === 'ready' && topology?.state === 'fail')
-  const mark = $derived(sandbox.status === 'ready' && connection !== undefined ? connectionMark(connection, topology, tone) : sandboxMark(sandbox.status))
+  const mark = $derived(
+    sandbox.status === 'ready' && connection !== undefined
+      ? connectionMark(connection, topology, tone)
+      : sandboxMark(sandbox.status),
+  )
   let asking = $state(false)
   let starting = $state(false)
   const note = $derived.by(() => {
     const nodes = text.nodes(sandbox.nodes.length)
     if (starting) return actions.starting
     if (isKept) return actions.stoppedNote
-    if (isFailing) return `${app.messages.topology.stateLabel}${app.messages.app.colon}${app.messages.topology.states.fail}`
+    if (isFailing)
+      return `${app.messages.topology.stateLabel}${app.messages.app.colon}${app.messages.topology.states.fail}`
     if (sandbox.origin === 'shell') return actions.elsewhereNote(String(sandbox.nodes[0]?.port ?? ''))
-    if (sandbox.status === 'ready' && sandbox.readyMs !== undefined) return app.messages.start.readyIn(formatDuration(Math.round(sandbox.readyMs)))
-    return sandbox.reason === undefined ? `${nodes} · ${app.messages.sandboxStatus[sandbox.status]}` : app.messages.told(sandbox.reason)
+    if (sandbox.status === 'ready' && sandbox.readyMs !== undefined)
+      return app.messages.start.readyIn(formatDuration(Math.round(sandbox.readyMs)))
+    return sandbox.reason === undefined
+      ? `${nodes} · ${app.messages.sandboxStatus[sandbox.status]}`
+      : app.messages.told(sandbox.reason)
   })
 
   async function select() {
@@ -44,19 +52,43 @@
   {mark}
   environmentColor={isKept ? 'transparent' : 'var(--accent)'}
   environmentName={undefined}
-  selected={app.layout.view !== 'home' && connection !== undefined && app.connections.selectedId === connection.connectionId}
+  selected={app.layout.view !== 'home' &&
+    connection !== undefined &&
+    app.connections.selectedId === connection.connectionId}
   disabled={starting || (connection === undefined && sandbox.origin === 'app')}
-  title={isKept ? actions.start(sandbox.name) : sandbox.origin === 'shell' ? actions.elsewhere(sandbox.name) : undefined}
+  title={isKept
+    ? actions.start(sandbox.name)
+    : sandbox.origin === 'shell'
+      ? actions.elsewhere(sandbox.name)
+      : undefined}
   testId={isKept ? 'rail-kept' : 'rail-connection'}
   noteTestId={sandbox.status === 'ready' && !isFailing ? 'sandbox-ready' : undefined}
-  action={isKept ? { icon: 'trash', label: actions.remove(sandbox.name), run: () => (asking = true) } : { icon: 'stop', label: text.stop(sandbox.name), run: () => (asking = true) }}
+  action={isKept
+    ? { icon: 'trash', label: actions.remove(sandbox.name), run: () => (asking = true) }
+    : { icon: 'stop', label: text.stop(sandbox.name), run: () => (asking = true) }}
   onselect={() => void select()}
 />
 {#if sandbox.status === 'ready' && sandbox.mode === 'cluster' && connection !== undefined && app.connections.selectedId === connection.connectionId}
   <SandboxGrowth {sandbox} />
 {/if}
 {#if asking && isKept}
-  <ConfirmDialog title={actions.removeTitle(sandbox.name)} lead={actions.removeLead} action={actions.removeSubmit} grave testId="sandbox-remove" onclose={() => (asking = false)} onconfirm={() => void app.removeSandbox(sandbox.sandboxId)} />
+  <ConfirmDialog
+    title={actions.removeTitle(sandbox.name)}
+    lead={actions.removeLead}
+    action={actions.removeSubmit}
+    grave
+    testId="sandbox-remove"
+    onclose={() => (asking = false)}
+    onconfirm={() => void app.removeSandbox(sandbox.sandboxId)}
+  />
 {:else if asking}
-  <ConfirmDialog title={actions.stopTitle(sandbox.name)} lead={sandbox.keepsData ? actions.stopLead : actions.stopLosing} action={actions.stop} grave={!sandbox.keepsData} testId="sandbox-stop" onclose={() => (asking = false)} onconfirm={() => void app.stopSandbox(sandbox.sandboxId)} />
+  <ConfirmDialog
+    title={actions.stopTitle(sandbox.name)}
+    lead={sandbox.keepsData ? actions.stopLead : actions.stopLosing}
+    action={actions.stop}
+    grave={!sandbox.keepsData}
+    testId="sandbox-stop"
+    onclose={() => (asking = false)}
+    onconfirm={() => void app.stopSandbox(sandbox.sandboxId)}
+  />
 {/if}

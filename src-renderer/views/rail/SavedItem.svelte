@@ -22,7 +22,9 @@
   {name}
   note={opening ? text.opening : address}
   mark={{ tone: 'muted', shape: 'dots' }}
-  environmentColor={profile.color === undefined ? `var(--environment-${profile.environment})` : `var(--shard-${profile.color})`}
+  environmentColor={profile.color === undefined
+    ? `var(--environment-${profile.environment})`
+    : `var(--shard-${profile.color})`}
   environmentName={profile.environment === 'none' ? undefined : app.messages.rail.environments[profile.environment]}
   selected={false}
   disabled={opening}

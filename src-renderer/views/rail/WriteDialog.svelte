@@ -4,7 +4,8 @@
   import TypedName from '../../components/TypedName.svelte'
   import { getApp } from '../../state/app.svelte.ts'
 
-  const { connection, onclose, onallow }: { connection: ConnectionInfo; onclose: () => void; onallow: () => void } = $props()
+  const { connection, onclose, onallow }: { connection: ConnectionInfo; onclose: () => void; onallow: () => void } =
+    $props()
   const app = getApp()
   const text = $derived(app.messages.guard)
   let mayGoOn = $state(false)
@@ -20,7 +21,9 @@
     <TypedName {connection} testId="write-name" onjudged={(isRight) => (mayGoOn = isRight)} />
     <footer>
       <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
-      <button type="submit" class="button primary" data-testid="write-allow" disabled={!mayGoOn}>{text.offSubmit}</button>
+      <button type="submit" class="button primary" data-testid="write-allow" disabled={!mayGoOn}>
+        {text.offSubmit}
+      </button>
     </footer>
   </form>
 </Dialog>

@@ -37,7 +37,15 @@
     if (nameInvalid) return
     tried = true
     const shape = hasShards ? { masters } : mode === 'replication' ? { chain } : {}
-    void start({ mode, ...shape, replicas, engine, ...(mayRelay && relay ? { relay } : {}), ...(name === '' ? {} : { name }), ...(port === undefined || port === null ? {} : { port }) })
+    void start({
+      mode,
+      ...shape,
+      replicas,
+      engine,
+      ...(mayRelay && relay ? { relay } : {}),
+      ...(name === '' ? {} : { name }),
+      ...(port === undefined || port === null ? {} : { port }),
+    })
   }
 
   /** Clears the failure when the dialog closes, so that the page behind it does not show it. */
@@ -59,9 +67,18 @@
   <form class:long={engine !== 'embedded'} onsubmit={submit}>
     <label class="field">
       <span>{text.name}</span>
-      <input class="input" placeholder={text.namePlaceholder} bind:value={name} aria-invalid={nameInvalid || failure?.about === 'name'} autocomplete="off" spellcheck="false" />
+      <input
+        class="input"
+        placeholder={text.namePlaceholder}
+        bind:value={name}
+        aria-invalid={nameInvalid || failure?.about === 'name'}
+        autocomplete="off"
+        spellcheck="false"
+      />
       {#if nameInvalid}<span class="problem">{text.nameInvalid}</span>{/if}
-      {#if failure?.about === 'name'}<span class="problem" role="alert" data-testid="name-problem">{app.messages.told(failure.message)}</span>{/if}
+      {#if failure?.about === 'name'}<span class="problem" role="alert" data-testid="name-problem">
+          {app.messages.told(failure.message)}
+        </span>{/if}
     </label>
     <fieldset class="modes">
       <legend class="field-label">{text.mode}</legend>
@@ -74,35 +91,82 @@
     </fieldset>
     <div class="row">
       {#if hasShards}
-        <label class="field"><span>{text.masters}</span><input class="input" type="number" min="3" max="100" required bind:value={masters} /></label>
+        <label class="field">
+          <span>{text.masters}</span><input
+            class="input"
+            type="number"
+            min="3"
+            max="100"
+            required
+            bind:value={masters}
+          />
+        </label>
       {/if}
       <label class="field">
         <span>{hasShards ? text.replicasEach : text.replicas}</span>
-        <input class="input" type="number" name="replicas" min={hasShards ? 0 : 1} max="5" required bind:value={() => replicas, (typed) => (replicasTyped = typed)} />
+        <input
+          class="input"
+          type="number"
+          name="replicas"
+          min={hasShards ? 0 : 1}
+          max="5"
+          required
+          bind:value={() => replicas, (typed) => (replicasTyped = typed)}
+        />
       </label>
-      <label class="field"><span>{text.port}</span><input class="input" type="number" min="1024" max="55535" placeholder={text.portPlaceholder} aria-invalid={failure?.about === 'port'} bind:value={port} /></label>
+      <label class="field">
+        <span>{text.port}</span><input
+          class="input"
+          type="number"
+          min="1024"
+          max="55535"
+          placeholder={text.portPlaceholder}
+          aria-invalid={failure?.about === 'port'}
+          bind:value={port}
+        />
+      </label>
     </div>
     {#if mode === 'replication'}
       <label class="check"><input type="checkbox" name="chain" bind:checked={chain} /><span>{text.chain}</span></label>
     {/if}
-    {#if failure?.about === 'port'}<span class="problem" role="alert" data-testid="port-problem">{app.messages.told(failure.message)}</span>{/if}
+    {#if failure?.about === 'port'}<span class="problem" role="alert" data-testid="port-problem">
+        {app.messages.told(failure.message)}
+      </span>{/if}
     <fieldset>
       <legend class="field-label">{text.engine}</legend>
       {#each engines as each (each)}
         <label class:chosen={engine === each}>
           <input type="radio" name="engine" value={each} bind:group={engine} />
-          <span><strong>{text.engines[each]}</strong><br />{each === 'embedded' ? text.engineHint.embedded : text.engineHint.external}</span>
+          <span>
+            <strong>{text.engines[each]}</strong><br />{each === 'embedded'
+              ? text.engineHint.embedded
+              : text.engineHint.external}
+          </span>
         </label>
       {/each}
     </fieldset>
     {#if engine !== 'embedded'}
-      <label class="check"><input type="checkbox" name="relay" disabled={!mayRelay} bind:checked={relay} /><span><strong>{app.messages.faults.relay}</strong><br />{app.messages.faults.relayHint}</span></label>
+      <label class="check">
+        <input type="checkbox" name="relay" disabled={!mayRelay} bind:checked={relay} /><span>
+          <strong>{app.messages.faults.relay}</strong><br />{app.messages.faults.relayHint}
+        </span>
+      </label>
     {/if}
-    {#if failure !== undefined && failure.about !== 'name' && failure.about !== 'port'}<Failure {failure} testId="start-dialog-error" />{/if}
+    {#if failure !== undefined && failure.about !== 'name' && failure.about !== 'port'}<Failure
+        {failure}
+        testId="start-dialog-error"
+      />{/if}
     <footer>
       <span>{text.total(total)}</span>
       <button type="button" class="button" onclick={leave}>{app.messages.app.cancel}</button>
-      <button type="submit" class="button primary" data-testid="start-dialog-submit" disabled={app.sandboxes.starting || nameInvalid}>{app.sandboxes.starting ? app.messages.sandboxActions.starting : text.submit}</button>
+      <button
+        type="submit"
+        class="button primary"
+        data-testid="start-dialog-submit"
+        disabled={app.sandboxes.starting || nameInvalid}
+      >
+        {app.sandboxes.starting ? app.messages.sandboxActions.starting : text.submit}
+      </button>
     </footer>
   </form>
 </Dialog>

@@ -12,22 +12,50 @@
   const count = $derived(formatCount(schemes.comparison?.keyCount ?? 0))
 
   async function open([file]: readonly File[]) {
-    if (file!.size > PARTITION_LIMITS.textChars) schemes.failure = { ok: false, code: 'REFUSED', message: text.tooLarge }
+    if (file!.size > PARTITION_LIMITS.textChars)
+      schemes.failure = { ok: false, code: 'REFUSED', message: text.tooLarge }
     else await schemes.useKeys({ from: 'text', text: await readTextFile(file!) }, file!.name)
   }
 </script>
 
 <div class="keys" role="group" aria-label={text.label}>
   <span class="truncate" role="status" data-testid="schemes-keys">
-    {schemes.isLoading ? text.loading : schemes.keys.from === 'example' ? text.ofExample(count) : schemes.keys.isSample ? text.sampleOf(count, schemes.keys.name) : text.of(count, schemes.keys.name)}
+    {schemes.isLoading
+      ? text.loading
+      : schemes.keys.from === 'example'
+        ? text.ofExample(count)
+        : schemes.keys.isSample
+          ? text.sampleOf(count, schemes.keys.name)
+          : text.of(count, schemes.keys.name)}
   </span>
-  {#if schemes.keys.from !== 'example'}<button type="button" class="button" onclick={() => void schemes.useKeys({ from: 'example' }, '')}>{text.example}</button>{/if}
+  {#if schemes.keys.from !== 'example'}<button
+      type="button"
+      class="button"
+      onclick={() => void schemes.useKeys({ from: 'example' }, '')}
+    >
+      {text.example}
+    </button>{/if}
   {#if app.lab.skewText.trim() !== '' && app.lab.skewText.length <= PARTITION_LIMITS.textChars}
-    <button type="button" class="button" data-testid="schemes-lab-keys" onclick={() => void schemes.useKeys({ from: 'text', text: app.lab.skewText }, app.messages.lab.pages.skew)}>{text.lab}</button>
+    <button
+      type="button"
+      class="button"
+      data-testid="schemes-lab-keys"
+      onclick={() => void schemes.useKeys({ from: 'text', text: app.lab.skewText }, app.messages.lab.pages.skew)}
+    >
+      {text.lab}
+    </button>
   {/if}
   <FileButton label={text.file} testId="schemes-file" onchoose={(files) => void open(files)} />
   {#if connection !== undefined}
-    <button type="button" class="button" data-testid="schemes-scan" disabled={schemes.isLoading} onclick={() => void schemes.useKeys({ from: 'cluster', connectionId: connection.connectionId }, connection.name)}>{text.scan}</button>
+    <button
+      type="button"
+      class="button"
+      data-testid="schemes-scan"
+      disabled={schemes.isLoading}
+      onclick={() => void schemes.useKeys({ from: 'cluster', connectionId: connection.connectionId }, connection.name)}
+    >
+      {text.scan}
+    </button>
   {/if}
 </div>
 

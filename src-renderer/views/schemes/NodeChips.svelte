@@ -17,14 +17,47 @@
     {@const letter = nodeLetter(id)}
     <span class="chip">
       <ShardBadge {letter} colorIndex={id} />
-      <select aria-label={text.weight(letter)} title={text.weight(letter)} data-testid="schemes-weight-{letter}" value={weight} onchange={({ currentTarget }) => schemes.change(nodes.map((node) => (node.id === id ? { id, weight: Number(currentTarget.value) } : node)))}>
+      <select
+        aria-label={text.weight(letter)}
+        title={text.weight(letter)}
+        data-testid="schemes-weight-{letter}"
+        value={weight}
+        onchange={({ currentTarget }) =>
+          schemes.change(nodes.map((node) => (node.id === id ? { id, weight: Number(currentTarget.value) } : node)))}
+      >
         {#each WEIGHTS as each (each)}<option value={each}>×{each}</option>{/each}
       </select>
-      <button type="button" class="icon-button" disabled={nodes.length === 1} aria-label={text.remove(letter)} title={text.remove(letter)} data-testid="schemes-remove-{letter}" onclick={() => schemes.change(nodes.filter((node) => node.id !== id))}><Icon name="close" size={12} /></button>
+      <button
+        type="button"
+        class="icon-button"
+        disabled={nodes.length === 1}
+        aria-label={text.remove(letter)}
+        title={text.remove(letter)}
+        data-testid="schemes-remove-{letter}"
+        onclick={() => schemes.change(nodes.filter((node) => node.id !== id))}
+      >
+        <Icon name="close" size={12} />
+      </button>
     </span>
   {/each}
-  <button type="button" class="button primary" data-testid="schemes-add" disabled={nodes.length >= PARTITION_LIMITS.nodes} onclick={() => schemes.change(withNewNode(nodes))}><Icon name="plus" size={14} />{text.add}</button>
-  <button type="button" class="button quiet" data-testid="schemes-undo" disabled={schemes.history.length === 1} onclick={() => schemes.undo()}>{text.undo}</button>
+  <button
+    type="button"
+    class="button primary"
+    data-testid="schemes-add"
+    disabled={nodes.length >= PARTITION_LIMITS.nodes}
+    onclick={() => schemes.change(withNewNode(nodes))}
+  >
+    <Icon name="plus" size={14} />{text.add}
+  </button>
+  <button
+    type="button"
+    class="button quiet"
+    data-testid="schemes-undo"
+    disabled={schemes.history.length === 1}
+    onclick={() => schemes.undo()}
+  >
+    {text.undo}
+  </button>
 </div>
 
 <style>

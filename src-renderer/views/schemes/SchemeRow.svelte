@@ -20,27 +20,60 @@
 <li data-testid="scheme-{result.scheme}">
   <svg class="ring" viewBox="-40 -40 80 80" role="img" aria-label={text.picture}>
     <title>{text.picture}</title>
-    {#each arcsByNode(after.stretches, 33) as { nodeId, path } (nodeId)}<path d={path} stroke={shardColor(nodeId)} stroke-width="13" />{/each}
-    {#each arcsByNode(before?.stretches ?? [], 20) as { nodeId, path } (nodeId)}<path d={path} stroke={shardColor(nodeId)} stroke-width="8" />{/each}
+    {#each arcsByNode(after.stretches, 33) as { nodeId, path } (nodeId)}<path
+        d={path}
+        stroke={shardColor(nodeId)}
+        stroke-width="13"
+      />{/each}
+    {#each arcsByNode(before?.stretches ?? [], 20) as { nodeId, path } (nodeId)}<path
+        d={path}
+        stroke={shardColor(nodeId)}
+        stroke-width="8"
+      />{/each}
   </svg>
   <div class="what">
     <h3>
       {words.name}
       {#if result.scheme === 'virtual-ring'}
-        <label><input type="range" min="1" max={PARTITION_LIMITS.virtualNodes} data-testid="schemes-virtual" bind:value={app.schemes.virtualNodes} oninput={() => void app.schemes.compare()} />{text.points(app.schemes.virtualNodes)}</label>
+        <label>
+          <input
+            type="range"
+            min="1"
+            max={PARTITION_LIMITS.virtualNodes}
+            data-testid="schemes-virtual"
+            bind:value={app.schemes.virtualNodes}
+            oninput={() => void app.schemes.compare()}
+          />{text.points(app.schemes.virtualNodes)}
+        </label>
       {/if}
     </h3>
     <code>{words.formula}</code>
-    <span class="truncate">{comparison.exampleKey} → {words.position(formatCount(example.position))} → {nodeLetter(example.nodeId)}</span>
+    <span class="truncate">
+      {comparison.exampleKey} → {words.position(formatCount(example.position))} → {nodeLetter(example.nodeId)}
+    </span>
   </div>
-  <div class="loads" role="img" aria-label={after.keyCounts.map(({ nodeId, count }) => `${nodeLetter(nodeId)} ${count}`).join(', ')}>
+  <div
+    class="loads"
+    role="img"
+    aria-label={after.keyCounts.map(({ nodeId, count }) => `${nodeLetter(nodeId)} ${count}`).join(', ')}
+  >
     {#each after.keyCounts as { nodeId, count, fairCount } (nodeId)}
-      <span title="{nodeLetter(nodeId)}: {formatCount(count)}"><i style:height="{(100 * count) / tallest}%" style:background={shardColor(nodeId)}></i><b style:bottom="{(100 * fairCount) / tallest}%"></b></span>
+      <span title="{nodeLetter(nodeId)}: {formatCount(count)}">
+        <i style:height="{(100 * count) / tallest}%" style:background={shardColor(nodeId)}></i><b
+          style:bottom="{(100 * fairCount) / tallest}%"
+        ></b>
+      </span>
     {/each}
   </div>
   <dl>
-    <div><dt>{text.fullest}</dt><dd data-testid="imbalance" class:bad={after.imbalance > TOLERANCE}>×{after.imbalance.toFixed(2)}</dd></div>
-    <div><dt>{text.moved}</dt><dd data-testid="moved" class:bad={movedCount > TOLERANCE * comparison.leastMovedCount}>{share(movedCount)}</dd></div>
+    <div>
+      <dt>{text.fullest}</dt>
+      <dd data-testid="imbalance" class:bad={after.imbalance > TOLERANCE}>×{after.imbalance.toFixed(2)}</dd>
+    </div>
+    <div>
+      <dt>{text.moved}</dt>
+      <dd data-testid="moved" class:bad={movedCount > TOLERANCE * comparison.leastMovedCount}>{share(movedCount)}</dd>
+    </div>
     <div>
       <dt>{text.missed}</dt>
       <dd data-testid="missed" class:bad={missCount > 0}>{share(missCount)}</dd>

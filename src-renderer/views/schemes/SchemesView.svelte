@@ -26,7 +26,12 @@
     <div class="controls">
       <NodeChips />
       <p role="status" data-testid="schemes-status">
-        {comparison !== undefined && hasChanged ? text.least(formatCount(comparison.leastMovedCount), formatShare(comparison.leastMovedCount / comparison.keyCount)) : text.lead}
+        {comparison !== undefined && hasChanged
+          ? text.least(
+              formatCount(comparison.leastMovedCount),
+              formatShare(comparison.leastMovedCount / comparison.keyCount),
+            )
+          : text.lead}
       </p>
     </div>
     {#if comparison}

@@ -11,7 +11,14 @@
 
 <div class="segmented" role="group" aria-label={label}>
   {#each Object.keys(names) as T[] as choice (choice)}
-    <button type="button" data-testid="{testId}-{choice}" aria-pressed={choice === chosen} onclick={() => onchoose(choice)}>{names[choice]}</button>
+    <button
+      type="button"
+      data-testid="{testId}-{choice}"
+      aria-pressed={choice === chosen}
+      onclick={() => onchoose(choice)}
+    >
+      {names[choice]}
+    </button>
   {/each}
 </div>
 

@@ -30,22 +30,55 @@
 <Dialog title={text.title} lead={text.lead} testId="settings" wide onclose={() => app.layout.closeDialog()}>
   <div class="rows">
     <span class="name">{text.theme}</span>
-    <div><SettingChoice label={text.theme} names={app.messages.top.themes} chosen={now.theme} testId="settings-theme" onchoose={(theme) => change({ theme })} /></div>
+    <div>
+      <SettingChoice
+        label={text.theme}
+        names={app.messages.top.themes}
+        chosen={now.theme}
+        testId="settings-theme"
+        onchoose={(theme) => change({ theme })}
+      />
+    </div>
 
     <span class="name">{text.language}</span>
     <div>
-      <SettingChoice label={text.language} names={{ system: app.messages.top.themes.system, en: 'English', 'zh-CN': '简体中文' }} chosen={now.language} testId="settings-language" onchoose={(language) => change({ language })} />
+      <SettingChoice
+        label={text.language}
+        names={{ system: app.messages.top.themes.system, en: 'English', 'zh-CN': '简体中文' }}
+        chosen={now.language}
+        testId="settings-language"
+        onchoose={(language) => change({ language })}
+      />
     </div>
 
     <span class="name">{text.panels}</span>
     <div class="checks">
-      <label class="check"><input type="checkbox" checked={now.inspectorWanted} onchange={({ currentTarget }) => change({ inspectorWanted: currentTarget.checked })} />{text.inspector}</label>
-      <label class="check"><input type="checkbox" data-testid="settings-time-line" checked={now.timeLineShown} onchange={({ currentTarget }) => change({ timeLineShown: currentTarget.checked })} />{text.timeLine}</label>
+      <label class="check">
+        <input
+          type="checkbox"
+          checked={now.inspectorWanted}
+          onchange={({ currentTarget }) => change({ inspectorWanted: currentTarget.checked })}
+        />{text.inspector}
+      </label>
+      <label class="check">
+        <input
+          type="checkbox"
+          data-testid="settings-time-line"
+          checked={now.timeLineShown}
+          onchange={({ currentTarget }) => change({ timeLineShown: currentTarget.checked })}
+        />{text.timeLine}
+      </label>
     </div>
 
     <span class="name"><Term term="scan" text={text.scanSpeed} /></span>
     <div>
-      <SettingChoice label={text.scanSpeed} names={text.speeds} chosen={now.scanSpeed} testId="settings-speed" onchoose={(scanSpeed) => change({ scanSpeed })} />
+      <SettingChoice
+        label={text.scanSpeed}
+        names={text.speeds}
+        chosen={now.scanSpeed}
+        testId="settings-speed"
+        onchoose={(scanSpeed) => change({ scanSpeed })}
+      />
       <p data-testid="settings-speed-hint">{text.speedHints[now.scanSpeed]}</p>
     </div>
 
@@ -62,11 +95,17 @@
         bind:value={separator}
         oninput={({ currentTarget }) => change({ separator: currentTarget.value })}
       />
-      <p id="{id}-hint" class:problem={!isSeparator(separator)}>{isSeparator(separator) ? text.separatorHint(['user', '42', 'cart'].join(separator)) : text.separatorInvalid(LONGEST_SEPARATOR, now.separator)}</p>
+      <p id="{id}-hint" class:problem={!isSeparator(separator)}>
+        {isSeparator(separator)
+          ? text.separatorHint(['user', '42', 'cart'].join(separator))
+          : text.separatorInvalid(LONGEST_SEPARATOR, now.separator)}
+      </p>
     </div>
   </div>
   <footer>
-    <button type="button" class="button" data-testid="settings-reset" onclick={resetOrUndo}>{beforeReset === undefined ? text.reset : text.undo}</button>
+    <button type="button" class="button" data-testid="settings-reset" onclick={resetOrUndo}>
+      {beforeReset === undefined ? text.reset : text.undo}
+    </button>
     <p role="status">{beforeReset === undefined ? text.resetHint : text.wasReset}</p>
     <button type="button" class="button primary" onclick={() => app.layout.closeDialog()}>{text.done}</button>
   </footer>

@@ -20,10 +20,26 @@
   const app = getApp()
   const text = $derived(app.messages.sizes)
   const names = $derived(text.columns)
-  const columns = $derived([[names.key, 'name'], [names.type], [names.size, 'number'], [table === 'hottest' ? names.frequency : names.length, 'number'], ...(isCluster ? [[names.slot, 'number'] as const] : []), [names.node]] as const)
+  const columns = $derived([
+    [names.key, 'name'],
+    [names.type],
+    [names.size, 'number'],
+    [table === 'hottest' ? names.frequency : names.length, 'number'],
+    ...(isCluster ? [[names.slot, 'number'] as const] : []),
+    [names.node],
+  ] as const)
 </script>
 
-<TableCard heading={text[table]} hint={text[`${table}Hint`]} testId="sizes-{table}" {columns} isEmpty={keys.length === 0} {emptyText} onsave={() => app.sizes.save(connectionId, table)} {...snippets}>
+<TableCard
+  heading={text[table]}
+  hint={text[`${table}Hint`]}
+  testId="sizes-{table}"
+  {columns}
+  isEmpty={keys.length === 0}
+  {emptyText}
+  onsave={() => app.sizes.save(connectionId, table)}
+  {...snippets}
+>
   {#each keys as { name, isCut, type, sizeBytes, length, frequency, slot, node }, at (at)}
     {@const figure = table === 'hottest' ? frequency : length}
     <tr>

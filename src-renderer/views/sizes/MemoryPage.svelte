@@ -20,7 +20,9 @@
         <span class="field-label">{text.whose}</span>
         <select class="input" data-testid="sizes-whose" bind:value={() => shownAt, (at) => (chosen = at)}>
           <option value={ALL}>{text.allNodes}</option>
-          {#each report.shards as { node }, at (at)}<option value={at}>{node.shard} · {node.host}:{node.port}</option>{/each}
+          {#each report.shards as { node }, at (at)}<option value={at}>
+              {node.shard} · {node.host}:{node.port}
+            </option>{/each}
         </select>
       </label>
     {/if}

@@ -4,7 +4,12 @@
   import NodeTag from '../../components/NodeTag.svelte'
   import { getApp } from '../../state/app.svelte.ts'
 
-  const { lead, shards, testId, children }: { lead: string; shards: readonly ShardSizes[]; testId: string; children?: Snippet } = $props()
+  const {
+    lead,
+    shards,
+    testId,
+    children,
+  }: { lead: string; shards: readonly ShardSizes[]; testId: string; children?: Snippet } = $props()
   const MOST_NAMED = 8
   const app = getApp()
 </script>
@@ -14,7 +19,9 @@
   <div data-testid={testId}>
     <p>{lead}</p>
     <ul>
-      {#each shards.slice(0, MOST_NAMED) as { node, limits }, at (at)}<li><NodeTag {node} /> <code>{limits?.policy ?? ''}</code></li>{/each}
+      {#each shards.slice(0, MOST_NAMED) as { node, limits }, at (at)}<li>
+          <NodeTag {node} /> <code>{limits?.policy ?? ''}</code>
+        </li>{/each}
       {#if shards.length > MOST_NAMED}<li>{app.messages.sizes.moreNodes(shards.length - MOST_NAMED)}</li>{/if}
     </ul>
     {@render children?.()}

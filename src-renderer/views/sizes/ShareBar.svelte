@@ -10,11 +10,19 @@
   const { parts, mark }: Props = $props()
   /** A hundred shards in a hundred rows would be too many elements, and too thin to see. */
   const MOST_PARTS = 16
-  const drawn = $derived(parts.length <= MOST_PARTS ? parts : [{ share: parts.reduce((sum, { share }) => sum + share, 0), colorIndex: undefined, title: undefined }])
+  const drawn = $derived(
+    parts.length <= MOST_PARTS
+      ? parts
+      : [{ share: parts.reduce((sum, { share }) => sum + share, 0), colorIndex: undefined, title: undefined }],
+  )
 </script>
 
 <span class="bar" aria-hidden="true">
-  {#each drawn as { share, colorIndex, title }, at (at)}<span {title} style:width="{100 * share}%" style:background={shardColor(colorIndex)}></span>{/each}
+  {#each drawn as { share, colorIndex, title }, at (at)}<span
+      {title}
+      style:width="{100 * share}%"
+      style:background={shardColor(colorIndex)}
+    ></span>{/each}
   {#if mark !== undefined}<span class="mark" style:left="{100 * mark}%"></span>{/if}
 </span>
 

@@ -27,21 +27,38 @@
     {@const emptyText = report.keyCount === 0 ? text.nothing : undefined}
     <div class="cards">
       <KeyTable {connectionId} table="biggest" keys={report.biggest} {isCluster} {emptyText} />
-      <KeyTable {connectionId} table="longest" keys={report.longest.filter((key) => type === '' || key.type === type)} {isCluster} {emptyText}>
+      <KeyTable
+        {connectionId}
+        table="longest"
+        keys={report.longest.filter((key) => type === '' || key.type === type)}
+        {isCluster}
+        {emptyText}
+      >
         {#snippet tools()}
-          <select class="input" data-testid="sizes-longest-type" aria-label={text.columns.type} bind:value={() => type, (value) => (chosenType = value)}>
+          <select
+            class="input"
+            data-testid="sizes-longest-type"
+            aria-label={text.columns.type}
+            bind:value={() => type, (value) => (chosenType = value)}
+          >
             <option value="">{text.allTypes}</option>
             {#each types as each (each)}<option value={each}>{each}</option>{/each}
           </select>
         {/snippet}
         {#snippet notes()}
-          <NodeNote lead={text.noLengths} shards={report.shards.filter(({ limits }) => limits?.skipsLengths)} testId="sizes-no-lengths" />
+          <NodeNote
+            lead={text.noLengths}
+            shards={report.shards.filter(({ limits }) => limits?.skipsLengths)}
+            testId="sizes-no-lengths"
+          />
         {/snippet}
       </KeyTable>
       <KeyTable {connectionId} table="hottest" keys={report.hottest} {isCluster} {emptyText}>
         {#snippet notes()}
           <NodeNote lead={text.noCounters} shards={uncounted} testId="sizes-no-counters">
-            <button type="button" class="button" data-testid="sizes-to-monitor" onclick={showMonitor}>{text.toMonitor}</button>
+            <button type="button" class="button" data-testid="sizes-to-monitor" onclick={showMonitor}>
+              {text.toMonitor}
+            </button>
           </NodeNote>
         {/snippet}
       </KeyTable>

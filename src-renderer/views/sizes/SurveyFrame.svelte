@@ -12,7 +12,11 @@
   import WalkStrip from '../keys/WalkStrip.svelte'
 
   /** `hasMenu`: the page around it has no menu of databases. */
-  const { connection, hasMenu = false, children }: { connection: ConnectionInfo; hasMenu?: boolean; children: Snippet<[SizeReport]> } = $props()
+  const {
+    connection,
+    hasMenu = false,
+    children,
+  }: { connection: ConnectionInfo; hasMenu?: boolean; children: Snippet<[SizeReport]> } = $props()
   const SAMPLES = [1, 10, 100, 1000]
   const PARTS = ['a', 'b', 'c']
   const MOST_TROUBLES = 6
@@ -23,7 +27,10 @@
   const { report } = $derived(sizes)
   const troubled = $derived(report?.shards.filter(({ failure }) => failure !== undefined) ?? [])
   const isRunning = $derived(report?.state === 'running')
-  const isWhole = $derived(report?.progress.isComplete === true && report.shards.every(({ missedCount, unsizedCount }) => missedCount + unsizedCount === 0))
+  const isWhole = $derived(
+    report?.progress.isComplete === true &&
+      report.shards.every(({ missedCount, unsizedCount }) => missedCount + unsizedCount === 0),
+  )
   let isValid = $state(true)
 
   $effect(() => {
@@ -43,23 +50,53 @@
   }
 
   function totalsOf({ keyCount, foundCount, sizeBytes, choices: { oneIn, filter } }: SizeReport): string {
-    const totals = oneIn > 1 ? text.sampled(formatCount(keyCount), formatCount(foundCount), formatBytes(sizeBytes)) : text.totals(formatCount(keyCount), formatBytes(sizeBytes))
-    return Object.values(filter).some((part) => part !== '' && part !== undefined) ? `${totals} ${text.filtered}` : totals
+    const totals =
+      oneIn > 1
+        ? text.sampled(formatCount(keyCount), formatCount(foundCount), formatBytes(sizeBytes))
+        : text.totals(formatCount(keyCount), formatBytes(sizeBytes))
+    return Object.values(filter).some((part) => part !== '' && part !== undefined)
+      ? `${totals} ${text.filtered}`
+      : totals
   }
 </script>
 
 <div class="survey">
   <form onsubmit={submit}>
     {#if hasMenu}<KeyspaceMenu {connection} />{/if}
-    <div class="filter"><FilterFields filter={sizes.filter} isCluster={connection.kind === 'cluster'} testId="sizes-filter" onchange={choose} /></div>
-    <select class="input" data-testid="sizes-sample" aria-label={text.sample} title={text.sample} bind:value={sizes.oneIn}>
+    <div class="filter">
+      <FilterFields
+        filter={sizes.filter}
+        isCluster={connection.kind === 'cluster'}
+        testId="sizes-filter"
+        onchange={choose}
+      />
+    </div>
+    <select
+      class="input"
+      data-testid="sizes-sample"
+      aria-label={text.sample}
+      title={text.sample}
+      bind:value={sizes.oneIn}
+    >
       {#each SAMPLES as each (each)}<option value={each}>{text.oneIn(formatCount(each))}</option>{/each}
     </select>
     <select class="input" data-testid="sizes-depth" aria-label={text.depth} title={text.depth} bind:value={sizes.depth}>
-      {#each PARTS.keys() as at (at)}<option value={at + 1}>{text.parts([...PARTS.slice(0, at + 1), ''].join(app.settings.separator))}</option>{/each}
+      {#each PARTS.keys() as at (at)}<option value={at + 1}>
+          {text.parts([...PARTS.slice(0, at + 1), ''].join(app.settings.separator))}
+        </option>{/each}
     </select>
-    <button type="submit" class="button" class:primary={!isRunning} data-testid={isRunning ? 'sizes-stop' : 'sizes-start'} disabled={!isRunning && !isValid}>
-      <Icon name={isRunning ? 'stop' : 'play'} />{isRunning ? text.stop : report === undefined ? text.start : text.again}
+    <button
+      type="submit"
+      class="button"
+      class:primary={!isRunning}
+      data-testid={isRunning ? 'sizes-stop' : 'sizes-start'}
+      disabled={!isRunning && !isValid}
+    >
+      <Icon name={isRunning ? 'stop' : 'play'} />{isRunning
+        ? text.stop
+        : report === undefined
+          ? text.start
+          : text.again}
     </button>
   </form>
   {#if report === undefined}
@@ -68,7 +105,9 @@
     <div class="scroll">
       <div class="summary">
         <p data-testid="sizes-summary" data-state={report.state}>
-          <strong role="status" class:warn={!isRunning && !isWhole}>{report.state === 'ended' && !isWhole ? text.incomplete : text.states[report.state]}</strong>
+          <strong role="status" class:warn={!isRunning && !isWhole}>
+            {report.state === 'ended' && !isWhole ? text.incomplete : text.states[report.state]}
+          </strong>
           <span class:warn={report.choices.oneIn > 1}>{totalsOf(report)}</span>
           <span class="faint">{text.began(formatClock(report.startedAtMs).slice(0, 8))}</span>
         </p>

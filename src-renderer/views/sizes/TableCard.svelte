@@ -28,7 +28,16 @@
   <div class="top">
     <h3 {id}>{heading}</h3>
     {@render tools?.()}
-    <button type="button" class="icon-button" data-testid="{testId}-save" aria-label={app.messages.sizes.save(heading)} disabled={isEmpty} onclick={onsave}><Icon name="disk" />CSV</button>
+    <button
+      type="button"
+      class="icon-button"
+      data-testid="{testId}-save"
+      aria-label={app.messages.sizes.save(heading)}
+      disabled={isEmpty}
+      onclick={onsave}
+    >
+      <Icon name="disk" />CSV
+    </button>
   </div>
   {#if hint}<p><WithTerms text={hint} /></p>{/if}
   {@render notes?.()}
@@ -36,7 +45,11 @@
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="rows" role="group" aria-labelledby={id} tabindex="0">
       <table>
-        <thead><tr>{#each columns as [label, kind], at (at)}<th scope="col" class={kind}>{label}</th>{/each}</tr></thead>
+        <thead>
+          <tr>
+            {#each columns as [label, kind], at (at)}<th scope="col" class={kind}>{label}</th>{/each}
+          </tr>
+        </thead>
         <tbody>{@render children()}</tbody>
       </table>
     </div>

@@ -12,8 +12,14 @@
   /** The map has the places of all others, and a bar with five hundred takes its time to appear. */
   const MOST_SHOWN = 60
   const nodes = $derived(new Map(app.topology?.nodes.map((node) => [node.nodeId, node])))
-  const all = $derived(carrying.load === undefined ? [] : (app.topology?.shards ?? []).filter(({ primaryId }) => carrying.load?.drops.has(primaryId)))
-  const places = $derived(all.length > MOST_SHOWN ? all.toSorted((a, b) => a.slotCount - b.slotCount).slice(0, MOST_SHOWN) : all)
+  const all = $derived(
+    carrying.load === undefined
+      ? []
+      : (app.topology?.shards ?? []).filter(({ primaryId }) => carrying.load?.drops.has(primaryId)),
+  )
+  const places = $derived(
+    all.length > MOST_SHOWN ? all.toSorted((a, b) => a.slotCount - b.slotCount).slice(0, MOST_SHOWN) : all,
+  )
 </script>
 
 {#if carrying.load}
@@ -24,7 +30,9 @@
         {@const node = nodes.get(shard.primaryId)}
         <li data-drop-node={shard.primaryId} class:over={carrying.overId === shard.primaryId}>
           <ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} />
-          {#if places.length <= NAMED && node}<code class="truncate">{formatAddress(node)}</code><small>{shard.slotCount === 0 ? app.messages.topology.noSlots : formatShare(shard.slotCount)}</small>{/if}
+          {#if places.length <= NAMED && node}<code class="truncate">{formatAddress(node)}</code><small>
+              {shard.slotCount === 0 ? app.messages.topology.noSlots : formatShare(shard.slotCount)}
+            </small>{/if}
         </li>
       {/each}
     </ul>

@@ -9,7 +9,18 @@
   import { isDown } from '../../model/shard-groups.ts'
   import { parseHex, slotColors, slotOwners } from '../../model/slot-colors.ts'
   import { type OpenSlot, openSlots } from '../../model/slot-facts.ts'
-  import { cellBox, clampGrid, fitGrid, GRID_COLUMNS, type GridView, panGrid, revealSlot, slotAtPoint, slotByKey, zoomGrid } from '../../model/slot-grid.ts'
+  import {
+    cellBox,
+    clampGrid,
+    fitGrid,
+    GRID_COLUMNS,
+    type GridView,
+    panGrid,
+    revealSlot,
+    slotAtPoint,
+    slotByKey,
+    zoomGrid,
+  } from '../../model/slot-grid.ts'
   import { paintSlots } from '../../model/slot-paint.ts'
   import { isSame } from '../../model/structural-sharing.ts'
   import type { SlotRange } from '../../model/slot-ranges.ts'
@@ -44,7 +55,8 @@
   let [knownShards, knownOpen]: [Topology['shards'], readonly OpenSlot[]] = [[], []]
   const shards = $derived.by(() => {
     const { length } = knownShards
-    if (topology.shards.length !== length || topology.shards.some((shard, index) => shard !== knownShards[index])) knownShards = topology.shards
+    if (topology.shards.length !== length || topology.shards.some((shard, index) => shard !== knownShards[index]))
+      knownShards = topology.shards
     return knownShards
   })
   const open = $derived.by(() => {
@@ -53,34 +65,66 @@
     return knownOpen
   })
   const owners = $derived(slotOwners({ shards }))
-  const down = $derived(topology.shards.filter((shard) => isDown(shard, topology)).map(({ letter }) => letter).join(' '))
+  const down = $derived(
+    topology.shards
+      .filter((shard) => isDown(shard, topology))
+      .map(({ letter }) => letter)
+      .join(' '),
+  )
   const palette = $derived.by(() => {
     void app.theme.shown
     const style = getComputedStyle(document.documentElement)
     const color = (name: string) => parseHex(style.getPropertyValue(name))
-    return { ground: color('--surface-raised'), unserved: color('--bad-soft'), shards: Array.from({ length: SHARD_COLOR_COUNT }, (_, index) => color(`--shard-${index}`)) }
+    return {
+      ground: color('--surface-raised'),
+      unserved: color('--bad-soft'),
+      shards: Array.from({ length: SHARD_COLOR_COUNT }, (_, index) => color(`--shard-${index}`)),
+    }
   })
   const ink = $derived.by(() => {
     void palette
     const style = getComputedStyle(document.documentElement)
     const value = (name: string) => style.getPropertyValue(name)
-    return { ink: value('--ink'), ground: value('--surface-raised'), line: value('--line'), focus: value('--focus'), moving: value('--ask'), mono: value('--mono') }
+    return {
+      ink: value('--ink'),
+      ground: value('--surface-raised'),
+      line: value('--line'),
+      focus: value('--focus'),
+      moving: value('--ask'),
+      mono: value('--mono'),
+    }
   })
   /** An image with one pixel per slot. The canvas enlarges it. */
   const slots = $derived.by(() => {
     const image = new OffscreenCanvas(GRID_COLUMNS, GRID_COLUMNS)
-    image.getContext('2d')?.putImageData(new ImageData(slotColors({ shards }, owners, values, palette, new Set(down.split(' '))), GRID_COLUMNS), 0, 0)
+    image
+      .getContext('2d')
+      ?.putImageData(
+        new ImageData(slotColors({ shards }, owners, values, palette, new Set(down.split(' '))), GRID_COLUMNS),
+        0,
+        0,
+      )
     return image
   })
 
   $effect(() => {
     const [room, isZoomed] = [size, zoomed]
-    view = isZoomed ? clampGrid(untrack(() => view), room) : fitGrid(room)
+    view = isZoomed
+      ? clampGrid(
+          untrack(() => view),
+          room,
+        )
+      : fitGrid(room)
   })
   $effect(() => {
     const [jumps, room] = [map.jumps, size]
     const range = untrack(() => map.range)
-    if (jumps > 0 && range !== undefined) view = revealSlot(untrack(() => view), range[0], room)
+    if (jumps > 0 && range !== undefined)
+      view = revealSlot(
+        untrack(() => view),
+        range[0],
+        room,
+      )
   })
   $effect(() => {
     if (open.length === 0 || matchMedia('(prefers-reduced-motion: reduce)').matches) return
@@ -91,7 +135,18 @@
     return () => cancelAnimationFrame(frame)
   })
   function paint(ctx: CanvasRenderingContext2D) {
-    paintSlots(ctx, { view, size, slots, owners, shardCount: shards.length, selected: map.range, hovered: hovered?.slot, open, phase, ink })
+    paintSlots(ctx, {
+      view,
+      size,
+      slots,
+      owners,
+      shardCount: shards.length,
+      selected: map.range,
+      hovered: hovered?.slot,
+      open,
+      phase,
+      ink,
+    })
   }
 
   /** Zooms around the selected slot if it is visible, otherwise around the centre. */
@@ -140,14 +195,30 @@
     const letter = slot === undefined ? undefined : shards[owners[slot] ?? -1]?.letter
     if (slot === undefined || letter === undefined) return
     const [{ left, top }, cell] = [element.getBoundingClientRect(), cellBox(view, slot)]
-    openSlotMenu(letter, rangeAt(slot), isByKey ? { x: left + cell.x, y: top + cell.y + cell.height } : at, element, app)
+    openSlotMenu(
+      letter,
+      rangeAt(slot),
+      isByKey ? { x: left + cell.x, y: top + cell.y + cell.height } : at,
+      element,
+      app,
+    )
   }
 
   function press(event: PointerEvent & { currentTarget: HTMLElement }) {
     const slot = slotAtPoint(view, pointOf(event))
-    if (slot !== undefined && event.button === 0 && !event.altKey && !event.shiftKey && isCarried(slot) && sceneIn(app)?.mayChange === true) {
+    if (
+      slot !== undefined &&
+      event.button === 0 &&
+      !event.altKey &&
+      !event.shiftKey &&
+      isCarried(slot) &&
+      sceneIn(app)?.mayChange === true
+    ) {
       const { currentTarget } = event
-      return carrySlots(event, rangeAt(slot), app, { ownerAt: (place) => ownerAt(place, currentTarget), tapped: () => map.choose(slot) })
+      return carrySlots(event, rangeAt(slot), app, {
+        ownerAt: (place) => ownerAt(place, currentTarget),
+        tapped: () => map.choose(slot),
+      })
     }
     event.currentTarget.setPointerCapture(event.pointerId)
     // The middle button or Alt moves the map; dragging without them selects slots.
@@ -165,7 +236,8 @@
     if (grip !== undefined) {
       setView(panGrid(view, event.clientX - grip.x, event.clientY - grip.y, size))
       grip = { x: event.clientX, y: event.clientY }
-    } else if (drawing && slot !== undefined && map.chosen !== undefined && map.chosen.head !== slot) map.choose(map.chosen.anchor, slot)
+    } else if (drawing && slot !== undefined && map.chosen !== undefined && map.chosen.head !== slot)
+      map.choose(map.chosen.anchor, slot)
   }
 
   function release() {

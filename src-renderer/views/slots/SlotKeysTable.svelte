@@ -22,7 +22,11 @@
 
 <div data-testid="slot-keys">
   {#each keys.places as place (place.node.nodeId)}
-    <h3 class="eyebrow">{place.why === 'owner' ? text.keysAt(text.keyCount(formatCount(place.count)), formatAddress(place.node)) : text.importingAt(text.keyCount(formatCount(place.count)), formatAddress(place.node))}</h3>
+    <h3 class="eyebrow">
+      {place.why === 'owner'
+        ? text.keysAt(text.keyCount(formatCount(place.count)), formatAddress(place.node))
+        : text.importingAt(text.keyCount(formatCount(place.count)), formatAddress(place.node))}
+    </h3>
     {#if place.failure !== undefined}
       <p class="problem">{app.messages.told(place.failure)}</p>
     {:else if place.keys.length === 0}
@@ -30,16 +34,28 @@
     {:else}
       {#if place.count > place.keys.length}<p>{text.firstKeys(place.keys.length)}</p>{/if}
       <table>
-        <thead><tr><th>{text.keyColumns.key}</th><th>{text.keyColumns.type}</th><th>{text.keyColumns.ttl}</th><th class="number">{text.keyColumns.size}</th></tr></thead>
+        <thead>
+          <tr>
+            <th>{text.keyColumns.key}</th><th>{text.keyColumns.type}</th><th>{text.keyColumns.ttl}</th><th
+              class="number"
+            >
+              {text.keyColumns.size}
+            </th>
+          </tr>
+        </thead>
         <tbody>
           {#each place.keys as key, index (index)}
             <tr data-testid="slot-key">
               <th scope="row">
-                {#if key.isExact}<button type="button" class="mono" title={text.lookUp} onclick={() => lookUp(key)}>{key.name}</button>{:else}<code title={key.name}>{key.name}</code>{/if}
+                {#if key.isExact}<button type="button" class="mono" title={text.lookUp} onclick={() => lookUp(key)}>
+                    {key.name}
+                  </button>{:else}<code title={key.name}>{key.name}</code>{/if}
               </th>
               <td>{key.type ?? app.messages.app.unknown}</td>
               <td>{ttl(key)}</td>
-              <td class="number">{key.sizeBytes === undefined ? app.messages.app.unknown : formatBytes(key.sizeBytes)}</td>
+              <td class="number">
+                {key.sizeBytes === undefined ? app.messages.app.unknown : formatBytes(key.sizeBytes)}
+              </td>
             </tr>
           {/each}
         </tbody>

@@ -3,7 +3,11 @@
   import { getApp } from '../../state/app.svelte.ts'
   import { metricText } from './metric-words.ts'
 
-  const { values, hasUnserved, movingCount }: { values: readonly number[] | undefined; hasUnserved: boolean; movingCount: number } = $props()
+  const {
+    values,
+    hasUnserved,
+    movingCount,
+  }: { values: readonly number[] | undefined; hasUnserved: boolean; movingCount: number } = $props()
   const app = getApp()
   const text = $derived(app.messages.slots)
   const unknownCount = $derived(values?.filter((value) => value < 0).length ?? 0)
@@ -11,11 +15,16 @@
 
 <ul class="legend">
   {#if values !== undefined}
-    <li>{metricText(app.slotMap.metric, 0, app.messages)} <span class="scale" aria-hidden="true"></span> {metricText(app.slotMap.metric, mostOf(values), app.messages)}</li>
+    <li>
+      {metricText(app.slotMap.metric, 0, app.messages)} <span class="scale" aria-hidden="true"></span>
+      {metricText(app.slotMap.metric, mostOf(values), app.messages)}
+    </li>
     {#if unknownCount > 0}<li><span class="swatch unknown" aria-hidden="true"></span>{text.legendUnknown}</li>{/if}
   {/if}
   {#if hasUnserved}<li><span class="swatch unserved" aria-hidden="true"></span>{text.legendUnserved}</li>{/if}
-  {#if movingCount > 0}<li class="moving"><span class="swatch ring" aria-hidden="true"></span>{text.movingCount(movingCount)}</li>{/if}
+  {#if movingCount > 0}<li class="moving">
+      <span class="swatch ring" aria-hidden="true"></span>{text.movingCount(movingCount)}
+    </li>{/if}
 </ul>
 
 <style>
@@ -37,7 +46,11 @@
     width: 72px;
     height: 12px;
     border-radius: 3px;
-    background: linear-gradient(to right, color-mix(in srgb, var(--shard-0) 30%, var(--surface-raised)), var(--shard-0));
+    background: linear-gradient(
+      to right,
+      color-mix(in srgb, var(--shard-0) 30%, var(--surface-raised)),
+      var(--shard-0)
+    );
   }
 
   .swatch {

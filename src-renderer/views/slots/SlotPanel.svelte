@@ -33,7 +33,9 @@
   const range = $derived(map.range)
   const slot = $derived(range !== undefined && range[0] === range[1] ? range[0] : undefined)
   const parts = $derived(ownerParts(topology, owners, range ?? [0, SLOT_COUNT - 1], values))
-  const moving = $derived(openSlots(topology).filter((open) => range !== undefined && open.slot >= range[0] && open.slot <= range[1]))
+  const moving = $derived(
+    openSlots(topology).filter((open) => range !== undefined && open.slot >= range[0] && open.slot <= range[1]),
+  )
   const owner = $derived(parts[0]?.shard)
   const primary = $derived(topology.nodes.find((node) => node.nodeId === owner?.primaryId))
 
@@ -64,44 +66,103 @@
   {:else if slot !== undefined}
     <header>
       <h3 data-testid="slot-chosen">{text.slot(slot)}</h3>
-      <button type="button" class="icon-button" aria-label={app.messages.app.close} title={app.messages.app.close} onclick={() => map.choose(undefined)}><Icon name="close" size={14} /></button>
+      <button
+        type="button"
+        class="icon-button"
+        aria-label={app.messages.app.close}
+        title={app.messages.app.close}
+        onclick={() => map.choose(undefined)}
+      >
+        <Icon name="close" size={14} />
+      </button>
     </header>
     {#if owner && primary}
-      <button type="button" class="owner" onclick={() => app.selection.node(primary.nodeId)}><ShardBadge letter={owner.letter} colorIndex={owner.colorIndex} /><code>{formatAddress(primary)}</code></button>
+      <button type="button" class="owner" onclick={() => app.selection.node(primary.nodeId)}>
+        <ShardBadge letter={owner.letter} colorIndex={owner.colorIndex} /><code>{formatAddress(primary)}</code>
+      </button>
     {:else}<p class="problem">{text.nobody}</p>{/if}
     <FactList facts={[{ name: text.values[map.metric], value: sumText(parts[0]?.sum) }]} />
   {:else}
     <header>
       <h3 data-testid="slot-chosen">{text.range(range[0], range[1])}</h3>
-      <button type="button" class="icon-button" aria-label={app.messages.app.close} title={app.messages.app.close} onclick={() => map.choose(undefined)}><Icon name="close" size={14} /></button>
+      <button
+        type="button"
+        class="icon-button"
+        aria-label={app.messages.app.close}
+        title={app.messages.app.close}
+        onclick={() => map.choose(undefined)}
+      >
+        <Icon name="close" size={14} />
+      </button>
     </header>
     <p>{text.slotCount(formatCount(countSlots([range])))} · {formatShare(countSlots([range]))}</p>
   {/if}
   {#if move && range}
-    <button type="button" class="button" data-testid="slots-move" disabled={'whyNot' in move} onclick={() => runAction(move, app, `${app.messages.actions.slotRange(range[0], range[1])} · ${app.messages.actions.names['move-range']}`)}><Icon name="arrow" size={14} />{app.messages.actions.names['move-range']}</button>
+    <button
+      type="button"
+      class="button"
+      data-testid="slots-move"
+      disabled={'whyNot' in move}
+      onclick={() =>
+        runAction(
+          move,
+          app,
+          `${app.messages.actions.slotRange(range[0], range[1])} · ${app.messages.actions.names['move-range']}`,
+        )}
+    >
+      <Icon name="arrow" size={14} />{app.messages.actions.names['move-range']}
+    </button>
   {/if}
   {#each moving.slice(0, 8) as open (`${open.slot} ${open.fromNodeId}`)}
-    <p class="moving" data-testid="slot-moving">{#if slot === undefined}{text.slot(open.slot)}{app.messages.app.colon}{/if}{text.moving(nameOf(open.fromNodeId), nameOf(open.toNodeId))}</p>
+    <p class="moving" data-testid="slot-moving">
+      {#if slot === undefined}{text.slot(open.slot)}{app.messages.app.colon}{/if}{text.moving(
+        nameOf(open.fromNodeId),
+        nameOf(open.toNodeId),
+      )}
+    </p>
   {/each}
   {#if slot === undefined}
     <ul>
       {#each parts.slice(0, SHARDS_SHOWN) as part (part.shard?.letter ?? '')}
         <li>
           {#if part.shard}
-            <button type="button" onclick={() => toMapOf(part.shard?.letter ?? '')}><ShardBadge letter={part.shard.letter} colorIndex={part.shard.colorIndex} /><span>{text.slotCount(formatCount(part.slotCount))}</span><span class="sum">{sumText(part.sum)}</span></button>
-          {:else}<span class="unserved"><ShardBadge letter={undefined} colorIndex={undefined} /><span>{text.slotCount(formatCount(part.slotCount))}</span><span class="sum">{text.unserved}</span></span>{/if}
+            <button type="button" onclick={() => toMapOf(part.shard?.letter ?? '')}>
+              <ShardBadge letter={part.shard.letter} colorIndex={part.shard.colorIndex} /><span>
+                {text.slotCount(formatCount(part.slotCount))}
+              </span><span class="sum">{sumText(part.sum)}</span>
+            </button>
+          {:else}<span class="unserved">
+              <ShardBadge letter={undefined} colorIndex={undefined} /><span>
+                {text.slotCount(formatCount(part.slotCount))}
+              </span><span class="sum">{text.unserved}</span>
+            </span>{/if}
         </li>
       {/each}
-      {#if parts.length > SHARDS_SHOWN}<li class="more">{app.messages.inspector.more(parts.length - SHARDS_SHOWN)}</li>{/if}
+      {#if parts.length > SHARDS_SHOWN}<li class="more">
+          {app.messages.inspector.more(parts.length - SHARDS_SHOWN)}
+        </li>{/if}
     </ul>
   {:else}
     {#if map.keysFailure}<Failure failure={map.keysFailure} />{/if}
     {#if map.keys && map.keys.slot === slot}
       <SlotKeysTable keys={map.keys} />
     {:else}
-      <button type="button" class="button" data-testid="slot-show-keys" disabled={map.readingKeys || owner === undefined} onclick={() => onkeys(slot)}><Icon name="key" size={14} />{map.readingKeys ? text.readingKeys : text.showKeys}</button>
+      <button
+        type="button"
+        class="button"
+        data-testid="slot-show-keys"
+        disabled={map.readingKeys || owner === undefined}
+        onclick={() => onkeys(slot)}
+      >
+        <Icon name="key" size={14} />{map.readingKeys ? text.readingKeys : text.showKeys}
+      </button>
     {/if}
-    {#if primary}<ShellCommand command={cliCommand(primary, app.connections.selected ?? {}, { routes: false, command: `CLUSTER GETKEYSINSLOT ${slot} 50` })} />{/if}
+    {#if primary}<ShellCommand
+        command={cliCommand(primary, app.connections.selected ?? {}, {
+          routes: false,
+          command: `CLUSTER GETKEYSINSLOT ${slot} 50`,
+        })}
+      />{/if}
   {/if}
 </div>
 

@@ -49,7 +49,8 @@
     const shard = topology?.shards[owners[slot] ?? -1]
     const primary = nodes.get(shard?.primaryId ?? '')
     const value = values?.[slot]
-    const owner = shard === undefined ? text.nobody : `${shard.letter} ${primary === undefined ? '' : formatAddress(primary)}`
+    const owner =
+      shard === undefined ? text.nobody : `${shard.letter} ${primary === undefined ? '' : formatAddress(primary)}`
     return `${text.slot(slot)} · ${owner}${value === undefined ? '' : ` · ${value < 0 ? app.messages.app.unknown : metricText(map.metric, value, app.messages)}`}`
   }
 
@@ -65,40 +66,109 @@
   }
 </script>
 
-<section aria-label={text.label} data-testid="slots" data-taken={topology?.takenAtMs} data-epoch={topology?.currentEpoch}>
+<section
+  aria-label={text.label}
+  data-testid="slots"
+  data-taken={topology?.takenAtMs}
+  data-epoch={topology?.currentEpoch}
+>
   {#if connection === undefined || topology === undefined}
     <EmptyState icon="slots" title={text.needsConnection} hint={text.needsConnectionHint} />
   {:else if topology.kind !== 'cluster'}
-    <EmptyState icon="slots" title={app.messages.withoutCluster.slotsTitle} hint={inSequence(app.messages.withoutCluster.slots[topology.kind], app.messages.withoutCluster.slotsNext)}>
-      <button type="button" class="button" data-testid="slots-to-lab" onclick={() => (app.layout.view = 'lookup')}><Icon name="key" size={14} />{app.messages.withoutCluster.toLab}</button>
+    <EmptyState
+      icon="slots"
+      title={app.messages.withoutCluster.slotsTitle}
+      hint={inSequence(app.messages.withoutCluster.slots[topology.kind], app.messages.withoutCluster.slotsNext)}
+    >
+      <button type="button" class="button" data-testid="slots-to-lab" onclick={() => (app.layout.view = 'lookup')}>
+        <Icon name="key" size={14} />{app.messages.withoutCluster.toLab}
+      </button>
     </EmptyState>
   {:else}
     <header>
       <form onsubmit={find}>
-        <input class="input mono" aria-label={text.find} placeholder={text.find} title={text.findHint} data-testid="slot-find" aria-invalid={map.isBeyond} bind:value={map.wanted} autocomplete="off" spellcheck="false" />
+        <input
+          class="input mono"
+          aria-label={text.find}
+          placeholder={text.find}
+          title={text.findHint}
+          data-testid="slot-find"
+          aria-invalid={map.isBeyond}
+          bind:value={map.wanted}
+          autocomplete="off"
+          spellcheck="false"
+        />
         <button type="submit" class="button" data-testid="slot-go">{text.go}</button>
       </form>
       {#if map.isBeyond}<span class="beyond" role="alert" data-testid="slot-beyond">{text.beyond}</span>{/if}
       <div class="segmented" role="group" aria-label={text.metricLabel}>
         {#each SHADINGS as shading (shading)}
-          <button type="button" data-testid="slot-shade-{shading}" aria-pressed={map.shading === shading} onclick={() => map.shadeBy(shading)}>{text.metrics[shading]}</button>
+          <button
+            type="button"
+            data-testid="slot-shade-{shading}"
+            aria-pressed={map.shading === shading}
+            onclick={() => map.shadeBy(shading)}
+          >
+            {text.metrics[shading]}
+          </button>
         {/each}
       </div>
       <span class="space"></span>
       <div class="zoom">
-        <button type="button" class="icon-button" aria-label={text.zoomOut} title={text.zoomOut} onclick={() => canvas?.zoom(1 / ZOOM_STEP)}><Icon name="minus" size={14} /></button>
-        <button type="button" class="icon-button" aria-label={text.zoomIn} title={text.zoomIn} data-testid="slot-zoom-in" onclick={() => canvas?.zoom(ZOOM_STEP)}><Icon name="plus" size={14} /></button>
+        <button
+          type="button"
+          class="icon-button"
+          aria-label={text.zoomOut}
+          title={text.zoomOut}
+          onclick={() => canvas?.zoom(1 / ZOOM_STEP)}
+        >
+          <Icon name="minus" size={14} />
+        </button>
+        <button
+          type="button"
+          class="icon-button"
+          aria-label={text.zoomIn}
+          title={text.zoomIn}
+          data-testid="slot-zoom-in"
+          onclick={() => canvas?.zoom(ZOOM_STEP)}
+        >
+          <Icon name="plus" size={14} />
+        </button>
         <button type="button" class="icon-button" onclick={() => canvas?.fit()}>{text.fit}</button>
       </div>
     </header>
     <div class="body">
       <div class="picture">
-        <div class="square"><SlotCanvas bind:this={canvas} {topology} values={map.shading === 'owner' ? undefined : values} {describe} onkeys={readKeys} /><DropBar /></div>
+        <div class="square">
+          <SlotCanvas
+            bind:this={canvas}
+            {topology}
+            values={map.shading === 'owner' ? undefined : values}
+            {describe}
+            onkeys={readKeys}
+          /><DropBar />
+        </div>
         <footer>
-          <SlotLegend values={map.shading === 'owner' ? undefined : values} hasUnserved={Math.min(topology.slotsAssigned, topology.slotsServed) < SLOT_COUNT} movingCount={moving.length} />
-          {#if isPast}<span class="note">{app.messages.timeLine.past(formatClock(app.timeLine.shownEntry(connection.connectionId)?.atMs ?? 0))}</span>
-          {:else if !isServed && map.loads !== undefined && (map.loads.takenAtMs > 0 || map.metric === 'keys')}<span class="note" role="status">{text.notServed[map.metric]}</span>
-          {:else if map.loads?.source}<span class="note">{text.counted(formatCount(map.loads.knownCount), map.loads.source === 'both' ? 'SLOT-STATS, COUNTKEYSINSLOT' : map.loads.source)}</span>{/if}
+          <SlotLegend
+            values={map.shading === 'owner' ? undefined : values}
+            hasUnserved={Math.min(topology.slotsAssigned, topology.slotsServed) < SLOT_COUNT}
+            movingCount={moving.length}
+          />
+          {#if isPast}<span class="note">
+              {app.messages.timeLine.past(formatClock(app.timeLine.shownEntry(connection.connectionId)?.atMs ?? 0))}
+            </span>
+          {:else if !isServed && map.loads !== undefined && (map.loads.takenAtMs > 0 || map.metric === 'keys')}<span
+              class="note"
+              role="status"
+            >
+              {text.notServed[map.metric]}
+            </span>
+          {:else if map.loads?.source}<span class="note">
+              {text.counted(
+                formatCount(map.loads.knownCount),
+                map.loads.source === 'both' ? 'SLOT-STATS, COUNTKEYSINSLOT' : map.loads.source,
+              )}
+            </span>{/if}
         </footer>
       </div>
       <div class="side"><SlotPanel {topology} {owners} {values} onkeys={readKeys} /></div>

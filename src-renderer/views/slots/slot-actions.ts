@@ -7,10 +7,18 @@ import { openActionMenu } from '../actions/action-menu.ts'
 import { sceneIn } from '../actions/run-action.ts'
 
 /** Drags slots to another shard: to its place in the bar, or to any of its slots on the map. */
-export function carrySlots(event: PointerEvent, [first, last]: SlotRange, app: App, places: { readonly ownerAt: (at: Point) => string | undefined; readonly tapped: () => void }): void {
+export function carrySlots(
+  event: PointerEvent,
+  [first, last]: SlotRange,
+  app: App,
+  places: { readonly ownerAt: (at: Point) => string | undefined; readonly tapped: () => void },
+): void {
   const load = () => {
     const scene = sceneIn(app)
-    return scene && loadFor(moveRange([first, last], scene), app.messages.actions.slotRange(first, last), app, places.ownerAt)
+    return (
+      scene &&
+      loadFor(moveRange([first, last], scene), app.messages.actions.slotRange(first, last), app, places.ownerAt)
+    )
   }
   app.carrying.grab(event, { load, tapped: places.tapped })
 }

@@ -15,7 +15,11 @@
 
 <div class="progress" role="status" data-testid="sandbox-progress">
   <div class="bar"><span style:transform="scaleX({Math.max(0.04, share)})"></span></div>
-  <span>{text[step]}{progress !== undefined && progress.total > 1 && step !== 'ready' ? ` · ${progress.done}/${progress.total}` : '…'}</span>
+  <span>
+    {text[step]}{progress !== undefined && progress.total > 1 && step !== 'ready'
+      ? ` · ${progress.done}/${progress.total}`
+      : '…'}
+  </span>
 </div>
 
 <style>

@@ -22,15 +22,34 @@
         <StartProgress progress={sandboxes.progress} />
       {:else}
         <div class="actions">
-          <button type="button" class="button primary large" data-testid="start-sandbox" onclick={() => void app.startSandbox(sandboxes.failure === undefined ? {} : sandboxes.wanted)}>
+          <button
+            type="button"
+            class="button primary large"
+            data-testid="start-sandbox"
+            onclick={() => void app.startSandbox(sandboxes.failure === undefined ? {} : sandboxes.wanted)}
+          >
             <Icon name="play" />{sandboxes.failure === undefined ? text.button : text.again}
           </button>
-          <button type="button" class="button quiet large" onclick={() => app.layout.openConnect()}>{text.orConnect}</button>
+          <button type="button" class="button quiet large" onclick={() => app.layout.openConnect()}>
+            {text.orConnect}
+          </button>
         </div>
-        <p class="tour"><button type="button" class="icon-button" data-testid="tour-start" onclick={() => void startTour(app)}><Icon name="flag" size={14} />{app.messages.tour.start}</button>{app.messages.tour.offer}</p>
+        <p class="tour">
+          <button type="button" class="icon-button" data-testid="tour-start" onclick={() => void startTour(app)}>
+            <Icon name="flag" size={14} />{app.messages.tour.start}
+          </button>{app.messages.tour.offer}
+        </p>
         {#if app.lastUse.offered.length > 0}
-          <button type="button" class="button" data-testid="go-on" disabled={app.goingOn} onclick={() => void app.goOn()}>
-            <Icon name="clock" /><span class="truncate">{text.goOn(app.lastUse.offered.map(({ name }) => name).join(', '))}</span>
+          <button
+            type="button"
+            class="button"
+            data-testid="go-on"
+            disabled={app.goingOn}
+            onclick={() => void app.goOn()}
+          >
+            <Icon name="clock" /><span class="truncate">
+              {text.goOn(app.lastUse.offered.map(({ name }) => name).join(', '))}
+            </span>
           </button>
         {/if}
       {/if}

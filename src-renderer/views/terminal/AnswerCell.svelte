@@ -6,7 +6,8 @@
 </script>
 
 <span class="cell mono" class:odd>
-  {#if odd}<span aria-hidden="true">≠</span> <span class="visually-hidden">{text.odd}: </span>{/if}{#if value === null}<i>{text.missing}</i>{:else}{value}{/if}
+  {#if odd}<span aria-hidden="true">≠</span>
+    <span class="visually-hidden">{text.odd}: </span>{/if}{#if value === null}<i>{text.missing}</i>{:else}{value}{/if}
 </span>
 
 <style>

@@ -4,7 +4,8 @@
   import AnswerCell from './AnswerCell.svelte'
   import AnswerNode from './AnswerNode.svelte'
 
-  const { answers, rows, connectionId }: { answers: Answers; rows: readonly AnswerRow[]; connectionId: string } = $props()
+  const { answers, rows, connectionId }: { answers: Answers; rows: readonly AnswerRow[]; connectionId: string } =
+    $props()
   const text = $derived(getApp().messages.answers)
   /** Drawing a thousand rows for six nodes at once would block the window. */
   const PAGE = 200
@@ -22,14 +23,20 @@
   <tbody>
     {#each rows.slice(0, count) as row (row.label)}
       <tr class:differs={row.differs}>
-        <th scope="row" class="mono" title={row.label}>{#each row.label.split(/(?<=_)/) as part, at (at)}{part}<wbr />{/each}</th>
-        {#each row.cells as cell, at (at)}<td class:odd={row.odd[at]}><AnswerCell value={cell} odd={row.odd[at] ?? false} /></td>{/each}
+        <th scope="row" class="mono" title={row.label}>
+          {#each row.label.split(/(?<=_)/) as part, at (at)}{part}<wbr />{/each}
+        </th>
+        {#each row.cells as cell, at (at)}<td class:odd={row.odd[at]}>
+            <AnswerCell value={cell} odd={row.odd[at] ?? false} />
+          </td>{/each}
       </tr>
     {/each}
   </tbody>
 </table>
 {#if rows.length > count}
-  <button type="button" class="button quiet" onclick={() => (wanted = { rows, count: count + PAGE })}>{text.more(Math.min(PAGE, rows.length - count))}</button>
+  <button type="button" class="button quiet" onclick={() => (wanted = { rows, count: count + PAGE })}>
+    {text.more(Math.min(PAGE, rows.length - count))}
+  </button>
 {/if}
 
 <style>

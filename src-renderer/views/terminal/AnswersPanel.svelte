@@ -2,7 +2,13 @@
   import type { Answers } from '../../../src-main/contract/model.ts'
   import CopyButton from '../../components/CopyButton.svelte'
   import Icon from '../../components/Icon.svelte'
-  import { answersAsText, differingCount, isSingleValue, shownRows, startsWithDifferences } from '../../model/answers-view.ts'
+  import {
+    answersAsText,
+    differingCount,
+    isSingleValue,
+    shownRows,
+    startsWithDifferences,
+  } from '../../model/answers-view.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import AnswerList from './AnswerList.svelte'
   import AnswerTable from './AnswerTable.svelte'
@@ -16,7 +22,11 @@
   const only = $derived(chosen?.answers === answers ? chosen.only : startsWithDifferences(answers))
   const rows = $derived(shownRows(answers, only && !single))
   const verdict = $derived(
-    differing === 0 ? text.same(answers.nodes.length) : single ? text.differ(answers.nodes.length) : text.differing(answers.nodes.length, differing, answers.rows.length),
+    differing === 0
+      ? text.same(answers.nodes.length)
+      : single
+        ? text.differ(answers.nodes.length)
+        : text.differing(answers.nodes.length, differing, answers.rows.length),
   )
 </script>
 
@@ -24,15 +34,31 @@
   <header>
     <div class="what">
       <strong class="mono truncate">{answers.command}</strong>
-      <span class:differs={differing > 0}>{app.messages.terminalTools.targets[answers.target]}{app.messages.app.colon}{verdict}</span>
+      <span class:differs={differing > 0}>
+        {app.messages.terminalTools.targets[answers.target]}{app.messages.app.colon}{verdict}
+      </span>
     </div>
     {#if !single}
       <label class="only">
-        <input type="checkbox" data-testid="answers-only" checked={only} onchange={(event) => (chosen = { answers, only: event.currentTarget.checked })} />{text.only}
+        <input
+          type="checkbox"
+          data-testid="answers-only"
+          checked={only}
+          onchange={(event) => (chosen = { answers, only: event.currentTarget.checked })}
+        />{text.only}
       </label>
     {/if}
     <CopyButton text={() => answersAsText(answers)} label={text.copy} />
-    <button type="button" class="icon-button" aria-label={text.close} title={text.close} data-testid="answers-close" onclick={onclose}><Icon name="close" size={14} /></button>
+    <button
+      type="button"
+      class="icon-button"
+      aria-label={text.close}
+      title={text.close}
+      data-testid="answers-close"
+      onclick={onclose}
+    >
+      <Icon name="close" size={14} />
+    </button>
   </header>
   <!-- Focusable, so that the keyboard can scroll it. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

@@ -22,7 +22,13 @@
   }
 </script>
 
-<button type="button" class="icon-button" aria-label={app.messages.terminal.add} title={app.messages.terminal.add} onclick={() => app.openTerminal(connection)}>
+<button
+  type="button"
+  class="icon-button"
+  aria-label={app.messages.terminal.add}
+  title={app.messages.terminal.add}
+  onclick={() => app.openTerminal(connection)}
+>
   <Icon name="plus" size={14} />
 </button>
 <!-- A select works as a menu with every keyboard and screen reader. -->
@@ -31,8 +37,12 @@
   <Icon name="chevron" size={12} />
   <select data-testid="terminal-on" value="" onchange={open}>
     <option value="" disabled hidden>{text.on}</option>
-    {#if connection.kind !== 'sentinel'}<option value="cluster">{connection.kind === 'cluster' ? text.onCluster : formatAddress(connection)}</option>{/if}
-    {#each watched as { name } (name)}<option value="{FOLLOW}{name}">{app.messages.sentinels.follow(name)}</option>{/each}
+    {#if connection.kind !== 'sentinel'}<option value="cluster">
+        {connection.kind === 'cluster' ? text.onCluster : formatAddress(connection)}
+      </option>{/if}
+    {#each watched as { name } (name)}<option value="{FOLLOW}{name}">
+        {app.messages.sentinels.follow(name)}
+      </option>{/each}
     {#each groups as { shard, primary, replicas } (shard?.letter ?? '?')}
       <optgroup label={shard?.letter ?? '?'}>
         {#each primary === undefined ? replicas : [primary, ...replicas] as node (node.nodeId)}

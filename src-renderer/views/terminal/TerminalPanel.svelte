@@ -18,12 +18,16 @@
   const insights = app.terminalInsights
   const active = $derived(terminals.tabs.find((tab) => tab.tabId === terminals.activeId))
   const activeState = $derived(insights.stateOf(active?.terminalId))
-  const isCluster = $derived(app.connections.list.find(({ connectionId }) => connectionId === active?.connectionId)?.kind === 'cluster')
+  const isCluster = $derived(
+    app.connections.list.find(({ connectionId }) => connectionId === active?.connectionId)?.kind === 'cluster',
+  )
   const answers = $derived(insights.answersOf(active?.terminalId))
 
   /** A tab that was opened for a node shows the node of its current prompt, because that is where commands go. */
   function labelOf(tab: TerminalTab): string {
-    return tab.node === undefined ? tab.label : formatAddress(insights.stateOf(tab.terminalId)?.address ?? tab.before?.at ?? tab.node)
+    return tab.node === undefined
+      ? tab.label
+      : formatAddress(insights.stateOf(tab.terminalId)?.address ?? tab.before?.at ?? tab.node)
   }
 
   /** Scrolls the active tab into view, also when the window gets narrower or a label longer. */
@@ -40,13 +44,19 @@
     const address = insights.stateOf(tab.terminalId)?.address ?? tab.node
     const node = topology === undefined || address === undefined ? undefined : nodeAt(topology, address)
     const shard = topology === undefined || node === undefined ? undefined : shardOf(topology, node.nodeId)
-    return shard === undefined ? undefined : { letter: shard.letter, colorIndex: shard.colorIndex, hollow: node?.role !== 'primary' }
+    return shard === undefined
+      ? undefined
+      : { letter: shard.letter, colorIndex: shard.colorIndex, hollow: node?.role !== 'primary' }
   }
 </script>
 
 <div class="panel">
   {#if terminals.tabs.length === 0}
-    <EmptyState icon="terminal" title={text.none} hint={connection === undefined ? text.needsConnection : text.noneHint}>
+    <EmptyState
+      icon="terminal"
+      title={text.none}
+      hint={connection === undefined ? text.needsConnection : text.noneHint}
+    >
       {#if connection !== undefined}
         <button type="button" class="button" onclick={() => app.openTerminal(connection)}>{text.open}</button>
       {/if}
@@ -59,18 +69,35 @@
             {@const badge = badgeOf(tab)}
             {@const isActive = tab.tabId === terminals.activeId}
             <div class="tab-item" class:active={isActive} {@attach isActive ? keepInSight : undefined}>
-              <button type="button" class="name" aria-pressed={isActive} data-terminal-tab={isActive ? 'active' : undefined} onclick={() => terminals.activate(tab.tabId)}>
+              <button
+                type="button"
+                class="name"
+                aria-pressed={isActive}
+                data-terminal-tab={isActive ? 'active' : undefined}
+                onclick={() => terminals.activate(tab.tabId)}
+              >
                 {#if badge}<ShardBadge {...badge} />{/if}
                 <span class="truncate">{labelOf(tab)}</span>
               </button>
-              <button type="button" class="close" aria-label={text.close(labelOf(tab))} onclick={() => terminals.close(tab.tabId)}><Icon name="close" size={12} /></button>
+              <button
+                type="button"
+                class="close"
+                aria-label={text.close(labelOf(tab))}
+                onclick={() => terminals.close(tab.tabId)}
+              >
+                <Icon name="close" size={12} />
+              </button>
             </div>
           {/each}
         </div>
         {#if connection !== undefined}<NewTerminal {connection} />{/if}
       </div>
       <span class="way-out"><kbd>{TERMINAL_KEYS}</kbd> {text.wayOut}</span>
-      {#if active?.terminalId !== undefined && activeState !== undefined}<TerminalTools terminalId={active.terminalId} doing={activeState} {isCluster} />{/if}
+      {#if active?.terminalId !== undefined && activeState !== undefined}<TerminalTools
+          terminalId={active.terminalId}
+          doing={activeState}
+          {isCluster}
+        />{/if}
     </div>
     <div class="beside" class:answered={answers !== undefined}>
       <div class="panes">

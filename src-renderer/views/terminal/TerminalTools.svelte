@@ -12,7 +12,16 @@
   const TARGETS: readonly Target[] = ['node', 'masters', 'replicas', 'all']
   const MODES: readonly OutputMode[] = ['standard', 'table', 'json', 'raw', 'csv', 'quoted-json']
   const words = $derived(
-    ({ stream: text.streaming, command: text.waiting, several: text.waiting, trib: text.operation, tool: text.tool, question: text.question } as Record<string, string>)[doing.activity],
+    (
+      {
+        stream: text.streaming,
+        command: text.waiting,
+        several: text.waiting,
+        trib: text.operation,
+        tool: text.tool,
+        question: text.question,
+      } as Record<string, string>
+    )[doing.activity],
   )
 
   function chooseTarget(event: Event & { currentTarget: HTMLSelectElement }) {
@@ -33,28 +42,56 @@
 
 <div class="tools">
   {#if doing.activity !== 'idle'}
-    <div class="running" class:late={doing.activity === 'command' || doing.activity === 'several'} role="status" data-testid="terminal-activity">
+    <div
+      class="running"
+      class:late={doing.activity === 'command' || doing.activity === 'several'}
+      role="status"
+      data-testid="terminal-activity"
+    >
       {#if doing.progress}
         {@const { slotsDone, slotCount, keysDone, keyCount, keysPerSecond, leftMs } = doing.progress}
         <progress value={fractionDone(doing.progress)} max="1" aria-label={text.operation}></progress>
-        <span class="figures" title={text.progress(formatCount(slotsDone), formatCount(slotCount), formatCount(keysDone), formatCount(keyCount))}>
-          {Math.floor(fractionDone(doing.progress) * 100)}%<span class="speed">{text.speed(formatCount(keysPerSecond))}{#if leftMs !== undefined}, {text.left(formatDuration(leftMs))}{/if}</span>
+        <span
+          class="figures"
+          title={text.progress(
+            formatCount(slotsDone),
+            formatCount(slotCount),
+            formatCount(keysDone),
+            formatCount(keyCount),
+          )}
+        >
+          {Math.floor(fractionDone(doing.progress) * 100)}%<span class="speed">
+            {text.speed(formatCount(keysPerSecond))}{#if leftMs !== undefined}, {text.left(formatDuration(leftMs))}{/if}
+          </span>
         </span>
       {:else}
         <span class="dot" aria-hidden="true"></span><span class="words">{words}</span>
       {/if}
-      <button type="button" class="button stop" data-testid="terminal-stop" title={text.stopHint} onclick={stop}><Icon name="stop" size={12} />{text.stop}</button>
+      <button type="button" class="button stop" data-testid="terminal-stop" title={text.stopHint} onclick={stop}>
+        <Icon name="stop" size={12} />{text.stop}
+      </button>
     </div>
   {/if}
   <label class:set={doing.target !== 'node'}>
     <span class="visually-hidden">{text.target}</span>
-    <select data-testid="terminal-target" value={doing.target} disabled={!isCluster} title={isCluster ? text.same(text.target, targetLine(doing.target)) : app.messages.withoutCluster.nothingToAsk} onchange={chooseTarget}>
+    <select
+      data-testid="terminal-target"
+      value={doing.target}
+      disabled={!isCluster}
+      title={isCluster ? text.same(text.target, targetLine(doing.target)) : app.messages.withoutCluster.nothingToAsk}
+      onchange={chooseTarget}
+    >
       {#each TARGETS as target (target)}<option value={target}>{text.targets[target]}</option>{/each}
     </select>
   </label>
   <label>
     <span class="visually-hidden">{text.mode}</span>
-    <select data-testid="terminal-mode" value={doing.mode} title={text.same(text.mode, modeLine(doing.mode))} onchange={chooseMode}>
+    <select
+      data-testid="terminal-mode"
+      value={doing.mode}
+      title={text.same(text.mode, modeLine(doing.mode))}
+      onchange={chooseMode}
+    >
       {#each MODES as mode (mode)}<option value={mode}>{text.modes[mode]}</option>{/each}
     </select>
   </label>

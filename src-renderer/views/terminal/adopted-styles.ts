@@ -6,7 +6,8 @@
  */
 export function withAdoptedStyles(build: () => void): void {
   const create = document.createElement.bind(document)
-  document.createElement = ((name: string, options?: ElementCreationOptions) => (name === 'style' ? adoptedStyleElement() : create(name, options))) as Document['createElement']
+  document.createElement = ((name: string, options?: ElementCreationOptions) =>
+    name === 'style' ? adoptedStyleElement() : create(name, options)) as Document['createElement']
   try {
     build()
   } finally {

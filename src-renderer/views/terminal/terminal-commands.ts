@@ -24,7 +24,8 @@ export function terminalCommands(app: App): PaletteCommand[] {
       show()
     },
   }))
-  if (state.activity !== 'idle') return [...targets, { name: text.stopHint, icon: 'stop', run: () => void terminalInsights.stop(terminalId) }]
+  if (state.activity !== 'idle')
+    return [...targets, { name: text.stopHint, icon: 'stop', run: () => void terminalInsights.stop(terminalId) }]
   const check: PaletteCommand = {
     name: text.check,
     icon: 'done',

@@ -114,7 +114,10 @@ export class TerminalScreenView implements TerminalScreen {
 
   #hold(data: string): void {
     const all = this.#held + data
-    this.#held = all.length <= MOST_HELD_CHARS ? all : `\x1b[0m\r\n[…]\r\n${all.slice(all.indexOf('\n', all.length - MOST_HELD_CHARS) + 1)}`
+    this.#held =
+      all.length <= MOST_HELD_CHARS
+        ? all
+        : `\x1b[0m\r\n[…]\r\n${all.slice(all.indexOf('\n', all.length - MOST_HELD_CHARS) + 1)}`
   }
 
   setTheme(theme: ITheme): void {

@@ -7,9 +7,13 @@ export function takeTextWithoutKeys(area: HTMLTextAreaElement, take: (text: stri
   const released = (): void => {
     isKeyDown = false
   }
-  area.addEventListener('keydown', () => {
-    isKeyDown = true
-  }, true)
+  area.addEventListener(
+    'keydown',
+    () => {
+      isKeyDown = true
+    },
+    true,
+  )
   area.addEventListener('keyup', released, true)
   // If the key press opens a picker, the key may be released there, and we never see the keyup event.
   area.addEventListener('blur', released)

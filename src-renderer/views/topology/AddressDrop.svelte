@@ -14,7 +14,12 @@
   const takes = $derived(topology.kind === 'cluster' && sceneIn(app)?.mayChange === true)
 
   function hasText({ dataTransfer }: DragEvent): boolean {
-    return takes && dataTransfer !== null && dataTransfer.types.includes('text/plain') && !dataTransfer.types.includes('Files')
+    return (
+      takes &&
+      dataTransfer !== null &&
+      dataTransfer.types.includes('text/plain') &&
+      !dataTransfer.types.includes('Files')
+    )
   }
 
   function over(event: DragEvent) {
@@ -27,15 +32,27 @@
     event.preventDefault()
     const dropped = event.dataTransfer?.getData('text/plain').trim() ?? ''
     const newcomers = newcomersIn(dropped)
-    if (newcomers === undefined) return app.notices.fail({ code: 'BAD_REQUEST', message: text.notAnAddress(dropped.slice(0, 60)) })
-    const place = event.target instanceof Element ? event.target.closest<SVGElement>('[data-drop-node]')?.dataset['dropNode'] : undefined
+    if (newcomers === undefined)
+      return app.notices.fail({ code: 'BAD_REQUEST', message: text.notAnAddress(dropped.slice(0, 60)) })
+    const place =
+      event.target instanceof Element
+        ? event.target.closest<SVGElement>('[data-drop-node]')?.dataset['dropNode']
+        : undefined
     const [newcomer] = newcomers
-    if (place !== undefined && newcomer !== undefined && newcomers.length === 1) app.proposeChange({ kind: 'add-node', ...newcomer, asReplica: true, primaryId: place })
+    if (place !== undefined && newcomer !== undefined && newcomers.length === 1)
+      app.proposeChange({ kind: 'add-node', ...newcomer, asReplica: true, primaryId: place })
     else app.proposeChange(growBy(newcomers, topology))
   }
 </script>
 
-<div class="room" role="presentation" ondragenter={(event) => hasText(event) && depth++} ondragleave={(event) => hasText(event) && depth--} ondragover={over} ondrop={take}>
+<div
+  class="room"
+  role="presentation"
+  ondragenter={(event) => hasText(event) && depth++}
+  ondragleave={(event) => hasText(event) && depth--}
+  ondragover={over}
+  ondrop={take}
+>
   {@render children()}
   {#if depth > 0}<p data-testid="address-drop">{text.dropAddress}</p>{/if}
 </div>

@@ -19,7 +19,9 @@
     if (scene === undefined || app.changes.runningAt(connectionId) !== undefined) return []
     // An interrupted change is gone on with or taken back, not repaired: the strip above offers both.
     const isInterrupted = app.changes.of(connectionId).unfinished.length > 0
-    return adviceFor({ ...scene, labSlot: app.lab.migration?.slot }).filter(({ name }) => name !== 'slots-open' || !isInterrupted)
+    return adviceFor({ ...scene, labSlot: app.lab.migration?.slot }).filter(
+      ({ name }) => name !== 'slots-open' || !isInterrupted,
+    )
   })
   $effect(() => app.adviceBoard.look(connectionId, advice))
   const shown = $derived(app.adviceBoard.shown(connectionId, advice))
@@ -42,10 +44,21 @@
     <p><WithTerms text={sentence(first)} /></p>
     <span class="actions">
       {#each first.actions as action (action.name)}
-        <button type="button" class="button" data-testid="advice-{action.name}" onclick={() => runAction(action, app)}>{labelOf(action)}</button>
+        <button type="button" class="button" data-testid="advice-{action.name}" onclick={() => runAction(action, app)}>
+          {labelOf(action)}
+        </button>
       {/each}
       {#if shown.length > 1}<small>{app.messages.moreMatters(shown.length - 1)}</small>{/if}
-      <button type="button" class="icon-button" data-testid="advice-dismiss" aria-label={app.messages.app.dismiss} title={app.messages.app.dismiss} onclick={() => app.adviceBoard.putAway(connectionId, first)}><Icon name="close" size={14} /></button>
+      <button
+        type="button"
+        class="icon-button"
+        data-testid="advice-dismiss"
+        aria-label={app.messages.app.dismiss}
+        title={app.messages.app.dismiss}
+        onclick={() => app.adviceBoard.putAway(connectionId, first)}
+      >
+        <Icon name="close" size={14} />
+      </button>
     </span>
   </div>
 {/if}

@@ -7,12 +7,16 @@
   const app = getApp()
   const text = $derived(app.messages.advice)
   const missing = $derived(commands.map((command) => text.tells[command] ?? command).join(text.and))
-  const rule = $derived(`ACL SETUSER ${username} ${commands.map((command) => `+${command.toLowerCase().replace(' ', '|')}`).join(' ')}`)
+  const rule = $derived(
+    `ACL SETUSER ${username} ${commands.map((command) => `+${command.toLowerCase().replace(' ', '|')}`).join(' ')}`,
+  )
 </script>
 
 <p role="status" data-testid="barred">
   <span>{text.barred(username, commands.join(', '), missing)}</span>
-  <span class="fix">{text.barredFix} <code>{rule}</code><CopyButton text={() => rule} label={app.messages.app.copy} /></span>
+  <span class="fix">
+    {text.barredFix} <code>{rule}</code><CopyButton text={() => rule} label={app.messages.app.copy} />
+  </span>
 </p>
 
 <style>

@@ -6,7 +6,17 @@
   import PaintedMap from '../../components/PaintedMap.svelte'
   import { pointOf } from '../../components/pointer.ts'
   import { troubleText } from '../../i18n/trouble-words.ts'
-  import { denseLayout, type DenseView, hitDense, nodeShown, panDense, revealTile, tileByKey, WHOLE, zoomDense } from '../../model/dense-layout.ts'
+  import {
+    denseLayout,
+    type DenseView,
+    hitDense,
+    nodeShown,
+    panDense,
+    revealTile,
+    tileByKey,
+    WHOLE,
+    zoomDense,
+  } from '../../model/dense-layout.ts'
   import { type DenseInk, paintDense } from '../../model/dense-paint.ts'
   import type { Point } from '../../model/geometry.ts'
   import { nodeFits } from '../../model/node-filter.ts'
@@ -37,19 +47,56 @@
   const layout = $derived(denseLayout(groupByShard(topology), size))
   const nodes = $derived(new Map(topology.nodes.map((node) => [node.nodeId, node])))
   const shards = $derived(shardsByNode(topology))
-  const shares = $derived(new Map(topology.shards.map((shard) => [shard.letter, shard.slotCount === 0 ? app.messages.topology.noSlots : formatShare(shard.slotCount)])))
-  const fitting = $derived(app.nodeSearch.isOn ? new Set(topology.nodes.filter((node) => nodeFits(node, shards.get(node.nodeId), app.nodeSearch)).map((node) => node.nodeId)) : undefined)
-  const troubledCount = $derived(topology.nodes.filter((node) => node.health !== 'ok' && node.health !== 'unknown').length)
+  const shares = $derived(
+    new Map(
+      topology.shards.map((shard) => [
+        shard.letter,
+        shard.slotCount === 0 ? app.messages.topology.noSlots : formatShare(shard.slotCount),
+      ]),
+    ),
+  )
+  const fitting = $derived(
+    app.nodeSearch.isOn
+      ? new Set(
+          topology.nodes
+            .filter((node) => nodeFits(node, shards.get(node.nodeId), app.nodeSearch))
+            .map((node) => node.nodeId),
+        )
+      : undefined,
+  )
+  const troubledCount = $derived(
+    topology.nodes.filter((node) => node.health !== 'ok' && node.health !== 'unknown').length,
+  )
   const moves = $derived(slotMoves(topology).map((move) => [move.fromNodeId, move.toNodeId] as const))
-  const places = $derived(new Map(app.shownSandbox === undefined ? [] : layout.tiles.flatMap((tile) => tile.nodes.map((node) => [nodes.get(node.nodeId)?.port ?? 0, nodeShown(view, tile, node)] as const))))
+  const places = $derived(
+    new Map(
+      app.shownSandbox === undefined
+        ? []
+        : layout.tiles.flatMap((tile) =>
+            tile.nodes.map((node) => [nodes.get(node.nodeId)?.port ?? 0, nodeShown(view, tile, node)] as const),
+          ),
+    ),
+  )
   const ink = $derived.by((): DenseInk => {
     void app.theme.shown
     const style = getComputedStyle(document.documentElement)
     const value = (name: string) => style.getPropertyValue(name).trim()
     return {
       shards: Array.from({ length: SHARD_COLOR_COUNT }, (_, index) => value(`--shard-${index}`)),
-      none: value('--shard-none'), shardInk: value('--shard-ink'), ground: value('--bg'), raised: value('--surface-raised'), ink: value('--ink'), soft: value('--ink-soft'),
-      bad: value('--bad'), badSoft: value('--bad-soft'), warn: value('--warn'), warnSoft: value('--warn-soft'), accent: value('--accent'), moving: value('--ask'), mono: value('--mono'), sans: value('--sans'),
+      none: value('--shard-none'),
+      shardInk: value('--shard-ink'),
+      ground: value('--bg'),
+      raised: value('--surface-raised'),
+      ink: value('--ink'),
+      soft: value('--ink-soft'),
+      bad: value('--bad'),
+      badSoft: value('--bad-soft'),
+      warn: value('--warn'),
+      warnSoft: value('--warn-soft'),
+      accent: value('--accent'),
+      moving: value('--ask'),
+      mono: value('--mono'),
+      sans: value('--sans'),
     }
   })
 
@@ -61,18 +108,34 @@
   $effect(() => () => show.stop())
   const trace = $derived.by(() => {
     const { current } = app.selection
-    return show.trace ?? (current.kind === 'trace' ? app.traces.of(connectionId).traces.find((each) => each.id === current.traceId) : undefined)
+    return (
+      show.trace ??
+      (current.kind === 'trace'
+        ? app.traces.of(connectionId).traces.find((each) => each.id === current.traceId)
+        : undefined)
+    )
   })
   const visited = $derived(trace?.hops.map((hop) => hop.nodeId ?? nodeAt(topology, hop.node)?.nodeId ?? '') ?? [])
 
   $effect(() => {
     const room = size
-    view = panDense(untrack(() => view), 0, 0, room)
+    view = panDense(
+      untrack(() => view),
+      0,
+      0,
+      room,
+    )
   })
   function paint(ctx: CanvasRenderingContext2D) {
     const { current } = app.selection
     paintDense(ctx, {
-      layout, view, size, nodes, moves, visited, ink,
+      layout,
+      view,
+      size,
+      nodes,
+      moves,
+      visited,
+      ink,
       shareOf: (letter) => shares.get(letter) ?? '',
       fits: (nodeId) => fitting?.has(nodeId) ?? true,
       selectedId: current.kind === 'node' ? current.nodeId : undefined,
@@ -135,11 +198,18 @@
     const { left, top } = opener.getBoundingClientRect()
     const { current } = app.selection
     if (current.kind === 'ports') return openActionMenu({ ports: current.ports }, { x: left, y: top }, opener, app)
-    const tile = layout.tiles.find(({ letter, nodes: members }) => (current.kind === 'shard' ? letter === current.letter : members.some((node) => app.selection.isNode(node.nodeId))))
+    const tile = layout.tiles.find(({ letter, nodes: members }) =>
+      current.kind === 'shard' ? letter === current.letter : members.some((node) => app.selection.isNode(node.nodeId)),
+    )
     const node = tile?.nodes.find(({ nodeId }) => app.selection.isNode(nodeId)) ?? tile?.nodes[0]
     if (tile === undefined || node === undefined) return
     const { x, y, height } = nodeShown(view, tile, node)
-    openActionMenu(current.kind === 'shard' ? { letter: current.letter } : { nodeId: node.nodeId }, { x: left + x, y: top + y + height }, opener, app)
+    openActionMenu(
+      current.kind === 'shard' ? { letter: current.letter } : { nodeId: node.nodeId },
+      { x: left + x, y: top + y + height },
+      opener,
+      app,
+    )
   }
 
   function wheel(event: WheelEvent & { currentTarget: HTMLElement }) {
@@ -181,7 +251,9 @@
   const spoken = $derived.by(() => {
     const { current } = app.selection
     if (current.kind === 'node') return labelOf(current.nodeId)
-    return current.kind === 'shard' ? `${app.messages.inspector.shard(current.letter)}, ${shares.get(current.letter) ?? ''}` : ''
+    return current.kind === 'shard'
+      ? `${app.messages.inspector.shard(current.letter)}, ${shares.get(current.letter) ?? ''}`
+      : ''
   })
 </script>
 
@@ -189,8 +261,25 @@
   <NodeSearchBar shown={fitting?.size ?? topology.nodes.length} all={topology.nodes.length} />
   {#if troubledCount > 0}<span class="troubled">{text.troubled(troubledCount)}</span>{/if}
   <span class="space"></span>
-  <button type="button" class="icon-button" aria-label={text.zoomOut} title={text.zoomOut} onclick={() => zoom(1 / STEP_ZOOM)}><Icon name="minus" size={14} /></button>
-  <button type="button" class="icon-button" aria-label={text.zoomIn} title={text.zoomIn} data-testid="dense-zoom-in" onclick={() => zoom(STEP_ZOOM)}><Icon name="plus" size={14} /></button>
+  <button
+    type="button"
+    class="icon-button"
+    aria-label={text.zoomOut}
+    title={text.zoomOut}
+    onclick={() => zoom(1 / STEP_ZOOM)}
+  >
+    <Icon name="minus" size={14} />
+  </button>
+  <button
+    type="button"
+    class="icon-button"
+    aria-label={text.zoomIn}
+    title={text.zoomIn}
+    data-testid="dense-zoom-in"
+    onclick={() => zoom(STEP_ZOOM)}
+  >
+    <Icon name="plus" size={14} />
+  </button>
   <button type="button" class="icon-button" title={text.hint} onclick={() => (view = WHOLE)}>{text.fit}</button>
 </div>
 <div class="picture">
@@ -211,7 +300,9 @@
     onpointerleave={() => (hovered = undefined)}
     onwheel={wheel}
     onkeydown={steer}
-    {@attach opensMenu((at, opener, event) => (event instanceof KeyboardEvent ? openMenuOfSelected(opener) : openMenu(at, opener)))}
+    {@attach opensMenu((at, opener, event) =>
+      event instanceof KeyboardEvent ? openMenuOfSelected(opener) : openMenu(at, opener),
+    )}
   />
   <FaultLayer {places} {beginsLasso} />
 </div>

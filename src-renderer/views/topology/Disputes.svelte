@@ -11,7 +11,10 @@
   const rows = $derived(matrix.rows.filter((row) => row.disputed.length > 0).slice(0, ROWS_SHOWN))
 
   function names(viewerIds: readonly string[]): string {
-    return text.viewers(viewerIds.slice(0, NAMES_SHOWN).map(nameOf).join(', '), Math.max(0, viewerIds.length - NAMES_SHOWN))
+    return text.viewers(
+      viewerIds.slice(0, NAMES_SHOWN).map(nameOf).join(', '),
+      Math.max(0, viewerIds.length - NAMES_SHOWN),
+    )
   }
 </script>
 
@@ -24,7 +27,9 @@
           <dt><code>{nameOf(row.nodeId)}</code> {text.aspects[aspect]}</dt>
           <dd>
             {#each partiesOf(matrix, row, aspect) as party, index (index)}
-              <span>{text.statement(names(party.viewerIds), beliefText(aspect, party.belief, app.messages, nameOf))}</span>
+              <span>
+                {text.statement(names(party.viewerIds), beliefText(aspect, party.belief, app.messages, nameOf))}
+              </span>
             {/each}
           </dd>
         {/each}

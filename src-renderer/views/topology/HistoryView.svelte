@@ -13,7 +13,14 @@
   const nothing = $derived(nothingChangedText(app.connections.selected?.kind, app.messages))
   const CHANGES_SHOWN = 12
   const entries = $derived(app.timeLine.of(connectionId).entries)
-  const rows = $derived(entries.map((entry, index) => ({ entry, sinceMs: index === 0 ? undefined : entry.atMs - (entries[index - 1]?.atMs ?? entry.atMs) })).toReversed())
+  const rows = $derived(
+    entries
+      .map((entry, index) => ({
+        entry,
+        sinceMs: index === 0 ? undefined : entry.atMs - (entries[index - 1]?.atMs ?? entry.atMs),
+      }))
+      .toReversed(),
+  )
   const shownId = $derived(app.timeLine.shownEntry(connectionId)?.id)
 
   $effect(() => {
@@ -41,13 +48,23 @@
           <ul>
             {#if entry.changes.length === 0}<li>{text.opened}</li>{/if}
             {#each entry.changes.slice(0, CHANGES_SHOWN) as change, index (index)}
-              <li data-kind={change.kind}><MarkShape kind={kindOfChange(change)} /><span>{changeText(change, app.messages)}</span></li>
+              <li data-kind={change.kind}>
+                <MarkShape kind={kindOfChange(change)} /><span>{changeText(change, app.messages)}</span>
+              </li>
             {/each}
             {#if entry.changes.length > CHANGES_SHOWN || entry.moreChanges > 0}
-              <li>{text.more(entry.changes.length - Math.min(CHANGES_SHOWN, entry.changes.length) + entry.moreChanges)}</li>
+              <li>
+                {text.more(entry.changes.length - Math.min(CHANGES_SHOWN, entry.changes.length) + entry.moreChanges)}
+              </li>
             {/if}
           </ul>
-          <button type="button" class="icon-button" onclick={() => void show(entry.id).then(() => app.layout.chooseTopologyMode('graph'))}>{text.showGraph}</button>
+          <button
+            type="button"
+            class="icon-button"
+            onclick={() => void show(entry.id).then(() => app.layout.chooseTopologyMode('graph'))}
+          >
+            {text.showGraph}
+          </button>
         </li>
       {/each}
     </ol>

@@ -26,12 +26,21 @@
   const title = $derived(
     (['health', 'role', 'primary', 'slots', 'epoch', 'link', 'address'] as const)
       .filter((aspect) => belief === undefined || aspect !== 'primary' || belief.role === 'replica')
-      .map((aspect) => `${text.aspects[aspect]}${app.messages.app.colon}${beliefText(aspect, belief, app.messages, nameOf)}`)
+      .map(
+        (aspect) =>
+          `${text.aspects[aspect]}${app.messages.app.colon}${beliefText(aspect, belief, app.messages, nameOf)}`,
+      )
       .join('\n'),
   )
 </script>
 
-<td class:differs={first !== undefined} class:own title={belief === undefined ? text.unknownNode : title} data-testid="matrix-cell" data-differs={cell.differs.join(' ')}>
+<td
+  class:differs={first !== undefined}
+  class:own
+  title={belief === undefined ? text.unknownNode : title}
+  data-testid="matrix-cell"
+  data-differs={cell.differs.join(' ')}
+>
   <span>
     {#if belief === undefined}
       <HealthMark tone="muted" shape="question" />{text.unknownNode}
@@ -44,9 +53,15 @@
       {:else if belief.health !== 'ok'}
         {app.messages.topology.health[belief.health]}
       {:else}
-        {#if shard}<ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} hollow={belief.role !== 'primary'} />{/if}{beliefText('role', belief, app.messages, nameOf)}
+        {#if shard}<ShardBadge
+            letter={shard.letter}
+            colorIndex={shard.colorIndex}
+            hollow={belief.role !== 'primary'}
+          />{/if}{beliefText('role', belief, app.messages, nameOf)}
       {/if}
-      {#if belief.linkState === 'disconnected' && !cell.differs.includes('link')}<span class="cut">{text.says.link.disconnected}</span>{/if}
+      {#if belief.linkState === 'disconnected' && !cell.differs.includes('link')}<span class="cut">
+          {text.says.link.disconnected}
+        </span>{/if}
     {/if}
   </span>
 </td>

@@ -9,12 +9,22 @@
 
   function label(edge: MoveEdge): string {
     const [only] = edge.slots
-    return edge.slots.length === 1 && only !== undefined ? app.messages.trace.slot(only) : app.messages.topology.moving(edge.slots.length)
+    return edge.slots.length === 1 && only !== undefined
+      ? app.messages.trace.slot(only)
+      : app.messages.topology.moving(edge.slots.length)
   }
 </script>
 
 <defs>
-  <marker id="move-arrow" viewBox="0 0 10 10" refX="8" refY="5" markerWidth="7" markerHeight="7" orient="auto-start-reverse">
+  <marker
+    id="move-arrow"
+    viewBox="0 0 10 10"
+    refX="8"
+    refY="5"
+    markerWidth="7"
+    markerHeight="7"
+    orient="auto-start-reverse"
+  >
     <path d="M0 0 10 5 0 10z" />
   </marker>
 </defs>

@@ -37,9 +37,15 @@
   const address = $derived(formatAddress(node))
   const label = $derived(text.nodeLabel(address, role, shard?.letter ?? '', text.health[node.health]))
   const change = $derived(app.topologies.roleChange(node.nodeId))
-  const changeText = $derived(change === undefined ? undefined : change.role === 'primary' ? text.becamePrimary : text.becameReplica)
+  const changeText = $derived(
+    change === undefined ? undefined : change.role === 'primary' ? text.becamePrimary : text.becameReplica,
+  )
   const healthText = $derived(
-    former ? text.replacedShort : node.health === 'ok' && node.replicationLagBytes !== undefined && node.replicationLagBytes > 0 ? text.lag(formatBytes(node.replicationLagBytes)) : text.health[node.health],
+    former
+      ? text.replacedShort
+      : node.health === 'ok' && node.replicationLagBytes !== undefined && node.replicationLagBytes > 0
+        ? text.lag(formatBytes(node.replicationLagBytes))
+        : text.health[node.health],
   )
   // A problem or a new role is more important than the host. If both do not fit, only the port is shown.
   const aside = $derived(changeText ?? healthText)
@@ -49,17 +55,28 @@
     if (box.form === 'chip') return portTells ? `:${node.port}` : shortenLeft(node.host, box.width - 24)
     if (box.form === 'card') return shortenLeft(address, (box.width - CARD_ROOM) * CARD_SCALE)
     const besideAside = box.width - ROW_ROOM - labelWidth(aside)
-    if (asideWanted && asideFits) return labelWidth(address, 'mono') <= besideAside ? address : portTells ? `:${node.port}` : shortenLeft(node.host, besideAside)
+    if (asideWanted && asideFits)
+      return labelWidth(address, 'mono') <= besideAside
+        ? address
+        : portTells
+          ? `:${node.port}`
+          : shortenLeft(node.host, besideAside)
     return shortenLeft(address, box.width - ROW_ROOM)
   })
   const asideShown = $derived(asideFits && box.width - ROW_ROOM - labelWidth(shownAddress, 'mono') >= labelWidth(aside))
   const middle = $derived(box.height / 2)
   const detail = $derived.by(() => {
     if (node.role !== 'primary') return text.role[node.role]
-    if (app.shownTopology?.kind !== 'cluster') return node.keyCount === undefined || node.health !== 'ok' ? role : `${role} · ${text.keys(formatCount(node.keyCount))}`
-    if (node.health === 'fail' && shard?.primaryId === node.nodeId && shard.slotCount > 0) return text.slotsLost(formatCount(shard.slotCount))
+    if (app.shownTopology?.kind !== 'cluster')
+      return node.keyCount === undefined || node.health !== 'ok'
+        ? role
+        : `${role} · ${text.keys(formatCount(node.keyCount))}`
+    if (node.health === 'fail' && shard?.primaryId === node.nodeId && shard.slotCount > 0)
+      return text.slotsLost(formatCount(shard.slotCount))
     const share = shard === undefined || shard.slotCount === 0 ? text.noSlots : formatShare(shard.slotCount)
-    return node.keyCount === undefined || node.health !== 'ok' ? share : `${share} · ${text.keys(formatCount(node.keyCount))}`
+    return node.keyCount === undefined || node.health !== 'ok'
+      ? share
+      : `${share} · ${text.keys(formatCount(node.keyCount))}`
   })
   // The health mark already shows the health, so the word is left out first if there is too little room.
   const cardText = $derived.by(() => {
@@ -114,17 +131,29 @@
     <text class="letter" x="22" y="26">{shard?.letter ?? '?'}</text>
     <text class="address" x="44" y="26">{shownAddress}</text>
     <text class="detail {look.tone}" x="44" y="45">{cardText}</text>
-    <svg x="15" y="40" data-testid="node-health-{node.port}" data-health={node.health}><title>{text.health[node.health]}</title><HealthMark {...look} /></svg>
+    <svg x="15" y="40" data-testid="node-health-{node.port}" data-health={node.health}>
+      <title>{text.health[node.health]}</title><HealthMark {...look} />
+    </svg>
   {:else if box.form === 'row'}
     <rect class="badge" x="8" y={middle - 9} width="18" height="18" rx="5" />
     <text class="letter small" x="17" y={middle + 4.5}>{shard?.letter ?? '?'}</text>
     <text class="address small" x="34" y={middle + 4.5}>{shownAddress}</text>
     {#if asideShown}
-      <text class="trouble {changeText !== undefined ? 'change' : former ? '' : look.tone}" x={box.width - 26} y={middle + 4.5}>{aside}</text>
+      <text
+        class="trouble {changeText !== undefined ? 'change' : former ? '' : look.tone}"
+        x={box.width - 26}
+        y={middle + 4.5}
+      >
+        {aside}
+      </text>
     {/if}
-    <svg x={box.width - 21} y={middle - 7} data-testid="node-health-{node.port}" data-health={node.health}><title>{text.health[node.health]}</title><HealthMark {...look} /></svg>
+    <svg x={box.width - 21} y={middle - 7} data-testid="node-health-{node.port}" data-health={node.health}>
+      <title>{text.health[node.health]}</title><HealthMark {...look} />
+    </svg>
   {:else}
-    <svg x="5" y={middle - 6} data-testid="node-health-{node.port}" data-health={node.health}><title>{text.health[node.health]}</title><HealthMark {...look} size={12} /></svg>
+    <svg x="5" y={middle - 6} data-testid="node-health-{node.port}" data-health={node.health}>
+      <title>{text.health[node.health]}</title><HealthMark {...look} size={12} />
+    </svg>
     <text class="address small" x="20" y={middle + 4.5}>{shownAddress}</text>
   {/if}
 </g>

@@ -7,8 +7,19 @@
 </script>
 
 <div class="search">
-  <input class="input" type="search" aria-label={text.filter} placeholder={text.filter} data-testid="node-search" bind:value={app.nodeSearch.text} autocomplete="off" spellcheck="false" />
-  <label><input type="checkbox" data-testid="troubled-only" bind:checked={app.nodeSearch.troubledOnly} />{text.troubledOnly}</label>
+  <input
+    class="input"
+    type="search"
+    aria-label={text.filter}
+    placeholder={text.filter}
+    data-testid="node-search"
+    bind:value={app.nodeSearch.text}
+    autocomplete="off"
+    spellcheck="false"
+  />
+  <label>
+    <input type="checkbox" data-testid="troubled-only" bind:checked={app.nodeSearch.troubledOnly} />{text.troubledOnly}
+  </label>
   {#if app.nodeSearch.isOn}<span role="status">{text.nodesShown(shown, all)}</span>{/if}
 </div>
 

@@ -20,7 +20,9 @@
   class:place={isPlace}
   class:over={isPlace && app.carrying.overId === primaryId}
   data-drop-node={primaryId}
-  {@attach opensMenu((at, opener) => box.letter !== undefined && openActionMenu({ letter: box.letter }, at, opener, app))}
+  {@attach opensMenu(
+    (at, opener) => box.letter !== undefined && openActionMenu({ letter: box.letter }, at, opener, app),
+  )}
   style:--shard={shardColor(box.colorIndex)}
   style:transform="translate({box.x}px, {box.y}px)"
   aria-hidden="true"

@@ -29,14 +29,26 @@
   function carry(event: PointerEvent, shard: Shard) {
     const load = () => {
       const scene = sceneIn(app)
-      return scene?.mayChange === true ? loadFor(handSlots(shard, scene), app.messages.actions.slotsOf(formatCount(shard.slotCount), shard.letter), app) : undefined
+      return scene?.mayChange === true
+        ? loadFor(
+            handSlots(shard, scene),
+            app.messages.actions.slotsOf(formatCount(shard.slotCount), shard.letter),
+            app,
+          )
+        : undefined
     }
     app.carrying.grab(event, { load })
   }
 </script>
 
 <g role="group" aria-label={text.ringLabel(topology.shards.length)}>
-  <circle class="track" cx={ring.centre.x} cy={ring.centre.y} r={middleRadius} stroke-width={ring.outerRadius - ring.innerRadius} />
+  <circle
+    class="track"
+    cx={ring.centre.x}
+    cy={ring.centre.y}
+    r={middleRadius}
+    stroke-width={ring.outerRadius - ring.innerRadius}
+  />
   {#each ring.spokes as spoke, index (`${spoke.letter}${index}`)}
     <path class="spoke" d={spoke.path} style:--shard={shardColor(spoke.colorIndex)} />
   {/each}
@@ -55,13 +67,20 @@
       {@attach opensMenu((at, opener) => openActionMenu({ letter: shard.letter }, at, opener, app))}
       onkeydown={(event) => event.key === 'Enter' && select(event, shard.letter)}
     >
-      <title>{app.messages.inspector.shard(shard.letter)} · {formatShare(shard.slotCount)} · {shard.slotCount} {text.slotsShort}{isDown(shard, topology) ? ` · ${app.messages.inspector.uncovered}` : ''}{mayCarry ? ` · ${app.messages.actions.dragHint}` : ''}</title>
+      <title>
+        {app.messages.inspector.shard(shard.letter)} · {formatShare(shard.slotCount)} · {shard.slotCount}
+        {text.slotsShort}{isDown(shard, topology) ? ` · ${app.messages.inspector.uncovered}` : ''}{mayCarry
+          ? ` · ${app.messages.actions.dragHint}`
+          : ''}
+      </title>
       {#each ring.arcs.filter((arc) => arc.letter === shard.letter) as arc (arc.first)}
         <path d={arc.path} />
       {/each}
     </g>
   {/each}
-  <text class="count" class:short={topology.slotsServed < 16384} x={ring.centre.x} y={ring.centre.y - 2}>{formatCount(topology.slotsServed)}</text>
+  <text class="count" class:short={topology.slotsServed < 16384} x={ring.centre.x} y={ring.centre.y - 2}>
+    {formatCount(topology.slotsServed)}
+  </text>
   <text class="unit" x={ring.centre.x} y={ring.centre.y + 16}>/ {formatCount(16384)} {text.slotsShort}</text>
 </g>
 

@@ -19,8 +19,18 @@
 <g aria-hidden="true">
   <rect class="track" x={MARGIN} y="4" width={Math.max(0, width - 2 * MARGIN)} height="14" rx="4" />
   {#each topology.shards as shard (shard.letter)}
-    <g style:--shard={shardColor(shard.colorIndex)} class:down={isDown(shard, topology)} class:faded={app.selection.current.kind === 'shard' && app.selection.current.letter !== shard.letter}>
-      <title>{app.messages.inspector.shard(shard.letter)} · {slotRangesText(shard.slotRanges, 6, app.messages.inspector.more)}</title>
+    <g
+      style:--shard={shardColor(shard.colorIndex)}
+      class:down={isDown(shard, topology)}
+      class:faded={app.selection.current.kind === 'shard' && app.selection.current.letter !== shard.letter}
+    >
+      <title>
+        {app.messages.inspector.shard(shard.letter)} · {slotRangesText(
+          shard.slotRanges,
+          6,
+          app.messages.inspector.more,
+        )}
+      </title>
       {#each shard.slotRanges as [first, last] (first)}
         <rect class="range" x={MARGIN + first * scale} y="4" width={(last - first + 1) * scale} height="14" />
       {/each}

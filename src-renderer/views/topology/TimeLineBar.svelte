@@ -23,11 +23,19 @@
   let playing = $state(false)
   let track = $state<HTMLElement>()
   // The right end is the present, which is always a little later than the last change.
-  const scale = $derived({ fromMs: past.openedAtMs, toMs: Math.max(nowMs, (past.entries.at(-1)?.atMs ?? 0) + 1, past.openedAtMs + 30_000), width })
+  const scale = $derived({
+    fromMs: past.openedAtMs,
+    toMs: Math.max(nowMs, (past.entries.at(-1)?.atMs ?? 0) + 1, past.openedAtMs + 30_000),
+    width,
+  })
   const marks = $derived(timeMarks(past.entries, scale))
   const at = $derived(isPast && shown !== undefined ? xOfTime(scale, shown.atMs) : xOfTime(scale, nowMs))
   const index = $derived(past.entries.findIndex((entry) => entry.id === shown?.id))
-  const sentence = $derived(shown === undefined || shown.changes.length === 0 ? text.opened : shown.changes.map((change) => changeText(change, app.messages)).join(' · '))
+  const sentence = $derived(
+    shown === undefined || shown.changes.length === 0
+      ? text.opened
+      : shown.changes.map((change) => changeText(change, app.messages)).join(' · '),
+  )
 
   $effect(() => {
     const asked = connectionId
@@ -64,7 +72,12 @@
   }
 
   function steer(event: KeyboardEvent) {
-    const step = event.key === 'ArrowLeft' || event.key === 'ArrowDown' ? -1 : event.key === 'ArrowRight' || event.key === 'ArrowUp' ? 1 : 0
+    const step =
+      event.key === 'ArrowLeft' || event.key === 'ArrowDown'
+        ? -1
+        : event.key === 'ArrowRight' || event.key === 'ArrowUp'
+          ? 1
+          : 0
     const target = event.key === 'Home' ? past.entries[0] : event.key === 'End' ? past.entries.at(-1) : undefined
     if (step === 0 && target === undefined) return
     event.preventDefault()
@@ -76,9 +89,39 @@
 
 <section class:past={isPast} aria-label={text.label} data-testid="time-line">
   <div class="controls">
-    <button type="button" class="icon-button turned" aria-label={text.earlier} title={text.earlier} disabled={index <= 0} data-testid="time-earlier" onclick={() => app.timeLine.step(connectionId, -1)}><Icon name="arrow" size={14} /></button>
-    <button type="button" class="icon-button" aria-label={playing ? text.pause : text.play} title={playing ? text.pause : text.play} disabled={happened.length === 0} data-testid="time-play" onclick={play}><Icon name={playing ? 'stop' : 'play'} size={14} /></button>
-    <button type="button" class="icon-button" aria-label={text.later} title={text.later} disabled={!isPast} data-testid="time-later" onclick={() => app.timeLine.step(connectionId, 1)}><Icon name="arrow" size={14} /></button>
+    <button
+      type="button"
+      class="icon-button turned"
+      aria-label={text.earlier}
+      title={text.earlier}
+      disabled={index <= 0}
+      data-testid="time-earlier"
+      onclick={() => app.timeLine.step(connectionId, -1)}
+    >
+      <Icon name="arrow" size={14} />
+    </button>
+    <button
+      type="button"
+      class="icon-button"
+      aria-label={playing ? text.pause : text.play}
+      title={playing ? text.pause : text.play}
+      disabled={happened.length === 0}
+      data-testid="time-play"
+      onclick={play}
+    >
+      <Icon name={playing ? 'stop' : 'play'} size={14} />
+    </button>
+    <button
+      type="button"
+      class="icon-button"
+      aria-label={text.later}
+      title={text.later}
+      disabled={!isPast}
+      data-testid="time-later"
+      onclick={() => app.timeLine.step(connectionId, 1)}
+    >
+      <Icon name="arrow" size={14} />
+    </button>
   </div>
   <div class="middle">
     <div
@@ -99,7 +142,18 @@
     >
       <div class="line"></div>
       {#each marks as mark (mark.entries[0]?.id)}
-        <span class="mark" style:left="{mark.x}px" title={mark.entries.map((entry) => `${formatClock(entry.atMs)} ${entry.changes.map((change) => changeText(change, app.messages)).join(' · ')}`).join('\n')} data-testid="time-mark" data-kind={mark.kind}>
+        <span
+          class="mark"
+          style:left="{mark.x}px"
+          title={mark.entries
+            .map(
+              (entry) =>
+                `${formatClock(entry.atMs)} ${entry.changes.map((change) => changeText(change, app.messages)).join(' · ')}`,
+            )
+            .join('\n')}
+          data-testid="time-mark"
+          data-kind={mark.kind}
+        >
           <MarkShape kind={mark.kind} />
         </span>
       {/each}
@@ -107,10 +161,21 @@
     </div>
     <p class="truncate" data-testid="time-told">
       {#if happened.length === 0}<span class="truncate" title={nothing}>{nothing}</span>
-      {:else if shown}<b>{formatClock(shown.atMs)}</b>{#if shown.changes.length > 0}<MarkShape kind={gravest(shown)} />{/if}<span class="truncate" title={sentence}>{sentence}</span>{/if}
+      {:else if shown}<b>{formatClock(shown.atMs)}</b>{#if shown.changes.length > 0}<MarkShape
+            kind={gravest(shown)}
+          />{/if}<span class="truncate" title={sentence}>{sentence}</span>{/if}
     </p>
   </div>
-  <button type="button" class="button live" class:on={!isPast} disabled={!isPast} data-testid="time-live" onclick={() => app.timeLine.goLive()}>{isPast ? text.backToLive : text.live}</button>
+  <button
+    type="button"
+    class="button live"
+    class:on={!isPast}
+    disabled={!isPast}
+    data-testid="time-live"
+    onclick={() => app.timeLine.goLive()}
+  >
+    {isPast ? text.backToLive : text.live}
+  </button>
 </section>
 
 <style>

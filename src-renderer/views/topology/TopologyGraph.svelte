@@ -34,7 +34,9 @@
   const shards = $derived(shardsByNode(topology))
   const portTells = $derived(new Set(topology.nodes.map(({ port }) => port)).size === topology.nodes.length)
   const edges = $derived(moveEdges(slotMoves(topology), layout))
-  const places = $derived(new Map(boxes.map(({ nodeId, x, y, width, height }) => [nodes.get(nodeId)?.port ?? 0, { x, y, width, height }])))
+  const places = $derived(
+    new Map(boxes.map(({ nodeId, x, y, width, height }) => [nodes.get(nodeId)?.port ?? 0, { x, y, width, height }])),
+  )
 
   const show = new TraceShow()
   $effect(() => {
@@ -44,7 +46,9 @@
   $effect(() => () => show.stop())
   const selectedTrace = $derived.by(() => {
     const { current } = app.selection
-    return current.kind === 'trace' ? app.traces.of(connectionId).traces.find((trace) => trace.id === current.traceId) : undefined
+    return current.kind === 'trace'
+      ? app.traces.of(connectionId).traces.find((trace) => trace.id === current.traceId)
+      : undefined
   })
   // Selecting a trace stops the animation of another one. A command that runs later is animated again.
   $effect(() => {
@@ -60,7 +64,13 @@
   {#if width > 0}
     <!-- A click on the background only clears the selection. All nodes and shards can be reached with the keyboard. -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
-    <svg width={layout.width} height={layout.height} role="group" aria-label={text.label} onclick={() => app.selection.clear()}>
+    <svg
+      width={layout.width}
+      height={layout.height}
+      role="group"
+      aria-label={text.label}
+      onclick={() => app.selection.clear()}
+    >
       {#if layout.ring}
         <SlotRingPicture ring={layout.ring} {topology} />
       {:else if topology.kind === 'cluster'}
@@ -72,7 +82,13 @@
       {#each boxes as box (box.nodeId)}
         {@const node = nodes.get(box.nodeId)}
         {#if node}
-          <NodeMark {node} {box} {portTells} shard={shards.get(box.nodeId)} dimmed={!live && selectedTrace !== undefined && !visited.has(box.nodeId)} />
+          <NodeMark
+            {node}
+            {box}
+            {portTells}
+            shard={shards.get(box.nodeId)}
+            dimmed={!live && selectedTrace !== undefined && !visited.has(box.nodeId)}
+          />
         {/if}
       {/each}
       <MoveEdges {edges} quiet={legs.length > 0} />

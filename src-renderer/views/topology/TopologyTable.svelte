@@ -31,7 +31,12 @@
   const all = $derived(
     groupByShard(topology).flatMap((group) => {
       const nodes = group.primary === undefined ? group.replicas : [group.primary, ...group.replicas]
-      return nodes.map((node, index) => ({ node, shard: group.shard, leads: node.role === 'primary' && !isFormerPrimary(group.shard, node.nodeId), firstOfShard: index === 0 }))
+      return nodes.map((node, index) => ({
+        node,
+        shard: group.shard,
+        leads: node.role === 'primary' && !isFormerPrimary(group.shard, node.nodeId),
+        firstOfShard: index === 0,
+      }))
     }),
   )
 
@@ -39,7 +44,9 @@
   const wanted = $derived(app.drills.duePorts(app.shownSandbox?.sandboxId))
   const isCluster = $derived(topology.kind === 'cluster')
   const columnCount = $derived(isCluster ? 11 : 10)
-  const rows = $derived(app.nodeSearch.isOn ? all.filter(({ node, shard }) => nodeFits(node, shard, app.nodeSearch)) : all)
+  const rows = $derived(
+    app.nodeSearch.isOn ? all.filter(({ node, shard }) => nodeFits(node, shard, app.nodeSearch)) : all,
+  )
   // A cluster may have a thousand nodes, so only the visible rows are in the document.
   const seen = $derived(visibleRows(rows.length, ROW_HEIGHT, scrollTop, viewHeight))
 
@@ -68,9 +75,13 @@
         <th>{text.columns.role}</th>
         {#if !isCluster}<th>{app.messages.inspector.replicaOf}</th>{/if}
         <th>{text.columns.health}</th>
-        {#if isCluster}<th><Term term="slot" text={text.columns.slots} /></th><th class="number">{text.columns.share}</th>{/if}
+        {#if isCluster}<th><Term term="slot" text={text.columns.slots} /></th><th class="number">
+            {text.columns.share}
+          </th>{/if}
         <th class="number">{text.columns.keys}</th>
-        {#if !isCluster}<th class="number" title={app.messages.replication.offsetHint}>{app.messages.replication.details.offset}</th>{/if}
+        {#if !isCluster}<th class="number" title={app.messages.replication.offsetHint}>
+            {app.messages.replication.details.offset}
+          </th>{/if}
         <th><Term term="lag" text={text.columns.lag} /></th>
         {#if isCluster}<th class="number"><Term term="epoch" text={text.columns.epoch} /></th>{/if}
         <th>{text.columns.version}</th>
@@ -78,29 +89,70 @@
       </tr>
     </thead>
     <tbody>
-      {#if seen.first > 0}<tr class="gap" aria-hidden="true" style:height="{seen.first * ROW_HEIGHT}px"><td colspan={columnCount}></td></tr>{/if}
+      {#if seen.first > 0}<tr class="gap" aria-hidden="true" style:height="{seen.first * ROW_HEIGHT}px">
+          <td colspan={columnCount}></td>
+        </tr>{/if}
       {#each rows.slice(seen.first, seen.end) as { node, shard, leads, firstOfShard }, index (node.nodeId)}
         {@const ranges = shard && leads ? formatSlotRanges(shard.slotRanges, 3) : undefined}
         {@const isSelected = app.selection.isNode(node.nodeId) || app.selection.hasPort(node.port)}
-        <tr aria-rowindex={seen.first + index + 2} class:first={firstOfShard} class:selected={isSelected} class:wanted={wanted.includes(node.port)} data-testid="node-{node.port}" data-role={node.role} onclick={(event) => pickNode(node, event, app)} {@attach opensMenu((at, opener) => openActionMenu({ nodeId: node.nodeId }, at, opener.querySelector('th button') ?? opener, app))}>
+        <tr
+          aria-rowindex={seen.first + index + 2}
+          class:first={firstOfShard}
+          class:selected={isSelected}
+          class:wanted={wanted.includes(node.port)}
+          data-testid="node-{node.port}"
+          data-role={node.role}
+          onclick={(event) => pickNode(node, event, app)}
+          {@attach opensMenu((at, opener) =>
+            openActionMenu({ nodeId: node.nodeId }, at, opener.querySelector('th button') ?? opener, app),
+          )}
+        >
           <td><ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={!leads} /></td>
-          <th scope="row"><button type="button" class="mono" aria-pressed={isSelected}>{formatAddress(node)}</button></th>
+          <th scope="row">
+            <button type="button" class="mono" aria-pressed={isSelected}>{formatAddress(node)}</button>
+          </th>
           <td>{node.role === 'primary' && !leads ? text.replaced : text.role[node.role]}</td>
           {#if !isCluster}<td class="mono">{sourceOf(node)}</td>{/if}
           <td>
-            <span class="health" data-testid="node-health-{node.port}" data-health={node.health} title={troubleText(node, app.messages)}><HealthMark {...serverLook(node)} />{#if isCluster && (node.health === 'pfail' || node.health === 'fail')}<Term term={node.health} text={text.health[node.health]} />{:else}{text.health[node.health]}{/if}<FaultMarks port={node.port} marks={marks?.get(node.port)} /></span>
+            <span
+              class="health"
+              data-testid="node-health-{node.port}"
+              data-health={node.health}
+              title={troubleText(node, app.messages)}
+            >
+              <HealthMark
+                {...serverLook(node)}
+              />{#if isCluster && (node.health === 'pfail' || node.health === 'fail')}<Term
+                  term={node.health}
+                  text={text.health[node.health]}
+                />{:else}{text.health[node.health]}{/if}<FaultMarks port={node.port} marks={marks?.get(node.port)} />
+            </span>
           </td>
-          {#if isCluster}<td class="mono ranges">{ranges === undefined ? '' : ranges.text || text.noSlots}{ranges !== undefined && ranges.hiddenCount > 0 ? ` ${app.messages.inspector.more(ranges.hiddenCount)}` : ''}</td>
-          <td class="number">{leads && shard ? formatShare(shard.slotCount) : ''}</td>{/if}
+          {#if isCluster}<td class="mono ranges">
+              {ranges === undefined ? '' : ranges.text || text.noSlots}{ranges !== undefined && ranges.hiddenCount > 0
+                ? ` ${app.messages.inspector.more(ranges.hiddenCount)}`
+                : ''}
+            </td>
+            <td class="number">{leads && shard ? formatShare(shard.slotCount) : ''}</td>{/if}
           <td class="number">{node.keyCount === undefined ? app.messages.app.unknown : formatCount(node.keyCount)}</td>
-          {#if !isCluster}<td class="number">{node.replication === undefined ? app.messages.app.unknown : formatCount(node.replication.offset)}</td>{/if}
+          {#if !isCluster}<td class="number">
+              {node.replication === undefined ? app.messages.app.unknown : formatCount(node.replication.offset)}
+            </td>{/if}
           <td>{lag(node)}</td>
           {#if isCluster}<td class="number">{node.configEpoch}</td>{/if}
-          <td>{node.version === undefined ? app.messages.app.unknown : `${node.server ?? ''} ${node.version}`.trim()}</td>
+          <td>
+            {node.version === undefined ? app.messages.app.unknown : `${node.server ?? ''} ${node.version}`.trim()}
+          </td>
           <td class="actions"><ActionButton subject={{ nodeId: node.nodeId }} name={formatAddress(node)} isSmall /></td>
         </tr>
       {/each}
-      {#if seen.end < rows.length}<tr class="gap" aria-hidden="true" style:height="{(rows.length - seen.end) * ROW_HEIGHT}px"><td colspan={columnCount}></td></tr>{/if}
+      {#if seen.end < rows.length}<tr
+          class="gap"
+          aria-hidden="true"
+          style:height="{(rows.length - seen.end) * ROW_HEIGHT}px"
+        >
+          <td colspan={columnCount}></td>
+        </tr>{/if}
     </tbody>
   </table>
   {#if rows.length === 0}<p>{app.messages.insight.noNodeFits}</p>{/if}

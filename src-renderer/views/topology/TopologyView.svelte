@@ -32,7 +32,12 @@
   const moving = $derived(topology ? slotMoves(topology).reduce((sum, move) => sum + move.slots.length, 0) : 0)
   const disputed = $derived(topology?.disputedCount ?? 0)
   // Advice would offer to mend what a lesson or a drill has broken on purpose.
-  const isTeaching = $derived(app.selection.current.kind === 'trial' && app.trials.step !== undefined && topology?.kind === 'cluster' && app.sandboxes.ofConnection(connection?.connectionId ?? '') !== undefined)
+  const isTeaching = $derived(
+    app.selection.current.kind === 'trial' &&
+      app.trials.step !== undefined &&
+      topology?.kind === 'cluster' &&
+      app.sandboxes.ofConnection(connection?.connectionId ?? '') !== undefined,
+  )
   const isDrilling = $derived(app.drills.runIn(app.shownSandbox?.sandboxId)?.status === 'running')
 
   /** Hiding the time line also returns to the present. */
@@ -41,25 +46,50 @@
     if (!app.layout.timeLineShown) app.timeLine.goLive()
   }
 
-  const STATE_MARK = { ok: { tone: 'ok', shape: 'check' }, fail: { tone: 'bad', shape: 'cross' }, unknown: { tone: 'muted', shape: 'question' } } as const
+  const STATE_MARK = {
+    ok: { tone: 'ok', shape: 'check' },
+    fail: { tone: 'bad', shape: 'cross' },
+    unknown: { tone: 'muted', shape: 'question' },
+  } as const
 </script>
 
-<section aria-label={text.label} data-testid="topology" class:stale={broken} data-taken={topology?.takenAtMs} data-epoch={topology?.currentEpoch}>
+<section
+  aria-label={text.label}
+  data-testid="topology"
+  class:stale={broken}
+  data-taken={topology?.takenAtMs}
+  data-epoch={topology?.currentEpoch}
+>
   {#if topology !== undefined && connection !== undefined}
     <header>
       <h2 class="truncate" title={connection.name}>{connection.name}</h2>
       <span class="fact state {topology.state}" data-testid="cluster-state">
-        <HealthMark {...STATE_MARK[topology.state]} /><span class="long">{topology.kind === 'cluster' ? text.stateLabel : app.messages.inspector.state}{app.messages.app.colon}</span>{text.states[topology.state]}
+        <HealthMark {...STATE_MARK[topology.state]} /><span class="long">
+          {topology.kind === 'cluster' ? text.stateLabel : app.messages.inspector.state}{app.messages.app.colon}
+        </span>{text.states[topology.state]}
       </span>
       <!-- A term on the hidden line scrolls into sight when it gets the focus. -->
       <div class="facts" onfocusout={({ currentTarget }) => currentTarget.scrollTo(0, 0)}>
-        {#if isPast}<span class="fact past" role="status" title={app.messages.timeLine.pastHint} data-testid="past">{app.messages.timeLine.past(formatClock(app.timeLine.shownEntry(connection.connectionId)?.atMs ?? 0))}</span>{/if}
-        {#if broken}<span class="fact past">{app.messages.advice.silentShort(formatClock(connection.statusSinceMs).slice(0, 8))}</span>{/if}
-        {#if disputed > 0}<button type="button" class="fact disputed" data-testid="disputed" onclick={() => app.layout.chooseTopologyMode('views')}><HealthMark tone="warn" shape="bang" />{app.messages.insight.disputed(disputed)}</button>{/if}
+        {#if isPast}<span class="fact past" role="status" title={app.messages.timeLine.pastHint} data-testid="past">
+            {app.messages.timeLine.past(formatClock(app.timeLine.shownEntry(connection.connectionId)?.atMs ?? 0))}
+          </span>{/if}
+        {#if broken}<span class="fact past">
+            {app.messages.advice.silentShort(formatClock(connection.statusSinceMs).slice(0, 8))}
+          </span>{/if}
+        {#if disputed > 0}<button
+            type="button"
+            class="fact disputed"
+            data-testid="disputed"
+            onclick={() => app.layout.chooseTopologyMode('views')}
+          >
+            <HealthMark tone="warn" shape="bang" />{app.messages.insight.disputed(disputed)}
+          </button>{/if}
         {#if moving > 0}<span class="fact moving">{text.moving(moving)}</span>{/if}
         {#if broken}<!-- What was true once is not told as if it were. -->
         {:else if topology.kind === 'cluster'}
-          <span class="fact"><WithTerms text={text.slotsServed(formatCount(topology.slotsServed), formatCount(SLOT_COUNT))} /></span>
+          <span class="fact">
+            <WithTerms text={text.slotsServed(formatCount(topology.slotsServed), formatCount(SLOT_COUNT))} />
+          </span>
           <span class="fact"><WithTerms text={text.epoch(topology.currentEpoch)} /></span>
         {:else}
           <span class="fact" data-testid="server-kind">{app.messages.connect.kind[topology.kind]}</span>
@@ -68,13 +98,37 @@
       </div>
       <div class="segmented" role="group" aria-label={text.viewMode}>
         {#each TOPOLOGY_MODES as mode (mode)}
-          <button type="button" data-testid="topology-{mode}" aria-pressed={app.layout.topologyMode === mode} onclick={() => app.layout.chooseTopologyMode(mode)}>{mode === 'views' && topology.sentinelGroups !== undefined ? app.messages.sentinels.mode : app.messages.insight.modes[mode]}</button>
+          <button
+            type="button"
+            data-testid="topology-{mode}"
+            aria-pressed={app.layout.topologyMode === mode}
+            onclick={() => app.layout.chooseTopologyMode(mode)}
+          >
+            {mode === 'views' && topology.sentinelGroups !== undefined
+              ? app.messages.sentinels.mode
+              : app.messages.insight.modes[mode]}
+          </button>
         {/each}
       </div>
-      <button type="button" class="icon-button" data-testid="time-line-toggle" aria-pressed={app.layout.timeLineShown} aria-label={app.messages.timeLine.toggle} title={app.messages.timeLine.toggle} onclick={() => toggleTimeLine()}><Icon name="clock" /></button>
+      <button
+        type="button"
+        class="icon-button"
+        data-testid="time-line-toggle"
+        aria-pressed={app.layout.timeLineShown}
+        aria-label={app.messages.timeLine.toggle}
+        title={app.messages.timeLine.toggle}
+        onclick={() => toggleTimeLine()}
+      >
+        <Icon name="clock" />
+      </button>
     </header>
     {#if broken}
-      <p class="broken" role="alert" data-testid="broken">{inSequence(app.messages.advice.silentSince(formatClock(connection.statusSinceMs).slice(0, 8)), ...(connection.reason === undefined ? [] : [app.messages.told(connection.reason)]))}</p>
+      <p class="broken" role="alert" data-testid="broken">
+        {inSequence(
+          app.messages.advice.silentSince(formatClock(connection.statusSinceMs).slice(0, 8)),
+          ...(connection.reason === undefined ? [] : [app.messages.told(connection.reason)]),
+        )}
+      </p>
     {:else if connection.reason !== undefined}
       <p class="broken" role="alert" data-testid="connection-notice">{app.messages.told(connection.reason)}</p>
     {:else if topology.barred !== undefined}
@@ -97,13 +151,21 @@
     {:else if app.layout.topologyMode === 'views' && topology.sentinelGroups !== undefined}
       <SentinelView {topology} groups={topology.sentinelGroups} connectionId={connection.connectionId} />
     {:else if app.layout.topologyMode === 'views' && topology.kind !== 'cluster'}
-      <div class="fill"><EmptyState icon="topology" title={app.messages.withoutCluster.viewsTitle} hint={app.messages.withoutCluster.views[topology.kind]} /></div>
+      <div class="fill">
+        <EmptyState
+          icon="topology"
+          title={app.messages.withoutCluster.viewsTitle}
+          hint={app.messages.withoutCluster.views[topology.kind]}
+        />
+      </div>
     {:else if app.layout.topologyMode === 'views'}
       <ViewsMatrix topology={app.topology ?? topology} connectionId={connection.connectionId} />
     {:else}
       <HistoryView connectionId={connection.connectionId} />
     {/if}
-    {#if app.layout.timeLineShown}{#key connection.connectionId}<TimeLineBar connectionId={connection.connectionId} />{/key}{/if}
+    {#if app.layout.timeLineShown}{#key connection.connectionId}<TimeLineBar
+          connectionId={connection.connectionId}
+        />{/key}{/if}
   {:else if broken && connection !== undefined}
     <EmptyState icon="alert" title={text.brokenConnection} hint={app.messages.told(connection.reason ?? '')} />
   {:else if app.link === 'refused'}
@@ -243,5 +305,4 @@
     background: var(--bad-soft);
     color: var(--bad);
   }
-
 </style>

@@ -21,7 +21,14 @@
   const nodes = $derived(new Map(topology.nodes.map((node) => [node.nodeId, node])))
   const shards = $derived(shardsByNode(topology))
   const oneHost = $derived(new Set(topology.nodes.map((node) => node.host)).size <= 1)
-  const matrix = $derived(picture === undefined ? undefined : viewMatrix(picture, topology.nodes.map((node) => node.nodeId)))
+  const matrix = $derived(
+    picture === undefined
+      ? undefined
+      : viewMatrix(
+          picture,
+          topology.nodes.map((node) => node.nodeId),
+        ),
+  )
   const rows = $derived(matrix?.rows.filter((row) => !onlyDisputed || row.disputed.length > 0) ?? [])
   const heard = $derived((picture?.nodeCount ?? 0) - (picture?.silent.length ?? 0))
   const single = $derived((picture?.nodeCount ?? 0) <= SINGLE_COLUMNS_TO)
@@ -70,15 +77,32 @@
               <th scope="col">{text.about} ↓ · {text.saidBy} →</th>
               {#each matrix.columns as column (column.viewerIds[0])}
                 {@const shard = shards.get(column.viewerIds[0] ?? '')}
-                <th scope="col" title="{column.viewerIds.slice(0, 40).map(nameOf).join(' ')}&#10;{text.age(formatDuration(Math.max(0, picture.takenAtMs - column.oldestAtMs)))}">
+                <th
+                  scope="col"
+                  title="{column.viewerIds.slice(0, 40).map(nameOf).join(' ')}&#10;{text.age(
+                    formatDuration(Math.max(0, picture.takenAtMs - column.oldestAtMs)),
+                  )}"
+                >
                   {#if column.viewerIds.length === 1}
-                    <button type="button" onclick={() => app.selection.node(column.viewerIds[0] ?? '')}><ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={isHollow(column.viewerIds[0] ?? '')} /><code>{nameOf(column.viewerIds[0] ?? '')}</code></button>
+                    <button type="button" onclick={() => app.selection.node(column.viewerIds[0] ?? '')}>
+                      <ShardBadge
+                        letter={shard?.letter}
+                        colorIndex={shard?.colorIndex}
+                        hollow={isHollow(column.viewerIds[0] ?? '')}
+                      /><code>{nameOf(column.viewerIds[0] ?? '')}</code>
+                    </button>
                   {:else}<b>{app.messages.rail.nodes(column.viewerIds.length)}</b>{/if}
                 </th>
               {/each}
               {#each silentColumns as { nodeId, reason } (nodeId)}
                 {@const shard = shards.get(nodeId)}
-                <th scope="col" title={app.messages.told(reason ?? '')}><span class="who"><ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={isHollow(nodeId)} /><code>{nameOf(nodeId)}</code></span></th>
+                <th scope="col" title={app.messages.told(reason ?? '')}>
+                  <span class="who">
+                    <ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={isHollow(nodeId)} /><code>
+                      {nameOf(nodeId)}
+                    </code>
+                  </span>
+                </th>
               {/each}
             </tr>
           </thead>
@@ -86,12 +110,31 @@
             {#each rows as row (row.nodeId)}
               {@const shard = shards.get(row.nodeId)}
               <tr data-testid="matrix-row">
-                <th scope="row"><button type="button" onclick={() => app.selection.node(row.nodeId)}><ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={isHollow(row.nodeId)} /><code>{nameOf(row.nodeId)}</code></button></th>
+                <th scope="row">
+                  <button type="button" onclick={() => app.selection.node(row.nodeId)}>
+                    <ShardBadge
+                      letter={shard?.letter}
+                      colorIndex={shard?.colorIndex}
+                      hollow={isHollow(row.nodeId)}
+                    /><code>{nameOf(row.nodeId)}</code>
+                  </button>
+                </th>
                 {#each row.cells as cell, index (matrix.columns[index]?.viewerIds[0])}
                   {@const viewers = matrix.columns[index]?.viewerIds ?? []}
-                  <MatrixCell {cell} nodeId={row.nodeId} own={viewers.length === 1 && viewers[0] === row.nodeId} {topology} {nameOf} />
+                  <MatrixCell
+                    {cell}
+                    nodeId={row.nodeId}
+                    own={viewers.length === 1 && viewers[0] === row.nodeId}
+                    {topology}
+                    {nameOf}
+                  />
                 {/each}
-                {#each silentColumns as { nodeId, reason } (nodeId)}<td class="silent" title={app.messages.told(reason ?? '')}>{text.noAnswer}</td>{/each}
+                {#each silentColumns as { nodeId, reason } (nodeId)}<td
+                    class="silent"
+                    title={app.messages.told(reason ?? '')}
+                  >
+                    {text.noAnswer}
+                  </td>{/each}
               </tr>
             {/each}
           </tbody>
@@ -103,7 +146,9 @@
       <li><WithTerms text={app.messages.topology.howNodesAgree} /></li>
       {#if picture.silent.length > 0}<li>{text.silent(picture.silent.length)}</li>{/if}
       {#if picture.hiddenGroupCount > 0}<li>{text.hidden(picture.hiddenGroupCount)}</li>{/if}
-      {#if picture.subjects.length < picture.nodeCount}<li>{text.agreedHidden(picture.nodeCount - picture.subjects.length)}</li>{/if}
+      {#if picture.subjects.length < picture.nodeCount}<li>
+          {text.agreedHidden(picture.nodeCount - picture.subjects.length)}
+        </li>{/if}
     </ul>
   {/if}
 </div>

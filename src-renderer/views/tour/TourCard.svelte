@@ -82,10 +82,34 @@
   </div>
   <footer>
     <span class="eyebrow">{text.count(tour.index + 1, TOUR_STEPS.length)}</span>
-    {#if tour.index > 0}<button type="button" class="button" data-testid="tour-back" onclick={() => void turnTour(-1, app)}>{text.back}</button>{/if}
-    <button bind:this={next} type="button" class="button primary" data-testid="tour-next" onclick={() => (isLast ? leave() : void turnTour(1, app))}>{isLast ? text.finish : text.next}</button>
+    {#if tour.index > 0}<button
+        type="button"
+        class="button"
+        data-testid="tour-back"
+        onclick={() => void turnTour(-1, app)}
+      >
+        {text.back}
+      </button>{/if}
+    <button
+      bind:this={next}
+      type="button"
+      class="button primary"
+      data-testid="tour-next"
+      onclick={() => (isLast ? leave() : void turnTour(1, app))}
+    >
+      {isLast ? text.finish : text.next}
+    </button>
   </footer>
-  <button type="button" class="icon-button" data-testid="tour-leave" aria-label={text.leave} title={text.leave} onclick={leave}><Icon name="close" size={14} /></button>
+  <button
+    type="button"
+    class="icon-button"
+    data-testid="tour-leave"
+    aria-label={text.leave}
+    title={text.leave}
+    onclick={leave}
+  >
+    <Icon name="close" size={14} />
+  </button>
 </div>
 
 <style>

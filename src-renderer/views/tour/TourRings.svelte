@@ -9,7 +9,9 @@
     const wanted = testIds
     const follow = () => {
       boxes = wanted.flatMap((testId) => {
-        const box = [...document.querySelectorAll(`[data-testid=${testId}]`)].map((element) => element.getBoundingClientRect()).find(({ width }) => width > 0)
+        const box = [...document.querySelectorAll(`[data-testid=${testId}]`)]
+          .map((element) => element.getBoundingClientRect())
+          .find(({ width }) => width > 0)
         return box === undefined ? [] : [{ testId, box }]
       })
     }
@@ -20,7 +22,14 @@
 </script>
 
 {#each boxes as { testId, box } (testId)}
-  <div data-testid="tour-ring" data-around={testId} style:left="{box.left}px" style:top="{box.top}px" style:width="{box.width}px" style:height="{box.height}px"></div>
+  <div
+    data-testid="tour-ring"
+    data-around={testId}
+    style:left="{box.left}px"
+    style:top="{box.top}px"
+    style:width="{box.width}px"
+    style:height="{box.height}px"
+  ></div>
 {/each}
 
 <style>

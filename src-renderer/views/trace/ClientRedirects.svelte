@@ -12,7 +12,9 @@
   const app = getApp()
   const text = $derived(app.messages.traceView)
   const record = $derived(app.clientRedirects.of(connectionId))
-  const isSandbox = $derived(app.connections.list.find((connection) => connection.connectionId === connectionId)?.sandboxId !== undefined)
+  const isSandbox = $derived(
+    app.connections.list.find((connection) => connection.connectionId === connectionId)?.sandboxId !== undefined,
+  )
   const SHOWN = 60
   const newest = $derived(record?.redirects.slice(-SHOWN).toReversed() ?? [])
   const first = $derived(topology?.nodes[0])
@@ -22,7 +24,14 @@
 {#if record === undefined || record.source !== 'embedded'}
   {#if record === undefined && isSandbox}
     <EmptyState icon="plug" title={text.watchTitle} hint={text.watchHint}>
-      <button type="button" class="button primary" data-testid="watch-clients" onclick={() => void app.clientRedirects.watch(connectionId)}><Icon name="play" size={14} />{text.watch}</button>
+      <button
+        type="button"
+        class="button primary"
+        data-testid="watch-clients"
+        onclick={() => void app.clientRedirects.watch(connectionId)}
+      >
+        <Icon name="play" size={14} />{text.watch}
+      </button>
     </EmptyState>
   {:else}
     <EmptyState icon="plug" title={text.realServer} hint={text.realServerHint} />
@@ -32,16 +41,41 @@
     <header>
       {#if record.isWatched}
         <span class="live"><i></i>{text.watching}</span>
-        <button type="button" class="icon-button" onclick={() => void app.clientRedirects.unwatch(connectionId)}>{text.stopWatching}</button>
+        <button type="button" class="icon-button" onclick={() => void app.clientRedirects.unwatch(connectionId)}>
+          {text.stopWatching}
+        </button>
       {:else}
-        <button type="button" class="icon-button" data-testid="watch-clients" onclick={() => void app.clientRedirects.watch(connectionId)}><Icon name="play" size={14} />{text.watch}</button>
+        <button
+          type="button"
+          class="icon-button"
+          data-testid="watch-clients"
+          onclick={() => void app.clientRedirects.watch(connectionId)}
+        >
+          <Icon name="play" size={14} />{text.watch}
+        </button>
       {/if}
-      <button type="button" class="icon-button" aria-label={app.messages.trace.clear} title={app.messages.trace.clear} onclick={() => void app.clientRedirects.clear(connectionId)}><Icon name="trash" size={14} /></button>
-      {#if record.totals.dropped > 0}<span class="lost" role="status">{text.lost(formatCount(record.totals.dropped))}</span>{/if}
-      {#if record.notShownCount > 0}<span class="note" role="status">{text.notShown(formatCount(record.notShownCount))}</span>{/if}
+      <button
+        type="button"
+        class="icon-button"
+        aria-label={app.messages.trace.clear}
+        title={app.messages.trace.clear}
+        onclick={() => void app.clientRedirects.clear(connectionId)}
+      >
+        <Icon name="trash" size={14} />
+      </button>
+      {#if record.totals.dropped > 0}<span class="lost" role="status">
+          {text.lost(formatCount(record.totals.dropped))}
+        </span>{/if}
+      {#if record.notShownCount > 0}<span class="note" role="status">
+          {text.notShown(formatCount(record.notShownCount))}
+        </span>{/if}
     </header>
     {#if record.totals.redirects === 0}
-      <EmptyState icon="plug" title={text.noneYet} hint={text.noneYetHint(first === undefined ? '' : formatAddress(first))} />
+      <EmptyState
+        icon="plug"
+        title={text.noneYet}
+        hint={text.noneYetHint(first === undefined ? '' : formatAddress(first))}
+      />
     {:else}
       <div class="columns">
         <!-- Focusable, so that the keyboard can scroll it. -->
@@ -50,7 +84,11 @@
           <table data-testid="redirected-applications">
             <thead>
               <tr>
-                <th>{text.application}</th><th class="number">{text.connections}</th><th class="number">MOVED</th><th class="number">ASK</th><th class="number">{text.refused}</th>
+                <th>{text.application}</th><th class="number">{text.connections}</th><th class="number">MOVED</th><th
+                  class="number"
+                >
+                  ASK
+                </th><th class="number">{text.refused}</th>
                 <th class="number" title={text.repeatedHint}>{text.repeated}</th>
               </tr>
             </thead>
@@ -68,12 +106,16 @@
             </tbody>
           </table>
           {#each deaf as application (application.label)}
-            <p class="advice" data-testid="does-not-learn"><Icon name="alert" size={14} />{text.doesNotLearn(application.label)}</p>
+            <p class="advice" data-testid="does-not-learn">
+              <Icon name="alert" size={14} />{text.doesNotLearn(application.label)}
+            </p>
           {/each}
         </div>
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
         <div class="newest" role="region" tabindex="0" aria-label={text.newest}>
-          <ol>{#each newest as redirect (redirect.id)}<RedirectRow {redirect} {topology} />{/each}</ol>
+          <ol>
+            {#each newest as redirect (redirect.id)}<RedirectRow {redirect} {topology} />{/each}
+          </ol>
         </div>
       </div>
     {/if}

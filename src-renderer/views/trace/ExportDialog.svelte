@@ -5,7 +5,11 @@
   import type { CallAnswers } from '../../../src-main/contract/contract.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
-  const { connectionId, traceIds, onclose }: { connectionId: string; traceIds: readonly number[]; onclose: () => void } = $props()
+  const {
+    connectionId,
+    traceIds,
+    onclose,
+  }: { connectionId: string; traceIds: readonly number[]; onclose: () => void } = $props()
   const app = getApp()
   const text = $derived(app.messages.traceView)
   const FORMATS = ['json', 'mermaid', 'text'] as const
@@ -36,10 +40,17 @@
   }
 </script>
 
-<Dialog title={text.exportTitle} lead={text.exportLead(exported?.traceCount ?? traceIds.length)} testId="export-dialog" {onclose}>
+<Dialog
+  title={text.exportTitle}
+  lead={text.exportLead(exported?.traceCount ?? traceIds.length)}
+  testId="export-dialog"
+  {onclose}
+>
   <div class="segmented" role="group" aria-label={text.format}>
     {#each FORMATS as each (each)}
-      <button type="button" data-testid="export-{each}" aria-pressed={format === each} onclick={() => (format = each)}>{text.formats[each]}</button>
+      <button type="button" data-testid="export-{each}" aria-pressed={format === each} onclick={() => (format = each)}>
+        {text.formats[each]}
+      </button>
     {/each}
   </div>
   {#if failure}<Failure {failure} />{/if}
@@ -48,7 +59,15 @@
   {#if (exported?.text.length ?? 0) > SHOWN_CHARS}<p>{text.tooLong}</p>{/if}
   <footer>
     <CopyButton text={() => exported?.text ?? ''} label={app.messages.app.copy} showLabel />
-    <button type="button" class="button primary" data-testid="export-save" disabled={exported === undefined} onclick={save}>{text.save}</button>
+    <button
+      type="button"
+      class="button primary"
+      data-testid="export-save"
+      disabled={exported === undefined}
+      onclick={save}
+    >
+      {text.save}
+    </button>
   </footer>
 </Dialog>
 

@@ -18,7 +18,11 @@
     <li class={replyTone(hop.reply)}>
       <span class="number">{index + 1}</span>
       <div>
-        <p class="node"><ShardBadge letter={place.letter} colorIndex={place.colorIndex} hollow={place.isReplica} /><code>{formatAddress(hop.node)}</code><span class="time">{formatDuration(hop.durationMs)}</span></p>
+        <p class="node">
+          <ShardBadge letter={place.letter} colorIndex={place.colorIndex} hollow={place.isReplica} /><code>
+            {formatAddress(hop.node)}
+          </code><span class="time">{formatDuration(hop.durationMs)}</span>
+        </p>
         <p class="reason">{text.reason[hop.reason]}{hop.asking ? ` · ${text.asking}` : ''}</p>
         <p class="reply"><code>{replyLabel(hop.reply)}</code></p>
       </div>

@@ -9,19 +9,26 @@
   const { redirect, topology }: { redirect: ClientRedirect; topology: Topology | undefined } = $props()
   const app = getApp()
   const at = $derived(placeAt(redirect.node, topology))
-  const to = $derived(redirect.reply.kind === 'moved' || redirect.reply.kind === 'ask' ? placeAt(redirect.reply.to, topology) : undefined)
+  const to = $derived(
+    redirect.reply.kind === 'moved' || redirect.reply.kind === 'ask' ? placeAt(redirect.reply.to, topology) : undefined,
+  )
 </script>
 
 <li data-testid="client-redirect">
   <time>{formatClock(redirect.atMs)}</time>
   <span class="who truncate" title={`${redirect.client.name} ${redirect.client.address} ${redirect.client.library}`}>
-    {redirect.client.name === '' ? app.messages.traceView.unnamed : redirect.client.name} <small>{redirect.client.address}</small>
+    {redirect.client.name === '' ? app.messages.traceView.unnamed : redirect.client.name}
+    <small>{redirect.client.address}</small>
   </span>
   <code class="truncate" title={redirect.command}>{redirect.command}</code>
   <span class="way {replyTone(redirect.reply)}">
     <ShardBadge letter={at.letter} colorIndex={at.colorIndex} hollow={at.isReplica} />
     <b class="mono">{replyLabel(redirect.reply)}</b>
-    {#if to}<Icon name="arrow" size={12} /><ShardBadge letter={to.letter} colorIndex={to.colorIndex} hollow={to.isReplica} /><span class="mono">{to.address.port}</span>{/if}
+    {#if to}<Icon name="arrow" size={12} /><ShardBadge
+        letter={to.letter}
+        colorIndex={to.colorIndex}
+        hollow={to.isReplica}
+      /><span class="mono">{to.address.port}</span>{/if}
   </span>
 </li>
 

@@ -7,14 +7,19 @@
   import type { Sequence, SequenceRow } from '../../model/trace-sequence.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
-  const { sequence, shown, command, room }: { sequence: Sequence; shown: number; command: string; room: number } = $props()
+  const { sequence, shown, command, room }: { sequence: Sequence; shown: number; command: string; room: number } =
+    $props()
   const app = getApp()
   const text = $derived(app.messages.traceView)
 
   const gap = $derived(laneGap(sequence.lanes.length, room))
   const width = $derived(laneX(sequence.lanes.length - 1, gap) + LANE_HALF + 8)
   const height = $derived(rowTop(sequence.rows.length) + 12)
-  const rows = $derived(sequence.rows.slice(0, shown).map((row, index) => ({ row, y: rowTop(index) + ROW / 2 + 6, isLast: index === shown - 1 })))
+  const rows = $derived(
+    sequence.rows
+      .slice(0, shown)
+      .map((row, index) => ({ row, y: rowTop(index) + ROW / 2 + 6, isLast: index === shown - 1 })),
+  )
 
   function wordsOf(row: Exclude<SequenceRow, { kind: 'table' }>): string {
     const chars = labelChars(row.lane, gap)
@@ -25,7 +30,10 @@
 
   function tableWords(row: Extract<SequenceRow, { kind: 'table' }>): string {
     if (row.change === undefined) return row.isRead ? text.tableRead : text.tableSame
-    return text.tableNow(row.change.slot, `${row.change.after.letter ?? ''} ${formatAddress(row.change.after.address)}`.trim())
+    return text.tableNow(
+      row.change.slot,
+      `${row.change.after.letter ?? ''} ${formatAddress(row.change.after.address)}`.trim(),
+    )
   }
 </script>
 
@@ -39,7 +47,9 @@
       <rect class="head node" x={laneX(index, gap) - LANE_HALF} y="8" width={2 * LANE_HALF} height="28" rx="6" />
       <rect class="badge" x={laneX(index, gap) - LANE_HALF + 6} y="12" width="20" height="20" rx="5" />
       <text class="letter" x={laneX(index, gap) - LANE_HALF + 16} y="26">{lane.letter ?? '?'}</text>
-      <text class="name address" x={laneX(index, gap) + 12} y="26">{shortenLeft(formatAddress(lane.address), 2 * LANE_HALF - 36)}</text>
+      <text class="name address" x={laneX(index, gap) + 12} y="26">
+        {shortenLeft(formatAddress(lane.address), 2 * LANE_HALF - 36)}
+      </text>
     </g>
   {/each}
   {#each rows as { row, y, isLast }, index (index)}

@@ -8,7 +8,11 @@
   import Icon from '../../components/Icon.svelte'
   import SequenceLanes from './SequenceLanes.svelte'
 
-  const { trace, topology, stepwise = false }: { trace: CommandTrace; topology: Topology | undefined; stepwise?: boolean } = $props()
+  const {
+    trace,
+    topology,
+    stepwise = false,
+  }: { trace: CommandTrace; topology: Topology | undefined; stepwise?: boolean } = $props()
   const app = getApp()
   const text = $derived(app.messages.traceView)
   const sequence = $derived(sequenceOf(trace, topology))
@@ -41,7 +45,8 @@
 
   // Keeps the current step visible. If all steps are shown, starts at the top.
   $effect(() => {
-    if (picture !== undefined) picture.scrollTop = wanted === 'all' ? 0 : rowTop(shown) - picture.clientHeight + ROOM_BELOW
+    if (picture !== undefined)
+      picture.scrollTop = wanted === 'all' ? 0 : rowTop(shown) - picture.clientHeight + ROOM_BELOW
   })
 
   function play() {
@@ -64,20 +69,63 @@
 
 <section data-testid="sequence">
   <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
-  <div class="picture" role="group" tabindex="0" aria-label={text.diagram(trace.command)} onkeydown={steer} bind:this={picture} bind:clientWidth={width}>
+  <div
+    class="picture"
+    role="group"
+    tabindex="0"
+    aria-label={text.diagram(trace.command)}
+    onkeydown={steer}
+    bind:this={picture}
+    bind:clientWidth={width}
+  >
     <SequenceLanes {sequence} {shown} command={trace.command} room={width} />
   </div>
   <footer>
     <div class="steps">
-      <button type="button" class="icon-button" data-testid="sequence-play" aria-label={playing ? text.pause : text.play} title={playing ? text.pause : text.play} onclick={play}>
+      <button
+        type="button"
+        class="icon-button"
+        data-testid="sequence-play"
+        aria-label={playing ? text.pause : text.play}
+        title={playing ? text.pause : text.play}
+        onclick={play}
+      >
         <Icon name={playing ? 'stop' : 'play'} size={14} />
       </button>
-      <button type="button" class="icon-button turned" aria-label={text.back} title={text.back} disabled={shown <= 1} onclick={() => go(shown - 1)}><Icon name="arrow" size={14} /></button>
-      <button type="button" class="icon-button" data-testid="sequence-next" aria-label={text.forward} title={text.forward} disabled={shown >= count} onclick={() => go(shown + 1)}><Icon name="arrow" size={14} /></button>
+      <button
+        type="button"
+        class="icon-button turned"
+        aria-label={text.back}
+        title={text.back}
+        disabled={shown <= 1}
+        onclick={() => go(shown - 1)}
+      >
+        <Icon name="arrow" size={14} />
+      </button>
+      <button
+        type="button"
+        class="icon-button"
+        data-testid="sequence-next"
+        aria-label={text.forward}
+        title={text.forward}
+        disabled={shown >= count}
+        onclick={() => go(shown + 1)}
+      >
+        <Icon name="arrow" size={14} />
+      </button>
       <span class="at" data-testid="sequence-step">{text.step(shown, count)}</span>
-      {#if shown < count}<button type="button" class="icon-button" data-testid="sequence-all" onclick={() => (wanted = 'all')}>{text.showAll}</button>{/if}
+      {#if shown < count}<button
+          type="button"
+          class="icon-button"
+          data-testid="sequence-all"
+          onclick={() => (wanted = 'all')}
+        >
+          {text.showAll}
+        </button>{/if}
     </div>
-    <p data-testid="sequence-say" aria-live="polite">{current === undefined ? '' : explainStep(current, app.messages)}</p>
+    <p data-testid="sequence-say" aria-live="polite">
+      {current === undefined ? '' : explainStep(current, app.messages)}
+    </p>
     <ul class="visually-hidden">
       {#each sequence.rows.slice(0, shown) as row, index (index)}
         <li>{row.kind === 'table' ? '' : `${placeName(row.place)}: ${row.text}. `}{explainStep(row, app.messages)}</li>

@@ -34,7 +34,15 @@
       <h3 class="eyebrow">{text.byNode}</h3>
       <table>
         <thead>
-          <tr><th>{text.columns.node}</th>{#each ['hops', 'moved', 'ask', 'errors', 'mean', 'slowest'] as const as name (name)}<th class="number">{text.columns[name]}</th>{/each}</tr>
+          <tr>
+            <th>
+              {text.columns.node}
+            </th>{#each ['hops', 'moved', 'ask', 'errors', 'mean', 'slowest'] as const as name (name)}<th
+                class="number"
+              >
+                {text.columns[name]}
+              </th>{/each}
+          </tr>
         </thead>
         <tbody>
           {#each tallies.nodes as node (formatAddress(node.node))}
@@ -42,8 +50,17 @@
             {@const address = formatAddress(node.node)}
             <tr>
               <td>
-                <button type="button" data-testid="tally-node" title={text.showOnly(address)} onclick={() => app.traceView.toggle('node', address)}>
-                  <ShardBadge letter={node.shard ?? place.letter} colorIndex={place.colorIndex} hollow={place.isReplica} /><code>{address}</code>
+                <button
+                  type="button"
+                  data-testid="tally-node"
+                  title={text.showOnly(address)}
+                  onclick={() => app.traceView.toggle('node', address)}
+                >
+                  <ShardBadge
+                    letter={node.shard ?? place.letter}
+                    colorIndex={place.colorIndex}
+                    hollow={place.isReplica}
+                  /><code>{address}</code>
                 </button>
               </td>
               <td class="number">{formatCount(node.hops)}</td>
@@ -61,13 +78,31 @@
       <h3 class="eyebrow">{text.bySlot}</h3>
       <table>
         <thead>
-          <tr><th>{text.columns.slot}</th><th class="bar-head"></th>{#each ['commands', 'moved', 'ask', 'errors'] as const as name (name)}<th class="number">{text.columns[name]}</th>{/each}</tr>
+          <tr>
+            <th>{text.columns.slot}</th><th class="bar-head"
+            ></th>{#each ['commands', 'moved', 'ask', 'errors'] as const as name (name)}<th class="number">
+                {text.columns[name]}
+              </th>{/each}
+          </tr>
         </thead>
         <tbody>
           {#each tallies.slots as slot (slot.slot)}
             <tr>
-              <td><button type="button" data-testid="tally-slot" title={text.showOnly(app.messages.trace.slot(slot.slot))} onclick={() => app.traceView.toggle('slot', slot.slot)}><code>{slot.slot}</code></button></td>
-              <td class="bar"><svg width="100%" height="8" aria-hidden="true"><rect width="{(100 * slot.commands) / busiest}%" height="8" rx="2" /></svg></td>
+              <td>
+                <button
+                  type="button"
+                  data-testid="tally-slot"
+                  title={text.showOnly(app.messages.trace.slot(slot.slot))}
+                  onclick={() => app.traceView.toggle('slot', slot.slot)}
+                >
+                  <code>{slot.slot}</code>
+                </button>
+              </td>
+              <td class="bar">
+                <svg width="100%" height="8" aria-hidden="true">
+                  <rect width="{(100 * slot.commands) / busiest}%" height="8" rx="2" />
+                </svg>
+              </td>
               <td class="number">{formatCount(slot.commands)}</td>
               <td class="number" class:moved={slot.moved > 0}>{formatCount(slot.moved)}</td>
               <td class="number" class:ask={slot.ask > 0}>{formatCount(slot.ask)}</td>
@@ -76,7 +111,9 @@
           {/each}
         </tbody>
       </table>
-      {#if tallies.slotCount > tallies.slots.length}<p>{text.moreSlots(tallies.slots.length, tallies.slotCount)}</p>{/if}
+      {#if tallies.slotCount > tallies.slots.length}<p>
+          {text.moreSlots(tallies.slots.length, tallies.slotCount)}
+        </p>{/if}
     </div>
   </div>
 {/if}

@@ -45,7 +45,11 @@
   <div class="story">
     {#each hops as { hop, place, reply }, index (index)}
       <Icon name="arrow" size={12} />
-      <span class="hop {replyTone(hop.reply)}" data-testid="trace-hop" title={text.hop(placeName(place), reply, formatDuration(hop.durationMs))}>
+      <span
+        class="hop {replyTone(hop.reply)}"
+        data-testid="trace-hop"
+        title={text.hop(placeName(place), reply, formatDuration(hop.durationMs))}
+      >
         <ShardBadge letter={place.letter} colorIndex={place.colorIndex} hollow={place.isReplica} />
         <span class="mono port">{hop.node.port}</span>
         {#if hop.asking}<span class="asking">ASKING</span>{/if}

@@ -25,9 +25,13 @@
 
 <section aria-label={text.label}>
   <TraceTools {connectionId} {shown} counters={record.counters} />
-  {#if record.droppedCount > 0 && view.mode !== 'clients'}<p class="dropped" role="status">{text.dropped(formatCount(record.droppedCount))}</p>{/if}
+  {#if record.droppedCount > 0 && view.mode !== 'clients'}<p class="dropped" role="status">
+      {text.dropped(formatCount(record.droppedCount))}
+    </p>{/if}
   {#if connectionId === undefined}
-    <div class="nothing" data-testid="trace-list"><EmptyState icon="trace" title={text.empty} hint={text.noConnection} /></div>
+    <div class="nothing" data-testid="trace-list">
+      <EmptyState icon="trace" title={text.empty} hint={text.noConnection} />
+    </div>
   {:else if view.mode === 'clients'}
     <ClientRedirects {connectionId} {topology} />
   {:else if view.mode === 'counters'}

@@ -4,7 +4,11 @@
   import { getApp } from '../../state/app.svelte.ts'
   import TraceItem from './TraceItem.svelte'
 
-  const { shown, topology, brief = false }: { shown: readonly CommandTrace[]; topology: Topology | undefined; brief?: boolean } = $props()
+  const {
+    shown,
+    topology,
+    brief = false,
+  }: { shown: readonly CommandTrace[]; topology: Topology | undefined; brief?: boolean } = $props()
   const ROW_HEIGHT = 36
   const STICK_WITHIN_PX = 8
   const app = getApp()
@@ -38,7 +42,8 @@
     if (next === undefined) return
     app.selection.trace(next.id)
     const top = shown.indexOf(next) * ROW_HEIGHT
-    if (list !== undefined && (top < scrollTop || top + ROW_HEIGHT > scrollTop + viewHeight)) list.scrollTop = top - viewHeight / 2
+    if (list !== undefined && (top < scrollTop || top + ROW_HEIGHT > scrollTop + viewHeight))
+      list.scrollTop = top - viewHeight / 2
   }
 </script>
 
@@ -55,7 +60,15 @@
 >
   <div class="sheet" style:height="{shown.length * ROW_HEIGHT}px">
     {#each shown.slice(rows.first, rows.end) as trace, index (trace.id)}
-      <TraceItem {trace} {topology} {brief} top={(rows.first + index) * ROW_HEIGHT} height={ROW_HEIGHT} position={rows.first + index + 1} count={shown.length} />
+      <TraceItem
+        {trace}
+        {topology}
+        {brief}
+        top={(rows.first + index) * ROW_HEIGHT}
+        height={ROW_HEIGHT}
+        position={rows.first + index + 1}
+        count={shown.length}
+      />
     {/each}
   </div>
 </div>

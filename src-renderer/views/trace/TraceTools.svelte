@@ -9,7 +9,11 @@
   import { traceAsText } from '../../model/trace-text.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
-  const { connectionId, shown, counters }: { connectionId: string | undefined; shown: readonly CommandTrace[]; counters: TraceCounters } = $props()
+  const {
+    connectionId,
+    shown,
+    counters,
+  }: { connectionId: string | undefined; shown: readonly CommandTrace[]; counters: TraceCounters } = $props()
   const app = getApp()
   const view = app.traceView
   const text = $derived(app.messages.trace)
@@ -17,36 +21,80 @@
   const filters = $derived(view.mode === 'list' || view.mode === 'sequence')
 
   function allAsText(): string {
-    return shown.map((trace) => traceAsText(trace, explain(explainTrace(trace, app.topology), app.messages))).join('\n\n')
+    return shown
+      .map((trace) => traceAsText(trace, explain(explainTrace(trace, app.topology), app.messages)))
+      .join('\n\n')
   }
 </script>
 
 <div class="tools">
   <div class="segmented" role="group" aria-label={words.modes}>
     {#each ['list', 'sequence', 'counters', 'clients'] as const as mode (mode)}
-      <button type="button" data-testid="trace-mode-{mode}" aria-pressed={view.mode === mode} onclick={() => (view.mode = mode)}>{words[mode]}</button>
+      <button
+        type="button"
+        data-testid="trace-mode-{mode}"
+        aria-pressed={view.mode === mode}
+        onclick={() => (view.mode = mode)}
+      >
+        {words[mode]}
+      </button>
     {/each}
   </div>
   {#if filters}
     <div class="segmented" role="group" aria-label={text.filter}>
       {#each ['all', 'redirected', 'errors'] as const as each (each)}
-        <button type="button" data-testid="trace-filter-{each}" aria-pressed={view.only === each} onclick={() => (view.only = each)}>{text[each]}</button>
+        <button
+          type="button"
+          data-testid="trace-filter-{each}"
+          aria-pressed={view.only === each}
+          onclick={() => (view.only = each)}
+        >
+          {text[each]}
+        </button>
       {/each}
     </div>
-    <input class="input" type="search" data-testid="trace-search" placeholder={text.search} title={words.searchHint} aria-label={text.search} bind:value={view.search} />
+    <input
+      class="input"
+      type="search"
+      data-testid="trace-search"
+      placeholder={text.search}
+      title={words.searchHint}
+      aria-label={text.search}
+      bind:value={view.search}
+    />
   {/if}
   {#if view.mode !== 'clients'}
     <p class="counters" data-testid="trace-counters">
       {#each ['commands', 'moved', 'ask', 'errors'] as const as name (name)}
-        <span class={name} class:zero={counters[name] === 0}><b>{formatCount(counters[name])}</b> {#if name === 'moved' || name === 'ask'}<Term term={name} text={text.counters[name]} />{:else}{text.counters[name]}{/if}</span>
+        <span class={name} class:zero={counters[name] === 0}>
+          <b>{formatCount(counters[name])}</b>
+          {#if name === 'moved' || name === 'ask'}<Term term={name} text={text.counters[name]} />{:else}{text.counters[
+              name
+            ]}{/if}
+        </span>
       {/each}
     </p>
     <div class="actions">
       {#if filters}
-        <button type="button" class="icon-button" data-testid="trace-export" disabled={shown.length === 0} onclick={() => (view.exporting = true)}>{words.export}</button>
+        <button
+          type="button"
+          class="icon-button"
+          data-testid="trace-export"
+          disabled={shown.length === 0}
+          onclick={() => (view.exporting = true)}
+        >
+          {words.export}
+        </button>
         <CopyButton text={allAsText} label={text.copyAll} />
       {/if}
-      <button type="button" class="icon-button" aria-label={text.clear} title={text.clear} disabled={connectionId === undefined} onclick={() => connectionId !== undefined && void app.traces.clear(connectionId)}>
+      <button
+        type="button"
+        class="icon-button"
+        aria-label={text.clear}
+        title={text.clear}
+        disabled={connectionId === undefined}
+        onclick={() => connectionId !== undefined && void app.traces.clear(connectionId)}
+      >
         <Icon name="trash" size={14} />
       </button>
     </div>

@@ -34,7 +34,14 @@
   {#if type === 'stream'}
     <div class="value-bar switch">
       <div class="segmented">
-        {#each ['entries', 'groups'] as const as each (each)}<button type="button" aria-pressed={page === each} data-testid="stream-{each}" onclick={() => (page = each)}>{words[each]}</button>{/each}
+        {#each ['entries', 'groups'] as const as each (each)}<button
+            type="button"
+            aria-pressed={page === each}
+            data-testid="stream-{each}"
+            onclick={() => (page = each)}
+          >
+            {words[each]}
+          </button>{/each}
       </div>
     </div>
   {/if}

@@ -22,7 +22,9 @@
   const rival = $derived(current && current.version !== draft?.version ? current : undefined)
   let result = $state.raw<EditResult>()
   let isBusy = $state(false)
-  const isExplained = $derived((result?.outcome === 'changed' && rival !== undefined) || (result?.outcome === 'gone' && current === null))
+  const isExplained = $derived(
+    (result?.outcome === 'changed' && rival !== undefined) || (result?.outcome === 'gone' && current === null),
+  )
   const problem = $derived(isExplained ? undefined : app.values.problemOf(result))
   const isRivalCapped = $derived(rival !== undefined && rival.partCount > 1 && rival.editable === undefined)
   const canSave = $derived(!isBusy && !isReadOnly && current !== null && !isRivalCapped)
@@ -33,10 +35,13 @@
     if (text === original.text && rival === undefined) return void (open.draft = undefined)
     isBusy = true
     const [key, saved] = [open, onsaved]
-    result = await key.edit({ kind: 'change', place, version: rival?.version ?? version, value: { ...original, text } }, () => {
-      key.draft = undefined
-      saved?.()
-    })
+    result = await key.edit(
+      { kind: 'change', place, version: rival?.version ?? version, value: { ...original, text } },
+      () => {
+        key.draft = undefined
+        saved?.()
+      },
+    )
     isBusy = false
   }
 
@@ -54,15 +59,35 @@
   <div class="value-bar">
     <strong class="rest truncate">{words.draft(words.formats[draft.original.as])}</strong>
     <CopyButton text={() => draft.text} label={words.copyDraft} />
-    <button type="button" class="button" data-testid="value-discard" onclick={() => (open.draft = undefined)}>{words.discard}</button>
-    <button type="button" class="button primary" disabled={!canSave} data-testid="value-save" onclick={saveOnClick}>{rival ? words.replace : words.save}</button>
+    <button type="button" class="button" data-testid="value-discard" onclick={() => (open.draft = undefined)}>
+      {words.discard}
+    </button>
+    <button type="button" class="button primary" disabled={!canSave} data-testid="value-save" onclick={saveOnClick}>
+      {rival ? words.replace : words.save}
+    </button>
   </div>
   <WritesTo key={open.address.key} />
   {#if problem}<p class="value-note bad" role="alert" data-testid="value-edit-problem">{problem}</p>{/if}
   {#if current === null}<p class="value-note" role="alert" data-testid="value-stranded">{words.stranded}</p>{/if}
-  <textarea class="input mono" aria-label={words.value} spellcheck="false" readonly={isBusy} data-testid="value-draft" value={draft.text} oninput={(event) => (open.draft = { ...draft, text: event.currentTarget.value })} onkeydown={saveOnEnter} {@attach (area) => { area.setSelectionRange(0, 0); if (document.activeElement === document.body) area.focus() }}></textarea>
+  <textarea
+    class="input mono"
+    aria-label={words.value}
+    spellcheck="false"
+    readonly={isBusy}
+    data-testid="value-draft"
+    value={draft.text}
+    oninput={(event) => (open.draft = { ...draft, text: event.currentTarget.value })}
+    onkeydown={saveOnEnter}
+    {@attach (area) => {
+      area.setSelectionRange(0, 0)
+      if (document.activeElement === document.body) area.focus()
+    }}></textarea>
   {#if rival}
-    <p class="value-note" role="alert" data-testid="value-conflict">{draft.place.type === 'list' ? words.conflictInList : words.conflict}{isRivalCapped ? ` ${words.tooLongToEdit}` : ''}</p>
+    <p class="value-note" role="alert" data-testid="value-conflict">
+      {draft.place.type === 'list' ? words.conflictInList : words.conflict}{isRivalCapped
+        ? ` ${words.tooLongToEdit}`
+        : ''}
+    </p>
     <LongText text={rival.text} label={words.now} />
   {:else if draft.original.as === 'exact' || draft.original.oneLine}
     <p class="value-faint hint">{draft.original.oneLine ? words.oneLineHint : words.exactHint}</p>

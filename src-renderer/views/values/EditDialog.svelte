@@ -45,7 +45,15 @@
     {#if problem}<p class="problem" role="alert" data-testid="value-dialog-problem">{problem}</p>{/if}
     <footer>
       <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
-      <button type="submit" class="button primary" class:grave={isGrave} disabled={isBusy || !isReady} data-testid="value-dialog-submit">{action}</button>
+      <button
+        type="submit"
+        class="button primary"
+        class:grave={isGrave}
+        disabled={isBusy || !isReady}
+        data-testid="value-dialog-submit"
+      >
+        {action}
+      </button>
     </footer>
   </form>
 </Dialog>

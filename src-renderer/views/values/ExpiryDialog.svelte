@@ -7,7 +7,12 @@
   import EditDialog from './EditDialog.svelte'
   import ExpiryField from './ExpiryField.svelte'
 
-  const { open, field, ttlMs, onclose }: { open: OpenKey; field?: string; ttlMs: number | undefined; onclose: () => void } = $props()
+  const {
+    open,
+    field,
+    ttlMs,
+    onclose,
+  }: { open: OpenKey; field?: string; ttlMs: number | undefined; onclose: () => void } = $props()
   const app = getApp()
   const words = $derived(app.messages.values)
   let chosenMs = $state(untrack(() => ttlMs))
@@ -19,7 +24,16 @@
   }
 </script>
 
-<EditDialog key={open.address.key} title={field === undefined ? words.setExpiry : words.setFieldExpiry} lead={words.expiryLead} action={words.save} run={save} {onclose}>
+<EditDialog
+  key={open.address.key}
+  title={field === undefined ? words.setExpiry : words.setFieldExpiry}
+  lead={words.expiryLead}
+  action={words.save}
+  run={save}
+  {onclose}
+>
   <ExpiryField bind:ttlMs={chosenMs} oninput={() => (isTouched = true)} />
-  {#if ttlMs !== undefined}<p class="value-faint" data-testid="value-expiry-kept">{words.expiryKept(formatTimeLeft(ttlMs))}</p>{/if}
+  {#if ttlMs !== undefined}<p class="value-faint" data-testid="value-expiry-kept">
+      {words.expiryKept(formatTimeLeft(ttlMs))}
+    </p>{/if}
 </EditDialog>

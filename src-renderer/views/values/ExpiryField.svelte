@@ -15,9 +15,14 @@
   const UNITS = ['never', 's', 'min', 'h', 'd'] as const
   const LONGEST_MS = 100 * 365 * TIME_UNITS_MS.d
   const firstMs = untrack(() => ttlMs)
-  const firstUnit = firstMs === undefined ? 'never' : ((['d', 'h', 'min'] as const).find((each) => firstMs >= 10 * TIME_UNITS_MS[each]) ?? 's')
+  const firstUnit =
+    firstMs === undefined
+      ? 'never'
+      : ((['d', 'h', 'min'] as const).find((each) => firstMs >= 10 * TIME_UNITS_MS[each]) ?? 's')
   let unit = $state<(typeof UNITS)[number]>(firstUnit)
-  let count = $state(firstMs === undefined || firstUnit === 'never' ? 60 : Math.max(1, Math.round(firstMs / TIME_UNITS_MS[firstUnit])))
+  let count = $state(
+    firstMs === undefined || firstUnit === 'never' ? 60 : Math.max(1, Math.round(firstMs / TIME_UNITS_MS[firstUnit])),
+  )
 
   $effect(() => {
     ttlMs = unit === 'never' ? undefined : count * TIME_UNITS_MS[unit]
@@ -27,7 +32,16 @@
 <div class="field" role="group" aria-label={words.expiresAfter} {oninput}>
   <span>{words.expiresAfter}</span>
   <div class="form-row">
-    {#if unit !== 'never'}<input class="input" name="count" type="number" min="1" max={LONGEST_MS / TIME_UNITS_MS[unit]} required aria-label={words.expiresAfter} bind:value={count} />{/if}
+    {#if unit !== 'never'}<input
+        class="input"
+        name="count"
+        type="number"
+        min="1"
+        max={LONGEST_MS / TIME_UNITS_MS[unit]}
+        required
+        aria-label={words.expiresAfter}
+        bind:value={count}
+      />{/if}
     <select class="input" name="unit" aria-label={words.unit} bind:value={unit}>
       {#each UNITS as each (each)}<option value={each}>{words.units[each]}</option>{/each}
     </select>

@@ -11,7 +11,12 @@
   import EditDialog from './EditDialog.svelte'
   import Pager from './Pager.svelte'
 
-  const { open, group, isReadOnly, onopen }: { open: OpenKey; group: string; isReadOnly: boolean; onopen: (place: Place) => void } = $props()
+  const {
+    open,
+    group,
+    isReadOnly,
+    onopen,
+  }: { open: OpenKey; group: string; isReadOnly: boolean; onopen: (place: Place) => void } = $props()
   const app = getApp()
   const words = $derived(app.messages.values)
   const latest = new Latest<GroupDetail>()
@@ -31,29 +36,65 @@
   <h3 class="eyebrow truncate">{words.consumers}{app.messages.app.colon}<bdi>{group}</bdi></h3>
   {#if consumers.length > 0}
     <table class="value-table" aria-label={words.consumers}>
-      <thead><tr><th>{words.consumer}</th><th class="number">{words.pending}</th><th class="number time">{words.idle}</th></tr></thead>
+      <thead>
+        <tr>
+          <th>{words.consumer}</th><th class="number">{words.pending}</th><th class="number time">{words.idle}</th>
+        </tr>
+      </thead>
       <tbody>
         {#each consumers as { name, pendingCount, idleMs }, at (at)}
-          <tr data-testid="consumer-row"><td class="mono"><bdi>{name}</bdi></td><td class="number">{formatCount(pendingCount)}</td><td class="number">{formatTimeLeft(idleMs)}</td></tr>
+          <tr data-testid="consumer-row">
+            <td class="mono"><bdi>{name}</bdi></td><td class="number">{formatCount(pendingCount)}</td><td
+              class="number"
+            >
+              {formatTimeLeft(idleMs)}
+            </td>
+          </tr>
         {/each}
       </tbody>
     </table>
-    {#if consumerCount > consumers.length}<p class="value-bar value-faint">{words.someOf(consumers.length, consumerCount)}</p>{/if}
+    {#if consumerCount > consumers.length}<p class="value-bar value-faint">
+        {words.someOf(consumers.length, consumerCount)}
+      </p>{/if}
   {:else}
     <p class="value-bar value-faint">{words.none}</p>
   {/if}
   <h3 class="eyebrow"><Term term="pending-entry" text={words.pendingEntries} /></h3>
   {#if pending.length > 0}
     <table class="value-table" aria-label={words.pendingEntries}>
-      <thead><tr><th class="id">{words.id}</th><th>{words.consumer}</th><th class="number time">{words.idle}</th><th class="number count">{words.deliveries}</th><th class="tool"><span class="visually-hidden">{words.acknowledge}</span></th></tr></thead>
+      <thead>
+        <tr>
+          <th class="id">{words.id}</th><th>{words.consumer}</th><th class="number time">{words.idle}</th><th
+            class="number count"
+          >
+            {words.deliveries}
+          </th><th class="tool"><span class="visually-hidden">{words.acknowledge}</span></th>
+        </tr>
+      </thead>
       <tbody>
         {#each pending as { id, consumer, idleMs, deliveryCount }, at (at)}
           <tr data-testid="pending-row">
-            <td class="mono"><button type="button" class="opener" onclick={() => onopen({ type: 'stream', id, fieldIndex: 0 })}>{id}</button></td>
+            <td class="mono">
+              <button type="button" class="opener" onclick={() => onopen({ type: 'stream', id, fieldIndex: 0 })}>
+                {id}
+              </button>
+            </td>
             <td class="mono" title={consumer}><bdi>{consumer}</bdi></td>
             <td class="number">{formatTimeLeft(idleMs)}</td>
             <td class="number">{formatCount(deliveryCount)}</td>
-            <td class="tool"><button type="button" class="icon-button" aria-label="{words.acknowledge} {id}" title={isReadOnly ? app.messages.errors.READ_ONLY : words.acknowledge} disabled={isReadOnly} data-testid="pending-acknowledge" onclick={() => (askedId = id)}><Icon name="check" size={14} /></button></td>
+            <td class="tool">
+              <button
+                type="button"
+                class="icon-button"
+                aria-label="{words.acknowledge} {id}"
+                title={isReadOnly ? app.messages.errors.READ_ONLY : words.acknowledge}
+                disabled={isReadOnly}
+                data-testid="pending-acknowledge"
+                onclick={() => (askedId = id)}
+              >
+                <Icon name="check" size={14} />
+              </button>
+            </td>
           </tr>
         {/each}
       </tbody>
@@ -61,12 +102,25 @@
   {:else}
     <p class="value-bar value-faint">{words.none}</p>
   {/if}
-  <Pager {cursors} onturn={(turned) => (cursors = turned)} {next} isLoading={latest.isLoading} rowCount={pending.length} />
+  <Pager
+    {cursors}
+    onturn={(turned) => (cursors = turned)}
+    {next}
+    isLoading={latest.isLoading}
+    rowCount={pending.length}
+  />
 {/if}
 
 {#if askedId !== undefined}
   {@const id = askedId}
-  <EditDialog key={open.address.key} title={words.acknowledgeTitle} lead={words.acknowledgeLead} action={words.acknowledge} run={() => open.edit({ kind: 'acknowledge', group, id })} onclose={() => (askedId = undefined)}>
+  <EditDialog
+    key={open.address.key}
+    title={words.acknowledgeTitle}
+    lead={words.acknowledgeLead}
+    action={words.acknowledge}
+    run={() => open.edit({ kind: 'acknowledge', group, id })}
+    onclose={() => (askedId = undefined)}
+  >
     <p class="mono">{id}</p>
   </EditDialog>
 {/if}

@@ -55,37 +55,104 @@
     <h2 class="rest mono" title={shownName} data-testid="value-name"><bdi>{shownName}</bdi></h2>
     <span class="tools">
       <CopyButton text={() => name} label={words.copyName} />
-      <button type="button" class="icon-button" aria-label={words.refresh} title={words.refresh} data-testid="value-refresh" onclick={() => open.refresh()}><Icon name="restart" size={14} /></button>
+      <button
+        type="button"
+        class="icon-button"
+        aria-label={words.refresh}
+        title={words.refresh}
+        data-testid="value-refresh"
+        onclick={() => open.refresh()}
+      >
+        <Icon name="restart" size={14} />
+      </button>
       {#each [['expiry', 'clock', words.setExpiry], ['rename', 'edit', words.rename], ['delete', 'trash', words.deleteKey]] as const as [what, icon, label] (what)}
-        <button type="button" class="icon-button" aria-label={label} title={connection.readOnly ? app.messages.errors.READ_ONLY : label} disabled={isLocked} data-testid="value-{what}" onclick={() => ask(what)}><Icon name={icon} size={14} /></button>
+        <button
+          type="button"
+          class="icon-button"
+          aria-label={label}
+          title={connection.readOnly ? app.messages.errors.READ_ONLY : label}
+          disabled={isLocked}
+          data-testid="value-{what}"
+          onclick={() => ask(what)}
+        >
+          <Icon name={icon} size={14} />
+        </button>
       {/each}
     </span>
   </div>
   {#if head}
     <dl data-testid="value-facts">
       {#if isThere}
-        <div><dt class="visually-hidden">{words.type}</dt><dd><span class="type">{head.type}</span></dd></div>
-        {#if head.length !== undefined}<div><dt>{head.type === 'string' ? words.bytes : words.length}</dt><dd data-testid="value-length">{formatCount(head.length)}</dd></div>{/if}
-        {#if head.memoryBytes !== undefined}<div><dt>{words.memory}</dt><dd>{formatBytes(head.memoryBytes)}</dd></div>{/if}
-        {#if head.ttlMs !== undefined}<div><dt><Term term="expiry" text={words.expires} /></dt><dd data-testid="value-ttl">{head.ttlMs < 0 ? words.never : words.after(formatTimeLeft(leftMs))}</dd></div>{/if}
-        {#if head.encoding !== undefined}<div><dt>{words.encoding}</dt><dd>{head.encoding}</dd></div>{/if}
+        <div>
+          <dt class="visually-hidden">{words.type}</dt>
+          <dd><span class="type">{head.type}</span></dd>
+        </div>
+        {#if head.length !== undefined}<div>
+            <dt>{head.type === 'string' ? words.bytes : words.length}</dt>
+            <dd data-testid="value-length">{formatCount(head.length)}</dd>
+          </div>{/if}
+        {#if head.memoryBytes !== undefined}<div>
+            <dt>{words.memory}</dt>
+            <dd>{formatBytes(head.memoryBytes)}</dd>
+          </div>{/if}
+        {#if head.ttlMs !== undefined}<div>
+            <dt><Term term="expiry" text={words.expires} /></dt>
+            <dd data-testid="value-ttl">{head.ttlMs < 0 ? words.never : words.after(formatTimeLeft(leftMs))}</dd>
+          </div>{/if}
+        {#if head.encoding !== undefined}<div>
+            <dt>{words.encoding}</dt>
+            <dd>{head.encoding}</dd>
+          </div>{/if}
       {/if}
-      {#if head.slot !== undefined}<div><dt><Term term="slot" text={words.slot} /></dt><dd>{head.slot}</dd></div>{/if}
-      <div><dt class="visually-hidden">{words.node}</dt><dd><NodeTag node={head.node} /></dd></div>
+      {#if head.slot !== undefined}<div>
+          <dt><Term term="slot" text={words.slot} /></dt>
+          <dd>{head.slot}</dd>
+        </div>{/if}
+      <div>
+        <dt class="visually-hidden">{words.node}</dt>
+        <dd><NodeTag node={head.node} /></dd>
+      </div>
     </dl>
   {/if}
-  {#if connection.readOnly}<p class="value-faint locked"><Icon name="lock" size={12} />{app.messages.errors.READ_ONLY}</p>{/if}
+  {#if connection.readOnly}<p class="value-faint locked">
+      <Icon name="lock" size={12} />{app.messages.errors.READ_ONLY}
+    </p>{/if}
 </div>
 
 {#if asked === 'expiry'}
   <ExpiryDialog {open} ttlMs={(head?.ttlMs ?? -1) < 0 ? undefined : leftMs} onclose={close} />
 {:else if asked === 'rename'}
-  <EditDialog title={words.rename} lead={head?.slot === undefined ? words.renameLead : words.renameLeadInCluster} action={words.rename} isReady={newName !== name} run={rename} onclose={close}>
+  <EditDialog
+    title={words.rename}
+    lead={head?.slot === undefined ? words.renameLead : words.renameLeadInCluster}
+    action={words.rename}
+    isReady={newName !== name}
+    run={rename}
+    onclose={close}
+  >
     <!-- svelte-ignore a11y_autofocus -->
-    <label class="field"><span>{words.newName}</span><input class="input mono" name="name" bind:value={newName} required autofocus autocomplete="off" spellcheck="false" /></label>
+    <label class="field">
+      <span>{words.newName}</span><input
+        class="input mono"
+        name="name"
+        bind:value={newName}
+        required
+        autofocus
+        autocomplete="off"
+        spellcheck="false"
+      />
+    </label>
   </EditDialog>
 {:else if asked === 'delete'}
-  <EditDialog key={open.address.key} title={words.deleteTitle} lead={words.deleteLead} action={words.delete} isGrave run={() => open.edit({ kind: 'delete' }, () => (open.draft = undefined))} onclose={close}>
+  <EditDialog
+    key={open.address.key}
+    title={words.deleteTitle}
+    lead={words.deleteLead}
+    action={words.delete}
+    isGrave
+    run={() => open.edit({ kind: 'delete' }, () => (open.draft = undefined))}
+    onclose={close}
+  >
     <p class="mono doomed"><bdi>{shownName}</bdi></p>
   </EditDialog>
 {/if}

@@ -11,7 +11,12 @@
   import MemberFields from './MemberFields.svelte'
   import Pager from './Pager.svelte'
 
-  const { open, type, isReadOnly, onopen }: { open: OpenKey; type: CollectionType; isReadOnly: boolean; onopen: (place: Place) => void } = $props()
+  const {
+    open,
+    type,
+    isReadOnly,
+    onopen,
+  }: { open: OpenKey; type: CollectionType; isReadOnly: boolean; onopen: (place: Place) => void } = $props()
   const app = getApp()
   const words = $derived(app.messages.values)
   const latest = new Latest<MemberPage>()
@@ -55,14 +60,41 @@
 </script>
 
 <form class="value-bar" onsubmit={search}>
-  <input class="input rest" type="search" aria-label={words.find[type]} placeholder={words.find[type]} pattern={isFiltered ? undefined : type === 'list' ? String.raw`\d{1,14}` : String.raw`\d{1,20}(-\d{1,20})?`} bind:value={typed} oninput={(event) => event.currentTarget.value === '' && ((typed = ''), search())} autocomplete="off" spellcheck="false" data-testid="members-find" />
+  <input
+    class="input rest"
+    type="search"
+    aria-label={words.find[type]}
+    placeholder={words.find[type]}
+    pattern={isFiltered ? undefined : type === 'list' ? String.raw`\d{1,14}` : String.raw`\d{1,20}(-\d{1,20})?`}
+    bind:value={typed}
+    oninput={(event) => event.currentTarget.value === '' && ((typed = ''), search())}
+    autocomplete="off"
+    spellcheck="false"
+    data-testid="members-find"
+  />
   {#if type === 'list' || type === 'zset' || type === 'stream'}
-    <select class="input" aria-label={words.order} disabled={pattern !== ''} data-testid="members-order" bind:value={isReversed} onchange={() => search()}>
+    <select
+      class="input"
+      aria-label={words.order}
+      disabled={pattern !== ''}
+      data-testid="members-order"
+      bind:value={isReversed}
+      onchange={() => search()}
+    >
       <option value={false}>{words.orders[type][0]}</option>
       <option value={true}>{words.orders[type][1]}</option>
     </select>
   {/if}
-  <button type="button" class="button" disabled={isReadOnly} title={isReadOnly ? app.messages.errors.READ_ONLY : undefined} data-testid="members-add" onclick={() => (isAdding = true)}><Icon name="plus" size={14} />{words.add}</button>
+  <button
+    type="button"
+    class="button"
+    disabled={isReadOnly}
+    title={isReadOnly ? app.messages.errors.READ_ONLY : undefined}
+    data-testid="members-add"
+    onclick={() => (isAdding = true)}
+  >
+    <Icon name="plus" size={14} />{words.add}
+  </button>
 </form>
 {#if latest.failure}<div class="value-failure"><Failure failure={latest.failure} /></div>{/if}
 <div class="value-scroll" bind:this={scroller}>
@@ -78,7 +110,10 @@
     <tbody>
       {#each rows as { place, label, preview, sizeBytes, ttlMs }, at (at)}
         <tr data-testid="member-row" onclick={() => place && onopen(place)}>
-          <td class="mono" title={place === undefined ? words.tooLongToOpen : type === 'stream' ? timeOfEntry(label) : undefined}>
+          <td
+            class="mono"
+            title={place === undefined ? words.tooLongToOpen : type === 'stream' ? timeOfEntry(label) : undefined}
+          >
             {#if place}<button type="button" class="opener"><bdi>{label}</bdi></button>{:else}<bdi>{label}</bdi>{/if}
           </td>
           {#if type !== 'set'}<td class="mono">{preview.slice(0, 300)}</td>{/if}
@@ -88,12 +123,26 @@
       {/each}
     </tbody>
   </table>
-  {#if rows.length === 0 && !latest.failure}<p class="value-bar value-faint" role="status">{latest.isLoading ? words.loading : words.nothingFound}</p>{/if}
+  {#if rows.length === 0 && !latest.failure}<p class="value-bar value-faint" role="status">
+      {latest.isLoading ? words.loading : words.nothingFound}
+    </p>{/if}
 </div>
-<Pager {cursors} onturn={(turned) => (cursors = turned)} next={latest.value?.next} isLoading={latest.isLoading} rowCount={rows.length} />
+<Pager
+  {cursors}
+  onturn={(turned) => (cursors = turned)}
+  next={latest.value?.next}
+  isLoading={latest.isLoading}
+  rowCount={rows.length}
+/>
 
 {#if isAdding}
-  <EditDialog key={open.address.key} title={words.addTitles[type]} action={words.add} run={() => open.edit({ kind: 'add', member: memberOf(type, form) }, () => (form = emptyMemberForm()))} onclose={() => (isAdding = false)}>
+  <EditDialog
+    key={open.address.key}
+    title={words.addTitles[type]}
+    action={words.add}
+    run={() => open.edit({ kind: 'add', member: memberOf(type, form) }, () => (form = emptyMemberForm()))}
+    onclose={() => (isAdding = false)}
+  >
     <MemberFields {type} bind:form />
   </EditDialog>
 {/if}

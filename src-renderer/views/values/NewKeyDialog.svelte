@@ -9,7 +9,12 @@
   import MemberFields from './MemberFields.svelte'
   import './values.css'
 
-  const { connection, prefix, oncreated, onclose }: { connection: ConnectionInfo; prefix: string; oncreated: (name: string) => void; onclose: () => void } = $props()
+  const {
+    connection,
+    prefix,
+    oncreated,
+    onclose,
+  }: { connection: ConnectionInfo; prefix: string; oncreated: (name: string) => void; onclose: () => void } = $props()
   const app = getApp()
   const address = getKeyspace()
   const words = $derived(app.messages.values)
@@ -26,10 +31,27 @@
   }
 </script>
 
-<EditDialog title={words.newKey} lead={connection.readOnly ? app.messages.errors.READ_ONLY : words.newKeyLead} action={words.create} isReady={!connection.readOnly} run={create} {onclose}>
+<EditDialog
+  title={words.newKey}
+  lead={connection.readOnly ? app.messages.errors.READ_ONLY : words.newKeyLead}
+  action={words.create}
+  isReady={!connection.readOnly}
+  run={create}
+  {onclose}
+>
   <div class="first">
     <!-- svelte-ignore a11y_autofocus -->
-    <label class="field"><span>{words.name}</span><input class="input mono" name="name" bind:value={name} required autofocus autocomplete="off" spellcheck="false" /></label>
+    <label class="field">
+      <span>{words.name}</span><input
+        class="input mono"
+        name="name"
+        bind:value={name}
+        required
+        autofocus
+        autocomplete="off"
+        spellcheck="false"
+      />
+    </label>
     <label class="field">
       <span>{words.type}</span>
       <select class="input" name="type" bind:value={type}>

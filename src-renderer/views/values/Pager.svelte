@@ -16,9 +16,21 @@
 
 {#if cursors.length > 1 || next !== undefined}
   <div class="value-bar">
-    <span class="rest value-faint" data-testid="members-page">{isLoading ? words.loading : words.page(cursors.length, rowCount)}</span>
-    <button type="button" class="button" disabled={cursors.length === 1} onclick={() => onturn(cursors.slice(0, -1))}>{words.previous}</button>
-    <button type="button" class="button" disabled={next === undefined} data-testid="members-next" onclick={() => isLoading || onturn([...cursors, next])}>{words.next}</button>
+    <span class="rest value-faint" data-testid="members-page">
+      {isLoading ? words.loading : words.page(cursors.length, rowCount)}
+    </span>
+    <button type="button" class="button" disabled={cursors.length === 1} onclick={() => onturn(cursors.slice(0, -1))}>
+      {words.previous}
+    </button>
+    <button
+      type="button"
+      class="button"
+      disabled={next === undefined}
+      data-testid="members-next"
+      onclick={() => isLoading || onturn([...cursors, next])}
+    >
+      {words.next}
+    </button>
   </div>
 {/if}
 

@@ -26,11 +26,25 @@
 <div class="value-scroll">
   {#if groups.length > 0}
     <table class="value-table" aria-label={words.groups}>
-      <thead><tr><th><Term term="consumer-group" text={words.group} /></th><th>{words.lastDelivered}</th><th class="number wide">{words.consumers}</th><th class="number short">{words.pending}</th><th class="number short" title={words.lagHint}>{words.lag}</th></tr></thead>
+      <thead>
+        <tr>
+          <th><Term term="consumer-group" text={words.group} /></th><th>{words.lastDelivered}</th><th
+            class="number wide"
+          >
+            {words.consumers}
+          </th><th class="number short">{words.pending}</th><th class="number short" title={words.lagHint}>
+            {words.lag}
+          </th>
+        </tr>
+      </thead>
       <tbody>
         {#each groups as { name, consumerCount, pendingCount, lastDeliveredId, lag }, at (at)}
           <tr data-testid="group-row">
-            <td class="mono"><button type="button" class="opener" aria-pressed={name === shown} onclick={() => (chosen = name)}><bdi>{name}</bdi></button></td>
+            <td class="mono">
+              <button type="button" class="opener" aria-pressed={name === shown} onclick={() => (chosen = name)}>
+                <bdi>{name}</bdi>
+              </button>
+            </td>
             <td class="mono" title={lastDeliveredId}>{lastDeliveredId}</td>
             <td class="number">{formatCount(consumerCount)}</td>
             <td class="number short">{formatCount(pendingCount)}</td>
@@ -39,7 +53,9 @@
         {/each}
       </tbody>
     </table>
-    {#if latest.value!.groupCount > groups.length}<p class="value-bar value-faint">{words.someOf(groups.length, latest.value!.groupCount)}</p>{/if}
+    {#if latest.value!.groupCount > groups.length}<p class="value-bar value-faint">
+        {words.someOf(groups.length, latest.value!.groupCount)}
+      </p>{/if}
   {:else if !latest.failure}
     <p class="value-bar value-faint" role="status">{latest.value ? words.noGroups : words.loading}</p>
   {/if}

@@ -31,7 +31,9 @@
   const head = $derived(open.head.value)
   const type = $derived(KEY_TYPES.find((each) => each === head?.type))
   /** The key has gone, or has got another type, while it was edited. */
-  const isDraftStranded = $derived(head !== undefined && open.draft !== undefined && open.draft.place.type !== head.type)
+  const isDraftStranded = $derived(
+    head !== undefined && open.draft !== undefined && open.draft.place.type !== head.type,
+  )
   let isShown = true
 
   function edited(edit: Edit, isGone: boolean) {
@@ -59,20 +61,28 @@
       <span class="rest truncate">{words.saving} <bdi class="mono">{savedName}</bdi></span>
       <progress value={doneBytes} max={Math.max(1, sizeBytes)} aria-label={words.saving}></progress>
       <span class="value-faint">{formatBytes(doneBytes)} / {formatBytes(sizeBytes)}</span>
-      <button type="button" class="button" data-testid="value-saving-cancel" onclick={() => download.cancel()}>{app.messages.app.cancel}</button>
+      <button type="button" class="button" data-testid="value-saving-cancel" onclick={() => download.cancel()}>
+        {app.messages.app.cancel}
+      </button>
     </div>
   {/if}
-  {#if open.head.failure}<div class="value-failure"><Failure failure={open.head.failure} testId="value-failure" /></div>{/if}
+  {#if open.head.failure}<div class="value-failure">
+      <Failure failure={open.head.failure} testId="value-failure" />
+    </div>{/if}
   {#if isDraftStranded}
     <DraftEditor {open} current={null} isReadOnly={connection.readOnly} />
   {:else if head?.type === 'none'}
-    <div class="value-scroll" data-testid="value-gone"><EmptyState icon="hourglass" title={words.gone} hint={words.goneHint} /></div>
+    <div class="value-scroll" data-testid="value-gone">
+      <EmptyState icon="hourglass" title={words.gone} hint={words.goneHint} />
+    </div>
   {:else if type === 'string'}
     <ValueViewer {open} place={{ type }} isReadOnly={connection.readOnly} />
   {:else if type !== undefined}
     {#key type}<Collection {open} {type} isReadOnly={connection.readOnly} />{/key}
   {:else if head !== undefined}
-    <div class="value-scroll"><EmptyState icon="box" title={words.unknownType(head.type)} hint={words.unknownTypeHint} /></div>
+    <div class="value-scroll">
+      <EmptyState icon="box" title={words.unknownType(head.type)} hint={words.unknownTypeHint} />
+    </div>
   {/if}
 </section>
 

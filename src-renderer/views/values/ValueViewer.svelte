@@ -32,7 +32,8 @@
   const whyNotEditable = $derived.by(() => {
     if (isReadOnly) return app.messages.errors.READ_ONLY
     if (!opened || opened.editable) return undefined
-    if (opened.formats.length > 1 || !['text', 'exact', 'json'].includes(opened.formats[0]!)) return words.formatReadOnly
+    if (opened.formats.length > 1 || !['text', 'exact', 'json'].includes(opened.formats[0]!))
+      return words.formatReadOnly
     return opened.isTooLongToEdit ? words.tooLongToEdit : words.hasHidden
   })
 
@@ -54,11 +55,14 @@
   }
 
   function textOf(base64: string): string {
-    return new TextDecoder('utf-8', { ignoreBOM: true }).decode(Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0)))
+    return new TextDecoder('utf-8', { ignoreBOM: true }).decode(
+      Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0)),
+    )
   }
 
   function edit() {
-    if (opened?.editable) open.draft = { place, version: opened.version, original: opened.editable, text: opened.editable.text }
+    if (opened?.editable)
+      open.draft = { place, version: opened.version, original: opened.editable, text: opened.editable.text }
   }
 </script>
 
@@ -70,28 +74,95 @@
   <p class="value-note" role="status">{words.memberGone}</p>
 {:else if opened}
   <div class="value-bar">
-    <select class="input" aria-label={words.format} data-testid="value-format" bind:value={format} onchange={() => (part = 0)}>
+    <select
+      class="input"
+      aria-label={words.format}
+      data-testid="value-format"
+      bind:value={format}
+      onchange={() => (part = 0)}
+    >
       <option value="auto">{format === 'auto' ? words.detected(found) : words.detect}</option>
       {#each CHOICES as each (each)}<option value={each}>{words.formats[each]}</option>{/each}
     </select>
     <span class="rest value-faint truncate">{latest.isLoading ? words.loading : formatBytes(opened.sizeBytes)}</span>
-    {#if opened.storedBase64 === undefined || opened.formats[0] === 'json'}<CopyButton text={() => opened.text} label={opened.partCount > 1 ? words.copyPart : words.copyValue} />{/if}
+    {#if opened.storedBase64 === undefined || opened.formats[0] === 'json'}<CopyButton
+        text={() => opened.text}
+        label={opened.partCount > 1 ? words.copyPart : words.copyValue}
+      />{/if}
     {#if opened.storedBase64 !== undefined}
-      {@const { storedBase64, formats: [shownAs], partCount } = opened}
-      <CopyButton text={() => textOf(storedBase64)} label={shownAs === 'text' && partCount > 1 ? words.copyPart : words.copyStored} shownLabel={shownAs === 'json' ? words.stored : undefined} />
+      {@const {
+        storedBase64,
+        formats: [shownAs],
+        partCount,
+      } = opened}
+      <CopyButton
+        text={() => textOf(storedBase64)}
+        label={shownAs === 'text' && partCount > 1 ? words.copyPart : words.copyStored}
+        shownLabel={shownAs === 'json' ? words.stored : undefined}
+      />
     {/if}
-    <button type="button" class="icon-button" aria-label={words.saveFile} title={opened.canBeSaved ? words.saveFile : words.tooLongToSave} disabled={!opened.canBeSaved || app.values.download.progress !== undefined} data-testid="value-download" onclick={() => app.values.download.start({ ...open.address, place }, opened.sizeBytes)}><Icon name="disk" size={14} /></button>
-    {#if place.type !== 'stream'}<button type="button" class="button" disabled={whyNotEditable !== undefined} title={whyNotEditable} data-testid="value-edit" onclick={edit} bind:this={editButton}>{words.edit}</button>{/if}
+    <button
+      type="button"
+      class="icon-button"
+      aria-label={words.saveFile}
+      title={opened.canBeSaved ? words.saveFile : words.tooLongToSave}
+      disabled={!opened.canBeSaved || app.values.download.progress !== undefined}
+      data-testid="value-download"
+      onclick={() => app.values.download.start({ ...open.address, place }, opened.sizeBytes)}
+    >
+      <Icon name="disk" size={14} />
+    </button>
+    {#if place.type !== 'stream'}<button
+        type="button"
+        class="button"
+        disabled={whyNotEditable !== undefined}
+        title={whyNotEditable}
+        data-testid="value-edit"
+        onclick={edit}
+        bind:this={editButton}
+      >
+        {words.edit}
+      </button>{/if}
   </div>
-  {#if opened.problem}<p class="value-note" role="status" data-testid="value-problem">{words.notDecoded(app.messages.told(opened.problem))}</p>{/if}
+  {#if opened.problem}<p class="value-note" role="status" data-testid="value-problem">
+      {words.notDecoded(app.messages.told(opened.problem))}
+    </p>{/if}
   {#key opened.part}<LongText text={opened.text} label={words.value} isWrapped={opened.formats[0] !== 'hex'} />{/key}
   {#if opened.partCount > 1}
     <div class="value-bar foot" data-testid="value-parts">
       <span class="rest value-faint">{opened.editable ? words.inParts : words.capped}</span>
-      <button type="button" class="icon-button back" aria-label={words.previous} title={words.previous} disabled={opened.part === 0} onclick={() => turnTo(opened.part - 1)}><Icon name="arrow" size={14} /></button>
-      <input class="input" type="number" min="1" max={opened.partCount} aria-label={words.part} value={opened.part + 1} data-testid="value-part" onchange={(event) => turnTo(event.currentTarget.valueAsNumber - 1)} />
+      <button
+        type="button"
+        class="icon-button back"
+        aria-label={words.previous}
+        title={words.previous}
+        disabled={opened.part === 0}
+        onclick={() => turnTo(opened.part - 1)}
+      >
+        <Icon name="arrow" size={14} />
+      </button>
+      <input
+        class="input"
+        type="number"
+        min="1"
+        max={opened.partCount}
+        aria-label={words.part}
+        value={opened.part + 1}
+        data-testid="value-part"
+        onchange={(event) => turnTo(event.currentTarget.valueAsNumber - 1)}
+      />
       <span class="value-faint">/ {formatCount(opened.partCount)}</span>
-      <button type="button" class="icon-button" aria-label={words.next} title={words.next} disabled={opened.part + 1 === opened.partCount} data-testid="value-next-part" onclick={() => turnTo(opened.part + 1)}><Icon name="arrow" size={14} /></button>
+      <button
+        type="button"
+        class="icon-button"
+        aria-label={words.next}
+        title={words.next}
+        disabled={opened.part + 1 === opened.partCount}
+        data-testid="value-next-part"
+        onclick={() => turnTo(opened.part + 1)}
+      >
+        <Icon name="arrow" size={14} />
+      </button>
     </div>
   {:else if whyNotEditable && !isReadOnly && place.type !== 'stream'}
     <p class="value-bar foot value-faint">{whyNotEditable}</p>

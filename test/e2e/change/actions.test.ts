@@ -18,7 +18,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('what can be 
   let newcomer: TestNode
 
   beforeAll(async () => {
-    ;[newcomer] = await startNodes('slotscope', 1, ['--cluster-enabled', 'yes']) as [TestNode]
+    ;[newcomer] = (await startNodes('slotscope', 1, ['--cluster-enabled', 'yes'])) as [TestNode]
     workbench = await Workbench.open()
     page = (await workbench.visit({ width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' })).page
     ports = await startSandbox(page)
@@ -61,7 +61,10 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('what can be 
     for (const role of ['primary', 'replica'] as const) {
       const port = await portOf(role)
       await node(port).click({ button: 'right' })
-      const names = await page.getByTestId('menu').getByRole('menuitem').evaluateAll((items) => items.map((item) => item.getAttribute('data-testid')!))
+      const names = await page
+        .getByTestId('menu')
+        .getByRole('menuitem')
+        .evaluateAll((items) => items.map((item) => item.getAttribute('data-testid')!))
       expect(names.length).toBeGreaterThan(3)
       await page.keyboard.press('Escape')
       for (const name of names.filter((each) => !/terminal|sandbox|fault/.test(each))) {
@@ -98,12 +101,15 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('what can be 
 
   it('begins with a part of the ring that is dragged onto another shard', async () => {
     await node(ports[0]!).click({ trial: true }) // This waits until the picture stands still.
-    const arc = await page.locator('.arcs path').first().evaluate((path: SVGPathElement) => {
-      const { left, top } = path.ownerSVGElement!.getBoundingClientRect()
-      // A point of the outer edge, and its opposite on the inner edge, which the path goes along backwards.
-      const [outer, inner] = [0.25, 0.75].map((part) => path.getPointAtLength(path.getTotalLength() * part))
-      return { x: left + (outer!.x + inner!.x) / 2, y: top + (outer!.y + inner!.y) / 2 }
-    })
+    const arc = await page
+      .locator('.arcs path')
+      .first()
+      .evaluate((path: SVGPathElement) => {
+        const { left, top } = path.ownerSVGElement!.getBoundingClientRect()
+        // A point of the outer edge, and its opposite on the inner edge, which the path goes along backwards.
+        const [outer, inner] = [0.25, 0.75].map((part) => path.getPointAtLength(path.getTotalLength() * part))
+        return { x: left + (outer!.x + inner!.x) / 2, y: top + (outer!.y + inner!.y) / 2 }
+      })
     const target = (await page.locator('g.node[data-shard=B]').first().boundingBox())!
     await page.mouse.move(arc.x, arc.y)
     await page.mouse.down()
@@ -114,7 +120,12 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('what can be 
   })
 
   it('is found in the palette by what people call it, in any language', async () => {
-    for (const [query, name] of [['扩容', 'Add nodes to the cluster…'], ['scale out', 'Add nodes to the cluster…'], ['主从切换', 'Fail over to a replica…'], ['重新分片', 'Move slots between shards']] as const) {
+    for (const [query, name] of [
+      ['扩容', 'Add nodes to the cluster…'],
+      ['scale out', 'Add nodes to the cluster…'],
+      ['主从切换', 'Fail over to a replica…'],
+      ['重新分片', 'Move slots between shards'],
+    ] as const) {
       await page.keyboard.press('Control+k')
       await page.getByTestId('palette').locator('input').fill(query)
       expect(await page.getByTestId('palette').getByRole('option').first().innerText(), query).toContain(name)
@@ -124,11 +135,15 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('what can be 
   })
 
   it('adds a server whose address is dropped on the picture', async () => {
-    await page.getByTestId('topology').locator('.canvas').evaluate((canvas, address) => {
-      const dataTransfer = new DataTransfer()
-      dataTransfer.setData('text/plain', address)
-      for (const type of ['dragenter', 'dragover', 'drop']) canvas.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }))
-    }, `127.0.0.1:${newcomer.port}`)
+    await page
+      .getByTestId('topology')
+      .locator('.canvas')
+      .evaluate((canvas, address) => {
+        const dataTransfer = new DataTransfer()
+        dataTransfer.setData('text/plain', address)
+        for (const type of ['dragenter', 'dragover', 'drop'])
+          canvas.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }))
+      }, `127.0.0.1:${newcomer.port}`)
     expect(await planned()).toMatch(new RegExp(`${newcomer.port}`))
   })
 
@@ -164,7 +179,9 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('what can be 
   async function planned(): Promise<string> {
     const dialog = page.getByTestId('change-dialog')
     await dialog.waitFor()
-    const text = await until('the plan is made', async () => ((await page.getByTestId('change-start').isEnabled()) ? dialog.innerText() : undefined))
+    const text = await until('the plan is made', async () =>
+      (await page.getByTestId('change-start').isEnabled()) ? dialog.innerText() : undefined,
+    )
     await page.keyboard.press('Escape')
     await dialog.waitFor({ state: 'detached' })
     return text
@@ -175,6 +192,8 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('what can be 
   }
 
   async function portOf(role: 'primary' | 'replica'): Promise<number> {
-    return Number((await page.locator(`g.node[data-role=${role}]`).first().getAttribute('data-testid'))?.split('-').at(-1))
+    return Number(
+      (await page.locator(`g.node[data-role=${role}]`).first().getAttribute('data-testid'))?.split('-').at(-1),
+    )
   }
 })

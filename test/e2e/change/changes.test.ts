@@ -40,15 +40,21 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
     await page.getByTestId('change-total').waitFor()
     expect(await page.getByTestId('change-total').innerText()).toContain('1,000 slots')
     await page.getByTestId('change-slot-count').fill('2000')
-    await until('the picture is about 2,000 slots', async () => (await page.getByTestId('change-total').innerText()).startsWith('2,000 slots'))
+    await until('the picture is about 2,000 slots', async () =>
+      (await page.getByTestId('change-total').innerText()).startsWith('2,000 slots'),
+    )
     await page.getByTestId('change-slot-count').fill('0')
-    expect(await page.getByTestId('change-dialog').getByRole('alert').innerText()).toMatch(/^Give a whole number from 1 to/)
+    expect(await page.getByTestId('change-dialog').getByRole('alert').innerText()).toMatch(
+      /^Give a whole number from 1 to/,
+    )
     expect(await page.getByTestId('change-total').innerText()).toContain('2,000 slots')
     await page.getByTestId('change-slot-count').fill('2000')
     await page.getByTestId('change-pace').click()
     // About 430 keys move. At this pace they outlast the clicks of the next test, also on a busy machine.
     await page.getByTestId('change-throttle').fill('8')
-    await until('the plan has the throttle', async () => (await page.getByTestId('change-dialog').locator('figure code').innerText()).includes('--throttle 8'))
+    await until('the plan has the throttle', async () =>
+      (await page.getByTestId('change-dialog').locator('figure code').innerText()).includes('--throttle 8'),
+    )
     await picturesOf(page, 'change-dialog')
   })
 
@@ -57,7 +63,9 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
     await page.getByTestId('change-dialog').waitFor({ state: 'hidden' })
     await page.keyboard.press('Control+2')
     await page.getByTestId('change-slower').click()
-    await until('clients are measured, and the pace is lower', async () => /at most 2\).*clients wait/s.test(await page.getByTestId('change-figures').innerText()))
+    await until('clients are measured, and the pace is lower', async () =>
+      /at most 2\).*clients wait/s.test(await page.getByTestId('change-figures').innerText()),
+    )
     await picturesOf(page, 'change-running')
     // A pause first finishes the open slots, at the pace that is set.
     for (const pace of [8, 32]) {
@@ -80,7 +88,9 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
     await page.getByTestId('change-total').waitFor()
     await page.getByTestId('change-pace').click()
     await page.getByTestId('change-throttle').fill('50')
-    await until('the plan has the throttle', async () => (await page.getByTestId('change-dialog').locator('figure code').innerText()).includes('--throttle 50'))
+    await until('the plan has the throttle', async () =>
+      (await page.getByTestId('change-dialog').locator('figure code').innerText()).includes('--throttle 50'),
+    )
     await page.getByTestId('change-start').click()
     await page.getByTestId('change-figures').filter({ hasText: 'keys' }).waitFor()
     await page.getByTestId('change-turn-back').click()
@@ -89,14 +99,21 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
     expect([writer.failures, await writer.missing()]).toEqual([[], 0])
     await page.getByTestId('tab-changes').click()
     const entries = page.getByTestId('change-entry')
-    await until('both are listed', async () => (await entries.evaluateAll((rows) => rows.map((row) => row.getAttribute('data-state')))).join() === 'rolled-back,done')
+    await until(
+      'both are listed',
+      async () =>
+        (await entries.evaluateAll((rows) => rows.map((row) => row.getAttribute('data-state')))).join() ===
+        'rolled-back,done',
+    )
     await entries.nth(1).click()
     await page.getByTestId('change-log').filter({ hasText: 'CLUSTER SETSLOT' }).waitFor()
     await picturesOf(page, 'changes')
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('change-runbook').click()])
     const runbook = readFileSync(await download.path(), 'utf8')
     expect(runbook).toMatch(/^# Move slots: .+\n\n- Cluster: /)
-    expect(runbook).toMatch(/npx slotscope trib reshard --throttle 8 --from \S+ --to \S+ --slots 2000 127\.0\.0\.1:\d+\n/)
+    expect(runbook).toMatch(
+      /npx slotscope trib reshard --throttle 8 --from \S+ --to \S+ --slots 2000 127\.0\.0\.1:\d+\n/,
+    )
     expect(runbook).toMatch(/> CLUSTER SETSLOT \S+ MIGRATING [0-9a-f]{40}\n/)
   })
 
@@ -128,7 +145,9 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
     await page.getByTestId('change-total').waitFor()
     await page.getByTestId('change-pace').click()
     await page.getByTestId('change-throttle').fill('30')
-    await until('the plan has the throttle', async () => (await page.getByTestId('change-dialog').locator('figure code').innerText()).includes('--throttle 30'))
+    await until('the plan has the throttle', async () =>
+      (await page.getByTestId('change-dialog').locator('figure code').innerText()).includes('--throttle 30'),
+    )
     await page.getByTestId('change-name').fill('Shopp')
     expect(await page.getByTestId('change-start').isDisabled()).toBe(true)
     await picturesOf(page, 'change-production')
@@ -147,7 +166,11 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
     await page.getByTestId('finish-name').fill('Shop')
     await page.getByTestId('finish-start').click()
     await page.getByTestId('change-faster').click()
-    await until('it is done', async () => (await slotCounts(nodes.map(({ port }) => port))).some((count) => count > 6000), 30_000)
+    await until(
+      'it is done',
+      async () => (await slotCounts(nodes.map(({ port }) => port))).some((count) => count > 6000),
+      30_000,
+    )
     expect([other.failures, await other.missing()]).toEqual([[], 0])
     await other.stop()
   }, 240_000)
@@ -157,7 +180,10 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
     await page.locator('button.palette').click()
     await page.getByTestId('palette').waitFor()
     await page.keyboard.type('Rebalance')
-    await until('the palette knows of the switch', async () => (await page.getByTestId('palette').getByText('Rebalance the slots').count()) === 0)
+    await until(
+      'the palette knows of the switch',
+      async () => (await page.getByTestId('palette').getByText('Rebalance the slots').count()) === 0,
+    )
     await page.keyboard.press('Escape')
   })
 

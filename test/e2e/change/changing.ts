@@ -56,7 +56,9 @@ export async function carryOut(page: Page): Promise<void> {
 export async function placeOfSlot(page: Page, slot: number): Promise<{ x: number; y: number }> {
   const map = page.getByTestId('slot-map')
   const box = (await map.boundingBox())!
-  const [cell, x, y] = await Promise.all(['data-cell', 'data-x', 'data-y'].map(async (name) => Number(await map.getAttribute(name))))
+  const [cell, x, y] = await Promise.all(
+    ['data-cell', 'data-x', 'data-y'].map(async (name) => Number(await map.getAttribute(name))),
+  )
   return { x: box.x + x! + ((slot % 128) + 0.5) * cell!, y: box.y + y! + (Math.floor(slot / 128) + 0.5) * cell! }
 }
 
@@ -82,7 +84,9 @@ export async function dragFirstSlots(page: Page, count: number): Promise<number>
   const target = Number(/127\.0\.0\.1:(\d+)/.exec(await place.innerText())![1])
   const box = (await place.boundingBox())!
   await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2, { steps: 5 })
-  await until('it says where the slots would go', async () => (await page.getByTestId('carried').innerText()).includes(String(target)))
+  await until('it says where the slots would go', async () =>
+    (await page.getByTestId('carried').innerText()).includes(String(target)),
+  )
   await screenshot(page, 'actions-dragging')
   await page.mouse.up()
   return target
@@ -91,7 +95,11 @@ export async function dragFirstSlots(page: Page, count: number): Promise<number>
 /** Who serves which slots, as one node says it. */
 export async function slotTable(askedPort: number): Promise<{ first: number; last: number; port: number }[]> {
   const node = new Redis({ port: askedPort, host: '127.0.0.1' })
-  const ranges = (await node.call('cluster', 'slots').finally(() => node.disconnect())) as [number, number, [string, number]][]
+  const ranges = (await node.call('cluster', 'slots').finally(() => node.disconnect())) as [
+    number,
+    number,
+    [string, number],
+  ][]
   return ranges.map(([first, last, [, port]]) => ({ first, last, port })).sort((a, b) => a.first - b.first)
 }
 

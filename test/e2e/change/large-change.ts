@@ -9,22 +9,57 @@ const idOf = (shard: number, role: 'p' | 'r'): string => `${role}${String(shard)
 /** A cluster of a thousand nodes, whose slots are scattered: no two neighbours belong together. */
 function enlarged(topology: Topology): Topology {
   const [template] = topology.nodes
-  const nodes = Array.from({ length: SHARDS }, (_, i) => i).flatMap((i) => (['p', 'r'] as const).map((role) => ({
-    ...template!, nodeId: idOf(i, role), port: (role === 'p' ? 10_000 : 20_000) + i, role: role === 'p' ? ('primary' as const) : ('replica' as const), primaryId: role === 'p' ? undefined : idOf(i, 'p'),
-  })))
+  const nodes = Array.from({ length: SHARDS }, (_, i) => i).flatMap((i) =>
+    (['p', 'r'] as const).map((role) => ({
+      ...template!,
+      nodeId: idOf(i, role),
+      port: (role === 'p' ? 10_000 : 20_000) + i,
+      role: role === 'p' ? ('primary' as const) : ('replica' as const),
+      primaryId: role === 'p' ? undefined : idOf(i, 'p'),
+    })),
+  )
   const shards = Array.from({ length: SHARDS }, (_, i) => {
-    const slotRanges = Array.from({ length: Math.ceil((SLOTS - i) / SHARDS) }, (__, j) => [i + j * SHARDS, i + j * SHARDS] as const)
-    return { letter: `S${i}`, colorIndex: i, primaryId: idOf(i, 'p'), replicaIds: [idOf(i, 'r')], slotRanges, slotCount: slotRanges.length }
+    const slotRanges = Array.from(
+      { length: Math.ceil((SLOTS - i) / SHARDS) },
+      (__, j) => [i + j * SHARDS, i + j * SHARDS] as const,
+    )
+    return {
+      letter: `S${i}`,
+      colorIndex: i,
+      primaryId: idOf(i, 'p'),
+      replicaIds: [idOf(i, 'r')],
+      slotRanges,
+      slotCount: slotRanges.length,
+    }
   })
   return { ...topology, nodes, shards }
 }
 
 /** A plan in which every single slot moves. */
 function movingAll(): ChangePreview {
-  const moves = enlarged({ nodes: [], shards: [] } as unknown as Topology).shards.map(({ primaryId, slotRanges }, i) => ({ sourceId: primaryId, targetId: idOf((i + 1) % SHARDS, 'p'), ranges: slotRanges, cost: { keyCount: 1000, sizeBytes: 1e6, estimatedMs: 100 } }))
+  const moves = enlarged({ nodes: [], shards: [] } as unknown as Topology).shards.map(
+    ({ primaryId, slotRanges }, i) => ({
+      sourceId: primaryId,
+      targetId: idOf((i + 1) % SHARDS, 'p'),
+      ranges: slotRanges,
+      cost: { keyCount: 1000, sizeBytes: 1e6, estimatedMs: 100 },
+    }),
+  )
   return {
-    kind: 'rebalance', moves, steps: moves.map(({ sourceId, targetId }) => ({ do: 'move-slots', words: `move 33 slots from ${sourceId} to ${targetId}` })),
-    estimate: { slotCount: SLOTS, keyCount: 500_000, sizeBytes: 5e8, estimatedMs: 50_000 }, ways: [], bigKeys: [], repairs: [], warnings: [], nodes: [], lines: [], command: 'slotscope trib rebalance 127.0.0.1:10000',
+    kind: 'rebalance',
+    moves,
+    steps: moves.map(({ sourceId, targetId }) => ({
+      do: 'move-slots',
+      words: `move 33 slots from ${sourceId} to ${targetId}`,
+    })),
+    estimate: { slotCount: SLOTS, keyCount: 500_000, sizeBytes: 5e8, estimatedMs: 50_000 },
+    ways: [],
+    bigKeys: [],
+    repairs: [],
+    warnings: [],
+    nodes: [],
+    lines: [],
+    command: 'slotscope trib rebalance 127.0.0.1:10000',
   }
 }
 
@@ -38,7 +73,11 @@ export function enlarge(page: WebSocketRoute, onPlan: () => void): void {
     server.send(text)
   })
   server.onMessage((text) => {
-    const message = JSON.parse(String(text)) as { id?: number; event?: string; result?: { ok: boolean; value: unknown } }
+    const message = JSON.parse(String(text)) as {
+      id?: number
+      event?: string
+      result?: { ok: boolean; value: unknown }
+    }
     const call = calls.get(message.id ?? -1)
     // How the page takes news of large clusters is for other tests.
     if (message.event === 'topology.changed') return

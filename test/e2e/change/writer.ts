@@ -36,7 +36,10 @@ export class Writer {
   private async write(): Promise<void> {
     while (!this.isStopped) {
       const [key, value] = [`busy:${this.writeCount % 500}`, String(this.writeCount++)]
-      const wrote = await this.cluster.set(key, value).then(() => this.cluster.get(key)).catch((error: unknown) => String(error))
+      const wrote = await this.cluster
+        .set(key, value)
+        .then(() => this.cluster.get(key))
+        .catch((error: unknown) => String(error))
       if (wrote !== value) this.failures.push(`${key}: ${wrote}`)
       await delay(5)
     }

@@ -50,22 +50,25 @@ describe.skipIf(isMissing(CHROMIUM, 'the connect dialog in a real browser'))('co
     expect(standalone.process.output()).not.toContain('guess')
   })
 
-  it.skipIf(isMissing('redis-server', 'connecting to a real cluster'))('opens a cluster of real servers by one of its nodes', async () => {
-    const real = await startNodes('redis-server', 3)
-    try {
-      const created = await slotscope(['trib', 'create', '--yes', ...real.map((node) => `127.0.0.1:${node.port}`)])
-      expect(created.code).toBe(0)
-      await untilClusterOk(real)
-      await submit(`127.0.0.1:${real[1]!.port}`)
-      for (const node of real) await page.getByTestId(`node-${node.port}`).first().waitFor({ timeout: 10_000 })
-      await until('the terminal is there', async () => (await terminalText(page)).includes('127.0.0.1:'))
-      await typeCommand(page, 'set key:test:1 from-the-page')
-      await until('the reply is shown', async () => (await terminalText(page)).includes('OK'))
-      await screenshot(page, '11-connected')
-    } finally {
-      await stopNodes(real)
-    }
-  })
+  it.skipIf(isMissing('redis-server', 'connecting to a real cluster'))(
+    'opens a cluster of real servers by one of its nodes',
+    async () => {
+      const real = await startNodes('redis-server', 3)
+      try {
+        const created = await slotscope(['trib', 'create', '--yes', ...real.map((node) => `127.0.0.1:${node.port}`)])
+        expect(created.code).toBe(0)
+        await untilClusterOk(real)
+        await submit(`127.0.0.1:${real[1]!.port}`)
+        for (const node of real) await page.getByTestId(`node-${node.port}`).first().waitFor({ timeout: 10_000 })
+        await until('the terminal is there', async () => (await terminalText(page)).includes('127.0.0.1:'))
+        await typeCommand(page, 'set key:test:1 from-the-page')
+        await until('the reply is shown', async () => (await terminalText(page)).includes('OK'))
+        await screenshot(page, '11-connected')
+      } finally {
+        await stopNodes(real)
+      }
+    },
+  )
 
   it('opens a lone server as what it is', async () => {
     await page.getByTestId('connect').first().click()
@@ -76,11 +79,15 @@ describe.skipIf(isMissing(CHROMIUM, 'the connect dialog in a real browser'))('co
 
   async function refusalFor(address: string, password = ''): Promise<string> {
     await submit(address, password)
-    return until('a refusal is shown', async () => {
-      const shown = page.getByTestId('connect-error')
-      if ((await shown.count()) === 0 || (await page.getByTestId('connect-submit').isDisabled())) return false
-      return shown.innerText()
-    }, 15_000)
+    return until(
+      'a refusal is shown',
+      async () => {
+        const shown = page.getByTestId('connect-error')
+        if ((await shown.count()) === 0 || (await page.getByTestId('connect-submit').isDisabled())) return false
+        return shown.innerText()
+      },
+      15_000,
+    )
   }
 
   async function submit(address: string, password = ''): Promise<void> {

@@ -15,7 +15,12 @@ import { type as typeCommand, Workbench } from '../workbench.ts'
 
 const LARGE: Look = { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' }
 
-const missing = isMissing(CHROMIUM, 'connections in a real browser') || isMissing(SSHD, 'SSH tunnels') || isMissing(SSH_AGENT, 'the SSH agent') || isMissing('redis-server', 'TLS') || isMissing('openssl', 'certificates')
+const missing =
+  isMissing(CHROMIUM, 'connections in a real browser') ||
+  isMissing(SSHD, 'SSH tunnels') ||
+  isMissing(SSH_AGENT, 'the SSH agent') ||
+  isMissing('redis-server', 'TLS') ||
+  isMissing('openssl', 'certificates')
 
 /** Ways into clusters, each as a user goes it: by the dialog, to the picture, to an answer in the terminal. */
 describe.skipIf(missing)('ways into a cluster', () => {
@@ -42,7 +47,10 @@ describe.skipIf(missing)('ways into a cluster', () => {
       await node.call('config', 'set', 'cluster-announce-bus-port', node.port + 10000)
       await node.call('config', 'set', 'cluster-announce-port', deadPorts[i]!)
     }
-    for (const node of hidden) await until('the announced ports are known', () => node.text('cluster', 'nodes').then((text) => deadPorts.every((port) => text.includes(`:${port}@`))))
+    for (const node of hidden)
+      await until('the announced ports are known', () =>
+        node.text('cluster', 'nodes').then((text) => deadPorts.every((port) => text.includes(`:${port}@`))),
+      )
     certificates = makeCertificates()
     secure = await startTlsCluster(certificates, { username: 'reader', password: 'sesame' })
   }, 120_000)
@@ -96,7 +104,10 @@ describe.skipIf(missing)('ways into a cluster', () => {
     await fill('username', 'reader')
     await fill('password', 'sesame')
     await page.getByTestId('connect-submit').click()
-    await page.getByTestId('connect-error').getByText(/not trusted/).waitFor()
+    await page
+      .getByTestId('connect-error')
+      .getByText(/not trusted/)
+      .waitFor()
     await page.getByTestId('tab-tls').click()
     await page.locator('[name=useTls]').check()
     await fill('caFile', certificates.caFile)
@@ -124,7 +135,7 @@ describe.skipIf(missing)('ways into a cluster', () => {
     await disconnect()
   })
 
-  it('a cluster behind an SSH server that knows the agent\'s key', async () => {
+  it("a cluster behind an SSH server that knows the agent's key", async () => {
     await openTunnel(ssh)
     await page.locator('[name=useAgent]').check()
     await acceptKey(ssh)
@@ -134,21 +145,24 @@ describe.skipIf(missing)('ways into a cluster', () => {
     await disconnect()
   })
 
-  it.skipIf(lacksPasswordLogins('passwords for SSH servers'))('a cluster behind an SSH server that asks for a password', async () => {
-    const asking = await startSshServer({ password: 'open sesame' })
-    await openTunnel(asking)
-    await fill('sshPassword', 'open barley')
-    await acceptKey(asking)
-    await page.getByTestId('connect-submit').click()
-    await page.getByTestId('connect-error').getByText('did not accept the user name, password or key').waitFor()
-    await screenshot(page, '37-ssh-password-refused')
-    await fill('sshPassword', 'open sesame')
-    await page.getByTestId('connect-submit').click()
-    await seeNodes(nodes.map(({ port }) => port))
-    await answers('set key:test:2 by-the-password')
-    await disconnect()
-    await asking.stop()
-  })
+  it.skipIf(lacksPasswordLogins('passwords for SSH servers'))(
+    'a cluster behind an SSH server that asks for a password',
+    async () => {
+      const asking = await startSshServer({ password: 'open sesame' })
+      await openTunnel(asking)
+      await fill('sshPassword', 'open barley')
+      await acceptKey(asking)
+      await page.getByTestId('connect-submit').click()
+      await page.getByTestId('connect-error').getByText('did not accept the user name, password or key').waitFor()
+      await screenshot(page, '37-ssh-password-refused')
+      await fill('sshPassword', 'open sesame')
+      await page.getByTestId('connect-submit').click()
+      await seeNodes(nodes.map(({ port }) => port))
+      await answers('set key:test:2 by-the-password')
+      await disconnect()
+      await asking.stop()
+    },
+  )
 
   it('a saved production connection, read-only until its name is typed', async () => {
     await openDialog()
@@ -180,7 +194,10 @@ describe.skipIf(missing)('ways into a cluster', () => {
     const exported = await page.getByTestId('export-text').inputValue()
     expect(exported).toContain('"name": "Orders"')
     expect(exported).not.toMatch(/sesame|password|profileId/)
-    const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save file' }).click()])
+    const [saved] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Save file' }).click(),
+    ])
     // An extension that the desktop packages claim.
     expect(saved.suggestedFilename()).toBe('connections.slotscope')
     await page.getByTestId('import-text').fill(exported)
@@ -197,7 +214,11 @@ describe.skipIf(missing)('ways into a cluster', () => {
 
   it('a cluster in state fail opens as what it is', async () => {
     await nodes[1]!.stop('SIGKILL')
-    await until('the cluster is down', async () => (await nodes[0]!.text('cluster', 'info')).includes('cluster_state:fail'), 20_000)
+    await until(
+      'the cluster is down',
+      async () => (await nodes[0]!.text('cluster', 'info')).includes('cluster_state:fail'),
+      20_000,
+    )
     await openDialog()
     await fill('address', `127.0.0.1:${nodes[1]!.port}, 127.0.0.1:${nodes[0]!.port}`)
     await page.getByTestId('connect-submit').click()
@@ -243,7 +264,10 @@ describe.skipIf(missing)('ways into a cluster', () => {
   }
 
   async function disconnect(): Promise<void> {
-    await page.getByRole('button', { name: /^Disconnect/ }).first().click()
+    await page
+      .getByRole('button', { name: /^Disconnect/ })
+      .first()
+      .click()
     await until('the connection is gone', async () => (await page.getByTestId('rail-connection').count()) === 0)
   }
 })

@@ -14,7 +14,10 @@ import { startSandbox } from '../workbench.ts'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
 const electron = findElectron(ROOT)
-const obstacle = electron === undefined ? 'Electron’s binary is missing; `npx --no install-electron` fetches it' : displayObstacle(process.env, process.platform)
+const obstacle =
+  electron === undefined
+    ? 'Electron’s binary is missing; `npx --no install-electron` fetches it'
+    : displayObstacle(process.env, process.platform)
 // Where the binary can't be fetched nothing can run, so CI lets this one go.
 if (obstacle !== undefined) process.stderr.write(`SKIPPED: the desktop window. ${obstacle}.\n`)
 
@@ -23,9 +26,15 @@ describe.skipIf(obstacle !== undefined)('slotscope', () => {
   it.skipIf(process.platform === 'win32')('opens the window, and cleans up after Ctrl-C', async () => {
     const home = mkdtempSync(join(tmpdir(), 'slotscope-home-'))
     const [debugPort] = await freePorts(1)
-    const app = startSlotscope(['--', '--no-sandbox', `--user-data-dir=${home}`, `--remote-debugging-port=${debugPort}`], { env: { SLOTSCOPE_HOME: home, ELECTRON_RUN_AS_NODE: '1' } })
+    const app = startSlotscope(
+      ['--', '--no-sandbox', `--user-data-dir=${home}`, `--remote-debugging-port=${debugPort}`],
+      { env: { SLOTSCOPE_HOME: home, ELECTRON_RUN_AS_NODE: '1' } },
+    )
     await until(`the window shows our page: ${app.output()}`, async () => {
-      const pages = await fetch(`http://127.0.0.1:${debugPort}/json/list`).then((answer) => answer.json() as Promise<{ url: string }[]>, () => [])
+      const pages = await fetch(`http://127.0.0.1:${debugPort}/json/list`).then(
+        (answer) => answer.json() as Promise<{ url: string }[]>,
+        () => [],
+      )
       return pages.some(({ url }) => url.startsWith('app:'))
     })
     expect(await app.stop('SIGINT')).toBe(0)
@@ -58,8 +67,12 @@ describe.skipIf(obstacle !== undefined)('the desktop window', () => {
   })
 
   it('gives the page one bridge and nothing of Node or Electron', async () => {
-    expect(await page.evaluate(() => Object.keys((window as unknown as { slotscope: object }).slotscope).sort())).toEqual(['call', 'on'])
-    expect(await page.evaluate(() => ['require', 'process', 'Buffer', 'module'].filter((name) => name in globalThis))).toEqual([])
+    expect(
+      await page.evaluate(() => Object.keys((window as unknown as { slotscope: object }).slotscope).sort()),
+    ).toEqual(['call', 'on'])
+    expect(
+      await page.evaluate(() => ['require', 'process', 'Buffer', 'module'].filter((name) => name in globalThis)),
+    ).toEqual([])
   })
 
   it('lets the page open no other window and go nowhere else', async () => {

@@ -23,8 +23,15 @@ describe.skipIf(program === undefined)('the packaged program', () => {
 
   beforeAll(async () => {
     const [port] = await freePorts(1)
-    app = spawn(resolve(program!), ['--no-sandbox', `--remote-debugging-port=${port}`, `--user-data-dir=${home}`], { env: { ...process.env, SLOTSCOPE_HOME: home }, stdio: 'inherit' })
-    browser = await until('the program answers', () => chromium.connectOverCDP(`http://127.0.0.1:${port}`).catch(() => undefined), 60_000)
+    app = spawn(resolve(program!), ['--no-sandbox', `--remote-debugging-port=${port}`, `--user-data-dir=${home}`], {
+      env: { ...process.env, SLOTSCOPE_HOME: home },
+      stdio: 'inherit',
+    })
+    browser = await until(
+      'the program answers',
+      () => chromium.connectOverCDP(`http://127.0.0.1:${port}`).catch(() => undefined),
+      60_000,
+    )
     page = await until('there is a window', () => browser.contexts()[0]?.pages()[0])
   })
   afterAll(async () => {

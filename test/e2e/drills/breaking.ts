@@ -18,11 +18,19 @@ export async function fromMenuOf(page: Page, ports: readonly number[], action: s
 
 /** Axe finds nothing, and nothing is wider than its place. With SLOTSCOPE_PICTURES, that also holds in the other size, theme and language. */
 export async function lookAt(page: Page, name: string): Promise<void> {
-  const others = [{ ...LOOK, width: 1024, height: 700, locale: 'zh-CN' }, { ...LOOK, width: 1024, height: 700, colorScheme: 'dark' }, { ...LOOK, colorScheme: 'dark', locale: 'zh-CN' }] as const
+  const others = [
+    { ...LOOK, width: 1024, height: 700, locale: 'zh-CN' },
+    { ...LOOK, width: 1024, height: 700, colorScheme: 'dark' },
+    { ...LOOK, colorScheme: 'dark', locale: 'zh-CN' },
+  ] as const
   for (const look of [...(process.env.SLOTSCOPE_PICTURES === undefined ? [] : others), LOOK]) {
     await changeLook(page, look)
     await screenshot(page, `${name}-${look.width}-${look.locale.slice(0, 2)}`)
-    expect(await page.locator('main header, #view-panel .scroll:not(:has(> table))').evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth + 1).length)).toBe(0)
+    expect(
+      await page
+        .locator('main header, #view-panel .scroll:not(:has(> table))')
+        .evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth + 1).length),
+    ).toBe(0)
     if (look.locale === 'en-US') expect(await seriousFindings(page)).toEqual([])
   }
 }
@@ -31,6 +39,11 @@ export async function changeLook(page: Page, { width, height, colorScheme, local
   await page.setViewportSize({ width, height })
   await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
   // An open dialog covers the button.
-  await page.getByTestId('language-toggle').evaluate((button: HTMLElement, wanted) => document.documentElement.lang.startsWith(wanted) || button.click(), locale.slice(0, 2))
+  await page
+    .getByTestId('language-toggle')
+    .evaluate(
+      (button: HTMLElement, wanted) => document.documentElement.lang.startsWith(wanted) || button.click(),
+      locale.slice(0, 2),
+    )
   await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))))
 }

@@ -11,7 +11,10 @@ let workbench: Workbench
 let page: Page
 
 /** Starts a sandbox by the dialog, on ports of its own because its nodes stop and start again. Gives the first port. */
-async function start(nodeCount: number, fill: (dialog: Locator) => Promise<void> = async () => undefined): Promise<number> {
+async function start(
+  nodeCount: number,
+  fill: (dialog: Locator) => Promise<void> = async () => undefined,
+): Promise<number> {
   const first = await freePortRow(nodeCount)
   await page.getByRole('button', { name: 'Sandbox options' }).click()
   const dialog = page.getByTestId('start-dialog')
@@ -64,14 +67,19 @@ describe.skipIf(isMissing(CHROMIUM, 'faults in the page'))('faults from the grap
       a = await start(6)
       ;[b, c] = [a + 1, a + 2]
       const letter = await page.getByTestId(`node-${a}`).getAttribute('data-shard')
-      replicaOfA = Number((await page.locator(`[data-role=replica][data-shard=${letter}]`).getAttribute('data-testid'))!.split('-')[1])
+      replicaOfA = Number(
+        (await page.locator(`[data-role=replica][data-shard=${letter}]`).getAttribute('data-testid'))!.split('-')[1],
+      )
     })
 
     it('a lasso cuts a shard off, and what it publishes arrives only once all is healed', async () => {
       const listener = new Redis({ port: b })
       const heard: string[] = []
       await listener.on('message', (_, message: string) => heard.push(message)).subscribe('news')
-      const [top, bottom] = [(await page.getByTestId(`node-${a}`).boundingBox())!, (await page.getByTestId(`node-${replicaOfA}`).boundingBox())!]
+      const [top, bottom] = [
+        (await page.getByTestId(`node-${a}`).boundingBox())!,
+        (await page.getByTestId(`node-${replicaOfA}`).boundingBox())!,
+      ]
       await lasso({ ...top, height: bottom.y + bottom.height - top.y })
       await screenshot(page, 'faults-lasso')
       await choose('fault-cut')
@@ -108,7 +116,10 @@ describe.skipIf(isMissing(CHROMIUM, 'faults in the page'))('faults from the grap
       await lookAt(page, 'faults-links')
       await page.getByTestId('fault-submit').click()
       await expect.poll(standing, WAIT).toEqual([`Slow 300 ms: ${c} → ${b}`])
-      expect([await link.getAttribute('data-trouble'), await link.getAttribute('data-one-way')]).toEqual(['slow', 'true'])
+      expect([await link.getAttribute('data-trouble'), await link.getAttribute('data-one-way')]).toEqual([
+        'slow',
+        'true',
+      ])
     })
 
     it('a disk fills, a clock jumps and a node is paused, until all is healed', async () => {
@@ -143,7 +154,8 @@ describe.skipIf(isMissing(CHROMIUM, 'faults in the page'))('faults from the grap
       await row(c).press('Shift+F10')
       await page.keyboard.press('k')
       await page.keyboard.press('Enter')
-      for (const port of [c, replicaOfA]) await expect.poll(() => ask(port, 'ping').catch(() => 'gone'), WAIT).toBe('gone')
+      for (const port of [c, replicaOfA])
+        await expect.poll(() => ask(port, 'ping').catch(() => 'gone'), WAIT).toBe('gone')
       await page.getByTestId('set-sandbox-start').press('Enter')
       for (const port of [c, replicaOfA]) await expect.poll(() => ask(port, 'ping'), WAIT).toBe('PONG')
       await page.getByTestId('set-fault-cut').press('Enter')
@@ -193,44 +205,52 @@ describe.skipIf(isMissing(CHROMIUM, 'faults in the page'))('faults from the grap
     client.disconnect()
   })
 
-  it.skipIf(isMissing('redis-server', 'faults of real servers in the page'))('real servers say which faults they can’t have, and with the relay a link is cut', async () => {
-    const startReal = (hasRelay: boolean) => start(3, async (dialog) => {
-      await dialog.locator('input[name=mode][value=replication]').check()
-      await dialog.locator('input[name=engine][value=redis-server]').check()
-      expect(await dialog.locator('input[name=relay]').isChecked()).toBe(false)
-      await dialog.locator('input[name=relay]').setChecked(hasRelay)
-      if (hasRelay) await lookAt(page, 'faults-relay')
-    })
-    await page.getByTestId(`node-${await startReal(false)}`).click({ button: 'right' })
-    expect(await page.getByTestId('action-fault-cut').innerText()).toContain('relay')
-    expect(await page.getByTestId('action-fault-disk-full').innerText()).toContain('built-in')
-    await screenshot(page, 'faults-barred')
-    await page.keyboard.press('Escape')
+  it.skipIf(isMissing('redis-server', 'faults of real servers in the page'))(
+    'real servers say which faults they can’t have, and with the relay a link is cut',
+    async () => {
+      const startReal = (hasRelay: boolean) =>
+        start(3, async (dialog) => {
+          await dialog.locator('input[name=mode][value=replication]').check()
+          await dialog.locator('input[name=engine][value=redis-server]').check()
+          expect(await dialog.locator('input[name=relay]').isChecked()).toBe(false)
+          await dialog.locator('input[name=relay]').setChecked(hasRelay)
+          if (hasRelay) await lookAt(page, 'faults-relay')
+        })
+      await page.getByTestId(`node-${await startReal(false)}`).click({ button: 'right' })
+      expect(await page.getByTestId('action-fault-cut').innerText()).toContain('relay')
+      expect(await page.getByTestId('action-fault-disk-full').innerText()).toContain('built-in')
+      await screenshot(page, 'faults-barred')
+      await page.keyboard.press('Escape')
 
-    const primary = await startReal(true)
-    await fromMenuOf(page, [primary + 1], 'fault-cut')
-    await page.getByTestId(`link-${primary}-${primary + 1}`).waitFor()
-    const client = new Redis({ port: primary })
-    await client.set('key', 'value')
-    await expect.poll(() => client.wait(2, 200), WAIT).toBe(1)
-    await healAll()
-    await expect.poll(() => client.wait(2, 200), WAIT).toBe(2)
-    client.disconnect()
-  })
+      const primary = await startReal(true)
+      await fromMenuOf(page, [primary + 1], 'fault-cut')
+      await page.getByTestId(`link-${primary}-${primary + 1}`).waitFor()
+      const client = new Redis({ port: primary })
+      await client.set('key', 'value')
+      await expect.poll(() => client.wait(2, 200), WAIT).toBe(1)
+      await healAll()
+      await expect.poll(() => client.wait(2, 200), WAIT).toBe(2)
+      client.disconnect()
+    },
+  )
 
   // So many nodes start in time only on a quiet machine.
-  it.each(process.env.SLOTSCOPE_LARGE_SANDBOX === '1' ? [150] : [])('on the canvas of %i nodes, a lasso cuts some off', { timeout: 240_000 }, async (nodeCount) => {
-    await start(nodeCount, async (dialog) => {
-      await dialog.getByRole('spinbutton', { name: 'Primaries' }).fill(String(nodeCount / 6))
-      await dialog.locator('input[name=replicas]').fill('5')
-    })
-    const canvas = (await page.getByTestId('dense-graph').boundingBox(WAIT))!
-    await lasso({ x: canvas.x + 8, y: canvas.y + 8, width: canvas.width / 4, height: canvas.height / 3 })
-    const count = await page.locator('[data-testid^=picked-]').count()
-    expect(count).toBeGreaterThan(1)
-    await choose('fault-cut')
-    await expect.poll(standing, WAIT).toEqual([expect.stringMatching(/^Cut: .* ↔ all others$/)])
-    await screenshot(page, 'faults-dense')
-    await healAll()
-  })
+  it.each(process.env.SLOTSCOPE_LARGE_SANDBOX === '1' ? [150] : [])(
+    'on the canvas of %i nodes, a lasso cuts some off',
+    { timeout: 240_000 },
+    async (nodeCount) => {
+      await start(nodeCount, async (dialog) => {
+        await dialog.getByRole('spinbutton', { name: 'Primaries' }).fill(String(nodeCount / 6))
+        await dialog.locator('input[name=replicas]').fill('5')
+      })
+      const canvas = (await page.getByTestId('dense-graph').boundingBox(WAIT))!
+      await lasso({ x: canvas.x + 8, y: canvas.y + 8, width: canvas.width / 4, height: canvas.height / 3 })
+      const count = await page.locator('[data-testid^=picked-]').count()
+      expect(count).toBeGreaterThan(1)
+      await choose('fault-cut')
+      await expect.poll(standing, WAIT).toEqual([expect.stringMatching(/^Cut: .* ↔ all others$/)])
+      await screenshot(page, 'faults-dense')
+      await healAll()
+    },
+  )
 })

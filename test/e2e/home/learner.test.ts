@@ -31,10 +31,14 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
 
   const picture = (name: string) => page.screenshot({ path: join(PICTURES, `${name}.png`) })
   const shows = (text: string | RegExp): Promise<string> =>
-    until(`the terminal shows ${text}`, async () => {
-      const shown = await terminalText(page)
-      return (typeof text === 'string' ? shown.includes(text) : text.test(shown)) && shown
-    }, 30_000)
+    until(
+      `the terminal shows ${text}`,
+      async () => {
+        const shown = await terminalText(page)
+        return (typeof text === 'string' ? shown.includes(text) : text.test(shown)) && shown
+      },
+      30_000,
+    )
   const inTerminal = () => page.evaluate(() => document.activeElement?.closest('.xterm') instanceof Element)
 
   it('sees in the tab to which node the next command goes', async () => {
@@ -42,7 +46,9 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
     await openTerminalOn(page, wrong === ports[0] ? ports[1]! : ports[0]!)
     await type(page, 'set a 1')
     await shows(new RegExp(`OK\\n127\\.0\\.0\\.1:${wrong}>$`))
-    await until('the tab follows', async () => (await page.locator('[data-terminal-tab=active]').innerText()).includes(String(wrong)))
+    await until('the tab follows', async () =>
+      (await page.locator('[data-terminal-tab=active]').innerText()).includes(String(wrong)),
+    )
   })
 
   it('finds out of the terminal by keyboard, and back', async () => {
@@ -72,7 +78,10 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
 
   it('goes back to the view before with the Back button, and never out of the app', async () => {
     await page.goBack()
-    await until('the topology is back', async () => (await page.getByTestId('tab-topology').getAttribute('aria-selected')) === 'true')
+    await until(
+      'the topology is back',
+      async () => (await page.getByTestId('tab-topology').getAttribute('aria-selected')) === 'true',
+    )
     for (let times = 0; times < 3; times++) {
       await page.goBack().catch(() => undefined)
       // As fast as a hand is: the page has to hear of each.
@@ -131,7 +140,7 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
     await page.keyboard.press('Enter')
     await until('it is stored', async () => (await lengthOf('big')) === 2_500_000, 60_000)
     await type(page, 'clear')
-    await type(page, 'eval "for i = 1, 40000 do redis.call(\'rpush\', KEYS[1], \'value-\' .. i) end return 1" 1 long')
+    await type(page, "eval \"for i = 1, 40000 do redis.call('rpush', KEYS[1], 'value-' .. i) end return 1\" 1 long")
     await shows('(integer) 1')
     await type(page, 'lrange long 0 -1')
     await shows(/40000\) "value-40000"\n[\d.:]+>$/)
@@ -147,7 +156,10 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
     await page.getByRole('button', { name: 'Sandbox options' }).click()
     const dialog = page.getByTestId('start-dialog')
     await dialog.locator('input').first().fill('lessons')
-    await dialog.locator('input[type=number]').nth(2).fill(String((taken.address() as AddressInfo).port))
+    await dialog
+      .locator('input[type=number]')
+      .nth(2)
+      .fill(String((taken.address() as AddressInfo).port))
     await page.getByTestId('start-dialog-submit').click()
     const reason = page.getByTestId('port-problem').or(page.getByTestId('start-dialog-error'))
     await reason.waitFor({ timeout: 30_000 })

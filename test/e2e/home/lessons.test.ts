@@ -12,7 +12,10 @@ const STEP_MS = 120_000
 /** The slot that the lesson on repairs would drop if it were empty. */
 const TAKEN_SLOT = 5460
 /** In that slot, and in the one that lessons move. */
-const USER_KEYS = ['{slotscope:lesson}:mine', Array.from({ length: 200_000 }, (_, index) => `mine:${index}`).find((key) => keySlot(key) === TAKEN_SLOT)!]
+const USER_KEYS = [
+  '{slotscope:lesson}:mine',
+  Array.from({ length: 200_000 }, (_, index) => `mine:${index}`).find((key) => keySlot(key) === TAKEN_SLOT)!,
+]
 const PICTURED = new Set(['readAtHeir', 'mend'])
 
 let workbench: Workbench
@@ -40,10 +43,14 @@ async function doStep(index: number): Promise<void> {
     await step.getByTestId('trial-act').click()
     if (opensPlan) await page.getByTestId('change-start').click({ timeout: STEP_MS })
   }
-  await until(`${id} is noticed`, async () => {
-    await pressIfThere(step.getByTestId('trial-type'))
-    return (await doneCount()) > index
-  }, STEP_MS).catch(async (cause: unknown) => {
+  await until(
+    `${id} is noticed`,
+    async () => {
+      await pressIfThere(step.getByTestId('trial-type'))
+      return (await doneCount()) > index
+    },
+    STEP_MS,
+  ).catch(async (cause: unknown) => {
     throw new Error(`${id} was not noticed; the terminal: ${await terminalText(page)}`, { cause })
   })
 }
@@ -73,7 +80,9 @@ describe.skipIf(isMissing(CHROMIUM, 'the lessons on clusters'))('the lessons on 
     await picturesOf(page, 'lesson-start')
     await page.getByTestId('lesson-redirects').click()
     await begun('redirects')
-    port = Number(await until('the prompt is there', async () => /:(\d+)>/.exec(await terminalText(page))?.[1], STEP_MS))
+    port = Number(
+      await until('the prompt is there', async () => /:(\d+)>/.exec(await terminalText(page))?.[1], STEP_MS),
+    )
     for (const key of USER_KEYS) expect(await askOwner('SET', key, 'mine')).toBe('OK')
     await type(page, 'cluster keyslot slotscope:lesson')
     await untilDone(1)
@@ -81,7 +90,9 @@ describe.skipIf(isMissing(CHROMIUM, 'the lessons on clusters'))('the lessons on 
     await page.getByTestId('palette').getByText('Next step').waitFor()
     await page.keyboard.press('Enter')
     await untilDone(2)
-    expect(await page.getByTestId('trial-why').last().innerText()).toContain(`${port} answered MOVED and named the owner, ${port + 2}`)
+    expect(await page.getByTestId('trial-why').last().innerText()).toContain(
+      `${port} answered MOVED and named the owner, ${port + 2}`,
+    )
     await walk('redirects')
   })
 
@@ -98,11 +109,14 @@ describe.skipIf(isMissing(CHROMIUM, 'the lessons on clusters'))('the lessons on 
     await term.and(page.locator(':focus')).waitFor()
   })
 
-  it.each(['tags', 'migration', 'election', 'growth', 'repair'])('lead on to %s, which leaves the keys of the user alone', async (id) => {
-    await page.getByTestId('lesson-next').click()
-    await walk(id)
-    for (const key of USER_KEYS) await expect.poll(() => askOwner('GET', key), { timeout: STEP_MS }).toBe('mine')
-  })
+  it.each(['tags', 'migration', 'election', 'growth', 'repair'])(
+    'lead on to %s, which leaves the keys of the user alone',
+    async (id) => {
+      await page.getByTestId('lesson-next').click()
+      await walk(id)
+      for (const key of USER_KEYS) await expect.poll(() => askOwner('GET', key), { timeout: STEP_MS }).toBe('mine')
+    },
+  )
 
   it('end with a cluster built by hand, which is a sandbox like any other', async () => {
     await page.getByTestId('lesson-next').click()

@@ -8,7 +8,11 @@ import type { Workbench } from '../workbench.ts'
 /** Nothing is wider than its place, no markup has come alive, axe finds nothing, and a Chinese page has no English sentence. */
 export async function lookAt(workbench: Workbench, page: Page, look: Look, name: string): Promise<void> {
   await screenshot(page, `${name}-${look.width}-${look.colorScheme}-${look.locale.slice(0, 2)}`)
-  expect(await page.locator('#view-panel :is(.scroll, .rows, .tools)').evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth + 1).length)).toBe(0)
+  expect(
+    await page
+      .locator('#view-panel :is(.scroll, .rows, .tools)')
+      .evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth + 1).length),
+  ).toBe(0)
   expect(await page.locator('#view-panel img').count()).toBe(0)
   expect(await seriousFindings(page, '#view-panel')).toEqual([])
   if (look.locale !== 'en-US') expect(await page.locator('#view-panel').innerText()).not.toMatch(/\b(the|is|and|of)\b/)

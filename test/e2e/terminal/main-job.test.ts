@@ -102,7 +102,12 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('the first vi
     await page.keyboard.press('Control+2')
     const input = page.getByTestId('lookup-input')
     await input.fill('key:test:1\nkey:test:2\n{user1000}.following\n{user1000}.followers')
-    const expected = { 'key:test:1': 5191, 'key:test:2': 9252, '{user1000}.following': 3443, '{user1000}.followers': 3443 }
+    const expected = {
+      'key:test:1': 5191,
+      'key:test:2': 9252,
+      '{user1000}.following': 3443,
+      '{user1000}.followers': 3443,
+    }
     for (const [key, slot] of Object.entries(expected)) {
       const result = page.getByTestId(`lookup-result-${key}`)
       await result.waitFor()
@@ -130,7 +135,10 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('the first vi
 async function connects(port: number): Promise<boolean> {
   const node = new Redis({ port, host: '127.0.0.1', lazyConnect: true, retryStrategy: null })
   node.on('error', () => undefined) // The refusal is the answer; connect() below reports it.
-  const answer = await node.connect().then(() => true, () => false)
+  const answer = await node.connect().then(
+    () => true,
+    () => false,
+  )
   node.disconnect()
   return answer
 }

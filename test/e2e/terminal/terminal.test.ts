@@ -31,7 +31,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the terminal in a real browser'))('the term
       return (typeof text === 'string' ? shown.includes(text) : text.test(shown)) && shown
     })
 
-  it('completes and hints by the server\'s own documentation', async () => {
+  it("completes and hints by the server's own documentation", async () => {
     await page.locator('[data-testid=terminal]:visible').click()
     await page.keyboard.type('getd')
     await page.keyboard.press('Tab')
@@ -155,7 +155,12 @@ describe.skipIf(isMissing(CHROMIUM, 'the terminal in a real browser'))('the term
   })
 
   it('opens a tab on any node, and each tab keeps what it was told', async () => {
-    const replica = await page.getByTestId('terminal-on').locator('option').filter({ hasText: 'replica' }).first().getAttribute('value')
+    const replica = await page
+      .getByTestId('terminal-on')
+      .locator('option')
+      .filter({ hasText: 'replica' })
+      .first()
+      .getAttribute('value')
     await page.getByTestId('terminal-on').selectOption(replica)
     await shows(/^127\.0\.0\.1:\d+>$/)
     await page.getByTestId('terminal-mode').selectOption('table')
@@ -163,14 +168,20 @@ describe.skipIf(isMissing(CHROMIUM, 'the terminal in a real browser'))('the term
     await shows('slave')
     await screenshot(page, 'terminal-11-node-tab')
     await page.locator('.tab-item .name').first().click()
-    await until('the first tab is as it was', async () => (await page.getByTestId('terminal-mode').inputValue()) === 'standard')
+    await until(
+      'the first tab is as it was',
+      async () => (await page.getByTestId('terminal-mode').inputValue()) === 'standard',
+    )
   })
 
   it('is driven from the palette, too', async () => {
     await page.keyboard.press('Control+Shift+k')
     await page.keyboard.type('all replicas')
     await page.keyboard.press('Enter')
-    await until('the target is chosen', async () => (await page.getByTestId('terminal-target').inputValue()) === 'replicas')
+    await until(
+      'the target is chosen',
+      async () => (await page.getByTestId('terminal-target').inputValue()) === 'replicas',
+    )
     await page.keyboard.press('Control+Shift+k')
     await page.keyboard.type('trib check')
     await page.keyboard.press('Enter')

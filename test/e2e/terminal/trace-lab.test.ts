@@ -18,7 +18,8 @@ describe.skipIf(isMissing(CHROMIUM, 'the key-slot lab in a real browser'))('the 
     page = (await workbench.visit({ width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' })).page
     ports = await startSandbox(page)
     await openTerminalOn(page, await ownerOf(5191))
-    for (const command of ['set key:test:2 value-2', 'get key:test:1', 'mset a 1 b 2', 'set {user1000}.a 1']) await type(page, command)
+    for (const command of ['set key:test:2 value-2', 'get key:test:1', 'mset a 1 b 2', 'set {user1000}.a 1'])
+      await type(page, command)
   })
   afterAll(() => workbench?.close())
 
@@ -38,7 +39,11 @@ describe.skipIf(isMissing(CHROMIUM, 'the key-slot lab in a real browser'))('the 
     await page.getByTestId('lab-lines-example').click()
     const lines = page.getByTestId('lab-line')
     await lines.nth(2).waitFor()
-    expect(await lines.evaluateAll((all) => all.map((line) => line.dataset['verdict']))).toEqual(['crossslot', 'one-slot', 'one-slot'])
+    expect(await lines.evaluateAll((all) => all.map((line) => line.dataset['verdict']))).toEqual([
+      'crossslot',
+      'one-slot',
+      'one-slot',
+    ])
     expect(await lines.first().innerText()).toContain('{user}:1')
     await screenshot(page, 'lab-line')
   })
@@ -50,7 +55,8 @@ describe.skipIf(isMissing(CHROMIUM, 'the key-slot lab in a real browser'))('the 
     const names = page.getByTestId('lab-names')
     await until('five names', async () => (await names.locator('li').count()) === 5)
     const node = new Redis({ port: ports[0]! })
-    for (const name of await names.locator('code').allInnerTexts()) expect(await node.cluster('KEYSLOT', name)).toBe(9252)
+    for (const name of await names.locator('code').allInnerTexts())
+      expect(await node.cluster('KEYSLOT', name)).toBe(9252)
     node.disconnect()
     await screenshot(page, 'lab-names')
   })
@@ -68,7 +74,9 @@ describe.skipIf(isMissing(CHROMIUM, 'the key-slot lab in a real browser'))('the 
   it('routes by a slot table that is wrong on purpose, and MOVED corrects one slot', async () => {
     await page.getByTestId('lab-page-redirects').click()
     await page.getByTestId('table-shifted').click()
-    await until('every slot is wrong', async () => (await page.getByTestId('table-wrong').innerText()).replace(/\s/g, '').includes('16,384of16,384'))
+    await until('every slot is wrong', async () =>
+      (await page.getByTestId('table-wrong').innerText()).replace(/\s/g, '').includes('16,384of16,384'),
+    )
     await page.getByTestId('lab-command').fill('GET key:test:2')
     await page.getByTestId('lab-send').click()
     await page.getByTestId('sequence-step').waitFor()
@@ -82,7 +90,9 @@ describe.skipIf(isMissing(CHROMIUM, 'the key-slot lab in a real browser'))('the 
     expect(await page.getByTestId('table-wrong').innerText()).toContain('1 slot learned')
     await screenshot(page, 'lab-moved')
     await page.getByTestId('lab-send').click()
-    await until('the second time goes straight', async () => (await page.getByTestId('sequence-step').innerText()).endsWith('of 3'))
+    await until('the second time goes straight', async () =>
+      (await page.getByTestId('sequence-step').innerText()).endsWith('of 3'),
+    )
   })
 
   it('puts a slot on its way with every command confirmed, shows ASK, and brings it home', async () => {
@@ -92,7 +102,9 @@ describe.skipIf(isMissing(CHROMIUM, 'the key-slot lab in a real browser'))('the 
     await confirm('open')
     await until('the slot is open', async () => (await phase()) === 'open')
     await confirm('move-all')
-    await until('the key has moved', async () => (await page.getByTestId('keys-at-source').innerText()).startsWith('0 '))
+    await until('the key has moved', async () =>
+      (await page.getByTestId('keys-at-source').innerText()).startsWith('0 '),
+    )
     await page.getByTestId('lab-command').fill('GET {user1000}.a')
     await page.getByTestId('lab-send').click()
     await until('the story has ASKING', async () => (await page.getByTestId('sequence').innerHTML()).includes('of 6'))
@@ -113,7 +125,10 @@ describe.skipIf(isMissing(CHROMIUM, 'the key-slot lab in a real browser'))('the 
     await showDock(page, 'trace')
     const items = page.getByTestId('trace-item')
     await page.getByTestId('trace-search').fill('slot:3443')
-    await until('only that slot', async () => (await items.count()) > 0 && (await items.allInnerTexts()).every((text) => text.includes('user1000')))
+    await until(
+      'only that slot',
+      async () => (await items.count()) > 0 && (await items.allInnerTexts()).every((text) => text.includes('user1000')),
+    )
     await page.getByTestId('trace-search').fill('>60s')
     await until('nothing is that slow', async () => (await items.count()) === 0)
     await page.getByTestId('trace-search').fill('')
@@ -121,7 +136,10 @@ describe.skipIf(isMissing(CHROMIUM, 'the key-slot lab in a real browser'))('the 
 
   it('counts by node and slot, and a count leads to its traces', async () => {
     await page.getByTestId('trace-mode-counters').click()
-    await page.getByTestId('tally-slot').filter({ hasText: /^9252$/ }).click()
+    await page
+      .getByTestId('tally-slot')
+      .filter({ hasText: /^9252$/ })
+      .click()
     expect(await page.getByTestId('trace-search').inputValue()).toBe('slot:9252')
     await until('its traces', async () => (await page.getByTestId('trace-item').count()) > 0)
     await page.getByTestId('trace-mode-counters').click()
@@ -159,7 +177,8 @@ describe.skipIf(isMissing(CHROMIUM, 'the key-slot lab in a real browser'))('the 
     await page.getByText('Watching', { exact: true }).waitFor()
     const wrong = await ownerOf(5191)
     const shop = new Redis({ port: wrong, connectionName: 'shop-frontend', maxRetriesPerRequest: 0 })
-    for (let i = 0; i < 30; i++) await shop.get('key:test:2').catch((error: Error) => expect(error.message).toContain('MOVED'))
+    for (let i = 0; i < 30; i++)
+      await shop.get('key:test:2').catch((error: Error) => expect(error.message).toContain('MOVED'))
     shop.disconnect()
     const batch = new Redis({ port: wrong, connectionName: 'night-batch' })
     await batch.set('key:test:2', '<img src=x onerror=alert(1)>').catch(() => undefined)

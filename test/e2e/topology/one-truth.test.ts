@@ -15,7 +15,8 @@ import { Workbench } from '../workbench.ts'
 /** Pictures for people, outside the repository. */
 const PICTURES = process.env.SLOTSCOPE_PICTURES ?? mkdtempSync(join(tmpdir(), 'slotscope-pictures-'))
 
-const missing = isMissing(CHROMIUM, 'what the page says of trouble, in a real browser') || isMissing('redis-server', 'a sentinel')
+const missing =
+  isMissing(CHROMIUM, 'what the page says of trouble, in a real browser') || isMissing('redis-server', 'a sentinel')
 
 /** Places of the page that speak of the same thing say the same. */
 describe.skipIf(missing)('the page has one truth', () => {
@@ -41,7 +42,11 @@ describe.skipIf(missing)('the page has one truth', () => {
 
     const port = Number((await page.locator('g.node[data-shard=B]').getAttribute('data-testid'))!.split('-').at(-1))
     await shutDown(port)
-    await until('the cluster is down', async () => (await page.getByTestId('cluster-state').innerText()).includes('fail'), 30_000)
+    await until(
+      'the cluster is down',
+      async () => (await page.getByTestId('cluster-state').innerText()).includes('fail'),
+      30_000,
+    )
     await until('the ring shows whose slots are lost', async () => (await page.locator('.arcs.down').count()) === 1)
     expect(await page.getByTestId('ready-time').count()).toBe(0)
     expect(await inspector()).toMatch(/5461.10922/)
@@ -66,16 +71,27 @@ describe.skipIf(missing)('the page has one truth', () => {
   it('of a sentinel, which has no slots, no epochs of nodes and no state of a cluster', async () => {
     const [primaryPort, replicaPort, sentinelPort] = await freePorts(3)
     const nodes: TestNode[] = [await startNode('redis-server', primaryPort!, ['--save', ''])]
-    nodes.push(await startNode('redis-server', replicaPort!, ['--save', '', '--replicaof', '127.0.0.1', String(primaryPort)]))
+    nodes.push(
+      await startNode('redis-server', replicaPort!, ['--save', '', '--replicaof', '127.0.0.1', String(primaryPort)]),
+    )
     const sentinel: TestSentinel = startSentinel(sentinelPort!, primaryPort!)
     try {
       await page.getByTestId('connect').first().click()
       await page.getByTestId('connect-dialog').locator('[name=address]').fill(`127.0.0.1:${sentinel.port}`)
       await page.getByTestId('connect-submit').click()
-      await until('both servers are shown', async () => (await Promise.all(nodes.map(({ port }) => page.getByTestId(`node-${port}`).count()))).every((count) => count > 0), 20_000)
+      await until(
+        'both servers are shown',
+        async () =>
+          (await Promise.all(nodes.map(({ port }) => page.getByTestId(`node-${port}`).count()))).every(
+            (count) => count > 0,
+          ),
+        20_000,
+      )
       for (const mode of ['graph', 'table']) {
         await page.getByTestId(`topology-${mode}`).click()
-        expect(`${await page.getByTestId('topology').innerText()} ${await inspector()}`).not.toMatch(/cluster state|epoch|\bslots?\b/i)
+        expect(`${await page.getByTestId('topology').innerText()} ${await inspector()}`).not.toMatch(
+          /cluster state|epoch|\bslots?\b/i,
+        )
       }
       await picture('one-truth-sentinel')
     } finally {

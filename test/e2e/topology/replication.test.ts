@@ -10,7 +10,9 @@ import { until } from '../../tools/support/until.ts'
 import { picturesOf } from '../pictures-of.ts'
 import { connectTo, Workbench } from '../workbench.ts'
 
-const missing = isMissing(CHROMIUM, 'replication and sentinels in the page') || isMissing('redis-server', 'replication and sentinels in the page')
+const missing =
+  isMissing(CHROMIUM, 'replication and sentinels in the page') ||
+  isMissing('redis-server', 'replication and sentinels in the page')
 const SETTINGS = ['--save', '', '--repl-diskless-sync-delay', '0', '--repl-backlog-size', '65536']
 /** A sentinel that gets no processor time for two seconds does nothing for this long (TILT mode). */
 const TILT_MS = 30_000
@@ -28,11 +30,18 @@ describe.skipIf(missing)('replication and sentinels in the page', () => {
     const sources = [undefined, ports[0], ports[0], ports[1]]
     nodes = await Promise.all(
       sources.map((source, index) =>
-        startNode('redis-server', ports[index]!, [...SETTINGS, ...(source === undefined ? [] : ['--replicaof', `127.0.0.1 ${source}`])]),
+        startNode('redis-server', ports[index]!, [
+          ...SETTINGS,
+          ...(source === undefined ? [] : ['--replicaof', `127.0.0.1 ${source}`]),
+        ]),
       ),
     )
     for (const node of nodes.slice(1))
-      await until('it follows', async () => (await node.text('info', 'replication')).includes('master_link_status:up'), 30_000)
+      await until(
+        'it follows',
+        async () => (await node.text('info', 'replication')).includes('master_link_status:up'),
+        30_000,
+      )
     for (let i = 0; i < 20; i++) await nodes[0]!.call('set', `user:${i}`, `Grace ${i}`)
     workbench = await Workbench.open()
     page = (await workbench.visit({ width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' })).page
@@ -44,20 +53,26 @@ describe.skipIf(missing)('replication and sentinels in the page', () => {
     await stopNodes(nodes)
   })
 
-  const askSentinels = (...words: string[]): Promise<string[]> => Promise.all(sentinels.map(async ({ port }) => String(await ask(port, ...words))))
+  const askSentinels = (...words: string[]): Promise<string[]> =>
+    Promise.all(sentinels.map(async ({ port }) => String(await ask(port, ...words))))
   const inspector = (): Promise<string> => page.getByTestId('inspector').innerText()
 
   it('shows who copies whom, and how far each of them is', async () => {
     await connectTo(page, port(3))
     await page.getByTestId('replication-graph').waitFor()
-    await until('the whole chain is shown', async () => (await page.locator('[data-testid^=node-health-]').count()) === 4)
+    await until(
+      'the whole chain is shown',
+      async () => (await page.locator('[data-testid^=node-health-]').count()) === 4,
+    )
     expect(await page.locator('[data-testid=replication-graph] .edge').count()).toBe(3)
     expect(await page.getByTestId('backlog-mark').count()).toBe(2)
     await page.getByTestId(`node-${port(1)}`).click()
     expect(await inspector()).toMatch(/Replica of\s+127\.0\.0\.1:\d+/)
     await pictures('replication')
     await page.getByTestId('topology-table').click()
-    expect(await page.getByTestId(`node-${port(3)}`).innerText()).toMatch(new RegExp(`replica\\s+127\\.0\\.0\\.1:${port(1)}`))
+    expect(await page.getByTestId(`node-${port(3)}`).innerText()).toMatch(
+      new RegExp(`replica\\s+127\\.0\\.0\\.1:${port(1)}`),
+    )
     await page.getByTestId('topology-graph').click()
   }, 120_000)
 
@@ -90,14 +105,26 @@ describe.skipIf(missing)('replication and sentinels in the page', () => {
     await until('all three are up', async () => (await page.locator('[data-opinion=fine]').count()) === 3)
     expect(await page.getByTestId('failover').getAttribute('data-outcome')).toBe('none')
     await pictures('sentinels')
-    await until('the page listens to each of them', async () => (await askSentinels('client', 'list')).every((clients) => clients.includes(' psub=1 ')), 20_000)
+    await until(
+      'the page listens to each of them',
+      async () => (await askSentinels('client', 'list')).every((clients) => clients.includes(' psub=1 ')),
+      20_000,
+    )
     // A failover can be over between two looks of the page. With a quorum out of reach, the sentinels stay at their suspicion.
     await askSentinels('sentinel', 'set', 'mymaster', 'quorum', '4')
     nodes[0]!.process.child.kill('SIGSTOP')
-    await until('all three suspect the primary', async () => (await page.locator('[data-opinion=suspected]').count()) === 3, TILT_MS + 20_000)
+    await until(
+      'all three suspect the primary',
+      async () => (await page.locator('[data-opinion=suspected]').count()) === 3,
+      TILT_MS + 20_000,
+    )
     await pictures('sentinels-suspect')
     await askSentinels('sentinel', 'set', 'mymaster', 'quorum', '2')
-    await until('it was replaced', async () => (await page.getByTestId('failover').getAttribute('data-outcome')) === 'done', TILT_MS + 30_000)
+    await until(
+      'it was replaced',
+      async () => (await page.getByTestId('failover').getAttribute('data-outcome')) === 'done',
+      TILT_MS + 30_000,
+    )
     nodes[0]!.process.child.kill('SIGCONT')
     for (const step of ['suspect', 'agree', 'vote', 'lead', 'choose', 'promote', 'switch'])
       expect(await page.getByTestId(`failover-${step}`).getAttribute('data-state')).toBe('past')
@@ -110,7 +137,9 @@ describe.skipIf(missing)('replication and sentinels in the page', () => {
     )
     await pictures('sentinels-graph')
     await page.getByTestId('topology-history').click()
-    expect(await page.getByTestId('history').innerText()).toMatch(/Sentinel 127\.0\.0\.1:\d+ votes for 127\.0\.0\.1:\d+/)
+    expect(await page.getByTestId('history').innerText()).toMatch(
+      /Sentinel 127\.0\.0\.1:\d+ votes for 127\.0\.0\.1:\d+/,
+    )
     await pictures('sentinels-history')
   }, 400_000)
 

@@ -36,7 +36,11 @@ describe.skipIf(isMissing(CHROMIUM, 'sandboxes of every mode in the page'))('the
 
   it('starts a chain of replicas', { timeout: 90_000 }, async () => {
     await start('replication', 'chain')
-    await until('all three servers are shown in sync', async () => (await topology()).match(/replica · in sync/g)?.length === 2, 30_000)
+    await until(
+      'all three servers are shown in sync',
+      async () => (await topology()).match(/replica · in sync/g)?.length === 2,
+      30_000,
+    )
     expect(workbench.problems).toEqual([])
   })
 

@@ -23,7 +23,14 @@ describe.skipIf(noBrowser)('a failover, watched', () => {
   beforeAll(async () => {
     nodes = await startCluster(kind, 3, 1)
     // A replica that never finished its first copy does not stand for election; Redis 7 waits 5 s before that copy.
-    await until('the replicas follow', async () => (await Promise.all(nodes.slice(3).map((node) => node.text('info', 'replication')))).every((info) => info.includes('master_link_status:up')), 30_000)
+    await until(
+      'the replicas follow',
+      async () =>
+        (await Promise.all(nodes.slice(3).map((node) => node.text('info', 'replication')))).every((info) =>
+          info.includes('master_link_status:up'),
+        ),
+      30_000,
+    )
     workbench = await Workbench.open()
     page = (await workbench.visit({ width: 1440, height: 900, colorScheme: 'dark', locale: 'en-US' })).page
     await page.getByTestId('connect').click()
@@ -38,7 +45,11 @@ describe.skipIf(noBrowser)('a failover, watched', () => {
 
   it('begins with nodes that all tell the same', async () => {
     await page.getByTestId('topology-views').click()
-    await until('all agree', async () => (await page.getByTestId('views-verdict').innerText()).startsWith('All 6'), 20_000)
+    await until(
+      'all agree',
+      async () => (await page.getByTestId('views-verdict').innerText()).startsWith('All 6'),
+      20_000,
+    )
     expect(await page.getByTestId('matrix-row').count()).toBe(6)
     expect(await page.getByTestId('matrix-cell').count()).toBe(36)
     expect(await seriousFindings(page)).toEqual([])
@@ -47,21 +58,43 @@ describe.skipIf(noBrowser)('a failover, watched', () => {
 
   it('shows what the survivors believe of the killed primary, and that it is not heard itself', async () => {
     await nodes[0]!.stop('SIGKILL')
-    await until('its own column is empty', async () => (await page.getByTestId('views').innerText()).includes('no answer'), 10_000)
-    await until('they hold it for failed', async () => /failed|failing/.test(await page.getByTestId('views').innerText()), 15_000)
+    await until(
+      'its own column is empty',
+      async () => (await page.getByTestId('views').innerText()).includes('no answer'),
+      10_000,
+    )
+    await until(
+      'they hold it for failed',
+      async () => /failed|failing/.test(await page.getByTestId('views').innerText()),
+      15_000,
+    )
     await screenshot(page, 'failover-2-views')
   })
 
   it('shows the replica take its place under the same letter', async () => {
     await page.getByTestId('topology-graph').click()
     const dead = page.getByTestId(`node-health-${nodes[0]!.port}`).first()
-    await until('the dead node shows as failed', async () => (await dead.getAttribute('data-health')) === 'fail', 20_000)
-    const promoted = await until('a replica of shard A is primary', async () => {
-      const primaries = await page.locator('g.node[data-role=primary][data-shard=A]').evaluateAll((marks) => marks.map((mark) => mark.getAttribute('data-testid')!))
-      return primaries.find((id) => id !== `node-${nodes[0]!.port}`)
-    }, 20_000)
+    await until(
+      'the dead node shows as failed',
+      async () => (await dead.getAttribute('data-health')) === 'fail',
+      20_000,
+    )
+    const promoted = await until(
+      'a replica of shard A is primary',
+      async () => {
+        const primaries = await page
+          .locator('g.node[data-role=primary][data-shard=A]')
+          .evaluateAll((marks) => marks.map((mark) => mark.getAttribute('data-testid')!))
+        return primaries.find((id) => id !== `node-${nodes[0]!.port}`)
+      },
+      20_000,
+    )
     expect(nodes.slice(3).map(({ port }) => `node-${port}`)).toContain(promoted)
-    await until('the cluster is whole again', async () => (await page.getByTestId('cluster-state').innerText()).includes('ok'), 20_000)
+    await until(
+      'the cluster is whole again',
+      async () => (await page.getByTestId('cluster-state').innerText()).includes('ok'),
+      20_000,
+    )
     await page.waitForTimeout(700) // Let the marks come to rest.
     await screenshot(page, 'failover-3-promoted')
   })
@@ -86,9 +119,15 @@ describe.skipIf(noBrowser)('a failover, watched', () => {
     await screenshot(page, 'failover-5-past')
     await page.getByTestId('time-slider').focus()
     await page.keyboard.press('ArrowRight')
-    await until('the next moment is told', async () => (await page.getByTestId('time-told').innerText()).includes(String(nodes[0]!.port)))
+    await until('the next moment is told', async () =>
+      (await page.getByTestId('time-told').innerText()).includes(String(nodes[0]!.port)),
+    )
     await page.getByTestId('time-live').click()
-    await until('the present is back', async () => (await page.getByTestId(`node-health-${nodes[0]!.port}`).first().getAttribute('data-health')) === 'fail')
+    await until(
+      'the present is back',
+      async () =>
+        (await page.getByTestId(`node-health-${nodes[0]!.port}`).first().getAttribute('data-health')) === 'fail',
+    )
     expect(await page.getByTestId('past').count()).toBe(0)
   })
 
@@ -115,7 +154,11 @@ describe.skipIf(noBrowser)('the slot map', () => {
   afterAll(() => workbench?.close())
 
   it('shades every slot by its keys and sums them up', async () => {
-    await until('the keys are counted', async () => (await page.getByTestId('slots').innerText()).includes('slots read with CLUSTER SLOT-STATS'), 15_000)
+    await until(
+      'the keys are counted',
+      async () => (await page.getByTestId('slots').innerText()).includes('slots read with CLUSTER SLOT-STATS'),
+      15_000,
+    )
     expect(await panel()).toMatch(/5,461 slots/)
     await until('all keys are in', async () => sumOf(await panel()) === 1621)
     expect(await colorAt(keySlot('hot'))).not.toEqual(await colorAt(keySlot('hot') + 1))
@@ -134,7 +177,10 @@ describe.skipIf(noBrowser)('the slot map', () => {
   it('jumps from a key to its cell, and from the cell to its keys', async () => {
     await page.getByTestId('slot-find').fill('{hot}:17')
     await page.getByTestId('slot-go').click()
-    await until('the slot is chosen', async () => (await page.getByTestId('slot-chosen').innerText()) === `Slot ${keySlot('hot')}`)
+    await until(
+      'the slot is chosen',
+      async () => (await page.getByTestId('slot-chosen').innerText()) === `Slot ${keySlot('hot')}`,
+    )
     await page.getByTestId('slot-show-keys').click()
     await page.getByTestId('slot-keys').waitFor()
     expect(await page.getByTestId('slot-key').count()).toBe(50)
@@ -143,12 +189,18 @@ describe.skipIf(noBrowser)('the slot map', () => {
     await page.getByTestId('slot-key').filter({ hasText: '{hot}:1' }).first().locator('button').click()
     await page.locator('[data-testid^=lookup-result-]').first().waitFor()
     await page.getByTestId('lookup-to-map').first().click()
-    await until('back on the map', async () => (await page.getByTestId('slot-chosen').innerText()) === `Slot ${keySlot('hot')}`)
+    await until(
+      'back on the map',
+      async () => (await page.getByTestId('slot-chosen').innerText()) === `Slot ${keySlot('hot')}`,
+    )
   })
 
   it('asks seldom while nothing is done', async () => {
     const frames: string[] = []
-    const { page: other, context } = await workbench.visit({ width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' }, (socket) => socket.on('framesent', ({ payload }) => frames.push(String(payload))))
+    const { page: other, context } = await workbench.visit(
+      { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' },
+      (socket) => socket.on('framesent', ({ payload }) => frames.push(String(payload))),
+    )
     await other.locator('[data-testid^=node-health-]').nth(5).waitFor()
     for (const show of ['topology-views', 'topology-history', 'tab-slots']) {
       await other.getByTestId(show).click()
@@ -195,8 +247,12 @@ describe.skipIf(noBrowser)('the slot map', () => {
     const nodes = ports.map((port) => new Redis({ port, host: '127.0.0.1' }))
     const ids = await Promise.all(nodes.map(async (node) => String(await node.cluster('MYID'))))
     const lines = String(await nodes[0]!.cluster('NODES')).split('\n')
-    const primaries = nodes.filter((_, index) => lines.some((line) => line.startsWith(ids[index]!) && line.includes('master')))
-    const owners = await Promise.all(primaries.map(async (node) => Number(await node.cluster('COUNTKEYSINSLOT', slot)) > 0))
+    const primaries = nodes.filter((_, index) =>
+      lines.some((line) => line.startsWith(ids[index]!) && line.includes('master')),
+    )
+    const owners = await Promise.all(
+      primaries.map(async (node) => Number(await node.cluster('COUNTKEYSINSLOT', slot)) > 0),
+    )
     const source = primaries[owners.indexOf(true)]!
     const target = primaries[owners.indexOf(false)]!
     await target.call('cluster', 'setslot', slot, 'importing', ids[nodes.indexOf(source)]!)
@@ -216,7 +272,9 @@ describe.skipIf(noBrowser)('the slot map', () => {
 
   it('says what no node here measures', async () => {
     await page.getByTestId('slot-shade-memory').click()
-    await until('it is said', async () => (await page.getByTestId('slots').innerText()).includes('No node here reports memory per slot'))
+    await until('it is said', async () =>
+      (await page.getByTestId('slots').innerText()).includes('No node here reports memory per slot'),
+    )
     await page.getByTestId('slot-shade-keys').click()
   })
 
@@ -226,7 +284,9 @@ describe.skipIf(noBrowser)('the slot map', () => {
   async function pointOf(slot: number): Promise<{ x: number; y: number }> {
     const map = page.getByTestId('slot-map')
     const box = (await map.boundingBox())!
-    const [cell, x, y] = await Promise.all(['data-cell', 'data-x', 'data-y'].map(async (name) => Number(await map.getAttribute(name))))
+    const [cell, x, y] = await Promise.all(
+      ['data-cell', 'data-x', 'data-y'].map(async (name) => Number(await map.getAttribute(name))),
+    )
     return { x: box.x + x! + ((slot % 128) + 0.5) * cell!, y: box.y + y! + (Math.floor(slot / 128) + 0.5) * cell! }
   }
 
@@ -239,11 +299,23 @@ describe.skipIf(noBrowser)('the slot map', () => {
     const at = await pointOf(slot)
     return page.locator('[data-testid=slot-map] canvas').evaluate((canvas, point) => {
       const box = canvas.getBoundingClientRect()
-      return [...(canvas as HTMLCanvasElement).getContext('2d')!.getImageData(Math.round((point.x - box.x) * devicePixelRatio), Math.round((point.y - box.y) * devicePixelRatio), 1, 1).data]
+      return [
+        ...(canvas as HTMLCanvasElement)
+          .getContext('2d')!
+          .getImageData(
+            Math.round((point.x - box.x) * devicePixelRatio),
+            Math.round((point.y - box.y) * devicePixelRatio),
+            1,
+            1,
+          ).data,
+      ]
     }, at)
   }
 
   function sumOf(text: string): number {
-    return [...text.matchAll(/([\d,]+) keys/g)].reduce((sum, [, digits]) => sum + Number(digits!.replaceAll(',', '')), 0)
+    return [...text.matchAll(/([\d,]+) keys/g)].reduce(
+      (sum, [, digits]) => sum + Number(digits!.replaceAll(',', '')),
+      0,
+    )
   }
 })

@@ -10,7 +10,8 @@ import { picturesOf } from '../pictures-of.ts'
 import { connectTo, Workbench } from '../workbench.ts'
 
 const missing =
-  isMissing(CHROMIUM, 'things to try with replicas and sentinels') || isMissing('redis-server', 'things to try with replicas and sentinels')
+  isMissing(CHROMIUM, 'things to try with replicas and sentinels') ||
+  isMissing('redis-server', 'things to try with replicas and sentinels')
 const STEP_MS = 60_000
 
 /** Somebody tries everything that the page offers for replicas and sentinels, and lets it type the commands. */
@@ -24,10 +25,16 @@ describe.skipIf(missing)('things to try with replicas and sentinels', () => {
     const ports = await freePorts(3)
     const settings = ['--save', '', '--repl-diskless-sync-delay', '0']
     nodes = await Promise.all(
-      ports.map((port, index) => startNode('redis-server', port, index === 0 ? settings : [...settings, '--replicaof', `127.0.0.1 ${ports[0]}`])),
+      ports.map((port, index) =>
+        startNode('redis-server', port, index === 0 ? settings : [...settings, '--replicaof', `127.0.0.1 ${ports[0]}`]),
+      ),
     )
     for (const node of nodes.slice(1))
-      await until('it follows', async () => (await node.text('info', 'replication')).includes('master_link_status:up'), 30_000)
+      await until(
+        'it follows',
+        async () => (await node.text('info', 'replication')).includes('master_link_status:up'),
+        30_000,
+      )
     sentinels = await startSentinels(ports[0]!)
     workbench = await Workbench.open()
     page = (await workbench.visit({ width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' })).page
@@ -44,7 +51,10 @@ describe.skipIf(missing)('things to try with replicas and sentinels', () => {
   const doneCount = async (): Promise<number> => Number(await trial().getAttribute('data-done'))
 
   /** Presses the button of each step until the page says that the step is done. */
-  async function carryOut(id: string, beforeStep: (count: number) => Promise<void> = async () => undefined): Promise<void> {
+  async function carryOut(
+    id: string,
+    beforeStep: (count: number) => Promise<void> = async () => undefined,
+  ): Promise<void> {
     await page.getByTestId(`trial-${id}`).click()
     const stepCount = await page.getByTestId('trial-step').count()
     for (let count = await doneCount(); count < stepCount; count = await doneCount()) {
@@ -53,10 +63,16 @@ describe.skipIf(missing)('things to try with replicas and sentinels', () => {
       const endsAt = performance.now() + STEP_MS
       let isPressed = false
       while ((await doneCount()) === count) {
-        if (performance.now() > endsAt) throw new Error(`Step ${count + 1} of ${id} was not noticed; the terminal: ${await terminalText(page)}`)
+        if (performance.now() > endsAt)
+          throw new Error(`Step ${count + 1} of ${id} was not noticed; the terminal: ${await terminalText(page)}`)
         // A step that waits has no button, and one that is just over has none any more. The key that expires has to be read until it is gone.
-        const mayPress = (!isPressed || id === 'expired') && (await button.isEnabled({ timeout: 500 }).catch(() => false))
-        if (mayPress) isPressed = await button.click({ timeout: 500 }).then(() => true, () => false)
+        const mayPress =
+          (!isPressed || id === 'expired') && (await button.isEnabled({ timeout: 500 }).catch(() => false))
+        if (mayPress)
+          isPressed = await button.click({ timeout: 500 }).then(
+            () => true,
+            () => false,
+          )
         await page.waitForTimeout(500)
       }
     }
@@ -83,7 +99,11 @@ describe.skipIf(missing)('things to try with replicas and sentinels', () => {
       await leave()
       // Nothing stays broken.
       for (const node of nodes.slice(1))
-        await until('it follows again', async () => (await node.text('info', 'replication')).includes('master_link_status:up'), 30_000)
+        await until(
+          'it follows again',
+          async () => (await node.text('info', 'replication')).includes('master_link_status:up'),
+          30_000,
+        )
       expect(await nodes[0]!.text('config', 'get', 'requirepass')).toBe('requirepass,')
       expect(await nodes[0]!.text('config', 'get', 'repl-backlog-size')).toBe('repl-backlog-size,1048576')
       for (const node of nodes) expect(await node.text('config', 'get', 'masterauth')).toBe('masterauth,')
@@ -99,7 +119,9 @@ describe.skipIf(missing)('things to try with replicas and sentinels', () => {
       expect(gone).toHaveLength(2)
       sentinels = [
         ...sentinels.filter((one) => !gone.includes(one)),
-        ...gone.map(({ port }) => startSentinel(port, nodes[0]!.port, { name: 'mymaster', quorum: 2, downAfterMs: 1000 })),
+        ...gone.map(({ port }) =>
+          startSentinel(port, nodes[0]!.port, { name: 'mymaster', quorum: 2, downAfterMs: 1000 }),
+        ),
       ]
     })
     expect(await nodes[0]!.text('role')).toMatch(/^master/)
@@ -109,11 +131,9 @@ describe.skipIf(missing)('things to try with replicas and sentinels', () => {
   it('losing the primary: the sentinels replace it', async () => {
     await carryOut('failover')
     await picturesOf(page, 'trial-failover')
-    expect((await Promise.all(nodes.map((node) => node.text('role')))).map((role) => role.slice(0, 6)).toSorted()).toEqual([
-      'master',
-      'slave,',
-      'slave,',
-    ])
+    expect(
+      (await Promise.all(nodes.map((node) => node.text('role')))).map((role) => role.slice(0, 6)).toSorted(),
+    ).toEqual(['master', 'slave,', 'slave,'])
   }, 400_000)
 
   it('complained of nothing', () => expect(workbench.problems).toEqual([]))

@@ -23,7 +23,10 @@ const LOOKS: readonly Look[] = [
 const PICTURES = process.env.SLOTSCOPE_PICTURES ?? mkdtempSync(join(tmpdir(), 'slotscope-pictures-'))
 
 const KIND = 'redis-server'
-const missing = isMissing(CHROMIUM, 'clusters in trouble, in a real browser') || isMissing(KIND, 'clusters in trouble') || isMissing('openssl', 'certificates')
+const missing =
+  isMissing(CHROMIUM, 'clusters in trouble, in a real browser') ||
+  isMissing(KIND, 'clusters in trouble') ||
+  isMissing('openssl', 'certificates')
 
 /** Clusters as people have them: a user with few rights, names in place of addresses, nodes that moved. */
 describe.skipIf(missing)('clusters that are not as one would wish', () => {
@@ -42,9 +45,14 @@ describe.skipIf(missing)('clusters that are not as one would wish', () => {
   })
 
   it('a user who may not send INFO sees the cluster whole, and which right is lacking', async () => {
-    for (const node of nodes) await node.call('acl', 'setuser', 'ops', 'on', '>sesame', '~*', '&*', '+@all', '-@dangerous', '-@admin')
+    for (const node of nodes)
+      await node.call('acl', 'setuser', 'ops', 'on', '>sesame', '~*', '&*', '+@all', '-@dangerous', '-@admin')
     await connect({ address: `127.0.0.1:${nodes[0]!.port}`, username: 'ops', password: 'sesame' })
-    for (const { port } of nodes) await until(`${port} is well`, async () => (await page.getByTestId(`node-health-${port}`).first().getAttribute('data-health')) === 'ok')
+    for (const { port } of nodes)
+      await until(
+        `${port} is well`,
+        async () => (await page.getByTestId(`node-health-${port}`).first().getAttribute('data-health')) === 'ok',
+      )
     expect(await page.getByTestId('barred').innerText()).toContain('User ops may not send INFO')
     expect(await page.getByTestId('barred').innerText()).toContain('ACL SETUSER ops +info')
     expect(await page.getByTestId('inspector').innerText()).toMatch(/trib check 127\.0\.0\.1:\d+ --user ops/)
@@ -54,18 +62,33 @@ describe.skipIf(missing)('clusters that are not as one would wish', () => {
 
   it('a cluster whose certificate has names only is dialled by the names it prefers', async () => {
     const certificates: Certificates = makeCertificates('DNS:localhost')
-    const secure: TlsCluster = await startTlsCluster(certificates, { username: 'reader', password: 'sesame' }, 'localhost')
+    const secure: TlsCluster = await startTlsCluster(
+      certificates,
+      { username: 'reader', password: 'sesame' },
+      'localhost',
+    )
     try {
       await page.getByTestId('connect').first().click()
       await fill({ address: `rediss://localhost:${secure.ports[0]}`, username: 'reader', password: 'sesame' })
       await page.getByTestId('tab-tls').click()
       await page.locator('[name=useTls]').check()
-      await fill({ caFile: certificates.caFile, certFile: certificates.clientCertFile, keyFile: certificates.clientKeyFile })
+      await fill({
+        caFile: certificates.caFile,
+        certFile: certificates.clientCertFile,
+        keyFile: certificates.clientKeyFile,
+      })
       await page.getByTestId('connect-submit').click()
-      for (const port of secure.ports) await until(`${port} is well`, async () => (await page.getByTestId(`node-health-${port}`).first().getAttribute('data-health')) === 'ok', 20_000)
+      for (const port of secure.ports)
+        await until(
+          `${port} is well`,
+          async () => (await page.getByTestId(`node-health-${port}`).first().getAttribute('data-health')) === 'ok',
+          20_000,
+        )
       await until('the terminal is there', async () => />\s*$/.test(await terminalText(page)))
       await typeCommand(page, ':masters ping')
-      await until('all three answer', async () => (await page.getByTestId('answers').innerText()).includes('the same answer'))
+      await until('all three answer', async () =>
+        (await page.getByTestId('answers').innerText()).includes('the same answer'),
+      )
       await pictures('names-only')
       await disconnect()
     } finally {
@@ -83,22 +106,47 @@ describe.skipIf(missing)('clusters that are not as one would wish', () => {
     expect(await page.locator('[data-health=ok]').count()).toBe(0)
     await pictures('past')
     const ports = await freePorts(3)
-    const back = await Promise.all(ports.map((port, i) => startNode(KIND, port, ['--cluster-enabled', 'yes', '--cluster-node-timeout', '2000', '--save', '', '--appendonly', 'no'], nodes[i]!.folder)))
+    const back = await Promise.all(
+      ports.map((port, i) =>
+        startNode(
+          KIND,
+          port,
+          ['--cluster-enabled', 'yes', '--cluster-node-timeout', '2000', '--save', '', '--appendonly', 'no'],
+          nodes[i]!.folder,
+        ),
+      ),
+    )
     const old = nodes
     nodes = back
     await disconnect()
     await connect({ address: ports.map((port) => `127.0.0.1:${port}`).join(', ') })
-    await until('the others are missed', async () => (await page.locator('[data-health=fail], [data-health=unreachable]').count()) >= 5, 20_000)
+    await until(
+      'the others are missed',
+      async () => (await page.locator('[data-health=fail], [data-health=unreachable]').count()) >= 5,
+      20_000,
+    )
     await page.getByTestId('trib-check').click()
     const advice = page.getByTestId('moved-nodes')
     await advice.waitFor({ timeout: 20_000 })
     const commands = (await advice.locator('code').allInnerTexts()).sort()
-    const viewedPort = Number(/:(\d+):/.exec((await advice.innerText()).split('\n').find((line) => line.startsWith('Send to'))!)![1])
-    expect(commands).toEqual(ports.filter((port) => port !== viewedPort).map((port) => `CLUSTER MEET 127.0.0.1 ${port}`).sort())
+    const viewedPort = Number(
+      /:(\d+):/.exec((await advice.innerText()).split('\n').find((line) => line.startsWith('Send to'))!)![1],
+    )
+    expect(commands).toEqual(
+      ports
+        .filter((port) => port !== viewedPort)
+        .map((port) => `CLUSTER MEET 127.0.0.1 ${port}`)
+        .sort(),
+    )
     await pictures('moved')
     const viewed = back.find(({ port }) => port === viewedPort)!
     for (const command of commands) await viewed.call(...(command.split(' ') as [string, ...string[]]))
-    for (const port of ports) await until(`${port} is back`, async () => (await page.getByTestId(`node-health-${port}`).first().getAttribute('data-health')) === 'ok', 20_000)
+    for (const port of ports)
+      await until(
+        `${port} is back`,
+        async () => (await page.getByTestId(`node-health-${port}`).first().getAttribute('data-health')) === 'ok',
+        20_000,
+      )
     expect(await page.getByTestId('trib-report').innerText()).toContain('has changed since')
     await stopNodes(back)
     nodes = old.slice(3)
@@ -122,7 +170,8 @@ describe.skipIf(missing)('clusters that are not as one would wish', () => {
   }
 
   async function fill(fields: Readonly<Record<string, string>>): Promise<void> {
-    for (const [name, value] of Object.entries(fields)) await page.getByTestId('connect-dialog').locator(`[name=${name}]`).fill(value)
+    for (const [name, value] of Object.entries(fields))
+      await page.getByTestId('connect-dialog').locator(`[name=${name}]`).fill(value)
   }
 
   async function connect(fields: Readonly<Record<string, string>>): Promise<void> {
@@ -133,7 +182,10 @@ describe.skipIf(missing)('clusters that are not as one would wish', () => {
   }
 
   async function disconnect(): Promise<void> {
-    await page.getByRole('button', { name: /^Disconnect/ }).first().click()
+    await page
+      .getByRole('button', { name: /^Disconnect/ })
+      .first()
+      .click()
     await until('the connection is gone', async () => (await page.getByTestId('rail-connection').count()) === 0)
   }
 })

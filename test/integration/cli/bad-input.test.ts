@@ -27,10 +27,12 @@ describe('bad input', () => {
   })
 
   it('an unknown command is named', async () => {
-    await expect(node.call('frobnicate', 'a', 'b')).rejects.toThrow("ERR unknown command 'frobnicate', with args beginning with: 'a' 'b' ")
+    await expect(node.call('frobnicate', 'a', 'b')).rejects.toThrow(
+      "ERR unknown command 'frobnicate', with args beginning with: 'a' 'b' ",
+    )
   })
 
-  it('a wrong number of arguments is told with the command\'s name', async () => {
+  it("a wrong number of arguments is told with the command's name", async () => {
     await expect(node.call('get')).rejects.toThrow("ERR wrong number of arguments for 'get' command")
     await expect(node.call('config', 'get')).rejects.toThrow("ERR wrong number of arguments for 'config|get' command")
   })
@@ -39,12 +41,20 @@ describe('bad input', () => {
     await expect(node.call('config', 'frob')).rejects.toThrow("ERR unknown subcommand 'frob'. Try CONFIG HELP.")
   })
 
-  it('a CLUSTER command without cluster mode is refused in Redis\'s words', async () => {
+  it("a CLUSTER command without cluster mode is refused in Redis's words", async () => {
     await expect(node.call('cluster', 'info')).rejects.toThrow('ERR This instance has cluster support disabled')
   })
 
-  it('a port in use ends the start with the port\'s name', async () => {
-    const { code, stdout, stderr } = await slotscope(['node', '--port', String(node.port), '--bind', '127.0.0.1', '--dir', folder])
+  it("a port in use ends the start with the port's name", async () => {
+    const { code, stdout, stderr } = await slotscope([
+      'node',
+      '--port',
+      String(node.port),
+      '--bind',
+      '127.0.0.1',
+      '--dir',
+      folder,
+    ])
     expect(code).toBe(1)
     expect(stdout + stderr).toContain(`Failed listening on port ${node.port}`)
   })
@@ -54,7 +64,9 @@ describe('bad input', () => {
     writeFileSync(file, 'port 7777\nappendonly perhaps\n')
     const { code, stdout, stderr } = await slotscope(['node', file])
     expect(code).toBe(1)
-    expect(stdout + stderr).toContain("Reading the configuration file, at line 2\n>>> 'appendonly perhaps'\nargument must be 'yes' or 'no'")
+    expect(stdout + stderr).toContain(
+      "Reading the configuration file, at line 2\n>>> 'appendonly perhaps'\nargument must be 'yes' or 'no'",
+    )
   })
 
   it('a configuration file that is not there is named', async () => {
@@ -64,15 +76,22 @@ describe('bad input', () => {
   })
 
   it('an HTTP request gets a readable answer and no command runs', async () => {
-    const answer = await exchange(node.port, 'POST / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 17\r\n\r\nset kept changed\r\n')
+    const answer = await exchange(
+      node.port,
+      'POST / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 17\r\n\r\nset kept changed\r\n',
+    )
     expect(answer).toContain('This port speaks the Redis protocol, not HTTP')
     expect(await node.call('get', 'kept')).toBe('value')
   })
 
   it('a broken request ends its own connection only', async () => {
-    expect(await exchange(node.port, '*3\r\n$3\r\nSET\r\n!oops\r\n')).toContain("-ERR Protocol error: expected '$', got '!'")
+    expect(await exchange(node.port, '*3\r\n$3\r\nSET\r\n!oops\r\n')).toContain(
+      "-ERR Protocol error: expected '$', got '!'",
+    )
     expect(await exchange(node.port, '*5000000000\r\n')).toContain('-ERR Protocol error: invalid multibulk length')
-    expect(await exchange(node.port, 'set "unbalanced\r\n')).toContain('-ERR Protocol error: unbalanced quotes in request')
+    expect(await exchange(node.port, 'set "unbalanced\r\n')).toContain(
+      '-ERR Protocol error: unbalanced quotes in request',
+    )
   })
 
   it('a seed that is not there, not a cluster, or not Redis is told apart', async () => {
@@ -88,7 +107,9 @@ describe('bad input', () => {
     expect(standalone.code).toBe(1)
     expect(standalone.stdout + standalone.stderr).toMatch(/cluster/i)
     expect(http.code).toBe(1)
-    expect(new Set([nobody, standalone, http].map(({ stdout, stderr }) => (stdout + stderr).replace(/\d+/g, 'N')))).toHaveProperty('size', 3)
+    expect(
+      new Set([nobody, standalone, http].map(({ stdout, stderr }) => (stdout + stderr).replace(/\d+/g, 'N'))),
+    ).toHaveProperty('size', 3)
   })
 
   it('a wrong password is told as such', async () => {

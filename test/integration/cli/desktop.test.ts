@@ -20,7 +20,12 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Where `slotscope` finds the stand-in instead of Electron, and what that does. */
 const env = (standIn: string, more: Record<string, string> = {}): Record<string, string> => ({
-  ELECTRON_OVERRIDE_DIST_PATH: folder, ELECTRON_STAND_IN: standIn, DISPLAY: ':0', WAYLAND_DISPLAY: '', SLOTSCOPE_HOME: folder, ...more,
+  ELECTRON_OVERRIDE_DIST_PATH: folder,
+  ELECTRON_STAND_IN: standIn,
+  DISPLAY: ':0',
+  WAYLAND_DISPLAY: '',
+  SLOTSCOPE_HOME: folder,
+  ...more,
 })
 
 describe('slotscope, if a window can open', () => {
@@ -31,17 +36,20 @@ describe('slotscope, if a window can open', () => {
     expect(app.output()).toContain('all sandboxes have stopped')
   })
 
-  it.skipIf(isMissing('script', 'Ctrl-C at the desktop app’s launcher'))('lets the app clean up after Ctrl-C', async () => {
-    // exec: a shell that stayed between would answer Ctrl-C with an exit code of its own.
-    const command = `exec ${[process.execPath, builtSlotscope(), ...FLAGS].map((word) => `'${word}'`).join(' ')}`
-    const terminal = spawn('script', ['-qec', command, '/dev/null'], { env: { ...process.env, ...env('opens') } })
-    let shown = ''
-    terminal.stdout.setEncoding('utf8').on('data', (text: string) => (shown += text))
-    await until('it opens', () => shown.includes('a window opens'))
-    terminal.stdin.write('\x03')
-    expect(await new Promise((resolve) => terminal.on('close', resolve))).toBe(0)
-    expect(shown).toContain('all sandboxes have stopped')
-  })
+  it.skipIf(isMissing('script', 'Ctrl-C at the desktop app’s launcher'))(
+    'lets the app clean up after Ctrl-C',
+    async () => {
+      // exec: a shell that stayed between would answer Ctrl-C with an exit code of its own.
+      const command = `exec ${[process.execPath, builtSlotscope(), ...FLAGS].map((word) => `'${word}'`).join(' ')}`
+      const terminal = spawn('script', ['-qec', command, '/dev/null'], { env: { ...process.env, ...env('opens') } })
+      let shown = ''
+      terminal.stdout.setEncoding('utf8').on('data', (text: string) => (shown += text))
+      await until('it opens', () => shown.includes('a window opens'))
+      terminal.stdin.write('\x03')
+      expect(await new Promise((resolve) => terminal.on('close', resolve))).toBe(0)
+      expect(shown).toContain('all sandboxes have stopped')
+    },
+  )
 })
 
 describe('slotscope, if no window can open', () => {
@@ -55,7 +63,10 @@ describe('slotscope, if no window can open', () => {
   }
 
   it.each([
-    ['may not isolate', /^this system doesn’t let Chromium isolate its processes\. .*chrome-sandbox .*slotscope -- --no-sandbox$/],
+    [
+      'may not isolate',
+      /^this system doesn’t let Chromium isolate its processes\. .*chrome-sandbox .*slotscope -- --no-sandbox$/,
+    ],
     ['stale X11 display', 'the display :0 doesn’t answer'],
     ['stale Wayland display, hangs', 'the display :0 doesn’t answer'],
     ['missing library', 'this system lacks libnss3.so, which Electron needs'],

@@ -33,7 +33,9 @@ class PtyRun {
   }
 
   shows(text: string | RegExp): Promise<unknown> {
-    return until(`the screen shows ${text}: ${this.screen.text}`, () => (typeof text === 'string' ? this.screen.text.includes(text) : text.test(this.screen.text)))
+    return until(`the screen shows ${text}: ${this.screen.text}`, () =>
+      typeof text === 'string' ? this.screen.text.includes(text) : text.test(this.screen.text),
+    )
   }
 
   kill(): void {
@@ -41,11 +43,14 @@ class PtyRun {
   }
 }
 
-describe.skipIf(isMissing('redis-server', 'the interactive terminal') || isMissing('script', 'the interactive terminal'))('slotscope cli on a terminal', () => {
+describe.skipIf(
+  isMissing('redis-server', 'the interactive terminal') || isMissing('script', 'the interactive terminal'),
+)('slotscope cli on a terminal', () => {
   let node: TestNode
   let folder: string
   let run: PtyRun | undefined
-  const start = (args = `-p ${node.port}`): PtyRun => (run = new PtyRun(args, { SLOTSCOPE_HISTFILE: join(folder, 'history') }))
+  const start = (args = `-p ${node.port}`): PtyRun =>
+    (run = new PtyRun(args, { SLOTSCOPE_HISTFILE: join(folder, 'history') }))
 
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'slotscope-pty-'))

@@ -18,13 +18,39 @@ interface NodeProcess {
 
 const cleanups: (() => void)[] = []
 
-async function start(args: readonly string[], folder = mkdtempSync(join(tmpdir(), 'slotscope-signals-'))): Promise<NodeProcess> {
+async function start(
+  args: readonly string[],
+  folder = mkdtempSync(join(tmpdir(), 'slotscope-signals-')),
+): Promise<NodeProcess> {
   const [port] = (await freePorts(1)) as [number]
-  const child = spawn(process.execPath, [builtSlotscope(), 'node', '--port', String(port), '--bind', '127.0.0.1', '--dir', folder, '--enable-debug-command', 'yes', ...args], { stdio: ['ignore', 'pipe', 'pipe'] })
+  const child = spawn(
+    process.execPath,
+    [
+      builtSlotscope(),
+      'node',
+      '--port',
+      String(port),
+      '--bind',
+      '127.0.0.1',
+      '--dir',
+      folder,
+      '--enable-debug-command',
+      'yes',
+      ...args,
+    ],
+    { stdio: ['ignore', 'pipe', 'pipe'] },
+  )
   let output = ''
-  for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (chunk: string) => (output += chunk))
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (chunk: string) => (output += chunk))
   const ended = new Promise<number | null>((resolve) => child.once('exit', (code) => resolve(code)))
-  const redis = new Redis({ port, host: '127.0.0.1', enableReadyCheck: false, lazyConnect: true, retryStrategy: () => null })
+  const redis = new Redis({
+    port,
+    host: '127.0.0.1',
+    enableReadyCheck: false,
+    lazyConnect: true,
+    retryStrategy: () => null,
+  })
   redis.on('error', () => undefined)
   cleanups.push(() => {
     redis.disconnect()
@@ -48,7 +74,9 @@ describe('signals to slotscope node', () => {
     child.kill('SIGTERM')
     expect(await ended).toBe(0)
     expect(existsSync(join(folder, 'dump.rdb'))).toBe(true)
-    expect(log()).toMatch(/Received SIGTERM scheduling shutdown[^]*User requested shutdown[^]*Saving the final RDB snapshot[^]*bye bye/)
+    expect(log()).toMatch(
+      /Received SIGTERM scheduling shutdown[^]*User requested shutdown[^]*Saving the final RDB snapshot[^]*bye bye/,
+    )
   })
 
   it('goes on when the terminal is closed that it was started from', async () => {
@@ -101,7 +129,9 @@ describe('signals to slotscope node', () => {
     writeFileSync(join(folder, 'dump.rdb'), 'REDIS0010 and nothing that makes sense')
     const { ended, log } = await start([], folder)
     expect(await ended).toBe(1)
-    expect(log()).toMatch(/Internal error in RDB reading offset \d+[^]*Terminating server after rdb file reading failure/)
+    expect(log()).toMatch(
+      /Internal error in RDB reading offset \d+[^]*Terminating server after rdb file reading failure/,
+    )
   })
 
   it('reports where it was when it breaks', async () => {

@@ -14,7 +14,22 @@ let node: EmbeddedNode
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'slotscope-password-'))
   port = await freePortRow(1)
-  node = await startNode({ argv: ['--port', String(port), '--bind', '127.0.0.1', '--cluster-enabled', 'yes', '--requirepass', 'sesame', '--save', '', '--dir', folder] })
+  node = await startNode({
+    argv: [
+      '--port',
+      String(port),
+      '--bind',
+      '127.0.0.1',
+      '--cluster-enabled',
+      'yes',
+      '--requirepass',
+      'sesame',
+      '--save',
+      '',
+      '--dir',
+      folder,
+    ],
+  })
 })
 afterAll(async () => {
   await node.kill()
@@ -35,5 +50,7 @@ it.each([
   ['--askpass call NODE echo hi', { input: 'sesame\r\n' }],
   ['call NODE echo hi', { env: { VALKEYCLI_AUTH: 'sesame', REDISCLI_CLUSTER_YES: '1' } }],
 ])('trib %s sends no option as data', async (line, given) => {
-  expect((await capture(tribCommand, line.replace('NODE', `127.0.0.1:${port}`).split(' '), given)).stdout).toContain(`127.0.0.1:${port}: hi\n`)
+  expect((await capture(tribCommand, line.replace('NODE', `127.0.0.1:${port}`).split(' '), given)).stdout).toContain(
+    `127.0.0.1:${port}: hi\n`,
+  )
 })

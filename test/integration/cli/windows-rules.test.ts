@@ -9,14 +9,33 @@ import { until } from '../../tools/support/until.ts'
 import { CLUSTER_ARGUMENTS } from '../trib/trib-cluster.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'slotscope-windows-'))
-const env = { SLOTSCOPE_HOME: home, XDG_DATA_HOME: home, NODE_OPTIONS: `--import ${join(import.meta.dirname, '../../tools/support/windows-rules.ts')}` }
+const env = {
+  SLOTSCOPE_HOME: home,
+  XDG_DATA_HOME: home,
+  NODE_OPTIONS: `--import ${join(import.meta.dirname, '../../tools/support/windows-rules.ts')}`,
+}
 afterAll(() => rmSync(home, { recursive: true, force: true }))
 
 describe('where folders can’t be synced and processes can’t be paused, as on Windows', () => {
   it('a node keeps its data and its configuration', async () => {
     const [port] = (await freePorts(1)) as [number]
-    const args = ['node', '--port', String(port), '--dir', home, '--appendonly', 'yes', '--appendfsync', 'always', '--cluster-enabled', 'yes', '--cluster-require-full-coverage', 'no']
-    const ask = (...words: string[]): Promise<string> => slotscope(['cli', '-p', String(port), ...words], { env }).then(({ stdout }) => stdout.trim())
+    const args = [
+      'node',
+      '--port',
+      String(port),
+      '--dir',
+      home,
+      '--appendonly',
+      'yes',
+      '--appendfsync',
+      'always',
+      '--cluster-enabled',
+      'yes',
+      '--cluster-require-full-coverage',
+      'no',
+    ]
+    const ask = (...words: string[]): Promise<string> =>
+      slotscope(['cli', '-p', String(port), ...words], { env }).then(({ stdout }) => stdout.trim())
     const node = startSlotscope(args, { env })
     await until('it answers', async () => (await ask('ping')) === 'PONG', 20_000)
     expect(await ask('cluster', 'addslotsrange', '0', '16383')).toBe('OK')
@@ -30,7 +49,9 @@ describe('where folders can’t be synced and processes can’t be paused, as on
   it.skipIf(isMissing('redis-server', 'trib by Windows’ rules'))('trib makes a cluster', async () => {
     const nodes = await startNodes('redis-server', 3, CLUSTER_ARGUMENTS)
     try {
-      const made = await slotscope(['trib', 'create', '--yes', ...nodes.map(({ port }) => `127.0.0.1:${port}`)], { env })
+      const made = await slotscope(['trib', 'create', '--yes', ...nodes.map(({ port }) => `127.0.0.1:${port}`)], {
+        env,
+      })
       expect(made.code, made.stdout + made.stderr).toBe(0)
     } finally {
       await stopNodes(nodes)
@@ -39,7 +60,9 @@ describe('where folders can’t be synced and processes can’t be paused, as on
 
   it.each(['embedded', 'redis-server'])('a sandbox of %s nodes starts and stops', async (engine) => {
     const port = await freePortRow(3)
-    const sandbox = startSlotscope(['sandbox', 'up', '--engine', engine, '--port', String(port), '--replicas', '0'], { env })
+    const sandbox = startSlotscope(['sandbox', 'up', '--engine', engine, '--port', String(port), '--replicas', '0'], {
+      env,
+    })
     await until(`it is ready; it said: ${sandbox.output()}`, () => sandbox.output().includes('is ready'), 20_000)
     expect(await sandbox.stop('SIGINT')).toBe(0)
   })

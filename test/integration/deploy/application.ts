@@ -33,7 +33,11 @@ export class Application {
     await until('the client reads', () => client.output().includes('running'))
     await work()
     await client.stop()
-    const { reads, writes, failures } = JSON.parse(client.output().trim().split('\n').at(-1)!) as { reads: number; writes: number; failures: string[] }
+    const { reads, writes, failures } = JSON.parse(client.output().trim().split('\n').at(-1)!) as {
+      reads: number
+      writes: number
+      failures: string[]
+    }
     expect(failures).toEqual([])
     expect(Math.min(reads, writes)).toBeGreaterThan(50)
     expect(await this.countKeys()).toBe(1000)
@@ -41,6 +45,12 @@ export class Application {
 
   #words(task: string): string[] {
     const secrets = join(this.#lab.folder, 'secrets')
-    return [process.execPath, join(import.meta.dirname, 'strict-client.ts'), task, this.#seed(), ...(existsSync(join(secrets, 'ca.crt')) ? [secrets] : [])]
+    return [
+      process.execPath,
+      join(import.meta.dirname, 'strict-client.ts'),
+      task,
+      this.#seed(),
+      ...(existsSync(join(secrets, 'ca.crt')) ? [secrets] : []),
+    ]
   }
 }

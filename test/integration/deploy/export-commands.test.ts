@@ -17,8 +17,16 @@ async function exported(format: string, ...args: string[]): Promise<string> {
 
 it('the export of a cluster that uses TLS has no port for plain text', async () => {
   await using sandbox = await startSandbox({ replicas: 0, tls: true })
-  const folder = await exported('redis-conf', `127.0.0.1:${sandbox.addresses[0]!.port}`, '--tls', '--cacert', sandbox.tls!.caFile)
-  const lines = readFileSync(join(folder, 'conf/redis-7000.conf'), 'utf8').match(/^(port|tls-(port|cluster|replication)) .*/gm)
+  const folder = await exported(
+    'redis-conf',
+    `127.0.0.1:${sandbox.addresses[0]!.port}`,
+    '--tls',
+    '--cacert',
+    sandbox.tls!.caFile,
+  )
+  const lines = readFileSync(join(folder, 'conf/redis-7000.conf'), 'utf8').match(
+    /^(port|tls-(port|cluster|replication)) .*/gm,
+  )
   expect(lines).toEqual(['port 0', 'tls-port 7000', 'tls-cluster yes', 'tls-replication yes'])
 })
 
@@ -32,6 +40,11 @@ it('the scripts read a folder with a blank in its name, as CONFIG REWRITE saves 
   const folder = await exported('redis-conf')
   const conf = join(folder, 'conf/redis-7000.conf')
   appendFileSync(conf, 'dir "/srv/my shop/data/7000"\n')
-  const { stdout } = await run('sh', ['-c', '. "$(find "$0" -name common.sh)"; setting dir redis-server "$1"', folder, conf])
+  const { stdout } = await run('sh', [
+    '-c',
+    '. "$(find "$0" -name common.sh)"; setting dir redis-server "$1"',
+    folder,
+    conf,
+  ])
   expect(stdout).toBe('/srv/my shop/data/7000\n')
 })

@@ -1,4 +1,14 @@
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
@@ -16,7 +26,9 @@ export const IS_THOROUGH = process.env['SLOTSCOPE_EXPORTS'] === 'all'
 
 export function kindsOr(usual: RealKind): readonly RealKind[] {
   const chosen = process.env['SLOTSCOPE_EXPORT_KINDS']
-  return chosen === undefined ? [usual] : ALL_REAL_KINDS.filter((kind) => chosen === 'all' || chosen.split(',').includes(kind))
+  return chosen === undefined
+    ? [usual]
+    : ALL_REAL_KINDS.filter((kind) => chosen === 'all' || chosen.split(',').includes(kind))
 }
 
 /** Hands its arguments to the test, and ends as the test says. */
@@ -44,9 +56,16 @@ export class ExportLab {
     for (const name of ['bin', 'calls']) mkdirSync(join(this.shared, name), { recursive: true })
     for (const name of ['hosts', 'arguments']) writeFileSync(join(this.shared, name), '')
     chmodSync(join(this.shared, 'arguments'), 0o666)
-    for (const [name, program] of [['server', serverProgram(kind)], ['cli', cliProgram(kind)]] as const) {
+    for (const [name, program] of [
+      ['server', serverProgram(kind)],
+      ['cli', cliProgram(kind)],
+    ] as const) {
       const path = program.startsWith('/') ? join(realpathSync(dirname(program)), basename(program)) : onPath(program)!
-      for (const server of ['redis', 'valkey']) this.addProgram(`${server}-${name}`, `#!/bin/sh\nprintf '%s\\n' "${name} $*" >> "\${0%/*}/../arguments"\nexec '${path}' "$@"\n`)
+      for (const server of ['redis', 'valkey'])
+        this.addProgram(
+          `${server}-${name}`,
+          `#!/bin/sh\nprintf '%s\\n' "${name} $*" >> "\${0%/*}/../arguments"\nexec '${path}' "$@"\n`,
+        )
     }
   }
 
@@ -59,10 +78,24 @@ export class ExportLab {
   async exportSandbox(format: string, hasTls: boolean, ...args: string[]): Promise<void> {
     const env = { SLOTSCOPE_HOME: join(this.parent, 'home') }
     const port = await freePortRow(6)
-    const sandbox = startSlotscope(['sandbox', 'up', '--json', '--port', String(port), ...(hasTls ? ['--tls'] : [])], { env })
+    const sandbox = startSlotscope(['sandbox', 'up', '--json', '--port', String(port), ...(hasTls ? ['--tls'] : [])], {
+      env,
+    })
     try {
-      const { tls } = await until('the sandbox is up', () => JSON.parse(sandbox.output().split('\n')[0]!) as { tls?: { caFile: string } }, 90_000)
-      const { code, stderr } = await slotscope(['export', format, `127.0.0.1:${port}`, '--out', this.folder, ...(hasTls ? ['--tls', '--cacert', tls!.caFile] : []), ...args])
+      const { tls } = await until(
+        'the sandbox is up',
+        () => JSON.parse(sandbox.output().split('\n')[0]!) as { tls?: { caFile: string } },
+        90_000,
+      )
+      const { code, stderr } = await slotscope([
+        'export',
+        format,
+        `127.0.0.1:${port}`,
+        '--out',
+        this.folder,
+        ...(hasTls ? ['--tls', '--cacert', tls!.caFile] : []),
+        ...args,
+      ])
       expect(code, stderr).toBe(0)
     } finally {
       await sandbox.stop()
@@ -71,7 +104,9 @@ export class ExportLab {
 
   /** The blocks of commands under a heading of the README. */
   steps(heading: string): string[] {
-    const section = readFileSync(join(this.folder, 'README.md'), 'utf8').split(/^## /m).find((text) => text.startsWith(heading))
+    const section = readFileSync(join(this.folder, 'README.md'), 'utf8')
+      .split(/^## /m)
+      .find((text) => text.startsWith(heading))
     expect(section, `the README has the section ${heading}`).toBeDefined()
     return [...section!.matchAll(/^```sh\n([^]*?)^```/gm)].map(([, commands]) => commands!)
   }
@@ -118,10 +153,12 @@ export class ExportLab {
     for (const call of calls.filter((each) => existsSync(join(each, 'words')))) {
       const [name, ...args] = readFileSync(join(call, 'words'), 'utf8').trimEnd().split('\n')
       rmSync(join(call, 'words'))
-      void this.#standIns.get(name!)!(args).catch((error: unknown) => ({ code: 1, stdout: '', stderr: String(error) })).then(({ code, stdout, stderr }) => {
-        for (const [file, text] of Object.entries({ stdout, stderr })) writeFileSync(join(call, file), text)
-        return writeFile(join(call, 'code'), `${code ?? 1}\n`)
-      })
+      void this.#standIns.get(name!)!(args)
+        .catch((error: unknown) => ({ code: 1, stdout: '', stderr: String(error) }))
+        .then(({ code, stdout, stderr }) => {
+          for (const [file, text] of Object.entries({ stdout, stderr })) writeFileSync(join(call, file), text)
+          return writeFile(join(call, 'code'), `${code ?? 1}\n`)
+        })
     }
   }
 }

@@ -27,7 +27,12 @@ class Release {
     this.#namespace = namespace.replace('.', '-')
     this.lab = new ExportLab(kind)
     this.kubelet = new PaperKubelet(plane, this.lab, this.#namespace, isValkey(kind) ? 'busybox' : 'debian')
-    this.application = new Application(this.lab, 'host', () => this.kubelet.pods.find(({ isReady }) => isReady)!.clientAddress, { SERVER_NAME: 'shop-client' })
+    this.application = new Application(
+      this.lab,
+      'host',
+      () => this.kubelet.pods.find(({ isReady }) => isReady)!.clientAddress,
+      { SERVER_NAME: 'shop-client' },
+    )
   }
 
   async start(hasTls: boolean, ...args: string[]): Promise<void> {
@@ -46,8 +51,12 @@ class Release {
 
   /** No kubelet serves `kubectl exec POD -c server -- WORDS`, so the test does. */
   async shellWithExec(commands: string): Promise<string> {
-    this.lab.addStandIn('kubectl-exec', ([, pod, ...rest]) => this.kubelet.pod(pod!.replace('pod/', '')).exec(rest.slice(rest.indexOf('--') + 1)))
-    return this.shell(`kubectl() { if [ "$1" = exec ]; then '${this.lab.shared}/bin/kubectl-exec' "$@"; else command kubectl "$@"; fi; }\n${commands}`)
+    this.lab.addStandIn('kubectl-exec', ([, pod, ...rest]) =>
+      this.kubelet.pod(pod!.replace('pod/', '')).exec(rest.slice(rest.indexOf('--') + 1)),
+    )
+    return this.shell(
+      `kubectl() { if [ "$1" = exec ]; then '${this.lab.shared}/bin/kubectl-exec' "$@"; else command kubectl "$@"; fi; }\n${commands}`,
+    )
   }
 
   /** Applies a planned export with these options over the running one. */
@@ -76,19 +85,28 @@ class Release {
   }
 
   async untilReady(podCount = 6): Promise<void> {
-    await until('all pods are ready', () => this.kubelet.pods.filter(({ isReady }) => isReady).length === podCount, 100_000)
+    await until(
+      'all pods are ready',
+      () => this.kubelet.pods.filter(({ isReady }) => isReady).length === podCount,
+      100_000,
+    )
   }
 
   /** Each replica has all that its primary has. */
   async untilCopied(): Promise<void> {
-    const sizesOf = (shard: number): Promise<string[]> => Promise.all([0, 1].map((ordinal) => this.ask(this.kubelet.pod(`shop-shard-${shard}-${ordinal}`), 'dbsize')))
-    for (const shard of [0, 1, 2]) await until('the replica has the keys', async () => new Set(await sizesOf(shard)).size === 1)
+    const sizesOf = (shard: number): Promise<string[]> =>
+      Promise.all([0, 1].map((ordinal) => this.ask(this.kubelet.pod(`shop-shard-${shard}-${ordinal}`), 'dbsize')))
+    for (const shard of [0, 1, 2])
+      await until('the replica has the keys', async () => new Set(await sizesOf(shard)).size === 1)
   }
 
   showLogsOnFailure(): void {
     onTestFailed(async () => {
       for (const pod of this.kubelet.pods) {
-        const log = pod.log.split('\n').filter((line) => !line.includes('unmatched pid')).join('\n')
+        const log = pod.log
+          .split('\n')
+          .filter((line) => !line.includes('unmatched pid'))
+          .join('\n')
         const { stdout } = await pod.exec(['sh', '/etc/cluster/cli.sh', 'cluster', 'nodes'])
         process.stderr.write(`--- ${pod.object.metadata.name} ${pod.address}\n${stdout}${log.slice(-2500)}\n`)
       }
@@ -101,7 +119,13 @@ class Release {
   }
 }
 
-describe.skipIf(isKubernetesMissing(WHAT) || lacksNamespaces(WHAT) || isMissing('busybox', WHAT) || isMissing('openssl', WHAT) || KINDS.some((kind) => isKindMissing(kind, WHAT)))('with a real control plane', () => {
+describe.skipIf(
+  isKubernetesMissing(WHAT) ||
+    lacksNamespaces(WHAT) ||
+    isMissing('busybox', WHAT) ||
+    isMissing('openssl', WHAT) ||
+    KINDS.some((kind) => isKindMissing(kind, WHAT)),
+)('with a real control plane', () => {
   beforeAll(async () => {
     await plane.start()
     await plane.addHosts(['host-a', 'host-b', 'host-c'])
@@ -111,9 +135,25 @@ describe.skipIf(isKubernetesMissing(WHAT) || lacksNamespaces(WHAT) || isMissing(
   it('pods with TLS, metrics and shared hosts are admitted at the level "restricted"', async () => {
     const lab = new ExportLab(KINDS[0]!)
     try {
-      expectSuccess(await slotscope(['export', 'kubernetes', '--out', lab.folder, '--with-tls', '--metrics', '--allow-shared-hosts', '--no-password']))
+      expectSuccess(
+        await slotscope([
+          'export',
+          'kubernetes',
+          '--out',
+          lab.folder,
+          '--with-tls',
+          '--metrics',
+          '--allow-shared-hosts',
+          '--no-password',
+        ]),
+      )
       await plane.addNamespace('admission', 0)
-      const apply = (): ReturnType<typeof plane.shell> => plane.shell('admission', lab.folder, 'kubectl apply --dry-run=server --warnings-as-errors -f redis-cluster.yaml')
+      const apply = (): ReturnType<typeof plane.shell> =>
+        plane.shell(
+          'admission',
+          lab.folder,
+          'kubectl apply --dry-run=server --warnings-as-errors -f redis-cluster.yaml',
+        )
       expectSuccess(await apply())
       lab.edit('redis-cluster.yaml', 'allowPrivilegeEscalation: false', 'allowPrivilegeEscalation: true')
       expect((await apply()).stderr).toContain('would violate PodSecurity "restricted')
@@ -127,14 +167,19 @@ describe.skipIf(isKubernetesMissing(WHAT) || lacksNamespaces(WHAT) || isMissing(
     beforeAll(() => void (release = new Release(kind, kind)))
     afterAll(() => release.close())
 
-    it('starts as its README says, with the pods of a shard on different hosts and the primaries on all three', SLOW, async () => {
-      release.showLogsOnFailure()
-      await release.start(true)
-      const hostOf = (shard: number, ordinal: number): string => release.kubelet.pod(`shop-shard-${shard}-${ordinal}`).object.spec.nodeName!
-      expect([0, 1, 2].filter((shard) => hostOf(shard, 0) === hostOf(shard, 1))).toEqual([])
-      expect(new Set([0, 1, 2].map((shard) => hostOf(shard, 0))).size).toBe(3)
-      expect(await release.shell('kubectl get pdb -o jsonpath={.items[0].status.expectedPods}')).toBe('6')
-    })
+    it(
+      'starts as its README says, with the pods of a shard on different hosts and the primaries on all three',
+      SLOW,
+      async () => {
+        release.showLogsOnFailure()
+        await release.start(true)
+        const hostOf = (shard: number, ordinal: number): string =>
+          release.kubelet.pod(`shop-shard-${shard}-${ordinal}`).object.spec.nodeName!
+        expect([0, 1, 2].filter((shard) => hostOf(shard, 0) === hostOf(shard, 1))).toEqual([])
+        expect(new Set([0, 1, 2].map((shard) => hostOf(shard, 0))).size).toBe(3)
+        expect(await release.shell('kubectl get pdb -o jsonpath={.items[0].status.expectedPods}')).toBe('6')
+      },
+    )
 
     it('takes a second apply with another image, and replaces each pod without a failed command', SLOW, async () => {
       release.showLogsOnFailure()
@@ -146,34 +191,48 @@ describe.skipIf(isKubernetesMissing(WHAT) || lacksNamespaces(WHAT) || isMissing(
       lab.expectNoPasswordInArguments()
     })
 
-    it('keeps its keys when all pods come back at once, each at the address of a pod of another shard', SLOW, async () => {
-      release.showLogsOnFailure()
-      const { kubelet, application } = release
-      const pods = kubelet.pods.toSorted((a, b) => a.object.metadata.name.localeCompare(b.object.metadata.name))
-      pods.forEach(({ object }, at) => kubelet.nextAddresses.set(object.metadata.name, pods[(at + 2) % 6]!.address))
-      await kubelet.lose(pods)
-      await release.untilReady()
-      expect(await application.countKeys()).toBe(1000)
-      await release.untilCopied()
-    })
+    it(
+      'keeps its keys when all pods come back at once, each at the address of a pod of another shard',
+      SLOW,
+      async () => {
+        release.showLogsOnFailure()
+        const { kubelet, application } = release
+        const pods = kubelet.pods.toSorted((a, b) => a.object.metadata.name.localeCompare(b.object.metadata.name))
+        pods.forEach(({ object }, at) => kubelet.nextAddresses.set(object.metadata.name, pods[(at + 2) % 6]!.address))
+        await kubelet.lose(pods)
+        await release.untilReady()
+        expect(await application.countKeys()).toBe(1000)
+        await release.untilCopied()
+      },
+    )
 
-    it('keeps the keys of a running replica when a pod of another shard gets the address of its primary', SLOW, async () => {
-      release.showLogsOnFailure()
-      const { kubelet, application } = release
-      const [first, second] = [await release.primaryOf(0), await release.primaryOf(1)]
-      kubelet.nextAddresses.set(second.object.metadata.name, first.address)
-      const replica = kubelet.pods.find((pod) => pod !== first && pod.object.metadata.name.startsWith('shop-shard-0'))!
-      const logLength = replica.log.length
-      await kubelet.lose([first, second])
-      await release.untilReady()
-      expect(replica.log.slice(logLength)).not.toMatch(new RegExp(`Connecting to \\w+ ${first.address}:(?:(?!Connecting to)[^])*Flushing old data`))
-      expect(await application.countKeys()).toBe(1000)
-      await release.untilCopied()
-    })
+    it(
+      'keeps the keys of a running replica when a pod of another shard gets the address of its primary',
+      SLOW,
+      async () => {
+        release.showLogsOnFailure()
+        const { kubelet, application } = release
+        const [first, second] = [await release.primaryOf(0), await release.primaryOf(1)]
+        kubelet.nextAddresses.set(second.object.metadata.name, first.address)
+        const replica = kubelet.pods.find(
+          (pod) => pod !== first && pod.object.metadata.name.startsWith('shop-shard-0'),
+        )!
+        const logLength = replica.log.length
+        await kubelet.lose([first, second])
+        await release.untilReady()
+        expect(replica.log.slice(logLength)).not.toMatch(
+          new RegExp(`Connecting to \\w+ ${first.address}:(?:(?!Connecting to)[^])*Flushing old data`),
+        )
+        expect(await application.countKeys()).toBe(1000)
+        await release.untilCopied()
+      },
+    )
 
     it.runIf(IS_THOROUGH)('is not ready while a replica is out of sync', SLOW, async () => {
       const primary = await release.primaryOf(0)
-      const replica = release.kubelet.pods.find((pod) => pod !== primary && pod.object.metadata.name.startsWith('shop-shard-0'))!
+      const replica = release.kubelet.pods.find(
+        (pod) => pod !== primary && pod.object.metadata.name.startsWith('shop-shard-0'),
+      )!
       await release.ask(primary, 'acl', 'setuser', 'default', '-psync', '-sync')
       await release.ask(primary, 'client', 'kill', 'type', 'replica')
       await until('the replica is not ready', () => !replica.isReady)
@@ -182,133 +241,216 @@ describe.skipIf(isKubernetesMissing(WHAT) || lacksNamespaces(WHAT) || isMissing(
       await release.untilReady()
     })
 
-    it.runIf(IS_THOROUGH)('keeps its keys when a primary comes back at its address with an empty volume', SLOW, async () => {
-      release.showLogsOnFailure()
-      const { kubelet, application } = release
-      await release.untilCopied()
-      const primary = await release.primaryOf(1)
-      const { name } = primary.object.metadata
-      kubelet.nextAddresses.set(name, primary.address)
-      await kubelet.lose([primary], () => rmSync(kubelet.volumeOf(`data-${name}`), { recursive: true }))
-      await release.untilReady()
-      expect([await application.countKeys(), await release.ask(kubelet.pod(name), 'role')]).toEqual([1000, expect.stringMatching(/^slave/)])
-      await release.untilCopied()
-    })
+    it.runIf(IS_THOROUGH)(
+      'keeps its keys when a primary comes back at its address with an empty volume',
+      SLOW,
+      async () => {
+        release.showLogsOnFailure()
+        const { kubelet, application } = release
+        await release.untilCopied()
+        const primary = await release.primaryOf(1)
+        const { name } = primary.object.metadata
+        kubelet.nextAddresses.set(name, primary.address)
+        await kubelet.lose([primary], () => rmSync(kubelet.volumeOf(`data-${name}`), { recursive: true }))
+        await release.untilReady()
+        expect([await application.countKeys(), await release.ask(kubelet.pod(name), 'role')]).toEqual([
+          1000,
+          expect.stringMatching(/^slave/),
+        ])
+        await release.untilCopied()
+      },
+    )
 
-    it.runIf(IS_THOROUGH)('keeps its keys when all pods come back at once, and a primary has an empty volume', SLOW, async () => {
-      release.showLogsOnFailure()
-      const { kubelet, application } = release
-      await release.untilCopied()
-      const { name } = (await release.primaryOf(0)).object.metadata
-      await kubelet.lose(kubelet.pods, () => rmSync(kubelet.volumeOf(`data-${name}`), { recursive: true }))
-      await release.untilReady()
-      expect([await application.countKeys(), await release.ask(kubelet.pod(name), 'role')]).toEqual([1000, expect.stringMatching(/^slave/)])
-    })
+    it.runIf(IS_THOROUGH)(
+      'keeps its keys when all pods come back at once, and a primary has an empty volume',
+      SLOW,
+      async () => {
+        release.showLogsOnFailure()
+        const { kubelet, application } = release
+        await release.untilCopied()
+        const { name } = (await release.primaryOf(0)).object.metadata
+        await kubelet.lose(kubelet.pods, () => rmSync(kubelet.volumeOf(`data-${name}`), { recursive: true }))
+        await release.untilReady()
+        expect([await application.countKeys(), await release.ask(kubelet.pod(name), 'role')]).toEqual([
+          1000,
+          expect.stringMatching(/^slave/),
+        ])
+      },
+    )
 
     // It ends with fewer pods than the export names, and a pod with a new volume would wait for those.
-    it.runIf(IS_THOROUGH)('takes a new export with other settings and another replica, and a restart right after it', SLOW, async () => {
-      release.showLogsOnFailure()
-      const { lab, kubelet, application } = release
-      const other = join(lab.parent, 'other')
-      expectSuccess(await slotscope(['export', 'kubernetes', '--out', other, '--name', 'shop', '--with-tls', '--memory', '2Gi', '--replicas', '2']))
-      lab.edit('shop.yaml', /^[^]*$/g, readFileSync(join(other, 'shop.yaml'), 'utf8').replaceAll('$', '$$$$').replace('cluster-node-timeout 15000', 'cluster-node-timeout 5000'))
-      await application.expectUndisturbedBy(async () => {
-        for (const commands of lab.steps('Restart')) await release.shell(commands)
-      })
-      expect(await Promise.all(kubelet.pods.map((pod) => release.ask(pod, 'config', 'get', 'maxmemory')))).toEqual(Array(9).fill(`maxmemory\n${1024 ** 3}\n`))
-      await application.expectUndisturbedBy(() => release.shell(`kubectl scale statefulset --all --replicas=2\nkubectl wait --for=delete --timeout=2m pod shop-shard-0-2 shop-shard-1-2 shop-shard-2-2`))
-    })
+    it.runIf(IS_THOROUGH)(
+      'takes a new export with other settings and another replica, and a restart right after it',
+      SLOW,
+      async () => {
+        release.showLogsOnFailure()
+        const { lab, kubelet, application } = release
+        const other = join(lab.parent, 'other')
+        expectSuccess(
+          await slotscope([
+            'export',
+            'kubernetes',
+            '--out',
+            other,
+            '--name',
+            'shop',
+            '--with-tls',
+            '--memory',
+            '2Gi',
+            '--replicas',
+            '2',
+          ]),
+        )
+        lab.edit(
+          'shop.yaml',
+          /^[^]*$/g,
+          readFileSync(join(other, 'shop.yaml'), 'utf8')
+            .replaceAll('$', '$$$$')
+            .replace('cluster-node-timeout 15000', 'cluster-node-timeout 5000'),
+        )
+        await application.expectUndisturbedBy(async () => {
+          for (const commands of lab.steps('Restart')) await release.shell(commands)
+        })
+        expect(await Promise.all(kubelet.pods.map((pod) => release.ask(pod, 'config', 'get', 'maxmemory')))).toEqual(
+          Array(9).fill(`maxmemory\n${1024 ** 3}\n`),
+        )
+        await application.expectUndisturbedBy(() =>
+          release.shell(
+            `kubectl scale statefulset --all --replicas=2\nkubectl wait --for=delete --timeout=2m pod shop-shard-0-2 shop-shard-1-2 shop-shard-2-2`,
+          ),
+        )
+      },
+    )
 
     it.runIf(IS_THOROUGH)('keeps its keys when it is deleted and applied again', SLOW, async () => {
       release.showLogsOnFailure()
       await release.shell(release.lab.steps('Stop')[0]!)
       await until('the pods are gone', () => release.kubelet.pods.length === 0, 200_000)
-      await release.shell(release.lab.steps('Restart')[0]!.replace(/^kubectl wait .*/, "sed -i 's/replicas: 3/replicas: 2/' shop.yaml"))
+      await release.shell(
+        release.lab.steps('Restart')[0]!.replace(/^kubectl wait .*/, "sed -i 's/replicas: 3/replicas: 2/' shop.yaml"),
+      )
       expect(await release.application.countKeys()).toBe(1000)
     })
   })
 
-  it.runIf(IS_THOROUGH).each(KINDS)('on %s, a shard that has lost all its volumes stays down until the steps of the README give its keys up', SLOW, async (kind) => {
-    const release = new Release(kind, `${kind}-lost`)
-    try {
-      release.showLogsOnFailure()
-      const { lab, kubelet, application } = release
-      await release.start(false)
-      const lostCount = Number(await release.ask(await release.primaryOf(1), 'dbsize'))
-      const names = ['shop-shard-1-0', 'shop-shard-1-1']
-      const pods = names.map((name) => kubelet.pod(name))
-      const ids = await Promise.all(pods.map(async (pod) => (await release.ask(pod, 'cluster', 'myid')).trim()))
-      await kubelet.lose(pods, () => names.forEach((name) => rmSync(kubelet.volumeOf(`data-${name}`), { recursive: true })))
-      await until('the new pods wait', () => kubelet.pods.filter(({ log }) => log.includes('If all its volumes are lost')).length > 0, 100_000)
-      expect(await release.ask(kubelet.pod(names[0]!), 'cluster', 'nodes')).toMatch(/myself,master .* connected$/m)
+  it.runIf(IS_THOROUGH).each(KINDS)(
+    'on %s, a shard that has lost all its volumes stays down until the steps of the README give its keys up',
+    SLOW,
+    async (kind) => {
+      const release = new Release(kind, `${kind}-lost`)
+      try {
+        release.showLogsOnFailure()
+        const { lab, kubelet, application } = release
+        await release.start(false)
+        const lostCount = Number(await release.ask(await release.primaryOf(1), 'dbsize'))
+        const names = ['shop-shard-1-0', 'shop-shard-1-1']
+        const pods = names.map((name) => kubelet.pod(name))
+        const ids = await Promise.all(pods.map(async (pod) => (await release.ask(pod, 'cluster', 'myid')).trim()))
+        await kubelet.lose(pods, () =>
+          names.forEach((name) => rmSync(kubelet.volumeOf(`data-${name}`), { recursive: true })),
+        )
+        await until(
+          'the new pods wait',
+          () => kubelet.pods.filter(({ log }) => log.includes('If all its volumes are lost')).length > 0,
+          100_000,
+        )
+        expect(await release.ask(kubelet.pod(names[0]!), 'cluster', 'nodes')).toMatch(/myself,master .* connected$/m)
 
-      const [list, forget] = lab.steps('Lost files')
-      expect((await release.shellWithExec(list!)).match(/^\w+/gm)!.sort()).toEqual(ids.sort())
-      await release.shellWithExec(`${list}${forget}`)
-      expect(await application.countKeys()).toBe(1000 - lostCount)
-      await application.fill()
-      await release.untilCopied()
-    } finally {
-      await release.close()
-    }
-  })
+        const [list, forget] = lab.steps('Lost files')
+        expect((await release.shellWithExec(list!)).match(/^\w+/gm)!.sort()).toEqual(ids.sort())
+        await release.shellWithExec(`${list}${forget}`)
+        expect(await application.countKeys()).toBe(1000 - lostCount)
+        await application.fill()
+        await release.untilCopied()
+      } finally {
+        await release.close()
+      }
+    },
+  )
 
-  it.runIf(IS_THOROUGH).each(KINDS)('on %s, an export with more or fewer shards or replicas restarts no pod, and keeps the keys', SLOW, async (kind) => {
-    const release = new Release(kind, `${kind}-shape`)
-    try {
-      release.showLogsOnFailure()
-      const { kubelet, application } = release
-      await release.startPlan('--no-persistence')
-      await release.ask(kubelet.pod('shop-shard-0-1'), 'cluster', 'failover')
-      await until('a pod that will be removed is a primary', async () => (await release.primaryOf(0)) === kubelet.pod('shop-shard-0-1'))
-      await application.expectUndisturbedBy(async () => {
-        await release.applyPlan('--no-persistence', '--masters', '4')
-        await release.untilReady(8)
-        await release.applyPlan('--no-persistence', '--replicas', '0')
-        await until('three replicas are gone', () => kubelet.pods.length === 5, 100_000)
-      })
-      expect([kubelet.history.length, kubelet.history.flatMap(({ troubles }) => troubles)]).toEqual([8, []])
-      expect(await release.ask(kubelet.pod('shop-shard-3-0'), 'cluster', 'nodes')).toMatch(/myself,master .* connected$/m)
-      expect(await release.shell('kubectl get networkpolicy -o jsonpath={..port}'), 'the shard that the export lacks stays in reach').toContain('16382 6382')
-    } finally {
-      await release.close()
-    }
-  })
+  it.runIf(IS_THOROUGH).each(KINDS)(
+    'on %s, an export with more or fewer shards or replicas restarts no pod, and keeps the keys',
+    SLOW,
+    async (kind) => {
+      const release = new Release(kind, `${kind}-shape`)
+      try {
+        release.showLogsOnFailure()
+        const { kubelet, application } = release
+        await release.startPlan('--no-persistence')
+        await release.ask(kubelet.pod('shop-shard-0-1'), 'cluster', 'failover')
+        await until(
+          'a pod that will be removed is a primary',
+          async () => (await release.primaryOf(0)) === kubelet.pod('shop-shard-0-1'),
+        )
+        await application.expectUndisturbedBy(async () => {
+          await release.applyPlan('--no-persistence', '--masters', '4')
+          await release.untilReady(8)
+          await release.applyPlan('--no-persistence', '--replicas', '0')
+          await until('three replicas are gone', () => kubelet.pods.length === 5, 100_000)
+        })
+        expect([kubelet.history.length, kubelet.history.flatMap(({ troubles }) => troubles)]).toEqual([8, []])
+        expect(await release.ask(kubelet.pod('shop-shard-3-0'), 'cluster', 'nodes')).toMatch(
+          /myself,master .* connected$/m,
+        )
+        expect(
+          await release.shell('kubectl get networkpolicy -o jsonpath={..port}'),
+          'the shard that the export lacks stays in reach',
+        ).toContain('16382 6382')
+      } finally {
+        await release.close()
+      }
+    },
+  )
 
-  it.runIf(IS_THOROUGH).each(KINDS)('on %s, an export with fewer replicas and another image leaves each shard to the pod that stays', SLOW, async (kind) => {
-    const release = new Release(kind, `${kind}-fewer`)
-    try {
-      release.showLogsOnFailure()
-      const { kubelet, application } = release
-      await release.startPlan()
-      await release.ask(kubelet.pod('shop-shard-0-1'), 'cluster', 'failover')
-      await until('a pod that will be removed is a primary', async () => (await release.primaryOf(0)) === kubelet.pod('shop-shard-0-1'))
-      const [staying, removed] = ['-0', '-1'].map((end) => kubelet.pods.filter(({ object }) => object.metadata.name.endsWith(end)))
-      await application.expectUndisturbedBy(async () => {
-        await release.applyPlan('--replicas', '0', '--image', 'redis:8.8.0')
-        await until('the removed pods are gone', () => !removed!.some((pod) => kubelet.pods.includes(pod)), 100_000)
-        for (const pod of staying!) expect(await release.ask(pod, 'role')).toMatch(/^master/)
-      })
-      await until('the other pods are replaced', () => !staying!.some((pod) => kubelet.pods.includes(pod)), 150_000)
-      await release.untilReady(3)
-      expect([await application.countKeys(), removed!.flatMap(({ troubles }) => troubles)]).toEqual([1000, []])
-    } finally {
-      await release.close()
-    }
-  })
+  it.runIf(IS_THOROUGH).each(KINDS)(
+    'on %s, an export with fewer replicas and another image leaves each shard to the pod that stays',
+    SLOW,
+    async (kind) => {
+      const release = new Release(kind, `${kind}-fewer`)
+      try {
+        release.showLogsOnFailure()
+        const { kubelet, application } = release
+        await release.startPlan()
+        await release.ask(kubelet.pod('shop-shard-0-1'), 'cluster', 'failover')
+        await until(
+          'a pod that will be removed is a primary',
+          async () => (await release.primaryOf(0)) === kubelet.pod('shop-shard-0-1'),
+        )
+        const [staying, removed] = ['-0', '-1'].map((end) =>
+          kubelet.pods.filter(({ object }) => object.metadata.name.endsWith(end)),
+        )
+        await application.expectUndisturbedBy(async () => {
+          await release.applyPlan('--replicas', '0', '--image', 'redis:8.8.0')
+          await until('the removed pods are gone', () => !removed!.some((pod) => kubelet.pods.includes(pod)), 100_000)
+          for (const pod of staying!) expect(await release.ask(pod, 'role')).toMatch(/^master/)
+        })
+        await until('the other pods are replaced', () => !staying!.some((pod) => kubelet.pods.includes(pod)), 150_000)
+        await release.untilReady(3)
+        expect([await application.countKeys(), removed!.flatMap(({ troubles }) => troubles)]).toEqual([1000, []])
+      } finally {
+        await release.close()
+      }
+    },
+  )
 
-  it.runIf(IS_THOROUGH).each(KINDS)('without persistence, on %s, a primary that crashes waits until its replica has taken over', SLOW, async (kind) => {
-    const release = new Release(kind, `${kind}-cache`)
-    try {
-      release.showLogsOnFailure()
-      await release.start(false, '--no-persistence')
-      await release.untilCopied()
-      await (await release.primaryOf(0)).crash()
-      await until('the replica has taken over', async () => (await release.ask(release.kubelet.pod('shop-shard-0-1'), 'role')).startsWith('master'))
-      await release.untilReady()
-      expect(await release.application.countKeys()).toBe(1000)
-    } finally {
-      await release.close()
-    }
-  })
+  it.runIf(IS_THOROUGH).each(KINDS)(
+    'without persistence, on %s, a primary that crashes waits until its replica has taken over',
+    SLOW,
+    async (kind) => {
+      const release = new Release(kind, `${kind}-cache`)
+      try {
+        release.showLogsOnFailure()
+        await release.start(false, '--no-persistence')
+        await release.untilCopied()
+        await (await release.primaryOf(0)).crash()
+        await until('the replica has taken over', async () =>
+          (await release.ask(release.kubelet.pod('shop-shard-0-1'), 'role')).startsWith('master'),
+        )
+        await release.untilReady()
+        expect(await release.application.countKeys()).toBe(1000)
+      } finally {
+        await release.close()
+      }
+    },
+  )
 })

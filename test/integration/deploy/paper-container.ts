@@ -7,7 +7,26 @@ import type { ExportLab } from './export-lab.ts'
 import { type Env, signal } from './paper-network.ts'
 
 /** What Debian's slim image and Alpine both have. */
-const IMAGE_TOOLS = ['sh', 'awk', 'cat', 'cut', 'date', 'dirname', 'grep', 'mv', 'od', 'rm', 'sed', 'seq', 'sleep', 'sort', 'tail', 'timeout', 'touch', 'tr']
+const IMAGE_TOOLS = [
+  'sh',
+  'awk',
+  'cat',
+  'cut',
+  'date',
+  'dirname',
+  'grep',
+  'mv',
+  'od',
+  'rm',
+  'sed',
+  'seq',
+  'sleep',
+  'sort',
+  'tail',
+  'timeout',
+  'touch',
+  'tr',
+]
 
 /** The tools of an image, or `machine` for all that this machine has. */
 export type Tools = 'debian' | 'busybox' | 'machine'
@@ -33,7 +52,14 @@ export class PaperContainer {
     this.#spec = spec
     this.root = join(mkdtempSync(join(lab.parent, 'container-')), 'root')
     const servers = realpathSync(join(dirname(serverProgram('redis-6.2')), '..'))
-    this.#mounts = { '/usr': '/usr', '/dev': '/dev', '/etc/alternatives': '/etc/alternatives', [servers]: servers, '/lab': lab.shared, ...spec.mounts }
+    this.#mounts = {
+      '/usr': '/usr',
+      '/dev': '/dev',
+      '/etc/alternatives': '/etc/alternatives',
+      [servers]: servers,
+      '/lab': lab.shared,
+      ...spec.mounts,
+    }
     for (const [target, source] of Object.entries(this.#mounts)) {
       const isFolder = statSync(source).isDirectory()
       mkdirSync(join(this.root, isFolder ? target : dirname(target)), { recursive: true })
@@ -41,7 +67,8 @@ export class PaperContainer {
     }
     for (const name of ['bin', 'sbin', 'lib', 'lib64']) symlinkSync(`usr/${name}`, join(this.root, name))
     for (const name of ['proc', 'tools']) mkdirSync(join(this.root, name))
-    for (const tool of IMAGE_TOOLS) symlinkSync(realpathSync(onPath(spec.tools === 'busybox' ? 'busybox' : tool)!), join(this.root, 'tools', tool))
+    for (const tool of IMAGE_TOOLS)
+      symlinkSync(realpathSync(onPath(spec.tools === 'busybox' ? 'busybox' : tool)!), join(this.root, 'tools', tool))
     symlinkSync('/usr/bin/getent', join(this.root, 'tools/getent'))
     symlinkSync('/lab/hosts', join(this.root, 'etc/hosts'))
     writeFileSync(join(this.root, 'etc/nsswitch.conf'), 'hosts: files\n')
@@ -53,14 +80,26 @@ export class PaperContainer {
 
   /** As process 1, so all that it starts ends with it. */
   start(words: readonly string[], uid: number): MainProcess {
-    return new MainProcess(this.#lab.network.start(this.#spec.place, ['unshare', '--pid', '--fork', ...this.#entering(words, uid)], this.#spec.env))
+    return new MainProcess(
+      this.#lab.network.start(
+        this.#spec.place,
+        ['unshare', '--pid', '--fork', ...this.#entering(words, uid)],
+        this.#spec.env,
+      ),
+    )
   }
 
   /** `ip netns exec` gives each command its own mounts, so none is left behind. */
   #entering(words: readonly string[], uid: number): string[] {
-    const mounting = Object.entries(this.#mounts).map(([target, source]) => `mount -n --bind '${source}' '${this.root}${target}'`)
+    const mounting = Object.entries(this.#mounts).map(
+      ([target, source]) => `mount -n --bind '${source}' '${this.root}${target}'`,
+    )
     const path = this.#spec.tools === 'machine' ? '/lab/bin:/usr/bin' : '/lab/bin:/tools'
-    const script = [...mounting, `mount -n -t proc proc '${this.root}/proc'`, `exec chroot --userspec=+${uid}:+${uid} --groups= '${this.root}' /usr/bin/env PATH=${path} "$@"`]
+    const script = [
+      ...mounting,
+      `mount -n -t proc proc '${this.root}/proc'`,
+      `exec chroot --userspec=+${uid}:+${uid} --groups= '${this.root}' /usr/bin/env PATH=${path} "$@"`,
+    ]
     return ['sh', '-ec', script.join('\n'), 'sh', ...words]
   }
 }

@@ -22,7 +22,9 @@ interface Service {
 
 interface Compose {
   readonly services: Readonly<Record<string, Service>>
-  readonly networks: Readonly<Record<string, { readonly ipam: { readonly config: readonly { readonly gateway: string }[] } }>>
+  readonly networks: Readonly<
+    Record<string, { readonly ipam: { readonly config: readonly { readonly gateway: string }[] } }>
+  >
   readonly secrets?: Readonly<Record<string, { readonly file: string }>>
 }
 
@@ -73,8 +75,12 @@ export class PaperDocker {
       return this.exec(name!, words)
     }
     if (line === 'compose up -d') await this.#up()
-    else if (line === 'compose down') await Promise.all([...this.#containers.values()].map(({ main }) => main.stop('SIGTERM')))
-    else if (line.startsWith('compose up -d --no-deps --force-recreate ')) await this.mainOf(args[5]!).stop('SIGTERM').then(() => this.#start(args[5]!))
+    else if (line === 'compose down')
+      await Promise.all([...this.#containers.values()].map(({ main }) => main.stop('SIGTERM')))
+    else if (line.startsWith('compose up -d --no-deps --force-recreate '))
+      await this.mainOf(args[5]!)
+        .stop('SIGTERM')
+        .then(() => this.#start(args[5]!))
     else throw new Error(`not played: docker ${line}`)
     return DONE
   }
@@ -82,9 +88,12 @@ export class PaperDocker {
   /** docker-compose itself reads the file, and puts in the variables. */
   async #up(): Promise<void> {
     const isFirst = this.#compose === undefined
-    this.#compose = parse(execFileSync('docker-compose', ['config'], { encoding: 'utf8', cwd: this.#lab.folder }).replaceAll('$$', '$')) as Compose
+    this.#compose = parse(
+      execFileSync('docker-compose', ['config'], { encoding: 'utf8', cwd: this.#lab.folder }).replaceAll('$$', '$'),
+    ) as Compose
     if (isFirst) await this.#connect(this.#compose)
-    for (const name of Object.keys(this.#compose.services)) if (this.#containers.get(name)?.main.isRunning !== true) this.#start(name)
+    for (const name of Object.keys(this.#compose.services))
+      if (this.#containers.get(name)?.main.isRunning !== true) this.#start(name)
   }
 
   async #connect({ services, networks }: Compose): Promise<void> {
@@ -97,7 +106,9 @@ export class PaperDocker {
       const gateway = networks[bridge]!.ipam.config[0]!.gateway
       const address = place?.ipv4_address ?? gateway.replace(/\d+$/, '250')
       network.plug(name, bridge, address, gateway)
-      return (service.ports ?? []).map((port) => port.replace('/tcp', '').split(':')).map(([host, onHost, inside]) => [host, Number(onHost), address, Number(inside)])
+      return (service.ports ?? [])
+        .map((port) => port.replace('/tcp', '').split(':'))
+        .map(([host, onHost, inside]) => [host, Number(onHost), address, Number(inside)])
     })
     const forwarder = network.start('host', [process.execPath, '-e', FORWARDER, JSON.stringify(forwards)])
     await until('the ports are published', () => forwarder.output().includes('listening'))
@@ -106,13 +117,26 @@ export class PaperDocker {
   #start(name: string): void {
     const { user, entrypoint = [], command, environment, volumes, secrets = [] } = this.#compose!.services[name]!
     const mounts = Object.fromEntries([
-      ...volumes.map((volume) => volume.split(':')).map(([source, target]) => [target!, source!.startsWith('/') ? source! : this.#volume(source!)] as const),
-      ...secrets.map(({ source }) => [`/run/secrets/${source}`, resolve(this.#lab.folder, this.#compose!.secrets![source]!.file)] as const),
+      ...volumes
+        .map((volume) => volume.split(':'))
+        .map(([source, target]) => [target!, source!.startsWith('/') ? source! : this.#volume(source!)] as const),
+      ...secrets.map(
+        ({ source }) =>
+          [`/run/secrets/${source}`, resolve(this.#lab.folder, this.#compose!.secrets![source]!.file)] as const,
+      ),
     ])
     // The containers share this machine's /usr, so they can't have mounts inside it.
     const moved = (path: string): string => path.replace(/^\/usr\/local\/etc\//, '/etc/')
-    const container = new PaperContainer(this.#lab, { place: name, tools: this.#tools, env: environment, mounts: Object.fromEntries(Object.entries(mounts).map(([target, source]) => [moved(target), source])) })
-    this.#containers.set(name, { container, main: container.start([...entrypoint, ...command.map(moved)], parseInt(user)) })
+    const container = new PaperContainer(this.#lab, {
+      place: name,
+      tools: this.#tools,
+      env: environment,
+      mounts: Object.fromEntries(Object.entries(mounts).map(([target, source]) => [moved(target), source])),
+    })
+    this.#containers.set(name, {
+      container,
+      main: container.start([...entrypoint, ...command.map(moved)], parseInt(user)),
+    })
   }
 
   #volume(name: string): string {

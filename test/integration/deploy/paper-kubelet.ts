@@ -63,7 +63,8 @@ export class PaperKubelet {
 
   async #keepSyncing(): Promise<void> {
     for (; !this.#isClosed; await sleep(250)) {
-      for (const object of (await this.#api<{ items: PodObject[] }>('GET', 'pods')).items) if (object.spec.nodeName !== undefined) await this.#sync(object)
+      for (const object of (await this.#api<{ items: PodObject[] }>('GET', 'pods')).items)
+        if (object.spec.nodeName !== undefined) await this.#sync(object)
     }
   }
 
@@ -74,11 +75,19 @@ export class PaperKubelet {
     if (entry === undefined) return
     const { pod } = entry
     if (deletionTimestamp !== undefined) {
-      entry.ending ??= pod.terminate(deletionGracePeriodSeconds!).then(() => this.#lab.network.unplug(uid)).then(() => this.#remove(pod))
+      entry.ending ??= pod
+        .terminate(deletionGracePeriodSeconds!)
+        .then(() => this.#lab.network.unplug(uid))
+        .then(() => this.#remove(pod))
     } else if (entry.reported !== pod.isReady) {
       entry.reported = pod.isReady
-      const conditions = [{ type: 'Ready', status: pod.isReady ? 'True' : 'False', lastTransitionTime: new Date().toISOString() }]
-      await this.#api('PATCH', `pods/${name}/status`, { metadata: { uid }, status: { phase: 'Running', podIP: pod.address, conditions } }).catch((error: unknown) => {
+      const conditions = [
+        { type: 'Ready', status: pod.isReady ? 'True' : 'False', lastTransitionTime: new Date().toISOString() },
+      ]
+      await this.#api('PATCH', `pods/${name}/status`, {
+        metadata: { uid },
+        status: { phase: 'Running', podIP: pod.address, conditions },
+      }).catch((error: unknown) => {
         // The pod may have been removed meanwhile.
         if (this.#pods.has(uid)) throw error
       })
@@ -87,16 +96,28 @@ export class PaperKubelet {
   }
 
   async #start(object: PodObject): Promise<void> {
-    const { metadata: { name, uid }, spec } = object
+    const {
+      metadata: { name, uid },
+      spec,
+    } = object
     const address = this.nextAddresses.get(name) ?? `${SUBNET}.${10 + this.history.length}`
     this.nextAddresses.delete(name)
     const fields = { 'status.podIP': address, 'metadata.name': name, 'metadata.namespace': this.#namespace }
     const env: Record<string, string> = {}
     const mounts: Record<string, string> = {}
     for (const variable of spec.containers[0]!.env!) env[variable.name] = await this.#valueOf(variable, fields)
-    for (const mount of spec.containers[0]!.volumeMounts!) mounts[mount.mountPath] = await this.#folderOf(spec.volumes!.find((volume) => volume.name === mount.name)!, spec.securityContext!.fsGroup!)
+    for (const mount of spec.containers[0]!.volumeMounts!)
+      mounts[mount.mountPath] = await this.#folderOf(
+        spec.volumes!.find((volume) => volume.name === mount.name)!,
+        spec.securityContext!.fsGroup!,
+      )
     this.#lab.network.plug(uid, 'pods', address, GATEWAY)
-    const pod = new PaperPod(object, address, new PaperContainer(this.#lab, { place: uid, tools: this.#tools, mounts, env }), env)
+    const pod = new PaperPod(
+      object,
+      address,
+      new PaperContainer(this.#lab, { place: uid, tools: this.#tools, mounts, env }),
+      env,
+    )
     this.history.push(pod)
     this.#pods.set(uid, { pod })
   }
@@ -114,14 +135,21 @@ export class PaperKubelet {
 
   /** A volume belongs to root, and to the pod's fsGroup. */
   async #folderOf({ configMap, secret, persistentVolumeClaim }: IVolume, gid: number): Promise<string> {
-    const folder = persistentVolumeClaim === undefined ? join(mkdtempSync(join(this.#lab.parent, 'volume-')), 'files') : this.volumeOf(persistentVolumeClaim.claimName)
+    const folder =
+      persistentVolumeClaim === undefined
+        ? join(mkdtempSync(join(this.#lab.parent, 'volume-')), 'files')
+        : this.volumeOf(persistentVolumeClaim.claimName)
     mkdirSync(folder, { recursive: true })
     if (persistentVolumeClaim !== undefined) {
       chownSync(folder, gid, gid)
       return folder
     }
-    for (const [file, text] of Object.entries(await this.#dataOf(secret === undefined ? `configmaps/${configMap!.name}` : `secrets/${secret.secretName}`))) {
-      writeFileSync(join(folder, file), Buffer.from(text, secret === undefined ? 'utf8' : 'base64'), { mode: (secret ?? configMap)!.defaultMode! })
+    for (const [file, text] of Object.entries(
+      await this.#dataOf(secret === undefined ? `configmaps/${configMap!.name}` : `secrets/${secret.secretName}`),
+    )) {
+      writeFileSync(join(folder, file), Buffer.from(text, secret === undefined ? 'utf8' : 'base64'), {
+        mode: (secret ?? configMap)!.defaultMode!,
+      })
       chownSync(join(folder, file), 0, gid)
     }
     return folder
@@ -129,9 +157,24 @@ export class PaperKubelet {
 
   /** A name stays until the next change, as in a cache. */
   async #writeNames(): Promise<void> {
-    const { items } = await this.#api<{ items: { metadata: { name: string }; spec: IServiceSpec }[] }>('GET', 'services')
-    const isNamed = ({ object, isReady }: PaperPod): boolean => items.some(({ metadata, spec }) => metadata.name === object.spec.subdomain && spec.clusterIP === 'None' && (isReady || spec.publishNotReadyAddresses === true))
-    writeFileSync(join(this.#lab.shared, 'hosts.new'), this.pods.filter(isNamed).map(({ address, object: { spec } }) => `${address} ${spec.hostname}.${spec.subdomain}\n`).join(''))
+    const { items } = await this.#api<{ items: { metadata: { name: string }; spec: IServiceSpec }[] }>(
+      'GET',
+      'services',
+    )
+    const isNamed = ({ object, isReady }: PaperPod): boolean =>
+      items.some(
+        ({ metadata, spec }) =>
+          metadata.name === object.spec.subdomain &&
+          spec.clusterIP === 'None' &&
+          (isReady || spec.publishNotReadyAddresses === true),
+      )
+    writeFileSync(
+      join(this.#lab.shared, 'hosts.new'),
+      this.pods
+        .filter(isNamed)
+        .map(({ address, object: { spec } }) => `${address} ${spec.hostname}.${spec.subdomain}\n`)
+        .join(''),
+    )
     renameSync(join(this.#lab.shared, 'hosts.new'), join(this.#lab.shared, 'hosts'))
   }
 

@@ -16,14 +16,30 @@ export class PaperNetwork {
   }
 
   addBridge(name: string, gateway: string): void {
-    this.#ip('host', `link add ${name} type bridge`, `link set ${name} address ${macOf(gateway)}`, `addr add ${gateway}/24 dev ${name}`, `link set ${name} up`)
+    this.#ip(
+      'host',
+      `link add ${name} type bridge`,
+      `link set ${name} address ${macOf(gateway)}`,
+      `addr add ${gateway}/24 dev ${name}`,
+      `link set ${name} up`,
+    )
   }
 
   plug(place: string, bridge: string, address: string, gateway: string): void {
     const cable = `cable${this.#cableCount++}`
     this.#add(place)
-    this.#ip('host', `link add ${cable} type veth peer name eth0 netns ${this.#at(place)}`, `link set ${cable} master ${bridge} up`)
-    this.#ip(place, `link set eth0 address ${macOf(address)}`, `addr add ${address}/24 dev eth0`, 'link set eth0 up', `route add default via ${gateway}`)
+    this.#ip(
+      'host',
+      `link add ${cable} type veth peer name eth0 netns ${this.#at(place)}`,
+      `link set ${cable} master ${bridge} up`,
+    )
+    this.#ip(
+      place,
+      `link set eth0 address ${macOf(address)}`,
+      `addr add ${address}/24 dev eth0`,
+      'link set eth0 up',
+      `route add default via ${gateway}`,
+    )
   }
 
   unplug(place: string): void {
@@ -43,7 +59,10 @@ export class PaperNetwork {
   /** Also ends the daemons that scripts have started in these namespaces. */
   async close(): Promise<void> {
     for (const place of this.#places) {
-      for (const pid of execFileSync('ip', ['netns', 'pids', this.#at(place)], { encoding: 'utf8' }).split('\n').filter(Boolean)) signal(Number(pid), 'SIGKILL')
+      for (const pid of execFileSync('ip', ['netns', 'pids', this.#at(place)], { encoding: 'utf8' })
+        .split('\n')
+        .filter(Boolean))
+        signal(Number(pid), 'SIGKILL')
       execFileSync('ip', ['netns', 'del', this.#at(place)])
     }
     await Promise.all(this.#processes.map((each) => each.stop('SIGKILL')))
@@ -79,5 +98,8 @@ export function signal(pid: number, name: NodeJS.Signals): void {
 
 /** An address that is used again keeps its MAC, so that no neighbour's ARP cache is wrong. */
 function macOf(address: string): string {
-  return `02:00:${address.split('.').map((part) => Number(part).toString(16).padStart(2, '0')).join(':')}`
+  return `02:00:${address
+    .split('.')
+    .map((part) => Number(part).toString(16).padStart(2, '0'))
+    .join(':')}`
 }

@@ -5,7 +5,12 @@ import type { MainProcess, PaperContainer } from './paper-container.ts'
 import type { Env } from './paper-network.ts'
 
 export interface PodObject {
-  readonly metadata: { readonly name: string; readonly uid: string; readonly deletionTimestamp?: string; readonly deletionGracePeriodSeconds?: number }
+  readonly metadata: {
+    readonly name: string
+    readonly uid: string
+    readonly deletionTimestamp?: string
+    readonly deletionGracePeriodSeconds?: number
+  }
   readonly spec: IPodSpec
 }
 
@@ -29,10 +34,15 @@ export class PaperPod {
     this.address = address
     this.#container = container
     this.#spec = object.spec.containers[0]!
-    this.#words = [...this.#spec.command!, ...(this.#spec.args ?? [])].map((word) => word.replaceAll(/\$\((\w+)\)/g, (whole, name: string) => env[name] ?? whole))
+    this.#words = [...this.#spec.command!, ...(this.#spec.args ?? [])].map((word) =>
+      word.replaceAll(/\$\((\w+)\)/g, (whole, name: string) => env[name] ?? whole),
+    )
     this.#main = this.#run()
     void this.#probe(this.#spec.readinessProbe!, (isPassing) => (this.isReady = isPassing))
-    void this.#probe(this.#spec.livenessProbe!, (isPassing) => isPassing || this.troubles.push(`${object.metadata.name} is not live`))
+    void this.#probe(
+      this.#spec.livenessProbe!,
+      (isPassing) => isPassing || this.troubles.push(`${object.metadata.name} is not live`),
+    )
   }
 
   get clientAddress(): string {
@@ -54,7 +64,10 @@ export class PaperPod {
 
   async terminate(graceSeconds: number): Promise<void> {
     this.#isEnding = true
-    const killing = setTimeout(() => void this.crash().then(() => this.troubles.push(`${this.object.metadata.name} was killed`)), graceSeconds * 1000)
+    const killing = setTimeout(
+      () => void this.crash().then(() => this.troubles.push(`${this.object.metadata.name} was killed`)),
+      graceSeconds * 1000,
+    )
     const { code, stderr } = await this.exec(this.#spec.lifecycle!.preStop!.exec!.command!)
     if (code !== 0) this.troubles.push(`preStop of ${this.object.metadata.name}: ${stderr}`)
     await this.#main.stop('SIGTERM')
@@ -77,7 +90,10 @@ export class PaperPod {
     return main
   }
 
-  async #probe({ exec, initialDelaySeconds = 0, periodSeconds, failureThreshold }: IProbe, onResult: (isPassing: boolean) => unknown): Promise<void> {
+  async #probe(
+    { exec, initialDelaySeconds = 0, periodSeconds, failureThreshold }: IProbe,
+    onResult: (isPassing: boolean) => unknown,
+  ): Promise<void> {
     await sleep(initialDelaySeconds * 1000, undefined, { ref: false })
     for (let failures = 0; !this.#isEnding; await sleep(periodSeconds! * 1000)) {
       failures = (await this.exec(exec!.command!)).code === 0 ? 0 : failures + 1

@@ -24,7 +24,12 @@ export class PaperMachine {
 
   constructor(lab: ExportLab, host: string) {
     lab.network.plug(host, 'machines', host, GATEWAY)
-    this.#container = new PaperContainer(lab, { place: host, tools: 'machine', mounts: { '/export': join(lab.folder, host) }, env: { MACHINE: host } })
+    this.#container = new PaperContainer(lab, {
+      place: host,
+      tools: 'machine',
+      mounts: { '/export': join(lab.folder, host) },
+      env: { MACHINE: host },
+    })
     mkdirSync(this.#path('/etc/systemd/system'), { recursive: true })
     writeFileSync(this.#path('/etc/group'), `redis:x:${SERVER_UID}:\n`)
   }
@@ -37,11 +42,14 @@ export class PaperMachine {
     const [verb, unit] = args.filter((arg) => arg !== '--now') as [string, string]
     if (verb === 'daemon-reload') return DONE
     if (!['enable', 'start', 'stop', 'restart'].includes(verb)) throw new Error(`not played: systemctl ${verb}`)
-    if (this.#setting(unit, 'Type') === 'oneshot') return this.#container.run(this.#command(unit, 'ExecStart'), SERVER_UID)
-    await Promise.all((unit.endsWith('.target') ? this.#setting(unit, 'Wants')!.split(' ') : [unit]).map(async (service) => {
-      if (verb === 'stop' || verb === 'restart') await this.#stop(service)
-      if (verb !== 'stop') await this.#start(service)
-    }))
+    if (this.#setting(unit, 'Type') === 'oneshot')
+      return this.#container.run(this.#command(unit, 'ExecStart'), SERVER_UID)
+    await Promise.all(
+      (unit.endsWith('.target') ? this.#setting(unit, 'Wants')!.split(' ') : [unit]).map(async (service) => {
+        if (verb === 'stop' || verb === 'restart') await this.#stop(service)
+        if (verb !== 'stop') await this.#start(service)
+      }),
+    )
     return DONE
   }
 
@@ -63,7 +71,10 @@ export class PaperMachine {
 
   /** The lab's server stands in for the installed one. */
   #command(unit: string, name: string): string[] {
-    return this.#setting(unit, name)!.replace(/^-/, '').replace('/usr/bin/redis-server', '/lab/bin/redis-server').split(' ')
+    return this.#setting(unit, name)!
+      .replace(/^-/, '')
+      .replace('/usr/bin/redis-server', '/lab/bin/redis-server')
+      .split(' ')
   }
 
   #setting(unit: string, name: string): string | undefined {

@@ -11,7 +11,17 @@ import { keySlot } from '../../../src-main/engine/key-slot.ts'
 const KEYS = Array.from({ length: 1000 }, (_, index) => `key:${index}`)
 const [task, seed, secrets] = process.argv.slice(2) as [string, string, string | undefined]
 const file = (name: string): Buffer => readFileSync(`${secrets}/${name}`)
-const tls = secrets === undefined ? {} : { tls: { ca: file('ca.crt'), cert: file('tls.crt'), key: file('tls.key'), ...(process.env['SERVER_NAME'] === undefined ? {} : { servername: process.env['SERVER_NAME'] }) } }
+const tls =
+  secrets === undefined
+    ? {}
+    : {
+        tls: {
+          ca: file('ca.crt'),
+          cert: file('tls.crt'),
+          key: file('tls.key'),
+          ...(process.env['SERVER_NAME'] === undefined ? {} : { servername: process.env['SERVER_NAME'] }),
+        },
+      }
 const owners = new Array<string>(16384).fill(seed)
 
 /** Connections of its own, so that a write that waits holds up no read. */
@@ -21,7 +31,18 @@ function caller(): (command: string, key: string, ...args: string[]) => Promise<
     if (connections.get(address)?.status !== 'ready') {
       const [host, port] = address.split(':')
       // A failure also rejects the command that it hits.
-      connections.set(address, new Redis({ host: host!, port: Number(port), password: process.env['PASSWORD']!, ...tls, retryStrategy: () => null, enableReadyCheck: false, commandTimeout: 25_000 }).on('error', () => undefined))
+      connections.set(
+        address,
+        new Redis({
+          host: host!,
+          port: Number(port),
+          password: process.env['PASSWORD']!,
+          ...tls,
+          retryStrategy: () => null,
+          enableReadyCheck: false,
+          commandTimeout: 25_000,
+        }).on('error', () => undefined),
+      )
     }
     return connections.get(address)!
   }
@@ -32,8 +53,10 @@ function caller(): (command: string, key: string, ...args: string[]) => Promise<
         return await connectionTo(owner).call(command, key, ...args)
       } catch (error) {
         const target = /^MOVED \d+ (\S+)/.exec((error as Error).message)?.[1]
-        if (target === undefined || hops === 16) throw new Error(`${command} at ${owner}, ${new Date().toISOString()}: ${String(error)}`, { cause: error })
-        for (const [first, last, primary] of await connectionTo(target).cluster('SLOTS')) owners.fill(`${primary![0]}:${primary![1]}`, first, last + 1)
+        if (target === undefined || hops === 16)
+          throw new Error(`${command} at ${owner}, ${new Date().toISOString()}: ${String(error)}`, { cause: error })
+        for (const [first, last, primary] of await connectionTo(target).cluster('SLOTS'))
+          owners.fill(`${primary![0]}:${primary![1]}`, first, last + 1)
         owners[keySlot(key)] = target
         await sleep(hops * 10)
       }
@@ -47,7 +70,10 @@ async function traffic(): Promise<unknown> {
   process.on('SIGTERM', () => (isStopping = true))
   const repeat = async (step: (round: number) => Promise<void>): Promise<number> => {
     let round = 0
-    for (; !isStopping; round++) await step(round).catch((error: unknown) => failures.push(String(error))).then(() => sleep(20))
+    for (; !isStopping; round++)
+      await step(round)
+        .catch((error: unknown) => failures.push(String(error)))
+        .then(() => sleep(20))
     return round
   }
   const [read, write] = [caller(), caller()]
@@ -71,7 +97,8 @@ async function traffic(): Promise<unknown> {
 async function eachKey(): Promise<number> {
   const call = caller()
   let count = 0
-  for (const key of KEYS) if (task === 'fill' ? (await call('set', key, key)) === 'OK' : (await call('get', key)) === key) count++
+  for (const key of KEYS)
+    if (task === 'fill' ? (await call('set', key, key)) === 'OK' : (await call('get', key)) === key) count++
   return count
 }
 

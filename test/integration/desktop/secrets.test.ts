@@ -8,70 +8,90 @@ import { call, StoodInApp } from './stood-in-app.ts'
 
 /* The built app with the stand-in for Electron, whose keychain encrypts and fails as Chromium's does on Linux. */
 
-describe.skipIf(isMissing(CHROMIUM, 'the passwords of saved connections'))('the passwords of saved connections', { timeout: 120_000 }, () => {
-  let app: StoodInApp
-  afterEach(() => app?.close())
+describe.skipIf(isMissing(CHROMIUM, 'the passwords of saved connections'))(
+  'the passwords of saved connections',
+  { timeout: 120_000 },
+  () => {
+    let app: StoodInApp
+    afterEach(() => app?.close())
 
-  const secretsFile = (): string => join(app.home, 'secrets.json')
-  const draft = { host: '127.0.0.1', port: 7000, password: 'correct horse' }
-  const keepingOf = async (): Promise<string | undefined> => (await call(await app.page(), 'profile.list', {}))[0]?.secretsKept
-  const setKeyring = (key: string | undefined): Promise<void> => app.evaluate((_, value) => void (value === undefined ? delete process.env['STAND_IN_KEYRING'] : (process.env['STAND_IN_KEYRING'] = value)), key)
+    const secretsFile = (): string => join(app.home, 'secrets.json')
+    const draft = { host: '127.0.0.1', port: 7000, password: 'correct horse' }
+    const keepingOf = async (): Promise<string | undefined> =>
+      (await call(await app.page(), 'profile.list', {}))[0]?.secretsKept
+    const setKeyring = (key: string | undefined): Promise<void> =>
+      app.evaluate(
+        (_, value) =>
+          void (value === undefined
+            ? delete process.env['STAND_IN_KEYRING']
+            : (process.env['STAND_IN_KEYRING'] = value)),
+        key,
+      )
 
-  it('are kept in the keychain, and asked for again when that was reset or the file is damaged', async () => {
-    app = await StoodInApp.start()
-    const { profileId, secretsKept } = await call(await app.page(), 'profile.save', draft)
-    expect(secretsKept).toBe('keychain')
-    expect(readFileSync(secretsFile(), 'utf8')).not.toContain('horse')
-    await app.close({ keepsHome: true })
-
-    app = await StoodInApp.start({ home: app.home, env: { STAND_IN_KEYRING: 'another key' } })
-    // Needs the old secrets, for those that the draft leaves out.
-    const saved = await call(await app.page(), 'profile.save', { ...draft, profileId, password: 'battery staple' })
-    expect(saved.secretsKept).toBe('keychain')
-
-    writeFileSync(secretsFile(), '{"a":"b')
-    expect(await keepingOf()).toBe('session')
-    expect(readFileSync(`${secretsFile()}.damaged`, 'utf8')).toBe('{"a":"b')
-    expect((await call(await app.page(), 'profile.save', { ...draft, profileId })).secretsKept).toBe('keychain')
-  })
-
-  it('are typed again where the saved connection is opened without one', async () => {
-    const [port] = await freePorts(1)
-    const server = startSlotscope(['node', '--port', String(port), '--save', '', '--requirepass', draft.password])
-    try {
+    it('are kept in the keychain, and asked for again when that was reset or the file is damaged', async () => {
       app = await StoodInApp.start()
-      await call(await app.page(), 'profile.save', { ...draft, port: port! })
+      const { profileId, secretsKept } = await call(await app.page(), 'profile.save', draft)
+      expect(secretsKept).toBe('keychain')
+      expect(readFileSync(secretsFile(), 'utf8')).not.toContain('horse')
       await app.close({ keepsHome: true })
+
       app = await StoodInApp.start({ home: app.home, env: { STAND_IN_KEYRING: 'another key' } })
-      const page = await app.page()
-      await page.getByTestId('rail-saved').click()
-      await page.getByTestId('connect-error').waitFor()
-      expect(await keepingOf()).toBe('none')
-      await screenshot(page, 'desktop-password-again')
-      await page.getByTestId('connect-dialog').locator('input[type=password]').first().fill(draft.password)
-      await page.keyboard.press('Enter')
-      await page.getByTestId('rail-connection').waitFor()
-      // The dialog saves the password after it has connected, and closes then.
-      await page.getByTestId('connect-dialog').waitFor({ state: 'detached' })
-      expect(await keepingOf()).toBe('keychain')
-    } finally {
-      await server.stop()
-    }
-  })
+      // Needs the old secrets, for those that the draft leaves out.
+      const saved = await call(await app.page(), 'profile.save', { ...draft, profileId, password: 'battery staple' })
+      expect(saved.secretsKept).toBe('keychain')
 
-  it.skipIf(process.platform === 'win32')('stay in memory where no keyring runs, and don’t lie on disk under a key that everybody knows', async () => {
-    app = await StoodInApp.start()
-    const { profileId } = await call(await app.page(), 'profile.save', draft)
-    await setKeyring(undefined)
-    expect((await call(await app.page(), 'profile.save', { ...draft, profileId, password: 'battery staple' })).secretsKept).toBe('session')
-    expect(JSON.parse(readFileSync(secretsFile(), 'utf8'))).toEqual({})
+      writeFileSync(secretsFile(), '{"a":"b')
+      expect(await keepingOf()).toBe('session')
+      expect(readFileSync(`${secretsFile()}.damaged`, 'utf8')).toBe('{"a":"b')
+      expect((await call(await app.page(), 'profile.save', { ...draft, profileId })).secretsKept).toBe('keychain')
+    })
 
-    // As an earlier release left it.
-    const known = await app.evaluate(async ({ safeStorage }) => (await safeStorage.encryptStringAsync('{"password":"battery staple"}')).toString('base64'))
-    writeFileSync(secretsFile(), JSON.stringify({ [profileId]: known }))
-    expect(await keepingOf()).toBe('session')
-    await call(await app.page(), 'profile.save', { ...draft, profileId, password: undefined })
-    expect(existsSync(secretsFile()) && readFileSync(secretsFile(), 'utf8')).toBe('{}')
-    expect(await keepingOf()).toBe('session')
-  })
-})
+    it('are typed again where the saved connection is opened without one', async () => {
+      const [port] = await freePorts(1)
+      const server = startSlotscope(['node', '--port', String(port), '--save', '', '--requirepass', draft.password])
+      try {
+        app = await StoodInApp.start()
+        await call(await app.page(), 'profile.save', { ...draft, port: port! })
+        await app.close({ keepsHome: true })
+        app = await StoodInApp.start({ home: app.home, env: { STAND_IN_KEYRING: 'another key' } })
+        const page = await app.page()
+        await page.getByTestId('rail-saved').click()
+        await page.getByTestId('connect-error').waitFor()
+        expect(await keepingOf()).toBe('none')
+        await screenshot(page, 'desktop-password-again')
+        await page.getByTestId('connect-dialog').locator('input[type=password]').first().fill(draft.password)
+        await page.keyboard.press('Enter')
+        await page.getByTestId('rail-connection').waitFor()
+        // The dialog saves the password after it has connected, and closes then.
+        await page.getByTestId('connect-dialog').waitFor({ state: 'detached' })
+        expect(await keepingOf()).toBe('keychain')
+      } finally {
+        await server.stop()
+      }
+    })
+
+    it.skipIf(process.platform === 'win32')(
+      'stay in memory where no keyring runs, and don’t lie on disk under a key that everybody knows',
+      async () => {
+        app = await StoodInApp.start()
+        const { profileId } = await call(await app.page(), 'profile.save', draft)
+        await setKeyring(undefined)
+        expect(
+          (await call(await app.page(), 'profile.save', { ...draft, profileId, password: 'battery staple' }))
+            .secretsKept,
+        ).toBe('session')
+        expect(JSON.parse(readFileSync(secretsFile(), 'utf8'))).toEqual({})
+
+        // As an earlier release left it.
+        const known = await app.evaluate(async ({ safeStorage }) =>
+          (await safeStorage.encryptStringAsync('{"password":"battery staple"}')).toString('base64'),
+        )
+        writeFileSync(secretsFile(), JSON.stringify({ [profileId]: known }))
+        expect(await keepingOf()).toBe('session')
+        await call(await app.page(), 'profile.save', { ...draft, profileId, password: undefined })
+        expect(existsSync(secretsFile()) && readFileSync(secretsFile(), 'utf8')).toBe('{}')
+        expect(await keepingOf()).toBe('session')
+      },
+    )
+  },
+)

@@ -43,7 +43,8 @@ export class StoodInApp {
     this.home = home
     this.#debuggingPort = debuggingPort
     this.ended = new Promise((resolve) => child.on('close', resolve))
-    for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', (text: string) => (this.output += text))
+    for (const stream of [child.stdout, child.stderr])
+      stream?.setEncoding('utf8').on('data', (text: string) => (this.output += text))
     child.on('message', (answer: Answer) => this.#waiting.get(answer.id)?.(answer))
     void this.ended.then(() => {
       for (const [id, settle] of this.#waiting) settle({ id, problem: `The app has ended:\n${this.output}` })
@@ -56,7 +57,16 @@ export class StoodInApp {
     const [port] = await freePorts(1)
     const child = spawn(process.execPath, [START, folder, ...args], {
       cwd: folder,
-      env: { ...process.env, SLOTSCOPE_HOME: home, XDG_CONFIG_HOME: join(home, 'config'), SLOTSCOPE_HISTFILE: join(home, 'history'), STAND_IN_KEYRING: 'a key', STAND_IN_PLATFORM: PLATFORM, STAND_IN_DEBUGGING_PORT: String(port), ...env },
+      env: {
+        ...process.env,
+        SLOTSCOPE_HOME: home,
+        XDG_CONFIG_HOME: join(home, 'config'),
+        SLOTSCOPE_HISTFILE: join(home, 'history'),
+        STAND_IN_KEYRING: 'a key',
+        STAND_IN_PLATFORM: PLATFORM,
+        STAND_IN_DEBUGGING_PORT: String(port),
+        ...env,
+      },
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
     })
     return new StoodInApp(child, home, port!)
@@ -67,11 +77,17 @@ export class StoodInApp {
   }
 
   /** Runs a function where the app runs, as Playwright does with a real Electron. It sees nothing of the test but `argument`. */
-  async evaluate<T, A = undefined>(ask: (electron: typeof Electron, argument: A) => T | Promise<T>, argument?: A): Promise<T> {
+  async evaluate<T, A = undefined>(
+    ask: (electron: typeof Electron, argument: A) => T | Promise<T>,
+    argument?: A,
+  ): Promise<T> {
     const id = this.#nextId++
     const answer = await new Promise<Answer>((resolve) => {
       this.#waiting.set(id, resolve)
-      this.#child.send({ id, source: String(ask), argument }, (error) => error && resolve({ id, problem: `The app has ended:\n${this.output}` }))
+      this.#child.send(
+        { id, source: String(ask), argument },
+        (error) => error && resolve({ id, problem: `The app has ended:\n${this.output}` }),
+      )
     })
     this.#waiting.delete(id)
     if ('problem' in answer) throw new Error(answer.problem)
@@ -80,12 +96,23 @@ export class StoodInApp {
 
   /** The pages of the app's windows, the oldest first. */
   async pages(count = 1): Promise<Page[]> {
-    this.#browser ??= await until('the window’s page can be reached', () => chromium.connectOverCDP(`http://127.0.0.1:${this.#debuggingPort}`), 60_000)
+    this.#browser ??= await until(
+      'the window’s page can be reached',
+      () => chromium.connectOverCDP(`http://127.0.0.1:${this.#debuggingPort}`),
+      60_000,
+    )
     const browser = this.#browser
-    return until(`there are ${count} windows`, () => {
-      const pages = browser.contexts().flatMap((context) => context.pages()).filter((page) => page.url().startsWith(OWN_PAGE))
-      return pages.length === count && pages
-    }, 60_000)
+    return until(
+      `there are ${count} windows`,
+      () => {
+        const pages = browser
+          .contexts()
+          .flatMap((context) => context.pages())
+          .filter((page) => page.url().startsWith(OWN_PAGE))
+        return pages.length === count && pages
+      },
+      60_000,
+    )
   }
 
   async page(): Promise<Page> {
@@ -110,7 +137,14 @@ export class StoodInApp {
 
 /** A call to the app as the page makes it; gives what a successful one answers. */
 export async function call<N extends CallName>(page: Page, name: N, arg: CallArgument<N>): Promise<CallAnswers[N]> {
-  const result = await page.evaluate(([to, given]) => (window as unknown as { slotscope: { call(name: string, arg: unknown): Promise<unknown> } }).slotscope.call(to, given), [name, arg] as const)
+  const result = await page.evaluate(
+    ([to, given]) =>
+      (window as unknown as { slotscope: { call(name: string, arg: unknown): Promise<unknown> } }).slotscope.call(
+        to,
+        given,
+      ),
+    [name, arg] as const,
+  )
   const answer = result as Result<CallAnswers[N]>
   if (!answer.ok) throw new Error(`${name}: ${answer.code} ${answer.message}`)
   return answer.value
@@ -122,7 +156,8 @@ export function choose(app: StoodInApp, ...labels: string[]): Promise<void> {
     let menu = Menu.getApplicationMenu() ?? undefined
     for (const [depth, label] of path.entries()) {
       const item = menu?.items.find((one) => one.label === label)
-      if (item === undefined) throw new Error(`There is no “${label}” among ${menu?.items.map((one) => one.label).join(', ')}`)
+      if (item === undefined)
+        throw new Error(`There is no “${label}” among ${menu?.items.map((one) => one.label).join(', ')}`)
       if (depth === path.length - 1) item.click()
       menu = item.submenu
     }

@@ -7,18 +7,32 @@ import { parseTribArguments } from '../../../src-main/trib/command-line/argument
 import { SUBCOMMANDS } from '../../../src-main/trib/command-line/subcommands.ts'
 
 const ROOT = join(import.meta.dirname, '../../..')
-const pages = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard', '*.md'], { cwd: ROOT, encoding: 'utf8' }).trim().split('\n').filter((page) => existsSync(join(ROOT, page)))
+const pages = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard', '*.md'], {
+  cwd: ROOT,
+  encoding: 'utf8',
+})
+  .trim()
+  .split('\n')
+  .filter((page) => existsSync(join(ROOT, page)))
 const read = (page: string): string => readFileSync(join(ROOT, page), 'utf8')
 
 /** Links and pictures to files of the project. */
 function linksOf(text: string): string[] {
-  return [...text.matchAll(/\]\(([^)\s]+)\)/g)].map(([, target]) => target!).filter((target) => !/^[a-z]+:/.test(target))
+  return [...text.matchAll(/\]\(([^)\s]+)\)/g)]
+    .map(([, target]) => target!)
+    .filter((target) => !/^[a-z]+:/.test(target))
 }
 
 /** The names by which the headings of a page can be linked to, as GitHub makes them. */
 function anchorsOf(text: string): string[] {
   const headings = text.replace(/^```.*?^```/gms, '').match(/^#+ .*/gm) ?? []
-  return headings.map((heading) => heading.replace(/^#+ /, '').toLowerCase().replace(/[^\p{L}\p{N}\s_-]/gu, '').replaceAll(' ', '-'))
+  return headings.map((heading) =>
+    heading
+      .replace(/^#+ /, '')
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N}\s_-]/gu, '')
+      .replaceAll(' ', '-'),
+  )
 }
 
 it.each(pages)('every link of %s leads somewhere', (page) => {
@@ -33,12 +47,23 @@ it.each(pages)('every link of %s leads somewhere', (page) => {
 it('both READMEs have the same commands, links and headings', () => {
   const [english, chinese] = ['README.md', 'README.zh-CN.md'].map((page) => {
     const text = read(page).replaceAll(/ *(#|\/\/) .*$/gm, (comment) => (comment.startsWith('#') ? '#' : ''))
-    return { code: text.match(/^```.*?^```/gms), links: linksOf(text).filter((link) => !link.startsWith('README')), headings: text.match(/^#+/gm), rows: text.match(/^\|/gm)?.length }
+    return {
+      code: text.match(/^```.*?^```/gms),
+      links: linksOf(text).filter((link) => !link.startsWith('README')),
+      headings: text.match(/^#+/gm),
+      rows: text.match(/^\|/gm)?.length,
+    }
   })
   expect(chinese).toEqual(english)
 })
 
-const commands = [...new Set(pages.flatMap((page) => [...read(page).matchAll(/npx slotscope ((?:cli|trib) [^`|#\n]+)/g)].map(([, words]) => words!.trim())))]
+const commands = [
+  ...new Set(
+    pages.flatMap((page) =>
+      [...read(page).matchAll(/npx slotscope ((?:cli|trib) [^`|#\n]+)/g)].map(([, words]) => words!.trim()),
+    ),
+  ),
+]
 
 it.each(commands)('the command line takes what the pages show: %s', (line) => {
   const [command, ...words] = line.replaceAll("'", '').split(/\s+/)

@@ -10,7 +10,8 @@ import { until } from '../../tools/support/until.ts'
 const home = mkdtempSync(join(tmpdir(), 'slotscope-drills-'))
 afterAll(() => rmSync(home, { recursive: true, force: true }))
 
-const drill = (args: readonly string[]) => slotscope(['drill', ...args], { env: { SLOTSCOPE_HOME: home }, timeoutMs: 100_000 })
+const drill = (args: readonly string[]) =>
+  slotscope(['drill', ...args], { env: { SLOTSCOPE_HOME: home }, timeoutMs: 100_000 })
 const leftSandboxes = (): string[] => readdirSync(join(home, 'sandboxes')).filter((name) => name.startsWith('drill'))
 
 function saved(yaml: string): string {
@@ -20,34 +21,55 @@ function saved(yaml: string): string {
 }
 
 describe.each(['embedded', 'redis-server'] as const)('on %s nodes', (engine) => {
-  it.skipIf(engine === 'redis-server' && isMissing(engine, 'drills on real servers')).each([...BUILT_IN_DRILLS])('the drill %s meets its expectations', async (_, yaml) => {
-    const { steps, checkCount } = await rehearse({ kind: 'drill', engine, yaml, isGuided: false })
-    const checks = steps.flatMap((step) => step.checks)
-    // How soon they hold is for `npm run bench -- drills` to say: this machine is busy.
-    expect(checks.filter(({ expectation, status }) => expectation.kind === 'lost-writes' && status !== 'met')).toEqual([])
-    expect(checks.filter(({ measured }) => measured !== undefined)).toHaveLength(checkCount)
-  })
+  it.skipIf(engine === 'redis-server' && isMissing(engine, 'drills on real servers')).each([...BUILT_IN_DRILLS])(
+    'the drill %s meets its expectations',
+    async (_, yaml) => {
+      const { steps, checkCount } = await rehearse({ kind: 'drill', engine, yaml, isGuided: false })
+      const checks = steps.flatMap((step) => step.checks)
+      // How soon they hold is for `npm run bench -- drills` to say: this machine is busy.
+      expect(
+        checks.filter(({ expectation, status }) => expectation.kind === 'lost-writes' && status !== 'met'),
+      ).toEqual([])
+      expect(checks.filter(({ measured }) => measured !== undefined)).toHaveLength(checkCount)
+    },
+  )
 })
 
 describe('slotscope drill', () => {
-  it.skipIf(isMissing('redis-server', 'drills on real servers'))('scores what does not hold as missed, for each engine side by side', async () => {
-    const path = saved(`title: Hopeless
+  it.skipIf(isMissing('redis-server', 'drills on real servers'))(
+    'scores what does not hold as missed, for each engine side by side',
+    async () => {
+      const path = saved(`title: Hopeless
 cluster: { replicas: 0, nodeTimeout: 10s, keys: 300 }
 steps:
   - { say: "Kill \\e[2J{A}", do: kill, nodes: A, expect: [{ that: serves, within: 500ms }, { that: refuses, node: B, within: 100ms }, { that: healthy, within: 100ms }] }
   - { do: restart, nodes: A, expect: [{ that: healthy }, { that: lost-writes, atMost: 0 }, { that: outage, atMost: 400ms }] }
 `)
-    const { code, stdout, stderr } = await drill(['run', path, '--engine', 'embedded,redis-server'])
-    const rows = stdout.trimEnd().split('\n').map((line) => line.split('│').slice(1).map((cell) => cell.trim().replace(/\d{2,}/, 'N')))
-    expect(rows.filter((row) => row.length > 0)).toEqual([['embedded', 'redis-server'], ...['MISSED', 'MISSED', 'MISSED', 'ok N ms', 'MISSED N', 'MISSED N ms', '1 of 6'].map((cell) => [cell, cell])])
-    expect([code, stderr.includes('1. Kill'), stderr.includes('\x1b'), leftSandboxes()]).toEqual([1, true, false, []])
-  })
+      const { code, stdout, stderr } = await drill(['run', path, '--engine', 'embedded,redis-server'])
+      const rows = stdout
+        .trimEnd()
+        .split('\n')
+        .map((line) =>
+          line
+            .split('│')
+            .slice(1)
+            .map((cell) => cell.trim().replace(/\d{2,}/, 'N')),
+        )
+      expect(rows.filter((row) => row.length > 0)).toEqual([
+        ['embedded', 'redis-server'],
+        ...['MISSED', 'MISSED', 'MISSED', 'ok N ms', 'MISSED N', 'MISSED N ms', '1 of 6'].map((cell) => [cell, cell]),
+      ])
+      expect([code, stderr.includes('1. Kill'), stderr.includes('\x1b'), leftSandboxes()]).toEqual([1, true, false, []])
+    },
+  )
 
   it('stops its cluster at Ctrl-C', async () => {
     const path = saved('title: Long\nsteps: [{ say: Waiting, do: wait, for: 5min }]')
     const running = startSlotscope(['drill', 'run', path], { env: { SLOTSCOPE_HOME: home } })
     await until('it is at its step', () => running.output().includes('Waiting'), 60_000)
-    expect([await running.stop('SIGINT'), running.output().includes('embedded: cancelled\n'), leftSandboxes()]).toEqual([1, true, []])
+    expect([await running.stop('SIGINT'), running.output().includes('embedded: cancelled\n'), leftSandboxes()]).toEqual(
+      [1, true, []],
+    )
   })
 
   it.each([
@@ -61,6 +83,10 @@ steps:
 
   it('refuses a fault that an engine lacks before it starts anything', async () => {
     const path = saved('title: Full\nsteps: [{ do: disk-full, nodes: A }]')
-    expect(await drill(['run', path, '--engine', 'embedded,redis-server'])).toEqual({ code: 1, stdout: '', stderr: expect.stringMatching(/^slotscope drill: Step 1: a real server/) })
+    expect(await drill(['run', path, '--engine', 'embedded,redis-server'])).toEqual({
+      code: 1,
+      stdout: '',
+      stderr: expect.stringMatching(/^slotscope drill: Step 1: a real server/),
+    })
   })
 })

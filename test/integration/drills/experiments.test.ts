@@ -5,14 +5,28 @@ import { rehearse } from '../../tools/support/rehearse.ts'
 
 const NODE_TIMEOUT_MS = 2000
 
-const lostIn = ({ outcome }: WriteLossReport, window: string): number => outcome!.windows.find((each) => each.window === window)?.lost ?? 0
-const momentOf = ({ moments }: WriteLossReport, what: string): number | undefined => moments.find((moment) => moment.what === what)?.atMs
+const lostIn = ({ outcome }: WriteLossReport, window: string): number =>
+  outcome!.windows.find((each) => each.window === window)?.lost ?? 0
+const momentOf = ({ moments }: WriteLossReport, what: string): number | undefined =>
+  moments.find((moment) => moment.what === what)?.atMs
 
 describe.each(['embedded', 'redis-server'] as const)('on %s nodes', (engine) => {
   const test = it.skipIf(engine === 'redis-server' && isMissing(engine, 'experiments on real servers'))
-  const lose = (fault: LossFault, knobs = {}): Promise<WriteLossReport> => rehearse({ kind: 'write-loss', engine, fault, nodeTimeoutMs: NODE_TIMEOUT_MS, waitReplicas: 0, minReplicasToWrite: 0, ...knobs })
+  const lose = (fault: LossFault, knobs = {}): Promise<WriteLossReport> =>
+    rehearse({
+      kind: 'write-loss',
+      engine,
+      fault,
+      nodeTimeoutMs: NODE_TIMEOUT_MS,
+      waitReplicas: 0,
+      minReplicasToWrite: 0,
+      ...knobs,
+    })
 
-  test.each([['minority-cut', 'minority'], ['slow-replica', 'not-replicated']] as const)('%s loses acknowledged writes as %s, and none that WAIT has confirmed', async (fault, window) => {
+  test.each([
+    ['minority-cut', 'minority'],
+    ['slow-replica', 'not-replicated'],
+  ] as const)('%s loses acknowledged writes as %s, and none that WAIT has confirmed', async (fault, window) => {
     const [plain, waited] = await Promise.all([lose(fault), lose(fault, { waitReplicas: 1 })])
     expect(lostIn(plain, window)).toBeGreaterThan(0)
     expect(lostIn(plain, 'unexplained')).toBe(0)
@@ -33,21 +47,39 @@ describe.each(['embedded', 'redis-server'] as const)('on %s nodes', (engine) => 
   })
 
   test('the stopwatch sees each step of a failover in order, and none before the rules allow it', async () => {
-    const readings = await Promise.all((['kill', 'pause', 'cut'] as const).map((fault) => rehearse({ kind: 'stopwatch', engine, fault, nodeTimeoutMs: NODE_TIMEOUT_MS })))
+    const readings = await Promise.all(
+      (['kill', 'pause', 'cut'] as const).map((fault) =>
+        rehearse({ kind: 'stopwatch', engine, fault, nodeTimeoutMs: NODE_TIMEOUT_MS }),
+      ),
+    )
     for (const { marksMs, predictedMs, votes, votesNeeded, withoutServiceMs, lostPort, successorPort } of readings) {
       const timesMs = STOPWATCH_MARKS.map((mark) => marksMs[mark]!)
       expect(timesMs).toEqual(timesMs.toSorted((a, b) => a - b))
       // On a busy machine a ping may have been waiting for its answer when the fault came.
-      for (const mark of STOPWATCH_MARKS) expect(marksMs[mark]).toBeGreaterThan(predictedMs[mark].leastMs - NODE_TIMEOUT_MS / 4)
+      for (const mark of STOPWATCH_MARKS)
+        expect(marksMs[mark]).toBeGreaterThan(predictedMs[mark].leastMs - NODE_TIMEOUT_MS / 4)
       expect(marksMs.asked).toBeGreaterThan(marksMs.suspected!)
-      expect([votes >= 2, votesNeeded, withoutServiceMs, successorPort! > lostPort]).toEqual([true, 2, marksMs.written, true])
+      expect([votes >= 2, votesNeeded, withoutServiceMs, successorPort! > lostPort]).toEqual([
+        true,
+        2,
+        marksMs.written,
+        true,
+      ])
     }
   })
 
   test('a client meets MOVED only once slots move, and once only if it reloads its table', async () => {
-    const [reloads, forgets] = await Promise.all((['reloads', 'forgets'] as const).map((habit) => rehearse({ kind: 'resharding', engine, slotCount: 1500, keyCount: 10_000, habit })))
+    const [reloads, forgets] = await Promise.all(
+      (['reloads', 'forgets'] as const).map((habit) =>
+        rehearse({ kind: 'resharding', engine, slotCount: 1500, keyCount: 10_000, habit }),
+      ),
+    )
     for (const report of [reloads!, forgets!]) {
-      expect(report).toMatchObject({ slotsMoved: 1500, wrongKeys: 0, phases: { before: { moved: 0, ask: 0 }, after: { ask: 0 } } })
+      expect(report).toMatchObject({
+        slotsMoved: 1500,
+        wrongKeys: 0,
+        phases: { before: { moved: 0, ask: 0 }, after: { ask: 0 } },
+      })
       expect(report.errorKinds).not.toHaveProperty('WRONGVALUE')
     }
     expect(reloads!.phases.moving!.ask + forgets!.phases.moving!.ask).toBeGreaterThan(0)

@@ -27,7 +27,11 @@ async function followsAsUser(primary: TestServer, replica: TestServer): Promise<
   await replica.redis.config('SET', 'masteruser', 'follower')
   await replica.redis.config('SET', 'masterauth', 'wrong')
   await replica.redis.replicaof('127.0.0.1', primary.port)
-  await until('the login was refused', async () => ((await primary.redis.call('ACL', 'LOG')) as unknown[]).length > 0, 10_000)
+  await until(
+    'the login was refused',
+    async () => ((await primary.redis.call('ACL', 'LOG')) as unknown[]).length > 0,
+    10_000,
+  )
   expect(await replica.info('master_link_status')).toBe('down')
   await replica.redis.config('SET', 'masterauth', 'secret')
   await untilInSync(primary, replica)
@@ -60,7 +64,9 @@ describe('ioredis', () => {
     const first = await started(startOurs(args))
     const app = new Redis({ port: first.port, username: 'app', password: 'secret', enableReadyCheck: false })
     expect(await app.set('app:1', 'x')).toBe('OK')
-    await expect(app.set('other', 'x')).rejects.toThrow('NOPERM this user has no permissions to access one of the keys used as arguments')
+    await expect(app.set('other', 'x')).rejects.toThrow(
+      'NOPERM this user has no permissions to access one of the keys used as arguments',
+    )
     await expect(app.flushall()).rejects.toThrow("NOPERM this user has no permissions to run the 'flushall' command")
     await first.redis.call('ACL', 'SETUSER', 'app', '~more:*')
     expect(await first.redis.call('ACL', 'SAVE')).toBe('OK')
@@ -82,7 +88,8 @@ describe('ioredis', () => {
     const { startNode } = await import('../../../src-main/engine/node.ts')
     const { freePorts } = await import('../../tools/support/free-ports.ts')
     const [port] = (await freePorts(1)) as [number]
-    const start = (): ReturnType<typeof startNode> => startNode({ argv: [configFile, '--port', String(port), '--bind', '127.0.0.1', '--dir', folder, '--save', ''] })
+    const start = (): ReturnType<typeof startNode> =>
+      startNode({ argv: [configFile, '--port', String(port), '--bind', '127.0.0.1', '--dir', folder, '--save', ''] })
     const lines: string[][] = []
     for (let round = 0; round < 3; round++) {
       const node = await start()

@@ -14,7 +14,9 @@ describe('what applications are built with does its main job on a sandbox', () =
 
   beforeAll(async () => {
     sandbox = await startSandbox({ masters: 3, replicas: 1 })
-    cluster = new Cluster([{ host: '127.0.0.1', port: sandbox.nodes[0]!.port }], { redisOptions: { maxRetriesPerRequest: null } })
+    cluster = new Cluster([{ host: '127.0.0.1', port: sandbox.nodes[0]!.port }], {
+      redisOptions: { maxRetriesPerRequest: null },
+    })
   })
   afterAll(async () => {
     cluster.disconnect()
@@ -28,11 +30,15 @@ describe('what applications are built with does its main job on a sandbox', () =
     const events = new QueueEvents('mail', { ...options, lastEventId: '0-0' })
     await events.waitUntilReady()
     const done: string[] = []
-    const worker = new Worker('mail', async (job) => {
-      if (job.name === 'flaky' && job.attemptsMade === 0) throw new Error('once')
-      done.push(job.name)
-      return `sent ${job.name}`
-    }, options)
+    const worker = new Worker(
+      'mail',
+      async (job) => {
+        if (job.name === 'flaky' && job.attemptsMade === 0) throw new Error('once')
+        done.push(job.name)
+        return `sent ${job.name}`
+      },
+      options,
+    )
     const jobs = await queue.addBulk([
       { name: 'plain', data: { to: 'a' } },
       { name: 'urgent', data: { to: 'b' }, opts: { priority: 1 } },
@@ -50,7 +56,14 @@ describe('what applications are built with does its main job on a sandbox', () =
 
   it('rate-limiter-flexible: exactly as many as allowed pass', async () => {
     const limiter = new RateLimiterRedis({ storeClient: cluster, points: 5, duration: 60, keyPrefix: 'limit' })
-    const answers = await Promise.all(Array.from({ length: 12 }, () => limiter.consume('somebody').then(() => 'passed', () => 'refused')))
+    const answers = await Promise.all(
+      Array.from({ length: 12 }, () =>
+        limiter.consume('somebody').then(
+          () => 'passed',
+          () => 'refused',
+        ),
+      ),
+    )
     expect(answers.filter((answer) => answer === 'passed')).toHaveLength(5)
   })
 
@@ -59,7 +72,10 @@ describe('what applications are built with does its main job on a sandbox', () =
     for (let i = 0; i < 500; i++) pipeline.set(`{user:1}:${i}`, i).incr(`{user:1}:${i}`)
     const replies = await pipeline.exec()
     expect(replies!.every(([error]) => error === null)).toBe(true)
-    expect(await cluster.multi().get('{user:1}:41').get('{user:1}:42').exec()).toEqual([[null, '42'], [null, '43']])
+    expect(await cluster.multi().get('{user:1}:41').get('{user:1}:42').exec()).toEqual([
+      [null, '42'],
+      [null, '43'],
+    ])
     cluster.defineCommand('transfer', {
       numberOfKeys: 2,
       lua: "redis.call('DECRBY', KEYS[1], ARGV[1]) return redis.call('INCRBY', KEYS[2], ARGV[1])",
@@ -82,16 +98,22 @@ describe('what applications are built with does its main job on a sandbox', () =
     publisher.disconnect()
   })
 
-  it.skipIf(isMissing(PYTHON, "redis-py's cluster client") || lacksRedisPy())("redis-py's cluster client: commands, pipelines, scripts and redirects", async () => {
-    const ran = await run(PYTHON, ['-c', REDIS_PY_JOB, String(sandbox.nodes[0]!.port)])
-    expect(ran.stderr).toBe('')
-    expect(ran.stdout).toBe('200 keys, pipeline ok, script 42, hash ok, stream ok\n')
-  })
+  it.skipIf(isMissing(PYTHON, "redis-py's cluster client") || lacksRedisPy())(
+    "redis-py's cluster client: commands, pipelines, scripts and redirects",
+    async () => {
+      const ran = await run(PYTHON, ['-c', REDIS_PY_JOB, String(sandbox.nodes[0]!.port)])
+      expect(ran.stderr).toBe('')
+      expect(ran.stdout).toBe('200 keys, pipeline ok, script 42, hash ok, stream ok\n')
+    },
+  )
 })
 
 /** True, said aloud, when Python lacks redis-py; where nothing may be skipped the test runs and fails instead. */
 function lacksRedisPy(): boolean {
-  return process.env.SLOTSCOPE_ALLOW_SKIP !== 'no' && isMissing('/usr/lib/python3/dist-packages/redis', "redis-py's cluster client")
+  return (
+    process.env.SLOTSCOPE_ALLOW_SKIP !== 'no' &&
+    isMissing('/usr/lib/python3/dist-packages/redis', "redis-py's cluster client")
+  )
 }
 
 const REDIS_PY_JOB = `

@@ -6,11 +6,34 @@ import { isKindMissing, type ServerKind } from '../../tools/support/server-kinds
 import { until } from '../../tools/support/until.ts'
 import { TribCluster } from '../trib/trib-cluster.ts'
 
-const KINDS = (['redis-8.6', 'redis-8.8'] as const).filter((kind) => !isKindMissing(kind, 'CLUSTER MIGRATION of built-in nodes, compared with a real server'))
+const KINDS = (['redis-8.6', 'redis-8.8'] as const).filter(
+  (kind) => !isKindMissing(kind, 'CLUSTER MIGRATION of built-in nodes, compared with a real server'),
+)
 const KEY = `{${tagOfSlot(1)}}:key`
 const REFUSED = [
-  'import', 'import 1', 'import 1 2 3', 'import x 1', 'import 1 16384', 'import -1 1', 'import 2 1', 'import 1 5 3 7', 'import 1 1 1 1', 'import 1 1 16000 16000', 'import 6000 6000',
-  'status', 'status id', 'status all x', 'status id x', 'status x', 'status x y z', 'status all', 'cancel all', 'cancel id x', 'cancel id', 'cancel x', 'what ever',
+  'import',
+  'import 1',
+  'import 1 2 3',
+  'import x 1',
+  'import 1 16384',
+  'import -1 1',
+  'import 2 1',
+  'import 1 5 3 7',
+  'import 1 1 1 1',
+  'import 1 1 16000 16000',
+  'import 6000 6000',
+  'status',
+  'status id',
+  'status all x',
+  'status id x',
+  'status x',
+  'status x y z',
+  'status all',
+  'cancel all',
+  'cancel id x',
+  'cancel id',
+  'cancel x',
+  'what ever',
 ]
 
 type Task = Record<string, string | number>
@@ -31,7 +54,11 @@ class Interview {
   async all(): Promise<string[]> {
     await this.source.call('set', KEY, 'value')
     // A real source notices that the target has gone when it next sends something.
-    await Promise.all(Array.from({ length: 300 }, (_, i) => this.source.call('set', `${KEY}:${i}`, randomBytes(15_000).toString('hex'))))
+    await Promise.all(
+      Array.from({ length: 300 }, (_, i) =>
+        this.source.call('set', `${KEY}:${i}`, randomBytes(15_000).toString('hex')),
+      ),
+    )
     for (const words of REFUSED) await this.ask(this.target, `cluster migration ${words}`)
     await this.ask(this.target, `cluster setslot 9 importing ${this.cluster.ids[0]!}`)
     await this.ask(this.target, 'cluster migration import 1 1')
@@ -47,7 +74,14 @@ class Interview {
     const { source, target } = this
     source.process.child.kill('SIGSTOP')
     const id = await target.text('cluster', 'migration', 'import', 7, 7, 1, 2, 3, 4)
-    for (const words of ['migration import 2 9', 'migration import 20 20', 'setslot 1 stable', 'setslot 20 stable', 'countkeysinslot 1']) await this.ask(target, `cluster ${words}`)
+    for (const words of [
+      'migration import 2 9',
+      'migration import 20 20',
+      'setslot 1 stable',
+      'setslot 20 stable',
+      'countkeysinslot 1',
+    ])
+      await this.ask(target, `cluster ${words}`)
     await this.note('importing', target)
     await this.ask(target, `cluster migration cancel id ${id}`)
     await this.ask(target, `cluster migration cancel id ${id}`)
@@ -60,7 +94,10 @@ class Interview {
     const { source } = this
     source.process.child.kill('SIGCONT')
     for (let turn = 0; turn < 3; turn++) await source.call('ping')
-    await until('the source has no task', async () => (await source.call('cluster', 'migration', 'cancel', 'all')) === 0)
+    await until(
+      'the source has no task',
+      async () => (await source.call('cluster', 'migration', 'cancel', 'all')) === 0,
+    )
   }
 
   private async flushed(command: string): Promise<void> {
@@ -75,7 +112,8 @@ class Interview {
   private async cancelledAtTarget(): Promise<void> {
     const { source, target } = this
     const id = await this.held()
-    for (const words of ['setslot 1 stable', 'setslot 20 stable', 'migration import 6000 6000']) await this.ask(source, `cluster ${words}`)
+    for (const words of ['setslot 1 stable', 'setslot 20 stable', 'migration import 6000 6000'])
+      await this.ask(source, `cluster ${words}`)
     await this.note('exporting', source)
     const cancelled = this.ask(target, `cluster migration cancel id ${id}`)
     await this.release()
@@ -132,27 +170,48 @@ class Interview {
   }
 
   private async ask(node: TestNode, command: string): Promise<void> {
-    this.write(node, `${command}: ${await node.call(...command.split(' ')).then((reply) => JSON.stringify(reply), String)}`)
+    this.write(
+      node,
+      `${command}: ${await node.call(...command.split(' ')).then((reply) => JSON.stringify(reply), String)}`,
+    )
   }
 
   private async note(when: string, node: TestNode, id?: string): Promise<void> {
-    this.write(node, `${when}: ${(await node.text('cluster', 'info')).match(/cluster_slot_migration_active_tasks:\d+/)?.[0] ?? ''}`)
+    this.write(
+      node,
+      `${when}: ${(await node.text('cluster', 'info')).match(/cluster_slot_migration_active_tasks:\d+/)?.[0] ?? ''}`,
+    )
     if (id === undefined) return
     for (const [name, value] of Object.entries(await this.task(node, id))) {
       // When a task begins, and how long it holds writes, depends on the machine.
-      const shown = name === 'start_time' || name === 'write_pause_ms' ? typeof value : name.endsWith('_time') ? Math.sign(Number(value)) : value
-      this.write(node, `${when}: ${name} ${String(shown).replace(/\(state: [\w-]+, rdb_channel_state: [\w-]+\)/, '(states)').replace(/^(RDB|Main) channel - /, 'A channel - ')}`)
+      const shown =
+        name === 'start_time' || name === 'write_pause_ms'
+          ? typeof value
+          : name.endsWith('_time')
+            ? Math.sign(Number(value))
+            : value
+      this.write(
+        node,
+        `${when}: ${name} ${String(shown)
+          .replace(/\(state: [\w-]+, rdb_channel_state: [\w-]+\)/, '(states)')
+          .replace(/^(RDB|Main) channel - /, 'A channel - ')}`,
+      )
     }
   }
 
   private write(node: TestNode, line: string): void {
-    const named = line.replace(/[0-9a-f]{40}/g, (id) => `id${this.cluster.ids.indexOf(id)}`).replace(/127\.0\.0\.1:\d+/, 'address')
+    const named = line
+      .replace(/[0-9a-f]{40}/g, (id) => `id${this.cluster.ids.indexOf(id)}`)
+      .replace(/127\.0\.0\.1:\d+/, 'address')
     this.answers.push(`${node === this.source ? 'source' : 'target'}, ${named}`)
   }
 }
 
 async function answersOf(kind: ServerKind): Promise<string[]> {
-  const cluster = await TribCluster.start(kind, { primaries: 3, extra: ['--cluster-node-timeout', '30000', ...(kind === 'slotscope' ? ['--atomic-slot-migration', 'redis'] : [])] })
+  const cluster = await TribCluster.start(kind, {
+    primaries: 3,
+    extra: ['--cluster-node-timeout', '30000', ...(kind === 'slotscope' ? ['--atomic-slot-migration', 'redis'] : [])],
+  })
   try {
     return await new Interview(cluster).all()
   } finally {

@@ -5,7 +5,13 @@ import { asExpected, compareKeys, readServers, type Seen } from '../../tools/sup
 import type { KeyState } from '../../tools/support/people-data/key-state.ts'
 import { ServerData } from '../../tools/support/people-data/server-data.ts'
 import { slotscope } from '../../tools/support/program.ts'
-import { type ServerKind, startNode, stopNodes, type TestNode, untilClusterOk } from '../../tools/support/redis-nodes.ts'
+import {
+  type ServerKind,
+  startNode,
+  stopNodes,
+  type TestNode,
+  untilClusterOk,
+} from '../../tools/support/redis-nodes.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { isKindMissing, KIND_NAMES } from '../../tools/support/server-kinds.ts'
 import { until } from '../../tools/support/until.ts'
@@ -39,7 +45,18 @@ const PRIMARIES = 3
 const BATCH = 500
 /** Keys of so many slots, spread over the primaries. */
 const TAGS = 30
-const ARGUMENTS = ['--cluster-enabled', 'yes', '--cluster-node-timeout', '2000', '--save', '', '--appendonly', 'no', '--repl-diskless-sync-delay', '0']
+const ARGUMENTS = [
+  '--cluster-enabled',
+  'yes',
+  '--cluster-node-timeout',
+  '2000',
+  '--save',
+  '',
+  '--appendonly',
+  'no',
+  '--repl-diskless-sync-delay',
+  '0',
+]
 /** They are of a connection, and this one is everybody's. */
 const OF_A_CONNECTION = new Set(['MULTI', 'EXEC', 'DISCARD', 'WATCH', 'UNWATCH', 'SELECT'])
 
@@ -47,23 +64,54 @@ const OF_A_CONNECTION = new Set(['MULTI', 'EXEC', 'DISCARD', 'WATCH', 'UNWATCH',
 const isUntold = ([name, ...words]: Command): boolean => name === 'BITFIELD' && words.includes('FAIL')
 
 /** Valkey reads fewer texts as numbers than Redis, and so sorts less. */
-const isReadOtherwise = ([name, ...words]: Command): boolean => name === 'SORT' && words.includes('STORE') && !words.includes('ALPHA')
+const isReadOtherwise = ([name, ...words]: Command): boolean =>
+  name === 'SORT' && words.includes('STORE') && !words.includes('ALPHA')
 
 /** Valkey 9.1 does not see that the keys are of two slots. */
-const isStraying = ([name, keyCount, ...words]: Command): boolean => name === 'MSETEX' && words.some((word, i) => i % 2 === 0 && i < 2 * Number(keyCount) && !word.startsWith('{k'))
+const isStraying = ([name, keyCount, ...words]: Command): boolean =>
+  name === 'MSETEX' && words.some((word, i) => i % 2 === 0 && i < 2 * Number(keyCount) && !word.startsWith('{k'))
 
 /** Nor does a primary tell its replicas of a consumer who asked and got nothing (xreadCommand, xautoclaimCommand). */
 function withoutIdleConsumers({ held, ...times }: Seen): Seen {
   const told = (text: string): string => text.replaceAll(/ ?\[name \S* pel-count 0 pending \[\]\]/g, '')
-  const stateOf = (state: KeyState | undefined): KeyState | undefined => (state?.type === 'stream' ? { ...state, text: told(state.text) } : state)
-  return { ...times, held: new Map([...held].map(([id, places]) => [id, places.map((place) => ({ ...place, state: stateOf(place.state) }))])) }
+  const stateOf = (state: KeyState | undefined): KeyState | undefined =>
+    state?.type === 'stream' ? { ...state, text: told(state.text) } : state
+  return {
+    ...times,
+    held: new Map(
+      [...held].map(([id, places]) => [id, places.map((place) => ({ ...place, state: stateOf(place.state) }))]),
+    ),
+  }
 }
 
-const COMMON = [strings, floats, bitmaps, bitfields, keys, values, sorting, lists, sets, hashes, sortedSets, streams, groups, hyperLogLogs, geo, scripts]
+const COMMON = [
+  strings,
+  floats,
+  bitmaps,
+  bitfields,
+  keys,
+  values,
+  sorting,
+  lists,
+  sets,
+  hashes,
+  sortedSets,
+  streams,
+  groups,
+  hyperLogLogs,
+  geo,
+  scripts,
+]
 
 function drawn(templates: readonly (readonly string[])[], count: number): Command[] {
-  const command = fc.oneof(...templates.map((group) => fc.oneof(...group.map((template) => sometimesWrong(commandOf(template, pools))))))
-  const sound = fc.sample(command, { numRuns: count, seed: SEED }).filter((words) => !OF_A_CONNECTION.has(words[0]!) && !isUntold(words) && !isStraying(words) && !isReadOtherwise(words))
+  const command = fc.oneof(
+    ...templates.map((group) => fc.oneof(...group.map((template) => sometimesWrong(commandOf(template, pools))))),
+  )
+  const sound = fc
+    .sample(command, { numRuns: count, seed: SEED })
+    .filter(
+      (words) => !OF_A_CONNECTION.has(words[0]!) && !isUntold(words) && !isStraying(words) && !isReadOtherwise(words),
+    )
   return sound.map((words, i) => words.map((word) => word.replaceAll('{k}', `{k${i % TAGS}}`)))
 }
 
@@ -71,19 +119,23 @@ describe.each(['redis-8', 'valkey-9'] as const)('embedded nodes and %s in one cl
   let nodes: TestNode[] = []
   afterEach(() => stopNodes(nodes))
 
-  it.skipIf(isKindMissing(kind, 'a cluster of it and embedded nodes'))(`replicas equal their primaries through three failovers (${KIND_NAMES[kind]})`, async () => {
-    const kinds: ServerKind[] = ['slotscope', kind, 'slotscope', kind, 'slotscope', kind]
-    const ports = await freePorts(kinds.length)
-    nodes = await Promise.all(kinds.map((one, i) => startNode(one, ports[i]!, ARGUMENTS)))
-    await join(nodes)
-    const commands = drawn(kind === 'valkey-9' ? [...COMMON, newer] : COMMON, COMMANDS)
-    const share = Math.ceil(commands.length / (PRIMARIES + 1))
-    for (let round = 0; round <= PRIMARIES; round++) {
-      await send(nodes, commands.slice(round * share, (round + 1) * share))
-      await expectEqualPairs(nodes)
-      if (round < PRIMARIES) await failOver(nodes, round)
-    }
-  }, 120_000 + COMMANDS * 10)
+  it.skipIf(isKindMissing(kind, 'a cluster of it and embedded nodes'))(
+    `replicas equal their primaries through three failovers (${KIND_NAMES[kind]})`,
+    async () => {
+      const kinds: ServerKind[] = ['slotscope', kind, 'slotscope', kind, 'slotscope', kind]
+      const ports = await freePorts(kinds.length)
+      nodes = await Promise.all(kinds.map((one, i) => startNode(one, ports[i]!, ARGUMENTS)))
+      await join(nodes)
+      const commands = drawn(kind === 'valkey-9' ? [...COMMON, newer] : COMMON, COMMANDS)
+      const share = Math.ceil(commands.length / (PRIMARIES + 1))
+      for (let round = 0; round <= PRIMARIES; round++) {
+        await send(nodes, commands.slice(round * share, (round + 1) * share))
+        await expectEqualPairs(nodes)
+        if (round < PRIMARIES) await failOver(nodes, round)
+      }
+    },
+    120_000 + COMMANDS * 10,
+  )
 })
 
 /** The first are primaries; each has a replica of the other kind. */
@@ -93,7 +145,15 @@ async function join(nodes: readonly TestNode[]): Promise<void> {
   expect(created.code, created.stderr).toBe(0)
   await untilClusterOk(primaries)
   for (const [i, replica] of nodes.slice(PRIMARIES).entries()) {
-    const added = await slotscope(['trib', 'add-node', `127.0.0.1:${replica.port}`, `127.0.0.1:${primaries[0]!.port}`, '--slave', '--master-id', await primaries[i]!.text('cluster', 'myid')])
+    const added = await slotscope([
+      'trib',
+      'add-node',
+      `127.0.0.1:${replica.port}`,
+      `127.0.0.1:${primaries[0]!.port}`,
+      '--slave',
+      '--master-id',
+      await primaries[i]!.text('cluster', 'myid'),
+    ])
     expect(added.code, added.stderr).toBe(0)
   }
   await untilClusterOk(nodes)
@@ -109,7 +169,10 @@ async function send(nodes: readonly TestNode[], commands: readonly Command[]): P
   const wires = new Map<number, Wire>()
   for (const port of new Set(owners)) wires.set(port, await Wire.open(port, 2))
   for (let first = 0; first < commands.length; first += BATCH) {
-    const byPort = Map.groupBy(commands.slice(first, first + BATCH), (words) => owners[keySlot(words.find((word) => word.startsWith('{k')) ?? '')]!)
+    const byPort = Map.groupBy(
+      commands.slice(first, first + BATCH),
+      (words) => owners[keySlot(words.find((word) => word.startsWith('{k')) ?? '')]!,
+    )
     await Promise.all([...byPort].map(([port, some]) => wires.get(port)!.exchange(some)))
   }
   for (const wire of wires.values()) wire.close()
@@ -126,24 +189,35 @@ async function slotOwners(nodes: readonly TestNode[]): Promise<number[]> {
 async function pairs(nodes: readonly TestNode[]): Promise<(readonly [TestNode, TestNode])[]> {
   const replicas: TestNode[] = []
   for (const node of nodes) if (!(await isPrimary(node))) replicas.push(node)
-  const portOf = async (replica: TestNode): Promise<number> => Number(/^master_port:(\d+)/m.exec(await replica.text('info', 'replication'))![1])
-  return Promise.all(replicas.map(async (replica) => {
-    const port = await portOf(replica)
-    return [nodes.find((node) => node.port === port)!, replica] as const
-  }))
+  const portOf = async (replica: TestNode): Promise<number> =>
+    Number(/^master_port:(\d+)/m.exec(await replica.text('info', 'replication'))![1])
+  return Promise.all(
+    replicas.map(async (replica) => {
+      const port = await portOf(replica)
+      return [nodes.find((node) => node.port === port)!, replica] as const
+    }),
+  )
 }
 
 async function expectEqualPairs(nodes: readonly TestNode[]): Promise<void> {
   const found = await pairs(nodes)
   expect(found).toHaveLength(PRIMARIES)
   for (const [primary, replica] of found) {
-    const offset = async (node: TestNode): Promise<string | undefined> => /^master_repl_offset:(\d+)/m.exec(await node.text('info', 'replication'))?.[1]
-    await until(`${replica.kind} ${replica.port} is in sync with ${primary.kind} ${primary.port}`, async () => (await offset(primary)) === (await offset(replica)), 30_000)
+    const offset = async (node: TestNode): Promise<string | undefined> =>
+      /^master_repl_offset:(\d+)/m.exec(await node.text('info', 'replication'))?.[1]
+    await until(
+      `${replica.kind} ${replica.port} is in sync with ${primary.kind} ${primary.port}`,
+      async () => (await offset(primary)) === (await offset(replica)),
+      30_000,
+    )
     expect(replica.process.output()).not.toMatch(/CRITICAL|cannot be followed/)
     const [theirs, ours] = [new ServerData(primary.port), new ServerData(replica.port, 1, true)]
     try {
       const expected = asExpected(withoutIdleConsumers(await readServers([theirs])))
-      expect(compareKeys(expected, withoutIdleConsumers(await readServers([ours]))), `${replica.kind} as a replica of ${primary.kind}`).toEqual([])
+      expect(
+        compareKeys(expected, withoutIdleConsumers(await readServers([ours]))),
+        `${replica.kind} as a replica of ${primary.kind}`,
+      ).toEqual([])
     } finally {
       theirs.close()
       ours.close()
@@ -157,7 +231,20 @@ async function failOver(nodes: TestNode[], round: number): Promise<void> {
   if (round % 2 === 0) await replica.call('cluster', 'failover')
   else await primary.crash()
   await until(`${replica.kind} ${replica.port} takes over`, () => isPrimary(replica), 20_000)
-  if (round % 2 === 1) nodes[nodes.indexOf(primary)] = await startNode(primary.kind, primary.port, ARGUMENTS, primary.folder)
+  if (round % 2 === 1)
+    nodes[nodes.indexOf(primary)] = await startNode(primary.kind, primary.port, ARGUMENTS, primary.folder)
   await untilClusterOk(nodes)
-  await until('every replica follows', async () => (await pairs(nodes)).length === PRIMARIES && (await Promise.all((await pairs(nodes)).map(async ([, one]) => (await one.text('info', 'replication')).includes('master_link_status:up')))).every(Boolean), 30_000)
+  await until(
+    'every replica follows',
+    async () =>
+      (await pairs(nodes)).length === PRIMARIES &&
+      (
+        await Promise.all(
+          (await pairs(nodes)).map(async ([, one]) =>
+            (await one.text('info', 'replication')).includes('master_link_status:up'),
+          ),
+        )
+      ).every(Boolean),
+    30_000,
+  )
 }

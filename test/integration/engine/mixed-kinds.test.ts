@@ -35,11 +35,20 @@ async function expectReplication({ primary, replica }: { primary: TestNode; repl
   await replica.call('cluster', 'meet', '127.0.0.1', primary.port)
   const primaryId = await primary.text('cluster', 'myid')
   await until('the replica may follow', async () => (await replica.call('cluster', 'replicate', primaryId)) === 'OK')
-  await until('the link is up', async () => (await replica.text('info', 'replication')).includes('master_link_status:up'), 20_000)
+  await until(
+    'the link is up',
+    async () => (await replica.text('info', 'replication')).includes('master_link_status:up'),
+    20_000,
+  )
   await untilClusterOk([replica])
   await replica.call('readonly')
   expect(await replica.call('get', key)).toBe('before the replica came')
-  expect(await replica.call('zrange', `{${key}}:scores`, '0', '-1', 'withscores')).toEqual(['two', '-inf', 'one', '1.5'])
+  expect(await replica.call('zrange', `{${key}}:scores`, '0', '-1', 'withscores')).toEqual([
+    'two',
+    '-inf',
+    'one',
+    '1.5',
+  ])
   await primary.call('set', key, 'after')
   await until('the write reaches the replica', async () => (await replica.call('get', key)) === 'after')
 }
@@ -48,7 +57,10 @@ async function expectReplication({ primary, replica }: { primary: TestNode; repl
 async function keyOwnedBy(node: TestNode): Promise<string> {
   for (let i = 0; i < 500; i++) {
     const key = `key:${i}`
-    const isServed = await node.call('exists', key).then(() => true, () => false)
+    const isServed = await node.call('exists', key).then(
+      () => true,
+      () => false,
+    )
     if (isServed) return key
   }
   throw new Error(`Node ${node.port} serves none of 500 keys.`)

@@ -36,21 +36,36 @@ async function installed() {
 }
 
 describe('slotscope node as a service', () => {
-  it.skipIf(isMissing(START_STOP_DAEMON, 'an init script'))('is started, found and stopped by the commands of an init script', async () => {
-    const { folder, file, pidFile, port, pid, log } = await installed()
-    const matching = ['--quiet', '--pidfile', pidFile, '--exec', process.execPath]
-    expect(await run(START_STOP_DAEMON, ['--start', '--umask', '007', ...matching, '--', builtSlotscope(), 'node', file])).toEqual({ code: 0, stdout: '', stderr: '' })
-    expect(await askAt({ port }, 'INFO', 'server')).toContain(`process_id:${pid()}\r`)
-    expect(await slotscope(['node', file])).toMatchObject({ code: 1, stderr: expect.stringContaining('Address already in use') })
-    expect((await run(START_STOP_DAEMON, ['--status', ...matching])).code).toBe(0)
-    expect((await run(START_STOP_DAEMON, ['--stop', '--retry', 'forever/TERM/1', ...matching])).code).toBe(0)
-    expect([existsSync(pidFile), existsSync(join(folder, 'dump.rdb'))]).toEqual([false, true])
-    expect(log()).toContain('ready to exit')
-  })
+  it.skipIf(isMissing(START_STOP_DAEMON, 'an init script'))(
+    'is started, found and stopped by the commands of an init script',
+    async () => {
+      const { folder, file, pidFile, port, pid, log } = await installed()
+      const matching = ['--quiet', '--pidfile', pidFile, '--exec', process.execPath]
+      expect(
+        await run(START_STOP_DAEMON, ['--start', '--umask', '007', ...matching, '--', builtSlotscope(), 'node', file]),
+      ).toEqual({ code: 0, stdout: '', stderr: '' })
+      expect(await askAt({ port }, 'INFO', 'server')).toContain(`process_id:${pid()}\r`)
+      expect(await slotscope(['node', file])).toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining('Address already in use'),
+      })
+      expect((await run(START_STOP_DAEMON, ['--status', ...matching])).code).toBe(0)
+      expect((await run(START_STOP_DAEMON, ['--stop', '--retry', 'forever/TERM/1', ...matching])).code).toBe(0)
+      expect([existsSync(pidFile), existsSync(join(folder, 'dump.rdb'))]).toEqual([false, true])
+      expect(log()).toContain('ready to exit')
+    },
+  )
 
   it('takes its standard input into the background, and leaves its password out of the list of processes', async () => {
     const { file, pidFile, port, pid, log } = await installed()
-    expect((await slotscope(['node', file, '--requirepass', 'sesame', '--supervised', 'systemd', '-'], { input: 'maxclients 77\n', env: { NOTIFY_SOCKET: '' } })).code).toBe(0)
+    expect(
+      (
+        await slotscope(['node', file, '--requirepass', 'sesame', '--supervised', 'systemd', '-'], {
+          input: 'maxclients 77\n',
+          env: { NOTIFY_SOCKET: '' },
+        })
+      ).code,
+    ).toBe(0)
     expect(await askAt({ port, password: 'sesame' }, 'CONFIG', 'GET', 'maxclients')).toBe('maxclients 77')
     expect(readFileSync(`/proc/${pid()}/cmdline`, 'utf8')).not.toContain('sesame')
     expect(log()).toContain('NOTIFY_SOCKET not found')
@@ -58,24 +73,35 @@ describe('slotscope node as a service', () => {
     await until('its pid file is gone', () => !existsSync(pidFile))
   })
 
-  it.skipIf(isMissing('systemd-notify', 'a systemd unit') || isMissing(PYTHON, 'a systemd unit')).each(['systemd --daemonize no', 'auto'])('stays in the foreground and notifies systemd with --supervised %s', async (words) => {
-    const { folder, file, port, pid, log } = await installed()
-    const systemd = start(PYTHON, ['-c', NOTIFY_SOCKET, join(folder, 'notify')])
-    onTestFinished(async () => void (await systemd.stop()))
-    await until('the socket is there', () => systemd.output() !== '')
-    const node = startSlotscope(['node', file, '--supervised', ...words.split(' ')], { env: { NOTIFY_SOCKET: join(folder, 'notify') } })
-    await until('it is ready', () => systemd.output().includes('READY=1'))
-    expect(pid()).toBe(node.pid)
-    expect(await askAt({ port }, 'INFO', 'server')).toContain('process_supervised:systemd')
-    expect(await node.stop()).toBe(0)
-    await until('it has said that it stops', () => systemd.output().includes('STOPPING=1\n'))
-    expect(systemd.output()).toBe('bound\nSTATUS=Redis is loading...\nSTATUS=Ready to accept connections\nREADY=1\nSTOPPING=1\n')
-    expect(log()).not.toContain("Can't notify")
-  })
+  it
+    .skipIf(isMissing('systemd-notify', 'a systemd unit') || isMissing(PYTHON, 'a systemd unit'))
+    .each(['systemd --daemonize no', 'auto'])(
+    'stays in the foreground and notifies systemd with --supervised %s',
+    async (words) => {
+      const { folder, file, port, pid, log } = await installed()
+      const systemd = start(PYTHON, ['-c', NOTIFY_SOCKET, join(folder, 'notify')])
+      onTestFinished(async () => void (await systemd.stop()))
+      await until('the socket is there', () => systemd.output() !== '')
+      const node = startSlotscope(['node', file, '--supervised', ...words.split(' ')], {
+        env: { NOTIFY_SOCKET: join(folder, 'notify') },
+      })
+      await until('it is ready', () => systemd.output().includes('READY=1'))
+      expect(pid()).toBe(node.pid)
+      expect(await askAt({ port }, 'INFO', 'server')).toContain('process_supervised:systemd')
+      expect(await node.stop()).toBe(0)
+      await until('it has said that it stops', () => systemd.output().includes('STOPPING=1\n'))
+      expect(systemd.output()).toBe(
+        'bound\nSTATUS=Redis is loading...\nSTATUS=Ready to accept connections\nREADY=1\nSTOPPING=1\n',
+      )
+      expect(log()).not.toContain("Can't notify")
+    },
+  )
 
   it('runs and says so when it can neither write its pid file nor notify', async () => {
     const { folder, file, port, log } = await installed()
-    const node = startSlotscope(['node', file, '--supervised', 'systemd', '--pidfile', 'gone/pid'], { env: { NOTIFY_SOCKET: join(folder, 'notify'), PATH: '' } })
+    const node = startSlotscope(['node', file, '--supervised', 'systemd', '--pidfile', 'gone/pid'], {
+      env: { NOTIFY_SOCKET: join(folder, 'notify'), PATH: '' },
+    })
     onTestFinished(async () => void (await node.stop()))
     await until('it answers', async () => (await askAt({ port }, 'PING')) === 'PONG')
     expect(await node.stop()).toBe(0)

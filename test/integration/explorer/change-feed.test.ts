@@ -6,7 +6,9 @@ import { startNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES, REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
 import { until } from '../../tools/support/until.ts'
 
-const KINDS = (['slotscope', ...REAL_KINDS] satisfies ServerKind[]).filter((kind) => !isKindMissing(kind, 'what servers tell of changes'))
+const KINDS = (['slotscope', ...REAL_KINDS] satisfies ServerKind[]).filter(
+  (kind) => !isKindMissing(kind, 'what servers tell of changes'),
+)
 
 /** What a live import relies on. A new version that does otherwise is found by this. */
 describe.each(KINDS)('changes at a server: %s', (kind) => {

@@ -36,7 +36,9 @@ for (const kind of kinds) {
     it('follows MOVED as redis-cli -c does: the prompt moves, the slot table learns', async () => {
       const follow = client({ seed: at(0), mode: 'follow' })
       const redirects: string[] = []
-      const { reply, trace } = await follow.sendTraced(['set', 'key:test:2', 'value-2'], { onRedirect: ({ slot, to }) => redirects.push(`${slot} ${to.port}`) })
+      const { reply, trace } = await follow.sendTraced(['set', 'key:test:2', 'value-2'], {
+        onRedirect: ({ slot, to }) => redirects.push(`${slot} ${to.port}`),
+      })
       expect(reply).toEqual({ type: 'simple', text: 'OK' })
       expect(redirects).toEqual([`9252 ${nodes[1]!.port}`])
       expect(follow.current).toEqual(at(1))
@@ -44,7 +46,12 @@ for (const kind of kinds) {
         [nodes[0]!.port, 'connected', 'moved'],
         [nodes[1]!.port, 'moved', 'reply'],
       ])
-      expect(trace).toMatchObject({ slot: 9252, keys: ['key:test:2'], outcome: 'reply', slotTableChange: { slot: 9252, before: undefined, after: at(1) } })
+      expect(trace).toMatchObject({
+        slot: 9252,
+        keys: ['key:test:2'],
+        outcome: 'reply',
+        slotTableChange: { slot: 9252, before: undefined, after: at(1) },
+      })
       expect((await follow.sendTraced(['get', 'key:test:2'])).trace.hops).toHaveLength(1)
     })
 
@@ -60,7 +67,10 @@ for (const kind of kinds) {
 
     it('shows a redirect as the reply in direct mode', async () => {
       const direct = client({ seed: at(0), mode: 'direct' })
-      expect(await direct.send(['get', 'key:test:2'])).toEqual({ type: 'error', message: `MOVED 9252 127.0.0.1:${nodes[1]!.port}` })
+      expect(await direct.send(['get', 'key:test:2'])).toEqual({
+        type: 'error',
+        message: `MOVED 9252 127.0.0.1:${nodes[1]!.port}`,
+      })
     })
 
     it('never retries CROSSSLOT, and explains it', async () => {
@@ -132,7 +142,11 @@ for (const kind of kinds) {
 
     it('runs commands in the order they were given', async () => {
       const follow = client({ seed: at(0), mode: 'follow' })
-      const replies = await Promise.all([follow.send(['set', 'key:test:2', '1']), follow.send(['incr', 'key:test:2']), follow.send(['incrby', 'key:test:2', '9007199254740993'])])
+      const replies = await Promise.all([
+        follow.send(['set', 'key:test:2', '1']),
+        follow.send(['incr', 'key:test:2']),
+        follow.send(['incrby', 'key:test:2', '9007199254740993']),
+      ])
       expect(replies.at(-1)).toEqual({ type: 'integer', value: 9007199254740995n })
     })
 
@@ -148,14 +162,19 @@ for (const kind of kinds) {
 }
 
 /** A server that answers every command by a rule; for what a well-behaved cluster never says. */
-async function scripted(rule: (command: string, port: number) => string): Promise<{ address: NodeAddress; server: Server; seen: string[] }> {
+async function scripted(
+  rule: (command: string, port: number) => string,
+): Promise<{ address: NodeAddress; server: Server; seen: string[] }> {
   const seen: string[] = []
   const sockets = new Set<Socket>()
   const server = createServer((socket) => {
     sockets.add(socket)
     socket.setEncoding('latin1').on('data', (text) => {
       for (const request of String(text).split(/(?=\*\d+\r\n)/)) {
-        const words = request.split('\r\n').filter((_, i) => i % 2 === 0).slice(1)
+        const words = request
+          .split('\r\n')
+          .filter((_, i) => i % 2 === 0)
+          .slice(1)
         const command = words.join(' ').trim()
         seen.push(command)
         socket.write(rule(command, (server.address() as AddressInfo).port), 'latin1')
@@ -173,7 +192,8 @@ afterEach(() => {
 })
 
 describe('routing among servers that misbehave', () => {
-  const keyless = (command: string): string | undefined => (command.startsWith('COMMAND') ? '-ERR unknown command\r\n' : undefined)
+  const keyless = (command: string): string | undefined =>
+    command.startsWith('COMMAND') ? '-ERR unknown command\r\n' : undefined
 
   it('breaks a MOVED loop', async () => {
     const { address } = await scripted((command, port) => keyless(command) ?? `-MOVED 5 127.0.0.1:${port}\r\n`)
@@ -196,9 +216,18 @@ describe('routing among servers that misbehave', () => {
   it('asks each of several nodes by itself, but no host that only a server names', async () => {
     const { address } = await scripted((command) => keyless(command) ?? '+HERE\r\n')
     const several = client({ seed: address, mode: 'follow', path: new NetworkPath({ seeds: [address] }) })
-    await expect(several.sendBeside({ host: UNDIALLED_HOST, port: 6379 }, ['ping'], 500)).rejects.toMatchObject({ reason: 'foreign' })
-    expect(several.traceLog.newest(1)[0]).toMatchObject({ command: 'ping', outcome: 'unreachable', hops: [{ reason: 'broadcast' }] })
-    expect(await several.sendBeside(address, ['ping'], 500)).toMatchObject({ reply: { text: 'HERE' }, trace: { hops: [{ node: address, reason: 'broadcast' }] } })
+    await expect(several.sendBeside({ host: UNDIALLED_HOST, port: 6379 }, ['ping'], 500)).rejects.toMatchObject({
+      reason: 'foreign',
+    })
+    expect(several.traceLog.newest(1)[0]).toMatchObject({
+      command: 'ping',
+      outcome: 'unreachable',
+      hops: [{ reason: 'broadcast' }],
+    })
+    expect(await several.sendBeside(address, ['ping'], 500)).toMatchObject({
+      reply: { text: 'HERE' },
+      trace: { hops: [{ node: address, reason: 'broadcast' }] },
+    })
   })
 
   it('takes an empty host for the one that answered', async () => {
@@ -216,11 +245,15 @@ describe('routing among servers that misbehave', () => {
 
   it('fails and does not hang when a reply never comes', async () => {
     const { address } = await scripted((command) => keyless(command) ?? '')
-    await expect(client({ seed: address, mode: 'direct', commandTimeoutMs: 100 }).send(['get', 'a'])).rejects.toMatchObject({ reason: 'timeout' })
+    await expect(
+      client({ seed: address, mode: 'direct', commandTimeoutMs: 100 }).send(['get', 'a']),
+    ).rejects.toMatchObject({ reason: 'timeout' })
   })
 
   it('calls what is no RESP by its name', async () => {
     const { address } = await scripted(() => 'HTTP/1.1 400 Bad Request\r\n\r\n')
-    await expect(client({ seed: address, mode: 'direct' }).send(['get', 'a'])).rejects.toMatchObject({ reason: 'not-redis' })
+    await expect(client({ seed: address, mode: 'direct' }).send(['get', 'a'])).rejects.toMatchObject({
+      reason: 'not-redis',
+    })
   })
 })

@@ -17,9 +17,21 @@ describe('a cluster that lost a node', () => {
     nodes = await startCluster('slotscope', 3, 1)
     client = new ClusterClient({ seed: address(0), mode: 'smart' })
     await client.connect()
-    await until('the replicas follow', async () => (await Promise.all(nodes.slice(3).map((node) => node.text('info', 'replication')))).every((info) => info.includes('master_link_status:up')), 40_000)
+    await until(
+      'the replicas follow',
+      async () =>
+        (await Promise.all(nodes.slice(3).map((node) => node.text('info', 'replication')))).every((info) =>
+          info.includes('master_link_status:up'),
+        ),
+      40_000,
+    )
     await nodes[1]!.crash()
-    await until('a replica took over', async () => (await Promise.all(nodes.slice(3).map((node) => node.text('role')))).some((role) => role.startsWith('master')), 40_000)
+    await until(
+      'a replica took over',
+      async () =>
+        (await Promise.all(nodes.slice(3).map((node) => node.text('role')))).some((role) => role.startsWith('master')),
+      40_000,
+    )
   }, 120_000)
   afterAll(async () => {
     client?.close()
@@ -38,7 +50,11 @@ describe('a cluster that lost a node', () => {
   })
 
   it('is tested as what it is: a node that the others hold for failed was not reached', async () => {
-    const report = await testConnection({ seeds: [address(0)], credentials: undefined, path: new NetworkPath({ seeds: [address(0)] }) })
+    const report = await testConnection({
+      seeds: [address(0)],
+      credentials: undefined,
+      path: new NetworkPath({ seeds: [address(0)] }),
+    })
     const silent = report.nodes.filter(({ answers }) => !answers)
     expect(silent.map(({ address: { port }, health }) => [port, health])).toEqual([[nodes[1]!.port, 'fail']])
   })

@@ -42,14 +42,21 @@ describe('a connection to a node', () => {
     ['SELECT', 'ERR DB index is out of range', 'refused'],
   ])('is closed again when %s is refused with %s', async (refused, message, reason) => {
     const nodes = new MemoryNodes(([name]) => (name === refused ? { error: message } : OK))
-    await expect(connect(nodes, { credentials: { password: 'x' }, db: 3 })).rejects.toMatchObject({ reason, detail: message, address: NODE })
+    await expect(connect(nodes, { credentials: { password: 'x' }, db: 3 })).rejects.toMatchObject({
+      reason,
+      detail: message,
+      address: NODE,
+    })
     expect(nodes.openCount).toBe(0)
   })
 
   it('is closed again when another node answers than the one expected there', async () => {
     const nodes = new MemoryNodes(([, second]) => (second === 'MYID' ? 'b'.repeat(40) : OK))
     const natMap = [{ announced: NODE, actual: nodeAt(9), nodeId: 'a'.repeat(40) }]
-    await expect(connect(nodes, { path: nodes.path({ natMap }) })).rejects.toMatchObject({ reason: 'wrong-node', detail: 'expected aaaaaaaa…, found bbbbbbbb…' })
+    await expect(connect(nodes, { path: nodes.path({ natMap }) })).rejects.toMatchObject({
+      reason: 'wrong-node',
+      detail: 'expected aaaaaaaa…, found bbbbbbbb…',
+    })
     expect([nodes.dials, nodes.openCount]).toEqual([[9], 0])
   })
 
@@ -77,9 +84,15 @@ describe('a connection to a node', () => {
   it('sends several commands at once and gives their replies together', async () => {
     const nodes = new MemoryNodes(echo)
     const connection = await connect(nodes)
-    expect(await connection.pipeline([['ASKING'], ['ECHO', 'x']])).toEqual([{ type: 'simple', text: 'OK' }, { type: 'bulk', bytes: 'x' }])
+    expect(await connection.pipeline([['ASKING'], ['ECHO', 'x']])).toEqual([
+      { type: 'simple', text: 'OK' },
+      { type: 'bulk', bytes: 'x' },
+    ])
     const encoded = requestBytes(['ECHO', 'a']) + requestBytes(['ECHO', 'b'])
-    const both = [{ type: 'bulk', bytes: 'a' }, { type: 'bulk', bytes: 'b' }]
+    const both = [
+      { type: 'bulk', bytes: 'a' },
+      { type: 'bulk', bytes: 'b' },
+    ]
     expect(await connection.exchange(encoded, 2)).toEqual(both)
     expect(await connection.exchange(Buffer.from(encoded), 2)).toEqual(both)
     expect(await connection.exchange('', 0)).toEqual([])
@@ -88,26 +101,54 @@ describe('a connection to a node', () => {
   it('gives a reply as it came over the wire, between others', async () => {
     const connection = await connect(new MemoryNodes(echo))
     const [before, raw, again, after] = await Promise.all([
-      connection.send(['ECHO', '1']), connection.exchangeRaw(requestBytes(['ECHO', '\xff\r\n'])), connection.exchangeRaw(Buffer.from(requestBytes(['PING']))), connection.send(['ECHO', '4']),
+      connection.send(['ECHO', '1']),
+      connection.exchangeRaw(requestBytes(['ECHO', '\xff\r\n'])),
+      connection.exchangeRaw(Buffer.from(requestBytes(['PING']))),
+      connection.send(['ECHO', '4']),
     ])
-    expect([before, raw.toString('latin1'), again.toString('latin1'), after]).toEqual([{ type: 'bulk', bytes: '1' }, '$3\r\n\xff\r\n\r\n', '+OK\r\n', { type: 'bulk', bytes: '4' }])
+    expect([before, raw.toString('latin1'), again.toString('latin1'), after]).toEqual([
+      { type: 'bulk', bytes: '1' },
+      '$3\r\n\xff\r\n\r\n',
+      '+OK\r\n',
+      { type: 'bulk', bytes: '4' },
+    ])
   })
 })
 
 describe('the end of a connection', () => {
   it.each([
     ['closed by us', (connection: NodeConnection) => connection.close(), 'lost', 'Connection closed'],
-    ['ended by the server', (_: NodeConnection, nodes: MemoryNodes) => nodes.hangUp(1), 'lost', 'Server closed the connection'],
-    ['sent something that is no Redis protocol', (_: NodeConnection, nodes: MemoryNodes) => nodes.tell(1, { wire: 'HTTP/1.1 400 Bad Request\r\n' }), 'not-redis', expect.any(String)],
+    [
+      'ended by the server',
+      (_: NodeConnection, nodes: MemoryNodes) => nodes.hangUp(1),
+      'lost',
+      'Server closed the connection',
+    ],
+    [
+      'sent something that is no Redis protocol',
+      (_: NodeConnection, nodes: MemoryNodes) => nodes.tell(1, { wire: 'HTTP/1.1 400 Bad Request\r\n' }),
+      'not-redis',
+      expect.any(String),
+    ],
   ])('fails every command in flight, and all that follow, when it is %s', async (_, end, reason, detail) => {
     const nodes = new MemoryNodes(echo)
     const connection = await connect(nodes)
     const told: string[] = []
     connection.onClosed((failure) => told.push(failure.reason))
-    const [waiting, many, raw] = [connection.send(['HANG']), connection.exchange(requestBytes(['HANG']), 1), connection.exchangeRaw(requestBytes(['HANG']))]
+    const [waiting, many, raw] = [
+      connection.send(['HANG']),
+      connection.exchange(requestBytes(['HANG']), 1),
+      connection.exchangeRaw(requestBytes(['HANG'])),
+    ]
     void end(connection, nodes)
     for (const lost of [waiting, many, raw]) await expect(lost).rejects.toMatchObject({ reason, detail })
-    for (const late of [connection.send(['PING']), connection.exchange('x', 1), connection.exchangeRaw('x'), connection.pipeline([['PING']])]) await expect(late).rejects.toMatchObject({ reason })
+    for (const late of [
+      connection.send(['PING']),
+      connection.exchange('x', 1),
+      connection.exchangeRaw('x'),
+      connection.pipeline([['PING']]),
+    ])
+      await expect(late).rejects.toMatchObject({ reason })
     expect(() => connection.startStream(['MONITOR'], () => undefined)).toThrow(expect.objectContaining({ reason }))
     connection.close()
     connection.onClosed((failure) => told.push(`late ${failure.reason}`))
@@ -128,13 +169,17 @@ describe('the end of a connection', () => {
 })
 
 describe('messages that come unasked', () => {
-  const texts = (values: readonly RespValue[]): unknown[] => values.map((value) => (value.type === 'simple' ? value.text : value.type === 'bulk' ? value.bytes : value.type))
+  const texts = (values: readonly RespValue[]): unknown[] =>
+    values.map((value) => (value.type === 'simple' ? value.text : value.type === 'bulk' ? value.bytes : value.type))
 
   it('go to the stream, after the replies that were owed before it', async () => {
     const nodes = new MemoryNodes(echo)
     const connection = await connect(nodes)
     const messages: RespValue[] = []
-    const owed = Promise.all([connection.send(['ECHO', 'first']), connection.exchange(requestBytes(['ECHO', 'x']).repeat(2), 2)])
+    const owed = Promise.all([
+      connection.send(['ECHO', 'first']),
+      connection.exchange(requestBytes(['ECHO', 'x']).repeat(2), 2),
+    ])
     connection.startStream(['MONITOR'], (value) => messages.push(value))
     expect((await owed).flat()).toEqual(['first', 'x', 'x'].map((bytes) => ({ type: 'bulk', bytes })))
     nodes.tell(1, 'one')
@@ -148,13 +193,23 @@ describe('messages that come unasked', () => {
   })
 
   it('that are pushes are no replies, and go to whoever listens', async () => {
-    const nodes = new MemoryNodes(([name]) => (name === 'GET' ? { wire: '>2\r\n+invalidate\r\n*0\r\n$1\r\nv\r\n' } : OK))
+    const nodes = new MemoryNodes(([name]) =>
+      name === 'GET' ? { wire: '>2\r\n+invalidate\r\n*0\r\n$1\r\nv\r\n' } : OK,
+    )
     const connection = await connect(nodes)
     expect(await connection.send(['GET', 'k'])).toEqual({ type: 'bulk', bytes: 'v' })
     const pushes: RespValue[] = []
     connection.setPushListener((value) => pushes.push(value))
     await connection.send(['GET', 'k'])
-    expect(pushes).toEqual([{ type: 'push', items: [{ type: 'simple', text: 'invalidate' }, { type: 'array', items: [] }] }])
+    expect(pushes).toEqual([
+      {
+        type: 'push',
+        items: [
+          { type: 'simple', text: 'invalidate' },
+          { type: 'array', items: [] },
+        ],
+      },
+    ])
   })
 })
 
@@ -165,10 +220,19 @@ describe('a read-only connection', () => {
     const nodes = new MemoryNodes(commands)
     const connection = await connect(nodes, { path: nodes.path({ guard: new ReadOnlyGuard(true) }) })
     expect(await connection.send(['GET', 'k'])).toEqual({ type: 'simple', text: 'OK' })
-    const refused = { type: 'error', message: 'SET was not sent: this connection is read-only, and it writes (COMMAND says: write).' }
+    const refused = {
+      type: 'error',
+      message: 'SET was not sent: this connection is read-only, and it writes (COMMAND says: write).',
+    }
     expect(await connection.send(['SET', 'k', 'v'])).toEqual(refused)
-    await expect(connection.exchange(requestBytes(['SET', 'k', 'v']), 1)).rejects.toMatchObject({ reason: 'refused', detail: 'this connection is read-only' })
-    await expect(connection.exchangeRaw(requestBytes(['SET', 'k', 'v']))).rejects.toMatchObject({ reason: 'refused', detail: 'this connection is read-only' })
+    await expect(connection.exchange(requestBytes(['SET', 'k', 'v']), 1)).rejects.toMatchObject({
+      reason: 'refused',
+      detail: 'this connection is read-only',
+    })
+    await expect(connection.exchangeRaw(requestBytes(['SET', 'k', 'v']))).rejects.toMatchObject({
+      reason: 'refused',
+      detail: 'this connection is read-only',
+    })
     const streamed: RespValue[] = []
     connection.startStream(['SET', 'k', 'v'], (value) => streamed.push(value))
     connection.startStream(['SUBSCRIBE', 'news'], (value) => streamed.push(value))

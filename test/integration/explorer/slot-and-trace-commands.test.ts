@@ -12,7 +12,9 @@ describe('slotscope slot, without a cluster', () => {
     ['key:test:2', 9252],
   ])('knows the slot of %s', async (key, slot) => {
     const { stdout, exitCode } = await capture(slotCommand, [key])
-    expect(stdout).toBe(`${key}\n  slot   ${slot}\n  CRC16  ${slot} (0x${slot.toString(16)}), mod 16384 is the slot\n  tag    none: the whole key is hashed\n`)
+    expect(stdout).toBe(
+      `${key}\n  slot   ${slot}\n  CRC16  ${slot} (0x${slot.toString(16)}), mod 16384 is the slot\n  tag    none: the whole key is hashed\n`,
+    )
     expect(exitCode).toBe(0)
   })
 
@@ -37,12 +39,19 @@ describe('slotscope slot, without a cluster', () => {
   it('walks through CRC16 when asked', async () => {
     const { stdout } = await capture(slotCommand, ['--steps', '{a}b'])
     expect(stdout).toContain('only the part between the first { and the next } is hashed')
-    expect(stdout).toContain('0x0000 with a      0x61 -> 0x7c87  0111110010000111\n  0x7c87, its lower 14 bits: slot 15495\n')
+    expect(stdout).toContain(
+      '0x0000 with a      0x61 -> 0x7c87  0111110010000111\n  0x7c87, its lower 14 bits: slot 15495\n',
+    )
   })
 
   it('finds keys for a slot, and says where a tag decides', async () => {
     const { stdout, exitCode } = await capture(slotCommand, ['--find', '9252', 'user:'])
-    expect(stdout.trimEnd().split('\n').map((key) => [key.startsWith('user:'), keySlot(key)])).toEqual(Array.from({ length: 5 }, () => [true, 9252]))
+    expect(
+      stdout
+        .trimEnd()
+        .split('\n')
+        .map((key) => [key.startsWith('user:'), keySlot(key)]),
+    ).toEqual(Array.from({ length: 5 }, () => [true, 9252]))
     expect(exitCode).toBe(0)
     const decided = await capture(slotCommand, ['--find', '9252', '{user}:'])
     expect(decided).toMatchObject({ stdout: '', exitCode: 1 })
@@ -89,8 +98,13 @@ describe('slotscope slot and trace, with a cluster', () => {
   })
 
   it('reads commands from standard input and gives JSON lines', async () => {
-    const { stdout, stderr } = await capture(traceCommand, ['-p', port(0), '--json'], { input: 'get key:test:2\n\nset "unbalanced\nping\n' })
-    const traces = stdout.trimEnd().split('\n').map((line) => JSON.parse(line) as { command: string; hops: unknown[] })
+    const { stdout, stderr } = await capture(traceCommand, ['-p', port(0), '--json'], {
+      input: 'get key:test:2\n\nset "unbalanced\nping\n',
+    })
+    const traces = stdout
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line) as { command: string; hops: unknown[] })
     expect(traces.map(({ command, hops }) => [command, hops.length])).toEqual([
       ['get key:test:2', 2],
       ['ping', 1],
@@ -99,8 +113,13 @@ describe('slotscope slot and trace, with a cluster', () => {
   })
 
   it('routes by a table that is wrong on purpose, which MOVED corrects', async () => {
-    const { stdout } = await capture(traceCommand, ['-p', port(0), '--table', 'shifted', '--json'], { input: 'get key:test:2\nget key:test:2\n' })
-    const traces = stdout.trimEnd().split('\n').map((line) => JSON.parse(line) as { hops: { node: { port: number } }[] })
+    const { stdout } = await capture(traceCommand, ['-p', port(0), '--table', 'shifted', '--json'], {
+      input: 'get key:test:2\nget key:test:2\n',
+    })
+    const traces = stdout
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line) as { hops: { node: { port: number } }[] })
     expect(traces.map(({ hops }) => hops.map(({ node }) => String(node.port)))).toEqual([[port(2), port(1)], [port(1)]])
   })
 

@@ -61,7 +61,9 @@ for (const kind of kinds) {
       const added = Array.from({ length: count }, (_, i) => `{user1000}:${i}`)
       await Promise.all(added.map((key) => nodes[1]!.callAsking('set', key, 'x')))
       expect(await migration.take('undo')).toMatchObject({ keysAtSource: KEYS.length + count, keysAtTarget: 0 })
-      await expect(new SlotMigration(3443, targetId, client, () => watch.topology).take('open')).rejects.toThrow(`holds ${KEYS.length + count} keys`)
+      await expect(new SlotMigration(3443, targetId, client, () => watch.topology).take('open')).rejects.toThrow(
+        `holds ${KEYS.length + count} keys`,
+      )
       expect(await nodes[1]!.text('cluster', 'nodes')).not.toContain('[3443')
       for (const key of added) await nodes[0]!.call('del', key)
     })
@@ -80,12 +82,18 @@ for (const kind of kinds) {
       const migration = new SlotMigration(3443, targetId, client, () => watch.topology)
       await migration.take('open')
       const epochs = hideEpoch(client, nodes[1]!.port)
-      expect(await migration.take('finish')).toMatchObject({ phase: 'finished', keysAtSource: 0, keysAtTarget: 3, next: [] })
+      expect(await migration.take('finish')).toMatchObject({
+        phase: 'finished',
+        keysAtSource: 0,
+        keysAtTarget: 3,
+        next: [],
+      })
       expect(epochs).toEqual(['0', '0', 'heard', 'taken'])
       const { trace, reply } = await client.sendTraced(['get', KEYS[0]!])
       expect(trace.hops.map(({ reply: said }) => said.kind)).toEqual(['moved', 'reply'])
       expect(reply).toMatchObject({ bytes: KEYS[0] })
-      for (const node of nodes) expect(await node.text('cluster', 'nodes')).toMatch(new RegExp(`^${targetId} .* 3443( |$)`, 'm'))
+      for (const node of nodes)
+        expect(await node.text('cluster', 'nodes')).toMatch(new RegExp(`^${targetId} .* 3443( |$)`, 'm'))
     })
   })
 }

@@ -11,9 +11,11 @@ function agreeing(keys: readonly string[] = []): { client: ClusterClient; sent: 
   const sent: (readonly string[])[] = []
   const left = [...keys]
   const sendTo = async (node: NodeAddress, args: readonly string[]): Promise<unknown> => {
-    if (args[0] !== 'CLUSTER' && args[0] !== 'MIGRATE') return { type: 'error', message: `ERR unknown command '${args[0]}'` }
+    if (args[0] !== 'CLUSTER' && args[0] !== 'MIGRATE')
+      return { type: 'error', message: `ERR unknown command '${args[0]}'` }
     if (args[1] === 'COUNTKEYSINSLOT') return { type: 'integer', value: BigInt(left.length) }
-    if (args[1] === 'GETKEYSINSLOT') return { type: 'array', items: left.splice(0, Number(args[3])).map((bytes) => ({ type: 'bulk', bytes })) }
+    if (args[1] === 'GETKEYSINSLOT')
+      return { type: 'array', items: left.splice(0, Number(args[3])).map((bytes) => ({ type: 'bulk', bytes })) }
     sent.push([`${node.host}:${node.port}`, ...args])
     return { type: 'simple', text: 'OK' }
   }
@@ -25,7 +27,19 @@ const withNodes = (change: (node: TopologyNode, place: number) => TopologyNode):
 }
 
 describe('a slot that may be put on its way', () => {
-  const split: Topology = { ...sampleTopology(2, 0), shards: sampleTopology(2, 0).shards.map((shard, i) => ({ ...shard, slotRanges: i === 0 ? [[5, 9], [20, 20]] : [[10, 19]] })) }
+  const split: Topology = {
+    ...sampleTopology(2, 0),
+    shards: sampleTopology(2, 0).shards.map((shard, i) => ({
+      ...shard,
+      slotRanges:
+        i === 0
+          ? [
+              [5, 9],
+              [20, 20],
+            ]
+          : [[10, 19]],
+    })),
+  }
   const ownerOf = (slot: number): string => {
     for (const target of [0, 1]) {
       try {
@@ -38,12 +52,24 @@ describe('a slot that may be put on its way', () => {
     return 'both'
   }
 
-  it.each([[4, 'nobody serves slot 4'], [5, 'A'], [9, 'A'], [10, 'B'], [19, 'B'], [20, 'A'], [21, 'nobody serves slot 21']])('belongs to the shard in whose ranges it is: %i', (slot, owner) => {
+  it.each([
+    [4, 'nobody serves slot 4'],
+    [5, 'A'],
+    [9, 'A'],
+    [10, 'B'],
+    [19, 'B'],
+    [20, 'A'],
+    [21, 'nobody serves slot 21'],
+  ])('belongs to the shard in whose ranges it is: %i', (slot, owner) => {
     expect(ownerOf(slot)).toBe(owner)
   })
 
   it('is not held up by another one that is open', async () => {
-    const busy = withNodes((node) => ({ ...node, migrating: [{ slot: 43, toNodeId: nodeId(2) }], importing: [{ slot: 44, fromNodeId: nodeId(2) }] }))
+    const busy = withNodes((node) => ({
+      ...node,
+      migrating: [{ slot: 43, toNodeId: nodeId(2) }],
+      importing: [{ slot: 44, fromNodeId: nodeId(2) }],
+    }))
     const migration = new SlotMigration(42, nodeId(1), agreeing().client, () => busy)
     expect(await migration.take('open')).toMatchObject({ phase: 'open' })
   })
@@ -53,7 +79,10 @@ describe('a slot that may be put on its way', () => {
     await migration.take('open')
     expect(await migration.take('move-one')).toMatchObject({ keysAtSource: PEOPLE_NAMES.length - 1 })
     expect(await migration.take('finish')).toMatchObject({ phase: 'finished', keysAtSource: 0 })
-    await expect(migration.take('undo')).rejects.toMatchObject({ name: 'MigrationRefusal', message: 'this step is not possible while the slot is finished' })
+    await expect(migration.take('undo')).rejects.toMatchObject({
+      name: 'MigrationRefusal',
+      message: 'this step is not possible while the slot is finished',
+    })
   })
 })
 
@@ -64,8 +93,20 @@ describe('nodes that are known by name', () => {
     const { client, sent } = agreeing(PEOPLE_NAMES)
     const migration = new SlotMigration(42, nodeId(1), client, () => named)
     const { next } = await migration.take('open')
-    expect(next.find(({ step }) => step === 'move-all')!.commands).toEqual([{ node: { host: 'redis-0.test', port: 7000 }, command: 'MIGRATE 224.0.0.2 7001 "" 0 5000 KEYS …' }])
+    expect(next.find(({ step }) => step === 'move-all')!.commands).toEqual([
+      { node: { host: 'redis-0.test', port: 7000 }, command: 'MIGRATE 224.0.0.2 7001 "" 0 5000 KEYS …' },
+    ])
     await migration.take('move-all')
-    expect(sent.at(-1)).toEqual(['redis-0.test:7000', 'MIGRATE', '224.0.0.2', '7001', '', '0', '5000', 'KEYS', ...PEOPLE_NAMES])
+    expect(sent.at(-1)).toEqual([
+      'redis-0.test:7000',
+      'MIGRATE',
+      '224.0.0.2',
+      '7001',
+      '',
+      '0',
+      '5000',
+      'KEYS',
+      ...PEOPLE_NAMES,
+    ])
   })
 })

@@ -12,7 +12,11 @@ export class LineReader<N extends 'pubsub.read' | 'monitor.read'> {
   constructor(page: BridgePage, call: N, connectionId: string) {
     let place: { listId?: string; afterId: number } = { afterId: 0 }
     this.#read = async () => {
-      const news = (await page.value<'pubsub.read' | 'monitor.read'>(call, { connectionId, ...place, isPaused: false }))!
+      const news = (await page.value<'pubsub.read' | 'monitor.read'>(call, {
+        connectionId,
+        ...place,
+        isPaused: false,
+      }))!
       place = { listId: news.listId, afterId: news.lastId }
       this.lines.push(...news.lines)
       this.droppedCount += news.droppedCount

@@ -5,15 +5,25 @@ import { WorkbenchLab } from '../services/workbench-lab.ts'
 import { HostileServer } from '../../tools/support/hostile-server.ts'
 import { until } from '../../tools/support/until.ts'
 
-const TABLES = ['figures.slowLog', 'figures.latency', 'figures.clients', 'figures.commands', 'figures.bigCommands', 'figures.differences'] as const
+const TABLES = [
+  'figures.slowLog',
+  'figures.latency',
+  'figures.clients',
+  'figures.commands',
+  'figures.bigCommands',
+  'figures.differences',
+] as const
 
 describe('the figures of a sandbox', () => {
   let lab: WorkbenchLab
   let ports: number[]
 
-  const history = (connectionId = lab.connectionId): Promise<FigureHistory> => lab.page.value('figures.history', { connectionId, fromMs: 0 })
-  const lineOf = ({ nodes, rounds }: FigureHistory, port: number): (NodeFigures | null)[] => rounds.map(({ figures }) => figures[nodes.findIndex(({ node }) => node.port === port)]!)
-  const tables = (connectionId: string) => Promise.all(TABLES.map((call) => lab.page.value(call, { connectionId, filter: '' })))
+  const history = (connectionId = lab.connectionId): Promise<FigureHistory> =>
+    lab.page.value('figures.history', { connectionId, fromMs: 0 })
+  const lineOf = ({ nodes, rounds }: FigureHistory, port: number): (NodeFigures | null)[] =>
+    rounds.map(({ figures }) => figures[nodes.findIndex(({ node }) => node.port === port)]!)
+  const tables = (connectionId: string) =>
+    Promise.all(TABLES.map((call) => lab.page.value(call, { connectionId, filter: '' })))
 
   async function ask(port: number, name: string, ...args: string[]): Promise<unknown> {
     const client = new Redis({ port, host: '127.0.0.1' })
@@ -32,29 +42,73 @@ describe('the figures of a sandbox', () => {
   it('cover replicas too, and say that built-in nodes share their process', async () => {
     const seen = await until('all have a processor time, and replicas a lag', async () => {
       const found = await history()
-      return found.rounds.at(-1)!.figures.every((figures, at) => figures?.cpuShare !== undefined && (figures.lagBytes !== undefined) === (at % 2 === 1)) && found
+      return (
+        found.rounds
+          .at(-1)!
+          .figures.every(
+            (figures, at) => figures?.cpuShare !== undefined && (figures.lagBytes !== undefined) === (at % 2 === 1),
+          ) && found
+      )
     })
     expect(seen.nodes.map(({ sharesProcess }) => sharesProcess)).toEqual(Array(6).fill(true))
-    expect(await lab.page.value('figures.glance', { connectionId: lab.connectionId })).toMatchObject({ nodeCount: 6, alerts: [], usedBytes: expect.any(Number), opsPerS: expect.any(Number) })
+    expect(await lab.page.value('figures.glance', { connectionId: lab.connectionId })).toMatchObject({
+      nodeCount: 6,
+      alerts: [],
+      usedBytes: expect.any(Number),
+      opsPerS: expect.any(Number),
+    })
   })
 
   it('can all be read on a read-only connection', async () => {
-    const { connectionId } = await lab.page.value('connection.open', { host: '127.0.0.1', port: ports[0]!, readOnly: true })
-    expect((await tables(connectionId)).map(({ silences, nodeCount }) => [silences, nodeCount])).toEqual(TABLES.map(() => [[], 6]))
+    const { connectionId } = await lab.page.value('connection.open', {
+      host: '127.0.0.1',
+      port: ports[0]!,
+      readOnly: true,
+    })
+    expect((await tables(connectionId)).map(({ silences, nodeCount }) => [silences, nodeCount])).toEqual(
+      TABLES.map(() => [[], 6]),
+    )
     await lab.page.value('connection.close', { connectionId })
     expect(await lab.page.call('figures.glance', { connectionId })).toMatchObject({ code: 'NOT_FOUND' })
   })
 
   it('name the node that refuses a user, and show the others', async () => {
-    for (const port of ports) await ask(port, 'ACL', 'SETUSER', 'viewer', 'on', '>sesame', '+@all', ...(port === ports[2] ? ['-info', '-slowlog', '-config'] : []))
-    const { connectionId } = await lab.page.value('connection.open', { host: '127.0.0.1', port: ports[0]!, username: 'viewer', password: 'sesame' })
+    for (const port of ports)
+      await ask(
+        port,
+        'ACL',
+        'SETUSER',
+        'viewer',
+        'on',
+        '>sesame',
+        '+@all',
+        ...(port === ports[2] ? ['-info', '-slowlog', '-config'] : []),
+      )
+    const { connectionId } = await lab.page.value('connection.open', {
+      host: '127.0.0.1',
+      port: ports[0]!,
+      username: 'viewer',
+      password: 'sesame',
+    })
     onTestFinished(async () => void (await lab.page.value('connection.close', { connectionId })))
-    const refusal = (command: string): object => ({ kind: 'refused', command, node: { port: ports[2] }, message: expect.stringContaining('NOPERM') })
-    await expect.poll(async () => (await history(connectionId)).silences, { timeout: 20_000 }).toMatchObject([refusal('INFO')])
-    expect(await lab.page.value('figures.slowLog', { connectionId })).toMatchObject({ answers: { length: 5 }, silences: [refusal('SLOWLOG GET')] })
+    const refusal = (command: string): object => ({
+      kind: 'refused',
+      command,
+      node: { port: ports[2] },
+      message: expect.stringContaining('NOPERM'),
+    })
+    await expect
+      .poll(async () => (await history(connectionId)).silences, { timeout: 20_000 })
+      .toMatchObject([refusal('INFO')])
+    expect(await lab.page.value('figures.slowLog', { connectionId })).toMatchObject({
+      answers: { length: 5 },
+      silences: [refusal('SLOWLOG GET')],
+    })
     const { rows, silences } = await lab.page.value('figures.differences', { connectionId })
     expect(silences).toMatchObject([refusal('INFO'), refusal('CONFIG GET')])
-    expect(rows.filter(({ nature }) => nature !== 'own').map(({ area, name }) => `${area} ${name}`)).toEqual(['user viewer'])
+    expect(rows.filter(({ nature }) => nature !== 'own').map(({ area, name }) => `${area} ${name}`)).toEqual([
+      'user viewer',
+    ])
   })
 
   it('have a gap while a node is down, and no false rate when it is back', async () => {
@@ -67,7 +121,9 @@ describe('the figures of a sandbox', () => {
     expect(lineOf(await history(), node.port).at(-1)).toBeNull()
     await lab.page.value('sandbox.node', { ...node, action: 'restart' })
     const since = await until('it has a rate again', async () => {
-      const found = lineOf(await history(), node.port).slice(downCount).filter((figures) => figures !== null)
+      const found = lineOf(await history(), node.port)
+        .slice(downCount)
+        .filter((figures) => figures !== null)
       return found.at(-1)?.opsPerS !== undefined && found
     })
     expect(Object.keys(since[0]!)).toContain('usedBytes')
@@ -79,7 +135,12 @@ describe('the figures of a sandbox', () => {
     onTestFinished(() => server.close())
     const { connectionId } = await lab.page.value('connection.open', { host: '127.0.0.1', port: server.port })
     onTestFinished(async () => void (await lab.page.value('connection.close', { connectionId })))
-    await expect.poll(() => lab.page.value('figures.glance', { connectionId }), { timeout: 20_000 }).toEqual({ answeredCount: 1, nodeCount: expect.any(Number), opsTrail: [], alerts: [] })
-    for (const { silences } of await tables(connectionId)) expect(new Set(silences.map((each) => each.kind === 'unanswered' && each.trouble.kind))).toEqual(new Set(['foreign']))
+    await expect
+      .poll(() => lab.page.value('figures.glance', { connectionId }), { timeout: 20_000 })
+      .toEqual({ answeredCount: 1, nodeCount: expect.any(Number), opsTrail: [], alerts: [] })
+    for (const { silences } of await tables(connectionId))
+      expect(new Set(silences.map((each) => each.kind === 'unanswered' && each.trouble.kind))).toEqual(
+        new Set(['foreign']),
+      )
   })
 })

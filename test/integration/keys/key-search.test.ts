@@ -17,7 +17,8 @@ import { isKindMissing } from '../../tools/support/server-kinds.ts'
 import { until } from '../../tools/support/until.ts'
 import { anyBytes } from '../../tools/support/words.ts'
 
-const numbered = (count: number, name: (at: number) => string): string[] => Array.from({ length: count }, (_, at) => name(at))
+const numbered = (count: number, name: (at: number) => string): string[] =>
+  Array.from({ length: count }, (_, at) => name(at))
 const USERS = numbered(12_000, (at) => `user:${at}`)
 const CROWD = numbered(6000, (at) => `{crowd}:${at}`)
 const HASHES = numbered(200, (at) => `cart:${at}`)
@@ -26,10 +27,17 @@ const LATER = numbered(100, (at) => `token:${at}`)
 const ODD = [...new Set(['', 'a*[b]:1', 'a*[b]:2', 'axb:1', ...HOSTILE_CORPUS, ...anyBytes(5, 300)])]
 const ALL = [...USERS, ...CROWD, ...HASHES, ...SOON, ...LATER, ...ODD]
 const PAUSING: SearchLimits = { firstKeyCount: 1, mostKeyCount: 1e6, mostNameBytes: 1e9 }
-const KINDS = (['slotscope', 'redis-server', 'redis-8', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, 'the search for keys'))
+const KINDS = (['slotscope', 'redis-server', 'redis-8', 'valkey-9'] as const).filter(
+  (kind) => !isKindMissing(kind, 'the search for keys'),
+)
 
-const namesIn = ({ tree }: KeySearch): string[] => Array.from({ length: tree.rowCount }, (_, index) => tree.rowAt(index)!.name)
-const statesOf = (search: KeySearch): string[] => search.view(0, 0).progress!.shards.map(({ state }) => state).sort()
+const namesIn = ({ tree }: KeySearch): string[] =>
+  Array.from({ length: tree.rowCount }, (_, index) => tree.rowAt(index)!.name)
+const statesOf = (search: KeySearch): string[] =>
+  search
+    .view(0, 0)
+    .progress!.shards.map(({ state }) => state)
+    .sort()
 
 async function reachAt({ port }: TestNode, credentials?: Credentials): Promise<Reach> {
   const seed = { host: '127.0.0.1', port }
@@ -45,7 +53,12 @@ async function reachAt({ port }: TestNode, credentials?: Credentials): Promise<R
 }
 
 async function searched(reach: Reach, filter: Partial<KeyFilter>, limits?: SearchLimits): Promise<KeySearch> {
-  const search = new KeySearch(reach, { filter: { pattern: '', ...filter }, separator: undefined, speed: 'fast', ...(limits && { limits }) })
+  const search = new KeySearch(reach, {
+    filter: { pattern: '', ...filter },
+    separator: undefined,
+    speed: 'fast',
+    ...(limits && { limits }),
+  })
   await search.run()
   return search
 }
@@ -53,15 +66,22 @@ async function searched(reach: Reach, filter: Partial<KeyFilter>, limits?: Searc
 /** Not with the code that is tested: each primary gets every command, and refuses those of the others. */
 async function fill(primaries: readonly TestNode[]): Promise<void> {
   const hashes = new Set(HASHES)
-  await Promise.all(primaries.map(async ({ port }) => {
-    const redis = new Redis({ port, host: '127.0.0.1' })
-    const pipeline = redis.pipeline()
-    for (const key of ALL) pipeline.call(hashes.has(key) ? 'HSET' : 'SET', Buffer.from(key, 'latin1'), ...(hashes.has(key) ? ['a', 'b'] : ['v']))
-    for (const key of SOON) pipeline.expire(key, 3000)
-    for (const key of LATER) pipeline.expire(key, 90_000)
-    await pipeline.exec()
-    redis.disconnect()
-  }))
+  await Promise.all(
+    primaries.map(async ({ port }) => {
+      const redis = new Redis({ port, host: '127.0.0.1' })
+      const pipeline = redis.pipeline()
+      for (const key of ALL)
+        pipeline.call(
+          hashes.has(key) ? 'HSET' : 'SET',
+          Buffer.from(key, 'latin1'),
+          ...(hashes.has(key) ? ['a', 'b'] : ['v']),
+        )
+      for (const key of SOON) pipeline.expire(key, 3000)
+      for (const key of LATER) pipeline.expire(key, 90_000)
+      await pipeline.exec()
+      redis.disconnect()
+    }),
+  )
 }
 
 describe.each(KINDS)('the search for keys on %s', (kind) => {
@@ -70,15 +90,44 @@ describe.each(KINDS)('the search for keys on %s', (kind) => {
   let replica: TestNode
 
   beforeAll(async () => {
-    nodes = await startNodes(kind, 4, ['--cluster-enabled', 'yes', '--cluster-node-timeout', '2000', '--save', '', '--repl-diskless-sync-delay', '0'])
+    nodes = await startNodes(kind, 4, [
+      '--cluster-enabled',
+      'yes',
+      '--cluster-node-timeout',
+      '2000',
+      '--save',
+      '',
+      '--repl-diskless-sync-delay',
+      '0',
+    ])
     ;[primaries, replica] = [nodes.slice(0, 3), nodes[3]!]
-    const [first, second, third, fourth] = nodes.map(({ port }) => `127.0.0.1:${port}`) as [string, string, string, string]
+    const [first, second, third, fourth] = nodes.map(({ port }) => `127.0.0.1:${port}`) as [
+      string,
+      string,
+      string,
+      string,
+    ]
     expect((await slotscope(['trib', 'create', '--yes', first, second, third])).code).toBe(0)
     await untilClusterOk(primaries)
     await fill(primaries)
-    expect((await slotscope(['trib', 'add-node', '--slave', '--master-id', await nodes[1]!.text('cluster', 'myid'), fourth, first])).code).toBe(0)
-    await until('the replica has its keys', async () => (await replica.text('info', 'replication')).includes('master_link_status:up'))
-    for (const node of primaries) await until('its role is known', async () => (await node.text('cluster', 'nodes')).includes('slave'))
+    expect(
+      (
+        await slotscope([
+          'trib',
+          'add-node',
+          '--slave',
+          '--master-id',
+          await nodes[1]!.text('cluster', 'myid'),
+          fourth,
+          first,
+        ])
+      ).code,
+    ).toBe(0)
+    await until('the replica has its keys', async () =>
+      (await replica.text('info', 'replication')).includes('master_link_status:up'),
+    )
+    for (const node of primaries)
+      await until('its role is known', async () => (await node.text('cluster', 'nodes')).includes('slave'))
   })
   afterAll(() => stopNodes(nodes))
 
@@ -87,12 +136,15 @@ describe.each(KINDS)('the search for keys on %s', (kind) => {
     expect(namesIn(search)).toEqual([...ALL].sort())
     const { state, progress } = search.view(0, 0)
     expect([state, progress!.isComplete]).toEqual(['ended', true])
-    expect(progress!.shards.map(({ node, foundCount }) => [node.port, foundCount])).toEqual(await Promise.all(primaries.map(async (node) => [node.port, await node.call('dbsize')])))
+    expect(progress!.shards.map(({ node, foundCount }) => [node.port, foundCount])).toEqual(
+      await Promise.all(primaries.map(async (node) => [node.port, await node.call('dbsize')])),
+    )
   })
 
   it('searches by pattern, type, expiry and slot', async () => {
     const reach = await reachAt(nodes[0]!)
-    const inSlots = (first: number, last: number) => [{ slots: [first, last] as const }, ALL.filter((key) => keySlot(key) >= first && keySlot(key) <= last)] as const
+    const inSlots = (first: number, last: number) =>
+      [{ slots: [first, last] as const }, ALL.filter((key) => keySlot(key) >= first && keySlot(key) <= last)] as const
     const cases: (readonly [Partial<KeyFilter>, string[]])[] = [
       [{ pattern: 'user:11??' }, USERS.slice(1100, 1200)],
       [{ pattern: '"*\\xff*"' }, ALL.filter((key) => key.includes('\xff'))],
@@ -108,7 +160,8 @@ describe.each(KINDS)('the search for keys on %s', (kind) => {
       inSlots(keySlot('user:1'), keySlot('user:1')),
       inSlots(keySlot('crowd'), keySlot('crowd')),
     ]
-    for (const [filter, expected] of cases) expect(namesIn(await searched(reach, filter)), JSON.stringify(filter)).toEqual([...expected].sort())
+    for (const [filter, expected] of cases)
+      expect(namesIn(await searched(reach, filter)), JSON.stringify(filter)).toEqual([...expected].sort())
   })
 
   it('gives a folder a pattern that matches its keys and no others', async () => {
@@ -117,20 +170,33 @@ describe.each(KINDS)('the search for keys on %s', (kind) => {
     await search.tree.arrange(':')
     const folder = search.view(0, 10).rows.find(({ label }) => label === 'a*[b]')
     expect(folder).toMatchObject({ kind: 'folder', keyCount: 2 })
-    expect(namesIn(await searched(reach, { pattern: folder?.kind === 'folder' ? folder.pattern! : '' }))).toEqual(['a*[b]:1', 'a*[b]:2'])
+    expect(namesIn(await searched(reach, { pattern: folder?.kind === 'folder' ? folder.pattern! : '' }))).toEqual([
+      'a*[b]:1',
+      'a*[b]:2',
+    ])
   })
 
   it('says that it is full instead of growing', async () => {
-    const search = await searched(await reachAt(nodes[0]!), {}, { firstKeyCount: 1e6, mostKeyCount: 2500, mostNameBytes: 1e9 })
+    const search = await searched(
+      await reachAt(nodes[0]!),
+      {},
+      { firstKeyCount: 1e6, mostKeyCount: 2500, mostNameBytes: 1e9 },
+    )
     expect(search.view(0, 0)).toMatchObject({ state: 'full', keyCount: 2500, progress: { isComplete: false } })
   })
 
-  it('names each primary that refuses SCAN, and knows a key\'s type without its size', async () => {
-    for (const node of nodes) await node.call('acl', 'setuser', 'reader', 'on', '>secret', '~*', '+@all', '-scan', '-memory')
+  it("names each primary that refuses SCAN, and knows a key's type without its size", async () => {
+    for (const node of nodes)
+      await node.call('acl', 'setuser', 'reader', 'on', '>secret', '~*', '+@all', '-scan', '-memory')
     const reach = await reachAt(nodes[0]!, { username: 'reader', password: 'secret' })
     const { progress } = (await searched(reach, {})).view(0, 0)
-    expect(progress!.shards.map(({ state, failure }) => `${state} ${failure?.slice(0, 6)}`)).toEqual(Array(3).fill('failed NOPERM'))
-    expect(await factsOfKeys(reach, ['cart:1', 'nothing'])).toMatchObject([{ type: 'hash', ttlMs: -1, sizeBytes: undefined }, { type: 'none', ttlMs: -2 }])
+    expect(progress!.shards.map(({ state, failure }) => `${state} ${failure?.slice(0, 6)}`)).toEqual(
+      Array(3).fill('failed NOPERM'),
+    )
+    expect(await factsOfKeys(reach, ['cart:1', 'nothing'])).toMatchObject([
+      { type: 'hash', ttlMs: -1, sizeBytes: undefined },
+      { type: 'none', ttlMs: -2 },
+    ])
   })
 
   it('finds the keys of an open slot on both sides, and warns that slots move', async () => {
@@ -141,7 +207,9 @@ describe.each(KINDS)('the search for keys on %s', (kind) => {
     await target.call('cluster', 'setslot', slot, 'importing', await source.text('cluster', 'myid'))
     await source.call('cluster', 'setslot', slot, 'migrating', await target.text('cluster', 'myid'))
     await source.call('migrate', '127.0.0.1', target.port, key, 0, 5000)
-    expect(await sendRouted(reach, [{ key, args: ['GET', key] }])).toMatchObject([{ reply: { bytes: 'v' }, fate: 'answered', at: { port: target.port }, isAsked: true }])
+    expect(await sendRouted(reach, [{ key, args: ['GET', key] }])).toMatchObject([
+      { reply: { bytes: 'v' }, fate: 'answered', at: { port: target.port }, isAsked: true },
+    ])
     const search = await searched(reach, { pattern: 'session:*', expiry: 3600 })
     expect(namesIn(search)).toEqual([...SOON].sort())
     await until('the open slot is seen', () => reach.topology.nodes.some(({ importing }) => importing.length > 0))
@@ -155,15 +223,25 @@ describe.each(KINDS)('the search for keys on %s', (kind) => {
   })
 
   it('begins a shard anew on the replica that takes over, and misses no key', async () => {
-    const search = new KeySearch(await reachAt(nodes[0]!), { filter: { pattern: '' }, separator: undefined, speed: 'fast', limits: PAUSING })
+    const search = new KeySearch(await reachAt(nodes[0]!), {
+      filter: { pattern: '' },
+      separator: undefined,
+      speed: 'fast',
+      limits: PAUSING,
+    })
     const running = search.run()
-    await until('every shard has begun', () => search.view(0, 0).progress?.shards.every(({ foundCount }) => foundCount > 0))
+    await until('every shard has begun', () =>
+      search.view(0, 0).progress?.shards.every(({ foundCount }) => foundCount > 0),
+    )
     expect(search.view(0, 0).state).toBe('paused')
     await nodes[1]!.crash()
     search.resume()
     await running
     expect(namesIn(search)).toEqual([...ALL].sort())
-    expect(search.view(0, 0).progress).toMatchObject({ isComplete: true, shards: [{ restartCount: 0 }, { restartCount: 1, node: { port: replica.port } }, { restartCount: 0 }] })
+    expect(search.view(0, 0).progress).toMatchObject({
+      isComplete: true,
+      shards: [{ restartCount: 0 }, { restartCount: 1, node: { port: replica.port } }, { restartCount: 0 }],
+    })
   })
 
   it('names the primary that is gone for good, and does not call the rest complete', async () => {
@@ -180,12 +258,26 @@ describe.each(KINDS)('the search for keys on %s', (kind) => {
   })
 })
 
-it.skipIf(isKindMissing('redis-server', 'the search for keys'))('searches the primary of a replica without cluster mode', async () => {
-  const [primary, replica] = (await startNodes('redis-server', 2, ['--save', '', '--repl-diskless-sync-delay', '0'])) as [TestNode, TestNode]
-  onTestFinished(() => stopNodes([primary, replica]))
-  await fill([primary])
-  await replica.call('replicaof', '127.0.0.1', primary.port)
-  await until('the replica has its keys', async () => (await replica.text('info', 'replication')).includes('master_link_status:up'))
-  const search = await searched(await reachAt(replica), { expiry: 'some' })
-  expect(search.view(0, 1)).toMatchObject({ keyCount: 200, rows: [{ name: 'session:0', slot: undefined, owner: { port: primary.port } }], progress: { isComplete: true } })
-})
+it.skipIf(isKindMissing('redis-server', 'the search for keys'))(
+  'searches the primary of a replica without cluster mode',
+  async () => {
+    const [primary, replica] = (await startNodes('redis-server', 2, [
+      '--save',
+      '',
+      '--repl-diskless-sync-delay',
+      '0',
+    ])) as [TestNode, TestNode]
+    onTestFinished(() => stopNodes([primary, replica]))
+    await fill([primary])
+    await replica.call('replicaof', '127.0.0.1', primary.port)
+    await until('the replica has its keys', async () =>
+      (await replica.text('info', 'replication')).includes('master_link_status:up'),
+    )
+    const search = await searched(await reachAt(replica), { expiry: 'some' })
+    expect(search.view(0, 1)).toMatchObject({
+      keyCount: 200,
+      rows: [{ name: 'session:0', slot: undefined, owner: { port: primary.port } }],
+      progress: { isComplete: true },
+    })
+  },
+)

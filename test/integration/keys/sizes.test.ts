@@ -38,21 +38,37 @@ it('names of any bytes come back exactly, and stay text in CSV', async () => {
   expect(await page.call('sizes.export', { connectionId, table: 'types' })).toMatchObject({ code: 'NOT_FOUND' })
   const report = await survey({ filter: { pattern: '*:x' } })
   expect(report.biggest.map(({ name }) => bytesFromExact(name)).sort()).toEqual(HOSTILE.toSorted())
-  for (const [table, names] of [['biggest', HOSTILE], ['prefixes', HOSTILE.map((name) => name.slice(0, -1))]] as const) {
-    const cells = Papa.parse<string[]>((await page.value('sizes.export', { connectionId, table })).text, { skipEmptyLines: true }).data.slice(1).map(([first]) => first!)
+  for (const [table, names] of [
+    ['biggest', HOSTILE],
+    ['prefixes', HOSTILE.map((name) => name.slice(0, -1))],
+  ] as const) {
+    const cells = Papa.parse<string[]>((await page.value('sizes.export', { connectionId, table })).text, {
+      skipEmptyLines: true,
+    })
+      .data.slice(1)
+      .map(([first]) => first!)
     expect(cells.map(bytesFromExact).sort()).toEqual(names.toSorted())
     expect(cells.filter((cell) => !cell.startsWith('"'))).toEqual([])
   }
 })
 
 it('a sample says of how many keys it is, also in CSV', async () => {
-  expect(await survey({ filter: { pattern: '{a}*' }, oneIn: 100 })).toMatchObject({ state: 'ended', keyCount: 100, foundCount: 9995 })
-  expect((await lab.page.value('sizes.export', { connectionId: lab.connectionId, table: 'nodes' })).text).toContain('sample of 1 key in 100')
+  expect(await survey({ filter: { pattern: '{a}*' }, oneIn: 100 })).toMatchObject({
+    state: 'ended',
+    keyCount: 100,
+    foundCount: 9995,
+  })
+  expect((await lab.page.value('sizes.export', { connectionId: lab.connectionId, table: 'nodes' })).text).toContain(
+    'sample of 1 key in 100',
+  )
 })
 
 it('stops when it is told to, and when its page goes', async () => {
   const { page, connectionId } = lab
-  await Promise.all([page.value('sizes.start', { connectionId, ...CHOICES, speed: 'gentle' }), page.value('sizes.stop', { connectionId })])
+  await Promise.all([
+    page.value('sizes.start', { connectionId, ...CHOICES, speed: 'gentle' }),
+    page.value('sizes.stop', { connectionId }),
+  ])
   expect(await ended()).toMatchObject({ state: 'stopped', progress: { isComplete: false } })
   const other = await BridgePage.open(lab.shell.url)
   await other.value('sizes.start', { connectionId, ...CHOICES, speed: 'gentle' })
@@ -67,8 +83,16 @@ it('says what a user may not ask, and shows the rest', async () => {
     await node.call('acl', 'setuser', 'few', 'on', '>pw', '~*', '+@all', '-memory')
   }
   const { host, port } = lab.sandbox.nodes[0]!
-  const { connectionId } = await lab.page.value('connection.open', { host, port, username: 'few', password: 'pw', readOnly: true })
+  const { connectionId } = await lab.page.value('connection.open', {
+    host,
+    port,
+    username: 'few',
+    password: 'pw',
+    readOnly: true,
+  })
   const report = await survey({ connectionId, filter: { pattern: '=*' } })
   expect(report).toMatchObject({ keyCount: 1, biggest: [], longest: [{ length: 10_000 }] })
-  expect(report.shards.filter(({ keyCount }) => keyCount > 0)).toMatchObject([{ unsizedCount: 1, failure: expect.stringContaining('NOPERM') }])
+  expect(report.shards.filter(({ keyCount }) => keyCount > 0)).toMatchObject([
+    { unsizedCount: 1, failure: expect.stringContaining('NOPERM') },
+  ])
 })

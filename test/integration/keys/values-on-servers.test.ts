@@ -23,41 +23,60 @@ for (const kind of ['redis-server', 'redis-8', 'valkey-9'] as const) {
   })
 }
 
-it.skipIf(isKindMissing('redis-server', 'values without cluster mode'))('without cluster mode, a key has no slot and is renamed in one step', { timeout: 120_000 }, async () => {
-  const nodes = await startNodes('redis-server', 1, ['--save', ''])
-  onTestFinished(() => stopNodes(nodes))
-  await nodes[0]!.call('SET', 'a', 'one')
-  const { connectionId } = await lab.page.value('connection.open', { host: '127.0.0.1', port: nodes[0]!.port })
-  expect(await lab.page.value('values.edit', { connectionId, key: 'a', edit: { kind: 'rename', to: 'b' } })).toBe('done')
-  expect(await lab.page.value('values.head', { connectionId, key: 'b' })).toSatisfy(({ type, slot }) => type === 'string' && slot === undefined)
-  expect(await nodes[0]!.text('INFO', 'commandstats')).not.toContain('cmdstat_dump')
-})
-
-describe.skipIf(process.env.SLOTSCOPE_LARGE_VALUES === undefined).each(['redis-server', 'redis-8', 'valkey-9', 'slotscope'] as const)('100 MB on %s', (kind) => {
-  it('a string, a field, an item, a member and an entry open with no task of 100 ms', { timeout: 600_000 }, async () => {
-    const nodes = await startNodes(kind, 1, ['--save', ''])
+it.skipIf(isKindMissing('redis-server', 'values without cluster mode'))(
+  'without cluster mode, a key has no slot and is renamed in one step',
+  { timeout: 120_000 },
+  async () => {
+    const nodes = await startNodes('redis-server', 1, ['--save', ''])
     onTestFinished(() => stopNodes(nodes))
-    await nodes[0]!.call('SETRANGE', 'string', 100 * 2 ** 20 - 1, 'x')
+    await nodes[0]!.call('SET', 'a', 'one')
     const { connectionId } = await lab.page.value('connection.open', { host: '127.0.0.1', port: nodes[0]!.port })
-    const cases = [
-      [{ type: 'string' }, undefined],
-      [{ type: 'hash', name: 'f' }, "'HSET', 'hash', 'f'"],
-      [{ type: 'list', index: 0 }, "'RPUSH', 'list'"],
-      [{ type: 'set', name: 'absent' }, "'SADD', 'set'"],
-      [{ type: 'stream', id: '1-1', fieldIndex: 0 }, "'XADD', 'stream', '1-1', 'f'"],
-    ] as const
-    for (const [place, making] of cases) {
-      if (making !== undefined) await nodes[0]!.call('EVAL', `return redis.call(${making}, redis.call('GET', 'string'))`, 0)
-      const { type } = place
-      const longestMs = await longestTaskMs(async () => {
-        if (type !== 'string') expect((await lab.page.value('values.members', { connectionId, key: type, type })).rows[0]!.sizeBytes).toBeGreaterThanOrEqual(100 * 2 ** 20)
-        if (type !== 'set') expect((await lab.page.value('values.open', { connectionId, key: type, place }))!.partCount).toBe(3200)
-      })
-      process.stdout.write(`${kind}, ${type}: the longest task took ${longestMs.toFixed(1)} ms\n`)
-      expect(longestMs).toBeLessThan(100)
-      if (making !== undefined) await nodes[0]!.call('DEL', type)
-    }
-  })
+    expect(await lab.page.value('values.edit', { connectionId, key: 'a', edit: { kind: 'rename', to: 'b' } })).toBe(
+      'done',
+    )
+    expect(await lab.page.value('values.head', { connectionId, key: 'b' })).toSatisfy(
+      ({ type, slot }) => type === 'string' && slot === undefined,
+    )
+    expect(await nodes[0]!.text('INFO', 'commandstats')).not.toContain('cmdstat_dump')
+  },
+)
+
+describe
+  .skipIf(process.env.SLOTSCOPE_LARGE_VALUES === undefined)
+  .each(['redis-server', 'redis-8', 'valkey-9', 'slotscope'] as const)('100 MB on %s', (kind) => {
+  it(
+    'a string, a field, an item, a member and an entry open with no task of 100 ms',
+    { timeout: 600_000 },
+    async () => {
+      const nodes = await startNodes(kind, 1, ['--save', ''])
+      onTestFinished(() => stopNodes(nodes))
+      await nodes[0]!.call('SETRANGE', 'string', 100 * 2 ** 20 - 1, 'x')
+      const { connectionId } = await lab.page.value('connection.open', { host: '127.0.0.1', port: nodes[0]!.port })
+      const cases = [
+        [{ type: 'string' }, undefined],
+        [{ type: 'hash', name: 'f' }, "'HSET', 'hash', 'f'"],
+        [{ type: 'list', index: 0 }, "'RPUSH', 'list'"],
+        [{ type: 'set', name: 'absent' }, "'SADD', 'set'"],
+        [{ type: 'stream', id: '1-1', fieldIndex: 0 }, "'XADD', 'stream', '1-1', 'f'"],
+      ] as const
+      for (const [place, making] of cases) {
+        if (making !== undefined)
+          await nodes[0]!.call('EVAL', `return redis.call(${making}, redis.call('GET', 'string'))`, 0)
+        const { type } = place
+        const longestMs = await longestTaskMs(async () => {
+          if (type !== 'string')
+            expect(
+              (await lab.page.value('values.members', { connectionId, key: type, type })).rows[0]!.sizeBytes,
+            ).toBeGreaterThanOrEqual(100 * 2 ** 20)
+          if (type !== 'set')
+            expect((await lab.page.value('values.open', { connectionId, key: type, place }))!.partCount).toBe(3200)
+        })
+        process.stdout.write(`${kind}, ${type}: the longest task took ${longestMs.toFixed(1)} ms\n`)
+        expect(longestMs).toBeLessThan(100)
+        if (making !== undefined) await nodes[0]!.call('DEL', type)
+      }
+    },
+  )
 })
 
 /** In processor time of this thread, which the services share, so that a busy machine doesn't count. */

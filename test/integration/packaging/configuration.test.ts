@@ -13,7 +13,8 @@ interface ConfigurationReader {
 describe.skipIf(areToolsMissing('the packages’ configuration'))('the packages’ configuration', () => {
   let reader: ConfigurationReader
   let configuration: Configuration
-  const check = (changes: Configuration): Promise<void> => reader.validateConfiguration({ ...configuration, ...changes }, { isEnabled: false })
+  const check = (changes: Configuration): Promise<void> =>
+    reader.validateConfiguration({ ...configuration, ...changes }, { isEnabled: false })
 
   beforeAll(async () => {
     reader = tool<ConfigurationReader>('app-builder-lib/out/util/config/config')
@@ -32,6 +33,10 @@ describe.skipIf(areToolsMissing('the packages’ configuration'))('the packages�
 
   it('has a package for each kind of system', () => {
     const targets = ['linux', 'mac', 'win'].map((system) => (configuration[system] as { target: string[] }).target)
-    expect(targets).toEqual([['deb', 'rpm', 'AppImage'], ['dmg', 'zip'], ['nsis', 'zip']])
+    expect(targets).toEqual([
+      ['deb', 'rpm', 'AppImage'],
+      ['dmg', 'zip'],
+      ['nsis', 'zip'],
+    ])
   })
 })

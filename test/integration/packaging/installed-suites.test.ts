@@ -35,15 +35,26 @@ const environments = new Map<number, Record<string, string>>()
 
 const ip = (...args: string[]): string => execFileSync('ip', args, { encoding: 'utf8' })
 const lines = (text: string): string[] => text.split('\n').filter((line) => line !== '')
-const ourVersionOf = (name: string): string => `${name}@${(JSON.parse(readFileSync(join(ROOT, 'node_modules', name, 'package.json'), 'utf8')) as { version: string }).version}`
+const ourVersionOf = (name: string): string =>
+  `${name}@${(JSON.parse(readFileSync(join(ROOT, 'node_modules', name, 'package.json'), 'utf8')) as { version: string }).version}`
 const filesOf = (runner: string): string[] => FILES_OF_A_SUITE.map((file) => `${runner}/${file}.test.mjs`)
 
 /** Starts Node in the project, in a process group of its own as a shell does. */
-function startNode(major: 20 | 24, args: readonly string[], env: Record<string, string> = {}): { pid: number; ended: Promise<{ code: number | null; output: string }> } {
+function startNode(
+  major: 20 | 24,
+  args: readonly string[],
+  env: Record<string, string> = {},
+): { pid: number; ended: Promise<{ code: number | null; output: string }> } {
   const places = { HOME: join(folder, 'home'), SLOTSCOPE_HOME: join(folder, 'home'), TMPDIR: join(folder, 'tmp') }
-  const child = spawn('ip', ['netns', 'exec', NETWORK, 'node', ...args], { cwd: project, env: { ...environments.get(major), ...places, NO_COLOR: '1', ...env }, stdio: ['ignore', 'pipe', 'pipe'], detached: true })
+  const child = spawn('ip', ['netns', 'exec', NETWORK, 'node', ...args], {
+    cwd: project,
+    env: { ...environments.get(major), ...places, NO_COLOR: '1', ...env },
+    stdio: ['ignore', 'pipe', 'pipe'],
+    detached: true,
+  })
   let output = ''
-  for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text: string) => (output += text))
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (text: string) => (output += text))
   return { pid: child.pid!, ended: new Promise((resolve) => child.once('close', (code) => resolve({ code, output }))) }
 }
 
@@ -55,9 +66,16 @@ async function runNode(...args: Parameters<typeof startNode>): Promise<string> {
 
 function leftBehind(): Record<'processes' | 'sockets' | 'files', string[]> {
   // vitest keeps a token in the home folder, and leaves its transformed files in the temporary one.
-  const isVitests = (name: string): boolean => /^(home\/\.local|tmp\/[\w-]{21}(\/|$))/.test(name) && !name.includes('slotscope')
-  const files = ['home', 'tmp'].flatMap((place) => readdirSync(join(folder, place), { recursive: true, encoding: 'utf8' }).map((name) => `${place}/${name}`))
-  return { processes: lines(ip('netns', 'pids', NETWORK)), sockets: lines(ip('netns', 'exec', NETWORK, 'ss', '-Hlntux')), files: files.filter((name) => name !== 'home/sandboxes' && !isVitests(name)) }
+  const isVitests = (name: string): boolean =>
+    /^(home\/\.local|tmp\/[\w-]{21}(\/|$))/.test(name) && !name.includes('slotscope')
+  const files = ['home', 'tmp'].flatMap((place) =>
+    readdirSync(join(folder, place), { recursive: true, encoding: 'utf8' }).map((name) => `${place}/${name}`),
+  )
+  return {
+    processes: lines(ip('netns', 'pids', NETWORK)),
+    sockets: lines(ip('netns', 'exec', NETWORK, 'ss', '-Hlntux')),
+    files: files.filter((name) => name !== 'home/sandboxes' && !isVitests(name)),
+  }
 }
 
 const NOTHING = { processes: [], sockets: [], files: [] }
@@ -67,89 +85,142 @@ async function expectNothingLeft(): Promise<void> {
   await expect.poll(leftBehind, { timeout: 20_000, interval: 100 }).toEqual(NOTHING)
 }
 
-describe.skipIf(process.platform !== 'linux' || lacksNamespaces(WHAT) || isMissing('redis-server', WHAT))('Slotscope in the tests of an empty project', { timeout: LONG_MS }, () => {
-  beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), 'slotscope-suites-'))
-    project = join(folder, 'project')
-    for (const [name, text] of Object.entries(PROJECT_FILES)) {
-      mkdirSync(dirname(join(project, name)), { recursive: true })
-      writeFileSync(join(project, name), text)
+describe.skipIf(process.platform !== 'linux' || lacksNamespaces(WHAT) || isMissing('redis-server', WHAT))(
+  'Slotscope in the tests of an empty project',
+  { timeout: LONG_MS },
+  () => {
+    beforeAll(() => {
+      folder = mkdtempSync(join(tmpdir(), 'slotscope-suites-'))
+      project = join(folder, 'project')
+      for (const [name, text] of Object.entries(PROJECT_FILES)) {
+        mkdirSync(dirname(join(project, name)), { recursive: true })
+        writeFileSync(join(project, name), text)
+      }
+      environments.set(20, environmentWith(nodeFolder(20)!)).set(24, environmentWith(dirname(process.execPath)))
+      const packages = [packInto(folder), JEST, ...['vitest', 'ioredis', '@types/node'].map(ourVersionOf)]
+      execFileSync(
+        'npm',
+        ['install', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', ...packages],
+        { cwd: project, env: environments.get(24) },
+      )
+      ip('netns', 'add', NETWORK)
+      ip('-n', NETWORK, 'link', 'set', 'lo', 'up')
+    }, LONG_MS)
+    afterAll(() => {
+      rmSync(folder, { recursive: true, force: true })
+      ip('netns', 'del', NETWORK)
+    })
+    beforeEach(() => {
+      for (const place of ['home', 'tmp']) mkdirSync(join(folder, place))
+    })
+    afterEach(() => {
+      for (const pid of leftBehind().processes) process.kill(Number(pid), 'SIGKILL')
+      for (const path of ['home', 'tmp', 'project/turns.jsonl', 'project/waiting'])
+        rmSync(join(folder, path), { recursive: true, force: true })
+    })
+
+    it('50 sandboxes in a row leave no port, file, timer or process', async () => {
+      const { ports, afterTwo, afterFifty } = JSON.parse(await runNode(20, ['fifty.mjs'])) as {
+        ports: number[]
+      } & Record<'afterTwo' | 'afterFifty', object>
+      expect(ports).toEqual([7000])
+      expect(afterFifty).toEqual({
+        ...afterTwo,
+        timers: [],
+        workers: 0,
+        children: '',
+        sockets: '',
+        files: ['sandboxes'],
+      })
+      expect(leftBehind()).toEqual(NOTHING)
+    })
+
+    it('four suites in parallel each share one cluster between their files, and leave nothing', async () => {
+      const before = readdirSync(project)
+      const outputs = await Promise.all([
+        runNode(24, [...VITEST, '--dir=vitest', '--maxWorkers=3', '--pool=forks'], { SUITE: 'vitest in processes' }),
+        runNode(24, [...VITEST, '--dir=vitest', '--maxWorkers=3', '--pool=threads'], { SUITE: 'vitest in threads' }),
+        runNode(20, ['node_modules/jest/bin/jest.js', '--roots=jest', '--maxWorkers=3'], { SUITE: 'jest' }),
+        runNode(20, ['--test', '--test-concurrency=3', ...filesOf('node')], { SUITE: 'node:test' }),
+      ])
+      for (const output of outputs) expect(output).toMatch(/12 passed|pass 12/)
+
+      const turns = lines(readFileSync(join(project, 'turns.jsonl'), 'utf8')).map((line) => JSON.parse(line) as Turn)
+      const suites = [...Map.groupBy(turns, ({ suite }) => suite).values()]
+      expect(
+        suites.map((own) => [
+          own.length,
+          new Set(own.map(({ port }) => port)).size,
+          new Set(own.map(({ worker }) => worker)).size,
+        ]),
+      ).toEqual(Array(4).fill([3, 1, 3]))
+      const overlapping = turns.flatMap((one, index) =>
+        turns
+          .slice(0, index)
+          .filter((other) => one.fromMs < other.toMs && other.fromMs < one.toMs)
+          .map((other) => [one, other] as const),
+      )
+      expect(overlapping).not.toEqual([])
+      expect(overlapping.filter(([one, other]) => Math.abs(one.port - other.port) < 6)).toEqual([])
+      await expectNothingLeft()
+      expect(readdirSync(project).filter((name) => !before.includes(name))).toEqual(['turns.jsonl'])
+    })
+
+    it.each([
+      ['vitest', [...VITEST, '--config=with-teardown.config.mjs', '--dir=vitest', 'one']],
+      [
+        'jest',
+        ['node_modules/jest/bin/jest.js', '--roots=jest', '--globalTeardown=./teardown.cjs', '--detectOpenHandles'],
+      ],
+    ])('with a global teardown, everything is gone when %s ends', async (_runner, args) => {
+      expect(await runNode(24, args)).not.toMatch(/open handle/)
+      expect(leftBehind()).toEqual(NOTHING)
+    })
+
+    it.each([20, 24] as const)(
+      'a file runs alone with Node %i, and subtests keep the keys of their test',
+      async (major) => {
+        expect(await runNode(major, ['--test-reporter=tap', 'subtests.mjs'])).toMatch(/pass 6\n.*fail 0/)
+        await expectNothingLeft()
+      },
+    )
+
+    const ENDLESS = {
+      vitest: [...VITEST, '--dir=endless-vitest'],
+      jest: ['node_modules/jest/bin/jest.js', '--roots=endless-jest'],
+      'node:test': ['--test', 'endless-node/endless.test.mjs'],
     }
-    environments.set(20, environmentWith(nodeFolder(20)!)).set(24, environmentWith(dirname(process.execPath)))
-    const packages = [packInto(folder), JEST, ...['vitest', 'ioredis', '@types/node'].map(ourVersionOf)]
-    execFileSync('npm', ['install', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', ...packages], { cwd: project, env: environments.get(24) })
-    ip('netns', 'add', NETWORK)
-    ip('-n', NETWORK, 'link', 'set', 'lo', 'up')
-  }, LONG_MS)
-  afterAll(() => {
-    rmSync(folder, { recursive: true, force: true })
-    ip('netns', 'del', NETWORK)
-  })
-  beforeEach(() => {
-    for (const place of ['home', 'tmp']) mkdirSync(join(folder, place))
-  })
-  afterEach(() => {
-    for (const pid of leftBehind().processes) process.kill(Number(pid), 'SIGKILL')
-    for (const path of ['home', 'tmp', 'project/turns.jsonl', 'project/waiting']) rmSync(join(folder, path), { recursive: true, force: true })
-  })
+    it.each(
+      Object.entries(ENDLESS).flatMap(([runner, args]) => [
+        { runner, args, signal: 'SIGINT', engine: 'embedded' },
+        { runner, args, signal: 'SIGKILL', engine: 'redis-server' },
+      ]),
+    )(
+      '$signal to $runner in the middle of a test leaves nothing of $engine nodes',
+      async ({ args, signal, engine }) => {
+        const { pid, ended } = startNode(24, args, { ENGINE: engine })
+        await until('the test runs', () => existsSync(join(project, 'waiting')), 100_000)
+        for (const found of Object.values(leftBehind())) expect(found).not.toEqual([])
+        process.kill(-pid, signal)
+        await ended
+        await expectNothingLeft()
+      },
+    )
 
-  it('50 sandboxes in a row leave no port, file, timer or process', async () => {
-    const { ports, afterTwo, afterFifty } = JSON.parse(await runNode(20, ['fifty.mjs'])) as { ports: number[] } & Record<'afterTwo' | 'afterFifty', object>
-    expect(ports).toEqual([7000])
-    expect(afterFifty).toEqual({ ...afterTwo, timers: [], workers: 0, children: '', sockets: '', files: ['sandboxes'] })
-    expect(leftBehind()).toEqual(NOTHING)
-  })
-
-  it('four suites in parallel each share one cluster between their files, and leave nothing', async () => {
-    const before = readdirSync(project)
-    const outputs = await Promise.all([
-      runNode(24, [...VITEST, '--dir=vitest', '--maxWorkers=3', '--pool=forks'], { SUITE: 'vitest in processes' }),
-      runNode(24, [...VITEST, '--dir=vitest', '--maxWorkers=3', '--pool=threads'], { SUITE: 'vitest in threads' }),
-      runNode(20, ['node_modules/jest/bin/jest.js', '--roots=jest', '--maxWorkers=3'], { SUITE: 'jest' }),
-      runNode(20, ['--test', '--test-concurrency=3', ...filesOf('node')], { SUITE: 'node:test' }),
-    ])
-    for (const output of outputs) expect(output).toMatch(/12 passed|pass 12/)
-
-    const turns = lines(readFileSync(join(project, 'turns.jsonl'), 'utf8')).map((line) => JSON.parse(line) as Turn)
-    const suites = [...Map.groupBy(turns, ({ suite }) => suite).values()]
-    expect(suites.map((own) => [own.length, new Set(own.map(({ port }) => port)).size, new Set(own.map(({ worker }) => worker)).size])).toEqual(Array(4).fill([3, 1, 3]))
-    const overlapping = turns.flatMap((one, index) => turns.slice(0, index).filter((other) => one.fromMs < other.toMs && other.fromMs < one.toMs).map((other) => [one, other] as const))
-    expect(overlapping).not.toEqual([])
-    expect(overlapping.filter(([one, other]) => Math.abs(one.port - other.port) < 6)).toEqual([])
-    await expectNothingLeft()
-    expect(readdirSync(project).filter((name) => !before.includes(name))).toEqual(['turns.jsonl'])
-  })
-
-  it.each([
-    ['vitest', [...VITEST, '--config=with-teardown.config.mjs', '--dir=vitest', 'one']],
-    ['jest', ['node_modules/jest/bin/jest.js', '--roots=jest', '--globalTeardown=./teardown.cjs', '--detectOpenHandles']],
-  ])('with a global teardown, everything is gone when %s ends', async (_runner, args) => {
-    expect(await runNode(24, args)).not.toMatch(/open handle/)
-    expect(leftBehind()).toEqual(NOTHING)
-  })
-
-  it.each([20, 24] as const)('a file runs alone with Node %i, and subtests keep the keys of their test', async (major) => {
-    expect(await runNode(major, ['--test-reporter=tap', 'subtests.mjs'])).toMatch(/pass 6\n.*fail 0/)
-    await expectNothingLeft()
-  })
-
-  const ENDLESS = {
-    'vitest': [...VITEST, '--dir=endless-vitest'],
-    'jest': ['node_modules/jest/bin/jest.js', '--roots=endless-jest'],
-    'node:test': ['--test', 'endless-node/endless.test.mjs'],
-  }
-  it.each(Object.entries(ENDLESS).flatMap(([runner, args]) => [{ runner, args, signal: 'SIGINT', engine: 'embedded' }, { runner, args, signal: 'SIGKILL', engine: 'redis-server' }]))('$signal to $runner in the middle of a test leaves nothing of $engine nodes', async ({ args, signal, engine }) => {
-    const { pid, ended } = startNode(24, args, { ENGINE: engine })
-    await until('the test runs', () => existsSync(join(project, 'waiting')), 100_000)
-    for (const found of Object.values(leftBehind())) expect(found).not.toEqual([])
-    process.kill(-pid, signal)
-    await ended
-    await expectNothingLeft()
-  })
-
-  it('has types that fit each runner, as ES module and as CommonJS', async () => {
-    const options = ['--noEmit', '--strict', '--skipLibCheck', '--module', 'node16', '--target', 'es2022', '--types', 'node']
-    const files = readdirSync(join(project, 'typed')).map((name) => `typed/${name}`)
-    expect(await runNode(24, [join(ROOT, 'node_modules/typescript-native/bin/tsc'), ...options, ...files])).toBe('')
-  })
-})
+    it('has types that fit each runner, as ES module and as CommonJS', async () => {
+      const options = [
+        '--noEmit',
+        '--strict',
+        '--skipLibCheck',
+        '--module',
+        'node16',
+        '--target',
+        'es2022',
+        '--types',
+        'node',
+      ]
+      const files = readdirSync(join(project, 'typed')).map((name) => `typed/${name}`)
+      expect(await runNode(24, [join(ROOT, 'node_modules/typescript-native/bin/tsc'), ...options, ...files])).toBe('')
+    })
+  },
+)

@@ -39,36 +39,64 @@ describe.skipIf(areToolsMissing('what the packed app holds'))('the packed app', 
   afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
   it('has what Electron starts and what the app opens by name', () => {
-    expect(files).toEqual(expect.arrayContaining(['package.json', 'out/main/main.js', 'out/main/worker.js', 'out/main/liblua5.1.wasm', 'out/preload/preload.cjs', 'out/renderer/index.html']))
+    expect(files).toEqual(
+      expect.arrayContaining([
+        'package.json',
+        'out/main/main.js',
+        'out/main/worker.js',
+        'out/main/liblua5.1.wasm',
+        'out/preload/preload.cjs',
+        'out/renderer/index.html',
+      ]),
+    )
     expect(JSON.parse(read('package.json'))).toMatchObject({ name: 'slotscope', main: 'out/main/main.js' })
   })
 
-  it.skipIf(isMissing(CHROMIUM, 'the packed app’s own page'))('runs with these files alone: nodes in their thread, and a script on one', async () => {
-    const unpacked = join(folder, 'unpacked')
-    tool<Archives>('@electron/asar').extractAll(join(app, 'resources/app.asar'), unpacked)
-    const running = await StoodInApp.start({ folder: unpacked })
-    try {
-      const page = await running.page()
-      const [port] = await startSandbox(page)
-      await openTerminalOn(page, port!)
-      await type(page, "eval 'return 6 * 7' 0")
-      await until('the script has answered', async () => (await terminalText(page)).includes('(integer) 42'), 30_000)
-    } finally {
-      await running.close()
-    }
-  }, 180_000)
+  it.skipIf(isMissing(CHROMIUM, 'the packed app’s own page'))(
+    'runs with these files alone: nodes in their thread, and a script on one',
+    async () => {
+      const unpacked = join(folder, 'unpacked')
+      tool<Archives>('@electron/asar').extractAll(join(app, 'resources/app.asar'), unpacked)
+      const running = await StoodInApp.start({ folder: unpacked })
+      try {
+        const page = await running.page()
+        const [port] = await startSandbox(page)
+        await openTerminalOn(page, port!)
+        await type(page, "eval 'return 6 * 7' 0")
+        await until('the script has answered', async () => (await terminalText(page)).includes('(integer) 42'), 30_000)
+      } finally {
+        await running.close()
+      }
+    },
+    180_000,
+  )
 
   it('has nothing but what runs: no sources, types, maps, tests or packages', () => {
-    expect(files.filter((name) => !/^(package\.json|out\/(main\/[^/]+\.(js|wasm)|preload\/[^/]+\.cjs|renderer\/.+\.(html|js|css|svg|png|woff2)))$/.test(name))).toEqual([])
+    expect(
+      files.filter(
+        (name) =>
+          !/^(package\.json|out\/(main\/[^/]+\.(js|wasm)|preload\/[^/]+\.cjs|renderer\/.+\.(html|js|css|svg|png|woff2)))$/.test(
+            name,
+          ),
+      ),
+    ).toEqual([])
     const started = ['main.js', 'worker.js', 'script-thread.js', 'playback-thread.js', 'format-thread.js']
     const scripts = files.filter((name) => name.startsWith('out/main/') && name.endsWith('.js'))
     const texts = scripts.map((name) => ({ name, text: read(name) }))
-    const unused = scripts.filter((script) => !started.includes(basename(script)) && !texts.some(({ name, text }) => name !== script && text.includes(`"./${basename(script)}"`)))
+    const unused = scripts.filter(
+      (script) =>
+        !started.includes(basename(script)) &&
+        !texts.some(({ name, text }) => name !== script && text.includes(`"./${basename(script)}"`)),
+    )
     expect(unused).toEqual([])
   })
 
   it('lacks none of the scripts that its own import', () => {
-    const imported = files.filter((name) => name.endsWith('.js') && name.startsWith('out/main/')).flatMap((name) => [...read(name).matchAll(/(?:from|import\() ?"\.\/([^"]+)"/g)].map(([, script]) => `out/main/${script}`))
+    const imported = files
+      .filter((name) => name.endsWith('.js') && name.startsWith('out/main/'))
+      .flatMap((name) =>
+        [...read(name).matchAll(/(?:from|import\() ?"\.\/([^"]+)"/g)].map(([, script]) => `out/main/${script}`),
+      )
     expect(imported.length).toBeGreaterThan(20)
     expect(imported.filter((name) => !files.includes(name))).toEqual([])
   })
@@ -77,8 +105,19 @@ describe.skipIf(areToolsMissing('what the packed app holds'))('the packed app', 
     const { FuseV1Options, getCurrentFuseWire } = tool<Fuses>('@electron/fuses')
     const wire = await getCurrentFuseWire(join(app, 'slotscope'))
     const isOn = (name: string): boolean => wire[String(FuseV1Options[name])] === '1'.charCodeAt(0)
-    expect(['EnableCookieEncryption', 'EnableEmbeddedAsarIntegrityValidation', 'OnlyLoadAppFromAsar'].filter((name) => !isOn(name))).toEqual([])
-    expect(['RunAsNode', 'EnableNodeOptionsEnvironmentVariable', 'EnableNodeCliInspectArguments', 'GrantFileProtocolExtraPrivileges'].filter(isOn)).toEqual([])
+    expect(
+      ['EnableCookieEncryption', 'EnableEmbeddedAsarIntegrityValidation', 'OnlyLoadAppFromAsar'].filter(
+        (name) => !isOn(name),
+      ),
+    ).toEqual([])
+    expect(
+      [
+        'RunAsNode',
+        'EnableNodeOptionsEnvironmentVariable',
+        'EnableNodeCliInspectArguments',
+        'GrantFileProtocolExtraPrivileges',
+      ].filter(isOn),
+    ).toEqual([])
   })
 
   it('brings Electron’s texts in the page’s languages, and looks for no updates', () => {
@@ -91,12 +130,19 @@ describe.skipIf(areToolsMissing('what the packed app holds'))('the packed app', 
     const texts = readdirSync(licences)
     expect(texts).toEqual(expect.arrayContaining(['lua.txt', 'main.md', 'page.md', 'slotscope.txt']))
     expect(readFileSync(join(licences, 'lua.txt'), 'utf8')).toMatch(/PUC-Rio[^]+Permission is hereby granted/)
-    for (const [file, built] of [['main.md', 'out/main/'], ['page.md', 'out/renderer/assets/']] as const) {
+    for (const [file, built] of [
+      ['main.md', 'out/main/'],
+      ['page.md', 'out/renderer/assets/'],
+    ] as const) {
       const entries = licenceEntries(readFileSync(join(licences, file), 'utf8'))
-      const shipped = files.filter((name) => name.startsWith(built) && name.endsWith('.js')).flatMap((name) => packagesIn(read(name)))
+      const shipped = files
+        .filter((name) => name.startsWith(built) && name.endsWith('.js'))
+        .flatMap((name) => packagesIn(read(name)))
       expect(shipped.length).toBeGreaterThan(3)
       expect([...new Set(shipped)].filter((name) => !entries.has(name))).toEqual([])
-      const withoutText = [...entries].filter(([, text]) => !/permi(t|ssion)|licen[cs]e/i.test(text)).map(([name]) => name)
+      const withoutText = [...entries]
+        .filter(([, text]) => !/permi(t|ssion)|licen[cs]e/i.test(text))
+        .map(([name]) => name)
       expect(withoutText.filter((name) => !texts.includes(`${name}.txt`))).toEqual([])
     }
   })
@@ -110,5 +156,7 @@ function licenceEntries(list: string): Map<string, string> {
 
 /** The packages that a bundle was made of: it names each file that it took. */
 function packagesIn(bundle: string): string[] {
-  return [...bundle.matchAll(/^\s*\/\/(?:#region)? (?:\.\.\/)*node_modules\/((?:@[^/]+\/)?[^/\s]+)/gm)].map(([, name]) => name!)
+  return [...bundle.matchAll(/^\s*\/\/(?:#region)? (?:\.\.\/)*node_modules\/((?:@[^/]+\/)?[^/\s]+)/gm)].map(
+    ([, name]) => name!,
+  )
 }

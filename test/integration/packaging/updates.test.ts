@@ -27,7 +27,13 @@ describe.skipIf(process.platform !== 'linux')('updates', () => {
     server = createServer((request, response) => {
       const path = new URL(request.url!, 'http://localhost').pathname
       asked.push(path)
-      if (path === '/latest-linux.yml') response.end(JSON.stringify({ version: offered.version, files: [{ url: 'next.AppImage', sha512: offered.sha512, size: PROGRAM.length }] }))
+      if (path === '/latest-linux.yml')
+        response.end(
+          JSON.stringify({
+            version: offered.version,
+            files: [{ url: 'next.AppImage', sha512: offered.sha512, size: PROGRAM.length }],
+          }),
+        )
       else if (path === '/next.AppImage') response.end(PROGRAM)
       else response.writeHead(404).end()
     })
@@ -42,10 +48,18 @@ describe.skipIf(process.platform !== 'linux')('updates', () => {
 
   const publish = (): void => {
     const { port } = server.address() as AddressInfo
-    writeFileSync(join(home, 'resources/app-update.yml'), `provider: generic\nurl: http://127.0.0.1:${port}\nupdaterCacheDirName: slotscope-updater\n`)
+    writeFileSync(
+      join(home, 'resources/app-update.yml'),
+      `provider: generic\nurl: http://127.0.0.1:${port}\nupdaterCacheDirName: slotscope-updater\n`,
+    )
   }
   const startApp = (): Promise<{ stdout: string; stderr: string }> => {
-    const env = { ...process.env, UPDATING_APP_HOME: home, XDG_CACHE_HOME: join(home, 'cache'), APPIMAGE: join(home, 'Slotscope.AppImage') }
+    const env = {
+      ...process.env,
+      UPDATING_APP_HOME: home,
+      XDG_CACHE_HOME: join(home, 'cache'),
+      APPIMAGE: join(home, 'Slotscope.AppImage'),
+    }
     return promisify(execFile)(process.execPath, [join(import.meta.dirname, 'updating-app.ts')], { env })
   }
   const fetched = (): string => join(home, 'cache/slotscope-updater/pending')
@@ -59,7 +73,10 @@ describe.skipIf(process.platform !== 'linux')('updates', () => {
     publish()
     const { stdout, stderr } = await startApp()
     expect(stderr).toBe('')
-    expect(JSON.parse(stdout)).toEqual({ title: 'Slotscope is ready to update', body: 'Version 1.1.0 will be installed when you quit.' })
+    expect(JSON.parse(stdout)).toEqual({
+      title: 'Slotscope is ready to update',
+      body: 'Version 1.1.0 will be installed when you quit.',
+    })
     expect(readFileSync(join(fetched(), 'next.AppImage'))).toEqual(PROGRAM)
     expect(readFileSync(join(home, 'Slotscope.AppImage'), 'utf8')).toBe('the installed version')
   })

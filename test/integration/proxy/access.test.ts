@@ -15,7 +15,9 @@ const USER = { username: 'admin', password: 'pässword' }
 /** One key on each of three primaries. */
 const KEYS = ['a', 'b', 'c']
 
-describe.skipIf(isMissing('redis-server', 'a proxy with TLS and ACL') || isMissing('openssl', 'a proxy with TLS and ACL')).each(['recording', 'single'] as const)('a proxy before a cluster with TLS and ACL: %s', (mode) => {
+describe
+  .skipIf(isMissing('redis-server', 'a proxy with TLS and ACL') || isMissing('openssl', 'a proxy with TLS and ACL'))
+  .each(['recording', 'single'] as const)('a proxy before a cluster with TLS and ACL: %s', (mode) => {
   let inner: Certificates
   let outer: Certificates
   let cluster: TlsCluster
@@ -35,8 +37,23 @@ describe.skipIf(isMissing('redis-server', 'a proxy with TLS and ACL') || isMissi
     for (const each of [inner, outer]) each?.remove()
   })
 
-  const tlsOf = ({ caFile, clientCertFile, clientKeyFile }: Certificates) => ({ ca: readFileSync(caFile), cert: readFileSync(clientCertFile), key: readFileSync(clientKeyFile) })
-  const toCluster = (): string[] => ['--tls', '--cacert', inner.caFile, '--cert', inner.clientCertFile, '--key', inner.clientKeyFile, '--user', USER.username, `127.0.0.1:${cluster.ports[0]}`]
+  const tlsOf = ({ caFile, clientCertFile, clientKeyFile }: Certificates) => ({
+    ca: readFileSync(caFile),
+    cert: readFileSync(clientCertFile),
+    key: readFileSync(clientKeyFile),
+  })
+  const toCluster = (): string[] => [
+    '--tls',
+    '--cacert',
+    inner.caFile,
+    '--cert',
+    inner.clientCertFile,
+    '--key',
+    inner.clientKeyFile,
+    '--user',
+    USER.username,
+    `127.0.0.1:${cluster.ports[0]}`,
+  ]
 
   async function proxyWith(args: readonly string[], env: Record<string, string> = {}): Promise<RunningProxy> {
     const proxy = await startProxy([...modeWords, ...args], { REDISCLI_AUTH: USER.password, ...env })
@@ -45,16 +62,29 @@ describe.skipIf(isMissing('redis-server', 'a proxy with TLS and ACL') || isMissi
   }
 
   function clientOf({ port }: RunningProxy, options: RedisOptions): Redis | Cluster {
-    const client = mode === 'single' ? new Redis({ port, host: '127.0.0.1', ...options }) : new Cluster([{ port, host: '127.0.0.1' }], { redisOptions: options, slotsRefreshTimeout: 10_000 })
+    const client =
+      mode === 'single'
+        ? new Redis({ port, host: '127.0.0.1', ...options })
+        : new Cluster([{ port, host: '127.0.0.1' }], { redisOptions: options, slotsRefreshTimeout: 10_000 })
     onTestFinished(() => client.disconnect())
     return client
   }
 
   /** What one PING on a bare connection comes to. */
   async function ping({ port }: RunningProxy, options: RedisOptions): Promise<string> {
-    const client = new Redis({ port, host: '127.0.0.1', ...options, lazyConnect: true, retryStrategy: null, enableReadyCheck: false })
+    const client = new Redis({
+      port,
+      host: '127.0.0.1',
+      ...options,
+      lazyConnect: true,
+      retryStrategy: null,
+      enableReadyCheck: false,
+    })
     const errors: unknown[] = []
-    const reply = await client.on('error', (error) => errors.push(error)).ping().catch((error: unknown) => errors[0] ?? error)
+    const reply = await client
+      .on('error', (error) => errors.push(error))
+      .ping()
+      .catch((error: unknown) => errors[0] ?? error)
     client.disconnect()
     return String(reply)
   }
@@ -76,7 +106,20 @@ describe.skipIf(isMissing('redis-server', 'a proxy with TLS and ACL') || isMissi
   })
 
   it('lends its login only for its own password, and speaks TLS of its own', async () => {
-    const proxy = await proxyWith([...toCluster(), '--listen-user', 'app', '--listen-cert', outer.certFile, '--listen-key', outer.keyFile, '--listen-cacert', outer.caFile], { SLOTSCOPE_PROXY_PASSWORD: '口令' })
+    const proxy = await proxyWith(
+      [
+        ...toCluster(),
+        '--listen-user',
+        'app',
+        '--listen-cert',
+        outer.certFile,
+        '--listen-key',
+        outer.keyFile,
+        '--listen-cacert',
+        outer.caFile,
+      ],
+      { SLOTSCOPE_PROXY_PASSWORD: '口令' },
+    )
     const tls = tlsOf(outer)
     await expectAllKeys(clientOf(proxy, { username: 'app', password: '口令', tls }), 'lent')
     expect(await ping(proxy, { tls })).toMatch(/NOAUTH/)
@@ -85,33 +128,53 @@ describe.skipIf(isMissing('redis-server', 'a proxy with TLS and ACL') || isMissi
     expect(await ping(proxy, { username: 'app', password: '口令' })).not.toBe('PONG')
   })
 
-  it.skipIf(isMissing(SSHD, 'a proxy through an SSH tunnel'))('goes through the tunnel and the address map of a saved connection, and keeps it read-only', async () => {
-    const home = mkdtempSync(join(tmpdir(), 'slotscope-proxy-'))
-    const [ssh, ...relays] = await Promise.all([startSshServer(), ...cluster.ports.map((port) => startRelay(port))])
-    onTestFinished(async () => {
-      await Promise.all([ssh.stop(), ...relays.map((relay) => relay.close())])
-      rmSync(home, { recursive: true })
-    })
-    const at = (port: number) => ({ host: '127.0.0.1', port })
-    const profile = {
-      name: 'far', seeds: [at(relays[0]!.port)], username: USER.username, environment: 'none', readOnly: false, trustsAnnounced: false,
-      tls: { caFile: inner.caFile, certFile: inner.clientCertFile, keyFile: inner.clientKeyFile },
-      tunnel: { ...at(ssh.port), username: ssh.username, keyFile: ssh.keyFile, hostKey: ssh.hostKey },
-      natMap: cluster.ports.map((port, index) => ({ announced: at(port), actual: at(relays[index]!.port) })),
-    } as const
-    new ProfileStore(join(home, 'connections.json')).addAll([profile, { ...profile, name: 'guarded', readOnly: true }])
-    const proxy = await proxyWith(['--connection', 'far', '--lend-login'], { SLOTSCOPE_HOME: home })
-    await expectAllKeys(clientOf(proxy, {}), 'far')
+  it.skipIf(isMissing(SSHD, 'a proxy through an SSH tunnel'))(
+    'goes through the tunnel and the address map of a saved connection, and keeps it read-only',
+    async () => {
+      const home = mkdtempSync(join(tmpdir(), 'slotscope-proxy-'))
+      const [ssh, ...relays] = await Promise.all([startSshServer(), ...cluster.ports.map((port) => startRelay(port))])
+      onTestFinished(async () => {
+        await Promise.all([ssh.stop(), ...relays.map((relay) => relay.close())])
+        rmSync(home, { recursive: true })
+      })
+      const at = (port: number) => ({ host: '127.0.0.1', port })
+      const profile = {
+        name: 'far',
+        seeds: [at(relays[0]!.port)],
+        username: USER.username,
+        environment: 'none',
+        readOnly: false,
+        trustsAnnounced: false,
+        tls: { caFile: inner.caFile, certFile: inner.clientCertFile, keyFile: inner.clientKeyFile },
+        tunnel: { ...at(ssh.port), username: ssh.username, keyFile: ssh.keyFile, hostKey: ssh.hostKey },
+        natMap: cluster.ports.map((port, index) => ({ announced: at(port), actual: at(relays[index]!.port) })),
+      } as const
+      new ProfileStore(join(home, 'connections.json')).addAll([
+        profile,
+        { ...profile, name: 'guarded', readOnly: true },
+      ])
+      const proxy = await proxyWith(['--connection', 'far', '--lend-login'], { SLOTSCOPE_HOME: home })
+      await expectAllKeys(clientOf(proxy, {}), 'far')
 
-    const guarded = clientOf(await proxyWith(['--connection', 'guarded', '--lend-login'], { SLOTSCOPE_HOME: home }), {})
-    await expect(guarded.set('a', 'never')).rejects.toThrow(/read-only/)
-    await expect(guarded.multi().get('a').set('a', 'never').exec()).rejects.toThrow(/EXECABORT/)
-    expect(await guarded.get('a')).toBe('far')
+      const guarded = clientOf(
+        await proxyWith(['--connection', 'guarded', '--lend-login'], { SLOTSCOPE_HOME: home }),
+        {},
+      )
+      await expect(guarded.set('a', 'never')).rejects.toThrow(/read-only/)
+      await expect(guarded.multi().get('a').set('a', 'never').exec()).rejects.toThrow(/EXECABORT/)
+      expect(await guarded.get('a')).toBe('far')
 
-    // Without the forwards nothing is reached, so that was the way.
-    await Promise.all(relays.map((relay) => relay.close()))
-    expect((await slotscope(['proxy', '--port', '0', '--connection', 'far'], { env: { SLOTSCOPE_HOME: home, REDISCLI_AUTH: USER.password } })).code).toBe(1)
-  })
+      // Without the forwards nothing is reached, so that was the way.
+      await Promise.all(relays.map((relay) => relay.close()))
+      expect(
+        (
+          await slotscope(['proxy', '--port', '0', '--connection', 'far'], {
+            env: { SLOTSCOPE_HOME: home, REDISCLI_AUTH: USER.password },
+          })
+        ).code,
+      ).toBe(1)
+    },
+  )
 
   it.each([
     [['--bind', '0.0.0.0', '--lend-login'], 1, 'anybody could reach the cluster'],
@@ -120,7 +183,9 @@ describe.skipIf(isMissing('redis-server', 'a proxy with TLS and ACL') || isMissi
     [['--connection', 'x'], 2, 'not by both'],
     [['--pass', 'wrong'], 1, 'did not accept the user name or password'],
   ])('refuses %j', async (args, exitCode, words) => {
-    const { code, stderr } = await slotscope(['proxy', '--port', '0', ...modeWords, ...toCluster(), ...args], { env: { REDISCLI_AUTH: USER.password } })
+    const { code, stderr } = await slotscope(['proxy', '--port', '0', ...modeWords, ...toCluster(), ...args], {
+      env: { REDISCLI_AUTH: USER.password },
+    })
     expect([code, stderr]).toEqual([exitCode, expect.stringContaining(words)])
   })
 })

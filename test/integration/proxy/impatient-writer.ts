@@ -30,7 +30,9 @@ export class ImpatientWriter {
       if (this.acknowledged.has(value)) latest = Math.max(latest, value)
     }
     const found = new Set(list)
-    for (const [value, atMs] of this.acknowledged) if (!found.has(value) && (atMs < lossFromMs || atMs > lossUntilMs)) faults.push(`${this.key}: the acknowledged ${value} is lost`)
+    for (const [value, atMs] of this.acknowledged)
+      if (!found.has(value) && (atMs < lossFromMs || atMs > lossUntilMs))
+        faults.push(`${this.key}: the acknowledged ${value} is lost`)
     return faults
   }
 
@@ -48,7 +50,8 @@ export class ImpatientWriter {
         if (isDone) await delay(10, this.acknowledged.set(value, performance.now()))
         else [left, this.abandonedCount] = [0, this.abandonedCount + 1]
       }
-      if (random.below(3) === 0 && !client.socket.connecting && !client.socket.writableEnded) client.socket.resetAndDestroy()
+      if (random.below(3) === 0 && !client.socket.connecting && !client.socket.writableEnded)
+        client.socket.resetAndDestroy()
       else client.close()
     }
   }

@@ -8,7 +8,11 @@ import { RawClient } from './raw-client.ts'
 export const MODES = ['single', 'recording'] as const
 
 /** Ends with the test. */
-export async function proxyFor(mode: ProxyMode, args: readonly string[], env: Record<string, string> = {}): Promise<RunningProxy> {
+export async function proxyFor(
+  mode: ProxyMode,
+  args: readonly string[],
+  env: Record<string, string> = {},
+): Promise<RunningProxy> {
   const proxy = await startProxy([...(mode === 'single' ? ['--single'] : []), ...args], env)
   onTestFinished(async () => void (await proxy.process.stop()))
   return proxy
@@ -23,14 +27,17 @@ export function clientAt(port: number): RawClient {
 
 /** Where a client that knows clusters would connect for this node. A single endpoint has one port for all. */
 export function portFor({ port, process }: RunningProxy, node: TestNode): number {
-  const ready = JSON.parse(process.output().split('\n')[0]!) as { nodePorts: { node: { port: number }; port: number }[] }
+  const ready = JSON.parse(process.output().split('\n')[0]!) as {
+    nodePorts: { node: { port: number }; port: number }[]
+  }
   return ready.nodePorts.find((each) => each.node.port === node.port)?.port ?? port
 }
 
 /** The port that CLUSTER NODES names as the owner of a key's slot. */
 export function ownerPortIn(table: string, key: string): number | undefined {
   const slot = keySlot(key)
-  const owns = (line: string): boolean => [...line.matchAll(/ (\d+)-(\d+)/g)].some(([, first, last]) => Number(first) <= slot && slot <= Number(last))
+  const owns = (line: string): boolean =>
+    [...line.matchAll(/ (\d+)-(\d+)/g)].some(([, first, last]) => Number(first) <= slot && slot <= Number(last))
   const port = /:(\d+)@/.exec(table.split('\n').find(owns) ?? '')?.[1]
   return port === undefined ? undefined : Number(port)
 }

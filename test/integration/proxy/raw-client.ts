@@ -24,20 +24,30 @@ export class RawClient {
     }
     this.socket = connect({ host: '127.0.0.1', port, noDelay: true }).setEncoding('latin1')
     // 'close' follows an error.
-    this.socket.on('error', () => undefined).on('end', onEnd).on('close', onEnd).on('drain', () => this.wake()).on('data', (chunk: string) => {
-      cutter.push(chunk, (reply) => this.replies.push(reply.slice(0, -2)))
-      this.wake()
-    })
+    this.socket
+      .on('error', () => undefined)
+      .on('end', onEnd)
+      .on('close', onEnd)
+      .on('drain', () => this.wake())
+      .on('data', (chunk: string) => {
+        cutter.push(chunk, (reply) => this.replies.push(reply.slice(0, -2)))
+        this.wake()
+      })
   }
 
   write(...lines: readonly Line[]): boolean {
-    return this.socket.write(lines.map((line) => requestBytes(typeof line === 'string' ? line.split(' ') : line)).join(''), 'latin1')
+    return this.socket.write(
+      lines.map((line) => requestBytes(typeof line === 'string' ? line.split(' ') : line)).join(''),
+      'latin1',
+    )
   }
 
   /** Writes until the connection is closed or `count` is reached, and never reads. */
   async flood(line: Line, count: number): Promise<void> {
     for (let sent = 0; sent < count && !this.isClosed; sent++) {
-      if (!this.write(line)) while (this.socket.writableNeedDrain && !this.isClosed) await new Promise<void>((resolve) => (this.wake = resolve))
+      if (!this.write(line))
+        while (this.socket.writableNeedDrain && !this.isClosed)
+          await new Promise<void>((resolve) => (this.wake = resolve))
     }
   }
 
@@ -45,7 +55,8 @@ export class RawClient {
   async read(count: number, timeoutMs = 60_000): Promise<string[]> {
     let isLate = false
     const timer = setTimeout(() => ((isLate = true), this.wake()), timeoutMs)
-    while (this.replies.length < count && !this.isClosed && !isLate) await new Promise<void>((resolve) => (this.wake = resolve))
+    while (this.replies.length < count && !this.isClosed && !isLate)
+      await new Promise<void>((resolve) => (this.wake = resolve))
     clearTimeout(timer)
     const replies = this.replies.splice(0, count)
     return Array.from({ length: count }, (_, at) => replies[at] ?? (this.isClosed ? CLOSED : LATE))

@@ -25,11 +25,31 @@ describe.skipIf(isKindMissing('redis-7.4', 'the report of a proxy'))('before one
 
   it('the report names the keys of a refused transaction, and has advice that fits scripts and queues', async () => {
     const proxy = await proxyFor('single', [`127.0.0.1:${node.port}`])
-    await clientAt(proxy.port).say('CLIENT SETINFO lib-name redis-py', 'MULTI', 'SET a 1', 'SET {a}2 1', 'SET b 1', 'EXEC')
-    await clientAt(proxy.port).say('CLIENT SETINFO lib-name ioredis', 'EVAL return 2 bull:q:wait bull:q:meta', 'CLIENT LIST', ...Array.from({ length: 100 }, () => 'LLEN bull:{q}:wait'))
+    await clientAt(proxy.port).say(
+      'CLIENT SETINFO lib-name redis-py',
+      'MULTI',
+      'SET a 1',
+      'SET {a}2 1',
+      'SET b 1',
+      'EXEC',
+    )
+    await clientAt(proxy.port).say(
+      'CLIENT SETINFO lib-name ioredis',
+      'EVAL return 2 bull:q:wait bull:q:meta',
+      'CLIENT LIST',
+      ...Array.from({ length: 100 }, () => 'LLEN bull:{q}:wait'),
+    )
     expect((await proxy.stop()).findings).toEqual([
-      expect.objectContaining({ code: 'crossslot-script', library: 'ioredis', advice: expect.stringContaining('prefix') }),
-      expect.objectContaining({ code: 'crossslot-transaction', example: 'MULTI ... a ... b ... EXEC', setting: 'client.pipeline(transaction=False)' }),
+      expect.objectContaining({
+        code: 'crossslot-script',
+        library: 'ioredis',
+        advice: expect.stringContaining('prefix'),
+      }),
+      expect.objectContaining({
+        code: 'crossslot-transaction',
+        example: 'MULTI ... a ... b ... EXEC',
+        setting: 'client.pipeline(transaction=False)',
+      }),
       expect.objectContaining({ code: 'not-available', example: 'CLIENT LIST' }),
       expect.objectContaining({ code: 'hot-tag', level: 'note', advice: expect.stringContaining('keep the tag') }),
     ])
@@ -59,7 +79,9 @@ describe.skipIf(isKindMissing('redis-7.4', 'the report of a proxy'))('before one
     await until('all are accepted', () => readdirSync(`/proc/${pid}/fd`).length >= socketCount)
     execFileSync('prlimit', ['--pid', String(pid), `--nofile=${socketCount + 5}`])
     const replies = await Promise.all(clients.map((client) => client.ask('SET a 1')))
-    expect(new Set(replies.map((reply) => (/EMFILE|Too many open files/.test(reply) ? 'EMFILE' : reply)))).toEqual(new Set(['+OK', 'EMFILE']))
+    expect(new Set(replies.map((reply) => (/EMFILE|Too many open files/.test(reply) ? 'EMFILE' : reply)))).toEqual(
+      new Set(['+OK', 'EMFILE']),
+    )
     for (const client of clients) client.close()
     await until('it serves again', async () => (await clientAt(proxy.port).ask('SET a 1')) === '+OK')
     expect((await proxy.stop()).outages).toEqual([])
@@ -68,24 +90,55 @@ describe.skipIf(isKindMissing('redis-7.4', 'the report of a proxy'))('before one
   it('a saved connection is taken whole or refused, and a read-only one keeps the order of a subscriber’s replies', async () => {
     const home = mkdtempSync(join(tmpdir(), 'slotscope-proxy-'))
     onTestFinished(() => rmSync(home, { recursive: true }))
-    const saved = { name: 'guarded', seeds: [{ host: '127.0.0.1', port: node.port }], environment: 'none', readOnly: true, trustsAnnounced: false, natMap: [] } as const
+    const saved = {
+      name: 'guarded',
+      seeds: [{ host: '127.0.0.1', port: node.port }],
+      environment: 'none',
+      readOnly: true,
+      trustsAnnounced: false,
+      natMap: [],
+    } as const
     new ProfileStore(join(home, 'connections.json')).addAll([saved, { ...saved, name: 'third', db: 3 }])
     const env = { SLOTSCOPE_HOME: home }
-    const refusalOf = async (...args: string[]): Promise<string> => (await slotscope(['proxy', '--port', '0', '--connection', ...args], { env })).stderr
-    expect([await refusalOf('third'), await refusalOf('guarded', '--tls')]).toEqual([expect.stringContaining('saved with database 3'), expect.stringContaining('its own settings for TLS')])
+    const refusalOf = async (...args: string[]): Promise<string> =>
+      (await slotscope(['proxy', '--port', '0', '--connection', ...args], { env })).stderr
+    expect([await refusalOf('third'), await refusalOf('guarded', '--tls')]).toEqual([
+      expect.stringContaining('saved with database 3'),
+      expect.stringContaining('its own settings for TLS'),
+    ])
     const client = clientAt((await proxyFor('recording', ['--connection', 'guarded'], env)).port)
     await client.say('SUBSCRIBE news', 'UNSUBSCRIBE')
-    expect(await client.say('EXISTS none', 'DEL none', 'PING')).toEqual([':0', expect.stringContaining('DEL was not sent'), '+PONG'])
+    expect(await client.say('EXISTS none', 'DEL none', 'PING')).toEqual([
+      ':0',
+      expect.stringContaining('DEL was not sent'),
+      '+PONG',
+    ])
   })
 
   it('SCAN has cursors of 64 bits, also where the server uses all of them', async () => {
     const HIGH = 2n ** 63n
-    const shifted = (cursor: string, by: bigint): string => ((text) => `$${text.length}\r\n${text}\r\n`)(cursor === '0' ? '0' : String(BigInt(cursor) + by))
+    const shifted = (cursor: string, by: bigint): string =>
+      ((text) => `$${text.length}\r\n${text}\r\n`)(cursor === '0' ? '0' : String(BigInt(cursor) + by))
     const service = createServer((inside) => {
-      const outside = connect(node.port, '127.0.0.1').on('error', () => inside.destroy()).on('close', () => inside.destroy())
-      inside.setEncoding('latin1').on('error', () => outside.destroy()).on('close', () => outside.destroy())
-      inside.on('data', (text: string) => outside.write(text.replace(/(?<=SCAN\r\n)\$\d+\r\n(\d+)\r\n/, (_, cursor: string) => shifted(cursor, -HIGH)), 'latin1'))
-      outside.setEncoding('latin1').on('data', (text: string) => inside.write(text.replace(/(?<=^\*2\r\n)\$\d+\r\n(\d+)\r\n/, (_, cursor: string) => shifted(cursor, HIGH)), 'latin1'))
+      const outside = connect(node.port, '127.0.0.1')
+        .on('error', () => inside.destroy())
+        .on('close', () => inside.destroy())
+      inside
+        .setEncoding('latin1')
+        .on('error', () => outside.destroy())
+        .on('close', () => outside.destroy())
+      inside.on('data', (text: string) =>
+        outside.write(
+          text.replace(/(?<=SCAN\r\n)\$\d+\r\n(\d+)\r\n/, (_, cursor: string) => shifted(cursor, -HIGH)),
+          'latin1',
+        ),
+      )
+      outside.setEncoding('latin1').on('data', (text: string) =>
+        inside.write(
+          text.replace(/(?<=^\*2\r\n)\$\d+\r\n(\d+)\r\n/, (_, cursor: string) => shifted(cursor, HIGH)),
+          'latin1',
+        ),
+      )
     })
     await once(service.listen(0, '127.0.0.1'), 'listening')
     onTestFinished(() => void service.close())

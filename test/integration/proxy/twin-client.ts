@@ -1,7 +1,8 @@
 import { CLOSED, LATE, type Line, RawClient } from './raw-client.ts'
 
 /** The cluster can't serve the command just now. */
-const UNAVAILABLE = /^(\((closed|late)\)|-(MOVED|CLUSTERDOWN|TRYAGAIN|LOADING|READONLY|UNBLOCKED|EXECABORT|ERR .*(may not have run|did not run|127\.0\.0\.1|is closed)))/
+const UNAVAILABLE =
+  /^(\((closed|late)\)|-(MOVED|CLUSTERDOWN|TRYAGAIN|LOADING|READONLY|UNBLOCKED|EXECABORT|ERR .*(may not have run|did not run|127\.0\.0\.1|is closed)))/
 const NO_LOGIN = /^-(NOAUTH|WRONGPASS|ERR AUTH .* without any password|EXECABORT)/
 
 export interface Circumstances {
@@ -24,7 +25,10 @@ export class TwinClient {
 
   /** @returns whether the two are still in the same state @throws if their replies differ in a way that nothing explains */
   async compare(lines: readonly Line[], isLast: boolean, { isFailing, mayLackLogin }: Circumstances): Promise<boolean> {
-    const [ours, real] = await Promise.all([exchange(this.proxied, lines, isLast, isFailing ? 300 : 20_000), exchange(this.direct, lines, isLast, 20_000)])
+    const [ours, real] = await Promise.all([
+      exchange(this.proxied, lines, isLast, isFailing ? 300 : 20_000),
+      exchange(this.direct, lines, isLast, 20_000),
+    ])
     for (const [at, line] of lines.entries()) {
       const [reply, expected] = [comparable(ours[at]!), comparable(real[at]!)]
       this.log.push(`${String(line)} -> ${JSON.stringify(reply)}`)
@@ -33,7 +37,9 @@ export class TwinClient {
       if ((isFailing && UNAVAILABLE.test(ours[at]!)) || (mayLackLogin && NO_LOGIN.test(ours[at]!))) return false
       // The server has closed the connection of a deleted user. AUTH and RESET do what a new connection could.
       if (expected === CLOSED && (/^-/.test(reply) || /^(AUTH|HELLO|RESET)/.test(String(line)))) return false
-      throw new Error(`Directly: ${JSON.stringify(real[at])}. Through the proxy: ${JSON.stringify(ours[at])}\n${this.log.slice(-20).join('\n')}`)
+      throw new Error(
+        `Directly: ${JSON.stringify(real[at])}. Through the proxy: ${JSON.stringify(ours[at])}\n${this.log.slice(-20).join('\n')}`,
+      )
     }
     return !isLast && !this.direct.isClosed
   }

@@ -7,7 +7,19 @@ import type { TribCluster } from '../trib/trib-cluster.ts'
 
 /** Slots 0 to 1499 go from the first primary to the second, in small steps, so that clients meet ASK and TRYAGAIN. */
 export async function reshard(cluster: TribCluster): Promise<void> {
-  const { code, stdout, stderr } = await cluster.trib('reshard', '--from', cluster.ids[0]!, '--to', cluster.ids[1]!, '--slots', '1500', '--pipeline', '2', '--yes', cluster.address(2))
+  const { code, stdout, stderr } = await cluster.trib(
+    'reshard',
+    '--from',
+    cluster.ids[0]!,
+    '--to',
+    cluster.ids[1]!,
+    '--slots',
+    '1500',
+    '--pipeline',
+    '2',
+    '--yes',
+    cluster.address(2),
+  )
   expect(code, stdout + stderr).toBe(0)
 }
 
@@ -17,7 +29,13 @@ async function replicaOf(cluster: TribCluster, index: number): Promise<TestNode>
 }
 
 function untilPrimary(node: TestNode): Promise<unknown> {
-  return until('the replica has taken over', async () => (await node.text('info', 'replication')).includes('role:master') && (await node.text('cluster', 'info')).includes('cluster_state:ok'), 60_000)
+  return until(
+    'the replica has taken over',
+    async () =>
+      (await node.text('info', 'replication')).includes('role:master') &&
+      (await node.text('cluster', 'info')).includes('cluster_state:ok'),
+    60_000,
+  )
 }
 
 /** A primary hands over to its replica. */

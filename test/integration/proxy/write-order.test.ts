@@ -15,7 +15,13 @@ async function start(replicas: number, ...extra: string[]) {
   return { nodes: cluster.nodes, proxy, connect: () => clientAt(proxy.port) }
 }
 
-const setByScript = (key: string, value: string): string[] => ['EVAL', 'return redis.call("SET", KEYS[1], ARGV[1])', '1', key, value]
+const setByScript = (key: string, value: string): string[] => [
+  'EVAL',
+  'return redis.call("SET", KEYS[1], ARGV[1])',
+  '1',
+  key,
+  value,
+]
 
 describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'))('a single endpoint', () => {
   it('runs writes and scripts that have all waited for a failover in the order in which they came', async () => {
@@ -24,22 +30,46 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     await Promise.all(pairs.flat().map((client) => client.ask('GET a')))
     await nodes[2]!.crash()
     await delay(200)
-    const replies = await Promise.all(pairs.map(async ([first, second], at) => {
-      await delay(17 * at)
-      return [await first.ask(at % 2 === 0 ? `SET {a}${at} old` : ['EVAL', 'redis.call("SET", KEYS[1], "old")', '1', `{a}${at}`], 500), await second.ask(`SET {a}${at} new`)]
-    }))
+    const replies = await Promise.all(
+      pairs.map(async ([first, second], at) => {
+        await delay(17 * at)
+        return [
+          await first.ask(
+            at % 2 === 0 ? `SET {a}${at} old` : ['EVAL', 'redis.call("SET", KEYS[1], "old")', '1', `{a}${at}`],
+            500,
+          ),
+          await second.ask(`SET {a}${at} new`),
+        ]
+      }),
+    )
     await Promise.all(pairs.map(([first]) => first.read(1)))
-    expect([replies, await connect().say(...pairs.map((_, at) => `GET {a}${at}`))]).toEqual([pairs.map(() => [LATE, '+OK']), pairs.map(() => '$3\r\nnew')])
+    expect([replies, await connect().say(...pairs.map((_, at) => `GET {a}${at}`))]).toEqual([
+      pairs.map(() => [LATE, '+OK']),
+      pairs.map(() => '$3\r\nnew'),
+    ])
   })
 
   it('lets nothing that has waited for a stopped node undo a later write', async () => {
     const { nodes, connect } = await start(0, '--cluster-node-timeout', '60000')
     const { child } = nodes[2]!.process
     onTestFinished(() => void child.kill('SIGCONT'))
-    const cases = [['a', false, 'SET a old'], ['a', true, 'MULTI', 'SET a old', 'EXEC'], ['c', true, 'DEL a c'], ['c', true, 'MSET a x c old'], ['c', true, 'GET a', 'APPEND c old'], ['c', true, 'XREAD STREAMS a{a} 0', 'SET c old'], ['c', true, 'GET a', 'SORT {c}none STORE c'], ['c', true, 'GET a', ['EVAL', 'redis.call("DEL", KEYS[1])', '1', 'c']], ['a', false, 'FLUSHALL']] as const
+    const cases = [
+      ['a', false, 'SET a old'],
+      ['a', true, 'MULTI', 'SET a old', 'EXEC'],
+      ['c', true, 'DEL a c'],
+      ['c', true, 'MSET a x c old'],
+      ['c', true, 'GET a', 'APPEND c old'],
+      ['c', true, 'XREAD STREAMS a{a} 0', 'SET c old'],
+      ['c', true, 'GET a', 'SORT {c}none STORE c'],
+      ['c', true, 'GET a', ['EVAL', 'redis.call("DEL", KEYS[1])', '1', 'c']],
+      ['a', false, 'FLUSHALL'],
+    ] as const
     for (const [key, hasLinks, ...lines] of [...cases, ...cases]) {
       const [first, second] = [connect(), connect()]
-      await Promise.all([first.say(...(hasLinks ? ['GET a', 'GET b', 'GET c'] : ['GET b'])), second.say('GET a', 'GET b', 'GET c')])
+      await Promise.all([
+        first.say(...(hasLinks ? ['GET a', 'GET b', 'GET c'] : ['GET b'])),
+        second.say('GET a', 'GET b', 'GET c'),
+      ])
       child.kill('SIGSTOP')
       first.write(...lines)
       await delay(500)
@@ -61,7 +91,10 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     await delay(500)
     await other.say(setByScript('c', 'new'), 'INCR {c}count')
     child.kill('SIGCONT')
-    expect([(await held.read(3)).slice(1), await other.ask('GET c')]).toEqual([[expect.stringMatching(/^-TRYAGAIN/), ':2'], '$3\r\nnew'])
+    expect([(await held.read(3)).slice(1), await other.ask('GET c')]).toEqual([
+      [expect.stringMatching(/^-TRYAGAIN/), ':2'],
+      '$3\r\nnew',
+    ])
   })
 
   it('runs all scripts that have waited for their own shard before a later one', async () => {
@@ -76,7 +109,10 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     other.write(setByScript('a', 'new'))
     await delay(200)
     child.kill('SIGCONT')
-    expect([new Set([...(await held.read(20)), ...(await other.read(1))]), await other.ask('GET a')]).toEqual([new Set(['+OK']), '$3\r\nnew'])
+    expect([new Set([...(await held.read(20)), ...(await other.read(1))]), await other.ask('GET a')]).toEqual([
+      new Set(['+OK']),
+      '$3\r\nnew',
+    ])
   })
 
   it('lets the end of a long pipeline undo no later write, although no node is slow', async () => {
@@ -87,7 +123,10 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     await until('it is under way', () => loader.replies.length > 100)
     await delay(200)
     expect(await writer.ask('SET c new')).toBe('+OK')
-    expect([new Set((await loader.read(count + 1)).slice(0, count)), await writer.ask('GET c')]).toEqual([new Set(['+OK']), '$3\r\nnew'])
+    expect([new Set((await loader.read(count + 1)).slice(0, count)), await writer.ask('GET c')]).toEqual([
+      new Set(['+OK']),
+      '$3\r\nnew',
+    ])
   })
 
   it('dates the end of a pipeline that it has not read yet by when it stopped reading', async () => {
@@ -106,29 +145,46 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
 
   it('lets no library that has waited for a failover replace a later one', async () => {
     const { nodes, connect } = await start(1)
-    const load = (at: number, text: string): string[] => ['FUNCTION', 'LOAD', 'REPLACE', `#!lua name=l${at}\nredis.register_function('f${at}', function() return '${text}' end)`]
+    const load = (at: number, text: string): string[] => [
+      'FUNCTION',
+      'LOAD',
+      'REPLACE',
+      `#!lua name=l${at}\nredis.register_function('f${at}', function() return '${text}' end)`,
+    ]
     const pairs = Array.from({ length: 10 }, () => [connect(), connect()] as const)
     await nodes[2]!.crash()
     pairs.forEach(([first], at) => first.write(load(at, 'old')))
     await delay(500)
     const later = await Promise.all(pairs.map(([, second], at) => second.ask(load(at, 'new'))))
     await Promise.all(pairs.map(([first]) => first.read(1)))
-    expect([later, await connect().say(...pairs.map((_, at) => `FCALL f${at} 1 a`))]).toEqual([pairs.map((_, at) => `$2\r\nl${at}`), pairs.map(() => '$3\r\nnew')])
+    expect([later, await connect().say(...pairs.map((_, at) => `FCALL f${at} 1 a`))]).toEqual([
+      pairs.map((_, at) => `$2\r\nl${at}`),
+      pairs.map(() => '$3\r\nnew'),
+    ])
   })
 
-  it.skipIf(isKindMissing('valkey-9.0', 'a proxy before a busy node'))('runs nothing in database 0 that follows a SELECT which a busy node has refused', async () => {
-    const cluster = await TribCluster.start('valkey-9.0', { primaries: 3, extra: ['--cluster-databases', '4', '--busy-reply-threshold', '50', '--cluster-node-timeout', '60000'] })
-    onTestFinished(() => cluster.stop())
-    const { port } = await proxyFor('single', [cluster.address(0)])
-    const [client, direct] = [clientAt(port), clientAt(cluster.nodes[0]!.port)]
-    await client.ask('GET b')
-    await cluster.nodes[2]!.call('set', 'a', 'kept')
-    direct.write(['EVAL', 'while true do end', '0'])
-    await delay(300)
-    const replies = await client.say('SELECT 3', 'SET a scratch')
-    await cluster.nodes[0]!.call('script', 'kill')
-    expect([replies, await cluster.nodes[2]!.call('get', 'a')]).toEqual([[expect.stringMatching(/^-BUSY/), CLOSED], 'kept'])
-  })
+  it.skipIf(isKindMissing('valkey-9.0', 'a proxy before a busy node'))(
+    'runs nothing in database 0 that follows a SELECT which a busy node has refused',
+    async () => {
+      const cluster = await TribCluster.start('valkey-9.0', {
+        primaries: 3,
+        extra: ['--cluster-databases', '4', '--busy-reply-threshold', '50', '--cluster-node-timeout', '60000'],
+      })
+      onTestFinished(() => cluster.stop())
+      const { port } = await proxyFor('single', [cluster.address(0)])
+      const [client, direct] = [clientAt(port), clientAt(cluster.nodes[0]!.port)]
+      await client.ask('GET b')
+      await cluster.nodes[2]!.call('set', 'a', 'kept')
+      direct.write(['EVAL', 'while true do end', '0'])
+      await delay(300)
+      const replies = await client.say('SELECT 3', 'SET a scratch')
+      await cluster.nodes[0]!.call('script', 'kill')
+      expect([replies, await cluster.nodes[2]!.call('get', 'a')]).toEqual([
+        [expect.stringMatching(/^-BUSY/), CLOSED],
+        'kept',
+      ])
+    },
+  )
 
   it('scans a node again whose connection has broken', async () => {
     const { nodes, connect } = await start(0)
@@ -137,18 +193,27 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     const [, cursor, keys] = /^\*2\r\n\$\d+\r\n(\d+)\r\n(.*)$/s.exec(await client.ask('SCAN 0'))!
     await nodes[0]!.call('client', 'kill', 'type', 'normal')
     await delay(100)
-    expect([keys, await client.ask(`SCAN ${cursor}`)]).toEqual([expect.stringContaining('{b}'), expect.stringContaining(keys!)])
+    expect([keys, await client.ask(`SCAN ${cursor}`)]).toEqual([
+      expect.stringContaining('{b}'),
+      expect.stringContaining(keys!),
+    ])
   })
 
   it('tells the members of one key apart in a long pipeline', async () => {
     const { connect } = await start(0)
     const [loader, writer] = [connect(), connect()]
     const count = 5000
-    loader.write(...Array.from({ length: count }, (_, at) => [`SET a ${at}`, `ZADD c NX ${at} user${at}`]).flat(), 'ZADD c 1 shared')
+    loader.write(
+      ...Array.from({ length: count }, (_, at) => [`SET a ${at}`, `ZADD c NX ${at} user${at}`]).flat(),
+      'ZADD c 1 shared',
+    )
     await until('it is under way', () => loader.replies.length > 100)
     await delay(150)
     expect(await writer.ask('ZADD c 2 shared')).toMatch(/^:/)
-    expect([new Set((await loader.read(2 * count + 1)).slice(0, -1)), await writer.ask('ZSCORE c shared')]).toEqual([new Set(['+OK', ':1']), '$1\r\n2'])
+    expect([new Set((await loader.read(2 * count + 1)).slice(0, -1)), await writer.ask('ZSCORE c shared')]).toEqual([
+      new Set(['+OK', ':1']),
+      '$1\r\n2',
+    ])
   })
 
   it('runs SORT with STORE before a later write to its destination, while their slot moves', async () => {
@@ -156,14 +221,21 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     const [from, to] = [nodes[0]!, nodes[1]!]
     const ids = await Promise.all([from, to].map((node) => node.text('cluster', 'myid')))
     const move = (key: string): Promise<unknown> => from.call('migrate', '127.0.0.1', to.port, key, 0, 5000)
-    await Promise.all([from.call('rpush', '{b}src', 2, 1), from.call('rpush', '{b}dst', 'old'), to.call('cluster', 'setslot', 3300, 'importing', ids[0]!)])
+    await Promise.all([
+      from.call('rpush', '{b}src', 2, 1),
+      from.call('rpush', '{b}dst', 'old'),
+      to.call('cluster', 'setslot', 3300, 'importing', ids[0]!),
+    ])
     await from.call('cluster', 'setslot', 3300, 'migrating', ids[1]!)
     await move('{b}src')
     const replies = connect().say('SORT {b}src STORE {b}dst', 'RPUSH {b}dst last')
     await delay(300)
     await move('{b}dst')
     for (const node of [to, from]) await node.call('cluster', 'setslot', 3300, 'node', ids[1]!)
-    expect([await replies, await to.call('lrange', '{b}dst', 0, -1)]).toEqual([[':2', ':3'], ['1', '2', 'last']])
+    expect([await replies, await to.call('lrange', '{b}dst', 0, -1)]).toEqual([
+      [':2', ':3'],
+      ['1', '2', 'last'],
+    ])
   })
 
   it('takes no key of a transaction to the new node of a slot because a watched one is there', async () => {
@@ -173,7 +245,10 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     await Promise.all([from.call('set', '{b}balance', 100), to.call('cluster', 'setslot', 3300, 'importing', ids[0]!)])
     await from.call('cluster', 'setslot', 3300, 'migrating', ids[1]!)
     const client = connect()
-    expect([(await client.say('WATCH {b}frozen', 'MULTI', 'INCR {b}balance', 'EXEC'))[3], await to.call('dbsize')]).toEqual(['*-1', 0])
+    expect([
+      (await client.say('WATCH {b}frozen', 'MULTI', 'INCR {b}balance', 'EXEC'))[3],
+      await to.call('dbsize'),
+    ]).toEqual(['*-1', 0])
     expect((await client.say('WATCH {b}new', 'MULTI', 'INCR {b}new', 'EXEC'))[3]).toBe('*1\r\n:1')
   })
 
@@ -187,27 +262,37 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     child.kill('SIGSTOP')
     held.write('GET a', 'DEL {c}work', 'SET c old', 'HSET {c}session seen 1')
     await delay(500)
-    await other.say('RPUSH {c}jobs job', ['EVAL', 'redis.call("SET", KEYS[1], "new") return redis.error_reply("LIMIT")', '1', 'c'], 'EXPIRE {c}session 0')
+    await other.say(
+      'RPUSH {c}jobs job',
+      ['EVAL', 'redis.call("SET", KEYS[1], "new") return redis.error_reply("LIMIT")', '1', 'c'],
+      'EXPIRE {c}session 0',
+    )
     await worker.read(1)
     child.kill('SIGCONT')
     await held.read(4)
     expect(await other.say('LLEN {c}work', 'GET c', 'EXISTS {c}session')).toEqual([':1', '$3\r\nnew', ':0'])
   })
 
-  it.skipIf(isKindMissing('valkey-9', 'a proxy before two versions'))('keeps the order of a command that only a newer node knows', async () => {
-    const cluster = await TribCluster.start(['redis-7.2', 'valkey-9', 'redis-7.2'], { primaries: 3, extra: ['--cluster-node-timeout', '60000'] })
-    onTestFinished(() => cluster.stop())
-    const { port } = await proxyFor('single', [cluster.address(0)])
-    const [held, other, { child }] = [clientAt(port), clientAt(port), cluster.nodes[2]!.process]
-    onTestFinished(() => void child.kill('SIGCONT'))
-    child.kill('SIGSTOP')
-    held.write('GET a', 'HSET c f old')
-    await delay(500)
-    expect(await other.ask('HSETEX c FIELDS 1 f new')).toBe(':1')
-    child.kill('SIGCONT')
-    await held.read(2)
-    expect(await other.ask('HGET c f')).toBe('$3\r\nnew')
-  })
+  it.skipIf(isKindMissing('valkey-9', 'a proxy before two versions'))(
+    'keeps the order of a command that only a newer node knows',
+    async () => {
+      const cluster = await TribCluster.start(['redis-7.2', 'valkey-9', 'redis-7.2'], {
+        primaries: 3,
+        extra: ['--cluster-node-timeout', '60000'],
+      })
+      onTestFinished(() => cluster.stop())
+      const { port } = await proxyFor('single', [cluster.address(0)])
+      const [held, other, { child }] = [clientAt(port), clientAt(port), cluster.nodes[2]!.process]
+      onTestFinished(() => void child.kill('SIGCONT'))
+      child.kill('SIGSTOP')
+      held.write('GET a', 'HSET c f old')
+      await delay(500)
+      expect(await other.ask('HSETEX c FIELDS 1 f new')).toBe(':1')
+      child.kill('SIGCONT')
+      await held.read(2)
+      expect(await other.ask('HGET c f')).toBe('$3\r\nnew')
+    },
+  )
 
   it('runs nothing alone that follows a MULTI or WATCH which a full node has turned away', async () => {
     const { nodes, connect } = await start(0)
@@ -216,9 +301,17 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     await linked.ask('GET a')
     await fill(0)
     expect(await connect().say('MULTI', 'INCR a', 'EXEC')).toEqual(['+OK', '+QUEUED', '*1\r\n:1'])
-    expect(await linked.say('WATCH b', 'MULTI', 'INCR a', 'EXEC')).toEqual([expect.stringContaining('max number'), '+OK', '+QUEUED', '*-1'])
+    expect(await linked.say('WATCH b', 'MULTI', 'INCR a', 'EXEC')).toEqual([
+      expect.stringContaining('max number'),
+      '+OK',
+      '+QUEUED',
+      '*-1',
+    ])
     await Promise.all([fill(1), fill(2)])
-    expect([await connect().say('MULTI', 'INCR a'), await nodes[2]!.call('get', 'a')]).toEqual([[expect.stringContaining('max number'), CLOSED], '1'])
+    expect([await connect().say('MULTI', 'INCR a'), await nodes[2]!.call('get', 'a')]).toEqual([
+      [expect.stringContaining('max number'), CLOSED],
+      '1',
+    ])
   })
 
   it('ends a FLUSHALL that waits for a shard once others have written', async () => {
@@ -230,16 +323,26 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     await until('the other shards are empty', async () => (await nodes[1]!.call('dbsize')) === 0)
     await delay(300)
     expect(await writer.say('SET c new', 'SET a new')).toEqual(['+OK', '+OK'])
-    expect([await flusher.read(1), await writer.say('GET c', 'GET a')]).toEqual([[expect.stringContaining('may have run in part')], ['$3\r\nnew', '$3\r\nnew']])
+    expect([await flusher.read(1), await writer.say('GET c', 'GET a')]).toEqual([
+      [expect.stringContaining('may have run in part')],
+      ['$3\r\nnew', '$3\r\nnew'],
+    ])
   })
 
   it('lets no refused write affect a client that has half-closed', async () => {
     const { nodes, connect } = await start(0, '--user', 'reader', 'on', '>pw', '~*', '+@read')
     const [loader, reader] = [connect(), connect()]
     await reader.ask('AUTH reader pw')
-    const sent = loader.sayLast(...Array.from({ length: 600 }, () => ['EVAL', 'for n = 1, 2e6 do end', '1', 'a']), 'SET c loaded')
+    const sent = loader.sayLast(
+      ...Array.from({ length: 600 }, () => ['EVAL', 'for n = 1, 2e6 do end', '1', 'a']),
+      'SET c loaded',
+    )
     await until('its first command is answered', () => loader.replies.length > 1)
-    expect([await reader.ask('SET c x'), (await sent).at(-1), await nodes[1]!.call('get', 'c')]).toEqual([expect.stringMatching(/^-NOPERM/), '+OK', 'loaded'])
+    expect([await reader.ask('SET c x'), (await sent).at(-1), await nodes[1]!.call('get', 'c')]).toEqual([
+      expect.stringMatching(/^-NOPERM/),
+      '+OK',
+      'loaded',
+    ])
   })
 
   it('refuses nothing of a long pipeline because other clients wait or write', async () => {
@@ -250,7 +353,10 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     onTestFinished(() => clearInterval(writing))
     const replies = new Set<string>()
     for (let batch = 0; batch < 4; batch++) {
-      for (const reply of await loader.say(...Array.from({ length: 50_000 }, (_, at) => `SET {a}:session:0123456789abcdef:${batch}:${at} v`))) replies.add(reply)
+      for (const reply of await loader.say(
+        ...Array.from({ length: 50_000 }, (_, at) => `SET {a}:session:0123456789abcdef:${batch}:${at} v`),
+      ))
+        replies.add(reply)
     }
     expect(replies).toEqual(new Set(['+OK']))
   })
@@ -261,20 +367,33 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     const [late, writer] = [clientAt(port), clientAt(port)]
     await late.ask(['SET', '{a}large', 'x'.repeat(10_000)])
     late.socket.pause()
-    const lines = [...Array.from({ length: 4000 }, () => 'GET {a}large'), 'GET b', 'HELLO 2', 'ECHO last', setByScript('a', 'old')]
+    const lines = [
+      ...Array.from({ length: 4000 }, () => 'GET {a}large'),
+      'GET b',
+      'HELLO 2',
+      'ECHO last',
+      setByScript('a', 'old'),
+    ]
     late.write(...lines)
     await delay(1500)
     expect(await writer.ask(setByScript('a', 'new'))).toBe('+OK')
     late.socket.resume()
     const [other, hello, echo] = (await late.read(lines.length)).slice(-4)
-    expect([other, hello, echo]).toEqual([mode === 'single' ? '$-1' : expect.stringMatching(/^-MOVED/), expect.stringContaining('version'), '$4\r\nlast'])
+    expect([other, hello, echo]).toEqual([
+      mode === 'single' ? '$-1' : expect.stringMatching(/^-MOVED/),
+      expect.stringContaining('version'),
+      '$4\r\nlast',
+    ])
     expect([await writer.ask('GET a'), await late.ask('PING')]).toEqual(['$3\r\nnew', '+PONG'])
   })
 
   it('holds no write back for one with many other keys of its slot', async () => {
     const { nodes, connect } = await start(0)
     const ids = await Promise.all(nodes.map((node) => node.text('cluster', 'myid')))
-    await Promise.all([nodes[0]!.call('mset', '{b}0', 'v', '{b}other', 'v'), nodes[1]!.call('cluster', 'setslot', 3300, 'importing', ids[0]!)])
+    await Promise.all([
+      nodes[0]!.call('mset', '{b}0', 'v', '{b}other', 'v'),
+      nodes[1]!.call('cluster', 'setslot', 3300, 'importing', ids[0]!),
+    ])
     await nodes[0]!.call('cluster', 'setslot', 3300, 'migrating', ids[1]!)
     connect().write(['DEL', ...Array.from({ length: 21 }, (_, at) => `{b}${at}`)])
     await delay(300)

@@ -12,7 +12,10 @@ let said: (answer: string) => string
 
 beforeEach(async () => {
   said = (answer) => answer
-  servers = [await ScriptedServer.start((command) => bulk(answerOf(command, PRIMARY))), await ScriptedServer.start((command) => bulk(said(answerOf(command, REPLICA))))]
+  servers = [
+    await ScriptedServer.start((command) => bulk(answerOf(command, PRIMARY))),
+    await ScriptedServer.start((command) => bulk(said(answerOf(command, REPLICA)))),
+  ]
 })
 
 afterEach(() => {
@@ -33,20 +36,37 @@ function bulk(text: string): string {
   return `$${text.length}\r\n${text}\r\n`
 }
 
-const agreed = (timeoutMs: number, onAgreed?: (nodes: number) => void) => untilAgreed(servers.map(({ port }) => ({ host: '127.0.0.1', port })), { timeoutMs, signal, onAgreed })
+const agreed = (timeoutMs: number, onAgreed?: (nodes: number) => void) =>
+  untilAgreed(
+    servers.map(({ port }) => ({ host: '127.0.0.1', port })),
+    { timeoutMs, signal, onAgreed },
+  )
 
 describe('a sandbox is not ready', () => {
   it.each([
     ['while a node has not heard from another', '0 1700000000000', '0 0', `has not heard from ${PRIMARY} yet`],
-    ['while a replica lacks its primary’s data', 'master_link_status:up', 'master_link_status:down', "does not have its primary's data yet"],
+    [
+      'while a replica lacks its primary’s data',
+      'master_link_status:up',
+      'master_link_status:down',
+      "does not have its primary's data yet",
+    ],
     ['while a node says that the cluster is down', 'cluster_state:ok', 'cluster_state:fail', 'says cluster_state:fail'],
     ['while a node suspects another', 'master -', 'master,fail? -', `sees ${PRIMARY} as master,fail?`],
     ['while slots are served by nobody', '0-16383', '0-16382', 'sees 16383 of 16384 slots served'],
-    ['while a node knows one that is not of the sandbox', '0-16383\n', `0-16383\n${'c'.repeat(40)} 127.0.0.1:1@2 slave ${PRIMARY} 0 1700000000000 1 connected\n`, 'knows 3 of 2 nodes'],
+    [
+      'while a node knows one that is not of the sandbox',
+      '0-16383\n',
+      `0-16383\n${'c'.repeat(40)} 127.0.0.1:1@2 slave ${PRIMARY} 0 1700000000000 1 connected\n`,
+      'knows 3 of 2 nodes',
+    ],
     ['while two nodes tell different roles', 'myself,slave', 'myself,master', 'tell different slot tables'],
   ])('%s', async (_, truth, instead, reason) => {
     said = (answer) => answer.replace(truth, instead)
-    await expect(agreed(0)).rejects.toMatchObject({ code: 'TIMEOUT', message: expect.stringContaining(reason) as string })
+    await expect(agreed(0)).rejects.toMatchObject({
+      code: 'TIMEOUT',
+      message: expect.stringContaining(reason) as string,
+    })
   })
 })
 
@@ -56,5 +76,8 @@ it('a sandbox is ready as soon as the last doubt is gone, and tells who is who',
   const steps: number[] = []
   const nodes = await agreed(20_000, (count) => steps.push(count))
   expect(steps).toEqual([1, 1, 2])
-  expect(nodes).toEqual([{ port: servers[0]!.port, nodeId: PRIMARY, role: 'primary' }, { port: servers[1]!.port, nodeId: REPLICA, role: 'replica' }])
+  expect(nodes).toEqual([
+    { port: servers[0]!.port, nodeId: PRIMARY, role: 'primary' },
+    { port: servers[1]!.port, nodeId: REPLICA, role: 'replica' },
+  ])
 })

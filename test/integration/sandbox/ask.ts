@@ -8,7 +8,11 @@ export function ask(port: number, ...args: string[]): Promise<string> {
 }
 
 export async function askAs(credentials: Credentials | undefined, port: number, ...args: string[]): Promise<string> {
-  const connection = await NodeConnection.open({ address: { host: '127.0.0.1', port }, credentials, commandTimeoutMs: 5000 })
+  const connection = await NodeConnection.open({
+    address: { host: '127.0.0.1', port },
+    credentials,
+    commandTimeoutMs: 5000,
+  })
   try {
     const reply = await connection.send(args)
     return reply.type === 'error' ? reply.message : (replyBytes(reply) ?? reply.type)

@@ -18,9 +18,19 @@ beforeEach(async () => {
   const folder = takeDataFolder('lab', root)
   control = await openControl(folder.path, 'id', (request) => {
     asked.push(request)
-    return request.node === '9' ? Promise.reject(new SandboxRefusal('NOT_FOUND', 'no node is called "9"')) : Promise.resolve()
+    return request.node === '9'
+      ? Promise.reject(new SandboxRefusal('NOT_FOUND', 'no node is called "9"'))
+      : Promise.resolve()
   })
-  folder.describe({ name: 'lab', engine: 'embedded', masters: 3, replicas: 1, ports: [7000], keep: false, control: control.path })
+  folder.describe({
+    name: 'lab',
+    engine: 'embedded',
+    masters: 3,
+    replicas: 1,
+    ports: [7000],
+    keep: false,
+    control: control.path,
+  })
 })
 
 afterEach(() => {
@@ -39,18 +49,24 @@ describe('driving a sandbox from another process', () => {
   })
 
   it('says which sandboxes there are when the name is unknown', async () => {
-    await expect(controlSandbox('lob', { verb: 'stop' }, root)).rejects.toMatchObject({ code: 'NOT_FOUND', message: expect.stringContaining('running: "lab"') })
+    await expect(controlSandbox('lob', { verb: 'stop' }, root)).rejects.toMatchObject({
+      code: 'NOT_FOUND',
+      message: expect.stringContaining('running: "lab"'),
+    })
   })
 
-  it.each(['nonsense', '{}', '{"verb":"constructor"}', '[]', 'null', 'x'.repeat(10_000)])('is refused for the line %.20s', async (line) => {
-    const answer = await new Promise<string>((resolve, reject) => {
-      const socket = connect(control.path, () => socket.write(`${line}\n`))
-      socket.once('error', reject)
-      socket.setEncoding('utf8').once('data', (text: string) => resolve(text))
-    })
-    expect(JSON.parse(answer)).toEqual({ ok: false, message: 'not a control request' })
-    expect(asked).toEqual([])
-  })
+  it.each(['nonsense', '{}', '{"verb":"constructor"}', '[]', 'null', 'x'.repeat(10_000)])(
+    'is refused for the line %.20s',
+    async (line) => {
+      const answer = await new Promise<string>((resolve, reject) => {
+        const socket = connect(control.path, () => socket.write(`${line}\n`))
+        socket.once('error', reject)
+        socket.setEncoding('utf8').once('data', (text: string) => resolve(text))
+      })
+      expect(JSON.parse(answer)).toEqual({ ok: false, message: 'not a control request' })
+      expect(asked).toEqual([])
+    },
+  )
 
   it('works where the folder’s path is too long for a socket', async () => {
     const deep = join(root, 'x'.repeat(120))

@@ -56,7 +56,10 @@ function spec(port: number, does = 'run'): NodeSpec {
 
 describe('embedded nodes in threads', () => {
   it('are refused by name of the port when it is in use', async () => {
-    await expect(openHost(1).start(spec(7000, 'refuse'))).rejects.toMatchObject({ code: 'PORT_IN_USE', message: expect.stringContaining('7000') })
+    await expect(openHost(1).start(spec(7000, 'refuse'))).rejects.toMatchObject({
+      code: 'PORT_IN_USE',
+      message: expect.stringContaining('7000'),
+    })
   })
 
   it('that crash are told of with the reason; asked-for ends are not', async () => {

@@ -27,12 +27,20 @@ afterEach(async () => {
 
 /** @returns the ports of the nodes */
 async function start(options: SandboxOptions): Promise<[number, number, number, number, number, number]> {
-  sandbox = await startSandbox({ name: 'lab', folder: join(folder, 'sandboxes'), port: await freePortRow(6), relay: true, ...options })
+  sandbox = await startSandbox({
+    name: 'lab',
+    folder: join(folder, 'sandboxes'),
+    port: await freePortRow(6),
+    relay: true,
+    ...options,
+  })
   return sandbox.nodes.map(({ port }) => port) as never
 }
 
-const ask = (port: number, ...args: (string | number)[]): Promise<string> => askAt({ port, tls: sandbox.tls, password: sandbox.password }, ...args)
-const untilAnswer = (port: number, args: string, answer: RegExp): Promise<unknown> => until(`${port} answers ${args} with ${answer}`, async () => answer.test(await ask(port, ...args.split(' '))))
+const ask = (port: number, ...args: (string | number)[]): Promise<string> =>
+  askAt({ port, tls: sandbox.tls, password: sandbox.password }, ...args)
+const untilAnswer = (port: number, args: string, answer: RegExp): Promise<unknown> =>
+  until(`${port} answers ${args} with ${answer}`, async () => answer.test(await ask(port, ...args.split(' '))))
 
 describe.each(['embedded', 'redis-server'] as const)('faults of %s nodes', { timeout: 90_000 }, (engine) => {
   const test = it.skipIf(engine === 'redis-server' && isMissing(engine, 'faults of real servers'))
@@ -54,7 +62,10 @@ describe.each(['embedded', 'redis-server'] as const)('faults of %s nodes', { tim
     const [primary, replica] = await start({ engine, mode: 'replication', replicas: 1 })
     const client = await connectTo({ host: '127.0.0.1', port: primary }, 30_000)
     // redis-server sends a new replica nothing before its first confirmation.
-    await client.pipeline([['SET', KEY, 'first'], ['WAIT', '1', '20000']])
+    await client.pipeline([
+      ['SET', KEY, 'first'],
+      ['WAIT', '1', '20000'],
+    ])
     await sandbox.cut(replica, { oneWay: true })
     await client.send(['SET', KEY, 'there'])
     await untilAnswer(replica, `GET ${KEY}`, /there/)
@@ -80,7 +91,10 @@ describe.each(['embedded', 'redis-server'] as const)('faults of %s nodes', { tim
 
   test('a paused node answers nobody, and catches up when it goes on', async () => {
     const [primary, replica] = await start({ engine, mode: 'replication', replicas: 1 })
-    const [reader, writer] = [await connectTo({ host: '127.0.0.1', port: replica }, 30_000), await connectTo({ host: '127.0.0.1', port: primary }, 30_000)]
+    const [reader, writer] = [
+      await connectTo({ host: '127.0.0.1', port: replica }, 30_000),
+      await connectTo({ host: '127.0.0.1', port: primary }, 30_000),
+    ]
     await sandbox.pause(replica)
     const answers = [reader.send(['ECHO', 'first']), reader.send(['ECHO', 'second'])]
     await writer.send(['SET', KEY, 'meanwhile'])
@@ -95,7 +109,10 @@ describe.each(['embedded', 'redis-server'] as const)('faults of %s nodes', { tim
     for (const client of [reader, writer]) client.close()
   })
 
-  test.each([['cut', 'heal'], ['pause', 'resume']] as const)('after a %s, a cluster replaces the primary and takes it back as a replica', async (fault, cure) => {
+  test.each([
+    ['cut', 'heal'],
+    ['pause', 'resume'],
+  ] as const)('after a %s, a cluster replaces the primary and takes it back as a replica', async (fault, cure) => {
     const [primary] = await start({ engine, nodeTimeoutMs: 1500 })
     await ask(primary, 'SET', KEY, 'kept')
     await until('its replica has the key', async () => /offset=[1-9]/.test(await ask(primary, 'INFO', 'replication')))
@@ -110,7 +127,16 @@ describe.each(['embedded', 'redis-server'] as const)('faults of %s nodes', { tim
   test('sentinels replace a primary that is cut off', async () => {
     const [primary, , , sentinel] = await start({ engine, mode: 'sentinel', nodeTimeoutMs: 1000 })
     await sandbox.cut(primary)
-    await until('they name another primary', async () => /^127\.0\.0\.1 \d+$/.test(await ask(sentinel, 'SENTINEL', 'get-master-addr-by-name', 'mymaster').then((named) => named.replace(String(primary), ''))), 60_000)
+    await until(
+      'they name another primary',
+      async () =>
+        /^127\.0\.0\.1 \d+$/.test(
+          await ask(sentinel, 'SENTINEL', 'get-master-addr-by-name', 'mymaster').then((named) =>
+            named.replace(String(primary), ''),
+          ),
+        ),
+      60_000,
+    )
     expect(await ask(primary, 'ROLE')).toMatch(/^master/)
     await sandbox.heal()
     await untilAnswer(primary, 'ROLE', /^slave 127\.0\.0\.1 /)
@@ -122,7 +148,10 @@ describe.each(['embedded', 'redis-server'] as const)('faults of %s nodes', { tim
     await ask(primary, 'SET', KEY, 'kept')
     await sandbox.restartEmpty(primary)
     expect([await ask(primary, 'CLUSTER', 'MYID'), await ask(primary, 'DBSIZE')]).toEqual([id, '0'])
-    const files = readdirSync(join(folder, 'sandboxes', 'lab', `node-${primary}`), { recursive: true, encoding: 'utf8' })
+    const files = readdirSync(join(folder, 'sandboxes', 'lab', `node-${primary}`), {
+      recursive: true,
+      encoding: 'utf8',
+    })
     expect(files.filter((name) => /^set-aside-.*(dump\.rdb|manifest)$/.test(name))).toHaveLength(2)
   })
 
@@ -148,19 +177,27 @@ describe('faults that only built-in nodes have', () => {
     await untilAnswer(primary, `SET ${KEY} 2`, /^OK$/)
   })
 
-  it.each([false, true])('a node with a full disk is not stopped in an orderly way, for it would lose its keys (kept: %s)', async (keep) => {
-    const [primary] = await start({ mode: 'replication', replicas: 1, keep })
-    await ask(primary, 'SET', KEY, 'kept')
-    await sandbox.fillDisk(primary)
-    for (const stop of [sandbox.restart, sandbox.shutdown]) await expect(stop(primary)).rejects.toMatchObject({ code: 'UNSUPPORTED', message: expect.stringContaining('its disk is full') })
-    await sandbox.heal()
-    await sandbox.restart(primary)
-    await untilAnswer(primary, `GET ${KEY}`, /^kept$/)
-  })
+  it.each([false, true])(
+    'a node with a full disk is not stopped in an orderly way, for it would lose its keys (kept: %s)',
+    async (keep) => {
+      const [primary] = await start({ mode: 'replication', replicas: 1, keep })
+      await ask(primary, 'SET', KEY, 'kept')
+      await sandbox.fillDisk(primary)
+      for (const stop of [sandbox.restart, sandbox.shutdown])
+        await expect(stop(primary)).rejects.toMatchObject({
+          code: 'UNSUPPORTED',
+          message: expect.stringContaining('its disk is full'),
+        })
+      await sandbox.heal()
+      await sandbox.restart(primary)
+      await untilAnswer(primary, `GET ${KEY}`, /^kept$/)
+    },
+  )
 
   it('a clock that jumps lets keys expire, and stays wrong after a restart', async () => {
     const [primary, replica] = await start({ mode: 'replication', replicas: 1 })
-    const hoursAhead = async (port: number): Promise<number> => Math.abs(Math.round((Number((await ask(port, 'TIME')).split(' ')[0]) - Date.now() / 1000) / 3600))
+    const hoursAhead = async (port: number): Promise<number> =>
+      Math.abs(Math.round((Number((await ask(port, 'TIME')).split(' ')[0]) - Date.now() / 1000) / 3600))
     await ask(primary, 'SET', KEY, 'soon gone', 'EX', 3600)
     await sandbox.jumpClock(primary, 2 * 3_600_000)
     expect(await ask(primary, 'GET', KEY)).toBe('nil')
@@ -175,7 +212,14 @@ describe('a fault that cannot be had', () => {
   it('is refused before anything happens', async () => {
     const [primary, replica] = await start({ mode: 'replication', replicas: 1 })
     await expect(sandbox.kill([primary, 1])).rejects.toMatchObject({ code: 'NOT_FOUND' })
-    for (const asked of [() => sandbox.kill([]), () => sandbox.cut([primary, replica]), () => sandbox.cut(primary, { others: primary }), () => sandbox.slow(primary, { delayMs: 0.5 }), () => sandbox.lossy(primary, undefined as never), () => sandbox.jumpClock(primary, NaN)]) {
+    for (const asked of [
+      () => sandbox.kill([]),
+      () => sandbox.cut([primary, replica]),
+      () => sandbox.cut(primary, { others: primary }),
+      () => sandbox.slow(primary, { delayMs: 0.5 }),
+      () => sandbox.lossy(primary, undefined as never),
+      () => sandbox.jumpClock(primary, NaN),
+    ]) {
       await expect(asked()).rejects.toMatchObject({ name: 'SandboxRefusal', code: 'BAD_OPTIONS' })
     }
     expect([await ask(primary, 'PING'), sandbox.faults]).toEqual(['PONG', { links: [], fullDisks: [], clocks: [] }])
@@ -183,19 +227,30 @@ describe('a fault that cannot be had', () => {
 
   it.skipIf(isMissing('redis-server', 'faults of real servers'))('says what real servers lack', async () => {
     const [primary] = await start({ engine: 'redis-server', mode: 'replication', replicas: 1, relay: false })
-    await expect(sandbox.cut(primary)).rejects.toMatchObject({ code: 'UNSUPPORTED', message: expect.stringContaining('--relay') })
-    await expect(sandbox.fillDisk(primary)).rejects.toMatchObject({ code: 'UNSUPPORTED', message: expect.stringContaining('only built-in nodes') })
+    await expect(sandbox.cut(primary)).rejects.toMatchObject({
+      code: 'UNSUPPORTED',
+      message: expect.stringContaining('--relay'),
+    })
+    await expect(sandbox.fillDisk(primary)).rejects.toMatchObject({
+      code: 'UNSUPPORTED',
+      message: expect.stringContaining('only built-in nodes'),
+    })
   })
 })
 
 it('`slotscope sandbox fault` reaches a sandbox of another process, and says what stands', async () => {
   const [a, b, c] = await start({ mode: 'replication' })
   const fault = async (...args: (string | number)[]): Promise<unknown[]> => {
-    const { code, stdout, stderr } = await slotscope(['sandbox', 'fault', 'lab', ...args.map(String)], { env: { SLOTSCOPE_HOME: folder } })
+    const { code, stdout, stderr } = await slotscope(['sandbox', 'fault', 'lab', ...args.map(String)], {
+      env: { SLOTSCOPE_HOME: folder },
+    })
     return [code, stdout + stderr]
   }
   expect(await fault('cut', `${a},${b}`, '--one-way')).toEqual([0, `${a} ${b} -> ${c}: cut\n`])
-  expect(await fault('slow', a, '--from', b, '--delay', 30)).toEqual([0, `${a} ${b} -> ${c}: cut\n${a} -> ${b}: 30 ms slower\n${b} -> ${a}: 30 ms slower\n`])
+  expect(await fault('slow', a, '--from', b, '--delay', 30)).toEqual([
+    0,
+    `${a} ${b} -> ${c}: cut\n${a} -> ${b}: 30 ms slower\n${b} -> ${a}: 30 ms slower\n`,
+  ])
   expect(await fault('heal')).toEqual([0, 'All links, disks and clocks are sound.\n'])
   expect(await fault('clock-jump', c, '--by', -5000)).toEqual([0, `${c}: clock 5000 ms behind\n`])
   expect(await fault('pause', b, c)).toEqual([0, ''])

@@ -30,12 +30,21 @@ afterEach(async () => {
 const nodeAt = (port: number): SandboxNode | undefined => sandbox.nodes.find((node) => node.port === port)
 
 async function change(wanted: WantedChange): Promise<void> {
-  const seed: NodeAddress = sandbox.nodes.find(({ membership, status }) => membership === 'member' && status === 'running')!
-  await makeChange(wanted, { seed, journalFolder: join(folder, 'journals'), onEvent: () => undefined, confirm: () => Promise.resolve(true) })
+  const seed: NodeAddress = sandbox.nodes.find(
+    ({ membership, status }) => membership === 'member' && status === 'running',
+  )!
+  await makeChange(wanted, {
+    seed,
+    journalFolder: join(folder, 'journals'),
+    onEvent: () => undefined,
+    confirm: () => Promise.resolve(true),
+  })
 }
 
 async function withClient<T>(act: (client: Cluster) => Promise<T>): Promise<T> {
-  const client = new Cluster(sandbox.nodes.filter(({ status }) => status === 'running').map(({ host, port }) => ({ host, port })))
+  const client = new Cluster(
+    sandbox.nodes.filter(({ status }) => status === 'running').map(({ host, port }) => ({ host, port })),
+  )
   try {
     return await act(client)
   } finally {
@@ -43,41 +52,82 @@ async function withClient<T>(act: (client: Cluster) => Promise<T>): Promise<T> {
   }
 }
 
-const fill = (): Promise<unknown> => withClient((client) => Promise.all(Array.from({ length: KEYS }, (_, i) => client.set(`key:${i}`, `value-${i}`))))
-const lostKeys = (): Promise<(string | null)[]> => withClient(async (client) => (await Promise.all(Array.from({ length: KEYS }, (_, i) => client.get(`key:${i}`)))).filter((value, i) => value !== `value-${i}`))
+const fill = (): Promise<unknown> =>
+  withClient((client) => Promise.all(Array.from({ length: KEYS }, (_, i) => client.set(`key:${i}`, `value-${i}`))))
+const lostKeys = (): Promise<(string | null)[]> =>
+  withClient(async (client) =>
+    (await Promise.all(Array.from({ length: KEYS }, (_, i) => client.get(`key:${i}`)))).filter(
+      (value, i) => value !== `value-${i}`,
+    ),
+  )
 
 describe.each(['embedded', 'redis-server'] as const)('a sandbox of %s nodes', (engine) => {
   const isAbsent = engine === 'redis-server' && isMissing(engine, 'sandboxes of real servers')
 
-  it.skipIf(isAbsent)('grows by nodes of its own, shrinks, fails over, and starts again whole', { timeout: 240_000 }, async () => {
-    const first = await freePortRow(6)
-    sandbox = await startSandbox({ folder, name: 'lab', engine, replicas: 0, keep: true, nodeTimeoutMs: 2000, port: first })
-    await fill()
-    const added = await sandbox.addNodes(3)
-    const [primary, ...replicas] = added.map(({ port }) => port) as [number, number, number]
-    expect(added.every(({ host, port }) => host === HOST && port > first + 2)).toBe(true)
-    expect(nodeAt(primary)).toMatchObject({ membership: 'waiting', status: 'running', nodeId: await ask(primary, 'CLUSTER', 'MYID') })
-    expect(sandbox.addresses).toHaveLength(3)
-    await change({ kind: 'grow', nodes: added, replicas: 2 })
-    await until('the list shows who joined', () => replicas.every((port) => nodeAt(port)?.role === 'replica') && sandbox.addresses.length === 6, PATIENT_MS)
-    await expect(sandbox.removeNode(primary)).rejects.toMatchObject({ code: 'UNSUPPORTED', message: expect.stringContaining('is a member') })
+  it.skipIf(isAbsent)(
+    'grows by nodes of its own, shrinks, fails over, and starts again whole',
+    { timeout: 240_000 },
+    async () => {
+      const first = await freePortRow(6)
+      sandbox = await startSandbox({
+        folder,
+        name: 'lab',
+        engine,
+        replicas: 0,
+        keep: true,
+        nodeTimeoutMs: 2000,
+        port: first,
+      })
+      await fill()
+      const added = await sandbox.addNodes(3)
+      const [primary, ...replicas] = added.map(({ port }) => port) as [number, number, number]
+      expect(added.every(({ host, port }) => host === HOST && port > first + 2)).toBe(true)
+      expect(nodeAt(primary)).toMatchObject({
+        membership: 'waiting',
+        status: 'running',
+        nodeId: await ask(primary, 'CLUSTER', 'MYID'),
+      })
+      expect(sandbox.addresses).toHaveLength(3)
+      await change({ kind: 'grow', nodes: added, replicas: 2 })
+      await until(
+        'the list shows who joined',
+        () => replicas.every((port) => nodeAt(port)?.role === 'replica') && sandbox.addresses.length === 6,
+        PATIENT_MS,
+      )
+      await expect(sandbox.removeNode(primary)).rejects.toMatchObject({
+        code: 'UNSUPPORTED',
+        message: expect.stringContaining('is a member'),
+      })
 
-    await change({ kind: 'shrink', nodeIds: [`${HOST}:${first}`] })
-    await until('a shard has left', () => nodeAt(first)?.membership === 'left', PATIENT_MS)
-    await sandbox.removeNode(first)
-    expect(existsSync(join(folder, 'lab', `node-${first}`))).toBe(false)
-    // Its data is a copy of the primary's.
-    const [successor, leaving] = replicas
-    await change({ kind: 'del-node', nodeId: `${HOST}:${leaving}`, shutdown: true })
-    await until('a replica has ended', () => nodeAt(leaving)?.membership === 'left' && nodeAt(leaving)?.status === 'stopped', PATIENT_MS)
+      await change({ kind: 'shrink', nodeIds: [`${HOST}:${first}`] })
+      await until('a shard has left', () => nodeAt(first)?.membership === 'left', PATIENT_MS)
+      await sandbox.removeNode(first)
+      expect(existsSync(join(folder, 'lab', `node-${first}`))).toBe(false)
+      // Its data is a copy of the primary's.
+      const [successor, leaving] = replicas
+      await change({ kind: 'del-node', nodeId: `${HOST}:${leaving}`, shutdown: true })
+      await until(
+        'a replica has ended',
+        () => nodeAt(leaving)?.membership === 'left' && nodeAt(leaving)?.status === 'stopped',
+        PATIENT_MS,
+      )
 
-    await sandbox.kill(primary)
-    await until('the other replica has taken over', () => nodeAt(successor)?.role === 'primary' && nodeAt(primary)?.role === 'replica', PATIENT_MS)
-    await startAgain()
-    expect(sandbox.nodes.map(({ port }) => port)).toEqual([first + 1, first + 2, primary, successor])
-    await until('the roles are as they were', () => nodeAt(successor)?.role === 'primary' && nodeAt(primary)?.role === 'replica', PATIENT_MS)
-    expect(await lostKeys()).toEqual([])
-  })
+      await sandbox.kill(primary)
+      await until(
+        'the other replica has taken over',
+        () => nodeAt(successor)?.role === 'primary' && nodeAt(primary)?.role === 'replica',
+        PATIENT_MS,
+      )
+      await startAgain()
+      expect(sandbox.nodes.map(({ port }) => port)).toEqual([first + 1, first + 2, primary, successor])
+      await until(
+        'the roles are as they were',
+        () => nodeAt(successor)?.role === 'primary' && nodeAt(primary)?.role === 'replica',
+        PATIENT_MS,
+      )
+      expect(await lostKeys()).toEqual([])
+    },
+  )
 })
 
 async function startAgain(): Promise<void> {

@@ -30,7 +30,10 @@ it('a new node never gets the port of a stopped one, whose data is there', async
   next.release()
   const held: PortReservation[] = []
   // Above the last port there is no room, so any free port will do.
-  const reservation = await reserveUnused({ board: boardWith([next.ports[0]!, 55_535]), hold: (one) => void held.push(one) }, 1)
+  const reservation = await reserveUnused(
+    { board: boardWith([next.ports[0]!, 55_535]), hold: (one) => void held.push(one) },
+    1,
+  )
   for (const one of [reservation, ...held]) one.release()
   expect([reservation.ports.includes(next.ports[0]!), held.map(({ ports }) => ports)]).toEqual([false, [next.ports]])
 })

@@ -25,7 +25,10 @@ afterEach(() => rmSync(root, { recursive: true, force: true }))
 
 function startTaker(index: number): { said: () => string[]; ended: Promise<unknown[]> } {
   const argv = [root, String(index)]
-  const taker = index % 2 === 0 ? new Worker(TAKER, { argv, stdout: true, execArgv: [] }) : spawn(process.execPath, [TAKER, ...argv], { stdio: ['ignore', 'pipe', 'inherit'] })
+  const taker =
+    index % 2 === 0
+      ? new Worker(TAKER, { argv, stdout: true, execArgv: [] })
+      : spawn(process.execPath, [TAKER, ...argv], { stdio: ['ignore', 'pipe', 'inherit'] })
   let output = ''
   taker.stdout.on('data', (text) => (output += String(text)))
   return { said: () => output.split('\n').slice(0, -1), ended: once(taker, 'exit') }
@@ -42,7 +45,8 @@ describe('sandboxes of many processes and threads', () => {
     const { pid } = spawnSync(process.execPath, ['--version'])
     for (const name of ['sandbox-1', 'sandbox-2']) {
       mkdirSync(join(root, 'sandboxes', name), { recursive: true })
-      for (const file of ['lock.json', 'owner']) writeFileSync(join(root, 'sandboxes', name, file), JSON.stringify({ pid }))
+      for (const file of ['lock.json', 'owner'])
+        writeFileSync(join(root, 'sandboxes', name, file), JSON.stringify({ pid }))
     }
     const takers = Array.from({ length: 8 }, (_, index) => startTaker(index))
     try {
@@ -72,7 +76,11 @@ describe('sandboxes of many processes and threads', () => {
 
   it('get the ports of a process that was killed', async () => {
     const port = await freePortRow(1)
-    const holder = start(process.execPath, ['--input-type=module', '-e', `import { reservePorts } from ${PORTS}; await reservePorts('${HOST}', 1, ${port}); console.log('held'); setTimeout(() => {}, 30_000)`])
+    const holder = start(process.execPath, [
+      '--input-type=module',
+      '-e',
+      `import { reservePorts } from ${PORTS}; await reservePorts('${HOST}', 1, ${port}); console.log('held'); setTimeout(() => {}, 30_000)`,
+    ])
     await until('it holds the port', () => holder.output().includes('held'))
     await expect(reservePorts(HOST, 1, port)).rejects.toMatchObject({ code: 'PORT_IN_USE' })
     await holder.stop('SIGKILL')
@@ -91,7 +99,10 @@ describe('sandboxes of many processes and threads', () => {
   })
 })
 
-it.each([['a UDP port', udpSocket], ...(process.platform === 'linux' ? [['a named socket', namedSocket] as const] : [])] as const)('a claim by %s can be had once, and again at once after its release', async (_way, open) => {
+it.each([
+  ['a UDP port', udpSocket],
+  ...(process.platform === 'linux' ? [['a named socket', namedSocket] as const] : []),
+] as const)('a claim by %s can be had once, and again at once after its release', async (_way, open) => {
   const port = await freePortRow(1)
   const close = await open(HOST, port)
   await expect(open(HOST, port)).rejects.toMatchObject({ code: 'EADDRINUSE' })

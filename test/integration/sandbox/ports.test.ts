@@ -37,13 +37,19 @@ describe('ports of a sandbox', () => {
   it('are refused with the number of the one in use', async () => {
     const first = await freePortRow(3)
     await occupy(first + 1)
-    await expect(reservePorts(HOST, 3, first)).rejects.toMatchObject({ code: 'PORT_IN_USE', message: expect.stringContaining(`port ${first + 1} on`) })
+    await expect(reservePorts(HOST, 3, first)).rejects.toMatchObject({
+      code: 'PORT_IN_USE',
+      message: expect.stringContaining(`port ${first + 1} on`),
+    })
   })
 
   it('are refused when a bus port is in use', async () => {
     const first = await freePortRow(2)
     await occupy(first + BUS_PORT_OFFSET)
-    await expect(reservePorts(HOST, 2, first)).rejects.toMatchObject({ code: 'PORT_IN_USE', message: expect.stringContaining(`the bus port of ${first}`) })
+    await expect(reservePorts(HOST, 2, first)).rejects.toMatchObject({
+      code: 'PORT_IN_USE',
+      message: expect.stringContaining(`the bus port of ${first}`),
+    })
   })
 
   it('are free again after their release', async () => {

@@ -40,7 +40,12 @@ describe.skipIf(isAbsent)('nodes as redis-server processes', () => {
   function spec(port: number): NodeSpec {
     const folder = join(root, String(port))
     mkdirSync(folder, { recursive: true })
-    return { host: HOST, port, folder, argv: nodeArguments({ host: HOST, port }, planOf({ engine: 'redis-server', nodeTimeoutMs: 1000 })) }
+    return {
+      host: HOST,
+      port,
+      folder,
+      argv: nodeArguments({ host: HOST, port }, planOf({ engine: 'redis-server', nodeTimeoutMs: 1000 })),
+    }
   }
 
   async function ask(port: number, ...args: string[]): Promise<string> {
@@ -66,7 +71,10 @@ describe.skipIf(isAbsent)('nodes as redis-server processes', () => {
   it('are refused with the server’s own last words when they do not start', async () => {
     const [port = 0] = reservation.ports
     const broken = { ...spec(port), argv: [...spec(port).argv, '--no-such-setting', 'x'] }
-    await expect(host.start(broken)).rejects.toMatchObject({ code: 'NODE_FAILED', message: expect.stringContaining(`node ${port} did not start: `) })
+    await expect(host.start(broken)).rejects.toMatchObject({
+      code: 'NODE_FAILED',
+      message: expect.stringContaining(`node ${port} did not start: `),
+    })
   })
 
   it('do not answer while paused, and do again after', async () => {
@@ -101,10 +109,14 @@ describe.skipIf(isAbsent)('nodes as redis-server processes', () => {
     const [port = 0, neighbour = 0] = reservation.ports
     await Promise.all([host.start(spec(port)), host.start(spec(neighbour))])
     await ask(port, 'SHUTDOWN', 'NOSAVE').catch(() => undefined)
-    await expect.poll(() => ends, { timeout: 5000 }).toEqual([[port, { status: 'stopped', reason: 'it was told to shut down' }]])
+    await expect
+      .poll(() => ends, { timeout: 5000 })
+      .toEqual([[port, { status: 'stopped', reason: 'it was told to shut down' }]])
     await host.start(spec(port))
     process.kill(await processId(port), 'SIGKILL')
-    await expect.poll(() => ends[1], { timeout: 5000 }).toEqual([port, { status: 'crashed', reason: expect.stringContaining('was ended by SIGKILL') }])
+    await expect
+      .poll(() => ends[1], { timeout: 5000 })
+      .toEqual([port, { status: 'crashed', reason: expect.stringContaining('was ended by SIGKILL') }])
     expect(await ask(neighbour, 'PING')).toBe('PONG')
   })
 })
@@ -120,7 +132,9 @@ describe('a program that is not there', () => {
   it('is refused without waiting for the deadline', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'slotscope-host-'))
     const host = new ProcessHost(join(folder, 'no-such-server'), () => undefined)
-    await expect(host.start({ host: HOST, port: 7999, folder, argv: [] })).rejects.toMatchObject({ code: 'NODE_FAILED' })
+    await expect(host.start({ host: HOST, port: 7999, folder, argv: [] })).rejects.toMatchObject({
+      code: 'NODE_FAILED',
+    })
     await host.close()
     rmSync(folder, { recursive: true, force: true })
   })

@@ -34,23 +34,45 @@ const primaryOf = (snapshot: SandboxSnapshot): number => snapshot.nodes.find((no
 describe.each(['embedded', 'redis-server'] as const)('a sandbox of %s nodes', (engine) => {
   const isAbsent = engine === 'redis-server' && isMissing(engine, 'sandboxes of real servers')
 
-  it.skipIf(isAbsent)('is ready when every node says ok, tells its steps, and leaves nothing behind', { timeout: 30_000 }, async () => {
-    const steps: SandboxStepProgress[] = []
-    const ready = await make({ engine, name: 'lab', port: await freePortRow(6), onProgress: (progress) => steps.push(progress) }).start()
-    expect(ready.status).toBe('ready')
-    expect(ready.nodes.map((node) => node.role).sort()).toEqual(['primary', 'primary', 'primary', 'replica', 'replica', 'replica'])
-    expect(new Set(ready.nodes.map((node) => node.nodeId)).size).toBe(6)
-    for (const { port, status } of ready.nodes) {
-      expect(status).toBe('running')
-      expect(await ask(port, 'CLUSTER', 'INFO')).toContain('cluster_state:ok')
-    }
-    expect([...new Set(steps.map((progress) => progress.step))]).toEqual(['ports', 'nodes', 'create', 'agree', 'ready'])
-    expect(existsSync(join(folder, 'lab', `node-${ready.nodes[0]!.port}`, 'nodes.conf'))).toBe(true)
-    await Promise.all([sandbox!.stop(), sandbox!.stop()])
-    expect(sandbox!.snapshot.status).toBe('stopped')
-    expect(readdirSync(folder)).toEqual([])
-    for (const { port } of ready.nodes) expect(await isFree(HOST, port)).toBe(true)
-  })
+  it.skipIf(isAbsent)(
+    'is ready when every node says ok, tells its steps, and leaves nothing behind',
+    { timeout: 30_000 },
+    async () => {
+      const steps: SandboxStepProgress[] = []
+      const ready = await make({
+        engine,
+        name: 'lab',
+        port: await freePortRow(6),
+        onProgress: (progress) => steps.push(progress),
+      }).start()
+      expect(ready.status).toBe('ready')
+      expect(ready.nodes.map((node) => node.role).sort()).toEqual([
+        'primary',
+        'primary',
+        'primary',
+        'replica',
+        'replica',
+        'replica',
+      ])
+      expect(new Set(ready.nodes.map((node) => node.nodeId)).size).toBe(6)
+      for (const { port, status } of ready.nodes) {
+        expect(status).toBe('running')
+        expect(await ask(port, 'CLUSTER', 'INFO')).toContain('cluster_state:ok')
+      }
+      expect([...new Set(steps.map((progress) => progress.step))]).toEqual([
+        'ports',
+        'nodes',
+        'create',
+        'agree',
+        'ready',
+      ])
+      expect(existsSync(join(folder, 'lab', `node-${ready.nodes[0]!.port}`, 'nodes.conf'))).toBe(true)
+      await Promise.all([sandbox!.stop(), sandbox!.stop()])
+      expect(sandbox!.snapshot.status).toBe('stopped')
+      expect(readdirSync(folder)).toEqual([])
+      for (const { port } of ready.nodes) expect(await isFree(HOST, port)).toBe(true)
+    },
+  )
 
   it.skipIf(isAbsent)('starts a killed node again as the same node', { timeout: 30_000 }, async () => {
     const ready = await make({ engine, port: await freePortRow(6) }).start()
@@ -58,10 +80,16 @@ describe.each(['embedded', 'redis-server'] as const)('a sandbox of %s nodes', (e
     const nodeId = await ask(port, 'CLUSTER', 'MYID')
     await sandbox!.kill(port)
     expect(await isFree(HOST, port)).toBe(true)
-    expect(sandbox!.snapshot.nodes.find((node) => node.port === port)).toMatchObject({ status: 'stopped', reason: 'killed' })
+    expect(sandbox!.snapshot.nodes.find((node) => node.port === port)).toMatchObject({
+      status: 'stopped',
+      reason: 'killed',
+    })
     await sandbox!.restart(port)
     expect(await ask(port, 'CLUSTER', 'MYID')).toBe(nodeId)
-    expect(sandbox!.snapshot.nodes.find((node) => node.port === port)).toMatchObject({ status: 'running', reason: undefined })
+    expect(sandbox!.snapshot.nodes.find((node) => node.port === port)).toMatchObject({
+      status: 'running',
+      reason: undefined,
+    })
     const runOf = async (): Promise<string> => /run_id:(\w+)/.exec(await ask(port, 'INFO', 'server'))![1]!
     const before = await runOf()
     await sandbox!.restart(port)
@@ -73,10 +101,14 @@ describe.each(['embedded', 'redis-server'] as const)('a sandbox of %s nodes', (e
     const ready = await make({ engine, nodeTimeoutMs: 1000 }).start()
     const [primary, ...others] = ready.nodes
     await sandbox!.kill(primary!.port)
-    await until('a replica has taken over', async () => {
-      const lines = (await ask(others[0]!.port, 'CLUSTER', 'NODES')).split('\n')
-      return lines.some((line) => / master .* connected 0-\d+/.test(line) && !line.startsWith(primary!.nodeId))
-    }, 20_000)
+    await until(
+      'a replica has taken over',
+      async () => {
+        const lines = (await ask(others[0]!.port, 'CLUSTER', 'NODES')).split('\n')
+        return lines.some((line) => / master .* connected 0-\d+/.test(line) && !line.startsWith(primary!.nodeId))
+      },
+      20_000,
+    )
   })
 
   it.skipIf(isAbsent)('can be stopped while it starts', { timeout: 30_000 }, async () => {
@@ -98,7 +130,9 @@ describe.each(['embedded', 'redis-server'] as const)('a sandbox of %s nodes', (e
     const answers = await Promise.all(second.nodes.map(({ port }) => ask(port, 'GET', 'key')))
     expect(answers).toContain('kept')
     await sandbox!.stop()
-    await expect(make({ engine, name: 'lab', masters: 4, replicas: 0 }).start()).rejects.toMatchObject({ code: 'NAME_TAKEN' })
+    await expect(make({ engine, name: 'lab', masters: 4, replicas: 0 }).start()).rejects.toMatchObject({
+      code: 'NAME_TAKEN',
+    })
     expect(readdirSync(folder)).toEqual(['lab'])
   })
 })
@@ -109,7 +143,10 @@ describe('a sandbox that cannot be', () => {
     const port = first + 2
     const blocker = createServer().listen(port, HOST)
     await new Promise((resolve) => blocker.once('listening', resolve))
-    await expect(make({ port: first }).start()).rejects.toMatchObject({ code: 'PORT_IN_USE', message: expect.stringContaining(String(port)) })
+    await expect(make({ port: first }).start()).rejects.toMatchObject({
+      code: 'PORT_IN_USE',
+      message: expect.stringContaining(String(port)),
+    })
     blocker.close()
     expect(sandbox!.snapshot).toMatchObject({ status: 'failed', reason: expect.stringContaining('in use') })
     expect(readdirSync(folder)).toEqual([])
@@ -119,7 +156,10 @@ describe('a sandbox that cannot be', () => {
     const { PATH } = process.env
     process.env['PATH'] = folder
     try {
-      await expect(make({ engine: 'valkey-server' }).start()).rejects.toMatchObject({ code: 'ENGINE_MISSING', message: expect.stringContaining('valkey-server') })
+      await expect(make({ engine: 'valkey-server' }).start()).rejects.toMatchObject({
+        code: 'ENGINE_MISSING',
+        message: expect.stringContaining('valkey-server'),
+      })
     } finally {
       process.env['PATH'] = PATH
     }
@@ -143,7 +183,12 @@ describe('two sandboxes', () => {
 
 describe('a sandbox of nodes that move slots as a whole', () => {
   it('offers the commands it was asked for', { timeout: 30_000 }, async () => {
-    const { nodes } = await make({ name: 'atomic', replicas: 0, port: await freePortRow(3), atomicSlotMigration: 'redis' }).start()
+    const { nodes } = await make({
+      name: 'atomic',
+      replicas: 0,
+      port: await freePortRow(3),
+      atomicSlotMigration: 'redis',
+    }).start()
     for (const { port } of nodes) {
       expect(await ask(port, 'CLUSTER', 'MIGRATION', 'CANCEL', 'ALL')).toBe('0')
       expect(await ask(port, 'CLUSTER', 'GETSLOTMIGRATIONS')).toContain('unknown subcommand')

@@ -9,7 +9,12 @@ import { changeCalls, Changes } from '../../../src-main/services/changes.ts'
 import { Connections } from '../../../src-main/services/connections.ts'
 import { LabBenches, labCalls } from '../../../src-main/services/lab.ts'
 import { Seeded } from '../../tools/fuzz/seeded.ts'
-import { asExpected, compareKeys, type ExpectedKeys, readServers } from '../../tools/support/people-data/compare-keys.ts'
+import {
+  asExpected,
+  compareKeys,
+  type ExpectedKeys,
+  readServers,
+} from '../../tools/support/people-data/compare-keys.ts'
 import { drawPeopleKeys } from '../../tools/support/people-data/people-keys.ts'
 import { ServerData } from '../../tools/support/people-data/server-data.ts'
 import { QuickCluster } from '../../tools/support/quick-cluster.ts'
@@ -27,7 +32,13 @@ let connectionId: string
 beforeAll(async () => {
   cluster = await QuickCluster.start(2)
   data = cluster.nodes.map(({ port }) => new ServerData(port))
-  const keys = drawPeopleKeys(new Seeded(7), { slots: SLOTS, databases: 1, hasFieldExpiry: false, nowMs: Date.now() + 3_600_000, keyCount: 600 })
+  const keys = drawPeopleKeys(new Seeded(7), {
+    slots: SLOTS,
+    databases: 1,
+    hasFieldExpiry: false,
+    nowMs: Date.now() + 3_600_000,
+    keyCount: 600,
+  })
   await data[0]!.write(keys.filter(({ slot }) => SLOTS.includes(slot)))
   expected = asExpected(await readServers(data))
 })
@@ -35,7 +46,13 @@ beforeAll(async () => {
 beforeEach(async () => {
   journalFolder = mkdtempSync(join(tmpdir(), 'slotscope-app-ends-'))
   connections = new Connections(() => undefined)
-  const profile = { seeds: [{ host: '127.0.0.1', port: cluster.nodes[0]!.port }], environment: 'none', readOnly: false, trustsAnnounced: false, natMap: [] } as const
+  const profile = {
+    seeds: [{ host: '127.0.0.1', port: cluster.nodes[0]!.port }],
+    environment: 'none',
+    readOnly: false,
+    trustsAnnounced: false,
+    natMap: [],
+  } as const
   ;({ connectionId } = await connections.open({ profile, secrets: {}, sandboxId: 'sandbox' }))
 })
 
@@ -59,7 +76,9 @@ it('a slot that the lab has on its way is home again, with its keys, when the ap
   const calls = labCalls(new LabBenches(connections, (line) => expect.unreachable(line)), connections)
   await calls['lab.migration.plan']({ connectionId, slot: SLOTS[0]!, toNodeId: cluster.nodes[1]!.nodeId }, caller)
   await calls['lab.migration.step']({ connectionId, step: 'open' }, caller)
-  expect(await calls['lab.migration.step']({ connectionId, step: 'move-one' }, caller)).toMatchObject({ keysAtTarget: 1 })
+  expect(await calls['lab.migration.step']({ connectionId, step: 'move-one' }, caller)).toMatchObject({
+    keysAtTarget: 1,
+  })
   expect(await openSlots()).toHaveLength(2)
   await connections.closeAll()
   expect(await openSlots()).toEqual([])
@@ -74,7 +93,10 @@ it('a change that runs when the app ends stops at a safe point, and can be taken
   const running = new Changes(connections, hear, { journalFolder })
   const calls = changeCalls(running)
   const [from, to] = cluster.nodes.map(({ nodeId }) => nodeId)
-  const { planId } = await calls['trib.plan']({ connectionId, wanted: { kind: 'reshard', slotCount: 100, from: [from!], to: to! } }, caller)
+  const { planId } = await calls['trib.plan'](
+    { connectionId, wanted: { kind: 'reshard', slotCount: 100, from: [from!], to: to! } },
+    caller,
+  )
   await calls['trib.execute']({ planId }, caller)
   await begun.promise
   await running.close()

@@ -12,7 +12,12 @@ export class BridgePage {
   private constructor(socket: WebSocket) {
     this.#socket = socket
     socket.on('message', (data: Buffer) => {
-      const message = JSON.parse(data.toString('utf8')) as { id?: number; result: Result<unknown>; event: string; payload: unknown }
+      const message = JSON.parse(data.toString('utf8')) as {
+        id?: number
+        result: Result<unknown>
+        event: string
+        payload: unknown
+      }
       if (message.id === undefined) this.#events.push(message)
       else this.#waiting.get(message.id)?.(message.result)
     })

@@ -51,9 +51,20 @@ describe('how long clients wait while a cluster changes', () => {
   })
 
   it('is measured at the nodes that give, take or lead', () => {
-    const nodes = ['a', 'b', 'c', 'd', 'e'].map((nodeId, i) => ({ nodeId, host: 'h', port: i, role: 'primary' as const }))
-    const steps: OperationPlan['steps'] = [{ do: 'move-slots', sourceId: 'a', targetId: 'c', ranges: [] }, { do: 'failover', nodeId: 'e', primaryId: 'c', mode: 'plain' }, { do: 'forget', nodeId: 'b' }]
-    expect(nodesConcerned({ version: 1, kind: 'reshard', nodes, steps }, undefined).map((node) => node.port)).toEqual([0, 2, 4])
+    const nodes = ['a', 'b', 'c', 'd', 'e'].map((nodeId, i) => ({
+      nodeId,
+      host: 'h',
+      port: i,
+      role: 'primary' as const,
+    }))
+    const steps: OperationPlan['steps'] = [
+      { do: 'move-slots', sourceId: 'a', targetId: 'c', ranges: [] },
+      { do: 'failover', nodeId: 'e', primaryId: 'c', mode: 'plain' },
+      { do: 'forget', nodeId: 'b' },
+    ]
+    expect(nodesConcerned({ version: 1, kind: 'reshard', nodes, steps }, undefined).map((node) => node.port)).toEqual([
+      0, 2, 4,
+    ])
     expect(nodesConcerned(undefined, undefined)).toEqual([])
   })
 })

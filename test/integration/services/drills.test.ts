@@ -30,17 +30,28 @@ afterAll(() => lab.close(), 60_000)
 
 const latest = (): Run => lab.page.events('drill.changed').at(-1)!
 const stepsOf = ({ report }: Run): readonly DrillStep[] => (report?.kind === 'drill' ? report.steps : [])
-const untilDue = (index: number): Promise<DrillStep> => until(`step ${index + 1} is due`, () => stepsOf(latest())[index]?.status === 'due' && stepsOf(latest())[index])
-const sandboxNames = async (): Promise<string[]> => (await lab.page.value('sandbox.list', {})).map(({ name }) => name.replace(/-.*/, ''))
+const untilDue = (index: number): Promise<DrillStep> =>
+  until(`step ${index + 1} is due`, () => stepsOf(latest())[index]?.status === 'due' && stepsOf(latest())[index])
+const sandboxNames = async (): Promise<string[]> =>
+  (await lab.page.value('sandbox.list', {})).map(({ name }) => name.replace(/-.*/, ''))
 
 it('a guided drill waits at each step, and notices when the user has done it', async () => {
-  const { runId } = await lab.page.value('drill.start', { kind: 'drill', engine: 'embedded', yaml: EVERY_FAULT, isGuided: true })
+  const { runId } = await lab.page.value('drill.start', {
+    kind: 'drill',
+    engine: 'embedded',
+    yaml: EVERY_FAULT,
+    isGuided: true,
+  })
   for (let index = 0; index < 12; index++) {
     const { action } = await untilDue(index)
     await sleep(NOTICING_MS)
     expect(stepsOf(latest())[index]!.status).toBe('due')
     if (action!.kind === 'failover') await lab.page.value('drill.act', { runId })
-    else await lab.page.value('sandbox.fault', { sandboxId: latest().sandboxId!, fault: action as CallArgument<'sandbox.fault'>['fault'] })
+    else
+      await lab.page.value('sandbox.fault', {
+        sandboxId: latest().sandboxId!,
+        fault: action as CallArgument<'sandbox.fault'>['fault'],
+      })
   }
   await until('it has ended', () => latest().status !== 'running')
   expect(latest()).toMatchObject({ status: 'done', report: { metCount: 3, checkCount: 3 } })
@@ -49,7 +60,11 @@ it('a guided drill waits at each step, and notices when the user has done it', a
 
 it('one runs at a time, and ends with its sandbox', async () => {
   const settings = { kind: 'drill', engine: 'embedded', yaml: EVERY_FAULT, isGuided: true } as const
-  expect(await lab.page.call('drill.start', { ...settings, yaml: 'title: Mine' })).toMatchObject({ ok: false, code: 'BAD_REQUEST', message: 'Line 1: "steps" is missing.' })
+  expect(await lab.page.call('drill.start', { ...settings, yaml: 'title: Mine' })).toMatchObject({
+    ok: false,
+    code: 'BAD_REQUEST',
+    message: 'Line 1: "steps" is missing.',
+  })
   const first = await lab.page.value('drill.start', settings)
   expect(await lab.page.call('drill.start', settings)).toMatchObject({ ok: false, code: 'REFUSED' })
   await lab.page.value('drill.end', { runId: first.runId })
@@ -59,6 +74,9 @@ it('one runs at a time, and ends with its sandbox', async () => {
   await untilDue(0)
   await lab.page.value('sandbox.stop', { sandboxId: latest().sandboxId! })
   await until('it has ended', () => latest().status !== 'running')
-  expect((await lab.page.value('drill.runs', {})).slice(-2)).toMatchObject([{ status: 'cancelled' }, { status: 'cancelled' }])
+  expect((await lab.page.value('drill.runs', {})).slice(-2)).toMatchObject([
+    { status: 'cancelled' },
+    { status: 'cancelled' },
+  ])
   expect([latest().sandboxId, await sandboxNames()]).toEqual([undefined, ['own']])
 }, 120_000)

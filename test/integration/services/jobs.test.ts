@@ -36,8 +36,16 @@ afterAll(async () => {
 
 const flush = async (): Promise<void> => void (await Promise.all(client.nodes('master').map((node) => node.flushall())))
 const setAll = (value: string): Promise<unknown> => Promise.all(KEYS.map((key) => client.set(key, value)))
-const values = async (): Promise<unknown[]> => [...new Set(await Promise.all(KEYS.map((key) => client.get(key))))].sort()
-const peopleKeys = (): PeopleKey[] => drawPeopleKeys(new Seeded(7), { slots: [5, 6000, 12_000], databases: 1, hasFieldExpiry: false, nowMs: Date.now(), keyCount: 600 })
+const values = async (): Promise<unknown[]> =>
+  [...new Set(await Promise.all(KEYS.map((key) => client.get(key))))].sort()
+const peopleKeys = (): PeopleKey[] =>
+  drawPeopleKeys(new Seeded(7), {
+    slots: [5, 6000, 12_000],
+    databases: 1,
+    hasFieldExpiry: false,
+    nowMs: Date.now(),
+    keyCount: 600,
+  })
 const addressOf = ({ port }: TestNode): { host: string; port: number } => ({ host: '127.0.0.1', port })
 
 async function start(wanted: Wanted, keysPerSecond?: number): Promise<ChangeInfo> {
@@ -46,7 +54,11 @@ async function start(wanted: Wanted, keysPerSecond?: number): Promise<ChangeInfo
 }
 
 function told({ changeId }: ChangeInfo, fits: (change: ChangeInfo) => boolean): Promise<ChangeInfo> {
-  return until('the change has come so far', () => lab.page.events('trib.changed').findLast((change) => change.changeId === changeId && fits(change)), 60_000)
+  return until(
+    'the change has come so far',
+    () => lab.page.events('trib.changed').findLast((change) => change.changeId === changeId && fits(change)),
+    60_000,
+  )
 }
 
 const ended = (change: ChangeInfo): Promise<ChangeInfo> => told(change, ({ endedAtMs }) => endedAtMs !== undefined)
@@ -86,7 +98,8 @@ describe('import, backup and restore', { timeout: 120_000 }, () => {
     await setAll('old')
     await carryOut({ kind: 'backup', folder: 'monday' })
     await setAll('new')
-    const saved = async (): Promise<string[]> => (await lab.page.value('trib.backups', {})).filter(({ isAside }) => isAside).map(({ folder }) => folder)
+    const saved = async (): Promise<string[]> =>
+      (await lab.page.value('trib.backups', {})).filter(({ isAside }) => isAside).map(({ folder }) => folder)
     let change = await start({ kind: 'restore', folder: 'monday', replace: true }, 1)
     for (const attempt of [1, 2]) {
       await until('it has begun to write', async () => (await saved()).length === attempt, 30_000)
@@ -105,10 +118,25 @@ describe('import, backup and restore', { timeout: 120_000 }, () => {
     const [whole, damaged] = [join(lab.home, 'whole'), join(lab.home, 'damaged')]
     await carryOut({ kind: 'backup', folder: whole })
     cpSync(whole, damaged, { recursive: true })
-    appendFileSync(join(damaged, readdirSync(damaged).findLast((name) => name.startsWith('keys'))!), '["cut')
-    const refusals = [['backup', whole, 'There is a backup'], ['backup', join(whole, 'nodes.json', 'x'), 'not a folder'], ['restore', 'nowhere', 'There is no backup'], ['restore', damaged, 'not a key of a backup']] as const
+    appendFileSync(
+      join(
+        damaged,
+        readdirSync(damaged).findLast((name) => name.startsWith('keys'))!,
+      ),
+      '["cut',
+    )
+    const refusals = [
+      ['backup', whole, 'There is a backup'],
+      ['backup', join(whole, 'nodes.json', 'x'), 'not a folder'],
+      ['restore', 'nowhere', 'There is no backup'],
+      ['restore', damaged, 'not a key of a backup'],
+    ] as const
     for (const [kind, folder, words] of refusals) {
-      expect(await lab.page.call('trib.plan', { connectionId, wanted: { kind, folder } })).toMatchObject({ ok: false, about: 'folder', message: expect.stringContaining(words) })
+      expect(await lab.page.call('trib.plan', { connectionId, wanted: { kind, folder } })).toMatchObject({
+        ok: false,
+        about: 'folder',
+        message: expect.stringContaining(words),
+      })
     }
   })
 
@@ -116,27 +144,54 @@ describe('import, backup and restore', { timeout: 120_000 }, () => {
     await setAll('kept')
     const change = await start({ kind: 'backup', folder: 'half' }, 1)
     await told(change, ({ recentLines }) => recentLines.join().includes('Saving keys'))
-    expect(await stopped(change)).toMatchObject({ status: 'stopped', isUnfinished: false, message: expect.stringContaining('The backup is incomplete') })
+    expect(await stopped(change)).toMatchObject({
+      status: 'stopped',
+      isUnfinished: false,
+      message: expect.stringContaining('The backup is incomplete'),
+    })
     expect((await lab.page.value('trib.backups', {})).map(({ name }) => name)).not.toContain('half')
   })
 
   it('go on after a pause with the password, which reaches neither a page nor a file', async () => {
     const [server] = await servers(1, ['--save', '', '--requirepass', 'open-sesame'])
-    const first = await start({ kind: 'import', source: addressOf(server!), way: 'live', login: { servers: { password: 'open-sesame' } } })
+    const first = await start({
+      kind: 'import',
+      source: addressOf(server!),
+      way: 'live',
+      login: { servers: { password: 'open-sesame' } },
+    })
     await told(first, ({ following }) => following !== undefined)
-    const second = await lab.page.value('trib.resume', { connectionId, operationId: (await stopped(first)).operationId! })
+    const second = await lab.page.value('trib.resume', {
+      connectionId,
+      operationId: (await stopped(first)).operationId!,
+    })
     await told(second, ({ awaitsSwitchOver }) => awaitsSwitchOver === true)
     await lab.page.value('trib.switchOver', { changeId: second.changeId })
     expect(await ended(second)).toMatchObject({ status: 'done', startedBy: 'jobs' })
-    const files = readdirSync(join(lab.home, 'trib'), { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())
-    expect(files.filter(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8').includes('open-sesame'))).toEqual([])
+    const files = readdirSync(join(lab.home, 'trib'), { recursive: true, withFileTypes: true }).filter((entry) =>
+      entry.isFile(),
+    )
+    expect(
+      files.filter(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8').includes('open-sesame')),
+    ).toEqual([])
     expect(JSON.stringify(lab.page.events('trib.changed'))).not.toContain('open-sesame')
   })
 })
 
-it.each(['create', 'grow'] as const)('a plan to %s is refused if a node has been put to use since', { timeout: 120_000 }, async (kind) => {
-  const [node] = await servers(1)
-  const { planId } = await lab.page.value('trib.plan', { connectionId, wanted: { kind, nodes: [addressOf(node!)], replicas: 0 } })
-  await node!.call('cluster', 'addslots', 5)
-  expect(await ended(await lab.page.value('trib.execute', { planId }))).toMatchObject({ status: 'failed', isUnfinished: false, message: expect.stringContaining('is not empty') })
-})
+it.each(['create', 'grow'] as const)(
+  'a plan to %s is refused if a node has been put to use since',
+  { timeout: 120_000 },
+  async (kind) => {
+    const [node] = await servers(1)
+    const { planId } = await lab.page.value('trib.plan', {
+      connectionId,
+      wanted: { kind, nodes: [addressOf(node!)], replicas: 0 },
+    })
+    await node!.call('cluster', 'addslots', 5)
+    expect(await ended(await lab.page.value('trib.execute', { planId }))).toMatchObject({
+      status: 'failed',
+      isUnfinished: false,
+      message: expect.stringContaining('is not empty'),
+    })
+  },
+)

@@ -8,7 +8,8 @@ const POLL = { timeout: 12_000, interval: 100 }
 
 describe('sandboxes of the page', () => {
   let lab: WorkbenchLab
-  const named = async (name: string) => (await lab.page.value('sandbox.list', {})).find((sandbox) => sandbox.name === name)
+  const named = async (name: string) =>
+    (await lab.page.value('sandbox.list', {})).find((sandbox) => sandbox.name === name)
   /** What the page's terminal prints once a line is run. */
   const run = async (connectionId: string, line: string, expected: string): Promise<void> => {
     const { terminalId } = await lab.page.value('terminal.open', { connectionId, columns: 100 })
@@ -23,7 +24,12 @@ describe('sandboxes of the page', () => {
   afterAll(() => lab.close(), 60_000)
 
   it('are stopped without losing a key, started again, and deleted only when asked', async () => {
-    const kept = await lab.page.value('sandbox.up', { name: 'kept', replicas: 0, keep: true, port: await freePortRow(3) })
+    const kept = await lab.page.value('sandbox.up', {
+      name: 'kept',
+      replicas: 0,
+      keep: true,
+      port: await freePortRow(3),
+    })
     await run(kept.connectionId!, 'set key:test:2 still-there', 'OK')
     const connectionId = kept.connectionId!
     const target = kept.nodes.find(({ port }) => port !== kept.nodes[1]!.port)!
@@ -46,7 +52,16 @@ describe('sandboxes of the page', () => {
   }, 90_000)
 
   it('open with the TLS and password that they were given elsewhere', async () => {
-    await (await startSandbox({ name: 'secured', replicas: 0, keep: true, tls: true, password: 'sesame', port: await freePortRow(3) })).stop()
+    await (
+      await startSandbox({
+        name: 'secured',
+        replicas: 0,
+        keep: true,
+        tls: true,
+        password: 'sesame',
+        port: await freePortRow(3),
+      })
+    ).stop()
     const again = await lab.page.value('sandbox.again', { sandboxId: (await named('secured'))!.sandboxId })
     await run(again.connectionId!, 'set key:test:2 value', 'OK')
     await lab.page.value('sandbox.stop', { sandboxId: again.sandboxId })
@@ -54,13 +69,22 @@ describe('sandboxes of the page', () => {
 
   it('are refused with the field that is in the way', async () => {
     expect(await lab.page.call('sandbox.up', { name: 'first' })).toMatchObject({ ok: false, about: 'name' })
-    expect(await lab.page.call('sandbox.up', { port: lab.sandbox.nodes[0]!.port })).toMatchObject({ ok: false, about: 'port' })
+    expect(await lab.page.call('sandbox.up', { port: lab.sandbox.nodes[0]!.port })).toMatchObject({
+      ok: false,
+      about: 'port',
+    })
   })
 
   it('take no command in the lab that answers for ever, and go on', async () => {
     const { connectionId } = lab
-    expect(await lab.page.call('lab.send', { connectionId, line: 'subscribe news' })).toMatchObject({ ok: false, code: 'REFUSED', message: expect.stringContaining('SUBSCRIBE') })
-    expect(await lab.page.value('lab.send', { connectionId, line: 'ping' })).toMatchObject({ trace: { outcome: 'reply' } })
+    expect(await lab.page.call('lab.send', { connectionId, line: 'subscribe news' })).toMatchObject({
+      ok: false,
+      code: 'REFUSED',
+      message: expect.stringContaining('SUBSCRIBE'),
+    })
+    expect(await lab.page.value('lab.send', { connectionId, line: 'ping' })).toMatchObject({
+      trace: { outcome: 'reply' },
+    })
   })
 
   it('keep their prompt when they become read-only', async () => {
@@ -84,10 +108,21 @@ describe('a sandbox that was started in a shell', () => {
   it('is listed, connected to and stopped from the page', async () => {
     const lab = await WorkbenchLab.open({ name: 'page', replicas: 0 })
     const port = await freePortRow(3)
-    const shell = startSlotscope(['sandbox', 'up', '--name', 'beside', '--replicas', '0', '--port', String(port)], { env: { SLOTSCOPE_HOME: lab.home } })
+    const shell = startSlotscope(['sandbox', 'up', '--name', 'beside', '--replicas', '0', '--port', String(port)], {
+      env: { SLOTSCOPE_HOME: lab.home },
+    })
     const listed = async () => (await lab.page.value('sandbox.list', {})).find(({ name }) => name === 'beside')
     await expect.poll(listed, POLL).toMatchObject({ origin: 'shell', status: 'ready', keepsData: false })
-    await expect.poll(() => lab.page.events('sandbox.changed').at(-1)?.sandboxes.map(({ name }) => name), POLL).toContain('beside')
+    await expect
+      .poll(
+        () =>
+          lab.page
+            .events('sandbox.changed')
+            .at(-1)
+            ?.sandboxes.map(({ name }) => name),
+        POLL,
+      )
+      .toContain('beside')
     const { sandboxId } = (await listed())!
     const connection = await lab.page.value('sandbox.connect', { sandboxId })
     expect(connection).toMatchObject({ port, sandboxId })

@@ -24,7 +24,10 @@ describe('saved connections, over the contract', () => {
     const [port] = await freePorts(1)
     node = await startNode('slotscope', port!, ['--cluster-enabled', 'yes', '--requirepass', 'sesame', '--save', ''])
     services = createServices({ version: '0', shell: 'web', log: () => undefined })
-    session = services.openSession({ emit: (name, payload) => void events.push({ name, payload }), isCongested: () => false })
+    session = services.openSession({
+      emit: (name, payload) => void events.push({ name, payload }),
+      isCongested: () => false,
+    })
   }, 30_000)
   afterAll(async () => {
     session.close()
@@ -35,7 +38,8 @@ describe('saved connections, over the contract', () => {
     else process.env['SLOTSCOPE_HOME'] = SLOTSCOPE_HOME
   })
 
-  const call = async <N extends CallName>(name: N, arg: CallArgument<N>) => (await session.handle(name, arg)) as Result<CallAnswers[N]>
+  const call = async <N extends CallName>(name: N, arg: CallArgument<N>) =>
+    (await session.handle(name, arg)) as Result<CallAnswers[N]>
   async function value<N extends CallName>(name: N, arg: CallArgument<N>): Promise<CallAnswers[N]> {
     const result = await call(name, arg)
     if (!result.ok) throw new Error(`${name}: ${result.code} ${result.message}`)
@@ -43,12 +47,23 @@ describe('saved connections, over the contract', () => {
   }
 
   it('are kept without their password, which stays in memory, and opened with it', async () => {
-    const saved = await value('profile.save', { ...address(), name: 'Orders', password: 'sesame', environment: 'staging', readOnly: true })
+    const saved = await value('profile.save', {
+      ...address(),
+      name: 'Orders',
+      password: 'sesame',
+      environment: 'staging',
+      readOnly: true,
+    })
     expect(saved).toMatchObject({ name: 'Orders', secretsKept: 'session', environment: 'staging' })
     expect(readFileSync(join(home, 'connections.json'), 'utf8')).not.toContain('sesame')
     const opened = await value('profile.open', { profileId: saved.profileId })
     expect(opened).toMatchObject({ status: 'open', environment: 'staging', readOnly: true, profileId: saved.profileId })
-    expect(JSON.stringify([saved, opened, events, await value('profile.list', {}), await value('profile.export', {})], (_, inner: unknown) => (typeof inner === 'bigint' ? String(inner) : inner))).not.toContain('sesame')
+    expect(
+      JSON.stringify(
+        [saved, opened, events, await value('profile.list', {}), await value('profile.export', {})],
+        (_, inner: unknown) => (typeof inner === 'bigint' ? String(inner) : inner),
+      ),
+    ).not.toContain('sesame')
     await value('connection.close', { connectionId: opened.connectionId })
   })
 
@@ -65,11 +80,16 @@ describe('saved connections, over the contract', () => {
     const { terminalId } = await value('terminal.open', { connectionId })
     const printed = (): string => JSON.stringify(events.filter(({ name }) => name === 'terminal.output'))
     await until('a prompt', () => printed().includes('> '))
-    expect(await value('connection.update', { connectionId, readOnly: true, environment: 'production' })).toMatchObject({ readOnly: true, environment: 'production' })
+    expect(await value('connection.update', { connectionId, readOnly: true, environment: 'production' })).toMatchObject(
+      { readOnly: true, environment: 'production' },
+    )
     await value('terminal.input', { terminalId, data: 'flushall\r' })
     await until('the refusal', () => printed().includes('FLUSHALL was not sent'))
     expect(await call('lab.send', { connectionId, line: 'set a b' })).toMatchObject({ ok: false, code: 'READ_ONLY' })
-    expect(await call('lab.migration.step', { connectionId, step: 'open' })).toMatchObject({ ok: false, code: 'READ_ONLY' })
+    expect(await call('lab.migration.step', { connectionId, step: 'open' })).toMatchObject({
+      ok: false,
+      code: 'READ_ONLY',
+    })
     await value('connection.update', { connectionId, readOnly: false })
     await value('connection.close', { connectionId })
   })
@@ -83,6 +103,9 @@ describe('saved connections, over the contract', () => {
     expect(both.map(({ secretsKept }) => secretsKept)).toEqual(['session', 'none'])
     for (const { profileId } of both) await value('profile.remove', { profileId })
     expect(await value('profile.list', {})).toEqual([])
-    expect(await call('profile.open', { profileId: both[0]!.profileId })).toMatchObject({ ok: false, code: 'NOT_FOUND' })
+    expect(await call('profile.open', { profileId: both[0]!.profileId })).toMatchObject({
+      ok: false,
+      code: 'NOT_FOUND',
+    })
   })
 })

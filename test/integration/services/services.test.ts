@@ -35,8 +35,12 @@ describe('a sandbox, over the bridge', () => {
   it('comes up with its steps told, six nodes, and a connection of its own', async () => {
     expect(sandbox).toMatchObject({ name: 'lab', engine: 'embedded', status: 'ready' })
     expect(sandbox.nodes).toHaveLength(6)
-    expect(page.events('sandbox.progress').map(({ step }) => step)).toEqual(expect.arrayContaining(['ports', 'nodes', 'create', 'ready']))
-    expect(await page.value('connection.list', {})).toMatchObject([{ connectionId, name: 'lab', status: 'open', sandboxId: sandbox.sandboxId }])
+    expect(page.events('sandbox.progress').map(({ step }) => step)).toEqual(
+      expect.arrayContaining(['ports', 'nodes', 'create', 'ready']),
+    )
+    expect(await page.value('connection.list', {})).toMatchObject([
+      { connectionId, name: 'lab', status: 'open', sandboxId: sandbox.sandboxId },
+    ])
     expect(await page.value('sandbox.list', {})).toMatchObject([{ name: 'lab', connectionId }])
   })
 
@@ -51,12 +55,20 @@ describe('a sandbox, over the bridge', () => {
   })
 
   it('of a name that is taken is refused', async () => {
-    expect(await page.call('sandbox.up', { name: 'lab' })).toMatchObject({ ok: false, code: 'REFUSED', message: expect.stringContaining('already running') })
+    expect(await page.call('sandbox.up', { name: 'lab' })).toMatchObject({
+      ok: false,
+      code: 'REFUSED',
+      message: expect.stringContaining('already running'),
+    })
   })
 
   it('on a port that is in use is refused', async () => {
     const { port } = sandbox.nodes[0]!
-    expect(await page.call('sandbox.up', { port })).toMatchObject({ ok: false, code: 'PORT_IN_USE', message: expect.stringContaining(String(port)) })
+    expect(await page.call('sandbox.up', { port })).toMatchObject({
+      ok: false,
+      code: 'PORT_IN_USE',
+      message: expect.stringContaining(String(port)),
+    })
     expect(await page.value('sandbox.list', {})).toHaveLength(1)
   })
 
@@ -84,14 +96,29 @@ describe('slot lookup', () => {
 describe('a terminal, over the bridge', () => {
   it('follows a redirect in sight, and the trace tells both hops', async () => {
     await page.value('trace.clear', { connectionId })
-    const { terminalId } = await page.value('terminal.open', { connectionId, node: await ownerOf('key:test:1'), columns: 100 })
+    const { terminalId } = await page.value('terminal.open', {
+      connectionId,
+      node: await ownerOf('key:test:1'),
+      columns: 100,
+    })
     await page.value('terminal.input', { terminalId, data: 'set key:test:2 value-2\r' })
     const target = await ownerOf('key:test:2')
-    await expect.poll(() => page.printed(terminalId), POLL).toContain(`-> Redirected to slot [9252] located at ${target.host}:${target.port}\r\nOK`)
-    await expect.poll(() => page.printed(terminalId), POLL).toMatch(new RegExp(`OK\\r\\n\\s*${target.host}:${target.port}> `))
+    await expect
+      .poll(() => page.printed(terminalId), POLL)
+      .toContain(`-> Redirected to slot [9252] located at ${target.host}:${target.port}\r\nOK`)
+    await expect
+      .poll(() => page.printed(terminalId), POLL)
+      .toMatch(new RegExp(`OK\\r\\n\\s*${target.host}:${target.port}> `))
     const { traces, counters } = await page.value('trace.list', { connectionId })
     expect(counters).toMatchObject({ commands: 1, moved: 1 })
-    expect(traces[0]).toMatchObject({ command: 'set key:test:2 value-2', slot: 9252, hops: [{ shard: 'A', reply: { kind: 'moved' } }, { shard: 'B', reason: 'moved' }] })
+    expect(traces[0]).toMatchObject({
+      command: 'set key:test:2 value-2',
+      slot: 9252,
+      hops: [
+        { shard: 'A', reply: { kind: 'moved' } },
+        { shard: 'B', reason: 'moved' },
+      ],
+    })
     await expect.poll(() => page.events('trace.batch').flatMap((batch) => batch.traces), POLL).toContainEqual(traces[0])
     expect(await page.value('terminal.close', { terminalId })).toBeNull()
     expect(await page.call('terminal.input', { terminalId, data: 'x' })).toMatchObject({ ok: false, code: 'NOT_FOUND' })
@@ -106,7 +133,10 @@ describe('a terminal, over the bridge', () => {
   it('belongs to its page: another page can neither type into it nor hear it', async () => {
     const other = await BridgePage.open(shell.url)
     const { terminalId } = await page.value('terminal.open', { connectionId, columns: 80 })
-    expect(await other.call('terminal.input', { terminalId, data: 'flushall\r' })).toMatchObject({ ok: false, code: 'NOT_FOUND' })
+    expect(await other.call('terminal.input', { terminalId, data: 'flushall\r' })).toMatchObject({
+      ok: false,
+      code: 'NOT_FOUND',
+    })
     await page.value('terminal.input', { terminalId, data: 'ping\r' })
     await expect.poll(() => page.printed(terminalId), POLL).toContain('PONG')
     expect(other.printed(terminalId)).toBe('')
@@ -122,7 +152,9 @@ describe('connecting', () => {
   /** A node that is no member of any cluster, on a port of its own. */
   async function loneNode(...argv: string[]): Promise<number> {
     const port = await freePortRow(1)
-    nodes.push(await startNode({ argv: ['--port', String(port), '--bind', '127.0.0.1', '--dir', home, '--save', '', ...argv] }))
+    nodes.push(
+      await startNode({ argv: ['--port', String(port), '--bind', '127.0.0.1', '--dir', home, '--save', '', ...argv] }),
+    )
     return port
   }
 
@@ -134,39 +166,64 @@ describe('connecting', () => {
     const { terminalId } = await page.value('terminal.open', { connectionId: opened.connectionId })
     await page.value('connection.close', { connectionId: opened.connectionId })
     await expect.poll(() => page.events('terminal.closed').map((event) => event.terminalId), POLL).toContain(terminalId)
-    expect(await page.call('topology.get', { connectionId: opened.connectionId })).toMatchObject({ ok: false, code: 'NOT_FOUND' })
+    expect(await page.call('topology.get', { connectionId: opened.connectionId })).toMatchObject({
+      ok: false,
+      code: 'NOT_FOUND',
+    })
   })
 
   it('to a server without cluster mode opens it as what it is', async () => {
     const opened = await page.value('connection.open', { host: '127.0.0.1', port: await loneNode() })
     expect(opened).toMatchObject({ kind: 'standalone', status: 'open' })
-    expect(await page.value('topology.get', { connectionId: opened.connectionId })).toMatchObject({ kind: 'standalone', state: 'ok' })
+    expect(await page.value('topology.get', { connectionId: opened.connectionId })).toMatchObject({
+      kind: 'standalone',
+      state: 'ok',
+    })
     await page.value('connection.close', { connectionId: opened.connectionId })
     expect(await page.value('connection.list', {})).toHaveLength(1)
   })
 
   it('to something that is no Redis is refused with a reason', async () => {
-    const server = createServer((socket) => socket.on('error', () => undefined).on('data', () => socket.write('HTTP/1.1 400 Bad Request\r\n\r\n')))
+    const server = createServer((socket) =>
+      socket.on('error', () => undefined).on('data', () => socket.write('HTTP/1.1 400 Bad Request\r\n\r\n')),
+    )
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
     const { port } = server.address() as AddressInfo
     const result = await page.call('connection.open', { host: '127.0.0.1', port })
     server.close()
-    expect(result).toMatchObject({ ok: false, code: 'NOT_A_CLUSTER', message: expect.stringContaining('does not speak the Redis protocol') })
+    expect(result).toMatchObject({
+      ok: false,
+      code: 'NOT_A_CLUSTER',
+      message: expect.stringContaining('does not speak the Redis protocol'),
+    })
   })
 
   it('without or with a wrong password is refused, and the password is told to nobody', async () => {
-    const port = await loneNode('--cluster-enabled', 'yes', '--cluster-config-file', 'locked.conf', '--requirepass', 'right-one')
-    const open = (password?: string): Promise<Result<unknown>> => page.call('connection.open', { host: '127.0.0.1', port, password })
+    const port = await loneNode(
+      '--cluster-enabled',
+      'yes',
+      '--cluster-config-file',
+      'locked.conf',
+      '--requirepass',
+      'right-one',
+    )
+    const open = (password?: string): Promise<Result<unknown>> =>
+      page.call('connection.open', { host: '127.0.0.1', port, password })
     expect(await open()).toMatchObject({ ok: false, code: 'NO_AUTH' })
     const wrong = await open('wrong-one')
     expect(wrong).toMatchObject({ ok: false, code: 'WRONG_PASSWORD' })
     const right = await open('right-one')
     expect(right).toMatchObject({ ok: true, value: { status: 'open' } })
-    expect(JSON.stringify([wrong, right, page.events('connection.changed'), lab.logged])).not.toMatch(/wrong-one|right-one/)
+    expect(JSON.stringify([wrong, right, page.events('connection.changed'), lab.logged])).not.toMatch(
+      /wrong-one|right-one/,
+    )
   })
 
   it('where nobody listens is refused', async () => {
-    expect(await page.call('connection.open', { host: '127.0.0.1', port: await freePortRow(1) })).toMatchObject({ ok: false, code: 'UNREACHABLE' })
+    expect(await page.call('connection.open', { host: '127.0.0.1', port: await freePortRow(1) })).toMatchObject({
+      ok: false,
+      code: 'UNREACHABLE',
+    })
   })
 })
 
@@ -185,6 +242,9 @@ describe('an end', () => {
     await page.value('sandbox.stop', { sandboxId: extra.sandboxId })
     expect((await page.value('connection.list', {})).map((connection) => connection.name)).not.toContain('extra')
     expect(await page.value('sandbox.list', {})).toHaveLength(1)
-    expect(await page.call('sandbox.stop', { sandboxId: extra.sandboxId })).toMatchObject({ ok: false, code: 'NOT_FOUND' })
+    expect(await page.call('sandbox.stop', { sandboxId: extra.sandboxId })).toMatchObject({
+      ok: false,
+      code: 'NOT_FOUND',
+    })
   })
 })

@@ -16,15 +16,27 @@ let connectionId: string
 beforeAll(async () => {
   lab = await WorkbenchLab.open({
     name: 'lab',
-    terminal: (folder) => ({ trib: (access) => promptTrib(access, { XDG_DATA_HOME: folder }), historyFile: join(folder, 'history') }),
+    terminal: (folder) => ({
+      trib: (access) => promptTrib(access, { XDG_DATA_HOME: folder }),
+      historyFile: join(folder, 'history'),
+    }),
   })
   ;({ connectionId, home, page, sandbox } = lab)
 }, 30_000)
 
 afterAll(() => lab.close(), 30_000)
 
-const outputOf = (terminalId: string): string => page.events('terminal.output').filter((event) => event.terminalId === terminalId).map(({ data }) => data).join('')
-const stateOf = (terminalId: string) => page.events('terminal.state').filter((event) => event.terminalId === terminalId).at(-1)?.state
+const outputOf = (terminalId: string): string =>
+  page
+    .events('terminal.output')
+    .filter((event) => event.terminalId === terminalId)
+    .map(({ data }) => data)
+    .join('')
+const stateOf = (terminalId: string) =>
+  page
+    .events('terminal.state')
+    .filter((event) => event.terminalId === terminalId)
+    .at(-1)?.state
 
 async function openTerminal(): Promise<string> {
   const { terminalId } = await page.value('terminal.open', { connectionId, columns: 100, rows: 24 })
@@ -45,7 +57,10 @@ describe('a terminal, over the bridge', () => {
     expect(outputOf(terminalId)).toContain('(masters)> ')
     await type(terminalId, ':set target node')
     await vi.waitFor(() => expect(stateOf(terminalId)).toMatchObject({ target: 'node' }), POLL)
-    expect(await page.call('terminal.prefer', { terminalId, mode: 'xml' as never })).toMatchObject({ ok: false, code: 'BAD_REQUEST' })
+    expect(await page.call('terminal.prefer', { terminalId, mode: 'xml' as never })).toMatchObject({
+      ok: false,
+      code: 'BAD_REQUEST',
+    })
   })
 
   it('hands the answers of several nodes over, lined up', async () => {
@@ -54,7 +69,11 @@ describe('a terminal, over the bridge', () => {
     await vi.waitFor(() => expect(page.events('terminal.answers')).toHaveLength(1), POLL)
     const { answers } = page.events('terminal.answers')[0]!
     const ports = sandbox.nodes.filter(({ role }) => role === 'primary').map(({ port }) => String(port))
-    expect(answers).toMatchObject({ command: 'config get port', target: 'masters', rows: [{ label: 'port', cells: ports, differs: true }] })
+    expect(answers).toMatchObject({
+      command: 'config get port',
+      target: 'masters',
+      rows: [{ label: 'port', cells: ports, differs: true }],
+    })
   })
 
   it('tells its page where a node has no such line, which a list in JSON must not lose', async () => {
@@ -62,7 +81,10 @@ describe('a terminal, over the bridge', () => {
     const [first] = sandbox.nodes.filter(({ role }) => role === 'primary')
     await type(terminalId, `connect ${first!.host} ${first!.port}`)
     await type(terminalId, ':all info replication')
-    await vi.waitFor(() => expect(page.events('terminal.answers').at(-1)?.answers.command).toBe('info replication'), POLL)
+    await vi.waitFor(
+      () => expect(page.events('terminal.answers').at(-1)?.answers.command).toBe('info replication'),
+      POLL,
+    )
     const { nodes, rows } = page.events('terminal.answers').at(-1)!.answers
     const master = rows.find(({ label }) => label === 'master_host')!
     expect(master.cells.map((cell) => cell === null)).toEqual(nodes.map(({ role }) => role === 'primary'))

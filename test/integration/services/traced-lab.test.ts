@@ -42,26 +42,46 @@ describe('redirects given to any client', () => {
     })
     await expect.poll(() => page.events('redirects.batch').flatMap(({ redirects }) => redirects).length, POLL).toBe(3)
     const [first, , third] = page.events('redirects.batch').flatMap(({ redirects }) => redirects)
-    expect(first).toMatchObject({ node: { port: portOf(0) }, command: 'get key:test:2', slot: 9252, reply: { kind: 'moved', to: { port: portOf(1) } }, client: { name: 'shop-frontend', user: 'default' } })
+    expect(first).toMatchObject({
+      node: { port: portOf(0) },
+      command: 'get key:test:2',
+      slot: 9252,
+      reply: { kind: 'moved', to: { port: portOf(1) } },
+      client: { name: 'shop-frontend', user: 'default' },
+    })
     expect(first?.client.address).toMatch(/^127\.0\.0\.1:\d+$/)
     expect(third).toMatchObject({ reply: { kind: 'crossslot' } })
     expect(third).not.toHaveProperty('slot')
     const { totals } = page.events('redirects.batch').at(-1)!
-    expect(totals.applications).toMatchObject([{ label: 'shop-frontend', connections: 1, moved: 2, refused: 1, repeated: 1 }])
+    expect(totals.applications).toMatchObject([
+      { label: 'shop-frontend', connections: 1, moved: 2, refused: 1, repeated: 1 },
+    ])
   })
 
   it('are told apart from what this program’s own commands were told', async () => {
     await page.value('redirects.clear', { connectionId })
     await page.value('lab.table', { connectionId, making: 'shifted' })
     await page.value('lab.send', { connectionId, line: 'get key:test:2' })
-    await expect.poll(() => page.events('redirects.batch').at(-1)?.totals.applications.map(({ label }) => label), POLL).toEqual(['Slotscope'])
+    await expect
+      .poll(
+        () =>
+          page
+            .events('redirects.batch')
+            .at(-1)
+            ?.totals.applications.map(({ label }) => label),
+        POLL,
+      )
+      .toEqual(['Slotscope'])
   })
 
   it('are forgotten when asked, and no longer told once nobody watches', async () => {
     await page.value('redirects.clear', { connectionId })
     await page.value('redirects.unwatch', { connectionId })
     await as('later', portOf(0), (client) => expect(client.get('key:test:2')).rejects.toThrow('MOVED'))
-    expect(await page.value('redirects.watch', { connectionId })).toMatchObject({ redirects: [], totals: { redirects: 0 } })
+    expect(await page.value('redirects.watch', { connectionId })).toMatchObject({
+      redirects: [],
+      totals: { redirects: 0 },
+    })
     await page.value('redirects.unwatch', { connectionId })
   })
 })
@@ -71,7 +91,10 @@ describe('a slot table that is wrong on purpose', () => {
     const table = await page.value('lab.table', { connectionId, making: 'shifted' })
     expect(table.wrongCount).toBe(16384)
     const sent = await page.value('lab.send', { connectionId, line: 'set key:test:2 hello' })
-    expect(sent.trace.hops.map(({ reply, reason }) => [reply.kind, reason])).toEqual([['moved', 'slot-table'], ['reply', 'moved']])
+    expect(sent.trace.hops.map(({ reply, reason }) => [reply.kind, reason])).toEqual([
+      ['moved', 'slot-table'],
+      ['reply', 'moved'],
+    ])
     expect(sent.trace.slotTableChange).toMatchObject({ slot: 9252, after: { port: portOf(1) } })
     expect(sent.table).toMatchObject({ wrongCount: 16383, learnedCount: 1 })
     expect((await page.value('lab.send', { connectionId, line: 'get key:test:2' })).trace.hops).toHaveLength(1)
@@ -84,7 +107,10 @@ describe('a slot table that is wrong on purpose', () => {
   })
 
   it('is not asked with a line whose quotes do not match', async () => {
-    expect(await page.call('lab.send', { connectionId, line: 'get "a' })).toMatchObject({ ok: false, code: 'BAD_REQUEST' })
+    expect(await page.call('lab.send', { connectionId, line: 'get "a' })).toMatchObject({
+      ok: false,
+      code: 'BAD_REQUEST',
+    })
   })
 })
 
@@ -95,16 +121,38 @@ describe('a slot put on its way', () => {
     const { nodes } = await page.value('topology.get', { connectionId })
     const target = nodes.find(({ port }) => port === portOf(2))!
     const plan = await page.value('lab.migration.plan', { connectionId, slot: 3443, toNodeId: target.nodeId })
-    expect(plan).toMatchObject({ phase: 'planned', keysAtSource: 2, keysAtTarget: 0, sent: [], from: { shard: 'A' }, to: { shard: 'C' } })
-    expect(plan.next).toEqual([{ step: 'open', commands: [expect.objectContaining({ command: `CLUSTER SETSLOT 3443 IMPORTING ${plan.from.nodeId}` }), expect.objectContaining({ command: `CLUSTER SETSLOT 3443 MIGRATING ${target.nodeId}` })] }])
+    expect(plan).toMatchObject({
+      phase: 'planned',
+      keysAtSource: 2,
+      keysAtTarget: 0,
+      sent: [],
+      from: { shard: 'A' },
+      to: { shard: 'C' },
+    })
+    expect(plan.next).toEqual([
+      {
+        step: 'open',
+        commands: [
+          expect.objectContaining({ command: `CLUSTER SETSLOT 3443 IMPORTING ${plan.from.nodeId}` }),
+          expect.objectContaining({ command: `CLUSTER SETSLOT 3443 MIGRATING ${target.nodeId}` }),
+        ],
+      },
+    ])
 
     await page.value('lab.migration.step', { connectionId, step: 'open' })
     expect((await page.value('lab.send', { connectionId, line: 'get {user1000}.a' })).trace.hops).toHaveLength(1)
     const moved = await page.value('lab.migration.step', { connectionId, step: 'move-one' })
     expect(moved).toMatchObject({ keysAtSource: 1, keysAtTarget: 1 })
 
-    const outcomes = await Promise.all(['a', 'b'].map(async (name) => (await page.value('lab.send', { connectionId, line: `get {user1000}.${name}` })).trace))
-    expect(outcomes.map(({ hops }) => hops.map(({ reply }) => reply.kind)).sort()).toEqual([['ask', 'reply'], ['reply']])
+    const outcomes = await Promise.all(
+      ['a', 'b'].map(
+        async (name) => (await page.value('lab.send', { connectionId, line: `get {user1000}.${name}` })).trace,
+      ),
+    )
+    expect(outcomes.map(({ hops }) => hops.map(({ reply }) => reply.kind)).sort()).toEqual([
+      ['ask', 'reply'],
+      ['reply'],
+    ])
     const asked = outcomes.find(({ hops }) => hops.length === 2)!
     expect(asked).not.toHaveProperty('slotTableChange')
     expect(asked).toMatchObject({ hops: [{}, { asking: true, node: { port: portOf(2) } }] })
@@ -114,7 +162,10 @@ describe('a slot put on its way', () => {
     const undone = await page.value('lab.migration.step', { connectionId, step: 'undo' })
     expect(undone).toMatchObject({ phase: 'undone', keysAtSource: 2, keysAtTarget: 0, next: [] })
     await as('check', portOf(0), async (client) => expect(await client.cluster('NODES')).not.toMatch(/\[\d+-/))
-    expect(await page.call('lab.migration.step', { connectionId, step: 'finish' })).toMatchObject({ ok: false, code: 'REFUSED' })
+    expect(await page.call('lab.migration.step', { connectionId, step: 'finish' })).toMatchObject({
+      ok: false,
+      code: 'REFUSED',
+    })
   })
 
   it('belongs to the target on every node once finished, and the old slot table meets a real MOVED', async () => {
@@ -131,9 +182,15 @@ describe('a slot put on its way', () => {
   })
 
   it('is refused where its owner would be the target', async () => {
-    await expect.poll(async () => (await page.value('slot.lookup', { connectionId, keys: ['{user1000}'] }))[0]?.owner?.port, POLL).toBe(portOf(1))
+    await expect
+      .poll(async () => (await page.value('slot.lookup', { connectionId, keys: ['{user1000}'] }))[0]?.owner?.port, POLL)
+      .toBe(portOf(1))
     const owner = (await page.value('slot.lookup', { connectionId, keys: ['{user1000}'] }))[0]!.owner!
-    expect(await page.call('lab.migration.plan', { connectionId, slot: 3443, toNodeId: owner.nodeId })).toMatchObject({ ok: false, code: 'REFUSED', message: expect.stringContaining('another shard') })
+    expect(await page.call('lab.migration.plan', { connectionId, slot: 3443, toNodeId: owner.nodeId })).toMatchObject({
+      ok: false,
+      code: 'REFUSED',
+      message: expect.stringContaining('another shard'),
+    })
   })
 })
 
@@ -150,10 +207,14 @@ describe('recorded traces', () => {
     const moved = traces.find(({ command, hops }) => command.startsWith('set') && hops[0]?.reply.kind === 'moved')!
     const mermaid = await page.value('trace.export', { connectionId, format: 'mermaid', traceIds: [moved.id] })
     expect(mermaid).toMatchObject({ traceCount: 1, extension: 'mmd' })
-    expect(mermaid.text.split('\n')).toEqual(expect.arrayContaining(['sequenceDiagram', '  participant C as client', '  C->>N2: set key:test:2 hello']))
+    expect(mermaid.text.split('\n')).toEqual(
+      expect.arrayContaining(['sequenceDiagram', '  participant C as client', '  C->>N2: set key:test:2 hello']),
+    )
     const json = await page.value('trace.export', { connectionId, format: 'json' })
     expect((JSON.parse(json.text) as { traces: unknown[] }).traces).toHaveLength(traces.length)
-    expect((await page.value('trace.export', { connectionId, format: 'text', traceIds: [moved.id] })).text).toContain('MOVED 9252')
+    expect((await page.value('trace.export', { connectionId, format: 'text', traceIds: [moved.id] })).text).toContain(
+      'MOVED 9252',
+    )
   })
 })
 
@@ -161,8 +222,19 @@ describe('command lines', () => {
   it('have their keys and slots told by the cluster’s own command table', async () => {
     const lines = ['set key:test:1 v', 'mget a b', 'eval "return 1" 2 {x}1 {x}2 arg', 'ping', 'nonesuch a', 'get "a']
     const answers = await page.value('lab.commands', { connectionId, lines })
-    expect(answers.map(({ verdict }) => verdict)).toEqual(['one-slot', 'crossslot', 'one-slot', 'no-keys', 'unknown-command', 'not-a-line'])
-    expect(answers[0]?.words).toEqual([{ text: 'set', slot: undefined }, { text: 'key:test:1', slot: 5191 }, { text: 'v', slot: undefined }])
+    expect(answers.map(({ verdict }) => verdict)).toEqual([
+      'one-slot',
+      'crossslot',
+      'one-slot',
+      'no-keys',
+      'unknown-command',
+      'not-a-line',
+    ])
+    expect(answers[0]?.words).toEqual([
+      { text: 'set', slot: undefined },
+      { text: 'key:test:1', slot: 5191 },
+      { text: 'v', slot: undefined },
+    ])
     expect(answers[2]?.keys).toEqual(['{x}1', '{x}2'])
   })
 })

@@ -32,22 +32,41 @@ it('the lab keeps its keys when a source has none, and takes a sample from all o
 })
 
 it('an export says what is wrong with a choice, and takes a folder in quotes', async () => {
-  const choices = { format: 'compose', source: { connectionId: lab.connectionId }, name: 'shop', firstPort: 7000 } as const
+  const choices = {
+    format: 'compose',
+    source: { connectionId: lab.connectionId },
+    name: 'shop',
+    firstPort: 7000,
+  } as const
   expectRefusal(await lab.page.call('deploy.preview', { ...choices, name: 'Shop' }), 'The name')
   expectRefusal(await lab.page.call('deploy.preview', { ...choices, host: 'localhost' }), 'IPv4')
   expectRefusal(await lab.page.call('deploy.preview', { ...choices, host: '127.0.0.1' }), 'loopback')
   expectRefusal(await lab.page.call('deploy.preview', { ...choices, firstPort: 55_534 }), '55535')
-  expectRefusal(await lab.page.call('deploy.preview', { ...choices, source: { primaries: 200, replicas: 1 } }), 'at most 240')
+  expectRefusal(
+    await lab.page.call('deploy.preview', { ...choices, source: { primaries: 200, replicas: 1 } }),
+    'at most 240',
+  )
   await lab.page.value('deploy.save', { ...choices, folder: ` "${join(lab.home, 'my shop')}" ` })
   expect(existsSync(join(lab.home, 'my shop/compose.yaml'))).toBe(true)
-  expectRefusal(await lab.page.call('deploy.save', { ...choices, folder: join(lab.home, 'my shop/compose.yaml/x') }), 'Cannot write')
+  expectRefusal(
+    await lab.page.call('deploy.save', { ...choices, folder: join(lab.home, 'my shop/compose.yaml/x') }),
+    'Cannot write',
+  )
 })
 
 it('a proxy follows its connection: into its traces, to read-only, and to its end', async () => {
   const { page, connectionId } = lab
-  const start = { connectionId, mode: 'single', port: await freePortRow(1), lendsLogin: true, password: 'secret' } as const
+  const start = {
+    connectionId,
+    mode: 'single',
+    port: await freePortRow(1),
+    lendsLogin: true,
+    password: 'secret',
+  } as const
   expectRefusal(await page.call('proxy.start', { ...start, port: lab.sandbox.nodes[0]!.port }), 'in use')
-  expect(await page.call('proxy.start', { ...start, tls: { certFile: join(lab.home, 'none.crt'), keyFile: 'none.key' } })).toMatchObject({ ok: false, message: expect.stringContaining('none.crt') })
+  expect(
+    await page.call('proxy.start', { ...start, tls: { certFile: join(lab.home, 'none.crt'), keyFile: 'none.key' } }),
+  ).toMatchObject({ ok: false, message: expect.stringContaining('none.crt') })
   const [first, second] = await Promise.all([page.call('proxy.start', start), page.call('proxy.start', start)])
   expect(JSON.stringify(first)).not.toContain('secret')
   expectRefusal(second, 'already')
@@ -55,12 +74,20 @@ it('a proxy follows its connection: into its traces, to read-only, and to its en
   const application = new Redis({ port: start.port, password: 'secret' }).on('error', () => undefined)
   onTestFinished(() => application.disconnect())
   await application.set('a', 'before')
-  expect((await page.value('trace.list', { connectionId })).traces.at(-1)).toMatchObject({ command: 'set a before', hops: [{ shard: 'C' }] })
+  expect((await page.value('trace.list', { connectionId })).traces.at(-1)).toMatchObject({
+    command: 'set a before',
+    hops: [{ shard: 'C' }],
+  })
   await page.value('connection.update', { connectionId, readOnly: true })
   await expect(application.set('a', 'after')).rejects.toThrow('read-only')
   await expect(application.flushall()).rejects.toThrow('read-only')
   expect(await application.get('a')).toBe('before')
 
   await page.value('connection.close', { connectionId })
-  await until('the port is closed', () => once(connect(start.port, '127.0.0.1').end(), 'connect').then(() => false, () => true))
+  await until('the port is closed', () =>
+    once(connect(start.port, '127.0.0.1').end(), 'connect').then(
+      () => false,
+      () => true,
+    ),
+  )
 })

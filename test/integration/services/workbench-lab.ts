@@ -27,7 +27,15 @@ export class WorkbenchLab {
   readonly logged: readonly string[]
   private readonly restore: () => void
 
-  private constructor(parts: { home: string; shell: WebShell; page: BridgePage; sandbox: SandboxInfo; services: Services; logged: readonly string[]; restore: () => void }) {
+  private constructor(parts: {
+    home: string
+    shell: WebShell
+    page: BridgePage
+    sandbox: SandboxInfo
+    services: Services
+    logged: readonly string[]
+    restore: () => void
+  }) {
     this.home = parts.home
     this.shell = parts.shell
     this.page = parts.page
@@ -41,7 +49,12 @@ export class WorkbenchLab {
     const home = mkdtempSync(join(tmpdir(), `slotscope-${name}-`))
     const restore = settingVariables({ SLOTSCOPE_HOME: home, XDG_DATA_HOME: home })
     const logged: string[] = []
-    const services = createServices({ version: '0.0.0', shell: 'web', log: (line) => logged.push(line), terminal: terminal?.(home) })
+    const services = createServices({
+      version: '0.0.0',
+      shell: 'web',
+      log: (line) => logged.push(line),
+      terminal: terminal?.(home),
+    })
     const shell = await startWebShell({ services, root: home })
     const page = await BridgePage.open(shell.url)
     const sandbox = await page.value('sandbox.up', { name, replicas, port: await freePortRow(3 * (1 + replicas)) })

@@ -29,7 +29,13 @@ export async function ourCli(argv: readonly string[], options: CliRunOptions = {
   const stdout = new Collector()
   const stderr = new Collector()
   const stdin = Readable.from([Buffer.from(options.input ?? '')])
-  const code = await cliCommand([...argv], { stdin, stdout, stderr, env: { HOME: '/nonexistent', ...options.env }, isTty: options.isTty ?? false })
+  const code = await cliCommand([...argv], {
+    stdin,
+    stdout,
+    stderr,
+    env: { HOME: '/nonexistent', ...options.env },
+    isTty: options.isTty ?? false,
+  })
   return { code, stdout: stdout.text, stderr: stderr.text }
 }
 

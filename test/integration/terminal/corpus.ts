@@ -244,17 +244,44 @@ hello 9
 hello x
 reset
 get k
-`.trim().split('\n')
+`
+  .trim()
+  .split('\n')
 
 /** One-shot commands, each with its arguments apart, as a shell would give them. */
 export const ONE_SHOT: readonly (readonly string[])[] = [
-  ['ping'], ['get', 'text'], ['get', 'missing'], ['mget', 'text', 'missing', 'bytes'], ['hgetall', 'hash'], ['smembers', 'set'],
-  ['zrange', 'zset', '0', '-1', 'withscores'], ['zscore', 'zset', 'b'], ['lrange', 'list', '0', '-1'], ['incr', 'text'], ['dbsize'],
-  ['config', 'get', 'maxmemory*'], ['eval', "return {1,{2,{'x','y'}},redis.error_reply('E e')}", '0'], ['debug', 'protocol', 'map'],
-  ['debug', 'protocol', 'set'], ['debug', 'protocol', 'double'], ['debug', 'protocol', 'true'], ['debug', 'protocol', 'verbatim'],
-  ['debug', 'protocol', 'null'], ['debug', 'protocol', 'push'], ['xrange', 'stream', '-', '+'], ['command', 'info', 'get'],
-  ['command', 'docs', 'getrange'], ['cluster', 'info'], ['acl', 'getuser', 'default'], ['nosuch'], ['geopos', 'geo', 'p', 'q'], ['object', 'help'],
-  ['set', '', 'empty key'], ['get', ''], ['echo', 'a\nb'], ['echo', '日本 "q" \\']
+  ['ping'],
+  ['get', 'text'],
+  ['get', 'missing'],
+  ['mget', 'text', 'missing', 'bytes'],
+  ['hgetall', 'hash'],
+  ['smembers', 'set'],
+  ['zrange', 'zset', '0', '-1', 'withscores'],
+  ['zscore', 'zset', 'b'],
+  ['lrange', 'list', '0', '-1'],
+  ['incr', 'text'],
+  ['dbsize'],
+  ['config', 'get', 'maxmemory*'],
+  ['eval', "return {1,{2,{'x','y'}},redis.error_reply('E e')}", '0'],
+  ['debug', 'protocol', 'map'],
+  ['debug', 'protocol', 'set'],
+  ['debug', 'protocol', 'double'],
+  ['debug', 'protocol', 'true'],
+  ['debug', 'protocol', 'verbatim'],
+  ['debug', 'protocol', 'null'],
+  ['debug', 'protocol', 'push'],
+  ['xrange', 'stream', '-', '+'],
+  ['command', 'info', 'get'],
+  ['command', 'docs', 'getrange'],
+  ['cluster', 'info'],
+  ['acl', 'getuser', 'default'],
+  ['nosuch'],
+  ['geopos', 'geo', 'p', 'q'],
+  ['object', 'help'],
+  ['set', '', 'empty key'],
+  ['get', ''],
+  ['echo', 'a\nb'],
+  ['echo', '日本 "q" \\'],
 ]
 
 /** What ONE_SHOT reads. */

@@ -18,12 +18,15 @@ describe('redirects that lead nowhere', () => {
   })
   afterAll(() => server.stop())
 
-  const cli = (input: string, ...args: string[]): ReturnType<typeof ourCli> => ourCli(['-c', '-p', String(server.port), ...args], { input })
+  const cli = (input: string, ...args: string[]): ReturnType<typeof ourCli> =>
+    ourCli(['-c', '-p', String(server.port), ...args], { input })
 
   it('are errors in a pipe, with the address and what to do; other commands run', async () => {
     const { code, stdout, stderr } = await cli('GET lost\nGET here\n')
     expect(stdout).toBe(`-> Redirected to slot [5191] located at 127.0.0.1:${nowhere}\nvalue\n`)
-    expect(stderr).toContain(`Could not connect to Redis at 127.0.0.1:${nowhere}: Connection refused\nThe cluster redirects its clients to 127.0.0.1:${nowhere}, which cannot be used from here.`)
+    expect(stderr).toContain(
+      `Could not connect to Redis at 127.0.0.1:${nowhere}: Connection refused\nThe cluster redirects its clients to 127.0.0.1:${nowhere}, which cannot be used from here.`,
+    )
     expect(stderr).toContain('cluster-announce-ip')
     expect(code).toBe(1)
   })
@@ -31,7 +34,9 @@ describe('redirects that lead nowhere', () => {
   it('are no values where they are not followed', async () => {
     const piped = await cli('GET circle\nGET here\n')
     expect(piped.stdout.replace(/^-> .*\n/gm, '')).toBe('value\n')
-    expect(piped.stderr).toBe(`Error: MOVED 9252 127.0.0.1:${server.port}. Not followed any further: the nodes redirect to each other in a loop.\n`)
+    expect(piped.stderr).toBe(
+      `Error: MOVED 9252 127.0.0.1:${server.port}. Not followed any further: the nodes redirect to each other in a loop.\n`,
+    )
     expect(piped.code).toBe(1)
     expect(await cli('', 'GET', 'circle')).toEqual({ code: 1, stdout: '', stderr: piped.stderr })
   })
@@ -43,6 +48,10 @@ describe('redirects that lead nowhere', () => {
   })
 
   it('are plain errors without -c', async () => {
-    expect(await ourCli(['-p', String(server.port)], { input: 'GET lost\n' })).toEqual({ code: 0, stdout: `MOVED 5191 127.0.0.1:${nowhere}\n\n`, stderr: '' })
+    expect(await ourCli(['-p', String(server.port)], { input: 'GET lost\n' })).toEqual({
+      code: 0,
+      stdout: `MOVED 5191 127.0.0.1:${nowhere}\n\n`,
+      stderr: '',
+    })
   })
 })

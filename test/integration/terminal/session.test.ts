@@ -16,7 +16,8 @@ describe.skipIf(isMissing('redis-server', 'terminal sessions against real server
   let nodes: TestNode[]
   let first: TestNode
   let second: TestNode
-  const follow = (seed: TestNode = first): ClusterClient => new ClusterClient({ seed: { host: '127.0.0.1', port: seed.port }, mode: 'follow' })
+  const follow = (seed: TestNode = first): ClusterClient =>
+    new ClusterClient({ seed: { host: '127.0.0.1', port: seed.port }, mode: 'follow' })
 
   beforeAll(async () => {
     nodes = await startNodes('redis-server', 2)
@@ -26,7 +27,9 @@ describe.skipIf(isMissing('redis-server', 'terminal sessions against real server
     await second.call('cluster', 'set-config-epoch', 2)
     await first.call('cluster', 'meet', '127.0.0.1', second.port)
     await untilClusterOk(nodes)
-    await until('both know both', async () => (await second.text('cluster', 'info')).includes('cluster_slots_assigned:16384'))
+    await until('both know both', async () =>
+      (await second.text('cluster', 'info')).includes('cluster_slots_assigned:16384'),
+    )
   })
   afterEach(closeTerminals)
   afterAll(() => stopNodes(nodes ?? []))
@@ -35,7 +38,11 @@ describe.skipIf(isMissing('redis-server', 'terminal sessions against real server
     const t = terminal({ client: follow() })
     await t.type('', new RegExp(`^127.0.0.1:${first.port}>`))
     const text = await t.type('set key:test:2 value-2\r', new RegExp(`^127.0.0.1:${second.port}>`))
-    expect(lastRows(text, 3)).toEqual([`-> Redirected to slot [9252] located at 127.0.0.1:${second.port}`, 'OK', `127.0.0.1:${second.port}>`])
+    expect(lastRows(text, 3)).toEqual([
+      `-> Redirected to slot [9252] located at 127.0.0.1:${second.port}`,
+      'OK',
+      `127.0.0.1:${second.port}>`,
+    ])
     expect(lastRows(await t.type('get key:test:2\r'), 2)[0]).toBe('"value-2"')
   })
 
@@ -88,7 +95,14 @@ describe.skipIf(isMissing('redis-server', 'terminal sessions against real server
     await first.call('publish', 'news', 'one')
     await until('the message', () => t.screen.text.includes('3) "one"'))
     const shown = t.screen.text.slice(t.screen.text.indexOf('Reading messages'))
-    expect(shown.split('\n').slice(1)).toEqual(['1) "subscribe"', '2) "news"', '3) (integer) 1', '1) "message"', '2) "news"', '3) "one"'])
+    expect(shown.split('\n').slice(1)).toEqual([
+      '1) "subscribe"',
+      '2) "news"',
+      '3) (integer) 1',
+      '1) "message"',
+      '2) "news"',
+      '3) "one"',
+    ])
     await t.type('\x03')
     t.session.input('getdel')
     await until('the documentation was for the hints', () => t.screen.text.endsWith('> getdel key'))
@@ -101,7 +115,9 @@ describe.skipIf(isMissing('redis-server', 'terminal sessions against real server
     await until('subscribed', () => t.screen.text.includes('(integer) 1'))
     await first.call('publish', 'news', 'one\x1b]0;owned\x07')
     await until('the message', () => t.screen.text.includes('3) "one\\x1b]0;owned\\a"'))
-    expect(t.screen.text).toContain('Reading messages... (press Ctrl-C to quit or any key to type command)\n1) "subscribe"\n2) "news"\n3) (integer) 1')
+    expect(t.screen.text).toContain(
+      'Reading messages... (press Ctrl-C to quit or any key to type command)\n1) "subscribe"\n2) "news"\n3) (integer) 1',
+    )
     await t.type('\x03')
     expect(lastRows(await t.type('ping\r'), 2)[0]).toBe('PONG')
   })
@@ -113,7 +129,9 @@ describe.skipIf(isMissing('redis-server', 'terminal sessions against real server
     await until('subscribed', () => t.screen.text.includes('(integer) 1'))
     await t.type('subscribe more', /\(subscribed mode\)> subscribe more/)
     await first.call('publish', 'news', 'in between')
-    await until('the message above the prompt', () => /"in between"\n127\.0\.0\.1:\d+\(subscribed mode\)> subscribe more/.test(t.screen.text))
+    await until('the message above the prompt', () =>
+      /"in between"\n127\.0\.0\.1:\d+\(subscribed mode\)> subscribe more/.test(t.screen.text),
+    )
     t.session.input('\r')
     await until('the second channel', () => t.screen.text.includes('2) "more"\n3) (integer) 2'))
     t.session.input('get k\r')
@@ -129,7 +147,9 @@ describe.skipIf(isMissing('redis-server', 'terminal sessions against real server
     await t.type('get {key:test:1}tracked\r')
     await t.type('get half', /get half$/)
     await first.call('set', '{key:test:1}tracked', 1)
-    await until('it is told', () => /-> invalidate: '\{key:test:1\}tracked'\n127\.0\.0\.1:\d+> get half$/.test(t.screen.text))
+    await until('it is told', () =>
+      /-> invalidate: '\{key:test:1\}tracked'\n127\.0\.0\.1:\d+> get half$/.test(t.screen.text),
+    )
   })
 
   it('follows a redirect of SSUBSCRIBE to the node of the shard channel', async () => {
@@ -161,7 +181,7 @@ describe.skipIf(isMissing('redis-server', 'terminal sessions against real server
     await until('both ran', () => t.screen.text.includes('"two"') && t.screen.text.endsWith('> get x'))
   })
 
-  it('knows the server\'s commands for hints, completion and help', async () => {
+  it("knows the server's commands for hints, completion and help", async () => {
     const t = terminal({ client: follow() })
     await t.type('')
     t.session.input('set k')
@@ -176,7 +196,16 @@ describe.skipIf(isMissing('redis-server', 'terminal sessions against real server
 
   it('remembers lines, but none with a password', async () => {
     const t = terminal({ client: follow() })
-    for (const line of ['ping', 'auth secret', 'acl setuser x >secret', 'config set requirepass ""', 'hello 3 auth u secret', 'get "open', 'config get requirepass']) await t.type(`${line}\r`)
+    for (const line of [
+      'ping',
+      'auth secret',
+      'acl setuser x >secret',
+      'config set requirepass ""',
+      'hello 3 auth u secret',
+      'get "open',
+      'config get requirepass',
+    ])
+      await t.type(`${line}\r`)
     expect(t.history.entries()).toEqual(['ping', 'get "open', 'config get requirepass'])
   })
 
@@ -204,7 +233,10 @@ describe.skipIf(isMissing('redis-server', 'terminal sessions against real server
   })
 
   it('says so at the prompt when the server goes away meanwhile, and keeps the line', async () => {
-    for (const source of [{ client: follow() }, { link: new NodeLink({ address: { host: '127.0.0.1', port: first.port } }) }]) {
+    for (const source of [
+      { client: follow() },
+      { link: new NodeLink({ address: { host: '127.0.0.1', port: first.port } }) },
+    ]) {
       const t = terminal(source)
       await t.type('')
       const id = (await t.type('client id\r')).split('(integer) ').at(-1)!.split('\n')[0]!

@@ -22,18 +22,26 @@ import { closeTerminals, terminal } from '../../unit/terminal/open-terminal.ts'
 describe.skipIf(isMissing('redis-server', 'a terminal that speaks to several nodes'))('a terminal of a cluster', () => {
   let nodes: TestNode[]
   let home: string
-  const follow = (): ClusterClient => new ClusterClient({ seed: { host: '127.0.0.1', port: nodes[0]!.port }, mode: 'follow' })
+  const follow = (): ClusterClient =>
+    new ClusterClient({ seed: { host: '127.0.0.1', port: nodes[0]!.port }, mode: 'follow' })
   const trib = (): ReturnType<typeof promptTrib> => promptTrib({}, { XDG_DATA_HOME: home })
 
   beforeAll(async () => {
     home = mkdtempSync(join(tmpdir(), 'slotscope-terminal-'))
     nodes = await startNodes('redis-server', 3)
-    const created = terminal({ link: new NodeLink({ address: { host: '127.0.0.1', port: nodes[0]!.port } }), trib: trib() })
+    const created = terminal({
+      link: new NodeLink({ address: { host: '127.0.0.1', port: nodes[0]!.port } }),
+      trib: trib(),
+    })
     await created.type('')
     await created.type(`trib create --yes ${nodes.map(({ port }) => `127.0.0.1:${port}`).join(' ')}\r`)
     closeTerminals()
     await untilClusterOk(nodes)
-    for (const [node, firstSlot] of [[nodes[0]!, 0], [nodes[1]!, 5461], [nodes[2]!, 10923]] as const) {
+    for (const [node, firstSlot] of [
+      [nodes[0]!, 0],
+      [nodes[1]!, 5461],
+      [nodes[2]!, 10923],
+    ] as const) {
       for (let slot = firstSlot; slot < firstSlot + 40; slot++) {
         const [tag] = namesForSlot(slot, '', 1).tags
         for (const name of ['one', 'two', 'three']) await node.call('set', `{${tag}}${name}`, 'value')
@@ -54,9 +62,17 @@ describe.skipIf(isMissing('redis-server', 'a terminal that speaks to several nod
     const text = await t.type(':masters config get port\r')
     for (const { port } of nodes) expect(text).toContain(`≠ ${port}`)
     expect(text).toContain('3 nodes: answers differ')
-    expect(heard[0]!.rows).toMatchObject([{ label: 'port', cells: nodes.map(({ port }) => String(port)), differs: true }])
+    expect(heard[0]!.rows).toMatchObject([
+      { label: 'port', cells: nodes.map(({ port }) => String(port)), differs: true },
+    ])
     expect(client.traceLog.newest()).toHaveLength(3)
-    for (const { port } of nodes) expect(client.traceLog.newest()).toContainEqual(expect.objectContaining({ command: 'config get port', hops: [expect.objectContaining({ node: { host: '127.0.0.1', port }, reason: 'broadcast' })] }))
+    for (const { port } of nodes)
+      expect(client.traceLog.newest()).toContainEqual(
+        expect.objectContaining({
+          command: 'config get port',
+          hops: [expect.objectContaining({ node: { host: '127.0.0.1', port }, reason: 'broadcast' })],
+        }),
+      )
     expect(await t.type(':masters config get maxmemory\r')).toContain('3 nodes: the same answer')
   })
 
@@ -64,7 +80,9 @@ describe.skipIf(isMissing('redis-server', 'a terminal that speaks to several nod
     const t = terminal({ client: follow() })
     await t.type('')
     await t.type(':set target all\r', /\(all\)>$/)
-    expect(await t.type('ping\r', /\(all\)>$/)).toMatch(/primary {2}PONG\n3 nodes: the same answer|primary {2}PONG\n.*\n?3 nodes: the same answer/)
+    expect(await t.type('ping\r', /\(all\)>$/)).toMatch(
+      /primary {2}PONG\n3 nodes: the same answer|primary {2}PONG\n.*\n?3 nodes: the same answer/,
+    )
     expect(await t.type('multi\r', /\(all\)>$/)).toContain('MULTI is for a single connection')
     await t.type(':set target node\r', /\d>$/)
     expect((await t.type('ping\r')).split('\n').at(-2)).toBe('PONG')
@@ -78,7 +96,8 @@ describe.skipIf(isMissing('redis-server', 'a terminal that speaks to several nod
     expect(await nodes[0]!.call('exists', 'key:test:1').catch(() => 0)).toBe(0)
     await t.type(':all config set maxmemory-samples 7\r', /CONFIG may change these 3 nodes/)
     expect(await t.type('yes\r')).toContain('3 nodes: the same answer')
-    for (const node of nodes) expect(await node.call('config', 'get', 'maxmemory-samples')).toEqual(['maxmemory-samples', '7'])
+    for (const node of nodes)
+      expect(await node.call('config', 'get', 'maxmemory-samples')).toEqual(['maxmemory-samples', '7'])
     await t.type(':all config get maxmemory-samples\r')
     await t.type(':all config set maxmemory-samples 5\r', /N\)$/)
     await t.type('\x03')
@@ -88,7 +107,11 @@ describe.skipIf(isMissing('redis-server', 'a terminal that speaks to several nod
   it('asks where the server does not tell what a command does, and not before what only looks anywhere', async () => {
     for (const node of nodes) await node.call('acl', 'setuser', 'limited', 'on', '>p', '~*', '&*', '+@all', '-command')
     const keyCount = await nodes[0]!.call('dbsize')
-    const client = new ClusterClient({ seed: { host: '127.0.0.1', port: nodes[0]!.port }, mode: 'follow', credentials: { username: 'limited', password: 'p' } })
+    const client = new ClusterClient({
+      seed: { host: '127.0.0.1', port: nodes[0]!.port },
+      mode: 'follow',
+      credentials: { username: 'limited', password: 'p' },
+    })
     const t = terminal({ client })
     await t.type('')
     await t.type(':masters flushall\r', /FLUSHALL may change these 3 nodes. Send it\? \(y\/N\)$/)
@@ -97,14 +120,19 @@ describe.skipIf(isMissing('redis-server', 'a terminal that speaks to several nod
     expect(await t.type(':masters config get port\r')).toContain('3 nodes: answers differ')
   })
 
-  it('says of a node that is gone why it did not answer, beside the others\' answers', async () => {
+  it("says of a node that is gone why it did not answer, beside the others' answers", async () => {
     const [port] = await freePorts(1)
-    const targets = [{ nodeId: 'a', host: '127.0.0.1', port: nodes[0]!.port, role: 'primary' }, { nodeId: 'b', host: '127.0.0.1', port: port!, role: 'primary' }] as const
+    const targets = [
+      { nodeId: 'a', host: '127.0.0.1', port: nodes[0]!.port, role: 'primary' },
+      { nodeId: 'b', host: '127.0.0.1', port: port!, role: 'primary' },
+    ] as const
     const link = new ClusterLink({ client: follow() })
     await link.open(0)
     const { rows } = await broadcast(link, targets, 'all', ['ping'])
     link.close()
-    expect(rows).toMatchObject([{ cells: ['PONG', `Could not connect to Redis at 127.0.0.1:${port}: Connection refused`], odd: [true, true] }])
+    expect(rows).toMatchObject([
+      { cells: ['PONG', `Could not connect to Redis at 127.0.0.1:${port}: Connection refused`], odd: [true, true] },
+    ])
   })
 
   it('waits for a silent node no longer than until Ctrl-C', async () => {
@@ -124,7 +152,10 @@ describe.skipIf(isMissing('redis-server', 'a terminal that speaks to several nod
     await t.type('')
     expect(await t.type('trib check\r')).toContain('[OK] All 16384 slots covered.')
     const target = await nodes[1]!.text('cluster', 'myid')
-    await t.type(`trib reshard --from all --to ${target} --slots 40 --throttle 30\r`, /\(yes\/no\)\?$|'yes' to accept\): ?$|accept\):$/)
+    await t.type(
+      `trib reshard --from all --to ${target} --slots 40 --throttle 30\r`,
+      /\(yes\/no\)\?$|'yes' to accept\): ?$|accept\):$/,
+    )
     t.session.input('yes\r')
     await until('progress', () => states.some(({ progress }) => progress !== undefined))
     await t.type('', /\d>$/)
@@ -153,7 +184,11 @@ describe.skipIf(isMissing('redis-server', 'a terminal that speaks to several nod
     await t.type(':set format json\r')
     expect((await t.type('config get port\r')).split('\n').at(-2)).toBe(`["port","${nodes[0]!.port}"]`)
     await t.type(':set format table\r')
-    expect((await t.type('config get port\r')).split('\n').slice(-4, -1)).toEqual(['field │ value', '──────┼──────', `port  │ ${nodes[0]!.port}`])
+    expect((await t.type('config get port\r')).split('\n').slice(-4, -1)).toEqual([
+      'field │ value',
+      '──────┼──────',
+      `port  │ ${nodes[0]!.port}`,
+    ])
     await t.type(':set format redis-cli\r')
     expect((await t.type('config get port\r')).split('\n').at(-2)).toBe(`2) "${nodes[0]!.port}"`)
   })
@@ -174,7 +209,11 @@ describe.skipIf(isMissing('redis-server', 'a terminal that speaks to several nod
     await t.type(':set format table\r')
     await t.type(`eval "return {ARGV[1], {ARGV[1], ARGV[1]}}" 0 "${hostile}"\r`)
     await t.type(`eval "return {{'name', ARGV[1]}, {'name', ARGV[1]}}" 0 "${hostile}"\r`)
-    for (const script of ['return ARGV[1]', "return redis.error_reply('ERR ' .. ARGV[1])", 'return {ARGV[1], ARGV[1]}']) {
+    for (const script of [
+      'return ARGV[1]',
+      "return redis.error_reply('ERR ' .. ARGV[1])",
+      'return {ARGV[1], ARGV[1]}',
+    ]) {
       await t.type(`:masters eval "${script}" 0 "${hostile}"\r`, /N\)$/)
       await t.type('y\r', /\d>$/)
     }
@@ -188,7 +227,10 @@ describe.skipIf(isMissing('redis-server', 'a terminal that speaks to several nod
     const once = await ourCli(['-p', port, ':masters', 'ping'])
     expect(once.code).toBe(0)
     expect(once.stdout.match(/PONG/g)).toHaveLength(3)
-    const piped = await ourCli(['-p', port], { input: ':all config get port\n:set format table\nconfig get port\ntrib info\n', env: { XDG_DATA_HOME: home } })
+    const piped = await ourCli(['-p', port], {
+      input: ':all config get port\n:set format table\nconfig get port\ntrib info\n',
+      env: { XDG_DATA_HOME: home },
+    })
     expect(piped.stdout).toContain('3 nodes: answers differ')
     expect(piped.stdout).toContain(bytesFromText('field │ value'))
     expect(piped.stdout).toMatch(/\[OK\] \d+ keys in 3 masters/)

@@ -27,14 +27,57 @@ import { type Command, commandOf, sometimesWrong } from '../engine/differential/
 const BIN = builtSlotscope()
 const SEED = 20_250_101
 /** Every kind of reply that redis-cli can read (it ends at an attribute and at a big number), as DEBUG PROTOCOL makes them. */
-const REPLY_TYPES = ['string', 'integer', 'double', 'null', 'array', 'set', 'map', 'push', 'verbatim', 'true', 'false'].map((type) => ['DEBUG', 'PROTOCOL', type])
+const REPLY_TYPES = [
+  'string',
+  'integer',
+  'double',
+  'null',
+  'array',
+  'set',
+  'map',
+  'push',
+  'verbatim',
+  'true',
+  'false',
+].map((type) => ['DEBUG', 'PROTOCOL', type])
 const SERVER: readonly Command[] = [
-  ['PING'], ['PING', 'a "quoted" \xff word'], ['ECHO', '\u0000\u0001\x1b[31mred\x7f'], ['COMMAND', 'COUNT'], ['COMMAND', 'INFO', 'get', 'nosuch'], ['COMMAND', 'DOCS', 'xadd'], ['COMMAND', 'GETKEYSANDFLAGS', 'MSET', 'a', '1', 'b', '2'],
-  ['CONFIG', 'GET', 'max*'], ['CONFIG', 'SET', 'nosuch', '1'], ['ACL', 'WHOAMI'], ['ACL', 'LIST'], ['ACL', 'GETUSER', 'default'], ['LATENCY', 'HELP'], ['SLOWLOG', 'GET', '0'], ['MEMORY', 'DOCTOR'], ['LOLWUT', 'VERSION', '5', '10', '2', '2'],
-  ['CLIENT', 'GETNAME'], ['CLIENT', 'SETNAME', 'me'], ['CLIENT', 'GETNAME'], ['OBJECT', 'HELP'], ['SELECT', '99'], ['nosuch', 'a', 'b'], ['get'], ['WAIT', '0', '0'], ['TYPE', 'none'], ['DBSIZE'], ['LASTSAVE', 'x'], ['PUBSUB', 'CHANNELS'], ['SCRIPT', 'HELP'], ['MULTI'], ['PING'], ['EXEC'],
+  ['PING'],
+  ['PING', 'a "quoted" \xff word'],
+  ['ECHO', '\u0000\u0001\x1b[31mred\x7f'],
+  ['COMMAND', 'COUNT'],
+  ['COMMAND', 'INFO', 'get', 'nosuch'],
+  ['COMMAND', 'DOCS', 'xadd'],
+  ['COMMAND', 'GETKEYSANDFLAGS', 'MSET', 'a', '1', 'b', '2'],
+  ['CONFIG', 'GET', 'max*'],
+  ['CONFIG', 'SET', 'nosuch', '1'],
+  ['ACL', 'WHOAMI'],
+  ['ACL', 'LIST'],
+  ['ACL', 'GETUSER', 'default'],
+  ['LATENCY', 'HELP'],
+  ['SLOWLOG', 'GET', '0'],
+  ['MEMORY', 'DOCTOR'],
+  ['LOLWUT', 'VERSION', '5', '10', '2', '2'],
+  ['CLIENT', 'GETNAME'],
+  ['CLIENT', 'SETNAME', 'me'],
+  ['CLIENT', 'GETNAME'],
+  ['OBJECT', 'HELP'],
+  ['SELECT', '99'],
+  ['nosuch', 'a', 'b'],
+  ['get'],
+  ['WAIT', '0', '0'],
+  ['TYPE', 'none'],
+  ['DBSIZE'],
+  ['LASTSAVE', 'x'],
+  ['PUBSUB', 'CHANNELS'],
+  ['SCRIPT', 'HELP'],
+  ['MULTI'],
+  ['PING'],
+  ['EXEC'],
 ]
 
-describe.skipIf(isMissing('redis-server', 'the terminal beside redis-cli') || isMissing('redis-cli', 'the terminal beside redis-cli'))('slotscope cli prints what redis-cli prints', () => {
+describe.skipIf(
+  isMissing('redis-server', 'the terminal beside redis-cli') || isMissing('redis-cli', 'the terminal beside redis-cli'),
+)('slotscope cli prints what redis-cli prints', () => {
   let single: TestNode
   let cluster: TestNode[]
 
@@ -48,7 +91,15 @@ describe.skipIf(isMissing('redis-server', 'the terminal beside redis-cli') || is
   })
   afterAll(() => stopNodes([single, ...cluster]))
 
-  for (const options of [[], ['--no-raw'], ['--csv'], ['-3', '--no-raw'], ['-3'], ['--json'], ['--quoted-json', '-3']]) {
+  for (const options of [
+    [],
+    ['--no-raw'],
+    ['--csv'],
+    ['-3', '--no-raw'],
+    ['-3'],
+    ['--json'],
+    ['--quoted-json', '-3'],
+  ]) {
     it(`for 700 commands with ${options.join(' ') || 'no option'}`, async () => {
       await expectSameBytes([single], options, [...SERVER, ...REPLY_TYPES, ...generated(640)])
     })
@@ -63,17 +114,35 @@ describe.skipIf(isMissing('redis-server', 'the terminal beside redis-cli') || is
 
 /** The same commands on every run: a draw from all data types, mistakes included. */
 function generated(count: number): Command[] {
-  const templates = [...strings, ...bitmaps, ...keys, ...lists, ...sets, ...hashes, ...sortedSets, ...streams, ...hyperLogLogs, ...geo, ...scripts]
+  const templates = [
+    ...strings,
+    ...bitmaps,
+    ...keys,
+    ...lists,
+    ...sets,
+    ...hashes,
+    ...sortedSets,
+    ...streams,
+    ...hyperLogLogs,
+    ...geo,
+    ...scripts,
+  ]
   const command = fc.oneof(...templates.map((template) => sometimesWrong(commandOf(template, pools))))
   return fc.sample(command, { numRuns: count, seed: SEED })
 }
 
 /** The keys of each command moved to one of several slots, so that the node changes on the way. */
 function spread(commands: readonly Command[]): Command[] {
-  return commands.filter((words) => !['MULTI', 'EXEC', 'DISCARD', 'WATCH', 'UNWATCH'].includes(words[0]!)).map((words, index) => words.map((word) => word.replaceAll('{k}', `{k${index % 7}}`)))
+  return commands
+    .filter((words) => !['MULTI', 'EXEC', 'DISCARD', 'WATCH', 'UNWATCH'].includes(words[0]!))
+    .map((words, index) => words.map((word) => word.replaceAll('{k}', `{k${index % 7}}`)))
 }
 
-async function expectSameBytes(nodes: readonly TestNode[], options: readonly string[], commands: readonly Command[]): Promise<void> {
+async function expectSameBytes(
+  nodes: readonly TestNode[],
+  options: readonly string[],
+  commands: readonly Command[],
+): Promise<void> {
   const input = `${commands.map((words) => words.map(quoted).join(' ')).join('\n')}\n`
   const printed: string[] = []
   for (const program of [['redis-cli'], [process.execPath, BIN, 'cli']]) {

@@ -28,7 +28,8 @@ afterEach(async () => {
 
 const clean = (): Promise<unknown> => lent.grant({ verb: 'clean' })
 const ports = (): number[] => lent.facts!.addresses.map(({ port }) => port)
-const runId = async (port: number): Promise<string | undefined> => /run_id:(\w+)/.exec(await ask(port, 'INFO', 'server'))?.[1]
+const runId = async (port: number): Promise<string | undefined> =>
+  /run_id:(\w+)/.exec(await ask(port, 'INFO', 'server'))?.[1]
 
 async function lend(options: SharedOptions): Promise<void> {
   lent = new LentSandbox({ threads: 1, ...options }, () => undefined)
@@ -37,11 +38,18 @@ async function lend(options: SharedOptions): Promise<void> {
 
 describe('cleaning a sandbox whose data alone have changed', { timeout: 60_000 }, () => {
   const kinds: SharedOptions[] = [{}, { mode: 'replication', chain: true }, { mode: 'sentinel' }]
-  it.each([...kinds, ...(hasRedis ? kinds.map((kind): SharedOptions => ({ ...kind, engine: 'redis-server' })) : []), ...(hasRedis ? [{ engine: 'redis-server', relay: true } as const] : [])])('empties the same nodes, replicas too: %j', async (options) => {
+  it.each([
+    ...kinds,
+    ...(hasRedis ? kinds.map((kind): SharedOptions => ({ ...kind, engine: 'redis-server' })) : []),
+    ...(hasRedis ? [{ engine: 'redis-server', relay: true } as const] : []),
+  ])('empties the same nodes, replicas too: %j', async (options) => {
     await lend(options)
     const [primary] = ports() as [number]
     const before = await runId(primary)
-    expect([await ask(primary, 'SET', 'b', '1'), await ask(primary, 'FUNCTION', 'LOAD', LIBRARY)]).toEqual(['OK', 'mine'])
+    expect([await ask(primary, 'SET', 'b', '1'), await ask(primary, 'FUNCTION', 'LOAD', LIBRARY)]).toEqual([
+      'OK',
+      'mine',
+    ])
     for (const port of ports()) await ask(port, 'SCRIPT', 'LOAD', 'return 1')
     await clean()
     expect(await runId(primary)).toBe(before)
@@ -64,14 +72,17 @@ describe('cleaning a sandbox that a test has changed', { timeout: 60_000 }, () =
   const changes: Record<string, () => Promise<unknown>> = {
     'a failover': async () => {
       await ask(ports()[3]!, 'CLUSTER', 'FAILOVER', 'TAKEOVER')
-      await until('it is a primary', async () => (await ask(ports()[3]!, 'INFO', 'replication')).includes('role:master'))
+      await until('it is a primary', async () =>
+        (await ask(ports()[3]!, 'INFO', 'replication')).includes('role:master'),
+      )
     },
     'an open slot': () => ask(ports()[0]!, 'CLUSTER', 'SETSLOT', '3300', 'MIGRATING', lent.facts!.nodes[1]!.nodeId),
     'a setting': () => ask(ports()[0]!, 'CONFIG', 'SET', 'maxmemory', '1'),
     'a password': () => ask(ports()[0]!, 'CONFIG', 'SET', 'requirepass', 'other'),
     'fewer rights': () => ask(ports()[0]!, 'ACL', 'SETUSER', 'default', '-incr'),
     'a further node': () => lent.grant({ verb: 'add-nodes', count: 1 }),
-    'a fault from outside': () => controlSandbox(lent.facts!.name, { verb: 'fault', fault: { kind: 'disk-full', ports: [ports()[0]!] } }),
+    'a fault from outside': () =>
+      controlSandbox(lent.facts!.name, { verb: 'fault', fault: { kind: 'disk-full', ports: [ports()[0]!] } }),
     'a stop from outside': () => controlSandbox(lent.facts!.name, { verb: 'stop' }),
   }
 
@@ -88,7 +99,9 @@ describe('cleaning a sandbox that a test has changed', { timeout: 60_000 }, () =
   it('keeps its certificates and users, so that clients find the new nodes', async () => {
     writeFileSync(join(home, 'users.acl'), 'user default off\nuser app on >secret ~* +@all\n')
     await lend({ tls: true, acl: join(home, 'users.acl'), replicas: 0 })
-    const redis = new Cluster(lent.facts!.addresses, { redisOptions: { tls: { ca: lent.facts!.tls!.ca }, username: 'app', password: 'secret' } }).on('error', () => undefined)
+    const redis = new Cluster(lent.facts!.addresses, {
+      redisOptions: { tls: { ca: lent.facts!.tls!.ca }, username: 'app', password: 'secret' },
+    }).on('error', () => undefined)
     onTestFinished(() => redis.disconnect())
     expect(await redis.incr('b')).toBe(1)
     await clean()

@@ -49,10 +49,12 @@ describe('tests that run at once', () => {
 
 describe('a file with two sandboxes', () => {
   const [cleaned, seeded] = [useSandbox(hooks, SMALL), useSandbox(hooks, { ...SMALL, cleanBetweenTests: false })]
-  const counts = (): Promise<string[]> => Promise.all([cleaned, seeded].map(({ addresses }) => ask(addresses[0]!.port, 'INCR', 'n')))
+  const counts = (): Promise<string[]> =>
+    Promise.all([cleaned, seeded].map(({ addresses }) => ask(addresses[0]!.port, 'INCR', 'n')))
   beforeAll(async () => expect(await counts()).toEqual(['1', '1']))
 
-  it('keeps what its first hook wrote only where it asked for that', async () => expect(await counts()).toEqual(['1', '2']))
+  it('keeps what its first hook wrote only where it asked for that', async () =>
+    expect(await counts()).toEqual(['1', '2']))
 
   it('can clean by itself', async () => {
     await seeded.clean()
@@ -67,7 +69,10 @@ describe('a file with two sandboxes', () => {
 
 describe('turns', { timeout: 60_000 }, () => {
   /** Asks as a file in another worker does. */
-  async function borrow(worker: string, options: TestSandboxOptions): Promise<{ port: () => number | undefined; leave: () => void }> {
+  async function borrow(
+    worker: string,
+    options: TestSandboxOptions,
+  ): Promise<{ port: () => number | undefined; leave: () => void }> {
     const socket = await reachLender(runnerPid())
     onTestFinished(() => void socket.destroy())
     let port: number | undefined
@@ -101,7 +106,11 @@ describe('turns', { timeout: 60_000 }, () => {
   })
 
   it('fail with the reason why a sandbox does not start', async () => {
-    await expect(new Turn(orderOf({ masters: 2 })).begin()).rejects.toMatchObject({ name: 'SandboxRefusal', code: 'BAD_OPTIONS', message: expect.stringContaining('at least 3 primaries') })
+    await expect(new Turn(orderOf({ masters: 2 })).begin()).rejects.toMatchObject({
+      name: 'SandboxRefusal',
+      code: 'BAD_OPTIONS',
+      message: expect.stringContaining('at least 3 primaries'),
+    })
   })
 
   it('say so when their lender was killed, and the next file starts another', async () => {

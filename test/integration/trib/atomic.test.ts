@@ -25,8 +25,18 @@ interface AtomicNodes {
   readonly arguments: readonly string[]
 }
 
-const EMBEDDED = (['valkey', 'redis'] as const).map((dialect): AtomicNodes => ({ name: `the commands of ${dialect}`, kind: 'slotscope', dialect, arguments: ['--atomic-slot-migration', dialect] }))
-const REAL = ([['valkey-9', 'valkey'], ['redis-8.8', 'redis']] as const)
+const EMBEDDED = (['valkey', 'redis'] as const).map((dialect): AtomicNodes => ({
+  name: `the commands of ${dialect}`,
+  kind: 'slotscope',
+  dialect,
+  arguments: ['--atomic-slot-migration', dialect],
+}))
+const REAL = (
+  [
+    ['valkey-9', 'valkey'],
+    ['redis-8.8', 'redis'],
+  ] as const
+)
   .filter(([kind]) => !isKindMissing(kind, 'atomic slot migration of real servers'))
   .map(([kind, dialect]): AtomicNodes => ({ name: KIND_NAMES[kind], kind, dialect, arguments: [] }))
 const NODES: readonly AtomicNodes[] = [...EMBEDDED, ...REAL]
@@ -46,7 +56,18 @@ describe.each(NODES)('slots moved as a whole, by $name', ({ name, kind, dialect,
     await cluster.stop()
   })
 
-  const argv = (...options: string[]): string[] => ['reshard', '--from', cluster.ids[holder]!, '--to', cluster.ids[1 - holder]!, '--slots', String(SLOTS), '--yes', ...options, cluster.address(2)]
+  const argv = (...options: string[]): string[] => [
+    'reshard',
+    '--from',
+    cluster.ids[holder]!,
+    '--to',
+    cluster.ids[1 - holder]!,
+    '--slots',
+    String(SLOTS),
+    '--yes',
+    ...options,
+    cluster.address(2),
+  ]
   const moved = async (...options: string[]): Promise<string> => {
     const { code, stdout, stderr } = await cluster.trib(...argv(...options))
     expect(code, stdout + stderr).toBe(0)
@@ -96,7 +117,10 @@ describe.each(NODES)('slots moved as a whole, by $name', ({ name, kind, dialect,
 
   it('are told beforehand, and left to single keys where that is asked for', async () => {
     const { stdout } = await cluster.trib(...argv('--dry-run', '--json'))
-    const ways = stdout.split('\n').filter((line) => line.includes('"move-way"')).map((line) => JSON.parse(line) as unknown)
+    const ways = stdout
+      .split('\n')
+      .filter((line) => line.includes('"move-way"'))
+      .map((line) => JSON.parse(line) as unknown)
     expect(ways).toMatchObject([{ kind: 'move-way', slotCount: SLOTS, way: 'atomic', command: COMMANDS[dialect] }])
     await client.set(`{${TAGS[1]!}}:key`, 'value')
     expect(await moved('--migration', 'keys')).not.toContain('as a whole')
@@ -117,7 +141,9 @@ describe.each(NODES)('slots moved as a whole, by $name', ({ name, kind, dialect,
     const { code, stderr } = await cluster.trib(...argv('--migration', 'atomic'))
     expect(code).toBe(1)
     // Redis doesn't tell which slots such keys are of.
-    expect(stderr).toContain(kind === 'redis-8.8' ? 'has 1 key(s) of slots that it does not serve' : 'has keys of these slots already')
+    expect(stderr).toContain(
+      kind === 'redis-8.8' ? 'has 1 key(s) of slots that it does not serve' : 'has keys of these slots already',
+    )
     await cluster.trib('fix', '--yes', '--replace', cluster.address(2))
     await client.del(key)
   }, 60_000)
@@ -127,7 +153,9 @@ describe.each(NODES)('slots moved as a whole, by $name', ({ name, kind, dialect,
     await Promise.all(keys.map((key) => client.set(key, 'x'.repeat(2000))))
     const outcomes: (number | null)[] = []
     for (const word of ['snapshotting|accumulate', 'replicating|streaming', 'paused|wait-stream']) {
-      const { code, stdout } = await onceSaid(argv(), new RegExp(word), cluster.journalFolder, (trib) => trib.kill('SIGINT'))
+      const { code, stdout } = await onceSaid(argv(), new RegExp(word), cluster.journalFolder, (trib) =>
+        trib.kill('SIGINT'),
+      )
       outcomes.push(code)
       const check = await cluster.trib('check', cluster.address(2))
       expect(check.code, check.stdout).toBe(0)
@@ -156,7 +184,16 @@ describe.each(NODES)('whole primaries moved by $name', ({ kind, arguments: extra
         expect(code, stdout + stderr).toBe(0)
         return stdout
       }
-      const stdout = await succeed('reshard', '--from', 'all', '--to', cluster.ids[0]!, '--slots', '300', cluster.address(0))
+      const stdout = await succeed(
+        'reshard',
+        '--from',
+        'all',
+        '--to',
+        cluster.ids[0]!,
+        '--slots',
+        '300',
+        cluster.address(0),
+      )
       expect(stdout.match(/ slots as a whole, by /g)).toHaveLength(3)
       await succeed('del-node', '--drain', cluster.address(0), cluster.ids[2]!)
       expect((await cluster.redisCliCheck()).stdout).toMatch(/All 16384 slots covered/)
@@ -170,42 +207,62 @@ describe.each(NODES)('whole primaries moved by $name', ({ kind, arguments: extra
   }, 120_000)
 })
 
-describe.each(NODES.flatMap((nodes) => (['source', 'target'] as const).map((victim) => ({ ...nodes, victim }))))('a migration by $name whose $victim is killed midway', ({ kind, arguments: offer, victim }) => {
-  it('leaves every key in one place, and is gone on with when the node is back', async () => {
-    // The target adds all keys in one turn. On a busy machine that takes seconds, and with a short timeout the others mark it as failed.
-    const extra = [...offer, '--appendonly', 'yes', '--appendfsync', 'always', '--cluster-node-timeout', '30000']
-    const cluster = await TribCluster.start(kind, { primaries: 3, extra })
-    const client = cluster.client()
-    let back: TestNode | undefined
-    try {
-      // Enough that there is a midway: 40 MB.
-      const keys = Array.from({ length: 20_000 }, (_, i) => `{${TAGS[i % 4]!}}:${i}`)
-      await Promise.all(keys.map((key) => client.set(key, key.repeat(200))))
-      client.disconnect()
-      const lost = cluster.nodes[victim === 'source' ? 0 : 1]!
-      const argv = ['reshard', '--from', cluster.ids[0]!, '--to', cluster.ids[1]!, '--slots', String(SLOTS), '--yes', cluster.address(2)]
-      const { code, stdout } = await onceSaid(argv, /snapshotting|accumulate|syncslots/, cluster.journalFolder, () => lost.process.child.kill('SIGKILL'))
-      expect(code, stdout).toBe(1)
-      back = await startNode(kind, lost.port, [...CLUSTER_ARGUMENTS, ...extra], lost.folder)
-      await untilClusterOk([...cluster.nodes])
-      expect(await cluster.keyTotal()).toBe(keys.length)
-      const operation = (await cluster.trib('resume')).stdout.match(/^reshard-\S+/m)?.[0]
-      const resumed = await cluster.trib('resume', operation!)
-      expect(resumed.code, resumed.stdout + resumed.stderr).toBe(0)
-      expect(await cluster.keyTotal()).toBe(keys.length)
-      expect(await cluster.nodes[1]!.text('dbsize')).toBe(String(keys.length))
-      const checked = await cluster.trib('check', cluster.address(2))
-      expect(checked.code, resumed.stdout + checked.stdout + checked.stderr).toBe(0)
-    } finally {
-      client.disconnect()
-      await back?.process.stop('SIGKILL')
-      await cluster.stop()
-    }
-  }, 120_000)
-})
+describe.each(NODES.flatMap((nodes) => (['source', 'target'] as const).map((victim) => ({ ...nodes, victim }))))(
+  'a migration by $name whose $victim is killed midway',
+  ({ kind, arguments: offer, victim }) => {
+    it('leaves every key in one place, and is gone on with when the node is back', async () => {
+      // The target adds all keys in one turn. On a busy machine that takes seconds, and with a short timeout the others mark it as failed.
+      const extra = [...offer, '--appendonly', 'yes', '--appendfsync', 'always', '--cluster-node-timeout', '30000']
+      const cluster = await TribCluster.start(kind, { primaries: 3, extra })
+      const client = cluster.client()
+      let back: TestNode | undefined
+      try {
+        // Enough that there is a midway: 40 MB.
+        const keys = Array.from({ length: 20_000 }, (_, i) => `{${TAGS[i % 4]!}}:${i}`)
+        await Promise.all(keys.map((key) => client.set(key, key.repeat(200))))
+        client.disconnect()
+        const lost = cluster.nodes[victim === 'source' ? 0 : 1]!
+        const argv = [
+          'reshard',
+          '--from',
+          cluster.ids[0]!,
+          '--to',
+          cluster.ids[1]!,
+          '--slots',
+          String(SLOTS),
+          '--yes',
+          cluster.address(2),
+        ]
+        const { code, stdout } = await onceSaid(argv, /snapshotting|accumulate|syncslots/, cluster.journalFolder, () =>
+          lost.process.child.kill('SIGKILL'),
+        )
+        expect(code, stdout).toBe(1)
+        back = await startNode(kind, lost.port, [...CLUSTER_ARGUMENTS, ...extra], lost.folder)
+        await untilClusterOk([...cluster.nodes])
+        expect(await cluster.keyTotal()).toBe(keys.length)
+        const operation = (await cluster.trib('resume')).stdout.match(/^reshard-\S+/m)?.[0]
+        const resumed = await cluster.trib('resume', operation!)
+        expect(resumed.code, resumed.stdout + resumed.stderr).toBe(0)
+        expect(await cluster.keyTotal()).toBe(keys.length)
+        expect(await cluster.nodes[1]!.text('dbsize')).toBe(String(keys.length))
+        const checked = await cluster.trib('check', cluster.address(2))
+        expect(checked.code, resumed.stdout + checked.stdout + checked.stderr).toBe(0)
+      } finally {
+        client.disconnect()
+        await back?.process.stop('SIGKILL')
+        await cluster.stop()
+      }
+    }, 120_000)
+  },
+)
 
 /** Runs trib, and does something as soon as it prints what fits. */
-function onceSaid(argv: readonly string[], word: RegExp, journalFolder: string, act: (trib: ChildProcess) => void): Promise<Finished> {
+function onceSaid(
+  argv: readonly string[],
+  word: RegExp,
+  journalFolder: string,
+  act: (trib: ChildProcess) => void,
+): Promise<Finished> {
   return slotscope(['trib', ...argv], {
     env: { XDG_DATA_HOME: journalFolder },
     timeoutMs: 60_000,
@@ -219,7 +276,19 @@ describe('atomic migration where it is not offered', () => {
   it('is refused before anything is done', async () => {
     const cluster = await TribCluster.start('slotscope', { primaries: 3 })
     try {
-      const { code, stderr } = await cluster.trib('reshard', '--from', cluster.ids[0]!, '--to', cluster.ids[1]!, '--slots', '1', '--yes', '--migration', 'atomic', cluster.address(0))
+      const { code, stderr } = await cluster.trib(
+        'reshard',
+        '--from',
+        cluster.ids[0]!,
+        '--to',
+        cluster.ids[1]!,
+        '--slots',
+        '1',
+        '--yes',
+        '--migration',
+        'atomic',
+        cluster.address(0),
+      )
       expect(code).toBe(1)
       expect(stderr).toContain('do not both offer atomic slot migration')
     } finally {
@@ -236,8 +305,17 @@ describe.each(NODES)('killed after any single command, by $name', ({ name, kind,
   }, 60_000)
   afterAll(() => lab.stop())
 
-  it.each([reshardSubject, rebalance])('$name is finished by resume or taken back by rollback', async (subject) => {
-    await tryCrashPoints(lab, subject, STRIDE === undefined ? { count: POINTS } : { from: -LAST_COMMANDS, stride: Number(STRIDE) }, `${subject.name}, ${name}`)
-    expect(await lab.wrongKeys()).toEqual([])
-  }, 3_600_000)
+  it.each([reshardSubject, rebalance])(
+    '$name is finished by resume or taken back by rollback',
+    async (subject) => {
+      await tryCrashPoints(
+        lab,
+        subject,
+        STRIDE === undefined ? { count: POINTS } : { from: -LAST_COMMANDS, stride: Number(STRIDE) },
+        `${subject.name}, ${name}`,
+      )
+      expect(await lab.wrongKeys()).toEqual([])
+    },
+    3_600_000,
+  )
 })

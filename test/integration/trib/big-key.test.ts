@@ -19,11 +19,30 @@ describe.skipIf(isMissing('redis-server', 'a hash of 300 MB'))('a hash of 300 MB
   let ids: string[]
   const address = (index: number): string => `127.0.0.1:${nodes[index]!.port}`
   const reshard = (...options: string[]): ReturnType<typeof slotscope> =>
-    slotscope(['trib', 'reshard', '--from', ids[0]!, '--to', ids[1]!, '--slots', '2', '--yes', '--journal-dir', folder, ...options, address(2)], { timeoutMs: 200_000 })
+    slotscope(
+      [
+        'trib',
+        'reshard',
+        '--from',
+        ids[0]!,
+        '--to',
+        ids[1]!,
+        '--slots',
+        '2',
+        '--yes',
+        '--journal-dir',
+        folder,
+        ...options,
+        address(2),
+      ],
+      { timeoutMs: 200_000 },
+    )
   /** Which nodes are primaries, and what any of them was ever heard to fail of. */
   const roles = async (): Promise<string> => {
     const views = await Promise.all(nodes.map((node) => node.text('cluster', 'nodes')))
-    return views.map((view) => (/myself,(\w+)/.exec(view)?.[1] ?? '') + (/fail/.test(view) ? ' hears of a failure' : '')).join(', ')
+    return views
+      .map((view) => (/myself,(\w+)/.exec(view)?.[1] ?? '') + (/fail/.test(view) ? ' hears of a failure' : ''))
+      .join(', ')
   }
 
   beforeAll(async () => {
@@ -34,10 +53,17 @@ describe.skipIf(isMissing('redis-server', 'a hash of 300 MB'))('a hash of 300 MB
     ids = await Promise.all(nodes.map((node) => node.text('cluster', 'myid')))
     for (let i = 0; i < FIELDS; i++) await nodes[0]!.call('hset', KEY, `field-${i}`, String(i % 10).repeat(FIELD_BYTES))
     // One that fell too far behind is given all of it anew.
-    await until('the replicas have the hash', async () => {
-      const links = await Promise.all(nodes.slice(3).map((node) => node.text('info', 'replication')))
-      return links.every((text) => text.includes('master_link_status:up')) && Number(await nodes[0]!.call('wait', 1, 1000)) === 1
-    }, 60_000)
+    await until(
+      'the replicas have the hash',
+      async () => {
+        const links = await Promise.all(nodes.slice(3).map((node) => node.text('info', 'replication')))
+        return (
+          links.every((text) => text.includes('master_link_status:up')) &&
+          Number(await nodes[0]!.call('wait', 1, 1000)) === 1
+        )
+      },
+      60_000,
+    )
   }, 120_000)
   afterAll(async () => {
     await stopNodes(nodes)
@@ -58,7 +84,10 @@ describe.skipIf(isMissing('redis-server', 'a hash of 300 MB'))('a hash of 300 MB
     const before = await roles()
     const epoch = /cluster_current_epoch:(\d+)/.exec(await nodes[2]!.text('cluster', 'info'))?.[1]
     const failures: string[] = []
-    const watch = setInterval(() => void nodes[2]!.text('cluster', 'nodes').then((view) => (/fail/.test(view) ? failures.push(view) : 0)), 200)
+    const watch = setInterval(
+      () => void nodes[2]!.text('cluster', 'nodes').then((view) => (/fail/.test(view) ? failures.push(view) : 0)),
+      200,
+    )
     const startedAt = performance.now()
     const { code, stdout, stderr } = await reshard('--move-big-keys')
     clearInterval(watch)
@@ -71,6 +100,7 @@ describe.skipIf(isMissing('redis-server', 'a hash of 300 MB'))('a hash of 300 MB
     // Each election would be an epoch more; the two slots' handing over is one at most.
     const after = /cluster_current_epoch:(\d+)/.exec(await nodes[2]!.text('cluster', 'info'))?.[1]
     expect(Number(after) - Number(epoch)).toBeLessThanOrEqual(1)
-    for (const node of nodes) expect(await node.text('config', 'get', 'cluster-node-timeout')).toBe('cluster-node-timeout,15000')
+    for (const node of nodes)
+      expect(await node.text('config', 'get', 'cluster-node-timeout')).toBe('cluster-node-timeout,15000')
   }, 240_000)
 })

@@ -4,7 +4,10 @@ import { startNodes, stopNodes, type TestNode } from '../../tools/support/redis-
 import { isKindMissing, REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
 import { until } from '../../tools/support/until.ts'
 
-const KINDS: readonly ServerKind[] = ['slotscope', ...REAL_KINDS.filter((kind) => !isKindMissing(kind, 'trib on real servers beside embedded ones'))]
+const KINDS: readonly ServerKind[] = [
+  'slotscope',
+  ...REAL_KINDS.filter((kind) => !isKindMissing(kind, 'trib on real servers beside embedded ones')),
+]
 
 /** `trib` must not care whose nodes it works on: the same words, ids and ports apart. */
 describe('trib on six nodes of each kind', () => {
@@ -17,19 +20,27 @@ describe('trib on six nodes of each kind', () => {
     for (const kind of KINDS) await stopNodes(nodes.get(kind) ?? [])
   })
 
-  const onEach = async (...args: (string | ((addresses: string[]) => string[]))[]): Promise<{ code: number | null; lines: string[] }[]> => {
+  const onEach = async (
+    ...args: (string | ((addresses: string[]) => string[]))[]
+  ): Promise<{ code: number | null; lines: string[] }[]> => {
     const outcomes = []
     for (const kind of KINDS) {
       const addresses = nodes.get(kind)!.map((node) => `127.0.0.1:${node.port}`)
-      const { code, stdout, stderr } = await slotscope(['trib', ...args.flatMap((arg) => (typeof arg === 'string' ? [arg] : arg(addresses)))], { input: 'yes\n' })
+      const { code, stdout, stderr } = await slotscope(
+        ['trib', ...args.flatMap((arg) => (typeof arg === 'string' ? [arg] : arg(addresses)))],
+        { input: 'yes\n' },
+      )
       expect(stderr).toBe('')
       outcomes.push({ code, lines: await anonymous(stdout, nodes.get(kind)!) })
     }
     return outcomes
   }
 
-  it('refuses four nodes with four replicas each, in redis-trib\'s words', async () => {
-    const addresses = nodes.get('slotscope')!.slice(0, 4).map((node) => `127.0.0.1:${node.port}`)
+  it("refuses four nodes with four replicas each, in redis-trib's words", async () => {
+    const addresses = nodes
+      .get('slotscope')!
+      .slice(0, 4)
+      .map((node) => `127.0.0.1:${node.port}`)
     const { code, stdout, stderr } = await slotscope(['trib', 'create', '--replicas', '4', ...addresses])
     expect(code).toBe(1)
     expect(stdout + stderr).toContain('*** Redis Cluster requires at least 1 master node.')
@@ -44,13 +55,25 @@ describe('trib on six nodes of each kind', () => {
       expect(sorted(real)).toEqual(sorted(ours!))
     }
     const text = ours!.lines.join('\n')
-    for (const range of ['slots:0-5460 (5461 slots) master', 'slots:5461-10922 (5462 slots) master', 'slots:10923-16383 (5461 slots) master']) expect(text).toContain(range)
+    for (const range of [
+      'slots:0-5460 (5461 slots) master',
+      'slots:5461-10922 (5462 slots) master',
+      'slots:10923-16383 (5461 slots) master',
+    ])
+      expect(text).toContain(range)
     expect(text).toContain('[OK] All 16384 slots covered.')
   })
 
   it('checks with the same words', async () => {
     // Until then, check says that they lack their primaries' data.
-    for (const own of nodes.values()) await until('the replicas are online', async () => (await Promise.all(own.map((node) => node.text('info', 'replication')))).join().match(/state=online|master_link_status:up/g)?.length === 6)
+    for (const own of nodes.values())
+      await until(
+        'the replicas are online',
+        async () =>
+          (await Promise.all(own.map((node) => node.text('info', 'replication'))))
+            .join()
+            .match(/state=online|master_link_status:up/g)?.length === 6,
+      )
     const [ours, ...others] = await onEach('check', (addresses) => addresses.slice(0, 1))
     expect(ours!.code).toBe(0)
     for (const real of others) expect(sorted(real)).toEqual(sorted(ours!))
@@ -64,9 +87,16 @@ describe('trib on six nodes of each kind', () => {
 
   it('refuses nodes that are a cluster already', async () => {
     for (const kind of KINDS) {
-      const { code, stdout, stderr } = await slotscope(['trib', 'create', '--yes', ...nodes.get(kind)!.map((node) => `127.0.0.1:${node.port}`)])
+      const { code, stdout, stderr } = await slotscope([
+        'trib',
+        'create',
+        '--yes',
+        ...nodes.get(kind)!.map((node) => `127.0.0.1:${node.port}`),
+      ])
       expect(code).toBe(1)
-      expect(stdout + stderr).toContain('is not empty. Either the node already knows other nodes (check with CLUSTER NODES) or contains some key in database 0.')
+      expect(stdout + stderr).toContain(
+        'is not empty. Either the node already knows other nodes (check with CLUSTER NODES) or contains some key in database 0.',
+      )
     }
   })
 })
@@ -81,7 +111,10 @@ async function anonymous(text: string, nodes: readonly TestNode[]): Promise<stri
   let plain = text
   for (const [index, node] of nodes.entries()) {
     const id = await node.text('cluster', 'myid')
-    plain = plain.replaceAll(id, `<id ${index}>`).replaceAll(id.slice(0, 8), `<id ${index}>`).replaceAll(`:${node.port}`, `:<port ${index}>`)
+    plain = plain
+      .replaceAll(id, `<id ${index}>`)
+      .replaceAll(id.slice(0, 8), `<id ${index}>`)
+      .replaceAll(`:${node.port}`, `:<port ${index}>`)
   }
   return plain.split('\n').filter((line) => !/^\.*$/.test(line))
 }

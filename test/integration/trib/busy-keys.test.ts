@@ -26,7 +26,9 @@ async function startPair(kind: ServerKind, extra: readonly string[]): Promise<re
   await primary.call('xadd', 'jobs', '1-1', 'task', 'späť')
   await primary.call('xgroup', 'create', 'jobs', 'workers', '0')
   await replica.call('replicaof', '127.0.0.1', primary.port)
-  await until('the replica is in sync', async () => (await replica.text('info', 'replication')).includes('master_link_status:up'))
+  await until('the replica is in sync', async () =>
+    (await replica.text('info', 'replication')).includes('master_link_status:up'),
+  )
   await primary.call('xreadgroup', 'group', 'workers', '忠', 'streams', 'jobs', '>')
   await primary.call('rpush', 'list', 'a', 'b')
   await until('the replica has it all', async () => (await replica.call('llen', 'list')) === 2)
@@ -38,22 +40,43 @@ describe.each(KINDS.filter((kind) => !isKindMissing(kind, 'comparing keys of two
   const ways: (readonly [string, readonly string[]])[] = [['by value', []]]
   if (kind !== 'slotscope') ways.push(['by digest', ['--enable-debug-command', 'yes']])
 
-  it.each(ways)(`a stream is the same at a replica of ${KIND_NAMES[kind]}, compared %s, until a group has done its work at one only`, async (_, extra) => {
-    const [primary, replica] = await startPair(kind, extra)
-    expect(await compareBusyKeys(primary, replica, ['jobs', 'list', 'none'])).toEqual({ same: ['jobs', 'list'], different: [] })
-    await nodes[1]!.call('replicaof', 'no', 'one')
-    expect(await nodes[1]!.call('xack', 'jobs', 'workers', '1-1')).toBe(1)
-    await nodes[1]!.call('lpop', 'list')
-    expect(await compareBusyKeys(primary, replica, ['jobs', 'list', 'none'])).toEqual({ same: [], different: expect.toSatisfy((keys: string[]) => keys.toSorted().join() === 'jobs,list') })
-  })
+  it.each(ways)(
+    `a stream is the same at a replica of ${KIND_NAMES[kind]}, compared %s, until a group has done its work at one only`,
+    async (_, extra) => {
+      const [primary, replica] = await startPair(kind, extra)
+      expect(await compareBusyKeys(primary, replica, ['jobs', 'list', 'none'])).toEqual({
+        same: ['jobs', 'list'],
+        different: [],
+      })
+      await nodes[1]!.call('replicaof', 'no', 'one')
+      expect(await nodes[1]!.call('xack', 'jobs', 'workers', '1-1')).toBe(1)
+      await nodes[1]!.call('lpop', 'list')
+      expect(await compareBusyKeys(primary, replica, ['jobs', 'list', 'none'])).toEqual({
+        same: [],
+        different: expect.toSatisfy((keys: string[]) => keys.toSorted().join() === 'jobs,list'),
+      })
+    },
+  )
 })
 
-describe.each(UPGRADES.filter(({ from, to }) => ![from, to].some((kind) => isKindMissing(kind, 'comparing keys of two versions'))))('$from and $to', ({ from, to }) => {
+describe.each(
+  UPGRADES.filter(({ from, to }) => ![from, to].some((kind) => isKindMissing(kind, 'comparing keys of two versions'))),
+)('$from and $to', ({ from, to }) => {
   it('have the same value in every key that was copied, and another one after a change', async () => {
     nodes = [...(await startNodes(from, 1, ['--save', ''])), ...(await startNodes(to, 1, ['--save', '']))]
     const [older, newer] = nodes as [TestNode, TestNode]
     const data = new ServerData(older.port)
-    await data.write(drawPeopleKeys(new Seeded(1), { slots: [0, 1, 2], databases: 1, ...newestData(from), nowMs: Date.now() + 3_600_000, keyCount: 500 })).finally(() => data.close())
+    await data
+      .write(
+        drawPeopleKeys(new Seeded(1), {
+          slots: [0, 1, 2],
+          databases: 1,
+          ...newestData(from),
+          nowMs: Date.now() + 3_600_000,
+          keyCount: 500,
+        }),
+      )
+      .finally(() => data.close())
     await older.call('zadd', 'scores', '0.1', 'tenth', '1e100', 'large', '-inf', 'least')
     for (const id of ['1-1', '1-2']) await older.call('xadd', 'jobs', id, 'task', id)
     await older.call('xgroup', 'create', 'jobs', 'workers', '0')
@@ -64,6 +87,9 @@ describe.each(UPGRADES.filter(({ from, to }) => ![from, to].some((kind) => isKin
     expect(await compareBusyKeys(source, target, keys)).toEqual({ same: keys, different: [] })
     await newer.call('zadd', 'scores', '0.10000000000000002', 'tenth')
     await newer.call('xsetid', 'jobs', '1-2', 'entriesadded', 3)
-    expect(await compareBusyKeys(source, target, ['scores', 'jobs'])).toEqual({ same: [], different: ['scores', 'jobs'] })
+    expect(await compareBusyKeys(source, target, ['scores', 'jobs'])).toEqual({
+      same: [],
+      different: ['scores', 'jobs'],
+    })
   })
 })

@@ -27,16 +27,36 @@ afterEach(() => cluster.stop())
 /** Runs trib with a client that comes before each of its commands, and returns what this client missed. */
 async function withClientBetween(...args: string[]): Promise<Finished & { readonly missed: string }> {
   const file = join(cluster.journalFolder, 'missed')
-  const env = { XDG_DATA_HOME: cluster.journalFolder, NODE_OPTIONS: `--import=${PRELOAD}`, BETWEEN_TAGS: tagsOf(SLOTS).join(), BETWEEN_PORT: String(cluster.nodes[2]!.port), BETWEEN_FILE: file }
+  const env = {
+    XDG_DATA_HOME: cluster.journalFolder,
+    NODE_OPTIONS: `--import=${PRELOAD}`,
+    BETWEEN_TAGS: tagsOf(SLOTS).join(),
+    BETWEEN_PORT: String(cluster.nodes[2]!.port),
+    BETWEEN_FILE: file,
+  }
   const finished = await slotscope(['trib', ...args], { env, timeoutMs: RUN_MS })
   return { ...finished, missed: existsSync(file) ? readFileSync(file, 'utf8') : '' }
 }
 
-const reshard = (slots: number): string[] => ['reshard', cluster.address(0), '--from', cluster.ids[0]!, '--to', cluster.ids[1]!, '--slots', String(slots), '--yes', '--migration', 'keys']
+const reshard = (slots: number): string[] => [
+  'reshard',
+  cluster.address(0),
+  '--from',
+  cluster.ids[0]!,
+  '--to',
+  cluster.ids[1]!,
+  '--slots',
+  String(slots),
+  '--yes',
+  '--migration',
+  'keys',
+]
 
 /** Leaves all slots open, and most of them without a key at the target. @returns the operation's name */
 async function killedReshard(slots: number): Promise<string> {
-  const move = startSlotscope(['trib', ...reshard(slots), '--pipeline', '2', '--throttle', '50'], { env: { XDG_DATA_HOME: cluster.journalFolder } })
+  const move = startSlotscope(['trib', ...reshard(slots), '--pipeline', '2', '--throttle', '50'], {
+    env: { XDG_DATA_HOME: cluster.journalFolder },
+  })
   await until('the target has a key', async () => Number(await cluster.nodes[1]!.text('dbsize')) > 0, 30_000)
   await move.stop('SIGKILL')
   return /^reshard-\S+/m.exec((await cluster.trib('resume')).stdout)![0]
@@ -56,30 +76,49 @@ describe.each(KINDS)('a client that writes and reads between any two commands of
       expect(missed).toBe('')
     })
 
-    it.each([['rollback', SLOTS], ['fix', FIXED_SLOTS]] as const)('misses nothing while %s ends what was interrupted', async (verb, slots) => {
+    it.each([
+      ['rollback', SLOTS],
+      ['fix', FIXED_SLOTS],
+    ] as const)('misses nothing while %s ends what was interrupted', async (verb, slots) => {
       await begin()
       const operation = await killedReshard(slots)
-      const { code, stdout, missed } = await withClientBetween(verb, ...(verb === 'fix' ? ['--yes', cluster.address(0)] : [operation, '--throttle', '100000']))
+      const { code, stdout, missed } = await withClientBetween(
+        verb,
+        ...(verb === 'fix' ? ['--yes', cluster.address(0)] : [operation, '--throttle', '100000']),
+      )
       expect(code, stdout).toBe(0)
       expect(missed).toBe('')
     })
   })
 })
 
-describe.each(['redis-server', 'redis-8'] as const)('a key that a client deletes on nodes of %s while its slot is copied', (kind) => {
-  it.skipIf(isKindMissing(kind, 'clients between commands'))('stays deleted, though the node is given its first key with an end in the same moment', async () => {
-    cluster = await TribCluster.start(kind, { primaries: 3 })
-    const [source, target] = cluster.nodes as [TestNode, TestNode]
-    const [deleted, ending, kept] = [0, 1, 2].map((i) => `{${tagsOf(1)[0]!}}:${i}`) as [string, string, string]
-    for (const key of [deleted, ending, kept]) await source.call('set', key, 'there')
-    const between = beforeCommand(/^EVAL/, async () => {
-      await source.call('del', deleted)
-      await source.call('expire', ending, 500)
-    })
-    await reshardSlots({ seed: { host: '127.0.0.1', port: source.port }, journalFolder: cluster.journalFolder, onEvent: () => undefined, from: [cluster.ids[0]!], to: cluster.ids[1]!, slotCount: 1 })
-    vi.restoreAllMocks()
-    expect(between.happened()).toBe(true)
-    expect(await target.call('mget', deleted, ending, kept)).toEqual([null, 'there', 'there'])
-    expect(Number(await target.text('ttl', ending))).toBeGreaterThan(400)
-  })
-})
+describe.each(['redis-server', 'redis-8'] as const)(
+  'a key that a client deletes on nodes of %s while its slot is copied',
+  (kind) => {
+    it.skipIf(isKindMissing(kind, 'clients between commands'))(
+      'stays deleted, though the node is given its first key with an end in the same moment',
+      async () => {
+        cluster = await TribCluster.start(kind, { primaries: 3 })
+        const [source, target] = cluster.nodes as [TestNode, TestNode]
+        const [deleted, ending, kept] = [0, 1, 2].map((i) => `{${tagsOf(1)[0]!}}:${i}`) as [string, string, string]
+        for (const key of [deleted, ending, kept]) await source.call('set', key, 'there')
+        const between = beforeCommand(/^EVAL/, async () => {
+          await source.call('del', deleted)
+          await source.call('expire', ending, 500)
+        })
+        await reshardSlots({
+          seed: { host: '127.0.0.1', port: source.port },
+          journalFolder: cluster.journalFolder,
+          onEvent: () => undefined,
+          from: [cluster.ids[0]!],
+          to: cluster.ids[1]!,
+          slotCount: 1,
+        })
+        vi.restoreAllMocks()
+        expect(between.happened()).toBe(true)
+        expect(await target.call('mget', deleted, ending, kept)).toEqual([null, 'there', 'there'])
+        expect(Number(await target.text('ttl', ending))).toBeGreaterThan(400)
+      },
+    )
+  },
+)

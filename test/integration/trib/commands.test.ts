@@ -54,8 +54,12 @@ describe.skipIf(isMissing('redis-server', 'trib subcommands on real servers'))('
     expect(readdirSync(backup).filter((name) => name.endsWith('.jsonl'))).toHaveLength(3)
     expect(JSON.parse(readFileSync(join(backup, 'nodes.json'), 'utf8'))).toHaveLength(6)
     for (const node of cluster.nodes.slice(0, 3)) await node.call('flushall')
-    expect(await succeed('restore', seed(), backup)).toContain(`[OK] ${IMPORTED} keys restored, 0 already there and left alone.`)
-    expect(await succeed('restore', seed(), backup)).toContain(`[OK] 0 keys restored, ${IMPORTED} already there and left alone.`)
+    expect(await succeed('restore', seed(), backup)).toContain(
+      `[OK] ${IMPORTED} keys restored, 0 already there and left alone.`,
+    )
+    expect(await succeed('restore', seed(), backup)).toContain(
+      `[OK] 0 keys restored, ${IMPORTED} already there and left alone.`,
+    )
     expect(await cluster.keyTotal()).toBe(IMPORTED)
   }, 60_000)
 
@@ -67,7 +71,10 @@ describe.skipIf(isMissing('redis-server', 'trib subcommands on real servers'))('
 
   it('sets the node timeout everywhere', async () => {
     expect(await succeed('set-timeout', seed(), '3500')).toContain('>>> New node timeout set. 6 OK, 0 ERR.')
-    expect(await cluster.nodes[5]!.call('config', 'get', 'cluster-node-timeout')).toEqual(['cluster-node-timeout', '3500'])
+    expect(await cluster.nodes[5]!.call('config', 'get', 'cluster-node-timeout')).toEqual([
+      'cluster-node-timeout',
+      '3500',
+    ])
     const refused = await cluster.trib('set-timeout', seed(), '10')
     expect(refused.stderr).toBe('Setting a node timeout of less than 100 milliseconds is a bad idea.\n')
   }, 60_000)
@@ -97,22 +104,35 @@ describe.skipIf(isMissing('redis-server', 'trib subcommands on real servers'))('
 
   it('fails over to a replica, in front of what clients have', async () => {
     const replica = cluster.nodes.findIndex((_, index) => index > 2)
-    await until('the replica is in sync', async () => (await cluster.nodes[replica]!.text('info', 'replication')).includes('master_link_status:up'))
-    expect(await succeed('failover', cluster.address(replica))).toContain(`[OK] Node ${cluster.address(replica)} is a master now.`)
+    await until('the replica is in sync', async () =>
+      (await cluster.nodes[replica]!.text('info', 'replication')).includes('master_link_status:up'),
+    )
+    expect(await succeed('failover', cluster.address(replica))).toContain(
+      `[OK] Node ${cluster.address(replica)} is a master now.`,
+    )
     const again = await cluster.trib('failover', cluster.address(replica))
     expect(again.stderr).toContain('is a master. Name one of its replicas.')
   }, 60_000)
 
   it('promotes the replica of a dead primary before any slot is given away', async () => {
-    const isLinked = async (node: (typeof cluster.nodes)[number]) => (await node.text('info', 'replication')).includes('master_link_status:up')
-    await until('three replicas are in sync', async () => (await Promise.all(cluster.nodes.map(isLinked))).filter(Boolean).length === 3, 20_000)
+    const isLinked = async (node: (typeof cluster.nodes)[number]) =>
+      (await node.text('info', 'replication')).includes('master_link_status:up')
+    await until(
+      'three replicas are in sync',
+      async () => (await Promise.all(cluster.nodes.map(isLinked))).filter(Boolean).length === 3,
+      20_000,
+    )
     const nodes = await cluster.nodes[0]!.text('cluster', 'nodes')
     const line = nodes.split('\n').find((text) => text.includes(' master ') && !text.includes('myself'))!
     const dead = cluster.ids.indexOf(line.split(' ')[0]!)
     await cluster.nodes[dead]!.stop('SIGKILL')
     const { stdout, stderr, code } = await cluster.trib('fix', '--yes', seed())
     expect(code, stdout + stderr).toBe(0)
-    await until('all is served', async () => (await cluster.nodes[0]!.text('cluster', 'info')).includes('cluster_slots_ok:16384'), 20_000)
+    await until(
+      'all is served',
+      async () => (await cluster.nodes[0]!.text('cluster', 'info')).includes('cluster_slots_ok:16384'),
+      20_000,
+    )
     expect(await cluster.trib('forget', seed(), cluster.ids[dead]!)).toMatchObject({ code: 0 })
   }, 60_000)
 })

@@ -30,10 +30,25 @@ describe.skipIf(isMissing('redis-server', 'copied slots on real servers'))('slot
   })
 
   const reshard = (env: Record<string, string> = {}, ...options: string[]): ReturnType<typeof slotscope> =>
-    slotscope(['trib', 'reshard', '--from', cluster.ids[holder]!, '--to', cluster.ids[1 - holder]!, '--slots', String(SLOTS), '--yes', ...options, cluster.address(2)], {
-      env: { XDG_DATA_HOME: cluster.journalFolder, ...env },
-      timeoutMs: 120_000,
-    })
+    slotscope(
+      [
+        'trib',
+        'reshard',
+        '--from',
+        cluster.ids[holder]!,
+        '--to',
+        cluster.ids[1 - holder]!,
+        '--slots',
+        String(SLOTS),
+        '--yes',
+        ...options,
+        cluster.address(2),
+      ],
+      {
+        env: { XDG_DATA_HOME: cluster.journalFolder, ...env },
+        timeoutMs: 120_000,
+      },
+    )
   const moved = async (...options: string[]): Promise<void> => {
     const { code, stdout, stderr } = await reshard({}, ...options)
     expect(code, stdout + stderr).toBe(0)
@@ -80,7 +95,9 @@ describe.skipIf(isMissing('redis-server', 'copied slots on real servers'))('slot
     const keys = Array.from({ length: 40 }, (_, i) => `{${TAGS[i % 4]!}}:crash-${i}`)
     await Promise.all(keys.map((key) => client.set(key, key)))
     const file = join(cluster.journalFolder, 'count')
-    expect((await reshard({ NODE_OPTIONS: `--import=${PRELOAD}`, CRASH_COUNT_FILE: file, CRASH_SKIP: VIEWS })).code).toBe(0)
+    expect(
+      (await reshard({ NODE_OPTIONS: `--import=${PRELOAD}`, CRASH_COUNT_FILE: file, CRASH_SKIP: VIEWS })).code,
+    ).toBe(0)
     holder = 1 - holder
     const points = Number(readFileSync(file, 'utf8'))
     let unseen = 0
@@ -89,7 +106,11 @@ describe.skipIf(isMissing('redis-server', 'copied slots on real servers'))('slot
     for (let point = points - 1; point > 0 && unseen < CRASHES_WITH_COPIES; point -= isRepeat ? 0 : 1) {
       const isSecond: boolean = isRepeat
       isRepeat = false
-      const crashed = await reshard({ NODE_OPTIONS: `--import=${PRELOAD}`, CRASH_AFTER: String(point), CRASH_SKIP: VIEWS })
+      const crashed = await reshard({
+        NODE_OPTIONS: `--import=${PRELOAD}`,
+        CRASH_AFTER: String(point),
+        CRASH_SKIP: VIEWS,
+      })
       const operation = (await cluster.trib('resume')).stdout.match(/^reshard-\S+/m)?.[0]
       if (operation === undefined) {
         if (crashed.code === 0) holder = 1 - holder
@@ -113,18 +134,22 @@ describe.skipIf(isMissing('redis-server', 'copied slots on real servers'))('slot
     await Promise.all(keys.map((key) => client.del(key)))
   }, 240_000)
 
-  it.each(['multi', 'exec'])('are handed over one by one where %s is not allowed', async (command) => {
-    const target = cluster.nodes[1 - holder]!
-    const key = `{${TAGS[0]!}}:${command}`
-    await client.set(key, 'word')
-    await target.call('acl', 'setuser', 'default', `-${command}`)
-    await target.call('config', 'resetstat')
-    await moved()
-    await target.call('acl', 'setuser', 'default', `+${command}`)
-    // IMPORTING and NODE for each slot, and no STABLE.
-    expect(await target.text('info', 'commandstats')).toContain(`cmdstat_cluster|setslot:calls=${2 * SLOTS},`)
-    expect(await client.getdel(key)).toBe('word')
-  }, 60_000)
+  it.each(['multi', 'exec'])(
+    'are handed over one by one where %s is not allowed',
+    async (command) => {
+      const target = cluster.nodes[1 - holder]!
+      const key = `{${TAGS[0]!}}:${command}`
+      await client.set(key, 'word')
+      await target.call('acl', 'setuser', 'default', `-${command}`)
+      await target.call('config', 'resetstat')
+      await moved()
+      await target.call('acl', 'setuser', 'default', `+${command}`)
+      // IMPORTING and NODE for each slot, and no STABLE.
+      expect(await target.text('info', 'commandstats')).toContain(`cmdstat_cluster|setslot:calls=${2 * SLOTS},`)
+      expect(await client.getdel(key)).toBe('word')
+    },
+    60_000,
+  )
 
   it('go by MIGRATE where scripts are not allowed', async () => {
     await Promise.all(cluster.nodes.slice(0, 2).map((node) => node.call('acl', 'setuser', 'default', '-eval')))

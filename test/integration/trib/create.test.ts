@@ -1,7 +1,13 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { tribCommand } from '../../../src-main/cli/trib.ts'
 import { isMissing } from '../../tools/support/program.ts'
-import { startNodes, stopNodes, untilClusterOk, type ServerKind, type TestNode } from '../../tools/support/redis-nodes.ts'
+import {
+  startNodes,
+  stopNodes,
+  untilClusterOk,
+  type ServerKind,
+  type TestNode,
+} from '../../tools/support/redis-nodes.ts'
 import { until } from '../../tools/support/until.ts'
 import { capture, golden } from '../../unit/trib/capture.ts'
 
@@ -17,20 +23,26 @@ for (const kind of kinds) {
 
     beforeAll(async () => {
       nodes = (await startNodes(kind, 6)).sort((a, b) => a.port - b.port)
-      known = await Promise.all(nodes.map(async (node) => ({ port: node.port, id: await node.text('cluster', 'myid') })))
+      known = await Promise.all(
+        nodes.map(async (node) => ({ port: node.port, id: await node.text('cluster', 'myid') })),
+      )
     }, 30_000)
     afterAll(() => stopNodes(nodes))
 
     it('refuses four nodes with four replicas each, before touching any', async () => {
       const { exitCode, stderr } = await trib(['create', '--replicas', '4', ...addresses().slice(0, 4)])
       expect(exitCode).toBe(1)
-      expect(stderr).toBe('*** ERROR: Invalid configuration for cluster creation.\n*** Redis Cluster requires at least 1 master node.\n*** This is not possible with 4 nodes and 4 replicas per node.\n*** At least 5 nodes are required.\n')
+      expect(stderr).toBe(
+        '*** ERROR: Invalid configuration for cluster creation.\n*** Redis Cluster requires at least 1 master node.\n*** This is not possible with 4 nodes and 4 replicas per node.\n*** At least 5 nodes are required.\n',
+      )
     })
 
     it('warns of two masters, and asks', async () => {
       const { exitCode, stdout, stderr } = await trib(['create', '--replicas', '1', ...addresses().slice(0, 4)], 'no\n')
       expect(exitCode).toBe(1)
-      expect(stdout).toMatch(/\[WARNING\] With 2 masters no replica takes over by itself when one fails. That needs at least 3\.\nCan I set the above configuration\?/)
+      expect(stdout).toMatch(
+        /\[WARNING\] With 2 masters no replica takes over by itself when one fails. That needs at least 3\.\nCan I set the above configuration\?/,
+      )
       expect(stderr).toBe('*** Aborting...\n')
     })
 
@@ -68,21 +80,32 @@ for (const kind of kinds) {
       expect(stdout).toBe(golden('create', known) + golden('check', known))
       expect(exitCode).toBe(0)
       await untilClusterOk(nodes)
-      for (const node of nodes) expect((await node.text('cluster', 'nodes')).match(/[ ,]slave [0-9a-f]{40} /g)).toHaveLength(3)
+      for (const node of nodes)
+        expect((await node.text('cluster', 'nodes')).match(/[ ,]slave [0-9a-f]{40} /g)).toHaveLength(3)
     }, 30_000)
 
     it('refuses to create it again', async () => {
       const { exitCode, stderr } = await trib(['create', '--cluster-replicas', '1', '--cluster-yes', ...addresses()])
       expect(exitCode).toBe(1)
-      expect(stderr).toBe(`[ERR] Node ${addresses()[0]} is not empty. Either the node already knows other nodes (check with CLUSTER NODES) or contains some key in database 0.\n`)
+      expect(stderr).toBe(
+        `[ERR] Node ${addresses()[0]} is not empty. Either the node already knows other nodes (check with CLUSTER NODES) or contains some key in database 0.\n`,
+      )
     })
 
     it('checks a healthy cluster through any node', async () => {
-      await until('the replicas have synced', async () => (await Promise.all(nodes.map((node) => node.text('info', 'replication')))).join().match(/state=online|master_link_status:up/g)?.length === 6)
+      await until(
+        'the replicas have synced',
+        async () =>
+          (await Promise.all(nodes.map((node) => node.text('info', 'replication'))))
+            .join()
+            .match(/state=online|master_link_status:up/g)?.length === 6,
+      )
       const { exitCode, stdout } = await trib(['check', addresses()[0]!])
       expect(stdout).toBe(golden('check', known))
       expect(exitCode).toBe(0)
-      expect((await trib(['check', '127.0.0.1', String(nodes[4]!.port)])).stdout).toContain(`(using node ${addresses()[4]})`)
+      expect((await trib(['check', '127.0.0.1', String(nodes[4]!.port)])).stdout).toContain(
+        `(using node ${addresses()[4]})`,
+      )
     })
 
     it('counts keys, slots and replicas', async () => {
@@ -96,7 +119,10 @@ for (const kind of kinds) {
 
     it('gives the events as JSON lines', async () => {
       const { stdout } = await trib(['check', '--json', addresses()[0]!])
-      const events = stdout.trimEnd().split('\n').map((line) => JSON.parse(line) as { kind: string })
+      const events = stdout
+        .trimEnd()
+        .split('\n')
+        .map((line) => JSON.parse(line) as { kind: string })
       expect(events.filter(({ kind }) => kind === 'node')).toHaveLength(6)
       expect(events.at(-1)).toEqual({ kind: 'ok', text: 'All 16384 slots covered.' })
     })
@@ -117,8 +143,12 @@ for (const kind of kinds) {
       for (const node of nodes.slice(0, 5)) await node.call('cluster', 'delslots', 7000, 7001)
       const { exitCode, stdout } = await trib(['check', addresses()[0]!])
       expect(stdout).toContain("[ERR] Nodes don't agree about configuration!\n")
-      expect(stdout).toContain(`   ${addresses()[5]} sees slots 7000-7001 with ${known[1]!.id.slice(0, 8)}...; 5 other node(s) see them with nobody.\n`)
-      expect(stdout).toContain('[ERR] Not all 16384 slots are covered by nodes.\n   Without an owner: 7000-7001 (2 slots)\n')
+      expect(stdout).toContain(
+        `   ${addresses()[5]} sees slots 7000-7001 with ${known[1]!.id.slice(0, 8)}...; 5 other node(s) see them with nobody.\n`,
+      )
+      expect(stdout).toContain(
+        '[ERR] Not all 16384 slots are covered by nodes.\n   Without an owner: 7000-7001 (2 slots)\n',
+      )
       expect(exitCode).toBe(1)
       await nodes[1]!.call('cluster', 'addslots', 7000, 7001)
     })

@@ -41,12 +41,35 @@ describe.each(KINDS)('backup and restore: %s', (kind) => {
       expect(kept.stderr).toContain('*** The backup is incomplete.')
       expect(kept.stdout).not.toContain('[OK] Backup')
       expect(readdirSync(path).every((name) => name.endsWith('.part'))).toBe(true)
-      expect((await cluster.trib('restore', cluster.address(0), path)).stderr).toContain('was not finished: keys are missing')
+      expect((await cluster.trib('restore', cluster.address(0), path)).stderr).toContain(
+        'was not finished: keys are missing',
+      )
     }, 60_000)
 
     it('needs no right but to read the keys', async () => {
-      for (const node of cluster.nodes) await node.call('acl', 'setuser', 'reader', 'on', '>secret', '-@all', '+cluster', '+scan', '+dump', '+pttl', '~*')
-      const kept = await cluster.trib('backup', '--user', 'reader', '--pass', 'secret', cluster.address(0), join(folder, 'reader'))
+      for (const node of cluster.nodes)
+        await node.call(
+          'acl',
+          'setuser',
+          'reader',
+          'on',
+          '>secret',
+          '-@all',
+          '+cluster',
+          '+scan',
+          '+dump',
+          '+pttl',
+          '~*',
+        )
+      const kept = await cluster.trib(
+        'backup',
+        '--user',
+        'reader',
+        '--pass',
+        'secret',
+        cluster.address(0),
+        join(folder, 'reader'),
+      )
       expect(kept.code, all(kept)).toBe(0)
       expect(keysIn(join(folder, 'reader')).size).toBe(KEYS)
     }, 60_000)
@@ -67,7 +90,9 @@ describe.each(KINDS)('backup and restore: %s', (kind) => {
       expect(ttlMs).toBeGreaterThan(500_000)
       expect(ttlMs).toBeLessThan(600_000 - 5500)
       expect(await cluster.keyTotal()).toBe(KEYS + 1)
-      expect((await cluster.trib('restore', '--renew-ttl', cluster.address(0), path)).stdout).toContain('[OK] 1 key restored')
+      expect((await cluster.trib('restore', '--renew-ttl', cluster.address(0), path)).stdout).toContain(
+        '[OK] 1 key restored',
+      )
       expect(await client.pttl('soon')).toBeGreaterThan(0)
       await Promise.all([client.del('soon'), client.del('late')])
       client.disconnect()
@@ -91,7 +116,17 @@ describe.each(KINDS)('backup and restore: %s', (kind) => {
       const target = (source + 1) % 3
       await cluster.nodes[target]!.call('cluster', 'setslot', slot, 'importing', cluster.ids[source]!)
       await cluster.nodes[source]!.call('cluster', 'setslot', slot, 'migrating', cluster.ids[target]!)
-      await cluster.nodes[source]!.call('migrate', '127.0.0.1', cluster.nodes[target]!.port, '', 0, 5000, 'KEYS', '{half}:0', '{half}:1')
+      await cluster.nodes[source]!.call(
+        'migrate',
+        '127.0.0.1',
+        cluster.nodes[target]!.port,
+        '',
+        0,
+        5000,
+        'KEYS',
+        '{half}:0',
+        '{half}:1',
+      )
       const path = join(folder, 'half')
       const kept = await cluster.trib('backup', cluster.address(0), path)
       expect(kept.code, all(kept)).toBe(0)
@@ -113,7 +148,9 @@ describe.each(KINDS)('backup and restore: %s', (kind) => {
       expect((await cluster.trib('backup', cluster.address(0), path)).code).toBe(0)
       const gone = `keys-127.0.0.1-1-${'0'.repeat(40)}.jsonl`
       writeFileSync(join(path, gone), '["b2xk",0,"AANvbGQLAA=="]\n')
-      expect((await cluster.trib('backup', cluster.address(0), path)).stdout).toContain(`'${gone}' is from an earlier backup`)
+      expect((await cluster.trib('backup', cluster.address(0), path)).stdout).toContain(
+        `'${gone}' is from an earlier backup`,
+      )
       expect(keysIn(path).has('old')).toBe(false)
       expect(readdirSync(path)).toContain(`${gone}.old`)
     }, 60_000)
@@ -121,28 +158,39 @@ describe.each(KINDS)('backup and restore: %s', (kind) => {
 })
 
 describe.skipIf(isKindMissing('redis-server', 'servers that refuse commands'))('a server without DUMP or SCAN', () => {
-  it.each(['dump', 'scan', 'pttl'])('%s: no backup passes for one', async (command) => {
-    const cluster = await TribCluster.start('redis-server', { primaries: 3, extra: ['--rename-command', command, ''] })
-    const folder = mkdtempSync(join(tmpdir(), 'slotscope-data-'))
-    try {
-      const client = cluster.client()
-      await writeKeys(client, 3)
-      client.disconnect()
-      const kept = await cluster.trib('backup', cluster.address(0), join(folder, 'none'))
-      expect(kept.code, kept.stdout).toBe(1)
-      expect(kept.stderr).toMatch(new RegExp(`unknown command '${command}'`, 'i'))
-      expect(kept.stderr).toContain('*** The backup is incomplete.')
-    } finally {
-      await cluster.stop()
-      rmSync(folder, { recursive: true, force: true })
-    }
-  }, 60_000)
+  it.each(['dump', 'scan', 'pttl'])(
+    '%s: no backup passes for one',
+    async (command) => {
+      const cluster = await TribCluster.start('redis-server', {
+        primaries: 3,
+        extra: ['--rename-command', command, ''],
+      })
+      const folder = mkdtempSync(join(tmpdir(), 'slotscope-data-'))
+      try {
+        const client = cluster.client()
+        await writeKeys(client, 3)
+        client.disconnect()
+        const kept = await cluster.trib('backup', cluster.address(0), join(folder, 'none'))
+        expect(kept.code, kept.stdout).toBe(1)
+        expect(kept.stderr).toMatch(new RegExp(`unknown command '${command}'`, 'i'))
+        expect(kept.stderr).toContain('*** The backup is incomplete.')
+      } finally {
+        await cluster.stop()
+        rmSync(folder, { recursive: true, force: true })
+      }
+    },
+    60_000,
+  )
 })
 
 /** Keys in the files that restore reads. */
 function keysIn(folder: string): Set<string> {
   const files = readdirSync(folder).filter((name) => /^keys-.*\.jsonl$/.test(name))
-  const lines = files.flatMap((name) => readFileSync(join(folder, name), 'utf8').split('\n').filter((line) => line !== ''))
+  const lines = files.flatMap((name) =>
+    readFileSync(join(folder, name), 'utf8')
+      .split('\n')
+      .filter((line) => line !== ''),
+  )
   return new Set(lines.map((line) => Buffer.from((JSON.parse(line) as [string])[0], 'base64').toString()))
 }
 
@@ -161,7 +209,8 @@ describe.skipIf(isKindMissing('valkey-9', 'numbered databases'))('numbered datab
 
   /** The same name in three databases, with values that tell which. */
   const write = async (index: number, key: string): Promise<void> => {
-    for (const db of [0, 1, 3]) await inDatabase(cluster.nodes[index]!.port, db, (client) => client.set(key, `in ${db}`))
+    for (const db of [0, 1, 3])
+      await inDatabase(cluster.nodes[index]!.port, db, (client) => client.set(key, `in ${db}`))
   }
 
   it('are counted, kept and restored, each key into its own', async () => {
@@ -175,7 +224,8 @@ describe.skipIf(isKindMissing('valkey-9', 'numbered databases'))('numbered datab
     await cluster.nodes[owner]!.call('flushall')
     const restored = await cluster.trib('restore', cluster.address(0), path)
     expect(restored.stdout, restored.stderr).toContain('[OK] 3 keys restored')
-    for (const db of [0, 1, 3]) expect(await inDatabase(cluster.nodes[owner]!.port, db, (client) => client.get('same'))).toBe(`in ${db}`)
+    for (const db of [0, 1, 3])
+      expect(await inDatabase(cluster.nodes[owner]!.port, db, (client) => client.get('same'))).toBe(`in ${db}`)
     expect(await inDatabase(cluster.nodes[owner]!.port, 2, (client) => client.dbsize())).toBe(0)
   }, 60_000)
 
@@ -189,7 +239,9 @@ describe.skipIf(isKindMissing('valkey-9', 'numbered databases'))('numbered datab
     })
     await holder.call('cluster', 'setslot', slot, 'stable')
     const search = '--search-multiple-owners'
-    expect((await cluster.trib('check', search, cluster.address(0))).stdout).toContain(`[WARNING] Slot ${slot} has 2 owners:`)
+    expect((await cluster.trib('check', search, cluster.address(0))).stdout).toContain(
+      `[WARNING] Slot ${slot} has 2 owners:`,
+    )
     const fixed = await cluster.trib('fix', '--yes', cluster.address(0))
     expect(fixed.code, fixed.stdout + fixed.stderr).toBe(0)
     expect(await inDatabase(cluster.nodes[owner]!.port, 1, (client) => client.get('lost'))).toBe('in 1')

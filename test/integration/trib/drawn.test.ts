@@ -11,10 +11,19 @@ const RUNS = 10
 /** New ones each time: what fails here is replayed with `npm run drawn -- --seed N`. */
 const FIRST_SEED = Number(process.env.SLOTSCOPE_RUN_SEED ?? Math.floor(Math.random() * 1_000_000_000))
 
-describe.skipIf(DRAWN_KINDS.some((kind) => isKindMissing(kind, 'drawn operations on all kinds of servers')))('operations, data and interruptions as they are drawn', () => {
-  it.each(Array.from({ length: RUNS }, (_, i) => drawRun(FIRST_SEED + i)).map((draw) => ({ draw, line: drawLine(draw) })))('keep every key: $line', async ({ draw }) => {
-    const result = await runDrawn(draw)
-    process.stdout.write(`${resultLine(result)}\n`)
-    expect(isWell(result), `${resultLine(result)}\n${failureText(result)}`).toBe(true)
-  }, 240_000)
-})
+describe.skipIf(DRAWN_KINDS.some((kind) => isKindMissing(kind, 'drawn operations on all kinds of servers')))(
+  'operations, data and interruptions as they are drawn',
+  () => {
+    it.each(
+      Array.from({ length: RUNS }, (_, i) => drawRun(FIRST_SEED + i)).map((draw) => ({ draw, line: drawLine(draw) })),
+    )(
+      'keep every key: $line',
+      async ({ draw }) => {
+        const result = await runDrawn(draw)
+        process.stdout.write(`${resultLine(result)}\n`)
+        expect(isWell(result), `${resultLine(result)}\n${failureText(result)}`).toBe(true)
+      },
+      240_000,
+    )
+  },
+)

@@ -16,41 +16,55 @@ const KINDS: readonly ServerKind[] = [...REAL_KINDS, 'slotscope', 'redis-8.8']
 const TURN = 5
 const LABS = KINDS.map((kind, index) => ({ kind, name: KIND_NAMES[kind], turn: index * TURN }))
 
-describe.each(LABS.filter(({ kind }) => !isKindMissing(kind, 'fix on broken clusters of real servers')))('fix on $name', ({ kind, turn }) => {
-  let cluster: TribCluster
-  let slot = 0
-  const fix = (...options: readonly string[]): Promise<Captured> => capture(tribCommand, ['fix', '--yes', ...options, cluster.address(0)])
+describe.each(LABS.filter(({ kind }) => !isKindMissing(kind, 'fix on broken clusters of real servers')))(
+  'fix on $name',
+  ({ kind, turn }) => {
+    let cluster: TribCluster
+    let slot = 0
+    const fix = (...options: readonly string[]): Promise<Captured> =>
+      capture(tribCommand, ['fix', '--yes', ...options, cluster.address(0)])
 
-  beforeAll(async () => {
-    cluster = await TribCluster.start(kind, { primaries: 3, extra: kind === 'slotscope' ? ['--enable-debug-command', 'yes'] : [] })
-    slot = Number(await cluster.nodes[0]!.text('cluster', 'keyslot', TAG))
-  }, 60_000)
-  afterAll(() => cluster.stop())
+    beforeAll(async () => {
+      cluster = await TribCluster.start(kind, {
+        primaries: 3,
+        extra: kind === 'slotscope' ? ['--enable-debug-command', 'yes'] : [],
+      })
+      slot = Number(await cluster.nodes[0]!.text('cluster', 'keyslot', TAG))
+    }, 60_000)
+    afterAll(() => cluster.stop())
 
-  for (const state of ONLY === undefined ? sampleStates(STRIDE, turn) : statesNamed(new RegExp(ONLY))) {
-    // While gossip rests, each repair waits for it in vain.
-    it(`${state.refusal === undefined ? 'repairs' : 'refuses'}: ${state.name}`, async () => {
-      await wholeAgain(cluster)
-      const lab = new SlotLab(cluster, slot, await ownerOf(cluster, slot))
-      await lab.fill()
-      if (state.isFrozen === true) await lab.freeze()
-      try {
-        await state.break(lab)
-        expect((await keyCounts(cluster, slot)).reduce((sum, count) => sum + count), 'keys before the repair').toBeGreaterThanOrEqual(KEYS + lab.extraKeys)
-        await repairs(state, fix)
-        await expectWhole(lab)
-        const again = await fix()
-        expect(again.stdout).not.toContain('Command:')
-        expect(again.exitCode).toBe(0)
-      } finally {
-        await lab.thaw()
-      }
-      await untilRedisCliAgrees(cluster)
-      await expectWhole(lab)
-      await clear(lab)
-    }, state.isFrozen === true ? 240_000 : 90_000)
-  }
-})
+    for (const state of ONLY === undefined ? sampleStates(STRIDE, turn) : statesNamed(new RegExp(ONLY))) {
+      // While gossip rests, each repair waits for it in vain.
+      it(
+        `${state.refusal === undefined ? 'repairs' : 'refuses'}: ${state.name}`,
+        async () => {
+          await wholeAgain(cluster)
+          const lab = new SlotLab(cluster, slot, await ownerOf(cluster, slot))
+          await lab.fill()
+          if (state.isFrozen === true) await lab.freeze()
+          try {
+            await state.break(lab)
+            expect(
+              (await keyCounts(cluster, slot)).reduce((sum, count) => sum + count),
+              'keys before the repair',
+            ).toBeGreaterThanOrEqual(KEYS + lab.extraKeys)
+            await repairs(state, fix)
+            await expectWhole(lab)
+            const again = await fix()
+            expect(again.stdout).not.toContain('Command:')
+            expect(again.exitCode).toBe(0)
+          } finally {
+            await lab.thaw()
+          }
+          await untilRedisCliAgrees(cluster)
+          await expectWhole(lab)
+          await clear(lab)
+        },
+        state.isFrozen === true ? 240_000 : 90_000,
+      )
+    }
+  },
+)
 
 /** Where fix must refuse it names the keys, and does what it is told with --replace. */
 async function repairs(state: BrokenState, fix: (...options: readonly string[]) => Promise<Captured>): Promise<void> {
@@ -100,7 +114,13 @@ async function countAt(node: TestNode, slot: number): Promise<number> {
   // Closing the slot after a look would end the state under test. The labs' keys are all of one slot, but for a neighbour's.
   const mine = (await node.text('cluster', 'nodes')).split('\n').find((line) => line.includes('myself'))!
   if (mine.includes(`[${slot}-`)) return Number(await node.text('dbsize'))
-  const commands = [['multi'], ['cluster', 'setslot', slot, 'importing', mine.split(' ')[0]!], ['cluster', 'countkeysinslot', slot], ['cluster', 'setslot', slot, 'stable'], ['exec']]
+  const commands = [
+    ['multi'],
+    ['cluster', 'setslot', slot, 'importing', mine.split(' ')[0]!],
+    ['cluster', 'countkeysinslot', slot],
+    ['cluster', 'setslot', slot, 'stable'],
+    ['exec'],
+  ]
   return Number(((await Promise.all(commands.map((command) => node.call(...command)))).at(-1) as unknown[])[1])
 }
 
@@ -115,7 +135,12 @@ async function untilRedisCliAgrees(cluster: TribCluster): Promise<void> {
 
 /** A node takes a moment until it serves again. */
 async function wholeAgain(cluster: TribCluster): Promise<void> {
-  for (const node of cluster.nodes) await until('the cluster is ok', async () => (await node.text('cluster', 'info')).includes('cluster_state:ok'), 20_000)
+  for (const node of cluster.nodes)
+    await until(
+      'the cluster is ok',
+      async () => (await node.text('cluster', 'info')).includes('cluster_state:ok'),
+      20_000,
+    )
 }
 
 async function clear(lab: SlotLab): Promise<void> {

@@ -92,21 +92,22 @@ describe.each(KINDS)('a live import: %s', (kind) => {
     })
 
     // The sentinels' part in it is the same everywhere.
-    if (kind === 'redis-server') it('follows a failover, and looks at everything again', async () => {
-      const writer = new BusyWriter(source.sentinelPorts, 2)
-      const run = importLive()
-      await run.says('now follows')
-      const old = await source.failOver()
-      await run.says('is the primary.', 60_000)
-      const primary = await source.primary()
-      expect(primary.port).not.toBe(old.port)
-      const before = writer.ackCount
-      await until('the application writes again', () => writer.ackCount > before + 100, 30_000)
-      run.answer('yes')
-      expect(await run.end(), run.output).toBe(0)
-      await until('the source refuses writes', () => writer.refusal)
-      await writer.stop()
-      expect(await differences(primary), run.output).toEqual([])
-    })
+    if (kind === 'redis-server')
+      it('follows a failover, and looks at everything again', async () => {
+        const writer = new BusyWriter(source.sentinelPorts, 2)
+        const run = importLive()
+        await run.says('now follows')
+        const old = await source.failOver()
+        await run.says('is the primary.', 60_000)
+        const primary = await source.primary()
+        expect(primary.port).not.toBe(old.port)
+        const before = writer.ackCount
+        await until('the application writes again', () => writer.ackCount > before + 100, 30_000)
+        run.answer('yes')
+        expect(await run.end(), run.output).toBe(0)
+        await until('the source refuses writes', () => writer.refusal)
+        await writer.stop()
+        expect(await differences(primary), run.output).toEqual([])
+      })
   })
 })

@@ -40,19 +40,34 @@ describe.each(KINDS)('an interrupted import: %s', (kind) => {
       return () => rmSync(dataHome, { recursive: true, force: true })
     })
 
-    const trib = (...args: string[]): Promise<Finished> => slotscope(['trib', ...args], { env: { XDG_DATA_HOME: dataHome } })
+    const trib = (...args: string[]): Promise<Finished> =>
+      slotscope(['trib', ...args], { env: { XDG_DATA_HOME: dataHome } })
 
     /** @returns the operation's name */
     async function interrupted(...options: string[]): Promise<{ operation: string; stderr: string }> {
       // A second Ctrl-C would end it at once.
       let isStopped = false
-      const { code, stderr } = await slotscope(['trib', 'import', '--from', `127.0.0.1:${standalone.port}`, '--from-pass', SECRET, '--throttle', '1500', ...options, cluster.address(0)], {
-        env: { XDG_DATA_HOME: dataHome },
-        onOutput: (text, child) => {
-          if (isStopped || !text.includes('Migrating imp:')) return
-          isStopped = child.kill('SIGINT')
+      const { code, stderr } = await slotscope(
+        [
+          'trib',
+          'import',
+          '--from',
+          `127.0.0.1:${standalone.port}`,
+          '--from-pass',
+          SECRET,
+          '--throttle',
+          '1500',
+          ...options,
+          cluster.address(0),
+        ],
+        {
+          env: { XDG_DATA_HOME: dataHome },
+          onOutput: (text, child) => {
+            if (isStopped || !text.includes('Migrating imp:')) return
+            isStopped = child.kill('SIGINT')
+          },
         },
-      })
+      )
       expect(code, stderr).toBe(1)
       return { operation: /trib resume (\S+)/.exec(stderr)![1]!, stderr }
     }
@@ -78,7 +93,9 @@ describe.each(KINDS)('an interrupted import: %s', (kind) => {
       const moved = ((await Promise.all(cluster.nodes.map((node) => node.call('keys', 'imp:*')))) as string[][]).flat()
       await client.set(moved[0]!, 'changed in the cluster')
       await client.set('own', 'the cluster had this')
-      const back = await slotscope(['trib', 'rollback', operation], { env: { XDG_DATA_HOME: dataHome, SLOTSCOPE_FROM_AUTH: SECRET } })
+      const back = await slotscope(['trib', 'rollback', operation], {
+        env: { XDG_DATA_HOME: dataHome, SLOTSCOPE_FROM_AUTH: SECRET },
+      })
       expect(back.code, back.stderr).toBe(0)
       expect(back.stdout).toContain(`[OK] Operation ${operation} is rolled back.`)
       expect(await standalone.text('dbsize')).toBe(String(KEYS + 1))
@@ -125,7 +142,16 @@ describe.each(KINDS)('an interrupted import: %s', (kind) => {
 
     it('fails where a user may not see the keys', async () => {
       await standalone.call('acl', 'setuser', 'some', 'on', '>x', '+@all', '-scan', '~*')
-      const refused = await trib('import', '--from', `127.0.0.1:${standalone.port}`, '--from-user', 'some', '--from-pass', 'x', cluster.address(0))
+      const refused = await trib(
+        'import',
+        '--from',
+        `127.0.0.1:${standalone.port}`,
+        '--from-user',
+        'some',
+        '--from-pass',
+        'x',
+        cluster.address(0),
+      )
       expect(refused.code).toBe(1)
       expect(refused.stderr).toContain('replied to SCAN: NOPERM')
       expect(await cluster.keyTotal()).toBe(0)
@@ -149,29 +175,51 @@ describe.each(KINDS)('keys that arrive without a word: %s', (kind) => {
     rmSync(journalFolder, { recursive: true, force: true })
   })
 
-  it.skipIf(isKindMissing(kind, 'imports that time out')).each([false, true])('are known the next time (copy: %s)', async (copy) => {
-    cluster = await TribCluster.start(kind, { primaries: 3 })
-    ;[standalone] = (await startNodes(kind, 1, ['--save', ''])) as [TestNode]
-    // All are for the node that sleeps. The first goes alone, and times out.
-    const names = Array.from({ length: 200 }, (_, i) => `imp:${i}`).toSorted((a, b) => keySlot(a) - keySlot(b)).slice(0, 30)
-    for (const name of names) await standalone.call('set', name, 'value')
-    const sleeper = cluster.nodes[0]!.process.child
-    // What it is sent meanwhile waits in its socket, and is done when it wakes up; the source has given up by then.
-    const sleepAtMigrate = async (): Promise<void> => {
-      await until('the first MIGRATE waits', async () => /flags=\w*b\w* .*cmd=migrate/.test(await standalone.text('client', 'list')))
-      sleeper.kill('SIGSTOP')
-      setTimeout(() => sleeper.kill('SIGCONT'), 1200)
-      await standalone.call('client', 'unpause')
-    }
-    await standalone.call('client', 'pause', 30_000, 'write')
-    const [seed, source] = [cluster.nodes[1]!, standalone].map(({ port }) => ({ host: '127.0.0.1', port })) as [NodeAddress, NodeAddress]
-    const request = { seed, source, copy, journalFolder, settings: { ...DEFAULT_MOVE_SETTINGS, migrateTimeoutMs: 300 } }
-    const [failure] = await Promise.all([importKeysFrom({ ...request, onEvent: () => undefined }).then(() => undefined, (error: unknown) => error), sleepAtMigrate()])
-    expect(failure).toBeInstanceOf(TribRefusal)
-    expect((failure as TribRefusal).message).toContain('IOERR')
-    await until('the late key is there', async () => (await cluster.nodes[0]!.call('dbsize')) === 30)
-    await resumeOperation((failure as TribRefusal).operationId!, { journalFolder, onEvent: () => undefined })
-    expect(await cluster.keyTotal()).toBe(30)
-    expect(await standalone.call('dbsize')).toBe(copy ? 30 : 0)
-  })
+  it.skipIf(isKindMissing(kind, 'imports that time out')).each([false, true])(
+    'are known the next time (copy: %s)',
+    async (copy) => {
+      cluster = await TribCluster.start(kind, { primaries: 3 })
+      ;[standalone] = (await startNodes(kind, 1, ['--save', ''])) as [TestNode]
+      // All are for the node that sleeps. The first goes alone, and times out.
+      const names = Array.from({ length: 200 }, (_, i) => `imp:${i}`)
+        .toSorted((a, b) => keySlot(a) - keySlot(b))
+        .slice(0, 30)
+      for (const name of names) await standalone.call('set', name, 'value')
+      const sleeper = cluster.nodes[0]!.process.child
+      // What it is sent meanwhile waits in its socket, and is done when it wakes up; the source has given up by then.
+      const sleepAtMigrate = async (): Promise<void> => {
+        await until('the first MIGRATE waits', async () =>
+          /flags=\w*b\w* .*cmd=migrate/.test(await standalone.text('client', 'list')),
+        )
+        sleeper.kill('SIGSTOP')
+        setTimeout(() => sleeper.kill('SIGCONT'), 1200)
+        await standalone.call('client', 'unpause')
+      }
+      await standalone.call('client', 'pause', 30_000, 'write')
+      const [seed, source] = [cluster.nodes[1]!, standalone].map(({ port }) => ({ host: '127.0.0.1', port })) as [
+        NodeAddress,
+        NodeAddress,
+      ]
+      const request = {
+        seed,
+        source,
+        copy,
+        journalFolder,
+        settings: { ...DEFAULT_MOVE_SETTINGS, migrateTimeoutMs: 300 },
+      }
+      const [failure] = await Promise.all([
+        importKeysFrom({ ...request, onEvent: () => undefined }).then(
+          () => undefined,
+          (error: unknown) => error,
+        ),
+        sleepAtMigrate(),
+      ])
+      expect(failure).toBeInstanceOf(TribRefusal)
+      expect((failure as TribRefusal).message).toContain('IOERR')
+      await until('the late key is there', async () => (await cluster.nodes[0]!.call('dbsize')) === 30)
+      await resumeOperation((failure as TribRefusal).operationId!, { journalFolder, onEvent: () => undefined })
+      expect(await cluster.keyTotal()).toBe(30)
+      expect(await standalone.call('dbsize')).toBe(copy ? 30 : 0)
+    },
+  )
 })

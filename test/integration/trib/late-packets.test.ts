@@ -28,7 +28,12 @@ async function start(kind: ServerKind): Promise<void> {
   await first!.call('config', 'set', 'cluster-announce-bus-port', bus.port)
   for (const node of others) await first!.call('cluster', 'meet', '127.0.0.1', node.port)
   const connected = new RegExp(`@${bus.port}\\b.* connected`)
-  for (const node of others) await until('the link leads through the slow bus', async () => connected.test(await node.text('cluster', 'nodes')), 30_000)
+  for (const node of others)
+    await until(
+      'the link leads through the slow bus',
+      async () => connected.test(await node.text('cluster', 'nodes')),
+      30_000,
+    )
   await writeSamples(client, KEYS)
 }
 
@@ -40,7 +45,21 @@ afterEach(async () => {
 
 /** Takes its time, so that the test can act while the slots are open. */
 async function reshard(from: number, to: number, seconds = 2): Promise<void> {
-  const { code, stdout, stderr } = await cluster.trib('reshard', '--from', cluster.ids[from]!, '--to', cluster.ids[to]!, '--slots', String(TAGS.length), '--migration', 'keys', '--throttle', String(KEYS.length / seconds), '--yes', cluster.address(2))
+  const { code, stdout, stderr } = await cluster.trib(
+    'reshard',
+    '--from',
+    cluster.ids[from]!,
+    '--to',
+    cluster.ids[to]!,
+    '--slots',
+    String(TAGS.length),
+    '--migration',
+    'keys',
+    '--throttle',
+    String(KEYS.length / seconds),
+    '--yes',
+    cluster.address(2),
+  )
   expect(code, stdout + stderr).toBe(0)
 }
 
@@ -64,29 +83,41 @@ async function expectAllAtFirst(): Promise<void> {
 }
 
 for (const kind of [...REAL_KINDS, 'slotscope'] as const) {
-  describe.skipIf(isKindMissing(kind, 'late packets on real servers'))(`slots that move there and back on ${KIND_NAMES[kind]} keep their keys`, () => {
-    // On Redis 7.0, trib can't make packets harmless that are this late (SERVERS.md).
-    if (kind !== 'redis-server') it('when the packets of the first move arrive during the second', async () => {
-      await start(kind)
-      await (await beginUnheard(0, 1)).ended
-      const back = reshard(1, 0)
-      await until('the slots are open, or trib waits for the packets', async () => (await says(0, IMPORTING)) || (await cluster.nodes[0]!.text('pubsub', 'channels')) !== '', 60_000)
-      bus.release()
-      await back
-      await expectAllAtFirst()
-    })
+  describe.skipIf(isKindMissing(kind, 'late packets on real servers'))(
+    `slots that move there and back on ${KIND_NAMES[kind]} keep their keys`,
+    () => {
+      // On Redis 7.0, trib can't make packets harmless that are this late (SERVERS.md).
+      if (kind !== 'redis-server')
+        it('when the packets of the first move arrive during the second', async () => {
+          await start(kind)
+          await (
+            await beginUnheard(0, 1)
+          ).ended
+          const back = reshard(1, 0)
+          await until(
+            'the slots are open, or trib waits for the packets',
+            async () => (await says(0, IMPORTING)) || (await cluster.nodes[0]!.text('pubsub', 'channels')) !== '',
+            60_000,
+          )
+          bus.release()
+          await back
+          await expectAllAtFirst()
+        })
 
-    it('when the packets of each move arrive after it', async () => {
-      await start(kind)
-      const there = await beginUnheard(0, 1)
-      await until('all keys have moved', async () => (await cluster.nodes[0]!.text('dbsize')) === '0', 60_000)
-      await delay(LATE_MS)
-      bus.release()
-      await there.ended
-      // Long enough for a ping in which the old owner still claims the slots.
-      await (await beginUnheard(1, 0, 5)).ended
-      bus.release()
-      await expectAllAtFirst()
-    })
-  })
+      it('when the packets of each move arrive after it', async () => {
+        await start(kind)
+        const there = await beginUnheard(0, 1)
+        await until('all keys have moved', async () => (await cluster.nodes[0]!.text('dbsize')) === '0', 60_000)
+        await delay(LATE_MS)
+        bus.release()
+        await there.ended
+        // Long enough for a ping in which the old owner still claims the slots.
+        await (
+          await beginUnheard(1, 0, 5)
+        ).ended
+        bus.release()
+        await expectAllAtFirst()
+      })
+    },
+  )
 }

@@ -4,7 +4,19 @@ import { join } from 'node:path'
 import type { Redis } from 'ioredis'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { ConnectFailure } from '../../../src-main/explorer/connect-failure.ts'
-import { backup, carryOutSaved, DEFAULT_MOVE_SETTINGS, type MoveSettings, type OperationPlan, type TribListener, reshard, restore, resumeOperation, rollBackOperation, TribRefusal } from '../../../src-main/trib/api.ts'
+import {
+  backup,
+  carryOutSaved,
+  DEFAULT_MOVE_SETTINGS,
+  type MoveSettings,
+  type OperationPlan,
+  type TribListener,
+  reshard,
+  restore,
+  resumeOperation,
+  rollBackOperation,
+  TribRefusal,
+} from '../../../src-main/trib/api.ts'
 import { TribNode } from '../../../src-main/trib/trib-node.ts'
 import { Seeded } from '../../tools/fuzz/seeded.ts'
 import { beforeCommand } from '../../tools/support/before-command.ts'
@@ -42,7 +54,12 @@ beforeEach(async () => {
 afterEach(() => vi.restoreAllMocks())
 
 function request(settings: Partial<MoveSettings> = {}) {
-  return { seed: { host: '127.0.0.1', port: third.port }, journalFolder: folder, onEvent: () => undefined, settings: { ...DEFAULT_MOVE_SETTINGS, migration: 'keys' as const, ...settings } }
+  return {
+    seed: { host: '127.0.0.1', port: third.port },
+    journalFolder: folder,
+    onEvent: () => undefined,
+    settings: { ...DEFAULT_MOVE_SETTINGS, migration: 'keys' as const, ...settings },
+  }
 }
 
 /** The lowest slots of `source` go to `target`; what was source is target the next time. */
@@ -53,24 +70,43 @@ async function move(settings: Partial<MoveSettings> = {}, onEvent: TribListener 
 
 /** @returns why it failed */
 async function failToMove(settings: Partial<MoveSettings> = {}, onEvent?: TribListener): Promise<TribRefusal> {
-  const error = await move(settings, onEvent).then(() => undefined, (reason: unknown) => reason)
+  const error = await move(settings, onEvent).then(
+    () => undefined,
+    (reason: unknown) => reason,
+  )
   expect(error).toBeInstanceOf(TribRefusal)
   return error as TribRefusal
 }
 
 async function openSlots(): Promise<string[]> {
   const texts = await Promise.all(cluster.nodes.map(({ redis }) => redis.cluster('NODES') as Promise<string>))
-  return texts.flatMap((text) => text.split('\n').filter((line) => line.includes('myself')).flatMap((line) => line.match(/\[[^\]]+\]/g) ?? []))
+  return texts.flatMap((text) =>
+    text
+      .split('\n')
+      .filter((line) => line.includes('myself'))
+      .flatMap((line) => line.match(/\[[^\]]+\]/g) ?? []),
+  )
 }
 
-const keysOf = (slot: number, count: number): string[] => Array.from({ length: count }, (_, i) => `{${tagOfSlot(slot)}}:${i}`)
+const keysOf = (slot: number, count: number): string[] =>
+  Array.from({ length: count }, (_, i) => `{${tagOfSlot(slot)}}:${i}`)
 const lost = (node: TribNode): never => {
   throw new ConnectFailure('lost', node.address, 'Server closed the connection')
 }
 
-const drawnKeys = (seed: number) => drawPeopleKeys(new Seeded(seed), { slots: SLOTS, databases: 1, hasFieldExpiry: true, nowMs: Date.now() + 60_000, keyCount: 600 }).filter(({ slot }) => SLOTS.includes(slot))
+const drawnKeys = (seed: number) =>
+  drawPeopleKeys(new Seeded(seed), {
+    slots: SLOTS,
+    databases: 1,
+    hasFieldExpiry: true,
+    nowMs: Date.now() + 60_000,
+    keyCount: 600,
+  }).filter(({ slot }) => SLOTS.includes(slot))
 
-describe.each([['copied', {}], ['by MIGRATE', BY_MIGRATE]] as const)('slots that go %s', (_, settings) => {
+describe.each([
+  ['copied', {}],
+  ['by MIGRATE', BY_MIGRATE],
+] as const)('slots that go %s', (_, settings) => {
   it('bring data of every kind, each key once, with its value and its end', async () => {
     await servers[cluster.nodes.indexOf(source)]!.write(drawnKeys(1))
     const expected: Map<string, KeyState> = asExpected(await readServers(servers))
@@ -96,7 +132,10 @@ describe('a client that comes between a copy and its handing over', () => {
     return Math.abs(atMs - EXPIRY_MS) < 500 ? EXPIRY_MS : atMs
   }
 
-  it.each([['strings that stay', 'EVAL', false], ['strings of which some end', 'EVAL', true]] as const)('is heard: %s', async (_, command, hasEnds) => {
+  it.each([
+    ['strings that stay', 'EVAL', false],
+    ['strings of which some end', 'EVAL', true],
+  ] as const)('is heard: %s', async (_, command, hasEnds) => {
     const { redis } = source
     for (const key of [changed, ending, deleted, untouched]) await redis.set(key, 'before')
     if (hasEnds) await redis.pexpireat(untouched, EXPIRY_MS)
@@ -109,7 +148,13 @@ describe('a client that comes between a copy and its handing over', () => {
     await move()
     expect(between.happened()).toBe(true)
     const now = source.redis
-    expect(await now.mget(changed, ending, deleted, untouched, `${untouched}:new`)).toEqual(['after', 'before', null, 'before', 'new'])
+    expect(await now.mget(changed, ending, deleted, untouched, `${untouched}:new`)).toEqual([
+      'after',
+      'before',
+      null,
+      'before',
+      'new',
+    ])
     expect(await endOf(now, ending)).toBe(EXPIRY_MS)
     expect(await endOf(now, untouched)).toBe(hasEnds ? EXPIRY_MS : -1)
     expect(await target.redis.dbsize()).toBe(0)
@@ -145,32 +190,47 @@ describe('a slot that somebody had moved half way', () => {
 })
 
 describe('an operation that lost its connection', () => {
-  const moments = [['before a slot is handed over', /^EVAL/], ['before the new owner knows', /SETSLOT \d+ NODE/], ['before copies are made', /RESTORE-ASKING (?!slotscope:probe)/]] as const
-  const ways = [['resumed', resumeOperation], ['taken back', rollBackOperation]] as const
+  const moments = [
+    ['before a slot is handed over', /^EVAL/],
+    ['before the new owner knows', /SETSLOT \d+ NODE/],
+    ['before copies are made', /RESTORE-ASKING (?!slotscope:probe)/],
+  ] as const
+  const ways = [
+    ['resumed', resumeOperation],
+    ['taken back', rollBackOperation],
+  ] as const
 
-  it.each(moments.flatMap(([moment, command]) => ways.map(([way, end]) => ({ moment, command, way, end }))))('$moment is $way, and all keys are there', async ({ command, way, end }) => {
-    for (const slot of SLOTS) for (const key of keysOf(slot, 30)) await source.redis.set(key, key)
-    beforeCommand(command, lost)
-    const { operationId } = await failToMove()
-    vi.restoreAllMocks()
-    await end(operationId!, request())
-    if (way === 'resumed') [source, target] = [target, source]
-    for (const slot of SLOTS) expect(await source.redis.mget(keysOf(slot, 30))).toEqual(keysOf(slot, 30))
-    expect(await target.redis.dbsize()).toBe(0)
-    expect(await openSlots()).toEqual([])
-  })
+  it.each(moments.flatMap(([moment, command]) => ways.map(([way, end]) => ({ moment, command, way, end }))))(
+    '$moment is $way, and all keys are there',
+    async ({ command, way, end }) => {
+      for (const slot of SLOTS) for (const key of keysOf(slot, 30)) await source.redis.set(key, key)
+      beforeCommand(command, lost)
+      const { operationId } = await failToMove()
+      vi.restoreAllMocks()
+      await end(operationId!, request())
+      if (way === 'resumed') [source, target] = [target, source]
+      for (const slot of SLOTS) expect(await source.redis.mget(keysOf(slot, 30))).toEqual(keysOf(slot, 30))
+      expect(await target.redis.dbsize()).toBe(0)
+      expect(await openSlots()).toEqual([])
+    },
+  )
 })
 
 describe('a key that arrived although nobody heard of it', () => {
-  const atTarget = async (...command: [string, ...string[]]): Promise<unknown> => (await Promise.all([target.redis.call('ASKING'), target.redis.call(...command)]))[1]
+  const atTarget = async (...command: [string, ...string[]]): Promise<unknown> =>
+    (await Promise.all([target.redis.call('ASKING'), target.redis.call(...command)]))[1]
   /** MIGRATE brings the key, and its answer is lost. @param beforeClearing what a client does before anything is done about it */
   const failAfterArrival = async (key: string, beforeClearing: () => unknown = () => undefined): Promise<string> => {
-    beforeCommand(/MIGRATE 127.*KEYS ./, async (node) => {
-      await source.redis.call('MIGRATE', '127.0.0.1', target.port, key, 0, 5000, 'COPY')
-      vi.restoreAllMocks()
-      beforeCommand(/MIGRATE 127.*KEYS .|DEL/, beforeClearing)
-      lost(node)
-    }, source.port)
+    beforeCommand(
+      /MIGRATE 127.*KEYS ./,
+      async (node) => {
+        await source.redis.call('MIGRATE', '127.0.0.1', target.port, key, 0, 5000, 'COPY')
+        vi.restoreAllMocks()
+        beforeCommand(/MIGRATE 127.*KEYS .|DEL/, beforeClearing)
+        lost(node)
+      },
+      source.port,
+    )
     const { operationId } = await failToMove(BY_MIGRATE)
     vi.restoreAllMocks()
     return operationId!
@@ -205,11 +265,15 @@ describe('a copied slot that its owner has opened, with the keys still there', (
   it("goes on with the owner's values, and others are kept on disk", async () => {
     const keys = keysOf(3, 30)
     for (const key of keys) await source.redis.set(key, key)
-    beforeCommand(/^EVAL/, async (node) => {
-      await source.redis.cluster('SETSLOT', 3, 'MIGRATING', target.nodeId)
-      await Promise.all([target.redis.call('ASKING'), target.redis.set(keys[0]!, 'another')])
-      lost(node)
-    }, source.port)
+    beforeCommand(
+      /^EVAL/,
+      async (node) => {
+        await source.redis.cluster('SETSLOT', 3, 'MIGRATING', target.nodeId)
+        await Promise.all([target.redis.call('ASKING'), target.redis.set(keys[0]!, 'another')])
+        lost(node)
+      },
+      source.port,
+    )
     const notes: string[] = []
     const { operationId } = await failToMove({}, (event) => notes.push(event.kind === 'note' ? event.text : ''))
     vi.restoreAllMocks()
@@ -292,15 +356,26 @@ describe('a backup', () => {
 describe('a plan', () => {
   it('is refused once a source no longer serves what it is to give', async () => {
     let plan: OperationPlan | undefined
-    await reshard({ ...request(), from: [source.nodeId], to: target.nodeId, slotCount: SLOTS.length, isDryRun: true, savePlan: (one) => (plan = one) })
+    await reshard({
+      ...request(),
+      from: [source.nodeId],
+      to: target.nodeId,
+      slotCount: SLOTS.length,
+      isDryRun: true,
+      savePlan: (one) => (plan = one),
+    })
     await move()
     await expect(carryOutSaved(plan!, request())).rejects.toMatchObject({ code: 'BAD_PLAN' })
   })
 
   it('is not done where a slot was taken from its new owner before the end', async () => {
-    const between = beforeCommand(/SETSLOT 0 NODE/, async () => {
-      for (const { redis } of [source, target]) await redis.cluster('SETSLOT', 0, 'NODE', source.nodeId)
-    }, third.port)
+    const between = beforeCommand(
+      /SETSLOT 0 NODE/,
+      async () => {
+        for (const { redis } of [source, target]) await redis.cluster('SETSLOT', 0, 'NODE', source.nodeId)
+      },
+      third.port,
+    )
     const { lines } = await failToMove()
     expect(between.happened()).toBe(true)
     expect(lines.join()).toContain(`Verification failed: 127.0.0.1:${target.port} does not serve slot 0.`)

@@ -58,28 +58,31 @@ describe('trib against what is no cluster', () => {
   })
 })
 
-describe.skipIf(isMissing('redis-server', 'trib against real servers that refuse'))('trib against servers that refuse', () => {
-  let nodes: TestNode[] = []
-  beforeAll(async () => {
-    const [plain] = await freePorts(1)
-    nodes = [await startNode('redis-server', plain!, ['--save', ''])]
-  }, 20_000)
-  afterAll(() => stopNodes(nodes))
+describe.skipIf(isMissing('redis-server', 'trib against real servers that refuse'))(
+  'trib against servers that refuse',
+  () => {
+    let nodes: TestNode[] = []
+    beforeAll(async () => {
+      const [plain] = await freePorts(1)
+      nodes = [await startNode('redis-server', plain!, ['--save', ''])]
+    }, 20_000)
+    afterAll(() => stopNodes(nodes))
 
-  it('says that a server without cluster mode is no cluster node', async () => {
-    const { exitCode, stderr } = await capture(tribCommand, ['check', `127.0.0.1:${nodes[0]!.port}`])
-    expect(stderr).toBe(`[ERR] Node 127.0.0.1:${nodes[0]!.port} is not configured as a cluster node.\n`)
-    expect(exitCode).toBe(1)
-  })
+    it('says that a server without cluster mode is no cluster node', async () => {
+      const { exitCode, stderr } = await capture(tribCommand, ['check', `127.0.0.1:${nodes[0]!.port}`])
+      expect(stderr).toBe(`[ERR] Node 127.0.0.1:${nodes[0]!.port} is not configured as a cluster node.\n`)
+      expect(exitCode).toBe(1)
+    })
 
-  it('tells a missing password from a wrong one, and takes it from REDISCLI_AUTH', async () => {
-    await nodes[0]!.call('config', 'set', 'requirepass', 'open sesame')
-    const seed = `127.0.0.1:${nodes[0]!.port}`
-    expect((await capture(tribCommand, ['check', seed])).stderr).toContain('asks for a password')
-    const wrong = await capture(tribCommand, ['check', seed, '-a', 'wrong'])
-    expect(wrong.stderr).toContain('WRONGPASS')
-    expect(wrong.stderr).not.toContain('wrong)')
-    const right = await capture(tribCommand, ['check', seed], { env: { REDISCLI_AUTH: 'open sesame' } })
-    expect(right.stderr).toContain('is not configured as a cluster node')
-  })
-})
+    it('tells a missing password from a wrong one, and takes it from REDISCLI_AUTH', async () => {
+      await nodes[0]!.call('config', 'set', 'requirepass', 'open sesame')
+      const seed = `127.0.0.1:${nodes[0]!.port}`
+      expect((await capture(tribCommand, ['check', seed])).stderr).toContain('asks for a password')
+      const wrong = await capture(tribCommand, ['check', seed, '-a', 'wrong'])
+      expect(wrong.stderr).toContain('WRONGPASS')
+      expect(wrong.stderr).not.toContain('wrong)')
+      const right = await capture(tribCommand, ['check', seed], { env: { REDISCLI_AUTH: 'open sesame' } })
+      expect(right.stderr).toContain('is not configured as a cluster node')
+    })
+  },
+)

@@ -67,37 +67,51 @@ class Writer {
   }
 }
 
-const runIds = (): Promise<(string | undefined)[]> => Promise.all(sandbox.snapshot.nodes.map(async ({ port }) => /run_id:(\w+)/.exec(await ask(port, 'INFO', 'server'))?.[1]))
+const runIds = (): Promise<(string | undefined)[]> =>
+  Promise.all(
+    sandbox.snapshot.nodes.map(async ({ port }) => /run_id:(\w+)/.exec(await ask(port, 'INFO', 'server'))?.[1]),
+  )
 
 describe.each(['slotscope', 'redis-server', 'valkey-9'] as const)('a rolling restart of %s', (kind) => {
-  it.skipIf(isKindMissing(kind, 'rolling restarts'))(`restarts each node of ${KIND_NAMES[kind]}, and no operation of a client that writes all the time fails`, { timeout: 240_000 }, async () => {
-    await start(kind)
-    const before = await runIds()
-    const events: TribEvent[] = []
-    const writer = new Writer()
-    const [seed] = sandbox.snapshot.nodes
-    const restart = async (port: number): Promise<true> => {
-      await sandbox.restart(port)
-      return true
-    }
-    // Built-in nodes are restarted as a user does it who is told to: trib notices when a node is back.
-    const byHand = (event: TribEvent): void => {
-      const port = event.kind === 'request' ? /^Restart \S+:(\d+) now/.exec(event.text)?.[1] : undefined
-      if (port !== undefined) void restart(Number(port))
-    }
-    await restartNodes({
-      seed: seed!, journalFolder: join(folder, 'journals'), restartNode: kind === 'slotscope' ? undefined : ({ port }) => restart(port),
-      onEvent: (event) => {
-        events.push(event)
-        byHand(event)
-      },
-    })
-    await writer.end()
-    expect(writer.failures).toEqual([])
-    expect(writer.count).toBeGreaterThan(100)
-    const after = await runIds()
-    expect(new Set([...before, ...after]).size).toBe(12)
-    const steps = events.flatMap((event) => (event.kind === 'step-done' ? [event.step.do] : []))
-    expect(steps).toEqual(['restart', 'restart', 'restart', ...[1, 2, 3].flatMap(() => ['failover', 'agreed', 'restart'])])
-  })
+  it.skipIf(isKindMissing(kind, 'rolling restarts'))(
+    `restarts each node of ${KIND_NAMES[kind]}, and no operation of a client that writes all the time fails`,
+    { timeout: 240_000 },
+    async () => {
+      await start(kind)
+      const before = await runIds()
+      const events: TribEvent[] = []
+      const writer = new Writer()
+      const [seed] = sandbox.snapshot.nodes
+      const restart = async (port: number): Promise<true> => {
+        await sandbox.restart(port)
+        return true
+      }
+      // Built-in nodes are restarted as a user does it who is told to: trib notices when a node is back.
+      const byHand = (event: TribEvent): void => {
+        const port = event.kind === 'request' ? /^Restart \S+:(\d+) now/.exec(event.text)?.[1] : undefined
+        if (port !== undefined) void restart(Number(port))
+      }
+      await restartNodes({
+        seed: seed!,
+        journalFolder: join(folder, 'journals'),
+        restartNode: kind === 'slotscope' ? undefined : ({ port }) => restart(port),
+        onEvent: (event) => {
+          events.push(event)
+          byHand(event)
+        },
+      })
+      await writer.end()
+      expect(writer.failures).toEqual([])
+      expect(writer.count).toBeGreaterThan(100)
+      const after = await runIds()
+      expect(new Set([...before, ...after]).size).toBe(12)
+      const steps = events.flatMap((event) => (event.kind === 'step-done' ? [event.step.do] : []))
+      expect(steps).toEqual([
+        'restart',
+        'restart',
+        'restart',
+        ...[1, 2, 3].flatMap(() => ['failover', 'agreed', 'restart']),
+      ])
+    },
+  )
 })

@@ -3,7 +3,14 @@ import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { keySlot } from '../../../src-main/engine/key-slot.ts'
-import { DEFAULT_MOVE_SETTINGS, fix, grow, reshard, resumeOperation, type TribEvent } from '../../../src-main/trib/api.ts'
+import {
+  DEFAULT_MOVE_SETTINGS,
+  fix,
+  grow,
+  reshard,
+  resumeOperation,
+  type TribEvent,
+} from '../../../src-main/trib/api.ts'
 import { tellNewOwner } from '../../../src-main/trib/mover/hand-over.ts'
 import { NodePool } from '../../../src-main/trib/operation/node-pool.ts'
 import { TribRefusal } from '../../../src-main/trib/refusal.ts'
@@ -44,7 +51,9 @@ class PoolWithLoss extends NodePool {
 async function restartForgetful(node: TestNode): Promise<void> {
   await node.crash()
   const file = join(node.folder, 'nodes.conf')
-  const own = readFileSync(file, 'latin1').split('\n').filter((line) => line.includes('myself') || line.startsWith('vars'))
+  const own = readFileSync(file, 'latin1')
+    .split('\n')
+    .filter((line) => line.includes('myself') || line.startsWith('vars'))
   writeFileSync(file, `${own.join('\n')}\n`, 'latin1')
   again = await startNode(node.kind, node.port, CLUSTER_ARGUMENTS, node.folder)
 }
@@ -56,55 +65,75 @@ async function restartSlowly(node: TestNode): Promise<void> {
   again = await startNode(node.kind, node.port, CLUSTER_ARGUMENTS, node.folder)
 }
 
-describe.each(KINDS.filter((kind) => !isKindMissing(kind, 'nodes that are restarted while trib works')))('%s', (kind) => {
-  it(`a newcomer of ${KIND_NAMES[kind]} that forgot whom it had met is met again`, async () => {
-    cluster = await TribCluster.start(kind, { primaries: 3, spare: 1 })
-    const [seed, , , newcomer] = cluster.nodes.map(({ port }) => ({ host: '127.0.0.1', port }))
-    const request = { seed: seed!, journalFolder: cluster.journalFolder }
-    const growth = await stopAfter('meet', request, (one) => grow({ ...one, newcomers: [newcomer!], replicas: 0 }))
-    await until('the members know it', async () => (await cluster.nodes[0]!.text('cluster', 'nodes')).includes(cluster.ids[3]!))
-    await restartForgetful(cluster.nodes[3]!)
-    await resumeOperation(growth, { ...request, onEvent: () => undefined })
-    expect(Number(/cluster_known_nodes:(\d+)/.exec(await again!.text('cluster', 'info'))![1])).toBe(4)
-  })
+describe.each(KINDS.filter((kind) => !isKindMissing(kind, 'nodes that are restarted while trib works')))(
+  '%s',
+  (kind) => {
+    it(`a newcomer of ${KIND_NAMES[kind]} that forgot whom it had met is met again`, async () => {
+      cluster = await TribCluster.start(kind, { primaries: 3, spare: 1 })
+      const [seed, , , newcomer] = cluster.nodes.map(({ port }) => ({ host: '127.0.0.1', port }))
+      const request = { seed: seed!, journalFolder: cluster.journalFolder }
+      const growth = await stopAfter('meet', request, (one) => grow({ ...one, newcomers: [newcomer!], replicas: 0 }))
+      await until('the members know it', async () =>
+        (await cluster.nodes[0]!.text('cluster', 'nodes')).includes(cluster.ids[3]!),
+      )
+      await restartForgetful(cluster.nodes[3]!)
+      await resumeOperation(growth, { ...request, onEvent: () => undefined })
+      expect(Number(/cluster_known_nodes:(\d+)/.exec(await again!.text('cluster', 'info'))![1])).toBe(4)
+    })
 
-  it(`fix waits for a node of ${KIND_NAMES[kind]} that is restarted meanwhile: keys astray may be of its slots`, async () => {
-    // Nobody waits for a node that is marked as failed, and on a busy machine a restart takes seconds.
-    cluster = await TribCluster.start(kind, { primaries: 3, extra: ['--cluster-node-timeout', '15000'] })
-    const [owner, holder, third] = cluster.nodes as [TestNode, TestNode, TestNode]
-    const [ownerId, holderId] = cluster.ids as [string, string]
-    await holder.call('cluster', 'setslot', keySlot(ASTRAY), 'importing', ownerId)
-    await holder.callAsking('set', ASTRAY, 'there')
-    await holder.call('cluster', 'setslot', keySlot(ASTRAY), 'stable')
-    expect(await owner.text('cluster', 'nodes')).toContain(holderId)
-    let back: Promise<void> | undefined
-    const onEvent = (event: TribEvent): void => {
-      if (event.kind === 'step' && event.text.startsWith('Check slots coverage')) back ??= restartSlowly(owner)
-    }
-    const { refusals } = await fix({ seed: { host: '127.0.0.1', port: third.port }, journalFolder: cluster.journalFolder, onEvent })
-    await back
-    expect(refusals).toEqual([])
-    await untilClusterOk([again!])
-    expect(await again!.text('get', ASTRAY)).toBe('there')
-  })
+    it(`fix waits for a node of ${KIND_NAMES[kind]} that is restarted meanwhile: keys astray may be of its slots`, async () => {
+      // Nobody waits for a node that is marked as failed, and on a busy machine a restart takes seconds.
+      cluster = await TribCluster.start(kind, { primaries: 3, extra: ['--cluster-node-timeout', '15000'] })
+      const [owner, holder, third] = cluster.nodes as [TestNode, TestNode, TestNode]
+      const [ownerId, holderId] = cluster.ids as [string, string]
+      await holder.call('cluster', 'setslot', keySlot(ASTRAY), 'importing', ownerId)
+      await holder.callAsking('set', ASTRAY, 'there')
+      await holder.call('cluster', 'setslot', keySlot(ASTRAY), 'stable')
+      expect(await owner.text('cluster', 'nodes')).toContain(holderId)
+      let back: Promise<void> | undefined
+      const onEvent = (event: TribEvent): void => {
+        if (event.kind === 'step' && event.text.startsWith('Check slots coverage')) back ??= restartSlowly(owner)
+      }
+      const { refusals } = await fix({
+        seed: { host: '127.0.0.1', port: third.port },
+        journalFolder: cluster.journalFolder,
+        onEvent,
+      })
+      await back
+      expect(refusals).toEqual([])
+      await untilClusterOk([again!])
+      expect(await again!.text('get', ASTRAY)).toBe('there')
+    })
 
-  it(`a source of ${KIND_NAMES[kind]} that heard of the new owner by gossip has no slot open`, async () => {
-    cluster = await TribCluster.start(kind, { primaries: 3 })
-    const [source, target] = cluster.nodes as [TestNode, TestNode]
-    const [sourceId, targetId] = cluster.ids as [string, string]
-    await target.call('cluster', 'setslot', 7, 'importing', sourceId)
-    await source.call('cluster', 'setslot', 7, 'migrating', targetId)
-    await target.call('cluster', 'setslot', 7, 'node', targetId)
-    const planned = cluster.nodes.map(({ port }, i) => ({ nodeId: cluster.ids[i]!, host: '127.0.0.1', port, role: 'primary' as const }))
-    const nodes = new PoolWithLoss(planned, {})
-    await tellNewOwner([7], { sourceId, targetId }, { nodes })
-    nodes.close()
-    expect((await source.text('cluster', 'nodes')).split('\n').find((line) => line.includes('myself'))).not.toContain('[')
-  })
-})
+    it(`a source of ${KIND_NAMES[kind]} that heard of the new owner by gossip has no slot open`, async () => {
+      cluster = await TribCluster.start(kind, { primaries: 3 })
+      const [source, target] = cluster.nodes as [TestNode, TestNode]
+      const [sourceId, targetId] = cluster.ids as [string, string]
+      await target.call('cluster', 'setslot', 7, 'importing', sourceId)
+      await source.call('cluster', 'setslot', 7, 'migrating', targetId)
+      await target.call('cluster', 'setslot', 7, 'node', targetId)
+      const planned = cluster.nodes.map(({ port }, i) => ({
+        nodeId: cluster.ids[i]!,
+        host: '127.0.0.1',
+        port,
+        role: 'primary' as const,
+      }))
+      const nodes = new PoolWithLoss(planned, {})
+      await tellNewOwner([7], { sourceId, targetId }, { nodes })
+      nodes.close()
+      expect((await source.text('cluster', 'nodes')).split('\n').find((line) => line.includes('myself'))).not.toContain(
+        '[',
+      )
+    })
+  },
+)
 
 /** Those on which slots are handed over by a script. */
-describe.each((['redis-server', 'redis-8'] as const).filter((kind) => !isKindMissing(kind, 'a source that is stopped as it hands a slot over')))('a source of %s that is stopped as it hands a slot over', (kind) => {
+describe.each(
+  (['redis-server', 'redis-8'] as const).filter(
+    (kind) => !isKindMissing(kind, 'a source that is stopped as it hands a slot over'),
+  ),
+)('a source of %s that is stopped as it hands a slot over', (kind) => {
   /** Its data are saved without the keys, and its nodes.conf without the word that the slot is open: that is written a moment later. */
   function stopInHandOver(source: TestNode): void {
     let isStopped = false
@@ -128,8 +157,21 @@ describe.each((['redis-server', 'redis-8'] as const).filter((kind) => !isKindMis
     const ledger = new KeyLedger(cluster)
     await ledger.fill(source, { slots: 1, keysPerSlot: 20 })
     stopInHandOver(source)
-    const request = { seed: { host: '127.0.0.1', port: third.port }, journalFolder: cluster.journalFolder, onEvent: () => undefined }
-    const refusal = await reshard({ ...request, settings: { ...DEFAULT_MOVE_SETTINGS, migration: 'keys' }, from: [cluster.ids[0]!], to: cluster.ids[1]!, slotCount: 1 }).then(() => undefined, (error: unknown) => error)
+    const request = {
+      seed: { host: '127.0.0.1', port: third.port },
+      journalFolder: cluster.journalFolder,
+      onEvent: () => undefined,
+    }
+    const refusal = await reshard({
+      ...request,
+      settings: { ...DEFAULT_MOVE_SETTINGS, migration: 'keys' },
+      from: [cluster.ids[0]!],
+      to: cluster.ids[1]!,
+      slotCount: 1,
+    }).then(
+      () => undefined,
+      (error: unknown) => error,
+    )
     expect(refusal).toBeInstanceOf(TribRefusal)
     expect(await again!.text('cluster', 'nodes')).toContain(`[0->-${cluster.ids[1]!}]`)
     await resumeOperation((refusal as TribRefusal).operationId!, request)

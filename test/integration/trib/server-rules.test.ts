@@ -102,8 +102,12 @@ describe.each(kinds)('%s', (kind) => {
     try {
       await replica.call('cluster', 'meet', '127.0.0.1', String(owner.port))
       await until('it replicates', async () => (await say(replica, 'cluster', 'replicate', ownerId)) === 'OK')
-      await until('it is online', async () => /slave0:.*state=online.*lag=[01]/.test(await owner.text('info', 'replication')))
-      await until('its primary has heard of it by gossip', async () => (await owner.text('cluster', 'nodes')).includes(`slave ${ownerId}`))
+      await until('it is online', async () =>
+        /slave0:.*state=online.*lag=[01]/.test(await owner.text('info', 'replication')),
+      )
+      await until('its primary has heard of it by gossip', async () =>
+        (await owner.text('cluster', 'nodes')).includes(`slave ${ownerId}`),
+      )
       process.kill(replica.process.pid!, 'SIGSTOP')
       const answer = await say(owner, 'cluster', 'setslot', slot, 'migrating', otherId)
       process.kill(replica.process.pid!, 'SIGCONT')
@@ -123,8 +127,12 @@ describe.each(kinds)('%s', (kind) => {
     await last.call('cluster', 'setslot', String(stray.slot), 'stable')
     await take(other, ...slotsOf((await myself(last)).slotRanges))
     await until('it replicates the receiver', async () => (await myself(last)).primaryId === otherId)
-    expect(await say(last, 'cluster', 'setslot', stray.slot, 'node', ownerId)).toContain('Please use SETSLOT only with masters')
-    await until('it has the data of the receiver, and nothing else', async () => (await last.text('info', 'replication')).includes('master_link_status:up'))
+    expect(await say(last, 'cluster', 'setslot', stray.slot, 'node', ownerId)).toContain(
+      'Please use SETSLOT only with masters',
+    )
+    await until('it has the data of the receiver, and nothing else', async () =>
+      (await last.text('info', 'replication')).includes('master_link_status:up'),
+    )
     expect(await say(last, 'cluster', 'countkeysinslot', stray.slot)).toBe('0')
     expect(await hiddenKeyCount(last)).toBe(0)
   })
@@ -155,12 +163,20 @@ async function myself(node: TestNode): Promise<ReturnType<typeof parseClusterNod
 
 /** Who serves a slot in one node's eyes. */
 async function ownerIn(node: TestNode, slot: number): Promise<string | undefined> {
-  return parseClusterNodes(await node.text('cluster', 'nodes')).find(({ slotRanges }) => slotRanges.some(([first, last]) => first <= slot && slot <= last))?.nodeId
+  return parseClusterNodes(await node.text('cluster', 'nodes')).find(({ slotRanges }) =>
+    slotRanges.some(([first, last]) => first <= slot && slot <= last),
+  )?.nodeId
 }
 
 /** Makes a node the owner, with an epoch above all others. In one transaction: a heartbeat in between would give the slots back. */
 async function take(node: TestNode, ...slots: readonly number[]): Promise<void> {
-  const commands = [['multi'], ['cluster', 'delslots', ...slots], ['cluster', 'addslots', ...slots], ['cluster', 'bumpepoch'], ['exec']]
+  const commands = [
+    ['multi'],
+    ['cluster', 'delslots', ...slots],
+    ['cluster', 'addslots', ...slots],
+    ['cluster', 'bumpepoch'],
+    ['exec'],
+  ]
   const replies = await Promise.all(commands.map((command) => node.call(...command)))
   expect(replies.at(-1)).toEqual(['OK', 'OK', expect.any(String)])
 }

@@ -50,9 +50,20 @@ export class SlotWorker {
   private async act(key: string, turn: number): Promise<void> {
     const before = this.model.get(key)
     const kind = turn % 5
-    if (kind === 0) this.expect(key, 'DEL', before === undefined ? 0 : 1, await this.client.del(key), () => this.model.delete(key))
-    else if (kind === 1) this.expect(key, 'INCR', (before ?? 0) + 1, await this.client.incr(key), () => this.model.set(key, (before ?? 0) + 1))
-    else if (kind === 2) this.expect(key, 'EXPIRE', before === undefined ? 0 : 1, await this.client.expire(key, 1000 + turn), () => undefined)
+    if (kind === 0)
+      this.expect(key, 'DEL', before === undefined ? 0 : 1, await this.client.del(key), () => this.model.delete(key))
+    else if (kind === 1)
+      this.expect(key, 'INCR', (before ?? 0) + 1, await this.client.incr(key), () =>
+        this.model.set(key, (before ?? 0) + 1),
+      )
+    else if (kind === 2)
+      this.expect(
+        key,
+        'EXPIRE',
+        before === undefined ? 0 : 1,
+        await this.client.expire(key, 1000 + turn),
+        () => undefined,
+      )
     else if (kind === 3) await this.set(key, turn)
     const value = await this.client.get(key)
     this.expect(key, 'GET', this.model.get(key)?.toString() ?? null, value, () => undefined)

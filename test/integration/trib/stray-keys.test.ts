@@ -33,7 +33,11 @@ describe.each(REAL_KINDS)('stray keys: %s', (kind) => {
       for (const node of cluster.nodes) await node.call('flushall')
     })
 
-    const trib = (args: string[], input?: string): Promise<Finished> => slotscope(['trib', ...args, cluster.address(0)], { env: { XDG_DATA_HOME: dataHome }, ...(input === undefined ? {} : { input }) })
+    const trib = (args: string[], input?: string): Promise<Finished> =>
+      slotscope(['trib', ...args, cluster.address(0)], {
+        env: { XDG_DATA_HOME: dataHome },
+        ...(input === undefined ? {} : { input }),
+      })
 
     async function putStray(value: string): Promise<void> {
       const node = cluster.nodes[holder]!
@@ -42,7 +46,7 @@ describe.each(REAL_KINDS)('stray keys: %s', (kind) => {
       await node.call('cluster', 'setslot', slot, 'stable')
     }
 
-    it('are found by check, which exits as the server\'s own tool does', async () => {
+    it("are found by check, which exits as the server's own tool does", async () => {
       const search = '--cluster-search-multiple-owners'
       expect((await trib(['check', search])).stdout).toContain('[OK] No multiple owners found.')
       await putStray('v')
@@ -80,21 +84,29 @@ describe.each(REAL_KINDS)('stray keys: %s', (kind) => {
     it.each([
       ['owner', 'served', 'unseen'],
       ['stray', 'unseen', 'served'],
-    ])('are shown with both values, and the %s\'s stays when its user says so', async (answer, stays, loses) => {
-      await cluster.nodes[owner]!.call('set', KEY, 'served Россия\x1b[2J', 'px', 500_000)
-      await putStray('unseen')
-      const fixed = await trib(['fix'], `${answer}\n`)
-      expect(fixed.code, fixed.stdout + fixed.stderr).toBe(0)
-      expect(fixed.stdout).toContain(`owner: ${cluster.address(owner)}, which clients see: string, 23 bytes, 8 min to live: served Россия\\x1b[2J`)
-      expect(fixed.stdout).toContain(`stray: ${cluster.address(holder)}, which no client sees: string, 6 bytes, lives for ever: unseen`)
-      expect(await cluster.nodes[owner]!.text('get', KEY)).toContain(stays)
-      expect(await cluster.keyTotal()).toBe(1)
-      const aside = /The other value is kept in (\S+)/.exec(fixed.stdout)![1]!
-      expect((await trib(['check', '--search-multiple-owners'])).code).toBe(0)
-      const restored = await cluster.trib('restore', '--replace', cluster.address(0), aside)
-      expect(restored.code, restored.stderr).toBe(0)
-      expect(await cluster.nodes[owner]!.text('get', KEY)).toContain(loses)
-    }, 60_000)
+    ])(
+      "are shown with both values, and the %s's stays when its user says so",
+      async (answer, stays, loses) => {
+        await cluster.nodes[owner]!.call('set', KEY, 'served Россия\x1b[2J', 'px', 500_000)
+        await putStray('unseen')
+        const fixed = await trib(['fix'], `${answer}\n`)
+        expect(fixed.code, fixed.stdout + fixed.stderr).toBe(0)
+        expect(fixed.stdout).toContain(
+          `owner: ${cluster.address(owner)}, which clients see: string, 23 bytes, 8 min to live: served Россия\\x1b[2J`,
+        )
+        expect(fixed.stdout).toContain(
+          `stray: ${cluster.address(holder)}, which no client sees: string, 6 bytes, lives for ever: unseen`,
+        )
+        expect(await cluster.nodes[owner]!.text('get', KEY)).toContain(stays)
+        expect(await cluster.keyTotal()).toBe(1)
+        const aside = /The other value is kept in (\S+)/.exec(fixed.stdout)![1]!
+        expect((await trib(['check', '--search-multiple-owners'])).code).toBe(0)
+        const restored = await cluster.trib('restore', '--replace', cluster.address(0), aside)
+        expect(restored.code, restored.stderr).toBe(0)
+        expect(await cluster.nodes[owner]!.text('get', KEY)).toContain(loses)
+      },
+      60_000,
+    )
 
     it('both stay when their user will not decide', async () => {
       await cluster.nodes[owner]!.call('set', KEY, 'served')
@@ -115,26 +127,31 @@ describe.each(REAL_KINDS)('stray keys: %s', (kind) => {
   })
 })
 
-describe.skipIf(isKindMissing('valkey-9', 'stray keys on real servers'))('stray keys at a primary with a replica', () => {
-  let cluster: TribCluster
-  beforeAll(async () => {
-    cluster = await TribCluster.start('valkey-9', { primaries: 3, replicas: 1 })
-  }, 60_000)
-  afterAll(() => cluster.stop())
+describe.skipIf(isKindMissing('valkey-9', 'stray keys on real servers'))(
+  'stray keys at a primary with a replica',
+  () => {
+    let cluster: TribCluster
+    beforeAll(async () => {
+      cluster = await TribCluster.start('valkey-9', { primaries: 3, replicas: 1 })
+    }, 60_000)
+    afterAll(() => cluster.stop())
 
-  it('are not lost by a failover: the server would delete them', async () => {
-    const slot = Number(await cluster.nodes[0]!.text('cluster', 'keyslot', KEY))
-    const owner = [5461, 10923, 16384].findIndex((end) => end > slot)
-    const holder = cluster.nodes[(owner + 1) % 3]!
-    await holder.call('cluster', 'setslot', slot, 'importing', cluster.ids[owner]!)
-    await holder.callAsking('set', KEY, 'v')
-    await holder.call('cluster', 'setslot', slot, 'stable')
-    const replicaId = new RegExp(`^(\\w+) .* slave ${cluster.ids[(owner + 1) % 3]!}`, 'm').exec(await holder.text('cluster', 'nodes'))![1]!
-    const refused = await cluster.trib('failover', cluster.address(0), replicaId)
-    expect(refused.code).toBe(1)
-    expect(refused.stdout + refused.stderr).toContain(`1 key(s) of slot ${slot}, which its master does not serve`)
-    expect((await cluster.trib('fix', '--yes', cluster.address(0))).code).toBe(0)
-    expect((await cluster.trib('failover', cluster.address(0), replicaId)).code).toBe(0)
-    expect(await cluster.nodes[owner]!.text('get', KEY)).toBe('v')
-  }, 60_000)
-})
+    it('are not lost by a failover: the server would delete them', async () => {
+      const slot = Number(await cluster.nodes[0]!.text('cluster', 'keyslot', KEY))
+      const owner = [5461, 10923, 16384].findIndex((end) => end > slot)
+      const holder = cluster.nodes[(owner + 1) % 3]!
+      await holder.call('cluster', 'setslot', slot, 'importing', cluster.ids[owner]!)
+      await holder.callAsking('set', KEY, 'v')
+      await holder.call('cluster', 'setslot', slot, 'stable')
+      const replicaId = new RegExp(`^(\\w+) .* slave ${cluster.ids[(owner + 1) % 3]!}`, 'm').exec(
+        await holder.text('cluster', 'nodes'),
+      )![1]!
+      const refused = await cluster.trib('failover', cluster.address(0), replicaId)
+      expect(refused.code).toBe(1)
+      expect(refused.stdout + refused.stderr).toContain(`1 key(s) of slot ${slot}, which its master does not serve`)
+      expect((await cluster.trib('fix', '--yes', cluster.address(0))).code).toBe(0)
+      expect((await cluster.trib('failover', cluster.address(0), replicaId)).code).toBe(0)
+      expect(await cluster.nodes[owner]!.text('get', KEY)).toBe('v')
+    }, 60_000)
+  },
+)

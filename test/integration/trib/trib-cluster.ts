@@ -5,11 +5,28 @@ import type { Cluster } from 'ioredis'
 import { clusterClient } from '../../tools/support/cluster-client.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { type Finished, run, slotscope } from '../../tools/support/program.ts'
-import { type ServerKind, startNode, stopNodes, type TestNode, untilClusterOk } from '../../tools/support/redis-nodes.ts'
+import {
+  type ServerKind,
+  startNode,
+  stopNodes,
+  type TestNode,
+  untilClusterOk,
+} from '../../tools/support/redis-nodes.ts'
 import { cliProgram } from '../../tools/support/server-kinds.ts'
 import { until } from '../../tools/support/until.ts'
 
-export const CLUSTER_ARGUMENTS = ['--cluster-enabled', 'yes', '--cluster-node-timeout', '3000', '--save', '', '--appendonly', 'no', '--repl-diskless-sync-delay', '0']
+export const CLUSTER_ARGUMENTS = [
+  '--cluster-enabled',
+  'yes',
+  '--cluster-node-timeout',
+  '3000',
+  '--save',
+  '',
+  '--appendonly',
+  'no',
+  '--repl-diskless-sync-delay',
+  '0',
+]
 
 /** Before 7.0 DEBUG is always allowed, and the setting is unknown. */
 function debugArguments(kind: ServerKind): string[] {
@@ -29,18 +46,29 @@ export class TribCluster {
   }
 
   /** Starts `spare` nodes more than the cluster is made of. @param kinds of the nodes in order; the last one is that of all further nodes */
-  static async start(kinds: ServerKind | readonly ServerKind[], opts: { primaries: number; replicas?: number; spare?: number; extra?: readonly string[] }): Promise<TribCluster> {
+  static async start(
+    kinds: ServerKind | readonly ServerKind[],
+    opts: { primaries: number; replicas?: number; spare?: number; extra?: readonly string[] },
+  ): Promise<TribCluster> {
     const members = opts.primaries * (1 + (opts.replicas ?? 0))
     const ports = (await freePorts(members + (opts.spare ?? 0))).sort((a, b) => a - b)
     const kindAt = (index: number): ServerKind => (typeof kinds === 'string' ? kinds : (kinds[index] ?? kinds.at(-1)!))
-    const nodes = await Promise.all(ports.map((port, i) => startNode(kindAt(i), port, [...CLUSTER_ARGUMENTS, ...debugArguments(kindAt(i)), ...(opts.extra ?? [])])))
+    const nodes = await Promise.all(
+      ports.map((port, i) =>
+        startNode(kindAt(i), port, [...CLUSTER_ARGUMENTS, ...debugArguments(kindAt(i)), ...(opts.extra ?? [])]),
+      ),
+    )
     const ids = await Promise.all(nodes.map((node) => node.text('cluster', 'myid')))
     const cluster = new TribCluster(nodes, ids, mkdtempSync(join(tmpdir(), 'slotscope-trib-')))
     const addresses = nodes.slice(0, members).map(({ port }) => `127.0.0.1:${port}`)
     const made = await cluster.trib('create', '--yes', '--replicas', String(opts.replicas ?? 0), ...addresses)
     if (made.code !== 0) throw new Error(made.stdout + made.stderr)
     await untilClusterOk(nodes.slice(0, members))
-    await until('the replicas are online', async () => (await cluster.replicasOnline()) === members - opts.primaries, 20_000)
+    await until(
+      'the replicas are online',
+      async () => (await cluster.replicasOnline()) === members - opts.primaries,
+      20_000,
+    )
     return cluster
   }
 
@@ -59,7 +87,11 @@ export class TribCluster {
 
   /** @param movedDelayMs pause before it follows a MOVED; it follows 16 in a row at most */
   client(movedDelayMs = 0): Cluster {
-    return clusterClient([{ host: '127.0.0.1', port: this.nodes[0]!.port }], { redisOptions: { maxRetriesPerRequest: 20 }, slotsRefreshTimeout: 5000, retryDelayOnMoved: movedDelayMs })
+    return clusterClient([{ host: '127.0.0.1', port: this.nodes[0]!.port }], {
+      redisOptions: { maxRetriesPerRequest: 20 },
+      slotsRefreshTimeout: 5000,
+      retryDelayOnMoved: movedDelayMs,
+    })
   }
 
   /** Keys at each primary, summed; a key at two nodes counts twice. */

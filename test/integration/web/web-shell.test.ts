@@ -58,11 +58,21 @@ interface Answer {
 
 function ask(path: string, options: { method?: string; headers?: Record<string, string> } = {}): Promise<Answer> {
   return new Promise((resolve, reject) => {
-    const asked = request({ host: '127.0.0.1', port: shell.port, path, setHost: false, ...options, headers: { Host: `127.0.0.1:${shell.port}`, ...options.headers } }, (response) => {
-      let body = ''
-      response.setEncoding('utf8').on('data', (chunk: string) => (body += chunk))
-      response.on('end', () => resolve({ status: response.statusCode ?? 0, headers: response.headers, body }))
-    })
+    const asked = request(
+      {
+        host: '127.0.0.1',
+        port: shell.port,
+        path,
+        setHost: false,
+        ...options,
+        headers: { Host: `127.0.0.1:${shell.port}`, ...options.headers },
+      },
+      (response) => {
+        let body = ''
+        response.setEncoding('utf8').on('data', (chunk: string) => (body += chunk))
+        response.on('end', () => resolve({ status: response.statusCode ?? 0, headers: response.headers, body }))
+      },
+    )
     asked.on('error', reject)
     asked.end()
   })
@@ -112,13 +122,19 @@ describe('the page over HTTP', () => {
     expect(headers['cache-control']).toContain('immutable')
   })
 
-  it.each(['evil.example', 'evil.example:80', '127.0.0.1', '127.0.0.1:1', '127.0.0.1.evil.example', ''])('refuses the Host %j (DNS rebinding)', async (host) => {
-    expect((await ask('/', { headers: { Host: host } })).status).toBe(403)
-  })
+  it.each(['evil.example', 'evil.example:80', '127.0.0.1', '127.0.0.1:1', '127.0.0.1.evil.example', ''])(
+    'refuses the Host %j (DNS rebinding)',
+    async (host) => {
+      expect((await ask('/', { headers: { Host: host } })).status).toBe(403)
+    },
+  )
 
-  it.each(['http://evil.example', 'null', 'https://127.0.0.1', 'http://127.0.0.1:1'])('refuses the Origin %s', async (origin) => {
-    expect((await ask('/', { headers: { Origin: origin } })).status).toBe(403)
-  })
+  it.each(['http://evil.example', 'null', 'https://127.0.0.1', 'http://127.0.0.1:1'])(
+    'refuses the Origin %s',
+    async (origin) => {
+      expect((await ask('/', { headers: { Origin: origin } })).status).toBe(403)
+    },
+  )
 
   it('takes localhost and its own origin', async () => {
     const host = `localhost:${shell.port}`
@@ -130,14 +146,24 @@ describe('the page over HTTP', () => {
     expect([status, headers.allow, body]).toEqual([405, 'GET, HEAD', 'Method Not Allowed\n'])
   })
 
-  it.each(['/../outside.json', '/..%2foutside.json', '/%2e%2e/outside.json', '/assets/../../outside.json', '/..\\outside.json', '/link.json', '/.hidden.json', '/notes.key', '/%00', '/%zz', '/assets', '/nothing.js'])(
-    'does not serve %s',
-    async (path) => {
-      const answer = await askRaw(`GET ${path} HTTP/1.1\r\nHost: 127.0.0.1:${shell.port}\r\nConnection: close\r\n\r\n`)
-      expect(answer).toMatch(/^HTTP\/1\.1 404 /)
-      expect(answer).not.toContain('secret')
-    },
-  )
+  it.each([
+    '/../outside.json',
+    '/..%2foutside.json',
+    '/%2e%2e/outside.json',
+    '/assets/../../outside.json',
+    '/..\\outside.json',
+    '/link.json',
+    '/.hidden.json',
+    '/notes.key',
+    '/%00',
+    '/%zz',
+    '/assets',
+    '/nothing.js',
+  ])('does not serve %s', async (path) => {
+    const answer = await askRaw(`GET ${path} HTTP/1.1\r\nHost: 127.0.0.1:${shell.port}\r\nConnection: close\r\n\r\n`)
+    expect(answer).toMatch(/^HTTP\/1\.1 404 /)
+    expect(answer).not.toContain('secret')
+  })
 
   it('keeps serving after bytes that are no HTTP', async () => {
     await askRaw('*1\r\n$4\r\nPING\r\n')
@@ -154,9 +180,12 @@ describe('the bridge', () => {
     expect(await openBridge(path)).toBe(status)
   })
 
-  it.each(['http://evil.example', 'null', 'https://localhost'])('refuses the right token from the Origin %s', async (origin) => {
-    expect(await openBridge(`/bridge?token=${token}`, { Origin: origin })).toBe(403)
-  })
+  it.each(['http://evil.example', 'null', 'https://localhost'])(
+    'refuses the right token from the Origin %s',
+    async (origin) => {
+      expect(await openBridge(`/bridge?token=${token}`, { Origin: origin })).toBe(403)
+    },
+  )
 
   it('refuses the right token under a foreign Host', async () => {
     expect(await openBridge(`/bridge?token=${token}`, { Host: 'evil.example' })).toBe(403)
@@ -166,7 +195,11 @@ describe('the bridge', () => {
     const other = await startWebShell({ services: echo, root: folder })
     const refused = connect({ host: '127.0.0.1', port: other.port, allowHalfOpen: true })
     const answered = once(refused, 'end')
-    refused.resume().write(`GET /bridge HTTP/1.1\r\nHost: 127.0.0.1:${other.port}\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n`)
+    refused
+      .resume()
+      .write(
+        `GET /bridge HTTP/1.1\r\nHost: 127.0.0.1:${other.port}\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n`,
+      )
     await answered
     await expect(other.close()).resolves.toBeUndefined()
     refused.destroy()
@@ -177,7 +210,9 @@ describe('the bridge', () => {
   })
 
   it('answers calls by id, sends events, and closes the session with the socket', async () => {
-    const socket = (await openBridge(`/bridge?token=${token}`, { Origin: `http://127.0.0.1:${shell.port}` })) as WebSocket
+    const socket = (await openBridge(`/bridge?token=${token}`, {
+      Origin: `http://127.0.0.1:${shell.port}`,
+    })) as WebSocket
     const texts: unknown[] = []
     socket.on('message', (data: Buffer) => texts.push(JSON.parse(data.toString('utf8'))))
     socket.send(JSON.stringify({ id: 7, call: 'app.info', arg: { a: 1 } }))
@@ -199,7 +234,9 @@ describe('the bridge', () => {
 
 describe('listening', () => {
   it('rejects on a port that is in use', async () => {
-    await expect(startWebShell({ services: echo, root: folder, port: shell.port })).rejects.toMatchObject({ code: 'EADDRINUSE' })
+    await expect(startWebShell({ services: echo, root: folder, port: shell.port })).rejects.toMatchObject({
+      code: 'EADDRINUSE',
+    })
   })
 
   it('gives each launch a token of its own, in the fragment', async () => {

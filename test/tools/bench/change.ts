@@ -29,8 +29,16 @@ export async function change(): Promise<void> {
       ['what', 'measured', 'reach'],
       ['from Start a cluster to six nodes in the picture', `${(startMs / 1000).toFixed(1)} s`, '≤ 2 s'],
       ['from Add a shard to four even shards', `${(growthMs / 1000).toFixed(1)} s`, '≤ 60 s'],
-      ['one primary of a sandbox is to have all 16,384 slots, from the choice to the drawn plan', `${sandboxPlanMs.toFixed(0)} ms`, '≤ 1000 ms'],
-      ['a made-up plan that moves all slots of 1,000 nodes, from its arrival until it is drawn', `${largePlanMs.toFixed(0)} ms`, '≤ 1000 ms'],
+      [
+        'one primary of a sandbox is to have all 16,384 slots, from the choice to the drawn plan',
+        `${sandboxPlanMs.toFixed(0)} ms`,
+        '≤ 1000 ms',
+      ],
+      [
+        'a made-up plan that moves all slots of 1,000 nodes, from its arrival until it is drawn',
+        `${largePlanMs.toFixed(0)} ms`,
+        '≤ 1000 ms',
+      ],
       ['dragging slots over the map of 1,000 nodes, frames a second', framesPerSecond.toFixed(0), '≥ 30'],
     ])
   } finally {
@@ -48,7 +56,10 @@ async function timeGrowth(page: Page): Promise<number> {
 
 /** Looks in every frame, where a locator would look less and less often. */
 async function untilPlanned(page: Page, total: string): Promise<void> {
-  await page.waitForFunction((words) => document.querySelector('[data-testid=change-total]')?.textContent.startsWith(words), total)
+  await page.waitForFunction(
+    (words) => document.querySelector('[data-testid=change-total]')?.textContent.startsWith(words),
+    total,
+  )
 }
 
 async function timeSandboxPlan(page: Page): Promise<number> {
@@ -93,7 +104,8 @@ async function dragAmongThousand(page: Page): Promise<number> {
     await pickUpFirstSlots(page, 1000)
     const map = (await page.getByTestId('slot-map').boundingBox())!
     let moves = 0
-    for (const startedAt = performance.now(); performance.now() - startedAt < DRAG_MS; moves++) await page.mouse.move(map.x + map.width / 2, map.y + ((moves * 7) % map.height))
+    for (const startedAt = performance.now(); performance.now() - startedAt < DRAG_MS; moves++)
+      await page.mouse.move(map.x + map.width / 2, map.y + ((moves * 7) % map.height))
     await page.getByTestId('carried').waitFor()
     return (moves * 1000) / DRAG_MS
   } finally {

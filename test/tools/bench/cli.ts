@@ -28,9 +28,16 @@ export async function cli(): Promise<void> {
   const cluster = await TribCluster.start('redis-server', { primaries: 3, extra: ['--cluster-node-timeout', '15000'] })
   const [server] = await startNodes('redis-server', 1, ['--save', ''])
   try {
-    const rows = tasks(['-p', String(server!.port)], cluster.nodes.map(({ port }) => ['-p', String(port)])).map((task) => measure(task, folder))
+    const rows = tasks(
+      ['-p', String(server!.port)],
+      cluster.nodes.map(({ port }) => ['-p', String(port)]),
+    ).map((task) => measure(task, folder))
     const bare = median(Array.from({ length: 21 }, () => timed([[process.execPath, '-e', '']], folder, 0)))
-    keepTable('cli', 'whole processes against redis-server, alone or as three primaries; medians', [['what', 'runs', 'slotscope cli, s', 'redis-cli, s', 'ratio'], ['Node with nothing to do', '21', bare.toFixed(3), '', ''], ...rows])
+    keepTable('cli', 'whole processes against redis-server, alone or as three primaries; medians', [
+      ['what', 'runs', 'slotscope cli, s', 'redis-cli, s', 'ratio'],
+      ['Node with nothing to do', '21', bare.toFixed(3), '', ''],
+      ...rows,
+    ])
   } finally {
     await Promise.all([cluster.stop(), server!.stop()])
     rmSync(folder, { recursive: true })
@@ -47,18 +54,46 @@ function tasks(server: readonly string[], primaries: readonly (readonly string[]
     { what: '`-c get`, redirected', args: [...cluster, '-c', 'get', 'a'], runs: 21, lineCount: 1 },
     { what: '3,000 lines, `-c`, cluster', args: [...cluster, '-c'], input: lines(3000), runs: 5, lineCount: 3000 },
     { what: '1,000,000 lines, one server', args: server, input: lines(MILLION), runs: 1, lineCount: MILLION },
-    { what: '1,000,000 commands, `--pipe`, one server', args: [...server, '--pipe'], input: resp, runs: 3, lineCount: 3 },
-    { what: '1,000,000 commands, `--pipe`, cluster', args: [...cluster, '--pipe'], theirs: [], input: resp, runs: 1, lineCount: 3 },
-    { what: '`--scan` of 1,000,000 keys, cluster; redis-cli node by node', args: [...cluster, '--scan'], theirs: primaries.map((node) => [...node, '--scan']), runs: 1, lineCount: MILLION },
+    {
+      what: '1,000,000 commands, `--pipe`, one server',
+      args: [...server, '--pipe'],
+      input: resp,
+      runs: 3,
+      lineCount: 3,
+    },
+    {
+      what: '1,000,000 commands, `--pipe`, cluster',
+      args: [...cluster, '--pipe'],
+      theirs: [],
+      input: resp,
+      runs: 1,
+      lineCount: 3,
+    },
+    {
+      what: '`--scan` of 1,000,000 keys, cluster; redis-cli node by node',
+      args: [...cluster, '--scan'],
+      theirs: primaries.map((node) => [...node, '--scan']),
+      runs: 1,
+      lineCount: MILLION,
+    },
   ]
 }
 
 function measure({ what, args, theirs = [args], input = '', runs, lineCount }: Task, folder: string): string[] {
   writeFileSync(join(folder, 'input'), input)
-  const sides = [[[process.execPath, builtSlotscope(), 'cli', ...args]], theirs.map((words) => ['redis-cli', ...words])].filter((side) => side.length > 0)
+  const sides = [
+    [[process.execPath, builtSlotscope(), 'cli', ...args]],
+    theirs.map((words) => ['redis-cli', ...words]),
+  ].filter((side) => side.length > 0)
   const rounds = Array.from({ length: runs }, () => sides.map((side) => timed(side, folder, lineCount)))
   const [ours, real] = sides.map((_, index) => median(rounds.map((round) => round[index]!)))
-  return [what, String(runs), ours!.toFixed(3), real?.toFixed(3) ?? "can't", real === undefined ? '' : (ours! / real).toFixed(2)]
+  return [
+    what,
+    String(runs),
+    ours!.toFixed(3),
+    real?.toFixed(3) ?? "can't",
+    real === undefined ? '' : (ours! / real).toFixed(2),
+  ]
 }
 
 /** @returns seconds */
@@ -68,6 +103,10 @@ function timed(commands: readonly (readonly string[])[], folder: string, lineCou
   const codes = commands.map(([program, ...args]) => spawnSync(program!, args, { stdio: [...files, 'inherit'] }).status)
   const seconds = (performance.now() - startedAt) / 1000
   for (const file of files) closeSync(file)
-  if (codes.some((code) => code !== 0) || readFileSync(join(folder, 'output'), 'latin1').split('\n').length <= lineCount) throw new Error(`${commands[0]!.join(' ')} did not do its work`)
+  if (
+    codes.some((code) => code !== 0) ||
+    readFileSync(join(folder, 'output'), 'latin1').split('\n').length <= lineCount
+  )
+    throw new Error(`${commands[0]!.join(' ')} did not do its work`)
   return seconds
 }

@@ -24,14 +24,28 @@ interface Measured {
 /** A hundred embedded nodes in one process: until all agree, and what they cost while nobody uses them. */
 export async function hundred(): Promise<void> {
   const rows = [['cluster', 'ready ms', 'CPU ms until then', 'idle, % of one core', 'resident MB', 'reach']]
-  for (const [masters, replicas] of [[50, 1], [100, 0]] as const) {
+  for (const [masters, replicas] of [
+    [50, 1],
+    [100, 0],
+  ] as const) {
     const runs: Measured[] = []
     for (let run = 0; run < RUNS; run++) runs.push(await measure(masters, replicas))
     const of = (pick: (run: Measured) => number): string => String(Math.round(median(runs.map(pick))))
     const shape = `\`sandbox up --masters ${masters} --replicas ${replicas}\``
-    rows.push([shape, of((run) => run.readyMs), of((run) => run.readyCpuMs), of((run) => run.idlePercent), of((run) => run.residentMb), '≤ 15 000 ms, ≤ 25 %'])
+    rows.push([
+      shape,
+      of((run) => run.readyMs),
+      of((run) => run.readyCpuMs),
+      of((run) => run.idlePercent),
+      of((run) => run.residentMb),
+      '≤ 15 000 ms, ≤ 25 %',
+    ])
   }
-  keepTable('hundred', `100 embedded nodes in one process, node-timeout ${NODE_TIMEOUT_MS} ms, medians of ${RUNS}`, rows)
+  keepTable(
+    'hundred',
+    `100 embedded nodes in one process, node-timeout ${NODE_TIMEOUT_MS} ms, medians of ${RUNS}`,
+    rows,
+  )
 }
 
 async function measure(masters: number, replicas: number): Promise<Measured> {
@@ -39,7 +53,11 @@ async function measure(masters: number, replicas: number): Promise<Measured> {
   const sandbox = startSlotscope(['sandbox', 'up', ...shape, '--node-timeout', String(NODE_TIMEOUT_MS), '--json'])
   const { pid } = sandbox
   try {
-    const answer = (): string | undefined => sandbox.output().split('\n').find((text) => text.includes('"ready"')) ?? (sandbox.child.exitCode === null ? undefined : 'ended')
+    const answer = (): string | undefined =>
+      sandbox
+        .output()
+        .split('\n')
+        .find((text) => text.includes('"ready"')) ?? (sandbox.child.exitCode === null ? undefined : 'ended')
     const line = await until('the sandbox is ready', answer, READY_WITHIN_MS)
     if (line === 'ended') throw new Error(`the sandbox did not start: ${sandbox.output()}`)
     const readyCpuMs = cpuMs(pid)

@@ -39,38 +39,57 @@ export async function keys([minutesText = '10', ...named]: readonly string[]): P
   for (const kind of kinds) all.push(await measureOn(kind, Number(minutesText)))
   const row = (what: string, cell: (measured: Measured) => string): string[] => [what, ...all.map(cell)]
   const tasks = ({ page, app }: OfBoth): string => `${page === 0 ? '< 50' : page.toFixed(0)} ms; ${app.toFixed(0)} ms`
-  const heap = (side: keyof OfBoth) => ({ heapsBytes }: Measured): string => `${[heapsBytes[0]!, heapsBytes.at(-1)!].map((each) => (each[side] / 2 ** 20).toFixed(1)).join(' → ')} MB`
-  keepTable('keys', `a million keys on three primaries, ${minutesText} minutes of scrolling and searching in Chromium at normal scan speed`, [
-    ['what', ...kinds.map((kind) => KIND_NAMES[kind])],
-    row('all keys are in the list after', ({ scanS }) => `${scanS.toFixed(1)} s`),
-    row("that scan's share of the busiest node's time, by its commandstats", ({ serverShare }) => `${(100 * serverShare).toFixed(1)} %`),
-    row('the highest share that the page showed', ({ shownShare }) => `${(100 * shownShare).toFixed(1)} %`),
-    row('searches, each with the right count', ({ searchCount }) => String(searchCount)),
-    row('longest task: page; app', ({ tasksMs }) => tasks(tasksMs)),
-    row("the app's longest in processor time", ({ tasksMs }) => `${tasksMs.appWorking.toFixed(0)} ms`),
-    row("the page's heap with all keys listed, after the first and the last round", heap('page')),
-    row("the app's heap, likewise", heap('app')),
-    row('a value of 100 MB shows its first part after', ({ largeMs }) => `${largeMs.toFixed(0)} ms`),
-    row('longest task meanwhile: page; app', ({ largeTasksMs }) => tasks(largeTasksMs)),
-  ])
-  if (!all.every(isWithinLimits)) throw new Error(`A task took over ${MOST_TASK_MS} ms, a heap grew by over 5 MB, or a scan took more than its share.`)
+  const heap =
+    (side: keyof OfBoth) =>
+    ({ heapsBytes }: Measured): string =>
+      `${[heapsBytes[0]!, heapsBytes.at(-1)!].map((each) => (each[side] / 2 ** 20).toFixed(1)).join(' → ')} MB`
+  keepTable(
+    'keys',
+    `a million keys on three primaries, ${minutesText} minutes of scrolling and searching in Chromium at normal scan speed`,
+    [
+      ['what', ...kinds.map((kind) => KIND_NAMES[kind])],
+      row('all keys are in the list after', ({ scanS }) => `${scanS.toFixed(1)} s`),
+      row(
+        "that scan's share of the busiest node's time, by its commandstats",
+        ({ serverShare }) => `${(100 * serverShare).toFixed(1)} %`,
+      ),
+      row('the highest share that the page showed', ({ shownShare }) => `${(100 * shownShare).toFixed(1)} %`),
+      row('searches, each with the right count', ({ searchCount }) => String(searchCount)),
+      row('longest task: page; app', ({ tasksMs }) => tasks(tasksMs)),
+      row("the app's longest in processor time", ({ tasksMs }) => `${tasksMs.appWorking.toFixed(0)} ms`),
+      row("the page's heap with all keys listed, after the first and the last round", heap('page')),
+      row("the app's heap, likewise", heap('app')),
+      row('a value of 100 MB shows its first part after', ({ largeMs }) => `${largeMs.toFixed(0)} ms`),
+      row('longest task meanwhile: page; app', ({ largeTasksMs }) => tasks(largeTasksMs)),
+    ],
+  )
+  if (!all.every(isWithinLimits))
+    throw new Error(
+      `A task took over ${MOST_TASK_MS} ms, a heap grew by over 5 MB, or a scan took more than its share.`,
+    )
 }
 
 function isWithinLimits({ tasksMs, largeTasksMs, heapsBytes, serverShare }: Measured): boolean {
-  const isCalm = (side: keyof OfBoth): boolean => Math.max(tasksMs[side], largeTasksMs[side]) <= MOST_TASK_MS && heapsBytes.at(-1)![side] - heapsBytes[0]![side] <= MOST_GROWTH_BYTES
+  const isCalm = (side: keyof OfBoth): boolean =>
+    Math.max(tasksMs[side], largeTasksMs[side]) <= MOST_TASK_MS &&
+    heapsBytes.at(-1)![side] - heapsBytes[0]![side] <= MOST_GROWTH_BYTES
   return isCalm('page') && isCalm('app') && serverShare <= MOST_SHARE
 }
 
 async function measureOn(kind: Kind, minutes: number): Promise<Measured> {
   const home = mkdtempSync(join(tmpdir(), 'slotscope-keys-'))
   if (kind !== 'slotscope') symlinkSync(serverProgram(kind), join(home, ENGINES[kind]))
-  const app = start(process.execPath, ['--inspect=127.0.0.1:0', builtSlotscope(), 'web', '--port', '0', '--json'], { env: { SLOTSCOPE_HOME: home, PATH: home + delimiter + process.env.PATH } })
+  const app = start(process.execPath, ['--inspect=127.0.0.1:0', builtSlotscope(), 'web', '--port', '0', '--json'], {
+    env: { SLOTSCOPE_HOME: home, PATH: home + delimiter + process.env.PATH },
+  })
   const browser = await launchChromium()
   try {
     const url = new URL(await until('the app listens', () => /"url":"(.*?)"/.exec(app.output())?.[1]))
     const { nodes } = await sandboxIn(url, kind)
     await writeMillionKeys(nodes[0]!)
-    const page = await (await openPage(browser, { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' })).newPage()
+    const page = await (
+      await openPage(browser, { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' })
+    ).newPage()
     await page.goto(url.href)
     // The window's start is not measured here. It ends when the terminal has been loaded.
     await until('the terminal has its prompt', async () => (await terminalText(page)).includes('>'))
@@ -85,7 +104,9 @@ async function measureOn(kind: Kind, minutes: number): Promise<Measured> {
 
 async function sandboxIn(url: URL, kind: Kind): Promise<SandboxInfo> {
   const bridge = await openJsonSocket(`ws://${url.host}/bridge?${url.hash.slice(1)}`, { Origin: url.origin })
-  const result = (await bridge.requests.ask({ call: 'sandbox.up', arg: { engine: ENGINES[kind], replicas: 0 } }))['result'] as { ok: boolean; value: SandboxInfo; message: string }
+  const result = (await bridge.requests.ask({ call: 'sandbox.up', arg: { engine: ENGINES[kind], replicas: 0 } }))[
+    'result'
+  ] as { ok: boolean; value: SandboxInfo; message: string }
   bridge.close()
   if (!result.ok) throw new Error(result.message)
   return result.value
@@ -105,7 +126,9 @@ async function browse(page: Page, signs: VitalSigns, nodes: SandboxInfo['nodes']
     await user.round()
     tasks.push(await signs.longestTasksMs())
     heapsBytes.push(await signs.heapsBytes())
-    process.stderr.write(`round ${tasks.length}: longest tasks in ms ${JSON.stringify(tasks.at(-1))}, heaps in bytes ${JSON.stringify(heapsBytes.at(-1))}\n`)
+    process.stderr.write(
+      `round ${tasks.length}: longest tasks in ms ${JSON.stringify(tasks.at(-1))}, heaps in bytes ${JSON.stringify(heapsBytes.at(-1))}\n`,
+    )
   } while (performance.now() < endMs)
   await screenshot(page, 'million-keys')
 
@@ -115,7 +138,16 @@ async function browse(page: Page, signs: VitalSigns, nodes: SandboxInfo['nodes']
   const tasksMs = { page: longest('page'), app: longest('app'), appWorking: longest('appWorking') }
   const largeTasksMs = await signs.longestTasksMs()
   await screenshot(page, 'large-value')
-  return { scanS: scanMs / 1000, shownShare: user.mostShownShare, serverShare, searchCount: user.searchCount, tasksMs, heapsBytes, largeMs, largeTasksMs }
+  return {
+    scanS: scanMs / 1000,
+    shownShare: user.mostShownShare,
+    serverShare,
+    searchCount: user.searchCount,
+    tasksMs,
+    heapsBytes,
+    largeMs,
+    largeTasksMs,
+  }
 }
 
 async function openLargeValue(page: Page): Promise<number> {
@@ -132,9 +164,11 @@ async function openLargeValue(page: Page): Promise<number> {
 
 /** The time that each node has spent in SCAN, by its own count. */
 function scanTimesMs(nodes: SandboxInfo['nodes']): Promise<number[]> {
-  return Promise.all(nodes.map(async ({ host, port }) => {
-    const redis = new Redis({ host, port })
-    const stats = await redis.info('commandstats').finally(() => redis.disconnect())
-    return Number(/^cmdstat_scan:calls=\d+,usec=(\d+)/m.exec(stats)?.[1] ?? 0) / 1000
-  }))
+  return Promise.all(
+    nodes.map(async ({ host, port }) => {
+      const redis = new Redis({ host, port })
+      const stats = await redis.info('commandstats').finally(() => redis.disconnect())
+      return Number(/^cmdstat_scan:calls=\d+,usec=(\d+)/m.exec(stats)?.[1] ?? 0) / 1000
+    }),
+  )
 }

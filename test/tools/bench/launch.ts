@@ -22,9 +22,17 @@ export async function launch(): Promise<void> {
     for (const major of [20, 22, 24]) {
       const starts: [number, number][] = []
       for (let run = 0; run < STARTS; run++) starts.push(await timeStart(browser, folder, major))
-      rows.push([String(major), median(starts.map(([toldMs]) => toldMs)).toFixed(0), median(starts.map(([, usableMs]) => usableMs)).toFixed(0), '≤ 1500'])
+      rows.push([
+        String(major),
+        median(starts.map(([toldMs]) => toldMs)).toFixed(0),
+        median(starts.map(([, usableMs]) => usableMs)).toFixed(0),
+        '≤ 1500',
+      ])
     }
-    keepTable('launch', `\`npx slotscope\`, installed, with a Chromium that runs already; medians of ${STARTS}`, [['Node', 'ms to the address', 'ms to the button Start a cluster', 'reach'], ...rows])
+    keepTable('launch', `\`npx slotscope\`, installed, with a Chromium that runs already; medians of ${STARTS}`, [
+      ['Node', 'ms to the address', 'ms to the button Start a cluster', 'reach'],
+      ...rows,
+    ])
   } finally {
     await browser.close()
     rmSync(folder, { recursive: true, force: true })
@@ -35,16 +43,32 @@ function install(folder: string): void {
   execFileSync('npm', ['pack', '--ignore-scripts', '--pack-destination', folder], { stdio: 'ignore' })
   const tarball = join(folder, readdirSync(folder)[0]!)
   writeFileSync(join(folder, 'package.json'), '{}')
-  execFileSync('npm', ['install', '--no-audit', '--no-fund', tarball], { cwd: folder, env: environmentWith(nodeFolder(24)!), stdio: 'ignore' })
+  execFileSync('npm', ['install', '--no-audit', '--no-fund', tarball], {
+    cwd: folder,
+    env: environmentWith(nodeFolder(24)!),
+    stdio: 'ignore',
+  })
 }
 
 async function timeStart(browser: Browser, folder: string, major: number): Promise<[toldMs: number, usableMs: number]> {
-  const env = { ...environmentWith(nodeFolder(major)!), SLOTSCOPE_HOME: join(folder, 'home'), DISPLAY: '', WAYLAND_DISPLAY: '' }
+  const env = {
+    ...environmentWith(nodeFolder(major)!),
+    SLOTSCOPE_HOME: join(folder, 'home'),
+    DISPLAY: '',
+    WAYLAND_DISPLAY: '',
+  }
   const page = await browser.newPage()
   const startedAt = performance.now()
-  const app = spawn('npx', ['slotscope', '--port', '0', '--json'], { cwd: folder, env, stdio: ['ignore', 'pipe', 'ignore'], detached: true })
+  const app = spawn('npx', ['slotscope', '--port', '0', '--json'], {
+    cwd: folder,
+    env,
+    stdio: ['ignore', 'pipe', 'ignore'],
+    detached: true,
+  })
   try {
-    const [line] = (await once(createInterface(app.stdout), 'line', { signal: AbortSignal.timeout(60_000) })) as [string]
+    const [line] = (await once(createInterface(app.stdout), 'line', { signal: AbortSignal.timeout(60_000) })) as [
+      string,
+    ]
     const toldMs = performance.now() - startedAt
     await page.goto((JSON.parse(line) as { url: string }).url, { waitUntil: 'commit' })
     await page.getByRole('button', { name: 'Start a cluster' }).first().waitFor()

@@ -17,7 +17,27 @@ import { trace } from './trace.ts'
 import { trib } from './trib.ts'
 import { ui } from './ui.ts'
 
-const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = { throughput, start, failover, hundred, trib, path, memory, router, trace, ui, change, launch, cli, moves, proxy, drills, 'write-loss': writeLoss, soak, keys }
+const BENCHES: Readonly<Record<string, (args: readonly string[]) => Promise<void>>> = {
+  throughput,
+  start,
+  failover,
+  hundred,
+  trib,
+  path,
+  memory,
+  router,
+  trace,
+  ui,
+  change,
+  launch,
+  cli,
+  moves,
+  proxy,
+  drills,
+  'write-loss': writeLoss,
+  soak,
+  keys,
+}
 
 const [name, ...args] = process.argv.slice(2)
 const bench = name === undefined ? undefined : BENCHES[name]

@@ -17,7 +17,12 @@ interface Resident {
 /** Resident memory of a million keys of 16 bytes with values of 64, all different, beside redis-server. */
 export async function memory(): Promise<void> {
   const [ours, real] = [await residentOf('slotscope'), await residentOf('redis-server')]
-  const row = (name: string, { emptyBytes, fullBytes }: Resident): string[] => [name, megabytes(emptyBytes), megabytes(fullBytes), String(Math.round((fullBytes - emptyBytes) / KEYS))]
+  const row = (name: string, { emptyBytes, fullBytes }: Resident): string[] => [
+    name,
+    megabytes(emptyBytes),
+    megabytes(fullBytes),
+    String(Math.round((fullBytes - emptyBytes) / KEYS)),
+  ]
   keepTable('memory', `resident memory of ${KEYS} keys of 16 bytes with values of ${VALUE_BYTES}`, [
     ['server', 'empty, MB', 'full, MB', 'bytes a key', 'reach'],
     [...row('slotscope', ours), `≤ 2×: ${(ours.fullBytes / real.fullBytes).toFixed(2)}×`],
@@ -39,7 +44,10 @@ async function residentOf(kind: ServerKind): Promise<Resident> {
 }
 
 function batch(first: number): string[] {
-  return Array.from({ length: KEYS_A_BATCH }, (_, at) => [`key:${String(first + at).padStart(12, '0')}`, String(first + at).padEnd(VALUE_BYTES, 'v')]).flat()
+  return Array.from({ length: KEYS_A_BATCH }, (_, at) => [
+    `key:${String(first + at).padStart(12, '0')}`,
+    String(first + at).padEnd(VALUE_BYTES, 'v'),
+  ]).flat()
 }
 
 /** VmRSS, in kB there (proc(5)). */

@@ -8,10 +8,10 @@ import { freePorts } from '../support/free-ports.ts'
 import { keepTable } from './results.ts'
 import { SinkSocket } from './sink-socket.ts'
 
-const PIPELINES = (process.env["PIPELINES"] ?? "1,16").split(",").map(Number)
+const PIPELINES = (process.env['PIPELINES'] ?? '1,16').split(',').map(Number)
 const KEYS = 100_000
 const CLIENTS = 50
-const ROUNDS = Number(process.env["ROUNDS"] ?? 5)
+const ROUNDS = Number(process.env['ROUNDS'] ?? 5)
 const COMMANDS_PER_ROUND = 48_000
 const BYTES_64 = 'x'.repeat(64)
 
@@ -39,7 +39,9 @@ export async function path(only: readonly string[] = []): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'slotscope-path-'))
   const [port] = await freePorts(1)
   const listening = nextServer()
-  const node = await startNode({ argv: ['--port', String(port), '--bind', '127.0.0.1', '--protected-mode', 'no', '--save', '', '--dir', folder] })
+  const node = await startNode({
+    argv: ['--port', String(port), '--bind', '127.0.0.1', '--protected-mode', 'no', '--save', '', '--dir', folder],
+  })
   try {
     const server = await listening
     const rows = [['command', 'pipeline 1, ns', 'pipeline 16, ns']]
@@ -51,7 +53,8 @@ export async function path(only: readonly string[] = []): Promise<void> {
       rows.push([name, ...perCommand.map((ns) => String(Math.round(ns)))])
       process.stdout.write(`${rows.at(-1)!.join('\t')}\n`)
     }
-    if (only.length === 0) keepTable('path', `time a command takes in the node itself, without a network, fastest of ${ROUNDS} rounds`, rows)
+    if (only.length === 0)
+      keepTable('path', `time a command takes in the node itself, without a network, fastest of ${ROUNDS} rounds`, rows)
   } finally {
     await node.stop()
     rmSync(folder, { recursive: true, force: true })
@@ -60,7 +63,9 @@ export async function path(only: readonly string[] = []): Promise<void> {
 
 /** The server a node is about to listen with, whatever owns it (Node documentation, diagnostics_channel, net.server.listen). */
 async function nextServer(): Promise<Server> {
-  return new Promise((resolve) => subscribe('tracing:net.server.listen:asyncStart', (message) => resolve((message as { server: Server }).server)))
+  return new Promise((resolve) =>
+    subscribe('tracing:net.server.listen:asyncStart', (message) => resolve((message as { server: Server }).server)),
+  )
 }
 
 function pseudoRandomKeys(): () => string {
@@ -71,7 +76,12 @@ function pseudoRandomKeys(): () => string {
   }
 }
 
-async function measure(server: Server, request: (key: () => string) => readonly string[], pipeline: number, keys: () => string): Promise<number> {
+async function measure(
+  server: Server,
+  request: (key: () => string) => readonly string[],
+  pipeline: number,
+  keys: () => string,
+): Promise<number> {
   const sockets = Array.from({ length: CLIENTS }, () => new SinkSocket())
   for (const socket of sockets) server.emit('connection', socket)
   const times: number[] = []
@@ -89,7 +99,7 @@ async function measure(server: Server, request: (key: () => string) => readonly 
 
 /** As a busy network brings it: something for every client in each turn of the event loop. */
 async function receive(sockets: readonly SinkSocket[], chunks: readonly Buffer[]): Promise<void> {
-  for (let at = 0; at < chunks.length; ) {
+  for (let at = 0; at < chunks.length;) {
     for (const socket of sockets) if (at < chunks.length) socket.emit('data', chunks[at++])
     await new Promise((resolve) => setImmediate(resolve))
   }

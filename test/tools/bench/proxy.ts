@@ -32,11 +32,19 @@ const LOADS: readonly Load[] = [
 export async function proxy(): Promise<void> {
   const cluster = await TribCluster.start('redis-server', { primaries: 3, extra: ['--cluster-node-timeout', '30000'] })
   const proxies = await Promise.all([startProxy([cluster.address(0)]), startProxy(['--single', cluster.address(0)])])
-  const ways = [{ port: cluster.nodes[0]!.port, knowsClusters: true }, { port: proxies[0].port, knowsClusters: true }, { port: proxies[1].port, knowsClusters: false }]
+  const ways = [
+    { port: cluster.nodes[0]!.port, knowsClusters: true },
+    { port: proxies[0].port, knowsClusters: true },
+    { port: proxies[1].port, knowsClusters: false },
+  ]
   try {
     const rows = [['load', 'direct /s', 'recording /s', 'ratio', 'single endpoint /s', 'ratio', 'reach']]
     for (const load of LOADS) rows.push(await rowOf(load, ways))
-    keepTable('proxy', `${CONNECTIONS} connections to three redis-servers, all on one machine; ways in turn, medians of ${ROUNDS} rounds and of their ratios`, rows)
+    keepTable(
+      'proxy',
+      `${CONNECTIONS} connections to three redis-servers, all on one machine; ways in turn, medians of ${ROUNDS} rounds and of their ratios`,
+      rows,
+    )
   } finally {
     await Promise.all(proxies.map((each) => each.stop()))
     await cluster.stop()
@@ -56,7 +64,22 @@ async function rowOf({ name, hasReach, perSecond }: Load, ways: readonly Way[]):
 
 /** With `--cluster` it measures its time in steps of 250 ms, so a run must take some seconds. */
 async function benchmark({ port, knowsClusters }: Way, test: string, pipeline: number): Promise<number> {
-  const args = ['-p', String(port), '-q', '-c', String(CONNECTIONS), '-P', String(pipeline), '-n', pipeline === 1 ? '200000' : '800000', '-r', '100000', '-t', test, ...(knowsClusters ? ['--cluster'] : [])]
+  const args = [
+    '-p',
+    String(port),
+    '-q',
+    '-c',
+    String(CONNECTIONS),
+    '-P',
+    String(pipeline),
+    '-n',
+    pipeline === 1 ? '200000' : '800000',
+    '-r',
+    '100000',
+    '-t',
+    test,
+    ...(knowsClusters ? ['--cluster'] : []),
+  ]
   const { code, stdout, stderr } = await run('redis-benchmark', args, { timeoutMs: 180_000 })
   if (code !== 0) throw new Error(`redis-benchmark failed: ${stderr}`)
   return Number(/([\d.]+) requests per second/.exec(stdout)![1])
@@ -64,13 +87,17 @@ async function benchmark({ port, knowsClusters }: Way, test: string, pipeline: n
 
 /** Each client has one command under way. A cluster client has a connection to each node. */
 async function ioredis({ port, knowsClusters }: Way): Promise<number> {
-  const clients = Array.from({ length: CONNECTIONS }, () => (knowsClusters ? new Cluster([{ host: '127.0.0.1', port }], { slotsRefreshTimeout: 10_000 }) : new Redis({ port })))
+  const clients = Array.from({ length: CONNECTIONS }, () =>
+    knowsClusters ? new Cluster([{ host: '127.0.0.1', port }], { slotsRefreshTimeout: 10_000 }) : new Redis({ port }),
+  )
   const runFor = async (durationMs: number): Promise<number> => {
     const endMs = performance.now() + durationMs
     let count = 0
-    await Promise.all(clients.map(async (client) => {
-      while (performance.now() < endMs) await client.get(`key:${count++}`)
-    }))
+    await Promise.all(
+      clients.map(async (client) => {
+        while (performance.now() < endMs) await client.get(`key:${count++}`)
+      }),
+    )
     return (1000 * count) / durationMs
   }
   await runFor(IOREDIS_MS)

@@ -23,8 +23,17 @@ export async function router(): Promise<void> {
     const medians = await measure(ways)
     for (const way of ways) way.close()
     const [direct] = medians
-    const rows = ways.map(({ name }, i) => [name, medians[i]!.toFixed(4), i === 0 ? '' : (medians[i]! - direct!).toFixed(4), i === 0 ? '' : `≤ ${REACH_MS}`])
-    keepTable('router', `GET on redis-server, one after another, median of ${ROUNDS * COMMANDS} commands each, ways in turn`, [['way', 'ms a command', 'more than direct', 'reach'], ...rows])
+    const rows = ways.map(({ name }, i) => [
+      name,
+      medians[i]!.toFixed(4),
+      i === 0 ? '' : (medians[i]! - direct!).toFixed(4),
+      i === 0 ? '' : `≤ ${REACH_MS}`,
+    ])
+    keepTable(
+      'router',
+      `GET on redis-server, one after another, median of ${ROUNDS * COMMANDS} commands each, ways in turn`,
+      [['way', 'ms a command', 'more than direct', 'reach'], ...rows],
+    )
   } finally {
     await node.stop()
   }
@@ -68,11 +77,12 @@ function terminal(client: ClusterClient, prompt: string): Way {
   })
   return {
     name: 'terminal, Enter to prompt',
-    get: () => new Promise<void>((resolve) => {
-      onPrompt = resolve
-      seen = ''
-      session.input('get key:test:1\r')
-    }),
+    get: () =>
+      new Promise<void>((resolve) => {
+        onPrompt = resolve
+        seen = ''
+        session.input('get key:test:1\r')
+      }),
     close: () => {
       session.close()
       client.close()

@@ -36,20 +36,33 @@ const FAULTS: readonly ((ports: number[]) => Fault)[] = [
 /** The built app runs a sandbox with kept data. ioredis uses it, and each minute another fault hits one of its primaries. */
 export async function soak([minutesText = '30']: readonly string[]): Promise<void> {
   const home = mkdtempSync(join(tmpdir(), 'slotscope-soak-'))
-  const app = start(process.execPath, ['--inspect=127.0.0.1:0', builtSlotscope(), 'web', '--port', '0', '--json'], { env: { SLOTSCOPE_HOME: home } })
+  const app = start(process.execPath, ['--inspect=127.0.0.1:0', builtSlotscope(), 'web', '--port', '0', '--json'], {
+    env: { SLOTSCOPE_HOME: home },
+  })
   try {
     const page = new URL(await until('the app listens', () => /"url":"(.*?)"/.exec(app.output())?.[1]))
     const threads = await InspectedThreads.attach(/ws:\/\/\S+/.exec(app.output())![0])
     const bridge = await openJsonSocket(`ws://${page.host}/bridge?${page.hash.slice(1)}`, { Origin: page.origin })
     const call: Call = async (name, arg) => {
-      const result = (await bridge.requests.ask({ call: name, arg }))['result'] as { ok: boolean; value: never; message: string }
+      const result = (await bridge.requests.ask({ call: name, arg }))['result'] as {
+        ok: boolean
+        value: never
+        message: string
+      }
       if (!result.ok) throw new Error(`${name}: ${result.message}`)
       return result.value
     }
     await soakFor(Number(minutesText), call, threads).finally(() => [threads, bridge].forEach((each) => each.close()))
   } finally {
     await app.stop()
-    process.stderr.write(app.output().split('\n').filter((line) => !/^(Debugger|For help|Waiting for the deb|\{"url|$)/.test(line)).map((line) => `the app said: ${line}\n`).join(''))
+    process.stderr.write(
+      app
+        .output()
+        .split('\n')
+        .filter((line) => !/^(Debugger|For help|Waiting for the deb|\{"url|$)/.test(line))
+        .map((line) => `the app said: ${line}\n`)
+        .join(''),
+    )
     rmSync(home, { recursive: true, force: true })
   }
 }
@@ -69,7 +82,9 @@ async function soakFor(minutes: number, call: Call, threads: InspectedThreads): 
       recoveriesMs.push(await survive(minute - 1, call, load))
       await sleep(startMs + minute * MINUTE_MS - performance.now())
       after = await threads.heapsBytes()
-      process.stderr.write(`minute ${minute}: heaps ${after.map(inMb).join(' + ')} MB, process ${inMb(await threads.evaluate('process.memoryUsage.rss()'))} MB\n`)
+      process.stderr.write(
+        `minute ${minute}: heaps ${after.map(inMb).join(' + ')} MB, process ${inMb(await threads.evaluate('process.memoryUsage.rss()'))} MB\n`,
+      )
     }
     const [growthPercent, unhandled] = [(sum(after) / sum(before) - 1) * 100, await threads.unhandledCount()]
     keepTable('soak', `${minutes} minutes with a fault each minute, six built-in nodes in the app under ioredis`, [
@@ -77,7 +92,10 @@ async function soakFor(minutes: number, call: Call, threads: InspectedThreads): 
       ['faults recovered from', `${recoveriesMs.length} of ${minutes}`],
       ['longest recovery after the cure', `${(Math.max(...recoveriesMs) / 1000).toFixed(1)} s`],
       ['commands done, failed', `${load.doneCount - doneBefore}, ${load.failedCount - failedBefore}`],
-      [`heap of all ${after.length} threads after collecting garbage`, `${inMb(sum(before))} MB, then ${inMb(sum(after))} MB: ${growthPercent.toFixed(1)} %`],
+      [
+        `heap of all ${after.length} threads after collecting garbage`,
+        `${inMb(sum(before))} MB, then ${inMb(sum(after))} MB: ${growthPercent.toFixed(1)} %`,
+      ],
       ['unhandled rejections', String(unhandled)],
     ])
     if (growthPercent >= MOST_GROWTH_PERCENT || unhandled !== 0) process.exitCode = 1
@@ -90,7 +108,8 @@ async function soakFor(minutes: number, call: Call, threads: InspectedThreads): 
 async function survive(turn: number, call: Call, load: SteadyLoad): Promise<number> {
   const look = async (): Promise<SandboxInfo> => (await call('sandbox.list', {}))[0]!
   const { sandboxId, nodes } = await look()
-  const inject = (fault: Fault): Promise<null> => call('sandbox.fault', { sandboxId, fault: fault as CallArgument<'sandbox.fault'>['fault'] })
+  const inject = (fault: Fault): Promise<null> =>
+    call('sandbox.fault', { sandboxId, fault: fault as CallArgument<'sandbox.fault'>['fault'] })
   const fault = FAULTS[turn % FAULTS.length]!([nodes.filter(({ role }) => role === 'primary')[turn % 3]!.port])
   await inject(fault)
   await sleep(FAULT_MS)
@@ -98,7 +117,8 @@ async function survive(turn: number, call: Call, load: SteadyLoad): Promise<numb
   await inject({ kind: 'heal' })
   for (const { port, status } of (await look()).nodes) {
     // A node that can't save its nodes.conf ends itself, as redis-server does. Any other crash is ours.
-    if (status === 'crashed' && fault.kind !== 'disk-full') throw new Error(`Node ${port} has crashed after ${fault.kind}.`)
+    if (status === 'crashed' && fault.kind !== 'disk-full')
+      throw new Error(`Node ${port} has crashed after ${fault.kind}.`)
     if (status !== 'running') await inject({ kind: status === 'paused' ? 'resume' : 'restart', ports: [port] })
   }
   await untilAgreed(nodes, { timeoutMs: RECOVERY_LIMIT_MS, signal: new AbortController().signal })

@@ -48,7 +48,12 @@ async function times(measure: () => Promise<number>): Promise<number> {
 
 async function sandboxMs(): Promise<number> {
   const sandbox = startSlotscope(['sandbox', 'up', '--json'])
-  const line = await until('the sandbox is ready', () => sandbox.output().split('\n').find((text) => text.includes('"ready"')))
+  const line = await until('the sandbox is ready', () =>
+    sandbox
+      .output()
+      .split('\n')
+      .find((text) => text.includes('"ready"')),
+  )
   await sandbox.stop('SIGINT')
   return (JSON.parse(line) as { ms: number }).ms
 }
@@ -66,7 +71,10 @@ async function createMs(tool: 'trib' | 'redis-cli'): Promise<number> {
   try {
     const addresses = nodes.map((node) => `127.0.0.1:${node.port}`)
     const startedAt = performance.now()
-    const made = tool === 'trib' ? await slotscope(['trib', 'create', '--yes', '--replicas', '1', ...addresses]) : await run('redis-cli', ['--cluster', 'create', ...addresses, '--cluster-replicas', '1', '--cluster-yes'])
+    const made =
+      tool === 'trib'
+        ? await slotscope(['trib', 'create', '--yes', '--replicas', '1', ...addresses])
+        : await run('redis-cli', ['--cluster', 'create', ...addresses, '--cluster-replicas', '1', '--cluster-yes'])
     const ms = performance.now() - startedAt
     if (made.code !== 0) throw new Error(`${tool} failed: ${made.stdout}${made.stderr}`)
     await untilClusterOk(nodes)

@@ -17,7 +17,11 @@ export async function throughput(): Promise<void> {
   try {
     const rows = [['test', 'pipeline', 'slotscope /s', 'redis-server /s', 'ratio', 'reach']]
     for (const [index, pipeline] of [1, 16].entries()) rows.push(...(await compare(ours, real, pipeline, index)))
-    keepTable('throughput', 'embedded node beside redis-server, redis-benchmark, 50 connections, medians of 5 pairs', rows)
+    keepTable(
+      'throughput',
+      'embedded node beside redis-server, redis-benchmark, 50 connections, medians of 5 pairs',
+      rows,
+    )
   } finally {
     await ours.stop()
     await real.stop()
@@ -29,11 +33,19 @@ async function compare(ours: TestNode, real: TestNode, pipeline: number, reachIn
   await benchmark(ours.port, opts) // Both warm up: the JIT needs it, and it is fair to give it to both.
   await benchmark(real.port, opts)
   const runs: { ours: Map<string, number>; real: Map<string, number> }[] = []
-  for (let pair = 0; pair < PAIRS; pair++) runs.push({ ours: await benchmark(ours.port, opts), real: await benchmark(real.port, opts) })
+  for (let pair = 0; pair < PAIRS; pair++)
+    runs.push({ ours: await benchmark(ours.port, opts), real: await benchmark(real.port, opts) })
   const names = [...runs[0]!.ours.keys()].filter((name) => !name.includes('needed'))
   return names.map((name) => {
     const [a, b] = [median(runs.map((run) => run.ours.get(name)!)), median(runs.map((run) => run.real.get(name)!))]
     const ratio = median(runs.map((run) => run.ours.get(name)! / run.real.get(name)!))
-    return [name, String(pipeline), String(Math.round(a)), String(Math.round(b)), ratio.toFixed(2), `≥ ${(REACH[name] ?? REACH_OTHERS)[reachIndex]}`]
+    return [
+      name,
+      String(pipeline),
+      String(Math.round(a)),
+      String(Math.round(b)),
+      ratio.toFixed(2),
+      `≥ ${(REACH[name] ?? REACH_OTHERS)[reachIndex]}`,
+    ]
   })
 }

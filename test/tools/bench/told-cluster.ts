@@ -27,7 +27,12 @@ export class ToldCluster {
 
   static async start(count: number, port: number): Promise<ToldCluster> {
     const cluster = new ToldCluster(count, port)
-    await Promise.all(cluster.servers.map((server, member) => new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, hostOf(member), resolve))))
+    await Promise.all(
+      cluster.servers.map(
+        (server, member) =>
+          new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, hostOf(member), resolve)),
+      ),
+    )
     return cluster
   }
 
@@ -62,14 +67,22 @@ export class ToldCluster {
 
   private answer(command: string, member: number): string {
     if (command === 'cluster nodes') return bulk(this.nodesText(member))
-    if (command === 'cluster info') return bulk(`cluster_state:ok\r\ncluster_slots_assigned:16384\r\ncluster_current_epoch:${this.epoch}\r\n`)
-    if (command === 'info') return bulk(`# Server\r\nredis_version:7.2.4\r\n# Replication\r\nrole:${member < this.count / 2 ? 'master' : 'slave'}\r\nmaster_link_status:up\r\nmaster_repl_offset:1000\r\nslave_repl_offset:1000\r\n`)
+    if (command === 'cluster info')
+      return bulk(`cluster_state:ok\r\ncluster_slots_assigned:16384\r\ncluster_current_epoch:${this.epoch}\r\n`)
+    if (command === 'info')
+      return bulk(
+        `# Server\r\nredis_version:7.2.4\r\n# Replication\r\nrole:${member < this.count / 2 ? 'master' : 'slave'}\r\nmaster_link_status:up\r\nmaster_repl_offset:1000\r\nslave_repl_offset:1000\r\n`,
+      )
     return command === 'dbsize' ? ':1234\r\n' : '-ERR unknown command\r\n'
   }
 
   private nodesText(viewer: number): string {
     // The lines are made once: what is measured is who reads them.
-    this.lines ??= clusterNodesText(this.count, -1, (member) => `${hostOf(member)}:${this.port}@${this.port + 10000}`).split('\n')
+    this.lines ??= clusterNodesText(
+      this.count,
+      -1,
+      (member) => `${hostOf(member)}:${this.port}@${this.port + 10000}`,
+    ).split('\n')
     const lines = [...this.lines]
     if (this.failed !== undefined) lines[this.failed] = lines[this.failed]!.replace(FLAGS, '$1$2,fail$3')
     lines[viewer] = lines[viewer]!.replace(FLAGS, '$1myself,$2$3')

@@ -35,7 +35,8 @@ export async function ui(): Promise<void> {
     const firstPictures: number[] = []
     const bridge = await BridgePage.open(url)
     for (let run = 0; run < 3; run++) {
-      for (const { connectionId } of await bridge.value('connection.list', {})) await bridge.value('connection.close', { connectionId })
+      for (const { connectionId } of await bridge.value('connection.list', {}))
+        await bridge.value('connection.close', { connectionId })
       firstPictures.push(await firstPictureMs(browser, url, cluster))
     }
     bridge.close()
@@ -54,16 +55,24 @@ export async function ui(): Promise<void> {
     const slots = await updateCosts(page, cluster)
     await screenshot(page, 'thousand-slots')
     const milliseconds = (value: number): string => `${value.toFixed(0)} ms`
-    keepTable('ui', `the page in Chromium; ${NODES} nodes told to the explorer as CLUSTER NODES, ${UPDATES} failures and recoveries in each view`, [
-      ['what', 'measured', 'reach'],
-      ['the whole page, gzipped', `${(pageBytes() / 1024).toFixed(0)} KB`, '≤ 600 KB'],
-      ['from the address to a window that can be used, median', milliseconds(median(interactive)), '≤ 1500 ms'],
-      [`first picture of ${NODES} nodes, from pressing Connect to the painted graph, median`, milliseconds(median(firstPictures)), '≤ 1500 ms'],
-      ['scripting for one update, graph', `${graph.toFixed(1)} ms`, '≤ 50 ms'],
-      ['scripting for one update, table', `${table.toFixed(1)} ms`, '≤ 50 ms'],
-      ['scripting for one update, views', `${views.toFixed(1)} ms`, '≤ 50 ms'],
-      ['scripting for one update, slot map', `${slots.toFixed(1)} ms`, '≤ 50 ms'],
-    ])
+    keepTable(
+      'ui',
+      `the page in Chromium; ${NODES} nodes told to the explorer as CLUSTER NODES, ${UPDATES} failures and recoveries in each view`,
+      [
+        ['what', 'measured', 'reach'],
+        ['the whole page, gzipped', `${(pageBytes() / 1024).toFixed(0)} KB`, '≤ 600 KB'],
+        ['from the address to a window that can be used, median', milliseconds(median(interactive)), '≤ 1500 ms'],
+        [
+          `first picture of ${NODES} nodes, from pressing Connect to the painted graph, median`,
+          milliseconds(median(firstPictures)),
+          '≤ 1500 ms',
+        ],
+        ['scripting for one update, graph', `${graph.toFixed(1)} ms`, '≤ 50 ms'],
+        ['scripting for one update, table', `${table.toFixed(1)} ms`, '≤ 50 ms'],
+        ['scripting for one update, views', `${views.toFixed(1)} ms`, '≤ 50 ms'],
+        ['scripting for one update, slot map', `${slots.toFixed(1)} ms`, '≤ 50 ms'],
+      ],
+    )
   } finally {
     await browser.close()
     await app.stop()
@@ -126,18 +135,21 @@ async function updateCosts(page: Page, cluster: ToldCluster): Promise<number> {
   const pictures = (): Promise<number> => page.evaluate(() => (window as unknown as { pictures: number }).pictures)
   await view.evaluate((section) => {
     Object.assign(window, { pictures: 0 })
-    new MutationObserver((records) => ((window as unknown as { pictures: number }).pictures += records.length)).observe(section, { attributeFilter: ['data-taken'] })
+    new MutationObserver((records) => ((window as unknown as { pictures: number }).pictures += records.length)).observe(
+      section,
+      { attributeFilter: ['data-taken'] },
+    )
   })
   const costs: number[] = []
   for (let update = 0; update < UPDATES; update++) {
     const [shown, spent] = [await pictures(), await scriptMs(devtools)]
     const epoch = cluster.change()
     await sleep(UPDATE_MS)
-    for (let late = 0; await view.getAttribute('data-epoch') !== epoch; late++) {
+    for (let late = 0; (await view.getAttribute('data-epoch')) !== epoch; late++) {
       if (late > 40) throw new Error('the change was never shown')
       await sleep(250)
     }
-    const [cost, count] = [await scriptMs(devtools) - spent, await pictures() - shown]
+    const [cost, count] = [(await scriptMs(devtools)) - spent, (await pictures()) - shown]
     costs.push(cost / count)
   }
   await devtools.detach()

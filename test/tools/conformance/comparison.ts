@@ -8,14 +8,20 @@ export interface Comparison {
   readonly ours: FileResult | undefined
 }
 
-export function compare(files: readonly string[], baseline: readonly FileResult[], ours: readonly FileResult[]): Comparison[] {
-  const find = (results: readonly FileResult[], file: string): FileResult | undefined => results.find((result) => result.file === file)
+export function compare(
+  files: readonly string[],
+  baseline: readonly FileResult[],
+  ours: readonly FileResult[],
+): Comparison[] {
+  const find = (results: readonly FileResult[], file: string): FileResult | undefined =>
+    results.find((result) => result.file === file)
   return files.map((file) => ({ file, baseline: find(baseline, file), ours: find(ours, file) }))
 }
 
 /** Checks that ours fails although redis-server passes the file (or was not run), and nobody has said why; or that nothing was measured. */
 export function unexplainedFailures({ file, baseline, ours }: Comparison): string[] {
-  if (baseline !== undefined && baseline.ok === 0 && !isPassed(baseline)) return ['redis-server met no check of it: the suite did not run']
+  if (baseline !== undefined && baseline.ok === 0 && !isPassed(baseline))
+    return ['redis-server met no check of it: the suite did not run']
   if (ours === undefined || isPassed(ours) || (baseline !== undefined && !isPassed(baseline))) return []
   if (ours.failures.length === 0) return ['the file fails without naming a check']
   return ours.failures.filter((failure) => reasonFor(file, failure) === undefined)
@@ -35,12 +41,18 @@ export function tableLines(comparisons: readonly Comparison[]): string[] {
     row(comparison.file, tally(comparison.baseline), tally(comparison.ours), noteOn(comparison)),
     ...[...failureLines(comparison), ...unaskedLines(comparison)].map((line) => `    ${line}`),
   ])
-  const total = (results: (FileResult | undefined)[]): string => tally(sum(results.filter((result) => result !== undefined)))
+  const total = (results: (FileResult | undefined)[]): string =>
+    tally(sum(results.filter((result) => result !== undefined)))
   return [
     row('file', 'redis-server', 'ours', ''),
     row('', 'ok/err/ignored', 'ok/err/ignored', ''),
     ...rows,
-    row('total', total(comparisons.map(({ baseline }) => baseline)), total(comparisons.map(({ ours }) => ours)), shareText(comparisons)),
+    row(
+      'total',
+      total(comparisons.map(({ baseline }) => baseline)),
+      total(comparisons.map(({ ours }) => ours)),
+      shareText(comparisons),
+    ),
   ]
 }
 
@@ -79,7 +91,10 @@ function unaskedLines({ file, baseline, ours }: Comparison): string[] {
   const count = baseline.ok + baseline.err + baseline.ignored - ours.ok - ours.ignored
   const known = uncheckedReasons(file)
   if (count <= 0) return []
-  return [...known.flatMap(({ check, why }) => [`- not asked: ${check}`, `  because it ${why}`]), ...(count > known.length ? [`- not asked: ${count - known.length}, nobody has said why`] : [])]
+  return [
+    ...known.flatMap(({ check, why }) => [`- not asked: ${check}`, `  because it ${why}`]),
+    ...(count > known.length ? [`- not asked: ${count - known.length}, nobody has said why`] : []),
+  ]
 }
 
 function tally(result: Pick<FileResult, 'ok' | 'err' | 'ignored' | 'isFinished'> | undefined): string {
@@ -96,6 +111,12 @@ function noteOn(comparison: Comparison): string {
 
 function sum(results: readonly FileResult[]): Pick<FileResult, 'ok' | 'err' | 'ignored' | 'isFinished'> | undefined {
   if (results.length === 0) return undefined
-  const add = (pick: (result: FileResult) => number): number => results.reduce((total, result) => total + pick(result), 0)
-  return { ok: add(({ ok }) => ok), err: add(({ err }) => err), ignored: add(({ ignored }) => ignored), isFinished: true }
+  const add = (pick: (result: FileResult) => number): number =>
+    results.reduce((total, result) => total + pick(result), 0)
+  return {
+    ok: add(({ ok }) => ok),
+    err: add(({ err }) => err),
+    ignored: add(({ ignored }) => ignored),
+    isFinished: true,
+  }
 }

@@ -6,7 +6,16 @@ import { join } from 'node:path'
 import type { RunFolder } from './run-folder.ts'
 
 /** What upstream's tests ask of a server they did not start themselves. */
-const DIRECTIVES = ['--save', '', '--enable-protected-configs', 'yes', '--enable-debug-command', 'yes', '--enable-module-command', 'yes']
+const DIRECTIVES = [
+  '--save',
+  '',
+  '--enable-protected-configs',
+  'yes',
+  '--enable-debug-command',
+  'yes',
+  '--enable-module-command',
+  'yes',
+]
 const START_LIMIT_MS = 30_000
 const STOP_LIMIT_MS = 10_000
 const REPLY_LIMIT_MS = 5_000
@@ -21,10 +30,17 @@ export interface ExternalServer {
  * @param belowPort the port is the first free one below this
  * @throws Error when it does not serve within its time
  */
-export async function startExternalServer(folder: RunFolder, isCluster: boolean, belowPort: number): Promise<ExternalServer> {
+export async function startExternalServer(
+  folder: RunFolder,
+  isCluster: boolean,
+  belowPort: number,
+): Promise<ExternalServer> {
   const port = await freePortBelow(belowPort)
   const argv = ['--port', String(port), ...DIRECTIVES, ...(isCluster ? ['--cluster-enabled', 'yes'] : [])]
-  const child = spawn(join(folder.path, 'src', 'redis-server'), argv, { cwd: join(folder.path, 'tests', 'tmp'), stdio: 'ignore' })
+  const child = spawn(join(folder.path, 'src', 'redis-server'), argv, {
+    cwd: join(folder.path, 'tests', 'tmp'),
+    stdio: 'ignore',
+  })
   const kill = (): void => void child.kill('SIGKILL')
   process.prependOnceListener('exit', kill)
   const stop = async (): Promise<void> => {

@@ -33,7 +33,13 @@ function missing(): string | undefined {
   return programs.length > 0 ? `not installed: ${programs.join(', ')}` : undefined
 }
 
-async function measure(source: string, suite: Suite, files: readonly string[], subject: Subject, options: ConformanceOptions): Promise<FileResult[]> {
+async function measure(
+  source: string,
+  suite: Suite,
+  files: readonly string[],
+  subject: Subject,
+  options: ConformanceOptions,
+): Promise<FileResult[]> {
   const folder = makeRunFolder(source, subject, packageFolder(options))
   process.once('exit', folder.remove)
   say(`\n>>> ${suite.title}, ${subject}: ${files.length} files`)
@@ -42,7 +48,8 @@ async function measure(source: string, suite: Suite, files: readonly string[], s
       isVerbose: options.isVerbose,
       skipsIn: subject === 'ours' ? skippedChecks : undefined,
       basePort: options.basePort,
-      onResult: ({ file, ok, err, ignored, isFinished }) => say(`${file}: ${ok} ok, ${err} err, ${ignored} ignored${isFinished ? '' : ', cut short'}`),
+      onResult: ({ file, ok, err, ignored, isFinished }) =>
+        say(`${file}: ${ok} ok, ${err} err, ${ignored} ignored${isFinished ? '' : ', cut short'}`),
     })
   } finally {
     process.off('exit', folder.remove)
@@ -79,7 +86,8 @@ async function run(options: ConformanceOptions): Promise<number> {
   if (lack !== undefined) return skip(lack)
   const source = upstreamSource(join(REPOSITORY, '.cache', 'conformance'))
   if (!source.found) return skip(source.why)
-  if (options.runsOurs && !existsSync(join(packageFolder(options), 'out', 'main', 'cli.js'))) throw new Error('not built yet: run `npm run build` first')
+  if (options.runsOurs && !existsSync(join(packageFolder(options), 'out', 'main', 'cli.js')))
+    throw new Error('not built yet: run `npm run build` first')
   const tables: Table[] = []
   for (const suite of suitesOf(options)) {
     const comparisons = await compareSuite(source.folder, suite, options)
@@ -104,7 +112,8 @@ function report({ suite, comparisons }: Table): void {
 /** Of some files alone a share says nothing. */
 function fallsShort({ suite, comparisons }: Table, { only }: ConformanceOptions): boolean {
   const share = shareMet(comparisons)
-  if (suite.leastShare === undefined || share === undefined || only.length > 0 || share >= suite.leastShare) return false
+  if (suite.leastShare === undefined || share === undefined || only.length > 0 || share >= suite.leastShare)
+    return false
   say(`\n${suite.title}: less than ${suite.leastShare * 100} % of what redis-server passes`)
   return true
 }

@@ -73,7 +73,9 @@ function groupsOf(name: string): readonly Group[] {
 /** The harness takes ports up to 8000 further on, which must not be those the system gives to outgoing connections (from 32768 on). */
 function portOf(text: string): number {
   const port = Number(text)
-  return Number.isInteger(port) && port >= 1024 && port <= 24_000 ? port : fail(`no fit port to begin with, 1024 to 24000: ${text}`)
+  return Number.isInteger(port) && port >= 1024 && port <= 24_000
+    ? port
+    : fail(`no fit port to begin with, 1024 to 24000: ${text}`)
 }
 
 function fail(reason: string): never {

@@ -1,4 +1,15 @@
-import { chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathOf } from './programs.ts'
@@ -19,11 +30,20 @@ export interface RunFolder {
  */
 export function makeRunFolder(source: string, subject: Subject, repository: string): RunFolder {
   const path = mkdtempSync(join(tmpdir(), 'slotscope-conformance-'))
-  for (const name of ['tests', 'utils', 'redis.conf', 'sentinel.conf', 'runtest', 'runtest-cluster', 'runtest-sentinel']) {
+  for (const name of [
+    'tests',
+    'utils',
+    'redis.conf',
+    'sentinel.conf',
+    'runtest',
+    'runtest-cluster',
+    'runtest-sentinel',
+  ]) {
     cpSync(join(source, name), join(path, name), { recursive: true })
   }
   // Git keeps no empty folders; the harness wants these.
-  for (const name of ['tests/tmp', 'tests/cluster/tmp', 'tests/sentinel/tmp', 'src']) mkdirSync(join(path, name), { recursive: true })
+  for (const name of ['tests/tmp', 'tests/cluster/tmp', 'tests/sentinel/tmp', 'src'])
+    mkdirSync(join(path, name), { recursive: true })
   keepSentinelOnLoopback(path)
   for (const tool of TOOLS) symlinkSync(pathOf(tool)!, join(path, 'src', tool))
   const command = subject === 'ours' ? ownCommand(path, repository) : quoted(pathOf('redis-server')!)
@@ -59,7 +79,8 @@ function worksIn(pid: number, folder: string): boolean {
 /** A copy of the build, so that a run measures one build however long it takes. */
 function ownCommand(path: string, repository: string): string {
   const copy = join(path, 'slotscope')
-  for (const name of ['bin', 'out/main', 'package.json']) cpSync(join(repository, name), join(copy, name), { recursive: true })
+  for (const name of ['bin', 'out/main', 'package.json'])
+    cpSync(join(repository, name), join(copy, name), { recursive: true })
   return `${quoted(process.execPath)} ${quoted(join(copy, 'bin', 'slotscope.js'))} node`
 }
 

@@ -35,7 +35,8 @@ export function readUnitOutput(file: string, output: string): FileResult {
     else if (mark === 'err' || mark === 'exception') failures.push(withReason(text, lines[index + 1]))
     else if (mark.endsWith('done')) isFinished = true
   }
-  if (!isFinished && failures.length === 0) failures.push(`cut short: ${lines.findLast((line) => line.trim() !== '') ?? 'nothing was printed'}`)
+  if (!isFinished && failures.length === 0)
+    failures.push(`cut short: ${lines.findLast((line) => line.trim() !== '') ?? 'nothing was printed'}`)
   return { file, ok, err: failures.length, ignored, failures, isFinished }
 }
 
@@ -84,7 +85,8 @@ function readSection(section: string, isFinished: boolean): FileResult {
   let ok = 0
   for (const [index, line] of lines.entries()) {
     if (/: (.* )?OK$/.test(line) || line === 'OK') ok++
-    else if (line.includes('FAILED: ') && !lines[index - 1]?.startsWith('(Jumping')) failures.push(failureOf(lines, index))
+    else if (line.includes('FAILED: ') && !lines[index - 1]?.startsWith('(Jumping'))
+      failures.push(failureOf(lines, index))
     else if (line.startsWith('WARNING: Aborting the test.')) failures.push(`aborted: ${lines[index + 1] ?? ''}`)
   }
   return { file: heading.trim(), ok, err: failures.length, ignored: 0, failures, isFinished }

@@ -17,7 +17,12 @@ export interface SuiteProcess {
  * that no server it started outlives it.
  */
 export function runSuiteProcess(suite: SuiteProcess): Promise<string> {
-  const child = spawn(suite.command, suite.argv, { cwd: suite.cwd, env: suite.env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] })
+  const child = spawn(suite.command, suite.argv, {
+    cwd: suite.cwd,
+    env: suite.env,
+    detached: true,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
   let output = ''
   const endGroup = (): void => killGroup(child)
   // Before the run's folder is removed.

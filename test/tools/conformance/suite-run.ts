@@ -30,19 +30,38 @@ const HARNESS_PORTS = 40
 export function filesOf(source: string, suite: Suite): string[] {
   if (suite.folder !== undefined) {
     const folder = join(source, 'tests', suite.folder, 'tests')
-    return readdirSync(folder).filter((name) => name.endsWith('.tcl')).sort()
+    return readdirSync(folder)
+      .filter((name) => name.endsWith('.tcl'))
+      .sort()
   }
-  const list = /set ::all_tests \{([^}]*)\}/.exec(readFileSync(join(source, 'tests', 'test_helper.tcl'), 'utf8'))?.[1] ?? ''
+  const list =
+    /set ::all_tests \{([^}]*)\}/.exec(readFileSync(join(source, 'tests', 'test_helper.tcl'), 'utf8'))?.[1] ?? ''
   return [...list.split(/\s+/), ...UNLISTED].filter((unit) => unit !== '' && (suite.holds?.(unit) ?? true))
 }
 
 /** Runs the files of one suite against what the run folder holds. */
-export async function runSuite(folder: RunFolder, suite: Suite, files: readonly string[], options: RunOptions): Promise<FileResult[]> {
+export async function runSuite(
+  folder: RunFolder,
+  suite: Suite,
+  files: readonly string[],
+  options: RunOptions,
+): Promise<FileResult[]> {
   if (suite.servers === 'each') return runEach(folder, suite, files, options)
-  return runRounds(files, options, suite.servers === 'shared' ? (left) => runShared(folder, suite, left, options) : (left) => runExternal(folder, suite, left, options))
+  return runRounds(
+    files,
+    options,
+    suite.servers === 'shared'
+      ? (left) => runShared(folder, suite, left, options)
+      : (left) => runExternal(folder, suite, left, options),
+  )
 }
 
-async function runEach(folder: RunFolder, suite: Suite, files: readonly string[], options: RunOptions): Promise<FileResult[]> {
+async function runEach(
+  folder: RunFolder,
+  suite: Suite,
+  files: readonly string[],
+  options: RunOptions,
+): Promise<FileResult[]> {
   const results: FileResult[] = []
   for (const file of files) {
     const ports = options.basePort === undefined ? [] : ['--baseport', String(options.basePort)]
@@ -62,7 +81,11 @@ interface Round {
 }
 
 /** Where the harness gives up in the middle, the files left are run with new servers. */
-async function runRounds(files: readonly string[], options: RunOptions, runFiles: (left: readonly string[]) => Promise<Round>): Promise<FileResult[]> {
+async function runRounds(
+  files: readonly string[],
+  options: RunOptions,
+  runFiles: (left: readonly string[]) => Promise<Round>,
+): Promise<FileResult[]> {
   const results: FileResult[] = []
   let left = [...files]
   while (left.length > 0) {
@@ -77,17 +100,45 @@ async function runRounds(files: readonly string[], options: RunOptions, runFiles
   return results
 }
 
-async function runShared(folder: RunFolder, suite: Suite, files: readonly string[], options: RunOptions): Promise<Round> {
-  const output = await runScript(folder, suite, files.flatMap((file) => ['--single', file]), options)
+async function runShared(
+  folder: RunFolder,
+  suite: Suite,
+  files: readonly string[],
+  options: RunOptions,
+): Promise<Round> {
+  const output = await runScript(
+    folder,
+    suite,
+    files.flatMap((file) => ['--single', file]),
+    options,
+  )
   return { output, begun: readInstancesOutput(output) }
 }
 
-async function runExternal(folder: RunFolder, suite: Suite, files: readonly string[], options: RunOptions): Promise<Round> {
+async function runExternal(
+  folder: RunFolder,
+  suite: Suite,
+  files: readonly string[],
+  options: RunOptions,
+): Promise<Round> {
   const basePort = options.basePort ?? UPSTREAM_BASE_PORT
   const server = await startExternalServer(folder, suite.isCluster === true, basePort - HARNESS_PORTS)
   try {
-    const where = ['--host', '127.0.0.1', '--port', String(server.port), '--baseport', String(basePort), ...(suite.isCluster === true ? ['--cluster-mode'] : [])]
-    const output = await runScript(folder, suite, [...UNIT_FLAGS, ...where, ...files.flatMap((file) => ['--single', file])], options)
+    const where = [
+      '--host',
+      '127.0.0.1',
+      '--port',
+      String(server.port),
+      '--baseport',
+      String(basePort),
+      ...(suite.isCluster === true ? ['--cluster-mode'] : []),
+    ]
+    const output = await runScript(
+      folder,
+      suite,
+      [...UNIT_FLAGS, ...where, ...files.flatMap((file) => ['--single', file])],
+      options,
+    )
     return { output, begun: readUnitsOutput(output) }
   } finally {
     await server.stop()

@@ -31,19 +31,63 @@ const MINUTE_MS = 60_000
 
 export const SUITES: Readonly<Record<Group, readonly Suite[]>> = {
   unit: [
-    { title: 'unit, external server, standalone', script: 'runtest', servers: 'external', leastShare: 0.99, fileTimeoutMs: 6 * MINUTE_MS },
-    { title: 'unit, external server, cluster mode', script: 'runtest', servers: 'external', isCluster: true, leastShare: 0.99, fileTimeoutMs: 6 * MINUTE_MS },
+    {
+      title: 'unit, external server, standalone',
+      script: 'runtest',
+      servers: 'external',
+      leastShare: 0.99,
+      fileTimeoutMs: 6 * MINUTE_MS,
+    },
+    {
+      title: 'unit, external server, cluster mode',
+      script: 'runtest',
+      servers: 'external',
+      isCluster: true,
+      leastShare: 0.99,
+      fileTimeoutMs: 6 * MINUTE_MS,
+    },
   ],
-  spawn: [{ title: 'unit, spawned servers', script: 'runtest', servers: 'each', holds: (unit) => !isReplicationUnit(unit) && !isClusterUnit(unit), fileTimeoutMs: 6 * MINUTE_MS }],
+  spawn: [
+    {
+      title: 'unit, spawned servers',
+      script: 'runtest',
+      servers: 'each',
+      holds: (unit) => !isReplicationUnit(unit) && !isClusterUnit(unit),
+      fileTimeoutMs: 6 * MINUTE_MS,
+    },
+  ],
   cluster: [
     { title: 'cluster', script: 'runtest-cluster', servers: 'shared', folder: 'cluster', fileTimeoutMs: 8 * MINUTE_MS },
-    { title: 'unit/cluster, spawned servers', script: 'runtest', servers: 'each', holds: isClusterUnit, fileTimeoutMs: 6 * MINUTE_MS },
+    {
+      title: 'unit/cluster, spawned servers',
+      script: 'runtest',
+      servers: 'each',
+      holds: isClusterUnit,
+      fileTimeoutMs: 6 * MINUTE_MS,
+    },
   ],
-  replication: [{ title: 'replication', script: 'runtest', servers: 'each', holds: isReplicationUnit, fileTimeoutMs: 6 * MINUTE_MS }],
-  sentinel: [{ title: 'sentinel', script: 'runtest-sentinel', servers: 'shared', folder: 'sentinel', fileTimeoutMs: 3 * MINUTE_MS }],
+  replication: [
+    {
+      title: 'replication',
+      script: 'runtest',
+      servers: 'each',
+      holds: isReplicationUnit,
+      fileTimeoutMs: 6 * MINUTE_MS,
+    },
+  ],
+  sentinel: [
+    {
+      title: 'sentinel',
+      script: 'runtest-sentinel',
+      servers: 'shared',
+      folder: 'sentinel',
+      fileTimeoutMs: 3 * MINUTE_MS,
+    },
+  ],
 }
 
-const REPLICATION_UNIT = /^(integration\/(replication|psync2|block-repl|aof|rdb|failover|shutdown)|unit\/(shutdown|wait)$)/
+const REPLICATION_UNIT =
+  /^(integration\/(replication|psync2|block-repl|aof|rdb|failover|shutdown)|unit\/(shutdown|wait)$)/
 const CLUSTER_UNIT = /^unit\/cluster/
 
 /** Whether a unit of `runtest` belongs to the replication group: copies to other servers and to disk. Every other that spawns is in `spawn`. */

@@ -19,7 +19,9 @@ export type Source = { readonly found: true; readonly folder: string } | { reado
 export function upstreamSource(cacheFolder: string): Source {
   const given = process.env['REDIS_SRC']
   if (given !== undefined && given !== '') {
-    return existsSync(join(given, 'runtest')) ? { found: true, folder: given } : { found: false, why: `REDIS_SRC=${given} holds no runtest` }
+    return existsSync(join(given, 'runtest'))
+      ? { found: true, folder: given }
+      : { found: false, why: `REDIS_SRC=${given} holds no runtest` }
   }
   const folder = join(cacheFolder, `redis-${VERSION}`)
   if (existsSync(join(folder, 'runtest'))) return { found: true, folder }
@@ -41,7 +43,10 @@ function download(cacheFolder: string): void {
   mkdirSync(join(apt, 'cache', 'archives', 'partial'), { recursive: true })
   const entries = sourceEntries(apt)
   const options = [
-    `Dir::Etc::sourcelist=${entries}`, 'Dir::Etc::sourceparts=-', `Dir::State::lists=${join(apt, 'lists')}`, `Dir::Cache=${join(apt, 'cache')}`,
+    `Dir::Etc::sourcelist=${entries}`,
+    'Dir::Etc::sourceparts=-',
+    `Dir::State::lists=${join(apt, 'lists')}`,
+    `Dir::Cache=${join(apt, 'cache')}`,
   ].flatMap((option) => ['-o', option])
   const run = (command: string, argv: string[]): void => {
     execFileSync(command, argv, { cwd: apt, stdio: ['ignore', 'ignore', 'pipe'], timeout: APT_TIMEOUT_MS })
@@ -61,7 +66,9 @@ function sourceEntries(apt: string): string {
     writeFileSync(path, deb822.join('\n\n').replace(/^Types:.*$/gm, 'Types: deb-src'))
     return path
   }
-  const lines = ['/etc/apt/sources.list', ...globSync('/etc/apt/sources.list.d/*.list')].filter((path) => existsSync(path)).map((path) => readFileSync(path, 'utf8'))
+  const lines = ['/etc/apt/sources.list', ...globSync('/etc/apt/sources.list.d/*.list')]
+    .filter((path) => existsSync(path))
+    .map((path) => readFileSync(path, 'utf8'))
   const path = join(apt, 'source.list')
   writeFileSync(path, lines.join('\n').replace(/^deb\s/gm, 'deb-src '))
   return path
@@ -70,5 +77,6 @@ function sourceEntries(apt: string): string {
 function checkTarball(path: string): void {
   if (!existsSync(path)) throw new Error(`apt offers no ${TARBALL}`)
   const digest = createHash('sha256').update(readFileSync(path)).digest('hex')
-  if (!digest.startsWith(SHA256_ENDS.first) || !digest.endsWith(SHA256_ENDS.last)) throw new Error(`${TARBALL} is not the pristine one (sha256 ${digest})`)
+  if (!digest.startsWith(SHA256_ENDS.first) || !digest.endsWith(SHA256_ENDS.last))
+    throw new Error(`${TARBALL} is not the pristine one (sha256 ${digest})`)
 }

@@ -9,7 +9,11 @@ import type { Strays } from './drawn-hazards.ts'
 const MOST_KEYS = 1000
 
 /** What other tools and people leave behind: slots half moved, closed at one end or both, keys astray, slots that nobody serves. */
-export async function breakSlots(random: Seeded, { nodes, ids }: DrawnCluster, slots: readonly number[]): Promise<void> {
+export async function breakSlots(
+  random: Seeded,
+  { nodes, ids }: DrawnCluster,
+  slots: readonly number[],
+): Promise<void> {
   const [source, target] = [nodes[0]!, nodes[1]!]
   for (const slot of slots.slice(0, 1 + random.below(4))) {
     await target.call('cluster', 'setslot', slot, 'importing', ids[0]!)
@@ -25,7 +29,12 @@ export async function breakSlots(random: Seeded, { nodes, ids }: DrawnCluster, s
 }
 
 /** As a move leaves them that was cut off and closed by hand. Gives what must be found at their owner in the end. @param slots of the owner */
-export async function leaveStrays(random: Seeded, { nodes, ids }: DrawnCluster, { holder, owner }: Strays, slots: readonly number[]): Promise<Map<string, KeyState>> {
+export async function leaveStrays(
+  random: Seeded,
+  { nodes, ids }: DrawnCluster,
+  { holder, owner }: Strays,
+  slots: readonly number[],
+): Promise<Map<string, KeyState>> {
   const strays = new Map<string, KeyState>()
   for (const slot of slots.slice(0, 1 + random.below(3))) {
     await nodes[holder]!.call('cluster', 'setslot', slot, 'importing', ids[owner]!)

@@ -1,7 +1,16 @@
 import { Seeded } from '../fuzz/seeded.ts'
 import { isLoadable, reversed, type Versions } from '../support/kind-data.ts'
 import { isValkey } from '../support/server-kinds.ts'
-import { drawMemoryLimit, drawReplicas, drawStrays, drawVersions, type MemoryLimit, NEWEST_KINDS, type Replicas, type Strays } from './drawn-hazards.ts'
+import {
+  drawMemoryLimit,
+  drawReplicas,
+  drawStrays,
+  drawVersions,
+  type MemoryLimit,
+  NEWEST_KINDS,
+  type Replicas,
+  type Strays,
+} from './drawn-hazards.ts'
 import { drawOperation, type DrawnOperation } from './drawn-operation.ts'
 
 /** `cut`: all of trib's connections are closed by their nodes; `lost`: the one it has just used. */
@@ -57,7 +66,9 @@ export function drawRun(seed: number): Draw {
     hasLibrary: chance(seed, 10).below(2) === 0,
     interruptions,
     rollbackFrom: isRolledBack ? 1 + random.below(count) : undefined,
-    keyCount: random.pick(setting.versions.from === 'slotscope' ? [500, 1000, 2000] : [500, 500, 2000, 2000, 4000, 12_000]),
+    keyCount: random.pick(
+      setting.versions.from === 'slotscope' ? [500, 1000, 2000] : [500, 500, 2000, 2000, 4000, 12_000],
+    ),
     writerCount: isBlindAfterFailover(setting, interruptions) ? 0 : random.below(4),
   }
 }
@@ -65,8 +76,17 @@ export function drawRun(seed: number): Draw {
 function drawSetting(seed: number): Setting {
   const versions = drawVersions(seed, chance(seed, 1))
   // A repair may bring keys either way.
-  const operation = drawOperation(chance(seed, 2), isLoadable(versions) && isLoadable(reversed(versions)) ? [] : ['fix'])
-  return { versions, operation, replicas: drawReplicas(chance(seed, 7), operation, versions), memoryLimit: drawMemoryLimit(chance(seed, 8), operation), strays: drawStrays(chance(seed, 9), operation, versions) }
+  const operation = drawOperation(
+    chance(seed, 2),
+    isLoadable(versions) && isLoadable(reversed(versions)) ? [] : ['fix'],
+  )
+  return {
+    versions,
+    operation,
+    replicas: drawReplicas(chance(seed, 7), operation, versions),
+    memoryLimit: drawMemoryLimit(chance(seed, 8), operation),
+    strays: drawStrays(chance(seed, 9), operation, versions),
+  }
 }
 
 /** Not those that cost keys whatever trib does. */
@@ -80,7 +100,10 @@ function isHarmless(kind: InterruptionKind, setting: Setting): boolean {
 
 /** Valkey and the newest Redis delete keys of slots that others own when they start, or take over: what a repair was to bring back is gone then, whoever repairs. */
 function losesStrays({ versions: { from, to }, operation, strays }: Setting): boolean {
-  return (operation.name === 'fix' || strays !== undefined) && [from, to].some((kind) => isValkey(kind) || NEWEST_KINDS.includes(kind))
+  return (
+    (operation.name === 'fix' || strays !== undefined) &&
+    [from, to].some((kind) => isValkey(kind) || NEWEST_KINDS.includes(kind))
+  )
 }
 
 /**
@@ -88,14 +111,18 @@ function losesStrays({ versions: { from, to }, operation, strays }: Setting): bo
  * that have gone ahead until trib goes on: a client that writes meanwhile makes a second value, and nobody can say which one should live.
  * So does a repair that finds a slot without an owner in the moment of a failover.
  */
-function isBlindAfterFailover({ versions: { from, to }, operation: { name } }: Setting, interruptions: readonly Interruption[]): boolean {
+function isBlindAfterFailover(
+  { versions: { from, to }, operation: { name } }: Setting,
+  interruptions: readonly Interruption[],
+): boolean {
   return interruptions.some((one) => one.kind === 'failover') && (name === 'fix' || !isValkey(from) || !isValkey(to))
 }
 
 function drawInterruption(random: Seeded, setting: Setting): Interruption {
   const { source, target } = setting.operation
   const kind = random.pick(INTERRUPTION_KINDS.filter((one) => isHarmless(one, setting)))
-  const node = kind === 'full' ? target : kind === 'failover' && target > 2 ? source : random.pick([source, source, target])
+  const node =
+    kind === 'full' ? target : kind === 'failover' && target > 2 ? source : random.pick([source, source, target])
   // As often within the first ten commands as between the hundredth and the thousandth.
   const afterCommands = Math.ceil(10 ** (random.below(3000) / 1000))
   return { kind, afterCommands, node, isHasty: random.below(4) === 0 }

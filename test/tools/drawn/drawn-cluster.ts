@@ -42,12 +42,20 @@ export class DrawnCluster {
   /** Its servers run, and know nothing of each other yet. */
   static async start(draw: Draw): Promise<DrawnCluster> {
     const { versions, operation } = draw
-    const primaries = Array.from({ length: PRIMARIES + (operation.name === 'grow' ? 1 : 0) }, (_, index) => (index === operation.source ? versions.from : versions.to))
-    const kinds = [...primaries, ...replicatedIndexes(draw).map((index) => (operation.name === 'failover' ? versions.to : primaries[index]!))]
+    const primaries = Array.from({ length: PRIMARIES + (operation.name === 'grow' ? 1 : 0) }, (_, index) =>
+      index === operation.source ? versions.from : versions.to,
+    )
+    const kinds = [
+      ...primaries,
+      ...replicatedIndexes(draw).map((index) => (operation.name === 'failover' ? versions.to : primaries[index]!)),
+    ]
     const ports = await freePorts(kinds.length)
-    const nodes = await Promise.all(ports.map((port, index) => startNode(kinds[index]!, port, clusterArguments(versions))))
+    const nodes = await Promise.all(
+      ports.map((port, index) => startNode(kinds[index]!, port, clusterArguments(versions))),
+    )
     const ids = await Promise.all(nodes.map((node) => node.text('cluster', 'myid')))
-    const standalone = operation.name === 'import' ? await startNode(versions.from, (await freePorts(1))[0]!, SAVING) : undefined
+    const standalone =
+      operation.name === 'import' ? await startNode(versions.from, (await freePorts(1))[0]!, SAVING) : undefined
     return new DrawnCluster(draw, nodes, ids, standalone)
   }
 
@@ -59,9 +67,13 @@ export class DrawnCluster {
   /** Replicas that are not to have synced are kept from it. */
   async attachReplicas(): Promise<void> {
     for (const { replica, primary, primaryId } of this.replications()) {
-      if (this.draw.replicas === 'delayed') await primary.call('config', 'set', 'repl-diskless-sync-delay', SYNC_DELAY_SECONDS)
+      if (this.draw.replicas === 'delayed')
+        await primary.call('config', 'set', 'repl-diskless-sync-delay', SYNC_DELAY_SECONDS)
       if (this.draw.replicas === 'locked out') await replica.call('config', 'set', 'masterauth', 'wrong')
-      await until(`node ${replica.port} replicates`, async () => (await replica.text('cluster', 'replicate', primaryId)) === 'OK')
+      await until(
+        `node ${replica.port} replicates`,
+        async () => (await replica.text('cluster', 'replicate', primaryId)) === 'OK',
+      )
     }
     if (!isUnsynced(this.draw.replicas)) await this.untilSynced()
     await until('all know the replicas', async () => {
@@ -80,8 +92,14 @@ export class DrawnCluster {
 
   /** All that can load their primaries' data. */
   async untilSynced(): Promise<void> {
-    for (const { replica } of this.replications().filter((one) => isLoadable({ from: one.primary.kind, to: one.replica.kind }))) {
-      await until(`replica ${replica.port} has its primary's data`, async () => (await replica.text('info', 'replication')).includes('master_link_status:up'), 20_000)
+    for (const { replica } of this.replications().filter((one) =>
+      isLoadable({ from: one.primary.kind, to: one.replica.kind }),
+    )) {
+      await until(
+        `replica ${replica.port} has its primary's data`,
+        async () => (await replica.text('info', 'replication')).includes('master_link_status:up'),
+        20_000,
+      )
     }
   }
 
@@ -89,9 +107,16 @@ export class DrawnCluster {
   async limitMemory(): Promise<void> {
     const { memoryLimit, operation } = this.draw
     if (memoryLimit === undefined) return
-    for (const node of this.nodes.slice(0, operation.name === 'grow' ? PRIMARIES + 1 : PRIMARIES).filter((_, index) => index !== operation.source)) {
+    for (const node of this.nodes
+      .slice(0, operation.name === 'grow' ? PRIMARIES + 1 : PRIMARIES)
+      .filter((_, index) => index !== operation.source)) {
       await node.call('config', 'set', 'maxmemory-policy', memoryLimit.policy)
-      await node.call('config', 'set', 'maxmemory', (await memoryFigure(node, 'used_memory')) + (memoryLimit.isTight ? TIGHT_ROOM_BYTES : AMPLE_ROOM_BYTES))
+      await node.call(
+        'config',
+        'set',
+        'maxmemory',
+        (await memoryFigure(node, 'used_memory')) + (memoryLimit.isTight ? TIGHT_ROOM_BYTES : AMPLE_ROOM_BYTES),
+      )
     }
   }
 
@@ -100,7 +125,8 @@ export class DrawnCluster {
     const complaints: string[] = []
     for (const node of this.living()) {
       const [usedBytes, mostBytes] = [await memoryFigure(node, 'used_memory'), await memoryFigure(node, 'maxmemory')]
-      if (mostBytes > 0 && usedBytes > mostBytes + TIGHT_ROOM_BYTES) complaints.push(`node ${node.port} uses ${usedBytes} bytes, with a maxmemory of ${mostBytes}`)
+      if (mostBytes > 0 && usedBytes > mostBytes + TIGHT_ROOM_BYTES)
+        complaints.push(`node ${node.port} uses ${usedBytes} bytes, with a maxmemory of ${mostBytes}`)
       await node.call('config', 'set', 'maxmemory', 0)
     }
     return complaints
@@ -135,7 +161,11 @@ export class DrawnCluster {
       await before.crash()
       this.nodes[index] = await startNode(before.kind, before.port, clusterArguments(this.draw.versions), before.folder)
     })()
-    this.restarts.push(restarting.catch((error: unknown) => this.failures.push(`node ${before.port} did not come back: ${String(error)}`)))
+    this.restarts.push(
+      restarting.catch((error: unknown) =>
+        this.failures.push(`node ${before.port} did not come back: ${String(error)}`),
+      ),
+    )
   }
 
   /** A replica takes over, having all its primary has. */
@@ -157,33 +187,52 @@ export class DrawnCluster {
   async cutTrib(): Promise<void> {
     for (const node of this.nodes) {
       const list = await node.text('client', 'list')
-      for (const [, id] of list.matchAll(/^id=(\d+) .*name=slotscope-trib:/gm)) await node.call('client', 'kill', 'id', id!)
+      for (const [, id] of list.matchAll(/^id=(\d+) .*name=slotscope-trib:/gm))
+        await node.call('client', 'kill', 'id', id!)
     }
   }
 
   /** Every restarted node is back, and none that was made full is so any more. */
   async mend(): Promise<void> {
     await Promise.all(this.restarts.splice(0))
-    for (const node of this.nodes.filter((one, index) => this.filled.has(index) && isAlive(one))) await node.call('config', 'set', 'maxmemory', 0)
+    for (const node of this.nodes.filter((one, index) => this.filled.has(index) && isAlive(one)))
+      await node.call('config', 'set', 'maxmemory', 0)
     this.filled.clear()
   }
 
   /** Waits for the cluster to be ok again, as far as it can be without anybody's help. */
   async untilCalm(): Promise<void> {
     const members = this.living().filter((node) => node !== this.standalone)
-    await until('the cluster is calm', async () => (await Promise.all(members.map(isCalm))).every(Boolean), CALM_MS).catch(() => undefined)
+    await until(
+      'the cluster is calm',
+      async () => (await Promise.all(members.map(isCalm))).every(Boolean),
+      CALM_MS,
+    ).catch(() => undefined)
   }
 
   /** What became of nodes that nobody ended. */
   downs(): string[] {
-    const ended = this.all.filter((node) => !isAlive(node)).map((node) => `node ${node.port} is down: ${node.process.output().slice(-3000)}`)
+    const ended = this.all
+      .filter((node) => !isAlive(node))
+      .map((node) => `node ${node.port} is down: ${node.process.output().slice(-3000)}`)
     return [...this.failures, ...ended]
   }
 
   /** What its nodes wrote about who is alive and who leads. */
   logs(): string {
     const telling = /fail|elect|epoch|promot|manual|slot|sync|master|primary|replica/i
-    return this.nodes.map(({ port, process }) => [`node ${port}`, ...process.output().split('\n').filter((line) => telling.test(line)).slice(-LOG_LINES)].join('\n')).join('\n')
+    return this.nodes
+      .map(({ port, process }) =>
+        [
+          `node ${port}`,
+          ...process
+            .output()
+            .split('\n')
+            .filter((line) => telling.test(line))
+            .slice(-LOG_LINES),
+        ].join('\n'),
+      )
+      .join('\n')
   }
 
   living(): TestNode[] {
@@ -201,7 +250,11 @@ export class DrawnCluster {
 
   /** As they were drawn. */
   private replications(): { readonly replica: TestNode; readonly primary: TestNode; readonly primaryId: string }[] {
-    return replicatedIndexes(this.draw).map((index, i, all) => ({ replica: this.nodes.at(i - all.length)!, primary: this.nodes[index]!, primaryId: this.ids[index]! }))
+    return replicatedIndexes(this.draw).map((index, i, all) => ({
+      replica: this.nodes.at(i - all.length)!,
+      primary: this.nodes[index]!,
+      primaryId: this.ids[index]!,
+    }))
   }
 
   private async join(members: readonly TestNode[], slotCounts: readonly number[]): Promise<void> {
@@ -212,18 +265,29 @@ export class DrawnCluster {
     }
     for (const [index, node] of members.entries()) await node.call('cluster', 'set-config-epoch', index + 1)
     // Each meets each: gossip takes seconds.
-    for (const [index, node] of members.entries()) for (const { port } of members.slice(index + 1)) await node.call('cluster', 'meet', '127.0.0.1', port)
-    await until('all know each other', async () => {
-      const infos = await Promise.all(members.map((node) => node.text('cluster', 'info')))
-      return infos.every((info) => info.includes('cluster_state:ok') && info.includes(`cluster_known_nodes:${members.length}\r`))
-    }, 20_000)
+    for (const [index, node] of members.entries())
+      for (const { port } of members.slice(index + 1)) await node.call('cluster', 'meet', '127.0.0.1', port)
+    await until(
+      'all know each other',
+      async () => {
+        const infos = await Promise.all(members.map((node) => node.text('cluster', 'info')))
+        return infos.every(
+          (info) => info.includes('cluster_state:ok') && info.includes(`cluster_known_nodes:${members.length}\r`),
+        )
+      },
+      20_000,
+    )
   }
 }
 
 /** A node that is alone, or knows of slots that nobody serves, waits for nothing. */
 async function isCalm(node: TestNode): Promise<boolean> {
   const info = await node.text('cluster', 'info')
-  return info.includes('cluster_state:ok') || info.includes('cluster_known_nodes:1\r') || !info.includes('cluster_slots_assigned:16384')
+  return (
+    info.includes('cluster_state:ok') ||
+    info.includes('cluster_known_nodes:1\r') ||
+    !info.includes('cluster_slots_assigned:16384')
+  )
 }
 
 /** Of the primaries that have a replica. */
@@ -238,7 +302,18 @@ async function memoryFigure(node: TestNode, name: string): Promise<number> {
 
 function clusterArguments(versions: Versions): string[] {
   const databases = commonDatabases(versions) > 1 ? ['--cluster-databases', String(commonDatabases(versions))] : []
-  return ['--cluster-enabled', 'yes', '--cluster-node-timeout', String(NODE_TIMEOUT_MS), '--repl-diskless-sync', 'yes', '--repl-diskless-sync-delay', '0', ...SAVING, ...databases]
+  return [
+    '--cluster-enabled',
+    'yes',
+    '--cluster-node-timeout',
+    String(NODE_TIMEOUT_MS),
+    '--repl-diskless-sync',
+    'yes',
+    '--repl-diskless-sync-delay',
+    '0',
+    ...SAVING,
+    ...databases,
+  ]
 }
 
 function isAlive({ process: { child } }: TestNode): boolean {

@@ -8,7 +8,11 @@ export const DRAWN_KINDS: readonly ServerKind[] = ['slotscope', ...ALL_REAL_KIND
 /** By the last digit of the seed, so that any ten seeds in a row have three runs on the newest Redis alone and four on two versions. */
 const TURNS = ['newest', 'mixed', 'other', 'mixed', 'newest', 'other', 'mixed', 'newest', 'mixed', 'other'] as const
 /** Also two that write the same version of DUMP: with the same types, and with one type more. */
-const PAIRS: readonly Versions[] = [...UPGRADES, { from: 'valkey-9.0', to: 'valkey-9' }, { from: 'redis-7.4', to: 'redis-8' }]
+const PAIRS: readonly Versions[] = [
+  ...UPGRADES,
+  { from: 'valkey-9.0', to: 'valkey-9' },
+  { from: 'redis-7.4', to: 'redis-8' },
+]
 
 /** `delayed`: its primary waits for more replicas before it sends its data; `locked out`: it has a wrong password for its primary. */
 export type Replicas = 'none' | 'synced' | 'delayed' | 'locked out'
@@ -37,7 +41,11 @@ export function drawVersions(seed: number, random: Seeded): Versions {
 export function drawReplicas(random: Seeded, { name }: DrawnOperation, versions: Versions): Replicas {
   // Such a replica exits in its first sync, whatever trib does, unless that comes before the keys.
   if (name === 'failover' && exitsAsReplica(versions)) return 'synced'
-  return random.pick<Replicas>(name === 'failover' ? ['synced', 'delayed', 'locked out'] : ['none', 'none', 'none', 'none', 'synced', 'synced', 'synced', 'synced', 'delayed', 'locked out'])
+  return random.pick<Replicas>(
+    name === 'failover'
+      ? ['synced', 'delayed', 'locked out']
+      : ['none', 'none', 'none', 'none', 'synced', 'synced', 'synced', 'synced', 'delayed', 'locked out'],
+  )
 }
 
 export function isUnsynced(replicas: Replicas): boolean {
@@ -50,7 +58,11 @@ export function drawMemoryLimit(random: Seeded, { name }: DrawnOperation): Memor
 }
 
 /** Only where their owner can load them: else no repair could bring them back. */
-export function drawStrays(random: Seeded, { name, source, target }: DrawnOperation, versions: Versions): Strays | undefined {
+export function drawStrays(
+  random: Seeded,
+  { name, source, target }: DrawnOperation,
+  versions: Versions,
+): Strays | undefined {
   if (name === 'fix' || name === 'import' || random.below(4) > 0) return undefined
   const other = name === 'grow' ? 1 : target
   const atOther = isLoadable(reversed(versions)) ? [{ holder: other, owner: source }] : []

@@ -59,17 +59,53 @@ export async function runDrawn(draw: Draw): Promise<DrawnResult> {
     await runs.lift('unsynced replica')
     const writes = await lab.stopWriters()
     const downs = cluster.downs()
-    const unrest = downs.length > 0 ? [] : [...(await disagreements(draw, cluster, (one) => runs.check(one))), ...(await findHiddenKeys(cluster))]
+    const unrest =
+      downs.length > 0
+        ? []
+        : [...(await disagreements(draw, cluster, (one) => runs.check(one))), ...(await findHiddenKeys(cluster))]
     const openSlots = await findOpenSlots(cluster)
     const isPartial = runs.isTakenBack || stuck !== undefined
     const differences = await lab.differences(isPartial)
     const lacking = await lab.lackingLibraries(isPartial)
     const isLoss = lacking.length > 0 || differences.some(({ kind }) => kind !== 'came back')
-    const complaints = [...(stuck === undefined ? [] : [stuck]), ...runs.complaints, ...verificationComplaints(runs.runs, isLoss), ...lacking, ...lab.complaints(), ...unrest]
-    return { draw, runs: runs.runs, refusals: runs.refusals, journals: runs.journals(), logs: cluster.logs(), keyCount: lab.keyCount, writes, downs, complaints, openSlots, differences, durationMs: performance.now() - startedAt }
+    const complaints = [
+      ...(stuck === undefined ? [] : [stuck]),
+      ...runs.complaints,
+      ...verificationComplaints(runs.runs, isLoss),
+      ...lacking,
+      ...lab.complaints(),
+      ...unrest,
+    ]
+    return {
+      draw,
+      runs: runs.runs,
+      refusals: runs.refusals,
+      journals: runs.journals(),
+      logs: cluster.logs(),
+      keyCount: lab.keyCount,
+      writes,
+      downs,
+      complaints,
+      openSlots,
+      differences,
+      durationMs: performance.now() - startedAt,
+    }
   } catch (error) {
     const complaints = [`it could not be carried out: ${error instanceof Error ? error.stack! : String(error)}`]
-    return { draw, runs: runs.runs, refusals: runs.refusals, journals: runs.journals(), logs: cluster.logs(), keyCount: lab.keyCount, writes: 0, downs: cluster.downs(), complaints, openSlots: [], differences: [], durationMs: performance.now() - startedAt }
+    return {
+      draw,
+      runs: runs.runs,
+      refusals: runs.refusals,
+      journals: runs.journals(),
+      logs: cluster.logs(),
+      keyCount: lab.keyCount,
+      writes: 0,
+      downs: cluster.downs(),
+      complaints,
+      openSlots: [],
+      differences: [],
+      durationMs: performance.now() - startedAt,
+    }
   } finally {
     await lab.close()
     runs.remove()
@@ -98,13 +134,32 @@ class DataLab {
 
   async fill(): Promise<void> {
     const { operation, seed, versions, strays, hasLibrary } = this.draw
-    const ownerOf = (slot: number): number => operation.slotCounts.findLastIndex((_, index) => slot >= this.firstSlotOf(index))
-    const ofSource = [...this.drawKeys(4, versions.from), ...(operation.name === 'import' ? [] : this.ballast(operation.source))]
+    const ownerOf = (slot: number): number =>
+      operation.slotCounts.findLastIndex((_, index) => slot >= this.firstSlotOf(index))
+    const ofSource = [
+      ...this.drawKeys(4, versions.from),
+      ...(operation.name === 'import' ? [] : this.ballast(operation.source)),
+    ]
     const ofOthers = versions.from === versions.to ? ofSource : this.drawKeys(4, versions.to)
-    this.expected = await this.seen([0, 1, 2], (servers) => Promise.all(servers.map((server, index) => server.write((index === operation.source ? ofSource : ofOthers).filter(({ slot }) => ownerOf(slot) === index)))))
+    this.expected = await this.seen([0, 1, 2], (servers) =>
+      Promise.all(
+        servers.map((server, index) =>
+          server.write(
+            (index === operation.source ? ofSource : ofOthers).filter(({ slot }) => ownerOf(slot) === index),
+          ),
+        ),
+      ),
+    )
     if (hasLibrary) await loadLibrary(this.cluster.nodes.slice(0, 3), OWN_LIBRARY)
     if (operation.name === 'fix') await breakSlots(chance(seed, 6), this.cluster, this.slots())
-    if (strays !== undefined) for (const [id, state] of await leaveStrays(chance(seed, 6), this.cluster, strays, this.firstSlotsOf(strays.owner))) this.expected.set(id, state)
+    if (strays !== undefined)
+      for (const [id, state] of await leaveStrays(
+        chance(seed, 6),
+        this.cluster,
+        strays,
+        this.firstSlotsOf(strays.owner),
+      ))
+        this.expected.set(id, state)
     if (this.cluster.standalone !== undefined) await this.fillStandalone([...ofSource, ...ofOthers])
   }
 
@@ -114,17 +169,28 @@ class DataLab {
     if (!hasLibrary) return []
     // A replica has only what its primary could have.
     const own = operation.name === 'failover' && !hasFunctions(versions.from) ? [] : [OWN_LIBRARY]
-    const names = [...own, ...(operation.name === 'import' && hasFunctions(versions.from) && !isPartial ? [IMPORTED_LIBRARY] : [])]
+    const names = [
+      ...own,
+      ...(operation.name === 'import' && hasFunctions(versions.from) && !isPartial ? [IMPORTED_LIBRARY] : []),
+    ]
     const primaries = await this.cluster.primaries()
     const states = await ownStates(primaries)
     const serving = primaries.filter((_, i) => states[i]!.split(' ').length > 2)
-    return (await Promise.all(serving.map(async (node) => (await missingLibraries(node, names)).map((name) => `node ${node.port} lacks the function library ${name}`)))).flat()
+    return (
+      await Promise.all(
+        serving.map(async (node) =>
+          (await missingLibraries(node, names)).map((name) => `node ${node.port} lacks the function library ${name}`),
+        ),
+      )
+    ).flat()
   }
 
   startWriters(): void {
     const ports = this.cluster.nodes.slice(0, 3).map(({ port }) => port)
-    for (let i = 0; i < this.draw.writerCount; i++) this.writers.push(new Writer(ports, i, this.draw.seed, this.slots()))
-    if (this.draw.operation.importManner?.way === 'live') this.sourceWriter = new Writer(this.cluster.standalone!.port, this.writers.length, this.draw.seed, this.slots())
+    for (let i = 0; i < this.draw.writerCount; i++)
+      this.writers.push(new Writer(ports, i, this.draw.seed, this.slots()))
+    if (this.draw.operation.importManner?.way === 'live')
+      this.sourceWriter = new Writer(this.cluster.standalone!.port, this.writers.length, this.draw.seed, this.slots())
     for (const writer of this.allWriters) writer.start()
   }
 
@@ -152,11 +218,19 @@ class DataLab {
     const source = standalone === undefined ? [] : [new ServerData(standalone.port)]
     try {
       const own = new Map([...this.expected, ...written])
-      if (way === undefined || (way === 'move' && replaces === false)) return compareKeys(new Map([...own, ...imported]), await readServers([...servers, ...source]))
+      if (way === undefined || (way === 'move' && replaces === false))
+        return compareKeys(new Map([...own, ...imported]), await readServers([...servers, ...source]))
       const atSource = compareKeys(way === 'move' && !isPartial ? new Map() : imported, await readServers(source))
-      const inCluster = compareKeys(isPartial ? own : new Map([...own, ...imported]), await readServers(servers), way === 'copy' ? imported : undefined)
+      const inCluster = compareKeys(
+        isPartial ? own : new Map([...own, ...imported]),
+        await readServers(servers),
+        way === 'copy' ? imported : undefined,
+      )
       // A rollback leaves the copies of keys that the source has deleted or shortened since, as it can't tell that from a loss.
-      return [...atSource, ...inCluster.filter(({ text }) => !(isPartial && this.sourceWriter?.isNamedIn(text) === true))]
+      return [
+        ...atSource,
+        ...inCluster.filter(({ text }) => !(isPartial && this.sourceWriter?.isNamedIn(text) === true)),
+      ]
     } finally {
       for (const server of [...servers, ...source]) server.close()
     }
@@ -171,7 +245,10 @@ class DataLab {
   }
 
   /** What servers hold once something was written to them. */
-  private async seen(indexes: readonly number[], write: (servers: readonly ServerData[]) => Promise<unknown>): Promise<Map<string, KeyState>> {
+  private async seen(
+    indexes: readonly number[],
+    write: (servers: readonly ServerData[]) => Promise<unknown>,
+  ): Promise<Map<string, KeyState>> {
     const servers = indexes.map((index) => this.serverAt(this.cluster.nodes[index]!.port))
     try {
       await write(servers)
@@ -184,8 +261,13 @@ class DataLab {
   /** Other names than those of the cluster, unless the import is to replace. */
   private async fillStandalone(others: readonly PeopleKey[]): Promise<void> {
     const taken = new Set(others.map(({ name }) => keyId(name)))
-    const keys = [...this.drawKeys(5, this.draw.versions.from), ...this.ballast(this.draw.operation.target)].filter(({ name }) => !taken.has(keyId(name))).map((key) => ({ ...key, database: 0 }))
-    const shared = this.draw.operation.importManner?.replaces === true ? others.filter(({ database }, i) => database === 0 && i % SHARED_EVERY === 0) : []
+    const keys = [...this.drawKeys(5, this.draw.versions.from), ...this.ballast(this.draw.operation.target)]
+      .filter(({ name }) => !taken.has(keyId(name)))
+      .map((key) => ({ ...key, database: 0 }))
+    const shared =
+      this.draw.operation.importManner?.replaces === true
+        ? others.filter(({ database }, i) => database === 0 && i % SHARED_EVERY === 0)
+        : []
     const namesakes = shared.map((key): PeopleKey => ({ ...key, commands: [['SET', key.name, 'of the source']] }))
     const server = new ServerData(this.cluster.standalone!.port)
     await server.write([...new Map([...keys, ...namesakes].map((key) => [keyId(key.name), key])).values()])
@@ -196,7 +278,13 @@ class DataLab {
 
   private drawKeys(question: number, kind: ServerKind): PeopleKey[] {
     const { versions, seed, keyCount } = this.draw
-    return drawPeopleKeys(chance(seed, question), { slots: this.slots(), databases: commonDatabases(versions), ...newestData(kind), nowMs: Date.now(), keyCount })
+    return drawPeopleKeys(chance(seed, question), {
+      slots: this.slots(),
+      databases: commonDatabases(versions),
+      ...newestData(kind),
+      nowMs: Date.now(),
+      keyCount,
+    })
   }
 
   /** More than a tight target has room for, in the first slots of a primary. */

@@ -22,10 +22,17 @@ const MOST_SEED = 1_000_000_000
 const LINES_SHOWN = 8
 const MOST_PASSED_OVER = 100_000
 
-const values = readScriptOptions(USAGE, { runs: { type: 'string' }, seed: { type: 'string', multiple: true }, only: { type: 'string', default: '' }, jobs: { type: 'string', default: '6' } })
+const values = readScriptOptions(USAGE, {
+  runs: { type: 'string' },
+  seed: { type: 'string', multiple: true },
+  only: { type: 'string', default: '' },
+  jobs: { type: 'string', default: '6' },
+})
 const runCount = wholeNumber(values.runs ?? (values.seed === undefined ? '10' : '1'), '--runs', USAGE, 1)
 const jobs = wholeNumber(values.jobs, '--jobs', USAGE, 1)
-const firstSeeds = values.seed?.map((seed) => wholeNumber(seed, '--seed', USAGE)) ?? [Math.floor(Math.random() * MOST_SEED)]
+const firstSeeds = values.seed?.map((seed) => wholeNumber(seed, '--seed', USAGE)) ?? [
+  Math.floor(Math.random() * MOST_SEED),
+]
 if (DRAWN_KINDS.some((kind) => isKindMissing(kind, 'a seed draws from all kinds of servers'))) process.exit(1)
 
 function drawsFrom(firstSeed: number): Draw[] {
@@ -44,7 +51,13 @@ function keep(result: DrawnResult): void {
   const file = join(FOLDER, `${result.draw.seed}.txt`)
   const text = failureText(result)
   writeFileSync(file, `${resultLine(result)}\n${text}`)
-  process.stdout.write(`${text.split('\n').slice(0, LINES_SHOWN).map((line) => `    ${line.slice(0, 300)}\n`).join('')}    all of it: ${file}\n`)
+  process.stdout.write(
+    `${text
+      .split('\n')
+      .slice(0, LINES_SHOWN)
+      .map((line) => `    ${line.slice(0, 300)}\n`)
+      .join('')}    all of it: ${file}\n`,
+  )
 }
 
 const results = await mapAtOnce(firstSeeds.flatMap(drawsFrom), jobs, async (draw) => {

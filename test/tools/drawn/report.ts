@@ -14,16 +14,34 @@ const MOST_OUTPUT = 4000
 /** A run in a line: what was drawn, and how it came out. */
 export function resultLine(result: DrawnResult): string {
   const { draw, keyCount, writes, durationMs, differences, openSlots, downs, complaints } = result
-  const counts = [...DIFFERENCE_KINDS.map((kind) => [countOf(differences, kind), kind] as const), [openSlots.length, 'open slots'] as const, [downs.length, 'down'] as const, [complaints.length, 'complaints'] as const]
-  const outcome = isWell(result) ? 'ok' : `FAILED: ${counts.filter(([count]) => count > 0).map(([count, what]) => `${count} ${what}`).join(', ')}`
+  const counts = [
+    ...DIFFERENCE_KINDS.map((kind) => [countOf(differences, kind), kind] as const),
+    [openSlots.length, 'open slots'] as const,
+    [downs.length, 'down'] as const,
+    [complaints.length, 'complaints'] as const,
+  ]
+  const outcome = isWell(result)
+    ? 'ok'
+    : `FAILED: ${counts
+        .filter(([count]) => count > 0)
+        .map(([count, what]) => `${count} ${what}`)
+        .join(', ')}`
   return `${drawLine(draw, result.runs)}, ${keyCount} keys, ${writes} writes, ${(durationMs / 1000).toFixed(1)} s: ${outcome}${result.refusals.map((hazard) => `; refused: ${hazard}`).join('')}`
 }
 
 /** What was drawn; of the interruptions only those that came about, once there are runs. */
 export function drawLine(draw: Draw, runs?: readonly TribRun[]): string {
   const { seed, versions, operation, rollbackFrom, interruptions } = draw
-  const struck = runs?.flatMap(({ interruption, wasStruck }) => (interruption !== undefined && wasStruck ? [interruption] : [])) ?? interruptions
-  return [`seed ${seed}: ${versionsName(versions)}`, ...settingWords(draw), operationText(operation), ...struck.map(interruptionText), ...(rollbackFrom === undefined ? [] : ['rollback'])].join(', ')
+  const struck =
+    runs?.flatMap(({ interruption, wasStruck }) => (interruption !== undefined && wasStruck ? [interruption] : [])) ??
+    interruptions
+  return [
+    `seed ${seed}: ${versionsName(versions)}`,
+    ...settingWords(draw),
+    operationText(operation),
+    ...struck.map(interruptionText),
+    ...(rollbackFrom === undefined ? [] : ['rollback']),
+  ].join(', ')
 }
 
 function operationText({ name, importManner }: Draw['operation']): string {
@@ -33,7 +51,9 @@ function operationText({ name, importManner }: Draw['operation']): string {
 function settingWords({ replicas, memoryLimit, strays, hasLibrary }: Draw): string[] {
   return [
     ...(replicas === 'none' ? [] : [`${replicas} replicas`]),
-    ...(memoryLimit === undefined ? [] : [`${memoryLimit.isTight ? 'nearly full' : 'ample room'} with ${memoryLimit.policy}`]),
+    ...(memoryLimit === undefined
+      ? []
+      : [`${memoryLimit.isTight ? 'nearly full' : 'ample room'} with ${memoryLimit.policy}`]),
     ...(strays === undefined ? [] : [`stray keys at node ${strays.holder}`]),
     ...(hasLibrary ? ['functions'] : []),
   ]
@@ -41,7 +61,8 @@ function settingWords({ replicas, memoryLimit, strays, hasLibrary }: Draw): stri
 
 /** The sums of all runs. */
 export function summaryLines(results: readonly DrawnResult[]): string[] {
-  const sum = (count: (result: DrawnResult) => number | boolean): number => results.reduce((total, result) => total + Number(count(result)), 0)
+  const sum = (count: (result: DrawnResult) => number | boolean): number =>
+    results.reduce((total, result) => total + Number(count(result)), 0)
   const failed = results.filter((result) => !isWell(result)).map(({ draw }) => draw.seed)
   return [
     `${sum(({ draw: { versions } }) => !isMixed(versions) && NEWEST_KINDS.includes(versions.from))} runs on Redis 8.6 or 8.8 alone, ${sum(({ draw }) => isMixed(draw.versions))} on mixed versions`,
@@ -61,13 +82,28 @@ export function failureText(result: DrawnResult): string {
   const { differences, openSlots, downs, complaints, runs, journals, logs } = result
   const found = DIFFERENCE_KINDS.flatMap((kind) => {
     const ones = differences.filter((one) => one.kind === kind)
-    return ones.length === 0 ? [] : [`${ones.length} ${kind}:`, ...ones.slice(0, MOST_NAMED).map(({ text }) => `  ${text}`)]
+    return ones.length === 0
+      ? []
+      : [`${ones.length} ${kind}:`, ...ones.slice(0, MOST_NAMED).map(({ text }) => `  ${text}`)]
   })
   const said = runs.map(({ argv, interruption, wasStruck, durationMs, finished: { code, stdout, stderr } }) => {
-    const how = interruption === undefined ? 'undisturbed' : `${interruptionText(interruption)}${wasStruck ? '' : ', not reached'}`
+    const how =
+      interruption === undefined
+        ? 'undisturbed'
+        : `${interruptionText(interruption)}${wasStruck ? '' : ', not reached'}`
     return `--- trib ${argv.join(' ')} (${how}), ${(durationMs / 1000).toFixed(1)} s, exit ${code}\n${shortened(stdout)}${stderr}`
   })
-  return [...found, ...openSlots.map((one) => `open: ${one}`), ...downs, ...complaints, ...said, '--- journals', journals, '--- logs', logs].join('\n')
+  return [
+    ...found,
+    ...openSlots.map((one) => `open: ${one}`),
+    ...downs,
+    ...complaints,
+    ...said,
+    '--- journals',
+    journals,
+    '--- logs',
+    logs,
+  ].join('\n')
 }
 
 function shortened(text: string): string {

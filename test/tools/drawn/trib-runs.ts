@@ -63,7 +63,8 @@ export class TribRuns {
     this.lifted.add(hazard)
     if (hazard === 'no room') this.complaints.push(...(await this.cluster.liftMemoryLimits()))
     else if (hazard === 'unsynced replica') await this.cluster.letReplicasSync()
-    else if (hazard === 'unfit replica') for (const node of this.cluster.nodes) await node.call('config', 'set', 'cluster-allow-replica-migration', 'no')
+    else if (hazard === 'unfit replica')
+      for (const node of this.cluster.nodes) await node.call('config', 'set', 'cluster-allow-replica-migration', 'no')
     else if (hazard === 'stray keys') await this.repair()
   }
 
@@ -98,12 +99,13 @@ export class TribRuns {
 
   /** Until it has ended; an operation that was never begun is begun. */
   private async quietly(isRolledBack: boolean): Promise<string | undefined> {
-    for (let tries = 0; ; ) {
+    for (let tries = 0; ;) {
       await this.cluster.mend()
       await this.cluster.untilCalm()
       if (this.isOver(isRolledBack)) return undefined
       const hasHung = tries > 0 && this.runs.at(-1)!.finished.code === null
-      if (tries === QUIET_TRIES || hasHung) return `${this.unfinished() ?? 'the operation'} came to no end: ${lastWords(this.runs.at(-1)!)}`
+      if (tries === QUIET_TRIES || hasHung)
+        return `${this.unfinished() ?? 'the operation'} came to no end: ${lastWords(this.runs.at(-1)!)}`
       if (tries > 0) await new Promise((resolve) => setTimeout(resolve, BETWEEN_TRIES_MS))
       const run = await this.run(this.next(isRolledBack), undefined)
       const hazard = await this.heedRefusal(run)
@@ -130,13 +132,20 @@ export class TribRuns {
   private async heedRefusal(run: TribRun): Promise<Hazard | undefined> {
     const { argv, finished, hasChanged } = run
     if (finished.code === 0) return undefined
-    const hazard = finished.code === 1 && !says(run, 'verification failed') ? explainingHazard(this.draw, argv[0]!, errorText(finished), this.lifted) : undefined
+    const hazard =
+      finished.code === 1 && !says(run, 'verification failed')
+        ? explainingHazard(this.draw, argv[0]!, errorText(finished), this.lifted)
+        : undefined
     if (hazard === undefined) {
-      if (!this.runs.some(({ wasStruck }) => wasStruck)) this.complaints.push(`nothing explains why trib ${argv[0]!} ended with ${String(finished.code)}: ${lastWords(run)}`)
+      if (!this.runs.some(({ wasStruck }) => wasStruck))
+        this.complaints.push(
+          `nothing explains why trib ${argv[0]!} ended with ${String(finished.code)}: ${lastWords(run)}`,
+        )
       return undefined
     }
     this.refusals.push(hazard)
-    if (hasChanged === true && this.unfinished() === undefined) this.complaints.push(`trib ${argv[0]!} refused after a change, and left nothing to resume or roll back`)
+    if (hasChanged === true && this.unfinished() === undefined)
+      this.complaints.push(`trib ${argv[0]!} refused after a change, and left nothing to resume or roll back`)
     if (!isLasting(hazard)) await this.lift(hazard)
     if (hazard === 'unsynced replica') await this.cluster.untilSynced()
     return hazard
@@ -150,24 +159,37 @@ export class TribRuns {
   private next(isRolledBack: boolean): string[] {
     const operationId = this.unfinished()
     if (operationId === undefined) return this.draw.operation.argv(this.cluster.places)
-    return isRolledBack ? ['rollback', operationId] : ['resume', operationId, ...(this.draw.operation.importManner?.way === 'live' ? ['--yes'] : [])]
+    return isRolledBack
+      ? ['rollback', operationId]
+      : ['resume', operationId, ...(this.draw.operation.importManner?.way === 'live' ? ['--yes'] : [])]
   }
 
   /** What `trib resume` would list, without a process for each look. */
   private unfinished(): string | undefined {
-    return listAllJournals({ journalFolder: this.journalFolder }).find(({ outcome }) => outcome === undefined)?.header.operationId
+    return listAllJournals({ journalFolder: this.journalFolder }).find(({ outcome }) => outcome === undefined)?.header
+      .operationId
   }
 
   /** For operations that cannot be run a second time. */
   private isDoneForGood(): boolean {
-    return listAllJournals({ journalFolder: this.journalFolder }).some(({ header, outcome }) => outcome === 'done' && ['failover', 'del-node', 'shrink'].includes(header.plan.kind))
+    return listAllJournals({ journalFolder: this.journalFolder }).some(
+      ({ header, outcome }) => outcome === 'done' && ['failover', 'del-node', 'shrink'].includes(header.plan.kind),
+    )
   }
 
   private async run(argv: readonly string[], interruption: Interruption | undefined): Promise<TribRun> {
     const before = await this.cluster.states()
     const startedAt = performance.now()
     const file = join(this.home, `interrupted-${this.runs.length}`)
-    const interrupting: Record<string, string> = interruption === undefined ? {} : { NODE_OPTIONS: `--import=${PRELOAD}`, INTERRUPT_AFTER: String(interruption.afterCommands), INTERRUPT_KIND: interruption.kind, INTERRUPT_FILE: file }
+    const interrupting: Record<string, string> =
+      interruption === undefined
+        ? {}
+        : {
+            NODE_OPTIONS: `--import=${PRELOAD}`,
+            INTERRUPT_AFTER: String(interruption.afterCommands),
+            INTERRUPT_KIND: interruption.kind,
+            INTERRUPT_FILE: file,
+          }
     const running = slotscope(['trib', ...argv], { env: { ...this.env(), ...interrupting }, timeoutMs: MOST_MS })
     const acted = interruption === undefined ? Promise.resolve(false) : this.actOnce(interruption, file, running)
     const finished = await running
@@ -178,7 +200,8 @@ export class TribRuns {
       await this.cluster.untilCalm()
     }
     const after = await this.cluster.states()
-    const differ = (told: (states: readonly string[]) => string): boolean | undefined => (before === undefined || after === undefined ? undefined : told(before) !== told(after))
+    const differ = (told: (states: readonly string[]) => string): boolean | undefined =>
+      before === undefined || after === undefined ? undefined : told(before) !== told(after)
     const hasChanged = differ(String)
     const hasMoved = argv[0] === 'import' || argv[0] === 'failover' || differ(shareOfSlots) === true
     this.runs.push({ argv, interruption, wasStruck, finished, hasChanged, hasMoved, durationMs })
@@ -212,7 +235,20 @@ export class TribRuns {
 
 /** Which slots go together, whoever has them: a replica that takes over by itself changes nothing of that. */
 function shareOfSlots(states: readonly string[]): string {
-  return [...new Set(states.map((state) => state.split(' ').slice(2).filter((word) => !word.startsWith('[')).join(' ')))].filter((slots) => slots !== '').sort().join('\n')
+  return [
+    ...new Set(
+      states.map((state) =>
+        state
+          .split(' ')
+          .slice(2)
+          .filter((word) => !word.startsWith('['))
+          .join(' '),
+      ),
+    ),
+  ]
+    .filter((slots) => slots !== '')
+    .sort()
+    .join('\n')
 }
 
 /** From the first error on: a plan may speak of memory and versions, too. */

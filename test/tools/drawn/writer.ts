@@ -38,9 +38,17 @@ export class Writer {
 
   /** @param ports of a cluster's nodes, or the one of a standalone server */
   constructor(ports: readonly number[] | number, index: number, seed: number, slots: readonly number[]) {
-    this.client = typeof ports === 'number'
-      ? new Redis(ports, '127.0.0.1')
-      : clusterClient(ports.map((port) => ({ host: '127.0.0.1', port })), { redisOptions: { maxRetriesPerRequest: 3 }, slotsRefreshTimeout: 5000, clusterRetryStrategy: () => RETRY_MS })
+    this.client =
+      typeof ports === 'number'
+        ? new Redis(ports, '127.0.0.1')
+        : clusterClient(
+            ports.map((port) => ({ host: '127.0.0.1', port })),
+            {
+              redisOptions: { maxRetriesPerRequest: 3 },
+              slotsRefreshTimeout: 5000,
+              clusterRetryStrategy: () => RETRY_MS,
+            },
+          )
     this.client.on('error', () => undefined) // A node that is away is tried again; what a command says counts.
     this.random = new Seeded(seed + index)
     this.index = index
@@ -61,7 +69,12 @@ export class Writer {
 
   /** What must be there of its keys. */
   expected(): Map<string, KeyState> {
-    return new Map([...this.written].map(([name, { type, value, expiresAtMs }]) => [keyId(Buffer.from(name)), keyState(type, type === 'string' ? Buffer.from(value) : hashReply(value), expiresAtMs)]))
+    return new Map(
+      [...this.written].map(([name, { type, value, expiresAtMs }]) => [
+        keyId(Buffer.from(name)),
+        keyState(type, type === 'string' ? Buffer.from(value) : hashReply(value), expiresAtMs),
+      ]),
+    )
   }
 
   /** Whether a text begins with the quoted name of one of its keys. */
@@ -85,27 +98,42 @@ export class Writer {
     const expiresAtMs = Date.now() + 2000 + this.random.below(this.random.below(2) === 0 ? 5000 : 200_000)
     if (choice < 2) await this.delete(name)
     else if (choice < 4) await this.expire(name, expiresAtMs)
-    else if (type === 'hash') await this.change(name, ['HSET', name, 'value', value], (before) => ({ type, value, expiresAtMs: before?.expiresAtMs }))
-    else if (choice < 7) await this.change(name, ['SET', name, value, 'PXAT', expiresAtMs], () => ({ type, value, expiresAtMs }))
+    else if (type === 'hash')
+      await this.change(name, ['HSET', name, 'value', value], (before) => ({
+        type,
+        value,
+        expiresAtMs: before?.expiresAtMs,
+      }))
+    else if (choice < 7)
+      await this.change(name, ['SET', name, value, 'PXAT', expiresAtMs], () => ({ type, value, expiresAtMs }))
     else await this.change(name, ['SET', name, value], () => ({ type, value, expiresAtMs: undefined }))
     await this.lookAt(name, type)
   }
 
   private async delete(name: string): Promise<void> {
-    if (await this.send('DEL', name) !== undefined) this.written.delete(name)
+    if ((await this.send('DEL', name)) !== undefined) this.written.delete(name)
   }
 
   /** Only while it surely lives: whether a key that is just ending got a longer life could not be told. */
   private async expire(name: string, expiresAtMs: number): Promise<void> {
     const before = this.living(name)
-    if (before !== undefined && before !== 'ending') await this.change(name, ['PEXPIREAT', name, expiresAtMs], () => ({ ...before, expiresAtMs }))
+    if (before !== undefined && before !== 'ending')
+      await this.change(name, ['PEXPIREAT', name, expiresAtMs], () => ({ ...before, expiresAtMs }))
   }
 
-  private async change(name: string, command: readonly (string | number)[], after: (before: Written | undefined) => Written): Promise<void> {
+  private async change(
+    name: string,
+    command: readonly (string | number)[],
+    after: (before: Written | undefined) => Written,
+  ): Promise<void> {
     const before = this.living(name)
     if (before === 'ending') return
-    if (await this.send(...command) === undefined) return
-    if (before?.expiresAtMs !== undefined && command[0] !== 'SET' && before.expiresAtMs < Date.now() + EXPIRY_TOLERANCE_MS) {
+    if ((await this.send(...command)) === undefined) return
+    if (
+      before?.expiresAtMs !== undefined &&
+      command[0] !== 'SET' &&
+      before.expiresAtMs < Date.now() + EXPIRY_TOLERANCE_MS
+    ) {
       // It took so long that the key may have ended before: a clean end is made.
       await this.delete(name)
       return
@@ -118,7 +146,10 @@ export class Writer {
     if (before === 'ending') return
     const reply = await this.send(type === 'hash' ? 'HGET' : 'GET', name, ...(type === 'hash' ? ['value'] : []))
     if (reply === undefined || this.living(name) === 'ending' || this.living(name) !== before) return
-    if (reply !== (before?.value ?? null)) this.complaints.push(`writer ${this.index} read ${String(reply)} in place of ${before?.value ?? 'nothing'} in ${name} at ${new Date().toISOString()}`)
+    if (reply !== (before?.value ?? null))
+      this.complaints.push(
+        `writer ${this.index} read ${String(reply)} in place of ${before?.value ?? 'nothing'} in ${name} at ${new Date().toISOString()}`,
+      )
   }
 
   /** Undefined once it is surely over, or was never there. */

@@ -9,7 +9,16 @@ import { Seeded } from './seeded.ts'
 import type { FuzzTarget } from './target.ts'
 
 const LINK = -1
-const gossip = { nodeId: ID_B, ip: '127.0.0.1', port: 7001, busPort: 17001, plainPort: 0, flags: 1, pingSentSeconds: 0, pongReceivedSeconds: 0 }
+const gossip = {
+  nodeId: ID_B,
+  ip: '127.0.0.1',
+  port: 7001,
+  busPort: 17001,
+  plainPort: 0,
+  flags: 1,
+  pingSentSeconds: 0,
+  pongReceivedSeconds: 0,
+}
 
 const MESSAGES: readonly BusMessage[] = [
   { type: 'ping', header, gossip: [gossip], extensions: { hostname: 'node-1.example' } },
@@ -39,7 +48,11 @@ export function busTarget(): FuzzTarget {
       // A link that broke the protocol is cut, and the peer dials again; now and then the whole node starts anew.
       if (rejection !== undefined || fed++ % 16 === 0) framer = new MessageFramer()
       if (fed % 5000 === 0) core = openCore()
-      else if (!core.view.links.has(LINK)) core.step({ kind: 'link-accepted', linkId: LINK, localIp: '127.0.0.1', remoteIp: '127.0.0.1' }, { nowMs: 1_000_000 + fed, random })
+      else if (!core.view.links.has(LINK))
+        core.step(
+          { kind: 'link-accepted', linkId: LINK, localIp: '127.0.0.1', remoteIp: '127.0.0.1' },
+          { nowMs: 1_000_000 + fed, random },
+        )
     },
   }
 }
@@ -47,7 +60,13 @@ export function busTarget(): FuzzTarget {
 function openCore(): ClusterCore {
   const random = new Seeded(1)
   const env = { nowMs: 1_000_000, random }
-  const facts = { replicationOffset: () => 0n, primarySilenceMs: () => 0, countKeysInSlot: () => 0, keyCount: () => 0, hasSubscribers: () => true }
+  const facts = {
+    replicationOffset: () => 0n,
+    primarySilenceMs: () => 0,
+    countKeysInSlot: () => 0,
+    keyCount: () => 0,
+    hasSubscribers: () => true,
+  }
   const conf = [
     `${'a'.repeat(40)} 127.0.0.1:7000@17000 myself,master - 0 0 1 connected 0-8191`,
     `${ID_A} 127.0.0.1:7001@17001 master - 0 0 2 connected 8192-16383`,

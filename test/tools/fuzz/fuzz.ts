@@ -49,6 +49,8 @@ function feedTimed(target: FuzzTarget, input: Buffer, random: Seeded, where: str
     if (ms > HANG_MS) throw new Error(`took ${ms.toFixed(0)} ms`)
     return ms
   } catch (error) {
-    throw new FuzzFailure(`${target.name}, ${where}: ${error instanceof Error ? error.stack : String(error)}\ninput (hex): ${input.toString('hex').slice(0, 2000)}`)
+    throw new FuzzFailure(
+      `${target.name}, ${where}: ${error instanceof Error ? error.stack : String(error)}\ninput (hex): ${input.toString('hex').slice(0, 2000)}`,
+    )
   }
 }

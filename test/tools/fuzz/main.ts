@@ -11,7 +11,10 @@ const MOST_MS = 100
 /** Ten million bytes go through in pieces: what is held at one time is an input and what was read of it. */
 const MOST_MB = 400
 
-const values = readScriptOptions(USAGE, { bytes: { type: 'string', default: '10000000' }, seed: { type: 'string', default: '1' } })
+const values = readScriptOptions(USAGE, {
+  bytes: { type: 'string', default: '10000000' },
+  seed: { type: 'string', default: '1' },
+})
 const seed = wholeNumber(values.seed, '--seed', USAGE)
 const wanted = wholeNumber(values.bytes, '--bytes', USAGE, 1)
 
@@ -20,5 +23,7 @@ for (const target of targets) {
   const sizeMb = Math.round(process.memoryUsage().rss / 1024 / 1024)
   const isTooMuch = slowestMs > MOST_MS || sizeMb > MOST_MB
   if (isTooMuch) process.exitCode = 1
-  process.stdout.write(`${name}: ${bytes} bytes in ${inputs} inputs, slowest ${slowestMs.toFixed(1)} ms, process ${sizeMb} MB${isTooMuch ? ': TOO MUCH' : ''}\n`)
+  process.stdout.write(
+    `${name}: ${bytes} bytes in ${inputs} inputs, slowest ${slowestMs.toFixed(1)} ms, process ${sizeMb} MB${isTooMuch ? ': TOO MUCH' : ''}\n`,
+  )
 }

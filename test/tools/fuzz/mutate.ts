@@ -40,7 +40,11 @@ function overwrite(bytes: Buffer, random: Seeded): Buffer {
 
 function repeat(bytes: Buffer, random: Seeded): Buffer {
   const at = random.below(bytes.length + 1)
-  return Buffer.concat([bytes.subarray(0, at), bytes.subarray(Math.max(0, at - random.below(64)), at), bytes.subarray(at)])
+  return Buffer.concat([
+    bytes.subarray(0, at),
+    bytes.subarray(Math.max(0, at - random.below(64)), at),
+    bytes.subarray(at),
+  ])
 }
 
 function insert(bytes: Buffer, random: Seeded): Buffer {

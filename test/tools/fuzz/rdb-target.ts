@@ -9,17 +9,27 @@ import { StreamValue } from '../../../src-main/engine/keyspace/types/stream-valu
 import type { Value } from '../../../src-main/engine/keyspace/value.ts'
 import { PayloadReceiver } from '../../../src-main/engine/replication/payload-receiver.ts'
 import { crc64 } from '../../../src-main/engine/replication/rdb/crc64.ts'
-import { decodeDumpPayload, encodeDumpPayload, isIntactDumpPayload } from '../../../src-main/engine/replication/rdb/dump-payload.ts'
+import {
+  decodeDumpPayload,
+  encodeDumpPayload,
+  isIntactDumpPayload,
+} from '../../../src-main/engine/replication/rdb/dump-payload.ts'
 import { RdbFormatError } from '../../../src-main/engine/replication/rdb/rdb-format-error.ts'
 import { RdbReader } from '../../../src-main/engine/replication/rdb/rdb-reader.ts'
 import type { FuzzTarget } from './target.ts'
 
 const WORDS = Array.from({ length: 40 }, (_, index) => `element ${index} ${'x'.repeat(index)}`)
 const VALUES: readonly Value[] = [
-  'text', 'a'.repeat(500), '12345',
-  new ListValue(WORDS), new SetValue(WORDS), new SetValue(['1', '2', '70000']),
-  streamWithGroups(), plainStream(),
-  new HashValue(WORDS.map((word) => [word, word] as const)), new SortedSetValue(WORDS.map((word, index) => [word, index * 1.5] as const)),
+  'text',
+  'a'.repeat(500),
+  '12345',
+  new ListValue(WORDS),
+  new SetValue(WORDS),
+  new SetValue(['1', '2', '70000']),
+  streamWithGroups(),
+  plainStream(),
+  new HashValue(WORDS.map((word) => [word, word] as const)),
+  new SortedSetValue(WORDS.map((word, index) => [word, index * 1.5] as const)),
 ]
 const PAYLOADS = VALUES.map((value) => encodeDumpPayload(value))
 
@@ -36,7 +46,11 @@ function streamWithGroups(): StreamValue {
 
 function plainStream(): StreamValue {
   const stream = new StreamValue({ ...DEFAULT_ENCODING_LIMITS, streamNodeEntries: 7 })
-  for (let i = 1; i < 25; i++) stream.append({ ms: i, seq: 0 }, i % 5 === 0 ? ['other', `${i * 1000}`, 'field', 'x'.repeat(i * 5)] : ['field', `value ${i}`])
+  for (let i = 1; i < 25; i++)
+    stream.append(
+      { ms: i, seq: 0 },
+      i % 5 === 0 ? ['other', `${i * 1000}`, 'field', 'x'.repeat(i * 5)] : ['field', `value ${i}`],
+    )
   for (const ms of [3, 8, 24]) stream.delete({ ms, seq: 0 })
   stream.refreshFirstId()
   return stream
@@ -56,10 +70,17 @@ export function dumpTarget(): FuzzTarget {
 
 /** A whole file as a primary sends it, header and all. */
 export function syncTarget(): FuzzTarget {
-  const file = Buffer.concat([Buffer.from('REDIS0010\xfa\x09redis-ver\x057.0.0\xfe\x00\xfb\x0a\x00', 'latin1'), ...PAYLOADS.map(entry), Buffer.from([0xff, 0, 0, 0, 0, 0, 0, 0, 0])])
+  const file = Buffer.concat([
+    Buffer.from('REDIS0010\xfa\x09redis-ver\x057.0.0\xfe\x00\xfb\x0a\x00', 'latin1'),
+    ...PAYLOADS.map(entry),
+    Buffer.from([0xff, 0, 0, 0, 0, 0, 0, 0, 0]),
+  ])
   return {
     name: 'full synchronisation',
-    valid: [Buffer.concat([Buffer.from(`$${file.length}\r\n`), file]), Buffer.concat([Buffer.from(`$EOF:${'m'.repeat(40)}\r\n`), file, Buffer.from('m'.repeat(40))])],
+    valid: [
+      Buffer.concat([Buffer.from(`$${file.length}\r\n`), file]),
+      Buffer.concat([Buffer.from(`$EOF:${'m'.repeat(40)}\r\n`), file, Buffer.from('m'.repeat(40))]),
+    ],
     feed(input) {
       refusingIsFine(() => {
         const reader = new RdbReader()
@@ -78,7 +99,12 @@ export function syncTarget(): FuzzTarget {
 
 function entry(payload: Buffer, index: number): Buffer {
   const key = `key:${index}`
-  return Buffer.concat([payload.subarray(0, 1), Buffer.from([key.length]), Buffer.from(key), payload.subarray(1, payload.length - 10)])
+  return Buffer.concat([
+    payload.subarray(0, 1),
+    Buffer.from([key.length]),
+    Buffer.from(key),
+    payload.subarray(1, payload.length - 10),
+  ])
 }
 
 function withChecksum(input: Buffer): Buffer {

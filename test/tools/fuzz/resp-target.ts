@@ -6,7 +6,9 @@ import type { FuzzTarget } from './target.ts'
 export function requestTarget(): FuzzTarget {
   return {
     name: 'RESP requests',
-    valid: ['*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$5\r\nvalue\r\n', 'set "a b" \'c\'\r\n', '*0\r\n\r\nPING\r\n'].map((text) => Buffer.from(text)),
+    valid: ['*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$5\r\nvalue\r\n', 'set "a b" \'c\'\r\n', '*0\r\n\r\nPING\r\n'].map((text) =>
+      Buffer.from(text),
+    ),
     feed(input) {
       const decoder = new RequestDecoder()
       refusingIsFine(ProtocolError, () => {
@@ -21,7 +23,13 @@ export function requestTarget(): FuzzTarget {
 export function replyTarget(): FuzzTarget {
   return {
     name: 'RESP replies',
-    valid: ['*2\r\n$3\r\nfoo\r\n:12\r\n', '%1\r\n+k\r\n,1.5\r\n', '>2\r\n+m\r\n_\r\n', '-MOVED 1 127.0.0.1:7000\r\n', '=7\r\ntxt:abc\r\n(123\r\n#t\r\n'].map((text) => Buffer.from(text)),
+    valid: [
+      '*2\r\n$3\r\nfoo\r\n:12\r\n',
+      '%1\r\n+k\r\n,1.5\r\n',
+      '>2\r\n+m\r\n_\r\n',
+      '-MOVED 1 127.0.0.1:7000\r\n',
+      '=7\r\ntxt:abc\r\n(123\r\n#t\r\n',
+    ].map((text) => Buffer.from(text)),
     feed(input) {
       const decoder = new ReplyDecoder()
       refusingIsFine(ReplyProtocolError, () => {

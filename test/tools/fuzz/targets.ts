@@ -5,4 +5,11 @@ import { replyTarget, requestTarget } from './resp-target.ts'
 import type { FuzzTarget } from './target.ts'
 
 /** Every parser that reads what others wrote. */
-export const targets: readonly (() => FuzzTarget)[] = [busTarget, syncTarget, dumpTarget, nodesConfTarget, requestTarget, replyTarget]
+export const targets: readonly (() => FuzzTarget)[] = [
+  busTarget,
+  syncTarget,
+  dumpTarget,
+  nodesConfTarget,
+  requestTarget,
+  replyTarget,
+]

@@ -23,16 +23,25 @@ type Change = Awaited<ReturnType<Stryker['runMutationTest']>>[number]
 const FOLDER = resolve('.cache/mutants')
 const NOTICED: readonly string[] = ['Killed', 'Timeout']
 const MISSED: readonly string[] = ['Survived', 'NoCoverage']
-const REMARKS: Readonly<Record<string, string>> = { NoCoverage: ', no test comes here', Timeout: ', noticed because a test never ended' }
+const REMARKS: Readonly<Record<string, string>> = {
+  NoCoverage: ', no test comes here',
+  Timeout: ', noticed because a test never ended',
+}
 
 const room = process.argv[2]?.startsWith('-') === false ? process.argv.splice(2, 1)[0]! : ''
-const values = readScriptOptions(USAGE, { lines: { type: 'string', default: '300' }, seed: { type: 'string' }, only: { type: 'string', default: '' }, workers: { type: 'string', default: '2' } })
+const values = readScriptOptions(USAGE, {
+  lines: { type: 'string', default: '300' },
+  seed: { type: 'string' },
+  only: { type: 'string', default: '' },
+  workers: { type: 'string', default: '2' },
+})
 const tests = ROOMS[room]
 if (tests === undefined) {
   process.stderr.write(`${room === '' ? 'Name a room.' : `There is no room "${room}".`}\n\n${USAGE}\n`)
   process.exit(2)
 }
-const seed = values.seed === undefined ? Math.floor(Math.random() * 1_000_000_000) : wholeNumber(values.seed, '--seed', USAGE)
+const seed =
+  values.seed === undefined ? Math.floor(Math.random() * 1_000_000_000) : wholeNumber(values.seed, '--seed', USAGE)
 const workers = wholeNumber(values.workers, '--workers', USAGE)
 const lineCount = wholeNumber(values.lines, '--lines', USAGE)
 const all = passagesOf(join('src-main', room)).filter(({ file }) => file.includes(values.only))
@@ -72,7 +81,9 @@ function describe({ fileName, location, mutatorName, replacement, status }: Chan
 /** Other processes don't have the change, and take long to start. */
 const startsProcesses = importsFinder((name) => name === 'node:child_process')
 const startsNodes = importsFinder((name) => name.endsWith('/engine/node.ts'))
-const testFiles = tests.flatMap((name) => (name.endsWith('.ts') ? [name] : globSync(`${name}/**/*.test.ts`))).filter((file) => !startsProcesses(file))
+const testFiles = tests
+  .flatMap((name) => (name.endsWith('.ts') ? [name] : globSync(`${name}/**/*.test.ts`)))
+  .filter((file) => !startsProcesses(file))
 // Whole nodes take seconds, so they come last.
 testFiles.sort((a, b) => Number(startsNodes(a)) - Number(startsNodes(b)))
 process.env['MUTANTS_TESTS'] = testFiles.join(' ')
@@ -90,4 +101,9 @@ mkdirSync(FOLDER, { recursive: true })
 const file = join(FOLDER, `${room.replaceAll('/', '-')}.txt`)
 // On a busy machine a test may end too late although it does not notice the change, so those stay to be looked at.
 writeFileSync(file, `${summary}\n${[...missed, ...endless].map(describe).sort().join('\n')}\n`)
-process.stdout.write(`${missed.map((change) => `  ${describe(change)}\n`).sort().join('')}${summary}\n`)
+process.stdout.write(
+  `${missed
+    .map((change) => `  ${describe(change)}\n`)
+    .sort()
+    .join('')}${summary}\n`,
+)

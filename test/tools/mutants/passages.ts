@@ -12,15 +12,24 @@ export interface Passage {
 
 /** All passages of a folder's source, from top to bottom. Types and imports have nothing that could be changed. */
 export function passagesOf(folder: string): Passage[] {
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ts')).sort()
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.ts'))
+    .sort()
   return names.flatMap((name) => passagesIn(join(folder, name)))
 }
 
 function passagesIn(file: string): Passage[] {
   const source = ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest)
   const lineAt = (position: number): number => source.getLineAndCharacterOfPosition(position).line + 1
-  const statements = source.statements.filter((node) => !ts.isImportDeclaration(node) && !ts.isExportDeclaration(node) && !ts.isInterfaceDeclaration(node) && !ts.isTypeAliasDeclaration(node))
-  return statements.flatMap((node): readonly ts.Node[] => (ts.isClassDeclaration(node) ? node.members : [node]))
+  const statements = source.statements.filter(
+    (node) =>
+      !ts.isImportDeclaration(node) &&
+      !ts.isExportDeclaration(node) &&
+      !ts.isInterfaceDeclaration(node) &&
+      !ts.isTypeAliasDeclaration(node),
+  )
+  return statements
+    .flatMap((node): readonly ts.Node[] => (ts.isClassDeclaration(node) ? node.members : [node]))
     .map((node) => ({ file, firstLine: lineAt(node.getStart(source)), lastLine: lineAt(node.end) }))
 }
 

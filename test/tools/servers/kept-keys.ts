@@ -2,7 +2,14 @@ import { SLOT_COUNT } from '../../../src-main/engine/key-slot.ts'
 import { Seeded } from '../fuzz/seeded.ts'
 import { newestData } from '../support/kind-data.ts'
 import { hiddenKeyCount } from '../support/own-state.ts'
-import { asExpected, compareKeys, type Difference, type ExpectedKeys, readServers, type Seen } from '../support/people-data/compare-keys.ts'
+import {
+  asExpected,
+  compareKeys,
+  type Difference,
+  type ExpectedKeys,
+  readServers,
+  type Seen,
+} from '../support/people-data/compare-keys.ts'
 import type { KeyState } from '../support/people-data/key-state.ts'
 import { loadLibrary, missingLibraries } from '../support/people-data/libraries.ts'
 import { drawPeopleKeys, type PeopleKey } from '../support/people-data/people-keys.ts'
@@ -46,7 +53,10 @@ export class KeptKeys {
         await withData([node], this.cluster.databases, ([data]) => data!.write(own))
       }
     }
-    await loadLibrary(primaries.map(({ node }) => node), OWN_LIBRARY)
+    await loadLibrary(
+      primaries.map(({ node }) => node),
+      OWN_LIBRARY,
+    )
     this.addLibrary(OWN_LIBRARY)
     this.expected = asExpected(await this.look())
     await until('replicas hold what was written', async () => {
@@ -58,7 +68,9 @@ export class KeptKeys {
 
   /** Fills a server that is no member with keys that the cluster does not have, and gives them. */
   async fillStandalone(node: TestNode): Promise<ExpectedKeys> {
-    const keys = this.draw(node.kind, OUTSIDE_SLOTS, 1).filter(({ name }) => !this.expected.has(`0 ${name.toString('latin1')}`))
+    const keys = this.draw(node.kind, OUTSIDE_SLOTS, 1).filter(
+      ({ name }) => !this.expected.has(`0 ${name.toString('latin1')}`),
+    )
     return withData([node], 1, async (servers) => {
       await servers[0]!.write(keys)
       return asExpected(await readServers(servers))
@@ -79,11 +91,16 @@ export class KeptKeys {
   async complaints(): Promise<Complaint[]> {
     const primaries = await this.cluster.primaries()
     // A source removes what it gave away as a whole a moment later.
-    for (const { node } of primaries) await until(`the node on port ${node.port} hides no keys`, async () => (await hiddenKeyCount(node)) === 0)
+    for (const { node } of primaries)
+      await until(`the node on port ${node.port} hides no keys`, async () => (await hiddenKeyCount(node)) === 0)
     const complaints = asComplaints(compareKeys(this.expected, await this.look()))
     for (const { node } of primaries.filter(({ slotCount }) => slotCount > 0)) {
       const missing = await missingLibraries(node, this.libraries)
-      if (missing.length > 0) complaints.push({ brief: 'functions are missing', detail: `The primary on port ${node.port} lacks the function libraries ${missing.join(', ')}.` })
+      if (missing.length > 0)
+        complaints.push({
+          brief: 'functions are missing',
+          detail: `The primary on port ${node.port} lacks the function libraries ${missing.join(', ')}.`,
+        })
     }
     return complaints
   }
@@ -92,12 +109,24 @@ export class KeptKeys {
   private async look(): Promise<Seen> {
     // A server that is down never answers.
     const members = this.cluster.servers.filter((node) => this.cluster.members.has(node) && isUp(node))
-    const isReplica = await Promise.all(members.map(async (node) => (await this.cluster.primaryIdOf(node)) !== undefined))
-    return withData(members.filter((_, i) => !isReplica[i]), this.cluster.databases, readServers)
+    const isReplica = await Promise.all(
+      members.map(async (node) => (await this.cluster.primaryIdOf(node)) !== undefined),
+    )
+    return withData(
+      members.filter((_, i) => !isReplica[i]),
+      this.cluster.databases,
+      readServers,
+    )
   }
 
   private draw(kind: ServerKind, slots: readonly number[], databases: number): PeopleKey[] {
-    return drawPeopleKeys(new Seeded(this.seed++), { slots, databases, ...newestData(kind), nowMs: Date.now(), keyCount: KEYS })
+    return drawPeopleKeys(new Seeded(this.seed++), {
+      slots,
+      databases,
+      ...newestData(kind),
+      nowMs: Date.now(),
+      keyCount: KEYS,
+    })
   }
 }
 
@@ -106,7 +135,11 @@ export async function compareStandalone(node: TestNode, expected: ExpectedKeys):
   return asComplaints(compareKeys(expected, await withData([node], 1, readServers)))
 }
 
-async function withData<T>(nodes: readonly TestNode[], databases: number, work: (servers: readonly ServerData[]) => Promise<T>): Promise<T> {
+async function withData<T>(
+  nodes: readonly TestNode[],
+  databases: number,
+  work: (servers: readonly ServerData[]) => Promise<T>,
+): Promise<T> {
   const servers = nodes.map(({ port }) => new ServerData(port, databases))
   try {
     return await work(servers)

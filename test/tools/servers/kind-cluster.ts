@@ -58,7 +58,9 @@ export class KindCluster {
   async create(): Promise<void> {
     const { from, to } = this.versions
     const replicas = isMixed(this.versions) ? 0 : 1
-    const nodes = await Promise.all(Array.from({ length: PRIMARIES * (1 + replicas) }, (_, i) => this.startNode(i === 0 ? from : to)))
+    const nodes = await Promise.all(
+      Array.from({ length: PRIMARIES * (1 + replicas) }, (_, i) => this.startNode(i === 0 ? from : to)),
+    )
     await this.succeed('create', '--yes', '--wait', '--replicas', String(replicas), ...nodes.map(addressOf))
     for (const node of nodes) this.members.add(node)
   }
@@ -137,19 +139,34 @@ export class KindCluster {
   /** What each server in cluster mode is, serves and has open, and how many nodes it knows. */
   async state(): Promise<string> {
     const nodes = this.servers.filter((node) => isUp(node) && !this.standalones.has(node))
-    const known = await Promise.all(nodes.map(async (node) => /cluster_known_nodes:\d+/.exec(await node.text('cluster', 'info'))?.[0]))
+    const known = await Promise.all(
+      nodes.map(async (node) => /cluster_known_nodes:\d+/.exec(await node.text('cluster', 'info'))?.[0]),
+    )
     return (await ownStates(nodes)).map((state, i) => `${state} ${known[i]!}`).join('\n')
   }
 
   /** A refusal only where data would go to a server that can't load it, and all is as before. Keys are looked at when the operation is over. */
-  async failure(args: readonly string[], { code, stdout, stderr }: Finished, stateBefore: string): Promise<Refused | Complained> {
-    const lines = `${stdout}\n${stderr}`.split('\n').filter((line) => line.trim() !== '').slice(-TOLD_LINES)
+  async failure(
+    args: readonly string[],
+    { code, stdout, stderr }: Finished,
+    stateBefore: string,
+  ): Promise<Refused | Complained> {
+    const lines = `${stdout}\n${stderr}`
+      .split('\n')
+      .filter((line) => line.trim() !== '')
+      .slice(-TOLD_LINES)
     const cause = lines.findLast((line) => line.startsWith('[ERR]')) ?? lines.at(-1) ?? 'said nothing'
     const detail = `slotscope trib ${args.join(' ')}\nended with ${String(code)}:\n${lines.join('\n')}`
     const isReasonable = !isLoadable(args[0] === 'rollback' ? reversed(this.versions) : this.versions)
-    if (code !== 1 || !isReasonable || `${stdout}${stderr}`.includes('Verification failed')) return new Complained(`${args[0]!}: ${code === null ? `not done after ${LONGEST_COMMAND_MS / 1000} s` : cause}`, detail)
+    if (code !== 1 || !isReasonable || `${stdout}${stderr}`.includes('Verification failed'))
+      return new Complained(
+        `${args[0]!}: ${code === null ? `not done after ${LONGEST_COMMAND_MS / 1000} s` : cause}`,
+        detail,
+      )
     const state = await this.state()
-    return state === stateBefore ? new Refused(`${args[0]!}: ${cause}`) : new Complained(`${args[0]!} refused too late`, `${detail}\nBefore:\n${stateBefore}\nAfter:\n${state}`)
+    return state === stateBefore
+      ? new Refused(`${args[0]!}: ${cause}`)
+      : new Complained(`${args[0]!} refused too late`, `${detail}\nBefore:\n${stateBefore}\nAfter:\n${state}`)
   }
 
   /** All primaries, those with the lowest slots first, as a member sees them. */
@@ -157,18 +174,30 @@ export class KindCluster {
     const lines = parseClusterNodes(await this.firstMember.text('cluster', 'nodes'))
     const nodeOf = ({ address, nodeId }: ClusterNodeLine): TestNode => {
       const node = [...this.members].find(({ port }) => port === address.port)
-      if (node === undefined) throw new Complained('a stranger is listed', `${this.seed} lists ${nodeId} at port ${address.port}, which is no member`)
+      if (node === undefined)
+        throw new Complained(
+          'a stranger is listed',
+          `${this.seed} lists ${nodeId} at port ${address.port}, which is no member`,
+        )
       return node
     }
-    const primaries = lines.filter(({ role, flags }) => role === 'primary' && !flags.has('fail')).map((line) => ({
-      node: nodeOf(line), id: line.nodeId, slotRanges: line.slotRanges, slotCount: countSlots(line.slotRanges),
-      replicas: lines.filter(({ primaryId }) => primaryId === line.nodeId).map(nodeOf),
-    }))
+    const primaries = lines
+      .filter(({ role, flags }) => role === 'primary' && !flags.has('fail'))
+      .map((line) => ({
+        node: nodeOf(line),
+        id: line.nodeId,
+        slotRanges: line.slotRanges,
+        slotCount: countSlots(line.slotRanges),
+        replicas: lines.filter(({ primaryId }) => primaryId === line.nodeId).map(nodeOf),
+      }))
     return primaries.sort((a, b) => (a.slotRanges[0]?.[0] ?? Infinity) - (b.slotRanges[0]?.[0] ?? Infinity))
   }
 
   client(): Cluster {
-    return clusterClient([{ host: '127.0.0.1', port: this.firstMember.port }], { redisOptions: { maxRetriesPerRequest: 20 }, slotsRefreshTimeout: 5000 })
+    return clusterClient([{ host: '127.0.0.1', port: this.firstMember.port }], {
+      redisOptions: { maxRetriesPerRequest: 20 },
+      slotsRefreshTimeout: 5000,
+    })
   }
 
   /** The primary of a node, by its own word; undefined for one that is none's replica. */
@@ -182,7 +211,8 @@ export class KindCluster {
       const replicas = all.filter(({ kind }) => isLoadable({ from: node.kind, to: kind }))
       const [own, ...others] = await Promise.all([node, ...replicas].map((one) => keyCounts(one, this.databases)))
       const late = others.findIndex((counts) => counts !== own)
-      if (late !== -1) return `The replica on port ${replicas[late]!.port} holds ${others[late]!} keys, its primary on port ${node.port} ${own!}.`
+      if (late !== -1)
+        return `The replica on port ${replicas[late]!.port} holds ${others[late]!} keys, its primary on port ${node.port} ${own!}.`
     }
     return undefined
   }
@@ -212,7 +242,19 @@ export class KindCluster {
 
   private nodeArguments(): string[] {
     const databases = this.databases > 1 ? ['--cluster-databases', String(this.databases)] : []
-    return ['--cluster-enabled', 'yes', '--cluster-node-timeout', String(NODE_TIMEOUT_MS), '--save', '', '--appendonly', 'no', '--repl-diskless-sync-delay', '0', ...databases]
+    return [
+      '--cluster-enabled',
+      'yes',
+      '--cluster-node-timeout',
+      String(NODE_TIMEOUT_MS),
+      '--save',
+      '',
+      '--appendonly',
+      'no',
+      '--repl-diskless-sync-delay',
+      '0',
+      ...databases,
+    ]
   }
 }
 
@@ -226,7 +268,10 @@ export function addressOf({ port }: TestNode): string {
 
 /** How many keys live in each database, as one text. A replica counts keys that have expired until its primary deletes them; SCAN leaves them out. */
 async function keyCounts(node: TestNode, databases: number): Promise<string> {
-  const connections = Array.from({ length: databases }, (_, db) => new Redis({ port: node.port, host: '127.0.0.1', db, enableReadyCheck: false }))
+  const connections = Array.from(
+    { length: databases },
+    (_, db) => new Redis({ port: node.port, host: '127.0.0.1', db, enableReadyCheck: false }),
+  )
   try {
     return (await Promise.all(connections.map(countKeys))).join(' ')
   } finally {

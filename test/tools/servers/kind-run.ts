@@ -39,7 +39,9 @@ export async function tryVersions(versions: Versions, operations: readonly Opera
   for (const operation of operations) {
     const outcome = await tryOperation(cluster, operation)
     outcomes.push(outcome)
-    process.stderr.write(`${versionsName(versions)}, ${operation.name}: ${[verdictOf(outcome), ...outcome.complaints.map(({ brief }) => brief)].join('; ')}\n`)
+    process.stderr.write(
+      `${versionsName(versions)}, ${operation.name}: ${[verdictOf(outcome), ...outcome.complaints.map(({ brief }) => brief)].join('; ')}\n`,
+    )
     const isWell = outcome.complaints.length === 0
     if (isWell && (await isFit(cluster))) continue
     if (!isWell) keepFailure(cluster, outcome)
@@ -52,12 +54,19 @@ export async function tryVersions(versions: Versions, operations: readonly Opera
 
 function keepFailure(cluster: KindCluster, outcome: Outcome): void {
   cluster.keepLogs(logFolder(outcome))
-  writeFileSync(join(logFolder(outcome), 'complaints.txt'), `${outcome.complaints.map(({ detail }) => detail).join('\n')}\n`)
+  writeFileSync(
+    join(logFolder(outcome), 'complaints.txt'),
+    `${outcome.complaints.map(({ detail }) => detail).join('\n')}\n`,
+  )
 }
 
 /** Three primaries with slots can replace one that is killed: two of them vote. Of two kinds, each operation begins with the same layout. */
 async function isFit(cluster: KindCluster): Promise<boolean> {
-  return !isMixed(cluster.versions) && (await cluster.primaries()).filter(({ slotCount, replicas }) => slotCount > 0 && replicas.length > 0).length >= LEAST_PRIMARIES
+  return (
+    !isMixed(cluster.versions) &&
+    (await cluster.primaries()).filter(({ slotCount, replicas }) => slotCount > 0 && replicas.length > 0).length >=
+      LEAST_PRIMARIES
+  )
 }
 
 async function tryOperation(cluster: KindCluster, operation: Operation): Promise<Outcome> {
@@ -74,14 +83,22 @@ async function tryOperation(cluster: KindCluster, operation: Operation): Promise
   if (operation !== create) await attempt(() => prepare(cluster, keys))
   cluster.workedMs = 0
   if (complaints.length === 0) {
-    await attempt(() => operation.run(cluster, keys).catch((error: unknown) => {
-      if (!(error instanceof Refused) || operation === create) throw error
-      refusal = error.message
-    }))
+    await attempt(() =>
+      operation.run(cluster, keys).catch((error: unknown) => {
+        if (!(error instanceof Refused) || operation === create) throw error
+        refusal = error.message
+      }),
+    )
     await attempt(() => brokenParts(cluster))
     await attempt(() => keys.complaints())
   }
-  return { versions: cluster.versions, operation: operation.name, seconds: cluster.workedMs / 1000, refusal, complaints }
+  return {
+    versions: cluster.versions,
+    operation: operation.name,
+    seconds: cluster.workedMs / 1000,
+    refusal,
+    complaints,
+  }
 }
 
 async function prepare(cluster: KindCluster, keys: KeptKeys): Promise<void> {

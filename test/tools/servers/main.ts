@@ -9,7 +9,10 @@ import { reportLines } from './report.ts'
 
 /** The slowest first, so that those that run at once end together. */
 const KINDS: readonly ServerKind[] = ['slotscope', ...ALL_REAL_KINDS]
-const ALL: readonly Versions[] = [...KINDS.map((kind) => ({ from: kind, to: kind })), ...UPGRADES.flatMap((upgrade) => [upgrade, reversed(upgrade)])]
+const ALL: readonly Versions[] = [
+  ...KINDS.map((kind) => ({ from: kind, to: kind })),
+  ...UPGRADES.flatMap((upgrade) => [upgrade, reversed(upgrade)]),
+]
 
 const USAGE = `Usage: npm run servers -- [--only KIND|FROM:TO|single|mixed]... [--operation NAME]... [--jobs 6]
 
@@ -29,19 +32,42 @@ function refuse(problem: string): never {
 }
 
 /** All of them unless some are named; a name that fits none is a mistake. */
-function pick<T>(all: readonly T[], wanted: readonly string[] | undefined, fits: (one: T, name: string) => boolean): readonly T[] {
+function pick<T>(
+  all: readonly T[],
+  wanted: readonly string[] | undefined,
+  fits: (one: T, name: string) => boolean,
+): readonly T[] {
   if (wanted === undefined) return all
   const unknown = wanted.find((name) => !all.some((one) => fits(one, name)))
-  return unknown === undefined ? all.filter((one) => wanted.some((name) => fits(one, name))) : refuse(`There is no ${unknown}.`)
+  return unknown === undefined
+    ? all.filter((one) => wanted.some((name) => fits(one, name)))
+    : refuse(`There is no ${unknown}.`)
 }
 
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => process.exit(1))
-const options = readScriptOptions(USAGE, { only: { type: 'string', multiple: true }, operation: { type: 'string', multiple: true }, jobs: { type: 'string', default: '6' } })
+const options = readScriptOptions(USAGE, {
+  only: { type: 'string', multiple: true },
+  operation: { type: 'string', multiple: true },
+  jobs: { type: 'string', default: '6' },
+})
 const jobs = wholeNumber(options.jobs, '--jobs', USAGE, 1)
-const chosen = pick(ALL, options.only, (versions, name) => name === optionText(versions) || name === (isMixed(versions) ? 'mixed' : 'single'))
-const names = pick(OPERATIONS, options.operation, (operation, name) => operation.name.startsWith(name)).map(({ name }) => name)
+const chosen = pick(
+  ALL,
+  options.only,
+  (versions, name) => name === optionText(versions) || name === (isMixed(versions) ? 'mixed' : 'single'),
+)
+const names = pick(OPERATIONS, options.operation, (operation, name) => operation.name.startsWith(name)).map(
+  ({ name }) => name,
+)
 if (isBuildStale()) refuse('The source is newer than the build: run `npm run build` first.')
 const present = chosen.filter(({ from, to }) => ![from, to].some((kind) => isKindMissing(kind, 'the table of servers')))
-const outcomes = (await mapAtOnce(present, jobs, (versions) => tryVersions(versions, (isMixed(versions) ? MIXED_OPERATIONS : OPERATIONS).filter(({ name }) => names.includes(name))))).flat()
+const outcomes = (
+  await mapAtOnce(present, jobs, (versions) =>
+    tryVersions(
+      versions,
+      (isMixed(versions) ? MIXED_OPERATIONS : OPERATIONS).filter(({ name }) => names.includes(name)),
+    ),
+  )
+).flat()
 process.stdout.write(`${reportLines(chosen, outcomes).join('\n')}\n`)
 process.exitCode = outcomes.some(({ complaints }) => complaints.length > 0) ? 1 : 0

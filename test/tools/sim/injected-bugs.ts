@@ -23,7 +23,9 @@ function stateOf(node: SimNode): ClusterState {
 }
 
 function without(type: MessageType): Tampering {
-  return { effect: (_node, effect) => (effect.kind === 'send' && messageTypeOf(effect.bytes) === type ? undefined : effect) }
+  return {
+    effect: (_node, effect) => (effect.kind === 'send' && messageTypeOf(effect.bytes) === type ? undefined : effect),
+  }
 }
 
 /** One bug for every family of invariants, each of a kind that has happened to somebody. */
@@ -49,7 +51,9 @@ export const INJECTED_BUGS: Readonly<Record<string, InjectedBug>> = {
     family: 'S2',
     weather: 'rough',
     nodes: 6,
-    make: () => ({ conf: (_node, conf) => conf?.replace(/(Epoch) \d+/g, '$1 0').replace(/ \d+ connected/g, ' 0 connected') }),
+    make: () => ({
+      conf: (_node, conf) => conf?.replace(/(Epoch) \d+/g, '$1 0').replace(/ \d+ connected/g, ' 0 connected'),
+    }),
   },
   'votes are counted that nobody gave': {
     family: 'S3',
@@ -130,7 +134,8 @@ function keepingCopies(): Tampering {
       if (!isPrimary(node.core.myself)) return
       for (const [slot, keys] of node.store.slots) {
         const [key, ids] = [...keys][0] ?? ['', []]
-        if (node.core.slotOwner(slot) === node.core.myself && key !== '') kept.set(`${node.index} ${slot}`, { key, ids: [...ids] })
+        if (node.core.slotOwner(slot) === node.core.myself && key !== '')
+          kept.set(`${node.index} ${slot}`, { key, ids: [...ids] })
       }
       for (const [name, copy] of kept) {
         const [index, slot] = name.split(' ').map(Number)

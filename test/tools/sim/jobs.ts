@@ -15,7 +15,13 @@ const SEEDS_AT_ONCE = 4
  * Runs seeds in `jobs` processes of this program, each given a few at a time. Results come in the order of the seeds,
  * whoever ran them: what is printed does not depend on the number of processes.
  */
-export async function runInJobs(entry: string, args: readonly string[], seeds: readonly number[], jobs: number, take: (report: JobReport) => void): Promise<void> {
+export async function runInJobs(
+  entry: string,
+  args: readonly string[],
+  seeds: readonly number[],
+  jobs: number,
+  take: (report: JobReport) => void,
+): Promise<void> {
   const waiting = [...seeds]
   const done = new Map<number, JobReport>()
   let next = 0
@@ -41,7 +47,9 @@ export async function runInJobs(entry: string, args: readonly string[], seeds: r
         if (--owed === 0) give()
       })
       child.on('error', reject)
-      child.on('exit', (code) => (code === 0 ? resolve() : reject(new Error(`a process of the simulation ended with ${code}`))))
+      child.on('exit', (code) =>
+        code === 0 ? resolve() : reject(new Error(`a process of the simulation ended with ${code}`)),
+      )
       give()
     })
   await Promise.all(Array.from({ length: Math.min(jobs, seeds.length) }, runOne))

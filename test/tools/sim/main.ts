@@ -44,7 +44,11 @@ const values = readScriptOptions(USAGE, {
   job: { type: 'boolean', default: false },
 })
 /** The whole number of an option. */
-const count = (name: 'seeds' | 'from' | 'nodes' | 'kill' | 'timeout' | 'idle' | 'jobs', text: string, least = 0): number => wholeNumber(text, `--${name}`, USAGE, least)
+const count = (
+  name: 'seeds' | 'from' | 'nodes' | 'kill' | 'timeout' | 'idle' | 'jobs',
+  text: string,
+  least = 0,
+): number => wholeNumber(text, `--${name}`, USAGE, least)
 
 if (values.job) serveJobs(report)
 else if (values.sentinels) process.exitCode = runSentinelSeeds(drawnSeeds(), values.story) ? 0 : 1
@@ -54,7 +58,14 @@ else process.exitCode = runOneLarge(count('kill', values.kill, 1)) ? 0 : 1
 function runOneLarge(kill: number): boolean {
   const { nodes = '1000', timeout, idle, from } = values
   const onLine = (line: string): void => void process.stdout.write(`${line}\n`)
-  return runLarge({ nodes: count('nodes', nodes, 2), kill, nodeTimeoutMs: count('timeout', timeout, 1), seed: count('from', from), idleMs: count('idle', idle), onLine })
+  return runLarge({
+    nodes: count('nodes', nodes, 2),
+    kill,
+    nodeTimeoutMs: count('timeout', timeout, 1),
+    seed: count('from', from),
+    idleMs: count('idle', idle),
+    onLine,
+  })
 }
 
 function drawnSeeds(): number[] {
@@ -101,12 +112,19 @@ function keep({ schedule, violations }: SimulationResult): void {
   const [first] = violations
   if (!first) return
   const { family, message } = first
-  const path = writeScenario(`seed-${schedule.seed}`, { about: message, family, schedule: minimise({ schedule, family }) })
+  const path = writeScenario(`seed-${schedule.seed}`, {
+    about: message,
+    family,
+    schedule: minimise({ schedule, family }),
+  })
   process.stdout.write(`wrote ${path}\n`)
 }
 
 function line({ schedule, digest, virtualMs, events, violations, ackedWrites }: SimulationResult): string {
-  const what = violations.slice(0, 3).map(({ family, message, atMs }) => `${family} at ${Math.round(atMs)} ms: ${message}`).join('; ')
+  const what = violations
+    .slice(0, 3)
+    .map(({ family, message, atMs }) => `${family} at ${Math.round(atMs)} ms: ${message}`)
+    .join('; ')
   const shape = `${schedule.weather} ${schedule.nodes} nodes ${schedule.primaries} primaries T=${schedule.nodeTimeoutMs}`
   return `seed ${schedule.seed} ${digest} ${shape} ${Math.round(virtualMs / 1000)} s ${events} events ${ackedWrites} acked ${what}`
 }

@@ -36,7 +36,7 @@ class Search {
   dropFaults(schedule: Schedule): Schedule {
     let best = schedule
     for (let size = Math.ceil(best.faults.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-      for (let at = 0; at < best.faults.length; ) {
+      for (let at = 0; at < best.faults.length;) {
         const fewer = { ...best, faults: [...best.faults.slice(0, at), ...best.faults.slice(at + size)] }
         if (this.#fails(fewer)) best = fewer
         else at += size

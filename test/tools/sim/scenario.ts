@@ -15,8 +15,15 @@ export interface Scenario {
 }
 
 export function readScenarios(): Map<string, Scenario> {
-  const names = readdirSync(FOLDER).filter((name) => name.endsWith('.json')).sort()
-  return new Map(names.map((name) => [name.slice(0, -'.json'.length), JSON.parse(readFileSync(join(FOLDER, name), 'utf8')) as Scenario]))
+  const names = readdirSync(FOLDER)
+    .filter((name) => name.endsWith('.json'))
+    .sort()
+  return new Map(
+    names.map((name) => [
+      name.slice(0, -'.json'.length),
+      JSON.parse(readFileSync(join(FOLDER, name), 'utf8')) as Scenario,
+    ]),
+  )
 }
 
 /** Answers the path it wrote to. */

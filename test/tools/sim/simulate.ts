@@ -1,7 +1,16 @@
 import type { AdminCommand } from '../../../src-main/engine/cluster/admin/command.ts'
 import { applyFault, disturb, endAllFaults } from '../../../src-main/simulator/faults/apply.ts'
 import type { FaultKind } from '../../../src-main/simulator/faults/fault.ts'
-import { expendablePrimary, failoverLimitMs, orphanLimitMs, replicasOf, settleLimitMs, soonOrphaned, tooOldToStand, whyUnsettled } from './invariants/liveness.ts'
+import {
+  expendablePrimary,
+  failoverLimitMs,
+  orphanLimitMs,
+  replicasOf,
+  settleLimitMs,
+  soonOrphaned,
+  tooOldToStand,
+  whyUnsettled,
+} from './invariants/liveness.ts'
 import type { LossKind } from './invariants/loss-windows.ts'
 import { checkVotes } from './invariants/s1-votes.ts'
 import { checkEpochs } from './invariants/s2-epochs.ts'
@@ -53,13 +62,15 @@ export function runSimulation(options: SimulationOptions): SimulationResult {
 }
 
 function narrate(world: World, onLine: (line: string) => void): void {
-  const tell = (node: SimNode, text: string): void => onLine(`${Math.round(world.timeline.nowMs)} node ${node.index} ${text}`)
+  const tell = (node: SimNode, text: string): void =>
+    onLine(`${Math.round(world.timeline.nowMs)} node ${node.index} ${text}`)
   world.observers.add({
     started: (node) => tell(node, `starts as ${node.core.myself.id}`),
     stopped: (node) => tell(node, 'stops'),
     after: (node, input, result) => {
       if (input.kind === 'admin') tell(node, `${commandText(input.command)} -> ${JSON.stringify(result.reply)}`)
-      for (const effect of result.effects) if (effect.kind === 'log' && effect.level !== 'debug') tell(node, effect.message)
+      for (const effect of result.effects)
+        if (effect.kind === 'log' && effect.level !== 'debug') tell(node, effect.message)
     },
     ended: () => onLine('ended'),
   })
@@ -135,7 +146,10 @@ class Simulation {
 
   #mustSettle(): boolean {
     const { weather, faults } = this.#world.schedule
-    return weather !== 'hostile' && !faults.some((fault) => fault.kind === 'clock-jump' && Math.abs(fault.amount) > HARMLESS_JUMP_MS)
+    return (
+      weather !== 'hostile' &&
+      !faults.some((fault) => fault.kind === 'clock-jump' && Math.abs(fault.amount) > HARMLESS_JUMP_MS)
+    )
   }
 
   #settle(): void {
@@ -150,10 +164,14 @@ class Simulation {
 
   #awaitSettled(binding: boolean): void {
     const world = this.#world
-    const extraMs = world.schedule.faults.reduce((sum, fault) => sum + (fault.kind === 'clock-jump' ? Math.abs(fault.amount) * 2 : 0), 0)
+    const extraMs = world.schedule.faults.reduce(
+      (sum, fault) => sum + (fault.kind === 'clock-jump' ? Math.abs(fault.amount) * 2 : 0),
+      0,
+    )
     if (world.runUntil(() => whyUnsettled(world) === undefined, settleLimitMs(world) + extraMs)) return
     // A slot left open by an operator can keep maps apart: the importing node ignores claims to it. It must be fixed first.
-    if (!world.failed && (binding || !anyOpenSlot(world.nodes))) world.violate('L1', whyUnsettled(world) ?? 'not settled')
+    if (!world.failed && (binding || !anyOpenSlot(world.nodes)))
+      world.violate('L1', whyUnsettled(world) ?? 'not settled')
   }
 
   /** Kills one primary for good measure, and sees that it is replaced and that nobody stays without a replica. */
@@ -172,7 +190,8 @@ class Simulation {
     const agrees = (node: SimNode): boolean => slots.every((slot) => node.core.slotOwner(slot)?.id !== victimId)
     const replaced = world.runUntil(() => world.nodes.every((node) => !node.running || agrees(node)), limitMs)
     if (world.failed) return
-    if (!replaced && !replicas.every(tooOldToStand)) return world.violate('L2', `primary ${victim.index} was not replaced within ${limitMs} ms`)
+    if (!replaced && !replicas.every(tooOldToStand))
+      return world.violate('L2', `primary ${victim.index} was not replaced within ${limitMs} ms`)
     victim.start()
     this.#awaitSettled(true)
   }
@@ -202,7 +221,10 @@ class Simulation {
   #result(): SimulationResult {
     const world = this.#world
     for (const node of world.nodes) {
-      if (node.isStarted) this.#onLine(`node ${node.index} running ${node.running} store ${node.store.keyCount}\n${node.core.describeNodes()}`)
+      if (node.isStarted)
+        this.#onLine(
+          `node ${node.index} running ${node.running} store ${node.store.keyCount}\n${node.core.describeNodes()}`,
+        )
     }
     for (const node of world.nodes) if (node.isStarted) world.digest.text(node.core.describeNodes())
     return {

@@ -51,5 +51,8 @@ function list(seeds: readonly number[]): string {
 }
 
 function counts(numbers: ReadonlyMap<string, number>): string {
-  return [...numbers].sort(([one], [other]) => one.localeCompare(other)).map(([name, count]) => `${name} ${count}`).join(', ')
+  return [...numbers]
+    .sort(([one], [other]) => one.localeCompare(other))
+    .map(([name, count]) => `${name} ${count}`)
+    .join(', ')
 }

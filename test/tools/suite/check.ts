@@ -17,9 +17,13 @@ interface Done {
 function run(name: string): Promise<Done> {
   const startedAt = performance.now()
   return new Promise((resolve, reject) => {
-    const child = spawn('npm', ['run', name, '--silent'], { stdio: ['ignore', 'pipe', 'pipe'], shell: process.platform === 'win32' })
+    const child = spawn('npm', ['run', name, '--silent'], {
+      stdio: ['ignore', 'pipe', 'pipe'],
+      shell: process.platform === 'win32',
+    })
     let output = ''
-    for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text: string) => (output += text))
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding('utf8').on('data', (text: string) => (output += text))
     child.on('error', reject)
     child.on('close', (code) => resolve({ name, code, output, seconds: (performance.now() - startedAt) / 1000 }))
   })
@@ -31,7 +35,9 @@ async function work(): Promise<void> {
   for (let name = waiting.shift(); name !== undefined; name = waiting.shift()) {
     const { code, output, seconds } = await run(name)
     if (code !== 0) failedCount++
-    process.stdout.write(`${code === 0 ? 'ok    ' : 'FAILED'} ${name} (${seconds.toFixed(0)} s)\n${code === 0 ? '' : output}`)
+    process.stdout.write(
+      `${code === 0 ? 'ok    ' : 'FAILED'} ${name} (${seconds.toFixed(0)} s)\n${code === 0 ? '' : output}`,
+    )
   }
 }
 await Promise.all(Array.from({ length: AT_ONCE }, work))

@@ -31,22 +31,41 @@ interface Outcome {
 
 function runOnce(files: readonly string[], name: string): Outcome {
   const [report, errors] = [join(folder, `${name}.json`), join(folder, `${name}-unhandled.json`)]
-  const args = ['run', ...chosen!.options, '--reporter=default', '--reporter=json', '--reporter=./test/tools/suite/unhandled-errors.ts', `--outputFile.json=${report}`, ...files]
-  const { status } = spawnSync('vitest', args, { stdio: ['ignore', 'inherit', 'inherit'], env: { ...process.env, SLOTSCOPE_RUN_SEED: seed, UNHANDLED_ERRORS_FILE: errors } })
-  return { code: status ?? 1, failed: failedTests(report), unhandled: existsSync(errors) ? (JSON.parse(readFileSync(errors, 'utf8')) as string[]) : [] }
+  const args = [
+    'run',
+    ...chosen!.options,
+    '--reporter=default',
+    '--reporter=json',
+    '--reporter=./test/tools/suite/unhandled-errors.ts',
+    `--outputFile.json=${report}`,
+    ...files,
+  ]
+  const { status } = spawnSync('vitest', args, {
+    stdio: ['ignore', 'inherit', 'inherit'],
+    env: { ...process.env, SLOTSCOPE_RUN_SEED: seed, UNHANDLED_ERRORS_FILE: errors },
+  })
+  return {
+    code: status ?? 1,
+    failed: failedTests(report),
+    unhandled: existsSync(errors) ? (JSON.parse(readFileSync(errors, 'utf8')) as string[]) : [],
+  }
 }
 
 function tell(title: string, lines: readonly string[]): void {
   process.stdout.write(`\n${title}\n${lines.map((line) => `  ${line}\n`).join('')}`)
 }
 
-const named = (tests: readonly FailedTest[]): string[] => tests.map(({ file, name, reason }) => `${file} > ${name}\n      ${reason}`)
+const named = (tests: readonly FailedTest[]): string[] =>
+  tests.map(({ file, name, reason }) => `${file} > ${name}\n      ${reason}`)
 
 const first = runOnce(filters, 'first')
 const files = [...new Set(first.failed.map(({ file }) => file))]
 let { code } = first
 if (code !== 0 && files.length > 0 && chosen.mayRunTwice) {
-  tell(`${first.failed.length} failed; their files (${files.length}) run once more, with SLOTSCOPE_RUN_SEED=${seed}:`, named(first.failed))
+  tell(
+    `${first.failed.length} failed; their files (${files.length}) run once more, with SLOTSCOPE_RUN_SEED=${seed}:`,
+    named(first.failed),
+  )
   const second = runOnce(files, 'second')
   code = second.code
   if (code === 0) tell('Failed once, and not again (look into them, they are unsteady):', named(first.failed))

@@ -7,7 +7,13 @@ const APART = ['test/e2e/', 'test/interop/', 'test/tools/bench/', 'test/sim/']
 /** Whoever imports one of these starts servers, processes or threads, or talks to them. */
 const IMPURE = /^(node:(net|http|child_process|worker_threads)|ioredis|redis|playwright-core|ws)$/
 /** The same for our own: a whole node, a sandbox, the program, the thread for formats. */
-const IMPURE_SOURCES = ['src-main/engine/node.ts', 'src-main/sandbox/sandbox.ts', 'src-main/library.ts', 'src-main/services/session.ts', 'src-main/keys/formats/formatter.ts']
+const IMPURE_SOURCES = [
+  'src-main/engine/node.ts',
+  'src-main/sandbox/sandbox.ts',
+  'src-main/library.ts',
+  'src-main/services/session.ts',
+  'src-main/keys/formats/formatter.ts',
+]
 const IMPORT = /^\s*(?:import|export)\s[^'"]*?from\s+['"]([^'"]+)['"]/gm
 
 /**
@@ -17,7 +23,9 @@ const IMPORT = /^\s*(?:import|export)\s[^'"]*?from\s+['"]([^'"]+)['"]/gm
 export function pureTests(): string[] {
   const files = readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' }).map((name) => `test/${name}`)
   const imports = importsFinder((name) => IMPURE.test(name) || IMPURE_SOURCES.includes(name))
-  return files.filter((file) => file.endsWith('.test.ts') && !APART.some((folder) => file.startsWith(folder)) && !imports(file)).sort()
+  return files
+    .filter((file) => file.endsWith('.test.ts') && !APART.some((folder) => file.startsWith(folder)) && !imports(file))
+    .sort()
 }
 
 /**

@@ -13,5 +13,8 @@ for (const suite of Object.keys(SUITES)) {
   skipped.push(...its)
   unsteady.push(...failedTests(report).map(({ file, name }) => `${file} > ${name}`))
 }
-const told = (title: string, names: readonly string[]): string => `${title}: ${names.length === 0 ? 'none' : names.length}\n${names.map((name) => `  ${name}\n`).join('')}`
-process.stdout.write(`\n${told('Suites', lines)}${told('Skipped', skipped)}${told('Failed once, and not again', unsteady)}`)
+const told = (title: string, names: readonly string[]): string =>
+  `${title}: ${names.length === 0 ? 'none' : names.length}\n${names.map((name) => `  ${name}\n`).join('')}`
+process.stdout.write(
+  `\n${told('Suites', lines)}${told('Skipped', skipped)}${told('Failed once, and not again', unsteady)}`,
+)

@@ -8,7 +8,11 @@ const WAYS = ['send', 'sendAll', 'exchange', 'exchangeRaw'] as const
  * the command comes to. `vi.restoreAllMocks()` ends it.
  * @param port of the node that it is for; any when left out
  */
-export function beforeCommand(words: RegExp, act: (node: TribNode) => unknown, port?: number): { readonly happened: () => boolean } {
+export function beforeCommand(
+  words: RegExp,
+  act: (node: TribNode) => unknown,
+  port?: number,
+): { readonly happened: () => boolean } {
   let hasHappened = false
   for (const way of WAYS) {
     const original = TribNode.prototype[way] as (this: TribNode, ...args: unknown[]) => Promise<unknown>

@@ -10,7 +10,13 @@ const SCREENSHOTS = process.env.SLOTSCOPE_PICTURES ?? fileURLToPath(new URL('../
 export function launchChromium(): Promise<Browser> {
   return chromium.launch({
     executablePath: CHROMIUM,
-    args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--disable-component-update', '--disable-sync'],
+    args: [
+      '--no-sandbox',
+      '--disable-gpu',
+      '--disable-background-networking',
+      '--disable-component-update',
+      '--disable-sync',
+    ],
   })
 }
 
@@ -22,7 +28,11 @@ export interface Look {
 }
 
 export function openPage(browser: Browser, look: Look): Promise<BrowserContext> {
-  return browser.newContext({ viewport: { width: look.width, height: look.height }, colorScheme: look.colorScheme, locale: look.locale })
+  return browser.newContext({
+    viewport: { width: look.width, height: look.height },
+    colorScheme: look.colorScheme,
+    locale: look.locale,
+  })
 }
 
 /** Leaves a picture in the folder that SLOTSCOPE_PICTURES names, or in test/e2e/screenshots (ignored by git). */
@@ -37,5 +47,9 @@ const TIME_TAKEN = /^\(\d+\.\d\ds\)$/
 /** The text a terminal shows, without trailing blanks, empty rows at the end, and times taken. */
 export async function terminalText(page: Page): Promise<string> {
   const rows = await page.locator('[data-testid=terminal]:visible .xterm-rows > div').allInnerTexts()
-  return rows.map((row) => row.replaceAll('\u00a0', ' ').trimEnd()).filter((row) => !TIME_TAKEN.test(row)).join('\n').trimEnd()
+  return rows
+    .map((row) => row.replaceAll('\u00a0', ' ').trimEnd())
+    .filter((row) => !TIME_TAKEN.test(row))
+    .join('\n')
+    .trimEnd()
 }

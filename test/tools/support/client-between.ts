@@ -34,7 +34,10 @@ function comeBetween(command: string): void {
   const key = `{${tags[written.length % tags.length]!}}:between:${written.length}`
   written.push(key)
   const asked = written.slice(-REMEMBERED)
-  const { stdout } = spawnSync('redis-cli', ['-c', '-p', port], { input: [`SET ${key} there`, ...asked.map((one) => `GET ${one}`)].join('\n'), encoding: 'utf8' })
+  const { stdout } = spawnSync('redis-cli', ['-c', '-p', port], {
+    input: [`SET ${key} there`, ...asked.map((one) => `GET ${one}`)].join('\n'),
+    encoding: 'utf8',
+  })
   const [wrote, ...found] = stdout.split('\n').filter((line) => !line.startsWith('-> Redirected'))
   if (wrote !== 'OK') appendFileSync(file, `SET ${key}: ${wrote}, before ${JSON.stringify(command)}\n`)
   asked.forEach((one, i) => {

@@ -10,13 +10,18 @@ const countFile = process.env['CRASH_COUNT_FILE']
 const skipped = process.env['CRASH_SKIP'] ?? ''
 const write = Socket.prototype.write as (this: Socket, ...args: unknown[]) => boolean
 /** The preflight and the verification ask these by the thousand. Counts of the first ten slots stay, for tests of a few slots crash between them. */
-const SURVEYING = /^\*\d+\r\n\$\d+\r\n(?:TYPE|PTTL|INFO|DBSIZE|MODULE|FUNCTION\r\n\$4\r\nLIST|CLUSTER\r\n\$15\r\nCOUNTKEYSINSLOT\r\n\$[2-5])\r\n/
+const SURVEYING =
+  /^\*\d+\r\n\$\d+\r\n(?:TYPE|PTTL|INFO|DBSIZE|MODULE|FUNCTION\r\n\$4\r\nLIST|CLUSTER\r\n\$15\r\nCOUNTKEYSINSLOT\r\n\$[2-5])\r\n/
 let sent = 0
 
 function countedWrite(this: Socket, ...args: unknown[]): boolean {
   const written = write.apply(this, args)
   if (typeof args[0] !== 'string' || !/^\*\d+\r\n\$/.test(args[0])) return written
-  if (SURVEYING.test(args[0]) || (skipped !== '' && skipped.split('|').some((word) => (args[0] as string).includes(word)))) return written
+  if (
+    SURVEYING.test(args[0]) ||
+    (skipped !== '' && skipped.split('|').some((word) => (args[0] as string).includes(word)))
+  )
+    return written
   sent++
   if (sent === limit) killNow(this)
   return written

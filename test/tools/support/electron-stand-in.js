@@ -19,7 +19,9 @@ const CASES = {
     process.stdout.write(`a window opens: ${process.argv.slice(3).join(' ')}\n`)
   },
   'may not isolate'() {
-    log(`FATAL:sandbox/linux/suid/client/setuid_sandbox_host.cc:166] The SUID sandbox helper binary was found, but is not configured correctly. Rather than run without sandboxing I'm aborting now. You need to make sure that ${import.meta.dirname}/chrome-sandbox is owned by root and has mode 4755.`)
+    log(
+      `FATAL:sandbox/linux/suid/client/setuid_sandbox_host.cc:166] The SUID sandbox helper binary was found, but is not configured correctly. Rather than run without sandboxing I'm aborting now. You need to make sure that ${import.meta.dirname}/chrome-sandbox is owned by root and has mode 4755.`,
+    )
     process.kill(process.pid, 'SIGTRAP')
   },
   'stale X11 display'() {
@@ -28,13 +30,17 @@ const CASES = {
     process.kill(process.pid, 'SIGSEGV')
   },
   'stale Wayland display, hangs'() {
-    log('ERROR:ui/ozone/platform/wayland/host/wayland_connection.cc:202] Failed to connect to Wayland display: No such file or directory (2)')
+    log(
+      'ERROR:ui/ozone/platform/wayland/host/wayland_connection.cc:202] Failed to connect to Wayland display: No such file or directory (2)',
+    )
     log('ERROR:ui/ozone/platform/wayland/ozone_platform_wayland.cc:282] Failed to initialize Wayland platform')
     log('ERROR:ui/aura/env.cc:246] The platform failed to initialize.  Exiting.')
     setInterval(() => undefined, 1_000)
   },
   'missing library'() {
-    process.stderr.write(`${process.argv[1]}: error while loading shared libraries: libnss3.so: cannot open shared object file: No such file or directory\n`)
+    process.stderr.write(
+      `${process.argv[1]}: error while loading shared libraries: libnss3.so: cannot open shared object file: No such file or directory\n`,
+    )
     process.exitCode = 127
   },
   'unknown failure'() {

@@ -30,7 +30,18 @@ export interface HiddenCluster {
 const PORT = 6379
 const SERVERS = 7
 const STRANGER = 3
-const OPTIONS = ['--cluster-enabled', 'yes', '--cluster-node-timeout', '2000', '--save', '', '--appendonly', 'no', '--protected-mode', 'no']
+const OPTIONS = [
+  '--cluster-enabled',
+  'yes',
+  '--cluster-node-timeout',
+  '2000',
+  '--save',
+  '',
+  '--appendonly',
+  'no',
+  '--protected-mode',
+  'no',
+]
 
 /**
  * Six redis-servers, founded by redis-cli as a cluster with a replica each, and a seventh of no cluster, all in a network
@@ -49,12 +60,34 @@ export async function startHiddenCluster(): Promise<HiddenCluster> {
   try {
     const [firstPort] = await freePorts(1)
     for (let i = 0; i < SERVERS; i++) servers.push(await startServer(network, folder, i, firstPort! + i))
-    const ask = ({ announced }: Pick<HiddenNode, 'announced'>, ...command: readonly string[]): string => network.run('redis-cli', ['-h', announced.host, '-p', String(announced.port), ...command]).trim()
-    for (const server of servers) await until(`${server.announced.host} answers; it printed: ${server.process.output()}`, () => ask(server, 'ping') === 'PONG')
+    const ask = ({ announced }: Pick<HiddenNode, 'announced'>, ...command: readonly string[]): string =>
+      network.run('redis-cli', ['-h', announced.host, '-p', String(announced.port), ...command]).trim()
+    for (const server of servers)
+      await until(
+        `${server.announced.host} answers; it printed: ${server.process.output()}`,
+        () => ask(server, 'ping') === 'PONG',
+      )
     const [stranger, ...members] = [servers[STRANGER]!, ...servers.filter((_, i) => i !== STRANGER)]
-    network.run('redis-cli', ['--cluster', 'create', ...members.map(({ announced: { host, port } }) => `${host}:${port}`), '--cluster-replicas', '1', '--cluster-yes'])
-    for (const member of members) await until(`${member.announced.host} is content`, () => ask(member, 'cluster', 'info').includes('cluster_state:ok') && !ask(member, 'info', 'replication').includes('master_link_status:down'), 20_000)
-    const named = (server: Omit<HiddenNode, 'nodeId'>): HiddenNode => ({ ...server, nodeId: ask(server, 'cluster', 'myid') })
+    network.run('redis-cli', [
+      '--cluster',
+      'create',
+      ...members.map(({ announced: { host, port } }) => `${host}:${port}`),
+      '--cluster-replicas',
+      '1',
+      '--cluster-yes',
+    ])
+    for (const member of members)
+      await until(
+        `${member.announced.host} is content`,
+        () =>
+          ask(member, 'cluster', 'info').includes('cluster_state:ok') &&
+          !ask(member, 'info', 'replication').includes('master_link_status:down'),
+        20_000,
+      )
+    const named = (server: Omit<HiddenNode, 'nodeId'>): HiddenNode => ({
+      ...server,
+      nodeId: ask(server, 'cluster', 'myid'),
+    })
     return { nodes: members.map(named), stranger: named(stranger!), ask, stop }
   } catch (error) {
     await stop()
@@ -62,9 +95,18 @@ export async function startHiddenCluster(): Promise<HiddenCluster> {
   }
 }
 
-async function startServer(network: NetworkNamespace, folder: string, index: number, relayPort: number): Promise<Omit<HiddenNode, 'nodeId'>> {
+async function startServer(
+  network: NetworkNamespace,
+  folder: string,
+  index: number,
+  relayPort: number,
+): Promise<Omit<HiddenNode, 'nodeId'>> {
   const { inside, behindCable } = network.addHost(11 + index)
   const data = mkdtempSync(join(folder, 'node-'))
-  const process = network.start('redis-server', ['--port', String(PORT), '--bind', inside, behindCable, '--cluster-announce-ip', inside, '--dir', data, ...OPTIONS], data)
+  const process = network.start(
+    'redis-server',
+    ['--port', String(PORT), '--bind', inside, behindCable, '--cluster-announce-ip', inside, '--dir', data, ...OPTIONS],
+    data,
+  )
   return { announced: { host: inside, port: PORT }, process, relay: await startRelay(PORT, relayPort, behindCable) }
 }

@@ -57,19 +57,34 @@ export class HostileServer {
     this.heard.push(name)
     const payload = HOSTILE_CORPUS[Number(second)] ?? ''
     switch (`${name} ${name === 'CLUSTER' ? second : ''}`.trim()) {
-      case 'CLUSTER NODES': return bulk(this.#nodes())
-      case 'CLUSTER INFO': return bulk(`cluster_state:ok\r\ncluster_current_epoch:${this.#next()}\r\ncluster_slots_assigned:16384\r\n`)
-      case 'CLUSTER SLOTS': return `*1\r\n*3\r\n:0\r\n:16383\r\n*3\r\n${bulk('127.0.0.1')}:${this.port}\r\n${bulk(this.#next())}`
-      case 'INFO': return bulk(`redis_version:${this.#next()}\r\nserver_name:${this.#next()}\r\nrole:master\r\nmaster_repl_offset:${this.#next()}\r\n${this.#next()}\r\n`)
-      case 'DBSIZE': return `:${HOSTILE_CORPUS.length}\r\n`
-      case 'COMMAND': return `-ERR ${oneLine(this.#next())}\r\n`
-      case 'GET': return bulk(payload)
-      case 'ECHO': return `+${oneLine(payload)}\r\n`
-      case 'ERR': return `-${oneLine(payload)}\r\n`
-      case 'HGETALL': return `*2\r\n${bulk(payload)}${bulk(payload)}`
-      case 'ALL': return `*${SHORT.length}\r\n${SHORT.map(bulk).join('')}`
-      case 'AWAY': return `-MOVED 1 ${FOREIGN}\r\n`
-      default: return '+OK\r\n'
+      case 'CLUSTER NODES':
+        return bulk(this.#nodes())
+      case 'CLUSTER INFO':
+        return bulk(`cluster_state:ok\r\ncluster_current_epoch:${this.#next()}\r\ncluster_slots_assigned:16384\r\n`)
+      case 'CLUSTER SLOTS':
+        return `*1\r\n*3\r\n:0\r\n:16383\r\n*3\r\n${bulk('127.0.0.1')}:${this.port}\r\n${bulk(this.#next())}`
+      case 'INFO':
+        return bulk(
+          `redis_version:${this.#next()}\r\nserver_name:${this.#next()}\r\nrole:master\r\nmaster_repl_offset:${this.#next()}\r\n${this.#next()}\r\n`,
+        )
+      case 'DBSIZE':
+        return `:${HOSTILE_CORPUS.length}\r\n`
+      case 'COMMAND':
+        return `-ERR ${oneLine(this.#next())}\r\n`
+      case 'GET':
+        return bulk(payload)
+      case 'ECHO':
+        return `+${oneLine(payload)}\r\n`
+      case 'ERR':
+        return `-${oneLine(payload)}\r\n`
+      case 'HGETALL':
+        return `*2\r\n${bulk(payload)}${bulk(payload)}`
+      case 'ALL':
+        return `*${SHORT.length}\r\n${SHORT.map(bulk).join('')}`
+      case 'AWAY':
+        return `-MOVED 1 ${FOREIGN}\r\n`
+      default:
+        return '+OK\r\n'
     }
   }
 

@@ -23,9 +23,22 @@ const VALKEY_9_DUMPS = 80
 const COMMON_DUMPS = 11
 /** Embedded nodes meet no other kind in these tests. */
 const DUMP_VERSIONS: Readonly<Partial<Record<ServerKind, number>>> = {
-  'redis-6.2': 9, 'redis-server': 10, 'redis-7.2': 11, 'redis-7.4': 12, 'redis-8': 12, 'redis-8.6': 13, 'redis-8.8': 14, 'valkey-8': 11, 'valkey-9.0': VALKEY_9_DUMPS, 'valkey-9': VALKEY_9_DUMPS,
+  'redis-6.2': 9,
+  'redis-server': 10,
+  'redis-7.2': 11,
+  'redis-7.4': 12,
+  'redis-8': 12,
+  'redis-8.6': 13,
+  'redis-8.8': 14,
+  'valkey-8': 11,
+  'valkey-9.0': VALKEY_9_DUMPS,
+  'valkey-9': VALKEY_9_DUMPS,
 }
-const NEW_TYPES: Readonly<Partial<Record<ServerKind, readonly NewType[]>>> = { 'redis-8': ['vectorset'], 'redis-8.6': ['vectorset', 'idmp'], 'redis-8.8': ['vectorset', 'idmp', 'array'] }
+const NEW_TYPES: Readonly<Partial<Record<ServerKind, readonly NewType[]>>> = {
+  'redis-8': ['vectorset'],
+  'redis-8.6': ['vectorset', 'idmp'],
+  'redis-8.8': ['vectorset', 'idmp', 'array'],
+}
 
 export function reversed({ from, to }: Versions): Versions {
   return { from: to, to: from }
@@ -53,7 +66,10 @@ export function exitsAsReplica(versions: Versions): boolean {
 }
 
 /** All that a server can hold, as options of `drawPeopleKeys`. */
-export function newestData(kind: ServerKind): { readonly hasFieldExpiry: boolean; readonly newTypes: readonly NewType[] } {
+export function newestData(kind: ServerKind): {
+  readonly hasFieldExpiry: boolean
+  readonly newTypes: readonly NewType[]
+} {
   return { hasFieldExpiry: expiresFields(kind), newTypes: NEW_TYPES[kind] ?? [] }
 }
 

@@ -33,7 +33,8 @@ export function lacksNamespaces(what: string): boolean {
     return false
   }
   const why = tried.error === undefined ? tried.stderr.trim() : 'ip(8) of iproute2 is missing'
-  if (process.env.SLOTSCOPE_ALLOW_SKIP === 'no') throw new Error(`No network namespace can be made (${why}), and nothing may be skipped here: ${what}`)
+  if (process.env.SLOTSCOPE_ALLOW_SKIP === 'no')
+    throw new Error(`No network namespace can be made (${why}), and nothing may be skipped here: ${what}`)
   process.stderr.write(`SKIPPED for lack of network namespaces (${why}): ${what}\n`)
   return true
 }

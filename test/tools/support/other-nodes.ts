@@ -12,7 +12,19 @@ export function nodeFolder(major: number): string | undefined {
   if (existsSync(bin)) return bin
   const draft = `${folder}.${process.pid}`
   mkdirSync(draft, { recursive: true })
-  execFileSync('npm', ['install', '--prefix', draft, '--ignore-scripts', '--no-audit', '--no-fund', `node-linux-${process.arch}@${major}`], { stdio: 'ignore' })
+  execFileSync(
+    'npm',
+    [
+      'install',
+      '--prefix',
+      draft,
+      '--ignore-scripts',
+      '--no-audit',
+      '--no-fund',
+      `node-linux-${process.arch}@${major}`,
+    ],
+    { stdio: 'ignore' },
+  )
   rmSync(folder, { recursive: true, force: true })
   renameSync(draft, folder)
   return bin
@@ -20,7 +32,9 @@ export function nodeFolder(major: number): string | undefined {
 
 /** The environment of a user who has this Node: nothing of ours is on PATH, nor what `npm run` adds. The authorities that the machine trusts stay. */
 export function environmentWith(node: string): Record<string, string> {
-  const kept = Object.entries(process.env).filter(([name]) => !/^(npm_|NODE(?!_EXTRA_CA_CERTS$)|INIT_CWD|VITEST|DISPLAY$|WAYLAND_DISPLAY$)/.test(name)) as [string, string][]
+  const kept = Object.entries(process.env).filter(
+    ([name]) => !/^(npm_|NODE(?!_EXTRA_CA_CERTS$)|INIT_CWD|VITEST|DISPLAY$|WAYLAND_DISPLAY$)/.test(name),
+  ) as [string, string][]
   const path = (process.env.PATH ?? '').split(delimiter).filter((folder) => !folder.includes('node_modules'))
   // npm looks for the machine's settings beside the Node that runs it.
   const settings = execFileSync('npm', ['config', 'get', 'globalconfig'], { encoding: 'utf8' }).trimEnd()

@@ -3,15 +3,21 @@ import type { TestNode } from './redis-nodes.ts'
 
 /** A node's own line of CLUSTER NODES, in words. */
 async function ownWords(node: TestNode): Promise<string[]> {
-  return (await node.text('cluster', 'nodes')).split('\n').find((line) => line.includes('myself'))!.trim().split(' ')
+  return (await node.text('cluster', 'nodes'))
+    .split('\n')
+    .find((line) => line.includes('myself'))!
+    .trim()
+    .split(' ')
 }
 
 /** What each node says of itself, which no gossip under way changes: `port primary-or-dash slots open-slots`. */
 export function ownStates(nodes: readonly TestNode[]): Promise<string[]> {
-  return Promise.all(nodes.map(async (node) => {
-    const words = await ownWords(node)
-    return [node.port, words[3], ...words.slice(8)].join(' ')
-  }))
+  return Promise.all(
+    nodes.map(async (node) => {
+      const words = await ownWords(node)
+      return [node.port, words[3], ...words.slice(8)].join(' ')
+    }),
+  )
 }
 
 const COUNT_HIDDEN = `local count = redis.call('dbsize')

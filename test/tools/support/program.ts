@@ -15,7 +15,16 @@ export interface Finished {
 }
 
 /** Runs a program to its end; it is killed after `timeoutMs`. */
-export function run(program: string, args: readonly string[], opts: { input?: string; env?: Record<string, string>; timeoutMs?: number; onOutput?: (text: string, child: ChildProcess) => void } = {}): Promise<Finished> {
+export function run(
+  program: string,
+  args: readonly string[],
+  opts: {
+    input?: string
+    env?: Record<string, string>
+    timeoutMs?: number
+    onOutput?: (text: string, child: ChildProcess) => void
+  } = {},
+): Promise<Finished> {
   return new Promise((resolve, reject) => {
     const child = spawn(program, args, { cwd: ROOT, env: { ...process.env, NO_COLOR: '1', ...opts.env } })
     const timer = setTimeout(() => child.kill('SIGKILL'), opts.timeoutMs ?? 60_000)
@@ -62,8 +71,16 @@ export interface Running {
 }
 
 /** Starts a program and leaves it running. Its pid is the program's own. */
-export function start(program: string, args: readonly string[], opts: { cwd?: string; env?: Record<string, string> } = {}): Running {
-  const child = spawn(program, args, { cwd: opts.cwd ?? ROOT, env: { ...process.env, ...opts.env }, stdio: ['ignore', 'pipe', 'pipe'] })
+export function start(
+  program: string,
+  args: readonly string[],
+  opts: { cwd?: string; env?: Record<string, string> } = {},
+): Running {
+  const child = spawn(program, args, {
+    cwd: opts.cwd ?? ROOT,
+    env: { ...process.env, ...opts.env },
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
   let output = ''
   const ended = new Promise<number | null>((resolve) => child.on('close', resolve))
   child.on('error', (error) => (output += String(error)))
@@ -90,7 +107,10 @@ export function startSlotscope(args: readonly string[], opts: Parameters<typeof 
 
 /** Where a program stands on PATH, or undefined. */
 export function onPath(program: string): string | undefined {
-  return (process.env.PATH ?? '').split(delimiter).map((folder) => join(folder, program)).find(existsSync)
+  return (process.env.PATH ?? '')
+    .split(delimiter)
+    .map((folder) => join(folder, program))
+    .find(existsSync)
 }
 
 /**
@@ -105,7 +125,8 @@ export function isMissing(program: string, what: string): boolean {
 
 /** Says aloud what is skipped and for lack of what. @throws Error where nothing may be skipped */
 export function tellSkipped(lacking: string, what: string): void {
-  if (process.env.SLOTSCOPE_ALLOW_SKIP === 'no') throw new Error(`${lacking} is missing, and nothing may be skipped here: ${what}`)
+  if (process.env.SLOTSCOPE_ALLOW_SKIP === 'no')
+    throw new Error(`${lacking} is missing, and nothing may be skipped here: ${what}`)
   process.stderr.write(`SKIPPED for lack of ${lacking}: ${what}\n`)
 }
 

@@ -26,10 +26,23 @@ export interface TestNode {
   crash(): Promise<void>
 }
 
-const CLUSTER_ARGUMENTS = ['--cluster-enabled', 'yes', '--cluster-node-timeout', '2000', '--save', '', '--appendonly', 'no']
+const CLUSTER_ARGUMENTS = [
+  '--cluster-enabled',
+  'yes',
+  '--cluster-node-timeout',
+  '2000',
+  '--save',
+  '',
+  '--appendonly',
+  'no',
+]
 
 /** Starts `count` empty servers of one kind in cluster mode, in folders of their own, and waits until they answer. */
-export async function startNodes(kind: ServerKind, count: number, extra: readonly string[] = CLUSTER_ARGUMENTS): Promise<TestNode[]> {
+export async function startNodes(
+  kind: ServerKind,
+  count: number,
+  extra: readonly string[] = CLUSTER_ARGUMENTS,
+): Promise<TestNode[]> {
   const ports = await freePorts(count)
   return Promise.all(ports.map((port) => startNode(kind, port, extra)))
 }
@@ -38,10 +51,25 @@ export async function startNodes(kind: ServerKind, count: number, extra: readonl
 const START_MS = 60_000
 
 /** Starts one server and waits until it answers PING. */
-export async function startNode(kind: ServerKind, port: number, extra: readonly string[] = CLUSTER_ARGUMENTS, folder = mkdtempSync(join(tmpdir(), 'slotscope-test-'))): Promise<TestNode> {
+export async function startNode(
+  kind: ServerKind,
+  port: number,
+  extra: readonly string[] = CLUSTER_ARGUMENTS,
+  folder = mkdtempSync(join(tmpdir(), 'slotscope-test-')),
+): Promise<TestNode> {
   const args = ['--port', String(port), '--bind', '127.0.0.1', '--dir', folder, ...extra]
-  const process = kind === 'slotscope' ? startSlotscope(['node', ...args], { cwd: folder }) : start(serverProgram(kind), args, { cwd: folder })
-  const client = new Redis({ port, host: '127.0.0.1', lazyConnect: true, retryStrategy: () => 50, maxRetriesPerRequest: null, enableReadyCheck: false })
+  const process =
+    kind === 'slotscope'
+      ? startSlotscope(['node', ...args], { cwd: folder })
+      : start(serverProgram(kind), args, { cwd: folder })
+  const client = new Redis({
+    port,
+    host: '127.0.0.1',
+    lazyConnect: true,
+    retryStrategy: () => 50,
+    maxRetriesPerRequest: null,
+    enableReadyCheck: false,
+  })
   client.on('error', () => undefined) // Refused connections while the server starts are tried again.
   const node: TestNode = {
     kind,
@@ -73,10 +101,13 @@ export async function startNode(kind: ServerKind, port: number, extra: readonly 
 
 /** A server that asks for a password is up as well. */
 function isAnswering(client: Redis): Promise<boolean> {
-  return client.ping().then((reply) => reply === 'PONG', (error: unknown) => {
-    if (String(error).includes('NOAUTH')) return true
-    throw error
-  })
+  return client.ping().then(
+    (reply) => reply === 'PONG',
+    (error: unknown) => {
+      if (String(error).includes('NOAUTH')) return true
+      throw error
+    },
+  )
 }
 
 export async function stopNodes(nodes: readonly TestNode[]): Promise<void> {
@@ -86,6 +117,10 @@ export async function stopNodes(nodes: readonly TestNode[]): Promise<void> {
 /** Waits until every node says cluster_state:ok. */
 export async function untilClusterOk(nodes: readonly TestNode[], timeoutMs = 20_000): Promise<void> {
   for (const node of nodes) {
-    await until(`node ${node.port} is ok`, async () => (await node.text('cluster', 'info')).includes('cluster_state:ok'), timeoutMs)
+    await until(
+      `node ${node.port} is ok`,
+      async () => (await node.text('cluster', 'info')).includes('cluster_state:ok'),
+      timeoutMs,
+    )
   }
 }

@@ -10,7 +10,10 @@ import { freePortRow } from './free-ports.ts'
 export async function rehearse<S extends RunSettings>(settings: S): Promise<Extract<RunReport, { kind: S['kind'] }>> {
   const folder = mkdtempSync(join(tmpdir(), 'slotscope-drill-'))
   const { open, close } = ownTheatre(folder)
-  const rehearsal = new Rehearsal(settings, { open: async (options) => open({ ...options, port: await freePortRow(options.masters! * (options.replicas! + 1)) }), close })
+  const rehearsal = new Rehearsal(settings, {
+    open: async (options) => open({ ...options, port: await freePortRow(options.masters! * (options.replicas! + 1)) }),
+    close,
+  })
   const { status, reason, report } = await rehearsal.finished
   await rehearsal.end()
   rmSync(folder, { recursive: true, force: true })

@@ -9,7 +9,9 @@ export function reservePort(port: number): Promise<boolean> {
   if (process.platform !== 'linux') return Promise.resolve(true)
   return new Promise((resolve, reject) => {
     const guard = createServer().unref()
-    guard.once('error', (error: NodeJS.ErrnoException) => (error.code === 'EADDRINUSE' ? resolve(false) : reject(error)))
+    guard.once('error', (error: NodeJS.ErrnoException) =>
+      error.code === 'EADDRINUSE' ? resolve(false) : reject(error),
+    )
     guard.listen(`\0slotscope-test-port-${port}`, () => resolve(true))
   })
 }

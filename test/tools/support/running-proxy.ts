@@ -14,7 +14,11 @@ export interface RunningProxy {
 export async function startProxy(args: readonly string[], env: Record<string, string> = {}): Promise<RunningProxy> {
   const port = await freePortRow(8)
   const process = startSlotscope(['proxy', '--json', '--port', String(port), ...args], { env })
-  await until('the proxy is ready or has ended', () => process.output().includes('"nodePorts"') || process.child.exitCode !== null, 60_000)
+  await until(
+    'the proxy is ready or has ended',
+    () => process.output().includes('"nodePorts"') || process.child.exitCode !== null,
+    60_000,
+  )
   if (process.child.exitCode !== null) throw new Error(process.output())
   return {
     port,

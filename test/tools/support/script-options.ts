@@ -7,7 +7,10 @@ function refuse(problem: string, usage: string): never {
 }
 
 /** The options a script of ours was called with. A mistake ends the process with 2 and the usage, `--help` with 0. */
-export function readScriptOptions<const T extends ParseArgsOptionsConfig>(usage: string, options: T): ReturnType<typeof parseArgs<{ options: T }>>['values'] {
+export function readScriptOptions<const T extends ParseArgsOptionsConfig>(
+  usage: string,
+  options: T,
+): ReturnType<typeof parseArgs<{ options: T }>>['values'] {
   if (process.argv.includes('--help')) {
     process.stdout.write(`${usage}\n`)
     process.exit(0)
@@ -22,5 +25,7 @@ export function readScriptOptions<const T extends ParseArgsOptionsConfig>(usage:
 /** A whole number of at least `least` from the text of an option. */
 export function wholeNumber(text: string, option: string, usage: string, least = 0): number {
   const value = Number(text)
-  return /^\d+$/.test(text) && Number.isSafeInteger(value) && value >= least ? value : refuse(`${option} takes a whole number of ${least} or more, not "${text}"`, usage)
+  return /^\d+$/.test(text) && Number.isSafeInteger(value) && value >= least
+    ? value
+    : refuse(`${option} takes a whole number of ${least} or more, not "${text}"`, usage)
 }

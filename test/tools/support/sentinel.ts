@@ -37,9 +37,14 @@ export function startSentinel(
     `failover-timeout ${name} 3000`,
     ...more,
   ]
-  writeFileSync(file, `port ${port}\nbind 127.0.0.1\ndir ${folder}\n${settings.map((line) => `sentinel ${line}\n`).join('')}`)
+  writeFileSync(
+    file,
+    `port ${port}\nbind 127.0.0.1\ndir ${folder}\n${settings.map((line) => `sentinel ${line}\n`).join('')}`,
+  )
   const process =
-    kind === 'slotscope' ? startSlotscope(['sentinel', file], { cwd: folder }) : start(serverProgram(kind), [file, '--sentinel'], { cwd: folder })
+    kind === 'slotscope'
+      ? startSlotscope(['sentinel', file], { cwd: folder })
+      : start(serverProgram(kind), [file, '--sentinel'], { cwd: folder })
   return {
     port,
     process,
@@ -53,9 +58,17 @@ export function startSentinel(
 /** Three sentinels that know each other and watch `mymaster`. Two of them have to agree. */
 export async function startSentinels(primaryPort: number, settings: SentinelSettings = {}): Promise<TestSentinel[]> {
   const ports = await freePorts(3)
-  const sentinels = ports.map((port) => startSentinel(port, primaryPort, { name: 'mymaster', quorum: 2, downAfterMs: 1000, ...settings }))
+  const sentinels = ports.map((port) =>
+    startSentinel(port, primaryPort, { name: 'mymaster', quorum: 2, downAfterMs: 1000, ...settings }),
+  )
   for (const port of ports) {
-    const client = new Redis({ port, host: '127.0.0.1', retryStrategy: () => 50, maxRetriesPerRequest: null, enableReadyCheck: false })
+    const client = new Redis({
+      port,
+      host: '127.0.0.1',
+      retryStrategy: () => 50,
+      maxRetriesPerRequest: null,
+      enableReadyCheck: false,
+    })
     client.on('error', () => undefined) // Refused while it starts.
     await until(
       `sentinel ${port} knows the others`,

@@ -11,7 +11,7 @@ export type ServerKind = 'slotscope' | RealKind
 
 /** How a test names them. */
 export const KIND_NAMES: Readonly<Record<ServerKind, string>> = {
-  'slotscope': 'embedded nodes',
+  slotscope: 'embedded nodes',
   'redis-6.2': 'Redis 6.2',
   'redis-server': 'Redis 7.0',
   'redis-7.2': 'Redis 7.2',
@@ -40,7 +40,10 @@ export function cliProgram(kind: ServerKind): string {
 export function isKindMissing(kind: ServerKind, what: string): boolean {
   if (kind === 'slotscope') return false
   const script = CONDA_KINDS.some((one) => one === kind) ? 'conda-servers.sh' : 'newer-servers.sh'
-  return isMissing(serverProgram(kind), kind === 'redis-server' ? what : `${what} (test/tools/support/${script} brings ${KIND_NAMES[kind]})`)
+  return isMissing(
+    serverProgram(kind),
+    kind === 'redis-server' ? what : `${what} (test/tools/support/${script} brings ${KIND_NAMES[kind]})`,
+  )
 }
 
 export function isValkey(kind: ServerKind): boolean {

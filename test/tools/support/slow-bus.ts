@@ -17,7 +17,9 @@ export class SlowBus {
   private holdsFrom: string | undefined
 
   private constructor(busPort: number) {
-    this.server = createServer({ noDelay: true }, (from) => this.relay(from, connect({ host: '127.0.0.1', port: busPort, noDelay: true })))
+    this.server = createServer({ noDelay: true }, (from) =>
+      this.relay(from, connect({ host: '127.0.0.1', port: busPort, noDelay: true })),
+    )
   }
 
   static async start(busPort: number): Promise<SlowBus> {
@@ -47,7 +49,10 @@ export class SlowBus {
   }
 
   private relay(from: Socket, to: Socket): void {
-    for (const [one, other] of [[from, to], [to, from]] as const) {
+    for (const [one, other] of [
+      [from, to],
+      [to, from],
+    ] as const) {
       this.sockets.add(one)
       one.on('error', () => other.destroy()).on('close', () => other.destroy())
     }

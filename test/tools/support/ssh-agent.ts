@@ -21,10 +21,16 @@ export async function startSshAgent(keyFile: string): Promise<SshAgent> {
   const folder = mkdtempSync(join(tmpdir(), 'slotscope-agent-'))
   const socket = join(folder, 'socket')
   const process = start(SSH_AGENT, ['-D', '-a', socket])
-  const tell = (...args: readonly string[]): string => execFileSync('ssh-add', args, { encoding: 'utf8', env: { ...globalThis.process.env, SSH_AUTH_SOCK: socket }, stdio: ['ignore', 'pipe', 'pipe'] })
+  const tell = (...args: readonly string[]): string =>
+    execFileSync('ssh-add', args, {
+      encoding: 'utf8',
+      env: { ...globalThis.process.env, SSH_AUTH_SOCK: socket },
+      stdio: ['ignore', 'pipe', 'pipe'],
+    })
   await until(`the agent takes the key; it printed: ${process.output()}`, () => tell(keyFile) !== undefined)
   return {
-    socket, process,
+    socket,
+    process,
     forgetKeys: () => void tell('-D'),
     async stop() {
       await process.stop()

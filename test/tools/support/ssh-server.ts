@@ -38,7 +38,8 @@ export async function startSshServer({ password, isTwoStep = false }: SshServerO
   const folder = mkdtempSync(join(tmpdir(), 'slotscope-ssh-'))
   const [port] = await freePorts(1)
   const at = (name: string): string => join(folder, name)
-  for (const name of ['host_key', 'user_key']) execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', at(name)])
+  for (const name of ['host_key', 'user_key'])
+    execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', at(name)])
   execFileSync('ssh-keygen', ['-q', '-t', 'rsa', '-b', '2048', '-N', '', '-f', at('later_host_key')])
   writeFileSync(at('authorized_keys'), readFileSync(at('user_key.pub')))
   // Another account's keys are read with its rights.
@@ -46,17 +47,43 @@ export async function startSshServer({ password, isTwoStep = false }: SshServerO
   chmodSync(at('authorized_keys'), isTwoStep ? 0o644 : 0o600)
   // Debian's init script makes it; sshd itself insists on it.
   if (userInfo().uid === 0) mkdirSync('/run/sshd', { recursive: true, mode: 0o755 })
-  writeFileSync(at('config'), [
-    `Port ${port}`, 'ListenAddress 127.0.0.1', `HostKey ${at('host_key')}`, `HostKey ${at('later_host_key')}`, `AuthorizedKeysFile ${at('authorized_keys')}`, 'PidFile none', 'StrictModes no',
-    'UsePAM no', 'PermitRootLogin prohibit-password', 'AllowTcpForwarding yes', 'LogLevel ERROR',
-    ...(password === undefined ? ['PasswordAuthentication no'] : ['PasswordAuthentication yes', `PubkeyAuthentication ${isTwoStep ? 'yes' : 'no'}`, `AllowUsers ${GUEST}`, ...(isTwoStep ? ['AuthenticationMethods publickey,password'] : [])]), '',
-  ].join('\n'))
+  writeFileSync(
+    at('config'),
+    [
+      `Port ${port}`,
+      'ListenAddress 127.0.0.1',
+      `HostKey ${at('host_key')}`,
+      `HostKey ${at('later_host_key')}`,
+      `AuthorizedKeysFile ${at('authorized_keys')}`,
+      'PidFile none',
+      'StrictModes no',
+      'UsePAM no',
+      'PermitRootLogin prohibit-password',
+      'AllowTcpForwarding yes',
+      'LogLevel ERROR',
+      ...(password === undefined
+        ? ['PasswordAuthentication no']
+        : [
+            'PasswordAuthentication yes',
+            `PubkeyAuthentication ${isTwoStep ? 'yes' : 'no'}`,
+            `AllowUsers ${GUEST}`,
+            ...(isTwoStep ? ['AuthenticationMethods publickey,password'] : []),
+          ]),
+      '',
+    ].join('\n'),
+  )
   const words = [SSHD, '-D', '-e', '-f', at('config')]
   const process = password === undefined ? start(words[0]!, words.slice(1)) : startWithGuest(folder, password, words)
   await until(`sshd listens; it printed: ${process.output()}`, () => isListening(port!))
-  const fingerprint = (name: string): string => execFileSync('ssh-keygen', ['-lf', at(name)], { encoding: 'utf8' }).split(' ')[1]!
+  const fingerprint = (name: string): string =>
+    execFileSync('ssh-keygen', ['-lf', at(name)], { encoding: 'utf8' }).split(' ')[1]!
   return {
-    port: port!, username: password === undefined ? userInfo().username : GUEST, keyFile: at('user_key'), hostKey: fingerprint('host_key.pub'), laterHostKey: fingerprint('later_host_key.pub'), process,
+    port: port!,
+    username: password === undefined ? userInfo().username : GUEST,
+    keyFile: at('user_key'),
+    hostKey: fingerprint('host_key.pub'),
+    laterHostKey: fingerprint('later_host_key.pub'),
+    process,
     async stop() {
       await process.stop()
       rmSync(folder, { recursive: true, force: true })
@@ -69,7 +96,8 @@ export function lacksPasswordLogins(what: string): boolean {
   if (isMissing(SSHD, what) || isMissing('openssl', what) || isMissing('unshare', what)) return true
   const tried = spawnSync('unshare', ['--mount', 'true'], { encoding: 'utf8' })
   if (tried.status === 0) return false
-  if (process.env.SLOTSCOPE_ALLOW_SKIP === 'no') throw new Error(`unshare: ${tried.stderr.trim()}, and nothing may be skipped here: ${what}`)
+  if (process.env.SLOTSCOPE_ALLOW_SKIP === 'no')
+    throw new Error(`unshare: ${tried.stderr.trim()}, and nothing may be skipped here: ${what}`)
   process.stderr.write(`SKIPPED for lack of mount namespaces (${tried.stderr.trim()}): ${what}\n`)
   return true
 }
@@ -82,7 +110,10 @@ function startWithGuest(folder: string, password: string, words: readonly string
     ['shadow', `${GUEST}:${hash}:20000:0:99999:7:::\n`],
     ['group', `${GUEST}:x:${GUEST_ID}:\n`],
   ]
-  for (const [list, line] of lists) writeFileSync(join(folder, list), readFileSync(`/etc/${list}`, 'utf8') + line, { mode: list === 'shadow' ? 0o600 : 0o644 })
+  for (const [list, line] of lists)
+    writeFileSync(join(folder, list), readFileSync(`/etc/${list}`, 'utf8') + line, {
+      mode: list === 'shadow' ? 0o600 : 0o644,
+    })
   const binds = lists.map(([list]) => `mount --bind '${join(folder, list)}' /etc/${list}`)
   return start('unshare', ['--mount', 'sh', '-c', `${binds.join(' && ')} && exec "$@"`, 'sh', ...words])
 }

@@ -9,5 +9,9 @@ export function isBuildStale(): boolean {
   const built = join(ROOT, 'out/main/cli.js')
   if (!existsSync(built)) return true
   const builtAtMs = statSync(built).mtimeMs
-  return SOURCES.some((folder) => readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' }).some((name) => /\.(ts|svelte|css)$/.test(name) && statSync(join(ROOT, folder, name)).mtimeMs > builtAtMs))
+  return SOURCES.some((folder) =>
+    readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' }).some(
+      (name) => /\.(ts|svelte|css)$/.test(name) && statSync(join(ROOT, folder, name)).mtimeMs > builtAtMs,
+    ),
+  )
 }

@@ -13,12 +13,20 @@ export interface Relay {
  * @param toHost another machine than this one, where the server is not here
  * @param onChunk sees the data of both directions before it goes on
  */
-export function startRelay(toPort: number, onPort = 0, toHost = '127.0.0.1', onChunk?: (chunk: Buffer) => void): Promise<Relay> {
+export function startRelay(
+  toPort: number,
+  onPort = 0,
+  toHost = '127.0.0.1',
+  onChunk?: (chunk: Buffer) => void,
+): Promise<Relay> {
   let target = toPort
   const sockets = new Set<Socket>()
   const server: Server = createServer((inside) => {
     const outside = connect({ host: toHost, port: target })
-    for (const [from, to] of [[inside, outside], [outside, inside]] as const) {
+    for (const [from, to] of [
+      [inside, outside],
+      [outside, inside],
+    ] as const) {
       sockets.add(from)
       if (onChunk !== undefined) from.on('data', onChunk)
       from.pipe(to)

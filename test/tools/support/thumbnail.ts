@@ -13,13 +13,17 @@ export type Box = Readonly<Record<'left' | 'top' | 'right' | 'bottom', number>>
 /** Paints a part of the picture grey. */
 export function cover({ data, width, height }: PNG, box: Box): void {
   for (let y = Math.max(0, Math.round(box.top)); y < Math.min(height, box.bottom); y++) {
-    for (let x = Math.max(0, Math.round(box.left)); x < Math.min(width, box.right); x++) data.set(GREY, 4 * (y * width + x))
+    for (let x = Math.max(0, Math.round(box.left)); x < Math.min(width, box.right); x++)
+      data.set(GREY, 4 * (y * width + x))
   }
 }
 
 /** Each pixel is the mean of a square of the picture. Squares that the right or lower edge cuts are left out. */
 export function thumbnailOf(picture: PNG): PNG {
-  const small = new PNG({ width: Math.floor(picture.width / CELL_PIXELS), height: Math.floor(picture.height / CELL_PIXELS) })
+  const small = new PNG({
+    width: Math.floor(picture.width / CELL_PIXELS),
+    height: Math.floor(picture.height / CELL_PIXELS),
+  })
   for (let cell = 0; cell < small.width * small.height; cell++) {
     const corner = (Math.floor(cell / small.width) * picture.width + (cell % small.width)) * CELL_PIXELS
     for (const channel of CHANNELS) small.data[4 * cell + channel] = meanOf(picture, corner, channel)
@@ -29,7 +33,8 @@ export function thumbnailOf(picture: PNG): PNG {
 
 function meanOf({ data, width }: PNG, corner: number, channel: number): number {
   let sum = 0
-  for (let y = 0; y < CELL_PIXELS; y++) for (let x = 0; x < CELL_PIXELS; x++) sum += data[4 * (corner + y * width + x) + channel]!
+  for (let y = 0; y < CELL_PIXELS; y++)
+    for (let x = 0; x < CELL_PIXELS; x++) sum += data[4 * (corner + y * width + x) + channel]!
   return Math.round(sum / CELL_PIXELS ** 2)
 }
 
@@ -39,7 +44,12 @@ export function changedShare(before: PNG, after: PNG): number {
   const pixelCount = before.width * before.height
   let changedCount = 0
   for (let at = 0; at < 4 * pixelCount; at += 4) {
-    if (CHANNELS.some((channel) => Math.abs(before.data[at + channel]! - after.data[at + channel]!) >= LEAST_SEEN_DIFFERENCE)) changedCount++
+    if (
+      CHANNELS.some(
+        (channel) => Math.abs(before.data[at + channel]! - after.data[at + channel]!) >= LEAST_SEEN_DIFFERENCE,
+      )
+    )
+      changedCount++
   }
   return changedCount / pixelCount
 }

@@ -2,7 +2,11 @@
  * Asks `holds` again and again until it answers something true, and gives that.
  * Fails with the last answer or error once `timeoutMs` is over. The default suits a busy machine, and ends before a test does.
  */
-export async function until<T>(what: string, holds: () => Promise<T | undefined | false> | T | undefined | false, timeoutMs = 25_000): Promise<T> {
+export async function until<T>(
+  what: string,
+  holds: () => Promise<T | undefined | false> | T | undefined | false,
+  timeoutMs = 25_000,
+): Promise<T> {
   const deadline = performance.now() + timeoutMs
   let last: unknown
   for (;;) {
@@ -14,7 +18,8 @@ export async function until<T>(what: string, holds: () => Promise<T | undefined 
       // What was answered before says more than that time has run out.
       if (last === undefined || !(error instanceof NoAnswer)) last = error
     }
-    if (performance.now() > deadline) throw new Error(`Waited ${timeoutMs} ms in vain until ${what}; last: ${String(last)}`)
+    if (performance.now() > deadline)
+      throw new Error(`Waited ${timeoutMs} ms in vain until ${what}; last: ${String(last)}`)
     await new Promise((resolve) => setTimeout(resolve, 25))
   }
 }

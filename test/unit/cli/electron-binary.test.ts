@@ -39,7 +39,11 @@ describe('finding Electron', () => {
 
   it('takes the one that the user names, then the checkout’s, then the fetched one', () => {
     const { version } = pinned.packages['node_modules/electron']
-    const fetched = addBinary(installPackage(join(root, `home/programs/electron-${version}-${process.platform}-${process.arch}/node_modules/electron`)))
+    const fetched = addBinary(
+      installPackage(
+        join(root, `home/programs/electron-${version}-${process.platform}-${process.arch}/node_modules/electron`),
+      ),
+    )
     expect(findElectron(root, {})).toBe(fetched)
     const own = addBinary(installPackage(join(root, 'node_modules/electron')))
     expect(findElectron(root, {})).toBe(own)
@@ -48,6 +52,8 @@ describe('finding Electron', () => {
 })
 
 it('users get the Electron that is tested (if not: npm run pin)', () => {
-  const installed = JSON.parse(readFileSync(new URL('../../../node_modules/electron/package.json', import.meta.url), 'utf8')) as { version: string }
+  const installed = JSON.parse(
+    readFileSync(new URL('../../../node_modules/electron/package.json', import.meta.url), 'utf8'),
+  ) as { version: string }
   expect(pinned.packages['node_modules/electron'].version).toBe(installed.version)
 })

@@ -6,7 +6,11 @@ function consoleOn(isTty: boolean) {
   let written = ''
   const stdin = new PassThrough()
   const stream = new PassThrough().setEncoding('utf8').on('data', (text: string) => (written += text))
-  return { stdin, written: () => written, console: processConsole({ stdin, stdout: stream, stderr: stream, env: { NO_COLOR: '1' }, isTty }) }
+  return {
+    stdin,
+    written: () => written,
+    console: processConsole({ stdin, stdout: stream, stderr: stream, env: { NO_COLOR: '1' }, isTty }),
+  }
 }
 const soon = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
 

@@ -3,11 +3,24 @@ import { contentSecurityPolicy } from '../../../src-main/contract/content-securi
 import { isOwnUrl, isTrustedFrame, mayOpenExternally } from '../../../src-main/desktop/app-origin.ts'
 
 describe('navigation in the window', () => {
-  it.each(['app://slotscope/', 'app://slotscope/index.html#x', 'app://slotscope/assets/a.js'])('may go to %s', (url) => {
-    expect(isOwnUrl(url)).toBe(true)
-  })
+  it.each(['app://slotscope/', 'app://slotscope/index.html#x', 'app://slotscope/assets/a.js'])(
+    'may go to %s',
+    (url) => {
+      expect(isOwnUrl(url)).toBe(true)
+    },
+  )
 
-  it.each(['https://slotscope/', 'file:///etc/passwd', 'app://slotscope.evil.example/', 'app://user@slotscope/', 'app://slotscope:1/', 'app:slotscope', 'javascript:alert(1)', 'about:blank', ''])('may not go to %s', (url) => {
+  it.each([
+    'https://slotscope/',
+    'file:///etc/passwd',
+    'app://slotscope.evil.example/',
+    'app://user@slotscope/',
+    'app://slotscope:1/',
+    'app:slotscope',
+    'javascript:alert(1)',
+    'about:blank',
+    '',
+  ])('may not go to %s', (url) => {
     expect(isOwnUrl(url)).toBe(false)
   })
 })
@@ -26,7 +39,15 @@ describe('links to the system’s browser', () => {
     expect(mayOpenExternally('https://redis.io/docs/latest/')).toBe(true)
   })
 
-  it.each(['http://redis.io/', 'https://redis.io.evil.example/', 'https://user@redis.io/', 'file:///etc/passwd', 'smb://redis.io/x', 'javascript:alert(1)', 'no url'])('are refused for %s', (url) => {
+  it.each([
+    'http://redis.io/',
+    'https://redis.io.evil.example/',
+    'https://user@redis.io/',
+    'file:///etc/passwd',
+    'smb://redis.io/x',
+    'javascript:alert(1)',
+    'no url',
+  ])('are refused for %s', (url) => {
     expect(mayOpenExternally(url)).toBe(false)
   })
 })

@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { CALL_CHANNEL, PAGE_CHANNEL, serveIpc, TAKEN_CHANNEL, type IpcWindow } from '../../../src-main/contract/ipc-bridge.ts'
+import {
+  CALL_CHANNEL,
+  PAGE_CHANNEL,
+  serveIpc,
+  TAKEN_CHANNEL,
+  type IpcWindow,
+} from '../../../src-main/contract/ipc-bridge.ts'
 import type { EventSink, Session } from '../../../src-main/contract/session.ts'
 
 type Message = 'own' | 'foreign'
@@ -8,14 +14,28 @@ type Message = 'own' | 'foreign'
 function served() {
   const heard = new Map<string, (message: Message, ...args: unknown[]) => unknown>()
   const opened: { readonly sink: EventSink; isClosed: boolean }[] = []
-  const window: IpcWindow<Message> = { ipc: { on: (channel, listener) => heard.set(channel, listener), handle: (channel, listener) => void heard.set(channel, listener as never) }, isDestroyed: () => false, send: () => undefined }
+  const window: IpcWindow<Message> = {
+    ipc: {
+      on: (channel, listener) => heard.set(channel, listener),
+      handle: (channel, listener) => void heard.set(channel, listener as never),
+    },
+    isDestroyed: () => false,
+    send: () => undefined,
+  }
   const openSession = (sink: EventSink): Session => {
     const session = { sink, isClosed: false }
     opened.push(session)
-    return { handle: async (call) => ({ ok: true, value: call }), changes: () => [], close: () => void (session.isClosed = true) }
+    return {
+      handle: async (call) => ({ ok: true, value: call }),
+      changes: () => [],
+      close: () => void (session.isClosed = true),
+    }
   }
   serveIpc({ openSession }, window, (message) => message === 'own', undefined)
-  return { opened, say: (channel: string, message: Message = 'own', ...args: unknown[]) => heard.get(channel)?.(message, ...args) }
+  return {
+    opened,
+    say: (channel: string, message: Message = 'own', ...args: unknown[]) => heard.get(channel)?.(message, ...args),
+  }
 }
 
 describe('the bridge to a window', () => {

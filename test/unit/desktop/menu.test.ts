@@ -3,7 +3,11 @@ import { contextTemplate, menuTemplate, type MenuActions } from '../../../src-ma
 import { languageOf, wordsIn } from '../../../src-main/desktop/words.ts'
 
 const done: unknown[] = []
-const actions: MenuActions = { newWindow: () => done.push('window'), request: (request) => done.push(request), openInBrowser: (url) => done.push(url) }
+const actions: MenuActions = {
+  newWindow: () => done.push('window'),
+  request: (request) => done.push(request),
+  openInBrowser: (url) => done.push(url),
+}
 
 interface Item {
   readonly label?: string
@@ -19,7 +23,8 @@ function allItems(template: readonly Item[]): Item[] {
 
 describe.each(['linux', 'win32', 'darwin'])('the menu on %s', (platform) => {
   const isMac = platform === 'darwin'
-  const itemsIn = (language: 'en' | 'zh-CN', isPackaged = true): Item[] => allItems(menuTemplate(wordsIn(language), actions, { isMac, isPackaged }) as Item[])
+  const itemsIn = (language: 'en' | 'zh-CN', isPackaged = true): Item[] =>
+    allItems(menuTemplate(wordsIn(language), actions, { isMac, isPackaged }) as Item[])
 
   it('has a label of its own for each item, for Electron’s are English', () => {
     const chinese = itemsIn('zh-CN').filter(({ type }) => type !== 'separator')
@@ -29,7 +34,9 @@ describe.each(['linux', 'win32', 'darwin'])('the menu on %s', (platform) => {
 
   it('zooms, fills the screen and closes, and leaves Ctrl+W to text fields and terminals', () => {
     const items = itemsIn('en')
-    expect(items.map(({ role }) => role)).toEqual(expect.arrayContaining(['zoomIn', 'zoomOut', 'resetZoom', 'togglefullscreen', 'close', 'quit', 'reload']))
+    expect(items.map(({ role }) => role)).toEqual(
+      expect.arrayContaining(['zoomIn', 'zoomOut', 'resetZoom', 'togglefullscreen', 'close', 'quit', 'reload']),
+    )
     expect(items.find(({ role }) => role === 'close')?.accelerator).toBe(isMac ? 'Cmd+W' : 'Ctrl+Shift+W')
   })
 
@@ -44,18 +51,32 @@ describe('the menu under the right mouse button', () => {
   const nothing = { canCut: false, canCopy: false, canPaste: false }
 
   it('copies what is selected, and is not there without a selection', () => {
-    expect(contextTemplate({ isEditable: false, selectionText: 'OK', editFlags: { ...nothing, canCopy: true } }, words)).toEqual([{ role: 'copy', label: 'Copy', enabled: true }])
+    expect(
+      contextTemplate({ isEditable: false, selectionText: 'OK', editFlags: { ...nothing, canCopy: true } }, words),
+    ).toEqual([{ role: 'copy', label: 'Copy', enabled: true }])
     expect(contextTemplate({ isEditable: false, selectionText: '', editFlags: nothing }, words)).toEqual([])
   })
 
   it('has in text fields what can be done there', () => {
-    const items = contextTemplate({ isEditable: true, selectionText: '', editFlags: { ...nothing, canPaste: true } }, words)
-    expect(items.filter(({ enabled }) => enabled !== false).map(({ role, type }) => role ?? type)).toEqual(['paste', 'separator', 'selectAll'])
+    const items = contextTemplate(
+      { isEditable: true, selectionText: '', editFlags: { ...nothing, canPaste: true } },
+      words,
+    )
+    expect(items.filter(({ enabled }) => enabled !== false).map(({ role, type }) => role ?? type)).toEqual([
+      'paste',
+      'separator',
+      'selectAll',
+    ])
   })
 })
 
 describe('the first language', () => {
-  it.each([[['zh-Hans-CN', 'en-US'], 'zh-CN'], [['de-DE', 'en-GB', 'zh-TW'], 'en'], [['fr-FR'], 'en'], [[], 'en']] as const)('for a user who prefers %j is %s', (preferred, language) => {
+  it.each([
+    [['zh-Hans-CN', 'en-US'], 'zh-CN'],
+    [['de-DE', 'en-GB', 'zh-TW'], 'en'],
+    [['fr-FR'], 'en'],
+    [[], 'en'],
+  ] as const)('for a user who prefers %j is %s', (preferred, language) => {
     expect(languageOf(preferred)).toBe(language)
   })
 })

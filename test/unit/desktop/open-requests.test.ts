@@ -11,7 +11,12 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 describe('what a start asks for', () => {
   it('is an address to connect to', () => {
-    for (const address of ['redis://127.0.0.1:7000', 'rediss://user:a%20b@shop.example:6380/0', 'VALKEY://127.0.0.1', 'valkeys://[::1]:7000']) {
+    for (const address of [
+      'redis://127.0.0.1:7000',
+      'rediss://user:a%20b@shop.example:6380/0',
+      'VALKEY://127.0.0.1',
+      'valkeys://[::1]:7000',
+    ]) {
       expect(requestsIn(['.', '--no-sandbox', address], folder)).toEqual([{ kind: 'open-address', address }])
     }
   })
@@ -21,7 +26,18 @@ describe('what a start asks for', () => {
     expect(requestsIn(['team.slotscope', join(folder, 'team.slotscope')], folder)).toEqual([request, request])
   })
 
-  it.each(['redis:', 'redis://', 'redis://a b', 'http://redis.io', 'javascript:redis://x', `redis://${'x'.repeat(3_000)}`, 'missing.json', 'huge.json', '--lang=en', ''])('is nothing for %j', (argument) => {
+  it.each([
+    'redis:',
+    'redis://',
+    'redis://a b',
+    'http://redis.io',
+    'javascript:redis://x',
+    `redis://${'x'.repeat(3_000)}`,
+    'missing.json',
+    'huge.json',
+    '--lang=en',
+    '',
+  ])('is nothing for %j', (argument) => {
     expect(requestsIn([argument], folder)).toEqual([])
   })
 })

@@ -10,7 +10,14 @@ describe('the question before the end', () => {
   })
 
   it('tells what stops, what is lost and what is interrupted', () => {
-    const underWay = { sandboxes: [{ name: 'shop', keepsData: true }, { name: 'cart', keepsData: true }, { name: 'trial', keepsData: false }], changes: [{ cluster: 'orders', kind: 'reshard' }] }
+    const underWay = {
+      sandboxes: [
+        { name: 'shop', keepsData: true },
+        { name: 'cart', keepsData: true },
+        { name: 'trial', keepsData: false },
+      ],
+      changes: [{ cluster: 'orders', kind: 'reshard' }],
+    }
     const question = quitQuestion(underWay, wordsIn('en'), true)
     expect(question?.detail.split('\n\n')).toEqual([
       'orders is being changed (reshard). That stops at its next safe point; “trib resume” goes on with it.',
@@ -22,7 +29,8 @@ describe('the question before the end', () => {
 
   it('offers to go on without a window only to those who close one, and does nothing by mistake', () => {
     const underWay = { ...nothing, sandboxes: [{ name: 'shop', keepsData: true }] }
-    const answers = (mayKeepRunning: boolean): string[] | undefined => quitQuestion(underWay, wordsIn('en'), mayKeepRunning)?.choices.map(({ answer }) => answer)
+    const answers = (mayKeepRunning: boolean): string[] | undefined =>
+      quitQuestion(underWay, wordsIn('en'), mayKeepRunning)?.choices.map(({ answer }) => answer)
     expect(answers(true)).toEqual(['quit', 'keep-running', 'cancel'])
     expect(answers(false)).toEqual(['quit', 'cancel'])
     expect(quitQuestion(underWay, wordsIn('en'), true)?.safe).toBe('cancel')

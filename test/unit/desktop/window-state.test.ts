@@ -17,7 +17,15 @@ describe('the window’s state', () => {
     expect(readWindowState(path)).toEqual(state)
   })
 
-  it.each(['', '{', 'null', '[]', '{"width":1,"height":1}', '{"width":"1200","height":800}', '{"width":1e9,"height":800}'])('is the default for a file with %s', (text) => {
+  it.each([
+    '',
+    '{',
+    'null',
+    '[]',
+    '{"width":1,"height":1}',
+    '{"width":"1200","height":800}',
+    '{"width":1e9,"height":800}',
+  ])('is the default for a file with %s', (text) => {
     writeFileSync(path, text)
     expect(readWindowState(path)).toEqual(DEFAULT_STATE)
   })

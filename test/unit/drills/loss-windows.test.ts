@@ -4,12 +4,30 @@ import { type Evidence, judge } from '../../../src-main/drills/write-loss/loss-w
 import { stretchesOf } from '../../../src-main/drills/write-loss/stretches.ts'
 
 /** The primary on port 7000 is cut off at 10 s and healed at 15 s. Its replica was seen to have write 50. */
-const CUT: Evidence = { fault: 'minority-cut', nodeTimeoutMs: 2000, port: 7000, faultFromMs: 10_000, faultToMs: 10_005, replicated: new Map([['log', 50]]), returning: { fromMs: 15_000, toMs: 15_200 }, wasCopiedEmpty: false }
+const CUT: Evidence = {
+  fault: 'minority-cut',
+  nodeTimeoutMs: 2000,
+  port: 7000,
+  faultFromMs: 10_000,
+  faultToMs: 10_005,
+  replicated: new Map([['log', 50]]),
+  returning: { fromMs: 15_000, toMs: 15_200 },
+  wasCopiedEmpty: false,
+}
 const KILL: Evidence = { ...CUT, fault: 'kill' }
 const EMPTY: Evidence = { ...CUT, fault: 'restart-empty', returning: undefined, wasCopiedEmpty: true }
 
 function write(number: number, sentAtMs: number, more: Partial<Write> = {}): Write {
-  return { key: 'log', number, port: 7000, sentAtMs, endedAtMs: sentAtMs + 1, isAcknowledged: true, isRefused: false, ...more }
+  return {
+    key: 'log',
+    number,
+    port: 7000,
+    sentAtMs,
+    endedAtMs: sentAtMs + 1,
+    isAcknowledged: true,
+    isRefused: false,
+    ...more,
+  }
 }
 
 describe('a lost write', () => {
@@ -28,12 +46,25 @@ describe('a lost write', () => {
   ] as const)('%s', (_, evidence, lost, window) => {
     const { windows, examples } = judge(evidence, [{ write: lost, isThere: false }])
     expect(windows.filter((each) => each.lost > 0).map((each) => each.window)).toEqual([window])
-    expect(examples).toEqual([{ key: 'log', value: String(lost.number), port: lost.port, atMs: lost.endedAtMs - 10_000, window }])
+    expect(examples).toEqual([
+      { key: 'log', value: String(lost.number), port: lost.port, atMs: lost.endedAtMs - 10_000, window },
+    ])
   })
 
   it('is one that was acknowledged', () => {
-    const results = [{ write: write(51, 9990), isThere: true }, { write: write(52, 9995, { isAcknowledged: false }), isThere: false }, { write: write(53, 9999, { isAcknowledged: false }), isThere: true }]
-    expect(judge(KILL, results)).toMatchObject({ lost: 0, failedButKept: 1, windows: [{ window: 'not-replicated', fromMs: -10, toMs: 5, lost: 0 }, { window: 'stale-route', fromMs: 5000, toMs: 5200, lost: 0 }] })
+    const results = [
+      { write: write(51, 9990), isThere: true },
+      { write: write(52, 9995, { isAcknowledged: false }), isThere: false },
+      { write: write(53, 9999, { isAcknowledged: false }), isThere: true },
+    ]
+    expect(judge(KILL, results)).toMatchObject({
+      lost: 0,
+      failedButKept: 1,
+      windows: [
+        { window: 'not-replicated', fromMs: -10, toMs: 5, lost: 0 },
+        { window: 'stale-route', fromMs: 5000, toMs: 5200, lost: 0 },
+      ],
+    })
   })
 })
 

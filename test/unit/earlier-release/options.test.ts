@@ -18,7 +18,8 @@ describe('slotscope cli takes', () => {
 
 const CHANGING = '--yes|--cluster-yes --dry-run --plan-out= --plan= --journal-dir='
 const MOVING = `${CHANGING} --timeout|--cluster-timeout= --pipeline|--cluster-pipeline= --replace|--cluster-replace --move-big-keys --throttle= --migration=`
-const RESUMING = '--journal-dir= --throttle= --pipeline|--cluster-pipeline= --timeout|--cluster-timeout= --replace|--cluster-replace --move-big-keys --migration='
+const RESUMING =
+  '--journal-dir= --throttle= --pipeline|--cluster-pipeline= --timeout|--cluster-timeout= --replace|--cluster-replace --move-big-keys --migration='
 const COMMON = '--pass|-a= --user= --json --tls --cacert= --cert= --key= --sni= --insecure --no-auth-warning'
 
 /** Each subcommand with its options. `|` stands between the spellings of one, and `=` after those that take a value. */
@@ -26,14 +27,23 @@ const TRIB: readonly (readonly [string, string])[] = [
   ['create', `--replicas|--cluster-replicas= --wait ${CHANGING}`],
   ['check', '--search-multiple-owners|--cluster-search-multiple-owners'],
   ['info', ''],
-  ['fix', `--search-multiple-owners|--cluster-search-multiple-owners --fix-with-unreachable-masters|--cluster-fix-with-unreachable-masters ${MOVING}`],
+  [
+    'fix',
+    `--search-multiple-owners|--cluster-search-multiple-owners --fix-with-unreachable-masters|--cluster-fix-with-unreachable-masters ${MOVING}`,
+  ],
   ['reshard', `--from|--cluster-from= --to|--cluster-to= --slots|--cluster-slots= ${MOVING}`],
-  ['rebalance', `--weight|--cluster-weight= --auto-weights|--cluster-auto-weights --use-empty-masters|--cluster-use-empty-masters --simulate|--cluster-simulate --threshold|--cluster-threshold= --by= ${MOVING}`],
+  [
+    'rebalance',
+    `--weight|--cluster-weight= --auto-weights|--cluster-auto-weights --use-empty-masters|--cluster-use-empty-masters --simulate|--cluster-simulate --threshold|--cluster-threshold= --by= ${MOVING}`,
+  ],
   ['add-node', `--slave|--cluster-slave|--replica --master-id|--cluster-master-id= ${CHANGING}`],
   ['del-node', `--drain --shutdown ${MOVING}`],
   ['set-timeout', ''],
   ['call', '--only-masters|--cluster-only-masters --only-replicas|--cluster-only-replicas'],
-  ['import', `--from|--cluster-from= --from-user|--cluster-from-user= --from-pass|--cluster-from-pass= --from-db= --copy|--cluster-copy ${MOVING}`],
+  [
+    'import',
+    `--from|--cluster-from= --from-user|--cluster-from-user= --from-pass|--cluster-from-pass= --from-db= --copy|--cluster-copy ${MOVING}`,
+  ],
   ['backup', ''],
   ['restore', '--replace|--cluster-replace --yes|--cluster-yes --dry-run'],
   ['failover', `--force --takeover ${CHANGING}`],
@@ -52,7 +62,10 @@ describe('slotscope trib takes', () => {
       const takesValue = option.endsWith('=')
       for (const spelling of option.replace('=', '').split('|')) {
         const parsed = parseTribArguments(subcommand, [spelling, ...(takesValue ? ['value'] : []), 'operand'])
-        expect([[...parsed.options.values()], parsed.operands], spelling).toEqual([[takesValue ? 'value' : ''], ['operand']])
+        expect([[...parsed.options.values()], parsed.operands], spelling).toEqual([
+          [takesValue ? 'value' : ''],
+          ['operand'],
+        ])
       }
     }
   })

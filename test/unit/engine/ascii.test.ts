@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { asciiLower, asciiTrim, asciiTrimEnd, asciiTrimStart, asciiUpper, isBlank } from '../../../src-main/engine/ascii.ts'
+import {
+  asciiLower,
+  asciiTrim,
+  asciiTrimEnd,
+  asciiTrimStart,
+  asciiUpper,
+  isBlank,
+} from '../../../src-main/engine/ascii.ts'
 
 const EVERY_BYTE = Array.from({ length: 256 }, (_, byte) => String.fromCharCode(byte)).join('')
 const BEYOND_ASCII = EVERY_BYTE.slice(128)
@@ -23,6 +30,10 @@ describe('letters and blanks of C', () => {
   })
 
   it('take nothing for nothing', () => {
-    expect([asciiLower(undefined), asciiUpper(undefined), asciiTrim(undefined)]).toEqual([undefined, undefined, undefined])
+    expect([asciiLower(undefined), asciiUpper(undefined), asciiTrim(undefined)]).toEqual([
+      undefined,
+      undefined,
+      undefined,
+    ])
   })
 })

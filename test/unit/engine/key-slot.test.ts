@@ -12,7 +12,10 @@ function crc16ByBits(bytes: string): number {
   return crc
 }
 
-const bytes = fc.string({ unit: fc.integer({ min: 0, max: 255 }).map((code) => String.fromCharCode(code)), maxLength: 40 })
+const bytes = fc.string({
+  unit: fc.integer({ min: 0, max: 255 }).map((code) => String.fromCharCode(code)),
+  maxLength: 40,
+})
 
 describe('crc16', () => {
   it('has the check value of the specification', () => {

@@ -29,10 +29,12 @@ describe('more bytes than one string holds', () => {
     bytes.append(HUGE)
     bytes.append('last')
     const written: number[] = []
-    const write = (limit: number) => (part: string): void => {
-      if (written.length === limit) throw new Error('the disk is full')
-      written.push(part.length)
-    }
+    const write =
+      (limit: number) =>
+      (part: string): void => {
+        if (written.length === limit) throw new Error('the disk is full')
+        written.push(part.length)
+      }
     expect(() => bytes.drain(write(1))).toThrow('the disk is full')
     bytes.drain(write(9))
     expect(written).toEqual([5, HUGE.length, 4])
@@ -43,13 +45,21 @@ describe('more bytes than one string holds', () => {
     reply.simple('before')
     const start = reply.length
     reply.bulks([HUGE, 'short', HUGE])
-    expect(reply.length - start).toBe(2 * HUGE.length + '*3\r\n$314572800\r\n\r\n$5\r\nshort\r\n$314572800\r\n\r\n'.length)
+    expect(reply.length - start).toBe(
+      2 * HUGE.length + '*3\r\n$314572800\r\n\r\n$5\r\nshort\r\n$314572800\r\n\r\n'.length,
+    )
     const length = reply.length
     reply.bulk(HUGE)
     reply.truncate(length)
     const parts: string[] = []
     reply.drain((part) => parts.push(part))
-    expect(parts.map((part) => (part.length > 100 ? part.length : part))).toEqual(['+before\r\n*3\r\n$314572800\r\n', HUGE.length, '\r\n$5\r\nshort\r\n$314572800\r\n', HUGE.length, '\r\n'])
+    expect(parts.map((part) => (part.length > 100 ? part.length : part))).toEqual([
+      '+before\r\n*3\r\n$314572800\r\n',
+      HUGE.length,
+      '\r\n$5\r\nshort\r\n$314572800\r\n',
+      HUGE.length,
+      '\r\n',
+    ])
   })
 
   it('that a failed command wrote are forgotten', () => {
@@ -65,7 +75,9 @@ describe('more bytes than one string holds', () => {
 
   it('are an error that is known as such, whether they were joined or read from a buffer', () => {
     // Node.js only throws it after it has copied half a gigabyte.
-    const read = Object.assign(new Error('Cannot create a string longer than 0x1fffffe8 characters'), { code: 'ERR_STRING_TOO_LONG' })
+    const read = Object.assign(new Error('Cannot create a string longer than 0x1fffffe8 characters'), {
+      code: 'ERR_STRING_TOO_LONG',
+    })
     let joined: unknown
     try {
       expect(HUGE + HUGE).toBeUndefined()

@@ -10,7 +10,12 @@ const TIMEOUT_MS = 10_000
 function laggingNode() {
   const logged: string[] = []
   const time = { ms: 0 }
-  const clock = { nowMs: () => time.ms, monotonicMs: () => time.ms, setTimeout: () => () => undefined, setInterval: () => () => undefined }
+  const clock = {
+    nowMs: () => time.ms,
+    monotonicMs: () => time.ms,
+    setTimeout: () => () => undefined,
+    setInterval: () => () => undefined,
+  }
   const save = Promise.withResolvers<void>()
   const replica = { name: 'r:1', ackedOffset: 3, lagSeconds: 1, state: 'online', facts: { wantsSnapshotOnly: false } }
   const node = {
@@ -24,7 +29,10 @@ function laggingNode() {
     appendOnlyFile: { settleForShutdown: () => undefined },
   } as unknown as NodeServices
   const shutdown = new OrderlyShutdown(node, () => Promise.resolve())
-  const outcome = shutdown.start({ mode: 'default' }).then(() => 'down', (error: Error) => error.message)
+  const outcome = shutdown.start({ mode: 'default' }).then(
+    () => 'down',
+    (error: Error) => error.message,
+  )
   const waitForReplicas = (): void => {
     time.ms = TIMEOUT_MS
     for (let i = 0; i < 5; i++) shutdown.tick()
@@ -53,7 +61,11 @@ it('a shutdown tells once that the last save failed', async () => {
   waitForReplicas()
   save.reject(new Error('disk full'))
   expect(await outcome).toBe('disk full')
-  expect(logged).toEqual([...BEFORE_THE_SAVE, "Error trying to save the DB, can't exit.", 'Errors trying to shut down the server. Check the logs for more information.'])
+  expect(logged).toEqual([
+    ...BEFORE_THE_SAVE,
+    "Error trying to save the DB, can't exit.",
+    'Errors trying to shut down the server. Check the logs for more information.',
+  ])
 })
 
 it('whoever waits for a shutdown hears of its end when the node is stopped meanwhile', async () => {

@@ -12,13 +12,21 @@ function client(nodes: MemoryNodes, mode: ClusterClientOptions['mode']): Cluster
 }
 
 describe('a client that is sent to another node', () => {
-  it.each([['follow', 1], ['direct', 1], ['smart', 2]] as const)('speaks to that from now on (%s, with %i connections)', async (mode, openCount) => {
+  it.each([
+    ['follow', 1],
+    ['direct', 1],
+    ['smart', 2],
+  ] as const)('speaks to that from now on (%s, with %i connections)', async (mode, openCount) => {
     const nodes = memoryCluster()
     const moving = client(nodes, mode)
     await moving.send(['PING'])
     moving.moveTo(nodeAt(2))
     expect(await moving.send(['PING'])).toEqual({ type: 'bulk', bytes: '2' })
-    expect([moving.current, (await moving.currentConnection()).address, nodes.openCount]).toEqual([nodeAt(2), nodeAt(2), openCount])
+    expect([moving.current, (await moving.currentConnection()).address, nodes.openCount]).toEqual([
+      nodeAt(2),
+      nodeAt(2),
+      openCount,
+    ])
   })
 
   it('keeps its connection where it is there already, and what it had begun', async () => {

@@ -12,7 +12,8 @@ function client(nodes: MemoryNodes, options: Partial<ClusterClientOptions> = {})
   clients.push(made)
   return made
 }
-const heardOf = (nodes: MemoryNodes, port: number): string[] => nodes.heard.filter((line) => line.startsWith(`${port} `))
+const heardOf = (nodes: MemoryNodes, port: number): string[] =>
+  nodes.heard.filter((line) => line.startsWith(`${port} `))
 
 describe('what holds for a client', () => {
   it('is told to each node it comes to', async () => {
@@ -74,7 +75,11 @@ describe('the keys of a command', () => {
   })
 
   it('are none where the server does not say', async () => {
-    expect(await client(memoryCluster(([, second]) => (second === 'GETKEYS' ? { error: 'ERR Invalid command' } : undefined))).keysOf(['EVAL', 'x', '0'])).toEqual([])
+    expect(
+      await client(
+        memoryCluster(([, second]) => (second === 'GETKEYS' ? { error: 'ERR Invalid command' } : undefined)),
+      ).keysOf(['EVAL', 'x', '0']),
+    ).toEqual([])
   })
 
   it('are not asked for in a transaction, where the question would be queued', async () => {
@@ -87,7 +92,15 @@ describe('the keys of a command', () => {
       await follow.send(script)
       return nodes.heard.length - 1
     }
-    expect([await asked('MULTI'), await asked(), await asked('exec'), await asked('multi'), await asked('DISCARD'), await asked('multi'), await asked('RESET')]).toEqual([0, 0, 1, 0, 1, 0, 1])
+    expect([
+      await asked('MULTI'),
+      await asked(),
+      await asked('exec'),
+      await asked('multi'),
+      await asked('DISCARD'),
+      await asked('multi'),
+      await asked('RESET'),
+    ]).toEqual([0, 0, 1, 0, 1, 0, 1])
     expect([await asked('MULTI'), await asked('EXEC', 'now')]).toEqual([0, 0])
     expect(await follow.keysOf(['SET', 'k', 'v'])).toEqual(['k'])
     follow.disconnect()
@@ -116,7 +129,10 @@ describe('a command for one node among others', () => {
 
   it('fails after the time it may take, and is recorded', async () => {
     const several = client(memoryCluster(([name]) => (name === 'PING' ? { wire: '' } : undefined)))
-    await expect(several.sendBeside(nodeAt(2), ['PING'], 10)).rejects.toMatchObject({ reason: 'timeout', detail: 'no reply within 10 ms' })
+    await expect(several.sendBeside(nodeAt(2), ['PING'], 10)).rejects.toMatchObject({
+      reason: 'timeout',
+      detail: 'no reply within 10 ms',
+    })
     expect(several.traceLog.newest(1)[0]).toMatchObject({ command: 'PING', outcome: 'unreachable' })
   })
 

@@ -5,37 +5,72 @@ import { commandKeys } from '../../../src-main/explorer/command-keys.ts'
 import { CommandTable } from '../../../src-main/explorer/command-table.ts'
 
 type Plain = string | number | readonly Plain[]
-const reply = (value: Plain): RespValue => (typeof value === 'string' ? { type: 'bulk', bytes: value } : typeof value === 'number' ? { type: 'integer', value: BigInt(value) } : { type: 'array', items: value.map(reply) })
+const reply = (value: Plain): RespValue =>
+  typeof value === 'string'
+    ? { type: 'bulk', bytes: value }
+    : typeof value === 'number'
+      ? { type: 'integer', value: BigInt(value) }
+      : { type: 'array', items: value.map(reply) }
 const table = (...rows: Plain[]): CommandTable => CommandTable.fromReply(reply(rows))
 
 /** A row of COMMAND as servers from 7.0 on have it. */
-function row(name: string, specs: readonly Plain[], flags: readonly string[] = [], subcommands: readonly Plain[] = []): Plain {
+function row(
+  name: string,
+  specs: readonly Plain[],
+  flags: readonly string[] = [],
+  subcommands: readonly Plain[] = [],
+): Plain {
   return [name, -2, flags, 1, 1, 1, [], [], specs, subcommands]
 }
 const index = (at: number): Plain => ['type', 'index', 'spec', ['index', at]]
 const keyword = (word: string, from: number): Plain => ['type', 'keyword', 'spec', ['keyword', word, 'startfrom', from]]
-const range = (last: number, step = 1, limit = 0): Plain => ['type', 'range', 'spec', ['lastkey', last, 'keystep', step, 'limit', limit]]
-const counted = (at: number, first: number): Plain => ['type', 'keynum', 'spec', ['keynumidx', at, 'firstkey', first, 'keystep', 1]]
-const spec = (begin: Plain, find: Plain, ...flags: string[]): Plain => ['flags', flags, 'begin_search', begin, 'find_keys', find]
+const range = (last: number, step = 1, limit = 0): Plain => [
+  'type',
+  'range',
+  'spec',
+  ['lastkey', last, 'keystep', step, 'limit', limit],
+]
+const counted = (at: number, first: number): Plain => [
+  'type',
+  'keynum',
+  'spec',
+  ['keynumidx', at, 'firstkey', first, 'keystep', 1],
+]
+const spec = (begin: Plain, find: Plain, ...flags: string[]): Plain => [
+  'flags',
+  flags,
+  'begin_search',
+  begin,
+  'find_keys',
+  find,
+]
 
 describe('the keys of a command, by the specifications of the server', () => {
-  const known = (): CommandTable => table(
-    row('get', [spec(index(1), range(0))]),
-    row('del', [spec(index(1), range(-1))]),
-    row('mset', [spec(index(1), range(-1, 2))]),
-    row('lmove', [spec(index(1), range(1))]),
-    row('xread', [spec(keyword('STREAMS', 1), range(-1, 1, 2))]),
-    row('georadius', [spec(index(1), range(0)), spec(keyword('STORE', 6), range(0)), spec(keyword('STOREDIST', 6), range(0))]),
-    row('migrate', [spec(index(3), range(0)), spec(keyword('KEYS', -2), range(-1))]),
-    row('zunionstore', [spec(index(1), range(0)), spec(index(2), counted(0, 1))]),
-    row('eval', [spec(index(2), counted(0, 1))]),
-    row('sort', [spec(index(1), range(0)), spec(['type', 'unknown', 'spec', []], ['type', 'unknown', 'spec', []], 'incomplete')]),
-    row('half', [spec(index(1), range(0), 'INCOMPLETE')]),
-    row('spublish', [spec(index(1), range(0), 'not_key')]),
-    row('odd', [spec(index(1), ['type', 'newer', 'spec', []])]),
-    row('odder', [spec(['type', 'newer', 'spec', []], range(0))]),
-    row('xinfo', [], [], [row('xinfo|stream', [spec(index(2), range(0))])]),
-  )
+  const known = (): CommandTable =>
+    table(
+      row('get', [spec(index(1), range(0))]),
+      row('del', [spec(index(1), range(-1))]),
+      row('mset', [spec(index(1), range(-1, 2))]),
+      row('lmove', [spec(index(1), range(1))]),
+      row('xread', [spec(keyword('STREAMS', 1), range(-1, 1, 2))]),
+      row('georadius', [
+        spec(index(1), range(0)),
+        spec(keyword('STORE', 6), range(0)),
+        spec(keyword('STOREDIST', 6), range(0)),
+      ]),
+      row('migrate', [spec(index(3), range(0)), spec(keyword('KEYS', -2), range(-1))]),
+      row('zunionstore', [spec(index(1), range(0)), spec(index(2), counted(0, 1))]),
+      row('eval', [spec(index(2), counted(0, 1))]),
+      row('sort', [
+        spec(index(1), range(0)),
+        spec(['type', 'unknown', 'spec', []], ['type', 'unknown', 'spec', []], 'incomplete'),
+      ]),
+      row('half', [spec(index(1), range(0), 'INCOMPLETE')]),
+      row('spublish', [spec(index(1), range(0), 'not_key')]),
+      row('odd', [spec(index(1), ['type', 'newer', 'spec', []])]),
+      row('odder', [spec(['type', 'newer', 'spec', []], range(0))]),
+      row('xinfo', [], [], [row('xinfo|stream', [spec(index(2), range(0))])]),
+    )
 
   it.each([
     ['GET k', [1]],
@@ -67,16 +102,37 @@ describe('the keys of a command, by the specifications of the server', () => {
 })
 
 describe('the command table of an older server', () => {
-  const oldTable = (): CommandTable => table(['GET', 2, ['readonly', 'fast'], 1, 1, 1], ['mset', -3, ['write'], 1, -1, 2], ['ping', -1, [], 0, 0, 0], ['eval', -3, ['movablekeys'], 0, 0, 0], ['one', 2, [], 1, 1, 0], [], 'no row')
+  const oldTable = (): CommandTable =>
+    table(
+      ['GET', 2, ['readonly', 'fast'], 1, 1, 1],
+      ['mset', -3, ['write'], 1, -1, 2],
+      ['ping', -1, [], 0, 0, 0],
+      ['eval', -3, ['movablekeys'], 0, 0, 0],
+      ['one', 2, [], 1, 1, 0],
+      [],
+      'no row',
+    )
 
   it('has first, last and step', () => {
     const old = oldTable()
-    expect(['get k', 'mset a 1 b 2', 'mset a', 'ping x', 'eval x 1 k', 'one k', 'get'].map((line) => old.keyPositionsOf(line.split(' ')))).toEqual([[1], [1, 3], [1], [], undefined, [1], []])
+    expect(
+      ['get k', 'mset a 1 b 2', 'mset a', 'ping x', 'eval x 1 k', 'one k', 'get'].map((line) =>
+        old.keyPositionsOf(line.split(' ')),
+      ),
+    ).toEqual([[1], [1, 3], [1], [], undefined, [1], []])
   })
 
   it('names its commands with their flags, in any case', () => {
     const old = oldTable()
-    expect([old.size, old.names(), [...old.flagsOf(['Get', 'k'])], old.has(['MSET']), old.has(['nosuch']), old.has([]), [...old.flagsOf(['nosuch'])]]).toEqual([5, ['get', 'mset', 'ping', 'eval', 'one'], ['readonly', 'fast'], true, false, false, []])
+    expect([
+      old.size,
+      old.names(),
+      [...old.flagsOf(['Get', 'k'])],
+      old.has(['MSET']),
+      old.has(['nosuch']),
+      old.has([]),
+      [...old.flagsOf(['nosuch'])],
+    ]).toEqual([5, ['get', 'mset', 'ping', 'eval', 'one'], ['readonly', 'fast'], true, false, false, []])
   })
 
   it('is empty where COMMAND is refused', () => {
@@ -85,10 +141,11 @@ describe('the command table of an older server', () => {
 })
 
 describe('a pasted command line', () => {
-  const client = (known: CommandTable, keys: readonly string[]): ClusterClient => ({
-    commandTable: () => Promise.resolve(known),
-    keysOf: (args: string[]) => Promise.resolve(known.keysOf(args) ?? keys),
-  }) as unknown as ClusterClient
+  const client = (known: CommandTable, keys: readonly string[]): ClusterClient =>
+    ({
+      commandTable: () => Promise.resolve(known),
+      keysOf: (args: string[]) => Promise.resolve(known.keysOf(args) ?? keys),
+    }) as unknown as ClusterClient
   const known = table(row('mget', [spec(index(1), range(-1))]), row('ping', []), row('eval', [], ['movablekeys']))
 
   it.each([
@@ -98,12 +155,24 @@ describe('a pasted command line', () => {
     ['nosuch a', 'unknown-command', [], [undefined, undefined]],
   ])('has its keys marked with their slots: %s', async (line, verdict, keys, slots) => {
     const found = await commandKeys(line, client(known, []))
-    expect([found.verdict, found.keys, found.words.map(({ slot }) => slot), found.wordCount]).toEqual([verdict, keys, slots, slots.length])
+    expect([found.verdict, found.keys, found.words.map(({ slot }) => slot), found.wordCount]).toEqual([
+      verdict,
+      keys,
+      slots,
+      slots.length,
+    ])
   })
 
   it('has them marked, too, where the server alone can tell: each at the first word that it equals', async () => {
     const { words } = await commandKeys('eval a 2 a a b', client(known, ['a', 'a', 'gone']))
-    expect(words.map(({ text, slot }) => [text, slot])).toEqual([['eval', undefined], ['a', 15495], ['2', undefined], ['a', 15495], ['a', undefined], ['b', undefined]])
+    expect(words.map(({ text, slot }) => [text, slot])).toEqual([
+      ['eval', undefined],
+      ['a', 15495],
+      ['2', undefined],
+      ['a', 15495],
+      ['a', undefined],
+      ['b', undefined],
+    ])
   })
 
   it('is shown up to its 200th word', async () => {
@@ -112,10 +181,17 @@ describe('a pasted command line', () => {
   })
 
   it.each(['', '   ', 'get "open'])('is none: %o', async (line) => {
-    expect(await commandKeys(line, client(known, []))).toEqual({ words: [], wordCount: 0, keys: [], verdict: 'not-a-line' })
+    expect(await commandKeys(line, client(known, []))).toEqual({
+      words: [],
+      wordCount: 0,
+      keys: [],
+      verdict: 'not-a-line',
+    })
   })
 
   it('is taken for a command where the server does not tell which it knows', async () => {
-    expect((await commandKeys('get a', client(CommandTable.fromReply({ type: 'nil' }), ['a']))).verdict).toBe('one-slot')
+    expect((await commandKeys('get a', client(CommandTable.fromReply({ type: 'nil' }), ['a']))).verdict).toBe(
+      'one-slot',
+    )
   })
 })

@@ -18,4 +18,11 @@ const ROWS: readonly Row[] = [
 ]
 
 /** What a server before 7.0 answers to COMMAND. */
-export const COMMAND_ROWS: Said = ROWS.map(([name, flags, first, last, step]) => [name, 2, flags.map((flag) => ({ status: flag })), first, last, step])
+export const COMMAND_ROWS: Said = ROWS.map(([name, flags, first, last, step]) => [
+  name,
+  2,
+  flags.map((flag) => ({ status: flag })),
+  first,
+  last,
+  step,
+])

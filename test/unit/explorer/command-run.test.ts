@@ -29,7 +29,10 @@ class Cluster implements RunHost {
   connectionTo(address: NodeAddress): Promise<NodeConnection> {
     this.asked.push(address.port)
     const failure = new ConnectFailure(this.reason, address, 'Server closed the connection')
-    return Promise.resolve({ send: () => (address.port === OLD.port ? Promise.reject(failure) : Promise.resolve({ type: 'integer', value: 2n })) } as unknown as NodeConnection)
+    return Promise.resolve({
+      send: () =>
+        address.port === OLD.port ? Promise.reject(failure) : Promise.resolve({ type: 'integer', value: 2n }),
+    } as unknown as NodeConnection)
   }
 
   moveTo(): void {}
@@ -40,18 +43,23 @@ class Cluster implements RunHost {
   }
 }
 
-const increment = (cluster: Cluster): CommandRun => new CommandRun(cluster, { args: ['INCR', 'key'], keys: ['key'], slot: SLOT })
+const increment = (cluster: Cluster): CommandRun =>
+  new CommandRun(cluster, { args: ['INCR', 'key'], keys: ['key'], slot: SLOT })
 
 describe('a command whose node fails', () => {
   it('goes to the node that took its place, where it surely never arrived', async () => {
     const cluster = new Cluster('unreachable')
-    expect(await increment(cluster).run({ address: OLD, reason: 'slot-table', asking: false })).toMatchObject({ value: 2n })
+    expect(await increment(cluster).run({ address: OLD, reason: 'slot-table', asking: false })).toMatchObject({
+      value: 2n,
+    })
     expect(cluster.asked).toEqual([OLD.port, NEW.port])
   })
 
   it.each(['lost', 'timeout'] as const)('is not sent again where it may have been carried out (%s)', async (reason) => {
     const cluster = new Cluster(reason)
-    await expect(increment(cluster).run({ address: OLD, reason: 'slot-table', asking: false })).rejects.toMatchObject({ reason })
+    await expect(increment(cluster).run({ address: OLD, reason: 'slot-table', asking: false })).rejects.toMatchObject({
+      reason,
+    })
     expect(cluster.asked).toEqual([OLD.port])
   })
 })

@@ -11,9 +11,15 @@ describe('a command as shown', () => {
     [['config', 'set', 'requirepass', 'secret'], 'config set requirepass (hidden)'],
     [['config', 'set', 'maxmemory', '1', 'masterauth', 'secret'], 'config set maxmemory 1 masterauth (hidden)'],
     [['ACL', 'SETUSER', 'bob', '>secret'], 'ACL SETUSER bob (hidden)'],
-    [['sentinel', 'set', 'auth', 'quorum', '2', 'auth-pass', 'secret'], 'sentinel set auth quorum 2 auth-pass (hidden)'],
+    [
+      ['sentinel', 'set', 'auth', 'quorum', '2', 'auth-pass', 'secret'],
+      'sentinel set auth quorum 2 auth-pass (hidden)',
+    ],
     [['sentinel', 'config', 'set', 'sentinel-pass', 'secret'], 'sentinel config set sentinel-pass (hidden)'],
-    [['migrate', 'h', '1', '', '0', '5', 'AUTH2', 'u', 'secret', 'KEYS', 'a'], 'migrate h 1 "" 0 5 AUTH2 (hidden) (hidden) KEYS a'],
+    [
+      ['migrate', 'h', '1', '', '0', '5', 'AUTH2', 'u', 'secret', 'KEYS', 'a'],
+      'migrate h 1 "" 0 5 AUTH2 (hidden) (hidden) KEYS a',
+    ],
     [['migrate', 'h', '1', '', '0', '5', 'auth', 'secret', 'KEYS', 'a'], 'migrate h 1 "" 0 5 auth (hidden) KEYS a'],
   ])('%j is %j', (args, text) => {
     expect(commandText(args)).toBe(text)

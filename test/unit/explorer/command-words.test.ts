@@ -22,7 +22,15 @@ describe('a command as it is kept', () => {
   })
 
   it('shows every byte, in quotes where it must', () => {
-    expect(['plain', '', 'a b', 'it\'s', 'say "x"', 'a\\b', '\n\r\t\x00\xff'].map(argumentText)).toEqual(['plain', '""', '"a b"', '"it\'s"', '"say \\"x\\""', '"a\\\\b"', '"\\n\\r\\t\\x00\\xff"'])
+    expect(['plain', '', 'a b', "it's", 'say "x"', 'a\\b', '\n\r\t\x00\xff'].map(argumentText)).toEqual([
+      'plain',
+      '""',
+      '"a b"',
+      '"it\'s"',
+      '"say \\"x\\""',
+      '"a\\\\b"',
+      '"\\n\\r\\t\\x00\\xff"',
+    ])
     expect(quotedText('a\x01'.repeat(300))).toBe(`"${'a\\x01'.repeat(300)}"`)
   })
 

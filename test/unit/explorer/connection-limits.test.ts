@@ -48,10 +48,16 @@ describe('how long an answer may take', () => {
     await lost
   })
 
-  it.each([[undefined, 5000], [300, 300]])('has a limit while we log in, whatever commands may take (%o)', async (connectTimeoutMs, limitMs) => {
+  it.each([
+    [undefined, 5000],
+    [300, 300],
+  ])('has a limit while we log in, whatever commands may take (%o)', async (connectTimeoutMs, limitMs) => {
     for (const options of [{ credentials: { password: 'x' } }, { db: 3 }, { protocol: 3 as const }]) {
       const nodes = new MemoryNodes(() => undefined)
-      const lost = expect(connect(nodes.path(), { ...options, connectTimeoutMs })).rejects.toMatchObject({ reason: 'timeout', detail: `no reply within ${limitMs} ms` })
+      const lost = expect(connect(nodes.path(), { ...options, connectTimeoutMs })).rejects.toMatchObject({
+        reason: 'timeout',
+        detail: `no reply within ${limitMs} ms`,
+      })
       await new Promise(setImmediate)
       vi.advanceTimersByTime(limitMs)
       await lost
@@ -81,7 +87,10 @@ describe('a client without a limit for commands', () => {
     await new Promise(setImmediate)
     vi.advanceTimersByTime(3_600_000)
     expect(nodes.openCount).toBe(1)
-    const both = Promise.all([expect(ask(client)).rejects.toMatchObject({ reason: 'timeout', detail: 'no reply within 5000 ms' }), expect(waiting).rejects.toMatchObject({ reason: 'timeout' })])
+    const both = Promise.all([
+      expect(ask(client)).rejects.toMatchObject({ reason: 'timeout', detail: 'no reply within 5000 ms' }),
+      expect(waiting).rejects.toMatchObject({ reason: 'timeout' }),
+    ])
     await new Promise(setImmediate)
     vi.advanceTimersByTime(5000)
     await both
@@ -91,7 +100,19 @@ describe('a client without a limit for commands', () => {
 
 describe('a stream to a node', () => {
   const through = (stream: Duplex): NetworkPath =>
-    new NetworkPath({ tunnel: { forward: () => Promise.resolve(Object.assign(stream, { setNoDelay: () => stream, setKeepAlive: () => stream, setTimeout: () => stream }) as NodeStream), close: () => undefined } })
+    new NetworkPath({
+      tunnel: {
+        forward: () =>
+          Promise.resolve(
+            Object.assign(stream, {
+              setNoDelay: () => stream,
+              setKeepAlive: () => stream,
+              setTimeout: () => stream,
+            }) as NodeStream,
+          ),
+        close: () => undefined,
+      },
+    })
 
   it('takes commands that belong together in one piece', async () => {
     const pieces: string[] = []

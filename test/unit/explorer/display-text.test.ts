@@ -37,10 +37,31 @@ describe('a picture of a hostile cluster', () => {
   it('holds no character that cannot be seen, and no numbers that are none', () => {
     const id = 'a'.repeat(40)
     const lines = parseClusterNodes(`${id} ev\u202eil:7000@17000,ho\u0007st master - 0 0 1 connected 0-5\n`)
-    const probe = { ...failedProbe(new ConnectFailure('refused', { host: 'h', port: 1 }, '-ERR \u001b[2J\u2066')), version: '7\u200b.2', server: '\u0000redis' }
-    const clusterInfo = new Map([['cluster_current_epoch', '\u202e1'], ['cluster_slots_assigned', 'many']])
-    const picture = pictureOf({ takenAtMs: 1, kind: 'cluster', viewOf: { host: 'h', port: 1 }, lines, clusterInfo, probes: new Map([[id, probe]]) }, new ShardLetters().shardsOf(lines))
+    const probe = {
+      ...failedProbe(new ConnectFailure('refused', { host: 'h', port: 1 }, '-ERR \u001b[2J\u2066')),
+      version: '7\u200b.2',
+      server: '\u0000redis',
+    }
+    const clusterInfo = new Map([
+      ['cluster_current_epoch', '\u202e1'],
+      ['cluster_slots_assigned', 'many'],
+    ])
+    const picture = pictureOf(
+      {
+        takenAtMs: 1,
+        kind: 'cluster',
+        viewOf: { host: 'h', port: 1 },
+        lines,
+        clusterInfo,
+        probes: new Map([[id, probe]]),
+      },
+      new ShardLetters().shardsOf(lines),
+    )
     expect(JSON.stringify(picture)).not.toMatch(/[\p{Cf}\p{Cc}]|\\u00[01]/u)
-    expect(picture).toMatchObject({ currentEpoch: '0', slotsAssigned: 6, nodes: [{ host: 'ev\\u{202e}il', hostname: 'ho\\u{7}st', version: '7\\u{200b}.2' }] })
+    expect(picture).toMatchObject({
+      currentEpoch: '0',
+      slotsAssigned: 6,
+      nodes: [{ host: 'ev\\u{202e}il', hostname: 'ho\\u{7}st', version: '7\\u{200b}.2' }],
+    })
   })
 })

@@ -26,8 +26,18 @@ describe('a command with passwords', () => {
   })
 
   it.each([
-    'get auth', 'acl list', 'config get requirepass', 'config set maxmemory requirepass', 'config set tls-auth-clients no', 'hello 3', 'migrate h 1 "" 0 1 keys auth auth2', 'set requirepass p',
-    'sentinel set m quorum 2', 'sentinel master auth-pass', 'sentinel config get sentinel-pass x', '',
+    'get auth',
+    'acl list',
+    'config get requirepass',
+    'config set maxmemory requirepass',
+    'config set tls-auth-clients no',
+    'hello 3',
+    'migrate h 1 "" 0 1 keys auth auth2',
+    'set requirepass p',
+    'sentinel set m quorum 2',
+    'sentinel master auth-pass',
+    'sentinel config get sentinel-pass x',
+    '',
   ])('is not mistaken for one without: %s', (line) => {
     expect(shown(line)).toBeUndefined()
   })

@@ -16,9 +16,17 @@ it.each<[string, KeySpec['find'], readonly number[]]>([
   ['zunion', counted, []],
   ['zunion 1 a b', counted, [2]],
 ])('the keys of "%s" are as far as its range goes', (line, find, positions) => {
-  expect(positionsOf({ begin: { type: 'index', index: 1 }, find, incomplete: false, notKey: false }, line.split(' '))).toEqual(positions)
+  expect(
+    positionsOf({ begin: { type: 'index', index: 1 }, find, incomplete: false, notKey: false }, line.split(' ')),
+  ).toEqual(positions)
 })
 
 it('a command without its keyword has no keys there', () => {
-  for (const find of [range(0), range(-1, 1, 2), counted]) expect(positionsOf({ begin: { type: 'keyword', keyword: 'store', startFrom: 1 }, find, incomplete: false, notKey: false }, ['sort', 'a', '1'])).toEqual([])
+  for (const find of [range(0), range(-1, 1, 2), counted])
+    expect(
+      positionsOf(
+        { begin: { type: 'keyword', keyword: 'store', startFrom: 1 }, find, incomplete: false, notKey: false },
+        ['sort', 'a', '1'],
+      ),
+    ).toEqual([])
 })

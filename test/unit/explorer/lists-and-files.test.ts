@@ -27,9 +27,12 @@ describe('a list of keys, as people save it', () => {
     expect(keysOfList(text)).toEqual(keys)
   })
 
-  it.each(['key', 'Keys', 'KEY NAME', 'key_names', 'Redis-Key', 'rediskeys', '键', '键名称', '\uff4b\uff45\uff59'])('has its keys under "%s"', (header) => {
-    expect(keysOfList(`ttl,${header}\n1,a\n`)).toEqual(['a'])
-  })
+  it.each(['key', 'Keys', 'KEY NAME', 'key_names', 'Redis-Key', 'rediskeys', '键', '键名称', '\uff4b\uff45\uff59'])(
+    'has its keys under "%s"',
+    (header) => {
+      expect(keysOfList(`ttl,${header}\n1,a\n`)).toEqual(['a'])
+    },
+  )
 
   it.each(['keyboard', 'my key', 'key name of x', '键盘'])('has no header in "%s"', (header) => {
     expect(keysOfList(`${header}\na`)).toEqual([header, 'a'])
@@ -38,35 +41,108 @@ describe('a list of keys, as people save it', () => {
 
 describe('a file in UTF-16 that is damaged', () => {
   it('is refused, and says so', () => {
-    expect(() => textOfFile(Buffer.from([0xff, 0xfe, 0x61, 0, 0x62]))).toThrow('This file is in UTF-16, but damaged. Save it as UTF-8 (spreadsheets call that "CSV UTF-8") and open it again.')
-    expect(() => textOfFile(Buffer.from([0xff, 0x61]))).toThrow('This file is not in UTF-8, and its encoding is unknown.')
+    expect(() => textOfFile(Buffer.from([0xff, 0xfe, 0x61, 0, 0x62]))).toThrow(
+      'This file is in UTF-16, but damaged. Save it as UTF-8 (spreadsheets call that "CSV UTF-8") and open it again.',
+    )
+    expect(() => textOfFile(Buffer.from([0xff, 0x61]))).toThrow(
+      'This file is not in UTF-8, and its encoding is unknown.',
+    )
     const withZero = `${'key '.repeat(50)}\0`
-    expect([textOfFile(Buffer.from(withZero)), textOfFile(Buffer.from('')), textOfFile(Buffer.from([0xfe, 0xff, 0, 0x61]))]).toEqual([withZero, '', 'a'])
+    expect([
+      textOfFile(Buffer.from(withZero)),
+      textOfFile(Buffer.from('')),
+      textOfFile(Buffer.from([0xfe, 0xff, 0, 0x61])),
+    ]).toEqual([withZero, '', 'a'])
   })
 })
 
 describe('a list of connections from somewhere', () => {
   const seeds = [{ host: 'redis', port: 1 }]
-  const read = (fields: object) => readProfiles(JSON.stringify({ slotscopeConnections: 1, connections: [{ seeds, ...fields }] })).profiles[0]
+  const read = (fields: object) =>
+    readProfiles(JSON.stringify({ slotscopeConnections: 1, connections: [{ seeds, ...fields }] })).profiles[0]
 
   it('has every field that makes sense, and no other', () => {
     const at = { host: 'bastion', port: 22 }
-    expect(read({})).toEqual({ name: undefined, seeds, username: undefined, environment: 'none', color: undefined, readOnly: false, trustsAnnounced: false, tls: undefined, tunnel: undefined, natMap: [] })
-    expect(read({ profileId: 'p', environment: ' Staging ', color: 13, readOnly: true, trustsAnnounced: true, tls: { caFile: 'ca', skipVerify: true }, tunnel: { ...at, username: 'me' } })).toMatchObject({
-      profileId: 'p', environment: 'staging', color: 13, readOnly: true, trustsAnnounced: true, tls: { caFile: 'ca', certFile: undefined, skipVerify: true }, tunnel: { ...at, username: 'me', useAgent: false, keyFile: undefined, hostKey: undefined },
+    expect(read({})).toEqual({
+      name: undefined,
+      seeds,
+      username: undefined,
+      environment: 'none',
+      color: undefined,
+      readOnly: false,
+      trustsAnnounced: false,
+      tls: undefined,
+      tunnel: undefined,
+      natMap: [],
     })
-    expect(read({ readOnly: 'yes', trustsAnnounced: 1, tls: [], tunnel: at, color: 14, name: 'x'.repeat(61) })).toMatchObject({ readOnly: true, trustsAnnounced: false, tls: { skipVerify: false }, tunnel: undefined, color: undefined, name: undefined })
-    expect([read({ tunnel: { username: 'me' } })?.tunnel, read({ color: -1 })?.color, read({ color: 1.5 })?.color, read({ color: 0 })?.color, read({ name: 'x'.repeat(60) })?.name?.length]).toEqual([undefined, undefined, undefined, 0, 60])
+    expect(
+      read({
+        profileId: 'p',
+        environment: ' Staging ',
+        color: 13,
+        readOnly: true,
+        trustsAnnounced: true,
+        tls: { caFile: 'ca', skipVerify: true },
+        tunnel: { ...at, username: 'me' },
+      }),
+    ).toMatchObject({
+      profileId: 'p',
+      environment: 'staging',
+      color: 13,
+      readOnly: true,
+      trustsAnnounced: true,
+      tls: { caFile: 'ca', certFile: undefined, skipVerify: true },
+      tunnel: { ...at, username: 'me', useAgent: false, keyFile: undefined, hostKey: undefined },
+    })
+    expect(
+      read({ readOnly: 'yes', trustsAnnounced: 1, tls: [], tunnel: at, color: 14, name: 'x'.repeat(61) }),
+    ).toMatchObject({
+      readOnly: true,
+      trustsAnnounced: false,
+      tls: { skipVerify: false },
+      tunnel: undefined,
+      color: undefined,
+      name: undefined,
+    })
+    expect([
+      read({ tunnel: { username: 'me' } })?.tunnel,
+      read({ color: -1 })?.color,
+      read({ color: 1.5 })?.color,
+      read({ color: 0 })?.color,
+      read({ name: 'x'.repeat(60) })?.name?.length,
+    ]).toEqual([undefined, undefined, undefined, 0, 60])
   })
 
   it('has addresses that can be dialled', () => {
-    const good = [{ host: '[::1]', port: 1 }, { host: 'a-b_c.d', port: 65535 }]
-    const bad = [{ host: 'a b', port: 1 }, { host: '', port: 1 }, { host: 'a', port: 0 }, { host: 'a', port: 65536 }, { host: 'a', port: 1.5 }, { host: 'a', port: '1' }, { port: 1 }, 7, null]
+    const good = [
+      { host: '[::1]', port: 1 },
+      { host: 'a-b_c.d', port: 65535 },
+    ]
+    const bad = [
+      { host: 'a b', port: 1 },
+      { host: '', port: 1 },
+      { host: 'a', port: 0 },
+      { host: 'a', port: 65536 },
+      { host: 'a', port: 1.5 },
+      { host: 'a', port: '1' },
+      { port: 1 },
+      7,
+      null,
+    ]
     expect(read({ seeds: [...bad, ...good] })?.seeds).toEqual([{ host: '::1', port: 1 }, good[1]])
     expect(read({ seeds: new Array(40).fill(seeds[0]) })?.seeds).toHaveLength(32)
     const [announced, actual] = good
     const id = 'a'.repeat(40)
-    expect(read({ natMap: [{ announced, actual, nodeId: id }, { announced, actual, nodeId: 'A'.repeat(40) }, { announced }, { actual }] })?.natMap.map(({ nodeId }) => nodeId)).toEqual([id, undefined])
+    expect(
+      read({
+        natMap: [
+          { announced, actual, nodeId: id },
+          { announced, actual, nodeId: 'A'.repeat(40) },
+          { announced },
+          { actual },
+        ],
+      })?.natMap.map(({ nodeId }) => nodeId),
+    ).toEqual([id, undefined])
   })
 
   it('counts what it leaves out', () => {
@@ -74,26 +150,73 @@ describe('a list of connections from somewhere', () => {
     const { profiles, skippedCount } = readProfiles(JSON.stringify({ slotscopeConnections: 1, connections: rows }))
     expect([profiles.length, skippedCount]).toEqual([1000, 2])
     expect(exportText([])).toBe('{\n  "slotscopeConnections": 1,\n  "connections": []\n}\n')
-    expect([Object.assign(new Error('x'), { code: 'ENOENT' }), Object.assign(new Error('x'), { code: 'EACCES' }), new Error('x'), 'ENOENT'].map(isMissingFile)).toEqual([true, false, false, false])
+    expect(
+      [
+        Object.assign(new Error('x'), { code: 'ENOENT' }),
+        Object.assign(new Error('x'), { code: 'EACCES' }),
+        new Error('x'),
+        'ENOENT',
+      ].map(isMissingFile),
+    ).toEqual([true, false, false, false])
   })
 })
 
 describe('what a node tells in lines', () => {
   it('is fields, but for headings', () => {
-    expect([...parseInfoFields('# Server\r\n#a:1\na:1\r\nb:x:y\n:z\nodd\nc:\n')]).toEqual([['a', '1'], ['b', 'x:y'], ['c', '']])
+    expect([...parseInfoFields('# Server\r\n#a:1\na:1\r\nb:x:y\n:z\nodd\nc:\n')]).toEqual([
+      ['a', '1'],
+      ['b', 'x:y'],
+      ['c', ''],
+    ])
   })
 
   it('is other nodes, as far as it can be understood', () => {
     const [id, other] = [memberId(1), memberId(2)]
     const read = (rest: string) => parseClusterNodes(`${id} ${rest}\n`)[0]
-    expect(read('h:7@17,name,shard-id=x myself,master - 0 0 12 connected 0 5-9 9-5 16384 [3->-' + `${other}] [4-<-${other}] [16384->-${other}] [x]`)).toEqual({
-      nodeId: id, address: { host: 'h', port: 7 }, busPort: 17, hostname: 'name', flags: new Set(['myself', 'master']), role: 'primary', primaryId: undefined, configEpoch: '12', linkState: 'connected',
-      slotRanges: [[0, 0], [5, 9]], migrating: [{ slot: 3, toNodeId: other }], importing: [{ slot: 4, fromNodeId: other }],
+    expect(
+      read(
+        'h:7@17,name,shard-id=x myself,master - 0 0 12 connected 0 5-9 9-5 16384 [3->-' +
+          `${other}] [4-<-${other}] [16384->-${other}] [x]`,
+      ),
+    ).toEqual({
+      nodeId: id,
+      address: { host: 'h', port: 7 },
+      busPort: 17,
+      hostname: 'name',
+      flags: new Set(['myself', 'master']),
+      role: 'primary',
+      primaryId: undefined,
+      configEpoch: '12',
+      linkState: 'connected',
+      slotRanges: [
+        [0, 0],
+        [5, 9],
+      ],
+      migrating: [{ slot: 3, toNodeId: other }],
+      importing: [{ slot: 4, fromNodeId: other }],
     })
-    expect(read(`h:7 slave ${other} 0 0 x disconnected`)).toMatchObject({ busPort: 10_007, hostname: '', role: 'replica', primaryId: other, configEpoch: '0', linkState: 'disconnected' })
-    expect(read('h:x@y,shard-id=x noflags')).toMatchObject({ address: { host: 'h', port: 0 }, busPort: 0, hostname: '', flags: new Set(), role: 'unknown', primaryId: undefined, linkState: 'disconnected' })
+    expect(read(`h:7 slave ${other} 0 0 x disconnected`)).toMatchObject({
+      busPort: 10_007,
+      hostname: '',
+      role: 'replica',
+      primaryId: other,
+      configEpoch: '0',
+      linkState: 'disconnected',
+    })
+    expect(read('h:x@y,shard-id=x noflags')).toMatchObject({
+      address: { host: 'h', port: 0 },
+      busPort: 0,
+      hostname: '',
+      flags: new Set(),
+      role: 'unknown',
+      primaryId: undefined,
+      linkState: 'disconnected',
+    })
     expect(read(`h:7 replica ${other}`)?.role).toBe('replica')
-    expect(read(`${'h'.repeat(300)}:7@1,${'n'.repeat(300)} master`)).toMatchObject({ address: { host: 'h'.repeat(255) }, hostname: 'n'.repeat(255) })
+    expect(read(`${'h'.repeat(300)}:7@1,${'n'.repeat(300)} master`)).toMatchObject({
+      address: { host: 'h'.repeat(255) },
+      hostname: 'n'.repeat(255),
+    })
     expect(parseClusterNodes(`x h:7 master\n${id}\n${id} h:7\n\n${id}0 h:7 master\n`)).toEqual([])
   })
 })

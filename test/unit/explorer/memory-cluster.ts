@@ -26,7 +26,9 @@ export function moved(slot: number, port: number): Said {
  * Three primaries that answer each command with their port, or send it on by its first key.
  * @param special what a test wants to be answered otherwise; undefined leaves it to the cluster
  */
-export function memoryCluster(special: (command: readonly string[], port: number) => Said | undefined = () => undefined): MemoryNodes {
+export function memoryCluster(
+  special: (command: readonly string[], port: number) => Said | undefined = () => undefined,
+): MemoryNodes {
   const answer: Answer = (command, port) => {
     const wanted = special(command, port)
     if (wanted !== undefined) return wanted

@@ -7,7 +7,14 @@ import { commandIn } from '../../tools/support/command-in.ts'
 import { UNDIALLED_HOST } from '../../tools/support/undialled-address.ts'
 
 /** What a node says: text comes as a bulk string. */
-export type Said = string | number | null | readonly Said[] | { readonly status: string } | { readonly error: string } | { readonly wire: string }
+export type Said =
+  | string
+  | number
+  | null
+  | readonly Said[]
+  | { readonly status: string }
+  | { readonly error: string }
+  | { readonly wire: string }
 
 /** Undefined never answers. */
 export type Answer = (command: readonly string[], port: number) => Said | undefined
@@ -79,7 +86,9 @@ export class MemoryNodes implements Tunnel {
 
   /** Sends what nobody asked for over all connections to a node, or over those whose last command fits. */
   tell(port: number, said: Said, lastCommand = /^/): void {
-    for (const [stream, at] of this.streams) if (at === port && lastCommand.test(this.lastCommands.get(stream) ?? '')) stream.push(Buffer.from(wireOf(said), 'latin1'))
+    for (const [stream, at] of this.streams)
+      if (at === port && lastCommand.test(this.lastCommands.get(stream) ?? ''))
+        stream.push(Buffer.from(wireOf(said), 'latin1'))
   }
 
   /** Ends all connections to a node, as its death does, and waits until that is known here. */

@@ -8,7 +8,11 @@ import { afterEach, beforeEach } from 'vitest'
  */
 export function withoutWaiting(): readonly number[] {
   const pauses: number[] = []
-  const pause = async (ms?: number, _value?: unknown, options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> => {
+  const pause = async (
+    ms?: number,
+    _value?: unknown,
+    options: { readonly signal?: AbortSignal | undefined } = {},
+  ): Promise<void> => {
     pauses.push(ms ?? 0)
     await new Promise((resolve) => setImmediate(resolve))
     options.signal?.throwIfAborted()

@@ -15,7 +15,19 @@ describe('redirects', () => {
     expect(parseRedirect(message, 'asked')).toEqual(redirect)
   })
 
-  it.each(['MOVED', 'MOVED 1', 'MOVED 16384 h:1', 'MOVED -1 h:1', 'MOVED x h:1', 'MOVED 1 h:0', 'MOVED 1 h:65536', 'MOVED 1 h', 'MOVED 1 a b:1', 'ERR MOVED 1 h:1', 'moved 1 h:1'])('takes %j for no redirect', (message) => {
+  it.each([
+    'MOVED',
+    'MOVED 1',
+    'MOVED 16384 h:1',
+    'MOVED -1 h:1',
+    'MOVED x h:1',
+    'MOVED 1 h:0',
+    'MOVED 1 h:65536',
+    'MOVED 1 h',
+    'MOVED 1 a b:1',
+    'ERR MOVED 1 h:1',
+    'moved 1 h:1',
+  ])('takes %j for no redirect', (message) => {
     expect(parseRedirect(message, 'asked')).toBeUndefined()
   })
 

@@ -25,8 +25,28 @@ describe('reply decoder', () => {
     ['*-1\r\n', { type: 'nil' }],
     ['_\r\n', { type: 'nil' }],
     ['*0\r\n', { type: 'array', items: [] }],
-    ['*2\r\n*1\r\n:1\r\n-ERR in\r\n', { type: 'array', items: [{ type: 'array', items: [{ type: 'integer', value: 1n }] }, { type: 'error', message: 'ERR in' }] }],
-    ['%1\r\n+k\r\n#t\r\n', { type: 'map', entries: [[{ type: 'simple', text: 'k' }, { type: 'boolean', value: true }]] }],
+    [
+      '*2\r\n*1\r\n:1\r\n-ERR in\r\n',
+      {
+        type: 'array',
+        items: [
+          { type: 'array', items: [{ type: 'integer', value: 1n }] },
+          { type: 'error', message: 'ERR in' },
+        ],
+      },
+    ],
+    [
+      '%1\r\n+k\r\n#t\r\n',
+      {
+        type: 'map',
+        entries: [
+          [
+            { type: 'simple', text: 'k' },
+            { type: 'boolean', value: true },
+          ],
+        ],
+      },
+    ],
     ['~1\r\n,1.5\r\n', { type: 'set', items: [{ type: 'double', value: 1.5, text: '1.5' }] }],
     [',inf\r\n', { type: 'double', value: Infinity, text: 'inf' }],
     ['(1234567999999999999999999999999999999\r\n', { type: 'bignum', text: '1234567999999999999999999999999999999' }],
@@ -44,7 +64,19 @@ describe('reply decoder', () => {
     for (let cut = 1; cut <= 12; cut++) expect(decode(text, cut)).toEqual(decode(text))
   })
 
-  it.each(['HTTP/1.1 400 Bad Request\r\n', 'H', ':1x\r\n', '$-2\r\n', '$99999999999\r\n', '*1e9\r\n', '$1\r\nab\r\n', '#x\r\n', '=2\r\nab\r\n', ',1.2.3\r\n', '*1\r\n'.repeat(65)])('refuses %j', (text) => {
+  it.each([
+    'HTTP/1.1 400 Bad Request\r\n',
+    'H',
+    ':1x\r\n',
+    '$-2\r\n',
+    '$99999999999\r\n',
+    '*1e9\r\n',
+    '$1\r\nab\r\n',
+    '#x\r\n',
+    '=2\r\nab\r\n',
+    ',1.2.3\r\n',
+    '*1\r\n'.repeat(65),
+  ])('refuses %j', (text) => {
     expect(() => decode(text)).toThrow(ReplyProtocolError)
   })
 
@@ -67,7 +99,14 @@ describe('reply decoder', () => {
 })
 
 describe('replies handed on as they came', () => {
-  const REPLIES = ['+OK\r\n', '*3\r\n$3\r\na\r\n\r\n$-1\r\n*1\r\n:-12\r\n', '$0\r\n\r\n', '*0\r\n', '-ERR no\r\n', '*-1\r\n']
+  const REPLIES = [
+    '+OK\r\n',
+    '*3\r\n$3\r\na\r\n\r\n$-1\r\n*1\r\n:-12\r\n',
+    '$0\r\n\r\n',
+    '*0\r\n',
+    '-ERR no\r\n',
+    '*-1\r\n',
+  ]
 
   it('are cut where they end, however the bytes come', () => {
     const stream = Buffer.from(REPLIES.join(''), 'latin1')
@@ -85,18 +124,28 @@ describe('replies handed on as they came', () => {
   it('may come between others', () => {
     const decoder = new ReplyDecoder()
     decoder.push(Buffer.from('*1\r\n:1\r\n*1\r\n:2\r\n*1\r\n:3\r\n'))
-    expect([decoder.next(), decoder.nextRaw()?.toString(), decoder.next()]).toEqual([{ type: 'array', items: [{ type: 'integer', value: 1n }] }, '*1\r\n:2\r\n', { type: 'array', items: [{ type: 'integer', value: 3n }] }])
+    expect([decoder.next(), decoder.nextRaw()?.toString(), decoder.next()]).toEqual([
+      { type: 'array', items: [{ type: 'integer', value: 1n }] },
+      '*1\r\n:2\r\n',
+      { type: 'array', items: [{ type: 'integer', value: 3n }] },
+    ])
   })
 
-  it.each(['HTTP/1.1 400\r\n', '*2\r\n$1\r\na\r\nx\r\n', '$99999999999999\r\n'])('are refused when they are no RESP: %j', (text) => {
-    const decoder = new ReplyDecoder()
-    decoder.push(Buffer.from(text))
-    expect(() => decoder.nextRaw()).toThrow(ReplyProtocolError)
-  })
+  it.each(['HTTP/1.1 400\r\n', '*2\r\n$1\r\na\r\nx\r\n', '$99999999999999\r\n'])(
+    'are refused when they are no RESP: %j',
+    (text) => {
+      const decoder = new ReplyDecoder()
+      decoder.push(Buffer.from(text))
+      expect(() => decoder.nextRaw()).toThrow(ReplyProtocolError)
+    },
+  )
 })
 
 it.each([1, 7, 1000])('leaves raw replies as they were while later ones arrive, %i bytes at a time', (step) => {
-  const replies = ['a', 'b', 'c'].flatMap((letter) => [`*200\r\n${`$3\r\n${letter.repeat(3)}\r\n`.repeat(200)}`, '+OK\r\n'])
+  const replies = ['a', 'b', 'c'].flatMap((letter) => [
+    `*200\r\n${`$3\r\n${letter.repeat(3)}\r\n`.repeat(200)}`,
+    '+OK\r\n',
+  ])
   const [decoder, stream] = [new ReplyDecoder(), Buffer.from(replies.join(''))]
   const seen: unknown[] = []
   const take = (): unknown => (seen.length % 2 === 0 ? decoder.nextRaw() : decoder.next())

@@ -21,7 +21,9 @@ describe('the walk through CRC16', () => {
         if (hashedBytes > 128) return
         expect(steps).toHaveLength(hashedBytes)
         expect(steps.at(-1)?.after ?? 0).toBe(crc16)
-        expect(steps.map(({ before }) => before)).toEqual([0, ...steps.map(({ after }) => after)].slice(0, steps.length))
+        expect(steps.map(({ before }) => before)).toEqual(
+          [0, ...steps.map(({ after }) => after)].slice(0, steps.length),
+        )
       }),
     )
   })
@@ -56,12 +58,18 @@ describe('names for a slot', () => {
 
   it.each(['{}', '{}{a}', '}{', '{'])('are found for the prefix %s, since Redis hashes the whole key', (prefix) => {
     const { keys } = namesForSlot(9252, prefix, 2)
-    expect(keys.map((key) => [key.startsWith(prefix), keySlot(key)])).toEqual([[true, 9252], [true, 9252]])
+    expect(keys.map((key) => [key.startsWith(prefix), keySlot(key)])).toEqual([
+      [true, 9252],
+      [true, 9252],
+    ])
   })
 })
 
 describe('the skew of a list of keys', () => {
-  const shards = [{ shard: 'A', slotCount: 8192 }, { shard: 'B', slotCount: 8192 }]
+  const shards = [
+    { shard: 'A', slotCount: 8192 },
+    { shard: 'B', slotCount: 8192 },
+  ]
   const shardOf = (slot: number): string => (slot < 8192 ? 'A' : 'B')
   const plain = Array.from({ length: 2000 }, (_, i) => `key:${i}`)
 

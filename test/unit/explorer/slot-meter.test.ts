@@ -4,10 +4,18 @@ import { SlotMeter } from '../../../src-main/explorer/slot-meter.ts'
 import type { SlotStat } from '../../../src-main/explorer/slot-stats-reply.ts'
 
 const METRICS: readonly SlotMetric[] = ['keys', 'memory', 'cpu', 'traffic']
-const stat = (slot: number, changes: Partial<SlotStat> = {}): SlotStat => ({ slot, keyCount: undefined, memoryBytes: undefined, cpuUsec: undefined, networkBytes: undefined, ...changes })
+const stat = (slot: number, changes: Partial<SlotStat> = {}): SlotStat => ({
+  slot,
+  keyCount: undefined,
+  memoryBytes: undefined,
+  cpuUsec: undefined,
+  networkBytes: undefined,
+  ...changes,
+})
 
 /** What is known of a slot by each metric, and how often each metric has changed at all. */
-const valuesOf = (meter: SlotMeter, slot: number): number[] => METRICS.map((metric) => meter.gauge(metric).values[slot]!)
+const valuesOf = (meter: SlotMeter, slot: number): number[] =>
+  METRICS.map((metric) => meter.gauge(metric).values[slot]!)
 const versionsOf = (meter: SlotMeter): number[] => METRICS.map((metric) => meter.gauge(metric).version)
 
 describe('the load of a slot', () => {
@@ -17,10 +25,18 @@ describe('the load of a slot', () => {
     meter.takeStats([stat(16_383, { keyCount: 3, memoryBytes: 500, cpuUsec: 1000, networkBytes: 70 })], 10_000)
     expect([meter.served, valuesOf(meter, 16_383)]).toEqual([METRICS, [3, 500, -1, -1]])
     meter.takeStats([stat(16_383, { keyCount: 0, memoryBytes: 500, cpuUsec: 1501, networkBytes: 70 })], 12_000)
-    expect([valuesOf(meter, 16_383), valuesOf(meter, 0), versionsOf(meter)]).toEqual([[0, 500, 251, 0], [-1, -1, -1, -1], [2, 1, 1, 1]])
+    expect([valuesOf(meter, 16_383), valuesOf(meter, 0), versionsOf(meter)]).toEqual([
+      [0, 500, 251, 0],
+      [-1, -1, -1, -1],
+      [2, 1, 1, 1],
+    ])
   })
 
-  it.each<[string, number, number]>([['the counter began anew', 10, 12_000], ['no time has passed', 3000, 11_000], ['the clock was put back', 3000, 9000]])('keeps its last rate where %s, and counts on from there', (_, count, atMs) => {
+  it.each<[string, number, number]>([
+    ['the counter began anew', 10, 12_000],
+    ['no time has passed', 3000, 11_000],
+    ['the clock was put back', 3000, 9000],
+  ])('keeps its last rate where %s, and counts on from there', (_, count, atMs) => {
     const meter = new SlotMeter()
     const take = (cpuUsec: number, at: number): void => meter.takeStats([stat(5, { cpuUsec })], at)
     take(1000, 10_000)
@@ -33,7 +49,8 @@ describe('the load of a slot', () => {
 
   it('is unknown where nobody can be asked, and its work is then measured from the beginning', () => {
     const meter = new SlotMeter()
-    const take = (count: number, atMs: number): void => meter.takeStats([stat(5, { keyCount: 1, memoryBytes: 2, cpuUsec: count, networkBytes: count })], atMs)
+    const take = (count: number, atMs: number): void =>
+      meter.takeStats([stat(5, { keyCount: 1, memoryBytes: 2, cpuUsec: count, networkBytes: count })], atMs)
     take(0, 1000)
     take(100, 2000)
     meter.forget(5)

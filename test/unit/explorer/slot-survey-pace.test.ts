@@ -21,12 +21,24 @@ afterEach(() => {
 /** Primaries with as many slots each. */
 function topologyOf(shardCount: number, slotCount: number): Topology {
   const known = sampleTopology(shardCount, 0)
-  return { ...known, shards: known.shards.map((shard, i) => ({ ...shard, slotRanges: [[i * slotCount, (i + 1) * slotCount - 1]] as const, slotCount })) }
+  return {
+    ...known,
+    shards: known.shards.map((shard, i) => ({
+      ...shard,
+      slotRanges: [[i * slotCount, (i + 1) * slotCount - 1]] as const,
+      slotCount,
+    })),
+  }
 }
 
 /** Answers after a moment, and notes when each command came, and how many nodes were asked at once. */
 class SlowAsker implements NodeAsker {
-  readonly heard: { readonly atMs: number; readonly port: number; readonly command: string; readonly timeoutMs: number | undefined }[] = []
+  readonly heard: {
+    readonly atMs: number
+    readonly port: number
+    readonly command: string
+    readonly timeoutMs: number | undefined
+  }[] = []
   mostAtOnce = 0
   private readonly measures: boolean
   private readonly asking = new Set<number>()
@@ -75,14 +87,27 @@ describe('how often the load of the slots is read', () => {
     survey(asker, topologyOf(1, 300)).look('keys', undefined)
     await rested()
     const counts = asker.heard.filter(({ command }) => command.startsWith('COUNTKEYSINSLOT'))
-    expect(Map.groupBy(counts, ({ atMs }) => atMs).entries().map(([atMs, { length }]) => [atMs, length]).toArray()).toEqual([[0, 256], [15, 44], [6030, 256], [6045, 44]])
+    expect(
+      Map.groupBy(counts, ({ atMs }) => atMs)
+        .entries()
+        .map(([atMs, { length }]) => [atMs, length])
+        .toArray(),
+    ).toEqual([
+      [0, 256],
+      [15, 44],
+      [6030, 256],
+      [6045, 44],
+    ])
     expect(new Set(counts.map(({ timeoutMs }) => timeoutMs))).toEqual(new Set([5000]))
   })
 
   it('is four nodes at once, and none without slots', async () => {
     const asker = new SlowAsker(true)
     const known = topologyOf(7, 2)
-    survey(asker, { ...known, shards: known.shards.map((shard, i) => (i === 6 ? { ...shard, slotRanges: [], slotCount: 0 } : shard)) }).look('keys', undefined)
+    survey(asker, {
+      ...known,
+      shards: known.shards.map((shard, i) => (i === 6 ? { ...shard, slotRanges: [], slotCount: 0 } : shard)),
+    }).look('keys', undefined)
     await rested()
     expect([asker.mostAtOnce, new Set(asker.heard.map(({ port }) => port)).size]).toEqual([4, 6])
   })

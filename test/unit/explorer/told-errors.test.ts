@@ -20,7 +20,11 @@ describe('why a node could not be used', () => {
     [coded('ECONNRESET'), 'lost', 'Connection reset by peer'],
     [coded('EPIPE'), 'lost', 'Broken pipe'],
     [coded('CERT_HAS_EXPIRED'), 'tls', 'TLS: its certificate has expired'],
-    [coded('UNABLE_TO_GET_ISSUER_CERT'), 'tls', 'TLS: its certificate is signed by a CA that is not trusted here; give that CA'],
+    [
+      coded('UNABLE_TO_GET_ISSUER_CERT'),
+      'tls',
+      'TLS: its certificate is signed by a CA that is not trusted here; give that CA',
+    ],
     [coded('ERR_SSL_WRONG_VERSION_NUMBER'), 'tls', 'TLS: it does not speak TLS; is this its plain port?'],
     [coded('ERR_OSSL_BAD_DECRYPT'), 'tls', 'TLS: the passphrase of the private key is missing or wrong'],
     [coded('ERR_TLS_CERT_ALTNAME_INVALID'), 'tls', 'TLS: as it is'],
@@ -59,9 +63,21 @@ describe('why a node could not be used', () => {
   })
 
   it.each([
-    ['unreachable', 'x', 'No server answers at redis-1:6379 (x). Check the host and the port, and that the server is running.'],
-    ['timeout', 'x', 'redis-1:6379 did not answer in time (x). Check the address, firewalls, and that the server is not blocked.'],
-    ['not-a-cluster', 'x', 'redis-1:6379 is a Redis server without cluster mode. Start it with "cluster-enabled yes", or give a node of a cluster.'],
+    [
+      'unreachable',
+      'x',
+      'No server answers at redis-1:6379 (x). Check the host and the port, and that the server is running.',
+    ],
+    [
+      'timeout',
+      'x',
+      'redis-1:6379 did not answer in time (x). Check the address, firewalls, and that the server is not blocked.',
+    ],
+    [
+      'not-a-cluster',
+      'x',
+      'redis-1:6379 is a Redis server without cluster mode. Start it with "cluster-enabled yes", or give a node of a cluster.',
+    ],
     ['not-redis', 'x', 'redis-1:6379 does not speak the Redis protocol (x). Check the port; a TLS port needs TLS.'],
     ['no-auth', 'x', 'redis-1:6379 asks for a password. Give one.'],
     ['wrong-password', 'x', 'redis-1:6379 did not accept the user name or password (x).'],
@@ -70,10 +86,26 @@ describe('why a node could not be used', () => {
     ['refused', 'x', 'redis-1:6379 refused the connection (x).'],
     ['tls', 'TLS: its certificate has expired', 'No TLS connection to redis-1:6379: its certificate has expired.'],
     ['tunnel', 'x', 'The SSH tunnel through redis-1:6379 failed: x.'],
-    ['host-key', 'SHA256:b, expected SHA256:a', 'The SSH server redis-1:6379 shows another key than before: SHA256:b, expected SHA256:a. Somebody may be intercepting the connection. Go on only if you know why the key changed.'],
-    ['host-key', 'SHA256:b', 'The SSH server redis-1:6379 is not known yet. Its key is SHA256:b; accept it if it is the right one.'],
-    ['wrong-node', 'x', 'Another node than expected answers at redis-1:6379 (x). Check the address map: two clusters must not be mixed.'],
-    ['foreign', '', 'redis-1:6379 is another machine than the one you connected to, so it was not asked: the server that named it may be hostile. Trust the addresses the cluster announces, or map them.'],
+    [
+      'host-key',
+      'SHA256:b, expected SHA256:a',
+      'The SSH server redis-1:6379 shows another key than before: SHA256:b, expected SHA256:a. Somebody may be intercepting the connection. Go on only if you know why the key changed.',
+    ],
+    [
+      'host-key',
+      'SHA256:b',
+      'The SSH server redis-1:6379 is not known yet. Its key is SHA256:b; accept it if it is the right one.',
+    ],
+    [
+      'wrong-node',
+      'x',
+      'Another node than expected answers at redis-1:6379 (x). Check the address map: two clusters must not be mixed.',
+    ],
+    [
+      'foreign',
+      '',
+      'redis-1:6379 is another machine than the one you connected to, so it was not asked: the server that named it may be hostile. Trust the addresses the cluster announces, or map them.',
+    ],
   ] as const)('is said with what to do (%s)', (reason, detail, message) => {
     expect(new ConnectFailure(reason, AT, detail).message).toBe(message)
   })

@@ -11,19 +11,48 @@ function withNodes(changes: Readonly<Record<number, Partial<TopologyNode>>>, top
 function withSlots(...ranges: Shard['slotRanges'][]): Topology {
   return { ...BEFORE, shards: BEFORE.shards.map((shard, i) => ({ ...shard, slotRanges: ranges[i] ?? [] })) }
 }
-const named = (number: number, shard: string | undefined): unknown => ({ nodeId: nodeId(number), address: `127.0.0.1:${7000 + number}`, shard })
+const named = (number: number, shard: string | undefined): unknown => ({
+  nodeId: nodeId(number),
+  address: `127.0.0.1:${7000 + number}`,
+  shard,
+})
 
 describe('what happened to a node', () => {
   it.each<[string, Partial<TopologyNode>, Partial<TopologyNode>, readonly unknown[]]>([
-    ['it fails, with the reason', {}, { health: 'fail', reason: 'no answer' }, [{ kind: 'health', before: 'ok', after: 'fail', reason: 'no answer', trouble: undefined }]],
+    [
+      'it fails, with the reason',
+      {},
+      { health: 'fail', reason: 'no answer' },
+      [{ kind: 'health', before: 'ok', after: 'fail', reason: 'no answer', trouble: undefined }],
+    ],
     ['it is asked for the first time', { health: 'unknown', version: undefined }, {}, []],
-    ['its role is known at last', { role: 'unknown', primaryId: undefined }, { role: 'primary', primaryId: undefined }, []],
-    ['it takes over', {}, { role: 'primary', primaryId: undefined, configEpoch: '9' }, [{ kind: 'promoted', configEpoch: '9' }]],
-    ['it becomes a replica', { role: 'primary', primaryId: undefined }, { primaryId: nodeId(1) }, [{ kind: 'demoted', primary: named(1, 'B') }]],
+    [
+      'its role is known at last',
+      { role: 'unknown', primaryId: undefined },
+      { role: 'primary', primaryId: undefined },
+      [],
+    ],
+    [
+      'it takes over',
+      {},
+      { role: 'primary', primaryId: undefined, configEpoch: '9' },
+      [{ kind: 'promoted', configEpoch: '9' }],
+    ],
+    [
+      'it becomes a replica',
+      { role: 'primary', primaryId: undefined },
+      { primaryId: nodeId(1) },
+      [{ kind: 'demoted', primary: named(1, 'B') }],
+    ],
     ['it follows another primary', {}, { primaryId: nodeId(2) }, [{ kind: 'follows', primary: named(2, 'C') }]],
     ['it follows nobody any more', {}, { primaryId: undefined }, [{ kind: 'follows', primary: undefined }]],
     ['a replica hears of an epoch', {}, { configEpoch: '9' }, []],
-    ['a primary has a new epoch', { role: 'primary', primaryId: undefined }, { role: 'primary', primaryId: undefined, configEpoch: '9' }, [{ kind: 'epoch', before: '1', after: '9' }]],
+    [
+      'a primary has a new epoch',
+      { role: 'primary', primaryId: undefined },
+      { role: 'primary', primaryId: undefined, configEpoch: '9' },
+      [{ kind: 'epoch', before: '1', after: '9' }],
+    ],
     ['it is at another host', { host: 'old' }, {}, [{ kind: 'address', before: 'old:7003' }]],
     ['it is at another port', { port: 1 }, {}, [{ kind: 'address', before: '127.0.0.1:1' }]],
     ['its address is known at last', { host: '', port: 0 }, {}, []],
@@ -37,7 +66,13 @@ describe('what happened to a node', () => {
 
 describe('what happened to a cluster', () => {
   it('is told in the order of its weight', () => {
-    const gone = { ...BEFORE, state: 'fail' as const, viewOf: 'other', nodes: [...BEFORE.nodes.filter(({ port }) => port !== 7005), sampleNode(8)], shards: [{ ...BEFORE.shards[0]!, formerPrimaryIds: [nodeId(8)] }, ...BEFORE.shards.slice(1)] }
+    const gone = {
+      ...BEFORE,
+      state: 'fail' as const,
+      viewOf: 'other',
+      nodes: [...BEFORE.nodes.filter(({ port }) => port !== 7005), sampleNode(8)],
+      shards: [{ ...BEFORE.shards[0]!, formerPrimaryIds: [nodeId(8)] }, ...BEFORE.shards.slice(1)],
+    }
     expect(topologyChanges(BEFORE, withNodes({ 2: { health: 'pfail' } }, gone))).toEqual([
       { kind: 'state', before: 'ok', after: 'fail' },
       { kind: 'health', node: named(2, 'C'), before: 'ok', after: 'pfail', reason: undefined, trouble: undefined },
@@ -48,7 +83,24 @@ describe('what happened to a cluster', () => {
   })
 
   it('has each way that slots went, up to the last slot, and those that nobody serves', () => {
-    const [before, after] = [withSlots([[0, 99]], [[100, 199]], [[16_380, 16_383]]), withSlots([[0, 9], [12, 12], [150, 160]], [[10, 11], [100, 149]], [[16_380, 16_382], [300, 301]])]
+    const [before, after] = [
+      withSlots([[0, 99]], [[100, 199]], [[16_380, 16_383]]),
+      withSlots(
+        [
+          [0, 9],
+          [12, 12],
+          [150, 160],
+        ],
+        [
+          [10, 11],
+          [100, 149],
+        ],
+        [
+          [16_380, 16_382],
+          [300, 301],
+        ],
+      ),
+    ]
     expect(topologyChanges(before, after)).toEqual([
       { kind: 'slots', ranges: [[10, 11]], count: 2, from: 'A', to: 'B' },
       { kind: 'slots', ranges: [[13, 99]], count: 87, from: 'A', to: undefined },

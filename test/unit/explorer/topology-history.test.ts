@@ -11,9 +11,19 @@ const kinds = (before: Topology, after: Topology): string[] => topologyChanges(b
 
 /** Shard B fails over from node 1 to node 4. */
 function failover(before: Topology): Topology {
-  const shards = before.shards.map((shard) => (shard.letter === 'B' ? { ...shard, primaryId: nodeId(4), replicaIds: [nodeId(1)] } : shard))
-  const promoted = withNode({ ...before, shards }, nodeId(4), { role: 'primary', primaryId: undefined, configEpoch: '7' })
-  return withNode(promoted, nodeId(1), { role: 'primary', health: 'fail', reason: 'a majority of primaries considers it failed (FAIL)' })
+  const shards = before.shards.map((shard) =>
+    shard.letter === 'B' ? { ...shard, primaryId: nodeId(4), replicaIds: [nodeId(1)] } : shard,
+  )
+  const promoted = withNode({ ...before, shards }, nodeId(4), {
+    role: 'primary',
+    primaryId: undefined,
+    configEpoch: '7',
+  })
+  return withNode(promoted, nodeId(1), {
+    role: 'primary',
+    health: 'fail',
+    reason: 'a majority of primaries considers it failed (FAIL)',
+  })
 }
 
 describe('what happened between two pictures', () => {
@@ -30,24 +40,55 @@ describe('what happened between two pictures', () => {
   it('is a failover, and no slot moved by it', () => {
     const changes = topologyChanges(before, { ...failover(before), state: 'fail' })
     expect(changes.map(({ kind }) => kind).sort()).toEqual(['health', 'promoted', 'state'])
-    expect(changes.find(({ kind }) => kind === 'promoted')).toMatchObject({ node: { address: '127.0.0.1:7004', shard: 'B' }, configEpoch: '7' })
+    expect(changes.find(({ kind }) => kind === 'promoted')).toMatchObject({
+      node: { address: '127.0.0.1:7004', shard: 'B' },
+      configEpoch: '7',
+    })
   })
 
   it('is a return as replica', () => {
     const failed = failover(before)
     const back = withNode(failed, nodeId(1), { role: 'replica', primaryId: nodeId(4), health: 'ok', reason: undefined })
-    expect(topologyChanges(failed, back)).toMatchObject([{ kind: 'health', before: 'fail', after: 'ok' }, { kind: 'demoted', primary: { address: '127.0.0.1:7004' } }])
+    expect(topologyChanges(failed, back)).toMatchObject([
+      { kind: 'health', before: 'fail', after: 'ok' },
+      { kind: 'demoted', primary: { address: '127.0.0.1:7004' } },
+    ])
   })
 
   it('is slots that changed shards, gathered into ranges', () => {
     const [a, b, c] = before.shards
-    const after = { ...before, shards: [{ ...a!, slotRanges: [[0, 99], [200, 5460]] as const }, { ...b!, slotRanges: [[100, 199], [5461, 10922]] as const }, c!] }
-    expect(topologyChanges(before, after)).toEqual([{ kind: 'slots', ranges: [[100, 199]], count: 100, from: 'A', to: 'B' }])
+    const after = {
+      ...before,
+      shards: [
+        {
+          ...a!,
+          slotRanges: [
+            [0, 99],
+            [200, 5460],
+          ] as const,
+        },
+        {
+          ...b!,
+          slotRanges: [
+            [100, 199],
+            [5461, 10922],
+          ] as const,
+        },
+        c!,
+      ],
+    }
+    expect(topologyChanges(before, after)).toEqual([
+      { kind: 'slots', ranges: [[100, 199]], count: 100, from: 'A', to: 'B' },
+    ])
   })
 
   it('is a slot put on its way, told once for both its ends', () => {
-    const open = withNode(withNode(before, nodeId(0), { migrating: [{ slot: 5, toNodeId: nodeId(1) }] }), nodeId(1), { importing: [{ slot: 5, fromNodeId: nodeId(0) }] })
-    expect(topologyChanges(before, open)).toMatchObject([{ kind: 'opened', slots: [[5, 5]], count: 1, from: { shard: 'A' }, to: { shard: 'B' } }])
+    const open = withNode(withNode(before, nodeId(0), { migrating: [{ slot: 5, toNodeId: nodeId(1) }] }), nodeId(1), {
+      importing: [{ slot: 5, fromNodeId: nodeId(0) }],
+    })
+    expect(topologyChanges(before, open)).toMatchObject([
+      { kind: 'opened', slots: [[5, 5]], count: 1, from: { shard: 'A' }, to: { shard: 'B' } },
+    ])
     expect(kinds(open, before)).toEqual(['closed'])
   })
 
@@ -70,7 +111,10 @@ describe('the history of a connection', () => {
     history.note(later(failover(first), 20))
     const { openedAtMs, entries } = history.since()
     expect(openedAtMs).toBe(1)
-    expect(entries.map(({ id, atMs, changes }) => [id, atMs, changes.length])).toEqual([[0, 1, 0], [1, 20, 2]])
+    expect(entries.map(({ id, atMs, changes }) => [id, atMs, changes.length])).toEqual([
+      [0, 1, 0],
+      [1, 20, 2],
+    ])
     expect(history.pictureAt(0)!.nodes.find(({ nodeId: id }) => id === nodeId(0))?.keyCount).toBe(5)
     expect(history.pictureAt(0)!.shards[1]!.primaryId).toBe(nodeId(1))
     expect(history.pictureAt(1)!.shards[1]!.primaryId).toBe(nodeId(4))
@@ -100,7 +144,8 @@ describe('the history of a connection', () => {
   it('is bounded by nodes as well, however large the cluster', () => {
     const history = new TopologyHistory()
     const first = sampleTopology(500)
-    for (let i = 0; i < 120; i++) history.note({ ...first, takenAtMs: i, nodes: first.nodes.map((node) => ({ ...node, configEpoch: String(i) })) })
+    for (let i = 0; i < 120; i++)
+      history.note({ ...first, takenAtMs: i, nodes: first.nodes.map((node) => ({ ...node, configEpoch: String(i) })) })
     const { entries } = history.since()
     expect(entries.length).toBeLessThanOrEqual(50)
     expect(entries.at(-1)).toMatchObject({ moreChanges: 300 })

@@ -3,8 +3,26 @@ import type { Hop, HopReply } from '../../../src-main/explorer/hop-trace.ts'
 import { TraceLog, type UnnumberedTrace } from '../../../src-main/explorer/trace-log.ts'
 
 const node = { host: '127.0.0.1', port: 7000 }
-const hop = (reply: HopReply): Hop => ({ node, nodeId: undefined, shard: undefined, reason: 'connected', asking: false, sentAtMs: 0, durationMs: 1, reply })
-const trace = (...replies: HopReply[]): UnnumberedTrace => ({ startedAtMs: 0, command: 'get a', slot: 1, keys: ['a'], hops: replies.map(hop), outcome: replies.at(-1)!.kind, durationMs: 1, slotTableChange: undefined })
+const hop = (reply: HopReply): Hop => ({
+  node,
+  nodeId: undefined,
+  shard: undefined,
+  reason: 'connected',
+  asking: false,
+  sentAtMs: 0,
+  durationMs: 1,
+  reply,
+})
+const trace = (...replies: HopReply[]): UnnumberedTrace => ({
+  startedAtMs: 0,
+  command: 'get a',
+  slot: 1,
+  keys: ['a'],
+  hops: replies.map(hop),
+  outcome: replies.at(-1)!.kind,
+  durationMs: 1,
+  slotTableChange: undefined,
+})
 const ok: HopReply = { kind: 'reply', summary: 'OK' }
 
 describe('trace log', () => {

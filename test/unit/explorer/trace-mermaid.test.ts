@@ -7,7 +7,14 @@ const hop = { nodeId: undefined, sentAtMs: 0, durationMs: 0.5, asking: false } a
 
 function trace(changes: Partial<CommandTrace> = {}): CommandTrace {
   return {
-    id: 1, startedAtMs: 0, command: 'get key:test:1', slot: 5191, keys: ['key:test:1'], outcome: 'reply', durationMs: 1, slotTableChange: undefined,
+    id: 1,
+    startedAtMs: 0,
+    command: 'get key:test:1',
+    slot: 5191,
+    keys: ['key:test:1'],
+    outcome: 'reply',
+    durationMs: 1,
+    slotTableChange: undefined,
     hops: [
       { ...hop, node: node(7000), shard: 'A', reason: 'connected', reply: { kind: 'ask', slot: 5191, to: node(7001) } },
       { ...hop, node: node(7001), shard: 'B', reason: 'ask', asking: true, reply: { kind: 'reply', summary: '"v"' } },
@@ -34,7 +41,20 @@ describe('a trace as a Mermaid diagram', () => {
 
   it('lets nothing a server said become syntax', () => {
     const hostile = 'x\nC->>N1: forged; <img src=x onerror=alert(1)> %%{init: {}}%% \u202e#quot;'
-    const text = traceMermaid([trace({ hops: [{ ...hop, node: node(7000), shard: undefined, reason: 'connected', reply: { kind: 'error', code: 'ERR', message: hostile } }], outcome: 'error' })])
+    const text = traceMermaid([
+      trace({
+        hops: [
+          {
+            ...hop,
+            node: node(7000),
+            shard: undefined,
+            reason: 'connected',
+            reply: { kind: 'error', code: 'ERR', message: hostile },
+          },
+        ],
+        outcome: 'error',
+      }),
+    ])
     expect(text.split('\n')).toHaveLength(6)
     expect(text).not.toMatch(/<img|%%|\u202e|[;]\s*C->>/)
   })

@@ -29,12 +29,14 @@ describe('a key as people type it', () => {
   ])('%s', (typed, key) => expect(keyFromTyped(typed)).toBe(key))
 
   it('comes back from every key, and a terminal reads what stands in quotes alike', () => {
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 12 }), (bytes) => {
-      const key = Buffer.from(bytes).toString('latin1')
-      const typed = typedFromKey(key)
-      expect(keyFromTyped(typed)).toBe(key)
-      if (typed.startsWith('"')) expect(splitInlineArguments(bytesFromText(typed))).toEqual([key])
-    }))
+    fc.assert(
+      fc.property(fc.uint8Array({ maxLength: 12 }), (bytes) => {
+        const key = Buffer.from(bytes).toString('latin1')
+        const typed = typedFromKey(key)
+        expect(keyFromTyped(typed)).toBe(key)
+        if (typed.startsWith('"')) expect(splitInlineArguments(bytesFromText(typed))).toEqual([key])
+      }),
+    )
     expect(typedFromKey('"k"')).toBe(String.raw`"\"k\""`)
     expect(typedFromKey('"')).toBe(String.raw`"\""`)
     expect(typedFromKey('caf\xc3\xa9')).toBe('café')
@@ -42,7 +44,10 @@ describe('a key as people type it', () => {
 
   it('has its hash tag where it was typed', async () => {
     const typed = String.raw`"\x01ü\n{tag}x"`
-    const [answer] = await slotCalls({} as Connections)['slot.lookup']({ keys: [typed] }, { sessionId: '', emit: () => undefined })
+    const [answer] = await slotCalls({} as Connections)['slot.lookup'](
+      { keys: [typed] },
+      { sessionId: '', emit: () => undefined },
+    )
     expect(answer).toMatchObject({ slot: keySlot('tag'), tag: { text: 'tag' } })
     expect(typed.slice(answer!.tag!.start, answer!.tag!.end)).toBe('tag')
     expect(offsetInTyped('ü{a}', 3)).toBe(2)
@@ -58,6 +63,9 @@ describe('slots of keys that terminals show in quotes', () => {
 
   it('are found for a prefix in quotes', () => {
     const { keys } = namesForSlot(77, String.raw`"\xac\xed"`, 2)
-    expect(keys.map((key) => [keyFromTyped(key).startsWith('\xac\xed'), keySlot(keyFromTyped(key))])).toEqual([[true, 77], [true, 77]])
+    expect(keys.map((key) => [keyFromTyped(key).startsWith('\xac\xed'), keySlot(keyFromTyped(key))])).toEqual([
+      [true, 77],
+      [true, 77],
+    ])
   })
 })

@@ -13,7 +13,10 @@ import { LabBenches, labCalls } from '../../../src-main/services/lab.ts'
 
 type Saving = (text: string) => Buffer
 const utf16le: Saving = (text) => Buffer.from(text, 'utf16le')
-const marked = (mark: readonly number[], save: Saving): Saving => (text) => Buffer.concat([Buffer.from(mark), save(text)])
+const marked =
+  (mark: readonly number[], save: Saving): Saving =>
+  (text) =>
+    Buffer.concat([Buffer.from(mark), save(text)])
 const bigEndian: Saving = (text) => utf16le(text).swap16()
 
 const SAVED: readonly (readonly [string, Saving])[] = [
@@ -36,7 +39,8 @@ describe.each(SAVED)('a file in %s', (_, save) => {
   it('is read as it was meant, or refused, where a browser took it for UTF-8', () => {
     expect(textOfBrowser(inBrowser(save('user:1\nuser:2\n')))).toBe('user:1\nuser:2\n')
     const accents = inBrowser(save('café:1\nuser:2\n'))
-    if (accents.includes('\ufffd')) expect(() => textOfBrowser(accents)).toThrow(/not in UTF-8 but in UTF-16.*Save it as UTF-8/)
+    if (accents.includes('\ufffd'))
+      expect(() => textOfBrowser(accents)).toThrow(/not in UTF-8 but in UTF-16.*Save it as UTF-8/)
     else expect(textOfBrowser(accents)).toBe('café:1\nuser:2\n')
   })
 })
@@ -45,8 +49,16 @@ describe('files of users', () => {
   const folder = mkdtempSync(join(tmpdir(), 'slotscope-texts-'))
   const file = join(folder, 'file.json')
   afterAll(() => rmSync(folder, { recursive: true, force: true }))
-  const plan = { version: 1, kind: 'reshard', nodes: [], steps: [{ do: 'move-slots', sourceId: 'a', targetId: 'b', ranges: [[0, 9]] }] }
-  const connections = { slotscopeConnections: 1, connections: [{ name: 'Café', environment: 'Production', seeds: [{ host: '127.0.0.1', port: 7000 }] }] }
+  const plan = {
+    version: 1,
+    kind: 'reshard',
+    nodes: [],
+    steps: [{ do: 'move-slots', sourceId: 'a', targetId: 'b', ranges: [[0, 9]] }],
+  }
+  const connections = {
+    slotscopeConnections: 1,
+    connections: [{ name: 'Café', environment: 'Production', seeds: [{ host: '127.0.0.1', port: 7000 }] }],
+  }
 
   it.each(SAVED)('are a plan and a list of connections in %s', (_, save) => {
     writeFileSync(file, save(JSON.stringify(plan)))
@@ -93,12 +105,21 @@ describe('a list of keys', () => {
   it('is counted so in the lab', async () => {
     const connections = {} as Connections
     const calls = labCalls(new LabBenches(connections, () => undefined), connections)
-    const skewOf = async (text: string): Promise<unknown> => calls['lab.skew']({ text }, { sessionId: '', emit: () => undefined })
-    expect(await skewOf('key;type\r{t}:1;hash\r{t}:2;hash\r')).toMatchObject({ keyCount: 2, slotCount: 1, taggedCount: 2 })
-    await expect(skewOf('caf\ufffd:1')).rejects.toMatchObject({ code: 'BAD_REQUEST', message: expect.stringContaining('not in UTF-8') })
+    const skewOf = async (text: string): Promise<unknown> =>
+      calls['lab.skew']({ text }, { sessionId: '', emit: () => undefined })
+    expect(await skewOf('key;type\r{t}:1;hash\r{t}:2;hash\r')).toMatchObject({
+      keyCount: 2,
+      slotCount: 1,
+      taggedCount: 2,
+    })
+    await expect(skewOf('caf\ufffd:1')).rejects.toMatchObject({
+      code: 'BAD_REQUEST',
+      message: expect.stringContaining('not in UTF-8'),
+    })
   })
 
   it('is refused where the keys may be in any column', () => {
-    for (const text of ['user:1,hash\nuser:2,string\n', '"user:1","300"\n"user:2","1"\n', 'type,ttl\nhash,300\n']) expect(() => keysOfList(text), text).toThrow('none is called "key"')
+    for (const text of ['user:1,hash\nuser:2,string\n', '"user:1","300"\n"user:2","1"\n', 'type,ttl\nhash,300\n'])
+      expect(() => keysOfList(text), text).toThrow('none is called "key"')
   })
 })

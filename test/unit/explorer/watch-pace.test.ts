@@ -104,7 +104,12 @@ describe('a node that is slow to answer', () => {
     await pass(1200)
     expect(nodes.heard.filter((heard) => heard === '2 INFO')).toHaveLength(1)
     await pass(1000)
-    expect(watch.topology!.nodes[1]).toMatchObject({ health: 'unreachable', trouble: { kind: 'timeout', detail: 'Command timed out' } })
-    expect(watch.views.silent).toEqual([{ nodeId: expect.any(String), reason: expect.stringContaining('224.0.0.7:2 did not answer in time') }])
+    expect(watch.topology!.nodes[1]).toMatchObject({
+      health: 'unreachable',
+      trouble: { kind: 'timeout', detail: 'Command timed out' },
+    })
+    expect(watch.views.silent).toEqual([
+      { nodeId: expect.any(String), reason: expect.stringContaining('224.0.0.7:2 did not answer in time') },
+    ])
   })
 })

@@ -19,7 +19,8 @@ export function watchedNodes(count: number, special: Special = () => undefined):
     const wanted = special(command, port)
     if (wanted !== undefined) return wanted
     if (command === 'CLUSTER NODES') return nodesTold(count, port)
-    if (command === 'CLUSTER INFO') return 'cluster_state:ok\r\ncluster_slots_assigned:16384\r\ncluster_slots_ok:16384\r\ncluster_current_epoch:6\r\n'
+    if (command === 'CLUSTER INFO')
+      return 'cluster_state:ok\r\ncluster_slots_assigned:16384\r\ncluster_slots_ok:16384\r\ncluster_current_epoch:6\r\n'
     if (command === 'CLUSTER SLOTS') return []
     if (command === 'CLUSTER MYID') return memberId(port - 1)
     if (command === 'DBSIZE') return port
@@ -29,7 +30,9 @@ export function watchedNodes(count: number, special: Special = () => undefined):
 }
 
 function infoOf(port: number, isReplica: boolean): string {
-  const offsets = isReplica ? `role:slave\r\nmaster_link_status:up\r\nslave_repl_offset:${900 + port}\r\nmaster_repl_offset:1` : 'role:master\r\nmaster_repl_offset:1000\r\nslave_repl_offset:1'
+  const offsets = isReplica
+    ? `role:slave\r\nmaster_link_status:up\r\nslave_repl_offset:${900 + port}\r\nmaster_repl_offset:1`
+    : 'role:master\r\nmaster_repl_offset:1000\r\nslave_repl_offset:1'
   return `# Server\r\nredis_version:7.2.4\r\nserver_name:slotscope\r\n# Replication\r\n${offsets}\r\n`
 }
 

@@ -15,22 +15,72 @@ const healthOf = ({ nodes }: Topology): unknown[] => nodes.map(({ port, health }
 describe('the picture of a cluster', () => {
   it('has what one node says of all, and each of itself', async () => {
     const topology = await watchOf(watchedNodes(4)).refresh()
-    expect(topology).toMatchObject({ kind: 'cluster', state: 'ok', viewOf: '224.0.0.7:1', currentEpoch: '6', slotsAssigned: 16384, slotsServed: 16384, disputedCount: 0, barred: undefined })
-    expect(topology.shards.map(({ letter, primaryId, replicaIds }) => [letter, primaryId, replicaIds])).toEqual([['A', memberId(0), [memberId(2)]], ['B', memberId(1), [memberId(3)]]])
-    expect(topology.nodes.map(({ port, keyCount, replicationLagBytes }) => [port, keyCount, replicationLagBytes])).toEqual([[1, 1, undefined], [2, 2, undefined], [3, 3, 97], [4, 4, 96]])
+    expect(topology).toMatchObject({
+      kind: 'cluster',
+      state: 'ok',
+      viewOf: '224.0.0.7:1',
+      currentEpoch: '6',
+      slotsAssigned: 16384,
+      slotsServed: 16384,
+      disputedCount: 0,
+      barred: undefined,
+    })
+    expect(topology.shards.map(({ letter, primaryId, replicaIds }) => [letter, primaryId, replicaIds])).toEqual([
+      ['A', memberId(0), [memberId(2)]],
+      ['B', memberId(1), [memberId(3)]],
+    ])
+    expect(
+      topology.nodes.map(({ port, keyCount, replicationLagBytes }) => [port, keyCount, replicationLagBytes]),
+    ).toEqual([
+      [1, 1, undefined],
+      [2, 2, undefined],
+      [3, 3, 97],
+      [4, 4, 96],
+    ])
     expect(topology.nodes[2]).toEqual({
-      nodeId: memberId(2), host: '224.0.0.7', ip: undefined, port: 3, busPort: 10_003, hostname: '', role: 'replica', primaryId: memberId(0), health: 'ok', reason: undefined, answers: true,
-      linkState: 'connected', configEpoch: '1', migrating: [], importing: [], keyCount: 3, replicationLagBytes: 97, version: '7.2.4', server: 'slotscope',
+      nodeId: memberId(2),
+      host: '224.0.0.7',
+      ip: undefined,
+      port: 3,
+      busPort: 10_003,
+      hostname: '',
+      role: 'replica',
+      primaryId: memberId(0),
+      health: 'ok',
+      reason: undefined,
+      answers: true,
+      linkState: 'connected',
+      configEpoch: '1',
+      migrating: [],
+      importing: [],
+      keyCount: 3,
+      replicationLagBytes: 97,
+      version: '7.2.4',
+      server: 'slotscope',
     })
   })
 
   it('says who serves a slot and who is at an address', async () => {
     const nodes = watchedNodes(4)
     const watch = watchOf(nodes, { seed: OTHER_NAME })
-    expect([watch.ownerOf(0), watch.lookup(nodeAt(1)), watch.viewedNode, watch.topology]).toEqual([undefined, undefined, OTHER_NAME, undefined])
+    expect([watch.ownerOf(0), watch.lookup(nodeAt(1)), watch.viewedNode, watch.topology]).toEqual([
+      undefined,
+      undefined,
+      OTHER_NAME,
+      undefined,
+    ])
     await watch.refresh()
-    expect([0, 8191, 8192, 16383].map((slot) => [watch.ownerOf(slot)?.node.port, watch.ownerOf(slot)?.shard])).toEqual([[1, 'A'], [1, 'A'], [2, 'B'], [2, 'B']])
-    expect([nodeAt(4), OTHER_NAME, nodeAt(9)].map((address) => watch.lookup(address))).toEqual([{ nodeId: memberId(3), shard: 'B' }, { nodeId: memberId(0), shard: 'A' }, undefined])
+    expect([0, 8191, 8192, 16383].map((slot) => [watch.ownerOf(slot)?.node.port, watch.ownerOf(slot)?.shard])).toEqual([
+      [1, 'A'],
+      [1, 'A'],
+      [2, 'B'],
+      [2, 'B'],
+    ])
+    expect([nodeAt(4), OTHER_NAME, nodeAt(9)].map((address) => watch.lookup(address))).toEqual([
+      { nodeId: memberId(3), shard: 'B' },
+      { nodeId: memberId(0), shard: 'A' },
+      undefined,
+    ])
     expect(watch.views).toMatchObject({ nodeCount: 4, groups: [{ viewerIds: [0, 1, 2, 3].map(memberId) }] })
   })
 
@@ -38,13 +88,27 @@ describe('the picture of a cluster', () => {
     const nodes = watchedNodes(4)
     nodes.down.add(2)
     const topology = await watchOf(nodes).refresh()
-    expect(healthOf(topology)).toEqual([[1, 'ok'], [2, 'unreachable'], [3, 'ok'], [4, 'ok']])
-    expect(topology.nodes[1]).toMatchObject({ answers: false, reason: expect.stringContaining('No server answers at 224.0.0.7:2'), trouble: { kind: 'unreachable', at: '224.0.0.7:2', detail: 'Connection refused' } })
+    expect(healthOf(topology)).toEqual([
+      [1, 'ok'],
+      [2, 'unreachable'],
+      [3, 'ok'],
+      [4, 'ok'],
+    ])
+    expect(topology.nodes[1]).toMatchObject({
+      answers: false,
+      reason: expect.stringContaining('No server answers at 224.0.0.7:2'),
+      trouble: { kind: 'unreachable', at: '224.0.0.7:2', detail: 'Connection refused' },
+    })
   })
 
   it('takes no other node for the one that is looked for', async () => {
-    const topology = await watchOf(watchedNodes(4, (command, port) => (command === 'CLUSTER NODES' && port === 2 ? nodesTold(4, 3) : undefined))).refresh()
-    expect(topology.nodes[1]).toMatchObject({ health: 'unreachable', trouble: { kind: 'wrong-node', detail: 'expected 00000000…, found 00000000…' } })
+    const topology = await watchOf(
+      watchedNodes(4, (command, port) => (command === 'CLUSTER NODES' && port === 2 ? nodesTold(4, 3) : undefined)),
+    ).refresh()
+    expect(topology.nodes[1]).toMatchObject({
+      health: 'unreachable',
+      trouble: { kind: 'wrong-node', detail: 'expected 00000000…, found 00000000…' },
+    })
   })
 
   it('asks no machine that only the cluster names', async () => {
@@ -56,9 +120,14 @@ describe('the picture of a cluster', () => {
   })
 
   it('names the commands that this user may not send', async () => {
-    const refused = (command: string) => (['INFO', 'CLUSTER INFO'].includes(command) ? { error: 'NOPERM this user has no permissions' } : undefined)
+    const refused = (command: string) =>
+      ['INFO', 'CLUSTER INFO'].includes(command) ? { error: 'NOPERM this user has no permissions' } : undefined
     const topology = await watchOf(watchedNodes(4, refused)).refresh()
-    expect([topology.barred, topology.state, healthOf(topology)[0]]).toEqual([['CLUSTER INFO', 'INFO'], 'unknown', [1, 'ok']])
+    expect([topology.barred, topology.state, healthOf(topology)[0]]).toEqual([
+      ['CLUSTER INFO', 'INFO'],
+      'unknown',
+      [1, 'ok'],
+    ])
   })
 
   it('is taken once for all who ask at the same time', async () => {
@@ -83,7 +152,9 @@ describe('the picture of a cluster', () => {
 describe('keeping up with a cluster', () => {
   it('tells each picture that differs, and none that is the same', async () => {
     let epoch = 6
-    const nodes = watchedNodes(4, (command) => (command === 'CLUSTER INFO' ? `cluster_state:ok\r\ncluster_current_epoch:${epoch}\r\n` : undefined))
+    const nodes = watchedNodes(4, (command) =>
+      command === 'CLUSTER INFO' ? `cluster_state:ok\r\ncluster_current_epoch:${epoch}\r\n` : undefined,
+    )
     const told: string[] = []
     const watch = watchOf(nodes, { onChange: ({ currentEpoch }) => told.push(currentEpoch), busyMs: 1, calmMs: 1 })
     await watch.start()
@@ -155,12 +226,16 @@ describe('a cluster that cannot be watched', () => {
     ['ERR unknown command', 'not-a-cluster'],
     ['NOAUTH Authentication required.', 'no-auth'],
   ])('is an error from the start: %s', async (error, reason) => {
-    await expect(watchOf(watchedNodes(2, (command) => (command === 'CLUSTER NODES' ? { error } : undefined))).start()).rejects.toMatchObject({ reason, detail: error })
+    await expect(
+      watchOf(watchedNodes(2, (command) => (command === 'CLUSTER NODES' ? { error } : undefined))).start(),
+    ).rejects.toMatchObject({ reason, detail: error })
   })
 
   it('is one whose password is refused, and that is not tried without', async () => {
     const nodes = watchedNodes(2, (command) => (command.startsWith('AUTH') ? { error: 'WRONGPASS no' } : undefined))
-    await expect(watchOf(nodes, { credentials: { username: 'ops', password: 'x' } }).start()).rejects.toMatchObject({ reason: 'wrong-password' })
+    await expect(watchOf(nodes, { credentials: { username: 'ops', password: 'x' } }).start()).rejects.toMatchObject({
+      reason: 'wrong-password',
+    })
     expect(nodes.heard).toEqual(['1 AUTH ops x', '1 INFO server']) // Only a sentinel may be used without a login.
     await until('the connection is closed', () => nodes.openCount === 0)
   })
@@ -171,6 +246,9 @@ describe('who answers at the addresses given', () => {
     const nodes = watchedNodes(4)
     nodes.down.add(3)
     const found = await watchOf(nodes, { moreSeeds: [nodeAt(2), nodeAt(3)] }).whereabouts()
-    expect(found.map(({ address, myself }) => [address, myself.nodeId])).toEqual([[nodeAt(1), memberId(0)], [nodeAt(2), memberId(1)]])
+    expect(found.map(({ address, myself }) => [address, myself.nodeId])).toEqual([
+      [nodeAt(1), memberId(0)],
+      [nodeAt(2), memberId(1)],
+    ])
   })
 })

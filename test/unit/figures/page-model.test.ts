@@ -9,8 +9,15 @@ const OPS = { of: ({ opsPerS }: NodeFigures) => opsPerS }
 const ADDRESS = '127.0.0.1:1'
 
 /** One node's operations by the second; null where it did not answer. */
-function joined(known: readonly KeptRound[], values: Readonly<Record<number, number | null>>, port = 1): readonly KeptRound[] {
-  const rounds = Object.entries(values).map(([second, opsPerS]) => ({ atMs: Number(second) * 1000, figures: [opsPerS === null ? null : { opsPerS }] }))
+function joined(
+  known: readonly KeptRound[],
+  values: Readonly<Record<number, number | null>>,
+  port = 1,
+): readonly KeptRound[] {
+  const rounds = Object.entries(values).map(([second, opsPerS]) => ({
+    atMs: Number(second) * 1000,
+    figures: [opsPerS === null ? null : { opsPerS }],
+  }))
   return withRounds(known, { nodes: [{ node: nodeAt(port), maxBytes: 0, sharesProcess: false }], rounds })
 }
 
@@ -22,11 +29,17 @@ describe('the history in the page', () => {
   })
 
   it('never gives the figures of one node to another that took its place in the list', () => {
-    expect(joined(joined([], { 0: 1 }), { 2: 9 }, 2).map((round) => figuresAt(round, ADDRESS)?.opsPerS)).toEqual([1, undefined])
+    expect(joined(joined([], { 0: 1 }), { 2: 9 }, 2).map((round) => figuresAt(round, ADDRESS)?.opsPerS)).toEqual([
+      1,
+      undefined,
+    ])
   })
 
   it('has a gap where a node was silent, and where the machine slept', () => {
-    expect(linesOf(joined([], { 0: 0, 2: null, 4: 5, 100: 6 }), [ADDRESS], OPS, { mostPoints: 100, longestStepMs: 30_000 }).values).toEqual([[0, null, 5, null, 6]])
+    expect(
+      linesOf(joined([], { 0: 0, 2: null, 4: 5, 100: 6 }), [ADDRESS], OPS, { mostPoints: 100, longestStepMs: 30_000 })
+        .values,
+    ).toEqual([[0, null, 5, null, 6]])
   })
 
   it('keeps peaks and gaps when it is thinned out', () => {
@@ -38,7 +51,11 @@ describe('the history in the page', () => {
 })
 
 describe('a table', () => {
-  const rows = [{ port: 1, name: 'Web', size: undefined }, { port: 2, name: 'job', size: 10 }, { port: 2, name: 'web', size: 9 }]
+  const rows = [
+    { port: 1, name: 'Web', size: undefined },
+    { port: 2, name: 'job', size: 10 },
+    { port: 2, name: 'web', size: 9 },
+  ]
   const columns: Column<(typeof rows)[number]>[] = [
     { id: 'node', title: '', kind: 'node', of: ({ port }) => nodeAt(port) },
     { id: 'name', title: '', kind: 'exact', of: ({ name }) => name },
@@ -46,16 +63,30 @@ describe('a table', () => {
   ]
 
   it('puts what is unknown last, in both orders', () => {
-    expect([true, false].map((isFalling) => sortedRows(rows, columns, { columnId: 'size', isFalling }).map(({ size }) => size))).toEqual([[10, 9, undefined], [9, 10, undefined]])
+    expect(
+      [true, false].map((isFalling) =>
+        sortedRows(rows, columns, { columnId: 'size', isFalling }).map(({ size }) => size),
+      ),
+    ).toEqual([
+      [10, 9, undefined],
+      [9, 10, undefined],
+    ])
   })
 
   it('is filtered by text and by node', () => {
-    expect([matchingRows(rows, columns, 'WEB', ''), matchingRows(rows, columns, 'web', '127.0.0.1:2')]).toEqual([[rows[0], rows[2]], [rows[2]]])
+    expect([matchingRows(rows, columns, 'WEB', ''), matchingRows(rows, columns, 'web', '127.0.0.1:2')]).toEqual([
+      [rows[0], rows[2]],
+      [rows[2]],
+    ])
   })
 })
 
 it('a small figure is not rounded to nothing', () => {
   expect([0, 0.01, 9.99, 1234.5].map(formatRate)).toEqual(['0', '0.1', '10', '1,235'])
   expect([0.4, 999.9, 12_345, 2_500_000].map(formatMicroseconds)).toEqual(['0.4 µs', '1.0 ms', '12 ms', '2.5 s'])
-  expect([formatAxisValue(2500, 'count'), formatAxisValue(2048, 'bytes'), formatAxisValue(0.025, 'share')]).toEqual(['2.5k', '2 KB', '2.5%'])
+  expect([formatAxisValue(2500, 'count'), formatAxisValue(2048, 'bytes'), formatAxisValue(0.025, 'share')]).toEqual([
+    '2.5k',
+    '2 KB',
+    '2.5%',
+  ])
 })

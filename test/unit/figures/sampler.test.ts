@@ -17,19 +17,23 @@ class Scene {
       if (this.delaysMs.has(port)) await new Promise((resolve) => setTimeout(resolve, this.delaysMs.get(port)))
       return replyOf(`used_memory:${port}\r\ntotal_commands_processed:${(port * performance.now()) / 1000}\r\n`)
     }
-    const topology = { nodes: nodes.map(({ nodeId }) => ({ nodeId, health: failedIds.includes(nodeId) ? 'fail' : 'ok' })) }
+    const topology = {
+      nodes: nodes.map(({ nodeId }) => ({ nodeId, health: failedIds.includes(nodeId) ? 'fail' : 'ok' })),
+    }
     const reach = { nodes, topology, sharedTo: async ({ port }: NodeLabel) => ({ send: () => send(port) }) }
     this.sampler = new Sampler(reach as unknown as SampledReach, (line) => expect.unreachable(line))
   }
 
   /** Looks at the charts once a second. */
   async watch(seconds: number): Promise<FigureHistory> {
-    for (let second = 0; second < seconds; second++) await Promise.all([this.sampler.history(Infinity), vi.advanceTimersByTimeAsync(1000)])
+    for (let second = 0; second < seconds; second++)
+      await Promise.all([this.sampler.history(Infinity), vi.advanceTimersByTimeAsync(1000)])
     return this.sampler.history(0)
   }
 }
 
-const column = ({ rounds }: FigureHistory, place: number): unknown[] => rounds.map(({ figures }) => figures[place] && figures[place].opsPerS)
+const column = ({ rounds }: FigureHistory, place: number): unknown[] =>
+  rounds.map(({ figures }) => figures[place] && figures[place].opsPerS)
 
 describe('sampling', () => {
   beforeEach(() => void vi.useFakeTimers())
@@ -57,7 +61,11 @@ describe('sampling', () => {
     expect(await scene.sampler.glance()).toMatchObject({ answeredCount: 1, nodeCount: 2, opsPerS: 10, usedBytes: 10 })
     scene.delaysMs.clear()
     const after = await scene.watch(4)
-    expect([column(after, 0), column(after, 1), after.silences]).toEqual([[undefined, 10, 10, 10, 10, 10], [undefined, 20, null, null, null, 20], []])
+    expect([column(after, 0), column(after, 1), after.silences]).toEqual([
+      [undefined, 10, 10, 10, 10, 10],
+      [undefined, 20, null, null, null, 20],
+      [],
+    ])
     expect(scene.askedPorts.filter((port) => port === 20)).toHaveLength(4)
   })
 
@@ -78,7 +86,12 @@ describe('sampling', () => {
   it('asks a large cluster less often, and hands its history over in portions', async () => {
     const scene = new Scene(Array.from({ length: 100 }, (_, at) => nodeAt(at + 1)))
     let answer = await scene.watch(149)
-    expect([answer.everyMs, scene.askedPorts.length, answer.rounds.length, answer.hasMore]).toEqual([5000, 3000, 20, true])
+    expect([answer.everyMs, scene.askedPorts.length, answer.rounds.length, answer.hasMore]).toEqual([
+      5000,
+      3000,
+      20,
+      true,
+    ])
     const rounds: FigureRound[] = [...answer.rounds]
     answer = await scene.sampler.history(rounds.at(-1)!.atMs)
     expect([new Set([...rounds, ...answer.rounds].map(({ atMs }) => atMs)).size, answer.hasMore]).toEqual([30, false])

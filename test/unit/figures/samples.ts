@@ -9,5 +9,7 @@ export function nodeAt(port: number, role: NodeLabel['role'] = 'primary'): NodeL
 
 export function replyOf(plain: Plain): RespValue {
   if (typeof plain === 'string') return { type: 'bulk', bytes: plain }
-  return typeof plain === 'number' ? { type: 'integer', value: BigInt(plain) } : { type: 'array', items: plain.map(replyOf) }
+  return typeof plain === 'number'
+    ? { type: 'integer', value: BigInt(plain) }
+    : { type: 'array', items: plain.map(replyOf) }
 }

@@ -18,7 +18,10 @@ it('reads the scenarios of the tests, also with a byte-order mark and CRLF', () 
 
 it('reads whatever it has saved', () => {
   const seeds = Array.from({ length: 300 }, (_, seed) => scenarioFor({ from: 'seed', seed }))
-  const largest = [scenarioFor({ from: 'seed', seed: 1, nodes: 1000 }), scenarioFor({ from: 'large', seed: 1, nodes: 1000, kill: 100, nodeTimeoutMs: 15_000 })]
+  const largest = [
+    scenarioFor({ from: 'seed', seed: 1, nodes: 1000 }),
+    scenarioFor({ from: 'large', seed: 1, nodes: 1000, kill: 100, nodeTimeoutMs: 15_000 }),
+  ]
   for (const scenario of [...seeds, ...largest]) expect(readScenario(planOf(scenario).scenario)).toEqual(scenario)
 })
 
@@ -35,5 +38,9 @@ it.each([
   [json(sixNodes([{ kind: 'slow', amount: -1 }])), 'amount must not be negative'],
   [json({ large: { nodes: 20, kill: 5, nodeTimeoutMs: 1000, seed: 1 } }), 'Of 10 primaries at most 4 can be lost'],
 ])('refuses a bad one and says why, in Chinese too: %#', (text, words) => {
-  expect(() => readScenario(text)).toThrow(expect.toSatisfy(({ message }: Error) => message.includes(words) && !/must|is missing|This is/.test(toldZh(message))))
+  expect(() => readScenario(text)).toThrow(
+    expect.toSatisfy(
+      ({ message }: Error) => message.includes(words) && !/must|is missing|This is/.test(toldZh(message)),
+    ),
+  )
 })

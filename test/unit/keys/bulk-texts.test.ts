@@ -6,5 +6,8 @@ it('each thing that a job counts has its Chinese words, with the count', () => {
   const findings = new Findings()
   for (const finding of Object.keys(FINDING_TEXTS)) findings.add(finding as Finding, 'key', 1234)
   const told = findings.remarks.map(({ text }) => toldZh(text))
-  expect([told.filter((text) => !text.endsWith('：1,234。')), new Set(told).size]).toEqual([[], Object.keys(FINDING_TEXTS).length])
+  expect([told.filter((text) => !text.endsWith('：1,234。')), new Set(told).size]).toEqual([
+    [],
+    Object.keys(FINDING_TEXTS).length,
+  ])
 })

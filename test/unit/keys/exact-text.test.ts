@@ -22,7 +22,17 @@ describe('exact text', () => {
   })
 
   it('reaches the page unchanged and comes back as the same bytes', () => {
-    const all = [...HOSTILE_CORPUS, ...anyBytes(3, 5000), ...Array.from({ length: 256 }, (_, byte) => String.fromCharCode(byte)), "'a'", ' "a"', 'a"b', '\xef\xbf\xbd']
-    expect(all.filter((bytes) => bytesFromExact(JSON.parse(JSON.stringify(safePayload(exactText(bytes))))) !== bytes)).toEqual([])
+    const all = [
+      ...HOSTILE_CORPUS,
+      ...anyBytes(3, 5000),
+      ...Array.from({ length: 256 }, (_, byte) => String.fromCharCode(byte)),
+      "'a'",
+      ' "a"',
+      'a"b',
+      '\xef\xbf\xbd',
+    ]
+    expect(
+      all.filter((bytes) => bytesFromExact(JSON.parse(JSON.stringify(safePayload(exactText(bytes))))) !== bytes),
+    ).toEqual([])
   })
 })

@@ -3,15 +3,31 @@ import { describe, expect, it } from 'vitest'
 import { KeyTree } from '../../../src-main/keys/browse/key-tree.ts'
 import { SortedNames } from '../../../src-main/keys/browse/sorted-names.ts'
 
-const rowsOf = (tree: KeyTree): string[] => Array.from({ length: tree.rowCount }, (_, index) => tree.rowAt(index)!).map(({ kind, name, depth }) => `${depth} ${kind} ${name}`)
+const rowsOf = (tree: KeyTree): string[] =>
+  Array.from({ length: tree.rowCount }, (_, index) => tree.rowAt(index)!).map(
+    ({ kind, name, depth }) => `${depth} ${kind} ${name}`,
+  )
 
 /** The same rows, made the slow and plain way. */
-function plainRows(keys: readonly string[], separator: string, opened: ReadonlySet<string>, prefix = '', depth = 0): string[] {
+function plainRows(
+  keys: readonly string[],
+  separator: string,
+  opened: ReadonlySet<string>,
+  prefix = '',
+  depth = 0,
+): string[] {
   const inside = keys.filter((key) => key.startsWith(prefix)).sort()
   const isDeeper = (key: string): boolean => key.includes(separator, prefix.length)
-  const folders = [...new Set(inside.filter(isDeeper).map((key) => key.slice(0, key.indexOf(separator, prefix.length) + separator.length)))].sort()
+  const folders = [
+    ...new Set(
+      inside.filter(isDeeper).map((key) => key.slice(0, key.indexOf(separator, prefix.length) + separator.length)),
+    ),
+  ].sort()
   return [
-    ...folders.flatMap((folder) => [`${depth} folder ${folder}`, ...(opened.has(folder) ? plainRows(keys, separator, opened, folder, depth + 1) : [])]),
+    ...folders.flatMap((folder) => [
+      `${depth} folder ${folder}`,
+      ...(opened.has(folder) ? plainRows(keys, separator, opened, folder, depth + 1) : []),
+    ]),
     ...inside.filter((key) => !isDeeper(key)).map((key) => `${depth} key ${key}`),
   ]
 }
@@ -19,10 +35,15 @@ function plainRows(keys: readonly string[], separator: string, opened: ReadonlyS
 describe('sorted names', () => {
   it('keep their order and ranks over many blocks, through additions and deletions', () => {
     const names = new SortedNames()
-    const drawn = fc.sample(fc.integer({ min: 0, max: 9000 }).map((number) => `\xff${number}`), { seed: 1, numRuns: 12_000, unbiased: true })
+    const drawn = fc.sample(
+      fc.integer({ min: 0, max: 9000 }).map((number) => `\xff${number}`),
+      { seed: 1, numRuns: 12_000, unbiased: true },
+    )
     expect(drawn.filter((name) => names.add(name)).length).toBe(new Set(drawn).size)
     const isKept = (name: string): boolean => !/^\xff[234]/.test(name)
-    expect(drawn.filter((name) => !isKept(name) && names.delete(name)).length).toBe(new Set(drawn.filter((name) => !isKept(name))).size)
+    expect(drawn.filter((name) => !isKept(name) && names.delete(name)).length).toBe(
+      new Set(drawn.filter((name) => !isKept(name))).size,
+    )
     const expected = [...new Set(drawn)].filter(isKept).sort()
     expect(expected.map((_, rank) => names.at(rank))).toEqual(expected)
     expect(expected.map((name) => names.rankOf(name))).toEqual(expected.map((_, rank) => rank))
@@ -32,36 +53,51 @@ describe('sorted names', () => {
 })
 
 describe('the tree of keys', () => {
-  const name = fc.array(fc.constantFrom('a', 'b', ':', ':', '\xff', '\x00'), { maxLength: 6 }).map((parts) => parts.join(''))
-  const step = fc.oneof(fc.tuple(fc.constantFrom('add', 'add', 'delete'), name), fc.tuple(fc.constant('toggle'), fc.nat()))
+  const name = fc
+    .array(fc.constantFrom('a', 'b', ':', ':', '\xff', '\x00'), { maxLength: 6 })
+    .map((parts) => parts.join(''))
+  const step = fc.oneof(
+    fc.tuple(fc.constantFrom('add', 'add', 'delete'), name),
+    fc.tuple(fc.constant('toggle'), fc.nat()),
+  )
 
   it('has the rows that the plain way gives, whatever is added, deleted, opened and closed', async () => {
-    await fc.assert(fc.asyncProperty(fc.constantFrom(':', '::', 'a:'), fc.array(step, { maxLength: 60, size: 'max' }), async (separator, steps) => {
-      const tree = new KeyTree(separator)
-      const [keys, opened] = [new Set<string>(), new Set<string>()]
-      const closeWhere = (isClosed: (folder: string) => boolean): void => [...opened].filter(isClosed).forEach((folder) => opened.delete(folder))
-      for (const [verb, what] of steps) {
-        const row = typeof what === 'number' ? tree.rowAt(what % Math.max(1, tree.rowCount)) : undefined
-        if (verb === 'add') expect(tree.add(what)).toBe(keys.size < keys.add(what).size)
-        else if (verb === 'delete') {
-          tree.delete(what)
-          keys.delete(what)
-          closeWhere((folder) => ![...keys].some((key) => key.startsWith(folder)))
-        } else if (row?.isOpen === true) {
-          tree.close(row.name)
-          closeWhere((folder) => folder.startsWith(row.name))
-        } else if (row?.kind === 'folder') {
-          await tree.reveal(row.name)
-          opened.add(row.name)
-          expect(tree.keyCountIn(row.name)).toBe([...keys].filter((key) => key.startsWith(row.name)).length)
-        }
-        expect(rowsOf(tree)).toEqual(plainRows([...keys], separator, opened))
-      }
-    }), { seed: 7, numRuns: 300 })
+    await fc.assert(
+      fc.asyncProperty(
+        fc.constantFrom(':', '::', 'a:'),
+        fc.array(step, { maxLength: 60, size: 'max' }),
+        async (separator, steps) => {
+          const tree = new KeyTree(separator)
+          const [keys, opened] = [new Set<string>(), new Set<string>()]
+          const closeWhere = (isClosed: (folder: string) => boolean): void =>
+            [...opened].filter(isClosed).forEach((folder) => opened.delete(folder))
+          for (const [verb, what] of steps) {
+            const row = typeof what === 'number' ? tree.rowAt(what % Math.max(1, tree.rowCount)) : undefined
+            if (verb === 'add') expect(tree.add(what)).toBe(keys.size < keys.add(what).size)
+            else if (verb === 'delete') {
+              tree.delete(what)
+              keys.delete(what)
+              closeWhere((folder) => ![...keys].some((key) => key.startsWith(folder)))
+            } else if (row?.isOpen === true) {
+              tree.close(row.name)
+              closeWhere((folder) => folder.startsWith(row.name))
+            } else if (row?.kind === 'folder') {
+              await tree.reveal(row.name)
+              opened.add(row.name)
+              expect(tree.keyCountIn(row.name)).toBe([...keys].filter((key) => key.startsWith(row.name)).length)
+            }
+            expect(rowsOf(tree)).toEqual(plainRows([...keys], separator, opened))
+          }
+        },
+      ),
+      { seed: 7, numRuns: 300 },
+    )
   })
 
   it('opens a large folder in turns, and loses no key that arrives or goes meanwhile', async () => {
-    const keys = Array.from({ length: 30_000 }, (_, count) => (count % 2 === 0 ? `user:${count}` : `user:${count % 7}:${count}`))
+    const keys = Array.from({ length: 30_000 }, (_, count) =>
+      count % 2 === 0 ? `user:${count}` : `user:${count % 7}:${count}`,
+    )
     const tree = new KeyTree(':')
     for (const key of keys) tree.add(key)
     const opening = tree.reveal('user:')

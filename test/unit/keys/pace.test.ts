@@ -17,7 +17,11 @@ function pacedNode() {
 }
 
 describe('the pace of scans', () => {
-  it.each([['gentle', 0.02], ['normal', 0.1], ['fast', 0.5]] as const)('%s takes %f of a node\'s time, and shows that', async (speed, most) => {
+  it.each([
+    ['gentle', 0.02],
+    ['normal', 0.1],
+    ['fast', 0.5],
+  ] as const)("%s takes %f of a node's time, and shows that", async (speed, most) => {
     for (const workMs of [0.05, 1, 20]) {
       const { pace, scan, share } = pacedNode()
       await scan(speed, 2000, workMs)

@@ -5,10 +5,13 @@ import { exampleKeys, hash32, keySetOf } from '../../../src-main/partition/key-s
 import type { SchemeName, SchemeResult, WeightedNode } from '../../../src-main/partition/partition-data.ts'
 
 const keySet = keySetOf(exampleKeys())
-const nodes = (...weights: readonly number[]): WeightedNode[] => weights.map((weight, id) => ({ id, weight })).filter(({ weight }) => weight > 0)
+const nodes = (...weights: readonly number[]): WeightedNode[] =>
+  weights.map((weight, id) => ({ id, weight })).filter(({ weight }) => weight > 0)
 
 function results(history: readonly WeightedNode[][], keys = keySet): Record<SchemeName, SchemeResult> {
-  return Object.fromEntries(compareSchemes({ keySet: keys, history, virtualNodes: 160 }).schemes.map((result) => [result.scheme, result])) as Record<SchemeName, SchemeResult>
+  return Object.fromEntries(
+    compareSchemes({ keySet: keys, history, virtualNodes: 160 }).schemes.map((result) => [result.scheme, result]),
+  ) as Record<SchemeName, SchemeResult>
 }
 
 it('moves what theory says when a fourth node joins three', () => {
@@ -43,11 +46,26 @@ it('lets a hash tag crowd one node only under slots', () => {
 
 it('gives every key to one node after any changes, and slots by weight', () => {
   const few = keySetOf(exampleKeys().slice(0, 50))
-  const weights = fc.array(fc.integer({ min: 0, max: 4 }), { minLength: 1, maxLength: 8 }).filter((all) => all.some((weight) => weight > 0))
-  fc.assert(fc.property(fc.array(weights, { minLength: 1, maxLength: 4 }), (steps) => {
-    const all = results(steps.map((step) => nodes(...step)), few)
-    for (const { after } of Object.values(all)) expect(after.keyCounts.reduce((sum, { count }) => sum + count, 0)).toBe(50)
-    const { stretches, keyCounts } = all.slots.after
-    for (const { nodeId, fairCount } of keyCounts) expect(stretches.reduce((sum, each, at) => sum + (each.nodeId === nodeId ? (stretches[at + 1]?.start ?? 1) - each.start : 0), 0)).toBeCloseTo(fairCount / 50, 3)
-  }), { numRuns: 15 })
+  const weights = fc
+    .array(fc.integer({ min: 0, max: 4 }), { minLength: 1, maxLength: 8 })
+    .filter((all) => all.some((weight) => weight > 0))
+  fc.assert(
+    fc.property(fc.array(weights, { minLength: 1, maxLength: 4 }), (steps) => {
+      const all = results(
+        steps.map((step) => nodes(...step)),
+        few,
+      )
+      for (const { after } of Object.values(all))
+        expect(after.keyCounts.reduce((sum, { count }) => sum + count, 0)).toBe(50)
+      const { stretches, keyCounts } = all.slots.after
+      for (const { nodeId, fairCount } of keyCounts)
+        expect(
+          stretches.reduce(
+            (sum, each, at) => sum + (each.nodeId === nodeId ? (stretches[at + 1]?.start ?? 1) - each.start : 0),
+            0,
+          ),
+        ).toBeCloseTo(fairCount / 50, 3)
+    }),
+    { numRuns: 15 },
+  )
 })

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { Answers, AnswerRow } from '../../../src-main/contract/model.ts'
-import { answersAsText, differingCount, isSingleValue, shownRows, startsWithDifferences } from '../../../src-renderer/model/answers-view.ts'
+import {
+  answersAsText,
+  differingCount,
+  isSingleValue,
+  shownRows,
+  startsWithDifferences,
+} from '../../../src-renderer/model/answers-view.ts'
 import { fractionDone, modeLine, targetLine } from '../../../src-renderer/model/terminal-activity.ts'
 
 const row = (label: string, cells: (string | null)[]): AnswerRow => {
@@ -10,7 +16,10 @@ const row = (label: string, cells: (string | null)[]): AnswerRow => {
 const answers = (...rows: AnswerRow[]): Answers => ({
   command: 'x',
   target: 'masters',
-  nodes: [{ nodeId: 'a', host: '127.0.0.1', port: 7000, role: 'primary' }, { nodeId: 'b', host: '127.0.0.1', port: 7001, role: 'primary' }],
+  nodes: [
+    { nodeId: 'a', host: '127.0.0.1', port: 7000, role: 'primary' },
+    { nodeId: 'b', host: '127.0.0.1', port: 7001, role: 'primary' },
+  ],
   rows,
   cutRowCount: 0,
 })

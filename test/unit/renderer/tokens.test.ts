@@ -24,11 +24,13 @@ describe.each(themes)('the %s palette', (name, tokens) => {
   })
 
   it.each(['ink', 'ink-soft', 'ink-faint'])('%s reads on every surface', (ink) => {
-    for (const surface of ['bg', 'surface', 'surface-raised', 'surface-sunken', 'surface-hover']) expect(contrast(tokens, ink, surface), surface).toBeGreaterThanOrEqual(AA)
+    for (const surface of ['bg', 'surface', 'surface-raised', 'surface-sunken', 'surface-hover'])
+      expect(contrast(tokens, ink, surface), surface).toBeGreaterThanOrEqual(AA)
   })
 
   it.each(['ok', 'warn', 'bad', 'redirect', 'ask'])('%s reads on its own soft ground and on the page', (tone) => {
-    for (const surface of [`${tone}-soft`, 'bg', 'surface', 'surface-raised']) expect(contrast(tokens, tone, surface), surface).toBeGreaterThanOrEqual(AA)
+    for (const surface of [`${tone}-soft`, 'bg', 'surface', 'surface-raised'])
+      expect(contrast(tokens, tone, surface), surface).toBeGreaterThanOrEqual(AA)
   })
 
   it('has readable buttons', () => {

@@ -9,12 +9,35 @@ export function sampleTopology(shardCount: number, replicasEach = 1): Topology {
   for (let index = 0; index < shardCount; index += 1) {
     const first = Math.round((index * SLOTS) / shardCount)
     const last = Math.round(((index + 1) * SLOTS) / shardCount) - 1
-    const replicaIds = Array.from({ length: replicasEach }, (_, replica) => nodeId(shardCount + index * replicasEach + replica))
-    shards.push({ letter: letterOf(index), colorIndex: index, primaryId: nodeId(index), replicaIds, slotRanges: [[first, last]], slotCount: last - first + 1 })
+    const replicaIds = Array.from({ length: replicasEach }, (_, replica) =>
+      nodeId(shardCount + index * replicasEach + replica),
+    )
+    shards.push({
+      letter: letterOf(index),
+      colorIndex: index,
+      primaryId: nodeId(index),
+      replicaIds,
+      slotRanges: [[first, last]],
+      slotCount: last - first + 1,
+    })
     nodes.push(sampleNode(index))
-    nodes.push(...replicaIds.map((_, replica) => sampleNode(shardCount + index * replicasEach + replica, { role: 'replica', primaryId: nodeId(index) })))
+    nodes.push(
+      ...replicaIds.map((_, replica) =>
+        sampleNode(shardCount + index * replicasEach + replica, { role: 'replica', primaryId: nodeId(index) }),
+      ),
+    )
   }
-  return { takenAtMs: 1, kind: 'cluster', state: 'ok', viewOf: nodeId(0), currentEpoch: '6', slotsAssigned: SLOTS, slotsServed: SLOTS, shards, nodes }
+  return {
+    takenAtMs: 1,
+    kind: 'cluster',
+    state: 'ok',
+    viewOf: nodeId(0),
+    currentEpoch: '6',
+    slotsAssigned: SLOTS,
+    slotsServed: SLOTS,
+    shards,
+    nodes,
+  }
 }
 
 export function sampleNode(number: number, changes: Partial<TopologyNode> = {}): TopologyNode {
@@ -43,9 +66,29 @@ export function sampleNode(number: number, changes: Partial<TopologyNode> = {}):
 /** A sandbox whose nodes have the ports of a {@link sampleTopology}. */
 export function sandboxOf(nodeCount: number, endedPorts: readonly number[] = []): SandboxInfo {
   const nodes = Array.from({ length: nodeCount }, (_, number) => ({
-    nodeId: nodeId(number), host: '127.0.0.1', port: 7000 + number, role: 'primary' as const, membership: 'member' as const, status: endedPorts.includes(7000 + number) ? 'stopped' as const : 'running' as const, reason: undefined,
+    nodeId: nodeId(number),
+    host: '127.0.0.1',
+    port: 7000 + number,
+    role: 'primary' as const,
+    membership: 'member' as const,
+    status: endedPorts.includes(7000 + number) ? ('stopped' as const) : ('running' as const),
+    reason: undefined,
   }))
-  return { sandboxId: 'shop', origin: 'app', keepsData: true, name: 'shop', engine: 'embedded', mode: 'cluster', status: 'ready', reason: undefined, nodes, faults: { links: [], fullDisks: [], clocks: [] }, barredFaults: {}, readyMs: 250, connectionId: 'c1' }
+  return {
+    sandboxId: 'shop',
+    origin: 'app',
+    keepsData: true,
+    name: 'shop',
+    engine: 'embedded',
+    mode: 'cluster',
+    status: 'ready',
+    reason: undefined,
+    nodes,
+    faults: { links: [], fullDisks: [], clocks: [] },
+    barredFaults: {},
+    readyMs: 250,
+    connectionId: 'c1',
+  }
 }
 
 export function nodeId(number: number): string {

@@ -29,7 +29,7 @@ describe('what is typed on its way to a terminal', () => {
     const { sent, typing, answer } = slowCalls()
     const paste = `x${'😀'.repeat(700_000)}`
     typing.add(paste)
-    for (let calls = 0; calls !== sent.length; ) {
+    for (let calls = 0; calls !== sent.length;) {
       calls = sent.length
       await answer()
     }

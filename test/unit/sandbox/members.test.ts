@@ -23,7 +23,11 @@ interface Known {
 function write(...[myself, ...others]: [Known, ...Known[]]): void {
   const lineOf = ({ port, flags = 'master', epoch = 0, slots = '' }: Known): string =>
     `${String(port).padStart(40, '0')} 127.0.0.1:${port}@${port + 10_000},,tls-port=0,shard-id=${'a'.repeat(40)} ${flags} - 0 1700000000000 ${epoch} connected${slots === '' ? '' : ` ${slots}`}`
-  const lines = [lineOf({ ...myself, flags: `myself,${myself.flags ?? 'master'}` }), ...others.map(lineOf), 'vars currentEpoch 9 lastVoteEpoch 0']
+  const lines = [
+    lineOf({ ...myself, flags: `myself,${myself.flags ?? 'master'}` }),
+    ...others.map(lineOf),
+    'vars currentEpoch 9 lastVoteEpoch 0',
+  ]
   mkdirSync(folderOf(myself.port))
   writeFileSync(join(folderOf(myself.port), 'nodes.conf'), `${lines.join('\n')}\n`)
 }
@@ -37,7 +41,12 @@ describe('nodes of a sandbox that starts again', () => {
     write(B, A, { port: 7002, flags: 'slave' })
     write({ port: 7002, flags: 'slave' }, A, B)
     write({ port: 7003 })
-    expect([...keptMemberships([7000, 7001, 7002, 7003], folderOf)]).toEqual([[7000, 'member'], [7001, 'member'], [7002, 'member'], [7003, 'waiting']])
+    expect([...keptMemberships([7000, 7001, 7002, 7003], folderOf)]).toEqual([
+      [7000, 'member'],
+      [7001, 'member'],
+      [7002, 'member'],
+      [7003, 'waiting'],
+    ])
   })
 
   it('have left if only others who left know them, whatever they still claim', () => {
@@ -45,7 +54,12 @@ describe('nodes of a sandbox that starts again', () => {
     write(B, A)
     write({ port: 7002, epoch: 0, slots: '0-5000' }, A, B, { port: 7003, flags: 'slave' })
     write({ port: 7003, flags: 'slave' }, A, B, { port: 7002 })
-    expect([...keptMemberships([7003, 7002, 7001, 7000], folderOf)]).toEqual([[7003, 'left'], [7002, 'left'], [7001, 'member'], [7000, 'member']])
+    expect([...keptMemberships([7003, 7002, 7001, 7000], folderOf)]).toEqual([
+      [7003, 'left'],
+      [7002, 'left'],
+      [7001, 'member'],
+      [7000, 'member'],
+    ])
   })
 
   it('stay members if they were replaced while they were down', () => {

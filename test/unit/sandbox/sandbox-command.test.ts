@@ -73,7 +73,12 @@ describe('slotscope web', () => {
   })
 
   it('names a port that is in use', async () => {
-    const taken = await startWebShell({ services: { openSession: () => ({ handle: () => Promise.reject(new Error()), changes: () => [], close: () => undefined }) }, root: '/' })
+    const taken = await startWebShell({
+      services: {
+        openSession: () => ({ handle: () => Promise.reject(new Error()), changes: () => [], close: () => undefined }),
+      },
+      root: '/',
+    })
     const { code, err } = await run(webCommand, '--port', String(taken.port))
     await taken.close()
     expect(code).toBe(1)

@@ -18,15 +18,32 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true, force: true }))
 
 /** A was the primary and died; B was promoted, and C follows whom it is said to. */
-function leave({ watched, epoch, voted, cFollows }: { watched: number; epoch: number; voted: number; cFollows: number }): void {
+function leave({
+  watched,
+  epoch,
+  voted,
+  cFollows,
+}: {
+  watched: number
+  epoch: number
+  voted: number
+  cFollows: number
+}): void {
   writeFileSync(join(folderOf(A), 'redis.conf'), `port ${A}\n`)
   writeFileSync(join(folderOf(B), 'redis.conf'), `port ${B}\n`)
   writeFileSync(join(folderOf(C), 'redis.conf'), `port ${C}\nreplicaof 127.0.0.1 ${cFollows}\n`)
-  const about = [`monitor mymaster 127.0.0.1 ${watched} 2`, `config-epoch mymaster ${epoch}`, `leader-epoch mymaster ${voted}`, `known-replica mymaster 127.0.0.1 ${B}`, `known-replica mymaster 127.0.0.1 ${C}`]
+  const about = [
+    `monitor mymaster 127.0.0.1 ${watched} 2`,
+    `config-epoch mymaster ${epoch}`,
+    `leader-epoch mymaster ${voted}`,
+    `known-replica mymaster 127.0.0.1 ${B}`,
+    `known-replica mymaster 127.0.0.1 ${C}`,
+  ]
   writeFileSync(join(folderOf(SENTINEL), 'sentinel.conf'), about.map((line) => `sentinel ${line}\n`).join(''))
 }
 
-const fileOf = (port: number): string => readFileSync(join(folderOf(port), port === SENTINEL ? 'sentinel.conf' : 'redis.conf'), 'latin1')
+const fileOf = (port: number): string =>
+  readFileSync(join(folderOf(port), port === SENTINEL ? 'sentinel.conf' : 'redis.conf'), 'latin1')
 
 describe('a stopped group with sentinels starts with the new primary', () => {
   it('when the failover had ended: the old one is told to follow', () => {
@@ -47,10 +64,13 @@ describe('a stopped group with sentinels starts with the new primary', () => {
     expect(fileOf(SENTINEL)).toContain(`known-replica mymaster 127.0.0.1 ${C}`)
   })
 
-  it.each<readonly NodeRole[]>([['primary', 'replica', 'replica', 'sentinel'], []])('and changes no file where the sentinels’ primary is a replica by its own file', (...roles) => {
-    leave({ watched: C, epoch: 1, voted: 1, cFollows: B })
-    const before = PORTS.map(fileOf)
-    settleRoles(PORTS, roles, folderOf, 'mymaster')
-    expect(PORTS.map(fileOf)).toEqual(before)
-  })
+  it.each<readonly NodeRole[]>([['primary', 'replica', 'replica', 'sentinel'], []])(
+    'and changes no file where the sentinels’ primary is a replica by its own file',
+    (...roles) => {
+      leave({ watched: C, epoch: 1, voted: 1, cFollows: B })
+      const before = PORTS.map(fileOf)
+      settleRoles(PORTS, roles, folderOf, 'mymaster')
+      expect(PORTS.map(fileOf)).toEqual(before)
+    },
+  )
 })

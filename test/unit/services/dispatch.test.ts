@@ -11,13 +11,18 @@ function run(table: Partial<CallTable>, call: unknown, arg: unknown, log: string
 
 describe('a call', () => {
   it('answers what its implementation gives, with the argument it was sent', async () => {
-    const table: Partial<CallTable> = { 'sandbox.stop': ({ sandboxId }) => (sandboxId === 'x' ? null : Promise.reject(new Error(sandboxId))) }
+    const table: Partial<CallTable> = {
+      'sandbox.stop': ({ sandboxId }) => (sandboxId === 'x' ? null : Promise.reject(new Error(sandboxId))),
+    }
     expect(await run(table, 'sandbox.stop', { sandboxId: 'x' })).toEqual({ ok: true, value: null })
   })
 
-  it.each(['nonsense', '__proto__', 'constructor', 'toString', '', 7, null, undefined, {}])('of the name %j is refused', async (name) => {
-    expect(await run({}, name, {})).toEqual({ ok: false, code: 'BAD_REQUEST', message: 'there is no such call' })
-  })
+  it.each(['nonsense', '__proto__', 'constructor', 'toString', '', 7, null, undefined, {}])(
+    'of the name %j is refused',
+    async (name) => {
+      expect(await run({}, name, {})).toEqual({ ok: false, code: 'BAD_REQUEST', message: 'there is no such call' })
+    },
+  )
 
   it.each([
     ['sandbox.up', { masters: 2 }, 'masters'],

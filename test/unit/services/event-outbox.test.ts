@@ -11,7 +11,10 @@ beforeEach(() => {
   vi.useFakeTimers()
   sent = []
   isCongested = false
-  outbox = new EventOutbox({ emit: (event, payload) => void sent.push([event, payload]), isCongested: () => isCongested })
+  outbox = new EventOutbox({
+    emit: (event, payload) => void sent.push([event, payload]),
+    isCongested: () => isCongested,
+  })
 })
 
 afterEach(() => {
@@ -66,7 +69,11 @@ describe('a session’s events', () => {
   it.each<{ [N in EventName]: readonly [event: N, one: Partial<Events[N]>, other: Partial<Events[N]>] }[EventName]>([
     ['topology.changed', { connectionId: 'shop' }, { connectionId: 'bank' }],
     ['trace.batch', { connectionId: 'shop', traces: [], dropped: 0 }, { connectionId: 'bank', traces: [], dropped: 0 }],
-    ['redirects.batch', { connectionId: 'shop', redirects: [], notShown: 0 }, { connectionId: 'bank', redirects: [], notShown: 0 }],
+    [
+      'redirects.batch',
+      { connectionId: 'shop', redirects: [], notShown: 0 },
+      { connectionId: 'bank', redirects: [], notShown: 0 },
+    ],
     ['trib.changed', { changeId: 'reshard' }, { changeId: 'failover' }],
     ['terminal.output', { terminalId: 'left', data: 'a' }, { terminalId: 'right', data: 'b' }],
     ['terminal.state', { terminalId: 'left' }, { terminalId: 'right' }],
@@ -77,7 +84,10 @@ describe('a session’s events', () => {
     outbox.emit(event, one as Events[EventName])
     outbox.emit(event, other as Events[EventName])
     vi.advanceTimersByTime(20)
-    expect(sent).toEqual([[event, one], [event, other]])
+    expect(sent).toEqual([
+      [event, one],
+      [event, other],
+    ])
   })
 
   it.each([
@@ -93,7 +103,12 @@ describe('a session’s events', () => {
 
   it('join traces up to a bound, keep the newest and count the rest', () => {
     outbox.emit('trace.batch', { connectionId: 'c', traces: traces(1, 300), dropped: 5, counters })
-    outbox.emit('trace.batch', { connectionId: 'c', traces: traces(301, 300), dropped: 0, counters: { ...counters, commands: 600 } })
+    outbox.emit('trace.batch', {
+      connectionId: 'c',
+      traces: traces(301, 300),
+      dropped: 0,
+      counters: { ...counters, commands: 600 },
+    })
     vi.advanceTimersByTime(20)
     const [[, batch]] = sent as [[string, { traces: CommandTrace[]; dropped: number; counters: typeof counters }]]
     expect(batch.traces.map((trace) => trace.id)).toEqual(traces(201, 400).map((trace) => trace.id))

@@ -13,7 +13,10 @@ describe('output of a terminal that waits to be sent', () => {
     expect(backlog.text).toBe(lines(5000) + PROMPT)
   })
 
-  for (const [name, pieces] of [['at once', 1], ['in many pieces', 400]] as const) {
+  for (const [name, pieces] of [
+    ['at once', 1],
+    ['in many pieces', 400],
+  ] as const) {
     it(`keeps the beginning, the end and the count of what is missing between, when it comes ${name}`, () => {
       const backlog = new OutputBacklog()
       const all = lines(100_000)

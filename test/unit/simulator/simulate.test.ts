@@ -12,7 +12,11 @@ function faultKinds(results: readonly SimulationResult[]): Set<string> {
 describe('the simulator', () => {
   it('finds no invariant broken in sixteen drawn schedules, with failovers and writes going on', () => {
     const results = SEEDS.map((seed) => runSimulation({ seed }))
-    expect(results.flatMap(({ schedule, violations }) => violations.map((violation) => ({ seed: schedule.seed, ...violation })))).toEqual([])
+    expect(
+      results.flatMap(({ schedule, violations }) =>
+        violations.map((violation) => ({ seed: schedule.seed, ...violation })),
+      ),
+    ).toEqual([])
     expect(results.reduce((sum, { ackedWrites }) => sum + ackedWrites, 0)).toBeGreaterThan(8_000)
     expect(results.reduce((sum, { elections }) => sum + elections, 0)).toBeGreaterThan(8)
     expect(faultKinds(results).size).toBeGreaterThan(15)
@@ -34,7 +38,9 @@ describe('the simulator', () => {
   })
 
   it('draws faults of every kind', () => {
-    const drawn = new Set(Array.from({ length: 400 }, (_, seed) => drawSchedule({ seed }).faults.map(({ kind }) => kind)).flat())
+    const drawn = new Set(
+      Array.from({ length: 400 }, (_, seed) => drawSchedule({ seed }).faults.map(({ kind }) => kind)).flat(),
+    )
     expect(FAULT_KINDS.filter((kind) => !drawn.has(kind))).toEqual([])
   })
 })

@@ -17,7 +17,7 @@ describe('hints from the built-in documentation', () => {
     ['cluster getkeysinslot 5', ' count'],
     ['nosuch', undefined],
     ['', undefined],
-    ['get "open', undefined]
+    ['get "open', undefined],
   ])('%j -> %j', (line, hint) => {
     expect(hintFor(line, docs)).toBe(hint)
   })
@@ -26,7 +26,14 @@ describe('hints from the built-in documentation', () => {
 describe('completion', () => {
   it('offers commands, and after help also groups', () => {
     expect(completions('cluster n', docs)).toEqual(['CLUSTER NODES'])
-    expect(completions('help @s', docs)).toEqual(['help @scripting', 'help @server', 'help @set', 'help @sorted-set', 'help @stream', 'help @string'])
+    expect(completions('help @s', docs)).toEqual([
+      'help @scripting',
+      'help @server',
+      'help @set',
+      'help @sorted-set',
+      'help @stream',
+      'help @string',
+    ])
     expect(completions('zzz', docs)).toEqual([])
   })
 })
@@ -35,14 +42,22 @@ describe('servers without COMMAND DOCS', () => {
   it('add what their COMMAND knows, by arity', () => {
     const bulk = (bytes: string) => ({ type: 'bulk' as const, bytes })
     const integer = (value: bigint) => ({ type: 'integer' as const, value })
-    const row = (name: string, arity: bigint, firstKey: bigint) => ({ type: 'array' as const, items: [bulk(name), integer(arity), { type: 'array' as const, items: [] }, integer(firstKey)] })
+    const row = (name: string, arity: bigint, firstKey: bigint) => ({
+      type: 'array' as const,
+      items: [bulk(name), integer(arity), { type: 'array' as const, items: [] }, integer(firstKey)],
+    })
     const integrated = fallbackDocs({ type: 'array', items: [row('ft.search', -3n, 1n), row('get', 2n, 1n)] })
     expect(hintFor('ft.search', integrated)).toBe(' key arg ...options...')
     expect(integrated.commands.filter((doc) => doc.name === 'GET')).toHaveLength(1)
   })
 
   it('cannot steer the terminal through their help texts', () => {
-    const evil = { ...docs, commands: [{ words: ['EVIL'], name: 'EVIL', params: '\x1b[2J', summary: 'x\x07\ny', since: undefined, group: 'g' }] }
+    const evil = {
+      ...docs,
+      commands: [
+        { words: ['EVIL'], name: 'EVIL', params: '\x1b[2J', summary: 'x\x07\ny', since: undefined, group: 'g' },
+      ],
+    }
     expect(helpText(['evil'], evil)).toContain('\\x1b[2J')
     expect(helpText(['evil'], evil)).toContain('x\\x07\\ny')
   })

@@ -22,7 +22,14 @@ describe('trib in a terminal', () => {
     await opened.type('trib check\r', /How many\?$/)
     expect(await opened.type('12\r')).toContain(`How many? 12\nyou said 12\n${AT}:1>`)
     expect(given).toEqual([['check', `${AT}:1`]])
-    expect(states.map(({ activity, progress: known }) => [activity, known?.slotsDone])).toEqual([['idle', undefined], ['trib', undefined], ['trib', 1], ['question', 1], ['trib', 1], ['idle', undefined]])
+    expect(states.map(({ activity, progress: known }) => [activity, known?.slotsDone])).toEqual([
+      ['idle', undefined],
+      ['trib', undefined],
+      ['trib', 1],
+      ['question', 1],
+      ['trib', 1],
+      ['idle', undefined],
+    ])
     expect(opened.history.entries()).toEqual(['trib check'])
   })
 
@@ -38,7 +45,9 @@ describe('trib in a terminal', () => {
   })
 
   it('says where else it runs if it cannot run here', async () => {
-    expect(await answerTo(await terminalOn(memoryCluster()), 'trib check')).toEqual(['trib is not available here; use slotscope trib.'])
+    expect(await answerTo(await terminalOn(memoryCluster()), 'trib check')).toEqual([
+      'trib is not available here; use slotscope trib.',
+    ])
   })
 
   it('that fails by a fault of ours ends the session, visibly', async () => {
@@ -50,17 +59,30 @@ describe('trib in a terminal', () => {
 })
 
 describe('messages in a terminal', () => {
-  const subscribable = (): MemoryNodes => memoryCluster(([name, channel]) => (/^subscribe$/i.test(name!) ? ['subscribe', channel!, 1] : /^unsubscribe$/i.test(name!) ? ['unsubscribe', channel!, 0] : name === 'reset' ? { status: 'RESET' } : undefined))
+  const subscribable = (): MemoryNodes =>
+    memoryCluster(([name, channel]) =>
+      /^subscribe$/i.test(name!)
+        ? ['subscribe', channel!, 1]
+        : /^unsubscribe$/i.test(name!)
+          ? ['unsubscribe', channel!, 0]
+          : name === 'reset'
+            ? { status: 'RESET' }
+            : undefined,
+    )
 
   it('come in until Ctrl-C, above whatever is typed meanwhile', async () => {
     const nodes = subscribable()
     const opened = await terminalOn(nodes)
     opened.session.input('subscribe news\r')
     await until('it is subscribed', () => opened.screen.text.includes('(integer) 1'))
-    expect(opened.screen.text).toContain('Reading messages... (press Ctrl-C to quit or any key to type command)\n1) "subscribe"')
+    expect(opened.screen.text).toContain(
+      'Reading messages... (press Ctrl-C to quit or any key to type command)\n1) "subscribe"',
+    )
     await opened.type('pi', /\(subscribed mode\)> pi/)
     nodes.tell(1, ['message', 'news', 'one\x1b[2J'])
-    await until('the message is above the prompt', () => /"one\\x1b\[2J"\n.*\(subscribed mode\)> pi/.test(opened.screen.text))
+    await until('the message is above the prompt', () =>
+      /"one\\x1b\[2J"\n.*\(subscribed mode\)> pi/.test(opened.screen.text),
+    )
     opened.session.input('ng\r')
     await until('its answer comes among the messages', () => opened.screen.text.endsWith('> ping\n"1"'))
     await opened.type('\x03', /:1>$/)
@@ -94,9 +116,22 @@ describe('messages in a terminal', () => {
   })
 
   it('come in from the node that a redirect names', async () => {
-    const nodes = memoryCluster(([name], port) => (name === 'ssubscribe' ? (port === 1 ? { error: `MOVED 5 ${AT}:2` } : ['ssubscribe', 'c', 1]) : name === 'AUTH' ? OK : undefined))
+    const nodes = memoryCluster(([name], port) =>
+      name === 'ssubscribe'
+        ? port === 1
+          ? { error: `MOVED 5 ${AT}:2` }
+          : ['ssubscribe', 'c', 1]
+        : name === 'AUTH'
+          ? OK
+          : undefined,
+    )
     const opened = await terminalOn(nodes)
     opened.session.input('ssubscribe c\r')
-    await until('it is subscribed there', () => opened.screen.text.includes(`-> Redirected to slot [5] located at ${AT}:2`) && opened.screen.text.endsWith('(integer) 1'))
+    await until(
+      'it is subscribed there',
+      () =>
+        opened.screen.text.includes(`-> Redirected to slot [5] located at ${AT}:2`) &&
+        opened.screen.text.endsWith('(integer) 1'),
+    )
   })
 })

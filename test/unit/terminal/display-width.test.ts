@@ -3,7 +3,18 @@ import { cutToWidth, displayWidth, nextBoundary, previousBoundary } from '../../
 
 describe('how much room a text takes on a terminal', () => {
   it.each([
-    ['plain', 5], ['été', 3], ['e\u0301', 1], ['한국어', 6], ['ᄒ', 2], ['忠', 2], ['ひらがな', 8], ['ＡＢ', 4], ['Россия', 6], ['😀', 2], ['a\u200bb', 2], ['', 0],
+    ['plain', 5],
+    ['été', 3],
+    ['e\u0301', 1],
+    ['한국어', 6],
+    ['ᄒ', 2],
+    ['忠', 2],
+    ['ひらがな', 8],
+    ['ＡＢ', 4],
+    ['Россия', 6],
+    ['😀', 2],
+    ['a\u200bb', 2],
+    ['', 0],
   ])('%j: %i columns', (text, columns) => expect(displayWidth(text)).toBe(columns))
 
   it('a text is cut before the character that does not fit', () => {

@@ -10,7 +10,9 @@ const DOWN = '\x1b[B'
 const LEFT = '\x1b[D'
 const RIGHT = '\x1b[C'
 
-function typist(options: { columns?: number; history?: string[]; hint?: (line: string) => string | undefined; masked?: boolean } = {}) {
+function typist(
+  options: { columns?: number; history?: string[]; hint?: (line: string) => string | undefined; masked?: boolean } = {},
+) {
   const columns = options.columns ?? 40
   const history = new History()
   for (const line of options.history ?? []) history.add(line)
@@ -18,8 +20,10 @@ function typist(options: { columns?: number; history?: string[]; hint?: (line: s
   const decoder = new KeyDecoder()
   const words = ['GET', 'GETDEL', 'GETEX']
   const editor = new LineEditor({
-    columns, history, hint: options.hint ?? (() => undefined),
-    complete: (line) => (line === '' ? [] : words.filter((word) => word.startsWith(line.toUpperCase())))
+    columns,
+    history,
+    hint: options.hint ?? (() => undefined),
+    complete: (line) => (line === '' ? [] : words.filter((word) => word.startsWith(line.toUpperCase()))),
   })
   const events: EditorEvent[] = []
   screen.write(editor.start('> ', options.masked))
@@ -30,7 +34,8 @@ function typist(options: { columns?: number; history?: string[]; hint?: (line: s
       if (step.event) events.push(step.event)
     }
   }
-  const entered = (): string | undefined => events.map((event) => (event.kind === 'line' ? event.line : undefined)).at(-1)
+  const entered = (): string | undefined =>
+    events.map((event) => (event.kind === 'line' ? event.line : undefined)).at(-1)
   return { type, screen, events, editor, entered, columns }
 }
 
@@ -58,7 +63,11 @@ describe('editing keys', () => {
     ['Ctrl-arrows go by words', 'set key\x1b[1;5DX\x1b[1;5CY', 'set XkeyY'],
     ['Alt-D kills the word ahead', 'set key v\x01\x1bd', ' key v'],
     ['Alt-Backspace kills the word behind', 'set key\x1b\x7f', 'set '],
-    ['unknown sequences and terminal answers are dropped', 'a\x1b[12;40R\x1b[?1;2c\x1bP1$r0m\x1b\\\x1b]11;rgb:00/00/00\x07\x1b[15~b', 'ab']
+    [
+      'unknown sequences and terminal answers are dropped',
+      'a\x1b[12;40R\x1b[?1;2c\x1bP1$r0m\x1b\\\x1b]11;rgb:00/00/00\x07\x1b[15~b',
+      'ab',
+    ],
   ])('%s', (_what, keys, line) => {
     expect(lineAfter(keys)).toBe(line)
   })
@@ -71,7 +80,9 @@ describe('editing keys', () => {
 
   it('takes sequences cut anywhere between chunks', () => {
     const decoder = new KeyDecoder()
-    expect([...decoder.decode('\x1b'), ...decoder.decode('['), ...decoder.decode('A')]).toEqual([{ kind: 'key', name: 'up' }])
+    expect([...decoder.decode('\x1b'), ...decoder.decode('['), ...decoder.decode('A')]).toEqual([
+      { kind: 'key', name: 'up' },
+    ])
     expect(decoder.waiting).toBe(false)
     expect(decoder.decode('\x1b')).toEqual([])
     expect(decoder.flush()).toEqual([{ kind: 'key', name: 'escape' }])
@@ -92,16 +103,19 @@ describe('what is on the screen', () => {
     expect(t.screen.cursor).toEqual({ row: 0, column: 6 })
   })
 
-  it.each([10, 11, 12, 13, 20])('wraps a long line over rows of %i columns and leaves no rubbish when it shrinks', (columns) => {
-    const t = typist({ columns })
-    t.type('abcdefghijklmnopqrstuvwxyz')
-    expect(t.screen.text.replaceAll('\n', '')).toBe('> abcdefghijklmnopqrstuvwxyz')
-    const end = 28
-    expect(t.screen.cursor).toEqual({ row: Math.floor(end / columns), column: end % columns })
-    t.type(LEFT.repeat(20))
-    t.type('\x0b')
-    expect(t.screen.text).toBe('> abcdef')
-  })
+  it.each([10, 11, 12, 13, 20])(
+    'wraps a long line over rows of %i columns and leaves no rubbish when it shrinks',
+    (columns) => {
+      const t = typist({ columns })
+      t.type('abcdefghijklmnopqrstuvwxyz')
+      expect(t.screen.text.replaceAll('\n', '')).toBe('> abcdefghijklmnopqrstuvwxyz')
+      const end = 28
+      expect(t.screen.cursor).toEqual({ row: Math.floor(end / columns), column: end % columns })
+      t.type(LEFT.repeat(20))
+      t.type('\x0b')
+      expect(t.screen.text).toBe('> abcdef')
+    },
+  )
 
   it('keeps wide characters whole at the edge', () => {
     const t = typist({ columns: 9 })
@@ -234,7 +248,10 @@ describe('paste, interrupt, end', () => {
   it('finds the end of a paste cut between chunks', () => {
     const decoder = new KeyDecoder()
     const keys = ['\x1b[20', '0~one\x1b[2', '01', '~x'].flatMap((chunk) => decoder.decode(chunk))
-    expect(keys).toEqual([{ kind: 'paste', text: 'one' }, { kind: 'text', text: 'x' }])
+    expect(keys).toEqual([
+      { kind: 'paste', text: 'one' },
+      { kind: 'text', text: 'x' },
+    ])
   })
 
   it('Ctrl-C throws the line away and says so; Ctrl-D ends on an empty line only', () => {

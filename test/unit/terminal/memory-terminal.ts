@@ -8,8 +8,14 @@ import { closeTerminals, terminal, type OpenTerminal } from './open-terminal.ts'
 afterEach(closeTerminals)
 
 /** A terminal on a cluster in memory, at its first prompt. */
-export async function terminalOn(nodes: MemoryNodes, options: Partial<TerminalSessionOptions> = {}): Promise<OpenTerminal> {
-  const opened = terminal({ client: new ClusterClient({ seed: nodeAt(1), path: nodes.path(), mode: 'follow' }), ...options })
+export async function terminalOn(
+  nodes: MemoryNodes,
+  options: Partial<TerminalSessionOptions> = {},
+): Promise<OpenTerminal> {
+  const opened = terminal({
+    client: new ClusterClient({ seed: nodeAt(1), path: nodes.path(), mode: 'follow' }),
+    ...options,
+  })
   await opened.type('')
   return opened
 }

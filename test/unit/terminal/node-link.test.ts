@@ -8,7 +8,15 @@ let nodes: MemoryNodes
 let refused: string
 beforeEach(() => {
   refused = ''
-  nodes = new MemoryNodes(([name, word], port) => (name === refused ? { error: `ERR no ${name}` } : ['AUTH', 'SELECT', 'HELLO'].includes(name!) ? OK : name === 'HANG' ? undefined : (word ?? String(port))))
+  nodes = new MemoryNodes(([name, word], port) =>
+    name === refused
+      ? { error: `ERR no ${name}` }
+      : ['AUTH', 'SELECT', 'HELLO'].includes(name!)
+        ? OK
+        : name === 'HANG'
+          ? undefined
+          : (word ?? String(port)),
+  )
   // This link makes its own way, so that is led into memory here.
   vi.spyOn(NetworkPath.prototype, 'dial').mockImplementation((address) => nodes.forward(address))
 })
@@ -26,9 +34,13 @@ const bulk = (bytes: string): RespValue => ({ type: 'bulk', bytes })
 
 describe('a line to one node', () => {
   it('greets as redis-cli does, and says nothing more than it must', async () => {
-    expect(await linkTo({ credentials: { username: 'ops', password: 'x' }, protocol: 3 }).open(2)).toEqual({ db: 2, problems: [] })
+    expect(await linkTo({ credentials: { username: 'ops', password: 'x' }, protocol: 3 }).open(2)).toEqual({
+      db: 2,
+      problems: [],
+    })
     expect(nodes.heard.splice(0)).toEqual(['1 AUTH ops x', '1 SELECT 2', '1 HELLO 3'])
-    for (const protocol of [undefined, 2] as const) expect(await linkTo(protocol === undefined ? {} : { protocol }).open(0)).toEqual({ db: 0, problems: [] })
+    for (const protocol of [undefined, 2] as const)
+      expect(await linkTo(protocol === undefined ? {} : { protocol }).open(0)).toEqual({ db: 0, problems: [] })
     expect(nodes.heard).toEqual([])
   })
 
@@ -45,8 +57,18 @@ describe('a line to one node', () => {
   it('goes to another node, and leaves the first', async () => {
     const link = linkTo()
     expect([link.isOpen, link.address]).toEqual([false, nodeAt(1)])
-    await expect(link.send(['PING'])).rejects.toMatchObject({ reason: 'lost', detail: 'Connection closed', address: nodeAt(1) })
-    await expect(link.stream(['MONITOR'], () => true, () => undefined)).rejects.toMatchObject({ reason: 'lost' })
+    await expect(link.send(['PING'])).rejects.toMatchObject({
+      reason: 'lost',
+      detail: 'Connection closed',
+      address: nodeAt(1),
+    })
+    await expect(
+      link.stream(
+        ['MONITOR'],
+        () => true,
+        () => undefined,
+      ),
+    ).rejects.toMatchObject({ reason: 'lost' })
     await link.open(0)
     await link.open(0, nodeAt(2))
     expect([await link.send(['PING']), link.address, nodes.openCount]).toEqual([bulk('2'), nodeAt(2), 1])
@@ -58,7 +80,9 @@ describe('a line to one node', () => {
     const local = { address: { host: '127.0.0.1', port: 1 }, credentials: { password: 'x' } }
     await expect(linkTo(local).sendBeside(elsewhere, ['PING'], 1000)).rejects.toMatchObject({ reason: 'foreign' })
     expect(nodes.heard).toEqual([])
-    expect(await linkTo({ ...local, followForeignHosts: true }).sendBeside(elsewhere, ['PING'], 1000)).toEqual(bulk('2'))
+    expect(await linkTo({ ...local, followForeignHosts: true }).sendBeside(elsewhere, ['PING'], 1000)).toEqual(
+      bulk('2'),
+    )
   })
 
   it('logs in at other nodes with the password that was typed', async () => {
@@ -99,7 +123,11 @@ describe('a line to one node', () => {
     await link.open(0)
     const heard: RespValue[] = []
     const lost: string[] = []
-    await link.stream(['ECHO', 'one'], (reply) => heard.push(reply) < 2, (detail) => lost.push(detail))
+    await link.stream(
+      ['ECHO', 'one'],
+      (reply) => heard.push(reply) < 2,
+      (detail) => lost.push(detail),
+    )
     link.sendToStream(['ECHO', 'two'])
     await new Promise(setImmediate)
     expect([heard, await link.send(['ECHO', 'three'])]).toEqual([[bulk('one'), bulk('two')], bulk('three')])

@@ -34,21 +34,31 @@ export function terminal(source: Partial<TerminalSessionOptions>): OpenTerminal 
   let raw = ''
   let closed = false
   const session = new TerminalSession({
-    columns: COLUMNS, history, ...source,
+    columns: COLUMNS,
+    history,
+    ...source,
     output: (data) => {
       raw += data
       screen.write(data)
     },
-    onClose: () => (closed = true)
+    onClose: () => (closed = true),
   })
   open.push(session)
   return {
-    session, screen, history, raw: () => raw, closed: () => closed,
+    session,
+    screen,
+    history,
+    raw: () => raw,
+    closed: () => closed,
     async type(keys, prompt = /> $|>$/) {
       const before = raw.length
       session.input(keys)
-      await until(`a prompt ${prompt} after ${JSON.stringify(keys)}; the screen: ${screen.text}`, () => raw.length > before && prompt.test(screen.text.split('\n').at(-1)!), ANSWER_TIMEOUT_MS)
+      await until(
+        `a prompt ${prompt} after ${JSON.stringify(keys)}; the screen: ${screen.text}`,
+        () => raw.length > before && prompt.test(screen.text.split('\n').at(-1)!),
+        ANSWER_TIMEOUT_MS,
+      )
       return screen.text
-    }
+    },
   }
 }

@@ -32,9 +32,12 @@ describe('replies on a terminal', () => {
     ['>0\r\n', '(empty push)\n'],
     ['*2\r\n*2\r\n:1\r\n*1\r\n:2\r\n$1\r\nx\r\n', '1) 1) (integer) 1\n   2) 1) (integer) 2\n2) "x"\n'],
     ['~2\r\n:1\r\n:2\r\n', '1~ (integer) 1\n2~ (integer) 2\n'],
-    ['%2\r\n+k\r\n:1\r\n$1\r\nl\r\n*2\r\n:1\r\n:2\r\n', '1# k => (integer) 1\n2# "l" => \n   1) (integer) 1\n   2) (integer) 2\n'],
+    [
+      '%2\r\n+k\r\n:1\r\n$1\r\nl\r\n*2\r\n:1\r\n:2\r\n',
+      '1# k => (integer) 1\n2# "l" => \n   1) (integer) 1\n   2) (integer) 2\n',
+    ],
     ['%1\r\n+k\r\n%1\r\n+n\r\n*1\r\n:1\r\n', '1# k => 1# n => 1) (integer) 1\n'],
-    ['*1\r\n-ERR in array\r\n', '1) (error) ERR in array\n']
+    ['*1\r\n-ERR in array\r\n', '1) (error) ERR in array\n'],
   ])('%j is shown as %j', (wire, text) => {
     expect(formatStandard(reply(wire))).toBe(text)
   })
@@ -46,7 +49,9 @@ describe('replies on a terminal', () => {
   })
 
   it('names invalidated keys on a line of their own', () => {
-    expect(formatPush(reply('>2\r\n$10\r\ninvalidate\r\n*2\r\n$1\r\na\r\n$1\r\nb\r\n'))).toBe("-> invalidate: 'a', 'b'\n")
+    expect(formatPush(reply('>2\r\n$10\r\ninvalidate\r\n*2\r\n$1\r\na\r\n$1\r\nb\r\n'))).toBe(
+      "-> invalidate: 'a', 'b'\n",
+    )
     expect(formatPush(reply('>2\r\n$10\r\ninvalidate\r\n_\r\n'))).toBe('1) "invalidate"\n2) (nil)\n')
   })
 

@@ -36,7 +36,9 @@ class Servers {
   }
 
   async send([name]: readonly string[]): Promise<RespValue> {
-    return name === 'SET' && this.roles[this.address.port] === 'slave' ? error('READONLY replica') : bulk(`${this.address.port}/${this.db}`)
+    return name === 'SET' && this.roles[this.address.port] === 'slave'
+      ? error('READONLY replica')
+      : bulk(`${this.address.port}/${this.db}`)
   }
 }
 
@@ -49,7 +51,11 @@ let told: number[]
 beforeEach(() => {
   useStillTime()
   ;[servers, named, told] = [new Servers(), [1], []]
-  const finder = { find: async () => at(named.length > 1 ? named.shift()! : named[0]!), doubtAbout: () => undefined, onSwitch: (listener: typeof announce) => (announce = listener) }
+  const finder = {
+    find: async () => at(named.length > 1 ? named.shift()! : named[0]!),
+    doubtAbout: () => undefined,
+    onSwitch: (listener: typeof announce) => (announce = listener),
+  }
   link = new SentinelLink(servers as unknown as TerminalLink, finder as unknown as PrimaryFinder)
   link.onMoved(({ port }) => told.push(port))
 })
@@ -64,16 +70,28 @@ describe('a link that sentinels lead, when it is opened', () => {
     expect([link.address.port, servers.openCount, performance.now()]).toEqual([2, 3, 500])
   })
 
-  it.each([['slave', 'open'], ['down', 'Connection refused']] as const)('stops asking after six seconds: %s', async (role, end) => {
+  it.each([
+    ['slave', 'open'],
+    ['down', 'Connection refused'],
+  ] as const)('stops asking after six seconds: %s', async (role, end) => {
     servers.roles[1] = role
-    expect([await link.open(0).then(() => 'open', ({ message }: Error) => message), performance.now()]).toEqual([end, 6250])
+    expect([
+      await link.open(0).then(
+        () => 'open',
+        ({ message }: Error) => message,
+      ),
+      performance.now(),
+    ]).toEqual([end, 6250])
   })
 
-  it.each([{ roles: { 1: 'secretive' } }, { roles: { 1: 'slave' }, problems: ['AUTH failed'] }])('does not wait for what it may not find out: %j', async (state) => {
-    Object.assign(servers, state)
-    await link.open(0)
-    expect(servers.openCount).toBe(1)
-  })
+  it.each([{ roles: { 1: 'secretive' } }, { roles: { 1: 'slave' }, problems: ['AUTH failed'] }])(
+    'does not wait for what it may not find out: %j',
+    async (state) => {
+      Object.assign(servers, state)
+      await link.open(0)
+      expect(servers.openCount).toBe(1)
+    },
+  )
 })
 
 describe('a link that sentinels lead, after a failover', () => {
@@ -99,7 +117,11 @@ describe('a link that sentinels lead, after a failover', () => {
     await send('MULTI')
     servers.roles[1] = 'slave'
     announce(at(2))
-    expect([await send('SET'), await send(end), await send('SET')]).toEqual([error('READONLY replica'), bulk('1/3'), bulk('2/3')])
+    expect([await send('SET'), await send(end), await send('SET')]).toEqual([
+      error('READONLY replica'),
+      bulk('1/3'),
+      bulk('2/3'),
+    ])
   })
 
   it('counts as closed while a transaction is open at a replaced primary', async () => {

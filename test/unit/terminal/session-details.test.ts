@@ -9,25 +9,66 @@ import { addressOf } from '../explorer/watched-nodes.ts'
 import { until } from '../../tools/support/until.ts'
 import { answerTo, terminalOn } from './memory-terminal.ts'
 
-const cluster = () => memoryCluster(([name, second], port) => (second === 'NODES' ? clusterNodesText(4, port - 1, addressOf) : name === 'subscribe' ? ['subscribe', second!, 1] : name === 'hang' ? { wire: '' } : name === 'flushall' || name === 'multi' ? OK : undefined))
+const cluster = () =>
+  memoryCluster(([name, second], port) =>
+    second === 'NODES'
+      ? clusterNodesText(4, port - 1, addressOf)
+      : name === 'subscribe'
+        ? ['subscribe', second!, 1]
+        : name === 'hang'
+          ? { wire: '' }
+          : name === 'flushall' || name === 'multi'
+            ? OK
+            : undefined,
+  )
 
 describe('what a session is doing', () => {
   it('is told while it does it', async () => {
     const states: TerminalState[] = []
     const opened = await terminalOn(cluster(), { onState: (state) => states.push(state) })
-    for (const line of ['ping', ':all ping', ':set target replicas', 'ping', 'help get', `connect ${nodeAt(2).host} 2`, ':set target node']) await opened.type(`${line}\r`)
+    for (const line of [
+      'ping',
+      ':all ping',
+      ':set target replicas',
+      'ping',
+      'help get',
+      `connect ${nodeAt(2).host} 2`,
+      ':set target node',
+    ])
+      await opened.type(`${line}\r`)
     opened.session.input('subscribe news\r')
     await until('it is subscribed', () => opened.screen.text.includes('(integer) 1'))
     await opened.type('\x03')
     expect(states.map(({ activity, target, address }) => `${activity} ${target} ${address.port}`)).toEqual([
-      'idle node 1', 'command node 1', 'idle node 1', 'several node 1', 'idle node 1', 'idle replicas 1', 'several replicas 1', 'idle replicas 1', 'command replicas 1', 'idle replicas 1',
-      'command replicas 1', 'idle replicas 2', 'idle node 2', 'stream node 2', 'idle node 2',
+      'idle node 1',
+      'command node 1',
+      'idle node 1',
+      'several node 1',
+      'idle node 1',
+      'idle replicas 1',
+      'several replicas 1',
+      'idle replicas 1',
+      'command replicas 1',
+      'idle replicas 1',
+      'command replicas 1',
+      'idle replicas 2',
+      'idle node 2',
+      'stream node 2',
+      'idle node 2',
     ])
   })
 
   it('is a question only until it is answered', async () => {
     const activities: string[] = []
-    const nodes = memoryCluster(([name, second], port) => (second === 'NODES' ? clusterNodesText(4, port - 1, addressOf) : second === 'INFO' ? [['flushall', 1, ['write'], 0, 0, 0]] : name === 'flushall' ? OK : undefined))
+    const nodes = memoryCluster(([name, second], port) =>
+      second === 'NODES'
+        ? clusterNodesText(4, port - 1, addressOf)
+        : second === 'INFO'
+          ? [['flushall', 1, ['write'], 0, 0, 0]]
+          : name === 'flushall'
+            ? OK
+            : undefined,
+    )
     const opened = await terminalOn(nodes, { onState: ({ activity }) => activities.push(activity) })
     await opened.type(':masters flushall\r', /\(y\/N\)$/)
     await opened.type('y\r')
@@ -37,18 +78,36 @@ describe('what a session is doing', () => {
   it('goes on when its cluster becomes read-only: the next connection is bound', async () => {
     const nodes = cluster()
     const guard = new ReadOnlyGuard(false)
-    const opened = await terminalOn(nodes, { client: new ClusterClient({ seed: nodeAt(1), path: nodes.path({ guard }), mode: 'follow' }) })
+    const opened = await terminalOn(nodes, {
+      client: new ClusterClient({ seed: nodeAt(1), path: nodes.path({ guard }), mode: 'follow' }),
+    })
     guard.turn(true)
     await until('there is another connection', () => nodes.dials.length === 2 && nodes.openCount === 1)
-    expect((await answerTo(opened, 'set b 1')).join('')).toBe('(error) SET was not sent: this connection is read-only, and it writes (COMMAND says: write).')
+    expect((await answerTo(opened, 'set b 1')).join('')).toBe(
+      '(error) SET was not sent: this connection is read-only, and it writes (COMMAND says: write).',
+    )
     expect(await answerTo(opened, 'get b')).toEqual(['"1"'])
     expect(opened.screen.text).not.toContain('not connected')
   })
 })
 
 describe('a question before a command for several nodes', () => {
-  it.each([['yes', 2], ['Y', 2], ['nay', 0], ['yesterday', 0], ['', 0]])('is answered with %j: it goes to %d nodes', async (answer, count) => {
-    const nodes = memoryCluster(([name, second], port) => (second === 'NODES' ? clusterNodesText(4, port - 1, addressOf) : second === 'INFO' ? [['flushall', 1, ['write'], 0, 0, 0]] : name === 'flushall' ? OK : undefined))
+  it.each([
+    ['yes', 2],
+    ['Y', 2],
+    ['nay', 0],
+    ['yesterday', 0],
+    ['', 0],
+  ])('is answered with %j: it goes to %d nodes', async (answer, count) => {
+    const nodes = memoryCluster(([name, second], port) =>
+      second === 'NODES'
+        ? clusterNodesText(4, port - 1, addressOf)
+        : second === 'INFO'
+          ? [['flushall', 1, ['write'], 0, 0, 0]]
+          : name === 'flushall'
+            ? OK
+            : undefined,
+    )
     const opened = await terminalOn(nodes)
     await opened.type(':masters flushall\r', /\(y\/N\)$/)
     await opened.type(`${answer}\r`)

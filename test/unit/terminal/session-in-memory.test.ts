@@ -12,7 +12,15 @@ import type { OpenTerminal } from './open-terminal.ts'
 const AT = '224.0.0.7'
 const lastRow = ({ screen }: OpenTerminal): string => screen.text.split('\n').at(-1)!
 const cluster = (special: (words: readonly string[], port: number) => Said | undefined = () => undefined) =>
-  memoryCluster((words, port) => special(words, port) ?? (words.join(' ') === 'CLUSTER NODES' ? clusterNodesText(4, port - 1, addressOf) : /^(auth|select|multi|discard|flushall)$/i.test(words[0]!) ? OK : undefined))
+  memoryCluster(
+    (words, port) =>
+      special(words, port) ??
+      (words.join(' ') === 'CLUSTER NODES'
+        ? clusterNodesText(4, port - 1, addressOf)
+        : /^(auth|select|multi|discard|flushall)$/i.test(words[0]!)
+          ? OK
+          : undefined),
+  )
 
 describe('a terminal session', () => {
   it('answers, follows redirects with its prompt, and says so', async () => {
@@ -23,15 +31,30 @@ describe('a terminal session', () => {
   })
 
   it('says more than redis-cli where keys cross slots, and where a redirect is not followed', async () => {
-    const opened = await terminalOn(cluster(([name, key]) => (name === 'mset' ? { error: 'CROSSSLOT Keys' } : key === 'loop' ? { error: `MOVED 5 ${AT}:1` } : undefined)))
-    expect((await answerTo(opened, 'mset a 1 b 2')).slice(0, 3)).toEqual(['(error) CROSSSLOT Keys', 'a is in slot 15495', 'b is in slot 3300'])
+    const opened = await terminalOn(
+      cluster(([name, key]) =>
+        name === 'mset' ? { error: 'CROSSSLOT Keys' } : key === 'loop' ? { error: `MOVED 5 ${AT}:1` } : undefined,
+      ),
+    )
+    expect((await answerTo(opened, 'mset a 1 b 2')).slice(0, 3)).toEqual([
+      '(error) CROSSSLOT Keys',
+      'a is in slot 15495',
+      'b is in slot 3300',
+    ])
     expect(await answerTo(opened, 'mset a 1')).toEqual(['(error) CROSSSLOT Keys'])
-    expect((await answerTo(opened, 'get loop')).at(-1)).toBe('Not followed any further: the nodes redirect to each other in a loop.')
+    expect((await answerTo(opened, 'get loop')).at(-1)).toBe(
+      'Not followed any further: the nodes redirect to each other in a loop.',
+    )
   })
 
   it('shows the database and the transaction in its prompt', async () => {
     const opened = await terminalOn(cluster())
-    for (const [line, prompt] of [['select 4', `${AT}:1[4]>`], ['multi', `${AT}:1[4](TX)>`], ['discard', `${AT}:1[4]>`], ['select 0', `${AT}:1>`]]) {
+    for (const [line, prompt] of [
+      ['select 4', `${AT}:1[4]>`],
+      ['multi', `${AT}:1[4](TX)>`],
+      ['discard', `${AT}:1[4]>`],
+      ['select 0', `${AT}:1>`],
+    ]) {
       await opened.type(`${line}\r`)
       expect(lastRow(opened)).toBe(prompt)
     }
@@ -40,7 +63,10 @@ describe('a terminal session', () => {
   it('begins in the database that was asked for', async () => {
     const nodes = cluster()
     expect(lastRow(await terminalOn(nodes, { db: 3 }))).toBe(`${AT}:1[3]>`)
-    const refused = await terminalOn(cluster(([name]) => (name === 'SELECT' ? { error: 'ERR no' } : undefined)), { db: 3 })
+    const refused = await terminalOn(
+      cluster(([name]) => (name === 'SELECT' ? { error: 'ERR no' } : undefined)),
+      { db: 3 },
+    )
     expect(refused.screen.text).toBe(`SELECT 3 failed: ERR no\n${AT}:1>`)
   })
 
@@ -48,7 +74,10 @@ describe('a terminal session', () => {
     const kept: string[] = []
     const opened = await terminalOn(cluster(), { onHistory: (line) => kept.push(line) })
     for (const line of ['get b', 'auth secret', 'get b', '', 'ping']) await opened.type(`${line}\r`)
-    expect([kept, opened.history.entries()]).toEqual([['get b', 'ping'], ['get b', 'ping']])
+    expect([kept, opened.history.entries()]).toEqual([
+      ['get b', 'ping'],
+      ['get b', 'ping'],
+    ])
     await opened.type('\x1b[A\x1b[A', /> get b$/)
   })
 
@@ -66,10 +95,21 @@ describe('a terminal session', () => {
     await opened.type('\x15', /> *$/)
     await answerTo(opened, ':set target masters')
     expect(lastRow(opened)).toBe(`${AT}:1(masters)>`)
-    expect(states.at(-1)).toEqual({ activity: 'idle', address: { host: AT, port: 1 }, db: 0, isConnected: true, mode: 'json', target: 'masters', progress: undefined })
+    expect(states.at(-1)).toEqual({
+      activity: 'idle',
+      address: { host: AT, port: 1 },
+      db: 0,
+      isConnected: true,
+      mode: 'json',
+      target: 'masters',
+      progress: undefined,
+    })
     opened.session.prefer({ kind: 'target', target: 'node' })
     opened.session.prefer({ kind: 'mode', mode: 'standard' })
-    expect([lastRow(opened), states.at(-1)]).toEqual([`${AT}:1>`, expect.objectContaining({ target: 'node', mode: 'standard' })])
+    expect([lastRow(opened), states.at(-1)]).toEqual([
+      `${AT}:1>`,
+      expect.objectContaining({ target: 'node', mode: 'standard' }),
+    ])
     expect(await answerTo(opened, ':set nonsense')).toEqual(["unknown redis-cli preference 'nonsense'"])
     await opened.type('clear\r')
     expect(opened.screen.text).toBe(`${AT}:1>`)
@@ -106,7 +146,9 @@ describe('a terminal session', () => {
     nodes.down.add(2)
     const opened = await terminalOn(nodes)
     const said = await answerTo(opened, 'get key:test:2')
-    expect(said.join('')).toContain(`Could not connect to Redis at ${AT}:2: Connection refusedThe cluster redirects its clients to ${AT}:2, which cannot be used from here.`)
+    expect(said.join('')).toContain(
+      `Could not connect to Redis at ${AT}:2: Connection refusedThe cluster redirects its clients to ${AT}:2, which cannot be used from here.`,
+    )
     expect(await answerTo(opened, 'ping')).toEqual(['"1"'])
   })
 
@@ -161,14 +203,25 @@ describe('a command for several nodes', () => {
     const opened = await terminalOn(cluster(), { onAnswers: (answers) => all.push(answers) })
     const rows = await answerTo(opened, ':masters dbsize')
     expect(rows).toEqual([`≠ ${AT}:1  primary  1`, `≠ ${AT}:2  primary  2`, '2 nodes: answers differ'])
-    expect(all).toMatchObject([{ command: 'dbsize', target: 'masters', rows: [{ cells: ['1', '2'], differs: true }], cutRowCount: 0 }])
-    expect((await answerTo(opened, ':replicas role')).slice(0, 2)).toEqual([`≠ ${AT}:3  replica  3`, `≠ ${AT}:4  replica  4`])
+    expect(all).toMatchObject([
+      { command: 'dbsize', target: 'masters', rows: [{ cells: ['1', '2'], differs: true }], cutRowCount: 0 },
+    ])
+    expect((await answerTo(opened, ':replicas role')).slice(0, 2)).toEqual([
+      `≠ ${AT}:3  replica  3`,
+      `≠ ${AT}:4  replica  4`,
+    ])
   })
 
   it('is asked about where it may change something', async () => {
-    const nodes = cluster(([name, second, third]) => (name === 'COMMAND' && second === 'INFO' ? [[third!, 1, [{ status: 'write' }], 0, 0, 0]] : undefined))
+    const nodes = cluster(([name, second, third]) =>
+      name === 'COMMAND' && second === 'INFO' ? [[third!, 1, [{ status: 'write' }], 0, 0, 0]] : undefined,
+    )
     const opened = await terminalOn(nodes)
-    for (const [answer, sent] of [['n', 0], ['\x03', 0], ['y', 2]] as const) {
+    for (const [answer, sent] of [
+      ['n', 0],
+      ['\x03', 0],
+      ['y', 2],
+    ] as const) {
       await opened.type(':masters flushall\r', /FLUSHALL may change these 2 nodes\. Send it\? \(y\/N\)$/)
       await opened.type(answer === '\x03' ? answer : `${answer}\r`)
       expect(nodes.heard.filter((line) => /^\d flushall$/.test(line))).toHaveLength(sent)
@@ -186,13 +239,23 @@ describe('a command for several nodes', () => {
   it('waits for the end of a transaction', async () => {
     const opened = await terminalOn(cluster())
     await opened.type('multi\r')
-    expect(await answerTo(opened, ':all ping')).toEqual(['A transaction is open on this connection; finish it with EXEC or DISCARD first.'])
+    expect(await answerTo(opened, ':all ping')).toEqual([
+      'A transaction is open on this connection; finish it with EXEC or DISCARD first.',
+    ])
   })
 
   it('is told why nobody can be asked', async () => {
-    const refusing = await terminalOn(cluster(([, second]) => (second === 'NODES' ? { error: 'ERR This instance has cluster support disabled' } : undefined)))
-    expect(await answerTo(refusing, ':all ping')).toEqual(['Cannot list the nodes of the cluster: ERR This instance has cluster support disabled'])
-    const lone = await terminalOn(cluster(([, second], port) => (second === 'NODES' ? clusterNodesText(1, port - 1, addressOf) : undefined)))
+    const refusing = await terminalOn(
+      cluster(([, second]) =>
+        second === 'NODES' ? { error: 'ERR This instance has cluster support disabled' } : undefined,
+      ),
+    )
+    expect(await answerTo(refusing, ':all ping')).toEqual([
+      'Cannot list the nodes of the cluster: ERR This instance has cluster support disabled',
+    ])
+    const lone = await terminalOn(
+      cluster(([, second], port) => (second === 'NODES' ? clusterNodesText(1, port - 1, addressOf) : undefined)),
+    )
     expect(await answerTo(lone, ':replicas ping')).toEqual(['This cluster has no replicas.'])
   })
 

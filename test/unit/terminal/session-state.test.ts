@@ -21,14 +21,30 @@ describe('the database of the prompt', () => {
   })
 
   it('stays with a transaction that ran', () => {
-    expect(after(['multi', OK], ['select 3', OK], ['exec', ARRAY])).toMatchObject({ db: 3, wantedDb: 3, inTransaction: false })
+    expect(after(['multi', OK], ['select 3', OK], ['exec', ARRAY])).toMatchObject({
+      db: 3,
+      wantedDb: 3,
+      inTransaction: false,
+    })
   })
 
-  it.each([['was aborted', 'exec', ERROR], ['met a watched key that had changed', 'exec', NIL], ['was discarded', 'discard', OK]] as const)('is the former one when the transaction %s', (_, line, reply) => {
-    expect(after(['select 2', OK], ['multi', OK], ['select 3', OK], [line, reply])).toMatchObject({ db: 2, wantedDb: 2, inTransaction: false })
+  it.each([
+    ['was aborted', 'exec', ERROR],
+    ['met a watched key that had changed', 'exec', NIL],
+    ['was discarded', 'discard', OK],
+  ] as const)('is the former one when the transaction %s', (_, line, reply) => {
+    expect(after(['select 2', OK], ['multi', OK], ['select 3', OK], [line, reply])).toMatchObject({
+      db: 2,
+      wantedDb: 2,
+      inTransaction: false,
+    })
   })
 
   it('is 0 after RESET, which ends a transaction, too', () => {
-    expect(after(['select 2', OK], ['multi', OK], ['reset', OK])).toMatchObject({ db: 0, wantedDb: 0, inTransaction: false })
+    expect(after(['select 2', OK], ['multi', OK], ['reset', OK])).toMatchObject({
+      db: 0,
+      wantedDb: 0,
+      inTransaction: false,
+    })
   })
 })

@@ -7,7 +7,9 @@ const seeded = (line: string): string => withSeed(line.split(' '), { host: '127.
 describe('trib at a prompt', () => {
   it('starts from the node of the prompt where no node is named', () => {
     expect(seeded('check')).toBe('check 127.0.0.1:7000')
-    expect(seeded('reshard --slots 10 --from all --to abc --yes')).toBe('reshard 127.0.0.1:7000 --slots 10 --from all --to abc --yes')
+    expect(seeded('reshard --slots 10 --from all --to abc --yes')).toBe(
+      'reshard 127.0.0.1:7000 --slots 10 --from all --to abc --yes',
+    )
     expect(seeded('call CONFIG GET port')).toBe('call 127.0.0.1:7000 CONFIG GET port')
     expect(seeded('set-timeout 5000')).toBe('set-timeout 127.0.0.1:7000 5000')
     expect(seeded('import --from 10.0.0.9:6379')).toBe('import 127.0.0.1:7000 --from 10.0.0.9:6379')
@@ -23,15 +25,30 @@ describe('trib at a prompt', () => {
   })
 
   it('leaves lines alone that name their nodes, or need none', () => {
-    for (const line of ['check 10.0.0.1:6379', 'check --search-multiple-owners 10.0.0.1:6379', 'info 10.0.0.1 6379', 'add-node 10.0.0.9:6379 10.0.0.1:6379', 'create 10.0.0.1:6379 10.0.0.2:6379', 'help', 'resume', 'check --help', 'call [::1]:7000 PING', 'set-timeout 10.0.0.1:6379 5000']) {
+    for (const line of [
+      'check 10.0.0.1:6379',
+      'check --search-multiple-owners 10.0.0.1:6379',
+      'info 10.0.0.1 6379',
+      'add-node 10.0.0.9:6379 10.0.0.1:6379',
+      'create 10.0.0.1:6379 10.0.0.2:6379',
+      'help',
+      'resume',
+      'check --help',
+      'call [::1]:7000 PING',
+      'set-timeout 10.0.0.1:6379 5000',
+    ]) {
       expect(seeded(line)).toBe(line)
     }
   })
 })
 
 describe('our own words at a prompt', () => {
-  it('are read beside redis-cli\'s', () => {
-    expect(readLineCommand(':masters config get port')).toEqual({ kind: 'several', target: 'masters', args: ['config', 'get', 'port'] })
+  it("are read beside redis-cli's", () => {
+    expect(readLineCommand(':masters config get port')).toEqual({
+      kind: 'several',
+      target: 'masters',
+      args: ['config', 'get', 'port'],
+    })
     expect(readLineCommand(':ALL ping')).toEqual({ kind: 'several', target: 'all', args: ['ping'] })
     expect(readLineCommand(':set format JSON')).toEqual({ kind: 'mode', mode: 'json' })
     expect(readLineCommand(':set target masters')).toEqual({ kind: 'target', target: 'masters' })
@@ -44,9 +61,21 @@ describe('our own words at a prompt', () => {
   })
 
   it('are no history where they carry a password', () => {
-    for (const line of [':all config set requirepass x', ':masters acl setuser u >p', 'trib check --pass x', 'trib import --from h:1 --cluster-from-pass x', 'trib check -a x', 'auth x', 'auth "my pass', "3 acl setuser u '>p", 'sentinel set m auth-pass "p', 'config set primaryauth p']) {
+    for (const line of [
+      ':all config set requirepass x',
+      ':masters acl setuser u >p',
+      'trib check --pass x',
+      'trib import --from h:1 --cluster-from-pass x',
+      'trib check -a x',
+      'auth x',
+      'auth "my pass',
+      "3 acl setuser u '>p",
+      'sentinel set m auth-pass "p',
+      'config set primaryauth p',
+    ]) {
       expect(isSecretLine(readLineCommand(line), line), line).toBe(true)
     }
-    for (const line of [':all config get x', 'trib check', 'get auth', 'get "auth', 'set a "b']) expect(isSecretLine(readLineCommand(line), line), line).toBe(false)
+    for (const line of [':all config get x', 'trib check', 'get auth', 'get "auth', 'set a "b'])
+      expect(isSecretLine(readLineCommand(line), line), line).toBe(false)
   })
 })

@@ -60,20 +60,34 @@ describe('a line at the prompt', () => {
   })
 
   it.each([
-    ['auth secret', true], [':all auth secret', true], ['trib check -a secret', true], ['trib check', false], ['get k', false], [':all get k', false],
-    ['auth "secret', true], ['get "k', false], ['connect h 1', false], ['trib check --pass "secret', true], ['config set requirepass \'x', true],
+    ['auth secret', true],
+    [':all auth secret', true],
+    ['trib check -a secret', true],
+    ['trib check', false],
+    ['get k', false],
+    [':all get k', false],
+    ['auth "secret', true],
+    ['get "k', false],
+    ['connect h 1', false],
+    ['trib check --pass "secret', true],
+    ["config set requirepass 'x", true],
   ])('is kept out of the history where it has a password: %s (%s)', (line, isSecret) => {
     expect(isSecretLine(readLineCommand(line), line)).toBe(isSecret)
   })
 })
 
 describe('a connection that fails', () => {
-  const line = (reason: ConnectFailureReason, detail: string, host = 'redis-1'): string => connectFailureLine(new ConnectFailure(reason, { host, port: 6379 }, detail))
+  const line = (reason: ConnectFailureReason, detail: string, host = 'redis-1'): string =>
+    connectFailureLine(new ConnectFailure(reason, { host, port: 6379 }, detail))
 
   it.each<[ConnectFailureReason, string, string]>([
     ['unreachable', 'Connection refused', 'Could not connect to Redis at redis-1:6379: Connection refused'],
     ['timeout', 'Connection timed out', 'Could not connect to Redis at redis-1:6379: Connection timed out'],
-    ['tls', 'TLS: its certificate has expired', 'Could not connect to Redis at redis-1:6379: TLS: its certificate has expired'],
+    [
+      'tls',
+      'TLS: its certificate has expired',
+      'Could not connect to Redis at redis-1:6379: TLS: its certificate has expired',
+    ],
     ['lost', 'Server closed the connection', 'Error: Server closed the connection'],
     ['not-redis', 'unknown type H', 'Error: Protocol error, unknown type H'],
     ['no-auth', 'NOAUTH x', 'AUTH failed: NOAUTH x'],
@@ -81,7 +95,7 @@ describe('a connection that fails', () => {
     ['refused', 'ERR x', 'Error: ERR x'],
     ['no-permission', 'NOPERM x', 'Error: NOPERM x'],
     ['not-a-cluster', 'ERR x', 'Error: ERR x'],
-  ])('is told in redis-cli\'s words (%s)', (reason, detail, text) => {
+  ])("is told in redis-cli's words (%s)", (reason, detail, text) => {
     expect(line(reason, detail)).toBe(text)
   })
 
@@ -95,16 +109,26 @@ describe('how far the moving of slots has come', () => {
   const progress = { slotsDone: 4, slotCount: 10, keysDone: 1200, keyCount: 3000, keysPerSecond: 812, leftMs: 1500 }
 
   it('goes by keys, or by slots where there are none', () => {
-    expect(progressText(progress)).toBe(`[${'█'.repeat(8)}${'░'.repeat(12)}]  40%  4 of 10 slots, 1200 of 3000 keys, 812 keys/s, about 2 s left`)
-    expect(progressText({ ...progress, slotsDone: 5, keysDone: 0, keyCount: 0, leftMs: undefined })).toBe(`[${'█'.repeat(10)}${'░'.repeat(10)}]  50%  5 of 10 slots, 0 of 0 keys, 812 keys/s`)
+    expect(progressText(progress)).toBe(
+      `[${'█'.repeat(8)}${'░'.repeat(12)}]  40%  4 of 10 slots, 1200 of 3000 keys, 812 keys/s, about 2 s left`,
+    )
+    expect(progressText({ ...progress, slotsDone: 5, keysDone: 0, keyCount: 0, leftMs: undefined })).toBe(
+      `[${'█'.repeat(10)}${'░'.repeat(10)}]  50%  5 of 10 slots, 0 of 0 keys, 812 keys/s`,
+    )
     expect(progressText({ ...progress, keysDone: 3500 })).toMatch(/^\[█{20}\] 100% /)
-    expect(progressText({ ...progress, slotsDone: 0, slotCount: 0, keysDone: 0, keyCount: 0 })).toMatch(/^\[░{20}\] {3}0% /)
+    expect(progressText({ ...progress, slotsDone: 0, slotCount: 0, keysDone: 0, keyCount: 0 })).toMatch(
+      /^\[░{20}\] {3}0% /,
+    )
   })
 
   it('is one row, drawn over itself and gone in the end', () => {
     const line = new ProgressLine(() => 11)
     expect([line.hide(), line.redraw(), line.end()]).toEqual(['', '', ''])
-    expect([line.show(progress), line.redraw(), line.show({ ...progress, keysDone: 3000 })]).toEqual(['[████████░', '[████████░', '\r\x1b[J[█████████'])
+    expect([line.show(progress), line.redraw(), line.show({ ...progress, keysDone: 3000 })]).toEqual([
+      '[████████░',
+      '[████████░',
+      '\r\x1b[J[█████████',
+    ])
     expect([line.hide(), line.end(), line.redraw()]).toEqual(['\r\x1b[J', '\r\x1b[J', ''])
     expect(new ProgressLine(() => 1).show(progress)).toBe('[')
   })

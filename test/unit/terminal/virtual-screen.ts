@@ -19,7 +19,14 @@ export class VirtualScreen {
 
   /** The text of all rows, without trailing blanks. */
   get text(): string {
-    return this.rows.map((row) => Array.from({ length: row.length }, (_, at) => row[at] ?? ' ').join('').trimEnd()).join('\n').trimEnd()
+    return this.rows
+      .map((row) =>
+        Array.from({ length: row.length }, (_, at) => row[at] ?? ' ')
+          .join('')
+          .trimEnd(),
+      )
+      .join('\n')
+      .trimEnd()
   }
 
   get cursor(): { row: number; column: number } {
@@ -58,7 +65,8 @@ export class VirtualScreen {
     if (char === '\x07') this.bells++
     else if (char === '\r') this.moveTo(this.row, 0)
     else if (char === '\n') this.moveTo(this.row + 1, this.column)
-    else if (char < ' ' || char === '\x7f') throw new Error(`control character ${JSON.stringify(char)} reached the screen`)
+    else if (char < ' ' || char === '\x7f')
+      throw new Error(`control character ${JSON.stringify(char)} reached the screen`)
     else this.show(char)
   }
 

@@ -14,11 +14,21 @@ export interface Captured {
 const DATA_HOME = mkdtempSync(join(tmpdir(), 'slotscope-data-'))
 
 /** Runs a subcommand in this process, with streams of its own. */
-export async function capture(command: CliCommand, argv: string[], opts: { input?: string; env?: Record<string, string> } = {}): Promise<Captured> {
+export async function capture(
+  command: CliCommand,
+  argv: string[],
+  opts: { input?: string; env?: Record<string, string> } = {},
+): Promise<Captured> {
   const out = collector()
   const err = collector()
   const stdin = Readable.from(opts.input === undefined ? [] : [opts.input])
-  const exitCode = await command(argv, { stdin, stdout: out.stream, stderr: err.stream, env: { XDG_DATA_HOME: DATA_HOME, ...opts.env }, isTty: false })
+  const exitCode = await command(argv, {
+    stdin,
+    stdout: out.stream,
+    stderr: err.stream,
+    env: { XDG_DATA_HOME: DATA_HOME, ...opts.env },
+    isTty: false,
+  })
   return { exitCode, stdout: out.text(), stderr: err.text() }
 }
 

@@ -24,7 +24,11 @@ async function change(steps: readonly Step[], own: Partial<ChangeRequest> = {}):
   const view = await loadCluster(SEED, access)
   const confirm = async (question: string): Promise<boolean> => questions.push(question) > 0
   try {
-    return await carryOut(view, { kind: 'fix', steps, question: 'Really?' }, { seed: SEED, ...access, journalFolder: folder, onEvent: () => undefined, confirm, ...own })
+    return await carryOut(
+      view,
+      { kind: 'fix', steps, question: 'Really?' },
+      { seed: SEED, ...access, journalFolder: folder, onEvent: () => undefined, confirm, ...own },
+    )
   } finally {
     view.close()
   }
@@ -34,12 +38,19 @@ describe('a change', () => {
   const steps = (): Step[] => [{ do: 'close-slot', slot: 1, nodeId: cluster.nodes[0]!.nodeId }]
 
   it('is carried out after a yes', async () => {
-    expect([await change(steps()), questions, cluster.nodes[0]!.heard]).toEqual(['done', ['Really?'], ['SETSLOT 1 STABLE']])
+    expect([await change(steps()), questions, cluster.nodes[0]!.heard]).toEqual([
+      'done',
+      ['Really?'],
+      ['SETSLOT 1 STABLE'],
+    ])
     expect(readdirSync(folder)).not.toEqual([])
   })
 
   it('is not carried out without one', async () => {
-    await expect(change(steps(), { confirm: async () => false })).rejects.toMatchObject({ code: 'DECLINED', lines: ['*** Aborting...'] })
+    await expect(change(steps(), { confirm: async () => false })).rejects.toMatchObject({
+      code: 'DECLINED',
+      lines: ['*** Aborting...'],
+    })
     expect([cluster.nodes[0]!.heard, readdirSync(folder)]).toEqual([[], []])
   })
 

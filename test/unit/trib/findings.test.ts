@@ -3,10 +3,27 @@ import { strayKeyFindings } from '../../../src-main/trib/findings.ts'
 import { factsOf } from './plan/fix/slot-words.ts'
 
 it.each<[string, string[], string[]]>([
-  ['at two nodes that do not serve them', ['a owns it', 'b, 1 keys', 'c, 2 keys', 'd'], ['A', 'B does not serve it, but has 1 key(s) of it, which no client finds there', 'C does not serve it, but has 2 key(s) of it, which no client finds there']],
-  ['at two nodes, and nobody serves them', ['a, 1 keys', 'b, 2 keys'], ['A does not serve it, but has 1 key(s) of it, which no client finds there', 'B does not serve it, but has 2 key(s) of it, which no client finds there']],
+  [
+    'at two nodes that do not serve them',
+    ['a owns it', 'b, 1 keys', 'c, 2 keys', 'd'],
+    [
+      'A',
+      'B does not serve it, but has 1 key(s) of it, which no client finds there',
+      'C does not serve it, but has 2 key(s) of it, which no client finds there',
+    ],
+  ],
+  [
+    'at two nodes, and nobody serves them',
+    ['a, 1 keys', 'b, 2 keys'],
+    [
+      'A does not serve it, but has 1 key(s) of it, which no client finds there',
+      'B does not serve it, but has 2 key(s) of it, which no client finds there',
+    ],
+  ],
 ])('keys that clients cannot find are told: %s', (_, says, details) => {
-  expect(strayKeyFindings(new Map([[5, factsOf(...says)]]))).toEqual([{ code: 'MULTIPLE_OWNERS', level: 'warning', sentence: `Slot 5 has ${details.length} owners:`, details }])
+  expect(strayKeyFindings(new Map([[5, factsOf(...says)]]))).toEqual([
+    { code: 'MULTIPLE_OWNERS', level: 'warning', sentence: `Slot 5 has ${details.length} owners:`, details },
+  ])
 })
 
 it.each<[string, string[]]>([

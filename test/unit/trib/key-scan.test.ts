@@ -14,10 +14,19 @@ interface Counts {
 
 const changed = (count: number): string => `# Persistence\r\nrdb_changes_since_last_save:${count}\r\n`
 
-async function scan({ sizes = [NAMES.length, NAMES.length], changes = [changed(0), changed(0)] }: Counts, replies: Readonly<Record<string, PaperReply>> = {}): Promise<(readonly string[])[]> {
+async function scan(
+  { sizes = [NAMES.length, NAMES.length], changes = [changed(0), changed(0)] }: Counts,
+  replies: Readonly<Record<string, PaperReply>> = {},
+): Promise<(readonly string[])[]> {
   const cluster = new PaperCluster('a')
   const left = { DBSIZE: [...sizes], 'INFO persistence': [...changes] }
-  const own = { DBSIZE: () => left.DBSIZE.shift()!, 'INFO persistence': () => left['INFO persistence'].shift()!, 'SCAN 0 COUNT 500': ['17', NAMES.slice(0, 9)], 'SCAN 17 COUNT 500': ['5', []], 'SCAN 5 COUNT 500': ['0', NAMES.slice(9)] }
+  const own = {
+    DBSIZE: () => left.DBSIZE.shift()!,
+    'INFO persistence': () => left['INFO persistence'].shift()!,
+    'SCAN 0 COUNT 500': ['17', NAMES.slice(0, 9)],
+    'SCAN 17 COUNT 500': ['5', []],
+    'SCAN 5 COUNT 500': ['0', NAMES.slice(9)],
+  }
   Object.assign(cluster.node('a').replies, own, replies)
   const node = await TribNode.connect({ host: '127.0.0.1', port: 7001 }, cluster.access)
   const batches: (readonly string[])[] = []
@@ -53,11 +62,24 @@ describe('all keys of a node', () => {
     ['nothing changed', { sizes: [all + 3, all + 3] }],
     ['less changed than is missing', { sizes: [all + 4, all + 3], changes: [changed(10), changed(12)] }],
   ])('are refused where the server hides some: %s', async (_, counts) => {
-    await expect(scan(counts)).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: [`[ERR] Node 127.0.0.1:7001 has ${all + 3} keys, but SCAN names only ${all} to this user. Give a user who sees all keys.`, expect.stringContaining('trib fix')] })
+    await expect(scan(counts)).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: [
+        `[ERR] Node 127.0.0.1:7001 has ${all + 3} keys, but SCAN names only ${all} to this user. Give a user who sees all keys.`,
+        expect.stringContaining('trib fix'),
+      ],
+    })
   })
 
-  it.each<[string, PaperReply]>([['ERR invalid cursor', new Error('ERR invalid cursor')], ['a reply of type array', ['0']], ['a reply of type array', [null, ['a']]]])('are not half of them because the server goes on with %s', async (said, reply) => {
-    await expect(scan({}, { 'SCAN 17 COUNT 500': reply })).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: [`[ERR] Node 127.0.0.1:7001 replied to SCAN: ${said}`] })
+  it.each<[string, PaperReply]>([
+    ['ERR invalid cursor', new Error('ERR invalid cursor')],
+    ['a reply of type array', ['0']],
+    ['a reply of type array', [null, ['a']]],
+  ])('are not half of them because the server goes on with %s', async (said, reply) => {
+    await expect(scan({}, { 'SCAN 17 COUNT 500': reply })).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: [`[ERR] Node 127.0.0.1:7001 replied to SCAN: ${said}`],
+    })
   })
 })
 

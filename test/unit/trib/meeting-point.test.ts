@@ -4,12 +4,17 @@ import { listedPoint, meetCommand, newcomersPoint, whoIsMet } from '../../../src
 
 const ID = 'a'.repeat(40)
 const OTHER_ID = 'b'.repeat(40)
-const lines = (endpoint: string, flags = 'master', id = ID) => parseClusterNodes(`${id} ${endpoint} ${flags} - 0 0 1 connected\n`)
+const lines = (endpoint: string, flags = 'master', id = ID) =>
+  parseClusterNodes(`${id} ${endpoint} ${flags} - 0 0 1 connected\n`)
 const pointAt = (ip: string) => ({ ip, port: 7000, busPort: 17000 })
 
 describe('where others reach a node', () => {
   it('is what they list, with its bus port, whatever the node says itself', () => {
-    const views = [lines('127.0.0.1:7000@17000', 'myself,master'), lines('10.0.0.1:7000@9000'), lines('10.0.0.2:7000@17000', 'master', OTHER_ID)]
+    const views = [
+      lines('127.0.0.1:7000@17000', 'myself,master'),
+      lines('10.0.0.1:7000@9000'),
+      lines('10.0.0.2:7000@17000', 'master', OTHER_ID),
+    ]
     expect(listedPoint(ID, views)).toEqual({ ip: '10.0.0.1', port: 7000, busPort: 9000 })
   })
 
@@ -55,6 +60,12 @@ describe('who is met', () => {
 
   it('is told with the bus port where it is not the usual one', () => {
     expect(meetCommand(pointAt('10.0.0.1'))).toEqual(['CLUSTER', 'MEET', '10.0.0.1', '7000'])
-    expect(meetCommand({ ip: '10.0.0.1', port: 7000, busPort: 9000 })).toEqual(['CLUSTER', 'MEET', '10.0.0.1', '7000', '9000'])
+    expect(meetCommand({ ip: '10.0.0.1', port: 7000, busPort: 9000 })).toEqual([
+      'CLUSTER',
+      'MEET',
+      '10.0.0.1',
+      '7000',
+      '9000',
+    ])
   })
 })

@@ -28,7 +28,13 @@ describe('a big key', () => {
 
   it('stops a move before it begins', async () => {
     const { exitCode, problems } = await trib(cluster, RESHARD)
-    expect([exitCode, problems]).toEqual([1, [`[ERR] ${BIG}`, '      None of these slots was moved. --move-big-keys moves them anyway, and raises the node timeout meanwhile.']])
+    expect([exitCode, problems]).toEqual([
+      1,
+      [
+        `[ERR] ${BIG}`,
+        '      None of these slots was moved. --move-big-keys moves them anyway, and raises the node timeout meanwhile.',
+      ],
+    ])
     expect(first.heard).toEqual([])
   })
 
@@ -39,7 +45,12 @@ describe('a big key', () => {
     expect(lines).toContain('    127.0.0.1:7001 -> 127.0.0.1:7002: 0-1 (2 slots, 1 key, about 400.0 MB)')
   })
 
-  it.each([[400_000_000, '15000', 60_000], [600_000_000, '15000', 72_000], [1_500_000_000, '100000', 180_000], [1_300_000_000, '200000', undefined]])('of %d bytes goes with a longer node timeout than %s', async (sizeBytes, usual, timeoutMs) => {
+  it.each([
+    [400_000_000, '15000', 60_000],
+    [600_000_000, '15000', 72_000],
+    [1_500_000_000, '100000', 180_000],
+    [1_300_000_000, '200000', undefined],
+  ])('of %d bytes goes with a longer node timeout than %s', async (sizeBytes, usual, timeoutMs) => {
     cluster = mixedCluster()
     ;[first, second] = cluster.nodes as [PaperNode, PaperNode]
     first.keysIn().set(KEY, 'value')
@@ -49,12 +60,15 @@ describe('a big key', () => {
     const previous = [first, second].map(({ nodeId }) => ({ nodeId, timeoutMs: Number(usual) }))
     const restores = previous.map((one) => ({ do: 'node-timeout', timeoutMs: one.timeoutMs, previous: [one] }))
     const move = expect.objectContaining({ do: 'move-slots' }) as unknown
-    expect(steps).toEqual(timeoutMs === undefined ? [move] : [{ do: 'node-timeout', timeoutMs, previous }, move, ...restores])
+    expect(steps).toEqual(
+      timeoutMs === undefined ? [move] : [{ do: 'node-timeout', timeoutMs, previous }, move, ...restores],
+    )
   })
 })
 
 describe('how slots will go', () => {
-  const estimateOf = async (options: string): Promise<string | undefined> => (await plannedBy(cluster, `${RESHARD} ${options}`)).lines.find((line) => line.startsWith('  To move: '))
+  const estimateOf = async (options: string): Promise<string | undefined> =>
+    (await plannedBy(cluster, `${RESHARD} ${options}`)).lines.find((line) => line.startsWith('  To move: '))
 
   it('takes as long as a throttle lets it', async () => {
     for (let i = 1; i < 30; i++) first.keysIn().set(`${KEY}${i}`, 'value')
@@ -75,7 +89,12 @@ describe('how slots will go', () => {
   })
 
   it('cannot be as a whole where a server does not offer it', async () => {
-    expect(await trib(cluster, `${RESHARD} --migration atomic`)).toMatchObject({ exitCode: 1, problems: ['[ERR] The slots cannot be moved as a whole: The nodes do not both offer atomic slot migration (Valkey 9, Redis 8.4).'] })
+    expect(await trib(cluster, `${RESHARD} --migration atomic`)).toMatchObject({
+      exitCode: 1,
+      problems: [
+        '[ERR] The slots cannot be moved as a whole: The nodes do not both offer atomic slot migration (Valkey 9, Redis 8.4).',
+      ],
+    })
     expect(first.heard).toEqual([])
   })
 })

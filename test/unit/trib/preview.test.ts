@@ -8,13 +8,28 @@ import { linesOf } from '../../../src-main/trib/transcript/lines.ts'
 function estimate(targetId: string, slots: readonly number[], found: Partial<MoveEstimate> = {}): MoveEstimate {
   const keyCount = slots.length * 10
   const sizeBytes = keyCount * 1000
-  return { move: { sourceId: 'a', targetId, slots }, sourceName: '127.0.0.1:7001', keyCount, sizeBytes, estimatedMs: 1500, load: { slotCount: slots.length, keyCount, sizeBytes }, keyPace: 'copied', bigKeys: [], isSearchComplete: true, ...found }
+  return {
+    move: { sourceId: 'a', targetId, slots },
+    sourceName: '127.0.0.1:7001',
+    keyCount,
+    sizeBytes,
+    estimatedMs: 1500,
+    load: { slotCount: slots.length, keyCount, sizeBytes },
+    keyPace: 'copied',
+    bigKeys: [],
+    isSearchComplete: true,
+    ...found,
+  }
 }
 
 it('before slots move, it is told which, what they hold, how long it takes and what may go wrong', () => {
   const events: TribEvent[] = []
   const big = { key: 'größer', slot: 9, sizeBytes: 400_000_000, stopMs: 8000 }
-  announceEstimates([estimate('b', [9, 3, 4]), estimate('c', [12], { bigKeys: [big], isSearchComplete: false })], (nodeId) => nodeId.toUpperCase(), (event) => void events.push(event))
+  announceEstimates(
+    [estimate('b', [9, 3, 4]), estimate('c', [12], { bigKeys: [big], isSearchComplete: false })],
+    (nodeId) => nodeId.toUpperCase(),
+    (event) => void events.push(event),
+  )
   expect(events.flatMap(linesOf)).toEqual([
     '  Slot map changes:',
     '    A -> B: 3-4,9 (3 slots, 30 keys, about 30.0 kB)',

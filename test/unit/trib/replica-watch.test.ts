@@ -9,15 +9,26 @@ const down = (seconds: number): string => `master_link_status:down master_link_d
  * The offset that counts after the replica, which is at 7, has said each of these in turn.
  * @param known what its primary knows of it
  */
-async function replicatedAfter(links: readonly string[], known: object = { role: 'replica', primaryId: 'p' }, planned: object = {}): Promise<number> {
+async function replicatedAfter(
+  links: readonly string[],
+  known: object = { role: 'replica', primaryId: 'p' },
+  planned: object = {},
+): Promise<number> {
   const lines = [{ nodeId: 'r', flags: new Set(), slotRanges: [], ...known }]
   const node = (nodeId: string, info: () => string) => ({
     view: () => Promise.resolve({ myself: { nodeId, primaryId: nodeId === 'r' ? 'p' : undefined }, lines }),
     send: () => Promise.resolve({ type: 'bulk', bytes: `master_replid:1 ${info()}`.replaceAll(' ', '\r\n') }),
   })
   let link = ''
-  const [primary, replica] = [node('p', () => 'role:master master_repl_offset:9'), node('r', () => `role:slave slave_repl_offset:7 master_repl_offset:7 ${link}`)]
-  const watch = await ReplicaWatch.of(primary as never, (await primary.view()) as never, { members: [{ nodeId: 'r', ...planned }], get: () => Promise.resolve(replica) } as never)
+  const [primary, replica] = [
+    node('p', () => 'role:master master_repl_offset:9'),
+    node('r', () => `role:slave slave_repl_offset:7 master_repl_offset:7 ${link}`),
+  ]
+  const watch = await ReplicaWatch.of(
+    primary as never,
+    (await primary.view()) as never,
+    { members: [{ nodeId: 'r', ...planned }], get: () => Promise.resolve(replica) } as never,
+  )
   let offset = NaN
   for (link of links) offset = (await watch.look()).replicatedOffset
   return offset
@@ -34,4 +45,6 @@ it.each([
 it.each([
   ['an empty primary', { role: 'primary' }, {}],
   ['a replica of another', { role: 'replica', primaryId: 'q' }, { primaryId: 'p' }],
-])('a replica counts while its primary still takes it for %s', async (_, known, planned) => expect(await replicatedAfter([UP], known, planned)).toBe(7))
+])('a replica counts while its primary still takes it for %s', async (_, known, planned) =>
+  expect(await replicatedAfter([UP], known, planned)).toBe(7),
+)

@@ -18,7 +18,11 @@ beforeEach(async () => {
 describe('a node that does not tell how it sees the cluster', () => {
   it.each<[string, Reply, object]>([
     ['has a reason', new Error('ERR not now'), { reason: 'refused', detail: 'ERR not now' }],
-    ['may lack the right', new Error("NOPERM this user has no permissions to run the 'cluster|nodes' command"), { reason: 'no-permission' }],
+    [
+      'may lack the right',
+      new Error("NOPERM this user has no permissions to run the 'cluster|nodes' command"),
+      { reason: 'no-permission' },
+    ],
     ['is no node of one', [], { reason: 'not-a-cluster' }],
   ])('%s', async (_, reply, failure) => {
     server.next(/^CLUSTER NODES$/, reply)
@@ -27,10 +31,16 @@ describe('a node that does not tell how it sees the cluster', () => {
 })
 
 describe('several commands', () => {
-  const commands = [['CLUSTER', 'SETSLOT', '1', 'STABLE'], ['CLUSTER', 'SETSLOT', '9', 'MIGRATING', 'x']]
+  const commands = [
+    ['CLUSTER', 'SETSLOT', '1', 'STABLE'],
+    ['CLUSTER', 'SETSLOT', '9', 'MIGRATING', 'x'],
+  ]
 
   it('are all carried out, and the first that is refused is named', async () => {
-    await expect(node.run(...commands)).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: [`[ERR] Node ${server.name} replied to CLUSTER SETSLOT 9: ERR I don't know about node x`] })
+    await expect(node.run(...commands)).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: [`[ERR] Node ${server.name} replied to CLUSTER SETSLOT 9: ERR I don't know about node x`],
+    })
     expect(server.heard).toEqual(['SETSLOT 1 STABLE', 'SETSLOT 9 MIGRATING x'])
   })
 
@@ -66,7 +76,10 @@ describe('the IP address of a node', () => {
     expect(lookup).not.toHaveBeenCalled()
   })
 
-  it.each([[['::1', '127.0.0.1'], '127.0.0.1'], [['::1', '::2'], '::1']])('is of %j, for a name, %s', async (addresses, ip) => {
+  it.each([
+    [['::1', '127.0.0.1'], '127.0.0.1'],
+    [['::1', '::2'], '::1'],
+  ])('is of %j, for a name, %s', async (addresses, ip) => {
     const lookup = resolvingTo(...addresses)
     expect(await ipOf('redis-1')).toBe(ip)
     expect(lookup).toHaveBeenCalledWith('redis-1', { all: true })
@@ -74,6 +87,9 @@ describe('the IP address of a node', () => {
 
   it('is missed where the name has none', async () => {
     resolvingTo()
-    await expect(ipOf('redis-1')).rejects.toMatchObject({ code: 'UNREACHABLE', lines: ['[ERR] The name of node redis-1:7001 has no address here, and CLUSTER MEET takes addresses only.'] })
+    await expect(ipOf('redis-1')).rejects.toMatchObject({
+      code: 'UNREACHABLE',
+      lines: ['[ERR] The name of node redis-1:7001 has no address here, and CLUSTER MEET takes addresses only.'],
+    })
   })
 })

@@ -7,16 +7,34 @@ import { CONF_FOLDER, INSTANCE_LABEL, namesOf, PORTS } from './names.ts'
 import type { Sized } from './sizes.ts'
 
 export function kubernetesManual(deployment: Deployment, { memory, storage }: Sized): Manual {
-  const { layout: { name, mayShareHosts, withMetrics }, shards, needsPassword, tls, isPersistent } = deployment
+  const {
+    layout: { name, mayShareHosts, withMetrics },
+    shards,
+    needsPassword,
+    tls,
+    isPersistent,
+  } = deployment
   const names = namesOf(deployment)
   const selector = `-l ${INSTANCE_LABEL}=${name}`
   const hostCount = 1 + greatest(shards.map(({ replicaCount }) => replicaCount))
   const createSecrets = [
-    ...(needsPassword ? [`tr -d '\\r\\n' < secrets/password | kubectl create secret generic ${names.passwordSecret} --from-file=password=/dev/stdin`] : []),
-    ...(tls === undefined ? [] : [`kubectl create secret generic ${names.tlsSecret} ${TLS_FILES.map((file) => `--from-file=secrets/${file}`).join(' ')}`]),
+    ...(needsPassword
+      ? [
+          `tr -d '\\r\\n' < secrets/password | kubectl create secret generic ${names.passwordSecret} --from-file=password=/dev/stdin`,
+        ]
+      : []),
+    ...(tls === undefined
+      ? []
+      : [
+          `kubectl create secret generic ${names.tlsSecret} ${TLS_FILES.map((file) => `--from-file=secrets/${file}`).join(' ')}`,
+        ]),
   ]
   const apply = [`kubectl apply -f ${name}.yaml`, `kubectl rollout status statefulset ${selector} --timeout=15m`]
-  const whenReady = (command: string): string[] => [`kubectl wait --for=condition=Ready pod ${selector} --timeout=5m &&`, `  ${command} &&`, `  ${apply[1]!}`]
+  const whenReady = (command: string): string[] => [
+    `kubectl wait --for=condition=Ready pod ${selector} --timeout=5m &&`,
+    `  ${command} &&`,
+    `  ${apply[1]!}`,
+  ]
   return {
     start: [
       `Each pod gets ${memory} of memory, and a volume of ${storage} from the default storage class. The pods create the cluster when all of them run.${mayShareHosts === true || hostCount === 1 ? '' : ` Those of a shard never share a host, so some stay Pending with fewer than ${hostCount} hosts; for a trial on one, export with \`--allow-shared-hosts\`.`}`,
@@ -25,7 +43,11 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
     connect: [
       [`kubectl exec -it ${names.statefulSet(0)}-0 -c server -- sh ${CONF_FOLDER}/cli.sh`],
       `Applications start from ${names.clientService}:${PORTS.client}${needsPassword ? `, with the key \`password\` of the secret ${names.passwordSecret}` : ''}. Nodes announce the addresses of their pods, at the port ${PORTS.client} plus the number of their shard, so clients must run in the same Kubernetes cluster${tls === undefined ? '' : `, and check the certificate against a fixed server name such as ${names.clientService}`}. The network policies admit this namespace, and namespaces with the label \`${names.clientService}=true\`.`,
-      ...(withMetrics === true ? [`Each pod has metrics at port ${PORTS.metrics}, for this namespace and those with the label \`${names.metricsLabel}=true\`. Give that label to the namespace of your Prometheus.`] : []),
+      ...(withMetrics === true
+        ? [
+            `Each pod has metrics at port ${PORTS.metrics}, for this namespace and those with the label \`${names.metricsLabel}=true\`. Give that label to the namespace of your Prometheus.`,
+          ]
+        : []),
     ],
     change: [
       `Change the image in the file, or export again with \`--memory ${memory} --storage ${storage}\` and your other options: a StatefulSet refuses another size of volume. Then apply the file. Each shard replaces one pod at a time, and a primary fails over before it stops. Begin only while all pods are ready, because Kubernetes also deletes a primary whose replica is not. ${isPersistent ? 'Its slots are then down until it is back.' : 'That primary then stays Terminating, and serves its keys, for up to an hour: bring the replica back in that time, or the keys are lost.'}`,
@@ -34,23 +56,43 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
       whenReady(`kubectl rollout restart statefulset ${selector}`),
       'Another number of replicas or shards alone restarts no pod. A pod that is removed first hands its slots to one that stays, so apply fewer replicas only while all pods are ready. Then remove the old ids with `slotscope trib forget`, and delete the volume claims of those pods. If a shard is left without a primary, apply the earlier file: the last writes may be on such a volume.',
     ],
-    stop: [[`kubectl delete -f ${name}.yaml`], `${isPersistent ? 'The volume claims stay, with the keys' : 'All keys are lost. The volume claims stay'}, and so do the secrets. Applying the file starts the same cluster again.${isPersistent ? ' Stop the clients first: a primary takes writes for a minute after its replicas have stopped. With `cluster-replica-validity-factor 0`, such a replica could be elected at the next start, and those writes lost.' : ''}`],
+    stop: [
+      [`kubectl delete -f ${name}.yaml`],
+      `${isPersistent ? 'The volume claims stay, with the keys' : 'All keys are lost. The volume claims stay'}, and so do the secrets. Applying the file starts the same cluster again.${isPersistent ? ' Stop the clients first: a primary takes writes for a minute after its replicas have stopped. With `cluster-replica-validity-factor 0`, such a replica could be elected at the next start, and those writes lost.' : ''}`,
+    ],
     recover: [
       `A pod with a new volume joins its shard as a replica; remove its old id with \`slotscope trib forget\`. If it was the primary, a replica takes over. Where it is not certain which has the newest keys, none does, and the log of the new pod says so. ${CHOOSE_BY_HAND}.`,
       'If all volumes of a shard are lost, no empty pod takes its slots by itself. Restore a volume if you can. To give the keys up, wait until all pods run, and list the nodes that are gone. Check that each was a pod of that shard:',
-      [`pods=$(kubectl get pods ${selector} -o name)`, `ask() { pod=$1; shift; kubectl exec "$pod" -c server -- sh ${CONF_FOLDER}/cli.sh "$@"; }`, 'ids=$(for pod in $pods; do ask "$pod" cluster myid; done)', 'gone=$(for pod in $pods; do ask "$pod" cluster nodes; done | awk -v ids="$(echo $ids)" \'!index(ids, $1) && !seen[$1]++\')', 'echo "$gone"'],
+      [
+        `pods=$(kubectl get pods ${selector} -o name)`,
+        `ask() { pod=$1; shift; kubectl exec "$pod" -c server -- sh ${CONF_FOLDER}/cli.sh "$@"; }`,
+        'ids=$(for pod in $pods; do ask "$pod" cluster myid; done)',
+        'gone=$(for pod in $pods; do ask "$pod" cluster nodes; done | awk -v ids="$(echo $ids)" \'!index(ids, $1) && !seen[$1]++\')',
+        'echo "$gone"',
+      ],
       'Then, in the same shell, have every pod forget them. That must take less than a minute, or the pods learn them from each other again. A pod that does not know one replies `Unknown node`, which does no harm.',
-      ['for id in $(echo "$gone" | cut -d " " -f 1); do for pod in $pods; do ask "$pod" cluster forget "$id"; done; done', `kubectl wait --for=condition=Ready pod ${selector} --timeout=5m`],
+      [
+        'for id in $(echo "$gone" | cut -d " " -f 1); do for pod in $pods; do ask "$pod" cluster forget "$id"; done; done',
+        `kubectl wait --for=condition=Ready pod ${selector} --timeout=5m`,
+      ],
       'The shard takes the slots that it had when the cluster was created, and only if all of them are free. If slots have moved since, give its first pod those that have no owner, with `CLUSTER ADDSLOTS`.',
     ],
     notes: [
       'A pod is ready when it sees the cluster as ok and, as a replica, is in sync. Its log says what it is waiting for. Any pod of a shard may be the primary.',
-      ...(isPersistent ? ['To do without persistence, export again with `--no-persistence`. An edit of the ConfigMap does not give a stopping primary the time to wait for its replica.'] : []),
+      ...(isPersistent
+        ? [
+            'To do without persistence, export again with `--no-persistence`. An edit of the ConfigMap does not give a stopping primary the time to wait for its replica.',
+          ]
+        : []),
       'Pods find each other by name at each start, so all may come back at new addresses.',
       'The cluster stops if it loses a host that has half of the primaries or more. Pods are spread so that this is not so at first, but a drain or a failover can change it, and nothing moves primaries back. Give each pod a host of its own, or run `CLUSTER FAILOVER` on a replica elsewhere.',
       'An export with other settings has a ConfigMap with another name, so running pods keep theirs. Delete the earlier one when no StatefulSet names it and the rollout has ended.',
       'Slots are dealt only when the cluster is created. A shard that you add later stays empty until `slotscope trib` moves slots to it. A shard that a new file lacks keeps running, unless you apply with `--prune`. Move all slots off it before you delete its StatefulSet, ConfigMap and NetworkPolicy, which have the same name.',
-      ...(needsPassword ? ['Pods log in to each other with the password, so a rolling restart cannot change it. Stop the cluster, wait until its pods are gone, replace the secret, and apply the file.'] : []),
+      ...(needsPassword
+        ? [
+            'Pods log in to each other with the password, so a rolling restart cannot change it. Stop the cluster, wait until its pods are gone, replace the secret, and apply the file.',
+          ]
+        : []),
     ],
   }
 }

@@ -1,8 +1,23 @@
 import type { DeployFile } from '../../deploy-data.ts'
 import type { Deployment } from '../../deployment.ts'
 import { rangeWords } from '../../scripts/create-script.ts'
-import { preStopScript, cliScript, probeScript, startNodeScript, type StopTimes, THROUGH_ENTRYPOINT } from '../../scripts/node-scripts.ts'
-import { allowSyncsScript, BEFORE_START_PURPOSE, CHOOSE_BY_HAND, EXIT_WITH_KEYS, PROMOTE_NEWEST, REPLACE_LOST_PRIMARY, SPARES_REPLICAS } from '../../scripts/recovery-scripts.ts'
+import {
+  preStopScript,
+  cliScript,
+  probeScript,
+  startNodeScript,
+  type StopTimes,
+  THROUGH_ENTRYPOINT,
+} from '../../scripts/node-scripts.ts'
+import {
+  allowSyncsScript,
+  BEFORE_START_PURPOSE,
+  CHOOSE_BY_HAND,
+  EXIT_WITH_KEYS,
+  PROMOTE_NEWEST,
+  REPLACE_LOST_PRIMARY,
+  SPARES_REPLICAS,
+} from '../../scripts/recovery-scripts.ts'
 import { clusterScript, commonScript } from '../../scripts/script.ts'
 import { namesOf, PORTS, SHARDS_FOLDER, TLS_FOLDER } from './names.ts'
 
@@ -22,7 +37,9 @@ export function graceSeconds({ isPersistent }: Deployment): number {
 }
 
 function stopTimes({ isPersistent }: Deployment): StopTimes {
-  return isPersistent ? STOP_TIMES : { ...STOP_TIMES, replicaSeconds: `$((number > 0 ? ${HOLD_SECONDS} : ${STOP_TIMES.replicaSeconds}))` }
+  return isPersistent
+    ? STOP_TIMES
+    : { ...STOP_TIMES, replicaSeconds: `$((number > 0 ? ${HOLD_SECONDS} : ${STOP_TIMES.replicaSeconds}))` }
 }
 
 /** With the times above, the wait fits into the grace period. */
@@ -63,7 +80,9 @@ export function podScripts(deployment: Deployment): DeployFile[] {
 
 /** What `shards` in pods.sh reads. */
 export function shardsTable(deployment: Deployment): string {
-  return deployment.shards.map((shard, index) => `${namesOf(deployment).statefulSet(index)} ${shard.replicaCount + 1} ${rangeWords(shard)}\n`).join('')
+  return deployment.shards
+    .map((shard, index) => `${namesOf(deployment).statefulSet(index)} ${shard.replicaCount + 1} ${rangeWords(shard)}\n`)
+    .join('')
 }
 
 function podsScript(deployment: Deployment): DeployFile {
@@ -89,7 +108,10 @@ node_of() (
 }
 
 function beforeStartScript(): DeployFile {
-  return clusterScript('before-start.sh', BEFORE_START_PURPOSE, `. "$HERE/pods.sh"
+  return clusterScript(
+    'before-start.sh',
+    BEFORE_START_PURPOSE,
+    `. "$HERE/pods.sh"
 STATE=/data/nodes.conf
 [ "$(setting dir "$@")" = /data ] || fail "The scripts need 'dir /data'."
 
@@ -132,10 +154,14 @@ for pod in $(other_pods "$SHARD"); do
     sleep 2
   done
 done
-`)
+`,
+  )
 }
 
-const JOIN = clusterScript('join.sh', 'Runs beside the server until it knows all pods at their present addresses, and has its place in its shard.', `. "$HERE/pods.sh"
+const JOIN = clusterScript(
+  'join.sh',
+  'Runs beside the server until it knows all pods at their present addresses, and has its place in its shard.',
+  `. "$HERE/pods.sh"
 
 # Sets NODES to the pods that answer, and MISSING to those that this node does not know at their address yet.
 meet_all() {
@@ -189,4 +215,5 @@ until meet_all; take_place && [ -z "$MISSING" ]; do
   sleep $((rounds < 60 ? 1 : 10))
 done
 echo "This pod has joined the cluster."
-`)
+`,
+)

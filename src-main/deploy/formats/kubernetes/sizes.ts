@@ -23,21 +23,36 @@ export interface Sized {
 /** A pod gets twice its maxmemory, because saving forks the server. Its volume holds a snapshot and two append-only files. @throws DeployRefusal */
 export function sizesOf({ settings, usedBytes, unmeasured = [], layout }: Deployment): Sized {
   const maxmemoryBytes = numberSetting(settings, 'maxmemory')
-  const usualBytes = maxmemoryBytes > 0 ? Math.max(roundUp(2 * maxmemoryBytes, MIB), LEAST_MEMORY_BYTES) : Math.max(roundUp(4 * usedBytes, UNITS.Gi), USUAL_MEMORY_BYTES)
+  const usualBytes =
+    maxmemoryBytes > 0
+      ? Math.max(roundUp(2 * maxmemoryBytes, MIB), LEAST_MEMORY_BYTES)
+      : Math.max(roundUp(4 * usedBytes, UNITS.Gi), USUAL_MEMORY_BYTES)
   const memoryBytes = layout.memory === undefined ? usualBytes : bytesOf(layout.memory)
   const leastBytes = Math.max(roundUp(LEAST_MEMORY_PER_MAXMEMORY * maxmemoryBytes, MIB), 64 * MIB)
-  if (memoryBytes < leastBytes) throw new DeployRefusal(`A pod needs at least ${quantity(leastBytes)} of memory, or it is killed before it reaches maxmemory.`)
-  const storageBytes = layout.storage === undefined ? Math.max(roundUp(2 * memoryBytes, UNITS.Gi), LEAST_STORAGE_BYTES) : bytesOf(layout.storage)
+  if (memoryBytes < leastBytes)
+    throw new DeployRefusal(
+      `A pod needs at least ${quantity(leastBytes)} of memory, or it is killed before it reaches maxmemory.`,
+    )
+  const storageBytes =
+    layout.storage === undefined
+      ? Math.max(roundUp(2 * memoryBytes, UNITS.Gi), LEAST_STORAGE_BYTES)
+      : bytesOf(layout.storage)
   const addedMaxmemory = maxmemoryBytes > 0 ? undefined : `${Math.floor(memoryBytes / 2 / MIB)}mb`
   return {
-    settings: addedMaxmemory === undefined ? settings : [...settings.filter((line) => !line.startsWith('maxmemory ')), `maxmemory ${addedMaxmemory}`],
+    settings:
+      addedMaxmemory === undefined
+        ? settings
+        : [...settings.filter((line) => !line.startsWith('maxmemory ')), `maxmemory ${addedMaxmemory}`],
     memory: quantity(memoryBytes),
     storage: quantity(storageBytes),
-    warnings: addedMaxmemory === undefined ? [] : [
-      ...warnIf(true, 'maxmemory-added', addedMaxmemory),
-      ...warnIf(usedBytes > memoryBytes / 2, 'memory-exceeded', `${Math.ceil(usedBytes / MIB)}mb`),
-      ...warnIf(unmeasured.length > 0, 'memory-unread', unmeasured.join(', ')),
-    ],
+    warnings:
+      addedMaxmemory === undefined
+        ? []
+        : [
+            ...warnIf(true, 'maxmemory-added', addedMaxmemory),
+            ...warnIf(usedBytes > memoryBytes / 2, 'memory-exceeded', `${Math.ceil(usedBytes / MIB)}mb`),
+            ...warnIf(unmeasured.length > 0, 'memory-unread', unmeasured.join(', ')),
+          ],
   }
 }
 

@@ -11,11 +11,16 @@ export const NO_LOGIN: Login = { user: undefined, password: undefined }
 export function accepts(server: Server, { user = 'default', password }: Login): boolean | undefined {
   if (server.users === undefined || !server.isWhole || isUnknown(user)) return undefined
   const rules = rulesOf(server, server.users, user)
-  if (rules.some((rule) => rule.startsWith('⟦')) || server.users.some(([name = '']) => isUnknown(name) && rules.length === 0)) return undefined
+  if (
+    rules.some((rule) => rule.startsWith('⟦')) ||
+    server.users.some(([name = '']) => isUnknown(name) && rules.length === 0)
+  )
+    return undefined
   if (!isEnabled(rules)) return false
   const secrets = secretsOf(rules)
   // A password that nobody asks for is an error to the server.
-  if (secrets.includes('nopass')) return password === undefined || user !== 'default' || (isUnknown(password) ? undefined : false)
+  if (secrets.includes('nopass'))
+    return password === undefined || user !== 'default' || (isUnknown(password) ? undefined : false)
   if (password === undefined) return false
   if (secrets.includes(hashed(password))) return true
   return isUnknown(password) || secrets.some(isUnknown) ? undefined : false
@@ -26,18 +31,27 @@ function isEnabled(rules: readonly string[]): boolean {
 }
 
 export function hasAllCommands(rules: readonly string[]): boolean {
-  return /^(\+@all|allcommands)$/i.test(rules.findLast((rule) => /^(\+@all$|allcommands$|-|nocommands$|reset$)/i.test(rule)) ?? '')
+  return /^(\+@all|allcommands)$/i.test(
+    rules.findLast((rule) => /^(\+@all$|allcommands$|-|nocommands$|reset$)/i.test(rule)) ?? '',
+  )
 }
 
 /** Where the user default gets its password; empty if that is `requirepass`. */
 export function passwordPlace(server: Server): string {
-  return valueOf(server, 'aclfile') !== undefined ? 'aclfile' : server.users?.some(([name]) => name === 'default') === true ? 'user default' : ''
+  return valueOf(server, 'aclfile') !== undefined
+    ? 'aclfile'
+    : server.users?.some(([name]) => name === 'default') === true
+      ? 'user default'
+      : ''
 }
 
 /** Users are loaded after `requirepass`. A line for `default` replaces that password, and an ACL file does so even without one. */
 function rulesOf(server: Server, users: readonly (readonly string[])[], user: string): readonly string[] {
   const required = valueOf(server, 'aclfile') === undefined ? valueOf(server, 'requirepass') : undefined
-  return users.findLast(([name]) => name === user)?.slice(1) ?? (user === 'default' ? ['on', required === undefined ? 'nopass' : `>${required}`] : [])
+  return (
+    users.findLast(([name]) => name === user)?.slice(1) ??
+    (user === 'default' ? ['on', required === undefined ? 'nopass' : `>${required}`] : [])
+  )
 }
 
 /** The hashes of the passwords that the rules leave, or `nopass`. */
@@ -60,8 +74,10 @@ function hashed(password: string): string {
 /** Reports the ways around a server's password. */
 export function checkPasswords({ findings }: Deployment, server: Server): void {
   const [isOpen, password] = [accepts(server, NO_LOGIN), valueOf(server, 'requirepass')]
-  if (isOpen === undefined && !findings.has('no-such-file', 'missing-mount')) findings.add('unknown-value', [server.name], valueOf(server, 'aclfile') === undefined ? 'user' : 'aclfile')
-  if (password !== undefined && (isOpen === true || accepts(server, { user: undefined, password }) === false)) findings.add('ignored-password', [server.name])
+  if (isOpen === undefined && !findings.has('no-such-file', 'missing-mount'))
+    findings.add('unknown-value', [server.name], valueOf(server, 'aclfile') === undefined ? 'user' : 'aclfile')
+  if (password !== undefined && (isOpen === true || accepts(server, { user: undefined, password }) === false))
+    findings.add('ignored-password', [server.name])
   for (const [user = '', ...rules] of isOpen === true ? [] : (server.users ?? [])) {
     if (user === 'default' || !rules.some((rule) => /^(\(?\+(?!ping$)|allcommands$|⟦)/i.test(rule))) continue
     const isLetIn = accepts(server, { user, password: undefined })
@@ -74,12 +90,28 @@ export function replicaLogin(server: Server): Login {
 }
 
 /** Reports a login that a server refuses, or of which that is not known. @param setting where the login is set */
-export function checkLogin({ findings, isExport }: Deployment, name: string, login: Login, server: Server, setting: string, code: ReviewCode = 'wrong-password'): void {
+export function checkLogin(
+  { findings, isExport }: Deployment,
+  name: string,
+  login: Login,
+  server: Server,
+  setting: string,
+  code: ReviewCode = 'wrong-password',
+): void {
   // An export makes this user at run time, with the password of default or without one.
-  const isAccepted = isExport && isSyncUser(login.user) ? accepts(server, NO_LOGIN) === true || accepts(server, { ...login, user: undefined }) : accepts(server, login)
+  const isAccepted =
+    isExport && isSyncUser(login.user)
+      ? accepts(server, NO_LOGIN) === true || accepts(server, { ...login, user: undefined })
+      : accepts(server, login)
   if (isAccepted === undefined && server.isWhole) findings.addUnknown(name, setting)
   if (isAccepted !== false) return
-  if (setting === 'masterauth' && login.user === undefined && !isEnabled(rulesOf(server, server.users ?? [], 'default'))) findings.add('no-masteruser', [name])
-  else if (code === 'wrong-password' && setting === 'masterauth' && login.password === undefined) findings.add('no-masterauth', [name])
+  if (
+    setting === 'masterauth' &&
+    login.user === undefined &&
+    !isEnabled(rulesOf(server, server.users ?? [], 'default'))
+  )
+    findings.add('no-masteruser', [name])
+  else if (code === 'wrong-password' && setting === 'masterauth' && login.password === undefined)
+    findings.add('no-masterauth', [name])
   else findings.add(code, [name], code === 'wrong-password' ? setting : '')
 }

@@ -24,8 +24,14 @@ function lookUp(format: (ip: string, name: string) => string): Follow {
 const hostname: Follow = ({ setup }, call) => {
   if (setup.place.kind === 'host' && call.args.length > 0) return printUnknown(call)
   const { options } = optionsOf(call.args)
-  const fullName = setup.place.kind === 'pod' && setup.place.names[0] !== undefined ? `${setup.place.names[0]}.${setup.place.namespace ?? 'default'}.svc.cluster.local` : setup.hostname
-  return print(call, `${options.has('i') || options.has('I') ? setup.place.ip : options.has('f') ? fullName : setup.hostname}\n`)
+  const fullName =
+    setup.place.kind === 'pod' && setup.place.names[0] !== undefined
+      ? `${setup.place.names[0]}.${setup.place.namespace ?? 'default'}.svc.cluster.local`
+      : setup.hostname
+  return print(
+    call,
+    `${options.has('i') || options.has('I') ? setup.place.ip : options.has('f') ? fullName : setup.hostname}\n`,
+  )
 }
 
 /** A short sleep ends, and the container with it. */
@@ -39,7 +45,9 @@ const supervisord: Follow = (machine, call) => {
   const text = path === undefined ? undefined : call.files.read(posix.resolve(call.scope.folder, path))?.text
   if (text === undefined || isUnknown(text) || text.includes('%(')) return machine.otherProgram(call)
   for (const section of text.split(/^\[/m)) {
-    const [command, folder = '.'] = ['command', 'directory'].map((key) => new RegExp(`^${key} *= *(.*)`, 'm').exec(section)?.[1])
+    const [command, folder = '.'] = ['command', 'directory'].map(
+      (key) => new RegExp(`^${key} *= *(.*)`, 'm').exec(section)?.[1],
+    )
     if (command !== undefined) machine.follow(['sh', '-c', `cd ${folder}; ${command}`], { ...call, isBackground: true })
   }
   machine.keepsRunning()
@@ -49,7 +57,13 @@ const supervisord: Follow = (machine, call) => {
 const EVERYWHERE: readonly (readonly [RegExp, Follow])[] = [
   [/^(redis|valkey)-(server|sentinel)$/, startServer],
   [/^((redis|valkey)-cli|redis-trib(\.rb)?|slotscope)$/, followClient],
-  [/^ruby$/, (machine, call) => (/trib/.test(call.args[0] ?? '') ? followClient(machine, { ...call, program: 'redis-trib.rb', args: call.args.slice(1) }) : machine.otherProgram(call))],
+  [
+    /^ruby$/,
+    (machine, call) =>
+      /trib/.test(call.args[0] ?? '')
+        ? followClient(machine, { ...call, program: 'redis-trib.rb', args: call.args.slice(1) })
+        : machine.otherProgram(call),
+  ],
   [/^redis-stack-server$/, stackServer],
   [/^hostname$/, hostname],
   [/^getent$/, lookUp((ip, name) => `${ip} ${name}`)],
@@ -64,10 +78,20 @@ const EVERYWHERE: readonly (readonly [RegExp, Follow])[] = [
 /** The servers, their clients, the scripts of known images, and the tools that tell addresses. */
 export const serverPrograms: Programs = (name, machine) => {
   const family = machine.setup.image?.family ?? ''
-  const ofImage = name === 'docker-entrypoint.sh' ? { official: officialEntrypoint, grokzen: allInOneEntrypoint }[family as string]
-    : name === 'run.sh' && family.startsWith('bitnami') ? bitnamiRun
-      : name === 'entrypoint.sh' && family === 'stack' ? stackEntrypoint : undefined
-  if (family === 'official' && machine.setup.image?.version?.server === 'redis' && /^valkey-(server|sentinel|cli)$/.test(name)) machine.findings.add('missing-program', [machine.setup.name], name)
+  const ofImage =
+    name === 'docker-entrypoint.sh'
+      ? { official: officialEntrypoint, grokzen: allInOneEntrypoint }[family as string]
+      : name === 'run.sh' && family.startsWith('bitnami')
+        ? bitnamiRun
+        : name === 'entrypoint.sh' && family === 'stack'
+          ? stackEntrypoint
+          : undefined
+  if (
+    family === 'official' &&
+    machine.setup.image?.version?.server === 'redis' &&
+    /^valkey-(server|sentinel|cli)$/.test(name)
+  )
+    machine.findings.add('missing-program', [machine.setup.name], name)
   const follow = ofImage ?? EVERYWHERE.find(([pattern]) => pattern.test(name))?.[1]
   return follow && ((call) => follow(machine, call))
 }

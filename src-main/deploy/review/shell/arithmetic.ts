@@ -10,7 +10,12 @@ const LEVELS: readonly Readonly<Record<string, Operation>>[] = [
   { '||': (a, b) => Number(a !== 0 || b !== 0) },
   { '&&': (a, b) => Number(a !== 0 && b !== 0) },
   { '==': (a, b) => Number(a === b), '!=': (a, b) => Number(a !== b) },
-  { '<': (a, b) => Number(a < b), '<=': (a, b) => Number(a <= b), '>': (a, b) => Number(a > b), '>=': (a, b) => Number(a >= b) },
+  {
+    '<': (a, b) => Number(a < b),
+    '<=': (a, b) => Number(a <= b),
+    '>': (a, b) => Number(a > b),
+    '>=': (a, b) => Number(a >= b),
+  },
   { '+': (a, b) => a + b, '-': (a, b) => a - b },
   { '*': (a, b) => a * b, '/': (a, b) => Math.trunc(a / b), '%': (a, b) => a % b },
 ]
@@ -25,7 +30,8 @@ export function calculate(text: string, numbers: Numbers): number {
     const token = tokens.shift() ?? ''
     if (token === '(') return [binary(0), tokens.shift()][0] as number
     if (token === '-') return -operand()
-    if (token === '++' || token === '--') return store(tokens[0] ?? '', numbers.get(tokens.shift() ?? '') + Number(`${token[0]}1`))
+    if (token === '++' || token === '--')
+      return store(tokens[0] ?? '', numbers.get(tokens.shift() ?? '') + Number(`${token[0]}1`))
     if (!/^[A-Za-z_]/.test(token)) return /^\d+$/.test(token) ? Number(token) : NaN
     const value = numbers.get(token)
     if (tokens[0] === '++' || tokens[0] === '--') store(token, value + Number(`${tokens.shift()![0]}1`))

@@ -15,7 +15,14 @@ const read: Program = ({ args, input, scope }) => {
   if (input !== undefined) input.text = input.text.slice(line.length + 1)
   const fields = splitAtSeparators(asciiTrim(line), scope)
   for (const name of options.get('a') ?? []) scope.set(name, fields)
-  for (const [at, name] of operands.entries()) scope.set(name, operands.length === 1 ? line : (fields[at] && at === operands.length - 1 ? fields.slice(at).join(' ') : fields[at]) ?? (isUnknown(line) ? unknown(name) : ''))
+  for (const [at, name] of operands.entries())
+    scope.set(
+      name,
+      operands.length === 1
+        ? line
+        : ((fields[at] && at === operands.length - 1 ? fields.slice(at).join(' ') : fields[at]) ??
+            (isUnknown(line) ? unknown(name) : '')),
+    )
   return isUnknown(line) ? undefined : true
 }
 
@@ -23,9 +30,12 @@ const set: Program = ({ args, scope }) => {
   const options = args.slice(0, args.includes('--') ? args.indexOf('--') : undefined)
   if (options.length < args.length) scope.args = args.slice(options.length + 1)
   else if (/^[^-+]/.test(args[0] ?? '')) scope.args = args
-  for (const [at, option] of options.entries()) if (/^[-+][a-z]*a/.test(option) || options[at + 1] === 'allexport') scope.exportsAll = option.startsWith('-')
-  for (const [at, option] of options.entries()) if (/^[-+][a-z]*e/.test(option) || options[at + 1] === 'errexit') scope.exitsOnError = option.startsWith('-')
-  for (const [at, option] of options.entries()) if (options[at + 1] === 'pipefail') scope.hasPipefail = option.startsWith('-')
+  for (const [at, option] of options.entries())
+    if (/^[-+][a-z]*a/.test(option) || options[at + 1] === 'allexport') scope.exportsAll = option.startsWith('-')
+  for (const [at, option] of options.entries())
+    if (/^[-+][a-z]*e/.test(option) || options[at + 1] === 'errexit') scope.exitsOnError = option.startsWith('-')
+  for (const [at, option] of options.entries())
+    if (options[at + 1] === 'pipefail') scope.hasPipefail = option.startsWith('-')
   return true
 }
 
@@ -45,19 +55,46 @@ function succeeding(act: (...args: Parameters<Program>) => void): Program {
   return (call) => (act(call), true)
 }
 
-export const BUILTINS: ReadonlyMap<string, Program> = new Map(Object.entries<Program>({
-  read, set, 'export': declare, 'local': declare, declare, 'readonly': declare, 'typeset': declare,
-  ':': () => true,
-  'true': () => true,
-  'false': () => false,
-  [TRUE_OR_FALSE]: () => undefined,
-  'test': (call) => holds(call.args, call, false),
-  // Without its closing word, as in `[ a = b]`, it fails.
-  '[': (call) => (call.args.at(-1) === ']' ? holds(call.args.slice(0, -1), call, false) : isUnknown(call.args.at(-1) ?? '') && undefined),
-  'cd': succeeding(({ args, scope }) => (scope.folder = args.at(-1) === '-' ? scope.get('OLDPWD') : (scope.set('OLDPWD', scope.folder), posix.resolve(scope.folder, args.at(-1) ?? '/')))),
-  'pushd': succeeding(({ args, scope }) => (scope.set('DIRSTACK', [scope.folder, ...(scope.list('DIRSTACK') ?? [])]), (scope.folder = posix.resolve(scope.folder, args[0] ?? '')))),
-  'popd': succeeding(({ scope }) => ((scope.folder = scope.get('DIRSTACK') || scope.folder), scope.set('DIRSTACK', scope.list('DIRSTACK')?.slice(1) ?? []))),
-  'shift': succeeding(({ args, scope }) => (scope.args = scope.args?.slice(Number(args[0] ?? 1)))),
-  'unset': succeeding(({ args, scope }) => args.forEach((name) => scope.variables.delete(name))),
-  'let': succeeding(({ args, scope }) => args.forEach((expression) => numberOf(expression, scope))),
-}))
+export const BUILTINS: ReadonlyMap<string, Program> = new Map(
+  Object.entries<Program>({
+    read,
+    set,
+    export: declare,
+    local: declare,
+    declare,
+    readonly: declare,
+    typeset: declare,
+    ':': () => true,
+    true: () => true,
+    false: () => false,
+    [TRUE_OR_FALSE]: () => undefined,
+    test: (call) => holds(call.args, call, false),
+    // Without its closing word, as in `[ a = b]`, it fails.
+    '[': (call) =>
+      call.args.at(-1) === ']'
+        ? holds(call.args.slice(0, -1), call, false)
+        : isUnknown(call.args.at(-1) ?? '') && undefined,
+    cd: succeeding(
+      ({ args, scope }) =>
+        (scope.folder =
+          args.at(-1) === '-'
+            ? scope.get('OLDPWD')
+            : (scope.set('OLDPWD', scope.folder), posix.resolve(scope.folder, args.at(-1) ?? '/'))),
+    ),
+    pushd: succeeding(
+      ({ args, scope }) => (
+        scope.set('DIRSTACK', [scope.folder, ...(scope.list('DIRSTACK') ?? [])]),
+        (scope.folder = posix.resolve(scope.folder, args[0] ?? ''))
+      ),
+    ),
+    popd: succeeding(
+      ({ scope }) => (
+        (scope.folder = scope.get('DIRSTACK') || scope.folder),
+        scope.set('DIRSTACK', scope.list('DIRSTACK')?.slice(1) ?? [])
+      ),
+    ),
+    shift: succeeding(({ args, scope }) => (scope.args = scope.args?.slice(Number(args[0] ?? 1)))),
+    unset: succeeding(({ args, scope }) => args.forEach((name) => scope.variables.delete(name))),
+    let: succeeding(({ args, scope }) => args.forEach((expression) => numberOf(expression, scope))),
+  }),
+)

@@ -70,7 +70,10 @@ export function not(status: Status): Status {
 }
 
 /** Options and operands of a tool. @param withValue the letters of the options that take a value */
-export function optionsOf(args: readonly string[], withValue = ''): { readonly options: Map<string, string[]>; readonly operands: string[] } {
+export function optionsOf(
+  args: readonly string[],
+  withValue = '',
+): { readonly options: Map<string, string[]>; readonly operands: string[] } {
   const options = new Map<string, string[]>()
   const operands: string[] = []
   const rest = args.toReversed()
@@ -79,7 +82,10 @@ export function optionsOf(args: readonly string[], withValue = ''): { readonly o
     else if (arg.startsWith('--')) options.set(arg, [])
     else {
       for (const [at, letter] of [...arg.slice(1)].entries()) {
-        options.set(letter, withValue.includes(letter) ? [...(options.get(letter) ?? []), arg.slice(at + 2) || (rest.pop() ?? '')] : [])
+        options.set(
+          letter,
+          withValue.includes(letter) ? [...(options.get(letter) ?? []), arg.slice(at + 2) || (rest.pop() ?? '')] : [],
+        )
         if (withValue.includes(letter)) break
       }
     }

@@ -6,7 +6,12 @@ import { globPattern, posixPattern } from './patterns.ts'
 type Place = Pick<Call, 'files' | 'scope'>
 
 const COMPARISONS: ReadonlyMap<string, (a: number, b: number) => boolean> = new Map([
-  ['-eq', (a, b) => a === b], ['-ne', (a, b) => a !== b], ['-lt', (a, b) => a < b], ['-le', (a, b) => a <= b], ['-gt', (a, b) => a > b], ['-ge', (a, b) => a >= b],
+  ['-eq', (a, b) => a === b],
+  ['-ne', (a, b) => a !== b],
+  ['-lt', (a, b) => a < b],
+  ['-le', (a, b) => a <= b],
+  ['-gt', (a, b) => a > b],
+  ['-ge', (a, b) => a >= b],
 ])
 
 export function both(left: Status, right: Status): Status {
@@ -20,9 +25,15 @@ export function either(left: Status, right: Status): Status {
 /** `test` and `[[ ]]`. @param hasPatterns whether the right side of `==` is a pattern */
 export function holds(words: readonly string[], place: Place, hasPatterns: boolean): Status {
   if (words.includes('(')) return undefined
-  for (const [signs, join] of [[['||', '-o'], either], [['&&', '-a'], both]] as const) {
-    const at = words.findIndex((word, index) => index > 0 && index < words.length - 1 && signs.some((sign) => sign === word))
-    if (at !== -1) return join(holds(words.slice(0, at), place, hasPatterns), holds(words.slice(at + 1), place, hasPatterns))
+  for (const [signs, join] of [
+    [['||', '-o'], either],
+    [['&&', '-a'], both],
+  ] as const) {
+    const at = words.findIndex(
+      (word, index) => index > 0 && index < words.length - 1 && signs.some((sign) => sign === word),
+    )
+    if (at !== -1)
+      return join(holds(words.slice(0, at), place, hasPatterns), holds(words.slice(at + 1), place, hasPatterns))
   }
   const [first = '', second = '', third = ''] = words
   if (first === '!' && words.length > 1) return not(holds(words.slice(1), place, hasPatterns))
@@ -46,5 +57,7 @@ function binary(left: string, operator: string, right: string, hasPatterns: bool
   if (isEquality && (left === '' || right === '')) return not(isFilled(left + right))
   if (isUnknown(left + right)) return undefined
   if (isEquality) return hasPatterns ? globPattern(right).test(left) : left === right
-  return operator === '=~' ? posixPattern(right, true).test(left) : COMPARISONS.get(operator)?.(Number(left), Number(right))
+  return operator === '=~'
+    ? posixPattern(right, true).test(left)
+    : COMPARISONS.get(operator)?.(Number(left), Number(right))
 }

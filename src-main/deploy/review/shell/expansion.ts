@@ -50,7 +50,16 @@ function withoutBraces(word: Word): Word[] {
   let words: Word[] = [[]]
   for (const part of word) {
     const pieces = part.kind === 'text' && !part.isQuoted ? part.text.split(/\{(\d+\.\.\d+|[^{},]*,[^{}]*)\}/) : []
-    const choices = pieces.length < 2 ? [[part]] : pieces.map((piece, at) => (at % 2 === 0 ? [piece] : braceChoices(piece)).map((text): Part => ({ kind: 'text', text, isQuoted: false })))
+    const choices =
+      pieces.length < 2
+        ? [[part]]
+        : pieces.map((piece, at) =>
+            (at % 2 === 0 ? [piece] : braceChoices(piece)).map((text): Part => ({
+              kind: 'text',
+              text,
+              isQuoted: false,
+            })),
+          )
     for (const choice of choices) {
       if (words.length * choice.length > MOST_WORDS) throw new NotFollowed(`more than ${MOST_WORDS} words`)
       words = words.flatMap((before) => choice.map((each) => [...before, each]))
@@ -62,7 +71,9 @@ function withoutBraces(word: Word): Word[] {
 function braceChoices(inside: string): string[] {
   if (inside.includes(',')) return inside.split(',')
   const [first = '', last = ''] = inside.split('..')
-  return counted(Number(first), Number(last), Number(first) <= Number(last) ? 1 : -1).map((number) => number.padStart(first.startsWith('0') ? first.length : 0, '0'))
+  return counted(Number(first), Number(last), Number(first) <= Number(last) ? 1 : -1).map((number) =>
+    number.padStart(first.startsWith('0') ? first.length : 0, '0'),
+  )
 }
 
 /** Cuts a text at the characters of IFS. */
@@ -82,15 +93,22 @@ function split(word: Word, shell: Expanding, isOperand = false): string[] {
   }
   for (const part of word) {
     // In `${A:+--name "$A"}` the operand's own quotes say what stays together.
-    if (part.kind === 'variable' && !part.isQuoted && /\+$/.test(part.operator)) add(isSet(part, shell) ? split(part.operand, shell, true) : [], true)
+    if (part.kind === 'variable' && !part.isQuoted && /\+$/.test(part.operator))
+      add(isSet(part, shell) ? split(part.operand, shell, true) : [], true)
     else if (part.isQuoted || (part.kind === 'text' && !isOperand)) add(valuesOf(part, shell), part.isQuoted)
-    else add(valuesOf(part, shell).flatMap((value) => splitAtSeparators(value, shell.scope)), false)
+    else
+      add(
+        valuesOf(part, shell).flatMap((value) => splitAtSeparators(value, shell.scope)),
+        false,
+      )
     hasWildcard ||= part.kind === 'text' && !part.isQuoted && /[*?]|\[.+\]/.test(part.text)
   }
-  return fields.filter((field) => field !== undefined).flatMap((field) => {
-    const paths = hasWildcard ? shell.glob(field) : []
-    return paths.length > 0 ? paths : [field]
-  })
+  return fields
+    .filter((field) => field !== undefined)
+    .flatMap((field) => {
+      const paths = hasWildcard ? shell.glob(field) : []
+      return paths.length > 0 ? paths : [field]
+    })
 }
 
 /** One value, or several for `$@` and `${list[@]}`. */
@@ -108,7 +126,8 @@ function indexOf({ name, index }: VariablePart, shell: Expanding): string {
 
 function storedValues(part: VariablePart, shell: Expanding): readonly string[] | undefined {
   const [list, index] = [shell.scope.list(part.name), indexOf(part, shell)]
-  if (part.prefix === '!') return index === '@' ? list?.map((_, at) => String(at)) : shell.scope.list(shell.scope.get(part.name))
+  if (part.prefix === '!')
+    return index === '@' ? list?.map((_, at) => String(at)) : shell.scope.list(shell.scope.get(part.name))
   if (list === undefined || index === '@') return list
   if (index === '*') return [list.join(' ')]
   const at = numberOf(index, shell.scope)
@@ -135,21 +154,39 @@ function variableValues(part: VariablePart, shell: Expanding): readonly string[]
   if (operator === ':?' && isUnknown(shell.scope.get(name))) shell.scope.set(name, filled(shell.scope.get(name)))
   const isList = indexOf(part, shell) === '@'
   const values = storedValues(part, shell) ?? (isList ? [] : [shell.scope.unset(name)])
-  if (part.prefix === '#') return [values.some(isUnknown) && (!isList || values.length === 1) ? unknown('length') : String(isList || indexOf(part, shell) === '*' ? (shell.scope.list(name)?.length ?? 0) : values[0]!.length)]
+  if (part.prefix === '#')
+    return [
+      values.some(isUnknown) && (!isList || values.length === 1)
+        ? unknown('length')
+        : String(isList || indexOf(part, shell) === '*' ? (shell.scope.list(name)?.length ?? 0) : values[0]!.length),
+    ]
   if (sign !== undefined || operator === '') return values
   if (operator !== ':') return values.map((value) => edited(value, part, shell))
-  const [from = NaN, length = Infinity] = textOfWord(operand, shell).split(':').map((text) => numberOf(text, shell.scope))
+  const [from = NaN, length = Infinity] = textOfWord(operand, shell)
+    .split(':')
+    .map((text) => numberOf(text, shell.scope))
   if (Number.isNaN(from + length) || (!isList && values.some(isUnknown))) return [unknown(name)]
-  return isList ? values.slice(name === '@' ? from - 1 : from).slice(0, length) : [values[0]!.slice(from).slice(0, length)]
+  return isList
+    ? values.slice(name === '@' ? from - 1 : from).slice(0, length)
+    : [values[0]!.slice(from).slice(0, length)]
 }
 
 function edited(value: string, { operator, operand }: VariablePart, shell: Expanding): string {
-  if (operator === '^^' || operator === ',,') return isUnknown(value) ? value : (operator === '^^' ? asciiUpper(value) : asciiLower(value))
+  if (operator === '^^' || operator === ',,')
+    return isUnknown(value) ? value : operator === '^^' ? asciiUpper(value) : asciiLower(value)
   const pattern = patternOfWord(operand, shell)
   if (isUnknown(pattern)) return unknown('text')
-  if (operator === '#' || operator === '##') return value.replace(globPattern(pattern, { after: '', any: operator === '#' ? '[^]*?' : '[^]*' }), '')
-  if (operator === '%' || operator === '%%') return value.replace(globPattern(pattern, { before: operator === '%' ? '^([^]*)' : '^([^]*?)' }), '$1')
+  if (operator === '#' || operator === '##')
+    return value.replace(globPattern(pattern, { after: '', any: operator === '#' ? '[^]*?' : '[^]*' }), '')
+  if (operator === '%' || operator === '%%')
+    return value.replace(globPattern(pattern, { before: operator === '%' ? '^([^]*)' : '^([^]*?)' }), '$1')
   if (!operator.startsWith('/') || /^[#%]/.test(pattern)) return unknown('text')
   const [, from = '', to = ''] = /^((?:\\.|[^/])*)\/?([^]*)$/.exec(pattern) ?? []
-  return from === '' ? value : bounded(value.replace(globPattern(from, { before: '', after: '', flags: operator === '//' ? 'g' : '' }), () => to.replace(/\\(.)/g, '$1')))
+  return from === ''
+    ? value
+    : bounded(
+        value.replace(globPattern(from, { before: '', after: '', flags: operator === '//' ? 'g' : '' }), () =>
+          to.replace(/\\(.)/g, '$1'),
+        ),
+      )
 }

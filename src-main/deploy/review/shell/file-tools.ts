@@ -10,7 +10,12 @@ function pathsOf({ args, scope }: Call, withValue = ''): string[] {
 }
 
 /** What `>` and `>>` do. */
-export function writeTo({ files, isCertain }: Pick<Call, 'files' | 'isCertain'>, path: string, text: string, isAppend: boolean): void {
+export function writeTo(
+  { files, isCertain }: Pick<Call, 'files' | 'isCertain'>,
+  path: string,
+  text: string,
+  isAppend: boolean,
+): void {
   if (path.startsWith('/dev/')) return
   const old = files.has(path) === false || (!isAppend && files.read(path) === undefined) ? '' : files.textOf(path)
   const perhaps = (lines: string): string => lines.replace(/^(?=.)/gm, PERHAPS)
@@ -22,12 +27,15 @@ export function writeTo({ files, isCertain }: Pick<Call, 'files' | 'isCertain'>,
 const copy: Program = (call) => {
   const paths = pathsOf(call, call.program.endsWith('install') ? 'mog' : '')
   const target = paths.pop() ?? ''
-  const isMissing = /(cp|mv)$/.test(call.program) && paths.some((path) => call.files.has(path) === false && !call.files.hasFolder(path))
-  if (call.args.includes('-d') && call.program.endsWith('install')) for (const path of [...paths, target]) call.files.addFolder(path)
+  const isMissing =
+    /(cp|mv)$/.test(call.program) && paths.some((path) => call.files.has(path) === false && !call.files.hasFolder(path))
+  if (call.args.includes('-d') && call.program.endsWith('install'))
+    for (const path of [...paths, target]) call.files.addFolder(path)
   else {
     const isInto = call.files.hasFolder(target) || call.args.at(-1)?.endsWith('/') === true
     for (const path of paths) {
-      const to = isInto && !call.args.some((arg) => arg.endsWith('/.')) ? posix.join(target, posix.basename(path)) : target
+      const to =
+        isInto && !call.args.some((arg) => arg.endsWith('/.')) ? posix.join(target, posix.basename(path)) : target
       call.files.change(to, !call.program.endsWith('cp'))
       call.files.copy(call.files, path, to)
       if (call.program.endsWith('mv') && path !== to) call.files.remove(path, call.isCertain)
@@ -43,16 +51,25 @@ function forEachPath(act: (call: Call, path: string) => void, withValue = ''): P
   }
 }
 
-export const FILE_TOOLS: ReadonlyMap<string, Program> = new Map(Object.entries<Program>({
-  cp: copy, mv: copy, ln: copy, install: copy,
-  mkdir: forEachPath(({ files }, path) => files.addFolder(path), 'm'),
-  touch: forEachPath(({ files }, path) => (files.read(path) === undefined ? files.write(path, '') : files.change(path))),
-  rm: forEachPath(({ files, isCertain }, path) => files.remove(path, isCertain)),
-  tee: (call) => forEachPath((_, path) => writeTo(call, path, inputOf(call, []), call.args.includes('-a')))(call) && print(call, inputOf(call, [])),
-  mktemp: (call) => {
-    const path = `/tmp/tmp.${call.scope.variables.size}`
-    if (call.args.includes('-d')) call.files.addFolder(path)
-    else call.files.write(path, '')
-    return print(call, `${path}\n`)
-  },
-}))
+export const FILE_TOOLS: ReadonlyMap<string, Program> = new Map(
+  Object.entries<Program>({
+    cp: copy,
+    mv: copy,
+    ln: copy,
+    install: copy,
+    mkdir: forEachPath(({ files }, path) => files.addFolder(path), 'm'),
+    touch: forEachPath(({ files }, path) =>
+      files.read(path) === undefined ? files.write(path, '') : files.change(path),
+    ),
+    rm: forEachPath(({ files, isCertain }, path) => files.remove(path, isCertain)),
+    tee: (call) =>
+      forEachPath((_, path) => writeTo(call, path, inputOf(call, []), call.args.includes('-a')))(call) &&
+      print(call, inputOf(call, [])),
+    mktemp: (call) => {
+      const path = `/tmp/tmp.${call.scope.variables.size}`
+      if (call.args.includes('-d')) call.files.addFolder(path)
+      else call.files.write(path, '')
+      return print(call, `${path}\n`)
+    },
+  }),
+)

@@ -17,7 +17,12 @@ export function parseDocument(text: string): Word {
 
 class Parser extends WordParser {
   /** Here-documents whose text begins after the current line. */
-  readonly #documents: { readonly redirect: Redirect; readonly end: string; readonly isLiteral: boolean; readonly losesTabs: boolean }[] = []
+  readonly #documents: {
+    readonly redirect: Redirect
+    readonly end: string
+    readonly isLiteral: boolean
+    readonly losesTabs: boolean
+  }[] = []
 
   script(): Command {
     const list = this.list()
@@ -50,7 +55,10 @@ class Parser extends WordParser {
   }
 
   #keyword(word: string): boolean {
-    const isThere = this.#sees(/[^]/y) && this.text.startsWith(word, this.at) && /^[ \t\n;&|<>()]?$/.test(this.text[this.at + word.length] ?? '')
+    const isThere =
+      this.#sees(/[^]/y) &&
+      this.text.startsWith(word, this.at) &&
+      /^[ \t\n;&|<>()]?$/.test(this.text[this.at + word.length] ?? '')
     if (isThere) this.at += word.length
     return isThere
   }
@@ -105,8 +113,15 @@ class Parser extends WordParser {
     if (this.#keyword('if')) return this.#if()
     if (this.#keyword('for')) return this.#for()
     if (this.#keyword('case')) return this.#case()
-    if (this.#keyword('while')) return { kind: 'while', condition: this.#listUntil('do'), body: this.#listUntil('done'), step: NOTHING }
-    if (this.#keyword('until')) return { kind: 'while', condition: { kind: 'not', body: this.#listUntil('do') }, body: this.#listUntil('done'), step: NOTHING }
+    if (this.#keyword('while'))
+      return { kind: 'while', condition: this.#listUntil('do'), body: this.#listUntil('done'), step: NOTHING }
+    if (this.#keyword('until'))
+      return {
+        kind: 'while',
+        condition: { kind: 'not', body: this.#listUntil('do') },
+        body: this.#listUntil('done'),
+        step: NOTHING,
+      }
     if (this.#keyword('{')) return this.#listUntil('}')
     if (this.#keyword('[[')) return this.#test()
     if (this.#token(/\(\(/y)) return this.#arithmetic(this.arithmeticText())
@@ -136,7 +151,9 @@ class Parser extends WordParser {
 
   #for(): Command {
     if (this.#token(/\(\(/y)) {
-      const [first = NOTHING, condition = NOTHING, step = NOTHING] = this.arithmeticText().split(';').map((text) => this.#arithmetic(text))
+      const [first = NOTHING, condition = NOTHING, step = NOTHING] = this.arithmeticText()
+        .split(';')
+        .map((text) => this.#arithmetic(text))
       return { kind: 'list', commands: [first, { kind: 'while', condition, body: this.#loopBody(), step }] }
     }
     const name = this.#token(/\w+/y)?.[0] ?? this.fail()
@@ -200,7 +217,8 @@ class Parser extends WordParser {
     while (!this.#sees(/$|[\n;|)]|&(?!>)/y)) {
       if (this.#redirect(redirects)) continue
       const first = words[0]?.[0]
-      const assignment = first === undefined || (first.kind === 'text' && DECLARES.test(first.text)) ? this.#assignment() : undefined
+      const assignment =
+        first === undefined || (first.kind === 'text' && DECLARES.test(first.text)) ? this.#assignment() : undefined
       if (assignment === undefined) words.push(this.#someWord())
       else assignments.push(assignment)
     }
@@ -212,7 +230,13 @@ class Parser extends WordParser {
     if (name === undefined) return undefined
     const values = open === '' ? [this.word()] : this.#wordsUntil(/\)/y, true)
     if (open !== '') this.expect(/\)/y)
-    return { name, index: index === undefined ? undefined : this.inner(index).document(), isAppend: plus !== '', isArray: open !== '', values }
+    return {
+      name,
+      index: index === undefined ? undefined : this.inner(index).document(),
+      isAppend: plus !== '',
+      isArray: open !== '',
+      values,
+    }
   }
 
   #redirect(redirects: Redirect[]): boolean {
@@ -221,7 +245,13 @@ class Parser extends WordParser {
     const start = this.at
     const redirect = { operator: operator.replace(/[-|]$/, ''), target: this.#someWord() }
     const written = this.text.slice(start, this.at)
-    if (/^\d?<<$/.test(redirect.operator)) this.#documents.push({ redirect, end: written.replace(/["'\\ \t]/g, ''), isLiteral: /["'\\]/.test(written), losesTabs: operator.endsWith('-') })
+    if (/^\d?<<$/.test(redirect.operator))
+      this.#documents.push({
+        redirect,
+        end: written.replace(/["'\\ \t]/g, ''),
+        isLiteral: /["'\\]/.test(written),
+        losesTabs: operator.endsWith('-'),
+      })
     redirects.push(redirect)
     return true
   }

@@ -44,7 +44,8 @@ export class Scope {
     if (name === '#') return [this.args === undefined ? unknown('arguments') : String(this.args.length)]
     if (name === '0' || name === 'BASH_SOURCE') return [this.scriptPath]
     if (name === 'PWD') return [this.folder]
-    if (/^\d+$/.test(name)) return this.args?.[Number(name) - 1] === undefined ? undefined : [this.args[Number(name) - 1]!]
+    if (/^\d+$/.test(name))
+      return this.args?.[Number(name) - 1] === undefined ? undefined : [this.args[Number(name) - 1]!]
     return this.variables.get(name) ?? (OF_THE_SYSTEM.test(name) ? [unknown(name)] : undefined)
   }
 
@@ -81,7 +82,11 @@ export class Scope {
 
   /** For a subshell, or for one of several ways that a script may take. */
   copy(): Scope {
-    return Object.assign(new Scope(new Map(), this.folder, this.isOpen), this, { variables: new Map(this.variables), exported: new Set(this.exported), functions: new Map(this.functions) })
+    return Object.assign(new Scope(new Map(), this.folder, this.isOpen), this, {
+      variables: new Map(this.variables),
+      exported: new Set(this.exported),
+      functions: new Map(this.functions),
+    })
   }
 
   /** Becomes what holds after any of these ways: a variable on which they differ is unknown. */
@@ -90,7 +95,12 @@ export class Scope {
     for (const other of others) {
       for (const name of new Set([...this.variables.keys(), ...other.variables.keys()])) {
         const [mine, theirs] = [this.variables.get(name), other.variables.get(name)]
-        if (mine !== theirs && mine?.join('\0') !== theirs?.join('\0')) this.variables.set(name, [[mine, theirs].every((list) => ['true', 'false', TRUE_OR_FALSE].includes(list?.[0] ?? '')) ? TRUE_OR_FALSE : unknown(name)])
+        if (mine !== theirs && mine?.join('\0') !== theirs?.join('\0'))
+          this.variables.set(name, [
+            [mine, theirs].every((list) => ['true', 'false', TRUE_OR_FALSE].includes(list?.[0] ?? ''))
+              ? TRUE_OR_FALSE
+              : unknown(name),
+          ])
       }
       for (const name of other.exported) this.exported.add(name)
       for (const [name, body] of other.functions) this.functions.set(name, body)

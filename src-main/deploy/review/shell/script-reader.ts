@@ -26,10 +26,31 @@ const JUMP = /^(exit|return|break|continue)$/
 const UNKNOWN_OR_DEFAULT = new RegExp(`^(⟦[^⟧]*⟧\n)${PERHAPS}.*\n$`)
 const SHELL = /^(ba|a|da|z)?sh$/
 /** Programs that run the rest of their words, and the number of their own operands. */
-const WRAPPERS: ReadonlyMap<string, number> = new Map([['sudo', 0], ['nohup', 0], ['env', 0], ['time', 0], ['tini', 0], ['dumb-init', 0], ['setsid', 0], ['command', 0], ['gosu', 1], ['su-exec', 1], ['timeout', 1]])
+const WRAPPERS: ReadonlyMap<string, number> = new Map([
+  ['sudo', 0],
+  ['nohup', 0],
+  ['env', 0],
+  ['time', 0],
+  ['tini', 0],
+  ['dumb-init', 0],
+  ['setsid', 0],
+  ['command', 0],
+  ['gosu', 1],
+  ['su-exec', 1],
+  ['timeout', 1],
+])
 
 export function topContext(startedIn: System): Context {
-  return { input: undefined, output: { text: '' }, isCertain: true, isOutputCertain: true, isOutputUsed: false, isBackground: false, isTested: false, startedIn }
+  return {
+    input: undefined,
+    output: { text: '' },
+    isCertain: true,
+    isOutputCertain: true,
+    isOutputUsed: false,
+    isBackground: false,
+    isTested: false,
+    startedIn,
+  }
 }
 
 /**
@@ -65,13 +86,23 @@ export class ScriptReader implements Expanding {
 
   outputOf(command: Command): string {
     const output = { text: '' }
-    this.#lastStatus = this.#subshell(command, { ...this.#context, output, isOutputCertain: true, isOutputUsed: true, isBackground: false, isTested: true })
+    this.#lastStatus = this.#subshell(command, {
+      ...this.#context,
+      output,
+      isOutputCertain: true,
+      isOutputUsed: true,
+      isBackground: false,
+      isTested: true,
+    })
     return output.text.replace(UNKNOWN_OR_DEFAULT, '$1')
   }
 
   glob(pattern: string): string[] {
     const found = this.#system.files.glob(posix.resolve(this.scope.folder, pattern))
-    return found.map((path) => (pattern.startsWith('/') ? path : posix.relative(this.scope.folder, path)) + (pattern.endsWith('/') ? '/' : ''))
+    return found.map(
+      (path) =>
+        (pattern.startsWith('/') ? path : posix.relative(this.scope.folder, path)) + (pattern.endsWith('/') ? '/' : ''),
+    )
   }
 
   #guarded(name: string, read: () => Status): Status {
@@ -93,7 +124,11 @@ export class ScriptReader implements Expanding {
     try {
       this.#lastStatus = this.#dispatch(command, this.#context)
       this.scope.variables.set('?', [this.#lastStatus === undefined ? unknown('status') : this.#lastStatus ? '0' : '1'])
-      const isFatal = this.#lastStatus === false && this.scope.exitsOnError && !context.isTested && /^(simple|pipe|subshell)$/.test(command.kind)
+      const isFatal =
+        this.#lastStatus === false &&
+        this.scope.exitsOnError &&
+        !context.isTested &&
+        /^(simple|pipe|subshell)$/.test(command.kind)
       if (isFatal && this.#system.hasSureFailure) this.#jump ??= 'exit'
       return this.#lastStatus
     } finally {
@@ -108,21 +143,37 @@ export class ScriptReader implements Expanding {
 
   #dispatch(command: Command, context: Context): Status {
     switch (command.kind) {
-      case 'simple': return this.#simple(command, context)
-      case 'list': return this.#list(command.commands, context)
-      case 'pipe': return this.#pipe(command.commands, context)
-      case 'and': case 'or': return this.#andOr(command, context)
-      case 'not': return not(this.#tested(command.body, context))
-      case 'subshell': return this.#subshell(command.body, context)
-      case 'background': return this.#subshell(command.body, { ...context, isBackground: true }) ?? true
-      case 'redirected': return this.#redirected(command.body, command.redirects, context)
-      case 'if': return this.#branch(this.#tested(command.condition, context), command.body, command.otherwise, context)
-      case 'while': return this.#until('break', () => this.#while(command, context))
-      case 'for': return this.#until('break', () => this.#for(command, context))
-      case 'case': return this.#case(command, context)
-      case 'function': return this.scope.functions.set(command.name, command.body).size > 0
-      case 'test': return this.#test(command)
-      case 'arithmetic': return isNotZero(numberOf(textOfWord(command.expression, this), this.scope))
+      case 'simple':
+        return this.#simple(command, context)
+      case 'list':
+        return this.#list(command.commands, context)
+      case 'pipe':
+        return this.#pipe(command.commands, context)
+      case 'and':
+      case 'or':
+        return this.#andOr(command, context)
+      case 'not':
+        return not(this.#tested(command.body, context))
+      case 'subshell':
+        return this.#subshell(command.body, context)
+      case 'background':
+        return this.#subshell(command.body, { ...context, isBackground: true }) ?? true
+      case 'redirected':
+        return this.#redirected(command.body, command.redirects, context)
+      case 'if':
+        return this.#branch(this.#tested(command.condition, context), command.body, command.otherwise, context)
+      case 'while':
+        return this.#until('break', () => this.#while(command, context))
+      case 'for':
+        return this.#until('break', () => this.#for(command, context))
+      case 'case':
+        return this.#case(command, context)
+      case 'function':
+        return this.scope.functions.set(command.name, command.body).size > 0
+      case 'test':
+        return this.#test(command)
+      case 'arithmetic':
+        return isNotZero(numberOf(textOfWord(command.expression, this), this.scope))
     }
   }
 
@@ -130,7 +181,13 @@ export class ScriptReader implements Expanding {
     let status: Status = true
     for (const [at, command] of commands.entries()) {
       if (this.#jump !== undefined) break
-      if (status === false && this.scope.exitsOnError && !this.#system.hasSureFailure && /^(simple|redirected|pipe)$/.test(commands[at - 1]!.kind)) this.#mayStop()
+      if (
+        status === false &&
+        this.scope.exitsOnError &&
+        !this.#system.hasSureFailure &&
+        /^(simple|redirected|pipe)$/.test(commands[at - 1]!.kind)
+      )
+        this.#mayStop()
       status = this.#run(command, context)
     }
     return status
@@ -160,7 +217,17 @@ export class ScriptReader implements Expanding {
     let earlier: Status = true
     for (const command of commands.slice(0, -1)) {
       const output = { text: '' }
-      earlier = both(earlier, this.#subshell(command, { ...context, input, output, isOutputCertain: true, isOutputUsed: true, isTested: true }))
+      earlier = both(
+        earlier,
+        this.#subshell(command, {
+          ...context,
+          input,
+          output,
+          isOutputCertain: true,
+          isOutputUsed: true,
+          isTested: true,
+        }),
+      )
       input = output
     }
     return both(!this.scope.hasPipefail || earlier, this.#subshell(commands.at(-1)!, { ...context, input }))
@@ -171,7 +238,8 @@ export class ScriptReader implements Expanding {
     const goesOn = kind === 'and' ? first : not(first)
     if (this.#jump !== undefined || goesOn === false) return first
     // `a && b` is mostly a sequence of steps, of which each is meant to succeed.
-    if (goesOn === true || (kind === 'and' && !isQuestion(left, this.scope) && !isReaction(right))) return (kind === 'and' ? both : either)(first, this.#run(right, context))
+    if (goesOn === true || (kind === 'and' && !isQuestion(left, this.scope) && !isReaction(right)))
+      return (kind === 'and' ? both : either)(first, this.#run(right, context))
     return (kind === 'and' ? both : either)(first, this.#oneOf([right, undefined], context)[0])
   }
 
@@ -194,7 +262,8 @@ export class ScriptReader implements Expanding {
       return { status, scope: reader.scope, jump: reader.#jump }
     })
     // One that ends the script is the last choice, because nothing more would be read.
-    const { jump } = results.find((each) => each.jump === undefined) ?? results.find((each) => each.jump !== 'exit') ?? results[0]!
+    const { jump } =
+      results.find((each) => each.jump === undefined) ?? results.find((each) => each.jump !== 'exit') ?? results[0]!
     for (const each of results) if (each.jump !== jump) this.#setAside(each.jump!, each.scope)
     start.join(results.filter((each) => each.jump === jump).map(({ scope }) => scope))
     this.#jump = jump
@@ -228,7 +297,12 @@ export class ScriptReader implements Expanding {
 
   /** Any number of rounds. What the first one changes, such as a count of tries, is unknown in the second. */
   #someRounds(body: Command, step: Command, context: Context): void {
-    const round: Command = { kind: 'for', name: '_', words: [literal('')], body: { kind: 'list', commands: [body, step] } }
+    const round: Command = {
+      kind: 'for',
+      name: '_',
+      words: [literal('')],
+      body: { kind: 'list', commands: [body, step] },
+    }
     const known = (): string => JSON.stringify(this.#knownVariables('_'))
     const before = known()
     this.#oneOf([round, undefined], context)
@@ -236,12 +310,19 @@ export class ScriptReader implements Expanding {
   }
 
   #knownVariables(loopVariable: string): [string, readonly string[]][] {
-    return [...this.scope.variables].filter(([name, list]) => name !== loopVariable && name !== '?' && !(list.length === 1 && /^⟦[^⟧]*⟧$/.test(list[0]!)))
+    return [...this.scope.variables].filter(
+      ([name, list]) => name !== loopVariable && name !== '?' && !(list.length === 1 && /^⟦[^⟧]*⟧$/.test(list[0]!)),
+    )
   }
 
   /** What a round of a loop may have changed, apart from its own variable and what is unknown anyway. */
   #state(loopVariable: string, stream: Stream | undefined): string {
-    const state = JSON.stringify([this.#system.progress.found, stream?.text.length, this.scope.args, this.#knownVariables(loopVariable)])
+    const state = JSON.stringify([
+      this.#system.progress.found,
+      stream?.text.length,
+      this.scope.args,
+      this.#knownVariables(loopVariable),
+    ])
     this.#system.spend(state.length / 2000)
     return state
   }
@@ -280,11 +361,16 @@ export class ScriptReader implements Expanding {
     // A list that is not known may be empty.
     const start = values.every(isUnknown) ? this.scope.copy() : undefined
     let status: Status = true
-    for (let [at, idleRounds, before] = [0, 0, '']; at < values.length && idleRounds < MOST_IDLE_ROUNDS && this.#jump === undefined; at++) {
+    for (
+      let [at, idleRounds, before] = [0, 0, ''];
+      at < values.length && idleRounds < MOST_IDLE_ROUNDS && this.#jump === undefined;
+      at++
+    ) {
       const { asked } = this.#system.progress
       this.scope.set(name, values[at]!)
       status = this.#round(body, context)
-      const after = this.#system.isExport && this.#system.progress.asked > asked ? this.#state(name, context.output) : ''
+      const after =
+        this.#system.isExport && this.#system.progress.asked > asked ? this.#state(name, context.output) : ''
       ;[idleRounds, before] = [after !== '' && after === before ? idleRounds + 1 : 0, after]
     }
     if (start !== undefined && (this.#jump === 'exit' || this.#jump === 'return')) {
@@ -297,7 +383,9 @@ export class ScriptReader implements Expanding {
   #case({ word, branches }: Of<'case'>, context: Context): Status {
     const text = textOfWord(word, this)
     if (isUnknown(text)) return void this.#oneOf([...branches.map(({ body }) => body), undefined], context)
-    const branch = branches.find(({ patterns }) => patterns.some((pattern) => globPattern(patternOfWord(pattern, this)).test(text)))
+    const branch = branches.find(({ patterns }) =>
+      patterns.some((pattern) => globPattern(patternOfWord(pattern, this)).test(text)),
+    )
     return branch === undefined || this.#run(branch.body, context)
   }
 
@@ -307,19 +395,32 @@ export class ScriptReader implements Expanding {
     let written: { readonly path: string; readonly isAppend: boolean; readonly output: Stream } | undefined
     for (const { operator, target } of redirects) {
       const text = withHome(textOfWord(target, this))
-      if (/^0?<+$/.test(operator)) input = { text: operator === '<<' ? text : operator === '<<<' ? `${text}\n` : inputOf(place, [text]) }
+      if (/^0?<+$/.test(operator))
+        input = { text: operator === '<<' ? text : operator === '<<<' ? `${text}\n` : inputOf(place, [text]) }
       else if (/^\d<<$/.test(operator)) place.files.own.put(`/dev/fd/${operator[0]}`, { text })
-      else if (/^[1&]?>/.test(operator)) written = { path: operator.endsWith('&') ? '/dev/stderr' : posix.resolve(this.scope.folder, text), isAppend: operator.endsWith('>>'), output: { text: '' } }
+      else if (/^[1&]?>/.test(operator))
+        written = {
+          path: operator.endsWith('&') ? '/dev/stderr' : posix.resolve(this.scope.folder, text),
+          isAppend: operator.endsWith('>>'),
+          output: { text: '' },
+        }
     }
     if (written === undefined) return this.#run(body, { ...context, input })
-    const status = this.#run(body, { ...context, input, output: written.output, isOutputCertain: true, isOutputUsed: true })
+    const status = this.#run(body, {
+      ...context,
+      input,
+      output: written.output,
+      isOutputCertain: true,
+      isOutputUsed: true,
+    })
     writeTo(place, written.path, written.output.text, written.isAppend)
     return status
   }
 
   #assign({ name, index, isAppend, isArray, values }: Assignment): void {
     const old = this.scope.variables.get(name) ?? []
-    if (isArray) return this.scope.set(name, [...(isAppend ? old : []), ...fieldsOfWords(values, this)].slice(0, MOST_WORDS))
+    if (isArray)
+      return this.scope.set(name, [...(isAppend ? old : []), ...fieldsOfWords(values, this)].slice(0, MOST_WORDS))
     const value = textOfWord(values[0]!, this)
     const at = index === undefined ? 0 : numberOf(textOfWord(index, this), this.scope)
     if (index === undefined) this.scope.set(name, (isAppend ? (old[0] ?? '') : '') + value)
@@ -343,7 +444,8 @@ export class ScriptReader implements Expanding {
   }
 
   #call(words: readonly string[], context: Context): Status {
-    if (this.#depth >= MOST_DEPTH || words.length > 2 * MOST_WORDS) throw new NotFollowed('commands that are nested too deeply')
+    if (this.#depth >= MOST_DEPTH || words.length > 2 * MOST_WORDS)
+      throw new NotFollowed('commands that are nested too deeply')
     const [program = '', ...args] = words
     const name = posix.basename(program)
     const body = this.scope.functions.get(program)
@@ -352,7 +454,8 @@ export class ScriptReader implements Expanding {
     if (program === 'eval') return this.#run(parseScript(args.join(' ')), context)
     if (program === 'exec') return args.length === 0 || this.#leave('exit', undefined, this.#call(args, context))
     if (program === 'source' || program === '.') return this.#source(args[0] ?? '', context)
-    if (program === 'which' || program === 'type' || (program === 'command' && args[0] === '-v')) return this.#which(args.at(-1) ?? '', context)
+    if (program === 'which' || program === 'type' || (program === 'command' && args[0] === '-v'))
+      return this.#which(args.at(-1) ?? '', context)
     if (name === 'xargs') return this.#xargs(args, context)
     if (name === 'timeout' && args.some((arg) => /-(server|sentinel)$/.test(arg))) this.#mayStop()
     if (name === 'bash') this.#system.usesBash()
@@ -360,7 +463,11 @@ export class ScriptReader implements Expanding {
     if (SHELL.test(name)) return this.#shell(args, context)
     const call = this.#callOf(program, args, context)
     const path = this.scriptAt(program)
-    const known = BUILTINS.get(program) ?? TEXT_TOOLS.get(name) ?? FILE_TOOLS.get(name) ?? (path !== undefined && !name.endsWith('.rb') ? undefined : this.#system.program(name))
+    const known =
+      BUILTINS.get(program) ??
+      TEXT_TOOLS.get(name) ??
+      FILE_TOOLS.get(name) ??
+      (path !== undefined && !name.endsWith('.rb') ? undefined : this.#system.program(name))
     if (known !== undefined) return known(call)
     const isScript = path !== undefined && !/^#!(?!.*\b(ba|a|da|z)?sh\b)/.test(this.#system.files.textOf(path))
     if (isScript && /^#!.*bash/.test(this.#system.files.textOf(path))) this.#system.usesBash()
@@ -369,7 +476,10 @@ export class ScriptReader implements Expanding {
 
   /** A program that the review knows is taken to be there. An image's entrypoint is there only in that image. */
   #which(name: string, context: Context): Status {
-    const isKnown = [WRAPPERS, TEXT_TOOLS, FILE_TOOLS].some((tools) => tools.has(name)) || this.#system.program(name) !== undefined || this.scriptAt(name) !== undefined
+    const isKnown =
+      [WRAPPERS, TEXT_TOOLS, FILE_TOOLS].some((tools) => tools.has(name)) ||
+      this.#system.program(name) !== undefined ||
+      this.scriptAt(name) !== undefined
     if (!isKnown && name === 'docker-entrypoint.sh') return false
     return print(context, `${name}\n`) && (isKnown || undefined)
   }
@@ -417,7 +527,10 @@ export class ScriptReader implements Expanding {
       if (word === '-u' || word === '-s') rest.shift()
       if (!word.startsWith('-')) BUILTINS.get('export')!({ ...this.#callOf('export', [word], context), scope })
     }
-    return rest.length <= operandCount || new ScriptReader(this.#system, scope, this.#depth + 1).#call(rest.slice(operandCount), context)
+    return (
+      rest.length <= operandCount ||
+      new ScriptReader(this.#system, scope, this.#depth + 1).#call(rest.slice(operandCount), context)
+    )
   }
 
   #xargs(args: readonly string[], context: Context): Status {
@@ -430,19 +543,30 @@ export class ScriptReader implements Expanding {
     const at = args.findIndex((arg, index) => !arg.startsWith('-') && !/^-[a-z]*o$/.test(args[index - 1] ?? ''))
     if (at === -1 && context.input === undefined) return void this.#system.keepsRunning()
     if (at === -1) return this.#process(context.input!.text, 'sh', [], { ...context, input: undefined })
-    if (args.slice(0, at).some((arg) => /^-[a-z]*c[a-z]*$/.test(arg))) return this.#process(args[at]!, args[at + 1] ?? 'sh', args.slice(at + 2), context)
-    return this.#script(this.scriptAt(`./${args[at]}`.replace(/^\.\/\//, '/')) ?? this.scriptAt(args[at]!) ?? args[at]!, args.slice(at + 1), context)
+    if (args.slice(0, at).some((arg) => /^-[a-z]*c[a-z]*$/.test(arg)))
+      return this.#process(args[at]!, args[at + 1] ?? 'sh', args.slice(at + 2), context)
+    return this.#script(
+      this.scriptAt(`./${args[at]}`.replace(/^\.\/\//, '/')) ?? this.scriptAt(args[at]!) ?? args[at]!,
+      args.slice(at + 1),
+      context,
+    )
   }
 
   scriptAt(program: string): string | undefined {
-    const folders = program.includes('/') ? [this.scope.folder] : ['/usr/local/bin', '/usr/local/sbin', '/usr/bin', '/bin', ...this.scope.get('PATH').split(':')]
-    return folders.map((folder) => posix.resolve('/', folder, program)).find((path) => this.#system.files.has(path) === true)
+    const folders = program.includes('/')
+      ? [this.scope.folder]
+      : ['/usr/local/bin', '/usr/local/sbin', '/usr/bin', '/bin', ...this.scope.get('PATH').split(':')]
+    return folders
+      .map((folder) => posix.resolve('/', folder, program))
+      .find((path) => this.#system.files.has(path) === true)
   }
 
   #script(path: string, args: readonly string[], context: Context): Status {
     const file = this.#system.files.read(posix.resolve(this.scope.folder, path))
-    if (file === undefined) return this.#system.otherProgram(this.#callOf(path.includes('/') ? path : `./${path}`, args, context))
-    if (/\r/.test(file.text.slice(0, file.text.indexOf('\n') + 1 || undefined))) this.#system.mistake('crlf-script', file.origin ?? path)
+    if (file === undefined)
+      return this.#system.otherProgram(this.#callOf(path.includes('/') ? path : `./${path}`, args, context))
+    if (/\r/.test(file.text.slice(0, file.text.indexOf('\n') + 1 || undefined)))
+      this.#system.mistake('crlf-script', file.origin ?? path)
     if (this.#system.isExport && RUN_TIME_GUARDS.has(posix.basename(path))) return true
     return this.#guarded(file.origin ?? path, () => this.#process(file.text, path, args, context))
   }
@@ -451,7 +575,10 @@ export class ScriptReader implements Expanding {
     const scope = new Scope(this.scope.environment, this.scope.folder, this.scope.isOpen)
     scope.scriptPath = scriptPath
     scope.args = args.length === 1 && args[0] === unknown('arguments') ? undefined : args
-    return new ScriptReader(this.#system, scope, this.#depth).#runToEnd(parseScript(text), { ...context, isTested: false })
+    return new ScriptReader(this.#system, scope, this.#depth).#runToEnd(parseScript(text), {
+      ...context,
+      isTested: false,
+    })
   }
 }
 
@@ -469,16 +596,22 @@ function isReaction(command: Command): boolean {
   if (command.kind === 'list') return command.commands.some(isReaction)
   if (command.kind !== 'simple') return false
   const first = command.words[0]?.[0]
-  if (first === undefined) return command.assignments.every(({ values }) => values.flat().every(({ kind }) => kind === 'text'))
+  if (first === undefined)
+    return command.assignments.every(({ values }) => values.flat().every(({ kind }) => kind === 'text'))
   return first.kind === 'text' && JUMP.test(first.text)
 }
 
 /** Whether the command asks something, so that what follows `&&` is meant to depend on the answer. */
 function isQuestion(command: Command, scope: Scope): boolean {
-  if (command.kind === 'and' || command.kind === 'or') return isQuestion(command.left, scope) || isQuestion(command.right, scope)
+  if (command.kind === 'and' || command.kind === 'or')
+    return isQuestion(command.left, scope) || isQuestion(command.right, scope)
   if (command.kind === 'pipe') return isQuestion(command.commands.at(-1)!, scope)
   if (command.kind === 'redirected') return isQuestion(command.body, scope)
   if (command.kind !== 'simple') return ['test', 'not', 'arithmetic'].includes(command.kind)
   const first = command.words[0]?.[0]
-  return first?.kind === 'text' && (/^(\[|test|grep|command|which|type|kill|nc|ping|(redis|valkey)-cli)$/.test(first.text) || scope.functions.has(first.text))
+  return (
+    first?.kind === 'text' &&
+    (/^(\[|test|grep|command|which|type|kill|nc|ping|(redis|valkey)-cli)$/.test(first.text) ||
+      scope.functions.has(first.text))
+  )
 }

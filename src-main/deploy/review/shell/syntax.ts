@@ -49,7 +49,11 @@ export type Command =
   | { readonly kind: 'if'; readonly condition: Command; readonly body: Command; readonly otherwise: Command }
   | { readonly kind: 'while'; readonly condition: Command; readonly body: Command; readonly step: Command }
   | { readonly kind: 'for'; readonly name: string; readonly words: readonly Word[]; readonly body: Command }
-  | { readonly kind: 'case'; readonly word: Word; readonly branches: readonly { readonly patterns: readonly Word[]; readonly body: Command }[] }
+  | {
+      readonly kind: 'case'
+      readonly word: Word
+      readonly branches: readonly { readonly patterns: readonly Word[]; readonly body: Command }[]
+    }
   | { readonly kind: 'function'; readonly name: string; readonly body: Command }
   | { readonly kind: 'test'; readonly words: readonly Word[] }
   | { readonly kind: 'arithmetic'; readonly expression: Word }

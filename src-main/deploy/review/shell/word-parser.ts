@@ -68,7 +68,8 @@ export abstract class WordParser {
     while (this.at < this.text.length && !end.test(this.text[this.at]!)) {
       for (const part of this.nested(() => this.part(end, isQuoted))) {
         const last = parts.at(-1)
-        if (part.kind === 'text' && last?.kind === 'text' && last.isQuoted === part.isQuoted) parts[parts.length - 1] = { ...last, text: last.text + part.text }
+        if (part.kind === 'text' && last?.kind === 'text' && last.isQuoted === part.isQuoted)
+          parts[parts.length - 1] = { ...last, text: last.text + part.text }
         else parts.push(part)
       }
     }
@@ -91,9 +92,16 @@ export abstract class WordParser {
   }
 
   private substitution(isQuoted: boolean): Part | undefined {
-    if (this.take(/`/y)) return { kind: 'output', command: this.inner(this.expect(/((?:[^`\\]|\\[^])*)`/y)[1]!.replace(/\\([$`\\])/g, '$1')).list(), isQuoted }
-    if (this.take(/\$\(\(/y)) return { kind: 'arithmetic', expression: this.inner(this.arithmeticText()).document(), isQuoted }
-    if (this.take(/\$\[/y)) return { kind: 'arithmetic', expression: this.inner(this.expect(/([^\]]*)\]/y)[1]!).document(), isQuoted }
+    if (this.take(/`/y))
+      return {
+        kind: 'output',
+        command: this.inner(this.expect(/((?:[^`\\]|\\[^])*)`/y)[1]!.replace(/\\([$`\\])/g, '$1')).list(),
+        isQuoted,
+      }
+    if (this.take(/\$\(\(/y))
+      return { kind: 'arithmetic', expression: this.inner(this.arithmeticText()).document(), isQuoted }
+    if (this.take(/\$\[/y))
+      return { kind: 'arithmetic', expression: this.inner(this.expect(/([^\]]*)\]/y)[1]!).document(), isQuoted }
     if (this.take(/\$\(/y)) {
       const command = this.list()
       this.expect(/\)/y)
@@ -101,7 +109,9 @@ export abstract class WordParser {
     }
     if (this.take(/\$\{/y)) return this.braced(isQuoted)
     const name = this.take(/\$([A-Za-z_]\w*|[\d@*#?$!-])/y)?.[1]
-    return name === undefined ? undefined : { kind: 'variable', name, prefix: '', index: undefined, operator: '', operand: [], isQuoted }
+    return name === undefined
+      ? undefined
+      : { kind: 'variable', name, prefix: '', index: undefined, operator: '', operand: [], isQuoted }
   }
 
   private braced(isQuoted: boolean): VariablePart {

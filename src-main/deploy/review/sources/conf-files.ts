@@ -9,16 +9,28 @@ import { topContext } from '../shell/script-reader.ts'
 import { hostMachine } from './host-scripts.ts'
 import type { Docker } from './services.ts'
 
-const OF_A_SERVER = /^[ \t]*(port[ \t\u00a0\u3000]+[^ =]|(tls-port|cluster-[a-z-]+|replicaof|slaveof|sentinel|requirepass|appendonly|maxmemory|daemonize|protected-mode)[ \t\u00a0\u3000]+[^ =]|include[ \t]+[^;\n]*$)/im
+const OF_A_SERVER =
+  /^[ \t]*(port[ \t\u00a0\u3000]+[^ =]|(tls-port|cluster-[a-z-]+|replicaof|slaveof|sentinel|requirepass|appendonly|maxmemory|daemonize|protected-mode)[ \t\u00a0\u3000]+[^ =]|include[ \t]+[^;\n]*$)/im
 const IS_STATE = /^[0-9a-f]{40} /im
 
 /** Whether the file has settings of a server, and is not a node's own state. */
 export function isServerConf({ path, text }: DeployFile): boolean {
-  return /\.(conf(ig)?|cfg|cnf)(\.(?!bak|old|orig)\w+)?$|\.(tmpl|template|tpl)$/i.test(path) && OF_A_SERVER.test(text) && !IS_STATE.test(text) && !/^[ \t]*(\[\w+\]|(server|http|frontend|global)\b[ \t{]*)\r?$/m.test(text)
+  return (
+    /\.(conf(ig)?|cfg|cnf)(\.(?!bak|old|orig)\w+)?$|\.(tmpl|template|tpl)$/i.test(path) &&
+    OF_A_SERVER.test(text) &&
+    !IS_STATE.test(text) &&
+    !/^[ \t]*(\[\w+\]|(server|http|frontend|global)\b[ \t{]*)\r?$/m.test(text)
+  )
 }
 
 export function isTemplate({ path, text }: DeployFile): boolean {
-  return !/\.(conf(ig)?|cfg|cnf)$/i.test(path) || /templ|tmpl|example|sample|default/i.test(posix.basename(path)) || /^[ \t]*(?!requirepass|masterauth|proc-title|user|notify)[a-z][^#\n]*(\$\{?[A-Za-z_]|\{\{|<[A-Za-z_-]+>)|^port +[A-Z_%@{]/m.test(text)
+  return (
+    !/\.(conf(ig)?|cfg|cnf)$/i.test(path) ||
+    /templ|tmpl|example|sample|default/i.test(posix.basename(path)) ||
+    /^[ \t]*(?!requirepass|masterauth|proc-title|user|notify)[a-z][^#\n]*(\$\{?[A-Za-z_]|\{\{|<[A-Za-z_-]+>)|^port +[A-Z_%@{]/m.test(
+      text,
+    )
+  )
 }
 
 /** A file that is all there is may belong to any program. It is a server's if its name says so, or if half of its lines are settings. */
@@ -30,7 +42,10 @@ function isMeantForServer(file: DeployFile): boolean {
 
 function isSetting(line: string): boolean {
   const [name = '', ...words] = line.match(/[^ \t\r]+/g) ?? []
-  return OF_A_SERVER.test(line) || refusalOf(asciiLower(name), words, { version: undefined, hasModules: false, answers: new Map() }) === undefined
+  return (
+    OF_A_SERVER.test(line) ||
+    refusalOf(asciiLower(name), words, { version: undefined, hasModules: false, answers: new Map() }) === undefined
+  )
 }
 
 /**
@@ -38,8 +53,15 @@ function isSetting(line: string): boolean {
  * but it is usually the file's folder or one place for all.
  */
 export function followConfFiles(docker: Docker, files: readonly DeployFile[]): void {
-  const included = new Set(files.flatMap(({ text }) => [...text.matchAll(/^[ \t]*include[ \t]+["']?([^"'\r\n]*)/gim)].map(([, path]) => posix.basename(path!).replace(/[ \t]+$/, ''))))
-  const isIncluded = ({ path, text }: DeployFile): boolean => included.has(posix.basename(path)) && !/^[ \t]*include/im.test(text)
+  const included = new Set(
+    files.flatMap(({ text }) =>
+      [...text.matchAll(/^[ \t]*include[ \t]+["']?([^"'\r\n]*)/gim)].map(([, path]) =>
+        posix.basename(path!).replace(/[ \t]+$/, ''),
+      ),
+    ),
+  )
+  const isIncluded = ({ path, text }: DeployFile): boolean =>
+    included.has(posix.basename(path)) && !/^[ \t]*include/im.test(text)
   for (const file of files.filter(isMeantForServer).toSorted((a, b) => Number(isIncluded(a)) - Number(isIncluded(b)))) {
     if (docker.deployment.used.has(file.path)) continue
     const path = openedPath(file.path)
@@ -48,7 +70,18 @@ export function followConfFiles(docker: Docker, files: readonly DeployFile[]): v
     // Something that was not understood starts it, from any folder, and may give it more settings.
     const isStartedUnseen = docker.deployment.findings.has('no-server-found', 'unread-script', 'unknown-command')
     if (isStartedUnseen) machine.files.doubt('/')
-    startServer(machine, { ...topContext(machine), program, args: [path], scope: new Scope(new Map(), posix.dirname(path), true), files: machine.files, depth: 0 }, false)
+    startServer(
+      machine,
+      {
+        ...topContext(machine),
+        program,
+        args: [path],
+        scope: new Scope(new Map(), posix.dirname(path), true),
+        files: machine.files,
+        depth: 0,
+      },
+      false,
+    )
     if (isStartedUnseen) for (const server of machine.servers) Object.assign(server, { isWhole: false })
     machine.report()
   }

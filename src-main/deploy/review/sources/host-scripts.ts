@@ -26,7 +26,12 @@ function commandsOf({ text }: DeployFile): string {
 }
 
 export function startsServers(file: DeployFile): boolean {
-  return STARTS_SERVER.test(commandsOf(file).replace(/^.*\b(which|command -v|pgrep|pkill|killall|grep|install|cp|ln|systemctl|service) .*$/gm, ''))
+  return STARTS_SERVER.test(
+    commandsOf(file).replace(
+      /^.*\b(which|command -v|pgrep|pkill|killall|grep|install|cp|ln|systemctl|service) .*$/gm,
+      '',
+    ),
+  )
 }
 
 export function makesCluster(file: DeployFile): boolean {
@@ -34,7 +39,11 @@ export function makesCluster(file: DeployFile): boolean {
 }
 
 function calls(caller: DeployFile, { path }: DeployFile): boolean {
-  return caller.path !== path && caller.text.includes(posix.basename(path)) && commandsOf(caller).includes(posix.basename(path))
+  return (
+    caller.path !== path &&
+    caller.text.includes(posix.basename(path)) &&
+    commandsOf(caller).includes(posix.basename(path))
+  )
 }
 
 /** These scripts, and those that run them or read them in. */
@@ -42,30 +51,62 @@ export function withCallers(scripts: readonly DeployFile[], called: readonly Dep
   return scripts.filter((script) => called.some((each) => each === script || calls(script, each)))
 }
 
-export function hostMachine(docker: Docker, name: string, folder: string, environment: ReadonlyMap<string, string> = new Map()): Machine {
+export function hostMachine(
+  docker: Docker,
+  name: string,
+  folder: string,
+  environment: ReadonlyMap<string, string> = new Map(),
+): Machine {
   const { deployment } = docker
   deployment.opened.near = posix.dirname(openedPath(name))
   return new Machine({
-    name, deployment, folder, environment, place: deployment.host, files: new FileTree(deployment.opened), image: undefined, hostname: unknown('hostname'), hasOtherVariables: true, isInteractive: true, programs: hostPrograms(docker),
+    name,
+    deployment,
+    folder,
+    environment,
+    place: deployment.host,
+    files: new FileTree(deployment.opened),
+    image: undefined,
+    hostname: unknown('hostname'),
+    hasOtherVariables: true,
+    isInteractive: true,
+    programs: hostPrograms(docker),
   })
 }
 
 /** The ports of the machine that a recipe takes by itself, and whether it starts more than a lone server. */
-function trialOf({ deployment }: Docker, { path }: DeployFile, recipe: Recipe): Recipe & { readonly ports: number[]; readonly isGroup: boolean } {
+function trialOf(
+  { deployment }: Docker,
+  { path }: DeployFile,
+  recipe: Recipe,
+): Recipe & { readonly ports: number[]; readonly isGroup: boolean } {
   const scratch = deployment.scratch(deployment.opened.copy())
   hostMachine(new Docker(scratch), path, posix.dirname(openedPath(path))).follow(['sh', '-c', recipe.script])
-  const ports = [...scratch.places.flatMap(({ published }) => published.map(({ hostPort }) => hostPort)), ...scratch.servers.filter(({ place }) => place.kind === 'host').flatMap(listeningPorts)]
-  return { ...recipe, ports: ports.filter((port) => port > 0), isGroup: scratch.servers.length > 1 || scratch.servers.some(isClustered) }
+  const ports = [
+    ...scratch.places.flatMap(({ published }) => published.map(({ hostPort }) => hostPort)),
+    ...scratch.servers.filter(({ place }) => place.kind === 'host').flatMap(listeningPorts),
+  ]
+  return {
+    ...recipe,
+    ports: ports.filter((port) => port > 0),
+    isGroup: scratch.servers.length > 1 || scratch.servers.some(isClustered),
+  }
 }
 
 /** The recipes that start, create or write something. Targets that need the same port, and that no target makes together, are different ways to start. */
 function scriptsOfMakefile(docker: Docker, file: DeployFile, { findings }: Machine): string[] {
-  const recipes = recipesOf(file.text).filter(({ script }) => STARTS_SERVER.test(script) || MAKES_CLUSTER.test(script) || />.*\.conf/.test(script))
-  for (const { target, unread } of recipes) if (unread !== undefined) findings.add('unread-part', [`${file.path}: ${target}`], unread)
+  const recipes = recipesOf(file.text).filter(
+    ({ script }) => STARTS_SERVER.test(script) || MAKES_CLUSTER.test(script) || />.*\.conf/.test(script),
+  )
+  for (const { target, unread } of recipes)
+    if (unread !== undefined) findings.add('unread-part', [`${file.path}: ${target}`], unread)
   const trials = recipes.filter(({ unread }) => unread === undefined).map((recipe) => trialOf(docker, file, recipe))
   const chosen: typeof trials = []
   for (const trial of trials.toSorted((a, b) => Number(b.isGroup) - Number(a.isGroup))) {
-    const isOtherWay = chosen.some(({ ports, madeBy }) => ports.some((port) => trial.ports.includes(port)) && ![...madeBy].some((target) => trial.madeBy.has(target)))
+    const isOtherWay = chosen.some(
+      ({ ports, madeBy }) =>
+        ports.some((port) => trial.ports.includes(port)) && ![...madeBy].some((target) => trial.madeBy.has(target)),
+    )
     if (isOtherWay) findings.add('unread-part', [file.path], `make ${trial.target}`)
     else chosen.push(trial)
   }
@@ -81,7 +122,11 @@ function follow(docker: Docker, file: DeployFile): Machine {
   const path = openedPath(file.path)
   const machine = hostMachine(docker, file.path, posix.dirname(path))
   const hadOthers = docker.deployment.host.hasOthers
-  const parts = MAKEFILE.test(path) ? scriptsOfMakefile(docker, file, machine) : PROCFILE.test(path) ? processesOf(file.text) : undefined
+  const parts = MAKEFILE.test(path)
+    ? scriptsOfMakefile(docker, file, machine)
+    : PROCFILE.test(path)
+      ? processesOf(file.text)
+      : undefined
   for (const words of parts?.map((part) => ['sh', '-c', part]) ?? [['sh', path, unknown('arguments')]]) {
     machine.isBlocked = false
     machine.follow(words)
@@ -95,10 +140,16 @@ export function addMadeFiles(deployment: Deployment, scripts: readonly DeployFil
   for (const script of scripts.filter(({ text }) => /\.conf|\.acl/.test(text) && />|\b(cp|sed|tee) /.test(text))) {
     const scratch = deployment.scratch(deployment.opened.copy())
     const machine = follow(new Docker(scratch), script)
-    const made = [...scratch.opened.files].filter(([path]) => /\.(conf|acl)$/.test(path) && isWithin(path, OPENED) && !deployment.opened.files.has(path))
+    const made = [...scratch.opened.files].filter(
+      ([path]) => /\.(conf|acl)$/.test(path) && isWithin(path, OPENED) && !deployment.opened.files.has(path),
+    )
     // A script that starts the servers itself makes its files when it is followed.
-    if (scratch.servers.length === 0) for (const [path, { text }] of made) deployment.opened.put(path, { text, origin: shownPath(path), madeBy: script.path })
-    const templates = machine.files.reads.map(({ file }) => ({ path: file.origin ?? '', text: file.text })).filter((file) => !isScript(file) && deployment.opened.files.has(openedPath(file.path)))
+    if (scratch.servers.length === 0)
+      for (const [path, { text }] of made)
+        deployment.opened.put(path, { text, origin: shownPath(path), madeBy: script.path })
+    const templates = machine.files.reads
+      .map(({ file }) => ({ path: file.origin ?? '', text: file.text }))
+      .filter((file) => !isScript(file) && deployment.opened.files.has(openedPath(file.path)))
     if (made.length > 0) for (const { path } of templates) deployment.used.add(path)
   }
 }
@@ -108,7 +159,9 @@ export function followScripts(docker: Docker, scripts: readonly DeployFile[]): v
   const { deployment } = docker
   const called = new Set(scripts.filter((script) => scripts.some((other) => calls(other, script))))
   const isCalled = (script: DeployFile): number => Number(called.has(script))
-  for (const script of scripts.toSorted((a, b) => isCalled(a) - isCalled(b) || Number(startsServers(b)) - Number(startsServers(a)))) {
+  for (const script of scripts.toSorted(
+    (a, b) => isCalled(a) - isCalled(b) || Number(startsServers(b)) - Number(startsServers(a)),
+  )) {
     if (deployment.used.has(script.path)) continue
     const machine = follow(docker, script)
     if (!machine.isInvolved && !startsServers(script) && !makesCluster(script)) continue
@@ -120,29 +173,58 @@ export function followScripts(docker: Docker, scripts: readonly DeployFile[]): v
 
 function instancesIn(files: readonly DeployFile[], prefix: string): Set<string> {
   const words = files.flatMap(({ text }) => text.split(/[^\w@.-]+/)).filter((word) => word.startsWith(prefix))
-  return new Set(words.map((word) => word.slice(prefix.length).replace(/\.service$/, '')).filter((instance) => /^\w/.test(instance)))
+  return new Set(
+    words.map((word) => word.slice(prefix.length).replace(/\.service$/, '')).filter((instance) => /^\w/.test(instance)),
+  )
 }
 
 /** Hooks and sandbox settings are not followed, and a server must tell systemd of its start in the way that the unit's type expects. */
 function checkUnit({ findings, servers, setup }: Machine, { text }: DeployFile, type: string): void {
-  for (const [, key] of text.matchAll(/^(\w+) *=/gm)) if (!UNIT_KEY.test(key!)) findings.add('run-time-step', [setup.name], key)
+  for (const [, key] of text.matchAll(/^(\w+) *=/gm))
+    if (!UNIT_KEY.test(key!)) findings.add('run-time-step', [setup.name], key)
   for (const server of servers.filter(({ isWhole }) => isWhole)) {
-    const types = /^(systemd|auto)$/.test(valueOf(server, 'supervised') ?? '') ? /^(notify|simple|exec)$/ : isOn(server, 'daemonize') ? /^forking$/ : /^(simple|exec)$/
+    const types = /^(systemd|auto)$/.test(valueOf(server, 'supervised') ?? '')
+      ? /^(notify|simple|exec)$/
+      : isOn(server, 'daemonize')
+        ? /^forking$/
+        : /^(simple|exec)$/
     if (!types.test(type)) findings.add('unread-part', [setup.name], `Type=${type}`)
   }
 }
 
 /** Follows the services of systemd. The instances of a template are those that any of the files names. */
 export function followUnits(docker: Docker, files: readonly DeployFile[]): void {
-  for (const unit of files.filter(({ path }) => path.endsWith('.service')).toSorted((a, b) => Number(startsServers(b)) - Number(startsServers(a)))) {
-    const values = (key: string): string[] => [...unit.text.replace(/\\\r?\n/g, ' ').matchAll(new RegExp(`^${key}=[-+!@]*(.*?)\\r?$`, 'gm'))].map(([, value]) => value!)
+  for (const unit of files
+    .filter(({ path }) => path.endsWith('.service'))
+    .toSorted((a, b) => Number(startsServers(b)) - Number(startsServers(a)))) {
+    const values = (key: string): string[] =>
+      [...unit.text.replace(/\\\r?\n/g, ' ').matchAll(new RegExp(`^${key}=[-+!@]*(.*?)\\r?$`, 'gm'))].map(
+        ([, value]) => value!,
+      )
     const prefix = /([^/]*@)\.service$/.exec(unit.path)?.[1]
     const beside = files.filter(({ path }) => posix.dirname(path) === posix.dirname(unit.path))
-    for (const instance of prefix === undefined ? [''] : ([beside, files].map((some) => instancesIn(some, prefix)).find(({ size }) => size > 0) ?? [])) {
-      const filled = (text: string): string => text.replace(/%[iI]/g, instance).replaceAll('%d', '/run/credentials').replaceAll('%S', '/var/lib').replaceAll('$$', '$')
-      const environment = new Map(values('Environment').flatMap((line) => [...filled(line).matchAll(/(\w+)=([^ "]*)/g)].map(([, name, value]) => [name!, value!] as const)))
-      const machine = hostMachine(docker, unit.path.replace('@', `@${instance}`), posix.resolve('/', filled(values('WorkingDirectory')[0] ?? '')), environment)
-      for (const command of [...values('ExecStartPre'), ...values('ExecStart')]) machine.follow(['sh', '-c', filled(command.replace(/(?<= )\$\{\w+\}(?= |$)/g, '"$&"'))])
+    for (const instance of prefix === undefined
+      ? ['']
+      : ([beside, files].map((some) => instancesIn(some, prefix)).find(({ size }) => size > 0) ?? [])) {
+      const filled = (text: string): string =>
+        text
+          .replace(/%[iI]/g, instance)
+          .replaceAll('%d', '/run/credentials')
+          .replaceAll('%S', '/var/lib')
+          .replaceAll('$$', '$')
+      const environment = new Map(
+        values('Environment').flatMap((line) =>
+          [...filled(line).matchAll(/(\w+)=([^ "]*)/g)].map(([, name, value]) => [name!, value!] as const),
+        ),
+      )
+      const machine = hostMachine(
+        docker,
+        unit.path.replace('@', `@${instance}`),
+        posix.resolve('/', filled(values('WorkingDirectory')[0] ?? '')),
+        environment,
+      )
+      for (const command of [...values('ExecStartPre'), ...values('ExecStart')])
+        machine.follow(['sh', '-c', filled(command.replace(/(?<= )\$\{\w+\}(?= |$)/g, '"$&"'))])
       checkUnit(machine, unit, values('Type').at(-1) ?? 'simple')
       if (machine.isInvolved) docker.deployment.used.add(unit.path)
       if (machine.isInvolved) machine.report()

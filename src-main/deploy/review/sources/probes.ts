@@ -21,7 +21,10 @@ export function checkProbe({ field, words }: Probe, { servers, findings, setup }
   prober.openPorts = isAlone ? listening : undefined
   const status = prober.follow(words)
   const passes = prober.findings.size === 0 ? status : undefined
-  const unanswered = isAlone ? prober.askedPorts.find((port) => !listening.includes(port) && !Number.isNaN(port)) : undefined
-  if (unanswered !== undefined) findings.add(passes === false ? 'probe-port' : 'probe-asks-nobody', [setup.name], unanswered)
+  const unanswered = isAlone
+    ? prober.askedPorts.find((port) => !listening.includes(port) && !Number.isNaN(port))
+    : undefined
+  if (unanswered !== undefined)
+    findings.add(passes === false ? 'probe-port' : 'probe-asks-nobody', [setup.name], unanswered)
   else if (passes !== true) findings.add('run-time-step', [setup.name], field)
 }

@@ -24,7 +24,10 @@ export function found(step: Step, members: readonly FoundingMember[]): AdminRepl
   const nodes = new Map(members.map((member) => [member.nodeId, enrol(step, member)]))
   for (const { nodeId, primaryId } of members) attach(step, nodes.get(nodeId), nodes.get(primaryId ?? ''))
   for (const { nodeId, ranges } of members) deal(step, nodes.get(nodeId), ranges)
-  state.currentEpoch = members.reduce((greatest, { configEpoch }) => (configEpoch > greatest ? configEpoch : greatest), 0n)
+  state.currentEpoch = members.reduce(
+    (greatest, { configEpoch }) => (configEpoch > greatest ? configEpoch : greatest),
+    0n,
+  )
   step.slotMapChanged()
   step.later('saveConfig', 'fsyncConfig', 'updateState')
   return OK
@@ -37,7 +40,8 @@ function problemWith(members: readonly FoundingMember[], myId: string): string |
   for (const { nodeId, primaryId, ranges } of members) {
     if (!isNodeId(nodeId)) return `${nodeId} is no node id`
     const primary = primaryId === undefined ? undefined : byId.get(primaryId)
-    if (primaryId !== undefined && (!primary || primary.primaryId !== undefined || ranges.length > 0)) return `${nodeId} cannot be a replica of ${primaryId}`
+    if (primaryId !== undefined && (!primary || primary.primaryId !== undefined || ranges.length > 0))
+      return `${nodeId} cannot be a replica of ${primaryId}`
     for (const { start, end } of ranges) {
       if (start < 0 || end >= SLOT_COUNT) return `no slots ${start}-${end}`
       const twice = dealt.subarray(start, end + 1).indexOf(1)
@@ -51,7 +55,9 @@ function problemWith(members: readonly FoundingMember[], myId: string): string |
 function enrol(step: Step, member: FoundingMember): ClusterNode {
   const { myself } = step.state
   const isMyself = member.nodeId === myself.id
-  const node = isMyself ? myself : createNode(member.nodeId, member.primaryId === undefined ? FLAG_PRIMARY : FLAG_REPLICA, step.nowMs)
+  const node = isMyself
+    ? myself
+    : createNode(member.nodeId, member.primaryId === undefined ? FLAG_PRIMARY : FLAG_REPLICA, step.nowMs)
   node.ip = member.ip
   node.port = member.port
   node.busPort = member.busPort

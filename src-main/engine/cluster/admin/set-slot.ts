@@ -44,9 +44,7 @@ export function setSlotNode(step: Step, slot: number, nodeId: string): AdminRepl
   const wasMine = state.slotOwners[slot] === state.myself
   const keys = step.facts.countKeysInSlot(slot)
   if (wasMine && node !== state.myself && keys !== 0) {
-    return refuse(
-      `Can't assign hashslot ${slot} to a different node while I still hold keys for this hash slot.`,
-    )
+    return refuse(`Can't assign hashslot ${slot} to a different node while I still hold keys for this hash slot.`)
   }
   if (keys === 0) state.migratingTo.delete(slot)
   moveSlot(step, node, slot)

@@ -3,7 +3,9 @@ import type { Step } from '../step.ts'
 import { type AdminReply, type NamedSlots, OK, refuse } from './command.ts'
 
 export function addSlots(step: Step, { slots, problem }: NamedSlots): AdminReply {
-  const refusal = checkSlots(slots, problem, (slot) => (step.state.slotOwners[slot] ? `Slot ${slot} is already busy` : undefined))
+  const refusal = checkSlots(slots, problem, (slot) =>
+    step.state.slotOwners[slot] ? `Slot ${slot} is already busy` : undefined,
+  )
   if (refusal) return refusal
   for (const slot of slots) {
     step.state.importingFrom.delete(slot)
@@ -16,7 +18,9 @@ export function addSlots(step: Step, { slots, problem }: NamedSlots): AdminReply
 
 export function delSlots(step: Step, { slots, problem }: NamedSlots): AdminReply {
   const { slotOwners, importingFrom } = step.state
-  const refusal = checkSlots(slots, problem, (slot) => (slotOwners[slot] ? undefined : `Slot ${slot} is already unassigned`))
+  const refusal = checkSlots(slots, problem, (slot) =>
+    slotOwners[slot] ? undefined : `Slot ${slot} is already unassigned`,
+  )
   if (refusal) return refusal
   for (const slot of slots) {
     importingFrom.delete(slot)
@@ -34,7 +38,11 @@ export function flushSlots(step: Step): AdminReply {
 }
 
 /** All or nothing: one slot with a problem is enough to refuse the whole command. */
-function checkSlots(slots: readonly number[], problemAfter: string | undefined, problemWith: (slot: number) => string | undefined): AdminReply | undefined {
+function checkSlots(
+  slots: readonly number[],
+  problemAfter: string | undefined,
+  problemWith: (slot: number) => string | undefined,
+): AdminReply | undefined {
   const seen = new Set<number>()
   for (const slot of slots) {
     const problem = problemWith(slot) ?? (seen.has(slot) ? `Slot ${slot} specified multiple times` : undefined)

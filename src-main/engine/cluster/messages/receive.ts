@@ -24,7 +24,8 @@ export function receiveMessage(step: Step, link: ClusterLink, bytes: Bytes): voi
   const sender = identifySender(step, link, message.header)
   if (sender === step.state.myself && !('gossip' in message)) return
   if (sender) sender.dataReceivedMs = step.nowMs
-  if (sender && !inHandshake(sender) && sender.id === message.header.sender) learnFromHeader(step, sender, message.header)
+  if (sender && !inHandshake(sender) && sender.id === message.header.sender)
+    learnFromHeader(step, sender, message.header)
   dispatch(step, link, sender, message)
 }
 

@@ -23,7 +23,9 @@ function correctOldClaim(step: Step, sender: ClusterNode, header: BusHeader): vo
   const { state } = step
   const isOutdated = (slot: number): boolean => {
     const owner = state.slotOwners[slot]
-    return owner !== undefined && owner !== sender && !isUnclaimed(state, slot) && owner.configEpoch > header.configEpoch
+    return (
+      owner !== undefined && owner !== sender && !isUnclaimed(state, slot) && owner.configEpoch > header.configEpoch
+    )
   }
   const slot = findSlot(header.slots, isOutdated)
   const owner = slot === undefined ? undefined : state.slotOwners[slot]

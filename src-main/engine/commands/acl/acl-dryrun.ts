@@ -20,14 +20,18 @@ export const aclDryrun: CommandSpec = {
     syntax: 'username command [arg [arg ...]]',
   },
   run(ctx, args) {
-    const { node: { acl }, reply } = ctx
+    const {
+      node: { acl },
+      reply,
+    } = ctx
     const user = acl.user(args[2]!)
     if (user === undefined) throw new ReplyError(`ERR User '${args[2]}' not found`)
     const request = args.slice(3)
     const spec = find(ctx, request)
     const denial = denialOf(user, spec, request)
     if (denial === undefined) return reply.ok()
-    if (denial.reason === 'command') return reply.bulk(`This user has no permissions to run the '${acl.commands.fullName(spec)}' command`)
+    if (denial.reason === 'command')
+      return reply.bulk(`This user has no permissions to run the '${acl.commands.fullName(spec)}' command`)
     reply.bulk(`This user has no permissions to access the '${request[denial.at]}' ${denial.reason}`)
   },
 }

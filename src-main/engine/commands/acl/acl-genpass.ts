@@ -19,7 +19,10 @@ export const aclGenpass: CommandSpec = {
     const bits = args.length === 2 ? 256 : integerFromText(args[2]!)
     if (args.length > 3) throw subcommandSyntax(args)
     if (bits === undefined) throw notAnInteger()
-    if (bits <= 0 || bits > 4096) throw new ReplyError('ERR ACL GENPASS argument must be the number of bits for the output password, a positive number up to 4096')
+    if (bits <= 0 || bits > 4096)
+      throw new ReplyError(
+        'ERR ACL GENPASS argument must be the number of bits for the output password, a positive number up to 4096',
+      )
     ctx.reply.bulk(ctx.node.random.hex(Math.ceil(Number(bits) / 4)))
   },
 }

@@ -9,15 +9,21 @@ export const aclGetuser: CommandSpec = {
   flags: ['admin', 'noscript', 'loading', 'stale'],
   acl: [],
   doc: {
-    summary: 'Tells a user\'s rights.',
+    summary: "Tells a user's rights.",
     since: '6.0.0',
     group: 'server',
     complexity: 'O(N). Where N is the number of password, command and pattern rules that the user has.',
     syntax: 'username',
-    history: [['6.2.0', 'Shows the channels too.'], ['7.0.0', 'Shows selectors; keys and channels are told as rules instead of lists.']],
+    history: [
+      ['6.2.0', 'Shows the channels too.'],
+      ['7.0.0', 'Shows selectors; keys and channels are told as rules instead of lists.'],
+    ],
   },
   run(ctx, args) {
-    const { node: { acl }, reply } = ctx
+    const {
+      node: { acl },
+      reply,
+    } = ctx
     const user = acl.user(args[2]!)
     if (user === undefined) return reply.nil()
     const flags = userFlags(user)

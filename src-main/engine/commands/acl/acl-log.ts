@@ -20,7 +20,10 @@ export const aclLog: CommandSpec = {
     syntax: '[count | RESET]{operation}',
   },
   run(ctx, args) {
-    const { node: { acl }, reply } = ctx
+    const {
+      node: { acl },
+      reply,
+    } = ctx
     if (args.length > 3) throw subcommandSyntax(args)
     if (asciiLower(args[2]) === 'reset') {
       acl.log.reset()
@@ -36,7 +39,12 @@ function writeEntry({ nowMs, reply }: CommandContext, entry: AclLogEntry): void 
   reply.map(10)
   reply.bulk('count')
   reply.integer(entry.count)
-  for (const [name, text] of [['reason', entry.reason], ['context', entry.context], ['object', entry.object], ['username', entry.userName]] as const) {
+  for (const [name, text] of [
+    ['reason', entry.reason],
+    ['context', entry.context],
+    ['object', entry.object],
+    ['username', entry.userName],
+  ] as const) {
     reply.bulk(name)
     reply.bulk(text)
   }
@@ -44,7 +52,11 @@ function writeEntry({ nowMs, reply }: CommandContext, entry: AclLogEntry): void 
   reply.double((nowMs - entry.updatedAtMs) / 1000)
   reply.bulk('client-info')
   reply.bulk(entry.clientInfo)
-  for (const [name, value] of [['entry-id', entry.id], ['timestamp-created', entry.createdAtMs], ['timestamp-last-updated', entry.updatedAtMs]] as const) {
+  for (const [name, value] of [
+    ['entry-id', entry.id],
+    ['timestamp-created', entry.createdAtMs],
+    ['timestamp-last-updated', entry.updatedAtMs],
+  ] as const) {
     reply.bulk(name)
     reply.integer(value)
   }

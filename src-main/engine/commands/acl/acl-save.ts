@@ -21,7 +21,9 @@ export const aclSave: CommandSpec = {
       writeAclFile(node.acl, node.disk, path)
     } catch (error) {
       node.log('warning', `Writing ACL file for ACL SAVE: ${error instanceof Error ? error.message : String(error)}`)
-      throw new ReplyError('ERR There was an error trying to save the ACLs. Please check the server logs for more information')
+      throw new ReplyError(
+        'ERR There was an error trying to save the ACLs. Please check the server logs for more information',
+      )
     }
     reply.ok()
   },

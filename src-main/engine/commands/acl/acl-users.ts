@@ -6,7 +6,7 @@ export const aclUsers: CommandSpec = {
   flags: ['admin', 'noscript', 'loading', 'stale'],
   acl: [],
   doc: {
-    summary: 'Lists the users\' names.',
+    summary: "Lists the users' names.",
     since: '6.0.0',
     group: 'server',
     complexity: 'O(N). Where N is the number of configured users.',

@@ -14,10 +14,23 @@ import { aclUsers } from './acl-users.ts'
 import { aclWhoami } from './acl-whoami.ts'
 
 const described: readonly CommandSpec[] = [
-  aclCat, aclDeluser, aclDryrun, aclGenpass, aclGetuser, aclList, aclLoad, aclLog,
-  aclSave, aclSetuser, aclUsers, aclWhoami,
+  aclCat,
+  aclDeluser,
+  aclDryrun,
+  aclGenpass,
+  aclGetuser,
+  aclList,
+  aclLoad,
+  aclLog,
+  aclSave,
+  aclSetuser,
+  aclUsers,
+  aclWhoami,
 ]
-const subcommands: readonly CommandSpec[] = [...described, helpCommand({ container: 'acl', group: 'server', since: '6.0.0', subcommands: described })]
+const subcommands: readonly CommandSpec[] = [
+  ...described,
+  helpCommand({ container: 'acl', group: 'server', since: '6.0.0', subcommands: described }),
+]
 
 export const aclCommand: CommandSpec = {
   name: 'acl',

@@ -14,7 +14,8 @@ export function readBlockingTimeoutMs(text: Bytes): number {
   if (seconds === undefined) throw new ReplyError('ERR timeout is not a float or out of range')
   if (seconds === 'infinite') throw text.startsWith('-') ? negative() : outOfRange()
   const { mantissa, exponent } = seconds
-  const ms = exponent >= 0 ? mantissa * 1000n * 2n ** BigInt(exponent) : divideUp(mantissa * 1000n, 2n ** BigInt(-exponent))
+  const ms =
+    exponent >= 0 ? mantissa * 1000n * 2n ** BigInt(exponent) : divideUp(mantissa * 1000n, 2n ** BigInt(-exponent))
   if (ms < 0n) throw negative()
   if (ms > INT64_MAX) throw outOfRange()
   return Number(ms)

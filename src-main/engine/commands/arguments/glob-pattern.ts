@@ -24,7 +24,7 @@ export class GlobPattern {
 
   constructor(pattern: Bytes, ignoreCase = false) {
     this.ignoreCase = ignoreCase
-    for (let at = 0; at < pattern.length; ) at = this.compileOne(pattern, at)
+    for (let at = 0; at < pattern.length;) at = this.compileOne(pattern, at)
   }
 
   /** Whether the pattern matches every text. */

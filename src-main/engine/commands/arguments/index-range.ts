@@ -1,4 +1,3 @@
-
 export interface IndexRange {
   readonly start: number
   readonly stop: number

@@ -3,5 +3,7 @@ import type { Bytes } from '../../bytes.ts'
 
 /** Whether an argument is this word, in upper or lower case. `word` must be in lower case. */
 export function isKeyword(argument: Bytes | undefined, word: string): boolean {
-  return argument !== undefined && argument.length === word.length && (argument === word || asciiLower(argument) === word)
+  return (
+    argument !== undefined && argument.length === word.length && (argument === word || asciiLower(argument) === word)
+  )
 }

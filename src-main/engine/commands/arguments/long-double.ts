@@ -58,7 +58,9 @@ function rounded(numerator: bigint, denominator: bigint): LongDouble {
   const magnitude = numerator < 0n ? -numerator : numerator
   let exponent = bitLength(magnitude) - bitLength(denominator) - MANTISSA_BITS
   const mantissaAt = (shift: number): bigint =>
-    shift >= 0 ? divideHalfEven(magnitude, denominator << BigInt(shift)) : divideHalfEven(magnitude << BigInt(-shift), denominator)
+    shift >= 0
+      ? divideHalfEven(magnitude, denominator << BigInt(shift))
+      : divideHalfEven(magnitude << BigInt(-shift), denominator)
   let mantissa = mantissaAt(exponent)
   if (bitLength(mantissa) > MANTISSA_BITS) mantissa = mantissaAt(++exponent)
   return { mantissa: numerator < 0n ? -mantissa : mantissa, exponent }

@@ -11,7 +11,14 @@ export interface Scannable {
  * Runs HSCAN, SSCAN or ZSCAN: replies with the next cursor and the matching members, each followed by its `valueOf`. If the key doesn't exist,
  * the options aren't even checked (scanGenericCommand).
  */
-export function replyScan(ctx: CommandContext, name: ScanName, args: readonly Bytes[], cursor: number, source: Scannable | undefined, valueOf?: (member: Bytes) => Bytes): void {
+export function replyScan(
+  ctx: CommandContext,
+  name: ScanName,
+  args: readonly Bytes[],
+  cursor: number,
+  source: Scannable | undefined,
+  valueOf?: (member: Bytes) => Bytes,
+): void {
   const { reply } = ctx
   if (source === undefined) {
     reply.raw('*2\r\n$1\r\n0\r\n*0\r\n')

@@ -10,7 +10,11 @@ export interface MultiPop<Where> {
 }
 
 /** Reads the arguments of LMPOP and ZMPOP from `numkeys` at `start` on: keys, which end, and COUNT (lmpopGenericCommand, zmpopGenericCommand). */
-export function readMultiPop<Where>(args: readonly Bytes[], start: number, readWhere: (argument: Bytes) => Where): MultiPop<Where> {
+export function readMultiPop<Where>(
+  args: readonly Bytes[],
+  start: number,
+  readWhere: (argument: Bytes) => Where,
+): MultiPop<Where> {
   const keyCount = readAtLeast(args[start]!, 1, 'ERR numkeys should be greater than 0')
   const whereAt = start + keyCount + 1
   if (whereAt >= args.length) throw syntaxError()

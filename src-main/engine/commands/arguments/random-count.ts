@@ -14,7 +14,8 @@ const INT64_MAX = 9223372036854775807n
 export function readRandomCount(text: Bytes): number {
   const count = integerFromText(text)
   if (count === undefined) throw notAnInteger()
-  if (count < -INT64_MAX) throw new ReplyError('ERR value is out of range, value must between -9223372036854775807 and 9223372036854775807')
+  if (count < -INT64_MAX)
+    throw new ReplyError('ERR value is out of range, value must between -9223372036854775807 and 9223372036854775807')
   return Number(count)
 }
 

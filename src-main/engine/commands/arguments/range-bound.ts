@@ -41,8 +41,10 @@ export function readMemberRange(min: Bytes, max: Bytes): EntryRange {
   const low = readMemberBound(min)
   const high = readMemberBound(max)
   return {
-    isBefore: (_score, member) => low === 'greatest' || (low !== 'least' && (low.exclusive ? member <= low.member : member < low.member)),
-    isNotPast: (_score, member) => high === 'greatest' || (high !== 'least' && (high.exclusive ? member < high.member : member <= high.member)),
+    isBefore: (_score, member) =>
+      low === 'greatest' || (low !== 'least' && (low.exclusive ? member <= low.member : member < low.member)),
+    isNotPast: (_score, member) =>
+      high === 'greatest' || (high !== 'least' && (high.exclusive ? member < high.member : member <= high.member)),
   }
 }
 

@@ -22,7 +22,10 @@ export interface ScanOptions {
 /** The command whose options are read. Some options belong to only one of them. */
 export type ScanName = 'SCAN' | 'HSCAN' | 'SSCAN' | 'ZSCAN'
 
-const NAMES_ONLY = [['novalues', 'HSCAN'], ['noscores', 'ZSCAN']] as const
+const NAMES_ONLY = [
+  ['novalues', 'HSCAN'],
+  ['noscores', 'ZSCAN'],
+] as const
 
 /**
  * Reads a SCAN cursor. A cursor that no scan can have returned counts as the end. So does a negative one, which C's strtoul reads as a huge number.
@@ -30,7 +33,8 @@ const NAMES_ONLY = [['novalues', 'HSCAN'], ['noscores', 'ZSCAN']] as const
  */
 export function readScanCursor(text: Bytes): number {
   const digits = /^([+-]?)(\d+)$/.exec(text)
-  if (text !== '' && (digits === null || BigInt(digits[2]!) > LARGEST_UINT64)) throw new ReplyError('ERR invalid cursor')
+  if (text !== '' && (digits === null || BigInt(digits[2]!) > LARGEST_UINT64))
+    throw new ReplyError('ERR invalid cursor')
   const cursor = Number(text)
   return cursor >= 0 && Number.isSafeInteger(cursor) ? cursor : Number.MAX_SAFE_INTEGER
 }

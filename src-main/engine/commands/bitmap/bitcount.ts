@@ -40,6 +40,7 @@ function readRange(args: readonly Bytes[], lengthBytes: number): BitRange {
 function countBits(text: Bytes, range: BitRange): number {
   if (range.first > range.last) return 0
   let count = 0
-  for (let index = range.first >> 3; index <= range.last >> 3; index++) count += BITS_SET[byteWithin(text, index, range)]!
+  for (let index = range.first >> 3; index <= range.last >> 3; index++)
+    count += BITS_SET[byteWithin(text, index, range)]!
   return count
 }

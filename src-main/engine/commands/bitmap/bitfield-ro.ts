@@ -19,7 +19,8 @@ export const bitfieldRo: CommandSpec = {
   },
   run(ctx, args) {
     const operations = readOperations(ctx, args)
-    if (operations.some(({ kind }) => kind !== 'get')) throw new ReplyError('ERR BITFIELD_RO only supports the GET subcommand')
+    if (operations.some(({ kind }) => kind !== 'get'))
+      throw new ReplyError('ERR BITFIELD_RO only supports the GET subcommand')
     const bytes = Buffer.from(existingString(ctx.db, args[1]!) ?? '', 'latin1')
     ctx.reply.array(operations.length)
     for (const operation of operations) operate(ctx, bytes, operation)

@@ -10,20 +10,30 @@ export const bitfield: CommandSpec = {
   arity: -2,
   flags: ['write', 'denyoom'],
   acl: ['bitmap'],
-  keys: notedKey('The arguments decide whether the key is read or changed.', 'RW', 'access', 'update', 'variable_flags'),
+  keys: notedKey(
+    'The arguments decide whether the key is read or changed.',
+    'RW',
+    'access',
+    'update',
+    'variable_flags',
+  ),
   doc: {
     summary: 'Reads, sets and adds to integers of any width within a string.',
     since: '3.2.0',
     group: 'bitmap',
     complexity: 'O(1) per operation',
-    syntax: 'key [<<GET encoding offset> | <[OVERFLOW <WRAP | SAT | FAIL>] <<SET encoding offset value{integer}> | <INCRBY encoding offset increment>>{write_operation}>{write}> ...{operation}]',
+    syntax:
+      'key [<<GET encoding offset> | <[OVERFLOW <WRAP | SAT | FAIL>] <<SET encoding offset value{integer}> | <INCRBY encoding offset increment>>{write_operation}>{write}> ...{operation}]',
   },
   run(ctx, args) {
     const key = args[1]!
     const operations = readOperations(ctx, args)
     const writes = operations.filter(({ kind }) => kind !== 'get')
     const text = existingString(ctx.db, key) ?? ''
-    const needed = Math.max(text.length, greatest(writes.map(({ offset, type }) => Math.floor((offset + type.bits - 1) / 8) + 1)))
+    const needed = Math.max(
+      text.length,
+      greatest(writes.map(({ offset, type }) => Math.floor((offset + type.bits - 1) / 8) + 1)),
+    )
     checkHoldable(needed)
     // With only GET operations, the lookup counts as a read (bitfieldGeneric).
     if (writes.length === 0) ctx.node.stats.countLookups(ctx.db)
@@ -39,7 +49,11 @@ export const bitfield: CommandSpec = {
 }
 
 /** Runs one operation. Replies with the value read, the value before a SET, or the sum; nil if the result overflows and OVERFLOW is FAIL. */
-export function operate({ reply }: CommandContext, bytes: Uint8Array, { kind, type, offset, operand, overflow }: BitfieldOperation): void {
+export function operate(
+  { reply }: CommandContext,
+  bytes: Uint8Array,
+  { kind, type, offset, operand, overflow }: BitfieldOperation,
+): void {
   const before = readBits(bytes, offset, type)
   if (kind === 'get') {
     reply.integer(before)

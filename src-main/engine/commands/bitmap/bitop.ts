@@ -28,7 +28,8 @@ export const bitop: CommandSpec = {
   run(ctx, args) {
     const operation = OPERATIONS.find((word) => isKeyword(args[1], word))
     if (operation === undefined) throw syntaxError()
-    if (operation === 'not' && args.length !== 4) throw new ReplyError('ERR BITOP NOT must be called with a single source key.')
+    if (operation === 'not' && args.length !== 4)
+      throw new ReplyError('ERR BITOP NOT must be called with a single source key.')
     const sources = args.slice(3).map((key) => Buffer.from(existingString(ctx.db, key) ?? '', 'latin1'))
     const result = combine(operation, sources)
     if (result === '') ctx.db.deleteAndNotify(args[2]!)

@@ -47,7 +47,7 @@ function readRange(args: readonly Bytes[], lengthBytes: number): BitRange {
 
 function findBit(text: Bytes, bit: 0 | 1, { first, last }: BitRange): number {
   const dull = bit === 1 ? 0 : 0xff
-  for (let offset = first; offset <= last; ) {
+  for (let offset = first; offset <= last;) {
     if ((offset & 7) === 0 && offset + 7 <= last && text.charCodeAt(offset >> 3) === dull) offset += 8
     else if (bitAt(text, offset) === bit) return offset
     else offset++

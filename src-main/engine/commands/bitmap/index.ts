@@ -7,6 +7,4 @@ import { bitpos } from './bitpos.ts'
 import { getbit } from './getbit.ts'
 import { setbit } from './setbit.ts'
 
-export const bitmapCommands: readonly CommandSpec[] = [
-  bitcount, bitfieldRo, bitfield, bitop, bitpos, getbit, setbit,
-]
+export const bitmapCommands: readonly CommandSpec[] = [bitcount, bitfieldRo, bitfield, bitop, bitpos, getbit, setbit]

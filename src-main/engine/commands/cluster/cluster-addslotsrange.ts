@@ -6,7 +6,12 @@ export const clusterAddslotsrange: CommandSpec = {
   arity: -4,
   flags: CHANGES,
   acl: [],
-  doc: clusterDoc('Gives ranges of hash slots to this node.', '7.0.0', 'start-slot end-slot [start-slot end-slot ...]', 'O(N) where N is the number of slots'),
+  doc: clusterDoc(
+    'Gives ranges of hash slots to this node.',
+    '7.0.0',
+    'start-slot end-slot [start-slot end-slot ...]',
+    'O(N) where N is the number of slots',
+  ),
   run(ctx, args) {
     clusterOf(ctx)
     runAdmin(ctx, { kind: 'add-slots', ...asFarAsReadable(eachSlotOfRanges(args, 'cluster|addslotsrange')) })

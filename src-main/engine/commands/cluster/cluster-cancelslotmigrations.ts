@@ -8,7 +8,12 @@ export const clusterCancelslotmigrations: CommandSpec = {
   arity: 2,
   flags: CHANGES,
   acl: [],
-  doc: clusterDoc('Ends the migrations of slots of this node.', '9.0.0', '', 'O(N) where N is the number of migrations'),
+  doc: clusterDoc(
+    'Ends the migrations of slots of this node.',
+    '9.0.0',
+    '',
+    'O(N) where N is the number of migrations',
+  ),
   run(ctx) {
     clusterOf(ctx)
     const cancelled = ctx.node.slotMigrations.cancel(({ role }) => role === 'export')

@@ -7,7 +7,12 @@ export const clusterCountFailureReports: CommandSpec = {
   flags: ['admin', 'stale'],
   acl: [],
   tips: ['nondeterministic_output'],
-  doc: clusterDoc('Returns how many nodes report a node as failing.', '3.0.0', 'node-id', 'O(N) where N is the number of reports'),
+  doc: clusterDoc(
+    'Returns how many nodes report a node as failing.',
+    '3.0.0',
+    'node-id',
+    'O(N) where N is the number of reports',
+  ),
   run(ctx, args) {
     const { core, env } = clusterOf(ctx)
     ctx.reply.integer(core.failureReports(readNode(ctx, args[2]), env))

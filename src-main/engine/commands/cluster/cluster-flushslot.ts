@@ -11,7 +11,12 @@ export const clusterFlushslot: CommandSpec = {
   arity: -3,
   flags: ['write', 'admin', 'no_async_loading'],
   acl: ['keyspace'],
-  doc: clusterDoc('Removes all keys of a hash slot.', '9.0.0', 'slot [ASYNC | SYNC]{flush-type}', 'O(N) in keys of the slot'),
+  doc: clusterDoc(
+    'Removes all keys of a hash slot.',
+    '9.0.0',
+    'slot [ASYNC | SYNC]{flush-type}',
+    'O(N) in keys of the slot',
+  ),
   run(ctx, args) {
     clusterOf(ctx)
     const slot = readSlot(args[2])
@@ -19,7 +24,8 @@ export const clusterFlushslot: CommandSpec = {
     const keys = [...ctx.db.slots.keysIn(slot)]
     for (const key of keys) ctx.db.deleteAndNotify(key)
     ctx.propagateAs = []
-    for (let at = 0; at < keys.length; at += KEYS_PER_COMMAND) ctx.propagateAs.push(['DEL', ...keys.slice(at, at + KEYS_PER_COMMAND)])
+    for (let at = 0; at < keys.length; at += KEYS_PER_COMMAND)
+      ctx.propagateAs.push(['DEL', ...keys.slice(at, at + KEYS_PER_COMMAND)])
     ctx.reply.ok()
   },
 }

@@ -11,7 +11,12 @@ export const clusterGetkeysinslot: CommandSpec = {
   flags: TELLS,
   acl: [],
   tips: ['nondeterministic_output'],
-  doc: clusterDoc('Returns names of keys this node holds in a hash slot.', '3.0.0', 'slot count', 'O(N) where N is the number of keys returned'),
+  doc: clusterDoc(
+    'Returns names of keys this node holds in a hash slot.',
+    '3.0.0',
+    'slot count',
+    'O(N) where N is the number of keys returned',
+  ),
   run(ctx, args) {
     clusterOf(ctx)
     const slot = readInteger(args[2] ?? '')

@@ -7,23 +7,23 @@ import { CHANGES, clusterDoc, clusterOf } from './helpers/in-cluster.ts'
 
 /** Valkey's name for each state (slotMigrationJobStateToString). */
 const WORDS: Readonly<Record<MigrationState, Bytes>> = {
-  'waiting': 'connecting',
-  'connecting': 'connecting',
-  'authenticating': 'reading-auth-response',
-  'establishing': 'reading-establish-response',
-  'snapshotting': 'snapshotting',
-  'replicating': 'replicating',
+  waiting: 'connecting',
+  connecting: 'connecting',
+  authenticating: 'reading-auth-response',
+  establishing: 'reading-establish-response',
+  snapshotting: 'snapshotting',
+  replicating: 'replicating',
   'waiting-to-pause': 'waiting-to-pause',
-  'paused': 'failover-paused',
-  'granted': 'failover-granted',
+  paused: 'failover-paused',
+  granted: 'failover-granted',
   'waiting-for-ack': 'waiting-for-ack',
   'receiving-snapshot': 'receiving-snapshot',
   'waiting-for-paused': 'waiting-for-paused',
   'failover-requested': 'failover-requested',
   'taking-over': 'failover-granted',
-  'success': 'success',
-  'failed': 'failed',
-  'cancelled': 'cancelled',
+  success: 'success',
+  failed: 'failed',
+  cancelled: 'cancelled',
 }
 
 /** Valkey 9: lists current and past migrations, newest first (clusterCommandGetSlotMigrations). */
@@ -32,7 +32,12 @@ export const clusterGetslotmigrations: CommandSpec = {
   arity: 2,
   flags: CHANGES,
   acl: [],
-  doc: clusterDoc('Tells how migrations of slots to and from this node stand.', '9.0.0', '', 'O(N) where N is the number of migrations'),
+  doc: clusterDoc(
+    'Tells how migrations of slots to and from this node stand.',
+    '9.0.0',
+    '',
+    'O(N) where N is the number of migrations',
+  ),
   run(ctx) {
     clusterOf(ctx)
     const { jobs } = ctx.node.slotMigrations

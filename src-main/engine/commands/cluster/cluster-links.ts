@@ -9,10 +9,17 @@ export const clusterLinks: CommandSpec = {
   flags: TELLS,
   acl: [],
   tips: ['nondeterministic_output'],
-  doc: clusterDoc('Lists the bus connections to and from other nodes.', '7.0.0', '', 'O(N) where N is the number of nodes'),
+  doc: clusterDoc(
+    'Lists the bus connections to and from other nodes.',
+    '7.0.0',
+    '',
+    'O(N) where N is the number of nodes',
+  ),
   run(ctx) {
     const { core } = clusterOf(ctx)
-    const links = [...core.nodes].flatMap(({ link, inboundLink }) => [link, inboundLink].filter((one) => one !== undefined))
+    const links = [...core.nodes].flatMap(({ link, inboundLink }) =>
+      [link, inboundLink].filter((one) => one !== undefined),
+    )
     ctx.reply.array(links.length)
     for (const link of links) replyLink(ctx, link)
   },

@@ -16,17 +16,23 @@ export const clusterMigrateslots: CommandSpec = {
   arity: -4,
   flags: CHANGES,
   acl: [],
-  doc: clusterDoc('Migrates slots of this node with their keys to other nodes.', '9.0.0', 'SLOTSRANGE start-slot end-slot [start-slot end-slot ...] NODE node-id', 'O(N) where N is the number of slots'),
+  doc: clusterDoc(
+    'Migrates slots of this node with their keys to other nodes.',
+    '9.0.0',
+    'SLOTSRANGE start-slot end-slot [start-slot end-slot ...] NODE node-id',
+    'O(N) where N is the number of slots',
+  ),
   run(ctx, args) {
     refuseToStart(ctx)
     const requests: MigrationRequest[] = []
-    for (let at = 2; at < args.length; ) {
+    for (let at = 2; at < args.length;) {
       if (!isKeyword(args[at], 'slotsrange')) throw syntaxError()
       const { spans, owner, next } = readOwnedSpans(ctx, args, at + 1)
       if (owner !== clusterOf(ctx).core.myself) throw new ReplyError('ERR Slots are not served by this node.')
       const busy = slotsOfSpans(spans).find((slot) => ctx.node.slotMigrations.isOnItsWay(slot, 'export'))
       if (busy !== undefined) throw new ReplyError(`ERR I am already migrating slot ${busy}.`)
-      if (requests.some((other) => spansOverlap(other.spans, spans))) throw new ReplyError('ERR Slot ranges in migrations overlap')
+      if (requests.some((other) => spansOverlap(other.spans, spans)))
+        throw new ReplyError('ERR Slot ranges in migrations overlap')
       if (!isKeyword(args[next], 'node') || next + 1 >= args.length) throw syntaxError()
       requests.push({ spans, sourceId: owner.id, targetId: readTarget(ctx, args[next + 1]!), isPulled: false })
       at = next + 2
@@ -38,9 +44,11 @@ export const clusterMigrateslots: CommandSpec = {
 
 /** Checks whether this node can start a migration now. @throws ReplyError if it can't (validateSlotMigrationCanStartOrReply) */
 export function refuseToStart(ctx: CommandContext): void {
-  if (isReplica(clusterOf(ctx).core.myself)) throw new ReplyError('ERR Slot migration can only be used on primary nodes.')
+  if (isReplica(clusterOf(ctx).core.myself))
+    throw new ReplyError('ERR Slot migration can only be used on primary nodes.')
   const open = openBySetslot(ctx)
-  if (open !== undefined) throw new ReplyError(`ERR Slots are being manually ${open === 'importing' ? 'imported' : 'migrated'}`)
+  if (open !== undefined)
+    throw new ReplyError(`ERR Slots are being manually ${open === 'importing' ? 'imported' : 'migrated'}`)
 }
 
 function readTarget(ctx: CommandContext, nodeId: Bytes): string {

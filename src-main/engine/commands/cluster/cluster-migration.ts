@@ -11,23 +11,23 @@ import { openBySetslot } from './helpers/migrating-slots.ts'
 
 /** Redis's name for each state (asmTaskStateToString). */
 const WORDS: Readonly<Record<MigrationState, Bytes>> = {
-  'waiting': 'none',
-  'connecting': 'connecting',
-  'authenticating': 'auth-reply',
-  'establishing': 'syncslots-reply',
-  'snapshotting': 'send-bulk-and-stream',
-  'replicating': 'send-stream',
+  waiting: 'none',
+  connecting: 'connecting',
+  authenticating: 'auth-reply',
+  establishing: 'syncslots-reply',
+  snapshotting: 'send-bulk-and-stream',
+  replicating: 'send-stream',
   'waiting-to-pause': 'handoff-prep',
-  'paused': 'handoff',
-  'granted': 'stream-eof',
+  paused: 'handoff',
+  granted: 'stream-eof',
   'waiting-for-ack': 'init-rdbchannel',
   'receiving-snapshot': 'accumulate-buffer',
   'waiting-for-paused': 'streaming-buffer',
   'failover-requested': 'wait-stream-eof',
   'taking-over': 'takeover',
-  'success': 'completed',
-  'failed': 'failed',
-  'cancelled': 'canceled',
+  success: 'completed',
+  failed: 'failed',
+  cancelled: 'canceled',
 }
 const NEVER = -1
 
@@ -38,8 +38,10 @@ export const clusterMigration: CommandSpec = {
   flags: CHANGES,
   acl: [],
   doc: clusterDoc(
-    'Starts, monitors, and cancels migrations of slots to this node.', '8.4.0',
-    '<IMPORT start-slot end-slot [start-slot end-slot ...] | CANCEL <ID task-id | ALL> | STATUS <ID task-id | ALL>>', 'O(N) where N is the number of slots',
+    'Starts, monitors, and cancels migrations of slots to this node.',
+    '8.4.0',
+    '<IMPORT start-slot end-slot [start-slot end-slot ...] | CANCEL <ID task-id | ALL> | STATUS <ID task-id | ALL>>',
+    'O(N) where N is the number of slots',
   ),
   run(ctx, args) {
     clusterOf(ctx)
@@ -58,7 +60,8 @@ function startImport(ctx: CommandContext, args: readonly Bytes[]): void {
   const { myself } = clusterOf(ctx).core
   if (source === myself) throw new ReplyError('ERR this node is already the owner of the slot range')
   // Only one migration may run at a time. One that has failed is cancelled to make room.
-  if (slotMigrations.pending().some(({ state }) => state !== 'failed')) throw new ReplyError('ERR another ASM task is already in progress')
+  if (slotMigrations.pending().some(({ state }) => state !== 'failed'))
+    throw new ReplyError('ERR another ASM task is already in progress')
   slotMigrations.cancel(({ state }) => state === 'failed', 'new import requested')
   ctx.reply.bulk(slotMigrations.importFrom({ spans, sourceId: source.id, targetId: myself.id, isPulled: true }).name)
 }
@@ -67,9 +70,13 @@ function startImport(ctx: CommandContext, args: readonly Bytes[]): void {
 function sourceOf(ctx: CommandContext, slots: readonly number[], spans: readonly SlotSpan[]): ClusterNode {
   const { core } = clusterOf(ctx)
   if (isReplica(core.myself)) throw new ReplyError('ERR slot migration not allowed on replica.')
-  if (openBySetslot(ctx) !== undefined) throw new ReplyError('ERR all slot states must be STABLE to start a slot migration task.')
-  const overlapped = spans.find((span) => ctx.node.slotMigrations.pending('import').some((job) => spansOverlap(job.spans, [span])))
-  if (overlapped !== undefined) throw new ReplyError(`ERR overlapping import exists for slot range: ${spanText(overlapped)}`)
+  if (openBySetslot(ctx) !== undefined)
+    throw new ReplyError('ERR all slot states must be STABLE to start a slot migration task.')
+  const overlapped = spans.find((span) =>
+    ctx.node.slotMigrations.pending('import').some((job) => spansOverlap(job.spans, [span])),
+  )
+  if (overlapped !== undefined)
+    throw new ReplyError(`ERR overlapping import exists for slot range: ${spanText(overlapped)}`)
   const ownerless = slots.find((slot) => core.slotOwner(slot) === undefined)
   if (ownerless !== undefined) throw new ReplyError(`ERR slot has no owner: ${ownerless}`)
   const owners = new Set(slotsOfSpans(spans).map((slot) => core.slotOwner(slot)!))
@@ -93,7 +100,8 @@ function status(ctx: CommandContext, args: readonly Bytes[]): void {
 function readTaskId(args: readonly Bytes[]): Bytes | undefined {
   const isId = isKeyword(args[3], 'id')
   if (!isId && !isKeyword(args[3], 'all') && args.length <= 5) throw new ReplyError('ERR unknown argument')
-  if (args.length !== (isId ? 5 : 4)) throw new ReplyError("ERR wrong number of arguments for 'cluster|migration' command")
+  if (args.length !== (isId ? 5 : 4))
+    throw new ReplyError("ERR wrong number of arguments for 'cluster|migration' command")
   return isId ? args[4] : undefined
 }
 
@@ -105,12 +113,16 @@ function lastError({ message, state, stoppedIn, role }: MigrationJob): Bytes {
 }
 
 function failureWords(message: string, role: MigrationRole): string {
-  if (message.startsWith('Connection lost')) return role === 'export' ? 'Main and RDB channel clients are disconnected.' : 'Main channel - Connection is closed'
-  return message.startsWith('ERR ') ? `Main channel - Failed to sync with source node: Error reply to CLUSTER SYNCSLOTS SYNC from the source: -${message}` : message
+  if (message.startsWith('Connection lost'))
+    return role === 'export' ? 'Main and RDB channel clients are disconnected.' : 'Main channel - Connection is closed'
+  return message.startsWith('ERR ')
+    ? `Main channel - Failed to sync with source node: Error reply to CLUSTER SYNCSLOTS SYNC from the source: -${message}`
+    : message
 }
 
 function writeTask({ reply }: CommandContext, job: MigrationJob): void {
-  const hasPaused = job.role === 'export' && job.state === 'success' && job.endedAtMs !== undefined && job.pausedAtMs !== undefined
+  const hasPaused =
+    job.role === 'export' && job.state === 'success' && job.endedAtMs !== undefined && job.pausedAtMs !== undefined
   const fields: readonly (readonly [Bytes, Bytes | number])[] = [
     ['id', job.name],
     ['slots', spansText(job)],

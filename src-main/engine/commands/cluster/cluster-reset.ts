@@ -8,7 +8,12 @@ export const clusterReset: CommandSpec = {
   arity: -2,
   flags: ['admin', 'stale', 'noscript'],
   acl: [],
-  doc: clusterDoc('Forgets the cluster; HARD also forgets the epochs and the id of this node.', '3.0.0', '[HARD | SOFT]', 'O(N) where N is the number of known nodes'),
+  doc: clusterDoc(
+    'Forgets the cluster; HARD also forgets the epochs and the id of this node.',
+    '3.0.0',
+    '[HARD | SOFT]',
+    'O(N) where N is the number of known nodes',
+  ),
   run(ctx, args) {
     if (args.length > 3) throw badSubcommand(args)
     const hard = isKeyword(args[2], 'hard')

@@ -12,13 +12,19 @@ export const clusterSetslot: CommandSpec = {
   arity: -4,
   flags: CHANGES,
   acl: [],
-  doc: clusterDoc('Opens, closes or ends the migration of a hash slot.', '3.0.0', 'slot <IMPORTING node-id | MIGRATING node-id | NODE node-id | STABLE>{subcommand}'),
+  doc: clusterDoc(
+    'Opens, closes or ends the migration of a hash slot.',
+    '3.0.0',
+    'slot <IMPORTING node-id | MIGRATING node-id | NODE node-id | STABLE>{subcommand}',
+  ),
   run(ctx, args) {
     const cluster = clusterOf(ctx)
     if (isReplica(cluster.core.myself)) throw new ReplyError('ERR Please use SETSLOT only with masters.')
     const slot = readSlot(args[2])
     if (ctx.node.slotMigrations.pending().some(({ isPulled, spans }) => isPulled && spansHave(spans, slot))) {
-      throw new ReplyError(`ERR Slot ${slot} is currently in an active atomic slot migration. CLUSTER SETSLOT cannot be used at this time. To perform a legacy slot migration instead, first cancel the ongoing task with CLUSTER MIGRATION CANCEL`)
+      throw new ReplyError(
+        `ERR Slot ${slot} is currently in an active atomic slot migration. CLUSTER SETSLOT cannot be used at this time. To perform a legacy slot migration instead, first cancel the ongoing task with CLUSTER MIGRATION CANCEL`,
+      )
     }
     runAdmin(ctx, readAction(slot, args))
   },

@@ -18,7 +18,13 @@ export const clusterShards: CommandSpec = {
     const primaries = [...core.nodes].filter(isPrimary)
     const ranges = ownedRanges(core.view.slotOwners)
     ctx.reply.array(primaries.length)
-    for (const primary of primaries) replyShard(ctx, core, primary, ranges.filter(({ owner }) => owner === primary))
+    for (const primary of primaries)
+      replyShard(
+        ctx,
+        core,
+        primary,
+        ranges.filter(({ owner }) => owner === primary),
+      )
   },
 }
 
@@ -59,7 +65,16 @@ function replyNode(ctx: CommandContext, core: ClusterCore, node: ClusterNode): v
 
 /** Only the ports that the node has. */
 function portFacts({ config }: ClusterCore, { port, plainPort }: ClusterNode): [string, number][] {
-  const facts: [string, number][] = config.isTls === true ? [['port', plainPort], ['tls-port', port]] : [['port', port], ['tls-port', plainPort]]
+  const facts: [string, number][] =
+    config.isTls === true
+      ? [
+          ['port', plainPort],
+          ['tls-port', port],
+        ]
+      : [
+          ['port', port],
+          ['tls-port', plainPort],
+        ]
   return facts.filter(([, value]) => value !== 0)
 }
 

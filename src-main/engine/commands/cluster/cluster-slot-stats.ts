@@ -20,7 +20,12 @@ export const clusterSlotStats: CommandSpec = {
   arity: -4,
   flags: TELLS,
   acl: [],
-  doc: clusterDoc('Tells of each slot of this shard how many keys it holds.', '8.2.0', '<SLOTSRANGE start-slot end-slot | ORDERBY metric [LIMIT limit] [ASC | DESC]>', 'O(N) in slots for SLOTSRANGE, O(N*log(N)) for ORDERBY'),
+  doc: clusterDoc(
+    'Tells of each slot of this shard how many keys it holds.',
+    '8.2.0',
+    '<SLOTSRANGE start-slot end-slot | ORDERBY metric [LIMIT limit] [ASC | DESC]>',
+    'O(N) in slots for SLOTSRANGE, O(N*log(N)) for ORDERBY',
+  ),
   run(ctx, args) {
     clusterOf(ctx)
     if (isKeyword(args[2], 'slotsrange') && args.length === 5) reply(ctx, slotsBetween(ctx, args[3]!, args[4]!))

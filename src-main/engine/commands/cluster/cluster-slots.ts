@@ -12,7 +12,19 @@ export const clusterSlots: CommandSpec = {
   flags: TELLS,
   acl: [],
   tips: ['nondeterministic_output'],
-  doc: { ...clusterDoc('Lists ranges of hash slots and the nodes that serve them.', '3.0.0', '', 'O(N) where N is the number of nodes'), deprecated: { since: '7.0.0', replacedBy: '`CLUSTER SHARDS`' }, history: [['4.0.0', 'Tells the ids of the nodes.'], ['7.0.0', 'Tells more about how nodes are reached.']] },
+  doc: {
+    ...clusterDoc(
+      'Lists ranges of hash slots and the nodes that serve them.',
+      '3.0.0',
+      '',
+      'O(N) where N is the number of nodes',
+    ),
+    deprecated: { since: '7.0.0', replacedBy: '`CLUSTER SHARDS`' },
+    history: [
+      ['4.0.0', 'Tells the ids of the nodes.'],
+      ['7.0.0', 'Tells more about how nodes are reached.'],
+    ],
+  },
   run(ctx) {
     const { core } = clusterOf(ctx)
     const ranges = ownedRanges(core.view.slotOwners)

@@ -24,7 +24,9 @@ export const clusterSyncslots: CommandSpec = {
   run(ctx, args) {
     if (isKeyword(args[2], 'establish')) return establish(ctx, args)
     if (isKeyword(args[2], 'sync')) return sync(ctx, args)
-    throw new ReplyError(`ERR CLUSTER SYNCSLOTS ${asciiUpper(args[2]!.slice(0, 128))} should only be used by slot migration clients`)
+    throw new ReplyError(
+      `ERR CLUSTER SYNCSLOTS ${asciiUpper(args[2]!.slice(0, 128))} should only be used by slot migration clients`,
+    )
   },
 }
 
@@ -34,7 +36,7 @@ function establish(ctx: CommandContext, args: readonly Bytes[]): void {
   const { core } = clusterOf(ctx)
   const words = new Map<string, Bytes>()
   let owned: OwnedSpans | undefined
-  for (let at = 3; at < args.length; ) {
+  for (let at = 3; at < args.length;) {
     const word = asciiLower(args[at]!)
     const value = args[at + 1]
     if (word === 'slotsrange' && owned === undefined) {
@@ -49,7 +51,8 @@ function establish(ctx: CommandContext, args: readonly Bytes[]): void {
   if (sourceId === undefined || name === undefined || owned === undefined) throw syntaxError()
   if (core.node(sourceId) === undefined) throw new ReplyError('ERR Target node does not know the source node')
   if (sourceId === core.myself.id) throw new ReplyError('ERR Source node is target node itself')
-  if (slotsOfSpans(owned.spans).some((slot) => ctx.node.slotMigrations.isOnItsWay(slot, 'import'))) throw new ReplyError('ERR Slot is already being imported on the target by a different migration')
+  if (slotsOfSpans(owned.spans).some((slot) => ctx.node.slotMigrations.isOnItsWay(slot, 'import')))
+    throw new ReplyError('ERR Slot is already being imported on the target by a different migration')
   if (owned.owner.id !== sourceId) throw new ReplyError('ERR Target node does not agree about current slot ownership')
   const request: MigrationRequest = { name, spans: owned.spans, sourceId, targetId: core.myself.id, isPulled: false }
   refusePendingOutput(ctx)
@@ -65,8 +68,10 @@ function sync(ctx: CommandContext, args: readonly Bytes[]): void {
   const { spans, owner, next } = readOwnedSpans(ctx, args, 5)
   if (next < args.length) throw syntaxError()
   if (owner !== core.myself) throw new ReplyError('ERR Slots are not served by this node.')
-  if (openBySetslot(ctx) !== undefined) throw new ReplyError('ERR all slot states must be STABLE to start a slot migration task.')
-  if (ctx.node.slotMigrations.pending().some((job) => job.isPulled && job.state !== 'failed')) throw new ReplyError('ERR Another ASM task is already in progress')
+  if (openBySetslot(ctx) !== undefined)
+    throw new ReplyError('ERR all slot states must be STABLE to start a slot migration task.')
+  if (ctx.node.slotMigrations.pending().some((job) => job.isPulled && job.state !== 'failed'))
+    throw new ReplyError('ERR Another ASM task is already in progress')
   const request: MigrationRequest = { name, spans, sourceId: core.myself.id, targetId, isPulled: true }
   refusePendingOutput(ctx)
   ctx.node.slotMigrations.acceptPull(request, ctx.client.takeOver())

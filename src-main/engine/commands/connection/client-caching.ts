@@ -9,7 +9,7 @@ export const clientCaching: CommandSpec = {
   flags: ['noscript', 'loading', 'stale'],
   acl: ['connection'],
   doc: {
-    summary: 'Says whether the next command\'s keys are tracked, in OPTIN and OPTOUT mode.',
+    summary: "Says whether the next command's keys are tracked, in OPTIN and OPTOUT mode.",
     since: '6.0.0',
     group: 'connection',
     complexity: 'O(1)',
@@ -17,12 +17,16 @@ export const clientCaching: CommandSpec = {
   },
   run({ client: { tracking }, reply }, args) {
     if (tracking === undefined) {
-      throw new ReplyError('ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled')
+      throw new ReplyError(
+        'ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled',
+      )
     }
     const mode = asciiLower(args[2]!)
     if (mode !== 'yes' && mode !== 'no') throw syntaxError()
-    if (mode === 'yes' && !tracking.isOptIn) throw new ReplyError('ERR CLIENT CACHING YES is only valid when tracking is enabled in OPTIN mode.')
-    if (mode === 'no' && !tracking.isOptOut) throw new ReplyError('ERR CLIENT CACHING NO is only valid when tracking is enabled in OPTOUT mode.')
+    if (mode === 'yes' && !tracking.isOptIn)
+      throw new ReplyError('ERR CLIENT CACHING YES is only valid when tracking is enabled in OPTIN mode.')
+    if (mode === 'no' && !tracking.isOptOut)
+      throw new ReplyError('ERR CLIENT CACHING NO is only valid when tracking is enabled in OPTOUT mode.')
     tracking.isCachingGiven = true
     reply.ok()
   },

@@ -20,7 +20,8 @@ export const clientKill: CommandSpec = {
     since: '2.4.0',
     group: 'connection',
     complexity: 'O(N) where N is the number of client connections',
-    syntax: '<ip:port{-2.8.12} | <[ID client-id{2.8.12}] | [TYPE <NORMAL | MASTER{3.2.0} | SLAVE | REPLICA{5.0.0} | PUBSUB>{normal_master_slave_pubsub 2.8.12}] | [USER username] | [ADDR ip:port] | [LADDR ip:port{6.2.0}] | [SKIPME yes/no]> ...{new-format}>{filter}',
+    syntax:
+      '<ip:port{-2.8.12} | <[ID client-id{2.8.12}] | [TYPE <NORMAL | MASTER{3.2.0} | SLAVE | REPLICA{5.0.0} | PUBSUB>{normal_master_slave_pubsub 2.8.12}] | [USER username] | [ADDR ip:port] | [LADDR ip:port{6.2.0}] | [SKIPME yes/no]> ...{new-format}>{filter}',
     history: [
       ['2.8.12', 'Takes filters.'],
       ['2.8.12', 'Takes `ID`.'],
@@ -33,7 +34,9 @@ export const clientKill: CommandSpec = {
     const { client, node, reply } = ctx
     const isOldForm = args.length === 3
     const filter: KillFilter = isOldForm ? { address: args[2]!, skipsMe: false } : readFilter(args.slice(2), node.acl)
-    const doomed = [...node.clients].filter((other) => isDoomed(factsOf(other), filter) && (other !== client || !filter.skipsMe))
+    const doomed = [...node.clients].filter(
+      (other) => isDoomed(factsOf(other), filter) && (other !== client || !filter.skipsMe),
+    )
     const peers = node.replication.peers.filter((peer) => isDoomed(factsOfPeer(peer), filter))
     for (const other of doomed) {
       if (other === client) client.closeAfterReply = true
@@ -109,7 +112,13 @@ interface ConnectionFacts {
 }
 
 function factsOf(client: Client): ConnectionFacts {
-  return { id: client.id, address: client.address, localAddress: localAddress(client), type: clientType(client), userName: client.user?.name }
+  return {
+    id: client.id,
+    address: client.address,
+    localAddress: localAddress(client),
+    type: clientType(client),
+    userName: client.user?.name,
+  }
 }
 
 function factsOfPeer({ id, type, ip, port, localIp, localPort, userName }: ReplicationPeer): ConnectionFacts {

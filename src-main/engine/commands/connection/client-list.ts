@@ -36,7 +36,13 @@ export const clientList: CommandSpec = {
       ...clients.map((client) => ({ id: client.id, line: clientInfoLine(client, node) })),
       ...peers.map((peer) => ({ id: peer.id, line: peerInfoLine(peer, node.clock.nowMs()) })),
     ]
-    ctx.reply.verbatim('txt', lines.sort((a, b) => a.id - b.id).map(({ line }) => `${line}\n`).join(''))
+    ctx.reply.verbatim(
+      'txt',
+      lines
+        .sort((a, b) => a.id - b.id)
+        .map(({ line }) => `${line}\n`)
+        .join(''),
+    )
   },
 }
 

@@ -7,7 +7,7 @@ export const clientNoTouch: CommandSpec = {
   flags: ['noscript', 'loading', 'stale'],
   acl: ['connection'],
   doc: {
-    summary: 'Lets the connection\'s commands leave the last-use times of keys alone.',
+    summary: "Lets the connection's commands leave the last-use times of keys alone.",
     since: '7.2.0',
     group: 'connection',
     complexity: 'O(1)',

@@ -8,7 +8,7 @@ export const clientReply: CommandSpec = {
   flags: ['noscript', 'loading', 'stale'],
   acl: ['connection'],
   doc: {
-    summary: 'Says whether the server replies to this connection\'s commands.',
+    summary: "Says whether the server replies to this connection's commands.",
     since: '3.2.0',
     group: 'connection',
     complexity: 'O(1)',

@@ -17,7 +17,8 @@ export const clientSetinfo: CommandSpec = {
   },
   run(ctx, args) {
     const [attribute, value] = [asciiLower(args[2]!), args[3]!]
-    if (attribute !== 'lib-name' && attribute !== 'lib-ver') throw new ReplyError(`ERR Unrecognized option '${args[2]}'`)
+    if (attribute !== 'lib-name' && attribute !== 'lib-ver')
+      throw new ReplyError(`ERR Unrecognized option '${args[2]}'`)
     checkClientName(value, attribute)
     if (attribute === 'lib-name') ctx.client.libName = value
     else ctx.client.libVersion = value

@@ -19,7 +19,8 @@ export const clientTracking: CommandSpec = {
     since: '6.0.0',
     group: 'connection',
     complexity: 'O(1). Some options may introduce additional complexity.',
-    syntax: '<ON | OFF>{status} [REDIRECT client-id] [PREFIX prefix [PREFIX prefix ...]] [BCAST] [OPTIN] [OPTOUT] [NOLOOP]',
+    syntax:
+      '<ON | OFF>{status} [REDIRECT client-id] [PREFIX prefix [PREFIX prefix ...]] [BCAST] [OPTIN] [OPTOUT] [NOLOOP]',
   },
   run({ client, node, reply }, args) {
     const asked = readTracking(args.slice(3), node)
@@ -47,7 +48,14 @@ function readTracking(words: readonly Bytes[], node: NodeServices): AskedTrackin
     else if (['bcast', 'optin', 'optout', 'noloop'].includes(word)) flags.add(word)
     else throw syntaxError()
   }
-  return { redirectTo, prefixes, isBroadcast: flags.has('bcast'), isOptIn: flags.has('optin'), isOptOut: flags.has('optout'), skipsOwnChanges: flags.has('noloop') }
+  return {
+    redirectTo,
+    prefixes,
+    isBroadcast: flags.has('bcast'),
+    isOptIn: flags.has('optin'),
+    isOptOut: flags.has('optout'),
+    skipsOwnChanges: flags.has('noloop'),
+  }
 }
 
 /** Reads the id of the client to redirect to. It must be connected now, but may disconnect later. */

@@ -19,7 +19,8 @@ export const clientUnblock: CommandSpec = {
   run(ctx, args) {
     const reason = asciiLower(args[3])
     if (args.length > 4) throw subcommandSyntax(args)
-    if (reason !== undefined && reason !== 'timeout' && reason !== 'error') throw new ReplyError('ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR')
+    if (reason !== undefined && reason !== 'timeout' && reason !== 'error')
+      throw new ReplyError('ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR')
     const target = ctx.node.clients.get(readInteger(args[2]!))
     if (target?.unblock === undefined) return ctx.reply.integer(0)
     target.unblock(reason ?? 'timeout')

@@ -19,10 +19,34 @@ import { clientUnblock } from './client-unblock.ts'
 import { clientUnpause } from './client-unpause.ts'
 
 const described: readonly CommandSpec[] = [
-  clientCaching, clientGetname, clientGetredir, clientId, clientInfo, clientKill, clientList, clientNoEvict, clientNoTouch, clientPause,
-  clientReply, clientSetinfo, clientSetname, clientTracking, clientTrackinginfo, clientUnblock, clientUnpause,
+  clientCaching,
+  clientGetname,
+  clientGetredir,
+  clientId,
+  clientInfo,
+  clientKill,
+  clientList,
+  clientNoEvict,
+  clientNoTouch,
+  clientPause,
+  clientReply,
+  clientSetinfo,
+  clientSetname,
+  clientTracking,
+  clientTrackinginfo,
+  clientUnblock,
+  clientUnpause,
 ]
-const subcommands: readonly CommandSpec[] = [...described, helpCommand({ container: 'client', group: 'connection', since: '5.0.0', acl: ['connection'], subcommands: described })]
+const subcommands: readonly CommandSpec[] = [
+  ...described,
+  helpCommand({
+    container: 'client',
+    group: 'connection',
+    since: '5.0.0',
+    acl: ['connection'],
+    subcommands: described,
+  }),
+]
 
 export const clientCommand: CommandSpec = {
   name: 'client',

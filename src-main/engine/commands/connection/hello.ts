@@ -15,7 +15,8 @@ export const helloCommand: CommandSpec = {
   flags: ['noscript', 'loading', 'stale', 'fast', 'no_auth', 'allow_busy'],
   acl: ['connection'],
   doc: {
-    summary: 'Introduces the client: chooses the protocol version, authenticates, names the connection, and tells of the server.',
+    summary:
+      'Introduces the client: chooses the protocol version, authenticates, names the connection, and tells of the server.',
     since: '6.0.0',
     group: 'connection',
     complexity: 'O(1)',
@@ -44,7 +45,7 @@ function readProtocol(text: Bytes): 2 | 3 {
 
 /** Handles the options one by one: AUTH and SETNAME take effect before later options are checked (helloCommand). */
 function obeyOptions({ client, node }: CommandContext, args: readonly Bytes[]): void {
-  for (let i = 2; i < args.length; ) {
+  for (let i = 2; i < args.length;) {
     const word = asciiLower(args[i]!)
     if (word === 'auth' && i + 2 < args.length) {
       authenticate(client, node, args[i + 1]!, args[i + 2]!, args[0]!)
@@ -66,7 +67,9 @@ function writeServerFacts({ client, node, reply }: CommandContext): void {
     ['proto', reply.protocol],
     ['id', client.id],
     ['mode', modeOf(node)],
-    ...(node.sentinel === undefined ? [['role', node.replication.role === 'replica' ? 'replica' : 'master'] as const] : []),
+    ...(node.sentinel === undefined
+      ? [['role', node.replication.role === 'replica' ? 'replica' : 'master'] as const]
+      : []),
   ]
   reply.map(facts.length + 1)
   for (const [name, value] of facts) {

@@ -9,5 +9,12 @@ import { resetCommand } from './reset.ts'
 import { selectCommand } from './select.ts'
 
 export const connectionCommands: readonly CommandSpec[] = [
-  pingCommand, echoCommand, authCommand, helloCommand, selectCommand, quitCommand, resetCommand, clientCommand,
+  pingCommand,
+  echoCommand,
+  authCommand,
+  helloCommand,
+  selectCommand,
+  quitCommand,
+  resetCommand,
+  clientCommand,
 ]

@@ -58,6 +58,7 @@ function readOptions(ctx: CommandContext, args: readonly Bytes[]): { replace: bo
     else throw syntaxError()
   }
   if (index === undefined) return { replace, target: ctx.db }
-  if (index !== 0 && isClusterMode(ctx)) throw new ReplyError('ERR Copying to another database is not allowed in cluster mode')
+  if (index !== 0 && isClusterMode(ctx))
+    throw new ReplyError('ERR Copying to another database is not allowed in cluster mode')
   return { replace, target: ctx.node.databases[index]! }
 }

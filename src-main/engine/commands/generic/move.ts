@@ -9,7 +9,13 @@ export const move: CommandSpec = {
   flags: ['write', 'fast'],
   acl: ['keyspace'],
   keys: firstKey('RW', 'access', 'update'),
-  doc: { summary: 'Moves a key to another database.', since: '1.0.0', group: 'generic', complexity: 'O(1)', syntax: 'key db' },
+  doc: {
+    summary: 'Moves a key to another database.',
+    since: '1.0.0',
+    group: 'generic',
+    complexity: 'O(1)',
+    syntax: 'key db',
+  },
   run(ctx, args) {
     if (isClusterMode(ctx)) throw new ReplyError('ERR MOVE is not allowed in cluster mode')
     const key = args[1]!

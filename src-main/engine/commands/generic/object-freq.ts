@@ -9,7 +9,13 @@ export const objectFreq: CommandSpec = {
   acl: ['keyspace'],
   tips: ['nondeterministic_output'],
   keys: [{ flags: ['RO'], begin: { index: 2 }, find: { lastKey: 0, step: 1, limit: 0 } }],
-  doc: { summary: 'Tells how often a value is used, under an LFU eviction policy.', since: '4.0.0', group: 'generic', complexity: 'O(1)', syntax: 'key' },
+  doc: {
+    summary: 'Tells how often a value is used, under an LFU eviction policy.',
+    since: '4.0.0',
+    group: 'generic',
+    complexity: 'O(1)',
+    syntax: 'key',
+  },
   run(ctx, args) {
     replyAboutValue(ctx, args[2]!, () => {
       const frequency = ctx.db.uses.frequency(args[2]!)

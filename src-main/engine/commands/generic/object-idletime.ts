@@ -9,7 +9,13 @@ export const objectIdletime: CommandSpec = {
   acl: ['keyspace'],
   tips: ['nondeterministic_output'],
   keys: [{ flags: ['RO'], begin: { index: 2 }, find: { lastKey: 0, step: 1, limit: 0 } }],
-  doc: { summary: 'Tells how many seconds ago a value was last used.', since: '2.2.3', group: 'generic', complexity: 'O(1)', syntax: 'key' },
+  doc: {
+    summary: 'Tells how many seconds ago a value was last used.',
+    since: '2.2.3',
+    group: 'generic',
+    complexity: 'O(1)',
+    syntax: 'key',
+  },
   run(ctx, args) {
     const key = args[2]!
     replyAboutValue(ctx, key, () => {

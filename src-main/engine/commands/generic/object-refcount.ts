@@ -14,13 +14,20 @@ export const objectRefcount: CommandSpec = {
   acl: ['keyspace'],
   tips: ['nondeterministic_output'],
   keys: [{ flags: ['RO'], begin: { index: 2 }, find: { lastKey: 0, step: 1, limit: 0 } }],
-  doc: { summary: 'Tells how many references to a value there are.', since: '2.2.3', group: 'generic', complexity: 'O(1)', syntax: 'key' },
+  doc: {
+    summary: 'Tells how many references to a value there are.',
+    since: '2.2.3',
+    group: 'generic',
+    complexity: 'O(1)',
+    syntax: 'key',
+  },
   run(ctx, args) {
     const key = args[2]!
     replyAboutValue(ctx, key, (value) => {
       // Under an LRU or LFU policy Redis shares no objects, because each value needs a clock of its own.
       const isShared = !sharesNoIntegers(ctx)
-      const integer = isShared && typeof value === 'string' && ctx.db.formOf(key) === 'whole' ? integerFromText(value) : undefined
+      const integer =
+        isShared && typeof value === 'string' && ctx.db.formOf(key) === 'whole' ? integerFromText(value) : undefined
       ctx.reply.integer(integer !== undefined && integer >= 0 && integer < SHARED_INTEGERS ? SHARED_REFCOUNT : 1)
     })
   },

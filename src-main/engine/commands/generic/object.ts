@@ -10,6 +10,12 @@ export const object: CommandSpec = {
   arity: -2,
   flags: [],
   acl: [],
-  doc: { summary: 'Looks at how a value is kept.', since: '2.2.3', group: 'generic', complexity: 'Depends on the subcommand', syntax: '' },
+  doc: {
+    summary: 'Looks at how a value is kept.',
+    since: '2.2.3',
+    group: 'generic',
+    complexity: 'Depends on the subcommand',
+    syntax: '',
+  },
   subcommands: [objectEncoding, objectFreq, objectHelp, objectIdletime, objectRefcount],
 }

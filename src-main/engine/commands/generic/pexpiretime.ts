@@ -7,6 +7,12 @@ export const pexpiretime: CommandSpec = {
   flags: ['readonly', 'fast'],
   acl: ['keyspace'],
   keys: firstKey('RO', 'access'),
-  doc: { summary: 'Tells the Unix time in milliseconds at which a key runs out.', since: '7.0.0', group: 'generic', complexity: 'O(1)', syntax: 'key' },
+  doc: {
+    summary: 'Tells the Unix time in milliseconds at which a key runs out.',
+    since: '7.0.0',
+    group: 'generic',
+    complexity: 'O(1)',
+    syntax: 'key',
+  },
   run: (ctx, args) => replyExpiry(ctx, args[1]!, (atMs) => atMs),
 }

@@ -9,10 +9,20 @@ export const randomkey: CommandSpec = {
   flags: ['touches_arbitrary_keys', 'readonly'],
   acl: ['keyspace'],
   tips: ['request_policy:all_shards', 'nondeterministic_output'],
-  doc: { summary: 'Names a key drawn at random.', since: '1.0.0', group: 'generic', complexity: 'O(1) in the number of keys', syntax: '' },
+  doc: {
+    summary: 'Names a key drawn at random.',
+    since: '1.0.0',
+    group: 'generic',
+    complexity: 'O(1) in the number of keys',
+    syntax: '',
+  },
   run(ctx) {
     let key = ctx.db.slots.randomKey(ctx.node.random)
-    for (let tries = 1; key !== undefined && !ctx.db.has(key) && !(ctx.db.onlyHidesExpired && tries === MOST_TRIES); tries++) {
+    for (
+      let tries = 1;
+      key !== undefined && !ctx.db.has(key) && !(ctx.db.onlyHidesExpired && tries === MOST_TRIES);
+      tries++
+    ) {
       key = ctx.db.slots.randomKey(ctx.node.random)
     }
     ctx.reply.bulkOrNil(key)

@@ -13,7 +13,8 @@ export const sortRo: CommandSpec = {
     since: '7.0.0',
     group: 'generic',
     complexity: 'O(N+M*log(M)) for N elements and M returned',
-    syntax: 'key [BY pattern{#1}] [LIMIT offset count] [GET pattern [GET pattern ...]{#1}] [ASC | DESC]{order} [ALPHA]{sorting}',
+    syntax:
+      'key [BY pattern{#1}] [LIMIT offset count] [GET pattern [GET pattern ...]{#1}] [ASC | DESC]{order} [ALPHA]{sorting}',
   },
   findKeys: () => [1],
   run: (ctx, args) => sortKey(ctx, args, true),

@@ -13,7 +13,8 @@ export const sort: CommandSpec = {
     since: '1.0.0',
     group: 'generic',
     complexity: 'O(N+M*log(M)) for N elements and M returned',
-    syntax: 'key [BY pattern{#1}] [LIMIT offset count] [GET pattern [GET pattern ...]{#1}] [ASC | DESC]{order} [ALPHA]{sorting} [STORE destination{#2}]',
+    syntax:
+      'key [BY pattern{#1}] [LIMIT offset count] [GET pattern [GET pattern ...]{#1}] [ASC | DESC]{order} [ALPHA]{sorting} [STORE destination{#2}]',
   },
   findKeys: sortKeyIndexes,
   run: (ctx, args) => sortKey(ctx, args, false),

@@ -17,7 +17,8 @@ export const geoadd: CommandSpec = {
     since: '3.2.0',
     group: 'geo',
     complexity: 'O(log(N)) for each item added, where N is the number of elements in the sorted set.',
-    syntax: 'key [NX | XX]{condition 6.2.0} [CH]{change 6.2.0} longitude latitude member [longitude latitude member ...]',
+    syntax:
+      'key [NX | XX]{condition 6.2.0} [CH]{change 6.2.0} longitude latitude member [longitude latitude member ...]',
     history: [['6.2.0', 'Takes `NX`, `XX` and `CH`.']],
   },
   run(ctx, args) {
@@ -40,6 +41,7 @@ export const geoadd: CommandSpec = {
 /** Converts the arguments into a ZADD: longitude and latitude of each member become its score. */
 function asZadd(args: readonly Bytes[], start: number): Bytes[] {
   const zadd = ['zadd', ...args.slice(1, start)]
-  for (let at = start; at < args.length; at += 3) zadd.push(String(scoreOf(readPoint(args[at]!, args[at + 1]!))), args[at + 2]!)
+  for (let at = start; at < args.length; at += 3)
+    zadd.push(String(scoreOf(readPoint(args[at]!, args[at + 1]!))), args[at + 2]!)
   return zadd
 }

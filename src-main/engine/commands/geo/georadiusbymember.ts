@@ -16,8 +16,10 @@ export const georadiusbymember: CommandSpec = {
     summary: 'Finds, and may store, the members within a radius of another member.',
     since: '3.2.0',
     group: 'geo',
-    complexity: 'O(N+log(M)) where N is the number of elements inside the bounding box of the circular area delimited by center and radius and M is the number of items inside the index.',
-    syntax: 'key member radius <M | KM | FT | MI>{unit} [WITHCOORD] [WITHDIST] [WITHHASH] [COUNT count [ANY]]{count} [ASC | DESC]{order} [STORE key] [STOREDIST key]',
+    complexity:
+      'O(N+log(M)) where N is the number of elements inside the bounding box of the circular area delimited by center and radius and M is the number of items inside the index.',
+    syntax:
+      'key member radius <M | KM | FT | MI>{unit} [WITHCOORD] [WITHDIST] [WITHHASH] [COUNT count [ANY]]{count} [ASC | DESC]{order} [STORE key] [STOREDIST key]',
     deprecated: { since: '6.2.0', replacedBy: '`GEOSEARCH` or `GEOSEARCHSTORE`, with `FROMMEMBER` and `BYRADIUS`' },
     history: [['7.0.0', 'Units may be in upper case.']],
   },

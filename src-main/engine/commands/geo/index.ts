@@ -12,5 +12,14 @@ import { geosearchstore } from './geosearchstore.ts'
 
 /** The geo commands. They store positions as scores of sorted sets. */
 export const geoCommands: readonly CommandSpec[] = [
-  geoadd, geodist, geohash, geopos, georadius, georadiusRo, georadiusbymember, georadiusbymemberRo, geosearch, geosearchstore,
+  geoadd,
+  geodist,
+  geohash,
+  geopos,
+  georadius,
+  georadiusRo,
+  georadiusbymember,
+  georadiusbymemberRo,
+  geosearch,
+  geosearchstore,
 ]

@@ -8,7 +8,13 @@ export const hgetall: CommandSpec = {
   acl: ['hash'],
   tips: ['nondeterministic_output_order'],
   keys: firstKey('RO', 'access'),
-  doc: { summary: 'Reads all fields of a hash with their values.', since: '2.0.0', group: 'hash', complexity: 'O(N) in the size of the hash', syntax: 'key' },
+  doc: {
+    summary: 'Reads all fields of a hash with their values.',
+    since: '2.0.0',
+    group: 'hash',
+    complexity: 'O(N) in the size of the hash',
+    syntax: 'key',
+  },
   run(ctx, args) {
     const hash = existingHash(ctx.db, args[1]!)
     ctx.reply.map(hash?.size ?? 0)

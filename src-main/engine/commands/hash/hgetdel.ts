@@ -11,7 +11,13 @@ export const hgetdel: CommandSpec = {
   flags: ['write', 'fast'],
   acl: ['hash'],
   keys: firstKey('RW', 'access', 'delete'),
-  doc: { summary: 'Reads fields of a hash and removes them.', since: '9.1.0', group: 'hash', complexity: 'O(N) in fields named', syntax: 'key FIELDS numfields field [field ...]' },
+  doc: {
+    summary: 'Reads fields of a hash and removes them.',
+    since: '9.1.0',
+    group: 'hash',
+    complexity: 'O(N) in fields named',
+    syntax: 'key FIELDS numfields field [field ...]',
+  },
   run(ctx, args) {
     const key = args[1]!
     if (!isKeyword(args[2], 'fields')) throw syntaxError()

@@ -18,14 +18,16 @@ export const hgetex: CommandSpec = {
     since: '9.0.0',
     group: 'hash',
     complexity: 'O(N) in fields named',
-    syntax: 'key [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | PERSIST]{expiration} FIELDS numfields field [field ...]',
+    syntax:
+      'key [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | PERSIST]{expiration} FIELDS numfields field [field ...]',
   },
   run(ctx, args) {
     const key = args[1]!
     const { options, operands: fields } = readFieldRequest(args, 1, ['persist'])
     const hash = hashToChange(ctx.db, key)
     const { expiry } = options
-    const atMs = typeof expiry === 'object' ? readFieldDeadlineMs(expiry.text, expiry.unit, ctx.nowMs, 'hgetex') : undefined
+    const atMs =
+      typeof expiry === 'object' ? readFieldDeadlineMs(expiry.text, expiry.unit, ctx.nowMs, 'hgetex') : undefined
     if (hash !== undefined && expiry !== undefined) ctx.db.beforeChange(key)
     ctx.propagateAs = []
     ctx.reply.array(fields.length)
@@ -46,7 +48,13 @@ function change(hash: HashValue, field: Bytes, what: number | 'remove' | undefin
   return true
 }
 
-function tell(ctx: CommandContext, key: Bytes, hash: HashValue, fields: readonly Bytes[], what: number | 'remove' | undefined): void {
+function tell(
+  ctx: CommandContext,
+  key: Bytes,
+  hash: HashValue,
+  fields: readonly Bytes[],
+  what: number | 'remove' | undefined,
+): void {
   const { db } = ctx
   const named = ['FIELDS', String(fields.length), ...fields]
   if (what === 'remove') {

@@ -11,7 +11,13 @@ export const hincrby: CommandSpec = {
   flags: ['write', 'denyoom', 'fast'],
   acl: ['hash'],
   keys: firstKey('RW', 'access', 'update'),
-  doc: { summary: 'Adds to the integer in a field, which starts at 0.', since: '2.0.0', group: 'hash', complexity: 'O(1)', syntax: 'key field increment' },
+  doc: {
+    summary: 'Adds to the integer in a field, which starts at 0.',
+    since: '2.0.0',
+    group: 'hash',
+    complexity: 'O(1)',
+    syntax: 'key field increment',
+  },
   run(ctx, args) {
     const increment = readWideInteger(args[3]!)
     const hash = hashToChange(ctx.db, args[1]!)

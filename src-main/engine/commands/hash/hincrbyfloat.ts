@@ -31,6 +31,7 @@ export const hincrbyfloat: CommandSpec = {
     setFields(ctx.db, key, hash, [args[2]!, after], 0, 'hincrbyfloat')
     ctx.reply.bulk(after)
     // Send the result, not the increment, because a replica's long double may have another precision (hincrbyfloatCommand).
-    ctx.propagateAs = hash === undefined ? [['HSET', key, args[2]!, after]] : replicatedFields(key, hash, [args[2]!, after])
+    ctx.propagateAs =
+      hash === undefined ? [['HSET', key, args[2]!, after]] : replicatedFields(key, hash, [args[2]!, after])
   },
 }

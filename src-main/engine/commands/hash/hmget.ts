@@ -7,7 +7,13 @@ export const hmget: CommandSpec = {
   flags: ['readonly', 'fast'],
   acl: ['hash'],
   keys: firstKey('RO', 'access'),
-  doc: { summary: 'Reads several fields of a hash.', since: '2.0.0', group: 'hash', complexity: 'O(N) in fields', syntax: 'key field [field ...]' },
+  doc: {
+    summary: 'Reads several fields of a hash.',
+    since: '2.0.0',
+    group: 'hash',
+    complexity: 'O(N) in fields',
+    syntax: 'key field [field ...]',
+  },
   run(ctx, args) {
     const hash = existingHash(ctx.db, args[1]!)
     ctx.reply.array(args.length - 2)

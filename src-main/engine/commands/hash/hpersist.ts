@@ -8,7 +8,13 @@ export const hpersist: CommandSpec = {
   flags: ['write', 'fast'],
   acl: ['hash'],
   keys: firstKey('RW', 'update'),
-  doc: { summary: 'Takes the expiry off fields of a hash.', since: '7.4.0', group: 'hash', complexity: 'O(N) in fields named', syntax: 'key FIELDS numfields field [field ...]' },
+  doc: {
+    summary: 'Takes the expiry off fields of a hash.',
+    since: '7.4.0',
+    group: 'hash',
+    complexity: 'O(N) in fields named',
+    syntax: 'key FIELDS numfields field [field ...]',
+  },
   run(ctx, args) {
     const key = args[1]!
     const hash = hashToChange(ctx.db, key)

@@ -17,7 +17,8 @@ export const hrandfield: CommandSpec = {
   tips: ['nondeterministic_output'],
   keys: firstKey('RO', 'access'),
   doc: {
-    summary: 'Draws fields of a hash at random: different ones for a positive count, with repetition for a negative one.',
+    summary:
+      'Draws fields of a hash at random: different ones for a positive count, with repetition for a negative one.',
     since: '6.2.0',
     group: 'hash',
     complexity: 'O(N) in fields returned',
@@ -43,11 +44,20 @@ export const hrandfield: CommandSpec = {
 
 function drawFields(hash: ReadableHash, count: number, random: Random): Bytes[] {
   if (count < 0) return Array.from({ length: -count }, () => hash.randomField(random))
-  return drawDistinct({ size: hash.size, members: () => hash.fields.keys(), pick: () => hash.randomField(random) }, count, random)
+  return drawDistinct(
+    { size: hash.size, members: () => hash.fields.keys(), pick: () => hash.randomField(random) },
+    count,
+    random,
+  )
 }
 
 /** With values, RESP3 has an array of pairs, and RESP2 a flat array. */
-function replyFields({ reply }: CommandContext, hash: ReadableHash, fields: readonly Bytes[], withValues: boolean): void {
+function replyFields(
+  { reply }: CommandContext,
+  hash: ReadableHash,
+  fields: readonly Bytes[],
+  withValues: boolean,
+): void {
   const nested = withValues && reply.protocol === 3
   reply.array(withValues && !nested ? fields.length * 2 : fields.length)
   for (const field of fields) {

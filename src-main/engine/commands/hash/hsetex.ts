@@ -28,7 +28,8 @@ export const hsetex: CommandSpec = {
     const hash = hashToChange(ctx.db, key)
     if (options.key !== undefined && (hash !== undefined) !== (options.key === 'xx')) return ctx.reply.integer(0)
     const { expiry } = options
-    const atMs = typeof expiry === 'object' ? readFieldDeadlineMs(expiry.text, expiry.unit, ctx.nowMs, 'hsetex') : undefined
+    const atMs =
+      typeof expiry === 'object' ? readFieldDeadlineMs(expiry.text, expiry.unit, ctx.nowMs, 'hsetex') : undefined
     if (!allFieldsFit(hash, operands, options)) return ctx.reply.integer(0)
     // A replica never decides that something has expired; its primary does.
     if (atMs !== undefined && atMs <= ctx.nowMs && !ctx.db.isReplica) removeFields(ctx, key, hash, operands)
@@ -38,10 +39,19 @@ export const hsetex: CommandSpec = {
 }
 
 function allFieldsFit(hash: HashValue | undefined, operands: readonly Bytes[], { fields }: FieldOptions): boolean {
-  return fields === undefined || operands.every((field, at) => at % 2 === 1 || (hash?.has(field) ?? false) === (fields === 'fxx'))
+  return (
+    fields === undefined ||
+    operands.every((field, at) => at % 2 === 1 || (hash?.has(field) ?? false) === (fields === 'fxx'))
+  )
 }
 
-function setFields(ctx: CommandContext, key: Bytes, existing: HashValue | undefined, operands: readonly Bytes[], { atMs, keepsExpiry }: { atMs: number | undefined; keepsExpiry: boolean }): void {
+function setFields(
+  ctx: CommandContext,
+  key: Bytes,
+  existing: HashValue | undefined,
+  operands: readonly Bytes[],
+  { atMs, keepsExpiry }: { atMs: number | undefined; keepsExpiry: boolean },
+): void {
   const { db } = ctx
   const hash = existing ?? new HashValue([], db.encodingLimits)
   if (existing !== undefined) db.beforeChange(key)

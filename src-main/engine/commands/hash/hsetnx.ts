@@ -7,7 +7,13 @@ export const hsetnx: CommandSpec = {
   flags: ['write', 'denyoom', 'fast'],
   acl: ['hash'],
   keys: firstKey('RW', 'insert'),
-  doc: { summary: 'Sets a field of a hash if it does not exist.', since: '2.0.0', group: 'hash', complexity: 'O(1)', syntax: 'key field value' },
+  doc: {
+    summary: 'Sets a field of a hash if it does not exist.',
+    since: '2.0.0',
+    group: 'hash',
+    complexity: 'O(1)',
+    syntax: 'key field value',
+  },
   run(ctx, args) {
     const hash = hashToChange(ctx.db, args[1]!)
     const isNew = hash === undefined || !hash.has(args[2]!)

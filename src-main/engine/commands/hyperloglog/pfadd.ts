@@ -1,6 +1,11 @@
 import { HyperLogLog } from '../../keyspace/hyperloglog/hyperloglog.ts'
 import { firstKey, type CommandSpec } from '../command.ts'
-import { existingHyperLogLog, refusingCorruption, sparseLimitBytes, storeHyperLogLog } from './helpers/hyperloglog-key.ts'
+import {
+  existingHyperLogLog,
+  refusingCorruption,
+  sparseLimitBytes,
+  storeHyperLogLog,
+} from './helpers/hyperloglog-key.ts'
 
 export const pfadd: CommandSpec = {
   name: 'pfadd',

@@ -16,7 +16,14 @@ export const pfdebug: CommandSpec = {
   flags: ['write', 'denyoom', 'admin'],
   acl: ['hyperloglog'],
   keys: [{ flags: ['RW', 'access'], begin: { index: 2 }, find: { lastKey: 0, step: 1, limit: 0 } }],
-  doc: { summary: 'Shows the inside of a HyperLogLog, for debugging.', since: '2.8.9', group: 'hyperloglog', complexity: 'N/A', syntax: 'subcommand key', isSystemCommand: true },
+  doc: {
+    summary: 'Shows the inside of a HyperLogLog, for debugging.',
+    since: '2.8.9',
+    group: 'hyperloglog',
+    complexity: 'N/A',
+    syntax: 'subcommand key',
+    isSystemCommand: true,
+  },
   run(ctx, args) {
     const key = args[2]!
     const inspected = existingHyperLogLog(ctx, key)
@@ -28,15 +35,21 @@ export const pfdebug: CommandSpec = {
 }
 
 const INSPECTIONS: ReadonlyMap<string, Inspection> = new Map<string, Inspection>([
-  ['getreg', (ctx, key, inspected) => {
-    makeDense(ctx, key, inspected)
-    ctx.reply.array(REGISTER_COUNT)
-    for (let index = 0; index < REGISTER_COUNT; index++) ctx.reply.integer(inspected.register(index))
-  }],
-  ['decode', (ctx, _key, inspected) => {
-    if (inspected.isDense) throw new ReplyError('ERR HLL encoding is not sparse')
-    ctx.reply.bulk(inspected.describeSparse())
-  }],
+  [
+    'getreg',
+    (ctx, key, inspected) => {
+      makeDense(ctx, key, inspected)
+      ctx.reply.array(REGISTER_COUNT)
+      for (let index = 0; index < REGISTER_COUNT; index++) ctx.reply.integer(inspected.register(index))
+    },
+  ],
+  [
+    'decode',
+    (ctx, _key, inspected) => {
+      if (inspected.isDense) throw new ReplyError('ERR HLL encoding is not sparse')
+      ctx.reply.bulk(inspected.describeSparse())
+    },
+  ],
   ['encoding', (ctx, _key, inspected) => ctx.reply.simple(inspected.isDense ? 'dense' : 'sparse')],
   ['todense', (ctx, key, inspected) => ctx.reply.integer(makeDense(ctx, key, inspected) ? 1 : 0)],
 ])

@@ -1,7 +1,12 @@
 import { REGISTER_COUNT } from '../../keyspace/hyperloglog/element-register.ts'
 import { HyperLogLog } from '../../keyspace/hyperloglog/hyperloglog.ts'
 import type { CommandSpec } from '../command.ts'
-import { existingHyperLogLog, refusingCorruption, sparseLimitBytes, storeHyperLogLog } from './helpers/hyperloglog-key.ts'
+import {
+  existingHyperLogLog,
+  refusingCorruption,
+  sparseLimitBytes,
+  storeHyperLogLog,
+} from './helpers/hyperloglog-key.ts'
 
 export const pfmerge: CommandSpec = {
   name: 'pfmerge',

@@ -17,7 +17,14 @@ export const pfselftest: CommandSpec = {
   arity: 1,
   flags: ['admin'],
   acl: ['hyperloglog'],
-  doc: { summary: 'Tests the HyperLogLog implementation.', since: '2.8.9', group: 'hyperloglog', complexity: 'N/A', syntax: '', isSystemCommand: true },
+  doc: {
+    summary: 'Tests the HyperLogLog implementation.',
+    since: '2.8.9',
+    group: 'hyperloglog',
+    complexity: 'N/A',
+    syntax: '',
+    isSystemCommand: true,
+  },
   run(ctx) {
     testRegisters(ctx.node.random)
     testError(ctx.node.random, sparseLimitBytes(ctx))
@@ -30,10 +37,12 @@ function testRegisters(random: Random): void {
   const packed = new Uint8Array(DENSE_BYTES)
   const wanted = new Uint8Array(REGISTER_COUNT)
   for (let round = 0; round < REGISTER_ROUNDS; round++) {
-    for (let index = 0; index < REGISTER_COUNT; index++) setDenseRegister(packed, 0, index, (wanted[index] = random.below(64)))
+    for (let index = 0; index < REGISTER_COUNT; index++)
+      setDenseRegister(packed, 0, index, (wanted[index] = random.below(64)))
     for (let index = 0; index < REGISTER_COUNT; index++) {
       const found = denseRegister(packed, 0, index)
-      if (found !== wanted[index]) throw new ReplyError(`TESTFAILED Register ${index} should be ${wanted[index]} but is ${found}`)
+      if (found !== wanted[index])
+        throw new ReplyError(`TESTFAILED Register ${index} should be ${wanted[index]} but is ${found}`)
     }
   }
 }

@@ -12,7 +12,8 @@ export const brpoplpush: CommandSpec = {
     { flags: ['RW', 'insert'], begin: { index: 2 }, find: { lastKey: 0, step: 1, limit: 0 } },
   ],
   doc: {
-    summary: 'Takes the last element of one list and adds it at the head of another, and waits for one if there is none.',
+    summary:
+      'Takes the last element of one list and adds it at the head of another, and waits for one if there is none.',
     since: '2.2.0',
     group: 'list',
     complexity: 'O(1)',

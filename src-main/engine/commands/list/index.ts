@@ -23,6 +23,26 @@ import { rpush } from './rpush.ts'
 import { rpushx } from './rpushx.ts'
 
 export const listCommands: readonly CommandSpec[] = [
-  blmove, blmpop, blpop, brpop, brpoplpush,
-  lindex, linsert, llen, lmove, lmpop, lpop, lpos, lpush, lpushx, lrange, lrem, lset, ltrim, rpop, rpoplpush, rpush, rpushx,
+  blmove,
+  blmpop,
+  blpop,
+  brpop,
+  brpoplpush,
+  lindex,
+  linsert,
+  llen,
+  lmove,
+  lmpop,
+  lpop,
+  lpos,
+  lpush,
+  lpushx,
+  lrange,
+  lrem,
+  lset,
+  ltrim,
+  rpop,
+  rpoplpush,
+  rpush,
+  rpushx,
 ]

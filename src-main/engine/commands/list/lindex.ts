@@ -8,7 +8,13 @@ export const lindex: CommandSpec = {
   flags: ['readonly'],
   acl: ['list'],
   keys: firstKey('RO', 'access'),
-  doc: { summary: 'Reads the element at an index.', since: '1.0.0', group: 'list', complexity: 'O(1)', syntax: 'key index' },
+  doc: {
+    summary: 'Reads the element at an index.',
+    since: '1.0.0',
+    group: 'list',
+    complexity: 'O(1)',
+    syntax: 'key index',
+  },
   run(ctx, args) {
     const list = existingList(ctx.db, args[1]!)
     if (list === undefined) {

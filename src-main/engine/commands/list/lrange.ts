@@ -9,7 +9,13 @@ export const lrange: CommandSpec = {
   flags: ['readonly'],
   acl: ['list'],
   keys: firstKey('RO', 'access'),
-  doc: { summary: 'Reads a range of a list.', since: '1.0.0', group: 'list', complexity: 'O(N) in elements returned', syntax: 'key start stop' },
+  doc: {
+    summary: 'Reads a range of a list.',
+    since: '1.0.0',
+    group: 'list',
+    complexity: 'O(N) in elements returned',
+    syntax: 'key start stop',
+  },
   run(ctx, args) {
     const start = readInteger(args[2]!)
     const stop = readInteger(args[3]!)

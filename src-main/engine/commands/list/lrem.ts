@@ -9,7 +9,8 @@ export const lrem: CommandSpec = {
   acl: ['list'],
   keys: firstKey('RW', 'delete'),
   doc: {
-    summary: 'Removes elements equal to one given: a positive count from the head on, a negative one from the tail, 0 all.',
+    summary:
+      'Removes elements equal to one given: a positive count from the head on, a negative one from the tail, 0 all.',
     since: '1.0.0',
     group: 'list',
     complexity: 'O(N) in the length of the list',

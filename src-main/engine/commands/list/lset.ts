@@ -9,7 +9,13 @@ export const lset: CommandSpec = {
   flags: ['write', 'denyoom'],
   acl: ['list'],
   keys: firstKey('RW', 'update'),
-  doc: { summary: 'Replaces the element at an index.', since: '1.0.0', group: 'list', complexity: 'O(1)', syntax: 'key index element' },
+  doc: {
+    summary: 'Replaces the element at an index.',
+    since: '1.0.0',
+    group: 'list',
+    complexity: 'O(1)',
+    syntax: 'key index element',
+  },
   run(ctx, args) {
     const key = args[1]!
     const list = existingList(ctx.db, key)

@@ -32,7 +32,12 @@ function rewrite(node: NodeServices): ReturnType<AofRewrites['ask']> {
   try {
     return node.appendOnlyFile.rewrites.ask()
   } catch (error) {
-    node.log('warning', `Can't start rewriting the append only file: ${error instanceof Error ? error.message : String(error)}`)
-    throw new ReplyError("ERR Can't execute an AOF background rewriting. Please check the server logs for more information.")
+    node.log(
+      'warning',
+      `Can't start rewriting the append only file: ${error instanceof Error ? error.message : String(error)}`,
+    )
+    throw new ReplyError(
+      "ERR Can't execute an AOF background rewriting. Please check the server logs for more information.",
+    )
   }
 }

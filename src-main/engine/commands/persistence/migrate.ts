@@ -13,7 +13,11 @@ const FIRST_OPTION = 6
 
 const MIGRATE_KEYS: readonly KeySpec[] = [
   { flags: ['RW', 'access', 'delete'], begin: { index: 3 }, find: { lastKey: 0, step: 1, limit: 0 } },
-  { flags: ['RW', 'access', 'delete', 'incomplete'], begin: { keyword: 'KEYS', startFrom: -2 }, find: { lastKey: -1, step: 1, limit: 0 } },
+  {
+    flags: ['RW', 'access', 'delete', 'incomplete'],
+    begin: { keyword: 'KEYS', startFrom: -2 },
+    find: { lastKey: -1, step: 1, limit: 0 },
+  },
 ]
 
 export const migrateCommand: CommandSpec = {
@@ -29,8 +33,14 @@ export const migrateCommand: CommandSpec = {
     since: '2.6.0',
     group: 'generic',
     complexity: 'That of DUMP and DEL here and of RESTORE there, and O(N) to send the data',
-    syntax: 'host port <key | ""{empty_string}>{key_or_empty_string} destination-db timeout{integer} [COPY]{3.0.0} [REPLACE]{3.0.0} [[AUTH password{4.0.7}] | [AUTH2 username password]{6.0.0}]{authentication} [KEYS key [key ...]{3.0.6}]',
-    history: [['3.0.0', 'Takes `COPY` and `REPLACE`.'], ['3.0.6', 'Takes `KEYS`.'], ['4.0.7', 'Takes `AUTH`.'], ['6.0.0', 'Takes `AUTH2`.']],
+    syntax:
+      'host port <key | ""{empty_string}>{key_or_empty_string} destination-db timeout{integer} [COPY]{3.0.0} [REPLACE]{3.0.0} [[AUTH password{4.0.7}] | [AUTH2 username password]{6.0.0}]{authentication} [KEYS key [key ...]{3.0.6}]',
+    history: [
+      ['3.0.0', 'Takes `COPY` and `REPLACE`.'],
+      ['3.0.6', 'Takes `KEYS`.'],
+      ['4.0.7', 'Takes `AUTH`.'],
+      ['6.0.0', 'Takes `AUTH2`.'],
+    ],
   },
   run: migrate,
 }
@@ -53,7 +63,8 @@ function migrate(ctx: CommandContext, args: readonly Bytes[]): void {
   const timeoutMs = readInteger(args[5]!)
   const dbIndex = readInteger(args[4]!)
   // A transaction's replies are sent together, and nothing else may run between its commands, so MIGRATE can't wait inside one.
-  if (ctx.client.lastCommand !== 'migrate') throw new ReplyError('ERR MIGRATE is not allowed in transactions and scripts')
+  if (ctx.client.lastCommand !== 'migrate')
+    throw new ReplyError('ERR MIGRATE is not allowed in transactions and scripts')
   const keys = args.slice(options.firstKey, options.firstKey + options.keyCount).filter((key) => ctx.db.has(key))
   ctx.propagateAs = []
   if (keys.length === 0) return ctx.reply.simple(NO_KEY)
@@ -90,7 +101,8 @@ function readOptions(args: readonly Bytes[]): MigrateOptions {
     else if (word === 'auth' && left >= 1) options.credentials = [args[++at]!]
     else if (word === 'auth2' && left >= 2) options.credentials = [args[++at]!, args[++at]!]
     else if (word === 'keys') {
-      if (args[3] !== '') throw new ReplyError('ERR When using MIGRATE KEYS option, the key argument must be set to the empty string')
+      if (args[3] !== '')
+        throw new ReplyError('ERR When using MIGRATE KEYS option, the key argument must be set to the empty string')
       options.firstKey = at + 1
       options.keyCount = left
       break
@@ -110,7 +122,8 @@ function keyIndexes(args: readonly Bytes[]): number[] {
     else if (word === 'auth2') at += 2
     // A key together with KEYS is an error, which MIGRATE itself reports (migrateGetKeys).
     else if (word === 'keys' && args[3] !== '') return []
-    else if (word === 'keys' && at + 1 < args.length) return Array.from({ length: args.length - at - 1 }, (_, index) => at + 1 + index)
+    else if (word === 'keys' && at + 1 < args.length)
+      return Array.from({ length: args.length - at - 1 }, (_, index) => at + 1 + index)
   }
   return [3]
 }

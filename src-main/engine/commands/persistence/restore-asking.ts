@@ -12,10 +12,16 @@ export const restoreAskingCommand: CommandSpec = {
     summary: 'RESTORE for a slot being imported; nodes of a cluster send it to each other.',
     since: '3.0.0',
     group: 'server',
-    complexity: 'O(1) to make the key and O(N*M) to rebuild N elements of average size M; O(N*M*log(N)) for sorted sets',
-    syntax: 'key ttl serialized-value [REPLACE]{3.0.0} [ABSTTL]{5.0.0} [IDLETIME seconds{5.0.0}] [FREQ frequency{5.0.0}]',
+    complexity:
+      'O(1) to make the key and O(N*M) to rebuild N elements of average size M; O(N*M*log(N)) for sorted sets',
+    syntax:
+      'key ttl serialized-value [REPLACE]{3.0.0} [ABSTTL]{5.0.0} [IDLETIME seconds{5.0.0}] [FREQ frequency{5.0.0}]',
     isSystemCommand: true,
-    history: [['3.0.0', 'Takes `REPLACE`.'], ['5.0.0', 'Takes `ABSTTL`.'], ['5.0.0', 'Takes `IDLETIME` and `FREQ`.']],
+    history: [
+      ['3.0.0', 'Takes `REPLACE`.'],
+      ['5.0.0', 'Takes `ABSTTL`.'],
+      ['5.0.0', 'Takes `IDLETIME` and `FREQ`.'],
+    ],
   },
   run: restore,
 }

@@ -10,6 +10,13 @@ import { sunsubscribeCommand } from './sunsubscribe.ts'
 import { unsubscribeCommand } from './unsubscribe.ts'
 
 export const pubsubCommands: readonly CommandSpec[] = [
-  subscribeCommand, unsubscribeCommand, psubscribeCommand, punsubscribeCommand, ssubscribeCommand, sunsubscribeCommand,
-  publishCommand, spublishCommand, pubsubCommand,
+  subscribeCommand,
+  unsubscribeCommand,
+  psubscribeCommand,
+  punsubscribeCommand,
+  ssubscribeCommand,
+  sunsubscribeCommand,
+  publishCommand,
+  spublishCommand,
+  pubsubCommand,
 ]

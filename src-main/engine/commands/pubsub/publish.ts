@@ -12,7 +12,8 @@ export const publishCommand: CommandSpec = {
     summary: 'Sends a message to the listeners of a channel, on every node of the cluster.',
     since: '2.0.0',
     group: 'pubsub',
-    complexity: 'O(N+M) where N is the number of clients subscribed to the receiving channel and M is the total number of subscribed patterns (by any client).',
+    complexity:
+      'O(N+M) where N is the number of clients subscribed to the receiving channel and M is the total number of subscribed patterns (by any client).',
     syntax: 'channel message',
   },
   run(ctx, args) {

@@ -10,7 +10,8 @@ export const pubsubChannels: CommandSpec = {
     summary: 'Lists channels that have listeners on this node.',
     since: '2.8.0',
     group: 'pubsub',
-    complexity: 'O(N) where N is the number of active channels, and assuming constant time pattern matching (relatively short channels and patterns)',
+    complexity:
+      'O(N) where N is the number of active channels, and assuming constant time pattern matching (relatively short channels and patterns)',
     syntax: '[pattern]',
   },
   run(ctx, args) {

@@ -10,7 +10,8 @@ export const pubsubShardchannels: CommandSpec = {
     summary: 'Lists shard channels that have listeners on this node.',
     since: '7.0.0',
     group: 'pubsub',
-    complexity: 'O(N) where N is the number of active shard channels, and assuming constant time pattern matching (relatively short shard channels).',
+    complexity:
+      'O(N) where N is the number of active shard channels, and assuming constant time pattern matching (relatively short shard channels).',
     syntax: '[pattern]',
   },
   run(ctx, args) {

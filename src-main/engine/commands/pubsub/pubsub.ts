@@ -6,8 +6,17 @@ import { pubsubShardchannels } from './pubsub-shardchannels.ts'
 import { pubsubShardnumsub } from './pubsub-shardnumsub.ts'
 import { helpCommand } from '../help-command.ts'
 
-const described: readonly CommandSpec[] = [pubsubChannels, pubsubNumpat, pubsubNumsub, pubsubShardchannels, pubsubShardnumsub]
-const subcommands: readonly CommandSpec[] = [...described, helpCommand({ container: 'pubsub', group: 'pubsub', since: '6.2.0', subcommands: described })]
+const described: readonly CommandSpec[] = [
+  pubsubChannels,
+  pubsubNumpat,
+  pubsubNumsub,
+  pubsubShardchannels,
+  pubsubShardnumsub,
+]
+const subcommands: readonly CommandSpec[] = [
+  ...described,
+  helpCommand({ container: 'pubsub', group: 'pubsub', since: '6.2.0', subcommands: described }),
+]
 
 export const pubsubCommand: CommandSpec = {
   name: 'pubsub',

@@ -14,7 +14,10 @@ export const sunsubscribeCommand: CommandSpec = {
     syntax: '[shardchannel [shardchannel ...]]',
   },
   run(ctx, args) {
-    const { client, node: { pubsub } } = ctx
+    const {
+      client,
+      node: { pubsub },
+    } = ctx
     if (args.length === 1) return pubsub.unsubscribeAll(client, 'shard')
     for (const channel of args.slice(1)) pubsub.unsubscribe(client, 'shard', channel)
   },

@@ -13,7 +13,10 @@ export const unsubscribeCommand: CommandSpec = {
     syntax: '[channel [channel ...]]',
   },
   run(ctx, args) {
-    const { client, node: { pubsub } } = ctx
+    const {
+      client,
+      node: { pubsub },
+    } = ctx
     if (args.length === 1) return pubsub.unsubscribeAll(client, 'channel')
     for (const channel of args.slice(1)) pubsub.unsubscribe(client, 'channel', channel)
   },

@@ -22,7 +22,8 @@ export const failoverCommand: CommandSpec = {
   },
   run(ctx, args) {
     const { node, reply } = ctx
-    if (node.cluster !== undefined) throw new ReplyError('ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.')
+    if (node.cluster !== undefined)
+      throw new ReplyError('ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.')
     if (args.length === 2 && isKeyword(args[1], 'abort')) return abort(ctx)
     const request = readRequest(args)
     requirePossible(node.replication, request)
@@ -56,7 +57,10 @@ function readRequest(args: readonly Bytes[]): FailoverRequest {
 }
 
 /** Checks whether a failover can start, in the same order as failoverCommand. @throws ReplyError if it can't */
-function requirePossible({ failover, replicaCount, role }: Replication, { target, timeoutMs, isForced }: FailoverRequest): void {
+function requirePossible(
+  { failover, replicaCount, role }: Replication,
+  { target, timeoutMs, isForced }: FailoverRequest,
+): void {
   if (failover.isUnderWay) throw new ReplyError('ERR FAILOVER already in progress.')
   if (role === 'replica') throw new ReplyError('ERR FAILOVER is not valid when server is a replica.')
   if (replicaCount === 0) throw new ReplyError('ERR FAILOVER requires connected replicas.')

@@ -27,8 +27,12 @@ export const psyncCommand: CommandSpec = {
     }
     if (isKeyword(args[3], 'failover')) {
       if (node.replication.role === 'primary') throw new ReplyError("ERR PSYNC FAILOVER can't be sent to a master.")
-      if (asciiLower(id) !== node.replication.history.id) throw new ReplyError('ERR PSYNC FAILOVER replid must match my replid.')
-      if (node.replication.dataFlaw !== undefined) throw new ReplyError(`ERR PSYNC FAILOVER is refused: this replica lacks data of its master: ${node.replication.dataFlaw}`)
+      if (asciiLower(id) !== node.replication.history.id)
+        throw new ReplyError('ERR PSYNC FAILOVER replid must match my replid.')
+      if (node.replication.dataFlaw !== undefined)
+        throw new ReplyError(
+          `ERR PSYNC FAILOVER is refused: this replica lacks data of its master: ${node.replication.dataFlaw}`,
+        )
       node.log('notice', `MASTER MODE enabled (failover request from '${ctx.client.address}')`)
       node.replication.becomePrimary()
     }

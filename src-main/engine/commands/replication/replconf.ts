@@ -42,7 +42,8 @@ function note(facts: ReplicaFacts, option: Bytes, asWritten: Bytes, value: Bytes
       facts.listeningPort = readInteger(value)
       return
     case 'ip-address':
-      if (value.length > MAX_ADDRESS_BYTES) throw new ReplyError(`ERR REPLCONF ip-address provided by replica instance is too long: ${value.length} bytes`)
+      if (value.length > MAX_ADDRESS_BYTES)
+        throw new ReplyError(`ERR REPLCONF ip-address provided by replica instance is too long: ${value.length} bytes`)
       facts.announcedIp = value
       return
     case 'capa':

@@ -24,8 +24,12 @@ export const waitaofCommand: CommandSpec = {
     const { client, node, reply } = ctx
     const wanted = [readLocal(args[1]!), readPositive(args[2]!)] as const
     const timeoutMs = readWaitMs(args[3]!)
-    if (node.replication.role === 'replica') throw new ReplyError('ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are just local and are not propagated.')
-    if (wanted[0] > 0 && node.appendOnlyFile.state === 'off') throw new ReplyError('ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.')
+    if (node.replication.role === 'replica')
+      throw new ReplyError(
+        'ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are just local and are not propagated.',
+      )
+    if (wanted[0] > 0 && node.appendOnlyFile.state === 'off')
+      throw new ReplyError('ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.')
     const count = counterOf(ctx)
     const isEnough = (): boolean => count().every((found, at) => found >= wanted[at]!)
     const answer = (): void => {
@@ -40,13 +44,20 @@ export const waitaofCommand: CommandSpec = {
 }
 
 /** Returns a function that counts where everything written up to now is on disk: on this node (0 or 1), and on replicas. */
-function counterOf({ node: { appendOnlyFile, replication } }: CommandContext): () => readonly [local: number, replicas: number] {
+function counterOf({
+  node: { appendOnlyFile, replication },
+}: CommandContext): () => readonly [local: number, replicas: number] {
   const { offset } = replication
   const isSynced = appendOnlyFile.syncMark()
   return () => [isSynced?.() === true ? 1 : 0, replication.countSynced(offset)]
 }
 
-function waitFor({ client, node, reply }: CommandContext, isEnough: () => boolean, timeoutMs: number, answer: () => void): void {
+function waitFor(
+  { client, node, reply }: CommandContext,
+  isEnough: () => boolean,
+  timeoutMs: number,
+  answer: () => void,
+): void {
   const resume = client.suspend()
   const endsAtMs = timeoutMs === 0 ? Infinity : node.clock.monotonicMs() + timeoutMs
   const stop = node.clock.setInterval(() => {

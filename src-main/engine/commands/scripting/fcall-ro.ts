@@ -1,3 +1,7 @@
 import { callingCommand } from './helpers/calling.ts'
 
-export const fcallRoCommand = callingCommand({ name: 'fcall_ro', isReadOnlyCommand: true, summary: 'Calls a function that may not write.' })
+export const fcallRoCommand = callingCommand({
+  name: 'fcall_ro',
+  isReadOnlyCommand: true,
+  summary: 'Calls a function that may not write.',
+})

@@ -10,9 +10,25 @@ import { functionRestore } from './function-restore.ts'
 import { functionStats } from './function-stats.ts'
 
 const described: readonly CommandSpec[] = [
-  functionDelete, functionDump, functionFlush, functionKill, functionList, functionLoad, functionRestore, functionStats,
+  functionDelete,
+  functionDump,
+  functionFlush,
+  functionKill,
+  functionList,
+  functionLoad,
+  functionRestore,
+  functionStats,
 ]
-const subcommands: readonly CommandSpec[] = [...described, helpCommand({ container: 'function', group: 'scripting', since: '7.0.0', acl: ['scripting'], subcommands: described })]
+const subcommands: readonly CommandSpec[] = [
+  ...described,
+  helpCommand({
+    container: 'function',
+    group: 'scripting',
+    since: '7.0.0',
+    acl: ['scripting'],
+    subcommands: described,
+  }),
+]
 
 export const functionCommand: CommandSpec = {
   name: 'function',

@@ -9,5 +9,12 @@ import { functionCommand } from './function.ts'
 import { scriptCommand } from './script.ts'
 
 export const scriptingCommands: readonly CommandSpec[] = [
-  evalCommand, evalRoCommand, evalshaCommand, evalshaRoCommand, fcallCommand, fcallRoCommand, functionCommand, scriptCommand,
+  evalCommand,
+  evalRoCommand,
+  evalshaCommand,
+  evalshaRoCommand,
+  fcallCommand,
+  fcallRoCommand,
+  functionCommand,
+  scriptCommand,
 ]

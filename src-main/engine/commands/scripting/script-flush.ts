@@ -17,7 +17,8 @@ export const scriptFlush: CommandSpec = {
     history: [['6.2.0', 'Takes `ASYNC` and `SYNC`.']],
   },
   run(ctx, args) {
-    if (args.length > 3 || !isFlushMode(args[2])) throw new ReplyError('ERR SCRIPT FLUSH only support SYNC|ASYNC option')
+    if (args.length > 3 || !isFlushMode(args[2]))
+      throw new ReplyError('ERR SCRIPT FLUSH only support SYNC|ASYNC option')
     ctx.node.scripting.scripts.flush()
     ctx.reply.ok()
   },

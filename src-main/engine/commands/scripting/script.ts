@@ -8,7 +8,10 @@ import { scriptLoad } from './script-load.ts'
 import { scriptShow } from './script-show.ts'
 
 const described: readonly CommandSpec[] = [scriptDebug, scriptExists, scriptFlush, scriptKill, scriptLoad, scriptShow]
-const subcommands: readonly CommandSpec[] = [...described, helpCommand({ container: 'script', group: 'scripting', since: '5.0.0', acl: ['scripting'], subcommands: described })]
+const subcommands: readonly CommandSpec[] = [
+  ...described,
+  helpCommand({ container: 'script', group: 'scripting', since: '5.0.0', acl: ['scripting'], subcommands: described }),
+]
 
 export const scriptCommand: CommandSpec = {
   name: 'script',

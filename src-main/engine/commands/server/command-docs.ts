@@ -16,8 +16,17 @@ export const commandDocs: CommandSpec = {
     syntax: '[command-name [command-name ...]]',
   },
   run(ctx, args) {
-    const { node: { commands }, reply } = ctx
-    const specs = args.length === 2 ? commands.all() : args.slice(2).map((name) => findCommand(ctx, name)).filter((spec) => spec !== undefined)
+    const {
+      node: { commands },
+      reply,
+    } = ctx
+    const specs =
+      args.length === 2
+        ? commands.all()
+        : args
+            .slice(2)
+            .map((name) => findCommand(ctx, name))
+            .filter((spec) => spec !== undefined)
     reply.map(specs.length)
     for (const spec of specs) {
       reply.bulk(commands.fullName(spec))

@@ -21,7 +21,10 @@ export const commandList: CommandSpec = {
     syntax: '[FILTERBY <MODULE module-name | ACLCAT category | PATTERN pattern>{filterby}]',
   },
   run(ctx, args) {
-    const { node: { commands }, reply } = ctx
+    const {
+      node: { commands },
+      reply,
+    } = ctx
     const all = commands.all().flatMap((spec) => [spec, ...commands.subcommands(spec)])
     if (args.length === 2) return reply.bulks(all.map((spec) => commands.fullName(spec)))
     if (args.length !== 5 || !isKeyword(args[2], 'filterby')) throw syntaxError()

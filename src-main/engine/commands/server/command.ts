@@ -8,8 +8,18 @@ import { commandInfo } from './command-info.ts'
 import { commandList } from './command-list.ts'
 import { writeCommandInfo } from './helpers/command-reply.ts'
 
-const described: readonly CommandSpec[] = [commandCount, commandDocs, commandGetkeys, commandGetkeysandflags, commandInfo, commandList]
-const subcommands: readonly CommandSpec[] = [...described, helpCommand({ container: 'command', group: 'server', since: '5.0.0', acl: ['connection'], subcommands: described })]
+const described: readonly CommandSpec[] = [
+  commandCount,
+  commandDocs,
+  commandGetkeys,
+  commandGetkeysandflags,
+  commandInfo,
+  commandList,
+]
+const subcommands: readonly CommandSpec[] = [
+  ...described,
+  helpCommand({ container: 'command', group: 'server', since: '5.0.0', acl: ['connection'], subcommands: described }),
+]
 
 export const commandCommand: CommandSpec = {
   name: 'command',

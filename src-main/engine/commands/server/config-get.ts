@@ -19,7 +19,8 @@ export const configGet: CommandSpec = {
     // If two patterns name a setting in different case, the first spelling counts.
     const found = new Map<string, readonly [name: Bytes, value: Bytes]>()
     for (const pattern of args.slice(2)) {
-      for (const { name, value } of ctx.node.config.entries(pattern)) if (!found.has(asciiLower(name))) found.set(asciiLower(name), [name, value])
+      for (const { name, value } of ctx.node.config.entries(pattern))
+        if (!found.has(asciiLower(name))) found.set(asciiLower(name), [name, value])
     }
     ctx.reply.map(found.size)
     for (const [name, value] of found.values()) {

@@ -26,11 +26,17 @@ export const configSet: CommandSpec = {
     if (args.length % 2 !== 0) throw syntaxError()
     const pairs: (readonly [Bytes, Bytes])[] = []
     for (let i = 2; i < args.length; i += 2) pairs.push([args[i]!, args[i + 1]!])
-    const conditions = { isLoading: node.isLoading || node.replication.isLoadingAside, isLocalClient: isLoopback(client.ip) }
+    const conditions = {
+      isLoading: node.isLoading || node.replication.isLoadingAside,
+      isLocalClient: isLoopback(client.ip),
+    }
     const moved = asciiLower(pairs.find(([name]) => MOVES_SOCKETS.has(asciiLower(name)))?.[0])
     const ofTls = pairs.map(([name]) => asciiLower(name)).find((name) => name.startsWith('tls-'))
-    if (moved !== undefined && node.isInTransaction) throw new ReplyError(failureText(moved, 'sockets do not move inside a transaction'))
-    const before = pairs.filter(([name]) => node.config.has(name)).map(([name]) => [name, node.config.get(asciiLower(name))] as const)
+    if (moved !== undefined && node.isInTransaction)
+      throw new ReplyError(failureText(moved, 'sockets do not move inside a transaction'))
+    const before = pairs
+      .filter(([name]) => node.config.has(name))
+      .map(([name]) => [name, node.config.get(asciiLower(name))] as const)
     const rollBack = (): void => node.config.set(before, conditions)
     node.config.set(pairs, conditions)
     // Also if no value has changed: that is how a renewed certificate is read from the same path (applyTlsCfg).
@@ -71,13 +77,19 @@ function moveSockets({ client, node }: CommandContext, name: string, rollBack: (
   const failed = (error: unknown): void => {
     rollBack()
     node.log('warning', error instanceof Error ? error.message : String(error))
-    const text = failureText(name, name === 'bind' ? 'Failed to bind to specified addresses.' : 'Unable to listen on this port. Check server logs.')
+    const text = failureText(
+      name,
+      name === 'bind' ? 'Failed to bind to specified addresses.' : 'Unable to listen on this port. Check server logs.',
+    )
     node.stats.countError(text)
     client.reply.error(text)
   }
-  const done = node.listenAnew().then(() => client.reply.ok(), failed).finally(() => {
-    client.scheduleFlush()
-    resume()
-  })
+  const done = node
+    .listenAnew()
+    .then(() => client.reply.ok(), failed)
+    .finally(() => {
+      client.scheduleFlush()
+      resume()
+    })
   void done
 }

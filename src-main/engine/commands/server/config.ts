@@ -6,7 +6,10 @@ import { configRewrite } from './config-rewrite.ts'
 import { configSet } from './config-set.ts'
 
 const described: readonly CommandSpec[] = [configGet, configResetstat, configRewrite, configSet]
-const subcommands: readonly CommandSpec[] = [...described, helpCommand({ container: 'config', group: 'server', since: '5.0.0', subcommands: described })]
+const subcommands: readonly CommandSpec[] = [
+  ...described,
+  helpCommand({ container: 'config', group: 'server', since: '5.0.0', subcommands: described }),
+]
 
 export const configCommand: CommandSpec = {
   name: 'config',

@@ -21,7 +21,9 @@ export const debugCommand: CommandSpec = {
     if (name === 'help' && args.length === 2) return debugHelp(ctx)
     const subcommand = debugSubcommands.get(name)
     if (subcommand === undefined || !subcommand.accepts(args.length)) {
-      throw new ReplyError(`ERR unknown subcommand or wrong number of arguments for '${args[1]!.slice(0, 128)}'. Try DEBUG HELP.`)
+      throw new ReplyError(
+        `ERR unknown subcommand or wrong number of arguments for '${args[1]!.slice(0, 128)}'. Try DEBUG HELP.`,
+      )
     }
     subcommand.run(ctx, args)
   },

@@ -15,6 +15,18 @@ import { swapdbCommand } from './swapdb.ts'
 import { timeCommand } from './time.ts'
 
 export const serverCommands: readonly CommandSpec[] = [
-  aclCommand, commandCommand, configCommand, debugCommand, infoCommand, latencyCommand, lolwutCommand, memoryCommand,
-  moduleCommand, monitorCommand, shutdownCommand, slowlogCommand, swapdbCommand, timeCommand,
+  aclCommand,
+  commandCommand,
+  configCommand,
+  debugCommand,
+  infoCommand,
+  latencyCommand,
+  lolwutCommand,
+  memoryCommand,
+  moduleCommand,
+  monitorCommand,
+  shutdownCommand,
+  slowlogCommand,
+  swapdbCommand,
+  timeCommand,
 ]

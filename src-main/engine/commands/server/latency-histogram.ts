@@ -11,7 +11,8 @@ export const latencyHistogram: CommandSpec = {
   acl: [],
   tips: ['nondeterministic_output', 'request_policy:all_nodes', 'response_policy:special'],
   doc: {
-    summary: 'Shows how the durations of commands are spread: calls, and how many took no longer than each power of two of microseconds.',
+    summary:
+      'Shows how the durations of commands are spread: calls, and how many took no longer than each power of two of microseconds.',
     since: '7.0.0',
     group: 'server',
     complexity: 'O(N) where N is the number of commands with latency information being retrieved.',
@@ -40,5 +41,7 @@ export const latencyHistogram: CommandSpec = {
 /** The histograms of the named commands. A container command includes all its subcommands, and commands that were never called are left out. */
 function chosen({ node }: CommandContext, names: readonly Bytes[]): (readonly [string, Histogram])[] {
   const wanted = names.map((name) => asciiLower(name))
-  return node.commandLatencies.all().filter(([name]) => wanted.some((each) => name === each || name.startsWith(`${each}|`)))
+  return node.commandLatencies
+    .all()
+    .filter(([name]) => wanted.some((each) => name === each || name.startsWith(`${each}|`)))
 }

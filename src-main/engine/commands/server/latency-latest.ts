@@ -14,7 +14,10 @@ export const latencyLatest: CommandSpec = {
     syntax: '',
   },
   run(ctx) {
-    const { node: { latency }, reply } = ctx
+    const {
+      node: { latency },
+      reply,
+    } = ctx
     const events = latency.all()
     reply.array(events.length)
     for (const { name, samples, maxMs } of events) {

@@ -7,8 +7,18 @@ import { latencyHistory } from './latency-history.ts'
 import { latencyLatest } from './latency-latest.ts'
 import { latencyReset } from './latency-reset.ts'
 
-const described: readonly CommandSpec[] = [latencyDoctor, latencyGraph, latencyHistogram, latencyHistory, latencyLatest, latencyReset]
-const subcommands: readonly CommandSpec[] = [...described, helpCommand({ container: 'latency', group: 'server', since: '2.8.13', subcommands: described })]
+const described: readonly CommandSpec[] = [
+  latencyDoctor,
+  latencyGraph,
+  latencyHistogram,
+  latencyHistory,
+  latencyLatest,
+  latencyReset,
+]
+const subcommands: readonly CommandSpec[] = [
+  ...described,
+  helpCommand({ container: 'latency', group: 'server', since: '2.8.13', subcommands: described }),
+]
 
 export const latencyCommand: CommandSpec = {
   name: 'latency',

@@ -7,13 +7,15 @@ export const lolwutCommand: CommandSpec = {
   flags: ['readonly', 'fast'],
   acl: [],
   doc: {
-    summary: 'Draws something, and tells the server\'s version.',
+    summary: "Draws something, and tells the server's version.",
     since: '5.0.0',
     group: 'server',
     syntax: '[VERSION version]',
   },
   run(ctx) {
-    const slots = Array.from({ length: ROWS }, () => Array.from({ length: COLUMNS }, () => SHADES[ctx.node.random.below(SHADES.length)]!).join(''))
+    const slots = Array.from({ length: ROWS }, () =>
+      Array.from({ length: COLUMNS }, () => SHADES[ctx.node.random.below(SHADES.length)]!).join(''),
+    )
     ctx.reply.verbatim('txt', `${slots.join('\n')}\n\nRedis ver. ${REDIS_VERSION}\n`)
   },
 }

@@ -29,18 +29,32 @@ const MOST_SCRIPTS = 1000
 
 function diagnosis(node: NodeServices): string {
   const overview = memoryOverview(node)
-  if (overview.usedBytes < WORTH_A_LOOK_BYTES) return 'This node is empty or holds very little data: there is nothing to look into yet.\n'
+  if (overview.usedBytes < WORTH_A_LOOK_BYTES)
+    return 'This node is empty or holds very little data: there is nothing to look into yet.\n'
   const findings = CHECKS.map((check) => check(node, overview)).filter((finding) => finding !== undefined)
   const shared = `The process uses ${humanBytes(overview.process.residentBytes)} in all; other nodes of it share that.`
-  if (findings.length === 0) return `No memory issue found: this node uses ${humanBytes(overview.usedBytes)}. ${shared}\n`
+  if (findings.length === 0)
+    return `No memory issue found: this node uses ${humanBytes(overview.usedBytes)}. ${shared}\n`
   return `This node uses ${humanBytes(overview.usedBytes)}. ${shared} What stands out:\n${findings.map((finding) => ` * ${finding}\n`).join('')}`
 }
 
 type Check = (node: NodeServices, overview: MemoryOverview) => string | undefined
 
 const CHECKS: readonly Check[] = [
-  (_node, { peakBytes, usedBytes }) => (peakBytes / usedBytes > 1.5 ? `Peak memory: ${humanBytes(peakBytes)} were used at some time, over one and a half times as much as now. The process may keep what it once took.` : undefined),
-  (node, { parts }) => (parts.clientBytes / Math.max(1, node.clients.count) > CLIENT_BUFFERS_A_CLIENT_BYTES ? 'Big client buffers: clients read their replies too slowly, or send requests too large. See CLIENT LIST, omem and qbuf.' : undefined),
-  (node, { parts }) => (parts.replicaBytes / Math.max(1, node.replication.peers.length) > REPLICA_BUFFERS_A_REPLICA_BYTES ? 'Big replica buffers: replicas cannot follow the stream of writes. See INFO replication.' : undefined),
-  (node) => (node.scripting.scripts.size.count > MOST_SCRIPTS ? `Many scripts: ${node.scripting.scripts.size.count} are cached. Scripts should take their data as arguments, not have it in their text.` : undefined),
+  (_node, { peakBytes, usedBytes }) =>
+    peakBytes / usedBytes > 1.5
+      ? `Peak memory: ${humanBytes(peakBytes)} were used at some time, over one and a half times as much as now. The process may keep what it once took.`
+      : undefined,
+  (node, { parts }) =>
+    parts.clientBytes / Math.max(1, node.clients.count) > CLIENT_BUFFERS_A_CLIENT_BYTES
+      ? 'Big client buffers: clients read their replies too slowly, or send requests too large. See CLIENT LIST, omem and qbuf.'
+      : undefined,
+  (node, { parts }) =>
+    parts.replicaBytes / Math.max(1, node.replication.peers.length) > REPLICA_BUFFERS_A_REPLICA_BYTES
+      ? 'Big replica buffers: replicas cannot follow the stream of writes. See INFO replication.'
+      : undefined,
+  (node) =>
+    node.scripting.scripts.size.count > MOST_SCRIPTS
+      ? `Many scripts: ${node.scripting.scripts.size.count} are cached. Scripts should take their data as arguments, not have it in their text.`
+      : undefined,
 ]

@@ -15,6 +15,11 @@ export const memoryMallocStats: CommandSpec = {
   },
   run(ctx) {
     const figures = ctx.node.memory()
-    ctx.reply.verbatim('txt', Object.entries(figures).map(([name, value]) => `${name}: ${value}\n`).join(''))
+    ctx.reply.verbatim(
+      'txt',
+      Object.entries(figures)
+        .map(([name, value]) => `${name}: ${value}\n`)
+        .join(''),
+    )
   },
 }

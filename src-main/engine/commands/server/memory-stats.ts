@@ -20,7 +20,10 @@ export const memoryStats: CommandSpec = {
     const overview = memoryOverview(node)
     const entries = figures(node, overview)
     reply.map(entries.length + overview.tables.length)
-    const [before, after] = [entries.filter(({ isAfterTables }) => !isAfterTables), entries.filter(({ isAfterTables }) => isAfterTables)]
+    const [before, after] = [
+      entries.filter(({ isAfterTables }) => !isAfterTables),
+      entries.filter(({ isAfterTables }) => isAfterTables),
+    ]
     for (const entry of before) writeFigure(reply, entry)
     for (const { dbIndex, mainBytes, expiresBytes } of overview.tables) {
       reply.bulk(`db.${dbIndex}`)
@@ -56,25 +59,45 @@ function figures(node: NodeServices, overview: MemoryOverview): readonly Figure[
   const datasetBytes = usedBytes - overheadBytes
   const netBytes = usedBytes - parts.startupBytes
   return [
-    bytes('peak.allocated', peakBytes), bytes('total.allocated', usedBytes), bytes('startup.allocated', parts.startupBytes),
-    bytes('replication.backlog', parts.backlogBytes), bytes('clients.slaves', parts.replicaBytes), bytes('clients.normal', parts.clientBytes),
-    bytes('cluster.links', node.cluster?.linkBufferedBytes() ?? 0), bytes('aof.buffer', 0), bytes('lua.caches', parts.scriptBytes), bytes('functions.caches', 0),
+    bytes('peak.allocated', peakBytes),
+    bytes('total.allocated', usedBytes),
+    bytes('startup.allocated', parts.startupBytes),
+    bytes('replication.backlog', parts.backlogBytes),
+    bytes('clients.slaves', parts.replicaBytes),
+    bytes('clients.normal', parts.clientBytes),
+    bytes('cluster.links', node.cluster?.linkBufferedBytes() ?? 0),
+    bytes('aof.buffer', 0),
+    bytes('lua.caches', parts.scriptBytes),
+    bytes('functions.caches', 0),
     ...[
-      bytes('overhead.total', overheadBytes), bytes('keys.count', keyCount), bytes('keys.bytes-per-key', keyCount === 0 ? 0 : Math.floor(netBytes / keyCount)),
-      bytes('dataset.bytes', datasetBytes), ratio('dataset.percentage', netBytes === 0 ? 0 : (datasetBytes / netBytes) * 100), ratio('peak.percentage', (usedBytes / peakBytes) * 100),
+      bytes('overhead.total', overheadBytes),
+      bytes('keys.count', keyCount),
+      bytes('keys.bytes-per-key', keyCount === 0 ? 0 : Math.floor(netBytes / keyCount)),
+      bytes('dataset.bytes', datasetBytes),
+      ratio('dataset.percentage', netBytes === 0 ? 0 : (datasetBytes / netBytes) * 100),
+      ratio('peak.percentage', (usedBytes / peakBytes) * 100),
       ...processFigures(overview),
     ].map((figure) => ({ ...figure, isAfterTables: true })),
   ]
 }
 
-function processFigures({ usedBytes, process: { heapUsedBytes, heapTotalBytes, residentBytes } }: MemoryOverview): readonly Figure[] {
+function processFigures({
+  usedBytes,
+  process: { heapUsedBytes, heapTotalBytes, residentBytes },
+}: MemoryOverview): readonly Figure[] {
   return [
-    bytes('allocator.allocated', heapUsedBytes), bytes('allocator.active', heapTotalBytes), bytes('allocator.resident', residentBytes),
-    ratio('allocator-fragmentation.ratio', heapTotalBytes / heapUsedBytes), bytes('allocator-fragmentation.bytes', heapTotalBytes - heapUsedBytes),
-    ratio('allocator-rss.ratio', residentBytes / heapTotalBytes), bytes('allocator-rss.bytes', residentBytes - heapTotalBytes),
+    bytes('allocator.allocated', heapUsedBytes),
+    bytes('allocator.active', heapTotalBytes),
+    bytes('allocator.resident', residentBytes),
+    ratio('allocator-fragmentation.ratio', heapTotalBytes / heapUsedBytes),
+    bytes('allocator-fragmentation.bytes', heapTotalBytes - heapUsedBytes),
+    ratio('allocator-rss.ratio', residentBytes / heapTotalBytes),
+    bytes('allocator-rss.bytes', residentBytes - heapTotalBytes),
     // Constant, because the heap is the only allocator that can be measured, as in INFO.
-    ratio('rss-overhead.ratio', 1), bytes('rss-overhead.bytes', 0),
-    ratio('fragmentation', residentBytes / usedBytes), bytes('fragmentation.bytes', residentBytes - usedBytes),
+    ratio('rss-overhead.ratio', 1),
+    bytes('rss-overhead.bytes', 0),
+    ratio('fragmentation', residentBytes / usedBytes),
+    bytes('fragmentation.bytes', residentBytes - usedBytes),
   ]
 }
 

@@ -7,7 +7,10 @@ import { memoryStats } from './memory-stats.ts'
 import { memoryUsage } from './memory-usage.ts'
 
 const described: readonly CommandSpec[] = [memoryDoctor, memoryMallocStats, memoryPurge, memoryStats, memoryUsage]
-const subcommands: readonly CommandSpec[] = [...described, helpCommand({ container: 'memory', group: 'server', since: '4.0.0', subcommands: described })]
+const subcommands: readonly CommandSpec[] = [
+  ...described,
+  helpCommand({ container: 'memory', group: 'server', since: '4.0.0', subcommands: described }),
+]
 
 export const memoryCommand: CommandSpec = {
   name: 'memory',

@@ -6,7 +6,10 @@ import { moduleLoadex } from './module-loadex.ts'
 import { moduleUnload } from './module-unload.ts'
 
 const described: readonly CommandSpec[] = [moduleList, moduleLoad, moduleLoadex, moduleUnload]
-const subcommands: readonly CommandSpec[] = [...described, helpCommand({ container: 'module', group: 'server', since: '5.0.0', subcommands: described })]
+const subcommands: readonly CommandSpec[] = [
+  ...described,
+  helpCommand({ container: 'module', group: 'server', since: '5.0.0', subcommands: described }),
+]
 
 export const moduleCommand: CommandSpec = {
   name: 'module',

@@ -14,7 +14,8 @@ export const shutdownCommand: CommandSpec = {
     summary: 'Saves the dataset, as far as configured or asked for, and ends the server.',
     since: '1.0.0',
     group: 'server',
-    complexity: 'O(N) when saving, where N is the total number of keys in all databases when saving data, otherwise O(1)',
+    complexity:
+      'O(N) when saving, where N is the total number of keys in all databases when saving data, otherwise O(1)',
     syntax: '[NOSAVE | SAVE] [NOW]{7.0.0} [FORCE]{7.0.0} [ABORT]{7.0.0}',
     history: [['7.0.0', 'Takes `NOW`, `FORCE` and `ABORT`.']],
   },

@@ -17,7 +17,10 @@ export const slowlogGet: CommandSpec = {
     history: [['4.0.0', 'Tells the address and name of the client.']],
   },
   run(ctx, args) {
-    const { node: { slowlog }, reply } = ctx
+    const {
+      node: { slowlog },
+      reply,
+    } = ctx
     if (args.length > 3) throw subcommandSyntax(args)
     const count = args.length === 2 ? 10 : readAtLeast(args[2]!, -1, 'ERR count should be greater than or equal to -1')
     const entries = slowlog.newest(count === -1 ? slowlog.length : count)

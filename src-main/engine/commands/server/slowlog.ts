@@ -5,7 +5,10 @@ import { slowlogLen } from './slowlog-len.ts'
 import { slowlogReset } from './slowlog-reset.ts'
 
 const described: readonly CommandSpec[] = [slowlogGet, slowlogLen, slowlogReset]
-const subcommands: readonly CommandSpec[] = [...described, helpCommand({ container: 'slowlog', group: 'server', since: '6.2.0', subcommands: described })]
+const subcommands: readonly CommandSpec[] = [
+  ...described,
+  helpCommand({ container: 'slowlog', group: 'server', since: '6.2.0', subcommands: described }),
+]
 
 export const slowlogCommand: CommandSpec = {
   name: 'slowlog',

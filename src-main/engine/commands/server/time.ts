@@ -7,7 +7,7 @@ export const timeCommand: CommandSpec = {
   acl: [],
   tips: ['nondeterministic_output'],
   doc: {
-    summary: 'Tells the server\'s clock: Unix seconds, and microseconds within the second.',
+    summary: "Tells the server's clock: Unix seconds, and microseconds within the second.",
     since: '2.6.0',
     group: 'server',
     complexity: 'O(1)',

@@ -18,6 +18,21 @@ import { sunion } from './sunion.ts'
 import { sunionstore } from './sunionstore.ts'
 
 export const setCommands: readonly CommandSpec[] = [
-  sadd, scard, sdiff, sdiffstore, sinter, sintercard, sinterstore, sismember, smembers, smismember, smove, spop, srandmember, srem, sscan, sunion,
+  sadd,
+  scard,
+  sdiff,
+  sdiffstore,
+  sinter,
+  sintercard,
+  sinterstore,
+  sismember,
+  smembers,
+  smismember,
+  smove,
+  spop,
+  srandmember,
+  srem,
+  sscan,
+  sunion,
   sunionstore,
 ]

@@ -8,7 +8,13 @@ export const smembers: CommandSpec = {
   acl: ['set'],
   tips: ['nondeterministic_output_order'],
   keys: firstKey('RO', 'access'),
-  doc: { summary: 'Lists the members of a set.', since: '1.0.0', group: 'set', complexity: 'O(N) in the size of the set', syntax: 'key' },
+  doc: {
+    summary: 'Lists the members of a set.',
+    since: '1.0.0',
+    group: 'set',
+    complexity: 'O(N) in the size of the set',
+    syntax: 'key',
+  },
   run(ctx, args) {
     const set = existingSet(ctx.db, args[1]!)
     ctx.reply.set(set?.size ?? 0)

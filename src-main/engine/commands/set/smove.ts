@@ -11,7 +11,13 @@ export const smove: CommandSpec = {
     { flags: ['RW', 'access', 'delete'], begin: { index: 1 }, find: { lastKey: 0, step: 1, limit: 0 } },
     { flags: ['RW', 'insert'], begin: { index: 2 }, find: { lastKey: 0, step: 1, limit: 0 } },
   ],
-  doc: { summary: 'Moves a member from one set to another.', since: '1.0.0', group: 'set', complexity: 'O(1)', syntax: 'source destination member' },
+  doc: {
+    summary: 'Moves a member from one set to another.',
+    since: '1.0.0',
+    group: 'set',
+    complexity: 'O(1)',
+    syntax: 'source destination member',
+  },
   run(ctx, args) {
     const [, from, to, member] = args as readonly [string, string, string, string]
     const source = existingSet(ctx.db, from)

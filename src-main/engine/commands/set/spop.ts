@@ -17,7 +17,14 @@ export const spop: CommandSpec = {
   acl: ['set'],
   tips: ['nondeterministic_output'],
   keys: firstKey('RW', 'access', 'delete'),
-  doc: { summary: 'Takes members drawn at random out of a set.', since: '1.0.0', group: 'set', complexity: 'O(N) in members taken', syntax: 'key [count{3.2.0}]', history: [['3.2.0', 'Takes a count.']] },
+  doc: {
+    summary: 'Takes members drawn at random out of a set.',
+    since: '1.0.0',
+    group: 'set',
+    complexity: 'O(N) in members taken',
+    syntax: 'key [count{3.2.0}]',
+    history: [['3.2.0', 'Takes a count.']],
+  },
   run(ctx, args) {
     if (args.length > 3) throw syntaxError()
     const key = args[1]!
@@ -43,7 +50,11 @@ function popSeveral(ctx: CommandContext, key: Bytes, count: number): void {
     return
   }
   const random = ctx.node.random
-  const members = drawDistinct({ size: set.size, members: () => set.values(), pick: () => set.randomMember(random) }, count, random)
+  const members = drawDistinct(
+    { size: set.size, members: () => set.values(), pick: () => set.randomMember(random) },
+    count,
+    random,
+  )
   take(ctx, key, set, members)
   ctx.reply.set(members.length)
   for (const member of members) ctx.reply.bulk(member)
@@ -61,6 +72,7 @@ function take(ctx: CommandContext, key: Bytes, set: SetValue, members: readonly 
   for (const member of members) set.delete(member)
   setShrunk(ctx.db, key, set, 'spop')
   const commands: Bytes[][] = []
-  for (let at = 0; at < members.length; at += LARGEST_SREM) commands.push(['SREM', key, ...members.slice(at, at + LARGEST_SREM)])
+  for (let at = 0; at < members.length; at += LARGEST_SREM)
+    commands.push(['SREM', key, ...members.slice(at, at + LARGEST_SREM)])
   ctx.propagateAs = commands
 }

@@ -15,7 +15,8 @@ export const srandmember: CommandSpec = {
   tips: ['nondeterministic_output'],
   keys: firstKey('RO', 'access'),
   doc: {
-    summary: 'Draws members of a set at random: different ones for a positive count, with repetition for a negative one.',
+    summary:
+      'Draws members of a set at random: different ones for a positive count, with repetition for a negative one.',
     since: '1.0.0',
     group: 'set',
     complexity: 'O(N) in members returned',
@@ -38,5 +39,9 @@ export const srandmember: CommandSpec = {
 
 function drawMembers(set: SetValue, count: number, random: Random): Bytes[] {
   if (count < 0) return Array.from({ length: -count }, () => set.randomMember(random))
-  return drawDistinct({ size: set.size, members: () => set.values(), pick: () => set.randomMember(random) }, count, random)
+  return drawDistinct(
+    { size: set.size, members: () => set.values(), pick: () => set.randomMember(random) },
+    count,
+    random,
+  )
 }

@@ -8,6 +8,12 @@ export const sunion: CommandSpec = {
   acl: ['set'],
   tips: ['nondeterministic_output_order'],
   keys: allKeys(1, 'RO', 'access'),
-  doc: { summary: 'Lists the members that any set has.', since: '1.0.0', group: 'set', complexity: 'O(N) in members of all sets', syntax: 'key [key ...]' },
+  doc: {
+    summary: 'Lists the members that any set has.',
+    since: '1.0.0',
+    group: 'set',
+    complexity: 'O(N) in members of all sets',
+    syntax: 'key [key ...]',
+  },
   run: (ctx, args) => replyCombined(ctx, args, union),
 }

@@ -11,7 +11,8 @@ export const bzmpop: CommandSpec = {
   acl: ['sortedset'],
   keys: [{ flags: ['RW', 'access', 'delete'], begin: { index: 2 }, find: { keyNumIndex: 0, firstKey: 1, step: 1 } }],
   doc: {
-    summary: 'Takes members with the least or greatest scores from the first of several sorted sets that has any, and waits for one if none has.',
+    summary:
+      'Takes members with the least or greatest scores from the first of several sorted sets that has any, and waits for one if none has.',
     since: '7.0.0',
     group: 'sorted-set',
     complexity: 'O(K)+O(M*log(N)) for K keys and M members taken',

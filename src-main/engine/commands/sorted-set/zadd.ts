@@ -18,8 +18,13 @@ export const zadd: CommandSpec = {
     since: '1.2.0',
     group: 'sorted-set',
     complexity: 'O(log(N)) per member',
-    syntax: 'key [NX | XX]{condition 3.0.2} [GT | LT]{comparison 6.2.0} [CH]{change 3.0.2} [INCR]{increment 3.0.2} score member [score member ...]',
-    history: [['2.4.0', 'Takes several members.'], ['3.0.2', 'Takes `NX`, `XX`, `CH` and `INCR`.'], ['6.2.0', 'Takes `GT` and `LT`.']],
+    syntax:
+      'key [NX | XX]{condition 3.0.2} [GT | LT]{comparison 6.2.0} [CH]{change 3.0.2} [INCR]{increment 3.0.2} score member [score member ...]',
+    history: [
+      ['2.4.0', 'Takes several members.'],
+      ['3.0.2', 'Takes `NX`, `XX`, `CH` and `INCR`.'],
+      ['6.2.0', 'Takes `GT` and `LT`.'],
+    ],
   },
   run(ctx, args) {
     const { rules, start } = readRules(args)
@@ -52,6 +57,7 @@ function isLetter(code: number): boolean {
 
 function checkRules({ nx, xx, gt, lt, incr }: Readonly<AddRules>, pairs: number): void {
   if (nx && xx) throw new ReplyError('ERR XX and NX options at the same time are not compatible')
-  if ((gt && nx) || (lt && nx) || (gt && lt)) throw new ReplyError('ERR GT, LT, and/or NX options at the same time are not compatible')
+  if ((gt && nx) || (lt && nx) || (gt && lt))
+    throw new ReplyError('ERR GT, LT, and/or NX options at the same time are not compatible')
   if (incr && pairs > 1) throw new ReplyError('ERR INCR option supports a single increment-element pair')
 }

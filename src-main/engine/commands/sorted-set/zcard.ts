@@ -7,6 +7,12 @@ export const zcard: CommandSpec = {
   flags: ['readonly', 'fast'],
   acl: ['sortedset'],
   keys: firstKey('RO'),
-  doc: { summary: 'Counts the members of a sorted set.', since: '1.2.0', group: 'sorted-set', complexity: 'O(1)', syntax: 'key' },
+  doc: {
+    summary: 'Counts the members of a sorted set.',
+    since: '1.2.0',
+    group: 'sorted-set',
+    complexity: 'O(1)',
+    syntax: 'key',
+  },
   run: (ctx, args) => ctx.reply.integer(existingSortedSet(ctx.db, args[1]!)?.size ?? 0),
 }

@@ -17,5 +17,6 @@ export const zdiffstore: CommandSpec = {
     complexity: 'O(L+(N-K)*log(N)) for L members of all sets, N of the first and K in the result',
     syntax: 'destination numkeys key [key ...]',
   },
-  run: (ctx, args) => storeCombination(ctx, args, { name: 'zdiffstore', weights: false, scores: false }, differenceScores),
+  run: (ctx, args) =>
+    storeCombination(ctx, args, { name: 'zdiffstore', weights: false, scores: false }, differenceScores),
 }

@@ -7,6 +7,13 @@ export const zrevrank: CommandSpec = {
   flags: ['readonly', 'fast'],
   acl: ['sortedset'],
   keys: firstKey('RO', 'access'),
-  doc: { summary: 'Tells how many members stand after one.', since: '2.0.0', group: 'sorted-set', complexity: 'O(log(N))', syntax: 'key member [WITHSCORE]', history: [['7.2.0', 'Takes `WITHSCORE`.']] },
+  doc: {
+    summary: 'Tells how many members stand after one.',
+    since: '2.0.0',
+    group: 'sorted-set',
+    complexity: 'O(log(N))',
+    syntax: 'key member [WITHSCORE]',
+    history: [['7.2.0', 'Takes `WITHSCORE`.']],
+  },
   run: (ctx, args) => replyRank(ctx, args, 'zrevrank', (rank, size) => size - 1 - rank),
 }

@@ -16,5 +16,19 @@ import { xsetid } from './xsetid.ts'
 import { xtrim } from './xtrim.ts'
 
 export const streamCommands: readonly CommandSpec[] = [
-  xack, xadd, xautoclaim, xclaim, xdel, xgroup, xinfo, xlen, xpending, xrange, xread, xreadgroup, xrevrange, xsetid, xtrim,
+  xack,
+  xadd,
+  xautoclaim,
+  xclaim,
+  xdel,
+  xgroup,
+  xinfo,
+  xlen,
+  xpending,
+  xrange,
+  xread,
+  xreadgroup,
+  xrevrange,
+  xsetid,
+  xtrim,
 ]

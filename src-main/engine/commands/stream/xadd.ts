@@ -1,5 +1,12 @@
 import type { Bytes } from '../../bytes.ts'
-import { compareIds, GREATEST_ID, idAfter, idText, isZeroId, type StreamId } from '../../keyspace/types/stream/stream-id.ts'
+import {
+  compareIds,
+  GREATEST_ID,
+  idAfter,
+  idText,
+  isZeroId,
+  type StreamId,
+} from '../../keyspace/types/stream/stream-id.ts'
 import { trimStream } from '../../keyspace/types/stream/stream-trim.ts'
 import { LARGEST_NODE_BYTES, StreamValue } from '../../keyspace/types/stream-value.ts'
 import { addUint64, UINT64_MAX } from '../../keyspace/wide-integer.ts'
@@ -18,12 +25,16 @@ export const xadd: CommandSpec = {
   tips: ['nondeterministic_output'],
   keys: notedKey('More than an insertion, because it may trim the stream.', 'RW', 'update'),
   doc: {
-    summary: 'Appends an entry to a stream, which it creates, and may trim the stream\'s front.',
+    summary: "Appends an entry to a stream, which it creates, and may trim the stream's front.",
     since: '5.0.0',
     group: 'stream',
     complexity: 'O(1) to add an entry, O(N) to trim N of them',
-    syntax: 'key [NOMKSTREAM]{6.2.0} [<MAXLEN | MINID{6.2.0}>{strategy} [={equal} | ~{approximately}]{operator} threshold [LIMIT count{6.2.0}]]{trim} <*{auto_id} | id>{id_or_auto} field value [field value ...]',
-    history: [['6.2.0', 'Takes `NOMKSTREAM`, `MINID` and `LIMIT`.'], ['7.0.0', 'Takes ids of which only the time is given, `<ms>-*`.']],
+    syntax:
+      'key [NOMKSTREAM]{6.2.0} [<MAXLEN | MINID{6.2.0}>{strategy} [={equal} | ~{approximately}]{operator} threshold [LIMIT count{6.2.0}]]{trim} <*{auto_id} | id>{id_or_auto} field value [field value ...]',
+    history: [
+      ['6.2.0', 'Takes `NOMKSTREAM`, `MINID` and `LIMIT`.'],
+      ['7.0.0', 'Takes ids of which only the time is given, `<ms>-*`.'],
+    ],
   },
   run(ctx, args) {
     const key = args[1]!
@@ -31,7 +42,8 @@ export const xadd: CommandSpec = {
     const rule = trimming.rule(ctx)
     const pairs = args.slice(idAt + 1)
     if (request === undefined || pairs.length < 2 || pairs.length % 2 === 1) throw wrongArity('xadd')
-    if (typeof request === 'object' && 'id' in request && isZeroId(request.id)) throw new ReplyError('ERR The ID specified in XADD must be greater than 0-0')
+    if (typeof request === 'object' && 'id' in request && isZeroId(request.id))
+      throw new ReplyError('ERR The ID specified in XADD must be greater than 0-0')
     const existing = existingStream(ctx.db, key)
     if (existing === undefined && !makesStream) return ctx.reply.nil()
     const stream = existing ?? new StreamValue(ctx.db.encodingLimits)
@@ -45,7 +57,9 @@ export const xadd: CommandSpec = {
     ctx.db.notify('stream', 'xadd', key)
     if (trimmed > 0) ctx.db.notify('stream', 'xtrim', key)
     ctx.reply.bulk(idText(id))
-    ctx.propagateAs = [(rule?.isApproximate === true ? withExactTrim(args, stream, trimming.trim!) : args).with(idAt, idText(id))]
+    ctx.propagateAs = [
+      (rule?.isApproximate === true ? withExactTrim(args, stream, trimming.trim!) : args).with(idAt, idText(id)),
+    ]
   },
 }
 
@@ -65,7 +79,8 @@ function readOptions(args: readonly Bytes[]): AddOptions {
   while (at < args.length) {
     const next = args[at] === '*' ? at : trimming.readAt(at)
     if (next !== at) at = next
-    else if (!isKeyword(args[at], 'nomkstream')) return { trimming, makesStream, idAt: at, request: readIdRequest(args[at]!) }
+    else if (!isKeyword(args[at], 'nomkstream'))
+      return { trimming, makesStream, idAt: at, request: readIdRequest(args[at]!) }
     else {
       makesStream = false
       at++
@@ -76,9 +91,16 @@ function readOptions(args: readonly Bytes[]): AddOptions {
 
 /** The id for the new entry. @throws ReplyError if it isn't higher than all earlier ones */
 function newId(stream: StreamValue, request: IdRequest, nowMs: number): StreamId {
-  if (compareIds(stream.lastId, GREATEST_ID) === 0) throw new ReplyError('ERR The stream has exhausted the last possible ID, unable to add more items')
-  const id = request === 'auto' ? nextId(stream.lastId, nowMs) : 'id' in request ? request.id : nextIdWithin(stream.lastId, request.ms)
-  if (id === undefined || compareIds(id, stream.lastId) <= 0) throw new ReplyError('ERR The ID specified in XADD is equal or smaller than the target stream top item')
+  if (compareIds(stream.lastId, GREATEST_ID) === 0)
+    throw new ReplyError('ERR The stream has exhausted the last possible ID, unable to add more items')
+  const id =
+    request === 'auto'
+      ? nextId(stream.lastId, nowMs)
+      : 'id' in request
+        ? request.id
+        : nextIdWithin(stream.lastId, request.ms)
+  if (id === undefined || compareIds(id, stream.lastId) <= 0)
+    throw new ReplyError('ERR The ID specified in XADD is equal or smaller than the target stream top item')
   return id
 }
 

@@ -35,7 +35,10 @@ export const xautoclaim: CommandSpec = {
   },
   run(ctx, args) {
     const key = args[1]!
-    const leastIdleMs = Math.max(0, Number(readWideInteger(args[4]!, 'ERR Invalid min-idle-time argument for XAUTOCLAIM')))
+    const leastIdleMs = Math.max(
+      0,
+      Number(readWideInteger(args[4]!, 'ERR Invalid min-idle-time argument for XAUTOCLAIM')),
+    )
     const start = readRangeStart(args[5]!)
     const { count, isIdOnly } = readOptions(args)
     const { stream, group } = streamAndGroup(ctx.db, key, args[2]!)

@@ -23,7 +23,8 @@ export const xclaim: CommandSpec = {
     since: '5.0.0',
     group: 'stream',
     complexity: 'O(log(N)) per id',
-    syntax: 'key group consumer min-idle-time id [id ...] [IDLE ms] [TIME unix-time-milliseconds] [RETRYCOUNT count] [FORCE] [JUSTID] [LASTID id]',
+    syntax:
+      'key group consumer min-idle-time id [id ...] [IDLE ms] [TIME unix-time-milliseconds] [RETRYCOUNT count] [FORCE] [JUSTID] [LASTID id]',
   },
   run(ctx, args) {
     const key = args[1]!
@@ -54,7 +55,13 @@ interface Claiming {
 }
 
 /** Claims one entry; true if it was claimed. `idArgument` is the id as the client wrote it. */
-function claimOne(ctx: CommandContext, { claim, stream, group, options }: Claiming, id: StreamId, idArgument: Bytes, reply: ReplyWriter): boolean {
+function claimOne(
+  ctx: CommandContext,
+  { claim, stream, group, options }: Claiming,
+  id: StreamId,
+  idArgument: Bytes,
+  reply: ReplyWriter,
+): boolean {
   let entry = group.pending.get(id)
   if (!stream.has(id)) {
     if (entry !== undefined) claim.drop(entry, idArgument)

@@ -9,7 +9,13 @@ export const xdel: CommandSpec = {
   flags: ['write', 'fast'],
   acl: ['stream'],
   keys: firstKey('RW', 'delete'),
-  doc: { summary: 'Removes entries of a stream by their ids.', since: '5.0.0', group: 'stream', complexity: 'O(log(N)) per id', syntax: 'key id [id ...]' },
+  doc: {
+    summary: 'Removes entries of a stream by their ids.',
+    since: '5.0.0',
+    group: 'stream',
+    complexity: 'O(log(N)) per id',
+    syntax: 'key id [id ...]',
+  },
   run(ctx, args) {
     const key = args[1]!
     const stream = existingStream(ctx.db, key)

@@ -13,6 +13,15 @@ export const xgroup: CommandSpec = {
   arity: -2,
   flags: [],
   acl: [],
-  doc: { summary: 'Manages the consumer groups of a stream.', since: '5.0.0', group: 'stream', complexity: 'Depends on the subcommand', syntax: '' },
-  subcommands: [...subcommands, helpCommand({ container: 'xgroup', group: 'stream', since: '5.0.0', acl: ['stream'], subcommands })],
+  doc: {
+    summary: 'Manages the consumer groups of a stream.',
+    since: '5.0.0',
+    group: 'stream',
+    complexity: 'Depends on the subcommand',
+    syntax: '',
+  },
+  subcommands: [
+    ...subcommands,
+    helpCommand({ container: 'xgroup', group: 'stream', since: '5.0.0', acl: ['stream'], subcommands }),
+  ],
 }

@@ -11,6 +11,15 @@ export const xinfo: CommandSpec = {
   arity: -2,
   flags: [],
   acl: [],
-  doc: { summary: 'Looks into a stream and its consumer groups.', since: '5.0.0', group: 'stream', complexity: 'Depends on the subcommand', syntax: '' },
-  subcommands: [...subcommands, helpCommand({ container: 'xinfo', group: 'stream', since: '5.0.0', acl: ['stream'], subcommands })],
+  doc: {
+    summary: 'Looks into a stream and its consumer groups.',
+    since: '5.0.0',
+    group: 'stream',
+    complexity: 'Depends on the subcommand',
+    syntax: '',
+  },
+  subcommands: [
+    ...subcommands,
+    helpCommand({ container: 'xinfo', group: 'stream', since: '5.0.0', acl: ['stream'], subcommands }),
+  ],
 }

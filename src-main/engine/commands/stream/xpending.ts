@@ -50,7 +50,13 @@ function readRange(args: readonly Bytes[]): PendingRange | undefined {
   if (isIdle && args.length < 8) throw syntaxError()
   const at = isIdle ? 5 : 3
   const count = Math.max(0, readInteger(args[at + 2]!))
-  return { start: readRangeStart(args[at]!), end: readRangeEnd(args[at + 1]!), count, leastIdleMs, consumer: args[at + 3] }
+  return {
+    start: readRangeStart(args[at]!),
+    end: readRangeEnd(args[at + 1]!),
+    count,
+    leastIdleMs,
+    consumer: args[at + 3],
+  }
 }
 
 function replySummary({ reply }: CommandContext, group: ConsumerGroup): void {
@@ -69,7 +75,11 @@ function replySummary({ reply }: CommandContext, group: ConsumerGroup): void {
   for (const { name, pending } of busy) reply.bulks([name, String(pending.size)])
 }
 
-function replyPending(ctx: CommandContext, group: ConsumerGroup, { start, end, count, leastIdleMs, consumer }: PendingRange): void {
+function replyPending(
+  ctx: CommandContext,
+  group: ConsumerGroup,
+  { start, end, count, leastIdleMs, consumer }: PendingRange,
+): void {
   const pending = consumer === undefined ? group.pending : group.consumers.get(consumer)?.pending
   if (pending === undefined || count === 0) return ctx.reply.array(0)
   replyCounted(ctx, (entries, said) => {

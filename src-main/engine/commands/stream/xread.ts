@@ -6,7 +6,9 @@ export const xread: CommandSpec = {
   arity: -4,
   flags: ['readonly', 'blocking', 'movablekeys'],
   acl: ['stream'],
-  keys: [{ flags: ['RO', 'access'], begin: { keyword: 'STREAMS', startFrom: 1 }, find: { lastKey: -1, step: 1, limit: 2 } }],
+  keys: [
+    { flags: ['RO', 'access'], begin: { keyword: 'STREAMS', startFrom: 1 }, find: { lastKey: -1, step: 1, limit: 2 } },
+  ],
   doc: {
     summary: 'Reads entries of several streams beyond the ids given, and waits for some if asked to.',
     since: '5.0.0',

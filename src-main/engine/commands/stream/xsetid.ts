@@ -29,8 +29,10 @@ export const xsetid: CommandSpec = {
     const { entriesAdded, maxDeletedId } = readOptions(args, id)
     const stream = streamOf(ctx.db, key)
     if (stream.length > 0) {
-      if (compareIds(id, stream.lastEntryId()) < 0) throw new ReplyError('ERR The ID specified in XSETID is smaller than the target stream top item')
-      if (entriesAdded !== undefined && stream.length > entriesAdded) throw new ReplyError('ERR The entries_added specified in XSETID is smaller than the target stream length')
+      if (compareIds(id, stream.lastEntryId()) < 0)
+        throw new ReplyError('ERR The ID specified in XSETID is smaller than the target stream top item')
+      if (entriesAdded !== undefined && stream.length > entriesAdded)
+        throw new ReplyError('ERR The entries_added specified in XSETID is smaller than the target stream length')
     }
     ctx.db.beforeChange(key)
     stream.lastId = id
@@ -42,7 +44,10 @@ export const xsetid: CommandSpec = {
   },
 }
 
-function readOptions(args: readonly Bytes[], id: StreamId): { entriesAdded: WideInteger | undefined; maxDeletedId: StreamId } {
+function readOptions(
+  args: readonly Bytes[],
+  id: StreamId,
+): { entriesAdded: WideInteger | undefined; maxDeletedId: StreamId } {
   let entriesAdded: WideInteger | undefined
   let maxDeletedId = LEAST_ID
   for (let at = 3; at < args.length; at += 2) {
@@ -53,7 +58,8 @@ function readOptions(args: readonly Bytes[], id: StreamId): { entriesAdded: Wide
       if (entriesAdded < 0) throw new ReplyError('ERR entries_added must be positive')
     } else if (isKeyword(args[at], 'maxdeletedid')) {
       maxDeletedId = readId(value)
-      if (compareIds(id, maxDeletedId) < 0) throw new ReplyError('ERR The ID specified in XSETID is smaller than the provided max_deleted_entry_id')
+      if (compareIds(id, maxDeletedId) < 0)
+        throw new ReplyError('ERR The ID specified in XSETID is smaller than the provided max_deleted_entry_id')
     } else throw syntaxError()
   }
   return { entriesAdded, maxDeletedId }

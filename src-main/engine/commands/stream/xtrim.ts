@@ -16,13 +16,14 @@ export const xtrim: CommandSpec = {
     since: '5.0.0',
     group: 'stream',
     complexity: 'O(N) for N entries removed, which go node by node',
-    syntax: 'key <<MAXLEN | MINID{6.2.0}>{strategy} [={equal} | ~{approximately}]{operator} threshold [LIMIT count{6.2.0}]>{trim}',
+    syntax:
+      'key <<MAXLEN | MINID{6.2.0}>{strategy} [={equal} | ~{approximately}]{operator} threshold [LIMIT count{6.2.0}]>{trim}',
     history: [['6.2.0', 'Takes `MINID` and `LIMIT`.']],
   },
   run(ctx, args) {
     const key = args[1]!
     const trimming = new TrimOptionsReader(args)
-    for (let at = 2; at < args.length; ) {
+    for (let at = 2; at < args.length;) {
       const next = trimming.readAt(at)
       if (next === at) throw syntaxError()
       at = next

@@ -7,7 +7,13 @@ export const append: CommandSpec = {
   flags: ['write', 'denyoom', 'fast'],
   acl: ['string'],
   keys: firstKey('RW', 'insert'),
-  doc: { summary: 'Adds bytes to the end of a string, which it creates.', since: '2.0.0', group: 'string', complexity: 'O(1)', syntax: 'key value' },
+  doc: {
+    summary: 'Adds bytes to the end of a string, which it creates.',
+    since: '2.0.0',
+    group: 'string',
+    complexity: 'O(1)',
+    syntax: 'key value',
+  },
   run(ctx, args) {
     const key = args[1]!
     const before = existingString(ctx.db, key)

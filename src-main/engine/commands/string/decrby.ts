@@ -11,7 +11,13 @@ export const decrby: CommandSpec = {
   flags: ['write', 'denyoom', 'fast'],
   acl: ['string'],
   keys: firstKey('RW', 'access', 'update'),
-  doc: { summary: 'Takes from an integer, which starts at 0.', since: '1.0.0', group: 'string', complexity: 'O(1)', syntax: 'key decrement' },
+  doc: {
+    summary: 'Takes from an integer, which starts at 0.',
+    since: '1.0.0',
+    group: 'string',
+    complexity: 'O(1)',
+    syntax: 'key decrement',
+  },
   run(ctx, args) {
     const decrement = readWideInteger(args[2]!)
     // Its negative doesn't fit into 64 bits.

@@ -8,7 +8,13 @@ export const delifeq: CommandSpec = {
   flags: ['write', 'fast'],
   acl: ['string'],
   keys: firstKey('RM', 'delete'),
-  doc: { summary: 'Removes a string if it has a given value.', since: '9.0.0', group: 'string', complexity: 'O(1)', syntax: 'key value' },
+  doc: {
+    summary: 'Removes a string if it has a given value.',
+    since: '9.0.0',
+    group: 'string',
+    complexity: 'O(1)',
+    syntax: 'key value',
+  },
   run(ctx, args) {
     const key = args[1]!
     if (existingString(ctx.db, key) !== args[2]) return ctx.reply.integer(0)

@@ -7,7 +7,13 @@ export const getdel: CommandSpec = {
   flags: ['write', 'fast'],
   acl: ['string'],
   keys: firstKey('RW', 'access', 'delete'),
-  doc: { summary: 'Reads a string and removes its key.', since: '6.2.0', group: 'string', complexity: 'O(1)', syntax: 'key' },
+  doc: {
+    summary: 'Reads a string and removes its key.',
+    since: '6.2.0',
+    group: 'string',
+    complexity: 'O(1)',
+    syntax: 'key',
+  },
   run(ctx, args) {
     const key = args[1]!
     const value = existingString(ctx.db, key)

@@ -19,7 +19,8 @@ export const getex: CommandSpec = {
     since: '6.2.0',
     group: 'string',
     complexity: 'O(1)',
-    syntax: 'key [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | PERSIST]{expiration}',
+    syntax:
+      'key [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | PERSIST]{expiration}',
   },
   run(ctx, args) {
     const key = args[1]!

@@ -10,7 +10,13 @@ export const getrange: CommandSpec = {
   flags: ['readonly'],
   acl: ['string'],
   keys: firstKey('RO', 'access'),
-  doc: { summary: 'Reads a part of a string.', since: '2.4.0', group: 'string', complexity: 'O(N) in bytes returned', syntax: 'key start end' },
+  doc: {
+    summary: 'Reads a part of a string.',
+    since: '2.4.0',
+    group: 'string',
+    complexity: 'O(N) in bytes returned',
+    syntax: 'key start end',
+  },
   run: replySubstring,
 }
 

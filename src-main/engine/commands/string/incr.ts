@@ -7,6 +7,12 @@ export const incr: CommandSpec = {
   flags: ['write', 'denyoom', 'fast'],
   acl: ['string'],
   keys: firstKey('RW', 'access', 'update'),
-  doc: { summary: 'Adds one to an integer, which starts at 0.', since: '1.0.0', group: 'string', complexity: 'O(1)', syntax: 'key' },
+  doc: {
+    summary: 'Adds one to an integer, which starts at 0.',
+    since: '1.0.0',
+    group: 'string',
+    complexity: 'O(1)',
+    syntax: 'key',
+  },
   run: (ctx, args) => addToInteger(ctx, args[1]!, 1),
 }

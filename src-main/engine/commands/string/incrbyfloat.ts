@@ -10,13 +10,20 @@ export const incrbyfloat: CommandSpec = {
   flags: ['write', 'denyoom', 'fast'],
   acl: ['string'],
   keys: firstKey('RW', 'access', 'update'),
-  doc: { summary: 'Adds to a floating-point number, which starts at 0.', since: '2.6.0', group: 'string', complexity: 'O(1)', syntax: 'key increment{double}' },
+  doc: {
+    summary: 'Adds to a floating-point number, which starts at 0.',
+    since: '2.6.0',
+    group: 'string',
+    complexity: 'O(1)',
+    syntax: 'key increment{double}',
+  },
   run(ctx, args) {
     const key = args[1]!
     const before = longDoubleFromText(existingString(ctx.db, key) ?? '0')
     const increment = longDoubleFromText(args[2]!)
     if (before === undefined || increment === undefined) throw notAFloat()
-    if (before === 'infinite' || increment === 'infinite') throw new ReplyError('ERR increment would produce NaN or Infinity')
+    if (before === 'infinite' || increment === 'infinite')
+      throw new ReplyError('ERR increment would produce NaN or Infinity')
     const after = formatLongDouble(addLongDoubles(before, increment))
     ctx.db.set(key, after, CHANGE)
     ctx.db.notify('string', 'incrbyfloat', key)

@@ -31,7 +31,8 @@ export const lcs: CommandSpec = {
     const a = operand(ctx, args[1]!)
     const b = operand(ctx, args[2]!)
     const options = readOptions(args)
-    if (options.length && options.indexes) throw new ReplyError('ERR If you want both the length and indexes, please just use IDX.')
+    if (options.length && options.indexes)
+      throw new ReplyError('ERR If you want both the length and indexes, please just use IDX.')
     if (tableCells(a, b) * 4 > Number(ctx.node.config.get('proto-max-bulk-len'))) {
       throw new ReplyError('ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len')
     }
@@ -48,7 +49,11 @@ function operand(ctx: CommandContext, key: Bytes): Bytes {
   return value
 }
 
-function replyRanges({ reply }: CommandContext, common: CommonSubsequence, { leastMatch, matchLengths }: LcsOptions): void {
+function replyRanges(
+  { reply }: CommandContext,
+  common: CommonSubsequence,
+  { leastMatch, matchLengths }: LcsOptions,
+): void {
   const ranges = common.ranges.filter(({ a }) => a[1] - a[0] + 1 >= leastMatch)
   reply.map(2)
   reply.bulk('matches')
@@ -72,7 +77,8 @@ function readOptions(args: readonly Bytes[]): LcsOptions {
     if (isKeyword(args[at], 'idx')) options.indexes = true
     else if (isKeyword(args[at], 'len')) options.length = true
     else if (isKeyword(args[at], 'withmatchlen')) options.matchLengths = true
-    else if (isKeyword(args[at], 'minmatchlen') && at + 1 < args.length) options.leastMatch = Math.max(0, readInteger(args[++at]!))
+    else if (isKeyword(args[at], 'minmatchlen') && at + 1 < args.length)
+      options.leastMatch = Math.max(0, readInteger(args[++at]!))
     else throw syntaxError()
   }
   return options

@@ -10,7 +10,13 @@ export const mset: CommandSpec = {
   acl: ['string'],
   tips: ['request_policy:multi_shard', 'response_policy:all_succeeded'],
   keys: allKeys(2, 'OW', 'update'),
-  doc: { summary: 'Sets several strings.', since: '1.0.1', group: 'string', complexity: 'O(N) in keys', syntax: 'key value [key value ...]' },
+  doc: {
+    summary: 'Sets several strings.',
+    since: '1.0.1',
+    group: 'string',
+    complexity: 'O(N) in keys',
+    syntax: 'key value [key value ...]',
+  },
   run(ctx, args) {
     if (args.length % 2 === 0) throw wrongArity('mset')
     setPairs(ctx, args)

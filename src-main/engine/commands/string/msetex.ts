@@ -20,23 +20,32 @@ export const msetex: CommandSpec = {
     since: '9.1.0',
     group: 'string',
     complexity: 'O(N) in keys',
-    syntax: 'numkeys key value [key value ...] [NX | XX]{condition} [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | KEEPTTL]{expiration}',
+    syntax:
+      'numkeys key value [key value ...] [NX | XX]{condition} [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | KEEPTTL]{expiration}',
   },
   run(ctx, args) {
     const count = readAtLeast(args[1]!, 1, 'ERR invalid numkeys value or out of range')
     const end = 2 + count * 2
     if (end > args.length) throw syntaxError()
     const options = readMultiSetOptions(args, end)
-    const expiresAtMs = options.expiry && readExpiryTimeMs(options.expiry.text, options.expiry.unit, ctx.nowMs, 'msetex')
+    const expiresAtMs =
+      options.expiry && readExpiryTimeMs(options.expiry.text, options.expiry.unit, ctx.nowMs, 'msetex')
     const pairs = Array.from({ length: count }, (_, index) => [args[2 + index * 2]!, args[3 + index * 2]!] as const)
-    if (options.condition !== undefined && pairs.some(([key]) => ctx.db.has(key) !== (options.condition === 'xx'))) return ctx.reply.integer(0)
+    if (options.condition !== undefined && pairs.some(([key]) => ctx.db.has(key) !== (options.condition === 'xx')))
+      return ctx.reply.integer(0)
     ctx.propagateAs = pairs.map(([key, value]) => setOne(ctx, key, value, options, expiresAtMs))
     ctx.reply.integer(1)
   },
 }
 
 /** Sets one key. Returns the command for the replicas. */
-function setOne({ db }: CommandContext, key: Bytes, value: Bytes, { keepExpiry }: SetOptions, expiresAtMs: ReturnType<typeof readExpiryTimeMs> | undefined): readonly Bytes[] {
+function setOne(
+  { db }: CommandContext,
+  key: Bytes,
+  value: Bytes,
+  { keepExpiry }: SetOptions,
+  expiresAtMs: ReturnType<typeof readExpiryTimeMs> | undefined,
+): readonly Bytes[] {
   db.set(key, value, keepExpiry ? KEEP_EXPIRY : undefined)
   db.notify('string', 'set', key)
   if (expiresAtMs === undefined) return keepExpiry ? ['SET', key, value, 'KEEPTTL'] : ['SET', key, value]

@@ -18,7 +18,8 @@ export const set: CommandSpec = {
     since: '1.0.0',
     group: 'string',
     complexity: 'O(1)',
-    syntax: 'key value [NX{2.6.12} | XX{2.6.12} | IFEQ comparison-value{8.1.0}]{condition} [GET]{6.2.0} [EX seconds{2.6.12} | PX milliseconds{2.6.12} | EXAT unix-time-seconds{6.2.0} | PXAT unix-time-milliseconds{6.2.0} | KEEPTTL{6.0.0}]{expiration}',
+    syntax:
+      'key value [NX{2.6.12} | XX{2.6.12} | IFEQ comparison-value{8.1.0}]{condition} [GET]{6.2.0} [EX seconds{2.6.12} | PX milliseconds{2.6.12} | EXAT unix-time-seconds{6.2.0} | PXAT unix-time-milliseconds{6.2.0} | KEEPTTL{6.0.0}]{expiration}',
     history: [
       ['2.6.12', 'Takes `EX`, `PX`, `NX` and `XX`.'],
       ['6.0.0', 'Takes `KEEPTTL`.'],
@@ -52,11 +53,17 @@ function setWithOptions(ctx: CommandContext, args: readonly Bytes[]): void {
   ctx.db.set(key, args[2]!, options.keepExpiry ? KEEP_EXPIRY : undefined)
   ctx.db.notify('string', 'set', key)
   if (expiresAtMs !== undefined) setWithExpiry(ctx, key, args[2]!, expiresAtMs)
-  else if (options.condition === 'ifeq') ctx.propagateAs = [['SET', key, args[2]!, ...(options.keepExpiry ? ['KEEPTTL'] : [])]]
+  else if (options.condition === 'ifeq')
+    ctx.propagateAs = [['SET', key, args[2]!, ...(options.keepExpiry ? ['KEEPTTL'] : [])]]
   else if (options.get) ctx.propagateAs = [withoutGet(args)]
 }
 
-function isAllowed(ctx: CommandContext, key: Bytes, before: Bytes | undefined, { condition, expected }: SetOptions): boolean {
+function isAllowed(
+  ctx: CommandContext,
+  key: Bytes,
+  before: Bytes | undefined,
+  { condition, expected }: SetOptions,
+): boolean {
   if (condition === undefined) return true
   return condition === 'ifeq' ? before === expected : ctx.db.has(key) === (condition === 'xx')
 }

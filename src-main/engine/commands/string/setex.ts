@@ -8,7 +8,13 @@ export const setex: CommandSpec = {
   flags: ['write', 'denyoom'],
   acl: ['string'],
   keys: firstKey('OW', 'update'),
-  doc: { summary: 'Sets a string that runs out after a number of seconds.', since: '2.0.0', group: 'string', complexity: 'O(1)', syntax: 'key seconds value' },
+  doc: {
+    summary: 'Sets a string that runs out after a number of seconds.',
+    since: '2.0.0',
+    group: 'string',
+    complexity: 'O(1)',
+    syntax: 'key seconds value',
+  },
   run(ctx, args) {
     const expiresAtMs = readExpiryTimeMs(args[2]!, { seconds: true, absolute: false }, ctx.nowMs, 'setex')
     ctx.db.set(args[1]!, args[3]!)

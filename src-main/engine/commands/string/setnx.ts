@@ -6,7 +6,13 @@ export const setnx: CommandSpec = {
   flags: ['write', 'denyoom', 'fast'],
   acl: ['string'],
   keys: firstKey('OW', 'insert'),
-  doc: { summary: 'Sets a string if the key does not exist.', since: '1.0.0', group: 'string', complexity: 'O(1)', syntax: 'key value' },
+  doc: {
+    summary: 'Sets a string if the key does not exist.',
+    since: '1.0.0',
+    group: 'string',
+    complexity: 'O(1)',
+    syntax: 'key value',
+  },
   run(ctx, args) {
     const isNew = !ctx.db.has(args[1]!)
     if (isNew) {

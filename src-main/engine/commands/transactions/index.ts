@@ -5,4 +5,10 @@ import { multiCommand } from './multi.ts'
 import { unwatchCommand } from './unwatch.ts'
 import { watchCommand } from './watch.ts'
 
-export const transactionCommands: readonly CommandSpec[] = [multiCommand, execCommand, discardCommand, watchCommand, unwatchCommand]
+export const transactionCommands: readonly CommandSpec[] = [
+  multiCommand,
+  execCommand,
+  discardCommand,
+  watchCommand,
+  unwatchCommand,
+]

@@ -22,7 +22,10 @@ export const clusterDirectives: readonly Directive[] = [
   integerDirective('cluster-announce-port', 0, 0, 65535),
   integerDirective('cluster-announce-tls-port', 0, 0, 65535),
   // Which server's commands for atomic slot migration this node offers: those of Valkey 9, of Redis 8.4, both or none. Not a setting of Redis.
-  choiceDirective('atomic-slot-migration', 'none', ['none', 'valkey', 'redis', 'both'], { immutable: true, hidden: true }),
+  choiceDirective('atomic-slot-migration', 'none', ['none', 'valkey', 'redis', 'both'], {
+    immutable: true,
+    hidden: true,
+  }),
   integerDirective('cluster-node-timeout', 15000, 0, LONG_MAX),
   memoryDirective('cluster-link-sendbuf-limit', 0, 0, ULLONG_MAX),
 ]

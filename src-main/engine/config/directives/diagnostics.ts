@@ -12,7 +12,12 @@ export const diagnosticsDirectives: readonly Directive[] = [
   booleanDirective('latency-tracking', 'yes'),
   textDirective('syslog-ident', 'redis', { immutable: true }),
   textDirective('logfile', '', { immutable: true }),
-  choiceDirective('syslog-facility', 'local0', ['user', 'local0', 'local1', 'local2', 'local3', 'local4', 'local5', 'local6', 'local7'], { immutable: true }),
+  choiceDirective(
+    'syslog-facility',
+    'local0',
+    ['user', 'local0', 'local1', 'local2', 'local3', 'local4', 'local5', 'local6', 'local7'],
+    { immutable: true },
+  ),
   choiceDirective('loglevel', 'notice', ['debug', 'verbose', 'notice', 'warning'], { newer: ['nothing'] }),
   integerDirective('watchdog-period', 0, 0, INT_MAX, { hidden: true }),
   integerDirective('slowlog-max-len', 128, 0, LONG_MAX),

@@ -21,7 +21,9 @@ export const generalDirectives: readonly Directive[] = [
   textDirective('proc-title-template', '{title} {listen-addr} {server-mode}', { refuse: refuseTitleTemplate }),
   textDirective('requirepass', undefined, { sensitive: true }),
   choiceDirective('supervised', 'no', ['upstart', 'systemd', 'auto', 'no'], { immutable: true }),
-  choiceDirective('oom-score-adj', 'no', ['no', 'yes', 'relative', 'absolute'], { synonyms: new Map([['relative', 'yes']]) }),
+  choiceDirective('oom-score-adj', 'no', ['no', 'yes', 'relative', 'absolute'], {
+    synonyms: new Map([['relative', 'yes']]),
+  }),
   choiceDirective('acl-pubsub-default', 'resetchannels', ['allchannels', 'resetchannels']),
   choiceDirective('enable-protected-configs', 'no', ['no', 'yes', 'local'], { immutable: true }),
   choiceDirective('enable-debug-command', 'no', ['no', 'yes', 'local'], { immutable: true }),

@@ -18,8 +18,14 @@ export const persistenceDirectives: readonly Directive[] = [
   booleanDirective('appendonly', 'no', { deniedWhileLoading: true }),
   booleanDirective('aof-disable-auto-gc', 'no'),
   textDirective('dbfilename', 'dump.rdb', { protected: true, refuse: refusePath('dbfilename', 'filename') }),
-  textDirective('appendfilename', 'appendonly.aof', { immutable: true, refuse: refuseEmptyOrPath('appendfilename', 'filename') }),
-  textDirective('appenddirname', 'appendonlydir', { immutable: true, refuse: refuseEmptyOrPath('appenddirname', 'dirname') }),
+  textDirective('appendfilename', 'appendonly.aof', {
+    immutable: true,
+    refuse: refuseEmptyOrPath('appendfilename', 'filename'),
+  }),
+  textDirective('appenddirname', 'appendonlydir', {
+    immutable: true,
+    refuse: refuseEmptyOrPath('appenddirname', 'dirname'),
+  }),
   choiceDirective('appendfsync', 'everysec', ['everysec', 'always', 'no']),
   choiceDirective('sanitize-dump-payload', 'no', ['no', 'yes', 'clients']),
   integerDirective('auto-aof-rewrite-percentage', 100, 0, INT_MAX),

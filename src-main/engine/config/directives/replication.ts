@@ -17,7 +17,9 @@ export const replicationDirectives: readonly Directive[] = [
   textDirective('replica-announce-ip', undefined, { alias: 'slave-announce-ip' }),
   textDirective('masteruser', undefined, { sensitive: true }),
   textDirective('masterauth', undefined, { sensitive: true }),
-  choiceDirective('repl-diskless-load', 'disabled', ['disabled', 'on-empty-db', 'swapdb'], { deniedWhileLoading: true }),
+  choiceDirective('repl-diskless-load', 'disabled', ['disabled', 'on-empty-db', 'swapdb'], {
+    deniedWhileLoading: true,
+  }),
   choiceDirective('propagation-error-behavior', 'ignore', ['ignore', 'panic', 'panic-on-replicas']),
   integerDirective('replica-priority', 100, 0, INT_MAX, { alias: 'slave-priority' }),
   integerDirective('repl-diskless-sync-delay', 5, 0, INT_MAX),

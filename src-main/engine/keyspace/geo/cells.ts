@@ -51,7 +51,11 @@ export function middleOf(cell: Cell): Point {
 /** The cell `east` columns and `north` rows away. The world wraps around in both directions (geohash_move_x, geohash_move_y). */
 export function cellBeside({ column, row, step }: Cell, east: number, north: number): Cell {
   const cells = 2 ** step
-  return { column: east === 0 ? column : wrapped(column + east, cells), row: north === 0 ? row : wrapped(row + north, cells), step }
+  return {
+    column: east === 0 ? column : wrapped(column + east, cells),
+    row: north === 0 ? row : wrapped(row + north, cells),
+    step,
+  }
 }
 
 function spanOf(index: number, step: number, limit: number): Span {

@@ -5,7 +5,17 @@ import { boundsOf, reachMeters, type Shape } from './shape.ts'
 const HALF_WORLD_METERS = 20037726.37
 
 /** The center's cell and its neighbours, as columns east and rows north, in the order in which Redis visits them. */
-const AROUND: readonly (readonly [east: number, north: number])[] = [[0, 0], [0, 1], [0, -1], [1, 0], [-1, 0], [1, 1], [-1, 1], [1, -1], [-1, -1]]
+const AROUND: readonly (readonly [east: number, north: number])[] = [
+  [0, 0],
+  [0, 1],
+  [0, -1],
+  [1, 0],
+  [-1, 0],
+  [1, 1],
+  [-1, 1],
+  [1, -1],
+  [-1, -1],
+]
 
 /** The cells (nine at most) that cover a shape, in the order to visit them (geohashCalculateAreasByShapeWGS84, membersOfAllNeighbors). */
 export function cellsCovering(shape: Shape): readonly Cell[] {

@@ -31,14 +31,17 @@ function isInPolygon(vertices: readonly Point[], { longitude, latitude }: Point)
   vertices.forEach((a, index) => {
     const b = vertices.at(index - 1)!
     if (a.latitude > latitude === b.latitude > latitude) return
-    if (longitude < ((b.longitude - a.longitude) * (latitude - a.latitude)) / (b.latitude - a.latitude) + a.longitude) isInside = !isInside
+    if (longitude < ((b.longitude - a.longitude) * (latitude - a.latitude)) / (b.latitude - a.latitude) + a.longitude)
+      isInside = !isInside
   })
   return isInside
 }
 
 /** The center of several points on the globe: the mean of their positions in space, projected back to the surface. */
 export function centerOf(points: readonly Point[]): Point {
-  const mean = (along: (longitude: number, latitude: number) => number): number => points.reduce((sum, { longitude, latitude }) => sum + along(radians(longitude), radians(latitude)), 0) / points.length
+  const mean = (along: (longitude: number, latitude: number) => number): number =>
+    points.reduce((sum, { longitude, latitude }) => sum + along(radians(longitude), radians(latitude)), 0) /
+    points.length
   const x = mean((longitude, latitude) => Math.cos(latitude) * Math.cos(longitude))
   const y = mean((longitude, latitude) => Math.cos(latitude) * Math.sin(longitude))
   const z = mean((_, latitude) => Math.sin(latitude))
@@ -48,7 +51,9 @@ export function centerOf(points: readonly Point[]): Point {
 /** The distance from the center to the farthest point. */
 export function reachMeters(shape: Shape): number {
   if (shape.kind === 'polygon') return greatest(shape.vertices.map((vertex) => distanceMeters(shape.center, vertex)))
-  return shape.kind === 'circle' ? shape.radiusMeters : Math.sqrt((shape.widthMeters / 2) ** 2 + (shape.heightMeters / 2) ** 2)
+  return shape.kind === 'circle'
+    ? shape.radiusMeters
+    : Math.sqrt((shape.widthMeters / 2) ** 2 + (shape.heightMeters / 2) ** 2)
 }
 
 /** The smallest range of coordinates that contains the shape (geohashBoundingBox). It may extend beyond the limits of the world. */
@@ -56,7 +61,10 @@ export function boundsOf(shape: Shape): Area {
   if (shape.kind === 'polygon') {
     const longitudes = shape.vertices.map((vertex) => vertex.longitude)
     const latitudes = shape.vertices.map((vertex) => vertex.latitude)
-    return { longitude: { min: least(longitudes), max: greatest(longitudes) }, latitude: { min: least(latitudes), max: greatest(latitudes) } }
+    return {
+      longitude: { min: least(longitudes), max: greatest(longitudes) },
+      latitude: { min: least(latitudes), max: greatest(latitudes) },
+    }
   }
   const { longitude, latitude } = shape.center
   const height = shape.kind === 'circle' ? shape.radiusMeters : shape.heightMeters / 2
@@ -65,5 +73,8 @@ export function boundsOf(shape: Shape): Area {
   // The shape is widest in degrees on the parallel nearer to the pole, where a degree of longitude is shortest.
   const widest = latitude < 0 ? latitude - north : latitude + north
   const east = degrees(width / EARTH_RADIUS_METERS / Math.cos(radians(widest)))
-  return { longitude: { min: longitude - east, max: longitude + east }, latitude: { min: latitude - north, max: latitude + north } }
+  return {
+    longitude: { min: longitude - east, max: longitude + east },
+    latitude: { min: latitude - north, max: latitude + north },
+  }
 }

@@ -9,7 +9,7 @@ export const DENSE_BYTES = (REGISTER_COUNT * BITS) / 8
 export function denseRegister(bytes: Uint8Array, start: number, index: number): number {
   const bit = index * BITS
   const at = start + (bit >>> 3)
-  return (((bytes[at]! | ((bytes[at + 1] ?? 0) << 8)) >>> (bit & 7)) & LARGEST)
+  return ((bytes[at]! | ((bytes[at + 1] ?? 0) << 8)) >>> (bit & 7)) & LARGEST
 }
 
 export function setDenseRegister(bytes: Uint8Array, start: number, index: number, value: number): void {

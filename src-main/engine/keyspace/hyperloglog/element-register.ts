@@ -80,7 +80,13 @@ function fold(value: Halves): void {
 
 /** Four bytes as a number. Beyond the end of the text they are zero. */
 function word32(text: Bytes, at: number): number {
-  return (text.charCodeAt(at) | (text.charCodeAt(at + 1) << 8) | (text.charCodeAt(at + 2) << 16) | (text.charCodeAt(at + 3) << 24)) >>> 0
+  return (
+    (text.charCodeAt(at) |
+      (text.charCodeAt(at + 1) << 8) |
+      (text.charCodeAt(at + 2) << 16) |
+      (text.charCodeAt(at + 3) << 24)) >>>
+    0
+  )
 }
 
 function trailingZeros(value: number): number {

@@ -72,7 +72,8 @@ export class HyperLogLog {
   /** Raises each register to at least its value in `registers`, the result of a merge (PFMERGE). @throws CorruptHyperLogLog */
   raiseAll(registers: Uint8Array, sparseLimitBytes: number): void {
     const cursor = { at: HEADER_BYTES, first: 0 }
-    for (let index = 0; index < REGISTER_COUNT; index++) if (registers[index] !== 0) this.raise(index, registers[index]!, sparseLimitBytes, cursor)
+    for (let index = 0; index < REGISTER_COUNT; index++)
+      if (registers[index] !== 0) this.raise(index, registers[index]!, sparseLimitBytes, cursor)
   }
 
   /**
@@ -119,7 +120,7 @@ export class HyperLogLog {
   /** The opcodes of a sparse HyperLogLog as PFDEBUG DECODE prints them: z or Z with the length, v with value and length. */
   describeSparse(): string {
     const words: string[] = []
-    for (let at = HEADER_BYTES; at < this.bytes.length; ) {
+    for (let at = HEADER_BYTES; at < this.bytes.length;) {
       const { kind, value, span, sizeBytes } = opcodeAt(this.bytes, at)
       words.push(kind === 'VAL' ? `v:${value},${span}` : `${kind === 'ZERO' ? 'z' : 'Z'}:${span}`)
       at += sizeBytes
@@ -155,7 +156,7 @@ export class HyperLogLog {
       return histogram
     }
     let covered = 0
-    for (let at = HEADER_BYTES; at < this.bytes.length; ) {
+    for (let at = HEADER_BYTES; at < this.bytes.length;) {
       const { value, span, sizeBytes } = opcodeAt(this.bytes, at)
       histogram[value]! += span
       covered += span
@@ -168,7 +169,7 @@ export class HyperLogLog {
   /** Visits the registers that are above zero. Opcodes that cover more or fewer registers than there are mean corruption (CVE-2025-32023). */
   private visitSparse(visit: (index: number, value: number) => void): void {
     let first = 0
-    for (let at = HEADER_BYTES; at < this.bytes.length; ) {
+    for (let at = HEADER_BYTES; at < this.bytes.length;) {
       const { value, span, sizeBytes } = opcodeAt(this.bytes, at)
       if (first + span > REGISTER_COUNT) throw new CorruptHyperLogLog()
       if (value > 0) for (let index = first; index < first + span; index++) visit(index, value)

@@ -17,7 +17,8 @@ export interface Opcode {
 /** Reads the opcode at a position. If an XZERO is cut off, its second byte counts as zero. */
 export function opcodeAt(bytes: Uint8Array, at: number): Opcode {
   const first = bytes[at]!
-  if ((first & 0x80) !== 0) return { kind: 'VAL', value: ((first >>> 2) & 0x1f) + 1, span: (first & 3) + 1, sizeBytes: 1 }
+  if ((first & 0x80) !== 0)
+    return { kind: 'VAL', value: ((first >>> 2) & 0x1f) + 1, span: (first & 3) + 1, sizeBytes: 1 }
   if ((first & 0x40) === 0) return { kind: 'ZERO', value: 0, span: (first & 0x3f) + 1, sizeBytes: 1 }
   return { kind: 'XZERO', value: 0, span: (((first & 0x3f) << 8) | (bytes[at + 1] ?? 0)) + 1, sizeBytes: 2 }
 }

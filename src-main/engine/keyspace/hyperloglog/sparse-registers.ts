@@ -1,4 +1,14 @@
-import { isVal, LARGEST_VAL, LONGEST_VAL, type Opcode, opcodeAt, opcodeBytes, runBytes, spanAt, valByte } from './sparse-opcodes.ts'
+import {
+  isVal,
+  LARGEST_VAL,
+  LONGEST_VAL,
+  type Opcode,
+  opcodeAt,
+  opcodeBytes,
+  runBytes,
+  spanAt,
+  valByte,
+} from './sparse-opcodes.ts'
 
 /** The result of raising a register in the sparse encoding. */
 export type SparseChange =
@@ -31,7 +41,14 @@ export interface SparseCursor {
  * Raises a register of the sparse encoding whose opcodes begin at `start`. The result has the same bytes as hllSparseSet's: the opcode is
  * split into up to three, and neighbours with the same value are merged. `too-big` means that the dense encoding is needed.
  */
-export function raiseSparseRegister(bytes: Uint8Array<ArrayBuffer>, start: number, index: number, value: number, limitBytes: number, cursor: SparseCursor = { at: start, first: 0 }): SparseChange {
+export function raiseSparseRegister(
+  bytes: Uint8Array<ArrayBuffer>,
+  start: number,
+  index: number,
+  value: number,
+  limitBytes: number,
+  cursor: SparseCursor = { at: start, first: 0 },
+): SparseChange {
   if (value > LARGEST_VAL) return { outcome: 'too-big' }
   const place = placeOf(bytes, start, index, cursor)
   if (place === undefined) return { outcome: 'corrupt' }
@@ -55,7 +72,8 @@ function placeOf(bytes: Uint8Array, start: number, index: number, cursor: Sparse
     const span = spanAt(bytes, at)
     if (index < first + span) {
       // The opcode before the cursor's is unknown, but merging needs it, so search again from the start.
-      if (at === cursor.at && at !== start) return placeOf(bytes, start, index, Object.assign(cursor, { at: start, first: 0 }))
+      if (at === cursor.at && at !== start)
+        return placeOf(bytes, start, index, Object.assign(cursor, { at: start, first: 0 }))
       return { opcode: opcodeAt(bytes, at), at, first, previousAt }
     }
     cursor.at = previousAt

@@ -23,7 +23,10 @@ export class HashValue {
   /** No field expires before this time. */
   private earliestMs = Infinity
 
-  constructor(entries: Iterable<readonly [Bytes, Bytes]> = [], limits: Readonly<EncodingLimits> = DEFAULT_ENCODING_LIMITS) {
+  constructor(
+    entries: Iterable<readonly [Bytes, Bytes]> = [],
+    limits: Readonly<EncodingLimits> = DEFAULT_ENCODING_LIMITS,
+  ) {
     this.limits = limits
     for (const [field, value] of entries) this.set(field, value)
   }

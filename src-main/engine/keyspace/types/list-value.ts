@@ -120,7 +120,11 @@ export class ListValue {
   private findEqual(element: Bytes, limit: number, from: 'head' | 'tail'): number[] {
     const found: number[] = []
     const step = from === 'head' ? 1 : -1
-    for (let index = from === 'head' ? 0 : this.count - 1; index >= 0 && index < this.count && found.length < limit; index += step) {
+    for (
+      let index = from === 'head' ? 0 : this.count - 1;
+      index >= 0 && index < this.count && found.length < limit;
+      index += step
+    ) {
       if (this.at(index) === element) found.push(index)
     }
     return found

@@ -67,7 +67,9 @@ export class ScoreIndex {
     const at = firstIndex(this.chunks.length, (index) => !precedes(this.lastScores[index]!, this.lastMember(index)))
     if (at >= this.chunks.length) return this.count
     const { members, scores } = this.chunks[at]!
-    return this.freshCounts().before(at) + firstIndex(members.length, (index) => !precedes(scores[index]!, members[index]!))
+    return (
+      this.freshCounts().before(at) + firstIndex(members.length, (index) => !precedes(scores[index]!, members[index]!))
+    )
   }
 
   /** Visits the entries with ranks `start` to `stop` (inclusive, both must exist) in ascending order. */
@@ -84,7 +86,7 @@ export class ScoreIndex {
   /** Visits the entries with ranks `start` to `stop` (inclusive, both must exist) in descending order. */
   visitReverse(start: number, stop: number, visitor: EntryVisitor): void {
     let { chunk: at, offset } = this.freshCounts().find(stop)
-    for (let left = stop - start + 1; left > 0; ) {
+    for (let left = stop - start + 1; left > 0;) {
       const { members, scores } = this.chunks[at]!
       for (; offset >= 0 && left > 0; offset--, left--) {
         if (visitor(members[offset]!, scores[offset]!) === false) return

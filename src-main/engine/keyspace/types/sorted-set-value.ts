@@ -13,7 +13,10 @@ export class SortedSetValue {
   private compact = true
   private scanBuckets: ScanBuckets | undefined
 
-  constructor(entries: Iterable<readonly [Bytes, number]> = [], limits: Readonly<EncodingLimits> = DEFAULT_ENCODING_LIMITS) {
+  constructor(
+    entries: Iterable<readonly [Bytes, number]> = [],
+    limits: Readonly<EncodingLimits> = DEFAULT_ENCODING_LIMITS,
+  ) {
     this.limits = limits
     for (const [member, score] of entries) this.add(member, score)
   }

@@ -71,7 +71,10 @@ export class StreamValue {
     let node = this.nodes.at(-1)
     if (node === undefined || this.isFull(node, pairs)) {
       node?.flatten()
-      node = new StreamNode(id, pairs.filter((_, at) => at % 2 === 0))
+      node = new StreamNode(
+        id,
+        pairs.filter((_, at) => at % 2 === 0),
+      )
       this.nodes.push(node)
     }
     node.append(id, pairs)
@@ -83,12 +86,14 @@ export class StreamValue {
 
   /** Visits the entries from `start` to `end` (inclusive). The visitor must not change the stream. */
   visit(start: StreamId, end: StreamId, visitor: EntryVisitor): void {
-    for (let at = this.nodeFor(start); at < this.nodes.length; at++) if (!this.nodes[at]!.visit(start, end, visitor)) return
+    for (let at = this.nodeFor(start); at < this.nodes.length; at++)
+      if (!this.nodes[at]!.visit(start, end, visitor)) return
   }
 
   /** The same in descending order, from `end` to `start`. */
   visitReverse(start: StreamId, end: StreamId, visitor: EntryVisitor): void {
-    for (let at = this.nodeFor(end); at >= 0; at--) if (this.nodes[at]?.visitReverse(start, end, visitor) === false) return
+    for (let at = this.nodeFor(end); at >= 0; at--)
+      if (this.nodes[at]?.visitReverse(start, end, visitor) === false) return
   }
 
   has(id: StreamId): boolean {

@@ -41,7 +41,10 @@ export class MigrationTargets {
     const name = `${host}:${port}`
     const turn = Promise.all(new Set([this.lines.get(name), ...keys.map((key) => this.keyLines.get(key))])).then(use)
     // The next in the queue waits for our end, whether we succeed or fail.
-    const line = turn.then(() => undefined, () => undefined)
+    const line = turn.then(
+      () => undefined,
+      () => undefined,
+    )
     this.lines.set(name, line)
     for (const key of keys) this.keyLines.set(key, line)
     try {

@@ -46,7 +46,9 @@ interface SentKey {
  */
 export async function migrateKeys(request: MigrateRequest): Promise<Bytes | undefined> {
   const { node, db, host, port, keys } = request
-  return node.migrationTargets.inTurn(host, port, keys, async () => (keys.some((key) => db.has(key)) ? runWithRetry(request) : NO_KEY))
+  return node.migrationTargets.inTurn(host, port, keys, async () =>
+    keys.some((key) => db.has(key)) ? runWithRetry(request) : NO_KEY,
+  )
 }
 
 /** Runs the transfer. The other side may have closed a kept connection: then tries once more, unless a key has already been acknowledged. */
@@ -118,7 +120,13 @@ class Transfer {
     return changed
   }
 
-  private async settle(entry: SentKey, before: readonly Bytes[], connection: TargetConnection, changed: Bytes[], gone: Bytes[]): Promise<void> {
+  private async settle(
+    entry: SentKey,
+    before: readonly Bytes[],
+    connection: TargetConnection,
+    changed: Bytes[],
+    gone: Bytes[],
+  ): Promise<void> {
     const reply = await connection.readLine(this.request.timeoutMs)
     const error = [...before, reply].find((line) => line.startsWith('-'))
     if (error !== undefined) {

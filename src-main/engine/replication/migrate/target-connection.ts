@@ -84,7 +84,11 @@ export class TargetConnection {
     let before = this.socket.writableLength
     // The time limit applies to each bit of progress, as it applies to each 64 KB in Redis.
     while (this.socket.writableLength > 0 && this.socket.writableNeedDrain) {
-      await this.until(() => this.socket.writableLength < before || !this.socket.writableNeedDrain, 'writing', timeoutMs)
+      await this.until(
+        () => this.socket.writableLength < before || !this.socket.writableNeedDrain,
+        'writing',
+        timeoutMs,
+      )
       before = this.socket.writableLength
     }
   }

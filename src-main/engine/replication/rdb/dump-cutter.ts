@@ -67,19 +67,32 @@ export class DumpCutter {
   private readRecord(source: ByteSource, version: number, keys: DumpedKey[]): unknown {
     const code = source.byte()
     switch (code) {
-      case OPCODE.selectDb: return (this.database = readLength(source))
-      case OPCODE.expireTime: return (this.expiresAtMs = source.uint32LE() * 1000)
-      case OPCODE.expireTimeMs: return (this.expiresAtMs = Number(source.int64LE()))
-      case OPCODE.aux: return this.noteField(readString(source), readString(source))
-      case OPCODE.function2: return this.libraries.push(readString(source))
-      case OPCODE.resizeDb: return [readLength(source), readLength(source)]
-      case OPCODE.idle: return readLength(source)
-      case OPCODE.freq: return source.byte()
-      case OPCODE.moduleAux: return skipModuleAuxiliary(source)
-      case OPCODE.slotInfo: return skipSlotInfo(source)
-      case OPCODE.slotImport: return isKeyMeta(code, version) ? keys.push(this.readKey(source, code, version)) : skipSlotImport(source)
-      case OPCODE.eof: return this.readEnd(source, version)
-      default: return keys.push(this.readKey(source, code, version))
+      case OPCODE.selectDb:
+        return (this.database = readLength(source))
+      case OPCODE.expireTime:
+        return (this.expiresAtMs = source.uint32LE() * 1000)
+      case OPCODE.expireTimeMs:
+        return (this.expiresAtMs = Number(source.int64LE()))
+      case OPCODE.aux:
+        return this.noteField(readString(source), readString(source))
+      case OPCODE.function2:
+        return this.libraries.push(readString(source))
+      case OPCODE.resizeDb:
+        return [readLength(source), readLength(source)]
+      case OPCODE.idle:
+        return readLength(source)
+      case OPCODE.freq:
+        return source.byte()
+      case OPCODE.moduleAux:
+        return skipModuleAuxiliary(source)
+      case OPCODE.slotInfo:
+        return skipSlotInfo(source)
+      case OPCODE.slotImport:
+        return isKeyMeta(code, version) ? keys.push(this.readKey(source, code, version)) : skipSlotImport(source)
+      case OPCODE.eof:
+        return this.readEnd(source, version)
+      default:
+        return keys.push(this.readKey(source, code, version))
     }
   }
 
@@ -102,7 +115,12 @@ export class DumpCutter {
     const body = Buffer.concat([head, source.buffer.subarray(start, source.at), Buffer.of(version & 255, version >> 8)])
     const { database, expiresAtMs } = this
     this.expiresAtMs = undefined
-    return { database, key, expiresAtMs, dump: body.latin1Slice() + new Crc64().update(body).littleEndian().latin1Slice() }
+    return {
+      database,
+      key,
+      expiresAtMs,
+      dump: body.latin1Slice() + new Crc64().update(body).littleEndian().latin1Slice(),
+    }
   }
 
   private readEnd(source: ByteSource, version: number): void {

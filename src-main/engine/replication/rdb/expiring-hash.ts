@@ -38,7 +38,8 @@ export function writeExpiringHash(sink: ByteSink, hash: HashValue): void {
 export function readExpiringHash(source: ByteSource, limits: Readonly<EncodingLimits>): HashValue {
   const earliestMs = readEarliest(source)
   const hash = new HashValue([], limits)
-  for (let left = readLength(source); left > 0; left--) if (!readLaterField(source, hash, earliestMs)) throw corrupt(TWICE)
+  for (let left = readLength(source); left > 0; left--)
+    if (!readLaterField(source, hash, earliestMs)) throw corrupt(TWICE)
   return nonEmpty(hash)
 }
 
@@ -70,7 +71,8 @@ export function readExpiringListpack(source: ByteSource, limits: Readonly<Encodi
   const texts = decodeListpack(readBlob(source))
   if (texts.length % 3 !== 0) throw corrupt('a hash with expiring fields is incomplete')
   const hash = new HashValue([], limits)
-  for (let at = 0; at < texts.length; at += 3) if (!put(hash, texts[at]!, texts[at + 1]!, Number(texts[at + 2]))) throw corrupt(TWICE)
+  for (let at = 0; at < texts.length; at += 3)
+    if (!put(hash, texts[at]!, texts[at + 1]!, Number(texts[at + 2]))) throw corrupt(TWICE)
   return nonEmpty(hash)
 }
 

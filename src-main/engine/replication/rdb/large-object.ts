@@ -38,17 +38,57 @@ const BEGINNINGS: ReadonlyMap<number, Begin> = new Map<number, Begin>([
   [OBJECT_TYPE.list, (source) => listOf(source, (from) => [readString(from)])],
   [OBJECT_TYPE.listQuicklist, (source) => listOf(source, (from) => decodeZiplist(readBlob(from)))],
   [OBJECT_TYPE.listQuicklist2, (source) => listOf(source, readQuicklistNode)],
-  [OBJECT_TYPE.set, (source, limits) => partsOf(source, new SetValue([], limits), (from, set) => set.add(readString(from)), 'set holds a member twice')],
-  [OBJECT_TYPE.hash, (source, limits) => partsOf(source, new HashValue([], limits), (from, hash) => hash.set(readString(from), readString(from)), 'listpack with dup elements')],
-  [OBJECT_TYPE.zset, (source, limits) => partsOf(source, new SortedSetValue([], limits), (from, set) => addScored(set, readString(from), readScoreText(from)), 'sorted set holds a member twice')],
-  [OBJECT_TYPE.zset2, (source, limits) => partsOf(source, new SortedSetValue([], limits), (from, set) => addScored(set, readString(from), from.doubleLE()), 'sorted set holds a member twice')],
-  [OBJECT_TYPE.valkeyHash, (source, limits) => partsOf(source, new HashValue([], limits), readTimedField, 'a hash has a field twice')],
+  [
+    OBJECT_TYPE.set,
+    (source, limits) =>
+      partsOf(source, new SetValue([], limits), (from, set) => set.add(readString(from)), 'set holds a member twice'),
+  ],
+  [
+    OBJECT_TYPE.hash,
+    (source, limits) =>
+      partsOf(
+        source,
+        new HashValue([], limits),
+        (from, hash) => hash.set(readString(from), readString(from)),
+        'listpack with dup elements',
+      ),
+  ],
+  [
+    OBJECT_TYPE.zset,
+    (source, limits) =>
+      partsOf(
+        source,
+        new SortedSetValue([], limits),
+        (from, set) => addScored(set, readString(from), readScoreText(from)),
+        'sorted set holds a member twice',
+      ),
+  ],
+  [
+    OBJECT_TYPE.zset2,
+    (source, limits) =>
+      partsOf(
+        source,
+        new SortedSetValue([], limits),
+        (from, set) => addScored(set, readString(from), from.doubleLE()),
+        'sorted set holds a member twice',
+      ),
+  ],
+  [
+    OBJECT_TYPE.valkeyHash,
+    (source, limits) => partsOf(source, new HashValue([], limits), readTimedField, 'a hash has a field twice'),
+  ],
   [OBJECT_TYPE.hashMetadata, beginExpiringHash],
-  ...[OBJECT_TYPE.streamListpacks, OBJECT_TYPE.streamListpacks2, OBJECT_TYPE.streamListpacks3].map((type): [number, Begin] => [type, (source, limits) => new StreamInProgress(source, limits, type)]),
+  ...[OBJECT_TYPE.streamListpacks, OBJECT_TYPE.streamListpacks2, OBJECT_TYPE.streamListpacks3].map(
+    (type): [number, Begin] => [type, (source, limits) => new StreamInProgress(source, limits, type)],
+  ),
 ])
 
 /** Starts to read a value that has many parts. For any other value, reads nothing and returns undefined: it must be read as a whole. */
-export function beginLargeObject(source: ByteSource, type: number, limits: Readonly<EncodingLimits>): ObjectInProgress | undefined {
+export function beginLargeObject(
+  source: ByteSource,
+  type: number,
+  limits: Readonly<EncodingLimits>,
+): ObjectInProgress | undefined {
   const begin = BEGINNINGS.get(type)
   if (begin === undefined) return undefined
   const start = source.at
@@ -59,7 +99,12 @@ export function beginLargeObject(source: ByteSource, type: number, limits: Reado
 }
 
 /** `add` returns whether the part was new. */
-function partsOf<T extends Value>(source: ByteSource, value: T, add: (source: ByteSource, value: T) => boolean, refusal: string): ObjectInProgress {
+function partsOf<T extends Value>(
+  source: ByteSource,
+  value: T,
+  add: (source: ByteSource, value: T) => boolean,
+  refusal: string,
+): ObjectInProgress {
   let left = readLength(source)
   return {
     next(from) {
@@ -70,10 +115,15 @@ function partsOf<T extends Value>(source: ByteSource, value: T, add: (source: By
 }
 
 function listOf(source: ByteSource, readNode: (source: ByteSource) => readonly Bytes[]): ObjectInProgress {
-  return partsOf(source, new ListValue(), (from, list) => {
-    for (const element of readNode(from)) list.pushTail(element)
-    return true
-  }, '')
+  return partsOf(
+    source,
+    new ListValue(),
+    (from, list) => {
+      for (const element of readNode(from)) list.pushTail(element)
+      return true
+    },
+    '',
+  )
 }
 
 function addScored(set: SortedSetValue, member: Bytes, score: number): boolean {
@@ -83,5 +133,10 @@ function addScored(set: SortedSetValue, member: Bytes, score: number): boolean {
 
 function beginExpiringHash(source: ByteSource, limits: Readonly<EncodingLimits>): ObjectInProgress {
   const earliestMs = readEarliest(source)
-  return partsOf(source, new HashValue([], limits), (from, hash) => readLaterField(from, hash, earliestMs), 'a hash has a field twice')
+  return partsOf(
+    source,
+    new HashValue([], limits),
+    (from, hash) => readLaterField(from, hash, earliestMs),
+    'a hash has a field twice',
+  )
 }

@@ -33,17 +33,32 @@ export function largeValue(value: Value): ValueOnItsWay | undefined {
   if (value instanceof ListValue) return value.length < LEAST_ELEMENTS ? undefined : listOnItsWay(value)
   if (value.size < LEAST_ELEMENTS) return undefined
   // A packed value is written as one string, however large it is.
-  if (value instanceof HashValue) return value.encoding() === 'listpack' ? undefined : pairsOnTheirWay(OBJECT_TYPE.hash, value.fields, writeString)
-  if (value instanceof SetValue) return value.encoding() === 'intset' ? undefined : elementsOnTheirWay(OBJECT_TYPE.set, value.size, () => value.members, writeString)
-  return value.encoding() === 'listpack' ? undefined : pairsOnTheirWay(OBJECT_TYPE.zset2, value.scores, (sink, score: number) => sink.doubleLE(score))
+  if (value instanceof HashValue)
+    return value.encoding() === 'listpack' ? undefined : pairsOnTheirWay(OBJECT_TYPE.hash, value.fields, writeString)
+  if (value instanceof SetValue)
+    return value.encoding() === 'intset'
+      ? undefined
+      : elementsOnTheirWay(OBJECT_TYPE.set, value.size, () => value.members, writeString)
+  return value.encoding() === 'listpack'
+    ? undefined
+    : pairsOnTheirWay(OBJECT_TYPE.zset2, value.scores, (sink, score: number) => sink.doubleLE(score))
 }
 
-function pairsOnTheirWay<T>(type: number, pairs: ReadonlyMap<Bytes, T>, writeSecond: (sink: ByteSink, second: T) => void): ValueOnItsWay {
+function pairsOnTheirWay<T>(
+  type: number,
+  pairs: ReadonlyMap<Bytes, T>,
+  writeSecond: (sink: ByteSink, second: T) => void,
+): ValueOnItsWay {
   const seconds = new FreezableIterator(() => pairs.values())
-  const firsts = elementsOnTheirWay(type, pairs.size, () => pairs.keys(), (sink, first) => {
-    writeString(sink, first)
-    writeSecond(sink, seconds.next()!)
-  })
+  const firsts = elementsOnTheirWay(
+    type,
+    pairs.size,
+    () => pairs.keys(),
+    (sink, first) => {
+      writeString(sink, first)
+      writeSecond(sink, seconds.next()!)
+    },
+  )
   return {
     ...firsts,
     freeze() {
@@ -53,7 +68,12 @@ function pairsOnTheirWay<T>(type: number, pairs: ReadonlyMap<Bytes, T>, writeSec
   }
 }
 
-function elementsOnTheirWay(type: number, count: number, elements: () => Iterable<Bytes>, write: (sink: ByteSink, element: Bytes) => void): ValueOnItsWay {
+function elementsOnTheirWay(
+  type: number,
+  count: number,
+  elements: () => Iterable<Bytes>,
+  write: (sink: ByteSink, element: Bytes) => void,
+): ValueOnItsWay {
   const left = new FreezableIterator(elements)
   return {
     type,

@@ -58,7 +58,14 @@ function writeInteger(sink: ByteSink, value: number | bigint): void {
     sink.byte(0xc0 | (bits >> 8))
     return sink.byte(bits & 255)
   }
-  const sizeBytes = value >= -0x8000 && value <= 0x7fff ? 2 : value >= -0x800000 && value <= 0x7fffff ? 3 : value >= -0x80000000 && value <= 0x7fffffff ? 4 : 8
+  const sizeBytes =
+    value >= -0x8000 && value <= 0x7fff
+      ? 2
+      : value >= -0x800000 && value <= 0x7fffff
+        ? 3
+        : value >= -0x80000000 && value <= 0x7fffffff
+          ? 4
+          : 8
   sink.byte(sizeBytes === 8 ? 0xf4 : 0xef + sizeBytes)
   if (sizeBytes === 8) sink.int64LE(BigInt(value))
   else sink.intLE(Number(value), sizeBytes)
@@ -116,6 +123,7 @@ function skipBackLength(source: ByteSource, length: number): void {
   const count = backLengthBytes(length)
   for (let group = count - 1; group >= 0; group--) {
     const bits = Math.floor(length / 2 ** (7 * group)) & 127
-    if (source.byte() !== (group === count - 1 ? bits : bits | 128)) throw corrupt('listpack back length does not match')
+    if (source.byte() !== (group === count - 1 ? bits : bits | 128))
+      throw corrupt('listpack back length does not match')
   }
 }

@@ -146,7 +146,7 @@ export function lzfDecompress(input: Uint8Array, sizeBytes: number): Buffer {
     let from = written - (((control & 31) << 8) | input[at++]!) - 1
     if (from < 0) throw corrupt('LZF match reaches before the start')
     // Byte by byte, because source and target may overlap. That is how runs are encoded.
-    for (const end = written + length; written < end; ) out[written++] = out[from++]!
+    for (const end = written + length; written < end;) out[written++] = out[from++]!
   }
   if (written !== sizeBytes) throw corrupt('LZF data is shorter than announced')
   return out

@@ -41,10 +41,19 @@ const READERS: ReadonlyMap<number, ObjectReader> = new Map<number, ObjectReader>
   [OBJECT_TYPE.hashListpackEx, readExpiringListpack],
   [OBJECT_TYPE.hashListpack, (source, limits) => hashOf(decodeListpack(readBlob(source)), limits)],
   [OBJECT_TYPE.zset, (source, limits) => sortedSetOf(readScored(source, readScoreText), limits)],
-  [OBJECT_TYPE.zset2, (source, limits) => sortedSetOf(readScored(source, () => source.doubleLE()), limits)],
+  [
+    OBJECT_TYPE.zset2,
+    (source, limits) =>
+      sortedSetOf(
+        readScored(source, () => source.doubleLE()),
+        limits,
+      ),
+  ],
   [OBJECT_TYPE.zsetZiplist, (source, limits) => sortedSetOf(scoredPairs(decodeZiplist(readBlob(source))), limits)],
   [OBJECT_TYPE.zsetListpack, (source, limits) => sortedSetOf(scoredPairs(decodeListpack(readBlob(source))), limits)],
-  ...[OBJECT_TYPE.streamListpacks, OBJECT_TYPE.streamListpacks2, OBJECT_TYPE.streamListpacks3].map((type): [number, ObjectReader] => [type, (source, limits) => readStream(source, type, limits)]),
+  ...[OBJECT_TYPE.streamListpacks, OBJECT_TYPE.streamListpacks2, OBJECT_TYPE.streamListpacks3].map(
+    (type): [number, ObjectReader] => [type, (source, limits) => readStream(source, type, limits)],
+  ),
 ])
 
 /**
@@ -54,7 +63,11 @@ const READERS: ReadonlyMap<number, ObjectReader> = new Map<number, ObjectReader>
  * @throws RdbFormatError; with fault `empty` or `unsupported`, the source is already past the value and reading can go
  * on
  */
-export function readObject(source: ByteSource, type: number, limits: Readonly<EncodingLimits> = DEFAULT_ENCODING_LIMITS): Value {
+export function readObject(
+  source: ByteSource,
+  type: number,
+  limits: Readonly<EncodingLimits> = DEFAULT_ENCODING_LIMITS,
+): Value {
   const read = READERS.get(type)
   if (read !== undefined) return read(source, limits)
   const name = skipForeignObject(source, type)

@@ -76,7 +76,10 @@ function writeSortedSet(sink: ByteSink, sortedSet: SortedSetValue, placeType: Ty
   const { scores } = sortedSet
   if (sortedSet.encoding() === 'listpack') {
     placeType(OBJECT_TYPE.zsetListpack)
-    return writeBlob(sink, encodeListpack(inScoreOrder(scores).flatMap(([member, score]) => [member, scoreText(score)])))
+    return writeBlob(
+      sink,
+      encodeListpack(inScoreOrder(scores).flatMap(([member, score]) => [member, scoreText(score)])),
+    )
   }
   placeType(OBJECT_TYPE.zset2)
   writeLength(sink, scores.size)

@@ -13,9 +13,22 @@ import { skipObject } from './skip-object.ts'
 /** In place of the name of a type that only its server knows, such as a module's. */
 export const OTHER_TYPE = 'other'
 
-const EXPIRING_HASHES: readonly number[] = [TYPE.hashMetadataPreGa, TYPE.hashListpackExPreGa, TYPE.hashMetadata, TYPE.hashListpackEx]
+const EXPIRING_HASHES: readonly number[] = [
+  TYPE.hashMetadataPreGa,
+  TYPE.hashListpackExPreGa,
+  TYPE.hashMetadata,
+  TYPE.hashListpackEx,
+]
 /** Their payloads begin with the number of elements. Valkey's hash with expiring fields shares its number with one of Redis's, and begins alike. */
-const TYPES_OF_SINGLE_ELEMENTS: readonly number[] = [TYPE.set, TYPE.zset, TYPE.zset2, TYPE.hash, TYPE.hashMetadataPreGa, TYPE.hashMetadata, TYPE.array]
+const TYPES_OF_SINGLE_ELEMENTS: readonly number[] = [
+  TYPE.set,
+  TYPE.zset,
+  TYPE.zset2,
+  TYPE.hash,
+  TYPE.hashMetadataPreGa,
+  TYPE.hashMetadata,
+  TYPE.array,
+]
 const ELEMENT_BYTES = 64
 const EXPIRY_BYTES = 8
 const HEAD_BYTES = 32
@@ -25,10 +38,18 @@ const TYPE_BYTES: Readonly<Record<string, readonly number[]>> = {
   set: [TYPE.set, TYPE.setIntset, TYPE.setListpack],
   zset: [TYPE.zset, TYPE.zset2, TYPE.zsetZiplist, TYPE.zsetListpack],
   hash: [TYPE.hash, TYPE.hashZipmap, TYPE.hashZiplist, TYPE.hashListpack, ...EXPIRING_HASHES],
-  stream: [TYPE.streamListpacks, TYPE.streamListpacks2, TYPE.streamListpacks3, TYPE.streamListpacks4, TYPE.streamListpacks5],
+  stream: [
+    TYPE.streamListpacks,
+    TYPE.streamListpacks2,
+    TYPE.streamListpacks3,
+    TYPE.streamListpacks4,
+    TYPE.streamListpacks5,
+  ],
   array: [TYPE.array],
 }
-const TYPE_NAMES: ReadonlyMap<number, string> = new Map(Object.entries(TYPE_BYTES).flatMap(([name, bytes]) => bytes.map((byte) => [byte, name] as const)))
+const TYPE_NAMES: ReadonlyMap<number, string> = new Map(
+  Object.entries(TYPE_BYTES).flatMap(([name, bytes]) => bytes.map((byte) => [byte, name] as const)),
+)
 /** The type byte, and the number by which a module names its type. */
 const MODULE_HEAD_BYTES = 10
 
@@ -63,7 +84,9 @@ export function hasOnlyExpiredFields(dump: Bytes, nowMs: number): boolean {
   const source = new ByteSource(Buffer.from(dump, 'latin1'))
   try {
     const hash = readObject(source, objectTypeOf(source.byte(), versionOf(dump)))
-    return hash instanceof HashValue && [...hash.expiringFields()].filter(([, atMs]) => atMs <= nowMs).length === hash.size
+    return (
+      hash instanceof HashValue && [...hash.expiringFields()].filter(([, atMs]) => atMs <= nowMs).length === hash.size
+    )
   } catch (error) {
     // Whether it can be loaded is for the target to say.
     if (error instanceof RdbFormatError) return false
@@ -92,7 +115,9 @@ export function leastMemoryBytes(dump: Bytes): number {
 export function usualMemoryBytes(dump: Bytes): number {
   const type = dump.charCodeAt(0)
   if (!TYPES_OF_SINGLE_ELEMENTS.includes(type)) return leastMemoryBytes(dump)
-  const head = new ByteSource(Buffer.from(dump.slice(type === TYPE.hashMetadata ? 1 + EXPIRY_BYTES : 1, HEAD_BYTES), 'latin1'))
+  const head = new ByteSource(
+    Buffer.from(dump.slice(type === TYPE.hashMetadata ? 1 + EXPIRY_BYTES : 1, HEAD_BYTES), 'latin1'),
+  )
   return leastMemoryBytes(dump) + readLength(head) * ELEMENT_BYTES
 }
 

@@ -34,5 +34,8 @@ export function corrupt(message: string): RdbFormatError {
 }
 
 export function tooLong(sizeBytes: number): RdbFormatError {
-  return new RdbFormatError('too-long', `a string of ${sizeBytes} bytes exceeds the ${LONGEST_BYTES} that this node can hold as one`)
+  return new RdbFormatError(
+    'too-long',
+    `a string of ${sizeBytes} bytes exceeds the ${LONGEST_BYTES} that this node can hold as one`,
+  )
 }

@@ -32,7 +32,13 @@ export type RdbItem =
   | { readonly kind: 'function'; readonly source: Bytes }
   | { readonly kind: 'sizes'; readonly dbIndex: number; readonly keyCount: number }
   | ({ readonly kind: 'entry'; readonly dbIndex: number } & RdbEntry)
-  | { readonly kind: 'dropped'; readonly dbIndex: number; readonly key: Bytes; readonly fault: 'empty' | 'unsupported'; readonly why: string }
+  | {
+      readonly kind: 'dropped'
+      readonly dbIndex: number
+      readonly key: Bytes
+      readonly fault: 'empty' | 'unsupported'
+      readonly why: string
+    }
 
 /**
  * Reads an RDB file of any supported version, one item at a time, so that other work can run between items during a
@@ -41,7 +47,10 @@ export type RdbItem =
  * @throws RdbFormatError at the first contradiction
  * @returns the size of the file in bytes
  */
-export function* readRdb(file: Buffer | Iterable<Buffer>, limits: Readonly<EncodingLimits> = DEFAULT_ENCODING_LIMITS): Generator<RdbItem, number, undefined> {
+export function* readRdb(
+  file: Buffer | Iterable<Buffer>,
+  limits: Readonly<EncodingLimits> = DEFAULT_ENCODING_LIMITS,
+): Generator<RdbItem, number, undefined> {
   const reader = new RdbReader(limits)
   const pieces = (Buffer.isBuffer(file) ? [file] : file)[Symbol.iterator]()
   for (let item = reader.next(); item !== 'end'; item = reader.next()) {
@@ -122,7 +131,12 @@ export class RdbReader {
     for (;;) {
       const start = this.source.at
       try {
-        const item = this.open !== undefined ? this.readOn(this.open) : this.version === undefined ? this.readHeader() : this.readNext()
+        const item =
+          this.open !== undefined
+            ? this.readOn(this.open)
+            : this.version === undefined
+              ? this.readHeader()
+              : this.readNext()
         if (item !== undefined) return item
       } catch (error) {
         // Data that is cut short inside a complete value (a listpack) is corrupt, and more bytes would not help.
@@ -267,12 +281,18 @@ function readVersion(source: ByteSource): number {
   return version
 }
 
-function readEntry(source: ByteSource, type: number, { dbIndex, expiresAtMs }: EntryPlace, limits: Readonly<EncodingLimits>): RdbItem {
+function readEntry(
+  source: ByteSource,
+  type: number,
+  { dbIndex, expiresAtMs }: EntryPlace,
+  limits: Readonly<EncodingLimits>,
+): RdbItem {
   const key = readString(source)
   try {
     return { kind: 'entry', dbIndex, key, value: readObject(source, type, limits), expiresAtMs }
   } catch (error) {
-    if (!(error instanceof RdbFormatError) || (error.fault !== 'empty' && error.fault !== 'unsupported')) throw withKey(error, type, key)
+    if (!(error instanceof RdbFormatError) || (error.fault !== 'empty' && error.fault !== 'unsupported'))
+      throw withKey(error, type, key)
     return { kind: 'dropped', dbIndex, key, fault: error.fault, why: error.message }
   }
 }

@@ -15,11 +15,16 @@ const number: Skip = (source) => {
   readLength(source)
   return 0
 }
-const raw = (sizeBytes: number): Skip => (source) => {
-  source.skip(sizeBytes)
-  return 0
-}
-const all = (...parts: readonly Skip[]): Skip => (source) => parts.reduce((sizeBytes, part) => sizeBytes + part(source), 0)
+const raw =
+  (sizeBytes: number): Skip =>
+  (source) => {
+    source.skip(sizeBytes)
+    return 0
+  }
+const all =
+  (...parts: readonly Skip[]): Skip =>
+  (source) =>
+    parts.reduce((sizeBytes, part) => sizeBytes + part(source), 0)
 const numbers = (count: number): Skip => all(...Array.from({ length: count }, () => number))
 
 function times(count: number, part: Skip, source: ByteSource): number {
@@ -29,7 +34,10 @@ function times(count: number, part: Skip, source: ByteSource): number {
 }
 
 /** A count, and so many times these parts. */
-const list = (...parts: readonly Skip[]): Skip => (source) => times(readLength(source), all(...parts), source)
+const list =
+  (...parts: readonly Skip[]): Skip =>
+  (source) =>
+    times(readLength(source), all(...parts), source)
 
 /** Lengths from 253 on stand for NaN and the infinities. */
 const scoreText: Skip = (source) => {
@@ -70,7 +78,17 @@ const array: Skip = (source) => {
   return times(count, arrayElement, source)
 }
 
-const PACKED = [TYPE.string, TYPE.hashZipmap, TYPE.listZiplist, TYPE.setIntset, TYPE.zsetZiplist, TYPE.hashZiplist, TYPE.hashListpack, TYPE.zsetListpack, TYPE.setListpack]
+const PACKED = [
+  TYPE.string,
+  TYPE.hashZipmap,
+  TYPE.listZiplist,
+  TYPE.setIntset,
+  TYPE.zsetZiplist,
+  TYPE.hashZiplist,
+  TYPE.hashListpack,
+  TYPE.zsetListpack,
+  TYPE.setListpack,
+]
 
 const LAYOUTS: ReadonlyMap<number, Skip> = new Map([
   ...PACKED.map((type): [number, Skip] => [type, text]),
@@ -100,6 +118,7 @@ const LAYOUTS: ReadonlyMap<number, Skip> = new Map([
 export function skipObject(source: ByteSource, type: number): number {
   const layout = LAYOUTS.get(type)
   if (layout !== undefined) return layout(source)
-  if (skipForeignObject(source, type) === undefined) throw new RdbFormatError('unsupported', `it has a value of the unknown type ${type}`)
+  if (skipForeignObject(source, type) === undefined)
+    throw new RdbFormatError('unsupported', `it has a value of the unknown type ${type}`)
   return 0
 }

@@ -29,12 +29,12 @@ export function decodeStreamNode(firstId: StreamId, listpack: Bytes, after: Stre
   const fieldCount = elements.count()
   const fields: Bytes[] = []
   for (let left = fieldCount; left > 0; left--) fields.push(elements.string())
-  if (elements.integer() !== 0) throw corrupt('a stream node\'s fields do not end')
+  if (elements.integer() !== 0) throw corrupt("a stream node's fields do not end")
   const bodyStart = elements.at
   const entries = new CheckedEntries(elements, firstId, fieldCount)
   for (let left = live + dead; left > 0; left--) entries.check()
   elements.expectEnd()
-  if (entries.dead !== dead) throw corrupt('a stream node\'s count of deleted entries does not match')
+  if (entries.dead !== dead) throw corrupt("a stream node's count of deleted entries does not match")
   const body = elements.text.slice(bodyStart, elements.text.length - 1)
   const lastLiveId = entries.checkOrder(after)
   return { node: new StreamNode(firstId, fields, { body, live, dead, elementCount: elements.read }), lastLiveId }
@@ -63,7 +63,7 @@ class CheckedEntries {
     const contentCount = isSame ? fieldCount : fieldCount * 2
     for (let left = contentCount; left > 0; left--) elements.skip()
     const expected = FIXED_ELEMENTS + contentCount + (isSame ? 0 : 1)
-    if (elements.integer() !== expected) throw corrupt('a stream entry\'s count of elements does not match')
+    if (elements.integer() !== expected) throw corrupt("a stream entry's count of elements does not match")
     if ((flags & ENTRY_FLAG.deleted) !== 0) this.dead++
     else this.liveIds.push(id)
   }
@@ -106,7 +106,8 @@ class CheckedElements {
     const last = text.length - 1
     if (!(bytes > 0) || at + bytes >= last) throw corrupt('listpack element is broken')
     const back = backLength(bytes)
-    if (at + bytes + back.length > last || !text.startsWith(back, at + bytes)) throw corrupt('listpack back length does not match')
+    if (at + bytes + back.length > last || !text.startsWith(back, at + bytes))
+      throw corrupt('listpack back length does not match')
     this.reader.at = at + bytes + back.length
     this.read++
   }

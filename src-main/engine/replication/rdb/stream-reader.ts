@@ -66,7 +66,8 @@ export class StreamInProgress {
     // An earlier try may have been cut short.
     stream.groups.clear()
     readFacts(source, stream, type)
-    if (lastLiveId !== undefined && compareIds(lastLiveId, stream.lastId) > 0) throw corrupt('a stream has entries beyond its last id')
+    if (lastLiveId !== undefined && compareIds(lastLiveId, stream.lastId) > 0)
+      throw corrupt('a stream has entries beyond its last id')
     for (let left = readLength(source); left > 0; left--) {
       const group = readGroup(source, stream, type)
       if (stream.groups.has(group.name)) throw corrupt('stream has a group twice')
@@ -78,7 +79,7 @@ export class StreamInProgress {
 
 function readNodeKey(source: ByteSource): StreamId {
   const key = readString(source)
-  if (key.length !== ID_BYTES) throw corrupt('a stream node\'s key is no id')
+  if (key.length !== ID_BYTES) throw corrupt("a stream node's key is no id")
   return idFromBytes(key)
 }
 
@@ -98,7 +99,11 @@ function readFacts(source: ByteSource, stream: StreamValue, type: number): void 
 function readGroup(source: ByteSource, stream: StreamValue, type: number): ConsumerGroup {
   const name = readString(source)
   const lastId = readId(source)
-  const group = new ConsumerGroup(name, lastId, type === OBJECT_TYPE.streamListpacks ? entriesAddedUpTo(stream, lastId) : readEntriesRead(source))
+  const group = new ConsumerGroup(
+    name,
+    lastId,
+    type === OBJECT_TYPE.streamListpacks ? entriesAddedUpTo(stream, lastId) : readEntriesRead(source),
+  )
   const unowned = readUnowned(source)
   for (let left = readLength(source); left > 0; left--) readConsumer(source, type, group, unowned)
   if (unowned.size > 0) throw corrupt('a pending stream entry belongs to no consumer')
@@ -117,7 +122,8 @@ function readUnowned(source: ByteSource): IdIndex<UnownedEntry> {
   for (let left = readLength(source); left > 0; left--) {
     const id = readRawId(source)
     const deliveredAtMs = Number(source.int64LE())
-    if (!entries.add({ id, deliveredAtMs, deliveryCount: toWide(readUint64(source)) })) throw corrupt('a stream entry is pending twice')
+    if (!entries.add({ id, deliveredAtMs, deliveryCount: toWide(readUint64(source)) }))
+      throw corrupt('a stream entry is pending twice')
   }
   return entries
 }

@@ -13,13 +13,17 @@ export function openBit(lua: LuaMachine): LuaTable {
     lua.api.lua_pushnumber(thread, value | 0)
     return 1
   }
-  const folded = (combine: (a: number, b: number) => number) => (thread: LuaThread): number => {
-    let value = argument(thread, 1)
-    for (let i = lua.api.lua_gettop(thread); i > 1; i--) value = combine(value, argument(thread, i))
-    return give(thread, value)
-  }
-  const shifted = (shift: (value: number, by: number) => number) => (thread: LuaThread): number =>
-    give(thread, shift(argument(thread, 1), argument(thread, 2) & 31))
+  const folded =
+    (combine: (a: number, b: number) => number) =>
+    (thread: LuaThread): number => {
+      let value = argument(thread, 1)
+      for (let i = lua.api.lua_gettop(thread); i > 1; i--) value = combine(value, argument(thread, i))
+      return give(thread, value)
+    }
+  const shifted =
+    (shift: (value: number, by: number) => number) =>
+    (thread: LuaThread): number =>
+      give(thread, shift(argument(thread, 1), argument(thread, 2) & 31))
   return {
     tobit: (thread) => give(thread, argument(thread, 1)),
     bnot: (thread) => give(thread, ~argument(thread, 1)),
@@ -47,7 +51,8 @@ export function openBit(lua: LuaMachine): LuaTable {
 function readWord(lua: LuaMachine, thread: LuaThread, index: number): number {
   word.setFloat64(0, lua.api.lua_tonumber(thread, index) + TWO_52_AND_51)
   const value = word.getInt32(4)
-  if (value === 0 && lua.api.lua_isnumber(thread, index) === 0) lua.api.luaL_typerror(thread, index, lua.cstring('number'))
+  if (value === 0 && lua.api.lua_isnumber(thread, index) === 0)
+    lua.api.luaL_typerror(thread, index, lua.cstring('number'))
   return value
 }
 
@@ -59,6 +64,9 @@ function swapped(value: number): number {
 /** The lowest `digits` hexadecimal digits. A negative count asks for capital letters. */
 function hexadecimal(value: number, digits: number): string {
   const count = Math.min(Math.abs(digits), 8)
-  const text = (value >>> 0).toString(16).padStart(8, '0').slice(8 - count)
+  const text = (value >>> 0)
+    .toString(16)
+    .padStart(8, '0')
+    .slice(8 - count)
   return digits < 0 ? asciiUpper(text) : text
 }

@@ -15,7 +15,8 @@ export function pushCjson(sandbox: LibrarySandbox): void {
   const functions = new Map<string, number>()
   const create: HostFunction = (thread) => pushLibrary(lua, thread, functions)
   // Each library has the same functions, so that copies take no room in the machine's table of functions, which never shrinks.
-  for (const [name, run] of Object.entries({ ...codec(sandbox), ...configuration(sandbox), new: create })) functions.set(name, lua.functionIndex(run))
+  for (const [name, run] of Object.entries({ ...codec(sandbox), ...configuration(sandbox), new: create }))
+    functions.set(name, lua.functionIndex(run))
   create(lua.main)
 }
 
@@ -62,11 +63,13 @@ function configuration(sandbox: LibrarySandbox): Readonly<Record<string, HostFun
   const { lua } = sandbox
   const options = new Options(sandbox)
   /** A function with one argument: the new value of a setting. */
-  const setting = (read: (thread: LuaThread, config: JsonConfig) => Partial<JsonConfig>): HostFunction => (thread) => {
-    options.atMost(thread, 1)
-    changeJsonConfig(lua, thread, read(thread, readJsonConfig(lua, thread)))
-    return 1
-  }
+  const setting =
+    (read: (thread: LuaThread, config: JsonConfig) => Partial<JsonConfig>): HostFunction =>
+    (thread) => {
+      options.atMost(thread, 1)
+      changeJsonConfig(lua, thread, read(thread, readJsonConfig(lua, thread)))
+      return 1
+    }
   return {
     encode_sparse_array: (thread) => {
       options.atMost(thread, 3)
@@ -77,14 +80,26 @@ function configuration(sandbox: LibrarySandbox): Readonly<Record<string, HostFun
       changeJsonConfig(lua, thread, { sparseSafe: options.integer(thread, 3, sparseSafe, 0, INT_MAX) })
       return 3
     },
-    encode_max_depth: setting((thread, { encodeDepth }) => ({ encodeDepth: options.integer(thread, 1, encodeDepth, 1, INT_MAX) })),
-    decode_max_depth: setting((thread, { decodeDepth }) => ({ decodeDepth: options.integer(thread, 1, decodeDepth, 1, INT_MAX) })),
-    encode_number_precision: setting((thread, { numberPrecision }) => ({ numberPrecision: options.integer(thread, 1, numberPrecision, 1, 14) })),
+    encode_max_depth: setting((thread, { encodeDepth }) => ({
+      encodeDepth: options.integer(thread, 1, encodeDepth, 1, INT_MAX),
+    })),
+    decode_max_depth: setting((thread, { decodeDepth }) => ({
+      decodeDepth: options.integer(thread, 1, decodeDepth, 1, INT_MAX),
+    })),
+    encode_number_precision: setting((thread, { numberPrecision }) => ({
+      numberPrecision: options.integer(thread, 1, numberPrecision, 1, 14),
+    })),
     encode_keep_buffer: setting((thread, { keepsBuffer }) => ({ keepsBuffer: options.flag(thread, 1, keepsBuffer) })),
     encode_invalid_numbers: setting((thread, { encodesInvalidNumbers }) => ({
-      encodesInvalidNumbers: options.choice<JsonConfig['encodesInvalidNumbers']>(thread, 1, encodesInvalidNumbers, ['off', 'on', 'null']),
+      encodesInvalidNumbers: options.choice<JsonConfig['encodesInvalidNumbers']>(thread, 1, encodesInvalidNumbers, [
+        'off',
+        'on',
+        'null',
+      ]),
     })),
-    decode_invalid_numbers: setting((thread, { decodesInvalidNumbers }) => ({ decodesInvalidNumbers: options.flag(thread, 1, decodesInvalidNumbers) })),
+    decode_invalid_numbers: setting((thread, { decodesInvalidNumbers }) => ({
+      decodesInvalidNumbers: options.flag(thread, 1, decodesInvalidNumbers),
+    })),
   }
 }
 

@@ -14,7 +14,8 @@ export function openCmsgpack(sandbox: LibrarySandbox): LuaTable {
     pack: (thread) => {
       const count = api.lua_gettop(thread)
       if (count === 0) lua.failArgument(thread, 0, 'MessagePack pack needs input.')
-      if (api.lua_checkstack(thread, count) === 0) lua.failArgument(thread, 0, 'Too many arguments for MessagePack pack.')
+      if (api.lua_checkstack(thread, count) === 0)
+        lua.failArgument(thread, 0, 'Too many arguments for MessagePack pack.')
       let packed = ''
       for (let i = 1; i <= count; i++) {
         api.luaL_checkstack(thread, 1, lua.cstring('in function mp_check'))
@@ -46,7 +47,8 @@ function unpack(sandbox: LibrarySandbox, thread: LuaThread, limit: number, offse
   const { api } = lua
   const data = lua.checkBytes(thread, 1)
   api.lua_settop(thread, 1)
-  if (offset < 0 || limit < 0) return lua.fail(thread, `Invalid request to unpack with offset of ${offset} and limit of ${data.length}.`)
+  if (offset < 0 || limit < 0)
+    return lua.fail(thread, `Invalid request to unpack with offset of ${offset} and limit of ${data.length}.`)
   if (offset > data.length) return lua.fail(thread, `Start offset ${offset} greater than input length ${data.length}.`)
   const isWhole = limit === 0 && offset === 0
   const reader = new MsgpackReader(sandbox, thread, data, offset)
@@ -61,4 +63,3 @@ function unpack(sandbox: LibrarySandbox, thread: LuaThread, limit: number, offse
   api.lua_insert(thread, 2)
   return count + 1
 }
-

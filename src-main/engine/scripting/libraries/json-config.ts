@@ -17,8 +17,15 @@ export interface JsonConfig {
 }
 
 const DEFAULTS: JsonConfig = {
-  convertsSparse: false, sparseRatio: 2, sparseSafe: 10, encodeDepth: 1000, decodeDepth: 1000, numberPrecision: 14,
-  keepsBuffer: true, encodesInvalidNumbers: 'off', decodesInvalidNumbers: true,
+  convertsSparse: false,
+  sparseRatio: 2,
+  sparseSafe: 10,
+  encodeDepth: 1000,
+  decodeDepth: 1000,
+  numberPrecision: 14,
+  keepsBuffer: true,
+  encodesInvalidNumbers: 'off',
+  decodesInvalidNumbers: true,
 }
 
 /** Pushes a new configuration. It is kept in Lua's memory, so that it goes with the library that it belongs to. */
@@ -30,8 +37,15 @@ export function pushJsonConfig(lua: LuaMachine, thread: LuaThread): void {
 export function readJsonConfig(lua: LuaMachine, thread: LuaThread): JsonConfig {
   const words = lua.wordsAt(thread, FIRST_UPVALUE)
   return {
-    convertsSparse: words[0] === 1, sparseRatio: words[1]!, sparseSafe: words[2]!, encodeDepth: words[3]!, decodeDepth: words[4]!, numberPrecision: words[5]!,
-    keepsBuffer: words[6] === 1, encodesInvalidNumbers: INVALID_NUMBERS[words[7]!]!, decodesInvalidNumbers: words[8] === 1,
+    convertsSparse: words[0] === 1,
+    sparseRatio: words[1]!,
+    sparseSafe: words[2]!,
+    encodeDepth: words[3]!,
+    decodeDepth: words[4]!,
+    numberPrecision: words[5]!,
+    keepsBuffer: words[6] === 1,
+    encodesInvalidNumbers: INVALID_NUMBERS[words[7]!]!,
+    decodesInvalidNumbers: words[8] === 1,
   }
 }
 
@@ -42,7 +56,14 @@ export function changeJsonConfig(lua: LuaMachine, thread: LuaThread, change: Par
 
 function wordsOf(config: JsonConfig): readonly number[] {
   return [
-    Number(config.convertsSparse), config.sparseRatio, config.sparseSafe, config.encodeDepth, config.decodeDepth, config.numberPrecision,
-    Number(config.keepsBuffer), INVALID_NUMBERS.indexOf(config.encodesInvalidNumbers), Number(config.decodesInvalidNumbers),
+    Number(config.convertsSparse),
+    config.sparseRatio,
+    config.sparseSafe,
+    config.encodeDepth,
+    config.decodeDepth,
+    config.numberPrecision,
+    Number(config.keepsBuffer),
+    INVALID_NUMBERS.indexOf(config.encodesInvalidNumbers),
+    Number(config.decodesInvalidNumbers),
   ]
 }

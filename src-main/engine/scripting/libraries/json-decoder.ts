@@ -6,10 +6,23 @@ import type { JsonConfig } from './json-config.ts'
 import type { LibrarySandbox } from './library-sandbox.ts'
 
 const PUNCTUATION: ReadonlyMap<string, TokenType> = new Map([
-  ['{', 'T_OBJ_BEGIN'], ['}', 'T_OBJ_END'], ['[', 'T_ARR_BEGIN'], [']', 'T_ARR_END'], [',', 'T_COMMA'], [':', 'T_COLON'], ['\0', 'T_END'],
+  ['{', 'T_OBJ_BEGIN'],
+  ['}', 'T_OBJ_END'],
+  ['[', 'T_ARR_BEGIN'],
+  [']', 'T_ARR_END'],
+  [',', 'T_COMMA'],
+  [':', 'T_COLON'],
+  ['\0', 'T_END'],
 ])
 const ESCAPES: ReadonlyMap<string, string> = new Map([
-  ['"', '"'], ['\\', '\\'], ['/', '/'], ['b', '\b'], ['f', '\f'], ['n', '\n'], ['r', '\r'], ['t', '\t'],
+  ['"', '"'],
+  ['\\', '\\'],
+  ['/', '/'],
+  ['b', '\b'],
+  ['f', '\f'],
+  ['n', '\n'],
+  ['r', '\r'],
+  ['t', '\t'],
 ])
 const SPACES = /[ \t\n\r]*/y
 /** Numbers that C's strtod accepts. */
@@ -20,8 +33,18 @@ const PLAIN_RUN = /[^"\\\0]*/y
 const UNICODE_ESCAPE = /\\u([0-9a-fA-F]{4})(?:\\u([0-9a-fA-F]{4}))?/y
 
 type TokenType =
-  | 'T_OBJ_BEGIN' | 'T_OBJ_END' | 'T_ARR_BEGIN' | 'T_ARR_END' | 'T_STRING' | 'T_NUMBER' | 'T_BOOLEAN' | 'T_NULL'
-  | 'T_COLON' | 'T_COMMA' | 'T_END' | 'T_ERROR'
+  | 'T_OBJ_BEGIN'
+  | 'T_OBJ_END'
+  | 'T_ARR_BEGIN'
+  | 'T_ARR_END'
+  | 'T_STRING'
+  | 'T_NUMBER'
+  | 'T_BOOLEAN'
+  | 'T_NULL'
+  | 'T_COLON'
+  | 'T_COMMA'
+  | 'T_END'
+  | 'T_ERROR'
 
 /** Pushes the value of the JSON text that is the only argument. Raises cjson's errors, which name the position of the fault. */
 export function decodeJson(sandbox: LibrarySandbox, thread: LuaThread, config: JsonConfig): void {
@@ -50,7 +73,8 @@ class Decoder {
 
   decode(): void {
     const { text } = this
-    if (text.length >= 2 && (text[0] === '\0' || text[1] === '\0')) this.sandbox.lua.fail(this.thread, 'JSON parser does not support UTF-16 or UTF-32')
+    if (text.length >= 2 && (text[0] === '\0' || text[1] === '\0'))
+      this.sandbox.lua.fail(this.thread, 'JSON parser does not support UTF-16 or UTF-32')
     this.next()
     this.value()
     this.next()
@@ -128,7 +152,10 @@ class Decoder {
 
   private refuse(expected: string): never {
     const found = this.type === 'T_ERROR' ? this.word : this.type
-    return this.sandbox.lua.fail(this.thread, `Expected ${expected} but found ${found} at character ${this.startedAt + 1}`)
+    return this.sandbox.lua.fail(
+      this.thread,
+      `Expected ${expected} but found ${found} at character ${this.startedAt + 1}`,
+    )
   }
 
   /** A method, because TypeScript would assume that a compared field stays the same after `next`. */
@@ -151,7 +178,11 @@ class Decoder {
   }
 
   private literal(): void {
-    for (const [word, type, value] of [['true', 'T_BOOLEAN', 1], ['false', 'T_BOOLEAN', 0], ['null', 'T_NULL', 0]] as const) {
+    for (const [word, type, value] of [
+      ['true', 'T_BOOLEAN', 1],
+      ['false', 'T_BOOLEAN', 0],
+      ['null', 'T_NULL', 0],
+    ] as const) {
       if (!this.text.startsWith(word, this.at)) continue
       this.type = type
       this.numeric = value

@@ -11,10 +11,19 @@ const NEEDS_ESCAPE_ALL = /[\0-\x1f"/\\\x7f]/g
 /** How much of a string is escaped between two checks of time and memory. Replacing takes extra memory for every character. */
 const PIECE_BYTES = 10_000
 const SHORT_ESCAPES: ReadonlyMap<string, string> = new Map([
-  ['\b', '\\b'], ['\t', '\\t'], ['\n', '\\n'], ['\f', '\\f'], ['\r', '\\r'], ['"', '\\"'], ['/', '\\/'], ['\\', '\\\\'],
+  ['\b', '\\b'],
+  ['\t', '\\t'],
+  ['\n', '\\n'],
+  ['\f', '\\f'],
+  ['\r', '\\r'],
+  ['"', '\\"'],
+  ['/', '\\/'],
+  ['\\', '\\\\'],
 ])
 const ESCAPES: ReadonlyMap<string, string> = new Map(
-  Array.from({ length: 256 }, (_, code) => String.fromCharCode(code)).filter((char) => NEEDS_ESCAPE.test(char)).map((char) => [char, escaped(char)]),
+  Array.from({ length: 256 }, (_, code) => String.fromCharCode(code))
+    .filter((char) => NEEDS_ESCAPE.test(char))
+    .map((char) => [char, escaped(char)]),
 )
 
 /** The value on top of the stack as JSON. Raises cjson's errors for values that JSON can't represent. */
@@ -40,7 +49,10 @@ class Encoder {
   }
 
   private value(depth: number): void {
-    const { sandbox: { lua }, thread } = this
+    const {
+      sandbox: { lua },
+      thread,
+    } = this
     this.sandbox.spend()
     this.requireRoom()
     switch (lua.api.lua_type(thread, -1)) {
@@ -85,8 +97,12 @@ class Encoder {
   }
 
   private table(depth: number): void {
-    const { sandbox: { lua }, thread } = this
-    if (depth > this.config.encodeDepth || lua.api.lua_checkstack(thread, 3) === 0) lua.fail(thread, `Cannot serialise, excessive nesting (${depth})`)
+    const {
+      sandbox: { lua },
+      thread,
+    } = this
+    if (depth > this.config.encodeDepth || lua.api.lua_checkstack(thread, 3) === 0)
+      lua.fail(thread, `Cannot serialise, excessive nesting (${depth})`)
     const length = this.arrayLength()
     if (length > 0) this.array(depth, length)
     else this.object(depth)
@@ -94,7 +110,13 @@ class Encoder {
 
   /** The highest index of a table whose keys are all positive integers; -1 for any other table. */
   private arrayLength(): number {
-    const { sandbox: { lua: { api } }, thread, config } = this
+    const {
+      sandbox: {
+        lua: { api },
+      },
+      thread,
+      config,
+    } = this
     let max = 0
     let count = 0
     api.lua_pushnil(thread)
@@ -127,7 +149,10 @@ class Encoder {
   }
 
   private object(depth: number): void {
-    const { sandbox: { lua }, thread } = this
+    const {
+      sandbox: { lua },
+      thread,
+    } = this
     this.out += '{'
     let isFirst = true
     lua.api.lua_pushnil(thread)

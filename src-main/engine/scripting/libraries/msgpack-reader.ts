@@ -31,7 +31,11 @@ export class MsgpackReader {
     this.sandbox.spend()
     const { lua, thread } = this
     const tag = this.data[this.take(1)]!
-    lua.api.luaL_checkstack(thread, 1, lua.cstring('too many return values at once; use unpack_one or unpack_limit instead.'))
+    lua.api.luaL_checkstack(
+      thread,
+      1,
+      lua.cstring('too many return values at once; use unpack_one or unpack_limit instead.'),
+    )
     if (tag <= 0x7f) lua.api.lua_pushnumber(thread, tag)
     else if (tag >= 0xe0) lua.api.lua_pushnumber(thread, tag - 256)
     else if (tag <= 0x8f) this.pushMap(tag & 0xf)
@@ -41,30 +45,54 @@ export class MsgpackReader {
   }
 
   private pushTagged(tag: number): void {
-    const { lua: { api }, thread, data } = this
+    const {
+      lua: { api },
+      thread,
+      data,
+    } = this
     switch (tag) {
-      case 0xc0: return api.lua_pushnil(thread)
-      case 0xc2: return api.lua_pushboolean(thread, 0)
-      case 0xc3: return api.lua_pushboolean(thread, 1)
-      case 0xca: return api.lua_pushnumber(thread, data.readFloatBE(this.take(4)))
-      case 0xcb: return api.lua_pushnumber(thread, data.readDoubleBE(this.take(8)))
-      case 0xcc: return api.lua_pushnumber(thread, this.unsigned(1))
-      case 0xcd: return api.lua_pushnumber(thread, this.unsigned(2))
-      case 0xce: return api.lua_pushnumber(thread, this.unsigned(4))
-      case 0xd0: return api.lua_pushnumber(thread, data.readInt8(this.take(1)))
-      case 0xd1: return api.lua_pushnumber(thread, data.readInt16BE(this.take(2)))
-      case 0xd2: return api.lua_pushnumber(thread, data.readInt32BE(this.take(4)))
+      case 0xc0:
+        return api.lua_pushnil(thread)
+      case 0xc2:
+        return api.lua_pushboolean(thread, 0)
+      case 0xc3:
+        return api.lua_pushboolean(thread, 1)
+      case 0xca:
+        return api.lua_pushnumber(thread, data.readFloatBE(this.take(4)))
+      case 0xcb:
+        return api.lua_pushnumber(thread, data.readDoubleBE(this.take(8)))
+      case 0xcc:
+        return api.lua_pushnumber(thread, this.unsigned(1))
+      case 0xcd:
+        return api.lua_pushnumber(thread, this.unsigned(2))
+      case 0xce:
+        return api.lua_pushnumber(thread, this.unsigned(4))
+      case 0xd0:
+        return api.lua_pushnumber(thread, data.readInt8(this.take(1)))
+      case 0xd1:
+        return api.lua_pushnumber(thread, data.readInt16BE(this.take(2)))
+      case 0xd2:
+        return api.lua_pushnumber(thread, data.readInt32BE(this.take(4)))
       // Unsigned numbers from 2^63 on come back negative, as in the original library.
       case 0xcf:
-      case 0xd3: return api.lua_pushnumber(thread, Number(data.readBigInt64BE(this.take(8))))
-      case 0xd9: return this.pushBytes(this.unsigned(1))
-      case 0xda: return this.pushBytes(this.unsigned(2))
-      case 0xdb: return this.pushBytes(this.unsigned(4))
-      case 0xdc: return this.pushArray(this.unsigned(2))
-      case 0xdd: return this.pushArray(this.unsigned(4))
-      case 0xde: return this.pushMap(this.unsigned(2))
-      case 0xdf: return this.pushMap(this.unsigned(4))
-      default: this.lua.fail(thread, 'Bad data format in input.')
+      case 0xd3:
+        return api.lua_pushnumber(thread, Number(data.readBigInt64BE(this.take(8))))
+      case 0xd9:
+        return this.pushBytes(this.unsigned(1))
+      case 0xda:
+        return this.pushBytes(this.unsigned(2))
+      case 0xdb:
+        return this.pushBytes(this.unsigned(4))
+      case 0xdc:
+        return this.pushArray(this.unsigned(2))
+      case 0xdd:
+        return this.pushArray(this.unsigned(4))
+      case 0xde:
+        return this.pushMap(this.unsigned(2))
+      case 0xdf:
+        return this.pushMap(this.unsigned(4))
+      default:
+        this.lua.fail(thread, 'Bad data format in input.')
     }
   }
 

@@ -8,7 +8,18 @@ const MAX_ALIGNMENT = 8
 const INT_MAX = 2 ** 31 - 1
 const INTEGER_OPTIONS = 'bBhHlLTiI'
 /** Sizes of C types on the 64-bit systems that Redis runs on. */
-const SIZES: ReadonlyMap<string, number> = new Map([['B', 1], ['b', 1], ['H', 2], ['h', 2], ['L', 8], ['l', 8], ['T', 8], ['f', 4], ['d', 8], ['x', 1]])
+const SIZES: ReadonlyMap<string, number> = new Map([
+  ['B', 1],
+  ['b', 1],
+  ['H', 2],
+  ['h', 2],
+  ['L', 8],
+  ['l', 8],
+  ['T', 8],
+  ['f', 4],
+  ['d', 8],
+  ['x', 1],
+])
 
 /** The `struct` library: packs and unpacks binary records by a format string (lua_struct.c). */
 export function openStruct(lua: LuaMachine): LuaTable {
@@ -70,7 +81,8 @@ class Format {
     if (option === 'c') return this.number(1)
     if (option !== 'i' && option !== 'I') return SIZES.get(option) ?? 0
     const size = this.number(4)
-    if (size > MAX_INTEGER_BYTES) this.lua.fail(this.thread, `integral size ${size} is larger than limit of ${MAX_INTEGER_BYTES}`)
+    if (size > MAX_INTEGER_BYTES)
+      this.lua.fail(this.thread, `integral size ${size} is larger than limit of ${MAX_INTEGER_BYTES}`)
     return size
   }
 
@@ -96,9 +108,11 @@ function pack(lua: LuaMachine, thread: LuaThread): number {
   for (let item = format.next(0); item !== undefined; item = format.next(packed.length)) {
     packed += '\0'.repeat(item.padding)
     const { option, size } = item
-    if (INTEGER_OPTIONS.includes(option)) packed += integerBytes(lua.api.luaL_checknumber(thread, argument++), size, format.isLittle)
+    if (INTEGER_OPTIONS.includes(option))
+      packed += integerBytes(lua.api.luaL_checknumber(thread, argument++), size, format.isLittle)
     else if (option === 'x') packed += '\0'
-    else if (option === 'f' || option === 'd') packed += floatBytes(lua.api.luaL_checknumber(thread, argument++), size, format.isLittle)
+    else if (option === 'f' || option === 'd')
+      packed += floatBytes(lua.api.luaL_checknumber(thread, argument++), size, format.isLittle)
     else if (option === 'c' || option === 's') packed += textBytes(lua, thread, argument++, item)
     else format.control(option)
   }

@@ -88,7 +88,17 @@ export const FIRST_UPVALUE = GLOBALS - 1
 export const ALL_RESULTS = -1
 
 /** Types of values (lua.h, LUA_T*). */
-export const LUA = { nil: 0, boolean: 1, lightUserdata: 2, number: 3, string: 4, table: 5, function: 6, userdata: 7, thread: 8 } as const
+export const LUA = {
+  nil: 0,
+  boolean: 1,
+  lightUserdata: 2,
+  number: 3,
+  string: 4,
+  table: 5,
+  function: 6,
+  userdata: 7,
+  thread: 8,
+} as const
 
 /** Return values of lua_pcall and luaL_loadbuffer. */
 export const OUTCOME = { ok: 0, runtime: 2, syntax: 3, memory: 4, handler: 5 } as const

@@ -64,17 +64,19 @@ export class LuaMachine {
 
   /** Makes a JavaScript function callable from Lua. Returns its index for lua_pushcclosure. */
   functionIndex(run: (thread: LuaThread) => number): number {
-    return this.addToTable(hostFunction((thread) => {
-      this.hostDepth++
-      try {
-        return run(thread)
-      } catch (error) {
-        this.noteThrown(error)
-        throw error
-      } finally {
-        this.hostDepth--
-      }
-    }))
+    return this.addToTable(
+      hostFunction((thread) => {
+        this.hostDepth++
+        try {
+          return run(thread)
+        } catch (error) {
+          this.noteThrown(error)
+          throw error
+        } finally {
+          this.hostDepth--
+        }
+      }),
+    )
   }
 
   /** True while Lua is inside a JavaScript function. Then the stack can't be suspended. */
@@ -110,7 +112,9 @@ export class LuaMachine {
   /** The error for a call that ended in 'thrown' or 'broken'. */
   lossOf(state: 'thrown' | 'broken'): Error {
     if (this.thrown !== undefined) return this.thrown
-    return new MachineLost(state === 'thrown' ? 'Script exhausted the stack.' : 'Script broke its machine or exhausted the stack.')
+    return new MachineLost(
+      state === 'thrown' ? 'Script exhausted the stack.' : 'Script broke its machine or exhausted the stack.',
+    )
   }
 
   pushFunction(thread: LuaThread, run: (thread: LuaThread) => number): void {
@@ -179,7 +183,8 @@ export class LuaMachine {
     // Bytecode could break the machine. With a leading space, Lua reads a precompiled chunk as plain text and refuses it.
     const text = code.startsWith('\x1b') ? ` ${code}` : code
     return this.lend(text, thread, (pointer) =>
-      this.lend(`${chunkName}\0`, thread, (name) => this.api.luaL_loadbuffer(thread, pointer, text.length, name)))
+      this.lend(`${chunkName}\0`, thread, (name) => this.api.luaL_loadbuffer(thread, pointer, text.length, name)),
+    )
   }
 
   setField(thread: LuaThread, table: number, name: string): void {
@@ -218,11 +223,18 @@ export class LuaMachine {
   }
 
   /** What runs at a level of the call stack, where 0 is the calling C function; undefined beyond the end. */
-  frame(thread: LuaThread, level: number): { readonly isNative: boolean; readonly source: Bytes; readonly line: number } | undefined {
+  frame(
+    thread: LuaThread,
+    level: number,
+  ): { readonly isNative: boolean; readonly source: Bytes; readonly line: number } | undefined {
     if (this.api.lua_getstack(thread, level, this.debugRecord) === 0) return undefined
     this.api.lua_getinfo(thread, this.cstring('Sl'), this.debugRecord)
     const word = (offset: number): number => this.words[(this.debugRecord + offset) >> 2]!
-    return { isNative: this.textAt(word(DEBUG.what)) === 'C', source: this.textAt(word(DEBUG.source)), line: word(DEBUG.currentLine) | 0 }
+    return {
+      isNative: this.textAt(word(DEBUG.what)) === 'C',
+      source: this.textAt(word(DEBUG.source)),
+      line: word(DEBUG.currentLine) | 0,
+    }
   }
 
   private textAt(pointer: number): Bytes {
@@ -272,10 +284,13 @@ export class LuaMachine {
     const refused = (): number => -1
     const given = {
       ...longJumps,
-      emscripten_memcpy_js: (to: number, from: number, size: number) => void this.bytes.copyWithin(to, from, from + size),
+      emscripten_memcpy_js: (to: number, from: number, size: number) =>
+        void this.bytes.copyWithin(to, from, from + size),
       emscripten_resize_heap: (sizeBytes: number) => this.grow(sizeBytes >>> 0),
       emscripten_date_now: () => 0,
-      exit: (): never => { throw new MachineLost('Lua gave up: an error outside any protected call') },
+      exit: (): never => {
+        throw new MachineLost('Lua gave up: an error outside any protected call')
+      },
     }
     const table: Record<string, Record<string, WebAssembly.ImportValue>> = {}
     for (const { module, name } of WebAssembly.Module.imports(luaModule())) {

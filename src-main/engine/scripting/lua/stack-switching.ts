@@ -47,15 +47,47 @@ const HOOK = wasmModule(
 
 /** lua_pcall that reports its end before it returns, because a promise would only report it later. */
 const CALL = wasmModule(
-  [SECTION.type, [functionType([I32, I32, I32, I32], [I32]), functionType([I32], []), functionType([I32, I32, I32, I32], []), functionType([], [])]],
-  [SECTION.import, [imported('pcall', KIND.function, 0), imported('done', KIND.function, 1), imported('thrown', KIND.function, 3)]],
+  [
+    SECTION.type,
+    [
+      functionType([I32, I32, I32, I32], [I32]),
+      functionType([I32], []),
+      functionType([I32, I32, I32, I32], []),
+      functionType([], []),
+    ],
+  ],
+  [
+    SECTION.import,
+    [imported('pcall', KIND.function, 0), imported('done', KIND.function, 1), imported('thrown', KIND.function, 3)],
+  ],
   [SECTION.function, [[2]]],
   [SECTION.export, [exported('call', KIND.function, 3)]],
-  [SECTION.code, [code(0,
-    OP.try, OP.noResult,
-    OP.getLocal, 0, OP.getLocal, 1, OP.getLocal, 2, OP.getLocal, 3, OP.call, 0, OP.call, 1,
-    OP.catchAll, OP.call, 2, OP.end,
-  )]],
+  [
+    SECTION.code,
+    [
+      code(
+        0,
+        OP.try,
+        OP.noResult,
+        OP.getLocal,
+        0,
+        OP.getLocal,
+        1,
+        OP.getLocal,
+        2,
+        OP.getLocal,
+        3,
+        OP.call,
+        0,
+        OP.call,
+        1,
+        OP.catchAll,
+        OP.call,
+        2,
+        OP.end,
+      ),
+    ],
+  ],
 )
 
 export interface Pauses {
@@ -90,12 +122,22 @@ export function makeStackSwitching(api: LuaExports, pauses: Pauses): StackSwitch
   let state: CallState = 'broken'
   const wait = (): Promise<void> => {
     state = 'suspended'
-    return pauses.wait().then(() => { state = 'broken' })
+    return pauses.wait().then(() => {
+      state = 'broken'
+    })
   }
   const isDue = (): number => (pauses.isDue() && integration !== undefined ? 1 : 0)
   const waiting = integration === undefined ? (): void => undefined : new integration.Suspending(wait)
   const { hook } = new WebAssembly.Instance(HOOK, { h: { check: isDue, wait: waiting } }).exports
-  const given = { pcall: api.lua_pcall, done: (outcome: number) => { state = { outcome } }, thrown: () => { state = 'thrown' } }
+  const given = {
+    pcall: api.lua_pcall,
+    done: (outcome: number) => {
+      state = { outcome }
+    },
+    thrown: () => {
+      state = 'thrown'
+    },
+  }
   const gate = new WebAssembly.Instance(CALL, { h: given }).exports.call as (...args: number[]) => void
   const call = integration?.promising(gate)
   return {
@@ -104,7 +146,10 @@ export function makeStackSwitching(api: LuaExports, pauses: Pauses): StackSwitch
     call(...args) {
       state = 'broken'
       if (call === undefined) return { state: ended(() => gate(...args)), ended: Promise.resolve(state) }
-      const promise = call(...args).then(() => state, () => 'broken' as const)
+      const promise = call(...args).then(
+        () => state,
+        () => 'broken' as const,
+      )
       return { state, ended: promise }
     },
   }

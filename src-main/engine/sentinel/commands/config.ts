@@ -8,8 +8,12 @@ import type { SentinelSettings } from '../core/state.ts'
 import { obey, sentinelOf, sentinelSubcommand } from './subcommand.ts'
 
 export const configCommand = sentinelSubcommand({
-  name: 'config', arity: -3, since: '6.2.0', complexity: 'O(1)',
-  syntax: '<SET{set_param_value} parameter value [parameter value ...] | GET{parameter} parameter [parameter ...]>{set_or_get}',
+  name: 'config',
+  arity: -3,
+  since: '6.2.0',
+  complexity: 'O(1)',
+  syntax:
+    '<SET{set_param_value} parameter value [parameter value ...] | GET{parameter} parameter [parameter ...]>{set_or_get}',
   summary: 'Shows or changes settings that concern all primaries.',
   run(ctx, args) {
     const what = asciiLower(args[2]!)

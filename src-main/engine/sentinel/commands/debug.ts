@@ -23,7 +23,11 @@ const NAMES: ReadonlyMap<Bytes, keyof Periods> = new Map([
 ])
 
 export const debugCommand = sentinelSubcommand({
-  name: 'debug', arity: -2, since: '7.0.0', syntax: 'parameter value [parameter value ...]{parameter_value}', complexity: 'O(N) where N is the number of parameters',
+  name: 'debug',
+  arity: -2,
+  since: '7.0.0',
+  syntax: 'parameter value [parameter value ...]{parameter_value}',
+  complexity: 'O(N) where N is the number of parameters',
   summary: 'Shows or changes how often things happen and how long they may take, in milliseconds.',
   run(ctx, args) {
     if (args.length > 2) return obey(ctx, { kind: 'set-periods', periods: readPeriods(args.slice(2)) })
@@ -41,9 +45,11 @@ function readPeriods(words: readonly Bytes[]): Partial<Periods> {
   for (let at = 0; at < words.length; at += 2) {
     const [option, text] = [words[at]!, words[at + 1]]
     const name = NAMES.get(asciiLower(option))
-    if (name === undefined || text === undefined) throw new ReplyError(`ERR Unknown option or number of arguments for SENTINEL DEBUG '${option}'`)
+    if (name === undefined || text === undefined)
+      throw new ReplyError(`ERR Unknown option or number of arguments for SENTINEL DEBUG '${option}'`)
     const value = integerFromText(text)
-    if (typeof value !== 'number' || value <= 0) throw new ReplyError(`ERR Invalid argument '${text}' for SENTINEL DEBUG '${option}'`)
+    if (typeof value !== 'number' || value <= 0)
+      throw new ReplyError(`ERR Invalid argument '${text}' for SENTINEL DEBUG '${option}'`)
     periods[name] = value
   }
   return periods

@@ -3,7 +3,11 @@ import type { Primary, Replica } from '../core/instance.ts'
 import { sentinelOf, sentinelSubcommand } from './subcommand.ts'
 
 export const infoCacheCommand = sentinelSubcommand({
-  name: 'info-cache', arity: -3, since: '3.2.0', syntax: 'nodename [nodename ...]', complexity: 'O(N) where N is the number of instances',
+  name: 'info-cache',
+  arity: -3,
+  since: '3.2.0',
+  syntax: 'nodename [nodename ...]',
+  complexity: 'O(N) where N is the number of instances',
   summary: 'The last INFO of primaries and their replicas, each with its age in milliseconds.',
   run(ctx, args) {
     const { primaries } = sentinelOf(ctx).core.state

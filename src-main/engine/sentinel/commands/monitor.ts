@@ -9,11 +9,21 @@ import { obey, sentinelOf, sentinelSubcommand } from './subcommand.ts'
 type Monitor = Extract<SentinelCommand, { kind: 'monitor' }>
 
 export const monitorCommand = sentinelSubcommand({
-  name: 'monitor', arity: 6, since: '2.8.4', syntax: 'name ip port quorum{integer}', complexity: 'O(1)',
+  name: 'monitor',
+  arity: 6,
+  since: '2.8.4',
+  syntax: 'name ip port quorum{integer}',
+  complexity: 'O(1)',
   summary: 'Starts to watch a primary.',
   run(ctx, args) {
     const [name, host, port, quorum] = [args[2]!, args[3]!, args[4]!, args[5]!]
-    const command: Monitor = { kind: 'monitor', name, host, quorum: integer(quorum, 'Invalid quorum'), port: integer(port, 'Invalid port') }
+    const command: Monitor = {
+      kind: 'monitor',
+      name,
+      host,
+      quorum: integer(quorum, 'Invalid quorum'),
+      port: integer(port, 'Invalid port'),
+    }
     if (command.quorum <= 0) throw new ReplyError('ERR Quorum must be 1 or greater.')
     if (isIp(host)) return obey(ctx, command)
     if (!sentinelOf(ctx).core.state.settings.resolvesHostnames) throw unknownHost()

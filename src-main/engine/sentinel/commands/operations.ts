@@ -7,7 +7,11 @@ import { obey, sentinelOf, sentinelSubcommand } from './subcommand.ts'
 /** Short subcommands that do one thing. */
 export const operationCommands: readonly CommandSpec[] = [
   sentinelSubcommand({
-    name: 'get-master-addr-by-name', arity: 3, since: '2.8.4', syntax: 'master-name', complexity: 'O(1)',
+    name: 'get-master-addr-by-name',
+    arity: 3,
+    since: '2.8.4',
+    syntax: 'master-name',
+    complexity: 'O(1)',
     summary: 'Tells clients where a primary is now.',
     run(ctx, args) {
       const { settings, primaries } = sentinelOf(ctx).core.state
@@ -18,27 +22,46 @@ export const operationCommands: readonly CommandSpec[] = [
     },
   }),
   sentinelSubcommand({
-    name: 'failover', arity: 3, since: '2.8.4', syntax: 'master-name',
+    name: 'failover',
+    arity: 3,
+    since: '2.8.4',
+    syntax: 'master-name',
     summary: 'Promotes a replica although the primary is up, without asking other sentinels.',
     run: (ctx, args) => obey(ctx, { kind: 'failover', name: args[2]! }),
   }),
   sentinelSubcommand({
-    name: 'flushconfig', arity: 2, since: '2.8.4', syntax: '', complexity: 'O(1)',
+    name: 'flushconfig',
+    arity: 2,
+    since: '2.8.4',
+    syntax: '',
+    complexity: 'O(1)',
     summary: 'Writes the configuration file with all that this sentinel knows.',
     run: (ctx) => obey(ctx, { kind: 'save' }),
   }),
   sentinelSubcommand({
-    name: 'myid', arity: 2, since: '6.2.0', syntax: '', complexity: 'O(1)',
+    name: 'myid',
+    arity: 2,
+    since: '6.2.0',
+    syntax: '',
+    complexity: 'O(1)',
     summary: 'The id of this sentinel.',
     run: (ctx) => ctx.reply.bulk(sentinelOf(ctx).core.state.myId),
   }),
   sentinelSubcommand({
-    name: 'remove', arity: 3, since: '2.8.4', syntax: 'master-name', complexity: 'O(1)',
+    name: 'remove',
+    arity: 3,
+    since: '2.8.4',
+    syntax: 'master-name',
+    complexity: 'O(1)',
     summary: 'Stops watching a primary.',
     run: (ctx, args) => obey(ctx, { kind: 'remove', name: args[2]! }),
   }),
   sentinelSubcommand({
-    name: 'reset', arity: 3, since: '2.8.4', syntax: 'pattern{pattern}', complexity: 'O(N) where N is the number of primaries',
+    name: 'reset',
+    arity: 3,
+    since: '2.8.4',
+    syntax: 'pattern{pattern}',
+    complexity: 'O(N) where N is the number of primaries',
     summary: 'Forgets replicas, other sentinels and failovers of the primaries whose names match.',
     run(ctx, args) {
       const sentinel = sentinelOf(ctx)

@@ -41,14 +41,20 @@ const sentinelInfo: CommandSpec = {
     const asked = args.slice(1).map((name) => asciiLower(name))
     const isAll = asked.length === 0 || asked.some((name) => ALL.includes(name))
     const shared = SHARED_SECTIONS.filter((name) => isAll || asked.includes(name))
-    const parts = [...(shared.length === 0 ? [] : [infoText(ctx, shared)]), ...(isAll || asked.includes('sentinel') ? [sentinelSection(ctx)] : [])]
+    const parts = [
+      ...(shared.length === 0 ? [] : [infoText(ctx, shared)]),
+      ...(isAll || asked.includes('sentinel') ? [sentinelSection(ctx)] : []),
+    ]
     // Of other nodes, RESP3 clients get a verbatim string.
     ctx.reply.bulk(parts.join('\r\n'))
   },
 }
 
 function sentinelSection(ctx: CommandContext): string {
-  const { core: { state }, nowMs } = sentinelOf(ctx)
+  const {
+    core: { state },
+    nowMs,
+  } = sentinelOf(ctx)
   const { isTilted, tiltedMs, scripts, simulated, primaries, settings } = state
   const lines = [
     '# Sentinel',

@@ -1,7 +1,10 @@
 import { sentinelOf, sentinelSubcommand } from './subcommand.ts'
 
 export const pendingScriptsCommand = sentinelSubcommand({
-  name: 'pending-scripts', arity: 2, since: '2.8.4', syntax: '',
+  name: 'pending-scripts',
+  arity: 2,
+  since: '2.8.4',
+  syntax: '',
   summary: 'Shows the scripts that run or wait to run.',
   run(ctx) {
     const { core, nowMs } = sentinelOf(ctx)

@@ -13,8 +13,17 @@ import { setCommand } from './set.ts'
 import { simulateFailureCommand } from './simulate-failure.ts'
 
 const described: readonly CommandSpec[] = [
-  ...instanceCommands, ...operationCommands, ckquorumCommand, configCommand, debugCommand, infoCacheCommand, isMasterDownByAddrCommand, monitorCommand,
-  pendingScriptsCommand, setCommand, simulateFailureCommand,
+  ...instanceCommands,
+  ...operationCommands,
+  ckquorumCommand,
+  configCommand,
+  debugCommand,
+  infoCacheCommand,
+  isMasterDownByAddrCommand,
+  monitorCommand,
+  pendingScriptsCommand,
+  setCommand,
+  simulateFailureCommand,
 ].sort((one, other) => (one.name < other.name ? -1 : 1))
 
 export const sentinelCommand: CommandSpec = {
@@ -29,5 +38,8 @@ export const sentinelCommand: CommandSpec = {
     complexity: 'Depends on subcommand.',
     syntax: '',
   },
-  subcommands: [...described, helpCommand({ container: 'sentinel', group: 'sentinel', since: '6.2.0', subcommands: described })],
+  subcommands: [
+    ...described,
+    helpCommand({ container: 'sentinel', group: 'sentinel', since: '6.2.0', subcommands: described }),
+  ],
 }

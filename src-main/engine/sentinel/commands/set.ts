@@ -7,7 +7,11 @@ import type { PrimaryChange, PrimaryOptions } from '../core/primary-changes.ts'
 import { accepted, primaryNamed, sentinelOf, sentinelSubcommand } from './subcommand.ts'
 
 export const setCommand = sentinelSubcommand({
-  name: 'set', arity: -5, since: '2.8.4', syntax: 'master-name option value [option value ...]{option_value}', complexity: 'O(1)',
+  name: 'set',
+  arity: -5,
+  since: '2.8.4',
+  syntax: 'master-name option value [option value ...]{option_value}',
+  complexity: 'O(1)',
   summary: 'Changes how a primary is watched.',
   run(ctx, args) {
     const { name } = primaryNamed(ctx, args[2]!)
@@ -21,15 +25,24 @@ export const setCommand = sentinelSubcommand({
 })
 
 /** Reads the options up to the first that is refused. */
-function readChanges(ctx: CommandContext, words: readonly Bytes[]): { readonly changes: readonly PrimaryChange[]; readonly refusal: ReplyError | undefined } {
+function readChanges(
+  ctx: CommandContext,
+  words: readonly Bytes[],
+): { readonly changes: readonly PrimaryChange[]; readonly refusal: ReplyError | undefined } {
   const changes: PrimaryChange[] = []
-  for (let at = 0; at < words.length; ) {
+  for (let at = 0; at < words.length;) {
     const option = words[at]!
     const known = OPTIONS.get(asciiLower(option))
     const values = words.slice(at + 1, at + 1 + (known?.valueCount ?? 1))
     try {
-      if (known === undefined || values.length < known.valueCount) throw new ReplyError(`ERR Unknown option or number of arguments for SENTINEL SET '${option}'`)
-      changes.push({ option, words: values, isSecret: known.isSecret === true, values: known.read({ ctx, option }, ...values) })
+      if (known === undefined || values.length < known.valueCount)
+        throw new ReplyError(`ERR Unknown option or number of arguments for SENTINEL SET '${option}'`)
+      changes.push({
+        option,
+        words: values,
+        isSecret: known.isSecret === true,
+        values: known.read({ ctx, option }, ...values),
+      })
     } catch (error) {
       if (error instanceof ReplyError) return { changes, refusal: error }
       throw error
@@ -70,7 +83,8 @@ const script = (name: 'notificationScript' | 'clientReconfigScript', title: stri
   read({ ctx }, path) {
     const sentinel = sentinelOf(ctx)
     if (sentinel.core.state.settings.deniesScriptsReconfig) throw new ReplyError(SCRIPTS_DENIED)
-    if (path !== '' && !sentinel.isExecutable(path!)) throw new ReplyError(`ERR ${title} seems non existing or non executable`)
+    if (path !== '' && !sentinel.isExecutable(path!))
+      throw new ReplyError(`ERR ${title} seems non existing or non executable`)
     return { [name]: path }
   },
 })
@@ -88,8 +102,14 @@ const OPTIONS: ReadonlyMap<string, Option> = new Map<string, Option>([
   ['client-reconfig-script', script('clientReconfigScript', 'Client reconfiguration script')],
   ['auth-pass', { ...text('authPassword'), isSecret: true }],
   ['auth-user', text('authUser')],
-  ['rename-command', { valueCount: 2, read({ option }, from, to) {
-    if (from === '' || to === '') throw invalid(option, '')
-    return { renamed: { from: from!, to: to! } }
-  } }],
+  [
+    'rename-command',
+    {
+      valueCount: 2,
+      read({ option }, from, to) {
+        if (from === '' || to === '') throw invalid(option, '')
+        return { renamed: { from: from!, to: to! } }
+      },
+    },
+  ],
 ])

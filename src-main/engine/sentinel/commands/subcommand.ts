@@ -43,7 +43,8 @@ export function obey(ctx: CommandContext, command: SentinelCommand): void {
 
 /** @throws ReplyError for a refusal */
 export function accepted(reply: CommandReply): CommandReply {
-  if (reply.kind === 'error') throw new ReplyError(/^[A-Z]+ /.test(reply.message) ? reply.message : `ERR ${reply.message}`)
+  if (reply.kind === 'error')
+    throw new ReplyError(/^[A-Z]+ /.test(reply.message) ? reply.message : `ERR ${reply.message}`)
   return reply
 }
 

@@ -23,7 +23,10 @@ export function isSameAddress(one: Address, other: Address): boolean {
 }
 
 /** The host that others are told: the name with `announce-hostnames`, else the IP (announceSentinelAddr). */
-export function announcedHost({ announcesHostnames }: { readonly announcesHostnames: boolean }, { hostname, ip }: Address): Bytes {
+export function announcedHost(
+  { announcesHostnames }: { readonly announcesHostnames: boolean },
+  { hostname, ip }: Address,
+): Bytes {
   return announcesHostnames ? hostname : ip
 }
 

@@ -12,7 +12,10 @@ const ANSWER_VALIDITY = 5
  * @param isAtOnce ask even those that answered a moment ago
  */
 export function askOthers(step: Step, primary: Primary, isAtOnce: boolean): void {
-  const { nowMs, state: { currentEpoch, myId, periods, settings } } = step
+  const {
+    nowMs,
+    state: { currentEpoch, myId, periods, settings },
+  } = step
   for (const sentinel of primary.sentinels.values()) {
     const ageMs = nowMs - sentinel.answeredMs
     if (ageMs > periods.ask * ANSWER_VALIDITY) Object.assign(sentinel, { findsPrimaryDown: false, leader: '' })
@@ -20,6 +23,13 @@ export function askOthers(step: Step, primary: Primary, isAtOnce: boolean): void
     // Votes are for the epoch of our failover. If others have passed it, they have none left for us, and we must not win a later one by chance.
     const [candidate, epoch] = isFailingOver(primary) ? [myId, primary.failover.epoch] : ['*', currentEpoch]
     const { address } = primary
-    request(step, sentinel, 'primary-state', ['SENTINEL', 'is-master-down-by-addr', announcedHost(settings, address), String(address.port), String(epoch), candidate])
+    request(step, sentinel, 'primary-state', [
+      'SENTINEL',
+      'is-master-down-by-addr',
+      announcedHost(settings, address),
+      String(address.port),
+      String(epoch),
+      candidate,
+    ])
   }
 }

@@ -16,7 +16,13 @@ import { vote } from './voting.ts'
 
 /** What operators and other sentinels can ask for, besides looking. */
 export type SentinelCommand =
-  | { readonly kind: 'monitor'; readonly name: Bytes; readonly host: Bytes; readonly port: number; readonly quorum: number }
+  | {
+      readonly kind: 'monitor'
+      readonly name: Bytes
+      readonly host: Bytes
+      readonly port: number
+      readonly quorum: number
+    }
   | { readonly kind: 'remove'; readonly name: Bytes }
   | { readonly kind: 'reset'; readonly names: readonly Bytes[] }
   | { readonly kind: 'failover'; readonly name: Bytes }
@@ -26,7 +32,13 @@ export type SentinelCommand =
   | { readonly kind: 'simulate-failures'; readonly failures: SimulatedFailures }
   | { readonly kind: 'save' }
   /** Another sentinel asks whether the primary at this address is down and, unless `candidate` is `*`, for our vote. */
-  | { readonly kind: 'is-primary-down'; readonly host: Bytes; readonly port: number; readonly epoch: bigint; readonly candidate: Bytes }
+  | {
+      readonly kind: 'is-primary-down'
+      readonly host: Bytes
+      readonly port: number
+      readonly epoch: bigint
+      readonly candidate: Bytes
+    }
 
 /** The answer to a command. An error has Redis's words, without `ERR`. */
 export type CommandReply =
@@ -70,7 +82,10 @@ function withPrimary(step: Step, name: Bytes, run: (primary: Primary) => Command
   return primary === undefined ? { kind: 'error', message: 'No such master with that name' } : run(primary)
 }
 
-function monitor(step: Step, { name, host, port, quorum }: Extract<SentinelCommand, { kind: 'monitor' }>): CommandReply {
+function monitor(
+  step: Step,
+  { name, host, port, quorum }: Extract<SentinelCommand, { kind: 'monitor' }>,
+): CommandReply {
   const primary = addPrimary(step, name, host, port, quorum)
   if (typeof primary === 'string') return { kind: 'error', message: refusalText(primary, 'primary') }
   step.save()
@@ -97,7 +112,8 @@ function reset(step: Step, names: readonly Bytes[]): CommandReply {
 
 function forceFailover(step: Step, primary: Primary): CommandReply {
   if (isFailingOver(primary)) return { kind: 'error', message: 'INPROG Failover already in progress' }
-  if (chooseReplica(step, primary) === undefined) return { kind: 'error', message: 'NOGOODSLAVE No suitable replica to promote' }
+  if (chooseReplica(step, primary) === undefined)
+    return { kind: 'error', message: 'NOGOODSLAVE No suitable replica to promote' }
   step.log('warning', `Executing user requested FAILOVER of '${primary.name}'`)
   startFailover(step, primary, { isForced: true })
   return OK
@@ -122,12 +138,16 @@ function configure(step: Step, settings: Partial<SentinelSettings>): CommandRepl
   Object.assign(state.settings, settings)
   step.save()
   if (settings.sentinelUser === undefined && settings.sentinelPassword === undefined) return OK
-  for (const primary of state.primaries.values()) for (const sentinel of primary.sentinels.values()) closeLink(step, sentinel.link)
+  for (const primary of state.primaries.values())
+    for (const sentinel of primary.sentinels.values()) closeLink(step, sentinel.link)
   return OK
 }
 
 /** Looks for the primary by its address, because others may know it by another name. */
-function tellPrimaryState(step: Step, { host, port, epoch, candidate }: Extract<SentinelCommand, { kind: 'is-primary-down' }>): CommandReply {
+function tellPrimaryState(
+  step: Step,
+  { host, port, epoch, candidate }: Extract<SentinelCommand, { kind: 'is-primary-down' }>,
+): CommandReply {
   const { state } = step
   const address = addressOf(step, host, port)
   const primary = address && [...state.primaries.values()].find((each) => isSameAddress(each.address, address))

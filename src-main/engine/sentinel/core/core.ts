@@ -83,7 +83,8 @@ function begin(step: Step): void {
   }
   state.previousTickMs = step.nowMs
   step.log('warning', `Sentinel ID is ${state.myId}`)
-  for (const primary of state.primaries.values()) report(step, 'warning', '+monitor', primary, ` quorum ${primary.quorum}`)
+  for (const primary of state.primaries.values())
+    report(step, 'warning', '+monitor', primary, ` quorum ${primary.quorum}`)
 }
 
 function noteLocalIp({ state }: Step, connectionId: number, localIp: Bytes): void {

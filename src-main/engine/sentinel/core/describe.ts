@@ -17,14 +17,23 @@ export function describeInstance(state: SentinelState, instance: Instance, nowMs
     ['flags', flagsOf(instance).join(',')],
     ['link-pending-commands', pendingCount(link)],
     ['link-refcount', link.owners],
-    ...(instance.kind === 'primary' && isFailingOver(instance) ? [['failover-state', instance.failover.state] as const] : []),
+    ...(instance.kind === 'primary' && isFailingOver(instance)
+      ? [['failover-state', instance.failover.state] as const]
+      : []),
     ['last-ping-sent', link.pingWaitsSinceMs === 0 ? 0 : nowMs - link.pingWaitsSinceMs],
     ['last-ok-ping-reply', nowMs - link.availableMs],
     ['last-ping-reply', nowMs - link.pongMs],
     ...(instance.isDown ? [['s-down-time', nowMs - instance.downSinceMs] as const] : []),
-    ...(instance.kind === 'primary' && instance.isObjectivelyDown ? [['o-down-time', nowMs - instance.objectivelyDownSinceMs] as const] : []),
+    ...(instance.kind === 'primary' && instance.isObjectivelyDown
+      ? [['o-down-time', nowMs - instance.objectivelyDownSinceMs] as const]
+      : []),
     ['down-after-milliseconds', instance.downAfterMs],
-    ...(instance.kind === 'sentinel' ? sentinelFields(instance, nowMs) : [...serverFields(instance, nowMs), ...(instance.kind === 'primary' ? primaryFields(instance) : replicaFields(instance))]),
+    ...(instance.kind === 'sentinel'
+      ? sentinelFields(instance, nowMs)
+      : [
+          ...serverFields(instance, nowMs),
+          ...(instance.kind === 'primary' ? primaryFields(instance) : replicaFields(instance)),
+        ]),
   ]
 }
 
@@ -93,8 +102,16 @@ function sentinelFields({ helloMs, leader, leaderEpoch }: OtherSentinel, nowMs: 
 }
 
 /** Whether enough sentinels can be reached to agree that a primary is down, and to elect one of them (sentinelIsQuorumReachable). */
-export function quorumState(primary: Primary): { readonly usable: number; readonly hasQuorum: boolean; readonly hasMajority: boolean } {
+export function quorumState(primary: Primary): {
+  readonly usable: number
+  readonly hasQuorum: boolean
+  readonly hasMajority: boolean
+} {
   const sentinels = [...primary.sentinels.values()]
   const usable = 1 + sentinels.filter((sentinel) => !sentinel.isDown).length
-  return { usable, hasQuorum: usable >= primary.quorum, hasMajority: usable >= Math.floor((sentinels.length + 1) / 2) + 1 }
+  return {
+    usable,
+    hasQuorum: usable >= primary.quorum,
+    hasMajority: usable >= Math.floor((sentinels.length + 1) / 2) + 1,
+  }
 }

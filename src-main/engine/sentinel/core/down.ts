@@ -6,7 +6,9 @@ import type { Step } from './step.ts'
 /** Decides whether this sentinel alone finds an instance down: SDOWN (sentinelCheckSubjectivelyDown). */
 export function checkDown(step: Step, instance: Instance): void {
   closeSilentConnections(step, instance)
-  const isDown = isSilentForTooLong(step, instance) || (instance.kind === 'primary' && (claimsToBeReplica(step, instance) || isRebootingForTooLong(step, instance)))
+  const isDown =
+    isSilentForTooLong(step, instance) ||
+    (instance.kind === 'primary' && (claimsToBeReplica(step, instance) || isRebootingForTooLong(step, instance)))
   if (isDown === instance.isDown) return
   instance.isDown = isDown
   if (isDown) instance.downSinceMs = step.nowMs
@@ -15,7 +17,8 @@ export function checkDown(step: Step, instance: Instance): void {
 }
 
 function isSilentForTooLong({ nowMs }: Step, { link, downAfterMs }: Instance): boolean {
-  const silentMs = link.pingWaitsSinceMs !== 0 ? nowMs - link.pingWaitsSinceMs : link.isDisconnected ? nowMs - link.availableMs : 0
+  const silentMs =
+    link.pingWaitsSinceMs !== 0 ? nowMs - link.pingWaitsSinceMs : link.isDisconnected ? nowMs - link.availableMs : 0
   return silentMs > downAfterMs
 }
 
@@ -29,10 +32,17 @@ function isRebootingForTooLong({ nowMs }: Step, { isRebooting, rebootedMs, reboo
 
 /** A connection may look open although nothing comes through. So one that was silent for long is replaced. */
 function closeSilentConnections(step: Step, { link, downAfterMs }: Instance): void {
-  const { nowMs, state: { periods } } = step
+  const {
+    nowMs,
+    state: { periods },
+  } = step
   const { commands, pubsub } = link
-  const isOld = (connection: typeof commands): boolean => connection !== undefined && nowMs - connection.openedMs > periods.minReconnect
-  const isPingLate = link.pingWaitsSinceMs !== 0 && nowMs - link.pingWaitsSinceMs > downAfterMs / 2 && nowMs - link.pongMs > downAfterMs / 2
+  const isOld = (connection: typeof commands): boolean =>
+    connection !== undefined && nowMs - connection.openedMs > periods.minReconnect
+  const isPingLate =
+    link.pingWaitsSinceMs !== 0 &&
+    nowMs - link.pingWaitsSinceMs > downAfterMs / 2 &&
+    nowMs - link.pongMs > downAfterMs / 2
   if (isOld(commands) && isPingLate) closeConnection(step, commands)
   if (isOld(pubsub) && nowMs - link.pubsubHeardMs > periods.publish * 3) closeConnection(step, pubsub)
 }

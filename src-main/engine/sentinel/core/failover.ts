@@ -27,7 +27,8 @@ export function startFailoverIfNeeded(step: Step, primary: Primary): boolean {
   const { startedMs, delayLoggedMs } = primary.failover
   const notBeforeMs = startedMs + primary.failoverTimeoutMs * 2
   if (step.nowMs < notBeforeMs) {
-    if (delayLoggedMs !== startedMs) step.log('warning', 'Next failover delay: I will not start a failover before', notBeforeMs)
+    if (delayLoggedMs !== startedMs)
+      step.log('warning', 'Next failover delay: I will not start a failover before', notBeforeMs)
     primary.failover.delayLoggedMs = startedMs
     return false
   }
@@ -60,7 +61,13 @@ export function switchToPromoted(step: Step, primary: Primary): void {
   const { settings } = step.state
   const from = primary.address
   const to = (primary.failover.promoted ?? primary).address
-  announce(step, 'warning', '+switch-master', primary, `${primary.name} ${announcedHost(settings, from)} ${from.port} ${announcedHost(settings, to)} ${to.port}`)
+  announce(
+    step,
+    'warning',
+    '+switch-master',
+    primary,
+    `${primary.name} ${announcedHost(settings, from)} ${from.port} ${announcedHost(settings, to)} ${to.port}`,
+  )
   moveTo(step, primary, to.hostname, to.port)
 }
 

@@ -3,7 +3,14 @@ import { announcedHost } from './address.ts'
 import { announce, report } from './events.ts'
 import { abandonFailover } from './failover-state.ts'
 import { addressOf, leadsTo } from './find-address.ts'
-import { currentAddress, type Instance, isFailingOver, type OtherSentinel, type Primary, primaryOf } from './instance.ts'
+import {
+  currentAddress,
+  type Instance,
+  isFailingOver,
+  type OtherSentinel,
+  type Primary,
+  primaryOf,
+} from './instance.ts'
 import { addSentinel, removeSentinel } from './instances.ts'
 import { closeLink, HELLO_CHANNEL, request } from './links.ts'
 import { callReconfigScript } from './reconfig-script.ts'
@@ -31,13 +38,23 @@ export function sendHello(step: Step, instance: Instance): void {
   const address = currentAddress(primary)
   const ownHost = settings.announceIp || instance.link.commands?.localIp
   if (instance.link.isDisconnected || ownHost === undefined || ownHost === '') return
-  const about = [ownHost, settings.announcePort || node.port, myId, currentEpoch, primary.name, announcedHost(settings, address), address.port, primary.configEpoch]
+  const about = [
+    ownHost,
+    settings.announcePort || node.port,
+    myId,
+    currentEpoch,
+    primary.name,
+    announcedHost(settings, address),
+    address.port,
+    primary.configEpoch,
+  ]
   request(step, instance, 'hello', ['PUBLISH', HELLO_CHANNEL, about.join(',')])
 }
 
 /** Makes the next tick send a hello to everybody, so that a new address spreads at once (sentinelForceHelloUpdateForMaster). */
 export function hurryHellos({ state: { periods } }: Step, primary: Primary): void {
-  for (const instance of [primary, ...primary.replicas.values(), ...primary.sentinels.values()]) instance.helloSentMs -= periods.publish + 1
+  for (const instance of [primary, ...primary.replicas.values(), ...primary.sentinels.values()])
+    instance.helloSentMs -= periods.publish + 1
 }
 
 /** Learns from another sentinel's hello: that it exists and where, the epoch, and a newer address of the primary (sentinelProcessHelloMessage). */
@@ -54,9 +71,31 @@ export function receiveHello(step: Step, message: Bytes): void {
 
 function readHello(message: Bytes): Hello | undefined {
   const fields = message.split(',')
-  const [host, port, runId, currentEpoch, primaryName, primaryHost, primaryPort, configEpoch] = fields as [Bytes, Bytes, Bytes, Bytes, Bytes, Bytes, Bytes, Bytes]
-  if (fields.length !== FIELD_COUNT || ![port, currentEpoch, primaryPort, configEpoch].every((text) => /^\d{1,20}$/.test(text))) return undefined
-  return { host, port: Number(port), runId, currentEpoch: BigInt(currentEpoch), primaryName, primaryHost, primaryPort: Number(primaryPort), configEpoch: BigInt(configEpoch) }
+  const [host, port, runId, currentEpoch, primaryName, primaryHost, primaryPort, configEpoch] = fields as [
+    Bytes,
+    Bytes,
+    Bytes,
+    Bytes,
+    Bytes,
+    Bytes,
+    Bytes,
+    Bytes,
+  ]
+  if (
+    fields.length !== FIELD_COUNT ||
+    ![port, currentEpoch, primaryPort, configEpoch].every((text) => /^\d{1,20}$/.test(text))
+  )
+    return undefined
+  return {
+    host,
+    port: Number(port),
+    runId,
+    currentEpoch: BigInt(currentEpoch),
+    primaryName,
+    primaryHost,
+    primaryPort: Number(primaryPort),
+    configEpoch: BigInt(configEpoch),
+  }
 }
 
 /** A greater epoch is adopted and saved, so that we never vote twice in one. */
@@ -101,10 +140,16 @@ function updateEverywhere(step: Step, moved: OtherSentinel): void {
     same.address = moved.address
     updated++
   }
-  if (updated > 0) report(step, 'notice', '+sentinel-address-update', moved, ` ${updated} additional matching instances`)
+  if (updated > 0)
+    report(step, 'notice', '+sentinel-address-update', moved, ` ${updated} additional matching instances`)
 }
 
-function followAddress(step: Step, primary: Primary, sentinel: OtherSentinel, { primaryHost, primaryPort, configEpoch }: Hello): void {
+function followAddress(
+  step: Step,
+  primary: Primary,
+  sentinel: OtherSentinel,
+  { primaryHost, primaryPort, configEpoch }: Hello,
+): void {
   if (configEpoch <= primary.configEpoch) return
   const address = addressOf(step, primaryHost, primaryPort)
   // Its name is being resolved. The next hello brings it again.
@@ -119,7 +164,13 @@ function followAddress(step: Step, primary: Primary, sentinel: OtherSentinel, { 
     return
   }
   report(step, 'warning', '+config-update-from', sentinel)
-  announce(step, 'warning', '+switch-master', primary, `${primary.name} ${announcedHost(step.state.settings, before)} ${before.port} ${primaryHost} ${primaryPort}`)
+  announce(
+    step,
+    'warning',
+    '+switch-master',
+    primary,
+    `${primary.name} ${announcedHost(step.state.settings, before)} ${before.port} ${primaryHost} ${primaryPort}`,
+  )
   moveTo(step, primary, primaryHost, primaryPort)
   callReconfigScript(step, primary, 'observer', before, primary.address)
 }

@@ -33,7 +33,8 @@ export function readInfo(text: Bytes): InfoFacts {
     fields.set(name, value)
   }
   const role = fields.get('role')
-  const integer = (name: Bytes): number | undefined => (/^-?\d+$/.test(fields.get(name) ?? '') ? Number(fields.get(name)) : undefined)
+  const integer = (name: Bytes): number | undefined =>
+    /^-?\d+$/.test(fields.get(name) ?? '') ? Number(fields.get(name)) : undefined
   const linkStatus = fields.get('master_link_status')
   return {
     runId: /^[0-9a-f]{40}/i.exec(fields.get('run_id') ?? '')?.[0],

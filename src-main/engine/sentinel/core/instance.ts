@@ -68,7 +68,15 @@ export interface RenamedCommand {
 }
 
 /** In the order in which a failover passes them. */
-export const FAILOVER_STATES = ['none', 'wait_start', 'select_slave', 'send_slaveof_noone', 'wait_promotion', 'reconf_slaves', 'update_config'] as const
+export const FAILOVER_STATES = [
+  'none',
+  'wait_start',
+  'select_slave',
+  'send_slaveof_noone',
+  'wait_promotion',
+  'reconf_slaves',
+  'update_config',
+] as const
 export type FailoverState = (typeof FAILOVER_STATES)[number]
 
 export interface Failover {

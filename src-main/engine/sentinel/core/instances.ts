@@ -37,7 +37,15 @@ export function addPrimary(step: Step, name: Bytes, host: Bytes, port: number, q
     rebootDownAfterMs: 0,
     isRebooting: false,
     rebootedMs: 0,
-    failover: { state: 'none', isForced: false, epoch: 0n, stateChangedMs: 0, startedMs: 0, delayLoggedMs: 0, promoted: undefined },
+    failover: {
+      state: 'none',
+      isForced: false,
+      epoch: 0n,
+      stateChangedMs: 0,
+      startedMs: 0,
+      delayLoggedMs: 0,
+      promoted: undefined,
+    },
   }
   state.primaries.set(name, primary)
   return primary
@@ -71,7 +79,13 @@ export function addReplica(step: Step, primary: Primary, host: Bytes, port: numb
 }
 
 /** Starts to watch another sentinel of a primary. */
-export function addSentinel(step: Step, primary: Primary, runId: Bytes, host: Bytes, port: number): OtherSentinel | Refusal {
+export function addSentinel(
+  step: Step,
+  primary: Primary,
+  runId: Bytes,
+  host: Bytes,
+  port: number,
+): OtherSentinel | Refusal {
   const address = checkedAddress(step, host, port)
   if (typeof address === 'string') return address
   if (primary.sentinels.has(runId)) return 'duplicate'
@@ -118,7 +132,11 @@ export function removeSentinel(step: Step, primary: Primary, runId: Bytes): bool
 export function refusalText(refusal: Refusal, kind: 'primary' | 'replica' | 'sentinel'): Bytes {
   if (refusal === 'unknown-host') return "Can't resolve instance hostname."
   if (refusal === 'bad-port') return 'Invalid port number.'
-  return { primary: 'Duplicate master name.', replica: 'Duplicate hostname and port for replica.', sentinel: 'Duplicate runid for sentinel.' }[kind]
+  return {
+    primary: 'Duplicate master name.',
+    replica: 'Duplicate hostname and port for replica.',
+    sentinel: 'Duplicate runid for sentinel.',
+  }[kind]
 }
 
 function checkedAddress(step: Step, host: Bytes, port: number): Address | Refusal {
@@ -127,7 +145,17 @@ function checkedAddress(step: Step, host: Bytes, port: number): Address | Refusa
 }
 
 function watched({ nowMs }: Step, name: Bytes, address: Address, downAfterMs: number) {
-  return { name, address, downAfterMs, runId: '', link: createLink(nowMs), helloSentMs: nowMs, isDown: false, downSinceMs: 0, isScriptKillSent: false }
+  return {
+    name,
+    address,
+    downAfterMs,
+    runId: '',
+    link: createLink(nowMs),
+    helloSentMs: nowMs,
+    isDown: false,
+    downSinceMs: 0,
+    isScriptKillSent: false,
+  }
 }
 
 function unseenServer(nowMs: number, reportedRole: ServerRole) {

@@ -11,7 +11,13 @@ export function request(step: Step, instance: Instance, about: Request['about'],
   if (commands !== undefined) requestOn(step, commands, instance, about, args)
 }
 
-function requestOn(step: Step, connection: Connection, asker: Instance, about: Request['about'], args: readonly Bytes[]): void {
+function requestOn(
+  step: Step,
+  connection: Connection,
+  asker: Instance,
+  about: Request['about'],
+  args: readonly Bytes[],
+): void {
   connection.requests.push({ about, asker })
   send(step, connection, asker, args)
 }
@@ -41,7 +47,14 @@ export function reconnect(step: Step, instance: Instance): void {
 function open(step: Step, instance: Instance, use: Connection['use']): Connection {
   const { state } = step
   const { link, address } = instance
-  const connection: Connection = { id: ++state.lastConnectionId, link, use, openedMs: step.nowMs, localIp: '', requests: [] }
+  const connection: Connection = {
+    id: ++state.lastConnectionId,
+    link,
+    use,
+    openedMs: step.nowMs,
+    localIp: '',
+    requests: [],
+  }
   state.connections.set(connection.id, connection)
   // A name is resolved anew for each connection, because its server may have moved.
   const host = state.settings.resolvesHostnames ? address.hostname : address.ip
@@ -57,7 +70,11 @@ function open(step: Step, instance: Instance, use: Connection['use']): Connectio
 function credentialsFor({ state: { settings, node } }: Step, instance: Instance): Bytes[] {
   const { authUser, authPassword } = primaryOf(instance)
   const [user, password] =
-    instance.kind !== 'sentinel' ? [authUser, authPassword] : settings.sentinelPassword !== '' ? [settings.sentinelUser, settings.sentinelPassword] : ['', node.requirepass]
+    instance.kind !== 'sentinel'
+      ? [authUser, authPassword]
+      : settings.sentinelPassword !== ''
+        ? [settings.sentinelUser, settings.sentinelPassword]
+        : ['', node.requirepass]
   if (password === '') return []
   return user === '' ? [password] : [user, password]
 }

@@ -17,7 +17,17 @@ export class SettingError extends Error {
 }
 
 /** Read before the primaries, because they depend on these. */
-const FIRST = new Set(['announce-ip', 'announce-port', 'deny-scripts-reconfig', 'sentinel-user', 'sentinel-pass', 'current-epoch', 'myid', 'resolve-hostnames', 'announce-hostnames'])
+const FIRST = new Set([
+  'announce-ip',
+  'announce-port',
+  'deny-scripts-reconfig',
+  'sentinel-user',
+  'sentinel-pass',
+  'current-epoch',
+  'myid',
+  'resolve-hostnames',
+  'announce-hostnames',
+])
 
 /** Where a line belongs in the order of reading: settings for all, then primaries, then what is said of them (queueSentinelConfig). */
 export function readingRank(words: readonly Bytes[]): number {
@@ -36,8 +46,10 @@ export function loadSetting(step: Step, words: readonly Bytes[], files: ScriptFi
   const ofPrimary = OF_PRIMARY.get(option)
   if (option === 'monitor' && values.length === 4) monitor(step, values)
   else if (general !== undefined && values.length === 1) general(step, values[0]!)
-  else if (option === 'known-sentinel' && values.length === 3) return // The old form without an id is of no use.
-  else if (ofPrimary !== undefined && values.length === ofPrimary.wordCount + 1) ofPrimary.load({ step, files, primary: knownPrimary(step, values[0]!) }, ...values.slice(1))
+  else if (option === 'known-sentinel' && values.length === 3)
+    return // The old form without an id is of no use.
+  else if (ofPrimary !== undefined && values.length === ofPrimary.wordCount + 1)
+    ofPrimary.load({ step, files, primary: knownPrimary(step, values[0]!) }, ...values.slice(1))
   else throw new SettingError('Unrecognized sentinel configuration statement.')
 }
 
@@ -56,12 +68,17 @@ function checkAdded(added: object | Refusal, kind: 'primary' | 'replica' | 'sent
   if (typeof added === 'string') throw new SettingError(refusalText(added, kind))
 }
 
-const set = (name: keyof SentinelSettings) => (step: Step, value: Bytes): void => void Object.assign(step.state.settings, { [name]: value })
-const setFlag = (name: keyof SentinelSettings, refusal: Bytes) => (step: Step, value: Bytes): void => {
-  const flag = asciiLower(value)
-  if (flag !== 'yes' && flag !== 'no') throw new SettingError(refusal)
-  Object.assign(step.state.settings, { [name]: flag === 'yes' })
-}
+const set =
+  (name: keyof SentinelSettings) =>
+  (step: Step, value: Bytes): void =>
+    void Object.assign(step.state.settings, { [name]: value })
+const setFlag =
+  (name: keyof SentinelSettings, refusal: Bytes) =>
+  (step: Step, value: Bytes): void => {
+    const flag = asciiLower(value)
+    if (flag !== 'yes' && flag !== 'no') throw new SettingError(refusal)
+    Object.assign(step.state.settings, { [name]: flag === 'yes' })
+  }
 
 /** Lines with one value that concern all primaries. */
 const GENERAL: ReadonlyMap<string, (step: Step, value: Bytes) => void> = new Map([
@@ -69,14 +86,20 @@ const GENERAL: ReadonlyMap<string, (step: Step, value: Bytes) => void> = new Map
   ['announce-port', (step, value) => void (step.state.settings.announcePort = atoi(value))],
   ['sentinel-user', set('sentinelUser')],
   ['sentinel-pass', set('sentinelPassword')],
-  ['deny-scripts-reconfig', setFlag('deniesScriptsReconfig', 'Please specify yes or no for the deny-scripts-reconfig options.')],
+  [
+    'deny-scripts-reconfig',
+    setFlag('deniesScriptsReconfig', 'Please specify yes or no for the deny-scripts-reconfig options.'),
+  ],
   ['resolve-hostnames', setFlag('resolvesHostnames', 'Please specify yes or no for the resolve-hostnames option.')],
   ['announce-hostnames', setFlag('announcesHostnames', 'Please specify yes or no for the announce-hostnames option.')],
   ['current-epoch', (step, value) => raiseEpoch(step, epochOf(value))],
-  ['myid', (step, value) => {
-    if (value.length !== 40) throw new SettingError('Malformed Sentinel id in myid option.')
-    step.state.myId = value
-  }],
+  [
+    'myid',
+    (step, value) => {
+      if (value.length !== 40) throw new SettingError('Malformed Sentinel id in myid option.')
+      step.state.myId = value
+    },
+  ],
 ])
 
 interface PrimaryLine {
@@ -91,8 +114,12 @@ interface PrimarySetting {
   load(line: PrimaryLine, ...words: readonly Bytes[]): void
 }
 
-const one = (load: (line: PrimaryLine, value: Bytes) => void): PrimarySetting => ({ wordCount: 1, load: (line, value) => load(line, value!) })
-const change = ({ step, primary }: PrimaryLine, values: PrimaryOptions): void => applyPrimaryChange(step, primary, { option: '', words: [], isSecret: false, values })
+const one = (load: (line: PrimaryLine, value: Bytes) => void): PrimarySetting => ({
+  wordCount: 1,
+  load: (line, value) => load(line, value!),
+})
+const change = ({ step, primary }: PrimaryLine, values: PrimaryOptions): void =>
+  applyPrimaryChange(step, primary, { option: '', words: [], isSecret: false, values })
 const time = (name: keyof PrimaryOptions) =>
   one((line, value) => {
     if (atoi(value) <= 0) throw new SettingError('negative or zero time parameter.')
@@ -117,22 +144,42 @@ const OF_PRIMARY: ReadonlyMap<string, PrimarySetting> = new Map<string, PrimaryS
   ['client-reconfig-script', script('clientReconfigScript', 'Client reconfiguration script')],
   ['auth-pass', one((line, value) => change(line, { authPassword: value }))],
   ['auth-user', one((line, value) => change(line, { authUser: value }))],
-  ['master-reboot-down-after-period', one((line, value) => {
-    if (atoi(value) < 0) throw new SettingError('negative time parameter.')
-    change(line, { rebootDownAfterMs: atoi(value) })
-  })],
-  ['config-epoch', one(({ step, primary }, value) => {
-    primary.configEpoch = epochOf(value)
-    raiseEpoch(step, primary.configEpoch)
-  })],
+  [
+    'master-reboot-down-after-period',
+    one((line, value) => {
+      if (atoi(value) < 0) throw new SettingError('negative time parameter.')
+      change(line, { rebootDownAfterMs: atoi(value) })
+    }),
+  ],
+  [
+    'config-epoch',
+    one(({ step, primary }, value) => {
+      primary.configEpoch = epochOf(value)
+      raiseEpoch(step, primary.configEpoch)
+    }),
+  ],
   ['leader-epoch', one(({ primary }, value) => void (primary.leaderEpoch = epochOf(value)))],
   ['known-replica', knownReplica],
   ['known-slave', knownReplica],
-  ['known-sentinel', { wordCount: 3, load: ({ step, primary }, host, port, runId) => checkAdded(addSentinel(step, primary, runId!, host!, atoi(port!)), 'sentinel') }],
-  ['rename-command', { wordCount: 2, load: ({ primary }, from, to) => {
-    if (primary.renamedCommands.has(asciiLower(from!))) throw new SettingError('Same command renamed multiple times with rename-command.')
-    renameCommand(primary, from!, to!)
-  } }],
+  [
+    'known-sentinel',
+    {
+      wordCount: 3,
+      load: ({ step, primary }, host, port, runId) =>
+        checkAdded(addSentinel(step, primary, runId!, host!, atoi(port!)), 'sentinel'),
+    },
+  ],
+  [
+    'rename-command',
+    {
+      wordCount: 2,
+      load: ({ primary }, from, to) => {
+        if (primary.renamedCommands.has(asciiLower(from!)))
+          throw new SettingError('Same command renamed multiple times with rename-command.')
+        renameCommand(primary, from!, to!)
+      },
+    },
+  ],
 ])
 
 function raiseEpoch({ state }: Step, epoch: bigint): void {

@@ -27,7 +27,12 @@ export class LineError<Line> extends Error {
  * @returns the core, and effects to carry out before its first `begin`: host names to resolve
  * @throws LineError
  */
-export function openCore<Line extends SentinelLine>(lines: readonly Line[], node: NodeSettings, files: ScriptFiles, env: SentinelEnv): { readonly core: SentinelCore; readonly effects: readonly SentinelEffect[] } {
+export function openCore<Line extends SentinelLine>(
+  lines: readonly Line[],
+  node: NodeSettings,
+  files: ScriptFiles,
+  env: SentinelEnv,
+): { readonly core: SentinelCore; readonly effects: readonly SentinelEffect[] } {
   const state = createState(env.nowMs, node)
   const step = new Step(state, env.nowMs, env.random)
   for (const line of [...lines].sort((one, other) => readingRank(one.words) - readingRank(other.words))) {

@@ -9,10 +9,14 @@ const MOST_PENDING = 100
 
 /** Sends the PING, INFO and hello that are due (sentinelSendPeriodicCommands). */
 export function sendPeriodicRequests(step: Step, instance: Instance): void {
-  const { nowMs, state: { periods } } = step
+  const {
+    nowMs,
+    state: { periods },
+  } = step
   const { link } = instance
   if (link.isDisconnected || pendingCount(link) >= MOST_PENDING * link.owners) return
-  if (instance.kind !== 'sentinel' && (instance.infoMs === 0 || nowMs - instance.infoMs > infoPeriod(step, instance))) request(step, instance, 'info', ['INFO'])
+  if (instance.kind !== 'sentinel' && (instance.infoMs === 0 || nowMs - instance.infoMs > infoPeriod(step, instance)))
+    request(step, instance, 'info', ['INFO'])
   const pingPeriodMs = Math.min(instance.downAfterMs, periods.ping)
   if (nowMs - link.pongMs > pingPeriodMs && nowMs - link.pingSentMs > pingPeriodMs / 2) ping(step, instance)
   if (nowMs - instance.helloSentMs > periods.publish) sendHello(step, instance)

@@ -26,10 +26,15 @@ export interface PrimaryOptions {
   readonly renamed?: { readonly from: Bytes; readonly to: Bytes }
 }
 
-export function applyPrimaryChange(step: Step, primary: Primary, { values: { renamed, ...options } }: PrimaryChange): void {
+export function applyPrimaryChange(
+  step: Step,
+  primary: Primary,
+  { values: { renamed, ...options } }: PrimaryChange,
+): void {
   Object.assign(primary, options)
   const replicas = [...primary.replicas.values()]
-  if (options.downAfterMs !== undefined) for (const other of [...replicas, ...primary.sentinels.values()]) other.downAfterMs = options.downAfterMs
+  if (options.downAfterMs !== undefined)
+    for (const other of [...replicas, ...primary.sentinels.values()]) other.downAfterMs = options.downAfterMs
   if (renamed !== undefined) renameCommand(primary, renamed.from, renamed.to)
   if (options.authPassword === undefined && options.authUser === undefined) return
   for (const server of [primary, ...replicas]) closeLink(step, server.link)

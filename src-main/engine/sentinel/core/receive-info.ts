@@ -32,7 +32,8 @@ function noteRunId(step: Step, server: Primary | Replica, runId: Bytes | undefin
   server.runId = detached(runId)
   if (!hasRestarted) return
   report(step, 'notice', '+reboot', server)
-  if (server.kind === 'primary' && server.rebootDownAfterMs !== 0) Object.assign(server, { isRebooting: true, rebootedMs: step.nowMs })
+  if (server.kind === 'primary' && server.rebootDownAfterMs !== 0)
+    Object.assign(server, { isRebooting: true, rebootedMs: step.nowMs })
 }
 
 /** Adds the replicas that a primary lists. One whose host name is still unknown waits until that is resolved. */
@@ -74,7 +75,11 @@ function onPrimaryRole(step: Step, replica: Replica): void {
   const waitMs = step.state.periods.publish * 4
   if (replica === primary.failover.promoted) {
     if (primary.failover.state === 'wait_promotion') confirmPromotion(step, replica)
-  } else if (looksSane(step, primary) && wasUpFor(step, replica, waitMs) && step.nowMs - replica.roleReportedMs > waitMs) {
+  } else if (
+    looksSane(step, primary) &&
+    wasUpFor(step, replica, waitMs) &&
+    step.nowMs - replica.roleReportedMs > waitMs
+  ) {
     if (sendReplicaOf(step, replica, primary.address)) report(step, 'notice', '+convert-to-slave', replica)
   }
 }
@@ -83,7 +88,8 @@ function correctPrimary(step: Step, replica: Replica): void {
   const { primary, primaryHost, primaryPort } = replica
   if (leadsTo(step, primary.address, primaryHost, primaryPort)) return
   const waitMs = primary.failoverTimeoutMs
-  if (!looksSane(step, primary) || !wasUpFor(step, replica, waitMs) || step.nowMs - replica.primaryChangedMs <= waitMs) return
+  if (!looksSane(step, primary) || !wasUpFor(step, replica, waitMs) || step.nowMs - replica.primaryChangedMs <= waitMs)
+    return
   if (sendReplicaOf(step, replica, primary.address)) report(step, 'notice', '+fix-slave-config', replica)
 }
 
@@ -99,7 +105,11 @@ function wasUpFor({ nowMs }: Step, { downSinceMs }: Replica, ms: number): boolea
 /** A replica on its way to the new primary first follows it, and is done once its link is up. */
 function followReconfiguration(step: Step, replica: Replica): void {
   const { promoted } = replica.primary.failover
-  if (replica.reconfiguration === 'sent' && promoted !== undefined && leadsTo(step, promoted.address, replica.primaryHost, replica.primaryPort)) {
+  if (
+    replica.reconfiguration === 'sent' &&
+    promoted !== undefined &&
+    leadsTo(step, promoted.address, replica.primaryHost, replica.primaryPort)
+  ) {
     replica.reconfiguration = 'inprog'
     report(step, 'notice', '+slave-reconf-inprog', replica)
   }

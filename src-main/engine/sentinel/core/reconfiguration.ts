@@ -11,7 +11,13 @@ export function reconfigureReplicas(step: Step, primary: Primary): void {
   let underWay = replicas.filter(isUnderWay).length
   for (const replica of replicas) {
     if (underWay >= primary.parallelSyncs) break
-    if (replica === promoted || replica.reconfiguration !== 'none' || replica.link.isDisconnected || !sendReplicaOf(step, replica, promoted.address)) continue
+    if (
+      replica === promoted ||
+      replica.reconfiguration !== 'none' ||
+      replica.link.isDisconnected ||
+      !sendReplicaOf(step, replica, promoted.address)
+    )
+      continue
     replica.reconfiguration = 'sent'
     replica.reconfigurationSentMs = step.nowMs
     report(step, 'notice', '+slave-reconf-sent', replica)
@@ -26,7 +32,11 @@ function isUnderWay({ reconfiguration }: Replica): boolean {
 
 /** A replica that doesn't obey must not hold up the others. It is put right later (`correctPrimary` in receive-info.ts). */
 function giveUpIfLate(step: Step, replica: Replica): void {
-  if (replica.reconfiguration !== 'sent' || step.nowMs - replica.reconfigurationSentMs <= step.state.periods.replicaReconfiguration) return
+  if (
+    replica.reconfiguration !== 'sent' ||
+    step.nowMs - replica.reconfigurationSentMs <= step.state.periods.replicaReconfiguration
+  )
+    return
   report(step, 'notice', '-slave-reconf-sent-timeout', replica)
   replica.reconfiguration = 'done'
 }
@@ -35,7 +45,9 @@ function giveUpIfLate(step: Step, replica: Replica): void {
 function endIfDone(step: Step, primary: Primary, promoted: Replica): void {
   if (promoted.isDown) return
   const { failover } = primary
-  const missing = [...primary.replicas.values()].filter((replica) => replica !== promoted && replica.reconfiguration !== 'done')
+  const missing = [...primary.replicas.values()].filter(
+    (replica) => replica !== promoted && replica.reconfiguration !== 'done',
+  )
   const isLate = step.nowMs - failover.stateChangedMs > primary.failoverTimeoutMs
   if (isLate) report(step, 'warning', '+failover-end-for-timeout', primary)
   else if (missing.some((replica) => !replica.isDown)) return
@@ -46,7 +58,12 @@ function endIfDone(step: Step, primary: Primary, promoted: Replica): void {
 }
 
 function tryOnceMore(step: Step, replica: Replica, promoted: Replica): void {
-  if (replica.reconfiguration === 'sent' || replica.link.isDisconnected || !sendReplicaOf(step, replica, promoted.address)) return
+  if (
+    replica.reconfiguration === 'sent' ||
+    replica.link.isDisconnected ||
+    !sendReplicaOf(step, replica, promoted.address)
+  )
+    return
   report(step, 'notice', '+slave-reconf-sent-be', replica)
   replica.reconfiguration = 'sent'
 }

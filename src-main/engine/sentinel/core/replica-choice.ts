@@ -17,8 +17,12 @@ export function chooseReplica(step: Step, primary: Primary): Replica | undefined
   return [...primary.replicas.values()].filter((replica) => isFit(step, replica)).sort(byFitness)[0]
 }
 
-function isFit({ nowMs, state: { periods } }: Step, { primary, isDown, link, priority, infoMs, primaryLinkDownMs }: Replica): boolean {
-  if (isDown || link.isDisconnected || priority === 0 || nowMs - link.availableMs > periods.ping * FRESH_PINGS) return false
+function isFit(
+  { nowMs, state: { periods } }: Step,
+  { primary, isDown, link, priority, infoMs, primaryLinkDownMs }: Replica,
+): boolean {
+  if (isDown || link.isDisconnected || priority === 0 || nowMs - link.availableMs > periods.ping * FRESH_PINGS)
+    return false
   const infoValidityMs = primary.isDown ? periods.ping * FRESH_PINGS : periods.info * FRESH_INFOS
   const downMs = primary.isDown ? nowMs - primary.downSinceMs : 0
   return nowMs - infoMs <= infoValidityMs && primaryLinkDownMs <= downMs + primary.downAfterMs * MOST_DOWN_TIMES

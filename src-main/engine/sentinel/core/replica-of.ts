@@ -10,8 +10,16 @@ import type { Step } from './step.ts'
  */
 export function sendReplicaOf(step: Step, server: Primary | Replica, address: Address | undefined): boolean {
   if (server.link.commands === undefined) return false
-  const [host, port] = address === undefined ? ['NO', 'ONE'] : [announcedHost(step.state.settings, address), String(address.port)]
-  const transaction = [['MULTI'], ['SLAVEOF', host, port], ['CONFIG', 'REWRITE'], ['CLIENT', 'KILL', 'TYPE', 'normal'], ['CLIENT', 'KILL', 'TYPE', 'pubsub'], ['EXEC']]
+  const [host, port] =
+    address === undefined ? ['NO', 'ONE'] : [announcedHost(step.state.settings, address), String(address.port)]
+  const transaction = [
+    ['MULTI'],
+    ['SLAVEOF', host, port],
+    ['CONFIG', 'REWRITE'],
+    ['CLIENT', 'KILL', 'TYPE', 'normal'],
+    ['CLIENT', 'KILL', 'TYPE', 'pubsub'],
+    ['EXEC'],
+  ]
   for (const args of transaction) request(step, server, 'nothing', args)
   return true
 }

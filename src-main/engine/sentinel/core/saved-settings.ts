@@ -14,8 +14,20 @@ export interface SavedSetting {
 
 /** Options of a primary. Their lines are removed from the file if no primary needs them any more. */
 const PRIMARY_OPTIONS = [
-  'monitor', 'down-after-milliseconds', 'failover-timeout', 'parallel-syncs', 'notification-script', 'client-reconfig-script', 'auth-pass', 'auth-user',
-  'config-epoch', 'leader-epoch', 'known-replica', 'known-sentinel', 'rename-command', 'master-reboot-down-after-period',
+  'monitor',
+  'down-after-milliseconds',
+  'failover-timeout',
+  'parallel-syncs',
+  'notification-script',
+  'client-reconfig-script',
+  'auth-pass',
+  'auth-user',
+  'config-epoch',
+  'leader-epoch',
+  'known-replica',
+  'known-sentinel',
+  'rename-command',
+  'master-reboot-down-after-period',
 ]
 
 /**
@@ -32,7 +44,12 @@ export function savedSettings(state: SentinelState): SavedSetting[] {
     ...[...state.primaries.values()].flatMap((primary) => ofPrimary(state, primary)),
     line('current-epoch', state.currentEpoch),
     // Redis always quotes this one.
-    settings.announceIp === '' ? nothing('announce-ip') : { name: 'sentinel announce-ip', lines: [{ line: `sentinel announce-ip ${quoted(settings.announceIp)}`, isForced: true }] },
+    settings.announceIp === ''
+      ? nothing('announce-ip')
+      : {
+          name: 'sentinel announce-ip',
+          lines: [{ line: `sentinel announce-ip ${quoted(settings.announceIp)}`, isForced: true }],
+        },
     lineUnless(0, 'announce-port', settings.announcePort),
     lineUnless('', 'sentinel-user', settings.sentinelUser),
     lineUnless('', 'sentinel-pass', settings.sentinelPassword),
@@ -75,16 +92,27 @@ function knownInstances({ settings }: SentinelState, primary: Primary): SavedSet
 }
 
 function line(option: Bytes, ...words: readonly (Bytes | number | bigint)[]): SavedSetting {
-  return { name: `sentinel ${option}`, lines: [{ line: ['sentinel', option, ...words.map(asWord)].join(' '), isForced: true }] }
+  return {
+    name: `sentinel ${option}`,
+    lines: [{ line: ['sentinel', option, ...words.map(asWord)].join(' '), isForced: true }],
+  }
 }
 
 /** A line for a value that is not the default. `before` stands between the option and the value. */
-function lineUnless<T extends Bytes | number>(defaultValue: T, option: Bytes, value: T, ...before: readonly Bytes[]): SavedSetting {
+function lineUnless<T extends Bytes | number>(
+  defaultValue: T,
+  option: Bytes,
+  value: T,
+  ...before: readonly Bytes[]
+): SavedSetting {
   return value === defaultValue ? nothing(option) : line(option, ...before, value)
 }
 
 function flag(option: Bytes, value: boolean, defaultValue: boolean): SavedSetting {
-  return { name: `sentinel ${option}`, lines: [{ line: `sentinel ${option} ${value ? 'yes' : 'no'}`, isForced: value !== defaultValue }] }
+  return {
+    name: `sentinel ${option}`,
+    lines: [{ line: `sentinel ${option} ${value ? 'yes' : 'no'}`, isForced: value !== defaultValue }],
+  }
 }
 
 function nothing(option: Bytes): SavedSetting {

@@ -35,7 +35,8 @@ export function vote(step: Step, primary: Primary, epoch: bigint, candidate: Byt
 export function electedLeader(step: Step, primary: Primary, epoch: bigint): Bytes | undefined {
   const votes = new Map<Bytes, number>()
   const count = (leader: Bytes): void => void votes.set(leader, (votes.get(leader) ?? 0) + 1)
-  for (const { leader, leaderEpoch } of primary.sentinels.values()) if (leader !== '' && leaderEpoch === epoch) count(leader)
+  for (const { leader, leaderEpoch } of primary.sentinels.values())
+    if (leader !== '' && leaderEpoch === epoch) count(leader)
   const own = vote(step, primary, epoch, mostVoted(votes)?.[0] ?? step.state.myId)
   if (own.leader !== '' && own.epoch === epoch) count(own.leader)
   const majority = Math.floor((primary.sentinels.size + 1) / 2) + 1

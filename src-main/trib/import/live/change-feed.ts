@@ -110,5 +110,7 @@ function refuseServer(name: string, version: string | undefined, message: Bytes)
       `[ERR] ${name} is Redis ${version}, which cannot say which keys change: that came with Redis 6.`,
       '      Update it first, or import without --live while nobody writes.',
     ])
-  return new TribRefusal('BAD_ARGUMENT', [`[ERR] ${name} does not say which keys change. It replied to CLIENT TRACKING: ${serverWords(message)}`])
+  return new TribRefusal('BAD_ARGUMENT', [
+    `[ERR] ${name} does not say which keys change. It replied to CLIENT TRACKING: ${serverWords(message)}`,
+  ])
 }

@@ -31,7 +31,11 @@ export class ClusterSide {
 
   static async of(context: StepContext): Promise<ClusterSide> {
     const owners = await SlotOwners.of(context)
-    return new ClusterSide(context, owners, await BigValues.at(await context.nodes.get(owners.nodeIds[0]!), context.settings))
+    return new ClusterSide(
+      context,
+      owners,
+      await BigValues.at(await context.nodes.get(owners.nodeIds[0]!), context.settings),
+    )
   }
 
   get slots(): readonly number[] {
@@ -64,7 +68,8 @@ export class ClusterSide {
   /** @throws TribRefusal, ConnectFailure */
   async countPresent(keys: readonly Bytes[]): Promise<number> {
     let count = 0
-    for (const [ownerId, own] of Map.groupBy(keys, (key) => this.owners.ownerOf(key))) count += (await whatIsThere(await this.context.nodes.get(ownerId), own)).length
+    for (const [ownerId, own] of Map.groupBy(keys, (key) => this.owners.ownerOf(key)))
+      count += (await whatIsThere(await this.context.nodes.get(ownerId), own)).length
     return count
   }
 
@@ -107,7 +112,10 @@ export class ClusterSide {
       owner = await this.context.nodes.get(ownerId)
       return await act(owner, own)
     } catch (error) {
-      const isLost = owner === undefined ? error instanceof TribRefusal && error.code !== 'NO_AUTH' : error instanceof ConnectFailure && !owner.isOpen
+      const isLost =
+        owner === undefined
+          ? error instanceof TribRefusal && error.code !== 'NO_AUTH'
+          : error instanceof ConnectFailure && !owner.isOpen
       if (isLost) return undefined
       throw error
     }

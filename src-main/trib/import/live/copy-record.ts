@@ -1,5 +1,14 @@
 import { once } from 'node:events'
-import { closeSync, createReadStream, existsSync, fdatasyncSync, openSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  closeSync,
+  createReadStream,
+  existsSync,
+  fdatasyncSync,
+  openSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { dirname } from 'node:path'
 import { createInterface } from 'node:readline'
 import { crc32 } from 'node:zlib'
@@ -181,7 +190,8 @@ export class CopyRecord {
     else if (line[0] === 'open') [this.oldSettings, this.isSwitched] = [[], false]
     else if (line[0] === 'switched') this.isSwitched = true
     else if (line[0] === 'emptied') this.hasReportedEmptied = line[1]
-    else if (line[0] === 'sums') for (const [i, key] of this.lastSent.entries()) this.checksums.set(key, line[i + 1] as number)
+    else if (line[0] === 'sums')
+      for (const [i, key] of this.lastSent.entries()) this.checksums.set(key, line[i + 1] as number)
     else this.readKeys(line[0], line.slice(1) as string[])
   }
 

@@ -22,7 +22,11 @@ type Parts = Omit<CopierParts, 'replace'>
  * @throws TribRefusal, ConnectFailure
  */
 export async function saveDifferingCopies(parts: Parts): Promise<void> {
-  const { source, record, context: { asideFolder, nodes, onEvent, signal, verification } } = parts
+  const {
+    source,
+    record,
+    context: { asideFolder, nodes, onEvent, signal, verification },
+  } = parts
   const history = await historyOf(source.node)
   if (history !== undefined && history === record.sourceHistory) return
   if (asideFolder !== undefined) {
@@ -30,11 +34,15 @@ export async function saveDifferingCopies(parts: Parts): Promise<void> {
     let savedCount = 0
     for (let at = 0; at < keys.length; at += BATCH) {
       refuseStopped(signal)
-      for (const some of await readPortions(source.node, keys.slice(at, at + BATCH))) savedCount += await saveSome(some, folder, parts)
+      for (const some of await readPortions(source.node, keys.slice(at, at + BATCH)))
+        savedCount += await saveSome(some, folder, parts)
     }
     if (savedCount > 0) {
       const command = shellLine(['restore', '--replace', nodes.nameOf(nodes.primaryIds[0]!), folder])
-      onEvent({ kind: 'warning', text: `The cluster has other values than ${source.name} for ${savedCount} of its keys. They may be newer, so they are saved. To bring them back: ${command}` })
+      onEvent({
+        kind: 'warning',
+        text: `The cluster has other values than ${source.name} for ${savedCount} of its keys. They may be newer, so they are saved. To bring them back: ${command}`,
+      })
       verification?.doubtForGood(lostWritesWarning(source.name))
     }
   }
@@ -45,7 +53,10 @@ export async function saveDifferingCopies(parts: Parts): Promise<void> {
 async function historyOf(source: TribNode): Promise<string | undefined> {
   const [reading, replication] = await Promise.all([readActivity(source), infoOf(source, 'replication')])
   if (reading === undefined || reading.runId === '') return undefined
-  const { runId, activity: { flushes } } = reading
+  const {
+    runId,
+    activity: { flushes },
+  } = reading
   return `${runId} ${replication.get('master_replid')}${flushes === 0 ? '' : ` ${flushes}`}`
 }
 
@@ -54,11 +65,22 @@ async function saveSome(keys: readonly Bytes[], folder: string, { source, cluste
   const values = new Map(present.map(({ key, dump }) => [key, dump!.slice(0, -FOOTER_BYTES)]))
   let savedCount = 0
   const outcomes = await cluster.atOwners(present, async (owner, own) => {
-    const { stored, elsewhere } = await readKeys(owner, own.map(({ key }) => key), new Set())
-    const saved = await keepAside(owner, stored.filter(({ key, dump }) => dump.slice(0, -FOOTER_BYTES) !== values.get(key)).map(({ key }) => key), folder)
+    const { stored, elsewhere } = await readKeys(
+      owner,
+      own.map(({ key }) => key),
+      new Set(),
+    )
+    const saved = await keepAside(
+      owner,
+      stored.filter(({ key, dump }) => dump.slice(0, -FOOTER_BYTES) !== values.get(key)).map(({ key }) => key),
+      folder,
+    )
     savedCount += saved.length
     return own.map(({ key }) => (elsewhere.includes(key) ? { kind: 'elsewhere' as const } : undefined))
   })
-  if ([...outcomes.values()].some((outcome) => outcome !== undefined)) throw new TribRefusal('MOVE_FAILED', [`[ERR] Not all copies can be compared with ${source.name}, because a node of the cluster is away or slots are moving. Try again later.`])
+  if ([...outcomes.values()].some((outcome) => outcome !== undefined))
+    throw new TribRefusal('MOVE_FAILED', [
+      `[ERR] Not all copies can be compared with ${source.name}, because a node of the cluster is away or slots are moving. Try again later.`,
+    ])
   return savedCount
 }

@@ -36,7 +36,10 @@ export interface WantedSource {
  * Finds out where the primary is, and who will know after a failover.
  * @throws TribRefusal, ConnectFailure
  */
-export async function findSource({ address, isSentinel, name, db }: WantedSource, access: SourceAccess): Promise<SourcePlace> {
+export async function findSource(
+  { address, isSentinel, name, db }: WantedSource,
+  access: SourceAccess,
+): Promise<SourcePlace> {
   if (!isSentinel && !(await isSentinelAt(address, access.servers))) {
     if (name !== undefined)
       throw new TribRefusal('BAD_ARGUMENT', [
@@ -52,7 +55,11 @@ export async function findSource({ address, isSentinel, name, db }: WantedSource
 }
 
 /** The sentinel's address for the primary may lead to another server from here. @throws ConnectFailure */
-async function refuseUnrelated(primary: NodeAddress, sentinels: NonNullable<SourcePlace['sentinels']>, access: SourceAccess): Promise<void> {
+async function refuseUnrelated(
+  primary: NodeAddress,
+  sentinels: NonNullable<SourcePlace['sentinels']>,
+  access: SourceAccess,
+): Promise<void> {
   const [told] = await sentinelAnswers(sentinels, access.sentinels)
   if (!told?.runId || !sameAddress(told.primary, primary)) return
   const node = await logInAtSource({ ...primary, db: 0 }, access.servers)
@@ -61,11 +68,21 @@ async function refuseUnrelated(primary: NodeAddress, sentinels: NonNullable<Sour
 }
 
 /** The primary's address, according to the sentinel that knows of the latest failover. @throws ConnectFailure */
-export async function findPrimary({ name, addresses }: NonNullable<SourcePlace['sentinels']>, access: TribAccess): Promise<NodeAddress> {
+export async function findPrimary(
+  { name, addresses }: NonNullable<SourcePlace['sentinels']>,
+  access: TribAccess,
+): Promise<NodeAddress> {
   const { credentials, path, tls } = access
   const [latest] = await sentinelAnswers({ name, addresses }, access)
   // The finder waits longer, and says why nobody answers.
-  const primary = latest?.primary ?? (await new PrimaryFinder({ name, sentinels: addresses, credentials, path: path ?? new NetworkPath({ tls }) }).find())
+  const primary =
+    latest?.primary ??
+    (await new PrimaryFinder({
+      name,
+      sentinels: addresses,
+      credentials,
+      path: path ?? new NetworkPath({ tls }),
+    }).find())
   refuseForeign(addresses, primary)
   return primary
 }
@@ -85,7 +102,12 @@ export async function roleOf(node: TribNode): Promise<ReturnType<typeof reportOf
   if (info.type !== 'error') return reportOfInfo(parseInfoFields(replyBytes(info) ?? ''))
   const [role, second, third, fourth] = replyItems(await node.send(['ROLE'])) ?? []
   const rows = (replyItems(third) ?? []).map((row) => (replyItems(row) ?? []).map(replyBytes))
-  return reportOfRole([replyBytes(role), replyBytes(second), rows.length > 0 ? rows : replyBytes(third), replyBytes(fourth)])
+  return reportOfRole([
+    replyBytes(role),
+    replyBytes(second),
+    rows.length > 0 ? rows : replyBytes(third),
+    replyBytes(fourth),
+  ])
 }
 
 async function isSentinelAt(address: NodeAddress, access: TribAccess): Promise<boolean> {
@@ -97,25 +119,47 @@ async function isSentinelAt(address: NodeAddress, access: TribAccess): Promise<b
   }
 }
 
-async function askSentinel(address: NodeAddress, wanted: string | undefined, access: TribAccess): Promise<{ chosen: string; others: NodeAddress[] }> {
+async function askSentinel(
+  address: NodeAddress,
+  wanted: string | undefined,
+  access: TribAccess,
+): Promise<{ chosen: string; others: NodeAddress[] }> {
   const sentinel = await connectSentinel(address, access)
   try {
     const masters = await sentinel.send(['SENTINEL', 'MASTERS'])
     if (masters.type === 'error')
-      throw new TribRefusal('BAD_ARGUMENT', [`[ERR] ${sentinel.name} is no sentinel, or does not answer as one: ${masters.message}`])
-    const chosen = chooseName(sentinel.name, watchedNames(masters), wanted === undefined ? undefined : bytesFromText(wanted))
-    return { chosen: textFromBytes(chosen), others: addressesIn(await sentinel.send(['SENTINEL', 'SENTINELS', chosen])) }
+      throw new TribRefusal('BAD_ARGUMENT', [
+        `[ERR] ${sentinel.name} is no sentinel, or does not answer as one: ${masters.message}`,
+      ])
+    const chosen = chooseName(
+      sentinel.name,
+      watchedNames(masters),
+      wanted === undefined ? undefined : bytesFromText(wanted),
+    )
+    return {
+      chosen: textFromBytes(chosen),
+      others: addressesIn(await sentinel.send(['SENTINEL', 'SENTINELS', chosen])),
+    }
   } finally {
     sentinel.close()
   }
 }
 
 /** The replicas that the sentinels know. Unlike a primary, they also name those that are down, and a primary that they have replaced. */
-export async function watchedReplicas({ name, addresses }: NonNullable<SourcePlace['sentinels']>, access: TribAccess): Promise<NodeAddress[]> {
-  const lists = await Promise.all(addresses.map((address) => unlessGone(async () => {
-    const sentinel = await connectSentinel(address, access)
-    return addressesIn(await sentinel.send(['SENTINEL', 'SLAVES', bytesFromText(name)]).finally(() => sentinel.close()))
-  })))
+export async function watchedReplicas(
+  { name, addresses }: NonNullable<SourcePlace['sentinels']>,
+  access: TribAccess,
+): Promise<NodeAddress[]> {
+  const lists = await Promise.all(
+    addresses.map((address) =>
+      unlessGone(async () => {
+        const sentinel = await connectSentinel(address, access)
+        return addressesIn(
+          await sentinel.send(['SENTINEL', 'SLAVES', bytesFromText(name)]).finally(() => sentinel.close()),
+        )
+      }),
+    ),
+  )
   return lists.flatMap((list) => list ?? [])
 }
 
@@ -136,6 +180,9 @@ async function connectSentinel(address: NodeAddress, access: TribAccess): Promis
   } catch (error) {
     if (!(error instanceof ConnectFailure) || !['no-auth', 'wrong-password'].includes(error.reason)) throw error
     const { code, lines } = refusalOfFailure(error)
-    throw new TribRefusal(code, [...lines, `      It is a sentinel, which may have a password of its own: give ${SENTINEL_SECRETS}.`])
+    throw new TribRefusal(code, [
+      ...lines,
+      `      It is a sentinel, which may have a password of its own: give ${SENTINEL_SECRETS}.`,
+    ])
   }
 }

@@ -28,7 +28,13 @@ export class FollowMeter {
     const elapsedMs = now - this.saidAtMs
     if (elapsedMs < SAY_EVERY_MS) return
     const changesPerSecond = elapsedMs === Infinity ? 0 : Math.round(((toldCount - this.toldBefore) * 1000) / elapsedMs)
-    this.onEvent({ kind: 'following', keyCount, changesPerSecond, waitingCount, behindMs: Math.round(this.greatestLagMs) })
+    this.onEvent({
+      kind: 'following',
+      keyCount,
+      changesPerSecond,
+      waitingCount,
+      behindMs: Math.round(this.greatestLagMs),
+    })
     this.saidAtMs = now
     this.toldBefore = toldCount
     this.greatestLagMs = 0

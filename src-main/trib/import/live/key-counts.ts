@@ -29,7 +29,8 @@ export interface LastingCounts {
 
 /** What the numbers say against a switch-over; undefined for nothing. */
 export function whatIsMissing({ source, copied, cluster, volatileHashes = 0 }: LastingCounts): string | undefined {
-  if (source !== undefined && Math.abs(source - copied) > volatileHashes) return `The source has ${source} keys that don't expire, and ${copied} of them were copied.`
+  if (source !== undefined && Math.abs(source - copied) > volatileHashes)
+    return `The source has ${source} keys that don't expire, and ${copied} of them were copied.`
   if (cluster !== undefined && cluster < copied - volatileHashes)
     return `The cluster was given ${copied} keys that don't expire, and has only ${cluster}. Does it evict keys? See maxmemory and maxmemory-policy.`
   return undefined

@@ -13,7 +13,14 @@ import type { StepContext } from '../../operation/operation-context.ts'
 import { refuseFieldsAt } from '../../preflight/clocks.ts'
 import { readableBytes, readPortions } from '../../read-portions.ts'
 import { TribRefusal } from '../../refusal.ts'
-import { placeCopies, SEAL_SLOWNESS, sealsAt, takeBackCopies, type CopyOutcome, type NewCopy } from '../../safe-deletion.ts'
+import {
+  placeCopies,
+  SEAL_SLOWNESS,
+  sealsAt,
+  takeBackCopies,
+  type CopyOutcome,
+  type NewCopy,
+} from '../../safe-deletion.ts'
 import { keyText } from '../../transcript/key-text.ts'
 import { PATIENT_MS } from '../../mover/slot-commands.ts'
 import type { TribNode } from '../../trib-node.ts'
@@ -79,7 +86,9 @@ export class LiveCopier {
       due = this.later.splice(0)
       if (due.length === 0) return
       if (performance.now() - startedAt > CLUSTER_PATIENCE_MS)
-        throw new TribRefusal('MOVE_FAILED', [`[ERR] No node of the cluster takes ${keyText(due[0]!)} and ${due.length - 1} other keys.`])
+        throw new TribRefusal('MOVE_FAILED', [
+          `[ERR] No node of the cluster takes ${keyText(due[0]!)} and ${due.length - 1} other keys.`,
+        ])
       this.refuseStopped()
       await delay(TRY_AGAIN_MS)
       await this.parts.cluster.lookAgain()
@@ -97,8 +106,16 @@ export class LiveCopier {
     const different: Bytes[] = []
     for (let at = 0; at < keys.length; at += MOST_KEYS) {
       this.refuseStopped()
-      const seals = await cluster.atOwners(keys.slice(at, at + MOST_KEYS).map((key) => ({ key })), (owner, own) => sealsAt(owner, own.map(({ key }) => key)))
-      for (const [key, outcome] of seals) if (outcome?.kind !== 'done' || outcome.seal !== record.get(key)?.seal) different.push(key)
+      const seals = await cluster.atOwners(
+        keys.slice(at, at + MOST_KEYS).map((key) => ({ key })),
+        (owner, own) =>
+          sealsAt(
+            owner,
+            own.map(({ key }) => key),
+          ),
+      )
+      for (const [key, outcome] of seals)
+        if (outcome?.kind !== 'done' || outcome.seal !== record.get(key)?.seal) different.push(key)
     }
     await this.copy(different, { isTold: true })
   }
@@ -110,8 +127,14 @@ export class LiveCopier {
       this.refuseStopped()
       const some = keys.slice(at, at + MOST_KEYS)
       // It may have been another database, and then nothing needs saving.
-      const there = await this.parts.source.node.sendAll(some.map((key) => ['EXISTS', key]), PATIENT_MS)
-      await this.takeBack(some.filter((_, i) => replyBytes(there[i]) !== '1'), false)
+      const there = await this.parts.source.node.sendAll(
+        some.map((key) => ['EXISTS', key]),
+        PATIENT_MS,
+      )
+      await this.takeBack(
+        some.filter((_, i) => replyBytes(there[i]) !== '1'),
+        false,
+      )
     }
     await this.copy(this.later.splice(0), { isTold: false })
   }
@@ -126,11 +149,21 @@ export class LiveCopier {
     const unsure = [...record.unsure].map((key) => ({ key }))
     for (let at = 0; at < unsure.length; at += MOST_KEYS) {
       const seals = await cluster.atOwners(unsure.slice(at, at + MOST_KEYS), async (owner, own) => {
-        const found = await sealsAt(owner, own.map(({ key }) => key))
-        const { stored } = await readKeys(owner, own.map(({ key }) => key).filter((key, i) => isUnknown(found[i], record.get(key)?.seal)), new Set())
+        const found = await sealsAt(
+          owner,
+          own.map(({ key }) => key),
+        )
+        const { stored } = await readKeys(
+          owner,
+          own.map(({ key }) => key).filter((key, i) => isUnknown(found[i], record.get(key)?.seal)),
+          new Set(),
+        )
         const strange = stored.filter(({ key, dump }) => !record.wasSent(key, dump)).map(({ key }) => key)
         const same = new Set((await compareBusyKeys(source.node, owner, strange)).same)
-        await this.overwritten?.saveEach(owner, strange.filter((key) => !same.has(key)))
+        await this.overwritten?.saveEach(
+          owner,
+          strange.filter((key) => !same.has(key)),
+        )
         return found
       })
       for (const [key, outcome] of seals) {
@@ -142,28 +175,46 @@ export class LiveCopier {
   }
 
   private async inLanes(keys: readonly Bytes[], { isTold, meter }: CopyManner): Promise<void> {
-    const { source, context: { signal, meter: { memoryGuard } } } = this.parts
+    const {
+      source,
+      context: {
+        signal,
+        meter: { memoryGuard },
+      },
+    } = this.parts
     const isSourceLimited = (await readableBytes(source.node)) !== Infinity
     let at = 0
     const lane = async (): Promise<void> => {
       while (at < keys.length) {
         this.refuseStopped()
-        const batch = keys.slice(at, (at += Math.max(1, Math.min(memoryGuard?.mostKeysAtOnce ?? MOST_KEYS, MOST_KEYS, Math.floor(BATCH_BYTES / this.keyBytes)))))
+        const batch = keys.slice(
+          at,
+          (at += Math.max(
+            1,
+            Math.min(memoryGuard?.mostKeysAtOnce ?? MOST_KEYS, MOST_KEYS, Math.floor(BATCH_BYTES / this.keyBytes)),
+          )),
+        )
         if (meter === undefined) await memoryGuard?.admit(batch.length, await keySizes(source.node, batch))
         else await meter.admit(batch.length, signal, () => keySizes(source.node, batch))
         this.refuseStopped()
-        for (const portion of await (isSourceLimited ? readPortions(source.node, batch) : briefPortions(source.node, batch, (key) => key))) await this.copyBatch(portion, isTold)
+        for (const portion of await (isSourceLimited
+          ? readPortions(source.node, batch)
+          : briefPortions(source.node, batch, (key) => key)))
+          await this.copyBatch(portion, isTold)
         meter?.keysMoved(batch.length)
       }
     }
     // All lanes have ended when this returns, also after a failure.
-    const ended = await Promise.allSettled(Array.from({ length: memoryGuard === undefined && !isSourceLimited ? LANES : 1 }, lane))
+    const ended = await Promise.allSettled(
+      Array.from({ length: memoryGuard === undefined && !isSourceLimited ? LANES : 1 }, lane),
+    )
     for (const one of ended) if (one.status === 'rejected') throw one.reason
   }
 
   /** @throws TribRefusal if the user has stopped the import */
   refuseStopped(): void {
-    if (this.parts.context.signal?.aborted === true) throw new TribRefusal('CANCELLED', [`*** Stopped. ${this.parts.source.name} serves as before.`])
+    if (this.parts.context.signal?.aborted === true)
+      throw new TribRefusal('CANCELLED', [`*** Stopped. ${this.parts.source.name} serves as before.`])
   }
 
   private async copyBatch(keys: readonly Bytes[], isTold: boolean): Promise<void> {
@@ -176,7 +227,9 @@ export class LiveCopier {
     await this.place(await (this.parts.replace ? this.withOthersSaved(present) : this.withoutOthers(present)))
     // The cluster's key is in nobody's way once the source has none of that name.
     for (const { key, dump } of found) if (dump === undefined) this.taken.delete(key)
-    const gone = found.filter(({ key, dump }) => dump === undefined && record.get(key) !== undefined).map(({ key }) => key)
+    const gone = found
+      .filter(({ key, dump }) => dump === undefined && record.get(key) !== undefined)
+      .map(({ key }) => key)
     if (gone.length > 0) await this.takeBack(gone, isTold)
   }
 
@@ -191,7 +244,9 @@ export class LiveCopier {
         PATIENT_MS,
       )
       return replies.map((reply) =>
-        reply.type === 'integer' ? { kind: 'done' as const, seal: reply.value === 0n ? '' : 'there' } : { kind: 'elsewhere' as const },
+        reply.type === 'integer'
+          ? { kind: 'done' as const, seal: reply.value === 0n ? '' : 'there' }
+          : { kind: 'elsewhere' as const },
       )
     })
     return copies.filter(({ key }) => {
@@ -206,7 +261,10 @@ export class LiveCopier {
   /** Saves what the cluster had before this import brought any. That comes before the record names these keys, or a crash would make them ours. */
   private async withOthersSaved(copies: readonly ComingCopy[]): Promise<readonly ComingCopy[]> {
     const { record, cluster } = this.parts
-    const there = await cluster.atOwners(copies.filter(({ key }) => record.get(key) === undefined), (owner, own) => this.saveInTheWay(owner, own))
+    const there = await cluster.atOwners(
+      copies.filter(({ key }) => record.get(key) === undefined),
+      (owner, own) => this.saveInTheWay(owner, own),
+    )
     return copies.flatMap((copy) => {
       const outcome = there.get(copy.key)
       if (outcome === undefined) return [copy]
@@ -220,7 +278,10 @@ export class LiveCopier {
   private async saveInTheWay(owner: TribNode, copies: readonly { readonly key: Bytes }[]): Promise<CopyOutcome[]> {
     const keys = copies.map(({ key }) => key)
     const seals = await sealsAt(owner, keys)
-    await this.overwritten?.saveEach(owner, keys.filter((_, i) => isUnknown(seals[i], undefined)))
+    await this.overwritten?.saveEach(
+      owner,
+      keys.filter((_, i) => isUnknown(seals[i], undefined)),
+    )
     return seals
   }
 
@@ -228,20 +289,34 @@ export class LiveCopier {
     if (copies.length === 0) return
     const { source, cluster, record, replace } = this.parts
     cluster.big.refusePayloads(copies, SEAL_SLOWNESS)
-    record.sent(copies.map(({ key }) => key), copies.map(({ dump }) => dump))
+    record.sent(
+      copies.map(({ key }) => key),
+      copies.map(({ dump }) => dump),
+    )
     const outcomes = await cluster.atOwners(copies, async (owner, own) => {
       const aheadMs = await cluster.clockAhead(source.node, owner)
       if (own.some(({ dump }) => hasExpiringFields(dump))) refuseFieldsAt(owner, aheadMs, source.name)
-      const coming = own.map(({ key, dump, endsAtMs, replacedSeal }) => ({ key, dump, seal: replacedSeal ?? record.get(key)?.seal ?? '', endsAtMs: endsAtMs === 0 ? 0 : endsAtMs + aheadMs }))
+      const coming = own.map(({ key, dump, endsAtMs, replacedSeal }) => ({
+        key,
+        dump,
+        seal: replacedSeal ?? record.get(key)?.seal ?? '',
+        endsAtMs: endsAtMs === 0 ? 0 : endsAtMs + aheadMs,
+      }))
       const placed = await placeCopies(owner, coming)
-      const replaced = replace ? await this.overwrite(owner, coming.filter((_, i) => placed[i]!.kind === 'taken')) : undefined
+      const replaced = replace
+        ? await this.overwrite(
+            owner,
+            coming.filter((_, i) => placed[i]!.kind === 'taken'),
+          )
+        : undefined
       return coming.map(({ key }, i) => replaced?.get(key) ?? placed[i]!)
     })
     const done: { key: Bytes; seal: string; expires: boolean }[] = []
     const gone: Bytes[] = []
     for (const { key, endsAtMs } of copies) {
       const outcome = outcomes.get(key)!
-      if (outcome.kind === 'done' && outcome.seal !== '') done.push({ key, seal: outcome.seal, expires: endsAtMs !== 0 })
+      if (outcome.kind === 'done' && outcome.seal !== '')
+        done.push({ key, seal: outcome.seal, expires: endsAtMs !== 0 })
       else if (outcome.kind === 'elsewhere') this.later.push(key)
       // A copy that was changed stays on record, so that it is named if the source deletes its key.
       else if (outcome.kind === 'taken' && record.get(key) !== undefined) done.push({ key, ...record.get(key)! })
@@ -259,7 +334,8 @@ export class LiveCopier {
     if (copies.length === 0) return outcomes
     const seals = await this.saveInTheWay(owner, copies)
     const sealed = copies.flatMap((copy, i) => (seals[i]?.kind === 'done' ? [{ ...copy, seal: seals[i].seal }] : []))
-    for (const [i, outcome] of (await placeCopies(owner, sealed)).entries()) if (outcome.kind !== 'taken') outcomes.set(sealed[i]!.key, outcome)
+    for (const [i, outcome] of (await placeCopies(owner, sealed)).entries())
+      if (outcome.kind !== 'taken') outcomes.set(sealed[i]!.key, outcome)
     return outcomes
   }
 
@@ -268,7 +344,11 @@ export class LiveCopier {
     const { source, cluster, record, context } = this.parts
     const copies = keys.map((key) => ({ key, seal: record.get(key)!.seal }))
     const outcomes = await cluster.atOwners(copies, async (owner, own) => {
-      if (!isTold) await this.save(owner, own.map(({ key }) => key))
+      if (!isTold)
+        await this.save(
+          owner,
+          own.map(({ key }) => key),
+        )
       return takeBackCopies({ source: source.node, owner, copies: own, whose: 'gone', onEvent: context.onEvent })
     })
     const gone: Bytes[] = []
@@ -283,14 +363,23 @@ export class LiveCopier {
   }
 
   private async save(owner: TribNode, keys: readonly Bytes[]): Promise<void> {
-    const { source, context: { asideFolder, onEvent, verification } } = this.parts
+    const {
+      source,
+      context: { asideFolder, onEvent, verification },
+    } = this.parts
     if (asideFolder === undefined || (await keepAside(owner, keys, asideFolder)).length === 0 || this.hasSaved) return
     this.hasSaved = true
-    onEvent({ kind: 'warning', text: `Copies of keys that ${source.name} no longer has are saved in ${asideFolder}, and then deleted.` })
+    onEvent({
+      kind: 'warning',
+      text: `Copies of keys that ${source.name} no longer has are saved in ${asideFolder}, and then deleted.`,
+    })
     if (this.parts.record.hasNewSource) verification?.doubtForGood(lostWritesWarning(source.name))
   }
 }
 
-function isUnknown(outcome: { readonly kind: string; readonly seal?: string } | undefined, known: string | undefined): boolean {
+function isUnknown(
+  outcome: { readonly kind: string; readonly seal?: string } | undefined,
+  known: string | undefined,
+): boolean {
   return outcome?.kind === 'done' && outcome.seal !== '' && outcome.seal !== known
 }

@@ -56,7 +56,13 @@ export class LiveImport {
   private waitingSinceMs: number | undefined
   private hasLookedAgain = false
 
-  private constructor(step: ImportLiveStep, context: StepContext, source: LiveSource, record: CopyRecord, cluster: ClusterSide) {
+  private constructor(
+    step: ImportLiveStep,
+    context: StepContext,
+    source: LiveSource,
+    record: CopyRecord,
+    cluster: ClusterSide,
+  ) {
     this.step = step
     this.context = context
     this.source = source
@@ -68,7 +74,12 @@ export class LiveImport {
     this.meter = new FollowMeter(context.onEvent)
   }
 
-  static async of(step: ImportLiveStep, context: StepContext, source: LiveSource, record: CopyRecord): Promise<LiveImport> {
+  static async of(
+    step: ImportLiveStep,
+    context: StepContext,
+    source: LiveSource,
+    record: CopyRecord,
+  ): Promise<LiveImport> {
     return new LiveImport(step, context, source, record, await ClusterSide.of(context))
   }
 
@@ -90,7 +101,10 @@ export class LiveImport {
       if (isFirst) {
         const isVerified = await this.keepingTrack(() => this.verifyCopies())
         if (isVerified === undefined) continue
-        this.context.onEvent({ kind: isVerified ? 'ok' : 'note', text: `${this.record.keyCount} keys are copied. The cluster now follows ${this.source.name}.` })
+        this.context.onEvent({
+          kind: isVerified ? 'ok' : 'note',
+          text: `${this.record.keyCount} keys are copied. The cluster now follows ${this.source.name}.`,
+        })
         isFirst = false
         isCompared = cue.isGiven
       }
@@ -118,10 +132,20 @@ export class LiveImport {
    * @returns false if the copies could not be fully verified; undefined if all keys must be looked at again first
    */
   private async verifyCopies(): Promise<boolean | undefined> {
-    const { source, copier, libraries, context: { verification, signal } } = this
+    const {
+      source,
+      copier,
+      libraries,
+      context: { verification, signal },
+    } = this
     if (verification === undefined) return false
     const read = (): Promise<ComingKeys> => keysOfServer(source.node, signal)
-    await verification.expectArrivals({ read, replaces: () => copier.taken.size === 0, libraries: libraries.copied, source: source.node })
+    await verification.expectArrivals({
+      read,
+      replaces: () => copier.taken.size === 0,
+      libraries: libraries.copied,
+      source: source.node,
+    })
     // All that was just read must have been copied, also changes of which nobody tells.
     this.askedAtMs = -Infinity
     await this.catchUp()
@@ -139,16 +163,26 @@ export class LiveImport {
 
   /** A node that comes back with older data has copies again that were deleted since, and nothing tells them from its own keys. */
   private async doubtReturnedKeys(): Promise<void> {
-    const { source, cluster, context: { verification } } = this
+    const {
+      source,
+      cluster,
+      context: { verification },
+    } = this
     if (verification?.isDisturbed !== true) return
-    const [atSource = 0, ...sizes] = await Promise.all([source.node, ...(await cluster.nodes())].map((node) => node.databaseSize()))
+    const [atSource = 0, ...sizes] = await Promise.all(
+      [source.node, ...(await cluster.nodes())].map((node) => node.databaseSize()),
+    )
     const moreCount = sizes.reduce((sum, size) => sum + size, 0) - atSource
-    if (moreCount > 0) verification.doubt(`The cluster has ${counted(moreCount, 'key')} more than ${source.name}. One of its primaries was restarted or replaced meanwhile, so keys that were deleted may be back.`)
+    if (moreCount > 0)
+      verification.doubt(
+        `The cluster has ${counted(moreCount, 'key')} more than ${source.name}. One of its primaries was restarted or replaced meanwhile, so keys that were deleted may be back.`,
+      )
   }
 
   private tellTaken(): void {
     const { taken } = this.copier
-    if (taken.size > this.takenTold) for (const text of takenLines(taken)) this.context.onEvent({ kind: 'warning', text })
+    if (taken.size > this.takenTold)
+      for (const text of takenLines(taken)) this.context.onEvent({ kind: 'warning', text })
     this.takenTold = taken.size
   }
 
@@ -219,7 +253,12 @@ export class LiveImport {
     this.needsLook = isCut || isFlushed
     if (isFlushed) {
       await this.refuseEmptied()
-      await saveDifferingCopies({ source: this.source, cluster: this.cluster, record: this.record, context: this.context })
+      await saveDifferingCopies({
+        source: this.source,
+        cluster: this.cluster,
+        record: this.record,
+        context: this.context,
+      })
       await this.copier.dropGone()
     }
     await this.copier.copy([...new Set([...keys, ...silent])], { isTold: true })
@@ -261,7 +300,9 @@ export class LiveImport {
     const keyCount = await source.node.databaseSize()
     context.onEvent({ kind: 'step', text: `Copying ${keyCount} keys from DB ${this.step.source.db} of ${source.name}` })
     if (keyCount > MOST_KEYS)
-      throw new TribRefusal('BAD_ARGUMENT', [`[ERR] ${source.name} has ${keyCount} keys. A live import takes at most ${MOST_KEYS}.`])
+      throw new TribRefusal('BAD_ARGUMENT', [
+        `[ERR] ${source.name} has ${keyCount} keys. A live import takes at most ${MOST_KEYS}.`,
+      ])
     const meter = context.meter.again()
     meter.expect(0, keyCount)
     const seen = new Set<Bytes>()
@@ -287,14 +328,20 @@ export class LiveImport {
     await context.verification?.refuseEvictions()
     await refuseRunningScripts(source.node)
     await refuseThreadedWrites(source.node)
-    const end = await switchOver({ source, cluster, record, copier, libraries, context, silentCalls, hasLookedAgain, db: step.source.db }, limitMs)
+    const end = await switchOver(
+      { source, cluster, record, copier, libraries, context, silentCalls, hasLookedAgain, db: step.source.db },
+      limitMs,
+    )
     if (end.kind === 'look-again') {
       this.needsLook = true
       this.hasLookedAgain = true
       context.onEvent({ kind: 'warning', text: `${end.why} Comparing all keys again before the switch-over.` })
       if (end.isReplaced === true) await this.goToPrimary()
     } else if (end.kind === 'too-slow')
-      context.onEvent({ kind: 'note', text: `Too much has changed to copy it in ${limitMs} ms. Writes go on; trying again.` })
+      context.onEvent({
+        kind: 'note',
+        text: `Too much has changed to copy it in ${limitMs} ms. Writes go on; trying again.`,
+      })
     return end
   }
 }

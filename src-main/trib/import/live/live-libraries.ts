@@ -9,7 +9,8 @@ import type { TribNode } from '../../trib-node.ts'
 import { restoreReplacedLibraries, stayingLibrariesWarning } from '../restore-overwritten.ts'
 import type { CopyRecord } from './copy-record.ts'
 
-const markOf = (name: Bytes, code: Bytes): string => `${name} ${createHash('sha1').update(code, 'latin1').digest('hex')}`
+const markOf = (name: Bytes, code: Bytes): string =>
+  `${name} ${createHash('sha1').update(code, 'latin1').digest('hex')}`
 
 /** Keeps the cluster's function libraries the same as the source's. No server tells of their changes, so they are compared. */
 export class LiveLibraries {
@@ -47,7 +48,10 @@ export class LiveLibraries {
     await this.retireOwn(wanted)
     const onLoading = (name: Bytes, code: Bytes): void => record.loading(markOf(name, code))
     const isOwn = (name: Bytes, code: Bytes): boolean => this.isOwn(name, code)
-    this.copied = wanted.size === 0 ? [] : await carryLibraries(wanted, await presentPrimaries(context), { ...context, replace, isOwn, onLoading })
+    this.copied =
+      wanted.size === 0
+        ? []
+        : await carryLibraries(wanted, await presentPrimaries(context), { ...context, replace, isOwn, onLoading })
     this.areAllCopied = this.copied.length === wanted.size
     this.last = wanted
   }
@@ -64,9 +68,13 @@ export class LiveLibraries {
   async takeBack(source: TribNode): Promise<void> {
     const { record, context } = this
     const atSource = await listLibraries(source)
-    const restored = await restoreReplacedLibraries((name, code) => !('refusal' in atSource) && atSource.get(name) === code && this.isOwn(name, code), context)
+    const restored = await restoreReplacedLibraries(
+      (name, code) => !('refusal' in atSource) && atSource.get(name) === code && this.isOwn(name, code),
+      context,
+    )
     const copied = new Set([...record.libraries].map((mark) => mark.split(' ')[0]!))
-    const staying = 'refusal' in atSource ? [] : [...atSource.keys()].filter((name) => copied.has(name) && !restored.includes(name))
+    const staying =
+      'refusal' in atSource ? [] : [...atSource.keys()].filter((name) => copied.has(name) && !restored.includes(name))
     if (staying.length > 0) context.onEvent({ kind: 'warning', text: stayingLibrariesWarning(staying) })
   }
 
@@ -82,13 +90,18 @@ export class LiveLibraries {
     const { record, last, context } = this
     if (record.libraries.size === 0) return
     const isDeleted = (name: Bytes): boolean => last?.has(name) === true && !wanted.has(name)
-    const isSetBack = (name: Bytes, code: Bytes): boolean => wanted.has(name) && wanted.get(name) !== code && last?.get(name) !== code
+    const isSetBack = (name: Bytes, code: Bytes): boolean =>
+      wanted.has(name) && wanted.get(name) !== code && last?.get(name) !== code
     for (const node of await presentPrimaries(context)) {
       const present = await listLibraries(node)
       // A node that lists none gets none either, and that is warned of.
-      const going = 'refusal' in present ? [] : [...present].filter(([name, code]) => this.isOwn(name, code) && (isDeleted(name) || isSetBack(name, code)))
+      const going =
+        'refusal' in present
+          ? []
+          : [...present].filter(([name, code]) => this.isOwn(name, code) && (isDeleted(name) || isSetBack(name, code)))
       for (const library of going) this.save(library)
-      for (const [name, code] of 'refusal' in present ? [] : present) if (this.isOwn(name, code) && !wanted.has(name) && !isDeleted(name)) this.tellLeft(name)
+      for (const [name, code] of 'refusal' in present ? [] : present)
+        if (this.isOwn(name, code) && !wanted.has(name) && !isDeleted(name)) this.tellLeft(name)
       for (const [name] of going) if (isDeleted(name)) await node.run(['FUNCTION', 'DELETE', name])
     }
   }
@@ -96,7 +109,10 @@ export class LiveLibraries {
   private tellLeft(name: Bytes): void {
     if (this.left.has(name)) return
     this.left.add(name)
-    this.context.onEvent({ kind: 'warning', text: `The source no longer has function library ${name}. It may have lost it, so the cluster's copy stays. If it was deleted, send FUNCTION DELETE to all primaries.` })
+    this.context.onEvent({
+      kind: 'warning',
+      text: `The source no longer has function library ${name}. It may have lost it, so the cluster's copy stays. If it was deleted, send FUNCTION DELETE to all primaries.`,
+    })
   }
 
   private save([name, code]: NamedCode): void {
@@ -105,6 +121,9 @@ export class LiveLibraries {
     const folder = unusedFolder(`${asideFolder}-libraries`)
     keepLibrariesAside([[name, code]], folder)
     this.saved.add(markOf(name, code))
-    onEvent({ kind: 'warning', text: `The source no longer has this code of function library ${name}. The cluster's copy is saved in ${folder}, and then follows the source.` })
+    onEvent({
+      kind: 'warning',
+      text: `The source no longer has this code of function library ${name}. The cluster's copy is saved in ${folder}, and then follows the source.`,
+    })
   }
 }

@@ -30,7 +30,12 @@ export class LiveSource {
   /** By name: all that were its primary or its replicas at some time. Sentinels remember that themselves. */
   private readonly known = new Map<string, NodeAddress>()
 
-  private constructor(place: SourcePlace, access: SourceAccess, context: Context, opened: Pick<LiveSource, 'node' | 'feed'>) {
+  private constructor(
+    place: SourcePlace,
+    access: SourceAccess,
+    context: Context,
+    opened: Pick<LiveSource, 'node' | 'feed'>,
+  ) {
     this.place = place
     this.access = access
     this.context = context
@@ -42,7 +47,12 @@ export class LiveSource {
   /** @throws TribRefusal, ConnectFailure */
   static async open(place: SourcePlace, access: SourceAccess, context: Context): Promise<LiveSource> {
     const address = place.sentinels === undefined ? place : await findPrimary(place.sentinels, access.sentinels)
-    return new LiveSource(place, access, context, await openPrimary({ ...place, host: address.host, port: address.port }, access))
+    return new LiveSource(
+      place,
+      access,
+      context,
+      await openPrimary({ ...place, host: address.host, port: address.port }, access),
+    )
   }
 
   get name(): string {
@@ -61,10 +71,14 @@ export class LiveSource {
     const lackOf = async (): Promise<string | undefined> => {
       try {
         if (sentinels !== undefined) address = await findPrimary(sentinels, this.access.sentinels)
-        ;({ node: this.node, feed: this.feed } = await openPrimary({ ...this.place, host: address.host, port: address.port }, this.access))
+        ;({ node: this.node, feed: this.feed } = await openPrimary(
+          { ...this.place, host: address.host, port: address.port },
+          this.access,
+        ))
         return undefined
       } catch (error) {
-        if (error instanceof ConnectFailure && ['unreachable', 'timeout', 'lost', 'refused'].includes(error.reason)) return error.message
+        if (error instanceof ConnectFailure && ['unreachable', 'timeout', 'lost', 'refused'].includes(error.reason))
+          return error.message
         throw error
       }
     }
@@ -89,11 +103,22 @@ export class LiveSource {
    */
   async rivalWarnings(replicas: readonly TribNode[]): Promise<string[]> {
     const { sentinels } = this.place
-    if (sentinels === undefined) return (await promotedReplicas(this.node, [...this.known.values()], this.access.servers)).map(rivalWarning)
-    const [answers, roles] = await Promise.all([sentinelAnswers(sentinels, this.access.sentinels), Promise.all(replicas.map((replica) => unlessGone(() => roleOf(replica))))])
-    const rivals = replicas.filter((_, i) => roles[i] !== undefined && roles[i].primary === undefined).map(({ name }) => rivalWarning(name))
+    if (sentinels === undefined)
+      return (await promotedReplicas(this.node, [...this.known.values()], this.access.servers)).map(rivalWarning)
+    const [answers, roles] = await Promise.all([
+      sentinelAnswers(sentinels, this.access.sentinels),
+      Promise.all(replicas.map((replica) => unlessGone(() => roleOf(replica)))),
+    ])
+    const rivals = replicas
+      .filter((_, i) => roles[i] !== undefined && roles[i].primary === undefined)
+      .map(({ name }) => rivalWarning(name))
     const sentinelCount = sentinels.addresses.length
-    return answers.length * 2 >= sentinelCount ? rivals : [...rivals, `Only ${answers.length} of ${sentinelCount} sentinels answer. The others may have replaced ${this.name}.`]
+    return answers.length * 2 >= sentinelCount
+      ? rivals
+      : [
+          ...rivals,
+          `Only ${answers.length} of ${sentinelCount} sentinels answer. The others may have replaced ${this.name}.`,
+        ]
   }
 
   /**
@@ -101,11 +126,15 @@ export class LiveSource {
    * @param missed is called for each that can't be reached
    * @param mistaken gets a warning for each address that leads to another server
    */
-  async replicas(missed: (name: string, reason: string) => void, mistaken: (warning: string) => void): Promise<TribNode[]> {
+  async replicas(
+    missed: (name: string, reason: string) => void,
+    mistaken: (warning: string) => void,
+  ): Promise<TribNode[]> {
     const found: TribNode[] = []
     const known = new Set([this.name])
     const due = (await roleOf(this.node)).replicas.map(({ address }) => address)
-    if (this.place.sentinels !== undefined) due.push(...(await watchedReplicas(this.place.sentinels, this.access.sentinels)))
+    if (this.place.sentinels !== undefined)
+      due.push(...(await watchedReplicas(this.place.sentinels, this.access.sentinels)))
     for (let address = due.shift(); address !== undefined; address = due.shift()) {
       const name = formatAddress(address)
       if (known.has(name)) continue

@@ -60,14 +60,26 @@ export interface SwitchedFacts extends SwitchedEnd {
 }
 
 /** What has happened, what is to be done now, and how to go back. */
-export function switchedLines({ source, keyCount, heldMs, isLocked, lacksLibraries = false, hasEvicted = false, cluster, operationId, recordPath }: SwitchedFacts): string[] {
+export function switchedLines({
+  source,
+  keyCount,
+  heldMs,
+  isLocked,
+  lacksLibraries = false,
+  hasEvicted = false,
+  cluster,
+  operationId,
+  recordPath,
+}: SwitchedFacts): string[] {
   return [
     `The cluster ${hasEvicted ? 'was given' : 'has'} all ${lacksLibraries ? 'keys ' : ''}of ${source}: ${counted(keyCount, 'key')}.${heldMs === undefined ? '' : ` Writes had to wait for ${durationText(heldMs)}.`}`,
     ...(hasEvicted ? ['It has evicted keys meanwhile, so it may lack some of them.'] : []),
     ...(lacksLibraries ? ['Function libraries were left out: see the warnings above.'] : []),
     ...(isLocked
       ? ['The old servers answer reads, and refuse writes (NOREPLICAS).']
-      : [`${source} still takes writes, as its settings can't be changed. What is written there from now on is not copied.`]),
+      : [
+          `${source} still takes writes, as its settings can't be changed. What is written there from now on is not copied.`,
+        ]),
     '',
     'Your applications now need',
     `  - a client for Redis Cluster, with these addresses: ${cluster.join(', ')}`,
@@ -128,15 +140,21 @@ export function clusterWarnings(stats: ReadonlyMap<string, string>, databases: r
   const used = (names: readonly string[]): string =>
     names
       .flatMap((name) =>
-        callsIn(stats.get(`cmdstat_${name}`)) === 0 ? [] : [name.replace(/[a-z]/g, (letter) => String.fromCharCode(letter.charCodeAt(0) - 32))],
+        callsIn(stats.get(`cmdstat_${name}`)) === 0
+          ? []
+          : [name.replace(/[a-z]/g, (letter) => String.fromCharCode(letter.charCodeAt(0) - 32))],
       )
       .join(', ')
   const [several, refused] = [used(SEVERAL_KEYS), used(REFUSED)]
   return [
-    ...(databases.length === 0 ? [] : [`Keys of database ${databases.join(', ')} are not copied. An import copies one database, into database 0.`]),
+    ...(databases.length === 0
+      ? []
+      : [`Keys of database ${databases.join(', ')} are not copied. An import copies one database, into database 0.`]),
     ...(several === ''
       ? []
-      : [`Clients of this server have used ${several}. In a cluster, all keys of one such command must have the same hash tag.`]),
+      : [
+          `Clients of this server have used ${several}. In a cluster, all keys of one such command must have the same hash tag.`,
+        ]),
     ...(refused === '' ? [] : [`Clients of this server have used ${refused}, which a cluster refuses.`]),
   ]
 }

@@ -16,19 +16,37 @@ const BATCH = 100
  * deletes one copy first, and puts it back unless the source still has that key.
  * @throws TribRefusal, ConnectFailure
  */
-export async function refuseSameData(source: TribNode, cluster: ClusterSide, record: CopyRecord, context: StepContext): Promise<void> {
+export async function refuseSameData(
+  source: TribNode,
+  cluster: ClusterSide,
+  record: CopyRecord,
+  context: StepContext,
+): Promise<void> {
   const keys = [...record.keys()]
   for (let at = 0; at < keys.length; at += BATCH) {
     const shared = (await whatIsThere(source, keys.slice(at, at + BATCH))).map((key) => ({ key }))
-    for (const [key, found] of await cluster.atOwners(shared, (owner, own) => sealsAt(owner, own.map((one) => one.key)))) {
+    for (const [key, found] of await cluster.atOwners(shared, (owner, own) =>
+      sealsAt(
+        owner,
+        own.map((one) => one.key),
+      ),
+    )) {
       if (found.kind !== 'done' || found.seal === '') continue
-      const outcomes = await cluster.atOwners([{ key }], async (owner) => [await dropAndAsk(key, record.get(key)!.seal, owner, source, context)])
+      const outcomes = await cluster.atOwners([{ key }], async (owner) => [
+        await dropAndAsk(key, record.get(key)!.seal, owner, source, context),
+      ])
       if (outcomes.get(key)?.kind === 'done') return
     }
   }
 }
 
-async function dropAndAsk(key: Bytes, seal: string, owner: TribNode, source: TribNode, { onEvent }: StepContext): Promise<CopyOutcome | undefined> {
+async function dropAndAsk(
+  key: Bytes,
+  seal: string,
+  owner: TribNode,
+  source: TribNode,
+  { onEvent }: StepContext,
+): Promise<CopyOutcome | undefined> {
   const [copy] = await readCopies(owner, [key])
   if (copy?.dump === undefined || (await longerLivedKeys(owner, source, [key])).length > 0) return undefined
   const [outcome] = await takeBackCopies({ source, owner, copies: [{ key, seal }], whose: 'there', onEvent })
@@ -40,5 +58,8 @@ async function dropAndAsk(key: Bytes, seal: string, owner: TribNode, source: Tri
     if (!isAtSource) await placeCopies(owner, [{ key, seal: '', dump: copy.dump, endsAtMs: copy.endsAtMs }])
   }
   if (isAtSource) return outcome
-  throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Key ${keyText(key)} went at ${source.name} with its copy in the cluster, so that address may lead to the cluster itself. The key was put back.`, '      If a client has just deleted it, roll back again.'])
+  throw new TribRefusal('BAD_ARGUMENT', [
+    `[ERR] Key ${keyText(key)} went at ${source.name} with its copy in the cluster, so that address may lead to the cluster itself. The key was put back.`,
+    '      If a client has just deleted it, roll back again.',
+  ])
 }

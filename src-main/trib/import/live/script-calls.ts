@@ -21,10 +21,19 @@ export async function refuseRunningScripts(source: TribNode): Promise<void> {
   if (count === 0) return
   await delay(QUIET_MS)
   if ((await unstoppedScripts(source)) === count) return
-  throw new TribRefusal('MOVE_FAILED', [`[ERR] Clients run scripts at ${source.name}. Before Redis 7.0 these go on writing after a switch-over, and their writes would not be copied.`, '      Stop these clients, and continue.'])
+  throw new TribRefusal('MOVE_FAILED', [
+    `[ERR] Clients run scripts at ${source.name}. Before Redis 7.0 these go on writing after a switch-over, and their writes would not be copied.`,
+    '      Stop these clients, and continue.',
+  ])
 }
 
 /** Call it after a switch-over. @throws ConnectFailure */
-export async function doubtScripts(source: TribNode, { verification }: Pick<OperationContext, 'verification'>): Promise<void> {
-  if ((await unstoppedScripts(source)) > 0) verification?.doubt(`Clients have run scripts at ${source.name}. Before Redis 7.0 these can still write there, and that is not copied.`)
+export async function doubtScripts(
+  source: TribNode,
+  { verification }: Pick<OperationContext, 'verification'>,
+): Promise<void> {
+  if ((await unstoppedScripts(source)) > 0)
+    verification?.doubt(
+      `Clients have run scripts at ${source.name}. Before Redis 7.0 these can still write there, and that is not copied.`,
+    )
 }

@@ -20,8 +20,15 @@ export interface SentinelAnswer {
 }
 
 /** Whom each sentinel takes for the primary, the latest word first. One that is cut off from the others still names the primary that they have replaced. */
-export async function sentinelAnswers({ name, addresses }: NonNullable<SourcePlace['sentinels']>, access: TribAccess): Promise<SentinelAnswer[]> {
-  const answers = await Promise.all(addresses.map((address) => Promise.race([unlessGone(() => ask(address, name, access)), delay(ANSWER_MS, undefined, { ref: false })])))
+export async function sentinelAnswers(
+  { name, addresses }: NonNullable<SourcePlace['sentinels']>,
+  access: TribAccess,
+): Promise<SentinelAnswer[]> {
+  const answers = await Promise.all(
+    addresses.map((address) =>
+      Promise.race([unlessGone(() => ask(address, name, access)), delay(ANSWER_MS, undefined, { ref: false })]),
+    ),
+  )
   return answers.filter((answer) => answer !== undefined).sort((a, b) => b.configEpoch - a.configEpoch)
 }
 
@@ -29,11 +36,20 @@ async function ask(address: NodeAddress, name: string, access: TribAccess): Prom
   const sentinel = await TribNode.connect(address, access)
   try {
     // During a failover, only the second names the new primary. It comes last, so that it is no older than the epoch.
-    const [state, named] = await sentinel.sendAll(['MASTER', 'GET-MASTER-ADDR-BY-NAME'].map((question) => ['SENTINEL', question, bytesFromText(name)]), ANSWER_MS)
+    const [state, named] = await sentinel.sendAll(
+      ['MASTER', 'GET-MASTER-ADDR-BY-NAME'].map((question) => ['SENTINEL', question, bytesFromText(name)]),
+      ANSWER_MS,
+    )
     const [host, port] = (replyItems(named) ?? []).map(replyBytes)
     const primary = addressOf(host, port)
     const field = (wanted: string): string | undefined => replyBytes(fieldMap(state).get(wanted))
-    return primary && { primary, configEpoch: Number(field('config-epoch') ?? 0), runId: field('ip') === host && field('port') === port ? field('runid') : undefined }
+    return (
+      primary && {
+        primary,
+        configEpoch: Number(field('config-epoch') ?? 0),
+        runId: field('ip') === host && field('port') === port ? field('runid') : undefined,
+      }
+    )
   } finally {
     sentinel.close()
   }

@@ -19,9 +19,13 @@ export function chooseName(sentinel: string, names: readonly string[], wanted: s
   if (names.length === 0) throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Sentinel ${sentinel} watches no primary.`])
   const listed = names.map(keyText).join(', ')
   if (wanted === undefined && names.length > 1)
-    throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Sentinel ${sentinel} watches several primaries: ${listed}. Choose one with --from-name.`])
+    throw new TribRefusal('BAD_ARGUMENT', [
+      `[ERR] Sentinel ${sentinel} watches several primaries: ${listed}. Choose one with --from-name.`,
+    ])
   const chosen = names.find((name) => name === (wanted ?? names[0]))
   if (chosen === undefined)
-    throw new TribRefusal('BAD_ARGUMENT', [`[ERR] Sentinel ${sentinel} watches no primary named ${keyText(wanted!)}, only: ${listed}.`])
+    throw new TribRefusal('BAD_ARGUMENT', [
+      `[ERR] Sentinel ${sentinel} watches no primary named ${keyText(wanted!)}, only: ${listed}.`,
+    ])
   return chosen
 }

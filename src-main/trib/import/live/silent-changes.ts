@@ -20,6 +20,8 @@ export async function countSilentCalls(source: TribNode): Promise<SilentCalls | 
 }
 
 export function silentCallsIn(stats: ReadonlyMap<string, string>): SilentCalls {
-  const streams = [...stats].filter(([name]) => ON_STREAMS.test(name)).map(([name, value]) => `${name} ${callsIn(value)}`)
+  const streams = [...stats]
+    .filter(([name]) => ON_STREAMS.test(name))
+    .map(([name, value]) => `${name} ${callsIn(value)}`)
   return { streams: streams.sort().join(), swaps: String(callsIn(stats.get('cmdstat_swapdb'))) }
 }

@@ -44,7 +44,10 @@ export async function writeSettingsOf(node: TribNode): Promise<OldSetting[] | un
  * @throws TribRefusal, ConnectFailure
  */
 export async function lockWrites(node: TribNode, settings: readonly OldSetting[]): Promise<void> {
-  const lag = settings.find(({ name }) => name === GREATEST_LAG)?.value === '0' ? [['CONFIG', 'SET', GREATEST_LAG, USUAL_LAG]] : []
+  const lag =
+    settings.find(({ name }) => name === GREATEST_LAG)?.value === '0'
+      ? [['CONFIG', 'SET', GREATEST_LAG, USUAL_LAG]]
+      : []
   await node.run(...lag, ['CONFIG', 'SET', LEAST_REPLICAS, wasLocked(settings) ? SHARED_COUNT : UNREACHABLE_COUNT])
 }
 
@@ -63,7 +66,8 @@ const isLock = (count: string | undefined): boolean => count === UNREACHABLE_COU
 /** Gives a server its old settings back. @throws TribRefusal, ConnectFailure */
 export async function restoreSettings(node: TribNode, settings: readonly OldSetting[]): Promise<void> {
   // The other import has the server's own settings, and may have given them back.
-  if (!wasLocked(settings)) await node.run(...[...oldestOf(settings)].map(([name, value]) => ['CONFIG', 'SET', name, value]))
+  if (!wasLocked(settings))
+    await node.run(...[...oldestOf(settings)].map(([name, value]) => ['CONFIG', 'SET', name, value]))
 }
 
 /** Whether the import of another database had locked the server before. */
@@ -80,9 +84,18 @@ function oldestOf(settings: readonly OldSetting[]): Map<string, string> {
  * A pause and a lock hold for the whole server. So the imports of its databases switch over one at a time, or they would lift each other's.
  * @throws TribRefusal, ConnectFailure
  */
-export async function inTurn<T>(node: TribNode, context: Pick<OperationContext, 'operationId' | 'onEvent' | 'signal'>, act: () => Promise<T>): Promise<T> {
+export async function inTurn<T>(
+  node: TribNode,
+  context: Pick<OperationContext, 'operationId' | 'onEvent' | 'signal'>,
+  act: () => Promise<T>,
+): Promise<T> {
   const lack = `Another live import is switching over at ${node.name}.`
-  await waitFor(context, async () => ((await tryMarking(node, context.operationId ?? 'import')) ? undefined : lack), TURN_MS, TURN_POLL_MS * (1 + Math.random()))
+  await waitFor(
+    context,
+    async () => ((await tryMarking(node, context.operationId ?? 'import')) ? undefined : lack),
+    TURN_MS,
+    TURN_POLL_MS * (1 + Math.random()),
+  )
   try {
     return await act()
   } finally {
@@ -174,9 +187,10 @@ export class HeldWrites {
   private async renew(): Promise<void> {
     if (this.refuses || this.heldMs > this.limitMs) return
     const sentAtMs = performance.now()
-    const reply = await this.node
-      .send(['CLIENT', 'PAUSE', String(HOLD_MS), 'WRITE'])
-      .catch((error: unknown) => ({ type: 'error' as const, message: error instanceof Error ? error.message : String(error) }))
+    const reply = await this.node.send(['CLIENT', 'PAUSE', String(HOLD_MS), 'WRITE']).catch((error: unknown) => ({
+      type: 'error' as const,
+      message: error instanceof Error ? error.message : String(error),
+    }))
     if (reply.type === 'error')
       this.failure ??= new TribRefusal('COMMAND_FAILED', [
         `[ERR] ${this.node.name} does not hold its writes. It replied to CLIENT PAUSE: ${reply.message}`,

@@ -10,7 +10,18 @@ import type { LiveCopier } from './live-copier.ts'
 import type { LiveLibraries } from './live-libraries.ts'
 import type { LiveSource } from './live-source.ts'
 import { countSilentCalls, type SilentCalls } from './silent-changes.ts'
-import { byServer, HeldWrites, inTurn, isReliedOn, keepSettings, lockWrites, restoreSettings, wasLocked, writeSettingsOf, type OldSetting } from './source-lock.ts'
+import {
+  byServer,
+  HeldWrites,
+  inTurn,
+  isReliedOn,
+  keepSettings,
+  lockWrites,
+  restoreSettings,
+  wasLocked,
+  writeSettingsOf,
+  type OldSetting,
+} from './source-lock.ts'
 
 export interface SwitchOverParts {
   readonly source: LiveSource
@@ -48,7 +59,11 @@ export function switchOver(parts: SwitchOverParts, limitMs: number): Promise<Swi
 async function attempt(parts: SwitchOverParts, limitMs: number): Promise<SwitchOverEnd> {
   const { source, record, context } = parts
   const replicas = await source.replicas(
-    (name, reason) => context.onEvent({ kind: 'warning', text: `${name} can't be reached (${reason}). If it becomes the primary, it takes writes.` }),
+    (name, reason) =>
+      context.onEvent({
+        kind: 'warning',
+        text: `${name} can't be reached (${reason}). If it becomes the primary, it takes writes.`,
+      }),
     (warning) => context.verification?.doubt(warning),
   )
   const servers = [source.node, ...replicas]
@@ -70,10 +85,18 @@ async function attempt(parts: SwitchOverParts, limitMs: number): Promise<SwitchO
       await held?.end()
     }
     if (end.kind !== 'switched') return end
-    if (settings === undefined) context.verification?.doubt(`${source.name} cannot be kept from taking writes, so the cluster may lack later ones.`)
+    if (settings === undefined)
+      context.verification?.doubt(
+        `${source.name} cannot be kept from taking writes, so the cluster may lack later ones.`,
+      )
     else await keepLocked([...settings.keys()], context)
-    if (settings !== undefined && wasLocked(settings.get(source.node)!)) context.onEvent({ kind: 'warning', text: `Another live import keeps ${source.name} from taking writes. If that one is rolled back, all databases take writes again.` })
-    for (const { name } of replicas.filter((replica) => settings?.has(replica) === false)) context.verification?.doubt(`${name} refuses CONFIG. If it becomes the primary, it takes writes.`)
+    if (settings !== undefined && wasLocked(settings.get(source.node)!))
+      context.onEvent({
+        kind: 'warning',
+        text: `Another live import keeps ${source.name} from taking writes. If that one is rolled back, all databases take writes again.`,
+      })
+    for (const { name } of replicas.filter((replica) => settings?.has(replica) === false))
+      context.verification?.doubt(`${name} refuses CONFIG. If it becomes the primary, it takes writes.`)
     for (const text of await source.rivalWarnings(replicas)) context.verification?.doubt(text)
     return end
   } finally {
@@ -82,7 +105,9 @@ async function attempt(parts: SwitchOverParts, limitMs: number): Promise<SwitchO
 }
 
 /** @returns undefined if the primary's settings can't be changed */
-async function readSettings(servers: readonly TribNode[]): Promise<ReadonlyMap<TribNode, readonly OldSetting[]> | undefined> {
+async function readSettings(
+  servers: readonly TribNode[],
+): Promise<ReadonlyMap<TribNode, readonly OldSetting[]> | undefined> {
   const found = new Map<TribNode, readonly OldSetting[]>()
   for (const server of servers) {
     const settings = await writeSettingsOf(server)
@@ -133,21 +158,31 @@ async function lockServers(settings: ReadonlyMap<TribNode, readonly OldSetting[]
 
 async function lockAll(lock: (() => Promise<void>) | undefined, held: HeldWrites): Promise<SwitchOverEnd> {
   if (held.isSafe) await lock?.()
-  return held.isSafe ? { kind: 'switched', heldMs: held.heldMs, isLocked: lock !== undefined } : { kind: 'too-slow', heldMs: held.heldMs }
+  return held.isSafe
+    ? { kind: 'switched', heldMs: held.heldMs, isLocked: lock !== undefined }
+    : { kind: 'too-slow', heldMs: held.heldMs }
 }
 
 /** A failover on either side may have lost something at the last moment. */
 async function whatHasMoved({ source, cluster }: SwitchOverParts): Promise<SwitchOverEnd | undefined> {
-  if (await source.isReplaced()) return { kind: 'look-again', why: 'The sentinels have chosen another primary.', isReplaced: true }
+  if (await source.isReplaced())
+    return { kind: 'look-again', why: 'The sentinels have chosen another primary.', isReplaced: true }
   return (await cluster.hasChanged()) ? { kind: 'look-again', why: 'Other nodes serve the cluster now.' } : undefined
 }
 
 /** Gives the settings back that were changed. Those of a server that is gone, or whose lock another import needs, stay in the record for later. */
 async function takeBack(servers: readonly TribNode[], record: CopyRecord): Promise<void> {
-  const restored = await Promise.all(byServer(record.oldSettings).map(async ([address, settings]) => {
-    const server = servers.find((one) => sameAddress(one.address, address))
-    return server !== undefined && (await unlessGone(async () => !(await isReliedOn(server, settings)) && restoreSettings(server, settings).then(() => true)))
-  }))
+  const restored = await Promise.all(
+    byServer(record.oldSettings).map(async ([address, settings]) => {
+      const server = servers.find((one) => sameAddress(one.address, address))
+      return (
+        server !== undefined &&
+        (await unlessGone(
+          async () => !(await isReliedOn(server, settings)) && restoreSettings(server, settings).then(() => true),
+        ))
+      )
+    }),
+  )
   if (restored.every((isRestored) => isRestored === true)) record.opened()
 }
 

@@ -46,11 +46,17 @@ export class TakeBack {
       const stayed: Bytes[] = []
       const keys = [...record.keys()]
       await refuseSameData(source.node, cluster, record, context)
-      for (let at = 0; at < keys.length; at += BATCH) stayed.push(...(await this.takeBatch(keys.slice(at, at + BATCH), source, cluster)))
+      for (let at = 0; at < keys.length; at += BATCH)
+        stayed.push(...(await this.takeBatch(keys.slice(at, at + BATCH), source, cluster)))
       await new LiveLibraries(record, context, step.replace).takeBack(source.node)
       await restoreOverwritten(source.node, context)
       const sizes = await Promise.all((await cluster.nodes()).map((node) => node.databaseSize()))
-      await this.tell(source, keys.length - stayed.length, stayed, sizes.reduce((sum, size) => sum + size, 0))
+      await this.tell(
+        source,
+        keys.length - stayed.length,
+        stayed,
+        sizes.reduce((sum, size) => sum + size, 0),
+      )
     } finally {
       source.close()
     }
@@ -61,8 +67,22 @@ export class TakeBack {
     const { record, context } = this
     const copies = keys.map((key) => ({ key, seal: record.get(key)!.seal }))
     const outcomes = await cluster.atOwners(copies, async (owner, own) => {
-      const renewed = new Set((await longerLivedKeys(owner, source.node, own.map(({ key }) => key))).map(({ key }) => key))
-      const found = await takeBackCopies({ source: source.node, owner, copies: own.filter(({ key }) => !renewed.has(key)), whose: 'there', onEvent: context.onEvent })
+      const renewed = new Set(
+        (
+          await longerLivedKeys(
+            owner,
+            source.node,
+            own.map(({ key }) => key),
+          )
+        ).map(({ key }) => key),
+      )
+      const found = await takeBackCopies({
+        source: source.node,
+        owner,
+        copies: own.filter(({ key }) => !renewed.has(key)),
+        whose: 'there',
+        onEvent: context.onEvent,
+      })
       return own.map(({ key }) => (renewed.has(key) ? undefined : found.shift()))
     })
     const left = copies.filter(({ key }) => outcomes.get(key)?.kind !== 'done')
@@ -76,9 +96,17 @@ export class TakeBack {
     return left.map(({ key }) => key).filter((key) => !isNothing(there.get(key)))
   }
 
-  private async tell({ node, name: source }: LiveSource, backCount: number, stayed: readonly Bytes[], leftCount: number): Promise<void> {
+  private async tell(
+    { node, name: source }: LiveSource,
+    backCount: number,
+    stayed: readonly Bytes[],
+    leftCount: number,
+  ): Promise<void> {
     const { onEvent, verification } = this.context
-    if (await isLocked(node)) verification?.doubt(`${source} still refuses writes, since another live import has switched over. Roll that one back, too. ${backCount} copies were deleted in the cluster.`)
+    if (await isLocked(node))
+      verification?.doubt(
+        `${source} still refuses writes, since another live import has switched over. Roll that one back, too. ${backCount} copies were deleted in the cluster.`,
+      )
     else onEvent({ kind: 'ok', text: `${source} takes writes again. ${backCount} copies were deleted in the cluster.` })
     if (leftCount === 0) return
     const changed = stayed.length === 0 ? '' : ` Copied before, and changed since: ${namesOf(stayed, stayed.length)}`

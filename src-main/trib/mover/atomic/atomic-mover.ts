@@ -77,10 +77,19 @@ export class AtomicMover {
     const there = new Set(slotsOf(lines.find(({ nodeId }) => nodeId === targetId)?.slotRanges ?? []))
     const slots = this.move.slots.filter((slot) => !there.has(slot)).sort((a, b) => a - b)
     const counts = await countKeys(source, slots)
-    this.context.meter.expect(slots.length, counts.reduce((sum, count) => sum + count, 0))
+    this.context.meter.expect(
+      slots.length,
+      counts.reduce((sum, count) => sum + count, 0),
+    )
     const first = new Set(await this.context.verification?.firstBatch({ ...this.move, slots }))
     const mostRanges = rangesOf(slots).length + first.size > SAFE_RANGE_COUNT ? await this.mostRanges() : Infinity
-    const jobsWhere = (isFirst: boolean): Job[] => [...jobsOf(slots.filter((slot) => first.has(slot) === isFirst), counts.filter((_, i) => first.has(slots[i]!) === isFirst), mostRanges)]
+    const jobsWhere = (isFirst: boolean): Job[] => [
+      ...jobsOf(
+        slots.filter((slot) => first.has(slot) === isFirst),
+        counts.filter((_, i) => first.has(slots[i]!) === isFirst),
+        mostRanges,
+      ),
+    ]
     for (const job of [...jobsWhere(true), ...jobsWhere(false)]) {
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
       await refuseWithoutDisk(this.ends.target)
@@ -96,7 +105,11 @@ export class AtomicMover {
     const { nodes } = this.context
     const { replicaIds } = await ReplicaWatch.of(target, await target.view(), nodes)
     const replicas = (await reachable(nodes, replicaIds)).map(({ node }) => node)
-    return least((await Promise.all([source, target, ...replicas].map(serverFacts))).map(({ mostMigrationRanges }) => mostMigrationRanges))
+    return least(
+      (await Promise.all([source, target, ...replicas].map(serverFacts))).map(
+        ({ mostMigrationRanges }) => mostMigrationRanges,
+      ),
+    )
   }
 
   private async begin(job: Job): Promise<{ readonly name: Bytes } | { readonly refusal: Bytes }> {
@@ -108,7 +121,11 @@ export class AtomicMover {
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
       if (performance.now() - saidAt > SAY_EVERY_MS) {
         saidAt = performance.now()
-        this.context.onEvent({ kind: 'waiting', text: `Another migration must end before slots can move to ${this.ends.target.name}: ${begun.refusal}`, elapsedMs: Math.round(saidAt - startedAt) })
+        this.context.onEvent({
+          kind: 'waiting',
+          text: `Another migration must end before slots can move to ${this.ends.target.name}: ${begun.refusal}`,
+          elapsedMs: Math.round(saidAt - startedAt),
+        })
       }
       await delay(POLL_MS * 4)
     }
@@ -120,12 +137,17 @@ export class AtomicMover {
    */
   private async migrate(job: Job): Promise<Bytes | undefined> {
     for (;;) {
-      const obstacle = this.dialect === 'redis' ? await librariesObstacle(this.ends.source, this.ends.target, this.context.settings) : undefined
+      const obstacle =
+        this.dialect === 'redis'
+          ? await librariesObstacle(this.ends.source, this.ends.target, this.context.settings)
+          : undefined
       if (obstacle !== undefined) return obstacle
       const writes = await UnsafeWrites.watch(this.ends.source)
       const begun = await this.begin(job)
       if ('refusal' in begun) return begun.refusal
-      const report = await followMigration(this.server, this.ends, begun.name, this.context, async () => this.forbids(await writes.seen()))
+      const report = await followMigration(this.server, this.ends, begun.name, this.context, async () =>
+        this.forbids(await writes.seen()),
+      )
       const hasFailedOver = await this.followSource()
       await this.refuseLostWrites(report)
       const unsafe = await writes.seen()
@@ -138,7 +160,8 @@ export class AtomicMover {
       const { source, target } = this.ends
       await cancelDeadExports(source, target, job.slots)
       if (this.context.signal?.aborted === true) throw stoppedAtSafePoint()
-      if (unsafe !== undefined && this.forbids(unsafe)) return `clients send ${unsafe.command} to ${source.name}, which an atomic migration may drop`
+      if (unsafe !== undefined && this.forbids(unsafe))
+        return `clients send ${unsafe.command} to ${source.name}, which an atomic migration may drop`
       if (hasFailedOver || wasDisplaced(report)) continue
       return `${source.name} to ${target.name} ${report.outcome === 'failed' ? 'failed' : 'was cancelled'}${report.message === '' ? '' : `: ${report.message}`}`
     }
@@ -153,7 +176,9 @@ export class AtomicMover {
   private async refuseLostWrites(report: MigrationReport): Promise<void> {
     if ((await unlessGone(() => this.server.hasResumedWrites(this.ends, report))) !== true) return
     const { source, target } = this.ends
-    throw this.lostWrites(`${target.name} took too long to take over slots ${rangesText(report.ranges)}, and ${source.name} accepted writes to them again. Those writes may be lost.`)
+    throw this.lostWrites(
+      `${target.name} took too long to take over slots ${rangesText(report.ranges)}, and ${source.name} accepted writes to them again. Those writes may be lost.`,
+    )
   }
 
   private lostWrites(text: string): TribRefusal {
@@ -175,8 +200,19 @@ export class AtomicMover {
     await this.untilSourceKnows(slots)
     await this.context.verification?.afterBatch({ ...this.move, sourceId: this.ends.sourceId, slots })
     const { meter, onEvent } = this.context
-    meter.keysMoved(counts.reduce((sum, count) => sum + count, 0), slots.length)
-    slots.forEach((slot, i) => onEvent({ kind: 'slot-moved', slot, source: this.ends.source.name, target: this.ends.target.name, keyCount: counts[i]! }))
+    meter.keysMoved(
+      counts.reduce((sum, count) => sum + count, 0),
+      slots.length,
+    )
+    slots.forEach((slot, i) =>
+      onEvent({
+        kind: 'slot-moved',
+        slot,
+        source: this.ends.source.name,
+        target: this.ends.target.name,
+        keyCount: counts[i]!,
+      }),
+    )
   }
 
   private async untilSourceKnows(slots: readonly number[]): Promise<void> {
@@ -194,7 +230,13 @@ export class AtomicMover {
  * Follows a migration to its end. Cancels it when the operation is stopped, when the server gets nowhere, or when it would drop writes.
  * @throws TribRefusal
  */
-export async function followMigration(server: AtomicServer, ends: MigrationEnds, name: Bytes, context: Pick<StepContext, 'onEvent' | 'signal'>, wouldDropWrites?: () => Promise<boolean>): Promise<MigrationReport> {
+export async function followMigration(
+  server: AtomicServer,
+  ends: MigrationEnds,
+  name: Bytes,
+  context: Pick<StepContext, 'onEvent' | 'signal'>,
+  wouldDropWrites?: () => Promise<boolean>,
+): Promise<MigrationReport> {
   const { source, target } = ends
   let said: MigrationReport | undefined
   let saidAt = performance.now()
@@ -205,14 +247,25 @@ export async function followMigration(server: AtomicServer, ends: MigrationEnds,
   for (;;) {
     const askedAt = performance.now()
     const report = (await server.reports(ends)).find((one) => one.name === name) ?? (await forgottenSuccess(ends, said))
-    if (report === undefined) throw new TribRefusal('MOVE_FAILED', [`[ERR] The migration ${name} from ${source.name} to ${target.name} is no longer known to the server. Was it restarted?`])
+    if (report === undefined)
+      throw new TribRefusal('MOVE_FAILED', [
+        `[ERR] The migration ${name} from ${source.name} to ${target.name} is no longer known to the server. Was it restarted?`,
+      ])
     if (report.state !== said?.state || report.retries !== said.retries) {
       said = report
       saidAt = performance.now()
-      context.onEvent({ kind: 'migration', source: source.name, target: target.name, ranges: report.ranges, state: report.state, message: report.message })
+      context.onEvent({
+        kind: 'migration',
+        source: source.name,
+        target: target.name,
+        ranges: report.ranges,
+        state: report.state,
+        message: report.message,
+      })
     }
     if (report.outcome !== 'running') return performance.now() < pauseEndsAt ? report : { ...report, isLate: true }
-    if (report.pauseLeftMs !== undefined && report.pauseLeftMs < PAUSE_ENDING_MS) pauseEndsAt = askedAt + report.pauseLeftMs
+    if (report.pauseLeftMs !== undefined && report.pauseLeftMs < PAUSE_ENDING_MS)
+      pauseEndsAt = askedAt + report.pauseLeftMs
     // The source may not have noticed yet that the previous migration was cancelled.
     if (isBusy(report.message) && performance.now() < turnEndsAt) excusedRetries = report.retries
     const isInVain = report.retries - excusedRetries >= MOST_RETRIES || performance.now() - saidAt > STALLED_MS
@@ -225,10 +278,15 @@ export async function followMigration(server: AtomicServer, ends: MigrationEnds,
 }
 
 /** A source that gives away its last slot becomes a replica of the target, and forgets its migrations in the sync. */
-async function forgottenSuccess({ source, target, targetId }: MigrationEnds, last: MigrationReport | undefined): Promise<MigrationReport | undefined> {
+async function forgottenSuccess(
+  { source, target, targetId }: MigrationEnds,
+  last: MigrationReport | undefined,
+): Promise<MigrationReport | undefined> {
   if (last === undefined || (await source.view()).myself.primaryId !== targetId) return undefined
   const served = new Set(slotsOf((await target.view()).myself.slotRanges))
-  return slotsOf(last.ranges).every((slot) => served.has(slot)) ? { ...last, state: 'success', outcome: 'success' } : undefined
+  return slotsOf(last.ranges).every((slot) => served.has(slot))
+    ? { ...last, state: 'success', outcome: 'success' }
+    : undefined
 }
 
 /** Redis runs one migration at a time and refuses another ("another ASM task is already in progress"). */

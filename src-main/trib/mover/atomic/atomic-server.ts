@@ -38,7 +38,10 @@ export interface AtomicServer {
    * @returns the server's words if it refuses
    * @throws ConnectFailure
    */
-  begin(ends: MigrationEnds, ranges: readonly SlotRange[]): Promise<{ readonly name: Bytes } | { readonly refusal: Bytes }>
+  begin(
+    ends: MigrationEnds,
+    ranges: readonly SlotRange[],
+  ): Promise<{ readonly name: Bytes } | { readonly refusal: Bytes }>
   /**
    * The migrations to the target that the server knows of, newest first. With Redis they may come from any source, which changes in a failover.
    * @throws TribRefusal, ConnectFailure

@@ -12,7 +12,9 @@ import { cancelTask, tasksIfTold } from './redis-migration.ts'
 export async function cancelDeadExports(source: TribNode, target: TribNode, slots: readonly number[]): Promise<void> {
   if (!(await offeredDialects(source)).has('redis')) return
   const wanted = new Set(slots)
-  const exports = (await tasksIfTold(source, 'migrate')).filter(({ outcome, ranges }) => outcome === 'running' && slotsOf(ranges).some((slot) => wanted.has(slot)))
+  const exports = (await tasksIfTold(source, 'migrate')).filter(
+    ({ outcome, ranges }) => outcome === 'running' && slotsOf(ranges).some((slot) => wanted.has(slot)),
+  )
   if (exports.length === 0) return
   const imports = await tasksIfTold(target, 'import')
   for (const { name, state } of exports) {

@@ -10,7 +10,11 @@ import { ATOMIC_SERVERS, offeredDialects } from './offered-dialect.ts'
  * that an earlier process may have started: those with slots that the journal names.
  * @throws TribRefusal, ConnectFailure
  */
-export async function settleLeftMigrations(how: 'finish' | 'cancel', { sourceId, targetId }: { readonly sourceId: string; readonly targetId: string }, context: StepContext): Promise<void> {
+export async function settleLeftMigrations(
+  how: 'finish' | 'cancel',
+  { sourceId, targetId }: { readonly sourceId: string; readonly targetId: string },
+  context: StepContext,
+): Promise<void> {
   if (context.touched.length === 0) return
   const [source, target] = await Promise.all([context.nodes.get(sourceId), context.nodes.get(targetId)])
   const ends: MigrationEnds = { source, target, sourceId, targetId }
@@ -19,9 +23,16 @@ export async function settleLeftMigrations(how: 'finish' | 'cancel', { sourceId,
   await cancelDeadExports(source, target, slotsOf(context.touched))
 }
 
-async function settle(how: 'finish' | 'cancel', server: AtomicServer, ends: MigrationEnds, context: StepContext): Promise<void> {
+async function settle(
+  how: 'finish' | 'cancel',
+  server: AtomicServer,
+  ends: MigrationEnds,
+  context: StepContext,
+): Promise<void> {
   const touched = new Set(slotsOf(context.touched))
-  const left = (await server.reports(ends)).filter(({ outcome, ranges }) => outcome === 'running' && slotsOf(ranges).some((slot) => touched.has(slot)))
+  const left = (await server.reports(ends)).filter(
+    ({ outcome, ranges }) => outcome === 'running' && slotsOf(ranges).some((slot) => touched.has(slot)),
+  )
   for (const { name } of left) {
     if (how === 'cancel') await server.cancel(ends, name)
     await followMigration(server, ends, name, context)

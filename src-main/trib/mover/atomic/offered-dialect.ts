@@ -5,7 +5,10 @@ import type { AtomicDialect, AtomicServer } from './atomic-server.ts'
 import { redisMigration } from './redis-migration.ts'
 import { valkeyMigration } from './valkey-migration.ts'
 
-export const ATOMIC_SERVERS: Readonly<Record<AtomicDialect, AtomicServer>> = { valkey: valkeyMigration, redis: redisMigration }
+export const ATOMIC_SERVERS: Readonly<Record<AtomicDialect, AtomicServer>> = {
+  valkey: valkeyMigration,
+  redis: redisMigration,
+}
 
 /** For each dialect: the command that starts a migration, and a harmless one to try if we may not run COMMAND INFO. */
 const SIGNS: readonly (readonly [AtomicDialect, name: Bytes, probe: readonly Bytes[]])[] = [
@@ -20,7 +23,8 @@ const SIGNS: readonly (readonly [AtomicDialect, name: Bytes, probe: readonly Byt
  */
 export async function offeredDialects(node: TribNode): Promise<ReadonlySet<AtomicDialect>> {
   const infos = replyItems(await node.send(['COMMAND', 'INFO', ...SIGNS.map(([, name]) => name)]))
-  if (infos?.length === SIGNS.length) return new Set(SIGNS.filter((_, i) => (replyItems(infos[i]!)?.length ?? 0) > 0).map(([dialect]) => dialect))
+  if (infos?.length === SIGNS.length)
+    return new Set(SIGNS.filter((_, i) => (replyItems(infos[i]!)?.length ?? 0) > 0).map(([dialect]) => dialect))
   const probes = await node.sendAll(SIGNS.map(([, , probe]) => probe))
   return new Set(SIGNS.filter((_, i) => isServed(probes[i]!)).map(([dialect]) => dialect))
 }

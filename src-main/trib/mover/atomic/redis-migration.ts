@@ -8,7 +8,10 @@ import { migrationFields, rangeArguments, readRanges } from './migration-fields.
 const STATUS = ['CLUSTER', 'MIGRATION', 'STATUS', 'ALL']
 
 /** The target retries a failed import until it is cancelled, so "failed" is not an end. */
-const OUTCOMES: ReadonlyMap<Bytes, MigrationReport['outcome']> = new Map([['completed', 'success'], ['canceled', 'cancelled']])
+const OUTCOMES: ReadonlyMap<Bytes, MigrationReport['outcome']> = new Map([
+  ['completed', 'success'],
+  ['canceled', 'cancelled'],
+])
 
 /** Redis 8.4: the target is told which slots to take, and reports progress. */
 export const redisMigration: AtomicServer = {
@@ -17,10 +20,12 @@ export const redisMigration: AtomicServer = {
   async begin({ target }, ranges) {
     // IMPORT would cancel a task that waits for its retry, whoever began it.
     const retried = (await tasksIfTold(target, 'import')).find(({ state }) => state === 'failed')
-    if (retried !== undefined) return { refusal: `ERR task ${retried.name} is already in progress, and is being tried again` }
+    if (retried !== undefined)
+      return { refusal: `ERR task ${retried.name} is already in progress, and is being tried again` }
     const reply = await target.send(['CLUSTER', 'MIGRATION', 'IMPORT', ...rangeArguments(ranges)], PATIENT_MS)
     const name = replyBytes(reply)
-    if (name === undefined || reply.type === 'error') return { refusal: reply.type === 'error' ? reply.message : 'ERR CLUSTER MIGRATION IMPORT gave no task id' }
+    if (name === undefined || reply.type === 'error')
+      return { refusal: reply.type === 'error' ? reply.message : 'ERR CLUSTER MIGRATION IMPORT gave no task id' }
     return { name }
   },
 
@@ -33,7 +38,8 @@ export const redisMigration: AtomicServer = {
 
   /** Only the source's task tells. Its reason is replaced when the source hears of the new owner. */
   async hasResumedWrites({ source }, { name, outcome }) {
-    const own = outcome === 'success' ? (await tasksIfTold(source, 'migrate')).find((task) => task.name === name) : undefined
+    const own =
+      outcome === 'success' ? (await tasksIfTold(source, 'migrate')).find((task) => task.name === name) : undefined
     return own !== undefined && own.outcome !== 'success' && /pause|\(state: failed/i.test(own.message)
   },
 
@@ -53,17 +59,19 @@ export async function tasksIfTold(node: TribNode, operation: 'import' | 'migrate
 }
 
 function tasksOf(reply: RespValue, operation: 'import' | 'migrate'): MigrationReport[] | undefined {
-  return migrationFields(reply)?.filter((fields) => fields.get('operation') === operation).map((fields) => {
-    const state = fields.get('state') ?? ''
-    return {
-      name: fields.get('id') ?? '',
-      ranges: readRanges(fields.get('slots') ?? ''),
-      state,
-      outcome: OUTCOMES.get(state) ?? 'running',
-      message: fields.get('last_error') ?? '',
-      retries: Number(fields.get('retries') ?? 0),
-    }
-  })
+  return migrationFields(reply)
+    ?.filter((fields) => fields.get('operation') === operation)
+    .map((fields) => {
+      const state = fields.get('state') ?? ''
+      return {
+        name: fields.get('id') ?? '',
+        ranges: readRanges(fields.get('slots') ?? ''),
+        state,
+        outcome: OUTCOMES.get(state) ?? 'running',
+        message: fields.get('last_error') ?? '',
+        retries: Number(fields.get('retries') ?? 0),
+      }
+    })
 }
 
 /** @throws TribRefusal, ConnectFailure */

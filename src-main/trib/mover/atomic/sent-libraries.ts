@@ -8,9 +8,14 @@ import type { MoveSettings } from '../move-settings.ts'
  * @returns why slots must not move as a whole
  * @throws ConnectFailure
  */
-export async function librariesObstacle(source: TribNode, target: TribNode, { migration }: Pick<MoveSettings, 'migration'>): Promise<string | undefined> {
+export async function librariesObstacle(
+  source: TribNode,
+  target: TribNode,
+  { migration }: Pick<MoveSettings, 'migration'>,
+): Promise<string | undefined> {
   const [own, there] = await Promise.all([librariesIfListed(source), librariesIfListed(target)])
-  if (own === undefined || there === undefined) return 'This user may not list function libraries, and an atomic migration may replace some.'
+  if (own === undefined || there === undefined)
+    return 'This user may not list function libraries, and an atomic migration may replace some.'
   const sentCount = migration === 'atomic' ? notIn(own, there).length : own.size
   return sentCount === 0 ? undefined : replacedLibrariesText(source, target)
 }

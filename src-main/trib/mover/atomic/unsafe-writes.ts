@@ -43,25 +43,37 @@ export class UnsafeWrites {
   /** One that clients keep sending. Takes a second if they ever have. @throws ConnectFailure */
   static async running(source: TribNode): Promise<UnsafeWrite | undefined> {
     const writes = await UnsafeWrites.watch(source)
-    return [...writes.before.keys()].every((name) => writes.isProven(name)) ? undefined : delay(QUIET_MS).then(() => writes.seen())
+    return [...writes.before.keys()].every((name) => writes.isProven(name))
+      ? undefined
+      : delay(QUIET_MS).then(() => writes.seen())
   }
 
   /** The worst that clients have sent since the watch began. */
   async seen(): Promise<UnsafeWrite | undefined> {
     // CONFIG RESETSTAT may have lowered a count.
-    const names = [...((await unlessGone(() => this.counts())) ?? [])].flatMap(([name, count]) => (count === this.before.get(name) || this.isProven(name) ? [] : [name]))
+    const names = [...((await unlessGone(() => this.counts())) ?? [])].flatMap(([name, count]) =>
+      count === this.before.get(name) || this.isProven(name) ? [] : [name],
+    )
     const name = names.find((one) => DROPPED_COMMANDS.has(one)) ?? names[0]
     return name === undefined ? undefined : { command: asciiUpper(name), isDropped: DROPPED_COMMANDS.has(name) }
   }
 
   private async counts(): Promise<Map<string, number>> {
     const [stats, keyspace] = await Promise.all([commandStatsOf(this.source), infoOf(this.source, 'keyspace')])
-    this.hasExpiringFields ||= [...keyspace.values()].some((database) => Number(VOLATILE_HASHES.exec(database)?.[1]) > 0)
+    this.hasExpiringFields ||= [...keyspace.values()].some(
+      (database) => Number(VOLATILE_HASHES.exec(database)?.[1]) > 0,
+    )
     const fields = [...(stats ?? [])].filter(([field]) => field.startsWith('cmdstat_'))
-    const counts = fields.map(([field, value]) => [field.slice('cmdstat_'.length), value] as const).filter(([name]) => !PROVEN_COMMANDS.has(name) || HASH_COMMANDS.has(name))
+    const counts = fields
+      .map(([field, value]) => [field.slice('cmdstat_'.length), value] as const)
+      .filter(([name]) => !PROVEN_COMMANDS.has(name) || HASH_COMMANDS.has(name))
     await this.classify(counts.map(([name]) => name).filter((name) => !this.isUnsafe.has(name)))
     // A script may write before it fails.
-    return new Map(counts.map(([name, value]) => [name, SCRIPT_COMMANDS.has(name) ? callsIn(value) : successfulCallsIn(value)] as const).filter(([name, count]) => count > 0 && this.isUnsafe.get(name) === true))
+    return new Map(
+      counts
+        .map(([name, value]) => [name, SCRIPT_COMMANDS.has(name) ? callsIn(value) : successfulCallsIn(value)] as const)
+        .filter(([name, count]) => count > 0 && this.isUnsafe.get(name) === true),
+    )
   }
 
   private isProven(name: string): boolean {
@@ -71,7 +83,8 @@ export class UnsafeWrites {
   private async classify(names: readonly string[]): Promise<void> {
     if (names.length === 0) return
     const infos = replyItems(await this.source.send(['COMMAND', 'INFO', ...names]))
-    for (const [i, name] of names.entries()) this.isUnsafe.set(name, DROPPED_COMMANDS.has(name) || SCRIPT_COMMANDS.has(name) || writesKeys(infos?.[i]))
+    for (const [i, name] of names.entries())
+      this.isUnsafe.set(name, DROPPED_COMMANDS.has(name) || SCRIPT_COMMANDS.has(name) || writesKeys(infos?.[i]))
   }
 }
 
@@ -83,5 +96,8 @@ export function lostWritesText(source: TribNode, { command, isDropped }: UnsafeW
 function writesKeys(info: RespValue | undefined): boolean {
   const [, , flagList, firstKey] = replyItems(info) ?? []
   const flags = new Set(replyItems(flagList)?.map(replyBytes))
-  return flags.has('write') && (flags.has('module') || flags.has('movablekeys') || (firstKey?.type === 'integer' && firstKey.value > 0n))
+  return (
+    flags.has('write') &&
+    (flags.has('module') || flags.has('movablekeys') || (firstKey?.type === 'integer' && firstKey.value > 0n))
+  )
 }

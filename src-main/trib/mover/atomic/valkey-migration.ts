@@ -16,11 +16,16 @@ export const valkeyMigration: AtomicServer = {
   command: 'CLUSTER MIGRATESLOTS',
 
   async begin(ends, ranges) {
-    const reply = await ends.source.send(['CLUSTER', 'MIGRATESLOTS', 'SLOTSRANGE', ...rangeArguments(ranges), 'NODE', ends.targetId], PATIENT_MS)
+    const reply = await ends.source.send(
+      ['CLUSTER', 'MIGRATESLOTS', 'SLOTSRANGE', ...rangeArguments(ranges), 'NODE', ends.targetId],
+      PATIENT_MS,
+    )
     if (reply.type === 'error') return { refusal: reply.message }
     const wanted = rangeArguments(ranges).join()
     const mine = (await exportsOf(ends)).find((report) => rangeArguments(report.ranges).join() === wanted)
-    return mine === undefined ? { refusal: 'ERR CLUSTER GETSLOTMIGRATIONS does not list the migration' } : { name: mine.name }
+    return mine === undefined
+      ? { refusal: 'ERR CLUSTER GETSLOTMIGRATIONS does not list the migration' }
+      : { name: mine.name }
   },
 
   async reports(ends) {
@@ -55,20 +60,24 @@ async function exportsOf(ends: MigrationEnds): Promise<MigrationReport[]> {
   return (await allExports(ends)).filter(({ targetId }) => targetId === ends.targetId)
 }
 
-async function allExports({ source }: Pick<MigrationEnds, 'source'>): Promise<(MigrationReport & { readonly targetId: Bytes | undefined })[]> {
+async function allExports({
+  source,
+}: Pick<MigrationEnds, 'source'>): Promise<(MigrationReport & { readonly targetId: Bytes | undefined })[]> {
   const reply = await source.send(['CLUSTER', 'GETSLOTMIGRATIONS'], PATIENT_MS)
   const all = migrationFields(reply)
   if (all === undefined) throw commandFailed(source, 'CLUSTER GETSLOTMIGRATIONS', reply)
-  return all.filter((fields) => fields.get('operation') === 'EXPORT').map((fields) => {
-    const state = fields.get('state') ?? ''
-    return {
-      name: fields.get('name') ?? '',
-      ranges: readRanges(fields.get('slot_ranges') ?? ''),
-      state,
-      outcome: ENDS.has(state) ? (state as MigrationReport['outcome']) : 'running',
-      message: fields.get('message') ?? '',
-      retries: 0,
-      targetId: fields.get('target_node'),
-    }
-  })
+  return all
+    .filter((fields) => fields.get('operation') === 'EXPORT')
+    .map((fields) => {
+      const state = fields.get('state') ?? ''
+      return {
+        name: fields.get('name') ?? '',
+        ranges: readRanges(fields.get('slot_ranges') ?? ''),
+        state,
+        outcome: ENDS.has(state) ? (state as MigrationReport['outcome']) : 'running',
+        message: fields.get('message') ?? '',
+        retries: 0,
+        targetId: fields.get('target_node'),
+      }
+    })
 }

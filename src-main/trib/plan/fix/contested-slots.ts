@@ -15,23 +15,44 @@ export function planRivalClaims(factsBySlot: ReadonlyMap<number, readonly SlotFa
     const owner = mostKeys(claimants)
     return { slot, claimants, owner, rivals: claimants.filter((fact) => fact !== owner) }
   })
-  const drops = contests.flatMap(({ slot, owner, rivals }) => rivals.map(({ nodeId }): TellOwnerStep => ({ do: 'tell-owner', nodeId, ownerId: owner.nodeId, ranges: [[slot, slot]] })))
-  const claims = contests.map(({ slot, owner }): SetOwnerStep => ({ do: 'set-owner', nodeId: owner.nodeId, ranges: [[slot, slot]] }))
+  const drops = contests.flatMap(({ slot, owner, rivals }) =>
+    rivals.map(({ nodeId }): TellOwnerStep => ({
+      do: 'tell-owner',
+      nodeId,
+      ownerId: owner.nodeId,
+      ranges: [[slot, slot]],
+    })),
+  )
+  const claims = contests.map(({ slot, owner }): SetOwnerStep => ({
+    do: 'set-owner',
+    nodeId: owner.nodeId,
+    ranges: [[slot, slot]],
+  }))
   const names = new Set(contests.flatMap(({ claimants }) => claimants.map(({ name }) => name)))
   const slots = [...factsBySlot.keys()]
   return {
     slots,
-    lines: contests.flatMap(({ slot, owner }) => [`>>> Fixing multiple owners for slot ${slot}...`, `>>> Setting slot ${slot} owner: ${owner.name}`]),
+    lines: contests.flatMap(({ slot, owner }) => [
+      `>>> Fixing multiple owners for slot ${slot}...`,
+      `>>> Setting slot ${slot} owner: ${owner.name}`,
+    ]),
     why: `${[...names].join(' and ')} say of the same ${slots.length} slot(s) that they serve them. Whoever has most keys of a slot keeps it.`,
     risk: "None for the keys: they stay where they are, and those that are not at their slot's owner are moved to it next.",
-    steps: [...joined(drops), ...joined(claims), ...joined(contests.flatMap(({ slot, owner }) => tellAllSteps(slot, owner.nodeId, factsBySlot.get(slot)!)))],
+    steps: [
+      ...joined(drops),
+      ...joined(claims),
+      ...joined(contests.flatMap(({ slot, owner }) => tellAllSteps(slot, owner.nodeId, factsBySlot.get(slot)!))),
+    ],
   }
 }
 
 /** Makes one step of those that differ in their slots only. */
 function joined<S extends TellOwnerStep | SetOwnerStep>(steps: readonly S[]): S[] {
   const groups = Map.groupBy(steps, ({ ranges: _, ...rest }) => JSON.stringify(rest))
-  return [...groups.values()].map((alike) => ({ ...alike[0]!, ranges: rangesOf(alike.flatMap(({ ranges }) => slotsOf(ranges))) }))
+  return [...groups.values()].map((alike) => ({
+    ...alike[0]!,
+    ranges: rangesOf(alike.flatMap(({ ranges }) => slotsOf(ranges))),
+  }))
 }
 
 export const STRAY_RISK = 'A key that is at both with different values stops the repair; both are kept.'
@@ -40,10 +61,18 @@ export const STRAY_RISK = 'A key that is at both with different values stops the
 export function planStray(slot: number, facts: readonly SlotFact[]): Repair {
   const owner = facts.find(({ owns }) => owns)!
   const strangers = facts.filter((fact) => fact !== owner && fact.keyCount > 0)
-  const opens = strangers.map(({ nodeId }): Step => ({ do: 'open-slot', slot, nodeId, state: 'importing', peerId: owner.nodeId }))
+  const opens = strangers.map(({ nodeId }): Step => ({
+    do: 'open-slot',
+    slot,
+    nodeId,
+    state: 'importing',
+    peerId: owner.nodeId,
+  }))
   return {
     slots: [slot],
-    lines: [`>>> Moving ${strangers.reduce((sum, { keyCount }) => sum + keyCount, 0)} stray key(s) of slot ${slot} to its owner ${owner.name}`],
+    lines: [
+      `>>> Moving ${strangers.reduce((sum, { keyCount }) => sum + keyCount, 0)} stray key(s) of slot ${slot} to its owner ${owner.name}`,
+    ],
     why: `Slot ${slot} belongs to ${owner.name}, but ${strangers.map(({ name }) => name).join(' and ')} ${strangers.length > 1 ? 'have' : 'has'} keys of it that no client can reach.`,
     risk: STRAY_RISK,
     steps: [...opens, ...gatherSteps(slot, owner.nodeId, strangers)],

@@ -30,5 +30,7 @@ export function gatherSteps(slot: number, ownerId: string, importers: readonly S
 
 /** Tells all primaries who serves the slot, because moving its keys announces nothing by itself. */
 export function tellAllSteps(slot: number, ownerId: string, facts: readonly SlotFact[]): TellOwnerStep[] {
-  return facts.filter(({ nodeId }) => nodeId !== ownerId).map(({ nodeId }) => ({ do: 'tell-owner', nodeId, ownerId, ranges: [[slot, slot]] }))
+  return facts
+    .filter(({ nodeId }) => nodeId !== ownerId)
+    .map(({ nodeId }) => ({ do: 'tell-owner', nodeId, ownerId, ranges: [[slot, slot]] }))
 }

@@ -16,9 +16,15 @@ export interface CoverageRepairs {
  * @param factsBySlot for each uncovered slot, the facts of every reachable primary
  * @param slotCounts by node id, to keep the cluster even
  */
-export function planCoverage(factsBySlot: ReadonlyMap<number, readonly SlotFact[]>, slotCounts: ReadonlyMap<string, number>): CoverageRepairs {
+export function planCoverage(
+  factsBySlot: ReadonlyMap<number, readonly SlotFact[]>,
+  slotCounts: ReadonlyMap<string, number>,
+): CoverageRepairs {
   const counts = new Map(slotCounts)
-  const taken = new Map<SlotFact['nodeId'], { readonly fact: SlotFact; readonly slots: number[]; readonly isEmpty: boolean }>()
+  const taken = new Map<
+    SlotFact['nodeId'],
+    { readonly fact: SlotFact; readonly slots: number[]; readonly isEmpty: boolean }
+  >()
   const several: Repair[] = []
   const groups = { none: new Map(taken), single: new Map(taken) }
   for (const [slot, facts] of factsBySlot) {
@@ -34,20 +40,27 @@ export function planCoverage(factsBySlot: ReadonlyMap<number, readonly SlotFact[
     entry.slots.push(slot)
     group.set(owner.nodeId, entry)
   }
-  const repairs = (group: typeof taken): Repair[] => [...group.values()].map(({ fact, slots, isEmpty }) => takeRepair(fact, slots, isEmpty))
+  const repairs = (group: typeof taken): Repair[] =>
+    [...group.values()].map(({ fact, slots, isEmpty }) => takeRepair(fact, slots, isEmpty))
   return { none: repairs(groups.none), single: repairs(groups.single), several }
 }
 
 function fewestSlots(facts: readonly SlotFact[], counts: ReadonlyMap<string, number>): SlotFact {
-  return facts.reduce((least, fact) => ((counts.get(fact.nodeId) ?? 0) < (counts.get(least.nodeId) ?? 0) ? fact : least))
+  return facts.reduce((least, fact) =>
+    (counts.get(fact.nodeId) ?? 0) < (counts.get(least.nodeId) ?? 0) ? fact : least,
+  )
 }
 
 function takeRepair({ nodeId, name }: SlotFact, slots: readonly number[], isEmpty: boolean): Repair {
   return {
     slots,
     lines: slots.map((slot) => `>>> Covering slot ${slot} with ${name}`),
-    why: isEmpty ? `Nobody serves ${slots.length} slot(s), and nobody has keys of them. ${name} takes them.` : `Nobody serves ${slots.length} slot(s), but ${name} has their keys and takes them.`,
-    risk: isEmpty ? 'If a lost node held keys of them, they are not in the cluster any more.' : 'None for the keys that are there.',
+    why: isEmpty
+      ? `Nobody serves ${slots.length} slot(s), and nobody has keys of them. ${name} takes them.`
+      : `Nobody serves ${slots.length} slot(s), but ${name} has their keys and takes them.`,
+    risk: isEmpty
+      ? 'If a lost node held keys of them, they are not in the cluster any more.'
+      : 'None for the keys that are there.',
     steps: [{ do: 'set-owner', nodeId, ranges: rangesOf([...slots].sort((a, b) => a - b)) }],
   }
 }
@@ -70,7 +83,8 @@ function gatherRepair(slot: number, holders: readonly SlotFact[]): Repair {
  * between the two: a node must have heard of the new owner by then, and hears of all of them at once.
  */
 export function ownersFirst(steps: readonly Step[]): Step[] {
-  const turn = ({ do: kind }: Step): number => (kind === 'open-slot' ? 1 : kind === 'gather-keys' || kind === 'close-slot' ? 2 : 0)
+  const turn = ({ do: kind }: Step): number =>
+    kind === 'open-slot' ? 1 : kind === 'gather-keys' || kind === 'close-slot' ? 2 : 0
   const isSingleRepair = steps.filter(({ do: kind }) => kind === 'set-owner').length < 2
   return isSingleRepair ? [...steps] : steps.toSorted((a, b) => turn(a) - turn(b))
 }

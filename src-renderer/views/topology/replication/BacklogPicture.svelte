@@ -40,7 +40,12 @@
       <text class="title" x={CENTRE.x} y={CENTRE.y - 12}>{text.backlog}</text>
       <text class="size" x={CENTRE.x} y={CENTRE.y + 7}>{formatBytes(ring.sizeBytes)}</text>
       <text class="title" x={CENTRE.x} y={CENTRE.y + 23}>{text.holds(formatBytes(ring.heldBytes))}</text>
-      {#each ring.marks as { nodeId, at, place } (nodeId)}{#if place !== undefined}<line x1={place.x} y1={place.y} x2={at.x} y2={at.y} />{/if}{/each}
+      {#each ring.marks as { nodeId, at, place } (nodeId)}{#if place !== undefined}<line
+            x1={place.x}
+            y1={place.y}
+            x2={at.x}
+            y2={at.y}
+          />{/if}{/each}
       {#each ring.marks as mark (mark.nodeId)}
         <g
           class="mark"
@@ -49,7 +54,11 @@
           data-testid="backlog-mark"
           data-beyond={mark.isBeyond}
         >
-          <title>{text.markLabel(mark.number, nameOf(mark.nodeId), formatBytes(mark.missedBytes))}{mark.isBeyond ? ` (${text.beyond})` : ''}</title>
+          <title>
+            {text.markLabel(mark.number, nameOf(mark.nodeId), formatBytes(mark.missedBytes))}{mark.isBeyond
+              ? ` (${text.beyond})`
+              : ''}
+          </title>
           <circle r="9" />
           <text y="4">{mark.number}</text>
         </g>

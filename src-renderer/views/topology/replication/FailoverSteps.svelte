@@ -14,7 +14,11 @@
     if (story === undefined) return text.story.none
     const { outcome, primary } = story
     if (outcome !== 'done') return text.story[outcome](primary)
-    return text.story.done(primary, story.actions.switch[0]?.whom ?? '', formatDuration((story.endedAtMs ?? story.startedAtMs) - story.startedAtMs))
+    return text.story.done(
+      primary,
+      story.actions.switch[0]?.whom ?? '',
+      formatDuration((story.endedAtMs ?? story.startedAtMs) - story.startedAtMs),
+    )
   })
 
   function stateOf(index: number): 'ahead' | 'now' | 'past' {
@@ -30,9 +34,9 @@
 
   const hosts = $derived(
     new Set(
-      FAILOVER_STEPS.flatMap((step) => story?.actions[step].flatMap(({ sentinel, whom }) => [sentinel, whom]) ?? []).map((address) =>
-        address.slice(0, address.lastIndexOf(':')),
-      ),
+      FAILOVER_STEPS.flatMap(
+        (step) => story?.actions[step].flatMap(({ sentinel, whom }) => [sentinel, whom]) ?? [],
+      ).map((address) => address.slice(0, address.lastIndexOf(':'))),
     ),
   )
 

@@ -43,7 +43,11 @@
   /** The servers that the latest command went to, for a moment, or those of the selected trace. */
   const asked = $derived.by(() => {
     const { current } = app.selection
-    const trace = show.trace ?? (current.kind === 'trace' ? app.traces.of(connectionId).traces.find(({ id }) => id === current.traceId) : undefined)
+    const trace =
+      show.trace ??
+      (current.kind === 'trace'
+        ? app.traces.of(connectionId).traces.find(({ id }) => id === current.traceId)
+        : undefined)
     return new Set(trace?.hops.map(({ node }) => formatAddress(node)))
   })
 
@@ -58,24 +62,39 @@
   function measure() {
     if (app.shownSandbox === undefined) return
     const { left, top } = canvas.getBoundingClientRect()
-    places = new Map([...canvas.querySelectorAll<HTMLElement>('[data-port]')].map((element) => {
-      const { x, y, width, height } = element.getBoundingClientRect()
-      return [Number(element.dataset['port']), { x: x - left + canvas.scrollLeft, y: y - top + canvas.scrollTop, width, height }]
-    }))
+    places = new Map(
+      [...canvas.querySelectorAll<HTMLElement>('[data-port]')].map((element) => {
+        const { x, y, width, height } = element.getBoundingClientRect()
+        return [
+          Number(element.dataset['port']),
+          { x: x - left + canvas.scrollLeft, y: y - top + canvas.scrollTop, width, height },
+        ]
+      }),
+    )
   }
 
   function openLinkMenu(replicaId: string, at: Point, opener: Element) {
     const replica = topology.nodes.find(({ nodeId }) => nodeId === replicaId)
     const source = topology.nodes.find(({ nodeId }) => nodeId === replica?.primaryId)
-    if (replica !== undefined && source !== undefined) openActionMenu({ link: [source.port, replica.port] }, at, opener, app)
+    if (replica !== undefined && source !== undefined)
+      openActionMenu({ link: [source.port, replica.port] }, at, opener, app)
   }
 
   function watchOf({ shard }: ShardGroup) {
-    return topology.sentinelGroups?.find(({ primaryId }) => shard !== undefined && [shard.primaryId, ...shard.replicaIds].includes(primaryId))
+    return topology.sentinelGroups?.find(
+      ({ primaryId }) => shard !== undefined && [shard.primaryId, ...shard.replicaIds].includes(primaryId),
+    )
   }
 </script>
 
-<div class="canvas" bind:this={canvas} bind:clientWidth={width} ontransitionend={measure} onscrollcapture={measure} data-testid="replication-graph">
+<div
+  class="canvas"
+  bind:this={canvas}
+  bind:clientWidth={width}
+  ontransitionend={measure}
+  onscrollcapture={measure}
+  data-testid="replication-graph"
+>
   {#each rows as { group, tree, watch } (group.shard?.letter ?? '')}
     {@const { shard, primary } = group}
     <section aria-label={text.tree(shard?.letter ?? '')} style:--shard={shardColor(shard?.colorIndex)}>
@@ -85,26 +104,49 @@
           <BacklogPicture
             {primary}
             {shard}
-            replicas={tree.cards.filter(({ node }) => node.primaryId !== undefined && node.primaryId === primary?.nodeId)}
+            replicas={tree.cards.filter(
+              ({ node }) => node.primaryId !== undefined && node.primaryId === primary?.nodeId,
+            )}
           />
         {/if}
         <div class="tree" style:width="{tree.width}px" style:height="{tree.height}px">
           <svg width={tree.width} height={tree.height} aria-hidden="true">
             <defs>
-              <marker id="arrow-{shard?.letter ?? ''}" viewBox="0 0 8 8" refX="6" refY="4" markerWidth="6" markerHeight="6" orient="auto">
+              <marker
+                id="arrow-{shard?.letter ?? ''}"
+                viewBox="0 0 8 8"
+                refX="6"
+                refY="4"
+                markerWidth="6"
+                markerHeight="6"
+                orient="auto"
+              >
                 <path d="M0 0L8 4L0 8z" />
               </marker>
             </defs>
             {#each tree.edges as { replicaId, path } (replicaId)}
-              {@const state = tree.cards.find(({ node }) => node.nodeId === replicaId)?.node.replication?.link?.state ?? 'connect'}
+              {@const state =
+                tree.cards.find(({ node }) => node.nodeId === replicaId)?.node.replication?.link?.state ?? 'connect'}
               <path class="edge {state}" d={path} marker-end="url(#arrow-{shard?.letter ?? ''})" />
-              {#if app.shownSandbox !== undefined}<path class="reach" d={path} data-testid="tree-edge" {@attach opensMenu((at, opener) => openLinkMenu(replicaId, at, opener))} />{/if}
+              {#if app.shownSandbox !== undefined}<path
+                  class="reach"
+                  d={path}
+                  data-testid="tree-edge"
+                  {@attach opensMenu((at, opener) => openLinkMenu(replicaId, at, opener))}
+                />{/if}
             {/each}
           </svg>
-          {#each tree.cards as card (card.node.nodeId)}<ServerCard {card} {shard} {portTells} isAsked={asked.has(formatAddress(card.node))} />{/each}
+          {#each tree.cards as card (card.node.nodeId)}<ServerCard
+              {card}
+              {shard}
+              {portTells}
+              isAsked={asked.has(formatAddress(card.node))}
+            />{/each}
         </div>
       </div>
-      {#if group.replicas.length > 0 && primary?.replication?.backlog !== undefined}<p><WithTerms text={text.backlogHint} /></p>{/if}
+      {#if group.replicas.length > 0 && primary?.replication?.backlog !== undefined}<p>
+          <WithTerms text={text.backlogHint} />
+        </p>{/if}
     </section>
   {/each}
   <FaultLayer {places} />

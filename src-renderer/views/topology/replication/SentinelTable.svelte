@@ -41,19 +41,27 @@
         {@const look = opinionLook(opinion)}
         <tr data-testid="sentinel-{sentinel.port}" data-opinion={look.word}>
           <th scope="row">
-            <button type="button" class="mono" title={text.openTerminal} onclick={() => openTerminal(sentinel)}>{formatAddress(sentinel)}</button>
+            <button type="button" class="mono" title={text.openTerminal} onclick={() => openTerminal(sentinel)}>
+              {formatAddress(sentinel)}
+            </button>
           </th>
           {#if opinion === undefined}
             <td colspan="4" class="silent" title={troubleText(sentinel, app.messages)}>
               <span class="state"><HealthMark tone={look.tone} shape={look.shape} />{text.noAnswer}</span>
             </td>
           {:else}
-            <td class="mono" class:differs={primary !== undefined && opinion.primary !== formatAddress(primary)}>{opinion.primary}</td>
+            <td class="mono" class:differs={primary !== undefined && opinion.primary !== formatAddress(primary)}>
+              {opinion.primary}
+            </td>
             <td>
               <span class="state {look.tone}">
-                <HealthMark tone={look.tone} shape={look.shape} />{look.word === 'silent' ? '' : text.opinion[look.word]}
+                <HealthMark tone={look.tone} shape={look.shape} />{look.word === 'silent'
+                  ? ''
+                  : text.opinion[look.word]}
               </span>
-              {#if opinion.agreeingIds.length > 0 && opinion.isSuspected}<small title={opinion.agreeingIds.map(nameOf).join('\n')}>
+              {#if opinion.agreeingIds.length > 0 && opinion.isSuspected}<small
+                  title={opinion.agreeingIds.map(nameOf).join('\n')}
+                >
                   {text.agreeing(opinion.agreeingIds.length)}
                 </small>{/if}
             </td>

@@ -10,7 +10,11 @@
   import FailoverSteps from './FailoverSteps.svelte'
   import SentinelTable from './SentinelTable.svelte'
 
-  const { topology, groups, connectionId }: { topology: Topology; groups: readonly SentinelGroup[]; connectionId: string } = $props()
+  const {
+    topology,
+    groups,
+    connectionId,
+  }: { topology: Topology; groups: readonly SentinelGroup[]; connectionId: string } = $props()
   const app = getApp()
   const text = $derived(app.messages.sentinels)
   /** What had happened until the moment that is shown. */
@@ -42,7 +46,18 @@
     {@const trouble = group.isPartlyKnown ? undefined : troubleOf(group)}
     <section>
       <h3>{text.group(group.name, primaryOf(group))}</h3>
-      <p><WithTerms text={group.isPartlyKnown ? text.partlyKnown : text.rule(group.quorum, majorityOf(group.sentinels.length), group.sentinels.length, formatSeconds(group.downAfterMs / 1000))} /></p>
+      <p>
+        <WithTerms
+          text={group.isPartlyKnown
+            ? text.partlyKnown
+            : text.rule(
+                group.quorum,
+                majorityOf(group.sentinels.length),
+                group.sentinels.length,
+                formatSeconds(group.downAfterMs / 1000),
+              )}
+        />
+      </p>
       {#if trouble !== undefined}<p class="trouble" role="status" data-testid="no-quorum">{trouble}</p>{/if}
       <SentinelTable {group} {topology} />
       <FailoverSteps story={latestFailover(entries, group.name)} />

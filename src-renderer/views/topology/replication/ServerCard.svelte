@@ -37,16 +37,21 @@
   })
   const look = $derived(serverLook(node))
   const change = $derived(app.topologies.roleChange(node.nodeId))
-  const role = $derived(change === undefined ? text.role[node.role] : change.role === 'primary' ? text.becamePrimary : text.becameReplica)
+  const role = $derived(
+    change === undefined ? text.role[node.role] : change.role === 'primary' ? text.becamePrimary : text.becameReplica,
+  )
   const isApart = $derived(node.replication?.link !== undefined && node.replication.link.state !== 'connected')
   const state = $derived(node.health === 'ok' ? linkText(node, app.messages) : text.health[node.health])
   const facts = $derived.by(() => {
     const next = nextText(node, app.messages)
     if (next !== undefined) return next
-    const offset = node.replication === undefined ? undefined : app.messages.replication.offset(formatCount(node.replication.offset))
+    const offset =
+      node.replication === undefined ? undefined : app.messages.replication.offset(formatCount(node.replication.offset))
     // In a narrow card, half a number would be worse than none.
     if (card.width < ROOMY_WIDTH) return offset ?? ''
-    return [offset, node.keyCount === undefined ? undefined : text.keys(formatCount(node.keyCount))].filter((part) => part !== undefined).join(' · ')
+    return [offset, node.keyCount === undefined ? undefined : text.keys(formatCount(node.keyCount))]
+      .filter((part) => part !== undefined)
+      .join(' · ')
   })
 
   function openTerminal() {

@@ -23,7 +23,9 @@
 </script>
 
 <div>
-  <button type="button" class="all" data-testid="watched-by" onclick={() => app.layout.chooseTopologyMode('views')}>{app.messages.replication.watchedBy(group.name)}</button>
+  <button type="button" class="all" data-testid="watched-by" onclick={() => app.layout.chooseTopologyMode('views')}>
+    {app.messages.replication.watchedBy(group.name)}
+  </button>
   {#each group.sentinels as sentinel (formatAddress(sentinel))}
     {@const look = opinionLook(sentinel.opinion)}
     {@const { port } = sentinel}
@@ -35,7 +37,9 @@
       data-testid="watcher-{port}"
       data-port={port}
       onclick={(event) => choose(port, event)}
-      {@attach opensMenu((at, opener) => openActionMenu({ ports: app.selection.hasPort(port) ? pickedPorts(app) : [port] }, at, opener, app))}
+      {@attach opensMenu((at, opener) =>
+        openActionMenu({ ports: app.selection.hasPort(port) ? pickedPorts(app) : [port] }, at, opener, app),
+      )}
     >
       <HealthMark tone={look.tone} shape={look.shape} size={12} /><span class="mono">
         {isOneHost ? `:${sentinel.port}` : formatAddress(sentinel)}
@@ -45,9 +49,18 @@
   {/each}
   <span
     class="faint"
-    title={group.isPartlyKnown ? text.partlyKnown : text.rule(group.quorum, majorityOf(group.sentinels.length), group.sentinels.length, formatSeconds(group.downAfterMs / 1000))}
+    title={group.isPartlyKnown
+      ? text.partlyKnown
+      : text.rule(
+          group.quorum,
+          majorityOf(group.sentinels.length),
+          group.sentinels.length,
+          formatSeconds(group.downAfterMs / 1000),
+        )}
   >
-    {group.isPartlyKnown ? app.messages.replication.quorumUnknown : app.messages.replication.quorum(group.quorum, group.sentinels.length)}
+    {group.isPartlyKnown
+      ? app.messages.replication.quorumUnknown
+      : app.messages.replication.quorum(group.quorum, group.sentinels.length)}
   </span>
 </div>
 

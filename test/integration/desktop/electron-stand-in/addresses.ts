@@ -15,5 +15,7 @@ export function addressInTab(url: string): string {
 export function addressInApp(url: string): string {
   const parsed = URL.parse(url)
   const [, host, scheme] = HOST.exec(parsed?.hostname ?? '') ?? []
-  return parsed === null || host === undefined ? url : `${scheme}://${host}${parsed.pathname}${parsed.search}${parsed.hash}`
+  return parsed === null || host === undefined
+    ? url
+    : `${scheme}://${host}${parsed.pathname}${parsed.search}${parsed.hash}`
 }

@@ -7,7 +7,8 @@ export interface Question {
   readonly argument: unknown
 }
 
-export type Answer = { readonly id: number; readonly value: unknown } | { readonly id: number; readonly problem: string }
+export type Answer =
+  { readonly id: number; readonly value: unknown } | { readonly id: number; readonly problem: string }
 
 /** Runs what the tests send, and sends back what it gives. */
 export function answerTests(): void {

@@ -25,7 +25,9 @@ class StandInApp extends EventEmitter {
   #isReady = false
   #isQuitting = false
   #isShutDown = false
-  readonly #lock = new InstanceLock((argv, folder) => this.emit('second-instance', new StandInEvent(), argv, folder, undefined))
+  readonly #lock = new InstanceLock((argv, folder) =>
+    this.emit('second-instance', new StandInEvent(), argv, folder, undefined),
+  )
   readonly #ready = Promise.withResolvers<void>()
   readonly #paths = new Map<string, string>()
 
@@ -80,8 +82,15 @@ class StandInApp extends EventEmitter {
   }
 
   getPath(name: string): string {
-    const given = process.argv.find((argument) => argument.startsWith('--user-data-dir='))?.slice('--user-data-dir='.length)
-    return this.#paths.get(name) ?? (name === 'userData' ? (given ?? join(process.env['XDG_CONFIG_HOME'] ?? join(homedir(), '.config'), this.name)) : join(homedir(), name))
+    const given = process.argv
+      .find((argument) => argument.startsWith('--user-data-dir='))
+      ?.slice('--user-data-dir='.length)
+    return (
+      this.#paths.get(name) ??
+      (name === 'userData'
+        ? (given ?? join(process.env['XDG_CONFIG_HOME'] ?? join(homedir(), '.config'), this.name))
+        : join(homedir(), name))
+    )
   }
 
   setPath(name: string, path: string): void {

@@ -30,7 +30,14 @@ export async function openTab(owner: TabOwner): Promise<Page> {
 async function open(): Promise<BrowserContext> {
   const context = await chromium.launchPersistentContext(join(app.getPath('userData'), 'chromium'), {
     executablePath: CHROMIUM,
-    args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--disable-component-update', '--disable-sync', `--remote-debugging-port=${process.env['STAND_IN_DEBUGGING_PORT'] ?? '0'}`],
+    args: [
+      '--no-sandbox',
+      '--disable-gpu',
+      '--disable-background-networking',
+      '--disable-component-update',
+      '--disable-sync',
+      `--remote-debugging-port=${process.env['STAND_IN_DEBUGGING_PORT'] ?? '0'}`,
+    ],
     locale: process.env['STAND_IN_LANGUAGE'] ?? 'en-US',
     permissions: ['clipboard-read', 'clipboard-write'],
     viewport: null,
@@ -39,7 +46,9 @@ async function open(): Promise<BrowserContext> {
     handleSIGTERM: false,
     handleSIGHUP: false,
   })
-  await context.exposeBinding('standInWire', ({ page, frame }, kind: string, channel: string, args: unknown[]) => owners.get(page)?.receive(frame, kind, channel, args))
+  await context.exposeBinding('standInWire', ({ page, frame }, kind: string, channel: string, args: unknown[]) =>
+    owners.get(page)?.receive(frame, kind, channel, args),
+  )
   await context.route('**/*', answer)
   return context
 }
@@ -51,8 +60,21 @@ async function answer(route: Route): Promise<void> {
   const handler = protocol.handlerOf(new URL(url).protocol.slice(0, -1))
   const isLeaving = request.isNavigationRequest() && request.frame().parentFrame() === null
   if (isLeaving && owners.get(request.frame().page())?.mayNavigate(url) === false) return route.abort('aborted')
-  if (handler === undefined) return isLeaving ? route.fulfill({ contentType: 'text/html', body: '<title>Elsewhere</title>' }) : route.abort('aborted')
+  if (handler === undefined)
+    return isLeaving
+      ? route.fulfill({ contentType: 'text/html', body: '<title>Elsewhere</title>' })
+      : route.abort('aborted')
   const body = request.postDataBuffer()
-  const response = await handler(new Request(url, { method: request.method(), headers: request.headers(), ...(body === null ? {} : { body: new Uint8Array(body) }) }))
-  await route.fulfill({ status: response.status, headers: Object.fromEntries(response.headers), body: Buffer.from(await response.arrayBuffer()) })
+  const response = await handler(
+    new Request(url, {
+      method: request.method(),
+      headers: request.headers(),
+      ...(body === null ? {} : { body: new Uint8Array(body) }),
+    }),
+  )
+  await route.fulfill({
+    status: response.status,
+    headers: Object.fromEntries(response.headers),
+    body: Buffer.from(await response.arrayBuffer()),
+  })
 }

@@ -21,7 +21,10 @@ export class InstanceLock {
       writeFileSync(file, String(process.pid), { flag: 'wx' })
     } catch {
       if (isAlive(Number(readFileSync(file, 'utf8')))) {
-        writeFileSync(join(folder, `second-instance-${process.pid}.json`), JSON.stringify({ argv: process.argv, folder: process.cwd() }))
+        writeFileSync(
+          join(folder, `second-instance-${process.pid}.json`),
+          JSON.stringify({ argv: process.argv, folder: process.cwd() }),
+        )
         return false
       }
       writeFileSync(file, String(process.pid))

@@ -35,8 +35,20 @@ export class MenuItem {
   readonly #click: MenuTemplateItem['click']
 
   constructor(template: MenuTemplateItem) {
-    const { id, label, role, type, accelerator, enabled = true, visible = true, checked = false, submenu, click } = template
-    if (label === undefined && role === undefined && type !== 'separator') throw new TypeError('Invalid template for MenuItem: must have at least one of label, role or type')
+    const {
+      id,
+      label,
+      role,
+      type,
+      accelerator,
+      enabled = true,
+      visible = true,
+      checked = false,
+      submenu,
+      click,
+    } = template
+    if (label === undefined && role === undefined && type !== 'separator')
+      throw new TypeError('Invalid template for MenuItem: must have at least one of label, role or type')
     this.id = id
     this.role = role?.toLowerCase()
     this.label = label ?? role ?? ''
@@ -73,7 +85,9 @@ export class Menu {
 
   static buildFromTemplate(template: readonly (MenuTemplateItem | MenuItem)[]): Menu {
     if (!Array.isArray(template)) throw new TypeError('Invalid template for Menu: Menu template must be an array')
-    return new Menu(template.map((item: MenuTemplateItem | MenuItem) => (item instanceof MenuItem ? item : new MenuItem(item))))
+    return new Menu(
+      template.map((item: MenuTemplateItem | MenuItem) => (item instanceof MenuItem ? item : new MenuItem(item))),
+    )
   }
 
   static setApplicationMenu(menu: Menu | null): void {

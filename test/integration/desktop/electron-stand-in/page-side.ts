@@ -1,5 +1,9 @@
 /** The wire that Chromium's debugging protocol offers to pages. */
-type Wire = (kind: string, channel: string, args: unknown[]) => Promise<{ readonly error?: string; readonly result?: unknown }>
+type Wire = (
+  kind: string,
+  channel: string,
+  args: unknown[],
+) => Promise<{ readonly error?: string; readonly result?: unknown }>
 type Preload = (require: (name: string) => unknown, module: { exports: object }, exports: object) => void
 
 /**
@@ -22,14 +26,18 @@ export function runPreload(preload: Preload): void {
     }
   }
   const crossing = (value: unknown): unknown => {
-    if (typeof value === 'function') return (...args: unknown[]) => crossing((value as (...args: unknown[]) => unknown)(...args.map(crossing)))
+    if (typeof value === 'function')
+      return (...args: unknown[]) => crossing((value as (...args: unknown[]) => unknown)(...args.map(crossing)))
     return value instanceof Promise ? value.then(crossing) : cloned(value)
   }
   const electron = {
     contextBridge: {
       exposeInMainWorld(name: string, api: Record<string, unknown>) {
         if (name in scope) throw new Error('Cannot bind an API on top of an existing property on the window object')
-        Object.defineProperty(scope, name, { value: Object.freeze(Object.fromEntries(Object.entries(api).map(([key, value]) => [key, crossing(value)]))), enumerable: true })
+        Object.defineProperty(scope, name, {
+          value: Object.freeze(Object.fromEntries(Object.entries(api).map(([key, value]) => [key, crossing(value)]))),
+          enumerable: true,
+        })
       },
     },
     ipcRenderer: {
@@ -39,7 +47,8 @@ export function runPreload(preload: Preload): void {
         return result
       },
       send: (channel: string, ...args: unknown[]) => void wire('send', channel, cloned(args)),
-      on: (channel: string, listener: (event: object, ...args: unknown[]) => void) => void listeners.set(channel, (listeners.get(channel) ?? new Set()).add(listener)),
+      on: (channel: string, listener: (event: object, ...args: unknown[]) => void) =>
+        void listeners.set(channel, (listeners.get(channel) ?? new Set()).add(listener)),
     },
   }
   Object.defineProperty(scope, 'standInDeliver', {
@@ -53,10 +62,14 @@ export function runPreload(preload: Preload): void {
   }
   askBeforeCopying()
   tellOfContextMenus()
-  preload((name) => {
-    if (name !== 'electron') throw new Error(`module not found: ${name}`)
-    return electron
-  }, { exports: {} }, {})
+  preload(
+    (name) => {
+      if (name !== 'electron') throw new Error(`module not found: ${name}`)
+      return electron
+    },
+    { exports: {} },
+    {},
+  )
 
   function askBeforeCopying(): void {
     const write = Clipboard.prototype.writeText
@@ -73,10 +86,28 @@ export function runPreload(preload: Preload): void {
       // Chromium looks again at what lies under the pointer: the terminal has put its text field there by now.
       const place = document.elementFromPoint(event.x, event.y)
       const field = place instanceof HTMLInputElement || place instanceof HTMLTextAreaElement ? place : undefined
-      const selectionText = field?.value.slice(field.selectionStart ?? 0, field.selectionEnd ?? 0) ?? String(getSelection())
+      const selectionText =
+        field?.value.slice(field.selectionStart ?? 0, field.selectionEnd ?? 0) ?? String(getSelection())
       const canEdit = field !== undefined && !field.readOnly && !field.disabled
-      const editFlags = { canUndo: canEdit, canRedo: false, canCut: canEdit && selectionText !== '', canCopy: selectionText !== '', canPaste: canEdit, canDelete: canEdit && selectionText !== '', canSelectAll: true }
-      void wire('context-menu', '', [{ x: event.x, y: event.y, isEditable: canEdit, selectionText, linkURL: place?.closest('a')?.href ?? '', editFlags }])
+      const editFlags = {
+        canUndo: canEdit,
+        canRedo: false,
+        canCut: canEdit && selectionText !== '',
+        canCopy: selectionText !== '',
+        canPaste: canEdit,
+        canDelete: canEdit && selectionText !== '',
+        canSelectAll: true,
+      }
+      void wire('context-menu', '', [
+        {
+          x: event.x,
+          y: event.y,
+          isEditable: canEdit,
+          selectionText,
+          linkURL: place?.closest('a')?.href ?? '',
+          editFlags,
+        },
+      ])
     })
   }
 }

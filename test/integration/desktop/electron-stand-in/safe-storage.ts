@@ -26,11 +26,15 @@ export const safeStorage = {
 
   async decryptStringAsync(encrypted: Buffer): Promise<{ result: string; shouldReEncrypt: boolean }> {
     app.needReady('safeStorage cannot be used before app is ready')
-    if (!Buffer.isBuffer(encrypted)) throw new Error('Expected the first argument of decryptStringAsync() to be a buffer')
+    if (!Buffer.isBuffer(encrypted))
+      throw new Error('Expected the first argument of decryptStringAsync() to be a buffer')
     const key = encrypted.subarray(0, 3).toString() === 'v10' ? KNOWN_KEY : keyringKey()
     try {
       const decipher = createDecipheriv('aes-256-cbc', cipherKey(key ?? ''), INITIAL)
-      return { result: Buffer.concat([decipher.update(encrypted.subarray(3)), decipher.final()]).toString(), shouldReEncrypt: false }
+      return {
+        result: Buffer.concat([decipher.update(encrypted.subarray(3)), decipher.final()]).toString(),
+        shouldReEncrypt: false,
+      }
     } catch {
       throw new Error('Error while decrypting the ciphertext provided to safeStorage.decryptStringAsync.')
     }

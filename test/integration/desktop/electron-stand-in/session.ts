@@ -37,7 +37,12 @@ class StandInProtocol {
   }
 }
 
-type PermissionRequest = (contents: unknown, permission: string, decide: (isGranted: boolean) => void, details: object) => void
+type PermissionRequest = (
+  contents: unknown,
+  permission: string,
+  decide: (isGranted: boolean) => void,
+  details: object,
+) => void
 type PermissionCheck = (contents: unknown, permission: string, origin: string, details: object) => boolean
 
 class StandInSession {
@@ -67,7 +72,9 @@ class StandInSession {
   async grants(contents: unknown, permission: string, url: string): Promise<boolean> {
     const details = { requestingUrl: url, isMainFrame: true }
     const origin = new URL(url)
-    const isGranted = await new Promise<boolean>((resolve) => (this.#request === null ? resolve(true) : this.#request(contents, permission, resolve, details)))
+    const isGranted = await new Promise<boolean>((resolve) =>
+      this.#request === null ? resolve(true) : this.#request(contents, permission, resolve, details),
+    )
     return isGranted && (this.#check?.(contents, permission, `${origin.protocol}//${origin.host}/`, details) ?? true)
   }
 }

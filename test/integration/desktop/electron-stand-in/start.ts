@@ -17,14 +17,22 @@ import { answerTests } from './answer-tests.ts'
  * Electron behave: test/e2e/desktop/desktop.test.ts does, where Electron's binary exists.
  */
 const [appFolder = '', ...args] = process.argv.slice(2)
-const manifest = JSON.parse(readFileSync(join(appFolder, 'package.json'), 'utf8')) as { name: string; version: string; main: string }
+const manifest = JSON.parse(readFileSync(join(appFolder, 'package.json'), 'utf8')) as {
+  name: string
+  version: string
+  main: string
+}
 const standIn = pathToFileURL(join(import.meta.dirname, 'electron.ts')).href
-registerHooks({ resolve: (name, context, next) => (name === 'electron' ? { url: standIn, format: 'module-typescript', shortCircuit: true } : next(name, context)) })
+registerHooks({
+  resolve: (name, context, next) =>
+    name === 'electron' ? { url: standIn, format: 'module-typescript', shortCircuit: true } : next(name, context),
+})
 
 process.argv = [process.execPath, appFolder, ...args]
 Object.assign(process.versions, { electron: '45.0.0' })
 Object.assign(process, { type: 'browser', resourcesPath: appFolder })
-if (process.env['STAND_IN_PLATFORM'] !== undefined) Object.defineProperty(process, 'platform', { value: process.env['STAND_IN_PLATFORM'] })
+if (process.env['STAND_IN_PLATFORM'] !== undefined)
+  Object.defineProperty(process, 'platform', { value: process.env['STAND_IN_PLATFORM'] })
 app.describe(manifest, appFolder)
 answerTests()
 await import(pathToFileURL(join(appFolder, manifest.main)).href)

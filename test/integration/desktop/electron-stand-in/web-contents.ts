@@ -29,7 +29,10 @@ export class WebContents extends EventEmitter implements TabOwner {
   constructor(preload: string | undefined, size: { readonly width: number; readonly height: number }) {
     super()
     this.#size = size
-    this.#preload = preload === undefined ? undefined : `(${String(runPreload)})(function (require, module, exports) {${readFileSync(preload, 'utf8')}\n})`
+    this.#preload =
+      preload === undefined
+        ? undefined
+        : `(${String(runPreload)})(function (require, module, exports) {${readFileSync(preload, 'utf8')}\n})`
   }
 
   get mainFrame(): { readonly url: string; readonly parent: null } {
@@ -56,7 +59,9 @@ export class WebContents extends EventEmitter implements TabOwner {
 
   /** After a crash Chromium's debugger gives a tab up, so another one takes its place. Its session storage is empty, other than in Electron. */
   reload(): void {
-    void this.loadURL(this.#url).catch((error: unknown) => this.#isDestroyed || process.stderr.write(`stand-in: ${String(error)}\n`))
+    void this.loadURL(this.#url).catch(
+      (error: unknown) => this.#isDestroyed || process.stderr.write(`stand-in: ${String(error)}\n`),
+    )
   }
 
   forcefullyCrashRenderer(): void {
@@ -71,15 +76,28 @@ export class WebContents extends EventEmitter implements TabOwner {
     if (this.#isDestroyed) throw new TypeError('Object has been destroyed')
     const copied = cloned(args)
     void this.#tab
-      ?.then((page) => page.evaluate(([to, values]) => (globalThis as unknown as { standInDeliver?: (channel: string, args: unknown[]) => void }).standInDeliver?.(to, values), [channel, copied] as const))
+      ?.then((page) =>
+        page.evaluate(
+          ([to, values]) =>
+            (globalThis as unknown as { standInDeliver?: (channel: string, args: unknown[]) => void }).standInDeliver?.(
+              to,
+              values,
+            ),
+          [channel, copied] as const,
+        ),
+      )
       // A page that is on its way out takes no more messages, and Electron drops them as well.
       .catch(() => undefined)
   }
 
   async receive(frame: Frame, kind: string, channel: string, args: unknown[]): Promise<unknown> {
     const parent = frame.parentFrame()
-    const event = Object.assign(new StandInEvent(), { sender: this, senderFrame: { url: addressInApp(frame.url()), parent: parent && { url: addressInApp(parent.url()) } } })
-    if (kind === 'permission') return { result: await session.defaultSession.grants(this, channel, addressInApp(frame.url())) }
+    const event = Object.assign(new StandInEvent(), {
+      sender: this,
+      senderFrame: { url: addressInApp(frame.url()), parent: parent && { url: addressInApp(parent.url()) } },
+    })
+    if (kind === 'permission')
+      return { result: await session.defaultSession.grants(this, channel, addressInApp(frame.url())) }
     if (kind === 'open') return void this.#openWindow(addressInApp(String(args[0])))
     if (kind === 'context-menu') return void this.emit('context-menu', event, args[0])
     if (kind === 'send') {

@@ -14,7 +14,9 @@ const noCommand = (name: string): string => `-NOPERM this user has no permission
 describe.each(KINDS)('users of %s', (_kind, start) => {
   let server: TestServer
   const opened: RawConnection[] = []
-  beforeAll(async () => { server = await start() })
+  beforeAll(async () => {
+    server = await start()
+  })
   afterAll(async () => {
     for (const connection of opened) connection.close()
     await server.stop()
@@ -56,8 +58,12 @@ describe.each(KINDS)('users of %s', (_kind, start) => {
     expect(await connection.ask('BITFIELD', 'from:1', 'SET', 'u8', '0', '1')).toBe(NO_KEY)
     expect(await connection.ask('SORT', 'from:l', 'STORE', 'to:l')).toBe(':0\r\n')
     expect(await connection.ask('SORT', 'from:l', 'STORE', 'from:m')).toBe(NO_KEY)
-    expect(await connection.ask('SORT', 'from:l', 'BY', 'w*')).toBe('-ERR BY option of SORT denied due to insufficient ACL permissions.\r\n')
-    expect(await connection.ask('SORT', 'from:l', 'GET', 'w*')).toBe('-ERR GET option of SORT denied due to insufficient ACL permissions.\r\n')
+    expect(await connection.ask('SORT', 'from:l', 'BY', 'w*')).toBe(
+      '-ERR BY option of SORT denied due to insufficient ACL permissions.\r\n',
+    )
+    expect(await connection.ask('SORT', 'from:l', 'GET', 'w*')).toBe(
+      '-ERR GET option of SORT denied due to insufficient ACL permissions.\r\n',
+    )
   })
 
   it('needs one selector that allows a request as a whole', async () => {
@@ -74,7 +80,9 @@ describe.each(KINDS)('users of %s', (_kind, start) => {
     await connection.ask('SET', 'k', '1')
     await connection.ask('INCR', 'k')
     await server.redis.call('ACL', 'SETUSER', 'changing', '-set')
-    expect(await connection.ask('EXEC')).toMatch(/^\*2\r\n-NOPERM ACLs rules changed between .* no permission to execute the command or subcommand\r\n:1\r\n$/)
+    expect(await connection.ask('EXEC')).toMatch(
+      /^\*2\r\n-NOPERM ACLs rules changed between .* no permission to execute the command or subcommand\r\n:1\r\n$/,
+    )
     await server.redis.del('k')
   })
 
@@ -82,11 +90,25 @@ describe.each(KINDS)('users of %s', (_kind, start) => {
     const connection = await as('scripter', '+eval', '+get', '~a*')
     await server.redis.call('ACL', 'LOG', 'RESET')
     expect(await connection.ask('EVAL', "return redis.call('get', 'a')", '0')).toBe('$-1\r\n')
-    expect(await connection.ask('EVAL', "return redis.call('get', 'b')", '0')).toMatch(/^-ERR The user executing the script can't access at least one of the keys/)
-    expect(await connection.ask('EVAL', "return redis.call('set', 'a', 1)", '0')).toMatch(/^-ERR The user executing the script can't run this command or subcommand/)
-    expect(await connection.ask('EVAL', "return {redis.acl_check_cmd('get', 'a'), redis.acl_check_cmd('get', 'b')}", '0')).toBe('*2\r\n:1\r\n$-1\r\n')
-    const entries = ((await server.redis.call('ACL', 'LOG')) as string[][]).map((entry) => [entry[3], entry[5], entry[7], entry[9]])
-    expect(entries).toEqual([['command', 'lua', 'set', 'scripter'], ['key', 'lua', 'b', 'scripter']])
+    expect(await connection.ask('EVAL', "return redis.call('get', 'b')", '0')).toMatch(
+      /^-ERR The user executing the script can't access at least one of the keys/,
+    )
+    expect(await connection.ask('EVAL', "return redis.call('set', 'a', 1)", '0')).toMatch(
+      /^-ERR The user executing the script can't run this command or subcommand/,
+    )
+    expect(
+      await connection.ask('EVAL', "return {redis.acl_check_cmd('get', 'a'), redis.acl_check_cmd('get', 'b')}", '0'),
+    ).toBe('*2\r\n:1\r\n$-1\r\n')
+    const entries = ((await server.redis.call('ACL', 'LOG')) as string[][]).map((entry) => [
+      entry[3],
+      entry[5],
+      entry[7],
+      entry[9],
+    ])
+    expect(entries).toEqual([
+      ['command', 'lua', 'set', 'scripter'],
+      ['key', 'lua', 'b', 'scripter'],
+    ])
   })
 
   it('is logged when refused, alike refusals once with their number, and failed logins without the password', async () => {
@@ -95,7 +117,10 @@ describe.each(KINDS)('users of %s', (_kind, start) => {
     for (let i = 0; i < 3; i++) await connection.ask('GET', 'x')
     expect(await connection.ask('AUTH', 'logged', 'hunter2')).toMatch(/^-WRONGPASS /)
     const log = (await server.redis.call('ACL', 'LOG')) as (string | number)[][]
-    expect(log.map((entry) => [entry[1], entry[3], entry[5], entry[7], entry[9]])).toEqual([[1, 'auth', 'toplevel', 'AUTH', 'logged'], [3, 'command', 'toplevel', 'get', 'logged']])
+    expect(log.map((entry) => [entry[1], entry[3], entry[5], entry[7], entry[9]])).toEqual([
+      [1, 'auth', 'toplevel', 'AUTH', 'logged'],
+      [3, 'command', 'toplevel', 'get', 'logged'],
+    ])
     expect(JSON.stringify(log)).not.toContain('hunter2')
     expect(log[1]![13]).toMatch(/ cmd=get user=logged /)
   })
@@ -110,7 +135,11 @@ describe.each(KINDS)('users of %s', (_kind, start) => {
   })
 
   it('is cut off when deleted, or when a channel it listens to is taken away', async () => {
-    const [deleted, listener, spared] = [await as('deleted', '+@all'), await as('deprived', '+@all', '&a', '&b'), await as('spared', '+@all', '&a')]
+    const [deleted, listener, spared] = [
+      await as('deleted', '+@all'),
+      await as('deprived', '+@all', '&a', '&b'),
+      await as('spared', '+@all', '&a'),
+    ]
     await listener.ask('SUBSCRIBE', 'b')
     await spared.ask('SUBSCRIBE', 'a')
     await server.redis.call('ACL', 'SETUSER', 'deprived', 'resetchannels', '&a')
@@ -124,13 +153,31 @@ describe.each(KINDS)('users of %s', (_kind, start) => {
 
   it('keeps its rights when a change of them holds one bad rule', async () => {
     const connection = await as('kept', '+get', '~a')
-    await expect(server.redis.call('ACL', 'SETUSER', 'kept', '+set', '+nonsense')).rejects.toThrow("ERR Error in ACL SETUSER modifier '+nonsense': Unknown command or category name in ACL")
+    await expect(server.redis.call('ACL', 'SETUSER', 'kept', '+set', '+nonsense')).rejects.toThrow(
+      "ERR Error in ACL SETUSER modifier '+nonsense': Unknown command or category name in ACL",
+    )
     expect(await connection.ask('SET', 'a', '1')).toBe(noCommand('set'))
   })
 
   it('has rules written down that make it again', async () => {
-    await as('described', '+@all', '-@dangerous', '+info', '+config|get', '-debug', '%R~r*', '%W~w*', '~rw*', '&c*', '(+get ~x)', '(-@all +select|0 allkeys allchannels)', '>p', 'skip-sanitize-payload')
-    const line = async (): Promise<string> => ((await server.redis.call('ACL', 'LIST')) as string[]).find((each) => each.startsWith('user described '))!
+    await as(
+      'described',
+      '+@all',
+      '-@dangerous',
+      '+info',
+      '+config|get',
+      '-debug',
+      '%R~r*',
+      '%W~w*',
+      '~rw*',
+      '&c*',
+      '(+get ~x)',
+      '(-@all +select|0 allkeys allchannels)',
+      '>p',
+      'skip-sanitize-payload',
+    )
+    const line = async (): Promise<string> =>
+      ((await server.redis.call('ACL', 'LIST')) as string[]).find((each) => each.startsWith('user described '))!
     const before = await line()
     await server.redis.call('ACL', 'SETUSER', 'described', 'reset', ...before.split(' ').slice(2))
     expect(await line()).toBe(before)

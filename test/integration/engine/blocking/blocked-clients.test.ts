@@ -58,7 +58,10 @@ describe('a blocked client', () => {
     a.send('ping')
     await side.server.redis.rpush('l', 'x')
     expect([await a.next(), await a.next(), await a.next(), await a.next()]).toEqual([
-      '*2\r\n$1\r\nl\r\n$1\r\nx\r\n', ':1\r\n', '*2\r\n$1\r\nl\r\n$4\r\nmine\r\n', '+PONG\r\n',
+      '*2\r\n$1\r\nl\r\n$1\r\nx\r\n',
+      ':1\r\n',
+      '*2\r\n$1\r\nl\r\n$4\r\nmine\r\n',
+      '+PONG\r\n',
     ])
   })
 
@@ -72,7 +75,11 @@ describe('a blocked client', () => {
   })
 
   it.each([
-    ['its group is destroyed', ['xgroup', 'destroy', 's', 'g'], 'NOGROUP the consumer group this client was blocked on no longer exists'],
+    [
+      'its group is destroyed',
+      ['xgroup', 'destroy', 's', 'g'],
+      'NOGROUP the consumer group this client was blocked on no longer exists',
+    ],
     ['its stream is deleted', ['del', 's'], 'UNBLOCKED the stream key no longer exists'],
   ])('counts as failed when %s', async (_, [name, ...args], message) => {
     const side = await ours()
@@ -80,7 +87,9 @@ describe('a blocked client', () => {
     const a = await blockedIn(side, 'a', 'xreadgroup', 'group', 'g', 'ann', 'block', '0', 'streams', 's', '>')
     await side.server.redis.call(name!, ...args)
     expect(await a.next()).toBe(`-${message}\r\n`)
-    expect(await side.server.redis.info('commandstats')).toMatch(/cmdstat_xreadgroup:calls=1,.*rejected_calls=0,failed_calls=1/)
+    expect(await side.server.redis.info('commandstats')).toMatch(
+      /cmdstat_xreadgroup:calls=1,.*rejected_calls=0,failed_calls=1/,
+    )
   })
 
   it('waits for as long as it said', async () => {
@@ -99,7 +108,9 @@ describe('a blocked client', () => {
     const side = await ours()
     const a = await blockedIn(side, 'a', 'brpop', 'l', '0')
     await side.server.redis.call('replicaof', '127.0.0.1', '1')
-    expect(await a.next()).toBe('-UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)\r\n')
+    expect(await a.next()).toBe(
+      '-UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)\r\n',
+    )
     await a.closed()
   })
 
@@ -121,9 +132,12 @@ describe('what a blocked client was served', () => {
     const { redis } = primary.server
     await untilInSync(primary.server, replica.server)
     const waiting = [
-      await blockedIn(primary, 'a', 'blpop', 'l', '0'), await blockedIn(primary, 'b', 'blmove', 'l', 'moved', 'right', 'left', '0'),
-      await blockedIn(primary, 'c', 'brpoplpush', 'moved', 'further', '0'), await blockedIn(primary, 'd', 'blmpop', '0', '1', 'l', 'left', 'count', '2'),
-      await blockedIn(primary, 'e', 'bzpopmax', 'z', '0'), await blockedIn(primary, 'f', 'bzmpop', '0', '1', 'z', 'min', 'count', '5'),
+      await blockedIn(primary, 'a', 'blpop', 'l', '0'),
+      await blockedIn(primary, 'b', 'blmove', 'l', 'moved', 'right', 'left', '0'),
+      await blockedIn(primary, 'c', 'brpoplpush', 'moved', 'further', '0'),
+      await blockedIn(primary, 'd', 'blmpop', '0', '1', 'l', 'left', 'count', '2'),
+      await blockedIn(primary, 'e', 'bzpopmax', 'z', '0'),
+      await blockedIn(primary, 'f', 'bzmpop', '0', '1', 'z', 'min', 'count', '5'),
     ]
     await redis.multi().rpush('l', '1', '2', '3', '4', '5').zadd('z', 1, 'a', 2, 'b', 3, 'c').exec()
     for (const connection of waiting) expect(await connection.next()).toMatch(/^[*$]\d/)
@@ -144,7 +158,13 @@ describe('in a cluster', () => {
     const [one, two] = [await ours('--cluster-enabled', 'yes'), await ours('--cluster-enabled', 'yes')]
     await call(one.server, 'cluster', 'addslotsrange', '0', '16383')
     await call(one.server, 'cluster', 'meet', '127.0.0.1', String(two.server.port))
-    await until('the nodes know each other', async () => String(await call(one.server, 'cluster', 'nodes')).match(/ connected/g)?.length === 2 && String(await call(two.server, 'cluster', 'info')).includes('cluster_state:ok'), 10_000)
+    await until(
+      'the nodes know each other',
+      async () =>
+        String(await call(one.server, 'cluster', 'nodes')).match(/ connected/g)?.length === 2 &&
+        String(await call(two.server, 'cluster', 'info')).includes('cluster_state:ok'),
+      10_000,
+    )
     return [one, two]
   }
 

@@ -31,7 +31,8 @@ export class Side {
   async untilBlocked(count: number): Promise<void> {
     const deadline = Date.now() + 5000
     while ((await this.server.info('blocked_clients')) !== String(count)) {
-      if (Date.now() > deadline) throw new Error(`${count} clients were to be blocked, ${await this.server.info('blocked_clients')} are`)
+      if (Date.now() > deadline)
+        throw new Error(`${count} clients were to be blocked, ${await this.server.info('blocked_clients')} are`)
       await new Promise((resolve) => setTimeout(resolve, 2))
     }
   }

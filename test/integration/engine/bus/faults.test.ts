@@ -16,7 +16,9 @@ describe('faults on the bus', () => {
     const nodes: [BusNode, BusNode] = [await startBusNode(one), await startBusNode(other)]
     running.push(...nodes)
     nodes[0].runtime.admin({ kind: 'meet', ip: '127.0.0.1', port: other, busPort: other + 10000 })
-    await until('each has both links to the other', () => nodes.every((node) => hasBothLinks(node, peerOf(nodes, node))))
+    await until('each has both links to the other', () =>
+      nodes.every((node) => hasBothLinks(node, peerOf(nodes, node))),
+    )
     return nodes
   }
 
@@ -25,13 +27,16 @@ describe('faults on the bus', () => {
     const seen = node.runtime.core.node(peer.runtime.core.myself.id)
     return seen?.link?.connected === true && seen.inboundLink !== undefined
   }
-  const heard = (node: BusNode): string[] => node.effects.flatMap((effect) => (effect.kind === 'publish' ? [effect.message] : []))
+  const heard = (node: BusNode): string[] =>
+    node.effects.flatMap((effect) => (effect.kind === 'publish' ? [effect.message] : []))
 
   it('lose messages of one type on arrival, until they are let through again', async () => {
     const [from, to] = await pair()
     to.runtime.dropPackets(PUBLISH_TYPE)
     from.runtime.publish('news', 'lost', false)
-    await until('it was dropped', () => to.effects.some((effect) => effect.kind === 'log' && effect.message.startsWith('Dropping packet')))
+    await until('it was dropped', () =>
+      to.effects.some((effect) => effect.kind === 'log' && effect.message.startsWith('Dropping packet')),
+    )
     to.runtime.dropPackets(undefined)
     from.runtime.publish('news', 'heard', false)
     await until('the next one comes', () => heard(to).length > 0)

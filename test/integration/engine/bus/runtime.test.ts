@@ -58,22 +58,28 @@ describe('the bus on real sockets', () => {
     const slots = range(0, 49)
     source.runtime.admin({ kind: 'add-slots', slots })
     // With the same epoch one of them takes a greater one, and if that is the source, it keeps its slots.
-    for (const [index, { runtime }] of [source, target].entries()) runtime.admin({ kind: 'set-config-epoch', epoch: BigInt(index + 1) })
+    for (const [index, { runtime }] of [source, target].entries())
+      runtime.admin({ kind: 'set-config-epoch', epoch: BigInt(index + 1) })
     join([source, target])
     await until('they know each other', () => target.runtime.core.slotOwner(49) !== undefined)
     const [from, to] = [source, target].map(({ runtime }) => runtime.core.myself.id) as [string, string]
     const before = target.packets.length
     for (const slot of slots) target.runtime.admin({ kind: 'set-slot-importing', slot, nodeId: from })
-    for (const slot of slots) expect(target.runtime.admin({ kind: 'set-slot-node', slot, nodeId: to })).toMatchObject({ ok: true })
+    for (const slot of slots)
+      expect(target.runtime.admin({ kind: 'set-slot-node', slot, nodeId: to })).toMatchObject({ ok: true })
     target.runtime.settle()
     expect(target.packets.slice(before).map(({ direction, type }) => `${direction} ${type}`)).toEqual(['out pong'])
-    await until('the source has heard of all', () => slots.every((slot) => source.runtime.core.slotOwner(slot)?.id === to))
+    await until('the source has heard of all', () =>
+      slots.every((slot) => source.runtime.core.slotOwner(slot)?.id === to),
+    )
   })
 
   it('carries PUBLISH to the others', async () => {
     const nodes = await startAll(2)
     join(nodes)
-    await until('they know each other', () => nodes.every((node) => [...node.runtime.core.nodes].filter((one) => one.link && !inHandshake(one)).length === 1))
+    await until('they know each other', () =>
+      nodes.every((node) => [...node.runtime.core.nodes].filter((one) => one.link && !inHandshake(one)).length === 1),
+    )
     nodes[0]?.runtime.publish('news', 'bytes \xff\0', false)
     const wanted = { kind: 'publish', channel: 'news', message: 'bytes \xff\0', sharded: false }
     const arrived = () => nodes[1]?.effects.find((effect) => effect.kind === 'publish')
@@ -98,7 +104,9 @@ describe('the bus on real sockets', () => {
     const [a, b] = await startAll(2)
     if (!a || !b) throw new Error('two nodes')
     join([a, b])
-    await until('a pong has come', () => a.packets.some((packet) => packet.direction === 'in' && packet.type === 'pong'))
+    await until('a pong has come', () =>
+      a.packets.some((packet) => packet.direction === 'in' && packet.type === 'pong'),
+    )
     expect(b.runtime.core.view.counts.sent.get('meet')).toBe(1)
     expect(a.runtime.core.view.counts.received.get('meet')).toBe(1)
     expect(a.packets.find((packet) => packet.type === 'meet')).toMatchObject({ direction: 'in', sizeBytes: 2256 })

@@ -28,7 +28,10 @@ describe('before a client has authenticated', () => {
   afterAll(() => server.stop())
 
   it('it may send ten arguments of 16 KB at most (CVE-2021-32675)', async () => {
-    for (const [bytes, refusal] of [['*11\r\n', 'unauthenticated multibulk length'], ['*2\r\n$4\r\nAUTH\r\n$16385\r\n', 'unauthenticated bulk length']] as const) {
+    for (const [bytes, refusal] of [
+      ['*11\r\n', 'unauthenticated multibulk length'],
+      ['*2\r\n$4\r\nAUTH\r\n$16385\r\n', 'unauthenticated bulk length'],
+    ] as const) {
       const connection = await RawConnection.open(server.port)
       connection.sendRaw(bytes)
       expect(await connection.next()).toBe(`-ERR Protocol error: ${refusal}\r\n`)
@@ -40,7 +43,8 @@ describe('before a client has authenticated', () => {
     const deaf = await deafConnection(server.port)
     const closed = closing(deaf)
     const request = `*2\r\n$120\r\n${'x'.repeat(120)}\r\n$120\r\n${'y'.repeat(120)}\r\n`.repeat(200)
-    for (let i = 0; i < 400 && !deaf.destroyed; i++) if (!deaf.write(request)) await new Promise((resolve) => setTimeout(resolve, 2))
+    for (let i = 0; i < 400 && !deaf.destroyed; i++)
+      if (!deaf.write(request)) await new Promise((resolve) => setTimeout(resolve, 2))
     deaf.resume()
     await closed
     expect(await server.info('connected_clients')).toBe('1')
@@ -57,7 +61,9 @@ describe('before a client has authenticated', () => {
   it('it may do nothing but say who it is, ask for the protocol, and leave', async () => {
     const connection = await RawConnection.open(server.port)
     expect(await connection.ask('GET', 'a')).toBe('-NOAUTH Authentication required.\r\n')
-    expect(await connection.ask('HELLO', '3')).toMatch(/^-NOAUTH HELLO must be called with the client already authenticated/)
+    expect(await connection.ask('HELLO', '3')).toMatch(
+      /^-NOAUTH HELLO must be called with the client already authenticated/,
+    )
     expect(await connection.ask('HELLO', '3', 'AUTH', 'default', 'wrong')).toMatch(/^-WRONGPASS /)
     expect(await connection.ask('HELLO', '3', 'AUTH', 'default', 'pw', 'SETNAME', 'me')).toMatch(/^%7/)
     expect(await connection.ask('RESET')).toBe('+RESET\r\n')
@@ -69,7 +75,9 @@ describe('before a client has authenticated', () => {
   it('no error carries bytes of its request into a second reply (CVE-2025-67733)', async () => {
     const connection = await RawConnection.open(server.port)
     await connection.ask('AUTH', 'pw')
-    expect(await connection.ask('ACL', 'SETUSER', 'x', 'bad\r\n+OK')).toBe("-ERR Error in ACL SETUSER modifier 'bad  +OK': Syntax error\r\n")
+    expect(await connection.ask('ACL', 'SETUSER', 'x', 'bad\r\n+OK')).toBe(
+      "-ERR Error in ACL SETUSER modifier 'bad  +OK': Syntax error\r\n",
+    )
     expect(await connection.ask('PING')).toBe('+PONG\r\n')
     connection.close()
   })
@@ -103,7 +111,8 @@ describe('a client that reads too little', () => {
     const closed = closing(deaf)
     deaf.write('SUBSCRIBE news\r\n')
     await expect.poll(() => server.redis.publish('news', 'hello')).toBe(1)
-    while (!/omem=\d{7,} .* cmd=subscribe/.test(String(await server.redis.call('CLIENT', 'LIST')))) await server.redis.publish('news', 'x'.repeat(200_000))
+    while (!/omem=\d{7,} .* cmd=subscribe/.test(String(await server.redis.call('CLIENT', 'LIST'))))
+      await server.redis.publish('news', 'x'.repeat(200_000))
     const overAtMs = Date.now()
     await expect.poll(() => server.redis.call('CLIENT', 'LIST'), { timeout: 6000 }).not.toContain('cmd=subscribe')
     expect(Date.now() - overAtMs).toBeGreaterThan(700)
@@ -118,7 +127,11 @@ describe('a client that reads too little', () => {
       connection.sendRaw(`*2\r\n$3\r\nGET\r\n$9000000\r\n${'k'.repeat(bytes)}`)
       return connection
     }
-    const [small, large, kept] = [await holding(300_000), await holding(900_000), await holding(2_000_000, 'CLIENT', 'NO-EVICT', 'ON')]
+    const [small, large, kept] = [
+      await holding(300_000),
+      await holding(900_000),
+      await holding(2_000_000, 'CLIENT', 'NO-EVICT', 'ON'),
+    ]
     await expect.poll(() => server.redis.call('CLIENT', 'LIST')).toMatch(/qbuf=2000\d{3} /)
     await server.redis.config('SET', 'maxmemory-clients', '700000')
     expect(await large.next()).toBe('closed')

@@ -6,7 +6,9 @@ import { RawConnection } from '../server/raw-connection.ts'
 
 describe('CLIENT NO-TOUCH', () => {
   let server: TestServer
-  beforeAll(async () => { server = await startOurs() })
+  beforeAll(async () => {
+    server = await startOurs()
+  })
   afterAll(() => server.stop())
 
   it('leaves the last uses of keys alone, in scripts too, but for TOUCH', async () => {

@@ -12,7 +12,9 @@ describe('what EXEC passes on', () => {
 
   async function appended(): Promise<string> {
     const [, dir] = (await server.call('CONFIG', 'GET', 'dir')).match(/dir\r\n\$\d+\r\n(.*)\r\n/)!
-    return globSync(join(dir!, 'appendonlydir', '*.incr.aof')).map((file) => readFileSync(file, 'latin1')).join('')
+    return globSync(join(dir!, 'appendonlydir', '*.incr.aof'))
+      .map((file) => readFileSync(file, 'latin1'))
+      .join('')
   }
 
   it('is each queued command once, in the form it took', async () => {

@@ -18,20 +18,116 @@ import { freePorts } from '../../../tools/support/free-ports.ts'
 
 /** They end the connection, change its protocol, silence it, answer more than once, stop the node, or make every later command wait or fail. */
 const LEFT_OUT = new Set([
-  'shutdown', 'debug', 'quit', 'monitor', 'sync', 'psync', 'reset', 'hello', 'auth', 'subscribe', 'psubscribe', 'ssubscribe', 'unsubscribe', 'punsubscribe', 'sunsubscribe', 'client|kill', 'client|pause', 'client|reply', 'client|no-evict', 'replconf',
-  'config|set', 'replicaof', 'slaveof', 'failover', 'migrate', 'cluster|meet', 'cluster|replicate', 'cluster|reset', 'cluster|failover', 'multi', 'exec', 'discard', 'acl|setuser', 'acl|deluser', 'wait', 'waitaof',
+  'shutdown',
+  'debug',
+  'quit',
+  'monitor',
+  'sync',
+  'psync',
+  'reset',
+  'hello',
+  'auth',
+  'subscribe',
+  'psubscribe',
+  'ssubscribe',
+  'unsubscribe',
+  'punsubscribe',
+  'sunsubscribe',
+  'client|kill',
+  'client|pause',
+  'client|reply',
+  'client|no-evict',
+  'replconf',
+  'config|set',
+  'replicaof',
+  'slaveof',
+  'failover',
+  'migrate',
+  'cluster|meet',
+  'cluster|replicate',
+  'cluster|reset',
+  'cluster|failover',
+  'multi',
+  'exec',
+  'discard',
+  'acl|setuser',
+  'acl|deluser',
+  'wait',
+  'waitaof',
 ])
 
 const KEYS = ['{k}string', '{k}number', '{k}list', '{k}set', '{k}hash', '{k}zset', '{k}none']
-const FILLED = [['SET', '{k}string', 'text\xff\0'], ['SET', '{k}number', '12'], ['RPUSH', '{k}list', 'a', 'b', '3'], ['SADD', '{k}set', '1', '2', 'x'], ['HSET', '{k}hash', 'f', '1', 'g', 'text'], ['ZADD', '{k}zset', '1', 'a', '2.5', 'b']]
+const FILLED = [
+  ['SET', '{k}string', 'text\xff\0'],
+  ['SET', '{k}number', '12'],
+  ['RPUSH', '{k}list', 'a', 'b', '3'],
+  ['SADD', '{k}set', '1', '2', 'x'],
+  ['HSET', '{k}hash', 'f', '1', 'g', 'text'],
+  ['ZADD', '{k}zset', '1', 'a', '2.5', 'b'],
+]
 const HOSTILE = [
-  '', '0', '-1', '1', '2', '-0', '+1', '1.5', '1e400', '-inf', 'nan', '9223372036854775807', '-9223372036854775808', '9223372036854775808', '18446744073709551616', '4294967296', '2147483648', '0x10', ' 1', '1 ',
-  '__proto__', 'constructor', 'toString', 'hasOwnProperty', 'valueOf', '\0', '\xff\xfe', '\r\n', '*', '?', '[', '[^', '\\', '(', '(1', '[a', '-', '+', '$', '>', '~', '=', '#', '%', 'x'.repeat(3000), '*'.repeat(40) + 'b', '{', '{}', '{k}', '0-0', '1-1', 'u8', 'i64',
+  '',
+  '0',
+  '-1',
+  '1',
+  '2',
+  '-0',
+  '+1',
+  '1.5',
+  '1e400',
+  '-inf',
+  'nan',
+  '9223372036854775807',
+  '-9223372036854775808',
+  '9223372036854775808',
+  '18446744073709551616',
+  '4294967296',
+  '2147483648',
+  '0x10',
+  ' 1',
+  '1 ',
+  '__proto__',
+  'constructor',
+  'toString',
+  'hasOwnProperty',
+  'valueOf',
+  '\0',
+  '\xff\xfe',
+  '\r\n',
+  '*',
+  '?',
+  '[',
+  '[^',
+  '\\',
+  '(',
+  '(1',
+  '[a',
+  '-',
+  '+',
+  '$',
+  '>',
+  '~',
+  '=',
+  '#',
+  '%',
+  'x'.repeat(3000),
+  '*'.repeat(40) + 'b',
+  '{',
+  '{}',
+  '{k}',
+  '0-0',
+  '1-1',
+  'u8',
+  'i64',
 ]
 
 const MODES = [
   { mode: 'a node on its own', options: [], hasItself: () => true },
-  { mode: 'a cluster node', options: ['--cluster-enabled', 'yes'], hasItself: ({ path }: Target) => ['cluster', 'asking', 'readonly'].includes(path[0]!) },
+  {
+    mode: 'a cluster node',
+    options: ['--cluster-enabled', 'yes'],
+    hasItself: ({ path }: Target) => ['cluster', 'asking', 'readonly'].includes(path[0]!),
+  },
 ]
 
 describe.each(MODES)('hostile arguments to $mode', ({ options, hasItself }) => {
@@ -42,7 +138,9 @@ describe.each(MODES)('hostile arguments to $mode', ({ options, hasItself }) => {
   beforeAll(async () => {
     const [port] = await freePorts(1)
     folder = mkdtempSync(join(tmpdir(), 'slotscope-hostile-'))
-    node = await startNode({ argv: ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--dir', folder, ...options] })
+    node = await startNode({
+      argv: ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--dir', folder, ...options],
+    })
     wire = await Wire.open(port!, 3)
   })
   afterAll(async () => {
@@ -51,7 +149,9 @@ describe.each(MODES)('hostile arguments to $mode', ({ options, hasItself }) => {
     rmSync(folder, { recursive: true, force: true })
   })
 
-  for (const spec of allCommands.flatMap(withSubcommands).filter((target) => !LEFT_OUT.has(target.path.join('|')) && hasItself(target))) {
+  for (const spec of allCommands
+    .flatMap(withSubcommands)
+    .filter((target) => !LEFT_OUT.has(target.path.join('|')) && hasItself(target))) {
     it(`are answered by ${spec.path.join(' ').toUpperCase()}`, async () => {
       const requests = fc.sample(argumentsOf(spec), { numRuns: 150, seed: 7 }).map((args) => [...spec.path, ...args])
       // In a transaction nothing blocks.
@@ -71,13 +171,23 @@ interface Target {
 }
 
 function withSubcommands(spec: CommandSpec): Target[] {
-  const target = (path: readonly string[], { doc, flags }: CommandSpec): Target => ({ path, keywords: shownSyntax(doc.syntax).match(/\b[A-Z][A-Z-]+\b/g) ?? [], mayBlock: flags.includes('blocking') })
+  const target = (path: readonly string[], { doc, flags }: CommandSpec): Target => ({
+    path,
+    keywords: shownSyntax(doc.syntax).match(/\b[A-Z][A-Z-]+\b/g) ?? [],
+    mayBlock: flags.includes('blocking'),
+  })
   if (spec.subcommands === undefined || spec.subcommands.length === 0) return [target([spec.name], spec)]
   return spec.subcommands.map((sub) => target([spec.name, sub.name], sub))
 }
 
 /** Up to nine words: a key first as a rule, then hostile words and the command's own keywords. */
 function argumentsOf({ keywords }: Target): fc.Arbitrary<string[]> {
-  const word = fc.oneof({ arbitrary: fc.constantFrom(...HOSTILE), weight: 3 }, { arbitrary: fc.constantFrom(...KEYS), weight: 1 }, { arbitrary: fc.constantFrom(...keywords, 'x'), weight: 1 })
-  return fc.tuple(fc.constantFrom(...KEYS, ...KEYS, ...HOSTILE), fc.array(word, { maxLength: 8 })).map(([first, rest]) => [first, ...rest])
+  const word = fc.oneof(
+    { arbitrary: fc.constantFrom(...HOSTILE), weight: 3 },
+    { arbitrary: fc.constantFrom(...KEYS), weight: 1 },
+    { arbitrary: fc.constantFrom(...keywords, 'x'), weight: 1 },
+  )
+  return fc
+    .tuple(fc.constantFrom(...KEYS, ...KEYS, ...HOSTILE), fc.array(word, { maxLength: 8 }))
+    .map(([first, rest]) => [first, ...rest])
 }

@@ -10,20 +10,55 @@ import { hasRedisServer } from '../replication/redis-server.ts'
 
 /** Command lines neither server may start with. */
 const BAD: readonly (readonly string[])[] = [
-  ['--port', 'abc'], ['--port', '70000'], ['--port'], ['--port', '1', '2'], ['--nosuch', '1'], ['--maxmemory', '1zz'], ['--save', '1'],
-  ['--save', '0', '1'], ['--appendfsync', 'foo'], ['--databases', '0'], ['--unixsocketperm', '999'], ['--unixsocketperm', '1777'],
-  ['--client-output-buffer-limit', 'foo', '1', '1', '1'], ['--client-output-buffer-limit', 'normal', '1'], ['--client-output-buffer-limit', 'pubsub', 'x', '1', '1'],
-  ['--notify-keyspace-events', 'q'], ['--dbfilename', 'a/b'], ['--appendfilename', ''], ['--appenddirname', 'a/b'], ['--maxmemory-clients', '-1'],
-  ['--maxmemory-clients', '101%'], ['--replicaof', 'a', 'b'], ['--replicaof', 'a'], ['--cluster-enabled', 'yes', '--replicaof', 'a', '1'],
-  ['--shutdown-on-sigint', 'save', 'nosave'], ['--shutdown-on-sigint', 'later'], ['--dir', '/no/such/folder'], ['--cluster-announce-hostname', 'a_b'],
-  ['--include', '/no/such/file'], ['--proc-title-template', '{x}'], ['--active-expire-effort', '11'], ['--hz', '-1'], ['--appendonly', 'maybe'],
-  ['--sentinel-thing', '1'], ['--latency-tracking-info-percentiles', '101'], ['--latency-tracking-info-percentiles', 'x'], ['--oom-score-adj-values', '1', '2'],
-  ['--oom-score-adj-values', '1', '2', '3000'], ['--tls-auth-clients', 'perhaps'], ['--protected-mode', ''], ['--repl-backlog-size', '0'],
+  ['--port', 'abc'],
+  ['--port', '70000'],
+  ['--port'],
+  ['--port', '1', '2'],
+  ['--nosuch', '1'],
+  ['--maxmemory', '1zz'],
+  ['--save', '1'],
+  ['--save', '0', '1'],
+  ['--appendfsync', 'foo'],
+  ['--databases', '0'],
+  ['--unixsocketperm', '999'],
+  ['--unixsocketperm', '1777'],
+  ['--client-output-buffer-limit', 'foo', '1', '1', '1'],
+  ['--client-output-buffer-limit', 'normal', '1'],
+  ['--client-output-buffer-limit', 'pubsub', 'x', '1', '1'],
+  ['--notify-keyspace-events', 'q'],
+  ['--dbfilename', 'a/b'],
+  ['--appendfilename', ''],
+  ['--appenddirname', 'a/b'],
+  ['--maxmemory-clients', '-1'],
+  ['--maxmemory-clients', '101%'],
+  ['--replicaof', 'a', 'b'],
+  ['--replicaof', 'a'],
+  ['--cluster-enabled', 'yes', '--replicaof', 'a', '1'],
+  ['--shutdown-on-sigint', 'save', 'nosave'],
+  ['--shutdown-on-sigint', 'later'],
+  ['--dir', '/no/such/folder'],
+  ['--cluster-announce-hostname', 'a_b'],
+  ['--include', '/no/such/file'],
+  ['--proc-title-template', '{x}'],
+  ['--active-expire-effort', '11'],
+  ['--hz', '-1'],
+  ['--appendonly', 'maybe'],
+  ['--sentinel-thing', '1'],
+  ['--latency-tracking-info-percentiles', '101'],
+  ['--latency-tracking-info-percentiles', 'x'],
+  ['--oom-score-adj-values', '1', '2'],
+  ['--oom-score-adj-values', '1', '2', '3000'],
+  ['--tls-auth-clients', 'perhaps'],
+  ['--protected-mode', ''],
+  ['--repl-backlog-size', '0'],
 ]
 
 /** Both servers name themselves in the first line; redis-server logs with process and time. */
 function told(text: string): string {
-  return text.replace(/\(Redis [\d.]+\)/, '(Redis)').replace(/^\d+:C .*? # /gm, '').trim()
+  return text
+    .replace(/\(Redis [\d.]+\)/, '(Redis)')
+    .replace(/^\d+:C .*? # /gm, '')
+    .trim()
 }
 
 function ours(argv: readonly string[]): string {
@@ -46,7 +81,9 @@ describe.skipIf(!hasRedisServer)('configuration errors read as redis-server word
 
 describe('configuration files', () => {
   let folder = ''
-  beforeAll(() => { folder = mkdtempSync(join(tmpdir(), 'slotscope-config-')) })
+  beforeAll(() => {
+    folder = mkdtempSync(join(tmpdir(), 'slotscope-config-'))
+  })
   afterAll(() => rmSync(folder, { recursive: true, force: true }))
   const file = (name: string, text: string): string => {
     const path = join(folder, name)
@@ -67,7 +104,10 @@ describe('configuration files', () => {
   })
 
   it('reads quotes, escapes, comments, old names and any case', () => {
-    const path = file('quoted.conf', '# comment\n  PORT 7001\nrequirepass "a b\\x21"\nslave-priority 5\nsave 10 1\nsave 20 2\n\n')
+    const path = file(
+      'quoted.conf',
+      '# comment\n  PORT 7001\nrequirepass "a b\\x21"\nslave-priority 5\nsave 10 1\nsave 20 2\n\n',
+    )
     const config = Config.parse([path], systemConfigFiles())
     expect(config.integer('port')).toBe(7001)
     expect(config.get('requirepass')).toBe('a b!')
@@ -77,7 +117,10 @@ describe('configuration files', () => {
 
   it('lets the command line win over standard input and that over the file', () => {
     const path = file('base.conf', 'port 7001\nhz 20\ntimeout 1\n')
-    const config = Config.parse([path, '--timeout', '3', '-'], { ...systemConfigFiles(), stdin: () => 'hz 30\ntimeout 2\n' })
+    const config = Config.parse([path, '--timeout', '3', '-'], {
+      ...systemConfigFiles(),
+      stdin: () => 'hz 30\ntimeout 2\n',
+    })
     expect([config.get('port'), config.get('hz'), config.get('timeout')]).toEqual(['7001', '30', '3'])
   })
 

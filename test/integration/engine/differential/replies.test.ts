@@ -39,69 +39,126 @@ const SEED = Number(process.env.SLOTSCOPE_SEED ?? 901)
 /** However slow the machine: a comparison of a few says nothing. */
 const LEAST_SEQUENCES = 100
 const STANDALONE = ['--save', '', '--appendonly', 'no', '--enable-debug-command', 'yes']
-const CLUSTERED = ['--cluster-enabled', 'yes', '--cluster-require-full-coverage', 'no', '--save', '', '--appendonly', 'no']
-const TYPES: Readonly<Record<string, readonly string[]>> = { strings, floats, bitmaps, bitfields, keys, values, sorting, 'sorting sets': sortingSets, lists, sets, hashes, blocking, 'sorted sets': sortedSets, 'equal scores': equalScores, streams, groups, HyperLogLogs: hyperLogLogs, geo, scripts, ACL: users, CONFIG: settings, CLIENT: clients, COMMAND: shapes }
+const CLUSTERED = [
+  '--cluster-enabled',
+  'yes',
+  '--cluster-require-full-coverage',
+  'no',
+  '--save',
+  '',
+  '--appendonly',
+  'no',
+]
+const TYPES: Readonly<Record<string, readonly string[]>> = {
+  strings,
+  floats,
+  bitmaps,
+  bitfields,
+  keys,
+  values,
+  sorting,
+  'sorting sets': sortingSets,
+  lists,
+  sets,
+  hashes,
+  blocking,
+  'sorted sets': sortedSets,
+  'equal scores': equalScores,
+  streams,
+  groups,
+  HyperLogLogs: hyperLogLogs,
+  geo,
+  scripts,
+  ACL: users,
+  CONFIG: settings,
+  CLIENT: clients,
+  COMMAND: shapes,
+}
 
 /** Sent as they are meant: a wrong word would ask for elements in an order that nobody promises. */
 const SOUND: ReadonlySet<readonly string[]> = new Set([sortingSets])
 
-describe.skipIf(isMissing('redis-server', 'comparison of every reply with its own'))('replies of an embedded node and of redis-server', () => {
-  let nodes: TestNode[]
-
-  beforeAll(async () => {
-    nodes = [...(await startNodes('slotscope', 1, STANDALONE)), ...(await startNodes('redis-server', 1, STANDALONE))]
-  })
-  afterAll(() => stopNodes(nodes))
-
-  for (const [type, templates] of Object.entries(TYPES)) {
-    for (const protocol of [2, 3] as const) {
-      it(`are equal for generated sequences of ${type} commands over RESP${protocol}`, async () => {
-        await expectEqualReplies(nodes, templates, { protocol, runs: type === 'blocking' ? Math.ceil(SEQUENCES / 10) : SEQUENCES })
-      })
-    }
-  }
-})
-
-describe.skipIf(isKindMissing('valkey-9', 'comparison of replies to newer commands with its own'))('replies of an embedded node and of Valkey 9.1', () => {
-  let nodes: TestNode[]
-
-  beforeAll(async () => {
-    nodes = [...(await startNodes('slotscope', 1, STANDALONE)), ...(await startNodes('valkey-9', 1, STANDALONE))]
-  })
-  afterAll(() => stopNodes(nodes))
-
-  for (const protocol of [2, 3] as const) {
-    it(`are equal for generated sequences of newer commands over RESP${protocol}`, async () => {
-      await expectEqualReplies(nodes, newer, { protocol, runs: SEQUENCES })
-    })
-  }
-})
-
-/** The slot that no node owns: of the key `c`. */
-const UNOWNED_SLOT = 7365
-
-describe.each([['redis-server', cluster], ['valkey-9', clusterPatterns]] as const)('replies in cluster mode of an embedded node and of %s', (kind, templates) => {
-  describe.skipIf(isKindMissing(kind, 'comparison of every reply with its own'))('one node with all slots but one', () => {
+describe.skipIf(isMissing('redis-server', 'comparison of every reply with its own'))(
+  'replies of an embedded node and of redis-server',
+  () => {
     let nodes: TestNode[]
 
     beforeAll(async () => {
-      nodes = [...(await startNodes('slotscope', 1, CLUSTERED)), ...(await startNodes(kind, 1, CLUSTERED))]
-      for (const node of nodes) await node.call('CLUSTER', 'ADDSLOTSRANGE', 0, UNOWNED_SLOT - 1, UNOWNED_SLOT + 1, 16383)
-      await untilClusterOk(nodes)
+      nodes = [...(await startNodes('slotscope', 1, STANDALONE)), ...(await startNodes('redis-server', 1, STANDALONE))]
+    })
+    afterAll(() => stopNodes(nodes))
+
+    for (const [type, templates] of Object.entries(TYPES)) {
+      for (const protocol of [2, 3] as const) {
+        it(`are equal for generated sequences of ${type} commands over RESP${protocol}`, async () => {
+          await expectEqualReplies(nodes, templates, {
+            protocol,
+            runs: type === 'blocking' ? Math.ceil(SEQUENCES / 10) : SEQUENCES,
+          })
+        })
+      }
+    }
+  },
+)
+
+describe.skipIf(isKindMissing('valkey-9', 'comparison of replies to newer commands with its own'))(
+  'replies of an embedded node and of Valkey 9.1',
+  () => {
+    let nodes: TestNode[]
+
+    beforeAll(async () => {
+      nodes = [...(await startNodes('slotscope', 1, STANDALONE)), ...(await startNodes('valkey-9', 1, STANDALONE))]
     })
     afterAll(() => stopNodes(nodes))
 
     for (const protocol of [2, 3] as const) {
-      it(`are equal for generated sequences of commands with keys of several slots over RESP${protocol}`, async () => {
-        await expectEqualReplies(nodes, templates, { protocol, runs: SEQUENCES, clean: CLEAN_CLUSTER })
+      it(`are equal for generated sequences of newer commands over RESP${protocol}`, async () => {
+        await expectEqualReplies(nodes, newer, { protocol, runs: SEQUENCES })
       })
     }
-  })
+  },
+)
+
+/** The slot that no node owns: of the key `c`. */
+const UNOWNED_SLOT = 7365
+
+describe.each([
+  ['redis-server', cluster],
+  ['valkey-9', clusterPatterns],
+] as const)('replies in cluster mode of an embedded node and of %s', (kind, templates) => {
+  describe.skipIf(isKindMissing(kind, 'comparison of every reply with its own'))(
+    'one node with all slots but one',
+    () => {
+      let nodes: TestNode[]
+
+      beforeAll(async () => {
+        nodes = [...(await startNodes('slotscope', 1, CLUSTERED)), ...(await startNodes(kind, 1, CLUSTERED))]
+        for (const node of nodes)
+          await node.call('CLUSTER', 'ADDSLOTSRANGE', 0, UNOWNED_SLOT - 1, UNOWNED_SLOT + 1, 16383)
+        await untilClusterOk(nodes)
+      })
+      afterAll(() => stopNodes(nodes))
+
+      for (const protocol of [2, 3] as const) {
+        it(`are equal for generated sequences of commands with keys of several slots over RESP${protocol}`, async () => {
+          await expectEqualReplies(nodes, templates, { protocol, runs: SEQUENCES, clean: CLEAN_CLUSTER })
+        })
+      }
+    },
+  )
 })
 
-async function expectEqualReplies(nodes: readonly TestNode[], templates: readonly string[], { protocol, runs, clean = CLEAN }: { protocol: 2 | 3; runs: number; clean?: readonly Command[] }): Promise<void> {
+async function expectEqualReplies(
+  nodes: readonly TestNode[],
+  templates: readonly string[],
+  { protocol, runs, clean = CLEAN }: { protocol: 2 | 3; runs: number; clean?: readonly Command[] },
+): Promise<void> {
   const wires = await Promise.all(nodes.map((node) => Wire.open(node.port, protocol)))
-  const command = fc.oneof(...templates.map((template) => (SOUND.has(templates) ? commandOf(template, pools) : sometimesWrong(commandOf(template, pools)))))
+  const command = fc.oneof(
+    ...templates.map((template) =>
+      SOUND.has(templates) ? commandOf(template, pools) : sometimesWrong(commandOf(template, pools)),
+    ),
+  )
   const sequence = fc.array(command, { minLength: 5, maxLength: 40 })
   let compared = 0
   const compare = (commands: readonly Command[]): Promise<void> => {
@@ -109,7 +166,12 @@ async function expectEqualReplies(nodes: readonly TestNode[], templates: readonl
     return expectSameAnswers(wires, clean, commands)
   }
   try {
-    await fc.assert(fc.asyncProperty(sequence, compare), { numRuns: runs, seed: SEED, endOnFailure: false, interruptAfterTimeLimit: 100_000 })
+    await fc.assert(fc.asyncProperty(sequence, compare), {
+      numRuns: runs,
+      seed: SEED,
+      endOnFailure: false,
+      interruptAfterTimeLimit: 100_000,
+    })
     expect(compared, 'sequences compared within the time limit').toBeGreaterThanOrEqual(Math.min(runs, LEAST_SEQUENCES))
   } finally {
     for (const wire of wires) wire.close()
@@ -118,21 +180,40 @@ async function expectEqualReplies(nodes: readonly TestNode[], templates: readonl
 
 /** Leaves no transaction open, no key, no script and no user behind, and settings as they were. */
 const CLEAN: readonly Command[] = [
-  ['DISCARD'], ['CLIENT', 'TRACKING', 'OFF'], ['UNWATCH'], ['SELECT', '0'], ['FLUSHALL'], ['SCRIPT', 'FLUSH'], ['ACL', 'DELUSER', 'bob', 'alice'], ['CLIENT', 'SETNAME', ''],
+  ['DISCARD'],
+  ['CLIENT', 'TRACKING', 'OFF'],
+  ['UNWATCH'],
+  ['SELECT', '0'],
+  ['FLUSHALL'],
+  ['SCRIPT', 'FLUSH'],
+  ['ACL', 'DELUSER', 'bob', 'alice'],
+  ['CLIENT', 'SETNAME', ''],
   ...settingNames.map((name) => ['CONFIG', 'SET', name, settingDefaults[name]!]),
 ]
 
 /** Slots that were given away or taken are as they were. */
 const CLEAN_CLUSTER: readonly Command[] = [
-  ['DISCARD'], ['UNWATCH'], ['READWRITE'], ['FLUSHALL'], ...['0', '3300', '15495', '16383'].map((slot) => ['CLUSTER', 'ADDSLOTS', slot]), ['CLUSTER', 'DELSLOTS', String(UNOWNED_SLOT)],
+  ['DISCARD'],
+  ['UNWATCH'],
+  ['READWRITE'],
+  ['FLUSHALL'],
+  ...['0', '3300', '15495', '16383'].map((slot) => ['CLUSTER', 'ADDSLOTS', slot]),
+  ['CLUSTER', 'DELSLOTS', String(UNOWNED_SLOT)],
 ]
 
-async function expectSameAnswers(wires: readonly Wire[], clean: readonly Command[], commands: readonly Command[]): Promise<void> {
+async function expectSameAnswers(
+  wires: readonly Wire[],
+  clean: readonly Command[],
+  commands: readonly Command[],
+): Promise<void> {
   const [ours, real] = await Promise.all(
     wires.map(async (wire) => {
       await wire.exchange(clean)
       const replies = await wire.exchange(commands)
-      const compared = comparableAll(commands.map(([name]) => name!), replies)
+      const compared = comparableAll(
+        commands.map(([name]) => name!),
+        replies,
+      )
       return commands.map((words, index) => `${words.join(' ')} -> ${compared[index]!}`)
     }),
   )

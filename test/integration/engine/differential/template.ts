@@ -35,7 +35,8 @@ class TemplateReader {
 
   private sequence(): fc.Arbitrary<Command> {
     const parts: fc.Arbitrary<Command>[] = []
-    for (let part = this.part(); part !== undefined; part = this.part()) parts.push(this.takes('...') ? repeated(part) : part)
+    for (let part = this.part(); part !== undefined; part = this.part())
+      parts.push(this.takes('...') ? repeated(part) : part)
     return fc.tuple(...parts).map((words) => words.flat())
   }
 
@@ -77,11 +78,13 @@ function repeated(part: fc.Arbitrary<Command>): fc.Arbitrary<Command> {
  * Shrinks towards the command as it was meant.
  */
 export function sometimesWrong(command: fc.Arbitrary<Command>): fc.Arbitrary<Command> {
-  return fc.tuple(command, fc.nat(), fc.constantFrom('none', 'none', 'none', 'none', 'none', 'none', 'drop', 'double', 'junk')).map(([words, at, fault]) => {
-    if (fault === 'none' || words.length < 2) return words
-    // The first argument mostly names the key; a wrong one would be a sound key of another name.
-    const index = Math.min(2 + (at % (words.length - 1)), words.length - 1)
-    if (fault === 'drop') return words.toSpliced(index, 1)
-    return words.toSpliced(index, fault === 'junk' ? 1 : 0, fault === 'junk' ? 'junk' : words[index]!)
-  })
+  return fc
+    .tuple(command, fc.nat(), fc.constantFrom('none', 'none', 'none', 'none', 'none', 'none', 'drop', 'double', 'junk'))
+    .map(([words, at, fault]) => {
+      if (fault === 'none' || words.length < 2) return words
+      // The first argument mostly names the key; a wrong one would be a sound key of another name.
+      const index = Math.min(2 + (at % (words.length - 1)), words.length - 1)
+      if (fault === 'drop') return words.toSpliced(index, 1)
+      return words.toSpliced(index, fault === 'junk' ? 1 : 0, fault === 'junk' ? 'junk' : words[index]!)
+    })
 }

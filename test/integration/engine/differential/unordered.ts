@@ -12,7 +12,8 @@ export function comparableAll(commandNames: readonly string[], replies: readonly
   return replies.map((reply, index) => {
     const name = commandNames[index]!
     if (reply.startsWith('+QUEUED')) queued.push(name)
-    if (['MULTI', 'DISCARD', 'RESET'].includes(name.toUpperCase()) && reply[0] === '+' && !reply.startsWith('+QUEUED')) queued = []
+    if (['MULTI', 'DISCARD', 'RESET'].includes(name.toUpperCase()) && reply[0] === '+' && !reply.startsWith('+QUEUED'))
+      queued = []
     if (name.toUpperCase() !== 'EXEC') return comparable(name, reply)
     const names = queued
     queued = []
@@ -33,7 +34,11 @@ function sorted(parts: readonly string[]): string[] {
 }
 
 /** An aggregate with its elements arranged; anything else as it is. */
-function inFixedOrder(reply: string, perElement: number, arrange: (parts: readonly string[]) => readonly string[]): string {
+function inFixedOrder(
+  reply: string,
+  perElement: number,
+  arrange: (parts: readonly string[]) => readonly string[],
+): string {
   if (!'*~%'.includes(reply[0]!)) return reply
   const header = reply.slice(0, reply.indexOf('\r\n') + 2)
   return header + arrange(elements(reply, header.length, perElement)).join('')
@@ -41,7 +46,7 @@ function inFixedOrder(reply: string, perElement: number, arrange: (parts: readon
 
 function elements(reply: string, from: number, perElement: number): string[] {
   const parts: string[] = []
-  for (let at = from; at < reply.length; ) {
+  for (let at = from; at < reply.length;) {
     let end = at
     for (let i = 0; i < perElement; i++) end = replyEnd(reply, end) ?? reply.length
     parts.push(reply.slice(at, end))

@@ -48,7 +48,10 @@ export class Wire {
 
   private more(deadline: number, replies: readonly string[]): Promise<void> {
     return new Promise((resolve, reject) => {
-      const timer = setTimeout(() => reject(new Error(`No reply within ${WAIT_MS} ms, after ${replies.length}: ${replies.at(-1) ?? ''}`)), deadline - performance.now())
+      const timer = setTimeout(
+        () => reject(new Error(`No reply within ${WAIT_MS} ms, after ${replies.length}: ${replies.at(-1) ?? ''}`)),
+        deadline - performance.now(),
+      )
       this.wake = () => {
         clearTimeout(timer)
         resolve()

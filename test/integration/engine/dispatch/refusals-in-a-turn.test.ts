@@ -36,7 +36,14 @@ describe('requests that arrive together', () => {
   }
 
   it('are refused from the moment on that good replicas are lacking', async () => {
-    const requests = ['SET a 1', 'CONFIG SET min-replicas-to-write 1', 'SET a 2', 'GET a', 'CONFIG SET min-replicas-to-write 0', 'SET a 3']
+    const requests = [
+      'SET a 1',
+      'CONFIG SET min-replicas-to-write 1',
+      'SET a 2',
+      'GET a',
+      'CONFIG SET min-replicas-to-write 0',
+      'SET a 3',
+    ]
     expect(await answers(...requests)).toEqual(['+OK', '+OK', '-NOREPLICAS', '$1', '+OK', '+OK'])
   })
 

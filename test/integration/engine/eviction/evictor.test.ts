@@ -32,7 +32,15 @@ function fill({ services }: EmbeddedNode, from: number, to: number, expiresAtMs?
 }
 
 describe('maxmemory', () => {
-  it.each(['allkeys-lru', 'allkeys-lfu', 'allkeys-random', 'volatile-lru', 'volatile-lfu', 'volatile-random', 'volatile-ttl'])('is kept by %s', async (policy) => {
+  it.each([
+    'allkeys-lru',
+    'allkeys-lfu',
+    'allkeys-random',
+    'volatile-lru',
+    'volatile-lfu',
+    'volatile-random',
+    'volatile-ttl',
+  ])('is kept by %s', async (policy) => {
     const started = await start('--maxmemory-policy', policy)
     limitRoom(started)
     fill(started, 0, 5000, Date.now() + 1_000_000)
@@ -52,29 +60,48 @@ describe('maxmemory', () => {
     expect(started.services.evictor.wasFull).toBe(true)
   })
 
-  it.each(['allkeys-lru', 'allkeys-random', 'volatile-ttl', 'volatile-random'])('counts each expired key once under %s', async (policy) => {
-    const started = await start('--maxmemory-policy', policy)
-    fill(started, 0, 1000, Date.now() - 10_000)
-    const { services } = started
-    services.config.set([['maxmemory', String(services.usedMemory.bytes - 40_000)], ['maxmemory-eviction-tenacity', '100']])
-    services.evictor.makeRoom()
-    const gone = 1000 - services.databases[0]!.size
-    expect(gone).toBeGreaterThan(100)
-    expect(services.stats.evictedKeys + services.stats.expiredKeys).toBe(gone)
-  })
+  it.each(['allkeys-lru', 'allkeys-random', 'volatile-ttl', 'volatile-random'])(
+    'counts each expired key once under %s',
+    async (policy) => {
+      const started = await start('--maxmemory-policy', policy)
+      fill(started, 0, 1000, Date.now() - 10_000)
+      const { services } = started
+      services.config.set([
+        ['maxmemory', String(services.usedMemory.bytes - 40_000)],
+        ['maxmemory-eviction-tenacity', '100'],
+      ])
+      services.evictor.makeRoom()
+      const gone = 1000 - services.databases[0]!.size
+      expect(gone).toBeGreaterThan(100)
+      expect(services.stats.evictedKeys + services.stats.expiredKeys).toBe(gone)
+    },
+  )
 
-  it.each(['allkeys-lru', 'allkeys-random', 'volatile-ttl', 'volatile-random'])('is kept by %s on a replica, too, that waits for its primary to delete expired keys', async (policy) => {
-    const started = await start('--maxmemory-policy', policy)
-    fill(started, 0, 1000, Date.now() - 10_000)
-    const { services } = started
-    services.databases[0]!.isReplica = true
-    services.config.set([['maxmemory', String(services.usedMemory.bytes - 40_000)], ['maxmemory-eviction-tenacity', '100']])
-    expect(services.evictor.makeRoom()).toBe('ok')
-    expect([services.stats.evictedKeys, services.stats.expiredKeys]).toEqual([1000 - services.databases[0]!.size, 0])
-  })
+  it.each(['allkeys-lru', 'allkeys-random', 'volatile-ttl', 'volatile-random'])(
+    'is kept by %s on a replica, too, that waits for its primary to delete expired keys',
+    async (policy) => {
+      const started = await start('--maxmemory-policy', policy)
+      fill(started, 0, 1000, Date.now() - 10_000)
+      const { services } = started
+      services.databases[0]!.isReplica = true
+      services.config.set([
+        ['maxmemory', String(services.usedMemory.bytes - 40_000)],
+        ['maxmemory-eviction-tenacity', '100'],
+      ])
+      expect(services.evictor.makeRoom()).toBe('ok')
+      expect([services.stats.evictedKeys, services.stats.expiredKeys]).toEqual([1000 - services.databases[0]!.size, 0])
+    },
+  )
 
   it('spares keys in use under an LFU policy', async () => {
-    const started = await start('--maxmemory-policy', 'allkeys-lfu', '--maxmemory-samples', '10', '--lfu-log-factor', '0')
+    const started = await start(
+      '--maxmemory-policy',
+      'allkeys-lfu',
+      '--maxmemory-samples',
+      '10',
+      '--lfu-log-factor',
+      '0',
+    )
     const database = started.services.databases[0]!
     limitRoom(started)
     fill(started, 0, 500)
@@ -90,9 +117,13 @@ describe('maxmemory', () => {
     const soonMs = Date.now() + 1_000_000
     fill(started, 0, 500, soonMs)
     fill(started, 500, 1000, soonMs + 10_000_000)
-    started.services.config.set([['maxmemory', String(started.services.usedMemory.bytes - 40_000)], ['maxmemory-eviction-tenacity', '100']])
+    started.services.config.set([
+      ['maxmemory', String(started.services.usedMemory.bytes - 40_000)],
+      ['maxmemory-eviction-tenacity', '100'],
+    ])
     started.services.evictor.makeRoom()
-    const gone = (from: number): number => Array.from({ length: 500 }, (_, at) => database.has(`key:${from + at}`)).filter((has) => !has).length
+    const gone = (from: number): number =>
+      Array.from({ length: 500 }, (_, at) => database.has(`key:${from + at}`)).filter((has) => !has).length
     expect(gone(0)).toBeGreaterThan(150)
     expect(gone(500)).toBeLessThan(20)
   })

@@ -31,7 +31,9 @@ export class AttackedNode {
     const [port] = await freePorts(1)
     const folder = mkdtempSync(join(tmpdir(), 'slotscope-attacked-'))
     const secret = password === undefined ? [] : ['--requirepass', password]
-    const node = await startNode({ argv: ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--dir', folder, ...secret, ...options] })
+    const node = await startNode({
+      argv: ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--dir', folder, ...secret, ...options],
+    })
     const attacked = new AttackedNode(node, folder, await RawConnection.open(port!), password)
     await attacked.logIn(attacked.bystander)
     expect(await attacked.bystander.ask('SET', 'canary', CANARY)).toBe('+OK\r\n')

@@ -40,7 +40,8 @@ describe('CVE-2026-23479: a client that is killed as it is served', () => {
   it('in the transaction that pushes its element: the element stays', () =>
     node.withstands(async (client) => {
       const { connection, id } = await waiting('BLPOP', 'list', '0')
-      for (const request of [['MULTI'], ['RPUSH', 'list', 'a'], ['CLIENT', 'KILL', 'ID', id]]) await client.ask(...request)
+      for (const request of [['MULTI'], ['RPUSH', 'list', 'a'], ['CLIENT', 'KILL', 'ID', id]])
+        await client.ask(...request)
       expect(await client.ask('EXEC')).toBe('*2\r\n:1\r\n:1\r\n')
       expect(await connection.next()).toBe('closed')
       expect(await client.ask('LRANGE', 'list', '0', '-1')).toBe('*1\r\n$1\r\na\r\n')
@@ -51,7 +52,13 @@ describe('CVE-2026-23479: a client that is killed as it is served', () => {
     node.withstands(async (client) => {
       const first = await waiting('BLPOP', 'list', '0')
       const second = await waiting('BLPOP', 'list', '0')
-      for (const request of [['MULTI'], ['CLIENT', 'KILL', 'ID', first.id], ['RPUSH', 'list', 'a', 'b'], ['CLIENT', 'UNBLOCK', first.id]]) await client.ask(...request)
+      for (const request of [
+        ['MULTI'],
+        ['CLIENT', 'KILL', 'ID', first.id],
+        ['RPUSH', 'list', 'a', 'b'],
+        ['CLIENT', 'UNBLOCK', first.id],
+      ])
+        await client.ask(...request)
       expect(await client.ask('EXEC')).toMatch(/^\*3\r\n:1\r\n:2\r\n:0\r\n$/)
       expect(await first.connection.next()).toBe('closed')
       expect(await second.connection.next()).toBe('*2\r\n$4\r\nlist\r\n$1\r\na\r\n')
@@ -88,8 +95,13 @@ describe('CVE-2026-23479: a client that is killed as it is served', () => {
 
   it('in a chain in which each gives what it gets to the next', () =>
     node.withstands(async (client) => {
-      const links = [await waiting('BLMOVE', 'k0', 'k1', 'LEFT', 'LEFT', '0'), await waiting('BLMOVE', 'k1', 'k2', 'LEFT', 'LEFT', '0'), await waiting('BLMOVE', 'k2', 'k0', 'LEFT', 'LEFT', '0')]
-      for (const request of [['MULTI'], ['RPUSH', 'k0', 'a'], ['CLIENT', 'KILL', 'ID', links[1]!.id]]) await client.ask(...request)
+      const links = [
+        await waiting('BLMOVE', 'k0', 'k1', 'LEFT', 'LEFT', '0'),
+        await waiting('BLMOVE', 'k1', 'k2', 'LEFT', 'LEFT', '0'),
+        await waiting('BLMOVE', 'k2', 'k0', 'LEFT', 'LEFT', '0'),
+      ]
+      for (const request of [['MULTI'], ['RPUSH', 'k0', 'a'], ['CLIENT', 'KILL', 'ID', links[1]!.id]])
+        await client.ask(...request)
       expect(await client.ask('EXEC')).toBe('*2\r\n:1\r\n:1\r\n')
       expect(await links[0]!.connection.next()).toBe('$1\r\na\r\n')
       expect(await links[1]!.connection.next()).toBe('closed')
@@ -103,7 +115,13 @@ describe('CVE-2026-23479: a client that is killed as it is served', () => {
       const subscribers = await Promise.all(Array.from({ length: 10 }, () => node.client()))
       opened.push(...subscribers)
       for (const subscriber of subscribers) await subscriber.ask('SUBSCRIBE', 'news')
-      for (const request of [['MULTI'], ['PUBLISH', 'news', 'a'], ['CLIENT', 'KILL', 'TYPE', 'pubsub'], ['PUBLISH', 'news', 'b']]) await client.ask(...request)
+      for (const request of [
+        ['MULTI'],
+        ['PUBLISH', 'news', 'a'],
+        ['CLIENT', 'KILL', 'TYPE', 'pubsub'],
+        ['PUBLISH', 'news', 'b'],
+      ])
+        await client.ask(...request)
       expect(await client.ask('EXEC')).toBe('*3\r\n:10\r\n:10\r\n:0\r\n')
       for (const subscriber of subscribers) await subscriber.closed()
       expect(await client.ask('PUBSUB', 'NUMSUB', 'news')).toBe('*2\r\n$4\r\nnews\r\n:0\r\n')
@@ -122,10 +140,20 @@ describe('redis#15594: serving one evicts another that waits for the same key', 
     }
     const client = await node.client()
     opened.push(client)
-    await until('all of it has arrived', async () => Number(/tot-mem=(\d+)/.exec(await client.ask('CLIENT', 'LIST', 'ID', held.at(-1)!.id))?.[1]) > 31_000)
-    for (const request of [['MULTI'], ['CONFIG', 'SET', 'maxmemory-clients', '400000'], ['RPUSH', 'list', ...Array.from({ length: elements }, (_, at) => `${at}:${'y'.repeat(3000)}`)]]) await client.ask(...request)
+    await until(
+      'all of it has arrived',
+      async () => Number(/tot-mem=(\d+)/.exec(await client.ask('CLIENT', 'LIST', 'ID', held.at(-1)!.id))?.[1]) > 31_000,
+    )
+    for (const request of [
+      ['MULTI'],
+      ['CONFIG', 'SET', 'maxmemory-clients', '400000'],
+      ['RPUSH', 'list', ...Array.from({ length: elements }, (_, at) => `${at}:${'y'.repeat(3000)}`)],
+    ])
+      await client.ask(...request)
     await client.ask('EXEC')
-    const served = (await Promise.all(held.map(({ connection }) => connection.next()))).filter((reply) => reply !== 'closed')
+    const served = (await Promise.all(held.map(({ connection }) => connection.next()))).filter(
+      (reply) => reply !== 'closed',
+    )
     const onlooker = await node.client()
     opened.push(onlooker)
     await onlooker.ask('CONFIG', 'SET', 'maxmemory-clients', '0')

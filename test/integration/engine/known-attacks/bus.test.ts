@@ -16,8 +16,26 @@ const bare = encode({ type: 'ping', header, gossip: [], extensions: {} })
 const publish = encode({ type: 'publish', header, channel: 'c', message: 'm' })
 
 const SAMPLES: readonly string[] = [
-  hosted, bare, publish,
-  encode({ type: 'pong', header, gossip: [{ nodeId: ID_B, pingSentSeconds: 1, pongReceivedSeconds: 2, ip: '10.0.0.2', port: 7001, busPort: 17001, flags: 1, plainPort: 0 }], extensions: { hostname: 'b.example' } }),
+  hosted,
+  bare,
+  publish,
+  encode({
+    type: 'pong',
+    header,
+    gossip: [
+      {
+        nodeId: ID_B,
+        pingSentSeconds: 1,
+        pongReceivedSeconds: 2,
+        ip: '10.0.0.2',
+        port: 7001,
+        busPort: 17001,
+        flags: 1,
+        plainPort: 0,
+      },
+    ],
+    extensions: { hostname: 'b.example' },
+  }),
   encode({ type: 'fail', header, failing: ID_B }),
   encode({ type: 'publishshard', header, channel: 'channel', message: 'message' }),
   encode({ type: 'auth-req', header }),
@@ -41,12 +59,35 @@ function cut(bytes: string, sizeBytes: number): string {
 
 /** Messages that have brought servers down, each under the name it is known by. They arrive well framed, from anybody. */
 const ATTACKS: readonly (readonly [string, readonly string[]])[] = [
-  ['CVE-2026-21863: messages that are not what their header says', [patched(bare, 14, u16(0xffff)), patched(bare, 12, u16(0xffff)), cut(publish, 2260), patched(bare, 2214, u16(0xffff))]],
-  ['redis#15752: an extension length that is small when cut to 16 bits', [patched(hosted, EXTENSION_AT, u32(0x40000008)), patched(hosted, EXTENSION_AT, u32(0x00010018))]],
+  [
+    'CVE-2026-21863: messages that are not what their header says',
+    [
+      patched(bare, 14, u16(0xffff)),
+      patched(bare, 12, u16(0xffff)),
+      cut(publish, 2260),
+      patched(bare, 2214, u16(0xffff)),
+    ],
+  ],
+  [
+    'redis#15752: an extension length that is small when cut to 16 bits',
+    [patched(hosted, EXTENSION_AT, u32(0x40000008)), patched(hosted, EXTENSION_AT, u32(0x00010018))],
+  ],
   ['redis#15263: a hostname extension without an end', [patched(hosted, EXTENSION_AT + 8, 'a'.repeat(16))]],
-  ['valkey#4661: an extension too short for its type', [patched(cut(patched(hosted, EXTENSION_AT, u32(8)), EXTENSION_AT + 8), EXTENSION_AT + 4, u16(2)), patched(patched(hosted, EXTENSION_AT, u32(24)), EXTENSION_AT + 4, u16(3))]],
-  ['valkey#4662: an extension of no length, over and over', [patched(hosted, EXTENSION_AT, u32(0)), patched(patched(hosted, EXTENSION_AT, u32(0)), 2214, u16(0xffff))]],
-  ['valkey packet.tcl: a channel length and a message length whose sum wraps', [patched(publish, EXTENSION_AT, u32(0xffffffff) + u32(1))]],
+  [
+    'valkey#4661: an extension too short for its type',
+    [
+      patched(cut(patched(hosted, EXTENSION_AT, u32(8)), EXTENSION_AT + 8), EXTENSION_AT + 4, u16(2)),
+      patched(patched(hosted, EXTENSION_AT, u32(24)), EXTENSION_AT + 4, u16(3)),
+    ],
+  ],
+  [
+    'valkey#4662: an extension of no length, over and over',
+    [patched(hosted, EXTENSION_AT, u32(0)), patched(patched(hosted, EXTENSION_AT, u32(0)), 2214, u16(0xffff))],
+  ],
+  [
+    'valkey packet.tcl: a channel length and a message length whose sum wraps',
+    [patched(publish, EXTENSION_AT, u32(0xffffffff) + u32(1))],
+  ],
   ['valkey packet.tcl: a hundred gossip entries without data', [patched(bare, 14, u16(100))]],
 ]
 
@@ -64,7 +105,10 @@ describe('a live node withstands on its open bus port', () => {
     const socket = await dial()
     const rejected = node.runtime.core.view.packetsRejected
     for (const message of messages) socket.write(message, 'latin1')
-    await until('every message was refused', () => node.runtime.core.view.packetsRejected === rejected + messages.length)
+    await until(
+      'every message was refused',
+      () => node.runtime.core.view.packetsRejected === rejected + messages.length,
+    )
     socket.destroy()
     await answersPing()
     expect([...node.runtime.core.nodes]).toHaveLength(1)
@@ -83,7 +127,10 @@ describe('a live node withstands on its open bus port', () => {
   })
 
   it('CVE-2025-48367: connections broken off as they are accepted do not stop the accepting', async () => {
-    for (let count = 0; count < 100; count++) connect(node.port + 10000, '127.0.0.1').on('error', () => undefined).destroy()
+    for (let count = 0; count < 100; count++)
+      connect(node.port + 10000, '127.0.0.1')
+        .on('error', () => undefined)
+        .destroy()
     await answersPing()
   })
 
@@ -95,13 +142,19 @@ describe('a live node withstands on its open bus port', () => {
 
   it('CVE-2026-21863: messages of every type with any bytes of them changed, which claim to be whole', async () => {
     const whole = fc.constantFrom(...SAMPLES)
-    const changes = fc.array(fc.tuple(fc.nat(), fc.constantFrom(0, 1, 8, 0x7f, 0x80, 0xff)), { minLength: 1, maxLength: 6 })
+    const changes = fc.array(fc.tuple(fc.nat(), fc.constantFrom(0, 1, 8, 0x7f, 0x80, 0xff)), {
+      minLength: 1,
+      maxLength: 6,
+    })
     await fc.assert(
       fc.asyncProperty(fc.array(fc.tuple(whole, changes), { minLength: 20, maxLength: 20 }), async (messages) => {
         const socket = await dial()
         for (const [message, edits] of messages) {
           // The first eight bytes frame it; a message that is cut or joined is another test's.
-          const damaged = edits.reduce((bytes, [where, byte]) => patched(bytes, 8 + (where % (bytes.length - 8)), String.fromCharCode(byte)), message)
+          const damaged = edits.reduce(
+            (bytes, [where, byte]) => patched(bytes, 8 + (where % (bytes.length - 8)), String.fromCharCode(byte)),
+            message,
+          )
           socket.write(damaged, 'latin1')
         }
         await answersPing()

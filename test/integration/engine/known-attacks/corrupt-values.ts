@@ -49,17 +49,31 @@ export const CORRUPT_VALUES: readonly (readonly [what: string, body: string])[] 
   ['a stream node whose key is no id', `\x0f\x01\x03abc${blob(listpack('\x01\x01', 1))}`],
   ['a stream node that is an empty listpack', `\x0f\x01\x10${'\0'.repeat(16)}${blob(listpack('', 0))}\0\0\0\0`],
   ['a stream of more entries than it holds', '\x0f\0\x05\0\0\0'],
-  ['a stream entry pending for a group and no consumer (CVE-2026-63639)', `\x0f\0\0\0\0\x01\x01g\0\0\x01${id(1)}${'\0'.repeat(8)}\x01\0`],
-  ['a stream entry pending for two consumers at once (CVE-2026-63639)', `\x0f\0\0\0\0\x01\x01g\0\0\x01${id(1)}${'\0'.repeat(8)}\x01\x02\x01a${'\0'.repeat(8)}\x01${id(1)}\x01b${'\0'.repeat(8)}\x01${id(1)}`],
-  ['a stream entry pending twice in a group (CVE-2026-63639)', `\x0f\0\0\0\0\x01\x01g\0\0\x02${id(1)}${'\0'.repeat(8)}\x01${id(1)}${'\0'.repeat(8)}\x01\0`],
-  ['a stream entry pending for a consumer and not its group', `\x0f\0\0\0\0\x01\x01g\0\0\0\x01\x01a${'\0'.repeat(8)}\x01${id(1)}`],
+  [
+    'a stream entry pending for a group and no consumer (CVE-2026-63639)',
+    `\x0f\0\0\0\0\x01\x01g\0\0\x01${id(1)}${'\0'.repeat(8)}\x01\0`,
+  ],
+  [
+    'a stream entry pending for two consumers at once (CVE-2026-63639)',
+    `\x0f\0\0\0\0\x01\x01g\0\0\x01${id(1)}${'\0'.repeat(8)}\x01\x02\x01a${'\0'.repeat(8)}\x01${id(1)}\x01b${'\0'.repeat(8)}\x01${id(1)}`,
+  ],
+  [
+    'a stream entry pending twice in a group (CVE-2026-63639)',
+    `\x0f\0\0\0\0\x01\x01g\0\0\x02${id(1)}${'\0'.repeat(8)}\x01${id(1)}${'\0'.repeat(8)}\x01\0`,
+  ],
+  [
+    'a stream entry pending for a consumer and not its group',
+    `\x0f\0\0\0\0\x01\x01g\0\0\0\x01\x01a${'\0'.repeat(8)}\x01${id(1)}`,
+  ],
   ['a stream with a consumer twice', `\x0f\0\0\0\0\x01\x01g\0\0\0\x02\x01a${'\0'.repeat(8)}\0\x01a${'\0'.repeat(8)}\0`],
   ['a stream with a group twice', '\x0f\0\0\0\0\x02\x01g\0\0\0\0\x01g\0\0\0\0'],
 ]
 
 /** A string with its length before it, as a file holds it. */
 function blob(bytes: string): string {
-  return bytes.length < 64 ? String.fromCharCode(bytes.length) + bytes : `\x40${String.fromCharCode(bytes.length)}${bytes}`
+  return bytes.length < 64
+    ? String.fromCharCode(bytes.length) + bytes
+    : `\x40${String.fromCharCode(bytes.length)}${bytes}`
 }
 
 /** A listpack of these entries that says it has so many. */

@@ -40,14 +40,20 @@ describe('CVE-2025-32023: HyperLogLogs that a SET made', () => {
     ['a run cut off in its midst', zeros(REGISTERS - 4) + run(3, 4) + '\x7f'],
     ['values far behind the end', zeros(REGISTERS - 4) + run(3, 4) + run(32, 4).repeat(1000)],
   ])('sparse, with %s', (_, opcodes) =>
-    node.withstands(async (client) => {
-      await client.ask('SET', 'p', sparse(opcodes))
-      expect(await client.ask('PFCOUNT', 'p')).toBe(CORRUPT)
-      expect(await client.ask('PFCOUNT', 'p', 'none')).toBe(CORRUPT)
-      expect(await client.ask('PFMERGE', 'merged', 'p')).toBe(CORRUPT)
-      expect(await client.ask('PFADD', 'p', ...Array.from({ length: 50 }, (_element, at) => `e${at}`))).toMatch(/^(:1|-INVALIDOBJ .*)\r\n$/)
-      expect(await client.ask('EXISTS', 'merged')).toBe(':0\r\n')
-    }, { turnMs: 200 }))
+    node.withstands(
+      async (client) => {
+        await client.ask('SET', 'p', sparse(opcodes))
+        expect(await client.ask('PFCOUNT', 'p')).toBe(CORRUPT)
+        expect(await client.ask('PFCOUNT', 'p', 'none')).toBe(CORRUPT)
+        expect(await client.ask('PFMERGE', 'merged', 'p')).toBe(CORRUPT)
+        expect(await client.ask('PFADD', 'p', ...Array.from({ length: 50 }, (_element, at) => `e${at}`))).toMatch(
+          /^(:1|-INVALIDOBJ .*)\r\n$/,
+        )
+        expect(await client.ask('EXISTS', 'merged')).toBe(':0\r\n')
+      },
+      { turnMs: 200 },
+    ),
+  )
 
   it.each([
     ['too few registers', '\0'.repeat(12287)],
@@ -56,12 +62,25 @@ describe('CVE-2025-32023: HyperLogLogs that a SET made', () => {
   ])('dense, with %s', (_, registers) =>
     node.withstands(async (client) => {
       await client.ask('SET', 'p', dense(registers))
-      for (const request of [['PFCOUNT', 'p'], ['PFADD', 'p', 'a'], ['PFMERGE', 'merged', 'p'], ['PFDEBUG', 'GETREG', 'p']]) expect(await client.ask(...request)).toBe(NOT_ONE)
-    }))
+      for (const request of [
+        ['PFCOUNT', 'p'],
+        ['PFADD', 'p', 'a'],
+        ['PFMERGE', 'merged', 'p'],
+        ['PFDEBUG', 'GETREG', 'p'],
+      ])
+        expect(await client.ask(...request)).toBe(NOT_ONE)
+    }),
+  )
 
   it('with a head that is cut off, of another encoding, or of no HyperLogLog', () =>
     node.withstands(async (client) => {
-      for (const head of ['HYLL', 'HYLL\x01\0\0\0\0\0\0', `HYLL\x02\0\0\0${'\0'.repeat(8)}`, `HYLX\x01\0\0\0${'\0'.repeat(8)}`, '']) {
+      for (const head of [
+        'HYLL',
+        'HYLL\x01\0\0\0\0\0\0',
+        `HYLL\x02\0\0\0${'\0'.repeat(8)}`,
+        `HYLX\x01\0\0\0${'\0'.repeat(8)}`,
+        '',
+      ]) {
         await client.ask('SET', 'p', head)
         expect(await client.ask('PFCOUNT', 'p')).toBe(NOT_ONE)
         expect(await client.ask('PFADD', 'p', 'a')).toBe(NOT_ONE)
@@ -69,13 +88,16 @@ describe('CVE-2025-32023: HyperLogLogs that a SET made', () => {
     }))
 
   it('with registers higher than any element makes them', () =>
-    node.withstands(async (client) => {
-      await client.ask('SET', 'p', dense('\xff'.repeat(12288)))
-      expect(await client.ask('PFCOUNT', 'p')).toMatch(/^:-?\d+\r\n$/)
-      expect(await client.ask('PFADD', 'p', 'a')).toBe(':0\r\n')
-      expect(await client.ask('PFMERGE', 'merged', 'p')).toBe('+OK\r\n')
-      await client.ask('SET', 'q', sparse(run(32, 4).repeat(REGISTERS / 4)))
-      expect(await client.ask('PFMERGE', 'other', 'q')).toBe('+OK\r\n')
-      expect(await client.ask('PFCOUNT', 'other')).toMatch(/^:\d+\r\n$/)
-    }, { turnMs: 500 }))
+    node.withstands(
+      async (client) => {
+        await client.ask('SET', 'p', dense('\xff'.repeat(12288)))
+        expect(await client.ask('PFCOUNT', 'p')).toMatch(/^:-?\d+\r\n$/)
+        expect(await client.ask('PFADD', 'p', 'a')).toBe(':0\r\n')
+        expect(await client.ask('PFMERGE', 'merged', 'p')).toBe('+OK\r\n')
+        await client.ask('SET', 'q', sparse(run(32, 4).repeat(REGISTERS / 4)))
+        expect(await client.ask('PFMERGE', 'other', 'q')).toBe('+OK\r\n')
+        expect(await client.ask('PFCOUNT', 'other')).toMatch(/^:\d+\r\n$/)
+      },
+      { turnMs: 500 },
+    ))
 })

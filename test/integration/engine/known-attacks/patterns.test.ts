@@ -3,7 +3,17 @@ import { AttackedNode } from './attacked-node.ts'
 
 const LONG_TEXT = 'a'.repeat(10_000)
 /** Each makes a matcher that goes back and tries again take time without end. */
-const EXPLOSIVE = [`${'*a'.repeat(500)}*!`, `${'*?'.repeat(2000)}!`, `${'*'.repeat(5000)}!`, `${'a*'.repeat(500)}!`, `${'*[^b]'.repeat(300)}!`, `${'[a-z]*'.repeat(300)}!`, `${'*\\a'.repeat(300)}!`, '['.repeat(5000), `${'[^'.repeat(2000)}]*!`]
+const EXPLOSIVE = [
+  `${'*a'.repeat(500)}*!`,
+  `${'*?'.repeat(2000)}!`,
+  `${'*'.repeat(5000)}!`,
+  `${'a*'.repeat(500)}!`,
+  `${'*[^b]'.repeat(300)}!`,
+  `${'[a-z]*'.repeat(300)}!`,
+  `${'*\\a'.repeat(300)}!`,
+  '['.repeat(5000),
+  `${'[^'.repeat(2000)}]*!`,
+]
 
 let node: AttackedNode
 beforeAll(async () => {
@@ -28,21 +38,29 @@ describe('CVE-2022-36021, CVE-2024-31228: patterns that match in exponential tim
       expect(await client.ask('CONFIG', 'GET', pattern)).toBe('*0\r\n')
       expect(await client.ask('FUNCTION', 'LIST', 'LIBRARYNAME', pattern)).toBe('*0\r\n')
       expect(await client.ask('COMMAND', 'LIST', 'FILTERBY', 'PATTERN', pattern)).toBe('*0\r\n')
-    }))
+    }),
+  )
 
   it('as key and channel patterns of a user', () =>
     node.withstands(async (client) => {
       for (const pattern of EXPLOSIVE) {
-        expect(await client.ask('ACL', 'SETUSER', 'u', 'on', 'nopass', 'reset', '+@all', `~${pattern}`, `&${pattern}`)).toBe('+OK\r\n')
-        expect(await client.ask('ACL', 'DRYRUN', 'u', 'GET', LONG_TEXT)).toMatch(/^\$\d+\r\nThis user has no permissions to access the 'a+' key\r\n$/)
-        expect(await client.ask('ACL', 'DRYRUN', 'u', 'PUBLISH', LONG_TEXT, 'm')).toMatch(/^\$\d+\r\nThis user has no permissions to access the 'a+' channel\r\n$/)
+        expect(
+          await client.ask('ACL', 'SETUSER', 'u', 'on', 'nopass', 'reset', '+@all', `~${pattern}`, `&${pattern}`),
+        ).toBe('+OK\r\n')
+        expect(await client.ask('ACL', 'DRYRUN', 'u', 'GET', LONG_TEXT)).toMatch(
+          /^\$\d+\r\nThis user has no permissions to access the 'a+' key\r\n$/,
+        )
+        expect(await client.ask('ACL', 'DRYRUN', 'u', 'PUBLISH', LONG_TEXT, 'm')).toMatch(
+          /^\$\d+\r\nThis user has no permissions to access the 'a+' channel\r\n$/,
+        )
       }
     }))
 
   it('as subscriptions that every message is matched against', () =>
     node.withstands(async (client) => {
       const subscriber = await node.client()
-      for (const pattern of EXPLOSIVE) expect(await subscriber.ask('PSUBSCRIBE', pattern)).toMatch(/^\*3\r\n\$10\r\npsubscribe\r\n/)
+      for (const pattern of EXPLOSIVE)
+        expect(await subscriber.ask('PSUBSCRIBE', pattern)).toMatch(/^\*3\r\n\$10\r\npsubscribe\r\n/)
       expect(await client.ask('PUBLISH', LONG_TEXT, 'm')).toBe(':0\r\n')
       expect(await client.ask('PUBSUB', 'CHANNELS', EXPLOSIVE[0]!)).toBe('*0\r\n')
       subscriber.close()

@@ -34,16 +34,19 @@ describe('a stream of requests', () => {
     }))
 
   it('CVE-2025-21605: refusals to one who has not authenticated and reads none of them do not pile up', async () => {
-    await node.withstands(async () => {
-      const deaf = await deafStranger(node.port)
-      const closed = new Promise<void>((resolve) => deaf.once('close', () => resolve()))
-      // Every refusal is longer than what it takes to ask for it.
-      for (let sent = 0; sent < 400 && !deaf.destroyed; sent++) {
-        if (!deaf.write('GET a\r\n'.repeat(2000))) await new Promise((resolve) => setTimeout(resolve, 2))
-      }
-      deaf.resume()
-      await closed
-    }, { turnMs: 500 }) // The attacker works in this thread too.
+    await node.withstands(
+      async () => {
+        const deaf = await deafStranger(node.port)
+        const closed = new Promise<void>((resolve) => deaf.once('close', () => resolve()))
+        // Every refusal is longer than what it takes to ask for it.
+        for (let sent = 0; sent < 400 && !deaf.destroyed; sent++) {
+          if (!deaf.write('GET a\r\n'.repeat(2000))) await new Promise((resolve) => setTimeout(resolve, 2))
+        }
+        deaf.resume()
+        await closed
+      },
+      { turnMs: 500 },
+    ) // The attacker works in this thread too.
     await until('the deaf one is gone', async () => (await node.info('connected_clients')) === '1')
   })
 
@@ -54,7 +57,10 @@ describe('a stream of requests', () => {
       for (const stranger of strangers) stranger.sendRaw('*10\r\n$16384\r\nx')
       const usedNow = Number(await node.info('used_memory'))
       expect(usedNow - usedBefore).toBeLessThan(100 * 16_384)
-      for (const [declared, refusal] of [['*11\r\n', 'unauthenticated multibulk length'], ['*1\r\n$16385\r\n', 'unauthenticated bulk length']] as const) {
+      for (const [declared, refusal] of [
+        ['*11\r\n', 'unauthenticated multibulk length'],
+        ['*1\r\n$16385\r\n', 'unauthenticated bulk length'],
+      ] as const) {
         const stranger = await node.stranger()
         stranger.sendRaw(declared)
         expect(await stranger.next()).toBe(`-ERR Protocol error: ${refusal}\r\n`)
@@ -88,7 +94,21 @@ describe('a stream of requests', () => {
 
   it('CVE-2021-21309: bulk lengths that wrap, are negative, or longer than any string', () =>
     node.withstands(async () => {
-      for (const length of ['536870913', '2147483648', '4294967295', '4294967296', '9223372036854775807', '18446744073709551615', '-1', '-9223372036854775808', '1e3', '0x10', '', ' 5', '+5']) {
+      for (const length of [
+        '536870913',
+        '2147483648',
+        '4294967295',
+        '4294967296',
+        '9223372036854775807',
+        '18446744073709551615',
+        '-1',
+        '-9223372036854775808',
+        '1e3',
+        '0x10',
+        '',
+        ' 5',
+        '+5',
+      ]) {
         const client = await node.client()
         client.sendRaw(`*2\r\n$4\r\nECHO\r\n$${length}\r\n`)
         expect(await client.next(), length).toBe('-ERR Protocol error: invalid bulk length\r\n')
@@ -98,7 +118,10 @@ describe('a stream of requests', () => {
 
   it('CVE-2025-48367: connections broken off as they are accepted do not stop the accepting', () =>
     node.withstands(async () => {
-      for (let count = 0; count < 200; count++) connect(node.port, '127.0.0.1').on('error', () => undefined).resetAndDestroy()
+      for (let count = 0; count < 200; count++)
+        connect(node.port, '127.0.0.1')
+          .on('error', () => undefined)
+          .resetAndDestroy()
       const client = await node.client()
       expect(await client.ask('PING')).toBe('+PONG\r\n')
       client.close()
@@ -118,7 +141,18 @@ it('CVE-2025-46686: a client whose arguments take more than maxmemory-clients is
 describe('a stream of replies, as a hostile server may send it', () => {
   it('CVE-2021-32762: counts and lengths that no reply can have are refused, and reserve nothing', () => {
     const heapBefore = process.memoryUsage().heapUsed
-    for (const reply of ['*4294967296\r\n', '*1073741824\r\n', '*2147483647\r\n', '%1073741824\r\n', '~9223372036854775807\r\n', '$9223372036854775807\r\n', '$-2\r\n', '*-2\r\n', '$4294967296\r\n', '*1e9\r\n']) {
+    for (const reply of [
+      '*4294967296\r\n',
+      '*1073741824\r\n',
+      '*2147483647\r\n',
+      '%1073741824\r\n',
+      '~9223372036854775807\r\n',
+      '$9223372036854775807\r\n',
+      '$-2\r\n',
+      '*-2\r\n',
+      '$4294967296\r\n',
+      '*1e9\r\n',
+    ]) {
       const decoder = new ReplyDecoder()
       try {
         decoder.push(Buffer.from(reply, 'latin1'))

@@ -1,5 +1,14 @@
 import { spawn, spawnSync } from 'node:child_process'
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
 import { Config } from '../../../../src-main/engine/config/config.ts'
@@ -13,7 +22,15 @@ import { startOurs } from '../replication/our-node.ts'
 import { DATASET } from '../replication/rdb/dataset.ts'
 import { STREAM_DATASET } from '../replication/rdb/stream-dataset.ts'
 import { fillableDisk } from './fillable-disk.ts'
-import { connected, dataset, hasRedisServer, newFolder, startRedisServer, type TestServer, untilInSync } from '../replication/redis-server.ts'
+import {
+  connected,
+  dataset,
+  hasRedisServer,
+  newFolder,
+  startRedisServer,
+  type TestServer,
+  untilInSync,
+} from '../replication/redis-server.ts'
 
 const APPEND = ['--appendonly', 'yes']
 const servers: TestServer[] = []
@@ -44,7 +61,11 @@ function copyFolder(from: string, to: string): void {
 }
 
 async function fill(server: TestServer): Promise<void> {
-  for (const [name, ...args] of [...DATASET, ...STREAM_DATASET]) await server.redis.call(name!, args.map((arg) => Buffer.from(arg, 'latin1')))
+  for (const [name, ...args] of [...DATASET, ...STREAM_DATASET])
+    await server.redis.call(
+      name!,
+      args.map((arg) => Buffer.from(arg, 'latin1')),
+    )
   await server.redis.set('expiring', 'x', 'PX', 500_000)
   await server.redis.select(7)
   await server.redis.set('in database 7', 'here')
@@ -58,15 +79,22 @@ async function rewritten(server: TestServer): Promise<void> {
 }
 
 async function untilRewritten(server: TestServer): Promise<void> {
-  await until('the rewrite is done', async () => (await server.info('aof_rewrite_in_progress')) === '0' && (await server.info('aof_rewrite_scheduled')) === '0', 10_000)
+  await until(
+    'the rewrite is done',
+    async () =>
+      (await server.info('aof_rewrite_in_progress')) === '0' && (await server.info('aof_rewrite_scheduled')) === '0',
+    10_000,
+  )
   expect(await server.info('aof_last_bgrewrite_status')).toBe('ok')
 }
 
 const aofFiles = (folder: string): string[] => readdirSync(join(folder, 'appendonlydir')).sort()
-const increment = (folder: string, number = 1): string => join(folder, 'appendonlydir', `appendonly.aof.${number}.incr.aof`)
+const increment = (folder: string, number = 1): string =>
+  join(folder, 'appendonlydir', `appendonly.aof.${number}.incr.aof`)
 
 function checkedByRedis(folder: string): string {
-  return spawnSync('redis-check-aof', [join(folder, 'appendonlydir', 'appendonly.aof.manifest')], { encoding: 'utf8' }).stdout
+  return spawnSync('redis-check-aof', [join(folder, 'appendonlydir', 'appendonly.aof.manifest')], { encoding: 'utf8' })
+    .stdout
 }
 
 afterEach(async () => {
@@ -75,23 +103,47 @@ afterEach(async () => {
 })
 
 describe('the append-only file', () => {
-  it.each(['always', 'everysec', 'no'])('brings everything back that was answered, with appendfsync %s', async (policy) => {
-    const ours = await started(startOurs([...APPEND, '--appendfsync', policy]))
-    await fill(ours)
-    const before = await dataset(ours)
-    const folder = await killed(ours)
-    expect(aofFiles(folder)).toEqual(['appendonly.aof.1.base.rdb', 'appendonly.aof.1.incr.aof', 'appendonly.aof.manifest'])
-    const again = await started(startOurs(APPEND, folder))
-    expect(await dataset(again)).toEqual(before)
-    await again.redis.set('more', '1')
-    const third = await started(startOurs(APPEND, await killed(again)))
-    expect((await dataset(third)).size).toBe(before.size + 1)
-  })
+  it.each(['always', 'everysec', 'no'])(
+    'brings everything back that was answered, with appendfsync %s',
+    async (policy) => {
+      const ours = await started(startOurs([...APPEND, '--appendfsync', policy]))
+      await fill(ours)
+      const before = await dataset(ours)
+      const folder = await killed(ours)
+      expect(aofFiles(folder)).toEqual([
+        'appendonly.aof.1.base.rdb',
+        'appendonly.aof.1.incr.aof',
+        'appendonly.aof.manifest',
+      ])
+      const again = await started(startOurs(APPEND, folder))
+      expect(await dataset(again)).toEqual(before)
+      await again.redis.set('more', '1')
+      const third = await started(startOurs(APPEND, await killed(again)))
+      expect((await dataset(third)).size).toBe(before.size + 1)
+    },
+  )
 
   it('loses nothing that was answered when its process is killed', async () => {
     const [port] = (await freePorts(1)) as [number]
     const folder = newFolder()
-    const child = spawn(process.execPath, [join(import.meta.dirname, 'aof-process.ts'), '--port', String(port), '--bind', '127.0.0.1', '--dir', folder, '--save', '', ...APPEND, '--appendfsync', 'always'], { stdio: 'ignore' })
+    const child = spawn(
+      process.execPath,
+      [
+        join(import.meta.dirname, 'aof-process.ts'),
+        '--port',
+        String(port),
+        '--bind',
+        '127.0.0.1',
+        '--dir',
+        folder,
+        '--save',
+        '',
+        ...APPEND,
+        '--appendfsync',
+        'always',
+      ],
+      { stdio: 'ignore' },
+    )
     const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()))
     const victim = await connected(port, folder, () => ended)
     let answered = 0
@@ -128,7 +180,11 @@ describe('the append-only file', () => {
     await ours.redis.set('after', 'x')
     const before = await dataset(ours)
     const folder = await killed(ours)
-    expect(aofFiles(folder)).toEqual(['appendonly.aof.2.base.rdb', 'appendonly.aof.2.incr.aof', 'appendonly.aof.manifest'])
+    expect(aofFiles(folder)).toEqual([
+      'appendonly.aof.2.base.rdb',
+      'appendonly.aof.2.incr.aof',
+      'appendonly.aof.manifest',
+    ])
     expect(await dataset(await started(startOurs(APPEND, folder)))).toEqual(before)
   }, 20_000)
 
@@ -144,7 +200,11 @@ describe('the append-only file', () => {
     const again = await started(startOurs(APPEND, folder))
     expect(await again.redis.call('DEBUG', 'DIGEST')).toBe(before)
     await rewritten(again)
-    expect(aofFiles(again.folder)).toEqual(['appendonly.aof.2.base.rdb', 'appendonly.aof.3.incr.aof', 'appendonly.aof.manifest'])
+    expect(aofFiles(again.folder)).toEqual([
+      'appendonly.aof.2.base.rdb',
+      'appendonly.aof.3.incr.aof',
+      'appendonly.aof.manifest',
+    ])
   }, 20_000)
 
   it('is rewritten as commands when aof-use-rdb-preamble says no', async () => {
@@ -155,18 +215,26 @@ describe('the append-only file', () => {
     await rewritten(ours)
     const before = await dataset(ours)
     const folder = await killed(ours)
-    expect(readFileSync(join(folder, 'appendonlydir', 'appendonly.aof.2.base.aof'), 'latin1')).toMatch(/^\*2\r\n\$6\r\nSELECT/)
+    expect(readFileSync(join(folder, 'appendonlydir', 'appendonly.aof.2.base.aof'), 'latin1')).toMatch(
+      /^\*2\r\n\$6\r\nSELECT/,
+    )
     expect(readdirSync(folder)).toEqual(['appendonlydir'])
     expect(await dataset(await started(startOurs(APPEND, folder)))).toEqual(before)
   })
 
   it('grows no further than auto-aof-rewrite-percentage lets it', async () => {
-    const ours = await started(startOurs([...APPEND, '--auto-aof-rewrite-percentage', '100', '--auto-aof-rewrite-min-size', '10000']))
+    const ours = await started(
+      startOurs([...APPEND, '--auto-aof-rewrite-percentage', '100', '--auto-aof-rewrite-min-size', '10000']),
+    )
     for (let i = 0; i < 300; i++) await ours.redis.set('one key', 'x'.repeat(100))
     await until('it rewrote by itself', async () => Number(await ours.info('aof_rewrites')) > 0)
     await untilRewritten(ours)
     expect(Number(await ours.info('aof_base_size'))).toBeLessThan(10_000)
-    expect(Number(await ours.info('aof_current_size'))).toBe(aofFiles(ours.folder).filter((name) => !name.endsWith('manifest')).reduce((sum, name) => sum + statSync(join(ours.folder, 'appendonlydir', name)).size, 0))
+    expect(Number(await ours.info('aof_current_size'))).toBe(
+      aofFiles(ours.folder)
+        .filter((name) => !name.endsWith('manifest'))
+        .reduce((sum, name) => sum + statSync(join(ours.folder, 'appendonlydir', name)).size, 0),
+    )
   })
 
   it('is loaded again by DEBUG LOADAOF', async () => {
@@ -225,7 +293,18 @@ describe('the append-only file', () => {
     const dir = join(folder, 'appendonlydir')
     mkdirSync(dir)
     writeFileSync(join(dir, 'appendonly.aof.manifest'), 'file appendonly.aof.1.incr.aof seq 1 type i\n')
-    writeFileSync(increment(folder), [['SELECT', '0'], ['SET', 'counter', '5', 'PXAT', '1600000000000'], ['INCR', 'counter'], ['PERSIST', 'counter'], ['SET', 'gone', 'x', 'PXAT', '1600000000000']].map(requestBytes).join(''))
+    writeFileSync(
+      increment(folder),
+      [
+        ['SELECT', '0'],
+        ['SET', 'counter', '5', 'PXAT', '1600000000000'],
+        ['INCR', 'counter'],
+        ['PERSIST', 'counter'],
+        ['SET', 'gone', 'x', 'PXAT', '1600000000000'],
+      ]
+        .map(requestBytes)
+        .join(''),
+    )
     const ours = await started(startOurs(APPEND, folder))
     expect(await ours.redis.get('counter')).toBe('6')
     expect(await ours.redis.get('gone')).toBeNull()
@@ -237,7 +316,12 @@ describe('the append-only file', () => {
     await rewritten(ours)
     await ours.redis.set('a', '1')
     await rewritten(ours)
-    const kept = ['appendonly.aof.1.base.rdb', 'appendonly.aof.1.incr.aof', 'appendonly.aof.2.base.rdb', 'appendonly.aof.2.incr.aof']
+    const kept = [
+      'appendonly.aof.1.base.rdb',
+      'appendonly.aof.1.incr.aof',
+      'appendonly.aof.2.base.rdb',
+      'appendonly.aof.2.incr.aof',
+    ]
     const current = ['appendonly.aof.3.base.rdb', 'appendonly.aof.3.incr.aof', 'appendonly.aof.manifest']
     expect(aofFiles(ours.folder)).toEqual([...kept, ...current])
     await ours.redis.config('SET', 'aof-disable-auto-gc', 'no')
@@ -254,24 +338,47 @@ describe('the append-only file', () => {
 
   it('takes over the single file of a Redis before 7', async () => {
     const folder = newFolder()
-    writeFileSync(join(folder, 'appendonly.aof'), [['SELECT', '0'], ['SET', 'old', 'style']].map(requestBytes).join(''))
+    writeFileSync(
+      join(folder, 'appendonly.aof'),
+      [
+        ['SELECT', '0'],
+        ['SET', 'old', 'style'],
+      ]
+        .map(requestBytes)
+        .join(''),
+    )
     const ours = await started(startOurs(APPEND, folder))
     expect(await ours.redis.get('old')).toBe('style')
     expect(existsSync(join(folder, 'appendonly.aof'))).toBe(false)
     await rewritten(ours)
-    expect(aofFiles(folder)).toEqual(['appendonly.aof.2.base.rdb', 'appendonly.aof.2.incr.aof', 'appendonly.aof.manifest'])
+    expect(aofFiles(folder)).toEqual([
+      'appendonly.aof.2.base.rdb',
+      'appendonly.aof.2.incr.aof',
+      'appendonly.aof.manifest',
+    ])
   })
 })
 
 describe('an append-only file that cannot be written', () => {
-  function aofOn(policy: string): { aof: AppendOnlyFile; full: { isFull: boolean }; fatal: string[]; folder: string; clock: { ms: number } } {
+  function aofOn(policy: string): {
+    aof: AppendOnlyFile
+    full: { isFull: boolean }
+    fatal: string[]
+    folder: string
+    clock: { ms: number }
+  } {
     const folder = newFolder()
     folders.push(folder)
     const { disk, full } = fillableDisk(() => folder)
     const fatal: string[] = []
     const clock = { ms: 1_700_000_000_000 }
     const aof = new AppendOnlyFile({
-      clock: { nowMs: () => clock.ms, monotonicMs: () => clock.ms, setTimeout: () => () => undefined, setInterval: () => () => undefined },
+      clock: {
+        nowMs: () => clock.ms,
+        monotonicMs: () => clock.ms,
+        setTimeout: () => () => undefined,
+        setInterval: () => () => undefined,
+      },
       config: Config.parse(['--appendfsync', policy], systemConfigFiles()),
       databases: [],
       disk,
@@ -323,7 +430,12 @@ describe('an append-only file that cannot be written', () => {
     full.isFull = true
     await until('the rewrite is over', () => !aof.rewrites.isUnderWay)
     expect(aof.rewrites.lastSucceeded).toBe(false)
-    expect(aofFiles(folder)).toEqual(['appendonly.aof.1.base.rdb', 'appendonly.aof.1.incr.aof', 'appendonly.aof.2.incr.aof', 'appendonly.aof.manifest'])
+    expect(aofFiles(folder)).toEqual([
+      'appendonly.aof.1.base.rdb',
+      'appendonly.aof.1.incr.aof',
+      'appendonly.aof.2.incr.aof',
+      'appendonly.aof.manifest',
+    ])
     aof.close()
     expect(readdirSync(folder)).toEqual(['appendonlydir'])
   })
@@ -366,7 +478,12 @@ describe('a damaged append-only file', () => {
   })
 
   it.each([
-    ['a cut tail, without aof-load-truncated', '*2\r\n$3\r\nDE', ['--aof-load-truncated', 'no'], /Unexpected end of file reading the append only file/],
+    [
+      'a cut tail, without aof-load-truncated',
+      '*2\r\n$3\r\nDE',
+      ['--aof-load-truncated', 'no'],
+      /Unexpected end of file reading the append only file/,
+    ],
     ['what is no command', 'nonsense\r\n', [], /Bad file format reading the append only file/],
     ['a command nobody knows', requestBytes(['NOSUCH', 'x']), [], /Unknown command 'NOSUCH'/],
     ['a database there is not', requestBytes(['SELECT', '99']), [], /database 99/],
@@ -403,7 +520,9 @@ describe.skipIf(!hasRedisServer)('append-only files between redis-server and us'
 
   it.each(['yes', 'no'])('we load what a real server wrote, with aof-use-rdb-preamble %s', async (preamble) => {
     // By another policy it may put a write off for two seconds while it syncs.
-    const real = await started(startRedisServer([...APPEND, '--appendfsync', 'always', '--aof-use-rdb-preamble', preamble]))
+    const real = await started(
+      startRedisServer([...APPEND, '--appendfsync', 'always', '--aof-use-rdb-preamble', preamble]),
+    )
     await fill(real)
     await rewritten(real)
     await real.redis.rpush('after', 'the', 'rewrite')

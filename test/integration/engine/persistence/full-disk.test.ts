@@ -9,12 +9,18 @@ import { fillableDisk } from './fillable-disk.ts'
 
 const servers: TestServer[] = []
 
-async function startOnFillableDisk(...args: string[]): Promise<{ server: TestServer; full: { isFull: boolean }; crashes: string[] }> {
+async function startOnFillableDisk(
+  ...args: string[]
+): Promise<{ server: TestServer; full: { isFull: boolean }; crashes: string[] }> {
   const folder = newFolder()
   const [port] = (await freePorts(1)) as [number]
   const { disk, full } = fillableDisk(() => folder)
   const crashes: string[] = []
-  const node = await startNode({ argv: ['--port', String(port), '--bind', '127.0.0.1', '--dir', folder, ...args], disk: () => disk, onCrash: (reason) => void crashes.push(reason) })
+  const node = await startNode({
+    argv: ['--port', String(port), '--bind', '127.0.0.1', '--dir', folder, ...args],
+    disk: () => disk,
+    onCrash: (reason) => void crashes.push(reason),
+  })
   const server = await connected(port, folder, () => node.kill())
   servers.push(server)
   return { server, full, crashes }
@@ -96,11 +102,21 @@ describe('a full disk', () => {
   })
 
   it('ends a node that promised to sync always, without an answer to the write', async () => {
-    const { server, full, crashes } = await startOnFillableDisk('--save', '', '--appendonly', 'yes', '--appendfsync', 'always')
+    const { server, full, crashes } = await startOnFillableDisk(
+      '--save',
+      '',
+      '--appendonly',
+      'yes',
+      '--appendfsync',
+      'always',
+    )
     await server.redis.set('a', '1')
     full.isFull = true
     let isAnswered = false
-    void server.redis.set('a', '2').then(() => (isAnswered = true), () => undefined)
+    void server.redis.set('a', '2').then(
+      () => (isAnswered = true),
+      () => undefined,
+    )
     await until('it ended', () => crashes.length > 0)
     expect(crashes[0]).toMatch(/Can't recover from AOF write error/)
     await new Promise((resolve) => setTimeout(resolve, 50))

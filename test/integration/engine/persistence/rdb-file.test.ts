@@ -5,7 +5,14 @@ import { until } from '../../../tools/support/until.ts'
 import { startOurs } from '../replication/our-node.ts'
 import { DATASET } from '../replication/rdb/dataset.ts'
 import { STREAM_DATASET } from '../replication/rdb/stream-dataset.ts'
-import { dataset, digest, hasRedisServer, newFolder, startRedisServer, type TestServer } from '../replication/redis-server.ts'
+import {
+  dataset,
+  digest,
+  hasRedisServer,
+  newFolder,
+  startRedisServer,
+  type TestServer,
+} from '../replication/redis-server.ts'
 
 const servers: TestServer[] = []
 async function started(server: Promise<TestServer>): Promise<TestServer> {
@@ -14,7 +21,11 @@ async function started(server: Promise<TestServer>): Promise<TestServer> {
 }
 
 async function fill(server: TestServer): Promise<void> {
-  for (const [name, ...args] of [...DATASET, ...STREAM_DATASET]) await server.redis.call(name!, args.map((arg) => Buffer.from(arg, 'latin1')))
+  for (const [name, ...args] of [...DATASET, ...STREAM_DATASET])
+    await server.redis.call(
+      name!,
+      args.map((arg) => Buffer.from(arg, 'latin1')),
+    )
   await server.redis.set('expiring', 'x', 'PX', 500_000)
   await server.redis.select(7)
   await server.redis.set('in database 7', 'here')
@@ -53,17 +64,23 @@ describe('saving and loading', () => {
     expect(await again.info('rdb_last_load_keys_expired')).toBe('1')
   })
 
-  it.each(['myself,slave', 'myself,slave,nofailover'])('keeps them in a cluster where it is %s: to its primary they are there until it deletes them', async (flags) => {
-    const ours = await started(startOurs())
-    await ours.redis.set('brief', 'x', 'PX', 60)
-    await ours.redis.save()
-    await new Promise((resolve) => setTimeout(resolve, 80))
-    const folder = folderWithFileOf(ours)
-    const [own, primary] = ['a'.repeat(40), 'b'.repeat(40)]
-    writeFileSync(join(folder, 'nodes.conf'), `${own} 127.0.0.1:1@2 ${flags} ${primary} 0 0 1 connected\n${primary} 127.0.0.1:3@4 master - 0 0 1 connected 0-16383\nvars currentEpoch 1 lastVoteEpoch 0\n`)
-    const again = await started(startOurs(['--cluster-enabled', 'yes'], folder))
-    expect(await again.redis.dbsize()).toBe(1)
-  })
+  it.each(['myself,slave', 'myself,slave,nofailover'])(
+    'keeps them in a cluster where it is %s: to its primary they are there until it deletes them',
+    async (flags) => {
+      const ours = await started(startOurs())
+      await ours.redis.set('brief', 'x', 'PX', 60)
+      await ours.redis.save()
+      await new Promise((resolve) => setTimeout(resolve, 80))
+      const folder = folderWithFileOf(ours)
+      const [own, primary] = ['a'.repeat(40), 'b'.repeat(40)]
+      writeFileSync(
+        join(folder, 'nodes.conf'),
+        `${own} 127.0.0.1:1@2 ${flags} ${primary} 0 0 1 connected\n${primary} 127.0.0.1:3@4 master - 0 0 1 connected 0-16383\nvars currentEpoch 1 lastVoteEpoch 0\n`,
+      )
+      const again = await started(startOurs(['--cluster-enabled', 'yes'], folder))
+      expect(await again.redis.dbsize()).toBe(1)
+    },
+  )
 
   it('saves in the background the dataset as it was when asked', async () => {
     const ours = await started(startOurs())
@@ -125,7 +142,10 @@ describe.skipIf(!hasRedisServer)('files between redis-server and us', () => {
   it('says how many keys it had to leave out, and loads the rest', async () => {
     const folder = newFolder()
     const moduleValue = '\x07\x01m\x81\x01\x02\x03\x04\x05\x06\x07\x08\x02\x05\x00'
-    writeFileSync(join(folder, 'dump.rdb'), Buffer.from(`REDIS0010\xfe\x00${moduleValue}\x00\x01a\x011\xff${'\x00'.repeat(8)}`, 'latin1'))
+    writeFileSync(
+      join(folder, 'dump.rdb'),
+      Buffer.from(`REDIS0010\xfe\x00${moduleValue}\x00\x01a\x011\xff${'\x00'.repeat(8)}`, 'latin1'),
+    )
     const ours = await started(startOurs([], folder))
     expect(await ours.redis.keys('*')).toEqual(['a'])
   })

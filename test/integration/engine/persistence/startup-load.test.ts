@@ -26,9 +26,28 @@ async function folderOf(keys: number, args: readonly string[] = []): Promise<str
   return folder
 }
 
-async function start(folder: string, args: readonly string[], onListening?: (node: EmbeddedNode) => void): Promise<EmbeddedNode> {
+async function start(
+  folder: string,
+  args: readonly string[],
+  onListening?: (node: EmbeddedNode) => void,
+): Promise<EmbeddedNode> {
   const [port] = (await freePorts(1)) as [number]
-  const node = await startNode({ argv: ['--port', String(port), '--bind', '127.0.0.1', '--dir', folder, '--save', '', '--enable-debug-command', 'yes', ...args], ...(onListening && { onListening }) })
+  const node = await startNode({
+    argv: [
+      '--port',
+      String(port),
+      '--bind',
+      '127.0.0.1',
+      '--dir',
+      folder,
+      '--save',
+      '',
+      '--enable-debug-command',
+      'yes',
+      ...args,
+    ],
+    ...(onListening && { onListening }),
+  })
   cleanups.push(() => node.kill())
   return node
 }
@@ -41,7 +60,10 @@ function connectedTo(port: number): Redis {
 }
 
 /** A node in the midst of its load: some ten microseconds a key. */
-async function startSlowly(folder: string, args: readonly string[] = []): Promise<{ node: EmbeddedNode; redis: Redis; loaded: Promise<EmbeddedNode> }> {
+async function startSlowly(
+  folder: string,
+  args: readonly string[] = [],
+): Promise<{ node: EmbeddedNode; redis: Redis; loaded: Promise<EmbeddedNode> }> {
   const { promise, resolve } = Promise.withResolvers<EmbeddedNode>()
   const loaded = start(folder, ['--key-load-delay', '50', ...args], resolve)
   loaded.catch(() => undefined)
@@ -57,32 +79,43 @@ afterEach(async () => {
 })
 
 describe('loading at the start', () => {
-  it.each([['the RDB file', []], ['the append-only file', ['--appendonly', 'yes']]] as const)('answers LOADING while it reads %s, and tells how far it is', async (_, args) => {
-    const folder = await folderOf(10_000, args)
-    const { redis, loaded } = await startSlowly(folder, args)
-    await expect(redis.get('key:1')).rejects.toThrow('LOADING Redis is loading the dataset in memory')
-    const first = await redis.info('persistence')
-    expect(field(first, 'loading')).toBe('1')
-    const total = Number(field(first, 'loading_total_bytes'))
-    await new Promise((resolve) => setTimeout(resolve, 50))
-    const second = await redis.info('persistence')
-    const [before, after] = [first, second].map((info) => Number(field(info, 'loading_loaded_bytes'))) as [number, number]
-    expect(before).toBeLessThan(after)
-    expect(after).toBeLessThan(total)
-    expect(Number(field(second, 'loading_loaded_perc'))).toBeCloseTo((after / total) * 100, 0)
-    expect(Number(field(second, 'loading_eta_seconds'))).toBeGreaterThan(0)
-    await loaded
-    expect(await redis.get('key:1')).toBe('value 1')
-    expect(await redis.dbsize()).toBe(10_000)
-    expect(field(await redis.info('persistence'), 'loading_start_time')).toBeUndefined()
-  }, 20_000)
+  it.each([
+    ['the RDB file', []],
+    ['the append-only file', ['--appendonly', 'yes']],
+  ] as const)(
+    'answers LOADING while it reads %s, and tells how far it is',
+    async (_, args) => {
+      const folder = await folderOf(10_000, args)
+      const { redis, loaded } = await startSlowly(folder, args)
+      await expect(redis.get('key:1')).rejects.toThrow('LOADING Redis is loading the dataset in memory')
+      const first = await redis.info('persistence')
+      expect(field(first, 'loading')).toBe('1')
+      const total = Number(field(first, 'loading_total_bytes'))
+      await new Promise((resolve) => setTimeout(resolve, 50))
+      const second = await redis.info('persistence')
+      const [before, after] = [first, second].map((info) => Number(field(info, 'loading_loaded_bytes'))) as [
+        number,
+        number,
+      ]
+      expect(before).toBeLessThan(after)
+      expect(after).toBeLessThan(total)
+      expect(Number(field(second, 'loading_loaded_perc'))).toBeCloseTo((after / total) * 100, 0)
+      expect(Number(field(second, 'loading_eta_seconds'))).toBeGreaterThan(0)
+      await loaded
+      expect(await redis.get('key:1')).toBe('value 1')
+      expect(await redis.dbsize()).toBe(10_000)
+      expect(field(await redis.info('persistence'), 'loading_start_time')).toBeUndefined()
+    },
+    20_000,
+  )
 
   it('answers LOADING while it reads one large value', async () => {
     const folder = newFolder()
     cleanups.push(() => rmSync(folder, { recursive: true, force: true }))
     const former = await start(folder, [])
     const writer = connectedTo(former.port)
-    for (let at = 0; at < 100_000; at += 10_000) await writer.hset('large', ...Array.from({ length: 20_000 }, (_, index) => `${at + (index >> 1)}`))
+    for (let at = 0; at < 100_000; at += 10_000)
+      await writer.hset('large', ...Array.from({ length: 20_000 }, (_, index) => `${at + (index >> 1)}`))
     await writer.save()
     await former.kill()
     const { redis, loaded } = await startSlowly(folder)
@@ -119,7 +152,15 @@ describe('loading at the start', () => {
     writeFileSync(join(folder, 'dump.rdb'), file.subarray(0, file.length - 20))
     const { loaded, node } = await startSlowly(folder)
     await expect(loaded).rejects.toThrow(/Unexpected EOF reading RDB file/)
-    await until('nobody listens', () => new Promise<boolean>((resolve) => connect(node.port, '127.0.0.1').once('error', () => resolve(true)).once('connect', () => resolve(false))))
+    await until(
+      'nobody listens',
+      () =>
+        new Promise<boolean>((resolve) =>
+          connect(node.port, '127.0.0.1')
+            .once('error', () => resolve(true))
+            .once('connect', () => resolve(false)),
+        ),
+    )
   })
 
   it('of a cluster node answers its peers and keeps its slots to itself until it is done', async () => {
@@ -149,7 +190,9 @@ describe('nodes.conf', () => {
     const cluster = ['--cluster-enabled', 'yes']
     const folder = await folderOf(0, cluster)
     const first = await start(folder, cluster)
-    await expect(start(folder, cluster)).rejects.toThrow('Sorry, the cluster configuration file nodes.conf is already used by a different Redis Cluster node.')
+    await expect(start(folder, cluster)).rejects.toThrow(
+      'Sorry, the cluster configuration file nodes.conf is already used by a different Redis Cluster node.',
+    )
     await first.kill()
     await start(folder, cluster)
   })

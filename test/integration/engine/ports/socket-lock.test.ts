@@ -67,22 +67,36 @@ describe('the lock of a file', () => {
     expect(await lockFile(path)).toBeUndefined()
   })
 
-  it.skipIf(!mayHaveNetworks)('holds between containers that share a folder, each with a network of its own', async () => {
-    const path = join(folder, 'nodes.conf')
-    await lockFile(path)
-    const stranger = other(path, 'unshare', '--net')
-    await until('it has tried', () => stranger.output().length > 0)
-    expect(stranger.output()).toContain('refused')
-    await stranger.stop('SIGKILL')
-  })
+  it.skipIf(!mayHaveNetworks)(
+    'holds between containers that share a folder, each with a network of its own',
+    async () => {
+      const path = join(folder, 'nodes.conf')
+      await lockFile(path)
+      const stranger = other(path, 'unshare', '--net')
+      await until('it has tried', () => stranger.output().length > 0)
+      expect(stranger.output()).toContain('refused')
+      await stranger.stop('SIGKILL')
+    },
+  )
 
-  it.skipIf(!mayHaveNetworks)('does not hold between containers that share a network, each with a folder of its own at the same place', async () => {
-    const path = join(folder, 'data', 'nodes.conf')
-    mkdirSync(join(folder, 'data'))
-    await lockFile(path)
-    const stranger = other(path, 'unshare', '--mount', 'sh', '-c', `mount -t tmpfs none '${join(folder, 'data')}' && exec "$@"`, 'sh')
-    await until('it has tried', () => stranger.output().length > 0)
-    expect(stranger.output()).toContain('locked')
-    await stranger.stop('SIGKILL')
-  })
+  it.skipIf(!mayHaveNetworks)(
+    'does not hold between containers that share a network, each with a folder of its own at the same place',
+    async () => {
+      const path = join(folder, 'data', 'nodes.conf')
+      mkdirSync(join(folder, 'data'))
+      await lockFile(path)
+      const stranger = other(
+        path,
+        'unshare',
+        '--mount',
+        'sh',
+        '-c',
+        `mount -t tmpfs none '${join(folder, 'data')}' && exec "$@"`,
+        'sh',
+      )
+      await until('it has tried', () => stranger.output().length > 0)
+      expect(stranger.output()).toContain('locked')
+      await stranger.stop('SIGKILL')
+    },
+  )
 })

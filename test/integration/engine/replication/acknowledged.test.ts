@@ -8,7 +8,11 @@ import { Talker } from './in-memory/talker.ts'
 const GETACK = requestBytes(['REPLCONF', 'GETACK', '*'])
 
 /** A node with two replicas that acknowledge when the test says so. */
-function begin(settings?: Readonly<Record<string, string>>): { network: MemoryNetwork; node: MemoryNode; replicas: [Talker, Talker] } {
+function begin(settings?: Readonly<Record<string, string>>): {
+  network: MemoryNetwork
+  node: MemoryNode
+  replicas: [Talker, Talker]
+} {
   const network = new MemoryNetwork()
   const node = network.node(7000, settings)
   const replicas = [7001, 7002].map((port) => {
@@ -23,7 +27,11 @@ function begin(settings?: Readonly<Record<string, string>>): { network: MemoryNe
 
 describe('who waits for replicas (WAIT)', () => {
   it('hears of them as soon as they are enough', () => {
-    const { network, node, replicas: [one, two] } = begin()
+    const {
+      network,
+      node,
+      replicas: [one, two],
+    } = begin()
     node.run('SET', 'a', '1')
     const heard: (number | undefined)[] = []
     const { offset } = node.replication
@@ -39,7 +47,11 @@ describe('who waits for replicas (WAIT)', () => {
   })
 
   it('hears how many there are when the time is up, and nothing after giving up', () => {
-    const { network, node, replicas: [one] } = begin()
+    const {
+      network,
+      node,
+      replicas: [one],
+    } = begin()
     node.run('SET', 'a', '1')
     const heard: string[] = []
     const { offset } = node.replication
@@ -54,7 +66,10 @@ describe('who waits for replicas (WAIT)', () => {
   })
 
   it('hears that there is nothing to wait for any more when the node follows another, or stops', () => {
-    for (const end of [(node: MemoryNode) => node.replication.becomeReplicaOf('127.0.0.1', 7005), (node: MemoryNode) => node.replication.close()]) {
+    for (const end of [
+      (node: MemoryNode) => node.replication.becomeReplicaOf('127.0.0.1', 7005),
+      (node: MemoryNode) => node.replication.close(),
+    ]) {
       const { node } = begin()
       const heard: unknown[] = []
       node.replication.waitForReplicas(1n, 1, 1000, (count) => heard.push(count))
@@ -66,7 +81,10 @@ describe('who waits for replicas (WAIT)', () => {
 
 describe('an acknowledgement', () => {
   it('counts for the disk only as far as it says so (WAITAOF), and never goes back', () => {
-    const { node, replicas: [one, two] } = begin()
+    const {
+      node,
+      replicas: [one, two],
+    } = begin()
     one.say('replconf', 'ack', '100', 'fack', '40')
     two.say('REPLCONF', 'ACK', '50')
     one.say('REPLCONF', 'ACK', '70', 'FACK', '30')
@@ -74,8 +92,18 @@ describe('an acknowledgement', () => {
     expect([40n, 41n, 0n].map((offset) => node.replication.countSynced(offset))).toEqual([1, 0, 2])
   })
 
-  it.each([['REPLCONF', 'ACK', 'x'], ['REPLCONF', 'ACK', '-5'], ['REPLCONF', 'ACK'], ['REPLCONF', 'COLOUR', '100'], ['REPLCONF', 'ACK', '1'.repeat(20)]])('that is none changes nothing: %s %s %s', (...words) => {
-    const { network, node, replicas: [one] } = begin()
+  it.each([
+    ['REPLCONF', 'ACK', 'x'],
+    ['REPLCONF', 'ACK', '-5'],
+    ['REPLCONF', 'ACK'],
+    ['REPLCONF', 'COLOUR', '100'],
+    ['REPLCONF', 'ACK', '1'.repeat(20)],
+  ])('that is none changes nothing: %s %s %s', (...words) => {
+    const {
+      network,
+      node,
+      replicas: [one],
+    } = begin()
     network.time.pass(5000)
     one.say(...words)
     expect([node.replication.countAcknowledged(1n), node.replication.replicas[0]!.lagSeconds]).toEqual([0, 5])
@@ -113,7 +141,11 @@ describe('an acknowledgement', () => {
 
 describe('min-replicas-to-write', () => {
   it('lets nobody write while fewer have been heard of within min-replicas-max-lag', () => {
-    const { network, node, replicas: [one, two] } = begin({ 'min-replicas-to-write': '2', 'min-replicas-max-lag': '10' })
+    const {
+      network,
+      node,
+      replicas: [one, two],
+    } = begin({ 'min-replicas-to-write': '2', 'min-replicas-max-lag': '10' })
     expect([node.replication.goodReplicaCount, node.replication.lacksGoodReplicas]).toEqual([2, false])
     network.time.pass(5000)
     one.say('REPLCONF', 'ACK', '0')
@@ -125,7 +157,10 @@ describe('min-replicas-to-write', () => {
     expect(node.replication.lacksGoodReplicas).toBe(false)
   })
 
-  it.each<Readonly<Record<string, string>>>([{ 'min-replicas-to-write': '0' }, { 'min-replicas-to-write': '3', 'min-replicas-max-lag': '0' }])('is off with %o', (settings) => {
+  it.each<Readonly<Record<string, string>>>([
+    { 'min-replicas-to-write': '0' },
+    { 'min-replicas-to-write': '3', 'min-replicas-max-lag': '0' },
+  ])('is off with %o', (settings) => {
     expect(begin(settings).node.replication.lacksGoodReplicas).toBe(false)
   })
 })

@@ -13,7 +13,10 @@ describe('the backlog of a node', () => {
     network.time.pass(20_000)
     expect([primary.replication.backlogState.isActive, primary.replication.history.id]).toEqual([true, id])
     network.time.pass(2000)
-    expect([primary.replication.backlogState, primary.replication.history.id === id]).toEqual([{ isActive: false, sizeBytes: 1_048_576, firstOffset: 0n, keptBytes: 0, memoryBytes: 0 }, false])
+    expect([primary.replication.backlogState, primary.replication.history.id === id]).toEqual([
+      { isActive: false, sizeBytes: 1_048_576, firstOffset: 0n, keptBytes: 0, memoryBytes: 0 },
+      false,
+    ])
     expect(primary.log.at(-1)).toBe('Replication backlog freed after 20 seconds without connected replicas.')
     const { offset } = primary.replication
     primary.run('SET', 'counted', 'by nobody')
@@ -21,7 +24,10 @@ describe('the backlog of a node', () => {
   })
 
   it('stays with repl-backlog-ttl 0, with a replica, and on a replica', () => {
-    const { network, primary, replica } = pairInSync({ primary: { 'repl-backlog-ttl': '5' }, replica: { 'repl-backlog-ttl': '5' } })
+    const { network, primary, replica } = pairInSync({
+      primary: { 'repl-backlog-ttl': '5' },
+      replica: { 'repl-backlog-ttl': '5' },
+    })
     network.time.pass(30_000)
     expect([primary, replica].map(({ replication }) => replication.backlogState.isActive)).toEqual([true, true])
     primary.config.set([['repl-backlog-ttl', '0']])
@@ -36,20 +42,41 @@ describe('the backlog of a node', () => {
     network.time.settle()
     expect(primary.replication.backlogState.keptBytes).toBeGreaterThan(50_000)
     primary.config.set([['repl-backlog-size', '1000']])
-    expect([primary.config.get('repl-backlog-size'), primary.replication.backlogState.sizeBytes]).toEqual(['16384', 16_384])
+    expect([primary.config.get('repl-backlog-size'), primary.replication.backlogState.sizeBytes]).toEqual([
+      '16384',
+      16_384,
+    ])
     expect(primary.replication.backlogState.keptBytes).toBeLessThan(16_384 + 66_000)
   })
 })
 
-describe('the connections of replication among a node\'s clients', () => {
+describe("the connections of replication among a node's clients", () => {
   it('are the one to the primary, and those from replicas, and can be closed', () => {
     const { network, primary, replica } = pairInSync()
     follow(network.node(7002), replica)
     network.time.pass(3000)
     const common = { ip: '127.0.0.1', localIp: '127.0.0.1', name: '', outputBufferBytes: 0 }
     expect(replica.replication.peers).toMatchObject([
-      { ...common, type: 'master', port: 7000, localPort: 17_001, userName: undefined, connectedAtMs: network.time.nowMs() - 3000, lastActiveAtMs: network.time.nowMs() - 3000, lastCommand: 'NULL' },
-      { ...common, type: 'slave', port: 17_003, localPort: 7001, userName: 'default', connectedAtMs: network.time.nowMs() - 3000, lastActiveAtMs: network.time.nowMs(), lastCommand: 'replconf' },
+      {
+        ...common,
+        type: 'master',
+        port: 7000,
+        localPort: 17_001,
+        userName: undefined,
+        connectedAtMs: network.time.nowMs() - 3000,
+        lastActiveAtMs: network.time.nowMs() - 3000,
+        lastCommand: 'NULL',
+      },
+      {
+        ...common,
+        type: 'slave',
+        port: 17_003,
+        localPort: 7001,
+        userName: 'default',
+        connectedAtMs: network.time.nowMs() - 3000,
+        lastActiveAtMs: network.time.nowMs(),
+        lastCommand: 'replconf',
+      },
     ])
     replica.replication.peers[0]!.close()
     expect(replica.replication.peers.map(({ type }) => type)).toEqual(['slave'])
@@ -61,7 +88,11 @@ describe('the connections of replication among a node\'s clients', () => {
 })
 
 describe('a saved snapshot for replicas', () => {
-  function waiting(settings: Readonly<Record<string, string>>): { network: MemoryNetwork; node: MemoryNode; replica: Talker } {
+  function waiting(settings: Readonly<Record<string, string>>): {
+    network: MemoryNetwork
+    node: MemoryNode
+    replica: Talker
+  } {
     const network = new MemoryNetwork()
     const node = network.node(7000, { 'repl-diskless-sync': 'no', ...settings })
     node.run('SET', 'a', '1')
@@ -97,7 +128,10 @@ describe('a saved snapshot for replicas', () => {
     replica.say('PSYNC', '?', '-1')
     expect(node.disk.files.has('dump.rdb')).toBe(true)
     network.time.pass(1000)
-    expect([node.disk.files.has('dump.rdb'), node.log.at(-1)]).toEqual([false, 'Removing the RDB file used to feed replicas in a persistence-less instance'])
+    expect([node.disk.files.has('dump.rdb'), node.log.at(-1)]).toEqual([
+      false,
+      'Removing the RDB file used to feed replicas in a persistence-less instance',
+    ])
   })
 
   it('of data that are flushed meanwhile is made anew', () => {
@@ -105,6 +139,9 @@ describe('a saved snapshot for replicas', () => {
     replica.say('PSYNC', '?', '-1')
     node.run('FLUSHALL')
     node.replication.abandonSnapshot()
-    expect([node.log.includes('SYNC failed for replica 127.0.0.1:7009: the dataset was flushed while its snapshot was made'), node.replication.replicaCount]).toEqual([true, 0])
+    expect([
+      node.log.includes('SYNC failed for replica 127.0.0.1:7009: the dataset was flushed while its snapshot was made'),
+      node.replication.replicaCount,
+    ]).toEqual([true, 0])
   })
 })

@@ -22,7 +22,8 @@ async function pair(startPrimary: Start, startReplica: Start): Promise<[TestServ
   return [primary, replica]
 }
 
-const failover = (server: TestServer, ...args: readonly string[]): Promise<unknown> => server.redis.call('FAILOVER', ...args)
+const failover = (server: TestServer, ...args: readonly string[]): Promise<unknown> =>
+  server.redis.call('FAILOVER', ...args)
 
 async function untilRole(server: TestServer, role: 'master' | 'slave'): Promise<void> {
   await until(`the role is ${role}`, async () => (await server.info('role')) === role, 10_000)
@@ -67,10 +68,14 @@ describe('FAILOVER', () => {
     await changesPlaces(...(await pair(startOurs, startOurs)))
   }, 20_000)
 
-  it.skipIf(!hasRedisServer)('changes places between us and a real server, either way', async () => {
-    await changesPlaces(...(await pair(startOurs, startRedisServer)))
-    await changesPlaces(...(await pair(startRedisServer, startOurs)))
-  }, 40_000)
+  it.skipIf(!hasRedisServer)(
+    'changes places between us and a real server, either way',
+    async () => {
+      await changesPlaces(...(await pair(startOurs, startRedisServer)))
+      await changesPlaces(...(await pair(startRedisServer, startOurs)))
+    },
+    40_000,
+  )
 
   it('hands over to the replica named, and the other follows on', async () => {
     const [primary, chosen] = await pair(startOurs, startOurs)
@@ -107,7 +112,9 @@ describe('FAILOVER', () => {
       expect(await primary.redis.get('a')).toBeNull()
       expect(await primary.info('master_failover_state')).toBe('waiting-for-sync')
       await expect(failover(primary)).rejects.toThrow('FAILOVER already in progress.')
-      await expect(primary.redis.call('REPLICAOF', 'NO', 'ONE')).rejects.toThrow('REPLICAOF not allowed while failing over.')
+      await expect(primary.redis.call('REPLICAOF', 'NO', 'ONE')).rejects.toThrow(
+        'REPLICAOF not allowed while failing over.',
+      )
       expect(await failover(primary, 'ABORT')).toBe('OK')
       expect(await writer.next()).toBe('+OK\r\n')
       expect(await primary.info('role')).toBe('master')
@@ -153,13 +160,26 @@ describe('FAILOVER', () => {
 
 describe.skipIf(!hasRedisServer)('FAILOVER refuses as redis-server does', () => {
   const REFUSED = [
-    ['ABORT'], ['TO', '127.0.0.1'], ['TO', '127.0.0.1', 'x'], ['TO', '127.0.0.1', '1'], ['FORCE'], ['FORCE', 'TIMEOUT', '100'], ['TIMEOUT', '0'], ['TIMEOUT', 'x'],
-    ['TIMEOUT', '1', 'TIMEOUT', '1'], ['NONSENSE'], ['FORCE', 'FORCE'], ['TO', 'a', '1', 'TO', 'b', '2'], ['TO', '127.0.0.1', '1', 'FORCE', 'TIMEOUT', '100'], ['ABORT', 'TO'],
+    ['ABORT'],
+    ['TO', '127.0.0.1'],
+    ['TO', '127.0.0.1', 'x'],
+    ['TO', '127.0.0.1', '1'],
+    ['FORCE'],
+    ['FORCE', 'TIMEOUT', '100'],
+    ['TIMEOUT', '0'],
+    ['TIMEOUT', 'x'],
+    ['TIMEOUT', '1', 'TIMEOUT', '1'],
+    ['NONSENSE'],
+    ['FORCE', 'FORCE'],
+    ['TO', 'a', '1', 'TO', 'b', '2'],
+    ['TO', '127.0.0.1', '1', 'FORCE', 'TIMEOUT', '100'],
+    ['ABORT', 'TO'],
   ]
 
   async function refusals(server: TestServer): Promise<string[]> {
     const replies: string[] = []
-    for (const args of REFUSED) replies.push(await failover(server, ...args).then(String, (error: Error) => error.message))
+    for (const args of REFUSED)
+      replies.push(await failover(server, ...args).then(String, (error: Error) => error.message))
     return replies
   }
 

@@ -14,7 +14,13 @@ function logsOf(load: string, diskless: string): { primary: string[]; replica: s
   const own = replica.replication.history.id
   const before = primary.replication.history.id
   follow(replica, primary)
-  const names = { 'THE ID': primary.replication.history.id, 'THE REPLICA\'S': own, 'THE FORMER ID': before, 'NO ID': NO_ID, 'PID': String(process.pid) }
+  const names = {
+    'THE ID': primary.replication.history.id,
+    "THE REPLICA'S": own,
+    'THE FORMER ID': before,
+    'NO ID': NO_ID,
+    PID: String(process.pid),
+  }
   return { primary: readable(primary.log, names), replica: readable(replica.log, names), events: replica.events }
 }
 
@@ -25,7 +31,11 @@ describe('a full synchronization tells', () => {
     "Replication backlog created, my new replication IDs are 'THE ID' and 'NO ID'",
   ]
   const BEGUN = ['Connecting to MASTER 127.0.0.1:7000', 'Full resync from master: THE ID:0']
-  const LOADED = ['MASTER <-> REPLICA sync: Flushing old data', 'MASTER <-> REPLICA sync: Loading DB in memory', 'MASTER <-> REPLICA sync: Finished with success']
+  const LOADED = [
+    'MASTER <-> REPLICA sync: Flushing old data',
+    'MASTER <-> REPLICA sync: Loading DB in memory',
+    'MASTER <-> REPLICA sync: Finished with success',
+  ]
 
   it('what a primary does that streams', () => {
     const { primary, replica, events } = logsOf('on-empty-db', 'yes')
@@ -36,14 +46,26 @@ describe('a full synchronization tells', () => {
       'Diskless rdb transfer, done reading from pipe, 1 replicas still up.',
       'Streamed RDB transfer with replica 127.0.0.1:7001 succeeded (socket). Waiting for REPLCONF ACK from replica to enable streaming',
     ])
-    expect(replica).toEqual([...BEGUN, 'MASTER <-> REPLICA sync: receiving streamed RDB from master with EOF to parser', ...LOADED])
+    expect(replica).toEqual([
+      ...BEGUN,
+      'MASTER <-> REPLICA sync: receiving streamed RDB from master with EOF to parser',
+      ...LOADED,
+    ])
     expect(events).toEqual(['is a replica', 'dataset replaced', 'link up'])
   })
 
   it('what a primary does that saves first, and a replica that does', () => {
     const { primary, replica } = logsOf('disabled', 'no')
-    expect(primary).toEqual([...ASKED, 'Starting BGSAVE for SYNC with target: disk', 'Synchronization with replica 127.0.0.1:7001 succeeded'])
-    expect(replica).toEqual([...BEGUN, expect.stringMatching(/^MASTER <-> REPLICA sync: receiving \d\d+ bytes from master to disk$/), ...LOADED])
+    expect(primary).toEqual([
+      ...ASKED,
+      'Starting BGSAVE for SYNC with target: disk',
+      'Synchronization with replica 127.0.0.1:7001 succeeded',
+    ])
+    expect(replica).toEqual([
+      ...BEGUN,
+      expect.stringMatching(/^MASTER <-> REPLICA sync: receiving \d\d+ bytes from master to disk$/),
+      ...LOADED,
+    ])
   })
 
   it('that data was loaded beside, and took the place of what was there', () => {
@@ -59,7 +81,11 @@ describe('a full synchronization tells', () => {
 })
 
 describe('several replicas', () => {
-  function threeNodes(diskless: string): { network: MemoryNetwork; primary: MemoryNode; replicas: [MemoryNode, MemoryNode] } {
+  function threeNodes(diskless: string): {
+    network: MemoryNetwork
+    primary: MemoryNode
+    replicas: [MemoryNode, MemoryNode]
+  } {
     const network = new MemoryNetwork()
     const primary = network.node(7000, { 'repl-diskless-sync': diskless })
     for (let index = 0; index < 300; index++) primary.run('SET', `key:${index}`, 'v'.repeat(2000 + index))
@@ -75,8 +101,15 @@ describe('several replicas', () => {
     expect(primary.replication.counters).toEqual({ full: 2, partialAccepted: 0, partialRefused: 2 })
   })
 
-  it.each([['yes', 2], ['no', 1]])('get what they can still have of a snapshot under way (repl-diskless-sync %s)', (diskless, snapshots) => {
-    const { network, primary, replicas: [first, second] } = threeNodes(diskless)
+  it.each([
+    ['yes', 2],
+    ['no', 1],
+  ])('get what they can still have of a snapshot under way (repl-diskless-sync %s)', (diskless, snapshots) => {
+    const {
+      network,
+      primary,
+      replicas: [first, second],
+    } = threeNodes(diskless)
     primary.config.set([['rdb-key-save-delay', '1000']])
     first.replication.becomeReplicaOf('127.0.0.1', 7000)
     network.time.pass(100)
@@ -92,13 +125,16 @@ describe('several replicas', () => {
 })
 
 describe('what is written after a full synchronization', () => {
-  it('reaches the replica, each database\'s keys their own', () => {
+  it("reaches the replica, each database's keys their own", () => {
     const { network, primary, replica } = pairInSync()
     primary.runIn(1, ['APPEND', 'elsewhere', '!'])
     primary.run('APPEND', 'first', '!')
     primary.run('APPEND', 'first', '?')
     network.time.settle()
-    expect([replica.run('GET', 'first'), replica.runIn(1, ['GET', 'elsewhere'])]).toEqual(['$3\r\n1!?\r\n', '$2\r\n2!\r\n'])
+    expect([replica.run('GET', 'first'), replica.runIn(1, ['GET', 'elsewhere'])]).toEqual([
+      '$3\r\n1!?\r\n',
+      '$2\r\n2!\r\n',
+    ])
     expect(replica.replication.offset).toBe(primary.replication.offset)
     expect(contentOf(replica)).toEqual(contentOf(primary))
   })
@@ -110,6 +146,9 @@ describe('what is written after a full synchronization', () => {
     primary.runIn(1, ['SET', 'passed', 'on'])
     network.time.pass(1000)
     expect(contentOf(last)).toEqual(contentOf(primary))
-    expect([last.replication.offset, last.replication.history.id]).toEqual([primary.replication.offset, primary.replication.history.id])
+    expect([last.replication.offset, last.replication.history.id]).toEqual([
+      primary.replication.offset,
+      primary.replication.history.id,
+    ])
   })
 })

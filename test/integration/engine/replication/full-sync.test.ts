@@ -10,19 +10,33 @@ const LARGEST_WORD = 50_000
 
 function fillWithPeopleData(node: MemoryNode): void {
   const nowMs = node.network.time.nowMs() + 1_000_000
-  const keys = drawPeopleKeys(new Seeded(7), { slots: [1, 9252], databases: 2, hasFieldExpiry: true, nowMs, keyCount: 60 })
+  const keys = drawPeopleKeys(new Seeded(7), {
+    slots: [1, 9252],
+    databases: 2,
+    hasFieldExpiry: true,
+    nowMs,
+    keyCount: 60,
+  })
   for (const { database, commands } of keys) {
     for (const words of commands) {
       if (words.some((word) => Buffer.isBuffer(word) && word.length > LARGEST_WORD)) continue
-      const reply = node.runIn(database, words.map((word) => (Buffer.isBuffer(word) ? word : Buffer.from(String(word))).toString('latin1')))
+      const reply = node.runIn(
+        database,
+        words.map((word) => (Buffer.isBuffer(word) ? word : Buffer.from(String(word))).toString('latin1')),
+      )
       if (reply.startsWith('-')) throw new Error(reply)
     }
   }
 }
 
-describe('people\'s data, copied to a replica', () => {
+describe("people's data, copied to a replica", () => {
   it.each([
-    ['disabled', 'yes'], ['disabled', 'no'], ['on-empty-db', 'yes'], ['on-empty-db', 'no'], ['swapdb', 'yes'], ['swapdb', 'no'],
+    ['disabled', 'yes'],
+    ['disabled', 'no'],
+    ['on-empty-db', 'yes'],
+    ['on-empty-db', 'no'],
+    ['swapdb', 'yes'],
+    ['swapdb', 'no'],
   ])('are all there, and nothing else, with repl-diskless-load %s and repl-diskless-sync %s', (load, diskless) => {
     const network = new MemoryNetwork(dataCommands)
     const primary = network.node(7000, { 'repl-diskless-sync': diskless })

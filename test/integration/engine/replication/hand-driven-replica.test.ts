@@ -96,7 +96,11 @@ describe('a replica driven by hand', () => {
     expect(received).toContain('+CONTINUE')
   })
 
-  it.each([['0'.repeat(40), '1'], ['not an id', '1'], ['?', '-1']])('is sent everything when it asks to go on from %s at %s', async (id, offset) => {
+  it.each([
+    ['0'.repeat(40), '1'],
+    ['not an id', '1'],
+    ['?', '-1'],
+  ])('is sent everything when it asks to go on from %s at %s', async (id, offset) => {
     await say('REPLCONF', 'capa', 'eof', 'capa', 'psync2')
     await say('PSYNC', id, offset)
     await until('a full resync is announced', () => /\+FULLRESYNC [0-9a-f]{40} \d+\r\n/.test(received))

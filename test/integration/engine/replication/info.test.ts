@@ -8,32 +8,71 @@ import { Talker } from './in-memory/talker.ts'
 const NO_ID = '0'.repeat(40)
 const BACKLOG = ['repl_backlog_size:1048576']
 
-const linesOf = (node: MemoryNode): string[] => replicationInfo(node.replication, { clock: node.network.time, config: node.config })
+const linesOf = (node: MemoryNode): string[] =>
+  replicationInfo(node.replication, { clock: node.network.time, config: node.config })
 
 describe('INFO replication', () => {
   it('of a node alone', () => {
     const node = new MemoryNetwork().node(7000)
     const { replication } = node
     expect(linesOf(node)).toEqual([
-      'role:master', 'connected_slaves:0', 'master_failover_state:no-failover', `master_replid:${replication.history.id}`, `master_replid2:${NO_ID}`,
-      'master_repl_offset:0', 'second_repl_offset:-1', 'repl_backlog_active:0', ...BACKLOG, 'repl_backlog_first_byte_offset:0', 'repl_backlog_histlen:0',
+      'role:master',
+      'connected_slaves:0',
+      'master_failover_state:no-failover',
+      `master_replid:${replication.history.id}`,
+      `master_replid2:${NO_ID}`,
+      'master_repl_offset:0',
+      'second_repl_offset:-1',
+      'repl_backlog_active:0',
+      ...BACKLOG,
+      'repl_backlog_first_byte_offset:0',
+      'repl_backlog_histlen:0',
     ])
   })
 
   it('of a primary and its replica', () => {
-    const { network, primary, replica } = pairInSync({ primary: { 'min-replicas-to-write': '1' }, replica: { 'replica-priority': '7', 'replica-announced': 'no' } })
+    const { network, primary, replica } = pairInSync({
+      primary: { 'min-replicas-to-write': '1' },
+      replica: { 'replica-priority': '7', 'replica-announced': 'no' },
+    })
     network.time.pass(1000)
     primary.run('SET', 'a', '1')
     const { offset } = primary.replication
     network.time.pass(2500)
     const { id } = primary.replication.history
-    const stream = [`master_replid:${id}`, `master_replid2:${NO_ID}`, `master_repl_offset:${offset}`, 'second_repl_offset:-1', 'repl_backlog_active:1', ...BACKLOG, 'repl_backlog_first_byte_offset:1', `repl_backlog_histlen:${offset}`]
+    const stream = [
+      `master_replid:${id}`,
+      `master_replid2:${NO_ID}`,
+      `master_repl_offset:${offset}`,
+      'second_repl_offset:-1',
+      'repl_backlog_active:1',
+      ...BACKLOG,
+      'repl_backlog_first_byte_offset:1',
+      `repl_backlog_histlen:${offset}`,
+    ]
     expect(linesOf(primary)).toEqual([
-      'role:master', 'connected_slaves:1', 'min_slaves_good_slaves:1', `slave0:ip=127.0.0.1,port=7001,state=online,offset=${offset},lag=0`, 'master_failover_state:no-failover', ...stream,
+      'role:master',
+      'connected_slaves:1',
+      'min_slaves_good_slaves:1',
+      `slave0:ip=127.0.0.1,port=7001,state=online,offset=${offset},lag=0`,
+      'master_failover_state:no-failover',
+      ...stream,
     ])
     expect(linesOf(replica)).toEqual([
-      'role:slave', 'master_host:127.0.0.1', 'master_port:7000', 'master_link_status:up', 'master_last_io_seconds_ago:2', 'master_sync_in_progress:0',
-      `slave_read_repl_offset:${offset}`, `slave_repl_offset:${offset}`, 'slave_priority:7', 'slave_read_only:1', 'replica_announced:0', 'connected_slaves:0', 'master_failover_state:no-failover', ...stream,
+      'role:slave',
+      'master_host:127.0.0.1',
+      'master_port:7000',
+      'master_link_status:up',
+      'master_last_io_seconds_ago:2',
+      'master_sync_in_progress:0',
+      `slave_read_repl_offset:${offset}`,
+      `slave_repl_offset:${offset}`,
+      'slave_priority:7',
+      'slave_read_only:1',
+      'replica_announced:0',
+      'connected_slaves:0',
+      'master_failover_state:no-failover',
+      ...stream,
     ])
   })
 
@@ -43,10 +82,18 @@ describe('INFO replication', () => {
     primary.replication.close()
     network.time.pass(4000)
     expect(linesOf(replica).slice(3, 10)).toEqual([
-      'master_link_status:down', 'master_last_io_seconds_ago:-1', 'master_sync_in_progress:0', `slave_read_repl_offset:${primary.replication.offset}`, `slave_repl_offset:${primary.replication.offset}`,
-      'master_link_down_since_seconds:4', 'slave_priority:100',
+      'master_link_status:down',
+      'master_last_io_seconds_ago:-1',
+      'master_sync_in_progress:0',
+      `slave_read_repl_offset:${primary.replication.offset}`,
+      `slave_repl_offset:${primary.replication.offset}`,
+      'master_link_down_since_seconds:4',
+      'slave_priority:100',
     ])
-    expect([replica.replication.dataAgeMs, replica.replication.masterLinkDownSinceMs]).toEqual([4000, network.time.nowMs() - 4000])
+    expect([replica.replication.dataAgeMs, replica.replication.masterLinkDownSinceMs]).toEqual([
+      4000,
+      network.time.nowMs() - 4000,
+    ])
   })
 
   it('of a replica that receives its data', () => {
@@ -56,7 +103,11 @@ describe('INFO replication', () => {
     const { replication } = node
     replication.becomeReplicaOf('127.0.0.1', 7000)
     network.time.settle()
-    expect([linesOf(node)[3], linesOf(node)[8], replication.dataAgeMs]).toEqual(['master_link_status:down', 'master_link_down_since_seconds:-1', Infinity])
+    expect([linesOf(node)[3], linesOf(node)[8], replication.dataAgeMs]).toEqual([
+      'master_link_status:down',
+      'master_link_down_since_seconds:-1',
+      Infinity,
+    ])
     const [primary] = primaries as [Talker]
     primary.write('+PONG\r\n')
     primary.write('+OK\r\n+OK\r\n+OK\r\n')
@@ -65,13 +116,26 @@ describe('INFO replication', () => {
     primary.write('$800\r\nREDIS0010')
     network.time.pass(3000)
     expect(linesOf(node).slice(3, 15)).toEqual([
-      'master_link_status:down', 'master_last_io_seconds_ago:-1', 'master_sync_in_progress:1', 'slave_read_repl_offset:0', 'slave_repl_offset:0',
-      'master_sync_total_bytes:800', 'master_sync_read_bytes:9', 'master_sync_left_bytes:791', 'master_sync_perc:1.13', 'master_sync_last_io_seconds_ago:3', 'master_link_down_since_seconds:-1', 'slave_priority:100',
+      'master_link_status:down',
+      'master_last_io_seconds_ago:-1',
+      'master_sync_in_progress:1',
+      'slave_read_repl_offset:0',
+      'slave_repl_offset:0',
+      'master_sync_total_bytes:800',
+      'master_sync_read_bytes:9',
+      'master_sync_left_bytes:791',
+      'master_sync_perc:1.13',
+      'master_sync_last_io_seconds_ago:3',
+      'master_link_down_since_seconds:-1',
+      'slave_priority:100',
     ])
   })
 
   it('says nothing of good replicas where none are wanted, by number or by lag', () => {
-    const off: readonly Readonly<Record<string, string>>[] = [{ 'min-replicas-to-write': '0' }, { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '0' }]
+    const off: readonly Readonly<Record<string, string>>[] = [
+      { 'min-replicas-to-write': '0' },
+      { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '0' },
+    ]
     for (const settings of off) {
       expect(linesOf(new MemoryNetwork().node(7000, settings)).join()).not.toContain('good')
     }

@@ -49,7 +49,8 @@ function filled(observer: { beforeWrite?: (slot: number) => void } = {}): Keyspa
 /** All there is, in a form that can be compared; sets and hashes have no order. */
 function contentOf(database: Keyspace): Map<Bytes, unknown> {
   const content = new Map<Bytes, unknown>()
-  for (let slot = 0; slot < SLOT_COUNT; slot++) for (const { key, value } of database.slots.entriesIn(slot)) content.set(key, comparable(value))
+  for (let slot = 0; slot < SLOT_COUNT; slot++)
+    for (const { key, value } of database.slots.entriesIn(slot)) content.set(key, comparable(value))
   return new Map([...content].sort())
 }
 
@@ -57,7 +58,8 @@ function comparable(value: Value): unknown {
   if (typeof value === 'string') return value
   if (value instanceof ListValue) return [...value.values()]
   if (value instanceof SetValue) return [...value.members].sort()
-  if (value instanceof HashValue) return { fields: [...value.fields].sort(), expiries: [...value.expiringFields()].sort() }
+  if (value instanceof HashValue)
+    return { fields: [...value.fields].sort(), expiries: [...value.expiringFields()].sort() }
   if (value instanceof SortedSetValue) return value.entries()
   return encodeDumpPayload(value).latin1Slice()
 }
@@ -94,7 +96,8 @@ function change(database: Keyspace, key: Bytes, nonce: number): void {
   } else if (value instanceof SortedSetValue) {
     value.delete(name)
     value.add(names[(nonce * 7) % COUNT]!, -nonce)
-  } else if (value instanceof StreamValue) value.append({ ms: COUNT + nonce + Number(value.lastId.ms), seq: 0 }, ['field', 'new'])
+  } else if (value instanceof StreamValue)
+    value.append({ ms: COUNT + nonce + Number(value.lastId.ms), seq: 0 }, ['field', 'new'])
   database.touched(key)
 }
 
@@ -102,20 +105,33 @@ describe('large values', () => {
   it('are in a snapshot as they were when it began, whatever is changed while they are written', () => {
     const before = contentOf(filled())
     const keys = [...before.keys()]
-    const changes = fc.array(fc.record({ after: fc.nat(40), key: fc.constantFrom(...keys.filter((key) => key.startsWith('{')), ...keys.slice(0, 5)), nonce: fc.nat(10_000), how: fc.constantFrom('change', 'change', 'delete', 'replace', 'copy') }), { maxLength: 60 })
+    const changes = fc.array(
+      fc.record({
+        after: fc.nat(40),
+        key: fc.constantFrom(...keys.filter((key) => key.startsWith('{')), ...keys.slice(0, 5)),
+        nonce: fc.nat(10_000),
+        how: fc.constantFrom('change', 'change', 'delete', 'replace', 'copy'),
+      }),
+      { maxLength: 60 },
+    )
     fc.assert(
       fc.property(changes, (list) => {
         const chunks: Buffer[] = []
         const running: { snapshot?: Snapshot } = {}
         const database = filled({ beforeWrite: (slot) => running.snapshot?.beforeWrite(0, slot) })
-        const snapshot = new Snapshot({ databases: [database], auxiliary: [], onChunk: (chunk) => void chunks.push(chunk) })
+        const snapshot = new Snapshot({
+          databases: [database],
+          auxiliary: [],
+          onChunk: (chunk) => void chunks.push(chunk),
+        })
         running.snapshot = snapshot
         for (const { after, key, nonce, how } of list) {
           for (let steps = 0; steps < after; steps++) snapshot.step(60)
           if (how === 'change') change(database, key, nonce)
           else if (how === 'delete') database.delete(key)
           else if (how === 'replace') database.set(key, `replaced ${nonce}`)
-          else if (database.get(key) !== undefined) database.set(`${key}copy${nonce}`, copyValue(database.get(key)!, database.encodingLimits))
+          else if (database.get(key) !== undefined)
+            database.set(`${key}copy${nonce}`, copyValue(database.get(key)!, database.encodingLimits))
         }
         while (!snapshot.step(1000));
         expect(contentOf(loaded(chunks))).toEqual(before)
@@ -129,7 +145,11 @@ describe('large values', () => {
     const running: { snapshot?: Snapshot } = {}
     const database = filled({ beforeWrite: (slot) => running.snapshot?.beforeWrite(0, slot) })
     const keys = [...contentOf(database).keys()]
-    running.snapshot = new Snapshot({ databases: [database], auxiliary: [], onChunk: (chunk) => void chunks.push(chunk) })
+    running.snapshot = new Snapshot({
+      databases: [database],
+      auxiliary: [],
+      onChunk: (chunk) => void chunks.push(chunk),
+    })
     for (const [at, key] of keys.entries()) {
       running.snapshot.step(30)
       if (at % 3 === 0) change(database, key, at)
@@ -152,7 +172,10 @@ describe('large values', () => {
 
   it('are written and read in small steps', () => {
     const database = new Keyspace(new TestClock(), { expired: () => undefined })
-    database.set('large', new HashValue(Array.from({ length: 200_000 }, (_, index) => [`field:${index}`, String(index)])))
+    database.set(
+      'large',
+      new HashValue(Array.from({ length: 200_000 }, (_, index) => [`field:${index}`, String(index)])),
+    )
     const chunks: Buffer[] = []
     const snapshot = new Snapshot({ databases: [database], auxiliary: [], onChunk: (chunk) => void chunks.push(chunk) })
     while (!snapshot.step(1500));
@@ -167,9 +190,16 @@ describe('large values', () => {
 
   it('that come in pieces are read once, not from their start for each piece', () => {
     const database = new Keyspace(new TestClock(), { expired: () => undefined })
-    database.set('large', new HashValue(Array.from({ length: 100_000 }, (_, index) => [`field:${index}`, String(index)])))
+    database.set(
+      'large',
+      new HashValue(Array.from({ length: 100_000 }, (_, index) => [`field:${index}`, String(index)])),
+    )
     let file = Buffer.alloc(0)
-    const snapshot = new Snapshot({ databases: [database], auxiliary: [], onChunk: (chunk) => void (file = Buffer.concat([file, chunk])) })
+    const snapshot = new Snapshot({
+      databases: [database],
+      auxiliary: [],
+      onChunk: (chunk) => void (file = Buffer.concat([file, chunk])),
+    })
     while (!snapshot.step(Infinity));
     const target = new Keyspace(new TestClock(), { expired: () => undefined })
     const loader = new DatasetLoader(undefined, { databases: [target], dropExpiredAtMs: undefined })

@@ -8,7 +8,9 @@ import { startOurs } from './our-node.ts'
 import { type TestServer, untilInSync } from './redis-server.ts'
 
 /** Does not compress, so that it takes as many bytes to send. */
-const LARGE = Array.from({ length: 20_000 }, (_, index) => String.fromCharCode(33 + ((index * index * 7919 + (index % 89) * 31) % 90))).join('')
+const LARGE = Array.from({ length: 20_000 }, (_, index) =>
+  String.fromCharCode(33 + ((index * index * 7919 + (index % 89) * 31) % 90)),
+).join('')
 
 /** What is still held in this process. */
 function heldBytes(): number {
@@ -17,7 +19,7 @@ function heldBytes(): number {
   return process.memoryUsage().heapUsed
 }
 
-describe('how a replica takes its primary\'s data in', () => {
+describe("how a replica takes its primary's data in", () => {
   const servers: TestServer[] = []
   afterEach(async () => {
     await Promise.all(servers.splice(0).map((server) => server.stop()))
@@ -38,18 +40,21 @@ describe('how a replica takes its primary\'s data in', () => {
     return { primary, replica }
   }
 
-  it.each(['disabled', 'on-empty-db', 'swapdb'])('repl-diskless-load %s: has all of it in the end, and none of its own', async (way) => {
-    for (const diskless of ['yes', 'no']) {
-      const primary = await start('--repl-diskless-sync', diskless)
-      const replica = await start('--repl-diskless-load', way)
-      await replica.redis.set('own', 'data')
-      for (let index = 0; index < 300; index++) await primary.redis.set(`key:${index}`, LARGE, 'EX', 1000)
-      await replica.redis.replicaof('127.0.0.1', primary.port)
-      await untilInSync(primary, replica)
-      expect(await replica.redis.dbsize()).toBe(300)
-      expect(await replica.redis.call('DEBUG', 'DIGEST')).toBe(await primary.redis.call('DEBUG', 'DIGEST'))
-    }
-  })
+  it.each(['disabled', 'on-empty-db', 'swapdb'])(
+    'repl-diskless-load %s: has all of it in the end, and none of its own',
+    async (way) => {
+      for (const diskless of ['yes', 'no']) {
+        const primary = await start('--repl-diskless-sync', diskless)
+        const replica = await start('--repl-diskless-load', way)
+        await replica.redis.set('own', 'data')
+        for (let index = 0; index < 300; index++) await primary.redis.set(`key:${index}`, LARGE, 'EX', 1000)
+        await replica.redis.replicaof('127.0.0.1', primary.port)
+        await untilInSync(primary, replica)
+        expect(await replica.redis.dbsize()).toBe(300)
+        expect(await replica.redis.call('DEBUG', 'DIGEST')).toBe(await primary.redis.call('DEBUG', 'DIGEST'))
+      }
+    },
+  )
 
   it('disabled: serves its own data until the file is whole', async () => {
     const { primary, replica } = await startSlowPair('disabled')

@@ -8,7 +8,8 @@ const FILE = rdbFile('\0\x04held\x04data')
 /** A value of a module (RDB_TYPE_MODULE_2) under the key `vectors`, after a key that can be read. */
 const FILE_WITH_MODULE_VALUE = rdbFile('\0\x04held\x04data\x07\x07vectors\x01\0')
 
-const command = (...words: string[]): string => `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`
+const command = (...words: string[]): string =>
+  `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))
 
 describe('a replica that cannot follow its primary', () => {
@@ -44,7 +45,11 @@ describe('a replica that cannot follow its primary', () => {
   }
 
   it.each([
-    ['a command it does not know', ['FROBNICATE', 'k', 'v'], /command 'FROBNICATE' cannot be followed: ERR unknown command/],
+    [
+      'a command it does not know',
+      ['FROBNICATE', 'k', 'v'],
+      /command 'FROBNICATE' cannot be followed: ERR unknown command/,
+    ],
     ['an option it does not know', ['SET', 'k', 'v', 'IFSUNNY'], /command 'SET' cannot be followed: ERR syntax error/],
     ['a write its data has no place for', ['RPUSH', 'held', 'v'], /command 'RPUSH' cannot be followed: WRONGTYPE/],
     ['a database it does not have', ['SET', 'k', 'v'], /writes to database 99/],
@@ -72,7 +77,8 @@ describe('a replica that cannot follow its primary', () => {
   })
 
   it('counts what came before the command it could not follow, once', async () => {
-    primary.aftermath = (socket) => void socket.write(payload(FILE) + command('APPEND', 'held', '!') + command('FROBNICATE'), 'latin1')
+    primary.aftermath = (socket) =>
+      void socket.write(payload(FILE) + command('APPEND', 'held', '!') + command('FROBNICATE'), 'latin1')
     await replica.redis.replicaof('127.0.0.1', primary.port)
     await until('it lost track', async () => (await replica.info('slave_priority')) === '0')
     expect(await replica.redis.get('held')).toBe('data!')

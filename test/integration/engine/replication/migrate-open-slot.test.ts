@@ -17,11 +17,17 @@ let sent: string
 beforeAll(async () => {
   cluster = await QuickCluster.start(2)
   source = cluster.nodes[Math.floor(keySlot(KEY) / 8192)]!
-  target = createServer((socket) => socket.setEncoding('latin1').on('data', (data: string) => {
-    sent += data
-    const replies = data.split('*').slice(1).map((request) => (request.includes('\r\nDEL\r\n') ? ':1\r\n' : '+OK\r\n')).join('')
-    void (data.includes('RESTORE') ? meanwhile() : Promise.resolve()).finally(() => socket.write(replies))
-  })).listen(0, '127.0.0.1')
+  target = createServer((socket) =>
+    socket.setEncoding('latin1').on('data', (data: string) => {
+      sent += data
+      const replies = data
+        .split('*')
+        .slice(1)
+        .map((request) => (request.includes('\r\nDEL\r\n') ? ':1\r\n' : '+OK\r\n'))
+        .join('')
+      void (data.includes('RESTORE') ? meanwhile() : Promise.resolve()).finally(() => socket.write(replies))
+    }),
+  ).listen(0, '127.0.0.1')
   await once(target, 'listening')
 })
 afterAll(async () => {
@@ -42,8 +48,15 @@ async function whileUnderWay(act: (client: QuickNode['redis']) => Promise<unknow
   }
   await source.redis.cluster('SETSLOT', keySlot(KEY), 'STABLE')
   await source.redis.set(KEY, 'old')
-  await source.redis.cluster('SETSLOT', keySlot(KEY), 'MIGRATING', cluster.nodes.find((node) => node !== source)!.nodeId)
-  expect(await source.redis.call('MIGRATE', '127.0.0.1', (target.address() as AddressInfo).port, KEY, 0, 5000)).toBe('OK')
+  await source.redis.cluster(
+    'SETSLOT',
+    keySlot(KEY),
+    'MIGRATING',
+    cluster.nodes.find((node) => node !== source)!.nodeId,
+  )
+  expect(await source.redis.call('MIGRATE', '127.0.0.1', (target.address() as AddressInfo).port, KEY, 0, 5000)).toBe(
+    'OK',
+  )
   client.disconnect()
   return seen
 }
@@ -56,7 +69,10 @@ describe('a key of an open slot that the target has already, and that a client d
   })
 
   it('goes on with its new value when it is written anew', async () => {
-    expect(await whileUnderWay(async (client) => [await client.del(KEY), await client.set(KEY, 'new')])).toEqual([1, 'OK'])
+    expect(await whileUnderWay(async (client) => [await client.del(KEY), await client.set(KEY, 'new')])).toEqual([
+      1,
+      'OK',
+    ])
     expect(sent.split('RESTORE').at(-1)).toContain('new')
     expect(sent).not.toContain('\r\nDEL\r\n')
   })

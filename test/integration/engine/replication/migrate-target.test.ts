@@ -24,9 +24,27 @@ function begin(settings: Readonly<Record<string, string>> = {}): Scene {
   const node = network.node(7000, settings)
   const targets = new MigrationTargets(network.time, (_, port) => network.dial(7000, port).asSocket)
   const propagated: string[] = []
-  const services = { migrationTargets: targets, clock: network.time, config: node.config, propagate: (dbIndex: number, args: readonly string[]) => void propagated.push(`${dbIndex}: ${args.join(' ')}`) } as unknown as NodeServices
+  const services = {
+    migrationTargets: targets,
+    clock: network.time,
+    config: node.config,
+    propagate: (dbIndex: number, args: readonly string[]) => void propagated.push(`${dbIndex}: ${args.join(' ')}`),
+  } as unknown as NodeServices
   const migrate = (keys: readonly string[], options: Partial<MigrateRequest> = {}): Promise<string | undefined> =>
-    migrateKeys({ node: services, db: node.databases[0]!, dbIndex: 0, keys, host: 'there', port: 7100, targetDb: 0, timeoutMs: 1000, copy: false, replace: false, credentials: undefined, ...options })
+    migrateKeys({
+      node: services,
+      db: node.databases[0]!,
+      dbIndex: 0,
+      keys,
+      host: 'there',
+      port: 7100,
+      targetDb: 0,
+      timeoutMs: 1000,
+      copy: false,
+      replace: false,
+      credentials: undefined,
+      ...options,
+    })
   return { network, node, targets, propagated, links: Talker.at(network, 7100), migrate }
 }
 
@@ -49,7 +67,11 @@ describe('MIGRATE', () => {
     node.run('SET', 'mortal', 'x', 'PX', '5000')
     const moved = scene.migrate(['Orà', 'gone', 'mortal'])
     await settled(scene)
-    expect(links[0]!.take()).toBe(SELECT + requestBytes(['RESTORE', 'Orà', '0', payload('忠')]) + requestBytes(['RESTORE', 'mortal', '5000', payload('x')]))
+    expect(links[0]!.take()).toBe(
+      SELECT +
+        requestBytes(['RESTORE', 'Orà', '0', payload('忠')]) +
+        requestBytes(['RESTORE', 'mortal', '5000', payload('x')]),
+    )
     links[0]!.write('+OK\r\n+OK\r\n')
     await settled(scene)
     expect([node.run('GET', 'Orà'), node.run('GET', 'mortal')]).toEqual(['$-1\r\n', '$1\r\nx\r\n'])
@@ -63,7 +85,15 @@ describe('MIGRATE', () => {
     scene.node.run('SET', 'a', '1')
     const moved = scene.migrate(['a'], { credentials: ['user', 'secret'], targetDb: 3, copy: true, replace: true })
     await settled(scene)
-    expect(scene.links[0]!.take()).toBe([['AUTH', 'user', 'secret'], ['SELECT', '3'], ['RESTORE-ASKING', 'a', '0', payload('1'), 'REPLACE']].map((words) => requestBytes(words)).join(''))
+    expect(scene.links[0]!.take()).toBe(
+      [
+        ['AUTH', 'user', 'secret'],
+        ['SELECT', '3'],
+        ['RESTORE-ASKING', 'a', '0', payload('1'), 'REPLACE'],
+      ]
+        .map((words) => requestBytes(words))
+        .join(''),
+    )
     scene.links[0]!.write('+OK\r\n'.repeat(3))
     expect([await moved, scene.node.run('GET', 'a'), scene.propagated]).toEqual([undefined, '$1\r\n1\r\n', []])
   })
@@ -96,7 +126,10 @@ describe('MIGRATE', () => {
     scene.links[0]!.take()
     scene.links[0]!.write('+OK\r\n+OK\r\n')
     await settled(scene)
-    expect([scene.links[0]!.take(), scene.node.run('GET', 'a')]).toEqual([requestBytes(['RESTORE', 'a', '0', payload('12'), 'REPLACE']), '$2\r\n12\r\n'])
+    expect([scene.links[0]!.take(), scene.node.run('GET', 'a')]).toEqual([
+      requestBytes(['RESTORE', 'a', '0', payload('12'), 'REPLACE']),
+      '$2\r\n12\r\n',
+    ])
     scene.links[0]!.write('+OK\r\n')
     expect([await moved, scene.node.run('GET', 'a')]).toEqual([undefined, '$-1\r\n'])
   })
@@ -116,7 +149,10 @@ describe('MIGRATE', () => {
     expect(scene.node.run('GET', 'a')).toBe('$9\r\n1!!!!!!!!\r\n')
   })
 
-  it.each([['no', ''], ['yes', requestBytes(['ASKING'])]])('takes back a key that was deleted here on its way (cluster: %s)', async (cluster, asking) => {
+  it.each([
+    ['no', ''],
+    ['yes', requestBytes(['ASKING'])],
+  ])('takes back a key that was deleted here on its way (cluster: %s)', async (cluster, asking) => {
     const scene = begin({ 'cluster-enabled': cluster })
     scene.node.run('SET', 'a', '1')
     scene.node.run('SET', 'b', '2')
@@ -164,7 +200,10 @@ describe('MIGRATE of a key that is on its way to another target', () => {
     const moved = [scene.migrate(['a'], { port: 7101 }), scene.migrate(['a'])]
     await settled(scene)
     scene.links[0]!.write('+OK\r\n+OK\r\n')
-    expect([await Promise.all(moved), scene.node.run('GET', 'a')]).toEqual([['IOERR error or timeout writing to target instance', undefined], '$-1\r\n'])
+    expect([await Promise.all(moved), scene.node.run('GET', 'a')]).toEqual([
+      ['IOERR error or timeout writing to target instance', undefined],
+      '$-1\r\n',
+    ])
   })
 })
 
@@ -177,7 +216,11 @@ describe('a target that fails MIGRATE', () => {
     scene.network.time.pass(299)
     expect(scene.links[0]!.isClosed).toBe(false)
     scene.network.time.pass(1)
-    expect([await moved, scene.node.run('GET', 'a'), scene.targets.openCount]).toEqual(['IOERR error or timeout reading to target instance', '$1\r\n1\r\n', 0])
+    expect([await moved, scene.node.run('GET', 'a'), scene.targets.openCount]).toEqual([
+      'IOERR error or timeout reading to target instance',
+      '$1\r\n1\r\n',
+      0,
+    ])
   })
 
   it('by refusing the connection is named as Redis does', async () => {
@@ -213,7 +256,11 @@ describe('a target that fails MIGRATE', () => {
     await settled(scene)
     scene.links[0]!.socket.destroy()
     await settled(scene)
-    expect([await moved, scene.links.length, scene.node.run('GET', 'b')]).toEqual(['IOERR error or timeout reading to target instance', 1, '$1\r\nb\r\n'])
+    expect([await moved, scene.links.length, scene.node.run('GET', 'b')]).toEqual([
+      'IOERR error or timeout reading to target instance',
+      1,
+      '$1\r\nb\r\n',
+    ])
   })
 })
 
@@ -245,7 +292,11 @@ describe('connections to targets', () => {
       network.time.pass(10)
       await connection
     }
-    expect([targets.openCount, network.dialled[0]!.isDestroyed, network.dialled[1]!.isDestroyed]).toEqual([64, true, false])
+    expect([targets.openCount, network.dialled[0]!.isDestroyed, network.dialled[1]!.isDestroyed]).toEqual([
+      64,
+      true,
+      false,
+    ])
   })
 
   it('serve one after the other, also when one fails', async () => {

@@ -17,7 +17,8 @@ function withoutExpiry(content: Map<string, unknown>): unknown {
   return [...content].map(([key, entry]) => [key, { ...(entry as object), expiresAtMs: undefined }])
 }
 
-const migrate = (from: TestServer, port: number, ...args: (string | number)[]): Promise<unknown> => from.redis.call('MIGRATE', '127.0.0.1', port, ...args)
+const migrate = (from: TestServer, port: number, ...args: (string | number)[]): Promise<unknown> =>
+  from.redis.call('MIGRATE', '127.0.0.1', port, ...args)
 
 describe.skipIf(!hasRedisServer)('MIGRATE', () => {
   afterEach(async () => {
@@ -27,7 +28,11 @@ describe.skipIf(!hasRedisServer)('MIGRATE', () => {
   it('moves every type to a real server and back', async () => {
     const ours = await started(startOurs())
     const real = await started(startRedisServer())
-    for (const [name, ...args] of [...DATASET, ...STREAM_DATASET]) await ours.redis.call(name!, args.map((arg) => Buffer.from(arg, 'latin1')))
+    for (const [name, ...args] of [...DATASET, ...STREAM_DATASET])
+      await ours.redis.call(
+        name!,
+        args.map((arg) => Buffer.from(arg, 'latin1')),
+      )
     await ours.redis.pexpire('string:short', 100_000)
     const before = withoutExpiry(await dataset(ours))
     expect(await migrate(ours, real.port, '', 0, 5000, 'KEYS', ...DATASET_KEYS, ...STREAM_KEYS)).toBe('OK')
@@ -44,7 +49,9 @@ describe.skipIf(!hasRedisServer)('MIGRATE', () => {
     expect(await migrate(ours, real.port, 'none', 0, 1000)).toBe('NOKEY')
     await ours.redis.set('a', 'ours')
     await real.redis.set('a', 'theirs')
-    await expect(migrate(ours, real.port, 'a', 0, 1000)).rejects.toThrow('ERR Target instance replied with error: BUSYKEY Target key name already exists.')
+    await expect(migrate(ours, real.port, 'a', 0, 1000)).rejects.toThrow(
+      'ERR Target instance replied with error: BUSYKEY Target key name already exists.',
+    )
     expect(await ours.redis.get('a')).toBe('ours')
     expect(await migrate(ours, real.port, 'a', 0, 1000, 'COPY', 'REPLACE')).toBe('OK')
     expect([await ours.redis.get('a'), await real.redis.get('a')]).toEqual(['ours', 'ours'])
@@ -58,7 +65,9 @@ describe.skipIf(!hasRedisServer)('MIGRATE', () => {
     const real = await started(startRedisServer())
     await real.redis.config('SET', 'requirepass', 'secret')
     await ours.redis.set('a', '1')
-    await expect(migrate(ours, real.port, 'a', 0, 1000, 'AUTH', 'wrong')).rejects.toThrow(/Target instance replied with error: WRONGPASS/)
+    await expect(migrate(ours, real.port, 'a', 0, 1000, 'AUTH', 'wrong')).rejects.toThrow(
+      /Target instance replied with error: WRONGPASS/,
+    )
     expect(await migrate(ours, real.port, 'a', 0, 1000, 'AUTH', 'secret')).toBe('OK')
   })
 
@@ -75,7 +84,9 @@ describe.skipIf(!hasRedisServer)('MIGRATE', () => {
     const ours = await started(startOurs())
     const real = await started(startRedisServer())
     for (let i = 0; i < 50; i++) await ours.redis.set(`key:${i}`, String(i))
-    const replies = await Promise.all(Array.from({ length: 50 }, (_, i) => migrate(ours, real.port, `key:${i}`, i % 3, 2000)))
+    const replies = await Promise.all(
+      Array.from({ length: 50 }, (_, i) => migrate(ours, real.port, `key:${i}`, i % 3, 2000)),
+    )
     expect(new Set(replies)).toEqual(new Set(['OK']))
     expect(await ours.redis.dbsize()).toBe(0)
   })
@@ -109,12 +120,14 @@ describe('MIGRATE to a target that misbehaves', () => {
     return (target.address() as AddressInfo).port
   }
 
-  it('times out in Redis\'s words and keeps the key, while others are served', async () => {
+  it("times out in Redis's words and keeps the key, while others are served", async () => {
     const ours = await started(startOurs())
     const port = await listen(() => undefined)
     await ours.redis.set('a', '1')
     const other = ours.redis.duplicate()
-    const migrating = expect(migrate(ours, port, 'a', 0, 300)).rejects.toThrow('IOERR error or timeout reading to target instance')
+    const migrating = expect(migrate(ours, port, 'a', 0, 300)).rejects.toThrow(
+      'IOERR error or timeout reading to target instance',
+    )
     expect(await other.get('a')).toBe('1')
     other.disconnect()
     await migrating
@@ -127,7 +140,9 @@ describe('MIGRATE to a target that misbehaves', () => {
     target!.close()
     await ours.redis.set('a', '1')
     await expect(migrate(ours, port, 'a', 0, 300)).rejects.toThrow('IOERR error or timeout writing to target instance')
-    await expect(ours.redis.call('MIGRATE', 'nosuch.invalid', port, 'a', 0, 300)).rejects.toThrow('IOERR error or timeout connecting to the client')
+    await expect(ours.redis.call('MIGRATE', 'nosuch.invalid', port, 'a', 0, 300)).rejects.toThrow(
+      'IOERR error or timeout connecting to the client',
+    )
   })
 
   it('sends a key again that changed after it was sent, and deletes it only then', async () => {

@@ -83,12 +83,16 @@ describe('connections of replication among the clients', () => {
   }
 
   const lines = async (server: TestServer, type: string): Promise<string[]> =>
-    String(await server.redis.call('CLIENT', 'LIST', 'TYPE', type)).split('\n').filter((line) => line !== '')
+    String(await server.redis.call('CLIENT', 'LIST', 'TYPE', type))
+      .split('\n')
+      .filter((line) => line !== '')
 
   it('are listed on both sides', async () => {
     const [primary, replica] = await pair()
     expect(await lines(primary, 'replica')).toEqual([expect.stringMatching(/ flags=S .* user=default /)])
-    expect(await lines(replica, 'master')).toEqual([expect.stringMatching(new RegExp(` addr=127\\.0\\.0\\.1:${primary.port} .* flags=M `))])
+    expect(await lines(replica, 'master')).toEqual([
+      expect.stringMatching(new RegExp(` addr=127\\.0\\.0\\.1:${primary.port} .* flags=M `)),
+    ])
     expect(await lines(primary, 'master')).toEqual([])
   })
 

@@ -23,7 +23,10 @@ describe('a replica that lost its link', () => {
     loseLink(pair, () => primary.runIn(1, ['SET', 'during', 'y']))
     expect(contentOf(replica)).toEqual(contentOf(primary))
     expect(primary.replication.counters).toEqual({ full: 1, partialAccepted: 1, partialRefused: 1 })
-    expect(replica.log).toEqual(['Error condition on socket for SYNC: read ECONNRESET', 'Successful partial resynchronization with master.'])
+    expect(replica.log).toEqual([
+      'Error condition on socket for SYNC: read ECONNRESET',
+      'Successful partial resynchronization with master.',
+    ])
     const missed = '*3\r\n$3\r\nSET\r\n$6\r\nduring\r\n$1\r\ny\r\n'.length
     expect(primary.log.slice(logged)).toEqual([
       'Connection with replica 127.0.0.1:7001 lost.',
@@ -43,7 +46,9 @@ describe('a replica that lost its link', () => {
     network.time.pass(1000)
     expect(contentOf(replica)).toEqual(contentOf(primary))
     expect(primary.replication.counters).toEqual({ full: 2, partialAccepted: 0, partialRefused: 2 })
-    expect(primary.log).toContain(`Unable to partial resync with replica 127.0.0.1:7001 for lack of backlog (Replica request was: ${next}).`)
+    expect(primary.log).toContain(
+      `Unable to partial resync with replica 127.0.0.1:7001 for lack of backlog (Replica request was: ${next}).`,
+    )
   })
 
   it('is sent everything once the primary has another history', () => {
@@ -66,7 +71,10 @@ describe('a promoted replica', () => {
     network.time.settle()
     expect(chosen.events.slice(-2)).toEqual(['link down', 'is a primary'])
     expect([chosen.replication.role, chosen.config.get('replicaof')]).toEqual(['primary', ''])
-    expect([chosen.replication.history.previousId, chosen.replication.history.previousIdEnds]).toEqual([former, primary.replication.offset + 1n])
+    expect([chosen.replication.history.previousId, chosen.replication.history.previousIdEnds]).toEqual([
+      former,
+      primary.replication.offset + 1n,
+    ])
     chosen.run('SET', 'new', 'era')
     follow(other, chosen)
     follow(primary, chosen)
@@ -97,7 +105,10 @@ describe('a promoted replica', () => {
     middle.runIn(1, ['SET', 'after', 'x'])
     network.time.pass(2000)
     expect(contentOf(last)).toEqual(contentOf(middle))
-    expect([last.replication.history.id, last.replication.offset]).toEqual([middle.replication.history.id, middle.replication.offset])
+    expect([last.replication.history.id, last.replication.offset]).toEqual([
+      middle.replication.history.id,
+      middle.replication.offset,
+    ])
     expect(middle.replication.counters).toMatchObject({ full: 1, partialAccepted: 1 })
   })
 
@@ -122,7 +133,11 @@ describe('after a restart', () => {
     replica.replication.close()
     network.time.settle()
     const restarted = network.node(7003)
-    for (const [database, key, value] of [[0, 'first', '1'], [1, 'elsewhere', '3']] as const) restarted.runIn(database, ['SET', key, value])
+    for (const [database, key, value] of [
+      [0, 'first', '1'],
+      [1, 'elsewhere', '3'],
+    ] as const)
+      restarted.runIn(database, ['SET', key, value])
     restarted.replication.resumePosition(position, { isReplica: true })
     primary.runIn(1, ['SET', 'meanwhile', 'x'])
     follow(restarted, primary)

@@ -8,7 +8,9 @@ import { until } from '../../../tools/support/until.ts'
 import { startOurs } from './our-node.ts'
 import { type TestServer, untilInSync } from './redis-server.ts'
 
-const NOISE = Array.from({ length: 20_000 }, (_, index) => String.fromCharCode(33 + ((index * index * 7919 + (index % 89) * 31) % 90))).join('')
+const NOISE = Array.from({ length: 20_000 }, (_, index) =>
+  String.fromCharCode(33 + ((index * index * 7919 + (index % 89) * 31) % 90)),
+).join('')
 
 describe('what a primary does for its replicas', () => {
   const servers: TestServer[] = []
@@ -153,7 +155,16 @@ describe('what a primary does for its replicas', () => {
   })
 
   it('drops a replica that takes nothing of its snapshot, and not one that waits for the same snapshot because of it', async () => {
-    const primary = await start('--repl-diskless-sync-delay', '100', '--repl-diskless-sync-max-replicas', '2', '--repl-timeout', '2', '--rdbcompression', 'no')
+    const primary = await start(
+      '--repl-diskless-sync-delay',
+      '100',
+      '--repl-diskless-sync-max-replicas',
+      '2',
+      '--repl-timeout',
+      '2',
+      '--rdbcompression',
+      'no',
+    )
     for (let index = 0; index < 400; index++) await primary.redis.set(`key:${index}`, NOISE.repeat(3))
     const deaf = connect(primary.port, '127.0.0.1')
     sockets.push(deaf)
@@ -175,12 +186,23 @@ describe('what a primary does for its replicas', () => {
     expect(await primary.redis.set('a', '1')).toBe('OK')
     expect(await primary.info('min_slaves_good_slaves')).toBe('1')
     await replica.redis.replicaof('NO', 'ONE')
-    await until('writes are refused', async () => primary.redis.set('a', '2').then(() => false, () => true))
+    await until('writes are refused', async () =>
+      primary.redis.set('a', '2').then(
+        () => false,
+        () => true,
+      ),
+    )
   })
 
   it('names a replica as that announces itself, and hides one that does not want to be known', async () => {
     const primary = await start()
-    const replica = await startReplicaOf(primary, '--replica-announce-ip', '10.1.2.3', '--replica-announce-port', '7777')
+    const replica = await startReplicaOf(
+      primary,
+      '--replica-announce-ip',
+      '10.1.2.3',
+      '--replica-announce-port',
+      '7777',
+    )
     await untilInSync(primary, replica)
     expect(await primary.info('slave0')).toContain('ip=10.1.2.3,port=7777,')
     expect(((await primary.redis.role()) as unknown[])[2]).toEqual([['10.1.2.3', '7777', expect.any(String)]])

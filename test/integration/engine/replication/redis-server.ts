@@ -21,7 +21,23 @@ export interface TestServer {
 /** A real redis-server with a folder and a port of its own. */
 export async function startRedisServer(args: readonly string[] = [], folder = newFolder()): Promise<TestServer> {
   const [port] = (await freePorts(1)) as [number]
-  const child = spawn('redis-server', ['--port', String(port), '--bind', '127.0.0.1', '--dir', folder, '--save', '', '--enable-debug-command', 'yes', ...args], { stdio: 'ignore' })
+  const child = spawn(
+    'redis-server',
+    [
+      '--port',
+      String(port),
+      '--bind',
+      '127.0.0.1',
+      '--dir',
+      folder,
+      '--save',
+      '',
+      '--enable-debug-command',
+      'yes',
+      ...args,
+    ],
+    { stdio: 'ignore' },
+  )
   const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()))
   return connected(port, folder, async () => {
     child.kill('SIGKILL')
@@ -35,7 +51,13 @@ export function newFolder(): string {
 
 /** Connects to a server being started, and waits until it answers. */
 export async function connected(port: number, folder: string, end: () => Promise<void>): Promise<TestServer> {
-  const redis = new Redis({ port, host: '127.0.0.1', retryStrategy: () => 30, maxRetriesPerRequest: null, enableReadyCheck: false })
+  const redis = new Redis({
+    port,
+    host: '127.0.0.1',
+    retryStrategy: () => 30,
+    maxRetriesPerRequest: null,
+    enableReadyCheck: false,
+  })
   redis.on('error', () => undefined) // Refused while the server starts; tried again.
   const server: TestServer = {
     port,
@@ -57,7 +79,11 @@ export async function connected(port: number, folder: string, end: () => Promise
 /** Waits until `replica` follows and has all that `primary` wrote. */
 export async function untilInSync(primary: TestServer, replica: TestServer): Promise<void> {
   await until('the link is up', async () => (await replica.info('master_link_status')) === 'up', 15_000)
-  await until('offsets meet', async () => (await primary.info('master_repl_offset')) === (await replica.info('slave_repl_offset')), 15_000)
+  await until(
+    'offsets meet',
+    async () => (await primary.info('master_repl_offset')) === (await replica.info('slave_repl_offset')),
+    15_000,
+  )
 }
 
 /**
@@ -96,7 +122,11 @@ async function contentOf(reader: Redis, keys: readonly string[]): Promise<unknow
     if (error !== null) throw error
     return reply
   })
-  return keys.map((_, at) => ({ type: names[at], value: canonical(names[at]!, replies[2 * at]), expiresAtMs: replies[2 * at + 1] }))
+  return keys.map((_, at) => ({
+    type: names[at],
+    value: canonical(names[at]!, replies[2 * at]),
+    expiresAtMs: replies[2 * at + 1],
+  }))
 }
 
 /** Sets and hashes have no order of their own; scores are numbers, and minus nought is not nought. */
@@ -104,7 +134,10 @@ function canonical(type: string, reply: unknown): unknown {
   if (type === 'string') return (reply as Buffer).toString('latin1')
   if (type === 'list') return (reply as Buffer[]).map((element) => element.toString('latin1'))
   if (type === 'set') return (reply as Buffer[]).map((member) => member.toString('latin1')).sort()
-  if (type === 'hash') return Object.entries(reply as Record<string, Buffer>).map(([field, value]) => [field, value.toString('latin1')]).sort()
+  if (type === 'hash')
+    return Object.entries(reply as Record<string, Buffer>)
+      .map(([field, value]) => [field, value.toString('latin1')])
+      .sort()
   if (type === 'stream') return streamContent(reply)
   return (reply as string[]).map((text, at) => (at % 2 === 0 ? text : text.endsWith('inf') ? text : Number(text)))
 }
@@ -116,7 +149,10 @@ function canonical(type: string, reply: unknown): unknown {
 function streamContent(reply: unknown): unknown {
   if (!Array.isArray(reply)) return Buffer.isBuffer(reply) ? reply.toString('latin1') : reply
   const parts = reply.map(streamContent)
-  return parts.filter((_, at) => at === 0 || !/^(seen-time|entries-read|lag|radix-tree-keys|radix-tree-nodes)$/.test(String(parts[at - 1])))
+  return parts.filter(
+    (_, at) =>
+      at === 0 || !/^(seen-time|entries-read|lag|radix-tree-keys|radix-tree-nodes)$/.test(String(parts[at - 1])),
+  )
 }
 
 /** The dataset's sum as the server itself works it out: for many keys, of types both servers print alike. */

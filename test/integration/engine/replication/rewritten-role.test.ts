@@ -13,7 +13,10 @@ describe('a role that CONFIG REWRITE has kept', () => {
   })
 
   /** A node with a configuration file, ended cleanly by the function beside it. */
-  async function startWithFile(folder: string, port: number): Promise<{ server: TestServer; end: () => Promise<void> }> {
+  async function startWithFile(
+    folder: string,
+    port: number,
+  ): Promise<{ server: TestServer; end: () => Promise<void> }> {
     const node = await startNode({ argv: [join(folder, 'redis.conf')] })
     const server = await connected(port, folder, () => node.kill())
     return { server, end: () => node.stop() }

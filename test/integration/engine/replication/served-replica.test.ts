@@ -68,7 +68,10 @@ describe('a replica that asks for a snapshot', () => {
     const { node, replica } = begin()
     replica.say('REPLCONF', 'rdb-only', '1', 'capa', 'eof')
     replica.say('PSYNC', '?', '-1')
-    expect(node.log.slice(-2)).toEqual(['Diskless rdb transfer, done reading from pipe, 1 replicas still up.', 'Connection with replica 127.0.0.1:<unknown-replica-port> lost.'])
+    expect(node.log.slice(-2)).toEqual([
+      'Diskless rdb transfer, done reading from pipe, 1 replicas still up.',
+      'Connection with replica 127.0.0.1:<unknown-replica-port> lost.',
+    ])
   })
 
   it('without keys is sent the functions alone, though others are saved to a file', () => {
@@ -133,11 +136,20 @@ describe('a replica online', () => {
     expect(replica.isClosed).toBe(false)
     network.time.pass(1000)
     expect(replica.isClosed).toBe(true)
-    expect(node.log.slice(-2)).toEqual(['Disconnecting timedout replica (streaming sync): 127.0.0.1:7009', 'Connection with replica 127.0.0.1:7009 lost.'])
+    expect(node.log.slice(-2)).toEqual([
+      'Disconnecting timedout replica (streaming sync): 127.0.0.1:7009',
+      'Connection with replica 127.0.0.1:7009 lost.',
+    ])
   })
 
   it.each([
-    ['GET', ["== CRITICAL == This master is sending an error to its replica: '-ERR Replica can't interact with the keyspace' after processing the command 'get'", "Replica generated a reply to command 'get', disconnecting it: -ERR Replica can't interact with the keyspace"]],
+    [
+      'GET',
+      [
+        "== CRITICAL == This master is sending an error to its replica: '-ERR Replica can't interact with the keyspace' after processing the command 'get'",
+        "Replica generated a reply to command 'get', disconnecting it: -ERR Replica can't interact with the keyspace",
+      ],
+    ],
     ['CLIENT', ["Replica generated a reply to command 'client', disconnecting it: a reply"]],
   ])('is dropped when it asks something (%s), as an answer would look like a part of its stream', (name, lines) => {
     const { node, replica } = online()
@@ -153,7 +165,10 @@ describe('a replica online', () => {
   })
 
   it('is dropped once more waits for it than client-output-buffer-limit lets, which is more than the backlog', () => {
-    const { network, node, replica } = online({ 'repl-backlog-size': '16384', 'client-output-buffer-limit': 'replica 100kb 0 0' })
+    const { network, node, replica } = online({
+      'repl-backlog-size': '16384',
+      'client-output-buffer-limit': 'replica 100kb 0 0',
+    })
     replica.socket.pause()
     for (let index = 0; index < 9; index++) node.run('SET', 'large', 'x'.repeat(10_000))
     network.time.settle()
@@ -161,7 +176,9 @@ describe('a replica online', () => {
     for (let index = 0; index < 3; index++) node.run('SET', 'large', 'x'.repeat(10_000))
     network.time.settle()
     expect(node.replication.replicaCount).toBe(0)
-    expect(node.log).toContain('Client 127.0.0.1:7009 scheduled to be closed ASAP for overcoming of output buffer limits.')
+    expect(node.log).toContain(
+      'Client 127.0.0.1:7009 scheduled to be closed ASAP for overcoming of output buffer limits.',
+    )
   })
 
   it('gets all of what piled up while it did not read', () => {

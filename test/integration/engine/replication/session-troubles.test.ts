@@ -46,11 +46,24 @@ function synced(settings?: Readonly<Record<string, string>>): Scene & { readonly
 
 describe('a replica says to its primary', () => {
   it('who it is, one thing after the other, as it is configured', () => {
-    const scene = begin({ masteruser: 'copy', masterauth: 'secret', 'replica-announce-ip': '10.0.0.9', 'replica-announce-port': '7777' })
+    const scene = begin({
+      masteruser: 'copy',
+      masterauth: 'secret',
+      'replica-announce-ip': '10.0.0.9',
+      'replica-announce-port': '7777',
+    })
     const [link] = scene.links as [Talker]
     expect(link.take()).toBe(requestBytes(['PING']))
     expect(link.write('-NOAUTH Authentication required.\r\n')).toBe(
-      [['AUTH', 'copy', 'secret'], ['REPLCONF', 'listening-port', '7777'], ['REPLCONF', 'ip-address', '10.0.0.9'], ['REPLCONF', 'capa', 'eof', 'capa', 'psync2'], ['REPLCONF', 'version', FOLLOWED_VERSION]].map((words) => requestBytes(words)).join(''),
+      [
+        ['AUTH', 'copy', 'secret'],
+        ['REPLCONF', 'listening-port', '7777'],
+        ['REPLCONF', 'ip-address', '10.0.0.9'],
+        ['REPLCONF', 'capa', 'eof', 'capa', 'psync2'],
+        ['REPLCONF', 'version', FOLLOWED_VERSION],
+      ]
+        .map((words) => requestBytes(words))
+        .join(''),
     )
   })
 
@@ -61,7 +74,9 @@ describe('a replica says to its primary', () => {
     expect(node.run('GET', 'held')).toBe('$4\r\ndata\r\n')
     link.write(requestBytes(['SET', 'held', 'more']))
     network.time.pass(1000)
-    expect(link.take()).toBe(requestBytes(['REPLCONF', 'ACK', String(100 + requestBytes(['SET', 'held', 'more']).length)]))
+    expect(link.take()).toBe(
+      requestBytes(['REPLCONF', 'ACK', String(100 + requestBytes(['SET', 'held', 'more']).length)]),
+    )
     expect(link.write(requestBytes(['REPLCONF', 'GETACK', '*']))).toBe(requestBytes(['REPLCONF', 'ACK', '133']))
   })
 })
@@ -73,7 +88,9 @@ describe('a replica that cannot reach its primary', () => {
     node.replication.becomeReplicaOf('127.0.0.1', 7000)
     network.time.pass(3000)
     expect(network.dialled).toHaveLength(4)
-    expect(node.log.slice(1, 3)).toEqual(Array.from({ length: 2 }, () => 'Error condition on socket for SYNC: connect ECONNREFUSED 127.0.0.1:7000'))
+    expect(node.log.slice(1, 3)).toEqual(
+      Array.from({ length: 2 }, () => 'Error condition on socket for SYNC: connect ECONNREFUSED 127.0.0.1:7000'),
+    )
     expect(node.replication.syncRefusal).toBe("NOMASTERLINK Can't SYNC while not connected with my master")
     node.replication.becomePrimary()
     network.time.pass(3000)
@@ -82,7 +99,11 @@ describe('a replica that cannot reach its primary', () => {
 
   it.each([
     ['that says nothing', 0, 'Timeout connecting to the MASTER...'],
-    ['that stops in the midst of its data', 1, "Timeout receiving bulk data from MASTER... If the problem persists try to set the 'repl-timeout' parameter in redis.conf to a larger value."],
+    [
+      'that stops in the midst of its data',
+      1,
+      "Timeout receiving bulk data from MASTER... If the problem persists try to set the 'repl-timeout' parameter in redis.conf to a larger value.",
+    ],
     ['that it followed', 2, 'MASTER timeout: no data nor PING received...'],
   ])('gives one up %s for repl-timeout', (_, stage, words) => {
     const scene = begin({ 'repl-timeout': '30' })
@@ -100,7 +121,10 @@ describe('a replica that cannot reach its primary', () => {
 
   it.each([
     [['-ERR no\r\n'], "Error reply to PING from master: '-ERR no'"],
-    [['+PONG\r\n', '+OK\r\n'.repeat(3), '-LOADING wait\r\n'], 'Master is currently unable to PSYNC but should be in the future: -LOADING wait'],
+    [
+      ['+PONG\r\n', '+OK\r\n'.repeat(3), '-LOADING wait\r\n'],
+      'Master is currently unable to PSYNC but should be in the future: -LOADING wait',
+    ],
     [['+PONG\r\n', '+OK\r\n'.repeat(3), '+HELLO\r\n'], 'Unexpected reply to PSYNC from master: +HELLO'],
     [['x'.repeat(4097)], 'Line too long from primary.'],
   ])('says why, and tries again in a second: %j', (lines, reason) => {
@@ -122,7 +146,9 @@ describe('a replica that has to copy everything again', () => {
     network.time.pass(1000)
     shakeHands(scene)
     links.at(-1)!.write(`+FULLRESYNC ${ID} 900\r\n`)
-    expect(replicationInfo(node.replication, { clock: network.time, config: node.config })).toContain('master_sync_in_progress:1')
+    expect(replicationInfo(node.replication, { clock: network.time, config: node.config })).toContain(
+      'master_sync_in_progress:1',
+    )
     expect(node.replication.dataOffset).toBe(100n)
     links.at(-1)!.write(`$${FILE.length}\r\n${FILE}`)
     expect(node.replication.dataOffset).toBe(900n)
@@ -132,15 +158,30 @@ describe('a replica that has to copy everything again', () => {
 describe('a replica that cannot follow what it is sent', () => {
   it.each([
     [[['SET', 'k']], "The primary's command 'SET' cannot be followed: ERR wrong number of arguments for 'set' command"],
-    [[['SELECT', '9'], ['SET', 'k', 'v']], 'The primary writes to database 9, of 2 here'],
+    [
+      [
+        ['SELECT', '9'],
+        ['SET', 'k', 'v'],
+      ],
+      'The primary writes to database 9, of 2 here',
+    ],
   ])('asks for everything again, and is no primary to be until then: %j', (commands, reason) => {
     const scene = synced()
     const { network, node, link, links } = scene
     const before = requestBytes(['APPEND', 'held', '!'])
     link.write(before + commands.map((words) => requestBytes(words)).join(''))
-    expect(node.log.slice(-2)).toEqual(['This replica lacks data of its master. It will not take its place before a full synchronization has succeeded.', `${reason}. Trying again in 1 s.`])
-    expect([node.replication.dataFlaw, node.replication.dataOffset, node.replication.savedPosition]).toEqual([expect.stringContaining(reason), 0n, undefined])
-    expect(replicationInfo(node.replication, { clock: network.time, config: node.config })).toContain('slave_priority:0')
+    expect(node.log.slice(-2)).toEqual([
+      'This replica lacks data of its master. It will not take its place before a full synchronization has succeeded.',
+      `${reason}. Trying again in 1 s.`,
+    ])
+    expect([node.replication.dataFlaw, node.replication.dataOffset, node.replication.savedPosition]).toEqual([
+      expect.stringContaining(reason),
+      0n,
+      undefined,
+    ])
+    expect(replicationInfo(node.replication, { clock: network.time, config: node.config })).toContain(
+      'slave_priority:0',
+    )
     network.time.pass(1000)
     expect(shakeHands(scene)).toBe(requestBytes(['PSYNC', '?', '-1']))
     links.at(-1)!.write(SNAPSHOT)
@@ -173,7 +214,9 @@ describe('a replica that cannot follow what it is sent', () => {
     shakeHands(scene)
     const file = `REDIS0010\xfe\0\0\x04held\x04data\x07\x07vectors\x01\0\xff${'\0'.repeat(8)}`
     scene.links[0]!.write(`+FULLRESYNC ${ID} 0\r\n$${file.length}\r\n${file}`)
-    expect(scene.node.replication.dataFlaw).toBe('1 keys of the primary are missing here, because their types are not supported; the first: vectors (a module value is not supported)')
+    expect(scene.node.replication.dataFlaw).toBe(
+      '1 keys of the primary are missing here, because their types are not supported; the first: vectors (a module value is not supported)',
+    )
     expect(scene.node.run('GET', 'held')).toBe('$4\r\ndata\r\n')
   })
 })

@@ -10,7 +10,10 @@ const file = (body: string): string => `REDIS0010${body}\xff${'\0'.repeat(8)}`
 const HELD = '\xfe\0\0\x04held\x04data'
 
 /** A replica with a key of its own, to which a primary says it will send everything. */
-function begin(load: string, settings: Readonly<Record<string, string>> = {}): { network: MemoryNetwork; node: MemoryNode; link: Talker } {
+function begin(
+  load: string,
+  settings: Readonly<Record<string, string>> = {},
+): { network: MemoryNetwork; node: MemoryNode; link: Talker } {
   const network = new MemoryNetwork()
   const links = Talker.at(network, 7000)
   const node = network.node(7001, { 'repl-diskless-load': load, ...settings })
@@ -61,7 +64,9 @@ describe('a snapshot that is not what it should be', () => {
     const { node, link } = begin(load)
     link.write(`$20\r\n${bytes.padEnd(20)}`)
     expect(failuresOf(node)).toEqual([
-      expect.stringMatching(new RegExp(`^Internal error in RDB reading offset \\d+, function at rdb-reader -> ${reason}$`)),
+      expect.stringMatching(
+        new RegExp(`^Internal error in RDB reading offset \\d+, function at rdb-reader -> ${reason}$`),
+      ),
       `Failed trying to load the MASTER synchronization DB from ${source}: ${reason}. Trying again in 1 s.`,
     ])
     expect([node.replication.linkStatus, node.replication.isLoading]).toEqual(['down', false])
@@ -70,14 +75,18 @@ describe('a snapshot that is not what it should be', () => {
   it('is refused when more follows the file than its end mark', () => {
     const { node, link } = begin('on-empty-db')
     link.write(`$EOF:${MARK}\r\n${file(HELD)}${'?'.repeat(60)}`)
-    expect(failuresOf(node).at(-1)).toBe('Failed trying to load the MASTER synchronization DB from socket: Replication stream EOF marker is broken. Trying again in 1 s.')
+    expect(failuresOf(node).at(-1)).toBe(
+      'Failed trying to load the MASTER synchronization DB from socket: Replication stream EOF marker is broken. Trying again in 1 s.',
+    )
   })
 
   it('is refused when its functions cannot be loaded', () => {
     const { node, link } = begin('swapdb')
     const body = file(`\xf5\x06broken${HELD}`)
     link.write(`$${body.length}\r\n${body}`)
-    expect(failuresOf(node).at(-1)).toBe('Failed trying to load the MASTER synchronization DB from socket: the library cannot be loaded: ERR it is broken. Trying again in 1 s.')
+    expect(failuresOf(node).at(-1)).toBe(
+      'Failed trying to load the MASTER synchronization DB from socket: the library cannot be loaded: ERR it is broken. Trying again in 1 s.',
+    )
     expect(node.run('GET', 'own')).toBe(OWN)
   })
 
@@ -101,7 +110,9 @@ describe('a primary that holds a string longer than this node can', () => {
   ])('is told so before the string has come, and the key is named (repl-diskless-load %s, %s)', (load, _, entry) => {
     const { node, link } = begin(load)
     link.write(`$EOF:${MARK}\r\nREDIS0010${HELD}${entry}${'x'.repeat(100)}`)
-    expect(node.log).toContain("Failed trying to load the MASTER synchronization DB from socket: a string of 536870912 bytes exceeds the 536870888 that this node can hold as one, key 'long'. Trying again in 1 s.")
+    expect(node.log).toContain(
+      "Failed trying to load the MASTER synchronization DB from socket: a string of 536870912 bytes exceeds the 536870888 that this node can hold as one, key 'long'. Trying again in 1 s.",
+    )
     expect([node.replication.linkStatus, node.replication.isLoading, link.isClosed]).toEqual(['down', false, true])
   })
 })
@@ -109,7 +120,11 @@ describe('a primary that holds a string longer than this node can', () => {
 describe('a disk that fails a replica', () => {
   it.each([
     ['opening', 'EACCES', 'Opening the temp file needed for MASTER <-> REPLICA synchronization: EACCES'],
-    ['writing', 'ENOSPC', 'Write error or short write writing to the DB dump file needed for MASTER <-> REPLICA synchronization: ENOSPC'],
+    [
+      'writing',
+      'ENOSPC',
+      'Write error or short write writing to the DB dump file needed for MASTER <-> REPLICA synchronization: ENOSPC',
+    ],
     ['syncing', 'EIO', 'Failed trying to rename the temp DB in MASTER <-> REPLICA synchronization: EIO'],
     ['renaming', 'EXDEV', 'Failed trying to rename the temp DB in MASTER <-> REPLICA synchronization: EXDEV'],
   ])('while %s leaves it its own data, and says why', (when, failure, words) => {
@@ -126,10 +141,12 @@ describe('a replica that keeps nothing on disk', () => {
     [{ 'rdb-del-sync-files': 'yes' }, []],
     [{ 'rdb-del-sync-files': 'yes', save: '900 1' }, ['dump.rdb']],
     [{ 'rdb-del-sync-files': 'no' }, ['dump.rdb']],
-  ])('keeps its primary\'s file neither, if it is told so: %o', (settings, files) => {
+  ])("keeps its primary's file neither, if it is told so: %o", (settings, files) => {
     const { replica } = pairInSync({ replica: settings })
     expect([...replica.disk.files.keys()]).toEqual(files)
-    expect(replica.log.includes('Removing the RDB file obtained from the master. This replica has persistence disabled')).toBe(files.length === 0)
+    expect(
+      replica.log.includes('Removing the RDB file obtained from the master. This replica has persistence disabled'),
+    ).toBe(files.length === 0)
   })
 })
 

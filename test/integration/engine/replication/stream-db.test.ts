@@ -13,7 +13,10 @@ describe.skipIf(!hasRedisServer)('the database a stream has selected', () => {
     return servers.at(-1)!
   }
 
-  const kinds: Readonly<Record<string, () => Promise<TestServer>>> = { ours: () => startOurs(), real: () => startRedisServer(['--repl-diskless-sync-delay', '0']) }
+  const kinds: Readonly<Record<string, () => Promise<TestServer>>> = {
+    ours: () => startOurs(),
+    real: () => startRedisServer(['--repl-diskless-sync-delay', '0']),
+  }
 
   it.each(['ours', 'real'].flatMap((middle) => ['ours', 'real'].map((last) => [middle, last] as const)))(
     'is known to a replica that joins in the middle: below %s, %s',

@@ -29,10 +29,16 @@ describe('WAITAOF', () => {
     await untilInSync(primary, replica)
     await primary.redis.set('a', '1')
     expect(await primary.redis.call('WAITAOF', '1', '1', '100')).toEqual([0, 0])
-    await expect(replica.redis.call('WAITAOF', '0', '0', '0')).rejects.toThrow('ERR WAITAOF cannot be used with replica instances')
+    await expect(replica.redis.call('WAITAOF', '0', '0', '0')).rejects.toThrow(
+      'ERR WAITAOF cannot be used with replica instances',
+    )
     await primary.redis.config('SET', 'appendonly', 'no')
-    await expect(primary.redis.call('WAITAOF', '1', '0', '0')).rejects.toThrow('ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.')
-    await expect(primary.redis.call('WAITAOF', '2', '0', '0')).rejects.toThrow('ERR value is out of range, value must between 0 and 1')
+    await expect(primary.redis.call('WAITAOF', '1', '0', '0')).rejects.toThrow(
+      'ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.',
+    )
+    await expect(primary.redis.call('WAITAOF', '2', '0', '0')).rejects.toThrow(
+      'ERR value is out of range, value must between 0 and 1',
+    )
   })
 
   it.skipIf(!hasRedisServer)('leaves a primary that does not know it with its acknowledgements', async () => {

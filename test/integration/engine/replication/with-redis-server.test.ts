@@ -13,13 +13,18 @@ async function started(server: Promise<TestServer>): Promise<TestServer> {
 
 async function fill(server: TestServer): Promise<void> {
   const pipeline = server.redis.pipeline()
-  for (const [name, ...args] of [...DATASET, ...STREAM_DATASET]) pipeline.call(name!, args.map((arg) => Buffer.from(arg, 'latin1')))
+  for (const [name, ...args] of [...DATASET, ...STREAM_DATASET])
+    pipeline.call(
+      name!,
+      args.map((arg) => Buffer.from(arg, 'latin1')),
+    )
   for (let i = 0; i < 5000; i++) pipeline.set(`key:${i}`, `value ${i}`)
   pipeline.set('expiring', 'x', 'EX', 1000)
   await pipeline.exec()
 }
 
-const follow = (replica: TestServer, primary: TestServer): Promise<unknown> => replica.redis.replicaof('127.0.0.1', primary.port)
+const follow = (replica: TestServer, primary: TestServer): Promise<unknown> =>
+  replica.redis.replicaof('127.0.0.1', primary.port)
 
 /** Cuts the replica off, as a broken network would, and lets it come back by itself. */
 const breakLink = (primary: TestServer): Promise<unknown> => primary.redis.call('CLIENT', 'KILL', 'TYPE', 'replica')
@@ -187,10 +192,15 @@ describe.skipIf(!hasRedisServer)('replication with a real redis-server', () => {
     await follow(sub, real)
     await untilInSync(ours, real)
     await untilInSync(real, sub)
-    const fields = async (server: TestServer): Promise<string[]> => [...(await server.redis.info('replication')).matchAll(/^(\w+):/gm)].map((match) => match[1]!)
+    const fields = async (server: TestServer): Promise<string[]> =>
+      [...(await server.redis.info('replication')).matchAll(/^(\w+):/gm)].map((match) => match[1]!)
     const ourPrimaryFields = await fields(ours)
     const realReplicaFields = await fields(real)
-    expect(await ours.redis.role()).toEqual(['master', expect.any(Number), [['127.0.0.1', String(real.port), expect.any(String)]]])
+    expect(await ours.redis.role()).toEqual([
+      'master',
+      expect.any(Number),
+      [['127.0.0.1', String(real.port), expect.any(String)]],
+    ])
     await real.redis.replicaof('NO', 'ONE')
     await follow(ours, real)
     await untilInSync(real, ours)

@@ -70,7 +70,10 @@ describe('a script past busy-reply-threshold', () => {
   })
 
   it('is killed inside pcall too, and inside a coroutine', async () => {
-    for (const script of ['while true do pcall(function() while true do end end) end', 'coroutine.wrap(function() while true do end end)()']) {
+    for (const script of [
+      'while true do pcall(function() while true do end end) end',
+      'coroutine.wrap(function() while true do end end)()',
+    ]) {
       const running = server.eval(script)
       await other.until('PING', BUSY)
       await other.call('SCRIPT KILL')
@@ -79,7 +82,9 @@ describe('a script past busy-reply-threshold', () => {
   })
 
   it('cannot be killed once it has written, and is one change to everybody else', async () => {
-    const running = server.eval("redis.call('INCR','n') local t=0 while t < 30000000 do t=t+1 end redis.call('INCR','n') return redis.call('GET','n')")
+    const running = server.eval(
+      "redis.call('INCR','n') local t=0 while t < 30000000 do t=t+1 end redis.call('INCR','n') return redis.call('GET','n')",
+    )
     await other.until('PING', BUSY)
     expect(await other.call('SCRIPT KILL')).toMatch(/^-UNKILLABLE /)
     expect(await running).toBe('$1\r\n2\r\n')
@@ -99,7 +104,7 @@ describe('a script past busy-reply-threshold', () => {
     expect(await other.call('EXEC')).toBe('-ERR EXEC without MULTI\r\n')
   })
 
-  it('keeps its client\'s further requests waiting, and answers them in order', async () => {
+  it("keeps its client's further requests waiting, and answers them in order", async () => {
     const replies = server.ask([['EVAL', ENDLESS, '0'], ['PING'], ['ECHO', 'later']])
     await other.until('PING', BUSY)
     await other.call('SCRIPT KILL')
@@ -109,10 +114,16 @@ describe('a script past busy-reply-threshold', () => {
   })
 
   it('shows itself in FUNCTION STATS while it is a function', async () => {
-    await server.call('FUNCTION', 'LOAD', "#!lua name=l\nredis.register_function('loop', function() while true do end end)")
+    await server.call(
+      'FUNCTION',
+      'LOAD',
+      "#!lua name=l\nredis.register_function('loop', function() while true do end end)",
+    )
     const running = server.call('FCALL', 'loop', '0')
     await other.until('PING', BUSY.replace('SCRIPT KILL', 'FUNCTION KILL'))
-    expect(await other.call('FUNCTION STATS')).toMatch(/running_script\r\n\*6\r\n\$4\r\nname\r\n\$4\r\nloop\r\n\$7\r\ncommand\r\n\*3\r\n/)
+    expect(await other.call('FUNCTION STATS')).toMatch(
+      /running_script\r\n\*6\r\n\$4\r\nname\r\n\$4\r\nloop\r\n\$7\r\ncommand\r\n\*3\r\n/,
+    )
     expect(await other.call('FUNCTION KILL')).toBe('+OK\r\n')
     expect(await running).toContain('killed by user with FUNCTION KILL')
   })

@@ -29,7 +29,9 @@ export class EmbeddedServer {
   static async start(...options: string[]): Promise<EmbeddedServer> {
     const [port] = await freePorts(1)
     const folder = mkdtempSync(join(tmpdir(), 'slotscope-scripting-'))
-    const node = await startNode({ argv: ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--dir', folder, ...options] })
+    const node = await startNode({
+      argv: ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--dir', folder, ...options],
+    })
     const socket = connect(port!, '127.0.0.1')
     await once(socket, 'connect')
     return new EmbeddedServer(node, folder, socket)
@@ -37,7 +39,12 @@ export class EmbeddedServer {
 
   /** Sends requests in one go and gives the raw bytes of their replies. */
   async ask(requests: readonly (readonly Bytes[])[]): Promise<Bytes[]> {
-    this.socket.write(requests.map((args) => `*${args.length}\r\n${args.map((arg) => `$${arg.length}\r\n${arg}\r\n`).join('')}`).join(''), 'latin1')
+    this.socket.write(
+      requests
+        .map((args) => `*${args.length}\r\n${args.map((arg) => `$${arg.length}\r\n${arg}\r\n`).join('')}`)
+        .join(''),
+      'latin1',
+    )
     const replies: Bytes[] = []
     const deadline = AbortSignal.timeout(REPLY_TIMEOUT_MS)
     for (;;) {

@@ -18,7 +18,8 @@ const hostile: Readonly<Record<string, string>> = {
   'recursion through metamethods': 'local t=setmetatable({},{__index=function(t,k) return t[k] end}) return t.x',
   'a pattern that recurses deeply': 'return (("a"):rep(400000)):find((("a?"):rep(400000)))',
   'a JSON text of exponential size': 'local t={1} for i=1,60 do t={t,t} end return cjson.encode(t)',
-  'a MessagePack text of exponential size': 'local t={1,2,3,4,5,6,7,8} for i=1,15 do t={t,t,t,t,t,t,t,t} end return cmsgpack.pack(t)',
+  'a MessagePack text of exponential size':
+    'local t={1,2,3,4,5,6,7,8} for i=1,15 do t={t,t,t,t,t,t,t,t} end return cmsgpack.pack(t)',
   'a reply of exponential size': 'local t={1} for i=1,60 do t={t,t} end return t',
   'a reply that holds itself': 'local t={} t[1]=t return t',
   'an endless piece of code': 'load(function() return "x=1 " end)',
@@ -48,25 +49,39 @@ describe('hostile scripts', () => {
   })
 
   it('one that cannot make way is ended, and told why', async () => {
-    const reply = await server.eval("redis.call('set','written','yes') table.sort({1,2,3}, function() while true do end end)")
+    const reply = await server.eval(
+      "redis.call('set','written','yes') table.sort({1,2,3}, function() while true do end end)",
+    )
     expect(reply).toMatch(/^-ERR Script ran for 5000 milliseconds past the 300 of busy-reply-threshold/)
     expect(await server.call('GET', 'written')).toBe('$3\r\nyes\r\n')
   })
 
   it('leaves nothing behind for the next script', async () => {
-    await server.eval("pcall(function() getmetatable('').__index = nil end) pcall(function() string.upper = nil end) pcall(function() leak = 1 end) KEYS.x = 1")
-    expect(await server.eval("return ('a'):upper() .. tostring(rawget(_G, 'leak')) .. tostring(KEYS.x)")).toBe('$7\r\nAnilnil\r\n')
+    await server.eval(
+      "pcall(function() getmetatable('').__index = nil end) pcall(function() string.upper = nil end) pcall(function() leak = 1 end) KEYS.x = 1",
+    )
+    expect(await server.eval("return ('a'):upper() .. tostring(rawget(_G, 'leak')) .. tostring(KEYS.x)")).toBe(
+      '$7\r\nAnilnil\r\n',
+    )
   })
 
   it('one whose arguments take more memory than it may use is refused, and keys still run out', async () => {
-    expect(await server.eval('return #ARGV[1]', 'x'.repeat(140 * 1024 * 1024))).toMatch(/^-ERR The arguments of the script take more memory than it may use\. script: /)
+    expect(await server.eval('return #ARGV[1]', 'x'.repeat(140 * 1024 * 1024))).toMatch(
+      /^-ERR The arguments of the script take more memory than it may use\. script: /,
+    )
     await server.call('SET', 'brief', 'v', 'PX', '1')
     await until('the key has run out', async () => (await server.call('EXISTS', 'brief')) === ':0\r\n')
   })
 
   it('functions survive the loss of their machine', async () => {
-    await server.call('FUNCTION', 'LOAD', "#!lua name=l\nredis.register_function('loop', function() while true do end end)\nredis.register_function('one', function() return 1 end)")
-    expect(await server.killed('FUNCTION', ['FCALL', 'loop', '0'])).toMatch(/^-ERR Script killed by user with FUNCTION KILL/)
+    await server.call(
+      'FUNCTION',
+      'LOAD',
+      "#!lua name=l\nredis.register_function('loop', function() while true do end end)\nredis.register_function('one', function() return 1 end)",
+    )
+    expect(await server.killed('FUNCTION', ['FCALL', 'loop', '0'])).toMatch(
+      /^-ERR Script killed by user with FUNCTION KILL/,
+    )
     expect(await server.call('FCALL', 'one', '0')).toBe(':1\r\n')
   })
 })

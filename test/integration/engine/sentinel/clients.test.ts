@@ -37,7 +37,9 @@ describe('clients of our sentinels over embedded nodes go on after a failover', 
     const node = createSentinel({ name: 'main', sentinelRootNodes: addresses, maxCommandRediscovers: 1000 })
     node.on('error', () => undefined)
     await node.connect()
-    const python = isMissing('/usr/lib/python3/dist-packages/redis', 'redis-py with our sentinels') ? undefined : start('/usr/bin/python3', ['-c', PYTHON, ...addresses.map(({ port }) => String(port))])
+    const python = isMissing('/usr/lib/python3/dist-packages/redis', 'redis-py with our sentinels')
+      ? undefined
+      : start('/usr/bin/python3', ['-c', PYTHON, ...addresses.map(({ port }) => String(port))])
     try {
       const count = async (): Promise<unknown> => [await io.incr('ioredis'), await node.incr('node-redis')]
       expect(await count()).toEqual([1, 1])
@@ -48,7 +50,12 @@ describe('clients of our sentinels over embedded nodes go on after a failover', 
       expect(await count()).toEqual([2, 2])
       expect(await next.text('get', 'ioredis')).toBe('2')
       expect(await next.text('get', 'node-redis')).toBe('2')
-      if (python !== undefined) await until('redis-py writes to the new primary', () => python.output().trimEnd().endsWith(String(next.port)), 30_000)
+      if (python !== undefined)
+        await until(
+          'redis-py writes to the new primary',
+          () => python.output().trimEnd().endsWith(String(next.port)),
+          30_000,
+        )
     } finally {
       io.disconnect()
       node.destroy()

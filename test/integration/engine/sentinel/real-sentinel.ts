@@ -27,18 +27,45 @@ export interface RealSentinel {
 }
 
 /** Starts a sentinel with a file of these lines, and waits until it answers. */
-export async function startSentinel(kind: ServerKind, port: number, lines: readonly string[], options: RedisOptions = {}): Promise<RealSentinel> {
+export async function startSentinel(
+  kind: ServerKind,
+  port: number,
+  lines: readonly string[],
+  options: RedisOptions = {},
+): Promise<RealSentinel> {
   const folder = mkdtempSync(join(tmpdir(), 'slotscope-sentinel-'))
   const file = join(folder, 'sentinel.conf')
   writeFileSync(file, [`port ${port}`, 'bind 127.0.0.1', `dir ${folder}`, ...lines, ''].join('\n'))
-  const redis = new Redis({ port, host: '127.0.0.1', lazyConnect: true, retryStrategy: () => 50, maxRetriesPerRequest: null, enableReadyCheck: false, ...options })
+  const redis = new Redis({
+    port,
+    host: '127.0.0.1',
+    lazyConnect: true,
+    retryStrategy: () => 50,
+    maxRetriesPerRequest: null,
+    enableReadyCheck: false,
+    ...options,
+  })
   redis.on('error', () => undefined) // Refused while it starts; tried again.
-  const launch = (of: ServerKind): Running => (of === 'slotscope' ? startSlotscope(['sentinel', file], { cwd: folder }) : start(serverProgram(of), [file, '--sentinel'], { cwd: folder }))
-  const untilUp = (process: Running): Promise<unknown> => until(`the sentinel on port ${port} answers; it printed: ${process.output().slice(-500)}`, async () => (await redis.ping()) === 'PONG', 20_000)
+  const launch = (of: ServerKind): Running =>
+    of === 'slotscope'
+      ? startSlotscope(['sentinel', file], { cwd: folder })
+      : start(serverProgram(of), [file, '--sentinel'], { cwd: folder })
+  const untilUp = (process: Running): Promise<unknown> =>
+    until(
+      `the sentinel on port ${port} answers; it printed: ${process.output().slice(-500)}`,
+      async () => (await redis.ping()) === 'PONG',
+      20_000,
+    )
   const sentinel: RealSentinel = {
-    kind, port, file, redis,
+    kind,
+    port,
+    file,
+    redis,
     process: launch(kind),
-    lines: () => readFileSync(file, 'latin1').split('\n').filter((line) => line !== '' && !line.startsWith('#')),
+    lines: () =>
+      readFileSync(file, 'latin1')
+        .split('\n')
+        .filter((line) => line !== '' && !line.startsWith('#')),
     call: (name, ...rest) => redis.call(String(name), ...rest.map(String)),
     async instances(subcommand, name = 'main') {
       const reply = (await redis.call('SENTINEL', subcommand, name)) as string[] | string[][]

@@ -21,11 +21,17 @@ export class SentinelGroup {
   }
 
   /** The first server is the primary. Resolves when all sentinels know each other and all replicas are in sync. */
-  static async start(servers: readonly ServerKind[], sentinels: readonly ServerKind[], lines: readonly string[] = []): Promise<SentinelGroup> {
+  static async start(
+    servers: readonly ServerKind[],
+    sentinels: readonly ServerKind[],
+    lines: readonly string[] = [],
+  ): Promise<SentinelGroup> {
     const ports = await freePorts(servers.length + sentinels.length)
     const nodes = await startServers(servers, ports)
     const own = [`sentinel monitor main 127.0.0.1 ${ports[0]!} ${majority(sentinels)}`, ...GROUP_LINES, ...lines]
-    const watching = await Promise.all(sentinels.map((kind, at) => startSentinel(kind, ports[servers.length + at]!, own)))
+    const watching = await Promise.all(
+      sentinels.map((kind, at) => startSentinel(kind, ports[servers.length + at]!, own)),
+    )
     const group = new SentinelGroup('main', nodes, watching)
     await group.untilWhole()
     return group
@@ -36,7 +42,12 @@ export class SentinelGroup {
     const nodes = await startServers(servers, await freePorts(servers.length), settings)
     for (const sentinel of this.sentinels) {
       await sentinel.call('SENTINEL', 'MONITOR', name, '127.0.0.1', nodes[0]!.port, majority(this.sentinels))
-      await sentinel.call('SENTINEL', 'SET', name, ...GROUP_LINES.flatMap((line) => [line.split(' ')[1]!, line.split(' ')[3]!]))
+      await sentinel.call(
+        'SENTINEL',
+        'SET',
+        name,
+        ...GROUP_LINES.flatMap((line) => [line.split(' ')[1]!, line.split(' ')[3]!]),
+      )
     }
     const group = new SentinelGroup(name, nodes, this.sentinels)
     await group.untilWhole()
@@ -44,42 +55,69 @@ export class SentinelGroup {
   }
 
   async stop(): Promise<void> {
-    await Promise.all([...this.sentinels.map((sentinel) => sentinel.remove()), ...this.servers.map((node) => node.stop())])
+    await Promise.all([
+      ...this.sentinels.map((sentinel) => sentinel.remove()),
+      ...this.servers.map((node) => node.stop()),
+    ])
   }
 
   /** Where each sentinel sends clients. */
   async addresses(): Promise<number[]> {
-    return Promise.all(this.sentinels.map(async (sentinel) => Number(((await sentinel.call('SENTINEL', 'get-master-addr-by-name', this.name)) as string[])[1])))
+    return Promise.all(
+      this.sentinels.map(async (sentinel) =>
+        Number(((await sentinel.call('SENTINEL', 'get-master-addr-by-name', this.name)) as string[])[1]),
+      ),
+    )
   }
 
   /** Waits until all sentinels name the same primary, which is not `before`. */
   async untilMoved(before: number, timeoutMs = 60_000): Promise<TestNode> {
     let ports: number[] = []
-    await until(`all sentinels leave ${before}`, async () => {
-      ports = await this.addresses()
-      return ports.every((port) => port === ports[0] && port !== before)
-    }, timeoutMs)
+    await until(
+      `all sentinels leave ${before}`,
+      async () => {
+        ports = await this.addresses()
+        return ports.every((port) => port === ports[0] && port !== before)
+      },
+      timeoutMs,
+    )
     return this.servers.find(({ port }) => port === ports[0])!
   }
 
   /** All sentinels see all others and all replicas up, and every replica has what the primary has. */
   async untilWhole(): Promise<void> {
     for (const sentinel of this.sentinels) {
-      await until(`the ${sentinel.kind} sentinel on ${sentinel.port} sees everybody`, async () => {
-        const [replicas, others, primary] = await Promise.all((['replicas', 'sentinels', 'master'] as const).map((what) => sentinel.instances(what, this.name)))
-        const seen = [...primary, ...replicas, ...others].map((each) => `${each.port} ${each.flags} ${each['master-link-status'] ?? ''}`)
-        // Valkey 9.1 keeps what another sentinel last said of the old primary.
-        const areAllWell = seen.every((one) => /^\d+ (master|sentinel(,master_down)?|slave ok) ?$/.test(one))
-        if (seen.length === this.servers.length + this.sentinels.length - 1 && areAllWell) return true
-        throw new Error(`it sees ${seen.join(', ')}`)
-      }, 60_000)
+      await until(
+        `the ${sentinel.kind} sentinel on ${sentinel.port} sees everybody`,
+        async () => {
+          const [replicas, others, primary] = await Promise.all(
+            (['replicas', 'sentinels', 'master'] as const).map((what) => sentinel.instances(what, this.name)),
+          )
+          const seen = [...primary, ...replicas, ...others].map(
+            (each) => `${each.port} ${each.flags} ${each['master-link-status'] ?? ''}`,
+          )
+          // Valkey 9.1 keeps what another sentinel last said of the old primary.
+          const areAllWell = seen.every((one) => /^\d+ (master|sentinel(,master_down)?|slave ok) ?$/.test(one))
+          if (seen.length === this.servers.length + this.sentinels.length - 1 && areAllWell) return true
+          throw new Error(`it sees ${seen.join(', ')}`)
+        },
+        60_000,
+      )
     }
   }
 }
 
 /** The first server is the primary of the others. */
-function startServers(kinds: readonly ServerKind[], ports: readonly number[], settings: readonly string[] = []): Promise<TestNode[]> {
-  const argumentsOf = (at: number): string[] => [...SERVER_ARGUMENTS, ...settings, ...(at === 0 ? [] : ['--replicaof', `127.0.0.1 ${ports[0]!}`])]
+function startServers(
+  kinds: readonly ServerKind[],
+  ports: readonly number[],
+  settings: readonly string[] = [],
+): Promise<TestNode[]> {
+  const argumentsOf = (at: number): string[] => [
+    ...SERVER_ARGUMENTS,
+    ...settings,
+    ...(at === 0 ? [] : ['--replicaof', `127.0.0.1 ${ports[0]!}`]),
+  ]
   return Promise.all(kinds.map((kind, at) => startNode(kind, ports[at]!, argumentsOf(at))))
 }
 

@@ -6,8 +6,14 @@ import { until } from '../../../tools/support/until.ts'
 import { SentinelGroup } from './sentinel-group.ts'
 
 const GUARD = { replicas: 1, maxLagSeconds: 2 }
-const GUARD_SETTINGS = ['--min-replicas-to-write', String(GUARD.replicas), '--min-replicas-max-lag', String(GUARD.maxLagSeconds)]
-const isSkipped = isKindMissing('redis-server', 'two primaries at once') || isKindMissing('valkey-9', 'two primaries at once')
+const GUARD_SETTINGS = [
+  '--min-replicas-to-write',
+  String(GUARD.replicas),
+  '--min-replicas-max-lag',
+  String(GUARD.maxLagSeconds),
+]
+const isSkipped =
+  isKindMissing('redis-server', 'two primaries at once') || isKindMissing('valkey-9', 'two primaries at once')
 
 /** What clients do that take a server for the primary: they write to it again and again. */
 class Writer {
@@ -27,10 +33,13 @@ class Writer {
 
   private async writeTo(server: TestNode): Promise<void> {
     while (!this.isOver) {
-      const isAccepted = await server.call('set', 'written:at', Date.now()).then(() => true, (error: unknown) => {
-        if (/READONLY|NOREPLICAS|LOADING/.test(String(error))) return false
-        throw error
-      })
+      const isAccepted = await server.call('set', 'written:at', Date.now()).then(
+        () => true,
+        (error: unknown) => {
+          if (/READONLY|NOREPLICAS|LOADING/.test(String(error))) return false
+          throw error
+        },
+      )
       if (isAccepted) this.acceptedMs.push(performance.now())
       await new Promise((resolve) => setTimeout(resolve, 20))
     }
@@ -57,7 +66,11 @@ async function pauseUntilReplaced(group: SentinelGroup): Promise<number> {
       return promoted
     })
     const goesOnMs = performance.now()
-    await until(`${replaced.port} is a replica`, async () => (await replaced.text('role')).startsWith('slave'), PAUSE_WINDOW_MS * 2)
+    await until(
+      `${replaced.port} is a replica`,
+      async () => (await replaced.text('role')).startsWith('slave'),
+      PAUSE_WINDOW_MS * 2,
+    )
     expect(next.acceptedMs.at(-1)).toBeGreaterThan(goesOnMs)
     return Math.max(0, (writers.get(replaced)!.acceptedMs.at(-1) ?? 0) - goesOnMs)
   } finally {
@@ -71,7 +84,10 @@ describe.skipIf(isSkipped)('a primary that was replaced while it was paused', ()
   let lasted: readonly number[]
 
   beforeAll(async () => {
-    plain = await SentinelGroup.start(['redis-server', 'slotscope', 'valkey-9'], ['slotscope', 'redis-server', 'valkey-9'])
+    plain = await SentinelGroup.start(
+      ['redis-server', 'slotscope', 'valkey-9'],
+      ['slotscope', 'redis-server', 'valkey-9'],
+    )
     guarded = await plain.withServers('guarded', ['slotscope', 'redis-server', 'slotscope'], GUARD_SETTINGS)
     lasted = await Promise.all([plain, guarded].map(pauseUntilReplaced))
   }, 180_000)

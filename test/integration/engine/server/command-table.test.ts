@@ -10,7 +10,10 @@ describe.skipIf(!hasRedisServer)('COMMAND', () => {
   let ours: RawConnection
   beforeAll(async () => {
     servers = await Promise.all([startRedisServer(), startOurs()])
-    ;[real, ours] = await Promise.all(servers.map(({ port }) => RawConnection.open(port))) as [RawConnection, RawConnection]
+    ;[real, ours] = (await Promise.all(servers.map(({ port }) => RawConnection.open(port)))) as [
+      RawConnection,
+      RawConnection,
+    ]
   })
   afterAll(async () => {
     real.close()
@@ -19,14 +22,26 @@ describe.skipIf(!hasRedisServer)('COMMAND', () => {
   })
 
   it('counts, lists and filters as it tells', async () => {
-    const names = async (server: RawConnection): Promise<string[]> => parseReply(await server.ask('COMMAND', 'LIST')).children.map(({ text }) => text)
+    const names = async (server: RawConnection): Promise<string[]> =>
+      parseReply(await server.ask('COMMAND', 'LIST')).children.map(({ text }) => text)
     const all = await names(ours)
     // Subcommands are listed, and not counted.
     expect(await ours.ask('COMMAND', 'COUNT')).toBe(`:${all.filter((name) => !name.includes('|')).length}\r\n`)
     expect((await names(real)).filter((name) => !all.includes(name))).toEqual([])
-    const pattern = parseReply(await ours.ask('COMMAND', 'LIST', 'FILTERBY', 'PATTERN', 'config*')).children.map(({ text }) => text)
-    expect(pattern.sort()).toEqual(['config', 'config|get', 'config|help', 'config|resetstat', 'config|rewrite', 'config|set'])
-    const mine = parseReply(await ours.ask('COMMAND', 'LIST', 'FILTERBY', 'ACLCAT', 'transaction')).children.map(({ text }) => text)
+    const pattern = parseReply(await ours.ask('COMMAND', 'LIST', 'FILTERBY', 'PATTERN', 'config*')).children.map(
+      ({ text }) => text,
+    )
+    expect(pattern.sort()).toEqual([
+      'config',
+      'config|get',
+      'config|help',
+      'config|resetstat',
+      'config|rewrite',
+      'config|set',
+    ])
+    const mine = parseReply(await ours.ask('COMMAND', 'LIST', 'FILTERBY', 'ACLCAT', 'transaction')).children.map(
+      ({ text }) => text,
+    )
     expect(mine.sort()).toEqual(['discard', 'exec', 'multi', 'unwatch', 'watch'])
   })
 
@@ -34,6 +49,7 @@ describe.skipIf(!hasRedisServer)('COMMAND', () => {
     const docs = parseReply(await ours.ask('COMMAND', 'DOCS'))
     const flat = JSON.stringify(docs)
     expect(docs.children.length).toBe(2 * Number((await ours.ask('COMMAND', 'COUNT')).slice(1)))
-    for (const word of ['summary', 'since', 'group', 'complexity', 'arguments', 'subcommands']) expect(flat).toContain(`"${word}"`)
+    for (const word of ['summary', 'since', 'group', 'complexity', 'arguments', 'subcommands'])
+      expect(flat).toContain(`"${word}"`)
   })
 })

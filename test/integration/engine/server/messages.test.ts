@@ -12,7 +12,9 @@ const KINDS: readonly (readonly [string, () => Promise<TestServer>])[] = [
 describe.each(KINDS)('between the connections of %s', (kind, start) => {
   let server: TestServer
   const opened: RawConnection[] = []
-  beforeAll(async () => { server = await start() })
+  beforeAll(async () => {
+    server = await start()
+  })
   afterAll(async () => {
     for (const connection of opened) connection.close()
     await server.stop()
@@ -113,7 +115,10 @@ describe.each(KINDS)('between the connections of %s', (kind, start) => {
 
   it('CLIENT PAUSE WRITE lets transactions of scripts pass that declare not to write, and holds the others', async () => {
     const [reader, writer, other] = [await open(), await open(), await open()]
-    for (const [client, script] of [[reader, '#!lua flags=no-writes\nreturn 12'], [writer, '#!lua\nreturn 13']] as const) {
+    for (const [client, script] of [
+      [reader, '#!lua flags=no-writes\nreturn 12'],
+      [writer, '#!lua\nreturn 13'],
+    ] as const) {
       await client.ask('MULTI')
       expect(await client.ask('EVAL', script, '0')).toBe('+QUEUED\r\n')
     }
@@ -141,7 +146,15 @@ describe.each(KINDS)('between the connections of %s', (kind, start) => {
     const [listener, client] = [await open(), await open()]
     await client.ask('CONFIG', 'SET', 'notify-keyspace-events', 'Em')
     await listener.ask('SUBSCRIBE', '__keyevent@0__:keymiss')
-    for (const request of [['LPUSH', 'miss:1', 'a'], ['INCR', 'miss:2'], ['HSET', 'miss:3', 'f', 'v'], ['OBJECT', 'ENCODING', 'miss:4'], ['GETDEL', 'miss:5'], ['GET', 'miss:6']]) await client.ask(...request)
+    for (const request of [
+      ['LPUSH', 'miss:1', 'a'],
+      ['INCR', 'miss:2'],
+      ['HSET', 'miss:3', 'f', 'v'],
+      ['OBJECT', 'ENCODING', 'miss:4'],
+      ['GETDEL', 'miss:5'],
+      ['GET', 'miss:6'],
+    ])
+      await client.ask(...request)
     const told = [await listener.next(), await listener.next()]
     expect(told.map((message) => /miss:\d/.exec(message)?.[0])).toEqual(['miss:5', 'miss:6'])
     await client.ask('CONFIG', 'SET', 'notify-keyspace-events', '')
@@ -212,13 +225,27 @@ describe.each(KINDS)('between the connections of %s', (kind, start) => {
     const client = await open()
     await client.ask('SET', 'info-key', '1', 'EX', '100')
     const info = await client.ask('INFO')
-    for (const field of ['redis_version:', 'redis_mode:standalone', 'tcp_port:', 'connected_clients:', 'used_memory:', 'used_memory_human:', 'role:master', 'cluster_enabled:0', 'total_commands_processed:', 'rdb_last_save_time:']) expect(info).toContain(`\r\n${field}`)
+    for (const field of [
+      'redis_version:',
+      'redis_mode:standalone',
+      'tcp_port:',
+      'connected_clients:',
+      'used_memory:',
+      'used_memory_human:',
+      'role:master',
+      'cluster_enabled:0',
+      'total_commands_processed:',
+      'rdb_last_save_time:',
+    ])
+      expect(info).toContain(`\r\n${field}`)
     expect(info).toMatch(/\r\ndb0:keys=\d+,expires=\d+,avg_ttl=\d+/)
     expect(info).not.toContain('cmdstat_')
     const chosen = await client.ask('INFO', 'keyspace', 'COMMANDSTATS', 'nosuch')
     expect(chosen.match(/# \w+/g)).toEqual(['# Commandstats', '# Keyspace'])
     expect(chosen).toMatch(/cmdstat_set:calls=\d+,usec=\d+,usec_per_call=\d+\.\d\d,rejected_calls=\d+,failed_calls=\d+/)
-    expect((await client.ask('INFO', 'everything')).match(/# \w+/g)).toEqual(expect.arrayContaining(['# Server', '# Latencystats', '# Modules']))
+    expect((await client.ask('INFO', 'everything')).match(/# \w+/g)).toEqual(
+      expect.arrayContaining(['# Server', '# Latencystats', '# Modules']),
+    )
     expect(kind.length).toBeGreaterThan(0)
   })
 
@@ -226,28 +253,40 @@ describe.each(KINDS)('between the connections of %s', (kind, start) => {
     const client = await open()
     await client.ask('HELLO', '3')
     expect(await client.ask('CONFIG', 'GET', 'hz')).toBe('%1\r\n$2\r\nhz\r\n$2\r\n10\r\n')
-    expect(await client.ask('COMMAND', 'INFO', 'get')).toMatch(/^\*1\r\n\*10\r\n\$3\r\nget\r\n:2\r\n~2\r\n\+readonly\r\n\+fast\r\n:1\r\n:1\r\n:1\r\n~3\r\n/)
+    expect(await client.ask('COMMAND', 'INFO', 'get')).toMatch(
+      /^\*1\r\n\*10\r\n\$3\r\nget\r\n:2\r\n~2\r\n\+readonly\r\n\+fast\r\n:1\r\n:1\r\n:1\r\n~3\r\n/,
+    )
     await client.ask('GET', 'a')
-    expect(await client.ask('LATENCY', 'HISTOGRAM', 'get')).toMatch(/^%1\r\n\$3\r\nget\r\n%2\r\n\$5\r\ncalls\r\n:\d+\r\n\$14\r\nhistogram_usec\r\n%\d+\r\n/)
+    expect(await client.ask('LATENCY', 'HISTOGRAM', 'get')).toMatch(
+      /^%1\r\n\$3\r\nget\r\n%2\r\n\$5\r\ncalls\r\n:\d+\r\n\$14\r\nhistogram_usec\r\n%\d+\r\n/,
+    )
   })
 })
 
 describe('our node alone', () => {
   let server: TestServer
-  beforeAll(async () => { server = await startOurs(['--enable-debug-command', 'no']) })
+  beforeAll(async () => {
+    server = await startOurs(['--enable-debug-command', 'no'])
+  })
   afterAll(() => server.stop())
 
   it('keeps DEBUG shut unless it is allowed', async () => {
     const client = await RawConnection.open(server.port)
-    expect(await client.ask('DEBUG', 'SLEEP', '0')).toMatch(/^-ERR DEBUG command not allowed\. If the enable-debug-command option is set to "local"/)
+    expect(await client.ask('DEBUG', 'SLEEP', '0')).toMatch(
+      /^-ERR DEBUG command not allowed\. If the enable-debug-command option is set to "local"/,
+    )
     client.close()
   })
 
   it('names itself a Redis 7.2 in HELLO, and tells what it is', async () => {
     const client = await RawConnection.open(server.port)
-    expect(await client.ask('HELLO', '3', 'SETNAME', 'me')).toMatch(/^%7\r\n\$6\r\nserver\r\n\$5\r\nredis\r\n\$7\r\nversion\r\n\$5\r\n7\.2\.\d\r\n\$5\r\nproto\r\n:3\r\n\$2\r\nid\r\n:\d+\r\n\$4\r\nmode\r\n\$10\r\nstandalone\r\n\$4\r\nrole\r\n\$6\r\nmaster\r\n\$7\r\nmodules\r\n\*0\r\n$/)
+    expect(await client.ask('HELLO', '3', 'SETNAME', 'me')).toMatch(
+      /^%7\r\n\$6\r\nserver\r\n\$5\r\nredis\r\n\$7\r\nversion\r\n\$5\r\n7\.2\.\d\r\n\$5\r\nproto\r\n:3\r\n\$2\r\nid\r\n:\d+\r\n\$4\r\nmode\r\n\$10\r\nstandalone\r\n\$4\r\nrole\r\n\$6\r\nmaster\r\n\$7\r\nmodules\r\n\*0\r\n$/,
+    )
     expect(await client.ask('CLIENT', 'SETINFO', 'LIB-NAME', 'test(a)')).toBe('+OK\r\n')
-    expect(await client.ask('CLIENT', 'SETINFO', 'LIB-VER', 'a b')).toBe('-ERR lib-ver cannot contain spaces, newlines or special characters.\r\n')
+    expect(await client.ask('CLIENT', 'SETINFO', 'LIB-VER', 'a b')).toBe(
+      '-ERR lib-ver cannot contain spaces, newlines or special characters.\r\n',
+    )
     expect(await client.ask('CLIENT', 'INFO')).toMatch(/name=me .*resp=3 lib-name=test\(a\) lib-ver=\n\r\n$/)
     client.close()
   })

@@ -10,10 +10,16 @@ afterEach(async () => server?.stop())
 it('a client refused for being one too many, and gone before it hears of it, harms nobody', async () => {
   server = await startOurs(['--maxclients', '1'])
   const { port, redis } = server
-  const refused = await Promise.all(Array.from({ length: 20 }, () => new Promise<Socket>((resolve) => {
-    const socket = connect(port, '127.0.0.1', () => resolve(socket))
-    socket.on('error', () => undefined)
-  })))
+  const refused = await Promise.all(
+    Array.from(
+      { length: 20 },
+      () =>
+        new Promise<Socket>((resolve) => {
+          const socket = connect(port, '127.0.0.1', () => resolve(socket))
+          socket.on('error', () => undefined)
+        }),
+    ),
+  )
   for (const socket of refused) {
     socket.write('PING\r\n')
     socket.resetAndDestroy()

@@ -16,7 +16,20 @@ describe('input of a client that waits', () => {
   beforeEach(async () => {
     folder = mkdtempSync(join(tmpdir(), 'slotscope-input-'))
     const [port] = (await freePorts(1)) as [number]
-    node = await startNode({ argv: ['--port', String(port), '--bind', '127.0.0.1', '--dir', folder, '--save', '', '--repl-diskless-sync-delay', '0'] })
+    node = await startNode({
+      argv: [
+        '--port',
+        String(port),
+        '--bind',
+        '127.0.0.1',
+        '--dir',
+        folder,
+        '--save',
+        '',
+        '--repl-diskless-sync-delay',
+        '0',
+      ],
+    })
   })
   afterEach(async () => {
     for (const socket of sockets.splice(0)) socket.destroy()
@@ -37,13 +50,16 @@ describe('input of a client that waits', () => {
     const value = 'v'.repeat(100_000)
     waiting.socket.write('BLPOP list 0\r\n')
     // Ten times what is read of a client that waits, so that reading has to stop and start again.
-    for (let at = 0; at < 100; at++) waiting.socket.write(`*2\r\n$4\r\nECHO\r\n$${value.length + 3}\r\n${String(at).padStart(3, '0')}${value}\r\n`)
+    for (let at = 0; at < 100; at++)
+      waiting.socket.write(`*2\r\n$4\r\nECHO\r\n$${value.length + 3}\r\n${String(at).padStart(3, '0')}${value}\r\n`)
     await until('the client waits', () => node.services.blockedClients.isEmpty === false)
     client().socket.write('RPUSH list x\r\n')
     await until('everything is answered', () => waiting.received().length >= 100 * value.length, 10_000)
     const replies = waiting.received()
     expect(replies.startsWith('*2\r\n$4\r\nlist\r\n$1\r\nx\r\n')).toBe(true)
-    expect([...replies.matchAll(/(\d{3})v/g)].map(([, number]) => Number(number))).toEqual(Array.from({ length: 100 }, (_, at) => at))
+    expect([...replies.matchAll(/(\d{3})v/g)].map(([, number]) => Number(number))).toEqual(
+      Array.from({ length: 100 }, (_, at) => at),
+    )
     waiting.socket.write('PING\r\n')
     await until('it is served as before', () => waiting.received().endsWith('+PONG\r\n'))
   })

@@ -17,7 +17,20 @@ describe('a Unix socket', () => {
     folder = mkdtempSync(join(tmpdir(), 'slotscope-socket-'))
     writeFileSync(join(folder, 'redis.sock'), 'left behind')
     const [port] = (await freePorts(1)) as [number]
-    node = await startNode({ argv: ['--port', String(port), '--dir', folder, '--save', '', '--unixsocket', 'redis.sock', '--unixsocketperm', '700'] })
+    node = await startNode({
+      argv: [
+        '--port',
+        String(port),
+        '--dir',
+        folder,
+        '--save',
+        '',
+        '--unixsocket',
+        'redis.sock',
+        '--unixsocketperm',
+        '700',
+      ],
+    })
   })
   afterEach(async () => {
     socket?.destroy()

@@ -39,7 +39,9 @@ export class RawPeer {
   }
 
   async untilSaid(word: Bytes): Promise<void> {
-    await until(`the node says ${word}`, () => Promise.resolve(this.received.some((args) => args[1] === 'SYNCSLOTS' && args[2] === word)))
+    await until(`the node says ${word}`, () =>
+      Promise.resolve(this.received.some((args) => args[1] === 'SYNCSLOTS' && args[2] === word)),
+    )
   }
 
   /** What it sent of keys. */

@@ -25,8 +25,21 @@ describe('atomic slot migration between two of our nodes', () => {
 
   const first = (...args: string[]): Promise<unknown> => pair.first.redis.call(args[0]!, ...args.slice(1))
   const second = (...args: string[]): Promise<unknown> => pair.second.redis.call(args[0]!, ...args.slice(1))
-  const pull = (...slots: string[]): Promise<RawPeer> => RawPeer.open(pair.first.port, 'CLUSTER', 'SYNCSLOTS', 'SYNC', NAME, pair.secondId, ...slots)
-  const push = (...slots: string[]): Promise<RawPeer> => RawPeer.open(pair.second.port, 'CLUSTER', 'SYNCSLOTS', 'ESTABLISH', 'SOURCE', pair.firstId, 'NAME', NAME, 'SLOTSRANGE', ...slots)
+  const pull = (...slots: string[]): Promise<RawPeer> =>
+    RawPeer.open(pair.first.port, 'CLUSTER', 'SYNCSLOTS', 'SYNC', NAME, pair.secondId, ...slots)
+  const push = (...slots: string[]): Promise<RawPeer> =>
+    RawPeer.open(
+      pair.second.port,
+      'CLUSTER',
+      'SYNCSLOTS',
+      'ESTABLISH',
+      'SOURCE',
+      pair.firstId,
+      'NAME',
+      NAME,
+      'SLOTSRANGE',
+      ...slots,
+    )
 
   it('takes tags of the slots it says', () => {
     expect([ZERO, ONE, LAST].map((tag) => keySlot(tag))).toEqual([0, 1, 16383])
@@ -44,13 +57,19 @@ describe('atomic slot migration between two of our nodes', () => {
       [['slotsrange', '0', '1', 'node', 'abc'], 'Invalid node name: abc'],
       [['slotsrange', '0', '1', 'node', NOBODY], `Unknown node name: ${NOBODY}`],
       [['slotsrange', '0', '1', 'node', pair.firstId], 'Target node can not be this node.'],
-      [['slotsrange', '0', '1', 'node', pair.secondId, 'slotsrange', '1', '2', 'node', pair.secondId], 'Slot ranges in migrations overlap'],
+      [
+        ['slotsrange', '0', '1', 'node', pair.secondId, 'slotsrange', '1', '2', 'node', pair.secondId],
+        'Slot ranges in migrations overlap',
+      ],
       [['slotsrange', '0', '1', pair.secondId], 'syntax error'],
     ]
-    for (const [args, words] of refusals) await expect(first('cluster', 'migrateslots', ...args), args.join(' ')).rejects.toThrow(words)
+    for (const [args, words] of refusals)
+      await expect(first('cluster', 'migrateslots', ...args), args.join(' ')).rejects.toThrow(words)
     await expect(first('cluster', 'cancelslotmigrations')).rejects.toThrow('No migrations ongoing')
     await first('cluster', 'setslot', '7', 'migrating', pair.secondId)
-    await expect(first('cluster', 'migrateslots', 'slotsrange', '0', '1', 'node', pair.secondId)).rejects.toThrow('Slots are being manually migrated')
+    await expect(first('cluster', 'migrateslots', 'slotsrange', '0', '1', 'node', pair.secondId)).rejects.toThrow(
+      'Slots are being manually migrated',
+    )
     await first('cluster', 'setslot', '7', 'stable')
   })
 
@@ -67,11 +86,14 @@ describe('atomic slot migration between two of our nodes', () => {
       [['status', 'id'], "wrong number of arguments for 'cluster|migration' command"],
       [['begin', 'all'], 'unknown argument'],
     ]
-    for (const [args, words] of refusals) await expect(second('cluster', 'migration', ...args), args.join(' ')).rejects.toThrow(words)
+    for (const [args, words] of refusals)
+      await expect(second('cluster', 'migration', ...args), args.join(' ')).rejects.toThrow(words)
     expect(await second('cluster', 'migration', 'cancel', 'all')).toBe(0)
     expect(await second('cluster', 'migration', 'status', 'id', NAME)).toEqual([])
     await second('cluster', 'setslot', '7', 'importing', pair.firstId)
-    await expect(second('cluster', 'migration', 'import', '0', '1')).rejects.toThrow('all slot states must be STABLE to start a slot migration task.')
+    await expect(second('cluster', 'migration', 'import', '0', '1')).rejects.toThrow(
+      'all slot states must be STABLE to start a slot migration task.',
+    )
     await second('cluster', 'setslot', '7', 'stable')
   })
 
@@ -85,7 +107,13 @@ describe('atomic slot migration between two of our nodes', () => {
     await first('set', `${ZERO}:c`, 'x', 'px', '90000')
     await first('eval', "redis.call('set', KEYS[1], '1') redis.call('del', KEYS[1])", '1', `${ZERO}:d`)
     await until('all changes have come', () => Promise.resolve(peer.commands.length >= 5))
-    expect(peer.commands.map(([name, key]) => `${name!.toLowerCase()} ${key}`)).toEqual([`restore ${ZERO}:a`, `incr ${ZERO}:a`, `set ${ZERO}:c`, `set ${ZERO}:d`, `del ${ZERO}:d`])
+    expect(peer.commands.map(([name, key]) => `${name!.toLowerCase()} ${key}`)).toEqual([
+      `restore ${ZERO}:a`,
+      `incr ${ZERO}:a`,
+      `set ${ZERO}:c`,
+      `set ${ZERO}:d`,
+      `del ${ZERO}:d`,
+    ])
     expect(peer.commands[2]!.map((word) => word.toUpperCase())).toContain('PXAT')
     peer.close()
     await pair.untilState(pair.first, 'failed')
@@ -132,7 +160,9 @@ describe('atomic slot migration between two of our nodes', () => {
   })
 
   it('keeps what it is being given out of sight, and nothing of it when the source is lost', async () => {
-    const payload = (await first('set', `${ZERO}:a`, 'v').then(() => pair.first.redis.dumpBuffer(`${ZERO}:a`))).toString('latin1')
+    const payload = (
+      await first('set', `${ZERO}:a`, 'v').then(() => pair.first.redis.dumpBuffer(`${ZERO}:a`))
+    ).toString('latin1')
     const peer = await push('0', '1')
     await peer.untilSaid('ACK')
     peer.say('ACK')
@@ -144,7 +174,11 @@ describe('atomic slot migration between two of our nodes', () => {
     expect(await second('keys', '*')).toEqual([])
     expect(await second('cluster', 'countkeysinslot', '0')).toBe(0)
     await expect(second('get', `${ZERO}:a`)).rejects.toThrow(/^MOVED 0 /)
-    expect((await pair.tasks(pair.second))[0]).toMatchObject({ id: NAME, operation: 'import', state: 'streaming-buffer' })
+    expect((await pair.tasks(pair.second))[0]).toMatchObject({
+      id: NAME,
+      operation: 'import',
+      state: 'streaming-buffer',
+    })
     peer.close()
     await pair.untilState(pair.second, 'failed')
     expect((await pair.jobs(pair.second))[0]!['message']).toMatch(/^Connection lost to source/)
@@ -177,7 +211,12 @@ describe('atomic slot migration between two of our nodes', () => {
   })
 
   it('does not go on with a peer that speaks out of turn, or sends what is no change', async () => {
-    for (const words of [['CLUSTER', 'SYNCSLOTS', 'PAUSED'], ['CLUSTER', 'SYNCSLOTS', 'FAILOVER-GRANTED'], ['SET', `${ZERO}:a`, '1'], ['CLUSTER', 'SYNCSLOTS', 'NONSENSE']]) {
+    for (const words of [
+      ['CLUSTER', 'SYNCSLOTS', 'PAUSED'],
+      ['CLUSTER', 'SYNCSLOTS', 'FAILOVER-GRANTED'],
+      ['SET', `${ZERO}:a`, '1'],
+      ['CLUSTER', 'SYNCSLOTS', 'NONSENSE'],
+    ]) {
       const peer = await push('0', '0')
       peer.send(...words)
       await until(`${words.join(' ')} ends it`, async () => (await pair.jobs(pair.second))[0]!['state'] === 'failed')
@@ -208,11 +247,32 @@ describe('atomic slot migration between two of our nodes', () => {
 
   it('is cancelled at the source, and leaves everything there', async () => {
     for (let i = 0; i < 200; i++) await first('set', `${ZERO}:${i}`, 'v')
-    const [begun, cancelled] = await Promise.all([first('cluster', 'migrateslots', 'slotsrange', '0', '10', '20', '30', 'node', pair.secondId), first('cluster', 'cancelslotmigrations')])
+    const [begun, cancelled] = await Promise.all([
+      first('cluster', 'migrateslots', 'slotsrange', '0', '10', '20', '30', 'node', pair.secondId),
+      first('cluster', 'cancelslotmigrations'),
+    ])
     expect([begun, cancelled]).toEqual(['OK', 'OK'])
     const [job] = await pair.jobs(pair.first)
-    expect(job).toMatchObject({ operation: 'EXPORT', slot_ranges: '0-10 20-30', source_node: pair.firstId, target_node: pair.secondId, state: 'cancelled' })
-    expect(Object.keys(job!)).toEqual(['name', 'operation', 'slot_ranges', 'target_node', 'source_node', 'create_time', 'last_update_time', 'last_ack_time', 'state', 'message', 'cow_size'])
+    expect(job).toMatchObject({
+      operation: 'EXPORT',
+      slot_ranges: '0-10 20-30',
+      source_node: pair.firstId,
+      target_node: pair.secondId,
+      state: 'cancelled',
+    })
+    expect(Object.keys(job!)).toEqual([
+      'name',
+      'operation',
+      'slot_ranges',
+      'target_node',
+      'source_node',
+      'create_time',
+      'last_update_time',
+      'last_ack_time',
+      'state',
+      'message',
+      'cow_size',
+    ])
     expect(await first('dbsize')).toBe(200)
     expect(await second('dbsize')).toBe(0)
   })
@@ -221,7 +281,10 @@ describe('atomic slot migration between two of our nodes', () => {
     const busy = await pull('5', '6')
     const id = (await second('cluster', 'migration', 'import', '0', '1')) as string
     await until('it has failed', async () => (await pair.tasks(pair.second))[0]!['state'] === 'failed')
-    expect((await pair.tasks(pair.second))[0]).toMatchObject({ id, last_error: expect.stringContaining('-ERR Another ASM task is already in progress') as string })
+    expect((await pair.tasks(pair.second))[0]).toMatchObject({
+      id,
+      last_error: expect.stringContaining('-ERR Another ASM task is already in progress') as string,
+    })
     expect(await second('cluster', 'migration', 'cancel', 'id', id)).toBe(1)
     expect((await pair.tasks(pair.second))[0]).toMatchObject({ id, state: 'canceled' })
     await first('set', `${ZERO}:a`, 'v')
@@ -229,10 +292,30 @@ describe('atomic slot migration between two of our nodes', () => {
     await expect(second('cluster', 'migration', 'import', '3', '4')).rejects.toThrow(/already in progress/)
     busy.close()
     await until('it is completed', async () => (await pair.tasks(pair.second))[0]!['state'] === 'completed', 10_000)
-    expect(Object.keys((await pair.tasks(pair.second))[0]!)).toEqual(['id', 'slots', 'source', 'dest', 'operation', 'state', 'last_error', 'retries', 'create_time', 'start_time', 'end_time', 'write_pause_ms'])
-    expect((await pair.tasks(pair.second))[0]).toMatchObject({ id: again, slots: '0-1', operation: 'import', last_error: '' })
+    expect(Object.keys((await pair.tasks(pair.second))[0]!)).toEqual([
+      'id',
+      'slots',
+      'source',
+      'dest',
+      'operation',
+      'state',
+      'last_error',
+      'retries',
+      'create_time',
+      'start_time',
+      'end_time',
+      'write_pause_ms',
+    ])
+    expect((await pair.tasks(pair.second))[0]).toMatchObject({
+      id: again,
+      slots: '0-1',
+      operation: 'import',
+      last_error: '',
+    })
     expect(await second('get', `${ZERO}:a`)).toBe('v')
-    await until('the source has the same task', async () => (await pair.tasks(pair.first)).some((task) => task['id'] === again && task['state'] === 'completed'))
+    await until('the source has the same task', async () =>
+      (await pair.tasks(pair.first)).some((task) => task['id'] === again && task['state'] === 'completed'),
+    )
     await second('cluster', 'migrateslots', 'slotsrange', '0', '1', 'node', pair.firstId)
     await pair.untilState(pair.second, 'success')
   }, 20_000)
@@ -243,7 +326,8 @@ describe('atomic slot migration where it is not offered', () => {
     const pair = await TwoPrimaries.start('none')
     const { redis } = pair.first
     try {
-      for (const name of ['migrateslots', 'getslotmigrations', 'cancelslotmigrations', 'migration', 'syncslots']) await expect(redis.call('cluster', name, 'all', 'all')).rejects.toThrow(`unknown subcommand '${name}'`)
+      for (const name of ['migrateslots', 'getslotmigrations', 'cancelslotmigrations', 'migration', 'syncslots'])
+        await expect(redis.call('cluster', name, 'all', 'all')).rejects.toThrow(`unknown subcommand '${name}'`)
       expect(await redis.call('command', 'info', 'cluster|migrateslots', 'cluster|migration')).toEqual([null, null])
       expect((await redis.call('command', 'list', 'filterby', 'pattern', 'cluster|*migrat*')) as string[]).toEqual([])
     } finally {

@@ -26,7 +26,12 @@ export class TwoPrimaries {
     await second.redis.call('cluster', 'addslotsrange', '8192', '16383')
     await first.redis.call('cluster', 'meet', '127.0.0.1', String(second.port))
     const pair = new TwoPrimaries(first, second, ids[0]!, ids[1]!)
-    for (const node of [first, second]) await until('the cluster is whole', async () => (await pair.info(node)).includes('cluster_state:ok') && (await pair.info(node)).includes('cluster_size:2'))
+    for (const node of [first, second])
+      await until(
+        'the cluster is whole',
+        async () =>
+          (await pair.info(node)).includes('cluster_state:ok') && (await pair.info(node)).includes('cluster_size:2'),
+      )
     return pair
   }
 

@@ -7,14 +7,17 @@ const KINDS: readonly (readonly [string, () => Promise<TestServer>])[] = [
   ['our node', () => startOurs()],
   ...(hasRedisServer ? [['redis-server', () => startRedisServer()] as const] : []),
 ]
-const invalidate = (...keys: string[]): string => `>2\r\n$10\r\ninvalidate\r\n*${keys.length}\r\n${keys.map((key) => `$${key.length}\r\n${key}\r\n`).join('')}`
+const invalidate = (...keys: string[]): string =>
+  `>2\r\n$10\r\ninvalidate\r\n*${keys.length}\r\n${keys.map((key) => `$${key.length}\r\n${key}\r\n`).join('')}`
 const ALL_KEYS = '>2\r\n$10\r\ninvalidate\r\n_\r\n'
 
 /** Client-side caching; redis-server goes through the same, to show that the expectations are right. */
 describe.each(KINDS)('a client of %s that caches keys', (_kind, start) => {
   let server: TestServer
   const opened: RawConnection[] = []
-  beforeAll(async () => { server = await start() })
+  beforeAll(async () => {
+    server = await start()
+  })
   afterAll(async () => {
     for (const connection of opened) connection.close()
     await server.stop()
@@ -90,7 +93,9 @@ describe.each(KINDS)('a client of %s that caches keys', (_kind, start) => {
     await optOut.ask('GET', 'chosen2')
     await server.redis.mset('chosen1', '1', 'chosen2', '1')
     expect(await optOut.next()).toBe(invalidate('chosen2'))
-    expect(await optOut.ask('CLIENT', 'CACHING', 'YES')).toBe('-ERR CLIENT CACHING YES is only valid when tracking is enabled in OPTIN mode.\r\n')
+    expect(await optOut.ask('CLIENT', 'CACHING', 'YES')).toBe(
+      '-ERR CLIENT CACHING YES is only valid when tracking is enabled in OPTIN mode.\r\n',
+    )
   })
 
   it('may hear of all keys under prefixes, in one message a prefix and turn', async () => {
@@ -100,7 +105,9 @@ describe.each(KINDS)('a client of %s that caches keys', (_kind, start) => {
     await server.redis.del('item:1', 'other')
     await server.redis.set('item:2', '1')
     expect(await listener.next()).toBe(invalidate('item:2'))
-    expect(await listener.ask('CLIENT', 'TRACKING', 'ON', 'BCAST', 'PREFIX', 'us')).toBe("-ERR Prefix 'us' overlaps with an existing prefix 'user:'. Prefixes for a single client must not overlap.\r\n")
+    expect(await listener.ask('CLIENT', 'TRACKING', 'ON', 'BCAST', 'PREFIX', 'us')).toBe(
+      "-ERR Prefix 'us' overlaps with an existing prefix 'user:'. Prefixes for a single client must not overlap.\r\n",
+    )
   })
 
   it('may have a subscriber of RESP2 told instead, and learns when that one is gone', async () => {
@@ -111,13 +118,17 @@ describe.each(KINDS)('a client of %s that caches keys', (_kind, start) => {
     expect(await reader.ask('CLIENT', 'GETREDIR')).toBe(`:${id}\r\n`)
     await reader.ask('GET', 'redirected')
     await server.redis.set('redirected', '1')
-    expect(await subscriber.next()).toBe('*3\r\n$7\r\nmessage\r\n$20\r\n__redis__:invalidate\r\n*1\r\n$10\r\nredirected\r\n')
+    expect(await subscriber.next()).toBe(
+      '*3\r\n$7\r\nmessage\r\n$20\r\n__redis__:invalidate\r\n*1\r\n$10\r\nredirected\r\n',
+    )
     await reader.ask('GET', 'redirected')
     expect(await subscriber.ask('QUIT')).toBe('+OK\r\n')
     await server.redis.set('redirected', '2')
     expect(await reader.next()).toBe(`>2\r\n$21\r\ntracking-redir-broken\r\n:${id}\r\n`)
     expect(await reader.ask('CLIENT', 'TRACKINGINFO')).toContain('broken_redirect')
-    expect(await reader.ask('CLIENT', 'TRACKING', 'ON', 'REDIRECT', '999999')).toBe('-ERR The client ID you want redirect to does not exist\r\n')
+    expect(await reader.ask('CLIENT', 'TRACKING', 'ON', 'REDIRECT', '999999')).toBe(
+      '-ERR The client ID you want redirect to does not exist\r\n',
+    )
   })
 
   it('is forgotten key by key beyond tracking-table-max-keys', async () => {
@@ -135,7 +146,9 @@ describe.each(KINDS)('a client of %s that caches keys', (_kind, start) => {
     expect(await refusal('PREFIX', 'a')).toBe('-ERR PREFIX option requires BCAST mode to be enabled\r\n')
     expect(await refusal('BCAST', 'OPTIN')).toBe('-ERR OPTIN and OPTOUT are not compatible with BCAST\r\n')
     expect(await refusal('OPTIN', 'OPTOUT')).toBe("-ERR You can't specify both OPTIN mode and OPTOUT mode\r\n")
-    expect(await refusal('BCAST', 'PREFIX', 'a', 'PREFIX', 'ab')).toMatch(/^-ERR Prefix 'a' overlaps with another provided prefix 'ab'/)
+    expect(await refusal('BCAST', 'PREFIX', 'a', 'PREFIX', 'ab')).toMatch(
+      /^-ERR Prefix 'a' overlaps with another provided prefix 'ab'/,
+    )
     await refusal('OPTIN')
     expect(await refusal('BCAST')).toMatch(/^-ERR You can't switch BCAST mode on\/off/)
     expect(await refusal('OPTOUT')).toMatch(/^-ERR You can't switch OPTIN\/OPTOUT mode/)

@@ -11,7 +11,8 @@ afterEach(() => {
   for (const cleanup of cleanups.splice(0)) cleanup()
 })
 
-const SERVER = "const [port, host] = process.argv.slice(1); require('node:net').createServer().listen({ port, host, backlog: 1 }, () => console.log('listening'))"
+const SERVER =
+  "const [port, host] = process.argv.slice(1); require('node:net').createServer().listen({ port, host, backlog: 1 }, () => console.log('listening'))"
 
 /** A server whose queue is full: the system answers the next who comes only after it has been asked again, a second later. */
 async function slowServer(host: string, port: number): Promise<() => void> {
@@ -19,11 +20,14 @@ async function slowServer(host: string, port: number): Promise<() => void> {
   cleanups.push(() => child.kill('SIGKILL'))
   await new Promise((resolve) => child.stdout.once('data', resolve))
   child.kill('SIGSTOP')
-  for (let isFull = false; !isFull; ) {
+  for (let isFull = false; !isFull;) {
     const socket = connect({ host, port })
     socket.on('error', () => undefined)
     cleanups.push(() => socket.destroy())
-    isFull = await Promise.race([new Promise<boolean>((resolve) => socket.once('connect', () => resolve(false))), delay(200, true)])
+    isFull = await Promise.race([
+      new Promise<boolean>((resolve) => socket.once('connect', () => resolve(false))),
+      delay(200, true),
+    ])
   }
   return () => child.kill('SIGCONT')
 }
@@ -53,7 +57,10 @@ describe('a name with several addresses', () => {
 
   it('fails with what the first said, when all refuse', async () => {
     const [port] = (await freePorts(1)) as [number]
-    await expect(firstToAnswer(['127.0.0.2', '127.0.0.3'], port, never())).rejects.toMatchObject({ code: 'ECONNREFUSED', address: '127.0.0.2' })
+    await expect(firstToAnswer(['127.0.0.2', '127.0.0.3'], port, never())).rejects.toMatchObject({
+      code: 'ECONNREFUSED',
+      address: '127.0.0.2',
+    })
   })
 })
 

@@ -23,7 +23,12 @@ describe('a server with a name', () => {
     const server = createServer((socket) => socket.on('error', () => undefined).end()).listen(0, '127.0.0.1')
     servers.push(server)
     await new Promise((resolve) => server.once('listening', resolve))
-    resolveBy(() => Promise.resolve([{ address: '127.0.0.2', family: 4 }, { address: '127.0.0.1', family: 4 }]))
+    resolveBy(() =>
+      Promise.resolve([
+        { address: '127.0.0.2', family: 4 },
+        { address: '127.0.0.1', family: 4 },
+      ]),
+    )
     const socket = await openTcp({ host: 'redis.test', port: (server.address() as AddressInfo).port }, 5000)
     expect(socket.remoteAddress).toBe('127.0.0.1')
     socket.destroy()
@@ -31,9 +36,17 @@ describe('a server with a name', () => {
 
   it('is given up when nobody knows the name, or nobody says so in time', async () => {
     resolveBy(() => Promise.reject(Object.assign(new Error('getaddrinfo ENOTFOUND'), { code: 'ENOTFOUND' })))
-    await expect(openTcp(AT, 5000)).rejects.toMatchObject({ reason: 'unreachable', detail: 'Name or service not known', address: AT })
+    await expect(openTcp(AT, 5000)).rejects.toMatchObject({
+      reason: 'unreachable',
+      detail: 'Name or service not known',
+      address: AT,
+    })
     resolveBy(() => new Promise(() => undefined))
-    await expect(openTcp(AT, 10)).rejects.toMatchObject({ reason: 'timeout', detail: 'Connection timed out', address: AT })
+    await expect(openTcp(AT, 10)).rejects.toMatchObject({
+      reason: 'timeout',
+      detail: 'Connection timed out',
+      address: AT,
+    })
   })
 })
 
@@ -54,7 +67,11 @@ describe('a socket that is about to open', () => {
 
   it.each<[string, (socket: Socket) => unknown, object]>([
     ['takes too long', () => vi.advanceTimersByTime(100), { reason: 'timeout', detail: 'Connection timed out' }],
-    ['is refused', (socket) => socket.emit('error', Object.assign(new Error('x'), { code: 'ECONNREFUSED' })), { reason: 'unreachable', detail: 'Connection refused' }],
+    [
+      'is refused',
+      (socket) => socket.emit('error', Object.assign(new Error('x'), { code: 'ECONNREFUSED' })),
+      { reason: 'unreachable', detail: 'Connection refused' },
+    ],
     ['is closed without a word', (socket) => socket.destroy(), { reason: 'lost', detail: 'Connection reset by peer' }],
   ])('fails and is closed where it %s', async (_, happen, failure) => {
     const socket = new Socket()

@@ -23,26 +23,55 @@ describe('the way into a saved cluster', () => {
   it('is as the profile says', () => {
     const announced = nodeAt(1)
     const path = pathOfProfile(profileFor(1, { readOnly: true, natMap: [{ announced, actual: nodeAt(2) }] }), {})
-    expect([path.guard?.isOn, path.speaksTls, path.natMap.actualOf(announced), path.isForeign(nodeAt(3)), path.isForeign(announced)]).toEqual([true, false, nodeAt(2), true, false])
-    expect(pathOfProfile(profileFor(1, { trustsAnnounced: true, tls: {} }), {})).toMatchObject({ speaksTls: true, guard: { isOn: false } })
+    expect([
+      path.guard?.isOn,
+      path.speaksTls,
+      path.natMap.actualOf(announced),
+      path.isForeign(nodeAt(3)),
+      path.isForeign(announced),
+    ]).toEqual([true, false, nodeAt(2), true, false])
+    expect(pathOfProfile(profileFor(1, { trustsAnnounced: true, tls: {} }), {})).toMatchObject({
+      speaksTls: true,
+      guard: { isOn: false },
+    })
     expect(pathOfProfile(profileFor(1, { trustsAnnounced: true }), {}).isForeign(nodeAt(3))).toBe(false)
   })
 
   it.each([
     ['tls', { tls: { caFile: join(folder, 'gone.crt') } }, 'gone.crt', { host: '127.0.0.1', port: 1 }],
     ['tls', { tls: { caFile: '', certFile: '~/gone-too.crt' } }, '~/gone-too.crt', { host: '127.0.0.1', port: 1 }],
-    ['tunnel', { tunnel: { host: 'bastion', port: 22, username: 'me', keyFile: join(folder, 'gone.key') } }, 'gone.key', { host: 'bastion', port: 22 }],
+    [
+      'tunnel',
+      { tunnel: { host: 'bastion', port: 22, username: 'me', keyFile: join(folder, 'gone.key') } },
+      'gone.key',
+      { host: 'bastion', port: 22 },
+    ],
   ])('is none where a file cannot be read: %s', (reason, changes, name, address) => {
-    expect(() => pathOfProfile(profileFor(1, changes), {})).toThrow(expect.objectContaining({ reason, address, detail: expect.stringMatching(new RegExp(`^the file .*${name} cannot be read \\(ENOENT\\)$`)) }))
+    expect(() => pathOfProfile(profileFor(1, changes), {})).toThrow(
+      expect.objectContaining({
+        reason,
+        address,
+        detail: expect.stringMatching(new RegExp(`^the file .*${name} cannot be read \\(ENOENT\\)$`)),
+      }),
+    )
   })
 
   it('goes through the SSH server with whatever logs in there', async () => {
     const ssh = await SshInProcess.start({
       hostKeys: [HOST_KEY],
-      login: (context) => ((context.method === 'publickey' && context.key.data.equals(OWN_KEY.publicBlob)) || (context.method === 'password' && context.password === 'sesame') ? context.accept() : context.reject(['publickey', 'password'])),
+      login: (context) =>
+        (context.method === 'publickey' && context.key.data.equals(OWN_KEY.publicBlob)) ||
+        (context.method === 'password' && context.password === 'sesame')
+          ? context.accept()
+          : context.reject(['publickey', 'password']),
     })
     const reached = async (tunnel: Partial<TunnelProfile>, secrets: ConnectionSecrets): Promise<string> => {
-      const path = pathOfProfile(profileFor(1, { tunnel: { host: '127.0.0.1', port: ssh.port, username: 'me', hostKey: HOST_KEY.fingerprint, ...tunnel } }), secrets)
+      const path = pathOfProfile(
+        profileFor(1, {
+          tunnel: { host: '127.0.0.1', port: ssh.port, username: 'me', hostKey: HOST_KEY.fingerprint, ...tunnel },
+        }),
+        secrets,
+      )
       try {
         const stream = await path.dial(nodeAt(1), 5000)
         stream.destroy()
@@ -78,7 +107,11 @@ describe('secrets without a keychain', () => {
     const secrets = new SessionSecrets()
     expect([await secrets.load('a'), await secrets.whereKept('a')]).toEqual([{}, 'none'])
     expect(await secrets.save('a', { password: 'x' })).toBe('session')
-    expect([await secrets.load('a'), await secrets.whereKept('a'), await secrets.load('b')]).toEqual([{ password: 'x' }, 'session', {}])
+    expect([await secrets.load('a'), await secrets.whereKept('a'), await secrets.load('b')]).toEqual([
+      { password: 'x' },
+      'session',
+      {},
+    ])
     await secrets.forget('a')
     expect([await secrets.load('a'), await secrets.whereKept('a')]).toEqual([{}, 'none'])
   })

@@ -37,27 +37,44 @@ describe.skipIf(isMissing('redis-server', 'telling servers of other kinds apart'
   })
 
   it('is standalone for a lone server', async () => {
-    expect(await pictureFrom(alone.port)).toMatchObject({ kind: 'standalone', state: 'ok', nodes: [{ role: 'primary', health: 'ok' }] })
+    expect(await pictureFrom(alone.port)).toMatchObject({
+      kind: 'standalone',
+      state: 'ok',
+      nodes: [{ role: 'primary', health: 'ok' }],
+    })
   })
 
   it.each(['primary', 'replica'] as const)('is replication for a %s, seen with all its servers', async (from) => {
     const topology = await pictureFrom((from === 'primary' ? primary : replica).port)
     expect(topology).toMatchObject({ kind: 'replication', state: 'ok' })
     expect(topology.shards).toMatchObject([{ letter: 'A', replicaIds: [expect.any(String)] }])
-    expect(topology.nodes.map(({ port, role, health }) => [port, role, health]).sort()).toEqual([[primary.port, 'primary', 'ok'], [replica.port, 'replica', 'ok']].sort())
+    expect(topology.nodes.map(({ port, role, health }) => [port, role, health]).sort()).toEqual(
+      [
+        [primary.port, 'primary', 'ok'],
+        [replica.port, 'replica', 'ok'],
+      ].sort(),
+    )
     expect(topology.nodes.find(({ role }) => role === 'replica')?.replicationLagBytes).toBeGreaterThanOrEqual(0)
   })
 
   it('is sentinel for a sentinel, seen with what it watches', async () => {
     const topology = await pictureFrom(sentinel.port)
     expect(topology).toMatchObject({ kind: 'sentinel', state: 'ok', viewOf: `127.0.0.1:${sentinel.port}` })
-    expect(topology.nodes.map(({ port, role, health }) => [port, role, health]).sort()).toEqual([[primary.port, 'primary', 'ok'], [replica.port, 'replica', 'ok']].sort())
+    expect(topology.nodes.map(({ port, role, health }) => [port, role, health]).sort()).toEqual(
+      [
+        [primary.port, 'primary', 'ok'],
+        [replica.port, 'replica', 'ok'],
+      ].sort(),
+    )
   })
 
   it('stays replication for a replica whose primary is gone, with the primary shown as unreachable', async () => {
     await primary.stop('SIGKILL')
     const topology = await pictureFrom(replica.port)
     expect(topology).toMatchObject({ kind: 'replication', state: 'unknown' })
-    expect(topology.nodes.find(({ role }) => role === 'primary')).toMatchObject({ port: primary.port, health: 'unreachable' })
+    expect(topology.nodes.find(({ role }) => role === 'primary')).toMatchObject({
+      port: primary.port,
+      health: 'unreachable',
+    })
   })
 })

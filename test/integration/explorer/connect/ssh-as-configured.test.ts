@@ -83,7 +83,9 @@ describe.skipIf(isMissing(SSHD, 'keys of and for SSH servers'))('an SSH server',
   it('with several keys is known by any of them, and by no other', async () => {
     const privateKey = readFileSync(ssh.keyFile)
     expect(await reach({ ...at(), privateKey, hostKey: ssh.laterHostKey })).toBe('reached')
-    expect(await reach({ ...at(), privateKey, hostKey: `SHA256:${'A'.repeat(43)}` })).toContain(`shows another key than before: ${ssh.hostKey}`)
+    expect(await reach({ ...at(), privateKey, hostKey: `SHA256:${'A'.repeat(43)}` })).toContain(
+      `shows another key than before: ${ssh.hostKey}`,
+    )
   })
 
   it.each([
@@ -96,10 +98,16 @@ describe.skipIf(isMissing(SSHD, 'keys of and for SSH servers'))('an SSH server',
     const locked = key.export({ type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: 'dolmen' })
     const parsed = ssh2.utils.parseKey(readableBySsh2(plain, undefined))
     if (parsed instanceof Error) throw parsed
-    appendFileSync(join(dirname(ssh.keyFile), 'authorized_keys'), `${parsed.type} ${parsed.getPublicSSH().toString('base64')}\n`)
+    appendFileSync(
+      join(dirname(ssh.keyFile), 'authorized_keys'),
+      `${parsed.type} ${parsed.getPublicSSH().toString('base64')}\n`,
+    )
     expect(await reach({ ...at(), privateKey: plain })).toBe('reached')
     expect(await reach({ ...at(), privateKey: locked, passphrase: 'dolmen' })).toBe('reached')
-    for (const passphrase of ['menhir', undefined]) expect(await reach({ ...at(), privateKey: locked, passphrase })).toContain('the passphrase of the SSH key is missing or wrong')
+    for (const passphrase of ['menhir', undefined])
+      expect(await reach({ ...at(), privateKey: locked, passphrase })).toContain(
+        'the passphrase of the SSH key is missing or wrong',
+      )
   })
 })
 
@@ -120,12 +128,23 @@ describe('an SSH server in trouble', () => {
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
     const parsed = ssh2.utils.parseKey(hostKey)
     if (parsed instanceof Error) throw parsed
-    settings = { host: '127.0.0.1', port: (server.address() as AddressInfo).port, username: 'guest', password: 'old', hostKey: fingerprintOf(parsed.getPublicSSH()) }
+    settings = {
+      host: '127.0.0.1',
+      port: (server.address() as AddressInfo).port,
+      username: 'guest',
+      password: 'old',
+      hostKey: fingerprintOf(parsed.getPublicSSH()),
+    }
   })
   afterAll(() => new Promise<void>((resolve) => server.close(() => resolve())))
 
   it('that wants a new password first says so', async () => {
-    act = (client) => client.on('authentication', (context) => (context.method === 'password' ? context.requestChange('Your password has expired.', () => undefined) : context.reject(['password'])))
+    act = (client) =>
+      client.on('authentication', (context) =>
+        context.method === 'password'
+          ? context.requestChange('Your password has expired.', () => undefined)
+          : context.reject(['password']),
+      )
     expect(await reach(settings)).toContain('wants a new password for guest first; log in there once with ssh')
   })
 
@@ -133,10 +152,22 @@ describe('an SSH server in trouble', () => {
     let isClosed = false
     act = (client) => {
       client.on('authentication', (context) => context.accept())
-      client.on('tcpip', (accept) => void setTimeout(() => accept().on('close', () => (isClosed = true)).resume(), 300))
+      client.on(
+        'tcpip',
+        (accept) =>
+          void setTimeout(
+            () =>
+              accept()
+                .on('close', () => (isClosed = true))
+                .resume(),
+            300,
+          ),
+      )
     }
     const tunnel = new SshTunnel(settings)
-    await expect(tunnel.forward({ host: '127.0.0.1', port: 1 }, 100)).rejects.toThrow('no answer through the SSH tunnel')
+    await expect(tunnel.forward({ host: '127.0.0.1', port: 1 }, 100)).rejects.toThrow(
+      'no answer through the SSH tunnel',
+    )
     await until('the late channel is closed', () => isClosed, 5000)
     tunnel.close()
   })

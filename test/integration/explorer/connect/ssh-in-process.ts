@@ -13,7 +13,10 @@ export interface KeyPair {
 
 export function keyPair(kind: 'ed25519' | 'ecdsa', passphrase?: string): KeyPair {
   const locked = passphrase === undefined ? undefined : { passphrase, cipher: 'aes256-cbc', rounds: 1 }
-  const keys = kind === 'ecdsa' ? utils.generateKeyPairSync('ecdsa', { bits: 256, ...locked }) : utils.generateKeyPairSync('ed25519', locked)
+  const keys =
+    kind === 'ecdsa'
+      ? utils.generateKeyPairSync('ecdsa', { bits: 256, ...locked })
+      : utils.generateKeyPairSync('ed25519', locked)
   // About one in 400 of the Ed25519 keys that ssh2 generates is malformed.
   if (utils.parseKey(keys.private, passphrase) instanceof Error) return keyPair(kind, passphrase)
   const publicBlob = publicBlobOf(keys.private, passphrase)
@@ -52,7 +55,10 @@ export class SshInProcess {
       if (rules.forward === 'forbidden') return
       client.on('tcpip', (accept, reject, { destIP, destPort }) => {
         this.heard.push(`${destIP}:${destPort}`)
-        const echo = (): void => void accept().on('data', function (this: ServerChannel, data: Buffer) { this.write(data) })
+        const echo = (): void =>
+          void accept().on('data', function (this: ServerChannel, data: Buffer) {
+            this.write(data)
+          })
         if (typeof rules.forward !== 'function') echo()
         else rules.forward(accept, reject)
       })

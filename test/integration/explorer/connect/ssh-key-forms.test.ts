@@ -17,7 +17,8 @@ describe('a private key as OpenSSL writes it', () => {
   it.each(KEYS)('is read for SSH, with a passphrase and without (%s)', (_, key) => {
     const plain = key.export({ type: 'pkcs8', format: 'pem' })
     const locked = key.export({ type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: 'dolmen' })
-    for (const form of [readableBySsh2(plain, undefined), readableBySsh2(Buffer.from(locked), 'dolmen')]) expect(publicBlobOf(form).includes(partOf(key))).toBe(true)
+    for (const form of [readableBySsh2(plain, undefined), readableBySsh2(Buffer.from(locked), 'dolmen')])
+      expect(publicBlobOf(form).includes(partOf(key))).toBe(true)
     expect(() => readableBySsh2(locked, undefined)).toThrow('the passphrase of the SSH key is missing or wrong')
   })
 

@@ -16,7 +16,12 @@ import { lacksPasswordLogins, SSHD, startSshServer, type SshServer } from '../..
 import { profileFor } from '../../../unit/explorer/connect/profiles.ts'
 
 /** What became of reaching a node through an SSH server: 'reached', or why not. */
-async function login(node: TestNode, { port, username, hostKey }: Pick<SshServer, 'port' | 'username' | 'hostKey'>, changes: Partial<TunnelProfile> = {}, secrets: ConnectionSecrets = {}): Promise<string> {
+async function login(
+  node: TestNode,
+  { port, username, hostKey }: Pick<SshServer, 'port' | 'username' | 'hostKey'>,
+  changes: Partial<TunnelProfile> = {},
+  secrets: ConnectionSecrets = {},
+): Promise<string> {
   const tunnel: TunnelProfile = { host: '127.0.0.1', port, username, hostKey, ...changes }
   const profile = profileFor(node.port, { tunnel })
   const path = pathOfProfile(profile, secrets)
@@ -43,57 +48,67 @@ describe.skipIf(lacksPasswordLogins('passwords for SSH servers'))('an SSH server
   })
 
   it('refuses another, and none', async () => {
-    for (const secrets of [{ sshPassword: 'open barley' }, {}]) expect(await login(nodes[0]!, ssh, {}, secrets)).toContain('did not accept the user name, password or key')
+    for (const secrets of [{ sshPassword: 'open barley' }, {}])
+      expect(await login(nodes[0]!, ssh, {}, secrets)).toContain('did not accept the user name, password or key')
   })
 
   it('is not told the password before its key is accepted', async () => {
-    expect(await login(nodes[0]!, { ...ssh, hostKey: `SHA256:${'A'.repeat(43)}` }, {}, { sshPassword: 'open sesame' })).toContain('shows another key than before')
+    expect(
+      await login(nodes[0]!, { ...ssh, hostKey: `SHA256:${'A'.repeat(43)}` }, {}, { sshPassword: 'open sesame' }),
+    ).toContain('shows another key than before')
   })
 })
 
-describe.skipIf(isMissing(SSHD, 'keys for SSH servers') || isMissing(SSH_AGENT, 'the SSH agent'))('an SSH server that asks for a key', () => {
-  let ssh: SshServer
-  let agent: SshAgent
-  beforeAll(async () => {
-    ssh = await startSshServer()
-    agent = await startSshAgent(ssh.keyFile)
-  })
-  afterAll(async () => {
-    vi.unstubAllEnvs()
-    await agent?.stop()
-    await ssh?.stop()
-  })
+describe.skipIf(isMissing(SSHD, 'keys for SSH servers') || isMissing(SSH_AGENT, 'the SSH agent'))(
+  'an SSH server that asks for a key',
+  () => {
+    let ssh: SshServer
+    let agent: SshAgent
+    beforeAll(async () => {
+      ssh = await startSshServer()
+      agent = await startSshAgent(ssh.keyFile)
+    })
+    afterAll(async () => {
+      vi.unstubAllEnvs()
+      await agent?.stop()
+      await ssh?.stop()
+    })
 
-  it('is logged in to with the one the agent holds, in whatever file it is', async () => {
-    vi.stubEnv('SSH_AUTH_SOCK', agent.socket)
-    expect(await login(nodes[0]!, ssh, { useAgent: true })).toBe('reached')
-    expect(await login(nodes[0]!, ssh, { useAgent: false })).toContain('did not accept')
-  })
+    it('is logged in to with the one the agent holds, in whatever file it is', async () => {
+      vi.stubEnv('SSH_AUTH_SOCK', agent.socket)
+      expect(await login(nodes[0]!, ssh, { useAgent: true })).toBe('reached')
+      expect(await login(nodes[0]!, ssh, { useAgent: false })).toContain('did not accept')
+    })
 
-  it('is logged in to with the key file where the agent is gone or unknown', async () => {
-    for (const socket of [`${agent.socket}-gone`, undefined]) {
-      vi.stubEnv('SSH_AUTH_SOCK', socket)
-      expect(await login(nodes[0]!, ssh, { useAgent: true, keyFile: ssh.keyFile })).toBe('reached')
-    }
-  })
+    it('is logged in to with the key file where the agent is gone or unknown', async () => {
+      for (const socket of [`${agent.socket}-gone`, undefined]) {
+        vi.stubEnv('SSH_AUTH_SOCK', socket)
+        expect(await login(nodes[0]!, ssh, { useAgent: true, keyFile: ssh.keyFile })).toBe('reached')
+      }
+    })
 
-  it('says what is wrong with the agent when that was the only way', async () => {
-    vi.stubEnv('SSH_AUTH_SOCK', undefined)
-    expect(await login(nodes[0]!, ssh, { useAgent: true })).toContain('no SSH agent is running (SSH_AUTH_SOCK is not set)')
-    vi.stubEnv('SSH_AUTH_SOCK', `${agent.socket}-gone`)
-    expect(await login(nodes[0]!, ssh, { useAgent: true })).toContain('the SSH agent failed')
-    vi.stubEnv('SSH_AUTH_SOCK', agent.socket)
-    agent.forgetKeys()
-    expect(await login(nodes[0]!, ssh, { useAgent: true })).toContain('did not accept')
-  })
+    it('says what is wrong with the agent when that was the only way', async () => {
+      vi.stubEnv('SSH_AUTH_SOCK', undefined)
+      expect(await login(nodes[0]!, ssh, { useAgent: true })).toContain(
+        'no SSH agent is running (SSH_AUTH_SOCK is not set)',
+      )
+      vi.stubEnv('SSH_AUTH_SOCK', `${agent.socket}-gone`)
+      expect(await login(nodes[0]!, ssh, { useAgent: true })).toContain('the SSH agent failed')
+      vi.stubEnv('SSH_AUTH_SOCK', agent.socket)
+      agent.forgetKeys()
+      expect(await login(nodes[0]!, ssh, { useAgent: true })).toContain('did not accept')
+    })
 
-  it('is logged in to with a key that needs its passphrase, and says so without it', async () => {
-    execFileSync('ssh-keygen', ['-q', '-p', '-P', '', '-N', 'dolmen', '-f', ssh.keyFile])
-    expect(await login(nodes[0]!, ssh, { keyFile: ssh.keyFile }, { sshPassphrase: 'dolmen' })).toBe('reached')
-    expect(await login(nodes[0]!, ssh, { keyFile: ssh.keyFile }, { sshPassphrase: 'menhir' })).toContain('passphrase')
-    expect(await login(nodes[0]!, ssh, { keyFile: ssh.keyFile })).toContain('the passphrase of the SSH key is missing')
-  })
-})
+    it('is logged in to with a key that needs its passphrase, and says so without it', async () => {
+      execFileSync('ssh-keygen', ['-q', '-p', '-P', '', '-N', 'dolmen', '-f', ssh.keyFile])
+      expect(await login(nodes[0]!, ssh, { keyFile: ssh.keyFile }, { sshPassphrase: 'dolmen' })).toBe('reached')
+      expect(await login(nodes[0]!, ssh, { keyFile: ssh.keyFile }, { sshPassphrase: 'menhir' })).toContain('passphrase')
+      expect(await login(nodes[0]!, ssh, { keyFile: ssh.keyFile })).toContain(
+        'the passphrase of the SSH key is missing',
+      )
+    })
+  },
+)
 
 /** As servers do whose logins go by PAM: one prompt, or two. */
 describe('an SSH server that asks by prompts only', () => {
@@ -110,7 +125,11 @@ describe('an SSH server that asks by prompts only', () => {
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
     const parsed = ssh2.utils.parseKey(key)
     if (parsed instanceof Error) throw parsed
-    at = { port: (server.address() as AddressInfo).port, username: 'guest', hostKey: fingerprintOf(parsed.getPublicSSH()) }
+    at = {
+      port: (server.address() as AddressInfo).port,
+      username: 'guest',
+      hostKey: fingerprintOf(parsed.getPublicSSH()),
+    }
   })
   afterAll(async () => {
     await new Promise<void>((resolve) => server.close(() => resolve()))

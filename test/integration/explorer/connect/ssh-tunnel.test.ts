@@ -30,7 +30,14 @@ describe.skipIf(isMissing(SSHD, 'clusters behind an SSH server'))('a cluster beh
     await ssh?.stop()
   })
 
-  const tunnel = (changes: Partial<TunnelProfile> = {}): TunnelProfile => ({ host: '127.0.0.1', port: ssh.port, username: ssh.username, keyFile: ssh.keyFile, hostKey: ssh.hostKey, ...changes })
+  const tunnel = (changes: Partial<TunnelProfile> = {}): TunnelProfile => ({
+    host: '127.0.0.1',
+    port: ssh.port,
+    username: ssh.username,
+    keyFile: ssh.keyFile,
+    hostKey: ssh.hostKey,
+    ...changes,
+  })
   const profile = (changes: Partial<TunnelProfile> = {}) => profileFor(nodes[0]!.port, { tunnel: tunnel(changes) })
 
   async function tried(changes: Partial<TunnelProfile>) {
@@ -49,21 +56,33 @@ describe.skipIf(isMissing(SSHD, 'clusters behind an SSH server'))('a cluster beh
   it('is not logged in to before its key is accepted, and the key is told', async () => {
     const report = await tried({ hostKey: undefined })
     expect(report.hostKey).toBe(ssh.hostKey)
-    expect(report.seeds[0]?.failure).toMatchObject({ reason: 'host-key', message: expect.stringContaining('not known yet') })
+    expect(report.seeds[0]?.failure).toMatchObject({
+      reason: 'host-key',
+      message: expect.stringContaining('not known yet'),
+    })
   })
 
   it('whose key changed is refused with a warning', async () => {
     const report = await tried({ hostKey: `SHA256:${'A'.repeat(43)}` })
-    expect(report.seeds[0]?.failure).toMatchObject({ reason: 'host-key', message: expect.stringContaining('another key than before') })
+    expect(report.seeds[0]?.failure).toMatchObject({
+      reason: 'host-key',
+      message: expect.stringContaining('another key than before'),
+    })
   })
 
   it('that does not know the user says so', async () => {
-    expect((await tried({ keyFile: undefined })).seeds[0]?.failure).toMatchObject({ reason: 'tunnel', message: expect.stringContaining('did not accept') })
+    expect((await tried({ keyFile: undefined })).seeds[0]?.failure).toMatchObject({
+      reason: 'tunnel',
+      message: expect.stringContaining('did not accept'),
+    })
   })
 
   it('whose SSH port is shut says so', async () => {
     const [closed] = await freePorts(1)
-    expect((await tried({ port: closed! })).seeds[0]?.failure).toMatchObject({ reason: 'tunnel', message: expect.stringMatching(/Connection refused/) })
+    expect((await tried({ port: closed! })).seeds[0]?.failure).toMatchObject({
+      reason: 'tunnel',
+      message: expect.stringMatching(/Connection refused/),
+    })
   })
 
   it('reports a node that the SSH server cannot reach', async () => {
@@ -71,7 +90,10 @@ describe.skipIf(isMissing(SSHD, 'clusters behind an SSH server'))('a cluster beh
     const path = pathOfProfile(profile(), {})
     const report = await testConnection({ seeds: [{ host: '127.0.0.1', port: closed! }], credentials: undefined, path })
     path.close()
-    expect(report.seeds[0]?.failure).toMatchObject({ reason: 'unreachable', message: expect.stringContaining('Connection refused') })
+    expect(report.seeds[0]?.failure).toMatchObject({
+      reason: 'unreachable',
+      message: expect.stringContaining('Connection refused'),
+    })
   })
 
   it('is followed through a failover, and routed into after it', async () => {
@@ -79,14 +101,32 @@ describe.skipIf(isMissing(SSHD, 'clusters behind an SSH server'))('a cluster beh
     const path = pathOfProfile(profile(), {})
     paths.push(path)
     // A replica that never finished its first copy does not stand for election.
-    await until('the replicas follow', async () => (await Promise.all(nodes.slice(3).map((node) => node.text('info', 'replication')))).every((info) => info.includes('master_link_status:up')), 40_000)
-    const watch = new TopologyWatch({ seed: profile().seeds[0]!, path, busyMs: 50, calmMs: 100, timeoutMs: 2000, onChange: (topology) => (latest = topology) })
+    await until(
+      'the replicas follow',
+      async () =>
+        (await Promise.all(nodes.slice(3).map((node) => node.text('info', 'replication')))).every((info) =>
+          info.includes('master_link_status:up'),
+        ),
+      40_000,
+    )
+    const watch = new TopologyWatch({
+      seed: profile().seeds[0]!,
+      path,
+      busyMs: 50,
+      calmMs: 100,
+      timeoutMs: 2000,
+      onChange: (topology) => (latest = topology),
+    })
     latest = await watch.start()
     const client = new ClusterClient({ seed: watch.viewedNode, path, mode: 'smart', connectTimeoutMs: 3000 })
     await client.connect()
     const before = latest.shards.find(({ letter }) => letter === 'B')!.primaryId
     await nodes[1]!.stop('SIGKILL')
-    await until('the replica took over, seen through the tunnel', () => latest?.shards.find(({ letter }) => letter === 'B')?.primaryId !== before && latest?.state === 'ok', 30_000)
+    await until(
+      'the replica took over, seen through the tunnel',
+      () => latest?.shards.find(({ letter }) => letter === 'B')?.primaryId !== before && latest?.state === 'ok',
+      30_000,
+    )
     expect(await client.send(['SET', 'key:test:2', 'after the failover'])).toMatchObject({ text: 'OK' })
     client.close()
     watch.stop()

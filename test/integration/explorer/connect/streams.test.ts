@@ -25,7 +25,9 @@ async function greeting(path?: string): Promise<number> {
     socket.write('hello')
   })
   servers.push(server)
-  await new Promise<void>((resolve) => (path === undefined ? server.listen(0, '127.0.0.1', resolve) : server.listen(path, resolve)))
+  await new Promise<void>((resolve) =>
+    path === undefined ? server.listen(0, '127.0.0.1', resolve) : server.listen(path, resolve),
+  )
   return path === undefined ? (server.address() as AddressInfo).port : 0
 }
 async function closedPort(): Promise<number> {
@@ -51,20 +53,32 @@ describe('the way to a server', () => {
 
   it('is told to be closed where nobody listens', async () => {
     const port = await closedPort()
-    await expect(openTcp({ host: '127.0.0.1', port }, 5000)).rejects.toMatchObject({ reason: 'unreachable', detail: 'Connection refused', address: { port } })
-    await expect(openTcp({ host: join(folder, 'gone.sock'), port: 0 }, 5000)).rejects.toMatchObject({ reason: 'unreachable', detail: 'No such file or directory' })
+    await expect(openTcp({ host: '127.0.0.1', port }, 5000)).rejects.toMatchObject({
+      reason: 'unreachable',
+      detail: 'Connection refused',
+      address: { port },
+    })
+    await expect(openTcp({ host: join(folder, 'gone.sock'), port: 0 }, 5000)).rejects.toMatchObject({
+      reason: 'unreachable',
+      detail: 'No such file or directory',
+    })
   })
 })
 
 describe('several addresses of one name', () => {
   it('are tried one after another, the next at once where one is closed', async () => {
     const port = await greeting()
-    expect((await firstToAnswer(['127.0.0.2', '127.0.0.1'], port, new AbortController().signal)).remoteAddress).toBe('127.0.0.1')
+    expect((await firstToAnswer(['127.0.0.2', '127.0.0.1'], port, new AbortController().signal)).remoteAddress).toBe(
+      '127.0.0.1',
+    )
   })
 
-  it('that are all closed are the first one\'s error', async () => {
+  it("that are all closed are the first one's error", async () => {
     const port = await closedPort()
-    await expect(firstToAnswer(['127.0.0.2', '127.0.0.1'], port, new AbortController().signal)).rejects.toMatchObject({ code: 'ECONNREFUSED', address: '127.0.0.2' })
+    await expect(firstToAnswer(['127.0.0.2', '127.0.0.1'], port, new AbortController().signal)).rejects.toMatchObject({
+      code: 'ECONNREFUSED',
+      address: '127.0.0.2',
+    })
   })
 
   it('are tried no longer than anybody waits', async () => {

@@ -95,30 +95,53 @@ export class BulkLab {
   }
 
   ended(jobId: string): Promise<JobReport> {
-    return until('the job ends', async () => {
-      const job = await this.report(jobId)
-      return job.endedAtMs !== undefined && job
-    }, 110_000)
+    return until(
+      'the job ends',
+      async () => {
+        const job = await this.report(jobId)
+        return job.endedAtMs !== undefined && job
+      },
+      110_000,
+    )
   }
 
   async run(connectionId: string, order: BulkOrder, speed?: ScanSpeed): Promise<JobReport> {
     return this.ended(await this.start(connectionId, order, speed))
   }
 
-  async export(connectionId: string, format: 'jsonl' | 'csv' = 'jsonl', speed?: ScanSpeed): Promise<{ job: JobReport; file: Buffer }> {
-    const job = await this.run(connectionId, { kind: 'export', filter: { pattern: '' }, format, path: join(this.home, `export-${++this.#fileCount}`) }, speed)
+  async export(
+    connectionId: string,
+    format: 'jsonl' | 'csv' = 'jsonl',
+    speed?: ScanSpeed,
+  ): Promise<{ job: JobReport; file: Buffer }> {
+    const job = await this.run(
+      connectionId,
+      { kind: 'export', filter: { pattern: '' }, format, path: join(this.home, `export-${++this.#fileCount}`) },
+      speed,
+    )
     return { job, file: readFileSync(job.saved!.path) }
   }
 
-  copy(connectionId: string, targetId: string, more: Partial<Extract<BulkOrder, { kind: 'copy' }>> = {}, speed?: ScanSpeed): Promise<JobReport> {
-    return this.run(connectionId, { kind: 'copy', filter: { pattern: '' }, targetId, oldPrefix: '', newPrefix: '', replaces: false, ...more }, speed)
+  copy(
+    connectionId: string,
+    targetId: string,
+    more: Partial<Extract<BulkOrder, { kind: 'copy' }>> = {},
+    speed?: ScanSpeed,
+  ): Promise<JobReport> {
+    return this.run(
+      connectionId,
+      { kind: 'copy', filter: { pattern: '' }, targetId, oldPrefix: '', newPrefix: '', replaces: false, ...more },
+      speed,
+    )
   }
 
   async previewOf(connectionId: string, file: Buffer): Promise<BulkPreview> {
     const previewId = String(++this.#fileCount)
     await this.upload(file)
     await this.page.value('bulk.preview', { previewId, connectionId, speed: 'fast' })
-    return until('the file is read', () => this.page.events('bulk.previewed').find((preview) => preview.previewId === previewId && preview.isOver))
+    return until('the file is read', () =>
+      this.page.events('bulk.previewed').find((preview) => preview.previewId === previewId && preview.isOver),
+    )
   }
 
   async reasons({ jobId }: JobReport): Promise<string[]> {
@@ -126,7 +149,8 @@ export class BulkLab {
   }
 
   async upload(file: Buffer): Promise<void> {
-    for (let offset = 0; offset < file.length; offset += UPLOAD_BYTES) await this.page.value('bulk.upload', { offset, base64: file.toString('base64', offset, offset + UPLOAD_BYTES) })
+    for (let offset = 0; offset < file.length; offset += UPLOAD_BYTES)
+      await this.page.value('bulk.upload', { offset, base64: file.toString('base64', offset, offset + UPLOAD_BYTES) })
   }
 
   async import(connectionId: string, file: Buffer, replaces = false): Promise<JobReport> {
@@ -165,7 +189,10 @@ export function verdictOf({ state, remarks }: JobReport): string[] {
 export async function fill(node: Redis, prefix: string, count: number): Promise<string[]> {
   for (let tag = 0; ; tag++) {
     const keys = Array.from({ length: count }, (_, index) => `${prefix}{${tag}}${index}`)
-    const isOwn = await node.exists(keys[0]!).then(() => true, (error: Error) => (error.message.startsWith('MOVED') ? false : Promise.reject(error)))
+    const isOwn = await node.exists(keys[0]!).then(
+      () => true,
+      (error: Error) => (error.message.startsWith('MOVED') ? false : Promise.reject(error)),
+    )
     if (isOwn) return node.mset(keys.flatMap((key) => [key, 'v'])).then(() => keys)
   }
 }

@@ -8,7 +8,8 @@ import { BulkLab, fill, type Standalone, verdictOf } from './bulk-lab.ts'
 
 const KIND = 'redis-8.8'
 const ALL = { pattern: '' }
-const linesOf = (...items: readonly object[]): Buffer => Buffer.from(items.map((item) => `${JSON.stringify(item)}\n`).join(''))
+const linesOf = (...items: readonly object[]): Buffer =>
+  Buffer.from(items.map((item) => `${JSON.stringify(item)}\n`).join(''))
 const incompleteFor = (text: string): unknown => expect.arrayContaining(['incomplete', expect.stringContaining(text)])
 
 describe.skipIf(isKindMissing(KIND, 'bulk work on servers that change'))('a job', () => {
@@ -22,7 +23,12 @@ describe.skipIf(isKindMissing(KIND, 'bulk work on servers that change'))('a job'
     await servers.close()
   })
 
-  const exportAll = (): BulkOrder => ({ kind: 'export', filter: ALL, format: 'jsonl', path: `${lab.home}/${++fileCount}.jsonl` })
+  const exportAll = (): BulkOrder => ({
+    kind: 'export',
+    filter: ALL,
+    format: 'jsonl',
+    path: `${lab.home}/${++fileCount}.jsonl`,
+  })
   const underWay = (jobId: string) => until('the job has begun', async () => (await lab.report(jobId)).total.done > 0)
 
   it('is incomplete if sentinels replace a primary that goes on taking writes', async () => {
@@ -30,25 +36,41 @@ describe.skipIf(isKindMissing(KIND, 'bulk work on servers that change'))('a job'
     const replica = await servers.locked(primary)
     await fillDatabase(primary, 0, 'k:', 20_000)
     const port = await servers.sentinel({ shop: primary })
-    await until('the sentinel knows the replica', async () => String(await askSentinel(port, 'replicas', 'shop')).includes('master-link-status,ok'))
+    await until('the sentinel knows the replica', async () =>
+      String(await askSentinel(port, 'replicas', 'shop')).includes('master-link-status,ok'),
+    )
     const id = await lab.connect(port, { password: PASSWORDS.servers, sentinelPassword: PASSWORDS.sentinels })
     await lab.upload(Buffer.from(`key,value\n${Array.from({ length: 20_000 }, (_, at) => `k:${at},new\n`).join('')}`))
     const jobId = await lab.start(id, { kind: 'import', fileName: 'keys', replaces: true }, 'normal')
     await underWay(jobId)
     await failOver(port, 'shop', replica)
     expect(verdictOf(await lab.ended(jobId))).toEqual(incompleteFor('failed or was replaced during the job'))
-    expect(verdictOf(await until('a job after the failover is complete', () => lab.run(id, { kind: 'delete', filter: { pattern: 'k:1?' } }).then((job) => job.state === 'complete' && job)))).toEqual(['complete'])
+    expect(
+      verdictOf(
+        await until('a job after the failover is complete', () =>
+          lab.run(id, { kind: 'delete', filter: { pattern: 'k:1?' } }).then((job) => job.state === 'complete' && job),
+        ),
+      ),
+    ).toEqual(['complete'])
   })
 
   it.each<[string, string | undefined, ({ client }: Standalone) => Promise<unknown>]>([
     ['FLUSHALL ran', undefined, ({ client }) => client.flushall()],
     ['SWAPDB ran', undefined, ({ client }) => client.swapdb(0, 1)],
-    ['evicted while it was read', undefined, ({ client }) => client.config('SET', 'maxmemory-policy', 'allkeys-random', 'maxmemory', '2mb')],
+    [
+      'evicted while it was read',
+      undefined,
+      ({ client }) => client.config('SET', 'maxmemory-policy', 'allkeys-random', 'maxmemory', '2mb'),
+    ],
     ['keys fell from 30,000 to 0', '~* +@read', ({ client }) => client.flushall()],
   ])('says of its source: %s', async (text, rules, lose) => {
     const source = await lab.standalone(KIND)
     await fill(source.client, 'k', 30_000)
-    const jobId = await lab.start(rules === undefined ? source.id : await lab.connectAs(source, rules), exportAll(), 'normal')
+    const jobId = await lab.start(
+      rules === undefined ? source.id : await lab.connectAs(source, rules),
+      exportAll(),
+      'normal',
+    )
     await underWay(jobId)
     await lose(source)
     const job = await lab.ended(jobId)
@@ -58,7 +80,10 @@ describe.skipIf(isKindMissing(KIND, 'bulk work on servers that change'))('a job'
   it('notices a FLUSHALL that the source counts only when it has freed the memory', async () => {
     const source = await lab.standalone(KIND)
     await fill(source.client, 'k', 30_000)
-    await source.client.eval("redis.call('select', 1) for i = 1, 600000 do redis.call('sadd', 's' .. i % 1000, 'm' .. i) end", 0)
+    await source.client.eval(
+      "redis.call('select', 1) for i = 1, 600000 do redis.call('sadd', 's' .. i % 1000, 'm' .. i) end",
+      0,
+    )
     const jobId = await lab.start(source.id, exportAll(), 'normal')
     await underWay(jobId)
     await source.client.flushall()
@@ -98,10 +123,19 @@ describe.skipIf(isKindMissing(KIND, 'bulk work on servers that change'))('a job'
   it('does not take an empty replica without its primary for a whole copy', async () => {
     const primary = await servers.server('--repl-diskless-sync-delay', '0')
     const replica = await servers.server('--replicaof', '127.0.0.1', String(primary.port))
-    await until('it has synced', async () => (await replica.text('info', 'replication')).includes('master_link_status:up'))
+    await until('it has synced', async () =>
+      (await replica.text('info', 'replication')).includes('master_link_status:up'),
+    )
     await primary.stop()
-    await until('it is cut off', async () => (await replica.text('info', 'replication')).includes('master_link_status:down'))
-    const { jobId } = await lab.page.value('bulk.start', { connectionId: await lab.connect(replica.port), keyspace: { db: 0, fromReplica: true }, order: exportAll(), speed: 'fast' })
+    await until('it is cut off', async () =>
+      (await replica.text('info', 'replication')).includes('master_link_status:down'),
+    )
+    const { jobId } = await lab.page.value('bulk.start', {
+      connectionId: await lab.connect(replica.port),
+      keyspace: { db: 0, fromReplica: true },
+      order: exportAll(),
+      speed: 'fast',
+    })
     expect(verdictOf(await lab.ended(jobId))).toEqual(incompleteFor('empty and cut off'))
   })
 
@@ -110,27 +144,55 @@ describe.skipIf(isKindMissing(KIND, 'bulk work on servers that change'))('a job'
     await fillDatabase(primary, 0, 'k:', 10)
     const { port } = await servers.server('--replicaof', '127.0.0.1', String(primary.port), '--replica-read-only', 'no')
     const id = await lab.connect(port)
-    const { jobId } = await lab.page.value('bulk.start', { connectionId: id, keyspace: { db: 0, fromReplica: true }, order: exportAll(), speed: 'fast' })
+    const { jobId } = await lab.page.value('bulk.start', {
+      connectionId: id,
+      keyspace: { db: 0, fromReplica: true },
+      order: exportAll(),
+      speed: 'fast',
+    })
     expect(verdictOf(await lab.ended(jobId))).toEqual(incompleteFor('never finished a sync'))
     const limited = await lab.connectAs({ id, port, client: lab.client(port) }, '~* +@all -@dangerous')
     expect(verdictOf(await lab.run(limited, exportAll()))).toEqual(incompleteFor('This server is a replica'))
-    expect(await lab.page.call('bulk.start', { connectionId: limited, order: { kind: 'delete', filter: ALL }, speed: 'fast' })).toMatchObject({ ok: false, message: expect.stringContaining('connect to the primary') })
+    expect(
+      await lab.page.call('bulk.start', {
+        connectionId: limited,
+        order: { kind: 'delete', filter: ALL },
+        speed: 'fast',
+      }),
+    ).toMatchObject({ ok: false, message: expect.stringContaining('connect to the primary') })
   })
 
   it('leaves a key as it was if its successor can’t get its expiry', async () => {
     const target = await lab.standalone(KIND)
     await target.client.hset('h', 'old', '1')
-    const job = await lab.import(await lab.connectAs(target, '~* +@all -persist'), linesOf({ key: 'h', type: 'hash', value: [['f', 'v']] }), true)
-    expect([job.total.failed, await target.client.hgetall('h'), await target.client.ttl('h'), await target.client.dbsize()]).toEqual([1, { old: '1' }, -1, 1])
+    const job = await lab.import(
+      await lab.connectAs(target, '~* +@all -persist'),
+      linesOf({ key: 'h', type: 'hash', value: [['f', 'v']] }),
+      true,
+    )
+    expect([
+      job.total.failed,
+      await target.client.hgetall('h'),
+      await target.client.ttl('h'),
+      await target.client.dbsize(),
+    ]).toEqual([1, { old: '1' }, -1, 1])
   })
 
   it.each(['key', 'field'])('keeps the expiry of a %s through a pause of writes', async (what) => {
     const { id, client } = await lab.standalone(KIND)
     const expiresAtMs = Date.now() + 100_000
-    await lab.upload(linesOf(what === 'key' ? { key: 'k', value: 'v', expiresAtMs } : { key: 'k', type: 'hash', value: [['f', 'v', expiresAtMs]] }))
+    await lab.upload(
+      linesOf(
+        what === 'key'
+          ? { key: 'k', value: 'v', expiresAtMs }
+          : { key: 'k', type: 'hash', value: [['f', 'v', expiresAtMs]] },
+      ),
+    )
     await client.call('CLIENT', 'PAUSE', '2500', 'WRITE')
     expect(verdictOf(await lab.run(id, { kind: 'import', fileName: 'keys', replaces: false }))).toEqual(['complete'])
-    const storedMs = Number(await (what === 'key' ? client.call('PEXPIRETIME', 'k') : client.call('HPEXPIRETIME', 'k', 'FIELDS', '1', 'f')))
+    const storedMs = Number(
+      await (what === 'key' ? client.call('PEXPIRETIME', 'k') : client.call('HPEXPIRETIME', 'k', 'FIELDS', '1', 'f')),
+    )
     expect(Math.abs(storedMs - expiresAtMs)).toBeLessThan(1100)
   })
 
@@ -139,9 +201,20 @@ describe.skipIf(isKindMissing(KIND, 'bulk work on servers that change'))('a job'
     await one.client.set('app:1', 'v')
     const RULES = '~app:* +@read +@write +hello +ping'
     const id = await lab.connectAs(one, RULES)
-    const copyTo = (targetId: string) => lab.page.call('bulk.start', { connectionId: id, order: { kind: 'copy', filter: ALL, targetId, oldPrefix: '', newPrefix: '', replaces: true }, speed: 'fast' })
-    expect(await copyTo(await lab.connect(one.port, { host: 'localhost' }))).toMatchObject({ ok: false, message: expect.stringContaining('onto itself') })
-    expect(await copyTo(await lab.connectAs(other, `${RULES} -set`))).toMatchObject({ ok: false, message: expect.stringContaining('whether source and target are one server') })
+    const copyTo = (targetId: string) =>
+      lab.page.call('bulk.start', {
+        connectionId: id,
+        order: { kind: 'copy', filter: ALL, targetId, oldPrefix: '', newPrefix: '', replaces: true },
+        speed: 'fast',
+      })
+    expect(await copyTo(await lab.connect(one.port, { host: 'localhost' }))).toMatchObject({
+      ok: false,
+      message: expect.stringContaining('onto itself'),
+    })
+    expect(await copyTo(await lab.connectAs(other, `${RULES} -set`))).toMatchObject({
+      ok: false,
+      message: expect.stringContaining('whether source and target are one server'),
+    })
     expect((await lab.copy(id, await lab.connectAs(other, RULES), { replaces: true })).total.done).toBe(1)
     expect([await one.client.keys('*'), await other.client.keys('*')]).toEqual([['app:1'], ['app:1']])
   })
@@ -149,9 +222,19 @@ describe.skipIf(isKindMissing(KIND, 'bulk work on servers that change'))('a job'
   it('reports rows above the header, and refuses joined exports of two databases', async () => {
     const { id, client } = await lab.standalone(KIND)
     const job = await lab.import(id, Buffer.from('My keys,\na,1\nkey,value\nz,2\n'))
-    expect([job.state, job.total.done, await lab.reasons(job)]).toEqual(['incomplete', 1, [expect.stringContaining('stands above the header')]])
-    const exportOf = (db: number): object[] => [{ format: 'slotscope-keys', version: 1, db }, { key: `in:${db}`, value: 'v' }, { end: true, keyCount: 1, isComplete: true }]
-    expect((await lab.previewOf(id, linesOf(...exportOf(0), ...exportOf(3)))).file?.refusal).toContain('different databases')
+    expect([job.state, job.total.done, await lab.reasons(job)]).toEqual([
+      'incomplete',
+      1,
+      [expect.stringContaining('stands above the header')],
+    ])
+    const exportOf = (db: number): object[] => [
+      { format: 'slotscope-keys', version: 1, db },
+      { key: `in:${db}`, value: 'v' },
+      { end: true, keyCount: 1, isComplete: true },
+    ]
+    expect((await lab.previewOf(id, linesOf(...exportOf(0), ...exportOf(3)))).file?.refusal).toContain(
+      'different databases',
+    )
     expect(await client.keys('*')).toEqual(['z'])
   })
 })

@@ -14,19 +14,22 @@ let lab: BulkLab
 beforeAll(async () => void (lab = await BulkLab.open()))
 afterAll(() => lab.close())
 
-describe.each((['redis-6.2', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, WHAT)))('an import whose writes have waited at %s', (kind) => {
-  it.each(['~* +@all', '~* +@all -time'])('leaves alone what a client writes after them: %s', async (rules) => {
-    const target = await lab.standalone(kind)
-    const id = await lab.connectAs(target, rules)
-    await lab.upload(Buffer.from('key,value,ttl\norder,pending,600\n'))
-    await target.client.call('CLIENT', 'PAUSE', '1500', 'WRITE')
-    const jobId = await lab.start(id, IMPORT, 'normal')
-    await until('the key is there', async () => (await target.client.exists('order')) === 1)
-    await target.client.set('order', 'shipped')
-    await lab.ended(jobId)
-    expect([await target.client.get('order'), await target.client.ttl('order')]).toEqual(['shipped', -1])
-  })
-})
+describe.each((['redis-6.2', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, WHAT)))(
+  'an import whose writes have waited at %s',
+  (kind) => {
+    it.each(['~* +@all', '~* +@all -time'])('leaves alone what a client writes after them: %s', async (rules) => {
+      const target = await lab.standalone(kind)
+      const id = await lab.connectAs(target, rules)
+      await lab.upload(Buffer.from('key,value,ttl\norder,pending,600\n'))
+      await target.client.call('CLIENT', 'PAUSE', '1500', 'WRITE')
+      const jobId = await lab.start(id, IMPORT, 'normal')
+      await until('the key is there', async () => (await target.client.exists('order')) === 1)
+      await target.client.set('order', 'shipped')
+      await lab.ended(jobId)
+      expect([await target.client.get('order'), await target.client.ttl('order')]).toEqual(['shipped', -1])
+    })
+  },
+)
 
 describe.skipIf(isKindMissing('redis-8.8', WHAT) || isMissing(FAKETIME, WHAT))('expiries', () => {
   it.each(['+400s', '-900s'])('hold at a target whose clock is off by %s', async (offset) => {
@@ -34,7 +37,10 @@ describe.skipIf(isKindMissing('redis-8.8', WHAT) || isMissing(FAKETIME, WHAT))('
     const target = await startWithClock(offset, 'redis-8.8', ['--save', ''])
     const id = await lab.connect(target.port)
     await source.client.set('copied', 'v', 'EX', 600)
-    expect([(await lab.import(id, ORDERS)).state, (await lab.copy(source.id, id)).state]).toEqual(['complete', 'complete'])
+    expect([(await lab.import(id, ORDERS)).state, (await lab.copy(source.id, id)).state]).toEqual([
+      'complete',
+      'complete',
+    ])
     for (const key of ['order', 'items', 'copied']) expect(await target.call('ttl', key)).toBeCloseTo(590, -1.5)
   })
 
@@ -47,7 +53,10 @@ describe.skipIf(isKindMissing('redis-8.8', WHAT) || isMissing(FAKETIME, WHAT))('
     expect([job.state, await lab.reasons(job)]).toEqual(['incomplete', [expect.stringContaining('another expiry')]])
   })
 
-  it.each([['key', 'held up'], ['field', ':4999']])('of a %s are not put off by a slow answer of the source', async (what, part) => {
+  it.each([
+    ['key', 'held up'],
+    ['field', ':4999'],
+  ])('of a %s are not put off by a slow answer of the source', async (what, part) => {
     const [source, target] = await Promise.all([lab.standalone('redis-8.8'), lab.standalone('redis-8.8')])
     let isHeld = false
     const relay = await startRelay(source.port, 0, undefined, (chunk) => {
@@ -58,8 +67,16 @@ describe.skipIf(isKindMissing('redis-8.8', WHAT) || isMissing(FAKETIME, WHAT))('
     onTestFinished(() => relay.close())
     const id = await lab.connect(relay.port)
     const expiresAtMs = Date.now() + 499_990_000
-    await (what === 'key' ? source.client.set('k', 'held up', 'PXAT', expiresAtMs) : source.client.pipeline().hset('k', 'f', 'v').call('HPEXPIREAT', 'k', expiresAtMs, 'FIELDS', 1, 'f').exec())
+    await (what === 'key'
+      ? source.client.set('k', 'held up', 'PXAT', expiresAtMs)
+      : source.client.pipeline().hset('k', 'f', 'v').call('HPEXPIREAT', 'k', expiresAtMs, 'FIELDS', 1, 'f').exec())
     expect([(await lab.copy(id, target.id)).state, isHeld]).toEqual(['complete', true])
-    expect(Number(await (what === 'key' ? target.client.call('PEXPIRETIME', 'k') : target.client.call('HPEXPIRETIME', 'k', 'FIELDS', 1, 'f'))) - expiresAtMs).toBeLessThan(3000)
+    expect(
+      Number(
+        await (what === 'key'
+          ? target.client.call('PEXPIRETIME', 'k')
+          : target.client.call('HPEXPIRETIME', 'k', 'FIELDS', 1, 'f')),
+      ) - expiresAtMs,
+    ).toBeLessThan(3000)
   })
 })

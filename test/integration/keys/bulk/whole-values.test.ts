@@ -27,32 +27,46 @@ describe.skipIf(isKindMissing(KIND, 'values in bulk work'))('bulk work', () => {
     return [job.state, (await lab.import(target.id, file)).state]
   }
 
-  it.skipIf(isKindMissing(OLDER, 'an upgrade'))('keeps the expiries of fields if a read-only connection outlasts an upgrade', async () => {
-    const servers = new KeyspaceServers(OLDER)
-    const old = await servers.server()
-    const id = await lab.connect(old.port, { readOnly: true })
-    await lab.export(id)
-    await servers.close()
-    const upgraded = await startNode(KIND, old.port, ['--save', ''])
-    try {
-      await Promise.all([upgraded.call('hset', 'h', 'f', 'v'), upgraded.call('hexpire', 'h', 5000, 'FIELDS', 1, 'f')])
-      expect(String((await lab.export(id)).file)).toMatch(/\["f","v",\d{13}\]/)
-    } finally {
-      await upgraded.stop()
-    }
-  })
+  it.skipIf(isKindMissing(OLDER, 'an upgrade'))(
+    'keeps the expiries of fields if a read-only connection outlasts an upgrade',
+    async () => {
+      const servers = new KeyspaceServers(OLDER)
+      const old = await servers.server()
+      const id = await lab.connect(old.port, { readOnly: true })
+      await lab.export(id)
+      await servers.close()
+      const upgraded = await startNode(KIND, old.port, ['--save', ''])
+      try {
+        await Promise.all([upgraded.call('hset', 'h', 'f', 'v'), upgraded.call('hexpire', 'h', 5000, 'FIELDS', 1, 'f')])
+        expect(String((await lab.export(id)).file)).toMatch(/\["f","v",\d{13}\]/)
+      } finally {
+        await upgraded.stop()
+      }
+    },
+  )
 
-  it.each([[[4]], [[6]], [[1, 4, 5, 6]]])('does not import a value that a CSV export left out, with the columns %j removed', async (removed) => {
-    await emptied()
-    await source.client.mset('page', 'x'.repeat(40_000), 'plain', 'hello')
-    const table = String((await lab.export(source.id, 'csv')).file)
-    const asEarlier = table.replace(/"\[Slotscope[^"]*"/, '')
-    for (const text of removed.length > 1 ? [table] : [table, asEarlier]) {
-      const rows = text.split('\r\n').map((row) => row.split(',').filter((_, at) => !removed.includes(at)).join())
-      const job = await lab.import(source.id, Buffer.from(rows.join('\r\n')), true)
-      expect([await lab.reasons(job), await source.client.strlen('page')]).toEqual([[expect.stringContaining('page: the export left out')], 40_000])
-    }
-  })
+  it.each([[[4]], [[6]], [[1, 4, 5, 6]]])(
+    'does not import a value that a CSV export left out, with the columns %j removed',
+    async (removed) => {
+      await emptied()
+      await source.client.mset('page', 'x'.repeat(40_000), 'plain', 'hello')
+      const table = String((await lab.export(source.id, 'csv')).file)
+      const asEarlier = table.replace(/"\[Slotscope[^"]*"/, '')
+      for (const text of removed.length > 1 ? [table] : [table, asEarlier]) {
+        const rows = text.split('\r\n').map((row) =>
+          row
+            .split(',')
+            .filter((_, at) => !removed.includes(at))
+            .join(),
+        )
+        const job = await lab.import(source.id, Buffer.from(rows.join('\r\n')), true)
+        expect([await lab.reasons(job), await source.client.strlen('page')]).toEqual([
+          [expect.stringContaining('page: the export left out')],
+          40_000,
+        ])
+      }
+    },
+  )
 
   it('reports a key with the new prefix that a copy replaced before the scan met it', async () => {
     await emptied()
@@ -61,17 +75,33 @@ describe.skipIf(isKindMissing(KIND, 'values in bulk work'))('bulk work', () => {
     expect([job.state, job.total.done, job.total.skipped]).toEqual(['incomplete', 2000, 2000])
   })
 
-  it.each(['~* +@all -del', '%R~* %W~app:* +@all', '~* +@all -rename -renamenx'])('imports a collection as %s', async (rules) => {
-    await emptied()
-    const id = await lab.connectAs(target, rules)
-    const jobs = [await lab.import(id, HASH), await lab.import(id, HASH), await lab.import(id, HASH, true)]
-    expect(jobs.map(({ state, total }) => [state, total.done])).toEqual([['complete', 1], ['complete', 0], ['complete', 1]])
-    expect([await target.client.keys('*'), await target.client.hgetall('app:h'), await target.client.ttl('app:h')]).toEqual([['app:h'], { f: 'v' }, -1])
-  })
+  it.each(['~* +@all -del', '%R~* %W~app:* +@all', '~* +@all -rename -renamenx'])(
+    'imports a collection as %s',
+    async (rules) => {
+      await emptied()
+      const id = await lab.connectAs(target, rules)
+      const jobs = [await lab.import(id, HASH), await lab.import(id, HASH), await lab.import(id, HASH, true)]
+      expect(jobs.map(({ state, total }) => [state, total.done])).toEqual([
+        ['complete', 1],
+        ['complete', 0],
+        ['complete', 1],
+      ])
+      expect([
+        await target.client.keys('*'),
+        await target.client.hgetall('app:h'),
+        await target.client.ttl('app:h'),
+      ]).toEqual([['app:h'], { f: 'v' }, -1])
+    },
+  )
 
   it('names the database and the group of a file before it is imported', async () => {
-    const { file } = await lab.previewOf(target.id, Buffer.concat([Buffer.from('{"format":"slotscope-keys","version":1,"db":3,"group":"orders"}\n'), HASH]))
-    expect(file?.remarks.map(({ text }) => text)).toEqual(['This file was exported from database 3 of the Sentinel group orders.'])
+    const { file } = await lab.previewOf(
+      target.id,
+      Buffer.concat([Buffer.from('{"format":"slotscope-keys","version":1,"db":3,"group":"orders"}\n'), HASH]),
+    )
+    expect(file?.remarks.map(({ text }) => text)).toEqual([
+      'This file was exported from database 3 of the Sentinel group orders.',
+    ])
   })
 
   it('begins no draft that could not expire', async () => {
@@ -83,20 +113,32 @@ describe.skipIf(isKindMissing(KIND, 'values in bulk work'))('bulk work', () => {
   it('keeps the pending entries of a group that was set back', async () => {
     await emptied()
     await source.client.pipeline(Array.from({ length: 1500 }, (_, at) => ['xadd', 's', `${at + 1}-0`, 'f', 'v'])).exec()
-    await source.client.pipeline([['xgroup', 'CREATE', 's', 'g', '0'], ['xreadgroup', 'GROUP', 'g', 'c', 'STREAMS', 's', '>'], ['xgroup', 'SETID', 's', 'g', '1000-0']]).exec()
+    await source.client
+      .pipeline([
+        ['xgroup', 'CREATE', 's', 'g', '0'],
+        ['xreadgroup', 'GROUP', 'g', 'c', 'STREAMS', 's', '>'],
+        ['xgroup', 'SETID', 's', 'g', '1000-0'],
+      ])
+      .exec()
     expect([await throughFile(), (await target.client.xpending('s', 'g'))[0]]).toEqual([['complete', 'complete'], 1500])
   })
 
   it('exports a list whose large items follow many small ones', async () => {
     await emptied()
-    await source.client.rpush('l', ...Array.from({ length: 5000 }, (_, at) => `s${at}`), ...Array<string>(18).fill('a'.repeat(1e6)))
+    await source.client.rpush(
+      'l',
+      ...Array.from({ length: 5000 }, (_, at) => `s${at}`),
+      ...Array<string>(18).fill('a'.repeat(1e6)),
+    )
     expect([await throughFile(), await target.client.llen('l')]).toEqual([['complete', 'complete'], 5018])
   })
 
   it('exports a large hash whose fields expire meanwhile, but not one that a client changes', async () => {
     await emptied()
     await source.client.hset('h', Array.from({ length: 12_000 }, (_, at) => [`f${at}`, 'x'.repeat(40)]).flat())
-    await Promise.all(Array.from({ length: 2000 }, (_, at) => source.client.call('HPEXPIRE', 'h', 10 + at * 10, 'FIELDS', 1, `f${at}`)))
+    await Promise.all(
+      Array.from({ length: 2000 }, (_, at) => source.client.call('HPEXPIRE', 'h', 10 + at * 10, 'FIELDS', 1, `f${at}`)),
+    )
     expect([await throughFile(), await target.client.hexists('h', 'f11999')]).toEqual([['complete', 'complete'], 1])
     await source.client.hset('h', Array.from({ length: 12_000 }, (_, at) => [`g${at}`, 'x'.repeat(400)]).flat())
     const writer = setInterval(() => void source.client.hincrby('h', 'count', 1), 2)
@@ -108,10 +150,14 @@ describe.skipIf(isKindMissing(KIND, 'values in bulk work'))('bulk work', () => {
     await emptied()
     // Long names fill the memory for the read-back after 11,800 keys.
     const nameOf = (at: number): string => `${'p'.repeat(2000)}${at}`
-    await lab.upload(Buffer.from(`key,value\n${Array.from({ length: 16_000 }, (_, at) => `${nameOf(at)},v\n`).join('')}`))
+    await lab.upload(
+      Buffer.from(`key,value\n${Array.from({ length: 16_000 }, (_, at) => `${nameOf(at)},v\n`).join('')}`),
+    )
     const jobId = await lab.start(target.id, { kind: 'import', fileName: 'keys', replaces: false })
     await until('the first keys are read back', async () => (await target.client.dbsize()) > 12_500, 60_000)
     await target.client.del(Array.from({ length: 100 }, (_, at) => nameOf(at)))
-    expect(verdictOf(await lab.ended(jobId))).toEqual(expect.arrayContaining(['incomplete', expect.stringContaining('only a sample')]))
+    expect(verdictOf(await lab.ended(jobId))).toEqual(
+      expect.arrayContaining(['incomplete', expect.stringContaining('only a sample')]),
+    )
   })
 })

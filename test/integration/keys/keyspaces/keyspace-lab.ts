@@ -30,7 +30,9 @@ export class KeyspaceServers {
 
   async replicaOf(primary: TestNode, ...settings: string[]): Promise<TestNode> {
     const replica = await this.server('--replicaof', '127.0.0.1', String(primary.port), ...settings)
-    await until('the replica has all keys', async () => (await replica.text('info', 'replication')).includes('master_link_status:up'))
+    await until('the replica has all keys', async () =>
+      (await replica.text('info', 'replication')).includes('master_link_status:up'),
+    )
     return replica
   }
 
@@ -46,8 +48,21 @@ export class KeyspaceServers {
   async sentinel(groups: Readonly<Record<string, TestNode>>): Promise<number> {
     const [port] = await freePorts(1)
     const file = join(this.folder, `sentinel-${port}.conf`)
-    const watched = Object.entries(groups).flatMap(([name, node]) => [`sentinel monitor ${name} 127.0.0.1 ${node.port} 1`, `sentinel auth-pass ${name} ${PASSWORDS.servers}`])
-    writeFileSync(file, [`port ${port}`, 'bind 127.0.0.1', `dir ${this.folder}`, `requirepass ${PASSWORDS.sentinels}`, ...watched, ''].join('\n'))
+    const watched = Object.entries(groups).flatMap(([name, node]) => [
+      `sentinel monitor ${name} 127.0.0.1 ${node.port} 1`,
+      `sentinel auth-pass ${name} ${PASSWORDS.servers}`,
+    ])
+    writeFileSync(
+      file,
+      [
+        `port ${port}`,
+        'bind 127.0.0.1',
+        `dir ${this.folder}`,
+        `requirepass ${PASSWORDS.sentinels}`,
+        ...watched,
+        '',
+      ].join('\n'),
+    )
     this.#sentinels.push(start(serverProgram(this.#kind), [file, '--sentinel']))
     await until('the sentinel answers', () => askSentinel(port!, 'masters').catch(() => false))
     return port!
@@ -70,21 +85,43 @@ export async function shareServersPassword(sentinelPort: number): Promise<void> 
 
 /** On a connection of its own, since a failover ends all others. */
 export function askOnce(port: number, password: string, name: string, ...args: string[]): Promise<unknown> {
-  const client = new Redis({ port, host: '127.0.0.1', username: 'default', password, retryStrategy: () => null, enableReadyCheck: false }).on('error', () => undefined)
+  const client = new Redis({
+    port,
+    host: '127.0.0.1',
+    username: 'default',
+    password,
+    retryStrategy: () => null,
+    enableReadyCheck: false,
+  }).on('error', () => undefined)
   return client.call(name, ...args).finally(() => client.disconnect())
 }
 
 /** Returns when the sentinel names the replica, and that takes writes. */
 export async function failOver(sentinelPort: number, group: string, replica: TestNode): Promise<void> {
-  await until('the sentinel begins the failover', () => askSentinel(sentinelPort, 'failover', group).catch(() => false), 30_000)
-  await until('the sentinel names the replica', async () => String(await askSentinel(sentinelPort, 'get-master-addr-by-name', group)).endsWith(`,${replica.port}`), 30_000)
+  await until(
+    'the sentinel begins the failover',
+    () => askSentinel(sentinelPort, 'failover', group).catch(() => false),
+    30_000,
+  )
+  await until(
+    'the sentinel names the replica',
+    async () => String(await askSentinel(sentinelPort, 'get-master-addr-by-name', group)).endsWith(`,${replica.port}`),
+    30_000,
+  )
 }
 
 export async function fillDatabase(node: TestNode, db: number, prefix: string, count: number): Promise<void> {
-  await Promise.all([node.call('select', db), node.call('mset', ...Array.from({ length: count }, (_, at) => [`${prefix}${at}`, `in ${db}`]).flat())])
+  await Promise.all([
+    node.call('select', db),
+    node.call('mset', ...Array.from({ length: count }, (_, at) => [`${prefix}${at}`, `in ${db}`]).flat()),
+  ])
 }
 
 /** The keys of each database that has some, as the server itself counts them. */
 export async function keyCounts(node: TestNode): Promise<Record<string, number>> {
-  return Object.fromEntries([...String(await askOnce(node.port, PASSWORDS.servers, 'info', 'keyspace')).matchAll(/^db(\d+):keys=(\d+)/gm)].map(([, db, count]) => [db, Number(count)]))
+  return Object.fromEntries(
+    [...String(await askOnce(node.port, PASSWORDS.servers, 'info', 'keyspace')).matchAll(/^db(\d+):keys=(\d+)/gm)].map(
+      ([, db, count]) => [db, Number(count)],
+    ),
+  )
 }

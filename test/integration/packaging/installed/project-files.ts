@@ -59,7 +59,8 @@ module.exports = ({ file, sandbox, first, last, test, withFakeTimers }) => {
 }
 `
 
-const FAKE = (timers: string): string => `async (run) => { ${timers}.useFakeTimers(); try { await run() } finally { ${timers}.useRealTimers() } }`
+const FAKE = (timers: string): string =>
+  `async (run) => { ${timers}.useFakeTimers(); try { await run() } finally { ${timers}.useRealTimers() } }`
 
 /** For each runner: how a file begins, its suite, and a file whose test never ends. */
 const RUNNERS = {
@@ -79,7 +80,8 @@ const RUNNERS = {
     ending: 'mjs',
     head: "import { after, before, beforeEach, mock, test } from 'node:test'\nimport { useSandbox } from 'slotscope/testing'\nimport checks from '../checks.cjs'\nimport { writeFileSync } from 'node:fs'",
     hooks: '{ before, beforeEach, after }',
-    parts: 'first: before, last: after, test, withFakeTimers: async (run) => { mock.timers.enable(); try { await run() } finally { mock.timers.reset() } }',
+    parts:
+      'first: before, last: after, test, withFakeTimers: async (run) => { mock.timers.enable(); try { await run() } finally { mock.timers.reset() } }',
   },
 }
 
@@ -95,7 +97,10 @@ test('never ends', async () => {
   await new Promise((resolve) => setTimeout(resolve, 600_000))
 })`
   return [
-    ...FILES_OF_A_SUITE.map((file): [string, string] => [`${runner}/${file}.test.${ending}`, `${head}\nconst sandbox = useSandbox(${hooks})\nchecks({ file: '${file}', sandbox, ${parts} })`]),
+    ...FILES_OF_A_SUITE.map((file): [string, string] => [
+      `${runner}/${file}.test.${ending}`,
+      `${head}\nconst sandbox = useSandbox(${hooks})\nchecks({ file: '${file}', sandbox, ${parts} })`,
+    ]),
     [`endless-${runner}/endless.test.${ending}`, endless],
   ]
 }
@@ -181,7 +186,10 @@ sandbox.kill('7000')
 `
 
 export const PROJECT_FILES: Readonly<Record<string, string>> = {
-  'package.json': JSON.stringify({ private: true, jest: { cacheDirectory: '<rootDir>/node_modules/.jest', testTimeout: 100_000 } }),
+  'package.json': JSON.stringify({
+    private: true,
+    jest: { cacheDirectory: '<rootDir>/node_modules/.jest', testTimeout: 100_000 },
+  }),
   'checks.cjs': CHECKS,
   ...Object.fromEntries([...filesOf('vitest'), ...filesOf('jest'), ...filesOf('node')]),
   'subtests.mjs': SUBTESTS,
@@ -189,7 +197,13 @@ export const PROJECT_FILES: Readonly<Record<string, string>> = {
   'teardown.cjs': "module.exports = require('slotscope/testing').stopSandboxes",
   'teardown.mjs': "export { stopSandboxes as teardown } from 'slotscope/testing'",
   'with-teardown.config.mjs': "export default { test: { globalSetup: './teardown.mjs' } }",
-  'typed/vitest.mts': typed("import { afterAll, beforeAll, beforeEach } from 'vitest'", '{ beforeAll, beforeEach, afterAll }'),
-  'typed/jest.cts': typed("import { afterAll, beforeAll, beforeEach } from '@jest/globals'", '{ beforeAll, beforeEach, afterAll }'),
+  'typed/vitest.mts': typed(
+    "import { afterAll, beforeAll, beforeEach } from 'vitest'",
+    '{ beforeAll, beforeEach, afterAll }',
+  ),
+  'typed/jest.cts': typed(
+    "import { afterAll, beforeAll, beforeEach } from '@jest/globals'",
+    '{ beforeAll, beforeEach, afterAll }',
+  ),
   'typed/node.mts': typed("import { after, before, beforeEach } from 'node:test'", '{ before, beforeEach, after }'),
 }

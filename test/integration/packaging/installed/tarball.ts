@@ -9,5 +9,8 @@ export const ROOT = join(import.meta.dirname, '../../../..')
 export function packInto(folder: string): string {
   builtSlotscope()
   execFileSync('npm', ['pack', '--ignore-scripts', '--pack-destination', folder], { cwd: ROOT, stdio: 'ignore' })
-  return join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz'))!)
+  return join(
+    folder,
+    readdirSync(folder).find((name) => name.endsWith('.tgz'))!,
+  )
 }

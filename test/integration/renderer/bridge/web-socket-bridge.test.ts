@@ -46,7 +46,10 @@ const bridgeTo = (port: number) => new WebSocketBridge(`ws://127.0.0.1:${port}/b
 describe('WebSocketBridge', () => {
   it('sends a call made before the link is open, and matches answers to their calls', async () => {
     const bridge = bridgeTo(await serve(answering))
-    const [info, gone] = await Promise.all([bridge.call('app.info', {}), bridge.call('sandbox.stop', { sandboxId: 'x' })])
+    const [info, gone] = await Promise.all([
+      bridge.call('app.info', {}),
+      bridge.call('sandbox.stop', { sandboxId: 'x' }),
+    ])
     expect(info).toEqual({ ok: true, value: APP_INFO })
     expect(gone).toEqual({ ok: false, code: 'NOT_FOUND', message: 'sandbox.stop' })
   })

@@ -47,11 +47,18 @@ function valueOf(fields: ReadonlyMap<string, ReplyTree>, choice: Choice): Words 
 function bareValue(fields: ReadonlyMap<string, ReplyTree>, choice: Choice): Words {
   const children = fields.get('arguments')?.children ?? []
   switch (fields.get('type')!.text) {
-    case 'pure-token': return []
-    case 'oneof': return wordsOf(children[0]!, 'most')
-    case 'block': return children.flatMap((child) => wordsOf(child, choice))
-    case 'integer': case 'double': case 'unix-time': return [fields.get('name')!.text === 'numkeys' && choice === 'most' ? '2' : '1']
-    default: return [fields.get('name')!.text]
+    case 'pure-token':
+      return []
+    case 'oneof':
+      return wordsOf(children[0]!, 'most')
+    case 'block':
+      return children.flatMap((child) => wordsOf(child, choice))
+    case 'integer':
+    case 'double':
+    case 'unix-time':
+      return [fields.get('name')!.text === 'numkeys' && choice === 'most' ? '2' : '1']
+    default:
+      return [fields.get('name')!.text]
   }
 }
 

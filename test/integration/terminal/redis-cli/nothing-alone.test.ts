@@ -30,22 +30,42 @@ describe.skipIf(isKindMissing(KIND, 'commands that must not run without their co
   afterEach(closeTerminals)
   afterAll(() => servers.close())
 
-  const cli = (args: readonly (string | number)[], input = ''): Promise<CliRun> => ourCli(['--no-auth-warning', ...args.map(String)], { input, env: { SLOTSCOPE_HOME: servers.folder } })
+  const cli = (args: readonly (string | number)[], input = ''): Promise<CliRun> =>
+    ourCli(['--no-auth-warning', ...args.map(String)], { input, env: { SLOTSCOPE_HOME: servers.folder } })
   const linesOf = (script: string): string => `${script.replaceAll('; ', '\n')}\n`
-  const keysOf = async (server: TestNode): Promise<string[]> => [...(await server.text('info', 'keyspace')).matchAll(/^db\d+:keys=\d+/gm)].map(([counted]) => counted)
+  const keysOf = async (server: TestNode): Promise<string[]> =>
+    [...(await server.text('info', 'keyspace')).matchAll(/^db\d+:keys=\d+/gm)].map(([counted]) => counted)
   const cut = (): Promise<unknown> => node.call('client', 'kill', 'type', 'normal')
 
   function save(name: string, port: number, readOnly = false): void {
-    new ProfileStore(join(servers.folder, 'connections.json')).save({ name, seeds: [{ host: '127.0.0.1', port }], environment: 'none', readOnly, trustsAnnounced: false, natMap: [] })
+    new ProfileStore(join(servers.folder, 'connections.json')).save({
+      name,
+      seeds: [{ host: '127.0.0.1', port }],
+      environment: 'none',
+      readOnly,
+      trustsAnnounced: false,
+      natMap: [],
+    })
   }
 
   /** Cuts the connection when each line of `before` has got its reply of one line. */
-  async function cutBetween(options: readonly string[], before: string, after: string, meanwhile?: () => Promise<unknown>): Promise<CliRun> {
+  async function cutBetween(
+    options: readonly string[],
+    before: string,
+    after: string,
+    meanwhile?: () => Promise<unknown>,
+  ): Promise<CliRun> {
     const printed = { stdout: '', stderr: '' }
     const [stdin, stdout, stderr] = [new PassThrough(), new PassThrough(), new PassThrough()]
     stdout.on('data', (chunk) => (printed.stdout += String(chunk)))
     stderr.on('data', (chunk) => (printed.stderr += String(chunk)))
-    const running = cliCommand(['-p', String(node.port), '--csv', ...options], { stdin, stdout, stderr, env: {}, isTty: false })
+    const running = cliCommand(['-p', String(node.port), '--csv', ...options], {
+      stdin,
+      stdout,
+      stderr,
+      env: {},
+      isTty: false,
+    })
     stdin.write(linesOf(before))
     await until('the first lines are answered', () => printed.stdout.split('\n').length > before.split('; ').length)
     await meanwhile?.()
@@ -64,28 +84,44 @@ describe.skipIf(isKindMissing(KIND, 'commands that must not run without their co
       ['multi', `${'set b 1; '.repeat(200)}exec`, 'its MULTI is not in effect'],
       ['watch a', 'get a; watch b; multi; set a 1; exec', 'the WATCH before it is not in effect'],
     ])('runs nothing of the transaction, but what follows it: %s', async (before, after, reason) => {
-      expect(await cutBetween(options, before, `${after}; multi; set later 1; exec`)).toMatchObject({ code: 1, stderr: containing(reason) })
+      expect(await cutBetween(options, before, `${after}; multi; set later 1; exec`)).toMatchObject({
+        code: 1,
+        stderr: containing(reason),
+      })
       expect([await keysOf(node), await node.call('keys', '*')]).toEqual([['db0:keys=1'], ['later']])
     })
 
     it('does not miss a WATCH that has ended', async () => {
-      expect(await cutBetween(options, 'watch a', 'unwatch; multi; set a 1; exec')).toMatchObject({ code: 0, stderr: '' })
+      expect(await cutBetween(options, 'watch a', 'unwatch; multi; set a 1; exec')).toMatchObject({
+        code: 0,
+        stderr: '',
+      })
       expect(await node.call('get', 'a')).toBe('1')
     })
 
     it.each(['auth app one', 'hello 2 auth app one'])('keeps the database and the login of %s', async (login) => {
-      expect(await cutBetween(options, `${login}; select 3`, 'set a 1; acl whoami')).toMatchObject({ code: 0, stdout: expect.stringMatching(/"app"\n$/), stderr: '' })
+      expect(await cutBetween(options, `${login}; select 3`, 'set a 1; acl whoami')).toMatchObject({
+        code: 0,
+        stdout: expect.stringMatching(/"app"\n$/),
+        stderr: '',
+      })
       expect(await keysOf(node)).toEqual(['db3:keys=1'])
     })
 
     it('does not go on as the default user if the login is refused now', async () => {
-      expect(await cutBetween(options, 'auth app one', 'set a 1', () => node.call('acl', 'setuser', 'app', 'resetpass', '>two'))).toMatchObject({ code: 1, stderr: containing('WRONGPASS') })
+      expect(
+        await cutBetween(options, 'auth app one', 'set a 1', () =>
+          node.call('acl', 'setuser', 'app', 'resetpass', '>two'),
+        ),
+      ).toMatchObject({ code: 1, stderr: containing('WRONGPASS') })
       expect(await keysOf(node)).toEqual([])
     })
   })
 
   it('keeps a lost transaction in the prompt until DISCARD', async () => {
-    const opened = terminal({ client: new ClusterClient({ seed: { host: '127.0.0.1', port: node.port }, mode: 'follow' }) })
+    const opened = terminal({
+      client: new ClusterClient({ seed: { host: '127.0.0.1', port: node.port }, mode: 'follow' }),
+    })
     await opened.type('multi\r', /\(TX\)>$/)
     await cut()
     await until('the prompt shows the loss', () => opened.screen.text.endsWith('not connected>'))
@@ -97,13 +133,22 @@ describe.skipIf(isKindMissing(KIND, 'commands that must not run without their co
 
   it.each(['multi', 'watch'])('runs nothing of a transaction whose %s was refused', async (name) => {
     await node.call('acl', 'setuser', 'app', `-${name}`)
-    expect(await cli(['-p', node.port], linesOf('auth app one; watch a; multi; set a 1; exec'))).toMatchObject({ code: 1, stderr: containing('Not sent') })
+    expect(await cli(['-p', node.port], linesOf('auth app one; watch a; multi; set a 1; exec'))).toMatchObject({
+      code: 1,
+      stderr: containing('Not sent'),
+    })
     expect(await keysOf(node)).toEqual([])
   })
 
   it('ends with 1 if the input ends before EXEC, or if a line got no answer', async () => {
-    expect(await cli(['-p', node.port], linesOf('multi; set a 1'))).toMatchObject({ code: 1, stderr: containing('in the middle of a transaction') })
-    expect(await cli(['-s', join(servers.folder, 'none')], 'set a 1\n')).toMatchObject({ code: 1, stderr: containing('Could not connect') })
+    expect(await cli(['-p', node.port], linesOf('multi; set a 1'))).toMatchObject({
+      code: 1,
+      stderr: containing('in the middle of a transaction'),
+    })
+    expect(await cli(['-s', join(servers.folder, 'none')], 'set a 1\n')).toMatchObject({
+      code: 1,
+      stderr: containing('Could not connect'),
+    })
   })
 
   it('ends with 1 for :all and trib without cluster mode', async () => {
@@ -114,7 +159,11 @@ describe.skipIf(isKindMissing(KIND, 'commands that must not run without their co
 
   it('ends with 1 for a write that a read-only connection did not send', async () => {
     save('guarded', node.port, true)
-    const runs = [await cli(['--connection', 'guarded', 'set', 'a', 1]), await cli(['--connection', 'guarded'], 'set a 1\n'), await cli(['--connection', 'guarded', 'get', 'a'])]
+    const runs = [
+      await cli(['--connection', 'guarded', 'set', 'a', 1]),
+      await cli(['--connection', 'guarded'], 'set a 1\n'),
+      await cli(['--connection', 'guarded', 'get', 'a']),
+    ]
     expect(runs.map(({ code }) => code)).toEqual([1, 1, 0])
     writeFileSync(join(servers.folder, 'write.lua'), "return redis.call('set', KEYS[1], 1)")
     expect((await cli(['--connection', 'guarded', '--eval', join(servers.folder, 'write.lua'), 'a'])).code).toBe(1)
@@ -122,8 +171,17 @@ describe.skipIf(isKindMissing(KIND, 'commands that must not run without their co
 
   it.each(['nopass', '>one'])('never works as default for a user with %s whose password is not given', async (rule) => {
     await node.call('acl', 'setuser', 'reader', 'reset', 'on', rule, '~*', '+@read', '+@connection')
-    for (const way of [['-u', `redis://reader:@127.0.0.1:${node.port}`], ['-u', `redis://127.0.0.1:${node.port}?username=reader`], ['-p', node.port, '--user', 'reader']]) {
-      for (const run of [await cli([...way, 'set', 'a', 1]), await cli([...way, '-c'], 'set a 1\n'), await cli([...way, '--pipe'], 'set a 1\r\n')]) expect(run.stdout + run.stderr).toMatch(/NOPERM|WRONGPASS/)
+    for (const way of [
+      ['-u', `redis://reader:@127.0.0.1:${node.port}`],
+      ['-u', `redis://127.0.0.1:${node.port}?username=reader`],
+      ['-p', node.port, '--user', 'reader'],
+    ]) {
+      for (const run of [
+        await cli([...way, 'set', 'a', 1]),
+        await cli([...way, '-c'], 'set a 1\n'),
+        await cli([...way, '--pipe'], 'set a 1\r\n'),
+      ])
+        expect(run.stdout + run.stderr).toMatch(/NOPERM|WRONGPASS/)
     }
     expect(await keysOf(node)).toEqual([])
   })
@@ -133,9 +191,19 @@ describe.skipIf(isKindMissing(KIND, 'commands that must not run without their co
     save('one', await servers.sentinel({ cache }))
     save('two', await servers.sentinel({ cache, orders }))
     const logins = ['-a', PASSWORDS.servers, '--sentinel-pass', PASSWORDS.sentinels]
-    expect(await cli(['--connection', 'one', ...logins, 'set', 'a', 1])).toEqual({ code: 0, stdout: 'OK\n', stderr: '' })
-    expect(await cli(['--connection', 'two', ...logins, 'set', 'b', 1])).toMatchObject({ code: 1, stderr: containing('There are: ["cache","orders"]') })
-    expect(await cli(['--connection', 'two', '-a', PASSWORDS.sentinels, 'sentinel', 'masters'])).toMatchObject({ code: 0, stdout: containing('orders') })
+    expect(await cli(['--connection', 'one', ...logins, 'set', 'a', 1])).toEqual({
+      code: 0,
+      stdout: 'OK\n',
+      stderr: '',
+    })
+    expect(await cli(['--connection', 'two', ...logins, 'set', 'b', 1])).toMatchObject({
+      code: 1,
+      stderr: containing('There are: ["cache","orders"]'),
+    })
+    expect(await cli(['--connection', 'two', '-a', PASSWORDS.sentinels, 'sentinel', 'masters'])).toMatchObject({
+      code: 0,
+      stdout: containing('orders'),
+    })
     expect([await cache.call('keys', '*'), await orders.call('keys', '*')]).toEqual([['a'], []])
   })
 
@@ -155,26 +223,41 @@ describe.skipIf(isKindMissing(KIND, 'commands that must not run without their co
     beforeEach(async () => void (await Promise.all([first.call('flushall'), second.call('flushall')])))
 
     it('follows no later redirect between MULTI and EXEC', async () => {
-      expect(await cli(['-c', '-p', first.port], linesOf('multi; set b 1; set a 1; set b 2; exec'))).toMatchObject({ code: 1, stdout: containing('EXECABORT'), stderr: containing('a transaction stays on one node') })
+      expect(await cli(['-c', '-p', first.port], linesOf('multi; set b 1; set a 1; set b 2; exec'))).toMatchObject({
+        code: 1,
+        stdout: containing('EXECABORT'),
+        stderr: containing('a transaction stays on one node'),
+      })
       expect([await keysOf(first), await keysOf(second)]).toEqual([[], []])
-      expect(await cli(['-c', '-p', first.port], linesOf('watch a; multi; set a 1; exec'))).toMatchObject({ code: 0, stderr: '' })
+      expect(await cli(['-c', '-p', first.port], linesOf('watch a; multi; set a 1; exec'))).toMatchObject({
+        code: 0,
+        stderr: '',
+      })
       expect(await second.call('get', 'a')).toBe('1')
     })
 
     it('sends no write after a redirect has kept a SELECT from running', async () => {
-      expect(await cli(['-c', '-p', first.port], linesOf('multi; select 0; set a 1; exec; set {a}later 1'))).toMatchObject({ code: 1, stderr: containing('the SELECT in a transaction has not run') })
+      expect(
+        await cli(['-c', '-p', first.port], linesOf('multi; select 0; set a 1; exec; set {a}later 1')),
+      ).toMatchObject({ code: 1, stderr: containing('the SELECT in a transaction has not run') })
       expect(await keysOf(second)).toEqual([])
     })
 
     it('begins a transaction again where its first command is sent on', async () => {
-      expect(await cli(['-c', '-p', first.port], linesOf('multi; set a 1; incr a; exec'))).toEqual({ code: 0, stdout: `OK\n-> Redirected to slot [15495] located at 127.0.0.1:${second.port}\nQUEUED\nQUEUED\nOK\n2\n`, stderr: '' })
+      expect(await cli(['-c', '-p', first.port], linesOf('multi; set a 1; incr a; exec'))).toEqual({
+        code: 0,
+        stdout: `OK\n-> Redirected to slot [15495] located at 127.0.0.1:${second.port}\nQUEUED\nQUEUED\nOK\n2\n`,
+        stderr: '',
+      })
       await cli(['-c', '-p', first.port], linesOf('multi; del a; discard'))
       expect(await cli(['-c', '-p', first.port], linesOf('watch b; multi; del a; exec'))).toMatchObject({ code: 1 })
       expect(await second.call('get', 'a')).toBe('2')
     })
 
     it('misses a WATCH that a redirect has left behind', async () => {
-      expect(await cli(['-c', '-p', first.port], linesOf('watch b; get a; get b; multi; set b 1; exec'))).toMatchObject({ code: 1, stderr: containing('the WATCH before it') })
+      expect(await cli(['-c', '-p', first.port], linesOf('watch b; get a; get b; multi; set b 1; exec'))).toMatchObject(
+        { code: 1, stderr: containing('the WATCH before it') },
+      )
       expect(await keysOf(first)).toEqual([])
     })
 
@@ -182,21 +265,38 @@ describe.skipIf(isKindMissing(KIND, 'commands that must not run without their co
       for (const each of [first, second]) await each.call('acl', 'setuser', 'app', 'on', '>one', '~*', '+@all')
       const { stdout } = await cli(['-p', first.port], linesOf('auth app one; trib call acl whoami'))
       expect(stdout.match(/\b(app|default)\b/g)).toEqual(['app', 'app'])
-      const runs = await Promise.all([[':all', 'nosuch'], ['-e', ':all', 'nosuch'], ['-e', ':all', 'ping'], ['-r', 2, ':all', 'ping']].map((words) => cli(['-p', first.port, ...words])))
+      const runs = await Promise.all(
+        [
+          [':all', 'nosuch'],
+          ['-e', ':all', 'nosuch'],
+          ['-e', ':all', 'ping'],
+          ['-r', 2, ':all', 'ping'],
+        ].map((words) => cli(['-p', first.port, ...words])),
+      )
       expect(runs.map(({ code }) => code)).toEqual([0, 1, 0, 1])
     })
 
     it('ends with 1 if a read-only connection did not send a command to several nodes', async () => {
       save('watch', first.port, true)
-      const runs = [await cli(['--connection', 'watch', ':masters', 'flushall']), await cli(['--connection', 'watch'], ':masters flushall\n'), await cli(['--connection', 'watch', ':masters', 'dbsize'])]
+      const runs = [
+        await cli(['--connection', 'watch', ':masters', 'flushall']),
+        await cli(['--connection', 'watch'], ':masters flushall\n'),
+        await cli(['--connection', 'watch', ':masters', 'dbsize']),
+      ]
       expect(runs.map(({ code }) => code)).toEqual([1, 1, 0])
     })
 
     it('takes no write from a replica without cluster mode to the cluster', async () => {
       const replica = await servers.replicaOf(first)
       save('copy', replica.port)
-      for (const way of [['-p', replica.port], ['-c', '-p', replica.port], ['--connection', 'copy']]) {
-        expect(await cli(way, linesOf('set a 1; set b 1'))).toMatchObject({ stdout: expect.stringMatching(/^(READONLY .*\n+){2}$/) })
+      for (const way of [
+        ['-p', replica.port],
+        ['-c', '-p', replica.port],
+        ['--connection', 'copy'],
+      ]) {
+        expect(await cli(way, linesOf('set a 1; set b 1'))).toMatchObject({
+          stdout: expect.stringMatching(/^(READONLY .*\n+){2}$/),
+        })
       }
       expect([await keysOf(first), await keysOf(second)]).toEqual([[], []])
     })

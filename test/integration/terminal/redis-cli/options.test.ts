@@ -29,24 +29,88 @@ interface Case {
 const withoutFigures = (text: string): string => text.replaceAll(/\d+(\.\d+[KM]?)? */g, '#')
 const FIGURES: Difference = ['equal but for the measured figures', withoutFigures]
 const ANY_COUNT: Difference = [FIGURES[0], (text) => [...new Set(withoutFigures(text).split('\n'))].join('\n')]
-const SUMMARY: Difference = ['equal lines, with the heading and the order of types of redis-cli 7.0', (text) => text.replace(/-+ summary -+/i, '').split('\n').sort().join('\n')]
-const SNAPSHOT: Difference = ['equal keys; no end mark is left after the snapshot, and it says "master" as redis-cli does', (text) => text.replace(/[0-9a-f]{40}$/, '').replace(/ctime[^]*aof-base([^]*)[^]{8}$/, '$1').replace('primary', 'master').replace(/\d+ bytes/, '')]
+const SUMMARY: Difference = [
+  'equal lines, with the heading and the order of types of redis-cli 7.0',
+  (text) =>
+    text
+      .replace(/-+ summary -+/i, '')
+      .split('\n')
+      .sort()
+      .join('\n'),
+]
+const SNAPSHOT: Difference = [
+  'equal keys; no end mark is left after the snapshot, and it says "master" as redis-cli does',
+  (text) =>
+    text
+      .replace(/[0-9a-f]{40}$/, '')
+      .replace(/ctime[^]*aof-base([^]*)[^]{8}$/, '$1')
+      .replace('primary', 'master')
+      .replace(/\d+ bytes/, ''),
+]
 const OWN: Difference = ['tells of slotscope', () => '']
 const TLS = '--tls -p SECURE --cert CERT --key KEY'
 
 const CASES: readonly Case[] = [
   ...[
-    '-h localhost get text', '-p PORT get text', '-s SOCKET get text', '-a pw --user me acl whoami', '--user me --pass pw acl whoami', '--pass pw --user me acl whoami', '--no-auth-warning --user me -a pw ping',
-    '-u redis://me:pw@127.0.0.1:PORT/1 dbsize', '-r 3 get text', '-i 0.01 -r 2 ping', '-n 1 dbsize', '-2 hgetall hash', '-3 hgetall hash', '-d , lrange list 0 -1', '-D ; get text', '-c get text',
-    `${TLS} --cacert CA ping`, `--cacert CA ${TLS} ping`, `--cert CERT ${TLS} --cacert CA ping`, `--key KEY ${TLS} --cacert CA ping`, `--sni redis.test ${TLS} --cacert CA ping`, `--cacertdir FOLDER ${TLS} ping`, `--insecure ${TLS} ping`,
-    `--tls-ciphers ECDHE-ECDSA-AES128-GCM-SHA256 ${TLS} --insecure ping`, `--tls-ciphersuites TLS_AES_128_GCM_SHA256 ${TLS} --insecure ping`,
-    '--raw get text', '--no-raw lrange list 0 -1', '--quoted-input get "\\x74ext"', '--csv lrange list 0 -1', '--json hgetall hash', '--quoted-json get text', '--show-pushes no -3 ping', '--verbose ping',
-    '--scan', '--scan --no-raw', '--pattern key:1* --scan', '--quoted-pattern "key:\\x32*" --scan', '--eval SCRIPT text , é',
+    '-h localhost get text',
+    '-p PORT get text',
+    '-s SOCKET get text',
+    '-a pw --user me acl whoami',
+    '--user me --pass pw acl whoami',
+    '--pass pw --user me acl whoami',
+    '--no-auth-warning --user me -a pw ping',
+    '-u redis://me:pw@127.0.0.1:PORT/1 dbsize',
+    '-r 3 get text',
+    '-i 0.01 -r 2 ping',
+    '-n 1 dbsize',
+    '-2 hgetall hash',
+    '-3 hgetall hash',
+    '-d , lrange list 0 -1',
+    '-D ; get text',
+    '-c get text',
+    `${TLS} --cacert CA ping`,
+    `--cacert CA ${TLS} ping`,
+    `--cert CERT ${TLS} --cacert CA ping`,
+    `--key KEY ${TLS} --cacert CA ping`,
+    `--sni redis.test ${TLS} --cacert CA ping`,
+    `--cacertdir FOLDER ${TLS} ping`,
+    `--insecure ${TLS} ping`,
+    `--tls-ciphers ECDHE-ECDSA-AES128-GCM-SHA256 ${TLS} --insecure ping`,
+    `--tls-ciphersuites TLS_AES_128_GCM_SHA256 ${TLS} --insecure ping`,
+    '--raw get text',
+    '--no-raw lrange list 0 -1',
+    '--quoted-input get "\\x74ext"',
+    '--csv lrange list 0 -1',
+    '--json hgetall hash',
+    '--quoted-json get text',
+    '--show-pushes no -3 ping',
+    '--verbose ping',
+    '--scan',
+    '--scan --no-raw',
+    '--pattern key:1* --scan',
+    '--quoted-pattern "key:\\x32*" --scan',
+    '--eval SCRIPT text , é',
   ].map((line) => ({ line })),
-  ...['-t 2.5 ping', '-4 -h localhost ping', '-6 -h 127.0.0.1 ping', '-u valkey://127.0.0.1:PORT/1 dbsize', '--count 3 --scan'].map((line) => ({ line, isValkeys: true as const })),
-  ...['--bigkeys', '--memkeys', '--memkeys-samples 2', '--hotkeys'].map((line) => ({ line, differsFromValkey: SUMMARY })),
+  ...[
+    '-t 2.5 ping',
+    '-4 -h localhost ping',
+    '-6 -h 127.0.0.1 ping',
+    '-u valkey://127.0.0.1:PORT/1 dbsize',
+    '--count 3 --scan',
+  ].map((line) => ({ line, isValkeys: true as const })),
+  ...['--bigkeys', '--memkeys', '--memkeys-samples 2', '--hotkeys'].map((line) => ({
+    line,
+    differsFromValkey: SUMMARY,
+  })),
   { line: '--hotkeys-count 2', isValkeys: true, differs: SUMMARY },
-  ...['--ldb', '--ldb-sync-mode'].map((option) => ({ line: `${option} --eval SCRIPT text , x`, input: 's\np\ne 1 + 1\nc\n', differs: ['equal but for the time that a slow step took', (text: string) => text.replaceAll(/^\([\d.]+s\)\n/gm, '')] as const })),
+  ...['--ldb', '--ldb-sync-mode'].map((option) => ({
+    line: `${option} --eval SCRIPT text , x`,
+    input: 's\np\ne 1 + 1\nc\n',
+    differs: [
+      'equal but for the time that a slow step took',
+      (text: string) => text.replaceAll(/^\([\d.]+s\)\n/gm, ''),
+    ] as const,
+  })),
   { line: '--askpass --user me acl whoami', input: 'pw\n' },
   { line: '-x echo', input: 'two\nlines é' },
   { line: '-X tag echo tag', input: 'é' },
@@ -66,7 +130,10 @@ const CASES: readonly Case[] = [
   { line: '--version', differs: OWN },
 ]
 
-for (const [kind, title] of [['redis-server', 'redis-cli 7.0'], ['valkey-9', 'valkey-cli 9.1']] as const) {
+for (const [kind, title] of [
+  ['redis-server', 'redis-cli 7.0'],
+  ['valkey-9', 'valkey-cli 9.1'],
+] as const) {
   describe.skipIf(isKindMissing(kind, `the options of ${title}`))(`slotscope cli beside ${title}`, () => {
     const table = new OptionTable()
     const program = cliProgram(kind)
@@ -78,14 +145,48 @@ for (const [kind, title] of [['redis-server', 'redis-cli 7.0'], ['valkey-9', 'va
       const folder = mkdtempSync(join(tmpdir(), 'slotscope-options-'))
       const [secure] = await freePorts(1)
       const { caFile, certFile, keyFile, clientCertFile, clientKeyFile } = (certificates = makeCertificates())
-      names = { FOLDER: folder, SOCKET: join(folder, 'socket'), SCRIPT: join(folder, 's.lua'), SECURE: String(secure), CA: caFile, CERT: clientCertFile, KEY: clientKeyFile }
+      names = {
+        FOLDER: folder,
+        SOCKET: join(folder, 'socket'),
+        SCRIPT: join(folder, 's.lua'),
+        SECURE: String(secure),
+        CA: caFile,
+        CERT: clientCertFile,
+        KEY: clientKeyFile,
+      }
       copyFileSync(caFile, join(folder, 'ca.pem'))
       execFileSync('openssl', ['rehash', folder])
       writeFileSync(names['SCRIPT']!, "local value = redis.call('get', KEYS[1])\nreturn {value, ARGV[1]}\n")
-      const settings = { save: '', unixsocket: names['SOCKET']!, 'maxmemory-policy': 'allkeys-lfu', 'lfu-decay-time': '0', 'repl-diskless-sync-delay': '0', 'repl-ping-replica-period': '1', 'tls-port': String(secure), 'tls-cert-file': certFile, 'tls-key-file': keyFile, 'tls-ca-cert-file': caFile }
-      node = (await startNodes(kind, 1, Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value])))[0]!
+      const settings = {
+        save: '',
+        unixsocket: names['SOCKET']!,
+        'maxmemory-policy': 'allkeys-lfu',
+        'lfu-decay-time': '0',
+        'repl-diskless-sync-delay': '0',
+        'repl-ping-replica-period': '1',
+        'tls-port': String(secure),
+        'tls-cert-file': certFile,
+        'tls-key-file': keyFile,
+        'tls-ca-cert-file': caFile,
+      }
+      node = (
+        await startNodes(
+          kind,
+          1,
+          Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]),
+        )
+      )[0]!
       names['PORT'] = String(node.port)
-      const lines = ['acl setuser me on >pw ~* +@all', 'set text größer忠', 'rpush list a b c', 'hset hash f v', 'sadd 集合 1 2', 'zadd zset 1 a', 'xadd stream 1-1 f v', ...Array.from({ length: 50 }, (_, i) => `set key:${i} ${'x'.repeat(i + 1)}`)]
+      const lines = [
+        'acl setuser me on >pw ~* +@all',
+        'set text größer忠',
+        'rpush list a b c',
+        'hset hash f v',
+        'sadd 集合 1 2',
+        'zadd zset 1 a',
+        'xadd stream 1-1 f v',
+        ...Array.from({ length: 50 }, (_, i) => `set key:${i} ${'x'.repeat(i + 1)}`),
+      ]
       for (const line of lines) await node.call(...line.split(' '))
     })
 
@@ -95,17 +196,30 @@ for (const [kind, title] of [['redis-server', 'redis-cli 7.0'], ['valkey-9', 'va
       rmSync(names['FOLDER']!, { recursive: true })
     })
 
-    it.each(CASES.filter(({ isValkeys }) => kind === 'valkey-9' || !isValkeys))('$line', async ({ line, input = '', exitCode = 0, until, differs, differsFromValkey }) => {
-      const argv = `-p PORT ${line}`.split(' ').map((word) => word.replace(/\b[A-Z]+\b/, (name) => names[name] ?? name))
-      const [reason, common = String] = differs ?? (kind === 'valkey-9' ? differsFromValkey : undefined) ?? []
-      const shown = ({ code, stdout, stderr }: CliRun): CliRun => ({ code, stdout: common(stdout), stderr: common(stderr) })
-      const [real, ours] = until === undefined
-        ? [await realCli(argv, { input }, program), await ourCli(argv, { input })]
-        : await Promise.all([beginningOf(['stdbuf', '-oL', program, ...argv], until), beginningOf([process.execPath, builtSlotscope(), 'cli', ...argv], until)])
-      expect(shown(ours)).toEqual(shown(real))
-      expect(ours.code).toBe(exitCode)
-      table.note([argv[2]!], reason)
-    })
+    it.each(CASES.filter(({ isValkeys }) => kind === 'valkey-9' || !isValkeys))(
+      '$line',
+      async ({ line, input = '', exitCode = 0, until, differs, differsFromValkey }) => {
+        const argv = `-p PORT ${line}`
+          .split(' ')
+          .map((word) => word.replace(/\b[A-Z]+\b/, (name) => names[name] ?? name))
+        const [reason, common = String] = differs ?? (kind === 'valkey-9' ? differsFromValkey : undefined) ?? []
+        const shown = ({ code, stdout, stderr }: CliRun): CliRun => ({
+          code,
+          stdout: common(stdout),
+          stderr: common(stderr),
+        })
+        const [real, ours] =
+          until === undefined
+            ? [await realCli(argv, { input }, program), await ourCli(argv, { input })]
+            : await Promise.all([
+                beginningOf(['stdbuf', '-oL', program, ...argv], until),
+                beginningOf([process.execPath, builtSlotscope(), 'cli', ...argv], until),
+              ])
+        expect(shown(ours)).toEqual(shown(real))
+        expect(ours.code).toBe(exitCode)
+        table.note([argv[2]!], reason)
+      },
+    )
 
     it('prints the table', async () => {
       expect(await ourCli(['-p', names['PORT']!, '--mptcp', 'ping'])).toEqual({ code: 0, stdout: 'PONG\n', stderr: '' })
@@ -118,7 +232,9 @@ for (const [kind, title] of [['redis-server', 'redis-cli 7.0'], ['valkey-9', 'va
 
 async function beginningOf([program, ...args]: string[], until: RegExp): Promise<CliRun> {
   let seen = ''
-  const { stdout, stderr } = await run(program!, args, { onOutput: (text, child) => void (until.test((seen += text)) && child.kill()) })
+  const { stdout, stderr } = await run(program!, args, {
+    onOutput: (text, child) => void (until.test((seen += text)) && child.kill()),
+  })
   const end = until.exec(stdout)
   if (end === null) throw new Error(`${program} printed no ${until}: ${stdout}${stderr}`)
   return { code: 0, stdout: stdout.slice(0, end.index + end[0].length), stderr: '' }

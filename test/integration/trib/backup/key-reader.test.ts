@@ -41,7 +41,9 @@ describe('reading keys for a backup', () => {
 
   it('leaves out what has expired, and keeps what never does', async () => {
     await answering({ PTTL: [':-2\r\n', ':-2\r\n', ':-1\r\n'], DUMP: ['$-1\r\n', VALUE] })
-    expect((await readKeys(node, ['gone', 'there'], new Set())).stored).toEqual([{ key: 'there', dump: 'value', ttlMs: 0 }])
+    expect((await readKeys(node, ['gone', 'there'], new Set())).stored).toEqual([
+      { key: 'there', dump: 'value', ttlMs: 0 },
+    ])
   })
 
   it('takes an error for an error', async () => {

@@ -19,7 +19,10 @@ const COMPILED = fileURLToPath(new URL('../../../../.cache/compiled', import.met
 export const TAGS = ['{3560}', '{22179}', '{48756}', '{2977}']
 const CROWD = 2500
 /** Twenty in each slot, and a crowd in the last one. */
-const KEY_NAMES = [...Array.from({ length: 80 }, (_, i) => `${TAGS[i % TAGS.length]!}:${i}`), ...Array.from({ length: CROWD }, (_, i) => `${TAGS.at(-1)!}:crowd:${i}`)]
+const KEY_NAMES = [
+  ...Array.from({ length: 80 }, (_, i) => `${TAGS[i % TAGS.length]!}:${i}`),
+  ...Array.from({ length: CROWD }, (_, i) => `${TAGS.at(-1)!}:crowd:${i}`),
+]
 export const KEYS = KEY_NAMES.length
 /** Where the journals of runs are that were not killed. */
 const SCRATCH = 'scratch'
@@ -78,13 +81,24 @@ export class CrashLab {
 
   /** A run in a process of its own, that may be killed. */
   killable(argv: readonly string[], env: Record<string, string>): Promise<Finished> {
-    return slotscope(['trib', ...argv], { env: { XDG_DATA_HOME: this.cluster.journalFolder, NODE_OPTIONS: `--import=${PRELOAD}`, NODE_COMPILE_CACHE: COMPILED, ...env }, timeoutMs: 60_000 })
+    return slotscope(['trib', ...argv], {
+      env: {
+        XDG_DATA_HOME: this.cluster.journalFolder,
+        NODE_OPTIONS: `--import=${PRELOAD}`,
+        NODE_COMPILE_CACHE: COMPILED,
+        ...env,
+      },
+      timeoutMs: 60_000,
+    })
   }
 
   /** How many commands a whole run sends. */
   async commandCount({ argv, uncounted }: CrashSubject, ...options: readonly string[]): Promise<number> {
     const file = join(this.cluster.journalFolder, 'count')
-    const { code, stdout, stderr } = await this.killable([...argv(this), ...options], { CRASH_COUNT_FILE: file, CRASH_SKIP: uncounted ?? '' })
+    const { code, stdout, stderr } = await this.killable([...argv(this), ...options], {
+      CRASH_COUNT_FILE: file,
+      CRASH_SKIP: uncounted ?? '',
+    })
     expect(code, stdout + stderr).toBe(0)
     return Number(readFileSync(file, 'utf8'))
   }
@@ -101,7 +115,8 @@ export class CrashLab {
 
   /** `trib` reads all journals, and a run with every point would leave a thousand. */
   clearJournals(): void {
-    for (const folder of [this.journals, join(this.cluster.journalFolder, SCRATCH)]) rmSync(folder, { recursive: true, force: true })
+    for (const folder of [this.journals, join(this.cluster.journalFolder, SCRATCH)])
+      rmSync(folder, { recursive: true, force: true })
   }
 
   private get journals(): string {
@@ -114,7 +129,9 @@ export class CrashLab {
 
   /** Something that has to succeed, whose journal is nobody's concern. */
   async succeed(...argv: string[]): Promise<string> {
-    const { exitCode, stdout, stderr } = await capture(tribCommand, argv, { env: { XDG_DATA_HOME: join(this.cluster.journalFolder, SCRATCH) } })
+    const { exitCode, stdout, stderr } = await capture(tribCommand, argv, {
+      env: { XDG_DATA_HOME: join(this.cluster.journalFolder, SCRATCH) },
+    })
     expect(exitCode, `${argv.join(' ')}: ${stdout}${stderr}`).toBe(0)
     return stdout
   }
@@ -122,17 +139,23 @@ export class CrashLab {
   /** Keys of slots 0 to 3, at every node; a key at two nodes counts twice. */
   async expectKeys(): Promise<void> {
     let total = 0
-    for (const node of this.cluster.nodes.slice(0, 3)) for (let slot = 0; slot < TAGS.length; slot++) total += Number(await node.text('cluster', 'countkeysinslot', slot))
+    for (const node of this.cluster.nodes.slice(0, 3))
+      for (let slot = 0; slot < TAGS.length; slot++)
+        total += Number(await node.text('cluster', 'countkeysinslot', slot))
     expect(total).toBe(KEYS)
   }
 
   /** check finds nothing, as soon as gossip has told everybody. */
   async expectWhole(): Promise<void> {
-    await until('check finds nothing', async () => {
-      const { exitCode, stdout } = await this.trib('check', this.seed)
-      if (exitCode !== 0) throw new Error(stdout)
-      return true
-    }, 15_000)
+    await until(
+      'check finds nothing',
+      async () => {
+        const { exitCode, stdout } = await this.trib('check', this.seed)
+        if (exitCode !== 0) throw new Error(stdout)
+        return true
+      },
+      15_000,
+    )
     await this.expectKeys()
   }
 

@@ -27,12 +27,25 @@ export interface Spread {
 }
 
 /** Kills a run of `trib` after each of some commands it sends, and has resume and rollback in turn put right what is left. */
-export async function tryCrashPoints(lab: CrashLab, subject: CrashSubject, which: Strides | Spread, name = subject.name): Promise<void> {
+export async function tryCrashPoints(
+  lab: CrashLab,
+  subject: CrashSubject,
+  which: Strides | Spread,
+  name = subject.name,
+): Promise<void> {
   await subject.prepare(lab)
   const readingCommands = 'count' in which ? await lab.commandCount(subject, '--dry-run') : 0
-  const tally: Tally = { commands: await lab.commandCount(subject), points: 0, beforeAnything: 0, afterAll: 0, resumed: 0, rolledBack: 0 }
+  const tally: Tally = {
+    commands: await lab.commandCount(subject),
+    points: 0,
+    beforeAnything: 0,
+    afterAll: 0,
+    resumed: 0,
+    rolledBack: 0,
+  }
   await subject.expectDone(lab)
-  const points = 'count' in which ? spreadPoints(readingCommands, tally.commands, which) : stridePoints(tally.commands, which)
+  const points =
+    'count' in which ? spreadPoints(readingCommands, tally.commands, which) : stridePoints(tally.commands, which)
   for (const point of points) await crashAt(lab, subject, point, tally)
   process.stdout.write(`crash points of ${name}: ${JSON.stringify(tally)}\n`)
   expect(tally.points).toBe(points.length)
@@ -46,13 +59,18 @@ function stridePoints(commandCount: number, { from, stride }: Strides): number[]
 function spreadPoints(first: number, commandCount: number, { count, turn = 0 }: Spread): number[] {
   const step = Math.max(1, (commandCount - first) / count)
   const shift = (turn * GOLDEN) % 1
-  return [...new Set(Array.from({ length: count }, (_, i) => Math.floor(first + (i + shift) * step)))].filter((point) => point >= 1 && point < commandCount)
+  return [...new Set(Array.from({ length: count }, (_, i) => Math.floor(first + (i + shift) * step)))].filter(
+    (point) => point >= 1 && point < commandCount,
+  )
 }
 
 async function crashAt(lab: CrashLab, subject: CrashSubject, point: number, tally: Tally): Promise<void> {
   await subject.prepare(lab)
   lab.clearJournals()
-  const crashed = await lab.killable(subject.argv(lab), { CRASH_AFTER: String(point), CRASH_SKIP: subject.uncounted ?? '' })
+  const crashed = await lab.killable(subject.argv(lab), {
+    CRASH_AFTER: String(point),
+    CRASH_SKIP: subject.uncounted ?? '',
+  })
   const operation = await lab.unfinished()
   tally.points++
   expect([null, 0], crashed.stderr).toContain(crashed.code)
@@ -65,7 +83,10 @@ async function crashAt(lab: CrashLab, subject: CrashSubject, point: number, tall
   const isResumed = tally.resumed <= tally.rolledBack
   const verb = isResumed ? 'resume' : 'rollback'
   const healed = await lab.trib(verb, operation)
-  expect(healed.exitCode, `${verb} of ${subject.name} killed after command ${point}: ${healed.stdout}${healed.stderr}`).toBe(0)
+  expect(
+    healed.exitCode,
+    `${verb} of ${subject.name} killed after command ${point}: ${healed.stdout}${healed.stderr}`,
+  ).toBe(0)
   if (isResumed) tally.resumed++
   else tally.rolledBack++
   await (isResumed ? subject.expectDone(lab) : subject.expectBefore(lab))

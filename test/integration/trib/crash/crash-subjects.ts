@@ -9,7 +9,9 @@ const IMPORTED = IMPORTED_KEYS.length
 
 /** Slots 0 to 3 have all their keys at this node. */
 async function holdsKeys(lab: CrashLab, index: number): Promise<boolean> {
-  const counts = await Promise.all([0, 1, 2, 3].map((slot) => lab.cluster.nodes[index]!.text('cluster', 'countkeysinslot', slot)))
+  const counts = await Promise.all(
+    [0, 1, 2, 3].map((slot) => lab.cluster.nodes[index]!.text('cluster', 'countkeysinslot', slot)),
+  )
   return counts.reduce((sum, count) => sum + Number(count), 0) === KEYS
 }
 
@@ -121,7 +123,8 @@ async function importedCounts(lab: CrashLab): Promise<{ here: number; there: num
 const importing: CrashSubject = {
   name: 'import',
   async prepare(lab) {
-    for (const node of lab.cluster.nodes.slice(0, 3)) for (const key of (await node.call('keys', 'imp:*')) as string[]) await node.call('del', key)
+    for (const node of lab.cluster.nodes.slice(0, 3))
+      for (const key of (await node.call('keys', 'imp:*')) as string[]) await node.call('del', key)
     await lab.standalone.call('flushall')
     await writeSamples(lab.standalone, IMPORTED_KEYS)
   },
@@ -145,7 +148,8 @@ const create: CrashSubject = {
   },
   argv: (lab) => ['create', '--yes', ...lab.fresh.map(({ port }) => `127.0.0.1:${port}`)],
   async expectBefore(lab) {
-    for (const node of lab.fresh) expect(await node.text('cluster', 'info')).toMatch(/cluster_slots_assigned:0[^]*cluster_known_nodes:1\b/)
+    for (const node of lab.fresh)
+      expect(await node.text('cluster', 'info')).toMatch(/cluster_slots_assigned:0[^]*cluster_known_nodes:1\b/)
   },
   async expectDone(lab) {
     await lab.succeed('check', `127.0.0.1:${lab.fresh[0]!.port}`)

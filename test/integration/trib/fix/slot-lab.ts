@@ -65,10 +65,13 @@ export class SlotLab {
   /** `role` says that the slot is its own, whoever else does. */
   async claim(role: Role, slot = this.slot): Promise<void> {
     // A built-in node tells of a new slot at once, with a PONG. Whoever heard it would end the dispute, and the loser would delete its keys.
-    await until('no more pings are sent', async () => (await this.linesAboutOthers()).every(([, , , , pingSent]) => pingSent !== '0'))
+    await until('no more pings are sent', async () =>
+      (await this.linesAboutOthers()).every(([, , , , pingSent]) => pingSent !== '0'),
+    )
     await this.drop(DROP_PONGS)
     // In one step, or a heartbeat between the two gives the slot back.
-    for (const command of [['multi'], ['cluster', 'delslots', slot], ['cluster', 'addslots', slot]]) await this.at(role, ...command)
+    for (const command of [['multi'], ['cluster', 'delslots', slot], ['cluster', 'addslots', slot]])
+      await this.at(role, ...command)
     const [, added] = (await this.at(role, 'exec')) as unknown[]
     if (added instanceof Error) throw added
     await this.hearEachOther()
@@ -93,7 +96,18 @@ export class SlotLab {
   /** Moves keys from `first` on out of the owner's. */
   async migrate(count: number, opts: { to?: Role; first?: number; copy?: boolean } = {}): Promise<void> {
     const keys = Array.from({ length: count }, (_, i) => `${TAG}:${(opts.first ?? 0) + i}`)
-    await this.at('o', 'migrate', '127.0.0.1', this.cluster.nodes[this.roles[opts.to ?? 'a']]!.port, '', 0, 5000, ...(opts.copy === true ? ['copy'] : []), 'keys', ...keys)
+    await this.at(
+      'o',
+      'migrate',
+      '127.0.0.1',
+      this.cluster.nodes[this.roles[opts.to ?? 'a']]!.port,
+      '',
+      0,
+      5000,
+      ...(opts.copy === true ? ['copy'] : []),
+      'keys',
+      ...keys,
+    )
   }
 
   copy(count: number): Promise<void> {
@@ -145,6 +159,9 @@ export class SlotLab {
 
   private async linesAboutOthers(): Promise<string[][]> {
     const views = await Promise.all(ROLES.map(async (role) => String(await this.at(role, 'cluster', 'nodes'))))
-    return views.flatMap((view) => view.trim().split('\n')).filter((line) => !line.includes('myself')).map((line) => line.split(' '))
+    return views
+      .flatMap((view) => view.trim().split('\n'))
+      .filter((line) => !line.includes('myself'))
+      .map((line) => line.split(' '))
   }
 }

@@ -108,7 +108,9 @@ export class BusyWriter {
       case 10:
         return client.xgroup('CREATE', `events:${n % 5}`, 'workers', '0', 'MKSTREAM').catch(refuseOther(/BUSYGROUP/))
       default:
-        return client.xreadgroup('GROUP', 'workers', `worker-${n % 3}`, 'COUNT', 1, 'STREAMS', `events:${n % 5}`, '>').catch(refuseOther(/NOGROUP/))
+        return client
+          .xreadgroup('GROUP', 'workers', `worker-${n % 3}`, 'COUNT', 1, 'STREAMS', `events:${n % 5}`, '>')
+          .catch(refuseOther(/NOGROUP/))
     }
   }
 }

@@ -10,8 +10,11 @@ export class ImportProcess {
   private readonly ended: Promise<number | null>
 
   constructor(args: readonly string[], dataHome: string) {
-    this.child = spawn(process.execPath, [builtSlotscope(), 'trib', ...args], { env: { ...process.env, XDG_DATA_HOME: dataHome, NO_COLOR: '1' } })
-    for (const stream of [this.child.stdout!, this.child.stderr!]) stream.setEncoding('utf8').on('data', (text: string) => (this.output += text))
+    this.child = spawn(process.execPath, [builtSlotscope(), 'trib', ...args], {
+      env: { ...process.env, XDG_DATA_HOME: dataHome, NO_COLOR: '1' },
+    })
+    for (const stream of [this.child.stdout!, this.child.stderr!])
+      stream.setEncoding('utf8').on('data', (text: string) => (this.output += text))
     this.child.stdin!.on('error', () => undefined) // A program that has ended reads no more.
     this.ended = new Promise((resolve) => this.child.on('close', resolve))
     // One that a failed test has left would keep others from the cluster.

@@ -17,8 +17,15 @@ export class WatchedSource {
   static async start(kind: ServerKind): Promise<WatchedSource> {
     const [first, second] = (await freePorts(2)) as [number, number]
     const common = ['--save', '', '--appendonly', 'no', '--repl-diskless-sync-delay', '0']
-    const servers = await Promise.all([startNode(kind, first, common), startNode(kind, second, [...common, '--replicaof', `127.0.0.1 ${first}`])])
-    await until('the replica is there', async () => (await servers[1].text('info', 'replication')).includes('master_link_status:up'), 30_000)
+    const servers = await Promise.all([
+      startNode(kind, first, common),
+      startNode(kind, second, [...common, '--replicaof', `127.0.0.1 ${first}`]),
+    ])
+    await until(
+      'the replica is there',
+      async () => (await servers[1].text('info', 'replication')).includes('master_link_status:up'),
+      30_000,
+    )
     // On a busy machine, a server may be silent for seconds.
     return new WatchedSource(servers, await startSentinels(first, { kind, downAfterMs: 60_000 }))
   }
@@ -46,7 +53,9 @@ export class WatchedSource {
       async () => {
         const roles = await Promise.all(
           this.servers.map((server) =>
-            server.process.child.exitCode === null && server.process.child.signalCode === null ? server.text('info', 'replication') : '',
+            server.process.child.exitCode === null && server.process.child.signalCode === null
+              ? server.text('info', 'replication')
+              : '',
           ),
         )
         const primaries = this.servers.filter((_, i) => roles[i]!.includes('role:master'))

@@ -29,14 +29,25 @@ describe('an operation begun by an earlier release', () => {
   let nodes: TestNode[] = []
   let root: string
   const oldFolder = (): string => join(root, 'old', 'slotscope', 'trib')
-  const trib = (...argv: string[]): Promise<Captured> => capture(tribCommand, argv, { env: { XDG_DATA_HOME: join(root, 'old'), SLOTSCOPE_HOME: join(root, 'new') } })
+  const trib = (...argv: string[]): Promise<Captured> =>
+    capture(tribCommand, argv, { env: { XDG_DATA_HOME: join(root, 'old'), SLOTSCOPE_HOME: join(root, 'new') } })
   const seed = (): string => `127.0.0.1:${nodes[0]!.port}`
 
   const leaveJournal = async (operationId: string): Promise<void> => {
     const [from, to] = await Promise.all(nodes.map((node) => node.text('cluster', 'myid')))
     const planFile = join(root, `${operationId}.json`)
-    expect((await trib('reshard', '--from', from!, '--to', to!, '--slots', '2', '--plan-out', planFile, '--dry-run', seed())).exitCode).toBe(0)
-    const header = { record: 'operation', operationId, startedAt: '2025-03-01T10:00:00.000Z', pid: 1, plan: JSON.parse(readFileSync(planFile, 'utf8')), settings: DEFAULT_MOVE_SETTINGS }
+    expect(
+      (await trib('reshard', '--from', from!, '--to', to!, '--slots', '2', '--plan-out', planFile, '--dry-run', seed()))
+        .exitCode,
+    ).toBe(0)
+    const header = {
+      record: 'operation',
+      operationId,
+      startedAt: '2025-03-01T10:00:00.000Z',
+      pid: 1,
+      plan: JSON.parse(readFileSync(planFile, 'utf8')),
+      settings: DEFAULT_MOVE_SETTINGS,
+    }
     writeFileSync(join(oldFolder(), `${operationId}.jsonl`), `${JSON.stringify(header)}\n{"record":"begin","step":0}\n`)
   }
 
@@ -62,14 +73,31 @@ describe('an operation begun by an earlier release', () => {
     expect(rolledBack.exitCode, rolledBack.stderr).toBe(0)
     expect((await trib('resume')).stdout).toContain('No operation was interrupted')
     const to = await nodes[0]!.text('cluster', 'myid')
-    expect((await trib('reshard', '--from', await nodes[1]!.text('cluster', 'myid'), '--to', to, '--slots', '2', '--yes', seed())).exitCode).toBe(0)
+    expect(
+      (
+        await trib(
+          'reshard',
+          '--from',
+          await nodes[1]!.text('cluster', 'myid'),
+          '--to',
+          to,
+          '--slots',
+          '2',
+          '--yes',
+          seed(),
+        )
+      ).exitCode,
+    ).toBe(0)
     expect(readdirSync(join(root, 'new', 'trib')).filter((name) => name.endsWith('.jsonl'))).toHaveLength(1)
     expect(existsSync(join(oldFolder(), 'locks'))).toBe(false)
   }, 60_000)
 
   it('is another user’s where a newer release wrote it there', async () => {
     const { journalFolder } = journalPlace({ XDG_DATA_HOME: join(root, 'old') })
-    writeFileSync(join(journalFolder, 'reshard-theirs.jsonl'), `${JSON.stringify({ record: 'operation', operationId: 'reshard-theirs', startedAt: '2026-01-01', pid: 1, plan: {}, settings: {}, isInPlace: true })}\n`)
+    writeFileSync(
+      join(journalFolder, 'reshard-theirs.jsonl'),
+      `${JSON.stringify({ record: 'operation', operationId: 'reshard-theirs', startedAt: '2026-01-01', pid: 1, plan: {}, settings: {}, isInPlace: true })}\n`,
+    )
     expect((await trib('resume')).stdout).not.toContain('theirs')
     expect((await trib('resume', 'reshard-theirs')).stderr).toContain('There is no journal')
   })

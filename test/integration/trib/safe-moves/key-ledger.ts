@@ -23,7 +23,15 @@ export class KeyLedger {
   }
 
   /** Writes keys of the lowest slots straight into the node that has them. @param endsWithinMs each ends at its own time until then */
-  async fill(node: TestNode, request: { readonly slots: number; readonly keysPerSlot: number; readonly endsWithinMs?: number; readonly database?: number }): Promise<void> {
+  async fill(
+    node: TestNode,
+    request: {
+      readonly slots: number
+      readonly keysPerSlot: number
+      readonly endsWithinMs?: number
+      readonly database?: number
+    },
+  ): Promise<void> {
     const { slots, keysPerSlot, endsWithinMs, database = 0 } = request
     const now = Date.now()
     const tags = tagsOf(slots)
@@ -31,11 +39,20 @@ export class KeyLedger {
     const entries = Array.from({ length: count }, (_, i): Entry => ({
       key: `{${tags[i % slots]!}}:${database}:${i}`,
       database,
-      endsAtMs: endsWithinMs === undefined ? undefined : now + 1000 + Math.floor(((i * 7919) % count) * (endsWithinMs / count)),
+      endsAtMs:
+        endsWithinMs === undefined ? undefined : now + 1000 + Math.floor(((i * 7919) % count) * (endsWithinMs / count)),
     }))
     if (database !== 0) await node.call('select', database)
     for (let at = 0; at < entries.length; at += BATCH) {
-      await Promise.all(entries.slice(at, at + BATCH).map(({ key, endsAtMs }) => (endsAtMs === undefined ? node.call('set', key, `value of ${key}`) : node.call('set', key, `value of ${key}`, 'PXAT', endsAtMs))))
+      await Promise.all(
+        entries
+          .slice(at, at + BATCH)
+          .map(({ key, endsAtMs }) =>
+            endsAtMs === undefined
+              ? node.call('set', key, `value of ${key}`)
+              : node.call('set', key, `value of ${key}`, 'PXAT', endsAtMs),
+          ),
+      )
     }
     if (database !== 0) await node.call('select', 0)
     this.entries.push(...entries)
@@ -49,7 +66,9 @@ export class KeyLedger {
       for (const node of await this.primaries()) faults.push(...(await this.lookAt(node, database, found)))
     }
     const now = Date.now()
-    const lost = this.entries.filter(({ key, endsAtMs }) => !found.has(key) && (endsAtMs ?? Infinity) > now + TOO_SOON_MS)
+    const lost = this.entries.filter(
+      ({ key, endsAtMs }) => !found.has(key) && (endsAtMs ?? Infinity) > now + TOO_SOON_MS,
+    )
     const doubled = [...found].filter(([, count]) => count > 1)
     if (lost.length > 0) faults.push(`${lost.length} of ${this.entries.length} keys are lost, such as ${lost[0]!.key}`)
     if (doubled.length > 0) faults.push(`${doubled.length} keys are at two nodes, such as ${doubled[0]![0]}`)
@@ -58,7 +77,8 @@ export class KeyLedger {
 
   private async primaries(): Promise<TestNode[]> {
     const nodes: TestNode[] = []
-    for (const node of this.cluster.nodes) if (/myself,master/.test(await node.text('cluster', 'nodes'))) nodes.push(node)
+    for (const node of this.cluster.nodes)
+      if (/myself,master/.test(await node.text('cluster', 'nodes'))) nodes.push(node)
     return nodes
   }
 
@@ -71,7 +91,15 @@ export class KeyLedger {
     if (database !== 0) await node.call('select', database)
     for (const slot of slots) {
       const keys = (await node.call('cluster', 'getkeysinslot', slot, 100_000)) as string[]
-      const facts = await Promise.all(keys.map(async (key) => [await node.callAsking('get', key).catch(String), await node.callAsking('pttl', key).catch(String)] as const))
+      const facts = await Promise.all(
+        keys.map(
+          async (key) =>
+            [
+              await node.callAsking('get', key).catch(String),
+              await node.callAsking('pttl', key).catch(String),
+            ] as const,
+        ),
+      )
       keys.forEach((key, i) => {
         const [value, leftMs] = facts[i]!
         const endsAtMs = ends.get(key)
@@ -80,7 +108,8 @@ export class KeyLedger {
         found.set(key, (found.get(key) ?? 0) + 1)
         if (value !== `value of ${key}`) faults.push(`${key} has another value: ${String(value)}`)
         const offMs = endsAtMs === undefined ? 0 : Math.abs(Date.now() + Number(leftMs) - endsAtMs)
-        if (endsAtMs === undefined ? Number(leftMs) !== -1 : offMs > 5000) faults.push(`${key} ends at another time: ${String(leftMs)} ms are left`)
+        if (endsAtMs === undefined ? Number(leftMs) !== -1 : offMs > 5000)
+          faults.push(`${key} ends at another time: ${String(leftMs)} ms are left`)
       })
     }
     if (database !== 0) await node.call('select', 0)

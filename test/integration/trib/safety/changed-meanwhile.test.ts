@@ -14,11 +14,36 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a password that changes', () 
     const { cluster, source, target } = await threePrimaries('redis-7.4')
     await fill(source, inOneSlot(4000), 'value')
     for (const node of cluster.nodes) await node.call('acl', 'setuser', 'mover', 'on', '>old', '~*', '&*', '+@all')
-    const moving = new ImportProcess(['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes', '--user', 'mover', '-a', 'old', '--pipeline', '100', '--throttle', '1000'], cluster.journalFolder)
+    const moving = new ImportProcess(
+      [
+        'reshard',
+        cluster.address(0),
+        '--to',
+        cluster.ids[1]!,
+        '--ranges',
+        '3300',
+        '--yes',
+        '--user',
+        'mover',
+        '-a',
+        'old',
+        '--pipeline',
+        '100',
+        '--throttle',
+        '1000',
+      ],
+      cluster.journalFolder,
+    )
     await until('keys arrive', async () => (await sizesOf(target))[0]! > 500)
     for (const node of cluster.nodes) await node.call('acl', 'setuser', 'mover', 'resetpass', '>new')
-    expect([await moving.end(), moving.output, await cluster.keyTotal()]).toEqual([1, expect.stringContaining('WRONGPASS'), 4000])
-    expectSuccess(await cluster.trib('resume', moving.operation!, '--user', 'mover', '-a', 'new', '--throttle', '100000'))
+    expect([await moving.end(), moving.output, await cluster.keyTotal()]).toEqual([
+      1,
+      expect.stringContaining('WRONGPASS'),
+      4000,
+    ])
+    expectSuccess(
+      await cluster.trib('resume', moving.operation!, '--user', 'mover', '-a', 'new', '--throttle', '100000'),
+    )
     expect(await sizesOf(source, target)).toEqual([0, 4000])
   })
 
@@ -26,12 +51,17 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a password that changes', () 
     const { cluster, server, from } = await withServer()
     await fill(server, inOneSlot(4000), 'value')
     for (const node of cluster.nodes) await node.call('acl', 'setuser', 'mover', 'on', '>old', '~*', '&*', '+@all')
-    const importing = new ImportProcess([...from, '--user', 'mover', '-a', 'old', '--throttle', '1000'], cluster.journalFolder)
+    const importing = new ImportProcess(
+      [...from, '--user', 'mover', '-a', 'old', '--throttle', '1000'],
+      cluster.journalFolder,
+    )
     await until('keys arrive', async () => (await cluster.keyTotal()) > 500)
     for (const node of cluster.nodes) await node.call('acl', 'setuser', 'mover', 'resetpass', '>new')
     expect([await importing.end(), importing.output]).toEqual([1, expect.stringContaining('refuses the password')])
     expect(await cluster.keyTotal()).toBeLessThan(3000)
-    expectSuccess(await cluster.trib('resume', importing.operation!, '--user', 'mover', '-a', 'new', '--throttle', '100000'))
+    expectSuccess(
+      await cluster.trib('resume', importing.operation!, '--user', 'mover', '-a', 'new', '--throttle', '100000'),
+    )
     expect([await cluster.keyTotal(), await sizesOf(server)]).toEqual([4000, [0]])
   })
 })
@@ -41,7 +71,10 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('an import', () => {
     const lab = await withServer()
     await fill(lab.server, namesIn(5000, 3000), 'imported')
     if (options.includes('--replace')) await fill(lab.cluster.nodes[0]!, namesIn(5000, 300), 'former')
-    const importing = new ImportProcess([...lab.from, '--yes', '--throttle', '1000', ...options], lab.cluster.journalFolder)
+    const importing = new ImportProcess(
+      [...lab.from, '--yes', '--throttle', '1000', ...options],
+      lab.cluster.journalFolder,
+    )
     await until('keys arrive', async () => (await lab.cluster.keyTotal()) > 1200)
     await importing.end('SIGINT')
     return { ...lab, operation: importing.operation!, owner: lab.cluster.nodes[0]! }
@@ -50,13 +83,21 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('an import', () => {
   it('copies again what a node has lost before the resume', async () => {
     const { cluster, operation, owner } = await stoppedHalfway('--copy')
     await owner.call('flushall')
-    expect([(await cluster.trib('resume', operation, '--throttle', '100000')).code, await cluster.keyTotal()]).toEqual([0, 3000])
+    expect([(await cluster.trib('resume', operation, '--throttle', '100000')).code, await cluster.keyTotal()]).toEqual([
+      0, 3000,
+    ])
   })
 
   it('gives the overwritten values back in a rollback', async () => {
     const { cluster, operation, owner, server } = await stoppedHalfway('--replace')
-    expect(await cluster.trib('rollback', operation)).toMatchObject({ code: 0, stdout: expect.stringContaining('[OK] Verified: 300 keys before and 300 after') })
-    expect([new Set(await Promise.all(namesIn(5000, 300).map((name) => owner.text('get', name)))), await sizesOf(server)]).toEqual([new Set(['former']), [3000]])
+    expect(await cluster.trib('rollback', operation)).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining('[OK] Verified: 300 keys before and 300 after'),
+    })
+    expect([
+      new Set(await Promise.all(namesIn(5000, 300).map((name) => owner.text('get', name)))),
+      await sizesOf(server),
+    ]).toEqual([new Set(['former']), [3000]])
   })
 
   it('names keys that clients have left at the source', async () => {
@@ -65,13 +106,20 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('an import', () => {
     const importing = new ImportProcess([...from, '--throttle', '1000'], cluster.journalFolder)
     await until('keys arrive', async () => (await cluster.keyTotal()) > 1000)
     await fill(server, namesIn(5000, 200, 'late'), 'value')
-    expect([await importing.end(), importing.output]).toEqual([0, expect.stringMatching(/still has \d+ keys, such as late:.*Not fully verified/s)])
+    expect([await importing.end(), importing.output]).toEqual([
+      0,
+      expect.stringMatching(/still has \d+ keys, such as late:.*Not fully verified/s),
+    ])
   })
 
   it("copies again, before a switch-over, what was deleted behind the cluster's own keys", async () => {
     const { cluster, server, live } = await withServer()
     const [owner, names] = [cluster.nodes[0]!, namesIn(5000, 300)]
-    await Promise.all([fill(server, names.slice(0, 150), 'value', 'ex', 3600), fill(server, names.slice(150), 'value'), fill(owner, namesIn(5000, 300, 'own'), 'value')])
+    await Promise.all([
+      fill(server, names.slice(0, 150), 'value', 'ex', 3600),
+      fill(server, names.slice(150), 'value'),
+      fill(owner, namesIn(5000, 300, 'own'), 'value'),
+    ])
     const importing = live()
     await importing.says('now follows')
     await Promise.all(names.slice(100, 200).map((name) => owner.call('del', name)))
@@ -80,23 +128,38 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('an import', () => {
   })
 })
 
-describe.skipIf((['redis-7.4', 'redis-8.8'] as const).some((kind) => isKindMissing(kind, WHAT)))('one large key among many', () => {
-  it('is found before a move leaves its target over maxmemory', async () => {
-    const { cluster, source, target } = await threePrimaries('redis-8.8')
-    await fill(source, namesIn(5000, 40_000), 'v')
-    await source.call('setrange', '{b}large', 20_000_000, 'x')
-    await leaveRoom(target, 15_000_000, 'noeviction')
-    const refused = await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-4999', '--yes')
-    expect([refused.code, refused.stderr, await sizesOf(target)]).toEqual([1, expect.stringContaining('left under maxmemory'), [0]])
-  })
+describe.skipIf((['redis-7.4', 'redis-8.8'] as const).some((kind) => isKindMissing(kind, WHAT)))(
+  'one large key among many',
+  () => {
+    it('is found before a move leaves its target over maxmemory', async () => {
+      const { cluster, source, target } = await threePrimaries('redis-8.8')
+      await fill(source, namesIn(5000, 40_000), 'v')
+      await source.call('setrange', '{b}large', 20_000_000, 'x')
+      await leaveRoom(target, 15_000_000, 'noeviction')
+      const refused = await cluster.trib(
+        'reshard',
+        cluster.address(0),
+        '--to',
+        cluster.ids[1]!,
+        '--ranges',
+        '0-4999',
+        '--yes',
+      )
+      expect([refused.code, refused.stderr, await sizesOf(target)]).toEqual([
+        1,
+        expect.stringContaining('left under maxmemory'),
+        [0],
+      ])
+    })
 
-  it('counts once in the room that an import needs', async () => {
-    const { cluster, server, from } = await withServer()
-    await fill(server, namesIn(16_384, 40_000), 'v')
-    for (const key of inOneSlot(20)) await server.call('setrange', key, 500_000, 'x')
-    await leaveRoom(cluster.nodes[0]!, 25_000_000, 'noeviction')
-    expectSuccess(await cluster.trib(...from, '--dry-run'))
-    await leaveRoom(cluster.nodes[0]!, 9_000_000, 'noeviction')
-    expect((await cluster.trib(...from, '--dry-run')).code).toBe(1)
-  })
-})
+    it('counts once in the room that an import needs', async () => {
+      const { cluster, server, from } = await withServer()
+      await fill(server, namesIn(16_384, 40_000), 'v')
+      for (const key of inOneSlot(20)) await server.call('setrange', key, 500_000, 'x')
+      await leaveRoom(cluster.nodes[0]!, 25_000_000, 'noeviction')
+      expectSuccess(await cluster.trib(...from, '--dry-run'))
+      await leaveRoom(cluster.nodes[0]!, 9_000_000, 'noeviction')
+      expect((await cluster.trib(...from, '--dry-run')).code).toBe(1)
+    })
+  },
+)

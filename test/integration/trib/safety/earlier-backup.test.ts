@@ -25,9 +25,15 @@ describe.skipIf(isKindMissing('redis-7.4', 'earlier backups'))('a backup', () =>
     const onOutput = (text: string, child: ChildProcess): void => {
       if (paused === undefined && text.includes('Saving keys')) (paused = child).kill('SIGSTOP')
     }
-    const backingUp = slotscope(['trib', 'backup', cluster.address(0), join(cluster.journalFolder, 'backup')], { onOutput, timeoutMs: 60_000 })
+    const backingUp = slotscope(['trib', 'backup', cluster.address(0), join(cluster.journalFolder, 'backup')], {
+      onOutput,
+      timeoutMs: 60_000,
+    })
     await until('it reads', () => paused)
-    for (const to of [2, 1]) expectSuccess(await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[to]!, '--ranges', '6000', '--yes'))
+    for (const to of [2, 1])
+      expectSuccess(
+        await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[to]!, '--ranges', '6000', '--yes'),
+      )
     paused!.kill('SIGCONT')
     expect(await backingUp).toMatchObject({ code: 1, stderr: expect.stringContaining('moved while keys were read') })
   })
@@ -35,8 +41,13 @@ describe.skipIf(isKindMissing('redis-7.4', 'earlier backups'))('a backup', () =>
   it('outlasts the next one of a node that has lost its keys', async () => {
     const { cluster, source, folder } = await backedUp()
     await source.call('flushall')
-    expect((await cluster.trib('backup', cluster.address(0), folder)).stdout).toContain(`kept in ${join(folder, 'earlier')}`)
-    for (const [path, keyCount] of [[folder, 0], [join(folder, 'earlier'), 100]] as const) {
+    expect((await cluster.trib('backup', cluster.address(0), folder)).stdout).toContain(
+      `kept in ${join(folder, 'earlier')}`,
+    )
+    for (const [path, keyCount] of [
+      [folder, 0],
+      [join(folder, 'earlier'), 100],
+    ] as const) {
       expectSuccess(await cluster.trib('restore', cluster.address(0), path, '--yes'))
       expect(await sizesOf(source)).toEqual([keyCount])
     }
@@ -49,7 +60,10 @@ describe.skipIf(isKindMissing('redis-7.4', 'earlier backups'))('a backup', () =>
     await source.call('acl', 'setuser', 'default', '+restore')
     await source.call('set', 'b', 'one more')
     expectSuccess(await cluster.trib('backup', cluster.address(0), folder))
-    expect(await cluster.trib('resume', /trib resume (\S+)/.exec(stderr)![1]!)).toMatchObject({ code: 1, stderr: expect.stringContaining('has changed since this restore was planned') })
+    expect(await cluster.trib('resume', /trib resume (\S+)/.exec(stderr)![1]!)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('has changed since this restore was planned'),
+    })
   })
 
   it('says that its resume does not overwrite keys, whatever that is told', async () => {
@@ -58,13 +72,18 @@ describe.skipIf(isKindMissing('redis-7.4', 'earlier backups'))('a backup', () =>
     await source.call('acl', 'setuser', 'default', '-restore')
     const { stderr } = await cluster.trib('restore', cluster.address(0), folder, '--yes')
     await source.call('acl', 'setuser', 'default', '+restore')
-    expect((await cluster.trib('resume', /trib resume (\S+)/.exec(stderr)![1]!, '--replace')).stdout).toContain('planned without --replace')
+    expect((await cluster.trib('resume', /trib resume (\S+)/.exec(stderr)![1]!, '--replace')).stdout).toContain(
+      'planned without --replace',
+    )
   })
 
   it('is not whole without its function libraries', async () => {
     const { cluster, folder } = await backedUp()
     rmSync(join(folder, 'functions.jsonl'))
-    expect(await cluster.trib('restore', cluster.address(0), folder, '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('functions.jsonl is missing') })
+    expect(await cluster.trib('restore', cluster.address(0), folder, '--yes')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('functions.jsonl is missing'),
+    })
   })
 
   it('that has overwritten keys says so when its restore is rolled back', async () => {
@@ -76,12 +95,17 @@ describe.skipIf(isKindMissing('redis-7.4', 'earlier backups'))('a backup', () =>
   })
 })
 
-it.skipIf(isKindMissing('redis-8.8', 'hidden keys'))('a backup fails at keys that a node hides, also while a client writes there', async () => {
-  const { cluster, source } = await threePrimaries('redis-8.8')
-  await writeMixed(source, namesIn(5000, 5000))
-  await leaveStrays(source, cluster.ids[2]!, ['{a}stray'])
-  let isOver = false
-  const backingUp = cluster.trib('backup', cluster.address(0), join(cluster.journalFolder, 'backup')).finally(() => (isOver = true))
-  while (!isOver) await source.call('incr', 'b')
-  expect(await backingUp).toMatchObject({ code: 1, stderr: expect.stringContaining('slots that it does not serve') })
-})
+it.skipIf(isKindMissing('redis-8.8', 'hidden keys'))(
+  'a backup fails at keys that a node hides, also while a client writes there',
+  async () => {
+    const { cluster, source } = await threePrimaries('redis-8.8')
+    await writeMixed(source, namesIn(5000, 5000))
+    await leaveStrays(source, cluster.ids[2]!, ['{a}stray'])
+    let isOver = false
+    const backingUp = cluster
+      .trib('backup', cluster.address(0), join(cluster.journalFolder, 'backup'))
+      .finally(() => (isOver = true))
+    while (!isOver) await source.call('incr', 'b')
+    expect(await backingUp).toMatchObject({ code: 1, stderr: expect.stringContaining('slots that it does not serve') })
+  },
+)

@@ -21,7 +21,18 @@ describe.skipIf(isKindMissing('redis-7.4', 'the greatest expiry time'))('keys wi
   it.each([[[]], [['--pipeline', '1000']]])('move to another node (%j)', async (options) => {
     const { cluster } = await withServer()
     await fillForEver(cluster.nodes[0]!)
-    expectSuccess(await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes', ...options))
+    expectSuccess(
+      await cluster.trib(
+        'reshard',
+        cluster.address(0),
+        '--to',
+        cluster.ids[1]!,
+        '--ranges',
+        '3300',
+        '--yes',
+        ...options,
+      ),
+    )
     await expectAll(cluster.nodes[1]!)
   })
 
@@ -36,7 +47,11 @@ describe.skipIf(isKindMissing('redis-7.4', 'the greatest expiry time'))('keys wi
     const { cluster } = await withServer()
     const [owner, stray] = cluster.nodes as [TestNode, TestNode]
     // The node with the most keys gets the slot.
-    await fill(owner, [...NAMES, '{b}'].map((name) => `${name}:own`), 'value')
+    await fill(
+      owner,
+      [...NAMES, '{b}'].map((name) => `${name}:own`),
+      'value',
+    )
     await stray.call('cluster', 'setslot', 3300, 'importing', cluster.ids[0]!)
     for (const name of NAMES) await stray.callAsking('set', name, 'value', 'pxat', '9223372036854775807')
     expectSuccess(await cluster.trib('fix', cluster.address(0), '--yes'))

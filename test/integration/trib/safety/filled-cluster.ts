@@ -4,7 +4,11 @@ import type { ServerKind, TestNode } from '../../../tools/support/redis-nodes.ts
 import { TribCluster } from '../trib-cluster.ts'
 
 /** Three primaries, which end with the test. */
-export async function threePrimaries(kinds: ServerKind | readonly ServerKind[], spare = 0, extra: readonly string[] = []) {
+export async function threePrimaries(
+  kinds: ServerKind | readonly ServerKind[],
+  spare = 0,
+  extra: readonly string[] = [],
+) {
   const cluster = await TribCluster.start(kinds, { primaries: 3, spare, extra })
   onTestFinished(() => cluster.stop())
   return { cluster, source: cluster.nodes[0]!, target: cluster.nodes[1]! }
@@ -19,8 +23,18 @@ export function namesIn(slotCount: number, count: number, prefix = 'key'): strin
 
 /** Strings, hashes, lists and sorted sets in turn. Every tenth key lives for an hour. */
 export async function writeMixed(node: TestNode, names: readonly string[], value = 'value'): Promise<void> {
-  const writes = [(key: string) => ['set', key, value], (key: string) => ['hset', key, 'field', value], (key: string) => ['rpush', key, value], (key: string) => ['zadd', key, 1, value]]
-  await Promise.all(names.flatMap((key, i) => [node.call(...writes[i % writes.length]!(key)), ...(i % 10 === 0 ? [node.call('expire', key, 3600)] : [])]))
+  const writes = [
+    (key: string) => ['set', key, value],
+    (key: string) => ['hset', key, 'field', value],
+    (key: string) => ['rpush', key, value],
+    (key: string) => ['zadd', key, 1, value],
+  ]
+  await Promise.all(
+    names.flatMap((key, i) => [
+      node.call(...writes[i % writes.length]!(key)),
+      ...(i % 10 === 0 ? [node.call('expire', key, 3600)] : []),
+    ]),
+  )
 }
 
 /** Leaves keys at a node that does not serve their slot. */

@@ -15,7 +15,17 @@ const has = (kind: RealKind): boolean => !isKindMissing(kind, 'a target that han
 async function fivePrimaries(kind: RealKind) {
   const cluster = await TribCluster.start(kind, { primaries: 5, spare: 1 })
   onTestFinished(() => cluster.stop())
-  expectSuccess(await cluster.trib('add-node', cluster.address(5), cluster.address(0), '--replica', '--master-id', cluster.ids[1]!, '--yes'))
+  expectSuccess(
+    await cluster.trib(
+      'add-node',
+      cluster.address(5),
+      cluster.address(0),
+      '--replica',
+      '--master-id',
+      cluster.ids[1]!,
+      '--yes',
+    ),
+  )
   return { cluster, target: cluster.nodes[1]!, replica: await replicaOf(cluster, 1) }
 }
 
@@ -27,7 +37,11 @@ async function replaceMeanwhile(target: TestNode, replica: TestNode): Promise<vo
   await delay(300)
   target.process.child.kill('SIGSTOP')
   try {
-    await until('the replica takes over', async () => (await replica.text('info', 'replication')).includes('role:master'), 60_000)
+    await until(
+      'the replica takes over',
+      async () => (await replica.text('info', 'replication')).includes('role:master'),
+      60_000,
+    )
   } finally {
     target.process.child.kill('SIGCONT')
   }
@@ -36,7 +50,11 @@ async function replaceMeanwhile(target: TestNode, replica: TestNode): Promise<vo
 
 async function resumed(cluster: TribCluster, stderr: string): Promise<void> {
   expect(stderr).toContain('[ERR]')
-  await until('the old target is a replica', async () => (await cluster.nodes[1]!.text('info', 'replication')).includes('master_link_status:up'), 30_000)
+  await until(
+    'the old target is a replica',
+    async () => (await cluster.nodes[1]!.text('info', 'replication')).includes('master_link_status:up'),
+    30_000,
+  )
   expectSuccess(await cluster.trib('resume', operationIn(stderr)))
 }
 
@@ -44,7 +62,17 @@ describe('a target that wakes up after its replica has replaced it', () => {
   it.each((['redis-7.4', 'valkey-9.0'] as const).filter(has))('costs no key of a move at %s', async (kind) => {
     const { cluster, target, replica } = await fivePrimaries(kind)
     await writeMixed(cluster.nodes[0]!, namesIn(1000, KEY_COUNT))
-    const moving = cluster.trib('reshard', cluster.address(2), '--to', cluster.ids[1]!, '--ranges', '0-999', '--yes', '--throttle', '4000')
+    const moving = cluster.trib(
+      'reshard',
+      cluster.address(2),
+      '--to',
+      cluster.ids[1]!,
+      '--ranges',
+      '0-999',
+      '--yes',
+      '--throttle',
+      '4000',
+    )
     await replaceMeanwhile(target, replica)
     await resumed(cluster, (await moving).stderr)
     expect(await sizesOf(cluster.nodes[0]!, replica)).toEqual([0, KEY_COUNT])
@@ -55,34 +83,83 @@ describe('a target that wakes up after its replica has replaced it', () => {
     const source = await startNode('redis-7.4', (await freePorts(1))[0]!, ['--save', ''])
     onTestFinished(() => source.stop())
     await writeMixed(source, namesIn(16_384, KEY_COUNT))
-    const importing = cluster.trib('import', cluster.address(0), '--from', `127.0.0.1:${source.port}`, '--yes', '--throttle', '4000')
+    const importing = cluster.trib(
+      'import',
+      cluster.address(0),
+      '--from',
+      `127.0.0.1:${source.port}`,
+      '--yes',
+      '--throttle',
+      '4000',
+    )
     await replaceMeanwhile(target, replica)
     await resumed(cluster, (await importing).stderr)
-    expect((await sizesOf(source, replica, ...[0, 2, 3, 4].map((index) => cluster.nodes[index]!))).reduce((sum, size) => sum + size)).toBe(KEY_COUNT)
+    expect(
+      (await sizesOf(source, replica, ...[0, 2, 3, 4].map((index) => cluster.nodes[index]!))).reduce(
+        (sum, size) => sum + size,
+      ),
+    ).toBe(KEY_COUNT)
   })
 })
 
-it.skipIf(!has('valkey-9'))('a replica that hangs while its primary takes a slot keeps the keys when it takes over later', async () => {
-  const { cluster, target, replica } = await fivePrimaries('valkey-9')
-  await fillSlots(cluster.nodes[0]!, [0], 6000)
-  const moving = cluster.trib('reshard', cluster.address(2), '--to', cluster.ids[1]!, '--ranges', '0', '--yes', '--throttle', '1000')
-  await until('keys arrive', async () => (await sizesOf(target))[0]! > 0)
-  replica.process.child.kill('SIGSTOP')
-  const { code } = await moving.finally(() => replica.process.child.kill('SIGCONT'))
-  await until('the replica has caught up', async () => (await target.call('wait', 1, 500)) === 1 && (await sizesOf(replica))[0] === 6000)
-  await target.crash()
-  await replica.call('cluster', 'failover', 'takeover')
-  await until('it has taken over', async () => (await replica.text('info', 'replication')).includes('role:master'))
-  expect([code, await sizesOf(replica)]).toEqual([1, [6000]])
-})
+it.skipIf(!has('valkey-9'))(
+  'a replica that hangs while its primary takes a slot keeps the keys when it takes over later',
+  async () => {
+    const { cluster, target, replica } = await fivePrimaries('valkey-9')
+    await fillSlots(cluster.nodes[0]!, [0], 6000)
+    const moving = cluster.trib(
+      'reshard',
+      cluster.address(2),
+      '--to',
+      cluster.ids[1]!,
+      '--ranges',
+      '0',
+      '--yes',
+      '--throttle',
+      '1000',
+    )
+    await until('keys arrive', async () => (await sizesOf(target))[0]! > 0)
+    replica.process.child.kill('SIGSTOP')
+    const { code } = await moving.finally(() => replica.process.child.kill('SIGCONT'))
+    await until(
+      'the replica has caught up',
+      async () => (await target.call('wait', 1, 500)) === 1 && (await sizesOf(replica))[0] === 6000,
+    )
+    await target.crash()
+    await replica.call('cluster', 'failover', 'takeover')
+    await until('it has taken over', async () => (await replica.text('info', 'replication')).includes('role:master'))
+    expect([code, await sizesOf(replica)]).toEqual([1, [6000]])
+  },
+)
 
-it.skipIf(!has('redis-7.4'))('MIGRATE waits only briefly for a target with a replica if this user may not read the node timeout', async () => {
-  const { cluster, target } = await fivePrimaries('redis-7.4')
-  const source = cluster.nodes[0]!
-  await fillSlots(source, [0], 30)
-  await source.call('config', 'set', 'slowlog-log-slower-than', 0, 'slowlog-max-len', 10_000)
-  await target.call('acl', 'setuser', 'default', '-config')
-  expectSuccess(await cluster.trib('reshard', cluster.address(2), '--to', cluster.ids[1]!, '--ranges', '0', '--yes', '--pipeline', '5'))
-  const commands = ((await source.call('slowlog', 'get', 10_000)) as [number, number, number, string[]][]).map((entry) => entry[3])
-  expect([...new Set(commands.filter((words) => words[0] === 'MIGRATE' && words.at(-1) !== 'KEYS').map((words) => words[5]))]).toEqual(['1500'])
-})
+it.skipIf(!has('redis-7.4'))(
+  'MIGRATE waits only briefly for a target with a replica if this user may not read the node timeout',
+  async () => {
+    const { cluster, target } = await fivePrimaries('redis-7.4')
+    const source = cluster.nodes[0]!
+    await fillSlots(source, [0], 30)
+    await source.call('config', 'set', 'slowlog-log-slower-than', 0, 'slowlog-max-len', 10_000)
+    await target.call('acl', 'setuser', 'default', '-config')
+    expectSuccess(
+      await cluster.trib(
+        'reshard',
+        cluster.address(2),
+        '--to',
+        cluster.ids[1]!,
+        '--ranges',
+        '0',
+        '--yes',
+        '--pipeline',
+        '5',
+      ),
+    )
+    const commands = ((await source.call('slowlog', 'get', 10_000)) as [number, number, number, string[]][]).map(
+      (entry) => entry[3],
+    )
+    expect([
+      ...new Set(
+        commands.filter((words) => words[0] === 'MIGRATE' && words.at(-1) !== 'KEYS').map((words) => words[5]),
+      ),
+    ]).toEqual(['1500'])
+  },
+)

@@ -10,7 +10,17 @@ async function halfMoved() {
   const { cluster, source } = await threePrimaries('redis-7.4', 2)
   const target = cluster.nodes[4]!
   await source.call('mset', '{b}1', 1, '{b}2', 2)
-  expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes'))
+  expectSuccess(
+    await cluster.trib(
+      'add-node',
+      cluster.address(3),
+      cluster.address(0),
+      '--replica',
+      '--master-id',
+      cluster.ids[0]!,
+      '--yes',
+    ),
+  )
   expectSuccess(await cluster.trib('add-node', cluster.address(4), cluster.address(0), '--yes'))
   await untilClusterOk(cluster.nodes)
   await target.call('cluster', 'setslot', 3300, 'importing', cluster.ids[0]!)
@@ -24,13 +34,21 @@ describe.skipIf(isKindMissing('redis-7.4', 'a slot that is half moved'))('a slot
     const { cluster, source, target } = await halfMoved()
     await target.crash()
     const { code, stderr } = await cluster.trib('forget', cluster.address(0), cluster.ids[4]!, '--yes')
-    expect([code, stderr, await slotsAt(source)]).toEqual([1, expect.stringContaining('Slot 3300 is on its way'), expect.stringContaining('[3300->-')])
+    expect([code, stderr, await slotsAt(source)]).toEqual([
+      1,
+      expect.stringContaining('Slot 3300 is on its way'),
+      expect.stringContaining('[3300->-'),
+    ])
   })
 
   it('is not drained to a third node', async () => {
     const { cluster, source } = await halfMoved()
     const { code, stderr } = await cluster.trib('del-node', cluster.address(1), cluster.ids[0]!, '--drain', '--yes')
-    expect([code, stderr, await slotsAt(source)]).toEqual([1, expect.stringContaining('Slot 3300 is open'), expect.stringContaining('0-5460')])
+    expect([code, stderr, await slotsAt(source)]).toEqual([
+      1,
+      expect.stringContaining('Slot 3300 is open'),
+      expect.stringContaining('0-5460'),
+    ])
   })
 
   it('gets its keys back from the replica of a target that is gone', async () => {
@@ -46,7 +64,11 @@ describe.skipIf(isKindMissing('redis-7.4', 'a slot that is half moved'))('a slot
   it('keeps its source from a planned failover', async () => {
     const { cluster, source } = await halfMoved()
     const { code, stderr } = await cluster.trib('failover', cluster.address(3), '--yes')
-    expect([code, stderr, await slotsAt(source)]).toEqual([1, expect.stringContaining('Slot 3300 is open'), expect.stringContaining('0-5460')])
+    expect([code, stderr, await slotsAt(source)]).toEqual([
+      1,
+      expect.stringContaining('Slot 3300 is open'),
+      expect.stringContaining('0-5460'),
+    ])
   })
 })
 
@@ -55,8 +77,12 @@ describe.skipIf(isKindMissing('valkey-9', 'a slot that is half moved'))('a Valke
     const { cluster } = await threePrimaries('valkey-9', 1)
     expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--yes'))
     await cluster.nodes[3]!.crash()
-    const reshard = () => cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes')
-    expect(await reshard()).toMatchObject({ code: 1, stderr: expect.stringContaining('it would take that slot when it returns') })
+    const reshard = () =>
+      cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes')
+    expect(await reshard()).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('it would take that slot when it returns'),
+    })
     expectSuccess(await cluster.trib('forget', cluster.address(0), cluster.ids[3]!, '--yes'))
     expectSuccess(await reshard())
   })

@@ -27,7 +27,12 @@ async function valuesAt(node: TestNode): Promise<unknown[]> {
 /** As a timeout leaves them: sent, with no word of their fate. */
 function markUnheardOf(cluster: TribCluster, keys: readonly string[]): void {
   const folder = join(cluster.journalFolder, 'slotscope', 'trib')
-  const moved = MovedKeys.open(join(folder, readdirSync(folder).find((name) => name.endsWith('.keys'))!))
+  const moved = MovedKeys.open(
+    join(
+      folder,
+      readdirSync(folder).find((name) => name.endsWith('.keys'))!,
+    ),
+  )
   moved.sent(keys)
   moved.close()
 }
@@ -36,21 +41,24 @@ async function unfinished(cluster: TribCluster): Promise<string> {
   return /^import-\S+/m.exec((await cluster.trib('resume')).stdout)![0]
 }
 
-describe.skipIf(isKindMissing('redis-7.4', 'a resumed import'))('a key that arrived although its MIGRATE timed out', () => {
-  it('gets the expiry that a client has given it at the source since', async () => {
-    const { cluster, server, from } = await withServer()
-    const owner = cluster.nodes[0]!
-    await server.call('set', 'b', 'value', 'ex', 600)
-    await owner.call('acl', 'setuser', 'default', '-restore')
-    const { stderr } = await cluster.trib(...from)
-    await owner.call('acl', 'setuser', 'default', '+restore')
-    markUnheardOf(cluster, ['b'])
-    await owner.call('set', 'b', 'value', 'ex', 600)
-    await server.call('expire', 'b', 86_400)
-    expectSuccess(await cluster.trib('resume', /trib resume (\S+)/.exec(stderr)![1]!))
-    expect([Number(await owner.call('ttl', 'b')) > 86_000, await sizesOf(server)]).toEqual([true, [0]])
-  })
-})
+describe.skipIf(isKindMissing('redis-7.4', 'a resumed import'))(
+  'a key that arrived although its MIGRATE timed out',
+  () => {
+    it('gets the expiry that a client has given it at the source since', async () => {
+      const { cluster, server, from } = await withServer()
+      const owner = cluster.nodes[0]!
+      await server.call('set', 'b', 'value', 'ex', 600)
+      await owner.call('acl', 'setuser', 'default', '-restore')
+      const { stderr } = await cluster.trib(...from)
+      await owner.call('acl', 'setuser', 'default', '+restore')
+      markUnheardOf(cluster, ['b'])
+      await owner.call('set', 'b', 'value', 'ex', 600)
+      await server.call('expire', 'b', 86_400)
+      expectSuccess(await cluster.trib('resume', /trib resume (\S+)/.exec(stderr)![1]!))
+      expect([Number(await owner.call('ttl', 'b')) > 86_000, await sizesOf(server)]).toEqual([true, [0]])
+    })
+  },
+)
 
 describe.skipIf(isKindMissing('redis-7.4', 'the rollback of an import'))("the cluster's own values", () => {
   it('are all back after a live import with --replace was killed', async () => {
@@ -99,8 +107,12 @@ describe.skipIf(isKindMissing('redis-7.4', 'the rollback of an import'))("the cl
   it('are not overwritten by a user whose MIGRATE would report a failure for want of SELECT', async () => {
     const { cluster, server, owner, from } = await withRivalKeys()
     for (const node of cluster.nodes) await node.call('acl', 'setuser', 'default', '-select')
-    const refusals = [await cluster.trib(...from, '--replace', '--yes'), await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes')]
-    for (const refused of refusals) expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('may not run SELECT') })
+    const refusals = [
+      await cluster.trib(...from, '--replace', '--yes'),
+      await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes'),
+    ]
+    for (const refused of refusals)
+      expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('may not run SELECT') })
     expect([await valuesAt(owner), await sizesOf(server, cluster.nodes[1]!)]).toEqual([['cluster'], [NAMES.length, 0]])
   })
 
@@ -111,7 +123,11 @@ describe.skipIf(isKindMissing('redis-7.4', 'the rollback of an import'))("the cl
     await owner.call('acl', 'setuser', 'default', '+@all')
     await owner.call('mset', NAMES[0]!, 'source', NAMES[1]!, 'client')
     const { code, stdout } = await cluster.trib('rollback', operation, '--yes')
-    expect([code, await owner.call('mget', NAMES[0]!, NAMES[1]!), await valuesAt(server)]).toEqual([0, ['cluster', 'client'], ['source']])
+    expect([code, await owner.call('mget', NAMES[0]!, NAMES[1]!), await valuesAt(server)]).toEqual([
+      0,
+      ['cluster', 'client'],
+      ['source'],
+    ])
     expect(stdout).toMatch(/other values than before the import for 1 key.*restore --replace.*Not fully verified/s)
   })
 })

@@ -13,7 +13,8 @@ import { expectSuccess, openSlots } from './move-lab.ts'
 const WHAT = 'keys that trib could cost on the side'
 
 async function followAdvice(cluster: TribCluster, output: string): Promise<void> {
-  for (const command of /former values back: (.+)/.exec(output)![1]!.split(' && ')) expectSuccess(await cluster.trib(...command.split(' ').slice(2)))
+  for (const command of /former values back: (.+)/.exec(output)![1]!.split(' && '))
+    expectSuccess(await cluster.trib(...command.split(' ').slice(2)))
 }
 
 describe.skipIf(isKindMissing('redis-7.4', WHAT))('an import', () => {
@@ -21,7 +22,10 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('an import', () => {
     const { cluster, server, from } = await withServer()
     await Promise.all([cluster.nodes[0]!.call('set', 'b', 'former'), server.call('set', 'b', 'imported')])
     const { stdout } = await cluster.trib(...from, '--replace', ...options.split(' '))
-    expect([stdout, await cluster.nodes[0]!.text('get', 'b')]).toEqual([expect.stringContaining('has about 1 key of'), 'imported'])
+    expect([stdout, await cluster.nodes[0]!.text('get', 'b')]).toEqual([
+      expect.stringContaining('has about 1 key of'),
+      'imported',
+    ])
     await followAdvice(cluster, stdout)
     expect(await cluster.nodes[0]!.text('get', 'b')).toBe('former')
   })
@@ -33,8 +37,13 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('an import', () => {
     await until('half of the keys have moved', async () => (await cluster.keyTotal()) > 3000)
     await importing.end('SIGINT')
     await leaveRoom(server, 1_500_000)
-    expect(await cluster.trib('rollback', importing.operation!)).toMatchObject({ code: 1, stderr: expect.stringContaining('would evict keys') })
-    expect([await numberIn(server, 'evicted_keys'), (await cluster.keyTotal()) + (await sizesOf(server))[0]!]).toEqual([0, 6000])
+    expect(await cluster.trib('rollback', importing.operation!)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('would evict keys'),
+    })
+    expect([await numberIn(server, 'evicted_keys'), (await cluster.keyTotal()) + (await sizesOf(server))[0]!]).toEqual([
+      0, 6000,
+    ])
 
     const [lostCount] = await sizesOf(cluster.nodes[0]!)
     await Promise.all([server.call('config', 'set', 'maxmemory', 0), cluster.nodes[0]!.call('flushall')])
@@ -48,7 +57,9 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('an import', () => {
       const { cluster, server, live } = await withServer()
       await fill(server, namesIn(16_384, 600), noise(20_000))
       await leaveRoom(server, 2_000_000)
-      expect([await live('--yes').end(), await numberIn(server, 'evicted_keys'), await cluster.keyTotal()]).toEqual([0, 0, 600])
+      expect([await live('--yes').end(), await numberIn(server, 'evicted_keys'), await cluster.keyTotal()]).toEqual([
+        0, 0, 600,
+      ])
     })
 
     it('stops before changes that it follows make the cluster evict', async () => {
@@ -78,19 +89,41 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('an import', () => {
       await importing.says('now follows')
       await importing.end('SIGINT')
       await server.call('flushall')
-      expect(await cluster.trib('resume', importing.operation!, '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('copies of 300, which may be the last ones') })
+      expect(await cluster.trib('resume', importing.operation!, '--yes')).toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining('copies of 300, which may be the last ones'),
+      })
       expect(await cluster.keyTotal()).toBe(300)
-      expect(await cluster.trib('resume', importing.operation!, '--yes')).toMatchObject({ code: 0, stdout: expect.stringContaining('no longer has are saved in') })
+      expect(await cluster.trib('resume', importing.operation!, '--yes')).toMatchObject({
+        code: 0,
+        stdout: expect.stringContaining('no longer has are saved in'),
+      })
     })
   })
 })
 
 describe.skipIf(isKindMissing('redis-7.4', WHAT))('a change of a cluster', () => {
-  const reshard = (cluster: TribCluster, ...more: string[]) => ['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-1999', '--yes', ...more]
+  const reshard = (cluster: TribCluster, ...more: string[]) => [
+    'reshard',
+    cluster.address(0),
+    '--to',
+    cluster.ids[1]!,
+    '--ranges',
+    '0-1999',
+    '--yes',
+    ...more,
+  ]
 
   it('evicts nothing for the packets that announce slots, even where it may', async () => {
     const { cluster, source, target } = await threePrimaries('redis-7.4')
-    await Promise.all([writeMixed(source, namesIn(2000, 100)), fill(target, Array.from({ length: 2000 }, (_, i) => `{c}${i}`), noise(1000))])
+    await Promise.all([
+      writeMixed(source, namesIn(2000, 100)),
+      fill(
+        target,
+        Array.from({ length: 2000 }, (_, i) => `{c}${i}`),
+        noise(1000),
+      ),
+    ])
     await leaveRoom(target, 1_200_000)
     expectSuccess(await cluster.trib(...reshard(cluster, '--allow-eviction')))
     expect([await numberIn(target, 'evicted_keys'), await sizesOf(target)]).toEqual([0, [2100]])
@@ -99,13 +132,29 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a change of a cluster', () =>
   it('warns of another shard that is full, and does not say OK if that evicts', async () => {
     const { cluster, source } = await threePrimaries('redis-7.4')
     const other = cluster.nodes[2]!
-    await Promise.all([writeMixed(source, namesIn(2000, 2000)), fill(other, Array.from({ length: 1000 }, (_, i) => `{a}${i}`), noise(1000))])
+    await Promise.all([
+      writeMixed(source, namesIn(2000, 2000)),
+      fill(
+        other,
+        Array.from({ length: 1000 }, (_, i) => `{a}${i}`),
+        noise(1000),
+      ),
+    ])
     await leaveRoom(other, 300_000)
     const moving = new ImportProcess(reshard(cluster, '--throttle', '1500'), cluster.journalFolder)
     await moving.says('Moving slot 0 from 127')
-    await fill(other, Array.from({ length: 600 }, (_, i) => `{a}more${i}`), noise(1000))
+    await fill(
+      other,
+      Array.from({ length: 600 }, (_, i) => `{a}more${i}`),
+      noise(1000),
+    )
     expect(await moving.end()).toBe(0)
-    expect(moving.output).toMatch(new RegExp(`${cluster.address(2)} is full.*${cluster.address(2)} has evicted \\d+ keys meanwhile.*Not fully verified`, 's'))
+    expect(moving.output).toMatch(
+      new RegExp(
+        `${cluster.address(2)} is full.*${cluster.address(2)} has evicted \\d+ keys meanwhile.*Not fully verified`,
+        's',
+      ),
+    )
   })
 
   it('warns of a full target also if the plan is refused', async () => {
@@ -119,8 +168,12 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a change of a cluster', () =>
   it('opens no slot with a key that the user may not access', async () => {
     const { cluster, source } = await threePrimaries('redis-7.4')
     await writeMixed(source, [...namesIn(2000, 500), ...namesIn(2000, 1, 'other')])
-    for (const node of cluster.nodes) await node.call('acl', 'setuser', 'some', 'on', '>secret', '~key:*', '&*', '+@all')
-    expect(await cluster.trib(...reshard(cluster, '--user', 'some', '-a', 'secret'))).toMatchObject({ code: 1, stderr: expect.stringContaining('may not access the key other:') })
+    for (const node of cluster.nodes)
+      await node.call('acl', 'setuser', 'some', 'on', '>secret', '~key:*', '&*', '+@all')
+    expect(await cluster.trib(...reshard(cluster, '--user', 'some', '-a', 'secret'))).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('may not access the key other:'),
+    })
     expect([await openSlots(cluster.nodes), await slotsAt(source)]).toEqual([[], '0-5460'])
   })
 
@@ -128,7 +181,10 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a change of a cluster', () =>
     const { cluster, source } = await threePrimaries('redis-7.4')
     await writeMixed(source, namesIn(2000, 500))
     for (const node of cluster.nodes) await node.call('acl', 'setuser', 'default', '-restore-asking')
-    expect(await cluster.trib(...reshard(cluster))).toMatchObject({ code: 1, stderr: expect.stringContaining('may not run RESTORE-ASKING') })
+    expect(await cluster.trib(...reshard(cluster))).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('may not run RESTORE-ASKING'),
+    })
     expect([await openSlots(cluster.nodes), await slotsAt(source)]).toEqual([[], '0-5460'])
   })
 
@@ -136,12 +192,26 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a change of a cluster', () =>
     const { cluster, source } = await threePrimaries('redis-7.4', 1)
     const replica = cluster.nodes[3]!
     await writeMixed(source, namesIn(2000, 300))
-    expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--master-id', cluster.ids[0]!, '--yes'))
+    expectSuccess(
+      await cluster.trib(
+        'add-node',
+        cluster.address(3),
+        cluster.address(0),
+        '--replica',
+        '--master-id',
+        cluster.ids[0]!,
+        '--yes',
+      ),
+    )
     await replica.call('config', 'set', 'masteruser', 'nobody', 'masterauth', 'wrong')
     await source.call('client', 'kill', 'type', 'replica')
     await source.call('flushall')
     const { code, stderr } = await cluster.trib('del-node', cluster.address(0), cluster.ids[3]!)
-    expect([code, stderr, await sizesOf(replica)]).toEqual([1, expect.stringContaining('may be the only copies'), [300]])
+    expect([code, stderr, await sizesOf(replica)]).toEqual([
+      1,
+      expect.stringContaining('may be the only copies'),
+      [300],
+    ])
     expect((await cluster.trib('resume')).stdout).toContain('No operation was interrupted')
     expectSuccess(await cluster.trib('failover', cluster.address(3), '--takeover', '--yes'))
     expect([await sizesOf(replica), await slotsAt(replica)]).toEqual([[300], '0-5460'])
@@ -153,7 +223,10 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a change of a cluster', () =>
     await fill(source, names, 'saved')
     expectSuccess(await cluster.trib('backup', cluster.address(0), folder))
     await fill(source, names, 'former')
-    const restoring = new ImportProcess(['restore', cluster.address(0), folder, '--replace', '--throttle', '1500'], cluster.journalFolder)
+    const restoring = new ImportProcess(
+      ['restore', cluster.address(0), folder, '--replace', '--throttle', '1500'],
+      cluster.journalFolder,
+    )
     await restoring.says('are saved in')
     await restoring.end('SIGINT')
     await followAdvice(cluster, (await cluster.trib('resume', restoring.operation!)).stdout)
@@ -161,30 +234,47 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a change of a cluster', () =>
   })
 })
 
-describe.skipIf((['redis-7.2', 'redis-8.8', 'valkey-9'] as const).some((kind) => isKindMissing(kind, WHAT)))('a node that is to be a replica', () => {
-  it('is refused if it would follow a newer receiver of its last slot, until the advice is followed', async () => {
-    const { cluster, source, target } = await threePrimaries(['redis-7.2', 'redis-8.8'])
-    await source.call('set', 'b', 'value')
-    const draining = ['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-5460', '--yes']
-    expect(await cluster.trib(...draining)).toMatchObject({ code: 1, stderr: expect.stringContaining('too old to sync') })
-    await source.call('config', 'set', 'cluster-allow-replica-migration', 'no')
-    expectSuccess(await cluster.trib(...draining))
-    expect([await target.call('get', 'b'), await source.text('info', 'replication')]).toEqual(['value', expect.stringContaining('role:master')])
-  })
+describe.skipIf((['redis-7.2', 'redis-8.8', 'valkey-9'] as const).some((kind) => isKindMissing(kind, WHAT)))(
+  'a node that is to be a replica',
+  () => {
+    it('is refused if it would follow a newer receiver of its last slot, until the advice is followed', async () => {
+      const { cluster, source, target } = await threePrimaries(['redis-7.2', 'redis-8.8'])
+      await source.call('set', 'b', 'value')
+      const draining = ['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-5460', '--yes']
+      expect(await cluster.trib(...draining)).toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining('too old to sync'),
+      })
+      await source.call('config', 'set', 'cluster-allow-replica-migration', 'no')
+      expectSuccess(await cluster.trib(...draining))
+      expect([await target.call('get', 'b'), await source.text('info', 'replication')]).toEqual([
+        'value',
+        expect.stringContaining('role:master'),
+      ])
+    })
 
-  it('is refused if it is too old for its primary', async () => {
-    const { cluster } = await threePrimaries(['redis-8.8', 'redis-8.8', 'redis-8.8', 'redis-7.2'], 1)
-    expect(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('too old to sync') })
-  })
+    it('is refused if it is too old for its primary', async () => {
+      const { cluster } = await threePrimaries(['redis-8.8', 'redis-8.8', 'redis-8.8', 'redis-7.2'], 1)
+      expect(
+        await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--replica', '--yes'),
+      ).toMatchObject({ code: 1, stderr: expect.stringContaining('too old to sync') })
+    })
 
-  it('is refused if it lacks a database, and so is a new shard', async () => {
-    const { cluster } = await threePrimaries('valkey-9', 0, ['--cluster-databases', '4'])
-    await Promise.all([cluster.nodes[0]!.call('select', 3), writeMixed(cluster.nodes[0]!, namesIn(5000, 100))])
-    const newcomer = await startNode('valkey-9', (await freePorts(1))[0]!, ['--cluster-enabled', 'yes'])
-    onTestFinished(() => newcomer.stop())
-    const address = `127.0.0.1:${newcomer.port}`
-    for (const args of [['add-node', address, cluster.address(0), '--replica', '--master-id', cluster.ids[0]!], ['grow', cluster.address(0), address]]) {
-      expect(await cluster.trib(...args, '--dry-run')).toMatchObject({ code: 1, stderr: expect.stringContaining('has no such database') })
-    }
-  })
-})
+    it('is refused if it lacks a database, and so is a new shard', async () => {
+      const { cluster } = await threePrimaries('valkey-9', 0, ['--cluster-databases', '4'])
+      await Promise.all([cluster.nodes[0]!.call('select', 3), writeMixed(cluster.nodes[0]!, namesIn(5000, 100))])
+      const newcomer = await startNode('valkey-9', (await freePorts(1))[0]!, ['--cluster-enabled', 'yes'])
+      onTestFinished(() => newcomer.stop())
+      const address = `127.0.0.1:${newcomer.port}`
+      for (const args of [
+        ['add-node', address, cluster.address(0), '--replica', '--master-id', cluster.ids[0]!],
+        ['grow', cluster.address(0), address],
+      ]) {
+        expect(await cluster.trib(...args, '--dry-run')).toMatchObject({
+          code: 1,
+          stderr: expect.stringContaining('has no such database'),
+        })
+      }
+    })
+  },
+)

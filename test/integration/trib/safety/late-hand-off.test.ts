@@ -6,27 +6,54 @@ import { operationIn, threePrimaries } from './filled-cluster.ts'
 import { fillSlots } from './move-lab.ts'
 
 /** With the source's last word before the target takes over, and the setting that limits its pause. */
-const SERVERS = ([['redis-8.8', 'STREAM-EOF', 'cluster-slot-migration-write-pause-timeout'], ['valkey-9', 'FAILOVER-GRANTED', 'cluster-manual-failover-timeout']] as const).filter(([kind]) => !isKindMissing(kind, 'a late hand-off'))
+const SERVERS = (
+  [
+    ['redis-8.8', 'STREAM-EOF', 'cluster-slot-migration-write-pause-timeout'],
+    ['valkey-9', 'FAILOVER-GRANTED', 'cluster-manual-failover-timeout'],
+  ] as const
+).filter(([kind]) => !isKindMissing(kind, 'a late hand-off'))
 
-it.each(SERVERS)('on %s, a target that hangs at the hand-off until its source takes writes again is no success', async (kind, lastWord, setting) => {
-  const { cluster, source, target } = await threePrimaries(kind, 0, ['--cluster-node-timeout', '30000', `--${setting}`, '1000'])
-  let isFrozen = false
-  const freeze = (chunk: Buffer): void => {
-    if (!isFrozen && chunk.includes(lastWord)) isFrozen = target.process.child.kill('SIGSTOP')
-  }
-  onTestFinished(() => void target.process.child.kill('SIGCONT'))
-  for (const [node, other] of [[source, target], [target, source]] as const) {
-    const relay = await startRelay(node.port, 0, '127.0.0.1', freeze)
-    onTestFinished(() => relay.close())
-    await node.call('config', 'set', 'cluster-announce-bus-port', node.port + 10_000, 'cluster-announce-port', relay.port)
-    await until('the other knows the new port', async () => (await other.text('cluster', 'nodes')).includes(`:${relay.port}@`), 30_000)
-  }
-  await fillSlots(source, [3300], 10)
-  const moving = cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes')
-  await until('the target hangs', () => isFrozen, 60_000)
-  expect(await source.call('set', 'b', 'acknowledged')).toBe('OK')
-  target.process.child.kill('SIGCONT')
-  const { code, stderr } = await moving
-  expect([code, stderr]).toEqual([1, expect.stringContaining('Those writes may be lost')])
-  expect((await cluster.trib('resume', operationIn(stderr), '--yes')).stdout).not.toContain('[OK] Verified')
-})
+it.each(SERVERS)(
+  'on %s, a target that hangs at the hand-off until its source takes writes again is no success',
+  async (kind, lastWord, setting) => {
+    const { cluster, source, target } = await threePrimaries(kind, 0, [
+      '--cluster-node-timeout',
+      '30000',
+      `--${setting}`,
+      '1000',
+    ])
+    let isFrozen = false
+    const freeze = (chunk: Buffer): void => {
+      if (!isFrozen && chunk.includes(lastWord)) isFrozen = target.process.child.kill('SIGSTOP')
+    }
+    onTestFinished(() => void target.process.child.kill('SIGCONT'))
+    for (const [node, other] of [
+      [source, target],
+      [target, source],
+    ] as const) {
+      const relay = await startRelay(node.port, 0, '127.0.0.1', freeze)
+      onTestFinished(() => relay.close())
+      await node.call(
+        'config',
+        'set',
+        'cluster-announce-bus-port',
+        node.port + 10_000,
+        'cluster-announce-port',
+        relay.port,
+      )
+      await until(
+        'the other knows the new port',
+        async () => (await other.text('cluster', 'nodes')).includes(`:${relay.port}@`),
+        30_000,
+      )
+    }
+    await fillSlots(source, [3300], 10)
+    const moving = cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes')
+    await until('the target hangs', () => isFrozen, 60_000)
+    expect(await source.call('set', 'b', 'acknowledged')).toBe('OK')
+    target.process.child.kill('SIGCONT')
+    const { code, stderr } = await moving
+    expect([code, stderr]).toEqual([1, expect.stringContaining('Those writes may be lost')])
+    expect((await cluster.trib('resume', operationIn(stderr), '--yes')).stdout).not.toContain('[OK] Verified')
+  },
+)

@@ -17,47 +17,59 @@ async function whileCopying(rule: string) {
   await target.call('client', 'pause', 30_000, 'write')
   const { ended } = await startMove(cluster, '0')
   await until('the copies wait', async () => /flags=\w*b.*cmd=restore/.test(await target.text('client', 'list')))
-  const deleteTen = async (): Promise<unknown> => source.call('unlink', ...((await source.call('cluster', 'getkeysinslot', 0, 10)) as string[]))
+  const deleteTen = async (): Promise<unknown> =>
+    source.call('unlink', ...((await source.call('cluster', 'getkeysinslot', 0, 10)) as string[]))
   return { cluster, source, target, ended, deleteTen }
 }
 
-describe.skipIf(isKindMissing('redis-7.4', WHAT))('a key that a client deletes after it was copied stays deleted', () => {
-  it.each(['-eval', '-del', '-exists'])('in a move by a user with %s', async (rule) => {
-    const { source, target, ended, deleteTen } = await whileCopying(rule)
-    await deleteTen()
-    await target.call('client', 'unpause')
-    expectSuccess(await ended)
-    expect(await sizesOf(source, target)).toEqual([0, 90])
-  })
+describe.skipIf(isKindMissing('redis-7.4', WHAT))(
+  'a key that a client deletes after it was copied stays deleted',
+  () => {
+    it.each(['-eval', '-del', '-exists'])('in a move by a user with %s', async (rule) => {
+      const { source, target, ended, deleteTen } = await whileCopying(rule)
+      await deleteTen()
+      await target.call('client', 'unpause')
+      expectSuccess(await ended)
+      expect(await sizesOf(source, target)).toEqual([0, 90])
+    })
 
-  it('if the cluster is down at the hand-over', async () => {
-    const { cluster, source, target, ended, deleteTen } = await whileCopying('on')
-    await deleteTen()
-    await source.call('cluster', 'delslots', 5000)
-    await until('it is down', async () => (await source.text('cluster', 'info')).includes('cluster_state:fail'))
-    await target.call('client', 'unpause')
-    const { code, stderr } = await ended
-    expect([code, stderr]).toEqual([1, expect.stringContaining('does not say which keys it has: CLUSTERDOWN')])
-    await source.call('cluster', 'addslots', 5000)
-    await untilClusterOk([source, target])
-    expectSuccess(await cluster.trib('resume', operationIn(stderr), '--yes'))
-    expect(await sizesOf(source, target)).toEqual([0, 90])
-  })
-})
+    it('if the cluster is down at the hand-over', async () => {
+      const { cluster, source, target, ended, deleteTen } = await whileCopying('on')
+      await deleteTen()
+      await source.call('cluster', 'delslots', 5000)
+      await until('it is down', async () => (await source.text('cluster', 'info')).includes('cluster_state:fail'))
+      await target.call('client', 'unpause')
+      const { code, stderr } = await ended
+      expect([code, stderr]).toEqual([1, expect.stringContaining('does not say which keys it has: CLUSTERDOWN')])
+      await source.call('cluster', 'addslots', 5000)
+      await untilClusterOk([source, target])
+      expectSuccess(await cluster.trib('resume', operationIn(stderr), '--yes'))
+      expect(await sizesOf(source, target)).toEqual([0, 90])
+    })
+  },
+)
 
-it.skipIf(isKindMissing('redis-6.2', WHAT))('a live import from Redis 6.2 keeps expiring keys for a user without TIME', async () => {
-  const { cluster, source: owner } = await threePrimaries('redis-6.2')
-  const server = await startNode('redis-6.2', (await freePorts(1))[0]!, ['--save', ''])
-  onTestFinished(() => server.stop())
-  await server.call('set', '{b}', 'session', 'ex', 9000)
-  await server.call('acl', 'setuser', 'default', '-time')
-  expectSuccess(await cluster.trib('import', cluster.address(0), '--from', `127.0.0.1:${server.port}`, '--live', '--yes'))
-  expect(await owner.call('ttl', '{b}')).toBeGreaterThan(8900)
-})
+it.skipIf(isKindMissing('redis-6.2', WHAT))(
+  'a live import from Redis 6.2 keeps expiring keys for a user without TIME',
+  async () => {
+    const { cluster, source: owner } = await threePrimaries('redis-6.2')
+    const server = await startNode('redis-6.2', (await freePorts(1))[0]!, ['--save', ''])
+    onTestFinished(() => server.stop())
+    await server.call('set', '{b}', 'session', 'ex', 9000)
+    await server.call('acl', 'setuser', 'default', '-time')
+    expectSuccess(
+      await cluster.trib('import', cluster.address(0), '--from', `127.0.0.1:${server.port}`, '--live', '--yes'),
+    )
+    expect(await owner.call('ttl', '{b}')).toBeGreaterThan(8900)
+  },
+)
 
 it.skipIf(isKindMissing('redis-7.4', WHAT))('a live import by a user without DBSIZE ends, and says why', async () => {
   const { cluster, server, from } = await withServer()
   await server.call('set', 'key', 'value')
   await server.call('acl', 'setuser', 'default', '-dbsize')
-  expect(await cluster.trib(...from, '--live', '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('replied to DBSIZE: NOPERM') })
+  expect(await cluster.trib(...from, '--live', '--yes')).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('replied to DBSIZE: NOPERM'),
+  })
 })

@@ -8,7 +8,8 @@ import { CLUSTER_ARGUMENTS } from '../trib-cluster.ts'
 import { withServer } from './import-lab.ts'
 import { expectSuccess } from './move-lab.ts'
 
-const library = (answer: string): string => `#!lua name=app\nredis.register_function('app', function() return '${answer}' end)`
+const library = (answer: string): string =>
+  `#!lua name=app\nredis.register_function('app', function() return '${answer}' end)`
 const operationOf = ({ stdout }: { stdout: string }): string => /trib rollback (\S+)/.exec(stdout)![1]!
 
 describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live import', () => {
@@ -16,7 +17,11 @@ describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live
     const { cluster, server, from } = await withServer()
     await server.call('function', 'load', library('source'))
     expectSuccess(await cluster.trib(...from, '--live', '--yes'))
-    expect(await Promise.all(cluster.nodes.map((node) => node.call('fcall', 'app', 0)))).toEqual(['source', 'source', 'source'])
+    expect(await Promise.all(cluster.nodes.map((node) => node.call('fcall', 'app', 0)))).toEqual([
+      'source',
+      'source',
+      'source',
+    ])
   })
 
   it('puts back the function library that it has replaced when it is rolled back', async () => {
@@ -50,7 +55,15 @@ describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live
     await running.end('SIGINT')
     await server.call('function', 'load', 'replace', library('older'))
     const { stdout } = await cluster.trib('resume', running.operation!, '--yes')
-    expectSuccess(await cluster.trib('restore', cluster.address(0), /copy is saved in (\S+),/.exec(stdout)![1]!, '--replace', '--yes'))
+    expectSuccess(
+      await cluster.trib(
+        'restore',
+        cluster.address(0),
+        /copy is saved in (\S+),/.exec(stdout)![1]!,
+        '--replace',
+        '--yes',
+      ),
+    )
     expect(await cluster.nodes[0]!.call('fcall', 'app', 0)).toBe('newer')
   })
 
@@ -61,21 +74,26 @@ describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live
     await running.says('now follows')
     await running.end('SIGINT')
     await server.call('function', 'delete', 'app')
-    expect((await cluster.trib('resume', running.operation!, '--yes')).stdout).toContain('no longer has function library app')
+    expect((await cluster.trib('resume', running.operation!, '--yes')).stdout).toContain(
+      'no longer has function library app',
+    )
   })
 
-  it.each([false, true])('names a changed copy that stays although the source has deleted its key (updated before: %s)', async (isUpdated) => {
-    const { cluster, server, live } = await withServer()
-    await server.call('pfadd', '{b}', 1, 2, 3)
-    const running = live()
-    await running.says('now follows')
-    await cluster.nodes[0]!.call('pfcount', '{b}')
-    if (isUpdated) await server.call('pfadd', '{b}', 4).then(() => running.says('no switch-over until'))
-    await server.call('del', '{b}')
-    await running.says('They stay there: {b}')
-    await running.end('SIGINT')
-    expect((await cluster.trib('resume', running.operation!, '--yes')).stdout).toContain('Not fully verified')
-  })
+  it.each([false, true])(
+    'names a changed copy that stays although the source has deleted its key (updated before: %s)',
+    async (isUpdated) => {
+      const { cluster, server, live } = await withServer()
+      await server.call('pfadd', '{b}', 1, 2, 3)
+      const running = live()
+      await running.says('now follows')
+      await cluster.nodes[0]!.call('pfcount', '{b}')
+      if (isUpdated) await server.call('pfadd', '{b}', 4).then(() => running.says('no switch-over until'))
+      await server.call('del', '{b}')
+      await running.says('They stay there: {b}')
+      await running.end('SIGINT')
+      expect((await cluster.trib('resume', running.operation!, '--yes')).stdout).toContain('Not fully verified')
+    },
+  )
 
   it('is not called verified if a node has come back with keys that were deleted', async () => {
     const { cluster, server, live } = await withServer()
@@ -91,12 +109,22 @@ describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live
     onTestFinished(() => again.stop())
     await untilClusterOk([again, ...cluster.nodes.slice(1)])
     running.answer('yes')
-    expect([await running.end(), running.output]).toEqual([0, expect.stringMatching(/keys that were deleted may be back.*Not fully verified/s)])
+    expect([await running.end(), running.output]).toEqual([
+      0,
+      expect.stringMatching(/keys that were deleted may be back.*Not fully verified/s),
+    ])
   })
 
   it('is not called verified if this user cannot see that databases were swapped', async () => {
     const { server, live } = await withServer()
-    for (const command of [['select', 1], ['set', 'b', 'newer'], ['select', 0], ['set', 'b', 'older'], ['acl', 'setuser', 'default', '-info']]) await server.call(...command)
+    for (const command of [
+      ['select', 1],
+      ['set', 'b', 'newer'],
+      ['select', 0],
+      ['set', 'b', 'older'],
+      ['acl', 'setuser', 'default', '-info'],
+    ])
+      await server.call(...command)
     const running = live()
     await running.says('now follows')
     expect(running.output).toContain('would not notice SWAPDB')
@@ -109,9 +137,12 @@ describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live
     const { cluster, server, from } = await withServer()
     await server.call('set', 'b', 'production')
     const operation = operationOf(await cluster.trib(...from, '--live', '--yes'))
-    for (const command of [['config', 'set', 'min-replicas-to-write', 0], ['flushall'], ['set', 'b', 'staging']]) await server.call(...command)
+    for (const command of [['config', 'set', 'min-replicas-to-write', 0], ['flushall'], ['set', 'b', 'staging']])
+      await server.call(...command)
     const { stdout } = await cluster.trib('rollback', operation, '--yes')
-    expectSuccess(await cluster.trib(.../To bring them back: slotscope trib (.*)/.exec(stdout)![1]!.split(' '), '--yes'))
+    expectSuccess(
+      await cluster.trib(.../To bring them back: slotscope trib (.*)/.exec(stdout)![1]!.split(' '), '--yes'),
+    )
     expect(await cluster.nodes[0]!.call('get', 'b')).toBe('production')
   })
 
@@ -133,7 +164,9 @@ describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live
     await running.says('may have lost writes')
     await running.end('SIGINT')
     expect(running.output).toContain('They may be newer, so they are saved')
-    expect((await cluster.trib('resume', running.operation!, '--yes')).stdout).toMatch(/may have lost writes.*Not fully verified/s)
+    expect((await cluster.trib('resume', running.operation!, '--yes')).stdout).toMatch(
+      /may have lost writes.*Not fully verified/s,
+    )
   })
 
   it('saves what clients have written to a copy, each time that it overwrites it', async () => {
@@ -163,10 +196,16 @@ describe.skipIf(isKindMissing('redis-7.4', 'the ends of a live import'))('a live
     const { cluster, server, from } = await withServer()
     await Promise.all([server.call('mset', 'a', 1, 'b', 2), server.call('move', 'b', 1)])
     const operations: string[] = []
-    for (const database of ['0', '1']) operations.push(operationOf(await cluster.trib(...from, '--live', '--yes', '--from-db', database)))
+    for (const database of ['0', '1'])
+      operations.push(operationOf(await cluster.trib(...from, '--live', '--yes', '--from-db', database)))
     for (const index of order) {
       const { stdout } = await cluster.trib('rollback', operations[index]!, '--yes')
-      expect(stdout.includes('takes writes again')).toBe(await server.call('set', 'c', 3).then(() => true, () => false))
+      expect(stdout.includes('takes writes again')).toBe(
+        await server.call('set', 'c', 3).then(
+          () => true,
+          () => false,
+        ),
+      )
     }
     expect(await server.call('get', 'c')).toBe('3')
   })

@@ -17,45 +17,81 @@ async function followingImport() {
   onTestFinished(() => sentinel.disconnect())
   await old.call('function', 'load', LIBRARY)
   await old.call('set', 'before', 'v')
-  const run = new ImportProcess(['import', '--live', '--from-sentinel', `127.0.0.1:${source.sentinelPorts[0]}`, cluster.address(0)], cluster.journalFolder)
+  const run = new ImportProcess(
+    ['import', '--live', '--from-sentinel', `127.0.0.1:${source.sentinelPorts[0]}`, cluster.address(0)],
+    cluster.journalFolder,
+  )
   await run.says('now follows')
   const failOver = async (): Promise<void> => {
-    await until('a replica can take over', () => sentinel.call('sentinel', 'failover', 'mymaster').then(() => true, () => false), 30_000)
-    await until('the sentinel has chosen', async () => String(await sentinel.call('sentinel', 'get-master-addr-by-name', 'mymaster')).endsWith(`,${next.port}`), 30_000)
+    await until(
+      'a replica can take over',
+      () =>
+        sentinel.call('sentinel', 'failover', 'mymaster').then(
+          () => true,
+          () => false,
+        ),
+      30_000,
+    )
+    await until(
+      'the sentinel has chosen',
+      async () =>
+        String(await sentinel.call('sentinel', 'get-master-addr-by-name', 'mymaster')).endsWith(`,${next.port}`),
+      30_000,
+    )
   }
   return { cluster, old, next, run, failOver }
 }
 
-describe.skipIf(isKindMissing('redis-7.4', 'a live import beside a planned failover'))('a live import from sentinels', () => {
-  it('goes to the primary that they name during the switch-over, and carries its functions', { timeout: 120_000 }, async () => {
-    const { cluster, old, next, run, failOver } = await followingImport()
+describe.skipIf(isKindMissing('redis-7.4', 'a live import beside a planned failover'))(
+  'a live import from sentinels',
+  () => {
+    it(
+      'goes to the primary that they name during the switch-over, and carries its functions',
+      { timeout: 120_000 },
+      async () => {
+        const { cluster, old, next, run, failOver } = await followingImport()
 
-    // The switch-over waits for that of another import, which leaves the sentinels time to choose.
-    await old.call('client', 'setname', 'slotscope-trib:another')
-    await old.call('config', 'resetstat')
-    run.answer('yes')
-    await until('it waits for its turn', async () => (await old.text('info', 'commandstats')).includes('cmdstat_client|setname'), 30_000)
-    await failOver()
-    await next.call('set', 'after', 'v')
-    await old.call('client', 'setname', '')
-    expect(await run.end(), run.output).toBe(0)
+        // The switch-over waits for that of another import, which leaves the sentinels time to choose.
+        await old.call('client', 'setname', 'slotscope-trib:another')
+        await old.call('config', 'resetstat')
+        run.answer('yes')
+        await until(
+          'it waits for its turn',
+          async () => (await old.text('info', 'commandstats')).includes('cmdstat_client|setname'),
+          30_000,
+        )
+        await failOver()
+        await next.call('set', 'after', 'v')
+        await old.call('client', 'setname', '')
+        expect(await run.end(), run.output).toBe(0)
 
-    expect(run.output.match(/have chosen another primary/g), run.output).toHaveLength(1)
-    expect(run.output.match(/(?<=Copying \d+ keys from DB 0 of )\S+/g), run.output).toEqual([old, next].map(({ port }) => `127.0.0.1:${port}`))
-    expect(run.output).toContain(`The cluster has all of 127.0.0.1:${next.port}`)
-    expect(await cluster.keyTotal()).toBe(2)
-    await expect(next.call('set', 'later', 'v')).rejects.toThrow('NOREPLICAS')
-    expect(await Promise.all(cluster.nodes.map((node) => node.call('fcall', 'app', 0)))).toEqual(['carried', 'carried', 'carried'])
-  })
+        expect(run.output.match(/have chosen another primary/g), run.output).toHaveLength(1)
+        expect(run.output.match(/(?<=Copying \d+ keys from DB 0 of )\S+/g), run.output).toEqual(
+          [old, next].map(({ port }) => `127.0.0.1:${port}`),
+        )
+        expect(run.output).toContain(`The cluster has all of 127.0.0.1:${next.port}`)
+        expect(await cluster.keyTotal()).toBe(2)
+        await expect(next.call('set', 'later', 'v')).rejects.toThrow('NOREPLICAS')
+        expect(await Promise.all(cluster.nodes.map((node) => node.call('fcall', 'app', 0)))).toEqual([
+          'carried',
+          'carried',
+          'carried',
+        ])
+      },
+    )
 
-  it('goes to the primary that they have named just before the answer', { timeout: 120_000 }, async () => {
-    const { next, run, failOver } = await followingImport()
-    await failOver()
-    run.answer('yes')
-    const code = await run.end()
+    it('goes to the primary that they have named just before the answer', { timeout: 120_000 }, async () => {
+      const { next, run, failOver } = await followingImport()
+      await failOver()
+      run.answer('yes')
+      const code = await run.end()
 
-    expect(run.output.match(/have chosen another primary/g)?.length ?? 0, 'how often it says that the sentinels have chosen another primary').toBeLessThan(2)
-    expect(code, run.output).toBe(0)
-    expect(run.output).toContain(`The cluster has all of 127.0.0.1:${next.port}`)
-  })
-})
+      expect(
+        run.output.match(/have chosen another primary/g)?.length ?? 0,
+        'how often it says that the sentinels have chosen another primary',
+      ).toBeLessThan(2)
+      expect(code, run.output).toBe(0)
+      expect(run.output).toContain(`The cluster has all of 127.0.0.1:${next.port}`)
+    })
+  },
+)

@@ -18,7 +18,11 @@ export interface RunningMove {
 export function startMove(cluster: TribCluster, ranges: string, ...options: string[]): Promise<RunningMove> {
   const argv = ['trib', 'reshard', cluster.address(2), '--to', cluster.ids[1]!, '--ranges', ranges, '--yes', ...options]
   return new Promise((resolve, reject) => {
-    const ended: Promise<Finished> = slotscope(argv, { env: { XDG_DATA_HOME: cluster.journalFolder }, timeoutMs: 40_000, onOutput: (_, child) => resolve({ ended, child }) })
+    const ended: Promise<Finished> = slotscope(argv, {
+      env: { XDG_DATA_HOME: cluster.journalFolder },
+      timeoutMs: 40_000,
+      onOutput: (_, child) => resolve({ ended, child }),
+    })
     ended.then(({ stderr }) => reject(new Error(stderr)), reject)
   })
 }
@@ -38,7 +42,10 @@ export async function slowMigration(cluster: TribCluster, slot: number, ...optio
 /** Leaves the journal of an operation as if its process had been killed in its step. @param name how its id begins */
 export function forgetEnd(cluster: TribCluster, name: string): void {
   const folder = join(cluster.journalFolder, 'slotscope', 'trib')
-  const journal = join(folder, readdirSync(folder).find((file) => file.startsWith(name) && file.endsWith('.jsonl'))!)
+  const journal = join(
+    folder,
+    readdirSync(folder).find((file) => file.startsWith(name) && file.endsWith('.jsonl'))!,
+  )
   writeFileSync(journal, readFileSync(journal, 'utf8').replaceAll(/^\{"record":"(done|end)".*\n/gm, ''))
 }
 
@@ -58,9 +65,21 @@ export function slotRun(first: number, count: number): number[] {
 }
 
 /** Writes `{tag}:i` = `value` and `i`. */
-export async function fillSlots(node: TestNode, slots: readonly number[], keysEach: number, value = 'value'): Promise<void> {
+export async function fillSlots(
+  node: TestNode,
+  slots: readonly number[],
+  keysEach: number,
+  value = 'value',
+): Promise<void> {
   for (const slot of slots) {
-    for (let first = 0; first < keysEach; first += 1000) await node.call('mset', ...slotRun(first, Math.min(1000, keysEach - first)).flatMap((i) => [`{${tagOfSlot(slot)}}:${i}`, `${value}${i}`]))
+    for (let first = 0; first < keysEach; first += 1000)
+      await node.call(
+        'mset',
+        ...slotRun(first, Math.min(1000, keysEach - first)).flatMap((i) => [
+          `{${tagOfSlot(slot)}}:${i}`,
+          `${value}${i}`,
+        ]),
+      )
   }
 }
 

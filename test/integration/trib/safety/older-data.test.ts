@@ -24,13 +24,22 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a live import whose source co
     const running = live(...(when === 'it follows' ? [] : ['--yes']))
     await (when === 'it follows' ? running.says('now follows') : running.end())
     await server.stop('SIGKILL')
-    const again = await startNode('redis-7.4', server.port, ['--dir', cluster.journalFolder, '--dbfilename', 'old.rdb', '--save', ''])
+    const again = await startNode('redis-7.4', server.port, [
+      '--dir',
+      cluster.journalFolder,
+      '--dbfilename',
+      'old.rdb',
+      '--save',
+      '',
+    ])
     onTestFinished(() => again.stop())
     running.answer('yes')
     await running.end()
     const output = when === 'it follows' ? running.output : (await cluster.trib('rollback', running.operation!)).stdout
     expect(output).toMatch(/for 60 of its keys.*Not fully verified/s)
-    expectSuccess(await cluster.trib(...(/To bring them back: slotscope trib (.*)/.exec(output)![1]!.split(' ')), '--yes'))
+    expectSuccess(
+      await cluster.trib(.../To bring them back: slotscope trib (.*)/.exec(output)![1]!.split(' '), '--yes'),
+    )
     expect(await cluster.nodes[0]!.text('get', NAMES[99]!)).toBe('new')
   })
 })
@@ -46,13 +55,21 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('restore', () => {
     const harms = {
       'it has files of 2 of its 3 primaries': (folder: string) => rmSync(join(folder, name)),
       'nodes.json is missing': (folder: string) => rmSync(join(folder, 'nodes.json')),
-      'has 70 of its 100 keys': (folder: string) => writeFileSync(join(folder, name), readFileSync(join(whole, name), 'utf8').split('\n').slice(0, 70).join('\n')),
-      'its checksum is wrong': (folder: string) => writeFileSync(join(folder, name), readFileSync(join(whole, name), 'utf8').replace(/AAV2YWx1(?=.*\n$)/, 'AAV3YWx1')),
+      'has 70 of its 100 keys': (folder: string) =>
+        writeFileSync(join(folder, name), readFileSync(join(whole, name), 'utf8').split('\n').slice(0, 70).join('\n')),
+      'its checksum is wrong': (folder: string) =>
+        writeFileSync(
+          join(folder, name),
+          readFileSync(join(whole, name), 'utf8').replace(/AAV2YWx1(?=.*\n$)/, 'AAV3YWx1'),
+        ),
     }
     for (const [i, [lack, harm]] of Object.entries(harms).entries()) {
       cpSync(whole, `${whole}${i}`, { recursive: true })
       harm(`${whole}${i}`)
-      expect(await cluster.trib('restore', cluster.address(0), `${whole}${i}`)).toMatchObject({ code: 1, stderr: expect.stringContaining(lack) as string })
+      expect(await cluster.trib('restore', cluster.address(0), `${whole}${i}`)).toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining(lack) as string,
+      })
     }
     expectSuccess(await cluster.trib('restore', cluster.address(0), `${whole}2`, '--partial'))
     expect(await sizesOf(node)).toEqual([70])
@@ -68,12 +85,25 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('restore', () => {
       copyFileSync(join(await folderOf(server), 'dump.rdb'), join(folder, `${value}.rdb`))
     }
     await server.call('config', 'set', 'appendonly', 'yes', 'appendfsync', 'always')
-    await until('it is rewritten', async () => /aof_rewrite_in_progress:0\s+aof_rewrite_scheduled:0/.test(await server.text('info', 'persistence')))
+    await until('it is rewritten', async () =>
+      /aof_rewrite_in_progress:0\s+aof_rewrite_scheduled:0/.test(await server.text('info', 'persistence')),
+    )
     await server.call('set', 'later', 'value')
-    const runs = [await cluster.trib('restore', cluster.address(0), folder), await cluster.trib('restore', cluster.address(0), join(await folderOf(server), 'appendonlydir')), await cluster.trib('restore', cluster.address(0), await folderOf(server))]
-    expect(runs.map(({ code, stderr }) => [code, stderr])).toEqual([[1, expect.stringContaining('new.rdb and old.rdb have different values')], [1, expect.stringContaining('has newer writes')], [1, expect.stringContaining('has newer writes')]])
+    const runs = [
+      await cluster.trib('restore', cluster.address(0), folder),
+      await cluster.trib('restore', cluster.address(0), join(await folderOf(server), 'appendonlydir')),
+      await cluster.trib('restore', cluster.address(0), await folderOf(server)),
+    ]
+    expect(runs.map(({ code, stderr }) => [code, stderr])).toEqual([
+      [1, expect.stringContaining('new.rdb and old.rdb have different values')],
+      [1, expect.stringContaining('has newer writes')],
+      [1, expect.stringContaining('has newer writes')],
+    ])
     renameSync(join(await folderOf(server), 'appendonlydir'), join(await folderOf(server), 'aof-6379'))
-    expect(await cluster.trib('restore', cluster.address(0), await folderOf(server))).toMatchObject({ code: 1, stderr: expect.stringContaining('has newer writes') })
+    expect(await cluster.trib('restore', cluster.address(0), await folderOf(server))).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('has newer writes'),
+    })
     expect(await sizesOf(...cluster.nodes)).toEqual([0, 0, 0])
   })
 
@@ -87,7 +117,10 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('restore', () => {
       await server.call('save')
       copyFileSync(join(await folderOf(server), 'dump.rdb'), join(folder, `${value}.rdb`))
     }
-    expect(await cluster.trib('restore', cluster.address(0), folder)).toMatchObject({ code: 1, stderr: expect.stringContaining('have different values of changed') })
+    expect(await cluster.trib('restore', cluster.address(0), folder)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('have different values of changed'),
+    })
   })
 
   it('refuses two snapshots that differ in an expiry', async () => {
@@ -99,14 +132,20 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('restore', () => {
       await server.call('save')
       copyFileSync(join(await folderOf(server), 'dump.rdb'), join(folder, `${name}.rdb`))
     }
-    expect(await cluster.trib('restore', cluster.address(0), folder)).toMatchObject({ code: 1, stderr: expect.stringContaining('have different expiries of kept') })
+    expect(await cluster.trib('restore', cluster.address(0), folder)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('have different expiries of kept'),
+    })
   })
 
   it('does not take keys for absent if this user may not ask', async () => {
     const { cluster, server, from } = await withServer()
     await Promise.all([fill(server, NAMES, 'new'), fill(cluster.nodes[0]!, NAMES, 'old')])
     await Promise.all([server, ...cluster.nodes].map((node) => node.call('acl', 'setuser', 'default', '-exists')))
-    expect(await cluster.trib(...from, '--copy', '--replace', '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('may not run EXISTS') })
+    expect(await cluster.trib(...from, '--copy', '--replace', '--yes')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('may not run EXISTS'),
+    })
   })
 
   it('does not call an import from a replica without a link verified', async () => {
@@ -114,7 +153,14 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('restore', () => {
     await fill(server, NAMES, 'old')
     await server.call('config', 'set', 'replica-read-only', 'no')
     await server.call('replicaof', '127.0.0.1', (await freePorts(1))[0]!)
-    const { code, stdout } = await cluster.trib('import', cluster.address(0), '--from', `127.0.0.1:${server.port}`, '--copy', '--yes')
+    const { code, stdout } = await cluster.trib(
+      'import',
+      cluster.address(0),
+      '--from',
+      `127.0.0.1:${server.port}`,
+      '--copy',
+      '--yes',
+    )
     expect([code, stdout]).toEqual([0, expect.stringMatching(/link is down.*Not fully verified/s)])
   })
 
@@ -123,7 +169,10 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('restore', () => {
     const backup = ['backup', cluster.address(0), join(cluster.journalFolder, 'backup')]
     mkdirSync(backup[2]!)
     const unlock = lockBackupFolder(backup[2]!)
-    expect(await cluster.trib(...backup)).toMatchObject({ code: 1, stderr: expect.stringContaining('is writing a backup') })
+    expect(await cluster.trib(...backup)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('is writing a backup'),
+    })
     unlock()
     expectSuccess(await cluster.trib(...backup))
     expect(readdirSync(backup[2]!)).not.toContain('.lock')

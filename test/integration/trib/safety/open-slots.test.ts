@@ -19,7 +19,8 @@ const SLOT = keySlot('a')
 async function savedIn(folder: string): Promise<Map<string, string[]>> {
   const saved = new Map<string, string[]>()
   for (const { name } of keyFilesIn(folder).filter(({ isFinished }) => isFinished)) {
-    for await (const keys of readKeyFile(folder, name)) for (const { key, dump } of keys) saved.set(key, [...(saved.get(key) ?? []), dump])
+    for await (const keys of readKeyFile(folder, name))
+      for (const { key, dump } of keys) saved.set(key, [...(saved.get(key) ?? []), dump])
   }
   return saved
 }
@@ -30,10 +31,20 @@ async function lab() {
   const [last, folder] = [cluster.nodes[2]!, join(cluster.journalFolder, 'backup')]
   await fill(last, NAMES, 'new')
   const backUpWhile = async (act: () => Promise<unknown>): Promise<unknown> => {
-    await fill(cluster.nodes[1]!, Array.from({ length: 2000 }, (_, i) => `{c}${i}`), 'value')
+    await fill(
+      cluster.nodes[1]!,
+      Array.from({ length: 2000 }, (_, i) => `{c}${i}`),
+      'value',
+    )
     let acting: Promise<unknown> | undefined
-    const onEvent = (event: { kind: string; text?: string }): void => void (acting ??= event.text?.includes(`${cluster.address(1)} -> Saving`) === true ? act() : undefined)
-    return backup({ seed: { host: '127.0.0.1', port: first.port }, folder, onEvent, throttle: { keysPerSecond: 1000 } }).finally(() => acting)
+    const onEvent = (event: { kind: string; text?: string }): void =>
+      void (acting ??= event.text?.includes(`${cluster.address(1)} -> Saving`) === true ? act() : undefined)
+    return backup({
+      seed: { host: '127.0.0.1', port: first.port },
+      folder,
+      onEvent,
+      throttle: { keysPerSecond: 1000 },
+    }).finally(() => acting)
   }
   return { cluster, first, last, folder, backUpWhile }
 }
@@ -54,7 +65,10 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a backup', () => {
     await first.call('cluster', 'setslot', SLOT, 'importing', cluster.ids[2]!)
     for (const name of [NAMES[0]!, '{a}deleted']) await first.callAsking('set', name, 'old')
     const { stdout } = await cluster.trib('backup', cluster.address(0), folder)
-    expect([(await savedIn(folder)).get(NAMES[0]!), stdout]).toEqual([[expect.stringContaining('new')], expect.stringContaining('No client can reach 1 of them')])
+    expect([(await savedIn(folder)).get(NAMES[0]!), stdout]).toEqual([
+      [expect.stringContaining('new')],
+      expect.stringContaining('No client can reach 1 of them'),
+    ])
   })
 
   it('fails if a node is flushed meanwhile, and keeps the earlier one', async () => {
@@ -70,17 +84,27 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('fix after a move was killed',
     const { cluster, source, target } = await threePrimaries('redis-7.4')
     const names = namesIn(200, 2000)
     await fill(source, names, 'value')
-    const moving = new ImportProcess(['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-199', '--yes', '--throttle', '500'], cluster.journalFolder)
+    const moving = new ImportProcess(
+      ['reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0-199', '--yes', '--throttle', '500'],
+      cluster.journalFolder,
+    )
     // A target gets copies only of slots that the journal has named for that.
     const journalFolder = join(cluster.journalFolder, 'slotscope', 'trib')
-    await until('the second chunk is being copied', () => (listAllJournals({ journalFolder }).at(-1)?.copies.get(0)?.ranges[0]?.[0] ?? 0) > 0)
+    await until(
+      'the second chunk is being copied',
+      () => (listAllJournals({ journalFolder }).at(-1)?.copies.get(0)?.ranges[0]?.[0] ?? 0) > 0,
+    )
     await moving.end('SIGKILL')
-    const [importing] = (await openSlots([target])).filter((slot) => names.some((name) => keySlot(name) === slot)).slice(-1)
+    const [importing] = (await openSlots([target]))
+      .filter((slot) => names.some((name) => keySlot(name) === slot))
+      .slice(-1)
     const copied = names.find((name) => keySlot(name) === importing)!
     // As if the process had written this copy just before its end.
     await target.callAsking('set', copied, 'value')
     await source.call('del', copied)
     expectSuccess(await cluster.trib('fix', cluster.address(0), '--yes'))
-    expect([(await sizesOf(source, target)).reduce((sum, size) => sum + size), await openSlots(cluster.nodes)]).toEqual([1999, []])
+    expect([(await sizesOf(source, target)).reduce((sum, size) => sum + size), await openSlots(cluster.nodes)]).toEqual(
+      [1999, []],
+    )
   })
 })

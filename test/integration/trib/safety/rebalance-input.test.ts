@@ -20,13 +20,17 @@ describe.skipIf(isKindMissing('redis-7.4', 'rebalance'))('rebalance', () => {
     await fillSlots(target, slotRun(6000, 50), 10)
     const rebalance = () => cluster.trib('rebalance', cluster.address(0), '--by', 'keys', '--yes')
     expectSuccess(await rebalance())
-    expect([await sizesOf(...cluster.nodes), (await rebalance()).stdout]).toEqual([[600, 370, 130], expect.stringContaining('The load is uneven')])
+    expect([await sizesOf(...cluster.nodes), (await rebalance()).stdout]).toEqual([
+      [600, 370, 130],
+      expect.stringContaining('The load is uneven'),
+    ])
   })
 
   it('refuses a weight without a number, and names one that it leaves out', async () => {
     const { cluster } = await threePrimaries('redis-7.4', 1)
     expectSuccess(await cluster.trib('add-node', cluster.address(3), cluster.address(0), '--yes'))
-    const withWeight = (weight: string) => cluster.trib('rebalance', cluster.address(0), '--weight', weight, '--dry-run')
+    const withWeight = (weight: string) =>
+      cluster.trib('rebalance', cluster.address(0), '--weight', weight, '--dry-run')
     expect((await withWeight(`${cluster.ids[0]!}=`)).code).toBe(1)
     expect((await withWeight(`${cluster.ids[3]!}=5`)).stdout).toContain('counts only with --use-empty-masters')
   })

@@ -4,18 +4,34 @@ import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
 import { TribCluster } from '../trib-cluster.ts'
-import { expectServed, expectSuccess, fillSlots, openSlots, replicaOf, type RunningMove, slotRun, startMove, unfinished } from './move-lab.ts'
+import {
+  expectServed,
+  expectSuccess,
+  fillSlots,
+  openSlots,
+  replicaOf,
+  type RunningMove,
+  slotRun,
+  startMove,
+  unfinished,
+} from './move-lab.ts'
 
 const KEYS_EACH = 100
 /** Large enough that each key is sent by itself, so the source soon notices a target that has gone. */
 const VALUE = randomBytes(10_000).toString('hex')
 
-const tasksOf = async (node: TestNode): Promise<Record<string, string>[]> => ((await node.call('cluster', 'migration', 'status', 'all')) as string[][])
-  .map((fields) => Object.fromEntries(fields.flatMap((name, i) => (i % 2 === 0 ? [[name, fields[i + 1]!] as const] : []))))
-const activeTasks = async (node: TestNode): Promise<unknown[]> => (await tasksOf(node)).filter(({ state }) => state !== 'completed' && state !== 'canceled')
-const slowDown = (node: TestNode, keyDelayMs: number): Promise<unknown> => node.call('config', 'set', 'rdb-key-save-delay', keyDelayMs * 1000)
+const tasksOf = async (node: TestNode): Promise<Record<string, string>[]> =>
+  ((await node.call('cluster', 'migration', 'status', 'all')) as string[][]).map((fields) =>
+    Object.fromEntries(fields.flatMap((name, i) => (i % 2 === 0 ? [[name, fields[i + 1]!] as const] : []))),
+  )
+const activeTasks = async (node: TestNode): Promise<unknown[]> =>
+  (await tasksOf(node)).filter(({ state }) => state !== 'completed' && state !== 'canceled')
+const slowDown = (node: TestNode, keyDelayMs: number): Promise<unknown> =>
+  node.call('config', 'set', 'rdb-key-save-delay', keyDelayMs * 1000)
 
-describe.each((['redis-8.6', 'redis-8.8'] as const).filter((kind) => !isKindMissing(kind, 'atomic migrations that are disturbed')))('an atomic migration at %s', (kind) => {
+describe.each(
+  (['redis-8.6', 'redis-8.8'] as const).filter((kind) => !isKindMissing(kind, 'atomic migrations that are disturbed')),
+)('an atomic migration at %s', (kind) => {
   let cluster: TribCluster
   let source: TestNode
   let target: TestNode
@@ -32,7 +48,10 @@ describe.each((['redis-8.6', 'redis-8.8'] as const).filter((kind) => !isKindMiss
     const before = Number(await target.call('dbsize'))
     await slowDown(source, 100)
     const move = await startMove(cluster, `${slots[0]!}-${slots.at(-1)!}`, ...options)
-    await until('keys arrive', async () => Number(/keys=(\d+)/.exec(await target.text('info', 'keyspace'))?.[1]) > before)
+    await until(
+      'keys arrive',
+      async () => Number(/keys=(\d+)/.exec(await target.text('info', 'keyspace'))?.[1]) > before,
+    )
     await slowDown(source, 0)
     return move
   }
@@ -69,8 +88,12 @@ describe.each((['redis-8.6', 'redis-8.8'] as const).filter((kind) => !isKindMiss
     await fillSlots(source, [20], KEYS_EACH)
     await target.call('config', 'resetstat')
     const { ended } = await startMove(cluster, '20-20')
-    const calls = async (name: string): Promise<number> => Number(new RegExp(`cluster\\|${name}:calls=(\\d+)`).exec(await target.text('info', 'commandstats'))?.[1])
-    await until('trib has asked several times', async () => (await calls('migration')) >= 2 || (await calls('info')) >= 30)
+    const calls = async (name: string): Promise<number> =>
+      Number(new RegExp(`cluster\\|${name}:calls=(\\d+)`).exec(await target.text('info', 'commandstats'))?.[1])
+    await until(
+      'trib has asked several times',
+      async () => (await calls('migration')) >= 2 || (await calls('info')) >= 30,
+    )
     await other.call('debug', 'asm-failpoint', '', '')
     expectSuccess(await ended)
     expect((await tasksOf(target)).find((task) => task['id'] === id)).toMatchObject({ state: 'completed' })
@@ -88,9 +111,16 @@ describe.each((['redis-8.6', 'redis-8.8'] as const).filter((kind) => !isKindMiss
   it('is followed to its end when the source dies and its replica takes over', async () => {
     const slots = slotRun(30, 2)
     const successor = await replicaOf(cluster, 0)
-    await until('the replica is in sync', async () => (await successor.text('info', 'replication')).includes('master_link_status:up'), 30_000)
+    await until(
+      'the replica is in sync',
+      async () => (await successor.text('info', 'replication')).includes('master_link_status:up'),
+      30_000,
+    )
     const { ended } = await midway(slots, '--migration', 'atomic')
-    await until('the replica has the keys', async () => (await successor.call('dbsize')) === (await source.call('dbsize')))
+    await until(
+      'the replica has the keys',
+      async () => (await successor.call('dbsize')) === (await source.call('dbsize')),
+    )
     // kill -9 would leave the child that sends the snapshot. A plain shutdown waits for replicas, and a retry completes meanwhile.
     await source.call('config', 'set', 'shutdown-on-sigterm', 'nosave now')
     await source.stop()

@@ -14,9 +14,25 @@ const ONLY_COPIES = { code: 1, stderr: expect.stringContaining('may be the only 
 
 /** The first primary has NAMES. Its replicas come first among those of the cluster, and never take over by themselves. */
 async function withReplicas(kind: ServerKind, primaryIndexes: readonly number[] = [0]) {
-  const { cluster, source: primary } = await threePrimaries(kind, primaryIndexes.length, ['--cluster-replica-no-failover', 'yes', '--repl-diskless-sync-delay', '0'])
+  const { cluster, source: primary } = await threePrimaries(kind, primaryIndexes.length, [
+    '--cluster-replica-no-failover',
+    'yes',
+    '--repl-diskless-sync-delay',
+    '0',
+  ])
   await writeMixed(primary, NAMES)
-  for (const [i, index] of primaryIndexes.entries()) expectSuccess(await cluster.trib('add-node', cluster.address(3 + i), cluster.address(0), '--replica', '--master-id', cluster.ids[index]!, '--yes'))
+  for (const [i, index] of primaryIndexes.entries())
+    expectSuccess(
+      await cluster.trib(
+        'add-node',
+        cluster.address(3 + i),
+        cluster.address(0),
+        '--replica',
+        '--master-id',
+        cluster.ids[index]!,
+        '--yes',
+      ),
+    )
   return { cluster, primary, replica: cluster.nodes[3]! }
 }
 
@@ -42,7 +58,13 @@ for (const kind of ['redis-7.4', 'redis-8.8', 'valkey-9'] as const) {
       await primary.call('flushall')
       const [seed, primaryId] = [cluster.address(1), cluster.ids[0]!]
       const reshard = ['reshard', seed, '--to', cluster.ids[1]!, '--ranges', '0-99']
-      for (const args of [['shrink', seed, primaryId], ['del-node', seed, primaryId, '--drain'], reshard, ['restart', seed]]) expect(await cluster.trib(...args, '--yes'), args[0]).toMatchObject(ONLY_COPIES)
+      for (const args of [
+        ['shrink', seed, primaryId],
+        ['del-node', seed, primaryId, '--drain'],
+        reshard,
+        ['restart', seed],
+      ])
+        expect(await cluster.trib(...args, '--yes'), args[0]).toMatchObject(ONLY_COPIES)
       expect([await sizesOf(replica), await slotsAt(primary)]).toEqual([[NAMES.length], '0-5460'])
 
       const folder = mkdtempSync(join(cluster.journalFolder, 'saved-'))
@@ -57,7 +79,10 @@ for (const kind of ['redis-7.4', 'redis-8.8', 'valkey-9'] as const) {
       const { cluster, primary, replica } = await withReplicas(kind)
       await primary.crash()
       for (const node of cluster.nodes.slice(1, 3)) await node.call('cluster', 'forget', cluster.ids[0]!)
-      expect(await cluster.trib('fix', cluster.address(1), '--yes')).toMatchObject({ code: 0, stdout: expect.stringContaining('Not fully verified') })
+      expect(await cluster.trib('fix', cluster.address(1), '--yes')).toMatchObject({
+        code: 0,
+        stdout: expect.stringContaining('Not fully verified'),
+      })
       expect([await sizesOf(replica), await slotsAt(replica)]).toEqual([[NAMES.length], '0-5460'])
     })
   })
@@ -81,7 +106,10 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a replica without a link', ()
     const { cluster, primary, replica } = await withReplicas('redis-7.4')
     await cutOff(replica)
     await writeMixed(primary, namesIn(5000, 1000, 'later'))
-    expect(await cluster.trib('failover', cluster.address(3), '--takeover', '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining('has only 300 of the 1300') })
+    expect(await cluster.trib('failover', cluster.address(3), '--takeover', '--yes')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('has only 300 of the 1300'),
+    })
   })
 
   it('is not left behind by a failover to a replica of the emptied primary', async () => {
@@ -92,11 +120,16 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a replica without a link', ()
   })
 })
 
-it.skipIf(isKindMissing('redis-7.4', WHAT))('a failover warns if the primary could not log in at its successor', async () => {
-  const { cluster, replica } = await withReplicas('redis-7.4')
-  await replica.call('config', 'set', 'masterauth', 'secret')
-  expect((await cluster.trib('failover', cluster.address(3), '--dry-run')).stdout).toContain(`${cluster.address(0)} has no masterauth`)
-})
+it.skipIf(isKindMissing('redis-7.4', WHAT))(
+  'a failover warns if the primary could not log in at its successor',
+  async () => {
+    const { cluster, replica } = await withReplicas('redis-7.4')
+    await replica.call('config', 'set', 'masterauth', 'secret')
+    expect((await cluster.trib('failover', cluster.address(3), '--dry-run')).stdout).toContain(
+      `${cluster.address(0)} has no masterauth`,
+    )
+  },
+)
 
 describe.skipIf(isKindMissing('redis-7.4', WHAT))('a restart', () => {
   it('takes its request back when the primary of that node is lost', async () => {
@@ -105,6 +138,9 @@ describe.skipIf(isKindMissing('redis-7.4', WHAT))('a restart', () => {
     const restarting = new ImportProcess(['restart', cluster.address(0), '--yes'], cluster.journalFolder)
     const port = await until('it names a node', () => /Restart 127\.0\.0\.1:(\d+) now/.exec(restarting.output)?.[1])
     await cluster.nodes[cluster.nodes.findIndex((node) => node.port === Number(port)) - 3]!.crash()
-    expect([await restarting.end(), restarting.output]).toEqual([1, expect.stringContaining(`Do not restart 127.0.0.1:${port} now`)])
+    expect([await restarting.end(), restarting.output]).toEqual([
+      1,
+      expect.stringContaining(`Do not restart 127.0.0.1:${port} now`),
+    ])
   })
 })

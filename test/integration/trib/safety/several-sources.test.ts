@@ -64,39 +64,57 @@ describe.skipIf(isKindMissing(KIND, 'imports from several sources'))('the rollba
   })
 })
 
-it.skipIf(isKindMissing(KIND, 'a replica without CONFIG'))('a live import names a replica that it cannot keep from taking writes', async () => {
-  const { cluster, server, from } = await withServer()
-  await server.call('config', 'set', 'repl-diskless-sync-delay', 0)
-  const replica = await startServer('--replicaof', '127.0.0.1', String(server.port))
-  await until('it is in sync', async () => (await server.text('info', 'replication')).includes('state=online'), 20_000)
-  await replica.call('acl', 'setuser', 'default', '-config|set')
-  const { stdout, stderr } = await cluster.trib(...from, '--live', '--yes')
-  expect([stdout + stderr, stdout + stderr]).toEqual([expect.stringContaining(`${replica.port} refuses CONFIG`), expect.stringContaining('Not fully verified')])
-})
+it.skipIf(isKindMissing(KIND, 'a replica without CONFIG'))(
+  'a live import names a replica that it cannot keep from taking writes',
+  async () => {
+    const { cluster, server, from } = await withServer()
+    await server.call('config', 'set', 'repl-diskless-sync-delay', 0)
+    const replica = await startServer('--replicaof', '127.0.0.1', String(server.port))
+    await until(
+      'it is in sync',
+      async () => (await server.text('info', 'replication')).includes('state=online'),
+      20_000,
+    )
+    await replica.call('acl', 'setuser', 'default', '-config|set')
+    const { stdout, stderr } = await cluster.trib(...from, '--live', '--yes')
+    expect([stdout + stderr, stdout + stderr]).toEqual([
+      expect.stringContaining(`${replica.port} refuses CONFIG`),
+      expect.stringContaining('Not fully verified'),
+    ])
+  },
+)
 
-it.skipIf(isKindMissing(KIND, 'two imports of one server'))('a live import waits while another switches over at its source, and says whose lock it relies on', async () => {
-  const { cluster, server, from, live } = await withServer()
-  await server.call('set', '{b}', 'value')
-  await server.call('client', 'setname', 'slotscope-trib:other')
-  const waiting = live('--yes')
-  await waiting.says('Another live import is switching over')
-  expect(await server.text('info', 'commandstats')).not.toContain('client|pause')
-  await server.call('client', 'setname', '')
-  expect(await waiting.end()).toBe(0)
-  expect((await cluster.trib(...from, '--from-db', '1', '--live', '--yes')).stdout).toContain('Another live import keeps')
-})
+it.skipIf(isKindMissing(KIND, 'two imports of one server'))(
+  'a live import waits while another switches over at its source, and says whose lock it relies on',
+  async () => {
+    const { cluster, server, from, live } = await withServer()
+    await server.call('set', '{b}', 'value')
+    await server.call('client', 'setname', 'slotscope-trib:other')
+    const waiting = live('--yes')
+    await waiting.says('Another live import is switching over')
+    expect(await server.text('info', 'commandstats')).not.toContain('client|pause')
+    await server.call('client', 'setname', '')
+    expect(await waiting.end()).toBe(0)
+    expect((await cluster.trib(...from, '--from-db', '1', '--live', '--yes')).stdout).toContain(
+      'Another live import keeps',
+    )
+  },
+)
 
-it.skipIf(isKindMissing(KIND, 'two imports of one server'))('a resumed live import keeps its lock once another relies on it, and its rollback says so', async () => {
-  const { cluster, server, from } = await withServer()
-  await server.call('set', '{b}', 'value')
-  const imported = await cluster.trib(...from, '--live', '--yes')
-  const operation = /trib rollback (\S+)/.exec(imported.stdout)![1]!
-  // As if it had been killed between its lock and its last words.
-  const record = /This needs (\S+)\. /.exec(imported.stdout)![1]!
-  writeFileSync(record, readFileSync(record, 'utf8').replace('["switched"]\n', ''))
-  forgetEnd(cluster, operation)
-  await importLive(cluster, '--from', `127.0.0.1:${server.port}`, '--from-db', '1')
-  expect((await cluster.trib('resume', operation, '--yes')).stdout).toContain('go on refusing writes')
-  expect((await cluster.trib('rollback', operation, '--yes')).stdout).toContain('Roll that one back as well')
-  expect(await server.call('set', 'later', 1)).toBe('OK')
-})
+it.skipIf(isKindMissing(KIND, 'two imports of one server'))(
+  'a resumed live import keeps its lock once another relies on it, and its rollback says so',
+  async () => {
+    const { cluster, server, from } = await withServer()
+    await server.call('set', '{b}', 'value')
+    const imported = await cluster.trib(...from, '--live', '--yes')
+    const operation = /trib rollback (\S+)/.exec(imported.stdout)![1]!
+    // As if it had been killed between its lock and its last words.
+    const record = /This needs (\S+)\. /.exec(imported.stdout)![1]!
+    writeFileSync(record, readFileSync(record, 'utf8').replace('["switched"]\n', ''))
+    forgetEnd(cluster, operation)
+    await importLive(cluster, '--from', `127.0.0.1:${server.port}`, '--from-db', '1')
+    expect((await cluster.trib('resume', operation, '--yes')).stdout).toContain('go on refusing writes')
+    expect((await cluster.trib('rollback', operation, '--yes')).stdout).toContain('Roll that one back as well')
+    expect(await server.call('set', 'later', 1)).toBe('OK')
+  },
+)

@@ -4,7 +4,16 @@ import { until } from '../../../tools/support/until.ts'
 import { ImportProcess } from '../live-import/import-process.ts'
 import { TribCluster } from '../trib-cluster.ts'
 import { sizesOf, threePrimaries } from './filled-cluster.ts'
-import { expectServed, expectSuccess, fillSlots, keysOfSlots, openSlots, slotRun, startMove, unfinished } from './move-lab.ts'
+import {
+  expectServed,
+  expectSuccess,
+  fillSlots,
+  keysOfSlots,
+  openSlots,
+  slotRun,
+  startMove,
+  unfinished,
+} from './move-lab.ts'
 
 /** Two seconds are promised. A busy machine gets more; the keys that are left would take many minutes at these throttles. */
 const STOP_MS = Number(process.env['TRIB_STOP_MS'] ?? 8000)
@@ -23,29 +32,45 @@ async function interrupt(cluster: TribCluster, slots: readonly number[], ...opti
   return stderr
 }
 
-describe.each((['redis-7.4', 'valkey-9.0'] as const).filter((kind) => has(kind)))('Ctrl-C in a throttled move at %s', (kind) => {
-  let cluster: TribCluster
-  beforeAll(async () => void (cluster = await TribCluster.start(kind, { primaries: 3 })))
-  afterAll(() => cluster.stop())
+describe.each((['redis-7.4', 'valkey-9.0'] as const).filter((kind) => has(kind)))(
+  'Ctrl-C in a throttled move at %s',
+  (kind) => {
+    let cluster: TribCluster
+    beforeAll(async () => void (cluster = await TribCluster.start(kind, { primaries: 3 })))
+    afterAll(() => cluster.stop())
 
-  it.each([
-    { slots: slotRun(0, 12), keysEach: 1000, options: ['--throttle', '1'], then: 'rollback', isClosed: true },
-    { slots: slotRun(20, 1), keysEach: 100_000, options: ['--throttle', '1'], then: 'resume', isClosed: undefined },
-    { slots: slotRun(30, 1), keysEach: 100_000, options: ['--throttle', '20', '--pipeline', '1'], then: 'rollback', isClosed: false },
-  ])('stops at once with $keysEach keys a slot and $options, says which slots are open, and $then ends it', async ({ slots, keysEach, options, then, isClosed }) => {
-    const [source, target] = [cluster.nodes[0]!, cluster.nodes[1]!]
-    await fillSlots(source, slots, keysEach)
-    const said = await interrupt(cluster, slots, ...options)
-    const open = await openSlots(cluster.nodes)
-    if (isClosed !== undefined) expect(open).toEqual(isClosed ? [] : slots)
-    expect(said).toContain(open.length === 0 ? 'no slot is open' : `1 slot(s) still open from ${cluster.address(0)} to ${cluster.address(1)}: ${open[0]!}.`)
-    expect((await keysOfSlots(source, slots)) + (await keysOfSlots(target, slots))).toBe(slots.length * keysEach)
-    expectSuccess(await cluster.trib(then, await unfinished(cluster), ...UNTHROTTLED))
-    await expectServed(then === 'resume' ? target : source, slots, keysEach)
-    expect(await keysOfSlots(then === 'resume' ? source : target, slots)).toBe(0)
-    await Promise.all([source.call('flushall'), target.call('flushall')])
-  })
-})
+    it.each([
+      { slots: slotRun(0, 12), keysEach: 1000, options: ['--throttle', '1'], then: 'rollback', isClosed: true },
+      { slots: slotRun(20, 1), keysEach: 100_000, options: ['--throttle', '1'], then: 'resume', isClosed: undefined },
+      {
+        slots: slotRun(30, 1),
+        keysEach: 100_000,
+        options: ['--throttle', '20', '--pipeline', '1'],
+        then: 'rollback',
+        isClosed: false,
+      },
+    ])(
+      'stops at once with $keysEach keys a slot and $options, says which slots are open, and $then ends it',
+      async ({ slots, keysEach, options, then, isClosed }) => {
+        const [source, target] = [cluster.nodes[0]!, cluster.nodes[1]!]
+        await fillSlots(source, slots, keysEach)
+        const said = await interrupt(cluster, slots, ...options)
+        const open = await openSlots(cluster.nodes)
+        if (isClosed !== undefined) expect(open).toEqual(isClosed ? [] : slots)
+        expect(said).toContain(
+          open.length === 0
+            ? 'no slot is open'
+            : `1 slot(s) still open from ${cluster.address(0)} to ${cluster.address(1)}: ${open[0]!}.`,
+        )
+        expect((await keysOfSlots(source, slots)) + (await keysOfSlots(target, slots))).toBe(slots.length * keysEach)
+        expectSuccess(await cluster.trib(then, await unfinished(cluster), ...UNTHROTTLED))
+        await expectServed(then === 'resume' ? target : source, slots, keysEach)
+        expect(await keysOfSlots(then === 'resume' ? source : target, slots)).toBe(0)
+        await Promise.all([source.call('flushall'), target.call('flushall')])
+      },
+    )
+  },
+)
 
 describe.skipIf(!has('valkey-8', 'valkey-9'))('a move to a newer server, which alone can migrate atomically', () => {
   let cluster: TribCluster
@@ -72,15 +97,39 @@ describe.skipIf(!has('valkey-8', 'valkey-9'))('a move to a newer server, which a
   })
 })
 
-it.skipIf(isKindMissing('redis-7.4', 'a new shard that fails over'))('a stopped grow is resumed after its new shard has failed over', async () => {
-  const { cluster, source } = await threePrimaries('redis-7.4', 2, ['--repl-diskless-sync-delay', '0'])
-  await fillSlots(source, Array.from({ length: 300 }, (_, slot) => slot), 1)
-  const growing = new ImportProcess(['grow', cluster.address(0), cluster.address(3), cluster.address(4), '--replicas', '1', '--throttle', '50', '--yes'], cluster.journalFolder)
-  const replica = cluster.nodes[4]!
-  await until('the replica has keys', async () => Number(await replica.call('dbsize')) > 20, 60_000)
-  await growing.end('SIGINT')
-  await replica.call('cluster', 'failover', 'takeover')
-  await until('its primary follows it', async () => (await cluster.nodes[3]!.text('info', 'replication')).includes('master_link_status:up'), 30_000)
-  expectSuccess(await cluster.trib('resume', growing.operation!, '--throttle', '10000', '--yes'))
-  expect((await sizesOf(...cluster.nodes.slice(0, 3), replica)).reduce((sum, size) => sum + size)).toBe(300)
-})
+it.skipIf(isKindMissing('redis-7.4', 'a new shard that fails over'))(
+  'a stopped grow is resumed after its new shard has failed over',
+  async () => {
+    const { cluster, source } = await threePrimaries('redis-7.4', 2, ['--repl-diskless-sync-delay', '0'])
+    await fillSlots(
+      source,
+      Array.from({ length: 300 }, (_, slot) => slot),
+      1,
+    )
+    const growing = new ImportProcess(
+      [
+        'grow',
+        cluster.address(0),
+        cluster.address(3),
+        cluster.address(4),
+        '--replicas',
+        '1',
+        '--throttle',
+        '50',
+        '--yes',
+      ],
+      cluster.journalFolder,
+    )
+    const replica = cluster.nodes[4]!
+    await until('the replica has keys', async () => Number(await replica.call('dbsize')) > 20, 60_000)
+    await growing.end('SIGINT')
+    await replica.call('cluster', 'failover', 'takeover')
+    await until(
+      'its primary follows it',
+      async () => (await cluster.nodes[3]!.text('info', 'replication')).includes('master_link_status:up'),
+      30_000,
+    )
+    expectSuccess(await cluster.trib('resume', growing.operation!, '--throttle', '10000', '--yes'))
+    expect((await sizesOf(...cluster.nodes.slice(0, 3), replica)).reduce((sum, size) => sum + size)).toBe(300)
+  },
+)

@@ -10,7 +10,9 @@ import { WRITE_CASES } from './write-cases.ts'
 
 /** That of the tag `{user1000}`. It is at the first node. */
 const SLOT = 3443
-const KINDS = (['redis-8.6', 'redis-8.8', 'valkey-9.0', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, 'writes during an atomic migration'))
+const KINDS = (['redis-8.6', 'redis-8.8', 'valkey-9.0', 'valkey-9'] as const).filter(
+  (kind) => !isKindMissing(kind, 'writes during an atomic migration'),
+)
 
 /** The string `v` in RDB 6. */
 const PAYLOAD = Buffer.from('000176060007e5a632ec6db65d', 'hex')
@@ -24,7 +26,14 @@ function send(client: Redis, i: number, line: string): Promise<unknown> {
 
 /** Digests leave out when a key expires. */
 async function stateOf(node: TestNode, i: number): Promise<string> {
-  return JSON.stringify(await Promise.all([keyOf(i), `${keyOf(i)}2`].flatMap((key) => [node.call('debug', 'digest-value', key), node.call('pexpiretime', key)])))
+  return JSON.stringify(
+    await Promise.all(
+      [keyOf(i), `${keyOf(i)}2`].flatMap((key) => [
+        node.call('debug', 'digest-value', key),
+        node.call('pexpiretime', key),
+      ]),
+    ),
+  )
 }
 
 it('every proven command has a case', () => {
@@ -41,24 +50,38 @@ describe.each(KINDS)('an atomic migration of %s', (kind) => {
     for (const [i, { setup }] of cases.entries()) for (const line of setup) await send(client, i, line)
     const before = await states(source)
     const { ended } = await slowMigration(cluster, SLOT, '--migration', 'atomic')
-    await Promise.all([...cases.flatMap(({ write }, i) => [i === WRITE_CASES.length && client.call('multi'), send(client, i, write)]), client.call('exec')])
+    await Promise.all([
+      ...cases.flatMap(({ write }, i) => [i === WRITE_CASES.length && client.call('multi'), send(client, i, write)]),
+      client.call('exec'),
+    ])
     const written = await states(source)
     const { code, stdout } = await ended
     const moved = await states(target)
     expect([code, stdout]).toEqual([0, expect.not.stringContaining('may be lost')])
     expect(cases.filter((_, i) => written[i] === before[i])).toEqual([])
-    expect(cases.flatMap(({ write }, i) => (moved[i] === written[i] ? [] : [[write, written[i], moved[i]]]))).toEqual([])
+    expect(cases.flatMap(({ write }, i) => (moved[i] === written[i] ? [] : [[write, written[i], moved[i]]]))).toEqual(
+      [],
+    )
   })
 })
 
 describe.each(KINDS.filter((kind) => kind === 'redis-8.8' || kind === 'valkey-9'))('scripts at %s', (kind) => {
-  const count = (node: TestNode): Promise<unknown> => Promise.all([node.call('multi'), node.call('eval', 'return 1', 0), node.call('incr', '{user1000}'), node.call('exec')])
+  const count = (node: TestNode): Promise<unknown> =>
+    Promise.all([
+      node.call('multi'),
+      node.call('eval', 'return 1', 0),
+      node.call('incr', '{user1000}'),
+      node.call('exec'),
+    ])
 
   it('cancel an atomic migration, and what follows them in a transaction is kept', async () => {
     const { cluster, source, target } = await threePrimaries(kind)
     const { ended } = await slowMigration(cluster, SLOT)
     await count(source)
-    expect([(await ended).stdout, await target.call('get', '{user1000}')]).toEqual([expect.stringMatching(/clients send EVAL.*\[OK\] Verified/s), '1'])
+    expect([(await ended).stdout, await target.call('get', '{user1000}')]).toEqual([
+      expect.stringMatching(/clients send EVAL.*\[OK\] Verified/s),
+      '1',
+    ])
   })
 
   it('leave one that was asked for not fully verified', async () => {
@@ -71,30 +94,61 @@ describe.each(KINDS.filter((kind) => kind === 'redis-8.8' || kind === 'valkey-9'
   it('make keys move one by one only while clients keep sending them', async () => {
     const { cluster, source } = await threePrimaries(kind)
     await fillSlots(source, [0], 10)
-    const plan = async (): Promise<string> => (await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '0', '--dry-run', '--json')).stdout
+    const plan = async (): Promise<string> =>
+      (
+        await cluster.trib(
+          'reshard',
+          cluster.address(0),
+          '--to',
+          cluster.ids[1]!,
+          '--ranges',
+          '0',
+          '--dry-run',
+          '--json',
+        )
+      ).stdout
     let isOver = false
     const planning = plan().finally(() => (isOver = true))
     while (!isOver) await Promise.all([count(source), delay(20)])
-    expect([await planning, await plan()]).toEqual([expect.stringContaining('Clients send EVAL'), expect.stringContaining('"way":"atomic"')])
+    expect([await planning, await plan()]).toEqual([
+      expect.stringContaining('Clients send EVAL'),
+      expect.stringContaining('"way":"atomic"'),
+    ])
   })
 })
 
-describe.each(KINDS.filter((kind) => kind === 'redis-8.8' || kind === 'valkey-9'))('a field of a hash at %s', (kind) => {
-  it.each([['hpersist', '{user1000}', 'fields', '1', 'field'], ['hsetnx', '{user1000}', 'other', 'value']])('is moved key by key if it has an expiry, and gets %s during an atomic migration', async (...write) => {
-    const { cluster, source, target } = await threePrimaries(kind)
-    await source.call('hsetex', '{user1000}', 'ex', 9000, 'fields', 1, 'field', 'value')
+describe.each(KINDS.filter((kind) => kind === 'redis-8.8' || kind === 'valkey-9'))(
+  'a field of a hash at %s',
+  (kind) => {
+    it.each([
+      ['hpersist', '{user1000}', 'fields', '1', 'field'],
+      ['hsetnx', '{user1000}', 'other', 'value'],
+    ])('is moved key by key if it has an expiry, and gets %s during an atomic migration', async (...write) => {
+      const { cluster, source, target } = await threePrimaries(kind)
+      await source.call('hsetex', '{user1000}', 'ex', 9000, 'fields', 1, 'field', 'value')
+      const { ended } = await slowMigration(cluster, SLOT)
+      await source.call(...write)
+      expect([(await ended).stdout, await target.call('hget', '{user1000}', 'field')]).toEqual([
+        expect.stringMatching(/key by key, because.*clients send H.*\[OK\] Verified/s),
+        'value',
+      ])
+    })
+  },
+)
+
+it.skipIf(isKindMissing('redis-8.8', 'VADD'))(
+  'an element that is changed during an atomic migration keeps its new vector',
+  async () => {
+    const { cluster, source, target } = await threePrimaries('redis-8.8')
+    const add = (x: number): Promise<unknown> =>
+      source.call('vadd', '{user1000}', 'values', 2, x, 0, 'element', 'noquant')
+    await add(1)
+    await source.call('config', 'resetstat')
     const { ended } = await slowMigration(cluster, SLOT)
-    await source.call(...write)
-    expect([(await ended).stdout, await target.call('hget', '{user1000}', 'field')]).toEqual([expect.stringMatching(/key by key, because.*clients send H.*\[OK\] Verified/s), 'value'])
-  })
-})
-
-it.skipIf(isKindMissing('redis-8.8', 'VADD'))('an element that is changed during an atomic migration keeps its new vector', async () => {
-  const { cluster, source, target } = await threePrimaries('redis-8.8')
-  const add = (x: number): Promise<unknown> => source.call('vadd', '{user1000}', 'values', 2, x, 0, 'element', 'noquant')
-  await add(1)
-  await source.call('config', 'resetstat')
-  const { ended } = await slowMigration(cluster, SLOT)
-  await add(-1)
-  expect([(await ended).stdout, await target.call('vemb', '{user1000}', 'element')]).toEqual([expect.stringContaining('[OK] Verified'), ['-1', '0']])
-})
+    await add(-1)
+    expect([(await ended).stdout, await target.call('vemb', '{user1000}', 'element')]).toEqual([
+      expect.stringContaining('[OK] Verified'),
+      ['-1', '0'],
+    ])
+  },
+)

@@ -30,10 +30,21 @@ function withSource(names: readonly string[], database = 0): PaperCluster {
   return cluster
 }
 
-const stepOf = (own: Partial<ImportKeysStep> = {}): ImportKeysStep => ({ do: 'import-keys', host: '127.0.0.1', port: 7000, db: 0, copy: false, replace: false, movedKeysPath: path, ...own })
+const stepOf = (own: Partial<ImportKeysStep> = {}): ImportKeysStep => ({
+  do: 'import-keys',
+  host: '127.0.0.1',
+  port: 7000,
+  db: 0,
+  copy: false,
+  replace: false,
+  movedKeysPath: path,
+  ...own,
+})
 /** What clients of the cluster find. */
-const found = ({ nodes }: PaperCluster): Map<string, string> => new Map(nodes.flatMap((node) => [...node.keysIn()].filter(([key]) => node.slots.has(keySlot(key)))))
-const valuesOf = (names: readonly string[]): Map<string, string> => new Map(names.map((name) => [name, `value of ${name}`]))
+const found = ({ nodes }: PaperCluster): Map<string, string> =>
+  new Map(nodes.flatMap((node) => [...node.keysIn()].filter(([key]) => node.slots.has(keySlot(key)))))
+const valuesOf = (names: readonly string[]): Map<string, string> =>
+  new Map(names.map((name) => [name, `value of ${name}`]))
 /** An earlier process has sent these on their way. @param isSettled it has heard what became of them */
 function sentBefore(keys: readonly string[], isSettled: boolean): Partial<StepContext> {
   const earlier = MovedKeys.open(path)
@@ -45,9 +56,18 @@ function sentBefore(keys: readonly string[], isSettled: boolean): Partial<StepCo
 const TWO = ['a', 'b']
 
 describe('keys of a server outside', () => {
-  const people = drawPeopleKeys(new Seeded(5), { slots: [4, 5], databases: 1, hasFieldExpiry: false, nowMs: 0, keyCount: 1200 }).map(({ name }) => name.toString('latin1'))
+  const people = drawPeopleKeys(new Seeded(5), {
+    slots: [4, 5],
+    databases: 1,
+    hasFieldExpiry: false,
+    nowMs: 0,
+    keyCount: 1200,
+  }).map(({ name }) => name.toString('latin1'))
 
-  it.each([{ how: 'moved', copy: false }, { how: 'copied', copy: true }])('are $how to the owners of their slots, each with its value', async ({ copy }) => {
+  it.each([
+    { how: 'moved', copy: false },
+    { how: 'copied', copy: true },
+  ])('are $how to the owners of their slots, each with its value', async ({ copy }) => {
     const cluster = withSource(people)
     const context = cluster.context()
     await performStep(stepOf({ copy }), context)
@@ -79,7 +99,11 @@ describe('keys of a server outside', () => {
     await performStep(stepOf({ db: 3 }), cluster.context())
     expect(found(cluster)).toEqual(valuesOf(TWO))
     expect(cluster.lone.allKeys).toEqual(['c'])
-    expect(cluster.texts).toEqual(['*** Importing 2 keys from DB 3', 'Migrating a to 127.0.0.1:7002: OK', 'Migrating b to 127.0.0.1:7001: OK'].map((text) => `note: ${text}`))
+    expect(cluster.texts).toEqual(
+      ['*** Importing 2 keys from DB 3', 'Migrating a to 127.0.0.1:7002: OK', 'Migrating b to 127.0.0.1:7001: OK'].map(
+        (text) => `note: ${text}`,
+      ),
+    )
   })
 
   it('stop between two keys when it is cancelled', async () => {
@@ -87,8 +111,15 @@ describe('keys of a server outside', () => {
     const abort = new AbortController()
     const context = cluster.context({ signal: abort.signal })
     cluster.lone.next(/SCAN 500/, () => void abort.abort())
-    await expect(performStep(stepOf(), context)).rejects.toMatchObject({ code: 'CANCELLED', lines: ['*** Stopped between two keys.'] })
-    expect([found(cluster).size, cluster.lone.allKeys.length, cluster.lone.openConnections]).toEqual([500, people.length - 500, 0])
+    await expect(performStep(stepOf(), context)).rejects.toMatchObject({
+      code: 'CANCELLED',
+      lines: ['*** Stopped between two keys.'],
+    })
+    expect([found(cluster).size, cluster.lone.allKeys.length, cluster.lone.openConnections]).toEqual([
+      500,
+      people.length - 500,
+      0,
+    ])
     expect(context.meter.progress()).toMatchObject({ keysDone: 500, keyCount: people.length })
   })
 })
@@ -99,15 +130,24 @@ describe('a key that the cluster has already', () => {
     const owner = cluster.nodes[1]!.keysIn().set('a', value)
     await expect(performStep(stepOf(), cluster.context())).rejects.toMatchObject({
       code: 'MOVE_FAILED',
-      lines: ['[ERR] 1 of 2 keys were not imported; the first: a: ERR Target instance replied with error: BUSYKEY Target key name already exists.', '      Keys that are in the cluster already stay as they are there; --replace overwrites them.'],
+      lines: [
+        '[ERR] 1 of 2 keys were not imported; the first: a: ERR Target instance replied with error: BUSYKEY Target key name already exists.',
+        '      Keys that are in the cluster already stay as they are there; --replace overwrites them.',
+      ],
     })
     expect([owner.get('a'), cluster.lone.allKeys, found(cluster).get('b')]).toEqual([value, ['a'], 'value of b'])
   })
 
-  it.each([['the plan', true, false], ['its settings', false, true]])('is overwritten where %s says so', async (_, ofStep, ofSettings) => {
+  it.each([
+    ['the plan', true, false],
+    ['its settings', false, true],
+  ])('is overwritten where %s says so', async (_, ofStep, ofSettings) => {
     const cluster = withSource(TWO)
     cluster.nodes[1]!.keysIn().set('a', 'another value')
-    await performStep(stepOf({ replace: ofStep }), cluster.context({ settings: { ...DEFAULT_MOVE_SETTINGS, replace: ofSettings } }))
+    await performStep(
+      stepOf({ replace: ofStep }),
+      cluster.context({ settings: { ...DEFAULT_MOVE_SETTINGS, replace: ofSettings } }),
+    )
     expect(found(cluster)).toEqual(valuesOf(TWO))
   })
 })
@@ -126,7 +166,12 @@ describe('an import that is gone on with', () => {
     const cluster = withSource(TWO)
     cluster.nodes[1]!.keysIn().set('a', 'changed since')
     await performStep(stepOf({ copy: true, replace: true }), cluster.context(sentBefore(['a'], true)))
-    expect(found(cluster)).toEqual(new Map([['a', 'changed since'], ['b', 'value of b']]))
+    expect(found(cluster)).toEqual(
+      new Map([
+        ['a', 'changed since'],
+        ['b', 'value of b'],
+      ]),
+    )
   })
 
   it('takes a key that was moved and is there again for a new one', async () => {
@@ -135,7 +180,10 @@ describe('an import that is gone on with', () => {
     expect(found(cluster)).toEqual(valuesOf(TWO))
   })
 
-  it.each([[false, ['']], [true, ['a', 'b']]])('finds what had arrived although nobody heard of it, and has each key once (copied: %s)', async (copy, left) => {
+  it.each([
+    [false, ['']],
+    [true, ['a', 'b']],
+  ])('finds what had arrived although nobody heard of it, and has each key once (copied: %s)', async (copy, left) => {
     const cluster = withSource(TWO)
     cluster.nodes[1]!.keysIn().set('a', 'value of a')
     await performStep(stepOf({ copy, replace: true }), cluster.context(sentBefore(['a'], false)))
@@ -147,9 +195,14 @@ describe('an import that is gone on with', () => {
   it('overwrites none of which it does not know whether it had arrived, and was changed then', async () => {
     const cluster = withSource(TWO)
     cluster.nodes[1]!.keysIn().set('a', 'changed since')
-    await expect(performStep(stepOf({ replace: true }), cluster.context(sentBefore(['a'], false)))).rejects.toMatchObject({
+    await expect(
+      performStep(stepOf({ replace: true }), cluster.context(sentBefore(['a'], false))),
+    ).rejects.toMatchObject({
       code: 'MOVE_FAILED',
-      lines: [expect.stringContaining('1 of 2 keys'), '      They may have arrived before the import was interrupted, and clients have changed them since: delete each of them at the server or in the cluster.'],
+      lines: [
+        expect.stringContaining('1 of 2 keys'),
+        '      They may have arrived before the import was interrupted, and clients have changed them since: delete each of them at the server or in the cluster.',
+      ],
     })
     expect([found(cluster).get('a'), cluster.lone.allKeys]).toEqual(['changed since', ['a']])
   })
@@ -158,7 +211,9 @@ describe('an import that is gone on with', () => {
     const cluster = withSource(TWO)
     cluster.nodes[1]!.keysIn().set('a', 'value of a')
     cluster.lone.next(/MIGRATE.* a$/, new Error('ERR no'))
-    await expect(performStep(stepOf(), cluster.context(sentBefore(['a'], false)))).rejects.toMatchObject({ lines: ['[ERR] 1 of 2 keys were not imported; the first: a: ERR no'] })
+    await expect(performStep(stepOf(), cluster.context(sentBefore(['a'], false)))).rejects.toMatchObject({
+      lines: ['[ERR] 1 of 2 keys were not imported; the first: a: ERR no'],
+    })
     expect(cluster.lone.allKeys).toEqual(['a'])
   })
 
@@ -166,8 +221,13 @@ describe('an import that is gone on with', () => {
     const cluster = withSource(['a', 'b', 'c'])
     cluster.nodes[1]!.keysIn().set('a', 'another value')
     cluster.lone.next(/MIGRATE.* b$/, new Error('IOERR error or timeout reading to target instance'))
-    await expect(performStep(stepOf(), cluster.context())).rejects.toMatchObject({ lines: [expect.stringContaining('2 of 3 keys'), expect.stringContaining('--replace overwrites them')] })
-    expect(await Array.fromAsync(readMovedKeys(path))).toEqual([{ keys: ['c'], isSettled: true }, { keys: ['b'], isSettled: false, isChecked: true }])
+    await expect(performStep(stepOf(), cluster.context())).rejects.toMatchObject({
+      lines: [expect.stringContaining('2 of 3 keys'), expect.stringContaining('--replace overwrites them')],
+    })
+    expect(await Array.fromAsync(readMovedKeys(path))).toEqual([
+      { keys: ['c'], isSettled: true },
+      { keys: ['b'], isSettled: false, isChecked: true },
+    ])
   })
 
   it('is not begun anew in the place of one that has not ended', async () => {
@@ -188,8 +248,16 @@ describe('an import that is taken back', () => {
 
 describe('an import that cannot be taken back', () => {
   it.each([
-    ['copies', { copy: true }, 'Clients may have changed the copies in the cluster, so they stay; 127.0.0.1:7000 is left as it is.'],
-    ['keys that nobody wrote down', { movedKeysPath: undefined }, 'There is no record of which keys this import has moved, so they stay in the cluster; 127.0.0.1:7000 is left as it is.'],
+    [
+      'copies',
+      { copy: true },
+      'Clients may have changed the copies in the cluster, so they stay; 127.0.0.1:7000 is left as it is.',
+    ],
+    [
+      'keys that nobody wrote down',
+      { movedKeysPath: undefined },
+      'There is no record of which keys this import has moved, so they stay in the cluster; 127.0.0.1:7000 is left as it is.',
+    ],
   ])('says so: %s', async (_, own, text) => {
     const cluster = withSource(TWO)
     await performStep(stepOf(own), cluster.context())

@@ -16,7 +16,8 @@ function threePrimaries(): readonly [PaperCluster, PaperNode, PaperNode, PaperNo
 }
 
 describe('opening a slot', () => {
-  const open = (slot: number, node: PaperNode, state: 'migrating' | 'importing', peer: PaperNode) => ({ do: 'open-slot', slot, nodeId: node.nodeId, state, peerId: peer.nodeId }) as const
+  const open = (slot: number, node: PaperNode, state: 'migrating' | 'importing', peer: PaperNode) =>
+    ({ do: 'open-slot', slot, nodeId: node.nodeId, state, peerId: peer.nodeId }) as const
 
   it('lets its owner send clients on, and is taken back', async () => {
     const [cluster, first, second] = threePrimaries()
@@ -40,10 +41,14 @@ describe('opening a slot', () => {
     second.slots.add(20)
     first.beliefs.set(4, '')
     let looks = 0
-    first.next(/CLUSTER NODES/, () => {
-      if (++looks === 50) first.beliefs.clear()
-      return undefined
-    }, 50)
+    first.next(
+      /CLUSTER NODES/,
+      () => {
+        if (++looks === 50) first.beliefs.clear()
+        return undefined
+      },
+      50,
+    )
     await performStep(open(4, first, 'importing', second), cluster.context())
     expect([looks, first.heard]).toEqual([50, [`SETSLOT 4 IMPORTING ${second.nodeId}`]])
   })
@@ -68,7 +73,10 @@ describe('opening a slot', () => {
 
   it('says why it is refused', async () => {
     const [cluster, first, second] = threePrimaries()
-    await expect(performStep(open(4, first, 'migrating', second), cluster.context())).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: ["[ERR] Node 127.0.0.1:7001 replied to CLUSTER SETSLOT 4 MIGRATING: ERR I'm not the owner of hash slot 4"] })
+    await expect(performStep(open(4, first, 'migrating', second), cluster.context())).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: ["[ERR] Node 127.0.0.1:7001 replied to CLUSTER SETSLOT 4 MIGRATING: ERR I'm not the owner of hash slot 4"],
+    })
   })
 })
 
@@ -98,22 +106,40 @@ describe('closing a slot', () => {
     first.next(/STABLE/, new Error('ERR Please use SETSLOT only with masters.'))
     await performStep(step, cluster.context())
     first.next(/STABLE/, new Error('ERR no'))
-    await expect(performStep(step, cluster.context())).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: ['[ERR] Node 127.0.0.1:7001 replied to CLUSTER SETSLOT 0 STABLE: ERR no'] })
+    await expect(performStep(step, cluster.context())).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: ['[ERR] Node 127.0.0.1:7001 replied to CLUSTER SETSLOT 0 STABLE: ERR no'],
+    })
   })
 })
 
 describe('keys in the wrong node', () => {
   it("go to their slot's owner, each with its value, and the rest stays", async () => {
     const [cluster, first, second] = threePrimaries()
-    const names = drawPeopleKeys(new Seeded(4), { slots: [4, 5], databases: 1, hasFieldExpiry: false, nowMs: 0, keyCount: 60 }).map(({ name }) => name.toString('latin1'))
+    const names = drawPeopleKeys(new Seeded(4), {
+      slots: [4, 5],
+      databases: 1,
+      hasFieldExpiry: false,
+      nowMs: 0,
+      keyCount: 60,
+    }).map(({ name }) => name.toString('latin1'))
     const [strays, others] = [names.filter((name) => keySlot(name) === 4), names.filter((name) => keySlot(name) !== 4)]
     for (const name of names) first.keysIn().set(name, `value of ${name}`)
     first.importing.set(4, second.nodeId)
-    await performStep({ do: 'gather-keys', slot: 4, sourceId: first.nodeId, targetId: second.nodeId }, cluster.context())
+    await performStep(
+      { do: 'gather-keys', slot: 4, sourceId: first.nodeId, targetId: second.nodeId },
+      cluster.context(),
+    )
     expect(strays.length).toBeGreaterThan(20)
     expect(second.keysIn()).toEqual(new Map(strays.map((name) => [name, `value of ${name}`])))
     expect(first.allKeys.toSorted()).toEqual(others.toSorted())
     expect(cluster.touched).toEqual([4])
-    expect(cluster.events).toContainEqual({ kind: 'slot-moved', slot: 4, source: '127.0.0.1:7001', target: '127.0.0.1:7002', keyCount: strays.length })
+    expect(cluster.events).toContainEqual({
+      kind: 'slot-moved',
+      slot: 4,
+      source: '127.0.0.1:7001',
+      target: '127.0.0.1:7002',
+      keyCount: strays.length,
+    })
   })
 })

@@ -4,7 +4,11 @@
  * one line of ranges.
  */
 export function canonicalLines(text: string): string[] {
-  const lines = withoutChance(text).split('\n').flatMap(splitPrompts).map(canonicalLine).filter((line) => line !== '' && !/^[#.]+$/.test(line))
+  const lines = withoutChance(text)
+    .split('\n')
+    .flatMap(splitPrompts)
+    .map(canonicalLine)
+    .filter((line) => line !== '' && !/^[#.]+$/.test(line))
   return foldSlots(sortBlocks(sortNodes(lines)))
 }
 
@@ -19,7 +23,15 @@ function withoutChance(text: string): string {
     .replaceAll(/^ +(?:\d+ of \d+ slots, )?\d+ of \d+ keys.*\n/gm, '')
 }
 
-const PROMPTS = ["(type 'yes' to accept):", '(yes/no)?', '(from 1 to 16384)?', 'What is the receiving node ID?', 'Source node #1:', 'Source node #2:', 'Source node #3:']
+const PROMPTS = [
+  "(type 'yes' to accept):",
+  '(yes/no)?',
+  '(from 1 to 16384)?',
+  'What is the receiving node ID?',
+  'Source node #1:',
+  'Source node #2:',
+  'Source node #3:',
+]
 
 /** Nobody typed a line end after a prompt in a recording. */
 function splitPrompts(line: string): string[] {
@@ -32,20 +44,26 @@ function splitPrompts(line: string): string[] {
 
 function canonicalLine(line: string): string {
   if (/^cluster_(stats_|current_epoch|my_epoch)|^total_cluster_links/.test(line)) return ''
-  return line
-    .trimEnd()
-    .replace(/slots:(\S+) \(/, (_, ranges: string) => `slots:${ranges.replaceAll(/[[\]]/g, '')} (`)
-    .replace(/ (\S+) \d+ \d+ \d+ (connected|disconnected)/, ' $1 $2')
-    // A link to a dead node is attempted ten times a second, and counts as one while it is (clusterNodeCronHandleReconnect).
-    .replace(/^(<id \S+> <node \S+> \S+,fail .*) connected$/, '$1 disconnected')
-    .replace(/in (migrating|importing) state \(?([\d,]+)\)?\.?$/, 'in $1 state $2')
-    .replace(/(slots are open: [\d,]+)\.$/, '$1')
-    .replace(/^(Moving slot \d+ from <[^>]+> to <[^>]+>:)[ .]*$/, '$1')
+  return (
+    line
+      .trimEnd()
+      .replace(/slots:(\S+) \(/, (_, ranges: string) => `slots:${ranges.replaceAll(/[[\]]/g, '')} (`)
+      .replace(/ (\S+) \d+ \d+ \d+ (connected|disconnected)/, ' $1 $2')
+      // A link to a dead node is attempted ten times a second, and counts as one while it is (clusterNodeCronHandleReconnect).
+      .replace(/^(<id \S+> <node \S+> \S+,fail .*) connected$/, '$1 disconnected')
+      .replace(/in (migrating|importing) state \(?([\d,]+)\)?\.?$/, 'in $1 state $2')
+      .replace(/(slots are open: [\d,]+)\.$/, '$1')
+      .replace(/^(Moving slot \d+ from <[^>]+> to <[^>]+>:)[ .]*$/, '$1')
+  )
 }
 
 /** The M: and S: blocks, by node. */
 function sortNodes(lines: readonly string[]): string[] {
-  return sortRuns(lines, (line) => /^ *[MS]: /.test(line), (line) => /^ {3,}(slots:|replicates |\d+ additional)/.test(line))
+  return sortRuns(
+    lines,
+    (line) => /^ *[MS]: /.test(line),
+    (line) => /^ {3,}(slots:|replicates |\d+ additional)/.test(line),
+  )
 }
 
 const UNORDERED = [
@@ -62,7 +80,15 @@ const UNORDERED = [
 ]
 
 function sortBlocks(lines: readonly string[]): string[] {
-  return UNORDERED.reduce<string[]>((sorted, pattern) => sortRuns(sorted, (line) => pattern.test(line), (line) => pattern.source.startsWith('^<node [^>]+>: ') && isReplyTail(line)), [...lines])
+  return UNORDERED.reduce<string[]>(
+    (sorted, pattern) =>
+      sortRuns(
+        sorted,
+        (line) => pattern.test(line),
+        (line) => pattern.source.startsWith('^<node [^>]+>: ') && isReplyTail(line),
+      ),
+    [...lines],
+  )
 }
 
 /** A further line of an array that `call` printed. */
@@ -71,11 +97,15 @@ function isReplyTail(line: string): boolean {
 }
 
 /** Sorts every unbroken run of blocks, a block being a line that `begins` one and the lines that `belongs` to it. */
-function sortRuns(lines: readonly string[], begins: (line: string) => boolean, belongs: (line: string) => boolean): string[] {
+function sortRuns(
+  lines: readonly string[],
+  begins: (line: string) => boolean,
+  belongs: (line: string) => boolean,
+): string[] {
   const sorted: string[] = []
   let run: string[][] = []
   const flush = (): void => {
-    sorted.push(...run.sort((a, b) => keyOf(a) < keyOf(b) ? -1 : 1).flat())
+    sorted.push(...run.sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1)).flat())
     run = []
   }
   for (const line of lines) {

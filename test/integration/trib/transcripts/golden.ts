@@ -43,7 +43,8 @@ function compare(before: readonly string[], after: readonly string[]): string[] 
   const longest = Array.from({ length: before.length + 1 }, () => new Uint16Array(after.length + 1))
   for (let i = before.length - 1; i >= 0; i--) {
     for (let j = after.length - 1; j >= 0; j--) {
-      longest[i]![j] = before[i] === after[j] ? longest[i + 1]![j + 1]! + 1 : Math.max(longest[i + 1]![j]!, longest[i]![j + 1]!)
+      longest[i]![j] =
+        before[i] === after[j] ? longest[i + 1]![j + 1]! + 1 : Math.max(longest[i + 1]![j]!, longest[i]![j + 1]!)
     }
   }
   const lines: string[] = []
@@ -53,7 +54,8 @@ function compare(before: readonly string[], after: readonly string[]): string[] 
       lines.push(` ${before[i]!}`)
       i++
       j++
-    } else if (j >= after.length || (i < before.length && longest[i + 1]![j]! >= longest[i]![j + 1]!)) lines.push(`-${before[i++]!}`)
+    } else if (j >= after.length || (i < before.length && longest[i + 1]![j]! >= longest[i]![j + 1]!))
+      lines.push(`-${before[i++]!}`)
     else lines.push(`+${after[j++]!}`)
   }
   return lines

@@ -11,8 +11,11 @@ export function withNames(text: string, nodes: readonly NamedNode[]): string {
   let named = text
   for (const { name, port, id } of nodes) {
     named = named.replaceAll(`127.0.0.1:${port}`, `<node ${name}>`)
-    named = named.replaceAll(new RegExp(`@1?${port + 10_000}\\b`, 'g'), '').replaceAll(new RegExp(`(?<=^|"port": |127\\.0\\.0\\.1-)${port}(?=$|,$|-)`, 'gm'), `<port ${name}>`)
-    if (id !== undefined) named = named.replaceAll(id, `<id ${name}>`).replaceAll(`${id.slice(0, 8)}...`, `<id ${name}>...`)
+    named = named
+      .replaceAll(new RegExp(`@1?${port + 10_000}\\b`, 'g'), '')
+      .replaceAll(new RegExp(`(?<=^|"port": |127\\.0\\.0\\.1-)${port}(?=$|,$|-)`, 'gm'), `<port ${name}>`)
+    if (id !== undefined)
+      named = named.replaceAll(id, `<id ${name}>`).replaceAll(`${id.slice(0, 8)}...`, `<id ${name}>...`)
   }
   return named
 }

@@ -16,7 +16,10 @@ export const REDIS_CLI_SITUATIONS: readonly Situation[] = [
   { name: '01-create-too-few', trib: 'create <node 0> <node 1> <node 2> <node 3> --cluster-replicas 1' },
   { name: '01b-create-decline', trib: `create ${SIX} --cluster-replicas 1`, input: 'no' },
   { name: '01c-create-unreachable', trib: 'create <node 0> <node 1> <node nobody> --cluster-replicas 0 --cluster-yes' },
-  { name: '01d-create-notcluster', trib: 'create <node 0> <node 1> <node standalone> --cluster-replicas 0 --cluster-yes' },
+  {
+    name: '01d-create-notcluster',
+    trib: 'create <node 0> <node 1> <node standalone> --cluster-replicas 0 --cluster-yes',
+  },
   { name: '02-create', trib: `create ${SIX} --cluster-replicas 1`, input: 'yes' },
   { name: '02b-create-nonempty', trib: `create ${SIX} --cluster-replicas 1 --cluster-yes` },
   { name: '03-nodes', before: (lab) => lab.settle(6), shell: 'redis-cli -p <port 0> cluster nodes' },
@@ -34,13 +37,25 @@ export const REDIS_CLI_SITUATIONS: readonly Situation[] = [
   { name: '06d-call-unknown', trib: 'call <node 0> nosuchcmd a b' },
   { name: '07-set-timeout', trib: 'set-timeout <node 0> 6000' },
   { name: '07b-set-timeout-too-small', trib: 'set-timeout <node 0> 10' },
-  { name: '08-reshard', trib: 'reshard <node 0> --cluster-from <id 0> --cluster-to <id 1> --cluster-slots 500 --cluster-yes' },
+  {
+    name: '08-reshard',
+    trib: 'reshard <node 0> --cluster-from <id 0> --cluster-to <id 1> --cluster-slots 500 --cluster-yes',
+  },
   { name: '08b-check', trib: 'check <node 2>' },
   { name: '08c-reshard-all-interactive', trib: 'reshard <node 0>', input: '100 <id 2> all yes' },
   { name: '08c2-reshard-done-interactive', trib: 'reshard <node 0>', input: '50 <id 2> <id 0> <id 1> done yes' },
-  { name: '08d-reshard-pipeline-timeout', trib: 'reshard <node 0> --cluster-from <id 1> --cluster-to <id 0> --cluster-slots 300 --cluster-yes --cluster-pipeline 100 --cluster-timeout 20000' },
-  { name: '08e-reshard-bad-target', trib: 'reshard <node 0> --cluster-from <id 0> --cluster-to <id 3> --cluster-slots 10 --cluster-yes' },
-  { name: '08f-reshard-from-all', trib: 'reshard <node 0> --cluster-from all --cluster-to <id 1> --cluster-slots 20 --cluster-yes' },
+  {
+    name: '08d-reshard-pipeline-timeout',
+    trib: 'reshard <node 0> --cluster-from <id 1> --cluster-to <id 0> --cluster-slots 300 --cluster-yes --cluster-pipeline 100 --cluster-timeout 20000',
+  },
+  {
+    name: '08e-reshard-bad-target',
+    trib: 'reshard <node 0> --cluster-from <id 0> --cluster-to <id 3> --cluster-slots 10 --cluster-yes',
+  },
+  {
+    name: '08f-reshard-from-all',
+    trib: 'reshard <node 0> --cluster-from all --cluster-to <id 1> --cluster-slots 20 --cluster-yes',
+  },
   {
     name: '08g-dup-key-state',
     before: async (lab) => {
@@ -64,7 +79,10 @@ export const REDIS_CLI_SITUATIONS: readonly Situation[] = [
   { name: '09a-rebalance-threshold-noop', trib: 'rebalance <node 0> --cluster-threshold 50' },
   { name: '09b-rebalance', trib: 'rebalance <node 0> --cluster-threshold 1' },
   { name: '09c-rebalance-noop', trib: 'rebalance <node 0>' },
-  { name: '09d-rebalance-weights', trib: 'rebalance <node 0> --cluster-weight <id 0>=2 <id 1>=1 <id 2>=1 --cluster-pipeline 50' },
+  {
+    name: '09d-rebalance-weights',
+    trib: 'rebalance <node 0> --cluster-weight <id 0>=2 <id 1>=1 <id 2>=1 --cluster-pipeline 50',
+  },
   { name: '09e-rebalance-bad-weight', trib: 'rebalance <node 0> --cluster-weight nosuch=2' },
   { name: '10-add-node', trib: 'add-node <node 6> <node 0>' },
   { name: '10b-check', before: (lab) => lab.settle(7), trib: 'check <node 6>' },
@@ -78,18 +96,39 @@ export const REDIS_CLI_SITUATIONS: readonly Situation[] = [
   { name: '12b2-info', trib: 'info <node 0>' },
   { name: '12c-del-node-slave', trib: 'del-node <node 0> <id 7>' },
   { name: '12d-del-node-master', trib: 'del-node <node 0> <id 6>' },
-  { name: '12e-del-node-unknown', before: swapEqualShares, trib: 'del-node <node 0> 0123456789012345678901234567890123456789' },
-  { name: '12f-removed-node-state', shell: 'redis-cli -p <port 6> cluster nodes; redis-cli -p <port 6> cluster info | head -7' },
+  {
+    name: '12e-del-node-unknown',
+    before: swapEqualShares,
+    trib: 'del-node <node 0> 0123456789012345678901234567890123456789',
+  },
+  {
+    name: '12f-removed-node-state',
+    shell: 'redis-cli -p <port 6> cluster nodes; redis-cli -p <port 6> cluster info | head -7',
+  },
   { name: '12g-check', before: (lab) => lab.settle(6), trib: CHECK },
   { name: '13-open-slot-check', before: (lab) => lab.open(10166, 1, 2), trib: CHECK },
-  { name: '13a-nodes-open', shell: 'redis-cli -p <port 1> cluster nodes | grep myself; redis-cli -p <port 2> cluster nodes | grep myself' },
-  { name: '13b-reshard-with-open', trib: 'reshard <node 0> --cluster-from <id 0> --cluster-to <id 1> --cluster-slots 1 --cluster-yes' },
+  {
+    name: '13a-nodes-open',
+    shell: 'redis-cli -p <port 1> cluster nodes | grep myself; redis-cli -p <port 2> cluster nodes | grep myself',
+  },
+  {
+    name: '13b-reshard-with-open',
+    trib: 'reshard <node 0> --cluster-from <id 0> --cluster-to <id 1> --cluster-slots 1 --cluster-yes',
+  },
   { name: '13b2-rebalance-with-open', trib: 'rebalance <node 0>' },
   { name: '13c-fix-both', trib: 'fix <node 0> --yes' },
   { name: '13d-check', trib: CHECK },
-  { name: '14-fix-migrating-only', before: (lab) => lab.nodes[0]!.call('cluster', 'setslot', 6101, 'migrating', lab.id(1)), trib: 'fix <node 0> --yes' },
+  {
+    name: '14-fix-migrating-only',
+    before: (lab) => lab.nodes[0]!.call('cluster', 'setslot', 6101, 'migrating', lab.id(1)),
+    trib: 'fix <node 0> --yes',
+  },
   { name: '14b-check', trib: CHECK },
-  { name: '15-fix-importing-only', before: (lab) => lab.nodes[1]!.call('cluster', 'setslot', 2036, 'importing', lab.id(2)), trib: 'fix <node 0> --yes' },
+  {
+    name: '15-fix-importing-only',
+    before: (lab) => lab.nodes[1]!.call('cluster', 'setslot', 2036, 'importing', lab.id(2)),
+    trib: 'fix <node 0> --yes',
+  },
   { name: '15b-check', trib: CHECK },
   {
     name: '15c-ask-redirect',
@@ -97,7 +136,8 @@ export const REDIS_CLI_SITUATIONS: readonly Situation[] = [
       await lab.open(8338, 1, 2)
       await lab.moveKeys(1, 2, ['{tag}:1', '{tag}:2', '{tag}:3'])
     },
-    shell: 'redis-cli -p <port 1> get {tag}:1; redis-cli -p <port 2> get {tag}:1; redis-cli -p <port 1> mget {tag}:1 {tag}:9; redis-cli -c -p <port 0> get {tag}:1',
+    shell:
+      'redis-cli -p <port 1> get {tag}:1; redis-cli -p <port 2> get {tag}:1; redis-cli -p <port 1> mget {tag}:1 {tag}:9; redis-cli -c -p <port 0> get {tag}:1',
   },
   { name: '15d-fix-half-migrated', trib: 'fix <node 0> --yes' },
   { name: '15e-check', before: (lab) => lab.handOver(8338, 8338, 2, 1), trib: CHECK },
@@ -125,14 +165,21 @@ export const REDIS_CLI_SITUATIONS: readonly Situation[] = [
     input: 'yes yes yes',
   },
   { name: '16e-check', trib: CHECK },
-  { name: '17-import-copy', before: (lab) => lab.fillStandalone(1), trib: 'import <node 0> --cluster-from <node standalone> --cluster-copy' },
+  {
+    name: '17-import-copy',
+    before: (lab) => lab.fillStandalone(1),
+    trib: 'import <node 0> --cluster-from <node standalone> --cluster-copy',
+  },
   { name: '17b-import-replace', trib: 'import <node 0> --cluster-from <node standalone> --cluster-replace' },
   { name: '17c-source-dbsize', shell: 'redis-cli -p <port standalone> dbsize' },
   { name: '18-backup', trib: 'backup <node 0> <folder>/backup' },
   { name: '18b-backup-files', before: (lab) => lab.settle(6), shell: 'ls <folder>/backup' },
   { name: '19-final-info', trib: 'info <node 0>' },
   { name: '19b-final-check', trib: CHECK },
-  { name: '19c-keys-present', shell: "for i in $(seq 1 2000); do echo get k:$i; done | redis-cli -c -p <port 0> | grep -c '^v\\|^dup'" },
+  {
+    name: '19c-keys-present',
+    shell: "for i in $(seq 1 2000); do echo get k:$i; done | redis-cli -c -p <port 0> | grep -c '^v\\|^dup'",
+  },
   {
     name: '20-check-dead-master',
     before: async (lab) => {

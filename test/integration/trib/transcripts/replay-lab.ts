@@ -13,7 +13,18 @@ import { canonicalLines } from './canonical-lines.ts'
 import { type NamedNode, withAddresses, withNames } from './named-nodes.ts'
 import type { Situation } from './situation.ts'
 
-const ARGUMENTS = ['--cluster-enabled', 'yes', '--cluster-node-timeout', '5000', '--save', '', '--appendonly', 'no', '--repl-diskless-sync-delay', '0']
+const ARGUMENTS = [
+  '--cluster-enabled',
+  'yes',
+  '--cluster-node-timeout',
+  '5000',
+  '--save',
+  '',
+  '--appendonly',
+  'no',
+  '--repl-diskless-sync-delay',
+  '0',
+]
 const NODES = 8
 
 /** Six nodes of a cluster to be, two spare ones, a standalone server, and a port where nobody is. */
@@ -33,8 +44,18 @@ export class ReplayLab {
     const nodes = (await startNodes('redis-server', NODES, ARGUMENTS)).sort((a, b) => a.port - b.port)
     const [standalone] = (await startNodes('redis-server', 1, ['--save', ''])) as [TestNode]
     const [nobody] = (await freePorts(1)) as [number]
-    const named = await Promise.all(nodes.map(async (node, index) => ({ name: String(index), port: node.port, id: await node.text('cluster', 'myid') })))
-    return new ReplayLab(nodes, standalone, [...named, { name: 'standalone', port: standalone.port, id: undefined }, { name: 'nobody', port: nobody, id: undefined }])
+    const named = await Promise.all(
+      nodes.map(async (node, index) => ({
+        name: String(index),
+        port: node.port,
+        id: await node.text('cluster', 'myid'),
+      })),
+    )
+    return new ReplayLab(nodes, standalone, [
+      ...named,
+      { name: 'standalone', port: standalone.port, id: undefined },
+      { name: 'nobody', port: nobody, id: undefined },
+    ])
   }
 
   /** What a situation prints, in the form in which it is compared. */
@@ -50,13 +71,25 @@ export class ReplayLab {
   /** Runs `slotscope trib`, and gives what it printed, errors last, with its exit code. */
   async trib(words: string, input?: string): Promise<string> {
     const argv = withAddresses(words, this.named).replace('<folder>', this.folder).split(' ')
-    const typed = input === undefined ? undefined : withAddresses(input, this.named).split(' ').map((line) => `${line}\n`).join('')
-    const { stdout, stderr, exitCode } = await capture(tribCommand, argv, { env: { XDG_DATA_HOME: this.folder }, ...(typed === undefined ? {} : { input: typed }) })
+    const typed =
+      input === undefined
+        ? undefined
+        : withAddresses(input, this.named)
+            .split(' ')
+            .map((line) => `${line}\n`)
+            .join('')
+    const { stdout, stderr, exitCode } = await capture(tribCommand, argv, {
+      env: { XDG_DATA_HOME: this.folder },
+      ...(typed === undefined ? {} : { input: typed }),
+    })
     return `${stdout}\n${stderr}\nexit ${exitCode}`
   }
 
   async shell(line: string): Promise<string> {
-    const { stdout, stderr, code } = await run('sh', ['-c', withAddresses(line, this.named).replace('<folder>', this.folder)])
+    const { stdout, stderr, code } = await run('sh', [
+      '-c',
+      withAddresses(line, this.named).replace('<folder>', this.folder),
+    ])
     return `${stdout}${stderr}\nexit ${String(code)}`
   }
 
@@ -92,7 +125,11 @@ export class ReplayLab {
         await this.open(slot, source, target)
         await this.moveKeys(source, target, keys)
       }
-      await Promise.all([target, source, ...[0, 1, 2].filter((index) => index !== target && index !== source)].map((index) => this.nodes[index]!.call('cluster', 'setslot', slot, 'node', this.id(target))))
+      await Promise.all(
+        [target, source, ...[0, 1, 2].filter((index) => index !== target && index !== source)].map((index) =>
+          this.nodes[index]!.call('cluster', 'setslot', slot, 'node', this.id(target)),
+        ),
+      )
     }
   }
 
@@ -118,8 +155,12 @@ export class ReplayLab {
   /** Gossip has told every node, replicas too, who serves what: recordings were made by hand, with time between. */
   private async untilAgreed(): Promise<void> {
     await until('all agree about slots', async () => {
-      const living = this.nodes.filter((node) => node.process.child.exitCode === null && node.process.child.signalCode === null)
-      const members = (await Promise.all(living.map((node) => withinASecond(node.text('cluster', 'nodes'))))).filter((text) => text.trim().split('\n').length > 1)
+      const living = this.nodes.filter(
+        (node) => node.process.child.exitCode === null && node.process.child.signalCode === null,
+      )
+      const members = (await Promise.all(living.map((node) => withinASecond(node.text('cluster', 'nodes'))))).filter(
+        (text) => text.trim().split('\n').length > 1,
+      )
       return new Set(members.map(slotsByNode)).size <= 1
     })
   }
@@ -132,17 +173,29 @@ export class ReplayLab {
   /** Every node of the cluster sees all others well, and all slots served. */
   async settle(count: number): Promise<void> {
     for (const node of this.nodes.slice(0, count)) {
-      await until('the cluster is ok', async () => (await node.text('cluster', 'info')).includes('cluster_state:ok'), 20_000)
-      await until('all are known', async () => (await node.text('cluster', 'info')).includes(`cluster_known_nodes:${count}`), 20_000)
+      await until(
+        'the cluster is ok',
+        async () => (await node.text('cluster', 'info')).includes('cluster_state:ok'),
+        20_000,
+      )
+      await until(
+        'all are known',
+        async () => (await node.text('cluster', 'info')).includes(`cluster_known_nodes:${count}`),
+        20_000,
+      )
     }
   }
 
   /** One node sees others as failed. */
   async untilFailed(witness: number, failed: readonly number[]): Promise<void> {
-    await until('they are seen as failed', async () => {
-      const lines = (await this.nodes[witness]!.text('cluster', 'nodes')).split('\n')
-      return failed.every((index) => lines.some((line) => line.startsWith(this.id(index)) && / \S*,fail /.test(line)))
-    }, 30_000)
+    await until(
+      'they are seen as failed',
+      async () => {
+        const lines = (await this.nodes[witness]!.text('cluster', 'nodes')).split('\n')
+        return failed.every((index) => lines.some((line) => line.startsWith(this.id(index)) && / \S*,fail /.test(line)))
+      },
+      30_000,
+    )
   }
 
   async stop(): Promise<void> {
@@ -158,6 +211,19 @@ function withinASecond(answer: Promise<string>): Promise<string> {
 }
 
 function slotsByNode(text: string): string {
-  const owners = text.trim().split('\n').map((line) => [line.slice(0, 40), ...line.split(' ').slice(8).filter((range) => !range.startsWith('['))])
-  return owners.filter((owner) => owner.length > 1).map((owner) => owner.join(' ')).sort().join('\n')
+  const owners = text
+    .trim()
+    .split('\n')
+    .map((line) => [
+      line.slice(0, 40),
+      ...line
+        .split(' ')
+        .slice(8)
+        .filter((range) => !range.startsWith('[')),
+    ])
+  return owners
+    .filter((owner) => owner.length > 1)
+    .map((owner) => owner.join(' '))
+    .sort()
+    .join('\n')
 }

@@ -57,17 +57,28 @@ export class BrowsingUser {
     await before!.waitForElementState('hidden')
     await before!.dispose()
     this.searchCount++
-    const shown = await until('the search has ended', async () => {
-      const { state, text, share } = await page.evaluate(() => {
-        const [count, load] = ['keys-count', 'walk-load'].map((id) => document.querySelector<HTMLElement>(`[data-testid=${id}]`))
-        return { state: count?.dataset['state'], text: count?.textContent, share: Number(load?.dataset['share'] ?? 0) }
-      })
-      this.mostShownShare = Math.max(this.mostShownShare, share)
-      if (state === 'paused') await page.getByTestId('keys-resume').dispatchEvent('click')
-      await this.#scroll(4)
-      return state === 'ended' && text!
-    }, SCAN_LIMIT_MS)
-    if (shown.replace(/,| keys?$/g, '') !== String(expectedCount)) throw new Error(`The list says "${shown}" instead of ${expectedCount} keys.`)
+    const shown = await until(
+      'the search has ended',
+      async () => {
+        const { state, text, share } = await page.evaluate(() => {
+          const [count, load] = ['keys-count', 'walk-load'].map((id) =>
+            document.querySelector<HTMLElement>(`[data-testid=${id}]`),
+          )
+          return {
+            state: count?.dataset['state'],
+            text: count?.textContent,
+            share: Number(load?.dataset['share'] ?? 0),
+          }
+        })
+        this.mostShownShare = Math.max(this.mostShownShare, share)
+        if (state === 'paused') await page.getByTestId('keys-resume').dispatchEvent('click')
+        await this.#scroll(4)
+        return state === 'ended' && text!
+      },
+      SCAN_LIMIT_MS,
+    )
+    if (shown.replace(/,| keys?$/g, '') !== String(expectedCount))
+      throw new Error(`The list says "${shown}" instead of ${expectedCount} keys.`)
   }
 
   /** By the wheel, and now and then far away by the scroll bar. */
@@ -76,7 +87,10 @@ export class BrowsingUser {
     for (let time = 0; time < times; time++) {
       const share = (++this.#scrollCount * 0.618) % 1
       if (this.#scrollCount % 10 > 0) await this.#page.mouse.wheel(0, 240)
-      else await this.#page.getByTestId('key-rows').evaluateAll(([list], to) => list?.scrollTo({ top: to * list.scrollHeight }), share)
+      else
+        await this.#page
+          .getByTestId('key-rows')
+          .evaluateAll(([list], to) => list?.scrollTo({ top: to * list.scrollHeight }), share)
       await sleep(40)
     }
   }

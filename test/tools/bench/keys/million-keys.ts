@@ -39,11 +39,14 @@ export async function writeMillionKeys(seed: NodeAddress): Promise<void> {
   for (const [first, last, primary] of await cluster.cluster('SLOTS')) {
     const connection = await NodeConnection.open({ address: { host: primary![0], port: primary![1] } })
     for (let from = 0; from < KEY_COUNT; from += AT_ONCE) {
-      const commands = Array.from({ length: AT_ONCE }, (_, at) => commandAt(from + at)).filter(([, key]) => first <= keySlot(key!) && keySlot(key!) <= last)
+      const commands = Array.from({ length: AT_ONCE }, (_, at) => commandAt(from + at)).filter(
+        ([, key]) => first <= keySlot(key!) && keySlot(key!) <= last,
+      )
       await connection.exchange(commands.map((command) => requestBytes(command)).join(''), commands.length)
     }
     connection.close()
   }
-  for (let mb = 0; mb < LARGE_MB; mb++) await cluster.append(LARGE_KEY, 'a line of the report, 32 bytes.\n'.repeat(2 ** 15))
+  for (let mb = 0; mb < LARGE_MB; mb++)
+    await cluster.append(LARGE_KEY, 'a line of the report, 32 bytes.\n'.repeat(2 ** 15))
   cluster.disconnect()
 }

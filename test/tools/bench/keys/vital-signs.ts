@@ -40,14 +40,18 @@ export class VitalSigns {
     await page.evaluate(() => {
       const durations: number[] = []
       Object.assign(window, { durations })
-      new PerformanceObserver((list) => durations.push(...list.getEntries().map(({ duration }) => duration))).observe({ type: 'longtask' })
+      new PerformanceObserver((list) => durations.push(...list.getEntries().map(({ duration }) => duration))).observe({
+        type: 'longtask',
+      })
     })
     return new VitalSigns(page, await page.context().newCDPSession(page), threads)
   }
 
   /** By the clock on the wall, since the last call. The browser only tells of tasks from 50 ms on, so 0 means that there was none. */
   async longestTasksMs(): Promise<LongestTasks> {
-    const page = await this.#page.evaluate(() => Math.max(0, ...(window as unknown as { durations: number[] }).durations.splice(0)))
+    const page = await this.#page.evaluate(() =>
+      Math.max(0, ...(window as unknown as { durations: number[] }).durations.splice(0)),
+    )
     const take = (at: number): Promise<number> => this.#threads.evaluate(`longest.splice(${at}, 1, 0)[0]`)
     return { page, app: await take(0), appWorking: await take(1) }
   }

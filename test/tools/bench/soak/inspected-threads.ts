@@ -1,6 +1,7 @@
 import { openJsonSocket, Requests } from './json-socket.ts'
 
-const COUNT_REJECTIONS = "globalThis.unhandledCount = 0; process.on('unhandledRejection', (reason) => { globalThis.unhandledCount++; console.error('unhandled:', reason) })"
+const COUNT_REJECTIONS =
+  "globalThis.unhandledCount = 0; process.on('unhandledRejection', (reason) => { globalThis.unhandledCount++; console.error('unhandled:', reason) })"
 
 /** All threads of a Node process that runs with --inspect. */
 export class InspectedThreads {
@@ -10,7 +11,9 @@ export class InspectedThreads {
   /** Counts unhandled rejections in each thread from now on. */
   static async attach(url: string): Promise<InspectedThreads> {
     const inspected = new InspectedThreads()
-    const { requests: main, close } = await openJsonSocket(url, {}, ({ method, params }) => inspected.#follow(String(method), params as never))
+    const { requests: main, close } = await openJsonSocket(url, {}, ({ method, params }) =>
+      inspected.#follow(String(method), params as never),
+    )
     inspected.#close = close
     inspected.#add('main', main)
     await main.ask({ method: 'NodeWorker.enable', params: { waitForDebuggerOnStart: false } })
@@ -28,7 +31,9 @@ export class InspectedThreads {
   }
 
   async unhandledCount(): Promise<number> {
-    const counts = await Promise.all([...this.#threads.keys()].map((name) => this.evaluate('globalThis.unhandledCount', name)))
+    const counts = await Promise.all(
+      [...this.#threads.keys()].map((name) => this.evaluate('globalThis.unhandledCount', name)),
+    )
     return counts.reduce((sum, count) => sum + count, 0)
   }
 
@@ -47,7 +52,10 @@ export class InspectedThreads {
   }
 
   #follow(method: string, { sessionId, message }: { sessionId: string; message: string }): void {
-    const sendToWorker = (text: string): void => void this.#threads.get('main')!.ask({ method: 'NodeWorker.sendMessageToWorker', params: { sessionId, message: text } })
+    const sendToWorker = (text: string): void =>
+      void this.#threads
+        .get('main')!
+        .ask({ method: 'NodeWorker.sendMessageToWorker', params: { sessionId, message: text } })
     if (method === 'NodeWorker.attachedToWorker') this.#add(sessionId, new Requests(sendToWorker))
     if (method === 'NodeWorker.receivedMessageFromWorker') this.#threads.get(sessionId)?.take(message)
     if (method === 'NodeWorker.detachedFromWorker') this.#threads.delete(sessionId)

@@ -29,7 +29,11 @@ export class Requests {
   }
 }
 
-export async function openJsonSocket(url: string, headers: Record<string, string> = {}, onEvent: (event: Message) => void = () => undefined): Promise<{ requests: Requests; close(): void }> {
+export async function openJsonSocket(
+  url: string,
+  headers: Record<string, string> = {},
+  onEvent: (event: Message) => void = () => undefined,
+): Promise<{ requests: Requests; close(): void }> {
   const socket = new WebSocket(url, { headers })
   const requests = new Requests((text) => socket.send(text))
   socket.on('message', (data: Buffer) => {

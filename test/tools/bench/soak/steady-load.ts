@@ -18,7 +18,11 @@ export class SteadyLoad {
   #isStopped = false
 
   constructor(seeds: readonly ClusterNode[]) {
-    this.#client = clusterClient(seeds, { maxRedirections: 3, slotsRefreshInterval: 2000, redisOptions: { commandTimeout: 1000 } })
+    this.#client = clusterClient(seeds, {
+      maxRedirections: 3,
+      slotsRefreshInterval: 2000,
+      redisOptions: { commandTimeout: 1000 },
+    })
     // Failed commands are counted one by one.
     this.#client.on('error', () => undefined)
     this.#running = this.#run()

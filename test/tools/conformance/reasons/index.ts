@@ -8,7 +8,9 @@ const TABLES: readonly Reasons[] = [replicationReasons, persistenceReasons, unit
 
 /** The whole names of the checks of a file that are not run. */
 export function skippedChecks(file: string): string[] {
-  return TABLES.flatMap((table) => table[file] ?? []).flatMap(({ check, isSkipped }) => (isSkipped === true ? [check] : []))
+  return TABLES.flatMap((table) => table[file] ?? []).flatMap(({ check, isSkipped }) =>
+    isSkipped === true ? [check] : [],
+  )
 }
 
 /** What upstream asks of redis-server alone in a file. */

@@ -32,7 +32,12 @@ export const importing: Operation = {
   },
 }
 
-async function importFrom(cluster: KindCluster, source: TestNode, held: ExpectedKeys, ...options: readonly string[]): Promise<void> {
+async function importFrom(
+  cluster: KindCluster,
+  source: TestNode,
+  held: ExpectedKeys,
+  ...options: readonly string[]
+): Promise<void> {
   try {
     await cluster.succeed('import', ...options, '--from', addressOf(source), '--yes', cluster.seed)
   } catch (error) {
@@ -52,17 +57,22 @@ const LATER_MS = 2000
 /** All keys and functions are deleted between the two. */
 export const backupAndRestore: Operation = {
   name: 'backup and restore',
-  run: (cluster) => restoreBackupOf(cluster, cluster.seed, async () => {
-    for (const { node } of await cluster.primaries()) {
-      await node.call('flushall')
-      if (hasFunctions(node.kind)) await node.call('function', 'flush')
-    }
-    await sleep(LATER_MS)
-  }),
+  run: (cluster) =>
+    restoreBackupOf(cluster, cluster.seed, async () => {
+      for (const { node } of await cluster.primaries()) {
+        await node.call('flushall')
+        if (hasFunctions(node.kind)) await node.call('function', 'flush')
+      }
+      await sleep(LATER_MS)
+    }),
 }
 
 /** Restores into the cluster what the cluster at an address had. */
-export async function restoreBackupOf(cluster: KindCluster, address: string, between?: () => Promise<void>): Promise<void> {
+export async function restoreBackupOf(
+  cluster: KindCluster,
+  address: string,
+  between?: () => Promise<void>,
+): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'slotscope-backup-'))
   try {
     await cluster.succeed('backup', address, folder).catch((error: unknown) => {

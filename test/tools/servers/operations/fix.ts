@@ -23,7 +23,9 @@ export const fix: Operation = {
 export async function fullestSlots({ node, slotRanges }: Primary): Promise<number[]> {
   const first = slotRanges[0]![0]
   const slots = Array.from({ length: LOOKED_AT_SLOTS }, (_, i) => first + i)
-  const counts = await Promise.all(slots.map(async (slot) => ({ slot, count: Number(await node.text('cluster', 'countkeysinslot', slot)) })))
+  const counts = await Promise.all(
+    slots.map(async (slot) => ({ slot, count: Number(await node.text('cluster', 'countkeysinslot', slot)) })),
+  )
   return counts.sort((a, b) => b.count - a.count).map(({ slot }) => slot)
 }
 
@@ -36,6 +38,10 @@ export async function leaveHalfMoved(slot: number, source: Primary, target: Prim
   await openSlot(slot, source, target)
   const keys = (await source.node.call('cluster', 'getkeysinslot', slot, 10_000)) as string[]
   const moved = keys.filter((key) => /^[\x21-\x7e]+$/.test(key)).slice(0, Math.ceil(keys.length / 2))
-  if (moved.length === 0) throw new Complained('no key to move by hand', `Slot ${slot} on port ${source.node.port} has ${keys.length} keys, none of them in ASCII.`)
+  if (moved.length === 0)
+    throw new Complained(
+      'no key to move by hand',
+      `Slot ${slot} on port ${source.node.port} has ${keys.length} keys, none of them in ASCII.`,
+    )
   await source.node.call('migrate', '127.0.0.1', target.node.port, '', 0, MIGRATE_TIMEOUT_MS, 'keys', ...moved)
 }

@@ -8,7 +8,30 @@ import * as mixed from './mixed.ts'
 import { drain, rebalance, reshard } from './slots.ts'
 
 /** In the order in which a cluster lives through them. */
-export const OPERATIONS: readonly Operation[] = [create, add, reshard, rebalance, drain, addAgain, fix, failover, importing, backupAndRestore, interruptedTwice]
+export const OPERATIONS: readonly Operation[] = [
+  create,
+  add,
+  reshard,
+  rebalance,
+  drain,
+  addAgain,
+  fix,
+  failover,
+  importing,
+  backupAndRestore,
+  interruptedTwice,
+]
 
 /** For clusters of two kinds, under the same names. */
-export const MIXED_OPERATIONS: readonly Operation[] = [create, add, reshard, mixed.rebalance, mixed.drain, mixed.fix, mixed.failover, importing, mixed.backupAndRestore, interruptedTwice]
+export const MIXED_OPERATIONS: readonly Operation[] = [
+  create,
+  add,
+  reshard,
+  mixed.rebalance,
+  mixed.drain,
+  mixed.fix,
+  mixed.failover,
+  importing,
+  mixed.backupAndRestore,
+  interruptedTwice,
+]

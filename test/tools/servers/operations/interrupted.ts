@@ -19,13 +19,19 @@ export const interruptedTwice: Operation = {
     const before = await ownership(cluster)
     const first = await interruptTwice(cluster)
     // A refusal must change nothing. If the kill came during a hand-over, gossip is about to change what the source serves.
-    if (isMixed(cluster.versions)) await until('no slot has two owners', async () => (await claimedSlotCount(cluster)) === SLOT_COUNT, LONGEST_WAIT_MS)
+    if (isMixed(cluster.versions))
+      await until(
+        'no slot has two owners',
+        async () => (await claimedSlotCount(cluster)) === SLOT_COUNT,
+        LONGEST_WAIT_MS,
+      )
     await cluster.succeed('rollback', first.operation).catch(async (error: unknown) => {
       if (error instanceof Refused) await finish(cluster, first)
       throw error
     })
     const after = await ownership(cluster)
-    if (after !== before) throw new Complained('rollback left slots elsewhere', `Before:\n${before}\nAfter the rollback:\n${after}`)
+    if (after !== before)
+      throw new Complained('rollback left slots elsewhere', `Before:\n${before}\nAfter the rollback:\n${after}`)
     await finish(cluster, await interruptTwice(cluster))
   },
 }
@@ -44,7 +50,18 @@ async function finish(cluster: KindCluster, { operation, target }: Interrupted):
 
 async function interruptTwice(cluster: KindCluster): Promise<Interrupted> {
   const [source, target] = (await cluster.primaries()) as [Primary, Primary]
-  const printed = await interrupt(cluster, 'SIGINT', target, ['reshard', '--from', source.id, '--to', target.id, '--slots', String(MOVED_SLOTS), '--yes', ...SLOWLY, cluster.seed])
+  const printed = await interrupt(cluster, 'SIGINT', target, [
+    'reshard',
+    '--from',
+    source.id,
+    '--to',
+    target.id,
+    '--slots',
+    String(MOVED_SLOTS),
+    '--yes',
+    ...SLOWLY,
+    cluster.seed,
+  ])
   const operation = /trib resume (\S+)/.exec(printed)?.[1]
   if (operation === undefined) throw new Complained('no word of how to resume', printed.slice(-TOLD_CHARACTERS))
   await interrupt(cluster, 'SIGKILL', target, ['resume', operation, ...SLOWLY])
@@ -52,19 +69,34 @@ async function interruptTwice(cluster: KindCluster): Promise<Interrupted> {
 }
 
 /** As soon as some slots have moved. Gives what it printed until its end. */
-async function interrupt(cluster: KindCluster, signal: 'SIGINT' | 'SIGKILL', target: Primary, args: readonly string[]): Promise<string> {
+async function interrupt(
+  cluster: KindCluster,
+  signal: 'SIGINT' | 'SIGKILL',
+  target: Primary,
+  args: readonly string[],
+): Promise<string> {
   const before = await slotCountOf(cluster, target.id)
   const state = await cluster.state()
   const running = cluster.begin(...args)
   let code: number | null
   try {
-    await until(`${args[0]!} has moved some slots`, async () => running.child.exitCode !== null || (await slotCountOf(cluster, target.id)) > before, LONGEST_WAIT_MS)
+    await until(
+      `${args[0]!} has moved some slots`,
+      async () => running.child.exitCode !== null || (await slotCountOf(cluster, target.id)) > before,
+      LONGEST_WAIT_MS,
+    )
   } finally {
     code = await running.stop(signal)
   }
-  const isInterrupted = signal === 'SIGKILL' ? code === null : code !== 0 && running.output().includes('Stopped at a safe point')
-  if (!isInterrupted && code === 1 && args[0] === 'reshard') throw await cluster.failure(args, { code, stdout: running.output(), stderr: '' }, state)
-  if (!isInterrupted) throw new Complained(`${args[0]!} ended before ${signal}`, `slotscope trib ${args.join(' ')}\nended with ${String(code)}:\n${running.output().slice(-TOLD_CHARACTERS)}`)
+  const isInterrupted =
+    signal === 'SIGKILL' ? code === null : code !== 0 && running.output().includes('Stopped at a safe point')
+  if (!isInterrupted && code === 1 && args[0] === 'reshard')
+    throw await cluster.failure(args, { code, stdout: running.output(), stderr: '' }, state)
+  if (!isInterrupted)
+    throw new Complained(
+      `${args[0]!} ended before ${signal}`,
+      `slotscope trib ${args.join(' ')}\nended with ${String(code)}:\n${running.output().slice(-TOLD_CHARACTERS)}`,
+    )
   return running.output()
 }
 
@@ -74,11 +106,18 @@ async function slotCountOf(cluster: KindCluster, id: string): Promise<number> {
 
 /** By each node's own word. */
 async function claimedSlotCount({ members }: KindCluster): Promise<number> {
-  const lines = await Promise.all([...members].map(async (node) => parseClusterNodes(await node.text('cluster', 'nodes'))))
-  return lines.flat().reduce((sum, { flags, slotRanges }) => sum + (flags.has('myself') ? countSlots(slotRanges) : 0), 0)
+  const lines = await Promise.all(
+    [...members].map(async (node) => parseClusterNodes(await node.text('cluster', 'nodes'))),
+  )
+  return lines
+    .flat()
+    .reduce((sum, { flags, slotRanges }) => sum + (flags.has('myself') ? countSlots(slotRanges) : 0), 0)
 }
 
 /** Who serves which slots. */
 async function ownership(cluster: KindCluster): Promise<string> {
-  return (await cluster.primaries()).map(({ id, slotRanges }) => `${id} ${slotRanges.map((range) => range.join('-')).join(' ')}`).sort().join('\n')
+  return (await cluster.primaries())
+    .map(({ id, slotRanges }) => `${id} ${slotRanges.map((range) => range.join('-')).join(' ')}`)
+    .sort()
+    .join('\n')
 }

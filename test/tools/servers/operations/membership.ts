@@ -15,8 +15,12 @@ export const create: Operation = {
   name: 'create',
   async run(cluster) {
     if (!cluster.isCreated) await cluster.create()
-    const shape = (await cluster.primaries()).map(({ slotCount, replicas }) => `${slotCount} slots and ${replicas.length} replica`).join(', ')
-    const even = [5461, 5462, 5461].map((count) => `${count} slots and ${isMixed(cluster.versions) ? 0 : 1} replica`).join(', ')
+    const shape = (await cluster.primaries())
+      .map(({ slotCount, replicas }) => `${slotCount} slots and ${replicas.length} replica`)
+      .join(', ')
+    const even = [5461, 5462, 5461]
+      .map((count) => `${count} slots and ${isMixed(cluster.versions) ? 0 : 1} replica`)
+      .join(', ')
     if (shape !== even) throw new Complained('slots or replicas uneven', `The primaries have ${shape}.`)
   },
 }
@@ -30,7 +34,8 @@ export const add: Operation = {
     const id = await primary.text('cluster', 'myid')
     await join(cluster, replica, '--slave', '--master-id', id)
     await until('the added replica follows the added primary', async () => (await cluster.primaryIdOf(replica)) === id)
-    if ((await missingLibraries(primary, [OWN_LIBRARY])).length > 0) throw new Complained('the new primary lacks functions')
+    if ((await missingLibraries(primary, [OWN_LIBRARY])).length > 0)
+      throw new Complained('the new primary lacks functions')
   },
 }
 
@@ -42,7 +47,17 @@ export const addAgain: Operation = {
     await leave(cluster, node, id)
     await join(cluster, node)
     const [source] = await cluster.primaries()
-    await cluster.succeed('reshard', '--from', source!.id, '--to', await node.text('cluster', 'myid'), '--slots', String(FIRST_SLOTS), '--yes', cluster.seed)
+    await cluster.succeed(
+      'reshard',
+      '--from',
+      source!.id,
+      '--to',
+      await node.text('cluster', 'myid'),
+      '--slots',
+      String(FIRST_SLOTS),
+      '--yes',
+      cluster.seed,
+    )
   },
 }
 

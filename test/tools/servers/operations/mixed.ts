@@ -23,7 +23,8 @@ export const rebalance: Operation = {
     const [{ id }] = (await cluster.primaries()) as [Primary]
     await cluster.succeed('rebalance', '--weight', `${id}=${WEIGHT}`, '--yes', cluster.seed)
     const { slotCount } = (await cluster.primaries()).find((primary) => primary.id === id)!
-    if (Math.abs(slotCount - (SLOT_COUNT * WEIGHT) / (WEIGHT + 2)) > 2) throw new Complained(`${slotCount} slots at a weight of ${WEIGHT}`)
+    if (Math.abs(slotCount - (SLOT_COUNT * WEIGHT) / (WEIGHT + 2)) > 2)
+      throw new Complained(`${slotCount} slots at a weight of ${WEIGHT}`)
   },
 }
 
@@ -43,7 +44,8 @@ export const fix: Operation = {
     const [slot] = (await fullestSlots(source)) as [number]
     await (isLoadable(cluster.versions) ? leaveHalfMoved : openSlot)(slot, source, target)
     await cluster.succeed('fix', '--yes', cluster.seed).catch(async (error: unknown) => {
-      if (error instanceof Refused) for (const { node } of [source, target]) await node.call('cluster', 'setslot', slot, 'stable')
+      if (error instanceof Refused)
+        for (const { node } of [source, target]) await node.call('cluster', 'setslot', slot, 'stable')
       throw error
     })
   },
@@ -59,7 +61,10 @@ export const failover: Operation = {
     cluster.members.add(replica)
     await until('it is a replica', () => replica.text('cluster', 'replicate', id))
     await until('all know of it', async () => (await disagreement([...cluster.members])) === undefined)
-    if (isLoadable(cluster.versions)) await until('it has synced', async () => (await replica.text('info', 'replication')).includes('master_link_status:up'))
+    if (isLoadable(cluster.versions))
+      await until('it has synced', async () =>
+        (await replica.text('info', 'replication')).includes('master_link_status:up'),
+      )
     await cluster.succeed('failover', '--yes', addressOf(replica))
     await until('the former primary is a replica', async () => (await cluster.primaryIdOf(node)) !== undefined)
     // It has only what its former primary could have.

@@ -25,7 +25,17 @@ export const reshard: Operation = {
     // Awaited only when the slots have moved; a failure until then must not end the whole run.
     working.catch(() => undefined)
     try {
-      await cluster.succeed('reshard', '--from', primaries[0]!.id, '--to', target.id, '--slots', String(MOVED_SLOTS), '--yes', cluster.seed)
+      await cluster.succeed(
+        'reshard',
+        '--from',
+        primaries[0]!.id,
+        '--to',
+        target.id,
+        '--slots',
+        String(MOVED_SLOTS),
+        '--yes',
+        cluster.seed,
+      )
       await sleep(AFTERWARDS_MS)
     } finally {
       for (const worker of workers) worker.stop()
@@ -41,8 +51,12 @@ export const reshard: Operation = {
 async function dismiss(cluster: KindCluster, workers: readonly SlotWorker[]): Promise<void> {
   try {
     const failures = workers.flatMap((worker) => worker.failures)
-    if (failures.length > 0) throw new Complained(`${failures.length} operations of clients failed`, failures.slice(0, 10).join('\n'))
-    await expectKeyCount(cluster, workers.reduce((sum, { living }) => sum + living, 0))
+    if (failures.length > 0)
+      throw new Complained(`${failures.length} operations of clients failed`, failures.slice(0, 10).join('\n'))
+    await expectKeyCount(
+      cluster,
+      workers.reduce((sum, { living }) => sum + living, 0),
+    )
   } finally {
     await Promise.all(workers.map((worker) => worker.clear()))
   }
@@ -51,7 +65,8 @@ async function dismiss(cluster: KindCluster, workers: readonly SlotWorker[]): Pr
 /** Those of the workers, at all primaries. */
 async function expectKeyCount(cluster: KindCluster, expected: number): Promise<void> {
   let found = 0
-  for (const { node } of await cluster.primaries()) for (const tag of TAGS) found += ((await node.call('keys', `{${tag}}:*`)) as string[]).length
+  for (const { node } of await cluster.primaries())
+    for (const tag of TAGS) found += ((await node.call('keys', `{${tag}}:*`)) as string[]).length
   if (found !== expected) throw new Complained(`clients wrote ${expected} keys, there are ${found}`)
 }
 
@@ -60,10 +75,31 @@ export const rebalance: Operation = {
   async run(cluster) {
     if (!(await isUneven(cluster))) {
       const [source, target] = await cluster.primaries()
-      await cluster.succeed('reshard', '--from', source!.id, '--to', target!.id, '--slots', String(MOVED_SLOTS), '--yes', cluster.seed)
+      await cluster.succeed(
+        'reshard',
+        '--from',
+        source!.id,
+        '--to',
+        target!.id,
+        '--slots',
+        String(MOVED_SLOTS),
+        '--yes',
+        cluster.seed,
+      )
     }
-    await cluster.succeed('rebalance', '--use-empty-masters', '--threshold', String(THRESHOLD_PERCENT), '--yes', cluster.seed)
-    if (await isUneven(cluster)) throw new Complained('slots are still uneven', `Slots: ${(await cluster.primaries()).map(({ slotCount }) => slotCount).join(', ')}`)
+    await cluster.succeed(
+      'rebalance',
+      '--use-empty-masters',
+      '--threshold',
+      String(THRESHOLD_PERCENT),
+      '--yes',
+      cluster.seed,
+    )
+    if (await isUneven(cluster))
+      throw new Complained(
+        'slots are still uneven',
+        `Slots: ${(await cluster.primaries()).map(({ slotCount }) => slotCount).join(', ')}`,
+      )
   },
 }
 
@@ -81,7 +117,9 @@ export const drain: Operation = {
     await cluster.succeed('rebalance', '--weight', `${first.id}=0`, '--yes', cluster.seed)
     const left = (await cluster.primaries()).find(({ id }) => id === first.id)?.slotCount ?? 0
     if (left > 0) throw new Complained(`${left} slots are left after a weight of 0`)
-    const second = smallest((await cluster.primaries()).filter(({ replicas, slotCount }) => replicas.length > 0 && slotCount > 0))
+    const second = smallest(
+      (await cluster.primaries()).filter(({ replicas, slotCount }) => replicas.length > 0 && slotCount > 0),
+    )
     await leave(cluster, second.node, second.id)
   },
 }

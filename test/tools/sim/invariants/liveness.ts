@@ -28,7 +28,8 @@ export function whyUnsettled(world: World): string | undefined {
   if (failing) return `node ${failing.index} finds the cluster failing`
   for (const node of others) {
     const slot = differingSlot(world, first, node)
-    if (slot !== undefined) return `nodes ${first.index} and ${node.index} differ about slot ${slot}: ${ownerOf(first, slot)}, ${ownerOf(node, slot)}`
+    if (slot !== undefined)
+      return `nodes ${first.index} and ${node.index} differ about slot ${slot}: ${ownerOf(first, slot)}, ${ownerOf(node, slot)}`
   }
   const detached = running.find((node) => hasLivingPrimary(world, node) && !node.replica.attached)
   return detached && `replica ${detached.index} follows nobody`
@@ -113,14 +114,18 @@ export function orphanLimitMs(world: World): number {
 
 /** A primary whose loss the cluster must survive: a good replica, and a majority left to vote. */
 export function expendablePrimary(world: World): SimNode | undefined {
-  const owners = world.nodes.filter((node) => node.running && isPrimary(node.core.myself) && node.core.myself.slotCount > 0)
+  const owners = world.nodes.filter(
+    (node) => node.running && isPrimary(node.core.myself) && node.core.myself.slotCount > 0,
+  )
   if (owners.length < 3) return undefined
   return owners.find((node) => replicasOf(world, node).length > 0)
 }
 
 /** Replicas that follow a node and are in touch with it. */
 export function replicasOf(world: World, primary: SimNode): SimNode[] {
-  return world.nodes.filter((node) => node.running && node.replica.attached?.primary === primary && !node.core.config.replicaNoFailover)
+  return world.nodes.filter(
+    (node) => node.running && node.replica.attached?.primary === primary && !node.core.config.replicaNoFailover,
+  )
 }
 
 /**
@@ -129,12 +134,18 @@ export function replicasOf(world: World, primary: SimNode): SimNode[] {
  * who then wait for each other (an operator's CLUSTER FORGET is part of replacing a node).
  */
 export function soonOrphaned(world: World): { readonly primary: SimNode; readonly replica: SimNode } | undefined {
-  const primaries = world.nodes.filter((node) => node.running && isPrimary(node.core.myself) && node.core.myself.slotCount > 0)
+  const primaries = world.nodes.filter(
+    (node) => node.running && isPrimary(node.core.myself) && node.core.myself.slotCount > 0,
+  )
   if (!primaries.some((node) => replicasOf(world, node).length >= 2)) return undefined
   if (world.nodes.some((node) => !node.running || node.core.view.nodes.size !== world.nodes.length)) return undefined
   for (const primary of primaries) {
     const [replica, ...others] = replicasOf(world, primary)
-    if (replica && others.length === 0 && world.nodes.every((viewer) => countWorkingReplicas(seenBy(viewer, primary)) === 1)) {
+    if (
+      replica &&
+      others.length === 0 &&
+      world.nodes.every((viewer) => countWorkingReplicas(seenBy(viewer, primary)) === 1)
+    ) {
       return { primary, replica }
     }
   }

@@ -72,13 +72,15 @@ export class LossWindows implements Checker {
     if (manual && this.#world.schedule.weather === 'calm') return
     const fromMs = this.#behindSinceMs ?? this.#world.timeline.nowMs
     const epoch = node.core.myself.configEpoch
-    const covers = (write: Write): boolean => (write.execution?.epoch ?? 0n) < epoch && (write.execution?.atMs ?? 0) >= fromMs
+    const covers = (write: Write): boolean =>
+      (write.execution?.epoch ?? 0n) < epoch && (write.execution?.atMs ?? 0) >= fromMs
     this.#windows.push({ kind: manual ? 'manual-failover' : 'async-tail', slots: this.#claimed(node), covers })
   }
 
   #raised(node: SimNode): void {
     const epoch = node.core.myself.configEpoch
-    const covers = (write: Write): boolean => write.execution?.node !== node.index && (write.execution?.epoch ?? 0n) < epoch
+    const covers = (write: Write): boolean =>
+      write.execution?.node !== node.index && (write.execution?.epoch ?? 0n) < epoch
     const contested = [...this.#claimed(node)].filter((slot) => this.#isContested(node, slot))
     if (contested.length > 0) this.#windows.push({ kind: 'unconsented-epoch', slots: new Set(contested), covers })
   }
@@ -87,7 +89,10 @@ export class LossWindows implements Checker {
   #isContested(node: SimNode, slot: number): boolean {
     const others = this.#world.nodes.filter((other) => other !== node && other.isStarted)
     if (newestClaimant(others, slot)) return true
-    return others.some((other) => other.running && other.core.view.election.sent && other.core.myself.replicaOf?.id === node.core.myself.id)
+    return others.some(
+      (other) =>
+        other.running && other.core.view.election.sent && other.core.myself.replicaOf?.id === node.core.myself.id,
+    )
   }
 
   #claimed(node: SimNode): Set<number> {

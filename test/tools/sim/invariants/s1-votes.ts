@@ -27,9 +27,11 @@ export function checkVotes(world: World): Checker {
       const voter = node.core.myself.id
       const candidate = node.core.view.links.get(linkId)?.node?.id ?? '?'
       const earlier = votes.get(`${voter} ${epoch}`)
-      if (earlier !== undefined) world.violate('S1', `node ${node.index} voted twice in epoch ${epoch}: ${earlier}, ${candidate}`)
+      if (earlier !== undefined)
+        world.violate('S1', `node ${node.index} voted twice in epoch ${epoch}: ${earlier}, ${candidate}`)
       votes.set(`${voter} ${epoch}`, candidate)
-      if (savedVoteEpoch(node) < epoch) world.violate('S1', `node ${node.index} sent its vote in epoch ${epoch} before saving it`)
+      if (savedVoteEpoch(node) < epoch)
+        world.violate('S1', `node ${node.index} sent its vote in epoch ${epoch} before saving it`)
     },
     after(node, _input, result) {
       for (const effect of result.effects) {

@@ -31,7 +31,8 @@ export function checkEpochs(world: World): Checker {
         const { myself } = node.core
         if (!node.running || !isPrimary(myself) || myself.slotCount === 0) continue
         const other = owners.get(myself.configEpoch)
-        if (other !== undefined) world.violate('S2', `nodes ${other} and ${node.index} keep configEpoch ${myself.configEpoch}`)
+        if (other !== undefined)
+          world.violate('S2', `nodes ${other} and ${node.index} keep configEpoch ${myself.configEpoch}`)
         owners.set(myself.configEpoch, node.index)
       }
     },
@@ -48,7 +49,8 @@ function compare(world: World, seen: Map<string, Seen>, node: SimNode): void {
     return
   }
   const floor = known.life === node.life ? known.currentEpoch : known.usedEpoch
-  if (view.currentEpoch < floor) world.violate('S2', `currentEpoch of node ${node.index} fell from ${floor} to ${view.currentEpoch}`)
+  if (view.currentEpoch < floor)
+    world.violate('S2', `currentEpoch of node ${node.index} fell from ${floor} to ${view.currentEpoch}`)
   if (isPrimary(myself) && configEpoch < known.configEpoch) {
     world.violate('S2', `configEpoch of node ${node.index} fell from ${known.configEpoch} to ${configEpoch}`)
   }

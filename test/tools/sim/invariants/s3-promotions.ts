@@ -54,14 +54,16 @@ function events(result: StepResult): ClusterEvent[] {
 
 function checkMajority(world: World, node: SimNode, voters: ReadonlySet<string>): void {
   const needed = Math.floor(node.core.view.size / 2) + 1
-  if (voters.size < needed) world.violate('S3', `node ${node.index} was promoted with ${voters.size} votes of ${needed}`)
+  if (voters.size < needed)
+    world.violate('S3', `node ${node.index} was promoted with ${voters.size} votes of ${needed}`)
 }
 
 function checkAge(world: World, node: SimNode, silenceMs: number): void {
   const { replicaValidityFactor: factor, replPingReplicaPeriodSeconds, nodeTimeoutMs } = node.core.config
   if (factor === 0 || node.core.view.manualFailover.endMs !== 0) return
   const limitMs = replPingReplicaPeriodSeconds * 1000 + nodeTimeoutMs * (factor + 1)
-  if (silenceMs > limitMs) world.violate('S3', `node ${node.index} stood for election with data ${silenceMs} ms old, limit ${limitMs}`)
+  if (silenceMs > limitMs)
+    world.violate('S3', `node ${node.index} stood for election with data ${silenceMs} ms old, limit ${limitMs}`)
 }
 
 function explained(input: ClusterInput, result: StepResult): boolean {

@@ -46,31 +46,39 @@ function checkRejoin(world: World, node: SimNode, replicaUntilMs: number): void 
 }
 
 function checkDetection(world: World, node: SimNode): void {
-  const limitMs = node.nodeTimeoutMs * 1.5 + SLACK_MS + world.slowestMs + (world.schedule.weather === 'wild' ? GOSSIP_SKEW_MS : 0)
+  const limitMs =
+    node.nodeTimeoutMs * 1.5 + SLACK_MS + world.slowestMs + (world.schedule.weather === 'wild' ? GOSSIP_SKEW_MS : 0)
   const oldestMs = world.timeline.nowMs - limitMs
   if (node.awakeSinceMs > oldestMs) return
   const known = [...node.core.nodes].filter((peer) => isPrimary(peer) && peer.slotCount > 0)
-  const count = (heard: (ip: string) => boolean): number => known.filter((peer) => peer === node.core.myself || heard(peer.ip)).length
+  const count = (heard: (ip: string) => boolean): number =>
+    known.filter((peer) => peer === node.core.myself || heard(peer.ip)).length
   const needed = Math.floor(known.length / 2) + 1
   if (known.length === 0 || count((ip) => heardSince(world, node.index, world.nodeAt(ip), oldestMs)) >= needed) return
   const reach = heardOfSince(world, node, oldestMs)
   const heard = count((ip) => reach.has(world.nodeAt(ip) ?? node))
   if (heard < needed) {
-    world.violate('S4', `node ${node.index} served a write while hearing ${heard} of ${known.length} primaries for over ${limitMs} ms`)
+    world.violate(
+      'S4',
+      `node ${node.index} served a write while hearing ${heard} of ${known.length} primaries for over ${limitMs} ms`,
+    )
   }
 }
 
 /** Whether anything the peer said since then can have come through. */
 function heardSince(world: World, listener: number, peer: SimNode | undefined, oldestMs: number): boolean {
   if (!peer) return true
-  return (peer.silentSinceMs ?? Infinity) > oldestMs && (world.paths.cutSinceMs(peer.index, listener) ?? Infinity) > oldestMs
+  return (
+    (peer.silentSinceMs ?? Infinity) > oldestMs && (world.paths.cutSinceMs(peer.index, listener) ?? Infinity) > oldestMs
+  )
 }
 
 /** Whom a node can have heard of since then, by itself or by gossip: a pong somebody else got counts as one of its own. */
 function heardOfSince(world: World, node: SimNode, oldestMs: number): ReadonlySet<SimNode> {
   const reached = new Set([node])
   for (const listener of reached) {
-    for (const peer of world.nodes) if (!reached.has(peer) && heardSince(world, listener.index, peer, oldestMs)) reached.add(peer)
+    for (const peer of world.nodes)
+      if (!reached.has(peer) && heardSince(world, listener.index, peer, oldestMs)) reached.add(peer)
   }
   return reached
 }

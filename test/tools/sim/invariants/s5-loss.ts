@@ -6,7 +6,10 @@ import { type LossKind, LossWindows } from './loss-windows.ts'
  * S5: every acknowledged write is there at the end, or its loss falls into a declared window. S6: where nothing but
  * operators' ordinary work went on, no window is open. Slots that nobody owns any more are unavailable, not lost.
  */
-export function checkLoss(world: World): { readonly checkers: readonly Checker[]; readonly lost: Map<LossKind, number> } {
+export function checkLoss(world: World): {
+  readonly checkers: readonly Checker[]
+  readonly lost: Map<LossKind, number>
+} {
   const windows = new LossWindows(world)
   const lost = new Map<LossKind, number>()
   const ended = (): void => {

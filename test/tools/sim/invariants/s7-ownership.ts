@@ -38,7 +38,8 @@ function checkSlot(world: World, slot: number, seen: Set<number>, promoted: Read
   const owner = newestClaimant(world.nodes, slot)
   for (const node of world.nodes) {
     if (!node.running || node === owner) continue
-    if (node.core.slotOwner(slot) === node.core.myself) world.violate('S7', `slot ${slot} is claimed by nodes ${owner?.index} and ${node.index}`)
+    if (node.core.slotOwner(slot) === node.core.myself)
+      world.violate('S7', `slot ${slot} is claimed by nodes ${owner?.index} and ${node.index}`)
     if (owner && isPrimary(node.core.myself) && !promoted.has(node) && node.store.keysIn(slot) > 0) {
       world.violate('S7', `node ${node.index} holds keys of slot ${slot}, which node ${owner.index} owns`)
     }

@@ -14,7 +14,8 @@ export function checkCopies(world: World): Checker {
       if ((type === 'ping' || type === 'pong') && ++heartbeats % HEARTBEAT_SAMPLE !== 0) return
       const decoded = decodeMessage(bytes)
       if (!decoded.ok) world.violate('S8', `node ${node.index} sent an unreadable ${type}: ${decoded.code}`)
-      else if (encodeMessage(decoded.message) !== bytes) world.violate('S8', `a ${type} of node ${node.index} reads back as other bytes`)
+      else if (encodeMessage(decoded.message) !== bytes)
+        world.violate('S8', `a ${type} of node ${node.index} reads back as other bytes`)
     },
     ended() {
       for (const node of world.nodes) {

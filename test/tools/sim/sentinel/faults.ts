@@ -3,7 +3,8 @@ import type { VirtualSentinels } from '../../../unit/engine/sentinel/virtual-sen
 
 /** What goes wrong, when, and for how long. Plain data, so that a run can be told and repeated. */
 export interface Fault {
-  readonly kind: 'kill-server' | 'stop-server' | 'kill-sentinel' | 'stop-sentinel' | 'cut' | 'isolate' | 'partition' | 'clock-jump'
+  readonly kind:
+    'kill-server' | 'stop-server' | 'kill-sentinel' | 'stop-sentinel' | 'cut' | 'isolate' | 'partition' | 'clock-jump'
   readonly atMs: number
   readonly lastsMs: number
   /** Ports of those whom it befalls. */
@@ -11,7 +12,19 @@ export interface Fault {
   readonly other: number
 }
 
-const KINDS = ['kill-server', 'kill-server', 'stop-server', 'kill-sentinel', 'stop-sentinel', 'cut', 'cut', 'isolate', 'partition', 'partition', 'clock-jump'] as const
+const KINDS = [
+  'kill-server',
+  'kill-server',
+  'stop-server',
+  'kill-sentinel',
+  'stop-sentinel',
+  'cut',
+  'cut',
+  'isolate',
+  'partition',
+  'partition',
+  'clock-jump',
+] as const
 
 export function drawFaults(random: Random, group: VirtualSentinels, phaseMs: number): Fault[] {
   const [servers, sentinels] = [[...group.servers.keys()], [...group.sentinels.keys()]]
@@ -19,7 +32,13 @@ export function drawFaults(random: Random, group: VirtualSentinels, phaseMs: num
   const faults = Array.from({ length: 3 + random.below(12) }, (): Fault => {
     const kind = KINDS[random.below(KINDS.length)]!
     const one = kind.endsWith('server') || kind === 'partition' ? anyOf(servers) : anyOf(sentinels)
-    return { kind, one, other: anyOf(kind === 'partition' ? sentinels : [...servers, ...sentinels]), atMs: random.below(phaseMs), lastsMs: 200 + random.below(15_000) }
+    return {
+      kind,
+      one,
+      other: anyOf(kind === 'partition' ? sentinels : [...servers, ...sentinels]),
+      atMs: random.below(phaseMs),
+      lastsMs: 200 + random.below(15_000),
+    }
   })
   return faults.sort((first, second) => first.atMs - second.atMs)
 }

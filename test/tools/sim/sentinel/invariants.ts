@@ -5,7 +5,16 @@ import type { VirtualSentinel, VirtualSentinels } from '../../../unit/engine/sen
 import { TwoPrimaries } from './two-primaries.ts'
 
 /** What must hold whatever breaks: after every step, and once all is mended. */
-export const FAMILIES = ['one-vote', 'saved-vote', 'one-leader', 'majority', 'epochs', 'one-address', 'two-primaries', 'agreement'] as const
+export const FAMILIES = [
+  'one-vote',
+  'saved-vote',
+  'one-leader',
+  'majority',
+  'epochs',
+  'one-address',
+  'two-primaries',
+  'agreement',
+] as const
 export type Family = (typeof FAMILIES)[number]
 
 export interface Violation {
@@ -46,7 +55,11 @@ export class SentinelInvariants {
     if (primaries.some(isFailingOver)) this.violated('agreement', 'a failover does not end')
     for (const server of this.group.servers.values()) {
       const wanted = server.port === port ? undefined : port
-      if (server.primaryPort !== wanted) this.violated('agreement', `${server.port} follows ${server.primaryPort ?? 'nobody'}, and the primary is ${port}`)
+      if (server.primaryPort !== wanted)
+        this.violated(
+          'agreement',
+          `${server.port} follows ${server.primaryPort ?? 'nobody'}, and the primary is ${port}`,
+        )
     }
   }
 
@@ -62,31 +75,48 @@ export class SentinelInvariants {
   private voted(sentinel: VirtualSentinel, text: string): void {
     const [leader, epoch] = text.split(' ') as [string, string]
     const before = this.votes.get(`${sentinel.port} ${epoch}`)
-    if (before !== undefined && before !== leader) this.violated('one-vote', `${sentinel.port} votes for ${before} and ${leader} in epoch ${epoch}`)
+    if (before !== undefined && before !== leader)
+      this.violated('one-vote', `${sentinel.port} votes for ${before} and ${leader} in epoch ${epoch}`)
     this.votes.set(`${sentinel.port} ${epoch}`, leader)
     const saved = sentinel.lines.find((line) => line.startsWith('sentinel leader-epoch main '))
-    if (BigInt(saved?.split(' ')[3] ?? 0) < BigInt(epoch)) this.violated('saved-vote', `${sentinel.port} tells its vote of epoch ${epoch}, and its file says ${saved}`)
+    if (BigInt(saved?.split(' ')[3] ?? 0) < BigInt(epoch))
+      this.violated('saved-vote', `${sentinel.port} tells its vote of epoch ${epoch}, and its file says ${saved}`)
   }
 
   private elected(sentinel: VirtualSentinel): void {
     const { epoch } = this.group.primaryOf(sentinel).failover
     const rival = this.leaderOf.get(epoch)
-    if (rival !== undefined && rival !== sentinel.port) this.violated('one-leader', `${rival} and ${sentinel.port} lead in epoch ${epoch}`)
+    if (rival !== undefined && rival !== sentinel.port)
+      this.violated('one-leader', `${rival} and ${sentinel.port} lead in epoch ${epoch}`)
     this.leaderOf.set(epoch, sentinel.port)
     this.leaders++
-    const votes = [...this.votes].filter(([voter, leader]) => voter.endsWith(` ${epoch}`) && leader === sentinel.core.state.myId).length
-    if (votes * 2 <= this.group.sentinels.size) this.violated('majority', `${sentinel.port} leads in epoch ${epoch} with ${votes} votes of ${this.group.sentinels.size}`)
+    const votes = [...this.votes].filter(
+      ([voter, leader]) => voter.endsWith(` ${epoch}`) && leader === sentinel.core.state.myId,
+    ).length
+    if (votes * 2 <= this.group.sentinels.size)
+      this.violated(
+        'majority',
+        `${sentinel.port} leads in epoch ${epoch} with ${votes} votes of ${this.group.sentinels.size}`,
+      )
   }
 
   private checkEpochs(sentinel: VirtualSentinel): void {
     const { currentEpoch } = sentinel.core.state
     const primary = this.group.primaryOf(sentinel)
     const [current, config] = this.epochsOf.get(sentinel.port) ?? [0n, 0n]
-    if (currentEpoch < current || primary.configEpoch < config) this.violated('epochs', `${sentinel.port} falls from epochs ${current} and ${config} to ${currentEpoch} and ${primary.configEpoch}`)
+    if (currentEpoch < current || primary.configEpoch < config)
+      this.violated(
+        'epochs',
+        `${sentinel.port} falls from epochs ${current} and ${config} to ${currentEpoch} and ${primary.configEpoch}`,
+      )
     this.epochsOf.set(sentinel.port, [currentEpoch, primary.configEpoch])
     const { port } = currentAddress(primary)
     const known = this.addressOf.get(primary.configEpoch)
-    if (known !== undefined && known !== port) this.violated('one-address', `in epoch ${primary.configEpoch}, ${sentinel.port} names ${port}, and another one ${known}`)
+    if (known !== undefined && known !== port)
+      this.violated(
+        'one-address',
+        `in epoch ${primary.configEpoch}, ${sentinel.port} names ${port}, and another one ${known}`,
+      )
     this.addressOf.set(primary.configEpoch, port)
   }
 

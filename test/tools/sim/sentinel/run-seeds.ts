@@ -9,10 +9,14 @@ export function runSentinelSeeds(seeds: readonly number[], isStory: boolean): bo
     leaders += run.leaders
     twoPrimariesMs = Math.max(twoPrimariesMs, run.twoPrimariesMs)
     if (isStory) {
-      for (const fault of run.faults) say(`at ${fault.atMs} ms for ${fault.lastsMs} ms: ${fault.kind} ${fault.one}${fault.kind === 'cut' ? ` from ${fault.other}` : ''}`)
+      for (const fault of run.faults)
+        say(
+          `at ${fault.atMs} ms for ${fault.lastsMs} ms: ${fault.kind} ${fault.one}${fault.kind === 'cut' ? ` from ${fault.other}` : ''}`,
+        )
       for (const [port, events] of run.told) for (const event of events) say(`${port} ${event}`)
     }
-    for (const { family, atMs, message } of run.violations.slice(0, 3)) say(`seed ${seed} ${family} at ${atMs} ms: ${message}`)
+    for (const { family, atMs, message } of run.violations.slice(0, 3))
+      say(`seed ${seed} ${family} at ${atMs} ms: ${message}`)
     if (run.violations.length > 0) failed++
   }
   say(`a replaced primary that sentinels could reach accepted writes for ${twoPrimariesMs} ms at most`)

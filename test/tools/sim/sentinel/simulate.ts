@@ -20,14 +20,30 @@ export interface SentinelRun {
 }
 
 /** Runs a group of sentinels whose size, timing and faults are drawn from the seed. The same seed gives the same run. */
-export function simulateSentinels(seed: number, tamper: (group: VirtualSentinels) => void = () => undefined): SentinelRun {
+export function simulateSentinels(
+  seed: number,
+  tamper: (group: VirtualSentinels) => void = () => undefined,
+): SentinelRun {
   const random = seededRandom(seed)
   const sentinels = 3 + 2 * random.below(2)
   const writeGuard = random.below(2) === 0 ? undefined : { replicas: 1, maxLagSeconds: 1 + random.below(10) }
   const lines = [`parallel-syncs main ${1 + random.below(2)}`]
-  const group = new VirtualSentinels({ seed, sentinels, replicas: 1 + random.below(3), quorum: 1 + random.below(sentinels), writeGuard, lines })
+  const group = new VirtualSentinels({
+    seed,
+    sentinels,
+    replicas: 1 + random.below(3),
+    quorum: 1 + random.below(sentinels),
+    writeGuard,
+    lines,
+  })
   const all = [...group.sentinels.values()]
-  group.until('all know each other', () => all.every((each) => group.primaryOf(each).sentinels.size === sentinels - 1 && group.primaryOf(each).replicas.size === group.servers.size - 1))
+  group.until('all know each other', () =>
+    all.every(
+      (each) =>
+        group.primaryOf(each).sentinels.size === sentinels - 1 &&
+        group.primaryOf(each).replicas.size === group.servers.size - 1,
+    ),
+  )
   const invariants = new SentinelInvariants(group, writeGuard)
   tamper(group)
   const faults = drawFaults(random, group, PHASE_MS)
@@ -35,7 +51,14 @@ export function simulateSentinels(seed: number, tamper: (group: VirtualSentinels
   group.run(MENDING_MS)
   invariants.checkEnd()
   const { violations, leaders, twoPrimaries } = invariants
-  return { seed, faults, violations, leaders, twoPrimariesMs: twoPrimaries.longestMs, told: new Map(all.map(({ port, events }) => [port, events])) }
+  return {
+    seed,
+    faults,
+    violations,
+    leaders,
+    twoPrimariesMs: twoPrimaries.longestMs,
+    told: new Map(all.map(({ port, events }) => [port, events])),
+  }
 }
 
 /** Lets faults begin and end as drawn. In the end all is mended. */

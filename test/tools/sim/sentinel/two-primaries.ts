@@ -66,7 +66,9 @@ export class TwoPrimaries {
     this.longestMs = Math.max(this.longestMs, lastsMs)
     // What a cut held up may take as long as a new connection.
     const wasCut = sinceMs - (this.cutMs.get(key) ?? 0) <= minReconnect
-    return lastsMs > (wasCut ? CUT_WINDOW_MS : PAUSE_WINDOW_MS) ? `${port} was replaced and accepts writes, although ${sentinel.port} has reached it for ${lastsMs} ms` : undefined
+    return lastsMs > (wasCut ? CUT_WINDOW_MS : PAUSE_WINDOW_MS)
+      ? `${port} was replaced and accepts writes, although ${sentinel.port} has reached it for ${lastsMs} ms`
+      : undefined
   }
 
   /** The primary of the newest configuration that any sentinel has. */
@@ -77,11 +79,21 @@ export class TwoPrimaries {
   }
 
   private isFollowed(server: ModelServer): boolean {
-    return server.isReachable && [...this.group.servers.values()].some((peer) => peer.isReachable && peer.primaryPort === server.port && peer.isLinkUp)
+    return (
+      server.isReachable &&
+      [...this.group.servers.values()].some(
+        (peer) => peer.isReachable && peer.primaryPort === server.port && peer.isLinkUp,
+      )
+    )
   }
 
   /** A sentinel can make the other primary a replica if it knows the new one. In TILT mode it does nothing. */
   private couldEndIt(sentinel: VirtualSentinel, current: ModelServer): boolean {
-    return sentinel.isUp && !sentinel.isStopped && !sentinel.core.state.isTilted && this.group.primaryOf(sentinel).address.port === current.port
+    return (
+      sentinel.isUp &&
+      !sentinel.isStopped &&
+      !sentinel.core.state.isTilted &&
+      this.group.primaryOf(sentinel).address.port === current.port
+    )
   }
 }

@@ -44,11 +44,14 @@ export async function readServers(servers: readonly ServerData[]): Promise<Seen>
 
 /** What was seen, to compare with later. @throws when a key was at two servers, or one that did not show it */
 export function asExpected({ held }: Seen): Map<string, KeyState> {
-  return new Map([...held].map(([id, places]) => {
-    const [place] = places
-    if (places.length !== 1 || place!.state === undefined) throw new Error(`${placesText(id, places)} before anything was done`)
-    return [id, place!.state]
-  }))
+  return new Map(
+    [...held].map(([id, places]) => {
+      const [place] = places
+      if (places.length !== 1 || place!.state === undefined)
+        throw new Error(`${placesText(id, places)} before anything was done`)
+      return [id, place!.state]
+    }),
+  )
 }
 
 /**
@@ -56,19 +59,31 @@ export function asExpected({ held }: Seen): Map<string, KeyState> {
  * @param optional keys that may also be missing
  */
 export function compareKeys(expected: ExpectedKeys, seen: Seen, optional: ExpectedKeys = new Map()): Difference[] {
-  const lost = [...expected].filter(([id, state]) => !seen.held.has(id) && mustLive(state, seen)).map(([id, state]): Difference => ({ kind: 'lost', text: `${idText(id)}: ${stateText(state)}` }))
-  return [...lost, ...[...seen.held].flatMap(([id, places]) => differenceOf(id, places, expected.get(id) ?? optional.get(id), seen))]
+  const lost = [...expected]
+    .filter(([id, state]) => !seen.held.has(id) && mustLive(state, seen))
+    .map(([id, state]): Difference => ({ kind: 'lost', text: `${idText(id)}: ${stateText(state)}` }))
+  return [
+    ...lost,
+    ...[...seen.held].flatMap(([id, places]) => differenceOf(id, places, expected.get(id) ?? optional.get(id), seen)),
+  ]
 }
 
-function differenceOf(id: string, places: readonly (HeldKey & { port: number })[], state: KeyState | undefined, seen: Seen): Difference[] {
+function differenceOf(
+  id: string,
+  places: readonly (HeldKey & { port: number })[],
+  state: KeyState | undefined,
+  seen: Seen,
+): Difference[] {
   const text = placesText(id, places)
   if (state === undefined) return [{ kind: 'came back', text: `${text}; it was deleted, or never there` }]
-  if (state.expiresAtMs !== undefined && state.expiresAtMs + EXPIRY_TOLERANCE_MS < seen.sinceMs) return [{ kind: 'came back', text: `${text}; it was over at ${state.expiresAtMs}, and it is ${seen.sinceMs}` }]
+  if (state.expiresAtMs !== undefined && state.expiresAtMs + EXPIRY_TOLERANCE_MS < seen.sinceMs)
+    return [{ kind: 'came back', text: `${text}; it was over at ${state.expiresAtMs}, and it is ${seen.sinceMs}` }]
   if (places.length > 1) return [{ kind: 'doubled', text }]
   const found = places[0]!.state
   if (found === undefined) return [{ kind: 'lost', text: `${text}, out of reach` }]
   const expected = `; expected ${stateText(state)}`
-  if (found.type !== state.type || found.text !== state.text) return [{ kind: 'wrong value', text: `${text + expected}${whereTheyDiffer(found.text, state.text)}` }]
+  if (found.type !== state.type || found.text !== state.text)
+    return [{ kind: 'wrong value', text: `${text + expected}${whereTheyDiffer(found.text, state.text)}` }]
   return isSameExpiry(found.expiresAtMs, state.expiresAtMs) ? [] : [{ kind: 'wrong expiry', text: text + expected }]
 }
 

@@ -13,26 +13,49 @@ export type Reply = Buffer | string | number | null | readonly Reply[]
 const VOLATILE = new Set(['radix-tree-keys', 'radix-tree-nodes', 'seen-time', 'active-time', 'entries-read', 'lag'])
 
 /** What newer servers add when they tell of a stream, and say of one that an older server made. */
-const UNUSED = new Set(['max-deleted-entry-id=0-0', 'nacked-count=0', 'idmp-duration=100', 'idmp-maxsize=100', 'pids-tracked=0', 'iids-tracked=0', 'iids-added=0', 'iids-duplicates=0'])
+const UNUSED = new Set([
+  'max-deleted-entry-id=0-0',
+  'nacked-count=0',
+  'idmp-duration=100',
+  'idmp-maxsize=100',
+  'pids-tracked=0',
+  'iids-tracked=0',
+  'iids-added=0',
+  'iids-duplicates=0',
+])
 const MOST_VECTORS = 1_000_000
 
 /** The command that reads a whole value of a type; of a vector set, its elements. */
 export function readCommand(type: string, name: Buffer): readonly (string | Buffer)[] {
   switch (type) {
-    case 'string': return ['GET', name]
-    case 'list': return ['LRANGE', name, '0', '-1']
-    case 'set': return ['SMEMBERS', name]
-    case 'zset': return ['ZRANGE', name, '0', '-1', 'WITHSCORES']
-    case 'hash': return ['HGETALL', name]
-    case 'stream': return ['XINFO', 'STREAM', name, 'FULL', 'COUNT', '0']
-    case 'array': return ['ARSCAN', name, '0', String(Number.MAX_SAFE_INTEGER)]
-    case 'vectorset': return ['VRANDMEMBER', name, String(MOST_VECTORS)]
-    default: throw new Error(`No reader for values of type ${type}.`)
+    case 'string':
+      return ['GET', name]
+    case 'list':
+      return ['LRANGE', name, '0', '-1']
+    case 'set':
+      return ['SMEMBERS', name]
+    case 'zset':
+      return ['ZRANGE', name, '0', '-1', 'WITHSCORES']
+    case 'hash':
+      return ['HGETALL', name]
+    case 'stream':
+      return ['XINFO', 'STREAM', name, 'FULL', 'COUNT', '0']
+    case 'array':
+      return ['ARSCAN', name, '0', String(Number.MAX_SAFE_INTEGER)]
+    case 'vectorset':
+      return ['VRANDMEMBER', name, String(MOST_VECTORS)]
+    default:
+      throw new Error(`No reader for values of type ${type}.`)
   }
 }
 
 /** @param fieldExpiries of a hash, in the order of its fields */
-export function keyState(type: string, value: Reply, expiresAtMs: number | undefined, fieldExpiries: readonly Reply[] = []): KeyState {
+export function keyState(
+  type: string,
+  value: Reply,
+  expiresAtMs: number | undefined,
+  fieldExpiries: readonly Reply[] = [],
+): KeyState {
   return { type, text: canonical(type, value, fieldExpiries), expiresAtMs }
 }
 
@@ -42,7 +65,11 @@ function canonical(type: string, value: Reply, fieldExpiries: readonly Reply[]):
   const flat = type === 'zset' ? (value as readonly Reply[]).flat() : (value as readonly Reply[])
   const items = flat.map((item) => textOf(item))
   if (type === 'set' || type === 'vectorset') return items.sort().join('\n')
-  if (type === 'hash') return pairs(items).map((pair, i) => `${pair} ${textOf(fieldExpiries[i] ?? -1)}`).sort().join('\n')
+  if (type === 'hash')
+    return pairs(items)
+      .map((pair, i) => `${pair} ${textOf(fieldExpiries[i] ?? -1)}`)
+      .sort()
+      .join('\n')
   if (type === 'zset') return items.map((item, i) => (i % 2 === 1 ? scoreText(item) : item)).join('\n')
   if (type === 'stream') return streamText(items)
   return items.join('\n')
@@ -51,8 +78,13 @@ function canonical(type: string, value: Reply, fieldExpiries: readonly Reply[]):
 /** Without what follows from its entries, so that a stream is the same at a server that tells more of it. */
 function streamText(items: readonly string[]): string {
   const field = (name: string): string => items[items.indexOf(name) + 1]!
-  const implied = [`entries-added=${field('length')}`, `recorded-first-entry-id=${/\d+-\d+/.exec(field('entries'))?.[0] ?? '0-0'}`]
-  return pairs(items).filter((pair, i) => !VOLATILE.has(items[2 * i]!) && !UNUSED.has(pair) && !implied.includes(pair)).join('\n')
+  const implied = [
+    `entries-added=${field('length')}`,
+    `recorded-first-entry-id=${/\d+-\d+/.exec(field('entries'))?.[0] ?? '0-0'}`,
+  ]
+  return pairs(items)
+    .filter((pair, i) => !VOLATILE.has(items[2 * i]!) && !UNUSED.has(pair) && !implied.includes(pair))
+    .join('\n')
 }
 
 /** Servers since 7.2 write a score as short as can be, others with 17 digits; and two may reckon a distance on the globe with other last digits. */

@@ -3,7 +3,8 @@ import type { TestNode } from '../redis-nodes.ts'
 
 /** Gives a function library to those of the primaries that can have one. */
 export async function loadLibrary(primaries: readonly TestNode[], name: string): Promise<void> {
-  for (const node of primaries.filter(({ kind }) => hasFunctions(kind))) await node.call('function', 'load', 'replace', codeOf(name))
+  for (const node of primaries.filter(({ kind }) => hasFunctions(kind)))
+    await node.call('function', 'load', 'replace', codeOf(name))
 }
 
 /** Those of the libraries that a node lacks, or has with other code, although it can have them. */

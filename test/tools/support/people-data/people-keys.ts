@@ -36,7 +36,14 @@ const OF_EACH_NEW_TYPE = 12
 /** Data as people have it: the same seed and options give the same keys, their expiry times apart, which are drawn from `nowMs` on. */
 export function drawPeopleKeys(random: Seeded, options: PeopleOptions): PeopleKey[] {
   const draws = new Draws(random, options)
-  const keys = [...draws.sessions(Math.round(options.keyCount * 0.3)), ...draws.crowds(Math.round(options.keyCount * 0.5)), ...draws.caches(Math.round(options.keyCount * 0.1)), ...draws.ofEveryKind(Math.min(Math.round(options.keyCount * 0.1), MOST_OF_EVERY_KIND)), ...draws.large(), ...draws.ofNewTypes()]
+  const keys = [
+    ...draws.sessions(Math.round(options.keyCount * 0.3)),
+    ...draws.crowds(Math.round(options.keyCount * 0.5)),
+    ...draws.caches(Math.round(options.keyCount * 0.1)),
+    ...draws.ofEveryKind(Math.min(Math.round(options.keyCount * 0.1), MOST_OF_EVERY_KIND)),
+    ...draws.large(),
+    ...draws.ofNewTypes(),
+  ]
   // A name drawn twice would be written over, or with another type's command.
   return [...new Map(keys.map((key) => [`${key.database} ${key.name.toString('latin1')}`, key])).values()]
 }
@@ -56,7 +63,10 @@ class Draws {
       const name = Buffer.from(`{${this.tag()}}:session:${this.random.hex(12)}`)
       const expiry = this.expiry(this.random.below(3) === 0 ? 20_000 : 300_000)
       if (this.random.below(3) > 0) return this.key(name, [['SET', name, this.random.hex(40), 'PXAT', expiry]])
-      return this.key(name, [['HSET', name, 'user', this.random.pick(PHRASES), 'token', this.random.hex(32)], ['PEXPIREAT', name, expiry]])
+      return this.key(name, [
+        ['HSET', name, 'user', this.random.pick(PHRASES), 'token', this.random.hex(32)],
+        ['PEXPIREAT', name, expiry],
+      ])
     })
   }
 
@@ -64,7 +74,9 @@ class Draws {
     return Array.from({ length: count }, (_, i) => {
       const name = Buffer.from(`cache:{${this.tag()}}:${this.random.pick(PHRASES)}:${i}`)
       const body = Buffer.alloc(50 + this.random.below(1500), this.random.hex(8))
-      return this.key(name, [this.random.below(4) === 0 ? ['SET', name, body] : ['SET', name, body, 'PXAT', this.expiry(60_000)]])
+      return this.key(name, [
+        this.random.below(4) === 0 ? ['SET', name, body] : ['SET', name, body, 'PXAT', this.expiry(60_000)],
+      ])
     })
   }
 
@@ -83,7 +95,11 @@ class Draws {
     const mostMs = this.random.pick([undefined, 30_000, 30_000, 300_000])
     return Array.from({ length: count }, (_, i) => {
       const name = Buffer.from(`{${tag}}:item:${i}`)
-      return this.key(name, [['SET', name, `value-${i}`, ...(mostMs === undefined ? [] : ['PXAT', this.expiry(mostMs)])]], 0)
+      return this.key(
+        name,
+        [['SET', name, `value-${i}`, ...(mostMs === undefined ? [] : ['PXAT', this.expiry(mostMs)])]],
+        0,
+      )
     })
   }
 
@@ -104,20 +120,32 @@ class Draws {
     })
     const empty = Buffer.from(`{${this.tag()}}:empty`)
     const nameless = Buffer.alloc(0)
-    return [...big, this.key(empty, [['SET', empty, '']]), ...(this.random.below(4) === 0 ? [this.key(nameless, [['SET', nameless, 'no name']])] : [])]
+    return [
+      ...big,
+      this.key(empty, [['SET', empty, '']]),
+      ...(this.random.below(4) === 0 ? [this.key(nameless, [['SET', nameless, 'no name']])] : []),
+    ]
   }
 
   /** One of each in the first slots, which move first, and some anywhere. */
   ofNewTypes(): PeopleKey[] {
-    return (this.options.newTypes ?? []).flatMap((type) => Array.from({ length: OF_EACH_NEW_TYPE }, (_, i) => {
-      const name = Buffer.from(`{${i < 2 ? tagOfSlot(this.options.slots[i] ?? 0) : this.tag()}}:${type}:${this.random.hex(8)}`)
-      return this.key(name, [...drawNewValue(this.random, name, type), ...(i % 4 === 3 ? [['PEXPIREAT', name, this.expiry(200_000)]] : [])])
-    }))
+    return (this.options.newTypes ?? []).flatMap((type) =>
+      Array.from({ length: OF_EACH_NEW_TYPE }, (_, i) => {
+        const name = Buffer.from(
+          `{${i < 2 ? tagOfSlot(this.options.slots[i] ?? 0) : this.tag()}}:${type}:${this.random.hex(8)}`,
+        )
+        return this.key(name, [
+          ...drawNewValue(this.random, name, type),
+          ...(i % 4 === 3 ? [['PEXPIREAT', name, this.expiry(200_000)]] : []),
+        ])
+      }),
+    )
   }
 
   private anyName(i: number): Buffer {
     const choice = this.random.below(6)
-    if (choice === 0) return Buffer.concat([randomBytes(this.random, 1 + this.random.below(30)), Buffer.from(String(i))])
+    if (choice === 0)
+      return Buffer.concat([randomBytes(this.random, 1 + this.random.below(30)), Buffer.from(String(i))])
     if (choice === 1) return Buffer.from(`${this.random.pick(PHRASES)}${this.random.pick(PHRASES)}${i}`)
     return Buffer.from(`{${this.tag()}}:${this.random.pick(PHRASES)}:${i}`)
   }
@@ -130,7 +158,11 @@ class Draws {
     return this.options.nowMs + 1000 + this.random.below(mostMs)
   }
 
-  private key(name: Buffer, commands: readonly Words[], database = this.random.below(3) === 0 ? this.random.below(this.options.databases) : 0): PeopleKey {
+  private key(
+    name: Buffer,
+    commands: readonly Words[],
+    database = this.random.below(3) === 0 ? this.random.below(this.options.databases) : 0,
+  ): PeopleKey {
     return { name, slot: keySlot(name.toString('latin1')), database, commands }
   }
 }

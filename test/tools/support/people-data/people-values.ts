@@ -4,7 +4,34 @@ import type { Seeded } from '../../fuzz/seeded.ts'
 export type Words = readonly (string | number | Buffer)[]
 
 /** What people write, in many scripts, with the bytes that trip programs up: A0 (à, 忠), 85 (…), quotes, line ends, NUL. */
-export const PHRASES: readonly string[] = ['Orà', 'Россия', '忠誠', 'größer', 'नमस्ते', 'مرحبا', 'שלום', 'ไทย', '한국어', 'ελληνικά', '🙂👍🏽', 'a b', '"quoted"', "it's", 'line\r\nend', 'nul\0byte', '{}', '{open', 'close}', '*', '[a-z]?', ' lead', 'trail ', '\u00a0', '-1', '0']
+export const PHRASES: readonly string[] = [
+  'Orà',
+  'Россия',
+  '忠誠',
+  'größer',
+  'नमस्ते',
+  'مرحبا',
+  'שלום',
+  'ไทย',
+  '한국어',
+  'ελληνικά',
+  '🙂👍🏽',
+  'a b',
+  '"quoted"',
+  "it's",
+  'line\r\nend',
+  'nul\0byte',
+  '{}',
+  '{open',
+  'close}',
+  '*',
+  '[a-z]?',
+  ' lead',
+  'trail ',
+  '\u00a0',
+  '-1',
+  '0',
+]
 const WORDS_IN_BATCH = 500
 
 export function randomBytes(random: Seeded, length: number): Buffer {
@@ -33,29 +60,64 @@ type Maker = (random: Seeded, name: Buffer, hasFieldExpiry: boolean) => Words[]
 /** A command for each 500 members or pairs. */
 function batches(verb: string, name: Buffer, words: readonly (string | number | Buffer)[]): Words[] {
   const commands: Words[] = []
-  for (let first = 0; first < words.length; first += WORDS_IN_BATCH) commands.push([verb, name, ...words.slice(first, first + WORDS_IN_BATCH)])
+  for (let first = 0; first < words.length; first += WORDS_IN_BATCH)
+    commands.push([verb, name, ...words.slice(first, first + WORDS_IN_BATCH)])
   return commands
 }
 
 const MAKERS: Readonly<Record<string, Maker>> = {
   string: (random, name) => [['SET', name, drawText(random)]],
-  appended: (random, name) => [['SET', name, 'a'], ['APPEND', name, random.hex(random.below(100))]],
+  appended: (random, name) => [
+    ['SET', name, 'a'],
+    ['APPEND', name, random.hex(random.below(100))],
+  ],
   bits: (random, name) => [['SETBIT', name, random.below(5000), 1]],
   counted: (random, name) => [['PFADD', name, ...Array.from({ length: drawCount(random) }, () => random.hex(8))]],
-  list: (random, name) => batches('RPUSH', name, Array.from({ length: drawCount(random) }, () => drawText(random))),
-  numbers: (random, name) => batches('SADD', name, Array.from({ length: drawCount(random) }, () => random.uint32())),
-  set: (random, name) => batches('SADD', name, Array.from({ length: drawCount(random) }, () => drawText(random))),
-  sorted: (random, name) => batches('ZADD', name, Array.from({ length: drawCount(random) }, () => [random.uint32() / 1000, drawText(random)]).flat()),
-  hash: (random, name) => batches('HSET', name, Array.from({ length: drawCount(random) }, (_, i) => [`field-${i}`, drawText(random)]).flat()),
+  list: (random, name) =>
+    batches(
+      'RPUSH',
+      name,
+      Array.from({ length: drawCount(random) }, () => drawText(random)),
+    ),
+  numbers: (random, name) =>
+    batches(
+      'SADD',
+      name,
+      Array.from({ length: drawCount(random) }, () => random.uint32()),
+    ),
+  set: (random, name) =>
+    batches(
+      'SADD',
+      name,
+      Array.from({ length: drawCount(random) }, () => drawText(random)),
+    ),
+  sorted: (random, name) =>
+    batches(
+      'ZADD',
+      name,
+      Array.from({ length: drawCount(random) }, () => [random.uint32() / 1000, drawText(random)]).flat(),
+    ),
+  hash: (random, name) =>
+    batches('HSET', name, Array.from({ length: drawCount(random) }, (_, i) => [`field-${i}`, drawText(random)]).flat()),
   fields(random, name, hasFieldExpiry) {
-    const commands: Words[] = [['HSET', name, 'token', random.hex(32), 'name', random.pick(PHRASES), 'seen', random.uint32()]]
+    const commands: Words[] = [
+      ['HSET', name, 'token', random.hex(32), 'name', random.pick(PHRASES), 'seen', random.uint32()],
+    ]
     // Far enough away that none is over before a test is.
     if (hasFieldExpiry) commands.push(['HEXPIRE', name, 3600 + random.below(100_000), 'FIELDS', 1, 'token'])
     return commands
   },
   stream(random, name) {
     const count = random.pick([1, 3, 3, 150])
-    const commands: Words[] = Array.from({ length: count }, (_, i) => ['XADD', name, `${1000 + i}-${random.below(3)}`, 'event', drawText(random), 'n', i])
+    const commands: Words[] = Array.from({ length: count }, (_, i) => [
+      'XADD',
+      name,
+      `${1000 + i}-${random.below(3)}`,
+      'event',
+      drawText(random),
+      'n',
+      i,
+    ])
     commands.push(['XGROUP', 'CREATE', name, random.pick(PHRASES), '0'], ['XGROUP', 'CREATE', name, 'workers', '0'])
     if (count > 3) commands.push(['XDEL', name, '1000-0'], ['XTRIM', name, 'MAXLEN', 100])
     // What is pending is still there: of entries that are gone, a server that writes a stream anew as commands keeps no trace.

@@ -4,10 +4,12 @@ import { edited, type Folder, found } from './reviewing.ts'
 const TLS = 'REDIS_TLS_ENABLED=yes, REDIS_TLS_CERT_FILE=/c, REDIS_TLS_KEY_FILE=/k'
 
 function pair(variables: string, target = '/bitnami/redis/data'): Folder {
-  return { 'compose.yaml': `services:
+  return {
+    'compose.yaml': `services:
   main: { image: "bitnami/redis:7.4", volumes: ["a:${target}"], environment: [REDIS_REPLICATION_MODE=master, REDIS_PASSWORD=pw, ${variables}] }
   copy: { image: "bitnami/redis:7.4", volumes: ["b:${target}"], environment: [REDIS_REPLICATION_MODE=slave, REDIS_PASSWORD=pw, REDIS_MASTER_PASSWORD=pw, REDIS_MASTER_HOST=main, ${variables}] }
-volumes: { a: {}, b: {} }` }
+volumes: { a: {}, b: {} }`,
+  }
 }
 
 it.each<[string, string[]]>([
@@ -28,12 +30,16 @@ it('finds a volume at the path of the official image', () => {
 })
 
 it('creates a cluster with TLS', () => {
-  const node = (name: string): string => `${name}: { image: "bitnami/redis-cluster:7.4", environment: [REDIS_PASSWORD=pw, REDIS_NODES=a b c, REDIS_CLUSTER_REPLICAS=0, REDIS_CLUSTER_CREATOR=${String(name === 'a')}, ${TLS}, REDIS_TLS_CA_FILE=/ca] }`
+  const node = (name: string): string =>
+    `${name}: { image: "bitnami/redis-cluster:7.4", environment: [REDIS_PASSWORD=pw, REDIS_NODES=a b c, REDIS_CLUSTER_REPLICAS=0, REDIS_CLUSTER_CREATOR=${String(name === 'a')}, ${TLS}, REDIS_TLS_CA_FILE=/ca] }`
   expect(found({ 'compose.yaml': `services: { ${['a', 'b', 'c'].map(node).join(', ')} }` })).toEqual([])
 })
 
 it('takes an empty password of an example for one that is yet to be set', () => {
   const files = edited(pair(''), 'compose.yaml', /=pw/g, '=$PASSWORD')
-  expect(found({ ...files, '.env.example': 'PASSWORD=' })).toEqual(['taken-variables compose.yaml .env.example', 'unset-variable compose.yaml PASSWORD'])
+  expect(found({ ...files, '.env.example': 'PASSWORD=' })).toEqual([
+    'taken-variables compose.yaml .env.example',
+    'unset-variable compose.yaml PASSWORD',
+  ])
   expect(found({ ...files, '.env': 'PASSWORD=' }).join()).toContain('image-variable')
 })

@@ -27,15 +27,25 @@ describe('a Kustomize patch', () => {
   const head = 'apiVersion: apps/v1\nkind: StatefulSet\nmetadata: { name: redis }\n'
   const withImage = `${head}spec: { template: { spec: { containers: [{ name: redis, image: "redis:7.2" }] } } }`
 
-  it.each(['{ replicas: 3 }', '{ template: { spec: { containers: [{ name: redis, securityContext: { privileged: true } }] } } }'])('is known by having neither selector nor image: %s', (spec) => {
+  it.each([
+    '{ replicas: 3 }',
+    '{ template: { spec: { containers: [{ name: redis, securityContext: { privileged: true } }] } } }',
+  ])('is known by having neither selector nor image: %s', (spec) => {
     expect(found({ 'more.yaml': `${head}spec: ${spec}` })).toEqual(['unread-part more.yaml Kustomize patch'])
   })
 
-  it.each(['patches: [{ path: parts/more.yaml }]', 'patchesStrategicMerge: [./parts/more.yaml]'])('is known by %s', (text) => {
-    expect(found({ 'live/kustomization.yaml': text, 'live/parts/more.yaml': withImage })).toEqual(['unread-part live/parts/more.yaml Kustomize patch'])
-  })
+  it.each(['patches: [{ path: parts/more.yaml }]', 'patchesStrategicMerge: [./parts/more.yaml]'])(
+    'is known by %s',
+    (text) => {
+      expect(found({ 'live/kustomization.yaml': text, 'live/parts/more.yaml': withImage })).toEqual([
+        'unread-part live/parts/more.yaml Kustomize patch',
+      ])
+    },
+  )
 
   it('is not a resource that lacks its selector', () => {
-    expect(found({ 'kustomization.yaml': 'resources: [more.yaml]', 'more.yaml': withImage })).toContain('refused-manifest redis spec.selector')
+    expect(found({ 'kustomization.yaml': 'resources: [more.yaml]', 'more.yaml': withImage })).toContain(
+      'refused-manifest redis spec.selector',
+    )
   })
 })

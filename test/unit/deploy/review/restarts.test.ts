@@ -2,10 +2,14 @@ import { describe, expect, it } from 'vitest'
 import { type Folder, found } from './reviewing.ts'
 
 const CREATE = 'redis-cli --cluster create 127.0.0.1:700{1..3} --cluster-yes'
-const START = 'for p in 700{1..3}; do mkdir -p $p; redis-server --port $p --dir $p --cluster-enabled yes & done\nuntil redis-cli -p 7003 ping; do sleep 1; done\n'
+const START =
+  'for p in 700{1..3}; do mkdir -p $p; redis-server --port $p --dir $p --cluster-enabled yes & done\nuntil redis-cli -p 7003 ping; do sleep 1; done\n'
 
 describe('a create command beside the servers', () => {
-  const running = (script: string): Folder => ({ 'compose.yaml': 'services: { a: { image: "redis:7.2", command: bash /in/go.sh, volumes: [".:/in"] } }', 'go.sh': script.replace('START;', START).replace('CREATE', CREATE) })
+  const running = (script: string): Folder => ({
+    'compose.yaml': 'services: { a: { image: "redis:7.2", command: bash /in/go.sh, volumes: [".:/in"] } }',
+    'go.sh': script.replace('START;', START).replace('CREATE', CREATE),
+  })
 
   it.each<[string, string[]]>([
     ['START; CREATE; wait', []],
@@ -38,16 +42,24 @@ it.each<[string, string, string[]]>([
   ['restart: "on-failure:3"', '', []],
   ['deploy: { restart_policy: { condition: any } }', '', ['create-repeats create']],
 ])('a service that creates the cluster, with %s and %j', (field, rest, findings) => {
-  const nodes = ['a', 'b', 'c'].map((name) => `${name}: { image: "redis:7.2", command: --cluster-enabled yes }`).join(', ')
-  expect(found({ 'compose.yaml': `services: { ${nodes}, create: { image: "redis:7.2", ${field}, command: "sh -c 'redis-cli --cluster create a:6379 b:6379 c:6379 --cluster-yes${rest}'" } }` })).toEqual(findings)
+  const nodes = ['a', 'b', 'c']
+    .map((name) => `${name}: { image: "redis:7.2", command: --cluster-enabled yes }`)
+    .join(', ')
+  expect(
+    found({
+      'compose.yaml': `services: { ${nodes}, create: { image: "redis:7.2", ${field}, command: "sh -c 'redis-cli --cluster create a:6379 b:6379 c:6379 --cluster-yes${rest}'" } }`,
+    }),
+  ).toEqual(findings)
 })
 
 describe('a start script that changes files', () => {
   const SERVER = 'exec redis-server /etc/r.conf'
-  const running = (script: string, mode = '', field = ''): string[] => found({
-    'compose.yaml': `services: { a: { image: "redis:7.4", ${field} command: sh /go.sh, volumes: ["./go.sh:/go.sh", "./r.conf:/etc/r.conf${mode}", "keys:/data"] } }\nvolumes: { keys: {} }`,
-    'go.sh': script, 'r.conf': 'appendonly yes\nport 6379\n',
-  }).filter((line) => line !== 'standalone a')
+  const running = (script: string, mode = '', field = ''): string[] =>
+    found({
+      'compose.yaml': `services: { a: { image: "redis:7.4", ${field} command: sh /go.sh, volumes: ["./go.sh:/go.sh", "./r.conf:/etc/r.conf${mode}", "keys:/data"] } }\nvolumes: { keys: {} }`,
+      'go.sh': script,
+      'r.conf': 'appendonly yes\nport 6379\n',
+    }).filter((line) => line !== 'standalone a')
 
   it.each<[string, string, boolean]>([
     ['sed -i s/x/y/ /etc/r.conf', '', true],
@@ -59,15 +71,29 @@ describe('a start script that changes files', () => {
     ['chown redis /etc/r.conf', ':ro', true],
     ['chmod -R a+r /etc', ':ro', true],
     ['chown redis /etc/r.conf', '', false],
-  ])('%s, mounted %j', (script, mode, fails) => expect(running(`${script} && ${SERVER}`, mode)).toEqual(fails ? ['mount-refuses a /etc/r.conf'] : []))
+  ])('%s, mounted %j', (script, mode, fails) =>
+    expect(running(`${script} && ${SERVER}`, mode)).toEqual(fails ? ['mount-refuses a /etc/r.conf'] : []),
+  )
 
   it.each<[string, string[]]>([
     [`mv /data/appendonlydir /tmp/; ${SERVER}`, ['removes-data a /data/appendonlydir/appendonly.aof']],
     [`rm -f /data/appendonlydir/*.manifest; ${SERVER}`, ['removes-data a /data/appendonlydir/appendonly.aof']],
-    [`: > /data/appendonlydir/appendonly.aof.1.incr.aof; ${SERVER}`, ['second-start-differs a /data/appendonlydir/appendonly.aof']],
-    [`sed s/6379/16379/ /etc/r.conf > /tmp/a; cat /tmp/a > /etc/r.conf; ${SERVER}`, ['refused-setting r.conf line 2, port: argument must be between 0 and 65535 inclusive', 'second-start-differs a port']],
+    [
+      `: > /data/appendonlydir/appendonly.aof.1.incr.aof; ${SERVER}`,
+      ['second-start-differs a /data/appendonlydir/appendonly.aof'],
+    ],
+    [
+      `sed s/6379/16379/ /etc/r.conf > /tmp/a; cat /tmp/a > /etc/r.conf; ${SERVER}`,
+      [
+        'refused-setting r.conf line 2, port: argument must be between 0 and 65535 inclusive',
+        'second-start-differs a port',
+      ],
+    ],
     [`echo "hz 20" >> /etc/r.conf; ${SERVER}`, []],
-    [`mkdir -p /data/$HOSTNAME; ${SERVER} --dir /data/$HOSTNAME`, ['named-after-container a /data/a/appendonlydir/appendonly.aof']],
+    [
+      `mkdir -p /data/$HOSTNAME; ${SERVER} --dir /data/$HOSTNAME`,
+      ['named-after-container a /data/a/appendonlydir/appendonly.aof'],
+    ],
     [`${SERVER} --appenddirname $(hostname -i)`, ['named-after-container a /data/?/appendonly.aof']],
     [`mkdir -p /data/a; ${SERVER} --dir /data/a`, []],
   ])('%s', (script, findings) => expect(running(script)).toEqual(findings))

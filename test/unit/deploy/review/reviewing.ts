@@ -6,7 +6,10 @@ import { reviewFiles } from '../../../../src-main/deploy/review/review.ts'
 export type Folder = Readonly<Record<string, string>>
 
 export function reviewOf(folder: Folder): Review {
-  return reviewFiles(Object.entries(folder).map(([path, text]) => ({ path, text })), { wouldBeOpened: isMissedIfAbsent })
+  return reviewFiles(
+    Object.entries(folder).map(([path, text]) => ({ path, text })),
+    { wouldBeOpened: isMissedIfAbsent },
+  )
 }
 
 export function linesOf({ findings }: Pick<Review, 'findings'>): string[] {

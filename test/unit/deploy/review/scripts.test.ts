@@ -3,8 +3,15 @@ import { describe, expect, it } from 'vitest'
 import { edited, found, reviewOf } from './reviewing.ts'
 import { SCRIPTS } from './shell-scripts.ts'
 
-const inContainer = (script: string, more: Record<string, string> = {}) => ({ 'compose.yaml': 'services: { a: { image: "redis:7.2", command: bash /in/go.sh, volumes: [".:/in"] } }', 'go.sh': script, ...more })
-const unjudged = (folder: Record<string, string>): string[] => reviewOf(folder).findings.filter(({ level }) => level === 'unjudged').map(({ code }) => code)
+const inContainer = (script: string, more: Record<string, string> = {}) => ({
+  'compose.yaml': 'services: { a: { image: "redis:7.2", command: bash /in/go.sh, volumes: [".:/in"] } }',
+  'go.sh': script,
+  ...more,
+})
+const unjudged = (folder: Record<string, string>): string[] =>
+  reviewOf(folder)
+    .findings.filter(({ level }) => level === 'unjudged')
+    .map(({ code }) => code)
 
 it.each(SCRIPTS)('finds the ports in %j', (script, ports) => {
   const { nodes, findings } = reviewOf(inContainer(`${script}\nwait`))
@@ -17,13 +24,21 @@ describe('a script that would not work', () => {
     ['redis-server & sleep 5', 'container-ends a'],
     ['redis-server --port 1; redis-server --port 2', 'blocks-script a'],
     ['redis-server --requirepass $NOT_SET --port 1', 'refused-setting a --requirepass: wrong number of arguments'],
-    ['P=1; echo \'port $P\' | envsubst > r.conf; redis-server r.conf', 'refused-setting /data/r.conf line 1, port: wrong number of arguments'],
+    [
+      "P=1; echo 'port $P' | envsubst > r.conf; redis-server r.conf",
+      'refused-setting /data/r.conf line 1, port: wrong number of arguments',
+    ],
     ['sed -i s/a/b/ $NOT_SET; redis-server', 'failing-command a sed -i'],
     ['redis-server --port 1 & redis-server --port 2', 'same-data-file a:1,a:2 /data/dump.rdb'],
   ])('%s', (script, finding) => expect(found(inContainer(script))).toContain(finding))
 
   it('with Windows line ends', () => {
-    expect(found({ 'Dockerfile': 'FROM redis\r\nCOPY go.sh /\r\nCMD ["/go.sh"]\r\n', 'go.sh': '#!/bin/sh\r\nredis-server\r\n' })).toContain('crlf-script Dockerfile go.sh')
+    expect(
+      found({
+        Dockerfile: 'FROM redis\r\nCOPY go.sh /\r\nCMD ["/go.sh"]\r\n',
+        'go.sh': '#!/bin/sh\r\nredis-server\r\n',
+      }),
+    ).toContain('crlf-script Dockerfile go.sh')
   })
 })
 
@@ -55,44 +70,72 @@ describe('a command after a step that may fail is read', () => {
     `for file in $(ls /markers); do exit 0; done; ${FLUSH}`,
   ])('%s', (script) => expect(found(beside(script))).toContain('run-time-step job flushall'))
 
-  it('also in an image without a server', () => expect(found(beside(FLUSH, 'debian'))).toContain('run-time-step job flushall'))
-  it('or else the script is said to fail', () => expect(found(beside(`[ -n "$NOT_SET" ] || exit 1; ${FLUSH}`))).toEqual(['script-fails job']))
+  it('also in an image without a server', () =>
+    expect(found(beside(FLUSH, 'debian'))).toContain('run-time-step job flushall'))
+  it('or else the script is said to fail', () =>
+    expect(found(beside(`[ -n "$NOT_SET" ] || exit 1; ${FLUSH}`))).toEqual(['script-fails job']))
   it('and a value with a default stays one value', () => {
-    expect(found(inContainer('ls / && pw=$(cat /run/secrets/pw || echo none) && echo "requirepass $pw" > r.conf && redis-server r.conf'))).toEqual(['standalone a'])
+    expect(
+      found(
+        inContainer(
+          'ls / && pw=$(cat /run/secrets/pw || echo none) && echo "requirepass $pw" > r.conf && redis-server r.conf',
+        ),
+      ),
+    ).toEqual(['standalone a'])
   })
-  it('and a wait by itself is right', () => expect(found(beside('for i in {1..30}; do up && break; sleep 1; done'))).toEqual([]))
+  it('and a wait by itself is right', () =>
+    expect(found(beside('for i in {1..30}; do up && break; sleep 1; done'))).toEqual([]))
 })
 
 describe('a Dockerfile', () => {
-  const built = (dockerfile: string) => ({ 'compose.yaml': 'services: { a: { build: { context: node, args: [PORT=7001] } } }', 'node/Dockerfile': dockerfile, 'node/redis.conf': 'port 7000\ncluster-enabled yes' })
+  const built = (dockerfile: string) => ({
+    'compose.yaml': 'services: { a: { build: { context: node, args: [PORT=7001] } } }',
+    'node/Dockerfile': dockerfile,
+    'node/redis.conf': 'port 7000\ncluster-enabled yes',
+  })
 
   it.each([
     'FROM redis\nARG PORT\nCOPY redis.conf /etc/\nRUN sed -i "s/7000/$PORT/" \\\n # why\n /etc/redis.conf\nCMD /usr/local/bin/redis-server /etc/redis.conf',
     'ARG TAG=7\nFROM redis:${TAG} AS base\nWORKDIR /app\nADD . .\nFROM base\nENV P 7001\nENTRYPOINT redis-server redis.conf --port $P',
     'FROM alpine AS first\nCOPY *.conf /c/\nFROM valkey/valkey\nCOPY --from=first /c /c\nRUN <<END\necho >> /c/redis.conf\necho port 7001 >> /c/redis.conf\nEND\nCMD ["/c/redis.conf"]',
   ])('is followed: %j', (dockerfile) => {
-    expect(reviewOf(built(dockerfile))).toMatchObject({ nodes: [{ port: 7001, role: 'cluster' }], findings: [{ code: 'not-created' }] })
+    expect(reviewOf(built(dockerfile))).toMatchObject({
+      nodes: [{ port: 7001, role: 'cluster' }],
+      findings: [{ code: 'not-created' }],
+    })
   })
 
-  it('that copies what is not there', () => expect(found(built('FROM redis\nCOPY other.conf /\nCMD ["/other.conf"]'))).toContain('missing-copy a node/other.conf'))
+  it('that copies what is not there', () =>
+    expect(found(built('FROM redis\nCOPY other.conf /\nCMD ["/other.conf"]'))).toContain(
+      'missing-copy a node/other.conf',
+    ))
 })
 
 it('judges files as the script that makes them would write them', () => {
-  const files = { 'compose.yaml': 'services: { a: { image: redis, command: /c/redis.conf, volumes: ["./7000:/c"] } }', 'redis.tmpl': 'port ${PORT}\ncluster-enabled yes', 'make.sh': 'mkdir 7000; PORT=7000 envsubst < redis.tmpl > 7000/redis.conf' }
+  const files = {
+    'compose.yaml': 'services: { a: { image: redis, command: /c/redis.conf, volumes: ["./7000:/c"] } }',
+    'redis.tmpl': 'port ${PORT}\ncluster-enabled yes',
+    'make.sh': 'mkdir 7000; PORT=7000 envsubst < redis.tmpl > 7000/redis.conf',
+  }
   expect([reviewOf(files).nodes[0]!.port, found(files)]).toEqual([7000, ['not-created', 'made-by-script a make.sh']])
 })
 
 it('follows docker run and docker exec, also in a Makefile', () => {
   const files = {
     'up.sh': 'for n in 1 2 3; do docker run -d --name n$n --net lab redis:7 --cluster-enabled yes; done',
-    'Makefile': 'PORT := 6379\ncreate:\n\t@docker exec -it n1 redis-cli --cluster create n1:$(PORT) n2:$(PORT) \\\n\t  $$(docker inspect -f "{{.IPAddress}}" n3):$(PORT)\n',
+    Makefile:
+      'PORT := 6379\ncreate:\n\t@docker exec -it n1 redis-cli --cluster create n1:$(PORT) n2:$(PORT) \\\n\t  $$(docker inspect -f "{{.IPAddress}}" n3):$(PORT)\n',
   }
   expect(reviewOf(files)).toMatchObject({ findings: [], shape: { primaries: 3, replicas: 0 } })
-  expect(found(edited(files, 'up.sh', 'redis:7', '-m 64m --restart allways redis:7 --maxmemory 1gb'))).toEqual(['over-memory-limit n1,n2,n3 64 MiB', 'unread-part n1,n2,n3 restart: allways'])
+  expect(found(edited(files, 'up.sh', 'redis:7', '-m 64m --restart allways redis:7 --maxmemory 1gb'))).toEqual([
+    'over-memory-limit n1,n2,n3 64 MiB',
+    'unread-part n1,n2,n3 restart: allways',
+  ])
 })
 
 describe('what is not understood is never passed as right', () => {
-  const GOOD = 'for p in 1 2 3; do mkdir $p; redis-server /in/redis.conf --port $p --dir $p & done\nredis-cli --cluster create 127.0.0.1:{1..3} --cluster-yes\nwait'
+  const GOOD =
+    'for p in 1 2 3; do mkdir $p; redis-server /in/redis.conf --port $p --dir $p & done\nredis-cli --cluster create 127.0.0.1:{1..3} --cluster-yes\nwait'
   const conf = { 'redis.conf': 'cluster-enabled yes\n' }
 
   it('while the same files without it are', () => expect(found(inContainer(GOOD, conf))).toEqual([]))
@@ -124,7 +167,9 @@ describe('what is not understood is never passed as right', () => {
     ['rm -rf /data/*', 'removes-data'],
     ['valkey-cli -v', 'missing-program'],
     ['select x in a; do :; done', 'unread-script'],
-  ])('in a script: %s', (line, code) => expect(reviewOf(inContainer(`${line}\n${GOOD}`, conf)).findings.map((finding) => finding.code)).toContain(code))
+  ])('in a script: %s', (line, code) =>
+    expect(reviewOf(inContainer(`${line}\n${GOOD}`, conf)).findings.map((finding) => finding.code)).toContain(code),
+  )
 
   it.each<[Record<string, string>, string]>([
     [{ 'old/redis.conf': 'port 1' }, 'unused-file'],
@@ -140,31 +185,65 @@ describe('what is not understood is never passed as right', () => {
     ['services: { a: { build: ../elsewhere } }', 'missing-file'],
     ['include: [more.yaml]\nservices: {}', 'unread-part'],
     ['apiVersion: acme/v1\nkind: RedisCluster', 'operator'],
-  ])('and is no error: %j', (text, code) => expect(reviewOf({ 'a.yaml': text }).findings).toMatchObject([{ code, level: 'unjudged' }]))
+  ])('and is no error: %j', (text, code) =>
+    expect(reviewOf({ 'a.yaml': text }).findings).toMatchObject([{ code, level: 'unjudged' }]),
+  )
 
-  it.each(['f() { f; f; }; f', 'x=a; while :; do x=$x$x; done', 'echo {1..999}{1..999}', 'all=$(seq 9999); for a in $all; do : $all; done', 'bash /in/go.sh', '$('.repeat(5000), 'echo aaaa | grep -E "(a*)*b"'])('past a limit (%#)', (script) => {
+  it.each([
+    'f() { f; f; }; f',
+    'x=a; while :; do x=$x$x; done',
+    'echo {1..999}{1..999}',
+    'all=$(seq 9999); for a in $all; do : $all; done',
+    'bash /in/go.sh',
+    '$('.repeat(5000),
+    'echo aaaa | grep -E "(a*)*b"',
+  ])('past a limit (%#)', (script) => {
     expect(unjudged(inContainer(`${script}\n${GOOD}`, conf))).toContain('unread-script')
   })
 })
 
 it.each<[string, Record<string, string>]>([
   ['a chart that a script installs', { 'up.sh': 'helm install cache bitnami/redis-cluster' }],
-  ['a Dockerfile whose variables come with docker run', { 'Dockerfile': 'FROM redis\nCMD redis-server --port $PORT' }],
-  ['files that a batch file starts', { 'go.cmd': 'redis-server.exe a\\redis.conf', 'a/redis.conf': 'include common.conf\nport 1', 'common.conf': 'port 1' }],
-  ['a sentinel in the home folder', { 'go.sh': 'redis-sentinel ~/lab/s.conf', 's.conf': 'sentinel monitor m 127.0.0.1 6379 1' }],
-  ['a replica with the port of its primary on another machine', { 'compose.yaml': 'services: { a: { image: redis, command: --replicaof 10.0.0.1 6379, ports: ["6379:6379"] } }' }],
+  ['a Dockerfile whose variables come with docker run', { Dockerfile: 'FROM redis\nCMD redis-server --port $PORT' }],
+  [
+    'files that a batch file starts',
+    {
+      'go.cmd': 'redis-server.exe a\\redis.conf',
+      'a/redis.conf': 'include common.conf\nport 1',
+      'common.conf': 'port 1',
+    },
+  ],
+  [
+    'a sentinel in the home folder',
+    { 'go.sh': 'redis-sentinel ~/lab/s.conf', 's.conf': 'sentinel monitor m 127.0.0.1 6379 1' },
+  ],
+  [
+    'a replica with the port of its primary on another machine',
+    { 'compose.yaml': 'services: { a: { image: redis, command: --replicaof 10.0.0.1 6379, ports: ["6379:6379"] } }' },
+  ],
   ['the image of the examples of Kubernetes', { 'compose.yaml': 'services: { a: { image: "k8s.gcr.io/redis:v1" } }' }],
 ])('leaves %s not judged, and finds no problem', (_, folder) => {
-  expect(new Set(reviewOf(folder).findings.map(({ level }) => level).filter((level) => level !== 'warning'))).toEqual(new Set(['unjudged']))
+  expect(
+    new Set(
+      reviewOf(folder)
+        .findings.map(({ level }) => level)
+        .filter((level) => level !== 'warning'),
+    ),
+  ).toEqual(new Set(['unjudged']))
 })
 
-it('ends with a review for any mix of a shell\'s words', () => {
+it("ends with a review for any mix of a shell's words", () => {
   const word = fc.constantFrom(...SCRIPTS.flatMap(([script]) => script.split(/(?=[ ;$"(){}\n])/)))
-  fc.assert(fc.property(fc.array(word, { maxLength: 25 }), (words) => reviewOf(inContainer(words.join(''))).kind === 'compose'), { numRuns: 500, seed: 1 })
+  fc.assert(
+    fc.property(fc.array(word, { maxLength: 25 }), (words) => reviewOf(inContainer(words.join(''))).kind === 'compose'),
+    { numRuns: 500, seed: 1 },
+  )
 })
 
 it('shows no password', () => {
-  const review = reviewOf({ 'redis.conf': 'port 1\nrequirepass hunter2 x\nuser a on >hunter2 hunter2\nmasterauth "hunter2\n' })
+  const review = reviewOf({
+    'redis.conf': 'port 1\nrequirepass hunter2 x\nuser a on >hunter2 hunter2\nmasterauth "hunter2\n',
+  })
   expect([review.findings.length, JSON.stringify(review).includes('hunter2')]).toEqual([3, false])
 })
 
@@ -175,23 +254,45 @@ it.each<[string, string[]]>([
   ['healthcheck: { test: [CMD, /in/go.sh] }', ['standalone a', 'unread-part a healthcheck: #!']],
 ])('a script without #! as %s', (fields, findings) => {
   const script = fields.startsWith('healthcheck') ? 'redis-cli ping' : 'exec redis-server'
-  expect(found({ 'compose.yaml': `services: { a: { image: "redis:7.2", ${fields}, volumes: [".:/in"] } }`, 'go.sh': script })).toEqual(findings)
+  expect(
+    found({
+      'compose.yaml': `services: { a: { image: "redis:7.2", ${fields}, volumes: [".:/in"] } }`,
+      'go.sh': script,
+    }),
+  ).toEqual(findings)
 })
 
 it('follows the processes of a Procfile, which share a folder', () => {
-  const folder = { 'Procfile': 'main: redis-server main.conf\ncopy: redis-server --port 2 --replicaof 127.0.0.1 1\n', 'main.conf': 'port 1' }
+  const folder = {
+    Procfile: 'main: redis-server main.conf\ncopy: redis-server --port 2 --replicaof 127.0.0.1 1\n',
+    'main.conf': 'port 1',
+  }
   expect(found(folder)).toEqual(['same-data-file main.conf,Procfile dump.rdb'])
 })
 
 it('does not take an image for the Dockerfile that another service builds', () => {
-  expect(found({
-    'compose.yaml': 'main: { image: "redis:7.2" }\ncopy: { image: "redis:7.2", command: --replicaof main 6379 }\nwatch: { build: . }\ntools: { image: acme/redis, command: tail -f /dev/null }',
-    'Dockerfile': 'FROM redis:6.0\nCOPY sentinel.conf /\nENTRYPOINT ["redis-sentinel", "/sentinel.conf"]',
-    'sentinel.conf': 'sentinel monitor m main 6379 2',
-  })).toEqual(['quorum-too-high watch 2 > 1', 'old-compose compose.yaml', 'roles-not-kept main,copy,watch'])
+  expect(
+    found({
+      'compose.yaml':
+        'main: { image: "redis:7.2" }\ncopy: { image: "redis:7.2", command: --replicaof main 6379 }\nwatch: { build: . }\ntools: { image: acme/redis, command: tail -f /dev/null }',
+      Dockerfile: 'FROM redis:6.0\nCOPY sentinel.conf /\nENTRYPOINT ["redis-sentinel", "/sentinel.conf"]',
+      'sentinel.conf': 'sentinel monitor m main 6379 2',
+    }),
+  ).toEqual(['quorum-too-high watch 2 > 1', 'old-compose compose.yaml', 'roles-not-kept main,copy,watch'])
 })
 
 it('only warns of a missing masterauth where all nodes may become primaries', () => {
-  const nodes = (count: number): string[] => found(Object.fromEntries(Array.from({ length: count }, (_, at) => [`${at}/redis.conf`, `port 700${at}\ncluster-enabled yes\nrequirepass x`]))).map((line) => line.split(' ')[0]!)
-  expect([nodes(3), nodes(6)]).toEqual([['not-created', 'no-masterauth-yet'], ['no-masterauth', 'not-created']])
+  const nodes = (count: number): string[] =>
+    found(
+      Object.fromEntries(
+        Array.from({ length: count }, (_, at) => [
+          `${at}/redis.conf`,
+          `port 700${at}\ncluster-enabled yes\nrequirepass x`,
+        ]),
+      ),
+    ).map((line) => line.split(' ')[0]!)
+  expect([nodes(3), nodes(6)]).toEqual([
+    ['not-created', 'no-masterauth-yet'],
+    ['no-masterauth', 'not-created'],
+  ])
 })

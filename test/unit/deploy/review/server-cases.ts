@@ -17,7 +17,17 @@ export const LOGINS: readonly (readonly [conf: string, acl: string, password: st
   ['user default >pw +@all', '', undefined],
 ]
 
-export const ACL_FILES = ['# ours\nuser a on', 'user a on\nuser a off', 'USER a on', 'user\ta on', 'user', 'usr a on', 'user a on ">x"', '\ufeffuser a on', ' user a  on\r\n\r\nuser b']
+export const ACL_FILES = [
+  '# ours\nuser a on',
+  'user a on\nuser a off',
+  'USER a on',
+  'user\ta on',
+  'user',
+  'usr a on',
+  'user a on ">x"',
+  '\ufeffuser a on',
+  ' user a  on\r\n\r\nuser b',
+]
 
 /** A published server with a password, and a replica. */
 export function withUsers(conf: string, acl: string, image = 'redis:7.4', password = 'pw'): Record<string, string> {
@@ -31,5 +41,7 @@ export function withUsers(conf: string, acl: string, image = 'redis:7.4', passwo
 }
 
 export function pairOf(primary: string, replica: string): Record<string, string> {
-  return { 'compose.yaml': `services: { main: { image: "${primary}" }, copy: { image: "${replica}", command: --replicaof main 6379 } }` }
+  return {
+    'compose.yaml': `services: { main: { image: "${primary}" }, copy: { image: "${replica}", command: --replicaof main 6379 } }`,
+  }
 }

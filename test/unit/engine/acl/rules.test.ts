@@ -28,10 +28,21 @@ const described = (...rules: string[]): string => describeUser(userWith(...rules
 
 describe('a rule that makes no sense', () => {
   it.each([
-    ['+nonsense', 'Unknown command or category name in ACL'], ['-@nonsense', 'Unknown command or category name in ACL'],
-    ['+config|nonsense', 'Unknown command or category name in ACL'], ['+config|get|port', 'Allowing first-arg of a subcommand is not supported'],
-    ['+config|', 'Syntax error'], ['%X~a', 'Syntax error'], ['%RR~a', 'Syntax error'], ['%~a', 'Syntax error'], ['%R', 'Syntax error'],
-    ['~a b', 'Syntax error'], ['&a\0', 'Syntax error'], ['nonsense', 'Syntax error'], [')', 'Syntax error'], ['(+get "~a)', 'Syntax error'], ['((+get))', 'Syntax error'],
+    ['+nonsense', 'Unknown command or category name in ACL'],
+    ['-@nonsense', 'Unknown command or category name in ACL'],
+    ['+config|nonsense', 'Unknown command or category name in ACL'],
+    ['+config|get|port', 'Allowing first-arg of a subcommand is not supported'],
+    ['+config|', 'Syntax error'],
+    ['%X~a', 'Syntax error'],
+    ['%RR~a', 'Syntax error'],
+    ['%~a', 'Syntax error'],
+    ['%R', 'Syntax error'],
+    ['~a b', 'Syntax error'],
+    ['&a\0', 'Syntax error'],
+    ['nonsense', 'Syntax error'],
+    [')', 'Syntax error'],
+    ['(+get "~a)', 'Syntax error'],
+    ['((+get))', 'Syntax error'],
     ['<pw', 'The password you are trying to remove from the user does not exist'],
     ['#abc', 'The password hash must be exactly 64 characters and contain only lowercase hexadecimal characters'],
   ])('%s is refused: %s', (rule, reason) => {
@@ -50,7 +61,9 @@ describe('a user written down', () => {
     expect(described('+get', '%R~a', '%W~a', '%R~b')).toBe('off ~a %R~b resetchannels -@all +get')
     expect(described('+@all', '-client|kill')).toBe('off resetchannels +@all -client|kill')
     expect(described('+@all', '-config', '+config|get')).toBe('off resetchannels +@all -config +config|get')
-    expect(described('+select|0', '+select|1', '(+get ~x)')).toBe('off resetchannels -@all +select|0 +select|1 (~x resetchannels -@all +get)')
+    expect(described('+select|0', '+select|1', '(+get ~x)')).toBe(
+      'off resetchannels -@all +select|0 +select|1 (~x resetchannels -@all +get)',
+    )
   })
 
   it('is forgotten by reset', () => {
@@ -81,19 +94,29 @@ describe('passwords', () => {
     expect(userWith('on').accepts('')).toBe(false)
   })
 
-  it('of requirepass are the default user\'s, and none means any will do', () => {
+  it("of requirepass are the default user's, and none means any will do", () => {
     const acl = newAcl({ requirepass: 'pw' })
-    expect([acl.asksForPassword, acl.defaultUser.accepts('pw'), acl.defaultUser.accepts('x')]).toEqual([true, true, false])
+    expect([acl.asksForPassword, acl.defaultUser.accepts('pw'), acl.defaultUser.accepts('x')]).toEqual([
+      true,
+      true,
+      false,
+    ])
     expect(newAcl().asksForPassword).toBe(false)
   })
 })
 
 describe('permissions', () => {
-  const denied = (user: User, ...args: string[]): string | undefined => denialOf(user, commands.find(args[0]!)!, args)?.reason
+  const denied = (user: User, ...args: string[]): string | undefined =>
+    denialOf(user, commands.find(args[0]!)!, args)?.reason
 
   it('never refuse what comes before a login', () => {
     const user = userWith()
-    expect(['auth', 'hello', 'quit', 'reset'].map((name) => denied(user, name))).toEqual([undefined, undefined, undefined, undefined])
+    expect(['auth', 'hello', 'quit', 'reset'].map((name) => denied(user, name))).toEqual([
+      undefined,
+      undefined,
+      undefined,
+      undefined,
+    ])
     expect(denied(user, 'ping')).toBe('command')
   })
 
@@ -121,7 +144,8 @@ describe('words of a selector', () => {
 })
 
 describe('an ACL file', () => {
-  const read = (text: string | undefined): ReturnType<typeof readAclFile> => readAclFile(newAcl(), { read: () => text } as unknown as Disk, 'users.acl')
+  const read = (text: string | undefined): ReturnType<typeof readAclFile> =>
+    readAclFile(newAcl(), { read: () => text } as unknown as Disk, 'users.acl')
 
   it.each(SAVED_FORMS)('may be saved as $form', ({ save }) => {
     const file = read(save('user alice on\nuser bob off\n').toString('latin1'))
@@ -131,7 +155,8 @@ describe('an ACL file', () => {
   it('gives all its users', () => {
     const file = read('\nuser alice on nopass +@all (~a +get)\r\n  user bob off\n')
     expect(file.ok && file.users.map((user) => `${user.name} ${describeUser(user, commands)}`)).toEqual([
-      'alice on nopass resetchannels +@all (~a resetchannels -@all +get)', 'bob off resetchannels -@all',
+      'alice on nopass resetchannels +@all (~a resetchannels -@all +get)',
+      'bob off resetchannels -@all',
     ])
   })
 
@@ -139,8 +164,8 @@ describe('an ACL file', () => {
     const file = read('user a on >secret <other\nusr b\nuser a\nuser c +nonsense (+get')
     expect(file.ok || file.problems).toBe(
       'users.acl:1: The password you are trying to remove from the user does not exist. users.acl:2 should start with user keyword followed by the username. ' +
-      "WARNING: Duplicate user 'a' found on line 3. users.acl:4: Unmatched parenthesis in selector definition. " +
-      'WARNING: ACL errors detected, no change to the previously active ACL rules was performed',
+        "WARNING: Duplicate user 'a' found on line 3. users.acl:4: Unmatched parenthesis in selector definition. " +
+        'WARNING: ACL errors detected, no change to the previously active ACL rules was performed',
     )
     expect(read(undefined)).toMatchObject({ ok: false })
   })

@@ -120,7 +120,10 @@ describe('decoding', () => {
         configEpoch: epoch,
         slots: fc.constant(one.slots),
       }),
-      fc.record({ type: fc.constantFrom('auth-req' as const, 'auth-ack' as const, 'mfstart' as const), header: fc.constant(one) }),
+      fc.record({
+        type: fc.constantFrom('auth-req' as const, 'auth-ack' as const, 'mfstart' as const),
+        header: fc.constant(one),
+      }),
     ),
   )
 
@@ -163,7 +166,10 @@ describe('recognising names in place', () => {
   })
 
   it('accepts and refuses the same, whatever bytes are turned', () => {
-    const edit = fc.record({ at: fc.integer({ min: 0, max: base.length - 1 }), byte: fc.constantFrom(0, 1, 49, 65, 97, 255) })
+    const edit = fc.record({
+      at: fc.integer({ min: 0, max: base.length - 1 }),
+      byte: fc.constantFrom(0, 1, 49, 65, 97, 255),
+    })
     fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 6 }), (edits) => {
         const bytes = edits.reduce((text, { at, byte }) => patched(text, at, String.fromCharCode(byte)), base)
@@ -208,7 +214,11 @@ describe('hostile messages are refused with a reason', () => {
     ['a gossiped id that is none', patched(ping(), 2256, '\xff'), 'node-id'],
     ['a gossiped address without an end', patched(ping(), 2256 + 48, '1'.repeat(46)), 'address'],
     ['an epoch beyond counting', patched(ping(), 16, '\xff'), 'epoch'],
-    ['an extension length that only fits 16 bits when cut', patched(withHost, 2256, u32(0x40000008)), 'extension-overrun'],
+    [
+      'an extension length that only fits 16 bits when cut',
+      patched(withHost, 2256, u32(0x40000008)),
+      'extension-overrun',
+    ],
     ['an extension shorter than its head', patched(withHost, 2256, u32(0)), 'extension-length'],
     ['an extension that is not aligned', patched(withHost, 2256, u32(23)), 'extension-length'],
     ['an extension beyond the end', patched(withHost, 2256, u32(32)), 'extension-overrun'],

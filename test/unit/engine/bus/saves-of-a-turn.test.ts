@@ -11,16 +11,35 @@ function aRuntime(write: (conf: string) => void = () => undefined) {
   const saves: { conf: string; fsync: boolean }[] = []
   const turns: (() => void)[] = []
   const fatal: string[] = []
-  const disk = { writeAtomic: (_path: string, conf: string, { fsync }: { fsync: boolean }) => {
-    write(conf)
-    saves.push({ conf, fsync })
-  } } as unknown as Disk
-  const facts = { replicationOffset: () => 0n, primarySilenceMs: () => 0, countKeysInSlot: () => 0, keyCount: () => 0, hasSubscribers: () => false }
-  const opened = openCluster({ config: defaultClusterConfig(7999), facts, conf: undefined }, { nowMs: 1_000, random: systemRandom })
+  const disk = {
+    writeAtomic: (_path: string, conf: string, { fsync }: { fsync: boolean }) => {
+      write(conf)
+      saves.push({ conf, fsync })
+    },
+  } as unknown as Disk
+  const facts = {
+    replicationOffset: () => 0n,
+    primarySilenceMs: () => 0,
+    countKeysInSlot: () => 0,
+    keyCount: () => 0,
+    hasSubscribers: () => false,
+  }
+  const opened = openCluster(
+    { config: defaultClusterConfig(7999), facts, conf: undefined },
+    { nowMs: 1_000, random: systemRandom },
+  )
   if (!opened.ok) throw new Error(opened.problem)
   const runtime = new ClusterRuntime({
-    core: opened.core, clock: systemClock, random: systemRandom, disk, configFile: 'nodes.conf', bindHost: '127.0.0.1', busPort: 17999,
-    apply: () => undefined, onFatal: (reason) => fatal.push(reason), soon: (run) => turns.push(run),
+    core: opened.core,
+    clock: systemClock,
+    random: systemRandom,
+    disk,
+    configFile: 'nodes.conf',
+    bindHost: '127.0.0.1',
+    busPort: 17999,
+    apply: () => undefined,
+    onFatal: (reason) => fatal.push(reason),
+    soon: (run) => turns.push(run),
   })
   return { runtime, saves, turns, fatal }
 }
@@ -28,7 +47,8 @@ function aRuntime(write: (conf: string) => void = () => undefined) {
 describe('saves of nodes.conf', () => {
   it('of many changes in a turn are one, with all of them', () => {
     const { runtime, saves, turns } = aRuntime()
-    for (let slot = 0; slot < 100; slot++) expect(runtime.admin({ kind: 'add-slots', slots: [slot] })).toMatchObject({ ok: true })
+    for (let slot = 0; slot < 100; slot++)
+      expect(runtime.admin({ kind: 'add-slots', slots: [slot] })).toMatchObject({ ok: true })
     expect(saves).toEqual([])
     for (const end of turns) end()
     expect(saves).toHaveLength(1)
@@ -49,7 +69,10 @@ describe('saves of nodes.conf', () => {
     const { runtime, fatal } = aRuntime(() => {
       throw new Error('ENOSPC')
     })
-    expect(runtime.admin({ kind: 'save-config' })).toEqual({ ok: false, error: 'ERR error saving the cluster node config: ENOSPC' })
+    expect(runtime.admin({ kind: 'save-config' })).toEqual({
+      ok: false,
+      error: 'ERR error saving the cluster node config: ENOSPC',
+    })
     expect(fatal).toEqual(["can't update cluster config file: ENOSPC"])
   })
 })

@@ -14,7 +14,9 @@ describe('what nodes tell of a failover', () => {
         'verbose: Node 7002 reported node 7000 as not reachable.',
         'notice: FAIL message received from 7001 about 7000',
         'warning: Cluster state changed: fail',
-        expect.stringMatching(/^warning: Start of election delayed for [5-9]\d\d milliseconds \(rank #0, offset 100\)\.$/),
+        expect.stringMatching(
+          /^warning: Start of election delayed for [5-9]\d\d milliseconds \(rank #0, offset 100\)\.$/,
+        ),
         'verbose: Node 7001 reported node 7000 as not reachable.',
         'warning: Starting a failover election for epoch 4.',
         "warning: Failover election won: I'm the new master.",
@@ -35,14 +37,25 @@ describe('what nodes tell of a failover', () => {
     })
     expect(toldBy(cluster, 7001).log).toContain('notice: Marking node 7000 as failing (quorum reached).')
     expect(toldBy(cluster, 7001).events).toEqual([
-      'possibly-failing nodeId=7000', 'failed nodeId=7000 reportedBy=7001', 'vote-granted nodeId=7003 epoch=4', 'role-changed nodeId=7003 replicaOf=undefined', 'slots-moved nodeId=7003 slotCount=5461 configEpoch=4',
+      'possibly-failing nodeId=7000',
+      'failed nodeId=7000 reportedBy=7001',
+      'vote-granted nodeId=7003 epoch=4',
+      'role-changed nodeId=7003 replicaOf=undefined',
+      'slots-moved nodeId=7003 slotCount=5461 configEpoch=4',
     ])
     cluster.at(7000).effects.length = 0
     cluster.start(7000)
     cluster.run(3000)
     expect(toldBy(cluster, 7000)).toEqual({
-      log: ['warning: Configuration change detected. Reconfiguring myself as a replica of 7003', 'warning: Cluster state changed: ok'],
-      events: ['role-changed nodeId=7003 replicaOf=undefined', 'slots-moved nodeId=7003 slotCount=5461 configEpoch=4', 'role-changed nodeId=7000 replicaOf=7003'],
+      log: [
+        'warning: Configuration change detected. Reconfiguring myself as a replica of 7003',
+        'warning: Cluster state changed: ok',
+      ],
+      events: [
+        'role-changed nodeId=7003 replicaOf=undefined',
+        'slots-moved nodeId=7003 slotCount=5461 configEpoch=4',
+        'role-changed nodeId=7000 replicaOf=7003',
+      ],
     })
   })
 
@@ -51,8 +64,18 @@ describe('what nodes tell of a failover', () => {
     cluster.admin(7003, { kind: 'failover', mode: 'plain' })
     cluster.run(1000)
     expect(toldBy(cluster, 7000)).toEqual({
-      log: ['warning: Manual failover requested by replica 7003.', 'warning: Failover auth granted to 7003 for epoch 4', 'warning: Configuration change detected. Reconfiguring myself as a replica of 7003'],
-      events: ['manual-failover phase=paused', 'vote-granted nodeId=7003 epoch=4', 'role-changed nodeId=7003 replicaOf=undefined', 'slots-moved nodeId=7003 slotCount=5461 configEpoch=4', 'role-changed nodeId=7000 replicaOf=7003'],
+      log: [
+        'warning: Manual failover requested by replica 7003.',
+        'warning: Failover auth granted to 7003 for epoch 4',
+        'warning: Configuration change detected. Reconfiguring myself as a replica of 7003',
+      ],
+      events: [
+        'manual-failover phase=paused',
+        'vote-granted nodeId=7003 epoch=4',
+        'role-changed nodeId=7003 replicaOf=undefined',
+        'slots-moved nodeId=7003 slotCount=5461 configEpoch=4',
+        'role-changed nodeId=7000 replicaOf=7003',
+      ],
     })
     expect(toldBy(cluster, 7003).log.slice(0, 5)).toEqual([
       'warning: Manual failover user request accepted.',
@@ -61,7 +84,12 @@ describe('what nodes tell of a failover', () => {
       'warning: Start of election delayed for 0 milliseconds (rank #0, offset 100).',
       'warning: Starting a failover election for epoch 4.',
     ])
-    expect(toldBy(cluster, 7003).events.slice(0, 4)).toEqual(['manual-failover phase=requested', 'manual-failover phase=caught-up', 'election-scheduled delayMs=0 rank=0', 'election-started epoch=4'])
+    expect(toldBy(cluster, 7003).events.slice(0, 4)).toEqual([
+      'manual-failover phase=requested',
+      'manual-failover phase=caught-up',
+      'election-scheduled delayMs=0 rank=0',
+      'election-started epoch=4',
+    ])
   })
 
   it('that ran out of time, because the replica lacks what the primary wrote last', () => {
@@ -70,7 +98,10 @@ describe('what nodes tell of a failover', () => {
     cluster.at(7003).offset = 50n
     cluster.admin(7003, { kind: 'failover', mode: 'plain' })
     cluster.run(6000)
-    expect(toldBy(cluster, 7000)).toEqual({ log: ['warning: Manual failover requested by replica 7003.', 'warning: Manual failover timed out.'], events: ['manual-failover phase=paused', 'manual-failover phase=timed-out'] })
+    expect(toldBy(cluster, 7000)).toEqual({
+      log: ['warning: Manual failover requested by replica 7003.', 'warning: Manual failover timed out.'],
+      events: ['manual-failover phase=paused', 'manual-failover phase=timed-out'],
+    })
   })
 
   it('that nobody was asked about', () => {
@@ -88,30 +119,49 @@ describe('what nodes tell of a failover', () => {
       cluster.kill(7000)
       prepare(cluster)
       cluster.run(20_000)
-      return toldBy(cluster, 7003).log.filter((line) => line.includes('Currently unable')).map((line) => line.slice('warning: Currently unable to failover: '.length))
+      return toldBy(cluster, 7003)
+        .log.filter((line) => line.includes('Currently unable'))
+        .map((line) => line.slice('warning: Currently unable to failover: '.length))
     }
-    expect(reasonsFor((cluster) => (cluster.at(7003).flaw = 'a key is missing'))).toEqual(['This replica lacks data of its master, as said in this log.'])
-    expect(reasonsFor((cluster) => (cluster.at(7003).lastPrimaryContactMs = cluster.nowMs - 60_000))).toEqual(["Disconnected from master for longer than allowed. Please check the 'cluster-replica-validity-factor' configuration option."])
+    expect(reasonsFor((cluster) => (cluster.at(7003).flaw = 'a key is missing'))).toEqual([
+      'This replica lacks data of its master, as said in this log.',
+    ])
+    expect(reasonsFor((cluster) => (cluster.at(7003).lastPrimaryContactMs = cluster.nowMs - 60_000))).toEqual([
+      "Disconnected from master for longer than allowed. Please check the 'cluster-replica-validity-factor' configuration option.",
+    ])
   })
 })
 
 describe('a vote', () => {
-  const ask = (cluster: VirtualCluster, from: number, epoch: bigint, changes = {}): void => sendBare(cluster, 'auth-req', from, 7002, { currentEpoch: epoch, messageFlags: MFLAG_FORCEACK, ...changes })
+  const ask = (cluster: VirtualCluster, from: number, epoch: bigint, changes = {}): void =>
+    sendBare(cluster, 'auth-req', from, 7002, { currentEpoch: epoch, messageFlags: MFLAG_FORCEACK, ...changes })
 
   it.each<[string, string, (cluster: VirtualCluster) => void]>([
     ['stale-epoch', '7003: reqEpoch (2) < curEpoch(3)', (cluster) => ask(cluster, 7003, 2n)],
     ['primary-up', '7003: its master is up', (cluster) => ask(cluster, 7003, 4n, { messageFlags: 0 })],
     ['not-a-replica', '7000: it is a master node', (cluster) => ask(cluster, 7000, 4n)],
-    ['newer-slot-owner', '7003: slot 0 epoch (1) > reqEpoch (0)', (cluster) => ask(cluster, 7003, 4n, { configEpoch: 0n })],
-    ['already-voted', '7004: already voted for epoch 4', (cluster) => {
-      ask(cluster, 7003, 4n)
-      ask(cluster, 7004, 4n)
-    }],
-    ['voted-recently', "7003: can't vote about this master before 1500 milliseconds", (cluster) => {
-      ask(cluster, 7003, 4n)
-      cluster.run(500)
-      ask(cluster, 7003, 5n)
-    }],
+    [
+      'newer-slot-owner',
+      '7003: slot 0 epoch (1) > reqEpoch (0)',
+      (cluster) => ask(cluster, 7003, 4n, { configEpoch: 0n }),
+    ],
+    [
+      'already-voted',
+      '7004: already voted for epoch 4',
+      (cluster) => {
+        ask(cluster, 7003, 4n)
+        ask(cluster, 7004, 4n)
+      },
+    ],
+    [
+      'voted-recently',
+      "7003: can't vote about this master before 1500 milliseconds",
+      (cluster) => {
+        ask(cluster, 7003, 4n)
+        cluster.run(500)
+        ask(cluster, 7003, 5n)
+      },
+    ],
   ])('is refused, and why is told: %s', (why, text, request) => {
     const cluster = foundedCluster()
     request(cluster)
@@ -125,7 +175,10 @@ describe('a vote', () => {
     ask(cluster, 7003, 4n)
     cluster.run(2000)
     ask(cluster, 7003, 5n)
-    expect(toldBy(cluster, 7002).events.filter((event) => String(event).startsWith('vote'))).toEqual(['vote-granted nodeId=7003 epoch=4', 'vote-granted nodeId=7003 epoch=5'])
+    expect(toldBy(cluster, 7002).events.filter((event) => String(event).startsWith('vote'))).toEqual([
+      'vote-granted nodeId=7003 epoch=4',
+      'vote-granted nodeId=7003 epoch=5',
+    ])
     sendBare(cluster, 'auth-req', 7003, 7004, { currentEpoch: 6n, messageFlags: MFLAG_FORCEACK })
     expect(toldBy(cluster, 7004).events.filter((event) => String(event).startsWith('vote'))).toEqual([])
   })
@@ -154,5 +207,7 @@ it('a replica with less of the data lets the better one go first', () => {
   cluster.at(7003).lastPrimaryContactMs = cluster.nowMs
   cluster.kill(7000)
   cluster.runUntil(() => isPrimary(cluster.at(7006).core.myself), 10_000)
-  expect(toldBy(cluster, 7003).log.find((line) => line.includes('Start of election'))).toMatch(/delayed for 1[5-9]\d\d milliseconds \(rank #1, offset 50\)/)
+  expect(toldBy(cluster, 7003).log.find((line) => line.includes('Start of election'))).toMatch(
+    /delayed for 1[5-9]\d\d milliseconds \(rank #1, offset 50\)/,
+  )
 })

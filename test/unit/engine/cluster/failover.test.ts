@@ -69,7 +69,8 @@ describe('failover of a dead primary', () => {
     cluster.kill(7001)
     cluster.runUntil(() => isPrimary(cluster.at(7004).core.myself), 10_000)
     const { core } = cluster.at(7004)
-    for (const node of core.nodes) if (node !== core.myself) expect(core.myself.configEpoch > node.configEpoch).toBe(true)
+    for (const node of core.nodes)
+      if (node !== core.myself) expect(core.myself.configEpoch > node.configEpoch).toBe(true)
   })
 
   it('saves and syncs a vote before it is sent', () => {
@@ -105,7 +106,10 @@ describe('failover of a dead primary', () => {
     const link = cluster.at(7001).core.node(candidate.id)?.link
     if (!link) throw new Error('the voter has a link to the candidate')
     cluster.step(7001, { kind: 'packet', linkId: link.id, bytes: request })
-    const again = cluster.at(7001).effects.slice(before).filter((effect) => typeOf(effect) === 'auth-ack')
+    const again = cluster
+      .at(7001)
+      .effects.slice(before)
+      .filter((effect) => typeOf(effect) === 'auth-ack')
     expect(again).toEqual([])
   })
 
@@ -194,7 +198,9 @@ describe('failure detection', () => {
     const cluster = started(11)
     cluster.cut([7000], [7001])
     cluster.run(8000)
-    expect(isFailed(cluster.at(7000).core.node(cluster.at(7001).core.myself.id) ?? cluster.at(7000).core.myself)).toBe(false)
+    expect(isFailed(cluster.at(7000).core.node(cluster.at(7001).core.myself.id) ?? cluster.at(7000).core.myself)).toBe(
+      false,
+    )
     expect(isPrimary(cluster.at(7001).core.myself)).toBe(true)
   })
 

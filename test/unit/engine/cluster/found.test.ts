@@ -28,7 +28,8 @@ describe('founding a cluster', () => {
   it('makes every node serve at once, before a single message has passed', () => {
     const cluster = six()
     const members = membersOf(cluster)
-    for (const port of PORTS) expect(cluster.admin(port, { kind: 'found', members })).toEqual({ ok: true, status: 'OK' })
+    for (const port of PORTS)
+      expect(cluster.admin(port, { kind: 'found', members })).toEqual({ ok: true, status: 'OK' })
     for (const port of PORTS) {
       const { core } = cluster.at(port)
       expect(core.state).toBe('ok')
@@ -55,13 +56,22 @@ describe('founding a cluster', () => {
     cluster.admin(7000, { kind: 'found', members: membersOf(cluster) })
     const kinds = cluster.at(7000).effects.map(({ kind }) => kind)
     expect(kinds.lastIndexOf('persist')).toBeLessThan(kinds.indexOf('dial'))
-    expect(cluster.at(7000).conf).toContain(`${membersOf(cluster)[5]!.nodeId} 127.0.0.1:7005@17005 slave ${membersOf(cluster)[2]!.nodeId}`)
+    expect(cluster.at(7000).conf).toContain(
+      `${membersOf(cluster)[5]!.nodeId} 127.0.0.1:7005@17005 slave ${membersOf(cluster)[2]!.nodeId}`,
+    )
   })
 
   it.each<[string, (members: FoundingMember[]) => FoundingMember[]]>([
-    ['a slot is dealt twice', ([one, two, ...rest]) => [one!, { ...two!, ranges: [{ start: 5460, end: 9000 }] }, ...rest]],
+    [
+      'a slot is dealt twice',
+      ([one, two, ...rest]) => [one!, { ...two!, ranges: [{ start: 5460, end: 9000 }] }, ...rest],
+    ],
     ['a slot does not exist', ([one, ...rest]) => [{ ...one!, ranges: [{ start: 0, end: 16384 }] }, ...rest]],
-    ['a replica follows a replica', (members) => members.map((member, index) => (index === 5 ? { ...member, primaryId: members[4]!.nodeId } : member))],
+    [
+      'a replica follows a replica',
+      (members) =>
+        members.map((member, index) => (index === 5 ? { ...member, primaryId: members[4]!.nodeId } : member)),
+    ],
     ['this node is not among the members', (members) => members.slice(1)],
     ['a member has no valid id', ([one, two, ...rest]) => [one!, { ...two!, nodeId: 'x' }, ...rest]],
   ])('is refused when %s', (_what, spoil) => {

@@ -38,7 +38,9 @@ export function idOf(cluster: VirtualCluster, port: number): string {
 export function toldBy(cluster: VirtualCluster, port: number): { log: string[]; events: unknown[] } {
   const { effects } = cluster.at(port)
   return {
-    log: effects.flatMap((effect) => (effect.kind === 'log' && effect.level !== 'debug' ? [named(cluster, `${effect.level}: ${effect.message}`)] : [])),
+    log: effects.flatMap((effect) =>
+      effect.kind === 'log' && effect.level !== 'debug' ? [named(cluster, `${effect.level}: ${effect.message}`)] : [],
+    ),
     events: effects.flatMap((effect) => (effect.kind === 'event' ? [eventOf(cluster, effect)] : [])),
   }
 }
@@ -53,13 +55,31 @@ function named(cluster: VirtualCluster, text: string): string {
 }
 
 /** A message that says nothing but its header, as the node on `from` would send it now, reaches another. */
-export function sendBare(cluster: VirtualCluster, type: 'auth-req' | 'auth-ack' | 'mfstart', from: number, to: number, changes: Partial<BusHeader> = {}): void {
+export function sendBare(
+  cluster: VirtualCluster,
+  type: 'auth-req' | 'auth-ack' | 'mfstart',
+  from: number,
+  to: number,
+  changes: Partial<BusHeader> = {},
+): void {
   const { core } = cluster.at(from)
   const { myself } = core
   const claimant = myself.replicaOf ?? myself
   const header: BusHeader = {
-    port: from, plainPort: 0, busPort: from + 10000, currentEpoch: core.view.currentEpoch, configEpoch: claimant.configEpoch, offset: cluster.at(from).offset, sender: myself.id,
-    slots: slotBytes(core.view, claimant), replicaOf: myself.replicaOf?.id, announcedIp: '', flags: myself.flags, state: 0, messageFlags: 0, ...changes,
+    port: from,
+    plainPort: 0,
+    busPort: from + 10000,
+    currentEpoch: core.view.currentEpoch,
+    configEpoch: claimant.configEpoch,
+    offset: cluster.at(from).offset,
+    sender: myself.id,
+    slots: slotBytes(core.view, claimant),
+    replicaOf: myself.replicaOf?.id,
+    announcedIp: '',
+    flags: myself.flags,
+    state: 0,
+    messageFlags: 0,
+    ...changes,
   }
   const link = cluster.at(to).core.node(myself.id)!.link!
   cluster.step(to, { kind: 'packet', linkId: link.id, bytes: encodeMessage({ type, header }) })

@@ -69,7 +69,8 @@ describe('joining a cluster', () => {
   it('refuses an address that is none', () => {
     const cluster = new VirtualCluster(4)
     cluster.add(7000)
-    const meet = (ip: string, port: number): unknown => cluster.admin(7000, { kind: 'meet', ip, port, busPort: port + 10000 })
+    const meet = (ip: string, port: number): unknown =>
+      cluster.admin(7000, { kind: 'meet', ip, port, busPort: port + 10000 })
     expect(meet('localhost', 7001)).toEqual({ ok: false, error: 'ERR Invalid node address specified: localhost:7001' })
     expect(meet('127.0.0.1', 70000)).toMatchObject({ ok: false })
     expect(meet('256.0.0.1', 7001)).toMatchObject({ ok: false })

@@ -16,11 +16,22 @@ import { seededRandom } from './seeded-random.ts'
 /* Nodes have numbers. Node 2 has an id that ends in 2, and listens at 10.0.0.2:7002. In sentences it is `#2`. */
 
 export const id = (node: number): string => String(node).padStart(40, '0')
-export const slots = (...numbers: number[]): string => bitmapOf(slotSpan((slot) => numbers.includes(slot), 0, Math.max(...numbers)))
+export const slots = (...numbers: number[]): string =>
+  bitmapOf(slotSpan((slot) => numbers.includes(slot), 0, Math.max(...numbers)))
 const short = (text: string): string => text.replaceAll(/0{36,39}(\d{1,4})/g, '#$1').replaceAll(/[0-9a-f]{40}/g, '#new')
 
 export function about(node: number, changes: Partial<GossipEntry> = {}): GossipEntry {
-  return { nodeId: id(node), ip: `10.0.0.${node}`, port: 7000 + node, busPort: 17000 + node, plainPort: 0, flags: FLAG_PRIMARY, pingSentSeconds: 0, pongReceivedSeconds: 0, ...changes }
+  return {
+    nodeId: id(node),
+    ip: `10.0.0.${node}`,
+    port: 7000 + node,
+    busPort: 17000 + node,
+    plainPort: 0,
+    flags: FLAG_PRIMARY,
+    pingSentSeconds: 0,
+    pongReceivedSeconds: 0,
+    ...changes,
+  }
 }
 
 /** `2 master 0-3` or `4 slave:2`. The configEpoch of a node is its number. */
@@ -31,7 +42,10 @@ function confLine(line: string): string {
   return `${nodeId} ${ip}:${port}@${busPort} ${flags} ${primary === undefined ? '-' : id(Number(primary))} 0 1 ${name} connected ${ranges.join(' ')}\n`
 }
 
-type Body = Partial<Omit<PingMessage, 'type' | 'header'>> & { header?: Partial<BusHeader>; link?: number } & Record<string, unknown>
+type Body = Partial<Omit<PingMessage, 'type' | 'header'>> & { header?: Partial<BusHeader>; link?: number } & Record<
+    string,
+    unknown
+  >
 
 /** The cluster core of one node. The test plays all its peers, and gets what each step does as sentences. The node timeout is a second. */
 export class LoneNode {
@@ -47,10 +61,22 @@ export class LoneNode {
 
   /** The node has been running for a while, and has just heard from all peers that are not suspected. */
   constructor(lines: readonly string[], settings: Partial<ClusterConfig> = {}) {
-    const own = Number.parseInt(lines.find((line) => line.includes('myself'))!, 10)
+    const own = Number.parseInt(
+      lines.find((line) => line.includes('myself'))!,
+      10,
+    )
     const config = { ...defaultClusterConfig(7000 + own), nodeTimeoutMs: 1000, requireFullCoverage: false, ...settings }
-    const facts = { replicationOffset: () => this.offset, primarySilenceMs: () => this.silenceMs, countKeysInSlot: (slot: number) => Number(this.slotsWithKeys.has(slot)), keyCount: () => this.slotsWithKeys.size, hasSubscribers: (sharded: boolean) => !sharded }
-    const opened = openCluster({ config, facts, conf: `${lines.map(confLine).join('')}vars currentEpoch 20 lastVoteEpoch 0\n` }, { nowMs: this.nowMs, random: this.#random })
+    const facts = {
+      replicationOffset: () => this.offset,
+      primarySilenceMs: () => this.silenceMs,
+      countKeysInSlot: (slot: number) => Number(this.slotsWithKeys.has(slot)),
+      keyCount: () => this.slotsWithKeys.size,
+      hasSubscribers: (sharded: boolean) => !sharded,
+    }
+    const opened = openCluster(
+      { config, facts, conf: `${lines.map(confLine).join('')}vars currentEpoch 20 lastVoteEpoch 0\n` },
+      { nowMs: this.nowMs, random: this.#random },
+    )
     if (!opened.ok) throw new Error(opened.problem)
     this.core = opened.core
     this.cron(0)
@@ -91,7 +117,8 @@ export class LoneNode {
 
   /** A cron after a time in which no peer was late. Its pings are left out. */
   quietly(afterMs: number): string[] {
-    for (const node of this.core.nodes) Object.assign(node, { pingSentMs: 0, pongReceivedMs: this.nowMs + afterMs, dataReceivedMs: this.nowMs + afterMs })
+    for (const node of this.core.nodes)
+      Object.assign(node, { pingSentMs: 0, pongReceivedMs: this.nowMs + afterMs, dataReceivedMs: this.nowMs + afterMs })
     return this.cron(afterMs).filter((sentence) => !sentence.startsWith('ping'))
   }
 
@@ -106,8 +133,20 @@ export class LoneNode {
     const known = this.core.node(id(from))
     const claimant = known?.replicaOf ?? known
     const header: BusHeader = {
-      port: 7000 + from, plainPort: 0, busPort: 17000 + from, currentEpoch: this.core.view.currentEpoch, configEpoch: known?.configEpoch ?? 0n, offset: 0n, sender: id(from),
-      slots: claimant ? slotBytes(this.core.view, claimant) : NO_SLOTS, replicaOf: known?.replicaOf?.id, announcedIp: '', flags: known?.flags ?? FLAG_PRIMARY, state: 0, messageFlags: 0, ...changes,
+      port: 7000 + from,
+      plainPort: 0,
+      busPort: 17000 + from,
+      currentEpoch: this.core.view.currentEpoch,
+      configEpoch: known?.configEpoch ?? 0n,
+      offset: 0n,
+      sender: id(from),
+      slots: claimant ? slotBytes(this.core.view, claimant) : NO_SLOTS,
+      replicaOf: known?.replicaOf?.id,
+      announcedIp: '',
+      flags: known?.flags ?? FLAG_PRIMARY,
+      state: 0,
+      messageFlags: 0,
+      ...changes,
     }
     const bytes = encodeMessage({ type, header, gossip: [], extensions: {}, ...body } as BusMessage)
     return this.step({ kind: 'packet', linkId: link ?? known?.link?.id ?? this.accept(`10.0.0.${from}`), bytes })
@@ -118,7 +157,10 @@ export class LoneNode {
     if (effect.kind === 'log') return `${effect.level}: ${effect.message}`
     if (effect.kind === 'dial') return `dial ${effect.host}:${effect.port}`
     if (effect.kind === 'close') return `close ${effect.linkId < 0 ? 'inbound' : 'outbound'}`
-    if (effect.kind !== 'send') return Object.values(effect.kind === 'event' ? effect.event : effect).map(String).join(' ')
+    if (effect.kind !== 'send')
+      return Object.values(effect.kind === 'event' ? effect.event : effect)
+        .map(String)
+        .join(' ')
     const decoded = decodeMessage(effect.bytes)
     if (!decoded.ok) throw new Error(decoded.detail)
     this.sent.push(decoded.message)
@@ -129,5 +171,8 @@ export class LoneNode {
 /** Three primaries with two slots each. Nodes 4 and 5 follow node 1, and node 6 follows node 2. */
 export function sixNodes(own: number, settings: Partial<ClusterConfig> = {}): LoneNode {
   const lines = ['1 master 0-1', '2 master 20-21', '3 master 30-31', '4 slave:1', '5 slave:1', '6 slave:2']
-  return new LoneNode(lines.map((line) => line.replace(new RegExp(`^${own} `), `${own} myself,`)), settings)
+  return new LoneNode(
+    lines.map((line) => line.replace(new RegExp(`^${own} `), `${own} myself,`)),
+    settings,
+  )
 }

@@ -51,13 +51,19 @@ describe('CLUSTER FAILOVER', () => {
     expect(primary.paused).toBe(false)
   })
 
-  it.each(['plain', 'force', 'takeover'] as const)('is refused to a replica that is known to lack data (%s)', (mode) => {
-    const cluster = started(2)
-    cluster.at(7003).flaw = 'a key is missing'
-    expect(cluster.admin(7003, { kind: 'failover', mode })).toMatchObject({ ok: false, error: expect.stringContaining('a key is missing') as string })
-    cluster.run(3000)
-    expect(isReplica(cluster.at(7003).core.myself)).toBe(true)
-  })
+  it.each(['plain', 'force', 'takeover'] as const)(
+    'is refused to a replica that is known to lack data (%s)',
+    (mode) => {
+      const cluster = started(2)
+      cluster.at(7003).flaw = 'a key is missing'
+      expect(cluster.admin(7003, { kind: 'failover', mode })).toMatchObject({
+        ok: false,
+        error: expect.stringContaining('a key is missing') as string,
+      })
+      cluster.run(3000)
+      expect(isReplica(cluster.at(7003).core.myself)).toBe(true)
+    },
+  )
 
   it('needs FORCE when the primary is down, and a majority that agrees', () => {
     const cluster = started(3)

@@ -21,8 +21,16 @@ describe('an operator is refused, in the words of Redis', () => {
     ["Can't forget my master!", 7003, { kind: 'forget', nodeId: id(7000) }],
     ['I can only replicate a master, not a replica.', 7003, { kind: 'replicate', nodeId: id(7004) }],
     [`Unknown node ${'f'.repeat(40)}`, 7003, { kind: 'replicate', nodeId: 'f'.repeat(40) }],
-    ['Slot migration can only be used on primary nodes.', 7003, { kind: 'take-over-slots', slots: [0], sourceId: id(7000) }],
-    ['Slots are no longer owned by source node', 7001, { kind: 'take-over-slots', slots: [5460, 5461], sourceId: id(7000) }],
+    [
+      'Slot migration can only be used on primary nodes.',
+      7003,
+      { kind: 'take-over-slots', slots: [0], sourceId: id(7000) },
+    ],
+    [
+      'Slots are no longer owned by source node',
+      7001,
+      { kind: 'take-over-slots', slots: [5460, 5461], sourceId: id(7000) },
+    ],
     ['Invalid config epoch specified: -1', 7000, { kind: 'set-config-epoch', epoch: -1n }],
     ['Slot 0 is already busy', 7000, { kind: 'add-slots', slots: [0], problem: 'Invalid or out of range slot' }],
     ['Invalid or out of range slot', 7000, { kind: 'del-slots', slots: [0], problem: 'Invalid or out of range slot' }],
@@ -37,18 +45,29 @@ describe('an operator is refused, in the words of Redis', () => {
     single.add(7000)
     expect(single.admin(7000, { kind: 'set-config-epoch', epoch: 7n })).toMatchObject({ ok: true })
     expect([single.at(7000).core.myself.configEpoch, single.at(7000).core.view.currentEpoch]).toEqual([7n, 7n])
-    expect(single.admin(7000, { kind: 'set-config-epoch', epoch: 8n })).toEqual({ ok: false, error: 'ERR Node config epoch is already non-zero' })
+    expect(single.admin(7000, { kind: 'set-config-epoch', epoch: 8n })).toEqual({
+      ok: false,
+      error: 'ERR Node config epoch is already non-zero',
+    })
   })
 })
 
 describe('slots that change hands', () => {
   it('as a whole belong to their new owner for everybody at once, and are on the disk before anybody hears of it', () => {
     const cluster = foundedCluster()
-    expect(cluster.admin(7001, { kind: 'take-over-slots', slots: [0, 5460], sourceId: idOf(cluster, 7000) })).toEqual({ ok: true, status: 'OK' })
+    expect(cluster.admin(7001, { kind: 'take-over-slots', slots: [0, 5460], sourceId: idOf(cluster, 7000) })).toEqual({
+      ok: true,
+      status: 'OK',
+    })
     const { effects } = cluster.at(7001)
-    expect(effects.find(({ kind }) => kind === 'persist' || kind === 'send')).toMatchObject({ kind: 'persist', fsync: true, conf: expect.stringContaining('connected 0 5460-10922') as string })
+    expect(effects.find(({ kind }) => kind === 'persist' || kind === 'send')).toMatchObject({
+      kind: 'persist',
+      fsync: true,
+      conf: expect.stringContaining('connected 0 5460-10922') as string,
+    })
     cluster.run(10)
-    for (const port of cluster.nodes.keys()) expect([0, 1, 5460].map((slot) => cluster.at(port).core.slotOwner(slot)?.port)).toEqual([7001, 7000, 7001])
+    for (const port of cluster.nodes.keys())
+      expect([0, 1, 5460].map((slot) => cluster.at(port).core.slotOwner(slot)?.port)).toEqual([7001, 7000, 7001])
     expect(toldBy(cluster, 7002).events).toEqual(['slots-moved nodeId=7001 slotCount=2 configEpoch=4'])
   })
 
@@ -69,8 +88,13 @@ describe('slots that change hands', () => {
     const cluster = foundedCluster()
     const reader = { isReadonlyClient: true, isWrite: false }
     const writer = { isReadonlyClient: true, isWrite: true }
-    const routes = (port: number, slot: number): unknown[] => [reader, writer].map((client) => routeBlocked(cluster.at(port).core, slot, client)?.kind)
-    expect([routes(7003, 0), routes(7003, 16383), routes(7000, 0)]).toEqual([[undefined, 'moved'], ['moved', 'moved'], [undefined, undefined]])
+    const routes = (port: number, slot: number): unknown[] =>
+      [reader, writer].map((client) => routeBlocked(cluster.at(port).core, slot, client)?.kind)
+    expect([routes(7003, 0), routes(7003, 16383), routes(7000, 0)]).toEqual([
+      [undefined, 'moved'],
+      ['moved', 'moved'],
+      [undefined, undefined],
+    ])
     cluster.admin(7000, { kind: 'set-slot-importing', slot: 16383, nodeId: idOf(cluster, 7002) })
     expect(routes(7000, 16383)).toEqual([undefined, undefined])
     cluster.admin(7000, { kind: 'del-slots', slots: [0] })
@@ -86,14 +110,19 @@ describe('a message that is published', () => {
     const cluster = foundedCluster()
     cluster.step(7000, { kind: 'publish', channel: 'news', message: 'Orà', sharded })
     cluster.run(10)
-    const heard = [...cluster.nodes.keys()].filter((port) => cluster.at(port).effects.some((effect) => effect.kind === 'publish'))
+    const heard = [...cluster.nodes.keys()].filter((port) =>
+      cluster.at(port).effects.some((effect) => effect.kind === 'publish'),
+    )
     expect(heard).toEqual(ports)
     expect(cluster.at(7003).effects).toContainEqual({ kind: 'publish', channel: 'news', message: 'Orà', sharded })
   })
 })
 
 describe('a cluster without some of its slots', () => {
-  it.each([[true, 'fail'], [false, 'ok']])('with cluster-require-full-coverage %s is: %s', (requireFullCoverage, state) => {
+  it.each([
+    [true, 'fail'],
+    [false, 'ok'],
+  ])('with cluster-require-full-coverage %s is: %s', (requireFullCoverage, state) => {
     const cluster = foundedCluster(0, { requireFullCoverage })
     cluster.kill(7000)
     cluster.run(4000)

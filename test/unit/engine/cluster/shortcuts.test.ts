@@ -3,7 +3,14 @@ import { describe, expect, it } from 'vitest'
 import type { ClusterCore } from '../../../../src-main/engine/cluster/core.ts'
 import { FailureReports } from '../../../../src-main/engine/cluster/failure-reports.ts'
 import { flagNames } from '../../../../src-main/engine/cluster/flags.ts'
-import { type ClusterNode, createNode, isFailed, isPrimary, isReplica, isTimedOut } from '../../../../src-main/engine/cluster/node.ts'
+import {
+  type ClusterNode,
+  createNode,
+  isFailed,
+  isPrimary,
+  isReplica,
+  isTimedOut,
+} from '../../../../src-main/engine/cluster/node.ts'
 import { NodeTable } from '../../../../src-main/engine/cluster/node-table.ts'
 import { ownedRanges, rangeText } from '../../../../src-main/engine/cluster/slot-ranges.ts'
 import { WEATHERS } from '../../../../src-main/simulator/schedule.ts'
@@ -41,22 +48,25 @@ function respell(core: ClusterCore): string {
 }
 
 describe('in drawn runs with faults', () => {
-  it.each(WEATHERS)('the census equals a recount after every step, and each saved line is up to date: %s weather', (weather) => {
-    const censuses = new Set<string>()
-    const tampering: Tampering = {
-      after({ core }) {
-        const [kept, counted] = [JSON.stringify(core.view.nodes.census), JSON.stringify(recount([...core.nodes]))]
-        if (kept !== counted) expect(kept).toBe(counted)
-        censuses.add(kept)
-      },
-      effect({ core }, effect) {
-        if (effect.kind === 'persist') expect(core.describeNodes().replaceAll(/ \[.*/g, '')).toBe(respell(core))
-        return effect
-      },
-    }
-    for (const seed of [1, 2, 3]) expect(runSimulation({ seed, weather, tampering }).violations).toEqual([])
-    expect(censuses.size).toBeGreaterThan(10)
-  })
+  it.each(WEATHERS)(
+    'the census equals a recount after every step, and each saved line is up to date: %s weather',
+    (weather) => {
+      const censuses = new Set<string>()
+      const tampering: Tampering = {
+        after({ core }) {
+          const [kept, counted] = [JSON.stringify(core.view.nodes.census), JSON.stringify(recount([...core.nodes]))]
+          if (kept !== counted) expect(kept).toBe(counted)
+          censuses.add(kept)
+        },
+        effect({ core }, effect) {
+          if (effect.kind === 'persist') expect(core.describeNodes().replaceAll(/ \[.*/g, '')).toBe(respell(core))
+          return effect
+        },
+      }
+      for (const seed of [1, 2, 3]) expect(runSimulation({ seed, weather, tampering }).violations).toEqual([])
+      expect(censuses.size).toBeGreaterThan(10)
+    },
+  )
 })
 
 describe('the table of nodes', () => {
@@ -86,7 +96,9 @@ describe('the table of nodes', () => {
           else table.rename(node, other)
           const positions = ids.map((wanted) => [...table].findIndex((known) => known.id === wanted))
           expect(table.positionsOf(ids).map((position) => position ?? -1)).toEqual(positions)
-          expect(ids.map((wanted) => table.get(wanted)?.id)).toEqual(ids.map((wanted, at) => (positions[at] === -1 ? undefined : wanted)))
+          expect(ids.map((wanted) => table.get(wanted)?.id)).toEqual(
+            ids.map((wanted, at) => (positions[at] === -1 ? undefined : wanted)),
+          )
         }
       }),
     )
@@ -117,7 +129,13 @@ describe('failure reports', () => {
 })
 
 describe("a node's line", () => {
-  it.each<Partial<ClusterNode>>([{ ip: '::1' }, { port: 1 }, { busPort: 2 }, { hostname: 'a.example' }, { configEpoch: 99n }])('follows a change: %o', (change) => {
+  it.each<Partial<ClusterNode>>([
+    { ip: '::1' },
+    { port: 1 },
+    { busPort: 2 },
+    { hostname: 'a.example' },
+    { configEpoch: 99n },
+  ])('follows a change: %o', (change) => {
     const lone = new LoneNode(['1 myself,master 0', '2 master 1-5'])
     lone.core.describeNodes()
     Object.assign(lone.node(2), change)

@@ -20,13 +20,17 @@ describe('ADDSLOTS and DELSLOTS', () => {
   it('are all or nothing, in the words of Redis', () => {
     const cluster = new VirtualCluster(1)
     cluster.add(7000)
-    expect(cluster.admin(7000, { kind: 'add-slots', slots: [1, 2, 1] })).toEqual(error('Slot 1 specified multiple times'))
+    expect(cluster.admin(7000, { kind: 'add-slots', slots: [1, 2, 1] })).toEqual(
+      error('Slot 1 specified multiple times'),
+    )
     expect(cluster.admin(7000, { kind: 'add-slots', slots: [1, 2] })).toEqual(OK)
     expect(cluster.admin(7000, { kind: 'add-slots', slots: [3, 2] })).toEqual(error('Slot 2 is already busy'))
     expect(cluster.admin(7000, { kind: 'del-slots', slots: [1, 3] })).toEqual(error('Slot 3 is already unassigned'))
     expect(cluster.at(7000).core.describeNodes()).toContain('connected 1-2\n')
     cluster.at(7000).keys.set(1, 1)
-    expect(cluster.admin(7000, { kind: 'flush-slots' })).toEqual(error('DB must be empty to perform CLUSTER FLUSHSLOTS.'))
+    expect(cluster.admin(7000, { kind: 'flush-slots' })).toEqual(
+      error('DB must be empty to perform CLUSTER FLUSHSLOTS.'),
+    )
     cluster.at(7000).keys.clear()
     expect(cluster.admin(7000, { kind: 'flush-slots' })).toEqual(OK)
     expect(cluster.at(7000).core.myself.slotCount).toBe(0)
@@ -101,7 +105,9 @@ describe('REPLICATE, FORGET, RESET and epochs', () => {
     expect(cluster.admin(7000, { kind: 'forget', nodeId: id(7000) })).toEqual(
       error("I tried hard but I can't forget myself..."),
     )
-    expect(cluster.admin(7000, { kind: 'forget', nodeId: 'e'.repeat(40) })).toEqual(error(`Unknown node ${'e'.repeat(40)}`))
+    expect(cluster.admin(7000, { kind: 'forget', nodeId: 'e'.repeat(40) })).toEqual(
+      error(`Unknown node ${'e'.repeat(40)}`),
+    )
     expect(cluster.admin(7000, { kind: 'set-config-epoch', epoch: 9n })).toEqual(
       error('The user can assign a config epoch only when the node does not know any other node.'),
     )

@@ -42,7 +42,10 @@ describe('whom the cron looks at', () => {
     expect(supervision.take(NOW + 700, nodes)).toEqual(nodes)
   })
 
-  it.each([['back', -3_600_000], ['ahead', 3_600_000]])('is everybody when the clock leaps %s', (_, byMs) => {
+  it.each([
+    ['back', -3_600_000],
+    ['ahead', 3_600_000],
+  ])('is everybody when the clock leaps %s', (_, byMs) => {
     const { supervision, nodes } = started(2)
     for (const node of nodes) supervision.later(node, NOW + 7500)
     expect(supervision.take(NOW + byMs, nodes)).toEqual(nodes)

@@ -261,7 +261,12 @@ export class VirtualCluster {
       }
       const peerLinkId = this.#nextInbound--
       this.#links.set(`${node.port}/${linkId}`, { port: node.port, linkId, peerPort, peerLinkId })
-      this.#links.set(`${peerPort}/${peerLinkId}`, { port: peerPort, linkId: peerLinkId, peerPort: node.port, peerLinkId: linkId })
+      this.#links.set(`${peerPort}/${peerLinkId}`, {
+        port: peerPort,
+        linkId: peerLinkId,
+        peerPort: node.port,
+        peerLinkId: linkId,
+      })
       this.step(peerPort, { kind: 'link-accepted', linkId: peerLinkId, localIp: '127.0.0.1', remoteIp: '127.0.0.1' })
       this.step(node.port, { kind: 'link-up', linkId, localIp: '127.0.0.1' })
     })

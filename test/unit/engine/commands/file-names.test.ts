@@ -14,13 +14,21 @@ function withSubcommands(spec: CommandSpec, container = ''): [CommandSpec, strin
   return [[spec, `${name}.ts`], ...(spec.subcommands ?? []).flatMap((sub) => withSubcommands(sub, `${name}-`))]
 }
 
-const groups = readdirSync(FOLDER, { withFileTypes: true }).filter((entry) => entry.isDirectory() && entry.name !== 'arguments')
+const groups = readdirSync(FOLDER, { withFileTypes: true }).filter(
+  (entry) => entry.isDirectory() && entry.name !== 'arguments',
+)
 
-it.each(groups.map(({ name }) => name))('each file of %s has one command and its name; helpers are in a folder of their own', async (group) => {
-  const files = readdirSync(join(FOLDER, group)).filter((file) => file.endsWith('.ts') && file !== 'index.ts')
-  expect(files).not.toEqual([])
-  for (const file of files) {
-    const exported = Object.values((await import(join(FOLDER, group, file))) as Record<string, unknown>)
-    expect(exported.flatMap((one) => fileNames.get(one) ?? []), file).toEqual([file])
-  }
-})
+it.each(groups.map(({ name }) => name))(
+  'each file of %s has one command and its name; helpers are in a folder of their own',
+  async (group) => {
+    const files = readdirSync(join(FOLDER, group)).filter((file) => file.endsWith('.ts') && file !== 'index.ts')
+    expect(files).not.toEqual([])
+    for (const file of files) {
+      const exported = Object.values((await import(join(FOLDER, group, file))) as Record<string, unknown>)
+      expect(
+        exported.flatMap((one) => fileNames.get(one) ?? []),
+        file,
+      ).toEqual([file])
+    }
+  },
+)

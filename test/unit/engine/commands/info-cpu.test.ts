@@ -5,5 +5,10 @@ it('INFO works where Node can’t tell the processor time of a thread', () => {
   const { threadCpuUsage } = process
   Object.assign(process, { threadCpuUsage: undefined })
   onTestFinished(() => void Object.assign(process, { threadCpuUsage }))
-  expect(cpuLines().map((line) => line.split(':')[0])).toEqual(['used_cpu_sys', 'used_cpu_user', 'used_cpu_sys_children', 'used_cpu_user_children'])
+  expect(cpuLines().map((line) => line.split(':')[0])).toEqual([
+    'used_cpu_sys',
+    'used_cpu_user',
+    'used_cpu_sys_children',
+    'used_cpu_user_children',
+  ])
 })

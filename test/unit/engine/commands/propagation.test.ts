@@ -36,20 +36,30 @@ describe('what replicas are sent in place of a command', () => {
     ['getdel a', ['DEL', 'a']],
   ])('%s, when the key is there', (line, expected) => expect(sentFor('set a 1', line)).toEqual([expected]))
 
-  it('GETEX PERSIST goes out as PERSIST', () => expect(sentFor('set a 1 ex 10', 'getex a persist')).toEqual([['PERSIST', 'a']]))
+  it('GETEX PERSIST goes out as PERSIST', () =>
+    expect(sentFor('set a 1 ex 10', 'getex a persist')).toEqual([['PERSIST', 'a']]))
   it('GETEX without options changes nothing', () => expect(sentFor('set a 1', 'getex a')).toBeUndefined())
-  it('a member popped at random goes out by name', () => expect(sentFor('sadd s x', 'spop s')).toEqual([['SREM', 's', 'x']]))
-  it('a whole set popped at random goes out as DEL', () => expect(sentFor('sadd s x y', 'spop s 5')).toEqual([['DEL', 's']]))
-  it('LMPOP goes out as the pop it did', () => expect(sentFor('rpush l 1 2 3', 'lmpop 2 nokey l right count 10')).toEqual([['RPOP', 'l', '3']]))
-  it('ZMPOP goes out as the pop it did', () => expect(sentFor('zadd z 1 a 2 b', 'zmpop 1 z max')).toEqual([['ZPOPMAX', 'z', '1']]))
+  it('a member popped at random goes out by name', () =>
+    expect(sentFor('sadd s x', 'spop s')).toEqual([['SREM', 's', 'x']]))
+  it('a whole set popped at random goes out as DEL', () =>
+    expect(sentFor('sadd s x y', 'spop s 5')).toEqual([['DEL', 's']]))
+  it('LMPOP goes out as the pop it did', () =>
+    expect(sentFor('rpush l 1 2 3', 'lmpop 2 nokey l right count 10')).toEqual([['RPOP', 'l', '3']]))
+  it('ZMPOP goes out as the pop it did', () =>
+    expect(sentFor('zadd z 1 a 2 b', 'zmpop 1 z max')).toEqual([['ZPOPMAX', 'z', '1']]))
 
-  it('a flush always goes out, also of nothing', () => expect([sentFor('flushall'), sentFor('flushdb')]).toEqual([[['flushall']], [['flushdb']]]))
+  it('a flush always goes out, also of nothing', () =>
+    expect([sentFor('flushall'), sentFor('flushdb')]).toEqual([[['flushall']], [['flushdb']]]))
 
   it('many members popped at random go out in pieces', () => {
     const executor = new EmbeddedExecutor()
     executor.run(['sadd', 's', ...Array.from({ length: 3000 }, (_, index) => `m${index}`)])
     executor.run(['spop', 's', '2500'])
-    expect(executor.propagated!.map((args) => [args[0], args.length - 2])).toEqual([['SREM', 1024], ['SREM', 1024], ['SREM', 452]])
+    expect(executor.propagated!.map((args) => [args[0], args.length - 2])).toEqual([
+      ['SREM', 1024],
+      ['SREM', 1024],
+      ['SREM', 452],
+    ])
     const gone = new Set(executor.propagated!.flatMap((args) => args.slice(2)))
     expect(gone.size).toBe(2500)
     for (const member of gone) expect(executor.run(['sismember', 's', member])).toBe(':0\r\n')
@@ -81,12 +91,40 @@ describe('dirty', () => {
   }
 
   it.each([
-    ['set a 1 xx'], ['del a'], ['expire a 10'], ['persist a'], ['lpushx l 1'], ['lpop l'], ['ltrim l 0 1'], ['lrem l 0 a'], ['spop s'], ['srem s a'], ['hdel h f'], ['zrem z a'], ['zadd z xx 1 a'], ['zpopmin z'], ['sinterstore d a b'], ['setrange a 0 '], ['getdel a'], ['smove a b c'], ['rpoplpush a b'],
+    ['set a 1 xx'],
+    ['del a'],
+    ['expire a 10'],
+    ['persist a'],
+    ['lpushx l 1'],
+    ['lpop l'],
+    ['ltrim l 0 1'],
+    ['lrem l 0 a'],
+    ['spop s'],
+    ['srem s a'],
+    ['hdel h f'],
+    ['zrem z a'],
+    ['zadd z xx 1 a'],
+    ['zpopmin z'],
+    ['sinterstore d a b'],
+    ['setrange a 0 '],
+    ['getdel a'],
+    ['smove a b c'],
+    ['rpoplpush a b'],
   ])('%s on nothing changes nothing', (line) => expect(changes(line)).toBe(false))
 
   it.each([
-    ['sadd s a', 'sadd s a'], ['zadd z 1 a', 'zadd z 1 a'], ['hset h f 1', 'hdel h g'], ['sadd s a', 'srem s b'], ['rpush l a', 'lrem l 0 b'], ['set a 1', 'setnx a 2'], ['set a 1', 'persist a'], ['hset h f 1', 'hsetnx h f 2'],
+    ['sadd s a', 'sadd s a'],
+    ['zadd z 1 a', 'zadd z 1 a'],
+    ['hset h f 1', 'hdel h g'],
+    ['sadd s a', 'srem s b'],
+    ['rpush l a', 'lrem l 0 b'],
+    ['set a 1', 'setnx a 2'],
+    ['set a 1', 'persist a'],
+    ['hset h f 1', 'hsetnx h f 2'],
   ])('%s, then %s: the second changes nothing', (first, second) => expect(changes(first, second)).toBe(false))
 
-  it.each([['set a 1'], ['lpush l 1'], ['sadd s a'], ['hset h f 1'], ['zadd z 1 a'], ['setbit b 0 1'], ['append a x']])('%s changes something', (line) => expect(changes(line)).toBe(true))
+  it.each([['set a 1'], ['lpush l 1'], ['sadd s a'], ['hset h f 1'], ['zadd z 1 a'], ['setbit b 0 1'], ['append a x']])(
+    '%s changes something',
+    (line) => expect(changes(line)).toBe(true),
+  )
 })

@@ -21,7 +21,10 @@ describe.each(SAVED_FORMS)('a file saved as $form', ({ save }) => {
 
   it('gives a node its settings, also when it is included', () => {
     const included = fileOf('more.conf', '# 更多\ntimeout 9\n')
-    const config = Config.parse([fileOf('redis.conf', `# mine\nrequirepass größe\ninclude ${included}\n`)], systemConfigFiles())
+    const config = Config.parse(
+      [fileOf('redis.conf', `# mine\nrequirepass größe\ninclude ${included}\n`)],
+      systemConfigFiles(),
+    )
     expect([config.get('requirepass'), config.get('timeout')]).toEqual([bytesFromText('größe'), '9'])
   })
 
@@ -29,12 +32,19 @@ describe.each(SAVED_FORMS)('a file saved as $form', ({ save }) => {
     const file = fileOf('redis.conf', '# 我的\ntimeout 9\n# the end\n')
     const config = Config.parse([file], systemConfigFiles())
     config.set([['timeout', '5']])
-    config.rewrite(folderDisk(() => folder), [])
+    config.rewrite(
+      folderDisk(() => folder),
+      [],
+    )
     expect(readFileSync(file, 'utf8')).toMatch(/^# 我的\ntimeout 5\n# the end\n/)
   })
 
   it('gives a sandbox its users', () => {
-    expect(readUsers(fileOf('users.acl', '# ours\nuser app on >größe\nuser guest off'))).toEqual(['', bytesFromText('user app on >größe'), 'user guest off'])
+    expect(readUsers(fileOf('users.acl', '# ours\nuser app on >größe\nuser guest off'))).toEqual([
+      '',
+      bytesFromText('user app on >größe'),
+      'user guest off',
+    ])
   })
 })
 

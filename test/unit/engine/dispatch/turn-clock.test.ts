@@ -5,7 +5,12 @@ it('moves the wall clock on by the monotonic one within a turn, and follows a cl
   let wallMs = 1_000_000
   let monotonicMs = 50.25
   const never = (): (() => void) => () => undefined
-  const turn = new TurnClock({ nowMs: () => wallMs, monotonicMs: () => monotonicMs, setTimeout: never, setInterval: never })
+  const turn = new TurnClock({
+    nowMs: () => wallMs,
+    monotonicMs: () => monotonicMs,
+    setTimeout: never,
+    setInterval: never,
+  })
   turn.start()
   expect(turn.nowMs).toBe(1_000_000)
   wallMs = 5_000_000

@@ -13,9 +13,14 @@ function setUp(draws: number[] = []) {
   const lanes = network.lanes(1, 2)
   const arrived: string[] = []
   return {
-    time, network, lanes, arrived,
-    impose: (fault: Partial<FaultyLink>) => network.impose([{ from: 1, to: 2, isCut: false, delayMs: 0, lossPercent: 0, ...fault }]),
-    send: (name: string, lane = lanes.outward) => lane.send(1, () => arrived.push(`${name} at ${time.monotonicMs() - startMs}`)),
+    time,
+    network,
+    lanes,
+    arrived,
+    impose: (fault: Partial<FaultyLink>) =>
+      network.impose([{ from: 1, to: 2, isCut: false, delayMs: 0, lossPercent: 0, ...fault }]),
+    send: (name: string, lane = lanes.outward) =>
+      lane.send(1, () => arrived.push(`${name} at ${time.monotonicMs() - startMs}`)),
   }
 }
 

@@ -70,7 +70,11 @@ describe('keys that nobody asks for', () => {
   it('stay for the primary to delete, unless a client of the replica gave them their time', () => {
     const { db, clock, told } = watchedKeyspace()
     db.isReplica = true
-    for (const [key, lifetimeMs] of [['now', 100], ['later', 101], ['deleted', 100]] as const) {
+    for (const [key, lifetimeMs] of [
+      ['now', 100],
+      ['later', 101],
+      ['deleted', 100],
+    ] as const) {
       db.set(key, 'v')
       db.setExpiry(key, NOW_MS + lifetimeMs)
     }
@@ -100,7 +104,8 @@ describe('keys that nobody asks for', () => {
 describe('fields of hashes that run out', () => {
   const hashOf = (lifetimesMs: Readonly<Record<string, number | undefined>>): HashValue => {
     const hash = new HashValue(Object.keys(lifetimesMs).map((field) => [field, 'v'] as const))
-    for (const [field, lifetimeMs] of Object.entries(lifetimesMs)) if (lifetimeMs !== undefined) hash.setExpiry(field, NOW_MS + lifetimeMs)
+    for (const [field, lifetimeMs] of Object.entries(lifetimesMs))
+      if (lifetimeMs !== undefined) hash.setExpiry(field, NOW_MS + lifetimeMs)
     return hash
   }
 
@@ -113,7 +118,12 @@ describe('fields of hashes that run out', () => {
     const hash = db.get('h') as HashValue
     const live = db.fields.liveHash('h', hash)
     expect([live === hash, [...hash.fields.keys()]]).toEqual([true, ['kept']])
-    expect(told).toEqual(['about to change: h=[object Object]', 'fields of h expired: short, shorter', 'event hexpired (hash) h', 'changed h'])
+    expect(told).toEqual([
+      'about to change: h=[object Object]',
+      'fields of h expired: short, shorter',
+      'event hexpired (hash) h',
+      'changed h',
+    ])
   })
 
   it('take their hash along when none is left', () => {
@@ -121,7 +131,11 @@ describe('fields of hashes that run out', () => {
     db.set('h', hashOf({ short: 50 }))
     db.notifies = true
     clock.pass(50)
-    expect([db.fields.liveHash('h', db.get('h') as HashValue), db.size, told.at(-1)]).toEqual([undefined, 0, 'event del (generic) h'])
+    expect([db.fields.liveHash('h', db.get('h') as HashValue), db.size, told.at(-1)]).toEqual([
+      undefined,
+      0,
+      'event del (generic) h',
+    ])
   })
 
   it('are hidden by a replica, and there for its primary', () => {
@@ -146,7 +160,8 @@ describe('fields of hashes that run out', () => {
     for (let number = 0; number < 1500; number++) db.set(`h${number}`, hashOf({ short: 50, kept: undefined }))
     db.set('h0', 'a string by now')
     clock.pass(50)
-    const sizes = (): number => [...db.slots.entries()].filter(({ value }) => typeof value !== 'string' && (value as HashValue).size === 2).length
+    const sizes = (): number =>
+      [...db.slots.entries()].filter(({ value }) => typeof value !== 'string' && (value as HashValue).size === 2).length
     const left = [sizes()]
     for (let round = 0; round < 2; round++) {
       db.expireSome(1)

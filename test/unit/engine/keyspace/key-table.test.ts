@@ -3,7 +3,10 @@ import { describe, expect, it } from 'vitest'
 import { keyHash } from '../../../../src-main/engine/keyspace/key-hash.ts'
 import { KeyTable } from '../../../../src-main/engine/keyspace/key-table.ts'
 
-const steps = fc.array(fc.record({ isDeleted: fc.boolean(), key: fc.nat(40).map((number) => `key:${number}`), value: fc.string() }), { maxLength: 300 })
+const steps = fc.array(
+  fc.record({ isDeleted: fc.boolean(), key: fc.nat(40).map((number) => `key:${number}`), value: fc.string() }),
+  { maxLength: 300 },
+)
 
 describe('KeyTable', () => {
   it('holds what a Map holds, whatever is put and deleted', () => {
@@ -28,7 +31,8 @@ describe('KeyTable', () => {
     const keys = Array.from({ length: 10_000 }, (_, number) => `key:${number}`)
     for (const key of keys) table.put(key, key)
     for (const [number, key] of keys.entries()) if (number % 100 !== 0) expect(table.delete(key)).toBe(key)
-    for (const [number, key] of keys.entries()) if (table.get(key) !== (number % 100 === 0 ? key : undefined)) expect.fail(`${key} is wrong`)
+    for (const [number, key] of keys.entries())
+      if (table.get(key) !== (number % 100 === 0 ? key : undefined)) expect.fail(`${key} is wrong`)
     for (const key of keys) table.put(key, `${key} again`)
     for (const key of keys) if (table.get(key) !== `${key} again`) expect.fail(`${key} is wrong`)
   })
@@ -48,7 +52,22 @@ describe('keyHash', () => {
   })
 
   it('goes by every byte and by the length', () => {
-    const texts = ['', '\0', '\0\0', '\0\0\0', '\0\0\0\0', '\0\0\0\0\0', 'abcd', 'abce', 'bbcd', 'abcde', 'abcdf', 'abcd\0', 'abcdabcd', 'dcba']
+    const texts = [
+      '',
+      '\0',
+      '\0\0',
+      '\0\0\0',
+      '\0\0\0\0',
+      '\0\0\0\0\0',
+      'abcd',
+      'abce',
+      'bbcd',
+      'abcde',
+      'abcdf',
+      'abcd\0',
+      'abcdabcd',
+      'dcba',
+    ]
     expect(new Set(texts.map((text) => keyHash(text))).size).toBe(texts.length)
   })
 })

@@ -6,11 +6,21 @@ import { SeededRandom, TestClock } from '../commands/differential/embedded-execu
 
 const NOW_MS = 1_700_000_000_000
 
-function keyspaceAt(nowMs: number): { db: Keyspace; clock: TestClock; expired: string[]; changed: string[]; written: number[] } {
+function keyspaceAt(nowMs: number): {
+  db: Keyspace
+  clock: TestClock
+  expired: string[]
+  changed: string[]
+  written: number[]
+} {
   const clock = new TestClock()
   clock.set(nowMs)
   const [expired, changed, written]: [string[], string[], number[]] = [[], [], []]
-  const db = new Keyspace(clock, { expired: (key) => expired.push(key), changed: (key) => changed.push(key), beforeWrite: (slot) => written.push(slot) })
+  const db = new Keyspace(clock, {
+    expired: (key) => expired.push(key),
+    changed: (key) => changed.push(key),
+    beforeWrite: (slot) => written.push(slot),
+  })
   return { db, clock, expired, changed, written }
 }
 
@@ -204,7 +214,8 @@ describe('SCAN', () => {
   it('takes any cursor', () => {
     const { db } = keyspaceAt(NOW_MS)
     db.set('a', '1')
-    for (const cursor of [1, 16383, 16384, 2 ** 45, Number.MAX_SAFE_INTEGER]) expect(() => db.scans.next(cursor, 10)).not.toThrow()
+    for (const cursor of [1, 16383, 16384, 2 ** 45, Number.MAX_SAFE_INTEGER])
+      expect(() => db.scans.next(cursor, 10)).not.toThrow()
   })
 })
 

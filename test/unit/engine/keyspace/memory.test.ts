@@ -14,7 +14,8 @@ import type { Value } from '../../../../src-main/engine/keyspace/value.ts'
 import { Seeded } from '../../../tools/fuzz/seeded.ts'
 import { NOW_MS, quietKeyspace } from './watched-keyspace.ts'
 
-const texts = (count: number, length = 8): string[] => Array.from({ length: count }, (_, index) => String(index).padStart(length, 'x'))
+const texts = (count: number, length = 8): string[] =>
+  Array.from({ length: count }, (_, index) => String(index).padStart(length, 'x'))
 
 function streamOf(entries: number, pending = 0, groups = 1): StreamValue {
   const stream = new StreamValue()
@@ -38,7 +39,11 @@ describe('MEMORY USAGE', () => {
     ['a list', new ListValue(texts(10)), 48 + 10 * (8 + 24)],
     ['a set', new SetValue(texts(10)), 48 + 10 * (24 + 24)],
     ['a hash', new HashValue(texts(10).map((text) => [text, text + text] as const)), 48 + 10 * (24 + 24 + 32)],
-    ['a sorted set', new SortedSetValue(texts(10).map((text, index) => [text, index] as const)), 48 + 10 * (2 * 24 + 16 + 24)],
+    [
+      'a sorted set',
+      new SortedSetValue(texts(10).map((text, index) => [text, index] as const)),
+      48 + 10 * (2 * 24 + 16 + 24),
+    ],
   ])('is told of %s', (_, value, bytes) => {
     expect([valueBytes(value, 5), keyFootprintBytes('12345678', value, 5)]).toEqual([bytes, bytes + 48])
   })
@@ -48,8 +53,10 @@ describe('MEMORY USAGE', () => {
     expect([1, 2, 3, 4, 5].map((samples) => valueBytes(list, samples))).toEqual([176, 176, 187, 192, 192])
   })
 
-  it('counts a stream\'s entries, groups, consumers and what is pending', () => {
-    const [bare, grouped, pending] = [streamOf(250, 0, 0), streamOf(250, 0, 2), streamOf(250, 10, 2)].map((stream) => valueBytes(stream, 5))
+  it("counts a stream's entries, groups, consumers and what is pending", () => {
+    const [bare, grouped, pending] = [streamOf(250, 0, 0), streamOf(250, 0, 2), streamOf(250, 10, 2)].map((stream) =>
+      valueBytes(stream, 5),
+    )
     const nodes = streamOf(250, 0, 0).nodes.map((node) => 96 + node.sizeBytes)
     expect(bare).toBe(96 + nodes.reduce((sum, bytes) => sum + bytes))
     expect(grouped! - bare!).toBe(2 * (24 + 48 + 24 + (24 + 48 + 24)))
@@ -58,7 +65,14 @@ describe('MEMORY USAGE', () => {
 })
 
 describe('the account of a database', () => {
-  const VALUES: readonly (() => Value)[] = [() => 'short', () => 'x'.repeat(100), () => new ListValue(texts(20)), () => new HashValue([['f', 'v']]), () => new SetValue(texts(3)), () => new SortedSetValue([['m', 1]])]
+  const VALUES: readonly (() => Value)[] = [
+    () => 'short',
+    () => 'x'.repeat(100),
+    () => new ListValue(texts(20)),
+    () => new HashValue([['f', 'v']]),
+    () => new SetValue(texts(3)),
+    () => new SortedSetValue([['m', 1]]),
+  ]
 
   function changeSomething(db: Keyspace, random: Seeded): void {
     const key = `{${random.below(5)}}${random.below(5)}`
@@ -114,11 +128,17 @@ describe('the account of a database', () => {
 describe('UNLINK', () => {
   it.each<[string, Value, boolean]>([
     ['a long string', 'x'.repeat(1000), false],
-    ['64 elements of a list', new ListValue(texts(64)), false], ['65 elements of a list', new ListValue(texts(65)), true],
-    ['64 members of a set', new SetValue(texts(64)), false], ['65 members of a set', new SetValue(texts(65)), true],
-    ['65 fields', new HashValue(texts(65).map((text) => [text, ''] as const)), true], ['65 scores', new SortedSetValue(texts(65).map((text) => [text, 1] as const)), true],
-    ['a stream of one node', streamOf(90), false], ['a stream with 62 entries pending', streamOf(90, 62), false], ['a stream with 63 entries pending', streamOf(90, 63), true],
-    ['a stream of two groups', streamOf(90, 31, 2), true], ['a stream of two groups with one entry less', streamOf(90, 30, 2), false],
+    ['64 elements of a list', new ListValue(texts(64)), false],
+    ['65 elements of a list', new ListValue(texts(65)), true],
+    ['64 members of a set', new SetValue(texts(64)), false],
+    ['65 members of a set', new SetValue(texts(65)), true],
+    ['65 fields', new HashValue(texts(65).map((text) => [text, ''] as const)), true],
+    ['65 scores', new SortedSetValue(texts(65).map((text) => [text, 1] as const)), true],
+    ['a stream of one node', streamOf(90), false],
+    ['a stream with 62 entries pending', streamOf(90, 62), false],
+    ['a stream with 63 entries pending', streamOf(90, 63), true],
+    ['a stream of two groups', streamOf(90, 31, 2), true],
+    ['a stream of two groups with one entry less', streamOf(90, 30, 2), false],
   ])('frees %s in the background: %s', (_, value, isLazy) => {
     expect(isFreedLazily(value)).toBe(isLazy)
   })

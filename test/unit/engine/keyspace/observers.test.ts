@@ -9,21 +9,65 @@ const SLOT = keySlot('{t}')
 describe('who watches a database', () => {
   // Snapshots, replicas, WATCH, tracking and keyspace events all live on this. There are {t}kept, and {t}short with 100 ms to live.
   it.each<[string, (db: Keyspace) => unknown, string[]]>([
-    ['a new key', (db) => db.set('{t}new', '1'), ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}new', 'event new (new) {t}new']],
-    ['a key written over', (db) => db.set('{t}short', '1'), ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}short']],
-    ['an expiry set', (db) => db.setExpiry('{t}kept', NOW_MS + 5), ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}kept']],
-    ['an expiry taken off', (db) => db.setExpiry('{t}short', undefined), ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}short']],
-    ['a change in place', (db) => [db.beforeChange('{t}kept'), db.touched('{t}kept')], ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}kept']],
+    [
+      'a new key',
+      (db) => db.set('{t}new', '1'),
+      ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}new', 'event new (new) {t}new'],
+    ],
+    [
+      'a key written over',
+      (db) => db.set('{t}short', '1'),
+      ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}short'],
+    ],
+    [
+      'an expiry set',
+      (db) => db.setExpiry('{t}kept', NOW_MS + 5),
+      ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}kept'],
+    ],
+    [
+      'an expiry taken off',
+      (db) => db.setExpiry('{t}short', undefined),
+      ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}short'],
+    ],
+    [
+      'a change in place',
+      (db) => [db.beforeChange('{t}kept'), db.touched('{t}kept')],
+      ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}kept'],
+    ],
     ['a change beside the value', (db) => db.noted(), ['noted']],
-    ['a key deleted', (db) => db.delete('{t}kept'), ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}kept']],
-    ['a key deleted by DEL', (db) => db.deleteAndNotify('{t}kept'), ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}kept', 'event del (generic) {t}kept']],
-    ['a key evicted', (db) => db.evict('{t}kept'), ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}kept', 'event evicted (evicted) {t}kept']],
+    [
+      'a key deleted',
+      (db) => db.delete('{t}kept'),
+      ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}kept'],
+    ],
+    [
+      'a key deleted by DEL',
+      (db) => db.deleteAndNotify('{t}kept'),
+      ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}kept', 'event del (generic) {t}kept'],
+    ],
+    [
+      'a key evicted',
+      (db) => db.evict('{t}kept'),
+      ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}kept', 'event evicted (evicted) {t}kept'],
+    ],
     ['no key deleted', (db) => [db.delete('{t}none'), db.deleteAndNotify('{t}none')], []],
-    ['a slot dropped', (db) => db.clearSlot(SLOT), ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}kept', 'changed {t}short']],
+    [
+      'a slot dropped',
+      (db) => db.clearSlot(SLOT),
+      ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}kept', 'changed {t}short'],
+    ],
     ['an empty slot dropped', (db) => db.clearSlot(SLOT + 1), []],
-    ['all keys dropped', (db) => db.clear(), ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}kept', 'changed {t}short']],
+    [
+      'all keys dropped',
+      (db) => db.clear(),
+      ['about to change: {t}kept=k, {t}short=s that expires', 'changed {t}kept', 'changed {t}short'],
+    ],
     ['keys read', (db) => [db.get('{t}kept'), db.look('{t}kept'), db.peek('{t}none'), db.has('{t}none')], []],
-    ['keys not found', (db) => [db.get('{t}none'), db.look('{t}other')], ['event keymiss (keymiss) {t}none', 'event keymiss (keymiss) {t}other']],
+    [
+      'keys not found',
+      (db) => [db.get('{t}none'), db.look('{t}other')],
+      ['event keymiss (keymiss) {t}none', 'event keymiss (keymiss) {t}other'],
+    ],
   ])('is told of %s', (_, change, expected) => {
     const { db, told } = watchedKeyspace()
     db.set('{t}kept', 'k')
@@ -46,7 +90,12 @@ describe('who watches a database', () => {
     clock.pass(100)
     told.length = 0
     expect([db.has('short'), db.has('short')]).toEqual([false, false])
-    expect(told).toEqual(['about to change: short=s that expires', 'changed short', 'event expired (expired) short', 'expired short'])
+    expect(told).toEqual([
+      'about to change: short=s that expires',
+      'changed short',
+      'event expired (expired) short',
+      'expired short',
+    ])
   })
 
   it('hears of no events unless it wants them', () => {
@@ -99,11 +148,13 @@ describe('how a string came to be', () => {
     expect(formAfter(() => db.setFormed('a', 'set', 'whole'))).toBe('whole copied')
     expect(formAfter(() => db.delete('{a}2'))).toBe('grown whole')
     expect(formAfter(() => db.clearSlot(keySlot('a')))).toBe('whole whole')
-    expect(formAfter(() => {
-      db.setExpiry('a', NOW_MS + 1)
-      clock.pass(1)
-      db.expireSome(1)
-    })).toBe('whole copied')
+    expect(
+      formAfter(() => {
+        db.setExpiry('a', NOW_MS + 1)
+        clock.pass(1)
+        db.expireSome(1)
+      }),
+    ).toBe('whole copied')
   })
 
   it('leaves a string that grew its expiry, and one put together anew none', () => {

@@ -6,7 +6,8 @@ import { Seeded } from '../../../tools/fuzz/seeded.ts'
 import { tagOfSlot } from '../../../tools/support/people-data/slot-tags.ts'
 import { NOW_MS, quietKeyspace } from './watched-keyspace.ts'
 
-const names = (count: number, prefix = 'm'): string[] => Array.from({ length: count }, (_, index) => `${prefix}${index}`)
+const names = (count: number, prefix = 'm'): string[] =>
+  Array.from({ length: count }, (_, index) => `${prefix}${index}`)
 
 /** Chance that always falls on the same number. */
 const always = (number: number): Random => ({ uint32: () => number, below: () => number, hex: () => '' })
@@ -23,7 +24,15 @@ describe('several random members', () => {
     return drawDistinct({ size, members: () => set.values(), pick: () => set.randomMember(random) }, count, random)
   }
 
-  it.each([[10, 0], [10, 1], [10, 3], [10, 4], [10, 9], [300, 5], [300, 299]])('of %i: %i different ones', (size, count) => {
+  it.each([
+    [10, 0],
+    [10, 1],
+    [10, 3],
+    [10, 4],
+    [10, 9],
+    [300, 5],
+    [300, 299],
+  ])('of %i: %i different ones', (size, count) => {
     const random = new Seeded(3)
     const drawn = draw(size, count, random)
     expect([drawn.length, new Set(drawn).size]).toEqual([count, count])
@@ -54,7 +63,11 @@ describe('a member drawn from many', () => {
     sampler.add('last')
     expect([0, 1, 2].map((position) => sampler.pick(always(position)))).toEqual(['m0', 'm2', 'last'])
     const random = new Seeded(1)
-    expect([...counts(Array.from({ length: 100 }, () => sampler.pick(random))).keys()].sort()).toEqual(['last', 'm0', 'm2'])
+    expect([...counts(Array.from({ length: 100 }, () => sampler.pick(random))).keys()].sort()).toEqual([
+      'last',
+      'm0',
+      'm2',
+    ])
   })
 
   it('is found by its place', () => {
@@ -84,7 +97,12 @@ describe('keys for eviction to choose from', () => {
     const db = filled({ 5: 17 })
     const draw = (count: number): string[] => db.slots.sample('all', count, always(0))
     const all = keysIn(5, 17)
-    expect([draw(5), draw(5), draw(5), draw(5)]).toEqual([all.slice(0, 5), all.slice(5, 10), all.slice(10, 15), [...all.slice(15), ...all.slice(0, 3)]])
+    expect([draw(5), draw(5), draw(5), draw(5)]).toEqual([
+      all.slice(0, 5),
+      all.slice(5, 10),
+      all.slice(10, 15),
+      [...all.slice(15), ...all.slice(0, 3)],
+    ])
     db.delete(all[4]!)
     expect(draw(2)).toEqual([all[3], all[5]])
     expect(new Set(draw(100)).size).toBe(16)
@@ -116,10 +134,11 @@ describe('keys for eviction to choose from', () => {
 
   it('are never those that were there before a FLUSHDB', () => {
     const { db } = quietKeyspace()
-    const fill = (keys: readonly string[]): void => keys.forEach((key) => {
-      db.set(key, 'v')
-      db.setExpiry(key, NOW_MS + 1000)
-    })
+    const fill = (keys: readonly string[]): void =>
+      keys.forEach((key) => {
+        db.set(key, 'v')
+        db.setExpiry(key, NOW_MS + 1000)
+      })
     fill(keysIn(5, 17))
     db.slots.sample('expiring', 5, always(0))
     db.clear()
@@ -136,11 +155,18 @@ describe('keys for eviction to choose from', () => {
   })
 
   it('are none in an empty database', () => {
-    expect([filled({}).slots.sample('all', 5, always(0)), filled({}).slots.randomKey(always(0))]).toEqual([[], undefined])
+    expect([filled({}).slots.sample('all', 5, always(0)), filled({}).slots.randomKey(always(0))]).toEqual([
+      [],
+      undefined,
+    ])
   })
 
   it('RANDOMKEY finds each by its number', () => {
     const db = filled({ 5: 2, 9: 1, 16_383: 2 })
-    expect([0, 1, 2, 3, 4].map((number) => db.slots.randomKey(always(number)))).toEqual([...keysIn(5, 2), ...keysIn(9, 1), ...keysIn(16_383, 2)])
+    expect([0, 1, 2, 3, 4].map((number) => db.slots.randomKey(always(number)))).toEqual([
+      ...keysIn(5, 2),
+      ...keysIn(9, 1),
+      ...keysIn(16_383, 2),
+    ])
   })
 })

@@ -4,7 +4,8 @@ import { ScanBuckets } from '../../../../src-main/engine/keyspace/scan-buckets.t
 import { tagOfSlot } from '../../../tools/support/people-data/slot-tags.ts'
 import { quietKeyspace } from './watched-keyspace.ts'
 
-const names = (count: number, prefix = 'm'): string[] => Array.from({ length: count }, (_, index) => `${prefix}${index}`)
+const names = (count: number, prefix = 'm'): string[] =>
+  Array.from({ length: count }, (_, index) => `${prefix}${index}`)
 
 function scanned(buckets: ScanBuckets, count: number, from = 0): { members: string[]; calls: number; most: number } {
   const members: string[] = []
@@ -22,17 +23,25 @@ function scanned(buckets: ScanBuckets, count: number, from = 0): { members: stri
 describe('members in the order of a scan', () => {
   it('are each given once, whatever came and went before', () => {
     const change = fc.record({ isRemoval: fc.boolean(), member: fc.nat(300).map((number) => `m${number}`) })
-    fc.assert(fc.property(fc.nat(200), fc.array(change, { maxLength: 500 }), fc.integer({ min: 1, max: 50 }), (size, changes, count) => {
-      const buckets = new ScanBuckets(names(size), size)
-      const model = new Set(names(size))
-      for (const { isRemoval, member } of changes) {
-        if (isRemoval) buckets.remove(member)
-        else if (!model.has(member)) buckets.add(member)
-        if (isRemoval) model.delete(member)
-        else model.add(member)
-      }
-      expect(scanned(buckets, count).members.sort()).toEqual([...model].sort())
-    }), { numRuns: 60 })
+    fc.assert(
+      fc.property(
+        fc.nat(200),
+        fc.array(change, { maxLength: 500 }),
+        fc.integer({ min: 1, max: 50 }),
+        (size, changes, count) => {
+          const buckets = new ScanBuckets(names(size), size)
+          const model = new Set(names(size))
+          for (const { isRemoval, member } of changes) {
+            if (isRemoval) buckets.remove(member)
+            else if (!model.has(member)) buckets.add(member)
+            if (isRemoval) model.delete(member)
+            else model.add(member)
+          }
+          expect(scanned(buckets, count).members.sort()).toEqual([...model].sort())
+        },
+      ),
+      { numRuns: 60 },
+    )
   })
 
   it('stay few in each piece, though ever more come', () => {
@@ -62,11 +71,21 @@ describe('SCAN', () => {
     for (const slot of [0, 7, 16_383]) for (const key of names(3, `{${tagOfSlot(slot)}}`)) db.set(key, 'v')
     const first = db.scans.next(0, 3)
     const second = db.scans.next(first.next, 1)
-    expect([first.keys, second.keys, db.scans.next(second.next, 4)]).toEqual([names(3, `{${tagOfSlot(0)}}`), names(3, `{${tagOfSlot(7)}}`), { next: 0, keys: names(3, `{${tagOfSlot(16_383)}}`) }])
-    expect(db.scans.next(0, 1000)).toEqual({ next: 0, keys: [...first.keys, ...second.keys, ...names(3, `{${tagOfSlot(16_383)}}`)] })
+    expect([first.keys, second.keys, db.scans.next(second.next, 4)]).toEqual([
+      names(3, `{${tagOfSlot(0)}}`),
+      names(3, `{${tagOfSlot(7)}}`),
+      { next: 0, keys: names(3, `{${tagOfSlot(16_383)}}`) },
+    ])
+    expect(db.scans.next(0, 1000)).toEqual({
+      next: 0,
+      keys: [...first.keys, ...second.keys, ...names(3, `{${tagOfSlot(16_383)}}`)],
+    })
   })
 
-  it.each([[511, 1], [512, 20]])('gives a slot of %i keys in at least %i pieces, without keys that went and with new ones', (count, least) => {
+  it.each([
+    [511, 1],
+    [512, 20],
+  ])('gives a slot of %i keys in at least %i pieces, without keys that went and with new ones', (count, least) => {
     const { db } = quietKeyspace()
     const keys = names(count, '{a}')
     for (const key of keys) db.set(key, 'v')

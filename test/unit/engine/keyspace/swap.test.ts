@@ -12,7 +12,10 @@ function twoDatabases(): { ours: Watched; theirs: Watched } {
   const [ours, theirs] = [watchedKeyspace(), watchedKeyspace()]
   ours.db.set('a', '1')
   ours.db.setGrown('{a}2', 'grown')
-  const hash = new HashValue([['short', 'v'], ['long', 'v']])
+  const hash = new HashValue([
+    ['short', 'v'],
+    ['long', 'v'],
+  ])
   hash.setExpiry('short', NOW_MS + 50)
   ours.db.set('h', hash)
   for (const key of ['b', 'c']) {
@@ -23,16 +26,25 @@ function twoDatabases(): { ours: Watched; theirs: Watched } {
   return { ours, theirs }
 }
 
-const keysOf = (db: Keyspace): string[] => [...db.slots.entries()].map(({ key, expiresAtMs }) => `${key}${expiresAtMs === undefined ? '' : ' expires'}`).sort()
+const keysOf = (db: Keyspace): string[] =>
+  [...db.slots.entries()].map(({ key, expiresAtMs }) => `${key}${expiresAtMs === undefined ? '' : ' expires'}`).sort()
 
 describe('two databases exchanged', () => {
-  it('have each other\'s keys, with their expiries and how they came to be', () => {
+  it("have each other's keys, with their expiries and how they came to be", () => {
     const { ours, theirs } = twoDatabases()
     const dirty = ours.db.dirty
     ours.db.swapContent(theirs.db)
-    expect([keysOf(ours.db), keysOf(theirs.db)]).toEqual([['b expires', 'c expires'], ['a', 'h', '{a}2']])
+    expect([keysOf(ours.db), keysOf(theirs.db)]).toEqual([
+      ['b expires', 'c expires'],
+      ['a', 'h', '{a}2'],
+    ])
     expect([ours.db.size, theirs.db.size, ours.db.expiries.count, theirs.db.expiries.count]).toEqual([2, 3, 2, 0])
-    expect([ours.db.get('b'), ours.db.get('a'), theirs.db.get('a'), theirs.db.get('b')]).toEqual(['b', undefined, '1', undefined])
+    expect([ours.db.get('b'), ours.db.get('a'), theirs.db.get('a'), theirs.db.get('b')]).toEqual([
+      'b',
+      undefined,
+      '1',
+      undefined,
+    ])
     expect([ours.db.formOf('{a}2'), theirs.db.formOf('{a}2')]).toEqual(['whole', 'grown'])
     expect(ours.db.dirty).toBe(dirty + 1)
   })
@@ -40,8 +52,12 @@ describe('two databases exchanged', () => {
   it('tell both watchers before, of each slot in which either has a key', () => {
     const { ours, theirs } = twoDatabases()
     ours.db.swapContent(theirs.db)
-    const before = (watched: Watched): string[] => watched.told.map((line) => line.replace('about to change: ', '').replace('[object Object]', 'hash')).sort()
-    expect([before(ours), before(theirs)]).toEqual([['', '', 'a=1, {a}2=grown', 'h=hash'], ['', '', 'b=b that expires', 'c=c that expires']])
+    const before = (watched: Watched): string[] =>
+      watched.told.map((line) => line.replace('about to change: ', '').replace('[object Object]', 'hash')).sort()
+    expect([before(ours), before(theirs)]).toEqual([
+      ['', '', 'a=1, {a}2=grown', 'h=hash'],
+      ['', '', 'b=b that expires', 'c=c that expires'],
+    ])
   })
 
   it('let keys and fields run out where they are now', () => {
@@ -71,7 +87,9 @@ describe('two databases exchanged', () => {
     }
     theirs.db.get('b')
     ours.db.swapContent(theirs.db)
-    expect([ours.db.uses.idleSeconds('b'), ours.db.uses.idleSeconds('c'), theirs.db.uses.idleSeconds('a')]).toEqual([0, 7, 7])
+    expect([ours.db.uses.idleSeconds('b'), ours.db.uses.idleSeconds('c'), theirs.db.uses.idleSeconds('a')]).toEqual([
+      0, 7, 7,
+    ])
   })
 
   it('keep their accounts of memory and of uses right', () => {

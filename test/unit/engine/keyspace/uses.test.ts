@@ -88,7 +88,10 @@ describe('a key written over', () => {
       pass(watched, 10)
       for (let time = 0; time < 3; time++) write(watched.db)
     }
-    expect([recent.db.uses.idleSeconds('before'), frequent.db.uses.frequency('before')]).toEqual([idleSeconds, frequency])
+    expect([recent.db.uses.idleSeconds('before'), frequent.db.uses.frequency('before')]).toEqual([
+      idleSeconds,
+      frequency,
+    ])
   })
 
   it('by a client that asked not to count was not', () => {
@@ -132,7 +135,10 @@ describe('OBJECT FREQ', () => {
   })
 
   // redis.conf: with the default factor a key has about 10 after a hundred hits, and 18 after a thousand.
-  it.each([[100, 8, 12], [1000, 15, 21]])('after %i hits is between %i and %i', (hits, least, most) => {
+  it.each([
+    [100, 8, 12],
+    [1000, 15, 21],
+  ])('after %i hits is between %i and %i', (hits, least, most) => {
     const { db } = tracked('lfu')
     for (let use = 0; use < hits; use++) db.get('before')
     expect(db.uses.frequency('before')).toBeGreaterThanOrEqual(least)
@@ -140,24 +146,44 @@ describe('OBJECT FREQ', () => {
   })
 
   // The chance to rise is one in (count - 5) × lfu-log-factor + 1, and a drawn number is below 2^32.
-  it.each([[8, 2 ** 30 - 1, 9], [8, 2 ** 30, 8], [6, 2 ** 31 - 1, 7], [6, 2 ** 31, 6], [5, 2 ** 32 - 1, 6], [2, 2 ** 32 - 1, 3], [254, 0, 255], [255, 0, 255]])('of %i after a use for which %i was drawn is %i', (count, drawn, expected) => {
+  it.each([
+    [8, 2 ** 30 - 1, 9],
+    [8, 2 ** 30, 8],
+    [6, 2 ** 31 - 1, 7],
+    [6, 2 ** 31, 6],
+    [5, 2 ** 32 - 1, 6],
+    [2, 2 ** 32 - 1, 3],
+    [254, 0, 255],
+    [255, 0, 255],
+  ])('of %i after a use for which %i was drawn is %i', (count, drawn, expected) => {
     const { db } = watchedKeyspace()
-    db.uses.track(new KeyUses('lfu', { uint32: () => drawn, below: () => 0, hex: () => '' }, () => ({ logFactor: 1, decayMinutes: 0 })))
+    db.uses.track(
+      new KeyUses('lfu', { uint32: () => drawn, below: () => 0, hex: () => '' }, () => ({
+        logFactor: 1,
+        decayMinutes: 0,
+      })),
+    )
     db.set('key', 'v')
     db.uses.setPast('key', { frequency: count })
     db.get('key')
     expect(db.uses.frequency('key')).toBe(expected)
   })
 
-  it.each([[1, [100, 100, 99, 97, 0]], [3, [100, 100, 100, 99, 34]], [0, [100, 100, 100, 100, 100]]])('falls by one every lfu-decay-time of %i minutes', (decayMinutes, expected) => {
+  it.each([
+    [1, [100, 100, 99, 97, 0]],
+    [3, [100, 100, 100, 99, 34]],
+    [0, [100, 100, 100, 100, 100]],
+  ])('falls by one every lfu-decay-time of %i minutes', (decayMinutes, expected) => {
     const watched = tracked('lfu', { logFactor: 10, decayMinutes })
     const { db, clock } = watched
     clock.pass(60_000 - (clock.nowMs() % 60_000))
     db.uses.setPast('before', { frequency: 100, idleSeconds: 9 })
-    expect([0, 59, 1, 120, 60 * 196].map((seconds) => {
-      clock.pass(seconds * 1000)
-      return db.uses.frequency('before')
-    })).toEqual(expected)
+    expect(
+      [0, 59, 1, 120, 60 * 196].map((seconds) => {
+        clock.pass(seconds * 1000)
+        return db.uses.frequency('before')
+      }),
+    ).toEqual(expected)
   })
 
   it('counts on from where the decay left it', () => {

@@ -15,7 +15,12 @@ describe('ListValue against an array', () => {
     fc.record({ do: fc.constantFrom('popHead' as const, 'popTail' as const) }),
     fc.record({ do: fc.constant('insert' as const), element, at: fc.nat(40) }),
     fc.record({ do: fc.constant('set' as const), element, at: fc.nat(40) }),
-    fc.record({ do: fc.constant('removeEqual' as const), element, limit: fc.integer({ min: 1, max: 5 }), from: fc.constantFrom('head' as const, 'tail' as const) }),
+    fc.record({
+      do: fc.constant('removeEqual' as const),
+      element,
+      limit: fc.integer({ min: 1, max: 5 }),
+      from: fc.constantFrom('head' as const, 'tail' as const),
+    }),
     fc.record({ do: fc.constant('keep' as const), start: fc.nat(5), drop: fc.nat(5) }),
   )
 
@@ -41,7 +46,9 @@ describe('ListValue against an array', () => {
             list.set(action.at, action.element)
             model[action.at] = action.element
           } else if (action.do === 'removeEqual') {
-            expect(list.removeEqual(action.element, action.limit, action.from)).toBe(removeFrom(model, action.element, action.limit, action.from))
+            expect(list.removeEqual(action.element, action.limit, action.from)).toBe(
+              removeFrom(model, action.element, action.limit, action.from),
+            )
           } else if (action.do === 'keep') {
             const stop = model.length - 1 - action.drop
             list.keep(action.start, stop)
@@ -89,24 +96,33 @@ describe('SortedSetValue against a sorted array', () => {
 
   it('keeps order, ranks and ranges', () => {
     fc.assert(
-      fc.property(fc.array(step, { minLength: 200, maxLength: 1500, size: 'max' }), fc.integer({ min: -25, max: 25 }), (steps, bound) => {
-        const set = new SortedSetValue()
-        const model = new Map<string, number>()
-        for (const action of steps) {
-          if (action.do === 'add') {
-            expect(set.add(action.member, action.score)).toBe(!model.has(action.member))
-            model.set(action.member, action.score)
-          } else expect(set.delete(action.member)).toBe(model.delete(action.member))
-        }
-        const sorted = [...model].sort((a, b) => a[1] - b[1] || (a[0] < b[0] ? -1 : 1))
-        expect(set.entries()).toEqual(sorted)
-        sorted.forEach(([name], rank) => expect(set.rank(name)).toBe(rank))
-        expect(set.countWhile((score) => score < bound)).toBe(sorted.filter(([, score]) => score < bound).length)
-        const middle = Math.floor(sorted.length / 2)
-        const reversed: string[] = []
-        set.visit(0, middle, true, (name) => void reversed.push(name))
-        expect(reversed).toEqual(sorted.slice(0, middle + 1).map(([name]) => name).reverse())
-      }),
+      fc.property(
+        fc.array(step, { minLength: 200, maxLength: 1500, size: 'max' }),
+        fc.integer({ min: -25, max: 25 }),
+        (steps, bound) => {
+          const set = new SortedSetValue()
+          const model = new Map<string, number>()
+          for (const action of steps) {
+            if (action.do === 'add') {
+              expect(set.add(action.member, action.score)).toBe(!model.has(action.member))
+              model.set(action.member, action.score)
+            } else expect(set.delete(action.member)).toBe(model.delete(action.member))
+          }
+          const sorted = [...model].sort((a, b) => a[1] - b[1] || (a[0] < b[0] ? -1 : 1))
+          expect(set.entries()).toEqual(sorted)
+          sorted.forEach(([name], rank) => expect(set.rank(name)).toBe(rank))
+          expect(set.countWhile((score) => score < bound)).toBe(sorted.filter(([, score]) => score < bound).length)
+          const middle = Math.floor(sorted.length / 2)
+          const reversed: string[] = []
+          set.visit(0, middle, true, (name) => void reversed.push(name))
+          expect(reversed).toEqual(
+            sorted
+              .slice(0, middle + 1)
+              .map(([name]) => name)
+              .reverse(),
+          )
+        },
+      ),
       { numRuns: 30 },
     )
   })
@@ -119,7 +135,8 @@ describe('SortedSetValue against a sorted array', () => {
     expect(entries.length).toBe(10_000)
     for (let index = 1; index < entries.length; index++) {
       const [before, after] = [entries[index - 1]!, entries[index]!]
-      if (before[1] > after[1] || (before[1] === after[1] && before[0] >= after[0])) throw new Error(`out of order at ${index}`)
+      if (before[1] > after[1] || (before[1] === after[1] && before[0] >= after[0]))
+        throw new Error(`out of order at ${index}`)
     }
     for (let rank = 0; rank < entries.length; rank += 97) {
       expect(set.rank(entries[rank]![0])).toBe(rank)
@@ -151,8 +168,10 @@ describe('encodings', () => {
     expect(set.encoding()).toBe('intset')
     set.add('9999')
     expect(set.encoding()).toBe('hashtable')
-    for (const text of ['01', '+1', '1.0', ' 1', '-0', '', '9223372036854775808', 'a']) expect(new SetValue([text]).encoding(), text).toBe('hashtable')
-    for (const text of ['0', '-1', '9223372036854775807', '-9223372036854775808']) expect(new SetValue([text]).encoding(), text).toBe('intset')
+    for (const text of ['01', '+1', '1.0', ' 1', '-0', '', '9223372036854775808', 'a'])
+      expect(new SetValue([text]).encoding(), text).toBe('hashtable')
+    for (const text of ['0', '-1', '9223372036854775807', '-9223372036854775808'])
+      expect(new SetValue([text]).encoding(), text).toBe('intset')
   })
 
   it('a sorted set leaves the compact encoding by count and by length', () => {
@@ -167,8 +186,22 @@ describe('encodings', () => {
   })
 
   it('goes by the thresholds given, also when they change later', () => {
-    const limits = { hashEntries: 2, hashValueBytes: 64, setIntegers: 512, sortedSetEntries: 128, sortedSetValueBytes: 64, streamNodeBytes: 4096, streamNodeEntries: 100 }
-    const hash = new HashValue([['a', '1'], ['b', '2']], limits)
+    const limits = {
+      hashEntries: 2,
+      hashValueBytes: 64,
+      setIntegers: 512,
+      sortedSetEntries: 128,
+      sortedSetValueBytes: 64,
+      streamNodeBytes: 4096,
+      streamNodeEntries: 100,
+    }
+    const hash = new HashValue(
+      [
+        ['a', '1'],
+        ['b', '2'],
+      ],
+      limits,
+    )
     expect(hash.encoding()).toBe('listpack')
     limits.hashEntries = 10
     hash.set('c', '3')
@@ -197,7 +230,8 @@ describe('random members', () => {
 })
 
 describe('scans of large collections', () => {
-  const names = (count: number, prefix: string): string[] => Array.from({ length: count }, (_, index) => `${prefix}${index}`)
+  const names = (count: number, prefix: string): string[] =>
+    Array.from({ length: count }, (_, index) => `${prefix}${index}`)
 
   it('give every member that stays, while others come and go and two scans interleave', () => {
     const stayers = names(5000, 'stay')
@@ -228,7 +262,10 @@ describe('scans of large collections', () => {
 
   it('of hashes and sorted sets are whole as well', () => {
     const fields = names(3000, 'f')
-    for (const value of [new HashValue(fields.map((name) => [name, 'v'] as const)), new SortedSetValue(fields.map((name, index) => [name, index] as const))]) {
+    for (const value of [
+      new HashValue(fields.map((name) => [name, 'v'] as const)),
+      new SortedSetValue(fields.map((name, index) => [name, index] as const)),
+    ]) {
       const found: string[] = []
       let position = 0
       do {

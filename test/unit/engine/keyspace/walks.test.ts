@@ -49,18 +49,27 @@ describe('a scan in many pieces', () => {
   })
 
   it.each<[string, () => [HashValue | SetValue | SortedSetValue, unknown]]>([
-    ['a hash', () => {
-      const hash = new HashValue(names(2000).map((name) => [name, 'v'] as const))
-      return [hash, vi.spyOn(hash.fields, 'keys')]
-    }],
-    ['a set', () => {
-      const set = new SetValue(names(2000))
-      return [set, vi.spyOn(set.members, Symbol.iterator)]
-    }],
-    ['a sorted set', () => {
-      const set = new SortedSetValue(names(2000).map((name, index) => [name, index] as const))
-      return [set, vi.spyOn(set.scores, 'keys')]
-    }],
+    [
+      'a hash',
+      () => {
+        const hash = new HashValue(names(2000).map((name) => [name, 'v'] as const))
+        return [hash, vi.spyOn(hash.fields, 'keys')]
+      },
+    ],
+    [
+      'a set',
+      () => {
+        const set = new SetValue(names(2000))
+        return [set, vi.spyOn(set.members, Symbol.iterator)]
+      },
+    ],
+    [
+      'a sorted set',
+      () => {
+        const set = new SortedSetValue(names(2000).map((name, index) => [name, index] as const))
+        return [set, vi.spyOn(set.scores, 'keys')]
+      },
+    ],
   ])('goes through %s once', (_, make) => {
     const [value, walk] = make()
     for (const walks of [1, 2]) {
@@ -75,11 +84,15 @@ describe('a random draw', () => {
     const slot = new CountedSlot(2000)
     const sampler = new KeySampler([slot])
     const random = new Seeded(1)
-    for (let draw = 0; draw < 100; draw++) expect(sampler.draw(5, random)).toEqual(names(2000).slice(draw * 5, draw * 5 + 5))
+    for (let draw = 0; draw < 100; draw++)
+      expect(sampler.draw(5, random)).toEqual(names(2000).slice(draw * 5, draw * 5 + 5))
     expect([slot.walks, slot.looks]).toEqual([1, 500])
   })
 
-  it.each([[127, 50], [128, 1]])('from a hash of %i fields goes through them %i times for 50 draws', (size, walks) => {
+  it.each([
+    [127, 50],
+    [128, 1],
+  ])('from a hash of %i fields goes through them %i times for 50 draws', (size, walks) => {
     const hash = new HashValue(names(size).map((name) => [name, 'v'] as const))
     const walk = vi.spyOn(hash.fields, 'keys')
     const random = new Seeded(1)
@@ -87,7 +100,10 @@ describe('a random draw', () => {
     expect(walk).toHaveBeenCalledTimes(walks)
   })
 
-  it.each([[127, 50], [128, 1]])('from a set of %i members goes through them %i times for 50 draws', (size, walks) => {
+  it.each([
+    [127, 50],
+    [128, 1],
+  ])('from a set of %i members goes through them %i times for 50 draws', (size, walks) => {
     const set = new SetValue(names(size))
     const walk = vi.spyOn(set.members, Symbol.iterator)
     const random = new Seeded(1)

@@ -41,7 +41,10 @@ export function watchedKeyspace(): Watched {
   const told: string[] = []
   const db: Keyspace = new Keyspace(clock, {
     // What is in the slot by now is what a snapshot under way would write out.
-    beforeWrite: (slot) => told.push(`about to change: ${[...db.slots.entriesIn(slot)].map(({ key, value, expiresAtMs }) => `${key}=${String(value)}${expiresAtMs === undefined ? '' : ' that expires'}`).join(', ')}`),
+    beforeWrite: (slot) =>
+      told.push(
+        `about to change: ${[...db.slots.entriesIn(slot)].map(({ key, value, expiresAtMs }) => `${key}=${String(value)}${expiresAtMs === undefined ? '' : ' that expires'}`).join(', ')}`,
+      ),
     changed: (key) => told.push(`changed ${key}`),
     noted: () => told.push('noted'),
     expired: (key) => told.push(`expired ${key}`),

@@ -7,9 +7,14 @@ import { KeptDataset, START_MS } from './kept-dataset.ts'
 const commands = (...lines: readonly string[]): string => lines.map((line) => requestBytes(line.split(' '))).join('')
 
 /** A node that finds these files, in this order, the first of them a base when its name says so. */
-function finding(files: Readonly<Record<string, string>>, settings: Readonly<Record<string, string>> = {}): KeptDataset {
+function finding(
+  files: Readonly<Record<string, string>>,
+  settings: Readonly<Record<string, string>> = {},
+): KeptDataset {
   const node = new KeptDataset(settings)
-  const lines = Object.keys(files).map((name, index) => `file ${name} seq ${index + 1} type ${name.includes('base') ? 'b' : 'i'}\n`)
+  const lines = Object.keys(files).map(
+    (name, index) => `file ${name} seq ${index + 1} type ${name.includes('base') ? 'b' : 'i'}\n`,
+  )
   node.disk.write('appendonlydir/appendonly.aof.manifest', lines.join(''))
   for (const [name, text] of Object.entries(files)) node.disk.write(`appendonlydir/${name}`, text)
   return node
@@ -25,7 +30,11 @@ function preamble(expiresAtMs?: number): string {
 
 describe('loading an append-only file', () => {
   it('brings base and increments, in whatever pieces the disk gives them', () => {
-    const files = { 'a.base.rdb': preamble() + commands('SET rest 2'), 'b.incr': commands('SELECT 1', 'SET old 3', 'select 0', 'MULTI', 'SET x 4', 'SET y 5', 'exec'), 'c.incr': commands('DEL rest') }
+    const files = {
+      'a.base.rdb': preamble() + commands('SET rest 2'),
+      'b.incr': commands('SELECT 1', 'SET old 3', 'select 0', 'MULTI', 'SET x 4', 'SET y 5', 'exec'),
+      'c.incr': commands('DEL rest'),
+    }
     for (const pieceBytes of [7, 64, 1000]) {
       const node = finding(files)
       node.disk.pieceBytes = pieceBytes
@@ -35,7 +44,11 @@ describe('loading an append-only file', () => {
       expect(steps).toEqual([...steps].sort((a, b) => a - b))
       expect(steps.at(-1)).toBe(Object.values(files).join('').length)
       expect(node.disk.open.size).toBe(0)
-      expect(node.lines).toEqual(['notice: DB loaded from base file a.base.rdb', 'notice: DB loaded from incr file b.incr', 'notice: DB loaded from incr file c.incr'])
+      expect(node.lines).toEqual([
+        'notice: DB loaded from base file a.base.rdb',
+        'notice: DB loaded from incr file b.incr',
+        'notice: DB loaded from incr file c.incr',
+      ])
     }
   })
 
@@ -43,9 +56,18 @@ describe('loading an append-only file', () => {
     const seen = (...lines: readonly string[]): unknown => {
       const node = finding({ 'a.base.rdb': preamble(START_MS - 1), 'b.incr': commands('SELECT 1', ...lines) })
       node.databases[1]!.isReplica = true
-      const isLoading = Array.from(node.aof.loading(), () => node.aof.isLoading && node.databases.every((db) => db.isReplica))
+      const isLoading = Array.from(
+        node.aof.loading(),
+        () => node.aof.isLoading && node.databases.every((db) => db.isReplica),
+      )
       expect(new Set(isLoading)).toEqual(new Set([true]))
-      expect([node.aof.isLoading, ...node.databases.flatMap((db) => [db.isReplica, db.seesExpired])]).toEqual([false, false, false, true, false])
+      expect([node.aof.isLoading, ...node.databases.flatMap((db) => [db.isReplica, db.seesExpired])]).toEqual([
+        false,
+        false,
+        false,
+        true,
+        false,
+      ])
       return node.databases[1]!.size
     }
     expect([seen('SET a 1'), seen('SET a 1', 'DEL old')]).toEqual([2, 1])
@@ -56,7 +78,11 @@ describe('loading an append-only file', () => {
     node.disk.write('appendonly.aof', commands('SET a 1'))
     node.start()
     expect(node.content).toEqual({ '0/a': '1' })
-    expect(node.disk.names).toEqual(['appendonlydir/appendonly.aof', 'appendonlydir/appendonly.aof.1.incr.aof', 'appendonlydir/appendonly.aof.manifest'])
+    expect(node.disk.names).toEqual([
+      'appendonlydir/appendonly.aof',
+      'appendonlydir/appendonly.aof.1.incr.aof',
+      'appendonlydir/appendonly.aof.manifest',
+    ])
     node.set('b', '2')
     node.turns.finish()
     expect(node.restarted().content).toEqual({ '0/a': '1', '0/b': '2' })
@@ -92,7 +118,11 @@ describe('an append-only file that ends in the middle', () => {
 
   it.each([
     ['of a command', commands('SET b 2').slice(0, -5), []],
-    ['of a transaction', commands('MULTI', 'SET a 2', 'SET b 2'), ['warning: Revert incomplete MULTI/EXEC transaction from AOF file b.incr']],
+    [
+      'of a transaction',
+      commands('MULTI', 'SET a 2', 'SET b 2'),
+      ['warning: Revert incomplete MULTI/EXEC transaction from AOF file b.incr'],
+    ],
   ])('%s is cut back to what is whole', (_, tail, first) => {
     const node = finding({ 'a.base.rdb': preamble(), 'b.incr': whole + tail })
     loadAtOnce(node.aof.loading())
@@ -118,13 +148,38 @@ describe('an append-only file that cannot be trusted stops the start', () => {
   const damaged = preamble().replace('old', 'odd')
 
   it.each<[string, Record<string, string>, string, Record<string, string>?]>([
-    ['for an unfinished command without aof-load-truncated', { 'a.incr': '*1\r\n$4\r\nPI' }, "Unexpected end of file reading the append only file a.incr. You can: 1) Make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>. 2) Alternatively you can set the 'aof-load-truncated' configuration option to yes and restart the server.", { 'aof-load-truncated': 'no' }],
-    ['for an unfinished command in the middle', { 'a.incr': '*1\r\n$4\r\nPI', 'b.incr': '' }, 'Fatal error: the truncated file a.incr is not the last file'],
-    ['for what is no command', { 'a.incr': `${commands('MULTI')}hello\r\n` }, 'Bad file format reading the append only file a.incr: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>'],
-    ['for a string longer than this node can hold, and cuts nothing off', { 'a.incr': `${commands('MULTI')}*3\r\n$3\r\nSET\r\n$4\r\nlong\r\n$536870912\r\nxxx` }, 'The AOF file a.incr holds a string that exceeds the 536870888 bytes that this node can hold as one'],
-    ['for a command nobody knows', { 'a.incr': commands(`${'x'.repeat(130)} y`) }, `Unknown command '${'x'.repeat(128)}' reading the append only file a.incr: ERR unknown command '${'x'.repeat(130)}'`],
+    [
+      'for an unfinished command without aof-load-truncated',
+      { 'a.incr': '*1\r\n$4\r\nPI' },
+      "Unexpected end of file reading the append only file a.incr. You can: 1) Make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>. 2) Alternatively you can set the 'aof-load-truncated' configuration option to yes and restart the server.",
+      { 'aof-load-truncated': 'no' },
+    ],
+    [
+      'for an unfinished command in the middle',
+      { 'a.incr': '*1\r\n$4\r\nPI', 'b.incr': '' },
+      'Fatal error: the truncated file a.incr is not the last file',
+    ],
+    [
+      'for what is no command',
+      { 'a.incr': `${commands('MULTI')}hello\r\n` },
+      'Bad file format reading the append only file a.incr: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>',
+    ],
+    [
+      'for a string longer than this node can hold, and cuts nothing off',
+      { 'a.incr': `${commands('MULTI')}*3\r\n$3\r\nSET\r\n$4\r\nlong\r\n$536870912\r\nxxx` },
+      'The AOF file a.incr holds a string that exceeds the 536870888 bytes that this node can hold as one',
+    ],
+    [
+      'for a command nobody knows',
+      { 'a.incr': commands(`${'x'.repeat(130)} y`) },
+      `Unknown command '${'x'.repeat(128)}' reading the append only file a.incr: ERR unknown command '${'x'.repeat(130)}'`,
+    ],
     ['for a database there is not', { 'a.incr': commands('SELECT 2') }, 'The AOF file a.incr selects database 2, of 2'],
-    ['for a damaged base', { 'a.base.rdb': damaged }, 'Error reading the RDB base file a.base.rdb, AOF loading aborted: Wrong RDB checksum expected'],
+    [
+      'for a damaged base',
+      { 'a.base.rdb': damaged },
+      'Error reading the RDB base file a.base.rdb, AOF loading aborted: Wrong RDB checksum expected',
+    ],
   ])('%s', (_, files, why, settings = {}) => {
     const node = finding(files, settings)
     expect(() => loadAtOnce(node.aof.loading())).toThrow(why)
@@ -135,7 +190,9 @@ describe('an append-only file that cannot be trusted stops the start', () => {
   it('for a file that is missing, before anything is loaded', () => {
     const node = finding({ 'a.incr': commands('SET a 1'), 'b.incr': '' })
     node.disk.remove('appendonlydir/b.incr')
-    expect(() => loadAtOnce(node.aof.loading())).toThrow('The AOF file b.incr cannot be read: No such file or directory')
+    expect(() => loadAtOnce(node.aof.loading())).toThrow(
+      'The AOF file b.incr cannot be read: No such file or directory',
+    )
     expect(node.content).toEqual({})
   })
 

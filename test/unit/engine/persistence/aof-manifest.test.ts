@@ -1,7 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { EMPTY_MANIFEST, formatAofManifest, parseAofManifest, withIncrementsRewritten, withNewBase, withNewIncrement } from '../../../../src-main/engine/persistence/aof-manifest.ts'
+import {
+  EMPTY_MANIFEST,
+  formatAofManifest,
+  parseAofManifest,
+  withIncrementsRewritten,
+  withNewBase,
+  withNewIncrement,
+} from '../../../../src-main/engine/persistence/aof-manifest.ts'
 
-const TEXT = 'file a.aof.2.base.rdb seq 2 type b\nfile a.aof.1.incr.aof seq 1 type h\nfile a.aof.2.incr.aof seq 2 type i\nfile a.aof.3.incr.aof seq 3 type i\n'
+const TEXT =
+  'file a.aof.2.base.rdb seq 2 type b\nfile a.aof.1.incr.aof seq 1 type h\nfile a.aof.2.incr.aof seq 2 type i\nfile a.aof.3.incr.aof seq 3 type i\n'
 
 describe('the manifest of an append-only file', () => {
   it('is written as it was read', () => expect(formatAofManifest(parseAofManifest(TEXT))).toBe(TEXT))
@@ -12,7 +20,9 @@ describe('the manifest of an append-only file', () => {
   })
 
   it('passes over comments and keys it does not know', () => {
-    expect(parseAofManifest('# made by hand\nfile x seq 1 type i later yes\n').increments).toEqual([{ name: 'x', sequence: 1 }])
+    expect(parseAofManifest('# made by hand\nfile x seq 1 type i later yes\n').increments).toEqual([
+      { name: 'x', sequence: 1 },
+    ])
   })
 
   it.each([
@@ -25,8 +35,14 @@ describe('the manifest of an append-only file', () => {
     ['file x type b\n', 'Invalid AOF manifest file format'],
     ['\nfile x seq 1 type b\n', 'Invalid AOF manifest file format'],
     [`file ${'x'.repeat(2000)} seq 1 type b\n`, 'too long line'],
-    ['file x seq 1 type b', "The AOF manifest file contains too long line: reading the manifest file, at line 1 >>> 'file x seq 1 type b'"],
-    ['file x seq 1 type i\nfile y seq 1 type i\n', "Found a non-monotonic sequence number: reading the manifest file, at line 2 >>> 'file y seq 1 type i'"],
+    [
+      'file x seq 1 type b',
+      "The AOF manifest file contains too long line: reading the manifest file, at line 1 >>> 'file x seq 1 type b'",
+    ],
+    [
+      'file x seq 1 type i\nfile y seq 1 type i\n',
+      "Found a non-monotonic sequence number: reading the manifest file, at line 2 >>> 'file y seq 1 type i'",
+    ],
     ['file x\\y seq 1 type b\n', "File can't be a path, just a filename"],
     ['file x seq 1 type\n', 'Invalid AOF manifest file format'],
     ['file x seq 1\n', 'Invalid AOF manifest file format'],
@@ -37,7 +53,10 @@ describe('the manifest of an append-only file', () => {
 
   it('takes its words in any case, with blanks around them, and long ones too', () => {
     const name = 'x'.repeat(980)
-    expect(parseAofManifest(`  FILE ${name} Seq 7 TYPE history \r\n`)).toEqual({ ...EMPTY_MANIFEST, history: [{ name, sequence: 7 }] })
+    expect(parseAofManifest(`  FILE ${name} Seq 7 TYPE history \r\n`)).toEqual({
+      ...EMPTY_MANIFEST,
+      history: [{ name, sequence: 7 }],
+    })
   })
 
   it('begins with the first base and the first increment', () => {
@@ -52,7 +71,12 @@ describe('the manifest of an append-only file', () => {
     const done = withIncrementsRewritten(withNewBase(begun.manifest, 'a.aof', 'rdb').manifest, 1)
     expect(done.base).toEqual({ name: 'a.aof.3.base.rdb', sequence: 3 })
     expect(done.increments).toEqual([begun.increment])
-    expect(done.history.map(({ name }) => name)).toEqual(['a.aof.2.base.rdb', 'a.aof.1.incr.aof', 'a.aof.2.incr.aof', 'a.aof.3.incr.aof'])
+    expect(done.history.map(({ name }) => name)).toEqual([
+      'a.aof.2.base.rdb',
+      'a.aof.1.incr.aof',
+      'a.aof.2.incr.aof',
+      'a.aof.3.incr.aof',
+    ])
     expect(withNewIncrement({ ...done, increments: [] }, 'a.aof').increment.sequence).toBe(4)
   })
 })

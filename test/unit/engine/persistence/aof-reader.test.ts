@@ -4,7 +4,9 @@ import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
 
 function read(text: string, pieceBytes: number): { commands: (readonly string[])[]; end: AofEnd } {
   const bytes = Buffer.from(text, 'latin1')
-  const pieces = Array.from({ length: Math.ceil(bytes.length / pieceBytes) }, (_, index) => bytes.subarray(index * pieceBytes, (index + 1) * pieceBytes))
+  const pieces = Array.from({ length: Math.ceil(bytes.length / pieceBytes) }, (_, index) =>
+    bytes.subarray(index * pieceBytes, (index + 1) * pieceBytes),
+  )
   const reader = readAof(pieces)
   const commands: (readonly string[])[] = []
   for (;;) {
@@ -29,13 +31,34 @@ describe('reading an append-only file', () => {
       const { commands, end } = read(TEXT.slice(0, length), 50)
       expect(end.validUntil).toBeLessThanOrEqual(length)
       expect(end.kind).toBe(end.validUntil === length ? 'whole' : 'cut')
-      expect(read(TEXT.slice(0, end.validUntil), 50)).toEqual({ commands, end: { kind: 'whole', validUntil: end.validUntil } })
+      expect(read(TEXT.slice(0, end.validUntil), 50)).toEqual({
+        commands,
+        end: { kind: 'whole', validUntil: end.validUntil },
+      })
       ends.add(end.validUntil)
     }
     expect(ends.size).toBe(COMMANDS.length * 2)
   })
 
-  it.each(['SET k v\r\n', '*x\r\n', '*1\r\n:4\r\n', '*1\r\n$x\r\n', '*0\r\n', '*-1\r\n', '*1\r\n$1\r\nabc', '*99999999999999\r\n', `*1${' '.repeat(2000)}`, '+1\r\n$1\r\na\r\n', '*1\r\n$1\r\na\rX', '*1\r\n$1\r\naX\n', '*1\r\n$\r\n\r\n', '*1\r\n$/\r\na\r\n', '*1x\n$1\r\na\r\n', '*/\r\n', '*000000000001\r\n$1\r\na\r\n'])('calls %j malformed', (tail) => {
+  it.each([
+    'SET k v\r\n',
+    '*x\r\n',
+    '*1\r\n:4\r\n',
+    '*1\r\n$x\r\n',
+    '*0\r\n',
+    '*-1\r\n',
+    '*1\r\n$1\r\nabc',
+    '*99999999999999\r\n',
+    `*1${' '.repeat(2000)}`,
+    '+1\r\n$1\r\na\r\n',
+    '*1\r\n$1\r\na\rX',
+    '*1\r\n$1\r\naX\n',
+    '*1\r\n$\r\n\r\n',
+    '*1\r\n$/\r\na\r\n',
+    '*1x\n$1\r\na\r\n',
+    '*/\r\n',
+    '*000000000001\r\n$1\r\na\r\n',
+  ])('calls %j malformed', (tail) => {
     expect(read(TEXT + tail, 100).end).toEqual({ kind: 'malformed', validUntil: TEXT.length })
   })
 })

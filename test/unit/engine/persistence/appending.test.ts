@@ -11,12 +11,14 @@ function started(settings: Readonly<Record<string, string>> = {}): KeptDataset {
 }
 
 /** Commands as they stand in the file. */
-const text = (...commands: readonly string[]): string => commands.map((command) => requestBytes(command.split(' '))).join('')
+const text = (...commands: readonly string[]): string =>
+  commands.map((command) => requestBytes(command.split(' '))).join('')
 
 describe('what a client was answered', () => {
   it('is on the disk before the answer with appendfsync always, whatever people write', () => {
     const node = started({ appendfsync: 'always' })
-    for (const phrase of PHRASES) node.set(Buffer.from(phrase).latin1Slice(), Buffer.from(`${phrase}!`).latin1Slice(), 1)
+    for (const phrase of PHRASES)
+      node.set(Buffer.from(phrase).latin1Slice(), Buffer.from(`${phrase}!`).latin1Slice(), 1)
     node.turns.until(() => node.releases === 1)
     const before = node.content
     expect(Object.keys(before)).toHaveLength(PHRASES.length)
@@ -107,7 +109,9 @@ describe('the file', () => {
     node.set('d', '4', 1)
     node.set('e', '5')
     node.turns.finish()
-    expect(node.disk.text(INCREMENT)).toBe(text('SELECT 0', 'SET a 1', 'SET b 2', 'SELECT 1', 'SET c 3', 'SET d 4', 'SELECT 0', 'SET e 5'))
+    expect(node.disk.text(INCREMENT)).toBe(
+      text('SELECT 0', 'SET a 1', 'SET b 2', 'SELECT 1', 'SET c 3', 'SET d 4', 'SELECT 0', 'SET e 5'),
+    )
     expect(node.releases).toBe(2)
   })
 
@@ -119,7 +123,9 @@ describe('the file', () => {
     }
     node.turns.finish()
     const second = START_MS / 1000
-    expect(node.disk.text(INCREMENT)).toBe(`#TS:${second}\r\n${text('SELECT 0', 'SET a 1', 'SET a 1', 'SET a 1')}#TS:${second + 1}\r\n${text('SET a 1')}#TS:${second + 2}\r\n${text('SET a 1')}`)
+    expect(node.disk.text(INCREMENT)).toBe(
+      `#TS:${second}\r\n${text('SELECT 0', 'SET a 1', 'SET a 1', 'SET a 1')}#TS:${second + 1}\r\n${text('SET a 1')}#TS:${second + 2}\r\n${text('SET a 1')}`,
+    )
   })
 
   it('counts writes that came while the disk was busy with a sync', () => {
@@ -150,7 +156,9 @@ describe('a full disk', () => {
     expect(node.aof.writeError).toBe(FULL)
     node.wait(100)
     expect(node.aof.writeError).toBeUndefined()
-    expect(node.lines.filter((line) => line.startsWith('warning'))).toEqual([`warning: Error writing to the AOF file: ${FULL}`])
+    expect(node.lines.filter((line) => line.startsWith('warning'))).toEqual([
+      `warning: Error writing to the AOF file: ${FULL}`,
+    ])
     expect(node.fatal).toEqual([])
     expect(node.restarted().content).toEqual({ '0/a': '1', '0/b': '2' })
   })

@@ -40,18 +40,36 @@ export class KeptDataset {
     this.nowMs = former?.nowMs ?? START_MS
     this.config = Config.of({ save: '', ...settings })
     this.snapshots = new Snapshots(this.turns.soon)
-    this.databases = [0, 1].map((index) => new Keyspace(this.clock, { expired: () => undefined, beforeWrite: (slot) => this.snapshots.beforeWrite(index, slot) }))
+    this.databases = [0, 1].map(
+      (index) =>
+        new Keyspace(this.clock, {
+          expired: () => undefined,
+          beforeWrite: (slot) => this.snapshots.beforeWrite(index, slot),
+        }),
+    )
     const deps = {
-      clock: this.clock, config: this.config, databases: this.databases, disk: this.disk, snapshots: this.snapshots,
+      clock: this.clock,
+      config: this.config,
+      databases: this.databases,
+      disk: this.disk,
+      snapshots: this.snapshots,
       functions: {
         sources: () => this.libraries,
         replace: (sources: readonly string[]) => void (this.libraries = sources),
-        restore: (sources: readonly string[], policy: string) => void (this.libraries = [...this.libraries, policy, ...sources]),
+        restore: (sources: readonly string[], policy: string) =>
+          void (this.libraries = [...this.libraries, policy, ...sources]),
       },
       log: (level: string, message: string) => void this.lines.push(`${level}: ${message}`),
-      snapshotFacts: (): [string, string][] => [['redis-ver', '7.2.0'], ['aof-base', '0']],
+      snapshotFacts: (): [string, string][] => [
+        ['redis-ver', '7.2.0'],
+        ['aof-base', '0'],
+      ],
     }
-    this.rdb = new RdbPersistence({ ...deps, replicationPosition: () => this.position, isOtherwiseBusy: () => this.aof.rewrites.isUnderWay })
+    this.rdb = new RdbPersistence({
+      ...deps,
+      replicationPosition: () => this.position,
+      isOtherwiseBusy: () => this.aof.rewrites.isUnderWay,
+    })
     this.aof = new AppendOnlyFile({
       ...deps,
       apply: (dbIndex, args) => this.apply(dbIndex, args),
@@ -72,7 +90,11 @@ export class KeptDataset {
 
   /** What the databases hold: "0/key" → value. */
   get content(): Record<string, unknown> {
-    return Object.fromEntries(this.databases.flatMap((db, index) => [...db.slots.entries()].map(({ key, value }) => [`${index}/${key}`, value])))
+    return Object.fromEntries(
+      this.databases.flatMap((db, index) =>
+        [...db.slots.entries()].map(({ key, value }) => [`${index}/${key}`, value]),
+      ),
+    )
   }
 
   /** A client sets a key: the dataset changes, and the file hears of it. */

@@ -11,7 +11,11 @@ interface Course {
 }
 
 /** A load of so many steps, each of ten bytes, under these settings. */
-async function load(count: number, settings: Readonly<Record<string, string>>, stopAfterTurns = Infinity): Promise<Course> {
+async function load(
+  count: number,
+  settings: Readonly<Record<string, string>>,
+  stopAfterTurns = Infinity,
+): Promise<Course> {
   const [turns, pausesMs]: [number[], number[]] = [[], []]
   let done = 0
   let isClosed = false
@@ -61,7 +65,10 @@ describe('a dataset is loaded', () => {
   })
 
   it('as slowly as key-load-delay says, whatever the bytes', async () => {
-    expect(await load(5, { 'key-load-delay': '500', 'loading-process-events-interval-bytes': '1024' })).toMatchObject({ turns: [2, 2], pausesMs: [1, 1] })
+    expect(await load(5, { 'key-load-delay': '500', 'loading-process-events-interval-bytes': '1024' })).toMatchObject({
+      turns: [2, 2],
+      pausesMs: [1, 1],
+    })
     expect(await load(3, { 'key-load-delay': '2500' })).toMatchObject({ turns: [1, 1, 1], pausesMs: [2.5, 2.5, 2.5] })
   })
 

@@ -5,7 +5,8 @@ import { KeptDataset, START_MS } from './kept-dataset.ts'
 
 const FOLDER = 'appendonlydir/'
 const FULL = 'No space left on device'
-const aofFiles = (node: KeptDataset): string[] => node.disk.names.map((name) => name.replace(`${FOLDER}appendonly.aof.`, ''))
+const aofFiles = (node: KeptDataset): string[] =>
+  node.disk.names.map((name) => name.replace(`${FOLDER}appendonly.aof.`, ''))
 
 /** A node that has written something, and begins a rewrite with something of it not yet on the disk. */
 function rewriting(settings: Readonly<Record<string, string>> = {}, keys = 30): KeptDataset {
@@ -31,40 +32,52 @@ describe('a rewrite', () => {
     node.set('key:4', 'after')
     node.turns.finish()
     const { count, isUnderWay, lastSeconds, lastSucceeded, sinceMs } = node.aof.rewrites
-    expect({ count, isUnderWay, lastSeconds, lastSucceeded, sinceMs }).toEqual({ count: 1, isUnderWay: false, lastSeconds: 3, lastSucceeded: true, sinceMs: undefined })
+    expect({ count, isUnderWay, lastSeconds, lastSucceeded, sinceMs }).toEqual({
+      count: 1,
+      isUnderWay: false,
+      lastSeconds: 3,
+      lastSucceeded: true,
+      sinceMs: undefined,
+    })
     expect(aofFiles(node)).toEqual([preamble === 'yes' ? '2.base.rdb' : '2.base.aof', '2.incr.aof', 'manifest'])
     expect(node.disk.open).toEqual(new Set([`${FOLDER}appendonly.aof.2.incr.aof`]))
     expect(node.afterPowerFailure().content).toEqual(node.content)
   })
 
-  it.each(['yes', 'no'])('loses nothing that was answered, whenever the power fails, with aof-use-rdb-preamble %s', (preamble) => {
-    for (let turns = 0, isOver = false; !isOver; turns++) {
-      const node = rewriting({ 'aof-use-rdb-preamble': preamble })
-      node.set('key:3', 'during')
-      node.aof.writer.write()
-      for (let left = turns; left > 0; left--) isOver = !node.turns.next()
-      expect([turns, node.afterPowerFailure().content]).toEqual([turns, node.content])
-    }
-  })
+  it.each(['yes', 'no'])(
+    'loses nothing that was answered, whenever the power fails, with aof-use-rdb-preamble %s',
+    (preamble) => {
+      for (let turns = 0, isOver = false; !isOver; turns++) {
+        const node = rewriting({ 'aof-use-rdb-preamble': preamble })
+        node.set('key:3', 'during')
+        node.aof.writer.write()
+        for (let left = turns; left > 0; left--) isOver = !node.turns.next()
+        expect([turns, node.afterPowerFailure().content]).toEqual([turns, node.content])
+      }
+    },
+  )
 
-  it.each(['open', 'write', 'sync', 'rename'] as const)('that the disk refuses at "%s" leaves what there was, and the next one succeeds', (fault) => {
-    const node = rewriting()
-    node.disk.faults.add(fault)
-    finished(node)
-    const hasFailed = fault !== 'open'
-    expect(node.aof.rewrites.lastSucceeded).toBe(!hasFailed)
-    expect(node.aof.rewrites.pace.failures).toBe(hasFailed ? 1 : 0)
-    if (hasFailed) expect(node.lines.at(-1)).toBe(`warning: Background AOF rewrite terminated with error: ${FULL}`)
-    node.disk.faults.clear()
-    node.set('after', 'it')
-    node.turns.finish()
-    expect(node.disk.names.filter((name) => !name.startsWith(FOLDER))).toEqual([])
-    expect(node.restarted().content).toEqual(node.content)
-    node.aof.rewrites.ask()
-    finished(node)
-    expect(node.aof.rewrites.lastSucceeded).toBe(true)
-    expect(node.afterPowerFailure().content).toEqual(node.content)
-  })
+  it.each(['open', 'write', 'sync', 'rename'] as const)(
+    'that the disk refuses at "%s" leaves what there was, and the next one succeeds',
+    (fault) => {
+      const node = rewriting()
+      node.disk.faults.add(fault)
+      finished(node)
+      const hasFailed = fault !== 'open'
+      expect(node.aof.rewrites.lastSucceeded).toBe(!hasFailed)
+      expect(node.aof.rewrites.pace.failures).toBe(hasFailed ? 1 : 0)
+      if (hasFailed) expect(node.lines.at(-1)).toBe(`warning: Background AOF rewrite terminated with error: ${FULL}`)
+      node.disk.faults.clear()
+      node.set('after', 'it')
+      node.turns.finish()
+      expect(node.disk.names.filter((name) => !name.startsWith(FOLDER))).toEqual([])
+      expect(node.restarted().content).toEqual(node.content)
+      node.aof.rewrites.ask()
+      finished(node)
+      expect(node.aof.rewrites.lastSucceeded).toBe(true)
+      expect(node.afterPowerFailure().content).toEqual(node.content)
+    },
+  )
 
   it('that fails on a full disk loses nothing the disk refused before', () => {
     const node = new KeptDataset().start()
@@ -86,20 +99,27 @@ describe('a rewrite', () => {
     expect(node.afterPowerFailure().content).toEqual({ '0/early': '1', '0/a': '2' })
   })
 
-  it.each(['yes', 'no'])('that is given up or refused by the disk at any moment leaves nothing open and no file, with aof-use-rdb-preamble %s', (preamble) => {
-    for (let turns = 0, isOver = false; !isOver; turns++) {
-      for (const isRefused of [false, true]) {
-        const node = rewriting({ 'aof-use-rdb-preamble': preamble }, 250)
-        for (let left = turns; left > 0; left--) node.turns.next()
-        isOver = !node.aof.rewrites.isUnderWay
-        if (isRefused) node.disk.faults.add('append')
-        else node.aof.rewrites.cancel()
-        node.turns.finish()
-        expect([turns, node.disk.open.size, node.disk.names.filter((name) => !name.startsWith(FOLDER))]).toEqual([turns, 1, []])
-        expect(node.aof.rewrites.lastSucceeded || isRefused).toBe(true)
+  it.each(['yes', 'no'])(
+    'that is given up or refused by the disk at any moment leaves nothing open and no file, with aof-use-rdb-preamble %s',
+    (preamble) => {
+      for (let turns = 0, isOver = false; !isOver; turns++) {
+        for (const isRefused of [false, true]) {
+          const node = rewriting({ 'aof-use-rdb-preamble': preamble }, 250)
+          for (let left = turns; left > 0; left--) node.turns.next()
+          isOver = !node.aof.rewrites.isUnderWay
+          if (isRefused) node.disk.faults.add('append')
+          else node.aof.rewrites.cancel()
+          node.turns.finish()
+          expect([turns, node.disk.open.size, node.disk.names.filter((name) => !name.startsWith(FOLDER))]).toEqual([
+            turns,
+            1,
+            [],
+          ])
+          expect(node.aof.rewrites.lastSucceeded || isRefused).toBe(true)
+        }
       }
-    }
-  })
+    },
+  )
 
   it('as commands selects each database once, and says when it was made', () => {
     const node = rewriting({ 'aof-use-rdb-preamble': 'no', 'aof-timestamp-enabled': 'yes' }, 450)
@@ -130,7 +150,11 @@ describe('a rewrite', () => {
     finished(node)
     expect(node.aof.rewrites.holdUpSaves).toBe(false)
     node.isInTransaction = true
-    expect([node.aof.rewrites.ask(), node.aof.rewrites.isScheduled, node.aof.rewrites.holdUpSaves]).toEqual(['scheduled', true, true])
+    expect([node.aof.rewrites.ask(), node.aof.rewrites.isScheduled, node.aof.rewrites.holdUpSaves]).toEqual([
+      'scheduled',
+      true,
+      true,
+    ])
     node.wait(1000)
     expect(node.aof.rewrites.isUnderWay).toBe(false)
     node.isInTransaction = false
@@ -174,10 +198,14 @@ describe('a rewrite that nobody asked for', () => {
     node.turns.finish()
     node.wait(100)
     expect(node.aof.rewrites.isUnderWay).toBe(true)
-    expect(node.lines.some((line) => /^notice: Starting automatic rewriting of AOF on \d+% growth$/.test(line))).toBe(true)
+    expect(node.lines.some((line) => /^notice: Starting automatic rewriting of AOF on \d+% growth$/.test(line))).toBe(
+      true,
+    )
     finished(node)
     const { baseBytes } = node.aof.rewrites.pace
-    expect(baseBytes).toBe(node.disk.size(`${FOLDER}appendonly.aof.2.base.rdb`)! + node.disk.size(`${FOLDER}appendonly.aof.2.incr.aof`)!)
+    expect(baseBytes).toBe(
+      node.disk.size(`${FOLDER}appendonly.aof.2.base.rdb`)! + node.disk.size(`${FOLDER}appendonly.aof.2.incr.aof`)!,
+    )
     node.wait(5000)
     expect(node.aof.rewrites.count).toBe(1)
   })
@@ -191,7 +219,9 @@ describe('a rewrite that nobody asked for', () => {
   ])('is due or not: from %i to %i bytes, by %s %% and beyond %s bytes', (before, now, percentage, least, isDue) => {
     const pace = new RewritePace(new KeptDataset().clock)
     pace.rewrittenTo(before)
-    expect(pace.isDue(now, Config.of({ 'auto-aof-rewrite-percentage': percentage, 'auto-aof-rewrite-min-size': least }))).toBe(isDue)
+    expect(
+      pace.isDue(now, Config.of({ 'auto-aof-rewrite-percentage': percentage, 'auto-aof-rewrite-min-size': least })),
+    ).toBe(isDue)
   })
 
   it('is tried less and less often after three failures, unless an operator asks', () => {
@@ -207,7 +237,9 @@ describe('a rewrite that nobody asked for', () => {
       }
       return node.aof.rewrites.pace.failures - before
     })
-    expect(minutesOfTries.flatMap((tries, minute) => Array<number>(tries).fill(minute))).toEqual([0, 0, 0, 1, 3, 7, 15, 31, 63, 123])
+    expect(minutesOfTries.flatMap((tries, minute) => Array<number>(tries).fill(minute))).toEqual([
+      0, 0, 0, 1, 3, 7, 15, 31, 63, 123,
+    ])
     node.disk.faults.clear()
     node.isInTransaction = true
     node.aof.rewrites.ask()

@@ -26,28 +26,43 @@ describe('SAVE', () => {
     node.nowMs += 5000
     expect(node.rdb.changesSinceSave).toBeGreaterThanOrEqual(50)
     node.rdb.save()
-    expect([node.rdb.changesSinceSave, node.rdb.lastSaveAtMs, node.rdb.saveCount, node.disk.names]).toEqual([0, START_MS + 5000, 1, ['dump.rdb']])
+    expect([node.rdb.changesSinceSave, node.rdb.lastSaveAtMs, node.rdb.saveCount, node.disk.names]).toEqual([
+      0,
+      START_MS + 5000,
+      1,
+      ['dump.rdb'],
+    ])
     expect(node.lines).toEqual(['notice: DB saved on disk'])
     node.disk.losePower()
     const again = loaded(node)
     expect([again.content, again.libraries, again.rdb.changesSinceSave]).toEqual([node.content, ['#!lua name=lib'], 0])
-    expect(Object.fromEntries(again.rdb.lastLoad!.auxiliary)).toMatchObject({ 'redis-ver': '7.2.0', 'repl-id': ID, 'repl-offset': '1234', 'repl-stream-db': '1' })
+    expect(Object.fromEntries(again.rdb.lastLoad!.auxiliary)).toMatchObject({
+      'redis-ver': '7.2.0',
+      'repl-id': ID,
+      'repl-offset': '1234',
+      'repl-stream-db': '1',
+    })
     expect(again.lines).toEqual(['notice: Done loading RDB, keys loaded: 50, keys expired: 0.'])
   })
 
-  it.each(['open', 'write', 'sync', 'rename'] as const)('that the disk refuses at "%s" fails, and leaves the old file as it was', (fault) => {
-    const node = filled()
-    node.rdb.save()
-    const before = node.content
-    node.set('key:1', 'new')
-    node.disk.faults.add(fault)
-    expect(() => node.rdb.save()).toThrow(`no space left on device, ${fault}`)
-    expect(node.lines.at(-1)).toBe(`warning: Write error saving DB on disk: ${FULL}`)
-    expect(node.lines.includes(`warning: Error moving temp DB file ${DRAFT} on the final destination dump.rdb: ${FULL}`)).toBe(fault === 'rename')
-    expect([node.disk.names, node.disk.open.size]).toEqual([['dump.rdb'], 0])
-    node.disk.losePower()
-    expect(loaded(node).content).toEqual(before)
-  })
+  it.each(['open', 'write', 'sync', 'rename'] as const)(
+    'that the disk refuses at "%s" fails, and leaves the old file as it was',
+    (fault) => {
+      const node = filled()
+      node.rdb.save()
+      const before = node.content
+      node.set('key:1', 'new')
+      node.disk.faults.add(fault)
+      expect(() => node.rdb.save()).toThrow(`no space left on device, ${fault}`)
+      expect(node.lines.at(-1)).toBe(`warning: Write error saving DB on disk: ${FULL}`)
+      expect(
+        node.lines.includes(`warning: Error moving temp DB file ${DRAFT} on the final destination dump.rdb: ${FULL}`),
+      ).toBe(fault === 'rename')
+      expect([node.disk.names, node.disk.open.size]).toEqual([['dump.rdb'], 0])
+      node.disk.losePower()
+      expect(loaded(node).content).toEqual(before)
+    },
+  )
 
   it('compresses and adds a checksum as configured', () => {
     const size = (rdbcompression: string): number => {
@@ -77,10 +92,22 @@ describe('a background save', () => {
     expect(node.rdb.saveInBackground(() => ends.push('another'))).toBe(true)
     node.turns.finish()
     expect(ends).toEqual([undefined])
-    const { changesSinceSave, isSaving, lastCopiedBytes, lastSaveAtMs, lastSaveSeconds, saveCount, savingSinceMs } = node.rdb
-    expect({ changesSinceSave, isSaving, lastSaveAtMs, lastSaveSeconds, saveCount, savingSinceMs }).toEqual({ changesSinceSave: 2, isSaving: false, lastSaveAtMs: START_MS + 1600, lastSaveSeconds: 2, saveCount: 1, savingSinceMs: undefined })
+    const { changesSinceSave, isSaving, lastCopiedBytes, lastSaveAtMs, lastSaveSeconds, saveCount, savingSinceMs } =
+      node.rdb
+    expect({ changesSinceSave, isSaving, lastSaveAtMs, lastSaveSeconds, saveCount, savingSinceMs }).toEqual({
+      changesSinceSave: 2,
+      isSaving: false,
+      lastSaveAtMs: START_MS + 1600,
+      lastSaveSeconds: 2,
+      saveCount: 1,
+      savingSinceMs: undefined,
+    })
     expect(lastCopiedBytes).toBeGreaterThan(0)
-    expect(node.lines).toEqual([`notice: Background saving started by pid ${process.pid}`, 'notice: DB saved on disk', 'notice: Background saving terminated with success'])
+    expect(node.lines).toEqual([
+      `notice: Background saving started by pid ${process.pid}`,
+      'notice: DB saved on disk',
+      'notice: Background saving terminated with success',
+    ])
     node.disk.losePower()
     expect(loaded(node).content).toEqual(before)
   })
@@ -92,8 +119,16 @@ describe('a background save', () => {
     node.rdb.saveInBackground((error) => ends.push(error?.message))
     node.turns.finish()
     expect(ends).toEqual([`ENOSPC: no space left on device, ${fault}`])
-    expect([node.rdb.stopsWrites, node.rdb.lastSaveSucceeded, node.disk.names, node.disk.open.size]).toEqual([true, false, [], 0])
-    expect(node.lines.slice(-2)).toEqual([`warning: Write error saving DB on disk: ${FULL}`, 'warning: Background saving error'])
+    expect([node.rdb.stopsWrites, node.rdb.lastSaveSucceeded, node.disk.names, node.disk.open.size]).toEqual([
+      true,
+      false,
+      [],
+      0,
+    ])
+    expect(node.lines.slice(-2)).toEqual([
+      `warning: Write error saving DB on disk: ${FULL}`,
+      'warning: Background saving error',
+    ])
     node.disk.faults.clear()
     node.rdb.saveInBackground()
     node.turns.finish()
@@ -101,12 +136,20 @@ describe('a background save', () => {
   })
 
   it('that cannot begin says so, and stops writes only where saves are wanted and the operator does', () => {
-    const variants: Record<string, string>[] = [{ save: '3600 1' }, {}, { save: '3600 1', 'stop-writes-on-bgsave-error': 'no' }]
+    const variants: Record<string, string>[] = [
+      { save: '3600 1' },
+      {},
+      { save: '3600 1', 'stop-writes-on-bgsave-error': 'no' },
+    ]
     const stops = variants.map((settings) => {
       const node = filled(settings)
       node.disk.faults.add('open')
       expect(node.rdb.saveInBackground(() => expect.unreachable())).toBe(false)
-      expect([node.rdb.isSaving, node.rdb.lastSaveSucceeded, node.lines]).toEqual([false, false, [`warning: Write error saving DB on disk: ${FULL}`]])
+      expect([node.rdb.isSaving, node.rdb.lastSaveSucceeded, node.lines]).toEqual([
+        false,
+        false,
+        [`warning: Write error saving DB on disk: ${FULL}`],
+      ])
       return node.rdb.stopsWrites
     })
     expect(stops).toEqual([true, false, false])
@@ -120,7 +163,12 @@ describe('a background save', () => {
     node.rdb.cancelBackgroundSave()
     node.rdb.cancelBackgroundSave()
     node.turns.finish()
-    expect([ends, node.rdb.lastSaveSucceeded, node.disk.names, node.disk.open.size]).toEqual([['it was given up'], true, [], 0])
+    expect([ends, node.rdb.lastSaveSucceeded, node.disk.names, node.disk.open.size]).toEqual([
+      ['it was given up'],
+      true,
+      [],
+      0,
+    ])
   })
 
   it('as the last thing a node does ends well or badly, and is no failure of saves', async () => {
@@ -142,7 +190,10 @@ describe('a background save', () => {
 
 describe('FLUSHALL', () => {
   it('gives up a save, and leaves an empty file where files are kept', () => {
-    for (const [save, names] of [['3600 1', ['dump.rdb']], ['', []]] as const) {
+    for (const [save, names] of [
+      ['3600 1', ['dump.rdb']],
+      ['', []],
+    ] as const) {
       const node = filled({ save })
       node.rdb.saveInBackground()
       for (const db of node.databases) db.clear()
@@ -169,7 +220,10 @@ describe('saves that are due', () => {
     expect(node.rdb.saveCount).toBe(0)
     node.set('c', '1')
     node.wait(100)
-    expect(node.lines).toEqual(['notice: 3 changes in 60 seconds. Saving...', `notice: Background saving started by pid ${process.pid}`])
+    expect(node.lines).toEqual([
+      'notice: 3 changes in 60 seconds. Saving...',
+      `notice: Background saving started by pid ${process.pid}`,
+    ])
     node.turns.finish()
     for (let i = 0; i < 5; i++) node.set(`${i}`, '1')
     node.wait(10_000)
@@ -213,7 +267,10 @@ describe('saves that are due', () => {
 describe('loading an RDB file', () => {
   it('leaves out what has run out and names it, unless it is to be kept', () => {
     const node = new KeptDataset()
-    for (const [key, afterMs] of [['gone', 10], ['there', 1000]] as const) {
+    for (const [key, afterMs] of [
+      ['gone', 10],
+      ['there', 1000],
+    ] as const) {
       node.databases[1]!.set(key, '1')
       node.databases[1]!.setExpiry(key, START_MS + afterMs)
     }
@@ -221,7 +278,10 @@ describe('loading an RDB file', () => {
     node.nowMs += 500
     const left: unknown[] = []
     const again = new KeptDataset({}, node)
-    expect(again.rdb.load({ onExpired: (dbIndex, key) => left.push([dbIndex, key]) })).toMatchObject({ loadedKeys: 1, expiredKeys: 1 })
+    expect(again.rdb.load({ onExpired: (dbIndex, key) => left.push([dbIndex, key]) })).toMatchObject({
+      loadedKeys: 1,
+      expiredKeys: 1,
+    })
     expect([left, Object.keys(again.content)]).toEqual([[[1, 'gone']], ['1/there']])
     const replica = new KeptDataset({}, node)
     replica.rdb.load({ keepExpired: true })
@@ -256,8 +316,18 @@ describe('loading an RDB file', () => {
   })
 
   it.each<[string, (file: string) => string, string, RegExp?]>([
-    ['cut short', (file) => file.slice(0, -30), 'Unexpected EOF reading RDB file', /^warning: Short read or OOM loading DB. Unrecoverable error, aborting now.$/],
-    ['changed', (file) => file.replace('value 7', 'value 8'), 'RDB CRC error', /^warning: Wrong RDB checksum expected: .*\. Aborting now\.$/],
+    [
+      'cut short',
+      (file) => file.slice(0, -30),
+      'Unexpected EOF reading RDB file',
+      /^warning: Short read or OOM loading DB. Unrecoverable error, aborting now.$/,
+    ],
+    [
+      'changed',
+      (file) => file.replace('value 7', 'value 8'),
+      'RDB CRC error',
+      /^warning: Wrong RDB checksum expected: .*\. Aborting now\.$/,
+    ],
     ['something else', (file) => file.replace('REDIS', 'HELLO'), ''],
   ])('stops the start when the file is %s', (_, spoil, what, first) => {
     const node = filled()
@@ -265,8 +335,15 @@ describe('loading an RDB file', () => {
     node.disk.write('dump.rdb', spoil(node.disk.text('dump.rdb')))
     const again = new KeptDataset({}, node)
     expect(() => again.rdb.load()).toThrow(`the RDB file cannot be read: ${what}`)
-    const expected = [first, new RegExp(`^warning: Internal error in RDB reading offset \\d+ -> ${what}`), new RegExp(`^warning: --- RDB ERROR DETECTED --- \\[offset \\d+\\] ${what}`), /^warning: Terminating server after rdb file reading failure.$/]
-    expect(again.lines).toEqual(expected.filter((line) => line !== undefined).map((line) => expect.stringMatching(line) as string))
+    const expected = [
+      first,
+      new RegExp(`^warning: Internal error in RDB reading offset \\d+ -> ${what}`),
+      new RegExp(`^warning: --- RDB ERROR DETECTED --- \\[offset \\d+\\] ${what}`),
+      /^warning: Terminating server after rdb file reading failure.$/,
+    ]
+    expect(again.lines).toEqual(
+      expected.filter((line) => line !== undefined).map((line) => expect.stringMatching(line) as string),
+    )
     expect(again.disk.open.size).toBe(0)
   })
 

@@ -13,11 +13,25 @@ function starting(node: KeptDataset, isStopped = false): { load: StartupLoad; he
   const heard: unknown[] = []
   const replication = {
     noteExpired: (dbIndex: number, key: string) => void heard.push(['expired', dbIndex, key]),
-    resumePosition: (position: unknown, { isReplica }: { isReplica: boolean }) => void heard.push(['position', position, isReplica]),
+    resumePosition: (position: unknown, { isReplica }: { isReplica: boolean }) =>
+      void heard.push(['position', position, isReplica]),
   } as unknown as Replication
   const { aof: appendOnlyFile, clock, config, databases, rdb: persistence } = node
   const log = (level: string, message: string): void => void node.lines.push(`${level}: ${message}`)
-  return { heard, load: new StartupLoad({ appendOnlyFile, clock, config, databases, persistence, replication, log, soon: (run) => run(), isStopped: () => isStopped }) }
+  return {
+    heard,
+    load: new StartupLoad({
+      appendOnlyFile,
+      clock,
+      config,
+      databases,
+      persistence,
+      replication,
+      log,
+      soon: (run) => run(),
+      isStopped: () => isStopped,
+    }),
+  }
 }
 
 /** A node that left an RDB file with a key that has run out since. */
@@ -40,7 +54,10 @@ describe('a node that starts', () => {
     expect(await load.run({ isReplica: false })).toBe(true)
     expect(node.content).toEqual({ '1/key:0': 'x' })
     expect([load.isRunning, load.startedAtMs, load.loadedBytes]).toEqual([false, node.nowMs, expect.any(Number)])
-    expect(heard).toEqual([['expired', 0, 'brief'], ['position', { id: ID, offset: 77n, selectedDb: 1 }, false]])
+    expect(heard).toEqual([
+      ['expired', 0, 'brief'],
+      ['position', { id: ID, offset: 77n, selectedDb: 1 }, false],
+    ])
     expect(node.lines.at(-1)).toBe('notice: DB loaded from disk: 0.000 seconds')
   })
 
@@ -48,7 +65,10 @@ describe('a node that starts', () => {
     const node = new KeptDataset({}, former())
     const { load, heard } = starting(node)
     await load.run({ isReplica: true })
-    expect(node.databases.map(({ isReplica, size }) => [isReplica, size])).toEqual([[true, 1], [true, 1]])
+    expect(node.databases.map(({ isReplica, size }) => [isReplica, size])).toEqual([
+      [true, 1],
+      [true, 1],
+    ])
     expect(heard).toEqual([['position', { id: ID, offset: 77n, selectedDb: 1 }, true]])
   })
 
@@ -69,14 +89,17 @@ describe('a node that starts', () => {
     expect([load.totalBytes, await load.run({ isReplica: false }), load.isRunning, heard]).toEqual([0, true, false, []])
   })
 
-  it.each<Record<string, string>>([{}, { appendonly: 'yes' }])('and is told to stop leaves the rest, with %j', async (settings) => {
-    const before = former(3000)
-    if (settings['appendonly'] !== undefined) before.start().aof.close()
-    const files = before.disk.names
-    const { load, heard } = starting(new KeptDataset(settings, before), true)
-    expect([await load.run({ isReplica: false }), load.isRunning, before.disk.names]).toEqual([false, true, files])
-    expect(heard).not.toContainEqual(expect.arrayContaining(['position']))
-  })
+  it.each<Record<string, string>>([{}, { appendonly: 'yes' }])(
+    'and is told to stop leaves the rest, with %j',
+    async (settings) => {
+      const before = former(3000)
+      if (settings['appendonly'] !== undefined) before.start().aof.close()
+      const files = before.disk.names
+      const { load, heard } = starting(new KeptDataset(settings, before), true)
+      expect([await load.run({ isReplica: false }), load.isRunning, before.disk.names]).toEqual([false, true, files])
+      expect(heard).not.toContainEqual(expect.arrayContaining(['position']))
+    },
+  )
 })
 
 describe('saves as replication sees them', () => {

@@ -20,7 +20,11 @@ describe('an append-only file that is switched on', () => {
     expect(node.aof.state).toBe('on')
     node.set('after', '3')
     node.turns.finish()
-    expect(node.disk.names).toEqual(['appendonlydir/appendonly.aof.1.base.rdb', 'appendonlydir/appendonly.aof.1.incr.aof', 'appendonlydir/appendonly.aof.manifest'])
+    expect(node.disk.names).toEqual([
+      'appendonlydir/appendonly.aof.1.base.rdb',
+      'appendonlydir/appendonly.aof.1.incr.aof',
+      'appendonlydir/appendonly.aof.manifest',
+    ])
     node.wait(1000)
     node.turns.finish()
     expect(node.afterPowerFailure().content).toEqual({ '0/before': '1', '0/during': '2', '0/after': '3' })
@@ -117,7 +121,9 @@ describe('a replica that was sent a new dataset', () => {
     const other = new KeptDataset().start()
     other.disk.faults.add('open')
     other.aof.restart()
-    expect(other.fatal).toEqual([`FATAL: this replica instance finished the synchronization with its master, but the AOF can't be turned on: ${FULL}`])
+    expect(other.fatal).toEqual([
+      `FATAL: this replica instance finished the synchronization with its master, but the AOF can't be turned on: ${FULL}`,
+    ])
   })
 })
 
@@ -136,7 +142,10 @@ describe('the end of a node', () => {
   it('is refused while the first base is being written, unless it is forced', () => {
     const node = switchedOn()
     expect(() => node.aof.settleForShutdown(false)).toThrow('the first base of the append-only file is being written')
-    expect([node.lines.at(-1), node.aof.rewrites.isUnderWay]).toEqual(["warning: Writing initial AOF, can't exit.", true])
+    expect([node.lines.at(-1), node.aof.rewrites.isUnderWay]).toEqual([
+      "warning: Writing initial AOF, can't exit.",
+      true,
+    ])
     node.aof.settleForShutdown(true)
     expect(node.lines).toContain('warning: Writing initial AOF. Exit anyway.')
     expect(node.aof.rewrites.isUnderWay).toBe(false)

@@ -15,7 +15,8 @@ function recorded(): { stream: CommandStream; events: string[]; applied: () => n
   )
   return { stream, events, applied: () => applied }
 }
-const bytes = (...requests: string[][]): Buffer => Buffer.from(requests.map((request) => requestBytes(request)).join(''), 'latin1')
+const bytes = (...requests: string[][]): Buffer =>
+  Buffer.from(requests.map((request) => requestBytes(request)).join(''), 'latin1')
 
 describe('the stream of a primary', () => {
   it('applies commands to the database selected', () => {

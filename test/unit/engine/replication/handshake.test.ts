@@ -2,11 +2,24 @@ import { describe, expect, it } from 'vitest'
 import { Handshake, type HandshakeFacts } from '../../../../src-main/engine/replication/handshake.ts'
 import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
 
-const FACTS: HandshakeFacts = { user: '', password: '', listeningPort: 7001, announcedIp: '', position: undefined, isFailover: false }
+const FACTS: HandshakeFacts = {
+  user: '',
+  password: '',
+  listeningPort: 7001,
+  announcedIp: '',
+  position: undefined,
+  isFailover: false,
+}
 const ID = 'ab'.repeat(20)
-const CAPABILITIES = [['REPLCONF', 'capa', 'eof', 'capa', 'psync2'], ['REPLCONF', 'version', '9.1.0']]
+const CAPABILITIES = [
+  ['REPLCONF', 'capa', 'eof', 'capa', 'psync2'],
+  ['REPLCONF', 'version', '9.1.0'],
+]
 const waiting = { kind: 'waiting' }
-const sends = (...requests: string[][]): unknown => ({ kind: 'send', bytes: requests.map((request) => requestBytes(request)).join('') })
+const sends = (...requests: string[][]): unknown => ({
+  kind: 'send',
+  bytes: requests.map((request) => requestBytes(request)).join(''),
+})
 
 function afterReplconf(facts: Partial<HandshakeFacts> = {}): Handshake {
   const handshake = new Handshake({ ...FACTS, ...facts })
@@ -36,7 +49,12 @@ describe('a replica shaking hands', () => {
   it('authenticates when PING is refused, and gives up when that is refused too', () => {
     const handshake = new Handshake({ ...FACTS, user: 'replica', password: 'secret', announcedIp: '10.0.0.9' })
     expect(handshake.onLine('-NOAUTH Authentication required.')).toEqual(
-      sends(['AUTH', 'replica', 'secret'], ['REPLCONF', 'listening-port', '7001'], ['REPLCONF', 'ip-address', '10.0.0.9'], ...CAPABILITIES),
+      sends(
+        ['AUTH', 'replica', 'secret'],
+        ['REPLCONF', 'listening-port', '7001'],
+        ['REPLCONF', 'ip-address', '10.0.0.9'],
+        ...CAPABILITIES,
+      ),
     )
     expect(handshake.onLine('-WRONGPASS invalid username-password pair')).toMatchObject({ kind: 'failed' })
   })
@@ -61,7 +79,14 @@ describe('a replica shaking hands', () => {
     expect(afterReplconf().onLine(line)).toEqual(outcome)
   })
 
-  it.each(['+FULLRESYNC short 1', `+FULLRESYNC ${ID} -5`, '-NOMASTERLINK Can\'t SYNC', '-LOADING', '-ERR nonsense', '$12'])('fails on %s', (line) => {
+  it.each([
+    '+FULLRESYNC short 1',
+    `+FULLRESYNC ${ID} -5`,
+    "-NOMASTERLINK Can't SYNC",
+    '-LOADING',
+    '-ERR nonsense',
+    '$12',
+  ])('fails on %s', (line) => {
     expect(afterReplconf().onLine(line)).toMatchObject({ kind: 'failed' })
   })
 

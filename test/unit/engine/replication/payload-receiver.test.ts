@@ -16,7 +16,10 @@ const nowhere: PayloadSink = { begin: () => undefined, bytes: () => undefined }
 function receive(bytes: Buffer, cuts: readonly number[]): Received | undefined {
   const parts: Buffer[] = []
   let totalBytes: number | undefined = -1
-  const receiver = new PayloadReceiver({ begin: (announced) => (totalBytes = announced), bytes: (chunk) => parts.push(chunk) })
+  const receiver = new PayloadReceiver({
+    begin: (announced) => (totalBytes = announced),
+    bytes: (chunk) => parts.push(chunk),
+  })
   const ends = [...new Set(cuts.map((cut) => cut % (bytes.length + 1)))].sort((a, b) => a - b)
   let rest: Buffer | undefined
   let at = 0
@@ -53,10 +56,15 @@ describe('receiving a snapshot', () => {
 
   it('is not misled by most of the mark within the file', () => {
     const file = Buffer.from(`${MARK.slice(0, 39)}x${MARK.slice(1)}`)
-    expect(receive(Buffer.concat([Buffer.from(`$EOF:${MARK}\r\n`), file, Buffer.from(MARK)]), [60, 90])!.file.equals(file)).toBe(true)
+    expect(
+      receive(Buffer.concat([Buffer.from(`$EOF:${MARK}\r\n`), file, Buffer.from(MARK)]), [60, 90])!.file.equals(file),
+    ).toBe(true)
   })
 
-  it.each(['-ERR no\r\n', '+OK\r\n', '$-1\r\n', '$9999999999999999\r\n', '$EOF:short\r\n', 'x'.repeat(200)])('refuses %j', (header) => {
-    expect(() => new PayloadReceiver(nowhere).push(Buffer.from(header))).toThrow()
-  })
+  it.each(['-ERR no\r\n', '+OK\r\n', '$-1\r\n', '$9999999999999999\r\n', '$EOF:short\r\n', 'x'.repeat(200)])(
+    'refuses %j',
+    (header) => {
+      expect(() => new PayloadReceiver(nowhere).push(Buffer.from(header))).toThrow()
+    },
+  )
 })

@@ -72,7 +72,8 @@ const KINDS: Readonly<Record<string, Kind>> = {
   },
 }
 
-const contentOf = (value: Value | undefined): unknown => (value instanceof StreamValue ? encodeDumpPayload(value) : value === undefined ? undefined : comparable(value))
+const contentOf = (value: Value | undefined): unknown =>
+  value instanceof StreamValue ? encodeDumpPayload(value) : value === undefined ? undefined : comparable(value)
 
 function databaseWith(keys: readonly (readonly [string, Value])[], beforeWrite?: (slot: number) => void): Keyspace {
   const database = new Keyspace(new ManualTime(), { expired: () => undefined, ...(beforeWrite && { beforeWrite }) })
@@ -92,8 +93,20 @@ describe('a snapshot has what there was when it began, though meanwhile', () => 
       const chunks: Buffer[] = []
       const running: { snapshot?: Snapshot } = {}
       // All in one slot, in this order.
-      const database = databaseWith([['{a}small', 'before'], ['{a}large', make()], ['{a}twin', make()], ['{a}last', 'after']], (slot) => running.snapshot?.beforeWrite(0, slot))
-      const snapshot = new Snapshot({ databases: [database], auxiliary: [], onChunk: (chunk) => void chunks.push(chunk) })
+      const database = databaseWith(
+        [
+          ['{a}small', 'before'],
+          ['{a}large', make()],
+          ['{a}twin', make()],
+          ['{a}last', 'after'],
+        ],
+        (slot) => running.snapshot?.beforeWrite(0, slot),
+      )
+      const snapshot = new Snapshot({
+        databases: [database],
+        auxiliary: [],
+        onChunk: (chunk) => void chunks.push(chunk),
+      })
       running.snapshot = snapshot
       for (let step = 0; step < steps; step++) snapshot.step(20)
       for (let times = 0; times < 2; times++) {
@@ -108,7 +121,12 @@ describe('a snapshot has what there was when it began, though meanwhile', () => 
       database.delete('{a}small')
       while (!snapshot.step(1000));
       const [copy] = loaded(chunks) as [Keyspace]
-      expect(['small', 'large', 'twin', 'last'].map((key) => contentOf(copy.get(`{a}${key}`)))).toEqual(['before', contentOf(make()), contentOf(make()), 'after'])
+      expect(['small', 'large', 'twin', 'last'].map((key) => contentOf(copy.get(`{a}${key}`)))).toEqual([
+        'before',
+        contentOf(make()),
+        contentOf(make()),
+        'after',
+      ])
       expect([copy.size, snapshot.keyCount, snapshot.keyTotal]).toEqual([4, 4, 4])
       if (steps === 0) expect(snapshot.copiedBytes).toBeGreaterThan(10_000)
     }
@@ -117,9 +135,18 @@ describe('a snapshot has what there was when it began, though meanwhile', () => 
   it('keys of all databases are deleted, replaced and added', () => {
     const chunks: Buffer[] = []
     const running: { snapshot?: Snapshot } = {}
-    const databases = [0, 1, 2].map((index) => databaseWith(index === 1 ? [] : Array.from({ length: 60 }, (_, at) => [`key:${at}`, `${index}`]), (slot) => running.snapshot?.beforeWrite(index, slot)))
+    const databases = [0, 1, 2].map((index) =>
+      databaseWith(index === 1 ? [] : Array.from({ length: 60 }, (_, at) => [`key:${at}`, `${index}`]), (slot) =>
+        running.snapshot?.beforeWrite(index, slot),
+      ),
+    )
     databases[2]!.setExpiry('key:7', LATE_MS)
-    const snapshot = new Snapshot({ databases, auxiliary: [['name', 'words']], functions: ['code'], onChunk: (chunk) => void chunks.push(chunk) })
+    const snapshot = new Snapshot({
+      databases,
+      auxiliary: [['name', 'words']],
+      functions: ['code'],
+      onChunk: (chunk) => void chunks.push(chunk),
+    })
     running.snapshot = snapshot
     for (let at = 0; at < 60; at += 3) {
       snapshot.step(4)
@@ -131,7 +158,9 @@ describe('a snapshot has what there was when it began, though meanwhile', () => 
     }
     while (!snapshot.step(100));
     const copies = loaded(chunks, 3)
-    expect(copies.map((copy) => [...copy.slots.entries()].map(({ key, value }) => `${key}=${String(value)}`).sort())).toEqual(
+    expect(
+      copies.map((copy) => [...copy.slots.entries()].map(({ key, value }) => `${key}=${String(value)}`).sort()),
+    ).toEqual(
       [0, 1, 2].map((index) => (index === 1 ? [] : Array.from({ length: 60 }, (_, at) => `key:${at}=${index}`).sort())),
     )
     expect(copies[2]!.expiresAtMs('key:7')).toBe(LATE_MS)
@@ -142,7 +171,12 @@ describe('a snapshot has what there was when it began, though meanwhile', () => 
     const snapshots = new Snapshots(time.soon)
     const [one, two] = [databaseWith([['a', 'one']]), databaseWith([['a', 'two']])] as const
     const chunks: Buffer[] = []
-    snapshots.start({ databases: [one, two], auxiliary: [], onChunk: (chunk) => void chunks.push(chunk), onEnd: () => undefined })
+    snapshots.start({
+      databases: [one, two],
+      auxiliary: [],
+      onChunk: (chunk) => void chunks.push(chunk),
+      onEnd: () => undefined,
+    })
     snapshots.beforeSwap()
     one.swapContent(two)
     time.settle()
@@ -156,9 +190,19 @@ describe('snapshots under way', () => {
 
   it('take as long as rdb-key-save-delay says, and can be given up', () => {
     const time = new ManualTime()
-    const snapshots = new Snapshots(time.soon, { delay: () => keyDelayOf(2000), later: (run, delayMs) => void time.setTimeout(run, delayMs), format: () => ({ compresses: true, hasChecksum: true }) })
+    const snapshots = new Snapshots(time.soon, {
+      delay: () => keyDelayOf(2000),
+      later: (run, delayMs) => void time.setTimeout(run, delayMs),
+      format: () => ({ compresses: true, hasChecksum: true }),
+    })
     const ended: string[] = []
-    const start = (name: string): ReturnType<Snapshots['start']> => snapshots.start({ databases: [databaseWith(KEYS)], auxiliary: [], onChunk: () => undefined, onEnd: () => ended.push(name) })
+    const start = (name: string): ReturnType<Snapshots['start']> =>
+      snapshots.start({
+        databases: [databaseWith(KEYS)],
+        auxiliary: [],
+        onChunk: () => undefined,
+        onEnd: () => ended.push(name),
+      })
     const [first, second] = [start('first'), start('second')]
     time.pass(9)
     expect([first.progress.keyCount, snapshots.progress, ended]).toEqual([5, first.progress, []])
@@ -173,7 +217,14 @@ describe('snapshots under way', () => {
     const snapshots = new Snapshots(time.soon)
     let isSlow = true
     const ended: string[] = []
-    snapshots.start({ databases: [databaseWith(KEYS)], auxiliary: [], onChunk: () => undefined, onEnd: () => ended.push('end'), mayGoOn: () => !isSlow, retry: (run) => void time.setTimeout(run, 5) })
+    snapshots.start({
+      databases: [databaseWith(KEYS)],
+      auxiliary: [],
+      onChunk: () => undefined,
+      onEnd: () => ended.push('end'),
+      mayGoOn: () => !isSlow,
+      retry: (run) => void time.setTimeout(run, 5),
+    })
     time.pass(20)
     expect(ended).toEqual([])
     isSlow = false
@@ -186,7 +237,13 @@ describe('snapshots under way', () => {
     expect(copy!.size).toBe(10)
   })
 
-  it.each([[0, undefined], [-3, { keys: 3000, pauseMs: 1 }], [1, { keys: 1000, pauseMs: 1 }], [300, { keys: 4, pauseMs: 1.2 }], [5000, { keys: 1, pauseMs: 5 }]])('a delay of %i is so many keys and so long a pause', (setting, delay) => {
+  it.each([
+    [0, undefined],
+    [-3, { keys: 3000, pauseMs: 1 }],
+    [1, { keys: 1000, pauseMs: 1 }],
+    [300, { keys: 4, pauseMs: 1.2 }],
+    [5000, { keys: 1, pauseMs: 5 }],
+  ])('a delay of %i is so many keys and so long a pause', (setting, delay) => {
     expect(keyDelayOf(setting)).toEqual(delay)
   })
 })

@@ -13,42 +13,56 @@ function readAll(cursor: StreamCursor, limitBytes = 1000): Buffer {
 describe('the end of the replication stream', () => {
   it('gives back exactly what a plain log would, from every offset it covers', () => {
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: 200 }), someChunks, fc.nat(1000), fc.integer({ min: 1, max: 50 }), (sizeBytes, chunks, start, limitBytes) => {
-        const buffer = new StreamBuffer(sizeBytes, BigInt(start))
-        for (const chunk of chunks) buffer.append(Buffer.from(chunk))
-        const all = Buffer.concat(chunks)
-        const least = Math.min(sizeBytes, all.length)
-        expect(buffer.keptBytes).toBeGreaterThanOrEqual(least)
-        expect(buffer.keptBytes).toBeLessThan(least + Math.max(1, sizeBytes / 16) + 1)
-        for (let missing = 0; missing <= all.length; missing++) {
-          const offset = BigInt(start + all.length + 1 - missing)
-          expect(buffer.covers(offset)).toBe(missing <= buffer.keptBytes)
-          if (missing <= buffer.keptBytes) expect(readAll(buffer.openCursor(offset), limitBytes).equals(all.subarray(all.length - missing))).toBe(true)
-        }
-        expect(buffer.covers(BigInt(start + all.length + 2))).toBe(false)
-      }),
+      fc.property(
+        fc.integer({ min: 1, max: 200 }),
+        someChunks,
+        fc.nat(1000),
+        fc.integer({ min: 1, max: 50 }),
+        (sizeBytes, chunks, start, limitBytes) => {
+          const buffer = new StreamBuffer(sizeBytes, BigInt(start))
+          for (const chunk of chunks) buffer.append(Buffer.from(chunk))
+          const all = Buffer.concat(chunks)
+          const least = Math.min(sizeBytes, all.length)
+          expect(buffer.keptBytes).toBeGreaterThanOrEqual(least)
+          expect(buffer.keptBytes).toBeLessThan(least + Math.max(1, sizeBytes / 16) + 1)
+          for (let missing = 0; missing <= all.length; missing++) {
+            const offset = BigInt(start + all.length + 1 - missing)
+            expect(buffer.covers(offset)).toBe(missing <= buffer.keptBytes)
+            if (missing <= buffer.keptBytes)
+              expect(readAll(buffer.openCursor(offset), limitBytes).equals(all.subarray(all.length - missing))).toBe(
+                true,
+              )
+          }
+          expect(buffer.covers(BigInt(start + all.length + 2))).toBe(false)
+        },
+      ),
     )
   })
 
   it('gives several readers at their own pace all there is, and forgets what nobody needs', () => {
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: 100 }), someChunks, fc.array(fc.tuple(fc.nat(2), fc.nat(70)), { maxLength: 60 }), (sizeBytes, chunks, reads) => {
-        const buffer = new StreamBuffer(sizeBytes, 0n)
-        const cursors = [0, 1, 2].map(() => buffer.openCursor(1n))
-        const got: Buffer[][] = [[], [], []]
-        const pending = [...reads]
-        for (const chunk of chunks) {
-          buffer.append(Buffer.from(chunk))
-          const [who, most] = pending.shift() ?? [0, 0]
-          const part = most > 0 ? cursors[who]!.read(most) : undefined
-          if (part !== undefined) got[who]!.push(Buffer.from(part))
-        }
-        for (const [who, cursor] of cursors.entries()) {
-          expect(Buffer.concat([...got[who]!, readAll(cursor)]).equals(Buffer.concat(chunks))).toBe(true)
-          expect(cursor.unreadBytes).toBe(0)
-        }
-        expect(buffer.keptBytes).toBeLessThan(sizeBytes + Math.max(1, sizeBytes / 16) + 1)
-      }),
+      fc.property(
+        fc.integer({ min: 1, max: 100 }),
+        someChunks,
+        fc.array(fc.tuple(fc.nat(2), fc.nat(70)), { maxLength: 60 }),
+        (sizeBytes, chunks, reads) => {
+          const buffer = new StreamBuffer(sizeBytes, 0n)
+          const cursors = [0, 1, 2].map(() => buffer.openCursor(1n))
+          const got: Buffer[][] = [[], [], []]
+          const pending = [...reads]
+          for (const chunk of chunks) {
+            buffer.append(Buffer.from(chunk))
+            const [who, most] = pending.shift() ?? [0, 0]
+            const part = most > 0 ? cursors[who]!.read(most) : undefined
+            if (part !== undefined) got[who]!.push(Buffer.from(part))
+          }
+          for (const [who, cursor] of cursors.entries()) {
+            expect(Buffer.concat([...got[who]!, readAll(cursor)]).equals(Buffer.concat(chunks))).toBe(true)
+            expect(cursor.unreadBytes).toBe(0)
+          }
+          expect(buffer.keptBytes).toBeLessThan(sizeBytes + Math.max(1, sizeBytes / 16) + 1)
+        },
+      ),
     )
   })
 

@@ -1,6 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { ProtocolError, RequestDecoder, UNAUTHENTICATED_LIMITS } from '../../../../src-main/engine/resp/request-decoder.ts'
+import {
+  ProtocolError,
+  RequestDecoder,
+  UNAUTHENTICATED_LIMITS,
+} from '../../../../src-main/engine/resp/request-decoder.ts'
 
 function encode(args: readonly string[]): string {
   return `*${args.length}\r\n${args.map((arg) => `$${arg.length}\r\n${arg}\r\n`).join('')}`
@@ -17,36 +21,47 @@ function decodeInPieces(stream: string, size: number, decoder = new RequestDecod
   return requests
 }
 
-const bytes = fc.string({ unit: fc.integer({ min: 0, max: 255 }).map((code) => String.fromCharCode(code)), maxLength: 300 })
+const bytes = fc.string({
+  unit: fc.integer({ min: 0, max: 255 }).map((code) => String.fromCharCode(code)),
+  maxLength: 300,
+})
 
 describe('RequestDecoder', () => {
   it('finds the same requests whole and byte by byte', () => {
     fc.assert(
-      fc.property(fc.array(fc.array(bytes, { minLength: 1, maxLength: 6 }), { maxLength: 6 }), fc.integer({ min: 1, max: 700 }), (requests, size) => {
-        const stream = requests.map(encode).join('')
-        expect(decodeInPieces(stream, 1_000_000)).toEqual(requests)
-        expect(decodeInPieces(stream, size)).toEqual(requests)
-        expect(decodeInPieces(stream, 1)).toEqual(requests)
-      }),
+      fc.property(
+        fc.array(fc.array(bytes, { minLength: 1, maxLength: 6 }), { maxLength: 6 }),
+        fc.integer({ min: 1, max: 700 }),
+        (requests, size) => {
+          const stream = requests.map(encode).join('')
+          expect(decodeInPieces(stream, 1_000_000)).toEqual(requests)
+          expect(decodeInPieces(stream, size)).toEqual(requests)
+          expect(decodeInPieces(stream, 1)).toEqual(requests)
+        },
+      ),
     )
   })
 
   it('keeps nothing of chunks that are only lent to it', () => {
     fc.assert(
-      fc.property(fc.array(fc.array(bytes, { minLength: 1, maxLength: 6 }), { maxLength: 6 }), fc.integer({ min: 1, max: 700 }), (requests, size) => {
-        const decoder = new RequestDecoder()
-        const lent = Buffer.alloc(size)
-        const found: string[][] = []
-        const stream = Buffer.from(requests.map(encode).join(''), 'latin1')
-        for (let at = 0; at < stream.length; at += size) {
-          const length = stream.copy(lent, 0, at, at + size)
-          decoder.push(lent.subarray(0, length), true)
-          for (let request = decoder.next(); request !== undefined; request = decoder.next()) found.push(request)
-          decoder.keepRest()
-          lent.fill(0)
-        }
-        expect(found).toEqual(requests)
-      }),
+      fc.property(
+        fc.array(fc.array(bytes, { minLength: 1, maxLength: 6 }), { maxLength: 6 }),
+        fc.integer({ min: 1, max: 700 }),
+        (requests, size) => {
+          const decoder = new RequestDecoder()
+          const lent = Buffer.alloc(size)
+          const found: string[][] = []
+          const stream = Buffer.from(requests.map(encode).join(''), 'latin1')
+          for (let at = 0; at < stream.length; at += size) {
+            const length = stream.copy(lent, 0, at, at + size)
+            decoder.push(lent.subarray(0, length), true)
+            for (let request = decoder.next(); request !== undefined; request = decoder.next()) found.push(request)
+            decoder.keepRest()
+            lent.fill(0)
+          }
+          expect(found).toEqual(requests)
+        },
+      ),
     )
   })
 
@@ -76,7 +91,7 @@ describe('RequestDecoder', () => {
     }
   })
 
-  it('reads inline commands with redis-cli\'s quoting', () => {
+  it("reads inline commands with redis-cli's quoting", () => {
     expect(decodeInPieces('set "a \\x41\\n" \'b c\'\r\nping\n', 3)).toEqual([['set', 'a A\n', 'b c'], ['ping']])
   })
 

@@ -13,7 +13,12 @@ function run({ lua }: Sandbox, code: string): void {
 }
 
 function sandbox(): Sandbox {
-  const clock = { nowMs: () => 0, monotonicMs: () => 0, setTimeout: () => () => undefined, setInterval: () => () => undefined }
+  const clock = {
+    nowMs: () => 0,
+    monotonicMs: () => 0,
+    setTimeout: () => () => undefined,
+    setInterval: () => () => undefined,
+  }
   const made = new Sandbox({ clock, timeLimitMs: () => Infinity, makeWay: () => Promise.resolve() }, {})
   made.useGlobals(made.globals)
   return made

@@ -7,11 +7,15 @@ describe('an instance is down', () => {
     const [one] = [...group.sentinels.values()]
     const replica = group.servers.get(7001)!
     replica.isStopped = true
-    const tookMs = group.until('it is down', () => one!.events.includes('+sdown slave 127.0.0.1:7001 127.0.0.1 7001 @ main 127.0.0.1 7000'))
+    const tookMs = group.until('it is down', () =>
+      one!.events.includes('+sdown slave 127.0.0.1:7001 127.0.0.1 7001 @ main 127.0.0.1 7000'),
+    )
     expect(tookMs).toBeGreaterThan(1000)
     expect(tookMs).toBeLessThan(3500)
     replica.isStopped = false
-    group.until('it is up', () => one!.events.includes('-sdown slave 127.0.0.1:7001 127.0.0.1 7001 @ main 127.0.0.1 7000'))
+    group.until('it is up', () =>
+      one!.events.includes('-sdown slave 127.0.0.1:7001 127.0.0.1 7001 @ main 127.0.0.1 7000'),
+    )
   })
 
   it('for all only if the quorum agrees', () => {
@@ -22,14 +26,19 @@ describe('an instance is down', () => {
     expect(typesOf(one!.events)).toContain('+sdown')
     expect([one, two, three].flatMap((each) => typesOf(each!.events))).not.toContain('+odown')
     group.cut(two!.port, 7000)
-    group.until('two agree', () => [one, two].some((each) => each!.events.includes('+odown master main 127.0.0.1 7000 #quorum 2/2')))
+    group.until('two agree', () =>
+      [one, two].some((each) => each!.events.includes('+odown master main 127.0.0.1 7000 #quorum 2/2')),
+    )
   })
 
   it('unless it loads its data or has lost its own primary', () => {
     const group = settledGroup()
     const [one] = [...group.sentinels.values()]
     group.servers.get(7001)!.pingReply = { type: 'error', message: 'LOADING Redis is loading the dataset in memory' }
-    group.servers.get(7002)!.pingReply = { type: 'error', message: "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'." }
+    group.servers.get(7002)!.pingReply = {
+      type: 'error',
+      message: "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.",
+    }
     group.run(10_000)
     expect(typesOf(one!.events)).not.toContain('+sdown')
   })
@@ -53,7 +62,11 @@ describe('an instance is down', () => {
   })
 
   it('if it restarts and takes longer than master-reboot-down-after-period to load', () => {
-    const group = settledGroup({ sentinels: 1, quorum: 1, lines: ['master-reboot-down-after-period main 5000', 'down-after-milliseconds main 60000'] })
+    const group = settledGroup({
+      sentinels: 1,
+      quorum: 1,
+      lines: ['master-reboot-down-after-period main 5000', 'down-after-milliseconds main 60000'],
+    })
     const [one] = [...group.sentinels.values()]
     const server = group.servers.get(7000)!
     server.restart()
@@ -84,7 +97,9 @@ describe('TILT', () => {
     expect(one!.events.at(-1)).toBe('+tilt #tilt mode entered')
     group.run(25_000)
     expect(typesOf(one!.events)).not.toContain('+sdown')
-    expect(group.command(one!, { kind: 'is-primary-down', host: '127.0.0.1', port: 7000, epoch: 0n, candidate: '*' })).toMatchObject({ isDown: false })
+    expect(
+      group.command(one!, { kind: 'is-primary-down', host: '127.0.0.1', port: 7000, epoch: 0n, candidate: '*' }),
+    ).toMatchObject({ isDown: false })
     group.run(6000)
     expect(typesOf(one!.events)).toContain('-tilt')
     expect(typesOf(one!.events)).toContain('+sdown')
@@ -103,7 +118,11 @@ it('shows as disconnected from a server that refuses the subscription', () => {
   const group = settledGroup({ sentinels: 1 })
   const [one] = [...group.sentinels.values()]
   const { pubsub } = group.primaryOf(one!).link
-  group.input(one!, { kind: 'reply', connectionId: pubsub!.id, reply: { type: 'error', message: 'NOAUTH Authentication required.' } })
+  group.input(one!, {
+    kind: 'reply',
+    connectionId: pubsub!.id,
+    reply: { type: 'error', message: 'NOAUTH Authentication required.' },
+  })
   expect(group.primaryOf(one!).link).toMatchObject({ isDisconnected: true, pubsub: undefined })
   expect(group.primaryOf(one!).link.commands).toBeDefined()
 })

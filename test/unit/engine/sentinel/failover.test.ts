@@ -16,9 +16,22 @@ describe('a failover', () => {
     expect(group.servers.get(other)!.primaryPort).toBe(port)
     const leaders = all.filter(({ events }) => typesOf(events).includes('+elected-leader'))
     expect(leaders).toHaveLength(1)
-    expect(typesOf(leaders[0]!.events).filter((type) => /failover|select|elect|promot|switch|reconf/.test(type))).toEqual([
-      '+try-failover', '+elected-leader', '+failover-state-select-slave', '+selected-slave', '+failover-state-send-slaveof-noone', '+failover-state-wait-promotion',
-      '+promoted-slave', '+failover-state-reconf-slaves', '+slave-reconf-sent', '+slave-reconf-inprog', '+slave-reconf-done', '+failover-end', '+switch-master',
+    expect(
+      typesOf(leaders[0]!.events).filter((type) => /failover|select|elect|promot|switch|reconf/.test(type)),
+    ).toEqual([
+      '+try-failover',
+      '+elected-leader',
+      '+failover-state-select-slave',
+      '+selected-slave',
+      '+failover-state-send-slaveof-noone',
+      '+failover-state-wait-promotion',
+      '+promoted-slave',
+      '+failover-state-reconf-slaves',
+      '+slave-reconf-sent',
+      '+slave-reconf-inprog',
+      '+slave-reconf-done',
+      '+failover-end',
+      '+switch-master',
     ])
   })
 
@@ -28,7 +41,10 @@ describe('a failover', () => {
     group.servers.get(7000)!.crash()
     group.until('all sentinels have switched', () => all.every((each) => group.primaryOf(each).address.port !== 7000))
     group.servers.get(7000)!.restart()
-    group.until('the old primary follows the new one', () => group.servers.get(7000)!.primaryPort === group.primaryOf(all[0]!).address.port)
+    group.until(
+      'the old primary follows the new one',
+      () => group.servers.get(7000)!.primaryPort === group.primaryOf(all[0]!).address.port,
+    )
   })
 
   it('needs a majority: with two of three sentinels gone nothing happens', () => {
@@ -56,7 +72,9 @@ describe('a failover', () => {
     group.until('the next attempt succeeds', () => group.primaryOf(sentinel!).address.port === 7001)
     expect(group.nowMs - abortedMs).toBeGreaterThan(18_000)
     expect(group.nowMs - abortedMs).toBeLessThan(26_000)
-    const delayed = sentinel!.effects.filter((effect) => effect.kind === 'log' && effect.message.startsWith('Next failover delay'))
+    const delayed = sentinel!.effects.filter(
+      (effect) => effect.kind === 'log' && effect.message.startsWith('Next failover delay'),
+    )
     expect(delayed).toHaveLength(1)
   })
 
@@ -66,9 +84,15 @@ describe('a failover', () => {
     group.crash(two!)
     group.crash(three!)
     expect(group.command(one!, { kind: 'failover', name: 'main' })).toEqual({ kind: 'ok' })
-    expect(group.command(one!, { kind: 'failover', name: 'main' })).toEqual({ kind: 'error', message: 'INPROG Failover already in progress' })
+    expect(group.command(one!, { kind: 'failover', name: 'main' })).toEqual({
+      kind: 'error',
+      message: 'INPROG Failover already in progress',
+    })
     group.until('it has switched', () => group.primaryOf(one!).address.port !== 7000)
-    const followsAfterMs = group.until('the old primary follows', () => group.servers.get(7000)!.primaryPort === group.primaryOf(one!).address.port)
+    const followsAfterMs = group.until(
+      'the old primary follows',
+      () => group.servers.get(7000)!.primaryPort === group.primaryOf(one!).address.port,
+    )
     expect(followsAfterMs).toBeLessThan(PAUSE_WINDOW_MS)
   })
 
@@ -96,7 +120,10 @@ describe('a failover', () => {
   })
 
   it('stops where SENTINEL SIMULATE-FAILURE says', () => {
-    for (const [failures, last] of [[{ afterElection: true, afterPromotion: false }, '+elected-leader'], [{ afterElection: false, afterPromotion: true }, '+promoted-slave']] as const) {
+    for (const [failures, last] of [
+      [{ afterElection: true, afterPromotion: false }, '+elected-leader'],
+      [{ afterElection: false, afterPromotion: true }, '+promoted-slave'],
+    ] as const) {
       const group = settledGroup()
       const [one] = [...group.sentinels.values()]
       group.command(one!, { kind: 'simulate-failures', failures })

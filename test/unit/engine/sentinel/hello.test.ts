@@ -8,7 +8,9 @@ describe('a hello', () => {
   it('makes sentinels known to each other, with replicas, within seconds', () => {
     const group = new VirtualSentinels({ sentinels: 5, replicas: 3 })
     const all = [...group.sentinels.values()]
-    const tookMs = group.until('all know each other', () => all.every((each) => group.primaryOf(each).sentinels.size === 4 && group.primaryOf(each).replicas.size === 3))
+    const tookMs = group.until('all know each other', () =>
+      all.every((each) => group.primaryOf(each).sentinels.size === 4 && group.primaryOf(each).replicas.size === 3),
+    )
     expect(tookMs).toBeLessThan(5000)
     expect(typesOf(all[0]!.events).filter((type) => type === '+sentinel')).toHaveLength(4)
   })
@@ -37,8 +39,12 @@ describe('a hello', () => {
       while (!typesOf(one!.events).includes(reached)) group.run(1)
       group.input(one!, { kind: 'hello', message: `127.0.0.1,26999,${ID},5,main,127.0.0.1,7000,5` })
       expect(group.primaryOf(one!)).toMatchObject({ configEpoch: 5n, failover: { state: 'none', promoted: undefined } })
-      expect(one!.events.includes('+switch-master main 127.0.0.1 7001 127.0.0.1 7000')).toBe(reached === '+promoted-slave')
-      group.until('all follow the named primary', () => [7001, 7002].every((port) => group.servers.get(port)!.primaryPort === 7000))
+      expect(one!.events.includes('+switch-master main 127.0.0.1 7001 127.0.0.1 7000')).toBe(
+        reached === '+promoted-slave',
+      )
+      group.until('all follow the named primary', () =>
+        [7001, 7002].every((port) => group.servers.get(port)!.primaryPort === 7000),
+      )
       expect(group.primaryOf(one!)).toMatchObject({ configEpoch: 5n, address: { port: 7000 } })
     }
   })
@@ -50,7 +56,9 @@ describe('a hello', () => {
     group.until('both primaries know it', () => group.primaryOf(one!, 'other').sentinels.has(id))
     expect(group.primaryOf(one!).sentinels.get(id)!.link).toBe(group.primaryOf(one!, 'other').sentinels.get(id)!.link)
     group.input(one!, { kind: 'hello', message: `127.0.0.1,27777,${id},0,main,127.0.0.1,7000,0` })
-    expect(['main', 'other'].map((name) => group.primaryOf(one!, name).sentinels.get(id)!.address.port)).toEqual([27777, 27777])
+    expect(['main', 'other'].map((name) => group.primaryOf(one!, name).sentinels.get(id)!.address.port)).toEqual([
+      27777, 27777,
+    ])
     expect(typesOf(one!.events)).toContain('+sentinel-address-update')
   })
 
@@ -68,17 +76,30 @@ describe('a hello', () => {
     const group = settledGroup()
     const [one] = [...group.sentinels.values()]
     const before = one!.core.savedSettings()
-    for (const message of ['', 'x', ',,,,,,,', `127.0.0.1,x,${ID},1,main,127.0.0.1,7001,9`, `127.0.0.1,26999,${ID},9,unknown,127.0.0.1,7001,9`, `evil host,26999,${ID},0,main,127.0.0.1,7001,9`, `127.0.0.1,99999,${ID},0,main,127.0.0.1,7000,0`]) {
+    for (const message of [
+      '',
+      'x',
+      ',,,,,,,',
+      `127.0.0.1,x,${ID},1,main,127.0.0.1,7001,9`,
+      `127.0.0.1,26999,${ID},9,unknown,127.0.0.1,7001,9`,
+      `evil host,26999,${ID},0,main,127.0.0.1,7001,9`,
+      `127.0.0.1,99999,${ID},0,main,127.0.0.1,7000,0`,
+    ]) {
       group.input(one!, { kind: 'hello', message })
     }
     expect(one!.core.savedSettings()).toEqual(before)
   })
 
-  it('can\'t put lines of its own into the configuration file', () => {
+  it("can't put lines of its own into the configuration file", () => {
     const group = settledGroup()
     const [one] = [...group.sentinels.values()]
-    group.input(one!, { kind: 'hello', message: '127.0.0.1,26999,x\nsentinel notification-script main /bin/sh,0,main,127.0.0.1,7000,0' })
+    group.input(one!, {
+      kind: 'hello',
+      message: '127.0.0.1,26999,x\nsentinel notification-script main /bin/sh,0,main,127.0.0.1,7000,0',
+    })
     expect(one!.lines.every((line) => !line.includes('\n'))).toBe(true)
-    expect(one!.lines).toContain('sentinel known-sentinel main 127.0.0.1 26999 "x\\nsentinel notification-script main /bin/sh"')
+    expect(one!.lines).toContain(
+      'sentinel known-sentinel main 127.0.0.1 26999 "x\\nsentinel notification-script main /bin/sh"',
+    )
   })
 })

@@ -72,7 +72,11 @@ export class ModelServer {
   acceptsWrites(nowMs: number): boolean {
     const { writeGuard } = this.network
     if (!this.isReachable || this.primaryPort !== undefined) return false
-    return writeGuard === undefined || [...this.acknowledgedMs.values()].filter((ms) => Math.floor((nowMs - ms) / 1000) <= writeGuard.maxLagSeconds).length >= writeGuard.replicas
+    return (
+      writeGuard === undefined ||
+      [...this.acknowledgedMs.values()].filter((ms) => Math.floor((nowMs - ms) / 1000) <= writeGuard.maxLagSeconds)
+        .length >= writeGuard.replicas
+    )
   }
 
   restart(): void {
@@ -143,19 +147,33 @@ export class ModelServer {
   }
 
   private killClients(but: ServerSide, isSubscribed: boolean): void {
-    for (const connection of [...this.connections]) if (connection !== but && connection.isSubscribed === isSubscribed) connection.drop()
+    for (const connection of [...this.connections])
+      if (connection !== but && connection.isSubscribed === isSubscribed) connection.drop()
   }
 
   private info(nowMs: number): Bytes {
-    const replicas = [...this.network.peers.values()].filter((peer) => peer.isReachable && peer.primaryPort === this.port)
+    const replicas = [...this.network.peers.values()].filter(
+      (peer) => peer.isReachable && peer.primaryPort === this.port,
+    )
     const downSeconds = Math.floor((nowMs - this.linkDownSinceMs) / 1000)
     const role =
       this.primaryPort === undefined
-        ? ['role:master', ...replicas.map((peer, at) => `slave${at}:ip=127.0.0.1,port=${peer.port},state=online,offset=${peer.offset},lag=0`), `master_repl_offset:${this.offset}`]
+        ? [
+            'role:master',
+            ...replicas.map(
+              (peer, at) => `slave${at}:ip=127.0.0.1,port=${peer.port},state=online,offset=${peer.offset},lag=0`,
+            ),
+            `master_repl_offset:${this.offset}`,
+          ]
         : [
-            'role:slave', 'master_host:127.0.0.1', `master_port:${this.primaryPort}`, `master_link_status:${this.isLinkUp ? 'up' : 'down'}`, `slave_repl_offset:${this.offset}`,
+            'role:slave',
+            'master_host:127.0.0.1',
+            `master_port:${this.primaryPort}`,
+            `master_link_status:${this.isLinkUp ? 'up' : 'down'}`,
+            `slave_repl_offset:${this.offset}`,
             ...(this.isLinkUp || this.linkDownSinceMs === 0 ? [] : [`master_link_down_since_seconds:${downSeconds}`]),
-            `slave_priority:${this.priority}`, 'replica_announced:1',
+            `slave_priority:${this.priority}`,
+            'replica_announced:1',
           ]
     return ['# Server', `run_id:${this.runId}`, '', '# Replication', ...role, ''].join('\r\n')
   }

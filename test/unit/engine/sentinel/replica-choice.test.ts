@@ -19,7 +19,11 @@ describe('the replica to promote', () => {
 
   it('has the most data among those of the same priority', () => {
     const group = settledGroup({ replicas: 3 })
-    for (const [port, offset] of [[7001, 5n], [7002, 7n], [7003, 6n]] as const) {
+    for (const [port, offset] of [
+      [7001, 5n],
+      [7002, 7n],
+      [7003, 6n],
+    ] as const) {
       // Without the primary nobody copies any more.
       Object.assign(group.servers.get(port)!, { offset, replicate: () => undefined })
     }
@@ -29,7 +33,12 @@ describe('the replica to promote', () => {
 
   it('has the smallest run id if all else is equal', () => {
     const group = settledGroup({ replicas: 3 })
-    for (const port of [7001, 7002, 7003]) Object.assign(group.servers.get(port)!, { offset: 5n, replicate: () => undefined, runId: `${port === 7003 ? 'a' : 'b'}${port}`.padEnd(40, '0') })
+    for (const port of [7001, 7002, 7003])
+      Object.assign(group.servers.get(port)!, {
+        offset: 5n,
+        replicate: () => undefined,
+        runId: `${port === 7003 ? 'a' : 'b'}${port}`.padEnd(40, '0'),
+      })
     group.run(11_000)
     expect(promotedIn(group)).toBe(7003)
   })
@@ -41,7 +50,10 @@ describe('the replica to promote', () => {
     group.servers.get(7002)!.crash()
     Object.assign(group.servers.get(7003)!, { primaryPort: 9999 })
     group.run(25_000)
-    expect(group.command(one!, { kind: 'failover', name: 'main' })).toEqual({ kind: 'error', message: 'NOGOODSLAVE No suitable replica to promote' })
+    expect(group.command(one!, { kind: 'failover', name: 'main' })).toEqual({
+      kind: 'error',
+      message: 'NOGOODSLAVE No suitable replica to promote',
+    })
   })
 })
 
@@ -60,7 +72,7 @@ describe('the other replicas', () => {
     }
   })
 
-  it('don\'t wait for one that does not obey', () => {
+  it("don't wait for one that does not obey", () => {
     const group = settledGroup({ replicas: 3, sentinels: 1, quorum: 1, lines: ['failover-timeout main 60000'] })
     const [one] = [...group.sentinels.values()]
     // It confirms SLAVEOF and goes on following the old primary.

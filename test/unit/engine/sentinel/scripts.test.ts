@@ -17,8 +17,15 @@ describe('scripts', () => {
     group.servers.get(7000)!.crash()
     group.until('it has switched', () => group.primaryOf(one!).address.port === 7001)
     group.run(500)
-    expect(runs(one!.effects)).toContainEqual(expect.objectContaining({ path: '/bin/notify', args: ['+sdown', 'master main 127.0.0.1 7000'] }))
-    expect(runs(one!.effects)).toContainEqual(expect.objectContaining({ path: '/bin/reconfigure', args: ['main', 'leader', 'start', '127.0.0.1', '7000', '127.0.0.1', '7001'] }))
+    expect(runs(one!.effects)).toContainEqual(
+      expect.objectContaining({ path: '/bin/notify', args: ['+sdown', 'master main 127.0.0.1 7000'] }),
+    )
+    expect(runs(one!.effects)).toContainEqual(
+      expect.objectContaining({
+        path: '/bin/reconfigure',
+        args: ['main', 'leader', 'start', '127.0.0.1', '7000', '127.0.0.1', '7001'],
+      }),
+    )
   })
 
   it('run again after a pause that doubles, if they ask for it or are killed, and ten times at most', () => {
@@ -50,7 +57,12 @@ describe('scripts', () => {
   it('are ended after a minute, and at most 16 run at once', () => {
     const group = settledGroup({ sentinels: 1, lines: [LINES[0]!] })
     const [one] = [...group.sentinels.values()]
-    for (let at = 0; at < 300; at++) group.command(one!, { kind: 'set', name: 'main', changes: [{ option: 'quorum', words: ['1'], isSecret: false, values: { quorum: 1 } }] })
+    for (let at = 0; at < 300; at++)
+      group.command(one!, {
+        kind: 'set',
+        name: 'main',
+        changes: [{ option: 'quorum', words: ['1'], isSecret: false, values: { quorum: 1 } }],
+      })
     expect(one!.core.state.scripts).toHaveLength(256)
     group.run(300)
     expect(one!.core.state.scripts.filter(({ isRunning }) => isRunning)).toHaveLength(16)

@@ -60,7 +60,9 @@ export interface GroupOptions {
 /** Sentinels and the servers they watch, joined by a network that can be cut. The primary's name is `main`, and its port 7000. */
 export class VirtualSentinels {
   /** Told after each step of a sentinel. */
-  onStep: ((sentinel: VirtualSentinel, effects: readonly SentinelEffect[], reply: CommandReply | undefined) => void) | undefined
+  onStep:
+    | ((sentinel: VirtualSentinel, effects: readonly SentinelEffect[], reply: CommandReply | undefined) => void)
+    | undefined
   /** Told ten times a second, after the servers have replicated. */
   onReplicated: (() => void) | undefined
   readonly servers = new Map<number, ModelServer>()
@@ -72,10 +74,24 @@ export class VirtualSentinels {
 
   constructor({ sentinels = 3, replicas = 2, quorum = 2, seed = 1, writeGuard, lines = [] }: GroupOptions = {}) {
     this.#random = seededRandom(seed)
-    const network = { peers: this.servers, reaches: (one: number, other: number) => this.reaches(one, other), writeGuard }
-    for (let at = 0; at <= replicas; at++) this.servers.set(7000 + at, new ModelServer(7000 + at, at === 0 ? undefined : 7000, network, this.#random))
-    const own = [`monitor main 127.0.0.1 7000 ${quorum}`, 'down-after-milliseconds main 2000', 'failover-timeout main 10000', ...lines]
-    for (let at = 0; at < sentinels; at++) this.add(26000 + at, own.map((line) => `sentinel ${line}`))
+    const network = {
+      peers: this.servers,
+      reaches: (one: number, other: number) => this.reaches(one, other),
+      writeGuard,
+    }
+    for (let at = 0; at <= replicas; at++)
+      this.servers.set(7000 + at, new ModelServer(7000 + at, at === 0 ? undefined : 7000, network, this.#random))
+    const own = [
+      `monitor main 127.0.0.1 7000 ${quorum}`,
+      'down-after-milliseconds main 2000',
+      'failover-timeout main 10000',
+      ...lines,
+    ]
+    for (let at = 0; at < sentinels; at++)
+      this.add(
+        26000 + at,
+        own.map((line) => `sentinel ${line}`),
+      )
     this.#tickServers()
   }
 
@@ -99,7 +115,16 @@ export class VirtualSentinels {
 
   add(port: number, lines: readonly Bytes[]): VirtualSentinel {
     const sentinel: VirtualSentinel = {
-      port, lines, core: undefined as never, events: [], effects: [], isUp: false, isStopped: false, clockAheadMs: 0, generation: 0, random: seededRandom(this.#random.uint32()),
+      port,
+      lines,
+      core: undefined as never,
+      events: [],
+      effects: [],
+      isUp: false,
+      isStopped: false,
+      clockAheadMs: 0,
+      generation: 0,
+      random: seededRandom(this.#random.uint32()),
     }
     this.sentinels.set(port, sentinel)
     this.start(sentinel)
@@ -109,7 +134,12 @@ export class VirtualSentinels {
   /** Starts a sentinel from its file. */
   start(sentinel: VirtualSentinel): void {
     const lines = sentinel.lines.map((line) => ({ words: splitInlineArguments(line)!.slice(1) }))
-    const opened = openCore(lines, { port: sentinel.port, requirepass: '' }, { isExecutable: (path) => path.startsWith('/bin/') }, this.#env(sentinel))
+    const opened = openCore(
+      lines,
+      { port: sentinel.port, requirepass: '' },
+      { isExecutable: (path) => path.startsWith('/bin/') },
+      this.#env(sentinel),
+    )
     sentinel.core = opened.core
     sentinel.isUp = true
     const generation = ++sentinel.generation
@@ -125,7 +155,8 @@ export class VirtualSentinels {
 
   crash(sentinel: VirtualSentinel): void {
     sentinel.isUp = false
-    for (const wire of [...this.#wires.values()]) if (wire.from === sentinel || wire.toPort === sentinel.port) wire.drop()
+    for (const wire of [...this.#wires.values()])
+      if (wire.from === sentinel || wire.toPort === sentinel.port) wire.drop()
   }
 
   input(sentinel: VirtualSentinel, input: SentinelInput): CommandReply | undefined {
@@ -158,7 +189,8 @@ export class VirtualSentinels {
    */
   heal(latestMs = 0): void {
     this.#cuts.clear()
-    for (const wire of this.#wires.values()) if (wire.held.length > 0 && latestMs > 0) wire.retriedMs = this.nowMs + this.#random.below(latestMs)
+    for (const wire of this.#wires.values())
+      if (wire.held.length > 0 && latestMs > 0) wire.retriedMs = this.nowMs + this.#random.below(latestMs)
   }
 
   #env(sentinel: VirtualSentinel): { nowMs: number; random: Random } {
@@ -178,7 +210,10 @@ export class VirtualSentinels {
   #carryOut(sentinel: VirtualSentinel, effects: readonly SentinelEffect[]): void {
     for (const effect of effects) {
       sentinel.effects.push(effect)
-      if (effect.kind === 'persist') sentinel.lines = effect.settings.flatMap(({ lines }) => lines.filter(({ isForced }) => isForced).map(({ line }) => line))
+      if (effect.kind === 'persist')
+        sentinel.lines = effect.settings.flatMap(({ lines }) =>
+          lines.filter(({ isForced }) => isForced).map(({ line }) => line),
+        )
       else if (effect.kind === 'dial') this.#dial(sentinel, effect.connectionId, effect.port)
       else if (effect.kind === 'send') this.#send(sentinel, effect.connectionId, effect.args)
       else if (effect.kind === 'close') this.#close(sentinel, effect.connectionId)
@@ -217,7 +252,14 @@ export class VirtualSentinels {
       if (from.isUp && from.generation === generation) this.input(from, input)
     }
     const wire: Wire = {
-      from, connectionId, generation, toPort, isOpen: true, isSubscribed: false, held: [], retriedMs: 0,
+      from,
+      connectionId,
+      generation,
+      toPort,
+      isOpen: true,
+      isSubscribed: false,
+      held: [],
+      retriedMs: 0,
       push: (value) => this.#deliver(wire, value),
       drop: () => {
         if (!wire.isOpen) return
@@ -227,10 +269,12 @@ export class VirtualSentinels {
     }
     this.#wires.set(key, wire)
     this.servers.get(toPort)?.connections.add(wire)
-    this.#queue.after(HOP_MS, () => this.#pass(wire, () => {
-      if (!this.#isReachable(toPort)) wire.drop()
-      else if (wire.isOpen) tell({ kind: 'connected', connectionId, localIp: '127.0.0.1' })
-    }))
+    this.#queue.after(HOP_MS, () =>
+      this.#pass(wire, () => {
+        if (!this.#isReachable(toPort)) wire.drop()
+        else if (wire.isOpen) tell({ kind: 'connected', connectionId, localIp: '127.0.0.1' })
+      }),
+    )
   }
 
   #forget(key: string, wire: Wire): void {
@@ -248,19 +292,27 @@ export class VirtualSentinels {
   #send(from: VirtualSentinel, connectionId: number, args: readonly Bytes[]): void {
     const wire = this.#wires.get(`${from.port}/${from.generation}/${connectionId}`)
     if (wire === undefined) return
-    this.#queue.after(HOP_MS * 2, () => this.#pass(wire, () => {
-      if (!wire.isOpen || !this.#isReachable(wire.toPort)) return
-      const server = this.servers.get(wire.toPort)
-      const reply = server === undefined ? this.#serveAsSentinel(this.sentinels.get(wire.toPort)!, args) : server.serve(wire, args, this.nowMs)
-      this.#deliver(wire, reply)
-    }))
+    this.#queue.after(HOP_MS * 2, () =>
+      this.#pass(wire, () => {
+        if (!wire.isOpen || !this.#isReachable(wire.toPort)) return
+        const server = this.servers.get(wire.toPort)
+        const reply =
+          server === undefined
+            ? this.#serveAsSentinel(this.sentinels.get(wire.toPort)!, args)
+            : server.serve(wire, args, this.nowMs)
+        this.#deliver(wire, reply)
+      }),
+    )
   }
 
   #deliver(wire: Wire, reply: RespValue): void {
     const { from, generation, connectionId } = wire
-    this.#queue.after(HOP_MS, () => this.#pass(wire, () => {
-      if (wire.isOpen && from.isUp && from.generation === generation) this.input(from, { kind: 'reply', connectionId, reply })
-    }))
+    this.#queue.after(HOP_MS, () =>
+      this.#pass(wire, () => {
+        if (wire.isOpen && from.isUp && from.generation === generation)
+          this.input(from, { kind: 'reply', connectionId, reply })
+      }),
+    )
   }
 
   #serveAsSentinel(sentinel: VirtualSentinel, args: readonly Bytes[]): RespValue {
@@ -271,7 +323,13 @@ export class VirtualSentinels {
       return integer(1)
     }
     if (name !== 'SENTINEL') return simple('OK')
-    const reply = this.command(sentinel, { kind: 'is-primary-down', host: host!, port: Number(port), epoch: BigInt(epoch!), candidate: candidate! })
+    const reply = this.command(sentinel, {
+      kind: 'is-primary-down',
+      host: host!,
+      port: Number(port),
+      epoch: BigInt(epoch!),
+      candidate: candidate!,
+    })
     if (reply.kind !== 'primary-state') throw new Error(`unexpected ${reply.kind}`)
     return array([integer(reply.isDown ? 1 : 0), bulk(reply.leader || '*'), integer(reply.epoch)])
   }

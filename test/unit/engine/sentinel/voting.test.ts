@@ -13,7 +13,12 @@ function askForVote(group: VirtualSentinels, voter: VirtualSentinel, epoch: bigi
 it('votes once an epoch, and says again whom it voted for', () => {
   const group = settledGroup()
   const [one] = [...group.sentinels.values()]
-  expect(askForVote(group, one!, 5n, CANDIDATE)).toEqual({ kind: 'primary-state', isDown: false, leader: CANDIDATE, epoch: 5n })
+  expect(askForVote(group, one!, 5n, CANDIDATE)).toEqual({
+    kind: 'primary-state',
+    isDown: false,
+    leader: CANDIDATE,
+    epoch: 5n,
+  })
   expect(askForVote(group, one!, 5n, RIVAL)).toMatchObject({ leader: CANDIDATE, epoch: 5n })
   expect(askForVote(group, one!, 4n, RIVAL)).toMatchObject({ leader: CANDIDATE, epoch: 5n })
   expect(askForVote(group, one!, 6n, RIVAL)).toMatchObject({ leader: RIVAL, epoch: 6n })
@@ -61,7 +66,9 @@ it('elects at most one leader an epoch, whatever the sentinels see', () => {
     group.servers.get(7000)!.crash()
     const all = [...group.sentinels.values()]
     group.until('all have switched', () => all.every((each) => group.primaryOf(each).address.port !== 7000), 120_000)
-    const epochs = all.flatMap((each) => (each.events.some((event) => event.startsWith('+elected-leader')) ? [group.primaryOf(each).failover.epoch] : []))
+    const epochs = all.flatMap((each) =>
+      each.events.some((event) => event.startsWith('+elected-leader')) ? [group.primaryOf(each).failover.epoch] : [],
+    )
     expect(new Set(epochs).size).toBe(epochs.length)
     expect(new Set(all.map((each) => group.primaryOf(each).address.port)).size).toBe(1)
   }

@@ -3,9 +3,20 @@ import { describe, expect, it } from 'vitest'
 import type { Client } from '../../../../src-main/engine/client/client.ts'
 import { RedirectBatches, type RedirectReport } from '../../../../src-main/engine/redirect-batches.ts'
 
-const client = { id: 7, name: 'app', address: '127.0.0.1:5000', libName: 'lib', user: { name: 'default' }, context: { nowMs: 42 } } as unknown as Client
+const client = {
+  id: 7,
+  name: 'app',
+  address: '127.0.0.1:5000',
+  libName: 'lib',
+  user: { name: 'default' },
+  context: { nowMs: 42 },
+} as unknown as Client
 
-function setUp(): { batches: RedirectBatches; sent: { reports: readonly RedirectReport[]; dropped: number }[]; redirect: (args?: string[]) => void } {
+function setUp(): {
+  batches: RedirectBatches
+  sent: { reports: readonly RedirectReport[]; dropped: number }[]
+  redirect: (args?: string[]) => void
+} {
   const sent: { reports: readonly RedirectReport[]; dropped: number }[] = []
   const batches = new RedirectBatches((reports, dropped) => sent.push({ reports, dropped }))
   const tap = batches.tapFor('7000')
@@ -19,7 +30,17 @@ describe('redirects on their way out of a node’s thread', () => {
     redirect()
     await expect.poll(() => sent.length).toBe(1)
     expect(sent[0]?.reports).toHaveLength(2)
-    expect(sent[0]?.reports[0]).toEqual({ key: '7000', atMs: 42, clientId: 7, clientName: 'app', clientAddress: '127.0.0.1:5000', libName: 'lib', userName: 'default', args: ['get', 'k'], message: 'MOVED 1 127.0.0.1:7001' })
+    expect(sent[0]?.reports[0]).toEqual({
+      key: '7000',
+      atMs: 42,
+      clientId: 7,
+      clientName: 'app',
+      clientAddress: '127.0.0.1:5000',
+      libName: 'lib',
+      userName: 'default',
+      args: ['get', 'k'],
+      message: 'MOVED 1 127.0.0.1:7001',
+    })
   })
 
   it('wait until the batch before was taken', async () => {

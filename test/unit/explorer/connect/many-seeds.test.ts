@@ -4,7 +4,10 @@ import { ConnectFailure, type ConnectFailureReason } from '../../../../src-main/
 import type { NodeAddress } from '../../../../src-main/explorer/hop-trace.ts'
 
 const at = (port: number): NodeAddress => ({ host: 'redis', port })
-const failing = (reasons: readonly ConnectFailureReason[]) => (address: NodeAddress): Promise<never> => Promise.reject(new ConnectFailure(reasons[address.port - 1]!, address, `no ${address.port}`))
+const failing =
+  (reasons: readonly ConnectFailureReason[]) =>
+  (address: NodeAddress): Promise<never> =>
+    Promise.reject(new ConnectFailure(reasons[address.port - 1]!, address, `no ${address.port}`))
 const all = (count: number): NodeAddress[] => Array.from({ length: count }, (_, i) => at(i + 1))
 
 describe('several addresses of a cluster that all fail', () => {
@@ -17,8 +20,14 @@ describe('several addresses of a cluster that all fail', () => {
   })
 
   it('are not all named where they are many', async () => {
-    const detail = async (count: number): Promise<string> => firstToAnswer(all(count), failing(new Array<ConnectFailureReason>(count).fill('lost'))).catch((error: ConnectFailure) => error.detail)
-    expect([(await detail(9)).endsWith('redis:9: no 9'), (await detail(10)).endsWith('redis:9: no 9 …')]).toEqual([true, true])
+    const detail = async (count: number): Promise<string> =>
+      firstToAnswer(all(count), failing(new Array<ConnectFailureReason>(count).fill('lost'))).catch(
+        (error: ConnectFailure) => error.detail,
+      )
+    expect([(await detail(9)).endsWith('redis:9: no 9'), (await detail(10)).endsWith('redis:9: no 9 …')]).toEqual([
+      true,
+      true,
+    ])
   })
 })
 

@@ -18,7 +18,11 @@ describe('the file of saved connections', () => {
     const store = new ProfileStore(file)
     const first = store.save(profileFor(7000))
     const old = join(folder, 'old.json')
-    for (const change of [() => store.save(profileFor(7001)), () => store.addAll([profileFor(7002)]), () => store.remove(first.profileId)]) {
+    for (const change of [
+      () => store.save(profileFor(7001)),
+      () => store.addAll([profileFor(7002)]),
+      () => store.remove(first.profileId),
+    ]) {
       linkSync(file, old)
       const before = readFileSync(file, 'utf8')
       change()
@@ -32,7 +36,10 @@ describe('the file of saved connections', () => {
   it('is text that a person can read and mend, and ends with a line', () => {
     const { profileId } = new ProfileStore(file).save(profileFor(7000, { name: 'Bestellungen – Köln' }))
     const text = readFileSync(file, 'utf8')
-    expect(JSON.parse(text)).toEqual({ slotscopeConnections: 1, connections: [{ ...profileFor(7000), name: 'Bestellungen – Köln', profileId }] })
+    expect(JSON.parse(text)).toEqual({
+      slotscopeConnections: 1,
+      connections: [{ ...profileFor(7000), name: 'Bestellungen – Köln', profileId }],
+    })
     expect(text).toMatch(/^\{\n {2}"slotscopeConnections": 1,\n/)
     expect(text.endsWith('}\n')).toBe(true)
   })
@@ -49,7 +56,13 @@ describe('the file of saved connections', () => {
   })
 
   it('may have been written by hand, without ids', () => {
-    writeFileSync(file, JSON.stringify({ slotscopeConnections: 1, connections: [profileFor(7000), { ...profileFor(7001), profileId: 'mine' }] }))
+    writeFileSync(
+      file,
+      JSON.stringify({
+        slotscopeConnections: 1,
+        connections: [profileFor(7000), { ...profileFor(7001), profileId: 'mine' }],
+      }),
+    )
     const store = new ProfileStore(file)
     const [first, second] = store.list()
     expect([first!.profileId, second!.profileId]).toEqual([expect.stringMatching(/^[0-9a-f-]{36}$/), 'mine'])

@@ -18,8 +18,17 @@ const full = profileFor(7000, {
   readOnly: true,
   username: 'ops',
   tls: { caFile: '/etc/ca.crt', certFile: undefined, keyFile: undefined, servername: 'redis.test', skipVerify: false },
-  tunnel: { host: 'bastion', port: 22, username: 'me', keyFile: '~/.ssh/id', useAgent: true, hostKey: `SHA256:${'a'.repeat(43)}` },
-  natMap: [{ announced: { host: '10.0.0.1', port: 6379 }, actual: { host: '127.0.0.1', port: 7001 }, nodeId: 'a'.repeat(40) }],
+  tunnel: {
+    host: 'bastion',
+    port: 22,
+    username: 'me',
+    keyFile: '~/.ssh/id',
+    useAgent: true,
+    hostKey: `SHA256:${'a'.repeat(43)}`,
+  },
+  natMap: [
+    { announced: { host: '10.0.0.1', port: 6379 }, actual: { host: '127.0.0.1', port: 7001 }, nodeId: 'a'.repeat(40) },
+  ],
 })
 
 describe('saved connections', () => {
@@ -29,17 +38,29 @@ describe('saved connections', () => {
     other.list()
     one.save(full, profileId)
     other.save({ ...full, name: 'Second' })
-    expect(one.list().map(({ name, readOnly }) => [name, readOnly])).toEqual([['Orders', true], ['Second', true]])
+    expect(one.list().map(({ name, readOnly }) => [name, readOnly])).toEqual([
+      ['Orders', true],
+      ['Second', true],
+    ])
   })
 
   it('stay read-only after an edit by hand, and lose no entry that can’t be read', () => {
-    const text = JSON.stringify({ slotscopeConnections: 1, connections: [{ ...full, readOnly: 'true' }, { name: 'Typo', seeds: [{ host: 'a', port: 'x' }] }] })
+    const text = JSON.stringify({
+      slotscopeConnections: 1,
+      connections: [
+        { ...full, readOnly: 'true' },
+        { name: 'Typo', seeds: [{ host: 'a', port: 'x' }] },
+      ],
+    })
     mkdirSync(dirname(file), { recursive: true })
     writeFileSync(file, text)
     const store = new ProfileStore(file)
     store.save(full)
     const kept = readdirSync(dirname(file)).filter((name) => name.endsWith('.unread'))
-    expect([store.list()[0]!.readOnly, kept.map((name) => readFileSync(join(dirname(file), name), 'utf8'))]).toEqual([true, [text]])
+    expect([store.list()[0]!.readOnly, kept.map((name) => readFileSync(join(dirname(file), name), 'utf8'))]).toEqual([
+      true,
+      [text],
+    ])
   })
 
   it('are there again for the next process, in a file that only its user can read', () => {
@@ -88,8 +109,21 @@ describe('exchanging connections', () => {
 
   it('drops what a file should not hold: secrets, wrong types, entries without an address', () => {
     const rows = [
-      { ...full, password: 'secret', __proto__: { polluted: true }, environment: 'moon', color: 99, natMap: [{ announced: 'x' }], tls: 'yes' },
-      { seeds: [] }, { seeds: [{ host: 'a b', port: 1 }] }, { seeds: [{ host: 'a', port: 70000 }] }, null, 'text', 7,
+      {
+        ...full,
+        password: 'secret',
+        __proto__: { polluted: true },
+        environment: 'moon',
+        color: 99,
+        natMap: [{ announced: 'x' }],
+        tls: 'yes',
+      },
+      { seeds: [] },
+      { seeds: [{ host: 'a b', port: 1 }] },
+      { seeds: [{ host: 'a', port: 70000 }] },
+      null,
+      'text',
+      7,
     ]
     const { profiles, skippedCount } = readProfiles(JSON.stringify({ slotscopeConnections: 1, connections: rows }))
     expect(skippedCount).toBe(6)
@@ -98,7 +132,10 @@ describe('exchanging connections', () => {
     expect(JSON.stringify(profiles)).not.toContain('secret')
   })
 
-  it.each(['', '[]', '{}', '{"slotscopeConnections":3,"connections":[]}', 'null', '{"slotscopeConnections":1}'])('refuses what is no such file: %s', (text) => {
-    expect(() => readProfiles(text)).toThrow(/no list/)
-  })
+  it.each(['', '[]', '{}', '{"slotscopeConnections":3,"connections":[]}', 'null', '{"slotscopeConnections":1}'])(
+    'refuses what is no such file: %s',
+    (text) => {
+      expect(() => readProfiles(text)).toThrow(/no list/)
+    },
+  )
 })

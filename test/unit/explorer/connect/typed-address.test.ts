@@ -14,7 +14,10 @@ describe('an address as people type it', () => {
     [':7000', '', 7000],
   ])('%s is read', (text, host, port) => expect(readTypedAddress(text)).toEqual({ host, port }))
 
-  it.each(['::1', 'fe80::7000', '2001:db8:0:0:0:0:0:1', '7000', 'host', 'host:0', 'host:70000', 'a:b:7000'])('%s names no port of a host', (text) => expect(readTypedAddress(text)).toBeUndefined())
+  it.each(['::1', 'fe80::7000', '2001:db8:0:0:0:0:0:1', '7000', 'host', 'host:0', 'host:70000', 'a:b:7000'])(
+    '%s names no port of a host',
+    (text) => expect(readTypedAddress(text)).toBeUndefined(),
+  )
 
   it('is the same host however it is spelled', () => {
     for (const host of ['::1', '[::1]', '0:0:0:0:0:0:0:1', '0::0001']) expect(hostForm(host), host).toBe('::1')

@@ -3,7 +3,11 @@ import type { NodeAddress } from '../../../../src-main/explorer/hop-trace.ts'
 import { Members } from '../../../../src-main/explorer/replication/members.ts'
 import { idOfAddress } from '../../../../src-main/explorer/replication/plain-line.ts'
 import { PlainShards } from '../../../../src-main/explorer/replication/plain-shards.ts'
-import { reportOfInfo, reportOfRole, type ServerReport } from '../../../../src-main/explorer/replication/server-report.ts'
+import {
+  reportOfInfo,
+  reportOfRole,
+  type ServerReport,
+} from '../../../../src-main/explorer/replication/server-report.ts'
 import { walkServers } from '../../../../src-main/explorer/replication/server-walk.ts'
 import type { SentinelGroup } from '../../../../src-main/explorer/sentinel/sentinel-data.ts'
 import type { WatchedServer } from '../../../../src-main/explorer/sentinel/sentinel-report.ts'
@@ -13,7 +17,9 @@ const at = (port: number, host = '10.0.0.1'): NodeAddress => ({ host, port })
 const MINUTE_MS = 60_000
 
 /** Servers by port: whom each copies, and who copies it. */
-function servers(copies: Readonly<Record<number, number | undefined>>): (address: NodeAddress) => Promise<ServerReport | undefined> {
+function servers(
+  copies: Readonly<Record<number, number | undefined>>,
+): (address: NodeAddress) => Promise<ServerReport | undefined> {
   return async ({ port }) => {
     if (!(port in copies)) return undefined
     const source = copies[port]
@@ -30,8 +36,17 @@ function servers(copies: Readonly<Record<number, number | undefined>>): (address
   }
 }
 
-async function look(members: Members, ask: ReturnType<typeof servers>, { seed = at(1), nowMs = 0, watched = [] as WatchedServer[] } = {}) {
-  return members.update(await walkServers([seed, ...members.addresses, ...watched.map(({ address }) => address)], ask), watched, seed, nowMs)
+async function look(
+  members: Members,
+  ask: ReturnType<typeof servers>,
+  { seed = at(1), nowMs = 0, watched = [] as WatchedServer[] } = {},
+) {
+  return members.update(
+    await walkServers([seed, ...members.addresses, ...watched.map(({ address }) => address)], ask),
+    watched,
+    seed,
+    nowMs,
+  )
 }
 const told = (lines: Awaited<ReturnType<typeof look>>) =>
   lines
@@ -62,7 +77,10 @@ describe('the servers of a deployment', () => {
   it('are remembered when they fall silent, as their primary stops naming them, but not forever', async () => {
     const members = new Members()
     await look(members, servers({ 1: undefined, 2: 1 }))
-    expect(told(await look(members, servers({ 1: undefined }), { nowMs: 9 * MINUTE_MS }))).toEqual(['1 - connected', '2 1 disconnected'])
+    expect(told(await look(members, servers({ 1: undefined }), { nowMs: 9 * MINUTE_MS }))).toEqual([
+      '1 - connected',
+      '2 1 disconnected',
+    ])
     expect(told(await look(members, servers({ 1: undefined }), { nowMs: 11 * MINUTE_MS }))).toEqual(['1 - connected'])
     expect(members.addresses).toEqual([at(1)])
   })
@@ -70,7 +88,10 @@ describe('the servers of a deployment', () => {
   it('are shown apart once a replica was promoted by hand', async () => {
     const members = new Members()
     await look(members, servers({ 1: undefined, 2: 1 }))
-    expect(told(await look(members, servers({ 1: undefined, 2: undefined })))).toEqual(['1 - connected', '2 - connected'])
+    expect(told(await look(members, servers({ 1: undefined, 2: undefined })))).toEqual([
+      '1 - connected',
+      '2 - connected',
+    ])
   })
 
   it('have the place that sentinels tell while they are silent', async () => {
@@ -110,7 +131,9 @@ describe('the shard that sentinels watch', () => {
     const before = await look(members, servers({ 1: undefined, 2: 1, 3: 1 }))
     // The sentinels are found only after the first look.
     expect(shards.shardsOf(before, NONE, [], letters)).toMatchObject([{ letter: 'A', primaryId: idOfAddress(at(1)) }])
-    expect(shards.shardsOf(before, NONE, [groupOf(1)], letters)).toMatchObject([{ letter: 'A', primaryId: idOfAddress(at(1)) }])
+    expect(shards.shardsOf(before, NONE, [groupOf(1)], letters)).toMatchObject([
+      { letter: 'A', primaryId: idOfAddress(at(1)) },
+    ])
     const during = await look(members, servers({ 1: undefined, 2: undefined, 3: 1 }))
     const promoted = new Map([[idOfAddress(at(2)), idOfAddress(at(1))]])
     expect(shards.shardsOf(during, promoted, [groupOf(1)], letters)).toMatchObject([
@@ -134,11 +157,19 @@ describe('what a server says of its neighbours', () => {
 
   it.each<[Record<string, string>, object]>([
     [{ role: 'master', master_host: '10.0.0.1', master_port: '1' }, {}],
-    [{ role: 'slave', run_id: 'x', master_host: '10.0.0.1', master_port: '1', master_link_status: 'down' }, { runId: 'x', primary: at(1), isLinkUp: false }],
+    [
+      { role: 'slave', run_id: 'x', master_host: '10.0.0.1', master_port: '1', master_link_status: 'down' },
+      { runId: 'x', primary: at(1), isLinkUp: false },
+    ],
     [{ slave10: ROW, old_slave1: ROW, slave1_old: ROW }, { replicas: [{ address: at(2), isOnline: true }] }],
-  ])('is read from INFO: %j', (fields, report) => expect(reportOfInfo(new Map(Object.entries(fields)))).toEqual({ ...ALONE, ...report }))
+  ])('is read from INFO: %j', (fields, report) =>
+    expect(reportOfInfo(new Map(Object.entries(fields)))).toEqual({ ...ALONE, ...report }),
+  )
 
-  it.each([[['master', '5', 1]], [['odd', 5, [['10.0.0.1', '2']]]], [['master', 5, [[7, '2'], '12']]]])('is nothing if ROLE has another form: %j', (role) => expect(reportOfRole(role)).toEqual(ALONE))
+  it.each([[['master', '5', 1]], [['odd', 5, [['10.0.0.1', '2']]]], [['master', 5, [[7, '2'], '12']]]])(
+    'is nothing if ROLE has another form: %j',
+    (role) => expect(reportOfRole(role)).toEqual(ALONE),
+  )
 
   it('is followed to 256 servers at most', async () => {
     expect((await walkServers([at(1)], async ({ port }) => ({ ...ALONE, primary: at(port + 1) }))).size).toBe(256)
@@ -146,13 +177,17 @@ describe('what a server says of its neighbours', () => {
 
   it('becomes lines as a cluster has them', async () => {
     const same = { busPort: 0, hostname: '', configEpoch: '0', linkState: 'connected', slotRanges: [], migrating: [] }
-    expect(await look(new Members(), servers({ 1: undefined, 2: 1 }))).toMatchObject([{ ...same, flags: new Set(['myself', 'master']) }, { ...same, flags: new Set(['slave']) }])
+    expect(await look(new Members(), servers({ 1: undefined, 2: 1 }))).toMatchObject([
+      { ...same, flags: new Set(['myself', 'master']) },
+      { ...same, flags: new Set(['slave']) },
+    ])
   })
 
   it('is remembered for ten minutes after its last answer', async () => {
     const members = new Members()
     await look(members, servers({ 1: undefined }), { nowMs: MINUTE_MS })
     expect(told(await look(members, servers({}), { nowMs: 11 * MINUTE_MS }))).toEqual(['1 - disconnected'])
-    for (const laterMs of [1, 2]) expect(await look(members, servers({}), { nowMs: 11 * MINUTE_MS + laterMs })).toEqual([])
+    for (const laterMs of [1, 2])
+      expect(await look(members, servers({}), { nowMs: 11 * MINUTE_MS + laterMs })).toEqual([])
   })
 })

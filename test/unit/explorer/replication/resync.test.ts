@@ -20,9 +20,24 @@ describe('what a replica gets when it comes back', () => {
     ['nothing, if it missed nothing', NEW, 1000, { how: 'partial', why: 'backlog', missedBytes: 0 }],
     ['everything, once a byte of that is gone', NEW, 399, { how: 'full', why: 'overrun', missedBytes: 601 }],
     ['everything, if it has more than the primary', NEW, 1001, { how: 'full', why: 'ahead', missedBytes: 0 }],
-    ['what it missed, if it copied the old primary until the failover', OLD, 500, { how: 'partial', why: 'failover', missedBytes: 500 }],
-    ['everything, if it copied the old primary for longer', OLD, 501, { how: 'full', why: 'history', missedBytes: undefined }],
-    ['everything, if its data comes from elsewhere', OTHER, 500, { how: 'full', why: 'history', missedBytes: undefined }],
+    [
+      'what it missed, if it copied the old primary until the failover',
+      OLD,
+      500,
+      { how: 'partial', why: 'failover', missedBytes: 500 },
+    ],
+    [
+      'everything, if it copied the old primary for longer',
+      OLD,
+      501,
+      { how: 'full', why: 'history', missedBytes: undefined },
+    ],
+    [
+      'everything, if its data comes from elsewhere',
+      OTHER,
+      500,
+      { how: 'full', why: 'history', missedBytes: undefined },
+    ],
   ] as const)('is %s', (_, historyId, offset, resync) => {
     expect(resyncOf({ historyId, offset }, primary)).toEqual(resync)
   })
@@ -56,7 +71,9 @@ describe('the replication section of INFO', () => {
 
   it('may be missing, odd or from an old version', () => {
     expect(factsOf('redis_version:7.0.15')).toBeUndefined()
-    expect(factsOf('role:master\nmaster_replid:odd\nmaster_repl_offset:-1\nrepl_backlog_active:1\nrepl_backlog_size:x')).toEqual({
+    expect(
+      factsOf('role:master\nmaster_replid:odd\nmaster_repl_offset:-1\nrepl_backlog_active:1\nrepl_backlog_size:x'),
+    ).toEqual({
       historyId: '',
       earlier: undefined,
       offset: 0,
@@ -69,11 +86,29 @@ describe('the replication section of INFO', () => {
 
 describe('each field of that section', () => {
   const FIELDS = {
-    role: 'master', master_replid: NEW, master_replid2: OLD, second_repl_offset: '501', master_repl_offset: '1000', slave_repl_offset: '990', sync_full: '2', sync_partial_ok: '3',
-    repl_backlog_active: '1', repl_backlog_size: '800', repl_backlog_histlen: '600', repl_backlog_first_byte_offset: '401',
-    master_last_io_seconds_ago: '4', master_link_down_since_seconds: '9', master_sync_total_bytes: '10', master_sync_read_bytes: '11', slave_read_only: '0',
+    role: 'master',
+    master_replid: NEW,
+    master_replid2: OLD,
+    second_repl_offset: '501',
+    master_repl_offset: '1000',
+    slave_repl_offset: '990',
+    sync_full: '2',
+    sync_partial_ok: '3',
+    repl_backlog_active: '1',
+    repl_backlog_size: '800',
+    repl_backlog_histlen: '600',
+    repl_backlog_first_byte_offset: '401',
+    master_last_io_seconds_ago: '4',
+    master_link_down_since_seconds: '9',
+    master_sync_total_bytes: '10',
+    master_sync_read_bytes: '11',
+    slave_read_only: '0',
   }
-  const FACTS = { ...primary, backlog: { sizeBytes: 800, heldBytes: 600, firstOffset: 401 }, resyncs: { full: 2, partial: 3 } }
+  const FACTS = {
+    ...primary,
+    backlog: { sizeBytes: 800, heldBytes: 600, firstOffset: 401 },
+    resyncs: { full: 2, partial: 3 },
+  }
 
   it.each<[Record<string, string>, object]>([
     [{}, {}],
@@ -83,9 +118,18 @@ describe('each field of that section', () => {
     [{ repl_backlog_size: '1mb' }, { backlog: undefined }],
     [{ repl_backlog_histlen: '' }, { backlog: undefined }],
     [{ repl_backlog_first_byte_offset: '' }, { backlog: undefined }],
-    [{ role: 'slave', master_link_status: 'up' }, { offset: 990, link: { state: 'connected', silentSeconds: 4, isReadOnly: false } }],
-    [{ role: 'slave', master_link_status: 'down' }, { offset: 990, link: { state: 'connect', downSeconds: 9, isReadOnly: false } }],
-    [{ role: 'slave', master_sync_in_progress: '1' }, { offset: 990, link: { state: 'sync', downSeconds: 9, copied: 1, isReadOnly: false } }],
+    [
+      { role: 'slave', master_link_status: 'up' },
+      { offset: 990, link: { state: 'connected', silentSeconds: 4, isReadOnly: false } },
+    ],
+    [
+      { role: 'slave', master_link_status: 'down' },
+      { offset: 990, link: { state: 'connect', downSeconds: 9, isReadOnly: false } },
+    ],
+    [
+      { role: 'slave', master_sync_in_progress: '1' },
+      { offset: 990, link: { state: 'sync', downSeconds: 9, copied: 1, isReadOnly: false } },
+    ],
   ])('changes only what it is about: %j', (fields, facts) => {
     expect(replicationFactsIn(new Map(Object.entries({ ...FIELDS, ...fields })))).toEqual({ ...FACTS, ...facts })
   })

@@ -2,13 +2,25 @@ import { describe, expect, it } from 'vitest'
 import { parseSentinelEvent } from '../../../../src-main/explorer/sentinel/sentinel-event.ts'
 import { senderOfHello } from '../../../../src-main/explorer/sentinel/sentinel-hello.ts'
 
-const NOTHING = { group: undefined, about: undefined, successor: undefined, epoch: undefined, leader: undefined, detail: '' }
-const addressOf = (sentinelId: string): string | undefined => (sentinelId === '655ba576' ? '127.0.0.1:26380' : undefined)
+const NOTHING = {
+  group: undefined,
+  about: undefined,
+  successor: undefined,
+  epoch: undefined,
+  leader: undefined,
+  detail: '',
+}
+const addressOf = (sentinelId: string): string | undefined =>
+  sentinelId === '655ba576' ? '127.0.0.1:26380' : undefined
 
 /** Messages as redis-server 7.0 sent them during a failover. */
 describe('an event of a sentinel', () => {
   it.each([
-    ['+sdown', 'master mymaster 127.0.0.1 7000', { group: 'mymaster', about: { role: 'primary', address: '127.0.0.1:7000' } }],
+    [
+      '+sdown',
+      'master mymaster 127.0.0.1 7000',
+      { group: 'mymaster', about: { role: 'primary', address: '127.0.0.1:7000' } },
+    ],
     [
       '+odown',
       'master mymaster 127.0.0.1 7000 #quorum 3/2',
@@ -54,13 +66,21 @@ describe('an event of a sentinel', () => {
 
 describe('the hello of a sentinel', () => {
   it('names its address', () => {
-    expect(senderOfHello('127.0.0.1,26379,655ba5767ad959f5c94843d33cd23b30f18495b1,0,mymaster,127.0.0.1,7000,0')).toEqual({
+    expect(
+      senderOfHello('127.0.0.1,26379,655ba5767ad959f5c94843d33cd23b30f18495b1,0,mymaster,127.0.0.1,7000,0'),
+    ).toEqual({
       host: '127.0.0.1',
       port: 26379,
     })
   })
 
-  it.each(['', 'hello', '127.0.0.1,26379', '127.0.0.1,0,id,0,mymaster,127.0.0.1,7000,0', ',26379,id,0,mymaster,127.0.0.1,7000,0'])('is nothing else: %j', (text) => {
+  it.each([
+    '',
+    'hello',
+    '127.0.0.1,26379',
+    '127.0.0.1,0,id,0,mymaster,127.0.0.1,7000,0',
+    ',26379,id,0,mymaster,127.0.0.1,7000,0',
+  ])('is nothing else: %j', (text) => {
     expect(senderOfHello(text)).toBeUndefined()
   })
 })

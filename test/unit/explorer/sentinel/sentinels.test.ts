@@ -18,13 +18,24 @@ let nodes: MemoryNodes
 /** Answers that differ from the usual ones, by `command` or by `port command`. */
 let said: Record<string, Said>
 
-const row = (port: number, own: Record<string, string> = {}): Said => Object.entries({ ip: HOST, port: String(port), runid: `id${port}`, ...own }).flat()
-const primaryRow = (port: number, own: Record<string, string> = {}): Said => row(port, { name: 'shop', flags: 'master', quorum: '2', 'down-after-milliseconds': '5000', 'failover-timeout': '60000', 'config-epoch': '3', ...own })
+const row = (port: number, own: Record<string, string> = {}): Said =>
+  Object.entries({ ip: HOST, port: String(port), runid: `id${port}`, ...own }).flat()
+const primaryRow = (port: number, own: Record<string, string> = {}): Said =>
+  row(port, {
+    name: 'shop',
+    flags: 'master',
+    quorum: '2',
+    'down-after-milliseconds': '5000',
+    'failover-timeout': '60000',
+    'config-epoch': '3',
+    ...own,
+  })
 
 /** Three sentinels watch "shop": the primary 1 and its replica 2. */
 function usualAnswers(port: number): Record<string, Said> {
   if (port === 1) return { INFO: `role:master\r\nslave0:ip=${HOST},port=2,state=online`, DBSIZE: 0 }
-  if (port === 2) return { INFO: `role:slave\r\nmaster_host:${HOST}\r\nmaster_port:1\r\nmaster_link_status:up`, DBSIZE: 0 }
+  if (port === 2)
+    return { INFO: `role:slave\r\nmaster_host:${HOST}\r\nmaster_port:1\r\nmaster_link_status:up`, DBSIZE: 0 }
   return {
     INFO: 'redis_mode:sentinel',
     'SENTINEL MYID': `id${port}`,
@@ -40,8 +51,15 @@ beforeEach(() => {
   said = {}
   nodes = new MemoryNodes((words, port) => {
     const command = words.join(' ')
-    const confirmation = /^p?subscribe /i.test(command) ? [words[0] === 'SUBSCRIBE' ? 'subscribe' : 'psubscribe', words[1]!, 1] : undefined
-    return said[`${port} ${command}`] ?? said[command] ?? usualAnswers(port)[command] ?? confirmation ?? { error: 'ERR unknown command' }
+    const confirmation = /^p?subscribe /i.test(command)
+      ? [words[0] === 'SUBSCRIBE' ? 'subscribe' : 'psubscribe', words[1]!, 1]
+      : undefined
+    return (
+      said[`${port} ${command}`] ??
+      said[command] ??
+      usualAnswers(port)[command] ??
+      confirmation ?? { error: 'ERR unknown command' }
+    )
   })
 })
 
@@ -114,7 +132,11 @@ describe('asking sentinels for the primary', () => {
 
   it('takes neither a primary nor a sentinel on a machine that the user never named', async () => {
     const finder = localFinder()
-    await expect(finder.find()).rejects.toMatchObject({ reason: 'foreign', address: nodeAt(1), detail: expect.stringContaining('another machine') })
+    await expect(finder.find()).rejects.toMatchObject({
+      reason: 'foreign',
+      address: nodeAt(1),
+      detail: expect.stringContaining('another machine'),
+    })
     nodes.down.add(11)
     await expect(finder.find()).rejects.toMatchObject({ reason: 'unreachable' })
     expect(nodes.dials).toEqual([11, 11])
@@ -127,7 +149,8 @@ describe('waiting for a failover', () => {
     localFinder().onSwitch((primary) => told.push(primary))
     await pass()
     nodes.tell(11, OK)
-    for (const text of ['blog h 1 127.0.0.1 5', 'shop h 1', `shop h 1 ${HOST} 6`, 'shop h 1 127.0.0.1 2']) nodes.tell(11, ['message', '+switch-master', text])
+    for (const text of ['blog h 1 127.0.0.1 5', 'shop h 1', `shop h 1 ${HOST} 6`, 'shop h 1 127.0.0.1 2'])
+      nodes.tell(11, ['message', '+switch-master', text])
     await pass()
     expect(told).toEqual([{ host: '127.0.0.1', port: 2 }])
   })
@@ -142,31 +165,62 @@ describe('waiting for a failover', () => {
     await pass(1)
     nodes.down.delete(12)
     await pass(1000)
-    expect([nodes.dials, subscribed()]).toEqual([[11, 11, 12, 11, 12], ['11 SUBSCRIBE +switch-master', '12 SUBSCRIBE +switch-master']])
+    expect([nodes.dials, subscribed()]).toEqual([
+      [11, 11, 12, 11, 12],
+      ['11 SUBSCRIBE +switch-master', '12 SUBSCRIBE +switch-master'],
+    ])
   })
 
-  it.each(['connects', 'listens', 'waits to try again'])('ends for good when it is closed while it %s', async (when) => {
-    const finder = finderOf()
-    finder.onSwitch(() => undefined)
-    if (when !== 'connects') await pass()
-    if (when === 'waits to try again') await nodes.hangUp(11)
-    finder.close()
-    await pass()
-    await pass(5000)
-    expect([nodes.dials, nodes.openCount]).toEqual([[11], 0])
-  })
+  it.each(['connects', 'listens', 'waits to try again'])(
+    'ends for good when it is closed while it %s',
+    async (when) => {
+      const finder = finderOf()
+      finder.onSwitch(() => undefined)
+      if (when !== 'connects') await pass()
+      if (when === 'waits to try again') await nodes.hangUp(11)
+      finder.close()
+      await pass()
+      await pass(5000)
+      expect([nodes.dials, nodes.openCount]).toEqual([[11], 0])
+    },
+  )
 })
 
-const CALM = { primary: `${HOST}:1`, isSuspected: false, isDown: false, isFailingOver: false, configEpoch: 3, othersKnown: 2, agreeingIds: [] }
+const CALM = {
+  primary: `${HOST}:1`,
+  isSuspected: false,
+  isDown: false,
+  isFailingOver: false,
+  configEpoch: 3,
+  othersKnown: 2,
+  agreeingIds: [],
+}
 const HEALTHY = { isSuspected: false, isDown: false, isConnected: true }
 const look = (watch = sentinelWatch()) => watch.look(nodeAt(11), [])
-const silent = (port: number) => ({ sentinelId: `id${port}`, ...nodeAt(port), reason: expect.stringContaining(`No server answers at ${HOST}:${port}`), trouble: { kind: 'unreachable', at: `${HOST}:${port}`, detail: 'Connection refused' } })
+const silent = (port: number) => ({
+  sentinelId: `id${port}`,
+  ...nodeAt(port),
+  reason: expect.stringContaining(`No server answers at ${HOST}:${port}`),
+  trouble: { kind: 'unreachable', at: `${HOST}:${port}`, detail: 'Connection refused' },
+})
 
 describe('what sentinels believe', () => {
   it('is asked of all of them, starting from any', async () => {
     expect(await sentinelWatch().look(nodeAt(12), [])).toEqual({
-      groups: [{ name: 'shop', primaryId: idOfAddress(nodeAt(1)), quorum: 2, downAfterMs: 5000, failoverTimeoutMs: 60_000, sentinels: SENTINELS.map((port) => ({ sentinelId: `id${port}`, ...nodeAt(port), opinion: CALM })) }],
-      watched: [{ address: nodeAt(1), runId: 'id1', ...HEALTHY }, { address: nodeAt(2), runId: 'id2', primary: nodeAt(1), ...HEALTHY }],
+      groups: [
+        {
+          name: 'shop',
+          primaryId: idOfAddress(nodeAt(1)),
+          quorum: 2,
+          downAfterMs: 5000,
+          failoverTimeoutMs: 60_000,
+          sentinels: SENTINELS.map((port) => ({ sentinelId: `id${port}`, ...nodeAt(port), opinion: CALM })),
+        },
+      ],
+      watched: [
+        { address: nodeAt(1), runId: 'id1', ...HEALTHY },
+        { address: nodeAt(2), runId: 'id2', primary: nodeAt(1), ...HEALTHY },
+      ],
     })
   })
 
@@ -175,8 +229,15 @@ describe('what sentinels believe', () => {
     said['12 SENTINEL SENTINELS shop'] = [row(11), row(13, { flags: 'sentinel,master_down' })]
     said['SENTINEL SLAVES shop'] = [row(2, { flags: 'slave,disconnected' }), row(0)]
     const { groups, watched } = await look()
-    expect(groups[0]!.sentinels.map(({ opinion }) => opinion)).toEqual([CALM, { ...CALM, isSuspected: true, isDown: true, isFailingOver: true, agreeingIds: ['id13'] }, CALM])
-    expect(watched).toMatchObject([{ isSuspected: true, isDown: true }, { ...HEALTHY, isConnected: false }])
+    expect(groups[0]!.sentinels.map(({ opinion }) => opinion)).toEqual([
+      CALM,
+      { ...CALM, isSuspected: true, isDown: true, isFailingOver: true, agreeingIds: ['id13'] },
+      CALM,
+    ])
+    expect(watched).toMatchObject([
+      { isSuspected: true, isDown: true },
+      { ...HEALTHY, isConnected: false },
+    ])
   })
 
   it('follows the first one with the newest configuration', async () => {
@@ -186,7 +247,11 @@ describe('what sentinels believe', () => {
   })
 
   it('has 0 for what is no number, and no group without a name or an address', async () => {
-    said['SENTINEL MASTERS'] = [primaryRow(1, { quorum: '-2', 'down-after-milliseconds': '5s', 'failover-timeout': '1'.repeat(16) }), primaryRow(0, { name: 'blog' }), row(5)]
+    said['SENTINEL MASTERS'] = [
+      primaryRow(1, { quorum: '-2', 'down-after-milliseconds': '5s', 'failover-timeout': '1'.repeat(16) }),
+      primaryRow(0, { name: 'blog' }),
+      row(5),
+    ]
     expect((await look()).groups).toMatchObject([{ name: 'shop', quorum: 0, downAfterMs: 0, failoverTimeoutMs: 0 }])
   })
 
@@ -208,15 +273,33 @@ describe('the sentinels of a group', () => {
   })
 
   it('appear once, at the address that the others use, by host and then by port', async () => {
-    said['SENTINEL SENTINELS shop'] = [row(14, { ip: 'a.invalid' }), row(11, { ip: 'b.invalid' }), row(12, { ip: 'c.invalid' }), row(13, { ip: 'a.invalid' }), row(0)]
+    said['SENTINEL SENTINELS shop'] = [
+      row(14, { ip: 'a.invalid' }),
+      row(11, { ip: 'b.invalid' }),
+      row(12, { ip: 'c.invalid' }),
+      row(13, { ip: 'a.invalid' }),
+      row(0),
+    ]
     const watch = sentinelWatch()
     await look(watch)
-    expect(watch.addresses.map(({ host, port }) => `${host}:${port}`)).toEqual(['a.invalid:13', 'a.invalid:14', 'b.invalid:11', 'c.invalid:12'])
+    expect(watch.addresses.map(({ host, port }) => `${host}:${port}`)).toEqual([
+      'a.invalid:13',
+      'a.invalid:14',
+      'b.invalid:11',
+      'c.invalid:12',
+    ])
   })
 
   it('have the id that others tell where they cannot tell their own, or none', async () => {
-    said = { 'SENTINEL MYID': { error: 'ERR Unknown sentinel subcommand' }, 'SENTINEL SENTINELS shop': [['ip', HOST, 'port', '12'], row(13)] }
-    expect((await look()).groups[0]!.sentinels.map(({ port, sentinelId }) => [port, sentinelId])).toEqual([[11, ''], [12, ''], [13, 'id13']])
+    said = {
+      'SENTINEL MYID': { error: 'ERR Unknown sentinel subcommand' },
+      'SENTINEL SENTINELS shop': [['ip', HOST, 'port', '12'], row(13)],
+    }
+    expect((await look()).groups[0]!.sentinels.map(({ port, sentinelId }) => [port, sentinelId])).toEqual([
+      [11, ''],
+      [12, ''],
+      [13, 'id13'],
+    ])
   })
 
   it('are not asked again once they are silent and nobody names them', async () => {
@@ -249,7 +332,9 @@ describe('listening to sentinels', () => {
     nodes.down.add(12)
     expect((await watch.look(undefined, [nodeAt(2)])).groups).toEqual([])
     nodes.down.clear()
-    expect((await watch.look(undefined, [nodeAt(2)])).groups).toMatchObject([{ name: 'shop', sentinels: { length: 3 } }])
+    expect((await watch.look(undefined, [nodeAt(2)])).groups).toMatchObject([
+      { name: 'shop', sentinels: { length: 3 } },
+    ])
     expect(subscribed()).toEqual([`2 psubscribe ${HELLO}`])
   })
 
@@ -263,7 +348,10 @@ describe('listening to sentinels', () => {
     await publish(12, '+vote-for-leader', 'id13 4')
     await publish(11, '+vote-for-leader', 'stranger 4')
     expect(subscribed()).toEqual(SENTINELS.map((port) => `${port} psubscribe *`))
-    expect(notes).toMatchObject([{ kind: 'sentinel', atMs: NOW, sentinel: `${HOST}:12`, event: { leader: `${HOST}:13` } }, { sentinel: `${HOST}:11`, event: { leader: 'stranger' } }])
+    expect(notes).toMatchObject([
+      { kind: 'sentinel', atMs: NOW, sentinel: `${HOST}:12`, event: { leader: `${HOST}:13` } },
+      { sentinel: `${HOST}:11`, event: { leader: 'stranger' } },
+    ])
   })
 })
 
@@ -285,7 +373,11 @@ describe('subscriptions', () => {
     await Promise.all([listenTo(1, 2), listenTo(1, 2)])
     await listenTo(2)
     await publish(2, 'news', 'text')
-    expect([nodes.dials, nodes.openCount, messages]).toEqual([[1, 2], 1, [{ from: nodeAt(2), channel: 'news', text: 'text' }]])
+    expect([nodes.dials, nodes.openCount, messages]).toEqual([
+      [1, 2],
+      1,
+      [{ from: nodeAt(2), channel: 'news', text: 'text' }],
+    ])
   })
 
   it('are tried again where a server was down or hung up, but not where it forbids them', async () => {
@@ -314,11 +406,18 @@ describe('a watch of servers with sentinels', () => {
     expect(subscribed()).toEqual([])
     await pass(2000)
     nodes.heard.length = 0
-    for (const [channel, thenMs] of [['+sdown', 49], ['+odown', 1], ['+try-failover', 50]] as const) {
+    for (const [channel, thenMs] of [
+      ['+sdown', 49],
+      ['+odown', 1],
+      ['+try-failover', 50],
+    ] as const) {
       await publish(12, channel, 'master shop h 1')
       await pass(thenMs)
     }
-    expect(watch.history.since(0).entries).toMatchObject([{ atMs: NOW + 2000, changes: [{ event: { name: '+sdown' } }, { event: { name: '+odown' } }] }, { atMs: NOW + 2050, changes: [{ event: { name: '+try-failover' } }] }])
+    expect(watch.history.since(0).entries).toMatchObject([
+      { atMs: NOW + 2000, changes: [{ event: { name: '+sdown' } }, { event: { name: '+odown' } }] },
+      { atMs: NOW + 2050, changes: [{ event: { name: '+try-failover' } }] },
+    ])
     expect([onChange.mock.calls.length, nodes.heard.includes('1 DBSIZE')]).toEqual([3, true])
   })
 
@@ -345,34 +444,63 @@ describe('a watch of servers with sentinels', () => {
 
   it('keeps two servers in one shard while both believe to be its primary', async () => {
     said = { '1 INFO': 'role:master', '2 INFO': 'role:master' }
-    expect((await watchOf(nodes, { seed: nodeAt(11), allowStandalone: true }).refresh()).shards).toMatchObject([{ primaryId: idOfAddress(nodeAt(1)), replicaIds: [idOfAddress(nodeAt(2))] }])
+    expect((await watchOf(nodes, { seed: nodeAt(11), allowStandalone: true }).refresh()).shards).toMatchObject([
+      { primaryId: idOfAddress(nodeAt(1)), replicaIds: [idOfAddress(nodeAt(2))] },
+    ])
   })
 
-  it.each([['s_down,disconnected', 'ok', 'pfail', 'suspected'], ['s_down,o_down', 'fail', 'fail', 'down']])('shows their word %s of one of two primaries, and its own reason if it has one', async (flags, state, health, kind) => {
-    said = { 'SENTINEL MASTERS': [primaryRow(1), primaryRow(3, { name: 'blog', flags })], '3 INFO': 'role:master' }
-    const seen = () => watchOf(nodes, { seed: nodeAt(11), allowStandalone: true }).refresh()
-    expect(await seen()).toMatchObject({ state, nodes: [{}, {}, { health, trouble: { kind } }] })
-    nodes.down.add(3)
-    expect((await seen()).nodes[2]).toMatchObject({ health, trouble: { kind: 'unreachable' } })
-  })
+  it.each([
+    ['s_down,disconnected', 'ok', 'pfail', 'suspected'],
+    ['s_down,o_down', 'fail', 'fail', 'down'],
+  ])(
+    'shows their word %s of one of two primaries, and its own reason if it has one',
+    async (flags, state, health, kind) => {
+      said = { 'SENTINEL MASTERS': [primaryRow(1), primaryRow(3, { name: 'blog', flags })], '3 INFO': 'role:master' }
+      const seen = () => watchOf(nodes, { seed: nodeAt(11), allowStandalone: true }).refresh()
+      expect(await seen()).toMatchObject({ state, nodes: [{}, {}, { health, trouble: { kind } }] })
+      nodes.down.add(3)
+      expect((await seen()).nodes[2]).toMatchObject({ health, trouble: { kind: 'unreachable' } })
+    },
+  )
 })
 
 describe('a watch of replication', () => {
   it('is let in by a sentinel that needs no password although its servers do', async () => {
-    said = { 'AUTH secret': { error: 'ERR Client sent AUTH, but no password is set' }, '11 INFO server': 'server_mode:sentinel', '1 INFO server': 'redis_mode:standalone' }
-    const seen = (port: number) => watchOf(nodes, { seed: nodeAt(port), allowStandalone: true, credentials: { password: 'secret' } }).refresh()
+    said = {
+      'AUTH secret': { error: 'ERR Client sent AUTH, but no password is set' },
+      '11 INFO server': 'server_mode:sentinel',
+      '1 INFO server': 'redis_mode:standalone',
+    }
+    const seen = (port: number) =>
+      watchOf(nodes, { seed: nodeAt(port), allowStandalone: true, credentials: { password: 'secret' } }).refresh()
     expect((await seen(11)).kind).toBe('sentinel')
     await expect(seen(1)).rejects.toMatchObject({ reason: 'wrong-password' })
   })
 
   it('finds the replicas for a user who may not run INFO', async () => {
-    said = { INFO: { error: 'NOPERM no' }, '1 ROLE': ['master', 5, [[HOST, '2', '5']]], '2 ROLE': ['slave', HOST, 1, 'connected', 5] }
-    expect((await watchOf(nodes, { allowStandalone: true }).refresh()).nodes).toMatchObject([{ role: 'primary', linkState: 'connected' }, { role: 'replica', linkState: 'connected' }])
+    said = {
+      INFO: { error: 'NOPERM no' },
+      '1 ROLE': ['master', 5, [[HOST, '2', '5']]],
+      '2 ROLE': ['slave', HOST, 1, 'connected', 5],
+    }
+    expect((await watchOf(nodes, { allowStandalone: true }).refresh()).nodes).toMatchObject([
+      { role: 'primary', linkState: 'connected' },
+      { role: 'replica', linkState: 'connected' },
+    ])
   })
 
-  it.each([['down', { how: 'full', why: 'no-backlog', missedBytes: 30 }], ['up', undefined]])('says what a replica would get only while it has no link: %s', async (link, next) => {
-    said = { '1 INFO': 'role:master\r\nmaster_repl_offset:100', '2 INFO': `role:slave\r\nmaster_host:${HOST}\r\nmaster_port:1\r\nmaster_link_status:${link}\r\nslave_repl_offset:70` }
-    expect((await watchOf(nodes, { seed: nodeAt(2), allowStandalone: true }).refresh()).nodes).toMatchObject([{ replication: { offset: 100 } }, { linkState: 'disconnected', replication: { offset: 70, link: { next } } }])
+  it.each([
+    ['down', { how: 'full', why: 'no-backlog', missedBytes: 30 }],
+    ['up', undefined],
+  ])('says what a replica would get only while it has no link: %s', async (link, next) => {
+    said = {
+      '1 INFO': 'role:master\r\nmaster_repl_offset:100',
+      '2 INFO': `role:slave\r\nmaster_host:${HOST}\r\nmaster_port:1\r\nmaster_link_status:${link}\r\nslave_repl_offset:70`,
+    }
+    expect((await watchOf(nodes, { seed: nodeAt(2), allowStandalone: true }).refresh()).nodes).toMatchObject([
+      { replication: { offset: 100 } },
+      { linkState: 'disconnected', replication: { offset: 70, link: { next } } },
+    ])
   })
 
   it('asks a slow server once at a time, and shows its last answer meanwhile', async () => {
@@ -380,7 +508,10 @@ describe('a watch of replication', () => {
     const answers = new LatestAnswers(() => new Promise<string>((resolve) => questions.push(resolve)))
     const ask = async () => (await Promise.all([answers.from(nodeAt(1)), pass(700)]))[0]
     await ask()
-    expect([(await ask()).failure, questions.length]).toMatchObject([{ reason: 'timeout', detail: 'no answer within 700 ms' }, 1])
+    expect([(await ask()).failure, questions.length]).toMatchObject([
+      { reason: 'timeout', detail: 'no answer within 700 ms' },
+      1,
+    ])
     questions[0]!('late')
     await pass()
     expect([await ask(), questions.length]).toEqual([{ report: 'late' }, 2])

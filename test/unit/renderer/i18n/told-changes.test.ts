@@ -44,9 +44,20 @@ describe('changes of a cluster in Chinese', () => {
 
   it('has words for why a slot is repaired, and for the risk', () => {
     const fact = (nodeId: string, keyCount: number) => ({ nodeId, name: nameOf(nodeId), owns: false, keyCount })
-    const { none, single, several } = planCoverage(new Map([[1, [fact('a', 0), fact('b', 0)]], [2, [fact('a', 5), fact('b', 0)]], [3, [fact('a', 5), fact('b', 6)]]]), new Map([['a', 1], ['b', 2]]))
+    const { none, single, several } = planCoverage(
+      new Map([
+        [1, [fact('a', 0), fact('b', 0)]],
+        [2, [fact('a', 5), fact('b', 0)]],
+        [3, [fact('a', 5), fact('b', 6)]],
+      ]),
+      new Map([
+        ['a', 1],
+        ['b', 2],
+      ]),
+    )
     expect([none, single, several].map(({ length }) => length)).toEqual([1, 1, 1])
-    for (const { why, risk } of [...none, ...single, ...several]) for (const text of [why, risk]) expect(toldZh(text), text).toMatch(/^[^a-z]*[\u4e00-\u9fff][^a-z]*$/)
+    for (const { why, risk } of [...none, ...single, ...several])
+      for (const text of [why, risk]) expect(toldZh(text), text).toMatch(/^[^a-z]*[\u4e00-\u9fff][^a-z]*$/)
   })
 
   it.each([
@@ -57,7 +68,9 @@ describe('changes of a cluster in Chinese', () => {
     'Node 10.0.0.1:7001 has no replica that could take over while it restarts. Give it one first.',
     'Stopped at a safe point: no slot is open.',
     'there is no such plan any more: plan again',
-  ])('has words for a refusal: %s', (text) => expect(toldZh(text).replaceAll(/Valkey|Redis|reshard-1/g, '')).toMatch(/^[^a-z]*$/))
+  ])('has words for a refusal: %s', (text) =>
+    expect(toldZh(text).replaceAll(/Valkey|Redis|reshard-1/g, '')).toMatch(/^[^a-z]*$/),
+  )
 
   it.each([
     'Replica 10.0.0.1:7001 cannot save to its disk. As a master it would refuse writes (MISCONF).       Its log has the cause.',
@@ -69,5 +82,7 @@ describe('changes of a cluster in Chinese', () => {
     'Clients have sent VADD to 10.0.0.1:7001. Those that changed an element reach a replica only in a full sync, and are lost in a failover.',
     'Moving slots from 10.0.0.1:7001 to 10.0.0.1:7002 key by key, because they cannot be moved as a whole: clients send EVAL to 10.0.0.1:7001, which an atomic migration may drop',
     '10.0.0.1:7001 does not reach 10.0.0.1:7002 at 10.0.0.2:7002. A copy of one key may have gone to another server.       Set cluster-announce-ip.',
-  ])('has words for what puts writes at risk: %s', (text) => expect(toldZh(text).replace('cluster-announce-ip', '')).toMatch(/^[^a-z]*10\.0\.0\.1:7001[^a-z]*$/))
+  ])('has words for what puts writes at risk: %s', (text) =>
+    expect(toldZh(text).replace('cluster-announce-ip', '')).toMatch(/^[^a-z]*10\.0\.0\.1:7001[^a-z]*$/),
+  )
 })

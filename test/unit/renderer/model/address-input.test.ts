@@ -17,16 +17,32 @@ describe('parseAddressInput', () => {
     ['redis://host?sslmode=require', { host: 'host', port: 6379, tls: true, unused: ['sslmode'] }],
     ['redis://host?sslmode=disable', { host: 'host', port: 6379, unused: ['sslmode'] }],
     ['valkeys://u:p@host:7000', { host: 'host', port: 7000, username: 'u', password: 'p', tls: true }],
-    ['redis://:pa,ss@h:1, redis://:x@b:2', { host: 'h', port: 1, password: 'pa,ss', more: [{ host: 'b', port: 2 }], unused: ['password'] }],
+    [
+      'redis://:pa,ss@h:1, redis://:x@b:2',
+      { host: 'h', port: 1, password: 'pa,ss', more: [{ host: 'b', port: 2 }], unused: ['password'] },
+    ],
     ['redis://a:1,redis://:p@b:2', { host: 'a', port: 1, more: [{ host: 'b', port: 2 }], unused: ['password'] }],
     ['127.0.0.1：17720', { host: '127.0.0.1', port: 17720 }],
     ['１２７。０。０。１：７０００，ｂ：２', { host: '127.0.0.1', port: 7000, more: [{ host: 'b', port: 2 }] }],
-    ['a:1, b:2\n[::1]:3', { host: 'a', port: 1, more: [{ host: 'b', port: 2 }, { host: '::1', port: 3 }] }],
+    [
+      'a:1, b:2\n[::1]:3',
+      {
+        host: 'a',
+        port: 1,
+        more: [
+          { host: 'b', port: 2 },
+          { host: '::1', port: 3 },
+        ],
+      },
+    ],
   ])('reads %s', (text, expected) => expect(parseAddressInput(text)).toEqual(expected))
 
-  it.each(['', 'a b', 'host:99999', 'host:0', 'http://host', 'a:1,b:0', 'host:port', 'redis://'])('refuses %j', (text) => {
-    expect(parseAddressInput(text)).toBeUndefined()
-  })
+  it.each(['', 'a b', 'host:99999', 'host:0', 'http://host', 'a:1,b:0', 'host:port', 'redis://'])(
+    'refuses %j',
+    (text) => {
+      expect(parseAddressInput(text)).toBeUndefined()
+    },
+  )
 
   it('refuses credentials with broken percent signs instead of failing', () => {
     expect(parseAddressInput('redis://:%zz@host:1')).toBeUndefined()

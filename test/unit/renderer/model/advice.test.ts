@@ -20,19 +20,37 @@ describe('advice', () => {
   })
 
   it('comes with the plan that mends it', () => {
-    expect(about(nodes(HEALTHY, { [A]: { health: 'fail' } }))).toEqual([['primary-failed', 'A', [{ kind: 'failover', nodeId: A1, mode: 'force' }]]])
-    expect(about(nodes(HEALTHY, { [A]: { migrating: [{ slot: 7, toNodeId: B }] } }))).toEqual([['slots-open', '7', [{ kind: 'fix' }]]])
+    expect(about(nodes(HEALTHY, { [A]: { health: 'fail' } }))).toEqual([
+      ['primary-failed', 'A', [{ kind: 'failover', nodeId: A1, mode: 'force' }]],
+    ])
+    expect(about(nodes(HEALTHY, { [A]: { migrating: [{ slot: 7, toNodeId: B }] } }))).toEqual([
+      ['slots-open', '7', [{ kind: 'fix' }]],
+    ])
     expect(about(slots(HEALTHY, [9000, 3692, 3692]))).toEqual([['slots-uneven', 'A', [{ kind: 'rebalance' }]]])
-    expect(about(slots(HEALTHY, [8192, 8192, 0]))[0]).toEqual(['no-slots', '127.0.0.1:7002', [{ kind: 'rebalance', useEmptyPrimaries: true }, undefined, { kind: 'del-node', nodeId: C }]])
+    expect(about(slots(HEALTHY, [8192, 8192, 0]))[0]).toEqual([
+      'no-slots',
+      '127.0.0.1:7002',
+      [{ kind: 'rebalance', useEmptyPrimaries: true }, undefined, { kind: 'del-node', nodeId: C }],
+    ])
   })
 
   it('starts a node again that its sandbox has lost', () => {
     const sandbox = sandboxOf(6, [7000])
-    const start = { name: 'sandbox-start', act: { do: 'sandbox', sandboxId: sandbox.sandboxId, port: 7000, action: 'restart' } }
+    const start = {
+      name: 'sandbox-start',
+      act: { do: 'sandbox', sandboxId: sandbox.sandboxId, port: 7000, action: 'restart' },
+    }
     const failed = nodes(HEALTHY, { [A]: { health: 'fail' } })
     expect(adviceFor({ ...sceneOf(failed, true, sandbox), labSlot: undefined })[0]?.actions[0]).toEqual(start)
-    const replaced = shards(failed, (shard) => (shard.letter === 'A' ? { primaryId: A1, replicaIds: [], formerPrimaryIds: [A] } : {}))
-    expect(adviceFor({ ...sceneOf(replaced, true, sandbox), labSlot: undefined }).map(({ name, actions }) => [name, actions[0]])).toEqual([['no-replica', start]])
+    const replaced = shards(failed, (shard) =>
+      shard.letter === 'A' ? { primaryId: A1, replicaIds: [], formerPrimaryIds: [A] } : {},
+    )
+    expect(
+      adviceFor({ ...sceneOf(replaced, true, sandbox), labSlot: undefined }).map(({ name, actions }) => [
+        name,
+        actions[0],
+      ]),
+    ).toEqual([['no-replica', start]])
   })
 
   it('leaves a slot alone that the key-slot lab moves', () => {
@@ -41,24 +59,38 @@ describe('advice', () => {
 
   it('names a replica that gets no writes', () => {
     const lost = { kind: 'link-down', at: '', detail: '' } as const
-    expect(about(nodes(HEALTHY, { [A1]: { trouble: lost } })).map(([name, subject]) => [name, subject])).toEqual([['replica-behind', '127.0.0.1:7003']])
+    expect(about(nodes(HEALTHY, { [A1]: { trouble: lost } })).map(([name, subject]) => [name, subject])).toEqual([
+      ['replica-behind', '127.0.0.1:7003'],
+    ])
   })
 
   it('finds a replica for a shard that has lost its own', () => {
     const topology = sampleTopology(3, 2)
     const bare = shards(topology, (shard) => (shard.letter === 'A' ? { replicaIds: [] } : {}))
-    expect(about(bare)).toEqual([['no-replica', 'A', [{ kind: 'replicate', nodeId: topology.shards[1]!.replicaIds[0], primaryId: A }, undefined]]])
+    expect(about(bare)).toEqual([
+      ['no-replica', 'A', [{ kind: 'replicate', nodeId: topology.shards[1]!.replicaIds[0], primaryId: A }, undefined]],
+    ])
   })
 
   it('sees primaries that share a machine, but not on this one', () => {
-    const spread = nodes(HEALTHY, { [A]: { host: '10.0.0.1' }, [B]: { host: '10.0.0.1' }, [C]: { host: '10.0.0.2' }, [A1]: { host: '10.0.0.2' }, [B1]: { host: '10.0.0.3' } })
+    const spread = nodes(HEALTHY, {
+      [A]: { host: '10.0.0.1' },
+      [B]: { host: '10.0.0.1' },
+      [C]: { host: '10.0.0.2' },
+      [A1]: { host: '10.0.0.2' },
+      [B1]: { host: '10.0.0.3' },
+    })
     expect(about(spread)).toEqual([['one-host', '10.0.0.1', [{ kind: 'failover', nodeId: B1, mode: 'plain' }]]])
   })
 })
 
 function about(topology: Topology, changes: Partial<AdviceScene> = {}): unknown[][] {
   const scene = { ...sceneOf(topology, true), labSlot: undefined, ...changes }
-  return adviceFor(scene).map(({ name, about: subject, actions }) => [name, subject, actions.map((action) => ('act' in action && action.act.do === 'plan' ? action.act.wanted : undefined))])
+  return adviceFor(scene).map(({ name, about: subject, actions }) => [
+    name,
+    subject,
+    actions.map((action) => ('act' in action && action.act.do === 'plan' ? action.act.wanted : undefined)),
+  ])
 }
 
 function nodes(topology: Topology, changes: Readonly<Record<string, Partial<TopologyNode>>>): Topology {

@@ -14,7 +14,14 @@ describe('what a client believes of slots', () => {
   it('becomes wrong with the slots that move, though the client has heard nothing', () => {
     const [first, second, ...others] = topology.shards
     const [, last] = first!.slotRanges[0]!
-    const moved = { ...topology, shards: [{ ...first!, slotRanges: [[0, last - 10]] as const }, { ...second!, slotRanges: [[last - 9, last] as const, ...second!.slotRanges] }, ...others] }
+    const moved = {
+      ...topology,
+      shards: [
+        { ...first!, slotRanges: [[0, last - 10]] as const },
+        { ...second!, slotRanges: [[last - 9, last] as const, ...second!.slotRanges] },
+        ...others,
+      ],
+    }
     expect(wrongSlotCount(believed, moved)).toBe(10)
   })
 
@@ -22,6 +29,11 @@ describe('what a client believes of slots', () => {
     const [first, ...others] = topology.shards
     const lost = { ...topology, shards: [{ ...first!, slotRanges: [] }, ...others] }
     expect(wrongSlotCount(believed, lost)).toBe(first!.slotCount)
-    expect(wrongSlotCount(believed.map((range) => (range.first === 0 ? { ...range, node: undefined } : range)), lost)).toBe(0)
+    expect(
+      wrongSlotCount(
+        believed.map((range) => (range.first === 0 ? { ...range, node: undefined } : range)),
+        lost,
+      ),
+    ).toBe(0)
   })
 })

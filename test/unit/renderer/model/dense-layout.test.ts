@@ -1,5 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { denseLayout, hitDense, nodeShown, panDense, revealTile, tileByKey, tileShown, WHOLE, zoomDense } from '../../../../src-renderer/model/dense-layout.ts'
+import {
+  denseLayout,
+  hitDense,
+  nodeShown,
+  panDense,
+  revealTile,
+  tileByKey,
+  tileShown,
+  WHOLE,
+  zoomDense,
+} from '../../../../src-renderer/model/dense-layout.ts'
 import { centreOf } from '../../../../src-renderer/model/geometry.ts'
 import { groupByShard } from '../../../../src-renderer/model/shard-groups.ts'
 import { sampleNode, sampleTopology } from '../topology-samples.ts'
@@ -13,7 +23,9 @@ describe('a thousand nodes in one window', () => {
     expect(layout.tiles.flatMap((tile) => tile.nodes)).toHaveLength(1000)
     const taken = new Set<string>()
     for (const tile of layout.tiles) {
-      expect(tile.x >= 0 && tile.y >= 0 && tile.x + tile.width <= size.width && tile.y + tile.height <= size.height).toBe(true)
+      expect(
+        tile.x >= 0 && tile.y >= 0 && tile.x + tile.width <= size.width && tile.y + tile.height <= size.height,
+      ).toBe(true)
       taken.add(`${tile.x.toFixed(2)} ${tile.y.toFixed(2)}`)
     }
     expect(taken.size).toBe(500)
@@ -22,16 +34,25 @@ describe('a thousand nodes in one window', () => {
 
   it('stay where they are when slots move and a replica is promoted', () => {
     const [a, ...rest] = topology.shards
-    const after = { ...topology, shards: [{ ...a!, primaryId: a!.replicaIds[0]!, replicaIds: [a!.primaryId], slotRanges: [[0, 3]] as const }, ...rest] }
+    const after = {
+      ...topology,
+      shards: [
+        { ...a!, primaryId: a!.replicaIds[0]!, replicaIds: [a!.primaryId], slotRanges: [[0, 3]] as const },
+        ...rest,
+      ],
+    }
     const moved = denseLayout(groupByShard(after), size)
-    expect(moved.tiles.map(({ letter, x, y }) => [letter, x, y])).toEqual(layout.tiles.map(({ letter, x, y }) => [letter, x, y]))
+    expect(moved.tiles.map(({ letter, x, y }) => [letter, x, y])).toEqual(
+      layout.tiles.map(({ letter, x, y }) => [letter, x, y]),
+    )
   })
 
   it('are found again under the pointer, zoomed or not', () => {
     const zoomed = zoomDense(WHOLE, 5, { x: 300, y: 200 }, size, layout)
     for (const view of [WHOLE, zoomed]) {
       for (const tile of layout.tiles.slice(0, 40)) {
-        for (const node of tile.nodes) expect(hitDense(layout, view, centreOf(nodeShown(view, tile, node)))?.node?.nodeId).toBe(node.nodeId)
+        for (const node of tile.nodes)
+          expect(hitDense(layout, view, centreOf(nodeShown(view, tile, node)))?.node?.nodeId).toBe(node.nodeId)
       }
     }
     expect(hitDense(layout, WHOLE, { x: 1, y: 1 })).toBeUndefined()

@@ -4,8 +4,14 @@ import { FAILOVER_STEPS, latestFailover } from '../../../../src-renderer/model/f
 
 type Told = readonly [atMs: number, sentinel: string, name: string, event?: Partial<SentinelEvent>]
 
-const primary = (address: string): Partial<SentinelEvent> => ({ group: 'mymaster', about: { role: 'primary', address } })
-const replica = (address: string): Partial<SentinelEvent> => ({ group: 'mymaster', about: { role: 'replica', address } })
+const primary = (address: string): Partial<SentinelEvent> => ({
+  group: 'mymaster',
+  about: { role: 'primary', address },
+})
+const replica = (address: string): Partial<SentinelEvent> => ({
+  group: 'mymaster',
+  about: { role: 'replica', address },
+})
 
 function entriesOf(...told: readonly Told[]): HistoryEntry[] {
   return told.map(([atMs, sentinel, name, event], id) => ({
@@ -17,7 +23,16 @@ function entriesOf(...told: readonly Told[]): HistoryEntry[] {
         kind: 'sentinel',
         atMs,
         sentinel,
-        event: { name, group: undefined, about: undefined, successor: undefined, epoch: undefined, leader: undefined, detail: '', ...event },
+        event: {
+          name,
+          group: undefined,
+          about: undefined,
+          successor: undefined,
+          epoch: undefined,
+          leader: undefined,
+          detail: '',
+          ...event,
+        },
       },
     ],
   }))
@@ -41,7 +56,9 @@ describe('the story of a failover', () => {
   it('has who did what in each step, and when', () => {
     const story = latestFailover(entriesOf(...FAILOVER), 'mymaster')!
     expect(story).toMatchObject({ primary: ':7000', outcome: 'done', startedAtMs: 1000, endedAtMs: 2100 })
-    expect(FAILOVER_STEPS.map((step) => story.actions[step].map(({ sentinel, whom }) => `${sentinel} ${whom}`))).toEqual([
+    expect(
+      FAILOVER_STEPS.map((step) => story.actions[step].map(({ sentinel, whom }) => `${sentinel} ${whom}`)),
+    ).toEqual([
       ['s1 :7000', 's2 :7000'],
       ['s2 :7000'],
       ['s2 s2', 's1 s2'],
@@ -81,10 +98,19 @@ describe('the story of a failover', () => {
   it('ends when the leader gives up, and the next attempt goes on with those who suspect the primary', () => {
     const gaveUp: Told = [1600, 's2', '-failover-abort-no-good-slave', primary(':7000')]
     expect(
-      latestFailover(entriesOf(...FAILOVER.slice(0, 7), [1500, 's1', '-failover-abort-not-elected', primary(':7000')]), 'mymaster')?.outcome,
+      latestFailover(
+        entriesOf(...FAILOVER.slice(0, 7), [1500, 's1', '-failover-abort-not-elected', primary(':7000')]),
+        'mymaster',
+      )?.outcome,
     ).toBe('running')
-    expect(latestFailover(entriesOf(...FAILOVER.slice(0, 7), gaveUp), 'mymaster')).toMatchObject({ outcome: 'gaveUp', gaveUp: { sentinel: 's2' } })
-    const again = latestFailover(entriesOf(...FAILOVER.slice(0, 7), gaveUp, [9000, 's1', '+try-failover', primary(':7000')]), 'mymaster')!
+    expect(latestFailover(entriesOf(...FAILOVER.slice(0, 7), gaveUp), 'mymaster')).toMatchObject({
+      outcome: 'gaveUp',
+      gaveUp: { sentinel: 's2' },
+    })
+    const again = latestFailover(
+      entriesOf(...FAILOVER.slice(0, 7), gaveUp, [9000, 's1', '+try-failover', primary(':7000')]),
+      'mymaster',
+    )!
     expect([again.outcome, again.actions.suspect.length, again.actions.vote.length]).toEqual(['running', 2, 0])
   })
 })

@@ -16,15 +16,34 @@ import { sampleTopology, sandboxOf } from '../topology-samples.ts'
 
 const TOPOLOGY = sampleTopology(3)
 const PORTS = [7000, 7001, 7002, 7003, 7004, 7005]
-const way = (from: number, to: number, more: Partial<FaultyLink> = { isCut: true }): FaultyLink => ({ from, to, isCut: false, delayMs: 0, lossPercent: 0, ...more })
-const cut = (ports: number[], others: number[]): FaultyLink[] => ports.flatMap((from) => others.flatMap((to) => [way(from, to), way(to, from)]))
-const faulty = (faults: Partial<SandboxInfo['faults']>, sandbox = sandboxOf(6)): SandboxInfo => ({ ...sandbox, faults: { ...sandbox.faults, ...faults } })
-const paused = (port: number, sandbox = sandboxOf(6)): SandboxInfo => ({ ...sandbox, nodes: sandbox.nodes.map((node) => (node.port === port ? { ...node, status: 'paused' } : node)) })
+const way = (from: number, to: number, more: Partial<FaultyLink> = { isCut: true }): FaultyLink => ({
+  from,
+  to,
+  isCut: false,
+  delayMs: 0,
+  lossPercent: 0,
+  ...more,
+})
+const cut = (ports: number[], others: number[]): FaultyLink[] =>
+  ports.flatMap((from) => others.flatMap((to) => [way(from, to), way(to, from)]))
+const faulty = (faults: Partial<SandboxInfo['faults']>, sandbox = sandboxOf(6)): SandboxInfo => ({
+  ...sandbox,
+  faults: { ...sandbox.faults, ...faults },
+})
+const paused = (port: number, sandbox = sandboxOf(6)): SandboxInfo => ({
+  ...sandbox,
+  nodes: sandbox.nodes.map((node) => (node.port === port ? { ...node, status: 'paused' } : node)),
+})
 const scene = (sandbox: SandboxInfo) => sceneOf(TOPOLOGY, true, sandbox)
 
 describe('the faults that are offered', () => {
   it('stop those of a set that run, and resume those that are paused', () => {
-    const acts = Object.fromEntries(setActions([7000, 7001, 7002], scene(paused(7002, sandboxOf(6, [7001])))).map((action) => [action.name, 'act' in action && action.act]))
+    const acts = Object.fromEntries(
+      setActions([7000, 7001, 7002], scene(paused(7002, sandboxOf(6, [7001])))).map((action) => [
+        action.name,
+        'act' in action && action.act,
+      ]),
+    )
     expect(acts['sandbox-kill']).toMatchObject({ faults: [{ kind: 'kill', ports: [7000, 7002] }] })
     expect(acts['sandbox-resume']).toMatchObject({ faults: [{ kind: 'resume', ports: [7002] }] })
     expect(acts['fault-cut']).toMatchObject({ faults: [{ kind: 'cut', ports: [7000, 7001, 7002] }] })
@@ -36,9 +55,27 @@ describe('the faults that are offered', () => {
   })
 
   it('say why real servers can’t have some, and the palette leaves those out', () => {
-    const real = scene({ ...sandboxOf(6), barredFaults: { cut: 'needs-relay', slow: 'needs-relay', 'disk-full': 'embedded-only', 'clock-jump': 'embedded-only' } })
-    expect(faultActions([7000], real).map((action) => 'whyNot' in action && action.whyNot)).toEqual([false, 'needs-relay', 'needs-relay', 'embedded-only', 'embedded-only'])
-    expect(anyNodeActions(real).map(({ name }) => name).filter((name) => name.startsWith('fault'))).toEqual(['fault-restart-empty'])
+    const real = scene({
+      ...sandboxOf(6),
+      barredFaults: {
+        cut: 'needs-relay',
+        slow: 'needs-relay',
+        'disk-full': 'embedded-only',
+        'clock-jump': 'embedded-only',
+      },
+    })
+    expect(faultActions([7000], real).map((action) => 'whyNot' in action && action.whyNot)).toEqual([
+      false,
+      'needs-relay',
+      'needs-relay',
+      'embedded-only',
+      'embedded-only',
+    ])
+    expect(
+      anyNodeActions(real)
+        .map(({ name }) => name)
+        .filter((name) => name.startsWith('fault')),
+    ).toEqual(['fault-restart-empty'])
   })
 
   it('are there while no node answers, but not through a read-only connection', () => {
@@ -56,7 +93,9 @@ describe('the faults that are offered', () => {
 
   it('end a pause, too, when all is healed', () => {
     expect(healAll(scene(sandboxOf(6)))).toBeUndefined()
-    expect(healAll(scene(paused(7001, faulty({ fullDisks: [7000] }))))).toMatchObject({ act: { faults: [{ kind: 'heal' }, { kind: 'resume', ports: [7001] }] } })
+    expect(healAll(scene(paused(7001, faulty({ fullDisks: [7000] }))))).toMatchObject({
+      act: { faults: [{ kind: 'heal' }, { kind: 'resume', ports: [7001] }] },
+    })
   })
 })
 
@@ -64,67 +103,134 @@ describe('standing faults', () => {
   const told = (sandbox: SandboxInfo): string[] => standingFaults(sandbox).map((fault) => standingText(fault, en))
 
   it('tell a partition by its smaller side', () => {
-    expect(told(faulty({ links: cut([7001, 7002, 7004, 7005], [7000, 7003]) }))).toEqual(['Cut: 7000, 7003 ↔ all others'])
+    expect(told(faulty({ links: cut([7001, 7002, 7004, 7005], [7000, 7003]) }))).toEqual([
+      'Cut: 7000, 7003 ↔ all others',
+    ])
   })
 
   it('mark only the smaller side of a partition, whichever way it goes', () => {
     const inward = PORTS.slice(1).map((from) => way(from, 7000))
-    for (const links of [cut([7000], PORTS.slice(1)), inward]) expect([...marksByPort(faulty({ links }))]).toEqual([[7000, ['cut']]])
+    for (const links of [cut([7000], PORTS.slice(1)), inward])
+      expect([...marksByPort(faulty({ links }))]).toEqual([[7000, ['cut']]])
   })
 
   it('tell each kind with its amount', () => {
-    const sandbox = paused(7005, faulty({ links: [way(7000, 7003, { delayMs: 1500, lossPercent: 5 })], fullDisks: [7001], clocks: [{ port: 7002, offsetMs: -7_200_000 }] }))
-    expect(told(sandbox)).toEqual(['Slow 1,500 ms: 7000 → 7003', 'Lossy 5%: 7000 → 7003', 'Paused: 7005', 'Disk full: 7001', 'Clock −2 h: 7002'])
-    expect([...marksByPort(sandbox)].sort()).toEqual([[7000, ['slow', 'lossy']], [7001, ['disk-full']], [7002, ['clock-jump']], [7003, ['slow', 'lossy']], [7005, ['pause']]])
+    const sandbox = paused(
+      7005,
+      faulty({
+        links: [way(7000, 7003, { delayMs: 1500, lossPercent: 5 })],
+        fullDisks: [7001],
+        clocks: [{ port: 7002, offsetMs: -7_200_000 }],
+      }),
+    )
+    expect(told(sandbox)).toEqual([
+      'Slow 1,500 ms: 7000 → 7003',
+      'Lossy 5%: 7000 → 7003',
+      'Paused: 7005',
+      'Disk full: 7001',
+      'Clock −2 h: 7002',
+    ])
+    expect([...marksByPort(sandbox)].sort()).toEqual([
+      [7000, ['slow', 'lossy']],
+      [7001, ['disk-full']],
+      [7002, ['clock-jump']],
+      [7003, ['slow', 'lossy']],
+      [7005, ['pause']],
+    ])
   })
 
   it('add up to exactly the ways that are cut', () => {
     const all = PORTS.flatMap((from) => PORTS.filter((to) => to !== from).map((to) => way(from, to)))
-    fc.assert(fc.property(fc.subarray(all), (links) => {
-      const ways = standingFaults(faulty({ links })).flatMap((fault) => {
-        if (fault.kind !== 'cut') throw new Error(fault.kind)
-        const others = fault.others ?? PORTS.filter((port) => !fault.ports.includes(port))
-        return fault.ports.flatMap((from) => others.flatMap((to) => (fault.oneWay ? [`${from}>${to}`] : [`${from}>${to}`, `${to}>${from}`])))
-      })
-      expect(ways.sort()).toEqual(links.map(({ from, to }) => `${from}>${to}`).sort())
-    }))
+    fc.assert(
+      fc.property(fc.subarray(all), (links) => {
+        const ways = standingFaults(faulty({ links })).flatMap((fault) => {
+          if (fault.kind !== 'cut') throw new Error(fault.kind)
+          const others = fault.others ?? PORTS.filter((port) => !fault.ports.includes(port))
+          return fault.ports.flatMap((from) =>
+            others.flatMap((to) => (fault.oneWay ? [`${from}>${to}`] : [`${from}>${to}`, `${to}>${from}`])),
+          )
+        })
+        expect(ways.sort()).toEqual(links.map(({ from, to }) => `${from}>${to}`).sort())
+      }),
+    )
   })
 })
 
 it('a fault is told as an order in both languages', () => {
   const slow = { kind: 'slow', ports: [7000], others: [7003], oneWay: true, delayMs: 2000 } as const
-  expect([faultText(slow, en), faultText(slow, zhCN)]).toEqual(['Slow the way from 7000 to 7003 by 2 s', '让从 7000 到 7003 的单向链路延迟 2 秒'])
-  expect(faultText({ kind: 'kill', ports: [...PORTS, 7006, 7007] }, en)).toBe('Kill 7000, 7001, 7002, 7003, 7004, 7005 and 2 more')
+  expect([faultText(slow, en), faultText(slow, zhCN)]).toEqual([
+    'Slow the way from 7000 to 7003 by 2 s',
+    '让从 7000 到 7003 的单向链路延迟 2 秒',
+  ])
+  expect(faultText({ kind: 'kill', ports: [...PORTS, 7006, 7007] }, en)).toBe(
+    'Kill 7000, 7001, 7002, 7003, 7004, 7005 and 2 more',
+  )
 })
 
 describe('the lasso', () => {
-  const places = new Map([[1, { x: 0, y: 0, width: 20, height: 20 }], [2, { x: 80, y: 0, width: 20, height: 20 }], [3, { x: 0, y: 80, width: 20, height: 20 }]])
+  const places = new Map([
+    [1, { x: 0, y: 0, width: 20, height: 20 }],
+    [2, { x: 80, y: 0, width: 20, height: 20 }],
+    [3, { x: 0, y: 80, width: 20, height: 20 }],
+  ])
   const caught = (...points: [number, number][]) => caughtBy(lassoOutline(points.map(([x, y]) => ({ x, y }))), places)
 
   it('spans a rectangle when it is drawn straight', () => expect(caught([110, 30], [50, 16], [-5, -5])).toEqual([1, 2]))
-  it('holds what a loop encloses, and not what is only in its corner', () => expect(caught([90, -20], [-20, 90], [20, 120], [120, 20], [110, -5])).toEqual([2, 3]))
-  it('keeps what it has circled twice', () => expect(caught([0, 0], [30, 0], [30, 30], [0, 30], [0, 0], [30, 0], [30, 30], [0, 30])).toEqual([1]))
+  it('holds what a loop encloses, and not what is only in its corner', () =>
+    expect(caught([90, -20], [-20, 90], [20, 120], [120, 20], [110, -5])).toEqual([2, 3]))
+  it('keeps what it has circled twice', () =>
+    expect(caught([0, 0], [30, 0], [30, 30], [0, 30], [0, 0], [30, 0], [30, 30], [0, 30])).toEqual([1]))
 })
 
 describe('the lines of links', () => {
-  const placesIn = (width: number, height: number) => new Map(layoutTopology(TOPOLOGY, width, height).nodes.map((box) => [TOPOLOGY.nodes.find(({ nodeId }) => nodeId === box.nodeId)!.port, box]))
+  const placesIn = (width: number, height: number) =>
+    new Map(
+      layoutTopology(TOPOLOGY, width, height).nodes.map((box) => [
+        TOPOLOGY.nodes.find(({ nodeId }) => nodeId === box.nodeId)!.port,
+        box,
+      ]),
+    )
 
   it('show the worst of both ways, and which way has it', () => {
-    const lines = linkLines([way(7000, 7001, { delayMs: 9 }), way(7001, 7000), ...cut([7000], [7002])], [[7000, 7001], [7000, 7003]], placesIn(900, 500))
-    expect(lines).toMatchObject([{ from: 7001, to: 7000, trouble: 'cut', isOneWay: true }, { to: 7002, trouble: 'cut', isOneWay: false }, { to: 7003, trouble: undefined }])
+    const lines = linkLines(
+      [way(7000, 7001, { delayMs: 9 }), way(7001, 7000), ...cut([7000], [7002])],
+      [
+        [7000, 7001],
+        [7000, 7003],
+      ],
+      placesIn(900, 500),
+    )
+    expect(lines).toMatchObject([
+      { from: 7001, to: 7000, trouble: 'cut', isOneWay: true },
+      { to: 7002, trouble: 'cut', isOneWay: false },
+      { to: 7003, trouble: undefined },
+    ])
   })
 
-  it.each([[900, 500], [820, 280], [550, 300]])('have their buttons beside the nodes and apart, in %i by %i', (width, height) => {
+  it.each([
+    [900, 500],
+    [820, 280],
+    [550, 300],
+  ])('have their buttons beside the nodes and apart, in %i by %i', (width, height) => {
     const places = placesIn(width, height)
     for (const port of PORTS) {
-      const handles = linkLines([], PORTS.filter((other) => other !== port).map((other) => [port, other]), places).map(({ handle }) => handle)
-      expect(handles.flatMap((handle) => [...places.values()].filter((box) => distanceToBox(handle, box) < 5))).toEqual([])
+      const handles = linkLines(
+        [],
+        PORTS.filter((other) => other !== port).map((other) => [port, other]),
+        places,
+      ).map(({ handle }) => handle)
+      expect(handles.flatMap((handle) => [...places.values()].filter((box) => distanceToBox(handle, box) < 5))).toEqual(
+        [],
+      )
       expect(handles.filter((a) => handles.some((b) => a !== b && Math.hypot(a.x - b.x, a.y - b.y) < 12))).toEqual([])
     }
   })
 
   it('are left out where there are too many', () => {
-    const many = cut([7000], Array.from({ length: 41 }, (_, index) => 7001 + index))
+    const many = cut(
+      [7000],
+      Array.from({ length: 41 }, (_, index) => 7001 + index),
+    )
     expect([areDrawn(many), areDrawn(many.slice(2))]).toEqual([false, true])
     expect(linkLines(many, [[7000, 7001]], placesIn(900, 500))).toMatchObject([{ to: 7001, trouble: 'cut' }])
   })

@@ -26,7 +26,11 @@ describe('hopLegs', () => {
   })
 
   it('finds nodes by address when the hop does not know the id, and skips nodes that are not in the picture', () => {
-    const legs = hopLegs(trace([hop(7999, OK, { nodeId: undefined }), hop(7001, OK, { nodeId: undefined })]), topology, layout)
+    const legs = hopLegs(
+      trace([hop(7999, OK, { nodeId: undefined }), hop(7001, OK, { nodeId: undefined })]),
+      topology,
+      layout,
+    )
     expect(legs.map((leg) => leg.nodeId)).toEqual([nodeId(1)])
   })
 })
@@ -35,14 +39,30 @@ describe('slotMoves', () => {
   const withOpenSlots = (bothEnds: boolean) => ({
     ...topology,
     nodes: topology.nodes.map((node) => {
-      if (node.nodeId === nodeId(0)) return { ...node, migrating: [{ slot: 5, toNodeId: nodeId(1) }, { slot: 4, toNodeId: nodeId(1) }] }
-      if (node.nodeId === nodeId(1) && bothEnds) return { ...node, importing: [{ slot: 4, fromNodeId: nodeId(0) }, { slot: 5, fromNodeId: nodeId(0) }] }
+      if (node.nodeId === nodeId(0))
+        return {
+          ...node,
+          migrating: [
+            { slot: 5, toNodeId: nodeId(1) },
+            { slot: 4, toNodeId: nodeId(1) },
+          ],
+        }
+      if (node.nodeId === nodeId(1) && bothEnds)
+        return {
+          ...node,
+          importing: [
+            { slot: 4, fromNodeId: nodeId(0) },
+            { slot: 5, fromNodeId: nodeId(0) },
+          ],
+        }
       return node
     }),
   })
 
   it('joins what both ends tell into one move', () => {
-    expect(slotMoves(withOpenSlots(true))).toEqual([{ fromNodeId: nodeId(0), toNodeId: nodeId(1), slots: [4, 5], bothEnds: true }])
+    expect(slotMoves(withOpenSlots(true))).toEqual([
+      { fromNodeId: nodeId(0), toNodeId: nodeId(1), slots: [4, 5], bothEnds: true },
+    ])
     expect(moveEdges(slotMoves(withOpenSlots(true)), layout)).toHaveLength(1)
   })
 

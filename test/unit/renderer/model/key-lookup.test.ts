@@ -1,6 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { hashTag, keysFromText, keysVerdict, shellWord, slotCommand, tagAdvice } from '../../../../src-renderer/model/key-lookup.ts'
+import {
+  hashTag,
+  keysFromText,
+  keysVerdict,
+  shellWord,
+  slotCommand,
+  tagAdvice,
+} from '../../../../src-renderer/model/key-lookup.ts'
 
 const answer = (key: string, slot: number) => ({ key, crc16: slot, slot, tag: undefined, owner: undefined })
 
@@ -31,7 +38,11 @@ describe('keysVerdict', () => {
 
   it('names the different slots and better names', () => {
     const verdict = keysVerdict([answer('user:1', 10778), answer('user:2', 6777)])
-    expect(verdict).toEqual({ kind: 'crossslot', slots: [10778, 6777], advice: { tag: 'user', keys: ['{user}:1', '{user}:2'] } })
+    expect(verdict).toEqual({
+      kind: 'crossslot',
+      slots: [10778, 6777],
+      advice: { tag: 'user', keys: ['{user}:1', '{user}:2'] },
+    })
   })
 })
 
@@ -50,7 +61,10 @@ describe('tagAdvice', () => {
   })
 
   it('always gives keys that hash by one and the same tag', () => {
-    const keys = fc.array(fc.string({ unit: fc.constantFrom('a', 'b', ':', '{', '}', '.') }), { minLength: 2, maxLength: 6 })
+    const keys = fc.array(fc.string({ unit: fc.constantFrom('a', 'b', ':', '{', '}', '.') }), {
+      minLength: 2,
+      maxLength: 6,
+    })
     fc.assert(
       fc.property(keys, (names) => {
         const { tag, keys: advised } = tagAdvice(names)

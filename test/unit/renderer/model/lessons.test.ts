@@ -14,8 +14,21 @@ import { at, hop, OK, trace } from '../trace-samples.ts'
 
 /* In this cluster 7002 owns the lesson's key, and 7005 is its replica. */
 const CLUSTER = sampleTopology(3)
-const SANDBOX: LessonPlace = { topology: CLUSTER, connection: { readOnly: false, environment: 'none' }, sandbox: sandboxOf(6), isChanging: false, emptySlot: 16383 }
-const ALONE: Topology = { ...CLUSTER, state: 'fail', slotsAssigned: 0, slotsServed: 0, shards: [], nodes: [sampleNode(0)] }
+const SANDBOX: LessonPlace = {
+  topology: CLUSTER,
+  connection: { readOnly: false, environment: 'none' },
+  sandbox: sandboxOf(6),
+  isChanging: false,
+  emptySlot: 16383,
+}
+const ALONE: Topology = {
+  ...CLUSTER,
+  state: 'fail',
+  slotsAssigned: 0,
+  slotsServed: 0,
+  shards: [],
+  nodes: [sampleNode(0)],
+}
 const EMPTY: LessonPlace = { ...SANDBOX, topology: ALONE, sandbox: { ...sandboxOf(6), mode: 'empty' } }
 
 function stepsOf(id: LessonId, place = id === 'byHand' ? EMPTY : SANDBOX): readonly LessonStep[] {
@@ -25,12 +38,20 @@ function stepsOf(id: LessonId, place = id === 'byHand' ? EMPTY : SANDBOX): reado
 }
 
 function isDone(lesson: LessonId, step: LessonStepId, facts: Partial<TrialFacts> = {}): boolean {
-  return stepsOf(lesson).find(({ id }) => id === step)!.isDone({ topology: CLUSTER, traces: [], isChecked: false, isChanging: false, ...facts })
+  return stepsOf(lesson)
+    .find(({ id }) => id === step)!
+    .isDone({ topology: CLUSTER, traces: [], isChecked: false, isChanging: false, ...facts })
 }
 
 const commandsOf = (steps: readonly LessonStep[]): string[] => steps.flatMap(({ command }) => command ?? [])
-const withNode = (port: number, change: Partial<TopologyNode>): Topology => ({ ...CLUSTER, nodes: CLUSTER.nodes.map((node) => (node.port === port ? { ...node, ...change } : node)) })
-const ownedBy = (number: number): Topology => ({ ...CLUSTER, shards: CLUSTER.shards.with(2, { ...CLUSTER.shards[2]!, primaryId: nodeId(number) }) })
+const withNode = (port: number, change: Partial<TopologyNode>): Topology => ({
+  ...CLUSTER,
+  nodes: CLUSTER.nodes.map((node) => (node.port === port ? { ...node, ...change } : node)),
+})
+const ownedBy = (number: number): Topology => ({
+  ...CLUSTER,
+  shards: CLUSTER.shards.with(2, { ...CLUSTER.shards[2]!, primaryId: nodeId(number) }),
+})
 const OPEN = withNode(7000, { importing: [{ slot: KEY_SLOT, fromNodeId: nodeId(2) }] })
 
 describe('where lessons take place', () => {
@@ -42,7 +63,8 @@ describe('where lessons take place', () => {
     const place = { ...SANDBOX, ...change }
     const offered = LESSONS.filter((id) => typeof lessonAt(id, place) !== 'string')
     expect(offered).toEqual(['redirects', 'tags'])
-    for (const command of offered.flatMap((id) => commandsOf(stepsOf(id, place)))) expect(command).toMatch(/^(GET|MGET|CLUSTER KEYSLOT) /)
+    for (const command of offered.flatMap((id) => commandsOf(stepsOf(id, place))))
+      expect(command).toMatch(/^(GET|MGET|CLUSTER KEYSLOT) /)
     expect(lessonAt('byHand', { ...EMPTY, ...change })).toBe('notEmpty')
   })
 
@@ -59,7 +81,9 @@ describe('where lessons take place', () => {
 
   it('building goes on where it was left, unless the slots were shared in another way', () => {
     expect(stepsOf('byHand', { ...EMPTY, topology: { ...ALONE, shards: CLUSTER.shards.slice(0, 1) } })).toHaveLength(14)
-    expect(lessonAt('byHand', { ...EMPTY, topology: { ...ALONE, shards: sampleTopology(2).shards.slice(0, 1) } })).toBe('notEmpty')
+    expect(lessonAt('byHand', { ...EMPTY, topology: { ...ALONE, shards: sampleTopology(2).shards.slice(0, 1) } })).toBe(
+      'notEmpty',
+    )
     expect(lessonAt('byHand', SANDBOX)).toBe('notEmpty')
   })
 })
@@ -70,7 +94,9 @@ describe('the keys of lessons', () => {
   })
 
   it('replace no key, and expire', () => {
-    const writes = LESSONS.flatMap((id) => commandsOf(stepsOf(id))).filter((command) => !/^(GET|MGET|WAIT|CLUSTER) /.test(command))
+    const writes = LESSONS.flatMap((id) => commandsOf(stepsOf(id))).filter(
+      (command) => !/^(GET|MGET|WAIT|CLUSTER) /.test(command),
+    )
     expect([...new Set(writes)]).toEqual([`SET ${KEY} hello NX EX 3600`, `MIGRATE 127.0.0.1 7000 ${KEY} 0 5000`])
   })
 
@@ -83,19 +109,32 @@ describe('the keys of lessons', () => {
 describe('a step is noticed', () => {
   it('by the node that was asked, the key and the kind of redirect', () => {
     const read = (port: number, kind: 'ask' | 'moved', command: string): boolean =>
-      isDone('migration', 'followAsk', { traces: [trace([hop(port, { kind, slot: KEY_SLOT, to: at(7000) }), hop(7000, OK)], { command })] })
+      isDone('migration', 'followAsk', {
+        traces: [trace([hop(port, { kind, slot: KEY_SLOT, to: at(7000) }), hop(7000, OK)], { command })],
+      })
     expect(read(7002, 'ask', READ.toLowerCase())).toBe(true)
-    expect([read(7001, 'ask', READ), read(7002, 'moved', READ), read(7002, 'ask', `${READ}s`)]).toEqual([false, false, false])
+    expect([read(7001, 'ask', READ), read(7002, 'moved', READ), read(7002, 'ask', `${READ}s`)]).toEqual([
+      false,
+      false,
+      false,
+    ])
   })
 
   it('only when a replica has confirmed', () => {
-    const waited = (summary: string): boolean => isDone('election', 'awaitCopy', { traces: [trace([hop(7002, { kind: 'reply', summary })], { command: 'WAIT 1 5000' })] })
+    const waited = (summary: string): boolean =>
+      isDone('election', 'awaitCopy', {
+        traces: [trace([hop(7002, { kind: 'reply', summary })], { command: 'WAIT 1 5000' })],
+      })
     expect(['(integer) 0', '(integer) 1'].map(waited)).toEqual([false, true])
   })
 
   it('at each stage of a failover, also if the page missed the stage before', () => {
-    const stages = (topology: Topology): number => (['killOwner', 'awaitFail', 'awaitElection'] as const).filter((step) => isDone('election', step, { topology })).length
-    expect([CLUSTER, withNode(7002, { health: 'pfail' }), withNode(7002, { health: 'fail' }), ownedBy(5)].map(stages)).toEqual([0, 1, 2, 3])
+    const stages = (topology: Topology): number =>
+      (['killOwner', 'awaitFail', 'awaitElection'] as const).filter((step) => isDone('election', step, { topology }))
+        .length
+    expect(
+      [CLUSTER, withNode(7002, { health: 'pfail' }), withNode(7002, { health: 'fail' }), ownedBy(5)].map(stages),
+    ).toEqual([0, 1, 2, 3])
   })
 
   it('when its plan is over and had the effect', () => {
@@ -106,12 +145,20 @@ describe('a step is noticed', () => {
   })
 
   it('when the new shard has its share, not its first slots', () => {
-    const grown = (slotCount: number): Topology => ({ ...CLUSTER, shards: [...CLUSTER.shards, { ...CLUSTER.shards[0]!, primaryId: nodeId(6), slotCount }] })
-    expect([CLUSTER, grown(100), grown(4096)].map((topology) => isDone('growth', 'awaitShare', { topology }))).toEqual([false, false, true])
+    const grown = (slotCount: number): Topology => ({
+      ...CLUSTER,
+      shards: [...CLUSTER.shards, { ...CLUSTER.shards[0]!, primaryId: nodeId(6), slotCount }],
+    })
+    expect([CLUSTER, grown(100), grown(4096)].map((topology) => isDone('growth', 'awaitShare', { topology }))).toEqual([
+      false,
+      false,
+      true,
+    ])
   })
 
   it('when a handshake is over', () => {
-    const met = (node: TopologyNode): boolean => isDone('byHand', 'meetFirst', { topology: { ...ALONE, nodes: [sampleNode(0), node] } })
+    const met = (node: TopologyNode): boolean =>
+      isDone('byHand', 'meetFirst', { topology: { ...ALONE, nodes: [sampleNode(0), node] } })
     expect([sampleNode(1, { nodeId: nodeId(99), health: 'handshake' }), sampleNode(1)].map(met)).toEqual([false, true])
   })
 })
@@ -119,7 +166,9 @@ describe('a step is noticed', () => {
 describe('the texts of steps', () => {
   it('have no gap where a name belongs, and name the same nodes in both languages', () => {
     for (const step of LESSONS.flatMap((id) => stepsOf(id))) {
-      const [english = '', chinese = ''] = [en, zhCN].map((messages) => Object.values(stepWords(step, messages)).join('\n'))
+      const [english = '', chinese = ''] = [en, zhCN].map((messages) =>
+        Object.values(stepWords(step, messages)).join('\n'),
+      )
       expect(english).not.toMatch(/^ | [ .,]/m)
       expect(new Set(chinese.match(/700\d/g))).toEqual(new Set(english.match(/700\d/g)))
     }

@@ -2,7 +2,16 @@ import { describe, expect, it } from 'vitest'
 import type { SandboxNodeInfo } from '../../../../src-main/contract/model.ts'
 import { nodeActions, replicasEach } from '../../../../src-renderer/model/node-actions.ts'
 
-const node = (change: Partial<SandboxNodeInfo> = {}): SandboxNodeInfo => ({ nodeId: 'a', host: '127.0.0.1', port: 7000, role: 'primary', membership: 'member', status: 'running', reason: undefined, ...change })
+const node = (change: Partial<SandboxNodeInfo> = {}): SandboxNodeInfo => ({
+  nodeId: 'a',
+  host: '127.0.0.1',
+  port: 7000,
+  role: 'primary',
+  membership: 'member',
+  status: 'running',
+  reason: undefined,
+  ...change,
+})
 const replica = node({ role: 'replica' })
 
 describe('what can be done to a node of a sandbox', () => {
@@ -25,4 +34,6 @@ it.each([
   [[node(), node(), node(), replica, replica], 1],
   [[node(), replica, node({ membership: 'waiting' })], 1],
   [[], 0],
-])('a further primary gets as many replicas as the others have: %#', (nodes, count) => expect(replicasEach(nodes)).toBe(count))
+])('a further primary gets as many replicas as the others have: %#', (nodes, count) =>
+  expect(replicasEach(nodes)).toBe(count),
+)

@@ -8,7 +8,8 @@ const fits = (text: string, troubledOnly = false): boolean => nodeFits(node, sha
 
 describe('looking for nodes', () => {
   it('finds by address, host name, id, role and shard, in any order and letter case', () => {
-    for (const text of ['', '7001', '127.0.0.1:7001', 'EXAMPLE', nodeId(1).slice(-6), 'primary b', 'B', 'b 7001']) expect([text, fits(text)]).toEqual([text, true])
+    for (const text of ['', '7001', '127.0.0.1:7001', 'EXAMPLE', nodeId(1).slice(-6), 'primary b', 'B', 'b 7001'])
+      expect([text, fits(text)]).toEqual([text, true])
   })
 
   it('takes a single letter for a shard only', () => {

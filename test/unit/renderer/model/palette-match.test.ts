@@ -17,7 +17,11 @@ describe('palette matching', () => {
 
   it('finds hidden words by their beginnings, in any order', () => {
     const items = [{ name: 'Grow', words: ['add node', '添加节点'] }, { name: 'Theme: Light' }]
-    for (const query of ['add', 'node add', 'no', '添加', '节点']) expect(bestMatches(items, query).map(({ name }) => name), query).toEqual(['Grow'])
+    for (const query of ['add', 'node add', 'no', '添加', '节点'])
+      expect(
+        bestMatches(items, query).map(({ name }) => name),
+        query,
+      ).toEqual(['Grow'])
     expect(bestMatches(items, 'ode')).toEqual([])
   })
 
@@ -32,15 +36,33 @@ describe('palette matching', () => {
     ['add-replica', ['replica', 'add replica', 'slave', '副本', '添加副本']],
   ]
   const everyName = Object.keys(actionsEn.actions.commands) as ActionName[]
-  it.each([['English', actionsEn], ['Chinese', actionsZh]] as const)('finds in an %s page what people call it in either language', (_, words) => {
-    const commands = everyName.map((name) => ({ id: name, name: words.actions.commands[name], words: searchWords(name) }))
-    for (const [action, queries] of WANTED) for (const query of queries) expect(bestMatches(commands, query).slice(0, 4).map(({ id }) => id), query).toContain(action)
+  it.each([
+    ['English', actionsEn],
+    ['Chinese', actionsZh],
+  ] as const)('finds in an %s page what people call it in either language', (_, words) => {
+    const commands = everyName.map((name) => ({
+      id: name,
+      name: words.actions.commands[name],
+      words: searchWords(name),
+    }))
+    for (const [action, queries] of WANTED)
+      for (const query of queries)
+        expect(
+          bestMatches(commands, query)
+            .slice(0, 4)
+            .map(({ id }) => id),
+          query,
+        ).toContain(action)
   })
 })
 
 describe('an aside', () => {
   it('comes after the command that does what it tells about, and before chance matches', () => {
-    const items = [{ name: 'Go to a row' }, { name: 'Lesson: Grow the cluster', isAside: true }, { name: 'Add a shard', words: ['grow'] }]
+    const items = [
+      { name: 'Go to a row' },
+      { name: 'Lesson: Grow the cluster', isAside: true },
+      { name: 'Add a shard', words: ['grow'] },
+    ]
     expect(bestMatches(items, 'grow')).toEqual(items.toReversed())
   })
 })

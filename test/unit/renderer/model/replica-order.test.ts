@@ -12,7 +12,11 @@ function asRead(nodes: readonly (Box & { readonly nodeId: string })[]): string[]
   return nodes.toSorted((a, b) => a.y - b.y || a.x - b.x).map(({ nodeId }) => nodeId)
 }
 
-it.each([['around the ring', 3, 2], ['in tiles', 9, 3], ['in small tiles', 20, 5]])('replicas %s stand under their primary in the order of their addresses', (_, shardCount, replicasEach) => {
+it.each([
+  ['around the ring', 3, 2],
+  ['in tiles', 9, 3],
+  ['in small tiles', 20, 5],
+])('replicas %s stand under their primary in the order of their addresses', (_, shardCount, replicasEach) => {
   const topology = sampleTopology(shardCount, replicasEach)
   const { nodes, ring } = layoutTopology(topology, size.width, size.height)
   expect(ring !== undefined).toBe(shardCount === 3)
@@ -25,6 +29,8 @@ it.each([['around the ring', 3, 2], ['in tiles', 9, 3], ['in small tiles', 20, 5
 it('replicas of hundreds of nodes stand in that order, too', () => {
   const topology = sampleTopology(60, 5)
   const { tiles } = denseLayout(groupByShard(topology), size)
-  const shown = tiles.map((tile) => asRead(tile.nodes.map((node) => ({ nodeId: node.nodeId, ...nodeShown(WHOLE, tile, node) }))))
+  const shown = tiles.map((tile) =>
+    asRead(tile.nodes.map((node) => ({ nodeId: node.nodeId, ...nodeShown(WHOLE, tile, node) }))),
+  )
   expect(shown).toEqual(topology.shards.map(({ primaryId, replicaIds }) => [primaryId, ...replicaIds]))
 })

@@ -59,7 +59,9 @@ describe('the backlog as a ring', () => {
 
   it('has the newest byte at the top and older ones anticlockwise', () => {
     const [latest, quarter, half] = ringOf(facts(5000), facts(4750), facts(4500)).marks
-    expect([latest, quarter, half].map((mark) => [mark!.place!.x, mark!.place!.y].map((value) => Math.round(value) + 0))).toEqual([
+    expect(
+      [latest, quarter, half].map((mark) => [mark!.place!.x, mark!.place!.y].map((value) => Math.round(value) + 0)),
+    ).toEqual([
       [0, -60],
       [-60, 0],
       [0, 60],
@@ -68,7 +70,9 @@ describe('the backlog as a ring', () => {
 
   it('puts replicas at the same place side by side', () => {
     const { marks } = ringOf(facts(5000), facts(5000), facts(5000))
-    const distances = marks.flatMap((one, index) => marks.slice(index + 1).map((other) => Math.hypot(one.at.x - other.at.x, one.at.y - other.at.y)))
+    const distances = marks.flatMap((one, index) =>
+      marks.slice(index + 1).map((other) => Math.hypot(one.at.x - other.at.x, one.at.y - other.at.y)),
+    )
     expect(Math.min(...distances)).toBeGreaterThan(18)
   })
 

@@ -15,19 +15,22 @@ const sizes = [
 ] as const
 
 describe('layoutTopology', () => {
-  it.each(sizes)('%i shards with %i replicas in %ix%i: every node once, nothing overlaps, nothing outside', (shards, replicas, width, height) => {
-    const topology = sampleTopology(shards, replicas)
-    const layout = layoutTopology(topology, width, height)
-    expect(new Set(layout.nodes.map((box) => box.nodeId)).size).toBe(topology.nodes.length)
-    for (const box of [...layout.nodes, ...layout.shards]) {
-      expect(box.x).toBeGreaterThanOrEqual(0)
-      expect(box.y).toBeGreaterThanOrEqual(0)
-      expect(box.x + box.width).toBeLessThanOrEqual(layout.width)
-      expect(box.y + box.height).toBeLessThanOrEqual(layout.height)
-    }
-    expect(overlapsAmong(layout.nodes)).toBe(0)
-    expect(overlapsAmong(layout.shards)).toBe(0)
-  })
+  it.each(sizes)(
+    '%i shards with %i replicas in %ix%i: every node once, nothing overlaps, nothing outside',
+    (shards, replicas, width, height) => {
+      const topology = sampleTopology(shards, replicas)
+      const layout = layoutTopology(topology, width, height)
+      expect(new Set(layout.nodes.map((box) => box.nodeId)).size).toBe(topology.nodes.length)
+      for (const box of [...layout.nodes, ...layout.shards]) {
+        expect(box.x).toBeGreaterThanOrEqual(0)
+        expect(box.y).toBeGreaterThanOrEqual(0)
+        expect(box.x + box.width).toBeLessThanOrEqual(layout.width)
+        expect(box.y + box.height).toBeLessThanOrEqual(layout.height)
+      }
+      expect(overlapsAmong(layout.nodes)).toBe(0)
+      expect(overlapsAmong(layout.shards)).toBe(0)
+    },
+  )
 
   it('puts three shards around a ring that touches none of them', () => {
     const { ring, shards } = layoutTopology(sampleTopology(3), 900, 520)
@@ -35,7 +38,10 @@ describe('layoutTopology', () => {
     for (const box of shards) expect(distanceToBox(ring!.centre, box)).toBeGreaterThan(ring!.outerRadius)
   })
 
-  it.each([[824, 328], [760, 300]] as const)('keeps the ring large in a window as low as %ix%i', (width, height) => {
+  it.each([
+    [824, 328],
+    [760, 300],
+  ] as const)('keeps the ring large in a window as low as %ix%i', (width, height) => {
     const { ring, shards } = layoutTopology(sampleTopology(3), width, height)
     expect(ring!.outerRadius).toBeGreaterThan(90)
     expect(ring!.centre.y - ring!.outerRadius).toBeGreaterThan(0)
@@ -56,7 +62,17 @@ describe('layoutTopology', () => {
   it('leads no line across the ring: a range on the far side is known by its colour', () => {
     const topology = sampleTopology(3)
     const [a, b, c] = topology.shards
-    const shards = [{ ...a!, slotRanges: [[400, 5460]] as const }, { ...b!, slotRanges: [[0, 399], [5461, 10922]] as const }, c!]
+    const shards = [
+      { ...a!, slotRanges: [[400, 5460]] as const },
+      {
+        ...b!,
+        slotRanges: [
+          [0, 399],
+          [5461, 10922],
+        ] as const,
+      },
+      c!,
+    ]
     const { ring } = layoutTopology({ ...topology, shards }, 900, 520)
     expect(ring!.arcs).toHaveLength(4)
     expect(ring!.spokes.map(({ letter }) => letter)).toEqual(['A', 'B', 'C'])
@@ -65,7 +81,20 @@ describe('layoutTopology', () => {
   it('draws one arc for each range of slots', () => {
     const topology = sampleTopology(3)
     const [a, b, c] = topology.shards
-    const split = { ...topology, shards: [{ ...a!, slotRanges: [[0, 10], [20, 30]] as const }, b!, c!] }
+    const split = {
+      ...topology,
+      shards: [
+        {
+          ...a!,
+          slotRanges: [
+            [0, 10],
+            [20, 30],
+          ] as const,
+        },
+        b!,
+        c!,
+      ],
+    }
     expect(layoutTopology(split, 900, 520).ring?.arcs.filter((arc) => arc.letter === 'A')).toHaveLength(2)
   })
 
@@ -80,10 +109,16 @@ describe('layoutTopology', () => {
     const [a, b, c] = before.shards
     const after = {
       ...before,
-      shards: [{ ...a!, slotRanges: [[0, 100]] as const, slotCount: 101 }, { ...b!, primaryId: nodeId(4), replicaIds: [nodeId(1)] }, c!],
+      shards: [
+        { ...a!, slotRanges: [[0, 100]] as const, slotCount: 101 },
+        { ...b!, primaryId: nodeId(4), replicaIds: [nodeId(1)] },
+        c!,
+      ],
     }
     const place = (box: { x: number; y: number; letter: string | undefined }) => [box.letter, box.x, box.y]
-    expect(layoutTopology(after, 900, 520).shards.map(place)).toEqual(layoutTopology(before, 900, 520).shards.map(place))
+    expect(layoutTopology(after, 900, 520).shards.map(place)).toEqual(
+      layoutTopology(before, 900, 520).shards.map(place),
+    )
     const primaryPlace = layoutTopology(before, 900, 520).nodes.find((box) => box.nodeId === nodeId(1))
     const promoted = layoutTopology(after, 900, 520).nodes.find((box) => box.nodeId === nodeId(4))
     expect(promoted && centreOf(promoted)).toEqual(primaryPlace && centreOf(primaryPlace))
@@ -99,7 +134,11 @@ describe('layoutTopology', () => {
 
   it('keeps a place for a primary that is in no list of nodes', () => {
     const topology = sampleTopology(3)
-    const layout = layoutTopology({ ...topology, nodes: topology.nodes.filter((node) => node.nodeId !== nodeId(1)) }, 900, 520)
+    const layout = layoutTopology(
+      { ...topology, nodes: topology.nodes.filter((node) => node.nodeId !== nodeId(1)) },
+      900,
+      520,
+    )
     expect(layout.shards.map((shard) => shard.primaryMissing)).toEqual([false, true, false])
   })
 
@@ -116,5 +155,8 @@ describe('layoutTopology', () => {
 })
 
 function overlapsAmong(boxes: readonly { x: number; y: number; width: number; height: number }[]): number {
-  return boxes.reduce((count, box, index) => count + boxes.slice(index + 1).filter((other) => boxesOverlap(box, other)).length, 0)
+  return boxes.reduce(
+    (count, box, index) => count + boxes.slice(index + 1).filter((other) => boxesOverlap(box, other)).length,
+    0,
+  )
 }

@@ -3,7 +3,11 @@ import { parseHex, slotColors, slotOwners } from '../../../../src-renderer/model
 import { openSlots, ownerParts } from '../../../../src-renderer/model/slot-facts.ts'
 import { nodeId, sampleTopology } from '../topology-samples.ts'
 
-const palette = { ground: [255, 255, 255], unserved: [200, 0, 0], shards: Array.from({ length: 14 }, (_, index) => [index * 10, 0, 0] as const) } as const
+const palette = {
+  ground: [255, 255, 255],
+  unserved: [200, 0, 0],
+  shards: Array.from({ length: 14 }, (_, index) => [index * 10, 0, 0] as const),
+} as const
 const topology = sampleTopology(3)
 const owners = slotOwners(topology)
 const pixel = (pixels: Uint8ClampedArray, slot: number): number[] => [...pixels.slice(slot * 4, slot * 4 + 4)]
@@ -39,11 +43,16 @@ describe('facts of slots', () => {
     const values = new Array<number>(16384).fill(-1)
     values[5460] = 4
     const parts = ownerParts(topology, owners, [5460, 5462], values)
-    expect(parts.map(({ shard, slotCount, sum }) => [shard?.letter, slotCount, sum])).toEqual([['A', 1, 4], ['B', 2, undefined]])
+    expect(parts.map(({ shard, slotCount, sum }) => [shard?.letter, slotCount, sum])).toEqual([
+      ['A', 1, 4],
+      ['B', 2, undefined],
+    ])
   })
 
   it('name a slot on its way once, whichever ends tell of it', () => {
-    const nodes = topology.nodes.map((node) => (node.nodeId === nodeId(1) ? { ...node, importing: [{ slot: 7, fromNodeId: nodeId(0) }] } : node))
+    const nodes = topology.nodes.map((node) =>
+      node.nodeId === nodeId(1) ? { ...node, importing: [{ slot: 7, fromNodeId: nodeId(0) }] } : node,
+    )
     expect(openSlots({ ...topology, nodes })).toEqual([{ slot: 7, fromNodeId: nodeId(0), toNodeId: nodeId(1) }])
   })
 })

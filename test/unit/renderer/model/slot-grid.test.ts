@@ -1,7 +1,16 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { centreOf } from '../../../../src-renderer/model/geometry.ts'
-import { cellBox, fitGrid, rangeOutline, revealSlot, slotAtPoint, slotByKey, slotOrKey, zoomGrid } from '../../../../src-renderer/model/slot-grid.ts'
+import {
+  cellBox,
+  fitGrid,
+  rangeOutline,
+  revealSlot,
+  slotAtPoint,
+  slotByKey,
+  slotOrKey,
+  zoomGrid,
+} from '../../../../src-renderer/model/slot-grid.ts'
 
 const size = { width: 640, height: 512 }
 const slots = fc.integer({ min: 0, max: 16383 })
@@ -22,10 +31,15 @@ describe('the grid of slots', () => {
 
   it('never zooms out beyond the whole', () => {
     fc.assert(
-      fc.property(fc.double({ min: 0.01, max: 100, noNaN: true }), fc.integer({ min: 0, max: 640 }), fc.integer({ min: 0, max: 512 }), (factor, x, y) => {
-        const view = zoomGrid(zoomGrid(fitGrid(size), factor, { x, y }, size), 1 / factor, { x, y }, size)
-        return view.cell >= 4 && view.cell <= 64
-      }),
+      fc.property(
+        fc.double({ min: 0.01, max: 100, noNaN: true }),
+        fc.integer({ min: 0, max: 640 }),
+        fc.integer({ min: 0, max: 512 }),
+        (factor, x, y) => {
+          const view = zoomGrid(zoomGrid(fitGrid(size), factor, { x, y }, size), 1 / factor, { x, y }, size)
+          return view.cell >= 4 && view.cell <= 64
+        },
+      ),
     )
   })
 
@@ -41,12 +55,19 @@ describe('the grid of slots', () => {
 
   it('outlines one slot, part of a row, and several rows with their steps', () => {
     expect(rangeOutline([0, 0])).toHaveLength(4)
-    expect(rangeOutline([5, 9])).toEqual([{ x: 5, y: 0 }, { x: 10, y: 0 }, { x: 10, y: 1 }, { x: 5, y: 1 }])
+    expect(rangeOutline([5, 9])).toEqual([
+      { x: 5, y: 0 },
+      { x: 10, y: 0 },
+      { x: 10, y: 1 },
+      { x: 5, y: 1 },
+    ])
     expect(rangeOutline([100, 300])).toHaveLength(8)
   })
 
   it('is walked by keys and stays within', () => {
-    expect(['ArrowRight', 'ArrowDown', 'Home', 'End', 'PageDown'].map((key) => slotByKey(key, 5))).toEqual([6, 133, 0, 16383, 1029])
+    expect(['ArrowRight', 'ArrowDown', 'Home', 'End', 'PageDown'].map((key) => slotByKey(key, 5))).toEqual([
+      6, 133, 0, 16383, 1029,
+    ])
     expect([slotByKey('ArrowUp', 5), slotByKey('ArrowRight', 16383), slotByKey('x', 5)]).toEqual([0, 16383, undefined])
   })
 

@@ -11,9 +11,27 @@ function linesOf(owners: Int32Array): string[] {
   const lines: string[] = []
   let from = ''
   const at = (x: number, y: number): string => `${x / CELL},${y / CELL}`
-  const pen = { clearRect() {}, drawImage() {}, beginPath() {}, stroke() {}, moveTo: (x: number, y: number) => (from = at(x, y)), lineTo: (x: number, y: number) => lines.push(`${from} ${at(x, y)}`) }
+  const pen = {
+    clearRect() {},
+    drawImage() {},
+    beginPath() {},
+    stroke() {},
+    moveTo: (x: number, y: number) => (from = at(x, y)),
+    lineTo: (x: number, y: number) => lines.push(`${from} ${at(x, y)}`),
+  }
   const size = { width: CELL * GRID_COLUMNS, height: (CELL * SLOTS) / GRID_COLUMNS }
-  const picture = { view: { cell: CELL, x: 0, y: 0 }, size, slots: {} as CanvasImageSource, owners, shardCount: 2, selected: undefined, hovered: undefined, open: [], phase: 0, ink }
+  const picture = {
+    view: { cell: CELL, x: 0, y: 0 },
+    size,
+    slots: {} as CanvasImageSource,
+    owners,
+    shardCount: 2,
+    selected: undefined,
+    hovered: undefined,
+    open: [],
+    phase: 0,
+    ink,
+  }
   paintSlots(pen as unknown as CanvasRenderingContext2D, picture)
   return lines
 }

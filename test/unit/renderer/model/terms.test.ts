@@ -5,15 +5,41 @@ import { partsOf, termsMatching } from '../../../../src-renderer/model/terms.ts'
 
 describe('terms in a text', () => {
   it('are marked once each, and the text stays whole', () => {
-    expect(partsOf('PFAIL, then FAIL; FAIL stays')).toEqual([{ text: 'PFAIL', term: 'pfail', mark: ',' }, { text: ' then ' }, { text: 'FAIL', term: 'fail', mark: ';' }, { text: ' FAIL stays' }])
+    expect(partsOf('PFAIL, then FAIL; FAIL stays')).toEqual([
+      { text: 'PFAIL', term: 'pfail', mark: ',' },
+      { text: ' then ' },
+      { text: 'FAIL', term: 'fail', mark: ';' },
+      { text: ' FAIL stays' },
+    ])
   })
 
   it('are not found inside other words', () => {
-    expect(partsOf('Slotscope: ASKING and FAILOVER may fail')).toEqual([{ text: 'Slotscope: ASKING and FAILOVER may fail' }])
+    expect(partsOf('Slotscope: ASKING and FAILOVER may fail')).toEqual([
+      { text: 'Slotscope: ASKING and FAILOVER may fail' },
+    ])
   })
 
-  it.each([['English', en], ['Chinese', zhCN]])('are found by their names in %s', (_, { terms }) => {
-    const marked = ['slot', 'hash-tag', 'epoch', 'pfail', 'fail', 'quorum', 'moved', 'ask', 'crossslot', 'replica', 'failover', 'lag', 'backlog', 'sdown', 'limits'] as const
+  it.each([
+    ['English', en],
+    ['Chinese', zhCN],
+  ])('are found by their names in %s', (_, { terms }) => {
+    const marked = [
+      'slot',
+      'hash-tag',
+      'epoch',
+      'pfail',
+      'fail',
+      'quorum',
+      'moved',
+      'ask',
+      'crossslot',
+      'replica',
+      'failover',
+      'lag',
+      'backlog',
+      'sdown',
+      'limits',
+    ] as const
     expect(marked.map((id) => partsOf(terms[id].name).find(({ term }) => term !== undefined)?.term)).toEqual(marked)
   })
 })
@@ -25,7 +51,10 @@ describe('the search for terms', () => {
   })
 
   it('takes English words in Chinese too, and finds all for no word', () => {
-    expect([termsMatching('hit rate', zhCN.terms), termsMatching('命中率', zhCN.terms)]).toEqual([['hit-rate'], ['hit-rate']])
+    expect([termsMatching('hit rate', zhCN.terms), termsMatching('命中率', zhCN.terms)]).toEqual([
+      ['hit-rate'],
+      ['hit-rate'],
+    ])
     expect(termsMatching('', en.terms).toSorted()).toEqual(Object.keys(en.terms).sort())
   })
 })

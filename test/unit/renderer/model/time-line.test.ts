@@ -5,7 +5,12 @@ import { entryAt, gravest, timeAtX, timeMarks, xOfTime } from '../../../../src-r
 const node = { nodeId: 'a', address: '127.0.0.1:7000', shard: 'A' }
 const failing: TopologyChange = { kind: 'health', node, before: 'ok', after: 'fail', reason: undefined }
 const promoted: TopologyChange = { kind: 'promoted', node, configEpoch: '7' }
-const entry = (id: number, atMs: number, changes: readonly TopologyChange[]): HistoryEntry => ({ id, atMs, changes, moreChanges: 0 })
+const entry = (id: number, atMs: number, changes: readonly TopologyChange[]): HistoryEntry => ({
+  id,
+  atMs,
+  changes,
+  moreChanges: 0,
+})
 const scale = { fromMs: 1000, toMs: 11_000, width: 1000 }
 
 describe('the time line', () => {
@@ -17,8 +22,14 @@ describe('the time line', () => {
   })
 
   it('gathers marks that would cover each other under the gravest of them', () => {
-    const marks = timeMarks([entry(0, 1000, []), entry(1, 2000, [promoted]), entry(2, 2050, [failing]), entry(3, 9000, [promoted])], scale)
-    expect(marks.map(({ kind, entries }) => [kind, entries.map(({ id }) => id)])).toEqual([['trouble', [1, 2]], ['promotion', [3]]])
+    const marks = timeMarks(
+      [entry(0, 1000, []), entry(1, 2000, [promoted]), entry(2, 2050, [failing]), entry(3, 9000, [promoted])],
+      scale,
+    )
+    expect(marks.map(({ kind, entries }) => [kind, entries.map(({ id }) => id)])).toEqual([
+      ['trouble', [1, 2]],
+      ['promotion', [3]],
+    ])
   })
 
   it('tells trouble before anything else', () => {
@@ -28,7 +39,10 @@ describe('the time line', () => {
   })
 
   it('marks a node that leaves otherwise than one that joins', () => {
-    expect([gravest(entry(1, 0, [{ kind: 'joined', node, role: 'replica' }])), gravest(entry(1, 0, [{ kind: 'left', node, role: 'replica' }]))]).toEqual(['members', 'gone'])
+    expect([
+      gravest(entry(1, 0, [{ kind: 'joined', node, role: 'replica' }])),
+      gravest(entry(1, 0, [{ kind: 'left', node, role: 'replica' }])),
+    ]).toEqual(['members', 'gone'])
   })
 
   it('shows at each moment what was last told before it', () => {

@@ -11,13 +11,24 @@ import { at, hop, OK, trace } from '../trace-samples.ts'
 const topology = sampleTopology(3)
 const tell = (subject: Parameters<typeof explainTrace>[0]) => explain(explainTrace(subject, topology), en)
 
-const moved = trace([hop(7000, { kind: 'moved', slot: 9252, to: at(7001) }, { reason: 'connected' }), hop(7001, OK, { reason: 'moved' })], {
-  slotTableChange: { slot: 9252, before: at(7000), after: at(7001) },
-})
+const moved = trace(
+  [hop(7000, { kind: 'moved', slot: 9252, to: at(7001) }, { reason: 'connected' }), hop(7001, OK, { reason: 'moved' })],
+  {
+    slotTableChange: { slot: 9252, before: at(7000), after: at(7001) },
+  },
+)
 const byTable = { ...moved, hops: [{ ...moved.hops[0]!, reason: 'slot-table' as const }, moved.hops[1]!] }
-const asked = trace([hop(7000, { kind: 'ask', slot: 1649, to: at(7002) }), hop(7002, OK, { reason: 'ask', asking: true })], { id: 2, command: 'GET user:1000', slot: 1649 })
-const crossed = trace([hop(7001, { kind: 'crossslot', message: "CROSSSLOT Keys in request don't hash to the same slot" })], { id: 3, keys: ['user:1', 'user:2'], slot: 10778 })
-const refused = trace([hop(7001, { kind: 'error', code: 'WRONGTYPE', message: 'WRONGTYPE Operation against a key' })], { id: 4 })
+const asked = trace(
+  [hop(7000, { kind: 'ask', slot: 1649, to: at(7002) }), hop(7002, OK, { reason: 'ask', asking: true })],
+  { id: 2, command: 'GET user:1000', slot: 1649 },
+)
+const crossed = trace(
+  [hop(7001, { kind: 'crossslot', message: "CROSSSLOT Keys in request don't hash to the same slot" })],
+  { id: 3, keys: ['user:1', 'user:2'], slot: 10778 },
+)
+const refused = trace([hop(7001, { kind: 'error', code: 'WRONGTYPE', message: 'WRONGTYPE Operation against a key' })], {
+  id: 4,
+})
 
 describe('the sentence why', () => {
   it('MOVED in a terminal: says that it stays at the node it was sent to, as redis-cli -c does', () => {
@@ -47,17 +58,35 @@ describe('the sentence why', () => {
     const read = tell(trace([hop(replica.port, OK, from)], { slot: 3443 }))
     expect(read).toContain(`A (127.0.0.1:${replica.port}) is a replica of the node that owns slot 3443`)
     expect(read).toContain('After READONLY')
-    const sent = tell(trace([hop(replica.port, { kind: 'moved', slot: 3443, to: at(7000) }, from), hop(7000, OK, { reason: 'moved' })], { slot: 3443 }))
+    const sent = tell(
+      trace(
+        [hop(replica.port, { kind: 'moved', slot: 3443, to: at(7000) }, from), hop(7000, OK, { reason: 'moved' })],
+        { slot: 3443 },
+      ),
+    )
     expect(sent).toContain('is a replica of A (127.0.0.1:7000). It redirects all writes there')
     expect(sent).not.toContain('does not own')
     const plain = { ...topology, kind: 'replication' } as const
-    const refusedWrite = trace([hop(replica.port, { kind: 'error', code: 'READONLY', message: "READONLY You can't write against a read only replica." }, from)], { slot: 3443 })
-    expect(explain(explainTrace(refusedWrite, plain), en)).toBe(`A (127.0.0.1:${replica.port}) is a replica of 127.0.0.1:7000 and does not accept writes. Send them to its primary.`)
+    const refusedWrite = trace(
+      [
+        hop(
+          replica.port,
+          { kind: 'error', code: 'READONLY', message: "READONLY You can't write against a read only replica." },
+          from,
+        ),
+      ],
+      { slot: 3443 },
+    )
+    expect(explain(explainTrace(refusedWrite, plain), en)).toBe(
+      `A (127.0.0.1:${replica.port}) is a replica of 127.0.0.1:7000 and does not accept writes. Send them to its primary.`,
+    )
   })
 
   it('SHUTDOWN ended the node, as asked', () => {
     const closed = { kind: 'unreachable', message: 'Server closed the connection' } as const
-    expect(tell(trace([hop(7000, closed)], { command: 'shutdown nosave', slot: undefined }))).toContain('shut down, as the command asked')
+    expect(tell(trace([hop(7000, closed)], { command: 'shutdown nosave', slot: undefined }))).toContain(
+      'shut down, as the command asked',
+    )
     expect(tell(trace([hop(7000, closed)], { command: 'get shutdown' }))).toContain('could not be reached')
   })
 
@@ -70,14 +99,22 @@ describe('the sentence why', () => {
   })
 
   it('sent to several nodes: tells which answer this is, and that a redirect was not followed', () => {
-    expect(tell(trace([hop(7001, OK, { reason: 'broadcast' })]))).toBe('The command was sent to several nodes at once. This is the answer from B (127.0.0.1:7001).')
-    expect(tell(trace([hop(7001, { kind: 'moved', slot: 1, to: at(7000) }, { reason: 'broadcast' })]))).toContain('Its redirect was not followed')
-    expect(tell(trace([hop(7001, { kind: 'error', code: 'ERR', message: 'ERR no' }, { reason: 'broadcast' })]))).not.toContain('right node')
+    expect(tell(trace([hop(7001, OK, { reason: 'broadcast' })]))).toBe(
+      'The command was sent to several nodes at once. This is the answer from B (127.0.0.1:7001).',
+    )
+    expect(tell(trace([hop(7001, { kind: 'moved', slot: 1, to: at(7000) }, { reason: 'broadcast' })]))).toContain(
+      'Its redirect was not followed',
+    )
+    expect(
+      tell(trace([hop(7001, { kind: 'error', code: 'ERR', message: 'ERR no' }, { reason: 'broadcast' })])),
+    ).not.toContain('right node')
   })
 
   it('without cluster mode: says nothing of slots or their owners', () => {
     const alone = { ...sampleTopology(1, 0), kind: 'standalone' } as const
-    expect(explain(explainTrace(trace([hop(7000, OK)]), alone), en)).toBe('A (127.0.0.1:7000) answered. It does not run in cluster mode, so there are no slots and no redirects.')
+    expect(explain(explainTrace(trace([hop(7000, OK)]), alone), en)).toBe(
+      'A (127.0.0.1:7000) answered. It does not run in cluster mode, so there are no slots and no redirects.',
+    )
   })
 
   it('CROSSSLOT: suggests names with a common tag', () => {
@@ -101,13 +138,19 @@ describe('the sentence why', () => {
   })
 
   it('CLUSTERDOWN, an unreachable node and a command never sent have their own sentences', () => {
-    expect(tell(trace([hop(7000, { kind: 'clusterdown', message: 'The cluster is down' })]))).toContain('The cluster is down.')
-    expect(tell(trace([hop(7002, { kind: 'unreachable', message: 'connection refused' })]))).toBe('C (127.0.0.1:7002) could not be reached: connection refused.')
+    expect(tell(trace([hop(7000, { kind: 'clusterdown', message: 'The cluster is down' })]))).toContain(
+      'The cluster is down.',
+    )
+    expect(tell(trace([hop(7002, { kind: 'unreachable', message: 'connection refused' })]))).toBe(
+      'C (127.0.0.1:7002) could not be reached: connection refused.',
+    )
     expect(tell(trace([]))).toBe(en.why.unsent)
   })
 
   it('a CROSSSLOT refusal after a redirect is explained as CROSSSLOT', () => {
-    expect(explainTrace({ ...crossed, hops: [...moved.hops.slice(0, 1), ...crossed.hops] }, topology).kind).toBe('crossslot')
+    expect(explainTrace({ ...crossed, hops: [...moved.hops.slice(0, 1), ...crossed.hops] }, topology).kind).toBe(
+      'crossslot',
+    )
   })
 
   it('keyless commands and owned slots are told apart', () => {
@@ -116,7 +159,8 @@ describe('the sentence why', () => {
   })
 
   it('every explanation has Chinese words of its own', () => {
-    for (const each of [moved, asked, crossed, refused]) expect(explain(explainTrace(each, topology), zhCN)).toMatch(/[\u4e00-\u9fff]/)
+    for (const each of [moved, asked, crossed, refused])
+      expect(explain(explainTrace(each, topology), zhCN)).toMatch(/[\u4e00-\u9fff]/)
     expect(explain(explainTrace(moved, topology), zhCN)).not.toContain('。 ')
   })
 })

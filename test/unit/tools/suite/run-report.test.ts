@@ -19,11 +19,18 @@ it('names each failed test of each failed file with the first line of its error'
     { fullName: 'a moves', status: 'passed', failureMessages: [] },
     { fullName: 'a rests', status: 'failed', failureMessages: ['Error: it moved\n  at somewhere'] },
   ]
-  expect(failedIn([{ name: resolve('test/a.test.ts'), status: 'failed', message: '', assertionResults }])).toEqual([{ file: 'test/a.test.ts', name: 'a rests', reason: 'Error: it moved' }])
+  expect(failedIn([{ name: resolve('test/a.test.ts'), status: 'failed', message: '', assertionResults }])).toEqual([
+    { file: 'test/a.test.ts', name: 'a rests', reason: 'Error: it moved' },
+  ])
 })
 
 it('names a file that failed before its tests', () => {
-  const file = { name: resolve('test/b.test.ts'), status: 'failed', message: 'no such module\nat b', assertionResults: [{ fullName: 'b', status: 'skipped', failureMessages: null }] }
+  const file = {
+    name: resolve('test/b.test.ts'),
+    status: 'failed',
+    message: 'no such module\nat b',
+    assertionResults: [{ fullName: 'b', status: 'skipped', failureMessages: null }],
+  }
   expect(failedIn([file])).toEqual([{ file: 'test/b.test.ts', name: '(the file itself)', reason: 'no such module' }])
 })
 
@@ -34,10 +41,27 @@ it('gives nothing where no report was written', () => {
 it('counts what ran, and names what was skipped', () => {
   const test = (fullName: string, status: string): object => ({ fullName, status, failureMessages: [] })
   const files = [
-    { name: resolve('test/a.test.ts'), status: 'passed', message: '', endTime: 61_000, assertionResults: [test('a moves', 'passed'), test('a rests', 'skipped')] },
-    { name: resolve('test/b.test.ts'), status: 'failed', message: '', endTime: 31_000, assertionResults: [test('b moves', 'failed'), test('b rests', 'todo')] },
+    {
+      name: resolve('test/a.test.ts'),
+      status: 'passed',
+      message: '',
+      endTime: 61_000,
+      assertionResults: [test('a moves', 'passed'), test('a rests', 'skipped')],
+    },
+    {
+      name: resolve('test/b.test.ts'),
+      status: 'failed',
+      message: '',
+      endTime: 31_000,
+      assertionResults: [test('b moves', 'failed'), test('b rests', 'todo')],
+    },
   ]
-  const expected: RunCounts = { fileCount: 2, testCount: 2, seconds: 60, skipped: ['test/a.test.ts > a rests', 'test/b.test.ts > b rests'] }
+  const expected: RunCounts = {
+    fileCount: 2,
+    testCount: 2,
+    seconds: 60,
+    skipped: ['test/a.test.ts > a rests', 'test/b.test.ts > b rests'],
+  }
   expect(countRun(report(files))).toEqual(expected)
   expect(countRun(join(folder, 'none.json'))).toEqual({ fileCount: 0, testCount: 0, seconds: 0, skipped: [] })
 })

@@ -1,5 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import { accessOptions, decimalOption, givenJournalPlace, givesAccess, moveSettings, nodeOperand, numberOption, parseTribArguments, seedOperand, UsageError } from '../../../../src-main/trib/command-line/arguments.ts'
+import {
+  accessOptions,
+  decimalOption,
+  givenJournalPlace,
+  givesAccess,
+  moveSettings,
+  nodeOperand,
+  numberOption,
+  parseTribArguments,
+  seedOperand,
+  UsageError,
+} from '../../../../src-main/trib/command-line/arguments.ts'
 import { MOVE_OPTIONS, RANGES, REPLICAS, WEIGHT } from '../../../../src-main/trib/command-line/options.ts'
 
 const WORDS = { name: 'try', operands: '', summary: '', options: [REPLICAS, RANGES, WEIGHT, ...MOVE_OPTIONS] }
@@ -41,7 +52,12 @@ describe('the words after a subcommand', () => {
   })
 
   it('belong to the command where one is sent', () => {
-    const { operands, options } = parseTribArguments({ ...WORDS, takesForeignWords: true }, ['seed', 'SORT', '--by', '--json'])
+    const { operands, options } = parseTribArguments({ ...WORDS, takesForeignWords: true }, [
+      'seed',
+      'SORT',
+      '--by',
+      '--json',
+    ])
     expect([operands, [...options]]).toEqual([['seed', 'SORT', '--by'], [['json', '']]])
   })
 })
@@ -57,7 +73,8 @@ describe('the address of a node', () => {
     expect(() => nodeOperand(text)).toThrow(usageError(`Invalid address '${text}': give host:port`))
   })
 
-  it('may be two words, as for redis-cli', () => expect(seedOperand(parsed('10.0.0.1', '7000'))).toEqual({ host: '10.0.0.1', port: 7000 }))
+  it('may be two words, as for redis-cli', () =>
+    expect(seedOperand(parsed('10.0.0.1', '7000'))).toEqual({ host: '10.0.0.1', port: 7000 }))
 
   it.each([
     [[], 'trib try needs the address of a node'],
@@ -71,29 +88,65 @@ describe('the address of a node', () => {
 })
 
 describe('a number', () => {
-  it.each(['1', '30', '007'])('%s', (text) => expect(numberOption(given({ slots: text }), 'slots', 1, 30)).toBe(Number(text)))
+  it.each(['1', '30', '007'])('%s', (text) =>
+    expect(numberOption(given({ slots: text }), 'slots', 1, 30)).toBe(Number(text)),
+  )
   it.each(['0', '31', '-1', '1.5', '1e1', '', ' 2', '2 '])("can't be '%s'", (text) => {
-    expect(() => numberOption(given({ slots: text }), 'slots', 1, 30)).toThrow(usageError(`Invalid value '${text}' for --slots: give a whole number from 1 to 30`))
+    expect(() => numberOption(given({ slots: text }), 'slots', 1, 30)).toThrow(
+      usageError(`Invalid value '${text}' for --slots: give a whole number from 1 to 30`),
+    )
   })
 
-  it.each(['0', '2.55', '100'])('with a fraction: %s', (text) => expect(decimalOption(given({ threshold: text }), 'threshold')).toBe(Number(text)))
+  it.each(['0', '2.55', '100'])('with a fraction: %s', (text) =>
+    expect(decimalOption(given({ threshold: text }), 'threshold')).toBe(Number(text)),
+  )
   it.each(['.5', '5.', '-1', 'x1', '1x', '1x5', '1234567'])('with a fraction cannot be %s', (text) => {
-    expect(() => decimalOption(given({ threshold: text }), 'threshold')).toThrow(usageError(`Invalid value '${text}' for --threshold: give a number`))
+    expect(() => decimalOption(given({ threshold: text }), 'threshold')).toThrow(
+      usageError(`Invalid value '${text}' for --threshold: give a number`),
+    )
   })
 
   it('that is not given is none', () => {
-    expect([numberOption(given({}), 'slots', 1, 2), decimalOption(given({}), 'threshold')]).toEqual([undefined, undefined])
+    expect([numberOption(given({}), 'slots', 1, 2), decimalOption(given({}), 'threshold')]).toEqual([
+      undefined,
+      undefined,
+    ])
   })
 })
 
 describe('how slots move', () => {
   it('is left to trib where nothing is said', () => {
-    expect(moveSettings(given({}))).toEqual({ migrateTimeoutMs: 60_000, batchKeys: undefined, replace: false, keysPerSecond: undefined, moveBigKeys: false, migration: undefined })
+    expect(moveSettings(given({}))).toEqual({
+      migrateTimeoutMs: 60_000,
+      batchKeys: undefined,
+      replace: false,
+      keysPerSecond: undefined,
+      moveBigKeys: false,
+      migration: undefined,
+    })
   })
 
   it('is as the options say', () => {
-    const { options } = parsed('--timeout', '1', '--pipeline', '2', '--replace', '--throttle', '3', '--move-big-keys', '--migration', 'keys')
-    expect(moveSettings(options)).toEqual({ migrateTimeoutMs: 1, batchKeys: 2, replace: true, keysPerSecond: 3, moveBigKeys: true, migration: 'keys' })
+    const { options } = parsed(
+      '--timeout',
+      '1',
+      '--pipeline',
+      '2',
+      '--replace',
+      '--throttle',
+      '3',
+      '--move-big-keys',
+      '--migration',
+      'keys',
+    )
+    expect(moveSettings(options)).toEqual({
+      migrateTimeoutMs: 1,
+      batchKeys: 2,
+      replace: true,
+      keysPerSecond: 3,
+      moveBigKeys: true,
+      migration: 'keys',
+    })
   })
 
   it.each([
@@ -101,15 +154,24 @@ describe('how slots move', () => {
     [{ pipeline: '0' }, "Invalid value '0' for --pipeline: give a whole number from 1 to 100000"],
     [{ throttle: '0' }, "Invalid value '0' for --throttle: give a whole number from 1 to 100000000"],
     [{ migration: 'fast' }, "Invalid value 'fast' for --migration: give auto, atomic, keys"],
-    [{ migration: 'atomic', pipeline: '1' }, '--pipeline and --throttle apply to single keys and cannot be used with --migration atomic'],
-    [{ migration: 'atomic', throttle: '1' }, '--pipeline and --throttle apply to single keys and cannot be used with --migration atomic'],
+    [
+      { migration: 'atomic', pipeline: '1' },
+      '--pipeline and --throttle apply to single keys and cannot be used with --migration atomic',
+    ],
+    [
+      { migration: 'atomic', throttle: '1' },
+      '--pipeline and --throttle apply to single keys and cannot be used with --migration atomic',
+    ],
   ])('cannot be %j', (options: Record<string, string>, message) => {
     expect(() => moveSettings(given(options))).toThrow(usageError(message))
   })
 
   it('may be atomic, or key by key at some pace', () => {
     expect(moveSettings(given({ migration: 'atomic' })).migration).toBe('atomic')
-    expect(moveSettings(given({ migration: 'keys', throttle: '9' }))).toMatchObject({ migration: 'keys', keysPerSecond: 9 })
+    expect(moveSettings(given({ migration: 'keys', throttle: '9' }))).toMatchObject({
+      migration: 'keys',
+      keysPerSecond: 9,
+    })
   })
 })
 
@@ -127,15 +189,25 @@ describe('who logs in', () => {
     expect(accessOptions(given(options), env)).toEqual({ credentials, tls: undefined })
   })
 
-  it.each([['pass', true], ['user', true], ['tls', true], ['cacert', false], ['yes', false]])('--%s says so: %s', (name, says) => expect(givesAccess(given({ [name]: '' }))).toBe(says))
+  it.each([
+    ['pass', true],
+    ['user', true],
+    ['tls', true],
+    ['cacert', false],
+    ['yes', false],
+  ])('--%s says so: %s', (name, says) => expect(givesAccess(given({ [name]: '' }))).toBe(says))
 
   it('uses TLS only where it is asked for', () => {
     expect(accessOptions(given({ insecure: '', sni: 'example' }), {}).tls).toBeUndefined()
-    expect(accessOptions(given({ tls: '', insecure: '', sni: 'example' }), {}).tls).toMatchObject({ servername: 'example' })
+    expect(accessOptions(given({ tls: '', insecure: '', sni: 'example' }), {}).tls).toMatchObject({
+      servername: 'example',
+    })
   })
 
   it.each(['cacert', 'cert', 'key'])('hears which file of --%s cannot be read', (name) => {
-    expect(() => accessOptions(given({ tls: '', [name]: '/nowhere/file.pem' }), {})).toThrow(/^Cannot read \/nowhere\/file\.pem/)
+    expect(() => accessOptions(given({ tls: '', [name]: '/nowhere/file.pem' }), {})).toThrow(
+      /^Cannot read \/nowhere\/file\.pem/,
+    )
   })
 })
 

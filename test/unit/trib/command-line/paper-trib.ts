@@ -56,12 +56,30 @@ function nodesText(node: PaperNode): string {
     ranges.get(known[owners[first]!] ?? '')?.push([first, next - 1])
     first = next
   }
-  return [...ranges].map(([nodeId, own]) => {
-    const { name, port, primaryId, epoch, isDown } = cluster.find(nodeId)!
-    const isMyself = nodeId === node.nodeId
-    const open = isMyself ? [...[...node.migrating].map(([slot, to]) => `[${slot}->-${to}]`), ...[...node.importing].map(([slot, from]) => `[${slot}-<-${from}]`)] : []
-    return [nodeId, `${name}@${port + 10000}`, `${isMyself ? 'myself,' : ''}${primaryId === undefined ? 'master' : 'slave'}`, primaryId ?? '-', 0, 0, epoch, isDown ? 'disconnected' : 'connected', ...own.map((range) => range.join('-')), ...open].join(' ')
-  }).join('\n')
+  return [...ranges]
+    .map(([nodeId, own]) => {
+      const { name, port, primaryId, epoch, isDown } = cluster.find(nodeId)!
+      const isMyself = nodeId === node.nodeId
+      const open = isMyself
+        ? [
+            ...[...node.migrating].map(([slot, to]) => `[${slot}->-${to}]`),
+            ...[...node.importing].map(([slot, from]) => `[${slot}-<-${from}]`),
+          ]
+        : []
+      return [
+        nodeId,
+        `${name}@${port + 10000}`,
+        `${isMyself ? 'myself,' : ''}${primaryId === undefined ? 'master' : 'slave'}`,
+        primaryId ?? '-',
+        0,
+        0,
+        epoch,
+        isDown ? 'disconnected' : 'connected',
+        ...own.map((range) => range.join('-')),
+        ...open,
+      ].join(' ')
+    })
+    .join('\n')
 }
 
 export interface TribRun {
@@ -72,7 +90,12 @@ export interface TribRun {
 }
 
 /** Runs `trib` as typed at a prompt. Journals go to a folder that is gone after the test. */
-export async function trib(cluster: PaperCluster | Required<Pick<TribConsole, 'access'>>, line: string, answers: readonly string[] = [], own: Partial<TribConsole> = {}): Promise<TribRun> {
+export async function trib(
+  cluster: PaperCluster | Required<Pick<TribConsole, 'access'>>,
+  line: string,
+  answers: readonly string[] = [],
+  own: Partial<TribConsole> = {},
+): Promise<TribRun> {
   const folder = temporaryFolder()
   const [lines, problems, questions]: string[][] = [[], [], []]
   const left = [...answers]
@@ -93,7 +116,10 @@ export async function trib(cluster: PaperCluster | Required<Pick<TribConsole, 'a
 }
 
 /** What a command would do, and does not. */
-export async function plannedBy(cluster: PaperCluster, line: string): Promise<TribRun & { readonly plan: OperationPlan }> {
+export async function plannedBy(
+  cluster: PaperCluster,
+  line: string,
+): Promise<TribRun & { readonly plan: OperationPlan }> {
   const path = join(temporaryFolder(), 'plan.json')
   const run = await trib(cluster, `${line} --dry-run --plan-out ${path}`)
   return { ...run, plan: JSON.parse(readFileSync(path, 'utf8')) as OperationPlan }

@@ -9,17 +9,45 @@ import { TribSession } from '../../../../src-main/trib/command-line/session.ts'
 
 const WORDS = { name: 'try', operands: '', summary: '', options: [FROM_USER, FROM_PASS, ...MOVE_OPTIONS] }
 const SEED = { host: 'a', port: 1 }
-const PROGRESS = { kind: 'progress', slotsDone: 1, slotCount: 2, keysDone: 3, keyCount: 4, keysPerSecond: 5, leftMs: undefined } as const
+const PROGRESS = {
+  kind: 'progress',
+  slotsDone: 1,
+  slotCount: 2,
+  keysDone: 3,
+  keyCount: 4,
+  keysPerSecond: 5,
+  leftMs: undefined,
+} as const
 const SETTLING: TribEvent = { kind: 'settling', text: 'Soon', elapsedMs: 1 }
 
 function sessionWith(options: string, own: Partial<TribConsole> = {}) {
   const lines: string[] = []
-  const console: TribConsole = { print: (line) => void lines.push(line), problem: () => undefined, paint: (line) => `<${line}>`, ask: async () => undefined, onStop: () => () => undefined, env: {}, ...own }
-  return { session: new TribSession(parseTribArguments(WORDS, options.split(' ').filter((word) => word !== '')), console), lines }
+  const console: TribConsole = {
+    print: (line) => void lines.push(line),
+    problem: () => undefined,
+    paint: (line) => `<${line}>`,
+    ask: async () => undefined,
+    onStop: () => () => undefined,
+    env: {},
+    ...own,
+  }
+  return {
+    session: new TribSession(
+      parseTribArguments(
+        WORDS,
+        options.split(' ').filter((word) => word !== ''),
+      ),
+      console,
+    ),
+    lines,
+  }
 }
 
 describe('what a session prints', () => {
-  it.each([['', ['<>>> Go>', '<    1 of 2 slots, 3 of 4 keys, 5 keys/s>']], ['--json', ['{"kind":"step","text":"Go"}', JSON.stringify(PROGRESS), JSON.stringify(SETTLING)]]])('is lines: "%s"', (options, expected) => {
+  it.each([
+    ['', ['<>>> Go>', '<    1 of 2 slots, 3 of 4 keys, 5 keys/s>']],
+    ['--json', ['{"kind":"step","text":"Go"}', JSON.stringify(PROGRESS), JSON.stringify(SETTLING)]],
+  ])('is lines: "%s"', (options, expected) => {
     const { session, lines } = sessionWith(options)
     for (const event of [{ kind: 'step', text: 'Go' }, PROGRESS, SETTLING] as const) session.onEvent(event)
     expect(lines).toEqual(expected)
@@ -39,8 +67,16 @@ describe('who logs in at the nodes', () => {
 
   it('is who the console says, unless options say otherwise', () => {
     expect(sessionWith('', { access }).session.access).toBe(access)
-    expect(sessionWith('--pass own', { access }).session.access).toEqual({ credentials: { username: undefined, password: 'own' }, tls: undefined, path })
-    expect(sessionWith('', { env: { REDISCLI_AUTH: 'x' } }).session.access).toEqual({ credentials: { username: undefined, password: 'x' }, tls: undefined, path: undefined })
+    expect(sessionWith('--pass own', { access }).session.access).toEqual({
+      credentials: { username: undefined, password: 'own' },
+      tls: undefined,
+      path,
+    })
+    expect(sessionWith('', { env: { REDISCLI_AUTH: 'x' } }).session.access).toEqual({
+      credentials: { username: undefined, password: 'x' },
+      tls: undefined,
+      path: undefined,
+    })
   })
 
   it.each([
@@ -59,11 +95,23 @@ describe('who logs in at the nodes', () => {
 describe('a change', () => {
   it('is told the options', () => {
     const { session } = sessionWith('--dry-run --journal-dir /there --timeout 5')
-    expect(session.changeRequest(SEED)).toMatchObject({ seed: SEED, journalFolder: '/there', settings: { migrateTimeoutMs: 5 }, isDryRun: true, savePlan: undefined })
+    expect(session.changeRequest(SEED)).toMatchObject({
+      seed: SEED,
+      journalFolder: '/there',
+      settings: { migrateTimeoutMs: 5 },
+      isDryRun: true,
+      savePlan: undefined,
+    })
     expect(sessionWith('').session.changeRequest(SEED)).toMatchObject({ isDryRun: false })
   })
 
-  it.each([['yes', true], [' yes\n', true], ['y', false], ['', false], [undefined, false]])('is confirmed by nothing but a yes: %j', async (answer, isConfirmed) => {
+  it.each([
+    ['yes', true],
+    [' yes\n', true],
+    ['y', false],
+    ['', false],
+    [undefined, false],
+  ])('is confirmed by nothing but a yes: %j', async (answer, isConfirmed) => {
     const { session } = sessionWith('', { ask: async () => answer })
     expect(await session.changeRequest(SEED).confirm?.('Really?')).toBe(isConfirmed)
   })
@@ -93,7 +141,13 @@ describe('a change', () => {
 })
 
 it('no password is part of the command line that a journal keeps', () => {
-  const secrets = importCommand.options.filter(({ name, takesValue }) => takesValue && name.endsWith('pass')).flatMap(({ spellings }) => [spellings[0]!, 'secret'])
+  const secrets = importCommand.options
+    .filter(({ name, takesValue }) => takesValue && name.endsWith('pass'))
+    .flatMap(({ spellings }) => [spellings[0]!, 'secret'])
   expect(secrets).toContain('--from-sentinel-pass')
-  expect(plainWords(parseTribArguments(importCommand, ['--live', '--pass', 'secret', ...secrets, 'a:1']))).toEqual(['import', '--live', 'a:1'])
+  expect(plainWords(parseTribArguments(importCommand, ['--live', '--pass', 'secret', ...secrets, 'a:1']))).toEqual([
+    'import',
+    '--live',
+    'a:1',
+  ])
 })

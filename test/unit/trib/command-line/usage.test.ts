@@ -7,8 +7,14 @@ describe('what was typed wrong', () => {
   it.each([
     ['chek', "Unknown trib subcommand 'chek'. Did you mean check?"],
     [`add-node ${SEED}`, 'trib add-node needs the new node and a node of the cluster'],
-    [`reshard --ranges 5-16384 --to a ${SEED}`, "Invalid value '5-16384' for --ranges: give slots from 0 to 16383, as 0-99,300"],
-    [`reshard --ranges 5-4 --to a ${SEED}`, "Invalid value '5-4' for --ranges: give slots from 0 to 16383, as 0-99,300"],
+    [
+      `reshard --ranges 5-16384 --to a ${SEED}`,
+      "Invalid value '5-16384' for --ranges: give slots from 0 to 16383, as 0-99,300",
+    ],
+    [
+      `reshard --ranges 5-4 --to a ${SEED}`,
+      "Invalid value '5-4' for --ranges: give slots from 0 to 16383, as 0-99,300",
+    ],
     [`reshard --ranges= --to a ${SEED}`, "Invalid value '' for --ranges: give slots from 0 to 16383, as 0-99,300"],
     [`reshard --ranges 1 --slots 2 --to a ${SEED}`, '--ranges names the slots: leave out --from and --slots'],
     [`add-node a:1 b:2 ${SEED}`, 'trib add-node needs the new node and a node of the cluster'],
@@ -29,18 +35,30 @@ describe('what was typed wrong', () => {
     [`grow --replicas 101 ${SEED} a:1`, "Invalid value '101' for --replicas: give a whole number from 0 to 100"],
     [`import ${SEED}`, 'trib import needs --from host:port, the server to import from'],
     [`import --from a ${SEED}`, "Invalid address 'a': give host:port"],
-    [`import --from a:1 --from-db 100001 ${SEED}`, "Invalid value '100001' for --from-db: give a whole number from 0 to 100000"],
+    [
+      `import --from a:1 --from-db 100001 ${SEED}`,
+      "Invalid value '100001' for --from-db: give a whole number from 0 to 100000",
+    ],
     [`rebalance --by size ${SEED}`, "Invalid value 'size' for --by: give slots, keys, memory, cpu"],
     [`rebalance --threshold x ${SEED}`, "Invalid value 'x' for --threshold: give a number"],
-    [`replicate ${SEED} a`, 'trib replicate needs a node of the cluster, the id of the new replica and the id of its primary'],
+    [
+      `replicate ${SEED} a`,
+      'trib replicate needs a node of the cluster, the id of the new replica and the id of its primary',
+    ],
     [`reshard --slots 0 ${SEED}`, "Invalid value '0' for --slots: give a whole number from 1 to 16384"],
     [`reshard --slots 16385 ${SEED}`, "Invalid value '16385' for --slots: give a whole number from 1 to 16384"],
     ['import --from a:1 --from-name x 127.0.0.1:7001', '--from-name needs --live'],
-    ['import --live 127.0.0.1:7001', 'trib import --live needs --from host:port, the server to import from, or --from-sentinel host:port'],
+    [
+      'import --live 127.0.0.1:7001',
+      'trib import --live needs --from host:port, the server to import from, or --from-sentinel host:port',
+    ],
     ['import --live --from a:1 --from-sentinel b:1 127.0.0.1:7001', 'Give --from or --from-sentinel, not both'],
     ['import --live --from-sentinel b 127.0.0.1:7001', "Invalid address 'b': give host:port"],
     ['-a secret', 'trib needs a subcommand'],
-    ['--pass=secret --tls --user me reshard --slot 5', "Unrecognized option '--slot' for trib reshard. Did you mean --slots?"],
+    [
+      '--pass=secret --tls --user me reshard --slot 5',
+      "Unrecognized option '--slot' for trib reshard. Did you mean --slots?",
+    ],
     ['rollback', 'trib rollback needs the name of an operation; `trib resume` lists them'],
     [`set-timeout ${SEED}`, 'trib set-timeout needs a node and milliseconds'],
     [`set-timeout ${SEED} 5s`, 'trib set-timeout needs a node and milliseconds'],
@@ -50,7 +68,12 @@ describe('what was typed wrong', () => {
     [`shrink ${SEED}`, 'trib shrink needs a node of the cluster and the ids of the nodes to remove'],
   ])('%s', async (line, message) => {
     const cluster = healthyCluster()
-    expect(await trib(cluster, line)).toEqual({ exitCode: 2, lines: [], problems: [message, 'See: slotscope trib help'], questions: [] })
+    expect(await trib(cluster, line)).toEqual({
+      exitCode: 2,
+      lines: [],
+      problems: [message, 'See: slotscope trib help'],
+      questions: [],
+    })
     expect(cluster.nodes.flatMap(({ heard }) => heard)).toEqual([])
   })
 })
@@ -60,11 +83,29 @@ describe('the help', () => {
 
   it.each(['help', 'help help', 'help chek', '--help'])('lists all that there is: %s', async (line) => {
     const lines = await help(line)
-    expect(lines.slice(0, 4)).toEqual(['Usage: slotscope trib <command> <options> <arguments ...>', '', '  create          host1:port1 ... hostN:portN', '                  --replicas, --cluster-replicas <arg>'])
+    expect(lines.slice(0, 4)).toEqual([
+      'Usage: slotscope trib <command> <options> <arguments ...>',
+      '',
+      '  create          host1:port1 ... hostN:portN',
+      '                  --replicas, --cluster-replicas <arg>',
+    ])
     const at = lines.indexOf('Options of commands that change a cluster (those about keys only where slots move):')
-    expect([lines[at - 2], ...lines.slice(at - 1, at + 3)]).toEqual(['  help            (show this help)', '', lines[at], '', '  --yes, --cluster-yes'])
-    expect(lines.slice(lines.indexOf('Common options:'), -2).slice(0, 4)).toEqual(['Common options:', '', '  --pass, -a <arg>', '  --user <arg>'])
-    expect(lines.at(-1)).toBe('Where one host:port is needed, any working node of the cluster will do. The password can also be in REDISCLI_AUTH, and that of the server to import from in SLOTSCOPE_FROM_AUTH.')
+    expect([lines[at - 2], ...lines.slice(at - 1, at + 3)]).toEqual([
+      '  help            (show this help)',
+      '',
+      lines[at],
+      '',
+      '  --yes, --cluster-yes',
+    ])
+    expect(lines.slice(lines.indexOf('Common options:'), -2).slice(0, 4)).toEqual([
+      'Common options:',
+      '',
+      '  --pass, -a <arg>',
+      '  --user <arg>',
+    ])
+    expect(lines.at(-1)).toBe(
+      'Where one host:port is needed, any working node of the cluster will do. The password can also be in REDISCLI_AUTH, and that of the server to import from in SLOTSCOPE_FROM_AUTH.',
+    )
     expect(lines.filter((one) => one.includes('--dry-run'))).toEqual(['  --dry-run'])
   })
 

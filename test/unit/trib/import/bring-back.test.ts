@@ -32,7 +32,11 @@ function imported(keys: readonly string[], isSettled = true): void {
     owner.keysIn().set(key, `${key} of the cluster`)
   }
 }
-const takeBack = (db = 0): Promise<void> => undoStep({ do: 'import-keys', host: '127.0.0.1', port: 7000, db, copy: false, replace: false, movedKeysPath: path }, cluster.context())
+const takeBack = (db = 0): Promise<void> =>
+  undoStep(
+    { do: 'import-keys', host: '127.0.0.1', port: 7000, db, copy: false, replace: false, movedKeysPath: path },
+    cluster.context(),
+  )
 
 describe('an import that is taken back', () => {
   it('brings keys to their server, with the values they have now', async () => {
@@ -46,7 +50,11 @@ describe('an import that is taken back', () => {
     imported(['{a}1', '{a}2'])
     source.keysIn().set('{a}1', 'new')
     await expect(takeBack()).rejects.toMatchObject({ code: 'BUSY_KEYS', lines: [busy(1), '    - {a}1', ADVICE] })
-    expect([source.keysIn().get('{a}1'), owner.keysIn().get('{a}1'), source.keysIn().get('{a}2')]).toEqual(['new', '{a}1 of the cluster', '{a}2 of the cluster'])
+    expect([source.keysIn().get('{a}1'), owner.keysIn().get('{a}1'), source.keysIn().get('{a}2')]).toEqual([
+      'new',
+      '{a}1 of the cluster',
+      '{a}2 of the cluster',
+    ])
   })
 
   it('does so even if the name comes at the last moment', async () => {
@@ -60,7 +68,9 @@ describe('an import that is taken back', () => {
     const keys = Array.from({ length: 11 }, (_, i) => `{a}${i}`)
     imported(keys)
     for (const key of keys) source.keysIn().set(key, 'new')
-    await expect(takeBack()).rejects.toMatchObject({ lines: [busy(11), ...keys.slice(0, 10).map((key) => `    - ${key}`), '    and 1 more', ADVICE] })
+    await expect(takeBack()).rejects.toMatchObject({
+      lines: [busy(11), ...keys.slice(0, 10).map((key) => `    - ${key}`), '    and 1 more', ADVICE],
+    })
   })
 
   it("takes a key for the cluster's own if it was never moved", async () => {
@@ -73,7 +83,13 @@ describe('an import that is taken back', () => {
   it('keeps the keys if the nodes reach another server at that address', async () => {
     imported(['{a}1', '{a}2'])
     owner.next(/^MIGRATE/, 'OK', Infinity)
-    await expect(takeBack()).rejects.toMatchObject({ code: 'MOVE_FAILED', lines: ['[ERR] 127.0.0.1:7001 reaches another server at 127.0.0.1:7000 than this machine does. A copy of one key may have gone there.', '      The imported keys stay in the cluster.'] })
+    await expect(takeBack()).rejects.toMatchObject({
+      code: 'MOVE_FAILED',
+      lines: [
+        '[ERR] 127.0.0.1:7001 reaches another server at 127.0.0.1:7000 than this machine does. A copy of one key may have gone there.',
+        '      The imported keys stay in the cluster.',
+      ],
+    })
     expect(owner.allKeys).toEqual(['{a}1', '{a}2'])
   })
 
@@ -84,13 +100,22 @@ describe('an import that is taken back', () => {
   ])('says what a node refuses: %s', async (_, words, command) => {
     imported(['{a}1', '{a}2'])
     owner.next(words, new Error('NOPERM no'), Infinity)
-    await expect(takeBack()).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: [`[ERR] Node 127.0.0.1:7001 replied to ${command}: NOPERM no`] })
+    await expect(takeBack()).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: [`[ERR] Node 127.0.0.1:7001 replied to ${command}: NOPERM no`],
+    })
     expect(owner.allKeys).toContain('{a}2')
   })
 
   it('says which key has no owner any more', async () => {
     imported(['{a}1'])
     owner.slots.clear()
-    await expect(takeBack()).rejects.toMatchObject({ code: 'NEEDS_FIX', lines: [`[ERR] Slot ${keySlot('a')} of key {a}1 is not served by any node that this operation knows.`, expect.stringContaining('start a new one')] })
+    await expect(takeBack()).rejects.toMatchObject({
+      code: 'NEEDS_FIX',
+      lines: [
+        `[ERR] Slot ${keySlot('a')} of key {a}1 is not served by any node that this operation knows.`,
+        expect.stringContaining('start a new one'),
+      ],
+    })
   })
 })

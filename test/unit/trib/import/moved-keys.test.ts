@@ -1,7 +1,12 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { MovedKeys, readMovedKeys, removeMovedKeys, type MovedBatch } from '../../../../src-main/trib/import/moved-keys.ts'
+import {
+  MovedKeys,
+  readMovedKeys,
+  removeMovedKeys,
+  type MovedBatch,
+} from '../../../../src-main/trib/import/moved-keys.ts'
 import { temporaryFolder } from '../command-line/paper-trib.ts'
 
 let path: string
@@ -22,20 +27,30 @@ describe('which keys an import has moved', () => {
       moved.sent(['d', 'e'])
       moved.settled([], ['e'])
     })
-    expect(await read()).toEqual([{ keys: ['b\xff\n', 'c'], isSettled: true }, { keys: ['d'], isSettled: true }, { keys: ['e'], isSettled: false }])
+    expect(await read()).toEqual([
+      { keys: ['b\xff\n', 'c'], isSettled: true },
+      { keys: ['d'], isSettled: true },
+      { keys: ['e'], isSettled: false },
+    ])
   })
 
   it('is open where the process ended before it heard', async () => {
     write((moved) => moved.sent(['a']))
     write((moved) => moved.sent(['b']))
-    expect(await read()).toEqual([{ keys: ['a'], isSettled: false }, { keys: ['b'], isSettled: false }])
+    expect(await read()).toEqual([
+      { keys: ['a'], isSettled: false },
+      { keys: ['b'], isSettled: false },
+    ])
   })
 
   it('is read past a line that was cut short, which swallows no other', async () => {
     write((moved) => moved.sent(['a']))
     appendFileSync(path, '["stayed","Y')
     write((moved) => moved.sent(['b']))
-    expect(await read()).toEqual([{ keys: ['a'], isSettled: false }, { keys: ['b'], isSettled: false }])
+    expect(await read()).toEqual([
+      { keys: ['a'], isSettled: false },
+      { keys: ['b'], isSettled: false },
+    ])
   })
 
   it("is known without the cluster's own keys, also if nobody has heard what became of them", async () => {
@@ -44,7 +59,11 @@ describe('which keys an import has moved', () => {
       moved.settled([], ['own', 'b'])
       moved.sent(['c', 'other'], ['other'])
     })
-    expect(await read()).toEqual([{ keys: ['a'], isSettled: true }, { keys: ['b'], isSettled: false, isChecked: true }, { keys: ['c'], isSettled: false, isChecked: true }])
+    expect(await read()).toEqual([
+      { keys: ['a'], isSettled: true },
+      { keys: ['b'], isSettled: false, isChecked: true },
+      { keys: ['c'], isSettled: false, isChecked: true },
+    ])
   })
 
   it('is nothing where there is no list, or only what stayed', async () => {
@@ -63,6 +82,14 @@ describe('which keys an import has moved', () => {
   it('must not be begun twice', () => {
     MovedKeys.refuseBegun(path)
     write((moved) => moved.sent(['a']))
-    expect(() => MovedKeys.refuseBegun(path)).toThrow(expect.objectContaining({ code: 'BAD_PLAN', lines: ['[ERR] This plan was started before and never finished. Resume that operation or roll it back first: slotscope trib resume', `      If it is not listed there, it has ended: then delete ${path}`] }))
+    expect(() => MovedKeys.refuseBegun(path)).toThrow(
+      expect.objectContaining({
+        code: 'BAD_PLAN',
+        lines: [
+          '[ERR] This plan was started before and never finished. Resume that operation or roll it back first: slotscope trib resume',
+          `      If it is not listed there, it has ended: then delete ${path}`,
+        ],
+      }),
+    )
   })
 })

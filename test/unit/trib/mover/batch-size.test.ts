@@ -34,7 +34,11 @@ describe('the size of a batch', () => {
     expect(batch.current).toBeLessThan(25)
   })
 
-  it.each([[10, 150, 100], [10, 151, 1], [0, 1000, 128]])('after %i keys in %i ms is %i', (keyCount, tookMs, next) => {
+  it.each([
+    [10, 150, 100],
+    [10, 151, 1],
+    [0, 1000, 128],
+  ])('after %i keys in %i ms is %i', (keyCount, tookMs, next) => {
     const batch = new BatchSize(undefined)
     batch.learn(keyCount, tookMs)
     expect(batch.current).toBe(next)
@@ -48,7 +52,14 @@ describe('the size of a batch', () => {
 })
 
 describe('chunks of slots', () => {
-  const sizes = (counts: readonly number[]): number[] => [...chunksOf(counts.map((_, slot) => slot), counts, { current: 256 })].map(({ slots }) => slots.length)
+  const sizes = (counts: readonly number[]): number[] =>
+    [
+      ...chunksOf(
+        counts.map((_, slot) => slot),
+        counts,
+        { current: 256 },
+      ),
+    ].map(({ slots }) => slots.length)
 
   it('take many empty slots and few full ones', () => {
     expect(sizes(new Array<number>(600).fill(0))).toEqual([256, 256, 88])
@@ -69,7 +80,10 @@ describe('chunks of slots', () => {
   })
 
   it('say how many keys each slot has', () => {
-    expect([...chunksOf([7, 8, 9], [1, 2, 3], { current: 2 })]).toEqual([{ slots: [7, 8], counts: [1, 2] }, { slots: [9], counts: [3] }])
+    expect([...chunksOf([7, 8, 9], [1, 2, 3], { current: 2 })]).toEqual([
+      { slots: [7, 8], counts: [1, 2] },
+      { slots: [9], counts: [3] },
+    ])
   })
 
   it('lose no slot', () => {

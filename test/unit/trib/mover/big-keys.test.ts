@@ -18,12 +18,38 @@ describe('the size from which on a key is too big to be moved unasked', () => {
 
   it.each<[string, Reply, Reply, number, boolean]>([
     ['follows the node timeout', ['cluster-node-timeout', '4000'], memory(50_000_001), 50_000_000, true],
-    ['need not be looked for in a node that holds less', ['cluster-node-timeout', '4000'], memory(50_000_000), 50_000_000, false],
-    ['goes by all memory where a server does not tell data apart', ['cluster-node-timeout', '4000'], 'used_memory:50000001\r\n', 50_000_000, true],
-    ['need not be looked for where all memory is less', ['cluster-node-timeout', '4000'], 'used_memory:5\r\n', 50_000_000, false],
-    ['is looked for where a server tells nothing of its memory', ['cluster-node-timeout', '4000'], failed('NOPERM'), 50_000_000, true],
+    [
+      'need not be looked for in a node that holds less',
+      ['cluster-node-timeout', '4000'],
+      memory(50_000_000),
+      50_000_000,
+      false,
+    ],
+    [
+      'goes by all memory where a server does not tell data apart',
+      ['cluster-node-timeout', '4000'],
+      'used_memory:50000001\r\n',
+      50_000_000,
+      true,
+    ],
+    [
+      'need not be looked for where all memory is less',
+      ['cluster-node-timeout', '4000'],
+      'used_memory:5\r\n',
+      50_000_000,
+      false,
+    ],
+    [
+      'is looked for where a server tells nothing of its memory',
+      ['cluster-node-timeout', '4000'],
+      failed('NOPERM'),
+      50_000_000,
+      true,
+    ],
     ['is that of the usual timeout where a server does not tell', failed('NOPERM'), memory(1), 187_500_000, false],
-  ])('%s', async (_, timeout, info, limitBytes, isNeeded) => expect(await watch(timeout, info)).toMatchObject({ limitBytes, isNeeded }))
+  ])('%s', async (_, timeout, info, limitBytes, isNeeded) =>
+    expect(await watch(timeout, info)).toMatchObject({ limitBytes, isNeeded }),
+  )
 })
 
 describe('big keys', () => {
@@ -31,7 +57,12 @@ describe('big keys', () => {
     const keys = Array.from({ length: 1203 }, (_, i) => `{${tagOfSlot(1)}}:${i}`)
     const cluster = ModelCluster.start([1])
     for (const key of keys) cluster.source.keys().set(key, '')
-    for (const [i, size] of [[0, 187_500_000], [500, 187_500_001], [1202, 250_000_000]] as const) cluster.source.sizes.set(keys[i]!, size)
+    for (const [i, size] of [
+      [0, 187_500_000],
+      [500, 187_500_001],
+      [1202, 250_000_000],
+    ] as const)
+      cluster.source.sizes.set(keys[i]!, size)
     const node = await cluster.node(cluster.source)
     expect(await (await BigKeyWatch.of(node)).find(node, 1, keys)).toEqual([
       { key: keys[500], slot: 1, sizeBytes: 187_500_001, stopMs: 3750 },
@@ -58,6 +89,9 @@ it('sizes are asked for 500 keys at a time, so that clients get their turn', asy
   const node = await cluster.node(cluster.source)
   const writes: unknown[] = []
   node.tellSent((_, commands) => writes.push(commands))
-  await keySizes(node, Array.from({ length: 1000 }, (_, i) => `{${tagOfSlot(1)}}${i}`))
+  await keySizes(
+    node,
+    Array.from({ length: 1000 }, (_, i) => `{${tagOfSlot(1)}}${i}`),
+  )
   expect(writes).toMatchObject([{ length: 500 }, { length: 500 }])
 })

@@ -23,13 +23,28 @@ function writeStream(server: DataServer, name: string, from: string): void {
   server.run('XGROUP', 'CREATE', name, 'group', from)
 }
 
-describe.each([['that tell digests', undefined], ['of which the source tells no digests', 'source'], ['of which the target tells no digests', 'target']] as const)('keys at two nodes %s', (_, silent) => {
+describe.each([
+  ['that tell digests', undefined],
+  ['of which the source tells no digests', 'source'],
+  ['of which the target tells no digests', 'target'],
+] as const)('keys at two nodes %s', (_, silent) => {
   beforeEach(() => {
-    if (silent !== undefined) cluster[silent].when(/^DEBUG/, () => failed("ERR DEBUG command not allowed. If the enable-debug-command option is set to 'local', you can run it from a local connection."))
+    if (silent !== undefined)
+      cluster[silent].when(/^DEBUG/, () =>
+        failed(
+          "ERR DEBUG command not allowed. If the enable-debug-command option is set to 'local', you can run it from a local connection.",
+        ),
+      )
   })
 
   it('are the same or different, and of no account where one node has none', async () => {
-    const [same, different, here, there, nowhere] = ['忠誠', 'größer', 'here', 'there', 'nowhere'].map(key) as [string, string, string, string, string]
+    const [same, different, here, there, nowhere] = ['忠誠', 'größer', 'here', 'there', 'nowhere'].map(key) as [
+      string,
+      string,
+      string,
+      string,
+      string,
+    ]
     const [sameStream, otherStream] = [key('stream'), key('stream:2')]
     for (const server of [source, target]) {
       server.run('SADD', same, 'a', 'b')
@@ -40,8 +55,19 @@ describe.each([['that tell digests', undefined], ['of which the source tells no 
     source.run('SET', here, '1')
     target.run('SET', there, '1')
     const ends = await cluster.ends()
-    const found = await compareBusyKeys(ends.source, ends.target, [otherStream, same, different, here, there, nowhere, sameStream])
-    expect({ same: found.same, different: [...found.different].sort() }).toEqual({ same: [same, sameStream], different: [different, otherStream].sort() })
+    const found = await compareBusyKeys(ends.source, ends.target, [
+      otherStream,
+      same,
+      different,
+      here,
+      there,
+      nowhere,
+      sameStream,
+    ])
+    expect({ same: found.same, different: [...found.different].sort() }).toEqual({
+      same: [same, sameStream],
+      different: [different, otherStream].sort(),
+    })
     // Of all but streams a digest is enough.
     expect(source.heard.some((command) => command.startsWith('SMEMBERS'))).toBe(silent !== undefined)
   })

@@ -27,7 +27,8 @@ function leaveHalfWay(): void {
   })
 }
 
-const clear = (more: Partial<StepContext> = {}, slots: readonly number[] = SLOTS): Promise<void> => clearUp({ sourceId: source.nodeId, targetId: target.nodeId, slots }, cluster.context(more))
+const clear = (more: Partial<StepContext> = {}, slots: readonly number[] = SLOTS): Promise<void> =>
+  clearUp({ sourceId: source.nodeId, targetId: target.nodeId, slots }, cluster.context(more))
 const counts = (server: DataServer): number[] => SLOTS.map((slot) => server.keysIn(slot).length)
 const waits = (): TribEvent[] => cluster.events.filter(({ kind }) => kind === 'waiting')
 
@@ -36,7 +37,10 @@ describe('after a move that was cut off', () => {
     leaveHalfWay()
     const before = contentOf(source)
     await clear()
-    expect([counts(source), counts(target)]).toEqual([[6, 4, 1], [0, 2, 5]])
+    expect([counts(source), counts(target)]).toEqual([
+      [6, 4, 1],
+      [0, 2, 5],
+    ])
     expect(target.heard.filter((command) => command.includes('GETKEYSINSLOT'))).toHaveLength(2)
     expect(new Map([...contentOf(source), ...contentOf(target)])).toEqual(before)
   })
@@ -46,7 +50,10 @@ describe('after a move that was cut off', () => {
     const [key] = target.keysIn(SLOTS[1]!)
     target.run('SET', key!, 'of the target')
     await clear()
-    expect([counts(source), counts(target)]).toEqual([[6, 5, 1], [0, 2, 5]])
+    expect([counts(source), counts(target)]).toEqual([
+      [6, 5, 1],
+      [0, 2, 5],
+    ])
     expect(source.run('GET', key!)).not.toContain('of the target')
     expect(target.run('GET', key!)).toContain('of the target')
   })
@@ -54,14 +61,27 @@ describe('after a move that was cut off', () => {
   it('other slots stay as they are', async () => {
     leaveHalfWay()
     await clear({}, SLOTS.slice(0, 2))
-    expect([counts(source), counts(target)]).toEqual([[6, 4, 6], [0, 2, 5]])
+    expect([counts(source), counts(target)]).toEqual([
+      [6, 4, 6],
+      [0, 2, 5],
+    ])
   })
 
   it('copies go that their owner had not handed over', async () => {
     leaveHalfWay()
     source.migrating.clear()
-    await clear({ copied: { nodeId: target.nodeId, ranges: SLOTS.map((slot) => [slot, slot]), ownerRun: undefined, unanswered: undefined } })
-    expect([counts(source), counts(target)]).toEqual([[6, 6, 6], [0, 0, 0]])
+    await clear({
+      copied: {
+        nodeId: target.nodeId,
+        ranges: SLOTS.map((slot) => [slot, slot]),
+        ownerRun: undefined,
+        unanswered: undefined,
+      },
+    })
+    expect([counts(source), counts(target)]).toEqual([
+      [6, 6, 6],
+      [0, 0, 0],
+    ])
   })
 })
 
@@ -77,7 +97,13 @@ describe('while a node does not answer', () => {
       if (event.kind === 'waiting') cluster.silent.clear()
     }
     await clear({ onEvent })
-    expect(waits()).toEqual([{ kind: 'waiting', text: '127.0.0.1:7001 and 127.0.0.1:7002 may both have the last keys, or clients may find them at neither. Waiting until both answer.', elapsedMs: 1025 }])
+    expect(waits()).toEqual([
+      {
+        kind: 'waiting',
+        text: '127.0.0.1:7001 and 127.0.0.1:7002 may both have the last keys, or clients may find them at neither. Waiting until both answer.',
+        elapsedMs: 1025,
+      },
+    ])
     expect(counts(source)).toEqual([6, 4, 1])
   })
 
@@ -103,11 +129,14 @@ describe('while a node does not answer', () => {
     expect(counts(source)).toEqual([6, 4, 1])
   })
 
-  it.each(['source', 'target'] as const)('about keys, as the %s thinks the cluster down, it is not asked for any', async (end) => {
-    leaveHalfWay()
-    cluster[end].clusterState = 'fail'
-    await clear()
-    expect(counts(source)).toEqual([6, 6, 6])
-    expect([...source.heard, ...target.heard].filter((command) => !/^CLUSTER (NODES|INFO)/.test(command))).toEqual([])
-  })
+  it.each(['source', 'target'] as const)(
+    'about keys, as the %s thinks the cluster down, it is not asked for any',
+    async (end) => {
+      leaveHalfWay()
+      cluster[end].clusterState = 'fail'
+      await clear()
+      expect(counts(source)).toEqual([6, 6, 6])
+      expect([...source.heard, ...target.heard].filter((command) => !/^CLUSTER (NODES|INFO)/.test(command))).toEqual([])
+    },
+  )
 })

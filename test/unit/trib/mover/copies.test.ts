@@ -30,7 +30,13 @@ afterEach(() => rmSync(join(folder, '..'), { recursive: true, force: true }))
 
 /** Clears away what a process left that was copying these slots to the target. */
 async function clear(copied: Partial<CopiedSlots> = {}, more: Partial<StepContext> = {}): Promise<void> {
-  const left = { nodeId: target.nodeId, ranges: SLOTS.map((slot) => [slot, slot] as const), ownerRun: 'first', unanswered: undefined, ...copied }
+  const left = {
+    nodeId: target.nodeId,
+    ranges: SLOTS.map((slot) => [slot, slot] as const),
+    ownerRun: 'first',
+    unanswered: undefined,
+    ...copied,
+  }
   await dropLeftCopies(source.nodeId, cluster.context({ copied: left, asideFolder: folder, ...more }))
 }
 
@@ -41,7 +47,11 @@ function keptAside(): Map<Bytes, Bytes> {
 }
 
 const notes = (): string[] => cluster.events.flatMap((event) => (event.kind === 'note' ? [event.text] : []))
-const dumpOf = (server: DataServer, key: Bytes): Bytes => contentOf(server).get(key)![0].replace(/^\$\d+\r\n/, '').slice(0, -2)
+const dumpOf = (server: DataServer, key: Bytes): Bytes =>
+  contentOf(server)
+    .get(key)![0]
+    .replace(/^\$\d+\r\n/, '')
+    .slice(0, -2)
 
 describe('copies that a killed process left', () => {
   it('go, as their owner has the keys', async () => {
@@ -54,7 +64,9 @@ describe('copies that a killed process left', () => {
     expect(notes()).toEqual([])
     expect(cluster.touched).toEqual([{ slots: [], copies: undefined }])
     // The keys are compared once, and nothing is asked for the sake of MIGRATE.
-    expect(source.heard.filter((command) => /^(DEBUG|CONFIG (?!GET cluster-node-timeout)|INFO (?!memory))/.test(command))).toHaveLength(1)
+    expect(
+      source.heard.filter((command) => /^(DEBUG|CONFIG (?!GET cluster-node-timeout)|INFO (?!memory))/.test(command)),
+    ).toHaveLength(1)
   })
 
   it('are saved if a client creates their key at the owner right after the comparison', async () => {
@@ -97,8 +109,15 @@ describe('copies that a killed process left', () => {
     expect(target.db.size).toBe(0)
     expect(source.db.size).toBe(4)
     expect(keptAside()).toEqual(expected)
-    expect(notes()).toEqual([`127.0.0.1:7002 had copies of 2 key(s) that clients have changed or deleted since. They are kept on disk; to bring them back: slotscope trib restore HOST:PORT ${folder}`])
-    expect(cluster.events).toContainEqual({ kind: 'deletion', node: '127.0.0.1:7002', seenAt: folder, keys: [changed, deleted] })
+    expect(notes()).toEqual([
+      `127.0.0.1:7002 had copies of 2 key(s) that clients have changed or deleted since. They are kept on disk; to bring them back: slotscope trib restore HOST:PORT ${folder}`,
+    ])
+    expect(cluster.events).toContainEqual({
+      kind: 'deletion',
+      node: '127.0.0.1:7002',
+      seenAt: folder,
+      keys: [changed, deleted],
+    })
   })
 
   it('are of no account if they end meanwhile', async () => {
@@ -151,7 +170,10 @@ describe('slots that their owner has opened', () => {
     const [key] = writeTexts(source, TAG, 1) as [Bytes]
     target.run('SET', key, 'of the target')
     await clear({}, { asideFolder: undefined })
-    expect([source.run('GET', key), target.run('GET', key)]).toEqual([expect.not.stringContaining('of the target'), expect.stringContaining('of the target')])
+    expect([source.run('GET', key), target.run('GET', key)]).toEqual([
+      expect.not.stringContaining('of the target'),
+      expect.stringContaining('of the target'),
+    ])
   })
 })
 

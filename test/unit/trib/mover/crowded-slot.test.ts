@@ -15,12 +15,25 @@ it.each([
   const { source, target, ends } = start()
   const keys = Array.from({ length: KEYS }, (__, i) => `{${TAGS[0]}}:item:${i}`)
   keys.forEach((key, i) => source.run(i % 3 < lists ? 'RPUSH' : 'SET', key, `value ${i}`))
-  if (lists > 0) keys.forEach((key, i) => i % 5 === 0 && source.run('PEXPIREAT', key, String(source.clock.nowMs() + 60_000 + i)))
+  if (lists > 0)
+    keys.forEach((key, i) => i % 5 === 0 && source.run('PEXPIREAT', key, String(source.clock.nowMs() + 60_000 + i)))
   const before = contentOf(source)
   const changed = keys.slice(KEYS - changes)
   source.when(/^EVAL/, () => changed.forEach((key) => source.run('SET', key, 'changed')))
-  const copy = new SlotCopy({ ...(await ends), clockDifferenceMs: 0, onEvent: () => undefined, guard: { confirm: async () => undefined, received: () => undefined }, onUnanswered: () => undefined }, SLOT)
-  expect(await copy.run(KEYS, new SlotTextReader((await ends).source))).toEqual({ isOpen: true, movedCount: KEYS - changes })
+  const copy = new SlotCopy(
+    {
+      ...(await ends),
+      clockDifferenceMs: 0,
+      onEvent: () => undefined,
+      guard: { confirm: async () => undefined, received: () => undefined },
+      onUnanswered: () => undefined,
+    },
+    SLOT,
+  )
+  expect(await copy.run(KEYS, new SlotTextReader((await ends).source))).toEqual({
+    isOpen: true,
+    movedCount: KEYS - changes,
+  })
   expect(source.keysIn(SLOT)).toEqual(changed)
   for (const key of changed) before.delete(key)
   expect(contentOf(target)).toEqual(before)

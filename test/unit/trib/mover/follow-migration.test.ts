@@ -1,11 +1,20 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import type { TribEvent } from '../../../../src-main/trib/event.ts'
 import { followMigration } from '../../../../src-main/trib/mover/atomic/atomic-mover.ts'
-import type { AtomicServer, MigrationEnds, MigrationReport } from '../../../../src-main/trib/mover/atomic/atomic-server.ts'
+import type {
+  AtomicServer,
+  MigrationEnds,
+  MigrationReport,
+} from '../../../../src-main/trib/mover/atomic/atomic-server.ts'
 import { useStillTime } from '../../../tools/support/still-time.ts'
 
 const BUSY = 'ERR another ASM task is already in progress'
-const ENDS = { source: { name: 'source' }, target: { name: 'target' }, sourceId: 'a', targetId: 'b' } as unknown as MigrationEnds
+const ENDS = {
+  source: { name: 'source' },
+  target: { name: 'target' },
+  sourceId: 'a',
+  targetId: 'b',
+} as unknown as MigrationEnds
 const MINUTE_MS = 60_000
 
 type Said = Pick<MigrationReport, 'state' | 'outcome' | 'message' | 'retries' | 'pauseLeftMs'>
@@ -30,7 +39,10 @@ function serverSaying(reports: readonly Said[], betweenMs = 0): TestServer {
     begin: async () => ({ name: 'm' }),
     reports: async () => {
       vi.advanceTimersByTime(server.asked === 0 ? 0 : betweenMs)
-      return [{ name: 'other', ranges: [], ...DONE }, { name: 'm', ranges: [[1, 2]], ...reports[Math.min(server.asked++, reports.length - 1)]! }]
+      return [
+        { name: 'other', ranges: [], ...DONE },
+        { name: 'm', ranges: [[1, 2]], ...reports[Math.min(server.asked++, reports.length - 1)]! },
+      ]
     },
     cancel: async () => {
       server.cancels++
@@ -44,9 +56,15 @@ const failing = (retries: number, message: string): Said => ({ state: 'failed', 
 const running = (state: string): Said => ({ state, outcome: 'running', message: '', retries: 0 })
 const DONE: Said = { state: 'completed', outcome: 'success', message: '', retries: 5 }
 
-async function run(server: AtomicServer, signal?: AbortSignal): Promise<{ readonly report: MigrationReport; readonly events: readonly TribEvent[] }> {
+async function run(
+  server: AtomicServer,
+  signal?: AbortSignal,
+): Promise<{ readonly report: MigrationReport; readonly events: readonly TribEvent[] }> {
   const events: TribEvent[] = []
-  return { report: await followMigration(server, ENDS, 'm', { onEvent: (event) => events.push(event), signal }), events }
+  return {
+    report: await followMigration(server, ENDS, 'm', { onEvent: (event) => events.push(event), signal }),
+    events,
+  }
 }
 
 describe('a migration that its target tries again', () => {
@@ -63,7 +81,10 @@ describe('a migration that its target tries again', () => {
   })
 
   it('but not for ever', async () => {
-    const server = serverSaying(Array.from({ length: 20 }, (_, i) => failing(i, BUSY)), MINUTE_MS)
+    const server = serverSaying(
+      Array.from({ length: 20 }, (_, i) => failing(i, BUSY)),
+      MINUTE_MS,
+    )
     expect((await run(server)).report).toMatchObject({ outcome: 'failed', retries: 12 })
   })
 
@@ -77,12 +98,33 @@ describe('a migration that its target tries again', () => {
 
 describe('a migration', () => {
   it('is told of when its state changes, or it begins anew', async () => {
-    const { events } = await run(serverSaying([running('connecting'), running('connecting'), running('snapshotting'), failing(0, 'no'), failing(1, 'no'), DONE]))
+    const { events } = await run(
+      serverSaying([
+        running('connecting'),
+        running('connecting'),
+        running('snapshotting'),
+        failing(0, 'no'),
+        failing(1, 'no'),
+        DONE,
+      ]),
+    )
     const told = ['connecting', 'snapshotting', 'failed', 'failed', 'completed']
-    expect(events).toEqual(told.map((state) => ({ kind: 'migration', source: 'source', target: 'target', ranges: [[1, 2]], state, message: state === 'failed' ? 'no' : '' })))
+    expect(events).toEqual(
+      told.map((state) => ({
+        kind: 'migration',
+        source: 'source',
+        target: 'target',
+        ranges: [[1, 2]],
+        state,
+        message: state === 'failed' ? 'no' : '',
+      })),
+    )
   })
 
-  it.each([[59, 'success'], [61, 'failed']])('that says the same for %i minutes: %s', async (minutes, outcome) => {
+  it.each([
+    [59, 'success'],
+    [61, 'failed'],
+  ])('that says the same for %i minutes: %s', async (minutes, outcome) => {
     const server = serverSaying([running('snapshotting'), running('snapshotting'), DONE], minutes * MINUTE_MS)
     expect((await run(server)).report.outcome).toBe(outcome)
     expect(server.cancels).toBe(outcome === 'failed' ? 1 : 0)
@@ -99,24 +141,38 @@ describe('a migration', () => {
     expect([server.asked, server.cancels]).toEqual([3, 1])
   })
 
-  it.each([[30, 0, true], [300, 0, undefined], [9000, MINUTE_MS, undefined]])('that ends with %i ms of the pause left at the last look, and %i ms to answer, is late: %s', async (pauseLeftMs, betweenMs, isLate) => {
-    const { report } = await run(serverSaying([{ ...running('failover-granted'), pauseLeftMs }, DONE], betweenMs))
-    expect([report.outcome, report.isLate]).toEqual(['success', isLate])
-  })
+  it.each([
+    [30, 0, true],
+    [300, 0, undefined],
+    [9000, MINUTE_MS, undefined],
+  ])(
+    'that ends with %i ms of the pause left at the last look, and %i ms to answer, is late: %s',
+    async (pauseLeftMs, betweenMs, isLate) => {
+      const { report } = await run(serverSaying([{ ...running('failover-granted'), pauseLeftMs }, DONE], betweenMs))
+      expect([report.outcome, report.isLate]).toEqual(['success', isLate])
+    },
+  )
 
   it('that the server does not know any more is an error', async () => {
     const server = { ...serverSaying([DONE]), reports: async () => [] }
-    await expect(run(server)).rejects.toMatchObject({ code: 'MOVE_FAILED', lines: ['[ERR] The migration m from source to target is no longer known to the server. Was it restarted?'] })
+    await expect(run(server)).rejects.toMatchObject({
+      code: 'MOVE_FAILED',
+      lines: ['[ERR] The migration m from source to target is no longer known to the server. Was it restarted?'],
+    })
   })
 })
 
 describe('at the very end of its time, the 50 ms between two looks included,', () => {
   it('a migration that says the same for an hour goes on', async () => {
-    expect((await run(serverSaying([running('a'), running('a'), DONE], 60 * MINUTE_MS - 50))).report.outcome).toBe('success')
+    expect((await run(serverSaying([running('a'), running('a'), DONE], 60 * MINUTE_MS - 50))).report.outcome).toBe(
+      'success',
+    )
   })
 
   it('a busy source is no excuse any more', async () => {
-    expect((await run(serverSaying([running('a'), failing(3, BUSY), DONE], 10 * MINUTE_MS - 50))).report.outcome).toBe('failed')
+    expect((await run(serverSaying([running('a'), failing(3, BUSY), DONE], 10 * MINUTE_MS - 50))).report.outcome).toBe(
+      'failed',
+    )
   })
 })
 
@@ -125,7 +181,11 @@ describe('a migration that its source no longer reports', () => {
     const server = serverSaying([running('failover')])
     const forgetting = { ...server, reports: async () => (server.asked === 0 ? server.reports(ENDS) : []) }
     const nodeWith = (name: string, myself: object) => ({ name, view: async () => ({ myself }) })
-    const ends = { ...ENDS, source: nodeWith('source', { primaryId }), target: nodeWith('target', { slotRanges: servedRanges }) } as unknown as MigrationEnds
+    const ends = {
+      ...ENDS,
+      source: nodeWith('source', { primaryId }),
+      target: nodeWith('target', { slotRanges: servedRanges }),
+    } as unknown as MigrationEnds
     return followMigration(forgetting, ends, 'm', { onEvent: () => undefined, signal: undefined })
   }
 

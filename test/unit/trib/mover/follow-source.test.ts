@@ -43,7 +43,17 @@ describe('a node that imports slots from one whose replica has taken over', () =
     const { cluster, follow } = start()
     const { target, third } = cluster
     const isKnown = (): boolean => performance.now() > 500
-    target.when(/CLUSTER NODES/, () => (isKnown() ? undefined : [target, cluster.source, third].map((server) => target.lineOf(server)).join('').replace(new RegExp(`(${third.nodeId} \\S+) master`), '$1 slave')), Infinity)
+    target.when(
+      /CLUSTER NODES/,
+      () =>
+        isKnown()
+          ? undefined
+          : [target, cluster.source, third]
+              .map((server) => target.lineOf(server))
+              .join('')
+              .replace(new RegExp(`(${third.nodeId} \\S+) master`), '$1 slave'),
+      Infinity,
+    )
     let wasKnown: boolean | undefined
     target.when(/SETSLOT 1 NODE/, () => void (wasKnown = isKnown()))
     await follow()
@@ -53,8 +63,15 @@ describe('a node that imports slots from one whose replica has taken over', () =
   it('waits for that no longer than a minute', async () => {
     const { cluster, follow } = start()
     const { target, third } = cluster
-    target.when(/CLUSTER NODES/, () => [target, cluster.source].map((server) => target.lineOf(server)).join(''), Infinity)
-    await expect(follow()).rejects.toMatchObject({ code: 'JOIN_TIMEOUT', lines: ['[ERR] Gave up after 60 s.', '      127.0.0.1:7001 does not know yet that 127.0.0.1:7002 is a primary.'] })
+    target.when(
+      /CLUSTER NODES/,
+      () => [target, cluster.source].map((server) => target.lineOf(server)).join(''),
+      Infinity,
+    )
+    await expect(follow()).rejects.toMatchObject({
+      code: 'JOIN_TIMEOUT',
+      lines: ['[ERR] Gave up after 60 s.', '      127.0.0.1:7001 does not know yet that 127.0.0.1:7002 is a primary.'],
+    })
     expect(third.heard.filter((command) => command.includes('SETSLOT'))).toEqual([])
   })
 })
@@ -70,17 +87,26 @@ describe('a node that imports slots', () => {
   }
 
   it('goes on when their owner is what it was', () => expectUnchanged(({ source }) => (source.role = 'master')))
-  it('goes on when their owner is lost, which is for fix to settle', () => expectUnchanged((cluster) => cluster.takeDown(7000)))
-  it('is no source of its own', () => expectUnchanged(({ source, target }) => {
-    source.primaryId = target.nodeId
-    target.slots.owners.set(1, target.nodeId)
-  }))
-  it('does not follow a node that it has forgotten', () => expectUnchanged(({ target, third }) => target.when(/CLUSTER NODES/, () => target.lineOf(target) + target.lineOf(third))))
-  it('does not wait to hear of a replica that has none of the slots', () => expectUnchanged(({ source, target, third }) => {
-    third.slots.owners.clear()
-    target.when(/CLUSTER NODES/, () => target.lineOf(target) + target.lineOf(source), Infinity)
-  }))
-  it('waits for nobody who has left the cluster', () => expectUnchanged(({ target }) => target.slots.importing.forEach((_, slot) => target.slots.importing.set(slot, 'f'.repeat(40)))))
+  it('goes on when their owner is lost, which is for fix to settle', () =>
+    expectUnchanged((cluster) => cluster.takeDown(7000)))
+  it('is no source of its own', () =>
+    expectUnchanged(({ source, target }) => {
+      source.primaryId = target.nodeId
+      target.slots.owners.set(1, target.nodeId)
+    }))
+  it('does not follow a node that it has forgotten', () =>
+    expectUnchanged(({ target, third }) =>
+      target.when(/CLUSTER NODES/, () => target.lineOf(target) + target.lineOf(third)),
+    ))
+  it('does not wait to hear of a replica that has none of the slots', () =>
+    expectUnchanged(({ source, target, third }) => {
+      third.slots.owners.clear()
+      target.when(/CLUSTER NODES/, () => target.lineOf(target) + target.lineOf(source), Infinity)
+    }))
+  it('waits for nobody who has left the cluster', () =>
+    expectUnchanged(({ target }) =>
+      target.slots.importing.forEach((_, slot) => target.slots.importing.set(slot, 'f'.repeat(40))),
+    ))
 })
 
 it('a slot that is imported from somebody else does not follow with the others', async () => {

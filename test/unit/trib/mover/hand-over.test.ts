@@ -11,7 +11,11 @@ function start(): { readonly cluster: ModelCluster; readonly tell: () => Promise
   const cluster = ModelCluster.start([...SLOTS, 100])
   cluster.open(SLOTS)
   for (const slot of SLOTS) cluster.target.slots.set(slot, ['NODE', cluster.target.nodeId], 0)
-  return { cluster, tell: () => tellNewOwner(SLOTS, { sourceId: cluster.source.nodeId, targetId: cluster.target.nodeId }, cluster.context()) }
+  return {
+    cluster,
+    tell: () =>
+      tellNewOwner(SLOTS, { sourceId: cluster.source.nodeId, targetId: cluster.target.nodeId }, cluster.context()),
+  }
 }
 
 /** Gossip has told the source of the new owner. */
@@ -64,7 +68,12 @@ describe('a source that is told of the new owner', () => {
   it('that keeps them nevertheless is given 15 s, and then stops the move', async () => {
     const { cluster, tell } = start()
     cluster.source.when(/SETSLOT 3 NODE/, () => failed("ERR Can't assign hashslot 3 to a different node"))
-    await expect(tell()).rejects.toMatchObject({ code: 'MOVE_FAILED', lines: ["[ERR] Node 127.0.0.1:7000 refused the change of slot 3: ERR Can't assign hashslot 3 to a different node"] })
+    await expect(tell()).rejects.toMatchObject({
+      code: 'MOVE_FAILED',
+      lines: [
+        "[ERR] Node 127.0.0.1:7000 refused the change of slot 3: ERR Can't assign hashslot 3 to a different node",
+      ],
+    })
     expect(performance.now()).toBe(15_000)
     expect(cluster.source.slots.owns(3)).toBe(true)
     // Its keys are at the target, so clients must still be sent there.
@@ -73,7 +82,10 @@ describe('a source that is told of the new owner', () => {
 })
 
 describe('the other primaries', () => {
-  const ends = ({ source, target }: ModelCluster): { readonly sourceId: string; readonly targetId: string } => ({ sourceId: source.nodeId, targetId: target.nodeId })
+  const ends = ({ source, target }: ModelCluster): { readonly sourceId: string; readonly targetId: string } => ({
+    sourceId: source.nodeId,
+    targetId: target.nodeId,
+  })
 
   it('are told, and nobody else', async () => {
     const { cluster } = start()
@@ -86,7 +98,14 @@ describe('the other primaries', () => {
     const { cluster } = start()
     cluster.takeDown(7002)
     await tellOthers(SLOTS, ends(cluster), cluster.context())
-    expect(cluster.events).toEqual([{ kind: 'warning', text: expect.stringMatching(/^Node 127\.0\.0\.1:7002 was not told about 3 moved slots, and will learn of them by gossip: .*Connection refused/) }])
+    expect(cluster.events).toEqual([
+      {
+        kind: 'warning',
+        text: expect.stringMatching(
+          /^Node 127\.0\.0\.1:7002 was not told about 3 moved slots, and will learn of them by gossip: .*Connection refused/,
+        ),
+      },
+    ])
   })
 })
 
@@ -98,7 +117,14 @@ describe('a server that keeps its doubts', () => {
     let looks = 0
     source.when(/CLUSTER NODES/, () => void source.slots.owners.set(SLOTS[looks++]!, target.nodeId), SLOTS.length)
     await tell()
-    expect(source.heardOf(/NODES|SETSLOT/).map((command) => command.split(' ')[1])).toEqual(['NODES', 'NODES', 'NODES', 'SETSLOT', 'SETSLOT', 'SETSLOT'])
+    expect(source.heardOf(/NODES|SETSLOT/).map((command) => command.split(' ')[1])).toEqual([
+      'NODES',
+      'NODES',
+      'NODES',
+      'SETSLOT',
+      'SETSLOT',
+      'SETSLOT',
+    ])
     expect(performance.now()).toBe(3)
   })
 
@@ -113,19 +139,33 @@ describe('a server that keeps its doubts', () => {
 })
 
 describe('a target that takes its slots', () => {
-  async function take(facts: string, slots = SLOTS, prepare?: (cluster: ModelCluster) => void): Promise<{ readonly errors: unknown[]; readonly sent: string[] }> {
+  async function take(
+    facts: string,
+    slots = SLOTS,
+    prepare?: (cluster: ModelCluster) => void,
+  ): Promise<{ readonly errors: unknown[]; readonly sent: string[] }> {
     const cluster = ModelCluster.start(slots)
     const { target } = cluster
     cluster.open(slots)
     target.facts = facts
     prepare?.(cluster)
     const errors = await takeSlots(await cluster.node(target), slots, target.nodeId)
-    expect(slots.filter((slot) => target.slots.owns(slot) && !target.slots.importing.has(slot))).toEqual(slots.filter((_, i) => errors[i] === undefined))
-    return { errors, sent: target.heardOf(/SETSLOT|MULTI|EXEC/).map((command) => command.replace('CLUSTER SETSLOT ', '').replace(` ${target.nodeId}`, '')) }
+    expect(slots.filter((slot) => target.slots.owns(slot) && !target.slots.importing.has(slot))).toEqual(
+      slots.filter((_, i) => errors[i] === undefined),
+    )
+    return {
+      errors,
+      sent: target
+        .heardOf(/SETSLOT|MULTI|EXEC/)
+        .map((command) => command.replace('CLUSTER SETSLOT ', '').replace(` ${target.nodeId}`, '')),
+    }
   }
 
   it('announces them in one packet, where late packets leave doubts', async () => {
-    expect(await take(KEEPS_DOUBTS)).toEqual({ errors: [undefined, undefined, undefined], sent: ['MULTI', 'EXEC', 'MULTI', '1 STABLE', '1 NODE', '2 STABLE', '2 NODE', '3 NODE', 'EXEC'] })
+    expect(await take(KEEPS_DOUBTS)).toEqual({
+      errors: [undefined, undefined, undefined],
+      sent: ['MULTI', 'EXEC', 'MULTI', '1 STABLE', '1 NODE', '2 STABLE', '2 NODE', '3 NODE', 'EXEC'],
+    })
   })
 
   it.each([
@@ -139,7 +179,11 @@ describe('a target that takes its slots', () => {
   it('waits until its pings are answered', async () => {
     let looks = 0
     await take(KEEPS_DOUBTS, [1], ({ target }) => {
-      target.when(/CLUSTER NODES/, () => void (target.pingSentAtMs = ++looks < 4 ? 1_700_000_000_000 + looks : 0), Infinity)
+      target.when(
+        /CLUSTER NODES/,
+        () => void (target.pingSentAtMs = ++looks < 4 ? 1_700_000_000_000 + looks : 0),
+        Infinity,
+      )
       target.when(/SETSLOT/, () => void expect(looks).toBe(4))
     })
     expect([looks, performance.now()]).toEqual([4, 30])
@@ -155,19 +199,31 @@ describe('a target that takes its slots', () => {
   })
 
   it('does not wait for a node to which it has no link', async () => {
-    await take(KEEPS_DOUBTS, SLOTS, ({ target, third }) => target.when(/CLUSTER NODES/, () => target.lineOf(third).replace(/ 0 0 (\d) connected/, ' 17 0 $1 disconnected'), Infinity))
+    await take(KEEPS_DOUBTS, SLOTS, ({ target, third }) =>
+      target.when(
+        /CLUSTER NODES/,
+        () => target.lineOf(third).replace(/ 0 0 (\d) connected/, ' 17 0 $1 disconnected'),
+        Infinity,
+      ),
+    )
     expect(performance.now()).toBe(0)
   })
 
   it('closes none of them early if it may not run a transaction', async () => {
     const { errors, sent } = await take(KEEPS_DOUBTS, SLOTS, ({ target }) => {
-      for (const words of [/MULTI/, /EXEC/]) target.when(words, () => failed('NOPERM this user has no permissions to run this command'), Infinity)
+      for (const words of [/MULTI/, /EXEC/])
+        target.when(words, () => failed('NOPERM this user has no permissions to run this command'), Infinity)
     })
-    expect([errors, sent]).toEqual([[undefined, undefined, undefined], ['MULTI', 'EXEC', '1 NODE', '2 NODE', '3 NODE']])
+    expect([errors, sent]).toEqual([
+      [undefined, undefined, undefined],
+      ['MULTI', 'EXEC', '1 NODE', '2 NODE', '3 NODE'],
+    ])
   })
 
   it('gives the words with which a slot was refused', async () => {
-    const { errors } = await take(KEEPS_DOUBTS, SLOTS, ({ target }) => target.when(/SETSLOT 2 NODE/, () => failed('ERR no'), 2))
+    const { errors } = await take(KEEPS_DOUBTS, SLOTS, ({ target }) =>
+      target.when(/SETSLOT 2 NODE/, () => failed('ERR no'), 2),
+    )
     expect(errors).toEqual([undefined, 'ERR no', undefined])
   })
 })

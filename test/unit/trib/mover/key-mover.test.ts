@@ -6,13 +6,24 @@ import { ModelCluster } from './model/model-cluster.ts'
 import { failed, SILENCE } from './model/reply.ts'
 
 const SLOTS = [1, 2, 3]
-const keysOf = (slot: number, count: number): string[] => Array.from({ length: count }, (_, i) => `{${tagOfSlot(slot)}}:${i}`)
+const keysOf = (slot: number, count: number): string[] =>
+  Array.from({ length: count }, (_, i) => `{${tagOfSlot(slot)}}:${i}`)
 
 /** Half-moved slots, and a mover for their keys. */
-async function start(settings: Partial<MoveSettings> = {}): Promise<{ readonly cluster: ModelCluster; readonly move: (...keys: readonly string[][]) => Promise<void> }> {
+async function start(
+  settings: Partial<MoveSettings> = {},
+): Promise<{ readonly cluster: ModelCluster; readonly move: (...keys: readonly string[][]) => Promise<void> }> {
   const cluster = ModelCluster.start(SLOTS)
   cluster.open(SLOTS)
-  const mover = new KeyMover({ source: await cluster.node(cluster.source), target: await cluster.node(cluster.target), targetAddress: { host: '127.0.0.1', port: 7001 }, owner: 'source' }, cluster.context(settings))
+  const mover = new KeyMover(
+    {
+      source: await cluster.node(cluster.source),
+      target: await cluster.node(cluster.target),
+      targetAddress: { host: '127.0.0.1', port: 7001 },
+      owner: 'source',
+    },
+    cluster.context(settings),
+  )
   return {
     cluster,
     move: (...keys) => {
@@ -32,7 +43,14 @@ describe('keys on their way', () => {
   it('go as many at a time as was asked for, one alone first: its node stands still if the target is out of reach', async () => {
     const { cluster, move } = await start({ batchKeys: 3 })
     await move(keysOf(1, 5), keysOf(2, 2), [], keysOf(3, 1))
-    expect(migrated(cluster)).toEqual([[1, 1500], [3, 60_000], [2, 60_000], [1, 60_000], [1, 60_000], [1, 60_000]])
+    expect(migrated(cluster)).toEqual([
+      [1, 1500],
+      [3, 60_000],
+      [2, 60_000],
+      [1, 60_000],
+      [1, 60_000],
+      [1, 60_000],
+    ])
     expect([...cluster.target.keys().keys()]).toEqual([...keysOf(1, 5), ...keysOf(2, 2), ...keysOf(3, 1)])
     expect(cluster.source.keys().size).toBe(0)
     expect(cluster.meter.progress().keysDone).toBe(8)
@@ -60,7 +78,10 @@ describe('keys on their way', () => {
   ])('may take so long from the first on with %o', async (settings, timeoutMs) => {
     const { cluster, move } = await start(settings)
     await move(keysOf(1, 1))
-    expect(migrated(cluster)).toEqual([[1, timeoutMs], [1, timeoutMs]])
+    expect(migrated(cluster)).toEqual([
+      [1, timeoutMs],
+      [1, timeoutMs],
+    ])
   })
 
   it('are given up when the source says nothing for longer than they may take', async () => {
@@ -89,14 +110,42 @@ describe('a refusal that may pass', () => {
     const { cluster, move } = await start({ batchKeys: 2 })
     cluster.source.when(/KEYS \S+:2 /, () => failed('IOERR error or timeout'))
     await move(keysOf(1, 6))
-    expect(migrated(cluster)).toEqual([[1, 1500], [2, 60_000], [2, 60_000], [2, 1500], [1, 1500], [2, 60_000]])
+    expect(migrated(cluster)).toEqual([
+      [1, 1500],
+      [2, 60_000],
+      [2, 60_000],
+      [2, 1500],
+      [1, 1500],
+      [2, 60_000],
+    ])
   })
 
   it.each([
-    ['CLUSTERDOWN The cluster is down', 16, 'MOVE_FAILED', ['[ERR] Moving keys from 127.0.0.1:7000 to 127.0.0.1:7001 failed: CLUSTERDOWN The cluster is down']],
-    ['IOERR timeout', 4, 'MOVE_FAILED', ['[ERR] Node 127.0.0.1:7000 does not reach node 127.0.0.1:7001 at 127.0.0.1:7001: IOERR timeout', '      MIGRATE connects to that address: it must be open to the other nodes, not only to you.']],
+    [
+      'CLUSTERDOWN The cluster is down',
+      16,
+      'MOVE_FAILED',
+      ['[ERR] Moving keys from 127.0.0.1:7000 to 127.0.0.1:7001 failed: CLUSTERDOWN The cluster is down'],
+    ],
+    [
+      'IOERR timeout',
+      4,
+      'MOVE_FAILED',
+      [
+        '[ERR] Node 127.0.0.1:7000 does not reach node 127.0.0.1:7001 at 127.0.0.1:7001: IOERR timeout',
+        '      MIGRATE connects to that address: it must be open to the other nodes, not only to you.',
+      ],
+    ],
     ['ERR no', 1, 'MOVE_FAILED', ['[ERR] Moving keys from 127.0.0.1:7000 to 127.0.0.1:7001 failed: ERR no']],
-    ['ERR Target instance replied with error: OOM', 1, 'TARGET_REFUSES', ['[ERR] Node 127.0.0.1:7001 does not take keys: ERR Target instance replied with error: OOM', '      Its memory is full: raise maxmemory or free some memory, then continue.']],
+    [
+      'ERR Target instance replied with error: OOM',
+      1,
+      'TARGET_REFUSES',
+      [
+        '[ERR] Node 127.0.0.1:7001 does not take keys: ERR Target instance replied with error: OOM',
+        '      Its memory is full: raise maxmemory or free some memory, then continue.',
+      ],
+    ],
   ])('ends the move when it does not: %s', async (error, attempts, code, lines) => {
     const { cluster, move } = await start()
     cluster.source.when(/MIGRATE/, () => failed(error), Infinity)
@@ -111,7 +160,11 @@ describe('keys that the target has already', () => {
     const [same] = keysOf(1, 1)
     cluster.target.keys().set(same!, same!)
     await move(keysOf(1, 3))
-    expect(cluster.events).toEqual(['*** Target key exists', '*** Checking key values on both nodes...', '*** Replacing target keys...'].map((text) => ({ kind: 'note', text })))
+    expect(cluster.events).toEqual(
+      ['*** Target key exists', '*** Checking key values on both nodes...', '*** Replacing target keys...'].map(
+        (text) => ({ kind: 'note', text }),
+      ),
+    )
     expect(cluster.target.heardOf(/^EXISTS/)).toEqual([])
     expect([cluster.source.keys().size, cluster.target.keys().size]).toEqual([0, 3])
   })
@@ -123,8 +176,13 @@ describe('keys that the target has already', () => {
     await expect(move([first, second])).rejects.toMatchObject({
       code: 'BUSY_KEYS',
       lines: [
-        '*** Found 1 key(s) in both source node and target node having different values.', '    Source node: 127.0.0.1:7000', '    Target node: 127.0.0.1:7001', '    Keys(s):', `    - ${second}`,
-        'Please fix the above key(s) manually and try again or relaunch the command', "with --replace: then the source node's values stay and the target node's are saved to disk.",
+        '*** Found 1 key(s) in both source node and target node having different values.',
+        '    Source node: 127.0.0.1:7000',
+        '    Target node: 127.0.0.1:7001',
+        '    Keys(s):',
+        `    - ${second}`,
+        'Please fix the above key(s) manually and try again or relaunch the command',
+        "with --replace: then the source node's values stay and the target node's are saved to disk.",
       ],
     })
     expect([cluster.source.keys().get(second), cluster.target.keys().get(second)]).toEqual([second, 'another'])

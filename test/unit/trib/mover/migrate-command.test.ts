@@ -9,8 +9,21 @@ it.each<[string, Partial<MigrateRequest>, string[]]>([
   ['both keeping and replacing', { copy: true, replace: true }, ['0', '5000', 'COPY', 'REPLACE']],
   ['neither', { copy: false, replace: false }, ['0', '5000']],
   ['a password', { credentials: { password: 'sécret' } }, ['0', '5000', 'AUTH', 's\xc3\xa9cret']],
-  ['a user and a password', { credentials: { username: 'ops', password: 'secret' }, replace: true }, ['0', '5000', 'REPLACE', 'AUTH2', 'ops', 'secret']],
+  [
+    'a user and a password',
+    { credentials: { username: 'ops', password: 'secret' }, replace: true },
+    ['0', '5000', 'REPLACE', 'AUTH2', 'ops', 'secret'],
+  ],
   ['a user without a password', { credentials: { username: 'ops' } }, ['0', '5000']],
 ])('MIGRATE says where keys go, and how, with %s', (_, more, words) => {
-  expect(migrateCommand({ ...REQUEST, ...more })).toEqual(['MIGRATE', '10.0.0.5', '7001', '', ...words, 'KEYS', 'a', ''])
+  expect(migrateCommand({ ...REQUEST, ...more })).toEqual([
+    'MIGRATE',
+    '10.0.0.5',
+    '7001',
+    '',
+    ...words,
+    'KEYS',
+    'a',
+    '',
+  ])
 })

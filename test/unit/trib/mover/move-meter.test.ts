@@ -26,7 +26,14 @@ describe('the progress of a move', () => {
     meter.keysMoved(150, 2)
     meter.slotMoved()
     vi.advanceTimersByTime(1000)
-    expect(meter.progress()).toEqual({ slotsDone: 3, slotCount: 10, keysDone: 200, keyCount: 1000, keysPerSecond: 200, leftMs: 4000 })
+    expect(meter.progress()).toEqual({
+      slotsDone: 3,
+      slotCount: 10,
+      keysDone: 200,
+      keyCount: 1000,
+      keysPerSecond: 200,
+      leftMs: 4000,
+    })
   })
 
   it('comes to more than was foreseen where clients have written meanwhile', () => {
@@ -179,5 +186,7 @@ it('a throttle under which a move began does not make its speed count anew', () 
 })
 
 it('says whether it is throttled', () => {
-  expect([undefined, 100].map((keysPerSecond) => new MoveMeter(() => undefined, { keysPerSecond }).isThrottled)).toEqual([false, true])
+  expect(
+    [undefined, 100].map((keysPerSecond) => new MoveMeter(() => undefined, { keysPerSecond }).isThrottled),
+  ).toEqual([false, true])
 })

@@ -45,7 +45,8 @@ describe('waiting for old packets', () => {
 
   it.each(['SUBSCRIBE', 'PUBLISH'])('takes half a second where %s is forbidden', async (command) => {
     const cluster = start()
-    for (const server of cluster.servers) server.when(new RegExp(command), () => failed('NOPERM No permissions to access a channel'))
+    for (const server of cluster.servers)
+      server.when(new RegExp(command), () => failed('NOPERM No permissions to access a channel'))
     await wait(cluster)
     expect([performance.now(), cluster.openCount(7001)]).toEqual([500, 1])
   })
@@ -73,7 +74,10 @@ describe('a node that does not hear from the owner', () => {
   it('opens no slot for a move', async () => {
     const cluster = start()
     cluster.source.when(/PUBLISH/, lost, Infinity)
-    expect((await cluster.refusal([1, 2])).lines).toEqual(['[ERR] Gave up after 30 s.', '      Node 127.0.0.1:7001 does not hear from 127.0.0.1:7000 on the cluster bus.'])
+    expect((await cluster.refusal([1, 2])).lines).toEqual([
+      '[ERR] Gave up after 30 s.',
+      '      Node 127.0.0.1:7001 does not hear from 127.0.0.1:7000 on the cluster bus.',
+    ])
     expect([cluster.target.heardOf(/SETSLOT/), cluster.touched, cluster.openCount(7001)]).toEqual([[], [], 1])
   })
 
@@ -83,7 +87,9 @@ describe('a node that does not hear from the owner', () => {
     cluster.open([1, 2])
     source.when(/CLUSTER NODES/, () => void cluster.gossip(), Infinity)
     target.when(/PUBLISH/, lost, Infinity)
-    await expect(turnRound([1, 2], { sourceId: source.nodeId, targetId: target.nodeId }, cluster.context())).rejects.toThrow('Node 127.0.0.1:7000 does not hear from 127.0.0.1:7001')
+    await expect(
+      turnRound([1, 2], { sourceId: source.nodeId, targetId: target.nodeId }, cluster.context()),
+    ).rejects.toThrow('Node 127.0.0.1:7000 does not hear from 127.0.0.1:7001')
     expect(source.heardOf(/IMPORTING/)).toEqual([])
   })
 })

@@ -1,5 +1,13 @@
 import { describe, expect, it, vi } from 'vitest'
-import { countKeys, countSelected, isOnlyWithMasters, keysInSlots, setEverySlot, setSlots, textOrRefuse } from '../../../../src-main/trib/mover/slot-commands.ts'
+import {
+  countKeys,
+  countSelected,
+  isOnlyWithMasters,
+  keysInSlots,
+  setEverySlot,
+  setSlots,
+  textOrRefuse,
+} from '../../../../src-main/trib/mover/slot-commands.ts'
 import { ModelCluster } from './model/model-cluster.ts'
 import { failed, SILENCE } from './model/reply.ts'
 
@@ -7,16 +15,22 @@ const SLOTS = Array.from({ length: 40 }, (_, slot) => slot)
 /** It changes a slot only once its replicas have heard of it. */
 const VALKEY = 'redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:9.0.0\r\nrun_id:1'
 const WITHOUT_REPLICAS = failed('NOREPLICAS Not enough good replicas to write.')
-const replica = (lag: number, state = 'online'): string => `slave0:ip=10.0.0.9,port=7009,state=${state},offset=1,lag=${lag}\r\n`
+const replica = (lag: number, state = 'online'): string =>
+  `slave0:ip=10.0.0.9,port=7009,state=${state},offset=1,lag=${lag}\r\n`
 
-describe.each([['Redis', 'redis_version:7.2.4', 1], ['Valkey, which waits for its replicas at each slot', VALKEY, 8]])('many slots of %s', (_, facts, connections) => {
+describe.each([
+  ['Redis', 'redis_version:7.2.4', 1],
+  ['Valkey, which waits for its replicas at each slot', VALKEY, 8],
+])('many slots of %s', (_, facts, connections) => {
   it('change their state, and each refusal stands at its slot', async () => {
     const cluster = ModelCluster.start(SLOTS)
     cluster.source.facts = facts
     for (const slot of [0, 5, 39]) cluster.source.when(new RegExp(`SETSLOT ${slot} `), () => failed(`ERR ${slot}`))
     const errors = await setSlots(await cluster.node(cluster.source), SLOTS, ['MIGRATING', cluster.target.nodeId])
     expect(errors).toEqual(SLOTS.map((slot) => ([0, 5, 39].includes(slot) ? `ERR ${slot}` : undefined)))
-    expect([...cluster.source.slots.migrating.keys()].sort((a, b) => a - b)).toEqual(SLOTS.filter((slot) => ![0, 5, 39].includes(slot)))
+    expect([...cluster.source.slots.migrating.keys()].sort((a, b) => a - b)).toEqual(
+      SLOTS.filter((slot) => ![0, 5, 39].includes(slot)),
+    )
     expect(cluster.connectionCount(7000)).toBe(connections)
   })
 })
@@ -27,21 +41,29 @@ describe('a server that waits for its replicas', () => {
     cluster.source.facts = VALKEY
     return cluster
   }
-  const commands = ({ source }: ModelCluster): string[] => source.heard.filter((command) => command.includes('SETSLOT')).map((command) => command.split(' ')[2]!)
+  const commands = ({ source }: ModelCluster): string[] =>
+    source.heard.filter((command) => command.includes('SETSLOT')).map((command) => command.split(' ')[2]!)
 
   it('is asked again, for those slots alone that they have not heard of', async () => {
     const cluster = start()
     cluster.source.when(/SETSLOT 0 /, () => WITHOUT_REPLICAS, 2)
     cluster.source.when(/SETSLOT 2 /, () => WITHOUT_REPLICAS)
     cluster.source.when(/SETSLOT 3 /, () => failed('ERR no'))
-    expect(await setSlots(await cluster.node(cluster.source), [0, 1, 2, 3], ['STABLE'])).toEqual([undefined, undefined, undefined, 'ERR no'])
+    expect(await setSlots(await cluster.node(cluster.source), [0, 1, 2, 3], ['STABLE'])).toEqual([
+      undefined,
+      undefined,
+      undefined,
+      'ERR no',
+    ])
     expect(commands(cluster).sort()).toEqual(['0', '0', '0', '1', '2', '2', '3'])
   })
 
   it('is believed the third time', async () => {
     const cluster = start()
     cluster.source.when(/SETSLOT 0 /, () => WITHOUT_REPLICAS, Infinity)
-    expect(await setSlots(await cluster.node(cluster.source), [0], ['STABLE'])).toEqual(['NOREPLICAS Not enough good replicas to write.'])
+    expect(await setSlots(await cluster.node(cluster.source), [0], ['STABLE'])).toEqual([
+      'NOREPLICAS Not enough good replicas to write.',
+    ])
     expect(commands(cluster)).toEqual(['0', '0', '0'])
   })
 
@@ -51,12 +73,21 @@ describe('a server that waits for its replicas', () => {
     cluster.source.when(/INFO replication/, () => `role:master\r\n${replica(5).replace('slave0', 'slave10')}`)
     await expect(setSlots(await cluster.node(cluster.source), SLOTS, ['STABLE'])).rejects.toMatchObject({
       code: 'MOVE_FAILED',
-      lines: ['[ERR] Replica 10.0.0.9:7009 of node 127.0.0.1:7000 has not answered for 5 s.', '      127.0.0.1:7000 changes the state of a slot only after all its replicas have heard of it. Restart or stop that replica, then continue.'],
+      lines: [
+        '[ERR] Replica 10.0.0.9:7009 of node 127.0.0.1:7000 has not answered for 5 s.',
+        '      127.0.0.1:7000 changes the state of a slot only after all its replicas have heard of it. Restart or stop that replica, then continue.',
+      ],
     })
     expect(commands(cluster)).toEqual(['0'])
   })
 
-  it.each([['that answered just now', replica(4)], ['that is still being filled', replica(9, 'wait_bgsave')], ['that another field speaks of', replica(9).replace('slave0', 'slave0_x')], ['of earlier times', `old_${replica(9)}`], ['of which it may not ask', failed('NOPERM')]])('does not blame a replica %s', async (_, fields) => {
+  it.each([
+    ['that answered just now', replica(4)],
+    ['that is still being filled', replica(9, 'wait_bgsave')],
+    ['that another field speaks of', replica(9).replace('slave0', 'slave0_x')],
+    ['of earlier times', `old_${replica(9)}`],
+    ['of which it may not ask', failed('NOPERM')],
+  ])('does not blame a replica %s', async (_, fields) => {
     const cluster = start()
     cluster.source.when(/SETSLOT/, () => WITHOUT_REPLICAS)
     cluster.source.when(/INFO replication/, () => fields)
@@ -69,7 +100,11 @@ describe('a server that waits for its replicas', () => {
     let answered = 0
     cluster.source.when(/SETSLOT 129 /, () => void (answered = commands(cluster).length))
     await setSlots(await cluster.node(cluster.source), slots, ['STABLE'])
-    expect(commands(cluster).map(Number).sort((a, b) => a - b)).toEqual(slots)
+    expect(
+      commands(cluster)
+        .map(Number)
+        .sort((a, b) => a - b),
+    ).toEqual(slots)
     expect(answered).toBe(slots.length)
   })
 })
@@ -78,7 +113,10 @@ describe('slots that all have to change', () => {
   it('name the first that did not', async () => {
     const cluster = ModelCluster.start(SLOTS)
     for (const slot of [7, 8]) cluster.source.when(new RegExp(`SETSLOT ${slot} `), () => failed('ERR no'))
-    await expect(setEverySlot(await cluster.node(cluster.source), SLOTS, ['STABLE'])).rejects.toMatchObject({ code: 'MOVE_FAILED', lines: ['[ERR] Node 127.0.0.1:7000 refused the change of slot 7: ERR no'] })
+    await expect(setEverySlot(await cluster.node(cluster.source), SLOTS, ['STABLE'])).rejects.toMatchObject({
+      code: 'MOVE_FAILED',
+      lines: ['[ERR] Node 127.0.0.1:7000 refused the change of slot 7: ERR no'],
+    })
   })
 
   it('cost nothing when there are none', async () => {
@@ -107,12 +145,25 @@ describe('the keys of slots', () => {
 
   it.each([
     ['COUNTKEYSINSLOT', failed('ERR no'), 'ERR no', countSelected],
-    ['GETKEYSINSLOT', failed('ERR no'), 'ERR no', async (...[node, slots]: Parameters<typeof countSelected>) => keysInSlots(node, slots, [1])],
-    ['GETKEYSINSLOT', 5, 'a reply of type integer', async (...[node, slots]: Parameters<typeof countSelected>) => keysInSlots(node, slots, [1])],
+    [
+      'GETKEYSINSLOT',
+      failed('ERR no'),
+      'ERR no',
+      async (...[node, slots]: Parameters<typeof countSelected>) => keysInSlots(node, slots, [1]),
+    ],
+    [
+      'GETKEYSINSLOT',
+      5,
+      'a reply of type integer',
+      async (...[node, slots]: Parameters<typeof countSelected>) => keysInSlots(node, slots, [1]),
+    ],
   ])('are not taken for none when %s fails', async (command, reply, words, ask) => {
     const cluster = ModelCluster.start(SLOTS)
     cluster.source.when(new RegExp(command), () => reply)
-    await expect(ask(await cluster.node(cluster.source), [1])).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: [`[ERR] Node 127.0.0.1:7000 replied to CLUSTER ${command}: ${words}`] })
+    await expect(ask(await cluster.node(cluster.source), [1])).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: [`[ERR] Node 127.0.0.1:7000 replied to CLUSTER ${command}: ${words}`],
+    })
   })
 
   it('are waited for while the node is busy with a large one', async () => {
@@ -121,7 +172,9 @@ describe('the keys of slots', () => {
       setImmediate(() => vi.advanceTimersByTime(100_000))
       return SILENCE
     })
-    await expect(countSelected(await cluster.node(cluster.source), [1])).rejects.toMatchObject({ detail: 'no reply within 90000 ms' })
+    await expect(countSelected(await cluster.node(cluster.source), [1])).rejects.toMatchObject({
+      detail: 'no reply within 90000 ms',
+    })
   })
 })
 
@@ -136,8 +189,17 @@ describe('the refusal of a node that has become a replica', () => {
 
 it('of slots that went in one write, only those without replicas are sent again, and each keeps its own answer', async () => {
   const cluster = ModelCluster.start(SLOTS)
-  for (const [slot, reply] of [[1, failed('ERR first')], [2, WITHOUT_REPLICAS], [2, failed('ERR second')]] as const) cluster.source.when(new RegExp(`SETSLOT ${slot} `), () => reply)
-  expect(await setSlots(await cluster.node(cluster.source), [0, 1, 2], ['STABLE'])).toEqual([undefined, 'ERR first', 'ERR second'])
+  for (const [slot, reply] of [
+    [1, failed('ERR first')],
+    [2, WITHOUT_REPLICAS],
+    [2, failed('ERR second')],
+  ] as const)
+    cluster.source.when(new RegExp(`SETSLOT ${slot} `), () => reply)
+  expect(await setSlots(await cluster.node(cluster.source), [0, 1, 2], ['STABLE'])).toEqual([
+    undefined,
+    'ERR first',
+    'ERR second',
+  ])
   expect(cluster.source.heardOf(/SETSLOT/)).toHaveLength(4)
 })
 

@@ -29,8 +29,18 @@ beforeEach(() => {
 })
 
 async function copier(isThrottled = false): Promise<SlotCopier> {
-  const meter = { isThrottled, admit: async (count: number) => metered.admitted.push(count), keysMoved: (count: number) => metered.moved.push(count) }
-  const ends = { ...(await cluster.ends()), clockDifferenceMs: 0, onEvent: () => undefined, guard: { confirm: async () => undefined, received: () => undefined }, onUnanswered: () => undefined }
+  const meter = {
+    isThrottled,
+    admit: async (count: number) => metered.admitted.push(count),
+    keysMoved: (count: number) => metered.moved.push(count),
+  }
+  const ends = {
+    ...(await cluster.ends()),
+    clockDifferenceMs: 0,
+    onEvent: () => undefined,
+    guard: { confirm: async () => undefined, received: () => undefined },
+    onUnanswered: () => undefined,
+  }
   return new SlotCopier(ends, cluster.context({ meter: meter as unknown as MoveMeter }))
 }
 
@@ -49,7 +59,12 @@ describe('slots are copied', () => {
   it('but for empty ones, those with very many keys, and those of which the target has some', async () => {
     const [empty, full, large, busy] = SLOTS as [number, number, number, number]
     target.run('SET', `{${TAGS[3]}}:of the target`, '1')
-    await copy([{ slot: empty, keyCount: 0 }, { slot: full, keyCount: 5000 }, { slot: large, keyCount: 25_001 }, { slot: busy, keyCount: KEYS }])
+    await copy([
+      { slot: empty, keyCount: 0 },
+      { slot: full, keyCount: 5000 },
+      { slot: large, keyCount: 25_001 },
+      { slot: busy, keyCount: KEYS },
+    ])
     expect([...opened]).toEqual([full])
     expect([...source.migrating.keys()]).toEqual([full])
     expect(target.keysIn(busy)).toHaveLength(1)
@@ -64,14 +79,22 @@ describe('slots are copied', () => {
     const [busy] = SLOTS as [number]
     const keys = writeTexts(source, TAGS[0]!, 9)
     let turn = 0
-    source.when(new RegExp(`^EVAL[^]* ${busy} ${target.nodeId}`), () => void source.run('SET', keys[turn++]!, 'changed'), 5)
+    source.when(
+      new RegExp(`^EVAL[^]* ${busy} ${target.nodeId}`),
+      () => void source.run('SET', keys[turn++]!, 'changed'),
+      5,
+    )
     await copy(SLOTS.map((slot) => ({ slot, keyCount: slot === busy ? keys.length : KEYS })))
     expect(opened).toEqual(new Set(SLOTS.slice(1)))
     expect([source.keysIn(busy).length, target.keysIn(busy).length]).toEqual([keys.length, 0])
   })
 })
 
-it.each([[3, 24], [1000, 6], [5000, 3]])('of slots with %i keys, %i are under way at a time', async (keyCount, laneCount) => {
+it.each([
+  [3, 24],
+  [1000, 6],
+  [5000, 3],
+])('of slots with %i keys, %i are under way at a time', async (keyCount, laneCount) => {
   let begunCount = 0
   source.when(/^EVAL/, () => void (begunCount = metered.admitted.length))
   await copy(withCount(keyCount))
@@ -134,7 +157,13 @@ describe('a target that takes no keys', () => {
   it('for good, as its memory is full, is named with what to do; nothing is lost, and no more slots are tried', async () => {
     const refusal = "OOM command not allowed when used memory > 'maxmemory'."
     target.when(/^RESTORE/, () => failed(refusal), 99)
-    await expect(copy()).rejects.toMatchObject({ code: 'TARGET_REFUSES', lines: [`[ERR] Node 127.0.0.1:7002 does not take keys: ${refusal}`, '      Its memory is full: raise maxmemory or free some memory, then continue.'] })
+    await expect(copy()).rejects.toMatchObject({
+      code: 'TARGET_REFUSES',
+      lines: [
+        `[ERR] Node 127.0.0.1:7002 does not take keys: ${refusal}`,
+        '      Its memory is full: raise maxmemory or free some memory, then continue.',
+      ],
+    })
     expect(readSlots()).toBeLessThan(SLOTS.length)
     expect([source.db.size, target.db.size]).toEqual([KEYS * SLOTS.length, 0])
   })

@@ -28,7 +28,16 @@ beforeEach(() => {
 async function copy(clockDifferenceMs = 0): Promise<CopyOutcome> {
   const ends = await cluster.ends()
   const onEvent = (event: TribEvent): unknown => cluster.events.push(event)
-  return new SlotCopy({ ...ends, clockDifferenceMs, onEvent, guard: { confirm: async () => undefined, received: () => undefined }, onUnanswered: (slot) => unanswered.push(slot) }, SLOT).run(source.keysIn(SLOT).length, new SlotTextReader(ends.source))
+  return new SlotCopy(
+    {
+      ...ends,
+      clockDifferenceMs,
+      onEvent,
+      guard: { confirm: async () => undefined, received: () => undefined },
+      onUnanswered: (slot) => unanswered.push(slot),
+    },
+    SLOT,
+  ).run(source.keysIn(SLOT).length, new SlotTextReader(ends.source))
 }
 
 /** Lists and strings in turns. */
@@ -43,7 +52,11 @@ function writeEnding(): Bytes[] {
   keys.forEach((key, i) => i > 3 && source.run('PEXPIREAT', key, String(source.clock.nowMs() + 60_000 + i)))
   return keys
 }
-const KINDS = [['strings', () => writeTexts(source, TAG)], ['values of several types', writeMixed], ['keys of which some end', writeEnding]] as const
+const KINDS = [
+  ['strings', () => writeTexts(source, TAG)],
+  ['values of several types', writeMixed],
+  ['keys of which some end', writeEnding],
+] as const
 
 describe('a slot that is copied', () => {
   it('brings strings that stay, and says which keys have gone from the source', async () => {
@@ -53,22 +66,39 @@ describe('a slot that is copied', () => {
     expect(contentOf(target)).toEqual(before)
     expect(source.db.size).toBe(0)
     expect(source.migrating).toEqual(new Map([[SLOT, target.nodeId]]))
-    expect(cluster.events).toEqual([{ kind: 'deletion', node: '127.0.0.1:7001', seenAt: '127.0.0.1:7002', commandCount: 1, keys }])
+    expect(cluster.events).toEqual([
+      { kind: 'deletion', node: '127.0.0.1:7001', seenAt: '127.0.0.1:7002', commandCount: 1, keys },
+    ])
     // However many there are, their source is asked four times.
     expect(source.heard.map((command) => command.split(' ')[0])).toEqual(['CLUSTER', 'MGET', 'INFO', 'EVAL'])
   })
 
-  it.each([0, 5000, -5000])('brings values of every type, each with its end, to a clock that is %i ms ahead', async (difference) => {
-    writeEveryKind(source, TAG, 1)
-    target.clock.set(source.clock.nowMs() + difference)
-    const before = contentOf(source)
-    expect(await copy(difference)).toEqual({ isOpen: true, movedCount: before.size })
-    const expected = [...before].map(([key, [dump, endsAtMs]]) => [key, [dump, endsAtMs === undefined ? undefined : endsAtMs + difference]] as const)
-    expect(contentOf(target)).toEqual(new Map(expected))
-    expect(source.db.size).toBe(0)
-    expect(target.heard.filter((command) => !command.startsWith('RESTORE'))).toEqual([`CLUSTER COUNTKEYSINSLOT ${SLOT}`])
-    expect(cluster.events).toEqual([{ kind: 'deletion', node: '127.0.0.1:7001', seenAt: '127.0.0.1:7002', commandCount: 1, keys: [...before.keys()] }])
-  })
+  it.each([0, 5000, -5000])(
+    'brings values of every type, each with its end, to a clock that is %i ms ahead',
+    async (difference) => {
+      writeEveryKind(source, TAG, 1)
+      target.clock.set(source.clock.nowMs() + difference)
+      const before = contentOf(source)
+      expect(await copy(difference)).toEqual({ isOpen: true, movedCount: before.size })
+      const expected = [...before].map(
+        ([key, [dump, endsAtMs]]) => [key, [dump, endsAtMs === undefined ? undefined : endsAtMs + difference]] as const,
+      )
+      expect(contentOf(target)).toEqual(new Map(expected))
+      expect(source.db.size).toBe(0)
+      expect(target.heard.filter((command) => !command.startsWith('RESTORE'))).toEqual([
+        `CLUSTER COUNTKEYSINSLOT ${SLOT}`,
+      ])
+      expect(cluster.events).toEqual([
+        {
+          kind: 'deletion',
+          node: '127.0.0.1:7001',
+          seenAt: '127.0.0.1:7002',
+          commandCount: 1,
+          keys: [...before.keys()],
+        },
+      ])
+    },
+  )
 
   it('is opened although its last key has gone since it was counted', async () => {
     writeTexts(source, TAGS[1])
@@ -76,7 +106,10 @@ describe('a slot that is copied', () => {
     expect(source.migrating.has(SLOT)).toBe(true)
   })
 
-  it.each([['value', /^DUMP/], ['end', /^PEXPIRETIME/]])('leaves out a key that has gone before its %s is read', async (_, words) => {
+  it.each([
+    ['value', /^DUMP/],
+    ['end', /^PEXPIRETIME/],
+  ])('leaves out a key that has gone before its %s is read', async (_, words) => {
     const keys = writeMixed()
     source.run('PEXPIREAT', keys[3]!, String(source.clock.nowMs() + 60_000))
     source.when(words, () => void source.run('DEL', keys[0]!))
@@ -99,10 +132,17 @@ describe.each(KINDS)('clients that write while a slot is copied: %s', (_, write)
     expect(contentOf(target)).toEqual(new Map([...before].filter(([key]) => untouched.includes(key))))
     expect(source.keysIn(SLOT).sort()).toEqual([changed, `{${TAG}}:new`].sort())
     expect(source.run('GET', changed)).toContain('changed')
-    expect(cluster.events.flatMap((event) => (event.kind === 'deletion' && event.node === '127.0.0.1:7001' ? [[...event.keys].sort()] : []))).toEqual([[...untouched].sort()])
+    expect(
+      cluster.events.flatMap((event) =>
+        event.kind === 'deletion' && event.node === '127.0.0.1:7001' ? [[...event.keys].sort()] : [],
+      ),
+    ).toEqual([[...untouched].sort()])
   })
 
-  it.each([['may change a key in each of four attempts: it goes without these', 4, true], ['keep it at its node if they do so once more', 5, false]])('%s', async (__, times, isOpen) => {
+  it.each([
+    ['may change a key in each of four attempts: it goes without these', 4, true],
+    ['keep it at its node if they do so once more', 5, false],
+  ])('%s', async (__, times, isOpen) => {
     const keys = write()
     let turn = 0
     source.when(/^EVAL/, () => void source.run('SET', keys[turn++]!, 'changed'), times)
@@ -118,16 +158,26 @@ describe.each(KINDS)('clients that write while a slot is copied: %s', (_, write)
     const hadEnds = source.db.slots.expiries.count > 0
     source.when(/^EVAL/, () => void source.run('PEXPIREAT', keys[0]!, String(source.clock.nowMs() + 90_000)))
     // Where no key had one, none was asked for its end.
-    expect(await copy()).toEqual(hadEnds ? { isOpen: true, movedCount: keys.length - 1 } : { isOpen: false, why: 'changing' })
+    expect(await copy()).toEqual(
+      hadEnds ? { isOpen: true, movedCount: keys.length - 1 } : { isOpen: false, why: 'changing' },
+    )
     expect(source.keysIn(SLOT)).toEqual(hadEnds ? [keys[0]] : keys)
     expect(target.db.size).toBe(hadEnds ? keys.length - 1 : 0)
-    expect(cluster.events[0]).toEqual({ kind: 'deletion', node: '127.0.0.1:7002', seenAt: '127.0.0.1:7001', keys: hadEnds ? [keys[0]] : expect.arrayContaining(keys) })
+    expect(cluster.events[0]).toEqual({
+      kind: 'deletion',
+      node: '127.0.0.1:7002',
+      seenAt: '127.0.0.1:7001',
+      keys: hadEnds ? [keys[0]] : expect.arrayContaining(keys),
+    })
   })
 })
 
 describe.each(KINDS)('a target that does not take all: %s', (_, write) => {
   it.each([
-    ["OOM command not allowed when used memory > 'maxmemory'.", { isOpen: false, why: 'not-taken', refusal: "OOM command not allowed when used memory > 'maxmemory'." }],
+    [
+      "OOM command not allowed when used memory > 'maxmemory'.",
+      { isOpen: false, why: 'not-taken', refusal: "OOM command not allowed when used memory > 'maxmemory'." },
+    ],
     ['BUSYKEY Target key name already exists.', { isOpen: false, why: 'changing' }],
   ] as const)('costs no key: %s', async (refusal, outcome) => {
     const keys = write()
@@ -157,7 +207,11 @@ describe('a source that refuses', () => {
   it.each(['MGET', 'DUMP', 'PEXPIRETIME'])('%s has its slot moved in another way', async (command) => {
     const keys = writeMixed()
     source.run('PEXPIREAT', keys[0]!, String(source.clock.nowMs() + 60_000))
-    source.when(new RegExp(`^${command} `), () => failed('NOPERM this user has no permissions to access one of the keys'), command === 'MGET' ? 2 : 1)
+    source.when(
+      new RegExp(`^${command} `),
+      () => failed('NOPERM this user has no permissions to access one of the keys'),
+      command === 'MGET' ? 2 : 1,
+    )
     expect(await copy()).toEqual({ isOpen: false, why: 'refused' })
     expect(source.db.size).toBe(keys.length)
     expect(target.heard).toEqual([])
@@ -171,11 +225,15 @@ describe('a source that refuses', () => {
 
   it.each(KINDS)('to open slots in scripts keeps its keys, and the target has no copies: %s', async (_, write) => {
     const keys = write()
-    source.when(/^EVAL/, () => {
-      // A client deletes a key that has been copied.
-      source.run('DEL', keys[0]!)
-      return failed("NOPERM User op has no permissions to run the 'eval' command")
-    }, 9)
+    source.when(
+      /^EVAL/,
+      () => {
+        // A client deletes a key that has been copied.
+        source.run('DEL', keys[0]!)
+        return failed("NOPERM User op has no permissions to run the 'eval' command")
+      },
+      9,
+    )
     expect(await copy()).toEqual({ isOpen: false, why: 'refused' })
     expect(source.keysIn(SLOT)).toEqual(keys.slice(1))
     expect(target.db.size).toBe(0)
@@ -183,19 +241,27 @@ describe('a source that refuses', () => {
 })
 
 describe.each(KINDS)('a source that fails in the middle of handing over: %s', (_, write) => {
-  it.each([[1, true], [2, true], [1, false], [2, false]])('costs no key: what it has deleted in attempt %i stays at the target, whether the slot was opened (%s) or not', async (attempt, isOpen) => {
-    const keys = write()
-    if (attempt === 2) source.when(/^EVAL/, () => void source.run('SET', keys[4]!, 'changed'))
-    source.when(/^EVAL/, () => {
-      source.run('DEL', keys[0]!)
-      if (isOpen) source.migrating.set(SLOT, target.nodeId)
-      return failed(isOpen ? 'ERR Error running script' : 'KEYSDELETED ERR no')
-    })
-    expect(await copy()).toEqual({ isOpen: false, why: 'refused' })
-    expect(source.keysIn(SLOT).sort()).toEqual(keys.slice(1).sort())
-    expect(target.keysIn(SLOT)).toEqual([keys[0]])
-    expect(unanswered).toEqual([])
-  })
+  it.each([
+    [1, true],
+    [2, true],
+    [1, false],
+    [2, false],
+  ])(
+    'costs no key: what it has deleted in attempt %i stays at the target, whether the slot was opened (%s) or not',
+    async (attempt, isOpen) => {
+      const keys = write()
+      if (attempt === 2) source.when(/^EVAL/, () => void source.run('SET', keys[4]!, 'changed'))
+      source.when(/^EVAL/, () => {
+        source.run('DEL', keys[0]!)
+        if (isOpen) source.migrating.set(SLOT, target.nodeId)
+        return failed(isOpen ? 'ERR Error running script' : 'KEYSDELETED ERR no')
+      })
+      expect(await copy()).toEqual({ isOpen: false, why: 'refused' })
+      expect(source.keysIn(SLOT).sort()).toEqual(keys.slice(1).sort())
+      expect(target.keysIn(SLOT)).toEqual([keys[0]])
+      expect(unanswered).toEqual([])
+    },
+  )
 
   it('or is lost then: it says which slot may have gone', async () => {
     write()
@@ -206,12 +272,15 @@ describe.each(KINDS)('a source that fails in the middle of handing over: %s', (_
   })
 })
 
-it.each(KINDS)('a slot in which nothing changes is handed over by one script, with a key that came after the count: %s', async (_, write) => {
-  const keys = write()
-  source.when(/GETKEYSINSLOT/, () => void source.run('SET', `{${TAG}}:new`, 'new'))
-  expect(await copy()).toEqual({ isOpen: true, movedCount: keys.length + 1 })
-  expect(source.heard.filter((command) => command.startsWith('EVAL'))).toHaveLength(1)
-})
+it.each(KINDS)(
+  'a slot in which nothing changes is handed over by one script, with a key that came after the count: %s',
+  async (_, write) => {
+    const keys = write()
+    source.when(/GETKEYSINSLOT/, () => void source.run('SET', `{${TAG}}:new`, 'new'))
+    expect(await copy()).toEqual({ isOpen: true, movedCount: keys.length + 1 })
+    expect(source.heard.filter((command) => command.startsWith('EVAL'))).toHaveLength(1)
+  },
+)
 
 it('a key that has gone before its value is read is left out, also where no key ends', async () => {
   const keys = writeMixed()

@@ -12,9 +12,13 @@ const CLEARED = { slots: [] }
 const start = (slots: readonly number[] = SLOTS): ModelCluster => ModelCluster.start([...slots, 100])
 
 /** Who serves each slot, as both ends say, and which slots are open at either. */
-function slotsOf({ source, target }: ModelCluster, slots: readonly number[] = SLOTS): Record<'atSource' | 'atTarget' | 'open', number[]> {
+function slotsOf(
+  { source, target }: ModelCluster,
+  slots: readonly number[] = SLOTS,
+): Record<'atSource' | 'atTarget' | 'open', number[]> {
   return {
-    atSource: slots.filter((slot) => source.slots.owns(slot)), atTarget: slots.filter((slot) => target.slots.owns(slot)),
+    atSource: slots.filter((slot) => source.slots.owns(slot)),
+    atTarget: slots.filter((slot) => target.slots.owns(slot)),
     open: [...new Set([...source.slots.migrating.keys(), ...target.slots.importing.keys()])].sort((a, b) => a - b),
   }
 }
@@ -25,18 +29,27 @@ describe('a move that is stopped', () => {
     const cluster = start(slots)
     const keys = cluster.fill([3, 68])
     cluster.target.when(/SETSLOT 65 IMPORTING/, () => void cluster.stop.abort())
-    expect(await cluster.refusal(slots)).toMatchObject({ code: 'CANCELLED', lines: ['*** Stopped at a safe point: no slot is open.'] })
+    expect(await cluster.refusal(slots)).toMatchObject({
+      code: 'CANCELLED',
+      lines: ['*** Stopped at a safe point: no slot is open.'],
+    })
     expect(slotsOf(cluster, slots)).toEqual({ atSource: slots.slice(64), atTarget: slots.slice(0, 64), open: [] })
     expect(new Map([...cluster.target.keys(), ...cluster.source.keys()])).toEqual(keys)
     expect(cluster.source.keysIn(68)).toHaveLength(keys.size / 2)
-    expect(cluster.touched.filter(({ copies }) => copies === undefined).map((one) => one.slots)).toEqual([slots.slice(0, 64), slots.slice(64)])
+    expect(cluster.touched.filter(({ copies }) => copies === undefined).map((one) => one.slots)).toEqual([
+      slots.slice(0, 64),
+      slots.slice(64),
+    ])
   })
 
   it('closes the slots of which no key has moved yet', async () => {
     const cluster = start()
     const keys = cluster.fill(SLOTS)
     cluster.target.when(/SETSLOT 2 IMPORTING/, () => void cluster.stop.abort())
-    expect(await cluster.refusal(SLOTS)).toMatchObject({ code: 'CANCELLED', lines: ['*** Stopped at a safe point: no slot is open.'] })
+    expect(await cluster.refusal(SLOTS)).toMatchObject({
+      code: 'CANCELLED',
+      lines: ['*** Stopped at a safe point: no slot is open.'],
+    })
     expect(slotsOf(cluster)).toEqual({ atSource: SLOTS, atTarget: [], open: [] })
     expect(cluster.source.keys()).toEqual(keys)
   })
@@ -46,7 +59,9 @@ describe('a move that is stopped', () => {
     cluster.fill(SLOTS)
     cluster.open([2])
     cluster.stop.abort()
-    expect((await cluster.refusal(SLOTS)).lines).toEqual(['*** Stopped with 1 slot(s) still open from 127.0.0.1:7000 to 127.0.0.1:7001: 2. Clients reach all their keys. Resume or roll back to close them.'])
+    expect((await cluster.refusal(SLOTS)).lines).toEqual([
+      '*** Stopped with 1 slot(s) still open from 127.0.0.1:7000 to 127.0.0.1:7001: 2. Clients reach all their keys. Resume or roll back to close them.',
+    ])
   })
 })
 
@@ -93,7 +108,13 @@ describe('a key that would stop its node for too long', () => {
 })
 
 describe('a target whose memory is full', () => {
-  const REFUSAL = { code: 'TARGET_REFUSES', lines: ["[ERR] Node 127.0.0.1:7001 does not take keys: OOM command not allowed when used memory > 'maxmemory'.", '      Its memory is full: raise maxmemory or free some memory, then continue.'] }
+  const REFUSAL = {
+    code: 'TARGET_REFUSES',
+    lines: [
+      "[ERR] Node 127.0.0.1:7001 does not take keys: OOM command not allowed when used memory > 'maxmemory'.",
+      '      Its memory is full: raise maxmemory or free some memory, then continue.',
+    ],
+  }
 
   it('says so before the source sends clients to it', async () => {
     const cluster = start()
@@ -132,7 +153,12 @@ describe('a target whose memory is full', () => {
     expect(slotsOf(cluster)).toEqual({ atSource: [3], atTarget: [1, 2], open: [] })
     expect(cluster.source.keys().size).toBe(cluster.source.keysIn(3).length)
     expect(new Map([...cluster.target.keys(), ...cluster.source.keys()])).toEqual(keys)
-    expect(cluster.events.flatMap((event) => (event.kind === 'slot-moved' ? [[event.slot, event.keyCount]] : []))).toEqual([[1, keys.size / 3], [2, keys.size / 3]])
+    expect(
+      cluster.events.flatMap((event) => (event.kind === 'slot-moved' ? [[event.slot, event.keyCount]] : [])),
+    ).toEqual([
+      [1, keys.size / 3],
+      [2, keys.size / 3],
+    ])
   })
 })
 
@@ -141,7 +167,10 @@ describe('a node that refuses the change of a slot', () => {
     const cluster = start()
     const keys = cluster.fill(SLOTS)
     cluster.source.when(/SETSLOT 2 MIGRATING/, () => failed("ERR I'm not the owner of hash slot 2"))
-    expect(await cluster.refusal(SLOTS, BY_MIGRATE)).toMatchObject({ code: 'MOVE_FAILED', lines: ["[ERR] Node 127.0.0.1:7000 refused the change of slot 2: ERR I'm not the owner of hash slot 2"] })
+    expect(await cluster.refusal(SLOTS, BY_MIGRATE)).toMatchObject({
+      code: 'MOVE_FAILED',
+      lines: ["[ERR] Node 127.0.0.1:7000 refused the change of slot 2: ERR I'm not the owner of hash slot 2"],
+    })
     expect(slotsOf(cluster)).toEqual({ atSource: [2], atTarget: [1, 3], open: [] })
     expect(cluster.source.keys().size).toBe(keys.size / 3)
     expect(cluster.touched.at(-1)).toEqual(CLEARED)
@@ -151,7 +180,9 @@ describe('a node that refuses the change of a slot', () => {
     const cluster = start()
     cluster.target.keys().set(`{${tagOfSlot(2)}}:stray`, 'value')
     cluster.source.when(/SETSLOT \d+ MIGRATING/, () => failed('ERR no'), 3)
-    expect((await cluster.refusal(SLOTS, BY_MIGRATE)).lines).toEqual(['[ERR] Node 127.0.0.1:7000 refused the change of slot 1: ERR no'])
+    expect((await cluster.refusal(SLOTS, BY_MIGRATE)).lines).toEqual([
+      '[ERR] Node 127.0.0.1:7000 refused the change of slot 1: ERR no',
+    ])
     expect(slotsOf(cluster)).toEqual({ atSource: SLOTS, atTarget: [], open: [2] })
   })
 
@@ -173,7 +204,10 @@ describe('a node that refuses the change of a slot', () => {
   it.each(['IMPORTING', 'NODE'])('is named when it is the target that does not set %s', async (state) => {
     const cluster = start()
     cluster.target.when(new RegExp(`SETSLOT 3 ${state}`), () => failed('ERR not now'))
-    expect(await cluster.refusal(SLOTS)).toMatchObject({ code: 'MOVE_FAILED', lines: ['[ERR] Node 127.0.0.1:7001 refused the change of slot 3: ERR not now'] })
+    expect(await cluster.refusal(SLOTS)).toMatchObject({
+      code: 'MOVE_FAILED',
+      lines: ['[ERR] Node 127.0.0.1:7001 refused the change of slot 3: ERR not now'],
+    })
     expect(cluster.source.slots.owns(3)).toBe(true)
   })
 
@@ -181,8 +215,14 @@ describe('a node that refuses the change of a slot', () => {
     const slots = Array.from({ length: 70 }, (_, slot) => slot)
     const cluster = start(slots)
     cluster.target.when(/SETSLOT 3 NODE/, () => failed('ERR not now'))
-    expect((await cluster.refusal(slots)).lines).toEqual(['[ERR] Node 127.0.0.1:7001 refused the change of slot 3: ERR not now'])
-    expect(slotsOf(cluster, slots.slice(64))).toEqual({ atSource: slots.slice(64), atTarget: [], open: slotsOf(cluster, []).open.filter((slot) => slot < 64) })
+    expect((await cluster.refusal(slots)).lines).toEqual([
+      '[ERR] Node 127.0.0.1:7001 refused the change of slot 3: ERR not now',
+    ])
+    expect(slotsOf(cluster, slots.slice(64))).toEqual({
+      atSource: slots.slice(64),
+      atTarget: [],
+      open: slotsOf(cluster, []).open.filter((slot) => slot < 64),
+    })
   })
 })
 
@@ -194,8 +234,17 @@ describe('a source that is lost', () => {
     await expect(cluster.move(SLOTS)).rejects.toMatchObject({ reason: 'lost' })
     expect(cluster.source.keys()).toEqual(keys)
     expect(cluster.target.keys()).toEqual(new Map())
-    const copies = { copiesAt: cluster.target.nodeId, ownerRun: '1', ownerEpoch: expect.stringMatching(/^\d+$/) as string }
-    expect(cluster.touched).toEqual([{ slots: SLOTS }, { slots: SLOTS, copies }, { slots: SLOTS, copies: { ...copies, unanswered: [[2, 2]] } }, CLEARED])
+    const copies = {
+      copiesAt: cluster.target.nodeId,
+      ownerRun: '1',
+      ownerEpoch: expect.stringMatching(/^\d+$/) as string,
+    }
+    expect(cluster.touched).toEqual([
+      { slots: SLOTS },
+      { slots: SLOTS, copies },
+      { slots: SLOTS, copies: { ...copies, unanswered: [[2, 2]] } },
+      CLEARED,
+    ])
   })
 
   it('while it sends a key has it no longer, if the target has it', async () => {

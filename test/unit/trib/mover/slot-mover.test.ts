@@ -15,12 +15,18 @@ function expectMoved(cluster: ModelCluster, keys: ReadonlyMap<string, string>, d
   expect(source.keys(database)).toEqual(new Map())
   expect(target.keys(database)).toEqual(keys)
   for (const { port, slots } of servers) {
-    expect({ port, owners: SLOTS.map((slot) => slots.owners.get(slot)) }).toEqual({ port, owners: SLOTS.map(() => target.nodeId) })
+    expect({ port, owners: SLOTS.map((slot) => slots.owners.get(slot)) }).toEqual({
+      port,
+      owners: SLOTS.map(() => target.nodeId),
+    })
     expect([...slots.migrating, ...slots.importing]).toEqual([])
   }
 }
 
-describe.each([['copied', {}], ['by MIGRATE', { batchKeys: 7 }]] as const)('slots that go %s', (_, settings) => {
+describe.each([
+  ['copied', {}],
+  ['by MIGRATE', { batchKeys: 7 }],
+] as const)('slots that go %s', (_, settings) => {
   it('bring all their keys to the new owner, of whom all nodes are told', async () => {
     const cluster = start()
     const keys = cluster.fill(SLOTS)
@@ -35,17 +41,40 @@ describe.each([['copied', {}], ['by MIGRATE', { batchKeys: 7 }]] as const)('slot
     const count = cluster.source.keysIn(1).length
     await cluster.move([...SLOTS, 1], settings)
     const ends = { kind: 'slot-moved', source: '127.0.0.1:7000', target: '127.0.0.1:7001' }
-    expect(cluster.events.filter(({ kind }) => kind === 'slot-moved')).toEqual([{ ...ends, slot: 1, keyCount: count }, { ...ends, slot: 2, keyCount: 0 }, { ...ends, slot: 3, keyCount: count }])
-    expect(cluster.meter.progress()).toMatchObject({ slotsDone: 3, slotCount: 3, keysDone: 2 * count, keyCount: 2 * count })
+    expect(cluster.events.filter(({ kind }) => kind === 'slot-moved')).toEqual([
+      { ...ends, slot: 1, keyCount: count },
+      { ...ends, slot: 2, keyCount: 0 },
+      { ...ends, slot: 3, keyCount: count },
+    ])
+    expect(cluster.meter.progress()).toMatchObject({
+      slotsDone: 3,
+      slotCount: 3,
+      keysDone: 2 * count,
+      keyCount: 2 * count,
+    })
   })
 
   it('are noted in the journal before anything changes, and the node that may have copies of them before it gets any', async () => {
     const cluster = start()
     cluster.fill([2])
     const noted: unknown[] = []
-    for (const command of [/IMPORTING/, /RESTORE/]) cluster.target.when(command, () => void noted.push(structuredClone(cluster.touched)))
+    for (const command of [/IMPORTING/, /RESTORE/])
+      cluster.target.when(command, () => void noted.push(structuredClone(cluster.touched)))
     await cluster.move(SLOTS, settings)
-    expect(noted).toEqual([[{ slots: SLOTS }], [{ slots: SLOTS }, { slots: SLOTS, copies: { copiesAt: cluster.target.nodeId, ownerRun: '1', ownerEpoch: expect.stringMatching(/^\d+$/) as string } }]])
+    expect(noted).toEqual([
+      [{ slots: SLOTS }],
+      [
+        { slots: SLOTS },
+        {
+          slots: SLOTS,
+          copies: {
+            copiesAt: cluster.target.nodeId,
+            ownerRun: '1',
+            ownerEpoch: expect.stringMatching(/^\d+$/) as string,
+          },
+        },
+      ],
+    ])
   })
 
   it('are open at the target before the source sends clients there, and its own before the source gives them up', async () => {
@@ -87,7 +116,12 @@ describe('a slot', () => {
     await cluster.move(SLOTS)
     expectMoved(cluster, first)
     expectMoved(cluster, other, 5)
-    expect(cluster.source.heardOf(/GETKEYSINSLOT \d 4000/).map((command) => command.split(' ')[2])).toEqual(['1', '2', '2', '3'])
+    expect(cluster.source.heardOf(/GETKEYSINSLOT \d 4000/).map((command) => command.split(' ')[2])).toEqual([
+      '1',
+      '2',
+      '2',
+      '3',
+    ])
   })
 
   it('goes by MIGRATE when its values are too large to be held in memory, and no longer when they are not', async () => {
@@ -102,7 +136,12 @@ describe('a slot', () => {
     source.sizes.set('of another slot', 10_000_000)
     await cluster.move(SLOTS)
     expectMoved(cluster, keys)
-    expect(source.heardOf(/^CLUSTER GETKEYSINSLOT/).map((command) => command.split(' ')[2]).filter((slot) => slot !== '1' && slot !== '3')).toEqual([])
+    expect(
+      source
+        .heardOf(/^CLUSTER GETKEYSINSLOT/)
+        .map((command) => command.split(' ')[2])
+        .filter((slot) => slot !== '1' && slot !== '3'),
+    ).toEqual([])
     const migrated = source.heard.filter((command) => command.startsWith('MIGRATE'))
     expect(migrated.some((command) => command.includes(`{${tagOfSlot(1)}}`))).toBe(true)
     expect(migrated.some((command) => command.includes(`{${tagOfSlot(3)}}`))).toBe(false)
@@ -122,7 +161,12 @@ describe('slots that change together', () => {
     source.when(/COUNTKEYSINSLOT 0$/, take(5000))
     target.when(/SETSLOT 0 NODE/, take(700))
     await cluster.move(slots, { batchKeys: 10 })
-    expect(cluster.touched.filter(({ copies }) => copies === undefined).map((one) => one.slots.length).slice(0, 3)).toEqual([64, 64, 16])
+    expect(
+      cluster.touched
+        .filter(({ copies }) => copies === undefined)
+        .map((one) => one.slots.length)
+        .slice(0, 3),
+    ).toEqual([64, 64, 16])
   })
 })
 
@@ -137,19 +181,28 @@ describe('a move that was cut off, when it is gone on with', () => {
     source.keys().delete(moved!)
     await cluster.move(SLOTS)
     expectMoved(cluster, keys)
-    expect(cluster.touched).toEqual([{ slots: SLOTS }, { slots: [1, 3], copies: { copiesAt: target.nodeId, ownerRun: '1', ownerEpoch: expect.stringMatching(/^\d+$/) as string } }])
+    expect(cluster.touched).toEqual([
+      { slots: SLOTS },
+      {
+        slots: [1, 3],
+        copies: { copiesAt: target.nodeId, ownerRun: '1', ownerEpoch: expect.stringMatching(/^\d+$/) as string },
+      },
+    ])
   })
 
-  it.each(['is open, though no key has gone yet', 'is closed, but the target has a key of it'])('never notes copies for a slot that %s', async (state) => {
-    const cluster = start()
-    const keys = cluster.fill([2])
-    const [key] = cluster.source.keysIn(2)
-    if (state.startsWith('is open')) cluster.open([2])
-    else cluster.target.keys().set(key!, keys.get(key!)!)
-    await cluster.move([2])
-    expect([cluster.touched, cluster.target.keys()]).toEqual([[{ slots: [2] }], keys])
-    expect(cluster.source.heardOf(/^EVAL/)).toEqual([])
-  })
+  it.each(['is open, though no key has gone yet', 'is closed, but the target has a key of it'])(
+    'never notes copies for a slot that %s',
+    async (state) => {
+      const cluster = start()
+      const keys = cluster.fill([2])
+      const [key] = cluster.source.keysIn(2)
+      if (state.startsWith('is open')) cluster.open([2])
+      else cluster.target.keys().set(key!, keys.get(key!)!)
+      await cluster.move([2])
+      expect([cluster.touched, cluster.target.keys()]).toEqual([[{ slots: [2] }], keys])
+      expect(cluster.source.heardOf(/^EVAL/)).toEqual([])
+    },
+  )
 
   it('tells all who do not know yet of slots that have been handed over', async () => {
     const cluster = start()
@@ -171,7 +224,13 @@ describe('a move', () => {
     cluster.fill([1, 2])
     target.slots.owners.set(2, target.nodeId)
     await cluster.move(SLOTS)
-    expect([source.heardOf(/^CLUSTER SETSLOT \d MIGRATING/), target.heardOf(/SETSLOT \d NODE/), source.heardOf(/^CLUSTER GETKEYSINSLOT/)].map(slotsIn)).toEqual([[3], [1, 3], [1, 2]])
+    expect(
+      [
+        source.heardOf(/^CLUSTER SETSLOT \d MIGRATING/),
+        target.heardOf(/SETSLOT \d NODE/),
+        source.heardOf(/^CLUSTER GETKEYSINSLOT/),
+      ].map(slotsIn),
+    ).toEqual([[3], [1, 3], [1, 2]])
     expect(source.heardOf(/^EVAL/)).toHaveLength(1)
   })
 
@@ -193,13 +252,19 @@ describe('a move', () => {
     expect(cluster.source.heardOf(/^EVAL/)).toEqual([])
   })
 
-  it.each([[false, 1], [true, 0]])('tries the target with a key of the first slot that has any, unless they have gone since (%s)', async (areGone, tries) => {
-    const cluster = start()
-    cluster.fill([2])
-    if (areGone) cluster.source.when(/GETKEYSINSLOT/, () => void cluster.source.keys().clear())
-    await cluster.move(SLOTS, { batchKeys: 7 })
-    expect(cluster.source.heardOf(/^DUMP/)).toHaveLength(tries)
-  })
+  it.each([
+    [false, 1],
+    [true, 0],
+  ])(
+    'tries the target with a key of the first slot that has any, unless they have gone since (%s)',
+    async (areGone, tries) => {
+      const cluster = start()
+      cluster.fill([2])
+      if (areGone) cluster.source.when(/GETKEYSINSLOT/, () => void cluster.source.keys().clear())
+      await cluster.move(SLOTS, { batchKeys: 7 })
+      expect(cluster.source.heardOf(/^DUMP/)).toHaveLength(tries)
+    },
+  )
 
   it('lists no keys in a database that has none of its slots', async () => {
     const cluster = start()

@@ -22,7 +22,9 @@ describe('a slot whose keys are strings that stay', () => {
     const keys = writeTexts(source, TAG)
     const texts = await reader.read(SLOT, 100)
     expect(texts!.count).toBe(keys.length)
-    expect([...texts!.copies()]).toEqual(keys.map((key) => [key, { kind: 'text', bytes: source.db.get(key), endsAtMs: -1, endsThereAtMs: 0 }]))
+    expect([...texts!.copies()]).toEqual(
+      keys.map((key) => [key, { kind: 'text', bytes: source.db.get(key), endsAtMs: -1, endsThereAtMs: 0 }]),
+    )
   })
 
   it('is read up to a limit, slot after slot', async () => {

@@ -3,7 +3,8 @@ import { fingerprintOf } from '../../../../src-main/trib/mover/fingerprint.ts'
 import { restoreRequest } from '../../../../src-main/trib/mover/restore-request.ts'
 import { bulksOf, SlotTexts } from '../../../../src-main/trib/mover/slot-texts.ts'
 
-const reply = (...items: readonly string[]): Buffer => Buffer.from(`*${items.length}\r\n${items.map((item) => `$${item.length}\r\n${item}\r\n`).join('')}`, 'latin1')
+const reply = (...items: readonly string[]): Buffer =>
+  Buffer.from(`*${items.length}\r\n${items.map((item) => `$${item.length}\r\n${item}\r\n`).join('')}`, 'latin1')
 const KEYS = ['a', '{b}:\r\n$1', '\xff\0'.repeat(40), 'd', 'e']
 const VALUES = ['', '1', '\r\n*2\r\n', 'x'.repeat(70), 'y'.repeat(20_000)]
 
@@ -24,7 +25,11 @@ describe('the keys of a slot as they came over the wire', () => {
   ])('are read in the general way after %s', (_, text) => expect(bulksOf(Buffer.from(text))).toBeUndefined())
 })
 
-it.each([['long names', 'k'.repeat(500), ''], ['long values', '', 'v'.repeat(500)], ['next to nothing', '', '']])('nothing is cut off where keys have %s', (_, name, value) => {
+it.each([
+  ['long names', 'k'.repeat(500), ''],
+  ['long values', '', 'v'.repeat(500)],
+  ['next to nothing', '', ''],
+])('nothing is cut off where keys have %s', (_, name, value) => {
   const keys = [...'abcdefghijklmnopqrstuvwxyz'].map((letter) => name + letter)
   const texts = new SlotTexts(bulksOf(reply(...keys))!, bulksOf(reply(...keys.map(() => value)))!)
   expect(texts.restoreRequest().equals(restoreRequest(texts.copies()))).toBe(true)

@@ -46,7 +46,9 @@ describe('stray keys', () => {
     await gather()
     expect([source.keys(), target.keys()]).toEqual([new Map(), keys])
     expect(source.heard.filter((command) => command.includes('REPLACE'))).toEqual([])
-    expect(cluster.events.flatMap((event) => (event.kind === 'deletion' ? [[event.node, event.seenAt, event.keys]] : []))).toEqual([['127.0.0.1:7000', '127.0.0.1:7001', [known]]])
+    expect(
+      cluster.events.flatMap((event) => (event.kind === 'deletion' ? [[event.node, event.seenAt, event.keys]] : [])),
+    ).toEqual([['127.0.0.1:7000', '127.0.0.1:7001', [known]]])
   })
 
   it('that a client has written anew at the owner since they were compared are compared again', async () => {

@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { keySlot } from '../../../../src-main/engine/key-slot.ts'
-import { isLastingRefusal, refuseFullTarget, refuseTarget, tryTarget } from '../../../../src-main/trib/mover/target-probe.ts'
+import {
+  isLastingRefusal,
+  refuseFullTarget,
+  refuseTarget,
+  tryTarget,
+} from '../../../../src-main/trib/mover/target-probe.ts'
 import { tagOfSlot } from '../../../tools/support/people-data/slot-tags.ts'
 import { ModelCluster } from './model/model-cluster.ts'
 import { failed } from './model/reply.ts'
@@ -17,7 +22,8 @@ async function probe(arrange: (cluster: ModelCluster) => unknown = () => undefin
   return cluster
 }
 
-const probes = ({ target }: ModelCluster): string[][] => target.heard.filter((command) => command.startsWith('RESTORE')).map((command) => command.split(' ').slice(1, 3))
+const probes = ({ target }: ModelCluster): string[][] =>
+  target.heard.filter((command) => command.startsWith('RESTORE')).map((command) => command.split(' ').slice(1, 3))
 
 describe('a target that is tried with one key', () => {
   it('gets it under a name of the same slot, where it ends at once', async () => {
@@ -43,21 +49,36 @@ describe('a target that is tried with one key', () => {
   })
 
   it('stops the move when it refuses for good', async () => {
-    await expect(probe(({ target }) => target.when(/RESTORE/, () => failed('READONLY You can not write')))).rejects.toMatchObject({ code: 'TARGET_REFUSES' })
+    await expect(
+      probe(({ target }) => target.when(/RESTORE/, () => failed('READONLY You can not write'))),
+    ).rejects.toMatchObject({ code: 'TARGET_REFUSES' })
   })
 })
 
 describe('a refusal that does not pass by itself', () => {
   it.each([
-    ["OOM command not allowed when used memory > 'maxmemory'.", 'Its memory is full: raise maxmemory or free some memory, then continue.'],
-    ['ERR DUMP payload version or checksum are wrong', 'It is older than the source and cannot read its keys: update it, or choose another target.'],
-    ['ERR Bad data format', 'It is older than the source and cannot read its keys: update it, or choose another target.'],
+    [
+      "OOM command not allowed when used memory > 'maxmemory'.",
+      'Its memory is full: raise maxmemory or free some memory, then continue.',
+    ],
+    [
+      'ERR DUMP payload version or checksum are wrong',
+      'It is older than the source and cannot read its keys: update it, or choose another target.',
+    ],
+    [
+      'ERR Bad data format',
+      'It is older than the source and cannot read its keys: update it, or choose another target.',
+    ],
     ['MISCONF Errors writing to the AOF file', 'Fix that, then continue.'],
   ])('is told with what to do: %s', async (error, hint) => {
     expect(isLastingRefusal(error)).toBe(true)
     const cluster = ModelCluster.start([SLOT])
-    expect(refuseTarget(await cluster.node(cluster.target), error)).toMatchObject({ code: 'TARGET_REFUSES', lines: [`[ERR] Node 127.0.0.1:7001 does not take keys: ${error}`, `      ${hint}`] })
+    expect(refuseTarget(await cluster.node(cluster.target), error)).toMatchObject({
+      code: 'TARGET_REFUSES',
+      lines: [`[ERR] Node 127.0.0.1:7001 does not take keys: ${error}`, `      ${hint}`],
+    })
   })
 
-  it('is not one that does', () => expect(['BUSYKEY Target key name already exists.', 'LOADING'].map(isLastingRefusal)).toEqual([false, false]))
+  it('is not one that does', () =>
+    expect(['BUSYKEY Target key name already exists.', 'LOADING'].map(isLastingRefusal)).toEqual([false, false]))
 })

@@ -54,7 +54,11 @@ describe('equal values have equal texts', () => {
     ['a set in another order', ['SADD a b c'], ['SADD c b a']],
     ['a sorted set that was made in another order', ['ZADD 1 a 2 b'], ['ZADD 2 b 1 a']],
     ['a list that was longer', ['RPUSH a b'], ['RPUSH a b c', 'RPOP']],
-    ['a stream whose group knows otherwise how many entries it has read', STREAM, [...STREAM.slice(0, 2), 'XGROUP CREATE group 0 ENTRIESREAD 0']],
+    [
+      'a stream whose group knows otherwise how many entries it has read',
+      STREAM,
+      [...STREAM.slice(0, 2), 'XGROUP CREATE group 0 ENTRIESREAD 0'],
+    ],
   ])('%s', async (_, here, there) => {
     write(source, here)
     write(target, there)
@@ -86,8 +90,16 @@ it.each([
   ['a stream with a group, and one without', STREAM.slice(0, 2), STREAM],
   ['names of groups', STREAM, [...STREAM.slice(0, 2), 'XGROUP CREATE other 0']],
   ['how far a group has come', STREAM, [...STREAM, 'XGROUP SETID group 2-0']],
-  ['who has read an entry', [...STREAM, read('ann'), 'XGROUP CREATECONSUMER group bob'], [...STREAM, read('bob'), 'XGROUP CREATECONSUMER group ann']],
-  ['names of consumers', [...STREAM, 'XGROUP CREATECONSUMER group ann'], [...STREAM, 'XGROUP CREATECONSUMER group bob']],
+  [
+    'who has read an entry',
+    [...STREAM, read('ann'), 'XGROUP CREATECONSUMER group bob'],
+    [...STREAM, read('bob'), 'XGROUP CREATECONSUMER group ann'],
+  ],
+  [
+    'names of consumers',
+    [...STREAM, 'XGROUP CREATECONSUMER group ann'],
+    [...STREAM, 'XGROUP CREATECONSUMER group bob'],
+  ],
 ])('different values have different texts: %s', async (_, here, there) => {
   write(source, here)
   write(target, there)
@@ -98,7 +110,10 @@ it.each([
 describe('a key that is not there', () => {
   it('has no text', async () => {
     write(source, ['SET here'])
-    expect(await textsOfBoth([KEY, `${KEY}:2`])).toEqual([['string here', undefined], [undefined, undefined]])
+    expect(await textsOfBoth([KEY, `${KEY}:2`])).toEqual([
+      ['string here', undefined],
+      [undefined, undefined],
+    ])
   })
 
   it('has none at a node that has opened the slot, and sends clients on', async () => {
@@ -122,10 +137,20 @@ describe('a server that does not tell', () => {
     for (const server of [source, target]) {
       write(server, STREAM)
       server.run('SET', `${KEY}:2`, 'text')
-      server.when(/^XINFO/, () => failed("ERR Unknown subcommand or wrong number of arguments for 'FULL'. Try XINFO HELP."), 9)
+      server.when(
+        /^XINFO/,
+        () => failed("ERR Unknown subcommand or wrong number of arguments for 'FULL'. Try XINFO HELP."),
+        9,
+      )
     }
     const [one, other] = await textsOfBoth([KEY, `${KEY}:2`])
-    expect(one).toEqual([`stream ${contentOf(source).get(KEY)![0].replace(/^\$\d+\r\n/, '').slice(0, -2)}`, 'string text'])
+    expect(one).toEqual([
+      `stream ${contentOf(source)
+        .get(KEY)![0]
+        .replace(/^\$\d+\r\n/, '')
+        .slice(0, -2)}`,
+      'string text',
+    ])
     expect(other).toEqual(one)
   })
 
@@ -155,7 +180,16 @@ it.each([
   ['hash', 'its pairs, sorted', array(['b', '1', 'a', '2']), ['["a","2"]', '["b","1"]']],
   ['list', 'its items, where nil is empty', `*3\r\n${bulk('b')}$-1\r\n${bulk('a')}`, ['b', '', 'a']],
   ['string', 'not empty if the key has just gone', '$-1\r\n', 'nil'],
-  ['stream', 'its lasting fields, each once', array(['length', '1', 'lag', '5', 'entries', ['1-0'], 'groups', ['odd']]), [['length', '1'], ['entries', ['1-0']], ['groups', ['[]']]]],
+  [
+    'stream',
+    'its lasting fields, each once',
+    array(['length', '1', 'lag', '5', 'entries', ['1-0'], 'groups', ['odd']]),
+    [
+      ['length', '1'],
+      ['entries', ['1-0']],
+      ['groups', ['[]']],
+    ],
+  ],
   ['stream', 'also a field without a name or a value', '*2\r\n$-1\r\n$-1\r\n', [['', null]]],
 ])('the text of a %s is %s', async (type, _, reply, parts) => {
   source.when(/^TYPE/, () => `+${type}\r\n`)

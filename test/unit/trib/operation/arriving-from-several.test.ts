@@ -18,7 +18,9 @@ beforeEach(() => {
   nodes = new NodePool(cluster.planned(), cluster.access)
   progress = { slotsDone: 0, slotCount: 3, keysDone: 20, keyCount: 1000, keysPerSecond: 0, leftMs: undefined }
   told = []
-  arriving = new ArrivingKeys(nodes, { progress: () => progress }, (event) => told.push(event.kind === 'progress' ? event.keysDone : -1))
+  arriving = new ArrivingKeys(nodes, { progress: () => progress }, (event) =>
+    told.push(event.kind === 'progress' ? event.keysDone : -1),
+  )
 })
 afterEach(() => {
   arriving.stop()
@@ -26,7 +28,14 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-const migration = (target: number, state: string): TribEvent => ({ kind: 'migration', source: '127.0.0.1:7001', target: `127.0.0.1:${target}`, ranges: target === 7002 ? [[1, 2]] : [[7, 7]], state, message: '' })
+const migration = (target: number, state: string): TribEvent => ({
+  kind: 'migration',
+  source: '127.0.0.1:7001',
+  target: `127.0.0.1:${target}`,
+  ranges: target === 7002 ? [[1, 2]] : [[7, 7]],
+  state,
+  message: '',
+})
 
 describe('keys of slots that are on their way to several nodes', () => {
   it('are told together once a second, until each has come', async () => {
@@ -67,10 +76,14 @@ describe('keys of slots that are on their way to several nodes', () => {
 
   it.each([
     ['ended', () => arriving.note(migration(7003, 'success')), []],
-    ['ended while another began', () => {
-      arriving.note(migration(7003, 'success'))
-      arriving.note(migration(7002, 'snapshotting'))
-    }, [35]],
+    [
+      'ended while another began',
+      () => {
+        arriving.note(migration(7003, 'success'))
+        arriving.note(migration(7002, 'snapshotting'))
+      },
+      [35],
+    ],
     ['been joined by others', () => arriving.note(migration(7002, 'snapshotting')), [135]],
   ] as const)('are counted anew where the migration has %s meanwhile', async (_, change, expected) => {
     cluster.node('c').replies['CLUSTER COUNTKEYSINSLOT'] = () => {

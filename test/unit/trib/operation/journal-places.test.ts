@@ -4,7 +4,14 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { DEFAULT_MOVE_SETTINGS } from '../../../../src-main/trib/mover/move-settings.ts'
 import { journalPlace, tribDataFolder } from '../../../../src-main/trib/operation/data-folder.ts'
-import { findJournal, folderOfJournal, Journal, listAllJournals, listJournals, newOperationId } from '../../../../src-main/trib/operation/journal.ts'
+import {
+  findJournal,
+  folderOfJournal,
+  Journal,
+  listAllJournals,
+  listJournals,
+  newOperationId,
+} from '../../../../src-main/trib/operation/journal.ts'
 import type { OperationPlan } from '../../../../src-main/trib/plan/operation-plan.ts'
 
 const PLAN: OperationPlan = { version: 1, kind: 'fix', nodes: [], steps: [] }
@@ -15,7 +22,8 @@ let formerJournalFolder: string
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'slotscope-places-'))
   ;[journalFolder, formerJournalFolder] = [join(root, 'new', 'trib'), join(root, 'old', 'trib')]
-  for (const folder of [journalFolder, formerJournalFolder]) Journal.create(folder, 'any', PLAN, DEFAULT_MOVE_SETTINGS).close()
+  for (const folder of [journalFolder, formerJournalFolder])
+    Journal.create(folder, 'any', PLAN, DEFAULT_MOVE_SETTINGS).close()
   for (const folder of [journalFolder, formerJournalFolder]) rmSync(join(folder, 'any.jsonl'))
 })
 afterEach(() => {
@@ -25,7 +33,10 @@ afterEach(() => {
 
 /** @param isInPlace as releases write it that know the folder; earlier ones did not */
 function leave(folder: string, operationId: string, startedAt: string, isInPlace: boolean): void {
-  writeFileSync(join(folder, `${operationId}.jsonl`), `${JSON.stringify({ record: 'operation', operationId, startedAt, pid: 1, plan: PLAN, settings: {}, ...(isInPlace ? { isInPlace } : {}) })}\n`)
+  writeFileSync(
+    join(folder, `${operationId}.jsonl`),
+    `${JSON.stringify({ record: 'operation', operationId, startedAt, pid: 1, plan: PLAN, settings: {}, ...(isInPlace ? { isInPlace } : {}) })}\n`,
+  )
 }
 
 const namesOf = (states: ReturnType<typeof listJournals>): string[] => states.map(({ header }) => header.operationId)
@@ -36,13 +47,16 @@ describe('the journal of a new operation', () => {
     const journal = Journal.create(journalFolder, 'fix-1', PLAN, DEFAULT_MOVE_SETTINGS)
     journal.close()
     expect(journal).toMatchObject({ operationId: 'fix-1', path: join(journalFolder, 'fix-1.jsonl') })
-    expect(readFileSync(journal.path, 'utf8')).toBe(`${JSON.stringify({ record: 'operation', operationId: 'fix-1', startedAt: '2026-01-02T03:04:05.678Z', pid: process.pid, plan: PLAN, settings: DEFAULT_MOVE_SETTINGS, isInPlace: true })}\n`)
+    expect(readFileSync(journal.path, 'utf8')).toBe(
+      `${JSON.stringify({ record: 'operation', operationId: 'fix-1', startedAt: '2026-01-02T03:04:05.678Z', pid: process.pid, plan: PLAN, settings: DEFAULT_MOVE_SETTINGS, isInPlace: true })}\n`,
+    )
     expect(newOperationId('fix')).toMatch(/^fix-20260102-030405-[0-9a-f]{4}$/)
   })
 
   it('is for its user alone, and never written over another', () => {
     const { path } = Journal.create(journalFolder, 'fix-1', PLAN, DEFAULT_MOVE_SETTINGS)
-    if (process.platform !== 'win32') expect([statSync(path).mode & 0o777, statSync(journalFolder).mode & 0o777]).toEqual([0o600, 0o700])
+    if (process.platform !== 'win32')
+      expect([statSync(path).mode & 0o777, statSync(journalFolder).mode & 0o777]).toEqual([0o600, 0o700])
     const before = readFileSync(path, 'utf8')
     expect(() => Journal.create(journalFolder, 'fix-1', PLAN, DEFAULT_MOVE_SETTINGS)).toThrow('EEXIST')
     expect(readFileSync(path, 'utf8')).toBe(before)
@@ -67,7 +81,12 @@ describe('the journal of an operation that is gone on with', () => {
   })
 
   it('is missed by name', () => {
-    expect(() => Journal.reopen(journalFolder, 'gone')).toThrow(expect.objectContaining({ code: 'NO_JOURNAL', lines: [`[ERR] There is no journal of an operation gone in ${journalFolder}`] }))
+    expect(() => Journal.reopen(journalFolder, 'gone')).toThrow(
+      expect.objectContaining({
+        code: 'NO_JOURNAL',
+        lines: [`[ERR] There is no journal of an operation gone in ${journalFolder}`],
+      }),
+    )
     expect(existsSync(join(journalFolder, 'gone.jsonl'))).toBe(false)
   })
 })
@@ -82,7 +101,12 @@ describe('the journals that there are', () => {
     writeFileSync(join(journalFolder, 'damaged.jsonl'), 'no journal\n')
     writeFileSync(join(journalFolder, 'copy.jsonl.old'), readFileSync(join(journalFolder, 'fix-a.jsonl')))
     expect(namesOf(listJournals(journalFolder))).toEqual(['fix-b', 'fix-a', 'fix-c'])
-    expect(namesOf(listAllJournals({ journalFolder, formerJournalFolder }))).toEqual(['fix-b', 'fix-d', 'fix-a', 'fix-c'])
+    expect(namesOf(listAllJournals({ journalFolder, formerJournalFolder }))).toEqual([
+      'fix-b',
+      'fix-d',
+      'fix-a',
+      'fix-c',
+    ])
     expect(namesOf(listAllJournals({ journalFolder }))).toEqual(['fix-b', 'fix-a', 'fix-c'])
   })
 
@@ -105,6 +129,8 @@ describe('the folder of journals', () => {
   })
 
   it('is in the home of who runs it', () => {
-    expect(journalPlace({ SLOTSCOPE_HOME: '/mine' }).formerJournalFolder).toBe(join(homedir(), '.local', 'share', 'slotscope', 'trib'))
+    expect(journalPlace({ SLOTSCOPE_HOME: '/mine' }).formerJournalFolder).toBe(
+      join(homedir(), '.local', 'share', 'slotscope', 'trib'),
+    )
   })
 })

@@ -8,7 +8,12 @@ import { lockNodes } from '../../../../src-main/trib/operation/node-locks.ts'
 import { DEFAULT_MOVE_SETTINGS } from '../../../../src-main/trib/mover/move-settings.ts'
 import type { OperationPlan } from '../../../../src-main/trib/plan/operation-plan.ts'
 
-const PLAN: OperationPlan = { version: 1, kind: 'reshard', nodes: [], steps: [{ do: 'move-slots', sourceId: 'a', targetId: 'b', ranges: [[0, 9]] }] }
+const PLAN: OperationPlan = {
+  version: 1,
+  kind: 'reshard',
+  nodes: [],
+  steps: [{ do: 'move-slots', sourceId: 'a', targetId: 'b', ranges: [[0, 9]] }],
+}
 
 let folder: string
 beforeEach(() => {
@@ -20,7 +25,9 @@ describe('the journal of an operation', () => {
   it('has each line on the disk before it goes on, and says when it ended', () => {
     const journal = Journal.create(folder, 'reshard-1', PLAN, DEFAULT_MOVE_SETTINGS)
     const synced: unknown[] = []
-    const sync = vi.spyOn(fs, 'fdatasyncSync').mockImplementation(() => void synced.push(JSON.parse(readFileSync(journal.path, 'utf8').split('\n').at(-2)!)))
+    const sync = vi
+      .spyOn(fs, 'fdatasyncSync')
+      .mockImplementation(() => void synced.push(JSON.parse(readFileSync(journal.path, 'utf8').split('\n').at(-2)!)))
     syncBuiltinESMExports()
     onTestFinished(() => {
       sync.mockRestore()
@@ -29,7 +36,10 @@ describe('the journal of an operation', () => {
     journal.append({ record: 'begin', step: 0 })
     journal.append({ record: 'end', outcome: 'done' })
     journal.close()
-    expect(synced).toEqual([{ record: 'begin', step: 0 }, { record: 'end', outcome: 'done', at: findJournal(folder, 'reshard-1').endedAt ?? 'a time' }])
+    expect(synced).toEqual([
+      { record: 'begin', step: 0 },
+      { record: 'end', outcome: 'done', at: findJournal(folder, 'reshard-1').endedAt ?? 'a time' },
+    ])
   })
 
   it('has its name on the disk before the first step', () => {
@@ -65,7 +75,10 @@ describe('the journal of an operation', () => {
     const state = findJournal(folder, 'reshard-1')
     expect([...state.begun]).toEqual([0])
     expect(state.done.size).toBe(0)
-    expect(state.slots.get(0)).toEqual([[0, 3], [4, 5]])
+    expect(state.slots.get(0)).toEqual([
+      [0, 3],
+      [4, 5],
+    ])
     expect(state.header.plan).toEqual(PLAN)
     expect(listJournals(folder)).toHaveLength(1)
   })
@@ -87,7 +100,10 @@ describe('the journal of an operation', () => {
     journal.append({ record: 'slots', step: 1, ranges: [[20, 20]], copiesAt: 'b' })
     const { copies, slots } = findJournal(folder, 'reshard-1')
     expect(copies.get(0)).toEqual({ nodeId: 'a', ranges: [[8, 9]] })
-    expect(slots.get(0)).toEqual([[0, 7], [8, 9]])
+    expect(slots.get(0)).toEqual([
+      [0, 7],
+      [8, 9],
+    ])
     journal.append({ record: 'slots', step: 0, ranges: [] })
     journal.close()
     expect([...findJournal(folder, 'reshard-1').copies.keys()]).toEqual([1])
@@ -108,7 +124,9 @@ describe('the journal of an operation', () => {
 describe('node locks', () => {
   it('let no two operations share a node, and free all when refused', () => {
     const free = lockNodes(folder, ['a', 'b'], 'one')
-    expect(() => lockNodes(folder, ['b', 'c'], 'two')).toThrow(/Operation one \(process \d+ on this machine\) is changing this cluster/)
+    expect(() => lockNodes(folder, ['b', 'c'], 'two')).toThrow(
+      /Operation one \(process \d+ on this machine\) is changing this cluster/,
+    )
     lockNodes(folder, ['c'], 'three')()
     free()
     lockNodes(folder, ['b'], 'two')()

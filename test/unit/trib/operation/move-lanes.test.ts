@@ -3,18 +3,35 @@ import { type NumberedMove, runInLanes } from '../../../../src-main/trib/operati
 
 /** Moves by their ends, as `a>b`. */
 function movesOf(...ends: string[]): NumberedMove[] {
-  return ends.map((text, index) => ({ index, step: { do: 'move-slots', sourceId: text[0]!, targetId: text[2]!, ranges: [[index, index]] } }))
+  return ends.map((text, index) => ({
+    index,
+    step: { do: 'move-slots', sourceId: text[0]!, targetId: text[2]!, ranges: [[index, index]] },
+  }))
 }
 
 const nameOf = ({ step }: NumberedMove): string => `${step.sourceId}>${step.targetId}`
 
 /** Lets moves end one at a time, the longest running first, and tells which ran side by side. */
-async function together(moves: readonly NumberedMove[], failing?: string): Promise<{ readonly rounds: string[]; readonly failure: unknown }> {
+async function together(
+  moves: readonly NumberedMove[],
+  failing?: string,
+): Promise<{ readonly rounds: string[]; readonly failure: unknown }> {
   const running = new Map<string, () => void>()
   const rounds: string[] = []
   let isOver = false
-  const all = runInLanes(moves, (move) => new Promise((resolve, reject) => running.set(nameOf(move), () => (nameOf(move) === failing ? reject(new Error(failing)) : resolve()))))
-  const failure = all.then(() => undefined, (error: unknown) => error).finally(() => (isOver = true))
+  const all = runInLanes(
+    moves,
+    (move) =>
+      new Promise((resolve, reject) =>
+        running.set(nameOf(move), () => (nameOf(move) === failing ? reject(new Error(failing)) : resolve())),
+      ),
+  )
+  const failure = all
+    .then(
+      () => undefined,
+      (error: unknown) => error,
+    )
+    .finally(() => (isOver = true))
   while (!isOver) {
     await new Promise((resolve) => setImmediate(resolve))
     const [first] = running

@@ -2,7 +2,14 @@ import { describe, expect, it } from 'vitest'
 import { moveMs, type MovePace } from '../../../../src-main/trib/operation/move-pace.ts'
 
 /** Real runs on a quiet machine with two cores: slots, keys in all, bytes of a value, and how long the move took. */
-const RUNS: readonly (readonly [servers: string, way: MovePace, slotCount: number, keyCount: number, valueBytes: number, tookMs: number])[] = [
+const RUNS: readonly (readonly [
+  servers: string,
+  way: MovePace,
+  slotCount: number,
+  keyCount: number,
+  valueBytes: number,
+  tookMs: number,
+])[] = [
   ['Redis 7.0', 'copied', 1500, 1_500, 100, 332],
   ['Redis 7.0', 'copied', 500, 200_000, 50, 791],
   ['Redis 7.0', 'copied', 100, 300_000, 300, 3273],

@@ -17,7 +17,8 @@ beforeEach(async () => {
     'CONFIG GET cluster-node-timeout': ['cluster-node-timeout', '4000'],
     'INFO memory': 'used_memory_dataset:1000\r\n',
     'COMMAND INFO': [null, null],
-    'CLUSTER GETKEYSINSLOT': ([, , slot, limit]: readonly string[]) => Array.from({ length: Math.min(Number(limit), paper.keys.get(Number(slot)) ?? 0) }, (_, i) => `${slot}:${i}`),
+    'CLUSTER GETKEYSINSLOT': ([, , slot, limit]: readonly string[]) =>
+      Array.from({ length: Math.min(Number(limit), paper.keys.get(Number(slot)) ?? 0) }, (_, i) => `${slot}:${i}`),
     'MEMORY USAGE': 100,
   })
   source = await TribNode.connect({ host: '127.0.0.1', port: 7001 }, cluster.access)
@@ -27,30 +28,67 @@ afterEach(() => {
   source.close()
 })
 
-const survey = (...slots: readonly number[]): Promise<MoveEstimate> => surveyMove({ sourceId: 'a', targetId: 'b', slots }, source)
-const keysAsked = (): string[] => paper.asked.filter((command) => command.startsWith('CLUSTER GETKEYSINSLOT')).map((command) => command.slice(22))
+const survey = (...slots: readonly number[]): Promise<MoveEstimate> =>
+  surveyMove({ sourceId: 'a', targetId: 'b', slots }, source)
+const keysAsked = (): string[] =>
+  paper.asked.filter((command) => command.startsWith('CLUSTER GETKEYSINSLOT')).map((command) => command.slice(22))
 
 describe('what a move will mean', () => {
   it('is its keys, their size, and how long that takes', async () => {
     paper.keys.set(1, 30).set(3, 10)
     const load = { slotCount: 3, keyCount: 40, sizeBytes: 4000 }
-    expect(await survey(1, 2, 3)).toEqual({ move: { sourceId: 'a', targetId: 'b', slots: [1, 2, 3] }, sourceName: '127.0.0.1:7001', keyCount: 40, sizeBytes: 4000, load, keyPace: 'copied', estimatedMs: moveMs(load, 'copied'), bigKeys: [], isSearchComplete: true })
+    expect(await survey(1, 2, 3)).toEqual({
+      move: { sourceId: 'a', targetId: 'b', slots: [1, 2, 3] },
+      sourceName: '127.0.0.1:7001',
+      keyCount: 40,
+      sizeBytes: 4000,
+      load,
+      keyPace: 'copied',
+      estimatedMs: moveMs(load, 'copied'),
+      bigKeys: [],
+      isSearchComplete: true,
+    })
     expect(keysAsked()).toEqual(['1 50', '3 50'])
   })
 
   it('is little where there are no keys', async () => {
-    expect(await survey(1, 2)).toMatchObject({ keyCount: 0, sizeBytes: 0, load: { slotCount: 2, keyCount: 0, sizeBytes: 0 } })
+    expect(await survey(1, 2)).toMatchObject({
+      keyCount: 0,
+      sizeBytes: 0,
+      load: { slotCount: 2, keyCount: 0, sizeBytes: 0 },
+    })
     expect(paper.asked.filter((command) => command.startsWith('MEMORY'))).toEqual([])
   })
 
   it.each([
-    ['an embedded node', 'redis_version:7.2.0\r\nserver_name:slotscope\r\n', [null, null], 'copied-by-ours', 'copied-by-ours'],
-    ['Valkey 8', 'redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:8.1.0\r\n', [null, null], 'migrated', 'migrated'],
-    ['Valkey 9', 'redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:9.0.0\r\n', [['cluster|migrateslots'], null], 'migrated', 'atomic'],
+    [
+      'an embedded node',
+      'redis_version:7.2.0\r\nserver_name:slotscope\r\n',
+      [null, null],
+      'copied-by-ours',
+      'copied-by-ours',
+    ],
+    [
+      'Valkey 8',
+      'redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:8.1.0\r\n',
+      [null, null],
+      'migrated',
+      'migrated',
+    ],
+    [
+      'Valkey 9',
+      'redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:9.0.0\r\n',
+      [['cluster|migrateslots'], null],
+      'migrated',
+      'atomic',
+    ],
   ] as const)('is as long as %s takes', async (_, server, commands, keyPace, pace) => {
     Object.assign(paper.replies, { 'INFO server': server, 'COMMAND INFO': commands })
     paper.keys.set(1, 5000)
-    expect(await survey(1)).toMatchObject({ keyPace, estimatedMs: moveMs({ slotCount: 1, keyCount: 5000, sizeBytes: 500_000 }, pace) })
+    expect(await survey(1)).toMatchObject({
+      keyPace,
+      estimatedMs: moveMs({ slotCount: 1, keyCount: 5000, sizeBytes: 500_000 }, pace),
+    })
   })
 
   it('is reckoned from keys of slots all over it', async () => {
@@ -96,7 +134,11 @@ describe('keys that would stop their node for too long', () => {
 })
 
 describe('the timeout of a node', () => {
-  it.each([[['cluster-node-timeout', '4000'], 4000], [[], undefined], [new Error('NOPERM'), undefined]] as const)('is read from %j: %s', async (reply, expected) => {
+  it.each([
+    [['cluster-node-timeout', '4000'], 4000],
+    [[], undefined],
+    [new Error('NOPERM'), undefined],
+  ] as const)('is read from %j: %s', async (reply, expected) => {
     paper.replies['CONFIG GET cluster-node-timeout'] = reply
     expect(await nodeTimeoutMsOf(source)).toBe(expected)
   })

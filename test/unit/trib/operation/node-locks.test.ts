@@ -18,7 +18,10 @@ describe('the nodes of an operation', () => {
   it('are held until it ends, each once', () => {
     const free = lockNodes(folder, ['b', 'a', 'b'], 'one')
     expect(heldIn(folder)).toEqual(['a', 'b'])
-    expect(JSON.parse(readFileSync(join(folder, 'locks', 'a'), 'utf8'))).toMatchObject({ operationId: 'one', pid: process.pid })
+    expect(JSON.parse(readFileSync(join(folder, 'locks', 'a'), 'utf8'))).toMatchObject({
+      operationId: 'one',
+      pid: process.pid,
+    })
     if (process.platform !== 'win32') expect(statSync(join(folder, 'locks', 'a')).mode & 0o777).toBe(0o600)
     free()
     expect(heldIn(folder)).toEqual([])
@@ -27,10 +30,14 @@ describe('the nodes of an operation', () => {
 
   it('are refused to another operation, which then holds none of them', () => {
     lockNodes(folder, ['b'], 'one')
-    expect(() => lockNodes(folder, ['a', 'b', 'c'], 'two')).toThrow(expect.objectContaining({
-      code: 'LOCKED',
-      lines: [`[ERR] Operation one (process ${process.pid} on this machine) is changing this cluster. Wait for it to end, or stop it first.`],
-    }))
+    expect(() => lockNodes(folder, ['a', 'b', 'c'], 'two')).toThrow(
+      expect.objectContaining({
+        code: 'LOCKED',
+        lines: [
+          `[ERR] Operation one (process ${process.pid} on this machine) is changing this cluster. Wait for it to end, or stop it first.`,
+        ],
+      }),
+    )
     expect(heldIn(folder)).toEqual(['b'])
   })
 
@@ -61,7 +68,11 @@ describe('the nodes of an operation', () => {
 
 it('an operation is under way as long as it holds its nodes, and no other is', () => {
   const free = lockNodes(folder, ['a'], 'one')
-  expect([isUnderWay(folder, 'one', ['a']), isUnderWay(folder, 'two', ['a']), isUnderWay(folder, 'one', [])]).toEqual([true, false, false])
+  expect([isUnderWay(folder, 'one', ['a']), isUnderWay(folder, 'two', ['a']), isUnderWay(folder, 'one', [])]).toEqual([
+    true,
+    false,
+    false,
+  ])
   free()
   expect(isUnderWay(folder, 'one', ['a'])).toBe(false)
 })

@@ -51,7 +51,10 @@ describe('the nodes of an operation', () => {
 
   it('are tried again where they could not be reached', async () => {
     cluster.node('a').isDown = true
-    await expect(pool.get(A)).rejects.toMatchObject({ code: 'UNREACHABLE', lines: ["[ERR] Sorry, can't connect to node 127.0.0.1:7001", expect.stringContaining('Connection refused')] })
+    await expect(pool.get(A)).rejects.toMatchObject({
+      code: 'UNREACHABLE',
+      lines: ["[ERR] Sorry, can't connect to node 127.0.0.1:7001", expect.stringContaining('Connection refused')],
+    })
     cluster.node('a').isDown = false
     expect((await pool.get(A)).isOpen).toBe(true)
   })
@@ -62,7 +65,10 @@ describe('the nodes of an operation', () => {
   })
 
   it('are no strangers', async () => {
-    await expect(pool.get('stranger')).rejects.toMatchObject({ code: 'UNKNOWN_NODE', lines: ['[ERR] No such node ID stranger'] })
+    await expect(pool.get('stranger')).rejects.toMatchObject({
+      code: 'UNKNOWN_NODE',
+      lines: ['[ERR] No such node ID stranger'],
+    })
   })
 
   it('are left when it ends', async () => {
@@ -80,14 +86,19 @@ describe('an operation', () => {
     await markConnections([node], 'fix-1')
     pool.setMark('fix-1')
     await pool.get(B)
-    expect([...clientsOf(cluster.node('a')), ...clientsOf(cluster.node('b'))]).toEqual(['slotscope-trib:fix-1', 'slotscope-trib:fix-1'])
+    expect([...clientsOf(cluster.node('a')), ...clientsOf(cluster.node('b'))]).toEqual([
+      'slotscope-trib:fix-1',
+      'slotscope-trib:fix-1',
+    ])
   })
 
   it('is refused where another one, from any machine, is at one of its nodes, and leaves no name behind', async () => {
     await markConnections([await poolOf().get(B)], 'reshard-1')
     await expect(markConnections(await pool.all([A, B]), 'fix-1')).rejects.toMatchObject({
       code: 'LOCKED',
-      lines: ['[ERR] Operation reshard-1 is changing this cluster: it has a connection at node 127.0.0.1:7002. Wait for it to end, or stop it first.'],
+      lines: [
+        '[ERR] Operation reshard-1 is changing this cluster: it has a connection at node 127.0.0.1:7002. Wait for it to end, or stop it first.',
+      ],
     })
     expect(clientsOf(cluster.node('a'))).toEqual([''])
     expect(clientsOf(cluster.node('b'))).toEqual(['slotscope-trib:reshard-1', ''])
@@ -97,11 +108,19 @@ describe('an operation', () => {
     const nodes = await Promise.all([pool, poolOf(), poolOf()].map((one) => one.get(A)))
     await nodes[1]!.send(['CLIENT', 'SETNAME', 'my-slotscope-trib:1'])
     await markConnections([nodes[0]!, nodes[2]!], 'fix-1')
-    expect(clientsOf(cluster.node('a'))).toEqual(['slotscope-trib:fix-1', 'my-slotscope-trib:1', 'slotscope-trib:fix-1'])
+    expect(clientsOf(cluster.node('a'))).toEqual([
+      'slotscope-trib:fix-1',
+      'my-slotscope-trib:1',
+      'slotscope-trib:fix-1',
+    ])
   })
 
   it('goes on with a warning where it may not look at the connections of others', async () => {
-    cluster.node('a').replies['CLIENT LIST'] = new Error("NOPERM User u has no permissions to run the 'client|list' command")
-    await expect(markConnections([await pool.get(A)], 'fix-1')).resolves.toContain('cannot see operations on other machines')
+    cluster.node('a').replies['CLIENT LIST'] = new Error(
+      "NOPERM User u has no permissions to run the 'client|list' command",
+    )
+    await expect(markConnections([await pool.get(A)], 'fix-1')).resolves.toContain(
+      'cannot see operations on other machines',
+    )
   })
 })

@@ -13,7 +13,8 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const open = (): OperationLog => new OperationLog(folder, 'fix-1', (text) => complaints.push(text))
-const texts = (): string[] => readOperationLog(folder, 'fix-1').map((line) => line.replace(/^\d{4}-\d\d-\d\dT[\d:.]+Z /, ''))
+const texts = (): string[] =>
+  readOperationLog(folder, 'fix-1').map((line) => line.replace(/^\d{4}-\d\d-\d\dT[\d:.]+Z /, ''))
 
 describe('the log of an operation', () => {
   it('keeps the order of steps and commands, and goes on when the operation does', () => {

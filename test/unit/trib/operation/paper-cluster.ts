@@ -36,8 +36,28 @@ export class PaperCluster {
 
   /** @param letters of its nodes, the first at port 7001; `ab` are two primaries */
   constructor(letters: string) {
-    this.nodes = new Map([...letters].map((letter, i) => [letter, { nodeId: idOf(letter), port: 7001 + i, primaryId: undefined, slots: '', currentEpoch: 5, keys: new Map(), replies: {}, isDown: false, asked: [], clients: new Set() }]))
-    this.access = { path: new NetworkPath({ tunnel: { forward: async ({ host, port }) => this.dial(host, port), close: () => undefined } }) }
+    this.nodes = new Map(
+      [...letters].map((letter, i) => [
+        letter,
+        {
+          nodeId: idOf(letter),
+          port: 7001 + i,
+          primaryId: undefined,
+          slots: '',
+          currentEpoch: 5,
+          keys: new Map(),
+          replies: {},
+          isDown: false,
+          asked: [],
+          clients: new Set(),
+        },
+      ]),
+    )
+    this.access = {
+      path: new NetworkPath({
+        tunnel: { forward: async ({ host, port }) => this.dial(host, port), close: () => undefined },
+      }),
+    }
   }
 
   node(letter: string): PaperNode {
@@ -46,35 +66,53 @@ export class PaperCluster {
 
   /** As a plan names them. */
   planned(): PlannedNode[] {
-    return [...this.nodes.values()].map(({ nodeId, port, primaryId }) => ({ nodeId, host: '127.0.0.1', port, role: primaryId === undefined ? 'primary' : 'replica', ...(primaryId === undefined ? {} : { primaryId }) }))
+    return [...this.nodes.values()].map(({ nodeId, port, primaryId }) => ({
+      nodeId,
+      host: '127.0.0.1',
+      port,
+      role: primaryId === undefined ? 'primary' : 'replica',
+      ...(primaryId === undefined ? {} : { primaryId }),
+    }))
   }
 
   /** CLUSTER NODES, as this node would say it now. */
   linesFor(node: PaperNode): string {
-    return [...this.nodes.values()].map(({ nodeId, port, primaryId, slots }) => `${nodeId} 127.0.0.1:${port}@${port + 10000} ${nodeId === node.nodeId ? 'myself,' : ''}${primaryId === undefined ? 'master -' : `slave ${primaryId}`} 0 0 1 connected ${slots}\n`).join('')
+    return [...this.nodes.values()]
+      .map(
+        ({ nodeId, port, primaryId, slots }) =>
+          `${nodeId} 127.0.0.1:${port}@${port + 10000} ${nodeId === node.nodeId ? 'myself,' : ''}${primaryId === undefined ? 'master -' : `slave ${primaryId}`} 0 0 1 connected ${slots}\n`,
+      )
+      .join('')
   }
 
   private dial(host: string, port: number): Duplex & { setNoDelay(): void; setKeepAlive(): void; setTimeout(): void } {
     const node = [...this.nodes.values()].find((one) => one.port === port)
     if (node === undefined || node.isDown) throw new ConnectFailure('unreachable', { host, port }, 'Connection refused')
     const requests = new RequestDecoder()
-    const client = { name: '', stream: new Duplex({
-      read: () => undefined,
-      write: (chunk: Buffer, _, done) => {
-        requests.push(chunk)
-        for (let command = requests.next(); command !== undefined; command = requests.next()) {
-          const reply = this.reply(node, client, command)
-          if (reply !== undefined) client.stream.push(Buffer.from(written(reply), 'latin1'))
-        }
-        done()
-      },
-      destroy: (error, done) => {
-        node.clients.delete(client)
-        done(error)
-      },
-    }) }
+    const client = {
+      name: '',
+      stream: new Duplex({
+        read: () => undefined,
+        write: (chunk: Buffer, _, done) => {
+          requests.push(chunk)
+          for (let command = requests.next(); command !== undefined; command = requests.next()) {
+            const reply = this.reply(node, client, command)
+            if (reply !== undefined) client.stream.push(Buffer.from(written(reply), 'latin1'))
+          }
+          done()
+        },
+        destroy: (error, done) => {
+          node.clients.delete(client)
+          done(error)
+        },
+      }),
+    }
     node.clients.add(client)
-    return Object.assign(client.stream, { setNoDelay: () => undefined, setKeepAlive: () => undefined, setTimeout: () => undefined })
+    return Object.assign(client.stream, {
+      setNoDelay: () => undefined,
+      setKeepAlive: () => undefined,
+      setTimeout: () => undefined,
+    })
   }
 
   private reply(node: PaperNode, client: { name: string }, command: readonly string[]): PaperReply | undefined {
@@ -86,7 +124,8 @@ export class PaperCluster {
     if (own !== undefined) return typeof own === 'function' ? own(command) : own
     if (text === 'CLUSTER NODES') return this.linesFor(node)
     if (text === 'CLUSTER INFO') return `cluster_state:ok\r\ncluster_current_epoch:${node.currentEpoch}\r\n`
-    if (text === 'CLIENT LIST') return [...node.clients].map(({ name }, i) => `id=${i} addr=127.0.0.1:5 name=${name} age=1\n`).join('')
+    if (text === 'CLIENT LIST')
+      return [...node.clients].map(({ name }, i) => `id=${i} addr=127.0.0.1:5 name=${name} age=1\n`).join('')
     if (text.startsWith('CLIENT SETNAME')) client.name = command[2]!
     if (text.startsWith('CLUSTER COUNTKEYSINSLOT')) return node.keys.get(Number(command[2])) ?? 0
     if (text.startsWith('CONFIG GET cluster-databases')) return ['cluster-databases', '1']

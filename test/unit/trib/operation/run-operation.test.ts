@@ -7,7 +7,13 @@ import { DEFAULT_MOVE_SETTINGS } from '../../../../src-main/trib/mover/move-sett
 import type { StepContext } from '../../../../src-main/trib/operation/operation-context.ts'
 import { linesOf } from '../../../../src-main/trib/transcript/lines.ts'
 import { readOperationLog } from '../../../../src-main/trib/operation/operation-log.ts'
-import { resumeOperation, rollBackOperation, runOperation, runUnjournalled, type RunRequest } from '../../../../src-main/trib/operation/run-operation.ts'
+import {
+  resumeOperation,
+  rollBackOperation,
+  runOperation,
+  runUnjournalled,
+  type RunRequest,
+} from '../../../../src-main/trib/operation/run-operation.ts'
 import type { OperationPlan } from '../../../../src-main/trib/plan/operation-plan.ts'
 import type { TribRefusal } from '../../../../src-main/trib/refusal.ts'
 import { Journal } from '../../../../src-main/trib/operation/journal.ts'
@@ -25,7 +31,15 @@ beforeEach(() => {
   cluster = new PaperCluster('abc')
   events = []
   const was = { state: 'migrating', peerId: idOf('b') } as const
-  plan = { version: 1, kind: 'fix', nodes: cluster.planned(), steps: [{ do: 'close-slot', slot: 1, nodeId: idOf('a'), was }, { do: 'close-slot', slot: 2, nodeId: idOf('a'), was }] }
+  plan = {
+    version: 1,
+    kind: 'fix',
+    nodes: cluster.planned(),
+    steps: [
+      { do: 'close-slot', slot: 1, nodeId: idOf('a'), was },
+      { do: 'close-slot', slot: 2, nodeId: idOf('a'), was },
+    ],
+  }
 })
 afterEach(() => {
   vi.restoreAllMocks()
@@ -33,11 +47,27 @@ afterEach(() => {
   rmSync(journalFolder, { recursive: true, force: true })
 })
 
-const request = (more: Partial<RunRequest> = {}): RunRequest => ({ ...cluster.access, journalFolder, onEvent: (event) => events.push(event), ...more })
-const setSlots = (): string[] => cluster.node('a').asked.filter((command) => command.startsWith('CLUSTER SETSLOT')).map((command) => command.slice(16, 27))
+const request = (more: Partial<RunRequest> = {}): RunRequest => ({
+  ...cluster.access,
+  journalFolder,
+  onEvent: (event) => events.push(event),
+  ...more,
+})
+const setSlots = (): string[] =>
+  cluster
+    .node('a')
+    .asked.filter((command) => command.startsWith('CLUSTER SETSLOT'))
+    .map((command) => command.slice(16, 27))
 const journalText = (operationId: string): string => readFileSync(join(journalFolder, `${operationId}.jsonl`), 'utf8')
-const journalOf = (operationId: string): { record: string }[] => journalText(operationId).split('\n').filter((line) => line !== '').map((line) => JSON.parse(line) as { record: string })
-const leftBehind = (): unknown[] => [readdirSync(join(journalFolder, 'locks')), [...cluster.nodes.values()].flatMap(({ clients }) => [...clients])]
+const journalOf = (operationId: string): { record: string }[] =>
+  journalText(operationId)
+    .split('\n')
+    .filter((line) => line !== '')
+    .map((line) => JSON.parse(line) as { record: string })
+const leftBehind = (): unknown[] => [
+  readdirSync(join(journalFolder, 'locks')),
+  [...cluster.nodes.values()].flatMap(({ clients }) => [...clients]),
+]
 
 /** Slot 2 is refused. */
 async function failHalfWay(settings = DEFAULT_MOVE_SETTINGS): Promise<TribRefusal> {
@@ -59,8 +89,19 @@ describe('an operation', () => {
     await runOperation(plan, request())
     expect(setSlots()).toEqual(['1 STABLE', '2 STABLE'])
     const [journal] = events as [Extract<TribEvent, { kind: 'journal' }>]
-    expect(journal).toEqual({ kind: 'journal', operationId: expect.stringMatching(/^fix-/), path: join(journalFolder, `${journal.operationId}.jsonl`) })
-    expect(journalOf(journal.operationId).map(({ record }) => record)).toEqual(['operation', 'begin', 'done', 'begin', 'done', 'end'])
+    expect(journal).toEqual({
+      kind: 'journal',
+      operationId: expect.stringMatching(/^fix-/),
+      path: join(journalFolder, `${journal.operationId}.jsonl`),
+    })
+    expect(journalOf(journal.operationId).map(({ record }) => record)).toEqual([
+      'operation',
+      'begin',
+      'done',
+      'begin',
+      'done',
+      'end',
+    ])
     await expect.poll(leftBehind).toEqual([[], []])
   })
 
@@ -107,14 +148,31 @@ describe('an operation', () => {
       for (let batch = 0; batch < 3; batch++) await meter.admit(10)
       if (slot === 1) waitedMs.push(performance.now() - startedAt)
     })
-    for (const throttle of [undefined, { keysPerSecond: undefined }]) await passTimeUntil(runOperation(plan, request({ settings: { ...DEFAULT_MOVE_SETTINGS, keysPerSecond: 10 }, throttle })))
+    for (const throttle of [undefined, { keysPerSecond: undefined }])
+      await passTimeUntil(
+        runOperation(plan, request({ settings: { ...DEFAULT_MOVE_SETTINGS, keysPerSecond: 10 }, throttle })),
+      )
     expect(waitedMs.map((ms) => ms >= 1000)).toEqual([true, false])
   })
 
   it('that is done is taken back only if it was a live import, and only once', async () => {
     const undo = vi.spyOn(importLive, 'undo').mockResolvedValue()
-    const journal = Journal.create(journalFolder, 'import-1', { ...plan, kind: 'import', steps: [{ do: 'import-live', source: { host: 'a', port: 1, db: 0 }, replace: false, recordPath: '' }] }, DEFAULT_MOVE_SETTINGS)
-    for (const record of [{ record: 'begin', step: 0 }, { record: 'done', step: 0 }, { record: 'end', outcome: 'done' }] as const) journal.append(record)
+    const journal = Journal.create(
+      journalFolder,
+      'import-1',
+      {
+        ...plan,
+        kind: 'import',
+        steps: [{ do: 'import-live', source: { host: 'a', port: 1, db: 0 }, replace: false, recordPath: '' }],
+      },
+      DEFAULT_MOVE_SETTINGS,
+    )
+    for (const record of [
+      { record: 'begin', step: 0 },
+      { record: 'done', step: 0 },
+      { record: 'end', outcome: 'done' },
+    ] as const)
+      journal.append(record)
     journal.close()
     await rollBackOperation('import-1', request())
     await expect(rollBackOperation('import-1', request())).rejects.toThrow('it was rolled back')
@@ -132,11 +190,27 @@ describe('an operation', () => {
     cluster.node('b').keys.set(7, 40)
     vi.spyOn(closeSlot, 'perform').mockImplementationOnce(async (_, { meter, onEvent }) => {
       meter.expect(1, 100)
-      onEvent({ kind: 'migration', source: '127.0.0.1:7001', target: '127.0.0.1:7002', ranges: [[7, 7]], state: 'snapshotting', message: '' })
+      onEvent({
+        kind: 'migration',
+        source: '127.0.0.1:7001',
+        target: '127.0.0.1:7002',
+        ranges: [[7, 7]],
+        state: 'snapshotting',
+        message: '',
+      })
       await new Promise((resolve) => setTimeout(resolve, 1500))
     })
     await passTimeUntil(runOperation(plan, request()))
-    expect(events.map((event) => (event.kind === 'progress' ? event.keysDone : event.kind))).toEqual(['journal', 'step-begun', 'migration', 40, 'step-done', 'step-begun', 'step-done', 'verified'])
+    expect(events.map((event) => (event.kind === 'progress' ? event.keysDone : event.kind))).toEqual([
+      'journal',
+      'step-begun',
+      'migration',
+      40,
+      'step-done',
+      'step-begun',
+      'step-done',
+      'verified',
+    ])
     await vi.advanceTimersByTimeAsync(5000)
     expect(events.filter(({ kind }) => kind === 'progress')).toHaveLength(1)
   })
@@ -159,27 +233,47 @@ describe('an operation that failed half way', () => {
     const operationId = (await failHalfWay()).operationId!
     await resumeOperation(operationId, request())
     expect(setSlots()).toEqual(['1 STABLE', '2 STABLE', '2 STABLE'])
-    expect(journalOf(operationId).map(({ record }) => record).slice(5)).toEqual(['resumed', 'begin', 'done', 'end'])
-    for (const again of [resumeOperation, rollBackOperation]) await expect(again(operationId, request())).rejects.toMatchObject({ code: 'NO_JOURNAL', lines: [`[ERR] Operation ${operationId} has ended: it was carried out.`] })
+    expect(
+      journalOf(operationId)
+        .map(({ record }) => record)
+        .slice(5),
+    ).toEqual(['resumed', 'begin', 'done', 'end'])
+    for (const again of [resumeOperation, rollBackOperation])
+      await expect(again(operationId, request())).rejects.toMatchObject({
+        code: 'NO_JOURNAL',
+        lines: [`[ERR] Operation ${operationId} has ended: it was carried out.`],
+      })
   })
 
   it('is taken back, last step first, and then has ended', async () => {
     const operationId = (await failHalfWay()).operationId!
     await rollBackOperation(operationId, request())
     expect(setSlots()).toEqual(['1 STABLE', '2 STABLE', '2 MIGRATING', '1 MIGRATING'])
-    expect(journalOf(operationId).map(({ record }) => record).slice(5)).toEqual(['rolling-back', 'undone', 'undone', 'end'])
-    for (const undone of events.filter(({ kind }) => kind === 'step-undone')) expect(readOperationLog(journalFolder, operationId).join()).toContain(linesOf(undone)[0])
-    for (const again of [resumeOperation, rollBackOperation]) await expect(again(operationId, request())).rejects.toMatchObject({ code: 'NO_JOURNAL', lines: [`[ERR] Operation ${operationId} has ended: it was rolled back.`] })
+    expect(
+      journalOf(operationId)
+        .map(({ record }) => record)
+        .slice(5),
+    ).toEqual(['rolling-back', 'undone', 'undone', 'end'])
+    for (const undone of events.filter(({ kind }) => kind === 'step-undone'))
+      expect(readOperationLog(journalFolder, operationId).join()).toContain(linesOf(undone)[0])
+    for (const again of [resumeOperation, rollBackOperation])
+      await expect(again(operationId, request())).rejects.toMatchObject({
+        code: 'NO_JOURNAL',
+        lines: [`[ERR] Operation ${operationId} has ended: it was rolled back.`],
+      })
   })
 
-  it.each([resumeOperation, rollBackOperation])('is left alone if another process has ended it while this one connected', async (finish) => {
-    const { operationId = '' } = await failHalfWay()
-    const before = setSlots()
-    const finishing = finish(operationId, request())
-    appendFileSync(join(journalFolder, `${operationId}.jsonl`), '{"record":"end","outcome":"done"}\n')
-    await expect(finishing).rejects.toMatchObject({ code: 'NO_JOURNAL' })
-    expect(setSlots()).toEqual(before)
-  })
+  it.each([resumeOperation, rollBackOperation])(
+    'is left alone if another process has ended it while this one connected',
+    async (finish) => {
+      const { operationId = '' } = await failHalfWay()
+      const before = setSlots()
+      const finishing = finish(operationId, request())
+      appendFileSync(join(journalFolder, `${operationId}.jsonl`), '{"record":"end","outcome":"done"}\n')
+      await expect(finishing).rejects.toMatchObject({ code: 'NO_JOURNAL' })
+      expect(setSlots()).toEqual(before)
+    },
+  )
 
   it('has its steps, commands, warnings and the reason in its log', async () => {
     const { operationId = '' } = await failHalfWay()
@@ -190,7 +284,14 @@ describe('an operation that failed half way', () => {
     await resumeOperation(operationId, request())
     const [first, second] = [1, 2].map((slot) => `Step ${slot} of 2: close slot ${slot} at 127.0.0.1:7001`)
     expect(readOperationLog(journalFolder, operationId).map((line) => line.slice(line.indexOf(' ') + 1))).toEqual([
-      first, '127.0.0.1:7001> CLUSTER SETSLOT 1 STABLE', second, '127.0.0.1:7001> CLUSTER SETSLOT 2 STABLE', expect.stringContaining('ERR not now'), second, '[WARNING] Careful', expect.stringContaining('[OK] Verified'),
+      first,
+      '127.0.0.1:7001> CLUSTER SETSLOT 1 STABLE',
+      second,
+      '127.0.0.1:7001> CLUSTER SETSLOT 2 STABLE',
+      expect.stringContaining('ERR not now'),
+      second,
+      '[WARNING] Careful',
+      expect.stringContaining('[OK] Verified'),
     ])
   })
 
@@ -199,7 +300,10 @@ describe('an operation that failed half way', () => {
     vi.spyOn(closeSlot, 'undo').mockRejectedValueOnce(new Error('no'))
     await expect(rollBackOperation(operationId, request())).rejects.toThrow('no')
     const written = journalText(operationId)
-    await expect(resumeOperation(operationId, request())).rejects.toMatchObject({ code: 'BAD_PLAN', lines: [`[ERR] Operation ${operationId} is being rolled back: slotscope trib rollback ${operationId}`] })
+    await expect(resumeOperation(operationId, request())).rejects.toMatchObject({
+      code: 'BAD_PLAN',
+      lines: [`[ERR] Operation ${operationId} is being rolled back: slotscope trib rollback ${operationId}`],
+    })
     expect(journalText(operationId)).toBe(written)
     await rollBackOperation(operationId, request())
   })
@@ -214,7 +318,10 @@ describe('an operation that failed half way', () => {
     await expect(resumeOperation(operationId, request())).rejects.toThrow('once more')
     await resumeOperation(operationId, request({ settings: { ...DEFAULT_MOVE_SETTINGS, batchKeys: 8 } }))
     expect(contexts.map(({ settings }) => settings.batchKeys)).toEqual([7, 8])
-    expect(contexts[0]).toMatchObject({ asideFolder: join(journalFolder, 'aside', operationId), access: cluster.access })
+    expect(contexts[0]).toMatchObject({
+      asideFolder: join(journalFolder, 'aside', operationId),
+      access: cluster.access,
+    })
   })
 })
 
@@ -228,13 +335,21 @@ describe('an operation without a journal', () => {
 
   it('fails as others do, without advice that nobody could follow', async () => {
     cluster.node('a').isDown = true
-    await expect(runUnjournalled(plan, request())).rejects.toMatchObject({ code: 'UNREACHABLE', lines: ["[ERR] Sorry, can't connect to node 127.0.0.1:7001", expect.any(String)] })
+    await expect(runUnjournalled(plan, request())).rejects.toMatchObject({
+      code: 'UNREACHABLE',
+      lines: ["[ERR] Sorry, can't connect to node 127.0.0.1:7001", expect.any(String)],
+    })
   })
 
   it('takes the usual settings, or those it is given', async () => {
     const contexts = contextsOfSteps()
     await runUnjournalled(plan, request())
     await runUnjournalled(plan, request({ settings: { ...DEFAULT_MOVE_SETTINGS, replace: true } }))
-    expect(contexts.map(({ settings, access }) => [settings.replace, access.path])).toEqual([[false, cluster.access.path], [false, cluster.access.path], [true, cluster.access.path], [true, cluster.access.path]])
+    expect(contexts.map(({ settings, access }) => [settings.replace, access.path])).toEqual([
+      [false, cluster.access.path],
+      [false, cluster.access.path],
+      [true, cluster.access.path],
+      [true, cluster.access.path],
+    ])
   })
 })

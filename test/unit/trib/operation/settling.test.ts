@@ -15,14 +15,19 @@ beforeEach(() => {
   cluster.node('b').slots = '8001-16383'
   cluster.node('c').primaryId = idOf('a')
   events = []
-  context = { nodes: new NodePool(cluster.planned(), cluster.access), onEvent: (event) => events.push(event), signal: undefined }
+  context = {
+    nodes: new NodePool(cluster.planned(), cluster.access),
+    onEvent: (event) => events.push(event),
+    signal: undefined,
+  }
 })
 afterEach(() => {
   context.nodes.close()
   vi.useRealTimers()
 })
 
-const looksAt = (letter: string): number => cluster.node(letter).asked.filter((command) => command === 'CLUSTER NODES').length
+const looksAt = (letter: string): number =>
+  cluster.node(letter).asked.filter((command) => command === 'CLUSTER NODES').length
 
 describe('before the first step', () => {
   it('nobody waits where all primaries know the same epoch, whatever replicas know', async () => {
@@ -65,17 +70,23 @@ describe('before the first step', () => {
 
 describe('after the last step', () => {
   it.each([
-    ['a replica has heard of the new owners', () => {
-      const { replies } = cluster.node('c')
-      replies['CLUSTER NODES'] = cluster.linesFor(cluster.node('c'))
-      cluster.node('a').slots = '0-7999'
-      cluster.node('b').slots = '8000-16383'
-      return () => delete replies['CLUSTER NODES']
-    }],
-    ['the primaries know the same epoch', () => {
-      cluster.node('b').currentEpoch = 6
-      return () => (cluster.node('a').currentEpoch = 6)
-    }],
+    [
+      'a replica has heard of the new owners',
+      () => {
+        const { replies } = cluster.node('c')
+        replies['CLUSTER NODES'] = cluster.linesFor(cluster.node('c'))
+        cluster.node('a').slots = '0-7999'
+        cluster.node('b').slots = '8000-16383'
+        return () => delete replies['CLUSTER NODES']
+      },
+    ],
+    [
+      'the primaries know the same epoch',
+      () => {
+        cluster.node('b').currentEpoch = 6
+        return () => (cluster.node('a').currentEpoch = 6)
+      },
+    ],
   ])('it is over when %s', async (_, begin) => {
     const end = begin()
     setTimeout(end, 1000)
@@ -94,14 +105,20 @@ describe('after the last step', () => {
     const stopped = { ...context, signal: AbortSignal.abort() }
     expect(await passTimeUntil(settle(stopped))).toBe(1050)
     expect(await passTimeUntil(settle(context))).toBe(10_050)
-    expect(events).toMatchObject([{ kind: 'settling', text: 'The nodes do not agree on the slots yet.' }, { kind: 'warning', text: 'After 10 s the nodes do not agree on the slots yet. See: slotscope trib check' }])
+    expect(events).toMatchObject([
+      { kind: 'settling', text: 'The nodes do not agree on the slots yet.' },
+      { kind: 'warning', text: 'After 10 s the nodes do not agree on the slots yet. See: slotscope trib check' },
+    ])
   })
 })
 
 describe('slots that only a replica still has open', () => {
-  const setSlots = (letter: string): string[] => cluster.node(letter).asked.filter((command) => command.startsWith('CLUSTER SETSLOT'))
+  const setSlots = (letter: string): string[] =>
+    cluster.node(letter).asked.filter((command) => command.startsWith('CLUSTER SETSLOT'))
   const openAt = (letter: string, open: string): void => {
-    cluster.node(letter).replies['CLUSTER NODES'] = cluster.linesFor(cluster.node(letter)).replace(/(myself.*connected.*)/, `$1 ${open}`)
+    cluster.node(letter).replies['CLUSTER NODES'] = cluster
+      .linesFor(cluster.node(letter))
+      .replace(/(myself.*connected.*)/, `$1 ${open}`)
   }
 
   it('are closed by its primary, which leaves its own open', async () => {

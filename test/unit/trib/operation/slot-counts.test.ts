@@ -18,8 +18,18 @@ beforeEach(async () => {
   a!.slots = `5-6 0-1 [1->-${B}]`
   b!.slots = `8-9 [1-<-${A}]`
   c!.primaryId = d!.primaryId = A
-  for (const [slot, count] of [[0, 10], [1, 20], [5, 0], [6, 70]] as const) a!.keys.set(slot, count)
-  for (const [slot, count] of [[1, 3], [8, 50]] as const) b!.keys.set(slot, count)
+  for (const [slot, count] of [
+    [0, 10],
+    [1, 20],
+    [5, 0],
+    [6, 70],
+  ] as const)
+    a!.keys.set(slot, count)
+  for (const [slot, count] of [
+    [1, 3],
+    [8, 50],
+  ] as const)
+    b!.keys.set(slot, count)
   view = await loadCluster({ host: '127.0.0.1', port: 7001 }, cluster.access)
 })
 afterEach(() => view.close())
@@ -33,7 +43,9 @@ describe('a cluster as plans see it', () => {
       { nodeId: D, host: '127.0.0.1', port: 7004, role: 'replica', primaryId: A },
     ])
     const [first] = view.loaded
-    expect(plannedNodes({ ...view, loaded: [{ ...first!, myself: { ...first!.myself, busPort: 7101 } }] })).toEqual([{ nodeId: A, host: '127.0.0.1', port: 7001, busPort: 7101, role: 'primary' }])
+    expect(plannedNodes({ ...view, loaded: [{ ...first!, myself: { ...first!.myself, busPort: 7101 } }] })).toEqual([
+      { nodeId: A, host: '127.0.0.1', port: 7001, busPort: 7101, role: 'primary' },
+    ])
   })
 
   it('has its primaries with their slots in order and their replicas', () => {
@@ -46,18 +58,37 @@ describe('a cluster as plans see it', () => {
 
 describe('what each primary says of a slot', () => {
   it('is whose it is, how many keys there are, and where it is open to', async () => {
-    const [a, b] = [{ nodeId: A, name: '127.0.0.1:7001' }, { nodeId: B, name: '127.0.0.1:7002' }]
-    expect(await readSlotFacts(view, [1, 8])).toEqual(new Map([
-      [1, [{ ...a, owns: true, keyCount: 20, migratingTo: B, importingFrom: undefined }, { ...b, owns: false, keyCount: 3, migratingTo: undefined, importingFrom: A }]],
-      [8, [{ ...a, owns: false, keyCount: 0 }, { ...b, owns: true, keyCount: 50 }]],
-    ]))
+    const [a, b] = [
+      { nodeId: A, name: '127.0.0.1:7001' },
+      { nodeId: B, name: '127.0.0.1:7002' },
+    ]
+    expect(await readSlotFacts(view, [1, 8])).toEqual(
+      new Map([
+        [
+          1,
+          [
+            { ...a, owns: true, keyCount: 20, migratingTo: B, importingFrom: undefined },
+            { ...b, owns: false, keyCount: 3, migratingTo: undefined, importingFrom: A },
+          ],
+        ],
+        [
+          8,
+          [
+            { ...a, owns: false, keyCount: 0 },
+            { ...b, owns: true, keyCount: 50 },
+          ],
+        ],
+      ]),
+    )
   })
 })
 
 describe('what slots carry', () => {
-  const loads = async (measure: LoadMeasure): Promise<unknown> => Object.fromEntries(await readSlotLoads(view, planPrimaries(view), measure))
+  const loads = async (measure: LoadMeasure): Promise<unknown> =>
+    Object.fromEntries(await readSlotLoads(view, planPrimaries(view), measure))
   /** As CLUSTER SLOT-STATS writes them. */
-  const stats = (...rows: readonly (readonly [slot: number, memory: number, cpu: number])[]): PaperReply => rows.map(([slot, memory, cpu]) => [slot, ['key-count', 1, 'memory-bytes', memory, 'cpu-usec', cpu]])
+  const stats = (...rows: readonly (readonly [slot: number, memory: number, cpu: number])[]): PaperReply =>
+    rows.map(([slot, memory, cpu]) => [slot, ['key-count', 1, 'memory-bytes', memory, 'cpu-usec', cpu]])
   const letNodesMeasure = (): void => {
     cluster.node('a').replies['CLUSTER SLOT-STATS'] = stats([0, 700, 9], [6, 900, 8])
     cluster.node('b').replies['CLUSTER SLOT-STATS'] = stats([8, 100, 7])
@@ -68,7 +99,10 @@ describe('what slots carry', () => {
     expect(await loads('keys')).toEqual({ 0: 10, 1: 20, 5: 0, 6: 70, 8: 50, 9: 0 })
   })
 
-  it.each([['memory', { 0: 700, 1: 0, 5: 0, 6: 900, 8: 100, 9: 0 }], ['cpu', { 0: 9, 1: 0, 5: 0, 6: 8, 8: 7, 9: 0 }]] as const)('are their %s where the nodes measure it', async (measure, expected) => {
+  it.each([
+    ['memory', { 0: 700, 1: 0, 5: 0, 6: 900, 8: 100, 9: 0 }],
+    ['cpu', { 0: 9, 1: 0, 5: 0, 6: 8, 8: 7, 9: 0 }],
+  ] as const)('are their %s where the nodes measure it', async (measure, expected) => {
     letNodesMeasure()
     expect(await loads(measure)).toEqual(expected)
     expect(cluster.node('a').asked).toContain('CLUSTER SLOT-STATS SLOTSRANGE 0 16383')
@@ -79,11 +113,21 @@ describe('what slots carry', () => {
     ['measure nothing', []],
     ['measure something else', [[0, ['key-count', 1, 'network-bytes-in', 5]], [1, ['other', 'memory-bytes']], [6], 7]],
   ] as const)('are the share of memory that their keys have where nodes %s', async (_, reply) => {
-    for (const letter of ['a', 'b']) Object.assign(cluster.node(letter).replies, { 'CLUSTER SLOT-STATS': reply, 'CLUSTER GETKEYSINSLOT': [], 'DBSIZE': 100 })
+    for (const letter of ['a', 'b'])
+      Object.assign(cluster.node(letter).replies, {
+        'CLUSTER SLOT-STATS': reply,
+        'CLUSTER GETKEYSINSLOT': [],
+        DBSIZE: 100,
+      })
     cluster.node('a').replies['INFO memory'] = 'used_memory:9999\r\nused_memory_dataset:5000\r\n'
     cluster.node('b').replies['INFO memory'] = new Error('NOPERM')
     expect(await loads('memory')).toEqual({ 0: 500, 1: 1000, 5: 0, 6: 3500, 8: 0, 9: 0 })
-    await expect(loads('cpu')).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: ['[ERR] Node 127.0.0.1:7001 does not measure processor time by slot (CLUSTER SLOT-STATS, cluster-slot-stats-enabled).'] })
+    await expect(loads('cpu')).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: [
+        '[ERR] Node 127.0.0.1:7001 does not measure processor time by slot (CLUSTER SLOT-STATS, cluster-slot-stats-enabled).',
+      ],
+    })
   })
 
   it('are nothing at a node without keys', async () => {
@@ -98,7 +142,12 @@ describe('what slots carry', () => {
 })
 
 describe('the moves of an operation come to', () => {
-  const move = (sourceId: string, targetId: string, ...ranges: MoveSlotsStep['ranges']): MoveSlotsStep => ({ do: 'move-slots', sourceId, targetId, ranges })
+  const move = (sourceId: string, targetId: string, ...ranges: MoveSlotsStep['ranges']): MoveSlotsStep => ({
+    do: 'move-slots',
+    sourceId,
+    targetId,
+    ranges,
+  })
 
   async function foreseen(...steps: Parameters<typeof foreseeMoves>[0]): Promise<unknown[]> {
     const told: unknown[] = []
@@ -109,7 +158,9 @@ describe('the moves of an operation come to', () => {
   }
 
   it('all their slots and keys, where there are several', async () => {
-    expect(await foreseen({ do: 'reset', nodeId: A }, move(A, B, [0, 1], [5, 5]), move(B, A, [8, 9]))).toEqual([[5, 80]])
+    expect(await foreseen({ do: 'reset', nodeId: A }, move(A, B, [0, 1], [5, 5]), move(B, A, [8, 9]))).toEqual([
+      [5, 80],
+    ])
     expect(await foreseen({ do: 'reset', nodeId: A }, move(A, B, [0, 1]))).toEqual([])
   })
 

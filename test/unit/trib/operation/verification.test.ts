@@ -32,14 +32,29 @@ beforeEach(() => {
 afterEach(() => vi.restoreAllMocks())
 
 async function outcomeOf(steps: readonly string[]): Promise<string> {
-  const context = { nodes: { get: async () => Promise.reject(new Error('nobody')) }, meter: { foresee: () => undefined }, onEvent: () => undefined } as unknown as OperationContext
-  return new Executor(steps.map(stepOf), { append: () => undefined }, context).run().then(() => 'done', (error: unknown) => (error as Error).message)
+  const context = {
+    nodes: { get: async () => Promise.reject(new Error('nobody')) },
+    meter: { foresee: () => undefined },
+    onEvent: () => undefined,
+  } as unknown as OperationContext
+  return new Executor(steps.map(stepOf), { append: () => undefined }, context).run().then(
+    () => 'done',
+    (error: unknown) => (error as Error).message,
+  )
 }
 
 describe('what a step did is looked at when all are done', () => {
   it.each([
-    ['move a b'], ['add a'], ['own a'], ['replicate a b'], ['forget a'],
-    ['move a b', 'tell b a'], ['add a', 'reset b'], ['own a', 'reset b'], ['replicate a b', 'reset c'], ['forget a', 'reset a'],
+    ['move a b'],
+    ['add a'],
+    ['own a'],
+    ['replicate a b'],
+    ['forget a'],
+    ['move a b', 'tell b a'],
+    ['add a', 'reset b'],
+    ['own a', 'reset b'],
+    ['replicate a b', 'reset c'],
+    ['forget a', 'reset a'],
   ])('after %s %s', async (...steps) => {
     expect(await outcomeOf(steps)).toBe('Verification failed: It is lacking.')
   })
@@ -53,8 +68,12 @@ describe('what a step did is looked at when all are done', () => {
     ['slots taken that went on', 'own a', 'move a b'],
     ['a replica that left', 'replicate a b', 'reset a'],
   ])('but not of %s', async (_, first, later) => {
-    vi.spyOn(moveSlots as Required<typeof moveSlots>, 'lack').mockImplementation(async ({ sourceId }) => (sourceId === 'a' && first.startsWith('move') ? 'It is lacking.' : undefined))
-    vi.spyOn(setOwner as Required<typeof setOwner>, 'lack').mockImplementation(async ({ nodeId }) => (nodeId === 'a' ? 'It is lacking.' : undefined))
+    vi.spyOn(moveSlots as Required<typeof moveSlots>, 'lack').mockImplementation(async ({ sourceId }) =>
+      sourceId === 'a' && first.startsWith('move') ? 'It is lacking.' : undefined,
+    )
+    vi.spyOn(setOwner as Required<typeof setOwner>, 'lack').mockImplementation(async ({ nodeId }) =>
+      nodeId === 'a' ? 'It is lacking.' : undefined,
+    )
     expect(await outcomeOf([first, later])).toBe('done')
   })
 

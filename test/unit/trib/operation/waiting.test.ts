@@ -16,18 +16,25 @@ afterEach(() => void vi.useRealTimers())
 
 describe('waiting for a cluster', () => {
   it('ends at once where nothing is lacking', async () => {
-    expect(await passTimeUntil(waitFor({ onEvent, signal: AbortSignal.abort() }, async () => undefined))).toBeLessThan(10)
+    expect(await passTimeUntil(waitFor({ onEvent, signal: AbortSignal.abort() }, async () => undefined))).toBeLessThan(
+      10,
+    )
   })
 
   it('looks again every 25 ms, and says every three seconds what is lacking', async () => {
     const startedAt = performance.now()
     let looks = 0
-    await passTimeUntil(waitFor({ onEvent, signal: undefined }, async () => {
-      looks++
-      return performance.now() - startedAt < 7000 ? 'B has not joined.' : undefined
-    }))
+    await passTimeUntil(
+      waitFor({ onEvent, signal: undefined }, async () => {
+        looks++
+        return performance.now() - startedAt < 7000 ? 'B has not joined.' : undefined
+      }),
+    )
     expect(looks).toBe(7000 / 25 + 1)
-    expect(events).toEqual([{ kind: 'waiting', text: 'B has not joined.', elapsedMs: 3025 }, { kind: 'waiting', text: 'B has not joined.', elapsedMs: 6050 }])
+    expect(events).toEqual([
+      { kind: 'waiting', text: 'B has not joined.', elapsedMs: 3025 },
+      { kind: 'waiting', text: 'B has not joined.', elapsedMs: 6050 },
+    ])
   })
 
   it('is given up after a minute, or what was said', async () => {
@@ -38,13 +45,20 @@ describe('waiting for a cluster', () => {
     const startedAt = Math.round(performance.now())
     expect(await passTimeUntil(outcomes)).toBe(60_025)
     expect(await outcomes).toMatchObject([
-      { value: [startedAt + 1700, { code: 'JOIN_TIMEOUT', lines: ['[ERR] Gave up after 2 s.', '      B has not joined.'] }] },
+      {
+        value: [
+          startedAt + 1700,
+          { code: 'JOIN_TIMEOUT', lines: ['[ERR] Gave up after 2 s.', '      B has not joined.'] },
+        ],
+      },
       { reason: { code: 'JOIN_TIMEOUT', lines: ['[ERR] Gave up after 60 s.', '      B has not joined.'] } },
     ])
   })
 
   it('ends when its user says so', async () => {
-    await expect(waitFor({ onEvent, signal: AbortSignal.abort() }, async () => 'B has not joined.')).rejects.toMatchObject({ code: 'CANCELLED', lines: ['*** Stopped while waiting.', '      B has not joined.'] })
+    await expect(
+      waitFor({ onEvent, signal: AbortSignal.abort() }, async () => 'B has not joined.'),
+    ).rejects.toMatchObject({ code: 'CANCELLED', lines: ['*** Stopped while waiting.', '      B has not joined.'] })
   })
 })
 
@@ -76,7 +90,9 @@ describe('who has the slots of a planned primary now', () => {
     setTimeout(() => (cluster.node('c').primaryId = undefined), 4000)
     expect(await passTimeUntil(found)).toBeGreaterThanOrEqual(4000)
     expect(await found).toBe(C)
-    expect(events).toMatchObject([{ kind: 'waiting', text: '127.0.0.1:7001 does not answer, and no replica has taken its place yet.' }])
+    expect(events).toMatchObject([
+      { kind: 'waiting', text: '127.0.0.1:7001 does not answer, and no replica has taken its place yet.' },
+    ])
   })
 
   it('is the node again where only the connection was lost', async () => {
@@ -96,15 +112,24 @@ describe('who has the slots of a planned primary now', () => {
   it('is nobody where no replica takes its place in time', async () => {
     cluster.node('a').isDown = true
     const found = presentPrimary(A, context, 1000)
-    const refused = expect(found).rejects.toMatchObject({ code: 'JOIN_TIMEOUT', lines: ['[ERR] Gave up after 1 s.', expect.stringContaining('127.0.0.1:7001 does not answer')] })
+    const refused = expect(found).rejects.toMatchObject({
+      code: 'JOIN_TIMEOUT',
+      lines: ['[ERR] Gave up after 1 s.', expect.stringContaining('127.0.0.1:7001 does not answer')],
+    })
     await passTimeUntil(found)
     await refused
   })
 
-  it.each([['has no replica', ['d'], 'd'], ['has none that answers', ['a', 'b', 'c'], 'a']])('is nobody where it %s', async (_, down, asked) => {
+  it.each([
+    ['has no replica', ['d'], 'd'],
+    ['has none that answers', ['a', 'b', 'c'], 'a'],
+  ])('is nobody where it %s', async (_, down, asked) => {
     for (const letter of down) cluster.node(letter).isDown = true
     const found = presentPrimary(idOf(asked), context)
-    const refused = expect(found).rejects.toMatchObject({ code: 'UNREACHABLE', message: expect.stringContaining(context.nodes.nameOf(idOf(asked))) })
+    const refused = expect(found).rejects.toMatchObject({
+      code: 'UNREACHABLE',
+      message: expect.stringContaining(context.nodes.nameOf(idOf(asked))),
+    })
     expect(await passTimeUntil(found)).toBeLessThan(50)
     await refused
   })

@@ -5,15 +5,28 @@ import { planCreate, refuseCreate } from '../../../../src-main/trib/plan/create-
 import type { PlanNode } from '../../../../src-main/trib/plan/plan-node.ts'
 
 const nodesOn = (...hosts: string[]): PlanNode[] => hosts.map((host, i) => ({ nodeId: `id${i}`, host, port: 7100 + i }))
-const pairs = (plan: ReturnType<typeof planCreate>, which: 'firstPlacement' | 'replicas' = 'replicas'): string[] => plan[which].map(({ replica, primary }) => `${replica.port}->${primary.port}`)
+const pairs = (plan: ReturnType<typeof planCreate>, which: 'firstPlacement' | 'replicas' = 'replicas'): string[] =>
+  plan[which].map(({ replica, primary }) => `${replica.port}->${primary.port}`)
 
 describe('slot allocation', () => {
   it('deals three primaries the ranges redis-trib deals', () => {
-    expect(allocateSlots(3)).toEqual([[0, 5460], [5461, 10922], [10923, 16383]])
+    expect(allocateSlots(3)).toEqual([
+      [0, 5460],
+      [5461, 10922],
+      [10923, 16383],
+    ])
   })
 
   it('deals seven as redis-cli does', () => {
-    expect(allocateSlots(7)).toEqual([[0, 2340], [2341, 4680], [4681, 7021], [7022, 9361], [9362, 11702], [11703, 14042], [14043, 16383]])
+    expect(allocateSlots(7)).toEqual([
+      [0, 2340],
+      [2341, 4680],
+      [4681, 7021],
+      [7022, 9361],
+      [9362, 11702],
+      [11703, 14042],
+      [14043, 16383],
+    ])
   })
 
   it('covers every slot once, evenly, for any number of primaries', () => {
@@ -39,7 +52,7 @@ describe('replica placement', () => {
     expect(plan.affinity).toBe('primary-host')
   })
 
-  it('keeps each replica off its primary\'s host where three hosts allow it', () => {
+  it("keeps each replica off its primary's host where three hosts allow it", () => {
     const plan = planCreate(nodesOn('a', 'a', 'b', 'b', 'c', 'c'), 1)
     expect(plan.primaries.map(({ node }) => node.host)).toEqual(['a', 'b', 'c'])
     for (const { replica, primary } of plan.replicas) expect(replica.host).not.toBe(primary.host)
@@ -58,9 +71,13 @@ describe('replica placement', () => {
       fc.property(hosts, fc.integer({ min: 0, max: 2 }), (names, replicas) => {
         const nodes = nodesOn(...names)
         const plan = planCreate(nodes, replicas)
-        const used = [...plan.primaries.map(({ node }) => node.port), ...plan.replicas.map(({ replica }) => replica.port)]
+        const used = [
+          ...plan.primaries.map(({ node }) => node.port),
+          ...plan.replicas.map(({ replica }) => replica.port),
+        ]
         expect(used.sort()).toEqual(nodes.map(({ port }) => port).sort())
-        const together = (list: typeof plan.replicas): number => list.filter(({ replica, primary }) => replica.host === primary.host).length
+        const together = (list: typeof plan.replicas): number =>
+          list.filter(({ replica, primary }) => replica.host === primary.host).length
         expect(together(plan.replicas)).toBeLessThanOrEqual(together(plan.firstPlacement))
         if (plan.affinity === 'perfect' || plan.affinity === 'not-needed') expect(together(plan.replicas)).toBe(0)
       }),

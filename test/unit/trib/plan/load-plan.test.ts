@@ -9,12 +9,23 @@ interface Loaded {
 
 /** What moves between primaries a, b, c …: `a>b 1,2`. */
 function movesOf(primaries: readonly Loaded[], thresholdPercent = 2): string[] {
-  const loads = new Map(primaries.flatMap((one) => Object.entries(one.loads).map(([slot, load]) => [Number(slot), load] as const)))
-  const nodes = primaries.map(({ weight = 1, loads: own }, i) => ({ nodeId: 'abcd'[i]!, name: `10.0.0.${i}:7000`, replicaCount: 0, weight, slots: Object.keys(own).map(Number) }))
-  return planByLoad(nodes, loads, thresholdPercent).map(({ sourceId, targetId, slots }) => `${sourceId}>${targetId} ${slots.join()}`)
+  const loads = new Map(
+    primaries.flatMap((one) => Object.entries(one.loads).map(([slot, load]) => [Number(slot), load] as const)),
+  )
+  const nodes = primaries.map(({ weight = 1, loads: own }, i) => ({
+    nodeId: 'abcd'[i]!,
+    name: `10.0.0.${i}:7000`,
+    replicaCount: 0,
+    weight,
+    slots: Object.keys(own).map(Number),
+  }))
+  return planByLoad(nodes, loads, thresholdPercent).map(
+    ({ sourceId, targetId, slots }) => `${sourceId}>${targetId} ${slots.join()}`,
+  )
 }
 
-const ofTen = (first: number, count: number) => Object.fromEntries(Array.from({ length: count }, (_, i) => [first + i, 10]))
+const ofTen = (first: number, count: number) =>
+  Object.fromEntries(Array.from({ length: count }, (_, i) => [first + i, 10]))
 
 describe('the load of slots is evened out', () => {
   it('by the heaviest that fit, and they move in their order', () => {
@@ -23,11 +34,18 @@ describe('the load of slots is evened out', () => {
   })
 
   it('from the most loaded to the least loaded, whoever that is after each slot', () => {
-    expect(movesOf([{ loads: ofTen(0, 7) }, { loads: ofTen(10, 1) }, { loads: ofTen(20, 5) }, { loads: ofTen(30, 3) }])).toEqual(['a>b 0,1', 'a>d 2', 'c>b 20'])
+    expect(
+      movesOf([{ loads: ofTen(0, 7) }, { loads: ofTen(10, 1) }, { loads: ofTen(20, 5) }, { loads: ofTen(30, 3) }]),
+    ).toEqual(['a>b 0,1', 'a>d 2', 'c>b 20'])
   })
 
   it('by weight; a primary without weight gives away all that has load', () => {
-    expect(movesOf([{ weight: 3, loads: ofTen(0, 4) }, { weight: 1, loads: ofTen(10, 4) }])).toEqual(['b>a 10,11'])
+    expect(
+      movesOf([
+        { weight: 3, loads: ofTen(0, 4) },
+        { weight: 1, loads: ofTen(10, 4) },
+      ]),
+    ).toEqual(['b>a 10,11'])
     expect(movesOf([{ weight: 0, loads: { 1: 5, 2: 0, 3: 5 } }, { loads: { 4: 5 } }])).toEqual(['a>b 1,3'])
   })
 
@@ -40,14 +58,28 @@ describe('the load of slots is evened out', () => {
   it('also where only the smaller of two is far from its share', () => {
     const light = { weight: 1, loads: { 100: 1, 101: 1, 102: 1, 103: 1, 104: 1 } }
     expect(movesOf([{ weight: 9, loads: { ...ofTen(0, 9), 9: 5 } }, light], 20)).toEqual(['a>b 9'])
-    expect(movesOf([{ weight: 9, loads: { ...ofTen(0, 8), 9: 5 } }, { ...light, loads: { ...light.loads, 105: 10 } }], 20)).toEqual(['b>a 100,101,102'])
+    expect(
+      movesOf(
+        [
+          { weight: 9, loads: { ...ofTen(0, 8), 9: 5 } },
+          { ...light, loads: { ...light.loads, 105: 10 } },
+        ],
+        20,
+      ),
+    ).toEqual(['b>a 100,101,102'])
   })
 
   it.each<[string, Loaded[]]>([
     ['the heaviest slot alone is more than the others should have', [{ loads: { 1: 100, 2: 0 } }, { loads: {} }]],
     ['there is one primary', [{ loads: { 1: 100, 2: 50 } }]],
     ['there is none', []],
-    ['nobody has weight', [{ weight: 0, loads: { 1: 10, 2: 10 } }, { weight: 0, loads: {} }]],
+    [
+      'nobody has weight',
+      [
+        { weight: 0, loads: { 1: 10, 2: 10 } },
+        { weight: 0, loads: {} },
+      ],
+    ],
     ['there is no load', [{ loads: { 1: 0, 2: 0 } }, { loads: {} }]],
   ])('by nothing where %s', (_, primaries) => {
     expect(movesOf(primaries)).toEqual([])

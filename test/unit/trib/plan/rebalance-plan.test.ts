@@ -15,7 +15,9 @@ function primaries(counts: readonly number[], weights: readonly number[] = []): 
 
 const sizes = (counts: readonly number[], weights: readonly number[] = [], threshold = 2): string[] => {
   const plan = planRebalance(primaries(counts, weights), threshold)
-  return plan.kind === 'moves' ? plan.moves.map(({ sourceId, targetId, slots }) => `${slots.length} ${sourceId}>${targetId}`) : [plan.kind]
+  return plan.kind === 'moves'
+    ? plan.moves.map(({ sourceId, targetId, slots }) => `${slots.length} ${sourceId}>${targetId}`)
+    : [plan.kind]
 }
 
 describe('rebalancing', () => {
@@ -57,7 +59,15 @@ describe('rebalancing', () => {
   it('takes the lowest slots first, each once', () => {
     const plan = planRebalance(primaries([16384, 0, 0], [2, 1, 1]), 2)
     const run = (first: number, length: number): number[] => Array.from({ length }, (_, i) => first + i)
-    expect(plan).toEqual({ kind: 'moves', nodeCount: 3, totalWeight: 4, moves: [{ sourceId: 'n0', targetId: 'n1', slots: run(0, 4096) }, { sourceId: 'n0', targetId: 'n2', slots: run(4096, 4096) }] })
+    expect(plan).toEqual({
+      kind: 'moves',
+      nodeCount: 3,
+      totalWeight: 4,
+      moves: [
+        { sourceId: 'n0', targetId: 'n1', slots: run(0, 4096) },
+        { sourceId: 'n0', targetId: 'n2', slots: run(4096, 4096) },
+      ],
+    })
   })
 
   it('refuses when nobody has weight', () => {
@@ -66,18 +76,32 @@ describe('rebalancing', () => {
 
   it('never loses, doubles or invents a slot, whatever the counts and weights', () => {
     fc.assert(
-      fc.property(fc.array(fc.tuple(fc.integer({ min: 0, max: 3000 }), fc.integer({ min: 0, max: 5 })), { minLength: 2, maxLength: 8 }), (nodes) => {
-        const counts = nodes.map(([count]) => count)
-        counts[0] = 16384 - counts.slice(1).reduce((sum, count) => sum + count, 0)
-        fc.pre(counts[0] >= 0)
-        const all = primaries(counts, nodes.map(([, weight]) => weight))
-        const plan = planRebalance(all, 2)
-        if (plan.kind !== 'moves') return
-        const owner = new Map(all.flatMap(({ nodeId, slots }) => slots.map((slot) => [slot, nodeId])))
-        const moved = plan.moves.flatMap(({ slots }) => slots)
-        expect(new Set(moved).size).toBe(moved.length)
-        expect(plan.moves.every(({ sourceId, targetId, slots }) => sourceId !== targetId && slots.every((slot) => owner.get(slot) === sourceId))).toBe(true)
-      }),
+      fc.property(
+        fc.array(fc.tuple(fc.integer({ min: 0, max: 3000 }), fc.integer({ min: 0, max: 5 })), {
+          minLength: 2,
+          maxLength: 8,
+        }),
+        (nodes) => {
+          const counts = nodes.map(([count]) => count)
+          counts[0] = 16384 - counts.slice(1).reduce((sum, count) => sum + count, 0)
+          fc.pre(counts[0] >= 0)
+          const all = primaries(
+            counts,
+            nodes.map(([, weight]) => weight),
+          )
+          const plan = planRebalance(all, 2)
+          if (plan.kind !== 'moves') return
+          const owner = new Map(all.flatMap(({ nodeId, slots }) => slots.map((slot) => [slot, nodeId])))
+          const moved = plan.moves.flatMap(({ slots }) => slots)
+          expect(new Set(moved).size).toBe(moved.length)
+          expect(
+            plan.moves.every(
+              ({ sourceId, targetId, slots }) =>
+                sourceId !== targetId && slots.every((slot) => owner.get(slot) === sourceId),
+            ),
+          ).toBe(true)
+        },
+      ),
     )
   })
 })
@@ -85,12 +109,19 @@ describe('rebalancing', () => {
 describe('draining', () => {
   it('gives equal parts to all others', () => {
     const [source, ...targets] = primaries([4096, 4096, 4096, 4096])
-    expect(planDrain(source!, targets).map(({ slots, targetId }) => [targetId, slots.length])).toEqual([['n1', 1366], ['n2', 1365], ['n3', 1365]])
+    expect(planDrain(source!, targets).map(({ slots, targetId }) => [targetId, slots.length])).toEqual([
+      ['n1', 1366],
+      ['n2', 1365],
+      ['n3', 1365],
+    ])
   })
 
   it('names each slot once, and nobody who gets none', () => {
     const [source, ...targets] = primaries([2, 5, 5, 5])
-    expect(planDrain(source!, targets)).toEqual([{ sourceId: 'n0', targetId: 'n1', slots: [0] }, { sourceId: 'n0', targetId: 'n2', slots: [1] }])
+    expect(planDrain(source!, targets)).toEqual([
+      { sourceId: 'n0', targetId: 'n1', slots: [0] },
+      { sourceId: 'n0', targetId: 'n2', slots: [1] },
+    ])
   })
 
   it('plans nothing when nobody is left', () => {
@@ -99,7 +130,13 @@ describe('draining', () => {
 })
 
 describe('a replica without a primary', () => {
-  it.each([[[2, 1, 3], 1], [[1, 0, 0], 1], [[0, 1], 0], [[1, 1], 0], [[], undefined]])('goes, where primaries have %j replicas, to the first with the fewest', (counts, chosen) => {
+  it.each([
+    [[2, 1, 3], 1],
+    [[1, 0, 0], 1],
+    [[0, 1], 0],
+    [[1, 1], 0],
+    [[], undefined],
+  ])('goes, where primaries have %j replicas, to the first with the fewest', (counts, chosen) => {
     const all = counts.map((replicaCount) => ({ replicaCount }))
     expect(leastReplicas(all)).toBe(chosen === undefined ? undefined : all[chosen])
   })

@@ -2,7 +2,12 @@ import { describe, expect, it } from 'vitest'
 import type { PlanPrimary } from '../../../../src-main/trib/plan/plan-primary.ts'
 import { computeReshardTable, movesOfTable } from '../../../../src-main/trib/plan/reshard-table.ts'
 
-const primary = (nodeId: string, first: number, last: number): PlanPrimary => ({ nodeId, name: nodeId, replicaCount: 0, slots: Array.from({ length: last - first + 1 }, (_, i) => first + i) })
+const primary = (nodeId: string, first: number, last: number): PlanPrimary => ({
+  nodeId,
+  name: nodeId,
+  replicaCount: 0,
+  slots: Array.from({ length: last - first + 1 }, (_, i) => first + i),
+})
 
 describe('the reshard table', () => {
   it('takes the lowest slots of a single source', () => {
@@ -18,7 +23,9 @@ describe('the reshard table', () => {
   })
 
   it('moves fewer than asked for where rounding down leaves some, as the originals do', () => {
-    expect(computeReshardTable([primary('a', 0, 99), primary('b', 100, 199), primary('c', 200, 299)], 10)).toHaveLength(10)
+    expect(computeReshardTable([primary('a', 0, 99), primary('b', 100, 199), primary('c', 200, 299)], 10)).toHaveLength(
+      10,
+    )
     expect(computeReshardTable([primary('a', 0, 0), primary('b', 1, 1), primary('c', 2, 2)], 2)).toHaveLength(1)
   })
 
@@ -27,7 +34,17 @@ describe('the reshard table', () => {
   })
 
   it('becomes one move for each source', () => {
-    const moves = movesOfTable([{ sourceId: 'a', slot: 1 }, { sourceId: 'b', slot: 7 }, { sourceId: 'a', slot: 2 }], 't')
-    expect(moves).toEqual([{ sourceId: 'a', targetId: 't', slots: [1, 2] }, { sourceId: 'b', targetId: 't', slots: [7] }])
+    const moves = movesOfTable(
+      [
+        { sourceId: 'a', slot: 1 },
+        { sourceId: 'b', slot: 7 },
+        { sourceId: 'a', slot: 2 },
+      ],
+      't',
+    )
+    expect(moves).toEqual([
+      { sourceId: 'a', targetId: 't', slots: [1, 2] },
+      { sourceId: 'b', targetId: 't', slots: [7] },
+    ])
   })
 })

@@ -3,7 +3,12 @@ import { moveSteps } from '../../../../src-main/trib/plan/move-steps.ts'
 import { normalRanges, rangeCount, rangesOf, slotsOf } from '../../../../src-main/trib/plan/slot-ranges.ts'
 
 const SLOTS = [0, 1, 2, 5, 7, 8, 16383]
-const RANGES = [[0, 2], [5, 5], [7, 8], [16383, 16383]] as const
+const RANGES = [
+  [0, 2],
+  [5, 5],
+  [7, 8],
+  [16383, 16383],
+] as const
 
 it('slots are told as ranges, and back', () => {
   expect(rangesOf(SLOTS)).toEqual(RANGES)
@@ -13,9 +18,23 @@ it('slots are told as ranges, and back', () => {
 })
 
 it('ranges that overlap or come in any order name each slot once', () => {
-  expect(normalRanges([[7, 8], [16383, 16383], [1, 2], [0, 1], [5, 5], [8, 8]])).toEqual(RANGES)
+  expect(
+    normalRanges([
+      [7, 8],
+      [16383, 16383],
+      [1, 2],
+      [0, 1],
+      [5, 5],
+      [8, 8],
+    ]),
+  ).toEqual(RANGES)
 })
 
 it('moves become steps, but for those without slots', () => {
-  expect(moveSteps([{ sourceId: 'a', targetId: 'b', slots: SLOTS }, { sourceId: 'c', targetId: 'b', slots: [] }])).toEqual([{ do: 'move-slots', sourceId: 'a', targetId: 'b', ranges: RANGES }])
+  expect(
+    moveSteps([
+      { sourceId: 'a', targetId: 'b', slots: SLOTS },
+      { sourceId: 'c', targetId: 'b', slots: [] },
+    ]),
+  ).toEqual([{ do: 'move-slots', sourceId: 'a', targetId: 'b', ranges: RANGES }])
 })

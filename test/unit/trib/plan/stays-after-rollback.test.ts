@@ -5,7 +5,11 @@ import type { Step } from '../../../../src-main/trib/plan/step.ts'
 const importing = { do: 'import-keys', host: 'h', port: 7000, db: 0, replace: false } as const
 
 it.each<[boolean, string, Step]>([
-  [true, 'the value that the user has chosen', { do: 'settle-key', key: '', database: 0, holderId: 'a', ownerId: 'b', keeps: 'owner' }],
+  [
+    true,
+    'the value that the user has chosen',
+    { do: 'settle-key', key: '', database: 0, holderId: 'a', ownerId: 'b', keeps: 'owner' },
+  ],
   [true, 'copied keys', { ...importing, copy: true, movedKeysPath: '/moved' }],
   [true, 'moved keys of which there is no list', { ...importing, copy: false }],
   [false, 'moved keys of which there is a list', { ...importing, copy: false, movedKeysPath: '/moved' }],

@@ -13,7 +13,14 @@ describe('INFO keyspace', () => {
   it.each([
     ['Redis 3.0 to 7.2, Valkey 8', 'db0:keys=2,expires=1,avg_ttl=99800\r\n', [{ database: 0, keyCount: 2 }]],
     ['Redis 7.4 and later', 'db0:keys=2,expires=1,avg_ttl=0,subexpiry=0\r\n', [{ database: 0, keyCount: 2 }]],
-    ['Valkey 9 with several databases', 'db0:keys=2,expires=1,avg_ttl=99980,keys_with_volatile_items=0\r\ndb3:keys=1,expires=0,avg_ttl=0,keys_with_volatile_items=0\r\n', [{ database: 0, keyCount: 2 }, { database: 3, keyCount: 1 }]],
+    [
+      'Valkey 9 with several databases',
+      'db0:keys=2,expires=1,avg_ttl=99980,keys_with_volatile_items=0\r\ndb3:keys=1,expires=0,avg_ttl=0,keys_with_volatile_items=0\r\n',
+      [
+        { database: 0, keyCount: 2 },
+        { database: 3, keyCount: 1 },
+      ],
+    ],
     ['an empty node', '', []],
   ])('of %s tells the keys of each database', async (_server, lines, sizes) => {
     expect(await databaseSizes(answering(bulk(`# Keyspace\r\n${lines}`)))).toEqual(sizes)
@@ -23,35 +30,85 @@ describe('INFO keyspace', () => {
 describe('how atomic migrations stand', () => {
   it('is read from what Valkey 9.1 says at the source, the newest first', async () => {
     const reply = list(
-      valkeyJob({ name: 'aa3db0c4cab66001fc8c5185c9d78a112ecafe89', state: 'failed', message: 'Received error during handshake to target: -NOAUTH Authentication required.\r\n' }),
+      valkeyJob({
+        name: 'aa3db0c4cab66001fc8c5185c9d78a112ecafe89',
+        state: 'failed',
+        message: 'Received error during handshake to target: -NOAUTH Authentication required.\r\n',
+      }),
       valkeyJob({ name: '946eebcfd6961a8ab15993e724936dd255691769', state: 'success', message: '' }),
       valkeyJob({ name: 'c7cbd736a9e293c22bd28225cb84019d5987f268', state: 'snapshotting', message: '' }),
     )
     const reports = await valkeyMigration.reports(ends({ source: answering(reply) }))
     expect(reports.map(({ outcome }) => outcome)).toEqual(['failed', 'success', 'running'])
-    expect(reports[0]).toMatchObject({ name: 'aa3db0c4cab66001fc8c5185c9d78a112ecafe89', ranges: [[6000, 6001]], message: expect.stringContaining('NOAUTH') as string })
+    expect(reports[0]).toMatchObject({
+      name: 'aa3db0c4cab66001fc8c5185c9d78a112ecafe89',
+      ranges: [[6000, 6001]],
+      message: expect.stringContaining('NOAUTH') as string,
+    })
   })
 
   it('is read from what Redis 8.4 says at the target, where a failed import is tried again', async () => {
-    const reply = list(redisTask({ state: 'failed', last_error: 'timeout (state: connecting, rdb_channel_state: none)', retries: 2 }), redisTask({ state: 'completed', last_error: '', retries: 0 }), redisTask({ state: 'canceled', last_error: 'Cancelled due to user request', retries: 0 }))
+    const reply = list(
+      redisTask({ state: 'failed', last_error: 'timeout (state: connecting, rdb_channel_state: none)', retries: 2 }),
+      redisTask({ state: 'completed', last_error: '', retries: 0 }),
+      redisTask({ state: 'canceled', last_error: 'Cancelled due to user request', retries: 0 }),
+    )
     const reports = await redisMigration.reports(ends({ target: answering(reply) }))
     expect(reports.map(({ outcome }) => outcome)).toEqual(['running', 'success', 'cancelled'])
-    expect(reports[0]).toMatchObject({ ranges: [[0, 100], [7, 7]], retries: 2, message: expect.stringContaining('timeout') as string })
+    expect(reports[0]).toMatchObject({
+      ranges: [
+        [0, 100],
+        [7, 7],
+      ],
+      retries: 2,
+      message: expect.stringContaining('timeout') as string,
+    })
   })
 })
 
 /** As CLUSTER GETSLOTMIGRATIONS of Valkey 9.1 writes it, in RESP2. */
 function valkeyJob({ name, state, message }: { name: string; state: string; message: string }): RespValue {
-  return fields({ name, operation: 'EXPORT', slot_ranges: '6000-6001', target_node: TARGET, source_node: SOURCE, create_time: 1797572271, last_update_time: 1797572271, last_ack_time: 1797572271, state, message, cow_size: 0, remaining_repl_size: 0 })
+  return fields({
+    name,
+    operation: 'EXPORT',
+    slot_ranges: '6000-6001',
+    target_node: TARGET,
+    source_node: SOURCE,
+    create_time: 1797572271,
+    last_update_time: 1797572271,
+    last_ack_time: 1797572271,
+    state,
+    message,
+    cow_size: 0,
+    remaining_repl_size: 0,
+  })
 }
 
 /** As CLUSTER MIGRATION STATUS of Redis 8.4 writes it. */
 function redisTask({ state, last_error, retries }: { state: string; last_error: string; retries: number }): RespValue {
-  return fields({ id: '24cf41718b20f7f05901743dffc40bc9b15db339', slots: '0-100 7-7', source: SOURCE, dest: TARGET, operation: 'import', state, last_error, retries, create_time: 1757934684000, start_time: 1757934684001, end_time: 1757934685000, write_pause_ms: 0 })
+  return fields({
+    id: '24cf41718b20f7f05901743dffc40bc9b15db339',
+    slots: '0-100 7-7',
+    source: SOURCE,
+    dest: TARGET,
+    operation: 'import',
+    state,
+    last_error,
+    retries,
+    create_time: 1757934684000,
+    start_time: 1757934684001,
+    end_time: 1757934685000,
+    write_pause_ms: 0,
+  })
 }
 
 function fields(entries: Readonly<Record<string, string | number>>): RespValue {
-  return list(...Object.entries(entries).flatMap(([field, value]) => [bulk(field), typeof value === 'number' ? ({ type: 'integer', value: BigInt(value) } as const) : bulk(value)]))
+  return list(
+    ...Object.entries(entries).flatMap(([field, value]) => [
+      bulk(field),
+      typeof value === 'number' ? ({ type: 'integer', value: BigInt(value) } as const) : bulk(value),
+    ]),
+  )
 }
 
 function bulk(bytes: string): RespValue {

@@ -14,20 +14,29 @@ function withReplica(mode: 'plain' | 'force' | 'takeover' = 'plain', size = 2) {
   const [primary, replica] = cluster.nodes as [PaperNode, PaperNode]
   replica.slots.clear()
   replica.primaryId = primary.nodeId
-  return { cluster, primary, replica, step: { do: 'failover', nodeId: replica.nodeId, mode, primaryId: primary.nodeId } as const }
+  return {
+    cluster,
+    primary,
+    replica,
+    step: { do: 'failover', nodeId: replica.nodeId, mode, primaryId: primary.nodeId } as const,
+  }
 }
 
 /** It says OK at once, and takes over later. */
 function takingTime(node: PaperNode, looks: number): void {
   node.next(/^CLUSTER FAILOVER/, () => {
     const { primaryId } = node
-    node.next(/CLUSTER NODES/, () => {
-      if (--looks === 0) {
-        node.primaryId = undefined
-        node.cluster.find(primaryId!)!.primaryId = node.nodeId
-      }
-      return undefined
-    }, looks)
+    node.next(
+      /CLUSTER NODES/,
+      () => {
+        if (--looks === 0) {
+          node.primaryId = undefined
+          node.cluster.find(primaryId!)!.primaryId = node.nodeId
+        }
+        return undefined
+      },
+      looks,
+    )
     return 'OK'
   })
 }
@@ -48,7 +57,11 @@ describe('a replica that takes over', () => {
     expect(cluster.nodes.flatMap(({ heard }) => heard)).toEqual([])
   })
 
-  it.each([['plain', 'FAILOVER'], ['force', 'FAILOVER FORCE'], ['takeover', 'FAILOVER TAKEOVER']] as const)('does so as was asked for: %s', async (mode, words) => {
+  it.each([
+    ['plain', 'FAILOVER'],
+    ['force', 'FAILOVER FORCE'],
+    ['takeover', 'FAILOVER TAKEOVER'],
+  ] as const)('does so as was asked for: %s', async (mode, words) => {
     const { cluster, primary, replica, step } = withReplica(mode)
     await performStep(step, cluster.context())
     expect([replica.heard, primary.primaryId]).toEqual([[words], replica.nodeId])
@@ -59,7 +72,10 @@ describe('a replica that takes over', () => {
     primary.isDown = true
     replica.info = 'role:slave\r\nmaster_link_status:down\r\nmaster_link_down_since_seconds:-1'
     await performStep(step, cluster.context())
-    expect([replica.heard, cluster.texts]).toEqual([['FAILOVER FORCE'], [expect.stringContaining('warning: Replica 127.0.0.1:7002 has never synced')]])
+    expect([replica.heard, cluster.texts]).toEqual([
+      ['FAILOVER FORCE'],
+      [expect.stringContaining('warning: Replica 127.0.0.1:7002 has never synced')],
+    ])
   })
 
   it('is asked again when it has given its first attempt up', async () => {
@@ -73,10 +89,21 @@ describe('a replica that takes over', () => {
     const { cluster, primary, replica, step } = withReplica()
     if (way === 'taken back') [primary.primaryId, replica.primaryId] = [replica.nodeId, undefined]
     for (const node of cluster.nodes) node.next(/^CLUSTER FAILOVER/, 'OK', Infinity)
-    await expect(way === 'performed' ? performStep(step, cluster.context()) : undoStep(step, cluster.context())).rejects.toMatchObject({ code: 'JOIN_TIMEOUT', lines: ['[ERR] Gave up after 30 s.', `      ${way === 'performed' ? replica.name : primary.name} is not a primary yet.`] })
+    await expect(
+      way === 'performed' ? performStep(step, cluster.context()) : undoStep(step, cluster.context()),
+    ).rejects.toMatchObject({
+      code: 'JOIN_TIMEOUT',
+      lines: [
+        '[ERR] Gave up after 30 s.',
+        `      ${way === 'performed' ? replica.name : primary.name} is not a primary yet.`,
+      ],
+    })
   })
 
-  it.each([['plain', 'refused'], ['force', 'done']] as const)('with keys of slots that others serve, which Valkey 9 would delete: %s is %s', async (mode, outcome) => {
+  it.each([
+    ['plain', 'refused'],
+    ['force', 'done'],
+  ] as const)('with keys of slots that others serve, which Valkey 9 would delete: %s is %s', async (mode, outcome) => {
     const { cluster, replica, step } = withReplica(mode)
     replica.info = VALKEY_9
     replica.keysIn().set('stray', 'value')
@@ -86,16 +113,26 @@ describe('a replica that takes over', () => {
     expect(replica.heard.length).toBe(outcome === 'done' ? 1 : 0)
   })
 
-  it.each(['plain', 'force', 'takeover'] as const)('is refused only if another primary that claims its slots has keys of them: %s', async (mode) => {
-    for (const hasKeys of [false, true]) {
-      const { cluster, primary, replica, step } = withReplica(mode, 3)
-      const [slot] = primary.slots
-      cluster.nodes[2]!.slots.add(slot!)
-      if (hasKeys) cluster.nodes[2]!.keysIn().set(`{${tagOfSlot(slot!)}}`, 'value')
-      const done = performStep(step, cluster.context())
-      if (hasKeys) await expect(done).rejects.toMatchObject({ code: 'NEEDS_FIX', lines: [expect.stringContaining('127.0.0.1:7003 serves slot 0 with 1 key(s)'), expect.stringContaining('CLUSTER DELSLOTS 0 to 127.0.0.1:7003')] })
-      else await done
-      expect(replica.heard.length).toBe(hasKeys ? 0 : 1)
-    }
-  })
+  it.each(['plain', 'force', 'takeover'] as const)(
+    'is refused only if another primary that claims its slots has keys of them: %s',
+    async (mode) => {
+      for (const hasKeys of [false, true]) {
+        const { cluster, primary, replica, step } = withReplica(mode, 3)
+        const [slot] = primary.slots
+        cluster.nodes[2]!.slots.add(slot!)
+        if (hasKeys) cluster.nodes[2]!.keysIn().set(`{${tagOfSlot(slot!)}}`, 'value')
+        const done = performStep(step, cluster.context())
+        if (hasKeys)
+          await expect(done).rejects.toMatchObject({
+            code: 'NEEDS_FIX',
+            lines: [
+              expect.stringContaining('127.0.0.1:7003 serves slot 0 with 1 key(s)'),
+              expect.stringContaining('CLUSTER DELSLOTS 0 to 127.0.0.1:7003'),
+            ],
+          })
+        else await done
+        expect(replica.heard.length).toBe(hasKeys ? 0 : 1)
+      }
+    },
+  )
 })

@@ -14,7 +14,8 @@ function withLeaving() {
   return { cluster, other, first, second, leaving }
 }
 
-const forget = ({ nodeId }: PaperNode, ...others: readonly PaperNode[]) => ({ do: 'forget', nodeId, leavingIds: others.map((other) => other.nodeId) }) as const
+const forget = ({ nodeId }: PaperNode, ...others: readonly PaperNode[]) =>
+  ({ do: 'forget', nodeId, leavingIds: others.map((other) => other.nodeId) }) as const
 
 describe('a node that leaves', () => {
   it('is forgotten by all who stay', async () => {
@@ -59,15 +60,19 @@ describe('a node that leaves', () => {
   it('says who refuses to forget it', async () => {
     const { cluster, second, leaving } = withLeaving()
     second.primaryId = leaving.nodeId
-    await expect(performStep(forget(leaving), cluster.context())).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: ["[ERR] Node 127.0.0.1:7003 replied to CLUSTER FORGET: ERR Can't forget my master!"] })
+    await expect(performStep(forget(leaving), cluster.context())).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: ["[ERR] Node 127.0.0.1:7003 replied to CLUSTER FORGET: ERR Can't forget my master!"],
+    })
   })
 
   it('comes back to those who are together, and brings no other with it that has left', async () => {
     const { cluster, other, first, second, leaving } = withLeaving()
-    for (const gone of [other, leaving]) for (const node of cluster.nodes) {
-      gone.knows.clear()
-      node.knows.delete(gone.nodeId)
-    }
+    for (const gone of [other, leaving])
+      for (const node of cluster.nodes) {
+        gone.knows.clear()
+        node.knows.delete(gone.nodeId)
+      }
     await undoStep(forget(leaving, other), cluster.context())
     expect([...leaving.knows].sort()).toEqual([first.nodeId, second.nodeId])
     expect(first.heard).toContain('MEET 127.0.0.1 7004')
@@ -102,9 +107,15 @@ describe('a node that leaves', () => {
 })
 
 describe('a node that is reset', () => {
-  it.each([['reset', 'perform'], ['fresh-nodes', 'undo']] as const)('by %s knows nobody, and has kept its keys if there were some', async (kind, way) => {
+  it.each([
+    ['reset', 'perform'],
+    ['fresh-nodes', 'undo'],
+  ] as const)('by %s knows nobody, and has kept its keys if there were some', async (kind, way) => {
     const { cluster, other, leaving } = withLeaving()
-    const act = (node: PaperNode): Promise<void> => (kind === 'reset' ? performStep({ do: kind, nodeId: node.nodeId }, cluster.context()) : undoStep({ do: kind, nodeIds: [node.nodeId] }, cluster.context()))
+    const act = (node: PaperNode): Promise<void> =>
+      kind === 'reset'
+        ? performStep({ do: kind, nodeId: node.nodeId }, cluster.context())
+        : undoStep({ do: kind, nodeIds: [node.nodeId] }, cluster.context())
     await act(leaving)
     expect([leaving.knows.size, leaving.heard, way]).toEqual([0, ['RESET SOFT'], way])
     other.keysIn().set('k', 'value')
@@ -136,6 +147,9 @@ describe('a node that is shut down', () => {
   it('says why it does not go', async () => {
     const { cluster, leaving } = withLeaving()
     leaving.next(/SHUTDOWN/, new Error('ERR Errors trying to SHUTDOWN. Check logs.'))
-    await expect(performStep(shutdown(leaving), cluster.context())).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: ['[ERR] Node 127.0.0.1:7004 replied to SHUTDOWN: ERR Errors trying to SHUTDOWN. Check logs.'] })
+    await expect(performStep(shutdown(leaving), cluster.context())).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: ['[ERR] Node 127.0.0.1:7004 replied to SHUTDOWN: ERR Errors trying to SHUTDOWN. Check logs.'],
+    })
   })
 })

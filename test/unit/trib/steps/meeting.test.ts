@@ -9,7 +9,8 @@ beforeEach(() => useStillTime({ ageMs: 1_000_000 }))
 
 const idsOf = (nodes: readonly PaperNode[]): string[] => nodes.map(({ nodeId }) => nodeId)
 /** The ports of those whom each was told to meet. */
-const metBy = ({ heard }: PaperNode): number[] => heard.filter((text) => text.startsWith('MEET')).map((text) => Number(text.split(' ')[2]))
+const metBy = ({ heard }: PaperNode): number[] =>
+  heard.filter((text) => text.startsWith('MEET')).map((text) => Number(text.split(' ')[2]))
 
 /** Two members, and a third node that nobody knows. */
 function withNewcomer(): readonly [PaperCluster, PaperNode, PaperNode, PaperNode] {
@@ -25,7 +26,8 @@ describe('nodes that are brought together', () => {
   it('all meet all: gossip would take seconds', async () => {
     const cluster = PaperCluster.ofStrangers(48)
     await performStep({ do: 'meet', nodeIds: idsOf(cluster.nodes) }, cluster.context())
-    for (const node of cluster.nodes) expect(metBy(node)).toEqual(cluster.nodes.filter((other) => other !== node).map(({ port }) => port))
+    for (const node of cluster.nodes)
+      expect(metBy(node)).toEqual(cluster.nodes.filter((other) => other !== node).map(({ port }) => port))
   })
 
   it('meet the first and the next eight where there are many', async () => {
@@ -62,7 +64,9 @@ describe('a node that was forgotten a moment ago', () => {
     expect(newcomer.knows.size).toBe(2)
     expect(cluster.texts[0]).toBe(`note: ${banning.name} was told to forget ${banned.name}. ${WAITING}`)
     expect(cluster.texts[1]).toBe(`waiting: ${banning.name} was told to forget ${banned.name}. At most 57 s more.`)
-    expect(cluster.texts.at(-1)).toBe(`waiting: ${banning.name} was told to forget ${banned.name}. Its cluster-blacklist-ttl says how long.`)
+    expect(cluster.texts.at(-1)).toBe(
+      `waiting: ${banning.name} was told to forget ${banned.name}. Its cluster-blacklist-ttl says how long.`,
+    )
   })
 
   it('holds up nobody whom it does not concern', async () => {
@@ -75,17 +79,24 @@ describe('a node that was forgotten a moment ago', () => {
 })
 
 describe('a forgotten node that meets the others again by itself', () => {
-  it.each([['at the first look', [true, true, false]], ['while the ban is waited out', [false, false]]])('is not met before the minute is over if they know it %s', async (_, isKnownAtLook) => {
+  it.each([
+    ['at the first look', [true, true, false]],
+    ['while the ban is waited out', [false, false]],
+  ])('is not met before the minute is over if they know it %s', async (_, isKnownAtLook) => {
     const [cluster, first, second, newcomer] = withNewcomer()
     const startedAt = performance.now()
     let looks = 0
     let metAfterMs = 0
     first.bans.add(newcomer.nodeId)
-    first.next(/CLUSTER NODES/, () => {
-      const isKnown = isKnownAtLook[looks++] ?? true
-      for (const member of [first, second]) member.knows[isKnown ? 'add' : 'delete'](newcomer.nodeId)
-      return undefined
-    }, Infinity)
+    first.next(
+      /CLUSTER NODES/,
+      () => {
+        const isKnown = isKnownAtLook[looks++] ?? true
+        for (const member of [first, second]) member.knows[isKnown ? 'add' : 'delete'](newcomer.nodeId)
+        return undefined
+      },
+      Infinity,
+    )
     newcomer.next(/CLUSTER MEET/, () => void (metAfterMs = performance.now() - startedAt))
     await performStep({ do: 'meet', nodeIds: idsOf(cluster.nodes), newcomerIds: [newcomer.nodeId] }, cluster.context())
     expect(metAfterMs).toBeGreaterThanOrEqual(60_000)
@@ -99,10 +110,16 @@ describe('joining', () => {
     const context = cluster.context()
     expect(await lackOfStep(step, context)).toBe(`${first.name} does not know ${newcomer.name} any more.`)
     let looks = 0
-    second.next(/CLUSTER NODES/, () => {
-      if (++looks === 10) for (const node of cluster.nodes) for (const other of cluster.nodes) if (other !== node) node.knows.add(other.nodeId)
-      return undefined
-    }, 10)
+    second.next(
+      /CLUSTER NODES/,
+      () => {
+        if (++looks === 10)
+          for (const node of cluster.nodes)
+            for (const other of cluster.nodes) if (other !== node) node.knows.add(other.nodeId)
+        return undefined
+      },
+      10,
+    )
     await performStep(step, context)
     expect(looks).toBe(10)
     expect(await lackOfStep(step, context)).toBeUndefined()
@@ -120,7 +137,9 @@ describe('joining', () => {
 
   it('ends when it is cancelled', async () => {
     const [cluster] = withNewcomer()
-    await expect(performStep({ do: 'joined', nodeIds: idsOf(cluster.nodes) }, cluster.context({ signal: AbortSignal.abort() }))).rejects.toMatchObject({ code: 'CANCELLED' })
+    await expect(
+      performStep({ do: 'joined', nodeIds: idsOf(cluster.nodes) }, cluster.context({ signal: AbortSignal.abort() })),
+    ).rejects.toMatchObject({ code: 'CANCELLED' })
   })
 })
 
@@ -147,16 +166,23 @@ describe('a node that was taken in, and is taken out again', () => {
     expect(newcomer.knows.size).toBe(0)
   })
 
-  it.each([['a member', 0, 2], ['the node itself', 2, 0]])('is taken out each time %s has heard of the other again', async (_, hearing, heardOf) => {
+  it.each([
+    ['a member', 0, 2],
+    ['the node itself', 2, 0],
+  ])('is taken out each time %s has heard of the other again', async (_, hearing, heardOf) => {
     const cluster = new PaperCluster(3)
     const newcomer = cluster.nodes[2]!
     newcomer.slots.clear()
     let looks = 0
     // The looks at which a packet that was still on its way has been read.
-    cluster.nodes[hearing]!.next(/CLUSTER NODES/, () => {
-      if ([6, 14].includes(++looks)) cluster.nodes[hearing]!.knows.add(cluster.nodes[heardOf]!.nodeId)
-      return undefined
-    }, 14)
+    cluster.nodes[hearing]!.next(
+      /CLUSTER NODES/,
+      () => {
+        if ([6, 14].includes(++looks)) cluster.nodes[hearing]!.knows.add(cluster.nodes[heardOf]!.nodeId)
+        return undefined
+      },
+      14,
+    )
     await undoStep({ do: 'meet', nodeIds: idsOf(cluster.nodes), newcomerIds: [newcomer.nodeId] }, cluster.context())
     expect(looks).toBe(14)
     expect(newcomer.knows.size).toBe(0)
@@ -165,7 +191,10 @@ describe('a node that was taken in, and is taken out again', () => {
 
   it.each<[string, (member: PaperNode, newcomer: PaperNode) => void]>([
     ['127.0.0.1:7003 is shaking hands with 127.0.0.1:7999.', (_, newcomer) => void (newcomer.greetings = 1)],
-    ['127.0.0.1:7001 still knows a node that was to be taken out.', (member, newcomer) => void member.knows.add(newcomer.nodeId)],
+    [
+      '127.0.0.1:7001 still knows a node that was to be taken out.',
+      (member, newcomer) => void member.knows.add(newcomer.nodeId),
+    ],
     ['127.0.0.1:7003 still knows members.', (member, newcomer) => void newcomer.knows.add(member.nodeId)],
     ['A MEET may still be on its way.', () => undefined],
   ])('is what a cancelled operation was waiting for: %s', async (text, arrange) => {
@@ -181,8 +210,14 @@ describe('a node that was taken in, and is taken out again', () => {
       })
       return undefined
     })
-    const done = undoStep({ do: 'meet', nodeIds: idsOf(cluster.nodes), newcomerIds: [newcomer.nodeId] }, cluster.context({ signal: abort.signal }))
-    await expect(done).rejects.toMatchObject({ code: 'CANCELLED', lines: ['*** Stopped while waiting.', `      ${text}`] })
+    const done = undoStep(
+      { do: 'meet', nodeIds: idsOf(cluster.nodes), newcomerIds: [newcomer.nodeId] },
+      cluster.context({ signal: abort.signal }),
+    )
+    await expect(done).rejects.toMatchObject({
+      code: 'CANCELLED',
+      lines: ['*** Stopped while waiting.', `      ${text}`],
+    })
   })
 
   it.each([1, 4])('is reset again if all were new and it has read a late MEET at look %i', async (lateLook) => {
@@ -190,10 +225,14 @@ describe('a node that was taken in, and is taken out again', () => {
     const [first, second] = cluster.nodes as [PaperNode, PaperNode]
     let looks = 0
     second.next(/CLUSTER RESET/, () => {
-      second.next(/CLUSTER NODES/, () => {
-        if (++looks === lateLook) second.knows.add(first.nodeId)
-        return undefined
-      }, lateLook)
+      second.next(
+        /CLUSTER NODES/,
+        () => {
+          if (++looks === lateLook) second.knows.add(first.nodeId)
+          return undefined
+        },
+        lateLook,
+      )
       return undefined
     })
     await undoStep({ do: 'fresh-nodes', nodeIds: idsOf(cluster.nodes) }, cluster.context())

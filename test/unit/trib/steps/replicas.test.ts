@@ -18,7 +18,8 @@ function withSpare(): readonly [PaperCluster, PaperNode, PaperNode, PaperNode] {
   return [cluster, first, second, spare]
 }
 
-const replicate = (spare: PaperNode, primary: PaperNode, previous?: PaperNode) => ({ do: 'replicate', nodeId: spare.nodeId, primaryId: primary.nodeId, previousId: previous?.nodeId ?? null }) as const
+const replicate = (spare: PaperNode, primary: PaperNode, previous?: PaperNode) =>
+  ({ do: 'replicate', nodeId: spare.nodeId, primaryId: primary.nodeId, previousId: previous?.nodeId ?? null }) as const
 
 describe('a node that becomes a replica', () => {
   it('follows the primary of the plan', async () => {
@@ -53,7 +54,10 @@ describe('a node that becomes a replica', () => {
   it('is refused while it has keys, in whatever database', async () => {
     const [cluster, first, , spare] = withSpare()
     spare.keysIn(3).set('k', 'value')
-    await expect(performStep(replicate(spare, first), cluster.context())).rejects.toMatchObject({ code: 'NOT_EMPTY', lines: ['[ERR] Node 127.0.0.1:7003 has keys, which it would lose as a replica.'] })
+    await expect(performStep(replicate(spare, first), cluster.context())).rejects.toMatchObject({
+      code: 'NOT_EMPTY',
+      lines: ['[ERR] Node 127.0.0.1:7003 has keys, which it would lose as a replica.'],
+    })
     expect(spare.allKeys).toEqual(['k'])
   })
 
@@ -74,10 +78,14 @@ describe('a node that becomes a replica', () => {
     first.primaryId = second.nodeId
     const context = cluster.context()
     let looks = 0
-    spare.next(/DBSIZE|KEYSPACE|INFO/i, () => {
-      if (++looks === 3) spare.primaryId = second.nodeId
-      return undefined
-    }, 100)
+    spare.next(
+      /DBSIZE|KEYSPACE|INFO/i,
+      () => {
+        if (++looks === 3) spare.primaryId = second.nodeId
+        return undefined
+      },
+      100,
+    )
     await performStep(replicate(spare, second, first), context)
     expect(spare.primaryId).toBe(second.nodeId)
   })
@@ -88,14 +96,23 @@ describe('a node that becomes a replica', () => {
     spare.next(/REPLICATE/, NOT_A_PRIMARY, 130)
     await performStep(replicate(spare, first), cluster.context())
     expect(spare.primaryId).toBe(first.nodeId)
-    expect(cluster.texts).toEqual(['waiting: 127.0.0.1:7003 does not know its primary 127.0.0.1:7001 yet.', 'waiting: 127.0.0.1:7003 does not know yet that 127.0.0.1:7001 is a primary.'])
+    expect(cluster.texts).toEqual([
+      'waiting: 127.0.0.1:7003 does not know its primary 127.0.0.1:7001 yet.',
+      'waiting: 127.0.0.1:7003 does not know yet that 127.0.0.1:7001 is a primary.',
+    ])
   })
 
-  it.each([['the other is no primary any more', NOT_A_PRIMARY], ['it refuses', new Error('ERR no')]])('says so when %s', async (_, error) => {
+  it.each([
+    ['the other is no primary any more', NOT_A_PRIMARY],
+    ['it refuses', new Error('ERR no')],
+  ])('says so when %s', async (_, error) => {
     const [cluster, first, second, spare] = withSpare()
     if (error === NOT_A_PRIMARY) second.primaryId = first.nodeId
     spare.next(/REPLICATE/, error)
-    await expect(performStep(replicate(spare, second), cluster.context())).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: [`[ERR] Node 127.0.0.1:7003 replied to CLUSTER REPLICATE: ${error.message}`] })
+    await expect(performStep(replicate(spare, second), cluster.context())).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: [`[ERR] Node 127.0.0.1:7003 replied to CLUSTER REPLICATE: ${error.message}`],
+    })
   })
 })
 

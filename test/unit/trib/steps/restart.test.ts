@@ -21,10 +21,17 @@ beforeEach(() => {
 const step = () => ({ do: 'restart', nodeId: replica.nodeId, runId: 'old' }) as const
 const restart = (own: Partial<StepContext> = {}): Promise<void> => performStep(step(), cluster.context(own))
 /** What it would wait for, or undefined. */
-const awaited = (own: Partial<StepContext> = {}): Promise<string | undefined> => restart({ signal: AbortSignal.abort(), ...own }).then(() => undefined, (refusal: TribRefusal) => refusal.lines[1]?.trim() ?? refusal.message)
+const awaited = (own: Partial<StepContext> = {}): Promise<string | undefined> =>
+  restart({ signal: AbortSignal.abort(), ...own }).then(
+    () => undefined,
+    (refusal: TribRefusal) => refusal.lines[1]?.trim() ?? refusal.message,
+  )
 
 function believes(asked: PaperNode, about: PaperNode, flags: string, link: string): void {
-  const lines = cluster.nodes.map((node) => `${node.nodeId} ${node.name}@1 ${node === asked ? 'myself,' : ''}${node === about ? flags : 'master'} - 0 0 1 ${node === about ? link : 'connected'}\n`)
+  const lines = cluster.nodes.map(
+    (node) =>
+      `${node.nodeId} ${node.name}@1 ${node === asked ? 'myself,' : ''}${node === about ? flags : 'master'} - 0 0 1 ${node === about ? link : 'connected'}\n`,
+  )
   asked.next(/^CLUSTER NODES/, lines.join(''), Infinity)
 }
 
@@ -42,12 +49,15 @@ describe('a node that is to restart', () => {
     expect([ports, cluster.texts]).toEqual([[7003], []])
   })
 
-  it.each([undefined, async () => false])('is left to the user otherwise, who may take a while', async (restartNode) => {
-    replica.next(/^INFO$/, 'run_id:old', 50)
-    replica.info = 'run_id:new'
-    await restart({ restartNode })
-    expect([cluster.texts, performance.now()]).toEqual([[ASKED], 4900])
-  })
+  it.each([undefined, async () => false])(
+    'is left to the user otherwise, who may take a while',
+    async (restartNode) => {
+      replica.next(/^INFO$/, 'run_id:old', 50)
+      replica.info = 'run_id:new'
+      await restart({ restartNode })
+      expect([cluster.texts, performance.now()]).toEqual([[ASKED], 4900])
+    },
+  )
 
   it('has not restarted just because its connection was lost', async () => {
     expect(await awaited({ onEvent: () => (replica.isDown = true) })).toBe('127.0.0.1:7003 has not been restarted yet.')
@@ -56,17 +66,26 @@ describe('a node that is to restart', () => {
   it('must not be a primary with stray keys, which it might delete at its start', async () => {
     replica.primaryId = undefined
     replica.keysIn().set('stray', 'value')
-    await expect(restart({ signal: AbortSignal.abort() })).rejects.toMatchObject({ code: 'NEEDS_FIX', message: expect.stringContaining('7003 has 1 key(s) of slots that it does not serve') })
+    await expect(restart({ signal: AbortSignal.abort() })).rejects.toMatchObject({
+      code: 'NEEDS_FIX',
+      message: expect.stringContaining('7003 has 1 key(s) of slots that it does not serve'),
+    })
   })
 
   it('must not serve slots', async () => {
     replica.primaryId = undefined
     replica.slots.add(7)
-    await expect(restart({ signal: AbortSignal.abort() })).rejects.toMatchObject({ code: 'BAD_ARGUMENT', message: expect.stringContaining('7003 serves slots') })
+    await expect(restart({ signal: AbortSignal.abort() })).rejects.toMatchObject({
+      code: 'BAD_ARGUMENT',
+      message: expect.stringContaining('7003 serves slots'),
+    })
   })
 
   it('says why it could not be restarted', async () => {
-    await expect(restart({ restartNode: () => Promise.reject(new Error('disk full')) })).rejects.toMatchObject({ code: 'COMMAND_FAILED', message: 'Node 127.0.0.1:7003 could not be restarted: disk full' })
+    await expect(restart({ restartNode: () => Promise.reject(new Error('disk full')) })).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      message: 'Node 127.0.0.1:7003 could not be restarted: disk full',
+    })
   })
 })
 
@@ -90,12 +109,18 @@ describe('a node that was restarted', () => {
     expect(await awaited({ nodes })).toBe('127.0.0.1:7003 does not answer yet.')
   })
 
-  it.each([['master', 'disconnected'], ['master,fail', 'connected']])('is waited for while one other node sees it as %s and %s', async (flags, link) => {
+  it.each([
+    ['master', 'disconnected'],
+    ['master,fail', 'connected'],
+  ])('is waited for while one other node sees it as %s and %s', async (flags, link) => {
     believes(cluster.nodes[1]!, replica, flags, link)
     expect(await awaited()).toBe(APART)
   })
 
-  it.each([['master', APART], ['master,fail', undefined]])('needs a link to each node that has not failed: %s', async (flags, lack) => {
+  it.each([
+    ['master', APART],
+    ['master,fail', undefined],
+  ])('needs a link to each node that has not failed: %s', async (flags, lack) => {
     believes(replica, cluster.nodes[1]!, flags, 'disconnected')
     expect(await awaited()).toBe(lack)
   })
@@ -104,12 +129,18 @@ describe('a node that was restarted', () => {
     const { nodes } = cluster.context()
     await nodes.get(replica.nodeId)
     replica.next(/^CLUSTER NODES/, `${'e'.repeat(40)} ${replica.name}@1 myself,master - 0 0 0 connected\n`)
-    await expect(restart({ nodes, signal: AbortSignal.abort() })).rejects.toMatchObject({ code: 'UNKNOWN_NODE', message: expect.stringContaining('came back as another node, eeee') })
+    await expect(restart({ nodes, signal: AbortSignal.abort() })).rejects.toMatchObject({
+      code: 'UNKNOWN_NODE',
+      message: expect.stringContaining('came back as another node, eeee'),
+    })
   })
 
   it('must answer INFO', async () => {
     replica.next(/^INFO$/, 'run_id:new')
     replica.next(/^INFO$/, new Error('NOPERM no'))
-    await expect(restart()).rejects.toMatchObject({ code: 'COMMAND_FAILED', message: 'Node 127.0.0.1:7003 replied to INFO: NOPERM no' })
+    await expect(restart()).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      message: 'Node 127.0.0.1:7003 replied to INFO: NOPERM no',
+    })
   })
 })

@@ -16,7 +16,14 @@ beforeEach(() => {
   cluster = new PaperCluster(2)
   keys = cluster.nodes[1]!.keysIn()
   cluster.nodes[1]!.next(/^RESTORE /, () => keys.set(KEY, 'backed up') && 'OK', Infinity)
-  step = { do: 'restore-keys', folder: temporaryFolder(), replace: true, renewsTtl: false, isPartial: false, keyCount: 5 }
+  step = {
+    do: 'restore-keys',
+    folder: temporaryFolder(),
+    replace: true,
+    renewsTtl: false,
+    isPartial: false,
+    keyCount: 5,
+  }
   writeFileSync(join(step.folder, 'keys-a.jsonl'), `${storedLine({ key: KEY, dump: 'backed up', ttlMs: 0 })}\n`)
 })
 
@@ -26,7 +33,10 @@ describe('the keys of a backup', () => {
     await performStep(step, context)
     await undoStep(step, context)
     expect(context.meter.progress()).toMatchObject({ keysDone: 1, keyCount: 5 })
-    expect([keys.get(KEY), cluster.texts.at(-1)]).toEqual(['backed up', 'warning: Clients may have changed the restored keys, so they stay.'])
+    expect([keys.get(KEY), cluster.texts.at(-1)]).toEqual([
+      'backed up',
+      'warning: Clients may have changed the restored keys, so they stay.',
+    ])
   })
 
   it('overwrite only what is saved, in a folder for each attempt', async () => {
@@ -35,13 +45,22 @@ describe('the keys of a backup', () => {
       keys.set(KEY, value)
       await performStep(step, cluster.context({ asideFolder: join(parent, 'op') }))
     }
-    const saved = readdirSync(parent).map((name) => [name, readStoredLine(readFileSync(join(parent, name, 'keys-aside.jsonl'), 'utf8'))?.dump])
-    expect(saved).toEqual([['op', 'first'], ['op-2', 'second'], ['op-3', 'third']])
+    const saved = readdirSync(parent).map((name) => [
+      name,
+      readStoredLine(readFileSync(join(parent, name, 'keys-aside.jsonl'), 'utf8'))?.dump,
+    ])
+    expect(saved).toEqual([
+      ['op', 'first'],
+      ['op-2', 'second'],
+      ['op-3', 'third'],
+    ])
   })
 
   it('overwrite nothing if it cannot be saved', async () => {
     keys.set(KEY, 'newer')
-    await expect(performStep(step, cluster.context({ asideFolder: join(step.folder, 'keys-a.jsonl', 'op') }))).rejects.toThrow('ENOTDIR')
+    await expect(
+      performStep(step, cluster.context({ asideFolder: join(step.folder, 'keys-a.jsonl', 'op') })),
+    ).rejects.toThrow('ENOTDIR')
     expect(keys.get(KEY)).toBe('newer')
   })
 
@@ -55,7 +74,9 @@ describe('the keys of a backup', () => {
   })
 
   it('are not written after the user has stopped it', async () => {
-    await expect(performStep(step, cluster.context({ signal: AbortSignal.abort() }))).rejects.toMatchObject({ code: 'CANCELLED' })
+    await expect(performStep(step, cluster.context({ signal: AbortSignal.abort() }))).rejects.toMatchObject({
+      code: 'CANCELLED',
+    })
     expect(keys.size).toBe(0)
   })
 })

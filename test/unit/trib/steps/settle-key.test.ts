@@ -21,16 +21,31 @@ function doubled(name: string, keeps: 'owner' | 'stray', database = 0) {
   holder.importing.set(keySlot(key), owner.nodeId)
   owner.keysIn(database).set(key, "the owner's")
   holder.keysIn(database).set(key, 'the stray one')
-  const step = { do: 'settle-key', key: Buffer.from(name).toString('base64'), database, holderId: holder.nodeId, ownerId: owner.nodeId, keeps } as const
+  const step = {
+    do: 'settle-key',
+    key: Buffer.from(name).toString('base64'),
+    database,
+    holderId: holder.nodeId,
+    ownerId: owner.nodeId,
+    keeps,
+  } as const
   return { cluster, owner, holder, step, key }
 }
 
 /** What the folder holds, as text. */
-const kept = (): string => readdirSync(folder).map((file) => readFileSync(join(folder, file), 'utf8')).join('')
+const kept = (): string =>
+  readdirSync(folder)
+    .map((file) => readFileSync(join(folder, file), 'utf8'))
+    .join('')
 const base64 = (text: string): string => Buffer.from(text, 'latin1').toString('base64')
 
 describe('a key with two values', () => {
-  it.each(PHRASES.flatMap((name) => [{ name, keeps: 'owner' as const }, { name, keeps: 'stray' as const }]))('keeps the one its user has chosen, and the other is on disk: $keeps of $name', async ({ name, keeps }) => {
+  it.each(
+    PHRASES.flatMap((name) => [
+      { name, keeps: 'owner' as const },
+      { name, keeps: 'stray' as const },
+    ]),
+  )('keeps the one its user has chosen, and the other is on disk: $keeps of $name', async ({ name, keeps }) => {
     const { cluster, owner, holder, step, key } = doubled(name, keeps)
     await performStep(step, cluster.context({ asideFolder: folder }))
     expect([...owner.keysIn()]).toEqual([[key, keeps === 'owner' ? "the owner's" : 'the stray one']])
@@ -43,7 +58,10 @@ describe('a key with two values', () => {
     const { cluster, owner, holder, step, key } = doubled('k', keeps, 3)
     for (const node of [owner, holder]) node.keysIn().set(key, `of ${node.name}`)
     await performStep(step, cluster.context({ asideFolder: folder }))
-    expect([owner.keysIn(3).get(key), holder.keysIn(3).size]).toEqual([keeps === 'owner' ? "the owner's" : 'the stray one', 0])
+    expect([owner.keysIn(3).get(key), holder.keysIn(3).size]).toEqual([
+      keeps === 'owner' ? "the owner's" : 'the stray one',
+      0,
+    ])
     expect([owner, holder].map((node) => node.keysIn().get(key))).toEqual(['of 127.0.0.1:7001', 'of 127.0.0.1:7002'])
   })
 
@@ -56,14 +74,24 @@ describe('a key with two values', () => {
 
   it('stays double where the other value could not be kept', async () => {
     const { cluster, owner, holder, step } = doubled('k', 'stray')
-    await expect(performStep(step, cluster.context())).rejects.toMatchObject({ code: 'NOT_REPAIRED', lines: ['[ERR] There is no folder to keep the other value in.'] })
+    await expect(performStep(step, cluster.context())).rejects.toMatchObject({
+      code: 'NOT_REPAIRED',
+      lines: ['[ERR] There is no folder to keep the other value in.'],
+    })
     expect([owner.keysIn().get('k'), holder.keysIn().get('k')]).toEqual(["the owner's", 'the stray one'])
   })
 
   it('stays double where its owner does not take the other value', async () => {
     const { cluster, owner, holder, step } = doubled('k', 'stray')
     holder.next(/MIGRATE/, new Error('ERR Target instance replied with error: OOM'))
-    await expect(performStep(step, cluster.context({ asideFolder: folder }))).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: ['[ERR] Node 127.0.0.1:7002 replied to MIGRATE: ERR Target instance replied with error: OOM'] })
-    expect([owner.keysIn().get('k'), holder.keysIn().get('k'), existsSync(folder)]).toEqual(["the owner's", 'the stray one', true])
+    await expect(performStep(step, cluster.context({ asideFolder: folder }))).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: ['[ERR] Node 127.0.0.1:7002 replied to MIGRATE: ERR Target instance replied with error: OOM'],
+    })
+    expect([owner.keysIn().get('k'), holder.keysIn().get('k'), existsSync(folder)]).toEqual([
+      "the owner's",
+      'the stray one',
+      true,
+    ])
   })
 })

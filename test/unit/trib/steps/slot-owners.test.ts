@@ -18,7 +18,15 @@ const keyOf = (slot: number): string => `{${tagOfSlot(slot)}}:1`
 const VALKEY = 'redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:8.1.0'
 
 describe('slots of a new cluster', () => {
-  const step = ({ nodeId }: PaperNode) => ({ do: 'add-slots', nodeId, ranges: [[0, 1], [9, 10]] }) as const
+  const step = ({ nodeId }: PaperNode) =>
+    ({
+      do: 'add-slots',
+      nodeId,
+      ranges: [
+        [0, 1],
+        [9, 10],
+      ],
+    }) as const
 
   it('are added where they are missing, and taken away where they were added', async () => {
     const [cluster, first] = threePrimaries()
@@ -37,7 +45,8 @@ describe('slots of a new cluster', () => {
 })
 
 describe('a node that is made the owner of slots', () => {
-  const own = ({ nodeId }: PaperNode, first = 3, last = 4) => ({ do: 'set-owner', nodeId, ranges: [[first, last]] }) as const
+  const own = ({ nodeId }: PaperNode, first = 3, last = 4) =>
+    ({ do: 'set-owner', nodeId, ranges: [[first, last]] }) as const
 
   it('has them by its own word, and by that of all others', async () => {
     const [cluster, first, second, third] = threePrimaries()
@@ -79,13 +88,18 @@ describe('a node that is made the owner of slots', () => {
   })
 
   /** Packets that others sent before take a slot away again. */
-  const losing = (node: PaperNode, slot: number, times: number): void => node.next(/CLUSTER NODES/, () => {
-    if (times > 0 && node.slots.delete(slot)) {
-      node.beliefs.set(slot, '')
-      times--
-    }
-    return undefined
-  }, Infinity)
+  const losing = (node: PaperNode, slot: number, times: number): void =>
+    node.next(
+      /CLUSTER NODES/,
+      () => {
+        if (times > 0 && node.slots.delete(slot)) {
+          node.beliefs.set(slot, '')
+          times--
+        }
+        return undefined
+      },
+      Infinity,
+    )
 
   it('claims them again when it loses one at once, up to four times', async () => {
     const [cluster, first] = threePrimaries()
@@ -97,25 +111,37 @@ describe('a node that is made the owner of slots', () => {
   it('is given up after that', async () => {
     const [cluster, first] = threePrimaries()
     losing(first, 4, 5)
-    await expect(performStep(own(first), cluster.context())).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: ['[ERR] Node 127.0.0.1:7001 did not take its slots: slot 4 went to another node at once'] })
+    await expect(performStep(own(first), cluster.context())).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: ['[ERR] Node 127.0.0.1:7001 did not take its slots: slot 4 went to another node at once'],
+    })
   })
 
-  it.each([['the slots', /ADDSLOTS/], ['a transaction', /EXEC/]])('says why it refuses %s', async (_, words) => {
+  it.each([
+    ['the slots', /ADDSLOTS/],
+    ['a transaction', /EXEC/],
+  ])('says why it refuses %s', async (_, words) => {
     const [cluster, first] = threePrimaries()
     first.next(words, new Error('ERR no'), Infinity)
-    await expect(performStep(own(first), cluster.context())).rejects.toMatchObject({ lines: ['[ERR] Node 127.0.0.1:7001 did not take its slots: ERR no'] })
+    await expect(performStep(own(first), cluster.context())).rejects.toMatchObject({
+      lines: ['[ERR] Node 127.0.0.1:7001 did not take its slots: ERR no'],
+    })
   })
 
   it('says why it does not close an open slot', async () => {
     const [cluster, first] = threePrimaries()
     first.next(/SETSLOT 4 STABLE/, new Error('ERR no'))
-    await expect(performStep(own(first), cluster.context())).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: ['[ERR] Node 127.0.0.1:7001 replied to CLUSTER SETSLOT STABLE: ERR no'] })
+    await expect(performStep(own(first), cluster.context())).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: ['[ERR] Node 127.0.0.1:7001 replied to CLUSTER SETSLOT STABLE: ERR no'],
+    })
     expect(first.slots.has(3)).toBe(false)
   })
 })
 
 describe('a node that is told who serves slots', () => {
-  const tell = ({ nodeId }: PaperNode, owner: PaperNode, first = 3, last = 4) => ({ do: 'tell-owner', nodeId, ownerId: owner.nodeId, ranges: [[first, last]] }) as const
+  const tell = ({ nodeId }: PaperNode, owner: PaperNode, first = 3, last = 4) =>
+    ({ do: 'tell-owner', nodeId, ownerId: owner.nodeId, ranges: [[first, last]] }) as const
   const believed = (node: PaperNode, ...slots: readonly number[]): string[] => slots.map((slot) => ownerOf(node, slot))
 
   it('believes it', async () => {
@@ -129,7 +155,10 @@ describe('a node that is told who serves slots', () => {
     const [cluster, first, second] = threePrimaries()
     first.keysIn().set(keyOf(1), 'value')
     await performStep(tell(first, second, 0, 1), cluster.context())
-    expect([believed(first, 0, 1, 2), first.allKeys]).toEqual([[second.nodeId, second.nodeId, first.nodeId], [keyOf(1)]])
+    expect([believed(first, 0, 1, 2), first.allKeys]).toEqual([
+      [second.nodeId, second.nodeId, first.nodeId],
+      [keyOf(1)],
+    ])
     expect(first.heard.slice(2)).toEqual(['MULTI', 'DELSLOTS 1', `SETSLOT 1 NODE ${second.nodeId}`, 'EXEC'])
   })
 
@@ -161,13 +190,19 @@ describe('a node that is told who serves slots', () => {
   it('says what it does not believe', async () => {
     const [cluster, first, second] = threePrimaries()
     first.next(/SETSLOT 4/, new Error('ERR no'))
-    await expect(performStep(tell(first, second), cluster.context())).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: ['[ERR] Node 127.0.0.1:7001 replied to CLUSTER SETSLOT 4 NODE: ERR no'] })
+    await expect(performStep(tell(first, second), cluster.context())).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: ['[ERR] Node 127.0.0.1:7001 replied to CLUSTER SETSLOT 4 NODE: ERR no'],
+    })
   })
 
   it('says why it does not drop its claim', async () => {
     const [cluster, first, second] = threePrimaries()
     first.keysIn().set(keyOf(1), 'value')
     first.next(/EXEC/, new Error('EXECABORT no'))
-    await expect(performStep(tell(first, second, 0, 1), cluster.context())).rejects.toMatchObject({ code: 'COMMAND_FAILED', lines: ['[ERR] Node 127.0.0.1:7001 did not drop its claim to 1 slot(s): EXECABORT no'] })
+    await expect(performStep(tell(first, second, 0, 1), cluster.context())).rejects.toMatchObject({
+      code: 'COMMAND_FAILED',
+      lines: ['[ERR] Node 127.0.0.1:7001 did not drop its claim to 1 slot(s): EXECABORT no'],
+    })
   })
 })

@@ -32,11 +32,20 @@ describe('the plan for a new cluster', () => {
   it('says which replicas are more than was asked for', () => {
     const lines = saidOf('abcdefg', 1)
     const at = lines.indexOf('Adding extra replicas...')
-    expect(lines.slice(at - 4, at + 3).map((line) => line.slice(0, 15))).toEqual(['c:7003', 'Adding replica ', 'Adding replica ', 'Adding replica ', 'Adding extra re', 'Adding replica ', 'M: id0 a:7001'])
+    expect(lines.slice(at - 4, at + 3).map((line) => line.slice(0, 15))).toEqual([
+      'c:7003',
+      'Adding replica ',
+      'Adding replica ',
+      'Adding replica ',
+      'Adding extra re',
+      'Adding replica ',
+      'M: id0 a:7001',
+    ])
     expect(saidOf('abcdefgh', 1)).not.toContain('Adding extra replicas...')
   })
 
-  it('does not speak of hosts where replicas are spread well at once', () => expect(saidOf('abcabc', 1)).not.toContain(OPTIMIZING))
+  it('does not speak of hosts where replicas are spread well at once', () =>
+    expect(saidOf('abcabc', 1)).not.toContain(OPTIMIZING))
 
   it.each([
     ['abbccb', 1, '[OK] Perfect anti-affinity obtained!'],

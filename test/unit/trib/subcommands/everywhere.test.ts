@@ -27,11 +27,17 @@ describe('trib call', () => {
     first.next(/^SORT \xc3\xa9 --by x$/, ['a', ['b', 7], null])
     second.next(/^SORT/, new Error('ERR no'))
     const { exitCode, lines } = await trib(cluster, `call --only-masters ${SEED} SORT é --by x`)
-    expect([exitCode, lines.slice(0, 3)]).toEqual([0, ['>>> Calling SORT é --by x', '127.0.0.1:7001: a\nb\n7\n', '127.0.0.1:7002: ERR no\n']])
+    expect([exitCode, lines.slice(0, 3)]).toEqual([
+      0,
+      ['>>> Calling SORT é --by x', '127.0.0.1:7001: a\nb\n7\n', '127.0.0.1:7002: ERR no\n'],
+    ])
   })
 
   it('says so when a node goes away instead of answering', async () => {
-    expect(await trib(cluster, `call --only-replicas ${SEED} SHUTDOWN`)).toMatchObject({ exitCode: 1, problems: ["[ERR] Sorry, can't connect to node 127.0.0.1:7004", expect.any(String)] })
+    expect(await trib(cluster, `call --only-replicas ${SEED} SHUTDOWN`)).toMatchObject({
+      exitCode: 1,
+      problems: ["[ERR] Sorry, can't connect to node 127.0.0.1:7004", expect.any(String)],
+    })
   })
 })
 
@@ -44,30 +50,60 @@ describe('trib check', () => {
   })
 
   it('looks for several owners where that is wanted', async () => {
-    expect((await trib(cluster, `check --cluster-search-multiple-owners ${SEED}`)).lines.slice(-2)).toEqual(['>>> Check for multiple slot owners...', '[OK] No multiple owners found.'])
+    expect((await trib(cluster, `check --cluster-search-multiple-owners ${SEED}`)).lines.slice(-2)).toEqual([
+      '>>> Check for multiple slot owners...',
+      '[OK] No multiple owners found.',
+    ])
   })
 })
 
 describe('trib set-timeout', () => {
   beforeEach(() => {
-    for (const node of cluster.nodes) node.next(/^CONFIG REWRITE/, new Error('ERR The server is running without a config file'), Infinity)
+    for (const node of cluster.nodes)
+      node.next(/^CONFIG REWRITE/, new Error('ERR The server is running without a config file'), Infinity)
   })
 
   it('sets it at every node', async () => {
     const { exitCode, lines } = await trib(cluster, `set-timeout ${SEED} 100`)
-    expect([exitCode, lines]).toEqual([0, ['>>> Reconfiguring node timeout in every cluster node...', ...[7001, 7002, 7003, 7004].map((port) => `*** New timeout set for 127.0.0.1:${port}`), '>>> New node timeout set. 4 OK, 0 ERR.']])
-    expect(cluster.nodes.map(({ config }) => config.get('cluster-node-timeout'))).toEqual(['100', '100', '100', '100', undefined])
+    expect([exitCode, lines]).toEqual([
+      0,
+      [
+        '>>> Reconfiguring node timeout in every cluster node...',
+        ...[7001, 7002, 7003, 7004].map((port) => `*** New timeout set for 127.0.0.1:${port}`),
+        '>>> New node timeout set. 4 OK, 0 ERR.',
+      ],
+    ])
+    expect(cluster.nodes.map(({ config }) => config.get('cluster-node-timeout'))).toEqual([
+      '100',
+      '100',
+      '100',
+      '100',
+      undefined,
+    ])
   })
 
   it('says where it did not', async () => {
     second.next(/^CONFIG SET/, new Error('NOPERM no'))
     cluster.nodes[2]!.isDown = true
     const { exitCode, lines } = await trib(cluster, `set-timeout ${SEED} 5000`)
-    expect([exitCode, lines.slice(1)]).toEqual([1, ['ERR setting node-timeout for 127.0.0.1:7003: not reachable', '*** New timeout set for 127.0.0.1:7001', 'ERR setting node-timeout for 127.0.0.1:7002: NOPERM no', '*** New timeout set for 127.0.0.1:7004', '>>> New node timeout set. 2 OK, 2 ERR.']])
+    expect([exitCode, lines.slice(1)]).toEqual([
+      1,
+      [
+        'ERR setting node-timeout for 127.0.0.1:7003: not reachable',
+        '*** New timeout set for 127.0.0.1:7001',
+        'ERR setting node-timeout for 127.0.0.1:7002: NOPERM no',
+        '*** New timeout set for 127.0.0.1:7004',
+        '>>> New node timeout set. 2 OK, 2 ERR.',
+      ],
+    ])
   })
 
   it('refuses one that makes nodes fail by the way', async () => {
-    expect(await trib(cluster, `set-timeout ${SEED} 99`)).toMatchObject({ exitCode: 1, lines: [], problems: ['Setting a node timeout of less than 100 milliseconds is a bad idea.'] })
+    expect(await trib(cluster, `set-timeout ${SEED} 99`)).toMatchObject({
+      exitCode: 1,
+      lines: [],
+      problems: ['Setting a node timeout of less than 100 milliseconds is a bad idea.'],
+    })
   })
 })
 
@@ -90,13 +126,20 @@ describe('trib info', () => {
   it('names a node that is gone', async () => {
     cluster.nodes[2]!.isDown = true
     const { exitCode, lines } = await trib(cluster, `info ${SEED}`)
-    expect([exitCode, lines[0], lines.at(-2)]).toEqual([1, "[ERR] Sorry, can't connect to node 127.0.0.1:7003", '[OK] 0 keys in 2 masters.'])
+    expect([exitCode, lines[0], lines.at(-2)]).toEqual([
+      1,
+      "[ERR] Sorry, can't connect to node 127.0.0.1:7003",
+      '[OK] 0 keys in 2 masters.',
+    ])
   })
 
   it("passes on a server's own words", async () => {
     cluster.nodes[1]!.next(/^INFO keyspace/, new Error('NOPERM no info'))
     cluster.nodes[1]!.next(/^DBSIZE/, new Error('NOPERM no size'))
     const { exitCode, problems } = await trib(cluster, `info ${SEED}`)
-    expect([exitCode, problems]).toEqual([1, ['[ERR] Node 127.0.0.1:7002 does not say how many keys it has. It replied to DBSIZE: NOPERM no size']])
+    expect([exitCode, problems]).toEqual([
+      1,
+      ['[ERR] Node 127.0.0.1:7002 does not say how many keys it has. It replied to DBSIZE: NOPERM no size'],
+    ])
   })
 })

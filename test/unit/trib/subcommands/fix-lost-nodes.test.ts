@@ -26,7 +26,10 @@ describe('a primary that is gone', () => {
     const { exitCode, lines, questions } = await trib(cluster, `fix --fix-with-unreachable-masters ${SEED}`, ['yes'])
     expect([exitCode, questions, replica.heard, replica.slots.size]).toEqual([0, [QUESTION], ['FAILOVER TAKEOVER'], 4])
     const at = lines.indexOf(`>>> Master ${lost.nodeId} is gone; its replica 127.0.0.1:7003 has its keys`)
-    expect(lines.slice(at + 1, at + 3)).toEqual(['    Command: CLUSTER FAILOVER TAKEOVER at 127.0.0.1:7003', expect.stringContaining('Risk: if the other masters are only cut off')])
+    expect(lines.slice(at + 1, at + 3)).toEqual([
+      '    Command: CLUSTER FAILOVER TAKEOVER at 127.0.0.1:7003',
+      expect.stringContaining('Risk: if the other masters are only cut off'),
+    ])
   })
 
   it('is not replaced from the smaller side of what may be a partition', async () => {
@@ -64,13 +67,17 @@ describe('a primary that is gone while most others are there', () => {
 
   it('may be replaced by then, and nobody is asked', async () => {
     let looks = 0
-    replica.next(/^CLUSTER INFO/, () => {
-      if (++looks !== 4) return undefined
-      replica.primaryId = undefined
-      for (const slot of lost.slots) replica.slots.add(slot)
-      lost.slots.clear()
-      return undefined
-    }, Infinity)
+    replica.next(
+      /^CLUSTER INFO/,
+      () => {
+        if (++looks !== 4) return undefined
+        replica.primaryId = undefined
+        for (const slot of lost.slots) replica.slots.add(slot)
+        lost.slots.clear()
+        return undefined
+      },
+      Infinity,
+    )
     expect(await trib(cluster, `fix ${SEED}`)).toMatchObject({ exitCode: 0, questions: [] })
     expect(replica.heard).toEqual([])
   })
@@ -88,24 +95,35 @@ describe('a node that goes away during the repair', () => {
 
   it('is waited for', async () => {
     let looks = 0
-    other.next(/^CLUSTER INFO/, () => {
-      if (away.isDown && ++looks === 5) away.isDown = false
-      return undefined
-    }, Infinity)
+    other.next(
+      /^CLUSTER INFO/,
+      () => {
+        if (away.isDown && ++looks === 5) away.isDown = false
+        return undefined
+      },
+      Infinity,
+    )
     const { exitCode, lines } = await trib(cluster, `fix ${SEED}`)
     expect([exitCode, looks, lines.filter((line) => line.includes('was away'))]).toEqual([0, 5, []])
   })
 
   it('is named if it does not come back', async () => {
     const { exitCode, lines } = await trib(cluster, `fix ${SEED}`)
-    expect([exitCode, lines.at(-1)]).toEqual([1, '*** 127.0.0.1:7001 was away during the repair, and what it serves was not looked at. Run fix again once it is back.'])
+    expect([exitCode, lines.at(-1)]).toEqual([
+      1,
+      '*** 127.0.0.1:7001 was away during the repair, and what it serves was not looked at. Run fix again once it is back.',
+    ])
   })
 })
 
 describe('slots of a primary that is gone without a replica', () => {
   it('are not given to others by the way', async () => {
     const { exitCode, problems } = await trib(cluster, `fix --yes ${SEED}`)
-    expect([exitCode, second.heard, problems[1]]).toEqual([1, [], '    This can cause data loss and is rarely what you want to do. If you really want to proceed use the --fix-with-unreachable-masters option.'])
+    expect([exitCode, second.heard, problems[1]]).toEqual([
+      1,
+      [],
+      '    This can cause data loss and is rarely what you want to do. If you really want to proceed use the --fix-with-unreachable-masters option.',
+    ])
   })
 
   it('are given to others where the user says that they are lost', async () => {

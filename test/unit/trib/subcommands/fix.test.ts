@@ -10,7 +10,9 @@ import type { PaperCluster } from '../steps/paper/paper-cluster.ts'
 import type { PaperNode } from '../steps/paper/paper-node.ts'
 
 const SEED = '127.0.0.1:7001'
-const COVER = ['random node', 'those nodes'].map((how) => `Fix these slots by covering with ${how.startsWith('r') ? 'a ' : ''}${how}? (type 'yes' to accept): `)
+const COVER = ['random node', 'those nodes'].map(
+  (how) => `Fix these slots by covering with ${how.startsWith('r') ? 'a ' : ''}${how}? (type 'yes' to accept): `,
+)
 const GATHER = "Fix these slots by moving keys into a single node? (type 'yes' to accept): "
 
 let cluster: PaperCluster
@@ -23,8 +25,10 @@ beforeEach(() => {
 })
 
 const keyOf = (slot: number, number = 1): string => `{${tagOfSlot(slot)}}:${number}`
-const put = (node: PaperNode, ...keys: readonly string[]): void => keys.forEach((key) => node.keysIn().set(key, `value of ${key}`))
-const fix = (answers: readonly string[] = [], options = ''): Promise<TribRun> => trib(cluster, `fix ${options} ${SEED}`.replace('  ', ' '), answers)
+const put = (node: PaperNode, ...keys: readonly string[]): void =>
+  keys.forEach((key) => node.keysIn().set(key, `value of ${key}`))
+const fix = (answers: readonly string[] = [], options = ''): Promise<TribRun> =>
+  trib(cluster, `fix ${options} ${SEED}`.replace('  ', ' '), answers)
 
 /** Slot 5 has no keys, slot 6 has some at one node, slot 7 at both. */
 function uncover(): void {
@@ -55,7 +59,11 @@ describe('slots that nobody serves', () => {
   it('stay as they are without a yes, and are named at the end', async () => {
     uncover()
     const { exitCode, questions } = await fix(['no', 'yes', 'n'])
-    expect([exitCode, questions.length, [5, 6, 7].filter((slot) => first.slots.has(slot) || second.slots.has(slot))]).toEqual([1, 3, [6]])
+    expect([
+      exitCode,
+      questions.length,
+      [5, 6, 7].filter((slot) => first.slots.has(slot) || second.slots.has(slot)),
+    ]).toEqual([1, 3, [6]])
   })
 
   it('are only spoken of in a dry run', async () => {
@@ -75,10 +83,20 @@ describe('a slot that is open', () => {
     put(first, keyOf(0, 1))
     put(second, keyOf(0, 2))
     const { exitCode, lines } = await fix([], '--yes')
-    expect([exitCode, [...second.keysIn().keys()].sort(), second.slots.has(0), first.migrating.size, second.importing.size]).toEqual([0, [keyOf(0, 1), keyOf(0, 2)].sort(), true, 0, 0])
-    const [covering, fixing] = ['>>> Covering slot 5 with 127.0.0.1:7001', '>>> Fixing open slot 0'].map((line) => lines.indexOf(line)) as [number, number]
+    expect([
+      exitCode,
+      [...second.keysIn().keys()].sort(),
+      second.slots.has(0),
+      first.migrating.size,
+      second.importing.size,
+    ]).toEqual([0, [keyOf(0, 1), keyOf(0, 2)].sort(), true, 0, 0])
+    const [covering, fixing] = ['>>> Covering slot 5 with 127.0.0.1:7001', '>>> Fixing open slot 0'].map((line) =>
+      lines.indexOf(line),
+    ) as [number, number]
     expect([covering > 0, fixing > covering]).toEqual([true, true])
-    expect(lines).toContain('    Command: CLUSTER SETSLOT IMPORTING at 127.0.0.1:7002, MIGRATING at 127.0.0.1:7001, MIGRATE, SETSLOT NODE everywhere: 0')
+    expect(lines).toContain(
+      '    Command: CLUSTER SETSLOT IMPORTING at 127.0.0.1:7002, MIGRATING at 127.0.0.1:7001, MIGRATE, SETSLOT NODE everywhere: 0',
+    )
   })
 
   it('goes back if its target takes no more keys', async () => {
@@ -88,7 +106,12 @@ describe('a slot that is open', () => {
     second.isFull = true
     const { lines } = await fix([], '--yes')
     expect(lines).toContain('>>> Taking back what was moved, for the rest cannot follow')
-    expect([first.allKeys, first.slots.has(0), first.migrating.size, second.importing.size]).toEqual([[keyOf(0, 1)], true, 0, 0])
+    expect([first.allKeys, first.slots.has(0), first.migrating.size, second.importing.size]).toEqual([
+      [keyOf(0, 1)],
+      true,
+      0,
+      0,
+    ])
   })
 })
 
@@ -129,18 +152,35 @@ describe('a key where no client finds it', () => {
     }
   })
 
-  it.each([['owner', 'of the owner'], [' stray ', 'of the stray']])('is settled by the user, who sees both values: %s', async (answer, value) => {
+  it.each([
+    ['owner', 'of the owner'],
+    [' stray ', 'of the stray'],
+  ])('is settled by the user, who sees both values: %s', async (answer, value) => {
     const { exitCode, lines, questions } = await fix([answer])
-    expect([exitCode, questions]).toEqual([0, ["Which one is to stay? (type 'owner' or 'stray'; anything else leaves both): "]])
+    expect([exitCode, questions]).toEqual([
+      0,
+      ["Which one is to stay? (type 'owner' or 'stray'; anything else leaves both): "],
+    ])
     expect([first.keysIn().get(keyOf(9)), second.allKeys]).toEqual([value, []])
     const at = lines.indexOf(`*** Key ${keyOf(9)} is at two nodes with different values:`)
-    expect(lines.slice(at + 1, at + 3)).toEqual(['    owner: 127.0.0.1:7001, which clients see: string, 12 bytes, lives for ever: of the owner', '    stray: 127.0.0.1:7002, which no client sees: string, 12 bytes, lives for ever: of the stray'])
+    expect(lines.slice(at + 1, at + 3)).toEqual([
+      '    owner: 127.0.0.1:7001, which clients see: string, 12 bytes, lives for ever: of the owner',
+      '    stray: 127.0.0.1:7002, which no client sees: string, 12 bytes, lives for ever: of the stray',
+    ])
     const aside = lines.find((line) => line.startsWith('*** The other value is kept in '))!.slice(31)
     const kept = readStoredLine(readFileSync(join(aside, keyFileName('aside', 0)), 'utf8').trimEnd())
-    expect(kept).toEqual({ key: keyOf(9), dump: value === 'of the owner' ? 'of the stray' : 'of the owner', ttlMs: 0, endsAtMs: undefined })
+    expect(kept).toEqual({
+      key: keyOf(9),
+      dump: value === 'of the owner' ? 'of the stray' : 'of the owner',
+      ttlMs: 0,
+      endsAtMs: undefined,
+    })
   })
 
-  it.each([[['both'], ''], [[], '--yes']])('stays at both where nobody decides: %j', async (answers, options) => {
+  it.each([
+    [['both'], ''],
+    [[], '--yes'],
+  ])('stays at both where nobody decides: %j', async (answers, options) => {
     expect((await fix(answers, options)).exitCode).toBe(1)
     expect([first.keysIn().get(keyOf(9)), second.keysIn().get(keyOf(9))]).toEqual(['of the owner', 'of the stray'])
   })
@@ -157,8 +197,15 @@ describe('a key with two values in a slot that is moving', () => {
       node.next(/^GETRANGE/, () => node.keysIn().get(keyOf(0)), Infinity)
     }
     const { exitCode, lines } = await fix(['owner'])
-    expect(lines).toContain('    owner: 127.0.0.1:7001, which clients see: string, 13 bytes, lives for ever: of the source')
-    expect([exitCode, [...second.keysIn()], first.allKeys, second.slots.has(0)]).toEqual([0, [[keyOf(0), 'of the source']], [], true])
+    expect(lines).toContain(
+      '    owner: 127.0.0.1:7001, which clients see: string, 13 bytes, lives for ever: of the source',
+    )
+    expect([exitCode, [...second.keysIn()], first.allKeys, second.slots.has(0)]).toEqual([
+      0,
+      [[keyOf(0), 'of the source']],
+      [],
+      true,
+    ])
   })
 })
 
@@ -166,14 +213,27 @@ describe('a cluster in which something breaks meanwhile', () => {
   it('is not said to be repaired', async () => {
     first.next(/^CLUSTER COUNTKEYSINSLOT 16383$/, () => void first.slots.delete(0))
     const { exitCode, lines } = await fix()
-    expect([exitCode, lines.slice(lines.indexOf('>>> Still wrong after the repair:') + 1)]).toEqual([1, ['[ERR] Not all 16384 slots are covered by nodes.', '   Without an owner: 0 (1 slot)']])
+    expect([exitCode, lines.slice(lines.indexOf('>>> Still wrong after the repair:') + 1)]).toEqual([
+      1,
+      ['[ERR] Not all 16384 slots are covered by nodes.', '   Without an owner: 0 (1 slot)'],
+    ])
   })
 })
 
 describe('a healthy cluster', () => {
   it('is left alone', async () => {
     const { exitCode, lines } = await fix([], '--search-multiple-owners')
-    expect([exitCode, first.heard, second.heard, lines.slice(-4)]).toEqual([0, [], [], ['>>> Check slots coverage...', '[OK] All 16384 slots covered.', '>>> Check for multiple slot owners...', '[OK] No multiple owners found.']])
+    expect([exitCode, first.heard, second.heard, lines.slice(-4)]).toEqual([
+      0,
+      [],
+      [],
+      [
+        '>>> Check slots coverage...',
+        '[OK] All 16384 slots covered.',
+        '>>> Check for multiple slot owners...',
+        '[OK] No multiple owners found.',
+      ],
+    ])
   })
 })
 

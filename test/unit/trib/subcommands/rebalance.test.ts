@@ -6,7 +6,8 @@ import type { PaperCluster } from '../steps/paper/paper-cluster.ts'
 
 const SEED = '127.0.0.1:7001'
 const CHECKED = '[OK] All 16384 slots covered.'
-const balanced = (percent: string): string => `*** No rebalancing needed! All nodes are within the ${percent}% threshold.`
+const balanced = (percent: string): string =>
+  `*** No rebalancing needed! All nodes are within the ${percent}% threshold.`
 
 /** Two primaries with a few slots too many and too few, one that has none, and a replica. */
 let cluster: PaperCluster
@@ -32,21 +33,31 @@ describe('trib rebalance', () => {
     const { exitCode, lines, questions } = await rebalance('--threshold 0.05')
     expect([exitCode, questions, slotCounts()]).toEqual([0, [], [8192, 8192, 0]])
     expect(lines[0]).toBe('>>> Rebalancing across 2 nodes. Total weight = 2.00')
-    expect(lines.slice(-3)).toEqual(['Moving 8 slots from 127.0.0.1:7001 to 127.0.0.1:7002', '########', expect.stringContaining('[OK] Verified')])
+    expect(lines.slice(-3)).toEqual([
+      'Moving 8 slots from 127.0.0.1:7001 to 127.0.0.1:7002',
+      '########',
+      expect.stringContaining('[OK] Verified'),
+    ])
     expect(lines.filter((line) => line.startsWith('Moving slot '))).toEqual([])
   })
 
   it('gives empty primaries their share where that is wanted', async () => {
     const { lines } = await rebalance('--use-empty-masters --simulate')
     expect(lines[0]).toBe('>>> Rebalancing across 3 nodes. Total weight = 3.00')
-    expect(lines.filter((_, i) => i % 2 === 1)).toEqual(['Moving 2739 slots from 127.0.0.1:7001 to 127.0.0.1:7003', 'Moving 2723 slots from 127.0.0.1:7002 to 127.0.0.1:7003'])
+    expect(lines.filter((_, i) => i % 2 === 1)).toEqual([
+      'Moving 2739 slots from 127.0.0.1:7001 to 127.0.0.1:7003',
+      'Moving 2723 slots from 127.0.0.1:7002 to 127.0.0.1:7003',
+    ])
     expect(lines[2]).toBe('#'.repeat(2739))
     expect(slotCounts()).toEqual([8200, 8184, 0])
   })
 
   it('follows weights, by address or id', async () => {
     const { lines } = await rebalance(`--weight 127.0.0.1:7001=3 ${cluster.nodes[1]!.nodeId}=1 --simulate`)
-    expect(lines.slice(0, 2)).toEqual(['>>> Rebalancing across 2 nodes. Total weight = 4.00', 'Moving 4088 slots from 127.0.0.1:7002 to 127.0.0.1:7001'])
+    expect(lines.slice(0, 2)).toEqual([
+      '>>> Rebalancing across 2 nodes. Total weight = 4.00',
+      'Moving 4088 slots from 127.0.0.1:7002 to 127.0.0.1:7001',
+    ])
   })
 
   it.each([
@@ -74,12 +85,19 @@ describe('trib rebalance', () => {
     cluster.nodes[0]!.next(/^CLUSTER SLOT-STATS/, [stats(0, 500), stats(1, 500)], Infinity)
     cluster.nodes[1]!.next(/^CLUSTER SLOT-STATS/, [stats(9000, 0)], Infinity)
     const { lines } = await rebalance('--by memory --simulate')
-    expect(lines.slice(0, 3)).toEqual(['>>> Rebalancing across 2 nodes by memory', 'Moving 1 slots from 127.0.0.1:7001 to 127.0.0.1:7002', '#'])
-    expect((await rebalance('--by cpu')).problems).toEqual(['[ERR] Node 127.0.0.1:7001 does not measure processor time by slot (CLUSTER SLOT-STATS, cluster-slot-stats-enabled).'])
+    expect(lines.slice(0, 3)).toEqual([
+      '>>> Rebalancing across 2 nodes by memory',
+      'Moving 1 slots from 127.0.0.1:7001 to 127.0.0.1:7002',
+      '#',
+    ])
+    expect((await rebalance('--by cpu')).problems).toEqual([
+      '[ERR] Node 127.0.0.1:7001 does not measure processor time by slot (CLUSTER SLOT-STATS, cluster-slot-stats-enabled).',
+    ])
   })
 
   it('evens out keys', async () => {
-    for (const slot of [1, 2, 3, 4]) for (const i of [1, 2, 3]) cluster.nodes[0]!.keysIn().set(`{${tagOfSlot(slot)}}:${i}`, 'value')
+    for (const slot of [1, 2, 3, 4])
+      for (const i of [1, 2, 3]) cluster.nodes[0]!.keysIn().set(`{${tagOfSlot(slot)}}:${i}`, 'value')
     expect((await rebalance('--by keys')).lines[0]).toBe('>>> Rebalancing across 2 nodes by keys')
     expect(cluster.nodes.slice(0, 2).map(({ allKeys }) => allKeys.length)).toEqual([6, 6])
     expect((await rebalance('--by keys --threshold 5')).lines).toEqual([balanced('5.00')])

@@ -18,7 +18,9 @@ export function readBitType(text: Bytes): BitType {
   const signed = text.startsWith('i')
   const bits = signed || text.startsWith('u') ? integerFromText(text.slice(1)) : undefined
   if (bits === undefined || bits < 1 || bits > (signed ? 64 : 63)) {
-    throw new ReplyError('ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but i64 is.')
+    throw new ReplyError(
+      'ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but i64 is.',
+    )
   }
   return { signed, bits: Number(bits) }
 }

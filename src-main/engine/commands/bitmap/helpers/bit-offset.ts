@@ -12,7 +12,11 @@ export function readBitOffset(ctx: CommandContext, text: Bytes, unitBits?: numbe
   const inUnits = unitBits !== undefined && text.startsWith('#')
   const value = integerFromText(inUnits ? text.slice(1) : text)
   const offset = Number(value) * (inUnits ? unitBits : 1)
-  if (value === undefined || offset < 0 || Math.floor(offset / 8) >= Number(ctx.node.config.get('proto-max-bulk-len'))) {
+  if (
+    value === undefined ||
+    offset < 0 ||
+    Math.floor(offset / 8) >= Number(ctx.node.config.get('proto-max-bulk-len'))
+  ) {
     throw new ReplyError('ERR bit offset is not an integer or out of range')
   }
   return offset

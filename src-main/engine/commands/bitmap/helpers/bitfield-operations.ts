@@ -20,18 +20,26 @@ export interface BitfieldOperation {
 export function readOperations(ctx: CommandContext, args: readonly Bytes[]): BitfieldOperation[] {
   const operations: BitfieldOperation[] = []
   let overflow: Overflow = 'wrap'
-  for (let at = 2; at < args.length; ) {
+  for (let at = 2; at < args.length;) {
     const left = args.length - at - 1
     if (isKeyword(args[at], 'overflow') && left >= 1) {
       overflow = readOverflow(args[at + 1]!)
       at += 2
       continue
     }
-    const kind = (['get', 'set', 'incrby'] as const).find((word) => isKeyword(args[at], word) && left >= (word === 'get' ? 2 : 3))
+    const kind = (['get', 'set', 'incrby'] as const).find(
+      (word) => isKeyword(args[at], word) && left >= (word === 'get' ? 2 : 3),
+    )
     if (kind === undefined) throw syntaxError()
     const type = readBitType(args[at + 1]!)
     const offset = readBitOffset(ctx, args[at + 2]!, type.bits)
-    operations.push({ kind, type, offset, operand: kind === 'get' ? 0n : BigInt(readWideInteger(args[at + 3]!)), overflow })
+    operations.push({
+      kind,
+      type,
+      offset,
+      operand: kind === 'get' ? 0n : BigInt(readWideInteger(args[at + 3]!)),
+      overflow,
+    })
     at += kind === 'get' ? 3 : 4
   }
   return operations

@@ -31,7 +31,10 @@ export function readOwnedSpans(ctx: CommandContext, args: readonly Bytes[], from
     if (first > last) throw new ReplyError(`ERR Start slot number ${first} is greater than end slot number ${last}.`)
     owner = ownerOf(ctx, first, last, owner)
     const overlapped = spans.find((span) => spansOverlap([span], [[first, last]]))
-    if (overlapped !== undefined) throw new ReplyError(`ERR Slot range ${spanText([first, last])} overlaps with previous range ${spanText(overlapped)}.`)
+    if (overlapped !== undefined)
+      throw new ReplyError(
+        `ERR Slot range ${spanText([first, last])} overlaps with previous range ${spanText(overlapped)}.`,
+      )
     spans.push([first, last])
   }
   if (owner === undefined) throw new ReplyError('ERR No slot ranges specified')

@@ -56,7 +56,8 @@ function readCondition(args: readonly Bytes[]): ExpiryCondition {
     condition[word] = true
   }
   const { nx, xx, gt, lt } = condition
-  if (nx && (xx || gt || lt)) throw new ReplyError('ERR NX and XX, GT or LT options at the same time are not compatible')
+  if (nx && (xx || gt || lt))
+    throw new ReplyError('ERR NX and XX, GT or LT options at the same time are not compatible')
   if (gt && lt) throw new ReplyError('ERR GT and LT options at the same time are not compatible')
   return condition
 }

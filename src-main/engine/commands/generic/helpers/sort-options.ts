@@ -35,7 +35,16 @@ export interface SortOptions {
 
 /** Reads the options of SORT, or of SORT_RO if `readOnly` is set (sortCommandGeneric). */
 export function readSortOptions(ctx: CommandContext, args: readonly Bytes[], readOnly: boolean): SortOptions {
-  const options: SortOptions = { descending: false, alpha: false, offset: 0, count: -1, by: undefined, keepOrder: false, get: [], store: undefined }
+  const options: SortOptions = {
+    descending: false,
+    alpha: false,
+    offset: 0,
+    count: -1,
+    by: undefined,
+    keepOrder: false,
+    get: [],
+    store: undefined,
+  }
   for (let at = 2; at < args.length; at++) {
     const left = args.length - at - 1
     if (isKeyword(args[at], 'asc')) options.descending = false
@@ -65,10 +74,23 @@ function setBy(options: SortOptions, pattern: Bytes): void {
  * Checks whether a pattern may be used, because it reaches keys that the command doesn't name. In a cluster, they must be in the slot of the
  * sorted key. The user must have the right to read all keys.
  */
-function requireLookups(ctx: CommandContext, args: readonly Bytes[], readOnly: boolean, option: 'BY' | 'GET', pattern: Bytes): void {
-  if (isClusterMode(ctx) && pattern !== '#' && slotOfPattern(pattern) !== keySlot(args[1]!)) throw new ReplyError(`ERR ${option} option of SORT denied in Cluster mode when keys formed by the pattern may be in different slots.`)
-  const { client: { user }, node } = ctx
-  if (user !== undefined && !mayReadAllKeys(user, node.acl.commands.find(readOnly ? 'sort_ro' : 'sort')!, args)) throw new ReplyError(`ERR ${option} option of SORT denied due to insufficient ACL permissions.`)
+function requireLookups(
+  ctx: CommandContext,
+  args: readonly Bytes[],
+  readOnly: boolean,
+  option: 'BY' | 'GET',
+  pattern: Bytes,
+): void {
+  if (isClusterMode(ctx) && pattern !== '#' && slotOfPattern(pattern) !== keySlot(args[1]!))
+    throw new ReplyError(
+      `ERR ${option} option of SORT denied in Cluster mode when keys formed by the pattern may be in different slots.`,
+    )
+  const {
+    client: { user },
+    node,
+  } = ctx
+  if (user !== undefined && !mayReadAllKeys(user, node.acl.commands.find(readOnly ? 'sort_ro' : 'sort')!, args))
+    throw new ReplyError(`ERR ${option} option of SORT denied due to insufficient ACL permissions.`)
 }
 
 /** The slot of all keys that a pattern can produce; undefined if there may be several (patternHashSlot, since Redis 8 and Valkey 8). */
@@ -79,7 +101,12 @@ function slotOfPattern(pattern: Bytes): number | undefined {
 }
 
 /** How many arguments follow each of these options. They must be skipped, because they may look like options themselves. */
-const OPERANDS = new Map([['limit', 2], ['get', 1], ['by', 1], ['store', 1]])
+const OPERANDS = new Map([
+  ['limit', 2],
+  ['get', 1],
+  ['by', 1],
+  ['store', 1],
+])
 
 /**
  * The positions of SORT's keys: the sorted key and the last STORE's. Skips arguments in the same way as `readSortOptions`. Redis 7.0.15 doesn't: it

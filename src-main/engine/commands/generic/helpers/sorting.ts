@@ -21,7 +21,10 @@ export function sortKey(ctx: CommandContext, args: readonly Bytes[], readOnly: b
   }
   if (value instanceof SortedSetValue) value.expand()
   const sorted = limited(sortedElements(ctx, elementsOf(value), options, value), options)
-  const result = options.get.length === 0 ? sorted : sorted.flatMap((element) => options.get.map((pattern) => lookUpByPattern(ctx.db, pattern, element)))
+  const result =
+    options.get.length === 0
+      ? sorted
+      : sorted.flatMap((element) => options.get.map((pattern) => lookUpByPattern(ctx.db, pattern, element)))
   if (options.store === undefined) {
     ctx.reply.array(result.length)
     for (const element of result) ctx.reply.bulkOrNil(element)
@@ -43,7 +46,12 @@ function elementsOf(value: Value | undefined): Bytes[] {
   throw wrongType()
 }
 
-function sortedElements(ctx: CommandContext, elements: Bytes[], options: SortOptions, value: Value | undefined): Bytes[] {
+function sortedElements(
+  ctx: CommandContext,
+  elements: Bytes[],
+  options: SortOptions,
+  value: Value | undefined,
+): Bytes[] {
   if (options.keepOrder) return options.descending && !(value instanceof SetValue) ? elements.reverse() : elements
   const compare = options.alpha ? byText(ctx, elements, options) : byNumber(ctx, elements, options)
   return elements
@@ -71,9 +79,12 @@ function byText(ctx: CommandContext, elements: readonly Bytes[], { by }: SortOpt
 }
 
 function byNumber(ctx: CommandContext, elements: readonly Bytes[], { by }: SortOptions): CompareIndexes {
-  const weights = elements.map((element) => numericWeight(by === undefined ? element : lookUpByPattern(ctx.db, by, element)))
+  const weights = elements.map((element) =>
+    numericWeight(by === undefined ? element : lookUpByPattern(ctx.db, by, element)),
+  )
   // Elements with equal weights are sorted by their bytes, so that the order is the same everywhere (sortCompare).
-  return (a, b) => (weights[a]! < weights[b]! ? -1 : weights[a]! > weights[b]! ? 1 : compareBytes(elements[a]!, elements[b]!))
+  return (a, b) =>
+    weights[a]! < weights[b]! ? -1 : weights[a]! > weights[b]! ? 1 : compareBytes(elements[a]!, elements[b]!)
 }
 
 /** A missing or empty weight counts as 0, and a zero byte ends the number, as with C's strtod. */

@@ -5,7 +5,12 @@ import { ReplyError } from '../../../reply-error.ts'
 import { fixedPoint } from '../../arguments/fixed-point.ts'
 import { floatFromText, readFloat } from '../../arguments/float.ts'
 
-const METERS_A_UNIT: ReadonlyMap<string, number> = new Map([['m', 1], ['km', 1000], ['ft', 0.3048], ['mi', 1609.34]])
+const METERS_A_UNIT: ReadonlyMap<string, number> = new Map([
+  ['m', 1],
+  ['km', 1000],
+  ['ft', 0.3048],
+  ['mi', 1609.34],
+])
 
 /** Reads longitude and latitude. @throws ReplyError if one is no number or out of range (extractLongLatOrReply) */
 export function readPoint(longitudeText: Bytes, latitudeText: Bytes): Point {
@@ -36,7 +41,11 @@ export function readRadius(text: Bytes, unit: Bytes): Length {
   return { amount, metersAUnit: readUnit(unit) }
 }
 
-export function readBox(widthText: Bytes, heightText: Bytes, unit: Bytes): { width: number; height: number; metersAUnit: number } {
+export function readBox(
+  widthText: Bytes,
+  heightText: Bytes,
+  unit: Bytes,
+): { width: number; height: number; metersAUnit: number } {
   const width = readLength(widthText, 'width')
   const height = readLength(heightText, 'height')
   if (width < 0 || height < 0) throw new ReplyError('ERR height or width cannot be negative')

@@ -24,7 +24,10 @@ export type SearchOrder = 'none' | 'asc' | 'desc'
 /** The arguments of a search. If the source key doesn't exist, center and extent may be missing, because nothing is searched. */
 export interface SearchRequest {
   center?: Point
-  extent?: { readonly kind: 'circle'; readonly radius: number } | { readonly kind: 'box'; readonly width: number; readonly height: number } | { readonly kind: 'polygon'; readonly vertices: readonly Point[] }
+  extent?:
+    | { readonly kind: 'circle'; readonly radius: number }
+    | { readonly kind: 'box'; readonly width: number; readonly height: number }
+    | { readonly kind: 'polygon'; readonly vertices: readonly Point[] }
   metersAUnit: number
   isFromMember: boolean
   isFromLonLat: boolean
@@ -42,10 +45,23 @@ export interface SearchRequest {
 }
 
 /** Reads the arguments of a search. @throws ReplyError with the wording of georadiusGeneric, and with its checks in the same order */
-export function readSearch(args: readonly Bytes[], form: SearchForm, source: SortedSetValue | undefined): SearchRequest {
+export function readSearch(
+  args: readonly Bytes[],
+  form: SearchForm,
+  source: SortedSetValue | undefined,
+): SearchRequest {
   const request: SearchRequest = {
-    metersAUnit: 1, isFromMember: false, isFromLonLat: false, withDist: false, withHash: false, withCoord: false,
-    any: false, order: 'none', count: 0, storeKey: form.kind === 'geosearchstore' ? args[1] : undefined, storeDist: false,
+    metersAUnit: 1,
+    isFromMember: false,
+    isFromLonLat: false,
+    withDist: false,
+    withHash: false,
+    withCoord: false,
+    any: false,
+    order: 'none',
+    count: 0,
+    storeKey: form.kind === 'geosearchstore' ? args[1] : undefined,
+    storeDist: false,
   }
   let at = readLeadingArguments(args, form, source, request)
   while (at < args.length) at = readOption(args, at, form, source, request)
@@ -55,14 +71,20 @@ export function readSearch(args: readonly Bytes[], form: SearchForm, source: Sor
 
 /** The shape to search. Center and extent must be set. */
 export function shapeOf({ center, extent, metersAUnit }: SearchRequest): Shape {
-  if (center === undefined || extent === undefined) throw new Error('a search was not refused although nothing says where')
+  if (center === undefined || extent === undefined)
+    throw new Error('a search was not refused although nothing says where')
   if (extent.kind === 'polygon') return { kind: 'polygon', center, vertices: extent.vertices }
   if (extent.kind === 'circle') return { kind: 'circle', center, radiusMeters: extent.radius * metersAUnit }
   return { kind: 'box', center, widthMeters: extent.width * metersAUnit, heightMeters: extent.height * metersAUnit }
 }
 
 /** Reads the arguments that have fixed positions. Returns where the options start. */
-function readLeadingArguments(args: readonly Bytes[], { kind }: SearchForm, source: SortedSetValue | undefined, request: SearchRequest): number {
+function readLeadingArguments(
+  args: readonly Bytes[],
+  { kind }: SearchForm,
+  source: SortedSetValue | undefined,
+  request: SearchRequest,
+): number {
   if (kind === 'georadius') {
     request.center = readPoint(args[2]!, args[3]!)
     setRadius(request, args[4]!, args[5]!)
@@ -87,7 +109,13 @@ const FLAGS: ReadonlyMap<string, (request: SearchRequest) => void> = new Map<str
 ])
 
 /** Reads the option at `at`. Returns where the next one starts. */
-function readOption(args: readonly Bytes[], at: number, form: SearchForm, source: SortedSetValue | undefined, request: SearchRequest): number {
+function readOption(
+  args: readonly Bytes[],
+  at: number,
+  form: SearchForm,
+  source: SortedSetValue | undefined,
+  request: SearchRequest,
+): number {
   const word = asciiLower(args[at]!)
   const left = args.length - at - 1
   const flag = FLAGS.get(word)
@@ -100,23 +128,45 @@ function readOption(args: readonly Bytes[], at: number, form: SearchForm, source
     if (request.count <= 0) throw new ReplyError('ERR COUNT must be > 0')
     return at + 2
   }
-  return form.kind.startsWith('geosearch') ? readSearchOption(args, at, word, form, source, request) : readRadiusOption(args, at, word, form, request)
+  return form.kind.startsWith('geosearch')
+    ? readSearchOption(args, at, word, form, source, request)
+    : readRadiusOption(args, at, word, form, request)
 }
 
-function readRadiusOption(args: readonly Bytes[], at: number, word: string, { mayStore }: SearchForm, request: SearchRequest): number {
+function readRadiusOption(
+  args: readonly Bytes[],
+  at: number,
+  word: string,
+  { mayStore }: SearchForm,
+  request: SearchRequest,
+): number {
   if ((word !== 'store' && word !== 'storedist') || at + 1 >= args.length || !mayStore) throw syntaxError()
   request.storeKey = args[at + 1]!
   request.storeDist = word === 'storedist'
   return at + 2
 }
 
-function readSearchOption(args: readonly Bytes[], at: number, word: string, form: SearchForm, source: SortedSetValue | undefined, request: SearchRequest): number {
+function readSearchOption(
+  args: readonly Bytes[],
+  at: number,
+  word: string,
+  form: SearchForm,
+  source: SortedSetValue | undefined,
+  request: SearchRequest,
+): number {
   const left = args.length - at - 1
   if (word === 'storedist' && form.kind === 'geosearchstore') {
     request.storeDist = true
     return at + 1
   }
-  if (word === 'bypolygon' && left >= 1 && maySearchBy('polygon', request) && !request.isFromMember && !request.isFromLonLat) return readPolygon(args, at, request)
+  if (
+    word === 'bypolygon' &&
+    left >= 1 &&
+    maySearchBy('polygon', request) &&
+    !request.isFromMember &&
+    !request.isFromLonLat
+  )
+    return readPolygon(args, at, request)
   if (word === 'frommember' && left >= 1 && !request.isFromLonLat && request.extent?.kind !== 'polygon') {
     request.isFromMember = true
     if (source !== undefined) request.center = memberPoint(source, args[at + 1]!)
@@ -149,8 +199,11 @@ function maySearchBy(kind: NonNullable<SearchRequest['extent']>['kind'], { exten
 function readPolygon(args: readonly Bytes[], at: number, request: SearchRequest): number {
   const count = integerFromText(args[at + 1]!)
   if (count === undefined) throw new ReplyError('ERR invalid number of vertices')
-  if (count < LEAST_VERTICES || args.length < at + 2 + Number(count) * 2) throw new ReplyError(`ERR GEOSEARCH BYPOLYGON must have at least ${LEAST_VERTICES} vertices`)
-  const vertices = Array.from({ length: Number(count) }, (_, index) => readPoint(args[at + 2 + index * 2]!, args[at + 3 + index * 2]!))
+  if (count < LEAST_VERTICES || args.length < at + 2 + Number(count) * 2)
+    throw new ReplyError(`ERR GEOSEARCH BYPOLYGON must have at least ${LEAST_VERTICES} vertices`)
+  const vertices = Array.from({ length: Number(count) }, (_, index) =>
+    readPoint(args[at + 2 + index * 2]!, args[at + 3 + index * 2]!),
+  )
   request.extent = { kind: 'polygon', vertices }
   request.center = centerOf(vertices)
   return at + 2 + vertices.length * 2
@@ -174,7 +227,9 @@ function checkRequest(args: readonly Bytes[], { kind }: SearchForm, request: Sea
     const subject = kind === 'geosearchstore' ? 'GEOSEARCHSTORE' : 'STORE option in GEORADIUS'
     throw new ReplyError(`ERR ${subject} is not compatible with WITHDIST, WITHHASH and WITHCOORD options`)
   }
-  if (isSearch && !request.isFromMember && !request.isFromLonLat && request.extent?.kind !== 'polygon') throw new ReplyError(`ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for ${args[0]}`)
-  if (isSearch && request.extent === undefined) throw new ReplyError(`ERR exactly one of BYRADIUS and BYBOX can be specified for ${args[0]}`)
+  if (isSearch && !request.isFromMember && !request.isFromLonLat && request.extent?.kind !== 'polygon')
+    throw new ReplyError(`ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for ${args[0]}`)
+  if (isSearch && request.extent === undefined)
+    throw new ReplyError(`ERR exactly one of BYRADIUS and BYBOX can be specified for ${args[0]}`)
   if (request.any && request.count === 0) throw new ReplyError('ERR the ANY argument requires COUNT argument')
 }

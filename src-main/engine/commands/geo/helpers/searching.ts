@@ -25,7 +25,16 @@ export function searchAround(ctx: CommandContext, args: readonly Bytes[], form: 
   const request = readSearch(args, form, source)
   const found = source === undefined ? [] : find(source, request)
   if (request.storeKey === undefined) replyFound(ctx, found, request)
-  else ctx.reply.integer(store(ctx, found, request, request.storeKey, form.kind === 'geosearchstore' ? 'geosearchstore' : 'georadiusstore'))
+  else
+    ctx.reply.integer(
+      store(
+        ctx,
+        found,
+        request,
+        request.storeKey,
+        form.kind === 'geosearchstore' ? 'geosearchstore' : 'georadiusstore',
+      ),
+    )
 }
 
 function find(source: SortedSetValue, request: SearchRequest): readonly Found[] {
@@ -60,8 +69,16 @@ function sortFound(found: Found[], order: SearchOrder): void {
   else if (order === 'desc') found.sort((a, b) => b.distance - a.distance)
 }
 
-function store(ctx: CommandContext, found: readonly Found[], { storeDist, metersAUnit }: SearchRequest, key: Bytes, event: string): number {
-  const entries = found.map(({ member, score, distance }) => [member, storeDist ? distance / metersAUnit : score] as const)
+function store(
+  ctx: CommandContext,
+  found: readonly Found[],
+  { storeDist, metersAUnit }: SearchRequest,
+  key: Bytes,
+  event: string,
+): number {
+  const entries = found.map(
+    ({ member, score, distance }) => [member, storeDist ? distance / metersAUnit : score] as const,
+  )
   return storeSortedSet(ctx.db, key, new SortedSetValue(entries, ctx.db.encodingLimits), event)
 }
 

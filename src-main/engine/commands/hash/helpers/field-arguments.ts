@@ -5,8 +5,10 @@ import { isKeyword } from '../../arguments/keyword.ts'
 
 /** Reads `FIELDS numfields field [field ...]`, which must start at `at` and end the request. @throws ReplyError with Redis 7.4's wording */
 export function readFields(args: readonly Bytes[], at: number): readonly Bytes[] {
-  if (!isKeyword(args[at], 'fields')) throw new ReplyError('ERR Mandatory argument FIELDS is missing or not at the right position')
+  if (!isKeyword(args[at], 'fields'))
+    throw new ReplyError('ERR Mandatory argument FIELDS is missing or not at the right position')
   const count = readAtLeast(args[at + 1] ?? '', 1, 'ERR Parameter `numFields` should be greater than 0')
-  if (args.length !== at + 2 + count) throw new ReplyError('ERR The `numfields` parameter must match the number of arguments')
+  if (args.length !== at + 2 + count)
+    throw new ReplyError('ERR The `numfields` parameter must match the number of arguments')
   return args.slice(at + 2)
 }

@@ -39,7 +39,13 @@ export function expireFields(ctx: CommandContext, args: readonly Bytes[], unit: 
   finish(ctx, key, hash, atMs, (wanted) => fields.filter((_, index) => outcomes[index] === wanted))
 }
 
-function expireField(ctx: CommandContext, hash: HashValue, field: Bytes, atMs: number, condition: Condition | undefined): Outcome {
+function expireField(
+  ctx: CommandContext,
+  hash: HashValue,
+  field: Bytes,
+  atMs: number,
+  condition: Condition | undefined,
+): Outcome {
   if (!hash.has(field)) return OUTCOME.missing
   if (!allows(condition, hash.expiresAtMs(field), atMs)) return OUTCOME.refused
   if (atMs > ctx.nowMs || ctx.db.isReplica) {
@@ -66,7 +72,13 @@ function allows(condition: Condition | undefined, currentMs: number | undefined,
   }
 }
 
-function finish(ctx: CommandContext, key: Bytes, hash: HashValue, atMs: number, fieldsWith: (outcome: Outcome) => readonly Bytes[]): void {
+function finish(
+  ctx: CommandContext,
+  key: Bytes,
+  hash: HashValue,
+  atMs: number,
+  fieldsWith: (outcome: Outcome) => readonly Bytes[],
+): void {
   const set = fieldsWith(OUTCOME.set)
   const removed = fieldsWith(OUTCOME.removed)
   ctx.propagateAs = []
@@ -82,7 +94,12 @@ function finish(ctx: CommandContext, key: Bytes, hash: HashValue, atMs: number, 
 }
 
 /** Reads the expiry. A replica limits it to the latest time known here instead of refusing it, because a Valkey primary may send later ones. */
-function readDeadline({ nowMs, db }: CommandContext, text: Bytes, { seconds, absolute }: ExpiryUnit, commandName: string): number {
+function readDeadline(
+  { nowMs, db }: CommandContext,
+  text: Bytes,
+  { seconds, absolute }: ExpiryUnit,
+  commandName: string,
+): number {
   const value = readInteger(text)
   if (value < 0) throw new ReplyError('ERR invalid expire time, must be >= 0')
   const atMs = value * (seconds ? 1000 : 1) + (absolute ? 0 : nowMs)

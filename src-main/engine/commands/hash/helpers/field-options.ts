@@ -21,7 +21,11 @@ type Word = 'nx' | 'xx' | 'fnx' | 'fxx' | 'keepttl' | 'persist'
  * Reads `[option ...] FIELDS numfields …` from the second argument on. Each field takes `perField` arguments.
  * Errors have Valkey 9.1's wording. Redis 8.0 has several wordings for each, and accepts nothing that Valkey doesn't.
  */
-export function readFieldRequest(args: readonly Bytes[], perField: 1 | 2, words: readonly Word[]): { readonly options: FieldOptions; readonly operands: readonly Bytes[] } {
+export function readFieldRequest(
+  args: readonly Bytes[],
+  perField: 1 | 2,
+  words: readonly Word[],
+): { readonly options: FieldOptions; readonly operands: readonly Bytes[] } {
   const at = args.findIndex((arg, index) => index >= 2 && index < args.length - 1 && isKeyword(arg, 'fields'))
   if (at === -1) throw wrongCount()
   const options = readOptions(args.slice(0, at), words)
@@ -32,7 +36,11 @@ export function readFieldRequest(args: readonly Bytes[], perField: 1 | 2, words:
 }
 
 function readOptions(args: readonly Bytes[], words: readonly Word[]): FieldOptions {
-  const options: { -readonly [name in keyof FieldOptions]: FieldOptions[name] } = { key: undefined, fields: undefined, expiry: undefined }
+  const options: { -readonly [name in keyof FieldOptions]: FieldOptions[name] } = {
+    key: undefined,
+    fields: undefined,
+    expiry: undefined,
+  }
   for (let at = 2; at < args.length; at++) {
     const word = words.find((each) => isKeyword(args[at], each))
     if (word === 'nx' || word === 'xx') options.key = only(options.key, word)
@@ -50,4 +58,5 @@ function only<T>(before: unknown, word: T): T {
   return word
 }
 
-const wrongCount = (): ReplyError => new ReplyError('ERR numfields should be greater than 0 and match the provided number of fields')
+const wrongCount = (): ReplyError =>
+  new ReplyError('ERR numfields should be greater than 0 and match the provided number of fields')

@@ -26,7 +26,14 @@ function storedHash(db: Keyspace, key: Bytes): HashValue | undefined {
  * `event` is the name for keyspace notifications. With any other event than `hset`, the fields keep their expiry, because they are incremented.
  * @returns how many fields are new
  */
-export function setFields(db: Keyspace, key: Bytes, existing: HashValue | undefined, args: readonly Bytes[], start: number, event = 'hset'): number {
+export function setFields(
+  db: Keyspace,
+  key: Bytes,
+  existing: HashValue | undefined,
+  args: readonly Bytes[],
+  start: number,
+  event = 'hset',
+): number {
   const hash = existing ?? new HashValue([], db.encodingLimits)
   if (existing !== undefined) db.beforeChange(key)
   let added = 0

@@ -14,6 +14,7 @@ export function replicatedFields(key: Bytes, hash: HashValue, pairs: readonly By
     const fields = byTime.get(atMs) ?? new Set()
     byTime.set(atMs, fields.add(pairs[at]!))
   }
-  for (const [atMs, fields] of byTime) commands.push(['HPEXPIREAT', key, String(atMs), 'FIELDS', String(fields.size), ...fields])
+  for (const [atMs, fields] of byTime)
+    commands.push(['HPEXPIREAT', key, String(atMs), 'FIELDS', String(fields.size), ...fields])
   return commands
 }

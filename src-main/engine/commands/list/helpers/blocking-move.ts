@@ -21,6 +21,7 @@ export function moveOrWait(ctx: CommandContext, move: BlockingMove): void {
     ctx.propagateAs = [move.propagateAs]
   }
   if (existingList(ctx.db, move.from) !== undefined) serve()
-  else if (mayBlock(ctx.client)) ctx.node.blockedClients.block(ctx.client, { type: 'list', keys: [move.from], timeoutMs: move.timeoutMs, serve })
+  else if (mayBlock(ctx.client))
+    ctx.node.blockedClients.block(ctx.client, { type: 'list', keys: [move.from], timeoutMs: move.timeoutMs, serve })
   else ctx.reply.nil()
 }

@@ -11,10 +11,16 @@ export function blockingPop(ctx: CommandContext, args: readonly Bytes[], end: Li
 }
 
 /** Pops from the first list that exists, or waits for one. If the client may not block, replies as if the timeout had passed. */
-export function popOrWait(ctx: CommandContext, keys: readonly Bytes[], timeoutMs: number, popKey: (key: Bytes) => void): void {
+export function popOrWait(
+  ctx: CommandContext,
+  keys: readonly Bytes[],
+  timeoutMs: number,
+  popKey: (key: Bytes) => void,
+): void {
   const key = keys.find((candidate) => existingList(ctx.db, candidate) !== undefined)
   if (key !== undefined) popKey(key)
-  else if (mayBlock(ctx.client)) ctx.node.blockedClients.block(ctx.client, { type: 'list', keys, timeoutMs, serve: popKey })
+  else if (mayBlock(ctx.client))
+    ctx.node.blockedClients.block(ctx.client, { type: 'list', keys, timeoutMs, serve: popKey })
   else ctx.reply.nilArray()
 }
 

@@ -15,7 +15,13 @@ export function existingList(db: Keyspace, key: Bytes): ListValue | undefined {
 }
 
 /** Adds elements one by one at one end. Creates the list if `existing` is undefined. Returns the list. */
-export function pushTo(db: Keyspace, key: Bytes, existing: ListValue | undefined, elements: readonly Bytes[], end: ListEnd): ListValue {
+export function pushTo(
+  db: Keyspace,
+  key: Bytes,
+  existing: ListValue | undefined,
+  elements: readonly Bytes[],
+  end: ListEnd,
+): ListValue {
   const list = existing ?? new ListValue()
   if (existing !== undefined) db.beforeChange(key)
   for (const element of elements) {

@@ -35,13 +35,19 @@ export function restore(ctx: CommandContext, args: readonly Bytes[]): void {
   db.set(key, value)
   if (expiresAtMs !== undefined) db.setExpiry(key, expiresAtMs)
   db.uses.setPast(key, options)
-  if (expiresAtMs !== undefined && !options.absoluteExpiry) ctx.propagateAs = [[...args.with(2, String(expiresAtMs)), 'ABSTTL']]
+  if (expiresAtMs !== undefined && !options.absoluteExpiry)
+    ctx.propagateAs = [[...args.with(2, String(expiresAtMs)), 'ABSTTL']]
   db.notify('generic', 'restore', key)
   reply.ok()
 }
 
 function readOptions(args: readonly Bytes[]): RestoreOptions {
-  const options: RestoreOptions = { replace: false, absoluteExpiry: false, idleSeconds: undefined, frequency: undefined }
+  const options: RestoreOptions = {
+    replace: false,
+    absoluteExpiry: false,
+    idleSeconds: undefined,
+    frequency: undefined,
+  }
   for (let at = 4; at < args.length; at++) {
     const word = asciiLower(args[at]!)
     const next = args[at + 1]
@@ -72,13 +78,18 @@ function readFrequency(text: Bytes): number {
 
 function readPayload(bytes: Bytes, { db, node }: CommandContext): Value {
   const payload = Buffer.from(bytes, 'latin1')
-  if (!isIntactDumpPayload(payload, { trustsChecksum: node.debugSwitches.skipsChecksums })) throw new ReplyError('ERR DUMP payload version or checksum are wrong')
+  if (!isIntactDumpPayload(payload, { trustsChecksum: node.debugSwitches.skipsChecksums }))
+    throw new ReplyError('ERR DUMP payload version or checksum are wrong')
   try {
     return decodeDumpPayload(payload, db.encodingLimits)
   } catch (error) {
     if (!(error instanceof RdbFormatError)) throw error
     node.log('warning', integrityFailure(payload[0]!, error.message))
     // If the payload is intact but can't be held here, say so. Otherwise the user would look for corruption.
-    throw new ReplyError(error.fault === 'unsupported' || error.fault === 'too-long' ? `ERR Bad data format: ${error.message}` : 'ERR Bad data format')
+    throw new ReplyError(
+      error.fault === 'unsupported' || error.fault === 'too-long'
+        ? `ERR Bad data format: ${error.message}`
+        : 'ERR Bad data format',
+    )
   }
 }

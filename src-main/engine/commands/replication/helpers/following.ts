@@ -11,7 +11,8 @@ export function followPrimary({ client, node, reply }: CommandContext, args: rea
   const { replication } = node
   if (replication.failover.isUnderWay) throw new ReplyError('ERR REPLICAOF not allowed while failing over.')
   if (isKeyword(args[1], 'no') && isKeyword(args[2], 'one')) {
-    if (replication.role === 'replica') node.log('notice', `MASTER MODE enabled (user request from '${client.address}')`)
+    if (replication.role === 'replica')
+      node.log('notice', `MASTER MODE enabled (user request from '${client.address}')`)
     replication.becomePrimary()
     return reply.ok()
   }
@@ -19,7 +20,8 @@ export function followPrimary({ client, node, reply }: CommandContext, args: rea
   const port = integerFromText(args[2]!)
   if (port === undefined || port < 0 || port > 65535) throw new ReplyError('ERR Invalid master port')
   const { primary } = replication
-  if (primary !== undefined && asciiLower(primary.host) === asciiLower(host) && primary.port === port) return reply.simple('OK Already connected to specified master')
+  if (primary !== undefined && asciiLower(primary.host) === asciiLower(host) && primary.port === port)
+    return reply.simple('OK Already connected to specified master')
   node.log('notice', `REPLICAOF ${host}:${port} enabled (user request from '${client.address}')`)
   replication.becomeReplicaOf(host, Number(port))
   reply.ok()

@@ -4,7 +4,11 @@ import { isIntegerText } from '../../../keyspace/integer-text.ts'
 import { findScriptKeys, scriptKeys, splitScriptArguments } from './script-arguments.ts'
 
 /** Creates FCALL or FCALL_RO (fcallCommandGeneric). */
-export function callingCommand(form: { readonly name: 'fcall' | 'fcall_ro'; readonly isReadOnlyCommand: boolean; readonly summary: string }): CommandSpec {
+export function callingCommand(form: {
+  readonly name: 'fcall' | 'fcall_ro'
+  readonly isReadOnlyCommand: boolean
+  readonly summary: string
+}): CommandSpec {
   const { name, isReadOnlyCommand } = form
   const flags: CommandSpec['flags'] = isReadOnlyCommand
     ? ['readonly', 'noscript', 'stale', 'skip_monitor', 'no_mandatory_keys', 'movablekeys']

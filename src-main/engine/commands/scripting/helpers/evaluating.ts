@@ -38,7 +38,14 @@ export function evaluatingCommand(form: {
       const { keys, argv } = splitScriptArguments(args)
       // Replicas get the commands of the script, not the script.
       ctx.propagateAs = []
-      node.scripting.scripts.evaluate(ctx.client, { command: args, script: args[1]!, isSha, isReadOnlyCommand, keys, argv })
+      node.scripting.scripts.evaluate(ctx.client, {
+        command: args,
+        script: args[1]!,
+        isSha,
+        isReadOnlyCommand,
+        keys,
+        argv,
+      })
     },
   }
 }

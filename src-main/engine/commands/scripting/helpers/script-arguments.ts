@@ -12,8 +12,18 @@ const FIRST_KEY_AT = 3
  */
 export function scriptKeys(access: 'read' | 'write', isNoted: boolean): readonly KeySpec[] {
   const flags = access === 'read' ? (['RO', 'access'] as const) : (['RW', 'access', 'update'] as const)
-  const notes = access === 'read' ? 'What the script does with its keys is not known; it may read them all.' : 'What the script does with its keys is not known; it may read and change them all.'
-  return [{ ...(isNoted ? { notes } : {}), flags, begin: { index: NUMKEYS_AT }, find: { keyNumIndex: 0, firstKey: 1, step: 1 } }]
+  const notes =
+    access === 'read'
+      ? 'What the script does with its keys is not known; it may read them all.'
+      : 'What the script does with its keys is not known; it may read and change them all.'
+  return [
+    {
+      ...(isNoted ? { notes } : {}),
+      flags,
+      begin: { index: NUMKEYS_AT },
+      find: { keyNumIndex: 0, firstKey: 1, step: 1 },
+    },
+  ]
 }
 
 /** The positions of the keys; none if numkeys is invalid, which the command itself then refuses (evalGetKeys). */
@@ -24,9 +34,13 @@ export function findScriptKeys(args: readonly Bytes[]): number[] {
 }
 
 /** Splits the arguments after numkeys into keys and others. @throws ReplyError if numkeys is invalid */
-export function splitScriptArguments(args: readonly Bytes[]): { readonly keys: readonly Bytes[]; readonly argv: readonly Bytes[] } {
+export function splitScriptArguments(args: readonly Bytes[]): {
+  readonly keys: readonly Bytes[]
+  readonly argv: readonly Bytes[]
+} {
   const count = readInteger(args[NUMKEYS_AT]!)
-  if (count > args.length - FIRST_KEY_AT) throw new ReplyError("ERR Number of keys can't be greater than number of args")
+  if (count > args.length - FIRST_KEY_AT)
+    throw new ReplyError("ERR Number of keys can't be greater than number of args")
   if (count < 0) throw new ReplyError("ERR Number of keys can't be negative")
   const argvAt = FIRST_KEY_AT + count
   return { keys: args.slice(FIRST_KEY_AT, argvAt), argv: args.slice(argvAt) }

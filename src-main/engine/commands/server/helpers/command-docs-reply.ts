@@ -5,7 +5,10 @@ import { type ArgumentNode, parseSyntax } from './syntax-tree.ts'
 
 /** Writes an entry of COMMAND DOCS: a map with the arguments as a tree, and an entry for each subcommand (addReplyCommandDocs). */
 export function writeCommandDocs(ctx: CommandContext, spec: AnyCommand): void {
-  const { node: { commands }, reply } = ctx
+  const {
+    node: { commands },
+    reply,
+  } = ctx
   const nodes = parseSyntax(spec.doc.syntax)
   const subcommands = commands.subcommands(spec)
   const facts = factsOf(ctx, spec.doc)
@@ -33,8 +36,12 @@ type Fact = readonly [name: string, write: () => void]
 function factsOf(ctx: CommandContext, doc: CommandDoc): readonly Fact[] {
   const { reply } = ctx
   const { deprecated, history } = doc
-  const docFlags = [...(deprecated === undefined ? [] : ['deprecated']), ...(doc.isSystemCommand === true ? ['syscmd'] : [])]
-  const text = (name: string, value: string | undefined): Fact[] => (value === undefined ? [] : [[name, () => reply.bulk(value)]])
+  const docFlags = [
+    ...(deprecated === undefined ? [] : ['deprecated']),
+    ...(doc.isSystemCommand === true ? ['syscmd'] : []),
+  ]
+  const text = (name: string, value: string | undefined): Fact[] =>
+    value === undefined ? [] : [[name, () => reply.bulk(value)]]
   return [
     ...text('summary', doc.summary),
     ...text('since', doc.since),
@@ -74,8 +81,18 @@ function writeArguments(ctx: CommandContext, nodes: readonly ArgumentNode[], key
 function writeArgument(ctx: CommandContext, node: ArgumentNode, keys: KeyCounter): void {
   const { reply } = ctx
   const { keySpecIndex = node.type === 'key' ? keys.take() : -1, children } = node
-  const flags = [...(node.isOptional ? ['optional'] : []), ...(node.isMultiple ? ['multiple'] : []), ...(node.isTokenRepeated ? ['multiple_token'] : [])]
-  const texts = ([['token', node.token], ['since', node.since], ['deprecated_since', node.deprecatedSince]] as const).filter(([, text]) => text !== undefined)
+  const flags = [
+    ...(node.isOptional ? ['optional'] : []),
+    ...(node.isMultiple ? ['multiple'] : []),
+    ...(node.isTokenRepeated ? ['multiple_token'] : []),
+  ]
+  const texts = (
+    [
+      ['token', node.token],
+      ['since', node.since],
+      ['deprecated_since', node.deprecatedSince],
+    ] as const
+  ).filter(([, text]) => text !== undefined)
   reply.map(2 + texts.length + [keySpecIndex >= 0, flags.length > 0, children !== undefined].filter(Boolean).length)
   reply.bulk('name')
   reply.bulk(node.name)

@@ -7,8 +7,25 @@ import { legacyKeyRange } from './legacy-key-range.ts'
 
 /** The flags that COMMAND shows, in its order. The others are internal (addReplyFlagsForCommand). */
 const SHOWN_FLAGS: readonly CommandFlag[] = [
-  'write', 'readonly', 'denyoom', 'admin', 'pubsub', 'noscript', 'blocking', 'loading', 'stale', 'skip_monitor', 'skip_slowlog',
-  'asking', 'fast', 'no_auth', 'no_mandatory_keys', 'no_async_loading', 'no_multi', 'movablekeys', 'allow_busy',
+  'write',
+  'readonly',
+  'denyoom',
+  'admin',
+  'pubsub',
+  'noscript',
+  'blocking',
+  'loading',
+  'stale',
+  'skip_monitor',
+  'skip_slowlog',
+  'asking',
+  'fast',
+  'no_auth',
+  'no_mandatory_keys',
+  'no_async_loading',
+  'no_multi',
+  'movablekeys',
+  'allow_busy',
 ]
 
 /** Finds a command by its full name, such as "get" or "config|set". */
@@ -21,16 +38,25 @@ export function findCommand({ node: { commands } }: CommandContext, name: Bytes)
 
 /** Writes an entry of COMMAND INFO: ten fields, the last with an entry for each subcommand (addReplyCommandInfo). */
 export function writeCommandInfo(ctx: CommandContext, spec: AnyCommand): void {
-  const { node: { commands }, reply } = ctx
+  const {
+    node: { commands },
+    reply,
+  } = ctx
   const range = legacyKeyRange(spec)
   reply.array(10)
   reply.bulk(commands.fullName(spec))
   reply.integer(spec.arity)
-  writeSet(ctx, SHOWN_FLAGS.filter((flag) => spec.flags.includes(flag) || (flag === 'movablekeys' && range.hasMovableKeys)))
+  writeSet(
+    ctx,
+    SHOWN_FLAGS.filter((flag) => spec.flags.includes(flag) || (flag === 'movablekeys' && range.hasMovableKeys)),
+  )
   reply.integer(range.first)
   reply.integer(range.last)
   reply.integer(range.step)
-  writeSet(ctx, aclCategoriesOf(spec).map((category) => `@${category}`))
+  writeSet(
+    ctx,
+    aclCategoriesOf(spec).map((category) => `@${category}`),
+  )
   const tips = spec.tips ?? []
   reply.set(tips.length)
   for (const tip of tips) reply.bulk(tip)
@@ -59,14 +85,32 @@ function writeKeySpec(ctx: CommandContext, { notes, flags, begin, find }: KeySpe
   reply.bulk('begin_search')
   if ('unknown' in begin) writeTyped(ctx, 'unknown', [])
   else if ('index' in begin) writeTyped(ctx, 'index', [['index', begin.index]])
-  else writeTyped(ctx, 'keyword', [['keyword', begin.keyword], ['startfrom', begin.startFrom]])
+  else
+    writeTyped(ctx, 'keyword', [
+      ['keyword', begin.keyword],
+      ['startfrom', begin.startFrom],
+    ])
   reply.bulk('find_keys')
   if ('unknown' in find) writeTyped(ctx, 'unknown', [])
-  else if ('lastKey' in find) writeTyped(ctx, 'range', [['lastkey', find.lastKey], ['keystep', find.step], ['limit', find.limit]])
-  else writeTyped(ctx, 'keynum', [['keynumidx', find.keyNumIndex], ['firstkey', find.firstKey], ['keystep', find.step]])
+  else if ('lastKey' in find)
+    writeTyped(ctx, 'range', [
+      ['lastkey', find.lastKey],
+      ['keystep', find.step],
+      ['limit', find.limit],
+    ])
+  else
+    writeTyped(ctx, 'keynum', [
+      ['keynumidx', find.keyNumIndex],
+      ['firstkey', find.firstKey],
+      ['keystep', find.step],
+    ])
 }
 
-function writeTyped({ reply }: CommandContext, type: string, facts: readonly (readonly [string, string | number])[]): void {
+function writeTyped(
+  { reply }: CommandContext,
+  type: string,
+  facts: readonly (readonly [string, string | number])[],
+): void {
   reply.map(2)
   reply.bulk('type')
   reply.bulk(type)

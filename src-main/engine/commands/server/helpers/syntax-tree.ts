@@ -20,7 +20,8 @@ const TYPES = ['string', 'integer', 'double', 'key', 'pattern', 'unix-time', 'pu
 type ArgumentType = (typeof TYPES)[number]
 
 /** Argument names that imply the type integer, and below, double. For exceptions, the syntax line names the type. */
-const INTEGERS = /^(bits?|client-id|cluster_bus_port|config-epoch|count|cursor|db|decrement|destination-db|end|entries_(added|read)|frequency|increment|index[12]?|len|limit|milliseconds|ms|num.*|offset|port|protover|rank|seconds|(start-|end-)?slot|start|stop|ttl|version|weight)$/
+const INTEGERS =
+  /^(bits?|client-id|cluster_bus_port|config-epoch|count|cursor|db|decrement|destination-db|end|entries_(added|read)|frequency|increment|index[12]?|len|limit|milliseconds|ms|num.*|offset|port|protover|rank|seconds|(start-|end-)?slot|start|stop|ttl|version|weight)$/
 const DOUBLES = /^(score|min|max|timeout|longitude|latitude|radius|width|height)$/
 
 /**
@@ -64,7 +65,8 @@ class SyntaxReader {
     while (this.at < this.words.length && this.words[this.at] !== close && this.words[this.at] !== '|') {
       const node = this.readOne()
       if (!('repeats' in node)) nodes.push(node)
-      else if (nodes.length > 0) nodes.push({ ...this.noted(asOne(nodes.splice(-node.repeats))), ...repetitionFlags(node) })
+      else if (nodes.length > 0)
+        nodes.push({ ...this.noted(asOne(nodes.splice(-node.repeats))), ...repetitionFlags(node) })
     }
     return nodes
   }
@@ -86,7 +88,10 @@ class SyntaxReader {
     if (inner.at(-1) === '...') {
       this.at = end + 1
       const again = new SyntaxReader(inner.slice(0, -1)).readAll()
-      return { repeats: Math.max(1, again.length), isTokenRepeated: again[0]?.token !== undefined && again[0].type !== 'pure-token' }
+      return {
+        repeats: Math.max(1, again.length),
+        isTokenRepeated: again[0]?.token !== undefined && again[0].type !== 'pure-token',
+      }
     }
     return { ...this.noted(this.readGroup(']')), isOptional: true }
   }
@@ -106,7 +111,8 @@ class SyntaxReader {
   private readToken(token: string): ArgumentNode {
     const next = this.words[this.at]
     const name = asciiLower(token)
-    if (next === undefined || /^[|\]>[{]/.test(next) || next === '...' || isToken(next)) return this.noted({ name, type: 'pure-token', token })
+    if (next === undefined || /^[|\]>[{]/.test(next) || next === '...' || isToken(next))
+      return this.noted({ name, type: 'pure-token', token })
     const value = this.readOne()
     return 'repeats' in value ? { name, type: 'pure-token', token } : { ...value, token }
   }
@@ -136,7 +142,11 @@ function asOne(nodes: readonly ArgumentNode[]): ArgumentNode {
   const [first, ...others] = nodes
   if (first !== undefined && others.length === 0) return first
   const block: ArgumentNode = { name: nodes.map(({ name }) => name).join('_'), type: 'block', children: nodes }
-  const isOfFirst = first?.token === undefined || first.type === 'pure-token' || first.isOptional === true || others.some(({ token }) => token !== undefined)
+  const isOfFirst =
+    first?.token === undefined ||
+    first.type === 'pure-token' ||
+    first.isOptional === true ||
+    others.some(({ token }) => token !== undefined)
   return isOfFirst ? block : withTokenOfWhole(block)
 }
 

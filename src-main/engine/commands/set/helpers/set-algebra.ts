@@ -37,7 +37,12 @@ export function replyCombined(ctx: CommandContext, args: readonly Bytes[], opera
 }
 
 /** Stores the combination of the sets from the second argument on under the first one, replacing any old value. Replies with its size. */
-export function storeCombined(ctx: CommandContext, args: readonly Bytes[], operation: SetOperation, event: string): void {
+export function storeCombined(
+  ctx: CommandContext,
+  args: readonly Bytes[],
+  operation: SetOperation,
+  event: string,
+): void {
   const target = args[1]!
   const result = new SetValue(operation(args.slice(2).map((key) => existingSet(ctx.db, key))), ctx.db.encodingLimits)
   if (result.size === 0) ctx.db.deleteAndNotify(target)

@@ -39,7 +39,12 @@ export interface AddSummary {
  * Adds pairs of score and member from argument `start` on. If one of the scores is no number, none are added (zaddGenericCommand).
  * @throws ReplyError for a key of another type, an invalid score, or a sum that is NaN
  */
-export function addMembers(ctx: CommandContext, args: readonly Bytes[], start: number, rules: Readonly<AddRules>): AddSummary {
+export function addMembers(
+  ctx: CommandContext,
+  args: readonly Bytes[],
+  start: number,
+  rules: Readonly<AddRules>,
+): AddSummary {
   const { db } = ctx
   const key = args[1]!
   const scores: number[] = []
@@ -72,7 +77,8 @@ function addOne(set: SortedSetValue, member: Bytes, given: number, rules: Readon
   }
   const score = rules.incr ? current + given : given
   if (Number.isNaN(score)) throw new ReplyError('ERR resulting score is not a number (NaN)')
-  if (rules.nx || (rules.lt && score >= current) || (rules.gt && score <= current)) return { score: undefined, isNew: false, isUpdated: false }
+  if (rules.nx || (rules.lt && score >= current) || (rules.gt && score <= current))
+    return { score: undefined, isNew: false, isUpdated: false }
   if (score !== current) set.add(member, score, current)
   return { score, isNew: false, isUpdated: score !== current }
 }

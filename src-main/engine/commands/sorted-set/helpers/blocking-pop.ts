@@ -12,10 +12,16 @@ export function blockingPopEntry(ctx: CommandContext, args: readonly Bytes[], en
 }
 
 /** Pops from the first sorted set that exists, or waits for one. If the client may not block, replies as if the timeout had passed. */
-export function popOrWait(ctx: CommandContext, keys: readonly Bytes[], timeoutMs: number, popKey: (key: Bytes) => void): void {
+export function popOrWait(
+  ctx: CommandContext,
+  keys: readonly Bytes[],
+  timeoutMs: number,
+  popKey: (key: Bytes) => void,
+): void {
   const key = keys.find((candidate) => existingSortedSet(ctx.db, candidate) !== undefined)
   if (key !== undefined) popKey(key)
-  else if (mayBlock(ctx.client)) ctx.node.blockedClients.block(ctx.client, { type: 'sorted-set', keys, timeoutMs, serve: popKey })
+  else if (mayBlock(ctx.client))
+    ctx.node.blockedClients.block(ctx.client, { type: 'sorted-set', keys, timeoutMs, serve: popKey })
   else ctx.reply.nilArray()
 }
 

@@ -31,7 +31,12 @@ export interface CombinationForm {
  * Reads the keys whose number is in argument `start`. In a plain set, every score counts as 1.
  * @throws ReplyError if the number is invalid or a key has another type (zunionInterDiffGenericCommand)
  */
-export function readOperands(ctx: CommandContext, args: readonly Bytes[], start: number, commandName: string): Operand[] {
+export function readOperands(
+  ctx: CommandContext,
+  args: readonly Bytes[],
+  start: number,
+  commandName: string,
+): Operand[] {
   const count = readInteger(args[start]!)
   if (count < 1) throw new ReplyError(`ERR at least 1 input key is needed for '${commandName}' command`)
   if (count > args.length - start - 1) throw syntaxError()
@@ -43,7 +48,12 @@ export function readOperands(ctx: CommandContext, args: readonly Bytes[], start:
 }
 
 /** Reads the keys whose number is in argument `start`, and the options after them. */
-export function readCombination(ctx: CommandContext, args: readonly Bytes[], start: number, form: CombinationForm): Combination {
+export function readCombination(
+  ctx: CommandContext,
+  args: readonly Bytes[],
+  start: number,
+  form: CombinationForm,
+): Combination {
   const operands = readOperands(ctx, args, start, form.name)
   let weights = operands.map(() => 1)
   let aggregate: Aggregate = 'sum'
@@ -52,7 +62,8 @@ export function readCombination(ctx: CommandContext, args: readonly Bytes[], sta
     if (form.weights && isKeyword(args[at], 'weights') && args.length - at > operands.length) {
       weights = args.slice(at + 1, at + 1 + operands.length).map(readWeight)
       at += operands.length
-    } else if (form.weights && isKeyword(args[at], 'aggregate') && at + 1 < args.length) aggregate = readAggregate(args[++at]!)
+    } else if (form.weights && isKeyword(args[at], 'aggregate') && at + 1 < args.length)
+      aggregate = readAggregate(args[++at]!)
     else if (form.scores && isKeyword(args[at], 'withscores')) withScores = true
     else throw syntaxError()
   }

@@ -3,7 +3,13 @@ import { NEVER_COMPACT } from '../../../keyspace/encoding-limits.ts'
 import { SetValue } from '../../../keyspace/types/set-value.ts'
 import { SortedSetValue } from '../../../keyspace/types/sorted-set-value.ts'
 import type { CommandContext } from '../../context.ts'
-import { readCombination, type Aggregate, type Combination, type CombinationForm, type Operand } from './combination-options.ts'
+import {
+  readCombination,
+  type Aggregate,
+  type Combination,
+  type CombinationForm,
+  type Operand,
+} from './combination-options.ts'
 import { replyEntryCount } from './ranging.ts'
 import { storeSortedSet } from './sorted-set-key.ts'
 
@@ -65,7 +71,12 @@ export function intersectionCount(operands: readonly Operand[], limit: number): 
 }
 
 /** Replies with the combination of the keys whose number is in the first argument. */
-export function replyCombination(ctx: CommandContext, args: readonly Bytes[], form: CombinationForm, combine: CombineScores): void {
+export function replyCombination(
+  ctx: CommandContext,
+  args: readonly Bytes[],
+  form: CombinationForm,
+  combine: CombineScores,
+): void {
   const combination = readCombination(ctx, args, 1, form)
   const { withScores } = combination
   const entries = new SortedSetValue(combine(combination), NEVER_COMPACT).entries()
@@ -78,14 +89,21 @@ export function replyCombination(ctx: CommandContext, args: readonly Bytes[], fo
 }
 
 /** Stores the combination of the keys whose number is in the second argument under the first one. Replies with its size. */
-export function storeCombination(ctx: CommandContext, args: readonly Bytes[], form: CombinationForm, combine: CombineScores): void {
+export function storeCombination(
+  ctx: CommandContext,
+  args: readonly Bytes[],
+  form: CombinationForm,
+  combine: CombineScores,
+): void {
   const result = new SortedSetValue(combine(readCombination(ctx, args, 2, form)), ctx.db.encodingLimits)
   ctx.reply.integer(storeSortedSet(ctx.db, args[1]!, result, form.name))
 }
 
 /** Sorts the operands by size, smallest first, as Redis does. The order in which scores are added affects the last bit of the sum. */
 function fromSmallest({ operands, weights }: Combination): { operand: Operand; weight: number }[] {
-  return operands.map((operand, index) => ({ operand, weight: weights[index]! })).sort((a, b) => (a.operand?.size ?? 0) - (b.operand?.size ?? 0))
+  return operands
+    .map((operand, index) => ({ operand, weight: weights[index]! }))
+    .sort((a, b) => (a.operand?.size ?? 0) - (b.operand?.size ?? 0))
 }
 
 function entriesOf(operand: Operand): Iterable<readonly [Bytes, number]> {

@@ -23,7 +23,13 @@ export function popEntries(ctx: CommandContext, args: readonly Bytes[], end: Sco
 }
 
 /** Removes up to `count` entries from one end and returns them, the outermost first. Deletes the key if the set is then empty. */
-export function takeEntries(ctx: CommandContext, key: Bytes, set: SortedSetValue, count: number, end: ScoreEnd): [Bytes, number][] {
+export function takeEntries(
+  ctx: CommandContext,
+  key: Bytes,
+  set: SortedSetValue,
+  count: number,
+  end: ScoreEnd,
+): [Bytes, number][] {
   const length = Math.min(count, set.size)
   const popped = end === 'min' ? set.entries(0, length - 1) : set.entries(set.size - length).reverse()
   ctx.db.beforeChange(key)
@@ -32,7 +38,11 @@ export function takeEntries(ctx: CommandContext, key: Bytes, set: SortedSetValue
   return popped
 }
 
-export function replyEntries({ reply }: CommandContext, entries: readonly (readonly [Bytes, number])[], nested: boolean): void {
+export function replyEntries(
+  { reply }: CommandContext,
+  entries: readonly (readonly [Bytes, number])[],
+  nested: boolean,
+): void {
   for (const [member, score] of entries) {
     if (nested) reply.array(2)
     reply.bulk(member)

@@ -42,9 +42,14 @@ export function readRangeQuery(args: readonly Bytes[], start: number, form: Rang
   if (options.limit !== -1 && kind === 'rank') {
     throw new ReplyError('ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX')
   }
-  if (options.withScores && kind === 'member') throw new ReplyError('ERR syntax error, WITHSCORES not supported in combination with BYLEX')
+  if (options.withScores && kind === 'member')
+    throw new ReplyError('ERR syntax error, WITHSCORES not supported in combination with BYLEX')
   const { reverse, withScores } = options
-  return { reverse, withScores, ranksIn: kind === 'rank' ? byRank(args, start, reverse) : byBounds(args, start, kind, options) }
+  return {
+    reverse,
+    withScores,
+    ranksIn: kind === 'rank' ? byRank(args, start, reverse) : byBounds(args, start, kind, options),
+  }
 }
 
 function byRank(args: readonly Bytes[], start: number, reverse: boolean): RangeQuery['ranksIn'] {
@@ -57,7 +62,12 @@ function byRank(args: readonly Bytes[], start: number, reverse: boolean): RangeQ
   }
 }
 
-function byBounds(args: readonly Bytes[], start: number, kind: 'score' | 'member', options: RangeOptions): RangeQuery['ranksIn'] {
+function byBounds(
+  args: readonly Bytes[],
+  start: number,
+  kind: 'score' | 'member',
+  options: RangeOptions,
+): RangeQuery['ranksIn'] {
   // In descending order, the greater bound comes first.
   const min = args[options.reverse ? start + 1 : start]!
   const max = args[options.reverse ? start : start + 1]!
@@ -75,7 +85,13 @@ function limited(range: IndexRange | undefined, { reverse, offset, limit }: Rang
 }
 
 function readOptions(args: readonly Bytes[], start: number, form: RangeForm): RangeOptions {
-  const options: RangeOptions = { kind: form.kind, reverse: form.direction === 'descending', withScores: false, offset: 0, limit: -1 }
+  const options: RangeOptions = {
+    kind: form.kind,
+    reverse: form.direction === 'descending',
+    withScores: false,
+    offset: 0,
+    limit: -1,
+  }
   let directionIsOpen = form.direction === 'any'
   for (let at = start; at < args.length; at++) {
     if (form.scores && isKeyword(args[at], 'withscores')) options.withScores = true

@@ -5,7 +5,12 @@ import { syntaxError, wrongArity } from '../../reply-errors.ts'
 import { existingSortedSet } from './sorted-set-key.ts'
 
 /** Runs ZRANK or ZREVRANK. `counted` converts the ascending rank into the requested one (zrankGenericCommand). */
-export function replyRank({ db, reply }: CommandContext, args: readonly Bytes[], name: string, counted: (rank: number, size: number) => number): void {
+export function replyRank(
+  { db, reply }: CommandContext,
+  args: readonly Bytes[],
+  name: string,
+  counted: (rank: number, size: number) => number,
+): void {
   if (args.length > 4) throw wrongArity(name)
   const isWithScore = args.length === 4
   if (isWithScore && !isKeyword(args[3], 'withscore')) throw syntaxError()

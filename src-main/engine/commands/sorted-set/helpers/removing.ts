@@ -5,7 +5,12 @@ import type { CommandContext } from '../../context.ts'
 import { existingSortedSet, sortedSetShrunk } from './sorted-set-key.ts'
 
 /** Removes the members of a range, and replies with how many there were (zremrangeGenericCommand). */
-export function removeRange(ctx: CommandContext, key: Bytes, event: string, ranksIn: (set: SortedSetValue) => IndexRange | undefined): void {
+export function removeRange(
+  ctx: CommandContext,
+  key: Bytes,
+  event: string,
+  ranksIn: (set: SortedSetValue) => IndexRange | undefined,
+): void {
   const set = existingSortedSet(ctx.db, key)
   const range = set && ranksIn(set)
   if (range === undefined) {

@@ -50,10 +50,12 @@ export class TrimOptionsReader {
   /** The rule for everything read so far; undefined if there is no trimming. @throws ReplyError if the options contradict each other */
   rule(ctx: CommandContext): TrimRule | undefined {
     const { trim, limit } = this
-    if (trim === undefined && limit !== undefined && limit !== 0) throw new ReplyError('ERR syntax error, LIMIT cannot be used without specifying a trimming strategy')
+    if (trim === undefined && limit !== undefined && limit !== 0)
+      throw new ReplyError('ERR syntax error, LIMIT cannot be used without specifying a trimming strategy')
     // The primary has already checked and resolved the options of its stream.
     const isObeyed = ctx.client.isPrimaryStream
-    if (limit !== undefined && trim?.isApproximate !== true && !isObeyed) throw new ReplyError('ERR syntax error, LIMIT cannot be used without the special ~ option')
+    if (limit !== undefined && trim?.isApproximate !== true && !isObeyed)
+      throw new ReplyError('ERR syntax error, LIMIT cannot be used without the special ~ option')
     if (trim === undefined) return undefined
     const { keep, isApproximate } = trim
     return { keep, isApproximate, limit: isApproximate && !isObeyed ? (limit ?? defaultLimit(ctx)) : 0 }
@@ -68,12 +70,17 @@ export class TrimOptionsReader {
   }
 
   private readThreshold(at: number, isLength: boolean): number {
-    if (this.trim !== undefined) throw new ReplyError('ERR syntax error, MAXLEN and MINID options at the same time are not compatible')
+    if (this.trim !== undefined)
+      throw new ReplyError('ERR syntax error, MAXLEN and MINID options at the same time are not compatible')
     const sign = this.args[at + 1]!
     const hasSign = (sign === '~' || sign === '=') && at + 2 < this.args.length
     const thresholdAt = hasSign ? at + 2 : at + 1
     const text = this.args[thresholdAt]!
-    this.trim = { keep: isLength ? { length: readLength(text) } : { from: readId(text) }, isApproximate: hasSign && sign === '~', thresholdAt }
+    this.trim = {
+      keep: isLength ? { length: readLength(text) } : { from: readId(text) },
+      isApproximate: hasSign && sign === '~',
+      thresholdAt,
+    }
     return thresholdAt + 1
   }
 }
@@ -92,7 +99,11 @@ function defaultLimit(ctx: CommandContext): number {
 /**
  * Replaces approximate trimming in a command with the exact result, because a replica may have its nodes cut differently (streamRewriteTrimArgument).
  */
-export function withExactTrim(args: readonly Bytes[], stream: StreamValue, { keep, thresholdAt }: TrimOptions): Bytes[] {
+export function withExactTrim(
+  args: readonly Bytes[],
+  stream: StreamValue,
+  { keep, thresholdAt }: TrimOptions,
+): Bytes[] {
   const exact = [...args]
   exact[thresholdAt - 1] = '='
   exact[thresholdAt] = 'length' in keep ? String(stream.length) : idText(firstIdKept(stream))

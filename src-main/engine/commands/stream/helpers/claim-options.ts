@@ -37,12 +37,17 @@ export function readClaimOptions(args: readonly Bytes[], nowMs: number): ClaimOp
     else if (isKeyword(word, 'justid')) isIdOnly = true
     else if (isKeyword(word, 'idle') && hasMore) deliveredAtMs = nowMs - readNumber(args[++at]!, 'IDLE option')
     else if (isKeyword(word, 'time') && hasMore) deliveredAtMs = readNumber(args[++at]!, 'TIME option')
-    else if (isKeyword(word, 'retrycount') && hasMore) retryCount = readWideInteger(args[++at]!, refusal('RETRYCOUNT option'))
+    else if (isKeyword(word, 'retrycount') && hasMore)
+      retryCount = readWideInteger(args[++at]!, refusal('RETRYCOUNT option'))
     else if (isKeyword(word, 'lastid') && hasMore) lastId = readId(args[++at]!)
     else throw new ReplyError(`ERR Unrecognized XCLAIM option '${word}'`)
   }
   return {
-    leastIdleMs, ids, isForced, isIdOnly, lastId,
+    leastIdleMs,
+    ids,
+    isForced,
+    isIdOnly,
+    lastId,
     deliveredAtMs: plausibleTime(deliveredAtMs, nowMs),
     deliveryCount: retryCount < 0 ? undefined : retryCount,
   }

@@ -19,7 +19,10 @@ export class Claim {
   private consumer: Consumer | undefined
   readonly propagated: (readonly Bytes[])[] = []
 
-  constructor(ctx: CommandContext, target: { key: Bytes; stream: StreamValue; group: ConsumerGroup; consumerName: Bytes }) {
+  constructor(
+    ctx: CommandContext,
+    target: { key: Bytes; stream: StreamValue; group: ConsumerGroup; consumerName: Bytes },
+  ) {
     this.ctx = ctx
     this.key = target.key
     this.stream = target.stream
@@ -36,11 +39,17 @@ export class Claim {
   /** The claiming consumer. Created when it gets its first entry. */
   claimant(): Consumer {
     const { ctx, group, consumerName } = this
-    return (this.consumer ??= consumerSeen(ctx, group, consumerName) ?? createConsumer(ctx, this.key, group, consumerName))
+    return (this.consumer ??=
+      consumerSeen(ctx, group, consumerName) ?? createConsumer(ctx, this.key, group, consumerName))
   }
 
   /** Moves a pending entry to the claiming consumer. Without a `deliveryCount`, the count rises by one, unless only ids are requested. */
-  take(entry: PendingEntry, how: { deliveredAtMs: number; deliveryCount?: WideInteger | undefined; isIdOnly: boolean }, reply: ReplyWriter, id = idText(entry.id)): void {
+  take(
+    entry: PendingEntry,
+    how: { deliveredAtMs: number; deliveryCount?: WideInteger | undefined; isIdOnly: boolean },
+    reply: ReplyWriter,
+    id = idText(entry.id),
+  ): void {
     this.group.assign(entry, this.claimant())
     entry.deliveredAtMs = how.deliveredAtMs
     if (how.deliveryCount !== undefined) entry.deliveryCount = how.deliveryCount

@@ -44,7 +44,12 @@ export function deliverNew(ctx: CommandContext, reader: Reader, start: StreamId,
  * Delivers a consumer's pending entries once more, at most `count` (0 means all). If an entry no longer exists, only its id is sent
  * (streamReplyWithRangeFromConsumerPEL).
  */
-export function deliverHistory(ctx: CommandContext, { stream, consumer }: Reader, start: StreamId, count: number): void {
+export function deliverHistory(
+  ctx: CommandContext,
+  { stream, consumer }: Reader,
+  start: StreamId,
+  count: number,
+): void {
   replyCounted(ctx, (entries, said) => {
     for (const pending of consumer.pending.from(start)) {
       if (replyEntryOf(entries, stream, pending.id)) {

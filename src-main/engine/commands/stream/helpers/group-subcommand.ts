@@ -27,7 +27,10 @@ export function groupSubcommand(opts: {
 }): CommandSpec {
   const { name, arity, flags, since, summary, complexity, syntax, history, run } = opts
   return {
-    name, arity, flags, run,
+    name,
+    arity,
+    flags,
+    run,
     acl: ['stream'],
     keys: [{ flags: ['RW', opts.keyFlag], begin: { index: 2 }, find: { lastKey: 0, step: 1, limit: 0 } }],
     doc: { summary, since, group: 'stream', complexity, syntax, ...(history && { history }) },
@@ -60,7 +63,11 @@ function readEntriesRead(text: Bytes): WideInteger | undefined {
 }
 
 /** The id after which a group starts to read. `$` is the last id of the stream, and `readOther` reads anything else. */
-export function readGroupPosition(text: Bytes, stream: StreamValue | undefined, readOther: (text: Bytes) => StreamId): StreamId {
+export function readGroupPosition(
+  text: Bytes,
+  stream: StreamValue | undefined,
+  readOther: (text: Bytes) => StreamId,
+): StreamId {
   return text === '$' ? (stream?.lastId ?? LEAST_ID) : readOther(text)
 }
 
@@ -68,13 +75,18 @@ export function readGroupPosition(text: Bytes, stream: StreamValue | undefined, 
 export function streamForGroups(ctx: CommandContext, key: Bytes): StreamValue {
   const stream = existingStream(ctx.db, key)
   if (stream === undefined) {
-    throw new ReplyError('ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the MKSTREAM option to create an empty stream automatically.')
+    throw new ReplyError(
+      'ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the MKSTREAM option to create an empty stream automatically.',
+    )
   }
   return stream
 }
 
 /** The stream and the group named in the arguments. @throws ReplyError if either doesn't exist */
-export function streamWithGroup(ctx: CommandContext, args: readonly Bytes[]): { stream: StreamValue; group: ConsumerGroup } {
+export function streamWithGroup(
+  ctx: CommandContext,
+  args: readonly Bytes[],
+): { stream: StreamValue; group: ConsumerGroup } {
   const stream = streamForGroups(ctx, args[2]!)
   return { stream, group: groupOf(stream, args[2]!, args[3]!) }
 }

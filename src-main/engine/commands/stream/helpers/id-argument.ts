@@ -1,5 +1,12 @@
 import type { Bytes } from '../../../bytes.ts'
-import { GREATEST_ID, idAfter, idBefore, idFromText, LEAST_ID, type StreamId } from '../../../keyspace/types/stream/stream-id.ts'
+import {
+  GREATEST_ID,
+  idAfter,
+  idBefore,
+  idFromText,
+  LEAST_ID,
+  type StreamId,
+} from '../../../keyspace/types/stream/stream-id.ts'
 import { UINT64_MAX } from '../../../keyspace/wide-integer.ts'
 import { ReplyError } from '../../../reply-error.ts'
 

@@ -44,7 +44,12 @@ function replyConsumer(ctx: CommandContext, { name, seenAtMs, pending }: Consume
   replyPending(ctx, pending, count, false)
 }
 
-function replyPending(ctx: CommandContext, pending: IdIndex<PendingEntry>, count: number, namesConsumer: boolean): void {
+function replyPending(
+  ctx: CommandContext,
+  pending: IdIndex<PendingEntry>,
+  count: number,
+  namesConsumer: boolean,
+): void {
   replyCounted(ctx, (entries, said) => {
     for (const { id, consumer, deliveredAtMs, deliveryCount } of pending) {
       entries.array(namesConsumer ? 4 : 3)

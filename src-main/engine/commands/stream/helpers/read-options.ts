@@ -29,7 +29,13 @@ export function readReadOptions(args: readonly Bytes[], isGroup: boolean, isScri
       if (isScript) throw new ReplyError(`ERR ${args[0]} command is not allowed with BLOCK option from scripts`)
       blockMs = readTimeoutMs(args[++at]!)
     } else if (isKeyword(word, 'count') && left > 0) count = Math.max(0, readInteger(args[++at]!))
-    else if (isKeyword(word, 'streams') && left > 0) return { ...readStreams(args.slice(at + 1)), count, blockMs, group: isGroup ? namedGroup(group, isNoAck) : undefined }
+    else if (isKeyword(word, 'streams') && left > 0)
+      return {
+        ...readStreams(args.slice(at + 1)),
+        count,
+        blockMs,
+        group: isGroup ? namedGroup(group, isNoAck) : undefined,
+      }
     else if (isKeyword(word, 'group') && left > 1) {
       if (!isGroup) throw onlyForGroups('GROUP')
       group = [args[++at]!, args[++at]!]
@@ -42,7 +48,8 @@ export function readReadOptions(args: readonly Bytes[], isGroup: boolean, isScri
 }
 
 function readStreams(rest: readonly Bytes[]): Pick<ReadOptions, 'keys' | 'positions'> {
-  if (rest.length % 2 !== 0) throw new ReplyError("ERR Unbalanced XREAD list of streams: for each stream key an ID or '$' must be specified.")
+  if (rest.length % 2 !== 0)
+    throw new ReplyError("ERR Unbalanced XREAD list of streams: for each stream key an ID or '$' must be specified.")
   return { keys: rest.slice(0, rest.length / 2), positions: rest.slice(rest.length / 2) }
 }
 
@@ -63,4 +70,5 @@ function readTimeoutMs(text: Bytes): number {
   return timeoutMs
 }
 
-const onlyForGroups = (option: string): ReplyError => new ReplyError(`ERR The ${option} option is only supported by XREADGROUP. You called XREAD instead.`)
+const onlyForGroups = (option: string): ReplyError =>
+  new ReplyError(`ERR The ${option} option is only supported by XREADGROUP. You called XREAD instead.`)

@@ -32,21 +32,32 @@ export function readStreams(ctx: CommandContext, args: readonly Bytes[], isGroup
 function readPosition(ctx: CommandContext, { group }: ReadOptions, key: Bytes, text: Bytes): StreamId {
   const stream = existingStream(ctx.db, key)
   if (group !== undefined && stream?.groups.get(group.name) === undefined) {
-    throw new ReplyError(`NOGROUP No such key '${key}' or consumer group '${group.name}' in XREADGROUP with GROUP option`)
+    throw new ReplyError(
+      `NOGROUP No such key '${key}' or consumer group '${group.name}' in XREADGROUP with GROUP option`,
+    )
   }
   if (text === '$') {
-    if (group !== undefined) throw new ReplyError('ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.')
+    if (group !== undefined)
+      throw new ReplyError(
+        'ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.',
+      )
     return stream?.lastId ?? LEAST_ID
   }
   if (text !== '>') return readId(text)
-  if (group === undefined) throw new ReplyError('ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.')
+  if (group === undefined)
+    throw new ReplyError(
+      'ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.',
+    )
   return NEW_ENTRIES
 }
 
 /** Replies with all entries that are available now; false if there are none. */
 function serveAll(ctx: CommandContext, options: ReadOptions, positions: readonly StreamId[]): boolean {
-  if (options.group !== undefined && new Set(options.keys).size < options.keys.length) return serveOneAfterTheOther(ctx, options, positions)
-  const served = options.keys.map((key, index) => ({ key, after: positions[index]! })).filter(({ key, after }) => hasEntries(ctx, options, key, after))
+  if (options.group !== undefined && new Set(options.keys).size < options.keys.length)
+    return serveOneAfterTheOther(ctx, options, positions)
+  const served = options.keys
+    .map((key, index) => ({ key, after: positions[index]! }))
+    .filter(({ key, after }) => hasEntries(ctx, options, key, after))
   if (served.length === 0) return false
   replyStreamCount(ctx, served.length)
   for (const { key, after } of served) serveStream(ctx, options, key, after, options.count)
@@ -103,7 +114,13 @@ function serveStream(ctx: CommandContext, options: ReadOptions, key: Bytes, afte
   if (options.group === undefined) return replyRange(ctx, stream, { start: startAfter(after), end: GREATEST_ID, count })
   const group = stream.groups.get(options.group.name)!
   ctx.db.beforeChange(key)
-  const reader = { stream, group, key, consumer: readerOf(ctx, options.group, group, key), isNoAck: options.group.isNoAck }
+  const reader = {
+    stream,
+    group,
+    key,
+    consumer: readerOf(ctx, options.group, group, key),
+    isNoAck: options.group.isNoAck,
+  }
   if (isForNew(after)) deliverNew(ctx, reader, startAfter(group.lastId), count)
   else deliverHistory(ctx, reader, startAfter(after), count)
   ctx.db.noted()
@@ -114,17 +131,29 @@ function startAfter(id: StreamId): StreamId {
 }
 
 /** The reading consumer. Created at its first read. With NOACK, replicas are told of it here, because they won't get an XCLAIM. */
-function readerOf(ctx: CommandContext, { name, consumer, isNoAck }: NonNullable<ReadOptions['group']>, group: ConsumerGroup, key: Bytes): Consumer {
+function readerOf(
+  ctx: CommandContext,
+  { name, consumer, isNoAck }: NonNullable<ReadOptions['group']>,
+  group: ConsumerGroup,
+  key: Bytes,
+): Consumer {
   const existing = consumerSeen(ctx, group, consumer)
   if (existing !== undefined) return existing
   if (isNoAck) (ctx.propagateAs ??= []).push(['XGROUP', 'CREATECONSUMER', key, name, consumer])
   return createConsumer(ctx, key, group, consumer)
 }
 
-function waitForEntries(ctx: CommandContext, options: ReadOptions, positions: readonly StreamId[], timeoutMs: number): void {
+function waitForEntries(
+  ctx: CommandContext,
+  options: ReadOptions,
+  positions: readonly StreamId[],
+  timeoutMs: number,
+): void {
   const { keys, group } = options
   const afterOf = new Map<Bytes, StreamId>()
-  keys.forEach((key, index) => { if (!afterOf.has(key)) afterOf.set(key, positions[index]!) })
+  keys.forEach((key, index) => {
+    if (!afterOf.has(key)) afterOf.set(key, positions[index]!)
+  })
   ctx.node.blockedClients.block(ctx.client, {
     type: 'stream',
     keys,
@@ -137,7 +166,8 @@ function waitForEntries(ctx: CommandContext, options: ReadOptions, positions: re
 
 /** Whether a waiting client can get a reply. If its group no longer exists, that is an error. */
 function canServe(ctx: CommandContext, options: ReadOptions, key: Bytes, after: StreamId): boolean {
-  const isGroupGone = options.group !== undefined && existingStream(ctx.db, key)?.groups.has(options.group.name) === false
+  const isGroupGone =
+    options.group !== undefined && existingStream(ctx.db, key)?.groups.has(options.group.name) === false
   return isGroupGone || hasEntries(ctx, options, key, after)
 }
 

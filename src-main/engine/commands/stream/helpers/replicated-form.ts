@@ -3,11 +3,28 @@ import type { ConsumerGroup, PendingEntry } from '../../../keyspace/types/stream
 import { idText } from '../../../keyspace/types/stream/stream-id.ts'
 
 /** The command that tells replicas who owns a pending entry. Running it twice does no harm (streamPropagateXCLAIM). */
-export function claimAsReplicated(key: Bytes, group: ConsumerGroup, entry: PendingEntry, id = idText(entry.id)): readonly Bytes[] {
+export function claimAsReplicated(
+  key: Bytes,
+  group: ConsumerGroup,
+  entry: PendingEntry,
+  id = idText(entry.id),
+): readonly Bytes[] {
   const { consumer, deliveredAtMs, deliveryCount } = entry
   return [
-    'XCLAIM', key, group.name, consumer.name, '0', id, 'TIME', String(deliveredAtMs), 'RETRYCOUNT', String(deliveryCount),
-    'FORCE', 'JUSTID', 'LASTID', idText(group.lastId),
+    'XCLAIM',
+    key,
+    group.name,
+    consumer.name,
+    '0',
+    id,
+    'TIME',
+    String(deliveredAtMs),
+    'RETRYCOUNT',
+    String(deliveryCount),
+    'FORCE',
+    'JUSTID',
+    'LASTID',
+    idText(group.lastId),
   ]
 }
 

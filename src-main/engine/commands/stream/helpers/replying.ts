@@ -23,7 +23,11 @@ export function replyEntryOf(reply: ReplyWriter, stream: StreamValue, id: Stream
 }
 
 /** Replies with the entries from `start` to `end`, at most `count` (0 means all), in descending order if `isReverse` is set. */
-export function replyRange(ctx: CommandContext, stream: StreamValue, range: { start: StreamId; end: StreamId; count: number; isReverse?: boolean }): void {
+export function replyRange(
+  ctx: CommandContext,
+  stream: StreamValue,
+  range: { start: StreamId; end: StreamId; count: number; isReverse?: boolean },
+): void {
   replyCounted(ctx, (entries, said) => {
     const visitor = (entry: EntryCursor): boolean => {
       replyEntry(entries, entry)

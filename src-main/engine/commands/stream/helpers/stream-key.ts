@@ -20,10 +20,15 @@ export function streamOf(db: Keyspace, key: Bytes): StreamValue {
 }
 
 /** A stream and one of its groups. @throws ReplyError WRONGTYPE, or NOGROUP if either doesn't exist */
-export function streamAndGroup(db: Keyspace, key: Bytes, groupName: Bytes): { stream: StreamValue; group: ConsumerGroup } {
+export function streamAndGroup(
+  db: Keyspace,
+  key: Bytes,
+  groupName: Bytes,
+): { stream: StreamValue; group: ConsumerGroup } {
   const stream = existingStream(db, key)
   const group = stream?.groups.get(groupName)
-  if (stream === undefined || group === undefined) throw new ReplyError(`NOGROUP No such key '${key}' or consumer group '${groupName}'`)
+  if (stream === undefined || group === undefined)
+    throw new ReplyError(`NOGROUP No such key '${key}' or consumer group '${groupName}'`)
   return { stream, group }
 }
 

@@ -38,7 +38,13 @@ export function readMultiSetOptions(args: readonly Bytes[], start: number): SetO
 }
 
 function readOptions(args: readonly Bytes[], start: number, isOfOneKey: boolean): SetOptions {
-  const options: SetOptions = { condition: undefined, expected: undefined, get: false, keepExpiry: false, expiry: undefined }
+  const options: SetOptions = {
+    condition: undefined,
+    expected: undefined,
+    get: false,
+    keepExpiry: false,
+    expiry: undefined,
+  }
   for (let at = start; at < args.length; at++) {
     if (isKeyword(args[at], 'nx') && (options.condition ?? 'nx') === 'nx') options.condition = 'nx'
     else if (isKeyword(args[at], 'xx') && (options.condition ?? 'xx') === 'xx') options.condition = 'xx'

@@ -42,7 +42,8 @@ export class ConsumerGroup {
   copy(): ConsumerGroup {
     const copy = new ConsumerGroup(this.name, this.lastId, this.entriesRead)
     for (const { name, seenAtMs } of this.consumers.values()) copy.consumers.set(name, new Consumer(name, seenAtMs))
-    for (const { consumer, ...entry } of this.pending) copy.addPending({ ...entry, consumer: copy.consumers.get(consumer.name)! })
+    for (const { consumer, ...entry } of this.pending)
+      copy.addPending({ ...entry, consumer: copy.consumers.get(consumer.name)! })
     return copy
   }
 

@@ -15,7 +15,7 @@ function nodesBelow(keys: readonly Bytes[], from: number, to: number, depth: num
   const run = shared > depth ? 1 : 0
   if (shared === ID_BYTES) return run + 1
   let nodes = run + 1
-  for (let start = from; start < to; ) {
+  for (let start = from; start < to;) {
     let end = start + 1
     while (end < to && keys[end]![shared] === keys[start]![shared]) end++
     nodes += nodesBelow(keys, start, end, shared + 1)

@@ -5,7 +5,8 @@ import { compareIds, isZeroId, type StreamId } from './stream-id.ts'
 
 /** Records that a group was given an entry after its last one. Also updates the number of entries read, if that can be known. */
 export function advanceGroup(stream: StreamValue, group: ConsumerGroup, id: StreamId): void {
-  if (group.entriesRead !== undefined && !hasDeletionFrom(stream, id)) group.entriesRead = addUint64(group.entriesRead, 1)
+  if (group.entriesRead !== undefined && !hasDeletionFrom(stream, id))
+    group.entriesRead = addUint64(group.entriesRead, 1)
   else if (stream.entriesAdded !== 0) group.entriesRead = entriesAddedUpTo(stream, id)
   group.lastId = id
 }

@@ -64,14 +64,23 @@ export class StreamNode {
 
   /** The size as a listpack, which decides whether the node is full. */
   get sizeBytes(): number {
-    return LISTPACK_FRAME_BYTES + integerElement(this.live).length + integerElement(this.dead).length + this.master.length + this.body.length
+    return (
+      LISTPACK_FRAME_BYTES +
+      integerElement(this.live).length +
+      integerElement(this.dead).length +
+      this.master.length +
+      this.body.length
+    )
   }
 
   /** Adds an entry; `pairs` are field, value, field, value… */
   append(id: StreamId, pairs: readonly Bytes[]): void {
     const count = pairs.length / 2
     const isSame = this.hasFields(pairs)
-    let entry = integerElement(isSame ? ENTRY_FLAG.sameFields : 0) + integerElement(subtractInt64(id.ms, this.firstId.ms)) + integerElement(subtractInt64(id.seq, this.firstId.seq))
+    let entry =
+      integerElement(isSame ? ENTRY_FLAG.sameFields : 0) +
+      integerElement(subtractInt64(id.ms, this.firstId.ms)) +
+      integerElement(subtractInt64(id.seq, this.firstId.seq))
     if (!isSame) entry += integerElement(count)
     for (let at = isSame ? 1 : 0; at < pairs.length; at += isSame ? 2 : 1) entry += textElement(pairs[at]!)
     const elements = FIXED_ELEMENTS + (isSame ? count : 2 * count + 1)
@@ -107,7 +116,7 @@ export class StreamNode {
   /** The same in descending order, from `end` to `start`. */
   visitReverse(start: StreamId, end: StreamId, visitor: EntryVisitor): boolean {
     const cursor = this.cursor()
-    for (let at = this.body.length; at > this.liveFrom; ) {
+    for (let at = this.body.length; at > this.liveFrom;) {
       at = cursor.startOfEntryBefore(at)
       cursor.moveTo(at)
       if (cursor.compareTo(end) > 0 || this.isDeleted(cursor)) continue
@@ -149,7 +158,11 @@ export class StreamNode {
     const elements = integerElement(this.live) + integerElement(this.dead) + this.master + this.flaggedBody()
     const size = elements.length + LISTPACK_FRAME_BYTES
     const count = Math.min(this.elementCount, GREATEST_COUNT)
-    return String.fromCharCode(size & 255, (size >> 8) & 255, (size >> 16) & 255, size >>> 24, count & 255, count >> 8) + elements + END_MARK
+    return (
+      String.fromCharCode(size & 255, (size >> 8) & 255, (size >> 16) & 255, size >>> 24, count & 255, count >> 8) +
+      elements +
+      END_MARK
+    )
   }
 
   private cursor(): EntryCursor {
@@ -178,7 +191,11 @@ export class StreamNode {
   }
 
   private isDeleted({ start, flags }: EntryCursor): boolean {
-    return (flags & ENTRY_FLAG.deleted) !== 0 || start < this.liveFrom || (this.deletedAt !== undefined && this.deletedAt.has(start))
+    return (
+      (flags & ENTRY_FLAG.deleted) !== 0 ||
+      start < this.liveFrom ||
+      (this.deletedAt !== undefined && this.deletedAt.has(start))
+    )
   }
 
   private markDeleted(entry: EntryCursor): void {
@@ -194,10 +211,12 @@ export class StreamNode {
     if (this.liveFrom === 0 && this.deletedAt === undefined) return body
     const cursor = this.cursor()
     let flagged = ''
-    for (let at = 0; at < body.length; ) {
+    for (let at = 0; at < body.length;) {
       cursor.moveTo(at)
       const { end } = cursor
-      flagged += this.isDeleted(cursor) ? String.fromCharCode(cursor.flags | ENTRY_FLAG.deleted) + body.slice(at + 1, end) : body.slice(at, end)
+      flagged += this.isDeleted(cursor)
+        ? String.fromCharCode(cursor.flags | ENTRY_FLAG.deleted) + body.slice(at + 1, end)
+        : body.slice(at, end)
       at = end
     }
     return flagged

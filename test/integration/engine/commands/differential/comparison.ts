@@ -13,7 +13,11 @@ export type Script = readonly string[]
 
 type Strictness = 'bytes' | 'unordered' | 'shape' | 'timeless'
 
-const STRICTNESS: ReadonlyMap<string, Strictness> = new Map([['~ ', 'unordered'], ['? ', 'shape'], ['@ ', 'timeless']])
+const STRICTNESS: ReadonlyMap<string, Strictness> = new Map([
+  ['~ ', 'unordered'],
+  ['? ', 'shape'],
+  ['@ ', 'timeless'],
+])
 
 interface Step {
   readonly line: string

@@ -96,7 +96,10 @@ export class RealRedis {
 
   private moreData(deadline: number): Promise<void> {
     return new Promise((resolve, reject) => {
-      const timer = setTimeout(() => reject(new Error(`redis-server did not answer in time; so far: ${this.received}`)), deadline - Date.now())
+      const timer = setTimeout(
+        () => reject(new Error(`redis-server did not answer in time; so far: ${this.received}`)),
+        deadline - Date.now(),
+      )
       this.onData = () => {
         clearTimeout(timer)
         this.onData = undefined

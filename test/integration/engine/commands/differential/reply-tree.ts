@@ -34,9 +34,14 @@ export function shape(tree: ReplyTree): string {
  */
 export function timeless(tree: ReplyTree): string {
   const { children } = tree
-  const isPending = children.length >= 3 && /^\d+-\d+$/.test(children[0]!.text) && children.at(-2)!.kind === ':' && children.at(-1)!.kind === ':'
+  const isPending =
+    children.length >= 3 &&
+    /^\d+-\d+$/.test(children[0]!.text) &&
+    children.at(-2)!.kind === ':' &&
+    children.at(-1)!.kind === ':'
   const told = children.map((child, at) => {
-    const isTime = (isPending && at === children.length - 2) || (at > 0 && /^(idle|seen-time)$/.test(children[at - 1]!.text))
+    const isTime =
+      (isPending && at === children.length - 2) || (at > 0 && /^(idle|seen-time)$/.test(children[at - 1]!.text))
     return isTime ? 'time' : timeless(child)
   })
   return `${tree.kind}${tree.text}(${told.join(',')})`
@@ -62,8 +67,15 @@ function readReply(bytes: Bytes, start: number): { tree: ReplyTree; end: number 
   return { tree: { kind, text: head, children }, end }
 }
 
-function readBulk(bytes: Bytes, kind: string, length: number, start: number): { tree: ReplyTree; end: number } | undefined {
+function readBulk(
+  bytes: Bytes,
+  kind: string,
+  length: number,
+  start: number,
+): { tree: ReplyTree; end: number } | undefined {
   if (length < 0) return { tree: { kind, text: 'nil', children: [] }, end: start }
   const end = start + length + 2
-  return end > bytes.length ? undefined : { tree: { kind, text: bytes.slice(start, start + length), children: [] }, end }
+  return end > bytes.length
+    ? undefined
+    : { tree: { kind, text: bytes.slice(start, start + length), children: [] }, end }
 }

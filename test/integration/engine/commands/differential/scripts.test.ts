@@ -12,20 +12,35 @@ import { sortedSetScripts } from './sorted-set-scripts.ts'
 import { streamScripts } from './stream-scripts.ts'
 import { stringScripts } from './string-scripts.ts'
 
-const groups = { generic: genericScripts, string: stringScripts, bitmap: bitmapScripts, list: listScripts, hash: hashScripts, set: setScripts, 'sorted set': sortedSetScripts, stream: streamScripts, hyperloglog: hyperloglogScripts, geo: geoScripts }
+const groups = {
+  generic: genericScripts,
+  string: stringScripts,
+  bitmap: bitmapScripts,
+  list: listScripts,
+  hash: hashScripts,
+  set: setScripts,
+  'sorted set': sortedSetScripts,
+  stream: streamScripts,
+  hyperloglog: hyperloglogScripts,
+  geo: geoScripts,
+}
 
-describe.skipIf(!hasRedisServer())('data commands answer byte for byte as redis-server 7.0 (skipped: no redis-server 7.0 on PATH)', () => {
-  let real: RealRedis
-  beforeAll(async () => {
-    real = await RealRedis.start()
-  })
-  afterAll(() => real.stop())
-
-  for (const [group, scripts] of Object.entries(groups)) {
-    describe(group, () => {
-      for (const [name, script] of Object.entries(scripts)) {
-        for (const protocol of [2, 3] as const) it(`${name}, RESP${protocol}`, () => expectSameReplies(real, protocol, script))
-      }
+describe.skipIf(!hasRedisServer())(
+  'data commands answer byte for byte as redis-server 7.0 (skipped: no redis-server 7.0 on PATH)',
+  () => {
+    let real: RealRedis
+    beforeAll(async () => {
+      real = await RealRedis.start()
     })
-  }
-})
+    afterAll(() => real.stop())
+
+    for (const [group, scripts] of Object.entries(groups)) {
+      describe(group, () => {
+        for (const [name, script] of Object.entries(scripts)) {
+          for (const protocol of [2, 3] as const)
+            it(`${name}, RESP${protocol}`, () => expectSameReplies(real, protocol, script))
+        }
+      })
+    }
+  },
+)

@@ -8,7 +8,12 @@ export interface Pair {
 }
 
 /** A primary on port 7000 with two keys, and a replica on port 7001 that has them. */
-export function pairInSync(settings: { readonly primary?: Readonly<Record<string, string>>; readonly replica?: Readonly<Record<string, string>> } = {}): Pair {
+export function pairInSync(
+  settings: {
+    readonly primary?: Readonly<Record<string, string>>
+    readonly replica?: Readonly<Record<string, string>>
+  } = {},
+): Pair {
   const network = new MemoryNetwork()
   const primary = network.node(7000, settings.primary)
   const replica = network.node(7001, settings.replica)

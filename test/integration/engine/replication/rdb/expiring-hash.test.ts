@@ -5,7 +5,11 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { Keyspace } from '../../../../../src-main/engine/keyspace/keyspace.ts'
 import { HashValue } from '../../../../../src-main/engine/keyspace/types/hash-value.ts'
-import { decodeDumpPayload, encodeDumpPayload, isIntactDumpPayload } from '../../../../../src-main/engine/replication/rdb/dump-payload.ts'
+import {
+  decodeDumpPayload,
+  encodeDumpPayload,
+  isIntactDumpPayload,
+} from '../../../../../src-main/engine/replication/rdb/dump-payload.ts'
 import { fieldExpiriesText, readFieldExpiries } from '../../../../../src-main/engine/replication/rdb/field-expiries.ts'
 import { RdbFormatError } from '../../../../../src-main/engine/replication/rdb/rdb-format-error.ts'
 import { snapshotNow } from '../../../../../src-main/engine/replication/snapshot.ts'
@@ -13,7 +17,11 @@ import { isMissing } from '../../../../tools/support/program.ts'
 import { TestClock } from '../../../../unit/engine/commands/differential/embedded-executor.ts'
 
 function expiringHash(): HashValue {
-  const hash = new HashValue([['a', '1'], ['b', '2'], ['c\xff', '3']])
+  const hash = new HashValue([
+    ['a', '1'],
+    ['b', '2'],
+    ['c\xff', '3'],
+  ])
   hash.setExpiry('a', 33_000_000_000_000)
   hash.setExpiry('c\xff', 33_000_000_000_500)
   return hash
@@ -45,13 +53,23 @@ describe('a hash with expiring fields', () => {
 
   it('carries its expiries in an auxiliary field of a file', () => {
     const text = fieldExpiriesText(3, 'key:with 5:colons', expiringHash())!
-    expect(readFieldExpiries(text)).toEqual({ dbIndex: 3, key: 'key:with 5:colons', fields: [['a', 33_000_000_000_000], ['c\xff', 33_000_000_000_500]] })
+    expect(readFieldExpiries(text)).toEqual({
+      dbIndex: 3,
+      key: 'key:with 5:colons',
+      fields: [
+        ['a', 33_000_000_000_000],
+        ['c\xff', 33_000_000_000_500],
+      ],
+    })
     expect(fieldExpiriesText(0, 'k', new HashValue([['a', '1']]))).toBeUndefined()
   })
 
-  it.each(['', '1:0', '5:0', '1:01:k1:a', '1:01:k1:a2:xx', '1:x1:k1:a1:5', 'garbage', '1:01:k1:a99999999999:5'])('refuses damaged expiries: %s', (text) => {
-    expect(() => readFieldExpiries(text)).toThrow(RdbFormatError)
-  })
+  it.each(['', '1:0', '5:0', '1:01:k1:a', '1:01:k1:a2:xx', '1:x1:k1:a1:5', 'garbage', '1:01:k1:a99999999999:5'])(
+    'refuses damaged expiries: %s',
+    (text) => {
+      expect(() => readFieldExpiries(text)).toThrow(RdbFormatError)
+    },
+  )
 
   it.skipIf(isMissing('redis-check-rdb', 'files with field expiries'))('stands in a file that 7.0 reads', () => {
     const database = new Keyspace(new TestClock(), { expired: () => undefined })

@@ -22,14 +22,27 @@ interface Claims {
   nodes: (nodes: { key: string; blob: Buffer }[]) => { key: string; blob: Buffer }[]
 }
 
-const TRUE: Claims = { type: 19, length: 4, lastMs: 9, pending: [2, 3], owned: [['ann', 2], ['bob', 3]], groups: ['workers'], nodes: (nodes) => nodes }
+const TRUE: Claims = {
+  type: 19,
+  length: 4,
+  lastMs: 9,
+  pending: [2, 3],
+  owned: [
+    ['ann', 2],
+    ['bob', 3],
+  ],
+  groups: ['workers'],
+  nodes: (nodes) => nodes,
+}
 
 /** Five entries of which one is deleted, in two nodes, with a group. */
 function payload(lies: Partial<Claims> = {}): Buffer {
   const claims = { ...TRUE, ...lies }
   const sink = new ByteSink()
   sink.byte(claims.type)
-  const nodes = claims.nodes(twoNodes().nodes.map((node) => ({ key: idToBytes(node.firstId), blob: Buffer.from(node.encode(), 'latin1') })))
+  const nodes = claims.nodes(
+    twoNodes().nodes.map((node) => ({ key: idToBytes(node.firstId), blob: Buffer.from(node.encode(), 'latin1') })),
+  )
   writeLength(sink, nodes.length)
   for (const { key, blob } of nodes) {
     writeString(sink, key)
@@ -66,7 +79,15 @@ function writeGroup(sink: ByteSink, name: string, { type, pending, owned }: Clai
 }
 
 function twoNodes(): StreamValue {
-  const stream = new StreamValue({ hashEntries: 0, hashValueBytes: 0, setIntegers: 0, sortedSetEntries: 0, sortedSetValueBytes: 0, streamNodeBytes: 4096, streamNodeEntries: 3 })
+  const stream = new StreamValue({
+    hashEntries: 0,
+    hashValueBytes: 0,
+    setIntegers: 0,
+    sortedSetEntries: 0,
+    sortedSetValueBytes: 0,
+    streamNodeBytes: 4096,
+    streamNodeEntries: 3,
+  })
   for (const ms of [1, 2, 3, 7, 9]) stream.append({ ms, seq: 0 }, ['field', `value ${ms}`])
   stream.delete({ ms: 2, seq: 0 })
   return stream
@@ -79,7 +100,17 @@ describe('a stream of each version of the format', () => {
     const stream = decoded({ type })
     const group = stream.groups.get('workers')!
     expect([stream.length, stream.firstId.ms, stream.lastId.ms]).toEqual([4, 1, 9])
-    expect([...group.pending].map(({ id, consumer, deliveredAtMs, deliveryCount }) => [id.ms, consumer.name, deliveredAtMs, deliveryCount])).toEqual([[2, 'ann', DELIVERED_AT_MS, 7], [3, 'bob', DELIVERED_AT_MS, 7]])
+    expect(
+      [...group.pending].map(({ id, consumer, deliveredAtMs, deliveryCount }) => [
+        id.ms,
+        consumer.name,
+        deliveredAtMs,
+        deliveryCount,
+      ]),
+    ).toEqual([
+      [2, 'ann', DELIVERED_AT_MS, 7],
+      [3, 'bob', DELIVERED_AT_MS, 7],
+    ])
     expect(group.consumers.get('ann')!.seenAtMs).toBe(DELIVERED_AT_MS + 1)
   })
 
@@ -104,10 +135,12 @@ describe('a stream of each version of the format', () => {
 })
 
 describe('a stream that contradicts itself is refused', () => {
-  const broken = (damage: (blob: Buffer) => void): Claims['nodes'] => ([first, second]) => {
-    damage(first!.blob)
-    return [first!, second!]
-  }
+  const broken =
+    (damage: (blob: Buffer) => void): Claims['nodes'] =>
+    ([first, second]) => {
+      damage(first!.blob)
+      return [first!, second!]
+    }
   const LIES: readonly (readonly [string, Partial<Claims>])[] = [
     ['a length that is not that of its entries', { length: 5 }],
     ['an entry beyond its last id', { lastMs: 8 }],
@@ -119,15 +152,47 @@ describe('a stream that contradicts itself is refused', () => {
     ['a node of another size than it says', { nodes: broken((blob) => blob.writeUInt32LE(blob.length + 1, 0)) }],
     ['a node of another count than it says', { nodes: broken((blob) => blob.writeUInt16LE(9, 4)) }],
     ['more entries than there are', { nodes: broken((blob) => blob.writeUInt8(9, 6)) }],
-    ['another number of deleted entries than there are', { nodes: broken((blob) => { blob.writeUInt8(3, 6); blob.writeUInt8(0, 8) }) }],
+    [
+      'another number of deleted entries than there are',
+      {
+        nodes: broken((blob) => {
+          blob.writeUInt8(3, 6)
+          blob.writeUInt8(0, 8)
+        }),
+      },
+    ],
     ['more fields than there are', { nodes: broken((blob) => blob.writeUInt8(100, 10)) }],
     ['flags that there are not', { nodes: broken((blob) => blob.writeUInt8(64, blob.indexOf('field') + 8)) }],
     ['a group twice', { groups: ['workers', 'workers'] }],
     ['an entry pending twice', { pending: [2, 2] }],
     ['an entry pending that nobody has', { owned: [['ann', 2]] }],
-    ['an entry pending that two have', { owned: [['ann', 2], ['bob', 2, 3]] }],
-    ['a consumer with an entry its group has not', { owned: [['ann', 2], ['bob', 3, 4]] }],
-    ['a consumer twice', { owned: [['ann', 2], ['ann', 3]] }],
+    [
+      'an entry pending that two have',
+      {
+        owned: [
+          ['ann', 2],
+          ['bob', 2, 3],
+        ],
+      },
+    ],
+    [
+      'a consumer with an entry its group has not',
+      {
+        owned: [
+          ['ann', 2],
+          ['bob', 3, 4],
+        ],
+      },
+    ],
+    [
+      'a consumer twice',
+      {
+        owned: [
+          ['ann', 2],
+          ['ann', 3],
+        ],
+      },
+    ],
   ]
   it.each(LIES)('%s', (_, lies) => expect(() => decoded(lies)).toThrow(RdbFormatError))
 

@@ -6,11 +6,16 @@ import { DELETED_WHILE_PENDING, STREAM_DATASET, STREAM_KEYS, TIMELESS_STREAM_KEY
 
 async function fill({ redis }: TestServer): Promise<void> {
   const pipeline = redis.pipeline()
-  for (const [name, ...args] of [...STREAM_DATASET, DELETED_WHILE_PENDING]) pipeline.call(name!, args.map((arg) => Buffer.from(arg, 'latin1')))
+  for (const [name, ...args] of [...STREAM_DATASET, DELETED_WHILE_PENDING])
+    pipeline.call(
+      name!,
+      args.map((arg) => Buffer.from(arg, 'latin1')),
+    )
   for (const [error] of (await pipeline.exec())!) if (error !== null) throw error
 }
 
-const full = ({ redis }: TestServer, key: string): Promise<unknown> => redis.callBuffer('XINFO', 'STREAM', key, 'FULL', 'COUNT', '0')
+const full = ({ redis }: TestServer, key: string): Promise<unknown> =>
+  redis.callBuffer('XINFO', 'STREAM', key, 'FULL', 'COUNT', '0')
 
 describe.skipIf(!hasRedisServer)('streams between redis-server and us', () => {
   let real: TestServer
@@ -18,7 +23,11 @@ describe.skipIf(!hasRedisServer)('streams between redis-server and us', () => {
   let ours: TestServer
 
   beforeAll(async () => {
-    ;[real, other, ours] = await Promise.all([startRedisServer(['--rdbcompression', 'no']), startRedisServer(['--rdbcompression', 'no', '--sanitize-dump-payload', 'yes']), startOurs()])
+    ;[real, other, ours] = await Promise.all([
+      startRedisServer(['--rdbcompression', 'no']),
+      startRedisServer(['--rdbcompression', 'no', '--sanitize-dump-payload', 'yes']),
+      startOurs(),
+    ])
     await fill(real)
     await fill(ours)
   }, 20_000)
@@ -41,7 +50,9 @@ describe.skipIf(!hasRedisServer)('streams between redis-server and us', () => {
   it.each(TIMELESS_STREAM_KEYS)('%s: the same commands make the same bytes', async (key) => {
     await other.redis.restore(key, 0, await ours.redis.dumpBuffer(key), 'REPLACE')
     expect((await other.redis.dumpBuffer(key)).equals(await real.redis.dumpBuffer(key))).toBe(true)
-    expect(await ours.redis.call('DEBUG', 'DIGEST-VALUE', key)).toEqual(await real.redis.call('DEBUG', 'DIGEST-VALUE', key))
+    expect(await ours.redis.call('DEBUG', 'DIGEST-VALUE', key)).toEqual(
+      await real.redis.call('DEBUG', 'DIGEST-VALUE', key),
+    )
   })
 
   it.each([
@@ -80,7 +91,16 @@ async function change({ redis }: TestServer): Promise<void> {
   await redis.xgroup('DELCONSUMER', 'stream:groups', 'workers', 'ann')
   await redis.xgroup('SETID', 'stream:groups', '12', '3-0')
   await redis.xgroup('DESTROY', 'stream:bare', 'group')
-  await redis.multi().xadd('stream:new', '*', 'in', 'MULTI').xgroup('CREATE', 'stream:new', 'g', '0').call('XREADGROUP', 'GROUP', 'g', 'c', 'STREAMS', 'stream:new', '>').exec()
-  await redis.eval("redis.call('xadd', KEYS[1], '*', 'in', 'a script'); return redis.call('xreadgroup', 'group', 'g', 'c', 'streams', KEYS[1], '>')", 1, 'stream:new')
+  await redis
+    .multi()
+    .xadd('stream:new', '*', 'in', 'MULTI')
+    .xgroup('CREATE', 'stream:new', 'g', '0')
+    .call('XREADGROUP', 'GROUP', 'g', 'c', 'STREAMS', 'stream:new', '>')
+    .exec()
+  await redis.eval(
+    "redis.call('xadd', KEYS[1], '*', 'in', 'a script'); return redis.call('xreadgroup', 'group', 'g', 'c', 'streams', KEYS[1], '>')",
+    1,
+    'stream:new',
+  )
   await redis.xsetid('stream:new', '99999999999999-5')
 }

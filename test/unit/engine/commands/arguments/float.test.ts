@@ -7,11 +7,17 @@ const digits = fc.string({ unit: fc.constantFrom(...'0123456789'), maxLength: 18
 describe('floatFromText', () => {
   it('reads decimals of any length as the nearest double', () => {
     fc.assert(
-      fc.property(fc.constantFrom('', '-'), digits, fc.constantFrom('', '.'), digits, (sign, whole, point, fraction) => {
-        fc.pre(whole + fraction !== '')
-        const text = `${sign}${whole}${point}${fraction}`
-        expect(floatFromText(text)).toBe(Number(text))
-      }),
+      fc.property(
+        fc.constantFrom('', '-'),
+        digits,
+        fc.constantFrom('', '.'),
+        digits,
+        (sign, whole, point, fraction) => {
+          fc.pre(whole + fraction !== '')
+          const text = `${sign}${whole}${point}${fraction}`
+          expect(floatFromText(text)).toBe(Number(text))
+        },
+      ),
       { numRuns: 2000 },
     )
   })

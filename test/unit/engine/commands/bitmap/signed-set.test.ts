@@ -6,7 +6,9 @@ const INT64_MIN = -(2n ** 63n)
 
 describe('BITFIELD SET of a signed integer', () => {
   it('saturates at the minimum, save the most negative values, for which the room is counted past 64 bits', () => {
-    const saturated = [INT64_MIN, INT64_MIN + 127n, INT64_MIN + 128n, -129n].map((value) => fitBits(seenBySet(value, I8), I8, 'sat'))
+    const saturated = [INT64_MIN, INT64_MIN + 127n, INT64_MIN + 128n, -129n].map((value) =>
+      fitBits(seenBySet(value, I8), I8, 'sat'),
+    )
     expect(saturated).toEqual([127n, 127n, -128n, -128n])
   })
 

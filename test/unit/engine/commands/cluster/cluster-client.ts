@@ -19,11 +19,24 @@ export class ClusterClient {
   readonly saved: string[] = []
   readonly #table = new CommandTable(clusterCommands)
 
-  constructor(options: { conf?: string; disabled?: boolean; config?: Partial<ClusterConfig>; offset?: bigint; diskFull?: boolean } = {}) {
+  constructor(
+    options: {
+      conf?: string
+      disabled?: boolean
+      config?: Partial<ClusterConfig>
+      offset?: bigint
+      diskFull?: boolean
+    } = {},
+  ) {
     if (!options.disabled) this.cluster = this.#open(options)
   }
 
-  #open(options: { conf?: string; config?: Partial<ClusterConfig>; offset?: bigint; diskFull?: boolean }): ClusterRuntime {
+  #open(options: {
+    conf?: string
+    config?: Partial<ClusterConfig>
+    offset?: bigint
+    diskFull?: boolean
+  }): ClusterRuntime {
     const facts = {
       replicationOffset: () => options.offset ?? 0n,
       primarySilenceMs: () => 0,
@@ -58,7 +71,17 @@ export class ClusterClient {
 
   /** Sends one command and answers the raw reply. */
   call(...args: string[]): string {
-    const context = { client: this.client, reply: this.reply, db: this.db, nowMs: Date.now(), node: { cluster: this.cluster, config: new Map([['atomic-slot-migration', 'none']]), slotMigrations: { pending: () => [] } } }
+    const context = {
+      client: this.client,
+      reply: this.reply,
+      db: this.db,
+      nowMs: Date.now(),
+      node: {
+        cluster: this.cluster,
+        config: new Map([['atomic-slot-migration', 'none']]),
+        slotMigrations: { pending: () => [] },
+      },
+    }
     try {
       this.#table.lookup(args).spec.run?.(context as unknown as CommandContext, args)
     } catch (error) {

@@ -38,7 +38,10 @@ describe('the wording of CLUSTER errors', () => {
     [['meet', 'localhost', '7000'], 'ERR Invalid node address specified: localhost:7000'],
     [['meet', '127.0.0.1', 'port'], 'ERR Invalid TCP base port specified: port'],
     [['meet', '127.0.0.1', '7000', 'bus'], 'ERR Invalid TCP bus port specified: bus'],
-    [['meet', '127.0.0.1', '7000', '17000', 'x'], "ERR unknown subcommand or wrong number of arguments for 'meet'. Try CLUSTER HELP."],
+    [
+      ['meet', '127.0.0.1', '7000', '17000', 'x'],
+      "ERR unknown subcommand or wrong number of arguments for 'meet'. Try CLUSTER HELP.",
+    ],
     [['setslot', '0', 'migrating', 'nobody'], "ERR I don't know about node nobody"],
     [['setslot', '9000', 'migrating', B], "ERR I'm not the owner of hash slot 9000"],
     [['setslot', '0', 'importing', B], "ERR I'm already the owner of hash slot 0"],
@@ -48,20 +51,29 @@ describe('the wording of CLUSTER errors', () => {
     [['failover', 'now'], 'ERR syntax error'],
     [['reset', 'gently'], 'ERR syntax error'],
     [['set-config-epoch', '-1'], 'ERR Invalid config epoch specified: -1'],
-    [['set-config-epoch', '5'], 'ERR The user can assign a config epoch only when the node does not know any other node.'],
+    [
+      ['set-config-epoch', '5'],
+      'ERR The user can assign a config epoch only when the node does not know any other node.',
+    ],
     [['nodes', 'x'], "ERR wrong number of arguments for 'cluster|nodes' command"],
     [['dance'], "ERR unknown subcommand 'dance'. Try CLUSTER HELP."],
   ])('CLUSTER %s', (args, error) => {
     expect(new ClusterClient({ conf: CONF }).call('cluster', ...args)).toBe(`-${error}`)
   })
 
-  it.each([['cluster', 'info'], ['cluster', 'addslots', 'x'], ['cluster', 'help'], ['readonly'], ['readwrite'], ['asking']])(
-    'says that cluster support is disabled: %s %s',
-    (...args) => {
-      const command = args.filter((word) => typeof word === 'string')
-      expect(new ClusterClient({ disabled: true }).call(...command)).toBe('-ERR This instance has cluster support disabled')
-    },
-  )
+  it.each([
+    ['cluster', 'info'],
+    ['cluster', 'addslots', 'x'],
+    ['cluster', 'help'],
+    ['readonly'],
+    ['readwrite'],
+    ['asking'],
+  ])('says that cluster support is disabled: %s %s', (...args) => {
+    const command = args.filter((word) => typeof word === 'string')
+    expect(new ClusterClient({ disabled: true }).call(...command)).toBe(
+      '-ERR This instance has cluster support disabled',
+    )
+  })
 })
 
 describe('CLUSTER subcommands', () => {
@@ -94,7 +106,18 @@ describe('CLUSTER subcommands', () => {
 
   it('SLOTS leaves out a replica without data', () => {
     const client = new ClusterClient({ conf: CONF })
-    expect(words(client.call('cluster', 'slots'))).toEqual([':0', ':8191', '127.0.0.1', ':7000', A, ':8192', ':16383', '127.0.0.1', ':7001', B])
+    expect(words(client.call('cluster', 'slots'))).toEqual([
+      ':0',
+      ':8191',
+      '127.0.0.1',
+      ':7000',
+      A,
+      ':8192',
+      ':16383',
+      '127.0.0.1',
+      ':7001',
+      B,
+    ])
     const replica = client.cluster?.core.node(C)
     if (replica) replica.offset = 7n
     expect(words(client.call('cluster', 'slots')).slice(-5)).toEqual(['127.0.0.1', ':7002', C, 'hostname', 'host-c'])
@@ -123,16 +146,31 @@ describe('CLUSTER subcommands', () => {
 
   it('SAVECONFIG reports a disk that is full', () => {
     const client = new ClusterClient({ conf: CONF, diskFull: true })
-    expect(client.call('cluster', 'saveconfig')).toBe('-ERR error saving the cluster node config: No space left on device')
+    expect(client.call('cluster', 'saveconfig')).toBe(
+      '-ERR error saving the cluster node config: No space left on device',
+    )
   })
 
   it('SLOT-STATS tells the keys of the slots of this shard', () => {
     const client = new ClusterClient({ conf: CONF })
     for (const key of ['{a}1', '{b}1', '{b}2', 'foo']) client.db.set(key, 'value')
-    expect(client.call('cluster', 'slot-stats', 'slotsrange', '3299', '3301')).toBe('*3\r\n' + [[3299, 0], [3300, 2], [3301, 0]].map(([slot, keys]) => `*2\r\n:${slot}\r\n*2\r\n$9\r\nkey-count\r\n:${keys}\r\n`).join(''))
+    expect(client.call('cluster', 'slot-stats', 'slotsrange', '3299', '3301')).toBe(
+      '*3\r\n' +
+        [
+          [3299, 0],
+          [3300, 2],
+          [3301, 0],
+        ]
+          .map(([slot, keys]) => `*2\r\n:${slot}\r\n*2\r\n$9\r\nkey-count\r\n:${keys}\r\n`)
+          .join(''),
+    )
     expect(client.call('cluster', 'slot-stats', 'slotsrange', '8191', '8200')).toContain('*1\r\n*2\r\n:8191\r\n')
-    expect(client.call('cluster', 'slot-stats', 'orderby', 'key-count', 'limit', '1')).toContain('*1\r\n*2\r\n:3300\r\n')
-    expect(client.call('cluster', 'slot-stats', 'orderby', 'key-count', 'asc', 'limit', '1')).toContain('*1\r\n*2\r\n:0\r\n')
+    expect(client.call('cluster', 'slot-stats', 'orderby', 'key-count', 'limit', '1')).toContain(
+      '*1\r\n*2\r\n:3300\r\n',
+    )
+    expect(client.call('cluster', 'slot-stats', 'orderby', 'key-count', 'asc', 'limit', '1')).toContain(
+      '*1\r\n*2\r\n:0\r\n',
+    )
   })
 
   it.each([
@@ -141,11 +179,14 @@ describe('CLUSTER subcommands', () => {
     [['orderby', 'key-count', 'limit'], 'ERR syntax error'],
     [['slotsrange', '5', '1'], 'ERR Start slot number 5 is greater than end slot number 1'],
     [['slotsrange', '5', '16384'], 'ERR Invalid or out of range slot'],
-  ])('SLOT-STATS %s is refused', (args, error) => expect(new ClusterClient({ conf: CONF }).call('cluster', 'slot-stats', ...args)).toBe(`-${error}`))
+  ])('SLOT-STATS %s is refused', (args, error) =>
+    expect(new ClusterClient({ conf: CONF }).call('cluster', 'slot-stats', ...args)).toBe(`-${error}`),
+  )
 
   it('HELP names every subcommand', () => {
     const help = new ClusterClient({ conf: CONF }).call('cluster', 'help')
-    for (const name of ['ADDSLOTSRANGE', 'COUNT-FAILURE-REPORTS', 'MYSHARDID', 'SETSLOT', 'SHARDS']) expect(help).toContain(`+${name}`)
+    for (const name of ['ADDSLOTSRANGE', 'COUNT-FAILURE-REPORTS', 'MYSHARDID', 'SETSLOT', 'SHARDS'])
+      expect(help).toContain(`+${name}`)
   })
 
   it('READONLY, READWRITE and ASKING set the mode of the connection', () => {

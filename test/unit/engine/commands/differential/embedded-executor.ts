@@ -103,17 +103,36 @@ export class EmbeddedExecutor {
 
   /** @param databaseCount a server has 16, but each takes a while to make */
   constructor(protocol: 2 | 3 = 2, databaseCount = 2) {
-    this.databases = Array.from({ length: databaseCount }, (_, index) => new Keyspace(this.clock, {
-      expired: () => {},
-      event: (_kind, event, key) => void this.events.push(`${index} ${event} ${key}`),
-    }))
+    this.databases = Array.from(
+      { length: databaseCount },
+      (_, index) =>
+        new Keyspace(this.clock, {
+          expired: () => {},
+          event: (_kind, event, key) => void this.events.push(`${index} ${event} ${key}`),
+        }),
+    )
     this.reply.protocol = protocol
     const { clock, databases, reply } = this
     const node = {
-      clock, databases, stats: { lazilyFreedValues: 0, countLookups: () => {} }, random: new SeededRandom(1), outputLimits: { hardBytes: () => Infinity }, config: { get: (name: string) => this.config.get(name) ?? '' },
-      blockedClients: { touched: () => {} }, tracking: { flushing: (flush: () => void) => flush() }, replication: { abandonSnapshot: () => {} }, persistence: { flushed: () => {} },
+      clock,
+      databases,
+      stats: { lazilyFreedValues: 0, countLookups: () => {} },
+      random: new SeededRandom(1),
+      outputLimits: { hardBytes: () => Infinity },
+      config: { get: (name: string) => this.config.get(name) ?? '' },
+      blockedClients: { touched: () => {} },
+      tracking: { flushing: (flush: () => void) => flush() },
+      replication: { abandonSnapshot: () => {} },
+      persistence: { flushed: () => {} },
     }
-    this.context = { client: {}, node, reply, db: databases[0], nowMs: 0, propagateAs: undefined } as unknown as CommandContext
+    this.context = {
+      client: {},
+      node,
+      reply,
+      db: databases[0],
+      nowMs: 0,
+      propagateAs: undefined,
+    } as unknown as CommandContext
   }
 
   /** The first database. */

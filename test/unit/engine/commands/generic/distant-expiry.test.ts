@@ -27,7 +27,9 @@ describe('an expiry beyond what a double holds exactly', () => {
   it('reaches to the last millisecond of 64 bits, and no further', () => {
     run('pexpireat k 9223372036854775807')
     expect(run('expiretime k')).toBe(':9223372036854776')
-    expect(run(`pexpire k ${9223372036854775807n - BigInt(NOW_MS) + 1n}`)).toBe("-ERR invalid expire time in 'pexpire' command")
+    expect(run(`pexpire k ${9223372036854775807n - BigInt(NOW_MS) + 1n}`)).toBe(
+      "-ERR invalid expire time in 'pexpire' command",
+    )
   })
 
   it('is compared exactly by GT and LT', () => {

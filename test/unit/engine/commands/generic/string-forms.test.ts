@@ -23,14 +23,20 @@ beforeEach(() => {
 describe('how a string came to be', () => {
   it('a small integer is shared, its copy is not, until it is set or counted anew', () => {
     run('copy i c')
-    expect([formOf('i'), formOf('c')]).toEqual([['int', true], ['int', false]])
+    expect([formOf('i'), formOf('c')]).toEqual([
+      ['int', true],
+      ['int', false],
+    ])
     run('incr c')
     expect(formOf('c')).toEqual(['int', true])
   })
 
   it('a string changed in place is raw, and so is what COPY makes of it', () => {
     run('copy g c')
-    expect([formOf('g'), formOf('c')]).toEqual([['raw', false], ['raw', false]])
+    expect([formOf('g'), formOf('c')]).toEqual([
+      ['raw', false],
+      ['raw', false],
+    ])
     run('set c 12')
     expect(formOf('c')).toEqual(['int', true])
   })

@@ -105,7 +105,11 @@ describe('fields of a hash that run out', () => {
     node.db.notifies = true
     node.clock.set(NOW_MS + 500)
     node.db.keepsExpired = true
-    expect([run('hget h a'), run('hgetall h'), run('hget single a')]).toEqual(['$-1\r\n', '*4\r\n$1\r\nb\r\n$1\r\n2\r\n$1\r\nc\r\n$1\r\n3\r\n', '$-1\r\n'])
+    expect([run('hget h a'), run('hgetall h'), run('hget single a')]).toEqual([
+      '$-1\r\n',
+      '*4\r\n$1\r\nb\r\n$1\r\n2\r\n$1\r\nc\r\n$1\r\n3\r\n',
+      '$-1\r\n',
+    ])
     expect([node.events, node.db.size]).toEqual([[], 2])
     node.db.keepsExpired = false
     expect(run('hget h a')).toBe('$-1\r\n')

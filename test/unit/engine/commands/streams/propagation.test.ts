@@ -42,8 +42,13 @@ describe('what replicas are sent of a stream', () => {
   })
 
   it('without acknowledgement the consumer and the position go out', () => {
-    expect(sentFor(...GROUP, 'xreadgroup group g ann noack count 2 streams s >')).toEqual(['XGROUP CREATECONSUMER s g ann', 'XGROUP SETID s g 2-0 ENTRIESREAD 2'])
-    expect(sentFor(...GROUP, 'xdel s 2', 'xreadgroup group g ann noack count 1 streams s >')!.at(-1)).toBe('XGROUP SETID s g 1-0 ENTRIESREAD -1')
+    expect(sentFor(...GROUP, 'xreadgroup group g ann noack count 2 streams s >')).toEqual([
+      'XGROUP CREATECONSUMER s g ann',
+      'XGROUP SETID s g 2-0 ENTRIESREAD 2',
+    ])
+    expect(sentFor(...GROUP, 'xdel s 2', 'xreadgroup group g ann noack count 1 streams s >')!.at(-1)).toBe(
+      'XGROUP SETID s g 1-0 ENTRIESREAD -1',
+    )
   })
 
   it('nothing of what is only read goes out', () => {
@@ -66,18 +71,32 @@ describe('what replicas are sent of a stream', () => {
   })
 
   it('a stream made from what is sent is the stream it was sent for', () => {
-    const lines = [...GROUP, 'xreadgroup group g ann count 2 streams s >', 'xclaim s g bob 0 1', 'xack s g 2', 'xadd s maxlen ~ 2 * a b', 'xreadgroup group g cy noack streams s >', 'xautoclaim s g dee 0 0']
+    const lines = [
+      ...GROUP,
+      'xreadgroup group g ann count 2 streams s >',
+      'xclaim s g bob 0 1',
+      'xack s g 2',
+      'xadd s maxlen ~ 2 * a b',
+      'xreadgroup group g cy noack streams s >',
+      'xautoclaim s g dee 0 0',
+    ]
     const [primary, replica] = [after(), after()]
     for (const line of lines) {
       primary.run(line.split(' '))
       for (const args of primary.propagated ?? [line.split(' ')]) replica.run(args)
     }
-    for (const question of ['xrange s - +', 'xpending s g - + 10', 'xinfo stream s']) expect(replica.run(question.split(' '))).toBe(primary.run(question.split(' ')))
+    for (const question of ['xrange s - +', 'xpending s g - + 10', 'xinfo stream s'])
+      expect(replica.run(question.split(' '))).toBe(primary.run(question.split(' ')))
   })
 })
 
 describe('a consumer made by its first word', () => {
-  it.each(['xreadgroup group g ann count 1 streams s >', 'xreadgroup group g ann noack streams s >', 'xclaim s g ann 0 1 force', 'xreadgroup group g ann streams s 0'])('is told of as an event: %s', (line) => {
+  it.each([
+    'xreadgroup group g ann count 1 streams s >',
+    'xreadgroup group g ann noack streams s >',
+    'xclaim s g ann 0 1 force',
+    'xreadgroup group g ann streams s 0',
+  ])('is told of as an event: %s', (line) => {
     const executor = after(...GROUP)
     executor.db.notifies = true
     executor.run(line.split(' '))
@@ -87,14 +106,31 @@ describe('a consumer made by its first word', () => {
 })
 
 describe('a change of a stream is counted', () => {
-  it.each(['xack s g 1', 'xgroup setid s g 2', 'xgroup createconsumer s g bob', 'xgroup destroy s g', 'xsetid s 9', 'xreadgroup group g ann streams s >', 'xclaim s g bob 0 1', 'xgroup delconsumer s g ann'])('by %s, though WATCH hears nothing', (line) => {
+  it.each([
+    'xack s g 1',
+    'xgroup setid s g 2',
+    'xgroup createconsumer s g bob',
+    'xgroup destroy s g',
+    'xsetid s 9',
+    'xreadgroup group g ann streams s >',
+    'xclaim s g bob 0 1',
+    'xgroup delconsumer s g ann',
+  ])('by %s, though WATCH hears nothing', (line) => {
     const executor = after(...GROUP, 'xreadgroup group g ann count 1 streams s >')
     const before = executor.db.dirty
     executor.run(line.split(' '))
     expect(executor.db.dirty).toBeGreaterThan(before)
   })
 
-  it.each(['xack s g 9', 'xgroup createconsumer s g ann', 'xdel s 77', 'xtrim s maxlen 100', 'xpending s g', 'xread streams s 0', 'xadd none nomkstream 1 a b'])('and not by %s, which changes nothing', (line) => {
+  it.each([
+    'xack s g 9',
+    'xgroup createconsumer s g ann',
+    'xdel s 77',
+    'xtrim s maxlen 100',
+    'xpending s g',
+    'xread streams s 0',
+    'xadd none nomkstream 1 a b',
+  ])('and not by %s, which changes nothing', (line) => {
     const executor = after(...GROUP, 'xreadgroup group g ann count 1 streams s >')
     const before = executor.db.dirty
     executor.run(line.split(' '))

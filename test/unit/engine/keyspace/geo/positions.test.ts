@@ -5,7 +5,8 @@ import { distanceMeters } from '../../../../../src-main/engine/keyspace/geo/dist
 import { pointOf, scoreOf, scoresIn } from '../../../../../src-main/engine/keyspace/geo/geo-score.ts'
 import { placeNamed } from './places.ts'
 
-const degrees = (limit: number): fc.Arbitrary<number> => fc.integer({ min: -limit * 1e6, max: limit * 1e6 }).map((millionths) => millionths / 1e6)
+const degrees = (limit: number): fc.Arbitrary<number> =>
+  fc.integer({ min: -limit * 1e6, max: limit * 1e6 }).map((millionths) => millionths / 1e6)
 const anyPoint: fc.Arbitrary<Point> = fc.record({ longitude: degrees(179), latitude: degrees(85) })
 
 describe('a position', () => {
@@ -22,19 +23,35 @@ describe('a position', () => {
   ])('at %d %d has the score %i, and comes back from it', (longitude, latitude, score, longitudeBack, latitudeBack) => {
     expect(scoreOf({ longitude, latitude })).toBe(score)
     const point = pointOf(score)
-    expect([point.longitude.toFixed(12), point.latitude.toFixed(12)]).toEqual([longitudeBack.toFixed(12), latitudeBack.toFixed(12)])
+    expect([point.longitude.toFixed(12), point.latitude.toFixed(12)]).toEqual([
+      longitudeBack.toFixed(12),
+      latitudeBack.toFixed(12),
+    ])
   })
 
   it('comes back to less than a metre, wherever it is', () => {
-    fc.assert(fc.property(anyPoint, (point) => {
-      expect(distanceMeters(point, pointOf(scoreOf(point)))).toBeLessThan(1)
-    }))
+    fc.assert(
+      fc.property(anyPoint, (point) => {
+        expect(distanceMeters(point, pointOf(scoreOf(point)))).toBeLessThan(1)
+      }),
+    )
   })
 
   // ZADD puts any number into a sorted set, and GEOPOS of redis-server 7.0 has a place for it.
   it.each([
-    [-1, 180, 85.05113], [-3.7, 180, 85.05113], [1.5, -180, -85.05112], [2 ** 53, 180, -85.05113], [2 ** 62, -180, 85.05113], [-(2 ** 62), 180, 85.05113], [2 ** 63, 180, -85.05113],
-    [Infinity, -180, -85.05113], [-Infinity, 180, -85.05113], [NaN, 180, -85.05113], [1e300, -180, -85.05113], [-1e300, 180, -85.05113], [-1e19, 180, -85.05113],
+    [-1, 180, 85.05113],
+    [-3.7, 180, 85.05113],
+    [1.5, -180, -85.05112],
+    [2 ** 53, 180, -85.05113],
+    [2 ** 62, -180, 85.05113],
+    [-(2 ** 62), 180, 85.05113],
+    [2 ** 63, 180, -85.05113],
+    [Infinity, -180, -85.05113],
+    [-Infinity, 180, -85.05113],
+    [NaN, 180, -85.05113],
+    [1e300, -180, -85.05113],
+    [-1e300, 180, -85.05113],
+    [-1e19, 180, -85.05113],
   ])('is told also of the score %d', (score, longitude, latitude) => {
     const point = pointOf(score)
     expect([point.longitude.toFixed(5), point.latitude.toFixed(5)]).toEqual([longitude.toFixed(5), latitude.toFixed(5)])
@@ -44,10 +61,17 @@ describe('a position', () => {
 describe('a distance', () => {
   // GEODIST of redis-server 7.0.
   it.each([
-    ['Palermo', 'Catania', 166_274.1516], ['San Francisco', 'Sydney', 11_951_031.4578], ['Kaapstad', 'Sydney', 11_015_341.5754], ['Null Island', 'Kaapstad', 4_233_976.555], ['Roma', 'Roma', 0],
+    ['Palermo', 'Catania', 166_274.1516],
+    ['San Francisco', 'Sydney', 11_951_031.4578],
+    ['Kaapstad', 'Sydney', 11_015_341.5754],
+    ['Null Island', 'Kaapstad', 4_233_976.555],
+    ['Roma', 'Roma', 0],
   ])('from %s to %s', (from, to, meters) => {
     const [one, other] = [pointOf(placeNamed(from).score), pointOf(placeNamed(to).score)]
-    expect([distanceMeters(one, other).toFixed(4), distanceMeters(other, one).toFixed(4)]).toEqual([meters.toFixed(4), meters.toFixed(4)])
+    expect([distanceMeters(one, other).toFixed(4), distanceMeters(other, one).toFixed(4)]).toEqual([
+      meters.toFixed(4),
+      meters.toFixed(4),
+    ])
   })
 
   it('along a meridian is a part of its circle', () => {
@@ -58,19 +82,33 @@ describe('a distance', () => {
 
 describe('a cell', () => {
   it('has the scores of all its points and of no other', () => {
-    fc.assert(fc.property(anyPoint, anyPoint, fc.integer({ min: 1, max: 26 }), (point, other, step) => {
-      const cell = cellOf(point, step)
-      const { min, max } = scoresIn(cell)
-      const { longitude, latitude } = areaOf(cell)
-      const isIn = (one: Point): boolean => scoreOf(one) >= min && scoreOf(one) < max
-      expect(isIn(point)).toBe(true)
-      expect(isIn(other)).toBe(other.longitude >= longitude.min && other.longitude < longitude.max && other.latitude >= latitude.min && other.latitude < latitude.max)
-    }))
+    fc.assert(
+      fc.property(anyPoint, anyPoint, fc.integer({ min: 1, max: 26 }), (point, other, step) => {
+        const cell = cellOf(point, step)
+        const { min, max } = scoresIn(cell)
+        const { longitude, latitude } = areaOf(cell)
+        const isIn = (one: Point): boolean => scoreOf(one) >= min && scoreOf(one) < max
+        expect(isIn(point)).toBe(true)
+        expect(isIn(other)).toBe(
+          other.longitude >= longitude.min &&
+            other.longitude < longitude.max &&
+            other.latitude >= latitude.min &&
+            other.latitude < latitude.max,
+        )
+      }),
+    )
   })
 
   it('has neighbours on every side, also across the edges of the world', () => {
     const corner = { column: 0, row: 7, step: 3 }
-    expect([cellBeside(corner, -1, 1), cellBeside(corner, 1, -1), cellBeside(corner, 0, 0)]).toEqual([{ column: 7, row: 0, step: 3 }, { column: 1, row: 6, step: 3 }, corner])
-    expect(areaOf(corner)).toEqual({ longitude: { min: -180, max: -135 }, latitude: { min: 85.05112878 * 0.75, max: 85.05112878 } })
+    expect([cellBeside(corner, -1, 1), cellBeside(corner, 1, -1), cellBeside(corner, 0, 0)]).toEqual([
+      { column: 7, row: 0, step: 3 },
+      { column: 1, row: 6, step: 3 },
+      corner,
+    ])
+    expect(areaOf(corner)).toEqual({
+      longitude: { min: -180, max: -135 },
+      latitude: { min: 85.05112878 * 0.75, max: 85.05112878 },
+    })
   })
 })

@@ -16,7 +16,8 @@ export function plainMurmur(text: Bytes): bigint {
   const wordAt = (at: number): bigint => bytes.slice(at, at + 8).reduceRight((word, byte) => (word << 8n) | byte, 0n)
   const whole = bytes.length - (bytes.length % 8)
   let hash = SEED ^ wrapped(BigInt(bytes.length) * MULTIPLIER)
-  for (let at = 0; at < whole; at += 8) hash = wrapped((hash ^ wrapped(fold(wrapped(wordAt(at) * MULTIPLIER)) * MULTIPLIER)) * MULTIPLIER)
+  for (let at = 0; at < whole; at += 8)
+    hash = wrapped((hash ^ wrapped(fold(wrapped(wordAt(at) * MULTIPLIER)) * MULTIPLIER)) * MULTIPLIER)
   if (whole < bytes.length) hash = wrapped((hash ^ wordAt(whole)) * MULTIPLIER)
   return fold(wrapped(fold(hash) * MULTIPLIER))
 }

@@ -2,11 +2,22 @@ import { describe, expect, it } from 'vitest'
 import { DEFAULT_ENCODING_LIMITS } from '../../../../../src-main/engine/keyspace/encoding-limits.ts'
 import { StreamValue } from '../../../../../src-main/engine/keyspace/types/stream-value.ts'
 import { type Consumer, ConsumerGroup } from '../../../../../src-main/engine/keyspace/types/stream/consumer-group.ts'
-import { advanceGroup, entriesAddedUpTo, lagOf } from '../../../../../src-main/engine/keyspace/types/stream/read-progress.ts'
-import { compareIds, GREATEST_ID, idAfter, LEAST_ID, type StreamId } from '../../../../../src-main/engine/keyspace/types/stream/stream-id.ts'
+import {
+  advanceGroup,
+  entriesAddedUpTo,
+  lagOf,
+} from '../../../../../src-main/engine/keyspace/types/stream/read-progress.ts'
+import {
+  compareIds,
+  GREATEST_ID,
+  idAfter,
+  LEAST_ID,
+  type StreamId,
+} from '../../../../../src-main/engine/keyspace/types/stream/stream-id.ts'
 
 const id = (ms: number): StreamId => ({ ms, seq: 0 })
-const pendingOf = (holder: ConsumerGroup | Consumer): number[] => [...holder.pending].map((entry) => Number(entry.id.ms))
+const pendingOf = (holder: ConsumerGroup | Consumer): number[] =>
+  [...holder.pending].map((entry) => Number(entry.id.ms))
 
 /** Ada was given 1 and 2, Bob 3. */
 function workers(): { group: ConsumerGroup; ada: Consumer; bob: Consumer } {
@@ -39,13 +50,23 @@ describe('what consumers of a group were given', () => {
     const { group, ada, bob } = workers()
     group.pending.get(id(1))!.deliveryCount = 7
     const entry = group.deliver(id(1), bob, 5000)
-    expect([entry === group.pending.get(id(1)), entry.consumer, entry.deliveredAtMs, entry.deliveryCount]).toEqual([true, bob, 5000, 1])
+    expect([entry === group.pending.get(id(1)), entry.consumer, entry.deliveredAtMs, entry.deliveryCount]).toEqual([
+      true,
+      bob,
+      5000,
+      1,
+    ])
     expect([pendingOf(group), pendingOf(ada), pendingOf(bob)]).toEqual([[1, 2, 3], [2], [1, 3]])
   })
 
   it('goes with a consumer that is deleted', () => {
     const { group } = workers()
-    expect([group.deleteConsumer('ada'), group.deleteConsumer('ada'), pendingOf(group), [...group.consumers.keys()]]).toEqual([2, undefined, [3], ['bob']])
+    expect([
+      group.deleteConsumer('ada'),
+      group.deleteConsumer('ada'),
+      pendingOf(group),
+      [...group.consumers.keys()],
+    ]).toEqual([2, undefined, [3], ['bob']])
   })
 
   it('cannot be put in twice', () => {
@@ -53,7 +74,10 @@ describe('what consumers of a group were given', () => {
     expect(group.addPending({ id: id(1), consumer: bob, deliveredAtMs: 0, deliveryCount: 1 })).toBe(false)
     expect(pendingOf(bob)).toEqual([3])
     expect(group.addPending({ id: id(4), consumer: bob, deliveredAtMs: 0, deliveryCount: 1 })).toBe(true)
-    expect([pendingOf(group), pendingOf(bob)]).toEqual([[1, 2, 3, 4], [3, 4]])
+    expect([pendingOf(group), pendingOf(bob)]).toEqual([
+      [1, 2, 3, 4],
+      [3, 4],
+    ])
   })
 })
 
@@ -69,9 +93,22 @@ describe('a copy of a stream', () => {
     group.lastId = id(9)
     group.deleteConsumer('bob')
     const copied = copy.groups.get('workers')!
-    expect([copied.name, copied.lastId, copied.entriesRead, pendingOf(copied)]).toEqual(['workers', id(3), 3, [1, 2, 3]])
-    expect(copied.sortedConsumers().map((consumer) => [consumer.name, consumer.seenAtMs, pendingOf(consumer)])).toEqual([['ada', 20, [1, 2]], ['bob', 10, [3]]])
-    expect([copied.pending.get(id(3))!.deliveredAtMs, copied.pending.get(id(3))!.consumer]).toEqual([2000, copied.consumers.get('bob')])
+    expect([copied.name, copied.lastId, copied.entriesRead, pendingOf(copied)]).toEqual([
+      'workers',
+      id(3),
+      3,
+      [1, 2, 3],
+    ])
+    expect(copied.sortedConsumers().map((consumer) => [consumer.name, consumer.seenAtMs, pendingOf(consumer)])).toEqual(
+      [
+        ['ada', 20, [1, 2]],
+        ['bob', 10, [3]],
+      ],
+    )
+    expect([copied.pending.get(id(3))!.deliveredAtMs, copied.pending.get(id(3))!.consumer]).toEqual([
+      2000,
+      copied.consumers.get('bob'),
+    ])
     const { firstId, lastId, maxDeletedId, entriesAdded, length } = copy
     expect([firstId, lastId, maxDeletedId, entriesAdded, length]).toEqual([id(1), id(8), id(7), 12, 3])
   })
@@ -86,7 +123,7 @@ describe('a copy of a stream', () => {
   })
 })
 
-describe('XINFO\'s entries-read and lag are those of redis-server 7.0', () => {
+describe("XINFO's entries-read and lag are those of redis-server 7.0", () => {
   function deleteFrom(stream: StreamValue, deleted: readonly number[]): void {
     for (const ms of deleted) {
       stream.delete(id(ms))
@@ -97,24 +134,42 @@ describe('XINFO\'s entries-read and lag are those of redis-server 7.0', () => {
 
   // Of five entries some are deleted; a group is made that begins after an id, and reads some; then others are deleted.
   it.each<[readonly number[], number, number, readonly number[], number | undefined, number | undefined]>([
-    [[], 0, 0, [], undefined, 5], [[], 0, 2, [], 2, 3], [[], 5, 0, [], undefined, 0], [[], 1, 0, [], undefined, 4], [[], 1, 2, [], undefined, undefined],
-    [[], 3, 1, [], undefined, undefined], [[], 9, 0, [], undefined, undefined],
-    [[1], 0, 0, [], undefined, 4], [[1], 0, 2, [], 3, 2], [[1], 2, 0, [], undefined, 3], [[1], 2, 1, [], undefined, undefined],
-    [[3], 0, 0, [], undefined, undefined], [[3], 0, 3, [], undefined, undefined], [[3], 5, 0, [], undefined, 0], [[5], 0, 4, [], undefined, undefined],
-    [[], 0, 2, [4], 2, undefined], [[], 0, 4, [2], 4, 1], [[], 0, 2, [1], 2, 3],
-    [[1, 2, 3, 4, 5], 0, 0, [], undefined, 0], [[1, 2, 3, 4, 5], 5, 0, [], undefined, 0], [[], 0, 2, [1, 2, 3, 4, 5], 2, 3],
-  ])('%j deleted, after %i, %i read, %j deleted: %s and %s', (deleted, start, count, deletedLater, entriesRead, lag) => {
-    const stream = new StreamValue()
-    for (let ms = 1; ms <= 5; ms++) stream.append(id(ms), ['f', 'v'])
-    deleteFrom(stream, deleted)
-    const group = new ConsumerGroup('g', id(start), undefined)
-    const read: StreamId[] = []
-    if (count > 0) stream.visit(idAfter(id(start))!, GREATEST_ID, (entry) => read.push(entry.id) < count)
-    for (const one of read) advanceGroup(stream, group, one)
-    deleteFrom(stream, deletedLater)
-    expect([group.entriesRead, lagOf(stream, group)]).toEqual([entriesRead, lag])
-    expect(group.lastId).toEqual(read.at(-1) ?? id(start))
-  })
+    [[], 0, 0, [], undefined, 5],
+    [[], 0, 2, [], 2, 3],
+    [[], 5, 0, [], undefined, 0],
+    [[], 1, 0, [], undefined, 4],
+    [[], 1, 2, [], undefined, undefined],
+    [[], 3, 1, [], undefined, undefined],
+    [[], 9, 0, [], undefined, undefined],
+    [[1], 0, 0, [], undefined, 4],
+    [[1], 0, 2, [], 3, 2],
+    [[1], 2, 0, [], undefined, 3],
+    [[1], 2, 1, [], undefined, undefined],
+    [[3], 0, 0, [], undefined, undefined],
+    [[3], 0, 3, [], undefined, undefined],
+    [[3], 5, 0, [], undefined, 0],
+    [[5], 0, 4, [], undefined, undefined],
+    [[], 0, 2, [4], 2, undefined],
+    [[], 0, 4, [2], 4, 1],
+    [[], 0, 2, [1], 2, 3],
+    [[1, 2, 3, 4, 5], 0, 0, [], undefined, 0],
+    [[1, 2, 3, 4, 5], 5, 0, [], undefined, 0],
+    [[], 0, 2, [1, 2, 3, 4, 5], 2, 3],
+  ])(
+    '%j deleted, after %i, %i read, %j deleted: %s and %s',
+    (deleted, start, count, deletedLater, entriesRead, lag) => {
+      const stream = new StreamValue()
+      for (let ms = 1; ms <= 5; ms++) stream.append(id(ms), ['f', 'v'])
+      deleteFrom(stream, deleted)
+      const group = new ConsumerGroup('g', id(start), undefined)
+      const read: StreamId[] = []
+      if (count > 0) stream.visit(idAfter(id(start))!, GREATEST_ID, (entry) => read.push(entry.id) < count)
+      for (const one of read) advanceGroup(stream, group, one)
+      deleteFrom(stream, deletedLater)
+      expect([group.entriesRead, lagOf(stream, group)]).toEqual([entriesRead, lag])
+      expect(group.lastId).toEqual(read.at(-1) ?? id(start))
+    },
+  )
 
   it('of a stream that never had an entry are nothing', () => {
     const stream = new StreamValue()

@@ -6,7 +6,12 @@ import { Seeded } from '../../../../tools/fuzz/seeded.ts'
 const fieldsOf = (hash: HashValue): string[] => [...hash.fields].map(([field, value]) => `${field}=${value}`)
 
 function hashWithExpiries(): HashValue {
-  const hash = new HashValue([['a', '1'], ['b', '2'], ['c', '3'], ['d', '4']])
+  const hash = new HashValue([
+    ['a', '1'],
+    ['b', '2'],
+    ['c', '3'],
+    ['d', '4'],
+  ])
   hash.setExpiry('a', 100)
   hash.setExpiry('b', 200)
   hash.setExpiry('c', 300)
@@ -16,7 +21,15 @@ function hashWithExpiries(): HashValue {
 describe('a hash', () => {
   it('says whether a field is new, and whether there was one', () => {
     const hash = new HashValue([['a', '1']])
-    expect([hash.set('a', '2'), hash.set('b', ''), hash.has('b'), hash.get('b'), hash.get('c'), hash.has('c'), hash.size]).toEqual([false, true, true, '', undefined, false, 2])
+    expect([
+      hash.set('a', '2'),
+      hash.set('b', ''),
+      hash.has('b'),
+      hash.get('b'),
+      hash.get('c'),
+      hash.has('c'),
+      hash.size,
+    ]).toEqual([false, true, true, '', undefined, false, 2])
     expect([hash.delete('a'), hash.delete('a'), fieldsOf(hash)]).toEqual([true, false, ['b=']])
   })
 
@@ -33,7 +46,10 @@ describe('a hash', () => {
   })
 
   it('is scanned in pieces once it is no longer compact, with what comes and without what goes meanwhile', () => {
-    const compact = new HashValue([['a', '1'], ['b', '2']])
+    const compact = new HashValue([
+      ['a', '1'],
+      ['b', '2'],
+    ])
     expect(compact.scan(0, 1)).toEqual({ next: 0, members: ['a', 'b'] })
     const large = new HashValue(Array.from({ length: 1000 }, (_, index) => [`f${index}`, 'v'] as const))
     const first = large.scan(0, 10)
@@ -45,14 +61,25 @@ describe('a hash', () => {
     expect(rest.next).toBe(0)
     expect(rest.members.filter((field) => !large.has(field))).toEqual([])
     expect(rest.members.some((field) => field.startsWith('new'))).toBe(true)
-    expect([...large.fields.keys()].filter((field) => field.startsWith('f') && !first.members.includes(field) && !rest.members.includes(field))).toEqual([])
+    expect(
+      [...large.fields.keys()].filter(
+        (field) => field.startsWith('f') && !first.members.includes(field) && !rest.members.includes(field),
+      ),
+    ).toEqual([])
   })
 })
 
 describe('fields that run out', () => {
   it('are told once their time has come, until they are removed', () => {
     const hash = hashWithExpiries()
-    expect([99, 100, 199, 200, 1000, 150].map((nowMs) => hash.expiredFields(nowMs).join(''))).toEqual(['', 'a', 'a', 'ab', 'abc', 'a'])
+    expect([99, 100, 199, 200, 1000, 150].map((nowMs) => hash.expiredFields(nowMs).join(''))).toEqual([
+      '',
+      'a',
+      'a',
+      'ab',
+      'abc',
+      'a',
+    ])
     hash.delete('a')
     expect([hash.expiredFields(199), hash.expiredFields(200), hash.size]).toEqual([[], ['b'], 3])
   })
@@ -66,7 +93,12 @@ describe('fields that run out', () => {
     expect([...hash.expiringFields()]).toEqual([['b', 200]])
     expect([hash.expiresAtMs('a'), hash.expiresAtMs('b'), hash.hasExpiringFields]).toEqual([undefined, 200, true])
     hash.delete('b')
-    expect([hash.hasExpiringFields, [...hash.expiringFields()], hash.expiredFields(1000), hash.expiresAtMs('b')]).toEqual([false, [], [], undefined])
+    expect([
+      hash.hasExpiringFields,
+      [...hash.expiringFields()],
+      hash.expiredFields(1000),
+      hash.expiresAtMs('b'),
+    ]).toEqual([false, [], [], undefined])
   })
 
   it('may be given an earlier time, or a later one', () => {
@@ -82,12 +114,30 @@ describe('fields that run out', () => {
     const without = hash.without(['a', 'd'])
     hash.set('b', 'later')
     hash.delete('c')
-    expect([fieldsOf(copy), [...copy.expiringFields()]]).toEqual([['a=1', 'b=2', 'c=3', 'd=4'], [['a', 100], ['b', 200], ['c', 300]]])
-    expect([fieldsOf(without), [...without.expiringFields()], hash.has('a')]).toEqual([['b=2', 'c=3'], [['b', 200], ['c', 300]], true])
+    expect([fieldsOf(copy), [...copy.expiringFields()]]).toEqual([
+      ['a=1', 'b=2', 'c=3', 'd=4'],
+      [
+        ['a', 100],
+        ['b', 200],
+        ['c', 300],
+      ],
+    ])
+    expect([fieldsOf(without), [...without.expiringFields()], hash.has('a')]).toEqual([
+      ['b=2', 'c=3'],
+      [
+        ['b', 200],
+        ['c', 300],
+      ],
+      true,
+    ])
   })
 
   it('do not change how the copy is kept', () => {
     const hash = hashWithExpiries()
-    expect([hash.copy(NEVER_COMPACT).encoding(), hash.copy(NEVER_COMPACT).without([]).encoding(), hash.copy(DEFAULT_ENCODING_LIMITS).encoding()]).toEqual(['hashtable', 'hashtable', 'listpack'])
+    expect([
+      hash.copy(NEVER_COMPACT).encoding(),
+      hash.copy(NEVER_COMPACT).without([]).encoding(),
+      hash.copy(DEFAULT_ENCODING_LIMITS).encoding(),
+    ]).toEqual(['hashtable', 'hashtable', 'listpack'])
   })
 })

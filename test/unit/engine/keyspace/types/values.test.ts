@@ -30,9 +30,17 @@ describe('a copy of a value', () => {
   it.each<[string, () => Value, (value: Value) => void]>([
     ['string', () => TEXTS.join(''), () => undefined],
     ['list', () => new ListValue(TEXTS), (value) => void (value as ListValue).popHead()],
-    ['hash', () => new HashValue(TEXTS.map((text) => [text, text] as const)), (value) => void (value as HashValue).delete(TEXTS[0]!)],
+    [
+      'hash',
+      () => new HashValue(TEXTS.map((text) => [text, text] as const)),
+      (value) => void (value as HashValue).delete(TEXTS[0]!),
+    ],
     ['set', () => new SetValue(TEXTS), (value) => void (value as SetValue).delete(TEXTS[0]!)],
-    ['zset', () => new SortedSetValue(TEXTS.map((text, index) => [text, index / 3] as const)), (value) => void (value as SortedSetValue).delete(TEXTS[0]!)],
+    [
+      'zset',
+      () => new SortedSetValue(TEXTS.map((text, index) => [text, index / 3] as const)),
+      (value) => void (value as SortedSetValue).delete(TEXTS[0]!),
+    ],
     ['stream', stream, (value) => void (value as StreamValue).delete({ ms: 1, seq: 0 })],
   ])('of type %s has the same in it, and keeps it when the first one changes', (type, make, change) => {
     const value = make()
@@ -44,7 +52,11 @@ describe('a copy of a value', () => {
   it('goes by the limits of the database it comes into', () => {
     const values = [new HashValue([['a', '1']]), new SetValue(['1']), new SortedSetValue([['a', 1]])]
     expect(values.map((value) => value.encoding())).toEqual(['listpack', 'intset', 'listpack'])
-    expect(values.map((value) => (copyValue(value, NEVER_COMPACT) as typeof value).encoding())).toEqual(['hashtable', 'hashtable', 'skiplist'])
+    expect(values.map((value) => (copyValue(value, NEVER_COMPACT) as typeof value).encoding())).toEqual([
+      'hashtable',
+      'hashtable',
+      'skiplist',
+    ])
     const copied = copyValue(stream(), { ...DEFAULT_ENCODING_LIMITS, streamNodeEntries: 1 }) as StreamValue
     const before = copied.nodes.length
     copied.append({ ms: 1000, seq: 0 }, ['a', 'b'])
@@ -53,7 +65,14 @@ describe('a copy of a value', () => {
 })
 
 describe('OBJECT ENCODING', () => {
-  it.each([['12', 'int'], ['-9223372036854775808', 'int'], ['012', 'embstr'], ['', 'embstr'], ['x'.repeat(44), 'embstr'], ['x'.repeat(45), 'raw']])('of the string %j is %s', (text, encoding) => {
+  it.each([
+    ['12', 'int'],
+    ['-9223372036854775808', 'int'],
+    ['012', 'embstr'],
+    ['', 'embstr'],
+    ['x'.repeat(44), 'embstr'],
+    ['x'.repeat(45), 'raw'],
+  ])('of the string %j is %s', (text, encoding) => {
     expect(stringEncoding(text)).toBe(encoding)
   })
 

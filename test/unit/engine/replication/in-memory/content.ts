@@ -10,7 +10,10 @@ export function contentOf(node: MemoryNode): ReadonlyMap<string, unknown> {
   const content: [string, unknown][] = []
   for (const [index, database] of node.databases.entries()) {
     for (const { key, value, expiresAtMs } of database.slots.entries()) {
-      const text = value instanceof Object && value.type === 'stream' ? node.runIn(index, ['XINFO', 'STREAM', key, 'FULL', 'COUNT', '0']) : comparable(value)
+      const text =
+        value instanceof Object && value.type === 'stream'
+          ? node.runIn(index, ['XINFO', 'STREAM', key, 'FULL', 'COUNT', '0'])
+          : comparable(value)
       content.push([`${index}/${key}`, { value: text, expiresAtMs }])
     }
   }
@@ -22,7 +25,8 @@ export function comparable(value: Value): unknown {
   if (typeof value === 'string') return value
   if (value instanceof ListValue) return { list: [...value.values()] }
   if (value instanceof SetValue) return { set: [...value.members].sort() }
-  if (value instanceof HashValue) return { hash: [...value.fields].sort(), expiries: [...value.expiringFields()].sort() }
+  if (value instanceof HashValue)
+    return { hash: [...value.fields].sort(), expiries: [...value.expiringFields()].sort() }
   if (value instanceof SortedSetValue) return { zset: value.entries() }
   throw new Error(`A ${value.type} has to be read by commands.`)
 }

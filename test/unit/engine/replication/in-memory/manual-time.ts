@@ -77,7 +77,8 @@ export class ManualTime implements Clock {
 
   private nextTimer(endMs: number): Timer | undefined {
     let next: Timer | undefined
-    for (const timer of this.timers) if (timer.atMs <= endMs && (next === undefined || timer.atMs < next.atMs)) next = timer
+    for (const timer of this.timers)
+      if (timer.atMs <= endMs && (next === undefined || timer.atMs < next.atMs)) next = timer
     return next
   }
 }

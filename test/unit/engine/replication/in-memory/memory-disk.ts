@@ -7,7 +7,13 @@ const CHUNK_BYTES = 1000
 export class MemoryDisk implements AppendDisk {
   readonly files = new Map<string, Buffer>()
   /** Set to what the system says: whatever is to be written, read or renamed fails with it from then on. */
-  failure: { readonly writing?: string; readonly syncing?: string; readonly renaming?: string; readonly opening?: string; readonly reading?: string } = {}
+  failure: {
+    readonly writing?: string
+    readonly syncing?: string
+    readonly renaming?: string
+    readonly opening?: string
+    readonly reading?: string
+  } = {}
   /** Sizes of files when they were last put on the disk for good. */
   readonly syncedBytes: number[] = []
   private readonly time: ManualTime

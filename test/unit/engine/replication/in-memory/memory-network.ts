@@ -98,7 +98,8 @@ class ClientPort {
     try {
       if (name === 'ping') this.reply.simple('PONG')
       else if (name === 'auth') {
-        if (args.at(-1) !== password) throw new ReplyError('WRONGPASS invalid username-password pair or user is disabled.')
+        if (args.at(-1) !== password)
+          throw new ReplyError('WRONGPASS invalid username-password pair or user is disabled.')
         this.reply.ok()
       } else if (name === 'replconf') replconfCommand.run!(this.context, args)
       else if (name === 'psync') psyncCommand.run!(this.context, args)
@@ -115,6 +116,15 @@ class ClientPort {
     this.isTaken = true
     socket.removeAllListeners()
     const pendingInput = this.decoder.takeRest()
-    return { id: network.nextClientId(), name: '', userName: 'default', connectedAtMs: network.time.nowMs(), socket: socket.asSocket, ip: '127.0.0.1', port: socket.remotePort, pendingInput }
+    return {
+      id: network.nextClientId(),
+      name: '',
+      userName: 'default',
+      connectedAtMs: network.time.nowMs(),
+      socket: socket.asSocket,
+      ip: '127.0.0.1',
+      port: socket.remotePort,
+      pendingInput,
+    }
   }
 }

@@ -46,19 +46,40 @@ export class MemoryNode {
     this.snapshots = new Snapshots(time.soon, {
       delay: () => keyDelayOf(this.config.integer('rdb-key-save-delay')),
       later: (run, delayMs) => void time.setTimeout(run, delayMs),
-      format: () => ({ compresses: this.config.boolean('rdbcompression'), hasChecksum: this.config.boolean('rdbchecksum') }),
+      format: () => ({
+        compresses: this.config.boolean('rdbcompression'),
+        hasChecksum: this.config.boolean('rdbchecksum'),
+      }),
     })
-    this.databases = Array.from({ length: DATABASES }, (_, index) => new Keyspace(time, {
-      expired: (key) => this.replication.propagate(index, ['DEL', key]),
-      beforeWrite: (slot) => this.snapshots.beforeWrite(index, slot),
-    }))
+    this.databases = Array.from(
+      { length: DATABASES },
+      (_, index) =>
+        new Keyspace(time, {
+          expired: (key) => this.replication.propagate(index, ['DEL', key]),
+          beforeWrite: (slot) => this.snapshots.beforeWrite(index, slot),
+        }),
+    )
     this.replication = new Replication(this.deps())
     const { config, databases, replication } = this
     const node = {
-      clock: time, config, databases, replication, stats: { lazilyFreedValues: 0, countLookups: () => undefined }, outputLimits: { hardBytes: () => Infinity },
-      blockedClients: { touched: () => undefined }, tracking: { flushing: (flush: () => void) => flush() }, persistence: { flushed: () => undefined },
+      clock: time,
+      config,
+      databases,
+      replication,
+      stats: { lazilyFreedValues: 0, countLookups: () => undefined },
+      outputLimits: { hardBytes: () => Infinity },
+      blockedClients: { touched: () => undefined },
+      tracking: { flushing: (flush: () => void) => flush() },
+      persistence: { flushed: () => undefined },
     }
-    this.context = { client: {}, node, reply: this.reply, db: databases[0], nowMs: 0, propagateAs: undefined } as unknown as CommandContext
+    this.context = {
+      client: {},
+      node,
+      reply: this.reply,
+      db: databases[0],
+      nowMs: 0,
+      propagateAs: undefined,
+    } as unknown as CommandContext
   }
 
   /** Serves a client's command in the first database, tells replicas, and gives the reply as it goes over the wire. */
@@ -72,7 +93,10 @@ export class MemoryNode {
     return reply
   }
 
-  private execute(dbIndex: number, args: readonly Bytes[]): { sent: readonly (readonly Bytes[])[]; reply: Bytes; error?: string } {
+  private execute(
+    dbIndex: number,
+    args: readonly Bytes[],
+  ): { sent: readonly (readonly Bytes[])[]; reply: Bytes; error?: string } {
     const { context, databases, reply } = this
     const dirty = (): number => databases.reduce((sum, database) => sum + database.dirty, 0)
     const before = dirty()
@@ -91,7 +115,14 @@ export class MemoryNode {
     const { config, databases, disk, events, network, port, snapshots } = this
     const { time } = network
     return {
-      clock: time, random: new Seeded(port), config, databases, disk, snapshots, soon: time.soon, saves: this.saves(),
+      clock: time,
+      random: new Seeded(port),
+      config,
+      databases,
+      disk,
+      snapshots,
+      soon: time.soon,
+      saves: this.saves(),
       functions: { sources: () => this.functions, replace: (sources) => this.replaceFunctions(sources) },
       log: (_, message) => void this.log.push(message),
       ownPort: () => port,
@@ -103,8 +134,12 @@ export class MemoryNode {
       onLinkChange: (isUp) => void events.push(isUp ? 'link up' : 'link down'),
       holdWrites: (isHeld) => void events.push(isHeld ? 'writes held' : 'writes go on'),
       onDatasetReplaced: () => void events.push('dataset replaced'),
-      emptyDatabases: () => databases.map(({ encodingLimits }) => new Keyspace(time, { expired: () => undefined }, encodingLimits)),
-      describeCommand: ([name]) => ({ name: String(name).toLowerCase(), touchesKeys: network.commands.get(String(name).toLowerCase()) !== undefined }),
+      emptyDatabases: () =>
+        databases.map(({ encodingLimits }) => new Keyspace(time, { expired: () => undefined }, encodingLimits)),
+      describeCommand: ([name]) => ({
+        name: String(name).toLowerCase(),
+        touchesKeys: network.commands.get(String(name).toLowerCase()) !== undefined,
+      }),
       nextClientId: () => network.nextClientId(),
       connect: (_, to) => network.dial(port, to).asSocket,
     }
@@ -141,7 +176,10 @@ export class MemoryNode {
           if (disk.failure.writing === undefined) disk.files.set('dump.rdb', Buffer.concat(chunks))
           end(disk.failure.writing === undefined ? undefined : new Error(disk.failure.writing))
         }
-        this.save = { done, run: snapshots.start({ databases, auxiliary: [], onChunk: (chunk) => void chunks.push(chunk), onEnd }) }
+        this.save = {
+          done,
+          run: snapshots.start({ databases, auxiliary: [], onChunk: (chunk) => void chunks.push(chunk), onEnd }),
+        }
         return true
       },
       cancel: () => {

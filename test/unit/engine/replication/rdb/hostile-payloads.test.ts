@@ -7,7 +7,11 @@ import { SortedSetValue } from '../../../../../src-main/engine/keyspace/types/so
 import type { Value } from '../../../../../src-main/engine/keyspace/value.ts'
 import { decodeIntset } from '../../../../../src-main/engine/replication/rdb/intset.ts'
 import { crc64 } from '../../../../../src-main/engine/replication/rdb/crc64.ts'
-import { decodeDumpPayload, encodeDumpPayload, isIntactDumpPayload } from '../../../../../src-main/engine/replication/rdb/dump-payload.ts'
+import {
+  decodeDumpPayload,
+  encodeDumpPayload,
+  isIntactDumpPayload,
+} from '../../../../../src-main/engine/replication/rdb/dump-payload.ts'
 import { decodeListpack, encodeListpack } from '../../../../../src-main/engine/replication/rdb/listpack.ts'
 import { RdbFormatError } from '../../../../../src-main/engine/replication/rdb/rdb-format-error.ts'
 import { readRdb } from '../../../../../src-main/engine/replication/rdb/rdb-reader.ts'
@@ -25,7 +29,9 @@ const anyValue: fc.Arbitrary<Value> = fc.oneof(
   fc.array(element, { minLength: 1, maxLength: 40 }).map((items) => new ListValue(items)),
   someElements.map((members) => new SetValue(members)),
   someElements.map((fields) => new HashValue(fields.map((field) => [field, field] as const))),
-  fc.tuple(someElements, score).map(([members, base]) => new SortedSetValue(members.map((member, i) => [member, base * (i + 1)] as const))),
+  fc
+    .tuple(someElements, score)
+    .map(([members, base]) => new SortedSetValue(members.map((member, i) => [member, base * (i + 1)] as const))),
 )
 
 /** A payload with a footer that passes, so that the body itself is put to the test. */
@@ -68,16 +74,26 @@ describe('reading serialised data nobody vouches for', () => {
 
   it('survives any byte of a good payload being changed, cut out or doubled', () => {
     fc.assert(
-      fc.property(anyValue, fc.nat(), fc.nat(255), fc.constantFrom('change', 'cut', 'double'), (value, where, byte, how) => {
-        const body = encodeDumpPayload(value).subarray(0, -10)
-        const at = where % body.length
-        const mutated = Buffer.concat([
-          body.subarray(0, at),
-          how === 'cut' ? Buffer.alloc(0) : how === 'change' ? Buffer.from([byte]) : Buffer.from([body[at]!, body[at]!]),
-          body.subarray(at + 1),
-        ])
-        readsOrRefuses(() => decodeDumpPayload(withFooter(mutated)))
-      }),
+      fc.property(
+        anyValue,
+        fc.nat(),
+        fc.nat(255),
+        fc.constantFrom('change', 'cut', 'double'),
+        (value, where, byte, how) => {
+          const body = encodeDumpPayload(value).subarray(0, -10)
+          const at = where % body.length
+          const mutated = Buffer.concat([
+            body.subarray(0, at),
+            how === 'cut'
+              ? Buffer.alloc(0)
+              : how === 'change'
+                ? Buffer.from([byte])
+                : Buffer.from([body[at]!, body[at]!]),
+            body.subarray(at + 1),
+          ])
+          readsOrRefuses(() => decodeDumpPayload(withFooter(mutated)))
+        },
+      ),
       { numRuns: 3000 },
     )
   })
@@ -98,7 +114,10 @@ describe('reading serialised data nobody vouches for', () => {
     ['zipmap', decodeZipmap],
     ['intset', decodeIntset],
   ])('survives any bytes as a %s', (_, decode) => {
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => readsOrRefuses(() => decode(Buffer.from(bytes)))), { numRuns: 1000 })
+    fc.assert(
+      fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => readsOrRefuses(() => decode(Buffer.from(bytes)))),
+      { numRuns: 1000 },
+    )
   })
 
   it('survives a listpack whose header is right and whose elements are any bytes', () => {
@@ -144,11 +163,23 @@ describe('reading serialised data nobody vouches for', () => {
   })
 
   it('refuses a slot hint beyond the last slot', () => {
-    expect(() => [...readRdb(Buffer.concat([Buffer.from('REDIS0012'), Buffer.from([244, 0x80, 0, 0, 0x40, 0, 1, 0, 255]), Buffer.alloc(8)]))]).toThrow(/slot is out of range/)
+    expect(() => [
+      ...readRdb(
+        Buffer.concat([Buffer.from('REDIS0012'), Buffer.from([244, 0x80, 0, 0, 0x40, 0, 1, 0, 255]), Buffer.alloc(8)]),
+      ),
+    ]).toThrow(/slot is out of range/)
   })
 
   it('keeps keys and fields with names of object internals apart', () => {
-    const value = new HashValue([['__proto__', 'a'], ['constructor', 'b']])
-    expect((decodeDumpPayload(encodeDumpPayload(value)) as HashValue).fields).toEqual(new Map([['__proto__', 'a'], ['constructor', 'b']]))
+    const value = new HashValue([
+      ['__proto__', 'a'],
+      ['constructor', 'b'],
+    ])
+    expect((decodeDumpPayload(encodeDumpPayload(value)) as HashValue).fields).toEqual(
+      new Map([
+        ['__proto__', 'a'],
+        ['constructor', 'b'],
+      ]),
+    )
   })
 })

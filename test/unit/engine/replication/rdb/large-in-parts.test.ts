@@ -119,9 +119,14 @@ describe('a large value is read in parts, that others may have their turn', () =
     expect(valueOf([...readRdb(pieces(file, 100))])).toEqual(kind.content)
   })
 
-  it.each(Object.entries(KINDS).filter(([name]) => !name.startsWith('list')))('%s: is refused when it holds something twice', (_, kind) => {
-    expect(() => [...readRdb(fileOf(kind, [...names.slice(1), 'member:5']))]).toThrow(/integrity check failed: .*(twice|dup elements), key 'large'/)
-  })
+  it.each(Object.entries(KINDS).filter(([name]) => !name.startsWith('list')))(
+    '%s: is refused when it holds something twice',
+    (_, kind) => {
+      expect(() => [...readRdb(fileOf(kind, [...names.slice(1), 'member:5']))]).toThrow(
+        /integrity check failed: .*(twice|dup elements), key 'large'/,
+      )
+    },
+  )
 
   it('a sorted set is refused for a score that is no number', () => {
     const file = fileOf(KINDS['sorted set'], names)

@@ -3,7 +3,9 @@ import { describe, expect, it } from 'vitest'
 import { lzfCompress, lzfDecompress } from '../../../../../src-main/engine/replication/rdb/lzf.ts'
 import { RdbFormatError } from '../../../../../src-main/engine/replication/rdb/rdb-format-error.ts'
 
-const repetitive = fc.array(fc.constantFrom(1, 2, 3), { minLength: 4, maxLength: 3000 }).map((bytes) => Uint8Array.from(bytes))
+const repetitive = fc
+  .array(fc.constantFrom(1, 2, 3), { minLength: 4, maxLength: 3000 })
+  .map((bytes) => Uint8Array.from(bytes))
 
 describe('LZF', () => {
   it('expands what it compressed to the same bytes', () => {
@@ -18,7 +20,11 @@ describe('LZF', () => {
 
   it('shortens runs far beyond their length and matches at the greatest distance', () => {
     expect(lzfCompress(Buffer.alloc(10_000, 7), 10_000)!.length).toBeLessThan(200)
-    const plain = Buffer.concat([Buffer.from('needle in a haystack'), Buffer.from(Array.from({ length: 8150 }, (_, i) => (i * i * 31) % 251)), Buffer.from('needle in a haystack')])
+    const plain = Buffer.concat([
+      Buffer.from('needle in a haystack'),
+      Buffer.from(Array.from({ length: 8150 }, (_, i) => (i * i * 31) % 251)),
+      Buffer.from('needle in a haystack'),
+    ])
     const packed = lzfCompress(plain, plain.length * 2)!
     expect(lzfDecompress(packed, plain.length).equals(plain)).toBe(true)
   })

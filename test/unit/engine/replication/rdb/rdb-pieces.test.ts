@@ -10,7 +10,8 @@ function file(format = FORMAT, keyCount = 200): Buffer {
   const writer = new RdbWriter(format)
   writer.writeHeader([['redis-ver', '7.2.0']])
   writer.writeSizes(0, keyCount, keyCount / 2)
-  for (let i = 0; i < keyCount; i++) writer.writeEntry(0, { key: `key:${i}`, value: 'x'.repeat(i * 7), expiresAtMs: i % 2 === 0 ? 2e12 + i : undefined })
+  for (let i = 0; i < keyCount; i++)
+    writer.writeEntry(0, { key: `key:${i}`, value: 'x'.repeat(i * 7), expiresAtMs: i % 2 === 0 ? 2e12 + i : undefined })
   writer.writeEnd()
   return writer.take()
 }
@@ -21,7 +22,14 @@ function* piecesOf(bytes: Buffer, pieceBytes: number): Generator<Buffer> {
 
 describe('an RDB file that comes in pieces', () => {
   // After each tiny piece the reader looks whether the item is whole now, so there the file is small.
-  it.each([[1, 50], [2, 50], [3, 200], [17, 200], [1000, 200], [5000, 200]])('of %i bytes holds the same %i items', (pieceBytes, keyCount) => {
+  it.each([
+    [1, 50],
+    [2, 50],
+    [3, 200],
+    [17, 200],
+    [1000, 200],
+    [5000, 200],
+  ])('of %i bytes holds the same %i items', (pieceBytes, keyCount) => {
     const bytes = file(FORMAT, keyCount)
     expect([...readRdb(piecesOf(bytes, pieceBytes))]).toEqual([...readRdb(bytes)])
   })

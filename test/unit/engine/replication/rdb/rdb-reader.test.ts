@@ -6,7 +6,9 @@ import { type RdbItem, RdbReader, readRdb } from '../../../../../src-main/engine
 import { RdbWriter } from '../../../../../src-main/engine/replication/rdb/rdb-writer.ts'
 
 /** Does not compress, so that it stands in the file as it is. */
-const NOISE = Array.from({ length: 3000 }, (_, index) => String.fromCharCode(33 + ((index * index * 7919) % 90))).join('')
+const NOISE = Array.from({ length: 3000 }, (_, index) => String.fromCharCode(33 + ((index * index * 7919) % 90))).join(
+  '',
+)
 const WORDS = Array.from({ length: 50 }, (_, index) => `word ${index}`)
 
 function wholeFile(): Buffer {
@@ -16,7 +18,11 @@ function wholeFile(): Buffer {
   writer.writeSizes(3, 4, 1)
   writer.writeEntry(3, { key: 'text', value: NOISE, expiresAtMs: 1_700_000_000_123 })
   writer.writeEntry(3, { key: 'list', value: new ListValue(WORDS), expiresAtMs: undefined })
-  writer.writeEntry(5, { key: 'hash', value: new HashValue(WORDS.map((word) => [word, word] as const)), expiresAtMs: undefined })
+  writer.writeEntry(5, {
+    key: 'hash',
+    value: new HashValue(WORDS.map((word) => [word, word] as const)),
+    expiresAtMs: undefined,
+  })
   writer.writeEnd()
   return writer.take()
 }
@@ -56,7 +62,12 @@ describe('reading an RDB file that comes in pieces', () => {
   })
 
   it('gives each byte alone its turn', () => {
-    expect(readInPieces(file, Array.from({ length: file.length }, (_, index) => index)).items).toEqual(expected)
+    expect(
+      readInPieces(
+        file,
+        Array.from({ length: file.length }, (_, index) => index),
+      ).items,
+    ).toEqual(expected)
   })
 
   it('hands back what follows the file', () => {
@@ -65,7 +76,8 @@ describe('reading an RDB file that comes in pieces', () => {
   })
 
   it('refuses a file that ends early, wherever that is', () => {
-    for (let length = 0; length < file.length; length += 7) expect(() => readInPieces(file.subarray(0, length), [length >> 1])).toThrow('bytes announced')
+    for (let length = 0; length < file.length; length += 7)
+      expect(() => readInPieces(file.subarray(0, length), [length >> 1])).toThrow('bytes announced')
   })
 
   it('notices a changed byte by the checksum, also when it came long before the end', () => {

@@ -23,11 +23,19 @@ describe('which copies a live import has left', () => {
   it('is known to the next process, with their seals', async () => {
     const later = await recorded((record) => {
       record.sent(['a', 'b\xff\n', 'c', 'd'])
-      record.copied([{ key: 'a', seal: 'x', expires: false }, { key: 'b\xff\n', seal: 'y z', expires: true }, { key: 'c', seal: 'x', expires: false }])
+      record.copied([
+        { key: 'a', seal: 'x', expires: false },
+        { key: 'b\xff\n', seal: 'y z', expires: true },
+        { key: 'c', seal: 'x', expires: false },
+      ])
       record.gone(['c'])
     })
     expect([...later.keys()]).toEqual(['a', 'b\xff\n'])
-    expect([later.get('a'), later.get('b\xff\n'), later.get('c')]).toEqual([{ seal: 'x', expires: false }, { seal: 'y z', expires: true }, undefined])
+    expect([later.get('a'), later.get('b\xff\n'), later.get('c')]).toEqual([
+      { seal: 'x', expires: false },
+      { seal: 'y z', expires: true },
+      undefined,
+    ])
     expect([later.keyCount, later.lastingCount, [...later.unsure]]).toEqual([2, 1, ['d']])
   })
 
@@ -85,7 +93,14 @@ it('the file is written anew with what is true, a thousand keys to a line', asyn
     expect(readFileSync(path, 'utf8').trim().split('\n')).toHaveLength(3)
     record.switched()
   })
-  const lines = readFileSync(path, 'utf8').trim().split('\n').map((line) => JSON.parse(line) as string[])
-  expect(lines.map(([word, ...parts]) => [word, parts.length / 2])).toEqual([['switched', 0], ['copied', 1000], ['copied', 1]])
+  const lines = readFileSync(path, 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as string[])
+  expect(lines.map(([word, ...parts]) => [word, parts.length / 2])).toEqual([
+    ['switched', 0],
+    ['copied', 1000],
+    ['copied', 1],
+  ])
   expect([...(await recorded(() => undefined)).keys()]).toEqual([...later.keys()])
 })

@@ -42,7 +42,12 @@ describe('the word to switch over', () => {
   it('is missing where nobody answers, or nobody can be asked', async () => {
     for (const cue of [await cueOf(false, undefined), new SwitchOverCue(undefined)]) {
       expect(cue.isGiven).toBe(false)
-      expect(() => cue.refuseSilence()).toThrow(expect.objectContaining({ code: 'DECLINED', lines: ['[ERR] Nobody says when to switch over.', expect.stringContaining('--yes')] }))
+      expect(() => cue.refuseSilence()).toThrow(
+        expect.objectContaining({
+          code: 'DECLINED',
+          lines: ['[ERR] Nobody says when to switch over.', expect.stringContaining('--yes')],
+        }),
+      )
     }
   })
 })

@@ -7,11 +7,14 @@ import { chooseName, watchedNames } from '../../../../../src-main/trib/import/li
 import { silentCallsIn } from '../../../../../src-main/trib/import/live/silent-changes.ts'
 
 const array = (...items: readonly RespValue[]): RespValue => ({ type: 'array', items })
-const texts = (...words: readonly string[]): RespValue => array(...words.map((bytes): RespValue => ({ type: 'bulk', bytes })))
+const texts = (...words: readonly string[]): RespValue =>
+  array(...words.map((bytes): RespValue => ({ type: 'bulk', bytes })))
 
 describe('the primary that sentinels watch', () => {
   it('is read from their list, whatever they say in it', () => {
-    expect(watchedNames(array(texts('ip', 'name', 'name', 'a'), texts('name', 'b'), texts('ip', '::1'), texts()))).toEqual(['a', 'b'])
+    expect(
+      watchedNames(array(texts('ip', 'name', 'name', 'a'), texts('name', 'b'), texts('ip', '::1'), texts())),
+    ).toEqual(['a', 'b'])
     expect(watchedNames({ type: 'error', message: 'ERR no' })).toEqual([])
   })
 
@@ -22,16 +25,25 @@ describe('the primary that sentinels watch', () => {
 
   it.each([
     [[], undefined, '[ERR] Sentinel s:1 watches no primary.'],
-    [['a', 'b\x1b'], undefined, String.raw`[ERR] Sentinel s:1 watches several primaries: a, b\x1b. Choose one with --from-name.`],
+    [
+      ['a', 'b\x1b'],
+      undefined,
+      String.raw`[ERR] Sentinel s:1 watches several primaries: a, b\x1b. Choose one with --from-name.`,
+    ],
     [['a', 'b'], 'c', '[ERR] Sentinel s:1 watches no primary named c, only: a, b.'],
   ])('is refused among %j for %s', (names, wanted, line) => {
-    expect(() => chooseName('s:1', names, wanted)).toThrow(expect.objectContaining({ code: 'BAD_ARGUMENT', lines: [line] }))
+    expect(() => chooseName('s:1', names, wanted)).toThrow(
+      expect.objectContaining({ code: 'BAD_ARGUMENT', lines: [line] }),
+    )
   })
 })
 
 describe('the numbers of keys', () => {
   it('leave out those that expire', () => {
-    const keyspace = new Map([['db0', 'keys=20,expires=13,avg_ttl=5'], ['db2', 'keys=x']])
+    const keyspace = new Map([
+      ['db0', 'keys=20,expires=13,avg_ttl=5'],
+      ['db2', 'keys=x'],
+    ])
     expect([0, 1, 2].map((db) => lastingKeysIn(keyspace, db))).toEqual([7, 0, 0])
   })
 
@@ -44,10 +56,14 @@ describe('the numbers of keys', () => {
 })
 
 describe('commands of which servers tell nothing', () => {
-  const stats = (...lines: readonly string[]): Map<string, string> => new Map(lines.map((name) => [`cmdstat_${name}`, 'calls=2,usec=3']))
+  const stats = (...lines: readonly string[]): Map<string, string> =>
+    new Map(lines.map((name) => [`cmdstat_${name}`, 'calls=2,usec=3']))
 
   it('are counted, with their subcommands, and no others', () => {
-    expect(silentCallsIn(stats('xgroup|create', 'xack', 'xadd', 'get'))).toEqual({ streams: 'cmdstat_xack 2,cmdstat_xgroup|create 2', swaps: '0' })
+    expect(silentCallsIn(stats('xgroup|create', 'xack', 'xadd', 'get'))).toEqual({
+      streams: 'cmdstat_xack 2,cmdstat_xgroup|create 2',
+      swaps: '0',
+    })
     expect(silentCallsIn(stats('swapdb'))).toEqual({ streams: '', swaps: '2' })
   })
 
@@ -71,13 +87,18 @@ describe('what users read', () => {
 
   it('says at the end what to do, and how to go back', () => {
     const facts = { source: 's:1', keyCount: 2, cluster: ['a:1', 'b:2'], operationId: 'import-1', recordPath: '/x' }
-    const text = (heldMs: number | undefined, isLocked: boolean): string => switchedLines({ ...facts, heldMs, isLocked }).join('\n')
-    expect(text(30, true)).toMatch(/^The cluster has all of s:1: 2 keys\. Writes had to wait for 30 ms\.\nThe old servers answer reads, and refuse writes/)
+    const text = (heldMs: number | undefined, isLocked: boolean): string =>
+      switchedLines({ ...facts, heldMs, isLocked }).join('\n')
+    expect(text(30, true)).toMatch(
+      /^The cluster has all of s:1: 2 keys\. Writes had to wait for 30 ms\.\nThe old servers answer reads, and refuse writes/,
+    )
     expect(text(30, true)).toMatch(/a:1, b:2\n[^]*trib rollback import-1\n/)
     expect(text(undefined, false)).toMatch(/2 keys\.\ns:1 still takes writes/)
   })
 })
 
 it('a payload may be a stream if it has one of their three types, or one that is too new to know', () => {
-  expect(Array.from({ length: 28 }, (_, type) => type).filter((type) => mayBeStream(String.fromCharCode(type)))).toEqual([15, 19, 21, 26, 27])
+  expect(
+    Array.from({ length: 28 }, (_, type) => type).filter((type) => mayBeStream(String.fromCharCode(type))),
+  ).toEqual([15, 19, 21, 26, 27])
 })

@@ -35,7 +35,14 @@ beforeEach(() => {
   useStillTime({ ageMs: 60_000 })
   cluster = new PaperCluster(2)
   old = PaperCluster.ofStrangers(4)
-  ;[first, second, source, replica, third, sentinel] = [...cluster.nodes, ...old.nodes] as [PaperNode, PaperNode, PaperNode, PaperNode, PaperNode, PaperNode]
+  ;[first, second, source, replica, third, sentinel] = [...cluster.nodes, ...old.nodes] as [
+    PaperNode,
+    PaperNode,
+    PaperNode,
+    PaperNode,
+    PaperNode,
+    PaperNode,
+  ]
   for (const node of old.nodes) {
     node.isAlone = true
     node.config.set(LEAST, '0').set(LAG, '7')
@@ -47,17 +54,26 @@ beforeEach(() => {
 })
 
 const at = ({ host, port }: PaperNode) => ({ host, port })
-const contextOf = () => cluster.context({ sourceAccess: old.context().access, asideFolder: folder, signal: stop.signal, touched: [[0, 0]] })
+const contextOf = () =>
+  cluster.context({ sourceAccess: old.context().access, asideFolder: folder, signal: stop.signal, touched: [[0, 0]] })
 const inCluster = () => Object.fromEntries(cluster.nodes.flatMap((node) => [...node.keysIn()]))
-const told = (kind: string): string[] => cluster.events.flatMap((event) => (event.kind === kind && 'text' in event ? [event.text] : []))
-const replicaInfo = (port: number, host = '127.0.0.1'): string => `role:slave\r\nmaster_host:${host}\r\nmaster_port:${port}`
-const replicasInfo = (...ports: number[]): string => ports.map((port, i) => `slave${i}:ip=127.0.0.1,port=${port}`).join('\r\n')
+const told = (kind: string): string[] =>
+  cluster.events.flatMap((event) => (event.kind === kind && 'text' in event ? [event.text] : []))
+const replicaInfo = (port: number, host = '127.0.0.1'): string =>
+  `role:slave\r\nmaster_host:${host}\r\nmaster_port:${port}`
+const replicasInfo = (...ports: number[]): string =>
+  ports.map((port, i) => `slave${i}:ip=127.0.0.1,port=${port}`).join('\r\n')
 const locks = () => [source, replica, third].map(({ config }) => config.get(LEAST))
-const fill = (count: number): void => Array.from({ length: count }).forEach((_, i) => source.keysIn().set(`${B}${i}`, 'x'))
+const fill = (count: number): void =>
+  Array.from({ length: count }).forEach((_, i) => source.keysIn().set(`${B}${i}`, 'x'))
 
 function savedValues(ending = ''): string[] {
   const path = join(folder + ending, 'keys-aside.jsonl')
-  return existsSync(path) ? readFileSync(path, 'utf8').split('\n').flatMap((line) => readStoredLine(line)?.dump ?? []) : []
+  return existsSync(path)
+    ? readFileSync(path, 'utf8')
+        .split('\n')
+        .flatMap((line) => readStoredLine(line)?.dump ?? [])
+    : []
 }
 
 /** A client writes a key at the source, or deletes it. */
@@ -69,15 +85,20 @@ function write(key: string, value?: string): void {
 
 /** Does something when the source is told to hold its writes. */
 function atLastMoment(act: () => unknown, times = 1): void {
-  source.next(PAUSE, () => {
-    act()
-    return 'OK'
-  }, times)
+  source.next(
+    PAUSE,
+    () => {
+      act()
+      return 'OK'
+    },
+    times,
+  )
 }
 
 /** Runs the import. Each time it says that it follows, the next of these happens; then the user says to switch over. */
 function run(...happenings: (() => unknown)[]): Promise<void> {
-  for (const node of old.nodes) node.next(/^(CLIENT (TRACKING ON BCAST|PAUSE 1000 WRITE|UNPAUSE)|CONFIG REWRITE)$/, 'OK', Infinity)
+  for (const node of old.nodes)
+    node.next(/^(CLIENT (TRACKING ON BCAST|PAUSE 1000 WRITE|UNPAUSE)|CONFIG REWRITE)$/, 'OK', Infinity)
   let answer: (isWanted: boolean) => void
   const word = new Promise<boolean>((resolve) => (answer = resolve))
   return performStep(step, {
@@ -104,35 +125,60 @@ function watch(primary: () => PaperNode): void {
 
 describe('the cluster follows', () => {
   it('keys that are written, changed and deleted, without another look at all', async () => {
-    await run(() => {
-      write(A, 'new')
-      write(B, 'b')
-      write(C)
-      for (let i = 0; i < 7; i++) write(`${C}never there`)
-      source.tell('message', [A, B, C])
-    }, () => expect(inCluster()).toEqual({ [A]: 'new', [B]: 'b' }))
-    expect([told('step'), told('note')[0], told('warning'), savedValues()]).toEqual([['Copying 2 keys from DB 0 of 127.0.0.1:7001'], '2 keys are copied. The cluster now follows 127.0.0.1:7001.', [], []])
-    expect(cluster.events.filter(({ kind }) => kind === 'following')).toMatchObject([{ behindMs: 0 }, { keyCount: 2, changesPerSecond: 2, waitingCount: 0 }, { changesPerSecond: 0, behindMs: 0 }])
-    expect(cluster.events.filter(({ kind }) => kind === 'deletion')).toEqual([{ kind: 'deletion', node: second.name, seenAt: '127.0.0.1:7001, which has no such key any more', keys: [C] }])
+    await run(
+      () => {
+        write(A, 'new')
+        write(B, 'b')
+        write(C)
+        for (let i = 0; i < 7; i++) write(`${C}never there`)
+        source.tell('message', [A, B, C])
+      },
+      () => expect(inCluster()).toEqual({ [A]: 'new', [B]: 'b' }),
+    )
+    expect([told('step'), told('note')[0], told('warning'), savedValues()]).toEqual([
+      ['Copying 2 keys from DB 0 of 127.0.0.1:7001'],
+      '2 keys are copied. The cluster now follows 127.0.0.1:7001.',
+      [],
+      [],
+    ])
+    expect(cluster.events.filter(({ kind }) => kind === 'following')).toMatchObject([
+      { behindMs: 0 },
+      { keyCount: 2, changesPerSecond: 2, waitingCount: 0 },
+      { changesPerSecond: 0, behindMs: 0 },
+    ])
+    expect(cluster.events.filter(({ kind }) => kind === 'deletion')).toEqual([
+      { kind: 'deletion', node: second.name, seenAt: '127.0.0.1:7001, which has no such key any more', keys: [C] },
+    ])
   })
 
   it('no database that is emptied of many keys, whose copies may be the last ones', async () => {
     fill(501)
-    await expect(run(() => {
-      source.empty()
-      source.tell('invalidate', null)
-    }, () => undefined)).rejects.toThrow('copies of 503, which may be the last ones')
+    await expect(
+      run(
+        () => {
+          source.empty()
+          source.tell('invalidate', null)
+        },
+        () => undefined,
+      ),
+    ).rejects.toThrow('copies of 503, which may be the last ones')
     expect(Object.keys(inCluster())).toHaveLength(503)
   })
 
   it('a database that is emptied of a few, but for keys that the source has again, and saves the copies', async () => {
-    await run(() => {
-      source.empty()
-      source.keysIn().set(A, 'a')
-      second.next(/ drop /, new Error('TRYAGAIN later'))
-      source.tell('invalidate', null)
-    }, () => expect(inCluster()).toEqual({ [A]: 'a' }))
-    expect([told('warning'), [...new Set(savedValues())]]).toEqual([[expect.stringContaining('no longer has are saved in')], ['c']])
+    await run(
+      () => {
+        source.empty()
+        source.keysIn().set(A, 'a')
+        second.next(/ drop /, new Error('TRYAGAIN later'))
+        source.tell('invalidate', null)
+      },
+      () => expect(inCluster()).toEqual({ [A]: 'a' }),
+    )
+    expect([told('warning'), [...new Set(savedValues())]]).toEqual([
+      [expect.stringContaining('no longer has are saved in')],
+      ['c'],
+    ])
   })
 
   it('databases that are swapped, and saves the copies that it deletes then', async () => {
@@ -140,30 +186,43 @@ describe('the cluster follows', () => {
       source.keysIn().set(A, 'swapped').delete(C)
       source.info = 'cmdstat_swapdb:calls=1'
     })
-    expect([inCluster(), savedValues(), told('warning')]).toEqual([{ [A]: 'swapped' }, ['c'], [expect.stringContaining('no longer has are saved in')]])
+    expect([inCluster(), savedValues(), told('warning')]).toEqual([
+      { [A]: 'swapped' },
+      ['c'],
+      [expect.stringContaining('no longer has are saved in')],
+    ])
   })
 
-  it.each(['meanwhile', 'at the last moment', 'where commands cannot be counted'])('groups of streams that change without a word %s, and reads no other key for that', async (when) => {
-    source.keysIn().set(B, '\x15unread')
-    const read = (): void => {
-      source.keysIn().set(B, '\x15read').set(A, '\0not read again')
-      source.info = 'cmdstat_xreadgroup:calls=1'
-    }
-    source.keysIn().set(A, '\0a')
-    if (when.startsWith('where')) source.next(/^INFO commandstats$/, NO, Infinity)
-    if (when !== 'meanwhile') atLastMoment(read)
-    await run(...(when === 'meanwhile' ? [read] : []))
-    expect(inCluster()).toEqual({ [A]: '\0a', [B]: '\x15read', [C]: 'c' })
-  })
+  it.each(['meanwhile', 'at the last moment', 'where commands cannot be counted'])(
+    'groups of streams that change without a word %s, and reads no other key for that',
+    async (when) => {
+      source.keysIn().set(B, '\x15unread')
+      const read = (): void => {
+        source.keysIn().set(B, '\x15read').set(A, '\0not read again')
+        source.info = 'cmdstat_xreadgroup:calls=1'
+      }
+      source.keysIn().set(A, '\0a')
+      if (when.startsWith('where')) source.next(/^INFO commandstats$/, NO, Infinity)
+      if (when !== 'meanwhile') atLastMoment(read)
+      await run(...(when === 'meanwhile' ? [read] : []))
+      expect(inCluster()).toEqual({ [A]: '\0a', [B]: '\x15read', [C]: 'c' })
+    },
+  )
 
   it('until the user stops it', async () => {
-    await expect(run(() => stop.abort())).rejects.toMatchObject({ code: 'CANCELLED', message: 'Stopped. 127.0.0.1:7001 serves as before.' })
+    await expect(run(() => stop.abort())).rejects.toMatchObject({
+      code: 'CANCELLED',
+      message: 'Stopped. 127.0.0.1:7001 serves as before.',
+    })
     expect([locks()[0], source.openConnections]).toEqual(['0', 0])
   })
 })
 
 describe('the copy of a key', () => {
-  it.each([['7.0', true], ['6.2', false]])("ends at the same moment, by the clock of the cluster's node (Redis %s)", async (_, hasExpireTime) => {
+  it.each([
+    ['7.0', true],
+    ['6.2', false],
+  ])("ends at the same moment, by the clock of the cluster's node (Redis %s)", async (_, hasExpireTime) => {
     source.next(/^TIME$/, ['100', '2500'], Infinity)
     for (const node of cluster.nodes) node.next(/^TIME$/, ['103', '2500'], Infinity)
     if (hasExpireTime) source.next(/^PEXPIRETIME/, 100_502)
@@ -189,7 +248,13 @@ describe('the copy of a key', () => {
   it.each([/^EXISTS/, / place /])('follows its slot to another node (%s)', async (command) => {
     first.next(command, () => void (first.slots.delete(0) && second.slots.add(0)))
     await run()
-    expect([first.allKeys, second.keysIn().get(A), told('warning'), savedValues(), told('step').length]).toEqual([[], 'a', [], [], 2])
+    expect([first.allKeys, second.keysIn().get(A), told('warning'), savedValues(), told('step').length]).toEqual([
+      [],
+      'a',
+      [],
+      [],
+      2,
+    ])
   })
 
   it('is sent again if the connection ended before the answer', async () => {
@@ -206,7 +271,12 @@ describe('the copy of a key', () => {
     first.keysIn().set(A, 'unknown')
     second.keysIn().set(C, 'known')
     await run()
-    expect([inCluster(), savedValues('-replaced'), told('warning'), cluster.events.filter(({ kind }) => kind === 'deletion')]).toEqual([{ [A]: 'a', [C]: 'c' }, ['unknown'], [expect.stringContaining(`saved in ${folder}-replaced`)], []])
+    expect([
+      inCluster(),
+      savedValues('-replaced'),
+      told('warning'),
+      cluster.events.filter(({ kind }) => kind === 'deletion'),
+    ]).toEqual([{ [A]: 'a', [C]: 'c' }, ['unknown'], [expect.stringContaining(`saved in ${folder}-replaced`)], []])
   })
 
   it('is sent again, and no other, after a node has got the script', async () => {
@@ -225,10 +295,22 @@ describe('a live import ends with the reason', () => {
     ['source', /^PEXPIRETIME/, NO, 'COMMAND_FAILED', `a question for ${A}: NOPERM no`],
     ['source', /^DUMP/, NO, 'COMMAND_FAILED', `a question for ${A}: NOPERM no`],
     ['source', /^EXISTS/, NO, 'COMMAND_FAILED', 'does not say which keys it has: NOPERM no'],
-    ['source', /^CLIENT TRACKING/, NO, 'BAD_ARGUMENT', '127.0.0.1:7001 does not say which keys change. It replied to CLIENT TRACKING: NOPERM no'],
+    [
+      'source',
+      /^CLIENT TRACKING/,
+      NO,
+      'BAD_ARGUMENT',
+      '127.0.0.1:7001 does not say which keys change. It replied to CLIENT TRACKING: NOPERM no',
+    ],
     ['source', /^DBSIZE/, 10_000_001, 'BAD_ARGUMENT', 'has 10000001 keys. A live import takes at most 10000000.'],
     ['source', /^PING/, new Error('NOAUTH no'), 'NO_AUTH', 'It is the server that keys are imported from'],
-    ['cluster', / place /, new Error('ERR not TAKEN, not MOVED'), 'COMMAND_FAILED', `Node 127.0.0.1:7001 does not take ${A}: ERR not TAKEN`],
+    [
+      'cluster',
+      / place /,
+      new Error('ERR not TAKEN, not MOVED'),
+      'COMMAND_FAILED',
+      `Node 127.0.0.1:7001 does not take ${A}: ERR not TAKEN`,
+    ],
     ['cluster', / place /, new Error('OOM command not allowed'), 'TARGET_REFUSES', '127.0.0.1:7001'],
     ['cluster', / place /, new Error('NOSCRIPT no'), 'COMMAND_FAILED', 'replied to SCRIPT LOAD: ERR unknown command'],
   ])('if the %s answers %s with %s', async (who, command, reply, code, words) => {
@@ -241,22 +323,36 @@ describe('a live import ends with the reason', () => {
 
   it('if no node takes a key for more than 90 seconds', async () => {
     let tries = 0
-    first.next(/^EXISTS/, () => {
-      vi.advanceTimersByTime(tries++ === 0 ? 90_000 : 0)
-      return new Error('CLUSTERDOWN The cluster is down')
-    }, Infinity)
-    await expect(run()).rejects.toMatchObject({ code: 'MOVE_FAILED', message: `No node of the cluster takes ${A} and 0 other keys.` })
+    first.next(
+      /^EXISTS/,
+      () => {
+        vi.advanceTimersByTime(tries++ === 0 ? 90_000 : 0)
+        return new Error('CLUSTERDOWN The cluster is down')
+      },
+      Infinity,
+    )
+    await expect(run()).rejects.toMatchObject({
+      code: 'MOVE_FAILED',
+      message: `No node of the cluster takes ${A} and 0 other keys.`,
+    })
     expect(tries).toBe(2)
   })
 })
 
 describe('a key that the cluster has of its own', () => {
   it('stays, is named once, and is copied when it is deleted there', async () => {
-    await run(() => {
-      first.keysIn().set(A, 'of a client')
-      write(A, 'new')
-    }, () => expect(inCluster()[A]).toBe('of a client'), () => first.keysIn().delete(A))
-    expect([inCluster()[A], told('warning')]).toEqual(['new', [expect.stringContaining(`have changed there: ${A}`), expect.stringContaining('no switch-over until')]])
+    await run(
+      () => {
+        first.keysIn().set(A, 'of a client')
+        write(A, 'new')
+      },
+      () => expect(inCluster()[A]).toBe('of a client'),
+      () => first.keysIn().delete(A),
+    )
+    expect([inCluster()[A], told('warning')]).toEqual([
+      'new',
+      [expect.stringContaining(`have changed there: ${A}`), expect.stringContaining('no switch-over until')],
+    ])
   })
 })
 
@@ -269,7 +365,13 @@ describe('the switch-over', () => {
     source.next(/^CLIENT UNPAUSE$/, () => lockedThen.push(...locks()))
     atLastMoment(() => write(A, 'last'))
     await run()
-    expect([inCluster()[A], lockedThen, source.config.get(LAG), told('warning'), replica.openConnections]).toEqual(['last', [LOCKED, LOCKED, LOCKED], '7', [], 0])
+    expect([inCluster()[A], lockedThen, source.config.get(LAG), told('warning'), replica.openConnections]).toEqual([
+      'last',
+      [LOCKED, LOCKED, LOCKED],
+      '7',
+      [],
+      0,
+    ])
   })
 
   it('warns of replicas that it cannot reach, and of servers that will forget their lock', async () => {
@@ -278,17 +380,23 @@ describe('the switch-over', () => {
     for (const node of [source, third]) node.next(/^CONFIG REWRITE/, NO)
     third.next(/^CONFIG SET/, NO)
     await run()
-    expect([locks(), told('warning')]).toEqual([[LOCKED, LOCKED, '0'], [
-      expect.stringMatching(/:7004 can't be reached \(.*another machine.*If it becomes the primary, it takes writes/),
-      expect.stringContaining('After a restart, 127.0.0.1:7001 would take writes again'),
-    ]])
+    expect([locks(), told('warning')]).toEqual([
+      [LOCKED, LOCKED, '0'],
+      [
+        expect.stringMatching(/:7004 can't be reached \(.*another machine.*If it becomes the primary, it takes writes/),
+        expect.stringContaining('After a restart, 127.0.0.1:7001 would take writes again'),
+      ],
+    ])
   })
 
   it.each<[string, () => unknown]>([
     ['Databases were swapped.', () => (source.info = 'cmdstat_swapdb:calls=1')],
     ['A database was emptied.', () => source.tell('invalidate', null)],
     ["The source has 3 keys that don't expire, and 2 of them were copied.", () => source.keysIn().set(B, 'b')],
-    ["The cluster was given 2 keys that don't expire, and has only 1. Does it evict keys? See maxmemory and maxmemory-policy.", () => first.empty()],
+    [
+      "The cluster was given 2 keys that don't expire, and has only 1. Does it evict keys? See maxmemory and maxmemory-policy.",
+      () => first.empty(),
+    ],
     ['Other nodes serve the cluster now.', () => first.next(/^INFO server$/, 'run_id:restarted', Infinity)],
     ['The sentinels have chosen another primary.', () => source.next(/^INFO$/, replicaInfo(7002))],
   ])('opens the source again and compares all keys: %s', async (why, act) => {
@@ -296,7 +404,11 @@ describe('the switch-over', () => {
     atLastMoment(act)
     atLastMoment(() => (lockBetween = locks()[0]))
     await run()
-    expect([told('warning'), told('step').length, lockBetween]).toEqual([[`${why} Comparing all keys again before the switch-over.`], 2, '0'])
+    expect([told('warning'), told('step').length, lockBetween]).toEqual([
+      [`${why} Comparing all keys again before the switch-over.`],
+      2,
+      '0',
+    ])
     expect(inCluster()).toEqual(Object.fromEntries(source.keysIn()))
   })
 
@@ -308,20 +420,40 @@ describe('the switch-over', () => {
 })
 
 describe('a switch-over that takes long', () => {
-  const limitsMissed = (): number[] => told('note').flatMap((text) => /^Too much has changed to copy it in (\d+) ms/.exec(text)?.[1] ?? []).map(Number)
+  const limitsMissed = (): number[] =>
+    told('note')
+      .flatMap((text) => /^Too much has changed to copy it in (\d+) ms/.exec(text)?.[1] ?? [])
+      .map(Number)
 
-  it.each([[/^PING/, 500, []], [/^PING/, 501, [500]], [/^INFO keyspace/, 501, [500]], [/ 1000000000$/, 1000, []], [/ 1000000000$/, 1001, [500]]])('is tried again only if writes waited too long or may have gone on: %s takes %d ms', async (command, tookMs, missed) => {
-    atLastMoment(() => source.next(command, () => void vi.advanceTimersByTime(tookMs)))
-    await run()
-    expect([limitsMissed(), told('step').length, locks()[0]]).toEqual([missed, 1, LOCKED])
-  })
+  it.each([
+    [/^PING/, 500, []],
+    [/^PING/, 501, [500]],
+    [/^INFO keyspace/, 501, [500]],
+    [/ 1000000000$/, 1000, []],
+    [/ 1000000000$/, 1001, [500]],
+  ])(
+    'is tried again only if writes waited too long or may have gone on: %s takes %d ms',
+    async (command, tookMs, missed) => {
+      atLastMoment(() => source.next(command, () => void vi.advanceTimersByTime(tookMs)))
+      await run()
+      expect([limitsMissed(), told('step').length, locks()[0]]).toEqual([missed, 1, LOCKED])
+    },
+  )
 
   it('gets twice the time with each of six attempts, and then leaves the source as it was', async () => {
     atLastMoment(() => vi.advanceTimersByTime(1001), Infinity)
-    await expect(run()).rejects.toMatchObject({ code: 'MOVE_FAILED', lines: ['[ERR] 127.0.0.1:7001 could not be switched over. It serves as before.'] })
+    await expect(run()).rejects.toMatchObject({
+      code: 'MOVE_FAILED',
+      lines: ['[ERR] 127.0.0.1:7001 could not be switched over. It serves as before.'],
+    })
     const record = await CopyRecord.open(step.recordPath)
     record.close()
-    expect([limitsMissed(), locks()[0], record.oldSettings, record.isSwitched]).toEqual([[500, 1000, 2000, 4000, 8000, 16_000], '0', [], false])
+    expect([limitsMissed(), locks()[0], record.oldSettings, record.isSwitched]).toEqual([
+      [500, 1000, 2000, 4000, 8000, 16_000],
+      '0',
+      [],
+      false,
+    ])
   })
 
   it('gives up with the last reason, and sets nothing back that it has not changed', async () => {
@@ -366,7 +498,12 @@ describe('a source that is lost', () => {
       source.next(/^INFO$/, replicaInfo(7009))
       source.next(/^INFO$/, replicaInfo(7001), 5)
     })
-    expect([inCluster()[A], told('warning'), told('ok').at(-1), source.openConnections]).toEqual(['unheard', [LOST], '127.0.0.1:7001 is the primary.', 0])
+    expect([inCluster()[A], told('warning'), told('ok').at(-1), source.openConnections]).toEqual([
+      'unheard',
+      [LOST],
+      '127.0.0.1:7001 is the primary.',
+      0,
+    ])
   })
 
   it.each(['itself', 'a sentinel'])('is replaced by the new primary that is named by %s', async (who) => {
@@ -374,7 +511,12 @@ describe('a source that is lost', () => {
     if (who !== 'itself') watch(() => primary)
     replica.keysIn().set(A, 'promoted')
     await run(() => (who === 'itself' ? (source.info = replicaInfo(7002)) : (primary = replica)))
-    expect([inCluster(), savedValues(), told('warning'), locks()]).toEqual([{ [A]: 'promoted' }, ['c'], [LOST, expect.stringContaining('no longer has are saved in')], ['0', LOCKED, '0']])
+    expect([inCluster(), savedValues(), told('warning'), locks()]).toEqual([
+      { [A]: 'promoted' },
+      ['c'],
+      [LOST, expect.stringContaining('no longer has are saved in')],
+      ['0', LOCKED, '0'],
+    ])
   })
 
   it('is not what silent sentinels mean', async () => {
@@ -384,10 +526,17 @@ describe('a source that is lost', () => {
   })
 
   it('is not followed to a machine that the user never named', async () => {
-    await expect(run(() => (source.info = replicaInfo(7002, UNDIALLED_HOST)))).rejects.toMatchObject({ reason: 'foreign', detail: expect.stringContaining('another machine') })
+    await expect(run(() => (source.info = replicaInfo(7002, UNDIALLED_HOST)))).rejects.toMatchObject({
+      reason: 'foreign',
+      detail: expect.stringContaining('another machine'),
+    })
   })
 
-  it.each([[10, 4, 10], [10, 5, 5], [9, 0, 0]])('with %d keys and comes back with %d leaves %d in the cluster', async (before, after, left) => {
+  it.each([
+    [10, 4, 10],
+    [10, 5, 5],
+    [9, 0, 0],
+  ])('with %d keys and comes back with %d leaves %d in the cluster', async (before, after, left) => {
     fill(before - 2)
     const end = await run(() => {
       source.empty()
@@ -395,29 +544,57 @@ describe('a source that is lost', () => {
       source.hangUp()
     }).catch((error: unknown) => error)
     expect(Object.keys(inCluster())).toHaveLength(left)
-    expect(end).toEqual(left === after ? undefined : expect.objectContaining({ code: 'MOVE_FAILED', message: expect.stringMatching(/has only 4 keys left. The cluster has copies of 10.*saved beside the journal/) }))
+    expect(end).toEqual(
+      left === after
+        ? undefined
+        : expect.objectContaining({
+            code: 'MOVE_FAILED',
+            message: expect.stringMatching(
+              /has only 4 keys left. The cluster has copies of 10.*saved beside the journal/,
+            ),
+          }),
+    )
   })
 })
 
 describe('finding the source', () => {
-  const find = (node: PaperNode, own: Partial<WantedSource> = {}) => findSource({ address: at(node), isSentinel: false, db: 3, ...own }, { servers: old.context().access, sentinels: old.context().access })
+  const find = (node: PaperNode, own: Partial<WantedSource> = {}) =>
+    findSource(
+      { address: at(node), isSentinel: false, db: 3, ...own },
+      { servers: old.context().access, sentinels: old.context().access },
+    )
 
-  it.each([{}, { isSentinel: true, name: 'shop' }])('asks a sentinel for the primary and for the other sentinels: %j', async (own) => {
-    watch(() => replica)
-    sentinel.next(/^SENTINEL SENTINELS shop$/, [['name', 'x', 'ip', '127.0.0.1', 'port', '7003'], 'odd'])
-    expect([await find(sentinel, own), sentinel.openConnections]).toEqual([{ ...at(replica), db: 3, sentinels: { name: 'shop', addresses: [at(sentinel), at(third)] } }, 0])
-  })
+  it.each([{}, { isSentinel: true, name: 'shop' }])(
+    'asks a sentinel for the primary and for the other sentinels: %j',
+    async (own) => {
+      watch(() => replica)
+      sentinel.next(/^SENTINEL SENTINELS shop$/, [['name', 'x', 'ip', '127.0.0.1', 'port', '7003'], 'odd'])
+      expect([await find(sentinel, own), sentinel.openConnections]).toEqual([
+        { ...at(replica), db: 3, sentinels: { name: 'shop', addresses: [at(sentinel), at(third)] } },
+        0,
+      ])
+    },
+  )
 
   it('refuses a name that nobody knows', async () => {
     watch(() => source)
-    await expect(find(source, { name: 'shop' })).rejects.toMatchObject({ code: 'BAD_ARGUMENT', message: expect.stringContaining('127.0.0.1:7001 is no sentinel, so it knows no names') })
-    await expect(find(sentinel, { name: 'blog' })).rejects.toMatchObject({ code: 'BAD_ARGUMENT', message: expect.stringContaining('no primary named blog, only: shop') })
+    await expect(find(source, { name: 'shop' })).rejects.toMatchObject({
+      code: 'BAD_ARGUMENT',
+      message: expect.stringContaining('127.0.0.1:7001 is no sentinel, so it knows no names'),
+    })
+    await expect(find(sentinel, { name: 'blog' })).rejects.toMatchObject({
+      code: 'BAD_ARGUMENT',
+      message: expect.stringContaining('no primary named blog, only: shop'),
+    })
   })
 
   it("speaks of the sentinel's own password only if that is what it asks for", async () => {
     watch(() => source)
     sentinel.next(/^PING$/, new Error('NOAUTH no'))
-    await expect(find(sentinel, { isSentinel: true })).rejects.toMatchObject({ code: 'NO_AUTH', message: expect.stringMatching(/asks for a password.*a password of its own/) })
+    await expect(find(sentinel, { isSentinel: true })).rejects.toMatchObject({
+      code: 'NO_AUTH',
+      message: expect.stringMatching(/asks for a password.*a password of its own/),
+    })
     sentinel.next(/^PING$/, NO)
     expect([await find(sentinel, { isSentinel: true }), sentinel.openConnections]).toMatchObject([at(source), 0])
     sentinel.isDown = true
@@ -426,7 +603,8 @@ describe('finding the source', () => {
 
   it('goes from a replica to its primary and back for a user who may not run INFO', async () => {
     for (const node of old.nodes) node.next(/^INFO/, NO, Infinity)
-    for (const node of old.nodes) node.next(/^ASKING/, new Error('ERR This instance has cluster support disabled'), Infinity)
+    for (const node of old.nodes)
+      node.next(/^ASKING/, new Error('ERR This instance has cluster support disabled'), Infinity)
     for (const node of old.nodes) node.next(/^SELECT 1/, new Error('ERR DB index is out of range'), Infinity)
     source.next(/^ROLE$/, ['master', 0, [['127.0.0.1', '7002', '0']]], Infinity)
     replica.next(/^ROLE$/, ['slave', '127.0.0.1', 7001, 'connected', 0], Infinity)
@@ -457,7 +635,10 @@ describe('taking a live import back', () => {
     await run()
     act()
     await undoStep(step, contextOf())
-    expect([told('ok').at(-1), told('warning')]).toEqual([`127.0.0.1:7001 takes writes again. ${deletedCount} copies were deleted in the cluster.`, warnings])
+    expect([told('ok').at(-1), told('warning')]).toEqual([
+      `127.0.0.1:7001 takes writes again. ${deletedCount} copies were deleted in the cluster.`,
+      warnings,
+    ])
   })
 })
 

@@ -29,10 +29,19 @@ function count(keys: Readonly<Record<number, number>>): void {
 }
 
 async function move(context: StepContext = cluster.context()): Promise<AtomicOutcome> {
-  return (await AtomicMover.prepare({ sourceId: source.nodeId, targetId: target.nodeId, slots: [...SLOTS] }, context, 'valkey')).run()
+  return (
+    await AtomicMover.prepare(
+      { sourceId: source.nodeId, targetId: target.nodeId, slots: [...SLOTS] },
+      context,
+      'valkey',
+    )
+  ).run()
 }
 
-const begun = (): string[] => source.heard.filter((command) => MIGRATE.test(command)).map((command) => command.replace('CLUSTER MIGRATESLOTS SLOTSRANGE ', '').replace(` NODE ${target.nodeId}`, ''))
+const begun = (): string[] =>
+  source.heard
+    .filter((command) => MIGRATE.test(command))
+    .map((command) => command.replace('CLUSTER MIGRATESLOTS SLOTSRANGE ', '').replace(` NODE ${target.nodeId}`, ''))
 
 describe('slots that go as a whole', () => {
   it('go together, are journalled before, and counted and told of after', async () => {
@@ -40,16 +49,34 @@ describe('slots that go as a whole', () => {
     count({ 1: 5, 9: 2 })
     const context = cluster.context()
     let atFirst: Progress | undefined
-    expect(await move({ ...context, onEvent: (event) => {
-      atFirst ??= context.meter.progress()
-      context.onEvent(event)
-    } })).toBe('moved')
+    expect(
+      await move({
+        ...context,
+        onEvent: (event) => {
+          atFirst ??= context.meter.progress()
+          context.onEvent(event)
+        },
+      }),
+    ).toBe('moved')
     expect(atFirst).toMatchObject({ slotsDone: 0, slotCount: 4, keysDone: 0, keyCount: 7 })
     expect(begun()).toEqual(['1 3 9 9'])
     expect(SLOTS.map((slot) => target.owners.get(slot))).toEqual(SLOTS.map(() => target.nodeId))
     expect(cluster.touched).toEqual([{ slots: [1, 2, 3, 9], copies: undefined }])
     expect(context.meter.progress()).toMatchObject({ slotsDone: 4, slotCount: 4, keysDone: 7, keyCount: 7 })
-    expect(cluster.events.filter(({ kind }) => kind === 'slot-moved')).toEqual([[1, 5], [2, 0], [3, 0], [9, 2]].map(([slot, keyCount]) => ({ kind: 'slot-moved', slot, source: '127.0.0.1:7001', target: '127.0.0.1:7002', keyCount })))
+    expect(cluster.events.filter(({ kind }) => kind === 'slot-moved')).toEqual(
+      [
+        [1, 5],
+        [2, 0],
+        [3, 0],
+        [9, 2],
+      ].map(([slot, keyCount]) => ({
+        kind: 'slot-moved',
+        slot,
+        source: '127.0.0.1:7001',
+        target: '127.0.0.1:7002',
+        keyCount,
+      })),
+    )
   })
 
   it('do not go again after a crash', async () => {
@@ -70,7 +97,9 @@ describe('slots that go as a whole', () => {
     count(keys)
     expect(await move()).toBe('moved')
     expect(begun()).toEqual(parts)
-    expect(cluster.events.flatMap((event) => (event.kind === 'slot-moved' ? [[event.slot, event.keyCount]] : []))).toEqual(Object.entries(keys).map(([slot, keyCount]) => [Number(slot), keyCount]))
+    expect(
+      cluster.events.flatMap((event) => (event.kind === 'slot-moved' ? [[event.slot, event.keyCount]] : [])),
+    ).toEqual(Object.entries(keys).map(([slot, keyCount]) => [Number(slot), keyCount]))
   })
 
   it('have moved once the source knows it, of which it hears a moment later', async () => {
@@ -86,7 +115,11 @@ describe('slots that go as a whole', () => {
 
   it('nor is that waited for longer than some seconds, even if it has forgotten the target', async () => {
     serveExports(source, [target])
-    source.when(/^CLUSTER NODES/, () => bulk(`${source.nodeId} 127.0.0.1:7001@17001 myself,master - 0 0 1 connected 1-9\n`), Infinity)
+    source.when(
+      /^CLUSTER NODES/,
+      () => bulk(`${source.nodeId} 127.0.0.1:7001@17001 myself,master - 0 0 1 connected 1-9\n`),
+      Infinity,
+    )
     const startedAt = performance.now()
     expect(await move()).toBe('moved')
     // One look at the migration, and then the wait for gossip.
@@ -111,10 +144,14 @@ describe('a server that does not move slots', () => {
   })
 
   it('is left alone when that takes too long', async () => {
-    source.when(MIGRATE, () => {
-      vi.advanceTimersByTime(240_000)
-      return failed(BUSY)
-    }, Infinity)
+    source.when(
+      MIGRATE,
+      () => {
+        vi.advanceTimersByTime(240_000)
+        return failed(BUSY)
+      },
+      Infinity,
+    )
     expect(await move()).toEqual({ refusal: BUSY })
     expect(begun()).toHaveLength(3)
   })
@@ -155,7 +192,9 @@ describe('an operation that is stopped', () => {
   it('ends the migration that it has begun', async () => {
     const stop = new AbortController()
     serveExports(source, cluster.servers, ['connecting', 'connecting', 'cancelled'])
-    await expect(move(cluster.context({ signal: stop.signal, onEvent: () => stop.abort() }))).rejects.toMatchObject(CANCELLED)
+    await expect(move(cluster.context({ signal: stop.signal, onEvent: () => stop.abort() }))).rejects.toMatchObject(
+      CANCELLED,
+    )
     expect(source.heard).toContain('CLUSTER CANCELSLOTMIGRATIONS')
   })
 })

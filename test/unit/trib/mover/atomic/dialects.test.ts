@@ -9,7 +9,10 @@ import type { DataServer } from '../data/data-server.ts'
 import { array, bulk, failed, OK } from '../data/replies.ts'
 
 const NO = 'ERR unknown subcommand'
-const RANGES = [[0, 10], [20, 20]] as const
+const RANGES = [
+  [0, 10],
+  [20, 20],
+] as const
 
 let source: DataServer
 let target: DataServer
@@ -23,37 +26,51 @@ beforeEach(async () => {
 })
 
 /** Migrations as both servers list them. */
-const listed = (...migrations: readonly Readonly<Record<string, string>>[]): string => array(migrations.map((fields) => Object.entries(fields).flat()))
+const listed = (...migrations: readonly Readonly<Record<string, string>>[]): string =>
+  array(migrations.map((fields) => Object.entries(fields).flat()))
 
 describe('Redis 8.4', () => {
   const STATUS = /^CLUSTER MIGRATION STATUS ALL$/
-  const task = (more: Readonly<Record<string, string>>) => ({ id: 'task', slots: '0-10 20', source: source.nodeId, operation: 'import', ...more })
+  const task = (more: Readonly<Record<string, string>>) => ({
+    id: 'task',
+    slots: '0-10 20',
+    source: source.nodeId,
+    operation: 'import',
+    ...more,
+  })
 
   it('is told at the target which slots to take', async () => {
     target.when(/^CLUSTER MIGRATION IMPORT 0 10 20 20$/, () => bulk('task'))
     expect(await redisMigration.begin(ends, RANGES)).toEqual({ name: 'task' })
   })
 
-  it.each([[failed(NO), NO], ['*0\r\n', 'ERR CLUSTER MIGRATION IMPORT gave no task id']])('says why it will not: %j', async (reply, refusal) => {
+  it.each([
+    [failed(NO), NO],
+    ['*0\r\n', 'ERR CLUSTER MIGRATION IMPORT gave no task id'],
+  ])('says why it will not: %j', async (reply, refusal) => {
     target.when(/IMPORT/, () => reply)
     expect(await redisMigration.begin(ends, RANGES)).toEqual({ refusal })
   })
 
   it('begins no import that would cancel one which waits for its retry', async () => {
     target.when(STATUS, () => listed(task({ state: 'failed' })))
-    expect(await redisMigration.begin(ends, RANGES)).toEqual({ refusal: 'ERR task task is already in progress, and is being tried again' })
+    expect(await redisMigration.begin(ends, RANGES)).toEqual({
+      refusal: 'ERR task task is already in progress, and is being tried again',
+    })
     expect(target.heard).toEqual(['CLUSTER MIGRATION STATUS ALL'])
   })
 
   it('tells how its imports stand, also one that goes on from another source after a failover', async () => {
-    target.when(STATUS, () => listed(
-      task({ state: 'failed', last_error: 'no password', retries: '2' }),
-      task({ id: 'done', slots: '5-5 x6-7 8-9x', state: 'completed' }),
-      task({ id: 'ended', state: 'canceled' }),
-      task({ operation: 'migrate' }),
-      task({ id: 'other', state: 'connecting', source: third.nodeId }),
-      { operation: 'import', source: source.nodeId },
-    ))
+    target.when(STATUS, () =>
+      listed(
+        task({ state: 'failed', last_error: 'no password', retries: '2' }),
+        task({ id: 'done', slots: '5-5 x6-7 8-9x', state: 'completed' }),
+        task({ id: 'ended', state: 'canceled' }),
+        task({ operation: 'migrate' }),
+        task({ id: 'other', state: 'connecting', source: third.nodeId }),
+        { operation: 'import', source: source.nodeId },
+      ),
+    )
     expect(await redisMigration.reports(ends)).toEqual([
       { name: 'task', ranges: RANGES, state: 'failed', outcome: 'running', message: 'no password', retries: 2 },
       { name: 'done', ranges: [[5, 5]], state: 'completed', outcome: 'success', message: '', retries: 0 },
@@ -64,13 +81,19 @@ describe('Redis 8.4', () => {
   })
 
   it('may tell numbers as such, and fields without a value', async () => {
-    target.when(STATUS, () => `*1\r\n*7\r\n${bulk('operation')}${bulk('import')}${bulk('source')}${bulk(source.nodeId)}${bulk('retries')}:3\r\n${bulk('new')}`)
+    target.when(
+      STATUS,
+      () =>
+        `*1\r\n*7\r\n${bulk('operation')}${bulk('import')}${bulk('source')}${bulk(source.nodeId)}${bulk('retries')}:3\r\n${bulk('new')}`,
+    )
     expect((await redisMigration.reports(ends))[0]!.retries).toBe(3)
   })
 
   it('that does not tell is an error', async () => {
     target.when(STATUS, () => failed(NO))
-    await expect(redisMigration.reports(ends)).rejects.toMatchObject({ lines: [`[ERR] Node 127.0.0.1:7002 replied to CLUSTER MIGRATION STATUS: ${NO}`] })
+    await expect(redisMigration.reports(ends)).rejects.toMatchObject({
+      lines: [`[ERR] Node 127.0.0.1:7002 replied to CLUSTER MIGRATION STATUS: ${NO}`],
+    })
   })
 
   it('ends a single migration', async () => {
@@ -81,10 +104,25 @@ describe('Redis 8.4', () => {
 
 describe('Valkey 9', () => {
   const LIST = /^CLUSTER GETSLOTMIGRATIONS$/
-  const job = (more: Readonly<Record<string, string>>) => ({ name: 'job', operation: 'EXPORT', slot_ranges: '0-10 20-20', target_node: target.nodeId, state: 'snapshotting', ...more })
+  const job = (more: Readonly<Record<string, string>>) => ({
+    name: 'job',
+    operation: 'EXPORT',
+    slot_ranges: '0-10 20-20',
+    target_node: target.nodeId,
+    state: 'snapshotting',
+    ...more,
+  })
 
   it('is told at the source whom to give slots, and the newest of these slots is the one', async () => {
-    source.when(LIST, () => listed(job({ name: 'imported', operation: 'IMPORT' }), job({ name: 'other', slot_ranges: '0-10' }), job({ name: 'elsewhere', target_node: third.nodeId }), job({ name: 'new' }), job({ name: 'old' })))
+    source.when(LIST, () =>
+      listed(
+        job({ name: 'imported', operation: 'IMPORT' }),
+        job({ name: 'other', slot_ranges: '0-10' }),
+        job({ name: 'elsewhere', target_node: third.nodeId }),
+        job({ name: 'new' }),
+        job({ name: 'old' }),
+      ),
+    )
     expect(await valkeyMigration.begin(ends, RANGES)).toEqual({ name: 'new' })
     expect(source.heard[0]).toBe(`CLUSTER MIGRATESLOTS SLOTSRANGE 0 10 20 20 NODE ${target.nodeId}`)
   })
@@ -93,11 +131,22 @@ describe('Valkey 9', () => {
     source.when(/MIGRATESLOTS/, () => failed(NO))
     expect(await valkeyMigration.begin(ends, RANGES)).toEqual({ refusal: NO })
     source.when(LIST, () => listed())
-    expect(await valkeyMigration.begin(ends, RANGES)).toEqual({ refusal: 'ERR CLUSTER GETSLOTMIGRATIONS does not list the migration' })
+    expect(await valkeyMigration.begin(ends, RANGES)).toEqual({
+      refusal: 'ERR CLUSTER GETSLOTMIGRATIONS does not list the migration',
+    })
   })
 
   it('tells how its exports to the target stand', async () => {
-    source.when(LIST, () => listed(job({}), job({ state: 'success' }), job({ state: 'failed', message: 'lost' }), job({ state: 'cancelled' }), job({ target_node: third.nodeId }), { operation: 'EXPORT', target_node: target.nodeId }))
+    source.when(LIST, () =>
+      listed(
+        job({}),
+        job({ state: 'success' }),
+        job({ state: 'failed', message: 'lost' }),
+        job({ state: 'cancelled' }),
+        job({ target_node: third.nodeId }),
+        { operation: 'EXPORT', target_node: target.nodeId },
+      ),
+    )
     const report = { name: 'job', ranges: RANGES, message: '', retries: 0 }
     expect(await valkeyMigration.reports(ends)).toMatchObject([
       { ...report, state: 'snapshotting', outcome: 'running' },
@@ -110,7 +159,9 @@ describe('Valkey 9', () => {
 
   it('that does not tell is an error', async () => {
     source.when(LIST, () => OK)
-    await expect(valkeyMigration.reports(ends)).rejects.toMatchObject({ lines: ['[ERR] Node 127.0.0.1:7001 replied to CLUSTER GETSLOTMIGRATIONS: a reply of type simple'] })
+    await expect(valkeyMigration.reports(ends)).rejects.toMatchObject({
+      lines: ['[ERR] Node 127.0.0.1:7001 replied to CLUSTER GETSLOTMIGRATIONS: a reply of type simple'],
+    })
   })
 
   it.each([
@@ -127,15 +178,24 @@ describe('Valkey 9', () => {
 describe('what a server offers', () => {
   const INFO = /^COMMAND INFO cluster\|migrateslots cluster\|migration$/
   const about = (isThere: boolean): string => (isThere ? array(['command']) : '*-1\r\n')
-  const offer = (server: DataServer, valkey: boolean, redis: boolean): void => server.when(INFO, () => `*2\r\n${about(valkey)}${about(redis)}`)
+  const offer = (server: DataServer, valkey: boolean, redis: boolean): void =>
+    server.when(INFO, () => `*2\r\n${about(valkey)}${about(redis)}`)
 
-  it.each([[false, false, []], [true, false, ['valkey']], [false, true, ['redis']], [true, true, ['valkey', 'redis']]])('is what COMMAND INFO says (%s, %s)', async (valkey, redis, dialects) => {
+  it.each([
+    [false, false, []],
+    [true, false, ['valkey']],
+    [false, true, ['redis']],
+    [true, true, ['valkey', 'redis']],
+  ])('is what COMMAND INFO says (%s, %s)', async (valkey, redis, dialects) => {
     offer(source, valkey, redis)
     expect([...(await offeredDialects(ends.source))]).toEqual(dialects)
     expect(source.heard).toHaveLength(1)
   })
 
-  it.each([['valkey', 'CLUSTER MIGRATION STATUS ALL'], ['redis', 'CLUSTER GETSLOTMIGRATIONS']])('is tried where COMMAND INFO is refused: %s', async (dialect, unknown) => {
+  it.each([
+    ['valkey', 'CLUSTER MIGRATION STATUS ALL'],
+    ['redis', 'CLUSTER GETSLOTMIGRATIONS'],
+  ])('is tried where COMMAND INFO is refused: %s', async (dialect, unknown) => {
     source.when(INFO, () => failed('NOPERM'))
     source.when(new RegExp(`^${unknown}$`), () => failed(NO))
     expect([...(await offeredDialects(ends.source))]).toEqual([dialect])
@@ -155,5 +215,11 @@ describe('what a server offers', () => {
 
 it('the fields of a migration are pairs, in which nil is empty', async () => {
   source.when(/^CLUSTER/, () => `*2\r\n:1\r\n*5\r\n${bulk('message')}$-1\r\n$-1\r\n${bulk('unnamed')}${bulk('odd')}`)
-  expect(migrationFields(await ends.source.send(['CLUSTER', 'GETSLOTMIGRATIONS']))).toEqual([new Map(), new Map([['message', ''], ['', 'unnamed']])])
+  expect(migrationFields(await ends.source.send(['CLUSTER', 'GETSLOTMIGRATIONS']))).toEqual([
+    new Map(),
+    new Map([
+      ['message', ''],
+      ['', 'unnamed'],
+    ]),
+  ])
 })

@@ -24,22 +24,44 @@ beforeEach(() => {
 /** Both ends offer one dialect, and a migration goes on whenever somebody asks. */
 function serve(dialect: 'valkey' | 'redis'): void {
   const server = dialect === 'valkey' ? source : target
-  for (const one of [source, target]) one.when(/^COMMAND INFO/, () => `*2\r\n${(['valkey', 'redis'] as const).map((name) => (name === dialect ? array(['command']) : '*-1\r\n')).join('')}`, Infinity)
-  const fields = ({ name, slots, state }: (typeof left)[number]): string[] => dialect === 'valkey'
-    ? ['operation', 'EXPORT', 'name', name, 'target_node', target.nodeId, 'slot_ranges', slots, 'state', state]
-    : ['operation', 'import', 'id', name, 'source', source.nodeId, 'slots', slots, 'state', state]
+  for (const one of [source, target])
+    one.when(
+      /^COMMAND INFO/,
+      () =>
+        `*2\r\n${(['valkey', 'redis'] as const).map((name) => (name === dialect ? array(['command']) : '*-1\r\n')).join('')}`,
+      Infinity,
+    )
+  const fields = ({ name, slots, state }: (typeof left)[number]): string[] =>
+    dialect === 'valkey'
+      ? ['operation', 'EXPORT', 'name', name, 'target_node', target.nodeId, 'slot_ranges', slots, 'state', state]
+      : ['operation', 'import', 'id', name, 'source', source.nodeId, 'slots', slots, 'state', state]
   let asked = 0
-  server.when(/^CLUSTER (GETSLOTMIGRATIONS|MIGRATION STATUS)/, () => {
-    if (++asked === 4) for (const one of left) if (one.state === 'running') one.state = dialect === 'valkey' ? 'success' : 'completed'
-    return array(left.map(fields))
-  }, Infinity)
-  server.when(/CANCEL/, () => void left.filter(({ state }) => state === 'running').forEach((one) => (one.state = dialect === 'valkey' ? 'cancelled' : 'canceled')))
+  server.when(
+    /^CLUSTER (GETSLOTMIGRATIONS|MIGRATION STATUS)/,
+    () => {
+      if (++asked === 4)
+        for (const one of left) if (one.state === 'running') one.state = dialect === 'valkey' ? 'success' : 'completed'
+      return array(left.map(fields))
+    },
+    Infinity,
+  )
+  server.when(
+    /CANCEL/,
+    () =>
+      void left
+        .filter(({ state }) => state === 'running')
+        .forEach((one) => (one.state = dialect === 'valkey' ? 'cancelled' : 'canceled')),
+  )
 }
 
-const settle = (how: 'finish' | 'cancel', touched = TOUCHED): Promise<void> => settleLeftMigrations(how, { sourceId: source.nodeId, targetId: target.nodeId }, cluster.context({ touched }))
+const settle = (how: 'finish' | 'cancel', touched = TOUCHED): Promise<void> =>
+  settleLeftMigrations(how, { sourceId: source.nodeId, targetId: target.nodeId }, cluster.context({ touched }))
 const told = (): string[] => cluster.events.flatMap((event) => (event.kind === 'migration' ? [event.state] : []))
 
-describe.each([['valkey', 'success', 'cancelled'], ['redis', 'completed', 'canceled']] as const)('a migration that an earlier process began, by the word of %s', (dialect, done, ended) => {
+describe.each([
+  ['valkey', 'success', 'cancelled'],
+  ['redis', 'completed', 'canceled'],
+] as const)('a migration that an earlier process began, by the word of %s', (dialect, done, ended) => {
   it('is waited for', async () => {
     left = [{ name: 'left', slots: '5-9', state: 'running' }]
     serve(dialect)
@@ -57,7 +79,10 @@ describe.each([['valkey', 'success', 'cancelled'], ['redis', 'completed', 'cance
   })
 
   it('is none of those that are over, or are of other slots', async () => {
-    left = [{ name: 'over', slots: '3-3', state: done }, { name: 'other', slots: '6-9', state: 'running' }]
+    left = [
+      { name: 'over', slots: '3-3', state: done },
+      { name: 'other', slots: '6-9', state: 'running' },
+    ]
     serve(dialect)
     await settle('cancel')
     expect(left.map(({ state }) => state)).toEqual([done, 'running'])

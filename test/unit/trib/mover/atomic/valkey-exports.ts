@@ -13,17 +13,49 @@ interface Export {
  * slots are the target's.
  * @param whoKnows those that know the new owner then
  */
-export function serveExports(source: DataServer, whoKnows: readonly DataServer[], states: readonly string[] = ['connecting', 'snapshotting', 'success'], message = ''): void {
+export function serveExports(
+  source: DataServer,
+  whoKnows: readonly DataServer[],
+  states: readonly string[] = ['connecting', 'snapshotting', 'success'],
+  message = '',
+): void {
   const all: Export[] = []
-  source.when(/^CLUSTER MIGRATESLOTS/, (command) => {
-    all.unshift({ name: `m${all.length + 1}`, words: command.slice(3, -2), targetId: command.at(-1)!, asked: 0 })
-    return OK
-  }, Infinity)
-  source.when(/^CLUSTER GETSLOTMIGRATIONS/, () => array(all.map((one) => {
-    const state = states[Math.min(one.asked++, states.length - 1)]!
-    if (state === 'success') for (const slot of slotsIn(one.words)) for (const { owners } of whoKnows) owners.set(slot, one.targetId)
-    return ['operation', 'EXPORT', 'name', one.name, 'target_node', one.targetId, 'slot_ranges', rangesOf(one.words).map((range) => range.join('-')).join(' '), 'state', state, 'message', message]
-  })), Infinity)
+  source.when(
+    /^CLUSTER MIGRATESLOTS/,
+    (command) => {
+      all.unshift({ name: `m${all.length + 1}`, words: command.slice(3, -2), targetId: command.at(-1)!, asked: 0 })
+      return OK
+    },
+    Infinity,
+  )
+  source.when(
+    /^CLUSTER GETSLOTMIGRATIONS/,
+    () =>
+      array(
+        all.map((one) => {
+          const state = states[Math.min(one.asked++, states.length - 1)]!
+          if (state === 'success')
+            for (const slot of slotsIn(one.words)) for (const { owners } of whoKnows) owners.set(slot, one.targetId)
+          return [
+            'operation',
+            'EXPORT',
+            'name',
+            one.name,
+            'target_node',
+            one.targetId,
+            'slot_ranges',
+            rangesOf(one.words)
+              .map((range) => range.join('-'))
+              .join(' '),
+            'state',
+            state,
+            'message',
+            message,
+          ]
+        }),
+      ),
+    Infinity,
+  )
 }
 
 function rangesOf(words: readonly string[]): [number, number][] {

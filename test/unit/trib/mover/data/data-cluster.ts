@@ -34,8 +34,18 @@ export class DataCluster {
     this.third = new DataServer('c', 7003, () => this.servers)
     this.servers = [this.source, this.target, this.third]
     for (const { owners } of this.servers) for (const slot of slots) owners.set(slot, this.source.nodeId)
-    this.access = { path: new NetworkPath({ tunnel: { forward: async (address) => this.dial(address), close: () => undefined } }) }
-    this.nodes = new NodePool(this.servers.map((server) => ({ nodeId: server.nodeId, host: '127.0.0.1', port: server.port, ...this.plannedRole(server, replicaOf) })), this.access)
+    this.access = {
+      path: new NetworkPath({ tunnel: { forward: async (address) => this.dial(address), close: () => undefined } }),
+    }
+    this.nodes = new NodePool(
+      this.servers.map((server) => ({
+        nodeId: server.nodeId,
+        host: '127.0.0.1',
+        port: server.port,
+        ...this.plannedRole(server, replicaOf),
+      })),
+      this.access,
+    )
   }
 
   /** For the test that runs. @param replicaOf whose replica the third node was when the operation was planned */
@@ -54,18 +64,29 @@ export class DataCluster {
   context(more: Partial<StepContext> = {}): StepContext {
     const onEvent = (event: TribEvent): unknown => this.events.push(event)
     return {
-      nodes: this.nodes, access: this.access, settings: { ...DEFAULT_MOVE_SETTINGS }, meter: new MoveMeter(onEvent), onEvent, signal: undefined,
-      touched: [], copied: undefined, touch: (slots, copies) => this.touched.push({ slots, copies }), ...more,
+      nodes: this.nodes,
+      access: this.access,
+      settings: { ...DEFAULT_MOVE_SETTINGS },
+      meter: new MoveMeter(onEvent),
+      onEvent,
+      signal: undefined,
+      touched: [],
+      copied: undefined,
+      touch: (slots, copies) => this.touched.push({ slots, copies }),
+      ...more,
     }
   }
 
   private plannedRole(server: DataServer, replicaOf: 'source' | undefined): Pick<PlannedNode, 'role' | 'primaryId'> {
-    return server === this.third && replicaOf !== undefined ? { role: 'replica', primaryId: this[replicaOf].nodeId } : { role: 'primary' }
+    return server === this.third && replicaOf !== undefined
+      ? { role: 'replica', primaryId: this[replicaOf].nodeId }
+      : { role: 'primary' }
   }
 
   private dial(address: NodeAddress): NodeStream {
     const server = this.servers.find(({ port }) => port === address.port)
-    if (server === undefined || this.silent.has(address.port)) throw new ConnectFailure('unreachable', address, 'Connection refused')
+    if (server === undefined || this.silent.has(address.port))
+      throw new ConnectFailure('unreachable', address, 'Connection refused')
     const requests = new RequestDecoder()
     const session: Session = { isAsking: false }
     const stream = new Duplex({
@@ -80,6 +101,10 @@ export class DataCluster {
         done()
       },
     })
-    return Object.assign(stream, { setNoDelay: () => undefined, setKeepAlive: () => undefined, setTimeout: () => undefined })
+    return Object.assign(stream, {
+      setNoDelay: () => undefined,
+      setKeepAlive: () => undefined,
+      setTimeout: () => undefined,
+    })
   }
 }

@@ -17,10 +17,24 @@ export class DataScripts {
   /** @param call answers what a script asks of its server */
   constructor(clock: Clock, call: (command: readonly Bytes[]) => Bytes) {
     const node = {
-      clock, config: { integer: () => 5000, boolean: () => true }, replication: { role: 'primary' }, persistence: { stopsWrites: false }, appendOnlyFile: {}, evictor: { isOn: false },
-      isInTransaction: false, datasetClock: { hold: () => undefined, release: () => undefined }, stats: { countError: () => undefined }, commands: { find: () => undefined }, log: () => undefined,
+      clock,
+      config: { integer: () => 5000, boolean: () => true },
+      replication: { role: 'primary' },
+      persistence: { stopsWrites: false },
+      appendOnlyFile: {},
+      evictor: { isOn: false },
+      isInTransaction: false,
+      datasetClock: { hold: () => undefined, release: () => undefined },
+      stats: { countError: () => undefined },
+      commands: { find: () => undefined },
+      log: () => undefined,
     }
-    const commands = { protocol: 2, busy: undefined, begin: () => undefined, call: (_: unknown, command: readonly Bytes[]) => call(command) }
+    const commands = {
+      protocol: 2,
+      busy: undefined,
+      begin: () => undefined,
+      call: (_: unknown, command: readonly Bytes[]) => call(command),
+    }
     this.scripts = new EvalScripts(node as unknown as ScriptingNode, commands as unknown as ScriptCommands)
     this.client = { reply: this.reply, context: { nowMs: clock.nowMs() }, isPrimaryStream: false } as unknown as Client
   }
@@ -30,7 +44,14 @@ export class DataScripts {
     if (!/^\d+$/.test(keyCount)) return failed('ERR value is not an integer or out of range')
     const argvAt = 3 + Number(keyCount)
     try {
-      this.scripts.evaluate(this.client, { command, script, isSha: false, isReadOnlyCommand: false, keys: command.slice(3, argvAt), argv: command.slice(argvAt) })
+      this.scripts.evaluate(this.client, {
+        command,
+        script,
+        isSha: false,
+        isReadOnlyCommand: false,
+        keys: command.slice(3, argvAt),
+        argv: command.slice(argvAt),
+      })
     } catch (error) {
       if (!(error instanceof ReplyError)) throw error
       return failed(error.message)

@@ -61,10 +61,25 @@ export class DataServer {
     this.clock.set(1_800_000_000_000)
     this.db = new Keyspace(this.clock, { expired: () => undefined })
     const node = {
-      clock: this.clock, databases: [this.db], random: new SeededRandom(port), stats: { lazilyFreedValues: 0, countLookups: () => undefined }, config: { get: () => '512' }, debugSwitches: {},
-      blockedClients: { touched: () => undefined }, tracking: { flushing: (flush: () => void) => flush() }, log: () => undefined, outputLimits: { hardBytes: () => Infinity },
+      clock: this.clock,
+      databases: [this.db],
+      random: new SeededRandom(port),
+      stats: { lazilyFreedValues: 0, countLookups: () => undefined },
+      config: { get: () => '512' },
+      debugSwitches: {},
+      blockedClients: { touched: () => undefined },
+      tracking: { flushing: (flush: () => void) => flush() },
+      log: () => undefined,
+      outputLimits: { hardBytes: () => Infinity },
     }
-    this.context = { client: {}, node, reply: this.reply, db: this.db, nowMs: 0, propagateAs: undefined } as unknown as CommandContext
+    this.context = {
+      client: {},
+      node,
+      reply: this.reply,
+      db: this.db,
+      nowMs: 0,
+      propagateAs: undefined,
+    } as unknown as CommandContext
     this.scripts = new DataScripts(this.clock, (command) => this.answer(command, { isAsking: false }))
   }
 
@@ -105,8 +120,10 @@ export class DataServer {
     session.isAsking = name === 'ASKING'
     if (name === 'ASKING') return OK
     if (name === 'INFO') return bulk(this.info(first))
-    if (name === 'TIME') return array([String(Math.floor(this.clock.nowMs() / 1000)), String((this.clock.nowMs() % 1000) * 1000)])
-    if (name === 'CONFIG') return array(first === 'GET' && command[2] === 'cluster-databases' ? ['cluster-databases', '1'] : [])
+    if (name === 'TIME')
+      return array([String(Math.floor(this.clock.nowMs() / 1000)), String((this.clock.nowMs() % 1000) * 1000)])
+    if (name === 'CONFIG')
+      return array(first === 'GET' && command[2] === 'cluster-databases' ? ['cluster-databases', '1'] : [])
     if (name === 'DEBUG') return array(command.slice(2).map((key) => valueDigest(this.db, key)))
     if (name === 'CLUSTER') return this.cluster(command.slice(1))
     if (name === 'EVAL') return this.scripts.run(command)
@@ -116,28 +133,43 @@ export class DataServer {
 
   private info(section: Bytes): Bytes {
     if (section === 'server') return this.facts
-    return section === 'keyspace' && this.db.size > 0 ? `db0:keys=${this.db.size},expires=${this.db.slots.expiries.count},avg_ttl=0\r\n` : ''
+    return section === 'keyspace' && this.db.size > 0
+      ? `db0:keys=${this.db.size},expires=${this.db.slots.expiries.count},avg_ttl=0\r\n`
+      : ''
   }
 
   /** Where a client is sent for these keys; undefined when it may stay. */
   private redirection(keys: readonly Bytes[], isAsking: boolean): Bytes | undefined {
     if (keys.length === 0) return undefined
     const slot = keySlot(keys[0]!)
-    const portOf = (nodeId: string | undefined): number => this.others().find((node) => node.nodeId === nodeId)?.port ?? 0
-    if (this.owners.get(slot) !== this.nodeId) return isAsking && this.importing.has(slot) ? undefined : failed(`MOVED ${slot} 127.0.0.1:${portOf(this.owners.get(slot))}`)
-    return this.migrating.has(slot) && keys.some((key) => !this.db.has(key)) ? failed(`ASK ${slot} 127.0.0.1:${portOf(this.migrating.get(slot))}`) : undefined
+    const portOf = (nodeId: string | undefined): number =>
+      this.others().find((node) => node.nodeId === nodeId)?.port ?? 0
+    if (this.owners.get(slot) !== this.nodeId)
+      return isAsking && this.importing.has(slot)
+        ? undefined
+        : failed(`MOVED ${slot} 127.0.0.1:${portOf(this.owners.get(slot))}`)
+    return this.migrating.has(slot) && keys.some((key) => !this.db.has(key))
+      ? failed(`ASK ${slot} 127.0.0.1:${portOf(this.migrating.get(slot))}`)
+      : undefined
   }
 
   private cluster([word, first = '', state = '', nodeId = '']: readonly Bytes[]): Bytes {
     const slot = Number(first)
-    if (word === 'NODES') return bulk(this.others().map((node) => this.lineOf(node)).join(''))
+    if (word === 'NODES')
+      return bulk(
+        this.others()
+          .map((node) => this.lineOf(node))
+          .join(''),
+      )
     if (word === 'INFO') return bulk(`cluster_state:${this.clusterState}\r\n`)
     if (!/^(COUNTKEYSINSLOT|GETKEYSINSLOT|SETSLOT)$/.test(word ?? '')) return OK
     if (!(slot >= 0 && slot < SLOT_COUNT)) return failed('ERR Invalid or out of range slot')
     if (word === 'COUNTKEYSINSLOT') return integer(this.keysIn(slot).length)
     if (word === 'GETKEYSINSLOT') return array(this.keysIn(slot).slice(0, Number(state)))
-    if (state === 'MIGRATING' && this.owners.get(slot) !== this.nodeId) return failed(`ERR I'm not the owner of hash slot ${slot}`)
-    if (state === 'IMPORTING' && this.owners.get(slot) === this.nodeId) return failed(`ERR I'm already the owner of hash slot ${slot}`)
+    if (state === 'MIGRATING' && this.owners.get(slot) !== this.nodeId)
+      return failed(`ERR I'm not the owner of hash slot ${slot}`)
+    if (state === 'IMPORTING' && this.owners.get(slot) === this.nodeId)
+      return failed(`ERR I'm already the owner of hash slot ${slot}`)
     this.migrating.delete(slot)
     this.importing.delete(slot)
     if (state === 'MIGRATING') this.migrating.set(slot, nodeId)
@@ -148,7 +180,13 @@ export class DataServer {
 
   private lineOf(node: DataServer): string {
     const slots = [...this.owners].flatMap(([slot, owner]) => (owner === node.nodeId ? [slot] : []))
-    const open = node === this ? [...[...this.migrating].map(([slot, to]) => `[${slot}->-${to}]`), ...[...this.importing].map(([slot, from]) => `[${slot}-<-${from}]`)] : []
+    const open =
+      node === this
+        ? [
+            ...[...this.migrating].map(([slot, to]) => `[${slot}->-${to}]`),
+            ...[...this.importing].map(([slot, from]) => `[${slot}-<-${from}]`),
+          ]
+        : []
     const role = node.primaryId === undefined ? 'master -' : `slave ${node.primaryId}`
     return `${node.nodeId} 127.0.0.1:${node.port}@1${node.port} ${node === this ? 'myself,' : ''}${role} 0 0 1 connected ${[...slots, ...open].join(' ')}\n`
   }
@@ -162,8 +200,13 @@ export class DataServer {
     for (const key of keys) {
       if (options.includes('REPLACE')) target.db.delete(key)
       const endsAtMs = this.db.expiresAtMs(key)
-      const payload = this.run('DUMP', key).replace(/^\$\d+\r\n/, '').slice(0, -2)
-      const reply = target.answer(['RESTORE-ASKING', key, String(endsAtMs ?? 0), payload, ...(endsAtMs === undefined ? [] : ['ABSTTL'])], { isAsking: true })
+      const payload = this.run('DUMP', key)
+        .replace(/^\$\d+\r\n/, '')
+        .slice(0, -2)
+      const reply = target.answer(
+        ['RESTORE-ASKING', key, String(endsAtMs ?? 0), payload, ...(endsAtMs === undefined ? [] : ['ABSTTL'])],
+        { isAsking: true },
+      )
       if (reply !== OK) return failed(`ERR Target instance replied with error: ${reply.slice(1, -2)}`)
       this.db.delete(key)
     }

@@ -8,7 +8,8 @@ import type { DataServer } from './data-server.ts'
 export const TAGS = ['user:1', 'user:2', 'user:3'] as const
 export const SLOTS = TAGS.map(keySlot) as [number, number, number]
 
-const asBytes = (word: string | number | Buffer): Bytes => (typeof word === 'number' ? String(word) : Buffer.from(word as string).toString('latin1'))
+const asBytes = (word: string | number | Buffer): Bytes =>
+  typeof word === 'number' ? String(word) : Buffer.from(word as string).toString('latin1')
 
 /** The name of a key of people's, as it goes over the wire. */
 export function keyOf(tag: string, phrase: string): Bytes {
@@ -36,5 +37,10 @@ export function writeEveryKind(server: DataServer, tag: string, seed: number): v
 
 /** Each key of a server with its value, as DUMP gives it, and its end. */
 export function contentOf(server: DataServer): Map<Bytes, readonly [dump: Bytes, endsAtMs: number | undefined]> {
-  return new Map([...server.db.slots.entries()].map(({ key, expiresAtMs }) => [key, [server.run('DUMP', key), expiresAtMs === undefined ? undefined : Number(expiresAtMs)]]))
+  return new Map(
+    [...server.db.slots.entries()].map(({ key, expiresAtMs }) => [
+      key,
+      [server.run('DUMP', key), expiresAtMs === undefined ? undefined : Number(expiresAtMs)],
+    ]),
+  )
 }

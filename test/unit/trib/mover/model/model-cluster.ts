@@ -41,8 +41,13 @@ export class ModelCluster {
       for (const slot of slots) known.owners.set(slot, this.servers[0]!.nodeId)
       this.servers.slice(1).forEach(({ nodeId }, i) => known.owners.set(16000 + i, nodeId))
     }
-    this.access = { path: new NetworkPath({ tunnel: { forward: async (address) => this.dial(address), close: () => undefined } }) }
-    this.pool = new NodePool(this.servers.map(({ nodeId, port }) => ({ nodeId, host: '127.0.0.1', port, role: 'primary' })), this.access)
+    this.access = {
+      path: new NetworkPath({ tunnel: { forward: async (address) => this.dial(address), close: () => undefined } }),
+    }
+    this.pool = new NodePool(
+      this.servers.map(({ nodeId, port }) => ({ nodeId, host: '127.0.0.1', port, role: 'primary' })),
+      this.access,
+    )
   }
 
   /** For the test that runs, in which nobody really waits (see still-time.ts). */
@@ -69,7 +74,8 @@ export class ModelCluster {
   fill(slots: readonly number[], database = 0): Map<string, string> {
     const keys = this.source.keys(database)
     const bytes = (text: string): string => Buffer.from(text).toString('latin1')
-    for (const slot of slots) for (const phrase of PHRASES) keys.set(bytes(`{${tagOfSlot(slot)}}:${phrase}`), bytes(`${phrase}, ${phrase}`))
+    for (const slot of slots)
+      for (const phrase of PHRASES) keys.set(bytes(`{${tagOfSlot(slot)}}:${phrase}`), bytes(`${phrase}, ${phrase}`))
     return new Map(keys)
   }
 
@@ -88,7 +94,10 @@ export class ModelCluster {
 
   /** The same where it can't be done. @returns why not */
   async refusal(slots: readonly number[], settings: Partial<MoveSettings> = {}): Promise<TribRefusal> {
-    return this.move(slots, settings).then(() => Promise.reject(new Error('The slots have moved.')), (error: unknown) => error as TribRefusal)
+    return this.move(slots, settings).then(
+      () => Promise.reject(new Error('The slots have moved.')),
+      (error: unknown) => error as TribRefusal,
+    )
   }
 
   node(server: ModelServer): Promise<TribNode> {
@@ -104,8 +113,15 @@ export class ModelCluster {
     const onEvent = (event: TribEvent): unknown => this.events.push(event)
     this.meter = new MoveMeter(onEvent, { keysPerSecond: settings.keysPerSecond })
     return {
-      nodes: this.pool, access: this.access, settings: { ...DEFAULT_MOVE_SETTINGS, ...settings }, meter: this.meter, onEvent,
-      signal: this.stop.signal, touched: [], copied: undefined, touch: (slots, copies) => this.touched.push({ slots, ...(copies === undefined ? {} : { copies }) }),
+      nodes: this.pool,
+      access: this.access,
+      settings: { ...DEFAULT_MOVE_SETTINGS, ...settings },
+      meter: this.meter,
+      onEvent,
+      signal: this.stop.signal,
+      touched: [],
+      copied: undefined,
+      touch: (slots, copies) => this.touched.push({ slots, ...(copies === undefined ? {} : { copies }) }),
     }
   }
 
@@ -113,7 +129,8 @@ export class ModelCluster {
   gossip(): void {
     for (const owner of this.servers) {
       const owned = [...owner.slots.owners.keys()].filter((slot) => owner.slots.owns(slot))
-      for (const { slots } of this.servers) for (const slot of owned) if (!slots.owns(slot)) slots.owners.set(slot, owner.nodeId)
+      for (const { slots } of this.servers)
+        for (const slot of owned) if (!slots.owns(slot)) slots.owners.set(slot, owner.nodeId)
     }
   }
 
@@ -135,12 +152,22 @@ export class ModelCluster {
 
   private dial(address: NodeAddress): NodeStream {
     const server = this.servers.find(({ port }) => port === address.port)
-    if (server === undefined || performance.now() < (this.downUntilMs.get(address.port) ?? 0)) throw new ConnectFailure('unreachable', address, 'Connection refused')
+    if (server === undefined || performance.now() < (this.downUntilMs.get(address.port) ?? 0))
+      throw new ConnectFailure('unreachable', address, 'Connection refused')
     const [near, far] = duplexPair()
-    const stream = Object.assign(near, { setNoDelay: () => undefined, setKeepAlive: () => undefined, setTimeout: () => undefined })
+    const stream = Object.assign(near, {
+      setNoDelay: () => undefined,
+      setKeepAlive: () => undefined,
+      setTimeout: () => undefined,
+    })
     this.streams.set(address.port, [...(this.streams.get(address.port) ?? []), stream])
     const decoder = new RequestDecoder()
-    const session: Session = { database: 0, isAsking: false, transaction: undefined, push: (reply) => far.write(encodeReply(reply), 'latin1') }
+    const session: Session = {
+      database: 0,
+      isAsking: false,
+      transaction: undefined,
+      push: (reply) => far.write(encodeReply(reply), 'latin1'),
+    }
     far.on('data', (chunk: Buffer) => {
       decoder.push(chunk)
       for (let command = decoder.next(); command !== undefined; command = decoder.next()) {

@@ -108,7 +108,8 @@ export class ModelServer {
     AUTH: () => OK,
     CLIENT: () => OK,
     SELECT: ([database], session) => {
-      if (Number(database) >= Number(this.settings.get('cluster-databases') ?? 1)) return failed('ERR DB index is out of range')
+      if (Number(database) >= Number(this.settings.get('cluster-databases') ?? 1))
+        return failed('ERR DB index is out of range')
       session.database = Number(database)
       return OK
     },
@@ -138,16 +139,22 @@ export class ModelServer {
     INFO: ([section]) => this.info(section),
     CLUSTER: ([word = '', ...args], session) => this.cluster(word, args, session),
     DBSIZE: (_, { database }) => this.keys(database).size,
-    EXISTS: (keys, session) => this.gate(keys, session) ?? keys.filter((key) => this.keys(session.database).has(key)).length,
-    DEL: (keys, session) => this.gate(keys, session) ?? keys.filter((key) => this.keys(session.database).delete(key)).length,
-    MGET: (keys, session) => this.gate(keys, session) ?? keys.map((key) => this.keys(session.database).get(key) ?? null),
-    TYPE: ([key = ''], session) => this.gate([key], session) ?? { line: this.keys(session.database).has(key) ? '+string' : '+none' },
-    MEMORY: ([, key = ''], session) => this.gate([key], session) ?? this.sizes.get(key) ?? (this.keys(session.database).get(key)?.length ?? null),
+    EXISTS: (keys, session) =>
+      this.gate(keys, session) ?? keys.filter((key) => this.keys(session.database).has(key)).length,
+    DEL: (keys, session) =>
+      this.gate(keys, session) ?? keys.filter((key) => this.keys(session.database).delete(key)).length,
+    MGET: (keys, session) =>
+      this.gate(keys, session) ?? keys.map((key) => this.keys(session.database).get(key) ?? null),
+    TYPE: ([key = ''], session) =>
+      this.gate([key], session) ?? { line: this.keys(session.database).has(key) ? '+string' : '+none' },
+    MEMORY: ([, key = ''], session) =>
+      this.gate([key], session) ?? this.sizes.get(key) ?? this.keys(session.database).get(key)?.length ?? null,
     DUMP: ([key = ''], session) => {
       const text = this.keys(session.database).get(key)
       return this.gate([key], session) ?? (text === undefined ? null : payloadOf(text))
     },
-    DEBUG: ([, ...keys], { database }) => keys.map((key) => (this.keys(database).has(key) ? sha1(this.keys(database).get(key)!) : '0'.repeat(40))),
+    DEBUG: ([, ...keys], { database }) =>
+      keys.map((key) => (this.keys(database).has(key) ? sha1(this.keys(database).get(key)!) : '0'.repeat(40))),
     'RESTORE-ASKING': ([key = '', ttl, payload = ''], session) => {
       const refusal = this.gate([key], { ...session, isAsking: true })
       if (refusal !== undefined) return refusal
@@ -162,7 +169,10 @@ export class ModelServer {
 
   private cluster(word: string, [first = '', ...more]: string[], { database }: Session): Reply {
     const slot = Number(first)
-    if (word === 'NODES') return this.others().map((node) => this.lineOf(node)).join('')
+    if (word === 'NODES')
+      return this.others()
+        .map((node) => this.lineOf(node))
+        .join('')
     if (word === 'INFO') return `cluster_state:${this.clusterState}\r\ncluster_current_epoch:99\r\n`
     if (word === 'COUNTKEYSINSLOT') return this.keysIn(slot, database).length
     if (word === 'GETKEYSINSLOT') return this.keysIn(slot, database).slice(0, Number(more[0]))
@@ -172,7 +182,11 @@ export class ModelServer {
     }
     if (word !== 'SETSLOT') return failed(`ERR unknown subcommand '${word}'`)
     if (this.role === 'slave') return failed('ERR Please use SETSLOT only with masters.')
-    return this.slots.set(slot, more, [...this.databases.keys()].reduce((sum, one) => sum + this.keysIn(slot, one).length, 0))
+    return this.slots.set(
+      slot,
+      more,
+      [...this.databases.keys()].reduce((sum, one) => sum + this.keysIn(slot, one).length, 0),
+    )
   }
 
   /** Of CLUSTER NODES. */
@@ -182,18 +196,28 @@ export class ModelServer {
 
   private info(section: string | undefined): string {
     if (section === 'server') return `${this.facts}\r\n`
-    if (section === 'memory') return `used_memory_dataset:${[...this.sizes.values()].reduce((sum, size) => sum + size, 0)}\r\n`
-    return [...this.databases].map(([database, keys]) => (keys.size === 0 ? '' : `db${database}:keys=${keys.size},expires=0,avg_ttl=0\r\n`)).join('')
+    if (section === 'memory')
+      return `used_memory_dataset:${[...this.sizes.values()].reduce((sum, size) => sum + size, 0)}\r\n`
+    return [...this.databases]
+      .map(([database, keys]) => (keys.size === 0 ? '' : `db${database}:keys=${keys.size},expires=0,avg_ttl=0\r\n`))
+      .join('')
   }
 
   /** @returns where a client is sent for these keys; undefined when it may stay */
   private gate(keys: readonly string[], { database, isAsking }: Session): Reply | undefined {
     const slot = keySlot(keys[0]!)
-    const portOf = (nodeId: string | undefined): number | undefined => this.others().find((node) => node.nodeId === nodeId)?.port
-    if (keys.some((key) => keySlot(key) !== slot)) return failed("CROSSSLOT Keys in request don't hash to the same slot")
-    if (!this.slots.owns(slot)) return isAsking && this.slots.importing.has(slot) ? undefined : failed(`MOVED ${slot} 127.0.0.1:${portOf(this.slots.owners.get(slot))}`)
+    const portOf = (nodeId: string | undefined): number | undefined =>
+      this.others().find((node) => node.nodeId === nodeId)?.port
+    if (keys.some((key) => keySlot(key) !== slot))
+      return failed("CROSSSLOT Keys in request don't hash to the same slot")
+    if (!this.slots.owns(slot))
+      return isAsking && this.slots.importing.has(slot)
+        ? undefined
+        : failed(`MOVED ${slot} 127.0.0.1:${portOf(this.slots.owners.get(slot))}`)
     const isMissing = keys.some((key) => !this.keys(database).has(key))
-    return isMissing && this.slots.migrating.has(slot) ? failed(`ASK ${slot} 127.0.0.1:${portOf(this.slots.migrating.get(slot))}`) : undefined
+    return isMissing && this.slots.migrating.has(slot)
+      ? failed(`ASK ${slot} 127.0.0.1:${portOf(this.slots.migrating.get(slot))}`)
+      : undefined
   }
 
   private migrate(args: string[], session: Session): Reply {
@@ -201,7 +225,8 @@ export class ModelServer {
     const at = args.indexOf('KEYS')
     if (at === args.length - 1) return failed('ERR syntax error')
     const keys = args.slice(at + 1).filter((key) => this.keys(session.database).has(key))
-    if (keys.some((key) => keySlot(key) !== keySlot(keys[0]!))) return failed("CROSSSLOT Keys in request don't hash to the same slot")
+    if (keys.some((key) => keySlot(key) !== keySlot(keys[0]!)))
+      return failed("CROSSSLOT Keys in request don't hash to the same slot")
     if (keys.length === 0) return { line: '+NOKEY' }
     const target = this.others().find((node) => host === '127.0.0.1' && node.port === Number(port))
     if (target === undefined) return failed('IOERR error or timeout connecting to the client')

@@ -29,7 +29,10 @@ export class ModelSlots {
     } else if (state === 'IMPORTING') {
       if (this.owns(slot)) return failed(`ERR I'm already the owner of hash slot ${slot}`)
       this.importing.set(slot, nodeId)
-    } else return state === 'NODE' ? this.give(slot, nodeId, keyCount) : failed('ERR Invalid CLUSTER SETSLOT action or number of arguments.')
+    } else
+      return state === 'NODE'
+        ? this.give(slot, nodeId, keyCount)
+        : failed('ERR Invalid CLUSTER SETSLOT action or number of arguments.')
     return OK
   }
 
@@ -45,14 +48,21 @@ export class ModelSlots {
       first = undefined
       return [word]
     })
-    if (nodeId === this.nodeId) words.push(...[...this.migrating].map(([slot, to]) => `[${slot}->-${to}]`), ...[...this.importing].map(([slot, from]) => `[${slot}-<-${from}]`))
+    if (nodeId === this.nodeId)
+      words.push(
+        ...[...this.migrating].map(([slot, to]) => `[${slot}->-${to}]`),
+        ...[...this.importing].map(([slot, from]) => `[${slot}-<-${from}]`),
+      )
     return words.join(' ')
   }
 
   private give(slot: number, nodeId: string, keyCount: number): Reply {
     if (slot >= SLOT_COUNT) return failed('ERR Invalid or out of range slot')
     if (this.owns(slot) && nodeId !== this.nodeId) {
-      if (keyCount > 0) return failed(`ERR Can't assign hashslot ${slot} to a different node while I still hold keys for this hash slot.`)
+      if (keyCount > 0)
+        return failed(
+          `ERR Can't assign hashslot ${slot} to a different node while I still hold keys for this hash slot.`,
+        )
       this.migrating.delete(slot)
     }
     if (nodeId === this.nodeId) this.importing.delete(slot)

@@ -14,16 +14,26 @@ describe('slots that several primaries claim', () => {
     expect(inWords(planRivalClaims(new Map(facts)))).toEqual({
       slots: [5, 6, 7],
       lines: [
-        '>>> Fixing multiple owners for slot 5...', '>>> Setting slot 5 owner: B',
-        '>>> Fixing multiple owners for slot 6...', '>>> Setting slot 6 owner: B',
-        '>>> Fixing multiple owners for slot 7...', '>>> Setting slot 7 owner: A',
+        '>>> Fixing multiple owners for slot 5...',
+        '>>> Setting slot 5 owner: B',
+        '>>> Fixing multiple owners for slot 6...',
+        '>>> Setting slot 6 owner: B',
+        '>>> Fixing multiple owners for slot 7...',
+        '>>> Setting slot 7 owner: A',
       ],
       why: 'A and B say of the same 3 slot(s) that they serve them. Whoever has most keys of a slot keeps it.',
       risk: "None for the keys: they stay where they are, and those that are not at their slot's owner are moved to it next.",
       steps: [
-        'tell a that b owns 2 slots: 5-6', 'tell b that a owns 1 slot: 7', 'make b the owner of 2 slots: 5-6', 'make a the owner of 1 slot: 7',
-        'tell a that b owns 2 slots: 5-6', 'tell c that b owns 2 slots: 5-6', 'tell d that b owns 2 slots: 5-6',
-        'tell b that a owns 1 slot: 7', 'tell c that a owns 1 slot: 7', 'tell d that a owns 1 slot: 7',
+        'tell a that b owns 2 slots: 5-6',
+        'tell b that a owns 1 slot: 7',
+        'make b the owner of 2 slots: 5-6',
+        'make a the owner of 1 slot: 7',
+        'tell a that b owns 2 slots: 5-6',
+        'tell c that b owns 2 slots: 5-6',
+        'tell d that b owns 2 slots: 5-6',
+        'tell b that a owns 1 slot: 7',
+        'tell c that a owns 1 slot: 7',
+        'tell d that a owns 1 slot: 7',
       ],
     })
   })
@@ -36,9 +46,22 @@ describe('keys at nodes that do not serve their slot', () => {
       lines: ['>>> Moving 5 stray key(s) of slot 5 to its owner B'],
       why: 'Slot 5 belongs to B, but A and C have keys of it that no client can reach.',
       risk: BOTH_KEPT,
-      steps: ['open slot 5 at a (importing)', 'open slot 5 at c (importing)', 'bring the keys of slot 5 from a to b', 'close slot 5 at a', 'bring the keys of slot 5 from c to b', 'close slot 5 at c'],
+      steps: [
+        'open slot 5 at a (importing)',
+        'open slot 5 at c (importing)',
+        'bring the keys of slot 5 from a to b',
+        'close slot 5 at a',
+        'bring the keys of slot 5 from c to b',
+        'close slot 5 at c',
+      ],
     })
-    expect(planStray(5, factsOf('a, 2 keys', 'b owns it')).steps[0]).toEqual({ do: 'open-slot', slot: 5, nodeId: 'a', state: 'importing', peerId: 'b' })
+    expect(planStray(5, factsOf('a, 2 keys', 'b owns it')).steps[0]).toEqual({
+      do: 'open-slot',
+      slot: 5,
+      nodeId: 'a',
+      state: 'importing',
+      peerId: 'b',
+    })
   })
 })
 

@@ -17,7 +17,9 @@ export function factsOf(...texts: readonly string[]): SlotFact[] {
 
 /** Each step in words, with its slots. */
 export function wordsOf(steps: readonly Step[]): string[] {
-  return steps.map((step) => `${stepWords(step, (nodeId) => nodeId)}${'ranges' in step ? `: ${rangesText(step.ranges)}` : ''}`)
+  return steps.map(
+    (step) => `${stepWords(step, (nodeId) => nodeId)}${'ranges' in step ? `: ${rangesText(step.ranges)}` : ''}`,
+  )
 }
 
 export function inWords({ steps, ...said }: Repair) {

@@ -4,7 +4,10 @@ import { factsOf, inWords, wordsOf } from './slot-words.ts'
 
 /** What is planned for slots of which the primaries say this. */
 function planFor(says: Readonly<Record<number, readonly string[]>>, slotCounts: Readonly<Record<string, number>> = {}) {
-  const { none, single, several } = planCoverage(new Map(Object.entries(says).map(([slot, texts]) => [Number(slot), factsOf(...texts)])), new Map(Object.entries(slotCounts)))
+  const { none, single, several } = planCoverage(
+    new Map(Object.entries(says).map(([slot, texts]) => [Number(slot), factsOf(...texts)])),
+    new Map(Object.entries(slotCounts)),
+  )
   return { none: none.map(inWords), single: single.map(inWords), several: several.map(inWords) }
 }
 
@@ -31,7 +34,11 @@ describe('slots that nobody serves', () => {
     const nobody = ['a', 'b', 'c']
     const { none, single, several } = planFor({ 1: nobody, 2: nobody, 3: nobody, 4: nobody }, { a: 3, b: 1, c: 2 })
     expect([single, several]).toEqual([[], []])
-    expect(none.map(({ steps }) => steps)).toEqual([['make b the owner of 2 slots: 1-2'], ['make c the owner of 1 slot: 3'], ['make a the owner of 1 slot: 4']])
+    expect(none.map(({ steps }) => steps)).toEqual([
+      ['make b the owner of 2 slots: 1-2'],
+      ['make c the owner of 1 slot: 3'],
+      ['make a the owner of 1 slot: 4'],
+    ])
     expect(none[0]).toMatchObject({
       lines: ['>>> Covering slot 1 with B', '>>> Covering slot 2 with B'],
       why: 'Nobody serves 2 slot(s), and nobody has keys of them. B takes them.',
@@ -40,21 +47,33 @@ describe('slots that nobody serves', () => {
   })
 
   it('count for a node that gets them because of their keys', () => {
-    expect(planFor({ 1: ['a, 1 keys', 'b'], 2: ['a', 'b'] }, { a: 5, b: 5 }).none.map(({ steps }) => steps)).toEqual([['make b the owner of 1 slot: 2']])
-    expect(planFor({ 1: ['a, 1 keys', 'b'], 2: ['a', 'b'] }).none.map(({ steps }) => steps)).toEqual([['make b the owner of 1 slot: 2']])
+    expect(planFor({ 1: ['a, 1 keys', 'b'], 2: ['a', 'b'] }, { a: 5, b: 5 }).none.map(({ steps }) => steps)).toEqual([
+      ['make b the owner of 1 slot: 2'],
+    ])
+    expect(planFor({ 1: ['a, 1 keys', 'b'], 2: ['a', 'b'] }).none.map(({ steps }) => steps)).toEqual([
+      ['make b the owner of 1 slot: 2'],
+    ])
   })
 
-  it('go to the node with most of their keys, which gets the others\'', () => {
+  it("go to the node with most of their keys, which gets the others'", () => {
     expect(planFor({ 5: ['a, 1 keys', 'b, 2 keys', 'c'] })).toEqual({
       none: [],
       single: [],
-      several: [{
-        slots: [5],
-        lines: ['>>> Covering slot 5 moving keys to B'],
-        why: "Nobody serves slot 5, and A, B have keys of it. B has most of them and gets the others'.",
-        risk: 'A key that is at two nodes with different values stops the repair; both are kept.',
-        steps: ['tell a that b owns 1 slot: 5', 'make b the owner of 1 slot: 5', 'open slot 5 at a (importing)', 'bring the keys of slot 5 from a to b', 'close slot 5 at a'],
-      }],
+      several: [
+        {
+          slots: [5],
+          lines: ['>>> Covering slot 5 moving keys to B'],
+          why: "Nobody serves slot 5, and A, B have keys of it. B has most of them and gets the others'.",
+          risk: 'A key that is at two nodes with different values stops the repair; both are kept.',
+          steps: [
+            'tell a that b owns 1 slot: 5',
+            'make b the owner of 1 slot: 5',
+            'open slot 5 at a (importing)',
+            'bring the keys of slot 5 from a to b',
+            'close slot 5 at a',
+          ],
+        },
+      ],
     })
   })
 
@@ -68,7 +87,8 @@ describe('slots that nobody serves', () => {
 })
 
 describe('the steps of several repairs', () => {
-  const gather = (slot: number) => planCoverage(new Map([[slot, factsOf('a, 1 keys', 'b, 2 keys')]]), new Map()).several[0]!.steps
+  const gather = (slot: number) =>
+    planCoverage(new Map([[slot, factsOf('a, 1 keys', 'b, 2 keys')]]), new Map()).several[0]!.steps
 
   it('give all slots an owner before any is opened, which waits for gossip, and before keys are moved, because until then nodes take none', () => {
     expect(wordsOf(ownersFirst([...gather(5), ...gather(6)]))).toEqual([

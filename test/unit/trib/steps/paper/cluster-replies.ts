@@ -14,7 +14,8 @@ export function clusterReply(node: PaperNode, args: readonly string[]): Reply {
 const REPLIES: Readonly<Record<string, (node: PaperNode, args: readonly string[]) => Reply>> = {
   MYID: (node) => node.nodeId,
   NODES: (node) => [node.nodeId, ...node.knows].map((nodeId) => lineOf(node, nodeId)).join('\n') + greetingOf(node),
-  INFO: (node) => `cluster_state:${node.state}\r\ncluster_current_epoch:${Math.max(...node.cluster.nodes.map(({ epoch }) => epoch))}`,
+  INFO: (node) =>
+    `cluster_state:${node.state}\r\ncluster_current_epoch:${Math.max(...node.cluster.nodes.map(({ epoch }) => epoch))}`,
   COUNTKEYSINSLOT: (node, [slot]) => keysOf(node, Number(slot)).length,
   GETKEYSINSLOT: (node, [slot, limit]) => keysOf(node, Number(slot)).slice(0, Number(limit)),
   MEET(node, [, port]) {
@@ -30,7 +31,8 @@ const REPLIES: Readonly<Record<string, (node: PaperNode, args: readonly string[]
     return node.bans.has(nodeId) ? 'OK' : new Error(`ERR Unknown node ${nodeId}`)
   },
   RESET(node) {
-    if (node.primaryId === undefined && node.allKeys.length > 0) return new Error("ERR CLUSTER RESET can't be called with master nodes containing keys")
+    if (node.primaryId === undefined && node.allKeys.length > 0)
+      return new Error("ERR CLUSTER RESET can't be called with master nodes containing keys")
     node.empty()
     node.primaryId = undefined
     for (const all of [node.knows, node.slots, node.migrating, node.importing, node.beliefs, node.bans]) all.clear()
@@ -40,7 +42,8 @@ const REPLIES: Readonly<Record<string, (node: PaperNode, args: readonly string[]
     if (!node.knows.has(nodeId)) return new Error(`ERR Unknown node ${nodeId}`)
     const primary = node.cluster.find(nodeId)!
     if (primary.primaryId !== undefined) return new Error('ERR I can only replicate a master, not a replica.')
-    if (node.primaryId === undefined && node.slots.size + node.keysIn(0).size > 0) return new Error('ERR To set a master the node must be empty and without assigned slots.')
+    if (node.primaryId === undefined && node.slots.size + node.keysIn(0).size > 0)
+      return new Error('ERR To set a master the node must be empty and without assigned slots.')
     node.primaryId = nodeId
     node.empty()
     for (const [key, value] of primary.keysIn(0)) node.keysIn(0).set(key, value)
@@ -49,7 +52,8 @@ const REPLIES: Readonly<Record<string, (node: PaperNode, args: readonly string[]
   FAILOVER(node, [how]) {
     const primary = node.cluster.find(node.primaryId ?? '')
     if (primary === undefined) return new Error('ERR You should send CLUSTER FAILOVER to a replica')
-    if (primary.isDown && how === undefined) return new Error('ERR Master is down or failed, please use CLUSTER FAILOVER FORCE')
+    if (primary.isDown && how === undefined)
+      return new Error('ERR Master is down or failed, please use CLUSTER FAILOVER FORCE')
     for (const slot of primary.slots) node.slots.add(slot)
     primary.slots.clear()
     primary.primaryId = node.nodeId
@@ -64,7 +68,10 @@ const REPLIES: Readonly<Record<string, (node: PaperNode, args: readonly string[]
   /** Whoever claims the same slots with a smaller epoch loses them, and deletes their keys. */
   BUMPEPOCH(node) {
     node.epoch = Math.max(...node.cluster.nodes.map(({ epoch }) => epoch)) + 1
-    for (const other of node.cluster.nodes) if (other !== node) for (const slot of node.slots) if (other.slots.delete(slot)) for (const key of keysOf(other, slot)) other.keysIn().delete(key)
+    for (const other of node.cluster.nodes)
+      if (other !== node)
+        for (const slot of node.slots)
+          if (other.slots.delete(slot)) for (const key of keysOf(other, slot)) other.keysIn().delete(key)
     return `BUMPED ${node.epoch}`
   },
   ADDSLOTS(node, slots) {
@@ -91,13 +98,23 @@ const REPLIES: Readonly<Record<string, (node: PaperNode, args: readonly string[]
       return 'OK'
     }
     if (peerId !== node.nodeId && !node.knows.has(peerId)) return new Error(`ERR I don't know about node ${peerId}`)
-    if (state === 'MIGRATING') return node.slots.has(slot) ? put(node.migrating, slot, peerId) : new Error(`ERR I'm not the owner of hash slot ${slot}`)
-    if (state === 'IMPORTING') return node.slots.has(slot) ? new Error(`ERR I'm already the owner of hash slot ${slot}`) : put(node.importing, slot, peerId)
+    if (state === 'MIGRATING')
+      return node.slots.has(slot)
+        ? put(node.migrating, slot, peerId)
+        : new Error(`ERR I'm not the owner of hash slot ${slot}`)
+    if (state === 'IMPORTING')
+      return node.slots.has(slot)
+        ? new Error(`ERR I'm already the owner of hash slot ${slot}`)
+        : put(node.importing, slot, peerId)
     if (state !== 'NODE') return new Error('ERR Invalid CLUSTER SETSLOT action or number of arguments.')
     if (peerId === node.nodeId) return own(node, slot)
-    if (node.slots.has(slot) && keysOf(node, slot).length > 0) return new Error(`ERR Can't assign hashslot ${slot} to a different node while I still hold keys for this hash slot.`)
+    if (node.slots.has(slot) && keysOf(node, slot).length > 0)
+      return new Error(
+        `ERR Can't assign hashslot ${slot} to a different node while I still hold keys for this hash slot.`,
+      )
     if (node.slots.delete(slot)) node.migrating.delete(slot)
-    if (node.slots.size === 0 && node.config.get('cluster-allow-replica-migration') === 'yes') REPLIES['REPLICATE']!(node, [peerId])
+    if (node.slots.size === 0 && node.config.get('cluster-allow-replica-migration') === 'yes')
+      REPLIES['REPLICATE']!(node, [peerId])
     return put(node.beliefs, slot, peerId)
   },
 }
@@ -123,16 +140,39 @@ export function keysOf(node: PaperNode, slot: number): string[] {
 /** Who serves a slot, as the node sees it; '' where nobody does. */
 export function ownerOf(node: PaperNode, slot: number): string {
   if (node.slots.has(slot)) return node.nodeId
-  return node.beliefs.get(slot) ?? node.cluster.nodes.find((other) => node.knows.has(other.nodeId) && other.slots.has(slot))?.nodeId ?? ''
+  return (
+    node.beliefs.get(slot) ??
+    node.cluster.nodes.find((other) => node.knows.has(other.nodeId) && other.slots.has(slot))?.nodeId ??
+    ''
+  )
 }
 
 function lineOf(node: PaperNode, nodeId: string): string {
   const other = node.cluster.find(nodeId)!
   const known = new Set([...node.cluster.nodes.flatMap(({ slots }) => [...slots]), ...node.beliefs.keys()])
-  const slots = rangesOf([...known].filter((slot) => ownerOf(node, slot) === nodeId).sort((a, b) => a - b)).map(([first, last]) => `${first}-${last}`)
-  const open = nodeId === node.nodeId ? [...[...node.migrating].map(([slot, to]) => `[${slot}->-${to}]`), ...[...node.importing].map(([slot, from]) => `[${slot}-<-${from}]`)] : []
+  const slots = rangesOf([...known].filter((slot) => ownerOf(node, slot) === nodeId).sort((a, b) => a - b)).map(
+    ([first, last]) => `${first}-${last}`,
+  )
+  const open =
+    nodeId === node.nodeId
+      ? [
+          ...[...node.migrating].map(([slot, to]) => `[${slot}->-${to}]`),
+          ...[...node.importing].map(([slot, from]) => `[${slot}-<-${from}]`),
+        ]
+      : []
   const flags = `${nodeId === node.nodeId ? 'myself,' : ''}${other.primaryId === undefined ? 'master' : 'slave'}`
-  return [nodeId, `${other.host}:${other.port}@${other.port + 10000}`, flags, other.primaryId ?? '-', 0, 0, other.epoch, 'connected', ...slots, ...open].join(' ')
+  return [
+    nodeId,
+    `${other.host}:${other.port}@${other.port + 10000}`,
+    flags,
+    other.primaryId ?? '-',
+    0,
+    0,
+    other.epoch,
+    'connected',
+    ...slots,
+    ...open,
+  ].join(' ')
 }
 
 /** A node that is being met goes by a name that nobody has. */

@@ -19,7 +19,9 @@ export function keyReply(node: PaperNode, [verb = '', ...args]: readonly string[
     case 'DBSIZE':
       return keys.size
     case 'DEBUG':
-      return args.slice(1).map((one) => (keys.has(one) ? createHash('sha1').update(keys.get(one)!).digest('hex') : '0'.repeat(40)))
+      return args
+        .slice(1)
+        .map((one) => (keys.has(one) ? createHash('sha1').update(keys.get(one)!).digest('hex') : '0'.repeat(40)))
     // Without REPLACE it is a probe, which has ended before anybody looks.
     case 'RESTORE':
     case 'RESTORE-ASKING':
@@ -53,15 +55,26 @@ export function keyReply(node: PaperNode, [verb = '', ...args]: readonly string[
 }
 
 /** Where the node sends clients for a key; undefined where it answers itself. */
-function elsewhere(node: PaperNode, key: string, keys: ReadonlyMap<string, string>, isAsking: boolean): Error | undefined {
+function elsewhere(
+  node: PaperNode,
+  key: string,
+  keys: ReadonlyMap<string, string>,
+  isAsking: boolean,
+): Error | undefined {
   const slot = keySlot(key)
   if (node.isAlone || (node.importing.has(slot) && isAsking)) return undefined
   if (!node.slots.has(slot)) return new Error(`MOVED ${slot} ${node.cluster.find(ownerOf(node, slot))?.name}`)
   const targetId = node.migrating.get(slot)
-  return targetId === undefined || keys.has(key) ? undefined : new Error(`ASK ${slot} ${node.cluster.find(targetId)?.name}`)
+  return targetId === undefined || keys.has(key)
+    ? undefined
+    : new Error(`ASK ${slot} ${node.cluster.find(targetId)?.name}`)
 }
 
-function migrate(node: PaperNode, [, port, , database, , ...rest]: readonly string[], keys: Map<string, string>): Reply {
+function migrate(
+  node: PaperNode,
+  [, port, , database, , ...rest]: readonly string[],
+  keys: Map<string, string>,
+): Reply {
   const at = rest.indexOf('KEYS')
   const how = rest.slice(0, at)
   const target = node.cluster.at(Number(port))
@@ -69,7 +82,15 @@ function migrate(node: PaperNode, [, port, , database, , ...rest]: readonly stri
   const there = target.keysIn(Number(database))
   const moving = rest.slice(at + 1).filter((key) => keys.has(key))
   if (moving.length === 0) return 'NOKEY'
-  const refused = target.isFull ? FULL : moving.map((key) => elsewhere(target, key, there, true)?.message ?? (there.has(key) && !how.includes('REPLACE') ? 'BUSYKEY Target key name already exists.' : undefined)).find((one) => one !== undefined)
+  const refused = target.isFull
+    ? FULL
+    : moving
+        .map(
+          (key) =>
+            elsewhere(target, key, there, true)?.message ??
+            (there.has(key) && !how.includes('REPLACE') ? 'BUSYKEY Target key name already exists.' : undefined),
+        )
+        .find((one) => one !== undefined)
   if (refused !== undefined) return new Error(`ERR Target instance replied with error: ${refused}`)
   for (const key of moving) there.set(key, keys.get(key)!)
   if (!how.includes('COPY')) for (const key of moving) keys.delete(key)
@@ -77,7 +98,11 @@ function migrate(node: PaperNode, [, port, , database, , ...rest]: readonly stri
 }
 
 /** The script by which a live import places and drops its copies. Here a value is its own seal. */
-function sealedCopyReply(node: PaperNode, [, , key = '', what, seal, , dump]: readonly string[], keys: Map<string, string>): Reply {
+function sealedCopyReply(
+  node: PaperNode,
+  [, , key = '', what, seal, , dump]: readonly string[],
+  keys: Map<string, string>,
+): Reply {
   const refusal = elsewhere(node, key, keys, false)
   if (refusal !== undefined) return refusal
   if (what === 'look') return keys.get(key) ?? ''

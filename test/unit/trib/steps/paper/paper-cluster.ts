@@ -55,11 +55,30 @@ export class PaperCluster {
   /** What steps are given; the plan has the nodes in the roles they have now. */
   context(own: Partial<StepContext> = {}): StepContext {
     const onEvent = (event: TribEvent): void => void this.events.push(event)
-    const access = { path: new NetworkPath({ tunnel: { forward: async (address) => this.dial(address), close: () => undefined } }) }
-    const planned = this.nodes.filter(({ isPlanned }) => isPlanned).map(({ nodeId, host, port, primaryId }) => ({ nodeId, host, port, primaryId, role: primaryId === undefined ? ('primary' as const) : ('replica' as const) }))
+    const access = {
+      path: new NetworkPath({ tunnel: { forward: async (address) => this.dial(address), close: () => undefined } }),
+    }
+    const planned = this.nodes
+      .filter(({ isPlanned }) => isPlanned)
+      .map(({ nodeId, host, port, primaryId }) => ({
+        nodeId,
+        host,
+        port,
+        primaryId,
+        role: primaryId === undefined ? ('primary' as const) : ('replica' as const),
+      }))
     return {
-      nodes: new NodePool(planned, access), access, sourceAccess: access, settings: DEFAULT_MOVE_SETTINGS, meter: new MoveMeter(onEvent), onEvent, signal: undefined,
-      touched: [], copied: undefined, touch: (slots) => void this.touched.push(...slots), ...own,
+      nodes: new NodePool(planned, access),
+      access,
+      sourceAccess: access,
+      settings: DEFAULT_MOVE_SETTINGS,
+      meter: new MoveMeter(onEvent),
+      onEvent,
+      signal: undefined,
+      touched: [],
+      copied: undefined,
+      touch: (slots) => void this.touched.push(...slots),
+      ...own,
     }
   }
 

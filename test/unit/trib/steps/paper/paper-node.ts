@@ -128,7 +128,11 @@ export class PaperNode {
     return session.queued === undefined ? this.carryOut(command, session, queued) : 'QUEUED'
   }
 
-  private carryOut(command: readonly string[], session: Session, queued: readonly (readonly string[])[] = []): Reply | undefined {
+  private carryOut(
+    command: readonly string[],
+    session: Session,
+    queued: readonly (readonly string[])[] = [],
+  ): Reply | undefined {
     const text = command.join(' ')
     const said = this.said.find(({ words, left }) => left > 0 && words.test(text))
     if (said !== undefined) said.left--
@@ -149,7 +153,9 @@ export class PaperNode {
         session.database = Number(args[0])
         return 'OK'
       case 'INFO':
-        return args[0] === 'keyspace' ? this.sizes.map(([database, count]) => `db${database}:keys=${count},expires=0`).join('\r\n') : this.info
+        return args[0] === 'keyspace'
+          ? this.sizes.map(([database, count]) => `db${database}:keys=${count},expires=0`).join('\r\n')
+          : this.info
       case 'CONFIG':
         if (args[0] === 'GET') return this.config.has(args[1]!) ? [args[1]!, this.config.get(args[1]!)!] : []
         if (args[0] !== 'SET') return new Error(`ERR unknown subcommand '${args[0]}'.`)
@@ -167,10 +173,14 @@ export class PaperNode {
   }
 
   private execute(queued: readonly (readonly string[])[], session: Session): Reply | undefined {
-    if (queued.every(([verb, how]) => verb === 'DBSIZE' || how === 'COUNTKEYSINSLOT')) return queued.map((one) => this.carryOut(one, session) ?? null)
+    if (queued.every(([verb, how]) => verb === 'DBSIZE' || how === 'COUNTKEYSINSLOT'))
+      return queued.map((one) => this.carryOut(one, session) ?? null)
     this.heard.push('MULTI')
     // Here they are all about the cluster, and say of which slots.
-    if (queued.some(([verb, how = '', ...slots]) => verb !== 'CLUSTER' || (how.endsWith('SLOTS') && slots.length === 0))) return new Error('EXECABORT Transaction discarded because of previous errors.')
+    if (
+      queued.some(([verb, how = '', ...slots]) => verb !== 'CLUSTER' || (how.endsWith('SLOTS') && slots.length === 0))
+    )
+      return new Error('EXECABORT Transaction discarded because of previous errors.')
     const replies = queued.map((one) => this.carryOut(one, session) ?? null)
     this.heard.push('EXEC')
     // Valkey 8 and later assert that no transaction has it.
@@ -181,7 +191,14 @@ export class PaperNode {
   private functionReply([verb = '', text = '']: readonly string[]): Reply {
     const { libraries } = this
     if (libraries === undefined) return new Error(`ERR unknown command 'FUNCTION', with args beginning with: '${verb}'`)
-    if (verb === 'LIST') return [...libraries].map(([name, code]) => ['library_name', name, 'engine', 'LUA', ...(text === 'WITHCODE' ? ['library_code', code] : [])])
+    if (verb === 'LIST')
+      return [...libraries].map(([name, code]) => [
+        'library_name',
+        name,
+        'engine',
+        'LUA',
+        ...(text === 'WITHCODE' ? ['library_code', code] : []),
+      ])
     this.heard.push(`FUNCTION ${verb} ${text}`)
     if (verb === 'DELETE') return libraries.delete(text) ? 'OK' : new Error('ERR Library not found')
     const name = /name=(\w+)/.exec(text)![1]!

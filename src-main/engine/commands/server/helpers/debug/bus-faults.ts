@@ -24,6 +24,7 @@ export function killLinks(ctx: CommandContext, args: readonly Bytes[]): void {
 }
 
 function requireCluster(ctx: CommandContext): ClusterRuntime {
-  if (ctx.node.cluster === undefined) throw new ReplyError('ERR Debug option only available for cluster mode enabled setup!')
+  if (ctx.node.cluster === undefined)
+    throw new ReplyError('ERR Debug option only available for cluster mode enabled setup!')
   return ctx.node.cluster
 }

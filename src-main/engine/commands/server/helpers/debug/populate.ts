@@ -14,7 +14,10 @@ export function populate(ctx: CommandContext, args: readonly Bytes[]): void {
     const key = `${prefix}:${i}`
     if (ctx.db.has(key)) continue
     const value = `value:${i}`
-    ctx.db.set(key, sizeBytes === undefined || sizeBytes === 0 ? value : value.slice(0, sizeBytes).padEnd(sizeBytes, '\0'))
+    ctx.db.set(
+      key,
+      sizeBytes === undefined || sizeBytes === 0 ? value : value.slice(0, sizeBytes).padEnd(sizeBytes, '\0'),
+    )
   }
   ctx.propagateAs = []
   ctx.reply.ok()

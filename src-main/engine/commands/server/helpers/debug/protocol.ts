@@ -14,21 +14,30 @@ const SAMPLES: ReadonlyMap<string, Sample> = new Map<string, Sample>([
   ['double', ({ reply }) => reply.double(3.141)],
   ['bignum', ({ reply }) => reply.bigNumber('1234567999999999999999999999999999999')],
   ['null', ({ reply }) => reply.nil()],
-  ['array', ({ reply }) => {
-    reply.array(COUNTED.length)
-    for (const number of COUNTED) reply.integer(number)
-  }],
-  ['set', ({ reply }) => {
-    reply.set(COUNTED.length)
-    for (const number of COUNTED) reply.integer(number)
-  }],
-  ['map', ({ reply }) => {
-    reply.map(COUNTED.length)
-    for (const number of COUNTED) {
-      reply.integer(number)
-      reply.boolean(number === 1)
-    }
-  }],
+  [
+    'array',
+    ({ reply }) => {
+      reply.array(COUNTED.length)
+      for (const number of COUNTED) reply.integer(number)
+    },
+  ],
+  [
+    'set',
+    ({ reply }) => {
+      reply.set(COUNTED.length)
+      for (const number of COUNTED) reply.integer(number)
+    },
+  ],
+  [
+    'map',
+    ({ reply }) => {
+      reply.map(COUNTED.length)
+      for (const number of COUNTED) {
+        reply.integer(number)
+        reply.boolean(number === 1)
+      }
+    },
+  ],
   ['attrib', writeAttribute],
   ['push', writePush],
   ['verbatim', ({ reply }) => reply.verbatim('txt', 'This is a verbatim\nstring')],
@@ -38,7 +47,8 @@ const SAMPLES: ReadonlyMap<string, Sample> = new Map<string, Sample>([
 
 export function replyWithSample(ctx: CommandContext, type: Bytes): void {
   const sample = SAMPLES.get(asciiLower(type))
-  if (sample === undefined) throw new ReplyError(`ERR Wrong protocol type name. Please use one of the following: ${TYPE_NAMES}`)
+  if (sample === undefined)
+    throw new ReplyError(`ERR Wrong protocol type name. Please use one of the following: ${TYPE_NAMES}`)
   sample(ctx)
 }
 

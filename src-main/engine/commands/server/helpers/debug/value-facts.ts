@@ -14,9 +14,12 @@ export function describeValue(ctx: CommandContext, args: readonly Bytes[]): void
   // An expired key is shown as long as it exists. On a replica, that is until the primary deletes it.
   const value = ctx.db.slots.get(keySlot(key), key)
   if (value === undefined) throw noSuchKey()
-  const encoding = typeof value === 'string' ? (ctx.db.formOf(key) === 'grown' ? 'raw' : stringEncoding(value)) : value.encoding()
+  const encoding =
+    typeof value === 'string' ? (ctx.db.formOf(key) === 'grown' ? 'raw' : stringEncoding(value)) : value.encoding()
   const idleSeconds = ctx.db.uses.idleSeconds(key)
   const lru = (Math.floor(ctx.nowMs / 1000) - idleSeconds) & 0xffffff
   const length = encodeDumpPayload(value).length - PAYLOAD_FRAME_BYTES
-  ctx.reply.simple(`Value at:0x0 refcount:1 encoding:${encoding} serializedlength:${length} lru:${lru} lru_seconds_idle:${idleSeconds}`)
+  ctx.reply.simple(
+    `Value at:0x0 refcount:1 encoding:${encoding} serializedlength:${length} lru:${lru} lru_seconds_idle:${idleSeconds}`,
+  )
 }

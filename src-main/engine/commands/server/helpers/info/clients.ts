@@ -2,8 +2,12 @@ import type { CommandContext } from '../../../context.ts'
 
 export function clientsLines({ node }: CommandContext): readonly string[] {
   const clients = [...node.clients]
-  const largest = (sizeOf: (client: (typeof clients)[number]) => number): number => clients.reduce((most, client) => Math.max(most, sizeOf(client)), 0)
-  const links = node.cluster === undefined ? 0 : [...node.cluster.core.nodes].filter((other) => other !== node.cluster!.core.myself).length * 2
+  const largest = (sizeOf: (client: (typeof clients)[number]) => number): number =>
+    clients.reduce((most, client) => Math.max(most, sizeOf(client)), 0)
+  const links =
+    node.cluster === undefined
+      ? 0
+      : [...node.cluster.core.nodes].filter((other) => other !== node.cluster!.core.myself).length * 2
   return [
     `connected_clients:${node.clients.count}`,
     `cluster_connections:${links}`,

@@ -26,15 +26,30 @@ const SECTIONS: readonly InfoSection[] = [
   { name: 'server', title: 'Server', isDefault: true, lines: serverLines },
   { name: 'clients', title: 'Clients', isDefault: true, lines: clientsLines },
   { name: 'memory', title: 'Memory', isDefault: true, lines: memoryLines },
-  { name: 'persistence', title: 'Persistence', isDefault: true, lines: ({ node }) => [...loadingLines(node), ...persistenceInfo(node.persistence, node.appendOnlyFile, node)] },
+  {
+    name: 'persistence',
+    title: 'Persistence',
+    isDefault: true,
+    lines: ({ node }) => [...loadingLines(node), ...persistenceInfo(node.persistence, node.appendOnlyFile, node)],
+  },
   { name: 'stats', title: 'Stats', isDefault: true, lines: statsLines },
-  { name: 'replication', title: 'Replication', isDefault: true, lines: ({ node }) => replicationInfo(node.replication, node) },
+  {
+    name: 'replication',
+    title: 'Replication',
+    isDefault: true,
+    lines: ({ node }) => replicationInfo(node.replication, node),
+  },
   { name: 'cpu', title: 'CPU', isDefault: true, lines: cpuLines },
   { name: 'modules', title: 'Modules', isDefault: true, lines: () => [] },
   { name: 'commandstats', title: 'Commandstats', isDefault: false, lines: commandstatsLines },
   { name: 'errorstats', title: 'Errorstats', isDefault: true, lines: errorstatsLines },
   { name: 'latencystats', title: 'Latencystats', isDefault: false, lines: latencystatsLines },
-  { name: 'cluster', title: 'Cluster', isDefault: true, lines: ({ node }) => [`cluster_enabled:${node.cluster === undefined ? 0 : 1}`] },
+  {
+    name: 'cluster',
+    title: 'Cluster',
+    isDefault: true,
+    lines: ({ node }) => [`cluster_enabled:${node.cluster === undefined ? 0 : 1}`],
+  },
   { name: 'keyspace', title: 'Keyspace', isDefault: true, lines: keyspaceLines },
 ]
 

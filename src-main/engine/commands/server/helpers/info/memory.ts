@@ -16,7 +16,13 @@ export function memoryLines({ node }: CommandContext): readonly string[] {
   ]
 }
 
-function usedLines({ usedBytes, peakBytes, overheadBytes, parts, process: { residentBytes } }: MemoryOverview): readonly string[] {
+function usedLines({
+  usedBytes,
+  peakBytes,
+  overheadBytes,
+  parts,
+  process: { residentBytes },
+}: MemoryOverview): readonly string[] {
   return [
     ...withHuman('used_memory', usedBytes),
     ...withHuman('used_memory_rss', residentBytes),
@@ -29,7 +35,9 @@ function usedLines({ usedBytes, peakBytes, overheadBytes, parts, process: { resi
   ]
 }
 
-function allocatorLines({ process: { heapUsedBytes, heapTotalBytes, residentBytes, systemTotalBytes } }: MemoryOverview): readonly string[] {
+function allocatorLines({
+  process: { heapUsedBytes, heapTotalBytes, residentBytes, systemTotalBytes },
+}: MemoryOverview): readonly string[] {
   return [
     `allocator_allocated:${heapUsedBytes}`,
     `allocator_active:${heapTotalBytes}`,
@@ -56,7 +64,10 @@ function scriptLines({ scripting: { scripts, functions } }: CommandContext['node
   ]
 }
 
-function ratioLines({ usedBytes, process: { heapUsedBytes, heapTotalBytes, residentBytes } }: MemoryOverview): readonly string[] {
+function ratioLines({
+  usedBytes,
+  process: { heapUsedBytes, heapTotalBytes, residentBytes },
+}: MemoryOverview): readonly string[] {
   return [
     `allocator_frag_ratio:${(heapTotalBytes / heapUsedBytes).toFixed(2)}`,
     `allocator_frag_bytes:${heapTotalBytes - heapUsedBytes}`,

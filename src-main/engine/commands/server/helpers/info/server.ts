@@ -52,6 +52,8 @@ export function cpuLines(): readonly string[] {
     `used_cpu_user:${seconds(user)}`,
     'used_cpu_sys_children:0.000000',
     'used_cpu_user_children:0.000000',
-    ...(thread === undefined ? [] : [`used_cpu_sys_main_thread:${seconds(thread.system)}`, `used_cpu_user_main_thread:${seconds(thread.user)}`]),
+    ...(thread === undefined
+      ? []
+      : [`used_cpu_sys_main_thread:${seconds(thread.system)}`, `used_cpu_user_main_thread:${seconds(thread.user)}`]),
   ]
 }

@@ -1,7 +1,12 @@
 import type { CommandContext } from '../../../context.ts'
 
 export function statsLines({ node }: CommandContext): readonly string[] {
-  const { stats, pubsub, tracking, replication: { counters } } = node
+  const {
+    stats,
+    pubsub,
+    tracking,
+    replication: { counters },
+  } = node
   return [
     `total_connections_received:${stats.connectionsReceived}`,
     `total_commands_processed:${stats.commandsProcessed}`,
@@ -38,7 +43,14 @@ export function statsLines({ node }: CommandContext): readonly string[] {
     `migrate_cached_sockets:${node.migrationTargets.openCount}`,
     `slave_expires_tracked_keys:${node.databases.reduce((sum, db) => sum + db.expiries.own.size, 0)}`,
     // Always 0, because V8 moves objects itself and has no defragmentation to report.
-    ...['active_defrag_hits', 'active_defrag_misses', 'active_defrag_key_hits', 'active_defrag_key_misses', 'total_active_defrag_time', 'current_active_defrag_time'].map((name) => `${name}:0`),
+    ...[
+      'active_defrag_hits',
+      'active_defrag_misses',
+      'active_defrag_key_hits',
+      'active_defrag_key_misses',
+      'total_active_defrag_time',
+      'current_active_defrag_time',
+    ].map((name) => `${name}:0`),
     `tracking_total_keys:${tracking.keyCount}`,
     `tracking_total_items:${tracking.itemCount}`,
     `tracking_total_prefixes:${tracking.prefixCount}`,
