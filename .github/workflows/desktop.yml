@@ -75,7 +75,7 @@ jobs:
           if-no-files-found: error
           retention-days: 14
 
-  # Off until the repository has the variable SLOTSCOPE_PUBLISH_TO and the publisher's keys: docs/releasing.md
+  # Off until the repository has the variable SLOTSCOPE_PUBLISH_TO and the publisher's keys: docs/dev/releasing.md
   release:
     name: Sign and publish
     needs: package

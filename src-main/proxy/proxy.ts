@@ -39,7 +39,7 @@ export interface ProxyOptions extends ClusterAccess, RecorderOptions, MemoryLimi
   readonly onDisconnected?: ((client: string, reason: string) => void) | undefined
 }
 
-/** Lets applications reach a cluster through one local port. docs/proxy.md says what they can expect of it. */
+/** Lets applications reach a cluster through one local port. docs/reference/proxy.md says what they can expect of it. */
 export class ClusterProxy {
   readonly recorder: Recorder
   readonly #options: ProxyOptions

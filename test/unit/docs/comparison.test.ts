@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 
 const ROOT = join(import.meta.dirname, '../../..')
-const rows = readFileSync(join(ROOT, 'docs/comparison.md'), 'utf8')
+const rows = readFileSync(join(ROOT, 'docs/dev/features.md'), 'utf8')
   .split('\n')
   .filter((line) => line.startsWith('| ') && !line.startsWith('| feature |'))
 const testsIn = (row: string): string[] => [...row.matchAll(/`(test\/[^`]+)`/g)].map(([, path]) => path!)
