@@ -4,7 +4,7 @@ import type { ModelServer, WriteGuard } from '../../../unit/engine/sentinel/mode
 import type { VirtualSentinel, VirtualSentinels } from '../../../unit/engine/sentinel/virtual-sentinels.ts'
 
 const { ping, info, publish, minReconnect } = defaultPeriods()
-/** So long may a replaced primary go on accepting writes after it was paused or has started again. docs/reference/using.md tells users of this and the other times. */
+/** So long may a replaced primary go on accepting writes after it was paused or has started again. docs/reference/sandboxes.md tells users of this and the other times. */
 export const PAUSE_WINDOW_MS = ping + publish * 4 + info
 /** The same after the network was cut. */
 export const CUT_WINDOW_MS = minReconnect + PAUSE_WINDOW_MS
