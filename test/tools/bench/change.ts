@@ -26,20 +26,18 @@ export async function change(): Promise<void> {
     const largePlanMs = await timeLargePlan(workbench)
     const framesPerSecond = await dragAmongThousand(page)
     keepTable('change', `a cluster is changed in the page, in Chromium; plans are medians of ${PLANS}`, [
-      ['what', 'measured', 'reach'],
-      ['from Start a cluster to six nodes in the picture', `${(startMs / 1000).toFixed(1)} s`, '≤ 2 s'],
-      ['from Add a shard to four even shards', `${(growthMs / 1000).toFixed(1)} s`, '≤ 60 s'],
+      ['what', 'measured'],
+      ['from Start a cluster to six nodes in the picture', `${(startMs / 1000).toFixed(1)} s`],
+      ['from Add a shard to four even shards', `${(growthMs / 1000).toFixed(1)} s`],
       [
         'one primary of a sandbox is to have all 16,384 slots, from the choice to the drawn plan',
         `${sandboxPlanMs.toFixed(0)} ms`,
-        '≤ 1000 ms',
       ],
       [
         'a made-up plan that moves all slots of 1,000 nodes, from its arrival until it is drawn',
         `${largePlanMs.toFixed(0)} ms`,
-        '≤ 1000 ms',
       ],
-      ['dragging slots over the map of 1,000 nodes, frames a second', framesPerSecond.toFixed(0), '≥ 30'],
+      ['dragging slots over the map of 1,000 nodes, frames a second', framesPerSecond.toFixed(0)],
     ])
   } finally {
     await workbench.close()

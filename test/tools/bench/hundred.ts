@@ -23,7 +23,7 @@ interface Measured {
 
 /** A hundred embedded nodes in one process: until all agree, and what they cost while nobody uses them. */
 export async function hundred(): Promise<void> {
-  const rows = [['cluster', 'ready ms', 'CPU ms until then', 'idle, % of one core', 'resident MB', 'reach']]
+  const rows = [['cluster', 'ready ms', 'CPU ms until then', 'idle, % of one core', 'resident MB']]
   for (const [masters, replicas] of [
     [50, 1],
     [100, 0],
@@ -38,7 +38,6 @@ export async function hundred(): Promise<void> {
       of((run) => run.readyCpuMs),
       of((run) => run.idlePercent),
       of((run) => run.residentMb),
-      '≤ 15 000 ms, ≤ 25 %',
     ])
   }
   keepTable(

@@ -26,11 +26,10 @@ export async function launch(): Promise<void> {
         String(major),
         median(starts.map(([toldMs]) => toldMs)).toFixed(0),
         median(starts.map(([, usableMs]) => usableMs)).toFixed(0),
-        '≤ 1500',
       ])
     }
     keepTable('launch', `\`npx slotscope\`, installed, with a Chromium that runs already; medians of ${STARTS}`, [
-      ['Node', 'ms to the address', 'ms to the button Start a cluster', 'reach'],
+      ['Node', 'ms to the address', 'ms to the button Start a cluster'],
       ...rows,
     ])
   } finally {

@@ -22,11 +22,12 @@ export async function memory(): Promise<void> {
     megabytes(emptyBytes),
     megabytes(fullBytes),
     String(Math.round((fullBytes - emptyBytes) / KEYS)),
+    (fullBytes / real.fullBytes).toFixed(2),
   ]
   keepTable('memory', `resident memory of ${KEYS} keys of 16 bytes with values of ${VALUE_BYTES}`, [
-    ['server', 'empty, MB', 'full, MB', 'bytes a key', 'reach'],
-    [...row('slotscope', ours), `≤ 2×: ${(ours.fullBytes / real.fullBytes).toFixed(2)}×`],
-    [...row('redis-server', real), ''],
+    ['server', 'empty, MB', 'full, MB', 'bytes a key', 'full, ratio'],
+    row('slotscope', ours),
+    row('redis-server', real),
   ])
 }
 

@@ -8,7 +8,6 @@ import { keepTable } from './results.ts'
 const ROUNDS = 5
 const CONNECTIONS = 50
 const IOREDIS_MS = 1500
-const REACH = '≥ 0.7'
 
 interface Way {
   readonly port: number
@@ -17,15 +16,14 @@ interface Way {
 
 interface Load {
   readonly name: string
-  readonly hasReach: boolean
   perSecond(way: Way): Promise<number>
 }
 
 const LOADS: readonly Load[] = [
-  { name: 'redis-benchmark SET', hasReach: true, perSecond: (way) => benchmark(way, 'set', 1) },
-  { name: 'redis-benchmark GET', hasReach: true, perSecond: (way) => benchmark(way, 'get', 1) },
-  { name: 'ioredis GET', hasReach: true, perSecond: ioredis },
-  { name: 'redis-benchmark GET, pipeline 16', hasReach: false, perSecond: (way) => benchmark(way, 'get', 16) },
+  { name: 'redis-benchmark SET', perSecond: (way) => benchmark(way, 'set', 1) },
+  { name: 'redis-benchmark GET', perSecond: (way) => benchmark(way, 'get', 1) },
+  { name: 'ioredis GET', perSecond: ioredis },
+  { name: 'redis-benchmark GET, pipeline 16', perSecond: (way) => benchmark(way, 'get', 16) },
 ]
 
 /** Commands a second through both kinds of proxy, beside a cluster client that goes to the nodes itself. */
@@ -38,7 +36,7 @@ export async function proxy(): Promise<void> {
     { port: proxies[1].port, knowsClusters: false },
   ]
   try {
-    const rows = [['load', 'direct /s', 'recording /s', 'ratio', 'single endpoint /s', 'ratio', 'reach']]
+    const rows = [['load', 'direct /s', 'recording /s', 'ratio', 'single endpoint /s', 'ratio']]
     for (const load of LOADS) rows.push(await rowOf(load, ways))
     keepTable(
       'proxy',
@@ -51,7 +49,7 @@ export async function proxy(): Promise<void> {
   }
 }
 
-async function rowOf({ name, hasReach, perSecond }: Load, ways: readonly Way[]): Promise<string[]> {
+async function rowOf({ name, perSecond }: Load, ways: readonly Way[]): Promise<string[]> {
   const rounds: number[][] = []
   for (let round = 0; round < ROUNDS; round++) {
     rounds.push([])
@@ -59,7 +57,7 @@ async function rowOf({ name, hasReach, perSecond }: Load, ways: readonly Way[]):
   }
   const rate = (at: number): string => median(rounds.map((rates) => rates[at]!)).toFixed(0)
   const ratio = (at: number): string => median(rounds.map((rates) => rates[at]! / rates[0]!)).toFixed(2)
-  return [name, rate(0), rate(1), ratio(1), rate(2), ratio(2), hasReach ? REACH : '']
+  return [name, rate(0), rate(1), ratio(1), rate(2), ratio(2)]
 }
 
 /** With `--cluster` it measures its time in steps of 250 ms, so a run must take some seconds. */

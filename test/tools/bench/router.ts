@@ -9,7 +9,6 @@ import { keepTable } from './results.ts'
 const ROUNDS = 5
 const COMMANDS = 3000
 const ADDRESS_HOST = '127.0.0.1'
-const REACH_MS = 0.2
 const REPLY = '"value-1"'
 
 /** What following hops and recording them, and the terminal on top, add to a GET over a plain connection, one after another. */
@@ -27,12 +26,11 @@ export async function router(): Promise<void> {
       name,
       medians[i]!.toFixed(4),
       i === 0 ? '' : (medians[i]! - direct!).toFixed(4),
-      i === 0 ? '' : `≤ ${REACH_MS}`,
     ])
     keepTable(
       'router',
       `GET on redis-server, one after another, median of ${ROUNDS * COMMANDS} commands each, ways in turn`,
-      [['way', 'ms a command', 'more than direct', 'reach'], ...rows],
+      [['way', 'ms a command', 'more than direct'], ...rows],
     )
   } finally {
     await node.stop()

@@ -30,13 +30,13 @@ export async function start(): Promise<void> {
   const trib = await times(() => createMs('trib'))
   const cli = await times(() => createMs('redis-cli'))
   keepTable('start', 'medians of 5', [
-    ['what', 'ms', 'reach'],
-    ['six embedded nodes, to cluster_state:ok on all (`sandbox up`)', String(sandbox), '≤ 1000'],
-    ['the same by `startSandbox()`, the first in a new process', String(library), '≤ 300'],
-    ['`useSandbox()` cleans them between two tests', String(flushed), ''],
-    ['the same after a fault', String(replaced), ''],
-    ['`trib create` of six real nodes', String(trib), `≥ 2× faster than redis-cli: ${(cli / trib).toFixed(1)}×`],
-    ['`redis-cli --cluster create` of six real nodes', String(cli), ''],
+    ['what', 'ms'],
+    ['six embedded nodes, to cluster_state:ok on all (`sandbox up`)', String(sandbox)],
+    ['the same by `startSandbox()`, the first in a new process', String(library)],
+    ['`useSandbox()` cleans them between two tests', String(flushed)],
+    ['the same after a fault', String(replaced)],
+    ['`trib create` of six real nodes', String(trib)],
+    ['`redis-cli --cluster create` of six real nodes', String(cli)],
   ])
 }
 

@@ -50,17 +50,16 @@ export async function trace(): Promise<void> {
       'trace',
       `redirects of an application on embedded nodes, recorded and shown for ${SECONDS} s; ${INPUTS} key presses meanwhile`,
       [
-        ['what', 'measured', 'reach'],
-        ['hops recorded a second', String(Math.round((after.redirects - before.redirects) / seconds)), '≥ 50000'],
+        ['what', 'measured'],
+        ['hops recorded a second', String(Math.round((after.redirects - before.redirects) / seconds))],
         [
           'hops dropped before recording, of all',
           `${((100 * (after.dropped - before.dropped)) / Math.max(1, after.redirects - before.redirects + after.dropped - before.dropped)).toFixed(2)} %`,
-          '0',
         ],
-        ['input delay of the page, p99', `${percentile(delays, 0.99).toFixed(1)} ms`, '≤ 50 ms'],
-        ['input delay of the page, median', `${percentile(delays, 0.5).toFixed(1)} ms`, ''],
-        ['input delay without load, p99', `${percentile(idleDelays, 0.99).toFixed(1)} ms`, ''],
-        ['own commands: hops a second the log alone takes in', String(ownHopsPerSecond()), '≥ 50000'],
+        ['input delay of the page, p99', `${percentile(delays, 0.99).toFixed(1)} ms`],
+        ['input delay of the page, median', `${percentile(delays, 0.5).toFixed(1)} ms`],
+        ['input delay without load, p99', `${percentile(idleDelays, 0.99).toFixed(1)} ms`],
+        ['own commands: hops a second the log alone takes in', String(ownHopsPerSecond())],
       ],
     )
   } finally {

@@ -59,18 +59,17 @@ export async function ui(): Promise<void> {
       'ui',
       `the page in Chromium; ${NODES} nodes told to the explorer as CLUSTER NODES, ${UPDATES} failures and recoveries in each view`,
       [
-        ['what', 'measured', 'reach'],
-        ['the whole page, gzipped', `${(pageBytes() / 1024).toFixed(0)} KB`, '≤ 600 KB'],
-        ['from the address to a window that can be used, median', milliseconds(median(interactive)), '≤ 1500 ms'],
+        ['what', 'measured'],
+        ['the whole page, gzipped', `${(pageBytes() / 1024).toFixed(0)} KB`],
+        ['from the address to a window that can be used, median', milliseconds(median(interactive))],
         [
           `first picture of ${NODES} nodes, from pressing Connect to the painted graph, median`,
           milliseconds(median(firstPictures)),
-          '≤ 1500 ms',
         ],
-        ['scripting for one update, graph', `${graph.toFixed(1)} ms`, '≤ 50 ms'],
-        ['scripting for one update, table', `${table.toFixed(1)} ms`, '≤ 50 ms'],
-        ['scripting for one update, views', `${views.toFixed(1)} ms`, '≤ 50 ms'],
-        ['scripting for one update, slot map', `${slots.toFixed(1)} ms`, '≤ 50 ms'],
+        ['scripting for one update, graph', `${graph.toFixed(1)} ms`],
+        ['scripting for one update, table', `${table.toFixed(1)} ms`],
+        ['scripting for one update, views', `${views.toFixed(1)} ms`],
+        ['scripting for one update, slot map', `${slots.toFixed(1)} ms`],
       ],
     )
   } finally {
