@@ -19,10 +19,10 @@ export function hasPicturesFont(): boolean {
   return spawnSync('fc-match', ['--format=%{family}', 'system-ui'], { encoding: 'utf8' }).stdout === PICTURES_FONT
 }
 
-/** Says how a screenshot differs from the thumbnail that is kept under its name; undefined if it is much the same. */
-export async function differenceFromKept(page: Page, name: string, screenshot: Buffer): Promise<string | undefined> {
+/** Says how the page differs from the thumbnail that is kept under its name; undefined if it is much the same. */
+export async function differenceFromKept(page: Page, name: string): Promise<string | undefined> {
   const file = join(FOLDER, `${name}.png`)
-  const picture = PNG.sync.read(screenshot)
+  const picture = PNG.sync.read(await page.screenshot())
   for (const box of await page
     .locator(RESTLESS)
     .evaluateAll((parts) => parts.map((part) => part.getBoundingClientRect().toJSON() as Box)))
@@ -34,5 +34,5 @@ export async function differenceFromKept(page: Page, name: string, screenshot: B
   }
   const share = existsSync(file) ? changedShare(PNG.sync.read(readFileSync(file)), thumbnail) : 1
   if (share <= MOST_CHANGED_SHARE) return undefined
-  return `${(100 * share).toFixed(1)} % of it look different. Look at ${name}.png among the screenshots; if it is right, run this file with RENEW_GOLDENS=1.`
+  return `${(100 * share).toFixed(1)} % of it look different. Run this file with SLOTSCOPE_PICTURES=FOLDER and look at ${name}.png; if it is right, run it with RENEW_GOLDENS=1.`
 }

@@ -231,11 +231,11 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
           await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
           await page.waitForTimeout(300) // The terminal and the maps take over a theme a moment after the page.
           const title = `${name}-${size.width}-${colorScheme}-${locale.slice(0, 2)}`
-          const shot = await screenshot(page, title)
+          await screenshot(page, title)
           if (!isChecked || !isLanguageChecked) continue
           const found = [
             ...(await seriousFindings(page)),
-            isCompared ? await differenceFromKept(page, title, shot) : undefined,
+            isCompared ? await differenceFromKept(page, title) : undefined,
           ]
           findings.push(...found.filter((finding) => finding !== undefined).map((finding) => `${title}: ${finding}`))
         }

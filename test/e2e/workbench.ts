@@ -58,6 +58,8 @@ export class Workbench {
   ): Promise<{ page: Page; context: BrowserContext }> {
     const context = await openPage(this.browser, look)
     const page = await context.newPage()
+    // Without a GPU, animations and the blinking cursor take most of the browser's time.
+    await page.emulateMedia({ reducedMotion: 'reduce' })
     page.on('websocket', onSocket)
     page.on('pageerror', (error) => this.problems.push(error.message))
     page.on('console', (message) => message.type() === 'error' && this.problems.push(message.text()))

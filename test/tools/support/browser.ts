@@ -1,23 +1,57 @@
-import { mkdirSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core'
+import { onPath } from './program.ts'
 
-export const CHROMIUM = process.env.SLOTSCOPE_CHROMIUM ?? '/usr/bin/chromium'
-const SCREENSHOTS = process.env.SLOTSCOPE_PICTURES ?? fileURLToPath(new URL('../../e2e/screenshots/', import.meta.url))
+/** A headless shell comes first: it has no browser window's processes, and takes a fifth less CPU time. */
+const PROGRAM_NAMES = [
+  'chromium-headless-shell',
+  'chrome-headless-shell',
+  'chromium',
+  'chromium-browser',
+  'google-chrome',
+  'google-chrome-stable',
+  'chrome',
+]
 
-/** Debian's Chromium, without a display and without talking to anybody. */
+/** Where installers put a browser without putting it on PATH. */
+function usualPlaces(): string[] {
+  const under = (roots: readonly (string | undefined)[], paths: readonly string[]): string[] =>
+    paths.flatMap((path) => roots.filter((root) => root !== undefined).map((root) => join(root, path)))
+  const { HOME, LOCALAPPDATA, PROGRAMFILES, 'PROGRAMFILES(X86)': PROGRAMFILES_X86 } = process.env
+  if (process.platform === 'darwin')
+    return under(
+      ['/', HOME],
+      ['Chromium', 'Google Chrome'].map((name) => `Applications/${name}.app/Contents/MacOS/${name}`),
+    )
+  if (process.platform === 'win32')
+    return under(
+      [PROGRAMFILES, PROGRAMFILES_X86, LOCALAPPDATA],
+      ['Chromium/Application/chrome.exe', 'Google/Chrome/Application/chrome.exe'],
+    )
+  return under(['/usr/bin', '/usr/local/bin', '/snap/bin', '/opt/google/chrome'], PROGRAM_NAMES)
+}
+
+function installedBrowser(): string | undefined {
+  const suffix = process.platform === 'win32' ? '.exe' : ''
+  const candidates = [...PROGRAM_NAMES.map((name) => onPath(name + suffix)), ...usualPlaces()]
+  return candidates.find((path) => path !== undefined && existsSync(path))
+}
+
+/** The browser's path. Where there is none, the name that `isMissing` reports. */
+export const CHROMIUM = process.env['SLOTSCOPE_CHROMIUM'] || (installedBrowser() ?? 'chromium')
+
+/** Without a display and without talking to anybody. */
+export const CHROMIUM_FLAGS = [
+  '--no-sandbox',
+  '--disable-gpu',
+  '--disable-background-networking',
+  '--disable-component-update',
+  '--disable-sync',
+]
+
 export function launchChromium(): Promise<Browser> {
-  return chromium.launch({
-    executablePath: CHROMIUM,
-    args: [
-      '--no-sandbox',
-      '--disable-gpu',
-      '--disable-background-networking',
-      '--disable-component-update',
-      '--disable-sync',
-    ],
-  })
+  return chromium.launch({ executablePath: CHROMIUM, args: CHROMIUM_FLAGS })
 }
 
 export interface Look {
@@ -35,10 +69,12 @@ export function openPage(browser: Browser, look: Look): Promise<BrowserContext> 
   })
 }
 
-/** Leaves a picture in the folder that SLOTSCOPE_PICTURES names, or in test/e2e/screenshots (ignored by git). */
-export async function screenshot(page: Page, name: string): Promise<Buffer> {
-  mkdirSync(SCREENSHOTS, { recursive: true })
-  return page.screenshot({ path: join(SCREENSHOTS, `${name}.png`) })
+/** The folder for pictures that people want to look at. Without it, none are taken. */
+export const PICTURES = process.env['SLOTSCOPE_PICTURES']
+
+/** Leaves a picture in the folder that SLOTSCOPE_PICTURES names, if it is set. */
+export async function screenshot(page: Page, name: string): Promise<void> {
+  if (PICTURES !== undefined) await page.screenshot({ path: join(PICTURES, `${name}.png`) })
 }
 
 /** Like redis-cli, a terminal says how long a slow command took. On a busy machine, any command may be slow. */

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { chromium, type BrowserContext, type Frame, type Page, type Route } from 'playwright-core'
-import { CHROMIUM } from '../../../tools/support/browser.ts'
+import { CHROMIUM, CHROMIUM_FLAGS } from '../../../tools/support/browser.ts'
 import { addressInApp } from './addresses.ts'
 import { app } from './app.ts'
 import { protocol } from './session.ts'
@@ -30,17 +30,11 @@ export async function openTab(owner: TabOwner): Promise<Page> {
 async function open(): Promise<BrowserContext> {
   const context = await chromium.launchPersistentContext(join(app.getPath('userData'), 'chromium'), {
     executablePath: CHROMIUM,
-    args: [
-      '--no-sandbox',
-      '--disable-gpu',
-      '--disable-background-networking',
-      '--disable-component-update',
-      '--disable-sync',
-      `--remote-debugging-port=${process.env['STAND_IN_DEBUGGING_PORT'] ?? '0'}`,
-    ],
+    args: [...CHROMIUM_FLAGS, `--remote-debugging-port=${process.env['STAND_IN_DEBUGGING_PORT'] ?? '0'}`],
     locale: process.env['STAND_IN_LANGUAGE'] ?? 'en-US',
     permissions: ['clipboard-read', 'clipboard-write'],
     viewport: null,
+    reducedMotion: 'reduce',
     // Playwright would end the browser, and leave the app without a word, at the signals that the app has to handle.
     handleSIGINT: false,
     handleSIGTERM: false,
