@@ -1,5 +1,5 @@
-/** The arrows between rooms: an import that breaks one fails the build. docs/architecture.md says why each is there. */
-const room = (name) => `^src-main/${name}/`
+/** What each module may import. docs/dev/architecture.md gives the reasons. */
+const folder = (name) => `^src-main/${name}/`
 
 module.exports = {
   forbidden: [
@@ -7,8 +7,8 @@ module.exports = {
     {
       name: 'engine-stands-alone',
       severity: 'error',
-      from: { path: room('engine') },
-      to: { path: '^src-', pathNot: room('engine') },
+      from: { path: folder('engine') },
+      to: { path: '^src-', pathNot: folder('engine') },
     },
     {
       name: 'pure-cores-have-no-node',
@@ -40,7 +40,7 @@ module.exports = {
       severity: 'error',
       from: { path: '^src-main/(trib|explorer|terminal)/' },
       to: {
-        path: room('engine'),
+        path: folder('engine'),
         pathNot:
           '^src-main/engine/(resp/|ascii|bytes|extremes|text|key-slot|ports/(sync-folder|living-process|lock-file)|replication/rdb/(crc64|dump-cutter|payload-facts))',
         dependencyTypesNot: ['type-only'],
@@ -51,7 +51,7 @@ module.exports = {
       severity: 'error',
       from: { path: '^src-main/(proxy|deploy|partition|keys|figures)/' },
       to: {
-        path: room('engine'),
+        path: folder('engine'),
         pathNot: '^src-main/engine/(resp/|ascii|bytes|extremes|text|key-slot|client/direct-input|check-config)',
         dependencyTypesNot: ['type-only'],
       },
@@ -65,25 +65,25 @@ module.exports = {
     {
       name: 'simulator-knows-only-the-engine',
       severity: 'error',
-      from: { path: room('simulator') },
+      from: { path: folder('simulator') },
       to: { pathNot: '^src-main/(simulator|engine)/' },
     },
     {
       name: 'only-gossip-plays-the-simulator',
       severity: 'error',
       from: { path: '^src-', pathNot: '^src-main/(simulator|gossip)/' },
-      to: { path: room('simulator') },
+      to: { path: folder('simulator') },
     },
     {
       name: 'gossip-knows-nodes-and-sandboxes',
       severity: 'error',
-      from: { path: room('gossip') },
+      from: { path: folder('gossip') },
       to: { path: '^src-main/', pathNot: '^src-main/(gossip|simulator|engine|sandbox)/' },
     },
     {
       name: 'explorer-below-terminal',
       severity: 'error',
-      from: { path: room('explorer') },
+      from: { path: folder('explorer') },
       to: { path: '^src-main/(terminal|sandbox|trib|proxy|deploy|partition|keys|figures)/' },
     },
     {
@@ -95,8 +95,8 @@ module.exports = {
     {
       name: 'contract-is-types',
       severity: 'error',
-      from: { path: room('contract') },
-      to: { path: '^src-main/', pathNot: room('contract'), dependencyTypesNot: ['type-only'] },
+      from: { path: folder('contract') },
+      to: { path: '^src-main/', pathNot: folder('contract'), dependencyTypesNot: ['type-only'] },
     },
     { name: 'no-tests-in-product', severity: 'error', from: { path: '^src-' }, to: { path: '^test/' } },
   ],

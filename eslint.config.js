@@ -54,7 +54,7 @@ const svelteConfigs = svelte.configs.recommended.map((config) =>
 )
 
 export default ts.config(
-  { ignores: ['.cache/', '.svelte-check/', 'out/', 'dist/', 'node_modules/', 'coverage/', 'test/e2e/results/'] },
+  { ignores: ['.cache/', '.svelte-check/', 'out/', 'dist/', '**/node_modules/', 'coverage/', 'test/e2e/results/'] },
   js.configs.recommended,
   ...ts.configs.recommended,
   ...svelteConfigs,
@@ -79,7 +79,7 @@ export default ts.config(
   },
   // What other programs load by its default export.
   {
-    files: ['**/*.config.ts', '*.config.js', '*.cjs', 'test/tools/suite/unhandled-errors.ts'],
+    files: ['**/*.config.ts', '*.config.js', '*.cjs', 'test/tools/suite/results-reporter.ts'],
     rules: { 'no-restricted-syntax': 'off' },
   },
   { files: ['src-main/**/*.ts'], rules: { 'no-restricted-syntax': ['error', ...everywhere] } },

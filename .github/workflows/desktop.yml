@@ -48,18 +48,18 @@ jobs:
       - run: npm ci --no-audit --no-fund
       - run: npx --no install-electron
       - name: Tests of the desktop shell
-        run: npx --no -- vitest run test/desktop
+        run: npx --no -- vitest run test/unit/desktop test/integration/desktop
         env:
           SLOTSCOPE_CHROMIUM: ${{ matrix.browser }}
       - name: The app in its own window
-        run: ${{ matrix.display }} npx --no -- vitest run --config test/e2e/vitest.config.ts test/e2e/desktop/desktop.test.ts
+        run: ${{ matrix.display }} npx --no -- vitest run test/e2e/desktop/desktop.test.ts
       - name: Packages, signed by nobody
         run: npm run package -- --publish never
         env:
           # Macs need a signature without a name for a pull request, too.
           CSC_FOR_PULL_REQUEST: 'true'
       - name: The packaged program
-        run: ${{ matrix.display }} npx --no -- vitest run --config test/e2e/vitest.config.ts test/e2e/desktop/packaged.test.ts
+        run: ${{ matrix.display }} npx --no -- vitest run test/e2e/desktop/packaged.test.ts
         env:
           SLOTSCOPE_PACKAGED: ${{ matrix.program }}
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0

@@ -1,26 +1,27 @@
 import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { Stryker } from '@stryker-mutator/core'
 import { Seeded } from '../fuzz/seeded.ts'
-import { importsFinder } from '../suite/pure-tests.ts'
+import { importsFinder } from './imports.ts'
 import { readScriptOptions, wholeNumber } from '../support/script-options.ts'
 import { drawPassages, type Passage, passagesOf } from './passages.ts'
-import { ROOMS } from './rooms.ts'
+import { FOLDERS } from './folders.ts'
 
-const USAGE = `Usage: npm run mutants -- ROOM [--lines 300] [--seed N] [--only FILE] [--workers 2]
+const USAGE = `Usage: npm run mutants -- FOLDER [--lines 300] [--seed N] [--only FILE] [--workers 2]
 
-Changes the source of a room in one place after the other, and tells which changes the tests nearest to it don't notice. Functions are drawn
-until they have as many lines as --lines says (0: the whole room); --seed N draws the same ones again, and --only takes one file of the room.
+Changes the source of a folder in one place after the other, and tells which changes the tests nearest to it don't notice. Functions are drawn
+until they have as many lines as --lines says (0: the whole folder); --seed N draws the same ones again, and --only takes one file of the folder.
 --workers says how many changes are tried at once.
-What was found stays in .cache/mutants/ROOM.txt.
+What was found stays in .cache/mutants/FOLDER.txt.
 
-Rooms: ${Object.keys(ROOMS).join(', ')}`
+Folders: ${Object.keys(FOLDERS).join(', ')}`
 
 type Options = ConstructorParameters<typeof Stryker>[0]
 type Change = Awaited<ReturnType<Stryker['runMutationTest']>>[number]
 
-const FOLDER = resolve('.cache/mutants')
+const REPORTS = resolve('.cache/mutants')
 const NOTICED: readonly string[] = ['Killed', 'Timeout']
 const MISSED: readonly string[] = ['Survived', 'NoCoverage']
 const REMARKS: Readonly<Record<string, string>> = {
@@ -28,33 +29,33 @@ const REMARKS: Readonly<Record<string, string>> = {
   Timeout: ', noticed because a test never ended',
 }
 
-const room = process.argv[2]?.startsWith('-') === false ? process.argv.splice(2, 1)[0]! : ''
+const folder = process.argv[2]?.startsWith('-') === false ? process.argv.splice(2, 1)[0]! : ''
 const values = readScriptOptions(USAGE, {
   lines: { type: 'string', default: '300' },
   seed: { type: 'string' },
   only: { type: 'string', default: '' },
   workers: { type: 'string', default: '2' },
 })
-const tests = ROOMS[room]
+const tests = FOLDERS[folder]
 if (tests === undefined) {
-  process.stderr.write(`${room === '' ? 'Name a room.' : `There is no room "${room}".`}\n\n${USAGE}\n`)
+  process.stderr.write(`${folder === '' ? 'Name a folder.' : `There is no folder "${folder}".`}\n\n${USAGE}\n`)
   process.exit(2)
 }
 const seed =
   values.seed === undefined ? Math.floor(Math.random() * 1_000_000_000) : wholeNumber(values.seed, '--seed', USAGE)
 const workers = wholeNumber(values.workers, '--workers', USAGE)
 const lineCount = wholeNumber(values.lines, '--lines', USAGE)
-const all = passagesOf(join('src-main', room)).filter(({ file }) => file.includes(values.only))
+const all = passagesOf(join('src-main', folder)).filter(({ file }) => file.includes(values.only))
 const passages = drawPassages(all, lineCount === 0 ? Number.POSITIVE_INFINITY : lineCount, new Seeded(seed))
 if (passages.length === 0) {
-  process.stderr.write(`No file of ${room} has "${values.only}" in its name.\n`)
+  process.stderr.write(`No file of ${folder} has "${values.only}" in its name.\n`)
   process.exit(2)
 }
 
 function optionsFor(drawn: readonly Passage[]): Options {
   return {
     testRunner: 'vitest',
-    plugins: ['@stryker-mutator/vitest-runner'],
+    plugins: [fileURLToPath(import.meta.resolve('@stryker-mutator/vitest-runner'))],
     vitest: { configFile: 'test/tools/mutants/vitest.config.ts', related: false },
     mutate: drawn.map(({ file, firstLine, lastLine }) => `${file}:${firstLine}-${lastLine}`),
     // What is worked out once, when a module is loaded, would need all tests anew for each change.
@@ -96,9 +97,9 @@ const noticed = results.filter(({ status }) => NOTICED.includes(status)).length
 const missed = results.filter(({ status }) => MISSED.includes(status))
 const share = Math.round((1000 * noticed) / Math.max(1, noticed + missed.length)) / 10
 const endless = results.filter(({ status }) => status === 'Timeout')
-const summary = `${room}: ${noticed} of ${noticed + missed.length} changes noticed (${share} %, ${endless.length} because a test never ended), in ${passages.length} of ${all.length} functions, --seed ${seed}`
-mkdirSync(FOLDER, { recursive: true })
-const file = join(FOLDER, `${room.replaceAll('/', '-')}.txt`)
+const summary = `${folder}: ${noticed} of ${noticed + missed.length} changes noticed (${share} %, ${endless.length} because a test never ended), in ${passages.length} of ${all.length} functions, --seed ${seed}`
+mkdirSync(REPORTS, { recursive: true })
+const file = join(REPORTS, `${folder.replaceAll('/', '-')}.txt`)
 // On a busy machine a test may end too late although it does not notice the change, so those stay to be looked at.
 writeFileSync(file, `${summary}\n${[...missed, ...endless].map(describe).sort().join('\n')}\n`)
 process.stdout.write(

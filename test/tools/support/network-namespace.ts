@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { type Running, start } from './program.ts'
+import { type Running, start, tellSkipped } from './program.ts'
 
 /** A network apart from this one, as a container has it: a Linux network namespace and one cable into it. */
 export interface NetworkNamespace {
@@ -33,9 +33,7 @@ export function lacksNamespaces(what: string): boolean {
     return false
   }
   const why = tried.error === undefined ? tried.stderr.trim() : 'ip(8) of iproute2 is missing'
-  if (process.env.SLOTSCOPE_ALLOW_SKIP === 'no')
-    throw new Error(`No network namespace can be made (${why}), and nothing may be skipped here: ${what}`)
-  process.stderr.write(`SKIPPED for lack of network namespaces (${why}): ${what}\n`)
+  tellSkipped('network namespaces', `${what} (${why})`)
   return true
 }
 

@@ -1,5 +1,5 @@
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
+import { type ChildProcess, spawn } from 'node:child_process'
+import { appendFileSync, existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isBuildStale } from './stale-build.ts'
@@ -50,7 +50,7 @@ export function builtSlotscope(): string {
   const other = process.env['SLOTSCOPE_PROGRAM']
   if (other !== undefined) return other
   hasFreshBuild ||= !isBuildStale()
-  if (!hasFreshBuild) throw new Error('The build is older than the source: npm run build')
+  if (!hasFreshBuild) throw new Error('The build is older than the source. Run this again, or npm run build.')
   return BIN
 }
 let hasFreshBuild = false
@@ -128,9 +128,17 @@ export function tellSkipped(lacking: string, what: string): void {
   if (process.env.SLOTSCOPE_ALLOW_SKIP === 'no')
     throw new Error(`${lacking} is missing, and nothing may be skipped here: ${what}`)
   process.stderr.write(`SKIPPED for lack of ${lacking}: ${what}\n`)
+  // The summary of `npm test` reads this file.
+  const list = process.env['SLOTSCOPE_LACKING_FILE']
+  if (list !== undefined) appendFileSync(list, `${lacking}\n`)
 }
 
 /** True once a pid belongs to nobody. */
 export function isGone(pid: number): boolean {
-  return spawnSync('kill', ['-0', String(pid)]).status !== 0
+  try {
+    process.kill(pid, 0)
+    return false
+  } catch (failure) {
+    return (failure as NodeJS.ErrnoException).code === 'ESRCH'
+  }
 }

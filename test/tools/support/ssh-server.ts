@@ -4,7 +4,7 @@ import { createConnection } from 'node:net'
 import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { freePorts } from './free-ports.ts'
-import { isMissing, type Running, start } from './program.ts'
+import { isMissing, type Running, start, tellSkipped } from './program.ts'
 import { until } from './until.ts'
 
 export const SSHD = '/usr/sbin/sshd'
@@ -96,9 +96,7 @@ export function lacksPasswordLogins(what: string): boolean {
   if (isMissing(SSHD, what) || isMissing('openssl', what) || isMissing('unshare', what)) return true
   const tried = spawnSync('unshare', ['--mount', 'true'], { encoding: 'utf8' })
   if (tried.status === 0) return false
-  if (process.env.SLOTSCOPE_ALLOW_SKIP === 'no')
-    throw new Error(`unshare: ${tried.stderr.trim()}, and nothing may be skipped here: ${what}`)
-  process.stderr.write(`SKIPPED for lack of mount namespaces (${tried.stderr.trim()}): ${what}\n`)
+  tellSkipped('mount namespaces', `${what} (${tried.stderr.trim()})`)
   return true
 }
 

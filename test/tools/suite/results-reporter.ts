@@ -1,0 +1,28 @@
+import { writeFileSync } from 'node:fs'
+import type { Reporter, SerializedError, TestModule } from 'vitest/node'
+import type { FileResult, RunResult } from './results.ts'
+
+/** Writes a `RunResult` to RESULTS_FILE. Vitest's own JSON report lacks unhandled errors, and the messages of timeouts. */
+export default class ResultsReporter implements Reporter {
+  onTestRunEnd(modules: readonly TestModule[], errors: readonly SerializedError[]): void {
+    const result: RunResult = {
+      files: modules.map(fileResult),
+      unhandledErrors: errors.map(({ message, stack }) => stack ?? message),
+    }
+    writeFileSync(process.env['RESULTS_FILE']!, JSON.stringify(result))
+  }
+}
+
+function fileResult(module: TestModule): FileResult {
+  const outsideTests = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors())
+  const inTests = [...module.children.allTests('failed')].flatMap((test) =>
+    (test.result().errors ?? []).map(({ message }) => ({ name: test.fullName, message })),
+  )
+  return {
+    file: module.relativeModuleId,
+    seconds: module.diagnostic().duration / 1000,
+    passedCount: [...module.children.allTests('passed')].length,
+    skipped: [...module.children.allTests('skipped')].map(({ fullName }) => fullName),
+    failures: [...outsideTests.map(({ message }) => ({ name: '(the file itself)', message })), ...inTests],
+  }
+}

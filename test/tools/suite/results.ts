@@ -1,0 +1,34 @@
+export interface Failure {
+  /** The test's name, or `(the file itself)` for a failure in a hook or an import. */
+  readonly name: string
+  readonly message: string
+}
+
+export interface FileResult {
+  /** From the project's folder. */
+  readonly file: string
+  readonly seconds: number
+  readonly passedCount: number
+  readonly skipped: readonly string[]
+  readonly failures: readonly Failure[]
+}
+
+/** What one run of Vitest found. */
+export interface RunResult {
+  readonly files: readonly FileResult[]
+  readonly unhandledErrors: readonly string[]
+}
+
+/** The timeouts of Vitest, of Playwright and of `until`. */
+const TIMEOUT = /^(?:(?:Test|Hook) timed out in \d+ms|[\w.]+: Timeout \d+ms exceeded|Waited \d+ ms in vain)/
+
+/** A machine that stalls causes timeouts, so such a file may run again. A wrong value is a failure at once. */
+export function hasOnlyTimedOut({ failures }: FileResult): boolean {
+  return failures.length > 0 && failures.every(({ message }) => TIMEOUT.test(message))
+}
+
+export function failureLines(files: readonly FileResult[]): string[] {
+  return files.flatMap(({ file, failures }) =>
+    failures.map(({ name, message }) => `${file} > ${name}\n      ${message.split('\n', 1)[0]!.slice(0, 300)}`),
+  )
+}

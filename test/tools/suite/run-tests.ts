@@ -1,0 +1,42 @@
+import { spawnSync } from 'node:child_process'
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { failureLines, type FileResult, hasOnlyTimedOut, type RunResult } from './results.ts'
+
+export const REPORTS = '.cache/suite'
+
+export interface TestOutcome {
+  /** For a file that ran twice, its second run. */
+  readonly files: readonly FileResult[]
+  /** The first runs of those. */
+  readonly timedOut: readonly FileResult[]
+  /** Failures that belong to no file. */
+  readonly errors: readonly string[]
+}
+
+/** Runs Vitest's projects in one pool, so that no core idles between them. Files that only timed out run once more. */
+export function runTests(projects: readonly string[], options: readonly string[] = []): TestOutcome {
+  const chosen = projects.map((project) => `--project=${project}`)
+  const first = runVitest([...chosen, ...options], projects.join('-'))
+  const timedOut = first.files.filter(hasOnlyTimedOut)
+  if (timedOut.length === 0) return { files: first.files, timedOut, errors: first.unhandledErrors }
+  process.stdout.write(`\nTimed out, so these files run once more:\n  ${failureLines(timedOut).join('\n  ')}\n`)
+  const names = timedOut.map(({ file }) => file)
+  const second = runVitest([...chosen, '--maxWorkers=2', ...names], `${projects.join('-')}-again`)
+  const files = first.files.map((result) => second.files.find(({ file }) => file === result.file) ?? result)
+  return { files, timedOut, errors: [...first.unhandledErrors, ...second.unhandledErrors] }
+}
+
+function runVitest(args: readonly string[], name: string): RunResult {
+  const report = join(REPORTS, `${name}.json`)
+  const reporters = ['--reporter=default', '--reporter=./test/tools/suite/results-reporter.ts']
+  const { status } = spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...reporters, ...args], {
+    stdio: 'inherit',
+    env: { ...process.env, RESULTS_FILE: report },
+  })
+  const result: RunResult = existsSync(report)
+    ? (JSON.parse(readFileSync(report, 'utf8')) as RunResult)
+    : { files: [], unhandledErrors: [] }
+  const isExplained = result.unhandledErrors.length > 0 || result.files.some(({ failures }) => failures.length > 0)
+  return status === 0 || isExplained ? result : { ...result, unhandledErrors: [`Vitest ended with ${status}.`] }
+}
