@@ -27,26 +27,7 @@ mark_failed_rewrite() {
 }
 `
 
-export function allowSyncsScript(): DeployFile {
-  return clusterScript(
-    'allow-syncs.sh',
-    'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, makes the user that nodes log in with, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node at the address of a lost primary, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.\nIt then stays, to mark an append-only file that the server has failed to rewrite after a sync.',
-    `# It must outlive the terminal, as a daemon does.
-trap '' HUP
-self=$(own_address "$@")
-folder=$(setting dir "$@")
-user=$(setting masteruser "$@")
-aof_folder=$(setting appenddirname "$@")
-aof_folder=$folder/\${aof_folder:-appendonlydir}
-
-${LOG_AS_SERVER}
-${ADMIT}
-greet_primary() {
-  trouble=$(greet "$(primary_of "$self")" 2>&1)
-  [ -z "$trouble" ] || [ "$trouble" = "\${said:-}" ] || echo "$trouble" >&2
-  said=$trouble
-}
-has_place() {
+const ALLOW_SYNCS = `has_place() {
   role=$(ask "$self" info replication)
   if has "$role" role:slave; then has "$role" master_link_status:up || { greet_primary; false; }; return; fi
   has "$role" role:master || return 1
@@ -70,7 +51,28 @@ allow_failover() {
   restore cluster-replica-validity-factor 10 "$@" && restore replica-priority 100 "$@" || return 1
   for file in "$folder"/unsynced-*.hold; do mv "$file" "\${file%.hold}" || return 1; done
 }
+`
 
+export function allowSyncsScript(): DeployFile {
+  return clusterScript(
+    'allow-syncs.sh',
+    'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, makes the user that nodes log in with, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node at the address of a lost primary, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.\nIt then stays, to mark an append-only file that the server has failed to rewrite after a sync.',
+    `# It must outlive the terminal, as a daemon does.
+trap '' HUP
+self=$(own_address "$@")
+folder=$(setting dir "$@")
+user=$(setting masteruser "$@")
+aof_folder=$(setting appenddirname "$@")
+aof_folder=$folder/\${aof_folder:-appendonlydir}
+
+${LOG_AS_SERVER}
+${ADMIT}
+greet_primary() {
+  trouble=$(greet "$(primary_of "$self")" 2>&1)
+  [ -z "$trouble" ] || [ "$trouble" = "\${said:-}" ] || echo "$trouble" >&2
+  said=$trouble
+}
+${ALLOW_SYNCS}
 ${MARK_FAILED_REWRITE}
 rounds=0
 # Any client's PSYNC can end the delay, so the user comes late too. But Valkey needs it to move the first slots to a node.

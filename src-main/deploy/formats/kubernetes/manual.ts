@@ -60,39 +60,47 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
       [`kubectl delete -f ${name}.yaml`],
       `${isPersistent ? 'The volume claims stay, with the keys' : 'All keys are lost. The volume claims stay'}, and so do the secrets. Applying the file starts the same cluster again.${isPersistent ? ' Stop the clients first: a primary takes writes for a minute after its replicas have stopped. With `cluster-replica-validity-factor 0`, such a replica could be elected at the next start, and those writes lost.' : ''}`,
     ],
-    recover: [
-      `A pod with a new volume joins its shard as a replica; remove its old id with \`slotscope trib forget\`. If it was the primary, a replica takes over. Where it is not certain which has the newest keys, none does, and the log of the new pod says so. ${CHOOSE_BY_HAND}.`,
-      'If all volumes of a shard are lost, no empty pod takes its slots by itself. Restore a volume if you can. To give the keys up, wait until all pods run, and list the nodes that are gone. Check that each was a pod of that shard:',
-      [
-        `pods=$(kubectl get pods ${selector} -o name)`,
-        `ask() { pod=$1; shift; kubectl exec "$pod" -c server -- sh ${CONF_FOLDER}/cli.sh "$@"; }`,
-        'ids=$(for pod in $pods; do ask "$pod" cluster myid; done)',
-        'gone=$(for pod in $pods; do ask "$pod" cluster nodes; done | awk -v ids="$(echo $ids)" \'!index(ids, $1) && !seen[$1]++\')',
-        'echo "$gone"',
-      ],
-      'Then, in the same shell, have every pod forget them. That must take less than a minute, or the pods learn them from each other again. A pod that does not know one replies `Unknown node`, which does no harm.',
-      [
-        'for id in $(echo "$gone" | cut -d " " -f 1); do for pod in $pods; do ask "$pod" cluster forget "$id"; done; done',
-        `kubectl wait --for=condition=Ready pod ${selector} --timeout=5m`,
-      ],
-      'The shard takes the slots that it had when the cluster was created, and only if all of them are free. If slots have moved since, give its first pod those that have no owner, with `CLUSTER ADDSLOTS`.',
-    ],
-    notes: [
-      'A pod is ready when it sees the cluster as ok and, as a replica, is in sync. Its log says what it is waiting for. Any pod of a shard may be the primary.',
-      ...(isPersistent
-        ? [
-            'To do without persistence, export again with `--no-persistence`. An edit of the ConfigMap does not give a stopping primary the time to wait for its replica.',
-          ]
-        : []),
-      'Pods find each other by name at each start, so all may come back at new addresses.',
-      'The cluster stops if it loses a host that has half of the primaries or more. Pods are spread so that this is not so at first, but a drain or a failover can change it, and nothing moves primaries back. Give each pod a host of its own, or run `CLUSTER FAILOVER` on a replica elsewhere.',
-      'An export with other settings has a ConfigMap with another name, so running pods keep theirs. Delete the earlier one when no StatefulSet names it and the rollout has ended.',
-      'Slots are dealt only when the cluster is created. A shard that you add later stays empty until `slotscope trib` moves slots to it. A shard that a new file lacks keeps running, unless you apply with `--prune`. Move all slots off it before you delete its StatefulSet, ConfigMap and NetworkPolicy, which have the same name.',
-      ...(needsPassword
-        ? [
-            'Pods log in to each other with the password, so a rolling restart cannot change it. Stop the cluster, wait until its pods are gone, replace the secret, and apply the file.',
-          ]
-        : []),
-    ],
+    recover: recoverySteps(selector),
+    notes: notesOn(deployment),
   }
+}
+
+function recoverySteps(selector: string): Manual['recover'] {
+  return [
+    `A pod with a new volume joins its shard as a replica; remove its old id with \`slotscope trib forget\`. If it was the primary, a replica takes over. Where it is not certain which has the newest keys, none does, and the log of the new pod says so. ${CHOOSE_BY_HAND}.`,
+    'If all volumes of a shard are lost, no empty pod takes its slots by itself. Restore a volume if you can. To give the keys up, wait until all pods run, and list the nodes that are gone. Check that each was a pod of that shard:',
+    [
+      `pods=$(kubectl get pods ${selector} -o name)`,
+      `ask() { pod=$1; shift; kubectl exec "$pod" -c server -- sh ${CONF_FOLDER}/cli.sh "$@"; }`,
+      'ids=$(for pod in $pods; do ask "$pod" cluster myid; done)',
+      'gone=$(for pod in $pods; do ask "$pod" cluster nodes; done | awk -v ids="$(echo $ids)" \'!index(ids, $1) && !seen[$1]++\')',
+      'echo "$gone"',
+    ],
+    'Then, in the same shell, have every pod forget them. That must take less than a minute, or the pods learn them from each other again. A pod that does not know one replies `Unknown node`, which does no harm.',
+    [
+      'for id in $(echo "$gone" | cut -d " " -f 1); do for pod in $pods; do ask "$pod" cluster forget "$id"; done; done',
+      `kubectl wait --for=condition=Ready pod ${selector} --timeout=5m`,
+    ],
+    'The shard takes the slots that it had when the cluster was created, and only if all of them are free. If slots have moved since, give its first pod those that have no owner, with `CLUSTER ADDSLOTS`.',
+  ]
+}
+
+function notesOn({ isPersistent, needsPassword }: Deployment): Manual['notes'] {
+  return [
+    'A pod is ready when it sees the cluster as ok and, as a replica, is in sync. Its log says what it is waiting for. Any pod of a shard may be the primary.',
+    ...(isPersistent
+      ? [
+          'To do without persistence, export again with `--no-persistence`. An edit of the ConfigMap does not give a stopping primary the time to wait for its replica.',
+        ]
+      : []),
+    'Pods find each other by name at each start, so all may come back at new addresses.',
+    'The cluster stops if it loses a host that has half of the primaries or more. Pods are spread so that this is not so at first, but a drain or a failover can change it, and nothing moves primaries back. Give each pod a host of its own, or run `CLUSTER FAILOVER` on a replica elsewhere.',
+    'An export with other settings has a ConfigMap with another name, so running pods keep theirs. Delete the earlier one when no StatefulSet names it and the rollout has ended.',
+    'Slots are dealt only when the cluster is created. A shard that you add later stays empty until `slotscope trib` moves slots to it. A shard that a new file lacks keeps running, unless you apply with `--prune`. Move all slots off it before you delete its StatefulSet, ConfigMap and NetworkPolicy, which have the same name.',
+    ...(needsPassword
+      ? [
+          'Pods log in to each other with the password, so a rolling restart cannot change it. Stop the cluster, wait until its pods are gone, replace the secret, and apply the file.',
+        ]
+      : []),
+  ]
 }
