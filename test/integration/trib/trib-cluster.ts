@@ -4,16 +4,11 @@ import { join } from 'node:path'
 import type { Cluster } from 'ioredis'
 import { clusterClient } from '../../tools/support/cluster-client.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
-import { type Finished, run, slotscope } from '../../tools/support/program.ts'
-import {
-  type ServerKind,
-  startNode,
-  stopNodes,
-  type TestNode,
-  untilClusterOk,
-} from '../../tools/support/redis-nodes.ts'
+import { type Finished, run } from '../../tools/support/program.ts'
+import { type ServerKind, startNode, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { cliProgram } from '../../tools/support/server-kinds.ts'
-import { until } from '../../tools/support/until.ts'
+import { runTrib } from './built-trib.ts'
+import { foundCluster } from './found-cluster.ts'
 
 export const CLUSTER_ARGUMENTS = [
   '--cluster-enabled',
@@ -59,17 +54,8 @@ export class TribCluster {
       ),
     )
     const ids = await Promise.all(nodes.map((node) => node.text('cluster', 'myid')))
-    const cluster = new TribCluster(nodes, ids, mkdtempSync(join(tmpdir(), 'slotscope-trib-')))
-    const addresses = nodes.slice(0, members).map(({ port }) => `127.0.0.1:${port}`)
-    const made = await cluster.trib('create', '--yes', '--replicas', String(opts.replicas ?? 0), ...addresses)
-    if (made.code !== 0) throw new Error(made.stdout + made.stderr)
-    await untilClusterOk(nodes.slice(0, members))
-    await until(
-      'the replicas are online',
-      async () => (await cluster.replicasOnline()) === members - opts.primaries,
-      20_000,
-    )
-    return cluster
+    await foundCluster(nodes.slice(0, members), opts.replicas ?? 0)
+    return new TribCluster(nodes, ids, mkdtempSync(join(tmpdir(), 'slotscope-trib-')))
   }
 
   address(index: number): string {
@@ -77,7 +63,7 @@ export class TribCluster {
   }
 
   trib(...args: string[]): Promise<Finished> {
-    return slotscope(['trib', ...args], { env: { XDG_DATA_HOME: this.journalFolder }, timeoutMs: 120_000 })
+    return runTrib(args, this.journalFolder)
   }
 
   /** What the server's own tool (redis-cli, valkey-cli) finds. */
@@ -102,12 +88,6 @@ export class TribCluster {
       if (/myself,master/.test(nodes)) total += Number(await node.text('dbsize'))
     }
     return total
-  }
-
-  /** Replicas whose primaries count on them: a server waits for these only. */
-  private async replicasOnline(): Promise<number> {
-    const infos = await Promise.all(this.nodes.map((node) => node.text('info', 'replication')))
-    return infos.join('').split('state=online').length - 1
   }
 
   async stop(): Promise<void> {
