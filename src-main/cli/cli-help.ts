@@ -1,6 +1,6 @@
 import { optionLines } from '../terminal/option-table.ts'
 import { TOOL_OPTIONS } from '../terminal/tools/tool-options.ts'
-import { COMMAND_OPTIONS, CONNECTION_OPTIONS } from './cli-options.ts'
+import { COMMAND_OPTIONS, CONNECTION_OPTIONS } from './cli-option-table.ts'
 import { SLOTSCOPE_VERSION } from './version.ts'
 
 /** What `slotscope cli --help` prints. */

@@ -55,8 +55,9 @@ async function fitToSeed(name: string, options: CliOptions): Promise<void> {
   if (mode === 'standalone') options.cluster = options.given.includes('-c')
   if (mode === 'sentinel' && groups.length === 1) Object.assign(options, { sentinel: groups[0], cluster: false })
   else if (mode === 'sentinel' && asciiLower(options.command[0]) !== 'sentinel') {
+    const choices = groups.length === 0 ? 'They name none.' : `There are: ${JSON.stringify(groups.toSorted())}`
     throw new BadArgument(
-      `The saved connection '${name}' leads to sentinels. Say which primary is meant: --sentinel <name>. ${groups.length === 0 ? 'They name none.' : `There are: ${JSON.stringify(groups.toSorted())}`}`,
+      `The saved connection '${name}' leads to sentinels. Say which primary is meant: --sentinel <name>. ${choices}`,
       'stderr',
     )
   }

@@ -42,29 +42,8 @@ export async function cliCommand(argv: string[], io: CliIo): Promise<number> {
 }
 
 async function run(options: CliOptions, io: CliIo): Promise<number> {
-  if (options.warnAboutPassword) {
-    io.stderr.write(
-      "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n",
-    )
-  }
-  if (options.unusedUriParts.length > 0)
-    io.stderr.write(`Warning: These parts of the URI are not used: ${options.unusedUriParts.join(', ')}.\n`)
-  const unusedTlsWords = options.tls ? [] : options.given.filter((word) => TLS_DETAILS.includes(word))
-  if (unusedTlsWords.length > 0)
-    io.stderr.write(
-      `Warning: Without --tls the connection is not encrypted, and these options are not used: ${unusedTlsWords.join(', ')}.\n`,
-    )
-  if (options.askPassword)
-    options.password = await (await import('./ask-password.ts')).askPassword(io, 'Please input password: ')
-  if (options.askSentinelPassword)
-    options.sentinelPassword = await (await import('./ask-password.ts')).askPassword(io, 'Password of the sentinels: ')
-  if (options.connection !== undefined)
-    await (await import('./cli-saved.ts')).useSavedConnection(options.connection, options, io)
-  if (options.addressOrder !== undefined) setDefaultResultOrder(options.addressOrder)
-  if (options.tool === 'eval' && options.cluster && options.connection === undefined && !options.given.includes('-c')) {
-    // Only a cluster redirects. Elsewhere a MOVED is the script's own reply, and the script has run.
-    options.cluster = (await (await import('./cli-seed.ts')).askSeed(options))?.mode !== 'standalone'
-  }
+  printWarnings(options, io)
+  await completeOptions(options, io)
   if (options.tribSubcommand !== undefined)
     return (await import('./cli-cluster.ts')).runClusterManager(options.tribSubcommand, options, io)
   const format = replyFormat(options, io)
@@ -108,6 +87,36 @@ async function run(options: CliOptions, io: CliIo): Promise<number> {
     return code || Number(conversation.hasLostTheWay)
   } finally {
     link.close()
+  }
+}
+
+function printWarnings(options: CliOptions, io: CliIo): void {
+  if (options.warnAboutPassword) {
+    io.stderr.write(
+      "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n",
+    )
+  }
+  if (options.unusedUriParts.length > 0)
+    io.stderr.write(`Warning: These parts of the URI are not used: ${options.unusedUriParts.join(', ')}.\n`)
+  const unusedTlsWords = options.tls ? [] : options.given.filter((word) => TLS_DETAILS.includes(word))
+  if (unusedTlsWords.length > 0)
+    io.stderr.write(
+      `Warning: Without --tls the connection is not encrypted, and these options are not used: ${unusedTlsWords.join(', ')}.\n`,
+    )
+}
+
+/** Adds what the arguments do not hold: typed passwords, a saved connection, and whether the server is a cluster. */
+async function completeOptions(options: CliOptions, io: CliIo): Promise<void> {
+  if (options.askPassword)
+    options.password = await (await import('./ask-password.ts')).askPassword(io, 'Please input password: ')
+  if (options.askSentinelPassword)
+    options.sentinelPassword = await (await import('./ask-password.ts')).askPassword(io, 'Password of the sentinels: ')
+  if (options.connection !== undefined)
+    await (await import('./cli-saved.ts')).useSavedConnection(options.connection, options, io)
+  if (options.addressOrder !== undefined) setDefaultResultOrder(options.addressOrder)
+  if (options.tool === 'eval' && options.cluster && options.connection === undefined && !options.given.includes('-c')) {
+    // Only a cluster redirects. Elsewhere a MOVED is the script's own reply, and the script has run.
+    options.cluster = (await (await import('./cli-seed.ts')).askSeed(options))?.mode !== 'standalone'
   }
 }
 

@@ -44,6 +44,14 @@ export async function drillCommand(argv: string[], io: CliIo): Promise<number> {
   ).action((name: string, options: RunOptions) =>
     run(() => ({ kind: 'drill', yaml: drillText(name), isGuided: false }), options),
   )
+  addExperiments(program, run)
+  return runProgram(program, argv, () => exitCode)
+}
+
+function addExperiments(
+  program: Command,
+  run: (settings: () => Rehearsed, options: RunOptions) => Promise<void>,
+): void {
   withEngines(
     program.command('stopwatch').description('time each step of a failover, beside what the node timeout predicts'),
   )
@@ -93,7 +101,6 @@ export async function drillCommand(argv: string[], io: CliIo): Promise<number> {
         options,
       ),
     )
-  return runProgram(program, argv, () => exitCode)
 }
 
 function withEngines(command: Command): Command {

@@ -7,8 +7,16 @@ export const MOST_REVIEWED = { files: 1000, chars: 4_000_000, depth: 6 } as cons
 
 /** Folders of other people's code. */
 export const UNREVIEWED_FOLDER = /^(node_modules|\.git|\.github|vendor|\.?venv)$/
-const REVIEWED_NAME =
-  /\.(ya?ml|conf(ig)?|cfg|cnf|acl|(ba)?sh|bat|cmd|ps1|env|tmpl|template|tpl|service|target|dockerfile)$|\.conf\.\w+$|^\.env\.|^(docker|container)file([.-]|$)|^(make|proc)file$|nodes[^.]*\.txt$|^[\w-]*(entrypoint|start|run|init)[\w-]*$/i
+const REVIEWED_NAME = new RegExp(
+  [
+    /\.(ya?ml|conf(ig)?|cfg|cnf|acl|(ba)?sh|bat|cmd|ps1|env|tmpl|template|tpl|service|target|dockerfile)$/,
+    /\.conf\.\w+$|^\.env\.|^(docker|container)file([.-]|$)|^(make|proc)file$|nodes[^.]*\.txt$/,
+    /^[\w-]*(entrypoint|start|run|init)[\w-]*$/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'i',
+)
 
 /** Whether a file of a folder is read, by its path in that folder. */
 export function isReviewed(path: string): boolean {

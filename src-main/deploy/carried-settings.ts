@@ -1,5 +1,6 @@
 import { allDirectives } from '../engine/check-config.ts'
 import type { Directive } from '../engine/config/directive.ts'
+import { anyOf } from '../engine/text-patterns.ts'
 import type { Blueprint } from './blueprint.ts'
 
 /** Written even where they have their defaults, because those who deploy look for them, or because Redis 6.2 has another default. */
@@ -20,11 +21,16 @@ const ALWAYS = [
 /** The table has the defaults of Redis, and Valkey has others for these. */
 const OTHER_IN_VALKEY = /^(lazyfree-|replica-lazy-flush$|repl-backlog-size$)/
 /** Addresses, files, logins, logs and the start of syncs are the export's own. */
-const OWN =
-  /^tls-(cluster|replication|auth-clients)$|port$|announce-(ip|hostname)$|^bind|^unixsocket|(?<!dh-params-)file(name)?$|dir(name)?$|^syslog-|^repl-diskless-sync|^(protected-mode|cluster-enabled|replicaof|daemonize|supervised|databases|always-show-logo|rdb-del-sync-files)$/
+const OWN = anyOf(
+  /^tls-(cluster|replication|auth-clients)$|port$|announce-(ip|hostname)$|^bind|^unixsocket/,
+  /(?<!dh-params-)file(name)?$|dir(name)?$|^syslog-|^repl-diskless-sync/,
+  /^(protected-mode|cluster-enabled|replicaof|daemonize|supervised|databases|always-show-logo|rdb-del-sync-files)$/,
+)
 /** These suit one node, machine or build, or would keep the export's scripts from failing over. */
-const LEFT =
-  /^io-threads|cpulist$|^oom-score|^enable-|^shutdown-on|^tls-dh-params-file$|^(activedefrag|socket-mark-id|ignore-warnings|replica-priority|replica-announced|replica-serve-stale-data|cluster-replica-no-failover|cluster-preferred-endpoint-type)$/
+const LEFT = anyOf(
+  /^io-threads|cpulist$|^oom-score|^enable-|^shutdown-on|^tls-dh-params-file$/,
+  /^(activedefrag|socket-mark-id|ignore-warnings|replica-priority|replica-announced|replica-serve-stale-data|cluster-replica-no-failover|cluster-preferred-endpoint-type)$/,
+)
 /** With 0, a replica that has restarted stands for election however old its keys are, and its primary then copies it. */
 const electsStaleReplica = (name: string, value: string): boolean =>
   name === 'cluster-replica-validity-factor' && value === '0'

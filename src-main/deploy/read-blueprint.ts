@@ -65,13 +65,7 @@ export async function readBlueprint(options: NodeConnectionOptions): Promise<Blu
     const renamed = GUARDED_COMMANDS.filter(
       (_, at) => commands!.type === 'array' && commands!.items[at]?.type === 'nil',
     )
-    const failed = lines.filter(
-      ({ role, slotRanges, flags }) =>
-        role === 'primary' &&
-        slotRanges.length === 0 &&
-        (flags.has('fail') || flags.has('fail?')) &&
-        !flags.has('noaddr'),
-    )
+    const failed = lines.filter(isFailedEmptyPrimary)
     return {
       ...program,
       shards,
@@ -100,6 +94,11 @@ export async function readBlueprint(options: NodeConnectionOptions): Promise<Blu
   } finally {
     connection.close()
   }
+}
+
+function isFailedEmptyPrimary({ role, slotRanges, flags }: ClusterNodeLine): boolean {
+  const hasFailed = flags.has('fail') || flags.has('fail?')
+  return role === 'primary' && slotRanges.length === 0 && hasFailed && !flags.has('noaddr')
 }
 
 /** @param ownBytes what the node that gave the lines uses */

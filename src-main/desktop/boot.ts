@@ -3,10 +3,10 @@ import type { AppRequest, LanguageTag } from '../contract/app.ts'
 import type { Services } from '../services/index.ts'
 import { Ending } from './ending.ts'
 import { openInBrowser } from './guards.ts'
-import { menuTemplate } from './menu.ts'
+import { type MenuActions, menuTemplate } from './menu.ts'
 import { TrayEntry } from './tray.ts'
 import { keepUpToDate } from './updates.ts'
-import { languageOf, wordsIn } from './words.ts'
+import { type DesktopWords, languageOf, wordsIn } from './words.ts'
 import { AppWindows } from './windows.ts'
 
 /** The running app, for what comes from outside: further starts, addresses, files and signals. */
@@ -53,23 +53,15 @@ export function openApp(services: Services, log: (line: string) => void): Deskto
     open()
     windows.request(wanted)
   }
+  const menuActions = { newWindow: () => void windows.open(), request, openInBrowser }
 
   function speak(spoken: LanguageTag): void {
     if (spoken === language) return
     language = spoken
-    installMenu()
+    installMenu(words(), menuActions)
   }
 
-  function installMenu(): void {
-    const actions = { newWindow: () => void windows.open(), request, openInBrowser }
-    Menu.setApplicationMenu(
-      Menu.buildFromTemplate(
-        menuTemplate(words(), actions, { isMac: process.platform === 'darwin', isPackaged: app.isPackaged }),
-      ),
-    )
-  }
-
-  installMenu()
+  installMenu(words(), menuActions)
   windows.open()
   void keepUpToDate(words, log)
   // On macOS, a click on the dock's icon when no window is open.
@@ -83,4 +75,9 @@ export function openApp(services: Services, log: (line: string) => void): Deskto
     },
     stop: () => ending.stop(),
   }
+}
+
+function installMenu(words: DesktopWords, actions: MenuActions): void {
+  const platform = { isMac: process.platform === 'darwin', isPackaged: app.isPackaged }
+  Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(words, actions, platform)))
 }

@@ -167,18 +167,7 @@ export class NodeParts implements NodeServices {
     this.startupLoad = startupLoadOf(this, () => life.isDown)
     this.orderlyShutdown = new OrderlyShutdown(this, () => life.end(), options.onStopping)
     this.migrationTargets = new MigrationTargets(this.clock, dialPeer)
-    this.clientPort = new ClientPort(this, {
-      opened: (client) => this.giveContext(client),
-      turnStarts: () => this.dispatcher.startTurn(),
-      request: (client, args) => this.dispatcher.dispatch(client, args),
-      gone: (client) => leaveGatherings(client, this),
-      beforeReplies: () => {
-        this.cluster?.settle()
-        this.appendOnlyFile.writer.write()
-        this.replication.flush()
-      },
-      soon: this.soon,
-    })
+    this.clientPort = this.makeClientPort()
     this.dispatcher = this.makeDispatcher(undefined)
     this.appliedStream = new AppliedStream({
       client: this.clientWithoutPeer(),
@@ -292,6 +281,21 @@ export class NodeParts implements NodeServices {
       databases: this.databases,
       asCommand: (client, serve) => this.dispatcher.executeBlocked(client, serve),
       countError: (message) => this.stats.countError(message),
+      soon: this.soon,
+    })
+  }
+
+  private makeClientPort(): ClientPort {
+    return new ClientPort(this, {
+      opened: (client) => this.giveContext(client),
+      turnStarts: () => this.dispatcher.startTurn(),
+      request: (client, args) => this.dispatcher.dispatch(client, args),
+      gone: (client) => leaveGatherings(client, this),
+      beforeReplies: () => {
+        this.cluster?.settle()
+        this.appendOnlyFile.writer.write()
+        this.replication.flush()
+      },
       soon: this.soon,
     })
   }

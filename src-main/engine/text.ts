@@ -1,4 +1,5 @@
 import type { Bytes } from './bytes.ts'
+import { anyOf } from './text-patterns.ts'
 
 /** Half of a UTF-16 surrogate pair without its other half. It stands for a byte that was not valid UTF-8, like Python's `surrogateescape`. */
 const RAW_BYTE = /((?<![\ud800-\udbff])[\udc80-\udcff])/
@@ -31,5 +32,7 @@ export function textFromRawBytes(bytes: Bytes): string {
 }
 
 /** One multi-byte character of UTF-8, or a single byte beyond ASCII. */
-const UTF8_OR_BYTE =
-  /[\xc2-\xdf][\x80-\xbf]|\xe0[\xa0-\xbf][\x80-\xbf]|[\xe1-\xec\xee\xef][\x80-\xbf]{2}|\xed[\x80-\x9f][\x80-\xbf]|\xf0[\x90-\xbf][\x80-\xbf]{2}|[\xf1-\xf3][\x80-\xbf]{3}|\xf4[\x80-\x8f][\x80-\xbf]{2}|[\x80-\xff]/g
+const UTF8_OR_BYTE = anyOf(
+  /[\xc2-\xdf][\x80-\xbf]|\xe0[\xa0-\xbf][\x80-\xbf]|[\xe1-\xec\xee\xef][\x80-\xbf]{2}|\xed[\x80-\x9f][\x80-\xbf]/g,
+  /\xf0[\x90-\xbf][\x80-\xbf]{2}|[\xf1-\xf3][\x80-\xbf]{3}|\xf4[\x80-\x8f][\x80-\xbf]{2}|[\x80-\xff]/g,
+)

@@ -21,14 +21,13 @@ export async function commandKeys(line: string, client: ClusterClient): Promise<
     .slice(0, MAX_WORDS)
     .map((arg, at) => ({ text: argumentText(arg), slot: positions.has(at) ? keySlot(arg) : undefined }))
   const slots = new Set(keys.map((key) => keySlot(key)))
-  const verdict = !isKnown
-    ? 'unknown-command'
-    : slots.size === 0
-      ? 'no-keys'
-      : slots.size === 1
-        ? 'one-slot'
-        : 'crossslot'
+  const verdict = isKnown ? verdictOn(slots.size) : 'unknown-command'
   return { words, wordCount: args.length, keys: keys.map(typedFromKey), verdict }
+}
+
+function verdictOn(slotCount: number): CommandKeys['verdict'] {
+  if (slotCount === 0) return 'no-keys'
+  return slotCount === 1 ? 'one-slot' : 'crossslot'
 }
 
 /** COMMAND GETKEYS returns keys without positions, so each key is matched to the first equal word that is still free. */

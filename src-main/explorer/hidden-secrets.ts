@@ -27,7 +27,9 @@ function secretsAfterSetting(word: Bytes): number {
 /** What follows KEYS are keys, even if one is called "auth". */
 function secretsAfterMigrateOption(word: Bytes): number | undefined {
   const option = asciiLower(word)
-  return option === 'keys' ? undefined : option === 'auth2' ? 2 : option === 'auth' ? 1 : 0
+  if (option === 'keys') return undefined
+  if (option === 'auth2') return 2
+  return option === 'auth' ? 1 : 0
 }
 
 /** @param secretsAfter how many secrets follow a word; undefined if there are no more in the command */

@@ -90,10 +90,11 @@ async function searchNodes(test: ConnectionTest): Promise<readonly NatProposal[]
     const { kind, nodes } = await testConnection(test)
     if (kind === undefined || kind === 'cluster') throw error
     const silent = nodes.filter(({ answers }) => !answers).map(({ address }) => formatAddress(address))
-    throw new Refusal(
-      'REFUSED',
-      `Only the nodes of a cluster can be searched for. ${silent.length === 0 ? 'All these servers answer, so they need no more rows.' : `Type a row for each server that does not answer: ${silent.join(', ')}.`}`,
-    )
+    const advice =
+      silent.length === 0
+        ? 'All these servers answer, so they need no more rows.'
+        : `Type a row for each server that does not answer: ${silent.join(', ')}.`
+    throw new Refusal('REFUSED', `Only the nodes of a cluster can be searched for. ${advice}`)
   }
 }
 

@@ -31,7 +31,7 @@ export class Connections {
     try {
       await refusing(entry.open())
     } catch (failure) {
-      this.close(entry.connectionId)
+      await this.close(entry.connectionId)
       throw failure
     }
     return entry.info

@@ -61,13 +61,8 @@ export interface Services extends SessionOpener {
 }
 
 /** Creates the services of one app. All sessions share its sandboxes and connections; a terminal belongs to one session. */
-export function createServices({
-  version,
-  shell,
-  log,
-  terminal,
-  secrets = new SessionSecrets(),
-}: ServicesOptions): Services {
+export function createServices(options: ServicesOptions): Services {
+  const { version, shell, log, terminal, secrets = new SessionSecrets() } = options
   const outboxes = new Map<string, EventOutbox>()
   const broadcast: Emit = (event, payload) => {
     for (const outbox of outboxes.values()) outbox.emit(event, payload)
@@ -82,11 +77,7 @@ export function createServices({
   const gossip = new GossipWatches(connections, sandboxes)
   const rehearsals = new Rehearsals(sandboxes, broadcast)
   const keySets = new Map<string, KeySet>()
-  const pageListeners = [terminals, clientRedirects, gossip, lab].map(
-    (part) =>
-      (sessionId: string): void =>
-        part.closeOf(sessionId),
-  )
+  const pageListeners = [terminals, clientRedirects, gossip, lab].map((part) => part.closeOf.bind(part))
   const grounds: Grounds = { connections, broadcast, log, onPageClosed: (listener) => pageListeners.push(listener) }
   const bulk = new BulkJobs(grounds)
   const table: CallTable = {
@@ -94,12 +85,8 @@ export function createServices({
     ...sandboxCalls(sandboxes),
     ...connectionCalls(connections, profiles),
     ...profileCalls(profiles, connections),
-    ...topologyCalls(connections),
-    ...slotCalls(connections),
-    ...slotLoadCalls(connections),
+    ...clusterCalls(connections),
     ...terminalCalls(terminals),
-    ...traceCalls(connections),
-    ...tribCalls(connections),
     ...changeCalls(changes),
     ...clientRedirectCalls(clientRedirects),
     ...labCalls(lab, connections),
@@ -129,6 +116,16 @@ export function createServices({
 
   const parts = { connections, sandboxes, terminals, changes, bulk }
   return { openSession, underWay: () => workUnderWay(parts), close: () => closeAll(parts, rehearsals) }
+}
+
+function clusterCalls(connections: Connections) {
+  return {
+    ...topologyCalls(connections),
+    ...slotCalls(connections),
+    ...slotLoadCalls(connections),
+    ...traceCalls(connections),
+    ...tribCalls(connections),
+  }
 }
 
 function applicationCalls(connections: Connections) {

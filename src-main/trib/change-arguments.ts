@@ -1,5 +1,6 @@
 import { formatAddress } from '../explorer/address.ts'
 import type { MoveSettings } from './mover/move-settings.ts'
+import { rangesText } from './transcript/lines.ts'
 import type { WantedChange, WantedImport } from './wanted-change.ts'
 
 /** The kinds that may move keys, and so take settings for it. */
@@ -40,27 +41,9 @@ function ownArguments(wanted: WantedChange, seed: string): string[] {
     case 'reshard':
       return ['reshard', '--from', wanted.from.join(','), '--to', wanted.to, '--slots', String(wanted.slotCount), seed]
     case 'move-slots':
-      return [
-        'reshard',
-        '--ranges',
-        wanted.ranges.map(([first, last]) => (first === last ? String(first) : `${first}-${last}`)).join(','),
-        '--to',
-        wanted.to,
-        seed,
-      ]
-    case 'rebalance': {
-      const options = [
-        ['--by', wanted.by],
-        ['--threshold', wanted.thresholdPercent],
-      ].flatMap(([name, value]) => (value === undefined ? [] : [String(name), String(value)]))
-      return [
-        'rebalance',
-        ...options,
-        ...(wanted.useEmptyPrimaries === true ? ['--use-empty-masters'] : []),
-        ...(wanted.weights ?? []).flatMap((weight) => ['--weight', weight]),
-        seed,
-      ]
-    }
+      return ['reshard', '--ranges', rangesText(wanted.ranges), '--to', wanted.to, seed]
+    case 'rebalance':
+      return ['rebalance', ...rebalanceArguments(wanted), seed]
     case 'add-node':
       return [
         'add-node',
@@ -107,6 +90,18 @@ function ownArguments(wanted: WantedChange, seed: string): string[] {
         wanted.folder,
       ]
   }
+}
+
+function rebalanceArguments(wanted: Extract<WantedChange, { kind: 'rebalance' }>): string[] {
+  const options = [
+    ['--by', wanted.by],
+    ['--threshold', wanted.thresholdPercent],
+  ].flatMap(([name, value]) => (value === undefined ? [] : [String(name), String(value)]))
+  return [
+    ...options,
+    ...(wanted.useEmptyPrimaries === true ? ['--use-empty-masters'] : []),
+    ...(wanted.weights ?? []).flatMap((weight) => ['--weight', weight]),
+  ]
 }
 
 function importArguments({ source, way, db = 0, isSentinel, primaryName }: WantedImport): string[] {

@@ -172,7 +172,10 @@ export type TribEvent =
       readonly target: string
       readonly keyCount: number
     }
-  /** These keys are deleted at one node, because they were just seen at another place, which `seenAt` describes. It takes one DEL each, unless `commandCount` says otherwise. With `isFlush`, an empty node was flushed. */
+  /**
+   * These keys are deleted at one node, because they were just seen at another place, which `seenAt` describes. It
+   * takes one DEL each, unless `commandCount` says otherwise. With `isFlush`, an empty node was flushed.
+   */
   | {
       readonly kind: 'deletion'
       readonly node: string

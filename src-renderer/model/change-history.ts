@@ -83,33 +83,21 @@ function ofJournal(
   }
 }
 
-function ofChange({
-  changeId,
-  operationId,
-  operationKind,
-  status,
-  startedAtMs,
-  endedAtMs,
-  message,
-  kind,
-  ...change
-}: ChangeInfo): HistoryEntry {
-  const state = isUnderWay({ status })
-    ? 'running'
-    : status === 'done'
-      ? kind === 'rollback'
-        ? undoneState(change)
-        : 'done'
-      : status === 'stopped' && operationId === undefined
-        ? 'given-up'
-        : 'failed'
+function stateOf(change: ChangeInfo): HistoryState {
+  if (isUnderWay(change)) return 'running'
+  if (change.status === 'done') return change.kind === 'rollback' ? undoneState(change) : 'done'
+  return change.status === 'stopped' && change.operationId === undefined ? 'given-up' : 'failed'
+}
+
+function ofChange(change: ChangeInfo): HistoryEntry {
+  const { changeId, operationId, operationKind, startedAtMs, endedAtMs, message, kind } = change
   const steps = change.step === undefined ? [] : [change.step]
   return {
     id: operationId ?? changeId,
     operationId,
     changeId,
     kind: operationKind,
-    state,
+    state: stateOf(change),
     startedAtMs,
     endedAtMs,
     stepCount: steps.length,

@@ -42,5 +42,13 @@ export function cliCommand(
     ...(sentinel?.hasPassword === true ? ['--sentinel-askpass'] : []),
   ]
   const following = follows === undefined ? '' : ` ${['--sentinel', follows, ...login].map(shellWord).join(' ')}`
-  return `slotscope cli${routes ? ' -c' : ''}${following} -h ${shellWord(address.host)} -p ${address.port}${db === 0 ? '' : ` -n ${db}`}${accessOptions(access, { asksPassword: true })}${command === undefined ? '' : ` ${command}`}`
+  return [
+    'slotscope cli',
+    routes ? ' -c' : '',
+    following,
+    ` -h ${shellWord(address.host)} -p ${address.port}`,
+    db === 0 ? '' : ` -n ${db}`,
+    accessOptions(access, { asksPassword: true }),
+    command === undefined ? '' : ` ${command}`,
+  ].join('')
 }

@@ -236,13 +236,7 @@ export function portsOf(server: Settings): {
   const numberOf = (name: string): number | undefined =>
     isUnknown(valueOf(server, name) ?? '') ? NaN : Number(valueOf(server, name)) || undefined
   const isTls = isOn(server, 'tls-cluster')
-  const plain = server.directives.has('port')
-    ? numberOf('port')
-    : server.isWhole
-      ? server.isSentinel
-        ? 26379
-        : 6379
-      : NaN
+  const plain = server.directives.has('port') ? numberOf('port') : defaultPortOf(server)
   const port = (isTls ? numberOf('tls-port') : undefined) ?? plain ?? numberOf('tls-port') ?? 0
   const busPort = numberOf('cluster-port') ?? port + 10_000
   const announcedPort =
@@ -270,4 +264,10 @@ export function sentinelOption(
   return sentinelLines
     .findLast((words) => words[0] === option && (group === undefined || words[1] === group))
     ?.slice(group === undefined ? 1 : 2)
+}
+
+/** NaN if a part of the configuration that was not read may set another. */
+function defaultPortOf({ isWhole, isSentinel }: Settings): number {
+  if (!isWhole) return NaN
+  return isSentinel ? 26379 : 6379
 }

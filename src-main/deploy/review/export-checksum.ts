@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { anyOf } from '../../engine/text-patterns.ts'
 import type { DeployFile } from '../deploy-data.ts'
 
 /* An export's scripts act on what servers reply, which reading can't follow. A checksum tells the review that they, and what they rely on, are as exported. */
@@ -6,8 +7,11 @@ import type { DeployFile } from '../deploy-data.ts'
 const LABEL = '# Checksum for slotscope review: '
 const CHECKSUM_LINE = new RegExp(`^${LABEL}(\\w+)\\r?$`, 'm')
 /** Settings and fields on which no script relies. */
-const TUNING_LINE =
-  /^ *((maxmemory|lazyfree|slowlog|latency|auto-aof|repl-backlog)[\w-]*|appendfsync|save|loglevel|hz|io-threads|tcp-(backlog|keepalive)|cluster-node-timeout|notify-keyspace-events|(cpu|storageClassName):|(memory|storage):(?= \d+[MGT]i?$)) [\w ."%$-]*$/
+const TUNING_LINE = anyOf(
+  /^ *((maxmemory|lazyfree|slowlog|latency|auto-aof|repl-backlog)[\w-]*|appendfsync|save|loglevel|hz) [\w ."%$-]*$/,
+  /^ *(io-threads|tcp-(backlog|keepalive)|cluster-node-timeout|notify-keyspace-events) [\w ."%$-]*$/,
+  /^ *((cpu|storageClassName):|(memory|storage):(?= \d+[MGT]i?$)) [\w ."%$-]*$/,
+)
 
 function checksumOf(text: string): string {
   const lines = text.split(/\r?\n/).filter((line) => line !== '' && !line.startsWith(LABEL) && !TUNING_LINE.test(line))

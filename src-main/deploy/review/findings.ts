@@ -5,8 +5,13 @@ type Wordings<Code extends string> = Readonly<Record<Code, (detail: string) => s
 
 const primaries = (count: string): string => (count === '1' ? '1 primary' : `${count} primaries`)
 /** @param place what replaces `requirepass`, if anything does */
-const setPassword = (place: string): string =>
-  `${place === '' ? 'Set requirepass' : `Give the user default a password in place of nopass (${place}), for requirepass has no effect here`}. All servers then need it as masterauth, and sentinels as "sentinel auth-pass". Give it to the create command, health checks and clients too.`
+const setPassword = (place: string): string => {
+  const how =
+    place === ''
+      ? 'Set requirepass'
+      : `Give the user default a password in place of nopass (${place}), for requirepass has no effect here`
+  return `${how}. All servers then need it as masterauth, and sentinels as "sentinel auth-pass". Give it to the create command, health checks and clients too.`
+}
 const KEEP_ADDRESSES =
   'Give containers fixed IP addresses, or use names: on each server, the primary too, its own name as replica-announce-ip, and on the sentinels "sentinel resolve-hostnames yes" and "sentinel announce-hostnames yes".'
 const ANNOUNCE_HOST =
@@ -118,8 +123,13 @@ const PROBLEMS: Wordings<ProblemCode> = {
 const WARNINGS: Wordings<WarningCode> = {
   'inside-address': (address) =>
     `Redirects name ${address || "the container's own address"}. Other containers reach it, and a Linux host if it is an IP address, but not Docker Desktop on macOS or Windows, nor other machines. For those, ${ANNOUNCE_HOST}`,
-  'sentinel-inside-address': (address) =>
-    `Sentinel gives clients ${address === '' ? "the IP address of the primary's container. Other containers and a Linux host reach it" : `${address}. Other containers reach it, and a Linux host if it is an IP address`}, but not Docker Desktop on macOS or Windows, nor other machines.`,
+  'sentinel-inside-address': (address) => {
+    const given =
+      address === ''
+        ? "the IP address of the primary's container. Other containers and a Linux host reach it"
+        : `${address}. Other containers reach it, and a Linux host if it is an IP address`
+    return `Sentinel gives clients ${given}, but not Docker Desktop on macOS or Windows, nor other machines.`
+  },
   'pod-address': () =>
     "A NodePort or LoadBalancer leads to these nodes, but redirects name the pods' own addresses. Clients outside Kubernetes can follow them only if they reach the pods' network.",
   'sentinel-hostname-if-new': (host) =>

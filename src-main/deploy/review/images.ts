@@ -68,6 +68,9 @@ const SYSTEM_PLACES =
 /** Where no image has any. */
 const EMPTY_PLACES = /^\/(tmp|data|opt\/bitnami\/[\w-]+\/mounted-etc)\/|^\/redis-stack\.conf$/
 
+/** What a tag without a number stands for, in families that do not follow the newest server. */
+const LATEST_TAGS: Readonly<Record<string, string>> = { stack: '7.4', grokzen: '7.2' }
+
 /** An image from a registry, by its name. */
 export function imageNamed(name: string): Image {
   const [, path = '', tag = ''] = /^(.*?)(?::([^:/@]*))?(?:@.*)?$/.exec(asciiLower(name)) ?? []
@@ -76,7 +79,7 @@ export function imageNamed(name: string): Image {
   const version =
     family === 'other' || family === 'system' || tag.includes('⟦')
       ? undefined
-      : versionOfTag(server, /^\d/.test(tag) ? tag : family === 'stack' ? '7.4' : family === 'grokzen' ? '7.2' : '')
+      : versionOfTag(server, /^\d/.test(tag) ? tag : (LATEST_TAGS[family] ?? ''))
   const files = new Store(name, (file) => (family === 'official' ? !SYSTEM_PLACES.test(file) : EMPTY_PLACES.test(file)))
   for (const folder of STANDARD_FOLDERS) files.addFolder(folder)
   return {

@@ -1,19 +1,25 @@
 import { posix } from 'node:path'
+import { anyOf } from '../../engine/text-patterns.ts'
 import type { Deployment, Ping, Place, Server } from './deployment.ts'
 import { type FileTree, isWithin } from './file-tree.ts'
 import { Findings } from './findings.ts'
 import type { Image } from './images.ts'
 import { OPENED, shownPath } from './opened-files.ts'
 import { reportAbsent } from './settings/read-settings.ts'
-import { type Call, optionsOf, type Program, type Status, type System } from './shell/call.ts'
+import { type Call, optionsOf, type Program, type Status, type System, topContext } from './shell/call.ts'
 import { Scope } from './shell/scope.ts'
-import { ScriptReader, topContext } from './shell/script-reader.ts'
+import { ScriptReader } from './shell/script-reader.ts'
 import { printUnknown } from './shell/text-tools.ts'
 import { isUnknown, unknown } from './unknown.ts'
 
 /** Programs that neither start a server nor change its settings. */
-const HARMLESS =
-  /^(apk|apt|apt-get|yum|dnf|microdnf|brew|gem|pip3?|npm|chmod|chown|chgrp|umask|ulimit|sysctl|trap|kill|pkill|killall|pgrep|pidof|ps|date|id|whoami|uname|ls|stat|df|du|free|wc|sort|uniq|jq|base64|sha\d+sum|md5sum|cksum|od|xxd|openssl|uuidgen|nc|netcat|netstat|ss|lsof|ip|ifconfig|route|clear|tput|logger|sync|shopt|hash|getopts|useradd|adduser|groupadd|addgroup|usermod|rmdir|tail|paste|bc|nproc|diff|cmp|printenv|find|wait-for(-it|-port)?(\.sh)?)$/
+const HARMLESS = anyOf(
+  /^(apk|apt|apt-get|yum|dnf|microdnf|brew|gem|pip3?|npm|chmod|chown|chgrp|umask|ulimit|sysctl|trap|kill|pkill)$/,
+  /^(killall|pgrep|pidof|ps|date|id|whoami|uname|ls|stat|df|du|free|wc|sort|uniq|jq|base64|sha\d+sum|md5sum|cksum)$/,
+  /^(od|xxd|openssl|uuidgen|nc|netcat|netstat|ss|lsof|ip|ifconfig|route|clear|tput|logger|sync|shopt|hash|getopts)$/,
+  /^(useradd|adduser|groupadd|addgroup|usermod|rmdir|tail|paste|bc|nproc|diff|cmp|printenv|find)$/,
+  /^(wait-for(-it|-port)?(\.sh)?)$/,
+)
 /** Of those, the uses that may end a server or take its files or its network. */
 const MAY_HARM = /^(p?kill|killall|trap) |^find .*-(delete|exec)|^(ip|route) .*\b(add|del|set|flush)\b/
 const BRINGS_FILES = /^(wget|curl|tar|unzip|git)$/

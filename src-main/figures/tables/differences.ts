@@ -101,9 +101,13 @@ function differenceOf(area: DifferenceArea, name: Bytes, told: readonly Told[]):
       if (isSecret && value !== '') return { kind: 'hidden', text: '', places }
       return { kind: 'shown', text: shortText(skippedBytes > 0 ? `...${value.slice(skippedBytes)}` : value), places }
     })
-  const nature =
-    area !== 'config' ? 'differs' : OWN_SETTING.test(name) ? 'own' : values.length === 1 ? 'partial' : 'differs'
+  const nature = area === 'config' ? natureOfSetting(name, values.length) : 'differs'
   return { area, name: shortText(name), nature, groups }
+}
+
+function natureOfSetting(name: Bytes, valueCount: number): Difference['nature'] {
+  if (OWN_SETTING.test(name)) return 'own'
+  return valueCount === 1 ? 'partial' : 'differs'
 }
 
 /** How much to leave out of long values that begin alike, or they would look the same once they are cut. */

@@ -46,7 +46,10 @@ export async function scanToRead(job: Job, filter: KeyFilter, onKeys: KeyWalkOpt
       })
 }
 
-/** What an export or a copy has to say of its source, so that nobody takes it for more than it is. Call it before the scan, and its result after, which gives the primaries that were checked. One that has come meanwhile is not. */
+/**
+ * What an export or a copy has to say of its source, so that nobody takes it for more than it is. Call it before the
+ * scan, and its result after, which gives the primaries that were checked. One that has come meanwhile is not.
+ */
 async function watchSource(
   job: Job,
 ): Promise<(samples: ReadonlyMap<string, readonly Bytes[]>) => Promise<NodeLabel[]>> {

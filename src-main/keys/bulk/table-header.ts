@@ -1,5 +1,6 @@
 import Papa from 'papaparse'
 import { asciiLower, asciiTrim } from '../../engine/ascii.ts'
+import { anyOf } from '../../engine/text-patterns.ts'
 import { bytesFromText } from '../../engine/text.ts'
 import { exactText } from '../../explorer/exact-text.ts'
 import type { TableColumns } from './bulk-data.ts'
@@ -31,7 +32,14 @@ const NAMES: readonly (readonly [Column, RegExp])[] = [
 /** Columns without which the keys would come out wrong, by the words of their names, and what to do about each. */
 const TELLING: readonly (readonly [RegExp, what: string, advice: string])[] = [
   [
-    /\b[ph]{0,2}ttl|ttls?\b|expir|\b(exp|[ep]x(at)?|time ?out|life ?(time|span)|deadline|max ?age|retention)\b|time ?to ?live|\bvalid ?(until|till|to|thru|through|for)\b|\b(until|ends? ?at)\b|\b((milli)?seconds|secs|millis|duration|remaining|validity|lease)\b|^ ?(minutes|hours|days|ms|eol|end ?(time|date)) ?$|\b(minutes|hours|days|ms) left\b|\b(time ?left|(delete|evict) ?at|keep ?for|cache ?(time|for|age|period))\b|ttlms|ablauf|caducid|vencimiento|durée|срок|만료|g[üÜ]ltig|过期|到期|失效|有效期|有効期|期限|生存|存活|超时/,
+    anyOf(
+      /\b[ph]{0,2}ttl|ttls?\b|expir|\b(exp|[ep]x(at)?|time ?out|life ?(time|span)|deadline|max ?age|retention)\b/,
+      /time ?to ?live|\bvalid ?(until|till|to|thru|through|for)\b|\b(until|ends? ?at)\b/,
+      /\b((milli)?seconds|secs|millis|duration|remaining|validity|lease)\b/,
+      /^ ?(minutes|hours|days|ms|eol|end ?(time|date)) ?$|\b(minutes|hours|days|ms) left\b/,
+      /\b(time ?left|(delete|evict) ?at|keep ?for|cache ?(time|for|age|period))\b|ttlms|ablauf|caducid|vencimiento/,
+      /durée|срок|만료|g[üÜ]ltig|过期|到期|失效|有效期|有効期|期限|生存|存活|超时/,
+    ),
     'an expiry',
     'give the seconds that are left in a column named "ttl"',
   ],

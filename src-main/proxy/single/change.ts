@@ -28,13 +28,7 @@ export function changeOf({ name, args, keys, hasKeys }: CommandFacts): Change {
   if (name === 'function' && /^(load|delete|flush)$/i.test(args[1] ?? '')) return FUNCTIONS
   const elements = elementsOf(name, args)
   if (elements !== undefined) return { kind: 'element', keys, elements }
-  const kind = POPPING.test(name)
-    ? 'pop'
-    : ADDING.test(name)
-      ? 'add'
-      : EXPIRING.test(name) && !hasPassed(name, Number(args[2]))
-        ? 'expire'
-        : 'replace'
+  const kind = kindOf(name, args)
   // Where only the server can tell the keys, as of ZUNIONSTORE before Redis 7, any argument may be one.
   return {
     kind,
@@ -64,4 +58,10 @@ function elementsOf(name: string, args: readonly Bytes[]): Bytes[] | undefined {
     default:
       return undefined
   }
+}
+
+function kindOf(name: string, args: readonly Bytes[]): ChangeKind {
+  if (POPPING.test(name)) return 'pop'
+  if (ADDING.test(name)) return 'add'
+  return EXPIRING.test(name) && !hasPassed(name, Number(args[2])) ? 'expire' : 'replace'
 }

@@ -89,7 +89,8 @@ export async function refuseOldAuthentication(source: TribNode, credentials: Cre
   const { redisVersion } = await serverFacts(source)
   const since = credentials.username === undefined ? AUTH_SINCE : AUTH2_SINCE
   if (redisVersion === undefined || redisVersion >= since) return
+  const takes = credentials.username === undefined ? 'a password since Redis 4.0.7' : 'a user name since Redis 6.0'
   throw new TribRefusal('MOVE_FAILED', [
-    `[ERR] Node ${source.name} is too old to log in at other nodes: MIGRATE takes ${credentials.username === undefined ? 'a password since Redis 4.0.7' : 'a user name since Redis 6.0'}. Update it, or remove the password while keys move.`,
+    `[ERR] Node ${source.name} is too old to log in at other nodes: MIGRATE takes ${takes}. Update it, or remove the password while keys move.`,
   ])
 }

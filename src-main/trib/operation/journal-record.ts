@@ -110,15 +110,7 @@ export function readJournalText(text: string): JournalState | undefined {
       case 'slots':
         slots.set(record.step, [...(slots.get(record.step) ?? []), ...record.ranges])
         if (record.copiesAt === undefined) copies.delete(record.step)
-        else
-          copies.set(record.step, {
-            nodeId: record.copiesAt,
-            ranges: record.ranges,
-            ownerRun: record.ownerRun,
-            ownerEpoch: record.ownerEpoch,
-            holderHistory: record.holderHistory,
-            unanswered: record.unanswered,
-          })
+        else copies.set(record.step, copiedSlots(record.copiesAt, record))
         break
       case 'done':
         done.add(record.step)
@@ -153,6 +145,11 @@ export function readJournalText(text: string): JournalState | undefined {
     }
   }
   return { header, begun, done, undone, slots, copies, isRollingBack, outcome, endedAt, failure, verified }
+}
+
+function copiedSlots(nodeId: string, record: Extract<JournalRecord, { record: 'slots' }>): CopiedSlots {
+  const { ranges, ownerRun, ownerEpoch, holderHistory, unanswered } = record
+  return { nodeId, ranges, ownerRun, ownerEpoch, holderHistory, unanswered }
 }
 
 function parse<T>(line: string): T | undefined {

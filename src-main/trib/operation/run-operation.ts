@@ -318,18 +318,8 @@ async function withCluster(
   request: RunRequest,
   act: (context: OperationContext) => Promise<void>,
 ): Promise<void> {
-  const {
-    onEvent,
-    signal,
-    sourceAccess,
-    sentinelAccess,
-    askSwitchOver,
-    restartNode,
-    acceptsMissingKeys,
-    credentials,
-    tls,
-    path,
-  } = request
+  const { onEvent, signal, credentials, tls, path } = request
+  const { sourceAccess, sentinelAccess, askSwitchOver, restartNode, acceptsMissingKeys } = request
   const log = new OperationLog(folderOfJournal(request, operationId), operationId, (text) =>
     onEvent({ kind: 'warning', text }),
   )
@@ -343,22 +333,10 @@ async function withCluster(
     request.formerJournalFolder,
   )
   try {
-    const primaries = await Promise.allSettled(nodes.primaryIds.map((nodeId) => nodes.get(nodeId)))
-    const unlocked = await markConnections(
-      primaries.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : [])),
-      operationId,
-    )
-    if (unlocked !== undefined && plan.steps.some((step) => step.do === 'move-slots'))
-      onEvent({ kind: 'warning', text: unlocked })
-    nodes.setMark(operationId)
+    await markPrimaries(nodes, plan, operationId, onEvent)
     const hear = (event: TribEvent): void => {
       arriving.note(event)
-      if (event.kind === 'step-begun')
-        log.note(
-          `Step ${event.index + 1} of ${event.stepCount}: ${stepWords(event.step, (nodeId) => nodes.nameOf(nodeId))}`,
-        )
-      else if (event.kind === 'step-undone' || event.kind === 'warning' || event.kind === 'verified')
-        for (const line of linesOf(event)) log.note(line)
+      logEvent(log, event, nodes)
       onEvent(event)
     }
     const context = {
@@ -389,6 +367,31 @@ async function withCluster(
     log.close()
     unlock()
   }
+}
+
+async function markPrimaries(
+  nodes: NodePool,
+  plan: OperationPlan,
+  operationId: string,
+  onEvent: TribListener,
+): Promise<void> {
+  const primaries = await Promise.allSettled(nodes.primaryIds.map((nodeId) => nodes.get(nodeId)))
+  const unlocked = await markConnections(
+    primaries.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : [])),
+    operationId,
+  )
+  if (unlocked !== undefined && plan.steps.some((step) => step.do === 'move-slots'))
+    onEvent({ kind: 'warning', text: unlocked })
+  nodes.setMark(operationId)
+}
+
+function logEvent(log: OperationLog, event: TribEvent, nodes: NodePool): void {
+  if (event.kind === 'step-begun')
+    log.note(
+      `Step ${event.index + 1} of ${event.stepCount}: ${stepWords(event.step, (nodeId) => nodes.nameOf(nodeId))}`,
+    )
+  else if (event.kind === 'step-undone' || event.kind === 'warning' || event.kind === 'verified')
+    for (const line of linesOf(event)) log.note(line)
 }
 
 /** Adds how to go on. The user must know, whatever stopped the operation. */

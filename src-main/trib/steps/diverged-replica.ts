@@ -45,7 +45,8 @@ export class DivergenceWatch {
     const [before, now] = [this.found.syncs, await this.syncsAt(this.found.primaryId)]
     // A primary does not say whose syncs it counts. Beside a partial one, the full one may have been another replica's.
     if (now.fullCount > before.fullCount && now.partialCount === before.partialCount) return
-    const text = `Replica ${this.replica.name} had failed to run commands of its master, and ${now.fullCount > before.fullCount ? 'may have come' : 'came'} back without a full sync. It may have wrong values.`
+    const came = now.fullCount > before.fullCount ? 'may have come' : 'came'
+    const text = `Replica ${this.replica.name} had failed to run commands of its master, and ${came} back without a full sync. It may have wrong values.`
     this.context.verification?.doubtForGood(text)
     throw new TribRefusal('NOT_SYNCED', [
       `[ERR] ${text}`,

@@ -102,8 +102,10 @@ async function bestSuccessor(
   const missedS = Math.min(best.missedS, latest.missedS)
   if ((!best.hasNeverSynced && missedS === 0) || withUnreachable === true) return { ...best, isStale: missedS > 0 }
   if (missedS > 0) {
+    const gap =
+      missedS === Infinity ? 'has had no link since its own start' : `had lost its link at least ${missedS} s earlier`
     throw new TribRefusal('NOT_REPAIRED', [
-      `*** Master ${dead.nodeId} is gone, and its replica ${best.node.name} ${missedS === Infinity ? 'has had no link since its own start' : `had lost its link at least ${missedS} s earlier`}. If it took over, the master would drop its later writes when it returns.`,
+      `*** Master ${dead.nodeId} is gone, and its replica ${best.node.name} ${gap}. If it took over, the master would drop its later writes when it returns.`,
       '    Bring the master back. To give these writes up instead, use the --fix-with-unreachable-masters option.',
     ])
   }
@@ -138,6 +140,15 @@ function refuseMinority(view: ClusterView): void {
   ])
 }
 
+function riskOf(
+  { hasNeverSynced, isStale }: Pick<Successor, 'hasNeverSynced' | 'isStale'>,
+  hasMajority: boolean,
+): string {
+  if (hasNeverSynced) return EMPTY_RISK
+  if (isStale) return STALE_RISK
+  return hasMajority ? RISK : TAKEOVER_RISK
+}
+
 async function promote(
   view: ClusterView,
   dead: ClusterNodeLine,
@@ -150,7 +161,7 @@ async function promote(
   const mode = voters > lost && dead.slotRanges.length > 0 && isKnown ? 'force' : 'takeover'
   const { onEvent, confirm, isDryRun } = request
   const found = `Master ${dead.nodeId} is gone; its replica ${node.name} has ${hasNeverSynced ? 'none of ' : ''}its keys`
-  const risk = hasNeverSynced ? EMPTY_RISK : isStale ? STALE_RISK : voters <= lost ? TAKEOVER_RISK : RISK
+  const risk = riskOf({ hasNeverSynced, isStale }, voters > lost)
   onEvent({ kind: 'repair', why: found, risk })
   onEvent({ kind: 'step', text: found })
   onEvent({ kind: 'note', text: `    Command: CLUSTER FAILOVER ${asciiUpper(mode)} at ${node.name}` })

@@ -4,6 +4,8 @@ import { staysAfterRollback } from '../plan/stays-after-rollback.ts'
 import { counted } from './counted.ts'
 import { verifiedLines } from './verified-lines.ts'
 
+type EventOf<Kind> = Extract<TribEvent, { kind: Kind }>
+
 /** An event as redis-trib would print it, line by line, without colours. */
 export function linesOf(event: TribEvent): string[] {
   switch (event.kind) {
@@ -28,13 +30,9 @@ export function linesOf(event: TribEvent): string[] {
         ...event.details.map((detail) => `   ${detail}`),
       ]
     case 'primary-info':
-      return [
-        `${event.address} (${event.nodeId.slice(0, 8)}...) -> ${event.keyCount} keys | ${event.slotCount} slots | ${event.replicaCount} slaves.`,
-      ]
+      return [primaryLine(event)]
     case 'estimate':
-      return [
-        `  To move: ${counted(event.slotCount, 'slot')}, ${counted(event.keyCount, 'key')}, about ${bytesText(event.sizeBytes)}, in about ${durationText(event.estimatedMs)}.`,
-      ]
+      return [estimateLine(event)]
     // Users of redis-trib expect slots to move key by key, so that needs no line.
     case 'move-way':
       return event.way === 'keys'
@@ -43,17 +41,13 @@ export function linesOf(event: TribEvent): string[] {
             `    ${event.source} -> ${event.target}: ${counted(event.slotCount, 'slot')} as a whole, by ${event.command}`,
           ]
     case 'migration':
-      return [
-        `Migrating slots ${rangesText(event.ranges)} from ${event.source} to ${event.target}: ${event.state}${event.message === '' ? '' : ` (${event.message})`}`,
-      ]
+      return [migrationLine(event)]
     case 'slot-moved':
       return [`Moving slot ${event.slot} from ${event.source} to ${event.target}: ${dots(event.keyCount)}`]
     case 'progress':
       return [progressLine(event)]
     case 'following':
-      return [
-        `    ${counted(event.keyCount, 'key')} copied, ${event.changesPerSecond} changes/s, ${event.waitingCount} waiting, ${durationText(event.behindMs)} behind`,
-      ]
+      return [followingLine(event)]
     // redis-trib has no lines for these. Users get an operation's name when it stops, or from `trib resume`.
     case 'journal':
     case 'repair':
@@ -83,6 +77,22 @@ const MOST_DOTS = 100
 
 function dots(keyCount: number): string {
   return keyCount <= MOST_DOTS ? '.'.repeat(keyCount) : `${'.'.repeat(MOST_DOTS)} ${keyCount} keys`
+}
+
+function primaryLine({ address, nodeId, keyCount, slotCount, replicaCount }: EventOf<'primary-info'>): string {
+  return `${address} (${nodeId.slice(0, 8)}...) -> ${keyCount} keys | ${slotCount} slots | ${replicaCount} slaves.`
+}
+
+function estimateLine({ slotCount, keyCount, sizeBytes, estimatedMs }: EventOf<'estimate'>): string {
+  return `  To move: ${counted(slotCount, 'slot')}, ${counted(keyCount, 'key')}, about ${bytesText(sizeBytes)}, in about ${durationText(estimatedMs)}.`
+}
+
+function migrationLine({ ranges, source, target, state, message }: EventOf<'migration'>): string {
+  return `Migrating slots ${rangesText(ranges)} from ${source} to ${target}: ${state}${message === '' ? '' : ` (${message})`}`
+}
+
+function followingLine({ keyCount, changesPerSecond, waitingCount, behindMs }: EventOf<'following'>): string {
+  return `    ${counted(keyCount, 'key')} copied, ${changesPerSecond} changes/s, ${waitingCount} waiting, ${durationText(behindMs)} behind`
 }
 
 function progressLine({ slotsDone, slotCount, keysDone, keyCount, keysPerSecond, leftMs }: Progress): string {

@@ -17,6 +17,12 @@
   const text = $derived(app.messages.changes.strip)
   /** Stopped because somebody wanted it. */
   const isPaused = $derived(operation.failure?.startsWith('Stopped ') === true)
+  const status = $derived.by(() => {
+    if (operation.isUnderWay) return text.elsewhere
+    if (operation.isRollingBack) return text.halfBack
+    return isPaused ? text.paused : text.interrupted
+  })
+  const startedAt = $derived(formatClock(Date.parse(operation.startedAt)).slice(0, 5))
 
   function showDetails() {
     app.changes.shownId = operation.operationId
@@ -28,16 +34,7 @@
   <Icon name="alert" size={14} />
   <strong>{app.messages.changes.titles[operation.kind] ?? operation.kind}</strong>
   <span class="soft">
-    {operation.isUnderWay
-      ? text.elsewhere
-      : operation.isRollingBack
-        ? text.halfBack
-        : isPaused
-          ? text.paused
-          : text.interrupted} · {formatClock(Date.parse(operation.startedAt)).slice(0, 5)} · {text.steps(
-      operation.stepsDone,
-      operation.stepCount,
-    )}
+    {status} · {startedAt} · {text.steps(operation.stepsDone, operation.stepCount)}
     {#if others > 0}{text.others(others)}{/if}
   </span>
   <span class="reason truncate" title={operation.failure}>

@@ -12,7 +12,17 @@
   const review = app.deploy.review
   const text = $derived(app.messages.fileReview)
   /** As many tutorials have it: no bus ports, and no announced address. */
-  const EXAMPLE = `services:\n${[1, 2, 3, 4, 5, 6].map((n) => `  redis-${n}:\n    image: redis:7.2\n    command: redis-server --cluster-enabled yes${n === 6 ? '' : ' --cluster-announce-ip 192.168.1.20'} --port 700${n}\n    ports: ['700${n}:700${n}']\n`).join('')}`
+  const EXAMPLE = `services:\n${[1, 2, 3, 4, 5, 6].map(exampleService).join('')}`
+
+  function exampleService(n: number): string {
+    const announced = n === 6 ? '' : ' --cluster-announce-ip 192.168.1.20'
+    return [
+      `  redis-${n}:\n`,
+      '    image: redis:7.2\n',
+      `    command: redis-server --cluster-enabled yes${announced} --port 700${n}\n`,
+      `    ports: ['700${n}:700${n}']\n`,
+    ].join('')
+  }
 
   const pathOf = (file: File) => file.webkitRelativePath.replace(/^[^/]*\//, '') || file.name
 

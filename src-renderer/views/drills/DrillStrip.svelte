@@ -33,13 +33,9 @@
 
   function howTo(action: StepAction): string {
     const { length } = portsOf(action)
-    return !isFault(action) || app.layout.view !== 'topology'
-      ? ''
-      : length === 0
-        ? text.how.all
-        : length === 1
-          ? text.how.one
-          : text.how.several
+    if (!isFault(action) || app.layout.view !== 'topology') return ''
+    if (length === 0) return text.how.all
+    return length === 1 ? text.how.one : text.how.several
   }
 
   function showAll() {

@@ -66,20 +66,19 @@
     ].join(' ')
   }
 
+  function emptyText(found: Differences): string {
+    if (found.comparedCount === 0) return text.alone
+    if (AREAS.some((area) => found.toldCounts[area] < found.nodeCount)) return text.emptyInPart
+    return found.rows.length > 0 ? text.emptyExpected : text.empty
+  }
+
   const read = (found: Differences) => ({
     nodes: found.nodes,
     rows: found.rows
       .filter(({ nature }) => showsExpected || nature === 'differs')
       .flatMap((difference) => rowsOf(difference, found.nodes)),
     cut: cutText([found], text.cut),
-    empty:
-      found.comparedCount === 0
-        ? text.alone
-        : AREAS.some((area) => found.toldCounts[area] < found.nodeCount)
-          ? text.emptyInPart
-          : found.rows.length > 0
-            ? text.emptyExpected
-            : text.empty,
+    empty: emptyText(found),
   })
 </script>
 

@@ -29,21 +29,16 @@
   )
   const trial = $derived(connection === undefined ? undefined : app.trials.of(connection.connectionId))
   const shownTrial = $derived(selected.kind === 'trial' ? trial : undefined)
-  const title = $derived(
-    shownTrial
-      ? trialWords(shownTrial.id, app.messages).title
-      : selected.kind === 'ports' && selected.ports.length > 1
-        ? app.messages.faults.nodeCount(selected.ports.length)
-        : node || selected.kind === 'ports'
-          ? text.node
-          : shard
-            ? text.shard(shard.letter)
-            : trace
-              ? text.trace
-              : topology === undefined || topology.kind === 'cluster'
-                ? text.cluster
-                : app.messages.connect.kind[topology.kind],
-  )
+  const title = $derived.by(() => {
+    if (shownTrial) return trialWords(shownTrial.id, app.messages).title
+    if (selected.kind === 'ports' && selected.ports.length > 1)
+      return app.messages.faults.nodeCount(selected.ports.length)
+    if (node || selected.kind === 'ports') return text.node
+    if (shard) return text.shard(shard.letter)
+    if (trace) return text.trace
+    if (topology === undefined || topology.kind === 'cluster') return text.cluster
+    return app.messages.connect.kind[topology.kind]
+  })
 </script>
 
 <aside aria-label={text.label} data-testid="inspector">

@@ -10,6 +10,12 @@
   const text = $derived(app.messages.schemes.keys)
   const connection = $derived(app.connections.selected)
   const count = $derived(formatCount(schemes.comparison?.keyCount ?? 0))
+  const status = $derived.by(() => {
+    const { keys } = schemes
+    if (schemes.isLoading) return text.loading
+    if (keys.from === 'example') return text.ofExample(count)
+    return keys.isSample ? text.sampleOf(count, keys.name) : text.of(count, keys.name)
+  })
 
   async function open([file]: readonly File[]) {
     if (file!.size > PARTITION_LIMITS.textChars)
@@ -20,13 +26,7 @@
 
 <div class="keys" role="group" aria-label={text.label}>
   <span class="truncate" role="status" data-testid="schemes-keys">
-    {schemes.isLoading
-      ? text.loading
-      : schemes.keys.from === 'example'
-        ? text.ofExample(count)
-        : schemes.keys.isSample
-          ? text.sampleOf(count, schemes.keys.name)
-          : text.of(count, schemes.keys.name)}
+    {status}
   </span>
   {#if schemes.keys.from !== 'example'}<button
       type="button"

@@ -148,7 +148,9 @@
     const node = nodes.get(nodeId)
     if (node === undefined) return nodeId
     const words = app.messages.topology
-    return `${words.nodeLabel(formatAddress(node), words.role[node.role], shards.get(nodeId)?.letter ?? '', words.health[node.health])}${node.reason === undefined ? '' : ` · ${troubleText(node, app.messages)}`}`
+    const letter = shards.get(nodeId)?.letter ?? ''
+    const label = words.nodeLabel(formatAddress(node), words.role[node.role], letter, words.health[node.health])
+    return node.reason === undefined ? label : `${label} · ${troubleText(node, app.messages)}`
   }
 
   /** Once the picture is zoomed, dragging moves it, and the lasso needs Shift. */

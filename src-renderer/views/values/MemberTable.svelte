@@ -36,7 +36,8 @@
     void open.revision
     const order = { ...open.address, type, pattern, isReversed, speed: app.settings.scanSpeed }
     const first = cursors.at(-1)
-    untrack(async () => {
+    // A call never rejects: its failure is in `latest.failure`, which is shown below.
+    void untrack(async () => {
       // A search goes on until it has found something.
       let cursor = first
       do {

@@ -314,41 +314,18 @@ function checkGroup(
   primaryOf: ReadonlyMap<Server, Server | undefined>,
 ): void {
   const { findings } = deployment
-  const names = watches.map(({ sentinel }) => sentinel.name)
   // A file that nothing starts may be copied to several machines.
   const isCounted =
     watches.every(({ sentinel, group }) => sentinel.startedBy !== undefined && !isUnknown(group)) &&
     deployment.servers.every(({ isWhole }) => isWhole)
-  const tooHigh = watches.find(({ quorum }) => quorum > watches.length)
-  if (tooHigh !== undefined && isCounted) {
-    if (deployment.hasOutsiders) findings.add('unread-part', names, `quorum ${tooHigh.quorum}`)
-    else findings.add('quorum-too-high', names, `${tooHigh.quorum} > ${watches.length}`)
-  } else if (watches.length < 3 && !isUnknown(watches[0]!.group)) findings.add('few-sentinels', names, watches.length)
-  for (const [id, same] of Map.groupBy(watches, ({ sentinel }) => sentinelOption(sentinel, 'myid')?.[0])) {
-    if (id !== undefined && !isUnknown(id) && same.length > 1)
-      findings.add(
-        'same-sentinel-id',
-        same.map(({ sentinel }) => sentinel.name),
-      )
-  }
-  for (const [at, { sentinel, group, host, primary }] of watches.entries()) {
+  checkSentinelCount(deployment, watches, isCounted)
+  for (const [at, watch] of watches.entries()) {
+    const { sentinel, group, host, primary } = watch
     // Sentinels meet a replica of a replica once they have promoted the server that it follows.
     const replicas = [...primaryOf.keys()].filter(
       (replica) => primary !== undefined && replica !== primary && serversAbove(replica, primaryOf).has(primary),
     )
-    const login = {
-      user: sentinelOption(sentinel, 'auth-user', group)?.[0],
-      password: sentinelOption(sentinel, 'auth-pass', group)?.[0],
-    }
-    // A sentinel goes on after a password that nobody asked for.
-    for (const server of primary === undefined || !sentinel.isWhole ? [] : [primary, ...replicas])
-      if (accepts(server, NO_LOGIN) !== true) checkLogin(deployment, sentinel.name, login, server, 'sentinel auth-pass')
-    const ownLogin = {
-      user: sentinelOption(sentinel, 'sentinel-user')?.[0],
-      password: sentinelOption(sentinel, 'sentinel-pass')?.[0] ?? valueOf(sentinel, 'requirepass'),
-    }
-    if (sentinel !== watches[0]!.sentinel && accepts(watches[0]!.sentinel, NO_LOGIN) === false)
-      checkLogin(deployment, sentinel.name, ownLogin, watches[0]!.sentinel, 'sentinel sentinel-pass')
+    checkSentinelLogins(deployment, watch, replicas, watches[0]!.sentinel)
     // What Sentinel does with a replica that it is told to watch depends on its version and on timing.
     if (primary !== undefined && primaryOf.get(primary) !== undefined)
       findings.add('unread-part', [primary.name], `sentinel monitor ${group} → replicaof`)
@@ -384,27 +361,72 @@ function checkGroup(
         valueOf(server, 'replica-announce-port'),
       )
     }
-    // After a failover each of them may have to copy any other.
-    for (const server of [primary, ...replicas]) checkVersions(deployment, server, replicas)
-    for (const replica of replicas) {
-      checkNetworks(
-        deployment,
-        replica,
-        primaryOf.get(replica)!,
-        [sentinel, ...replicas],
-        valueOf(replica, 'replica-announce-ip'),
+    checkReplicasAfterFailover(deployment, sentinel, primary, replicas, primaryOf)
+  }
+}
+
+function checkSentinelCount(
+  { findings, hasOutsiders }: Deployment,
+  watches: readonly Watch[],
+  isCounted: boolean,
+): void {
+  const names = watches.map(({ sentinel }) => sentinel.name)
+  const tooHigh = watches.find(({ quorum }) => quorum > watches.length)
+  if (tooHigh !== undefined && isCounted) {
+    if (hasOutsiders) findings.add('unread-part', names, `quorum ${tooHigh.quorum}`)
+    else findings.add('quorum-too-high', names, `${tooHigh.quorum} > ${watches.length}`)
+  } else if (watches.length < 3 && !isUnknown(watches[0]!.group)) findings.add('few-sentinels', names, watches.length)
+  for (const [id, same] of Map.groupBy(watches, ({ sentinel }) => sentinelOption(sentinel, 'myid')?.[0])) {
+    if (id !== undefined && !isUnknown(id) && same.length > 1)
+      findings.add(
+        'same-sentinel-id',
+        same.map(({ sentinel }) => sentinel.name),
       )
-      const needed = Number(valueOf(replica, 'min-replicas-to-write'))
-      if (needed > replicas.length) findings.add('unread-part', [replica.name], `min-replicas-to-write ${needed}`)
-      if (primary.isWhole)
-        checkLogin(
-          deployment,
-          primary.name,
-          replicaLogin(primary),
-          replica,
-          'masterauth',
-          'no-masterauth-after-failover',
-        )
-    }
+  }
+}
+
+function checkSentinelLogins(
+  deployment: Deployment,
+  { sentinel, group, primary }: Watch,
+  replicas: readonly Server[],
+  firstSentinel: Server,
+): void {
+  const login = {
+    user: sentinelOption(sentinel, 'auth-user', group)?.[0],
+    password: sentinelOption(sentinel, 'auth-pass', group)?.[0],
+  }
+  // A sentinel goes on after a password that nobody asked for.
+  for (const server of primary === undefined || !sentinel.isWhole ? [] : [primary, ...replicas])
+    if (accepts(server, NO_LOGIN) !== true) checkLogin(deployment, sentinel.name, login, server, 'sentinel auth-pass')
+  const ownLogin = {
+    user: sentinelOption(sentinel, 'sentinel-user')?.[0],
+    password: sentinelOption(sentinel, 'sentinel-pass')?.[0] ?? valueOf(sentinel, 'requirepass'),
+  }
+  if (sentinel !== firstSentinel && accepts(firstSentinel, NO_LOGIN) === false)
+    checkLogin(deployment, sentinel.name, ownLogin, firstSentinel, 'sentinel sentinel-pass')
+}
+
+/** After a failover each server of a group may have to copy any other. */
+function checkReplicasAfterFailover(
+  deployment: Deployment,
+  sentinel: Server,
+  primary: Server,
+  replicas: readonly Server[],
+  primaryOf: ReadonlyMap<Server, Server | undefined>,
+): void {
+  const { findings } = deployment
+  for (const server of [primary, ...replicas]) checkVersions(deployment, server, replicas)
+  for (const replica of replicas) {
+    checkNetworks(
+      deployment,
+      replica,
+      primaryOf.get(replica)!,
+      [sentinel, ...replicas],
+      valueOf(replica, 'replica-announce-ip'),
+    )
+    const needed = Number(valueOf(replica, 'min-replicas-to-write'))
+    if (needed > replicas.length) findings.add('unread-part', [replica.name], `min-replicas-to-write ${needed}`)
+    if (primary.isWhole)
+      checkLogin(deployment, primary.name, replicaLogin(primary), replica, 'masterauth', 'no-masterauth-after-failover')
   }
 }

@@ -38,6 +38,7 @@ export function checkServers(deployment: Deployment): void {
   }
   for (const place of deployment.places) checkPublished(deployment, place)
   checkPorts(deployment)
+  checkFixedAddresses(deployment)
   for (const ping of deployment.pings) checkPing(deployment, ping)
   checkSharedFiles(deployment, 'stateFile', ([first]) =>
     first!.isSentinel ? 'shared-sentinel-file' : 'same-nodes-file',
@@ -229,8 +230,9 @@ function checkPublished({ servers, findings }: Deployment, place: Place): void {
   else for (const { port, isInRange } of spare) if (!isInRange) findings.add('spare-port', [place.name], port)
 }
 
-function checkPorts({ servers, places, findings, host: theHost }: Deployment): void {
-  const taken = [
+/** The ports that are published on the host, and those on which servers listen. */
+function takenPorts({ servers, places, host: theHost }: Deployment) {
+  return [
     ...places.flatMap((place) =>
       place.published.map(({ hostIp, hostPort }) => ({
         place: theHost,
@@ -259,8 +261,12 @@ function checkPorts({ servers, places, findings, host: theHost }: Deployment): v
         })),
       ),
   ]
+}
+
+function checkPorts(deployment: Deployment): void {
+  const { servers, findings } = deployment
   for (const same of Map.groupBy(
-    taken.filter(({ port }) => port > 0),
+    takenPorts(deployment).filter(({ port }) => port > 0),
     ({ place, port }) => `${place.name} ${port}`,
   ).values()) {
     const clashing = same.filter((one) =>
@@ -287,6 +293,9 @@ function checkPorts({ servers, places, findings, host: theHost }: Deployment): v
         same[0]!.port,
       )
   }
+}
+
+function checkFixedAddresses({ places, findings }: Deployment): void {
   const fixed = places.flatMap((place) =>
     [...place.networks]
       .filter(([, ip]) => ip !== undefined && !isUnknown(ip))
@@ -340,15 +349,14 @@ function checkTls({ findings }: Deployment, server: Server): void {
     'tls-key-file',
     ...(checksPeers && !server.directives.has('tls-ca-cert-dir') ? ['tls-ca-cert-file'] : []),
   ].filter((name) => valueOf(server, name) === undefined)
-  // Without a plain port, nodes can only reach each other by TLS.
-  const switches =
-    valueOf(server, 'port') !== '0'
-      ? []
-      : isClustered(server)
-        ? ['tls-cluster', 'tls-replication']
-        : server.directives.has('replicaof')
-          ? ['tls-replication']
-          : []
+  const switches = neededTlsSwitches(server)
   for (const name of [...needed, ...switches.filter((each) => !isOn(server, each)).map((each) => `${each} yes`)])
     findings.add('tls-incomplete', [server.name], name)
+}
+
+/** Without a plain port, nodes can only reach each other by TLS. */
+function neededTlsSwitches(server: Server): string[] {
+  if (valueOf(server, 'port') !== '0') return []
+  if (isClustered(server)) return ['tls-cluster', 'tls-replication']
+  return server.directives.has('replicaof') ? ['tls-replication'] : []
 }

@@ -1,6 +1,7 @@
 import { posix } from 'node:path'
 import { asciiLower } from '../../../engine/ascii.ts'
 import { SLOT_COUNT } from '../../../engine/key-slot.ts'
+import { anyOf } from '../../../engine/text-patterns.ts'
 import { isLoopback } from '../../../explorer/address.ts'
 import { accepts } from '../checks/logins.ts'
 import { isAddressOf } from '../checks/reach.ts'
@@ -17,8 +18,11 @@ const CREATE_OPTION =
   /^(-[achp]|--(cluster(-yes|-replicas)?|replicas|yes|user|pass|askpass|no-auth-warning|verbose|tls|insecure|cacert|cacertdir|cert|key|sni))$/
 
 /** Commands that only ask, and those that change single keys. */
-const CHANGES_NO_SERVER =
-  /^(ping|echo|info|role|dbsize|time|get|set|incr|keys|scan|check|(bg|last)?save|bgrewriteaof|cluster (info|nodes|slots|shards|myid)|config get|client list|sentinel (masters?|slaves|replicas|sentinels|ckquorum|get-master-addr-by-name))( |$)/
+const CHANGES_NO_SERVER = anyOf(
+  /^(ping|echo|info|role|dbsize|time|get|set|incr|keys|scan|check|(bg|last)?save|bgrewriteaof)( |$)/,
+  /^(cluster (info|nodes|slots|shards|myid)|config get|client list)( |$)/,
+  /^(sentinel (masters?|slaves|replicas|sentinels|ckquorum|get-master-addr-by-name))( |$)/,
+)
 
 /** `redis-cli`, `redis-trib.rb` and `slotscope trib`: the commands that make a cluster or give a node its role. */
 export function followClient(machine: Machine, call: Call): Status {

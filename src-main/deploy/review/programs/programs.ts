@@ -78,20 +78,18 @@ const EVERYWHERE: readonly (readonly [RegExp, Follow])[] = [
 /** The servers, their clients, the scripts of known images, and the tools that tell addresses. */
 export const serverPrograms: Programs = (name, machine) => {
   const family = machine.setup.image?.family ?? ''
-  const ofImage =
-    name === 'docker-entrypoint.sh'
-      ? { official: officialEntrypoint, grokzen: allInOneEntrypoint }[family as string]
-      : name === 'run.sh' && family.startsWith('bitnami')
-        ? bitnamiRun
-        : name === 'entrypoint.sh' && family === 'stack'
-          ? stackEntrypoint
-          : undefined
   if (
     family === 'official' &&
     machine.setup.image?.version?.server === 'redis' &&
     /^valkey-(server|sentinel|cli)$/.test(name)
   )
     machine.findings.add('missing-program', [machine.setup.name], name)
-  const follow = ofImage ?? EVERYWHERE.find(([pattern]) => pattern.test(name))?.[1]
+  const follow = scriptOfImage(name, family) ?? EVERYWHERE.find(([pattern]) => pattern.test(name))?.[1]
   return follow && ((call) => follow(machine, call))
+}
+
+function scriptOfImage(name: string, family: string): Follow | undefined {
+  if (name === 'docker-entrypoint.sh') return { official: officialEntrypoint, grokzen: allInOneEntrypoint }[family]
+  if (name === 'run.sh' && family.startsWith('bitnami')) return bitnamiRun
+  return name === 'entrypoint.sh' && family === 'stack' ? stackEntrypoint : undefined
 }

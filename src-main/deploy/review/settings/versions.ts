@@ -1,3 +1,5 @@
+import { anyOf } from '../../../engine/text-patterns.ts'
+
 /* In which settings the real servers differ from the parser of `slotscope node`, which knows those of all of them. */
 
 export interface ServerVersion {
@@ -31,12 +33,23 @@ const SINCE: readonly (readonly [redis: number, valkey: number, names: RegExp])[
   [
     602,
     0,
-    /^(acl-pubsub-default|cluster-allow-replica-migration|cluster-announce-tls-port|crash-.*|disable-thp|lazyfree-lazy-user-flush|maxmemory-eviction-tenacity|proc-title-template|replica-announced|sanitize-dump-payload|set-proc-title|tls-client-.*|tls-key-file-pass)$/,
+    anyOf(
+      /^(acl-pubsub-default|cluster-allow-replica-migration|cluster-announce-tls-port|crash-.*|disable-thp)$/,
+      /^(lazyfree-lazy-user-flush|maxmemory-eviction-tenacity|proc-title-template|replica-announced)$/,
+      /^(sanitize-dump-payload|set-proc-title|tls-client-.*|tls-key-file-pass)$/,
+    ),
   ],
   [
     700,
     0,
-    /^(aof-timestamp-enabled|appenddirname|bind-source-addr|busy-reply-threshold|cluster-allow-pubsubshard-when-down|cluster-announce-hostname|cluster-link-sendbuf-limit|cluster-port|cluster-preferred-endpoint-type|enable-(debug-command|module-command|protected-configs)|(hash|list|zset)-max-listpack-.*|latency-tracking.*|lua-enable-deprecated-api|maxmemory-clients|propagation-error-behavior|repl-diskless-sync-max-replicas|replica-ignore-disk-write-errors|shutdown-.*|socket-mark-id)$/,
+    anyOf(
+      /^(aof-timestamp-enabled|appenddirname|bind-source-addr|busy-reply-threshold)$/,
+      /^(cluster-allow-pubsubshard-when-down|cluster-announce-hostname|cluster-link-sendbuf-limit|cluster-port)$/,
+      /^(cluster-preferred-endpoint-type|enable-(debug-command|module-command|protected-configs))$/,
+      /^((hash|list|zset)-max-listpack-.*|latency-tracking.*|lua-enable-deprecated-api|maxmemory-clients)$/,
+      /^(propagation-error-behavior|repl-diskless-sync-max-replicas|replica-ignore-disk-write-errors|shutdown-.*)$/,
+      /^(socket-mark-id)$/,
+    ),
   ],
   [702, 0, /^(cluster-announce-human-nodename|cluster-ping-interval|locale-collate|set-max-listpack-.*)$/],
   [704, 800, /^(.*-cpulist|hide-user-data-from-log|max-new-.*)$/],
@@ -58,12 +71,21 @@ const SINCE: readonly (readonly [redis: number, valkey: number, names: RegExp])[
   [
     NEVER,
     800,
-    /^(active-defrag-cycle-us|availability-zone|cluster-announce-client-ip.*|cluster-blacklist-ttl|cluster-manual-failover-timeout|commandlog-.*|dual-channel-.*|events-per-io-thread|extended-redis-compatibility|import-mode|log-(timestamp-)?format|primary(auth|user)|rdb-version-check|rdma-.*|unixsocketgroup)$/,
+    anyOf(
+      /^(active-defrag-cycle-us|availability-zone|cluster-announce-client-ip.*|cluster-blacklist-ttl)$/,
+      /^(cluster-manual-failover-timeout|commandlog-.*|dual-channel-.*|events-per-io-thread)$/,
+      /^(extended-redis-compatibility|import-mode|log-(timestamp-)?format|primary(auth|user)|rdb-version-check)$/,
+      /^(rdma-.*|unixsocketgroup)$/,
+    ),
   ],
   [
     600,
     0,
-    /^(user|aclfile|acllog-max-len|active-expire-effort|.*_cpulist|cluster-allow-reads-when-down|io-threads.*|jemalloc-bg-thread|lazyfree-lazy-user-del|masteruser|oom-score-adj.*|rdb-del-sync-files|repl-diskless-load|tls-.*|tracking-table-max-keys)$/,
+    anyOf(
+      /^(user|aclfile|acllog-max-len|active-expire-effort|.*_cpulist|cluster-allow-reads-when-down|io-threads.*)$/,
+      /^(jemalloc-bg-thread|lazyfree-lazy-user-del|masteruser|oom-score-adj.*|rdb-del-sync-files|repl-diskless-load)$/,
+      /^(tls-.*|tracking-table-max-keys)$/,
+    ),
   ],
   [500, 0, /^(active-defrag-max-scan-fields|dynamic-hz|rdb-save-incremental-fsync|stream-node-.*|.*replica.*)$/],
 ]
@@ -82,8 +104,11 @@ const NEWER_VALUES: readonly (readonly [redis: number, valkey: number, line: Reg
 /** Of the settings that the node only skips, those that take yes or no, and those that take a text. The others take a number. */
 const YES_OR_NO =
   /^(gopher-enabled|lua-.*|hide-user-data-from-log|key-memory-histograms|vset-.*|dual-channel-.*|extended-redis-compatibility|import-mode|(repl-)?mptcp|repl-rdb-channel|lazyexpire-.*)$/
-const ANY_TEXT =
-  /^(.*-cpulist|cluster-announce-(human-nodename|client-ip.*)|cluster-slot-stats-enabled|cluster-config-save-behavior|locale-collate|tls-auth-clients-user|availability-zone|hash-seed|log-.*|rdb-version-check|unixsocketgroup)$/
+const ANY_TEXT = anyOf(
+  /^(.*-cpulist|cluster-announce-(human-nodename|client-ip.*)|cluster-slot-stats-enabled)$/,
+  /^(cluster-config-save-behavior|locale-collate|tls-auth-clients-user|availability-zone|hash-seed|log-.*)$/,
+  /^(rdb-version-check|unixsocketgroup)$/,
+)
 
 /** The version that an image's tag stands for. */
 export function versionOfTag(server: ServerVersion['server'], tag: string): ServerVersion {

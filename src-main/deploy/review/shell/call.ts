@@ -65,6 +65,19 @@ export interface System {
   spend(steps: number): void
 }
 
+export function topContext(startedIn: System): Context {
+  return {
+    input: undefined,
+    output: { text: '' },
+    isCertain: true,
+    isOutputCertain: true,
+    isOutputUsed: false,
+    isBackground: false,
+    isTested: false,
+    startedIn,
+  }
+}
+
 export function not(status: Status): Status {
   return status === undefined ? undefined : !status
 }

@@ -76,6 +76,13 @@ export class Scope {
     }
   }
 
+  /** The variables whose values are known, apart from `$?` and that of a loop. */
+  knownVariables(loopVariable: string): [string, readonly string[]][] {
+    return [...this.variables].filter(
+      ([name, list]) => name !== loopVariable && name !== '?' && !(list.length === 1 && /^⟦[^⟧]*⟧$/.test(list[0]!)),
+    )
+  }
+
   get environment(): Map<string, string> {
     return new Map([...this.exported].filter((name) => this.variables.has(name)).map((name) => [name, this.get(name)]))
   }

@@ -1,10 +1,12 @@
 import { posix } from 'node:path'
 import { isUnknown, NotFollowed, PERHAPS, unknown } from '../unknown.ts'
 import { BUILTINS } from './builtins.ts'
-import { type Call, type Context, not, type Status, type Stream, type System } from './call.ts'
+import { type Call, type Context, not, type Status, type Stream, type System, topContext } from './call.ts'
 import { both, either, holds } from './conditions.ts'
 import { type Expanding, fieldsOfWords, MOST_WORDS, numberOf, patternOfWord, textOfWord } from './expansion.ts'
 import { FILE_TOOLS, writeTo } from './file-tools.ts'
+import { findScript } from './find-script.ts'
+import { isQuestion, isReaction, JUMP } from './intent.ts'
 import { parseScript } from './parser.ts'
 import { globPattern } from './patterns.ts'
 import { type SavedVariable, Scope } from './scope.ts'
@@ -21,7 +23,6 @@ const MOST_ROUNDS = 1000
 const MOST_TRIES = 20
 /** A loop that has only asked servers so many times in a row is waiting for them. Exports do that for each pair of nodes. */
 const MOST_IDLE_ROUNDS = 10
-const JUMP = /^(exit|return|break|continue)$/
 /** The output of `cat file || echo default` is one value, and not two lines. */
 const UNKNOWN_OR_DEFAULT = new RegExp(`^(⟦[^⟧]*⟧\n)${PERHAPS}.*\n$`)
 const SHELL = /^(ba|a|da|z)?sh$/
@@ -39,19 +40,6 @@ const WRAPPERS: ReadonlyMap<string, number> = new Map([
   ['su-exec', 1],
   ['timeout', 1],
 ])
-
-export function topContext(startedIn: System): Context {
-  return {
-    input: undefined,
-    output: { text: '' },
-    isCertain: true,
-    isOutputCertain: true,
-    isOutputUsed: false,
-    isBackground: false,
-    isTested: false,
-    startedIn,
-  }
-}
 
 /**
  * Works out what a script would do, by reading it: nothing is run. Where a condition depends on the running system, it reads each way, and
@@ -303,16 +291,10 @@ export class ScriptReader implements Expanding {
       words: [literal('')],
       body: { kind: 'list', commands: [body, step] },
     }
-    const known = (): string => JSON.stringify(this.#knownVariables('_'))
+    const known = (): string => JSON.stringify(this.scope.knownVariables('_'))
     const before = known()
     this.#oneOf([round, undefined], context)
     if (known() !== before) this.#oneOf([round, undefined], context)
-  }
-
-  #knownVariables(loopVariable: string): [string, readonly string[]][] {
-    return [...this.scope.variables].filter(
-      ([name, list]) => name !== loopVariable && name !== '?' && !(list.length === 1 && /^⟦[^⟧]*⟧$/.test(list[0]!)),
-    )
   }
 
   /** What a round of a loop may have changed, apart from its own variable and what is unknown anyway. */
@@ -321,7 +303,7 @@ export class ScriptReader implements Expanding {
       this.#system.progress.found,
       stream?.text.length,
       this.scope.args,
-      this.#knownVariables(loopVariable),
+      this.scope.knownVariables(loopVariable),
     ])
     this.#system.spend(state.length / 2000)
     return state
@@ -553,12 +535,7 @@ export class ScriptReader implements Expanding {
   }
 
   scriptAt(program: string): string | undefined {
-    const folders = program.includes('/')
-      ? [this.scope.folder]
-      : ['/usr/local/bin', '/usr/local/sbin', '/usr/bin', '/bin', ...this.scope.get('PATH').split(':')]
-    return folders
-      .map((folder) => posix.resolve('/', folder, program))
-      .find((path) => this.#system.files.has(path) === true)
+    return findScript(program, this.scope, this.#system.files)
   }
 
   #script(path: string, args: readonly string[], context: Context): Status {
@@ -589,29 +566,4 @@ function withHome(word: string): string {
 
 function isNotZero(value: number): Status {
   return Number.isNaN(value) ? undefined : value !== 0
-}
-
-/** Whether the command leaves or only sets a flag, which after `&&` makes sense only if what is before it may fail. */
-function isReaction(command: Command): boolean {
-  if (command.kind === 'list') return command.commands.some(isReaction)
-  if (command.kind !== 'simple') return false
-  const first = command.words[0]?.[0]
-  if (first === undefined)
-    return command.assignments.every(({ values }) => values.flat().every(({ kind }) => kind === 'text'))
-  return first.kind === 'text' && JUMP.test(first.text)
-}
-
-/** Whether the command asks something, so that what follows `&&` is meant to depend on the answer. */
-function isQuestion(command: Command, scope: Scope): boolean {
-  if (command.kind === 'and' || command.kind === 'or')
-    return isQuestion(command.left, scope) || isQuestion(command.right, scope)
-  if (command.kind === 'pipe') return isQuestion(command.commands.at(-1)!, scope)
-  if (command.kind === 'redirected') return isQuestion(command.body, scope)
-  if (command.kind !== 'simple') return ['test', 'not', 'arithmetic'].includes(command.kind)
-  const first = command.words[0]?.[0]
-  return (
-    first?.kind === 'text' &&
-    (/^(\[|test|grep|command|which|type|kill|nc|ping|(redis|valkey)-cli)$/.test(first.text) ||
-      scope.functions.has(first.text))
-  )
 }

@@ -121,17 +121,7 @@ function sedCommand(
     isExtended,
     (flags.includes('g') ? 'g' : '') + (/i/i.test(flags) ? 'i' : ''),
   )
-  const replacement = to.replace(/\\[^]|[&$]/g, (sign) =>
-    sign === '&'
-      ? '$&'
-      : sign.endsWith('$')
-        ? '$$'
-        : /\d/.test(sign)
-          ? `$${sign[1]}`
-          : sign === '\\n'
-            ? '\n'
-            : sign[1]!,
-  )
+  const replacement = to.replace(/\\[^]|[&$]/g, replacementSign)
   return (line, emit) => {
     if (!where.test(line)) return line
     if (deletes !== undefined) return undefined
@@ -303,3 +293,11 @@ export const TEXT_TOOLS: ReadonlyMap<string, Program> = new Map(
     readlink: absolute,
   }),
 )
+
+/** An `&`, `$` or escape in a replacement of sed, as `String.replace` spells it. */
+function replacementSign(sign: string): string {
+  if (sign === '&') return '$&'
+  if (sign.endsWith('$')) return '$$'
+  if (/\d/.test(sign)) return `$${sign[1]}`
+  return sign === '\\n' ? '\n' : sign[1]!
+}

@@ -1,5 +1,6 @@
 import { BlockList, isIP } from 'node:net'
 import { posix } from 'node:path'
+import { anyOf } from '../../../engine/text-patterns.ts'
 import type { DeployFile } from '../../deploy-data.ts'
 import type { Deployment } from '../deployment.ts'
 import { hostPath, openedPath, shownPath } from '../opened-files.ts'
@@ -21,8 +22,15 @@ import { documentsOf } from './yaml-file.ts'
 
 const MOST_EXTENDS = 8
 const MOST_COPIES = 100
-const SERVICE_KEY =
-  /^(x-.*|annotations|attach|blkio_config|build|cap_(add|drop)|cgroup(_parent)?|command|configs|container_name|cpu.*|credential_spec|depends_on|deploy|develop|device.*|dns.*|dockerfile|domainname|driver_opts|entrypoint|env_file|environment|expose|external_links|extra_hosts|gpus|group_add|healthcheck|hostname|image|init|ipc|isolation|label_file|labels|links|log.*|mac_address|mem.*|models|net|network_mode|networks|oom_.*|pid|pids_limit|platform|ports|(post|pre)_st(art|op)|privileged|profiles|provider|pull_.*|read_only|restart|runtime|scale|secrets|security_opt|shm_size|stdin_open|stop_.*|storage_opt|sysctls|tmpfs|tty|ulimits|use_api_socket|user|userns_mode|uts|volume_driver|volumes|volumes_from|working_dir)$/
+const SERVICE_KEY = anyOf(
+  /^(x-.*|annotations|attach|blkio_config|build|cap_(add|drop)|cgroup(_parent)?|command|configs|container_name)$/,
+  /^(cpu.*|credential_spec|depends_on|deploy|develop|device.*|dns.*|dockerfile|domainname|driver_opts|entrypoint)$/,
+  /^(env_file|environment|expose|external_links|extra_hosts|gpus|group_add|healthcheck|hostname|image|init|ipc)$/,
+  /^(isolation|label_file|labels|links|log.*|mac_address|mem.*|models|net|network_mode|networks|oom_.*|pid)$/,
+  /^(pids_limit|platform|ports|(post|pre)_st(art|op)|privileged|profiles|provider|pull_.*|read_only|restart)$/,
+  /^(runtime|scale|secrets|security_opt|shm_size|stdin_open|stop_.*|storage_opt|sysctls|tmpfs|tty|ulimits)$/,
+  /^(use_api_socket|user|userns_mode|uts|volume_driver|volumes|volumes_from|working_dir)$/,
+)
 
 /** Follows the services of a compose file, with its override file and its `.env`. */
 export function followCompose(docker: Docker, file: DeployFile): void {

@@ -5,7 +5,7 @@ import { openedPath } from '../opened-files.ts'
 import { startServer } from '../programs/server.ts'
 import { refusalOf } from '../settings/check-line.ts'
 import { Scope } from '../shell/scope.ts'
-import { topContext } from '../shell/script-reader.ts'
+import { topContext } from '../shell/call.ts'
 import { hostMachine } from './host-scripts.ts'
 import type { Docker } from './services.ts'
 

@@ -1,3 +1,4 @@
+import { anyOf } from '../../../engine/text-patterns.ts'
 import { fieldsOf, textOf } from './compose-values.ts'
 
 /*
@@ -72,12 +73,19 @@ export const COMPOSE_SERVICE: Known = {
   ulimits: /^(nofile|nproc|memlock|core)$/,
 }
 
-export const DOCKER_RUN_OPTION =
-  /^(-[dit]+|--(detach|rm|interactive|tty|privileged|init|name|publish|expose|volume|mount|env|env-file|workdir|hostname|network|network-alias|ip|link|add-host|entrypoint|restart|label|log-.*|memory.*|cpus|user|platform|pull|cap-add|ulimit))$/
+export const DOCKER_RUN_OPTION = anyOf(
+  /^-[dit]+$/,
+  /^--(detach|rm|interactive|tty|privileged|init|name|publish|expose|volume|mount|env|env-file|workdir|hostname)$/,
+  /^--(network|network-alias|ip|link|add-host|entrypoint|restart|label|log-.*|memory.*|cpus|user|platform|pull)$/,
+  /^--(cap-add|ulimit)$/,
+)
 export const DOCKERFILE_KEYWORD =
   /^(FROM|ARG|ENV|WORKDIR|CMD|ENTRYPOINT|VOLUME|COPY|ADD|RUN|LABEL|MAINTAINER|EXPOSE|USER)$/
-export const UNIT_KEY =
-  /^(Description|Documentation|After|Before|Wants|WantedBy|PartOf|Alias|Type|ExecStart(Pre)?|Environment(File)?|WorkingDirectory|User|Group|UMask|PIDFile|Restart(Sec)?|Timeout\w*Sec|LimitNOFILE|(State|Runtime|Logs)Directory(Mode)?|NoNewPrivileges|Standard(Output|Error)|SyslogIdentifier|RemainAfterExit)$/
+export const UNIT_KEY = anyOf(
+  /^(Description|Documentation|After|Before|Wants|WantedBy|PartOf|Alias|Type|ExecStart(Pre)?|Environment(File)?)$/,
+  /^(WorkingDirectory|User|Group|UMask|PIDFile|Restart(Sec)?|Timeout\w*Sec|LimitNOFILE)$/,
+  /^((State|Runtime|Logs)Directory(Mode)?|NoNewPrivileges|Standard(Output|Error)|SyslogIdentifier|RemainAfterExit)$/,
+)
 
 const METADATA: Known = {
   'name|namespace|labels|annotations|creationTimestamp|uid|resourceVersion|generation|selfLink|finalizers|ownerReferences|managedFields': true,
@@ -176,5 +184,8 @@ export const GIVEN_DATA: Known = {
 }
 
 /** Kinds of objects beside the workloads. */
-export const KUBERNETES_KIND =
-  /^(ConfigMap|Secret|Service|NetworkPolicy|Kustomization|Namespace|ServiceAccount|(Cluster)?Role(Binding)?|PodDisruptionBudget|PersistentVolume(Claim)?|StorageClass|Ingress|(Service|Pod)Monitor|PrometheusRule|Certificate|(Cluster)?Issuer|(Sealed|External)Secret|)$/
+export const KUBERNETES_KIND = anyOf(
+  /^(ConfigMap|Secret|Service|NetworkPolicy|Kustomization|Namespace|ServiceAccount|(Cluster)?Role(Binding)?)$/,
+  /^(PodDisruptionBudget|PersistentVolume(Claim)?|StorageClass|Ingress|(Service|Pod)Monitor|PrometheusRule)$/,
+  /^(Certificate|(Cluster)?Issuer|(Sealed|External)Secret|)$/,
+)

@@ -1,3 +1,4 @@
+import { anyOf } from '../../../engine/text-patterns.ts'
 import type { Findings } from '../findings.ts'
 import { at, type Fields, fieldsOf, listOf, textOf } from './compose-values.ts'
 
@@ -53,26 +54,44 @@ const VALUES: readonly (readonly [path: RegExp, test: Test])[] = [
   [/\.(targetPort|port)$/, (port) => isPort(port) || isPortName(port)],
   [/\.(defaultMode|items\.mode)$/, between(0, 0o777)],
   [
-    /\.(replicas|\w+Seconds|\w+Threshold|\w+Limit(?<!sizeLimit)|runAs(User|Group)|fsGroup|supplementalGroups|(node|host|end)Port|weight|maxSkew|partition|completions|parallelism|seconds|ttlSecondsAfterFinished)$/,
+    anyOf(
+      /\.(replicas|\w+Seconds|\w+Threshold|\w+Limit(?<!sizeLimit)|runAs(User|Group)|fsGroup|supplementalGroups)$/,
+      /\.((node|host|end)Port|weight|maxSkew|partition|completions|parallelism|seconds|ttlSecondsAfterFinished)$/,
+    ),
     Number.isInteger,
   ],
   [
-    /\.(readOnly\w*|optional|runAsNonRoot|privileged|allowPrivilegeEscalation|stdin(Once)?|tty|host(Network|PID|IPC)|publishNotReadyAddresses|automountServiceAccountToken|enableServiceLinks|shareProcessNamespace|immutable)$/,
+    anyOf(
+      /\.(readOnly\w*|optional|runAsNonRoot|privileged|allowPrivilegeEscalation|stdin(Once)?|tty)$/,
+      /\.(host(Network|PID|IPC)|publishNotReadyAddresses|automountServiceAccountToken|enableServiceLinks)$/,
+      /\.(shareProcessNamespace|immutable)$/,
+    ),
     (value) => typeof value === 'boolean',
   ],
   [/\.protocol$/, matching(/^(TCP|UDP|SCTP|)$/)],
   [
-    /\.(\w*[nN]ame|namespace|image|key|value|values|path|\w+Path(?<!hostPath)|workingDir|clusterIP|exec\.command|operator|effect|topologyKey|\w+Policy(?<!RetentionPolicy|resizePolicy|FailurePolicy|successPolicy)|type|medium|accessModes|add|drop)$/,
+    anyOf(
+      /\.(\w*[nN]ame|namespace|image|key|value|values|path|\w+Path(?<!hostPath)|workingDir|clusterIP|exec\.command)$/,
+      /\.(operator|effect|topologyKey|\w+Policy(?<!RetentionPolicy|resizePolicy|FailurePolicy|successPolicy)|type)$/,
+      /\.(medium|accessModes|add|drop)$/,
+    ),
     isText,
   ],
   [
-    /\.(metadata|spec|template|selector|resources|requests|limits|securityContext|affinity|\w+Probe|exec|valueFrom|\w+Ref|configMap|secret|emptyDir|hostPath|persistentVolumeClaim|\w*[cC]ontainers|ports|env|envFrom|volumes|volumeMounts|tolerations|imagePullSecrets)$/,
+    anyOf(
+      /\.(metadata|spec|template|selector|resources|requests|limits|securityContext|affinity|\w+Probe|exec)$/,
+      /\.(valueFrom|\w+Ref|configMap|secret|emptyDir|hostPath|persistentVolumeClaim|\w*[cC]ontainers|ports|env)$/,
+      /\.(envFrom|volumes|volumeMounts|tolerations|imagePullSecrets)$/,
+    ),
     isMapping,
   ],
 ]
 
-const LISTS =
-  /\.(containers|initContainers|command|args|ports|env|envFrom|volumes|volumeMounts|volumeClaimTemplates|accessModes|items|sources|tolerations|imagePullSecrets|matchExpressions|values|add|drop|supplementalGroups|topologySpreadConstraints)$/
+const LISTS = anyOf(
+  /\.(containers|initContainers|command|args|ports|env|envFrom|volumes|volumeMounts|volumeClaimTemplates)$/,
+  /\.(accessModes|items|sources|tolerations|imagePullSecrets|matchExpressions|values|add|drop|supplementalGroups)$/,
+  /\.(topologySpreadConstraints)$/,
+)
 
 /** The fields that a mapping must have. */
 const REQUIRED: readonly (readonly [path: RegExp, fields: readonly string[]])[] = [

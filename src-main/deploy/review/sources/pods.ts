@@ -1,11 +1,13 @@
 import { posix } from 'node:path'
+import { anyOf } from '../../../engine/text-patterns.ts'
 import { listeningPorts, type Place } from '../deployment.ts'
 import { isWithin, type Mount, Store } from '../file-tree.ts'
 import { Findings } from '../findings.ts'
+import type { Image } from '../images.ts'
 import type { Machine } from '../machine.ts'
 import { filled, unknown } from '../unknown.ts'
 import { at, type Fields, fieldsOf, listOf, textOf } from './compose-values.ts'
-import { followContainer, MAKES_CLUSTER, STARTS_SERVER, WELL_KNOWN } from './container.ts'
+import { type Container, followContainer, MAKES_CLUSTER, STARTS_SERVER, WELL_KNOWN } from './container.ts'
 import { CONTAINER, otherFields } from './known-fields.ts'
 import { type Docker, imageOrLocalBuild } from './services.ts'
 
@@ -23,8 +25,11 @@ export interface Pod {
   readonly findings: Findings
 }
 
-const CONTAINER_KEY =
-  /^(name|image|imagePullPolicy|command|args|workingDir|ports|env|envFrom|resources|resizePolicy|restartPolicy.*|volumeMounts|volumeDevices|(liveness|readiness|startup)Probe|lifecycle|terminationMessage.*|securityContext|stdin|stdinOnce|tty)$/
+const CONTAINER_KEY = anyOf(
+  /^(name|image|imagePullPolicy|command|args|workingDir|ports|env|envFrom|resources|resizePolicy|restartPolicy.*)$/,
+  /^(volumeMounts|volumeDevices|(liveness|readiness|startup)Probe|lifecycle|terminationMessage.*|securityContext)$/,
+  /^(stdin|stdinOnce|tty)$/,
+)
 
 const PROBES = ['readinessProbe', 'livenessProbe', 'startupProbe']
 const UNITS: Readonly<Record<string, number>> = {
@@ -56,70 +61,17 @@ export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]):
   for (const container of [...first, ...containers].map(fieldsOf)) {
     const name =
       containers.length === 1 && container === containers[0] ? place.name : `${place.name}/${textOf(container['name'])}`
-    const findings = new Findings()
-    findings.addAll(pod.findings)
-    const { image, dockerfile } = imageOrLocalBuild(
-      docker.deployment,
-      name,
-      textOf(container['image']),
-      findings,
-      container['command'] === undefined,
-    )
-    const { environment, hasOtherVariables } = environmentOf(pod, container, objects)
-    const [command, args] = ['command', 'args'].map((key) =>
-      container[key] === undefined
-        ? undefined
-        : listOf(container[key]).map((word) => withReferences(textOf(word), environment)),
-    )
-    const words = [...(command ?? image.entrypoint), ...(args ?? (command === undefined ? image.command : []))]
-    for (const field of [
-      ...refusedFields(container, spec, words[0] ?? ''),
-      ...refusedResources(container),
-      ...missingKeys(container, objects),
-      ...(image.family === 'official' && dockerfile === '' ? refusedUser(container, spec) : []),
-    ])
-      findings.add('refused-manifest', [name], field)
-    for (const field of unreadFields(container, spec)) findings.add('unread-part', [name], field)
-    if (!onlySleeps(at(container, 'lifecycle.preStop'))) findings.add('run-time-step', [name], 'preStop')
-    const startsNothing = dockerfile !== '' && words.length === 0 && image.family === 'system'
-    if (startsNothing) findings.add('no-server-found', [name])
-    const mounts = mountsOf(container, volumes, (volume) =>
-      findings.add('refused-manifest', [name], `volumeMounts: ${volume}`),
-    )
+    const isInit = first.includes(container)
+    const setup = setupOf(docker, pod, { name, container, isInit }, volumes, objects)
+    const { image, words, mounts } = setup
     const hadOthers = place.hasOthers
-    const machine = followContainer(docker.deployment, {
-      name,
-      image,
-      place,
-      words,
-      environment,
-      hasOtherVariables,
-      mounts,
-      findings,
-      hostname: textOf(spec['hostname']) || place.name,
-      folder: textOf(container['workingDir']) || undefined,
-      isInteractive: false,
-      keepsHostname: pod.keepsName || textOf(spec['hostname']) !== '',
-      hasInit: false,
-      restartPolicy:
-        (container['restartPolicy'] ?? (first.includes(container) ? '' : (spec['restartPolicy'] ?? 'Always'))) ===
-        'Always'
-          ? 'always'
-          : 'never',
-      probes: PROBES.map((field) => ({ field, words: probeOf(container, container[field]) })),
-      memoryLimitBytes: amountOf(container, 'limits.memory') || NaN,
-      readOnlyField:
-        at(container, 'securityContext.readOnlyRootFilesystem') === true ? 'readOnlyRootFilesystem' : undefined,
-      isSuspect:
-        startsNothing ||
-        [words.join(' '), dockerfile].some((text) => STARTS_SERVER.test(text) || MAKES_CLUSTER.test(text)),
-    })
+    const machine = followContainer(docker.deployment, setup)
     if (!pod.keepsName) checkPodName(docker.deployment.findings, container, machine)
     // What an init container that is not understood leaves in a volume is not known, but it listens on no port afterwards.
-    if (first.includes(container) && (words.length === 0 || machine.findings.all.length > 0))
+    if (isInit && (words.length === 0 || machine.findings.all.length > 0))
       for (const { store } of mounts) store.unknownPlaces.push('/')
     // The pod starts only if its init containers succeed, and is ready only if its sidecars are.
-    const isDoubtful = first.includes(container)
+    const isDoubtful = isInit
       ? words.length === 0 ||
         machine.findings.size > 0 ||
         machine.isHeld ||
@@ -127,8 +79,8 @@ export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]):
         machine.hasMaybeStopped
       : container['readinessProbe'] !== undefined && !WELL_KNOWN.test(image.name)
     if (isDoubtful && !machine.isInvolved) unseen.push(name)
-    if (first.includes(container) && machine.files.reads.length > 0) docker.deployment.others.delete(name)
-    if (first.includes(container)) place.hasOthers = hadOthers
+    if (isInit && machine.files.reads.length > 0) docker.deployment.others.delete(name)
+    if (isInit) place.hasOthers = hadOthers
     else if (machine.servers.length > 0 || docker.machine(place.name)?.setup.place !== place)
       docker.remember(place.name, machine)
     if (machine.servers.length > 0)
@@ -137,6 +89,84 @@ export function followPod(docker: Docker, pod: Pod, objects: readonly Fields[]):
   if (docker.deployment.servers.some((server) => server.place === place))
     for (const name of unseen)
       docker.deployment.findings.add('run-time-step', [place.name], `container ${name.slice(place.name.length + 1)}`)
+}
+
+/** What a container is started with. Its findings hold what is wrong with its part of the manifest. */
+function setupOf(
+  docker: Docker,
+  pod: Pod,
+  { name, container, isInit }: { readonly name: string; readonly container: Fields; readonly isInit: boolean },
+  volumes: ReadonlyMap<string, Volume>,
+  objects: readonly Fields[],
+): Container {
+  const { place, spec } = pod
+  const findings = new Findings()
+  findings.addAll(pod.findings)
+  const { image, dockerfile } = imageOrLocalBuild(
+    docker.deployment,
+    name,
+    textOf(container['image']),
+    findings,
+    container['command'] === undefined,
+  )
+  const { environment, hasOtherVariables } = environmentOf(pod, container, objects)
+  const words = wordsOf(container, image, environment)
+  for (const field of [
+    ...refusedFields(container, spec, words[0] ?? ''),
+    ...refusedResources(container),
+    ...missingKeys(container, objects),
+    ...(image.family === 'official' && dockerfile === '' ? refusedUser(container, spec) : []),
+  ])
+    findings.add('refused-manifest', [name], field)
+  checkUnreadParts(findings, name, container, spec)
+  const startsNothing = dockerfile !== '' && words.length === 0 && image.family === 'system'
+  if (startsNothing) findings.add('no-server-found', [name])
+  const mounts = mountsOf(container, volumes, (volume) =>
+    findings.add('refused-manifest', [name], `volumeMounts: ${volume}`),
+  )
+  return {
+    name,
+    image,
+    place,
+    words,
+    environment,
+    hasOtherVariables,
+    mounts,
+    findings,
+    hostname: textOf(spec['hostname']) || place.name,
+    folder: textOf(container['workingDir']) || undefined,
+    isInteractive: false,
+    keepsHostname: pod.keepsName || textOf(spec['hostname']) !== '',
+    hasInit: false,
+    restartPolicy: restartPolicyOf(container, spec, isInit),
+    probes: PROBES.map((field) => ({ field, words: probeOf(container, container[field]) })),
+    memoryLimitBytes: amountOf(container, 'limits.memory') || NaN,
+    readOnlyField:
+      at(container, 'securityContext.readOnlyRootFilesystem') === true ? 'readOnlyRootFilesystem' : undefined,
+    isSuspect:
+      startsNothing ||
+      [words.join(' '), dockerfile].some((text) => STARTS_SERVER.test(text) || MAKES_CLUSTER.test(text)),
+  }
+}
+
+/** `command` replaces the image's entrypoint and its command; `args` only the latter. */
+function wordsOf(container: Fields, image: Image, environment: ReadonlyMap<string, string>): string[] {
+  const [command, args] = ['command', 'args'].map((key) =>
+    container[key] === undefined
+      ? undefined
+      : listOf(container[key]).map((word) => withReferences(textOf(word), environment)),
+  )
+  return [...(command ?? image.entrypoint), ...(args ?? (command === undefined ? image.command : []))]
+}
+
+function restartPolicyOf(container: Fields, spec: Fields, isInit: boolean): 'always' | 'never' {
+  const policy = container['restartPolicy'] ?? (isInit ? '' : (spec['restartPolicy'] ?? 'Always'))
+  return policy === 'Always' ? 'always' : 'never'
+}
+
+function checkUnreadParts(findings: Findings, name: string, container: Fields, spec: Fields): void {
+  for (const field of unreadFields(container, spec)) findings.add('unread-part', [name], field)
+  if (!onlySleeps(at(container, 'lifecycle.preStop'))) findings.add('run-time-step', [name], 'preStop')
 }
 
 /** Here a pod has its workload's name, so a path with that name in it may also be a fixed one. */

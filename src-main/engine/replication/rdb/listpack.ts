@@ -1,5 +1,6 @@
 import type { Bytes } from '../../bytes.ts'
 import { integerFromText } from '../../keyspace/integer-text.ts'
+import { backLengthBytes } from '../../keyspace/types/stream/listpack-text.ts'
 import { ByteSink } from './byte-sink.ts'
 import { ByteSource } from './byte-source.ts'
 import { corrupt } from './rdb-format-error.ts'
@@ -58,21 +59,16 @@ function writeInteger(sink: ByteSink, value: number | bigint): void {
     sink.byte(0xc0 | (bits >> 8))
     return sink.byte(bits & 255)
   }
-  const sizeBytes =
-    value >= -0x8000 && value <= 0x7fff
-      ? 2
-      : value >= -0x800000 && value <= 0x7fffff
-        ? 3
-        : value >= -0x80000000 && value <= 0x7fffffff
-          ? 4
-          : 8
+  const sizeBytes = integerBytes(value)
   sink.byte(sizeBytes === 8 ? 0xf4 : 0xef + sizeBytes)
   if (sizeBytes === 8) sink.int64LE(BigInt(value))
   else sink.intLE(Number(value), sizeBytes)
 }
 
-function backLengthBytes(length: number): number {
-  return length <= 127 ? 1 : length < 16383 ? 2 : length < 2097151 ? 3 : length < 268435455 ? 4 : 5
+function integerBytes(value: number | bigint): 2 | 3 | 4 | 8 {
+  if (value >= -0x8000 && value <= 0x7fff) return 2
+  if (value >= -0x800000 && value <= 0x7fffff) return 3
+  return value >= -0x80000000 && value <= 0x7fffffff ? 4 : 8
 }
 
 /** Writes seven bits per byte, most significant first. All bytes but the first have the top bit set (lpEncodeBacklen). */

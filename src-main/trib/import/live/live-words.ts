@@ -71,8 +71,9 @@ export function switchedLines({
   operationId,
   recordPath,
 }: SwitchedFacts): string[] {
+  const held = heldMs === undefined ? '' : ` Writes had to wait for ${durationText(heldMs)}.`
   return [
-    `The cluster ${hasEvicted ? 'was given' : 'has'} all ${lacksLibraries ? 'keys ' : ''}of ${source}: ${counted(keyCount, 'key')}.${heldMs === undefined ? '' : ` Writes had to wait for ${durationText(heldMs)}.`}`,
+    `The cluster ${hasEvicted ? 'was given' : 'has'} all ${lacksLibraries ? 'keys ' : ''}of ${source}: ${counted(keyCount, 'key')}.${held}`,
     ...(hasEvicted ? ['It has evicted keys meanwhile, so it may lack some of them.'] : []),
     ...(lacksLibraries ? ['Function libraries were left out: see the warnings above.'] : []),
     ...(isLocked

@@ -1,4 +1,5 @@
 import { asciiLower } from '../../../ascii.ts'
+import { anyOf } from '../../../text-patterns.ts'
 
 /** One argument of a command, as COMMAND DOCS describes it. */
 export interface ArgumentNode {
@@ -20,8 +21,11 @@ const TYPES = ['string', 'integer', 'double', 'key', 'pattern', 'unix-time', 'pu
 type ArgumentType = (typeof TYPES)[number]
 
 /** Argument names that imply the type integer, and below, double. For exceptions, the syntax line names the type. */
-const INTEGERS =
-  /^(bits?|client-id|cluster_bus_port|config-epoch|count|cursor|db|decrement|destination-db|end|entries_(added|read)|frequency|increment|index[12]?|len|limit|milliseconds|ms|num.*|offset|port|protover|rank|seconds|(start-|end-)?slot|start|stop|ttl|version|weight)$/
+const INTEGERS = anyOf(
+  /^(bits?|client-id|cluster_bus_port|config-epoch|count|cursor|db|decrement|destination-db|end)$/,
+  /^(entries_(added|read)|frequency|increment|index[12]?|len|limit|milliseconds|ms|num.*|offset|port|protover)$/,
+  /^(rank|seconds|(start-|end-)?slot|start|stop|ttl|version|weight)$/,
+)
 const DOUBLES = /^(score|min|max|timeout|longitude|latitude|radius|width|height)$/
 
 /**

@@ -53,8 +53,20 @@ export function backLength(length: number): Bytes {
   return bytes
 }
 
-function backLengthBytes(length: number): number {
-  return length <= 127 ? 1 : length < 16383 ? 2 : length < 2097151 ? 3 : length < 268435455 ? 4 : 5
+export function backLengthBytes(length: number): number {
+  if (length <= 127) return 1
+  if (length < 16383) return 2
+  if (length < 2097151) return 3
+  return length < 268435455 ? 4 : 5
+}
+
+/** The size of a string element's encoding, by its first byte; 0 for an integer. */
+function stringHeadBytes(head: number): number {
+  if (head < 0x80) return 0
+  if (head < 0xc0) return 1
+  if (head < 0xe0) return 0
+  if (head < 0xf0) return 2
+  return head === 0xf0 ? 5 : 0
 }
 
 /** The size of the element at an offset, without its back length; NaN or -1 if there is no valid element. */
@@ -116,8 +128,7 @@ export class ListpackReader {
   /** Reads an element as text; an integer in its decimal form. */
   string(): Bytes {
     const { at, text } = this
-    const head = text.charCodeAt(at)
-    const headBytes = head < 0x80 ? 0 : head < 0xc0 ? 1 : head < 0xe0 ? 0 : head < 0xf0 ? 2 : head === 0xf0 ? 5 : 0
+    const headBytes = stringHeadBytes(text.charCodeAt(at))
     if (headBytes === 0) return String(this.integer())
     const bytes = elementBytes(text, at)
     this.at += bytes + backLengthBytes(bytes)

@@ -1,4 +1,15 @@
+import type { NodeStats } from '../../../../stats.ts'
 import type { CommandContext } from '../../../context.ts'
+
+/** Always 0, because V8 moves objects itself and has no defragmentation to report. */
+const DEFRAG_LINES = [
+  'active_defrag_hits',
+  'active_defrag_misses',
+  'active_defrag_key_hits',
+  'active_defrag_key_misses',
+  'total_active_defrag_time',
+  'current_active_defrag_time',
+].map((name) => `${name}:0`)
 
 export function statsLines({ node }: CommandContext): readonly string[] {
   const {
@@ -11,14 +22,7 @@ export function statsLines({ node }: CommandContext): readonly string[] {
     `total_connections_received:${stats.connectionsReceived}`,
     `total_commands_processed:${stats.commandsProcessed}`,
     `instantaneous_ops_per_sec:${stats.opsPerSecond}`,
-    `total_net_input_bytes:${stats.totalInputBytes}`,
-    `total_net_output_bytes:${stats.totalOutputBytes}`,
-    `total_net_repl_input_bytes:${stats.replicationInputBytes}`,
-    `total_net_repl_output_bytes:${stats.replicationOutputBytes}`,
-    `instantaneous_input_kbps:${stats.kilobytesPerSecond('inputBytes').toFixed(2)}`,
-    `instantaneous_output_kbps:${stats.kilobytesPerSecond('outputBytes').toFixed(2)}`,
-    `instantaneous_input_repl_kbps:${stats.kilobytesPerSecond('replicationInputBytes').toFixed(2)}`,
-    `instantaneous_output_repl_kbps:${stats.kilobytesPerSecond('replicationOutputBytes').toFixed(2)}`,
+    ...trafficLines(stats),
     `rejected_connections:${stats.connectionsRejected}`,
     `sync_full:${counters.full}`,
     `sync_partial_ok:${counters.partialAccepted}`,
@@ -42,15 +46,7 @@ export function statsLines({ node }: CommandContext): readonly string[] {
     'total_forks:0',
     `migrate_cached_sockets:${node.migrationTargets.openCount}`,
     `slave_expires_tracked_keys:${node.databases.reduce((sum, db) => sum + db.expiries.own.size, 0)}`,
-    // Always 0, because V8 moves objects itself and has no defragmentation to report.
-    ...[
-      'active_defrag_hits',
-      'active_defrag_misses',
-      'active_defrag_key_hits',
-      'active_defrag_key_misses',
-      'total_active_defrag_time',
-      'current_active_defrag_time',
-    ].map((name) => `${name}:0`),
+    ...DEFRAG_LINES,
     `tracking_total_keys:${tracking.keyCount}`,
     `tracking_total_items:${tracking.itemCount}`,
     `tracking_total_prefixes:${tracking.prefixCount}`,
@@ -66,6 +62,19 @@ export function statsLines({ node }: CommandContext): readonly string[] {
     // Always 0, because replies are written to strings that grow, not to buffers of a fixed size.
     'reply_buffer_shrinks:0',
     'reply_buffer_expands:0',
+  ]
+}
+
+function trafficLines(stats: NodeStats): string[] {
+  return [
+    `total_net_input_bytes:${stats.totalInputBytes}`,
+    `total_net_output_bytes:${stats.totalOutputBytes}`,
+    `total_net_repl_input_bytes:${stats.replicationInputBytes}`,
+    `total_net_repl_output_bytes:${stats.replicationOutputBytes}`,
+    `instantaneous_input_kbps:${stats.kilobytesPerSecond('inputBytes').toFixed(2)}`,
+    `instantaneous_output_kbps:${stats.kilobytesPerSecond('outputBytes').toFixed(2)}`,
+    `instantaneous_input_repl_kbps:${stats.kilobytesPerSecond('replicationInputBytes').toFixed(2)}`,
+    `instantaneous_output_repl_kbps:${stats.kilobytesPerSecond('replicationOutputBytes').toFixed(2)}`,
   ]
 }
 
