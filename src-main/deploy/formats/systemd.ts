@@ -21,26 +21,28 @@ export function systemdFiles(deployment: Deployment): ExportedFile[] {
   const etc = `/etc/${name}`
   const secrets = secretNames(deployment).map((file) => `secrets/${file}`)
   const installConf = `sudo install -D -m 644 -t ${etc} conf/*.conf`
+  const installSecrets =
+    secrets.length === 0
+      ? []
+      : [
+          `sudo install -d -m 750 -g ${server} ${etc}/secrets`,
+          `sudo install -m 640 -g ${server} -t ${etc}/secrets ${secrets.join(' ')}`,
+        ]
   return machineFiles(deployment, {
     files: (own) => ownFiles(deployment, own),
     start: [
       CHECK_INSTALL,
       installConf,
       `sudo install -m 755 -t ${etc} scripts/*`,
-      ...(secrets.length === 0
-        ? []
-        : [
-            `sudo install -d -m 750 -g ${server} ${etc}/secrets`,
-            `sudo install -m 640 -g ${server} -t ${etc}/secrets ${secrets.join(' ')}`,
-          ]),
+      ...installSecrets,
       'sudo install -m 644 -t /etc/systemd/system units/*',
       'sudo systemctl daemon-reload',
       `sudo systemctl enable --now ${name}.target`,
     ],
     create: [`sudo systemctl start ${name}-create.service`],
     connect: `sudo ${etc}/cli.sh`,
-    change: 'Edit the files in `conf`, or install a newer server, and run this.',
-    restart: [CHECK_INSTALL, installConf, `sudo ${etc}/restart.sh`],
+    change: 'Edit the files in `conf`, renew the certificate, or install a newer server, and run this.',
+    restart: [CHECK_INSTALL, installConf, ...installSecrets, `sudo ${etc}/restart.sh`],
     stop: `sudo systemctl stop ${name}.target`,
     notes: [
       `The units run /usr/bin/${server}-server as the user ${server}, as the packages of most distributions provide them. Keys are in /var/lib/${name}, logs in the journal.`,

@@ -18,6 +18,8 @@ export function createScript(nodes: readonly PlannedNode[], addressOf: AddressOf
     `NODES="${nodes.map(addressOf).join(' ')}"
 FIRST="${addressOf(nodes[0]!)}"
 NEW_REPLICAS=
+# Another node answers at its address. A primary that is only down, such as one that was added by hand, may come back with its keys.
+LOST_FLAGS=noaddr
 
 ${FUNCTIONS}
 ${CHECK_ONE_CLUSTER}
@@ -29,7 +31,8 @@ for node in $NODES; do
 done
 check_one_cluster
 
-if all_alone; then
+if all_new; then
+  check_no_replica_waits
 ${primaries.map((node) => `  serve "${addressOf(node)}" ${node.index + 1} ${rangeWords(node)}`).join('\n')}
 fi
 
@@ -68,7 +71,17 @@ knows_all() (known=$(ask "$1" cluster nodes | grep -v noaddr); for id in $IDS; d
 shard_of() (line=$(own_line "$1") && echo "$line" | awk '{ print ($4 == "-" ? $1 : $4) }')
 size_of() { echo "$SHARD_IDS" | grep -cx "$1" || :; }
 knows_replica() { ask "$1" cluster nodes | grep -q "^$2 .*slave"; }
-all_alone() { for each in $NODES; do [ "$(info "$each" cluster_known_nodes)" = 1 ] || return 1; done; }
+# A single node with all slots is a cluster too, and would delete the keys of the slots that others are dealt.
+all_new() { for each in $NODES; do is_new "$each" || return 1; done; }
+
+# New nodes have no replicas. One that tries to log in has outlived all of them, and would copy an empty primary.
+check_no_replica_waits() {
+  for each in $NODES; do
+    user=$(ask "$each" config get masteruser | sed -n 2p)
+    [ -z "$user" ] || ! ask "$each" acl log | grep -qxF "$user" ||
+      fail "A replica that this export does not list has tried to sync from $each, and may have the only keys. ACL LOG there shows its address. Save its files. To start with an empty cluster anyway, stop it, and run ACL LOG RESET at $each."
+  done
+}
 
 # serve NODE EPOCH RANGE...
 serve() {
@@ -93,7 +106,7 @@ follow() {
   own=$(id_of "$1") && shard=$(shard_of "$2") || fail "$1 or $2 does not answer."
   [ "$(size_of "$shard")" -lt "$3" ] || shard=$(smallest_shard "$1") ||
     fail "The shard of $2 has its $3 nodes already, so the shards are not those of this export. Give $1 a primary on another machine with CLUSTER REPLICATE, and run this again."
-  within 20 may_follow "$1" "$shard" || fail "The shard of $2 has no primary with slots, and a replica may have its only keys. ${CHOOSE_BY_HAND}."
+  within 20 may_follow "$1" "$shard" || fail "The shard of $2 has no primary with slots, and a replica may have its only keys. If its primary is only stopped, start it. Go on as follows only if that one has lost its files. ${CHOOSE_BY_HAND}."
   must "$1" cluster replicate "$shard"
   NEW_REPLICAS="$NEW_REPLICAS $own" SHARD_IDS=$(echo "$SHARD_IDS" | sed "s/$own/$shard/")
 }

@@ -106,7 +106,7 @@ keeps_slots() { knows_open_slots "$1" && { follows_reshards "$1" || [ "$(slot_ma
 check_no_slot_left() {
   ! follows_reshards "$1" || return 0
   old=$(id_of "$self") || old=''
-  for peer in $(ask "$1" cluster nodes | awk '$3 !~ /fail|noaddr/ && $4 == "-" { sub(/@.*/, "", $2); print $2 }'); do
+  for peer in $(ask "$1" cluster nodes | awk '$3 !~ /(^|,)fail|noaddr/ && $4 == "-" { sub(/@.*/, "", $2); print $2 }'); do
     open_slots "$peer" | grep -q -e "-$old]" || continue
     echo "$1 has taken over from $self, but $peer has an open slot with the old primary, so keys may be out of reach. Run: slotscope trib fix" >&2
     exit ${NEEDS_OPERATOR}

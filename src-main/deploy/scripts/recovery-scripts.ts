@@ -181,7 +181,7 @@ newest_of() (
 other_replicas() (
   primary=$1; shift
   known=$(for node in "$@"; do id_of "$node" || :; done)
-  peers=$(for node in "$@"; do ask "$node" cluster nodes; done | awk '$2 ~ /@/ && $3 !~ /fail|noaddr|handshake/ { sub(/@.*/, "", $2); print $2 }')
+  peers=$(for node in "$@"; do ask "$node" cluster nodes; done | awk '$2 ~ /@/ && $3 !~ /(^|,)fail|noaddr|handshake/ { sub(/@.*/, "", $2); print $2 }')
   for node in $(printf '%s\\n' "$@" $peers | sort -u); do ask "$node" cluster nodes; done |
     awk -v primary="$primary" '$4 == primary && $3 !~ /noaddr/ { sub(/@.*/, "", $2); print $1, $2 }' | sort -u | while read -r id node; do
     ! has "$known" "$id" || continue
@@ -233,7 +233,8 @@ spares_replicas() (
 )
 `
 
-/** A replica that has restarted does not stand for election by itself, because it cannot tell how old its keys are. The script has all nodes in `$NODES`. */
+/** A replica that has restarted does not stand for election by itself, because it cannot tell how old its keys are. The script has all nodes in `$NODES`,
+ * and in `$LOST_FLAGS` the flags of CLUSTER NODES that show there that a primary has lost its files. */
 export const REPLACE_LOST_PRIMARY = `${NEWEST_OF}
 # is_replaced LINE: a node serves a slot of the primary that has this line of CLUSTER NODES, with a later epoch. Only its own word counts: other views may be old.
 is_replaced() {
@@ -251,7 +252,7 @@ replace_lost_primary() (
   for node in "$@"; do
     primary=$(primary_of "$node")
     case "- $ids" in *"$primary"*) continue ;; esac
-    if lost_line=$(ask "$node" cluster nodes | grep -E "^$primary [^ ]* [^ ]*(noaddr|fail).*connected [0-9]") && ! is_replaced "$lost_line"; then lost=$primary; break; fi
+    if lost_line=$(ask "$node" cluster nodes | grep -E "^$primary [^ ]* [^ ]*,($LOST_FLAGS)[?, ].*connected [0-9]") && ! is_replaced "$lost_line"; then lost=$primary; break; fi
   done
   [ -n "$lost" ] || exit 0
   others=$(other_replicas "$lost" $NODES)

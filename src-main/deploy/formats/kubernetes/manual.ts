@@ -17,17 +17,18 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
   const names = namesOf(deployment)
   const selector = `-l ${INSTANCE_LABEL}=${name}`
   const hostCount = 1 + greatest(shards.map(({ replicaCount }) => replicaCount))
+  const createTlsSecret = `kubectl create secret generic ${names.tlsSecret} ${TLS_FILES.map((file) => `--from-file=secrets/${file}`).join(' ')}`
+  const renewal =
+    tls === undefined
+      ? ''
+      : ` Do so too after you have renewed the certificate and run \`${createTlsSecret} --dry-run=client -o yaml | kubectl replace -f -\`.`
   const createSecrets = [
     ...(needsPassword
       ? [
           `tr -d '\\r\\n' < secrets/password | kubectl create secret generic ${names.passwordSecret} --from-file=password=/dev/stdin`,
         ]
       : []),
-    ...(tls === undefined
-      ? []
-      : [
-          `kubectl create secret generic ${names.tlsSecret} ${TLS_FILES.map((file) => `--from-file=secrets/${file}`).join(' ')}`,
-        ]),
+    ...(tls === undefined ? [] : [createTlsSecret]),
   ]
   const apply = [`kubectl apply -f ${name}.yaml`, `kubectl rollout status statefulset ${selector} --timeout=15m`]
   const whenReady = (command: string): string[] => [
@@ -52,7 +53,7 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
     change: [
       `Change the image in the file, or export again with \`--memory ${memory} --storage ${storage}\` and your other options: a StatefulSet refuses another size of volume. Then apply the file. Each shard replaces one pod at a time, and a primary fails over before it stops. Begin only while all pods are ready, because Kubernetes also deletes a primary whose replica is not. ${isPersistent ? 'Its slots are then down until it is back.' : 'That primary then stays Terminating, and serves its keys, for up to an hour: bring the replica back in that time, or the keys are lost.'}`,
       whenReady(apply[0]!),
-      'After you edit the ConfigMap by hand and apply it, or renew a certificate, restart the pods in the same way:',
+      `After you edit the ConfigMap by hand and apply it, restart the pods in the same way.${renewal}`,
       whenReady(`kubectl rollout restart statefulset ${selector}`),
       'Another number of replicas or shards alone restarts no pod. A pod that is removed first hands its slots to one that stays, so apply fewer replicas only while all pods are ready. Then remove the old ids with `slotscope trib forget`, and delete the volume claims of those pods. If a shard is left without a primary, apply the earlier file: the last writes may be on such a volume.',
     ],

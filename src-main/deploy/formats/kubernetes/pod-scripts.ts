@@ -49,7 +49,7 @@ number=\${POD_NAME##*-}
 has_turn() {
   view=$(ask "$self" cluster nodes)
   has "$view" '.* myself,.*' || return 1
-  for mate in $(echo "$view" | awk -v port=":\${self##*:}@" 'index($2, port) && $3 !~ /myself|fail|noaddr/ { sub(/@.*/, "", $2); print $2 }'); do
+  for mate in $(echo "$view" | awk -v port=":\${self##*:}@" 'index($2, port) && $3 !~ /myself|(^|,)fail|noaddr/ { sub(/@.*/, "", $2); print $2 }'); do
     title=$(ask "$mate" config get proc-title-template)
     has "$title" proc-title-template || is_down "$mate" || return 1
     other=$(echo "$title" | sed -n 's/.* stopping pod //p')
@@ -177,6 +177,8 @@ meet_all() {
 
 follow() { [ "$(ask "$SELF" cluster replicate "$(ask "$1" cluster myid)")" = OK ] && echo "This pod is now a replica of $1."; }
 
+# A pod comes back at another address. So a primary has lost its volume if it does not answer, and all pods do, with other ids.
+LOST_FLAGS='noaddr|fail'
 ${REPLACE_LOST_PRIMARY}
 # Slots are dealt once: if any pod knows an owner, even one that is gone, an empty node must not take its place.
 are_slots_free() {
