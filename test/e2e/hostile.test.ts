@@ -5,7 +5,7 @@ import { CHROMIUM, screenshot, terminalText } from '../tools/support/browser.ts'
 import { HOSTILE_CORPUS } from '../tools/support/hostile-corpus.ts'
 import { HostileServer } from '../tools/support/hostile-server.ts'
 import { isMissing } from '../tools/support/program.ts'
-import { until } from '../tools/support/until.ts'
+import { until } from './waiting.ts'
 import { showDock, type as typeCommand, Workbench } from './workbench.ts'
 
 /** What a payload would have made of the page, had it been more than text. */

@@ -6,7 +6,7 @@ import { PNG } from 'pngjs'
 import { type Box, changedShare, cover, thumbnailOf } from '../tools/support/thumbnail.ts'
 
 const FOLDER = join(import.meta.dirname, 'kept-pictures')
-const IS_RENEWING = process.env['RENEW_GOLDENS'] === '1'
+export const IS_RENEWING = process.env['RENEW_GOLDENS'] === '1'
 /** Ports, ids and times are others in each run. */
 const MOST_CHANGED_SHARE = 0.02
 /** What these show depends on the timing of gossip. Only their places and sizes are compared. */

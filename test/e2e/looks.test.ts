@@ -2,28 +2,29 @@ import { Redis } from 'ioredis'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster } from '../integration/explorer/small-cluster.ts'
-import { CHROMIUM, type Look, screenshot } from '../tools/support/browser.ts'
+import { CHROMIUM, type Look, PICTURES, screenshot } from '../tools/support/browser.ts'
 import { isMissing, onPath, tellSkipped } from '../tools/support/program.ts'
 import { type ServerKind, startNodes, stopNodes, type TestNode } from '../tools/support/redis-nodes.ts'
-import { until } from '../tools/support/until.ts'
+import { IS_FULL } from '../tools/support/tier.ts'
 import { seriousFindings } from './accessible.ts'
-import { differenceFromKept, hasPicturesFont, PICTURES_FONT } from './kept-pictures.ts'
+import { differenceFromKept, hasPicturesFont, IS_RENEWING, PICTURES_FONT } from './kept-pictures.ts'
+import { until } from './waiting.ts'
 import { openSlot, showDock, startSandbox, type, Workbench } from './workbench.ts'
 
-const LOCALES = ['en-US', 'zh-CN'] as const
 const LARGE: Look = { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' }
-const SMALL = { width: 1024, height: 700 }
+/** In these two, a picture of each view is kept. */
+const SMALL_LIGHT: Look = { ...LARGE, width: 1024, height: 700 }
+const LARGE_DARK: Look = { ...LARGE, colorScheme: 'dark' }
 /** Both themes, both sizes; what axe looks at differs by theme and by how much there is room for. */
-const SHOTS = [
-  { size: SMALL, colorScheme: 'dark', isChecked: false },
-  { size: SMALL, colorScheme: 'light', isChecked: true },
-  { size: LARGE, colorScheme: 'dark', isChecked: true },
-  { size: LARGE, colorScheme: 'light', isChecked: false },
-] as const
-/** All pictures take minutes, so the machine looks at two of each view. */
-const ARE_ALL_WANTED = process.env.SLOTSCOPE_PICTURES !== undefined
+const ALL_LOOKS: readonly Look[] = [{ ...SMALL_LIGHT, colorScheme: 'dark' }, SMALL_LIGHT, LARGE, LARGE_DARK]
+/** Otherwise each view is shown in one look, and in English. */
+const ARE_ALL_WANTED = IS_FULL || PICTURES !== undefined || IS_RENEWING
+const LOCALES: readonly Look['locale'][] = ARE_ALL_WANTED ? ['en-US', 'zh-CN'] : ['en-US']
 const KIND: ServerKind = onPath('redis-server') === undefined ? 'slotscope' : 'redis-server'
 const ENOUGH_MS = 900_000
+
+/** @param part a selector for axe, where the rest of the page is as in the picture before */
+type Picture = (name: string, part?: string) => Promise<void>
 
 /** Every view is checked by axe and compared with its kept picture. People who ask for it get a picture in every look. */
 describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () => {
@@ -56,13 +57,13 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
   it.each(LOCALES)(
     'before anything is connected: %s',
     async (locale) => {
-      const { page, picture, done } = await visit(locale)
+      const { page, picture, done } = await visit(locale, SMALL_LIGHT)
       await page.getByTestId('start-view').waitFor()
       await picture('start')
       await page.getByTestId('tab-lookup').click()
       await picture('lab-empty')
       await page.getByTestId('lab-page-redirects').click()
-      await picture('lab-redirects-empty')
+      await picture('lab-redirects-empty', '#view-panel')
       await page.getByTestId('tab-slots').click()
       await picture('slots-empty')
       await page.keyboard.press('Control+k')
@@ -130,7 +131,7 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
   it.each(LOCALES)(
     'of clusters: %s',
     async (locale) => {
-      const { page, picture, done } = await visit(locale)
+      const { page, picture, done } = await visit(locale, LARGE_DARK)
       await page.getByTestId('sandbox-ready').click()
       await page.locator('[data-testid^=node-health-]').nth(5).waitFor()
       // Advice comes some seconds later, and moves everything below it.
@@ -147,11 +148,11 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
       await picture('trace-sequence')
       await page.getByTestId('trace-mode-counters').click()
       await page.getByTestId('trace-tallies').waitFor()
-      await picture('trace-counters')
+      await picture('trace-counters', '#dock-panel')
       await page.getByTestId('trace-mode-clients').click()
       await page.getByTestId('watch-clients').click()
       await page.getByTestId('redirected-applications').waitFor()
-      await picture('trace-clients')
+      await picture('trace-clients', '#dock-panel')
       await page.getByTestId('trace-mode-list').click()
       await page.getByTestId('trace-export').click()
       await picture('trace-export')
@@ -215,30 +216,15 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
   /** A page with a camera; findings are gathered until the end, so that all pictures are taken. */
   async function visit(
     locale: Look['locale'],
-  ): Promise<{ page: Page; picture: (name: string) => Promise<void>; done: () => Promise<void> }> {
+    usual: Look,
+  ): Promise<{ page: Page; picture: Picture; done: () => Promise<void> }> {
     const { page, context } = await workbench.visit({ ...LARGE, locale })
-    await page.emulateMedia({ reducedMotion: 'reduce' })
     const findings: string[] = []
     return {
       page,
-      async picture(name) {
-        // Words change no contrast and no structure.
-        const isLanguageChecked = locale === 'en-US'
-        for (const { size, colorScheme, isChecked } of SHOTS.filter(
-          (shot) => ARE_ALL_WANTED || (shot.isChecked && isLanguageChecked),
-        )) {
-          await page.setViewportSize({ width: size.width, height: size.height })
-          await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-          await page.waitForTimeout(300) // The terminal and the maps take over a theme a moment after the page.
-          const title = `${name}-${size.width}-${colorScheme}-${locale.slice(0, 2)}`
-          await screenshot(page, title)
-          if (!isChecked || !isLanguageChecked) continue
-          const found = [
-            ...(await seriousFindings(page)),
-            isCompared ? await differenceFromKept(page, title) : undefined,
-          ]
-          findings.push(...found.filter((finding) => finding !== undefined).map((finding) => `${title}: ${finding}`))
-        }
+      async picture(name, part) {
+        for (const look of ARE_ALL_WANTED ? ALL_LOOKS : [usual])
+          findings.push(...(await findingsIn(page, { name, part }, look, locale)))
       },
       async done() {
         await context.close()
@@ -246,9 +232,25 @@ describe.skipIf(isMissing(CHROMIUM, 'pictures of every view'))('every view', () 
       },
     }
   }
+
+  async function findingsIn(
+    page: Page,
+    { name, part }: { name: string; part: string | undefined },
+    look: Look,
+    locale: Look['locale'],
+  ): Promise<string[]> {
+    await page.setViewportSize({ width: look.width, height: look.height })
+    await page.emulateMedia({ colorScheme: look.colorScheme })
+    await page.waitForTimeout(300) // The terminal and the maps take over a theme a moment after the page.
+    const title = `${name}-${look.width}-${look.colorScheme}-${locale.slice(0, 2)}`
+    await screenshot(page, title)
+    const isKept = isCompared && locale === 'en-US' && (look === SMALL_LIGHT || look === LARGE_DARK)
+    const found = [...(await seriousFindings(page, part)), isKept ? await differenceFromKept(page, title) : undefined]
+    return found.filter((finding) => finding !== undefined).map((finding) => `${title}: ${finding}`)
+  }
 })
 
-async function lab(page: Page, picture: (name: string) => Promise<void>): Promise<void> {
+async function lab(page: Page, picture: Picture): Promise<void> {
   await page.keyboard.press('Control+2')
   await page.getByTestId('lab-page-keys').click()
   await page.getByTestId('lookup-input').fill('key:test:1\n{user1000}.following')
@@ -256,19 +258,19 @@ async function lab(page: Page, picture: (name: string) => Promise<void>): Promis
   await picture('lab-keys')
   await page.getByTestId('lookup-steps').last().click()
   await page.getByTestId('crc-steps').waitFor()
-  await picture('lab-steps')
+  await picture('lab-steps', '#view-panel')
   await page.getByTestId('lab-page-line').click()
   await page.getByTestId('lab-lines-example').click()
   await page.getByTestId('lab-line').nth(2).waitFor()
-  await picture('lab-line')
+  await picture('lab-line', '#view-panel')
   await page.getByTestId('lab-page-names').click()
   await page.getByTestId('lab-slot').fill('9252')
   await page.getByTestId('lab-names').waitFor()
-  await picture('lab-names')
+  await picture('lab-names', '#view-panel')
   await page.getByTestId('lab-page-skew').click()
   await page.getByTestId('lab-skew-example').click()
   await page.getByTestId('lab-skew-verdict').waitFor()
-  await picture('lab-skew')
+  await picture('lab-skew', '#view-panel')
   await page.getByTestId('lab-page-redirects').click()
   // Until the first table is there the buttons are disabled, and a click that has to be tried again scrolls the pane.
   await page.getByTestId('table-wrong').waitFor()

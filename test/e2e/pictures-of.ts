@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { screenshot } from '../tools/support/browser.ts'
+import { PICTURES, screenshot } from '../tools/support/browser.ts'
 import { seriousFindings } from './accessible.ts'
 
 const LOOKS = [
@@ -12,10 +12,14 @@ const LOOKS = [
 export async function picturesOf(page: Page, name: string): Promise<void> {
   await page.waitForTimeout(300)
   expect(await seriousFindings(page)).toEqual([])
-  if (process.env.SLOTSCOPE_PICTURES === undefined) return
+  if (PICTURES !== undefined) await showInAllLooks(page, name)
+}
+
+/** Shows the page in both languages, themes and sizes, and ends with the large, light one. */
+export async function showInAllLooks(page: Page, name: string): Promise<void> {
   for (const { width, height, colorScheme } of LOOKS) {
     await page.setViewportSize({ width, height })
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
+    await page.emulateMedia({ colorScheme })
     for (let turn = 0; turn < 2; turn++) {
       await page.waitForTimeout(300)
       const language = await page.evaluate(() => document.documentElement.lang.slice(0, 2))
@@ -25,5 +29,5 @@ export async function picturesOf(page: Page, name: string): Promise<void> {
     }
   }
   await page.setViewportSize({ width: 1440, height: 900 })
-  await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' })
+  await page.emulateMedia({ colorScheme: 'light' })
 }

@@ -1,4 +1,5 @@
 import type { Look } from '../tools/support/browser.ts'
+import { IS_FULL } from '../tools/support/tier.ts'
 
 type LookName = `${'en' | 'zh'} ${Look['colorScheme']} ${1440 | 1024}`
 
@@ -10,11 +11,10 @@ const ALL: readonly Look[] = (['en-US', 'zh-CN'] as const).flatMap((locale) =>
   (['light', 'dark'] as const).flatMap((colorScheme) => SIZES.map((size) => ({ ...size, colorScheme, locale }))),
 )
 
-/** The languages, themes and sizes in which a story is told: these, or all eight with SLOTSCOPE_STORIES=all. */
+/** The languages, themes and sizes in which a story is told: these, or all eight in the full tier. */
 export function storyLooks(...usual: readonly LookName[]): readonly Look[] {
   return ALL.filter(
     ({ locale, colorScheme, width }) =>
-      process.env.SLOTSCOPE_STORIES === 'all' ||
-      usual.some((name) => name === `${locale.slice(0, 2)} ${colorScheme} ${width}`),
+      IS_FULL || usual.some((name) => name === `${locale.slice(0, 2)} ${colorScheme} ${width}`),
   )
 }

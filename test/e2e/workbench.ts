@@ -5,7 +5,7 @@ import { Redis } from 'ioredis'
 import type { Browser, BrowserContext, Page, WebSocket } from 'playwright-core'
 import { launchChromium, type Look, openPage, terminalText } from '../tools/support/browser.ts'
 import { type Running, startSlotscope } from '../tools/support/program.ts'
-import { until } from '../tools/support/until.ts'
+import { until } from './waiting.ts'
 
 /** It takes a second, and half a minute beside several browsers on a busy machine. */
 const SANDBOX_START_MS = 75_000
@@ -97,8 +97,11 @@ export async function startSandbox(page: Page, firstPort?: number): Promise<numb
     .getByTestId('sandbox-ready')
     .first()
     .waitFor({ timeout: SANDBOX_START_MS })
-    .catch(async (cause: unknown) => {
-      throw new Error(`No sandbox is ready. The page says: ${await page.locator('body').innerText()}`, { cause })
+    .catch(async (cause: Error) => {
+      throw new Error(
+        `${cause.message}\nNo sandbox is ready. The page says: ${await page.locator('body').innerText()}`,
+        { cause },
+      )
     })
   await page.locator('[data-testid^=node-health-]').nth(5).waitFor()
   const marks = await page
@@ -129,9 +132,11 @@ export async function openTerminalOn(page: Page, port: number): Promise<void> {
   )
 }
 
+/** Enters a command in one piece: key by key, the terminal would be drawn anew for each. */
 export async function type(page: Page, command: string): Promise<void> {
   await page.locator('[data-testid=terminal]:visible').click()
-  await page.keyboard.type(`${command}\n`)
+  await page.keyboard.insertText(command)
+  await page.keyboard.press('Enter')
 }
 
 export function showDock(page: Page, tab: 'terminal' | 'trace'): Promise<void> {

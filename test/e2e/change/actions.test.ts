@@ -3,10 +3,10 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { startNodes, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
-import { until } from '../../tools/support/until.ts'
 import { seriousFindings } from '../accessible.ts'
 import { carryOut, dragFirstSlots, placeOfSlot, slotCounts, slotTable } from './changing.ts'
 import { picturesOf } from '../pictures-of.ts'
+import { until } from '../waiting.ts'
 import { startSandbox, Workbench } from '../workbench.ts'
 import { Writer } from './writer.ts'
 

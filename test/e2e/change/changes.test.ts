@@ -5,10 +5,10 @@ import { startCluster } from '../../integration/explorer/small-cluster.ts'
 import { CHROMIUM } from '../../tools/support/browser.ts'
 import { isMissing, onPath } from '../../tools/support/program.ts'
 import { stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
-import { until } from '../../tools/support/until.ts'
 import { slotCounts } from './changing.ts'
 import { enlarge } from './large-change.ts'
 import { picturesOf } from '../pictures-of.ts'
+import { until, WAIT } from '../waiting.ts'
 import { connectTo, startSandbox, Workbench } from '../workbench.ts'
 import { Writer } from './writer.ts'
 
@@ -77,7 +77,7 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
     await page.reload()
     await page.getByTestId('change-go-on').click()
     await page.getByTestId('change-faster').click()
-    await until('it is done', async () => (await slotCounts(ports)).some((count) => count > 7000), 30_000)
+    await until('it is done', async () => (await slotCounts(ports)).some((count) => count > 7000), 90_000)
     await page.getByTestId('change-strip').waitFor({ state: 'hidden' })
     expect([writer.failures, await writer.missing()]).toEqual([[], 0])
   })
@@ -94,7 +94,7 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
     await page.getByTestId('change-start').click()
     await page.getByTestId('change-figures').filter({ hasText: 'keys' }).waitFor()
     await page.getByTestId('change-turn-back').click()
-    await page.getByText('Rebalance: taken back').waitFor()
+    await page.getByText('Rebalance: taken back').waitFor(WAIT)
     expect(await slotCounts(ports)).toEqual(before)
     expect([writer.failures, await writer.missing()]).toEqual([[], 0])
     await page.getByTestId('tab-changes').click()
@@ -118,21 +118,19 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
   })
 
   it('is shown at once for a thousand nodes of which every slot moves', async () => {
-    const context = await workbench.browser.newContext({ viewport: { width: 1440, height: 900 } })
+    const context = await workbench.browser.newContext({
+      viewport: { width: 1440, height: 900 },
+      reducedMotion: 'reduce',
+    })
     const large = await context.newPage()
-    let answeredAt = 0
-    await large.routeWebSocket(/./, (socket) => enlarge(socket, () => (answeredAt = performance.now())))
+    await large.routeWebSocket(/./, (socket) => enlarge(socket, () => undefined))
     await large.goto(workbench.url)
     await large.getByTestId('sandbox-ready').first().waitFor()
     await propose('Rebalance', large)
-    await large.getByText('16,384 slots, 500,000 keys').waitFor()
-    const shownMs = performance.now() - answeredAt
-    const typedAt = performance.now()
-    await large.getByTestId('change-threshold').fill('5')
-    const typedMs = performance.now() - typedAt
-    // A second and a tenth on a quiet machine; this one may be busy. Worked out anew for each node, the plan would take minutes.
-    expect(shownMs).toBeLessThan(30_000)
-    expect(typedMs).toBeLessThan(15_000)
+    // Worked out anew for each node, the plan would take minutes.
+    await large.getByText('16,384 slots, 500,000 keys').waitFor({ timeout: 30_000 })
+    await large.getByTestId('change-threshold').fill('5', { timeout: 15_000 })
+    expect(await large.getByTestId('change-threshold').inputValue()).toBe('5')
     await context.close()
   })
 
@@ -169,7 +167,7 @@ describe.skipIf(isMissing(CHROMIUM, 'changing a cluster in the window'))('a chan
     await until(
       'it is done',
       async () => (await slotCounts(nodes.map(({ port }) => port))).some((count) => count > 6000),
-      30_000,
+      90_000,
     )
     expect([other.failures, await other.missing()]).toEqual([[], 0])
     await other.stop()

@@ -2,12 +2,9 @@ import { Redis } from 'ioredis'
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { screenshot } from '../../tools/support/browser.ts'
-import { until } from '../../tools/support/until.ts'
+import { until } from '../waiting.ts'
 
 /* What people do in the page to change a cluster, in any language. */
-
-/** Each story on every kind of server and in both languages. That takes some ten minutes. */
-export const TELLS_ALL_STORIES = process.env['SLOTSCOPE_STORIES'] === 'all'
 
 /** With the usual node timeout, so that a busy machine causes no failover. */
 export const CALM_NODE = ['--cluster-enabled', 'yes', '--save', '', '--repl-diskless-sync-delay', '0']

@@ -3,12 +3,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { CHROMIUM } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { startNodes, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
-import { CALM_NODE, carryOut, fillIn, planText, slotCounts, TELLS_ALL_STORIES } from './changing.ts'
+import { variants } from '../../tools/support/tier.ts'
+import { CALM_NODE, carryOut, fillIn, planText, slotCounts } from './changing.ts'
 import { picturesOf } from '../pictures-of.ts'
+import { WAIT } from '../waiting.ts'
 import { connectTo, Workbench } from '../workbench.ts'
 import { Writer } from './writer.ts'
 
-const LOCALES = TELLS_ALL_STORIES ? (['zh-CN', 'en-US'] as const) : (['zh-CN'] as const)
+const LOCALES = variants(['zh-CN', 'en-US'], 'zh-CN')
 const WHAT = 'the life of a cluster in the page'
 
 /** What tutorials do with redis-trib, without a typed command. */
@@ -82,7 +84,7 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isMissing('redis-server', WHAT)).ea
     it('fails over', async () => {
       await onNode(7, 'promote')
       await carryOut(page)
-      await expect.poll(() => role(6), { timeout: 30_000 }).toEqual(['slave', '127.0.0.1', ports[7]])
+      await expect.poll(() => role(6), WAIT).toEqual(['slave', '127.0.0.1', ports[7]])
     })
 
     it('makes a node a replica of another', async () => {

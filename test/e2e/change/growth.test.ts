@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { picturesOf } from '../pictures-of.ts'
+import { WAIT } from '../waiting.ts'
 import { startSandbox, Workbench } from '../workbench.ts'
 
 /** A new user gives a cluster another shard, and types nothing. */
@@ -20,17 +21,13 @@ describe.skipIf(isMissing(CHROMIUM, 'growing a sandbox in the page'))('a sandbox
   const shown = (): Promise<string> => page.getByTestId('topology').innerText()
 
   it('grows by a shard that has its share of the slots', { timeout: 180_000 }, async () => {
-    const clickedAt = performance.now()
     await page.getByTestId('add-shard').click()
     await page.getByTestId('change-start').and(page.locator(':enabled')).waitFor({ timeout: 60_000 })
     await screenshot(page, 'growth-plan')
     await page.getByTestId('change-start').click()
-    await expect.poll(async () => (await shown()).match(/25%/g)?.length, { timeout: 120_000, interval: 500 }).toBe(4)
-    const tookMs = performance.now() - clickedAt
+    await expect.poll(async () => (await shown()).match(/25%/g)?.length, { ...WAIT, timeout: 120_000 }).toBe(4)
     await screenshot(page, 'growth-done')
     expect(await page.locator('[data-testid^=node-health-]').count()).toBeGreaterThanOrEqual(8)
-    // Some 15 s where little else runs; this machine may be busy.
-    expect(tookMs).toBeLessThan(120_000)
   })
 
   it('restarts its nodes one by one', { timeout: 180_000 }, async () => {

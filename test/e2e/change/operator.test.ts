@@ -5,8 +5,8 @@ import { CHROMIUM } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { startNode, startNodes, stopNodes, untilClusterOk, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES, REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { uncoverSlots } from '../../tools/support/uncover-slots.ts'
-import { until } from '../../tools/support/until.ts'
 import {
   CALM_NODE,
   carryOut,
@@ -17,13 +17,13 @@ import {
   planText,
   slotTable,
   startPlan,
-  TELLS_ALL_STORIES,
 } from './changing.ts'
+import { until, WAIT } from '../waiting.ts'
 import { connectTo, openSlot, Workbench } from '../workbench.ts'
 import { Writer } from './writer.ts'
 
 /** Other stories change built-in nodes and Redis 7.0 in every run. */
-const KINDS: readonly ServerKind[] = TELLS_ALL_STORIES ? ['slotscope', ...REAL_KINDS] : ['valkey-9']
+const KINDS = variants<ServerKind>(['slotscope', ...REAL_KINDS], 'valkey-9')
 const NAME = 'Shop'
 
 for (const kind of KINDS) {
@@ -84,7 +84,7 @@ for (const kind of KINDS) {
         await page.getByTestId('change-throttle').fill('30')
         await confirm()
         await startPlan(page)
-        await expect.poll(() => slotTable(ports[0]!), { timeout: 30_000 }).not.toEqual(before)
+        await expect.poll(() => slotTable(ports[0]!), WAIT).not.toEqual(before)
         await page.getByTestId('change-pause').click()
         await page.getByTestId('change-go-on').waitFor()
         const paused = await slotTable(ports[0]!)
@@ -93,7 +93,7 @@ for (const kind of KINDS) {
         await page.getByTestId('change-go-on').click()
         await page.getByTestId('finish-name').fill(NAME)
         await page.getByTestId('finish-start').click()
-        await expect.poll(() => slotTable(ports[0]!), { timeout: 30_000 }).not.toEqual(paused)
+        await expect.poll(() => slotTable(ports[0]!), WAIT).not.toEqual(paused)
         await page.getByTestId('change-turn-back').click()
         await page.getByText('Move slots: taken back').waitFor({ timeout: 90_000 })
         expect(await slotTable(ports[0]!)).toEqual(before)
@@ -154,9 +154,9 @@ for (const kind of KINDS) {
           page
             .locator('[data-testid^=action-]')
             .evaluateAll((buttons) => buttons.map((button) => button.getAttribute('data-testid')))
-        await expect.poll(offered, { timeout: 30_000 }).toContain('action-rebalance')
+        await expect.poll(offered, WAIT).toContain('action-rebalance')
         await page.getByTestId('read-only-switch').click()
-        await expect.poll(offered, { timeout: 30_000 }).toEqual([])
+        await expect.poll(offered, WAIT).toEqual([])
         await page.getByTestId(`node-${ports[0]}`).first().click({ button: 'right' })
         expect(await offered()).toEqual(['action-terminal'])
       })

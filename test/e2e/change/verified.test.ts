@@ -4,13 +4,15 @@ import { TribCluster, countWrongKeys, writeKeys } from '../../integration/trib/t
 import { CHROMIUM } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { isKindMissing } from '../../tools/support/server-kinds.ts'
+import { byTier } from '../../tools/support/tier.ts'
 import { carryOut, fromPalette, planText } from './changing.ts'
 import { picturesOf } from '../pictures-of.ts'
+import { WAIT } from '../waiting.ts'
 import { connectTo, Workbench } from '../workbench.ts'
 import { Writer } from './writer.ts'
 
 const WHAT = 'what the page says was verified'
-const KEY_COUNT = 100_000
+const KEY_COUNT = byTier(20_000, 100_000)
 
 describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing('redis-8.8', WHAT))(
   'a cluster of Redis 8.8 with a writing client',
@@ -48,17 +50,15 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing('redis-8.8', WHAT))(
           'config',
           'set',
           'maxmemory',
-          Number(/used_memory:(\d+)/.exec(await spare.text('info', 'memory'))![1]) + 300_000,
+          Number(/used_memory:(\d+)/.exec(await spare.text('info', 'memory'))![1]) + 3 * KEY_COUNT,
           'maxmemory-policy',
           'allkeys-lru',
         )
       await addShard()
-      await expect
-        .poll(() => page.getByTestId('change-choices').innerText(), { timeout: 30_000 })
-        .toContain('left under maxmemory')
+      await expect.poll(() => page.getByTestId('change-choices').innerText(), WAIT).toContain('left under maxmemory')
       await picturesOf(page, 'verified-refused')
       await page.getByTestId('change-eviction').check()
-      await expect.poll(() => planText(page), { timeout: 30_000 }).toContain('It will evict keys')
+      await expect.poll(() => planText(page), WAIT).toContain('It will evict keys')
       await page.keyboard.press('Escape')
       for (const spare of cluster.nodes.slice(3)) await spare.call('config', 'set', 'maxmemory', 0)
     })
@@ -68,8 +68,11 @@ describe.skipIf(isMissing(CHROMIUM, WHAT) || isKindMissing('redis-8.8', WHAT))(
       await planText(page)
       await carryOut(page)
       const shown = await page.getByTestId('change-verified').innerText()
+      const count = `${KEY_COUNT / 1000},\\d{3}`
       expect(shown).toMatch(
-        /^Verified\s+100,\d{3} keys before and 100,\d{3} after, counted in [\d,]+ slots\.\s+Type and expiry of 1,00\d keys: string\./,
+        new RegExp(
+          String.raw`^Verified\s+${count} keys before and ${count} after, counted in [\d,]+ slots\.\s+Type and expiry of 1,00\d keys: string\.`,
+        ),
       )
       await picturesOf(page, 'verified')
       const client = cluster.client()

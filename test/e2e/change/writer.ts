@@ -1,8 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Cluster } from 'ioredis'
 import { clusterClient } from '../../tools/support/cluster-client.ts'
+import { byTier } from '../../tools/support/tier.ts'
 
 const KEYS = 3000
+const PAUSE_MS = byTier(20, 5)
 
 /** An application that writes all the time, and notes what went wrong. */
 export class Writer {
@@ -41,7 +43,7 @@ export class Writer {
         .then(() => this.cluster.get(key))
         .catch((error: unknown) => String(error))
       if (wrote !== value) this.failures.push(`${key}: ${wrote}`)
-      await delay(5)
+      await delay(PAUSE_MS)
     }
   }
 }

@@ -6,7 +6,7 @@ import { CHROMIUM, screenshot, terminalText } from '../../tools/support/browser.
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { isMissing, slotscope } from '../../tools/support/program.ts'
 import { startNode, startNodes, stopNodes, type TestNode, untilClusterOk } from '../../tools/support/redis-nodes.ts'
-import { until } from '../../tools/support/until.ts'
+import { until } from '../waiting.ts'
 import { type as typeCommand, Workbench } from '../workbench.ts'
 
 /** Connecting by any one node: what is not a cluster is told apart, and a real cluster opens whole. */

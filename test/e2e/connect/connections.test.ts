@@ -10,7 +10,7 @@ import { SSH_AGENT, startSshAgent, type SshAgent } from '../../tools/support/ssh
 import { lacksPasswordLogins, SSHD, startSshServer, type SshServer } from '../../tools/support/ssh-server.ts'
 import { startRelay, type Relay } from '../../tools/support/tcp-relay.ts'
 import { startTlsCluster, type TlsCluster } from '../../tools/support/tls-cluster.ts'
-import { until } from '../../tools/support/until.ts'
+import { until, WAIT } from '../waiting.ts'
 import { type as typeCommand, Workbench } from '../workbench.ts'
 
 const LARGE: Look = { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' }
@@ -260,7 +260,7 @@ describe.skipIf(missing)('ways into a cluster', () => {
   async function answers(command: string): Promise<void> {
     await until('the terminal is there', async () => /127\.0\.0\.1:\d+>\s*$/.test(await terminalText(page)))
     await typeCommand(page, command)
-    await expect.poll(() => terminalText(page), { timeout: 25_000 }).toMatch(/OK\s+127\.0\.0\.1:\d+>\s*$/)
+    await expect.poll(() => terminalText(page), WAIT).toMatch(/OK\s+127\.0\.0\.1:\d+>\s*$/)
   }
 
   async function disconnect(): Promise<void> {

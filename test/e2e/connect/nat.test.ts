@@ -5,8 +5,8 @@ import { CHROMIUM, screenshot, terminalText } from '../../tools/support/browser.
 import { type HiddenCluster, type HiddenNode, startHiddenCluster } from '../../tools/support/hidden-cluster.ts'
 import { lacksNamespaces } from '../../tools/support/network-namespace.ts'
 import { isMissing } from '../../tools/support/program.ts'
-import { until } from '../../tools/support/until.ts'
 import { seriousFindings } from '../accessible.ts'
+import { until } from '../waiting.ts'
 import { showDock, type as typeCommand, Workbench } from '../workbench.ts'
 
 const WHAT = 'a real cluster behind address translation'
@@ -134,7 +134,6 @@ describe.skipIf(missing)('a real cluster behind address translation', () => {
       ),
     )
     expect(cluster.ask(cluster.nodes[1]!, 'get', 'key:test:2')).toBe('two')
-    await page.waitForTimeout(1200) // Let the shown hops come to their end.
     await screenshot(page, '65-nat-graph')
   })
 
@@ -169,7 +168,6 @@ describe.skipIf(missing)('a real cluster behind address translation', () => {
       async () => (await page.getByTestId('cluster-state').innerText()).includes('ok'),
       20_000,
     )
-    await page.waitForTimeout(700) // Let the marks come to rest.
     await screenshot(page, '67-nat-failover')
     await answers('get key:test:2', new RegExp(`"two"\\s+${addressOf(promoted)}>\\s*$`))
   })

@@ -4,11 +4,12 @@ import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { seriousFindings } from '../accessible.ts'
 import { storyLooks } from '../story-looks.ts'
+import { WAIT } from '../waiting.ts'
 import { Workbench } from '../workbench.ts'
 
 const INPUTS = join(import.meta.dirname, '../../unit/deploy/review/inputs')
 
-describe.skipIf(isMissing(CHROMIUM, 'the review in the page')).each(storyLooks('en light 1440', 'zh dark 1024'))(
+describe.skipIf(isMissing(CHROMIUM, 'the review in the page')).each(storyLooks('zh dark 1024'))(
   'the review of files: $locale, $colorScheme, $width',
   (look) => {
     it('shows problems, roles, slots and what was not judged', { timeout: 120_000 }, async () => {
@@ -19,9 +20,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the review in the page')).each(storyLooks('
       const shownFor = async (input: string, codes: readonly string[]): Promise<string> => {
         await page.getByTestId('review-folder').setInputFiles(join(INPUTS, input))
         await expect
-          .poll(() => page.getByTestId('finding').evaluateAll((all) => all.map((each) => each.dataset['code'])), {
-            timeout: 20_000,
-          })
+          .poll(() => page.getByTestId('finding').evaluateAll((all) => all.map((each) => each.dataset['code'])), WAIT)
           .toEqual(codes)
         await screenshot(page, `review-${input}-${look.width}-${look.colorScheme}-${look.locale.slice(0, 2)}`)
         expect(await seriousFindings(page, '#view-panel')).toEqual([])

@@ -10,22 +10,23 @@ import { isMissing } from '../../tools/support/program.ts'
 import { SAVED_FORMS } from '../../tools/support/saved-forms.ts'
 import { seriousFindings } from '../accessible.ts'
 import { storyLooks } from '../story-looks.ts'
+import { WAIT } from '../waiting.ts'
 import { connectTo, startSandbox, Workbench } from '../workbench.ts'
 
-const LOOKS = storyLooks('en light 1440', 'zh dark 1024')
+const LOOKS = storyLooks('zh dark 1024')
 const HOSTILE_KEY = '<img src=x onerror=alert(1)>键'
-const WAIT = { timeout: 20_000 }
 
 describe.skipIf(isMissing(CHROMIUM, 'the partitioning lab, the proxy and the export in the page')).each(LOOKS)(
   'the ways into a cluster: $locale, $colorScheme, $width',
   (look) => {
-    const folder = mkdtempSync(join(tmpdir(), 'slotscope-ways-'))
+    let folder: string
     const isEnglish = look.locale === 'en-US'
     let workbench: Workbench
     let page: Page
     let ports: number[]
 
     beforeAll(async () => {
+      folder = mkdtempSync(join(tmpdir(), 'slotscope-ways-'))
       workbench = await Workbench.open()
       page = (await workbench.visit(look)).page
       ports = await startSandbox(page)

@@ -9,7 +9,7 @@ import { findElectron } from '../../../src-main/cli/electron-binary.ts'
 import { screenshot } from '../../tools/support/browser.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { startSlotscope } from '../../tools/support/program.ts'
-import { until } from '../../tools/support/until.ts'
+import { until } from '../waiting.ts'
 import { startSandbox } from '../workbench.ts'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
@@ -44,11 +44,12 @@ describe.skipIf(obstacle !== undefined)('slotscope', () => {
 
 /** The same page under Electron: a window that works, and a renderer that holds none of Node's powers. */
 describe.skipIf(obstacle !== undefined)('the desktop window', () => {
-  const home = mkdtempSync(join(tmpdir(), 'slotscope-home-'))
+  let home: string
   let app: ElectronApplication
   let page: Page
 
   beforeAll(async () => {
+    home = mkdtempSync(join(tmpdir(), 'slotscope-home-'))
     app = await _electron.launch({
       executablePath: electron!,
       args: [join(ROOT, 'out/main/main.js'), '--no-sandbox', `--user-data-dir=${home}`],

@@ -7,7 +7,7 @@ import { type Browser, chromium, type Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { screenshot, terminalText } from '../../tools/support/browser.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
-import { until } from '../../tools/support/until.ts'
+import { until } from '../waiting.ts'
 import { openTerminalOn, startSandbox, type } from '../workbench.ts'
 
 /** The program that `npm run package` has made. It is only there where Electron can be fetched, so CI lets this one go elsewhere. */
@@ -16,12 +16,13 @@ if (program === undefined) process.stderr.write('SKIPPED: the packaged program. 
 
 /** Its fuses keep debuggers out of the main process, so the test reaches the page through Chromium's own port. */
 describe.skipIf(program === undefined)('the packaged program', () => {
-  const home = mkdtempSync(join(tmpdir(), 'slotscope-home-'))
+  let home: string
   let app: ChildProcess
   let browser: Browser
   let page: Page
 
   beforeAll(async () => {
+    home = mkdtempSync(join(tmpdir(), 'slotscope-home-'))
     const [port] = await freePorts(1)
     app = spawn(resolve(program!), ['--no-sandbox', `--remote-debugging-port=${port}`, `--user-data-dir=${home}`], {
       env: { ...process.env, SLOTSCOPE_HOME: home },

@@ -1,12 +1,12 @@
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { type Look, screenshot } from '../../tools/support/browser.ts'
+import { type Look, PICTURES, screenshot } from '../../tools/support/browser.ts'
+import { IS_FULL } from '../../tools/support/tier.ts'
 import { seriousFindings } from '../accessible.ts'
 
 /* What the stories of faults and drills do alike. */
 
 export const LOOK: Look = { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' }
-export const WAIT = { timeout: 60_000 }
 
 /** Selects these nodes with Shift, and chooses from their menu. */
 export async function fromMenuOf(page: Page, ports: readonly number[], action: string): Promise<void> {
@@ -16,14 +16,14 @@ export async function fromMenuOf(page: Page, ports: readonly number[], action: s
   await page.getByTestId('menu').getByTestId(`action-${action}`).click()
 }
 
-/** Axe finds nothing, and nothing is wider than its place. With SLOTSCOPE_PICTURES, that also holds in the other size, theme and language. */
+/** Axe finds nothing, and nothing is wider than its place. In the full tier and for pictures, that also holds in the other size, theme and language. */
 export async function lookAt(page: Page, name: string): Promise<void> {
   const others = [
     { ...LOOK, width: 1024, height: 700, locale: 'zh-CN' },
     { ...LOOK, width: 1024, height: 700, colorScheme: 'dark' },
     { ...LOOK, colorScheme: 'dark', locale: 'zh-CN' },
   ] as const
-  for (const look of [...(process.env.SLOTSCOPE_PICTURES === undefined ? [] : others), LOOK]) {
+  for (const look of [...(IS_FULL || PICTURES !== undefined ? others : []), LOOK]) {
     await changeLook(page, look)
     await screenshot(page, `${name}-${look.width}-${look.locale.slice(0, 2)}`)
     expect(
@@ -37,7 +37,7 @@ export async function lookAt(page: Page, name: string): Promise<void> {
 
 export async function changeLook(page: Page, { width, height, colorScheme, locale }: Look): Promise<void> {
   await page.setViewportSize({ width, height })
-  await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
+  await page.emulateMedia({ colorScheme })
   // An open dialog covers the button.
   await page
     .getByTestId('language-toggle')

@@ -4,9 +4,9 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { CHROMIUM } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { SAVED_FORMS } from '../../tools/support/saved-forms.ts'
-import { until } from '../../tools/support/until.ts'
-import { fromMenuOf, LOOK, lookAt, WAIT } from './breaking.ts'
-import { TELLS_ALL_STORIES } from '../change/changing.ts'
+import { IS_FULL } from '../../tools/support/tier.ts'
+import { fromMenuOf, LOOK, lookAt } from './breaking.ts'
+import { until, WAIT } from '../waiting.ts'
 import { Workbench } from '../workbench.ts'
 
 const BUILT_IN = ['lose-a-primary', 'primary-during-reshard', 'cut-the-minority', 'rolling-upgrade']
@@ -106,8 +106,12 @@ describe.skipIf(isMissing(CHROMIUM, 'drills and experiments in the page'))(
     it('a guided drill says what to do in the graph, notices it, and survives a reload', async () => {
       await turnTo('drills')
       await expect
-        .poll(() =>
-          page.locator('[data-testid^=drill-choice-]').evaluateAll((all) => all.map((each) => each.dataset['testid'])),
+        .poll(
+          () =>
+            page
+              .locator('[data-testid^=drill-choice-]')
+              .evaluateAll((all) => all.map((each) => each.dataset['testid'])),
+          WAIT,
         )
         .toEqual(BUILT_IN.map((name) => `drill-choice-${name}`))
       await page.getByTestId('drill-choice-cut-the-minority').check()
@@ -125,7 +129,7 @@ describe.skipIf(isMissing(CHROMIUM, 'drills and experiments in the page'))(
       await lookAt(page, 'drills-scored')
     })
 
-    it.each(TELLS_ALL_STORIES ? BUILT_IN.filter((name) => name !== 'cut-the-minority') : [])(
+    it.runIf(IS_FULL).each(BUILT_IN.filter((name) => name !== 'cut-the-minority'))(
       '%s is taken through in the graph',
       async (name) => {
         await turnTo('drills')

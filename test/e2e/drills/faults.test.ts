@@ -4,7 +4,8 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { freePortRow } from '../../tools/support/free-ports.ts'
 import { isMissing } from '../../tools/support/program.ts'
-import { fromMenuOf, LOOK, lookAt, WAIT } from './breaking.ts'
+import { fromMenuOf, LOOK, lookAt } from './breaking.ts'
+import { WAIT } from '../waiting.ts'
 import { Workbench } from '../workbench.ts'
 
 let workbench: Workbench
@@ -21,8 +22,8 @@ async function start(
   await dialog.getByLabel('First port').fill(String(first))
   await fill(dialog)
   await page.getByTestId('start-dialog-submit').click()
-  await dialog.waitFor({ state: 'detached', timeout: 90_000 }).catch(async (cause: unknown) => {
-    throw new Error(`No sandbox is ready. The dialog says: ${await dialog.innerText()}`, { cause })
+  await dialog.waitFor({ state: 'detached', timeout: 90_000 }).catch(async (cause: Error) => {
+    throw new Error(`${cause.message}\nNo sandbox is ready. The dialog says: ${await dialog.innerText()}`, { cause })
   })
   return first
 }
@@ -234,8 +235,8 @@ describe.skipIf(isMissing(CHROMIUM, 'faults in the page'))('faults from the grap
     },
   )
 
-  // So many nodes start in time only on a quiet machine.
-  it.each(process.env.SLOTSCOPE_LARGE_SANDBOX === '1' ? [150] : [])(
+  // So many nodes need more than two cores to start in time, so neither tier runs this unasked.
+  it.runIf(process.env.SLOTSCOPE_LARGE_SANDBOX === '1').each([150])(
     'on the canvas of %i nodes, a lasso cuts some off',
     { timeout: 240_000 },
     async (nodeCount) => {

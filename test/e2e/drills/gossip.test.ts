@@ -6,15 +6,15 @@ import { isMissing } from '../../tools/support/program.ts'
 import { SAVED_FORMS } from '../../tools/support/saved-forms.ts'
 import { seriousFindings } from '../accessible.ts'
 import { storyLooks } from '../story-looks.ts'
+import { WAIT } from '../waiting.ts'
 import { connectTo, startSandbox, Workbench } from '../workbench.ts'
 
-const LOOKS = storyLooks('en light 1440', 'zh dark 1024')
+const LOOKS = storyLooks('zh dark 1024')
 const SCENARIO = readFileSync(
   new URL('../../tools/sim/scenarios/identity-survives-power-loss.json', import.meta.url),
   'utf8',
 )
 const HOSTILE = '<img src=x onerror=alert(1)>场景'
-const WAIT = { timeout: 60_000 }
 
 describe.skipIf(isMissing(CHROMIUM, 'the gossip inspector in the page')).each(LOOKS)(
   'the gossip inspector: $locale, $colorScheme, $width',

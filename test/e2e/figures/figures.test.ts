@@ -7,13 +7,13 @@ import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { seriousFindings } from '../accessible.ts'
 import { storyLooks } from '../story-looks.ts'
+import { WAIT } from '../waiting.ts'
 import { startSandbox, Workbench } from '../workbench.ts'
 
 const LOOKS = storyLooks('en light 1440')
 /** In slot 3300, which the first primary serves. */
 const KEY = '{b}<img/src=x/onerror=alert(1)>键مفتاح'
 const FORMULA = '=HYPERLINK(A1)<b>'
-const WAIT = { timeout: 30_000 }
 
 describe.skipIf(isMissing(CHROMIUM, 'figures in the page')).each(LOOKS)(
   'the figures of each node: $locale, $colorScheme, $width',

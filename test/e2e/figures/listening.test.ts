@@ -5,10 +5,10 @@ import { CHROMIUM } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { lookAt, savedBy } from '../keys/sizes-looks.ts'
 import { storyLooks } from '../story-looks.ts'
+import { WAIT } from '../waiting.ts'
 import { connectTo, startSandbox, Workbench } from '../workbench.ts'
 
 const HOSTILE = '=<img src=x onerror=alert(1)>键'
-const WAIT = { timeout: 30_000 }
 
 describe.skipIf(isMissing(CHROMIUM, 'pub/sub and MONITOR in the page')).each(storyLooks('zh dark 1024'))(
   'pub/sub and MONITOR: $locale, $colorScheme, $width',

@@ -7,10 +7,10 @@ import { isMissing } from '../../tools/support/program.ts'
 import { stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { seriousFindings } from '../accessible.ts'
 import { storyLooks } from '../story-looks.ts'
+import { WAIT } from '../waiting.ts'
 import { connectTo, Workbench } from '../workbench.ts'
 
 const LOOKS = storyLooks('en light 1024')
-const WAIT = { timeout: 40_000 }
 const LONG = { timeout: 180_000 }
 const NAME = 'shop <b>商店</b>'
 
@@ -32,7 +32,7 @@ const remembered = (name: string): Promise<string | null> =>
 
 /** Waits for a step of the tour, and for both controls that it points at. */
 async function untilStep(step: string): Promise<void> {
-  await expect.poll(() => tour().getAttribute('data-step'), { timeout: 75_000 }).toBe(step)
+  await expect.poll(() => tour().getAttribute('data-step'), { ...WAIT, timeout: 75_000 }).toBe(step)
   await page.locator(`[data-testid=tour-ring][data-around$=-${step}]`).first().waitFor()
   await expect.poll(() => page.getByTestId('tour-ring').count(), WAIT).toBe(2)
 }

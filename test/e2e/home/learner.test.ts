@@ -1,20 +1,14 @@
-import { mkdtempSync } from 'node:fs'
 import { createServer } from 'node:net'
 import type { AddressInfo } from 'node:net'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { CHROMIUM, terminalText } from '../../tools/support/browser.ts'
+import { CHROMIUM, screenshot, terminalText } from '../../tools/support/browser.ts'
 import { freePortRow } from '../../tools/support/free-ports.ts'
 import { isMissing } from '../../tools/support/program.ts'
-import { until } from '../../tools/support/until.ts'
 import { seriousFindings } from '../accessible.ts'
+import { until } from '../waiting.ts'
 import { openTerminalOn, startSandbox, type, Workbench } from '../workbench.ts'
-
-/** Pictures for people, outside the repository. */
-const PICTURES = process.env.SLOTSCOPE_PICTURES ?? mkdtempSync(join(tmpdir(), 'slotscope-pictures-'))
 
 /** What somebody learning Redis Cluster does with the page, by mouse, by keyboard, and in a small window. */
 describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real browser'))('somebody learning', () => {
@@ -29,7 +23,7 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
   })
   afterAll(() => workbench?.close())
 
-  const picture = (name: string) => page.screenshot({ path: join(PICTURES, `${name}.png`) })
+  const picture = (name: string) => screenshot(page, name)
   const shows = (text: string | RegExp): Promise<string> =>
     until(
       `the terminal shows ${text}`,
@@ -108,7 +102,7 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
     const context = await workbench.browser.newContext()
     const other = await context.newPage()
     await other.goto(new URL(workbench.url).origin)
-    await other.getByTestId('link-banner').getByText('#token=').waitFor({ timeout: 5000 })
+    await other.getByTestId('link-banner').getByText('#token=').waitFor()
     await context.close()
   })
 
@@ -116,7 +110,6 @@ describe.skipIf(isMissing(CHROMIUM, 'a first week with the page, in a real brows
     await page.setViewportSize({ width: 1024, height: 700 })
     await page.getByTestId('inspector-toggle').click()
     await page.getByTestId('trib-check').waitFor()
-    await page.waitForTimeout(300)
     await picture('panel-1024')
     await page.getByTestId('inspector-toggle').click()
     await page.getByTestId('trib-check').waitFor({ state: 'detached' })

@@ -4,8 +4,8 @@ import { keySlot } from '../../../src-main/engine/key-slot.ts'
 import { ask } from '../../integration/sandbox/ask.ts'
 import { CHROMIUM, terminalText } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
-import { until } from '../../tools/support/until.ts'
 import { picturesOf } from '../pictures-of.ts'
+import { until, WAIT } from '../waiting.ts'
 import { type, Workbench } from '../workbench.ts'
 
 const STEP_MS = 120_000
@@ -24,7 +24,7 @@ let port: number
 
 const trial = (): Locator => page.getByTestId('trial')
 const doneCount = async (): Promise<number> => Number(await trial().getAttribute('data-done'))
-const untilDone = (count: number): Promise<void> => expect.poll(doneCount, { timeout: STEP_MS }).toBe(count)
+const untilDone = (count: number): Promise<void> => expect.poll(doneCount, { ...WAIT, timeout: STEP_MS }).toBe(count)
 const begun = (id: string): Promise<void> => page.locator(`[data-trial=${id}]`).waitFor({ timeout: STEP_MS })
 
 /** In one go, because the button is gone as soon as the step is noticed. */
@@ -50,8 +50,8 @@ async function doStep(index: number): Promise<void> {
       return (await doneCount()) > index
     },
     STEP_MS,
-  ).catch(async (cause: unknown) => {
-    throw new Error(`${id} was not noticed; the terminal: ${await terminalText(page)}`, { cause })
+  ).catch(async (cause: Error) => {
+    throw new Error(`${cause.message}; the terminal: ${await terminalText(page)}`, { cause })
   })
 }
 
@@ -114,7 +114,8 @@ describe.skipIf(isMissing(CHROMIUM, 'the lessons on clusters'))('the lessons on 
     async (id) => {
       await page.getByTestId('lesson-next').click()
       await walk(id)
-      for (const key of USER_KEYS) await expect.poll(() => askOwner('GET', key), { timeout: STEP_MS }).toBe('mine')
+      for (const key of USER_KEYS)
+        await expect.poll(() => askOwner('GET', key), { ...WAIT, timeout: STEP_MS }).toBe('mine')
     },
   )
 

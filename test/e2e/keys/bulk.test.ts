@@ -10,6 +10,7 @@ import { isMissing } from '../../tools/support/program.ts'
 import { SAVED_FORMS } from '../../tools/support/saved-forms.ts'
 import { seriousFindings } from '../accessible.ts'
 import { storyLooks } from '../story-looks.ts'
+import { WAIT } from '../waiting.ts'
 import { connectTo, Workbench } from '../workbench.ts'
 
 const LOOKS = storyLooks('en light 1440')
@@ -17,18 +18,18 @@ const MARKUP = '<img src=x onerror=alert(1)>键'
 /** `{a}` is a slot of the third primary, which dies. */
 const HOSTILE = [`${MARKUP}{a}`, '=1+1{a}', 'user\u202enimda{a}', `${'long:'.repeat(60)}{a}`]
 const USER_COUNT = 300
-const WAIT = { timeout: 60_000 }
 
 describe.skipIf(isMissing(CHROMIUM, 'bulk work in the page')).each(LOOKS)(
   'bulk work: $locale $colorScheme $width',
   (look) => {
-    const folder = mkdtempSync(join(tmpdir(), 'slotscope-bulk-'))
+    let folder: string
     let sandbox: RunningSandbox
     let nodes: Redis[]
     let workbench: Workbench
     let page: Page
 
     beforeAll(async () => {
+      folder = mkdtempSync(join(tmpdir(), 'slotscope-bulk-'))
       // The other primaries go on working as long as they don't think that the third has failed.
       sandbox = await startSandbox({ replicas: 0, nodeTimeoutMs: 60_000 })
       nodes = sandbox.addresses.map(({ port }) =>

@@ -8,10 +8,10 @@ import { isMissing } from '../../tools/support/program.ts'
 import { seriousFindings } from '../accessible.ts'
 import { fromMenuOf } from '../drills/breaking.ts'
 import { storyLooks } from '../story-looks.ts'
+import { WAIT } from '../waiting.ts'
 import { startSandbox, Workbench } from '../workbench.ts'
 
 const LOOKS = storyLooks('en light 1024')
-const WAIT = { timeout: 30_000 }
 const MARKUP = '<img src=x onerror=alert(1)>键'
 const USER_COUNT = 3000
 

@@ -5,10 +5,10 @@ import { CHROMIUM, terminalText } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import type { TestNode } from '../../tools/support/redis-nodes.ts'
 import { picturesOf } from '../pictures-of.ts'
+import { WAIT } from '../waiting.ts'
 import { Workbench } from '../workbench.ts'
 
 const LOOK = { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' } as const
-const WAIT = { timeout: 20_000 }
 
 describe.skipIf(isMissing(CHROMIUM, 'databases in the page') || isMissing('redis-server', 'databases in the page'))(
   'the place that a write goes to',

@@ -4,10 +4,10 @@ import { CHROMIUM } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { lookAt, savedBy } from './sizes-looks.ts'
 import { storyLooks } from '../story-looks.ts'
+import { WAIT } from '../waiting.ts'
 import { startSandbox, Workbench } from '../workbench.ts'
 
 const HOSTILE_KEY = '=<img src=x onerror=alert(1)>键[*]:1'
-const WAIT = { timeout: 60_000 }
 
 describe.skipIf(isMissing(CHROMIUM, 'big and hot keys in the page')).each(storyLooks('en light 1440'))(
   'big and hot keys: $locale, $colorScheme, $width',

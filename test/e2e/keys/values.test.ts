@@ -5,14 +5,17 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sample } from '../../integration/keys/values-samples.ts'
 import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
+import { byTier, IS_FULL } from '../../tools/support/tier.ts'
 import { seriousFindings } from '../accessible.ts'
 import { storyLooks } from '../story-looks.ts'
+import { WAIT } from '../waiting.ts'
 import { startSandbox, Workbench } from '../workbench.ts'
 
 const LOOKS = storyLooks('zh dark 1024')
 const HOSTILE = '<img src=x onerror=alert(1)>键'
-const WAIT = { timeout: 30_000 }
 const HUGE_BYTES = 100 * 2 ** 20
+/** Enough for a change to arrive while it is saved. */
+const SAVED_BYTES = byTier(32 * 2 ** 20, HUGE_BYTES)
 
 describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
   'values: $locale, $colorScheme, $width',
@@ -266,7 +269,7 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       await lookAt('entry')
     })
 
-    it.skipIf(process.env.SLOTSCOPE_LARGE_VALUES === undefined).each([
+    it.runIf(IS_FULL).each([
       ['json', JSON.stringify(Array.from({ length: 700 }, (_, id) => ({ id, name: `第 ${id} 个，共 700 个` })))],
       ['line', 'word 键'.repeat(4096)],
       ['bytes', Buffer.alloc(32 * 1024, 0xfe)],
@@ -282,25 +285,22 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       expect(longestMs).toBeLessThan(100)
     })
 
-    it.skipIf(process.env.SLOTSCOPE_LARGE_VALUES === undefined)(
-      'the longest page of members takes no task of 100 ms',
-      async () => {
-        await client.hset(
-          'rows',
-          Object.fromEntries(
-            Array.from({ length: 100 }, (_, at) => [`${at} ${'name 名 '.repeat(50)}`, 'word 键 '.repeat(50)]),
-          ),
-        )
-        const longestMs = await longestTaskMs(async () => {
-          await open('rows')
-          await page.getByTestId('member-row').nth(99).scrollIntoViewIfNeeded()
-        })
-        process.stdout.write(`members: the page's longest task took ${longestMs.toFixed(0)} ms\n`)
-        expect(longestMs).toBeLessThan(100)
-      },
-    )
+    it.runIf(IS_FULL)('the longest page of members takes no task of 100 ms', async () => {
+      await client.hset(
+        'rows',
+        Object.fromEntries(
+          Array.from({ length: 100 }, (_, at) => [`${at} ${'name 名 '.repeat(50)}`, 'word 键 '.repeat(50)]),
+        ),
+      )
+      const longestMs = await longestTaskMs(async () => {
+        await open('rows')
+        await page.getByTestId('member-row').nth(99).scrollIntoViewIfNeeded()
+      })
+      process.stdout.write(`members: the page's longest task took ${longestMs.toFixed(0)} ms\n`)
+      expect(longestMs).toBeLessThan(100)
+    })
 
-    it('a value of 100 MB opens capped with no task of 100 ms, and is saved whole unless it changes', async () => {
+    it('a value of 100 MB opens capped with no task of 100 ms', async () => {
       await client.set('huge', 'The first line, 第一行\n'.repeat(10_000))
       await client.setrange('huge', HUGE_BYTES - 3, 'end')
       const longestMs = await longestTaskMs(async () => {
@@ -321,15 +321,19 @@ describe.skipIf(isMissing(CHROMIUM, 'values in the page')).each(LOOKS)(
       expect(await page.getByTestId('value-edit').isDisabled()).toBe(true)
       await page.getByTestId('value-format').selectOption('auto')
       await lookAt('huge')
+    })
 
+    it('a large value is saved whole unless it changes', async () => {
+      await client.setrange('large', SAVED_BYTES - 3, 'end')
+      await open('large')
       await click('value-download')
       await page.locator('[data-testid=value-saving] progress:not([value="0"])').waitFor()
-      await client.append('huge', '!')
+      await client.append('large', '!')
       await page.getByText(look.locale === 'en-US' ? 'no file was saved' : '没有保存文件').waitFor()
       const saved = page.waitForEvent('download', { timeout: 180_000 })
       await click('value-download')
       await screenshot(page, `values-saving-${look.width}-${look.colorScheme}-${look.locale.slice(0, 2)}`)
-      expect(statSync(await (await saved).path()).size).toBe(HUGE_BYTES + 1)
+      expect(statSync(await (await saved).path()).size).toBe(SAVED_BYTES + 1)
     })
   },
 )

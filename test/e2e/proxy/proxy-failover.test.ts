@@ -4,6 +4,7 @@ import { CHROMIUM } from '../../tools/support/browser.ts'
 import { freePortRow } from '../../tools/support/free-ports.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { picturesOf } from '../pictures-of.ts'
+import { WAIT } from '../waiting.ts'
 import { startSandbox, Workbench } from '../workbench.ts'
 
 it.skipIf(isMissing(CHROMIUM, 'the report of a proxy in the page'))(
@@ -34,7 +35,7 @@ it.skipIf(isMissing(CHROMIUM, 'the report of a proxy in the page'))(
     await expect(greedy.echo('x'.repeat(6_000_000))).rejects.toThrow('more than the 16 MB that one client may use')
     await replica.cluster('FAILOVER')
     await expect
-      .poll(() => page.getByTestId('finding').allInnerTexts(), { timeout: 30_000 })
+      .poll(() => page.getByTestId('finding').allInnerTexts(), WAIT)
       .toEqual([
         expect.stringContaining(`to 127.0.0.1:${ports.at(-1)}`),
         expect.stringContaining('The proxy disconnected clients'),

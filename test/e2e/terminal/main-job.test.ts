@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { CHROMIUM, screenshot, terminalText } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
-import { until } from '../../tools/support/until.ts'
+import { until } from '../waiting.ts'
 import { openTerminalOn, showDock, startSandbox, type, Workbench } from '../workbench.ts'
 
 /** The story of a first visit: no display, no Electron; one command, one URL, one click, a live cluster. */
@@ -15,6 +15,8 @@ describe.skipIf(isMissing(CHROMIUM, 'the page in a real browser'))('the first vi
   beforeAll(async () => {
     workbench = await Workbench.open()
     page = (await workbench.visit({ width: 1440, height: 900, colorScheme: 'dark', locale: 'en-US' })).page
+    // Most people see the hops of a redirect animated.
+    await page.emulateMedia({ reducedMotion: 'no-preference' })
   })
   afterAll(() => workbench?.close())
 

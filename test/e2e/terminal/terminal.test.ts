@@ -7,9 +7,9 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { namesForSlot } from '../../../src-main/explorer/key-for-slot.ts'
 import { CHROMIUM, screenshot, terminalText } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
-import { until } from '../../tools/support/until.ts'
 import { seriousFindings } from '../accessible.ts'
 import { picturesOf } from '../pictures-of.ts'
+import { until } from '../waiting.ts'
 import { startSandbox, type, Workbench } from '../workbench.ts'
 
 /** A day at the prompt: completion, history, a paste, streams, several nodes, formats, and an operation. */

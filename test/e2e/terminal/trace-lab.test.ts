@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
-import { until } from '../../tools/support/until.ts'
+import { until } from '../waiting.ts'
 import { openTerminalOn, showDock, startSandbox, type, Workbench } from '../workbench.ts'
 
 /** The key-slot lab and the trace panel, as somebody learning how redirects work meets them. */

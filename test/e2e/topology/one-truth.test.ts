@@ -1,19 +1,13 @@
-import { mkdtempSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { CHROMIUM } from '../../tools/support/browser.ts'
+import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { startNode, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { startSentinel, type TestSentinel } from '../../tools/support/sentinel.ts'
-import { until } from '../../tools/support/until.ts'
+import { until, WAIT } from '../waiting.ts'
 import { Workbench } from '../workbench.ts'
-
-/** Pictures for people, outside the repository. */
-const PICTURES = process.env.SLOTSCOPE_PICTURES ?? mkdtempSync(join(tmpdir(), 'slotscope-pictures-'))
 
 const missing =
   isMissing(CHROMIUM, 'what the page says of trouble, in a real browser') || isMissing('redis-server', 'a sentinel')
@@ -29,7 +23,7 @@ describe.skipIf(missing)('the page has one truth', () => {
   })
   afterAll(() => workbench?.close())
 
-  const picture = (name: string) => page.screenshot({ path: join(PICTURES, `${name}.png`) })
+  const picture = (name: string) => screenshot(page, name)
   const inspector = (): Promise<string> => page.getByTestId('inspector').innerText()
 
   it('of slots whose only node died, in the heading, the ring, the shares and the panel', async () => {
@@ -37,8 +31,8 @@ describe.skipIf(missing)('the page has one truth', () => {
     await page.getByTestId('start-dialog').locator('input[type=number]').nth(1).fill('0')
     await page.getByTestId('start-dialog-submit').click()
     await page.getByTestId('ready-time').waitFor({ timeout: 30_000 })
-    expect(await page.locator('.arcs').count()).toBe(3)
-    expect(await page.locator('.arcs.down').count()).toBe(0)
+    await expect.poll(() => page.locator('.arcs').count(), WAIT).toBe(3)
+    await expect.poll(() => page.locator('.arcs.down').count(), WAIT).toBe(0)
 
     const port = Number((await page.locator('g.node[data-shard=B]').getAttribute('data-testid'))!.split('-').at(-1))
     await shutDown(port)

@@ -6,8 +6,8 @@ import { freePorts } from '../../tools/support/free-ports.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { startNode, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { startSentinels, type TestSentinel } from '../../tools/support/sentinel.ts'
-import { until } from '../../tools/support/until.ts'
 import { picturesOf } from '../pictures-of.ts'
+import { until, WAIT } from '../waiting.ts'
 import { connectTo, Workbench } from '../workbench.ts'
 
 const missing =
@@ -64,8 +64,8 @@ describe.skipIf(missing)('replication and sentinels in the page', () => {
       'the whole chain is shown',
       async () => (await page.locator('[data-testid^=node-health-]').count()) === 4,
     )
-    expect(await page.locator('[data-testid=replication-graph] .edge').count()).toBe(3)
-    expect(await page.getByTestId('backlog-mark').count()).toBe(2)
+    await expect.poll(() => page.locator('[data-testid=replication-graph] .edge').count(), WAIT).toBe(3)
+    await expect.poll(() => page.getByTestId('backlog-mark').count(), WAIT).toBe(2)
     await page.getByTestId(`node-${port(1)}`).click()
     expect(await inspector()).toMatch(/Replica of\s+127\.0\.0\.1:\d+/)
     await pictures('replication')
@@ -137,9 +137,9 @@ describe.skipIf(missing)('replication and sentinels in the page', () => {
     )
     await pictures('sentinels-graph')
     await page.getByTestId('topology-history').click()
-    expect(await page.getByTestId('history').innerText()).toMatch(
-      /Sentinel 127\.0\.0\.1:\d+ votes for 127\.0\.0\.1:\d+/,
-    )
+    await expect
+      .poll(() => page.getByTestId('history').innerText(), WAIT)
+      .toMatch(/Sentinel 127\.0\.0\.1:\d+ votes for 127\.0\.0\.1:\d+/)
     await pictures('sentinels-history')
   }, 400_000)
 

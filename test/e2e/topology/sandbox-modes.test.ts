@@ -3,9 +3,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { freePortRow } from '../../tools/support/free-ports.ts'
 import { isMissing } from '../../tools/support/program.ts'
-import { until } from '../../tools/support/until.ts'
 import { carryOut, fromPalette } from '../change/changing.ts'
 import { picturesOf } from '../pictures-of.ts'
+import { until } from '../waiting.ts'
 import { Workbench } from '../workbench.ts'
 
 /** What else than a cluster the start dialog starts. */

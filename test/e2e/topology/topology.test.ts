@@ -6,8 +6,8 @@ import { startCluster } from '../../integration/explorer/small-cluster.ts'
 import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
-import { until } from '../../tools/support/until.ts'
 import { seriousFindings } from '../accessible.ts'
+import { until } from '../waiting.ts'
 import { startSandbox, Workbench } from '../workbench.ts'
 
 const noBrowser = isMissing(CHROMIUM, 'topology, views and slot map in a real browser')
@@ -58,15 +58,11 @@ describe.skipIf(noBrowser)('a failover, watched', () => {
 
   it('shows what the survivors believe of the killed primary, and that it is not heard itself', async () => {
     await nodes[0]!.stop('SIGKILL')
-    await until(
-      'its own column is empty',
-      async () => (await page.getByTestId('views').innerText()).includes('no answer'),
-      10_000,
+    await until('its own column is empty', async () =>
+      (await page.getByTestId('views').innerText()).includes('no answer'),
     )
-    await until(
-      'they hold it for failed',
-      async () => /failed|failing/.test(await page.getByTestId('views').innerText()),
-      15_000,
+    await until('they hold it for failed', async () =>
+      /failed|failing/.test(await page.getByTestId('views').innerText()),
     )
     await screenshot(page, 'failover-2-views')
   })
@@ -95,7 +91,6 @@ describe.skipIf(noBrowser)('a failover, watched', () => {
       async () => (await page.getByTestId('cluster-state').innerText()).includes('ok'),
       20_000,
     )
-    await page.waitForTimeout(700) // Let the marks come to rest.
     await screenshot(page, 'failover-3-promoted')
   })
 
@@ -115,7 +110,6 @@ describe.skipIf(noBrowser)('a failover, watched', () => {
     await page.getByTestId('topology-graph').click()
     expect(await page.getByTestId(`node-health-${nodes[0]!.port}`).first().getAttribute('data-health')).toBe('ok')
     expect(await page.getByTestId(`node-${nodes[0]!.port}`).first().getAttribute('data-role')).toBe('primary')
-    await page.waitForTimeout(700)
     await screenshot(page, 'failover-5-past')
     await page.getByTestId('time-slider').focus()
     await page.keyboard.press('ArrowRight')
@@ -145,7 +139,7 @@ describe.skipIf(noBrowser)('the slot map', () => {
     page = (await workbench.visit({ width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' })).page
     ports = await startSandbox(page)
     const cluster = new Redis.Cluster([{ host: '127.0.0.1', port: ports[0]! }])
-    for (let i = 0; i < 1500; i++) await cluster.set(`user:${i}`, 'x'.repeat(i % 40))
+    await Promise.all(Array.from({ length: 1500 }, (_, i) => cluster.set(`user:${i}`, 'x'.repeat(i % 40))))
     await cluster.set('{hot}:\u202e<b>\u0007', 'hostile')
     for (let i = 0; i < 120; i++) await cluster.set(`{hot}:${i}`, 'y')
     cluster.disconnect()
@@ -154,10 +148,8 @@ describe.skipIf(noBrowser)('the slot map', () => {
   afterAll(() => workbench?.close())
 
   it('shades every slot by its keys and sums them up', async () => {
-    await until(
-      'the keys are counted',
-      async () => (await page.getByTestId('slots').innerText()).includes('slots read with CLUSTER SLOT-STATS'),
-      15_000,
+    await until('the keys are counted', async () =>
+      (await page.getByTestId('slots').innerText()).includes('slots read with CLUSTER SLOT-STATS'),
     )
     expect(await panel()).toMatch(/5,461 slots/)
     await until('all keys are in', async () => sumOf(await panel()) === 1621)
@@ -166,8 +158,7 @@ describe.skipIf(noBrowser)('the slot map', () => {
     const light = await colorAt(0)
     await page.emulateMedia({ colorScheme: 'dark' })
     await until('it is dark', async () => (await page.locator('html').getAttribute('data-theme')) === 'dark')
-    await page.waitForTimeout(100)
-    expect(await colorAt(0)).not.toEqual(light)
+    await until('the map follows', async () => JSON.stringify(await colorAt(0)) !== JSON.stringify(light))
     await page.emulateMedia({ colorScheme: 'light' })
     await until('it is light again', async () => JSON.stringify(await colorAt(0)) === JSON.stringify(light))
     expect(await seriousFindings(page)).toEqual([])
@@ -205,9 +196,11 @@ describe.skipIf(noBrowser)('the slot map', () => {
     for (const show of ['topology-views', 'topology-history', 'tab-slots']) {
       await other.getByTestId(show).click()
       await other.waitForTimeout(500)
+      const startedAtMs = performance.now()
       frames.length = 0
       await other.waitForTimeout(2000)
-      expect([show, frames.length <= 4]).toEqual([show, true])
+      // Two a second, however long a busy machine has made the wait.
+      expect(frames.length, show).toBeLessThanOrEqual(Math.round((performance.now() - startedAtMs) / 500))
     }
     await context.close()
   })
@@ -243,6 +236,8 @@ describe.skipIf(noBrowser)('the slot map', () => {
   })
 
   it('shows a slot on its way, with the keys at both ends', async () => {
+    // The map animates open slots.
+    await page.emulateMedia({ reducedMotion: 'no-preference' })
     const slot = keySlot('hot')
     const nodes = ports.map((port) => new Redis({ port, host: '127.0.0.1' }))
     const ids = await Promise.all(nodes.map(async (node) => String(await node.cluster('MYID'))))
@@ -260,7 +255,7 @@ describe.skipIf(noBrowser)('the slot map', () => {
     await source.call('migrate', '127.0.0.1', target.options.port!, '{hot}:17', 0, 5000)
     await page.getByTestId('slot-find').fill(String(slot))
     await page.getByTestId('slot-go').click()
-    await page.getByTestId('slot-moving').waitFor({ timeout: 10_000 })
+    await page.getByTestId('slot-moving').waitFor()
     await page.getByTestId('slot-show-keys').click()
     await until('the moved key is at the importing node', async () => (await panel()).includes('1 key already at'))
     expect(await panel()).toContain('\\u{202e}')

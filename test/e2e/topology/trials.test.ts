@@ -5,8 +5,9 @@ import { freePorts } from '../../tools/support/free-ports.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { startNode, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { startSentinel, startSentinels, type TestSentinel } from '../../tools/support/sentinel.ts'
-import { until } from '../../tools/support/until.ts'
+import { IS_FULL } from '../../tools/support/tier.ts'
 import { picturesOf } from '../pictures-of.ts'
+import { until, WAIT } from '../waiting.ts'
 import { connectTo, Workbench } from '../workbench.ts'
 
 const missing =
@@ -50,7 +51,21 @@ describe.skipIf(missing)('things to try with replicas and sentinels', () => {
   const trial = () => page.getByTestId('trial')
   const doneCount = async (): Promise<number> => Number(await trial().getAttribute('data-done'))
 
-  /** Presses the button of each step until the page says that the step is done. */
+  /** Presses the step's button, if it has one, and waits until the page says that the step is done. */
+  async function doStep(id: string, index: number): Promise<void> {
+    const button = page.getByTestId('trial-step').nth(index).getByTestId('trial-type').and(page.locator(':enabled'))
+    let isPressed = false
+    const isNoticed = async (): Promise<boolean> => {
+      // The key that expires has to be read until it is gone. In one go, because the button goes when the step is noticed.
+      if (!isPressed || id === 'expired')
+        isPressed = await button.evaluateAll(([found]: HTMLElement[]) => (found?.click(), found !== undefined))
+      return (await doneCount()) !== index
+    }
+    await until(`step ${index + 1} of ${id} is noticed`, isNoticed, STEP_MS).catch(async (cause: Error) => {
+      throw new Error(`${cause.message}; the terminal: ${await terminalText(page)}`, { cause })
+    })
+  }
+
   async function carryOut(
     id: string,
     beforeStep: (count: number) => Promise<void> = async () => undefined,
@@ -59,22 +74,7 @@ describe.skipIf(missing)('things to try with replicas and sentinels', () => {
     const stepCount = await page.getByTestId('trial-step').count()
     for (let count = await doneCount(); count < stepCount; count = await doneCount()) {
       await beforeStep(count)
-      const button = page.getByTestId('trial-type')
-      const endsAt = performance.now() + STEP_MS
-      let isPressed = false
-      while ((await doneCount()) === count) {
-        if (performance.now() > endsAt)
-          throw new Error(`Step ${count + 1} of ${id} was not noticed; the terminal: ${await terminalText(page)}`)
-        // A step that waits has no button, and one that is just over has none any more. The key that expires has to be read until it is gone.
-        const mayPress =
-          (!isPressed || id === 'expired') && (await button.isEnabled({ timeout: 500 }).catch(() => false))
-        if (mayPress)
-          isPressed = await button.click({ timeout: 500 }).then(
-            () => true,
-            () => false,
-          )
-        await page.waitForTimeout(500)
-      }
+      await doStep(id, count)
     }
     await page.getByTestId('trial-end').waitFor()
   }
@@ -85,7 +85,7 @@ describe.skipIf(missing)('things to try with replicas and sentinels', () => {
   }
 
   it('are listed for a deployment that has both', async () => {
-    expect(await page.getByTestId('trials').getByRole('button').count()).toBe(8)
+    await expect.poll(() => page.getByTestId('trials').getByRole('button').count(), WAIT).toBe(8)
     await picturesOf(page, 'trials')
   }, 120_000)
 
@@ -95,7 +95,8 @@ describe.skipIf(missing)('things to try with replicas and sentinels', () => {
       await carryOut(id, async (count) => {
         if (id === 'overflow' && count === 4) await picturesOf(page, 'trial-overflow')
       })
-      await picturesOf(page, `trial-${id}-done`)
+      // The end of each has the same parts.
+      if (IS_FULL || id === 'overflow') await picturesOf(page, `trial-${id}-done`)
       await leave()
       // Nothing stays broken.
       for (const node of nodes.slice(1))

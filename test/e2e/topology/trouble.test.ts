@@ -1,26 +1,16 @@
-import { mkdtempSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster } from '../../integration/explorer/small-cluster.ts'
-import { CHROMIUM, type Look, terminalText } from '../../tools/support/browser.ts'
+import { CHROMIUM, PICTURES, terminalText } from '../../tools/support/browser.ts'
 import { makeCertificates, type Certificates } from '../../tools/support/certificates.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { startNode, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
+import { IS_FULL } from '../../tools/support/tier.ts'
 import { startTlsCluster, type TlsCluster } from '../../tools/support/tls-cluster.ts'
-import { until } from '../../tools/support/until.ts'
+import { showInAllLooks } from '../pictures-of.ts'
+import { until, WAIT } from '../waiting.ts'
 import { type as typeCommand, Workbench } from '../workbench.ts'
-
-const LOOKS: readonly Look[] = [
-  { width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' },
-  { width: 1440, height: 900, colorScheme: 'dark', locale: 'zh-CN' },
-  { width: 1024, height: 700, colorScheme: 'dark', locale: 'en-US' },
-  { width: 1024, height: 700, colorScheme: 'light', locale: 'zh-CN' },
-]
-/** Pictures for people, outside the repository; each visit in its own language. */
-const PICTURES = process.env.SLOTSCOPE_PICTURES ?? mkdtempSync(join(tmpdir(), 'slotscope-pictures-'))
 
 const KIND = 'redis-server'
 const missing =
@@ -37,7 +27,7 @@ describe.skipIf(missing)('clusters that are not as one would wish', () => {
   beforeAll(async () => {
     nodes = await startCluster(KIND, 3, 1)
     workbench = await Workbench.open()
-    page = (await workbench.visit(LOOKS[0]!)).page
+    page = (await workbench.visit({ width: 1440, height: 900, colorScheme: 'light', locale: 'en-US' })).page
   }, 120_000)
   afterAll(async () => {
     await workbench?.close()
@@ -147,26 +137,15 @@ describe.skipIf(missing)('clusters that are not as one would wish', () => {
         async () => (await page.getByTestId(`node-health-${port}`).first().getAttribute('data-health')) === 'ok',
         20_000,
       )
-    expect(await page.getByTestId('trib-report').innerText()).toContain('has changed since')
+    await expect.poll(() => page.getByTestId('trib-report').innerText(), WAIT).toContain('has changed since')
     await stopNodes(back)
     nodes = old.slice(3)
   })
 
   it('complained of nothing', () => expect(workbench.problems).toEqual([]))
 
-  /** The same state in each look; the language is chosen as a user does. */
   async function pictures(name: string): Promise<void> {
-    for (const { width, height, colorScheme, locale } of LOOKS) {
-      await page.setViewportSize({ width, height })
-      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-      const isChinese = (await page.locator('html').getAttribute('lang')) === 'zh-CN'
-      if (isChinese !== (locale === 'zh-CN')) await page.getByTestId('language-toggle').click()
-      await page.waitForTimeout(300)
-      await page.screenshot({ path: join(PICTURES, `${name}-${width}-${colorScheme}-${locale.slice(0, 2)}.png`) })
-    }
-    if ((await page.locator('html').getAttribute('lang')) === 'zh-CN') await page.getByTestId('language-toggle').click()
-    await page.setViewportSize({ width: LOOKS[0]!.width, height: LOOKS[0]!.height })
-    await page.emulateMedia({ colorScheme: 'light' })
+    if (IS_FULL || PICTURES !== undefined) await showInAllLooks(page, name)
   }
 
   async function fill(fields: Readonly<Record<string, string>>): Promise<void> {

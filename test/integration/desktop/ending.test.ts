@@ -1,9 +1,9 @@
 import type { Page } from 'playwright-core'
 import { afterEach, describe, expect, it } from 'vitest'
+import { until } from '../../e2e/waiting.ts'
 import { startSandbox, type } from '../../e2e/workbench.ts'
 import { CHROMIUM, terminalText } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
-import { until } from '../../tools/support/until.ts'
 import { choose, StoodInApp } from './stood-in-app.ts'
 
 /* The built app with the stand-in for Electron: see electron-stand-in/start.ts for what that shows and what not. */
@@ -28,6 +28,22 @@ describe.skipIf(isMissing(CHROMIUM, 'how the desktop app ends'))(
       return page
     }
 
+    async function closeBusyWindowBeside(first: Page): Promise<void> {
+      await choose(app, 'File', 'New Window')
+      const page = (await app.pages(2)).find((one) => one !== first)!
+      await until('there is a prompt', async () => (await terminalText(page)).endsWith('>'), 30_000)
+      await type(page, 'trib reshard')
+      await until('trib asks', async () => /\?\s*$/.test(await terminalText(page)), 30_000)
+      await choose(app, 'File', 'Close Window')
+      const [box] = await until('there is a question', async () => (await waiting()).length > 0 && waiting())
+      expect(box).toMatchObject({
+        message: 'Close this window?',
+        detail: expect.stringContaining('is being changed (reshard)'),
+      })
+      await press('Close Window')
+      await app.pages(1)
+    }
+
     it('comes without a question when nothing runs', async () => {
       app = await StoodInApp.start()
       await (await app.page()).getByTestId('start-sandbox').first().waitFor()
@@ -35,8 +51,9 @@ describe.skipIf(isMissing(CHROMIUM, 'how the desktop app ends'))(
       expect(await app.ended).toBe(0)
     })
 
-    it('is asked for while a sandbox runs, which can go on without a window', async () => {
+    it('is asked for while a sandbox runs, and for one window while its terminal changes a cluster', async () => {
       const page = await withSandbox()
+      await closeBusyWindowBeside(page)
       await closeWindow()
       const [box] = await until('there is a question', async () => (await waiting()).length > 0 && waiting())
       expect(box).toMatchObject({ message: 'Quit Slotscope?', buttons: ['Quit', 'Keep Running', 'Cancel'] })
@@ -60,23 +77,6 @@ describe.skipIf(isMissing(CHROMIUM, 'how the desktop app ends'))(
       await until('there is a question', async () => (await waiting()).length > 0)
       await press('Quit')
       expect(await app.ended).toBe(0)
-    })
-
-    it('of one window is asked for while its terminal changes a cluster', async () => {
-      const first = await withSandbox()
-      await choose(app, 'File', 'New Window')
-      const page = (await app.pages(2)).find((one) => one !== first)!
-      await until('there is a prompt', async () => (await terminalText(page)).endsWith('>'), 30_000)
-      await type(page, 'trib reshard')
-      await until('trib asks', async () => /\?\s*$/.test(await terminalText(page)), 30_000)
-      await choose(app, 'File', 'Close Window')
-      const [box] = await until('there is a question', async () => (await waiting()).length > 0 && waiting())
-      expect(box).toMatchObject({
-        message: 'Close this window?',
-        detail: expect.stringContaining('is being changed (reshard)'),
-      })
-      await press('Close Window')
-      await app.pages(1)
     })
 
     // Windows has no signals to send.

@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it } from 'vitest'
+import { until } from '../../e2e/waiting.ts'
 import { openTerminalOn, startSandbox, type } from '../../e2e/workbench.ts'
 import { CHROMIUM, screenshot, terminalText } from '../../tools/support/browser.ts'
 import { freePortRow } from '../../tools/support/free-ports.ts'
 import { isMissing } from '../../tools/support/program.ts'
-import { until } from '../../tools/support/until.ts'
 import { call, choose, StoodInApp } from './stood-in-app.ts'
 
 /* The built app with the stand-in for Electron: see electron-stand-in/start.ts for what that shows and what not. */

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
 import { CHROMIUM } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
-import { until } from '../../tools/support/until.ts'
 import { StoodInApp } from './stood-in-app.ts'
+import { until, WAIT } from '../../e2e/waiting.ts'
 
 /* The built app with the stand-in for Electron: see electron-stand-in/start.ts for what that shows and what not. */
 
@@ -38,7 +38,9 @@ describe.skipIf(isMissing(CHROMIUM, 'what is opened with the desktop app'))(
       await startAgain(join(app.home, 'team.slotscope'))
       await page.getByTestId('import-outcome').waitFor()
       await page.keyboard.press('Escape')
-      await expect.poll(() => page.getByTestId('rail-saved').allInnerTexts()).toEqual([expect.stringContaining('shop')])
+      await expect
+        .poll(() => page.getByTestId('rail-saved').allInnerTexts(), WAIT)
+        .toEqual([expect.stringContaining('shop')])
 
       await page.evaluate((text) => {
         const dataTransfer = new DataTransfer()
@@ -47,7 +49,7 @@ describe.skipIf(isMissing(CHROMIUM, 'what is opened with the desktop app'))(
       }, CONNECTIONS)
       await page.getByTestId('import-outcome').waitFor()
       await expect
-        .poll(() => page.getByTestId('rail-saved').allInnerTexts())
+        .poll(() => page.getByTestId('rail-saved').allInnerTexts(), WAIT)
         .toEqual([expect.stringContaining('shop'), expect.stringContaining('cart')])
     })
 

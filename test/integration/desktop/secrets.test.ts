@@ -1,9 +1,10 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest'
 import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
-import { isMissing, startSlotscope } from '../../tools/support/program.ts'
+import { isMissing } from '../../tools/support/program.ts'
+import { startNode } from '../../tools/support/redis-nodes.ts'
 import { call, StoodInApp } from './stood-in-app.ts'
 
 /* The built app with the stand-in for Electron, whose keychain encrypts and fails as Chromium's does on Linux. */
@@ -17,8 +18,8 @@ describe.skipIf(isMissing(CHROMIUM, 'the passwords of saved connections'))(
 
     const secretsFile = (): string => join(app.home, 'secrets.json')
     const draft = { host: '127.0.0.1', port: 7000, password: 'correct horse' }
-    const keepingOf = async (): Promise<string | undefined> =>
-      (await call(await app.page(), 'profile.list', {}))[0]?.secretsKept
+    const keepingOf = async (id: string): Promise<string | undefined> =>
+      (await call(await app.page(), 'profile.list', {})).find(({ profileId }) => profileId === id)?.secretsKept
     const setKeyring = (key: string | undefined): Promise<void> =>
       app.evaluate(
         (_, value) =>
@@ -28,46 +29,50 @@ describe.skipIf(isMissing(CHROMIUM, 'the passwords of saved connections'))(
         key,
       )
 
-    it('are kept in the keychain, and asked for again when that was reset or the file is damaged', async () => {
+    /** Saves a connection for each port, and starts the app again with a keychain that was reset. Gives their ids. */
+    async function loseSecretsOf(...ports: number[]): Promise<string[]> {
       app = await StoodInApp.start()
-      const { profileId, secretsKept } = await call(await app.page(), 'profile.save', draft)
-      expect(secretsKept).toBe('keychain')
+      const ids = []
+      for (const port of ports) {
+        const { profileId, secretsKept } = await call(await app.page(), 'profile.save', { ...draft, port })
+        expect(secretsKept).toBe('keychain')
+        ids.push(profileId)
+      }
       expect(readFileSync(secretsFile(), 'utf8')).not.toContain('horse')
       await app.close({ keepsHome: true })
-
       app = await StoodInApp.start({ home: app.home, env: { STAND_IN_KEYRING: 'another key' } })
+      return ids
+    }
+
+    it('are kept in the keychain, and asked for again when that was reset or the file is damaged', async () => {
+      const [port] = await freePorts(1)
+      const server = await startNode('slotscope', port!, ['--save', ''])
+      onTestFinished(() => server.stop())
+      await server.call('config', 'set', 'requirepass', draft.password)
+      const [openedId, profileId] = await loseSecretsOf(server.port, draft.port)
+      const page = await app.page()
+      await page
+        .getByTestId('rail-saved')
+        .filter({ hasText: String(server.port) })
+        .click()
+      await page.getByTestId('connect-error').waitFor()
+      expect(await keepingOf(openedId!)).toBe('none')
+      await screenshot(page, 'desktop-password-again')
+      await page.getByTestId('connect-dialog').locator('input[type=password]').first().fill(draft.password)
+      await page.keyboard.press('Enter')
+      await page.getByTestId('rail-connection').waitFor()
+      // The dialog saves the password after it has connected, and closes then.
+      await page.getByTestId('connect-dialog').waitFor({ state: 'detached' })
+      expect(await keepingOf(openedId!)).toBe('keychain')
+
       // Needs the old secrets, for those that the draft leaves out.
-      const saved = await call(await app.page(), 'profile.save', { ...draft, profileId, password: 'battery staple' })
+      const saved = await call(page, 'profile.save', { ...draft, profileId, password: 'battery staple' })
       expect(saved.secretsKept).toBe('keychain')
 
       writeFileSync(secretsFile(), '{"a":"b')
-      expect(await keepingOf()).toBe('session')
+      expect(await keepingOf(profileId!)).toBe('session')
       expect(readFileSync(`${secretsFile()}.damaged`, 'utf8')).toBe('{"a":"b')
-      expect((await call(await app.page(), 'profile.save', { ...draft, profileId })).secretsKept).toBe('keychain')
-    })
-
-    it('are typed again where the saved connection is opened without one', async () => {
-      const [port] = await freePorts(1)
-      const server = startSlotscope(['node', '--port', String(port), '--save', '', '--requirepass', draft.password])
-      try {
-        app = await StoodInApp.start()
-        await call(await app.page(), 'profile.save', { ...draft, port: port! })
-        await app.close({ keepsHome: true })
-        app = await StoodInApp.start({ home: app.home, env: { STAND_IN_KEYRING: 'another key' } })
-        const page = await app.page()
-        await page.getByTestId('rail-saved').click()
-        await page.getByTestId('connect-error').waitFor()
-        expect(await keepingOf()).toBe('none')
-        await screenshot(page, 'desktop-password-again')
-        await page.getByTestId('connect-dialog').locator('input[type=password]').first().fill(draft.password)
-        await page.keyboard.press('Enter')
-        await page.getByTestId('rail-connection').waitFor()
-        // The dialog saves the password after it has connected, and closes then.
-        await page.getByTestId('connect-dialog').waitFor({ state: 'detached' })
-        expect(await keepingOf()).toBe('keychain')
-      } finally {
-        await server.stop()
-      }
+      expect((await call(page, 'profile.save', { ...draft, profileId })).secretsKept).toBe('keychain')
     })
 
     it.skipIf(process.platform === 'win32')(
@@ -87,10 +92,10 @@ describe.skipIf(isMissing(CHROMIUM, 'the passwords of saved connections'))(
           (await safeStorage.encryptStringAsync('{"password":"battery staple"}')).toString('base64'),
         )
         writeFileSync(secretsFile(), JSON.stringify({ [profileId]: known }))
-        expect(await keepingOf()).toBe('session')
+        expect(await keepingOf(profileId)).toBe('session')
         await call(await app.page(), 'profile.save', { ...draft, profileId, password: undefined })
         expect(existsSync(secretsFile()) && readFileSync(secretsFile(), 'utf8')).toBe('{}')
-        expect(await keepingOf()).toBe('session')
+        expect(await keepingOf(profileId)).toBe('session')
       },
     )
   },

@@ -6,6 +6,7 @@ import packages from '../../../packaging/electron-builder.config.ts'
 import { CHROMIUM } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { StoodInApp } from './stood-in-app.ts'
+import { WAIT } from '../../e2e/waiting.ts'
 
 const ROOT = join(import.meta.dirname, '../../..')
 
@@ -87,7 +88,7 @@ describe.skipIf(isMissing(CHROMIUM, 'Electron’s security checklist'))(
     it('13 and 14: lets the page go nowhere else and open no window', async () => {
       await page.evaluate(() => location.assign('https://example.org/'))
       await page.evaluate(() => void window.open('https://redis.io/docs/'))
-      await expect.poll(() => app.evaluate(({ shell }) => shell.opened)).toEqual(['https://redis.io/docs/'])
+      await expect.poll(() => app.evaluate(({ shell }) => shell.opened), WAIT).toEqual(['https://redis.io/docs/'])
       expect(await page.evaluate(() => document.title)).toBe('Slotscope')
       expect(app.output).toBe('')
     })

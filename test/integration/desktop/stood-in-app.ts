@@ -7,9 +7,9 @@ import type { CallAnswers, CallArgument, CallName } from '../../../src-main/cont
 import type { Result } from '../../../src-main/contract/errors.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { builtSlotscope } from '../../tools/support/program.ts'
-import { until } from '../../tools/support/until.ts'
 import type { Answer } from './electron-stand-in/answer-tests.ts'
 import type * as Electron from './electron-stand-in/electron.ts'
+import { until } from '../../e2e/waiting.ts'
 
 const ROOT = join(import.meta.dirname, '../../..')
 const START = join(import.meta.dirname, 'electron-stand-in/start.ts')
@@ -62,6 +62,8 @@ export class StoodInApp {
         SLOTSCOPE_HOME: home,
         XDG_CONFIG_HOME: join(home, 'config'),
         SLOTSCOPE_HISTFILE: join(home, 'history'),
+        // Each start would compile Playwright and the stand-in anew.
+        NODE_COMPILE_CACHE: join(ROOT, '.cache/compiled'),
         STAND_IN_KEYRING: 'a key',
         STAND_IN_PLATFORM: PLATFORM,
         STAND_IN_DEBUGGING_PORT: String(port),

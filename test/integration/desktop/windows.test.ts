@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../e2e/waiting.ts'
 import { startSandbox, type } from '../../e2e/workbench.ts'
 import { CHROMIUM, terminalText } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
-import { until } from '../../tools/support/until.ts'
 import { call, choose, StoodInApp } from './stood-in-app.ts'
 
 /* The built app with the stand-in for Electron: see electron-stand-in/start.ts for what that shows and what not. */
