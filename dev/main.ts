@@ -42,6 +42,8 @@ async function showWindow(url: string): Promise<number | Obstacle> {
 
 const { signalled } = untilSignalled()
 const services = new ServicesProcess(ROOT, log)
+// At once, because a window may take longer to close than the services do.
+void signalled.then(() => services.stop())
 try {
   const page = await startPageServer(ROOT, Number(options.port), () => services.url)
   const source = join(ROOT, 'src-main') + sep

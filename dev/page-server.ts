@@ -61,6 +61,8 @@ function viteConfig(root: string, reloadServer: Server, nonce: string): InlineCo
     clearScreen: false,
     plugins: [svelte({ configFile: false })],
     html: { cspNonce: nonce },
+    // From index.html alone Vite misses packages that are loaded on demand, and may reload the page when it meets one.
+    optimizeDeps: { entries: ['**/*.{ts,svelte}'] },
     server: {
       middlewareMode: true,
       ws: { server: reloadServer },
