@@ -9,7 +9,7 @@ export const PAGE_CHANNEL = 'slotscope:page'
 export const CALL_CHANNEL = 'slotscope:call'
 /** To the page: an event with its payload. */
 export const EVENT_CHANNEL = 'slotscope:event'
-/** From the page: it has dealt with an event. */
+/** From the page: it has dealt with an event. This tells the services when it lags, as a WebSocket's buffer does. */
 export const TAKEN_CHANNEL = 'slotscope:taken'
 
 /** The part of a window's contents that the bridge needs. */

@@ -2,6 +2,10 @@ import type { HistoryEntry, HistoryPicture, SentinelNote } from './topology-chan
 import { topologyChanges } from './topology-diff.ts'
 import type { Topology, TopologyNode } from './topology.ts'
 
+/*
+ * Each entry holds a whole topology that shares its unchanged nodes with the one before, so any moment shows at once.
+ */
+
 const MAX_ENTRIES = 1000
 const MAX_CHANGES_PER_ENTRY = 200
 /** Limit for the nodes in all entries together, about 30 MB. Entries share unchanged nodes, which count once. */

@@ -1,6 +1,8 @@
 import { SLOT_COUNT } from '../engine/key-slot.ts'
 import type { ClusterNodeLine } from '../explorer/cluster-nodes-text.ts'
 
+/* A node that has left or never joined would keep the others from agreeing, so a sandbox's next start leaves it out. */
+
 /** What one node says of the cluster: the lines of its CLUSTER NODES or its nodes.conf, with one of its own. */
 export type NodeBeliefs = readonly ClusterNodeLine[]
 

@@ -8,6 +8,7 @@ export function tourCalls({ connections }: Grounds): CallTable<keyof TourAnswers
   return {
     'tour.samples': async ({ connectionId }) => {
       const { info, reach } = connections.getForChange(connectionId)
+      // Checked here, so that no mistake in the page can make the tour write elsewhere.
       if (info.sandboxId === undefined) throw new Refusal('REFUSED', 'sample keys go only into sandboxes')
       const { addedCount, failure } = await addSampleKeys(reach)
       if (failure !== undefined) throw new Refusal('REFUSED', failure)

@@ -18,6 +18,8 @@ import type { TerminalState } from './terminal-state.ts'
 import { ENGLISH, type TerminalWords } from './terminal-words.ts'
 import type { TribRunner } from './trib-dialog.ts'
 
+/* Every line passes here before anything is sent: commands, commands for several nodes, and `trib`. */
+
 /** Where the lines come from: a terminal session, or a pipe, which cannot answer questions or show progress. */
 export interface LineReader {
   /** Asks the user for a line. If missing, nothing is asked. @returns undefined when there will be no answer */

@@ -2,6 +2,11 @@ import { asciiTrim, asciiUpper } from '../engine/ascii.ts'
 import { SUBCOMMAND_WORDS } from '../trib/command-line/help.ts'
 import type { CommandDoc, CommandDocs } from './command-docs.ts'
 
+/*
+ * Our own words begin with a colon, which redis-cli refuses, so they hide no command of a server. `trib` is the one
+ * exception.
+ */
+
 /** Matches our own words that come before a whole command. */
 export const BEFORE_COMMAND = /^:(?:masters|replicas|all)[ \t-\r]+(?=[^ \t-\r]|$)/i
 

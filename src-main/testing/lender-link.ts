@@ -8,6 +8,8 @@ import { isMainThread } from 'node:worker_threads'
 import { SandboxRefusal } from '../sandbox/refusal.ts'
 import { send } from './messages.ts'
 
+/* Sandboxes run in another process (lender.ts), where a test's fake timers cannot reach them. */
+
 /* How a test file finds the lender of its run, and starts it if there is none. Nothing here uses a timer, because tests may have faked them. */
 
 /** Unix socket paths may have 104 bytes on macOS, including the closing NUL. */

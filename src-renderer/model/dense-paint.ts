@@ -13,6 +13,11 @@ import { formatAddress } from './shard-groups.ts'
 import { clipText, shortenLeft } from './text-width.ts'
 import type { Size } from './slot-grid.ts'
 
+/*
+ * Two thousand shapes take some milliseconds on a canvas, and a second as SVG elements. Keyboards and screen readers
+ * use the table, which holds only the rows in sight.
+ */
+
 /** The CSS colours of the current theme. */
 export interface DenseInk {
   readonly shards: readonly string[]

@@ -2,6 +2,11 @@ import type { Cancel, Clock } from '../ports/clock.ts'
 import type { Random } from '../ports/random.ts'
 import type { FaultyLink } from './standing-faults.ts'
 
+/*
+ * Faults of links are queues, kept by the node that dialled or by a real server's relay. So they affect open
+ * connections without breaking them, and need no privileges. While nothing is wrong, bytes go straight through.
+ */
+
 /** Linux sends a lost packet again after this time, and doubles it with each further loss (TCP_RTO_MIN). */
 const FIRST_RESEND_MS = 200
 const MOST_RESENDS = 8

@@ -5,6 +5,11 @@ import { NatMap, type NatEntry } from './nat-map.ts'
 import { noteLayer, openTcp, type NodeStream } from './node-stream.ts'
 import type { ReadOnlyGuard } from './read-only-guard.ts'
 
+/*
+ * A tunnel looks up each address when it dials, so it survives a failover. A mapped address belongs to a node id, which
+ * is checked on every connection: a port forward that leads into another cluster is an error, not data.
+ */
+
 /** A way through another machine. Addresses are resolved and dialled from there. */
 export interface Tunnel {
   /** @throws ConnectFailure */

@@ -10,6 +10,8 @@ import { sentinelGroups, silencedGroups, watchedServers, type SentinelVisit } fr
 import { HELLO_CHANNEL, senderOfHello } from './sentinel-hello.ts'
 import { askSentinel, type GroupReport, type SentinelReport, type WatchedServer } from './sentinel-report.ts'
 
+/* The steps of a failover come from the sentinels' events. Polling would miss them: all may take under a second. */
+
 export interface SentinelWatchOptions {
   /** To the servers that they watch. */
   readonly connections: WatchConnections

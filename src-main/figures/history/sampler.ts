@@ -9,6 +9,11 @@ import type { FigureHistory, Glance, WatchedNode } from './history-data.ts'
 import { amount, figuresOf, lagBytes, type Reading } from './reading.ts'
 import { RoundRing, type Round } from './round-ring.ts'
 
+/*
+ * The services keep the history, so that it outlasts a reload and all windows share one INFO per node. An hour takes at
+ * most 6 MB per connection.
+ */
+
 export type SampledReach = Pick<Reach, 'nodes' | 'topology' | 'sharedTo'>
 
 interface NodeState {

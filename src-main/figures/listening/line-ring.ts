@@ -1,6 +1,8 @@
 import { randomUUID } from 'node:crypto'
 import type { Gap, Heard, Line, LineBatch, ListPlace } from './listening-data.ts'
 
+/* The page fetches lines from this ring, so a flood cannot run ahead of it. */
+
 interface Entry<T> {
   readonly id: number
   readonly raw: T

@@ -4,6 +4,8 @@ import { shortText, wholeLetters } from '../asking.ts'
 import type { NodeSetup, Things } from './node-setup.ts'
 import type { Difference, DifferenceArea, Differences, NodeReport, ValueGroup } from './table-data.ts'
 
+/* Nodes are compared here and not in the page, so that passwords and their hashes never reach it. */
+
 const AREAS: readonly DifferenceArea[] = ['version', 'config', 'user', 'password', 'function', 'module']
 const NATURES: readonly Difference['nature'][] = ['differs', 'partial', 'own']
 /** Errs on the side of hiding, because modules bring settings of their own. */

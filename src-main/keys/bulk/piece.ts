@@ -1,5 +1,10 @@
 import type { Bytes } from '../../engine/bytes.ts'
 
+/*
+ * Exports hold elements, not dumps: servers refuse dumps of other kinds and newer versions, and a dump can't be read in
+ * pieces.
+ */
+
 export type Field = readonly [name: Bytes, value: Bytes, expiresAtMs?: number]
 export type StreamEntry = readonly [id: string, fieldsAndValues: readonly Bytes[]]
 

@@ -9,6 +9,8 @@ import { KeyWriter, WRITE_TOLERANCE_MS, type WriteResult, type Written } from '.
 import type { Origin } from './ledger.ts'
 import { WipeWatch } from './wipe-watch.ts'
 
+/* Written keys are read back, because a full node confirms a write and evicts the key later. */
+
 /** When this much is remembered, the keys so far are read back early. */
 const MOST_BYTES = 48 * 1024 * 1024
 /** About what a remembered key takes beside its names. */

@@ -7,6 +7,8 @@ import { WHOLE_BYTES } from './limits.ts'
 import { plainFormatOf, plainView, type Stretch } from './plain-view.ts'
 import { compressionOf, serialisationOf } from './signatures.ts'
 
+/* The thread has limits on time and heap, which the libraries lack. */
+
 const MOST_HEAP_MB = 384
 const DECODING_LIMIT_MS = 5000
 const IDLE_MS = 30_000

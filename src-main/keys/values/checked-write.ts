@@ -6,6 +6,11 @@ import { isBarred, requireRights } from './rights.ts'
 import type { EditOutcome } from './value-data.ts'
 import { LUA_VERSION, versionOf } from './version.ts'
 
+/*
+ * An edit is a list of checks and writes. A script runs it, and WATCH serves users without scripts. With neither, the
+ * checks are sent again right before the write, which shows whether a client came between.
+ */
+
 /** A command whose reply must have this version. Of a list, the first item counts. */
 export interface Check {
   readonly command: Command

@@ -3,6 +3,12 @@ import type { NodeAddress } from '../../explorer/hop-trace.ts'
 import type { Greeting } from '../greeting.ts'
 import { NodeLink } from '../node-link.ts'
 
+/*
+ * Sharing links between clients would save system calls. But a shared link outlives a change of the password, and a
+ * node that closes it for one client's fault hits all. With its own links, a client that doesn't read leaves its
+ * replies at the node.
+ */
+
 /** All links of one client. No other client uses them, so each node sees its login, and applies its limits to it alone. */
 export class ClientLinks {
   readonly #links = new Set<NodeLink>()

@@ -11,7 +11,10 @@
   import LinkLines from './LinkLines.svelte'
   import { pickedPorts } from './picking.ts'
 
-  /* Lies over a picture of a sandbox: its faults, the links of the selected node, and the lasso. Its parent must be positioned. */
+  /*
+   * Lies over a picture of a sandbox: its faults, the links of the selected node, and the lasso. It needs only each
+   * node's place, so graph, tree and canvas share it. Its parent must be positioned.
+   */
   interface Props {
     /** Where the nodes are, by port, seen from the parent's corner. */
     places: ReadonlyMap<number, Box>
