@@ -1,19 +1,15 @@
-import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
+import { globSync } from 'tinyglobby'
 import { expect, it } from 'vitest'
 import { parseCliOptions } from '../../../src-main/cli/cli-options.ts'
 import { parseTribArguments } from '../../../src-main/trib/command-line/arguments.ts'
 import { SUBCOMMANDS } from '../../../src-main/trib/command-line/subcommands.ts'
+import { en } from '../../../src-renderer/i18n/en.ts'
+import { zhCN } from '../../../src-renderer/i18n/zh-CN.ts'
 
 const ROOT = join(import.meta.dirname, '../../..')
-const pages = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard', '*.md'], {
-  cwd: ROOT,
-  encoding: 'utf8',
-})
-  .trim()
-  .split('\n')
-  .filter((page) => existsSync(join(ROOT, page)))
+const pages = globSync('**/*.md', { cwd: ROOT, ignore: ['**/node_modules/**', '{out,dist,coverage}/**'] }).sort()
 const read = (page: string): string => readFileSync(join(ROOT, page), 'utf8')
 
 /** Links and pictures to files of the project. */
@@ -44,18 +40,37 @@ it.each(pages)('every link of %s leads somewhere', (page) => {
   }
 })
 
-it('both READMEs have the same commands, links and headings', () => {
-  const [english, chinese] = ['README.md', 'README.zh-CN.md'].map((page) => {
-    const text = read(page).replaceAll(/ *(#|\/\/) .*$/gm, (comment) => (comment.startsWith('#') ? '#' : ''))
-    return {
-      code: text.match(/^```.*?^```/gms),
-      links: linksOf(text).filter((link) => !link.startsWith('README')),
-      headings: text.match(/^#+/gm),
-      rows: text.match(/^\|/gm)?.length,
-    }
-  })
-  expect(chinese).toEqual(english)
-})
+/** What a translation keeps. Comments in commands are translated, and a link may lead to a translation. */
+function outlineOf(page: string) {
+  const text = read(page)
+  return {
+    code: text.match(/^```.*?^```/gms)?.map((block) => block.replaceAll(/ +# .*/g, ' #')),
+    links: linksOf(text).map((link) => link.replace('.zh-CN', '')),
+    headings: text.match(/^#+/gm),
+    steps: text.match(/^(\d+\.|-|\|) /gm),
+  }
+}
+
+it.each(pages.filter((page) => page.includes('.zh-CN')))(
+  '%s has the commands, links and steps of its original',
+  (page) => {
+    expect(outlineOf(page)).toEqual(outlineOf(page.replace('.zh-CN', '')))
+  },
+)
+
+const labelsOf = (messages: object): unknown[] =>
+  Object.values(messages).flatMap((value) => (typeof value === 'object' ? labelsOf(value) : value))
+
+it.each(pages.filter((page) => page.startsWith('docs/guide/')))(
+  '%s has a picture, and only labels of the app in bold',
+  (page) => {
+    const isChinese = page.includes('.zh-CN')
+    const labels = new Set(labelsOf(isChinese ? zhCN : en))
+    const bold = [...read(page).matchAll(/\*\*([^*]+)\*\*/g)].map(([, label]) => label!.replace(/\s+/g, ' '))
+    expect(bold.filter((label) => !labels.has(label))).toEqual([])
+    expect(linksOf(read(page))).toContain(`pictures/${basename(page, '.md')}.webp`)
+  },
+)
 
 const commands = [
   ...new Set(
