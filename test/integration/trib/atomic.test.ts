@@ -1,47 +1,13 @@
-import type { ChildProcess } from 'node:child_process'
 import type { Cluster } from 'ioredis'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type Finished, slotscope } from '../../tools/support/program.ts'
-import { startNode, type TestNode, untilClusterOk } from '../../tools/support/redis-nodes.ts'
-import { isKindMissing, KIND_NAMES, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { isMissing } from '../../tools/support/program.ts'
+import { byTier, variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
+import { COMMANDS, describeAtomic, EMBEDDED, NODES, onceSaid, REAL, SLOTS } from './atomic-nodes.ts'
 import { SlotWorker, TAGS } from './slot-worker.ts'
-import { CrashLab } from './crash/crash-lab.ts'
-import { tryCrashPoints } from './crash/crash-points.ts'
-import { rebalance, reshard as reshardSubject } from './crash/crash-subjects.ts'
-import { CLUSTER_ARGUMENTS, countWrongKeys, TribCluster, writeKeys } from './trib-cluster.ts'
+import { countWrongKeys, TribCluster, writeKeys } from './trib-cluster.ts'
 
-/** A few points by default; TRIB_CRASH_STRIDE=1 tries every one of the last commands. Those of the reading beforehand are tried elsewhere. */
-const STRIDE = process.env['TRIB_CRASH_STRIDE']
-const LAST_COMMANDS = 48
-const POINTS = 6
-const SLOTS = 4
-const COMMANDS = { valkey: 'CLUSTER MIGRATESLOTS', redis: 'CLUSTER MIGRATION IMPORT' } as const
-
-interface AtomicNodes {
-  readonly name: string
-  readonly kind: ServerKind
-  readonly dialect: keyof typeof COMMANDS
-  readonly arguments: readonly string[]
-}
-
-const EMBEDDED = (['valkey', 'redis'] as const).map((dialect): AtomicNodes => ({
-  name: `the commands of ${dialect}`,
-  kind: 'slotscope',
-  dialect,
-  arguments: ['--atomic-slot-migration', dialect],
-}))
-const REAL = (
-  [
-    ['valkey-9', 'valkey'],
-    ['redis-8.8', 'redis'],
-  ] as const
-)
-  .filter(([kind]) => !isKindMissing(kind, 'atomic slot migration of real servers'))
-  .map(([kind, dialect]): AtomicNodes => ({ name: KIND_NAMES[kind], kind, dialect, arguments: [] }))
-const NODES: readonly AtomicNodes[] = [...EMBEDDED, ...REAL]
-
-describe.each(NODES)('slots moved as a whole, by $name', ({ name, kind, dialect, arguments: extra }) => {
+describeAtomic(NODES, 'slots moved as a whole, by %s', ({ name, kind, dialect, arguments: extra }) => {
   let cluster: TribCluster
   let client: Cluster
   /** Index of the node that has the slots. */
@@ -106,11 +72,11 @@ describe.each(NODES)('slots moved as a whole, by $name', ({ name, kind, dialect,
     const workers = Array.from({ length: 4 }, (_, i) => new SlotWorker(cluster.client(), i))
     await Promise.all(workers.map((worker) => worker.fill()))
     const running = workers.map((worker) => worker.run())
-    for (let i = 0; i < 6; i++) await moved()
+    for (let i = 0; i < byTier(2, 6); i++) await moved()
     for (const worker of workers) worker.stop()
     const operations = await Promise.all(running)
     expect(workers.flatMap((worker) => worker.failures)).toEqual([])
-    process.stdout.write(`operations while slots moved six times, ${name}: ${operations.join(' ')}\n`)
+    process.stdout.write(`operations while slots moved there and back, ${name}: ${operations.join(' ')}\n`)
     expect(await cluster.keyTotal()).toBe(workers.reduce((sum, worker) => sum + worker.living, 0))
     await Promise.all(workers.map((worker) => worker.clear()))
   }, 120_000)
@@ -173,104 +139,47 @@ describe.each(NODES)('slots moved as a whole, by $name', ({ name, kind, dialect,
   }, 120_000)
 })
 
-describe.each(NODES)('whole primaries moved by $name', ({ kind, arguments: extra }) => {
-  it('take slots from several at once, and give all of them away', async () => {
-    const cluster = await TribCluster.start(kind, { primaries: 4, extra })
-    const client = cluster.client()
-    try {
-      await writeKeys(client, 2000)
-      const succeed = async (...argv: string[]): Promise<string> => {
-        const { code, stdout, stderr } = await cluster.trib(...argv, '--yes', '--migration', 'atomic')
-        expect(code, stdout + stderr).toBe(0)
-        return stdout
-      }
-      const stdout = await succeed(
-        'reshard',
-        '--from',
-        'all',
-        '--to',
-        cluster.ids[0]!,
-        '--slots',
-        '300',
-        cluster.address(0),
-      )
-      expect(stdout.match(/ slots as a whole, by /g)).toHaveLength(3)
-      await succeed('del-node', '--drain', cluster.address(0), cluster.ids[2]!)
-      expect((await cluster.redisCliCheck()).stdout).toMatch(/All 16384 slots covered/)
-      expect(await cluster.nodes[2]!.text('dbsize')).toBe('0')
-      expect(await cluster.keyTotal()).toBe(2000)
-      expect(await countWrongKeys(client, 2000)).toBe(0)
-    } finally {
-      client.disconnect()
-      await cluster.stop()
-    }
-  }, 120_000)
-})
-
-describe.each(NODES.flatMap((nodes) => (['source', 'target'] as const).map((victim) => ({ ...nodes, victim }))))(
-  'a migration by $name whose $victim is killed midway',
-  ({ kind, arguments: offer, victim }) => {
-    it('leaves every key in one place, and is gone on with when the node is back', async () => {
-      // The target adds all keys in one turn. On a busy machine that takes seconds, and with a short timeout the others mark it as failed.
-      const extra = [...offer, '--appendonly', 'yes', '--appendfsync', 'always', '--cluster-node-timeout', '30000']
-      const cluster = await TribCluster.start(kind, { primaries: 3, extra })
-      const client = cluster.client()
-      let back: TestNode | undefined
-      try {
-        // Enough that there is a midway: 40 MB.
-        const keys = Array.from({ length: 20_000 }, (_, i) => `{${TAGS[i % 4]!}}:${i}`)
-        await Promise.all(keys.map((key) => client.set(key, key.repeat(200))))
-        client.disconnect()
-        const lost = cluster.nodes[victim === 'source' ? 0 : 1]!
-        const argv = [
-          'reshard',
-          '--from',
-          cluster.ids[0]!,
-          '--to',
-          cluster.ids[1]!,
-          '--slots',
-          String(SLOTS),
-          '--yes',
-          cluster.address(2),
-        ]
-        const { code, stdout } = await onceSaid(argv, /snapshotting|accumulate|syncslots/, cluster.journalFolder, () =>
-          lost.process.child.kill('SIGKILL'),
-        )
-        expect(code, stdout).toBe(1)
-        back = await startNode(kind, lost.port, [...CLUSTER_ARGUMENTS, ...extra], lost.folder)
-        await untilClusterOk([...cluster.nodes])
-        expect(await cluster.keyTotal()).toBe(keys.length)
-        const operation = (await cluster.trib('resume')).stdout.match(/^reshard-\S+/m)?.[0]
-        const resumed = await cluster.trib('resume', operation!)
-        expect(resumed.code, resumed.stdout + resumed.stderr).toBe(0)
-        expect(await cluster.keyTotal()).toBe(keys.length)
-        expect(await cluster.nodes[1]!.text('dbsize')).toBe(String(keys.length))
-        const checked = await cluster.trib('check', cluster.address(2))
-        expect(checked.code, resumed.stdout + checked.stdout + checked.stderr).toBe(0)
-      } finally {
-        client.disconnect()
-        await back?.process.stop('SIGKILL')
-        await cluster.stop()
-      }
-    }, 120_000)
+describeAtomic(
+  variants(NODES, EMBEDDED.valkey, REAL.valkey, REAL.redis),
+  'whole primaries moved by %s',
+  ({ kind, arguments: extra }) => {
+    it.skipIf(isMissing('redis-cli', 'whole primaries that move'))(
+      'take slots from several at once, and give all of them away',
+      async () => {
+        const cluster = await TribCluster.start(kind, { primaries: 4, extra })
+        const client = cluster.client()
+        try {
+          await writeKeys(client, 2000)
+          const succeed = async (...argv: string[]): Promise<string> => {
+            const { code, stdout, stderr } = await cluster.trib(...argv, '--yes', '--migration', 'atomic')
+            expect(code, stdout + stderr).toBe(0)
+            return stdout
+          }
+          const stdout = await succeed(
+            'reshard',
+            '--from',
+            'all',
+            '--to',
+            cluster.ids[0]!,
+            '--slots',
+            '300',
+            cluster.address(0),
+          )
+          expect(stdout.match(/ slots as a whole, by /g)).toHaveLength(3)
+          await succeed('del-node', '--drain', cluster.address(0), cluster.ids[2]!)
+          expect((await cluster.redisCliCheck()).stdout).toMatch(/All 16384 slots covered/)
+          expect(await cluster.nodes[2]!.text('dbsize')).toBe('0')
+          expect(await cluster.keyTotal()).toBe(2000)
+          expect(await countWrongKeys(client, 2000)).toBe(0)
+        } finally {
+          client.disconnect()
+          await cluster.stop()
+        }
+      },
+      120_000,
+    )
   },
 )
-
-/** Runs trib, and does something as soon as it prints what fits. */
-function onceSaid(
-  argv: readonly string[],
-  word: RegExp,
-  journalFolder: string,
-  act: (trib: ChildProcess) => void,
-): Promise<Finished> {
-  return slotscope(['trib', ...argv], {
-    env: { XDG_DATA_HOME: journalFolder },
-    timeoutMs: 60_000,
-    onOutput: (text, child) => {
-      if (word.test(text)) act(child)
-    },
-  })
-}
 
 describe('atomic migration where it is not offered', () => {
   it('is refused before anything is done', async () => {
@@ -295,27 +204,4 @@ describe('atomic migration where it is not offered', () => {
       await cluster.stop()
     }
   }, 60_000)
-})
-
-describe.each(NODES)('killed after any single command, by $name', ({ name, kind, arguments: extra }) => {
-  let lab: CrashLab
-
-  beforeAll(async () => {
-    lab = await CrashLab.start(kind, extra)
-  }, 60_000)
-  afterAll(() => lab.stop())
-
-  it.each([reshardSubject, rebalance])(
-    '$name is finished by resume or taken back by rollback',
-    async (subject) => {
-      await tryCrashPoints(
-        lab,
-        subject,
-        STRIDE === undefined ? { count: POINTS } : { from: -LAST_COMMANDS, stride: Number(STRIDE) },
-        `${subject.name}, ${name}`,
-      )
-      expect(await lab.wrongKeys()).toEqual([])
-    },
-    3_600_000,
-  )
 })

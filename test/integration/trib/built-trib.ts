@@ -21,9 +21,9 @@ function load(): CliCommand {
 }
 
 /** `slotscope trib …` to its end. `npm test` calls it in this process, at a third of the CPU time; `npm run test:full` starts the program. */
-export async function runTrib(args: readonly string[], dataHome: string): Promise<Finished> {
+export async function runTrib(args: readonly string[], dataHome: string, input = ''): Promise<Finished> {
   const env = { XDG_DATA_HOME: dataHome }
-  if (NEEDS_PROCESS) return slotscope(['trib', ...args], { env, timeoutMs: 120_000 })
-  const { exitCode, stdout, stderr } = await capture(builtTrib, [...args], { env: { ...process.env, ...env } })
+  if (NEEDS_PROCESS) return slotscope(['trib', ...args], { env, input, timeoutMs: 120_000 })
+  const { exitCode, stdout, stderr } = await capture(builtTrib, [...args], { input, env: { ...process.env, ...env } })
   return { code: exitCode, stdout, stderr }
 }

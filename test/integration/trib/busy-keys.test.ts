@@ -8,7 +8,9 @@ import { drawPeopleKeys } from '../../tools/support/people-data/people-keys.ts'
 import { ServerData } from '../../tools/support/people-data/server-data.ts'
 import { startNodes, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES, REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
+import { describeOn } from './on-kinds.ts'
 
 const KINDS: readonly ServerKind[] = ['slotscope', ...REAL_KINDS]
 
@@ -21,7 +23,15 @@ afterEach(async () => {
 
 /** A primary and its replica that has all its data. */
 async function startPair(kind: ServerKind, extra: readonly string[]): Promise<readonly [TribNode, TribNode]> {
-  nodes = await startNodes(kind, 2, ['--save', '', '--replica-read-only', 'no', ...extra])
+  nodes = await startNodes(kind, 2, [
+    '--save',
+    '',
+    '--replica-read-only',
+    'no',
+    '--repl-diskless-sync-delay',
+    '0',
+    ...extra,
+  ])
   const [primary, replica] = nodes as [TestNode, TestNode]
   await primary.call('xadd', 'jobs', '1-1', 'task', 'späť')
   await primary.call('xgroup', 'create', 'jobs', 'workers', '0')
@@ -36,7 +46,7 @@ async function startPair(kind: ServerKind, extra: readonly string[]): Promise<re
   return connections as [TribNode, TribNode]
 }
 
-describe.each(KINDS.filter((kind) => !isKindMissing(kind, 'comparing keys of two nodes')))('%s', (kind) => {
+describeOn(variants(KINDS, 'slotscope', 'redis-server', 'valkey-9'), '%s', (kind) => {
   const ways: (readonly [string, readonly string[]])[] = [['by value', []]]
   if (kind !== 'slotscope') ways.push(['by digest', ['--enable-debug-command', 'yes']])
 
@@ -59,37 +69,38 @@ describe.each(KINDS.filter((kind) => !isKindMissing(kind, 'comparing keys of two
   )
 })
 
-describe.each(
-  UPGRADES.filter(({ from, to }) => ![from, to].some((kind) => isKindMissing(kind, 'comparing keys of two versions'))),
-)('$from and $to', ({ from, to }) => {
-  it('have the same value in every key that was copied, and another one after a change', async () => {
-    nodes = [...(await startNodes(from, 1, ['--save', ''])), ...(await startNodes(to, 1, ['--save', '']))]
-    const [older, newer] = nodes as [TestNode, TestNode]
-    const data = new ServerData(older.port)
-    await data
-      .write(
-        drawPeopleKeys(new Seeded(1), {
-          slots: [0, 1, 2],
-          databases: 1,
-          ...newestData(from),
-          nowMs: Date.now() + 3_600_000,
-          keyCount: 500,
-        }),
-      )
-      .finally(() => data.close())
-    await older.call('zadd', 'scores', '0.1', 'tenth', '1e100', 'large', '-inf', 'least')
-    for (const id of ['1-1', '1-2']) await older.call('xadd', 'jobs', id, 'task', id)
-    await older.call('xgroup', 'create', 'jobs', 'workers', '0')
-    connections = await Promise.all(nodes.map(({ port }) => TribNode.connect({ host: '127.0.0.1', port }, {})))
-    const [source, target] = connections as [TribNode, TribNode]
-    const keys = replyItems(await source.send(['KEYS', '*']))!.map((key) => replyBytes(key)!)
-    await source.run(['MIGRATE', '127.0.0.1', String(newer.port), '', '0', '20000', 'COPY', 'KEYS', ...keys])
-    expect(await compareBusyKeys(source, target, keys)).toEqual({ same: keys, different: [] })
-    await newer.call('zadd', 'scores', '0.10000000000000002', 'tenth')
-    await newer.call('xsetid', 'jobs', '1-2', 'entriesadded', 3)
-    expect(await compareBusyKeys(source, target, ['scores', 'jobs'])).toEqual({
-      same: [],
-      different: ['scores', 'jobs'],
-    })
-  })
+describe.each(UPGRADES)('$from and $to', ({ from, to }) => {
+  it.skipIf([from, to].some((kind) => isKindMissing(kind, 'comparing keys of two versions')))(
+    'have the same value in every key that was copied, and another one after a change',
+    async () => {
+      nodes = [...(await startNodes(from, 1, ['--save', ''])), ...(await startNodes(to, 1, ['--save', '']))]
+      const [older, newer] = nodes as [TestNode, TestNode]
+      const data = new ServerData(older.port)
+      await data
+        .write(
+          drawPeopleKeys(new Seeded(1), {
+            slots: [0, 1, 2],
+            databases: 1,
+            ...newestData(from),
+            nowMs: Date.now() + 3_600_000,
+            keyCount: 500,
+          }),
+        )
+        .finally(() => data.close())
+      await older.call('zadd', 'scores', '0.1', 'tenth', '1e100', 'large', '-inf', 'least')
+      for (const id of ['1-1', '1-2']) await older.call('xadd', 'jobs', id, 'task', id)
+      await older.call('xgroup', 'create', 'jobs', 'workers', '0')
+      connections = await Promise.all(nodes.map(({ port }) => TribNode.connect({ host: '127.0.0.1', port }, {})))
+      const [source, target] = connections as [TribNode, TribNode]
+      const keys = replyItems(await source.send(['KEYS', '*']))!.map((key) => replyBytes(key)!)
+      await source.run(['MIGRATE', '127.0.0.1', String(newer.port), '', '0', '20000', 'COPY', 'KEYS', ...keys])
+      expect(await compareBusyKeys(source, target, keys)).toEqual({ same: keys, different: [] })
+      await newer.call('zadd', 'scores', '0.10000000000000002', 'tenth')
+      await newer.call('xsetid', 'jobs', '1-2', 'entriesadded', 3)
+      expect(await compareBusyKeys(source, target, ['scores', 'jobs'])).toEqual({
+        same: [],
+        different: ['scores', 'jobs'],
+      })
+    },
+  )
 })

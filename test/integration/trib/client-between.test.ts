@@ -1,21 +1,23 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { reshard as reshardSlots } from '../../../src-main/trib/api.ts'
 import { beforeCommand } from '../../tools/support/before-command.ts'
+import { preloading } from '../../tools/support/preloading.ts'
 import { type Finished, slotscope, startSlotscope } from '../../tools/support/program.ts'
 import type { TestNode } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { KeyLedger, tagsOf } from './safe-moves/key-ledger.ts'
 import { TribCluster } from './trib-cluster.ts'
 
 /** One of each way to open and close slots. */
 const KINDS = ['redis-server', 'valkey-8', 'slotscope'] as const
-const PRELOAD = pathToFileURL(fileURLToPath(new URL('../../tools/support/client-between.ts', import.meta.url))).href
+const PRELOAD = preloading(new URL('../../tools/support/client-between.ts', import.meta.url))
 /** As many as are open at once: the client has not been to all of them when the first is closed. */
 const SLOTS = 64
+const KEYS_PER_SLOT = 10
 /** Fix asks many questions about each. */
 const FIXED_SLOTS = 4
 /** The client visits every slot before each of trib's commands, which takes minutes beside other tests. */
@@ -29,12 +31,13 @@ async function withClientBetween(...args: string[]): Promise<Finished & { readon
   const file = join(cluster.journalFolder, 'missed')
   const env = {
     XDG_DATA_HOME: cluster.journalFolder,
-    NODE_OPTIONS: `--import=${PRELOAD}`,
+    ...PRELOAD,
     BETWEEN_TAGS: tagsOf(SLOTS).join(),
     BETWEEN_PORT: String(cluster.nodes[2]!.port),
     BETWEEN_FILE: file,
   }
   const finished = await slotscope(['trib', ...args], { env, timeoutMs: RUN_MS })
+  expect(await cluster.keyTotal(), 'the client has written').toBeGreaterThan(SLOTS * KEYS_PER_SLOT)
   return { ...finished, missed: existsSync(file) ? readFileSync(file, 'utf8') : '' }
 }
 
@@ -66,7 +69,7 @@ describe.each(KINDS)('a client that writes and reads between any two commands of
   describe.skipIf(isKindMissing(kind, 'clients between commands'))(KIND_NAMES[kind], { timeout: RUN_MS }, () => {
     async function begin(): Promise<void> {
       cluster = await TribCluster.start(kind, { primaries: 3 })
-      await new KeyLedger(cluster).fill(cluster.nodes[0]!, { slots: SLOTS, keysPerSlot: 10 })
+      await new KeyLedger(cluster).fill(cluster.nodes[0]!, { slots: SLOTS, keysPerSlot: KEYS_PER_SLOT })
     }
 
     it.each([[[]], [['--pipeline', '10']]])('misses nothing while slots move (%j)', async (options) => {
@@ -92,7 +95,7 @@ describe.each(KINDS)('a client that writes and reads between any two commands of
   })
 })
 
-describe.each(['redis-server', 'redis-8'] as const)(
+describe.each(variants(['redis-server', 'redis-8'], 'redis-8'))(
   'a key that a client deletes on nodes of %s while its slot is copied',
   (kind) => {
     it.skipIf(isKindMissing(kind, 'clients between commands'))(

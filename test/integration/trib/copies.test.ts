@@ -1,13 +1,14 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
 import type { Cluster } from 'ioredis'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { preloading } from '../../tools/support/preloading.ts'
 import { isMissing, slotscope } from '../../tools/support/program.ts'
+import { byTier } from '../../tools/support/tier.ts'
 import { SlotWorker, TAGS } from './slot-worker.ts'
 import { TribCluster } from './trib-cluster.ts'
 
-const PRELOAD = pathToFileURL(fileURLToPath(new URL('../../tools/support/crash-after.ts', import.meta.url))).href
+const PRELOAD = preloading(new URL('../../tools/support/crash-after.ts', import.meta.url))
 const SLOTS = 4
 /** Looks at the cluster change nothing, and the verification takes many after the last change. */
 const VIEWS = 'NODES|CLUSTER\r\n$4\r\nINFO|CONFIG'
@@ -29,28 +30,24 @@ describe.skipIf(isMissing('redis-server', 'copied slots on real servers'))('slot
     await cluster.stop()
   })
 
-  const reshard = (env: Record<string, string> = {}, ...options: string[]): ReturnType<typeof slotscope> =>
-    slotscope(
-      [
-        'trib',
-        'reshard',
-        '--from',
-        cluster.ids[holder]!,
-        '--to',
-        cluster.ids[1 - holder]!,
-        '--slots',
-        String(SLOTS),
-        '--yes',
-        ...options,
-        cluster.address(2),
-      ],
-      {
-        env: { XDG_DATA_HOME: cluster.journalFolder, ...env },
-        timeoutMs: 120_000,
-      },
-    )
-  const moved = async (...options: string[]): Promise<void> => {
-    const { code, stdout, stderr } = await reshard({}, ...options)
+  const argv = (): string[] => [
+    'reshard',
+    '--from',
+    cluster.ids[holder]!,
+    '--to',
+    cluster.ids[1 - holder]!,
+    '--slots',
+    String(SLOTS),
+    '--yes',
+    cluster.address(2),
+  ]
+  const killable = (env: Record<string, string>): ReturnType<typeof slotscope> =>
+    slotscope(['trib', ...argv()], {
+      env: { XDG_DATA_HOME: cluster.journalFolder, ...PRELOAD, CRASH_SKIP: VIEWS, ...env },
+      timeoutMs: 120_000,
+    })
+  const moved = async (): Promise<void> => {
+    const { code, stdout, stderr } = await cluster.trib(...argv())
     expect(code, stdout + stderr).toBe(0)
     holder = 1 - holder
   }
@@ -78,14 +75,14 @@ describe.skipIf(isMissing('redis-server', 'copied slots on real servers'))('slot
     await Promise.all(workers.map((worker) => worker.fill()))
     const moveOften = async (): Promise<void> => {
       try {
-        for (let i = 0; i < 6; i++) await moved()
+        for (let i = 0; i < byTier(2, 6); i++) await moved()
       } finally {
         for (const worker of workers) worker.stop()
       }
     }
     const [, ...operations] = await Promise.all([moveOften(), ...workers.map((worker) => worker.run())])
     expect(workers.flatMap((worker) => worker.failures)).toEqual([])
-    process.stdout.write(`operations while slots moved six times: ${operations.join(' ')}\n`)
+    process.stdout.write(`operations while slots moved there and back: ${operations.join(' ')}\n`)
     const expected = workers.reduce((sum, worker) => sum + worker.living, 0)
     expect(await cluster.keyTotal()).toBe(expected)
     await Promise.all(workers.map((worker) => worker.clear()))
@@ -95,9 +92,7 @@ describe.skipIf(isMissing('redis-server', 'copied slots on real servers'))('slot
     const keys = Array.from({ length: 40 }, (_, i) => `{${TAGS[i % 4]!}}:crash-${i}`)
     await Promise.all(keys.map((key) => client.set(key, key)))
     const file = join(cluster.journalFolder, 'count')
-    expect(
-      (await reshard({ NODE_OPTIONS: `--import=${PRELOAD}`, CRASH_COUNT_FILE: file, CRASH_SKIP: VIEWS })).code,
-    ).toBe(0)
+    expect((await killable({ CRASH_COUNT_FILE: file })).code).toBe(0)
     holder = 1 - holder
     const points = Number(readFileSync(file, 'utf8'))
     let unseen = 0
@@ -106,11 +101,7 @@ describe.skipIf(isMissing('redis-server', 'copied slots on real servers'))('slot
     for (let point = points - 1; point > 0 && unseen < CRASHES_WITH_COPIES; point -= isRepeat ? 0 : 1) {
       const isSecond: boolean = isRepeat
       isRepeat = false
-      const crashed = await reshard({
-        NODE_OPTIONS: `--import=${PRELOAD}`,
-        CRASH_AFTER: String(point),
-        CRASH_SKIP: VIEWS,
-      })
+      const crashed = await killable({ CRASH_AFTER: String(point) })
       const operation = (await cluster.trib('resume')).stdout.match(/^reshard-\S+/m)?.[0]
       if (operation === undefined) {
         if (crashed.code === 0) holder = 1 - holder

@@ -3,13 +3,14 @@ import { tagOfSlot } from '../../tools/support/people-data/slot-tags.ts'
 import { startSlotscope } from '../../tools/support/program.ts'
 import type { TestNode } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { TribCluster } from './trib-cluster.ts'
 
 const KEYS = Array.from({ length: 6000 }, (_, i) => `{${tagOfSlot(0)}}:ключ:${i}`)
 const VALUES = KEYS.map((_, i) => (i % 500 === 0 ? '值'.repeat(i / 50) : String(i)))
 
-for (const kind of ['redis-server', 'redis-8', 'slotscope'] as const) {
+for (const kind of variants(['redis-server', 'redis-8', 'slotscope'], 'redis-8', 'slotscope')) {
   describe.skipIf(isKindMissing(kind, 'copying crowded slots'))(
     `a slot with thousands of short strings on ${KIND_NAMES[kind]}`,
     () => {

@@ -5,10 +5,11 @@ import { Redis } from 'ioredis'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Finished } from '../../tools/support/program.ts'
 import { KIND_NAMES, isKindMissing, REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { TribCluster, writeKeys } from './trib-cluster.ts'
 
-const KINDS: readonly ServerKind[] = ['slotscope', ...REAL_KINDS]
+const KINDS = variants<ServerKind>(['slotscope', ...REAL_KINDS], 'slotscope', 'valkey-8')
 const KEYS = 60
 
 /** What goes out of a cluster and comes back: all of it, or a refusal that says what is missing. */

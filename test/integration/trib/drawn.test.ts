@@ -5,11 +5,12 @@ import { runDrawn } from '../../tools/drawn/drawn-run.ts'
 import { drawLine, failureText, resultLine } from '../../tools/drawn/report.ts'
 import { isWell } from '../../tools/drawn/verdict.ts'
 import { isKindMissing } from '../../tools/support/server-kinds.ts'
+import { byTier } from '../../tools/support/tier.ts'
 
-/** Ten in a row have the newest Redis, two versions and other servers among them. */
-const RUNS = 10
+/** From a multiple of ten on, three in a row have the newest Redis, two versions and another server. */
+const RUNS = byTier(3, 30)
 /** New ones each time: what fails here is replayed with `npm run drawn -- --seed N`. */
-const FIRST_SEED = Number(process.env.SLOTSCOPE_RUN_SEED ?? Math.floor(Math.random() * 1_000_000_000))
+const FIRST_SEED = Number(process.env.SLOTSCOPE_RUN_SEED ?? 10 * Math.floor(Math.random() * 100_000_000))
 
 describe.skipIf(DRAWN_KINDS.some((kind) => isKindMissing(kind, 'drawn operations on all kinds of servers')))(
   'operations, data and interruptions as they are drawn',

@@ -4,10 +4,12 @@ import { ConnectFailure } from '../../../src-main/explorer/connect-failure.ts'
 import { DEFAULT_MOVE_SETTINGS, reshard, rollBackOperation, TribRefusal } from '../../../src-main/trib/api.ts'
 import { beforeCommand } from '../../tools/support/before-command.ts'
 import { isKindMissing, KIND_NAMES, REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
+import { describeOn } from './on-kinds.ts'
 import { KeyLedger } from './safe-moves/key-ledger.ts'
 import { TribCluster } from './trib-cluster.ts'
 
-const KINDS: readonly ServerKind[] = ['slotscope', ...REAL_KINDS]
+const KINDS = variants<ServerKind>(['slotscope', ...REAL_KINDS], 'redis-server', 'valkey-9')
 for (const kind of KINDS) {
   describe.skipIf(isKindMissing(kind, 'epochs of real nodes'))(
     `slots moved right after their owner took a new epoch, on ${KIND_NAMES[kind]}`,
@@ -54,7 +56,8 @@ for (const kind of KINDS) {
 /** What tells a node at once that another has taken a new epoch (CLUSTERMSG_TYPE_PONG). */
 const PONG = '1'
 
-describe.each(REAL_KINDS.filter((kind) => !isKindMissing(kind, 'epochs heard late')))(
+describeOn(
+  variants(REAL_KINDS, 'redis-8', 'valkey-8'),
   "slots of %s that are taken back before their old owner has heard of the new one's epoch",
   (kind) => {
     let cluster: TribCluster

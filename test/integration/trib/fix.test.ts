@@ -1,28 +1,33 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { tribCommand } from '../../../src-main/cli/trib.ts'
+import { isMissing } from '../../tools/support/program.ts'
 import type { TestNode } from '../../tools/support/redis-nodes.ts'
-import { isKindMissing, KIND_NAMES, REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { amount } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { type Captured, capture } from '../../unit/trib/capture.ts'
+import { builtTrib } from './built-trib.ts'
+import { describeOn } from './on-kinds.ts'
 import { TribCluster } from './trib-cluster.ts'
 import { type BrokenState, sampleStates, statesNamed } from './fix/broken-states.ts'
 import { KEYS, SlotLab, TAG } from './fix/slot-lab.ts'
 
-/** A sample by default, another one for each kind; TRIB_FIX_STRIDE=1 tries all, TRIB_FIX_ONLY='two owners' those of that name. */
-const STRIDE = Number(process.env['TRIB_FIX_STRIDE'] ?? 12)
+/** TRIB_FIX_STRIDE=1 tries all states on each kind, as the full tier does; TRIB_FIX_ONLY='two owners' those of that name. */
+const STRIDE = amount('TRIB_FIX_STRIDE', 12, 1)
 const ONLY = process.env['TRIB_FIX_ONLY']
 const KINDS: readonly ServerKind[] = [...REAL_KINDS, 'slotscope', 'redis-8.8']
 /** Far enough apart that no two kinds get the same state of a large family. */
 const TURN = 5
-const LABS = KINDS.map((kind, index) => ({ kind, name: KIND_NAMES[kind], turn: index * TURN }))
 
-describe.each(LABS.filter(({ kind }) => !isKindMissing(kind, 'fix on broken clusters of real servers')))(
-  'fix on $name',
-  ({ kind, turn }) => {
+function statesOf(kind: ServerKind): BrokenState[] {
+  return ONLY === undefined ? sampleStates(STRIDE, KINDS.indexOf(kind) * TURN) : statesNamed(new RegExp(ONLY))
+}
+
+describe.skipIf(isMissing('redis-cli', 'fix on broken clusters'))('fix', () => {
+  describeOn(KINDS, 'on %s', (kind) => {
     let cluster: TribCluster
     let slot = 0
     const fix = (...options: readonly string[]): Promise<Captured> =>
-      capture(tribCommand, ['fix', '--yes', ...options, cluster.address(0)])
+      capture(builtTrib, ['fix', '--yes', ...options, cluster.address(0)])
 
     beforeAll(async () => {
       cluster = await TribCluster.start(kind, {
@@ -33,7 +38,7 @@ describe.each(LABS.filter(({ kind }) => !isKindMissing(kind, 'fix on broken clus
     }, 60_000)
     afterAll(() => cluster.stop())
 
-    for (const state of ONLY === undefined ? sampleStates(STRIDE, turn) : statesNamed(new RegExp(ONLY))) {
+    for (const state of statesOf(kind)) {
       // While gossip rests, each repair waits for it in vain.
       it(
         `${state.refusal === undefined ? 'repairs' : 'refuses'}: ${state.name}`,
@@ -63,8 +68,8 @@ describe.each(LABS.filter(({ kind }) => !isKindMissing(kind, 'fix on broken clus
         state.isFrozen === true ? 240_000 : 90_000,
       )
     }
-  },
-)
+  })
+})
 
 /** Where fix must refuse it names the keys, and does what it is told with --replace. */
 async function repairs(state: BrokenState, fix: (...options: readonly string[]) => Promise<Captured>): Promise<void> {

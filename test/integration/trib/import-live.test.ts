@@ -6,13 +6,14 @@ import { drawPeopleKeys } from '../../tools/support/people-data/people-keys.ts'
 import { ServerData } from '../../tools/support/people-data/server-data.ts'
 import type { TestNode } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { BusyWriter } from './live-import/busy-writer.ts'
 import { ImportProcess } from './live-import/import-process.ts'
 import { WatchedSource } from './live-import/watched-source.ts'
 import { TribCluster } from './trib-cluster.ts'
 
-const KINDS: readonly ServerKind[] = ['slotscope', 'redis-server', 'valkey-9']
+const KINDS = variants<ServerKind>(['slotscope', 'redis-server', 'valkey-9'], 'redis-server')
 
 /** An application leaves its sentinels for a cluster, and writes all the time. */
 describe.each(KINDS)('a live import: %s', (kind) => {

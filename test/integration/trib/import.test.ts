@@ -8,7 +8,9 @@ import { DEFAULT_MOVE_SETTINGS, importKeysFrom, resumeOperation, TribRefusal } f
 import { type Finished, slotscope } from '../../tools/support/program.ts'
 import { startNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
+import { runTrib } from './built-trib.ts'
 import { TribCluster } from './trib-cluster.ts'
 
 const KINDS: readonly ServerKind[] = ['redis-server', 'redis-8', 'valkey-9']
@@ -16,7 +18,7 @@ const KEYS = 2000
 const SECRET = 'source-secret'
 
 /** An import from a server with a password, stopped half way: it can be gone on with, and taken back. */
-describe.each(KINDS)('an interrupted import: %s', (kind) => {
+describe.each(variants(KINDS, 'redis-8'))('an interrupted import: %s', (kind) => {
   describe.skipIf(isKindMissing(kind, 'trib import on real servers'))(KIND_NAMES[kind], () => {
     let cluster: TribCluster
     let standalone: TestNode
@@ -40,8 +42,7 @@ describe.each(KINDS)('an interrupted import: %s', (kind) => {
       return () => rmSync(dataHome, { recursive: true, force: true })
     })
 
-    const trib = (...args: string[]): Promise<Finished> =>
-      slotscope(['trib', ...args], { env: { XDG_DATA_HOME: dataHome } })
+    const trib = (...args: string[]): Promise<Finished> => runTrib(args, dataHome)
 
     /** @returns the operation's name */
     async function interrupted(...options: string[]): Promise<{ operation: string; stderr: string }> {
@@ -165,7 +166,7 @@ function written(folder: string): string {
   return files.map((file) => readFileSync(join(file.parentPath, file.name), 'utf8')).join('\n')
 }
 
-describe.each(KINDS)('keys that arrive without a word: %s', (kind) => {
+describe.each(variants(KINDS, 'valkey-9'))('keys that arrive without a word: %s', (kind) => {
   let cluster: TribCluster
   let standalone: TestNode
   const journalFolder = mkdtempSync(join(tmpdir(), 'slotscope-import-'))

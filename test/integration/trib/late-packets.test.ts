@@ -1,13 +1,16 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Cluster } from 'ioredis'
-import { afterEach, describe, expect, it } from 'vitest'
-import { isKindMissing, KIND_NAMES, REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { afterEach, describe, expect } from 'vitest'
+import { REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
 import { SlowBus } from '../../tools/support/slow-bus.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
+import { itOn } from './on-kinds.ts'
 import { wrongSamples, writeSamples } from './sample-data.ts'
 import { TAGS } from './slot-worker.ts'
 import { TribCluster } from './trib-cluster.ts'
 
+const KINDS: readonly ServerKind[] = [...REAL_KINDS, 'slotscope']
 const KEYS = Array.from({ length: 200 }, (_, i) => `{${TAGS[i % TAGS.length]!}}:${i}`)
 /** Links that stand still for some seconds must not be dropped with their packets. */
 const PATIENT = ['--cluster-node-timeout', '60000']
@@ -82,42 +85,46 @@ async function expectAllAtFirst(): Promise<void> {
   expect(await wrongSamples(client, KEYS)).toEqual([])
 }
 
-for (const kind of [...REAL_KINDS, 'slotscope'] as const) {
-  describe.skipIf(isKindMissing(kind, 'late packets on real servers'))(
-    `slots that move there and back on ${KIND_NAMES[kind]} keep their keys`,
-    () => {
-      // On Redis 7.0, trib can't make packets harmless that are this late (SERVERS.md).
-      if (kind !== 'redis-server')
-        it('when the packets of the first move arrive during the second', async () => {
-          await start(kind)
-          await (
-            await beginUnheard(0, 1)
-          ).ended
-          const back = reshard(1, 0)
-          await until(
-            'the slots are open, or trib waits for the packets',
-            async () => (await says(0, IMPORTING)) || (await cluster.nodes[0]!.text('pubsub', 'channels')) !== '',
-            60_000,
-          )
-          bus.release()
-          await back
-          await expectAllAtFirst()
-        })
+describe('slots that move there and back keep their keys', () => {
+  // On Redis 7.0, trib can't make packets harmless that are this late (SERVERS.md).
+  const newer = KINDS.filter((kind) => kind !== 'redis-server')
 
-      it('when the packets of each move arrive after it', async () => {
-        await start(kind)
-        const there = await beginUnheard(0, 1)
-        await until('all keys have moved', async () => (await cluster.nodes[0]!.text('dbsize')) === '0', 60_000)
-        await delay(LATE_MS)
-        bus.release()
-        await there.ended
-        // Long enough for a ping in which the old owner still claims the slots.
-        await (
-          await beginUnheard(1, 0, 5)
-        ).ended
-        bus.release()
-        await expectAllAtFirst()
-      })
+  itOn(
+    variants(newer, 'redis-8', 'valkey-9', 'slotscope'),
+    'on %s, when the packets of the first move arrive during the second',
+    async (kind) => {
+      await start(kind)
+      await (
+        await beginUnheard(0, 1)
+      ).ended
+      const back = reshard(1, 0)
+      await until(
+        'the slots are open, or trib waits for the packets',
+        async () => (await says(0, IMPORTING)) || (await cluster.nodes[0]!.text('pubsub', 'channels')) !== '',
+        60_000,
+      )
+      bus.release()
+      await back
+      await expectAllAtFirst()
     },
   )
-}
+
+  itOn(
+    variants(KINDS, 'redis-server', 'valkey-8'),
+    'on %s, when the packets of each move arrive after it',
+    async (kind) => {
+      await start(kind)
+      const there = await beginUnheard(0, 1)
+      await until('all keys have moved', async () => (await cluster.nodes[0]!.text('dbsize')) === '0', 60_000)
+      await delay(LATE_MS)
+      bus.release()
+      await there.ended
+      // Long enough for a ping in which the old owner still claims the slots.
+      await (
+        await beginUnheard(1, 0, 5)
+      ).ended
+      bus.release()
+      await expectAllAtFirst()
+    },
+  )
+})

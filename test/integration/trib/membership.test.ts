@@ -2,16 +2,18 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import { createCluster, grow, rollBackOperation, shrink } from '../../../src-main/trib/api.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { startNode, startNodes, stopNodes, type ServerKind, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, isValkey, KIND_NAMES, REAL_KINDS } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { stopAfter } from './stop-after.ts'
 import { CLUSTER_ARGUMENTS, TribCluster } from './trib-cluster.ts'
 
-const KINDS: readonly ServerKind[] = ['slotscope', ...REAL_KINDS]
+/** One that spreads no bans, one that does, and one whose bans can be hidden. */
+const KINDS = variants<ServerKind>(['slotscope', ...REAL_KINDS], 'slotscope', 'redis-8', 'valkey-8')
 
 /** Which nodes each of them lists, handshakes left out. */
 async function listedBy(nodes: readonly TestNode[]): Promise<string[][]> {
@@ -74,7 +76,7 @@ for (const kind of KINDS) {
 const MEMBERS = 4
 const NODES = 6
 
-for (const kind of REAL_KINDS) {
+for (const kind of variants(REAL_KINDS, 'redis-server', 'valkey-9')) {
   describe
     .skipIf(isKindMissing(kind, 'bus ports chosen by the user'))
     .concurrent(`nodes of ${KIND_NAMES[kind]} with bus ports of their own`, () => {

@@ -4,10 +4,13 @@ import { join } from 'node:path'
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest'
 import { makeCertificates } from '../../tools/support/certificates.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
-import { type Finished, slotscope } from '../../tools/support/program.ts'
+import type { Finished } from '../../tools/support/program.ts'
 import { startNode, stopNodes, type TestNode, untilClusterOk } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
+import { runTrib } from './built-trib.ts'
+import { itOn } from './on-kinds.ts'
 import { tagsOf } from './safe-moves/key-ledger.ts'
 
 const WHAT = 'how nodes reach each other while keys move'
@@ -21,7 +24,7 @@ afterEach(async () => {
 })
 
 function trib(...args: string[]): Promise<Finished> {
-  return slotscope(['trib', ...args], { env: { XDG_DATA_HOME: folder }, timeoutMs: 90_000 })
+  return runTrib(args, folder)
 }
 
 async function cluster(
@@ -43,43 +46,40 @@ async function fill(node: TestNode, slots: number): Promise<void> {
 }
 
 describe('nodes that speak TLS among themselves, and plainly to clients', () => {
-  it.skipIf(isKindMissing('redis-server', WHAT)).each(['redis-server', 'valkey-8'] as const)(
-    'move keys by each other’s TLS port (%s)',
-    async (kind) => {
-      const { caFile, certFile, keyFile, remove } = makeCertificates()
-      onTestFinished(remove)
-      const tlsPorts = await freePorts(3)
-      const seeds = await cluster(kind, (i) => [
-        '--tls-port',
-        String(tlsPorts[i]),
-        '--tls-cluster',
-        'yes',
-        '--tls-ca-cert-file',
-        caFile,
-        '--tls-cert-file',
-        certFile,
-        '--tls-key-file',
-        keyFile,
-      ])
-      await untilClusterOk(nodes)
-      await fill(nodes[0]!, 8)
-      const moved = await trib(
-        'reshard',
-        seeds[0]!,
-        '--from',
-        seeds[0]!,
-        '--to',
-        seeds[1]!,
-        '--slots',
-        '8',
-        '--yes',
-        '--pipeline',
-        '10',
-      )
-      expect(moved.code, moved.stdout + moved.stderr).toBe(0)
-      expect(await nodes[1]!.text('dbsize')).toBe('8')
-    },
-  )
+  itOn(['redis-server', 'valkey-8'], 'move keys by each other’s TLS port (%s)', async (kind) => {
+    const { caFile, certFile, keyFile, remove } = makeCertificates()
+    onTestFinished(remove)
+    const tlsPorts = await freePorts(3)
+    const seeds = await cluster(kind, (i) => [
+      '--tls-port',
+      String(tlsPorts[i]),
+      '--tls-cluster',
+      'yes',
+      '--tls-ca-cert-file',
+      caFile,
+      '--tls-cert-file',
+      certFile,
+      '--tls-key-file',
+      keyFile,
+    ])
+    await untilClusterOk(nodes)
+    await fill(nodes[0]!, 8)
+    const moved = await trib(
+      'reshard',
+      seeds[0]!,
+      '--from',
+      seeds[0]!,
+      '--to',
+      seeds[1]!,
+      '--slots',
+      '8',
+      '--yes',
+      '--pipeline',
+      '10',
+    )
+    expect(moved.code, moved.stdout + moved.stderr).toBe(0)
+    expect(await nodes[1]!.text('dbsize')).toBe('8')
+  })
 })
 
 describe('a cluster with a password that its nodes do not have of each other', () => {
@@ -109,45 +109,42 @@ describe('a cluster with a password that its nodes do not have of each other', (
 })
 
 describe('a replica that hangs', () => {
-  it.skipIf(isKindMissing('valkey-8', WHAT)).each(['valkey-8', 'valkey-9'] as const)(
-    'is named, and no slot stays open (%s)',
-    async (kind) => {
-      const seeds = await cluster(kind, () => [], ['--replicas', '1'], 6)
-      await untilClusterOk(nodes)
-      const id = await nodes[0]!.text('cluster', 'myid')
-      const replica = await replicaOf(id)
-      await fill(nodes[0]!, 4)
-      await until('the primary counts on its replica', async () =>
-        (await nodes[0]!.text('info', 'replication')).includes('state=online'),
+  itOn(variants(['valkey-8', 'valkey-9'], 'valkey-8'), 'is named, and no slot stays open (%s)', async (kind) => {
+    const seeds = await cluster(kind, () => [], ['--replicas', '1'], 6)
+    await untilClusterOk(nodes)
+    const id = await nodes[0]!.text('cluster', 'myid')
+    const replica = await replicaOf(id)
+    await fill(nodes[0]!, 4)
+    await until('the primary counts on its replica', async () =>
+      (await nodes[0]!.text('info', 'replication')).includes('state=online'),
+    )
+    replica.process.child.kill('SIGSTOP')
+    try {
+      const refused = await trib(
+        'reshard',
+        seeds[0]!,
+        '--from',
+        id,
+        '--to',
+        seeds[1]!,
+        '--slots',
+        '4',
+        '--yes',
+        '--migration',
+        'keys',
       )
-      replica.process.child.kill('SIGSTOP')
-      try {
-        const refused = await trib(
-          'reshard',
-          seeds[0]!,
-          '--from',
-          id,
-          '--to',
-          seeds[1]!,
-          '--slots',
-          '4',
-          '--yes',
-          '--migration',
-          'keys',
-        )
-        expect(refused.code).toBe(1)
-        expect(refused.stdout + refused.stderr).toContain(
-          `Replica 127.0.0.1:${replica.port} of node ${seeds[0]!} has not answered`,
-        )
-      } finally {
-        replica.process.child.kill('SIGCONT')
-      }
-      const operation = /^reshard-\S+/m.exec((await trib('resume')).stdout)![0]
-      const resumed = await trib('resume', operation)
-      expect(resumed.code, resumed.stdout + resumed.stderr).toBe(0)
-      expect(await nodes[0]!.text('dbsize')).toBe('0')
-    },
-  )
+      expect(refused.code).toBe(1)
+      expect(refused.stdout + refused.stderr).toContain(
+        `Replica 127.0.0.1:${replica.port} of node ${seeds[0]!} has not answered`,
+      )
+    } finally {
+      replica.process.child.kill('SIGCONT')
+    }
+    const operation = /^reshard-\S+/m.exec((await trib('resume')).stdout)![0]
+    const resumed = await trib('resume', operation)
+    expect(resumed.code, resumed.stdout + resumed.stderr).toBe(0)
+    expect(await nodes[0]!.text('dbsize')).toBe('0')
+  })
 })
 
 async function replicaOf(primaryId: string): Promise<TestNode> {

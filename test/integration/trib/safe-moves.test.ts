@@ -1,8 +1,10 @@
 import { afterEach, describe, expect, it } from 'vitest'
-import { slotscope, startSlotscope } from '../../tools/support/program.ts'
+import { slotscope, startSlotscope, isMissing } from '../../tools/support/program.ts'
 import type { TestNode } from '../../tools/support/redis-nodes.ts'
-import { isKindMissing, KIND_NAMES, REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { isKindMissing, REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
+import { itOn } from './on-kinds.ts'
 import { KeyLedger, tagsOf } from './safe-moves/key-ledger.ts'
 import { countWrongKeys, TribCluster, writeKeys } from './trib-cluster.ts'
 
@@ -67,12 +69,11 @@ async function failOverFirst(): Promise<void> {
   )
 }
 
-const isAbsent = (kind: ServerKind): boolean => isKindMissing(kind, 'moving keys safely')
+const isAbsent = (kind: ServerKind): boolean =>
+  isKindMissing(kind, 'moving keys safely') || isMissing('redis-cli', 'moving keys safely')
 
-describe.each(KINDS)('moving slots between nodes of %s', (kind) => {
-  const name = KIND_NAMES[kind]
-
-  it.skipIf(isAbsent(kind))(`keeps keys that expire all the time (${name})`, async () => {
+describe.skipIf(isMissing('redis-cli', 'moving keys safely'))('moving slots', () => {
+  itOn(variants(KINDS, 'redis-8', 'valkey-8'), 'keeps keys that expire all the time (%s)', async (kind) => {
     cluster = await TribCluster.start(kind, { primaries: 3 })
     const ledger = new KeyLedger(cluster)
     await ledger.fill(cluster.nodes[0]!, { slots: 10, keysPerSlot: 2500, endsWithinMs: 200_000 })
@@ -92,7 +93,7 @@ describe.each(KINDS)('moving slots between nodes of %s', (kind) => {
     await expectWhole(ledger)
   })
 
-  it.skipIf(isAbsent(kind))(`gives everything back after two interruptions (${name})`, async () => {
+  itOn(variants(KINDS, 'redis-server'), 'gives everything back after two interruptions (%s)', async (kind) => {
     cluster = await TribCluster.start(kind, { primaries: 3 })
     const ledger = new KeyLedger(cluster)
     await ledger.fill(cluster.nodes[0]!, { slots: 1800, keysPerSlot: 2 })
@@ -117,7 +118,7 @@ describe.each(KINDS)('moving slots between nodes of %s', (kind) => {
     expect(Number(await cluster.nodes[0]!.text('dbsize'))).toBe(3600)
   })
 
-  it.skipIf(isAbsent(kind))(`drains a primary that has a replica (${name})`, async () => {
+  itOn(variants(KINDS, 'valkey-8', 'valkey-9'), 'drains a primary that has a replica (%s)', async (kind) => {
     cluster = await TribCluster.start(kind, { primaries: 3, replicas: 1 })
     const ledger = new KeyLedger(cluster)
     await ledger.fill(cluster.nodes[0]!, { slots: 100, keysPerSlot: 20 })
@@ -183,7 +184,7 @@ describe('numbered databases', () => {
   )
 })
 
-describe.each(['redis-server', 'valkey-8'] as const)(
+describe.each(variants(['redis-server', 'valkey-8'], 'redis-server'))(
   'a newcomer on nodes of %s that was killed while three primaries gave it slots',
   (kind) => {
     it.skipIf(isAbsent(kind))(
@@ -222,7 +223,7 @@ describe.each(['redis-server', 'valkey-8'] as const)(
   },
 )
 
-describe.each(['redis-server', 'valkey-8', 'slotscope'] as const)(
+describe.each(variants(['redis-server', 'valkey-8', 'slotscope'], 'redis-server', 'valkey-8'))(
   'slots left open at several places on nodes of %s, when a replica has taken the place of their owner',
   (kind) => {
     it.skipIf(isAbsent(kind))('are all repaired', async () => {
@@ -244,7 +245,7 @@ describe.each(['redis-server', 'valkey-8', 'slotscope'] as const)(
   },
 )
 
-describe.each(['redis-server', 'slotscope'] as const)(
+describe.each(variants(['redis-server', 'slotscope'], 'redis-server'))(
   'a slot that was handed over when trib was killed, on nodes of %s',
   (kind) => {
     it.skipIf(isAbsent(kind))(
@@ -299,7 +300,8 @@ describe.each(['redis-server', 'slotscope'] as const)(
 )
 
 describe('a target that takes no keys', () => {
-  it.skipIf(isAbsent('redis-server')).each(['redis-server', 'valkey-8'] as const)(
+  itOn(
+    variants(['redis-server', 'valkey-8'], 'valkey-8'),
     'is found out before a slot is opened (%s)',
     async (kind) => {
       cluster = await TribCluster.start(kind, { primaries: 3 })
@@ -325,7 +327,8 @@ describe('a target that takes no keys', () => {
     },
   )
 
-  it.skipIf(isAbsent('valkey-9')).each(['redis-server', 'valkey-8', 'valkey-9'] as const)(
+  itOn(
+    variants(['redis-server', 'valkey-8', 'valkey-9'], 'redis-server'),
     'gives back what it had taken of a slot (%s)',
     async (kind) => {
       cluster = await TribCluster.start(kind, { primaries: 3 })
@@ -368,7 +371,7 @@ describe('a target that takes no keys', () => {
   )
 })
 
-describe.each(['redis-server', 'valkey-8', 'valkey-9', 'slotscope'] as const)(
+describe.each(variants(['redis-server', 'valkey-8', 'valkey-9', 'slotscope'], 'valkey-8', 'slotscope'))(
   'a slot on nodes of %s that somebody had moved half way',
   (kind) => {
     it.skipIf(isAbsent(kind))('loses no key when the repair finds the target full', async () => {
@@ -391,7 +394,7 @@ describe.each(['redis-server', 'valkey-8', 'valkey-9', 'slotscope'] as const)(
   },
 )
 
-describe.each(['redis-server', 'valkey-8', 'valkey-9'] as const)(
+describe.each(variants(['redis-server', 'valkey-8', 'valkey-9'], 'valkey-9'))(
   'many slots without an owner on nodes of %s',
   (kind) => {
     it.skipIf(isAbsent(kind))('are repaired with the keys that several nodes have of them', async () => {

@@ -1,8 +1,10 @@
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect } from 'vitest'
 import type { Finished } from '../../tools/support/program.ts'
 import { type TestNode, untilClusterOk } from '../../tools/support/redis-nodes.ts'
-import { isKindMissing, type ServerKind } from '../../tools/support/server-kinds.ts'
+import type { ServerKind } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
+import { itOn } from './on-kinds.ts'
 import { tagsOf } from './safe-moves/key-ledger.ts'
 import { TribCluster } from './trib-cluster.ts'
 
@@ -17,10 +19,11 @@ afterEach(() => cluster.stop())
 const remove = (id: string, ...options: string[]): Promise<Finished> =>
   cluster.trib('del-node', ...options, '--yes', cluster.address(0), id)
 
-describe.each(KINDS)('a node of %s that would take keys with it', (kind) => {
-  it.skipIf(isKindMissing(kind, 'removing nodes safely'))(
-    'stays until its keys are with the node that serves their slot',
-    async () => {
+describe('a node that would take keys with it', () => {
+  itOn(
+    variants(KINDS, 'valkey-9'),
+    'stays until its keys are with the node that serves their slot (%s)',
+    async (kind) => {
       cluster = await TribCluster.start(kind, { primaries: 3, spare: 1 })
       expect((await cluster.trib('add-node', '--yes', cluster.address(3), cluster.address(0))).code).toBe(0)
       const [owner, leaving] = [cluster.nodes[0]!, cluster.nodes[3]!]
@@ -41,9 +44,10 @@ describe.each(KINDS)('a node of %s that would take keys with it', (kind) => {
     },
   )
 
-  it.skipIf(isKindMissing(kind, 'removing nodes safely'))(
-    'stays while it is the only one that has the keys of a lost primary',
-    async () => {
+  itOn(
+    variants(KINDS, 'redis-server'),
+    'stays while it is the only one that has the keys of a lost primary (%s)',
+    async (kind) => {
       cluster = await TribCluster.start(kind, {
         primaries: 3,
         replicas: 1,

@@ -1,19 +1,21 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import { keySlot } from '../../../src-main/engine/key-slot.ts'
 import { parseClusterNodes } from '../../../src-main/explorer/cluster-nodes-text.ts'
 import { slotsOf } from '../../../src-main/trib/plan/slot-ranges.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { hiddenKeyCount } from '../../tools/support/own-state.ts'
 import { startNode, type TestNode } from '../../tools/support/redis-nodes.ts'
-import { ALL_REAL_KINDS, isKindMissing, isValkey, KIND_NAMES } from '../../tools/support/server-kinds.ts'
+import { ALL_REAL_KINDS, isValkey } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
+import { describeOn } from './on-kinds.ts'
 import { CLUSTER_ARGUMENTS, TribCluster } from './trib-cluster.ts'
 
 /** What src-main/trib/SERVERS.md says of servers, asked of those that are here: a new version that does otherwise is found by this. */
-const kinds = ALL_REAL_KINDS.filter((kind) => !isKindMissing(kind, 'what servers do'))
+const KINDS = variants(ALL_REAL_KINDS, 'redis-6.2', 'redis-7.2', 'redis-8.6', 'valkey-9.0')
 const EXTRA = ['--repl-diskless-sync-delay', '0']
 
-describe.each(kinds)('%s', (kind) => {
+describeOn(KINDS, '%s', (kind) => {
   const hidesStrays = kind === 'redis-8.6' || kind === 'redis-8.8'
   let cluster: TribCluster
   let owner: TestNode
@@ -32,7 +34,7 @@ describe.each(kinds)('%s', (kind) => {
   }, 60_000)
   afterAll(() => cluster.stop())
 
-  it(`${KIND_NAMES[kind]} counts and names keys that have expired, and has none of them for anybody else`, async () => {
+  it('counts and names keys that have expired, and has none of them for anybody else', async () => {
     const { tag, slot } = next()
     await owner.call('debug', 'set-active-expire', '0')
     await owner.call('set', `${tag}gone`, 'v', 'PX', 1)
@@ -54,7 +56,7 @@ describe.each(kinds)('%s', (kind) => {
     await owner.call('debug', 'set-active-expire', '1')
   })
 
-  it(`${KIND_NAMES[kind]} says by EXISTS whether it has a key, or who may`, async () => {
+  it('says by EXISTS whether it has a key, or who may', async () => {
     const { tag, slot } = next()
     await owner.call('set', `${tag}here`, 'v')
     expect([await say(owner, 'exists', `${tag}here`), await say(owner, 'exists', `${tag}none`)]).toEqual(['1', '0'])
@@ -67,7 +69,7 @@ describe.each(kinds)('%s', (kind) => {
     await close(slot)
   })
 
-  it(`${KIND_NAMES[kind]} keeps the keys of a slot it gave up before another took it, and can hand them on${hidesStrays ? ', but shows them only while it imports the slot' : ''}`, async () => {
+  it(`keeps the keys of a slot it gave up before another took it, and can hand them on${hidesStrays ? ', but shows them only while it imports the slot' : ''}`, async () => {
     const { tag, slot } = next()
     await owner.call('set', `${tag}key`, 'v')
     await owner.call('cluster', 'delslots', String(slot))
@@ -82,7 +84,7 @@ describe.each(kinds)('%s', (kind) => {
     expect(await say(other, 'get', `${tag}key`)).toBe('v')
   })
 
-  it(`${KIND_NAMES[kind]} ${isValkey(kind) ? 'takes a slot itself' : 'waits for ever'} that it imports from a node which does not own it`, async () => {
+  it(`${isValkey(kind) ? 'takes a slot itself' : 'waits for ever'} that it imports from a node which does not own it`, async () => {
     const { slot } = next()
     await owner.call('cluster', 'delslots', String(slot))
     await owner.call('cluster', 'setslot', String(slot), 'node', otherId)
@@ -96,7 +98,7 @@ describe.each(kinds)('%s', (kind) => {
     }
   })
 
-  it(`${KIND_NAMES[kind]} ${isValkey(kind) ? 'holds SETSLOT back until its replica has it, and does nothing if it never does' : 'sets slots whatever its replicas do'}`, async () => {
+  it(`${isValkey(kind) ? 'holds SETSLOT back until its replica has it, and does nothing if it never does' : 'sets slots whatever its replicas do'}`, async () => {
     const { slot } = next()
     const replica = await startNode(kind, (await freePorts(1))[0]!, [...CLUSTER_ARGUMENTS, ...EXTRA])
     try {
@@ -119,7 +121,7 @@ describe.each(kinds)('%s', (kind) => {
     }
   })
 
-  it(`${KIND_NAMES[kind]} becomes a replica when it gives its last slot away, and loses every other key it has`, async () => {
+  it('becomes a replica when it gives its last slot away, and loses every other key it has', async () => {
     const last = cluster.nodes[2]!
     const stray = next()
     await last.call('cluster', 'setslot', String(stray.slot), 'importing', ownerId)

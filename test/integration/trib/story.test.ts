@@ -1,22 +1,12 @@
 import type { Cluster } from 'ioredis'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { tryVersions } from '../../tools/servers/kind-run.ts'
-import { backupAndRestore } from '../../tools/servers/operations/data.ts'
-import { failover } from '../../tools/servers/operations/failover.ts'
-import { add } from '../../tools/servers/operations/membership.ts'
-import { reshard } from '../../tools/servers/operations/slots.ts'
-import {
-  CONDA_KINDS,
-  isKindMissing,
-  KIND_NAMES,
-  REAL_KINDS,
-  type ServerKind,
-} from '../../tools/support/server-kinds.ts'
+import { isKindMissing, KIND_NAMES, REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { wrongSamples, writeSamples } from './sample-data.ts'
 import { TribCluster } from './trib-cluster.ts'
 
-const KINDS: readonly ServerKind[] = ['slotscope', ...REAL_KINDS]
+const KINDS = variants<ServerKind>(['slotscope', ...REAL_KINDS], 'slotscope', 'redis-8')
 /** Some everywhere, and a crowd in one slot that is among those that move. */
 const KEYS = [
   ...Array.from({ length: 2000 }, (_, i) => `key:${i}`),
@@ -145,22 +135,6 @@ for (const kind of KINDS) {
     },
   )
 }
-
-/** A part of the table of `npm run servers`, with the newest types of each server. */
-describe.concurrent('the short story of a cluster', { timeout: 240_000 }, () => {
-  const operations = [add, reshard, failover, backupAndRestore]
-  for (const kind of CONDA_KINDS) {
-    it.skipIf(isKindMissing(kind, 'the short story of a cluster'))(
-      `on ${KIND_NAMES[kind]} keeps every key and function while a shard is added, slots move under clients, replicas take over, and a backup is restored`,
-      async () => {
-        const outcomes = await tryVersions({ from: kind, to: kind }, operations)
-        expect(outcomes.map(({ operation, refusal, complaints }) => ({ operation, refusal, complaints }))).toEqual(
-          operations.map(({ name }) => ({ operation: name, refusal: undefined, complaints: [] })),
-        )
-      },
-    )
-  }
-})
 
 /** Writes and reads back as fast as one client goes, until stopped. */
 function startTraffic(client: Cluster): { stop(): Promise<{ operations: number; failures: string[] }> } {

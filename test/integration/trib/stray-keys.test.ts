@@ -2,14 +2,16 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { type Finished, run, slotscope } from '../../tools/support/program.ts'
+import { type Finished, run } from '../../tools/support/program.ts'
 import { cliProgram, isKindMissing, KIND_NAMES, REAL_KINDS } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
+import { runTrib } from './built-trib.ts'
 import { TribCluster } from './trib-cluster.ts'
 
 const KEY = 'stray'
 
 /** A key at a node that does not serve its slot: check finds it, and fix lets its user decide where values differ. */
-describe.each(REAL_KINDS)('stray keys: %s', (kind) => {
+describe.each(variants(REAL_KINDS, 'redis-8'))('stray keys: %s', (kind) => {
   describe.skipIf(isKindMissing(kind, 'stray keys on real servers'))(KIND_NAMES[kind], () => {
     let cluster: TribCluster
     let slot: number
@@ -34,10 +36,7 @@ describe.each(REAL_KINDS)('stray keys: %s', (kind) => {
     })
 
     const trib = (args: string[], input?: string): Promise<Finished> =>
-      slotscope(['trib', ...args, cluster.address(0)], {
-        env: { XDG_DATA_HOME: dataHome },
-        ...(input === undefined ? {} : { input }),
-      })
+      runTrib([...args, cluster.address(0)], dataHome, input)
 
     async function putStray(value: string): Promise<void> {
       const node = cluster.nodes[holder]!

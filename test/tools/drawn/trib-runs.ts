@@ -1,15 +1,15 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
 import { listAllJournals } from '../../../src-main/trib/api.ts'
+import { preloading } from '../support/preloading.ts'
 import { type Finished, slotscope } from '../support/program.ts'
 import type { Draw, Interruption } from './draw.ts'
 import type { DrawnCluster } from './drawn-cluster.ts'
 import { explainingHazard, isLasting, type Hazard } from './refusals.ts'
 import { says } from './verification-lines.ts'
 
-const PRELOAD = pathToFileURL(join(import.meta.dirname, 'interrupt-at.ts')).href
+const PRELOAD = preloading(new URL('./interrupt-at.ts', import.meta.url))
 const MOST_MS = 90_000
 const POLL_MS = 5
 /** How often somebody tries to end an operation that nothing disturbs any more. */
@@ -185,7 +185,7 @@ export class TribRuns {
       interruption === undefined
         ? {}
         : {
-            NODE_OPTIONS: `--import=${PRELOAD}`,
+            ...PRELOAD,
             INTERRUPT_AFTER: String(interruption.afterCommands),
             INTERRUPT_KIND: interruption.kind,
             INTERRUPT_FILE: file,

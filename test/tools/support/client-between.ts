@@ -1,19 +1,14 @@
-import { spawnSync } from 'node:child_process'
-import { appendFileSync } from 'node:fs'
 import { Socket } from 'node:net'
+import { isMainThread, Worker } from 'node:worker_threads'
 
 /**
  * Preloaded into a process under test (`node --import`): whenever it is about to send a command to a server, a client of the cluster comes
- * first. It writes a new key under one of the tags in BETWEEN_TAGS, and reads those it wrote before. What it does not find goes to BETWEEN_FILE,
- * a line each; BETWEEN_PORT is where it asks first.
+ * first. That is `between-thread.ts`, and the process stands still meanwhile.
  */
-const tags = process.env['BETWEEN_TAGS']!.split(',')
-const port = process.env['BETWEEN_PORT']!
-const file = process.env['BETWEEN_FILE']!
-/** The latest are those whose slot may have changed hands since. */
-const REMEMBERED = 20
 const write = Socket.prototype.write as (this: Socket, ...args: unknown[]) => boolean
-const written: string[] = []
+/** 1 while the client is at work. */
+const turn = new Int32Array(new SharedArrayBuffer(4))
+let client: Worker | undefined
 let hasCome = false
 let latest = ''
 
@@ -31,18 +26,10 @@ function writeAfterClient(this: Socket, ...args: unknown[]): boolean {
 }
 
 function comeBetween(command: string): void {
-  const key = `{${tags[written.length % tags.length]!}}:between:${written.length}`
-  written.push(key)
-  const asked = written.slice(-REMEMBERED)
-  const { stdout } = spawnSync('redis-cli', ['-c', '-p', port], {
-    input: [`SET ${key} there`, ...asked.map((one) => `GET ${one}`)].join('\n'),
-    encoding: 'utf8',
-  })
-  const [wrote, ...found] = stdout.split('\n').filter((line) => !line.startsWith('-> Redirected'))
-  if (wrote !== 'OK') appendFileSync(file, `SET ${key}: ${wrote}, before ${JSON.stringify(command)}\n`)
-  asked.forEach((one, i) => {
-    if (found[i] !== 'there') appendFileSync(file, `GET ${one}: ${found[i]}, before ${JSON.stringify(command)}\n`)
-  })
+  client ??= new Worker(new URL('./between-thread.ts', import.meta.url), { workerData: turn })
+  Atomics.store(turn, 0, 1)
+  client.postMessage(command)
+  while (Atomics.load(turn, 0) === 1) Atomics.wait(turn, 0, 1)
 }
 
-Socket.prototype.write = writeAfterClient as Socket['write']
+if (isMainThread) Socket.prototype.write = writeAfterClient as Socket['write']

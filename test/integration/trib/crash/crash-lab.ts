@@ -1,20 +1,18 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
 import type { Cluster } from 'ioredis'
 import { expect } from 'vitest'
-import { tribCommand } from '../../../../src-main/cli/trib.ts'
+import { preloading } from '../../../tools/support/preloading.ts'
 import { type Finished, slotscope } from '../../../tools/support/program.ts'
 import { type ServerKind, startNodes, type TestNode } from '../../../tools/support/redis-nodes.ts'
 import { until } from '../../../tools/support/until.ts'
 import { type Captured, capture } from '../../../unit/trib/capture.ts'
+import { builtTrib } from '../built-trib.ts'
 import { wrongSamples, writeSamples } from '../sample-data.ts'
 import { TribCluster } from '../trib-cluster.ts'
 import type { CrashSubject } from './crash-subject.ts'
 
-const PRELOAD = pathToFileURL(fileURLToPath(new URL('../../../tools/support/crash-after.ts', import.meta.url))).href
-/** Without it, each run would spend as long on stripping the types of the preload as on its work. */
-const COMPILED = fileURLToPath(new URL('../../../../.cache/compiled', import.meta.url))
+const PRELOAD = preloading(new URL('../../../tools/support/crash-after.ts', import.meta.url))
 /** Tags of slots 0 to 3, the lowest there are: those that move. */
 export const TAGS = ['{3560}', '{22179}', '{48756}', '{2977}']
 const CROWD = 2500
@@ -27,28 +25,33 @@ export const KEYS = KEY_NAMES.length
 /** Where the journals of runs are that were not killed. */
 const SCRATCH = 'scratch'
 
-/** Three primaries, a node that is not in the cluster, three that are in none, and a standalone server. */
+/** Three primaries, and a node that is not in the cluster. */
 export class CrashLab {
   readonly cluster: TribCluster
-  readonly fresh: readonly TestNode[]
-  readonly standalone: TestNode
+  /** Servers that are in no cluster: none until a subject asks for them. */
+  fresh: readonly TestNode[] = []
+  standalone: TestNode | undefined
   private readonly ids: string[]
 
-  private constructor(cluster: TribCluster, fresh: readonly TestNode[], standalone: TestNode) {
+  private constructor(cluster: TribCluster) {
     this.cluster = cluster
-    this.fresh = fresh
-    this.standalone = standalone
     this.ids = [...cluster.ids]
   }
 
   /** @param extra further arguments of the cluster's nodes */
   static async start(kind: ServerKind = 'redis-server', extra: readonly string[] = []): Promise<CrashLab> {
     const cluster = await TribCluster.start(kind, { primaries: 3, spare: 1, extra })
-    const fresh = await startNodes(kind, 3)
-    const [standalone] = (await startNodes(kind, 1, ['--save', ''])) as [TestNode]
-    const lab = new CrashLab(cluster, fresh, standalone)
+    const lab = new CrashLab(cluster)
     await lab.withClient((client) => writeSamples(client, KEY_NAMES))
     return lab
+  }
+
+  async startFresh(): Promise<void> {
+    if (this.fresh.length === 0) this.fresh = await startNodes(this.cluster.nodes[0]!.kind, 3)
+  }
+
+  async startStandalone(): Promise<TestNode> {
+    return (this.standalone ??= (await startNodes(this.cluster.nodes[0]!.kind, 1, ['--save', '']))[0]!)
   }
 
   /** Keys whose value or expiry is another than in the beginning. */
@@ -84,8 +87,7 @@ export class CrashLab {
     return slotscope(['trib', ...argv], {
       env: {
         XDG_DATA_HOME: this.cluster.journalFolder,
-        NODE_OPTIONS: `--import=${PRELOAD}`,
-        NODE_COMPILE_CACHE: COMPILED,
+        ...PRELOAD,
         ...env,
       },
       timeoutMs: 60_000,
@@ -124,12 +126,12 @@ export class CrashLab {
   }
 
   trib(...argv: string[]): Promise<Captured> {
-    return capture(tribCommand, argv, { env: { XDG_DATA_HOME: this.cluster.journalFolder } })
+    return capture(builtTrib, argv, { env: { XDG_DATA_HOME: this.cluster.journalFolder } })
   }
 
   /** Something that has to succeed, whose journal is nobody's concern. */
   async succeed(...argv: string[]): Promise<string> {
-    const { exitCode, stdout, stderr } = await capture(tribCommand, argv, {
+    const { exitCode, stdout, stderr } = await capture(builtTrib, argv, {
       env: { XDG_DATA_HOME: join(this.cluster.journalFolder, SCRATCH) },
     })
     expect(exitCode, `${argv.join(' ')}: ${stdout}${stderr}`).toBe(0)
@@ -179,6 +181,6 @@ export class CrashLab {
 
   async stop(): Promise<void> {
     await this.cluster.stop()
-    await Promise.all([...this.fresh, this.standalone].map((node) => node.stop()))
+    await Promise.all([...this.fresh, this.standalone].map((node) => node?.stop()))
   }
 }

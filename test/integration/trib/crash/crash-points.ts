@@ -1,4 +1,5 @@
 import { expect } from 'vitest'
+import { amount } from '../../../tools/support/tier.ts'
 import type { CrashLab } from './crash-lab.ts'
 import type { CrashSubject } from './crash-subject.ts'
 
@@ -24,6 +25,12 @@ export interface Strides {
 export interface Spread {
   readonly count: number
   readonly turn?: number
+}
+
+/** `npm test` tries a few points, and `npm run test:full` each. TRIB_CRASH_STRIDE=5 tries every fifth, and TRIB_CRASH_FROM=100 begins at the hundredth. */
+export function pointsOfTier(few: Spread, from?: number): Strides | Spread {
+  const stride = amount('TRIB_CRASH_STRIDE', 0, 1)
+  return stride === 0 ? few : { stride, from: Number(process.env['TRIB_CRASH_FROM'] ?? from ?? stride) }
 }
 
 /** Kills a run of `trib` after each of some commands it sends, and has resume and rollback in turn put right what is left. */

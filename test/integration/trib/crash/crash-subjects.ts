@@ -117,7 +117,7 @@ const fix: CrashSubject = {
 async function importedCounts(lab: CrashLab): Promise<{ here: number; there: number }> {
   let here = 0
   for (const node of lab.cluster.nodes.slice(0, 3)) here += ((await node.call('keys', 'imp:*')) as string[]).length
-  return { here, there: Number(await lab.standalone.text('dbsize')) }
+  return { here, there: Number(await lab.standalone!.text('dbsize')) }
 }
 
 const importing: CrashSubject = {
@@ -125,13 +125,14 @@ const importing: CrashSubject = {
   async prepare(lab) {
     for (const node of lab.cluster.nodes.slice(0, 3))
       for (const key of (await node.call('keys', 'imp:*')) as string[]) await node.call('del', key)
-    await lab.standalone.call('flushall')
-    await writeSamples(lab.standalone, IMPORTED_KEYS)
+    const standalone = await lab.startStandalone()
+    await standalone.call('flushall')
+    await writeSamples(standalone, IMPORTED_KEYS)
   },
-  argv: (lab) => ['import', '--yes', '--from', `127.0.0.1:${lab.standalone.port}`, lab.seed],
+  argv: (lab) => ['import', '--yes', '--from', `127.0.0.1:${lab.standalone!.port}`, lab.seed],
   async expectBefore(lab) {
     expect(await importedCounts(lab)).toEqual({ here: 0, there: IMPORTED })
-    expect(await wrongSamples(lab.standalone, IMPORTED_KEYS)).toEqual([])
+    expect(await wrongSamples(lab.standalone!, IMPORTED_KEYS)).toEqual([])
     await lab.expectWhole()
   },
   async expectDone(lab) {
@@ -144,6 +145,7 @@ const importing: CrashSubject = {
 const create: CrashSubject = {
   name: 'create',
   async prepare(lab) {
+    await lab.startFresh()
     for (const node of lab.fresh) await node.call('cluster', 'reset', 'hard')
   },
   argv: (lab) => ['create', '--yes', ...lab.fresh.map(({ port }) => `127.0.0.1:${port}`)],

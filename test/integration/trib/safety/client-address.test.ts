@@ -1,13 +1,15 @@
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { refuseOtherRoute } from '../../../../src-main/trib/mover/route-probe.ts'
 import { TribNode } from '../../../../src-main/trib/trib-node.ts'
 import { freePorts } from '../../../tools/support/free-ports.ts'
 import { startNode } from '../../../tools/support/redis-nodes.ts'
-import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import { variants } from '../../../tools/support/tier.ts'
+import { describeOn } from '../on-kinds.ts'
 import { sizesOf, threePrimaries } from './filled-cluster.ts'
 import { expectSuccess, fillSlots } from './move-lab.ts'
 
-describe.each((['valkey-8', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, 'addresses for clients')))(
+describeOn(
+  variants(['valkey-8', 'valkey-9'], 'valkey-9'),
   'a target of %s that announces an address to clients',
   (kind) => {
     it('gets its keys', async () => {

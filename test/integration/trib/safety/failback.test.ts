@@ -1,7 +1,9 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import { variants } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
+import { describeOn } from '../on-kinds.ts'
 import { TribCluster } from '../trib-cluster.ts'
 import { expectServed, expectSuccess, fillSlots, keysOfSlots, replicaOf, startMove, unfinished } from './move-lab.ts'
 
@@ -24,45 +26,47 @@ async function failOver(replica: TestNode, primary: TestNode): Promise<void> {
   await until('the former primary follows it', () => isSynced(primary), 30_000)
 }
 
-const KINDS = (['redis-6.2', 'redis-7.4'] as const).filter(
-  (kind) => !isKindMissing(kind, 'a source that fails over and back'),
-)
+const ENDS = ['resume', 'rollback', 'fix'] as const
 
-describe.each(KINDS)('a killed move whose source has failed over and back, on %s', (kind) => {
-  it.each(['resume', 'rollback', 'fix'])('keeps the keys that had moved: %s', async (then) => {
-    const cluster = await TribCluster.start(kind, { primaries: 3, replicas: 1 })
-    onTestFinished(() => cluster.stop())
-    const [source, target, replica] = [cluster.nodes[0]!, cluster.nodes[1]!, await replicaOf(cluster, 0)]
-    await fillSlots(source, [SLOT], KEY_COUNT)
-    const { child, ended } = await startMove(cluster, String(SLOT), '--throttle', '100', '--pipeline', '5')
-    await until('keys have arrived', async () => (await keysOfSlots(target, [SLOT])) > 100)
-    child.kill('SIGKILL')
-    await ended
-    await until(
-      'the replica has caught up',
-      async () => (await keysOfSlots(replica, [SLOT])) === (await keysOfSlots(source, [SLOT])),
-    )
-    await failOver(replica, source)
-    await until(
-      'the target knows the source as a replica',
-      async () => new RegExp(`^${cluster.ids[0]!} \\S+ slave `, 'm').test(await target.text('cluster', 'nodes')),
-      30_000,
-    )
-    await failOver(source, replica)
-    await until(
-      'the target has heard of it',
-      async () => new RegExp(`^${cluster.ids[0]!} \\S+ master .* 0-`, 'm').test(await target.text('cluster', 'nodes')),
-      30_000,
-    )
-    expectSuccess(
-      await (then === 'fix'
-        ? cluster.trib('fix', cluster.address(2), '--yes')
-        : cluster.trib(then, await unfinished(cluster), '--throttle', '100000', '--pipeline', '200')),
-    )
-    expect([await keysOfSlots(source, [SLOT]), await keysOfSlots(target, [SLOT])].sort()).toEqual([0, KEY_COUNT])
-    if (then !== 'fix') await expectServed(then === 'resume' ? target : source, [SLOT], KEY_COUNT)
-    expect(await target.text('cluster', 'info')).toContain('cluster_state:ok')
-  })
+describeOn(['redis-6.2', 'redis-7.4'], 'a killed move whose source has failed over and back, on %s', (kind) => {
+  it.each(kind === 'redis-6.2' ? variants(ENDS, 'rollback') : variants(ENDS, 'resume', 'fix'))(
+    'keeps the keys that had moved: %s',
+    async (then) => {
+      const cluster = await TribCluster.start(kind, { primaries: 3, replicas: 1 })
+      onTestFinished(() => cluster.stop())
+      const [source, target, replica] = [cluster.nodes[0]!, cluster.nodes[1]!, await replicaOf(cluster, 0)]
+      await fillSlots(source, [SLOT], KEY_COUNT)
+      const { child, ended } = await startMove(cluster, String(SLOT), '--throttle', '100', '--pipeline', '5')
+      await until('keys have arrived', async () => (await keysOfSlots(target, [SLOT])) > 100)
+      child.kill('SIGKILL')
+      await ended
+      await until(
+        'the replica has caught up',
+        async () => (await keysOfSlots(replica, [SLOT])) === (await keysOfSlots(source, [SLOT])),
+      )
+      await failOver(replica, source)
+      await until(
+        'the target knows the source as a replica',
+        async () => new RegExp(`^${cluster.ids[0]!} \\S+ slave `, 'm').test(await target.text('cluster', 'nodes')),
+        30_000,
+      )
+      await failOver(source, replica)
+      await until(
+        'the target has heard of it',
+        async () =>
+          new RegExp(`^${cluster.ids[0]!} \\S+ master .* 0-`, 'm').test(await target.text('cluster', 'nodes')),
+        30_000,
+      )
+      expectSuccess(
+        await (then === 'fix'
+          ? cluster.trib('fix', cluster.address(2), '--yes')
+          : cluster.trib(then, await unfinished(cluster), '--throttle', '100000', '--pipeline', '200')),
+      )
+      expect([await keysOfSlots(source, [SLOT]), await keysOfSlots(target, [SLOT])].sort()).toEqual([0, KEY_COUNT])
+      if (then !== 'fix') await expectServed(then === 'resume' ? target : source, [SLOT], KEY_COUNT)
+      expect(await target.text('cluster', 'info')).toContain('cluster_state:ok')
+    },
+  )
 })
 
 describe.skipIf(isKindMissing('redis-7.4', 'a target that fails over'))(

@@ -3,7 +3,9 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { freePorts } from '../../../tools/support/free-ports.ts'
 import { startNode, type TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing, type RealKind } from '../../../tools/support/server-kinds.ts'
+import { variants } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
+import { itOn } from '../on-kinds.ts'
 import { TribCluster } from '../trib-cluster.ts'
 import { namesIn, operationIn, sizesOf, writeMixed } from './filled-cluster.ts'
 import { expectSuccess, fillSlots, replicaOf } from './move-lab.ts'
@@ -59,7 +61,7 @@ async function resumed(cluster: TribCluster, stderr: string): Promise<void> {
 }
 
 describe('a target that wakes up after its replica has replaced it', () => {
-  it.each((['redis-7.4', 'valkey-9.0'] as const).filter(has))('costs no key of a move at %s', async (kind) => {
+  itOn(variants(['redis-7.4', 'valkey-9.0'], 'valkey-9.0'), 'costs no key of a move at %s', async (kind) => {
     const { cluster, target, replica } = await fivePrimaries(kind)
     await writeMixed(cluster.nodes[0]!, namesIn(1000, KEY_COUNT))
     const moving = cluster.trib(

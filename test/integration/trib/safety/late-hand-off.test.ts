@@ -6,14 +6,12 @@ import { operationIn, threePrimaries } from './filled-cluster.ts'
 import { fillSlots } from './move-lab.ts'
 
 /** With the source's last word before the target takes over, and the setting that limits its pause. */
-const SERVERS = (
-  [
-    ['redis-8.8', 'STREAM-EOF', 'cluster-slot-migration-write-pause-timeout'],
-    ['valkey-9', 'FAILOVER-GRANTED', 'cluster-manual-failover-timeout'],
-  ] as const
-).filter(([kind]) => !isKindMissing(kind, 'a late hand-off'))
+const SERVERS = [
+  ['redis-8.8', 'STREAM-EOF', 'cluster-slot-migration-write-pause-timeout'],
+  ['valkey-9', 'FAILOVER-GRANTED', 'cluster-manual-failover-timeout'],
+] as const
 
-it.each(SERVERS)(
+it.skipIf(SERVERS.some(([kind]) => isKindMissing(kind, 'a late hand-off'))).each(SERVERS)(
   'on %s, a target that hangs at the hand-off until its source takes writes again is no success',
   async (kind, lastWord, setting) => {
     const { cluster, source, target } = await threePrimaries(kind, 0, [

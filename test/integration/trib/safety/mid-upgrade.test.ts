@@ -5,6 +5,7 @@ import { startNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
 import { ImportProcess } from '../live-import/import-process.ts'
+import { itOn } from '../on-kinds.ts'
 import { CLUSTER_ARGUMENTS } from '../trib-cluster.ts'
 import { sizesOf, threePrimaries } from './filled-cluster.ts'
 import { expectSuccess, fillSlots } from './move-lab.ts'
@@ -84,7 +85,8 @@ it.skipIf(isKindMissing('redis-7.4', 'a replica that has skipped a command')).ea
   },
 )
 
-it.each((['redis-7.4', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, 'fields that are made permanent')))(
+itOn(
+  ['redis-7.4', 'valkey-9'],
   'a restart and a failover are in doubt only where replicas may miss HPERSIST: %s',
   async (kind) => {
     const { cluster, source } = await threePrimaries(kind, 3, NO_DELAY)

@@ -1,8 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
+import { describeOn } from '../on-kinds.ts'
 import { operationIn, sizesOf, slotsAt, threePrimaries } from './filled-cluster.ts'
 import { fillSlots, slowMigration } from './move-lab.ts'
 
@@ -62,7 +63,7 @@ it.skipIf(isKindMissing('redis-8.8', 'MSETEX'))('Redis moves keys one by one whi
   ])
 })
 
-describe.each((['valkey-9', 'redis-8.8'] as const).filter((kind) => !isKindMissing(kind, 'MSETEX')))('%s', (kind) => {
+describeOn(['valkey-9', 'redis-8.8'], '%s', (kind) => {
   it('moves keys one by one if clients have sent MSETEX before', async () => {
     const { source, target, move } = await filled(kind)
     const { stdout } = await move()

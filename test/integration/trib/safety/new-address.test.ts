@@ -1,10 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { CONFIRMED_MS } from '../../../../src-main/trib/mover/failover-guard.ts'
 import { freePorts } from '../../../tools/support/free-ports.ts'
-import { type ServerKind, startNode, type TestNode, untilClusterOk } from '../../../tools/support/redis-nodes.ts'
-import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import { startNode, type TestNode, untilClusterOk } from '../../../tools/support/redis-nodes.ts'
+import { variants } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
+import { describeOn, itOn } from '../on-kinds.ts'
 import { CLUSTER_ARGUMENTS } from '../trib-cluster.ts'
 import { sizesOf, threePrimaries } from './filled-cluster.ts'
 import { expectSuccess, fillSlots, openSlots, slotRun, startMove, unfinished } from './move-lab.ts'
@@ -24,10 +25,10 @@ const knows = (node: TestNode, other: TestNode): Promise<unknown> =>
     20_000,
   )
 
-describe.each(
-  (['redis-7.4', 'valkey-8'] as ServerKind[]).filter((kind) => !isKindMissing(kind, 'a node at another address')),
-)('on %s', (kind) => {
-  it.each(['resume', 'rollback'])(
+const KINDS = ['redis-7.4', 'valkey-8'] as const
+
+describeOn(KINDS, 'on %s', (kind) => {
+  it.each(variants(['resume', 'rollback'], kind === 'redis-7.4' ? 'resume' : 'rollback'))(
     "a server that takes the target's address gets no key, and %s finds the target",
     async (command) => {
       const { cluster, source, target } = await threePrimaries(kind, 0, AOF)
@@ -52,8 +53,12 @@ describe.each(
       expect(await sizesOf(source, returned)).toEqual(command === 'resume' ? [0, 30_000] : [30_000, 0])
     },
   )
+})
 
-  it('fix ends a killed move after all nodes have got new addresses', async () => {
+itOn(
+  variants(KINDS, 'redis-7.4'),
+  'fix ends a killed move after all nodes of %s have got new addresses',
+  async (kind) => {
     const { cluster, source, target } = await threePrimaries(kind, 0, AOF)
     await fillSlots(source, slotRun(0, 200), 10)
     const move = await startMove(cluster, '0-199', '--throttle', '200')
@@ -68,5 +73,5 @@ describe.each(
     await untilClusterOk(nodes)
     expectSuccess(await cluster.trib('fix', `127.0.0.1:${nodes[0]!.port}`, '--yes'))
     expect([(await sizesOf(...nodes)).reduce((sum, size) => sum + size), await openSlots(nodes)]).toEqual([2000, []])
-  })
-})
+  },
+)

@@ -138,15 +138,11 @@ it.skipIf(isKindMissing('redis-7.4', WHAT))('a live import copies what its sourc
   await running.end('SIGINT')
 })
 
-it.each(
-  (
-    [
-      ['redis-6.2', 0],
-      ['valkey-8', 1],
-      ['redis-7.4', 0],
-    ] as const
-  ).filter(([kind]) => !isKindMissing(kind, WHAT)),
-)('a plan names a source of %s without MIGRATE, and ends with %i', async (kind, code) => {
+it.skipIf((['redis-6.2', 'valkey-8', 'redis-7.4'] as const).some((kind) => isKindMissing(kind, WHAT))).each([
+  ['redis-6.2', 0],
+  ['valkey-8', 1],
+  ['redis-7.4', 0],
+] as const)('a plan names a source of %s without MIGRATE, and ends with %i', async (kind, code) => {
   const { cluster, source } = await threePrimaries(kind)
   await source.call('set', '{b}', 'value')
   await source.call('acl', 'setuser', 'default', '-migrate')

@@ -153,15 +153,15 @@ describe.skipIf(
 
   it('a target without room is refused, and one that evicts does so only if that is allowed', async () => {
     const { cluster, source, target } = await threePrimaries('redis-8.8')
-    await writeMixed(source, namesIn(4000, 3500), 'v'.repeat(2000))
+    await writeMixed(source, namesIn(200, 3500), 'v'.repeat(2000))
     const usedBytes = Number(/used_memory:(\d+)/.exec(await target.text('info', 'memory'))![1])
     for (const policy of ['noeviction', 'allkeys-lru']) {
       await target.call('config', 'set', 'maxmemory', usedBytes + 2_000_000, 'maxmemory-policy', policy)
-      const { code, stderr } = await cluster.trib(...reshard(cluster, 4000))
+      const { code, stderr } = await cluster.trib(...reshard(cluster, 200))
       expect([await sizesOf(source, target), await slotsAt(source)]).toEqual([[3500, 0], '0-5460'])
       expect([code, stderr]).toEqual([1, expect.stringContaining('left under maxmemory')])
     }
-    const { code, stdout, stderr } = await cluster.trib(...reshard(cluster, 4000, '--allow-eviction'))
+    const { code, stdout, stderr } = await cluster.trib(...reshard(cluster, 200, '--allow-eviction'))
     expect([code, stdout.split('\n').slice(-3).join('\n')], stderr).toEqual([
       0,
       expect.stringMatching(/[1-9]\d+ evicted/),
@@ -173,6 +173,9 @@ async function limitUser(cluster: TribCluster, ...rules: string[]): Promise<void
   for (const node of cluster.nodes)
     await node.call('acl', 'setuser', 'limited', 'reset', 'on', '>secret', '~*', '&*', '+@all', ...rules)
 }
+
+/** A server takes 25 kB of its room at the first call of each command otherwise. */
+const NO_HISTOGRAMS = ['--latency-tracking', 'no']
 
 async function leaveRoom(node: TestNode, freeBytes: number, policy: string): Promise<void> {
   await node.call(
@@ -224,9 +227,9 @@ describe.skipIf(
   })
 
   it('counting the keys of a node that is nearly full evicts none of them', async () => {
-    const { cluster, source } = await threePrimaries('redis-8.8')
+    const { cluster, source } = await threePrimaries('redis-8.8', 0, NO_HISTOGRAMS)
     await Promise.all([writeMixed(source, namesIn(5000, 5000)), limitUser(cluster, '-info')])
-    await leaveRoom(source, 600_000, 'allkeys-lru')
+    await leaveRoom(source, 350_000, 'allkeys-lru')
     const { code, stderr } = await cluster.trib(
       'reshard',
       cluster.address(0),

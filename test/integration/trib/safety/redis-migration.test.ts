@@ -1,8 +1,9 @@
 import { randomBytes } from 'node:crypto'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { TestNode } from '../../../tools/support/redis-nodes.ts'
-import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import { variants } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
+import { describeOn } from '../on-kinds.ts'
 import { TribCluster } from '../trib-cluster.ts'
 import {
   expectServed,
@@ -29,9 +30,7 @@ const activeTasks = async (node: TestNode): Promise<unknown[]> =>
 const slowDown = (node: TestNode, keyDelayMs: number): Promise<unknown> =>
   node.call('config', 'set', 'rdb-key-save-delay', keyDelayMs * 1000)
 
-describe.each(
-  (['redis-8.6', 'redis-8.8'] as const).filter((kind) => !isKindMissing(kind, 'atomic migrations that are disturbed')),
-)('an atomic migration at %s', (kind) => {
+describeOn(variants(['redis-8.6', 'redis-8.8'], 'redis-8.6'), 'an atomic migration at %s', (kind) => {
   let cluster: TribCluster
   let source: TestNode
   let target: TestNode

@@ -6,6 +6,7 @@ import { startNode } from '../../../tools/support/redis-nodes.ts'
 import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
+import { itOn } from '../on-kinds.ts'
 import { namesIn, sizesOf, threePrimaries, writeMixed } from './filled-cluster.ts'
 import { expectSuccess } from './move-lab.ts'
 
@@ -112,34 +113,31 @@ it.skipIf(isKindMissing('redis-7.4', WHAT))('a target that persists less than it
   expect(await warning()).toBe('AOF')
 })
 
-it.each((['redis-6.2', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, WHAT)))(
-  'a replica of %s takes over only once it can save',
-  async (kind) => {
-    const { cluster, source } = await threePrimaries(kind, 1, [
-      '--repl-diskless-sync-delay',
-      '0',
-      '--repl-ping-replica-period',
-      '50',
-    ])
-    const replica = cluster.nodes[3]!
-    expectSuccess(
-      await cluster.trib(
-        'add-node',
-        cluster.address(3),
-        cluster.address(0),
-        '--replica',
-        '--master-id',
-        cluster.ids[0]!,
-        '--yes',
-      ),
-    )
-    await breakSaving(replica)
-    expect(await cluster.trib('failover', cluster.address(3), '--yes')).toMatchObject({
-      code: 1,
-      stderr: expect.stringContaining('cannot save to its disk'),
-    })
-    expect(await source.text('info', 'replication')).toContain('role:master')
-    await replica.call('config', 'set', 'save', '')
-    expectSuccess(await cluster.trib('failover', cluster.address(3), '--yes'))
-  },
-)
+itOn(['redis-6.2', 'valkey-9'], 'a replica of %s takes over only once it can save', async (kind) => {
+  const { cluster, source } = await threePrimaries(kind, 1, [
+    '--repl-diskless-sync-delay',
+    '0',
+    '--repl-ping-replica-period',
+    '50',
+  ])
+  const replica = cluster.nodes[3]!
+  expectSuccess(
+    await cluster.trib(
+      'add-node',
+      cluster.address(3),
+      cluster.address(0),
+      '--replica',
+      '--master-id',
+      cluster.ids[0]!,
+      '--yes',
+    ),
+  )
+  await breakSaving(replica)
+  expect(await cluster.trib('failover', cluster.address(3), '--yes')).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('cannot save to its disk'),
+  })
+  expect(await source.text('info', 'replication')).toContain('role:master')
+  await replica.call('config', 'set', 'save', '')
+  expectSuccess(await cluster.trib('failover', cluster.address(3), '--yes'))
+})

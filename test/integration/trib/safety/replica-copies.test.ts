@@ -3,8 +3,10 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { ServerKind, TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import { variants } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
 import { ImportProcess } from '../live-import/import-process.ts'
+import { itOn } from '../on-kinds.ts'
 import { namesIn, sizesOf, slotsAt, threePrimaries, writeMixed } from './filled-cluster.ts'
 import { expectSuccess } from './move-lab.ts'
 
@@ -41,18 +43,22 @@ async function cutOff(replica: TestNode): Promise<void> {
   await replica.call('client', 'kill', 'type', 'master')
 }
 
-for (const kind of ['redis-7.4', 'redis-8.8', 'valkey-9'] as const) {
-  describe.skipIf(isKindMissing(kind, WHAT))(`a replica of ${kind} with the only copies`, () => {
-    it('is named by a backup, which lacks them', async () => {
-      const { cluster, primary, replica } = await withReplicas(kind)
-      await cutOff(replica)
-      await primary.call('flushall')
-      const { stdout } = await cluster.trib('backup', cluster.address(1), join(cluster.journalFolder, 'backup'))
-      expect(stdout).toMatch(/Not fully verified.*\n.*may be the only copies/)
-      expect(stdout).not.toContain('[OK] Backup')
-    })
+const KINDS = ['redis-7.4', 'redis-8.8', 'valkey-9'] as const
 
-    it('stops what would make it drop them, until they are restored as advised', async () => {
+describe('a replica with the only copies', () => {
+  itOn(variants(KINDS, 'redis-8.8'), 'is named by a backup, which lacks them (%s)', async (kind) => {
+    const { cluster, primary, replica } = await withReplicas(kind)
+    await cutOff(replica)
+    await primary.call('flushall')
+    const { stdout } = await cluster.trib('backup', cluster.address(1), join(cluster.journalFolder, 'backup'))
+    expect(stdout).toMatch(/Not fully verified.*\n.*may be the only copies/)
+    expect(stdout).not.toContain('[OK] Backup')
+  })
+
+  itOn(
+    variants(KINDS, 'redis-7.4'),
+    'stops what would make it drop them, until they are restored as advised (%s)',
+    async (kind) => {
       const { cluster, primary, replica } = await withReplicas(kind, [0, 1, 2])
       await cutOff(replica)
       await primary.call('flushall')
@@ -73,9 +79,13 @@ for (const kind of ['redis-7.4', 'redis-8.8', 'valkey-9'] as const) {
       expectSuccess(await cluster.trib('restore', seed, folder))
       expectSuccess(await cluster.trib(...reshard, '--yes'))
       expect((await sizesOf(primary, cluster.nodes[1]!)).reduce((sum, size) => sum + size)).toBe(NAMES.length)
-    })
+    },
+  )
 
-    it('takes over in a repair, although the others have forgotten its primary', async () => {
+  itOn(
+    variants(KINDS, 'valkey-9'),
+    'takes over in a repair, although the others have forgotten its primary (%s)',
+    async (kind) => {
       const { cluster, primary, replica } = await withReplicas(kind)
       await primary.crash()
       for (const node of cluster.nodes.slice(1, 3)) await node.call('cluster', 'forget', cluster.ids[0]!)
@@ -84,9 +94,9 @@ for (const kind of ['redis-7.4', 'redis-8.8', 'valkey-9'] as const) {
         stdout: expect.stringContaining('Not fully verified'),
       })
       expect([await sizesOf(replica), await slotsAt(replica)]).toEqual([[NAMES.length], '0-5460'])
-    })
-  })
-}
+    },
+  )
+})
 
 describe.skipIf(isKindMissing('redis-7.4', WHAT))('a primary that has begun another replication history', () => {
   it('gives no slots away, and keeps its replica, while that has even a few keys more', async () => {

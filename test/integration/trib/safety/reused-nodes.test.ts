@@ -3,6 +3,7 @@ import { startNode, type ServerKind } from '../../../tools/support/redis-nodes.t
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
 import { ImportProcess } from '../live-import/import-process.ts'
+import { itOn } from '../on-kinds.ts'
 import { CLUSTER_ARGUMENTS } from '../trib-cluster.ts'
 import { sizesOf, threePrimaries } from './filled-cluster.ts'
 import { withServer } from './import-lab.ts'
@@ -28,7 +29,8 @@ async function withReplicas(kind: ServerKind, primaryIndexes: readonly number[],
   return { cluster, source }
 }
 
-it.each((['redis-6.2', 'redis-7.4', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, WHAT)))(
+itOn(
+  ['redis-6.2', 'redis-7.4', 'valkey-9'],
   'a node of %s that was reset gets no slots while its cluster still knows it',
   async (kind) => {
     const { cluster, source } = await withReplicas(kind, [0], 2)

@@ -1,5 +1,4 @@
-/** The rounds of a test that is worth repeating: `SLOTSCOPE_ROUNDS=20` runs it twenty times in a row. */
-export const ROUNDS: readonly number[] = Array.from(
-  { length: Number(process.env['SLOTSCOPE_ROUNDS'] ?? 1) },
-  (_, i) => i + 1,
-)
+import { amount } from '../../../tools/support/tier.ts'
+
+/** The rounds of a test that is worth repeating. */
+export const ROUNDS: readonly number[] = Array.from({ length: amount('SLOTSCOPE_ROUNDS', 1, 20) }, (_, i) => i + 1)

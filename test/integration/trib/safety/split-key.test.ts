@@ -21,58 +21,61 @@ const CASES = [
   { kind: 'redis-8.8', slots: [0, 1], then: 'rollback' },
 ] as const
 
-describe.each(CASES.filter(({ kind }) => !isKindMissing(kind, 'keys that a failover splits')))(
+describe.each(CASES)(
   'a list that had moved when its $kind source was lost, and that a client began anew',
   ({ kind, slots, then }) => {
-    it(`is named by ${then}, which fails, and both values can be had`, async () => {
-      const cluster = await TribCluster.start(kind, { primaries: 3, replicas: 1 })
-      try {
-        const [source, target] = [cluster.nodes[0]!, cluster.nodes[1]!]
-        const successor = await replicaOf(cluster, 0)
-        await Promise.all(
-          slots.flatMap((slot) =>
-            slotRun(0, LISTS).map((i) => source.call('rpush', `{${tagOfSlot(slot)}}:${i}`, 'before')),
-          ),
-        )
-        const { child, ended } = await startMove(cluster, `0-${slots.at(-1)!}`, '--throttle', '5', '--pipeline', '1')
-        await until('keys have arrived', async () => (await keysOfSlots(target, [0])) > 1)
-        child.kill('SIGKILL')
-        await ended
-        const [key] = (await target.call('cluster', 'getkeysinslot', 0, 1)) as [string]
-        await until(
-          'the replica knows that the key has gone',
-          async () => !((await successor.call('cluster', 'getkeysinslot', 0, LISTS)) as string[]).includes(key),
-        )
-        await source.crash()
-        await successor.call('cluster', 'failover', 'takeover')
-        await until('the client has pushed', async () => (await successor.call('rpush', key, 'after')) === 1)
-        await untilClusterOk([cluster.nodes[2]!])
+    it.skipIf(isKindMissing(kind, 'keys that a failover splits'))(
+      `is named by ${then}, which fails, and both values can be had`,
+      async () => {
+        const cluster = await TribCluster.start(kind, { primaries: 3, replicas: 1 })
+        try {
+          const [source, target] = [cluster.nodes[0]!, cluster.nodes[1]!]
+          const successor = await replicaOf(cluster, 0)
+          await Promise.all(
+            slots.flatMap((slot) =>
+              slotRun(0, LISTS).map((i) => source.call('rpush', `{${tagOfSlot(slot)}}:${i}`, 'before')),
+            ),
+          )
+          const { child, ended } = await startMove(cluster, `0-${slots.at(-1)!}`, '--throttle', '5', '--pipeline', '1')
+          await until('keys have arrived', async () => (await keysOfSlots(target, [0])) > 1)
+          child.kill('SIGKILL')
+          await ended
+          const [key] = (await target.call('cluster', 'getkeysinslot', 0, 1)) as [string]
+          await until(
+            'the replica knows that the key has gone',
+            async () => !((await successor.call('cluster', 'getkeysinslot', 0, LISTS)) as string[]).includes(key),
+          )
+          await source.crash()
+          await successor.call('cluster', 'failover', 'takeover')
+          await until('the client has pushed', async () => (await successor.call('rpush', key, 'after')) === 1)
+          await untilClusterOk([cluster.nodes[2]!])
 
-        const operation = await unfinished(cluster)
-        const { code, stdout, stderr } = await cluster.trib(then, operation, '--throttle', '100000000')
-        expect(code, stdout + stderr).toBe(1)
-        expect(stderr).toContain('1 key(s) were split')
-        expect(stderr).toContain(`- ${key}\n`)
-        const owner: TestNode = then === 'resume' ? target : successor
-        expect(await keysOfSlots(owner, slots)).toBe(slots.length * LISTS)
-        expect(await openSlots([successor, target])).toEqual([])
-        expectSuccess(await cluster.trib(then, operation))
+          const operation = await unfinished(cluster)
+          const { code, stdout, stderr } = await cluster.trib(then, operation, '--throttle', '100000000')
+          expect(code, stdout + stderr).toBe(1)
+          expect(stderr).toContain('1 key(s) were split')
+          expect(stderr).toContain(`- ${key}\n`)
+          const owner: TestNode = then === 'resume' ? target : successor
+          expect(await keysOfSlots(owner, slots)).toBe(slots.length * LISTS)
+          expect(await openSlots([successor, target])).toEqual([])
+          expectSuccess(await cluster.trib(then, operation))
 
-        await Promise.all(
-          cluster.nodes
-            .filter((node) => node !== source)
-            .map((node) => node.call('cluster', 'forget', cluster.ids[0]!)),
-        )
-        await owner.call('rename', key, `${key}:later`)
-        expectSuccess(await cluster.trib(...(/slotscope trib (restore .*)/.exec(stderr)?.[1] ?? '').split(' ')))
-        expect([await owner.call('lrange', key, 0, -1), await owner.call('lrange', `${key}:later`, 0, -1)]).toEqual([
-          ['before'],
-          ['after'],
-        ])
-      } finally {
-        await cluster.stop()
-      }
-    })
+          await Promise.all(
+            cluster.nodes
+              .filter((node) => node !== source)
+              .map((node) => node.call('cluster', 'forget', cluster.ids[0]!)),
+          )
+          await owner.call('rename', key, `${key}:later`)
+          expectSuccess(await cluster.trib(...(/slotscope trib (restore .*)/.exec(stderr)?.[1] ?? '').split(' ')))
+          expect([await owner.call('lrange', key, 0, -1), await owner.call('lrange', `${key}:later`, 0, -1)]).toEqual([
+            ['before'],
+            ['after'],
+          ])
+        } finally {
+          await cluster.stop()
+        }
+      },
+    )
   },
 )
 

@@ -1,7 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { isKindMissing, type ServerKind } from '../../../tools/support/server-kinds.ts'
+import { IS_FULL } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
 import { ImportProcess } from '../live-import/import-process.ts'
+import { describeOn } from '../on-kinds.ts'
 import { TribCluster } from '../trib-cluster.ts'
 import { sizesOf, threePrimaries } from './filled-cluster.ts'
 import {
@@ -32,45 +34,44 @@ async function interrupt(cluster: TribCluster, slots: readonly number[], ...opti
   return stderr
 }
 
-describe.each((['redis-7.4', 'valkey-9.0'] as const).filter((kind) => has(kind)))(
-  'Ctrl-C in a throttled move at %s',
-  (kind) => {
-    let cluster: TribCluster
-    beforeAll(async () => void (cluster = await TribCluster.start(kind, { primaries: 3 })))
-    afterAll(() => cluster.stop())
+describeOn(['redis-7.4', 'valkey-9.0'], 'Ctrl-C in a throttled move at %s', (kind) => {
+  let cluster: TribCluster
+  beforeAll(async () => void (cluster = await TribCluster.start(kind, { primaries: 3 })))
+  afterAll(() => cluster.stop())
 
-    it.each([
-      { slots: slotRun(0, 12), keysEach: 1000, options: ['--throttle', '1'], then: 'rollback', isClosed: true },
-      { slots: slotRun(20, 1), keysEach: 100_000, options: ['--throttle', '1'], then: 'resume', isClosed: undefined },
-      {
-        slots: slotRun(30, 1),
-        keysEach: 100_000,
-        options: ['--throttle', '20', '--pipeline', '1'],
-        then: 'rollback',
-        isClosed: false,
-      },
-    ])(
-      'stops at once with $keysEach keys a slot and $options, says which slots are open, and $then ends it',
-      async ({ slots, keysEach, options, then, isClosed }) => {
-        const [source, target] = [cluster.nodes[0]!, cluster.nodes[1]!]
-        await fillSlots(source, slots, keysEach)
-        const said = await interrupt(cluster, slots, ...options)
-        const open = await openSlots(cluster.nodes)
-        if (isClosed !== undefined) expect(open).toEqual(isClosed ? [] : slots)
-        expect(said).toContain(
-          open.length === 0
-            ? 'no slot is open'
-            : `1 slot(s) still open from ${cluster.address(0)} to ${cluster.address(1)}: ${open[0]!}.`,
-        )
-        expect((await keysOfSlots(source, slots)) + (await keysOfSlots(target, slots))).toBe(slots.length * keysEach)
-        expectSuccess(await cluster.trib(then, await unfinished(cluster), ...UNTHROTTLED))
-        await expectServed(then === 'resume' ? target : source, slots, keysEach)
-        expect(await keysOfSlots(then === 'resume' ? source : target, slots)).toBe(0)
-        await Promise.all([source.call('flushall'), target.call('flushall')])
-      },
-    )
-  },
-)
+  const stops = [
+    { slots: slotRun(0, 12), keysEach: 1000, options: ['--throttle', '1'], then: 'rollback', isClosed: true },
+    { slots: slotRun(20, 1), keysEach: 100_000, options: ['--throttle', '1'], then: 'resume', isClosed: undefined },
+    {
+      slots: slotRun(30, 1),
+      keysEach: 100_000,
+      options: ['--throttle', '20', '--pipeline', '1'],
+      then: 'rollback',
+      isClosed: false,
+    },
+  ]
+  // Each is tried on one kind in `npm test`.
+  it.each(stops.filter(({ then }) => IS_FULL || (then === 'resume') === (kind === 'valkey-9.0')))(
+    'stops at once with $keysEach keys a slot and $options, says which slots are open, and $then ends it',
+    async ({ slots, keysEach, options, then, isClosed }) => {
+      const [source, target] = [cluster.nodes[0]!, cluster.nodes[1]!]
+      await fillSlots(source, slots, keysEach)
+      const said = await interrupt(cluster, slots, ...options)
+      const open = await openSlots(cluster.nodes)
+      if (isClosed !== undefined) expect(open).toEqual(isClosed ? [] : slots)
+      expect(said).toContain(
+        open.length === 0
+          ? 'no slot is open'
+          : `1 slot(s) still open from ${cluster.address(0)} to ${cluster.address(1)}: ${open[0]!}.`,
+      )
+      expect((await keysOfSlots(source, slots)) + (await keysOfSlots(target, slots))).toBe(slots.length * keysEach)
+      expectSuccess(await cluster.trib(then, await unfinished(cluster), ...UNTHROTTLED))
+      await expectServed(then === 'resume' ? target : source, slots, keysEach)
+      expect(await keysOfSlots(then === 'resume' ? source : target, slots)).toBe(0)
+      await Promise.all([source.call('flushall'), target.call('flushall')])
+    },
+  )
+})
 
 describe.skipIf(!has('valkey-8', 'valkey-9'))('a move to a newer server, which alone can migrate atomically', () => {
   let cluster: TribCluster

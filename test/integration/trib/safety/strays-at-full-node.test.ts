@@ -1,15 +1,14 @@
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, onTestFinished } from 'vitest'
 import { keySlot } from '../../../../src-main/engine/key-slot.ts'
 import { TribNode } from '../../../../src-main/trib/trib-node.ts'
 import { takeSnapshot } from '../../../../src-main/trib/verify/snapshot.ts'
 import { judge } from '../../../../src-main/trib/verify/verdict.ts'
 import { startNodes, stopNodes } from '../../../tools/support/redis-nodes.ts'
-import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
+import { itOn } from '../on-kinds.ts'
 
-const KINDS = (['redis-7.4', 'redis-8.8'] as const).filter((kind) => !isKindMissing(kind, 'stray keys at a full node'))
-
-it.each(KINDS)(
+itOn(
+  ['redis-7.4', 'redis-8.8'],
   'stray keys that a full node had while clients deleted others are not taken for new ones: %s',
   async (kind) => {
     const nodes = await startNodes(kind, 1, [

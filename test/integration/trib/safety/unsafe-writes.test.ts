@@ -1,18 +1,18 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { Redis } from 'ioredis'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { PROVEN_COMMANDS } from '../../../../src-main/trib/mover/atomic/proven-commands.ts'
 import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import { variants } from '../../../tools/support/tier.ts'
+import { describeOn } from '../on-kinds.ts'
 import { threePrimaries } from './filled-cluster.ts'
 import { fillSlots, slowMigration } from './move-lab.ts'
 import { WRITE_CASES } from './write-cases.ts'
 
 /** That of the tag `{user1000}`. It is at the first node. */
 const SLOT = 3443
-const KINDS = (['redis-8.6', 'redis-8.8', 'valkey-9.0', 'valkey-9'] as const).filter(
-  (kind) => !isKindMissing(kind, 'writes during an atomic migration'),
-)
+const NEWEST = ['redis-8.8', 'valkey-9'] as const
 
 /** The string `v` in RDB 6. */
 const PAYLOAD = Buffer.from('000176060007e5a632ec6db65d', 'hex')
@@ -40,7 +40,7 @@ it('every proven command has a case', () => {
   expect(new Set(WRITE_CASES.map(({ write }) => write.split(' ')[0]))).toEqual(PROVEN_COMMANDS)
 })
 
-describe.each(KINDS)('an atomic migration of %s', (kind) => {
+describeOn(variants(['redis-8.6', 'valkey-9.0', ...NEWEST], ...NEWEST), 'an atomic migration of %s', (kind) => {
   it('passes on every proven command, alone and in a transaction', async () => {
     const { cluster, source, target } = await threePrimaries(kind)
     const client = new Redis({ port: source.port })
@@ -65,7 +65,7 @@ describe.each(KINDS)('an atomic migration of %s', (kind) => {
   })
 })
 
-describe.each(KINDS.filter((kind) => kind === 'redis-8.8' || kind === 'valkey-9'))('scripts at %s', (kind) => {
+describeOn(NEWEST, 'scripts at %s', (kind) => {
   const count = (node: TestNode): Promise<unknown> =>
     Promise.all([
       node.call('multi'),
@@ -117,24 +117,21 @@ describe.each(KINDS.filter((kind) => kind === 'redis-8.8' || kind === 'valkey-9'
   })
 })
 
-describe.each(KINDS.filter((kind) => kind === 'redis-8.8' || kind === 'valkey-9'))(
-  'a field of a hash at %s',
-  (kind) => {
-    it.each([
-      ['hpersist', '{user1000}', 'fields', '1', 'field'],
-      ['hsetnx', '{user1000}', 'other', 'value'],
-    ])('is moved key by key if it has an expiry, and gets %s during an atomic migration', async (...write) => {
-      const { cluster, source, target } = await threePrimaries(kind)
-      await source.call('hsetex', '{user1000}', 'ex', 9000, 'fields', 1, 'field', 'value')
-      const { ended } = await slowMigration(cluster, SLOT)
-      await source.call(...write)
-      expect([(await ended).stdout, await target.call('hget', '{user1000}', 'field')]).toEqual([
-        expect.stringMatching(/key by key, because.*clients send H.*\[OK\] Verified/s),
-        'value',
-      ])
-    })
-  },
-)
+describeOn(NEWEST, 'a field of a hash at %s', (kind) => {
+  it.each([
+    ['hpersist', '{user1000}', 'fields', '1', 'field'],
+    ['hsetnx', '{user1000}', 'other', 'value'],
+  ])('is moved key by key if it has an expiry, and gets %s during an atomic migration', async (...write) => {
+    const { cluster, source, target } = await threePrimaries(kind)
+    await source.call('hsetex', '{user1000}', 'ex', 9000, 'fields', 1, 'field', 'value')
+    const { ended } = await slowMigration(cluster, SLOT)
+    await source.call(...write)
+    expect([(await ended).stdout, await target.call('hget', '{user1000}', 'field')]).toEqual([
+      expect.stringMatching(/key by key, because.*clients send H.*\[OK\] Verified/s),
+      'value',
+    ])
+  })
+})
 
 it.skipIf(isKindMissing('redis-8.8', 'VADD'))(
   'an element that is changed during an atomic migration keeps its new vector',

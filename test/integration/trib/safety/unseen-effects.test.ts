@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import { itOn } from '../on-kinds.ts'
 import { leaveStrays, sizesOf, threePrimaries } from './filled-cluster.ts'
 import { withServer } from './import-lab.ts'
 import { expectSuccess } from './move-lab.ts'
@@ -89,17 +90,12 @@ describe.skipIf(isKindMissing('redis-7.4', 'effects that no count shows'))('what
   })
 })
 
-it.each((['redis-8.8', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, 'pending entries')))(
-  'a move keeps pending entries whose message was deleted: %s',
-  async (kind) => {
-    const { cluster, source, target } = await threePrimaries(kind)
-    for (const id of ['1-0', '2-0']) await source.call('xadd', '{b}', id, 'field', 'value')
-    await source.call('xgroup', 'create', '{b}', 'group', 0)
-    await source.call('xreadgroup', 'group', 'group', 'consumer', 'streams', '{b}', '>')
-    await source.call('xdel', '{b}', '1-0')
-    expectSuccess(
-      await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes'),
-    )
-    expect(await target.call('xpending', '{b}', 'group')).toEqual([2, '1-0', '2-0', [['consumer', '2']]])
-  },
-)
+itOn(['redis-8.8', 'valkey-9'], 'a move keeps pending entries whose message was deleted: %s', async (kind) => {
+  const { cluster, source, target } = await threePrimaries(kind)
+  for (const id of ['1-0', '2-0']) await source.call('xadd', '{b}', id, 'field', 'value')
+  await source.call('xgroup', 'create', '{b}', 'group', 0)
+  await source.call('xreadgroup', 'group', 'group', 'consumer', 'streams', '{b}', '>')
+  await source.call('xdel', '{b}', '1-0')
+  expectSuccess(await cluster.trib('reshard', cluster.address(0), '--to', cluster.ids[1]!, '--ranges', '3300', '--yes'))
+  expect(await target.call('xpending', '{b}', 'group')).toEqual([2, '1-0', '2-0', [['consumer', '2']]])
+})
