@@ -2,11 +2,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { slotscope } from '../../tools/support/program.ts'
 import { startNodes, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 
 const KINDS: readonly ServerKind[] = [
   'slotscope',
-  ...REAL_KINDS.filter((kind) => !isKindMissing(kind, 'trib on real servers beside embedded ones')),
+  ...variants(REAL_KINDS, 'redis-server', 'valkey-9').filter(
+    (kind) => !isKindMissing(kind, 'trib on real servers beside embedded ones'),
+  ),
 ]
 
 /** `trib` must not care whose nodes it works on: the same words, ids and ports apart. */

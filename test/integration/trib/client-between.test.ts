@@ -7,7 +7,7 @@ import { preloading } from '../../tools/support/preloading.ts'
 import { type Finished, slotscope, startSlotscope } from '../../tools/support/program.ts'
 import type { TestNode } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES } from '../../tools/support/server-kinds.ts'
-import { variants } from '../../tools/support/tier.ts'
+import { variants, IS_FULL } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { KeyLedger, tagsOf } from './safe-moves/key-ledger.ts'
 import { TribCluster } from './trib-cluster.ts'
@@ -20,6 +20,10 @@ const SLOTS = 64
 const KEYS_PER_SLOT = 10
 /** Fix asks many questions about each. */
 const FIXED_SLOTS = 4
+const ENDS = [
+  { verb: 'rollback', slots: SLOTS, quickKind: 'redis-server' },
+  { verb: 'fix', slots: FIXED_SLOTS, quickKind: 'valkey-8' },
+] as const
 /** The client visits every slot before each of trib's commands, which takes minutes beside other tests. */
 const RUN_MS = 360_000
 
@@ -79,19 +83,19 @@ describe.each(KINDS)('a client that writes and reads between any two commands of
       expect(missed).toBe('')
     })
 
-    it.each([
-      ['rollback', SLOTS],
-      ['fix', FIXED_SLOTS],
-    ] as const)('misses nothing while %s ends what was interrupted', async (verb, slots) => {
-      await begin()
-      const operation = await killedReshard(slots)
-      const { code, stdout, missed } = await withClientBetween(
-        verb,
-        ...(verb === 'fix' ? ['--yes', cluster.address(0)] : [operation, '--throttle', '100000']),
-      )
-      expect(code, stdout).toBe(0)
-      expect(missed).toBe('')
-    })
+    it.each(ENDS.filter(({ quickKind }) => IS_FULL || quickKind === kind))(
+      'misses nothing while $verb ends what was interrupted',
+      async ({ verb, slots }) => {
+        await begin()
+        const operation = await killedReshard(slots)
+        const { code, stdout, missed } = await withClientBetween(
+          verb,
+          ...(verb === 'fix' ? ['--yes', cluster.address(0)] : [operation, '--throttle', '100000']),
+        )
+        expect(code, stdout).toBe(0)
+        expect(missed).toBe('')
+      },
+    )
   })
 })
 

@@ -1,11 +1,11 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { tribCommand } from '../../../src-main/cli/trib.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { startNode, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { until } from '../../tools/support/until.ts'
 import { type Captured, capture } from '../../unit/trib/capture.ts'
+import { builtTrib } from './built-trib.ts'
 import { CLUSTER_ARGUMENTS, countWrongKeys, TribCluster, writeKeys } from './trib-cluster.ts'
 
 const KEYS = 600
@@ -25,7 +25,7 @@ class LossyCluster {
   }
 
   fix(...options: readonly string[]): Promise<Captured> {
-    return capture(tribCommand, ['fix', '--yes', ...options, this.cluster.address(0)])
+    return capture(builtTrib, ['fix', '--yes', ...options, this.cluster.address(0)])
   }
 
   /** What it holds is on disk, and it is gone. */
@@ -209,7 +209,7 @@ describe.skipIf(isMissing('redis-server', 'fix where nodes are lost'))(
         await lab.kill(2)
         await lab.untilFailed(2)
         expect((await lab.fix()).exitCode).toBe(1)
-        const removal = await capture(tribCommand, ['del-node', lab.cluster.address(0), lab.cluster.ids[2]!])
+        const removal = await capture(builtTrib, ['del-node', lab.cluster.address(0), lab.cluster.ids[2]!])
         expect(removal.stderr).toContain(
           `is marked as failed (FAIL).\n      If it is gone for good: slotscope trib forget ${lab.cluster.address(0)} ${lab.cluster.ids[2]!}`,
         )

@@ -6,7 +6,7 @@ import { until } from '../../tools/support/until.ts'
 import { wrongSamples, writeSamples } from './sample-data.ts'
 import { TribCluster } from './trib-cluster.ts'
 
-const KINDS = variants<ServerKind>(['slotscope', ...REAL_KINDS], 'slotscope', 'redis-8')
+const KINDS = variants<ServerKind>(['slotscope', ...REAL_KINDS], 'redis-8')
 /** Some everywhere, and a crowd in one slot that is among those that move. */
 const KEYS = [
   ...Array.from({ length: 2000 }, (_, i) => `key:${i}`),

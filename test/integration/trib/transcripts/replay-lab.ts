@@ -2,13 +2,13 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Cluster } from 'ioredis'
-import { tribCommand } from '../../../../src-main/cli/trib.ts'
 import { freePorts } from '../../../tools/support/free-ports.ts'
 import { run } from '../../../tools/support/program.ts'
 import { startNodes, stopNodes, type TestNode } from '../../../tools/support/redis-nodes.ts'
 import { uncoverSlots } from '../../../tools/support/uncover-slots.ts'
 import { until } from '../../../tools/support/until.ts'
 import { capture } from '../../../unit/trib/capture.ts'
+import { builtTrib } from '../built-trib.ts'
 import { canonicalLines } from './canonical-lines.ts'
 import { type NamedNode, withAddresses, withNames } from './named-nodes.ts'
 import type { Situation } from './situation.ts'
@@ -78,7 +78,7 @@ export class ReplayLab {
             .split(' ')
             .map((line) => `${line}\n`)
             .join('')
-    const { stdout, stderr, exitCode } = await capture(tribCommand, argv, {
+    const { stdout, stderr, exitCode } = await capture(builtTrib, argv, {
       env: { XDG_DATA_HOME: this.folder },
       ...(typed === undefined ? {} : { input: typed }),
     })
