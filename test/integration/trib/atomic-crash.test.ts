@@ -10,7 +10,7 @@ import { CLUSTER_ARGUMENTS, TribCluster } from './trib-cluster.ts'
 
 /** The commands of the reading beforehand are tried in crash.test.ts. */
 const LAST_COMMANDS = 48
-const POINTS = 4
+const POINTS = 3
 
 for (const [victim, quick] of [
   ['source', EMBEDDED.valkey],

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { tryVersions } from '../../tools/servers/kind-run.ts'
 import { backupAndRestore } from '../../tools/servers/operations/data.ts'
+import { failover } from '../../tools/servers/operations/failover.ts'
+import { add } from '../../tools/servers/operations/membership.ts'
+import { reshard } from '../../tools/servers/operations/slots.ts'
 import { CONDA_KINDS, isKindMissing, KIND_NAMES } from '../../tools/support/server-kinds.ts'
 import { IS_FULL, variants } from '../../tools/support/tier.ts'
 

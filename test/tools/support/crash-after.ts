@@ -1,13 +1,15 @@
-import { writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { Socket } from 'node:net'
 
 /**
  * Preloaded into a process under test (`node --import`): kills it right after the RESP command that CRASH_AFTER counts has left it, or
- * writes to CRASH_COUNT_FILE how many commands it sent when it ends. Commands with a word of CRASH_SKIP (`A|B`) in them are not counted.
+ * writes to CRASH_COUNT_FILE how many commands it sent when it ends. Commands with a word of CRASH_SKIP (`A|B`) in them are not counted,
+ * and if CRASH_JOURNALS names a folder, none is until a journal is in it.
  */
 const limit = Number(process.env['CRASH_AFTER'] ?? 0)
 const countFile = process.env['CRASH_COUNT_FILE']
 const skipped = process.env['CRASH_SKIP'] ?? ''
+const journals = process.env['CRASH_JOURNALS']
 const write = Socket.prototype.write as (this: Socket, ...args: unknown[]) => boolean
 /** The preflight and the verification ask these by the thousand. Counts of the first ten slots stay, for tests of a few slots crash between them. */
 const SURVEYING =
@@ -22,9 +24,14 @@ function countedWrite(this: Socket, ...args: unknown[]): boolean {
     (skipped !== '' && skipped.split('|').some((word) => (args[0] as string).includes(word)))
   )
     return written
+  if (sent === 0 && journals !== undefined && !hasJournal(journals)) return written
   sent++
   if (sent === limit) killNow(this)
   return written
+}
+
+function hasJournal(folder: string): boolean {
+  return existsSync(folder) && readdirSync(folder).some((name) => name.endsWith('.jsonl'))
 }
 
 /** A pipeline is corked: what was sent before has to leave, what comes after must not. */

@@ -83,11 +83,13 @@ export class CrashLab {
   }
 
   /** A run in a process of its own, that may be killed. */
-  killable(argv: readonly string[], env: Record<string, string>): Promise<Finished> {
-    return slotscope(['trib', ...argv], {
+  killable({ argv, uncounted }: CrashSubject, env: Record<string, string>): Promise<Finished> {
+    this.clearJournals()
+    return slotscope(['trib', ...argv(this)], {
       env: {
         XDG_DATA_HOME: this.cluster.journalFolder,
         ...PRELOAD,
+        CRASH_SKIP: uncounted ?? '',
         ...env,
       },
       timeoutMs: 60_000,
@@ -95,12 +97,9 @@ export class CrashLab {
   }
 
   /** How many commands a whole run sends. */
-  async commandCount({ argv, uncounted }: CrashSubject, ...options: readonly string[]): Promise<number> {
+  async commandCount(subject: CrashSubject, env: Record<string, string>): Promise<number> {
     const file = join(this.cluster.journalFolder, 'count')
-    const { code, stdout, stderr } = await this.killable([...argv(this), ...options], {
-      CRASH_COUNT_FILE: file,
-      CRASH_SKIP: uncounted ?? '',
-    })
+    const { code, stdout, stderr } = await this.killable(subject, { CRASH_COUNT_FILE: file, ...env })
     expect(code, stdout + stderr).toBe(0)
     return Number(readFileSync(file, 'utf8'))
   }
@@ -116,12 +115,12 @@ export class CrashLab {
   }
 
   /** `trib` reads all journals, and a run with every point would leave a thousand. */
-  clearJournals(): void {
+  private clearJournals(): void {
     for (const folder of [this.journals, join(this.cluster.journalFolder, SCRATCH)])
       rmSync(folder, { recursive: true, force: true })
   }
 
-  private get journals(): string {
+  get journals(): string {
     return join(this.cluster.journalFolder, 'slotscope', 'trib')
   }
 

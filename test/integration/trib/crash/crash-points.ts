@@ -5,6 +5,8 @@ import type { CrashSubject } from './crash-subject.ts'
 
 /** Multiples of it, taken modulo 1, are spread evenly however many there are. */
 const GOLDEN = 0.618
+/** A command of the reading that comes before every operation. */
+const READING_POINT = 10
 
 interface Tally {
   commands: number
@@ -41,9 +43,9 @@ export async function tryCrashPoints(
   name = subject.name,
 ): Promise<void> {
   await subject.prepare(lab)
-  const readingCommands = 'count' in which ? await lab.commandCount(subject, '--dry-run') : 0
+  const counting: Record<string, string> = 'count' in which ? { CRASH_JOURNALS: lab.journals } : {}
   const tally: Tally = {
-    commands: await lab.commandCount(subject),
+    commands: await lab.commandCount(subject, counting),
     points: 0,
     beforeAnything: 0,
     afterAll: 0,
@@ -51,11 +53,15 @@ export async function tryCrashPoints(
     rolledBack: 0,
   }
   await subject.expectDone(lab)
-  const points =
-    'count' in which ? spreadPoints(readingCommands, tally.commands, which) : stridePoints(tally.commands, which)
-  for (const point of points) await crashAt(lab, subject, point, tally)
+  const crash = (point: number): Promise<void> => crashAt(lab, subject, point, counting, tally)
+  if ('count' in which) {
+    await crashAt(lab, subject, READING_POINT, {}, tally)
+    for (const point of spreadPoints(tally.commands, which)) await crash(point)
+    // A run that has to wait less sends fewer commands, and may have ended before its point.
+    for (let point = 1; tally.rolledBack === 0 && point <= 2; point++) await crash(point)
+    expect(tally.rolledBack, 'rollbacks, of which each follows a resume').toBeGreaterThan(0)
+  } else for (const point of stridePoints(tally.commands, which)) await crash(point)
   process.stdout.write(`crash points of ${name}: ${JSON.stringify(tally)}\n`)
-  expect(tally.points).toBe(points.length)
 }
 
 function stridePoints(commandCount: number, { from, stride }: Strides): number[] {
@@ -63,21 +69,20 @@ function stridePoints(commandCount: number, { from, stride }: Strides): number[]
   return Array.from({ length: Math.max(0, Math.ceil((commandCount - first) / stride)) }, (_, i) => first + i * stride)
 }
 
-function spreadPoints(first: number, commandCount: number, { count, turn = 0 }: Spread): number[] {
-  const step = Math.max(1, (commandCount - first) / count)
+function spreadPoints(commandCount: number, { count, turn = 0 }: Spread): number[] {
   const shift = (turn * GOLDEN) % 1
-  return [...new Set(Array.from({ length: count }, (_, i) => Math.floor(first + (i + shift) * step)))].filter(
-    (point) => point >= 1 && point < commandCount,
-  )
+  return [...new Set(Array.from({ length: count }, (_, i) => 1 + Math.floor(((i + shift) * commandCount) / count)))]
 }
 
-async function crashAt(lab: CrashLab, subject: CrashSubject, point: number, tally: Tally): Promise<void> {
+async function crashAt(
+  lab: CrashLab,
+  subject: CrashSubject,
+  point: number,
+  counting: Record<string, string>,
+  tally: Tally,
+): Promise<void> {
   await subject.prepare(lab)
-  lab.clearJournals()
-  const crashed = await lab.killable(subject.argv(lab), {
-    CRASH_AFTER: String(point),
-    CRASH_SKIP: subject.uncounted ?? '',
-  })
+  const crashed = await lab.killable(subject, { CRASH_AFTER: String(point), ...counting })
   const operation = await lab.unfinished()
   tally.points++
   expect([null, 0], crashed.stderr).toContain(crashed.code)
