@@ -4,6 +4,7 @@ import { elementsOf } from '../../../src-main/proxy/reply-cutter.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { startNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { type RunningProxy, startProxy } from '../../tools/support/running-proxy.ts'
+import { amount } from '../../tools/support/tier.ts'
 import { bitfields } from '../engine/differential/commands/bitfields.ts'
 import { bitmaps } from '../engine/differential/commands/bitmaps.ts'
 import { blocking } from '../engine/differential/commands/blocking.ts'
@@ -30,7 +31,7 @@ import { TribCluster } from '../trib/trib-cluster.ts'
  * redis-server, and each reply must be the same, byte for byte. SLOTSCOPE_PROXY_COMMANDS sets how many, SLOTSCOPE_SEED which.
  */
 
-const COMMANDS = Number(process.env.SLOTSCOPE_PROXY_COMMANDS ?? 30_000)
+const COMMANDS = amount('SLOTSCOPE_PROXY_COMMANDS', 7000, 1_000_000)
 const SEED = Number(process.env.SLOTSCOPE_SEED ?? 2001)
 const SEQUENCE_LENGTH = 60
 /** Two in one slot, one in another slot of the same node, and one on each other node. */

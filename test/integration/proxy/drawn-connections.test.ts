@@ -6,6 +6,7 @@ import type { Seeded } from '../../tools/fuzz/seeded.ts'
 import type { ServerKind, TestNode } from '../../tools/support/redis-nodes.ts'
 import type { RunningProxy } from '../../tools/support/running-proxy.ts'
 import { isKindMissing } from '../../tools/support/server-kinds.ts'
+import { amount } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { FailingCluster, FAULTS } from './failing-cluster.ts'
 import { ImpatientWriter } from './impatient-writer.ts'
@@ -19,7 +20,7 @@ import { TwinClient } from './twin-client.ts'
  * SLOTSCOPE_SEED the first, SLOTSCOPE_PROXY_KIND the server.
  */
 
-const RUNS = Number(process.env.SLOTSCOPE_PROXY_RUNS ?? 3)
+const RUNS = amount('SLOTSCOPE_PROXY_RUNS', FAULTS.length, 100)
 const SEED = Number(process.env.SLOTSCOPE_SEED ?? 3800)
 const KIND = (process.env.SLOTSCOPE_PROXY_KIND ?? 'redis-7.4') as ServerKind
 const EVENTS = 150

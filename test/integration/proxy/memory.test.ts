@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { slotscope } from '../../tools/support/program.ts'
 import type { RunningProxy } from '../../tools/support/running-proxy.ts'
 import { isKindMissing } from '../../tools/support/server-kinds.ts'
+import { byTier } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { TribCluster } from '../trib/trib-cluster.ts'
 import { clientAt, MODES, portFor, proxyFor } from './proxy-lab.ts'
@@ -73,15 +74,17 @@ describe.skipIf(process.platform !== 'linux' || isKindMissing('redis-7.4', 'the 
           proxy.process.output().includes('a node has dropped its subscriptions'),
         )
       if (mode === 'single')
-        expect(proxy.process.output()).toMatch(
-          /Disconnected 127.0.0.1:\d+: it held much memory while all clients together needed more than 256 MB/,
+        await until('the shell names a client that held much memory', () =>
+          /Disconnected 127.0.0.1:\d+: it held much memory while all clients together needed more than 256 MB/.test(
+            proxy.process.output(),
+          ),
         )
     })
 
     it('keeps no whole keys for its report', async () => {
       const { proxy, port } = await start('--max-memory-mb', '64')
       const [idleMb, client] = [peakMbOf(proxy), clientAt(port)]
-      for (let at = 0; at < 2000; at++) await client.ask(['GET', `${at}:${'k'.repeat(100_000)}`])
+      for (let at = 0; at < byTier(1000, 2000); at++) await client.ask(['GET', `${at}:${'k'.repeat(100_000)}`])
       expect(peakMbOf(proxy) - idleMb).toBeLessThan(64)
     })
 

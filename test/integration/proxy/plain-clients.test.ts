@@ -5,6 +5,7 @@ import { keySlot } from '../../../src-main/engine/key-slot.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { startProxy } from '../../tools/support/running-proxy.ts'
 import { isKindMissing, KIND_NAMES } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { TribCluster } from '../trib/trib-cluster.ts'
 import { appendWith, appendWithPython, appendWithRedisCli, outcomeOf, untilAllGoOn } from './appenders.ts'
@@ -32,11 +33,12 @@ function bullmq(tag: string, port: number) {
   return { appender, done, close: async () => (await worker.close(true), connection.disconnect()) }
 }
 
-describe.each(['redis-server', 'valkey-9'] as const)(
+describe.each(variants(['redis-server', 'valkey-9'], 'redis-server'))(
   'clients that know no clusters, through a single endpoint',
   (kind) => {
     it.skipIf(
-      isKindMissing(kind, 'plain clients') || isMissing('/usr/lib/python3/dist-packages/redis', 'plain clients'),
+      isKindMissing(kind, 'plain clients') ||
+        ['redis-cli', '/usr/lib/python3/dist-packages/redis'].some((program) => isMissing(program, 'plain clients')),
     )(
       `lose nothing in a reshard and two failovers of ${KIND_NAMES[kind]}`,
       { timeout: 300_000 },

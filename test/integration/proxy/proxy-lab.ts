@@ -33,6 +33,18 @@ export function portFor({ port, process }: RunningProxy, node: TestNode): number
   return ready.nodePorts.find((each) => each.node.port === node.port)?.port ?? port
 }
 
+/** A pipeline that keeps the node of the key a busy for seconds, or until {@link hurry} is called with that node. */
+export const SLOW_SCRIPTS = Array.from({ length: 600 }, () => [
+  'EVAL',
+  'if redis.call("EXISTS", KEYS[1]) == 0 then for n = 1, 2e6 do end end',
+  '1',
+  '{a}hurry',
+])
+
+export async function hurry(node: TestNode): Promise<void> {
+  await node.call('set', '{a}hurry', 1)
+}
+
 /** The port that CLUSTER NODES names as the owner of a key's slot. */
 export function ownerPortIn(table: string, key: string): number | undefined {
   const slot = keySlot(key)

@@ -7,7 +7,7 @@ import { type AddressInfo, connect, createServer } from 'node:net'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { ProfileStore } from '../../../src-main/explorer/connect/profile-store.ts'
 import { freePortRow } from '../../tools/support/free-ports.ts'
-import { slotscope, startSlotscope } from '../../tools/support/program.ts'
+import { isMissing, slotscope, startSlotscope } from '../../tools/support/program.ts'
 import { startNodes, stopNodes, type TestNode, untilClusterOk } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../tools/support/server-kinds.ts'
 import { until } from '../../tools/support/until.ts'
@@ -71,21 +71,24 @@ describe.skipIf(isKindMissing('redis-7.4', 'the report of a proxy'))('before one
     expect(proxy.output()).toContain('\nSome commands ended in an error: --trace shows them. The proxy does not see')
   })
 
-  it('a proxy that has run out of file descriptors blames no node, and serves again once clients have left', async () => {
-    const proxy = await proxyFor('single', [`127.0.0.1:${node.port}`])
-    const { pid } = proxy.process.child
-    const clients = Array.from({ length: 20 }, () => clientAt(proxy.port))
-    const socketCount = readdirSync(`/proc/${pid}/fd`).length + clients.length
-    await until('all are accepted', () => readdirSync(`/proc/${pid}/fd`).length >= socketCount)
-    execFileSync('prlimit', ['--pid', String(pid), `--nofile=${socketCount + 5}`])
-    const replies = await Promise.all(clients.map((client) => client.ask('SET a 1')))
-    expect(new Set(replies.map((reply) => (/EMFILE|Too many open files/.test(reply) ? 'EMFILE' : reply)))).toEqual(
-      new Set(['+OK', 'EMFILE']),
-    )
-    for (const client of clients) client.close()
-    await until('it serves again', async () => (await clientAt(proxy.port).ask('SET a 1')) === '+OK')
-    expect((await proxy.stop()).outages).toEqual([])
-  })
+  it.skipIf(isMissing('prlimit', 'a proxy without file descriptors'))(
+    'a proxy that has run out of file descriptors blames no node, and serves again once clients have left',
+    async () => {
+      const proxy = await proxyFor('single', [`127.0.0.1:${node.port}`])
+      const { pid } = proxy.process.child
+      const clients = Array.from({ length: 20 }, () => clientAt(proxy.port))
+      const socketCount = readdirSync(`/proc/${pid}/fd`).length + clients.length
+      await until('all are accepted', () => readdirSync(`/proc/${pid}/fd`).length >= socketCount)
+      execFileSync('prlimit', ['--pid', String(pid), `--nofile=${socketCount + 5}`])
+      const replies = await Promise.all(clients.map((client) => client.ask('SET a 1')))
+      expect(new Set(replies.map((reply) => (/EMFILE|Too many open files/.test(reply) ? 'EMFILE' : reply)))).toEqual(
+        new Set(['+OK', 'EMFILE']),
+      )
+      for (const client of clients) client.close()
+      await until('it serves again', async () => (await clientAt(proxy.port).ask('SET a 1')) === '+OK')
+      expect((await proxy.stop()).outages).toEqual([])
+    },
+  )
 
   it('a saved connection is taken whole or refused, and a read-only one keeps the order of a subscriber’s replies', async () => {
     const home = mkdtempSync(join(tmpdir(), 'slotscope-proxy-'))

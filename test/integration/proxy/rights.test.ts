@@ -6,6 +6,7 @@ import { freePorts } from '../../tools/support/free-ports.ts'
 import { isMissing, slotscope } from '../../tools/support/program.ts'
 import { startNodes, untilClusterOk } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { IS_FULL, variants } from '../../tools/support/tier.ts'
 import { TribCluster } from '../trib/trib-cluster.ts'
 import { clientAt, MODES, portFor, proxyFor } from './proxy-lab.ts'
 import { CLOSED } from './raw-client.ts'
@@ -32,7 +33,19 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const)
     })
     afterAll(() => cluster?.stop())
 
-    describe.each(MODES)('%s', (mode) => {
+    // Redis and Valkey differ here.
+    it.each(MODES)('%s runs or aborts a transaction after MULTI or WATCH in it, as the server does', async (mode) => {
+      const [proxied, direct] = [
+        clientAt(portFor(await proxyFor(mode, [cluster.address(0)]), cluster.nodes[0]!)),
+        clientAt(cluster.nodes[0]!.port),
+      ]
+      for (const nested of ['MULTI', 'WATCH b']) {
+        const lines = ['DEL b', 'MULTI', 'INCR b', nested, 'EXEC', 'GET b', 'DEL b']
+        expect(await proxied.say(...lines)).toEqual(await direct.say(...lines))
+      }
+    })
+
+    describe.each(variants(MODES, kind === 'valkey-9' ? 'recording' : 'single'))('%s', (mode) => {
       const start = async (): Promise<number> => portFor(await proxyFor(mode, [cluster.address(0)]), cluster.nodes[0]!)
 
       it('asks a new connection for a password that was set while others were connected', async () => {
@@ -47,14 +60,6 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const)
           replies.push((await later.ask(line)).slice(0, 7))
         expect(new Set(replies)).toEqual(new Set(['-NOAUTH']))
         expect(await earlier.say('GET b', 'RESET', 'GET b')).toEqual(['$6\r\nsecret', '+RESET', refused('NOAUTH')])
-      })
-
-      it('runs or aborts a transaction after MULTI or WATCH in it, as the server does', async () => {
-        const [proxied, direct] = [clientAt(await start()), clientAt(cluster.nodes[0]!.port)]
-        for (const nested of ['MULTI', 'WATCH b']) {
-          const lines = ['DEL b', 'MULTI', 'INCR b', nested, 'EXEC', 'GET b', 'DEL b']
-          expect(await proxied.say(...lines)).toEqual(await direct.say(...lines))
-        }
       })
 
       it('goes by the last login in HELLO, and by the rights to DISCARD and PING', async () => {
@@ -189,7 +194,7 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const)
       })
     })
 
-    describe('a single endpoint', () => {
+    describe.runIf(IS_FULL || kind === 'valkey-9')('a single endpoint', () => {
       const start = async (): Promise<number> => (await proxyFor('single', [cluster.address(0)])).port
 
       it('takes a new password on a connection whose old one has expired', async () => {
@@ -337,12 +342,8 @@ for (const kind of ['redis-7.4', 'valkey-9'] as const)
           'PUBLISH __keyspace@0__:x twice',
           'PUBLISH __keyspace@0__:x once',
         )
-        expect((await listener.read(4, 1000)).map((message) => message.split('\n').at(-1))).toEqual([
-          'twice',
-          'twice',
-          'once',
-          '(late)',
-        ])
+        const messages = [...(await listener.read(3)), ...(await listener.read(1, 1000))]
+        expect(messages.map((message) => message.split('\n').at(-1))).toEqual(['twice', 'twice', 'once', '(late)'])
       })
 
       it.each(['NOSCRIPT mine', 'NOSCRIPT No matching script.'])(
@@ -431,20 +432,19 @@ describe.skipIf(isMissing('openssl', 'certificates as logins'))('a node that ask
     },
   )
 
-  it.each((['valkey-9', 'redis-8.8'] as const).filter((kind) => !isKindMissing(kind, 'certificates as logins')))(
-    'does not take that of the proxy for its clients: %s',
-    async (kind) => {
-      const toNode = await start(kind, '--tls-auth-clients-user', 'CN')
-      for (const mode of MODES) {
-        expect(await clientAt((await proxyFor(mode, toNode)).port).say('GET a', 'AUTH secret', 'ACL WHOAMI')).toEqual([
-          refused('NOAUTH'),
-          '+OK',
-          '$7\r\ndefault',
-        ])
-        expect(await clientAt((await proxyFor(mode, ['--lend-login', ...toNode])).port).ask('ACL WHOAMI')).toBe(
-          '$6\r\nclient',
-        )
-      }
-    },
-  )
+  for (const kind of ['valkey-9', 'redis-8.8'] as const)
+    it.skipIf(isKindMissing(kind, 'certificates as logins'))(
+      `does not take that of the proxy for its clients: ${kind}`,
+      async () => {
+        const toNode = await start(kind, '--tls-auth-clients-user', 'CN')
+        for (const mode of MODES) {
+          expect(await clientAt((await proxyFor(mode, toNode)).port).say('GET a', 'AUTH secret', 'ACL WHOAMI')).toEqual(
+            [refused('NOAUTH'), '+OK', '$7\r\ndefault'],
+          )
+          expect(await clientAt((await proxyFor(mode, ['--lend-login', ...toNode])).port).ask('ACL WHOAMI')).toBe(
+            '$6\r\nclient',
+          )
+        }
+      },
+    )
 })

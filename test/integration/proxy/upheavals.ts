@@ -1,11 +1,12 @@
 import { expect } from 'vitest'
 import type { TestNode } from '../../tools/support/redis-nodes.ts'
+import { byTier } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import type { TribCluster } from '../trib/trib-cluster.ts'
 
 /* What happens to a cluster of three primaries with a replica each while applications use it. */
 
-/** Slots 0 to 1499 go from the first primary to the second, in small steps, so that clients meet ASK and TRYAGAIN. */
+/** The lowest slots go from the first primary to the second, in small steps, so that clients meet ASK and TRYAGAIN. */
 export async function reshard(cluster: TribCluster): Promise<void> {
   const { code, stdout, stderr } = await cluster.trib(
     'reshard',
@@ -14,7 +15,7 @@ export async function reshard(cluster: TribCluster): Promise<void> {
     '--to',
     cluster.ids[1]!,
     '--slots',
-    '1500',
+    byTier('300', '1500'),
     '--pipeline',
     '2',
     '--yes',

@@ -11,6 +11,7 @@ import { bytesOf } from '../../../src-main/proxy/replies.ts'
 import type { ProxyMode } from '../../../src-main/proxy/report/report-data.ts'
 import { startNodes } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES } from '../../tools/support/server-kinds.ts'
+import { IS_FULL } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { Wire } from '../engine/differential/wire.ts'
 import { TribCluster } from '../trib/trib-cluster.ts'
@@ -191,36 +192,39 @@ for (const kind of ['redis-server', 'valkey-9', 'slotscope'] as const)
         ])
       })
 
-      it('joins long lists of keys', async () => {
+      it.runIf(IS_FULL || kind === 'redis-server')('joins long lists of keys', async () => {
         const say = await wireTo((await start('single')).port)
         for (const tag of 'abc') await say(`EVAL for\ti=1,20000\tdo\tredis.call("set",KEYS[1]..i,1)end 1 {${tag}}`)
         expect(new Set(elementsOf((await say('KEYS *'))[0]!)).size).toBe(60_000)
       })
 
-      it.each([2, 3] as const)('answers a subscriber in RESP%i as a standalone server does', async (protocol) => {
-        const [alone] = await startNodes('redis-server', 1, ['--save', ''])
-        onTestFinished(() => alone!.stop())
-        const [ours, real] = await Promise.all(
-          [(await start('single')).port, alone!.port].map(async (port) => {
-            const { heard, write } = tap(
-              port,
-              `HELLO ${protocol}\r\nECHO begin\r\nUNSUBSCRIBE\r\nSUBSCRIBE a b a\r\nPSUBSCRIBE n*\r\nSSUBSCRIBE a b c\r\nGET a\r\nPING ready\r\n`,
-            )
-            const say = await wireTo(port)
-            const counts: string[] = []
-            await until('it has subscribed', () => heard().includes('ready'))
-            for (const line of ['PUBLISH a first', 'PUBLISH news second', 'SPUBLISH c third']) {
-              counts.push(...(await say(line)))
-              await until('the message has come', () => heard().includes(line.split(' ')[2]!))
-            }
-            counts.push(...(await say('PUBSUB NUMSUB a x', 'PUBSUB SHARDNUMSUB b', 'PUBSUB NUMPAT')))
-            write('UNSUBSCRIBE a b\r\nPUNSUBSCRIBE\r\nSUNSUBSCRIBE c x\r\nRESET\r\nECHO end\r\n')
-            await until('it has left', () => heard().endsWith('end\r\n'))
-            return [heard().split('begin')[1], counts]
-          }),
-        )
-        expect(ours).toEqual(real)
-      })
+      it.skipIf(isKindMissing('redis-server', 'a subscriber beside a standalone server')).each([2, 3] as const)(
+        'answers a subscriber in RESP%i as a standalone server does',
+        async (protocol) => {
+          const [alone] = await startNodes('redis-server', 1, ['--save', ''])
+          onTestFinished(() => alone!.stop())
+          const [ours, real] = await Promise.all(
+            [(await start('single')).port, alone!.port].map(async (port) => {
+              const { heard, write } = tap(
+                port,
+                `HELLO ${protocol}\r\nECHO begin\r\nUNSUBSCRIBE\r\nSUBSCRIBE a b a\r\nPSUBSCRIBE n*\r\nSSUBSCRIBE a b c\r\nGET a\r\nPING ready\r\n`,
+              )
+              const say = await wireTo(port)
+              const counts: string[] = []
+              await until('it has subscribed', () => heard().includes('ready'))
+              for (const line of ['PUBLISH a first', 'PUBLISH news second', 'SPUBLISH c third']) {
+                counts.push(...(await say(line)))
+                await until('the message has come', () => heard().includes(line.split(' ')[2]!))
+              }
+              counts.push(...(await say('PUBSUB NUMSUB a x', 'PUBSUB SHARDNUMSUB b', 'PUBSUB NUMPAT')))
+              write('UNSUBSCRIBE a b\r\nPUNSUBSCRIBE\r\nSUNSUBSCRIBE c x\r\nRESET\r\nECHO end\r\n')
+              await until('it has left', () => heard().endsWith('end\r\n'))
+              return [heard().split('begin')[1], counts]
+            }),
+          )
+          expect(ours).toEqual(real)
+        },
+      )
 
       it('keeps watching a key after a SELECT that changes nothing', async () => {
         const say = await wireTo((await start('single')).port)

@@ -1,18 +1,24 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { isKindMissing } from '../../tools/support/server-kinds.ts'
+import { byTier } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { TribCluster } from '../trib/trib-cluster.ts'
-import { clientAt, MODES, portFor, proxyFor } from './proxy-lab.ts'
+import { clientAt, hurry, MODES, portFor, proxyFor, SLOW_SCRIPTS } from './proxy-lab.ts'
 import { CLOSED, LATE } from './raw-client.ts'
 
 /* A client that gives up on a command need not close. The keys a, b and c are on the third, the first and the second primary. */
 
-async function start(replicas: number, ...extra: string[]) {
+async function proxyBefore(cluster: TribCluster) {
+  const { port } = await proxyFor('single', [cluster.address(0)])
+  return { nodes: cluster.nodes, connect: () => clientAt(port) }
+}
+
+/** For a test that leaves the cluster changed. */
+async function startOwn(replicas: number, ...extra: string[]) {
   const cluster = await TribCluster.start('redis-7.4', { primaries: 3, replicas, extra })
   onTestFinished(() => cluster.stop())
-  const proxy = await proxyFor('single', [cluster.address(0)])
-  return { nodes: cluster.nodes, proxy, connect: () => clientAt(proxy.port) }
+  return proxyBefore(cluster)
 }
 
 const setByScript = (key: string, value: string): string[] => [
@@ -24,8 +30,17 @@ const setByScript = (key: string, value: string): string[] => [
 ]
 
 describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'))('a single endpoint', () => {
+  let shared: TribCluster
+
+  beforeAll(async () => {
+    const extra = ['--cluster-node-timeout', '60000', '--user', 'reader', 'on', '>pw', '~*', '+@read']
+    shared = await TribCluster.start('redis-7.4', { primaries: 3, extra })
+  })
+  beforeEach(async () => void (await Promise.all(shared.nodes.map((node) => node.call('flushall')))))
+  afterAll(() => shared?.stop())
+
   it('runs writes and scripts that have all waited for a failover in the order in which they came', async () => {
-    const { nodes, connect } = await start(1)
+    const { nodes, connect } = await startOwn(1)
     const pairs = Array.from({ length: 24 }, () => [connect(), connect()] as const)
     await Promise.all(pairs.flat().map((client) => client.ask('GET a')))
     await nodes[2]!.crash()
@@ -50,7 +65,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it('lets nothing that has waited for a stopped node undo a later write', async () => {
-    const { nodes, connect } = await start(0, '--cluster-node-timeout', '60000')
+    const { nodes, connect } = await proxyBefore(shared)
     const { child } = nodes[2]!.process
     onTestFinished(() => void child.kill('SIGCONT'))
     const cases = [
@@ -82,7 +97,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it('lets no script that has waited for another shard undo a later script', async () => {
-    const { nodes, connect } = await start(0, '--cluster-node-timeout', '60000')
+    const { nodes, connect } = await proxyBefore(shared)
     const { child } = nodes[2]!.process
     onTestFinished(() => void child.kill('SIGCONT'))
     const [held, other] = [connect(), connect()]
@@ -98,7 +113,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it('runs all scripts that have waited for their own shard before a later one', async () => {
-    const { nodes, connect } = await start(0, '--cluster-node-timeout', '60000')
+    const { nodes, connect } = await proxyBefore(shared)
     const { child } = nodes[2]!.process
     onTestFinished(() => void child.kill('SIGCONT'))
     const [held, other] = [connect(), connect()]
@@ -116,9 +131,9 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it('lets the end of a long pipeline undo no later write, although no node is slow', async () => {
-    const { connect } = await start(0)
+    const { connect } = await proxyBefore(shared)
     const [loader, writer] = [connect(), connect()]
-    const count = 20_000
+    const count = byTier(8000, 20_000)
     loader.write(...Array.from({ length: count }, (_, at) => `SET ${'ab'[at % 2]} v`), 'SET c old')
     await until('it is under way', () => loader.replies.length > 100)
     await delay(200)
@@ -130,7 +145,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it('dates the end of a pipeline that it has not read yet by when it stopped reading', async () => {
-    const { connect } = await start(0)
+    const { connect } = await proxyBefore(shared)
     const [loader, writer] = [connect(), connect()]
     const count = 12_000
     loader.write(...Array.from({ length: count }, (_, at) => `SET ${'ab'[at % 2]} ${'v'.repeat(2000)}`), 'SET c old')
@@ -144,7 +159,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it('lets no library that has waited for a failover replace a later one', async () => {
-    const { nodes, connect } = await start(1)
+    const { nodes, connect } = await startOwn(1)
     const load = (at: number, text: string): string[] => [
       'FUNCTION',
       'LOAD',
@@ -176,7 +191,8 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
       await client.ask('GET b')
       await cluster.nodes[2]!.call('set', 'a', 'kept')
       direct.write(['EVAL', 'while true do end', '0'])
-      await delay(300)
+      const watcher = clientAt(cluster.nodes[0]!.port)
+      await until('the node is busy', async () => (await watcher.ask('PING')).startsWith('-BUSY'))
       const replies = await client.say('SELECT 3', 'SET a scratch')
       await cluster.nodes[0]!.call('script', 'kill')
       expect([replies, await cluster.nodes[2]!.call('get', 'a')]).toEqual([
@@ -187,7 +203,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   )
 
   it('scans a node again whose connection has broken', async () => {
-    const { nodes, connect } = await start(0)
+    const { nodes, connect } = await proxyBefore(shared)
     await nodes[0]!.call('mset', ...Array.from({ length: 300 }, (_, at) => [`{b}${at}`, 'v']).flat())
     const client = connect()
     const [, cursor, keys] = /^\*2\r\n\$\d+\r\n(\d+)\r\n(.*)$/s.exec(await client.ask('SCAN 0'))!
@@ -200,7 +216,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it('tells the members of one key apart in a long pipeline', async () => {
-    const { connect } = await start(0)
+    const { connect } = await proxyBefore(shared)
     const [loader, writer] = [connect(), connect()]
     const count = 5000
     loader.write(
@@ -217,7 +233,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it('runs SORT with STORE before a later write to its destination, while their slot moves', async () => {
-    const { nodes, connect } = await start(0)
+    const { nodes, connect } = await startOwn(0)
     const [from, to] = [nodes[0]!, nodes[1]!]
     const ids = await Promise.all([from, to].map((node) => node.text('cluster', 'myid')))
     const move = (key: string): Promise<unknown> => from.call('migrate', '127.0.0.1', to.port, key, 0, 5000)
@@ -239,7 +255,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it('takes no key of a transaction to the new node of a slot because a watched one is there', async () => {
-    const { nodes, connect } = await start(0)
+    const { nodes, connect } = await startOwn(0)
     const [from, to] = [nodes[0]!, nodes[1]!]
     const ids = await Promise.all([from, to].map((node) => node.text('cluster', 'myid')))
     await Promise.all([from.call('set', '{b}balance', 100), to.call('cluster', 'setslot', 3300, 'importing', ids[0]!)])
@@ -253,7 +269,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it('counts what a blocked command, a failing script and an expiry of 0 have done as later writes', async () => {
-    const { nodes, connect } = await start(0, '--cluster-node-timeout', '60000')
+    const { nodes, connect } = await proxyBefore(shared)
     const { child } = nodes[2]!.process
     onTestFinished(() => void child.kill('SIGCONT'))
     const [worker, held, other] = [connect(), connect(), connect()]
@@ -273,7 +289,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     expect(await other.say('LLEN {c}work', 'GET c', 'EXISTS {c}session')).toEqual([':1', '$3\r\nnew', ':0'])
   })
 
-  it.skipIf(isKindMissing('valkey-9', 'a proxy before two versions'))(
+  it.skipIf((['redis-7.2', 'valkey-9'] as const).some((kind) => isKindMissing(kind, 'a proxy before two versions')))(
     'keeps the order of a command that only a newer node knows',
     async () => {
       const cluster = await TribCluster.start(['redis-7.2', 'valkey-9', 'redis-7.2'], {
@@ -295,7 +311,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   )
 
   it('runs nothing alone that follows a MULTI or WATCH which a full node has turned away', async () => {
-    const { nodes, connect } = await start(0)
+    const { nodes, connect } = await startOwn(0)
     const fill = (at: number): Promise<unknown> => nodes[at]!.call('config', 'set', 'maxclients', 1)
     const linked = connect()
     await linked.ask('GET a')
@@ -315,7 +331,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it('ends a FLUSHALL that waits for a shard once others have written', async () => {
-    const { nodes, connect } = await start(1, '--cluster-require-full-coverage', 'no')
+    const { nodes, connect } = await startOwn(1, '--cluster-require-full-coverage', 'no')
     const [flusher, writer] = [connect(), connect()]
     await writer.ask('SET c before')
     await nodes[2]!.crash()
@@ -330,15 +346,14 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it('lets no refused write affect a client that has half-closed', async () => {
-    const { nodes, connect } = await start(0, '--user', 'reader', 'on', '>pw', '~*', '+@read')
+    const { nodes, connect } = await proxyBefore(shared)
     const [loader, reader] = [connect(), connect()]
     await reader.ask('AUTH reader pw')
-    const sent = loader.sayLast(
-      ...Array.from({ length: 600 }, () => ['EVAL', 'for n = 1, 2e6 do end', '1', 'a']),
-      'SET c loaded',
-    )
+    const sent = loader.sayLast(...SLOW_SCRIPTS, 'SET c loaded')
     await until('its first command is answered', () => loader.replies.length > 1)
-    expect([await reader.ask('SET c x'), (await sent).at(-1), await nodes[1]!.call('get', 'c')]).toEqual([
+    const refusal = await reader.ask('SET c x')
+    await hurry(nodes[2]!)
+    expect([refusal, (await sent).at(-1), await nodes[1]!.call('get', 'c')]).toEqual([
       expect.stringMatching(/^-NOPERM/),
       '+OK',
       'loaded',
@@ -346,7 +361,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it('refuses nothing of a long pipeline because other clients wait or write', async () => {
-    const { connect } = await start(0)
+    const { connect } = await proxyBefore(shared)
     connect().write('BLPOP jobs 0', 'PING')
     const [loader, other] = [connect(), connect()]
     const writing = setInterval(() => other.write(`SET {b}${Math.random()} v`), 5)
@@ -362,8 +377,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it.each(MODES)('%s: lets nothing of a client that reads late undo a later write', async (mode) => {
-    const { nodes } = await start(0)
-    const port = portFor(await proxyFor(mode, [`127.0.0.1:${nodes[0]!.port}`]), nodes[2]!)
+    const port = portFor(await proxyFor(mode, [shared.address(0)]), shared.nodes[2]!)
     const [late, writer] = [clientAt(port), clientAt(port)]
     await late.ask(['SET', '{a}large', 'x'.repeat(10_000)])
     late.socket.pause()
@@ -388,7 +402,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it('holds no write back for one with many other keys of its slot', async () => {
-    const { nodes, connect } = await start(0)
+    const { nodes, connect } = await startOwn(0)
     const ids = await Promise.all(nodes.map((node) => node.text('cluster', 'myid')))
     await Promise.all([
       nodes[0]!.call('mset', '{b}0', 'v', '{b}other', 'v'),
@@ -401,7 +415,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
   })
 
   it('holds no write back for a client that does not read its replies', async () => {
-    const { connect } = await start(0)
+    const { connect } = await proxyBefore(shared)
     const [stalled, writer] = [connect(), connect()]
     await stalled.ask(['SET', '{a}large', 'x'.repeat(1_000_000)])
     stalled.socket.pause()
