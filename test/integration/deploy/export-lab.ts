@@ -1,4 +1,5 @@
 import {
+  appendFileSync,
   chmodSync,
   existsSync,
   mkdirSync,
@@ -16,20 +17,23 @@ import { expect } from 'vitest'
 import { freePortRow } from '../../tools/support/free-ports.ts'
 import { type Finished, onPath, slotscope, startSlotscope } from '../../tools/support/program.ts'
 import { ALL_REAL_KINDS, cliProgram, type RealKind, serverProgram } from '../../tools/support/server-kinds.ts'
+import { byTier, IS_FULL, variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { type Env, PaperNetwork } from './paper-network.ts'
 
 /** With all that a shell, a configuration file or a unit could take for syntax. */
 export const PASSWORD = 'hunter2 $HOME "a" \'b\' `c` \\n #%é'
-/** SLOTSCOPE_EXPORTS=all adds the slower stories. SLOTSCOPE_EXPORT_KINDS chooses the servers: `all`, or kinds with commas between. */
-export const IS_THOROUGH = process.env['SLOTSCOPE_EXPORTS'] === 'all'
 
+/** SLOTSCOPE_EXPORT_KINDS chooses other servers than those of the tier: `all`, or kinds with commas between. */
 export function kindsOr(usual: RealKind): readonly RealKind[] {
   const chosen = process.env['SLOTSCOPE_EXPORT_KINDS']
   return chosen === undefined
-    ? [usual]
+    ? variants(ALL_REAL_KINDS, usual)
     : ALL_REAL_KINDS.filter((kind) => chosen === 'all' || chosen.split(',').includes(kind))
 }
+
+/** For tests that need no more than one shard. Rolling restarts of three are in machines/units.test.ts and kubernetes.test.ts. */
+export const FEW_PRIMARIES = byTier(1, 3)
 
 /** Hands its arguments to the test, and ends as the test says. */
 const STAND_IN = `#!/bin/sh
@@ -49,10 +53,12 @@ export class ExportLab {
   readonly shared = join(this.parent, 'shared')
   readonly network = new PaperNetwork()
   readonly #standIns = new Map<string, (args: readonly string[]) => Promise<Finished>>()
-  readonly #timer = setInterval(() => this.#answerCalls(), 100)
+  readonly #kind: RealKind
+  #timer: NodeJS.Timeout | undefined
 
   /** Whatever server the export names, this kind runs, and its arguments are recorded. */
   constructor(kind: RealKind) {
+    this.#kind = kind
     for (const name of ['bin', 'calls']) mkdirSync(join(this.shared, name), { recursive: true })
     for (const name of ['hosts', 'arguments']) writeFileSync(join(this.shared, name), '')
     chmodSync(join(this.shared, 'arguments'), 0o666)
@@ -102,6 +108,24 @@ export class ExportLab {
     }
   }
 
+  /** Exports {@link FEW_PRIMARIES} with a replica each: as a plan, because a sandbox has at least three, or else a sandbox. */
+  async exportFew(format: string, hasTls: boolean, ...args: string[]): Promise<void> {
+    if (IS_FULL) return this.exportSandbox(format, hasTls, ...args)
+    const plan = ['--masters', String(FEW_PRIMARIES), ...(hasTls ? ['--with-tls'] : [])]
+    expectSuccess(await slotscope(['export', format, '--out', this.folder, ...plan, ...args]))
+  }
+
+  /** Adds lines to each redis.conf file of the export. */
+  addSettings(lines: string): void {
+    const folder = join(this.folder, 'conf')
+    for (const name of readdirSync(folder)) appendFileSync(join(folder, name), `${lines}\n`)
+  }
+
+  /** The scripts poll until news has reached every node, which otherwise takes up to half the node timeout. Servers before 7.2 lack the setting. */
+  hastenGossip(): void {
+    if (this.#kind !== 'redis-6.2' && this.#kind !== 'redis-server') this.addSettings('cluster-ping-interval 500')
+  }
+
   /** The blocks of commands under a heading of the README. */
   steps(heading: string): string[] {
     const section = readFileSync(join(this.folder, 'README.md'), 'utf8')
@@ -138,6 +162,7 @@ export class ExportLab {
 
   /** A program that the test plays. */
   addStandIn(name: string, answer: (args: readonly string[]) => Promise<Finished>): void {
+    this.#timer ??= setInterval(() => this.#answerCalls(), 100)
     this.#standIns.set(name, answer)
     this.addProgram(name, STAND_IN)
   }

@@ -4,17 +4,18 @@ import { afterAll, beforeAll, describe, expect, it, onTestFailed } from 'vitest'
 import { lacksNamespaces } from '../../tools/support/network-namespace.ts'
 import { isMissing, slotscope } from '../../tools/support/program.ts'
 import { isKindMissing, isValkey, type RealKind } from '../../tools/support/server-kinds.ts'
+import { IS_FULL } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { Application } from './application.ts'
 import { ControlPlane, isKubernetesMissing } from './control-plane.ts'
-import { ExportLab, expectSuccess, IS_THOROUGH, kindsOr, PASSWORD } from './export-lab.ts'
+import { ExportLab, expectSuccess, kindsOr, PASSWORD } from './export-lab.ts'
 import { PaperKubelet } from './paper-kubelet.ts'
 import type { PaperPod } from './paper-pod.ts'
 
 const WHAT = 'the export for Kubernetes'
 const SLOW = { timeout: 600_000 }
 const KINDS = kindsOr('valkey-9')
-const plane = new ControlPlane()
+let plane: ControlPlane
 
 /** An export in a namespace of its own. */
 class Release {
@@ -127,40 +128,11 @@ describe.skipIf(
     KINDS.some((kind) => isKindMissing(kind, WHAT)),
 )('with a real control plane', () => {
   beforeAll(async () => {
+    plane = new ControlPlane()
     await plane.start()
     await plane.addHosts(['host-a', 'host-b', 'host-c'])
   })
   afterAll(() => plane.stop())
-
-  it('pods with TLS, metrics and shared hosts are admitted at the level "restricted"', async () => {
-    const lab = new ExportLab(KINDS[0]!)
-    try {
-      expectSuccess(
-        await slotscope([
-          'export',
-          'kubernetes',
-          '--out',
-          lab.folder,
-          '--with-tls',
-          '--metrics',
-          '--allow-shared-hosts',
-          '--no-password',
-        ]),
-      )
-      await plane.addNamespace('admission', 0)
-      const apply = (): ReturnType<typeof plane.shell> =>
-        plane.shell(
-          'admission',
-          lab.folder,
-          'kubectl apply --dry-run=server --warnings-as-errors -f redis-cluster.yaml',
-        )
-      expectSuccess(await apply())
-      lab.edit('redis-cluster.yaml', 'allowPrivilegeEscalation: false', 'allowPrivilegeEscalation: true')
-      expect((await apply()).stderr).toContain('would violate PodSecurity "restricted')
-    } finally {
-      await lab.close()
-    }
-  })
 
   describe.each(KINDS)('the export of a sandbox with TLS, on %s', (kind) => {
     let release: Release
@@ -228,7 +200,7 @@ describe.skipIf(
       },
     )
 
-    it.runIf(IS_THOROUGH)('is not ready while a replica is out of sync', SLOW, async () => {
+    it.runIf(IS_FULL)('is not ready while a replica is out of sync', SLOW, async () => {
       const primary = await release.primaryOf(0)
       const replica = release.kubelet.pods.find(
         (pod) => pod !== primary && pod.object.metadata.name.startsWith('shop-shard-0'),
@@ -241,7 +213,7 @@ describe.skipIf(
       await release.untilReady()
     })
 
-    it.runIf(IS_THOROUGH)(
+    it.runIf(IS_FULL)(
       'keeps its keys when a primary comes back at its address with an empty volume',
       SLOW,
       async () => {
@@ -261,7 +233,7 @@ describe.skipIf(
       },
     )
 
-    it.runIf(IS_THOROUGH)(
+    it.runIf(IS_FULL)(
       'keeps its keys when all pods come back at once, and a primary has an empty volume',
       SLOW,
       async () => {
@@ -279,7 +251,7 @@ describe.skipIf(
     )
 
     // It ends with fewer pods than the export names, and a pod with a new volume would wait for those.
-    it.runIf(IS_THOROUGH)(
+    it.runIf(IS_FULL)(
       'takes a new export with other settings and another replica, and a restart right after it',
       SLOW,
       async () => {
@@ -322,7 +294,7 @@ describe.skipIf(
       },
     )
 
-    it.runIf(IS_THOROUGH)('keeps its keys when it is deleted and applied again', SLOW, async () => {
+    it.runIf(IS_FULL)('keeps its keys when it is deleted and applied again', SLOW, async () => {
       release.showLogsOnFailure()
       await release.shell(release.lab.steps('Stop')[0]!)
       await until('the pods are gone', () => release.kubelet.pods.length === 0, 200_000)
@@ -333,7 +305,7 @@ describe.skipIf(
     })
   })
 
-  it.runIf(IS_THOROUGH).each(KINDS)(
+  it.runIf(IS_FULL).each(KINDS)(
     'on %s, a shard that has lost all its volumes stays down until the steps of the README give its keys up',
     SLOW,
     async (kind) => {
@@ -368,7 +340,7 @@ describe.skipIf(
     },
   )
 
-  it.runIf(IS_THOROUGH).each(KINDS)(
+  it.runIf(IS_FULL).each(KINDS)(
     'on %s, an export with more or fewer shards or replicas restarts no pod, and keeps the keys',
     SLOW,
     async (kind) => {
@@ -402,7 +374,7 @@ describe.skipIf(
     },
   )
 
-  it.runIf(IS_THOROUGH).each(KINDS)(
+  it.runIf(IS_FULL).each(KINDS)(
     'on %s, an export with fewer replicas and another image leaves each shard to the pod that stays',
     SLOW,
     async (kind) => {
@@ -433,7 +405,7 @@ describe.skipIf(
     },
   )
 
-  it.runIf(IS_THOROUGH).each(KINDS)(
+  it.runIf(IS_FULL).each(KINDS)(
     'without persistence, on %s, a primary that crashes waits until its replica has taken over',
     SLOW,
     async (kind) => {

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it, onTestFinished } from 'vitest'
-import { lacksNamespaces } from '../../tools/support/network-namespace.ts'
+import { describe, expect, it } from 'vitest'
 import { slotscope } from '../../tools/support/program.ts'
-import { isKindMissing } from '../../tools/support/server-kinds.ts'
+import { IS_FULL } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
-import { ExportLab, expectSuccess, IS_THOROUGH } from './export-lab.ts'
+import { type ExportLab, expectSuccess } from './export-lab.ts'
 import { paperMachines } from './paper-systemd.ts'
+import { labFor, lacksLab } from './running-export.ts'
 
 const WHAT = 'an export beside another one'
 const HOSTS = ['192.0.2.1', '192.0.2.2', '192.0.2.3']
@@ -19,14 +19,13 @@ const ENV = { REDIS_PASSWORD: 'shared', WAIT_SECONDS: '30' }
 async function spreadExport(
   ...args: string[]
 ): Promise<{ lab: ExportLab; shell: (commands: string) => Promise<string> }> {
-  const lab = new ExportLab('redis-7.4')
-  onTestFinished(() => lab.close())
+  const lab = labFor('redis-7.4')
   HOSTS.forEach((host, at) => lab.network.addBridge(`machine${at}`, host))
   expectSuccess(await slotscope(['export', 'redis-conf', '--out', lab.folder, '--announce', HOSTS.join(), ...args]))
   return { lab, shell: async (commands) => expectSuccess(await lab.shell(commands, ENV)) }
 }
 
-describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('create-cluster.sh', () => {
+describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('create-cluster.sh', () => {
   it('joins no other cluster, at the first start or later', async () => {
     const { lab, shell } = await spreadExport('--replicas', '0')
     const expectRefusal = async (reason: string): Promise<void> => {
@@ -66,7 +65,7 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('crea
     await expectRefusal(`Another server has ${SECOND}:7001: it has no password.`)
   })
 
-  it.runIf(IS_THOROUGH)('takes the first machine back after it has lost all its files', async () => {
+  it.runIf(IS_FULL)('takes the first machine back after it has lost all its files', async () => {
     const { shell } = await spreadExport()
     await shell(`${START_ALL}\n${CREATE}\n${FIRST}/cli.sh set b kept`)
     await until('the replica has the key', async () => (await shell(`${SECOND}/cli.sh -p 7003 dbsize`)) === '1\n')
@@ -75,10 +74,9 @@ describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('crea
   })
 })
 
-describe.skipIf(lacksNamespaces(WHAT) || isKindMissing('redis-7.4', WHAT))('a second export of the same name', () => {
+describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('a second export of the same name', () => {
   it('as units is not installed over the first', async () => {
-    const lab = new ExportLab('redis-7.4')
-    onTestFinished(() => lab.close())
+    const lab = labFor('redis-7.4')
     for (const [folder, port] of Object.entries({ shop: 7000, cache: 7100, twin: 7000 })) {
       expectSuccess(
         await slotscope([

@@ -40,19 +40,26 @@ export interface ContainerSpec {
   readonly env: Env
 }
 
+/** With a table, one process mounts them all. Each probe of a pod pays for that again. */
+function mountTable(root: string, mounts: ContainerSpec['mounts']): string {
+  const binds = Object.entries(mounts).map(([target, source]) => [source, `${root}${target}`, 'none', 'bind'])
+  return [...binds, ['proc', `${root}/proc`, 'proc', 'defaults']]
+    .map((fields) => `${fields.map((field) => field.replaceAll(' ', '\\040')).join(' ')}\n`)
+    .join('')
+}
+
 /** A root folder of its own with this machine's /usr. Only root can write outside the mounts. */
 export class PaperContainer {
   readonly root: string
   readonly #lab: ExportLab
   readonly #spec: ContainerSpec
-  readonly #mounts: Readonly<Record<string, string>>
 
   constructor(lab: ExportLab, spec: ContainerSpec) {
     this.#lab = lab
     this.#spec = spec
     this.root = join(mkdtempSync(join(lab.parent, 'container-')), 'root')
     const servers = realpathSync(join(dirname(serverProgram('redis-6.2')), '..'))
-    this.#mounts = {
+    const mounts = {
       '/usr': '/usr',
       '/dev': '/dev',
       '/etc/alternatives': '/etc/alternatives',
@@ -60,7 +67,7 @@ export class PaperContainer {
       '/lab': lab.shared,
       ...spec.mounts,
     }
-    for (const [target, source] of Object.entries(this.#mounts)) {
+    for (const [target, source] of Object.entries(mounts)) {
       const isFolder = statSync(source).isDirectory()
       mkdirSync(join(this.root, isFolder ? target : dirname(target)), { recursive: true })
       if (!isFolder) writeFileSync(join(this.root, target), '')
@@ -72,6 +79,7 @@ export class PaperContainer {
     symlinkSync('/usr/bin/getent', join(this.root, 'tools/getent'))
     symlinkSync('/lab/hosts', join(this.root, 'etc/hosts'))
     writeFileSync(join(this.root, 'etc/nsswitch.conf'), 'hosts: files\n')
+    writeFileSync(`${this.root}.fstab`, mountTable(this.root, mounts))
   }
 
   run(words: readonly string[], uid: number): Promise<Finished> {
@@ -91,13 +99,9 @@ export class PaperContainer {
 
   /** `ip netns exec` gives each command its own mounts, so none is left behind. */
   #entering(words: readonly string[], uid: number): string[] {
-    const mounting = Object.entries(this.#mounts).map(
-      ([target, source]) => `mount -n --bind '${source}' '${this.root}${target}'`,
-    )
     const path = this.#spec.tools === 'machine' ? '/lab/bin:/usr/bin' : '/lab/bin:/tools'
     const script = [
-      ...mounting,
-      `mount -n -t proc proc '${this.root}/proc'`,
+      `mount -n --all --fstab '${this.root}.fstab'`,
       `exec chroot --userspec=+${uid}:+${uid} --groups= '${this.root}' /usr/bin/env PATH=${path} "$@"`,
     ]
     return ['sh', '-ec', script.join('\n'), 'sh', ...words]

@@ -62,7 +62,7 @@ export class PaperKubelet {
   }
 
   async #keepSyncing(): Promise<void> {
-    for (; !this.#isClosed; await sleep(250)) {
+    for (; !this.#isClosed; await sleep(500)) {
       for (const object of (await this.#api<{ items: PodObject[] }>('GET', 'pods')).items)
         if (object.spec.nodeName !== undefined) await this.#sync(object)
     }

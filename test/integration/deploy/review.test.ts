@@ -2,7 +2,6 @@ import { chmodSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync, write
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { MANIFEST, REFUSED_EDITS } from '../../unit/deploy/review/manifest-cases.ts'
 import { found, linesOf, reviewOf } from '../../unit/deploy/review/reviewing.ts'
 import { ACL_FILES, LOGINS, pairOf, withUsers } from '../../unit/deploy/review/server-cases.ts'
 import { SCRIPTS } from '../../unit/deploy/review/shell-scripts.ts'
@@ -19,7 +18,6 @@ import {
   serverProgram,
 } from '../../tools/support/server-kinds.ts'
 import { until } from '../../tools/support/until.ts'
-import { ControlPlane, isKubernetesMissing } from './control-plane.ts'
 
 const INPUTS = join(import.meta.dirname, '../../unit/deploy/review/inputs')
 const parent = mkdtempSync(join(tmpdir(), 'slotscope-review-'))
@@ -302,22 +300,3 @@ describe.each(ALL_REAL_KINDS)('the settings of %s', (kind) => {
     },
   )
 })
-
-it.skipIf(isKubernetesMissing('the manifests of a review'))(
-  'the API server refuses the manifests that the review refuses',
-  { timeout: 300_000 },
-  async () => {
-    const [plane, folder] = [new ControlPlane(), newFolder()]
-    const apply = (text: string): ReturnType<ControlPlane['shell']> => {
-      writeFileSync(join(folder, 'all.yaml'), text)
-      return plane.shell('default', folder, 'kubectl apply --dry-run=server -f all.yaml')
-    }
-    try {
-      await plane.start()
-      expect(await apply(MANIFEST)).toMatchObject({ code: 0 })
-      for (const [from, to] of REFUSED_EDITS) expect.soft((await apply(MANIFEST.replace(from, to))).code, to).toBe(1)
-    } finally {
-      await plane.stop()
-    }
-  },
-)

@@ -1,4 +1,4 @@
-/* Manifests that test/integration/deploy/review.test.ts also gives to a real API server. */
+/* Manifests that test/integration/deploy/admission.test.ts also gives to a real API server. */
 
 export const MANIFEST = `apiVersion: v1
 kind: ConfigMap

@@ -1,0 +1,73 @@
+import { describe, expect, it } from 'vitest'
+import { lacksLab, ONE_SHARD, started } from '../running-export.ts'
+
+const WHAT = 'the guards of an export: failovers'
+
+describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('an export', { timeout: 240_000 }, () => {
+  it('promotes the last replica of a shard although another node has missed a failover there', async () => {
+    const { shell, untilSays } = await started('--masters', '2', '--replicas', '2')
+    const [[primary, successor, survivor], other] = (await shell('grep ^rejoin create-cluster.sh'))
+      .split('\n')
+      .flatMap((line) => (line.includes(':') ? [[...line.match(/700\d/g)!]] : [])) as [string[], string[]]
+    await shell(`./stop.sh ${other.at(-1)}\n./cli.sh -p ${successor} cluster failover`)
+    await untilSays(`./cli.sh -p ${survivor} role`, new RegExp(`${successor}\nconnected`))
+    await shell(`./stop.sh\nrm -r data/${primary} data/${successor}\n./start.sh\n./create-cluster.sh`)
+    await untilSays('./cli.sh get b', /^kept/)
+  })
+
+  it('promotes no stale replica over one that was added by hand while it was down, and rejoins behind that one', async () => {
+    const { lab, shell, untilSays } = await started('--masters', '2')
+    await shell(
+      './cli.sh wait 1 5000\n./stop.sh 7002\nsed s/7002/7004/ conf/redis-7002.conf > conf/redis-7004.conf\n./start.sh 7004\n./cli.sh -p 7004 cluster meet 127.0.0.1 7000',
+    )
+    await untilSays('./cli.sh -p 7004 cluster replicate "$(./cli.sh cluster myid)" || :', /^OK/)
+    await shell('./cli.sh set {b}later write')
+    await untilSays('./cli.sh -p 7004 dbsize', /^2/)
+    await untilSays('./cli.sh -p 7001 cluster nodes', /:7004@\S+ slave/)
+    await shell('kill -9 "$(cat data/7000/redis.pid)"\nrm -r data/7000')
+    expect(await lab.shell('./start.sh\n./create-cluster.sh')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('no replica takes over by itself') as string,
+    })
+    await shell('./cli.sh -p 7004 cluster failover takeover')
+    await untilSays('./cli.sh -p 7002 role', /7004/)
+    await lab.shell('./create-cluster.sh')
+    await untilSays('./cli.sh role; ./cli.sh dbsize', /7004\nconnected\n\d+\n2\n/)
+  })
+
+  it('takes over after a lost election, but not while the cluster bus is cut', async () => {
+    const { lab, shell, untilSays } = await started(...ONE_SHARD)
+    for (const port of [7001, 7000]) {
+      await shell(`./wait-ready.sh\n./cli.sh -p ${port} cluster failover`)
+      await untilSays(`./cli.sh -p ${port} role`, /^master[^]*127.0.0.1/)
+    }
+    await shell(
+      './wait-ready.sh\n./pre-stop.sh 127.0.0.1:7000\ngrep -q "Taking over the master" log/redis-7001.log\n./cli.sh -p 7000 config set cluster-replica-no-failover no\n./wait-ready.sh',
+    )
+    await shell(
+      'ip rule add pref 9 lookup local\nfor end in sport dport; do ip rule add pref 5 $end 17000-17001 blackhole; done\nip rule del pref 0',
+    )
+    expect((await lab.shell('./pre-stop.sh 127.0.0.1:7001')).code).toBe(1)
+    expect(await shell('./cli.sh -p 7000 role')).toMatch(/^slave/)
+  })
+
+  it('does not fail over between two slots of a reshard', async () => {
+    const { lab, shell } = await started('--masters', '2')
+    const moving =
+      'id=$(./cli.sh -p 7001 cluster myid)\nfor slot in $(seq 200); do for port in 7001 7000; do ./cli.sh -p $port cluster setslot $slot node $id; done; sleep 0.2; done >/dev/null 2>&1 &'
+    expect(await lab.shell(`${moving}\ntrap "kill $!" EXIT\n./pre-stop.sh 127.0.0.1:7000`)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('A slot is being moved') as string,
+    })
+    expect(await shell('./cli.sh role')).toMatch(/^master/)
+  })
+
+  it('with more replicas gives each shard its number when it is put over a running one', async () => {
+    const { shell, exportTo } = await started('--masters', '2')
+    await exportTo('more', '--masters', '2', '--replicas', '2')
+    await shell('cp -R more/. .\n./start.sh\n./create-cluster.sh')
+    expect(await shell('for port in 7000 7001; do ./cli.sh -p $port info replication | grep -c ^slave; done')).toBe(
+      '2\n2\n',
+    )
+  })
+})

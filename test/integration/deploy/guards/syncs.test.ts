@@ -1,0 +1,63 @@
+import { describe, expect, it } from 'vitest'
+import { lacksLab, ONE_SHARD, started } from '../running-export.ts'
+
+const WHAT = 'the guards of an export: syncs'
+
+describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('an export', { timeout: 240_000 }, () => {
+  it('copies no node of another export at the address of its primary', async () => {
+    const { shell, exportTo, untilSays } = await started(...ONE_SHARD)
+    await untilSays('./cli.sh -p 7001 dbsize', /^1/)
+    await exportTo('other', ...ONE_SHARD, '--replicas', '0')
+    // On another bus port, it can't tell the replica that it has another id.
+    await shell(
+      'echo "cluster-port 17100" >> other/conf/redis-7000.conf\n./stop.sh 7000\nother/start.sh\nother/create-cluster.sh',
+    )
+    await untilSays('cat log/redis-7001.log; other/cli.sh acl log', /reason\nauth/)
+    expect(await shell('./cli.sh -p 7001 dbsize')).toBe('1\n')
+  })
+
+  it('syncs from a primary that runs without its user, as one of an earlier export does', async () => {
+    const { shell } = await started(...ONE_SHARD)
+    await shell(
+      './stop.sh 7001\n./cli.sh acl deluser "$(./cli.sh config get masteruser | sed -n 2p)"\n./cli.sh config set masteruser ""\n./start.sh 7001\nWAIT_SECONDS=60 ./wait-ready.sh',
+    )
+  })
+
+  it('starts no empty primary while its replica does not answer, but does once that has stopped', async () => {
+    const { lab, shell, untilSays } = await started(...ONE_SHARD, '--no-persistence')
+    await untilSays('./cli.sh -p 7001 dbsize', /^1/)
+    await shell(
+      'kill -STOP "$(cat data/7001/redis.pid)"\nkill -9 "$(cat data/7000/redis.pid)"\nsed -i "s/timeout 5/timeout 1/" common.sh',
+    )
+    expect(await lab.shell('WAIT_SECONDS=0 ./start.sh 7000')).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/^Gave up waiting until a replica/) as string,
+    })
+    await shell('kill -9 "$(cat data/7001/redis.pid)"\nsed -i "s/timeout 1/timeout 5/" common.sh\n./start.sh')
+  })
+
+  it('says in the log where it could not make its user', async () => {
+    const { shell, untilSays } = await started(...ONE_SHARD)
+    await shell('./stop.sh 7001\n./cli.sh config set masteruser ""\n./cli.sh acl setuser default -acl\n./start.sh 7001')
+    await untilSays('cat log/redis-7001.log', /The user sync-\d+ was not made at 127.0.0.1:7000.*NOPERM/)
+  })
+
+  it('sends a waiting replica no empty copy when a tool asks for one, and promotes it after its own restart', async () => {
+    const { shell, untilSays } = await started(...ONE_SHARD)
+    await untilSays('./cli.sh -p 7001 dbsize', /^1/)
+    await shell('./stop.sh\nrm -r data/7000\n./start.sh')
+    await untilSays('./cli.sh -p 7001 cluster nodes', /noaddr/)
+    await untilSays('cat log/redis-7001.log', /WRONGPASS/)
+    await shell(
+      `bash -c 'exec 3<>/dev/tcp/127.0.0.1/7000; echo "PSYNC ? -1" >&3; sleep 1'\n./stop.sh 7001\n./start.sh 7001\n./create-cluster.sh`,
+    )
+    await untilSays('./cli.sh get b', /^kept/)
+  })
+
+  it('lets replicas sync after the terminal that started it has closed', async () => {
+    const { shell } = await started(...ONE_SHARD)
+    await shell(
+      './stop.sh\nrm -r data\nsetsid -w sh -c "./start.sh; kill -HUP 0" || :\nWAIT_SECONDS=60 ./create-cluster.sh',
+    )
+  })
+})
