@@ -5,6 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { BUILT_IN_DRILLS } from '../../../src-main/drills/drill/built-in-drills.ts'
 import { isMissing, slotscope, startSlotscope } from '../../tools/support/program.ts'
 import { rehearse } from '../../tools/support/rehearse.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'slotscope-drills-'))
@@ -21,9 +22,13 @@ function saved(yaml: string): string {
 }
 
 describe.each(['embedded', 'redis-server'] as const)('on %s nodes', (engine) => {
-  it.skipIf(engine === 'redis-server' && isMissing(engine, 'drills on real servers')).each([...BUILT_IN_DRILLS])(
+  const all = [...BUILT_IN_DRILLS.keys()]
+  const names = engine === 'embedded' ? variants(all, 'cut-the-minority', 'rolling-upgrade') : all
+
+  it.skipIf(engine === 'redis-server' && isMissing(engine, 'drills on real servers')).each(names)(
     'the drill %s meets its expectations',
-    async (_, yaml) => {
+    async (name) => {
+      const yaml = BUILT_IN_DRILLS.get(name)!
       const { steps, checkCount } = await rehearse({ kind: 'drill', engine, yaml, isGuided: false })
       const checks = steps.flatMap((step) => step.checks)
       // How soon they hold is for `npm run bench -- drills` to say: this machine is busy.

@@ -6,6 +6,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { lacksNamespaces } from '../../tools/support/network-namespace.ts'
 import { environmentWith, nodeFolder } from '../../tools/support/other-nodes.ts'
 import { isMissing } from '../../tools/support/program.ts'
+import { byTier } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { FILES_OF_A_SUITE, PROJECT_FILES } from './installed/project-files.ts'
 import { packInto, ROOT } from './installed/tarball.ts'
@@ -20,6 +21,8 @@ const NETWORK = `slotscope-suites-${process.pid}`
 const JEST = 'jest@30.5.2'
 const VITEST = ['node_modules/vitest/vitest.mjs', 'run', '--testTimeout=100000']
 const LONG_MS = 600_000
+/** The first ten meet both engines and each fault. */
+const SANDBOXES_IN_A_ROW = byTier(10, 50)
 
 interface Turn {
   readonly suite: string
@@ -119,12 +122,14 @@ describe.skipIf(process.platform !== 'linux' || lacksNamespaces(WHAT) || isMissi
         rmSync(join(folder, path), { recursive: true, force: true })
     })
 
-    it('50 sandboxes in a row leave no port, file, timer or process', async () => {
-      const { ports, afterTwo, afterFifty } = JSON.parse(await runNode(20, ['fifty.mjs'])) as {
+    it(`${SANDBOXES_IN_A_ROW} sandboxes in a row leave no port, file, timer or process`, async () => {
+      const { ports, afterTwo, afterLast } = JSON.parse(
+        await runNode(20, ['in-a-row.mjs', String(SANDBOXES_IN_A_ROW)]),
+      ) as {
         ports: number[]
-      } & Record<'afterTwo' | 'afterFifty', object>
+      } & Record<'afterTwo' | 'afterLast', object>
       expect(ports).toEqual([7000])
-      expect(afterFifty).toEqual({
+      expect(afterLast).toEqual({
         ...afterTwo,
         timers: [],
         workers: 0,

@@ -1,19 +1,22 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { freePortRow } from '../../tools/support/free-ports.ts'
 import { environmentWith, nodeFolder } from '../../tools/support/other-nodes.ts'
-import { builtSlotscope } from '../../tools/support/program.ts'
+import { builtSlotscope, isMissing, tellSkipped } from '../../tools/support/program.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { packInto, ROOT } from './installed/tarball.ts'
 
 /*
  * What somebody gets who installs Slotscope into an empty folder. From a git URL npm installs everything that a build needs and builds, which
- * takes a minute of work: that is tried with the Node named by SLOTSCOPE_GIT_NODES, such as "20 22 24", and by default with the oldest one.
+ * takes a minute of work. installed-suites.test.ts has the tarball with the oldest and the newest Node.
  */
-const GIT_NODES = (process.env.SLOTSCOPE_GIT_NODES ?? '20').split(' ').map(Number)
+const NODES = [20, 22, 24]
+/** What `npx slotscope` starts, without the half second that npx takes. */
+const BIN = './node_modules/.bin/slotscope'
 
 const PROGRAM = `
 import { startSandbox } from 'slotscope'
@@ -23,14 +26,6 @@ console.log(cluster.nodes.map(({ status }) => status).join(' '))
 await cluster.stop()
 `
 
-let packed: string
-let tarball: string
-beforeAll(() => {
-  packed = mkdtempSync(join(tmpdir(), 'slotscope-packed-'))
-  tarball = packInto(packed)
-})
-afterAll(() => rmSync(packed, { recursive: true, force: true }))
-
 /** The work that a process has done so far: unlike the time, it hardly depends on what else the machine does. */
 function processorSeconds(pid: number): number {
   const words = readFileSync(`/proc/${pid}/stat`, 'latin1')
@@ -39,141 +34,144 @@ function processorSeconds(pid: number): number {
   return (Number(words[11]) + Number(words[12])) / 100
 }
 
+function lacksGit(): boolean {
+  const what = 'an installation from a git URL'
+  if (existsSync(join(ROOT, '.git'))) return isMissing('git', what)
+  tellSkipped('a git repository', what)
+  return true
+}
+
 const cases = [
-  ...[20, 22, 24].map((major) => ({ from: 'its tarball', major, source: () => tarball })),
-  ...GIT_NODES.map((major) => ({ from: 'a git URL', major, source: () => `git+file://${ROOT}` })),
+  ...variants(NODES, 22).map((major) => ({ from: 'its tarball', major })),
+  ...variants(NODES, 20).map((major) => ({ from: 'a git URL', major })),
 ]
 
-describe.skipIf(process.platform !== 'linux').each(cases)(
-  'Slotscope installed from $from, with Node $major',
-  ({ from, major, source }) => {
-    let folder: string
-    let env: Record<string, string>
+for (const { from, major } of cases)
+  describe.skipIf(process.platform !== 'linux' || (from === 'a git URL' && lacksGit()))(
+    `Slotscope installed from ${from}, with Node ${major}`,
+    () => {
+      let folder: string
+      let env: Record<string, string>
 
-    const run = (program: string, ...args: string[]): string =>
-      execFileSync(program, args, { cwd: folder, env, encoding: 'utf8' })
-    const running = new Set<ChildProcess>()
-    /** Starts `npx slotscope …`, and gives the first line that it prints, which is JSON. */
-    const start = async (...args: string[]): Promise<{ child: ChildProcess; told: Record<string, unknown> }> => {
-      const child = spawn('npx', ['slotscope', ...args, '--json'], {
-        cwd: folder,
-        env,
-        stdio: ['ignore', 'pipe', 'inherit'],
-        detached: true,
+      const run = (program: string, ...args: string[]): string =>
+        execFileSync(program, args, { cwd: folder, env, encoding: 'utf8' })
+      const running = new Set<ChildProcess>()
+      /** Starts `npx slotscope …`, and gives the first line that it prints, which is JSON. */
+      const start = async (...args: string[]): Promise<{ child: ChildProcess; told: Record<string, unknown> }> => {
+        const child = spawn('npx', ['slotscope', ...args, '--json'], {
+          cwd: folder,
+          env,
+          stdio: ['ignore', 'pipe', 'inherit'],
+          detached: true,
+        })
+        running.add(child)
+        let said = ''
+        child.stdout.setEncoding('utf8').on('data', (text: string) => (said += text))
+        await until(`npx slotscope ${args.join(' ')} has started`, () => said.includes('\n'), 60_000)
+        return { child, told: JSON.parse(said.split('\n')[0]!) as Record<string, unknown> }
+      }
+      /** As Ctrl-C does it: npx doesn't pass signals on, but the terminal sends them to its whole group. */
+      const end = async (child: ChildProcess): Promise<void> => {
+        const ended = new Promise((resolve) => child.once('close', resolve))
+        process.kill(-child.pid!, 'SIGINT')
+        await ended
+        running.delete(child)
+      }
+
+      beforeAll(() => {
+        folder = mkdtempSync(join(tmpdir(), 'slotscope-installed-'))
+        env = {
+          ...environmentWith(nodeFolder(major)!),
+          npm_config_prefer_offline: 'true',
+          SLOTSCOPE_HOME: join(folder, 'home'),
+        }
+        writeFileSync(join(folder, 'package.json'), '{"type":"module"}')
+        const source = from === 'a git URL' ? `git+file://${ROOT}` : packInto(folder)
+        const startedAt = performance.now()
+        run('npm', 'install', '--no-audit', '--no-fund', '--loglevel=error', source)
+        const seconds = ((performance.now() - startedAt) / 1000).toFixed(1)
+        const size = readdirSync(join(folder, 'node_modules'), { recursive: true, encoding: 'utf8' }).reduce(
+          (sum, name) => sum + statSync(join(folder, 'node_modules', name)).size,
+          0,
+        )
+        process.stdout.write(
+          `Installed from ${from} with Node ${major} in ${seconds} s: ${(size / 1e6).toFixed(1)} MB\n`,
+        )
+      }, 1_200_000)
+      afterAll(() => {
+        for (const child of running) process.kill(-child.pid!, 'SIGKILL')
+        rmSync(folder, { recursive: true, force: true })
       })
-      running.add(child)
-      let said = ''
-      child.stdout.setEncoding('utf8').on('data', (text: string) => (said += text))
-      await until(`npx slotscope ${args.join(' ')} has started`, () => said.includes('\n'), 60_000)
-      return { child, told: JSON.parse(said.split('\n')[0]!) as Record<string, unknown> }
-    }
-    /** As Ctrl-C does it: npx doesn't pass signals on, but the terminal sends them to its whole group. */
-    const end = async (child: ChildProcess): Promise<void> => {
-      const ended = new Promise((resolve) => child.once('close', resolve))
-      process.kill(-child.pid!, 'SIGINT')
-      await ended
-      running.delete(child)
-    }
 
-    beforeAll(() => {
-      folder = mkdtempSync(join(tmpdir(), 'slotscope-installed-'))
-      env = { ...environmentWith(nodeFolder(major)!), SLOTSCOPE_HOME: join(folder, 'home') }
-      writeFileSync(join(folder, 'package.json'), '{"type":"module"}')
-      const startedAt = performance.now()
-      run('npm', 'install', '--no-audit', '--no-fund', '--loglevel=error', source())
-      const seconds = ((performance.now() - startedAt) / 1000).toFixed(1)
-      const size = readdirSync(join(folder, 'node_modules'), { recursive: true, encoding: 'utf8' }).reduce(
-        (sum, name) => sum + statSync(join(folder, 'node_modules', name)).size,
-        0,
-      )
-      process.stdout.write(`Installed from ${from} with Node ${major} in ${seconds} s: ${(size / 1e6).toFixed(1)} MB\n`)
-    }, 1_200_000)
-    afterAll(() => {
-      for (const child of running) process.kill(-child.pid!, 'SIGKILL')
-      rmSync(folder, { recursive: true, force: true })
-    })
-
-    it('brings no other package', () => {
-      expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['slotscope'])
-    })
-
-    it('serves the page', async () => {
-      const { child, told } = await start('--port', '0')
-      expect(await (await fetch(told.url as string)).text()).toContain('<title>Slotscope</title>')
-      await end(child)
-    })
-
-    it('has the page ready after little work', async () => {
-      const child = spawn('node', ['node_modules/.bin/slotscope', '--port', '0'], {
-        cwd: folder,
-        env,
-        stdio: ['ignore', 'pipe', 'inherit'],
-        detached: true,
+      it('brings no other package', () => {
+        expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['slotscope'])
       })
-      running.add(child)
-      await new Promise((resolve) => child.stdout.once('data', resolve))
-      const seconds = processorSeconds(child.pid!)
-      process.stdout.write(`The page is ready after ${seconds} processor seconds with Node ${major}\n`)
-      // It takes 0.3 to 0.45; npx takes 0.5 of its own.
-      expect(seconds).toBeLessThan(0.9)
-      await end(child)
-    })
 
-    it('starts a sandbox, and trib finds it whole', async () => {
-      const port = await freePortRow(6)
-      const { child, told } = await start('sandbox', 'up', '--port', String(port))
-      expect(told).toMatchObject({ event: 'ready' })
-      expect(run('npx', 'slotscope', 'trib', 'check', `127.0.0.1:${port}`)).toContain('[OK] All 16384 slots covered.')
-      expect(
-        run(
-          'npx',
-          'slotscope',
-          'cli',
-          '-c',
-          '-p',
-          String(port),
-          'eval',
-          "return redis.call('incr', KEYS[1])",
-          '1',
-          'visits',
-        ),
-      ).toBe('1\n')
-      expect(run('npx', 'slotscope', 'cli', '-p', String(port), 'info')).toContain('redis_version:')
-      expect(run('npx', 'slotscope', 'slot', 'user:1')).toContain('slot   10778')
-      await end(child)
-    })
+      it('serves the page', async () => {
+        const { child, told } = await start('--port', '0')
+        expect(await (await fetch(told.url as string)).text()).toContain('<title>Slotscope</title>')
+        await end(child)
+      })
 
-    it('speaks TLS on both sides', async () => {
-      const port = await freePortRow(6)
-      const { child, told } = await start('sandbox', 'up', '--tls', '--replicas', '0', '--port', String(port))
-      expect(
-        run(
-          'node',
-          'node_modules/.bin/slotscope',
-          'cli',
-          '--tls',
-          '--cacert',
-          (told['tls'] as { caFile: string }).caFile,
-          '-p',
-          String(port),
-          '--bigkeys',
-        ),
-      ).toContain('Sampled 0 keys')
-      await end(child)
-    })
+      it('has the page ready after little work', async () => {
+        const child = spawn('node', [BIN, '--port', '0'], {
+          cwd: folder,
+          env,
+          stdio: ['ignore', 'pipe', 'inherit'],
+          detached: true,
+        })
+        running.add(child)
+        await new Promise((resolve) => child.stdout.once('data', resolve))
+        const seconds = processorSeconds(child.pid!)
+        process.stdout.write(`The page is ready after ${seconds} processor seconds with Node ${major}\n`)
+        // It takes 0.3 to 0.45; npx takes 0.5 of its own.
+        expect(seconds).toBeLessThan(0.9)
+        await end(child)
+      })
 
-    it('serves programs with startSandbox(), also those with require', () => {
-      writeFileSync(join(folder, 'program.js'), PROGRAM)
-      for (const args of [['program.js'], ['--input-type=module', '-e', PROGRAM]])
-        expect(run('node', ...args)).toBe('stopped running running running running running\n')
-      writeFileSync(
-        join(folder, 'program.cjs'),
-        "console.log(process.version, typeof require('slotscope').startSandbox)",
-      )
-      expect(run('node', '--no-warnings', 'program.cjs')).toMatch(new RegExp(`^v${major}\\..* function\n$`))
-    })
-  },
-)
+      it('starts a sandbox, and trib finds it whole', async () => {
+        const port = await freePortRow(6)
+        const { child, told } = await start('sandbox', 'up', '--port', String(port))
+        expect(told).toMatchObject({ event: 'ready' })
+        expect(run(BIN, 'trib', 'check', `127.0.0.1:${port}`)).toContain('[OK] All 16384 slots covered.')
+        expect(
+          run(BIN, 'cli', '-c', '-p', String(port), 'eval', "return redis.call('incr', KEYS[1])", '1', 'visits'),
+        ).toBe('1\n')
+        expect(run(BIN, 'cli', '-p', String(port), 'info')).toContain('redis_version:')
+        expect(run('npx', 'slotscope', 'slot', 'user:1')).toContain('slot   10778')
+        await end(child)
+      })
+
+      it('speaks TLS on both sides', async () => {
+        const port = await freePortRow(6)
+        const { child, told } = await start('sandbox', 'up', '--tls', '--replicas', '0', '--port', String(port))
+        expect(
+          run(
+            BIN,
+            'cli',
+            '--tls',
+            '--cacert',
+            (told['tls'] as { caFile: string }).caFile,
+            '-p',
+            String(port),
+            '--bigkeys',
+          ),
+        ).toContain('Sampled 0 keys')
+        await end(child)
+      })
+
+      it('serves programs with startSandbox(), also those with require', () => {
+        writeFileSync(join(folder, 'program.js'), PROGRAM)
+        for (const args of [['program.js'], ['--input-type=module', '-e', PROGRAM]])
+          expect(run('node', ...args)).toBe('stopped running running running running running\n')
+        writeFileSync(
+          join(folder, 'program.cjs'),
+          "console.log(process.version, typeof require('slotscope').startSandbox)",
+        )
+        expect(run('node', '--no-warnings', 'program.cjs')).toMatch(new RegExp(`^v${major}\\..* function\n$`))
+      })
+    },
+  )
 
 it('the package names the Nodes that it works with', () => {
   const { engines } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { engines: { node: string } }

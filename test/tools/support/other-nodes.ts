@@ -25,8 +25,9 @@ export function nodeFolder(major: number): string | undefined {
     ],
     { stdio: 'ignore' },
   )
-  rmSync(folder, { recursive: true, force: true })
-  renameSync(draft, folder)
+  // Another test file may have fetched it meanwhile, and be running it.
+  rmSync(existsSync(bin) ? draft : folder, { recursive: true, force: true })
+  if (existsSync(draft)) renameSync(draft, folder)
   return bin
 }
 

@@ -107,8 +107,7 @@ test('never ends', async () => {
 
 const SUBTESTS = `
 import assert from 'node:assert/strict'
-import { after, before, beforeEach, describe, test } from 'node:test'
-import { Redis } from 'ioredis'
+import { after, before, beforeEach, test } from 'node:test'
 import { useSandbox } from 'slotscope/testing'
 
 for (const name of ['one block', 'the next block']) describe(name, () => {
@@ -128,14 +127,10 @@ for (const name of ['one block', 'the next block']) describe(name, () => {
 })
 `
 
-/** Prints what the process holds before and after. Timers are counted by a hook, because Node doesn't list those that are unref'ed. */
-const FIFTY = `
-import { createHook } from 'node:async_hooks'
-import { execFileSync } from 'node:child_process'
-import { readdirSync, readFileSync } from 'node:fs'
-import { setTimeout as sleep } from 'node:timers/promises'
+/** Starts as many sandboxes as its argument says, and prints what the process holds before and after.
+ Timers are counted by a hook, because Node doesn't list those that are unref'ed. */
+const IN_A_ROW = `
 import { Cluster } from 'ioredis'
-import { startSandbox } from 'slotscope'
 
 const timers = new Map()
 createHook({ init: (id, type) => void (type === 'Timeout' && timers.set(id, new Error().stack)), destroy: (id) => void timers.delete(id) }).enable()
@@ -157,7 +152,7 @@ async function held() {
 
 const ports = new Set()
 let afterTwo
-for (let round = 1; round <= 50; round++) {
+for (let round = 1; round <= Number(process.argv[2]); round++) {
   const cluster = await startSandbox({ engine: round === 1 || round === 10 ? 'redis-server' : 'embedded' })
   const redis = new Cluster(cluster.addresses)
   if ((await redis.incr('round')) !== 1) throw new Error('a new sandbox had a key')
@@ -170,7 +165,7 @@ for (let round = 1; round <= 50; round++) {
   // Node opens some descriptors for good with its first thread and its first child.
   if (round === 2) afterTwo = await held()
 }
-console.log(JSON.stringify({ ports: [...ports], afterTwo, afterFifty: await held() }))
+console.log(JSON.stringify({ ports: [...ports], afterTwo, afterLast: await held() }))
 `
 
 const typed = (imports: string, hooks: string): string => `${imports}
@@ -193,7 +188,7 @@ export const PROJECT_FILES: Readonly<Record<string, string>> = {
   'checks.cjs': CHECKS,
   ...Object.fromEntries([...filesOf('vitest'), ...filesOf('jest'), ...filesOf('node')]),
   'subtests.mjs': SUBTESTS,
-  'fifty.mjs': FIFTY,
+  'in-a-row.mjs': IN_A_ROW,
   'teardown.cjs': "module.exports = require('slotscope/testing').stopSandboxes",
   'teardown.mjs': "export { stopSandboxes as teardown } from 'slotscope/testing'",
   'with-teardown.config.mjs': "export default { test: { globalSetup: './teardown.mjs' } }",

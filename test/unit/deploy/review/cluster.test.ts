@@ -2,9 +2,16 @@ import { describe, expect, it } from 'vitest'
 import { type Layout, plannedBlueprint } from '../../../../src-main/deploy/blueprint.ts'
 import { DEFAULT_LAYOUT, exportFiles } from '../../../../src-main/deploy/export.ts'
 import { reviewFiles } from '../../../../src-main/deploy/review/review.ts'
+import { byTier, IS_FULL } from '../../../tools/support/tier.ts'
 import { edited, found, linesOf, reviewOf } from './reviewing.ts'
 
 const PORTS = [7000, 7001, 7002]
+const LAYOUTS: readonly Partial<Layout>[] = [
+  { withTls: true },
+  { withMetrics: true },
+  { host: '10.0.0.1,10.0.0.2,10.0.0.3' },
+]
+const ALL_IN_ONE_LAYOUT = Object.assign({}, ...LAYOUTS) as Partial<Layout>
 const compose = (text: string) => ({ 'docker-compose.yml': text })
 
 describe.each(['compose', 'redis-conf', 'systemd', 'kubernetes'] as const)('its own export as %s', (format) => {
@@ -15,28 +22,24 @@ describe.each(['compose', 'redis-conf', 'systemd', 'kubernetes'] as const)('its 
       ),
     )
 
-  it.each([
-    [3, 1],
-    [8, 2],
-    [3, 0],
-  ])('has nothing wrong with %i primaries and %i replicas each', (primaries, replicas) => {
-    expect(reviewOf(exported(primaries, replicas))).toMatchObject({
-      findings: [],
-      shape: { primaries, replicas: primaries * replicas },
-      nodes: { length: primaries * (1 + replicas) },
-    })
-  })
-
-  it.each<Partial<Layout>>([{ withTls: true }, { withMetrics: true }, { host: '10.0.0.1,10.0.0.2,10.0.0.3' }])(
-    'has nothing wrong with %j',
-    (layout) => {
-      expect(reviewOf(exported(3, 1, layout))).toMatchObject({
+  it.each([[3, 1], IS_FULL || format === 'kubernetes' ? [8, 2] : [1, 2], [3, 0]])(
+    'has nothing wrong with %i primaries and %i replicas each',
+    (primaries, replicas) => {
+      expect(reviewOf(exported(primaries, replicas))).toMatchObject({
         findings: [],
-        shape: { primaries: 3, replicas: 3 },
-        nodes: { length: 6 },
+        shape: { primaries, replicas: primaries * replicas },
+        nodes: { length: primaries * (1 + replicas) },
       })
     },
   )
+
+  it.each([ALL_IN_ONE_LAYOUT, ...byTier([], LAYOUTS)])('has nothing wrong with %j', (layout) => {
+    expect(reviewOf(exported(3, 1, layout))).toMatchObject({
+      findings: [],
+      shape: { primaries: 3, replicas: 3 },
+      nodes: { length: 6 },
+    })
+  })
 
   it.runIf(format === 'redis-conf')(
     'is judged with 40 nodes on one machine',
@@ -48,7 +51,7 @@ describe.each(['compose', 'redis-conf', 'systemd', 'kubernetes'] as const)('its 
 
   it('is read down to its settings', () => {
     const misspelt = Object.fromEntries(
-      Object.entries(exported(3, 1)).map(([path, text]) => [
+      Object.entries(exported(3, byTier(0, 1))).map(([path, text]) => [
         path,
         text.replace('cluster-node-timeout', 'cluster-node-timout'),
       ]),
