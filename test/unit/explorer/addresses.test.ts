@@ -62,11 +62,11 @@ describe('an address', () => {
     expect([isLoopback(host), isThisMachine(host)]).toEqual([is, is])
   })
 
-  it('of one of our interfaces is this machine, but not seen through a tunnel', () => {
+  it('of one of our interfaces is this machine, but not seen through a tunnel', ({ skip }) => {
     const own = Object.values(networkInterfaces())
       .flat()
       .find((entry) => entry?.internal === false)?.address
-    if (own === undefined) return
+    if (own === undefined) return skip('this machine has no network interface but loopback')
     const seeds = [at('127.0.0.1')]
     expect([isThisMachine(own), isLoopback(own)]).toEqual([true, false])
     expect([

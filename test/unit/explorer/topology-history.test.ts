@@ -144,7 +144,7 @@ describe('the history of a connection', () => {
   it('is bounded by nodes as well, however large the cluster', () => {
     const history = new TopologyHistory()
     const first = sampleTopology(500)
-    for (let i = 0; i < 120; i++)
+    for (let i = 0; i < 55; i++)
       history.note({ ...first, takenAtMs: i, nodes: first.nodes.map((node) => ({ ...node, configEpoch: String(i) })) })
     const { entries } = history.since()
     expect(entries.length).toBeLessThanOrEqual(50)

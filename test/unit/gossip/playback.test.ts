@@ -4,6 +4,7 @@ import { NEWS_OF_A_KIND } from '../../../src-main/gossip/news-board.ts'
 import { scenarioFor } from '../../../src-main/gossip/wanted-scenario.ts'
 import { runSimulation } from '../../tools/sim/simulate.ts'
 import { Played, sixNodes } from './played.ts'
+import { byTier } from '../../tools/support/tier.ts'
 
 const packetCount = ({ totals }: GossipPicture): number => totals.reduce((sum, { packets }) => sum + packets, 0)
 const valuesOf = (packet: PacketDetails | null): Record<string, string> =>
@@ -161,7 +162,7 @@ describe('steering', () => {
 describe('traffic', () => {
   it.each([
     [6, 2000],
-    [60, 15_000],
+    [byTier(40, 60), 15_000],
   ])(
     'of %i calm nodes lies between the least and the formula, with packets of the predicted size',
     (nodes, nodeTimeoutMs) => {

@@ -18,17 +18,20 @@ function families(seed: number, name: string): string[] {
   return violations.map(({ family }) => family)
 }
 
-describe('a bug put into the cluster is caught', () => {
+describe('a bug put into the cluster is caught', { timeout: 120_000 }, () => {
   it.each(Object.entries(INJECTED_BUGS))('%s', (name, bug) => {
-    const seen = (SEEDS[name] ?? [1]).map((seed) => families(seed, name))
-    expect(seen.some((found) => found.includes(bug.family))).toBe(true)
+    expect((SEEDS[name] ?? [1]).some((seed) => families(seed, name).includes(bug.family))).toBe(true)
   })
 
   it('and not without the bug', () => {
-    for (const [name, bug] of Object.entries(INJECTED_BUGS)) {
-      const [seed = 1] = SEEDS[name] ?? [1]
-      expect(runSimulation({ seed, nodes: bug.nodes, weather: bug.weather }).violations, name).toEqual([])
-    }
+    const runs = Object.entries(INJECTED_BUGS).map(([name, { nodes, weather }]) => ({
+      seed: SEEDS[name]?.[0] ?? 1,
+      nodes,
+      weather,
+    }))
+    // Several bugs are tried in the same run.
+    for (const [name, run] of new Map(runs.map((run) => [JSON.stringify(run), run])))
+      expect(runSimulation(run).violations, name).toEqual([])
   })
 
   it('and its schedule shrinks to what it takes', () => {

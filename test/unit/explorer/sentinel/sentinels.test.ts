@@ -8,59 +8,18 @@ import type { SentinelNote } from '../../../../src-main/explorer/topology-change
 import { WatchConnections } from '../../../../src-main/explorer/watch-connections.ts'
 import { MemoryNodes, nodeAt, OK, type Said } from '../memory-nodes.ts'
 import { stopWatches, watchOf } from '../watched-nodes.ts'
+import { answerTo, HOST, primaryRow, row, SENTINELS } from './shop-sentinels.ts'
 
-const HOST = nodeAt(1).host
 const NOW = 1_000_000
 const HELLO = '__sentinel__:hello'
-const SENTINELS = [11, 12, 13]
 
 let nodes: MemoryNodes
-/** Answers that differ from the usual ones, by `command` or by `port command`. */
 let said: Record<string, Said>
-
-const row = (port: number, own: Record<string, string> = {}): Said =>
-  Object.entries({ ip: HOST, port: String(port), runid: `id${port}`, ...own }).flat()
-const primaryRow = (port: number, own: Record<string, string> = {}): Said =>
-  row(port, {
-    name: 'shop',
-    flags: 'master',
-    quorum: '2',
-    'down-after-milliseconds': '5000',
-    'failover-timeout': '60000',
-    'config-epoch': '3',
-    ...own,
-  })
-
-/** Three sentinels watch "shop": the primary 1 and its replica 2. */
-function usualAnswers(port: number): Record<string, Said> {
-  if (port === 1) return { INFO: `role:master\r\nslave0:ip=${HOST},port=2,state=online`, DBSIZE: 0 }
-  if (port === 2)
-    return { INFO: `role:slave\r\nmaster_host:${HOST}\r\nmaster_port:1\r\nmaster_link_status:up`, DBSIZE: 0 }
-  return {
-    INFO: 'redis_mode:sentinel',
-    'SENTINEL MYID': `id${port}`,
-    'SENTINEL MASTERS': [primaryRow(1)],
-    'SENTINEL SLAVES shop': [row(2)],
-    'SENTINEL SENTINELS shop': SENTINELS.filter((other) => other !== port).map((other) => row(other)),
-    'SENTINEL GET-MASTER-ADDR-BY-NAME shop': [HOST, '1'],
-  }
-}
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'], now: NOW })
   said = {}
-  nodes = new MemoryNodes((words, port) => {
-    const command = words.join(' ')
-    const confirmation = /^p?subscribe /i.test(command)
-      ? [words[0] === 'SUBSCRIBE' ? 'subscribe' : 'psubscribe', words[1]!, 1]
-      : undefined
-    return (
-      said[`${port} ${command}`] ??
-      said[command] ??
-      usualAnswers(port)[command] ??
-      confirmation ?? { error: 'ERR unknown command' }
-    )
-  })
+  nodes = new MemoryNodes((words, port) => answerTo(words, port, said))
 })
 
 afterEach(() => {

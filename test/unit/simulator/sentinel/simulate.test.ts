@@ -1,9 +1,13 @@
 import { expect, it } from 'vitest'
 import { simulateSentinels } from '../../../tools/sim/sentinel/simulate.ts'
+import { byTier } from '../../../tools/support/tier.ts'
 
 it('sentinels keep their invariants under drawn faults, and a seed gives the same run again', () => {
-  for (let seed = 1; seed <= 6; seed++) expect(simulateSentinels(seed)).toMatchObject({ seed, violations: [] })
-  expect(simulateSentinels(3)).toEqual(simulateSentinels(3))
+  for (let seed = 1; seed <= byTier(2, 6); seed++)
+    expect(simulateSentinels(seed)).toMatchObject({ seed, violations: [] })
+  const once = simulateSentinels(3)
+  expect(once.violations).toEqual([])
+  expect(simulateSentinels(3)).toEqual(once)
 })
 
 /**
