@@ -58,12 +58,19 @@ describe('where folders can’t be synced and processes can’t be paused, as on
     }
   })
 
-  it.each(['embedded', 'redis-server'])('a sandbox of %s nodes starts and stops', async (engine) => {
-    const port = await freePortRow(3)
-    const sandbox = startSlotscope(['sandbox', 'up', '--engine', engine, '--port', String(port), '--replicas', '0'], {
-      env,
-    })
-    await until(`it is ready; it said: ${sandbox.output()}`, () => sandbox.output().includes('is ready'), 20_000)
-    expect(await sandbox.stop('SIGINT')).toBe(0)
-  })
+  for (const engine of ['embedded', 'redis-server'])
+    it.skipIf(engine !== 'embedded' && isMissing(engine, 'sandboxes by Windows’ rules'))(
+      `a sandbox of ${engine} nodes starts and stops`,
+      async () => {
+        const port = await freePortRow(3)
+        const sandbox = startSlotscope(
+          ['sandbox', 'up', '--engine', engine, '--port', String(port), '--replicas', '0'],
+          {
+            env,
+          },
+        )
+        await until(`it is ready; it said: ${sandbox.output()}`, () => sandbox.output().includes('is ready'), 20_000)
+        expect(await sandbox.stop('SIGINT')).toBe(0)
+      },
+    )
 })

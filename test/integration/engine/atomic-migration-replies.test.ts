@@ -3,10 +3,11 @@ import { describe, expect, it } from 'vitest'
 import { tagOfSlot } from '../../tools/support/people-data/slot-tags.ts'
 import type { TestNode } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { TribCluster } from '../trib/trib-cluster.ts'
 
-const KINDS = (['redis-8.6', 'redis-8.8'] as const).filter(
+const KINDS = variants(['redis-8.6', 'redis-8.8'], 'redis-8.8').filter(
   (kind) => !isKindMissing(kind, 'CLUSTER MIGRATION of built-in nodes, compared with a real server'),
 )
 const KEY = `{${tagOfSlot(1)}}:key`

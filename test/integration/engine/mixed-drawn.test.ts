@@ -14,6 +14,7 @@ import {
 } from '../../tools/support/redis-nodes.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { isKindMissing, KIND_NAMES } from '../../tools/support/server-kinds.ts'
+import { amount } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { bitfields } from './differential/commands/bitfields.ts'
 import { bitmaps } from './differential/commands/bitmaps.ts'
@@ -39,7 +40,7 @@ import { Wire } from './differential/wire.ts'
  * Drawn commands of all data types change the primaries of a cluster in which embedded nodes and newer servers replicate each other. Then each
  * replica has what its primary has, key by key; it takes over, and so on. SLOTSCOPE_COMMANDS says how many commands, SLOTSCOPE_SEED which ones.
  */
-const COMMANDS = Number(process.env.SLOTSCOPE_COMMANDS ?? 12_000)
+const COMMANDS = amount('SLOTSCOPE_COMMANDS', 3000, 12_000)
 const SEED = Number(process.env.SLOTSCOPE_SEED ?? 1)
 const PRIMARIES = 3
 const BATCH = 500

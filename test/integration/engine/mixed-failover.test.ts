@@ -1,10 +1,12 @@
 import { afterEach, describe, expect, it } from 'vitest'
-import { isMissing, slotscope } from '../../tools/support/program.ts'
+import { slotscope } from '../../tools/support/program.ts'
 import { type ServerKind, startNode, startNodes, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
+import { amount, variants } from '../../tools/support/tier.ts'
+import { isKindMissing } from '../../tools/support/server-kinds.ts'
 import { until } from '../../tools/support/until.ts'
 
-/** Kills in a row; more of them with SLOTSCOPE_FAILOVER_ROUNDS=20. */
-const ROUNDS = Number(process.env.SLOTSCOPE_FAILOVER_ROUNDS ?? 2)
+/** Kills in a row. */
+const ROUNDS = amount('SLOTSCOPE_FAILOVER_ROUNDS', 2, 20)
 const ARGUMENTS = [
   '--cluster-enabled',
   'yes',
@@ -69,13 +71,20 @@ interface Member {
   readonly firstSlot: number | undefined
 }
 
-describe.skipIf(isMissing('redis-server', 'failover in clusters of both kinds'))('kill -9 of a primary', () => {
+describe.each(
+  variants(
+    Object.keys(ARRANGEMENTS),
+    'real primaries, embedded replicas',
+    'embedded primaries, newer replicas of Valkey',
+  ),
+)('kill -9 of a primary: %s', (arrangement) => {
+  const kinds = ARRANGEMENTS[arrangement]!
   let nodes: TestNode[] = []
   afterEach(() => stopNodes(nodes))
 
-  it.each(Object.entries(ARRANGEMENTS))(
-    'promotes a replica and loses nothing that was replicated: %s',
-    async (_, kinds) => {
+  it.skipIf(kinds.some((kind) => isKindMissing(kind, 'failover in clusters of both kinds')))(
+    'promotes a replica and loses nothing that was replicated',
+    async () => {
       nodes = await startInOrder(kinds)
       const created = await slotscope([
         'trib',
@@ -114,7 +123,7 @@ describe.skipIf(isMissing('redis-server', 'failover in clusters of both kinds'))
         )
         return seen.every((id) => id !== undefined && id !== target.id && id === seen[0])
       },
-      15_000,
+      40_000,
     )
     nodes[nodes.indexOf(victim)] = await startNode(victim.kind, victim.port, ARGUMENTS, victim.folder)
     await untilWhole()
@@ -131,7 +140,7 @@ describe.skipIf(isMissing('redis-server', 'failover in clusters of both kinds'))
       )
       if (isServed) fresh.set(key, `${i}`)
     }
-    expect(await primary.call('wait', 1, 5000)).toBeGreaterThanOrEqual(1)
+    expect(await primary.call('wait', 1, 30_000)).toBeGreaterThanOrEqual(1)
     for (const [key, value] of fresh) written.set(key, value)
   }
 

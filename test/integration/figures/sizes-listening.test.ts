@@ -7,10 +7,12 @@ import { WorkbenchLab } from '../services/workbench-lab.ts'
 import { isMissing, run } from '../../tools/support/program.ts'
 import { startNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { TribCluster } from '../trib/trib-cluster.ts'
 
-const KINDS: readonly ServerKind[] = ['redis-server', 'redis-8', 'valkey-9', 'slotscope']
+/** Under LFU, lengths are left out on Redis 7.0 alone. */
+const KINDS = variants<ServerKind>(['redis-server', 'redis-8', 'valkey-9', 'slotscope'], 'redis-server', 'slotscope')
 const CHOICES = { filter: { pattern: '' }, speed: 'fast', oneIn: 1, separator: ':', depth: 1 } as const
 /** Slots 3300, 7365 and 15495: one of each primary. */
 const TAGS = ['{b}', '{c}', '{a}']
@@ -41,8 +43,8 @@ const fill = (node: TestNode, prefix: string, count: number): Promise<unknown> =
   node.call('mset', ...Array.from({ length: count }, (_, at) => [`${prefix}:${at}`, 'x'.repeat(at % 50)]).flat())
 
 // The kinds run side by side, since each mostly waits for its cluster.
-for (const kind of KINDS.filter((each) => !isKindMissing(each, 'sizes and pub/sub on real servers'))) {
-  it.concurrent(
+for (const kind of KINDS) {
+  it.skipIf(isKindMissing(kind, 'sizes and pub/sub on real servers')).concurrent(
     `${KIND_NAMES[kind]}: sizes are what the servers say, and a shard channel follows its slot`,
     { timeout: 240_000 },
     async (context) => {

@@ -14,6 +14,7 @@ import { HOSTILE_CORPUS } from '../../tools/support/hostile-corpus.ts'
 import { slotscope } from '../../tools/support/program.ts'
 import { startNodes, stopNodes, type TestNode, untilClusterOk } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { anyBytes } from '../../tools/support/words.ts'
 
@@ -27,9 +28,7 @@ const LATER = numbered(100, (at) => `token:${at}`)
 const ODD = [...new Set(['', 'a*[b]:1', 'a*[b]:2', 'axb:1', ...HOSTILE_CORPUS, ...anyBytes(5, 300)])]
 const ALL = [...USERS, ...CROWD, ...HASHES, ...SOON, ...LATER, ...ODD]
 const PAUSING: SearchLimits = { firstKeyCount: 1, mostKeyCount: 1e6, mostNameBytes: 1e9 }
-const KINDS = (['slotscope', 'redis-server', 'redis-8', 'valkey-9'] as const).filter(
-  (kind) => !isKindMissing(kind, 'the search for keys'),
-)
+const KINDS = variants(['slotscope', 'redis-server', 'redis-8', 'valkey-9'], 'redis-8')
 
 const namesIn = ({ tree }: KeySearch): string[] =>
   Array.from({ length: tree.rowCount }, (_, index) => tree.rowAt(index)!.name)
@@ -84,179 +83,180 @@ async function fill(primaries: readonly TestNode[]): Promise<void> {
   )
 }
 
-describe.each(KINDS)('the search for keys on %s', (kind) => {
-  let nodes: TestNode[]
-  let primaries: TestNode[]
-  let replica: TestNode
+for (const kind of KINDS)
+  describe.skipIf(isKindMissing(kind, 'the search for keys'))(`the search for keys on ${kind}`, () => {
+    let nodes: TestNode[]
+    let primaries: TestNode[]
+    let replica: TestNode
 
-  beforeAll(async () => {
-    nodes = await startNodes(kind, 4, [
-      '--cluster-enabled',
-      'yes',
-      '--cluster-node-timeout',
-      '2000',
-      '--save',
-      '',
-      '--repl-diskless-sync-delay',
-      '0',
-    ])
-    ;[primaries, replica] = [nodes.slice(0, 3), nodes[3]!]
-    const [first, second, third, fourth] = nodes.map(({ port }) => `127.0.0.1:${port}`) as [
-      string,
-      string,
-      string,
-      string,
-    ]
-    expect((await slotscope(['trib', 'create', '--yes', first, second, third])).code).toBe(0)
-    await untilClusterOk(primaries)
-    await fill(primaries)
-    expect(
-      (
-        await slotscope([
-          'trib',
-          'add-node',
-          '--slave',
-          '--master-id',
-          await nodes[1]!.text('cluster', 'myid'),
-          fourth,
-          first,
-        ])
-      ).code,
-    ).toBe(0)
-    await until('the replica has its keys', async () =>
-      (await replica.text('info', 'replication')).includes('master_link_status:up'),
-    )
-    for (const node of primaries)
-      await until('its role is known', async () => (await node.text('cluster', 'nodes')).includes('slave'))
-  })
-  afterAll(() => stopNodes(nodes))
-
-  it('finds every key of every primary once, and says whose they are', async () => {
-    const search = await searched(await reachAt(replica), {})
-    expect(namesIn(search)).toEqual([...ALL].sort())
-    const { state, progress } = search.view(0, 0)
-    expect([state, progress!.isComplete]).toEqual(['ended', true])
-    expect(progress!.shards.map(({ node, foundCount }) => [node.port, foundCount])).toEqual(
-      await Promise.all(primaries.map(async (node) => [node.port, await node.call('dbsize')])),
-    )
-  })
-
-  it('searches by pattern, type, expiry and slot', async () => {
-    const reach = await reachAt(nodes[0]!)
-    const inSlots = (first: number, last: number) =>
-      [{ slots: [first, last] as const }, ALL.filter((key) => keySlot(key) >= first && keySlot(key) <= last)] as const
-    const cases: (readonly [Partial<KeyFilter>, string[]])[] = [
-      [{ pattern: 'user:11??' }, USERS.slice(1100, 1200)],
-      [{ pattern: '"*\\xff*"' }, ALL.filter((key) => key.includes('\xff'))],
-      [{ pattern: 'user:7' }, ['user:7']],
-      [{ pattern: '""' }, ['']],
-      [{ pattern: 'user' }, []],
-      [{ type: 'hash' }, HASHES],
-      [{ type: 'ReJSON-RL' }, []],
-      [{ expiry: 'some' }, [...SOON, ...LATER]],
-      [{ expiry: 3600 }, SOON],
-      [{ expiry: 'never', pattern: '[cs][ae][rs]*:*', type: 'hash' }, HASHES],
-      inSlots(5000, 6000),
-      inSlots(keySlot('user:1'), keySlot('user:1')),
-      inSlots(keySlot('crowd'), keySlot('crowd')),
-    ]
-    for (const [filter, expected] of cases)
-      expect(namesIn(await searched(reach, filter)), JSON.stringify(filter)).toEqual([...expected].sort())
-  })
-
-  it('gives a folder a pattern that matches its keys and no others', async () => {
-    const reach = await reachAt(nodes[0]!)
-    const search = await searched(reach, { pattern: 'a*:[12]' })
-    await search.tree.arrange(':')
-    const folder = search.view(0, 10).rows.find(({ label }) => label === 'a*[b]')
-    expect(folder).toMatchObject({ kind: 'folder', keyCount: 2 })
-    expect(namesIn(await searched(reach, { pattern: folder?.kind === 'folder' ? folder.pattern! : '' }))).toEqual([
-      'a*[b]:1',
-      'a*[b]:2',
-    ])
-  })
-
-  it('says that it is full instead of growing', async () => {
-    const search = await searched(
-      await reachAt(nodes[0]!),
-      {},
-      { firstKeyCount: 1e6, mostKeyCount: 2500, mostNameBytes: 1e9 },
-    )
-    expect(search.view(0, 0)).toMatchObject({ state: 'full', keyCount: 2500, progress: { isComplete: false } })
-  })
-
-  it("names each primary that refuses SCAN, and knows a key's type without its size", async () => {
-    for (const node of nodes)
-      await node.call('acl', 'setuser', 'reader', 'on', '>secret', '~*', '+@all', '-scan', '-memory')
-    const reach = await reachAt(nodes[0]!, { username: 'reader', password: 'secret' })
-    const { progress } = (await searched(reach, {})).view(0, 0)
-    expect(progress!.shards.map(({ state, failure }) => `${state} ${failure?.slice(0, 6)}`)).toEqual(
-      Array(3).fill('failed NOPERM'),
-    )
-    expect(await factsOfKeys(reach, ['cart:1', 'nothing'])).toMatchObject([
-      { type: 'hash', ttlMs: -1, sizeBytes: undefined },
-      { type: 'none', ttlMs: -2 },
-    ])
-  })
-
-  it('finds the keys of an open slot on both sides, and warns that slots move', async () => {
-    const [source, target] = [nodes[0]!, nodes[2]!]
-    const key = SOON.find((each) => keySlot(each) < 5000)!
-    const slot = keySlot(key)
-    const reach = await reachAt(source)
-    await target.call('cluster', 'setslot', slot, 'importing', await source.text('cluster', 'myid'))
-    await source.call('cluster', 'setslot', slot, 'migrating', await target.text('cluster', 'myid'))
-    await source.call('migrate', '127.0.0.1', target.port, key, 0, 5000)
-    expect(await sendRouted(reach, [{ key, args: ['GET', key] }])).toMatchObject([
-      { reply: { bytes: 'v' }, fate: 'answered', at: { port: target.port }, isAsked: true },
-    ])
-    const search = await searched(reach, { pattern: 'session:*', expiry: 3600 })
-    expect(namesIn(search)).toEqual([...SOON].sort())
-    await until('the open slot is seen', () => reach.topology.nodes.some(({ importing }) => importing.length > 0))
-    const ofSlot = await searched(reach, { slots: [slot, slot] })
-    expect(namesIn(ofSlot)).toEqual(ALL.filter((each) => keySlot(each) === slot).sort())
-    expect(ofSlot.view(0, 0).progress).toMatchObject({ haveSlotsMoved: true, isComplete: false })
-
-    await target.callAsking('del', key)
-    for (const node of [source, target]) await node.call('cluster', 'setslot', slot, 'stable')
-    await source.call('set', key, 'v')
-  })
-
-  it('begins a shard anew on the replica that takes over, and misses no key', async () => {
-    const search = new KeySearch(await reachAt(nodes[0]!), {
-      filter: { pattern: '' },
-      separator: undefined,
-      speed: 'fast',
-      limits: PAUSING,
+    beforeAll(async () => {
+      nodes = await startNodes(kind, 4, [
+        '--cluster-enabled',
+        'yes',
+        '--cluster-node-timeout',
+        '2000',
+        '--save',
+        '',
+        '--repl-diskless-sync-delay',
+        '0',
+      ])
+      ;[primaries, replica] = [nodes.slice(0, 3), nodes[3]!]
+      const [first, second, third, fourth] = nodes.map(({ port }) => `127.0.0.1:${port}`) as [
+        string,
+        string,
+        string,
+        string,
+      ]
+      expect((await slotscope(['trib', 'create', '--yes', first, second, third])).code).toBe(0)
+      await untilClusterOk(primaries)
+      await fill(primaries)
+      expect(
+        (
+          await slotscope([
+            'trib',
+            'add-node',
+            '--slave',
+            '--master-id',
+            await nodes[1]!.text('cluster', 'myid'),
+            fourth,
+            first,
+          ])
+        ).code,
+      ).toBe(0)
+      await until('the replica has its keys', async () =>
+        (await replica.text('info', 'replication')).includes('master_link_status:up'),
+      )
+      for (const node of primaries)
+        await until('its role is known', async () => (await node.text('cluster', 'nodes')).includes('slave'))
     })
-    const running = search.run()
-    await until('every shard has begun', () =>
-      search.view(0, 0).progress?.shards.every(({ foundCount }) => foundCount > 0),
-    )
-    expect(search.view(0, 0).state).toBe('paused')
-    await nodes[1]!.crash()
-    search.resume()
-    await running
-    expect(namesIn(search)).toEqual([...ALL].sort())
-    expect(search.view(0, 0).progress).toMatchObject({
-      isComplete: true,
-      shards: [{ restartCount: 0 }, { restartCount: 1, node: { port: replica.port } }, { restartCount: 0 }],
+    afterAll(() => stopNodes(nodes))
+
+    it('finds every key of every primary once, and says whose they are', async () => {
+      const search = await searched(await reachAt(replica), {})
+      expect(namesIn(search)).toEqual([...ALL].sort())
+      const { state, progress } = search.view(0, 0)
+      expect([state, progress!.isComplete]).toEqual(['ended', true])
+      expect(progress!.shards.map(({ node, foundCount }) => [node.port, foundCount])).toEqual(
+        await Promise.all(primaries.map(async (node) => [node.port, await node.call('dbsize')])),
+      )
+    })
+
+    it('searches by pattern, type, expiry and slot', async () => {
+      const reach = await reachAt(nodes[0]!)
+      const inSlots = (first: number, last: number) =>
+        [{ slots: [first, last] as const }, ALL.filter((key) => keySlot(key) >= first && keySlot(key) <= last)] as const
+      const cases: (readonly [Partial<KeyFilter>, string[]])[] = [
+        [{ pattern: 'user:11??' }, USERS.slice(1100, 1200)],
+        [{ pattern: '"*\\xff*"' }, ALL.filter((key) => key.includes('\xff'))],
+        [{ pattern: 'user:7' }, ['user:7']],
+        [{ pattern: '""' }, ['']],
+        [{ pattern: 'user' }, []],
+        [{ type: 'hash' }, HASHES],
+        [{ type: 'ReJSON-RL' }, []],
+        [{ expiry: 'some' }, [...SOON, ...LATER]],
+        [{ expiry: 3600 }, SOON],
+        [{ expiry: 'never', pattern: '[cs][ae][rs]*:*', type: 'hash' }, HASHES],
+        inSlots(5000, 6000),
+        inSlots(keySlot('user:1'), keySlot('user:1')),
+        inSlots(keySlot('crowd'), keySlot('crowd')),
+      ]
+      for (const [filter, expected] of cases)
+        expect(namesIn(await searched(reach, filter)), JSON.stringify(filter)).toEqual([...expected].sort())
+    })
+
+    it('gives a folder a pattern that matches its keys and no others', async () => {
+      const reach = await reachAt(nodes[0]!)
+      const search = await searched(reach, { pattern: 'a*:[12]' })
+      await search.tree.arrange(':')
+      const folder = search.view(0, 10).rows.find(({ label }) => label === 'a*[b]')
+      expect(folder).toMatchObject({ kind: 'folder', keyCount: 2 })
+      expect(namesIn(await searched(reach, { pattern: folder?.kind === 'folder' ? folder.pattern! : '' }))).toEqual([
+        'a*[b]:1',
+        'a*[b]:2',
+      ])
+    })
+
+    it('says that it is full instead of growing', async () => {
+      const search = await searched(
+        await reachAt(nodes[0]!),
+        {},
+        { firstKeyCount: 1e6, mostKeyCount: 2500, mostNameBytes: 1e9 },
+      )
+      expect(search.view(0, 0)).toMatchObject({ state: 'full', keyCount: 2500, progress: { isComplete: false } })
+    })
+
+    it("names each primary that refuses SCAN, and knows a key's type without its size", async () => {
+      for (const node of nodes)
+        await node.call('acl', 'setuser', 'reader', 'on', '>secret', '~*', '+@all', '-scan', '-memory')
+      const reach = await reachAt(nodes[0]!, { username: 'reader', password: 'secret' })
+      const { progress } = (await searched(reach, {})).view(0, 0)
+      expect(progress!.shards.map(({ state, failure }) => `${state} ${failure?.slice(0, 6)}`)).toEqual(
+        Array(3).fill('failed NOPERM'),
+      )
+      expect(await factsOfKeys(reach, ['cart:1', 'nothing'])).toMatchObject([
+        { type: 'hash', ttlMs: -1, sizeBytes: undefined },
+        { type: 'none', ttlMs: -2 },
+      ])
+    })
+
+    it('finds the keys of an open slot on both sides, and warns that slots move', async () => {
+      const [source, target] = [nodes[0]!, nodes[2]!]
+      const key = SOON.find((each) => keySlot(each) < 5000)!
+      const slot = keySlot(key)
+      const reach = await reachAt(source)
+      await target.call('cluster', 'setslot', slot, 'importing', await source.text('cluster', 'myid'))
+      await source.call('cluster', 'setslot', slot, 'migrating', await target.text('cluster', 'myid'))
+      await source.call('migrate', '127.0.0.1', target.port, key, 0, 5000)
+      expect(await sendRouted(reach, [{ key, args: ['GET', key] }])).toMatchObject([
+        { reply: { bytes: 'v' }, fate: 'answered', at: { port: target.port }, isAsked: true },
+      ])
+      const search = await searched(reach, { pattern: 'session:*', expiry: 3600 })
+      expect(namesIn(search)).toEqual([...SOON].sort())
+      await until('the open slot is seen', () => reach.topology.nodes.some(({ importing }) => importing.length > 0))
+      const ofSlot = await searched(reach, { slots: [slot, slot] })
+      expect(namesIn(ofSlot)).toEqual(ALL.filter((each) => keySlot(each) === slot).sort())
+      expect(ofSlot.view(0, 0).progress).toMatchObject({ haveSlotsMoved: true, isComplete: false })
+
+      await target.callAsking('del', key)
+      for (const node of [source, target]) await node.call('cluster', 'setslot', slot, 'stable')
+      await source.call('set', key, 'v')
+    })
+
+    it('begins a shard anew on the replica that takes over, and misses no key', async () => {
+      const search = new KeySearch(await reachAt(nodes[0]!), {
+        filter: { pattern: '' },
+        separator: undefined,
+        speed: 'fast',
+        limits: PAUSING,
+      })
+      const running = search.run()
+      await until('every shard has begun', () =>
+        search.view(0, 0).progress?.shards.every(({ foundCount }) => foundCount > 0),
+      )
+      expect(search.view(0, 0).state).toBe('paused')
+      await nodes[1]!.crash()
+      search.resume()
+      await running
+      expect(namesIn(search)).toEqual([...ALL].sort())
+      expect(search.view(0, 0).progress).toMatchObject({
+        isComplete: true,
+        shards: [{ restartCount: 0 }, { restartCount: 1, node: { port: replica.port } }, { restartCount: 0 }],
+      })
+    })
+
+    it('names the primary that is gone for good, and does not call the rest complete', async () => {
+      const reach = await reachAt(nodes[0]!)
+      const lostCount = Number(await nodes[2]!.call('dbsize'))
+      await nodes[2]!.crash()
+      const search = await searched(reach, {})
+      expect(statesOf(search)).toEqual(['done', 'done', 'failed'])
+      expect(search.view(0, 0)).toMatchObject({ keyCount: ALL.length - lostCount, progress: { isComplete: false } })
+      expect(search.view(0, 0).progress!.shards[2]!.failure).toContain(`127.0.0.1:${nodes[2]!.port}`)
+      const key = USERS.find((each) => keySlot(each) > 12_000)!
+      expect(await sendRouted(reach, [{ key, args: ['DEL', key] }])).toMatchObject([{ fate: 'unsent' }])
+      expect((await searched(reach, { pattern: exactText(key) })).view(0, 0).progress?.isComplete).toBe(false)
     })
   })
-
-  it('names the primary that is gone for good, and does not call the rest complete', async () => {
-    const reach = await reachAt(nodes[0]!)
-    const lostCount = Number(await nodes[2]!.call('dbsize'))
-    await nodes[2]!.crash()
-    const search = await searched(reach, {})
-    expect(statesOf(search)).toEqual(['done', 'done', 'failed'])
-    expect(search.view(0, 0)).toMatchObject({ keyCount: ALL.length - lostCount, progress: { isComplete: false } })
-    expect(search.view(0, 0).progress!.shards[2]!.failure).toContain(`127.0.0.1:${nodes[2]!.port}`)
-    const key = USERS.find((each) => keySlot(each) > 12_000)!
-    expect(await sendRouted(reach, [{ key, args: ['DEL', key] }])).toMatchObject([{ fate: 'unsent' }])
-    expect((await searched(reach, { pattern: exactText(key) })).view(0, 0).progress?.isComplete).toBe(false)
-  })
-})
 
 it.skipIf(isKindMissing('redis-server', 'the search for keys'))(
   'searches the primary of a replica without cluster mode',

@@ -10,11 +10,11 @@ import {
   KIND_NAMES,
   type RealKind,
 } from '../../tools/support/server-kinds.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { TribCluster } from '../trib/trib-cluster.ts'
 
-const KINDS: readonly RealKind[] =
-  process.env.SLOTSCOPE_ALL_KINDS === undefined ? ['redis-6.2', 'redis-8.8', 'valkey-9'] : ALL_REAL_KINDS
+const KINDS = variants(ALL_REAL_KINDS, 'redis-6.2', 'redis-8.8')
 /** What any user needs to connect to a cluster. */
 const LOOKING = ['+cluster', '+info', '+ping']
 const READ_WRITE = ['~*', '-@all', '+@read', '+@write', ...LOOKING]

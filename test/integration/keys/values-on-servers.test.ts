@@ -4,6 +4,7 @@ import { WorkbenchLab } from '../services/workbench-lab.ts'
 import { startNodes, stopNodes } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, KIND_NAMES } from '../../tools/support/server-kinds.ts'
 import { TribCluster } from '../trib/trib-cluster.ts'
+import { IS_FULL, variants } from '../../tools/support/tier.ts'
 
 let lab: WorkbenchLab
 beforeAll(async () => {
@@ -11,7 +12,7 @@ beforeAll(async () => {
 }, 120_000)
 afterAll(() => lab?.close())
 
-for (const kind of ['redis-server', 'redis-8', 'valkey-9'] as const) {
+for (const kind of variants(['redis-server', 'redis-8', 'valkey-9'], 'redis-server', 'valkey-9')) {
   describe.skipIf(isKindMissing(kind, 'values on real servers'))(`values on ${KIND_NAMES[kind]}`, () => {
     let cluster: TribCluster
     beforeAll(async () => {
@@ -41,10 +42,8 @@ it.skipIf(isKindMissing('redis-server', 'values without cluster mode'))(
   },
 )
 
-describe
-  .skipIf(process.env.SLOTSCOPE_LARGE_VALUES === undefined)
-  .each(['redis-server', 'redis-8', 'valkey-9', 'slotscope'] as const)('100 MB on %s', (kind) => {
-  it(
+describe.runIf(IS_FULL).each(['redis-server', 'redis-8', 'valkey-9', 'slotscope'] as const)('100 MB on %s', (kind) => {
+  it.skipIf(IS_FULL && isKindMissing(kind, 'values of 100 MB'))(
     'a string, a field, an item, a member and an entry open with no task of 100 ms',
     { timeout: 600_000 },
     async () => {

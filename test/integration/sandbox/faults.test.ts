@@ -9,6 +9,7 @@ import { connectTo } from '../../../src-main/sandbox/connect.ts'
 import { askAt } from '../../tools/support/ask-securely.ts'
 import { freePortRow } from '../../tools/support/free-ports.ts'
 import { isMissing, slotscope } from '../../tools/support/program.ts'
+import { variants } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 
 /** Long enough for something to arrive that is not held back. */
@@ -45,18 +46,21 @@ const untilAnswer = (port: number, args: string, answer: RegExp): Promise<unknow
 describe.each(['embedded', 'redis-server'] as const)('faults of %s nodes', { timeout: 90_000 }, (engine) => {
   const test = it.skipIf(engine === 'redis-server' && isMissing(engine, 'faults of real servers'))
 
-  test.each([false, true])('a cut holds back one link and loses nothing (TLS: %s)', async (tls) => {
-    const [primary, cutOff, other] = await start({ engine, mode: 'replication', tls, password: 'secret' })
-    await sandbox.cut(primary, { others: cutOff })
-    // More than a lane takes before it makes the sender wait.
-    await ask(primary, 'SETRANGE', KEY, 0, 'x'.repeat(6_000_000))
-    await untilAnswer(other, `STRLEN ${KEY}`, /^6000000$/)
-    await sleep(QUIET_MS)
-    expect(await ask(cutOff, 'STRLEN', KEY)).toBe('0')
-    await sandbox.heal()
-    await untilAnswer(cutOff, `STRLEN ${KEY}`, /^6000000$/)
-    expect(await ask(primary, 'INFO', 'stats')).toMatch(/sync_full:2\r\nsync_partial_ok:0/)
-  })
+  test.each(variants([false, true], engine === 'embedded'))(
+    'a cut holds back one link and loses nothing (TLS: %s)',
+    async (tls) => {
+      const [primary, cutOff, other] = await start({ engine, mode: 'replication', tls, password: 'secret' })
+      await sandbox.cut(primary, { others: cutOff })
+      // More than a lane takes before it makes the sender wait.
+      await ask(primary, 'SETRANGE', KEY, 0, 'x'.repeat(6_000_000))
+      await untilAnswer(other, `STRLEN ${KEY}`, /^6000000$/)
+      await sleep(QUIET_MS)
+      expect(await ask(cutOff, 'STRLEN', KEY)).toBe('0')
+      await sandbox.heal()
+      await untilAnswer(cutOff, `STRLEN ${KEY}`, /^6000000$/)
+      expect(await ask(primary, 'INFO', 'stats')).toMatch(/sync_full:2\r\nsync_partial_ok:0/)
+    },
+  )
 
   test('a cut of one way lets writes reach the replica, but not its confirmation the primary', async () => {
     const [primary, replica] = await start({ engine, mode: 'replication', replicas: 1 })

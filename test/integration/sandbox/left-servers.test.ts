@@ -11,7 +11,7 @@ import { until } from '../../tools/support/until.ts'
 import { freePortRow } from '../../tools/support/free-ports.ts'
 
 const HOST = '127.0.0.1'
-const LIBRARY = pathToFileURL(join(import.meta.dirname, '../../../src-main/library.ts')).href
+const LIBRARY = pathToFileURL(join(import.meta.dirname, '../../../out/main/library.js')).href
 
 describe.skipIf(isMissing('redis-server', 'sandboxes of real servers'))('real servers', () => {
   let folder: string

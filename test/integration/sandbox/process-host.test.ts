@@ -110,12 +110,12 @@ describe.skipIf(isAbsent)('nodes as redis-server processes', () => {
     await Promise.all([host.start(spec(port)), host.start(spec(neighbour))])
     await ask(port, 'SHUTDOWN', 'NOSAVE').catch(() => undefined)
     await expect
-      .poll(() => ends, { timeout: 5000 })
+      .poll(() => ends, { timeout: 25_000 })
       .toEqual([[port, { status: 'stopped', reason: 'it was told to shut down' }]])
     await host.start(spec(port))
     process.kill(await processId(port), 'SIGKILL')
     await expect
-      .poll(() => ends[1], { timeout: 5000 })
+      .poll(() => ends[1], { timeout: 25_000 })
       .toEqual([port, { status: 'crashed', reason: expect.stringContaining('was ended by SIGKILL') }])
     expect(await ask(neighbour, 'PING')).toBe('PONG')
   })

@@ -8,6 +8,7 @@ import type { SandboxOptions } from '../../../src-main/sandbox/options.ts'
 import { isFree } from '../../../src-main/sandbox/ports.ts'
 import { Sandbox } from '../../../src-main/sandbox/sandbox.ts'
 import { isKindMissing, serverProgram, type ServerKind } from '../../tools/support/server-kinds.ts'
+import { IS_FULL } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { ask } from './ask.ts'
 import { freePortRow } from '../../tools/support/free-ports.ts'
@@ -52,7 +53,7 @@ describe.each(KINDS)('a primary with replicas and sentinels, of %s nodes', (engi
   const isAbsent = isKindMissing(kind, 'sandboxes with sentinels')
   const primaryPort = (): number => sandbox!.nodes.find(({ role }) => role === 'primary')!.port
 
-  it.skipIf(isAbsent)(
+  it.runIf(!isAbsent && (IS_FULL || engine !== 'valkey-server'))(
     'replaces a killed primary at once, and starts again with the new one',
     { timeout: 90_000 },
     async () => {
@@ -75,10 +76,8 @@ describe.each(KINDS)('a primary with replicas and sentinels, of %s nodes', (engi
       expect(await ask(old!, 'SET', 'order', 'one')).toBe('OK')
       expect(await ask(old!, 'WAIT', '2', '5000')).toBe('2')
       await sandbox!.kill(old!)
-      const killedAt = performance.now()
-      await until('the sandbox tells the new primary', () => replicas.includes(primaryPort()), 30_000)
       // One second without an answer, the votes, and the promotion. A sentinel that missed something would wait ten seconds or more.
-      expect(performance.now() - killedAt).toBeLessThan(10_000)
+      await until('the sandbox tells the new primary', () => replicas.includes(primaryPort()), 10_000)
       const successor = primaryPort()
       expect(await ask(successor, 'SET', 'order', 'two')).toBe('OK')
       await sandbox!.stop()
@@ -94,11 +93,19 @@ describe.each(KINDS)('a primary with replicas and sentinels, of %s nodes', (engi
     },
   )
 
-  it.skipIf(isAbsent)('fails over when told to, as soon as it is ready', { timeout: 60_000 }, async () => {
-    const { addresses, sentinels, primaryName = '' } = await start({ engine, replicas: 1, port: await freePortRow(5) })
-    expect(await ask(sentinels[0]!.port, 'SENTINEL', 'FAILOVER', primaryName)).toBe('OK')
-    await until('the replica is the primary', () => primaryPort() === addresses[1]!.port, 20_000)
-  })
+  it.runIf(!isAbsent && (IS_FULL || engine === 'valkey-server'))(
+    'fails over when told to, as soon as it is ready',
+    { timeout: 60_000 },
+    async () => {
+      const {
+        addresses,
+        sentinels,
+        primaryName = '',
+      } = await start({ engine, replicas: 1, port: await freePortRow(5) })
+      expect(await ask(sentinels[0]!.port, 'SENTINEL', 'FAILOVER', primaryName)).toBe('OK')
+      await until('the replica is the primary', () => primaryPort() === addresses[1]!.port, 20_000)
+    },
+  )
 })
 
 describe.skipIf(isKindMissing('redis-server', 'sandboxes with sentinels'))(

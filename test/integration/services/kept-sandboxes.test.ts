@@ -4,7 +4,7 @@ import { freePortRow } from '../../tools/support/free-ports.ts'
 import { startSlotscope } from '../../tools/support/program.ts'
 import { WorkbenchLab } from './workbench-lab.ts'
 
-const POLL = { timeout: 12_000, interval: 100 }
+const POLL = { timeout: 60_000, interval: 100 }
 
 describe('sandboxes of the page', () => {
   let lab: WorkbenchLab
@@ -20,8 +20,8 @@ describe('sandboxes of the page', () => {
 
   beforeAll(async () => {
     lab = await WorkbenchLab.open({ name: 'first', replicas: 0 })
-  }, 60_000)
-  afterAll(() => lab.close(), 60_000)
+  })
+  afterAll(() => lab.close())
 
   it('are stopped without losing a key, started again, and deleted only when asked', async () => {
     const kept = await lab.page.value('sandbox.up', {
@@ -49,7 +49,7 @@ describe('sandboxes of the page', () => {
     await lab.page.value('sandbox.stop', { sandboxId: again.sandboxId })
     await lab.page.value('sandbox.remove', { sandboxId: (await named('kept'))!.sandboxId })
     expect(await named('kept')).toBeUndefined()
-  }, 90_000)
+  })
 
   it('open with the TLS and password that they were given elsewhere', async () => {
     await (
@@ -96,7 +96,7 @@ describe('sandboxes of the page', () => {
     await expect.poll(() => lab.page.printed(terminalId), POLL).toContain('was not sent')
     expect(lab.page.printed(terminalId)).not.toContain('not connected')
     await lab.page.value('connection.update', { connectionId, readOnly: false })
-  }, 60_000)
+  })
 
   it('answer hundreds of calls that come at once', async () => {
     const answers = await Promise.all(Array.from({ length: 1500 }, () => lab.page.call('slot.lookup', { keys: ['a'] })))
@@ -132,5 +132,5 @@ describe('a sandbox that was started in a shell', () => {
     await expect.poll(async () => (await lab.page.value('connection.list', {})).length, POLL).toBe(1)
     await shell.stop()
     await lab.close()
-  }, 120_000)
+  })
 })

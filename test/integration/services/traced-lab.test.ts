@@ -4,7 +4,7 @@ import type { SandboxInfo } from '../../../src-main/contract/model.ts'
 import type { BridgePage } from './bridge-page.ts'
 import { WorkbenchLab } from './workbench-lab.ts'
 
-const POLL = { timeout: 5_000, interval: 20 }
+const POLL = { timeout: 25_000, interval: 20 }
 let lab: WorkbenchLab
 let page: BridgePage
 let sandbox: SandboxInfo

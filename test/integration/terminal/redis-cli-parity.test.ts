@@ -1,3 +1,5 @@
+import { once } from 'node:events'
+import { connect } from 'node:net'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { isMissing } from '../../tools/support/program.ts'
@@ -19,6 +21,13 @@ function repliesByCommand(run: CliRun): string[] {
     .map((text) => text.replace(/("id"\n.*?\(integer\)) \d+/gs, '$1 N').replace(/("?id"? => \(integer\)) \d+/g, '$1 N'))
 }
 
+/** Sends the lines as inline commands, which are quoted as redis-cli's are, and need no process. */
+async function reset({ port }: TestNode, lines: string): Promise<void> {
+  const socket = connect(port, '127.0.0.1').resume()
+  socket.write(`flushall\n${lines}\nquit\n`)
+  await once(socket, 'close')
+}
+
 describe.skipIf(
   isMissing('redis-server', 'parity of the terminal with redis-cli') ||
     isMissing('redis-cli', 'parity of the terminal with redis-cli'),
@@ -30,13 +39,10 @@ describe.skipIf(
     options: CliRunOptions = {},
   ): Promise<{ ours: CliRun; theirs: CliRun }> => {
     const at = ['-p', String(node.port), ...argv]
-    await node.call('flushall')
-    if (options.input === undefined || argv.includes('-x'))
-      await realCli(['-p', String(node.port)], { input: ONE_SHOT_DATA })
+    const data = options.input === undefined || argv.includes('-x') ? ONE_SHOT_DATA : ''
+    await reset(node, data)
     const theirs = await realCli(at, options)
-    await node.call('flushall')
-    if (options.input === undefined || argv.includes('-x'))
-      await realCli(['-p', String(node.port)], { input: ONE_SHOT_DATA })
+    await reset(node, data)
     const ours = await ourCli(at, options)
     return { ours, theirs }
   }

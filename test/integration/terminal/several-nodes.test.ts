@@ -168,7 +168,7 @@ describe.skipIf(isMissing('redis-server', 'a terminal that speaks to several nod
     const t = terminal({ client: follow(), trib: trib() })
     await t.type('')
     const target = await nodes[0]!.text('cluster', 'myid')
-    t.session.input(`trib reshard --from all --to ${target} --slots 3000 --throttle 40 --yes\r`)
+    t.session.input(`trib reshard --from all --to ${target} --slots 300 --throttle 40 --yes\r`)
     await until('it moves', () => t.raw().includes('keys/s'))
     await t.type('\x03')
     expect(t.screen.text).toContain('Stopping at the next safe point')

@@ -24,6 +24,7 @@ afterEach(async () => {
   await lent.stop()
   expect(readdirSync(join(home, 'sandboxes'))).toEqual([])
   rmSync(home, { recursive: true })
+  vi.unstubAllEnvs()
 })
 
 const clean = (): Promise<unknown> => lent.grant({ verb: 'clean' })

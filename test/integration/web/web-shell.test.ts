@@ -90,9 +90,15 @@ function askRaw(text: string): Promise<string> {
 }
 
 /** Opens a bridge socket; answers the status of the refusal, or the open socket. */
-function openBridge(path: string, headers: Record<string, string> = {}): Promise<number | WebSocket> {
+/** @param heard takes the messages: the first may come together with the upgrade, before a caller could listen */
+function openBridge(
+  path: string,
+  headers: Record<string, string> = {},
+  heard: unknown[] = [],
+): Promise<number | WebSocket> {
   return new Promise((resolve, reject) => {
     const socket = new WebSocket(`ws://127.0.0.1:${shell.port}${path}`, { headers })
+    socket.on('message', (data: Buffer) => heard.push(JSON.parse(data.toString('utf8'))))
     socket.once('open', () => resolve(socket))
     socket.once('unexpected-response', (_request, response) => {
       resolve(response.statusCode ?? 0)
@@ -210,11 +216,14 @@ describe('the bridge', () => {
   })
 
   it('answers calls by id, sends events, and closes the session with the socket', async () => {
-    const socket = (await openBridge(`/bridge?token=${token}`, {
-      Origin: `http://127.0.0.1:${shell.port}`,
-    })) as WebSocket
     const texts: unknown[] = []
-    socket.on('message', (data: Buffer) => texts.push(JSON.parse(data.toString('utf8'))))
+    const socket = (await openBridge(
+      `/bridge?token=${token}`,
+      {
+        Origin: `http://127.0.0.1:${shell.port}`,
+      },
+      texts,
+    )) as WebSocket
     socket.send(JSON.stringify({ id: 7, call: 'app.info', arg: { a: 1 } }))
     await expect.poll(() => texts.length).toBe(2)
     expect(texts).toContainEqual({ id: 7, result: { ok: true, value: { call: 'app.info', arg: { a: 1 } } } })

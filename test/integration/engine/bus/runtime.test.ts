@@ -63,6 +63,8 @@ describe('the bus on real sockets', () => {
     join([source, target])
     await until('they know each other', () => target.runtime.core.slotOwner(49) !== undefined)
     const [from, to] = [source, target].map(({ runtime }) => runtime.core.myself.id) as [string, string]
+    // An answer may still wait for the save at the end of this turn.
+    target.runtime.settle()
     const before = target.packets.length
     for (const slot of slots) target.runtime.admin({ kind: 'set-slot-importing', slot, nodeId: from })
     for (const slot of slots)

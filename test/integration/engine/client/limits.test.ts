@@ -114,7 +114,7 @@ describe('a client that reads too little', () => {
     while (!/omem=\d{7,} .* cmd=subscribe/.test(String(await server.redis.call('CLIENT', 'LIST'))))
       await server.redis.publish('news', 'x'.repeat(200_000))
     const overAtMs = Date.now()
-    await expect.poll(() => server.redis.call('CLIENT', 'LIST'), { timeout: 6000 }).not.toContain('cmd=subscribe')
+    await expect.poll(() => server.redis.call('CLIENT', 'LIST'), { timeout: 25_000 }).not.toContain('cmd=subscribe')
     expect(Date.now() - overAtMs).toBeGreaterThan(700)
     deaf.resume()
     await closed

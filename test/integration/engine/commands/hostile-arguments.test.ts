@@ -10,6 +10,7 @@ import type { EmbeddedNode } from '../../../../src-main/engine/embedded-node.ts'
 import { startNode } from '../../../../src-main/engine/node.ts'
 import { Wire } from '../differential/wire.ts'
 import { freePorts } from '../../../tools/support/free-ports.ts'
+import { byTier } from '../../../tools/support/tier.ts'
 
 /*
  * Every command there is gets arguments no sane client sends: names of Object.prototype, numbers at every edge, binary bytes, long
@@ -153,7 +154,9 @@ describe.each(MODES)('hostile arguments to $mode', ({ options, hasItself }) => {
     .flatMap(withSubcommands)
     .filter((target) => !LEFT_OUT.has(target.path.join('|')) && hasItself(target))) {
     it(`are answered by ${spec.path.join(' ').toUpperCase()}`, async () => {
-      const requests = fc.sample(argumentsOf(spec), { numRuns: 150, seed: 7 }).map((args) => [...spec.path, ...args])
+      const requests = fc
+        .sample(argumentsOf(spec), { numRuns: byTier(50, 150), seed: 7 })
+        .map((args) => [...spec.path, ...args])
       // In a transaction nothing blocks.
       const replies = await wire.exchange([['FLUSHALL'], ...FILLED, ['MULTI'], ...requests, ['EXEC'], ['PING']])
       expect(replies.at(-1)).toBe('+PONG\r\n')

@@ -26,6 +26,7 @@ import { pools, settingDefaults, settingNames } from './pools.ts'
 import { type Command, commandOf, sometimesWrong } from './template.ts'
 import { comparableAll } from './unordered.ts'
 import { Wire } from './wire.ts'
+import { amount } from '../../../tools/support/tier.ts'
 
 /*
  * Generated command sequences, sent to an embedded node and to redis-server, over RESP2 and RESP3: every reply must be equal
@@ -33,7 +34,7 @@ import { Wire } from './wire.ts'
  * SLOTSCOPE_SEQUENCES sets how many sequences per type and protocol (230 makes over 5,000), SLOTSCOPE_SEED which ones.
  */
 
-const SEQUENCES = Number(process.env.SLOTSCOPE_SEQUENCES ?? 230)
+const SEQUENCES = amount('SLOTSCOPE_SEQUENCES', 30, 230)
 /** The same ones each time, so that a difference comes from a change. Others are worth a try after changes to commands. */
 const SEED = Number(process.env.SLOTSCOPE_SEED ?? 901)
 /** However slow the machine: a comparison of a few says nothing. */
@@ -163,7 +164,7 @@ async function expectEqualReplies(
   let compared = 0
   const compare = (commands: readonly Command[]): Promise<void> => {
     compared++
-    return expectSameAnswers(wires, clean, commands)
+    return expectSameAnswers(wires, clean, commands.map(withoutTie))
   }
   try {
     await fc.assert(fc.asyncProperty(sequence, compare), {
@@ -201,21 +202,37 @@ const CLEAN_CLUSTER: readonly Command[] = [
   ['CLUSTER', 'DELSLOTS', String(UNOWNED_SLOT)],
 ]
 
+/** Whether GT or LT sets the same duration again depends on whether a millisecond has passed. So each such command gets its own duration. */
+function withoutTie(words: Command, index: number): Command {
+  const [name, key, duration = '', ...options] = words
+  const unitsPerS = name === 'PEXPIRE' ? 1000 : 1
+  const mayTie = /^P?EXPIRE$/.test(name!) && /^\d{4,6}$/.test(duration) && options.some((word) => /^[GL]T$/.test(word))
+  return mayTie ? [name!, key!, String(Number(duration) + (index + 1) * 20 * unitsPerS), ...options] : words
+}
+
 async function expectSameAnswers(
   wires: readonly Wire[],
   clean: readonly Command[],
   commands: readonly Command[],
 ): Promise<void> {
-  const [ours, real] = await Promise.all(
-    wires.map(async (wire) => {
-      await wire.exchange(clean)
-      const replies = await wire.exchange(commands)
-      const compared = comparableAll(
-        commands.map(([name]) => name!),
-        replies,
-      )
-      return commands.map((words, index) => `${words.join(' ')} -> ${compared[index]!}`)
-    }),
-  )
+  const ask = () => Promise.all(wires.map((wire) => answersOf(wire, clean, commands)))
+  const [ours, real] = await (commands.some(([name]) => name === 'EXPIRETIME') ? withinOneSecond(ask) : ask())
   expect(ours).toEqual(real)
+}
+
+/** EXPIRETIME rounds to seconds, so two servers agree on it only if they have set the expiry in the same rounded second. */
+async function withinOneSecond<T>(work: () => Promise<T>): Promise<T> {
+  const second = (): number => Math.round(Date.now() / 1000)
+  const began = second()
+  const result = await work()
+  return second() === began ? result : withinOneSecond(work)
+}
+
+async function answersOf(wire: Wire, clean: readonly Command[], commands: readonly Command[]): Promise<string[]> {
+  await wire.exchange(clean)
+  const compared = comparableAll(
+    commands.map(([name]) => name!),
+    await wire.exchange(commands),
+  )
+  return commands.map((words, index) => `${words.join(' ')} -> ${compared[index]!}`)
 }

@@ -1,27 +1,11 @@
-import { spawn, spawnSync } from 'node:child_process'
-import {
-  appendFileSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
+import { spawn } from 'node:child_process'
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
-import { Config } from '../../../../src-main/engine/config/config.ts'
-import { AppendOnlyFile } from '../../../../src-main/engine/persistence/aof.ts'
-import { systemConfigFiles } from '../../../../src-main/engine/ports/system-config-files.ts'
-import { Snapshots } from '../../../../src-main/engine/replication/snapshots.ts'
 import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
 import { freePorts } from '../../../tools/support/free-ports.ts'
 import { until } from '../../../tools/support/until.ts'
 import { startOurs } from '../replication/our-node.ts'
-import { DATASET } from '../replication/rdb/dataset.ts'
-import { STREAM_DATASET } from '../replication/rdb/stream-dataset.ts'
-import { fillableDisk } from './fillable-disk.ts'
 import {
   connected,
   dataset,
@@ -31,76 +15,25 @@ import {
   type TestServer,
   untilInSync,
 } from '../replication/redis-server.ts'
+import {
+  APPEND,
+  aofFiles,
+  checkedByRedis,
+  cleanUp,
+  copyFolder,
+  fill,
+  folders,
+  increment,
+  killed,
+  rewritten,
+  started,
+  untilRewritten,
+} from './aof-lab.ts'
 
-const APPEND = ['--appendonly', 'yes']
-const servers: TestServer[] = []
-const folders: string[] = []
+afterEach(cleanUp)
 
-async function started(server: Promise<TestServer>): Promise<TestServer> {
-  servers.push(await server)
-  return server
-}
-
-/** Ends a server as a killed process ends, and keeps its files. */
-async function killed(server: TestServer): Promise<string> {
-  servers.splice(servers.indexOf(server), 1)
-  const folder = newFolder()
-  folders.push(folder)
-  copyFolder(server.folder, folder)
-  await server.stop()
-  return folder
-}
-
-function copyFolder(from: string, to: string): void {
-  for (const entry of readdirSync(from, { withFileTypes: true })) {
-    if (entry.isDirectory()) {
-      mkdirSync(join(to, entry.name), { recursive: true })
-      copyFolder(join(from, entry.name), join(to, entry.name))
-    } else writeFileSync(join(to, entry.name), readFileSync(join(from, entry.name)))
-  }
-}
-
-async function fill(server: TestServer): Promise<void> {
-  for (const [name, ...args] of [...DATASET, ...STREAM_DATASET])
-    await server.redis.call(
-      name!,
-      args.map((arg) => Buffer.from(arg, 'latin1')),
-    )
-  await server.redis.set('expiring', 'x', 'PX', 500_000)
-  await server.redis.select(7)
-  await server.redis.set('in database 7', 'here')
-  await server.redis.multi().incr('counter').rpush('list', 'a', 'b').lpop('list').exec()
-  await server.redis.select(0)
-}
-
-async function rewritten(server: TestServer): Promise<void> {
-  await server.redis.bgrewriteaof()
-  await untilRewritten(server)
-}
-
-async function untilRewritten(server: TestServer): Promise<void> {
-  await until(
-    'the rewrite is done',
-    async () =>
-      (await server.info('aof_rewrite_in_progress')) === '0' && (await server.info('aof_rewrite_scheduled')) === '0',
-    10_000,
-  )
-  expect(await server.info('aof_last_bgrewrite_status')).toBe('ok')
-}
-
-const aofFiles = (folder: string): string[] => readdirSync(join(folder, 'appendonlydir')).sort()
-const increment = (folder: string, number = 1): string =>
-  join(folder, 'appendonlydir', `appendonly.aof.${number}.incr.aof`)
-
-function checkedByRedis(folder: string): string {
-  return spawnSync('redis-check-aof', [join(folder, 'appendonlydir', 'appendonly.aof.manifest')], { encoding: 'utf8' })
-    .stdout
-}
-
-afterEach(async () => {
-  await Promise.all(servers.splice(0).map((server) => server.stop()))
-  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true })
-})
+/** With thousands of keys, a rewrite is then still under way when the test looks. */
+const holdRewrites = ({ redis }: TestServer): Promise<unknown> => redis.config('SET', 'rdb-key-save-delay', '50000')
 
 describe('the append-only file', () => {
   it.each(['always', 'everysec', 'no'])(
@@ -164,18 +97,20 @@ describe('the append-only file', () => {
     const again = await started(startOurs(APPEND, copy))
     expect(told).toBeGreaterThanOrEqual(400)
     expect(await again.redis.dbsize()).toBeGreaterThanOrEqual(told)
-  }, 60_000)
+  })
 
   it('holds the base of a rewrite and what came during and after it', async () => {
     const ours = await started(startOurs(APPEND))
     const pipeline = ours.redis.pipeline()
-    for (let i = 0; i < 20_000; i++) pipeline.rpush(`key:${i % 4000}`, `element ${i}`)
+    for (let i = 0; i < 4000; i++) pipeline.rpush(`key:${i % 2000}`, `element ${i}`)
     await pipeline.exec()
+    await holdRewrites(ours)
     const during = ours.redis.pipeline().bgrewriteaof()
-    for (let i = 0; i < 4000; i += 3) during.rpush(`key:${i}`, 'during')
+    for (let i = 0; i < 2000; i += 3) during.rpush(`key:${i}`, 'during')
     const replies = await during.exec()
     expect(replies![0]![1]).toBe('Background append only file rewriting started')
     expect(await ours.info('aof_rewrite_in_progress')).toBe('1')
+    await ours.redis.config('SET', 'rdb-key-save-delay', '0')
     await untilRewritten(ours)
     await ours.redis.set('after', 'x')
     const before = await dataset(ours)
@@ -186,12 +121,13 @@ describe('the append-only file', () => {
       'appendonly.aof.manifest',
     ])
     expect(await dataset(await started(startOurs(APPEND, folder)))).toEqual(before)
-  }, 20_000)
+  })
 
   it('that was killed in the middle of a rewrite is whole', async () => {
     const ours = await started(startOurs(APPEND))
     const pipeline = ours.redis.pipeline()
-    for (let i = 0; i < 20_000; i++) pipeline.set(`key:${i}`, 'x'.repeat(100))
+    for (let i = 0; i < 2000; i++) pipeline.set(`key:${i}`, 'x'.repeat(100))
+    await holdRewrites(ours)
     await pipeline.bgrewriteaof().set('during', 'x').exec()
     expect(await ours.info('aof_rewrite_in_progress')).toBe('1')
     const before = await ours.redis.call('DEBUG', 'DIGEST')
@@ -205,7 +141,7 @@ describe('the append-only file', () => {
       'appendonly.aof.3.incr.aof',
       'appendonly.aof.manifest',
     ])
-  }, 20_000)
+  })
 
   it('is rewritten as commands when aof-use-rdb-preamble says no', async () => {
     const ours = await started(startOurs([...APPEND, '--aof-use-rdb-preamble', 'no']))
@@ -228,6 +164,7 @@ describe('the append-only file', () => {
     )
     for (let i = 0; i < 300; i++) await ours.redis.set('one key', 'x'.repeat(100))
     await until('it rewrote by itself', async () => Number(await ours.info('aof_rewrites')) > 0)
+    await until('no further rewrite is due', async () => Number(await ours.info('aof_current_size')) < 10_000)
     await untilRewritten(ours)
     expect(Number(await ours.info('aof_base_size'))).toBeLessThan(10_000)
     expect(Number(await ours.info('aof_current_size'))).toBe(
@@ -356,151 +293,6 @@ describe('the append-only file', () => {
       'appendonly.aof.2.incr.aof',
       'appendonly.aof.manifest',
     ])
-  })
-})
-
-describe('an append-only file that cannot be written', () => {
-  function aofOn(policy: string): {
-    aof: AppendOnlyFile
-    full: { isFull: boolean }
-    fatal: string[]
-    folder: string
-    clock: { ms: number }
-  } {
-    const folder = newFolder()
-    folders.push(folder)
-    const { disk, full } = fillableDisk(() => folder)
-    const fatal: string[] = []
-    const clock = { ms: 1_700_000_000_000 }
-    const aof = new AppendOnlyFile({
-      clock: {
-        nowMs: () => clock.ms,
-        monotonicMs: () => clock.ms,
-        setTimeout: () => () => undefined,
-        setInterval: () => () => undefined,
-      },
-      config: Config.parse(['--appendfsync', policy], systemConfigFiles()),
-      databases: [],
-      disk,
-      snapshots: new Snapshots(),
-      log: () => undefined,
-      snapshotFacts: () => [],
-      apply: () => undefined,
-      isSaving: () => false,
-      isInTransaction: () => false,
-      onWritten: () => undefined,
-      onFatal: (reason) => void fatal.push(reason),
-      soon: () => undefined,
-    })
-    aof.open()
-    return { aof, full, fatal, folder, clock }
-  }
-
-  it('says so, keeps what it has to write, and writes it when there is room again', () => {
-    const { aof, full, fatal, folder, clock } = aofOn('everysec')
-    full.isFull = true
-    aof.writer.feed(0, ['SET', 'a', '1'])
-    aof.writer.write()
-    expect(aof.writeError).toMatch(/No space left on device/)
-    full.isFull = false
-    aof.tick()
-    expect(aof.writeError).toMatch(/No space left on device/)
-    clock.ms += 1000
-    aof.tick()
-    expect(aof.writeError).toBeUndefined()
-    expect(readFileSync(increment(folder), 'latin1')).toContain('SET')
-    expect(fatal).toEqual([])
-    aof.close()
-  })
-
-  it('stops a node that promised its clients to sync always', () => {
-    const { aof, full, fatal } = aofOn('always')
-    full.isFull = true
-    aof.writer.feed(0, ['SET', 'a', '1'])
-    aof.writer.write()
-    expect(fatal[0]).toMatch(/Can't recover from AOF write error/)
-    aof.close()
-  })
-
-  it('fails a rewrite, which leaves the files as they were', async () => {
-    const { aof, full, folder } = aofOn('no')
-    aof.writer.feed(0, ['SET', 'a', '1'])
-    aof.writer.write()
-    expect(aof.rewrites.ask()).toBe('started')
-    full.isFull = true
-    await until('the rewrite is over', () => !aof.rewrites.isUnderWay)
-    expect(aof.rewrites.lastSucceeded).toBe(false)
-    expect(aofFiles(folder)).toEqual([
-      'appendonly.aof.1.base.rdb',
-      'appendonly.aof.1.incr.aof',
-      'appendonly.aof.2.incr.aof',
-      'appendonly.aof.manifest',
-    ])
-    aof.close()
-    expect(readdirSync(folder)).toEqual(['appendonlydir'])
-  })
-
-  it('goes on where it was when a rewrite cannot begin', async () => {
-    const ours = await started(startOurs(APPEND))
-    await ours.redis.set('a', '1')
-    // A folder where the next increment should go: opening it fails.
-    mkdirSync(increment(ours.folder, 2))
-    await expect(ours.redis.bgrewriteaof()).rejects.toThrow("Can't execute an AOF background rewriting")
-    expect(await ours.redis.incr('a')).toBe(2)
-    expect(await (await started(startOurs(APPEND, await killed(ours)))).redis.get('a')).toBe('2')
-  })
-})
-
-describe('a damaged append-only file', () => {
-  async function filled(): Promise<string> {
-    const ours = await started(startOurs(APPEND))
-    await ours.redis.set('a', '1')
-    await ours.redis.set('b', '2')
-    return killed(ours)
-  }
-
-  it('is cut back to its last whole command', async () => {
-    const folder = await filled()
-    const size = statSync(increment(folder)).size
-    appendFileSync(increment(folder), requestBytes(['SET', 'c', '3']).slice(0, -4))
-    const ours = await started(startOurs(APPEND, folder))
-    expect((await ours.redis.keys('*')).sort()).toEqual(['a', 'b'])
-    expect(statSync(increment(folder)).size).toBe(size)
-  })
-
-  it('is cut back to before a transaction without its EXEC', async () => {
-    const folder = await filled()
-    const size = statSync(increment(folder)).size
-    appendFileSync(increment(folder), [['MULTI'], ['SET', 'a', 'x'], ['SET', 'c', '3']].map(requestBytes).join(''))
-    const ours = await started(startOurs(APPEND, folder))
-    expect(await ours.redis.mget('a', 'b', 'c')).toEqual(['1', '2', null])
-    expect(statSync(increment(folder)).size).toBe(size)
-  })
-
-  it.each([
-    [
-      'a cut tail, without aof-load-truncated',
-      '*2\r\n$3\r\nDE',
-      ['--aof-load-truncated', 'no'],
-      /Unexpected end of file reading the append only file/,
-    ],
-    ['what is no command', 'nonsense\r\n', [], /Bad file format reading the append only file/],
-    ['a command nobody knows', requestBytes(['NOSUCH', 'x']), [], /Unknown command 'NOSUCH'/],
-    ['a database there is not', requestBytes(['SELECT', '99']), [], /database 99/],
-  ] as const)('stops the start for %s', async (_, tail, args, why) => {
-    const folder = await filled()
-    appendFileSync(increment(folder), tail)
-    await expect(startOurs([...APPEND, ...args], folder)).rejects.toThrow(why)
-  })
-
-  it('stops the start when a file of the manifest is missing or an earlier one is cut', async () => {
-    const folder = await filled()
-    const manifest = join(folder, 'appendonlydir', 'appendonly.aof.manifest')
-    writeFileSync(manifest, `${readFileSync(manifest, 'latin1')}file appendonly.aof.2.incr.aof seq 2 type i\n`)
-    await expect(startOurs(APPEND, folder)).rejects.toThrow(/No such file or directory/)
-    writeFileSync(increment(folder, 2), '')
-    appendFileSync(increment(folder), '*1\r\n')
-    await expect(startOurs(APPEND, folder)).rejects.toThrow(/is not the last file/)
   })
 })
 

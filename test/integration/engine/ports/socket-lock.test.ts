@@ -5,11 +5,12 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { lockFile } from '../../../../src-main/engine/ports/socket-lock.ts'
-import { start } from '../../../tools/support/program.ts'
+import { start, tellSkipped } from '../../../tools/support/program.ts'
 import { until } from '../../../tools/support/until.ts'
 
 const MODULE = pathToFileURL(join(import.meta.dirname, '../../../../src-main/engine/ports/socket-lock.ts')).href
 const mayHaveNetworks = spawnSync('unshare', ['--net', 'true']).status === 0
+if (!mayHaveNetworks) tellSkipped('network namespaces', 'locks between containers')
 
 let folder: string
 beforeEach(() => {

@@ -38,8 +38,8 @@ describe('a replica that cannot follow its primary', () => {
     await expect(replica.redis.call('PSYNC', id!, '1', 'FAILOVER')).rejects.toThrow('lacks data of its master')
     const syncs = primary.syncs
     await pause(2500)
-    expect(primary.syncs).toBeGreaterThan(syncs)
     expect(primary.syncs).toBeLessThan(syncs + 4)
+    await until('it asks again', () => primary.syncs > syncs)
     expect(await replica.redis.get('held')).toBe('data')
     expect(await replica.info('slave_priority')).toBe('0')
   }

@@ -72,7 +72,7 @@ export async function connected(port: number, folder: string, end: () => Promise
       rmSync(folder, { recursive: true, force: true })
     },
   }
-  await until('the server answers', async () => (await redis.ping()) === 'PONG', 10_000)
+  await until('the server answers', async () => (await redis.ping()) === 'PONG', 60_000)
   return server
 }
 

@@ -6,11 +6,13 @@ import { askAs } from '../../sandbox/ask.ts'
 import { freePorts } from '../../../tools/support/free-ports.ts'
 import { type Running, start, startSlotscope } from '../../../tools/support/program.ts'
 import { isKindMissing, KIND_NAMES, serverProgram, type ServerKind } from '../../../tools/support/server-kinds.ts'
+import { variants } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
 import { type RealSentinel, startSentinel } from './real-sentinel.ts'
 
 const PASSWORD = '123456'
-const KINDS: readonly ServerKind[] = ['slotscope', 'redis-server', 'valkey-9']
+/** The real servers run none of our code: they confirm what the test expects. */
+const KINDS = variants<ServerKind>(['slotscope', 'redis-server', 'valkey-9'], 'slotscope')
 
 /**
  * The setup that tutorials teach, from the files that they show: only the primary asks for a password, and replicas don't answer while they

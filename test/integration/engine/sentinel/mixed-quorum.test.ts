@@ -1,26 +1,30 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { startNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing, type ServerKind } from '../../../tools/support/server-kinds.ts'
+import { amount } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
 import { SentinelGroup } from './sentinel-group.ts'
 
-/** Failovers in a row; more of them with SLOTSCOPE_FAILOVER_ROUNDS=20. */
-const ROUNDS = Number(process.env.SLOTSCOPE_FAILOVER_ROUNDS ?? 2)
+/** Failovers in a row. */
+const roundsOr = (quick: number): number => amount('SLOTSCOPE_FAILOVER_ROUNDS', quick, 20)
 
 const QUORUMS: readonly {
   readonly title: string
   readonly servers: readonly ServerKind[]
   readonly sentinels: readonly ServerKind[]
+  readonly rounds: number
 }[] = [
   {
     title: 'all three kinds of sentinels',
     servers: ['redis-server', 'slotscope', 'redis-server', 'slotscope'],
     sentinels: ['slotscope', 'redis-server', 'valkey-9'],
+    rounds: roundsOr(1),
   },
   {
     title: 'our sentinels alone',
     servers: ['slotscope', 'slotscope', 'slotscope'],
     sentinels: ['slotscope', 'slotscope', 'slotscope'],
+    rounds: roundsOr(2),
   },
 ]
 const isSkipped =
@@ -32,10 +36,10 @@ describe.skipIf(isSkipped)('a quorum of', () => {
 
   it.each(QUORUMS)(
     '$title replaces each primary that dies, with one leader each and nothing lost that was replicated',
-    async ({ servers, sentinels }) => {
+    async ({ servers, sentinels, rounds }) => {
       group = await SentinelGroup.start(servers, sentinels)
       let primary = group.servers[0]!
-      for (let round = 0; round < ROUNDS; round++) {
+      for (let round = 0; round < rounds; round++) {
         await primary.call('set', `round:${round}`, round)
         const replicas = servers.length - 1
         expect(await primary.call('wait', replicas, 10_000)).toBe(replicas)
@@ -60,7 +64,7 @@ describe.skipIf(isSkipped)('a quorum of', () => {
         primary = next
       }
     },
-    120_000 + ROUNDS * 90_000,
+    120_000 + roundsOr(2) * 90_000,
   )
 })
 

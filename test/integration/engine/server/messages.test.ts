@@ -63,9 +63,10 @@ describe.each(KINDS)('between the connections of %s', (kind, start) => {
 
   it('a watched key that runs out fails the transaction', async () => {
     const watcher = await open()
-    await watcher.ask('SET', 'short', '1', 'PX', '30')
-    await watcher.ask('WATCH', 'short')
-    await new Promise((resolve) => setTimeout(resolve, 60))
+    // In one write, so that the key is still there when it is watched.
+    watcher.sendRaw('SET short 1 PX 500\r\nWATCH short\r\n')
+    expect([await watcher.next(), await watcher.next()]).toEqual(['+OK\r\n', '+OK\r\n'])
+    await new Promise((resolve) => setTimeout(resolve, 530))
     await watcher.ask('MULTI')
     await watcher.ask('PING')
     expect(await watcher.ask('EXEC')).toBe('*-1\r\n')

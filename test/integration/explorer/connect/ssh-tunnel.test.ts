@@ -48,9 +48,10 @@ describe.skipIf(isMissing(SSHD, 'clusters behind an SSH server'))('a cluster beh
   }
 
   it('is seen whole through the tunnel', async () => {
-    const report = await tried({})
-    expect(report).toMatchObject({ kind: 'cluster', state: 'ok', hostKey: undefined })
-    expect(report.nodes.map(({ health }) => health)).toEqual(Array(6).fill('ok'))
+    // A test of a connection does not wait long for a slow node.
+    await expect
+      .poll(() => tried({}), { timeout: 25_000 })
+      .toMatchObject({ kind: 'cluster', state: 'ok', hostKey: undefined, nodes: Array(6).fill({ health: 'ok' }) })
   })
 
   it('is not logged in to before its key is accepted, and the key is told', async () => {

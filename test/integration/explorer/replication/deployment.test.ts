@@ -6,9 +6,10 @@ import { freePorts } from '../../../tools/support/free-ports.ts'
 import { startNode, stopNodes, type TestNode } from '../../../tools/support/redis-nodes.ts'
 import { startSentinels, type TestSentinel } from '../../../tools/support/sentinel.ts'
 import { isKindMissing, KIND_NAMES, type ServerKind } from '../../../tools/support/server-kinds.ts'
+import { variants } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
 
-const KINDS: readonly ServerKind[] = ['redis-server', 'valkey-9', 'slotscope']
+const KINDS = variants<ServerKind>(['redis-server', 'valkey-9', 'slotscope'], 'valkey-9')
 /** On a busy machine, a server may be silent for a second although it is well. */
 const DOWN_AFTER_MS = 3000
 const watches: TopologyWatch[] = []

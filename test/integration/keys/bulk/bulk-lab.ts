@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { Redis } from 'ioredis'
 import Papa from 'papaparse'
-import { expect } from 'vitest'
+import { expect, vi } from 'vitest'
 import type { BulkOrder, BulkPreview, JobReport } from '../../../../src-main/contract/bulk.ts'
 import type { CallArgument } from '../../../../src-main/contract/contract.ts'
 import type { ScanSpeed } from '../../../../src-main/contract/model.ts'
@@ -36,7 +36,7 @@ export class BulkLab {
   #fileCount = 0
 
   private constructor() {
-    Object.assign(process.env, { SLOTSCOPE_HOME: this.home, XDG_DATA_HOME: this.home })
+    vi.stubEnv('SLOTSCOPE_HOME', this.home).stubEnv('XDG_DATA_HOME', this.home)
     this.services = createServices({ version: '0.0.0', shell: 'web', log: (line) => this.#logged.push(line) })
   }
 
@@ -57,7 +57,7 @@ export class BulkLab {
     if (kind !== 'slotscope' && kind !== 'redis-server') {
       const programs = mkdtempSync(join(this.home, 'programs-'))
       symlinkSync(serverProgram(kind), join(programs, engine))
-      process.env['PATH'] = `${programs}${delimiter}${process.env['PATH']}`
+      vi.stubEnv('PATH', `${programs}${delimiter}${process.env['PATH']}`)
     }
     this.#sandboxes.push(await startSandbox({ engine, ...options }))
     return this.#sandboxes.at(-1)!
@@ -175,6 +175,7 @@ export class BulkLab {
     await Promise.all([this.#shell.close(), this.services.close()])
     await Promise.all(this.#sandboxes.map((sandbox) => sandbox.stop()))
     await stopNodes(this.#servers)
+    vi.unstubAllEnvs()
     rmSync(this.home, { recursive: true, force: true })
     expect(this.#logged).toEqual([])
   }

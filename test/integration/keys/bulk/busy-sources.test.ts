@@ -1,12 +1,13 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
+import { variants } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
 import { TribCluster } from '../../trib/trib-cluster.ts'
 import { BulkLab, type Standalone, verdictOf } from './bulk-lab.ts'
 
 const WHAT = 'bulk work on keys that clients change'
-const KINDS = (['redis-8.8', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, WHAT))
+const KINDS = variants(['redis-8.8', 'valkey-9'], 'redis-8.8')
 
 let lab: BulkLab
 beforeAll(async () => void (lab = await BulkLab.open()))
@@ -33,108 +34,109 @@ async function rotateFields({ port }: Standalone, keys: readonly string[], pause
   onTestFinished(() => ((isOver = true), rotating))
 }
 
-describe.each(KINDS)('on %s', (kind) => {
-  it('a hash whose fields are replaced all the time is copied as it was at some moment', async () => {
-    const [source, target] = await Promise.all([lab.standalone(kind), lab.standalone(kind)])
-    await source.client
-      .pipeline(Array.from({ length: 900 }, (_, at) => ['hset', `user:${at}`, 'name', 'x']))
-      .hset('account', 'owner', 'x')
-      .exec()
-    await rotateFields(source, ['tokens', 'account'], 50)
-    for (let round = 0; round < 3; round++) {
-      await target.client.flushall()
-      const { state } = await lab.copy(source.id, target.id, {}, 'normal')
-      expect([state, await target.client.hlen('tokens'), await target.client.hlen('account')]).toEqual([
-        'complete',
-        1,
-        2,
-      ])
-    }
-  })
-
-  it('a field keeps the expiry of its own value', async () => {
-    const source = await lab.standalone(kind)
-    const keys = Array.from({ length: 200 }, (_, at) => `session:${at}`)
-    const client = lab.client(source.port)
-    const write = (turn: number) =>
-      client
-        .multi(
-          keys.flatMap((key) =>
-            turn % 2 === 0
-              ? [['hset', key, 'f', 'lasting']]
-              : [
-                  ['hset', key, 'f', 'passing'],
-                  ['call', 'HEXPIRE', key, 9000, 'FIELDS', 1, 'f'],
-                ],
-          ),
-        )
+for (const kind of KINDS)
+  describe.skipIf(isKindMissing(kind, WHAT))(`on ${kind}`, () => {
+    it('a hash whose fields are replaced all the time is copied as it was at some moment', async () => {
+      const [source, target] = await Promise.all([lab.standalone(kind), lab.standalone(kind)])
+      await source.client
+        .pipeline(Array.from({ length: 900 }, (_, at) => ['hset', `user:${at}`, 'name', 'x']))
+        .hset('account', 'owner', 'x')
         .exec()
-    let isOver = false
-    await write(0)
-    const writing = (async () => {
-      for (let turn = 1; !isOver; turn++) await write(turn)
-    })()
-    onTestFinished(() => ((isOver = true), writing))
-    for (let round = 0; round < 5; round++) {
-      const { job, file } = await lab.export(source.id, 'jsonl', 'normal')
-      const fields = file
-        .toString()
-        .trim()
-        .split('\n')
-        .flatMap((line) => (JSON.parse(line) as { value?: unknown[][] }).value ?? [])
-      expect([
-        job.state,
-        fields.length,
-        fields.filter(([, value, expiry]) => (value === 'passing') !== (expiry !== undefined)),
-      ]).toEqual(['complete', 200, []])
-    }
-  })
+      await rotateFields(source, ['tokens', 'account'], 50)
+      for (let round = 0; round < 3; round++) {
+        await target.client.flushall()
+        const { state } = await lab.copy(source.id, target.id, {}, 'normal')
+        expect([state, await target.client.hlen('tokens'), await target.client.hlen('account')]).toEqual([
+          'complete',
+          1,
+          2,
+        ])
+      }
+    })
 
-  it('such a hash that is read in pieces has all its fields, or fails', async () => {
-    const source = await lab.standalone(kind)
-    await source.client.hset(
-      'large',
-      ...Array.from({ length: 2000 }, (_, at) => [`field:${at}`, 'x'.repeat(200)]).flat(),
-    )
-    await rotateFields(source, ['large'], 5)
-    for (const id of [source.id, await lab.connectAs(source, '~* +@read +info +hello +ping')]) {
-      const { job, file } = await lab.export(id, 'jsonl', 'normal')
-      const fieldCount = file
-        .toString()
-        .trim()
-        .split('\n')
-        .reduce((sum, line) => sum + ((JSON.parse(line) as { value?: unknown[] }).value?.length ?? 0), 0)
-      expect(job.state === 'complete' ? fieldCount : await lab.reasons(job)).toEqual(
-        job.state === 'complete' ? 2001 : [expect.stringContaining('changed')],
+    it('a field keeps the expiry of its own value', async () => {
+      const source = await lab.standalone(kind)
+      const keys = Array.from({ length: 200 }, (_, at) => `session:${at}`)
+      const client = lab.client(source.port)
+      const write = (turn: number) =>
+        client
+          .multi(
+            keys.flatMap((key) =>
+              turn % 2 === 0
+                ? [['hset', key, 'f', 'lasting']]
+                : [
+                    ['hset', key, 'f', 'passing'],
+                    ['call', 'HEXPIRE', key, 9000, 'FIELDS', 1, 'f'],
+                  ],
+            ),
+          )
+          .exec()
+      let isOver = false
+      await write(0)
+      const writing = (async () => {
+        for (let turn = 1; !isOver; turn++) await write(turn)
+      })()
+      onTestFinished(() => ((isOver = true), writing))
+      for (let round = 0; round < 5; round++) {
+        const { job, file } = await lab.export(source.id, 'jsonl', 'normal')
+        const fields = file
+          .toString()
+          .trim()
+          .split('\n')
+          .flatMap((line) => (JSON.parse(line) as { value?: unknown[][] }).value ?? [])
+        expect([
+          job.state,
+          fields.length,
+          fields.filter(([, value, expiry]) => (value === 'passing') !== (expiry !== undefined)),
+        ]).toEqual(['complete', 200, []])
+      }
+    })
+
+    it('such a hash that is read in pieces has all its fields, or fails', async () => {
+      const source = await lab.standalone(kind)
+      await source.client.hset(
+        'large',
+        ...Array.from({ length: 2000 }, (_, at) => [`field:${at}`, 'x'.repeat(200)]).flat(),
       )
-    }
-  })
+      await rotateFields(source, ['large'], 5)
+      for (const id of [source.id, await lab.connectAs(source, '~* +@read +info +hello +ping')]) {
+        const { job, file } = await lab.export(id, 'jsonl', 'normal')
+        const fieldCount = file
+          .toString()
+          .trim()
+          .split('\n')
+          .reduce((sum, line) => sum + ((JSON.parse(line) as { value?: unknown[] }).value?.length ?? 0), 0)
+        expect(job.state === 'complete' ? fieldCount : await lab.reasons(job)).toEqual(
+          job.state === 'complete' ? 2001 : [expect.stringContaining('changed')],
+        )
+      }
+    })
 
-  it('an export passes over the draft of another job, and a table that is cut off replaces nothing', async () => {
-    const { id, client } = await lab.standalone(kind)
-    await client.mset('token', 'whole', `slotscope:draft:${crypto.randomUUID()}:1{0}`, 'half')
-    expect((await lab.export(id)).job.total.done).toBe(1)
-    const job = await lab.import(id, Buffer.from('key,value,ttl\nother,v,3600\ntoken,who'), true)
-    expect([job.state, await lab.reasons(job), await client.get('token')]).toEqual([
-      'incomplete',
-      [expect.stringContaining('may be cut off')],
-      'whole',
-    ])
-  })
+    it('an export passes over the draft of another job, and a table that is cut off replaces nothing', async () => {
+      const { id, client } = await lab.standalone(kind)
+      await client.mset('token', 'whole', `slotscope:draft:${crypto.randomUUID()}:1{0}`, 'half')
+      expect((await lab.export(id)).job.total.done).toBe(1)
+      const job = await lab.import(id, Buffer.from('key,value,ttl\nother,v,3600\ntoken,who'), true)
+      expect([job.state, await lab.reasons(job), await client.get('token')]).toEqual([
+        'incomplete',
+        [expect.stringContaining('may be cut off')],
+        'whole',
+      ])
+    })
 
-  it('the highest expiry survives a copy and a file', async () => {
-    const [source, target] = await Promise.all([lab.standalone(kind), lab.standalone(kind)])
-    await source.client.pipeline().set('k', 'v').call('PEXPIREAT', 'k', '9223372036854775807').exec()
-    const jobs = [
-      await lab.copy(source.id, target.id),
-      await lab.import(target.id, (await lab.export(source.id)).file, true),
-    ]
-    expect([jobs.map(({ state }) => state), (await target.client.ttl('k')) > 9e15]).toEqual([
-      ['complete', 'complete'],
-      true,
-    ])
+    it('the highest expiry survives a copy and a file', async () => {
+      const [source, target] = await Promise.all([lab.standalone(kind), lab.standalone(kind)])
+      await source.client.pipeline().set('k', 'v').call('PEXPIREAT', 'k', '9223372036854775807').exec()
+      const jobs = [
+        await lab.copy(source.id, target.id),
+        await lab.import(target.id, (await lab.export(source.id)).file, true),
+      ]
+      expect([jobs.map(({ state }) => state), (await target.client.ttl('k')) > 9e15]).toEqual([
+        ['complete', 'complete'],
+        true,
+      ])
+    })
   })
-})
 
 describe.skipIf(isKindMissing('valkey-9', WHAT))('in a cluster', () => {
   async function start(): Promise<TribCluster> {

@@ -2,13 +2,12 @@ import type { Redis } from 'ioredis'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { JobReport } from '../../../../src-main/contract/bulk.ts'
 import { isKindMissing, KIND_NAMES } from '../../../tools/support/server-kinds.ts'
+import { IS_FULL } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
 import { BulkLab, fill } from './bulk-lab.ts'
 
 const KEYS_A_NODE = 5000
 const DELETE = { kind: 'delete', filter: { pattern: 'old:*' } } as const
-/** SLOTSCOPE_BULK=all tries each kind of server with and without replicas. */
-const isAll = process.env['SLOTSCOPE_BULK'] === 'all'
 
 let lab: BulkLab
 beforeEach(async () => void (lab = await BulkLab.open()))
@@ -57,8 +56,9 @@ for (const kind of ['slotscope', 'redis-server', 'valkey-9'] as const) {
         return { port, client }
       }
 
-      if (isAll || kind !== 'redis-server')
-        it('says what a primary without a replica has done, and what nobody knows', async () => {
+      it.runIf(IS_FULL || kind === 'valkey-9')(
+        'says what a primary without a replica has done, and what nobody knows',
+        async () => {
           const { sandbox, ports, nodes, connectionId } = await filledCluster(0)
           const jobId = await lab.start(connectionId, DELETE, 'normal')
           await holdHalfway(nodes[1], KEYS_A_NODE + 10)
@@ -98,10 +98,12 @@ for (const kind of ['slotscope', 'redis-server', 'valkey-9'] as const) {
             ).toEqual(left.sort())
             expect(await nodes[at].keys('kept:*')).toHaveLength(10)
           }
-        })
+        },
+      )
 
-      if (isAll || kind === 'redis-server')
-        it('follows a failover, and notices keys that a replica brings back', async () => {
+      it.runIf(IS_FULL || kind === 'redis-server')(
+        'follows a failover, and notices keys that a replica brings back',
+        async () => {
           const { sandbox, ports, nodes, connectionId } = await filledCluster(1)
           const heir = await cutOffReplica(nodes[1])
           const jobId = await lab.start(connectionId, DELETE, 'normal')
@@ -135,7 +137,8 @@ for (const kind of ['slotscope', 'redis-server', 'valkey-9'] as const) {
               .sort(),
           ).toEqual((await second.client.keys('old:*')).sort())
           expect(await lab.run(connectionId, DELETE)).toMatchObject({ state: 'complete', total: { done: 50 } })
-        })
+        },
+      )
     },
   )
 }

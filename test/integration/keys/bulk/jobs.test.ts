@@ -5,14 +5,13 @@ import type { BulkOrder } from '../../../../src-main/contract/bulk.ts'
 import { quitQuestion } from '../../../../src-main/desktop/questions.ts'
 import { wordsIn } from '../../../../src-main/desktop/words.ts'
 import { isKindMissing, KIND_NAMES } from '../../../tools/support/server-kinds.ts'
+import { variants } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
 import { BulkLab, fill } from './bulk-lab.ts'
 
 const ALL = { pattern: '' }
 
-for (const kind of process.env['SLOTSCOPE_BULK'] === 'all'
-  ? (['slotscope', 'redis-server', 'redis-8', 'valkey-9'] as const)
-  : (['redis-server'] as const)) {
+for (const kind of variants(['slotscope', 'redis-server', 'redis-8', 'valkey-9'], 'redis-server')) {
   describe.skipIf(isKindMissing(kind, 'bulk work'))(`bulk work on ${KIND_NAMES[kind]}`, () => {
     let lab: BulkLab
     let ports: number[]

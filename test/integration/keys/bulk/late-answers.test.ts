@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { isMissing } from '../../../tools/support/program.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { startRelay } from '../../../tools/support/tcp-relay.ts'
+import { variants } from '../../../tools/support/tier.ts'
 import { until } from '../../../tools/support/until.ts'
 import { FAKETIME, startWithClock } from '../../../tools/support/wrong-clock.ts'
 import { BulkLab } from './bulk-lab.ts'
@@ -14,9 +15,8 @@ let lab: BulkLab
 beforeAll(async () => void (lab = await BulkLab.open()))
 afterAll(() => lab.close())
 
-describe.each((['redis-6.2', 'valkey-9'] as const).filter((kind) => !isKindMissing(kind, WHAT)))(
-  'an import whose writes have waited at %s',
-  (kind) => {
+for (const kind of variants(['redis-6.2', 'valkey-9'], 'redis-6.2'))
+  describe.skipIf(isKindMissing(kind, WHAT))(`an import whose writes have waited at ${kind}`, () => {
     it.each(['~* +@all', '~* +@all -time'])('leaves alone what a client writes after them: %s', async (rules) => {
       const target = await lab.standalone(kind)
       const id = await lab.connectAs(target, rules)
@@ -28,8 +28,7 @@ describe.each((['redis-6.2', 'valkey-9'] as const).filter((kind) => !isKindMissi
       await lab.ended(jobId)
       expect([await target.client.get('order'), await target.client.ttl('order')]).toEqual(['shipped', -1])
     })
-  },
-)
+  })
 
 describe.skipIf(isKindMissing('redis-8.8', WHAT) || isMissing(FAKETIME, WHAT))('expiries', () => {
   it.each(['+400s', '-900s'])('hold at a target whose clock is off by %s', async (offset) => {

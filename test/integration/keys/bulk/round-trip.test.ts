@@ -6,11 +6,12 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { JobReport } from '../../../../src-main/contract/bulk.ts'
 import { exactText } from '../../../../src-main/explorer/exact-text.ts'
 import { clusterClient } from '../../../tools/support/cluster-client.ts'
-import { run } from '../../../tools/support/program.ts'
+import { run, isMissing } from '../../../tools/support/program.ts'
 import { startNodes, stopNodes, type TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { BulkLab } from './bulk-lab.ts'
 import { contentsOf, SPREADSHEET_BAIT, writeLargeKeys, writeSmallKeys } from './hostile-keys.ts'
+import { IS_FULL } from '../../../tools/support/tier.ts'
 
 const ALL = { pattern: '' }
 const KINDS = ['redis-server', 'valkey-9'] as const
@@ -195,8 +196,9 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'export, import and cop
       expect([(await lab.import(redis.id, file)).total.failed, await redis.client.dbsize()]).toEqual([1, 0])
     })
 
-    if (process.env['SLOTSCOPE_BULK'] === 'all')
-      it('a value of 100 MB goes through a file and a copy in pieces', async () => {
+    it.runIf(IS_FULL)(
+      'a value of 100 MB goes through a file and a copy in pieces',
+      async () => {
         await redis.client.setrange('huge', 100 * 1024 * 1024 - 3, 'end')
         for (let at = 0; at < 100; at++)
           await redis.client.setrange('huge', at * 1024 * 1024, Buffer.alloc(1_000_000, 128 + at))
@@ -220,10 +222,13 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'export, import and cop
         await valkey.client.flushall()
         await lab.import(valkey.id, readFileSync(saved!.path))
         expect(await digestAt(valkey.client)).toBe(await digestAt(redis.client))
-      }, 300_000)
+      },
+      300_000,
+    )
 
-    if (process.env['SLOTSCOPE_SPREADSHEET'] === '1')
-      it('stay text in LibreOffice', async () => {
+    it.runIf(IS_FULL && !isMissing('soffice', 'CSV files in LibreOffice'))(
+      'stay text in LibreOffice',
+      async () => {
         const { job, file } = await exported(cluster.id, 'csv')
         await lab.import(redis.id, file)
         const { jobId } = await lab.import(redis.id, file)
@@ -287,6 +292,8 @@ describe.skipIf(KINDS.some((kind) => isKindMissing(kind, 'export, import and cop
               .filter((cell) => !isText(cell)),
           ).toEqual([])
         }
-      }, 600_000)
+      },
+      600_000,
+    )
   },
 )

@@ -2,10 +2,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { ALL_REAL_KINDS, isKindMissing, KIND_NAMES, type ServerKind } from '../../../tools/support/server-kinds.ts'
 import { BulkLab, type Standalone } from './bulk-lab.ts'
 import { contentsOf, writeLargeKeys, writeSmallKeys } from './hostile-keys.ts'
+import { variants } from '../../../tools/support/tier.ts'
 
 const NEWEST = 'redis-8.8'
-const KINDS: readonly ServerKind[] =
-  process.env['SLOTSCOPE_BULK'] === 'all' ? ['slotscope', ...ALL_REAL_KINDS] : ['redis-6.2']
+const KINDS = variants(['slotscope', ...ALL_REAL_KINDS], 'redis-6.2')
 
 /** Without the counters of streams, which Redis 6.2 doesn't have. */
 async function sharedContents({ client }: Standalone): Promise<unknown> {

@@ -1,124 +1,34 @@
-import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { BulkOrder, JobReport } from '../../../../src-main/contract/bulk.ts'
-import type { ConnectionDraft } from '../../../../src-main/contract/connections.ts'
-import type { KeyFilter, Keyspace } from '../../../../src-main/contract/model.ts'
-import { BridgePage } from '../../services/bridge-page.ts'
-import { type Running, slotscope, startSlotscope } from '../../../tools/support/program.ts'
 import { type TestNode, untilClusterOk } from '../../../tools/support/redis-nodes.ts'
-import { isKindMissing, type RealKind } from '../../../tools/support/server-kinds.ts'
+import { isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
+import { fillDatabase, keyCounts } from './keyspace-lab.ts'
 import {
-  askSentinel,
-  failOver,
-  fillDatabase,
-  keyCounts,
-  KeyspaceServers,
-  PASSWORDS,
-  shareServersPassword,
-} from './keyspace-lab.ts'
+  ALL,
+  at,
+  cli,
+  closeApp,
+  connect,
+  copyTo,
+  CREATE,
+  ended,
+  exportAll,
+  KIND,
+  openApp,
+  page,
+  refusalOf,
+  run,
+  search,
+  servers,
+  twoDatabases,
+  typeInTerminal,
+} from './keyspace-app.ts'
 
-/** Valkey 9 is the only kind whose clusters have databases. SLOTSCOPE_KIND names another for the rest. */
-const KIND = (process.env['SLOTSCOPE_KIND'] ?? 'valkey-9') as RealKind
-const ALL = { pattern: '' }
-const LOGINS = { password: PASSWORDS.servers, sentinelPassword: PASSWORDS.sentinels }
-const CREATE = { kind: 'create', member: { type: 'string', value: { text: 'v', as: 'text' } } } as const
-
-describe.skipIf(isKindMissing(KIND, 'databases and Sentinel groups'))('where reads and writes go', () => {
-  let servers: KeyspaceServers
-  let app: Running
-  let page: BridgePage
-  let env: Record<string, string>
-  let fileCount = 0
-
-  beforeAll(async () => {
-    servers = new KeyspaceServers(KIND)
-    env = {
-      SLOTSCOPE_HOME: servers.folder,
-      XDG_DATA_HOME: servers.folder,
-      SLOTSCOPE_HISTFILE: '/dev/null',
-      DISPLAY: '',
-      WAYLAND_DISPLAY: '',
-    }
-    writeFileSync(
-      join(servers.folder, 'connections.json'),
-      readFileSync('test/tools/fixtures/earlier-release/home/connections.json'),
-    )
-    app = startSlotscope([], { env })
-    page = await BridgePage.open(
-      await until('a URL is printed', () => /http:\/\/127\.0\.0\.1:\d+\/#token=\S+/.exec(app.output())?.[0]),
-    )
-  })
-  afterAll(async () => {
-    page?.close()
-    await app?.stop()
-    await servers.close()
-  })
-
-  const at = (port: number) => ({ host: '127.0.0.1', port })
-  const connect = async (port: number, more: Partial<ConnectionDraft> = {}): Promise<string> =>
-    (await page.value('connection.open', { ...at(port), ...more })).connectionId
-  const exportAll = (): BulkOrder & { path: string } => ({
-    kind: 'export',
-    filter: ALL,
-    format: 'jsonl',
-    path: join(servers.folder, `${++fileCount}.jsonl`),
-  })
-  const copyTo = (targetId: string, more: Partial<Extract<BulkOrder, { kind: 'copy' }>> = {}): BulkOrder => ({
-    kind: 'copy',
-    filter: ALL,
-    targetId,
-    oldPrefix: '',
-    newPrefix: '',
-    replaces: false,
-    ...more,
-  })
-  const cli = (args: readonly (string | number)[], input = '') =>
-    slotscope(['cli', '--no-auth-warning', ...args.map(String)], { env, input })
-  const refusalOf = async (result: Promise<{ ok: boolean; message?: string }>) =>
-    (await result).message ?? 'it was not refused'
-
-  function ended(jobId: string): Promise<JobReport> {
-    return until(
-      'the job ends',
-      async () => (await page.value('bulk.jobs', {})).find((job) => job.jobId === jobId && job.endedAtMs !== undefined),
-      60_000,
-    )
-  }
-
-  async function run(connectionId: string, order: BulkOrder, keyspace?: Keyspace): Promise<JobReport> {
-    return ended((await page.value('bulk.start', { connectionId, keyspace, order, speed: 'fast' })).jobId)
-  }
-
-  async function search(connectionId: string, filter: KeyFilter, keyspace?: Keyspace) {
-    const { searchId } = await page.value('keys.search', { connectionId, keyspace, filter, speed: 'fast' })
-    return until('the search ends', () =>
-      page
-        .value('keys.rows', { searchId, first: 0, count: 0, speed: 'fast' })
-        .then((view) => view.state === 'ended' && view),
-    )
-  }
-
-  async function typeInTerminal(
-    open: { connectionId: string; db?: number },
-    line: string,
-    answer: RegExp,
-  ): Promise<void> {
-    const { terminalId } = await page.value('terminal.open', open)
-    await until('there is a prompt', () => page.printed(terminalId).includes('> '))
-    await page.value('terminal.input', { terminalId, data: `${line}\r` })
-    await expect.poll(() => page.printed(terminalId), { timeout: 10_000 }).toMatch(answer)
-  }
-
-  /** 7 keys in database 0, and 50 in database 3. */
-  async function twoDatabases(...settings: string[]): Promise<TestNode> {
-    const node = await servers.server(...settings)
-    await fillDatabase(node, 0, 'session:', 7)
-    await fillDatabase(node, 3, 'session:', 50)
-    return node
-  }
+describe.skipIf(isKindMissing(KIND, 'databases and replicas'))('where reads and writes go', () => {
+  beforeAll(openApp)
+  afterAll(closeApp)
 
   describe('databases', () => {
     it('deletes and edits in the database of the connection, also after its sockets were killed', async () => {
@@ -392,7 +302,7 @@ describe.skipIf(isKindMissing(KIND, 'databases and Sentinel groups'))('where rea
       const replica = await servers.replicaOf(primary)
       const connectionId = await connect(replica.port)
       // The job's writes wait at the primary until the picture has changed.
-      await primary.call('client', 'pause', 9000, 'write')
+      await primary.call('client', 'pause', 60_000, 'write')
       const { jobId } = await page.value('bulk.start', {
         connectionId,
         order: { kind: 'delete', filter: ALL },
@@ -411,171 +321,5 @@ describe.skipIf(isKindMissing(KIND, 'databases and Sentinel groups'))('where rea
       await ended(jobId)
       expect(await keyCounts(stranger)).toEqual({ 0: 7, 3: 50 })
     })
-  })
-
-  describe('a sentinel with two groups and a password of its own', () => {
-    let orders: TestNode, cache: TestNode, spare: TestNode
-    let port: number
-
-    beforeAll(async () => {
-      ;[orders, cache] = await Promise.all([servers.locked(), servers.locked()])
-      await Promise.all([fillDatabase(orders, 2, 'order:', 5), fillDatabase(cache, 2, 'cache:', 9)])
-      spare = await servers.locked(orders)
-      port = await servers.sentinel({ orders, cache })
-    })
-
-    it('logs in to each with its own password, and refuses a wrong one', async () => {
-      expect(await page.value('connection.open', { ...at(port), ...LOGINS })).toMatchObject({ status: 'open' })
-      expect(await page.value('connection.test', { ...at(port), ...LOGINS })).toMatchObject({
-        kind: 'sentinel',
-        groups: expect.arrayContaining(['orders', 'cache']),
-        nodes: expect.not.arrayContaining([expect.objectContaining({ answers: false })]),
-      })
-      expect(await page.call('connection.open', { ...at(port), ...LOGINS, sentinelPassword: 'wrong' })).toMatchObject({
-        code: 'WRONG_PASSWORD',
-      })
-      expect(await page.value('connection.open', { ...at(cache.port), ...LOGINS })).toMatchObject({ status: 'open' })
-    })
-
-    it('writes nothing until a group is chosen', async () => {
-      const connectionId = await connect(port, LOGINS)
-      const calls = [
-        page.call('values.edit', { connectionId, key: 'k', edit: CREATE }),
-        page.call('bulk.start', {
-          connectionId,
-          keyspace: { db: 2 },
-          order: { kind: 'delete', filter: ALL },
-          speed: 'fast',
-        }),
-        page.call('pubsub.publish', { connectionId, kind: 'channel', name: 'news', message: 'm' }),
-      ]
-      for (const call of calls) expect(await refusalOf(call)).toBe('Choose a Sentinel group first: cache, orders.')
-      await typeInTerminal({ connectionId }, 'set k v', /unknown command/)
-      expect(await search(connectionId, ALL, { db: 2, group: 'cache' })).toMatchObject({ keyCount: 9 })
-      expect([await keyCounts(orders), await keyCounts(cache)]).toEqual([{ 2: 5 }, { 2: 9 }])
-    })
-
-    it('refuses a group that the address does not have', async () => {
-      expect(await refusalOf(page.call('connection.open', { ...at(port), ...LOGINS, sentinelGroup: 'order' }))).toBe(
-        'The sentinels watch no group order, only cache, orders.',
-      )
-      expect(
-        await refusalOf(page.call('connection.open', { ...at(cache.port), ...LOGINS, sentinelGroup: 'orders' })),
-      ).toMatch(/is no sentinel/)
-    })
-
-    it('takes the sentinels’ password on the command line, from the environment, as an option and in a URL', async () => {
-      const words = ['cli', '--sentinel', 'cache', '-p', String(port), '-n', '2', 'dbsize']
-      expect(
-        await slotscope(words, {
-          env: { ...env, REDISCLI_AUTH: PASSWORDS.servers, SLOTSCOPE_SENTINEL_AUTH: PASSWORDS.sentinels },
-        }),
-      ).toEqual({ code: 0, stdout: '9\n', stderr: '' })
-      const url = `redis+sentinel://:${PASSWORDS.servers}@127.0.0.1:1,127.0.0.1:${port}/cache/2?sentinel_password=${PASSWORDS.sentinels}`
-      const runs = await Promise.all([
-        cli([
-          '--sentinel',
-          'cache',
-          '-p',
-          port,
-          '-n',
-          2,
-          '-a',
-          PASSWORDS.servers,
-          '--sentinel-pass',
-          PASSWORDS.sentinels,
-          'dbsize',
-        ]),
-        cli(['-u', url, 'dbsize']),
-      ])
-      expect(runs).toMatchObject([
-        { code: 0, stdout: '9\n' },
-        { code: 0, stdout: '9\n' },
-      ])
-    })
-
-    it('keeps the group and the database of a saved connection through a failover, and its passwords out of files', async () => {
-      const earlier = await page.value('profile.list', {})
-      const { profileId } = await page.value('profile.save', {
-        ...at(port),
-        ...LOGINS,
-        name: 'shop',
-        db: 2,
-        sentinelGroup: 'orders',
-      })
-      const before = (await page.value('profile.open', { profileId })).connectionId
-      await failOver(port, 'orders', spare)
-      const after = (await page.value('profile.open', { profileId })).connectionId
-      await expect
-        .poll(() => page.value('keys.destination', { connectionId: before }), { timeout: 10_000 })
-        .toMatchObject({ group: 'orders', db: 2, servers: [at(spare.port)] })
-      for (const connectionId of [before, after])
-        await page.value('values.edit', { connectionId, key: connectionId, edit: CREATE })
-      await typeInTerminal({ connectionId: after }, 'set typed 1', /OK/)
-      expect(
-        await cli([
-          '--connection',
-          'shop',
-          '-a',
-          PASSWORDS.servers,
-          '--sentinel-pass',
-          PASSWORDS.sentinels,
-          'set',
-          'shell',
-          1,
-        ]),
-      ).toMatchObject({ code: 0, stdout: 'OK\n' })
-      expect([await keyCounts(spare), await keyCounts(cache)]).toEqual([{ 2: 9 }, { 2: 9 }])
-
-      const { text } = await page.value('profile.export', {})
-      expect(text + readFileSync(join(servers.folder, 'connections.json'), 'utf8')).not.toMatch(/-secret/)
-      await page.value('profile.import', { text })
-      const saved = await page.value('profile.list', {})
-      expect([earlier.length > 0, saved.slice(0, earlier.length), saved.at(-1)]).toEqual([
-        true,
-        earlier,
-        expect.objectContaining({ db: 2, sentinelGroup: 'orders', secretsKept: 'none' }),
-      ])
-      expect(await cli(['--connection', 'shop', 'ping'])).toMatchObject({
-        code: 1,
-        stderr: expect.stringContaining("2 saved connections are named 'shop'"),
-      })
-    })
-
-    it('stays with its only group when the sentinel gets another and loses this one', async () => {
-      const lone = await servers.sentinel({ cache })
-      const connectionId = await connect(lone, { ...LOGINS, db: 2 })
-      await askSentinel(lone, 'monitor', 'another', '127.0.0.1', String(spare.port), '1')
-      await askSentinel(lone, 'remove', 'cache')
-      await expect
-        .poll(() => refusalOf(page.call('keys.destination', { connectionId })), { timeout: 10_000 })
-        .toBe('The sentinels watch no group cache, only another.')
-    })
-  })
-
-  it('picks none of two groups by itself when one password opens all', async () => {
-    const [orders, cache] = await Promise.all([servers.locked(), servers.locked()])
-    const port = await servers.sentinel({ orders, cache })
-    await shareServersPassword(port)
-    const connectionId = await connect(port, { password: PASSWORDS.servers })
-    const refusal = await refusalOf(page.call('values.edit', { connectionId, key: 'k', edit: CREATE }))
-    expect([await keyCounts(orders), await keyCounts(cache), refusal]).toEqual([
-      {},
-      {},
-      'Choose a Sentinel group first: cache, orders.',
-    ])
-  })
-
-  it.each([
-    ['one password', { password: PASSWORDS.servers }],
-    ['two passwords', LOGINS],
-  ])('says which rows an address map needs when there is no cluster to search, with %s', async (_, logins) => {
-    const primary = await servers.locked()
-    const port = await servers.sentinel({ hidden: primary })
-    if (!('sentinelPassword' in logins)) await shareServersPassword(port)
-    await primary.crash()
-    expect(await refusalOf(page.call('connection.probe', { ...at(port), ...logins }))).toBe(
-      `Only the nodes of a cluster can be searched for. Type a row for each server that does not answer: 127.0.0.1:${primary.port}.`,
-    )
   })
 })

@@ -6,7 +6,9 @@ import { ServerData } from '../../../tools/support/people-data/server-data.ts'
 import { run } from '../../../tools/support/program.ts'
 import { cliProgram, isKindMissing, KIND_NAMES } from '../../../tools/support/server-kinds.ts'
 import { TribCluster } from '../../trib/trib-cluster.ts'
+import { byTier } from '../../../tools/support/tier.ts'
 
+const KEY_COUNT = byTier(300, 900)
 const LAST_SLOTS = [5460, 10922, 16383]
 
 /* Each of them writes another version of the RDB format. */
@@ -34,7 +36,7 @@ for (const kind of ['redis-server', 'redis-8', 'valkey-9'] as const) {
           databases,
           hasFieldExpiry: kind !== 'redis-server',
           nowMs: Date.now(),
-          keyCount: 900,
+          keyCount: KEY_COUNT,
         })
         await Promise.all(
           data.map((server, index) =>
@@ -54,7 +56,7 @@ for (const kind of ['redis-server', 'redis-8', 'valkey-9'] as const) {
         await cluster.nodes[0]!.call('function', 'flush')
         expect(await cluster.trib('restore', cluster.address(1), cluster.journalFolder)).toMatchObject({ code: 0 })
         expect(await Promise.all(cluster.nodes.map((node) => node.call('fcall', 'one', 0)))).toEqual([1, 1, 1])
-        expect([expected.size > 500, compareKeys(expected, await readServers(data))]).toEqual([true, []])
+        expect([expected.size > 0.56 * KEY_COUNT, compareKeys(expected, await readServers(data))]).toEqual([true, []])
       })
     },
   )

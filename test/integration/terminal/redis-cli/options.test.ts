@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type Certificates, makeCertificates } from '../../../tools/support/certificates.ts'
 import { freePorts } from '../../../tools/support/free-ports.ts'
-import { builtSlotscope, run } from '../../../tools/support/program.ts'
+import { builtSlotscope, isMissing, run } from '../../../tools/support/program.ts'
 import { startNodes, type TestNode } from '../../../tools/support/redis-nodes.ts'
 import { cliProgram, isKindMissing } from '../../../tools/support/server-kinds.ts'
 import { type CliRun, ourCli, realCli } from '../cli-run.ts'
@@ -134,100 +134,108 @@ for (const [kind, title] of [
   ['redis-server', 'redis-cli 7.0'],
   ['valkey-9', 'valkey-cli 9.1'],
 ] as const) {
-  describe.skipIf(isKindMissing(kind, `the options of ${title}`))(`slotscope cli beside ${title}`, () => {
-    const table = new OptionTable()
-    const program = cliProgram(kind)
-    let node: TestNode
-    let certificates: Certificates
-    let names: Record<string, string>
+  const what = `the options of ${title}`
+  describe.skipIf(isKindMissing(kind, what) || isMissing('openssl', what) || isMissing('stdbuf', what))(
+    `slotscope cli beside ${title}`,
+    () => {
+      const table = new OptionTable()
+      const program = cliProgram(kind)
+      let node: TestNode
+      let certificates: Certificates
+      let names: Record<string, string>
 
-    beforeAll(async () => {
-      const folder = mkdtempSync(join(tmpdir(), 'slotscope-options-'))
-      const [secure] = await freePorts(1)
-      const { caFile, certFile, keyFile, clientCertFile, clientKeyFile } = (certificates = makeCertificates())
-      names = {
-        FOLDER: folder,
-        SOCKET: join(folder, 'socket'),
-        SCRIPT: join(folder, 's.lua'),
-        SECURE: String(secure),
-        CA: caFile,
-        CERT: clientCertFile,
-        KEY: clientKeyFile,
-      }
-      copyFileSync(caFile, join(folder, 'ca.pem'))
-      execFileSync('openssl', ['rehash', folder])
-      writeFileSync(names['SCRIPT']!, "local value = redis.call('get', KEYS[1])\nreturn {value, ARGV[1]}\n")
-      const settings = {
-        save: '',
-        unixsocket: names['SOCKET']!,
-        'maxmemory-policy': 'allkeys-lfu',
-        'lfu-decay-time': '0',
-        'repl-diskless-sync-delay': '0',
-        'repl-ping-replica-period': '1',
-        'tls-port': String(secure),
-        'tls-cert-file': certFile,
-        'tls-key-file': keyFile,
-        'tls-ca-cert-file': caFile,
-      }
-      node = (
-        await startNodes(
-          kind,
-          1,
-          Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]),
-        )
-      )[0]!
-      names['PORT'] = String(node.port)
-      const lines = [
-        'acl setuser me on >pw ~* +@all',
-        'set text größer忠',
-        'rpush list a b c',
-        'hset hash f v',
-        'sadd 集合 1 2',
-        'zadd zset 1 a',
-        'xadd stream 1-1 f v',
-        ...Array.from({ length: 50 }, (_, i) => `set key:${i} ${'x'.repeat(i + 1)}`),
-      ]
-      for (const line of lines) await node.call(...line.split(' '))
-    })
+      beforeAll(async () => {
+        const folder = mkdtempSync(join(tmpdir(), 'slotscope-options-'))
+        const [secure] = await freePorts(1)
+        const { caFile, certFile, keyFile, clientCertFile, clientKeyFile } = (certificates = makeCertificates())
+        names = {
+          FOLDER: folder,
+          SOCKET: join(folder, 'socket'),
+          SCRIPT: join(folder, 's.lua'),
+          SECURE: String(secure),
+          CA: caFile,
+          CERT: clientCertFile,
+          KEY: clientKeyFile,
+        }
+        copyFileSync(caFile, join(folder, 'ca.pem'))
+        execFileSync('openssl', ['rehash', folder])
+        writeFileSync(names['SCRIPT']!, "local value = redis.call('get', KEYS[1])\nreturn {value, ARGV[1]}\n")
+        const settings = {
+          save: '',
+          unixsocket: names['SOCKET']!,
+          'maxmemory-policy': 'allkeys-lfu',
+          'lfu-decay-time': '0',
+          'repl-diskless-sync-delay': '0',
+          'repl-ping-replica-period': '1',
+          'tls-port': String(secure),
+          'tls-cert-file': certFile,
+          'tls-key-file': keyFile,
+          'tls-ca-cert-file': caFile,
+        }
+        node = (
+          await startNodes(
+            kind,
+            1,
+            Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]),
+          )
+        )[0]!
+        names['PORT'] = String(node.port)
+        const lines = [
+          'acl setuser me on >pw ~* +@all',
+          'set text größer忠',
+          'rpush list a b c',
+          'hset hash f v',
+          'sadd 集合 1 2',
+          'zadd zset 1 a',
+          'xadd stream 1-1 f v',
+          ...Array.from({ length: 50 }, (_, i) => `set key:${i} ${'x'.repeat(i + 1)}`),
+        ]
+        for (const line of lines) await node.call(...line.split(' '))
+      })
 
-    afterAll(async () => {
-      await node.stop()
-      certificates.remove()
-      rmSync(names['FOLDER']!, { recursive: true })
-    })
+      afterAll(async () => {
+        await node.stop()
+        certificates.remove()
+        rmSync(names['FOLDER']!, { recursive: true })
+      })
 
-    it.each(CASES.filter(({ isValkeys }) => kind === 'valkey-9' || !isValkeys))(
-      '$line',
-      async ({ line, input = '', exitCode = 0, until, differs, differsFromValkey }) => {
-        const argv = `-p PORT ${line}`
-          .split(' ')
-          .map((word) => word.replace(/\b[A-Z]+\b/, (name) => names[name] ?? name))
-        const [reason, common = String] = differs ?? (kind === 'valkey-9' ? differsFromValkey : undefined) ?? []
-        const shown = ({ code, stdout, stderr }: CliRun): CliRun => ({
-          code,
-          stdout: common(stdout),
-          stderr: common(stderr),
+      it.each(CASES.filter(({ isValkeys }) => kind === 'valkey-9' || !isValkeys))(
+        '$line',
+        async ({ line, input = '', exitCode = 0, until, differs, differsFromValkey }) => {
+          const argv = `-p PORT ${line}`
+            .split(' ')
+            .map((word) => word.replace(/\b[A-Z]+\b/, (name) => names[name] ?? name))
+          const [reason, common = String] = differs ?? (kind === 'valkey-9' ? differsFromValkey : undefined) ?? []
+          const shown = ({ code, stdout, stderr }: CliRun): CliRun => ({
+            code,
+            stdout: common(stdout),
+            stderr: common(stderr),
+          })
+          const [real, ours] =
+            until === undefined
+              ? [await realCli(argv, { input }, program), await ourCli(argv, { input })]
+              : await Promise.all([
+                  beginningOf(['stdbuf', '-oL', program, ...argv], until),
+                  beginningOf([process.execPath, builtSlotscope(), 'cli', ...argv], until),
+                ])
+          expect(shown(ours)).toEqual(shown(real))
+          expect(ours.code).toBe(exitCode)
+          table.note([argv[2]!], reason)
+        },
+      )
+
+      it('prints the table', async () => {
+        expect(await ourCli(['-p', names['PORT']!, '--mptcp', 'ping'])).toEqual({
+          code: 0,
+          stdout: 'PONG\n',
+          stderr: '',
         })
-        const [real, ours] =
-          until === undefined
-            ? [await realCli(argv, { input }, program), await ourCli(argv, { input })]
-            : await Promise.all([
-                beginningOf(['stdbuf', '-oL', program, ...argv], until),
-                beginningOf([process.execPath, builtSlotscope(), 'cli', ...argv], until),
-              ])
-        expect(shown(ours)).toEqual(shown(real))
-        expect(ours.code).toBe(exitCode)
-        table.note([argv[2]!], reason)
-      },
-    )
-
-    it('prints the table', async () => {
-      expect(await ourCli(['-p', names['PORT']!, '--mptcp', 'ping'])).toEqual({ code: 0, stdout: 'PONG\n', stderr: '' })
-      table.note(['--mptcp'], 'accepted, but Node has only plain TCP')
-      table.note(['--cluster'], 'has a table of its own')
-      await table.print(title, program, ['--help'], /^ {1,2}(-[\w-]+)/gm)
-    })
-  })
+        table.note(['--mptcp'], 'accepted, but Node has only plain TCP')
+        table.note(['--cluster'], 'has a table of its own')
+        await table.print(title, program, ['--help'], /^ {1,2}(-[\w-]+)/gm)
+      })
+    },
+  )
 }
 
 async function beginningOf([program, ...args]: string[], until: RegExp): Promise<CliRun> {

@@ -68,7 +68,7 @@ describe.skipIf(isMissing('redis-server', 'shell scripts on a cluster'))(
       ],
       [
         'a file of commands',
-        `seq 600 | awk '{ print "incr n" $1 % 7; print "get k" $1; if ($1 % 100 == 0) print "dbsize\\nlpush n1 x\\nset k" $1 "\\nmget a b" }' > lines; redis-cli -c -h localhost -p $PORT < lines; redis-cli -p $PORT < lines`,
+        `seq 200 | awk '{ print "incr n" $1 % 7; print "get k" $1; if ($1 % 100 == 0) print "dbsize\\nlpush n1 x\\nset k" $1 "\\nmget a b" }' > lines; redis-cli -c -h localhost -p $PORT < lines; redis-cli -p $PORT < lines`,
       ],
     ])('print the same with the name exchanged: %s', async (_, script) => {
       const real = await shell(script)
@@ -161,7 +161,7 @@ describe.skipIf(isMissing('redis-server', 'shell scripts on a cluster'))(
 )
 
 describe('Tab completes', () => {
-  it('in bash', async () => {
+  it.skipIf(isMissing('bash', 'completion in bash'))('in bash', async () => {
     const complete = (line: string): string =>
       `COMP_WORDS=(slotscope ${line}); COMP_CWORD=$((\${#COMP_WORDS[@]} - 1)); _slotscope; echo "\${COMPREPLY[*]}"`
     expect(

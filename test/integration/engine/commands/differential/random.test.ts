@@ -3,8 +3,9 @@ import { expectSameReplies } from './comparison.ts'
 import { SeededRandom } from '../../../../unit/engine/commands/differential/embedded-executor.ts'
 import { randomGroups, randomScript } from './random-commands.ts'
 import { hasRedisServer, RealRedis } from './real-redis.ts'
+import { byTier } from '../../../../tools/support/tier.ts'
 
-const SCRIPTS = 20
+const SCRIPTS = byTier(6, 20)
 const SCRIPT_LENGTH = 150
 
 describe.skipIf(!hasRedisServer())(
