@@ -36,7 +36,7 @@ module.exports = {
       },
     },
     {
-      name: 'rooms-take-only-words-from-engine',
+      name: 'clients-import-only-helpers-from-engine',
       severity: 'error',
       from: { path: '^src-main/(trib|explorer|terminal)/' },
       to: {
@@ -47,7 +47,7 @@ module.exports = {
       },
     },
     {
-      name: 'ways-take-only-words-from-engine',
+      name: 'features-import-only-helpers-from-engine',
       severity: 'error',
       from: { path: '^src-main/(proxy|deploy|partition|keys|figures)/' },
       to: {
@@ -59,7 +59,7 @@ module.exports = {
     {
       name: 'trib-below-shells',
       severity: 'error',
-      from: { path: '^src-main/(trib|explorer|terminal|sandbox|proxy|deploy|partition|gossip|keys|figures)/' },
+      from: { path: '^src-main/(trib|explorer|terminal|sandbox|drills|proxy|deploy|partition|gossip|keys|figures)/' },
       to: { path: '^src-main/(services|contract|web|desktop|cli)/' },
     },
     {

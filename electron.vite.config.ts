@@ -122,7 +122,7 @@ export default defineConfig({
       emptyOutDir: true,
       // A small asset as a data: URL would need a wider Content-Security-Policy.
       assetsInlineLimit: 0,
-      rolldownOptions: { input: { index: at('src-renderer/index.html') } },
+      rolldownOptions: { input: { index: at('src-renderer/index.html') }, checks: { bundlerTimings: false } },
     },
   },
 })

@@ -84,7 +84,7 @@ export default ts.config(
   },
   { files: ['src-main/**/*.ts'], rules: { 'no-restricted-syntax': ['error', ...everywhere] } },
   {
-    files: ['src-main/**/*.ts', 'src-renderer/**/*.{ts,svelte}', 'bin/*.js'],
+    files: ['src-main/**/*.ts', 'src-renderer/**/*.{ts,svelte}', 'bin/*.js', 'dev/*.ts'],
     rules: { 'max-lines-per-function': ['error', { max: 60, IIFEs: true }] },
   },
   { files: ['src-main/engine/ascii.ts'], rules: { 'no-restricted-syntax': ['error', noDefaultExport, spreadNumbers] } },

@@ -129,7 +129,7 @@ export interface Ping {
 
 /** A few seconds at most. */
 const MOST_STEPS = 400_000
-/** Enough for 100 nodes on one machine. */
+/** Enough for 40 nodes on one machine. */
 const MOST_EXPORT_STEPS = 800_000
 export const MOST_SERVERS = 5000
 

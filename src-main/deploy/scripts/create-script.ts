@@ -125,6 +125,7 @@ check_size() {
 # rejoin SIZE NODE REPLICA...: a shard's first primary that has come back empty follows the replica that took over.
 rejoin() {
   size=$1 first=$2; shift 2
+  is_free "$first" || return 0
   for mate in "$@"; do ! serves_slots "$mate" || follow "$first" "$mate" "$size"; done
   # That may be a node that this export plans for another shard, or not at all.
   [ "$(size_of "$(id_of "$first")")" = 1 ] || return 0

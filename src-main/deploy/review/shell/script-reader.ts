@@ -16,8 +16,8 @@ import { inputOf, print, TEXT_TOOLS } from './text-tools.ts'
 type Of<Kind> = Command & { readonly kind: Kind }
 type Jump = 'exit' | 'return' | 'break' | 'continue'
 
-/** These scripts of an export start no server and change no setting, and reading them for each node would take most of the steps. */
-const RUN_TIME_GUARDS = new Set(['before-start.sh', 'allow-syncs.sh'])
+/** These parts of an export start no server and change no setting, and reading them for each node would take most of the steps. */
+const RUN_TIME_GUARDS = new Set(['before-start.sh', 'allow-syncs.sh', 'replace_lost_primary'])
 const MOST_DEPTH = 300
 const MOST_ROUNDS = 1000
 const MOST_TRIES = 20
@@ -431,6 +431,7 @@ export class ScriptReader implements Expanding {
     const [program = '', ...args] = words
     const name = posix.basename(program)
     const body = this.scope.functions.get(program)
+    if (this.#system.isExport && RUN_TIME_GUARDS.has(name) && body !== undefined) return true
     if (body !== undefined) return this.#function(body, args, context)
     if (JUMP.test(program)) return this.#leave(program as Jump, args[0])
     if (program === 'eval') return this.#run(parseScript(args.join(' ')), context)
