@@ -45,6 +45,28 @@ describe.skipIf(lacksLab(WHAT, ...KINDS, 'redis-7.4', 'redis-8.8') || isMissing(
     },
   )
 
+  it('as units serves a renewed certificate after the commands under Restart', SLOW, async () => {
+    const lab = labFor('redis-7.4')
+    const options = ['--masters', '1', '--replicas', '0', '--with-tls', '--announce', HOSTS[0]!]
+    expectSuccess(await slotscope(['export', 'systemd', '--out', `${lab.folder}/${HOSTS[0]}`, ...options]))
+    const [machine] = paperMachines(lab, [HOSTS[0]!])
+    const shell = async (commands: string) => expectSuccess(await machine!.shell(commands))
+    const readme = await shell('cat README.md')
+    const steps = (title: string) =>
+      [
+        ...readme
+          .split(`## ${title}`)[1]!
+          .split('\n## ')[0]!
+          .matchAll(/```sh\n([^]*?)```/g),
+      ]
+        .map(([, commands]) => commands)
+        .join('')
+    await shell(steps('Start'))
+    await shell(`rm secrets/tls.crt secrets/tls.key\n./make-secrets.sh\n${steps('Restart')}`)
+    const served = await shell(`openssl s_client -connect ${HOSTS[0]}:7000 </dev/null | openssl x509 -noout -serial`)
+    expect(served).toBe(await shell('openssl x509 -in secrets/tls.crt -noout -serial'))
+  })
+
   it.runIf(IS_FULL)('as units on three machines puts no upgraded primary over an older replica', SLOW, async () => {
     const lab = labFor('redis-7.4')
     expectSuccess(await slotscope(['export', 'systemd', '--out', lab.folder, '--announce', HOSTS.join()]))
