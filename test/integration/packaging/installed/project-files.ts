@@ -107,7 +107,8 @@ test('never ends', async () => {
 
 const SUBTESTS = `
 import assert from 'node:assert/strict'
-import { after, before, beforeEach, test } from 'node:test'
+import { after, before, beforeEach, describe, test } from 'node:test'
+import { Redis } from 'ioredis'
 import { useSandbox } from 'slotscope/testing'
 
 for (const name of ['one block', 'the next block']) describe(name, () => {
@@ -127,10 +128,17 @@ for (const name of ['one block', 'the next block']) describe(name, () => {
 })
 `
 
-/** Starts as many sandboxes as its argument says, and prints what the process holds before and after.
- Timers are counted by a hook, because Node doesn't list those that are unref'ed. */
+/**
+ * Starts as many sandboxes as its argument says, and prints what the process holds before and after.
+ * Timers are counted by a hook, because Node doesn't list those that are unref'ed.
+ */
 const IN_A_ROW = `
+import { createHook } from 'node:async_hooks'
+import { execFileSync } from 'node:child_process'
+import { readdirSync, readFileSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { Cluster } from 'ioredis'
+import { startSandbox } from 'slotscope'
 
 const timers = new Map()
 createHook({ init: (id, type) => void (type === 'Timeout' && timers.set(id, new Error().stack)), destroy: (id) => void timers.delete(id) }).enable()
