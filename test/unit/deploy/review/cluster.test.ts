@@ -22,7 +22,7 @@ describe.each(['compose', 'redis-conf', 'systemd', 'kubernetes'] as const)('its 
       ),
     )
 
-  it.each([[3, 1], IS_FULL || format === 'kubernetes' ? [8, 2] : [1, 2], [3, 0]])(
+  it.each([[3, 1], IS_FULL || format === 'kubernetes' ? [8, 2] : [3, 2], [3, 0]])(
     'has nothing wrong with %i primaries and %i replicas each',
     (primaries, replicas) => {
       expect(reviewOf(exported(primaries, replicas))).toMatchObject({
