@@ -31,6 +31,8 @@ export interface MachineFormat {
 
 const FAIL_BACK =
   'The cluster stops if it loses a machine that has half of the primaries or more. `restart.sh` moves them back to their first machines. After a reboot or another failover, run `fail-back.sh`, which is beside `wait-ready.sh`.'
+const STOP_CLIENTS =
+  'Stop the clients first, and start them only when the commands under Start have ended. A shard may fail over while its nodes stop. Its former primary then takes writes at its next start, and drops them when it hears of its successor.'
 const LOST_FILES = [
   'If a node has lost its files, repeat the commands under Start, on the first machine too. A replica takes over with its keys, and the empty node becomes a replica. Remove its old id with `slotscope trib forget`.',
   `Where it is not certain which replica has the newest keys, none takes over, and \`create-cluster.sh\` says so. ${CHOOSE_BY_HAND}. Then repeat the commands under Start.`,
@@ -59,7 +61,8 @@ export function machineFiles(deployment: Deployment, format: MachineFormat): Exp
       ],
       stop: [
         [format.stop],
-        `${deployment.isPersistent ? 'The keys stay on disk.' : 'All keys are lost.'} To start again, repeat the commands under Start.`,
+        `${deployment.isPersistent ? 'The keys stay on disk, unless it is full.' : 'All keys are lost.'} To start again, repeat the commands under Start.`,
+        STOP_CLIENTS,
       ],
       recover: LOST_FILES,
       notes: [

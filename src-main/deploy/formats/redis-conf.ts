@@ -98,10 +98,16 @@ function stopScript(own: readonly PlannedNode[]): DeployFile {
   return clusterScript(
     'stop.sh',
     'stop.sh [PORT...]: stops the nodes that start.sh has started, and waits until they have saved their keys.',
-    `${ownPorts(own)}# A node removes this file when it has saved. It refuses to stop while it cannot save.
+    `${ownPorts(own)}# A node removes this file when it has saved. It refuses to stop while it cannot save a snapshot.
 has_stopped() { ! pid_of "$1" >/dev/null || { ask "$HOST:$1" shutdown >/dev/null; false; }; }
 has_ended() { ! kill -0 "$1" 2>/dev/null; }
 has_no_node() { ! is_live "$HOST:$1" || has "$(check_node "$HOST:$1" 2>&1)" 'Another server .*'; }
+
+# A server that makes no snapshots stops even if it could not write its append-only file, and its replicas would then copy the older keys.
+for port in "$@"; do
+  ! is_running "$port" || ! has "$(ask "$HOST:$port" info persistence)" aof_last_write_status:err ||
+    fail "Nothing was stopped. The node at port $port can't write its append-only file, and has its last writes only in memory. Make room on its disk, and run this again. To give those writes up, run: ./cli.sh -p $port shutdown nosave"
+done
 
 for port in "$@"; do
   if ! pid=$(pid_of "$port") || has_ended "$pid"; then

@@ -59,7 +59,7 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
     ],
     stop: [
       [`kubectl delete -f ${name}.yaml`],
-      `${isPersistent ? 'The volume claims stay, with the keys' : 'All keys are lost. The volume claims stay'}, and so do the secrets. Applying the file starts the same cluster again.${isPersistent ? ' Stop the clients first: a primary takes writes for a minute after its replicas have stopped. With `cluster-replica-validity-factor 0`, such a replica could be elected at the next start, and those writes lost.' : ''}`,
+      `${isPersistent ? 'The volume claims stay, with the keys' : 'All keys are lost. The volume claims stay'}, and so do the secrets. Applying the file starts the same cluster again.${isPersistent ? ' Stop the clients first, and start them only when all pods are ready: a primary takes writes for a minute after its replicas have stopped. With `cluster-replica-validity-factor 0`, such a replica could be elected at the next start, and those writes lost.' : ''}`,
     ],
     recover: recoverySteps(selector),
     notes: notesOn(deployment),

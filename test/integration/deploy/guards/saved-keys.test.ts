@@ -94,6 +94,20 @@ describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('an export', { timeout: 240_000 }, 
     await untilSays('./cli.sh -p 7001 get b', /^kept/)
   })
 
+  it('stops no node that has writes which its append-only file lacks', async () => {
+    const { lab, shell, untilSays } = await started(...ONE_SHARD, '--replicas', '0')
+    // A limit on the size of files fails writes as a full disk does.
+    await shell(`./stop.sh\necho 'save ""' >> conf/redis-7000.conf\ntrap '' XFSZ\n./start.sh\n./wait-ready.sh`)
+    const limit = (bytes: string) => shell(`prlimit --fsize=${bytes}: --pid "$(cat data/7000/redis.pid)"`)
+    await limit('1')
+    await shell('./cli.sh set b later')
+    await untilSays('./cli.sh info persistence', /aof_last_write_status:err/)
+    expect(await lab.shell('./stop.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('only in memory') })
+    await limit('unlimited')
+    await untilSays('./cli.sh info persistence', /aof_last_write_status:ok/)
+    expect(await shell('./stop.sh\n./start.sh\n./wait-ready.sh\n./cli.sh get b')).toMatch(/later\n$/)
+  })
+
   it('overwrites no snapshot that was put into the folder of a new node', async () => {
     const { lab, shell } = await started(...ONE_SHARD, '--replicas', '0')
     await shell('./stop.sh\nrm -r data/7000/appendonlydir data/7000/nodes.conf')
