@@ -5,7 +5,7 @@ import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { freePortRow } from '../../tools/support/free-ports.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { fromMenuOf, LOOK, lookAt } from './breaking.ts'
-import { WAIT } from '../waiting.ts'
+import { until, WAIT } from '../waiting.ts'
 import { Workbench } from '../workbench.ts'
 
 let workbench: Workbench
@@ -167,13 +167,16 @@ describe.skipIf(isMissing(CHROMIUM, 'faults in the page'))('faults from the grap
     })
 
     it('a restart without data asks first', async () => {
-      await expect.poll(() => ask(a, 'set', 'b', 'kept'), WAIT).toBe('OK')
-      await fromMenuOf(page, [a], 'fault-restart-empty')
+      // On a busy machine, a fault before may have lasted long enough for a failover.
+      const primary = await until('a node of the shard takes a write', () =>
+        Promise.any([a, replicaOfA].map((port) => ask(port, 'set', 'b', 'kept').then(() => port))),
+      )
+      await fromMenuOf(page, [primary], 'fault-restart-empty')
       await page.getByTestId('confirm').getByRole('button', { name: 'Cancel' }).click()
-      expect(await ask(a, 'dbsize')).toBe('1')
-      await fromMenuOf(page, [a], 'fault-restart-empty')
+      expect(await ask(primary, 'dbsize')).toBe('1')
+      await fromMenuOf(page, [primary], 'fault-restart-empty')
       await page.getByTestId('confirm-confirm').click()
-      await expect.poll(() => ask(a, 'dbsize'), WAIT).toBe('0')
+      await expect.poll(() => ask(primary, 'dbsize'), WAIT).toBe('0')
     })
 
     it('nodes that were all killed can be started again, although none answers', async () => {
