@@ -8,7 +8,7 @@ import { displayObstacle } from '../../../src-main/cli/desktop.ts'
 import { findElectron } from '../../../src-main/cli/electron-binary.ts'
 import { screenshot } from '../../tools/support/browser.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
-import { startSlotscope } from '../../tools/support/program.ts'
+import { startSlotscope, noteSkipped } from '../../tools/support/program.ts'
 import { until } from '../waiting.ts'
 import { startSandbox } from '../workbench.ts'
 
@@ -19,7 +19,7 @@ const obstacle =
     ? 'Electron’s binary is missing; `npx --no install-electron` fetches it'
     : displayObstacle(process.env, process.platform)
 // Where the binary can't be fetched nothing can run, so CI lets this one go.
-if (obstacle !== undefined) process.stderr.write(`SKIPPED: the desktop window. ${obstacle}.\n`)
+if (obstacle !== undefined) noteSkipped('Electron', `the desktop window. ${obstacle}.`)
 
 describe.skipIf(obstacle !== undefined)('slotscope', () => {
   // Windows has no signals to send.

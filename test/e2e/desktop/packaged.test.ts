@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { type Browser, chromium, type Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { noteSkipped } from '../../tools/support/program.ts'
 import { screenshot, terminalText } from '../../tools/support/browser.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { until } from '../waiting.ts'
@@ -12,7 +13,7 @@ import { openTerminalOn, startSandbox, type } from '../workbench.ts'
 
 /** The program that `npm run package` has made. It is only there where Electron can be fetched, so CI lets this one go elsewhere. */
 const program = process.env['SLOTSCOPE_PACKAGED']
-if (program === undefined) process.stderr.write('SKIPPED: the packaged program. SLOTSCOPE_PACKAGED names none.\n')
+if (program === undefined) noteSkipped('a packaged app', 'the packaged program')
 
 /** Its fuses keep debuggers out of the main process, so the test reaches the page through Chromium's own port. */
 describe.skipIf(program === undefined)('the packaged program', () => {

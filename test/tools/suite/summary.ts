@@ -12,6 +12,7 @@ const SOURCES: readonly (readonly [RegExp, string])[] = [
   [/chrom/i, 'install Chromium or Chrome, or name it in SLOTSCOPE_CHROMIUM'],
   [/dist-packages\/redis|python/, 'install the package python3-redis'],
   [/^redis-/, 'install the packages redis-server and redis-tools'],
+  [/packaged app/, 'npm run package, and name the program in SLOTSCOPE_PACKAGED'],
   [/electron/i, 'npx install-electron, and a display'],
   [/./, "install it from your system's packages"],
 ]

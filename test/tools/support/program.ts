@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { appendFileSync, existsSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { delimiter, isAbsolute, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isBuildStale } from './stale-build.ts'
 
@@ -118,7 +118,7 @@ export function onPath(program: string): string | undefined {
  * Where SLOTSCOPE_ALLOW_SKIP is "no" (CI) nothing may be skipped: it throws instead.
  */
 export function isMissing(program: string, what: string): boolean {
-  if (program.startsWith('/') ? existsSync(program) : onPath(program) !== undefined) return false
+  if (isAbsolute(program) ? existsSync(program) : onPath(program) !== undefined) return false
   tellSkipped(program, what)
   return true
 }
@@ -127,6 +127,11 @@ export function isMissing(program: string, what: string): boolean {
 export function tellSkipped(lacking: string, what: string): void {
   if (process.env.SLOTSCOPE_ALLOW_SKIP === 'no')
     throw new Error(`${lacking} is missing, and nothing may be skipped here: ${what}`)
+  noteSkipped(lacking, what)
+}
+
+/** The same for what CI can't have either. */
+export function noteSkipped(lacking: string, what: string): void {
   process.stderr.write(`SKIPPED for lack of ${lacking}: ${what}\n`)
   // The summary of `npm test` reads this file.
   const list = process.env['SLOTSCOPE_LACKING_FILE']
