@@ -10,18 +10,20 @@ import { sizesOf } from './filled-cluster.ts'
 import { fill, withServer } from './import-lab.ts'
 import { expectSuccess } from './move-lab.ts'
 
+/** Enough that an import can be interrupted. */
 const NAMES = Array.from({ length: 12_000 }, (_, i) => `{b}${i}`)
+const FEW = NAMES.slice(0, 600)
 
 /** The cluster's first node and the server have other values for the same keys. */
-async function withRivalKeys() {
+async function withRivalKeys(names = NAMES) {
   const lab = await withServer()
   const owner = lab.cluster.nodes[0]!
-  await Promise.all([fill(owner, NAMES, 'cluster'), fill(lab.server, NAMES, 'source')])
+  await Promise.all([fill(owner, names, 'cluster'), fill(lab.server, names, 'source')])
   return { ...lab, owner }
 }
 
-async function valuesAt(node: TestNode): Promise<unknown[]> {
-  return [...new Set((await node.call('mget', ...NAMES)) as unknown[])]
+async function valuesAt(node: TestNode, names = NAMES): Promise<unknown[]> {
+  return [...new Set((await node.call('mget', ...names)) as unknown[])]
 }
 
 /** As a timeout leaves them: sent, with no word of their fate. */
@@ -81,13 +83,13 @@ describe.skipIf(isKindMissing('redis-7.4', 'the rollback of an import'))("the cl
   })
 
   it('are overwritten by a resume if their MIGRATE had failed without an answer', async () => {
-    const { cluster, owner, from } = await withRivalKeys()
+    const { cluster, owner, from } = await withRivalKeys(FEW)
     await owner.call('acl', 'setuser', 'default', '-restore-asking', '-restore')
     const operation = /trib resume (\S+)/.exec((await cluster.trib(...from, '--replace', '--yes')).stderr)![1]!
     await owner.call('acl', 'setuser', 'default', '+@all')
-    markUnheardOf(cluster, NAMES.slice(0, 3))
+    markUnheardOf(cluster, FEW.slice(0, 3))
     expectSuccess(await cluster.trib('resume', operation))
-    expect(await valuesAt(owner)).toEqual(['source'])
+    expect(await valuesAt(owner, FEW)).toEqual(['source'])
   })
 
   it('are not taken for imported ones when a rollback is repeated', async () => {
@@ -105,7 +107,7 @@ describe.skipIf(isKindMissing('redis-7.4', 'the rollback of an import'))("the cl
   })
 
   it('are not overwritten by a user whose MIGRATE would report a failure for want of SELECT', async () => {
-    const { cluster, server, owner, from } = await withRivalKeys()
+    const { cluster, server, owner, from } = await withRivalKeys(FEW)
     for (const node of cluster.nodes) await node.call('acl', 'setuser', 'default', '-select')
     const refusals = [
       await cluster.trib(...from, '--replace', '--yes'),
@@ -113,17 +115,20 @@ describe.skipIf(isKindMissing('redis-7.4', 'the rollback of an import'))("the cl
     ]
     for (const refused of refusals)
       expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('may not run SELECT') })
-    expect([await valuesAt(owner), await sizesOf(server, cluster.nodes[1]!)]).toEqual([['cluster'], [NAMES.length, 0]])
+    expect([await valuesAt(owner, FEW), await sizesOf(server, cluster.nodes[1]!)]).toEqual([
+      ['cluster'],
+      [FEW.length, 0],
+    ])
   })
 
   it('replace a copy that arrived although its key stayed, and are named where a client has written since', async () => {
-    const { cluster, server, owner, from } = await withRivalKeys()
+    const { cluster, server, owner, from } = await withRivalKeys(FEW)
     await owner.call('acl', 'setuser', 'default', '-restore-asking', '-restore')
     const operation = /trib rollback (\S+)/.exec((await cluster.trib(...from, '--replace', '--yes')).stderr)![1]!
     await owner.call('acl', 'setuser', 'default', '+@all')
-    await owner.call('mset', NAMES[0]!, 'source', NAMES[1]!, 'client')
+    await owner.call('mset', FEW[0]!, 'source', FEW[1]!, 'client')
     const { code, stdout } = await cluster.trib('rollback', operation, '--yes')
-    expect([code, await owner.call('mget', NAMES[0]!, NAMES[1]!), await valuesAt(server)]).toEqual([
+    expect([code, await owner.call('mget', FEW[0]!, FEW[1]!), await valuesAt(server, FEW)]).toEqual([
       0,
       ['cluster', 'client'],
       ['source'],
