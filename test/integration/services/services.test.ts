@@ -106,9 +106,10 @@ describe('a terminal, over the bridge', () => {
     await expect
       .poll(() => page.printed(terminalId), POLL)
       .toContain(`-> Redirected to slot [9252] located at ${target.host}:${target.port}\r\nOK`)
+    // A slow command is followed by the time that it took.
     await expect
       .poll(() => page.printed(terminalId), POLL)
-      .toMatch(new RegExp(`OK\\r\\n\\s*${target.host}:${target.port}> `))
+      .toMatch(new RegExp(`OK\\r\\n(\\([\\d.]+s\\))?\\s*${target.host}:${target.port}> `))
     const { traces, counters } = await page.value('trace.list', { connectionId })
     expect(counters).toMatchObject({ commands: 1, moved: 1 })
     expect(traces[0]).toMatchObject({

@@ -21,6 +21,7 @@ const home = mkdtempSync(join(tmpdir(), 'slotscope-use-'))
 vi.stubEnv('SLOTSCOPE_HOME', home).stubEnv('TMPDIR', home)
 afterAll(async () => {
   await stopLender(runnerPid())
+  vi.unstubAllEnvs()
   rmSync(home, { recursive: true })
 })
 
