@@ -27,7 +27,7 @@ export async function foundCluster(nodes: readonly TestNode[], replicasEach: num
     'all slots and replicas',
     (lines) =>
       lines.filter((line) => / connected \d/.test(line)).length === primaries.length &&
-      lines.filter((line) => /slave [0-9a-f]{40} /.test(line)).length === replicas.length,
+      lines.filter((line) => /slave\S* [0-9a-f]{40} /.test(line)).length === replicas.length,
   )
   await untilClusterOk(nodes)
   await until('the replicas are online', async () => (await replicasOnline(nodes)) === replicas.length)
