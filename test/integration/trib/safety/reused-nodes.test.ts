@@ -48,6 +48,8 @@ itOn(
         async () => (await reused.text('cluster', 'nodes')).match(/ connected \d/g)?.length === 3,
       )
       await reused.call('cluster', 'reset')
+      // A reset closes its links, and the others connect again a moment later.
+      await until('it is contacted', async () => !(await reused.text('info', 'memory')).includes('mem_cluster_links:0'))
       expect(await cluster.trib(...args, '--yes')).toMatchObject({
         code: 1,
         stderr: expect.stringContaining('a cluster still contacts it'),
