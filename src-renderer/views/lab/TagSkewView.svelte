@@ -122,14 +122,12 @@
     <SkewBars
       heading={text.fullestSlots}
       total={skew.keyCount}
-      bars={skew.slots
-        .slice(0, 8)
-        .map((slot) => ({
-          label: String(slot.slot),
-          note: slot.shard ?? '',
-          count: slot.keyCount,
-          color: colorOf(slot.shard),
-        }))}
+      bars={skew.slots.slice(0, 8).map((slot) => ({
+        label: String(slot.slot),
+        note: slot.shard ?? '',
+        count: slot.keyCount,
+        color: colorOf(slot.shard),
+      }))}
     />
   {:else}
     <EmptyState icon="key" title={text.heading} hint={text.lead} />

@@ -9,6 +9,7 @@ import { listScripts } from './list-scripts.ts'
 import { hasRedisServer, RealRedis } from './real-redis.ts'
 import { setScripts } from './set-scripts.ts'
 import { sortedSetScripts } from './sorted-set-scripts.ts'
+import { streamGroupScripts } from './stream-group-scripts.ts'
 import { streamScripts } from './stream-scripts.ts'
 import { stringScripts } from './string-scripts.ts'
 
@@ -20,7 +21,7 @@ const groups = {
   hash: hashScripts,
   set: setScripts,
   'sorted set': sortedSetScripts,
-  stream: streamScripts,
+  stream: { ...streamScripts, ...streamGroupScripts },
   hyperloglog: hyperloglogScripts,
   geo: geoScripts,
 }
