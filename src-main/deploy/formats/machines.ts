@@ -46,7 +46,9 @@ export function machineFiles(deployment: Deployment, format: MachineFormat): Exp
   const files = hosts.flatMap((host) =>
     inFolder(isSpread ? `${folderPrefix}${host}` : '', format.files(nodes.filter((node) => node.host === host))),
   )
-  const copying = isSpread ? `for host in ${hosts.join(' ')}; do cp -Rp secrets "${folderPrefix}$host"; done\n` : ''
+  const copying = isSpread
+    ? `for host in ${hosts.join(' ')}; do cp -Rp secrets "${folderPrefix}$host"; done\necho 'Each machine now has a copy of them, in place of any that it had.'\n`
+    : ''
   const names = [...new Set([...hosts, '127.0.0.1'])].map((host) => `IP:${host}`)
   const onEach = isSpread ? ' Do this on one machine after the other, in its folder.' : ''
   return [

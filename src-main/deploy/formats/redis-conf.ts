@@ -104,9 +104,11 @@ has_ended() { ! kill -0 "$1" 2>/dev/null; }
 has_no_node() { ! is_live "$HOST:$1" || has "$(check_node "$HOST:$1" 2>&1)" 'Another server .*'; }
 
 # A server that makes no snapshots stops even if it could not write its append-only file, and its replicas would then copy the older keys.
+# A replica whose rewrite has failed may stop: its primary has the writes.
+has_unsaved_writes() (state=$(ask "$1" info); has "$state" aof_last_write_status:err || { has "$state" role:master && has_failed_rewrite "$state"; })
 for port in "$@"; do
-  ! is_running "$port" || ! has "$(ask "$HOST:$port" info persistence)" aof_last_write_status:err ||
-    fail "Nothing was stopped. The node at port $port can't write its append-only file, and has its last writes only in memory. Make room on its disk, and run this again. To give those writes up, run: ./cli.sh -p $port shutdown nosave"
+  ! is_running "$port" || ! has_unsaved_writes "$HOST:$port" ||
+    fail "Nothing was stopped. The node at port $port can't write its append-only file, and has its last writes only in memory. Make room on its disk, run BGREWRITEAOF there, and run this again. To give those writes up, run: ./cli.sh -p $port shutdown nosave"
 done
 
 for port in "$@"; do

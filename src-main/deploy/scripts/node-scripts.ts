@@ -180,6 +180,8 @@ hand_over() {
   check_node "$self"
   [ -n "$(echo "$own" | awk '$9 ~ /^[0-9]/')" ] || return 0
   known=$(echo "$view" | awk -v id="\${own%% *}" '$4 == id { sub(/@.*/, "", $2); print $1, $2 }')
+  # A former primary that is still down is not listed as a replica, but will come back as one.
+  [ -n "$known" ] || [ -z "\${expects_replica:-}" ] || return 1
   [ -n "$known" ] || keeps_aof || fail "$self has no replica, and no append-only file now or at its next start, so it could lose its keys."
   [ -n "$known" ] || { echo "$self has no replica, so its slots are down until it is back."; return 0; }
   replica=$(echo "$known" | while read -r id node; do

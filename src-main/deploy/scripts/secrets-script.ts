@@ -24,7 +24,7 @@ export function secretsScripts(deployment: Deployment, names: readonly string[],
   return [
     script(
       'make-secrets.sh',
-      'Makes what is missing in the folder secrets, and replaces nothing.',
+      'Makes what is missing in the folder secrets, and replaces nothing there.',
       `cd "$(dirname "$0")"
 umask 077
 mkdir -p secrets

@@ -1,5 +1,6 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it, onTestFailed } from 'vitest'
 import { lacksNamespaces } from '../../tools/support/network-namespace.ts'
 import { isMissing, slotscope } from '../../tools/support/program.ts'
@@ -421,6 +422,38 @@ describe.skipIf(
         await release.untilReady()
         expect(await release.application.countKeys()).toBe(1000)
       } finally {
+        await release.close()
+      }
+    },
+  )
+
+  it.runIf(IS_FULL).each(KINDS)(
+    'without persistence, on %s, a rollout holds the successor of a primary whose pod is not back yet',
+    SLOW,
+    async (kind) => {
+      const release = new Release(kind, `${kind}-hold`)
+      const { kubelet } = release
+      const allHosts = '$(kubectl get nodes -o name)'
+      try {
+        release.showLogsOnFailure()
+        await release.startPlan('--no-persistence')
+        await release.untilCopied()
+        await release.shell(`kubectl cordon ${allHosts}`)
+        await kubelet.lose([kubelet.pod('shop-shard-0-0')])
+        const successor = kubelet.pod('shop-shard-0-1')
+        await until('it has taken over', async () => /^master/.test(await release.ask(successor, 'role')), 100_000)
+        await release.shell('kubectl rollout restart statefulset shop-shard-0')
+        await until('its hook runs', async () =>
+          (await release.ask(successor, 'config', 'get', 'proc-title-template')).includes('stopping'),
+        )
+        // The hook looks for a replica after three seconds.
+        await sleep(10_000)
+        await release.shell(
+          `kubectl uncordon ${allHosts}\nkubectl rollout status statefulset shop-shard-0 --timeout=5m`,
+        )
+        expect([await release.application.countKeys(), successor.troubles]).toEqual([1000, []])
+      } finally {
+        await release.shell(`kubectl uncordon ${allHosts}`)
         await release.close()
       }
     },

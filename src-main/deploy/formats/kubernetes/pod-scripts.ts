@@ -46,6 +46,7 @@ function stopTimes({ isPersistent }: Deployment): StopTimes {
 const WAIT_FOR_TURN = `# An apply can remove a shard's last pods and replace another one at the same moment. So pods that stop together do it from the highest number down,
 # and the slots end up with one whose volume stays in use. The server's title tells the others.
 number=\${POD_NAME##*-}
+[ "$number" = 0 ] || expects_replica=yes
 has_turn() {
   view=$(ask "$self" cluster nodes)
   has "$view" '.* myself,.*' || return 1

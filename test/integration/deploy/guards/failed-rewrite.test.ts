@@ -31,6 +31,7 @@ describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('an export', { timeout: 240_000 }, 
       expect(probe).toMatchObject({ code: 1, stderr: expect.stringContaining('has not saved its sync') as string })
       await shell(`${untilMarked}\n${promote}`)
       await untilSays('./cli.sh -p 7000 role', /^slave[^]*connected/)
+      expect(await lab.shell('./stop.sh')).toMatchObject({ code: 1, stderr: expect.stringContaining('only in memory') })
       expect(await lab.shell(`${crash}\n./start.sh 7001`)).toMatchObject({
         code: 1,
         stderr: expect.stringContaining('with older keys') as string,
