@@ -31,9 +31,12 @@ const LEFT = anyOf(
   /^io-threads|cpulist$|^oom-score|^enable-|^shutdown-on|^tls-dh-params-file$/,
   /^(activedefrag|socket-mark-id|ignore-warnings|replica-priority|replica-announced|replica-serve-stale-data|cluster-replica-no-failover|cluster-preferred-endpoint-type)$/,
 )
-/** With 0, a replica that has restarted stands for election however old its keys are, and its primary then copies it. */
-const electsStaleReplica = (name: string, value: string): boolean =>
-  name === 'cluster-replica-validity-factor' && value === '0'
+/**
+ * With a validity factor of 0, a replica that has restarted stands for election however old its keys are, and its
+ * primary then copies it. Without an ACL log, create-cluster.sh can't see a replica that waits with the only keys.
+ */
+const defeatsGuard = (name: string, value: string): boolean =>
+  ['cluster-replica-validity-factor', 'acllog-max-len'].includes(name) && value === '0'
 /** A server's words go into files that others run. These can't be more than one line. */
 const PLAIN_VALUE = /^[\w .%$:!+@=-]{0,200}$/
 /** Before 7.0, each line of these takes one group of words. */
@@ -72,7 +75,7 @@ export function carrySettings(
       !(server === 'valkey' && OTHER_IN_VALKEY.test(name))
     )
       continue
-    if (LEFT.test(setting.name) || electsStaleReplica(setting.name, value) || !PLAIN_VALUE.test(value)) left.push(name)
+    if (LEFT.test(setting.name) || defeatsGuard(setting.name, value) || !PLAIN_VALUE.test(value)) left.push(name)
     else lines.push(...wordsOf(setting, value).map((words) => `${name} ${words}`))
   }
   return { lines, left }

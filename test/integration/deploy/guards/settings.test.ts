@@ -13,6 +13,7 @@ describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('an export', { timeout: 240_000 }, 
     const edits = {
       'repl-diskless-sync no': 'repl-diskless-sync yes',
       'repl-diskless-sync-max-replicas 1': 'max-replicas',
+      'acllog-max-len 0': 'acllog-max-len',
       'include *.conf': 'wildcard',
       'cluster-config-file n.conf': 'file nodes.conf',
       'aclfile users.acl': 'user default',
@@ -69,12 +70,14 @@ describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('an export', { timeout: 240_000 }, 
       )
   })
 
-  it('leaves out a setting that lets a stale replica be elected', async () => {
+  it('leaves out the settings that would defeat a guard', async () => {
     const { shell } = await started(...ONE_SHARD, '--replicas', '0')
     await shell(
-      `./cli.sh config set cluster-replica-validity-factor 0\n'${process.execPath}' '${join(import.meta.dirname, '../../../../bin/slotscope.js')}' export redis-conf 127.0.0.1:7000 --out again`,
+      `./cli.sh config set cluster-replica-validity-factor 0 acllog-max-len 0\n'${process.execPath}' '${join(import.meta.dirname, '../../../../bin/slotscope.js')}' export redis-conf 127.0.0.1:7000 --out again`,
     )
-    expect(await shell('grep -rl validity-factor again/conf again/README.md')).toBe('again/README.md\n')
+    expect(await shell('grep -rhoE "validity-factor|acllog" again/conf again/README.md | sort')).toBe(
+      'acllog\nvalidity-factor\n',
+    )
   })
 
   it('loads its append-only file however the setting is written', async () => {
