@@ -204,7 +204,10 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
 
   it('scans a node again whose connection has broken', async () => {
     const { nodes, connect } = await proxyBefore(shared)
-    await nodes[0]!.call('mset', ...Array.from({ length: 300 }, (_, at) => [`{b}${at}`, 'v']).flat())
+    const names = Array.from({ length: 300 }, (_, at) => `{b}${at}`)
+    await nodes[0]!.call('mset', ...names.flatMap((name) => [name, 'v']))
+    // Each lookup advances the rehashing, during which two scans from 0 give different keys.
+    await nodes[0]!.call('mget', ...names)
     const client = connect()
     const [, cursor, keys] = /^\*2\r\n\$\d+\r\n(\d+)\r\n(.*)$/s.exec(await client.ask('SCAN 0'))!
     await nodes[0]!.call('client', 'kill', 'type', 'normal')

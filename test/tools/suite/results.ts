@@ -19,8 +19,9 @@ export interface RunResult {
   readonly unhandledErrors: readonly string[]
 }
 
-/** The timeouts of Vitest, of Playwright and of `until`. */
-const TIMEOUT = /^(?:(?:Test|Hook) timed out in \d+ms|[\w.]+: Timeout \d+ms exceeded|Waited \d+ ms in vain)/
+/** The timeouts of Vitest, of Playwright, and of the waits `until` and `expect.poll`. */
+const TIMEOUT =
+  /^(?:(?:Test|Hook) timed out in \d+ms|[\w.]+: Timeout \d+ms exceeded|Waited \d+ ms in vain|Matcher did not succeed in)/
 
 /** A machine that stalls causes timeouts, so such a file may run again. A wrong value is a failure at once. */
 export function hasOnlyTimedOut({ failures }: FileResult): boolean {

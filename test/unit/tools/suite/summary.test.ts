@@ -21,6 +21,7 @@ const runOf = (outcome, more = {}) => ({
 it.each([
   'Test timed out in 120000ms.\nIf this is a long-running test',
   'Hook timed out in 120000ms.',
+  'Matcher did not succeed in time. expected 1 to be 2',
   'locator.click: Timeout 30000ms exceeded.\nCall log:',
   'Waited 25000 ms in vain until the cluster is ok; last: false',
 ])('a file may run again after: %s', (message) => {
