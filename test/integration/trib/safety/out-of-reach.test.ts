@@ -121,6 +121,12 @@ describe.skipIf(isKindMissing('redis-7.4', 'nodes that trib or clients cannot us
       await Promise.all([second.crash(), third.crash()])
       const all = [source, await startAgain(second, third.port), await startAgain(third, second.port)]
       for (const node of all) for (const { port } of all) await node.call('cluster', 'meet', '127.0.0.1', port)
+      const moved = [`${cluster.ids[1]} 127.0.0.1:${third.port}@`, `${cluster.ids[2]} 127.0.0.1:${second.port}@`]
+      for (const node of all)
+        await until('it knows the new addresses', async () => {
+          const view = await node.text('cluster', 'nodes')
+          return moved.every((line) => view.includes(line))
+        })
       await until(
         'all have found each other',
         async () => (await cluster.trib('check', cluster.address(0))).code === 0,
