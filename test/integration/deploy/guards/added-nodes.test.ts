@@ -38,6 +38,9 @@ describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('create-cluster.sh', { timeout: 240
     const running = await started(...ONE_SHARD)
     const { lab, shell, untilSays } = running
     await addReplica(running)
+    // A replica that has not met the new primary would stay behind the former one.
+    await untilSays('./cli.sh -p 7001 cluster nodes', /:7009@\S+ slave .* connected/)
+    await untilSays('./cli.sh -p 7009 cluster nodes', /:7001@\S+ slave .* connected/)
     await shell('./cli.sh -p 7009 cluster failover takeover')
     for (const port of [7000, 7001]) await untilSays(`./cli.sh -p ${port} role`, /7009\nconnected/)
     await shell('./stop.sh 7000 7001\nrm -r data/7000\n./cli.sh -p 7009 set later write\n./stop.sh 7009')

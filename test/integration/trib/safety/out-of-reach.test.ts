@@ -123,9 +123,9 @@ describe.skipIf(isKindMissing('redis-7.4', 'nodes that trib or clients cannot us
       for (const node of all) for (const { port } of all) await node.call('cluster', 'meet', '127.0.0.1', port)
       const moved = [`${cluster.ids[1]} 127.0.0.1:${third.port}@`, `${cluster.ids[2]} 127.0.0.1:${second.port}@`]
       for (const node of all)
-        await until('it knows the new addresses', async () => {
+        await until('it is connected to the new addresses', async () => {
           const view = await node.text('cluster', 'nodes')
-          return moved.every((line) => view.includes(line))
+          return moved.every((line) => new RegExp(`^${line}.* connected`, 'm').test(view))
         })
       await until(
         'all have found each other',
