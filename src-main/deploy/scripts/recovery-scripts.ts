@@ -1,98 +1,10 @@
 import type { DeployFile } from '../deploy-data.ts'
 import type { Deployment } from '../deployment.ts'
 import type { AddressOf } from '../placement.ts'
-import { clusterScript, HELD_SYNC_SECONDS } from './script.ts'
+import { clusterScript } from './script.ts'
 import { REFUSE_UNSAFE_SETTINGS } from './settings-reader.ts'
-import { ADMIT } from './sync-user.ts'
 
-/*
- * A replica copies whatever answers at its primary's address, even a node that has lost its keys. So until a node has its place in the cluster, it lacks
- * the user that replicas log in as, and delays full syncs. A node without keys also first lets a running replica take over.
- */
-
-const LOG_AS_SERVER = `# Messages go where the server's do. Beside a daemon, this script must not keep the caller's pipe open.
-log=$(setting logfile "$@")
-case $log in
-  '') [ "$(setting daemonize "$@")" != yes ] || exec 2>/dev/null ;;
-  /*) exec 2>>"$log" ;;
-  *) exec 2>>"$folder/$log" ;;
-esac
-`
-
-const MARK_FAILED_REWRITE = `# The server keeps no sign of this failure on disk, and its next start would load the keys from before the sync.
-mark_failed_rewrite() {
-  state=$(ask "$self" info persistence) mark=$aof_folder/failed-rewrite
-  if has_failed_rewrite "$state"; then [ -e "$mark" ] || touch "$mark"
-  elif [ -e "$mark" ] && has "$state" aof_last_bgrewrite_status:ok; then rm "$mark"; fi
-}
-`
-
-const ALLOW_SYNCS = `has_place() {
-  role=$(ask "$self" info replication)
-  if has "$role" role:slave; then has "$role" master_link_status:up || { greet_primary; false; }; return; fi
-  has "$role" role:master || return 1
-  ! serves_slots "$self" || return 0
-  knows_all_slots "$self" && ask "$self" cluster nodes | awk '$3 ~ /myself/ { id = $1 } { followed[$4] } END { exit !(id != "" && id in followed) }'
-}
-
-allow() {
-  delay=$(ask "$self" config get repl-diskless-sync-delay | sed -n 2p)
-  [ -n "$delay" ] || return 1
-  [ "$delay" = ${HELD_SYNC_SECONDS} ] || return 0
-  # CONFIG REWRITE may have saved the long delay.
-  usual=$(setting repl-diskless-sync-delay "$1" "$2" | grep -vx ${HELD_SYNC_SECONDS}) || :
-  [ "$(ask "$self" config set repl-diskless-sync-delay "\${usual:-0}")" = OK ]
-}
-
-# restore NAME DEFAULT SERVER CONF
-restore() (value=$(setting "$1" "$3" "$4"); [ "$(ask "$self" config set "$1" "\${value:-$2}")" = OK ])
-allow_failover() {
-  has_old_keys "$folder" || return 0
-  restore cluster-replica-validity-factor 10 "$@" && restore replica-priority 100 "$@" || return 1
-  for file in "$folder"/unsynced-*.hold; do mv "$file" "\${file%.hold}" || return 1; done
-}
-`
-
-export function allowSyncsScript(): DeployFile {
-  return clusterScript(
-    'allow-syncs.sh',
-    'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, makes the user that nodes log in with, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node at the address of a lost primary, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.\nIt then stays, to mark an append-only file that the server has failed to rewrite after a sync.',
-    `# It must outlive the terminal, as a daemon does.
-trap '' HUP
-self=$(own_address "$@")
-folder=$(setting dir "$@")
-user=$(setting masteruser "$@")
-aof_folder=$(setting appenddirname "$@")
-aof_folder=$folder/\${aof_folder:-appendonlydir}
-
-${LOG_AS_SERVER}
-${ADMIT}
-greet_primary() {
-  trouble=$(greet "$(primary_of "$self")" 2>&1)
-  [ -z "$trouble" ] || [ "$trouble" = "\${said:-}" ] || echo "$trouble" >&2
-  said=$trouble
-}
-${ALLOW_SYNCS}
-${MARK_FAILED_REWRITE}
-rounds=0
-# Any client's PSYNC can end the delay, so the user comes late too. But Valkey needs it to move the first slots to a node.
-until { knows_all_slots "$self" || has_place; } && admit_self && has_place && allow_failover "$@" && allow "$@"; do
-  # SERVER_PID ends early if the server runs as a daemon.
-  kill -0 "$SERVER_PID" 2>/dev/null || within 30 is_live "$self" || exit 0
-  rounds=$((rounds + 1))
-  if [ "$rounds" -lt 200 ]; then sleep 0.5; else sleep 3; fi
-done
-pid=$(field "$self" process_id info server)
-greet &
-# BusyBox's timeout would leave a process behind each time.
-TIMEOUT=
-while kill -0 "\${pid:-$SERVER_PID}" 2>/dev/null; do
-  [ ! -d "$aof_folder" ] || mark_failed_rewrite || :
-  sleep 2
-done
-`,
-  )
-}
+/* What a node checks before it starts, and who takes over from a primary that has lost its files. */
 
 /** For a node whose nodes.conf is at `$STATE`, in a script that has the server's command line. */
 const REFUSE_WITHOUT_KEYS = `folder=\${STATE%/*} aof=$(setting appendfilename "$@") aof_folder=$(setting appenddirname "$@")
@@ -107,7 +19,7 @@ snapshot=$folder/\${snapshot:-dump.rdb}
 # free_name PREFIX ENDING: a name in the node's folder that no file has, with or without .hold.
 free_name() (name=$folder/$1-$(date +%s).$2; while is_there "$name" "$name.hold"; do name=$name.1; done; echo "$name")
 refuse() { fail "The node in $folder has $1, and replicas would copy that. Restore its files, or move all of them away to let a replica take over."; }
-has_slots() { [ -s "$STATE" ] && awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }' "$STATE"; }
+has_slots() { has_saved_slots "$STATE"; }
 [ -s "$STATE" ] || [ "$saves" = none ] || ! { has_aof || [ -e "$snapshot" ]; } ||
   refuse 'keys but no nodes.conf. It would overwrite them, or claim their slots with keys that may be old'
 # With its id and its slots, this node would be followed whatever keys it has.

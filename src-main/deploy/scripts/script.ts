@@ -96,6 +96,8 @@ has_stale_aof() (
   for file in "$1"/*.incr.aof; do [ ! "$file" -nt "$1/failed-rewrite" ] || exit 1; done
   [ -e "$1/failed-rewrite" ]
 )
+# has_saved_slots NODES_CONF
+has_saved_slots() { [ -s "$1" ] && awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }' "$1"; }
 # has_old_keys FOLDER: before-start.sh has moved such a file aside, and the node has not synced since.
 has_old_keys() { is_there "$1"/unsynced-*.hold; }
 

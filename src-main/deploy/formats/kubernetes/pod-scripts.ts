@@ -1,5 +1,6 @@
 import type { DeployFile } from '../../deploy-data.ts'
 import type { Deployment } from '../../deployment.ts'
+import { allowSyncsScript } from '../../scripts/allow-syncs-script.ts'
 import { rangeWords } from '../../scripts/create-script.ts'
 import {
   preStopScript,
@@ -10,7 +11,6 @@ import {
   THROUGH_ENTRYPOINT,
 } from '../../scripts/node-scripts.ts'
 import {
-  allowSyncsScript,
   BEFORE_START_PURPOSE,
   CHOOSE_BY_HAND,
   EXIT_WITH_KEYS,
@@ -69,7 +69,7 @@ export function podScripts(deployment: Deployment): DeployFile[] {
   return [
     startNodeScript(`${deployment.layout.name}.$POD_NAMESPACE`, `sh "$HERE/join.sh" &\n${THROUGH_ENTRYPOINT}`),
     beforeStartScript(),
-    allowSyncsScript(),
+    allowSyncsScript('. "$HERE/pods.sh"\nmates() { nodes_of $(other_pods "$SHARD"); }\n'),
     JOIN,
     probeScript(),
     preStopScript(stopTimes(deployment), WAIT_FOR_TURN),
@@ -104,6 +104,8 @@ node_of() (
   node=$(getent hosts "$1.${nodesService}" | awk -v port="$(port_of "$1")" '{ print $1 ":" port; exit }')
   [ -n "$node" ] && ask "$node" config get syslog-ident | grep -qxF "$1.$POD_NAMESPACE" && echo "$node"
 )
+# nodes_of POD...: only a pod's own answer counts, because the address in DNS or nodes.conf may be an old one.
+nodes_of() { for each in "$@"; do node_of "$each" || echo unknown; done; }
 `
   return { path: 'pods.sh', text }
 }
@@ -121,8 +123,6 @@ ${PROMOTE_NEWEST}
 mates() { for mate in $(other_pods "$SHARD"); do node_of "$mate" || return 1; done; }
 
 ${SPARES_REPLICAS}
-# Only a pod's own answer counts, because the address in DNS or nodes.conf may be an old one.
-nodes_of() { for each in "$@"; do node_of "$each" || echo unknown; done; }
 may_start() (
   nodes=$(nodes_of $(other_pods "$SHARD"))
   ids=$(for node in $nodes; do [ "$node" = unknown ] || id_of "$node" || :; done)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { lacksLab, ONE_SHARD, started } from '../running-export.ts'
+import { lacksLab, ONE_SHARD, started, startedPlan } from '../running-export.ts'
 
 const WHAT = 'the guards of an export: syncs'
 
@@ -34,6 +34,26 @@ describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('an export', { timeout: 240_000 }, 
       stderr: expect.stringMatching(/^Gave up waiting until a replica/) as string,
     })
     await shell('kill -9 "$(cat data/7001/redis.pid)"\nsed -i "s/timeout 1/timeout 5/" common.sh\n./start.sh')
+  })
+
+  it('lets no replica copy a former primary that has not heard of its successor', async () => {
+    const { shell, untilSays } = await started(...ONE_SHARD, '--replicas', '2')
+    await untilSays('./cli.sh -p 7001 dbsize; ./cli.sh -p 7002 dbsize', /^1\n1\n/)
+    await shell('./stop.sh 7002\nkill -9 "$(cat data/7000/redis.pid)"\n./cli.sh -p 7001 cluster failover takeover')
+    await untilSays('./cli.sh -p 7001 set b newer', /^OK/)
+    await shell('./stop.sh 7001\n./start.sh 7000 7002')
+    // After a sync, 7002 could be elected over 7001.
+    await untilSays('cat log/redis-7000.log', /may have been replaced while it was down/)
+    expect(await shell('./cli.sh -p 7002 info replication')).toContain('master_link_down_since_seconds:-1')
+    await shell('./start.sh 7001\nWAIT_SECONDS=60 ./wait-ready.sh')
+    expect(await shell('./cli.sh get b')).toBe('newer\n')
+  })
+
+  it('lets a replica sync from a restarted primary that most primaries confirm, while its other replica is down', async () => {
+    const { shell, untilSays } = await startedPlan('redis-7.4', { replicaCounts: [2, 0, 0] })
+    await shell('./stop.sh 7003 7004 7000\n./start.sh 7000 7003')
+    await untilSays('./cli.sh -p 7003 info replication', /master_link_status:up/)
+    expect(await shell('./cli.sh -p 7000 role')).toMatch(/^master/)
   })
 
   it('says in the log where it could not make its user', async () => {
