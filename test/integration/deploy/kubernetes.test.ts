@@ -1,125 +1,20 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, describe, expect, it, onTestFailed } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { lacksNamespaces } from '../../tools/support/network-namespace.ts'
 import { isMissing, slotscope } from '../../tools/support/program.ts'
-import { isKindMissing, isValkey, type RealKind } from '../../tools/support/server-kinds.ts'
+import { isKindMissing } from '../../tools/support/server-kinds.ts'
 import { IS_FULL } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
-import { Application } from './application.ts'
 import { ControlPlane, isKubernetesMissing } from './control-plane.ts'
-import { ExportLab, expectSuccess, kindsOr, PASSWORD } from './export-lab.ts'
-import { PaperKubelet } from './paper-kubelet.ts'
-import type { PaperPod } from './paper-pod.ts'
+import { expectSuccess, kindsOr } from './export-lab.ts'
+import { Release } from './release.ts'
 
 const WHAT = 'the export for Kubernetes'
 const SLOW = { timeout: 600_000 }
 const KINDS = kindsOr('valkey-9')
 let plane: ControlPlane
-
-/** An export in a namespace of its own. */
-class Release {
-  readonly lab: ExportLab
-  readonly kubelet: PaperKubelet
-  readonly application: Application
-  readonly #namespace: string
-
-  constructor(kind: RealKind, namespace: string) {
-    this.#namespace = namespace.replace('.', '-')
-    this.lab = new ExportLab(kind)
-    this.kubelet = new PaperKubelet(plane, this.lab, this.#namespace, isValkey(kind) ? 'busybox' : 'debian')
-    this.application = new Application(
-      this.lab,
-      'host',
-      () => this.kubelet.pods.find(({ isReady }) => isReady)!.clientAddress,
-      { SERVER_NAME: 'shop-client' },
-    )
-  }
-
-  async start(hasTls: boolean, ...args: string[]): Promise<void> {
-    await plane.addNamespace(this.#namespace, 9)
-    await this.lab.exportSandbox('kubernetes', hasTls, '--name', 'shop', ...args)
-    for (const commands of this.lab.steps('Start')) await this.shell(commands)
-    await this.application.fill()
-  }
-
-  /** A warning of the API server, such as one of Pod Security, fails the test. */
-  async shell(commands: string): Promise<string> {
-    const finished = await plane.shell(this.#namespace, this.lab.folder, commands, { REDIS_PASSWORD: PASSWORD })
-    expect(finished.stderr).toBe('')
-    return expectSuccess(finished)
-  }
-
-  /** No kubelet serves `kubectl exec POD -c server -- WORDS`, so the test does. */
-  async shellWithExec(commands: string): Promise<string> {
-    this.lab.addStandIn('kubectl-exec', ([, pod, ...rest]) =>
-      this.kubelet.pod(pod!.replace('pod/', '')).exec(rest.slice(rest.indexOf('--') + 1)),
-    )
-    return this.shell(
-      `kubectl() { if [ "$1" = exec ]; then '${this.lab.shared}/bin/kubectl-exec' "$@"; else command kubectl "$@"; fi; }\n${commands}`,
-    )
-  }
-
-  /** Applies a planned export with these options over the running one. */
-  async applyPlan(...args: string[]): Promise<void> {
-    const folder = mkdtempSync(join(this.lab.parent, 'plan-'))
-    expectSuccess(await slotscope(['export', 'kubernetes', '--out', folder, '--name', 'shop', ...args]))
-    await this.shell(`kubectl apply -f '${folder}/shop.yaml'`)
-  }
-
-  async startPlan(...args: string[]): Promise<void> {
-    mkdirSync(this.lab.folder)
-    await plane.addNamespace(this.#namespace, 9)
-    await this.shell('kubectl create secret generic shop --from-literal=password="$REDIS_PASSWORD"')
-    await this.applyPlan(...args)
-    await this.shell('kubectl rollout status statefulset --timeout=3m')
-    await this.application.fill()
-  }
-
-  async ask(pod: PaperPod, ...words: string[]): Promise<string> {
-    return expectSuccess(await pod.exec(['sh', '/etc/cluster/cli.sh', ...words]))
-  }
-
-  async primaryOf(shard: number): Promise<PaperPod> {
-    const [first, second] = [0, 1].map((ordinal) => this.kubelet.pod(`shop-shard-${shard}-${ordinal}`))
-    return (await this.ask(first!, 'role')).startsWith('master') ? first! : second!
-  }
-
-  async untilReady(podCount = 6): Promise<void> {
-    await until(
-      'all pods are ready',
-      () => this.kubelet.pods.filter(({ isReady }) => isReady).length === podCount,
-      100_000,
-    )
-  }
-
-  /** Each replica has all that its primary has. */
-  async untilCopied(): Promise<void> {
-    const sizesOf = (shard: number): Promise<string[]> =>
-      Promise.all([0, 1].map((ordinal) => this.ask(this.kubelet.pod(`shop-shard-${shard}-${ordinal}`), 'dbsize')))
-    for (const shard of [0, 1, 2])
-      await until('the replica has the keys', async () => new Set(await sizesOf(shard)).size === 1)
-  }
-
-  showLogsOnFailure(): void {
-    onTestFailed(async () => {
-      for (const pod of this.kubelet.pods) {
-        const log = pod.log
-          .split('\n')
-          .filter((line) => !line.includes('unmatched pid'))
-          .join('\n')
-        const { stdout } = await pod.exec(['sh', '/etc/cluster/cli.sh', 'cluster', 'nodes'])
-        process.stderr.write(`--- ${pod.object.metadata.name} ${pod.address}\n${stdout}${log.slice(-2500)}\n`)
-      }
-    })
-  }
-
-  async close(): Promise<void> {
-    await this.kubelet.close()
-    await this.lab.close()
-  }
-}
 
 describe.skipIf(
   isKubernetesMissing(WHAT) ||
@@ -137,7 +32,7 @@ describe.skipIf(
 
   describe.each(KINDS)('the export of a sandbox with TLS, on %s', (kind) => {
     let release: Release
-    beforeAll(() => void (release = new Release(kind, kind)))
+    beforeAll(() => void (release = new Release(plane, kind, kind)))
     afterAll(() => release.close())
 
     it(
@@ -310,7 +205,7 @@ describe.skipIf(
     'on %s, a shard that has lost all its volumes stays down until the steps of the README give its keys up',
     SLOW,
     async (kind) => {
-      const release = new Release(kind, `${kind}-lost`)
+      const release = new Release(plane, kind, `${kind}-lost`)
       try {
         release.showLogsOnFailure()
         const { lab, kubelet, application } = release
@@ -345,7 +240,7 @@ describe.skipIf(
     'on %s, an export with more or fewer shards or replicas restarts no pod, and keeps the keys',
     SLOW,
     async (kind) => {
-      const release = new Release(kind, `${kind}-shape`)
+      const release = new Release(plane, kind, `${kind}-shape`)
       try {
         release.showLogsOnFailure()
         const { kubelet, application } = release
@@ -379,7 +274,7 @@ describe.skipIf(
     'on %s, an export with fewer replicas and another image leaves each shard to the pod that stays',
     SLOW,
     async (kind) => {
-      const release = new Release(kind, `${kind}-fewer`)
+      const release = new Release(plane, kind, `${kind}-fewer`)
       try {
         release.showLogsOnFailure()
         const { kubelet, application } = release
@@ -410,7 +305,7 @@ describe.skipIf(
     'without persistence, on %s, a primary that crashes waits until its replica has taken over',
     SLOW,
     async (kind) => {
-      const release = new Release(kind, `${kind}-cache`)
+      const release = new Release(plane, kind, `${kind}-cache`)
       try {
         release.showLogsOnFailure()
         await release.start(false, '--no-persistence')
@@ -431,7 +326,7 @@ describe.skipIf(
     'without persistence, on %s, a rollout holds the successor of a primary whose pod is not back yet',
     SLOW,
     async (kind) => {
-      const release = new Release(kind, `${kind}-hold`)
+      const release = new Release(plane, kind, `${kind}-hold`)
       const { kubelet } = release
       const allHosts = '$(kubectl get nodes -o name)'
       try {
@@ -454,6 +349,42 @@ describe.skipIf(
         expect([await release.application.countKeys(), successor.troubles]).toEqual([1000, []])
       } finally {
         await release.shell(`kubectl uncordon ${allHosts}`)
+        await release.close()
+      }
+    },
+  )
+
+  it.runIf(IS_FULL).each(KINDS)(
+    'on %s, no replica copies a former primary that comes back first, at the address of its successor',
+    SLOW,
+    async (kind) => {
+      const release = new Release(plane, kind, `${kind}-former`)
+      const { kubelet } = release
+      const [former, successor, replica] = ['shop-shard-0-0', 'shop-shard-0-1', 'shop-shard-0-2']
+      const ask = (name: string, ...words: string[]): Promise<string> => release.ask(kubelet.pod(name), ...words)
+      try {
+        release.showLogsOnFailure()
+        await release.startPlan('--masters', '1', '--replicas', '2')
+        release.holdBack(former)
+        await kubelet.lose([kubelet.pod(former)])
+        await ask(successor, 'cluster', 'failover', 'takeover')
+        await until('it takes writes', async () => (await ask(successor, 'set', 'newer', 'kept')) === 'OK\n')
+        await until('the replica has them', async () => (await ask(replica, 'keys', 'newer')) === 'newer\n')
+
+        release.holdBack(former, successor, replica)
+        kubelet.nextAddresses.set(former, kubelet.pod(successor).address)
+        await kubelet.lose(
+          [successor, replica, former].map((name) => kubelet.pod(name)),
+          () => release.holdBack(successor, replica),
+        )
+        await until('it waits', () => kubelet.pod(former).log.includes('may have been replaced'), 100_000)
+        release.holdBack(successor)
+        await until('it has heard of the failover', async () => /^slave/.test(await ask(former, 'role')), 100_000)
+        expect(await ask(replica, 'keys', 'newer')).toBe('newer\n')
+        release.holdBack()
+        await release.untilReady(3)
+        expect(await ask(former, 'get', 'newer')).toBe('kept\n')
+      } finally {
         await release.close()
       }
     },
