@@ -1,6 +1,6 @@
 import { basename, resolve } from 'node:path'
 import { Argument, type Command } from 'commander'
-import { type Blueprint, DeployRefusal, type Layout, plannedBlueprint } from '../deploy/blueprint.ts'
+import { type Blueprint, DeployRefusal, type Layout, plannedBlueprint, resized } from '../deploy/blueprint.ts'
 import type { DeployFormat } from '../deploy/deploy-data.ts'
 import { DEFAULT_LAYOUT, exportFiles, FORMATS, writeFiles } from '../deploy/export.ts'
 import { blueprintOfPlan, readBlueprint } from '../deploy/read-blueprint.ts'
@@ -56,8 +56,8 @@ export async function exportCommand(argv: string[], io: CliIo): Promise<number> 
     .argument('[host:port]', 'any node of the cluster', addressOperand)
     .requiredOption('--out <folder>', 'where the files go; none is ever replaced')
     .option('--plan <file>', 'instead of a cluster, a plan that `trib create --plan-out` has saved')
-    .option('--masters <count>', 'instead of a cluster, so many primaries (3)', wholeNumber(1, 500))
-    .option('--replicas <count>', 'and so many replicas for each (1)', wholeNumber(0, 8))
+    .option('--masters <count>', 'so many primaries (as in the cluster or plan, or else 3)', wholeNumber(1, 500))
+    .option('--replicas <count>', 'so many replicas for each (as in the cluster or plan, or else 1)', wholeNumber(0, 8))
     .option(
       '--name <name>',
       `of the units or the Kubernetes objects (${DEFAULT_LAYOUT.name}); for compose on several machines, of their folders and volumes (that of --out)`,
@@ -80,7 +80,8 @@ export async function exportCommand(argv: string[], io: CliIo): Promise<number> 
     .option('--allow-shared-hosts', 'kubernetes: let the pods of a shard share a host if there is no other')
   withClusterOptions(program).action(async (format: DeployFormat, seed: NodeAddress | undefined, options: Options) => {
     try {
-      const files = exportFiles(format, await blueprintOf(program, seed, options, io), layoutOf(format, options))
+      const blueprint = resized(await blueprintOf(program, seed, options, io), options.masters, options.replicas)
+      const files = exportFiles(format, blueprint, layoutOf(format, options))
       writeFiles(options.out, files)
       for (const warning of [
         ...unusedOptions(program, format, options),
@@ -161,12 +162,11 @@ async function blueprintOf(
   options: Options,
   io: CliIo,
 ): Promise<Blueprint> {
-  const { plan, masters, replicas, connection } = options
+  const { plan, connection } = options
   const isRunning = seed !== undefined || connection !== undefined
-  if ([isRunning, plan !== undefined, masters !== undefined || replicas !== undefined].filter(Boolean).length > 1)
-    program.error('error: give only one of a cluster, --plan, and --masters with --replicas')
+  if (isRunning && plan !== undefined) program.error('error: give only one of a cluster and --plan')
   if (plan !== undefined) return blueprintOfPlan(loadPlan(plan))
-  if (!isRunning) return plannedBlueprint(masters ?? 3, replicas ?? 1)
+  if (!isRunning) return plannedBlueprint(3, 1)
   const { seed: address, path, credentials } = clusterTarget(program, seed, options, io)
   return readBlueprint({ address, path, credentials }).finally(() => path.close())
 }

@@ -1,3 +1,4 @@
+import { greatest } from '../engine/extremes.ts'
 import { SLOT_COUNT } from '../engine/key-slot.ts'
 import type { ExportWarning } from './export-data.ts'
 
@@ -70,6 +71,24 @@ export function plannedBlueprint(primaries: number, replicasEach: number): Bluep
     tls: undefined,
     usedBytes: 0,
     warnings: [],
+  }
+}
+
+/** The same server and settings, with other numbers where they are given. Another number of primaries deals the slots anew. */
+export function resized(
+  blueprint: Blueprint,
+  primaries: number | undefined,
+  replicasEach: number | undefined,
+): Blueprint {
+  const { shards, usedBytes } = blueprint
+  const dealt =
+    primaries === undefined || primaries === shards.length
+      ? shards
+      : plannedBlueprint(primaries, greatest(shards.map(({ replicaCount }) => replicaCount))).shards
+  return {
+    ...blueprint,
+    shards: dealt.map((shard) => ({ ...shard, replicaCount: replicasEach ?? shard.replicaCount })),
+    usedBytes: Math.ceil(usedBytes * Math.max(1, shards.length / dealt.length)),
   }
 }
 

@@ -7,6 +7,7 @@ import { warnIf } from './warnings.ts'
 
 /** A blueprint with the user's choices applied: what the formats write down. */
 export interface Deployment extends Omit<Blueprint, 'version'> {
+  readonly format: DeployFormat
   readonly layout: Layout
   readonly image: string
   readonly isPersistent: boolean
@@ -46,6 +47,7 @@ export function deploymentOf(format: DeployFormat, blueprint: Blueprint, layout:
   return {
     ...blueprint,
     ...programOf(blueprint, isScheduled || format === 'compose' ? layout.image : undefined),
+    format,
     layout,
     isPersistent,
     hosts,

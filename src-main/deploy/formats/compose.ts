@@ -39,12 +39,14 @@ export function composeFiles(deployment: Deployment): ExportedFile[] {
     folderPrefix: `${deployment.layout.name}-`,
     afterSecrets:
       '# The containers read them as another user. The folder keeps the users of this machine out.\nchmod 644 secrets/*\n',
-    start: ['docker compose up -d'],
+    // Start is repeated after a loss and for new replicas. Compose would then recreate all nodes whose service has changed, at once.
+    start: ['docker compose up -d --no-recreate'],
     create: [`docker compose exec -T ${first} sh ${SCRIPTS}/wait-ready.sh`],
     connect: `docker compose exec ${first} sh ${SCRIPTS}/cli.sh`,
     change:
       'Edit `redis.conf`, or the image in `compose.yaml`, and run this. `docker compose up` would restart all nodes at once.',
     restart: ['./restart.sh'],
+    ownSettings: 'redis.conf',
     stop: 'docker compose down',
     notes: [
       'The service `create` makes the cluster, and then ends; `docker compose logs create` says why it could not. The volumes with the keys are named after the folder that has `compose.yaml`, so do not rename it, and give no other cluster on the machine a folder of that name. `docker compose down --volumes` deletes them.',

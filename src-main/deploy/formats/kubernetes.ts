@@ -1,11 +1,13 @@
 import { createHash } from 'node:crypto'
+import type { DeployFile } from '../deploy-data.ts'
 import type { Deployment } from '../deployment.ts'
 import type { ExportedFile } from '../export-data.ts'
+import { script } from '../scripts/script.ts'
 import { secretsScripts } from '../scripts/secrets-script.ts'
 import { warnIf } from '../warnings.ts'
 import { confText, protectedModeLine, yamlText } from './common-text.ts'
 import { kubernetesManual } from './kubernetes/manual.ts'
-import { namesOf, PORTS, portsOf, TLS_FOLDER } from './kubernetes/names.ts'
+import { INSTANCE_LABEL, namesOf, PORTS, portsOf, TLS_FOLDER } from './kubernetes/names.ts'
 import { podScripts, shardsTable } from './kubernetes/pod-scripts.ts'
 import { sizesOf } from './kubernetes/sizes.ts'
 import { statefulSet } from './kubernetes/stateful-set.ts'
@@ -65,9 +67,26 @@ export function kubernetesFiles(planned: Deployment): ExportedFile[] {
   ]
   return [
     { path: `${name}.yaml`, text: documents.map(yamlText).join('---\n') },
+    checkInstallScript(name),
     ...secretsScripts(deployment, [`DNS:${clientService}`, 'IP:127.0.0.1']),
     readme(deployment, kubernetesManual(deployment, sized)),
   ]
+}
+
+function checkInstallScript(name: string): DeployFile {
+  return script(
+    'check-install.sh',
+    `Fails if the namespace has a cluster named ${name}, its volumes, or other objects that this export would replace.`,
+    `cd "$(dirname "$0")"
+objects=$(kubectl get -f ${name}.yaml --ignore-not-found -o name)
+volumes=$(kubectl get persistentvolumeclaims -l ${INSTANCE_LABEL}=${name} -o name)
+[ -z "$objects$volumes" ] || {
+  echo "Nothing was changed, because the namespace already has these:" $objects $volumes >&2
+  echo 'For a second cluster, export with another --name. To change this one or start it again, see README.md.' >&2
+  exit 1
+}
+`,
+  )
 }
 
 /** Its name is fixed, so another number of replicas or shards restarts no pod. */

@@ -8,7 +8,8 @@ import { allowSyncsScript } from '../scripts/allow-syncs-script.ts'
 import { beforeStartScript, CHOOSE_BY_HAND } from '../scripts/recovery-scripts.ts'
 import { commonScript } from '../scripts/script.ts'
 import { secretNames, secretsScripts } from '../scripts/secrets-script.ts'
-import { type Part, readme } from './readme.ts'
+import { addReplicasOnMachines } from './export-again.ts'
+import { chained, type Part, readme } from './readme.ts'
 
 /** A format whose nodes run on machines that the user names. */
 export interface MachineFormat {
@@ -26,6 +27,8 @@ export interface MachineFormat {
   /** What to do with edited files before a restart. */
   readonly change: string
   readonly restart: readonly string[]
+  /** The file or folder with the settings of the nodes. */
+  readonly ownSettings: string
   readonly stop: string
   readonly notes: readonly string[]
 }
@@ -62,6 +65,7 @@ export function machineFiles(deployment: Deployment, format: MachineFormat): Exp
         `${format.change} The nodes restart one by one, and a primary fails over before it stops.${onEach}`,
         chained(format.restart),
       ],
+      addReplicas: addReplicasOnMachines(deployment, format.ownSettings),
       stop: [
         [format.stop],
         `${deployment.isPersistent ? 'The keys stay on disk, unless it is full.' : 'All keys are lost.'} To start again, repeat the commands under Start.`,
@@ -79,11 +83,6 @@ export function machineFiles(deployment: Deployment, format: MachineFormat): Exp
       ],
     }),
   ]
-}
-
-/** Pasted commands would go on after one has refused. */
-function chained(commands: readonly string[]): string[] {
-  return [commands.join(' &&\n')]
 }
 
 function spreadStart(deployment: Deployment, { start, create }: MachineFormat): Part[] {

@@ -8,6 +8,7 @@ export interface Manual {
   readonly start: readonly Part[]
   readonly connect: readonly Part[]
   readonly change: readonly Part[]
+  readonly addReplicas: readonly Part[]
   readonly stop: readonly Part[]
   readonly recover: readonly Part[]
   readonly notes: readonly string[]
@@ -16,13 +17,15 @@ export interface Manual {
 const NO_SECRETS =
   'These files have the shards, their slots and the main settings. They have no keys, ACL users, certificates or passwords.'
 
-export function readme(deployment: Deployment, { start, connect, change, stop, recover, notes }: Manual): ExportedFile {
+export function readme(deployment: Deployment, manual: Manual): ExportedFile {
+  const { start, connect, change, addReplicas, stop, recover, notes } = manual
   const { server, shards, nodes, warnings } = deployment
   const sections: readonly (readonly [string, readonly Part[]])[] = [
     ['Warnings', warnings.length === 0 ? [] : [list(warnings.map(({ text }) => text))]],
     ['Start', [...secretsParts(deployment), ...start]],
     ['Connect', [...connect, ...tlsParts(deployment)]],
     ['Restart or change', change],
+    ['Add replicas', addReplicas],
     ['Stop', stop],
     ['Lost files', recover],
     ['Notes', [list([...notes, NO_SECRETS])]],
@@ -32,6 +35,11 @@ export function readme(deployment: Deployment, { start, connect, change, stop, r
     parts.length === 0 ? [] : [`## ${heading}`, ...parts.map(partText)],
   )
   return { path: 'README.md', text: `${[title, ...paragraphs].join('\n\n')}\n`, warnings }
+}
+
+/** Pasted commands would go on after one has refused. */
+export function chained(commands: readonly string[]): string[] {
+  return [commands.join(' &&\n')]
 }
 
 function secretsParts({ needsPassword, tls }: Deployment): Part[] {

@@ -19,6 +19,7 @@ export function redisConfFiles(deployment: Deployment): ExportedFile[] {
     connect: './cli.sh',
     change: 'Edit the files in `conf`, or install a newer server, and run this.',
     restart: ['./restart.sh'],
+    ownSettings: 'conf',
     stop: './stop.sh',
     notes: [
       `The scripts need ${server}-server and ${server}-cli on the PATH. Keys are in \`data\`, logs in \`log\`. Nothing restarts a node that has crashed, except \`start.sh\`.`,
@@ -85,6 +86,7 @@ for port in "$@"; do
   if is_live "$HOST:$port"; then busy="$busy $port"; continue; fi
   mkdir -p "$HERE/data/$port" "$HERE/log"
   [ -z "$REDIS_PASSWORD" ] || : > "$HERE/data/$port/needs-password"
+  [ "$HERE/data/$port/../.." -ef "$HERE" ] || fail "A node finds its log and secrets from data/$port, so that and data can't be symbolic links. Mount the other disk there, or move this whole folder."
   (cd "$HERE" && ./start-node.sh ${server}-server "conf/redis-$port.conf")
   within 10 is_running "$port" || fail "The node at port $port did not start. Its log ends with: $(tail -n 5 "$HERE/log/redis-$port.log")"
 done
@@ -106,9 +108,12 @@ has_no_node() { ! is_live "$HOST:$1" || has "$(check_node "$HOST:$1" 2>&1)" 'Ano
 # A server that makes no snapshots stops even if it could not write its append-only file, and its replicas would then copy the older keys.
 # A replica whose rewrite has failed may stop: its primary has the writes.
 has_unsaved_writes() (state=$(ask "$1" info); has "$state" aof_last_write_status:err || { has "$state" role:master && has_failed_rewrite "$state"; })
+has_left_aof() (state=$(ask "$HOST:$1" info); has "$state" role:master && has "$state" aof_enabled:0 && cd "$HERE" && [ "$(persistence server "conf/redis-$1.conf")" = aof ] && is_there "data/$1"/*.aof "data/$1"/*/*.manifest)
 for port in "$@"; do
   ! is_running "$port" || ! has_unsaved_writes "$HOST:$port" ||
     fail "Nothing was stopped. The node at port $port can't write its append-only file, and has its last writes only in memory. Make room on its disk, run BGREWRITEAOF there, and run this again. To give those writes up, run: ./cli.sh -p $port shutdown nosave"
+  ! is_running "$port" || ! has_left_aof "$port" ||
+    fail "Nothing was stopped. The primary at port $port runs without its append-only file, but would load that old file at its next start. Run this first, and wait until INFO shows aof_rewrite_in_progress:0: ./cli.sh -p $port config set appendonly yes"
 done
 
 for port in "$@"; do

@@ -43,6 +43,7 @@ export function systemdFiles(deployment: Deployment): ExportedFile[] {
     connect: `sudo ${etc}/cli.sh`,
     change: 'Edit the files in `conf`, renew the certificate, or install a newer server, and run this.',
     restart: [CHECK_INSTALL, installConf, ...installSecrets, `sudo ${etc}/restart.sh`],
+    ownSettings: 'conf',
     stop: `sudo systemctl stop ${name}.target`,
     notes: [
       `The units run /usr/bin/${server}-server as the user ${server}, as the packages of most distributions provide them. Keys are in /var/lib/${name}, logs in the journal.`,

@@ -107,21 +107,27 @@ greet_primary() {
 ${mates}${IS_CONFIRMED}
 ${ALLOW_SYNCS}
 ${MARK_FAILED_REWRITE}
-rounds=0 needs_confirmation=''
+# SERVER_PID ends early if the server runs as a daemon. From its first answer on, its pid counts: it may stall for any time.
+is_running() {
+  [ -n "$pid" ] || pid=$(field "$self" process_id info server)
+  kill -0 "\${pid:-$SERVER_PID}" 2>/dev/null || { [ -z "$pid" ] && within 30 is_live "$self"; }
+}
+
+pid='' rounds=0 needs_confirmation=''
 ! has_saved_slots "$folder/nodes.conf" || needs_confirmation=yes
-# Any client's PSYNC can end the delay, so the user comes late too. But Valkey needs it to move the first slots to a node.
-until { { [ -z "$needs_confirmation" ] && knows_all_slots "$self"; } || has_place; } && admit_self && has_place && allow_failover "$@" && allow "$@"; do
-  # SERVER_PID ends early if the server runs as a daemon.
-  kill -0 "$SERVER_PID" 2>/dev/null || within 30 is_live "$self" || exit 0
+while :; do
+  is_running || exit 0
+  # Any client's PSYNC can end the delay, so the user comes late too. But Valkey needs it to move the first slots to a node.
+  if { { [ -z "$needs_confirmation" ] && knows_all_slots "$self"; } || has_place; } && admit_self && has_place && allow_failover "$@" && allow "$@"; then break; fi
   rounds=$((rounds + 1))
   if [ -n "$needs_confirmation" ] && [ "$rounds" -ge 10 ] && [ -z "\${has_warned:-}" ] && serves_slots "$self"; then has_warned=yes; echo "${UNCONFIRMED}" >&2; fi
   if [ "$rounds" -lt 200 ]; then sleep 0.5; else sleep 3; fi
 done
-pid=$(field "$self" process_id info server)
 greet &
 # BusyBox's timeout would leave a process behind each time.
 TIMEOUT=
-while kill -0 "\${pid:-$SERVER_PID}" 2>/dev/null; do
+# The shell reads no further line after this loop, because a later export may have replaced the file by then.
+while is_running || exit 0; do
   [ ! -d "$aof_folder" ] || mark_failed_rewrite || :
   sleep 2
 done

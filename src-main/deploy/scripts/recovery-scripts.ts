@@ -12,6 +12,11 @@ aof=\${aof:-appendonly.aof} aof_folder=$folder/\${aof_folder:-appendonlydir}
 ${REFUSE_UNSAFE_SETTINGS}[ ! -e "$aof_folder/$aof.manifest" ] || ! "$1" --version | grep -q ' v=[0-6]\\.' ||
   needs "Servers before 7.0 can't read $aof_folder. Start the newer version, or move that folder away if the node is a replica."
 saves=$(persistence "$@")
+# A server that can't select a database while it loads its append-only file writes those keys over the ones of database 0.
+databases=$(setting cluster-databases "$@")
+[ ! -s "$folder/databases" ] || [ "\${databases:-1}" -ge "$(cat "$folder/databases")" ] ||
+  needs "It has run with 'cluster-databases $(cat "$folder/databases")', and with fewer it could mix their keys. Set that again. To do with fewer, empty the others, run BGREWRITEAOF, and remove $folder/databases."
+[ "\${databases:-1}" -le 1 ] || [ "$saves" = none ] || echo "$databases" > "$folder/databases"
 # Only the names that the server loads count, not a copy beside them.
 has_aof() { is_there "$aof_folder/$aof.manifest" "$folder/$aof"; }
 snapshot=$(setting dbfilename "$@")

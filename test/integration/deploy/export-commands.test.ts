@@ -30,6 +30,15 @@ it('the export of a cluster that uses TLS has no port for plain text', async () 
   expect(lines).toEqual(['port 0', 'tls-port 7000', 'tls-cluster yes', 'tls-replication yes'])
 })
 
+it('an export of a cluster with other numbers of nodes keeps its settings', async () => {
+  await using sandbox = await startSandbox({ replicas: 0 })
+  const { port } = sandbox.addresses[0]!
+  await slotscope(['cli', '-p', String(port), 'config', 'set', 'maxmemory-policy', 'allkeys-lfu'])
+  const folder = await exported('redis-conf', `127.0.0.1:${port}`, '--masters', '4', '--replicas', '2')
+  expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain('4 primaries, 8 replicas')
+  expect(readFileSync(join(folder, 'conf/redis-7011.conf'), 'utf8')).toContain('\nmaxmemory-policy allkeys-lfu\n')
+})
+
 it('a review without options reads all documents of a Kubernetes export', async () => {
   const { code, stdout, stderr } = await slotscope(['review', await exported('kubernetes')])
   expect(stdout + stderr).toContain('Primaries: 3. Replicas: 3.')

@@ -49,6 +49,17 @@ describe.skipIf(
       },
     )
 
+    it('refuses to start a second cluster of the same name', SLOW, async () => {
+      const { lab } = release
+      const generations = 'kubectl get statefulset -o jsonpath={.items[*].metadata.generation}'
+      const before = await release.shell(generations)
+      const other = join(lab.parent, 'second')
+      expectSuccess(await slotscope(['export', 'kubernetes', '--out', other, '--name', 'shop', '--no-password']))
+      const start = /^```sh\n(\.\/check-install[^]*?)^```/m.exec(readFileSync(join(other, 'README.md'), 'utf8'))![1]!
+      expect(await release.shell(`cd '${other}'\n{ ${start} } 2>&1 || echo refused`)).toMatch(/already has[^]*refused/)
+      expect(await release.shell(generations)).toBe(before)
+    })
+
     it('takes a second apply with another image, and replaces each pod without a failed command', SLOW, async () => {
       release.showLogsOnFailure()
       const { lab, kubelet, application } = release

@@ -74,7 +74,7 @@ export class PaperDocker {
       const [name, ...words] = args.slice(args[2] === '-T' ? 3 : 2)
       return this.exec(name!, words)
     }
-    if (line === 'compose up -d') await this.#up()
+    if (line === 'compose up -d --no-recreate') await this.#up()
     else if (line === 'compose down')
       await Promise.all([...this.#containers.values()].map(({ main }) => main.stop('SIGTERM')))
     else if (line.startsWith('compose up -d --no-deps --force-recreate '))

@@ -2,9 +2,13 @@ import { greatest } from '../../../engine/extremes.ts'
 import type { Deployment } from '../../deployment.ts'
 import { CHOOSE_BY_HAND } from '../../scripts/recovery-scripts.ts'
 import { TLS_FILES } from '../../scripts/secrets-script.ts'
-import type { Manual } from '../readme.ts'
+import { exportAgainCommand, nextFolder, NOT_FROM_A_PLAN } from '../export-again.ts'
+import { chained, type Manual } from '../readme.ts'
 import { CONF_FOLDER, INSTANCE_LABEL, namesOf, PORTS } from './names.ts'
 import type { Sized } from './sizes.ts'
+
+/** On the operator's machine, where a server of their own may have the usual port. */
+const FORWARDED_PORT = 6390
 
 export function kubernetesManual(deployment: Deployment, { memory, storage }: Sized): Manual {
   const {
@@ -39,7 +43,7 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
   return {
     start: [
       `Each pod gets ${memory} of memory, and a volume of ${storage} from the default storage class. The pods create the cluster when all of them run.${mayShareHosts === true || hostCount === 1 ? '' : ` Those of a shard never share a host, so some stay Pending with fewer than ${hostCount} hosts; for a trial on one, export with \`--allow-shared-hosts\`.`}`,
-      [...createSecrets, ...apply],
+      chained(['./check-install.sh', ...createSecrets, ...apply]),
     ],
     connect: [
       [`kubectl exec -it ${names.statefulSet(0)}-0 -c server -- sh ${CONF_FOLDER}/cli.sh`],
@@ -51,12 +55,13 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
         : []),
     ],
     change: [
-      `Change the image in the file, or export again with \`--memory ${memory} --storage ${storage}\` and your other options: a StatefulSet refuses another size of volume. Then apply the file. Each shard replaces one pod at a time, and a primary fails over before it stops. Begin only while all pods are ready, because Kubernetes also deletes a primary whose replica is not. ${isPersistent ? 'Its slots are then down until it is back.' : 'That primary then stays Terminating, and serves its keys, for up to an hour: bring the replica back in that time, or the keys are lost.'}`,
+      `Change the image or the resources in the file, but not the size of the volume, which a StatefulSet refuses. Then apply the file. Each shard replaces one pod at a time, and a primary fails over before it stops. Begin only while all pods are ready, because Kubernetes also deletes a primary whose replica is not. ${isPersistent ? 'Its slots are then down until it is back.' : 'That primary then stays Terminating, and serves its keys, for up to an hour: bring the replica back in that time, or the keys are lost.'}`,
       whenReady(apply[0]!),
       `After you edit the ConfigMap by hand and apply it, restart the pods in the same way.${renewal}`,
       whenReady(`kubectl rollout restart statefulset ${selector}`),
       'Another number of replicas or shards alone restarts no pod. A pod that is removed first hands its slots to one that stays, so apply fewer replicas only while all pods are ready. Then remove the old ids with `slotscope trib forget`, and delete the volume claims of those pods. If a shard is left without a primary, apply the earlier file: the last writes may be on such a volume.',
     ],
+    addReplicas: addReplicas(deployment, { memory, storage }),
     stop: [
       [`kubectl delete -f ${name}.yaml`],
       `${isPersistent ? 'The volume claims stay, with the keys' : 'All keys are lost. The volume claims stay'}, and so do the secrets. Applying the file starts the same cluster again.${isPersistent ? ' Stop the clients first, and start them only when all pods are ready: a primary takes writes for a minute after its replicas have stopped. With `cluster-replica-validity-factor 0`, such a replica could be elected at the next start, and those writes lost.' : ''}`,
@@ -64,6 +69,24 @@ export function kubernetesManual(deployment: Deployment, { memory, storage }: Si
     recover: recoverySteps(selector),
     notes: notesOn(deployment),
   }
+}
+
+function addReplicas(
+  deployment: Deployment,
+  { memory, storage }: Pick<Sized, 'memory' | 'storage'>,
+): Manual['addReplicas'] {
+  const { name, withMetrics, mayShareHosts } = deployment.layout
+  const options = [
+    `--name ${name} --memory ${memory} --storage ${storage}`,
+    ...(withMetrics === true ? ['--metrics'] : []),
+    ...(mayShareHosts === true ? ['--allow-shared-hosts'] : []),
+  ]
+  return [
+    `In the file, change \`replicas\` in each StatefulSet, and the number after its name in the ConfigMaps \`${name}-shard-…\`. Then apply it as above. \`kubectl scale\` alone does not tell the other pods.`,
+    `For more shards, or the scripts of a newer Slotscope, export the running cluster. ${NOT_FROM_A_PLAN} Keep \`kubectl port-forward pod/${namesOf(deployment).statefulSet(0)}-0 ${FORWARDED_PORT}:${PORTS.client}\` running, and add \`--masters\` or \`--replicas\` to change those numbers:`,
+    [exportAgainCommand(deployment, `127.0.0.1:${FORWARDED_PORT}`, options)],
+    `Your edits may be missing there. Compare with \`kubectl diff -f ${nextFolder(deployment)}/${name}.yaml\`, and repeat them in the new file. Then put it in the place of this one, and apply it as above.`,
+  ]
 }
 
 function recoverySteps(selector: string): Manual['recover'] {

@@ -56,6 +56,17 @@ describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('an export', { timeout: 240_000 }, 
     expect(await shell('./cli.sh -p 7000 role')).toMatch(/^master/)
   })
 
+  it('ends its hold on a replica that has stalled for longer than its script waits for a first answer', async () => {
+    const { lab, shell, untilSays } = await started(...ONE_SHARD)
+    lab.edit('allow-syncs.sh', /within 30/g, 'within 1')
+    lab.edit('common.sh', /timeout 5/g, 'timeout 1')
+    await shell('./stop.sh\nWAIT_SECONDS=5 ./start.sh 7001')
+    await untilSays('grep -c Connecting log/redis-7001.log', /^([4-9]|\d\d)/)
+    await shell('pid=$(cat data/7001/redis.pid)\nkill -STOP "$pid"\nsleep 8\nkill -CONT "$pid"')
+    lab.edit('common.sh', /timeout 1/g, 'timeout 5')
+    await shell('./start.sh\nWAIT_SECONDS=60 ./wait-ready.sh')
+  })
+
   it('says in the log where it could not make its user', async () => {
     const { shell, untilSays } = await started(...ONE_SHARD)
     await shell('./stop.sh 7001\n./cli.sh config set masteruser ""\n./cli.sh acl setuser default -acl\n./start.sh 7001')
