@@ -113,7 +113,7 @@ for port in "$@"; do
   ! is_running "$port" || ! has_unsaved_writes "$HOST:$port" ||
     fail "Nothing was stopped. The node at port $port can't write its append-only file, and has its last writes only in memory. Make room on its disk, run BGREWRITEAOF there, and run this again. To give those writes up, run: ./cli.sh -p $port shutdown nosave"
   ! is_running "$port" || ! has_left_aof "$port" ||
-    fail "Nothing was stopped. The primary at port $port runs without its append-only file, but would load that old file at its next start. Run this first, and wait until INFO shows aof_rewrite_in_progress:0: ./cli.sh -p $port config set appendonly yes"
+    fail "Nothing was stopped. The primary at port $port runs without its append-only file, but would load that old file at its next start. Set 'appendonly' to yes there with CONFIG SET, wait until INFO shows aof_rewrite_in_progress:0, and run this again."
 done
 
 for port in "$@"; do

@@ -30,7 +30,7 @@ describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('an export', { timeout: 240_000 }, 
     const { lab, shell, untilSays } = await started(...ONE_SHARD, '--replicas', '0')
     expect(await lab.shell('./cli.sh config set appendonly no\n./cli.sh set b later\n./stop.sh')).toMatchObject({
       code: 1,
-      stderr: expect.stringContaining('config set appendonly yes') as string,
+      stderr: expect.stringContaining('runs without its append-only file') as string,
     })
     await shell('./cli.sh config set appendonly yes\n./stop.sh\n./start.sh')
     await untilSays('./cli.sh get b', /^later/)
