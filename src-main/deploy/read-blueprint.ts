@@ -40,8 +40,14 @@ const BUILT_IN_MODULES = new Set(['lua', 'vectorset'])
 export async function readBlueprint(options: NodeConnectionOptions): Promise<Blueprint> {
   const connection = await NodeConnection.open({ ...options, commandTimeoutMs: ASK_TIMEOUT_MS })
   try {
-    const [nodes, hello, server, memory, modules, commands, ...replies] = await connection.pipeline([
-      ['CLUSTER', 'NODES'],
+    // A server that wants a login closes the connection at a long command, and may drop the replies before it.
+    const [nodes] = await connection.pipeline([['CLUSTER', 'NODES']])
+    if (nodes!.type === 'error')
+      throw (
+        failureOfReply(nodes!.message, options.address) ??
+        new ConnectFailure('refused', options.address, nodes!.message)
+      )
+    const [hello, server, memory, modules, commands, ...replies] = await connection.pipeline([
       ['HELLO'],
       ['INFO', 'server'],
       ['INFO', 'memory'],
@@ -49,11 +55,6 @@ export async function readBlueprint(options: NodeConnectionOptions): Promise<Blu
       ['COMMAND', 'INFO', ...GUARDED_COMMANDS],
       ...ASKED.map((name) => ['CONFIG', 'GET', name]),
     ])
-    if (nodes!.type === 'error')
-      throw (
-        failureOfReply(nodes!.message, options.address) ??
-        new ConnectFailure('refused', options.address, nodes!.message)
-      )
     const config = new Map(ASKED.map((name, at) => [name, replyBytes(fieldMap(replies[at]).get(name))]))
     const info = parseInfoFields(replyBytes(server) ?? '')
     const program = programOf(server!.type === 'error' ? versionFields(hello) : info)

@@ -105,15 +105,19 @@ has_stopped() { ! pid_of "$1" >/dev/null || { ask "$HOST:$1" shutdown >/dev/null
 has_ended() { ! kill -0 "$1" 2>/dev/null; }
 has_no_node() { ! is_live "$HOST:$1" || has "$(check_node "$HOST:$1" 2>&1)" 'Another server .*'; }
 
-# A server that makes no snapshots stops even if it could not write its append-only file, and its replicas would then copy the older keys.
-# A replica whose rewrite has failed may stop: its primary has the writes.
-has_unsaved_writes() (state=$(ask "$1" info); has "$state" aof_last_write_status:err || { has "$state" role:master && has_failed_rewrite "$state"; })
-has_left_aof() (state=$(ask "$HOST:$1" info); has "$state" role:master && has "$state" aof_enabled:0 && cd "$HERE" && [ "$(persistence server "conf/redis-$1.conf")" = aof ] && is_there "data/$1"/*.aof "data/$1"/*/*.manifest)
+# A server stops even if its append-only file lacks writes, and its replicas would then copy the older keys.
+# A replica may stop with a file that is switched off or has failed its rewrite: its primary has the writes.
+has_unsaved_writes() (state=$(ask "$HOST:$1" info); has "$state" aof_last_write_status:err || { has "$state" role:master && has_failed_rewrite "$state"; })
+has_left_aof() (state=$(ask "$HOST:$1" info); has "$state" role:master && has_switched_off_aof "$HOST:$1" "$state" && cd "$HERE" && [ "$(persistence server "conf/redis-$1.conf")" = aof ])
+# Whether a pending rewrite is the first since the file was switched on, INFO does not say.
+has_no_pending_aof() (state=$(ask "$HOST:$1" info); has "$state" role:slave || has_no_rewrite "$state" || has_unsaved_writes "$1" || is_down "$HOST:$1")
 for port in "$@"; do
-  ! is_running "$port" || ! has_unsaved_writes "$HOST:$port" ||
+  is_running "$port" || continue
+  wait_for "the primary at port $port has rewritten its append-only file" has_no_pending_aof "$port"
+  ! has_unsaved_writes "$port" ||
     fail "Nothing was stopped. The node at port $port can't write its append-only file, and has its last writes only in memory. Make room on its disk, run BGREWRITEAOF there, and run this again. To give those writes up, run: ./cli.sh -p $port shutdown nosave"
-  ! is_running "$port" || ! has_left_aof "$port" ||
-    fail "Nothing was stopped. The primary at port $port runs without its append-only file, but would load that old file at its next start. Set 'appendonly' to yes there with CONFIG SET, wait until INFO shows aof_rewrite_in_progress:0, and run this again."
+  ! has_left_aof "$port" ||
+    fail "Nothing was stopped. The primary at port $port runs without its append-only file, but its next start needs that file. Set 'appendonly' to yes there with CONFIG SET, and run this again."
 done
 
 for port in "$@"; do

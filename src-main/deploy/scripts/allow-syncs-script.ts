@@ -17,11 +17,11 @@ case $log in
 esac
 `
 
-const MARK_FAILED_REWRITE = `# The server keeps no sign of this failure on disk, and its next start would load the keys from before the sync.
-mark_failed_rewrite() {
+const MARK_STALE_AOF = `# The server keeps no sign on disk that it has stopped saving its writes, and its next start would load older keys.
+mark_stale_aof() {
   state=$(ask "$self" info persistence) mark=$aof_folder/failed-rewrite
-  if has_failed_rewrite "$state"; then [ -e "$mark" ] || touch "$mark"
-  elif [ -e "$mark" ] && has "$state" aof_last_bgrewrite_status:ok; then rm "$mark"; fi
+  if has_failed_rewrite "$state" || has_switched_off_aof "$self" "$state"; then mkdir -p "$aof_folder" && touch "$mark"
+  elif [ -e "$mark" ] && has_settled_aof "$state"; then rm "$mark"; fi
 }
 `
 
@@ -88,13 +88,14 @@ allow_failover() {
 export function allowSyncsScript(mates = LISTED_MATES): DeployFile {
   return clusterScript(
     'allow-syncs.sh',
-    'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, makes the user that nodes log in with, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node or a former primary at the address of the present one, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.\nIt then stays, to mark an append-only file that the server has failed to rewrite after a sync.',
-    `# It must outlive the terminal, as a daemon does.
+    'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, makes the user that nodes log in with, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node or a former primary at the address of the present one, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.\nIt then stays, to mark an append-only file that the server no longer writes.',
+    `# It must outlive the terminal and the caller's process group, as a daemon does.
 trap '' HUP
+if [ -z "\${IS_DETACHED:-}" ] && [ "$(setting daemonize "$@")" = yes ] && command -v setsid >/dev/null; then exec env IS_DETACHED=yes setsid sh "$0" "$@"; fi
 self=$(own_address "$@")
 folder=$(setting dir "$@")
 user=$(setting masteruser "$@")
-aof_folder=$(setting appenddirname "$@")
+aof=$(setting appendfilename "$@") aof_folder=$(setting appenddirname "$@")
 aof_folder=$folder/\${aof_folder:-appendonlydir}
 
 ${LOG_AS_SERVER}
@@ -106,7 +107,7 @@ greet_primary() {
 }
 ${mates}${IS_CONFIRMED}
 ${ALLOW_SYNCS}
-${MARK_FAILED_REWRITE}
+${MARK_STALE_AOF}
 # SERVER_PID ends early if the server runs as a daemon. From its first answer on, its pid counts: it may stall for any time.
 is_running() {
   [ -n "$pid" ] || pid=$(field "$self" process_id info server)
@@ -128,7 +129,7 @@ greet &
 TIMEOUT=
 # The shell reads no further line after this loop, because a later export may have replaced the file by then.
 while is_running || exit 0; do
-  [ ! -d "$aof_folder" ] || mark_failed_rewrite || :
+  ! is_there "$aof_folder"/*.manifest "$folder/\${aof:-appendonly.aof}" || mark_stale_aof || :
   sleep 2
 done
 `,

@@ -55,7 +55,10 @@ export function waitReadyScript(nodes: readonly PlannedNode[], addressOf: Addres
     'Waits until each node sees the cluster as ok and each replica is in sync. It gives up on a node after WAIT_SECONDS (300).',
     `for node in ${nodes.map((node) => `"${addressOf(node)}"`).join(' ')}; do
   check_node "$node"
-  wait_for "$node is ready" is_ready "$node"
+  wait_for "$node is ready" is_ready "$node" || {
+    ! holds_syncs "$node" || echo "$node lets no replica sync. Its log says why; if allow-syncs.sh no longer runs beside it, restart that node." >&2
+    exit 1
+  }
   check_node "$node"
   same_cluster "${addressOf(nodes[0]!)}" "$node" || fail "$node and ${addressOf(nodes[0]!)} are in different clusters."
 done

@@ -55,7 +55,7 @@ node=127.0.0.1:$2
 case $1 in
   live) is_live "$node" || fail 'The node does not answer.' ;;
   # An ordinary rewrite of the append-only file leaves a replica ready, where its files tell the two apart.
-  *) if is_there /data/appendonlydir/*.manifest && ! has_stale_aof /data/appendonlydir && ! has_failed_rewrite "$(ask "$node" info persistence)"; then is_in_sync "$node"; else is_ready "$node"; fi || fail 'The cluster is not ok, or the node is not in sync, or has not saved its sync.' ;;
+  *) if is_there /data/appendonlydir/*.manifest && ! has_stale_aof /data/appendonlydir && ! has_failed_rewrite "$(ask "$node" info persistence)"; then is_in_sync "$node"; else is_ready "$node" && ! { has_stale_aof /data/appendonlydir && is_replica "$node"; }; fi || fail 'The cluster is not ok, or the node is not in sync, or has not saved its sync.' ;;
 esac
 `,
   )

@@ -12,11 +12,11 @@ aof=\${aof:-appendonly.aof} aof_folder=$folder/\${aof_folder:-appendonlydir}
 ${REFUSE_UNSAFE_SETTINGS}[ ! -e "$aof_folder/$aof.manifest" ] || ! "$1" --version | grep -q ' v=[0-6]\\.' ||
   needs "Servers before 7.0 can't read $aof_folder. Start the newer version, or move that folder away if the node is a replica."
 saves=$(persistence "$@")
-# A server that can't select a database while it loads its append-only file writes those keys over the ones of database 0.
+# A server that can't select a database in its append-only file, or in the stream from its primary, writes those keys over the ones of database 0.
 databases=$(setting cluster-databases "$@")
 [ ! -s "$folder/databases" ] || [ "\${databases:-1}" -ge "$(cat "$folder/databases")" ] ||
-  needs "It has run with 'cluster-databases $(cat "$folder/databases")', and with fewer it could mix their keys. Set that again. To do with fewer, empty the others, run BGREWRITEAOF, and remove $folder/databases."
-[ "\${databases:-1}" -le 1 ] || [ "$saves" = none ] || echo "$databases" > "$folder/databases"
+  needs "It has run with 'cluster-databases $(cat "$folder/databases")', and with fewer it could mix their keys. Set that again. To do with fewer, make sure that no client uses the others, empty them, run BGREWRITEAOF, and remove $folder/databases."
+[ "\${databases:-1}" -le 1 ] || echo "$databases" > "$folder/databases"
 # Only the names that the server loads count, not a copy beside them.
 has_aof() { is_there "$aof_folder/$aof.manifest" "$folder/$aof"; }
 snapshot=$(setting dbfilename "$@")
@@ -31,8 +31,8 @@ has_slots() { has_saved_slots "$STATE"; }
 if [ "$saves" = aof ] && { has_slots || { ! has_aof && [ -e "$snapshot" ] && ! grep -q myself,slave "$STATE"; }; }; then
   has_aof || [ ! -e "$snapshot" ] || fail "The node in $folder has no append-only file, and would ignore $snapshot and start as an empty primary. If it last ran without one, keep its files: start it with a 'save' interval such as 3600 1 and 'appendonly' set to no, set that to yes with CONFIG SET, wait until INFO shows aof_rewrite_in_progress:0, aof_rewrite_scheduled:0 and aof_last_bgrewrite_status:ok, and set it to yes in the configuration too. Otherwise that snapshot may be old. Restore its files, or move all of them away to let a replica take over."
   has_aof || refuse 'no append-only file. It would start as an empty primary'
-  ! has_stale_aof "$aof_folder" || [ ! -e "$snapshot" ] || echo "Keep a copy of $snapshot. If the node has saved it when it stopped, it has the newest keys: move $aof_folder away, and the next start says how to load it." >&2
-  ! has_stale_aof "$aof_folder" || refuse 'not finished its append-only file after a sync. It would start as a primary with older keys'
+  ! has_stale_aof "$aof_folder" || [ ! -e "$snapshot" ] || echo "Keep a copy of $snapshot. If the node has saved it when it stopped, it has the newest keys: move $aof_folder away, on Redis 6.2 also $folder/$aof, and the next start says how to load it." >&2
+  ! has_stale_aof "$aof_folder" || refuse 'an append-only file that was switched off, or not finished after a sync. It would start as a primary with older keys'
 elif has_slots && has_aof; then
   needs "It is a primary, and would ignore its append-only file. Only you know which file has its newest keys, so save a copy of that folder first. If 'appendonly' was switched off with CONFIG SET before it stopped, that file is old: move it away, and keep a 'save' interval so that the snapshot is loaded. Otherwise set 'appendonly' to yes again, and switch it off with a rolling restart."
 elif has_stale_aof "$aof_folder"; then
@@ -42,7 +42,7 @@ elif has_stale_aof "$aof_folder"; then
     aside=$(free_name unsynced aof)
     mv "$unsaved" "$aside.hold"
   done
-  echo "The node in $folder stopped before it had saved its last sync, so its keys are old. It takes no part in failovers until it has synced. What it had saved of the writes after that sync is in $aside.hold."
+  echo "The node in $folder stopped before it had saved its last sync, or with its append-only file switched off, so its keys are old. It takes no part in failovers until it has synced. What it had saved of the writes after that sync is in $aside.hold."
 elif [ -s "$STATE" ] && [ "$saves" = aof ] && ! has_aof && grep -q myself,slave "$STATE"; then
   # The server would ignore a snapshot, and then overwrite it.
   aside=$(free_name unsynced rdb).hold
@@ -176,7 +176,8 @@ replace_lost_primary() (
   others=$(other_replicas "$lost" $NODES)
   orphans=$(for node in $NODES; do primary=$(primary_of "$node"); [ "\${primary:-$lost}" != "$lost" ] || echo "$node"; done)
   NODES="$NODES $others"
-  best=$(newest_of $orphans $others) || fail "The primary $lost has lost its files, and no replica takes over by itself. ${CHOOSE_BY_HAND}."
+  # The cluster may have elected one meanwhile.
+  best=$(newest_of $orphans $others) || { ! is_replaced "$lost_line" || exit 0; false; } || fail "The primary $lost has lost its files, and no replica takes over by itself. ${CHOOSE_BY_HAND}."
   echo "The primary $lost has lost its files. $best takes over."
   # Too few primaries may be left to vote. A takeover asks nobody, so it would also depose a replica that has won meanwhile.
   for mode in force takeover; do

@@ -83,6 +83,10 @@ is_in_sync() (
 has_no_rewrite() { has "$1" aof_rewrite_in_progress:0 && has "$1" aof_rewrite_scheduled:0; }
 # has_failed_rewrite INFO: only the rewrite that follows a sync is scheduled again when it fails. Until it succeeds, no write is saved.
 has_failed_rewrite() { has "$1" aof_last_bgrewrite_status:err && has "$1" aof_rewrite_scheduled:1; }
+# has_switched_off_aof NODE INFO: INFO alone says the same while a replica loads a sync.
+has_switched_off_aof() { has "$2" aof_enabled:0 && ask "$1" config get appendonly | grep -qx no; }
+# has_settled_aof INFO: after a sync, and after it is switched on, the file has all keys only when a rewrite has ended.
+has_settled_aof() { has "$1" aof_enabled:1 && has_no_rewrite "$1" && has "$1" aof_last_bgrewrite_status:ok; }
 holds_syncs() { ask "$1" config get repl-diskless-sync-delay | grep -qx ${HELD_SYNC_SECONDS}; }
 # After a full sync, a replica has its old keys on disk until it has rewritten its append-only file. As a primary it would come back with those.
 is_ready() (is_in_sync "$1" && ! holds_syncs "$1" && state=$(ask "$1" info) && has "$state" aof_last_write_status:ok && { has "$state" role:master || { has_no_rewrite "$state" && has "$state" aof_last_bgrewrite_status:ok; }; })
@@ -90,10 +94,10 @@ is_ready() (is_in_sync "$1" && ! holds_syncs "$1" && state=$(ask "$1" info) && h
 # is_there FILE...: whether any of them exists.
 is_there() { for file in "$@"; do [ ! -e "$file" ] || return 0; done; return 1; }
 # has_stale_aof AOF_FOLDER: from 7.0 on, this file is there only during the rewrite that follows a full sync.
-# If that fails, the server deletes the file, and allow-syncs.sh leaves a mark. A later write shows that the mark is out of date.
+# If that fails, the server deletes the file. allow-syncs.sh then leaves a mark, as it does if the file is switched off. A later write shows that the mark is out of date.
 has_stale_aof() (
   ! is_there "$1"/temp-*.incr || exit 0
-  for file in "$1"/*.incr.aof; do [ ! "$file" -nt "$1/failed-rewrite" ] || exit 1; done
+  for file in "$1"/*.incr.aof "$1"/../appendonly.aof; do [ ! "$file" -nt "$1/failed-rewrite" ] || exit 1; done
   [ -e "$1/failed-rewrite" ]
 )
 # has_saved_slots NODES_CONF

@@ -15,6 +15,7 @@ const IMAGE_TOOLS = [
   'date',
   'dirname',
   'grep',
+  'mkdir',
   'mv',
   'od',
   'rm',

@@ -4,7 +4,7 @@ import { plannedBlueprint } from '../../../../src-main/deploy/blueprint.ts'
 import { DEFAULT_LAYOUT, exportFiles, writeFiles } from '../../../../src-main/deploy/export.ts'
 import { builtSlotscope, isMissing } from '../../../tools/support/program.ts'
 import { expectSuccess } from '../export-lab.ts'
-import { labFor, lacksLab, ONE_SHARD, started } from '../running-export.ts'
+import { labFor, lacksLab, ONE_SHARD, started, startedPlan } from '../running-export.ts'
 
 const WHAT = 'the guards of an export: growing'
 
@@ -41,6 +41,21 @@ describe.skipIf(lacksLab(WHAT, 'valkey-9', 'redis-7.4') || isMissing('openssl', 
       await shell('mv conf/redis-7000.conf.old conf/redis-7000.conf')
       await lab.follow('Start')
       expect(await shell('./cli.sh get b\n./cli.sh -n 3 get b\n./cli.sh -p 7001 -n 3 dbsize')).toBe('zero\nthree\n1\n')
+    })
+
+    it('without persistence, starts no node with fewer databases either', async () => {
+      const lab = labFor('valkey-9')
+      const plan = plannedBlueprint(1, 0)
+      const source = { ...plan, settings: [...plan.settings, 'cluster-databases 4'] }
+      writeFiles(lab.folder, exportFiles('redis-conf', source, { ...DEFAULT_LAYOUT, withoutPersistence: true }))
+      expectSuccess(await lab.shell('./start.sh\n./stop.sh\nsed -i /^cluster-databases/d conf/*'))
+      expect((await lab.shell('./start.sh')).stderr).toContain("It has run with 'cluster-databases 4'")
+    })
+
+    it('names the missing login when the deployed cluster is exported again', async () => {
+      const { lab } = await startedPlan('redis-7.4', { replicaCounts: [0] })
+      const exporting = `'${process.execPath}' '${builtSlotscope()}' export redis-conf 127.0.0.1:7000 --out next`
+      expect(await lab.shell(exporting)).toMatchObject({ code: 1, stderr: expect.stringMatching(/password/) })
     })
 
     it('says why a node does not start from a linked data folder', async () => {

@@ -26,16 +26,6 @@ describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('an export', { timeout: 240_000 }, 
     })
   })
 
-  it('stops no primary whose append-only file is switched off, and would be loaded', async () => {
-    const { lab, shell, untilSays } = await started(...ONE_SHARD, '--replicas', '0')
-    expect(await lab.shell('./cli.sh config set appendonly no\n./cli.sh set b later\n./stop.sh')).toMatchObject({
-      code: 1,
-      stderr: expect.stringContaining('runs without its append-only file') as string,
-    })
-    await shell('./cli.sh config set appendonly yes\n./stop.sh\n./start.sh')
-    await untilSays('./cli.sh get b', /^later/)
-  })
-
   it('promotes no replica that had only a snapshot, and keeps that snapshot', async () => {
     const { lab, shell, untilSays } = await started(...ONE_SHARD)
     await untilSays('./cli.sh -p 7001 dbsize', /^1/)

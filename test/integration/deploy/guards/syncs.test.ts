@@ -85,10 +85,10 @@ describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('an export', { timeout: 240_000 }, 
     await untilSays('./cli.sh get b', /^kept/)
   })
 
-  it('lets replicas sync after the terminal that started it has closed', async () => {
+  it('lets replicas sync after the process group that started it was killed', async () => {
     const { shell } = await started(...ONE_SHARD)
     await shell(
-      './stop.sh\nrm -r data\nsetsid -w sh -c "./start.sh; kill -HUP 0" || :\nWAIT_SECONDS=60 ./create-cluster.sh',
+      './stop.sh\nrm -r data\nsetsid -w sh -c "./start.sh; kill -KILL 0" || :\nWAIT_SECONDS=60 ./create-cluster.sh',
     )
   })
 })

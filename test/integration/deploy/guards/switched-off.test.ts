@@ -1,0 +1,38 @@
+import { describe, expect, it } from 'vitest'
+import { lacksLab, startedPlan } from '../running-export.ts'
+
+const WHAT = 'the guards of an export: an append-only file that is switched off'
+
+describe.skipIf(lacksLab(WHAT, 'redis-7.4', 'redis-6.2'))(
+  'an export whose append-only file was switched off',
+  { timeout: 240_000 },
+  () => {
+    it('stops the primary only when the file is on again and rewritten, even if a snapshot delays that', async () => {
+      const { lab, env, shell, untilSays } = await startedPlan('redis-7.4', { replicaCounts: [0] })
+      expect(await lab.shell('./cli.sh config set appendonly no\n./cli.sh set b later\n./stop.sh', env)).toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining('runs without its append-only file'),
+      })
+      await shell(
+        './cli.sh config set rdb-key-save-delay 4000000\n./cli.sh bgsave\n./cli.sh config set rdb-key-save-delay 0',
+      )
+      await shell('./cli.sh config set appendonly yes\n./stop.sh\n./start.sh')
+      await untilSays('./cli.sh get b', /^later/)
+    })
+
+    it.each(['redis-7.4', 'redis-6.2'] as const)(
+      'on %s, does not start a promoted replica with the old file',
+      async (kind) => {
+        const { lab, env, shell, untilSays } = await startedPlan(kind, { replicaCounts: [1] })
+        await shell('./cli.sh -p 7001 config set appendonly no\n./cli.sh set b later')
+        await untilSays('ls data/7001/appendonlydir || :', /failed-rewrite/)
+        await shell('./pre-stop.sh 127.0.0.1:7000\nkill -9 "$(cat data/7001/redis.pid)"\nsleep 0.3')
+        expect(await lab.shell('./start.sh 7001', env)).toMatchObject({
+          code: 1,
+          stderr: expect.stringContaining('with older keys'),
+        })
+        expect(await shell('./cli.sh -p 7000 dbsize')).toBe('1\n')
+      },
+    )
+  },
+)
