@@ -29,7 +29,7 @@ describe.skipIf(lacksLab(WHAT, ...KINDS, 'redis-7.4'))('an export', () => {
       await shell('pid=$(cat data/7003/redis.pid)\nkill -9 $pid $(cat /proc/$pid/task/$pid/children)')
       expect(await lab.shell('./start.sh 7003', env)).toMatchObject({
         code: 1,
-        stderr: expect.stringContaining('not finished its append-only file') as string,
+        stderr: expect.stringContaining('not finished after a sync') as string,
       })
       lab.edit('conf/redis-7003.conf', 'rdb-key-save-delay 1000000', '')
       await shell('rm data/7003/nodes.conf')
