@@ -34,9 +34,12 @@ const LEFT = anyOf(
 /**
  * With a validity factor of 0, a replica that has restarted stands for election however old its keys are, and its
  * primary then copies it. Without an ACL log, create-cluster.sh can't see a replica that waits with the only keys.
+ * Without replica migration, a former primary whose successor has gained a slot deletes its keys when it returns.
  */
 const defeatsGuard = (name: string, value: string): boolean =>
-  ['cluster-replica-validity-factor', 'acllog-max-len'].includes(name) && value === '0'
+  ['cluster-replica-validity-factor 0', 'acllog-max-len 0', 'cluster-allow-replica-migration no'].includes(
+    `${name} ${value}`,
+  )
 /** A server's words go into files that others run. These can't be more than one line. */
 const PLAIN_VALUE = /^[\w .%$:!+@=-]{0,200}$/
 /** Before 7.0, each line of these takes one group of words. */

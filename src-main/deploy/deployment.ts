@@ -36,6 +36,7 @@ export function deploymentOf(format: DeployFormat, blueprint: Blueprint, layout:
   const nodes = placeNodes(blueprint.shards, hosts, layout.firstPort)
   const isLocalTrial = format === 'redis-conf' && hosts.every(isLoopbackIp) && !blueprint.needsPassword
   const isPersistent = layout.withoutPersistence !== true
+  const settings = withPersistence(blueprint.settings, isPersistent)
   const warnings: ExportWarning[] = [
     ...warnIf(isPersistent && !blueprint.settings.includes('appendonly yes'), 'aof-added'),
     ...warnIf(!isPersistent, 'no-persistence'),
@@ -53,10 +54,7 @@ export function deploymentOf(format: DeployFormat, blueprint: Blueprint, layout:
     hosts,
     nodes,
     warnings,
-    settings: [
-      ...withPersistence(blueprint.settings, isPersistent),
-      ...replicationSettings(isScheduled || hosts.length > 1),
-    ],
+    settings: [...(isScheduled || hosts.length > 1 ? withFixedReplicas(settings) : settings), ...SYNC_SETTINGS],
     needsPassword: !isLocalTrial && layout.withoutPassword !== true,
     tls: blueprint.tls ?? (layout.withTls === true ? { authClients: 'no' } : undefined),
   }
@@ -95,17 +93,18 @@ function withPersistence(settings: readonly string[], isPersistent: boolean): re
     : [...settings.filter((line) => !line.startsWith('appendonly ')), 'appendonly yes']
 }
 
-function replicationSettings(isSpread: boolean): string[] {
+const SYNC_SETTINGS = [
+  '# start-node.sh holds full syncs back until the node has its place, which works only for diskless ones.',
+  'repl-diskless-sync yes',
+  '# Nodes restart one at a time, so there is no second replica to wait for.',
+  'repl-diskless-sync-delay 0',
+]
+
+/** With `cluster-allow-replica-migration no`, a former primary of Redis could delete its keys when it returns. */
+function withFixedReplicas(settings: readonly string[]): string[] {
   return [
-    '# start-node.sh holds full syncs back until the node has its place, which works only for diskless ones.',
-    'repl-diskless-sync yes',
-    '# Nodes restart one at a time, so there is no second replica to wait for.',
-    'repl-diskless-sync-delay 0',
-    ...(isSpread
-      ? [
-          '# A replica that moved to another shard could share a machine with its new primary.',
-          'cluster-allow-replica-migration no',
-        ]
-      : []),
+    ...settings.filter((line) => !line.startsWith('cluster-migration-barrier ')),
+    '# A replica that moved to another shard could share a machine with its new primary.',
+    'cluster-migration-barrier 1000',
   ]
 }

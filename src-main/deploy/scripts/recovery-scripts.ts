@@ -134,6 +134,21 @@ listed_replicas() {
   }' "$STATE"
 }
 
+# has_older_claim VIEW: that node, or its primary, claims a slot of this node and has not heard that this one took over.
+has_older_claim() {
+  { grep myself "$STATE"; echo "$1" | grep '^[^ ]* [^ ]* myself'; echo "$1"; } | awk '
+    NR == 1 { epoch = $7 + 0; for (n = 9; n <= NF; n++) own[n] = $n; next }
+    NR == 2 { shard = $4 == "-" ? $1 : $4; next }
+    $1 == shard && $7 + 0 <= epoch {
+      for (n = 9; n <= NF; n++) for (at in own) {
+        a = split($n, theirs, "-"); b = split(own[at], ours, "-")
+        if ($n ~ /^[0-9]/ && own[at] ~ /^[0-9]/ && theirs[1] + 0 <= ours[b] + 0 && ours[1] + 0 <= theirs[a] + 0) found = 1
+      }
+    }
+    END { exit !found }'
+}
+is_empty() (state=$(ask "$1" info); has "$state" loading:0 && ! has "$state" 'db[0-9]*:keys=.*')
+
 # spares_replicas NODE...: one of them has taken over, or each says that it has no keys of this node. One that does not answer, or is "unknown", may have them.
 spares_replicas() (
   followers='' has_keys='' is_unsure=''
@@ -141,10 +156,14 @@ spares_replicas() (
     [ "$node" != unknown ] || { is_unsure=yes; continue; }
     view=$(ask "$node" cluster nodes)
     line=$(echo "$view" | grep '^[^ ]* [^ ]* myself') || { is_unsure=yes; continue; }
-    if has "$(listed_replicas 1)" "\${line%% *}" && has "$line" '.*connected [0-9].*' && has "$view" "$OWN_ID .*connected"; then exit 0; fi
-    has "$line" ".* $OWN_ID .*" || continue
-    followers="$followers $node" state=$(ask "$node" info)
-    has "$state" loading:0 && ! has "$state" 'db[0-9]*:keys=.*' || has_keys=yes
+    if has "$(listed_replicas 1)" "\${line%% *}" && has "$line" '.*connected [0-9].*' && has "$view" "$OWN_ID .*connected" && ! has_older_claim "$view"; then exit 0; fi
+    if has "$line" ".* $OWN_ID .*"; then
+      followers="$followers $node"
+      is_empty "$node" || has_keys=yes
+    elif has_older_claim "$view"; then
+      # It becomes a replica when it hears of the failover.
+      is_empty "$node" || is_unsure=yes
+    fi
   done
   [ -z "$is_unsure" ] || exit 1
   [ -z "$has_keys" ] || { promote_newest $followers && sleep 1; exit 1; }
