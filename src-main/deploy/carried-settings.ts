@@ -31,15 +31,18 @@ const LEFT = anyOf(
   /^io-threads|cpulist$|^oom-score|^enable-|^shutdown-on|^tls-dh-params-file$/,
   /^(activedefrag|socket-mark-id|ignore-warnings|replica-priority|replica-announced|replica-serve-stale-data|cluster-replica-no-failover|cluster-preferred-endpoint-type)$/,
 )
-/**
- * With a validity factor of 0, a replica that has restarted stands for election however old its keys are, and its
- * primary then copies it. Without an ACL log, create-cluster.sh can't see a replica that waits with the only keys.
- * Without replica migration, a former primary whose successor has gained a slot deletes its keys when it returns.
- */
-const defeatsGuard = (name: string, value: string): boolean =>
-  ['cluster-replica-validity-factor 0', 'acllog-max-len 0', 'cluster-allow-replica-migration no'].includes(
-    `${name} ${value}`,
-  )
+/** Lines that would defeat the export's guards. */
+const UNSAFE_LINES = new Set([
+  // A replica that has restarted stands for election however old its keys are, and its primary then copies it.
+  'cluster-replica-validity-factor 0',
+  // create-cluster.sh can't see a replica that waits with the only keys.
+  'acllog-max-len 0',
+  // A former primary whose successor has gained a slot deletes its keys when it returns.
+  'cluster-allow-replica-migration no',
+  // A replica empties itself before it has the new keys, and may be elected so.
+  'repl-diskless-load flushdb',
+  'repl-diskless-load flush-before-load',
+])
 /** A server's words go into files that others run. These can't be more than one line. */
 const PLAIN_VALUE = /^[\w .%$:!+@=-]{0,200}$/
 /** Before 7.0, each line of these takes one group of words. */
@@ -78,7 +81,8 @@ export function carrySettings(
       !(server === 'valkey' && OTHER_IN_VALKEY.test(name))
     )
       continue
-    if (LEFT.test(setting.name) || defeatsGuard(setting.name, value) || !PLAIN_VALUE.test(value)) left.push(name)
+    if (LEFT.test(setting.name) || UNSAFE_LINES.has(`${setting.name} ${value}`) || !PLAIN_VALUE.test(value))
+      left.push(name)
     else lines.push(...wordsOf(setting, value).map((words) => `${name} ${words}`))
   }
   return { lines, left }

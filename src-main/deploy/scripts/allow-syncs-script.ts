@@ -54,7 +54,13 @@ const UNCONFIRMED =
 
 const ALLOW_SYNCS = `has_place() {
   role=$(ask "$self" info replication)
-  if has "$role" role:slave; then needs_confirmation=''; has "$role" master_link_status:up || { greet_primary; false; }; return; fi
+  if has "$role" role:slave; then
+    needs_confirmation=''
+    has "$role" master_link_status:up || { greet_primary; return 1; }
+    # It may have joined another shard, while a replica of the lost primary at its address still waits.
+    knows_all_slots "$self"
+    return
+  fi
   has "$role" role:master || return 1
   if serves_slots "$self"; then
     [ -z "$needs_confirmation" ] || is_confirmed || return 1

@@ -81,8 +81,8 @@ all_new() { for each in $NODES; do is_new "$each" || return 1; done; }
 check_no_replica_waits() {
   for each in $NODES; do
     user=$(ask "$each" config get masteruser | sed -n 2p)
-    [ -z "$user" ] || ! ask "$each" acl log | grep -qxF "$user" ||
-      fail "A replica that this export does not list has tried to sync from $each, and may have the only keys. ACL LOG there shows its address. Save its files. To start with an empty cluster anyway, stop it, and run ACL LOG RESET at $each."
+    { [ -z "$user" ] || ! ask "$each" acl log | grep -qxF "$user"; } && has "$(ask "$each" info replication)" connected_slaves:0 ||
+      fail "A replica that this export does not list has tried to sync from $each, and may have the only keys. ACL LOG or INFO there shows its address. Save its files. To start with an empty cluster anyway, stop it, and run ACL LOG RESET at $each."
   done
 }
 
@@ -99,9 +99,6 @@ smallest_shard() {
   for each in $NODES; do ! serves_slots "$each" || { id=$(id_of "$each") && echo "$(size_of "$id") $id"; }; done | sort -n | awk 'NR == 1 { print $2 }' | grep .
 }
 
-# may_follow NODE ID
-may_follow() { ask "$1" cluster nodes | grep -q "^$2 .*connected [0-9]" || knows_all_slots "$1"; }
-
 # follow NODE MATE SIZE. A node that has slots or a primary stays as it is.
 # An earlier export with fewer replicas gave the ports to other shards, so the planned shard may have its SIZE already.
 follow() {
@@ -109,7 +106,7 @@ follow() {
   own=$(id_of "$1") && shard=$(shard_of "$2") || fail "$1 or $2 does not answer."
   [ "$(size_of "$shard")" -lt "$3" ] || shard=$(smallest_shard "$1") ||
     fail "The shard of $2 has its $3 nodes already, so the shards are not those of this export. Give $1 a primary on another machine with CLUSTER REPLICATE, and run this again."
-  within 20 may_follow "$1" "$shard" || fail "The shard of $2 has no primary with slots, and a replica may have its only keys. If its primary is only stopped, start it. Go on as follows only if that one has lost its files. ${CHOOSE_BY_HAND}."
+  within 20 knows_all_slots "$1" || fail "$1 joins no shard while some slots have no primary that answers: a replica may have their only keys. CLUSTER NODES at $2 shows that shard. If its primary is only stopped, start it. Go on as follows only if that one has lost its files. ${CHOOSE_BY_HAND}."
   must "$1" cluster replicate "$shard"
   NEW_REPLICAS="$NEW_REPLICAS $own" SHARD_IDS=$(echo "$SHARD_IDS" | sed "s/$own/$shard/")
 }

@@ -84,6 +84,8 @@ newest_of() (
     # INFO says role:master of a replica that has started without its primary's address.
     is_replica "$node" && has "$state" loading:0 || fail "$node does not answer as a replica, and may have the newest keys."
     ask "$node" config get replica-priority | grep -q '^[1-9]' || fail "$node is kept out of failovers by replica-priority 0: it stopped before it had saved its last sync, so its keys are old, or it had no append-only file."
+    # As a primary, it would rewrite its append-only file from what the unfinished load has left in memory.
+    has "$state" aof_enabled:1 || ask "$node" config get appendonly | grep -qx no || fail "$node has begun to load a sync, and may have keys only in its append-only file. Restart it first."
     id=$(echo "$state" | sed -n 's/^master_replid://p') offset=$(echo "$state" | sed -n 's/^master_repl_offset://p')
     if [ $# -gt 1 ] && { [ "$id" != "\${history:-$id}" ] || has "$state" master_link_down_since_seconds:-1 || has "$state" role:master; }; then
       fail "Nothing shows which of $* has the newest keys: one has restarted, or has copied another primary."

@@ -112,11 +112,12 @@ describe.skipIf(
       const replica = release.kubelet.pods.find(
         (pod) => pod !== primary && pod.object.metadata.name.startsWith('shop-shard-0'),
       )!
-      await release.ask(primary, 'acl', 'setuser', 'default', '-psync', '-sync')
+      const user = (await release.ask(replica, 'config', 'get', 'masteruser')).split('\n')[1]!
+      await release.ask(primary, 'acl', 'setuser', user, '-psync', '-sync')
       await release.ask(primary, 'client', 'kill', 'type', 'replica')
       await until('the replica is not ready', () => !replica.isReady)
       expect([await release.ask(replica, 'ping'), primary.isReady]).toEqual(['PONG\n', true])
-      await release.ask(primary, 'acl', 'setuser', 'default', '+@all')
+      await release.ask(primary, 'acl', 'setuser', user, '+@all')
       await release.untilReady()
     })
 
@@ -383,6 +384,7 @@ describe.skipIf(
         await until('the replica has them', async () => (await ask(replica, 'keys', 'newer')) === 'newer\n')
 
         release.holdBack(former, successor, replica)
+        await until('its pod has been made again', () => kubelet.pod(former))
         kubelet.nextAddresses.set(former, kubelet.pod(successor).address)
         await kubelet.lose(
           [successor, replica, former].map((name) => kubelet.pod(name)),

@@ -85,7 +85,7 @@ function addReplicas(
     `In the file, change \`replicas\` in each StatefulSet, and the number after its name in the ConfigMaps \`${name}-shard-…\`. Then apply it as above. \`kubectl scale\` alone does not tell the other pods.`,
     `For more shards, or the scripts of a newer Slotscope, export the running cluster. ${NOT_FROM_A_PLAN} Keep \`kubectl port-forward pod/${namesOf(deployment).statefulSet(0)}-0 ${FORWARDED_PORT}:${PORTS.client}\` running, and add \`--masters\` or \`--replicas\` to change those numbers:`,
     [exportAgainCommand(deployment, `127.0.0.1:${FORWARDED_PORT}`, options)],
-    `Your edits may be missing there. Compare with \`kubectl diff -f ${nextFolder(deployment)}/${name}.yaml\`, and repeat them in the new file. Then put it in the place of this one, and apply it as above.`,
+    `Your edits may be missing there, and its shards are numbered by their lowest slots, which a reshard may have changed. Compare with \`kubectl diff -f ${nextFolder(deployment)}/${name}.yaml\`, and repeat them in the new file. Then put it in the place of this one, and apply it as above.`,
   ]
 }
 

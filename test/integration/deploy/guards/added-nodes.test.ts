@@ -34,6 +34,31 @@ describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('create-cluster.sh', { timeout: 240
     expect(await shell('./cli.sh -p 7009 dbsize')).toBe('1\n')
   })
 
+  it('starts no empty cluster while a replica that logs in as default waits for a sync', async () => {
+    const running = await started(...LONE_NODE)
+    const { lab, shell, untilSays } = running
+    await addReplica(running)
+    await shell('./cli.sh -p 7009 config set masteruser ""\n./cli.sh -p 7009 config set masterauth ""')
+    await shell('./stop.sh 7000\nrm -r data/7000\n./start.sh 7000')
+    await untilSays('./cli.sh info replication', /connected_slaves:1/)
+    expect((await lab.shell('./create-cluster.sh')).stderr).toContain('may have the only keys')
+    expect(await shell('./cli.sh -p 7009 dbsize')).toBe('1\n')
+  })
+
+  it('joins an empty node to no other shard while only an added replica follows the lost primary', async () => {
+    const running = await started('--masters', '2')
+    const { lab, shell, untilSays } = running
+    await addReplica(running)
+    await shell('./cli.sh -p 7002 cluster replicate "$(./cli.sh -p 7001 cluster myid)"')
+    await shell('./stop.sh 7000\nrm -r data/7000\n./start.sh')
+    await untilSays('./cli.sh -p 7002 cluster nodes', /noaddr/)
+    expect(await lab.shell('WAIT_SECONDS=5 ./create-cluster.sh')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('joins no shard'),
+    })
+    expect(await shell('./cli.sh -p 7009 keys "*"')).toBe('b\n')
+  })
+
   it('promotes nobody over an added primary that is only stopped', async () => {
     const running = await started(...ONE_SHARD)
     const { lab, shell, untilSays } = running
