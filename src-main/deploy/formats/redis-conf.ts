@@ -118,6 +118,8 @@ for port in "$@"; do
     fail "Nothing was stopped. The node at port $port can't write its append-only file, and has its last writes only in memory. Make room on its disk, run BGREWRITEAOF there, and run this again. To give those writes up, run: ./cli.sh -p $port shutdown nosave"
   ! has_left_aof "$port" ||
     fail "Nothing was stopped. The primary at port $port runs without its append-only file, but its next start needs that file. Set 'appendonly' to yes there with CONFIG SET, and run this again."
+  # allow-syncs.sh may not have seen the repair yet.
+  ! has_settled_aof "$(ask "$HOST:$port" info persistence)" || rm -f "$HERE/data/$port"/*/failed-rewrite
 done
 
 for port in "$@"; do

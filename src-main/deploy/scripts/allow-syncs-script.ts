@@ -21,7 +21,15 @@ const MARK_STALE_AOF = `# The server keeps no sign on disk that it has stopped s
 mark_stale_aof() {
   state=$(ask "$self" info persistence) mark=$aof_folder/failed-rewrite
   if has_failed_rewrite "$state" || has_switched_off_aof "$self" "$state"; then mkdir -p "$aof_folder" && touch "$mark"
-  elif [ -e "$mark" ] && has_settled_aof "$state"; then rm "$mark"; fi
+  elif [ -e "$mark" ] && has_settled_aof "$state"; then rm -f "$mark"; fi
+  if has "$state" '.*NOAUTH.*' || has "$state" '.*NOPERM.*'; then log_in_again; else refusals=0; fi
+}
+
+# The password may have been changed at run time.
+log_in_again() {
+  [ ! -s "$SECRETS/password" ] || export REDISCLI_AUTH="$(tr -d '\\r' < "$SECRETS/password")"
+  refusals=$((\${refusals:-0} + 1))
+  [ "$refusals" != 2 ] || echo "$self refuses the login of allow-syncs.sh, so nothing notices if it stops writing its append-only file. Give the node its present password, and restart it." >&2
 }
 `
 
@@ -94,7 +102,7 @@ allow_failover() {
 export function allowSyncsScript(mates = LISTED_MATES): DeployFile {
   return clusterScript(
     'allow-syncs.sh',
-    'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, makes the user that nodes log in with, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node or a former primary at the address of the present one, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.\nIt then stays, to mark an append-only file that the server no longer writes.',
+    'allow-syncs.sh SERVER CONF [OPTION VALUE...]: runs beside the server, makes the user that nodes log in with, and ends the delay of full syncs when the node has its place.\nUntil then it may be an empty node or a former primary at the address of the present one, and a replica that copied it would lose its keys.\nA replica that started with old keys may take part in failovers from then on.\nFor as long as the server runs, it also marks an append-only file that the server no longer writes.',
     `# It must outlive the terminal and the caller's process group, as a daemon does.
 trap '' HUP
 if [ -z "\${IS_DETACHED:-}" ] && [ "$(setting daemonize "$@")" = yes ] && command -v setsid >/dev/null; then exec env IS_DETACHED=yes setsid sh "$0" "$@"; fi
@@ -120,17 +128,22 @@ is_running() {
   kill -0 "\${pid:-$SERVER_PID}" 2>/dev/null || { [ -z "$pid" ] && within 30 is_live "$self"; }
 }
 
-pid='' rounds=0 needs_confirmation=''
+end_holds() {
+  rounds=0
+  while :; do
+    is_running || exit 0
+    # Any client's PSYNC can end the delay, so the user comes late too. But Valkey needs it to move the first slots to a node.
+    if { { [ -z "$needs_confirmation" ] && knows_all_slots "$self"; } || has_place; } && admit_self && has_place && allow_failover "$@" && allow "$@"; then break; fi
+    rounds=$((rounds + 1))
+    if [ -n "$needs_confirmation" ] && [ "$rounds" -ge 10 ] && [ -z "\${has_warned:-}" ] && serves_slots "$self"; then has_warned=yes; echo "${UNCONFIRMED}" >&2; fi
+    if [ "$rounds" -lt 200 ]; then sleep 0.5; else sleep 3; fi
+  done
+  greet
+}
+
+pid='' needs_confirmation=''
 ! has_saved_slots "$folder/nodes.conf" || needs_confirmation=yes
-while :; do
-  is_running || exit 0
-  # Any client's PSYNC can end the delay, so the user comes late too. But Valkey needs it to move the first slots to a node.
-  if { { [ -z "$needs_confirmation" ] && knows_all_slots "$self"; } || has_place; } && admit_self && has_place && allow_failover "$@" && allow "$@"; then break; fi
-  rounds=$((rounds + 1))
-  if [ -n "$needs_confirmation" ] && [ "$rounds" -ge 10 ] && [ -z "\${has_warned:-}" ] && serves_slots "$self"; then has_warned=yes; echo "${UNCONFIRMED}" >&2; fi
-  if [ "$rounds" -lt 200 ]; then sleep 0.5; else sleep 3; fi
-done
-greet &
+end_holds "$@" &
 # BusyBox's timeout would leave a process behind each time.
 TIMEOUT=
 # The shell reads no further line after this loop, because a later export may have replaced the file by then.

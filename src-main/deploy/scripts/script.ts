@@ -94,12 +94,8 @@ is_ready() (is_in_sync "$1" && ! holds_syncs "$1" && state=$(ask "$1" info) && h
 # is_there FILE...: whether any of them exists.
 is_there() { for file in "$@"; do [ ! -e "$file" ] || return 0; done; return 1; }
 # has_stale_aof AOF_FOLDER: from 7.0 on, this file is there only during the rewrite that follows a full sync.
-# If that fails, the server deletes the file. allow-syncs.sh then leaves a mark, as it does if the file is switched off. A later write shows that the mark is out of date.
-has_stale_aof() (
-  ! is_there "$1"/temp-*.incr || exit 0
-  for file in "$1"/*.incr.aof "$1"/../appendonly.aof; do [ ! "$file" -nt "$1/failed-rewrite" ] || exit 1; done
-  [ -e "$1/failed-rewrite" ]
-)
+# If that fails, the server deletes the file. allow-syncs.sh then leaves a mark, as it does if the file is switched off.
+has_stale_aof() { is_there "$1"/temp-*.incr "$1/failed-rewrite"; }
 # has_saved_slots NODES_CONF
 has_saved_slots() { [ -s "$1" ] && awk '$3 ~ /myself/ && NF > 8 { found = 1 } END { exit !found }' "$1"; }
 # has_old_keys FOLDER: before-start.sh has moved such a file aside, and the node has not synced since.

@@ -50,6 +50,7 @@ describe.skipIf(lacksLab(WHAT, 'redis-7.4'))('an export', { timeout: 240_000 }, 
       const { shell, untilSays } = await failed()
       await shell(`${untilMarked}\n${promote}\n${makeRoom}\n./cli.sh -p 7001 bgrewriteaof`)
       await untilSays('./cli.sh -p 7001 info persistence', /aof_last_bgrewrite_status:ok/)
+      await untilSays('ls data/7001/appendonlydir | grep -c failed-rewrite || :', /^0/)
       await shell(`${crash}\n./start.sh 7001`)
       await untilSays('./cli.sh -p 7001 get b', /^later/)
     })

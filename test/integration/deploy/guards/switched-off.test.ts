@@ -20,6 +20,17 @@ describe.skipIf(lacksLab(WHAT, 'redis-7.4', 'redis-6.2'))(
       await untilSays('./cli.sh get b', /^later/)
     })
 
+    it('marks it on a primary that is not confirmed yet and has a new password, and a copy of the folder keeps the mark', async () => {
+      const { lab, env, shell, untilSays } = await startedPlan('redis-7.4', { replicaCounts: [1] })
+      await shell('./stop.sh\n./start.sh 7000')
+      await untilSays('cat log/redis-7000.log', /may have been replaced/)
+      await shell('./cli.sh acl setuser default resetpass ">other"\nmkdir -p secrets\necho other > secrets/password')
+      await shell('./cli.sh config set appendonly no')
+      await untilSays('ls data/7000/appendonlydir', /failed-rewrite/)
+      await shell('kill -9 "$(cat data/7000/redis.pid)"\nsleep 1\ntouch data/7000/appendonlydir/*.aof')
+      expect((await lab.shell('./start.sh 7000', env)).stderr).toContain('with older keys')
+    })
+
     it.each(['redis-7.4', 'redis-6.2'] as const)(
       'on %s, does not start a promoted replica with the old file',
       async (kind) => {
