@@ -26,7 +26,7 @@ mark_stale_aof() {
   elif ! has_settled_aof "$state"; then :
   elif [ -e "$mark" ]; then mv "$mark" "$spare"
   elif [ ! -e "$spare" ]; then mkdir -p "$aof_folder" && touch "$spare"; fi
-  if has "$state" '.*NOAUTH.*' || has "$state" '.*NOPERM.*'; then log_in_again; else refusals=0; fi
+  case $state in *NOAUTH* | *NOPERM*) log_in_again ;; *) refusals=0 ;; esac
 }
 
 # The password may have been changed at run time.

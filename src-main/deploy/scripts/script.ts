@@ -52,7 +52,15 @@ must() {
 
 # field NODE NAME COMMAND...
 field() (node=$1; name=$2; shift 2; ask "$node" "$@" | sed -n "s/^$name://p")
-has() { printf '%s\\n' "$1" | grep -qx "$2"; }
+NEWLINE='
+'
+# has TEXT PATTERN: a whole line matches. Probes ask this many times, so plain text is found without starting a process.
+has() {
+  case $2 in
+    *[!a-z0-9_:-]*) printf '%s\\n' "$1" | grep -qx "$2" ;;
+    *) case $NEWLINE$1$NEWLINE in *"$NEWLINE$2$NEWLINE"*) ;; *) false ;; esac ;;
+  esac
+}
 # An error reply is an answer too. A server whose disk is full says MISCONF, and may have writes only in memory.
 is_live() { ask "$1" ping | grep -Eq '^(PONG|[A-Z]{3,} )'; }
 # Only a refusal shows that no server runs. One that does not answer may be stalled or cut off.
