@@ -223,17 +223,22 @@ for (const kind of KINDS)
     })
 
     it('begins a shard anew on the replica that takes over, and misses no key', async () => {
-      const search = new KeySearch(await reachAt(nodes[0]!), {
-        filter: { pattern: '' },
-        separator: undefined,
-        speed: 'fast',
-        limits: PAUSING,
+      const reach = await reachAt(nodes[0]!)
+      // The first answer pauses the search, and another shard may not have been asked by then.
+      const { search, running } = await until('a search has paused after every shard has begun', async () => {
+        const search = new KeySearch(reach, {
+          filter: { pattern: '' },
+          separator: undefined,
+          speed: 'fast',
+          limits: PAUSING,
+        })
+        const running = search.run()
+        await until('it has paused', () => search.view(0, 0).state === 'paused')
+        if (search.view(0, 0).progress?.shards.every(({ foundCount }) => foundCount > 0)) return { search, running }
+        search.stop()
+        await running
+        return undefined
       })
-      const running = search.run()
-      await until('every shard has begun', () =>
-        search.view(0, 0).progress?.shards.every(({ foundCount }) => foundCount > 0),
-      )
-      expect(search.view(0, 0).state).toBe('paused')
       await nodes[1]!.crash()
       search.resume()
       await running

@@ -4,6 +4,8 @@ import { AttackedNode } from './attacked-node.ts'
 const READONLY = /^-ERR (user_script:1: )?Attempt to modify a readonly table script: /
 /** A script runs in one turn until it makes way, and may take as long as busy-reply-threshold; these are over long before. */
 const SCRIPT_TURN_MS = 1000
+/** One that is busy inside a library can't make way, and is ended 5 s past busy-reply-threshold. */
+const UNBROKEN_TURN_MS = 10_000 + SCRIPT_TURN_MS
 
 let node: AttackedNode
 beforeAll(async () => {
@@ -183,10 +185,6 @@ describe('the libraries that come with it', () => {
       expectContained(
         [
           ["return #cjson.encode(('x'):rep(60000000))", /^-ERR .*not enough memory/],
-          [
-            "return #cjson.encode(('\\1'):rep(23000000))",
-            /^-ERR .*(not enough memory|Script ran for \d+ milliseconds past)/,
-          ],
           ["return #cmsgpack.pack(('x'):rep(60000000))", /^-ERR .*not enough memory/],
           [
             "return cjson.decode(('['):rep(100000))",
@@ -209,6 +207,17 @@ describe('the libraries that come with it', () => {
       ),
     60_000,
   )
+
+  it('CVE-2022-24834: cjson of a text that its escapes make six times as large', () =>
+    expectContained(
+      [
+        [
+          "return #cjson.encode(('\\1'):rep(23000000))",
+          /^-ERR .*(not enough memory|Script ran for \d+ milliseconds past)/,
+        ],
+      ],
+      UNBROKEN_TURN_MS,
+    ))
 
   it('struct with sizes and offsets that wrap', () =>
     expectContained([
