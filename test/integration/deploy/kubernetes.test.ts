@@ -13,7 +13,7 @@ import { Release } from './release.ts'
 
 const WHAT = 'the export for Kubernetes'
 const SLOW = { timeout: 600_000 }
-const KINDS = kindsOr('valkey-9')
+const KINDS = kindsOr('valkey-9.0')
 let plane: ControlPlane
 
 describe.skipIf(
