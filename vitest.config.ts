@@ -1,39 +1,41 @@
 import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
-import { longestFirst } from './test/tools/suite/longest-first.ts'
+import { mixedOrder } from './test/tools/suite/file-order.ts'
+import { reusingPool } from './test/tools/suite/reusing-pool.ts'
 
 // Tests start thousands of processes, which load the same modules.
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, '.cache/compiled')
-
-const withServers = {
-  testTimeout: 120_000,
-  hookTimeout: 120_000,
-  fsModuleCache: true,
-  expect: { poll: { timeout: 25_000 } },
-  alias: { './worker-entry.ts': join(import.meta.dirname, 'test/tools/support/built-worker-entry.ts') },
-  globalSetup: ['test/tools/suite/build-first.ts'],
-}
 
 export default defineConfig({
   test: {
     // A file with servers waits for them much of the time, so two cores carry more than two files.
     maxWorkers: 5,
     sequence: {
-      sequencer: longestFirst(
+      sequencer: mixedOrder(
         'deploy/kubernetes',
-        'packaging/installed',
-        'topology/trials',
-        'drills/drills',
-        'packaging/installed-suites',
-        'home/lessons',
-        'change/changes',
-        'e2e/looks',
-        'machines/units',
         'guards/failovers',
+        'packaging/installed',
+        'machines/units',
+        'packaging/installed-suites',
+        'guards/syncs',
+        'e2e/looks',
+        'deploy/export',
+        'trib/atomic',
+        'machines/restarts',
+        'trib/atomic-crash',
+        'deploy/compose',
+        'trib/transcripts',
+        'machines/unsaved-syncs',
+        'proxy/write-order',
+        'deploy/review',
+        'trib/crash',
+        'guards/saved-keys',
+        'topology/trials',
+        'guards/upgrades',
       ),
     },
     projects: [
-      // They need no server, process or thread beside this one, and can share their workers.
+      // They need no server, process or thread beside this one.
       {
         test: {
           name: 'unit',
@@ -44,8 +46,21 @@ export default defineConfig({
           isolate: false,
         },
       },
-      { test: { ...withServers, name: 'integration', include: ['test/integration/**/*.test.ts'] } },
-      { test: { ...withServers, name: 'e2e', include: ['test/e2e/**/*.test.ts'] } },
+      {
+        test: {
+          name: 'servers',
+          include: ['test/{integration,e2e}/**/*.test.ts'],
+          testTimeout: 120_000,
+          hookTimeout: 120_000,
+          fsModuleCache: true,
+          pool: reusingPool,
+          isolate: false,
+          expect: { poll: { timeout: 25_000 } },
+          alias: { './worker-entry.ts': join(import.meta.dirname, 'test/tools/support/built-worker-entry.ts') },
+          globalSetup: ['test/tools/suite/build-first.ts'],
+          setupFiles: ['test/tools/suite/between-files.ts'],
+        },
+      },
     ],
   },
 })

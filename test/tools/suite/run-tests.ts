@@ -14,15 +14,15 @@ export interface TestOutcome {
   readonly errors: readonly string[]
 }
 
-/** Runs Vitest's projects in one pool, so that no core idles between them. Files that only timed out run once more. */
-export function runTests(projects: readonly string[], options: readonly string[] = []): TestOutcome {
-  const chosen = projects.map((project) => `--project=${project}`)
-  const first = runVitest([...chosen, ...options], projects.join('-'))
+/** Runs these folders of `test` in one pool, so that no core idles between them. Files that only timed out run once more. */
+export function runTests(stages: readonly string[], options: readonly string[] = []): TestOutcome {
+  const folders = stages.map((stage) => `test/${stage}/`)
+  const first = runVitest([...folders, ...options], stages.join('-'))
   const timedOut = first.files.filter(hasOnlyTimedOut)
   if (timedOut.length === 0) return { files: first.files, timedOut, errors: first.unhandledErrors }
   process.stdout.write(`\nTimed out, so these files run once more:\n  ${failureLines(timedOut).join('\n  ')}\n`)
   const names = timedOut.map(({ file }) => file)
-  const second = runVitest([...chosen, '--maxWorkers=2', ...names], `${projects.join('-')}-again`)
+  const second = runVitest(['--maxWorkers=2', ...names], `${stages.join('-')}-again`)
   const files = first.files.map((result) => second.files.find(({ file }) => file === result.file) ?? result)
   return { files, timedOut, errors: [...first.unhandledErrors, ...second.unhandledErrors] }
 }

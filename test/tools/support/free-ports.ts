@@ -3,7 +3,7 @@ import { reservePort } from './reserved-port.ts'
 
 /**
  * `count` client ports on 127.0.0.1 whose bus ports (port + 10000) are free too.
- * Below the range the system hands out by itself, so that no client connection sits on one. Nobody else is given them while this process lives.
+ * Below the range the system hands out by itself, so that no client connection sits on one. Nobody else is given them while this test file runs.
  */
 export async function freePorts(count: number): Promise<number[]> {
   const ports: number[] = []

@@ -2,6 +2,9 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
 import { keySlot } from '../../../../src-main/engine/key-slot.ts'
 import { runTrib } from '../../../../src-main/trib/command-line/run.ts'
+import * as hiddenKeys from '../../../../src-main/trib/preflight/hidden-keys.ts'
+import * as moves from '../../../../src-main/trib/preflight/moves.ts'
+import * as replicaSync from '../../../../src-main/trib/preflight/replica-sync.ts'
 import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import { isKindMissing, type RealKind } from '../../../tools/support/server-kinds.ts'
 import { until } from '../../../tools/support/until.ts'
@@ -10,14 +13,10 @@ import { leaveStrays, namesIn, operationIn, sizesOf, slotsAt, threePrimaries, wr
 import { ROUNDS } from './rounds.ts'
 
 /* trib runs in this process, without its preflight, so that real servers really lose keys. */
-vi.mock('../../../../src-main/trib/preflight/moves.ts', () => ({
-  preflightMoves: async () => ({ keyByKey: new Map(), warnings: [] }),
-}))
-vi.mock('../../../../src-main/trib/preflight/replica-sync.ts', () => ({
-  refuseUnsyncedReplica: async () => undefined,
-  refuseUnfitReplica: async () => undefined,
-}))
-vi.mock('../../../../src-main/trib/preflight/hidden-keys.ts', () => ({ countHiddenKeys: async () => 0 }))
+vi.spyOn(moves, 'preflightMoves').mockImplementation(async () => ({ keyByKey: new Map(), warnings: [] }))
+vi.spyOn(replicaSync, 'refuseUnsyncedReplica').mockResolvedValue(undefined)
+vi.spyOn(replicaSync, 'refuseUnfitReplica').mockResolvedValue(undefined)
+vi.spyOn(hiddenKeys, 'countHiddenKeys').mockResolvedValue(0)
 
 const WHAT = 'the verification of trib'
 const KINDS = ['redis-8.8', 'redis-7.4', 'valkey-9.0', 'redis-8.6', 'redis-6.2'] as const
