@@ -1,19 +1,16 @@
 import { execFileSync } from 'node:child_process'
 import { createConnection, type AddressInfo } from 'node:net'
-import { join } from 'node:path'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import ssh2, { type Connection, type Server } from 'ssh2'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { testConnection } from '../../../../src-main/explorer/connect/connection-test.ts'
 import { pathOfProfile } from '../../../../src-main/explorer/connect/profile-path.ts'
 import type { ConnectionSecrets, TunnelProfile } from '../../../../src-main/explorer/connect/profile.ts'
-import { fingerprintOf } from '../../../../src-main/explorer/connect/ssh-tunnel.ts'
 import { isMissing } from '../../../tools/support/program.ts'
 import { startNodes, stopNodes, type TestNode } from '../../../tools/support/redis-nodes.ts'
 import { SSH_AGENT, startSshAgent, type SshAgent } from '../../../tools/support/ssh-agent.ts'
 import { lacksPasswordLogins, SSHD, startSshServer, type SshServer } from '../../../tools/support/ssh-server.ts'
 import { profileFor } from '../../../unit/explorer/connect/profiles.ts'
+import { keyPair } from './ssh-in-process.ts'
 
 /** What became of reaching a node through an SSH server: 'reached', or why not. */
 async function login(
@@ -112,29 +109,18 @@ describe.skipIf(isMissing(SSHD, 'keys for SSH servers') || isMissing(SSH_AGENT, 
 
 /** As servers do whose logins go by PAM: one prompt, or two. */
 describe('an SSH server that asks by prompts only', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'slotscope-ssh-'))
   const said: string[][] = []
   let rounds: readonly string[] = ['Password: ']
   let server: Server
   let at: Pick<SshServer, 'port' | 'username' | 'hostKey'>
 
   beforeAll(async () => {
-    execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', join(folder, 'host_key')])
-    const key = readFileSync(join(folder, 'host_key'))
-    server = new ssh2.Server({ hostKeys: [key] }, (client) => serve(client, () => rounds, said))
+    const key = keyPair('ed25519')
+    server = new ssh2.Server({ hostKeys: [key.secret] }, (client) => serve(client, () => rounds, said))
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-    const parsed = ssh2.utils.parseKey(key)
-    if (parsed instanceof Error) throw parsed
-    at = {
-      port: (server.address() as AddressInfo).port,
-      username: 'guest',
-      hostKey: fingerprintOf(parsed.getPublicSSH()),
-    }
+    at = { port: (server.address() as AddressInfo).port, username: 'guest', hostKey: key.fingerprint }
   })
-  afterAll(async () => {
-    await new Promise<void>((resolve) => server.close(() => resolve()))
-    rmSync(folder, { recursive: true, force: true })
-  })
+  afterAll(() => new Promise<void>((resolve) => server.close(() => resolve())))
 
   it('is answered with the password', async () => {
     expect(await login(nodes[0]!, at, {}, { sshPassword: 'open sesame' })).toBe('reached')
