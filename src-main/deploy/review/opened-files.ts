@@ -25,7 +25,9 @@ export class OpenedFiles extends Store {
     if (this.files.has(path)) return path
     if (isWithin(path, OPENED) && (this.#wouldBeOpened !== undefined || this.folders.size > 2)) return undefined
     const parts = path.split('/')
-    const named = [...this.files.keys()].filter((each) => each.endsWith(`/${parts.at(-1)}`) && isWithin(each, OPENED))
+    const name = `/${parts.at(-1)}`
+    const named = [...this.files.keys()].filter((each) => each.endsWith(name) && isWithin(each, OPENED))
+    if (named.length === 0) return undefined
     for (let first = 1; first < parts.length; first++) {
       const end = `/${parts.slice(first).join('/')}`
       const found = named.filter((each) => each.endsWith(end))

@@ -47,6 +47,7 @@ export function counted(first: number, last: number, step: number): string[] {
 }
 
 function withoutBraces(word: Word): Word[] {
+  if (!word.some((part) => part.kind === 'text' && part.text.includes('{'))) return [word]
   let words: Word[] = [[]]
   for (const part of word) {
     const pieces = part.kind === 'text' && !part.isQuoted ? part.text.split(/\{(\d+\.\.\d+|[^{},]*,[^{}]*)\}/) : []

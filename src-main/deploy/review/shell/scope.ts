@@ -17,7 +17,8 @@ export interface SavedVariable {
 export class Scope {
   variables = new Map<string, readonly string[]>()
   exported = new Set<string>()
-  functions = new Map<string, Command>()
+  /** Copies of a scope share it: a script has many subshells, and few of them define a function. */
+  functions: ReadonlyMap<string, Command> = new Map()
   /** `$1` and so on; undefined if the user gives them. */
   args: readonly string[] | undefined = []
   scriptPath = 'sh'
@@ -64,6 +65,10 @@ export class Scope {
     if (this.exportsAll) this.exported.add(name)
   }
 
+  define(name: string, body: Command): void {
+    this.functions = new Map(this.functions).set(name, body)
+  }
+
   saved(name: string): SavedVariable {
     return { name, value: this.variables.get(name), isExported: this.exported.has(name) }
   }
@@ -92,7 +97,6 @@ export class Scope {
     return Object.assign(new Scope(new Map(), this.folder, this.isOpen), this, {
       variables: new Map(this.variables),
       exported: new Set(this.exported),
-      functions: new Map(this.functions),
     })
   }
 
@@ -110,7 +114,7 @@ export class Scope {
           ])
       }
       for (const name of other.exported) this.exported.add(name)
-      for (const [name, body] of other.functions) this.functions.set(name, body)
+      if (other.functions !== this.functions) this.functions = new Map([...this.functions, ...other.functions])
     }
   }
 }

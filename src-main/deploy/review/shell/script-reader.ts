@@ -12,6 +12,7 @@ import { globPattern } from './patterns.ts'
 import { type SavedVariable, Scope } from './scope.ts'
 import { type Assignment, type Command, literal, type Redirect, type SimpleCommand } from './syntax.ts'
 import { inputOf, print, TEXT_TOOLS } from './text-tools.ts'
+import { WRAPPERS } from './wrappers.ts'
 
 type Of<Kind> = Command & { readonly kind: Kind }
 type Jump = 'exit' | 'return' | 'break' | 'continue'
@@ -26,20 +27,6 @@ const MOST_IDLE_ROUNDS = 10
 /** The output of `cat file || echo default` is one value, and not two lines. */
 const UNKNOWN_OR_DEFAULT = new RegExp(`^(⟦[^⟧]*⟧\n)${PERHAPS}.*\n$`)
 const SHELL = /^(ba|a|da|z)?sh$/
-/** Programs that run the rest of their words, and the number of their own operands. */
-const WRAPPERS: ReadonlyMap<string, number> = new Map([
-  ['sudo', 0],
-  ['nohup', 0],
-  ['env', 0],
-  ['time', 0],
-  ['tini', 0],
-  ['dumb-init', 0],
-  ['setsid', 0],
-  ['command', 0],
-  ['gosu', 1],
-  ['su-exec', 1],
-  ['timeout', 1],
-])
 
 /**
  * Works out what a script would do, by reading it: nothing is run. Where a condition depends on the running system, it reads each way, and
@@ -157,7 +144,8 @@ export class ScriptReader implements Expanding {
       case 'case':
         return this.#case(command, context)
       case 'function':
-        return this.scope.functions.set(command.name, command.body).size > 0
+        this.scope.define(command.name, command.body)
+        return true
       case 'test':
         return this.#test(command)
       case 'arithmetic':
