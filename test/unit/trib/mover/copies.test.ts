@@ -29,7 +29,7 @@ beforeEach(() => {
 afterEach(() => rmSync(join(folder, '..'), { recursive: true, force: true }))
 
 /** Clears away what a process left that was copying these slots to the target. */
-async function clear(copied: Partial<CopiedSlots> = {}, more: Partial<StepContext> = {}): Promise<void> {
+async function clear(copied: Partial<CopiedSlots> = {}, more: Partial<StepContext> = {}) {
   const left = {
     nodeId: target.nodeId,
     ranges: SLOTS.map((slot) => [slot, slot] as const),
@@ -37,7 +37,7 @@ async function clear(copied: Partial<CopiedSlots> = {}, more: Partial<StepContex
     unanswered: undefined,
     ...copied,
   }
-  await dropLeftCopies(source.nodeId, cluster.context({ copied: left, asideFolder: folder, ...more }))
+  return dropLeftCopies(source.nodeId, cluster.context({ copied: left, asideFolder: folder, ...more }))
 }
 
 /** What is kept on disk. */
@@ -164,6 +164,28 @@ describe('slots that their owner has opened', () => {
     expect(contentOf(target)).toEqual(expected)
     expect(keptAside()).toEqual(aside)
     expect(source.heard.filter((command) => command.startsWith('DEBUG'))).toHaveLength(1)
+  })
+
+  it.each([
+    ['other', [{ kind: 'warning', text: expect.stringContaining('1 key(s) were split') }]],
+    ['the same', []],
+  ])('are reported as split if a restarted owner has %s values', async (values, warnings) => {
+    source.facts = 'redis_version:7.2.4\r\nrun_id:second\r\n'
+    const [key] = writeTexts(source, TAG, 1) as [Bytes]
+    writeTexts(target, TAG, 1)
+    if (values === 'other') target.run('SET', key, 'of the target')
+    const splits = await clear()
+    const split = { keys: [key], holder: '127.0.0.1:7002', owner: '127.0.0.1:7001', folder }
+    expect(splits).toEqual(values === 'other' ? [split] : [])
+    expect(cluster.events.filter(({ kind }) => kind === 'warning')).toEqual(warnings)
+    expect(notes().some((note) => note.endsWith(`trib restore 127.0.0.1:7001 ${folder}`))).toBe(values === 'other')
+  })
+
+  it('are not reported as split if no value could be saved', async () => {
+    source.facts = 'redis_version:7.2.4\r\nrun_id:second\r\n'
+    const [key] = writeTexts(source, TAG, 1) as [Bytes]
+    target.run('SET', key, 'of the target')
+    expect([await clear({}, { asideFolder: undefined }), cluster.events]).toEqual([[], []])
   })
 
   it('have different values at both where nothing can be kept on disk', async () => {

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { migrationAddress } from '../../../../src-main/trib/mover/migration-address.ts'
 import { ModelCluster } from './model/model-cluster.ts'
 
@@ -109,6 +109,18 @@ describe('the host by which a source sends keys', () => {
       host: '10.0.0.7',
       port: 7055,
     })
+  })
+
+  it.each<[string, Settings, boolean]>([
+    ['is not tried out if it is announced to nodes', { ...OTHER, 'cluster-announce-ip': '10.0.0.5' }, false],
+    ['is tried out if it is only a guess', { ...OTHER, bind: '10.0.0.6' }, true],
+  ])('%s', async (_, settings, isTried) => {
+    const cluster = ModelCluster.start([1])
+    for (const [name, value] of Object.entries(settings)) cluster.target.settings.set(name, value)
+    const source = await cluster.node(cluster.source)
+    const sendAll = vi.spyOn(source, 'sendAll')
+    await migrationAddress(source, await cluster.node(cluster.target), cluster.target.nodeId)
+    expect(sendAll.mock.calls.some(([[command]]) => command?.[0] === 'RANDOMKEY')).toBe(isTried)
   })
 
   it('is not guessed where the source does not know the target', async () => {

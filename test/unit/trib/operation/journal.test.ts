@@ -116,7 +116,9 @@ describe('the journal of an operation', () => {
 
   it('is named so that no two meet, and never leaves its folder', () => {
     expect(newOperationId('fix')).toMatch(/^fix-\d{8}-\d{6}-[0-9a-f]{4}$/)
-    expect(() => findJournal(folder, '../../etc/passwd')).toThrow('is no operation id')
+    expect(() => findJournal(folder, '../../etc/passwd')).toThrow(
+      expect.objectContaining({ code: 'NO_JOURNAL', lines: ["[ERR] '../../etc/passwd' is no operation id"] }),
+    )
     expect(() => findJournal(folder, 'nosuch')).toThrow('There is no journal')
   })
 })

@@ -17,6 +17,7 @@ import {
 import type { OperationPlan } from '../../../../src-main/trib/plan/operation-plan.ts'
 import type { TribRefusal } from '../../../../src-main/trib/refusal.ts'
 import { Journal } from '../../../../src-main/trib/operation/journal.ts'
+import { RoomWatch } from '../../../../src-main/trib/preflight/room-watch.ts'
 import { importLive } from '../../../../src-main/trib/steps/import-live.ts'
 import { closeSlot } from '../../../../src-main/trib/steps/slot-ownership.ts'
 import { idOf, PaperCluster } from './paper-cluster.ts'
@@ -306,6 +307,41 @@ describe('an operation that failed half way', () => {
     })
     expect(journalText(operationId)).toBe(written)
     await rollBackOperation(operationId, request())
+  })
+
+  describe('whose rollback of moves has failed', () => {
+    /** How a resume of a move and a `last` step ends, after `undone` of them were taken back. */
+    async function resumeAfter(undone: number, last = plan.steps[0]!): Promise<unknown> {
+      const move = { do: 'move-slots', sourceId: idOf('a'), targetId: idOf('b'), ranges: [[1, 1]] } as const
+      const steps = [move, last.do === 'move-slots' ? move : last]
+      const journal = Journal.create(journalFolder, 'reshard-1', { ...plan, steps }, DEFAULT_MOVE_SETTINGS)
+      for (const step of [0, 1]) for (const record of ['begin', 'done'] as const) journal.append({ record, step })
+      journal.append({ record: 'rolling-back' })
+      for (const step of [1, 0].slice(0, undone)) journal.append({ record: 'undone', step })
+      journal.append({ record: 'failed', step: 0, message: 'no' })
+      journal.close()
+      vi.spyOn(RoomWatch, 'over').mockRejectedValue(new Error('it goes on'))
+      return resumeOperation('reshard-1', request()).catch(({ lines, message }: TribRefusal) => lines ?? message)
+    }
+    const REFUSED = ['[ERR] Operation reshard-1 is being rolled back: slotscope trib rollback reshard-1']
+
+    it.each([0, 1])('may go on if nothing but moves was taken back (%i steps)', async (undone) => {
+      expect(await resumeAfter(undone, undone === 0 ? undefined : { do: 'move-slots' })).toBe('it goes on')
+    })
+
+    it.each([1, 2])('does not if another kind of step was taken back (%i steps)', async (undone) => {
+      expect(await resumeAfter(undone)).toEqual(REFUSED)
+    })
+
+    it.each([`[1->-${idOf('b')}]`, `[1-<-${idOf('b')}]`])('nor while a slot is open: %s', async (open) => {
+      cluster.node('c').slots = open
+      expect(await resumeAfter(0)).toEqual(REFUSED)
+    })
+
+    it('nor if the target has become a replica of another shard', async () => {
+      cluster.node('b').primaryId = idOf('a')
+      expect(await resumeAfter(0)).toEqual(REFUSED)
+    })
   })
 
   it('keeps its settings, where no others are given', async () => {

@@ -1,6 +1,7 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Progress } from '../../../../../src-main/trib/event.ts'
 import { AtomicMover, type AtomicOutcome } from '../../../../../src-main/trib/mover/atomic/atomic-mover.ts'
+import { type UnsafeWrite, UnsafeWrites } from '../../../../../src-main/trib/mover/atomic/unsafe-writes.ts'
 import type { StepContext } from '../../../../../src-main/trib/operation/operation-context.ts'
 import { DataCluster } from '../data/data-cluster.ts'
 import type { DataServer } from '../data/data-server.ts'
@@ -28,13 +29,12 @@ function count(keys: Readonly<Record<number, number>>): void {
   source.when(/^CLUSTER COUNTKEYSINSLOT/, ([, , slot]) => integer(keys[Number(slot)] ?? 0), Infinity)
 }
 
-async function move(context: StepContext = cluster.context()): Promise<AtomicOutcome> {
+async function move(
+  context: StepContext = cluster.context(),
+  dialect: 'valkey' | 'redis' = 'valkey',
+): Promise<AtomicOutcome> {
   return (
-    await AtomicMover.prepare(
-      { sourceId: source.nodeId, targetId: target.nodeId, slots: [...SLOTS] },
-      context,
-      'valkey',
-    )
+    await AtomicMover.prepare({ sourceId: source.nodeId, targetId: target.nodeId, slots: [...SLOTS] }, context, dialect)
   ).run()
 }
 
@@ -167,6 +167,76 @@ describe('a server that does not move slots', () => {
     expect(begun()).toHaveLength(1)
     expect(cluster.events.some(({ kind }) => kind === 'slot-moved')).toBe(false)
   })
+})
+
+describe('writes that a migration may drop', () => {
+  const DROPPED = { command: 'MSETEX', isDropped: true }
+  const UNPROVEN = { command: 'JSON.SET', isDropped: false }
+  const CANCEL = 'CLUSTER CANCELSLOTMIGRATIONS'
+  afterEach(() => vi.restoreAllMocks())
+
+  function whileClientsSend(write: UnsafeWrite | undefined, migration?: 'atomic') {
+    vi.spyOn(UnsafeWrites, 'watch').mockResolvedValue({ seen: async () => write })
+    const doubts: string[] = []
+    const verification = { firstBatch: () => [], afterBatch: vi.fn(), doubtForGood: (text) => doubts.push(text) }
+    const context = cluster.context({ verification })
+    return { doubts, moved: move({ ...context, settings: { ...context.settings, migration } }) }
+  }
+
+  it.each([
+    [DROPPED, undefined],
+    [DROPPED, 'atomic'],
+    [UNPROVEN, undefined],
+  ] as const)('cancel it, so that the slots can go key by key: %j, %s', async (write, migration) => {
+    serveExports(source, cluster.servers, ['connecting', 'connecting', 'cancelled'])
+    expect(await whileClientsSend(write, migration).moved).toEqual({
+      refusal: `clients send ${write.command} to 127.0.0.1:7001, which an atomic migration may drop`,
+    })
+    expect(source.heard).toContain(CANCEL)
+  })
+
+  it('fail the move if it has ended before they were seen', async () => {
+    serveExports(source, cluster.servers, ['success'])
+    const { moved, doubts } = whileClientsSend(DROPPED)
+    await expect(moved).rejects.toMatchObject({ code: 'MOVE_FAILED' })
+    expect(doubts).toEqual([expect.stringContaining('Clients sent MSETEX to 127.0.0.1:7001')])
+  })
+
+  it('only leave a doubt if they are unproven, and the user has asked for an atomic migration', async () => {
+    serveExports(source, cluster.servers)
+    const { moved, doubts } = whileClientsSend(UNPROVEN, 'atomic')
+    expect([await moved, doubts]).toEqual(['moved', [expect.stringContaining('may not pass that command on')]])
+    expect(source.heard).not.toContain(CANCEL)
+  })
+
+  it('are not blamed then for a migration that fails', async () => {
+    serveExports(source, cluster.servers, ['failed'])
+    expect(await whileClientsSend(UNPROVEN, 'atomic').moved).toEqual({
+      refusal: '127.0.0.1:7001 to 127.0.0.1:7002 failed',
+    })
+  })
+
+  it('leave no doubt if there are none', async () => {
+    serveExports(source, cluster.servers)
+    const { moved, doubts } = whileClientsSend(undefined)
+    expect([await moved, doubts]).toEqual(['moved', []])
+  })
+})
+
+it('Redis is not asked to migrate while its function libraries are not known; Valkey sends none', async () => {
+  source.when(/^FUNCTION LIST/, () => failed('NOPERM no permissions'), Infinity)
+  expect(await move(cluster.context(), 'redis')).toEqual({ refusal: expect.stringContaining('may not list function') })
+  expect(target.heard.filter((command) => command.startsWith('CLUSTER MIGRATION IMPORT'))).toEqual([])
+  serveExports(source, cluster.servers)
+  expect(await move()).toBe('moved')
+})
+
+it('a migration that another one has displaced is begun again', async () => {
+  const states = ['cancelled']
+  serveExports(source, cluster.servers, states, 'new import requested')
+  const onEvent = (): unknown => states.fill('success')
+  expect(await move(cluster.context({ onEvent }))).toBe('moved')
+  expect(begun()).toHaveLength(2)
 })
 
 describe('an operation that is stopped', () => {

@@ -90,6 +90,14 @@ describe.each([
   })
 })
 
+it('a source is not asked for migrations that its target does not offer', async () => {
+  target.when(/^COMMAND INFO/, () => '*2\r\n*-1\r\n*-1\r\n')
+  left = [{ name: 'left', slots: '5-9', state: 'running' }]
+  serve('valkey')
+  await settle('cancel')
+  expect(told()).toEqual([])
+})
+
 it('nobody is asked where no slot was touched', async () => {
   for (const server of [source, target]) server.when(/./, () => failed('ERR nobody should ask'))
   await settle('finish', [])
