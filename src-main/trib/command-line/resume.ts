@@ -15,6 +15,7 @@ const MOVE_SETTINGS = [
   option.ALLOW_EVICTION,
 ]
 const OPTIONS = [option.YES, ...option.SOURCE_LOGIN, option.JOURNAL_DIR, ...MOVE_SETTINGS, option.ACCEPT_MISSING_KEYS]
+const NEXT_STEP = 'Nothing was resumed. To continue: slotscope trib resume NAME. To undo: slotscope trib rollback NAME.'
 
 export const resumeCommand: Subcommand = {
   name: 'resume',
@@ -78,6 +79,8 @@ function showUnfinished(session: TribSession): number {
   )
   if (unfinished.length === 0) session.onEvent({ kind: 'ok', text: 'No operation was interrupted.' })
   for (const state of unfinished) session.onEvent({ kind: 'note', text: sentence(state) })
+  // Scripts read the list, so this goes to the error output.
+  if (unfinished.length > 0) session.io.problem(NEXT_STEP)
   return 0
 }
 

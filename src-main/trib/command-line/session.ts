@@ -19,7 +19,7 @@ import {
 /** One run of a trib subcommand: where it prints, how it asks questions, and how it is stopped. */
 export class TribSession {
   readonly args: TribArguments
-  readonly io: Pick<TribConsole, 'env'>
+  readonly io: Pick<TribConsole, 'env' | 'problem'>
   readonly onEvent: TribListener
   readonly questions: Pick<TribConsole, 'ask'>
   private readonly console: TribConsole

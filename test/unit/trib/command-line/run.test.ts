@@ -134,6 +134,12 @@ describe('an operation that was interrupted', () => {
     ])
   })
 
+  it('is not resumed without its name, and that is said', async () => {
+    await interrupt()
+    const { problems } = await trib(cluster, `resume --yes --journal-dir ${folder}`)
+    expect(problems).toEqual([expect.stringMatching(/^Nothing was resumed.*slotscope trib resume NAME/)])
+  })
+
   it('can be gone on with', async () => {
     const operationId = await interrupt()
     const { exitCode, lines } = await trib(cluster, `resume ${operationId} --journal-dir ${folder}`)
