@@ -83,8 +83,6 @@ for (const { from, major } of cases)
         env = {
           ...environmentWith(nodeFolder(major)!),
           npm_config_prefer_offline: 'true',
-          // As on a machine without a compiler. With one, ssh2 spends a minute on optional addons that Slotscope never loads.
-          CXX: 'false',
           SLOTSCOPE_HOME: join(folder, 'home'),
         }
         writeFileSync(join(folder, 'package.json'), '{"type":"module"}')
