@@ -44,6 +44,7 @@ export default defineConfig({
           hookTimeout: 60_000,
           fsModuleCache: true,
           isolate: false,
+          setupFiles: ['test/tools/suite/restore-globals.ts'],
         },
       },
       {
@@ -58,7 +59,8 @@ export default defineConfig({
           expect: { poll: { timeout: 25_000 } },
           alias: { './worker-entry.ts': join(import.meta.dirname, 'test/tools/support/built-worker-entry.ts') },
           globalSetup: ['test/tools/suite/build-first.ts'],
-          setupFiles: ['test/tools/suite/between-files.ts'],
+          // Their hooks run in reverse order after a file, so the timers are real again for the first.
+          setupFiles: ['test/tools/suite/between-files.ts', 'test/tools/suite/restore-globals.ts'],
         },
       },
     ],

@@ -1,14 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { afterAll, beforeAll, vi } from 'vitest'
+import { afterAll, beforeAll } from 'vitest'
 import { releasePorts } from '../support/reserved-port.ts'
 import type { WorkerState } from './reusing-pool.ts'
 
-/* Runs before each test file, and leaves the worker as the file has found it, or has it replaced. */
+/* Runs before each test file, and has the worker replaced if the file leaves something running. */
 
 const CLOSING_MS = 500
 const POLL_MS = 20
-
-const envBefore = { ...process.env }
 
 /** Sockets, timers, threads and child processes. Pipes are the worker's own, or come with a child process. */
 function running(): string[] {
@@ -23,12 +21,6 @@ async function hasEverythingEnded(): Promise<boolean> {
   return false
 }
 
-function restoreEnv(): void {
-  vi.unstubAllEnvs()
-  for (const name of Object.keys(process.env)) if (!(name in envBefore)) delete process.env[name]
-  Object.assign(process.env, envBefore)
-}
-
 function tellPool(state: WorkerState): void {
   process.send?.(state)
 }
@@ -36,8 +28,6 @@ function tellPool(state: WorkerState): void {
 beforeAll(() => tellPool({ isReusable: false }))
 
 afterAll(async () => {
-  vi.useRealTimers()
-  restoreEnv()
   if (!(await hasEverythingEnded())) return
   await releasePorts()
   tellPool({ isReusable: true })

@@ -16,18 +16,13 @@ export default class ResultsReporter implements Reporter {
 function fileResult(module: TestModule): FileResult {
   const outsideTests = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors())
   const inTests = [...module.children.allTests('failed')].flatMap((test) =>
-    (test.result().errors ?? []).map((error) => ({ name: test.fullName, message: messageOf(error) })),
+    (test.result().errors ?? []).map((error) => ({ name: test.fullName, message: error.message })),
   )
   return {
     file: module.relativeModuleId,
     seconds: module.diagnostic().duration / 1000,
     passedCount: [...module.children.allTests('passed')].length,
     skipped: [...module.children.allTests('skipped')].map(({ fullName }) => fullName),
-    failures: [...outsideTests.map((error) => ({ name: '(the file itself)', message: messageOf(error) })), ...inTests],
+    failures: [...outsideTests.map((error) => ({ name: '(the file itself)', message: error.message })), ...inTests],
   }
-}
-
-/** When `expect.poll` runs out of time, it throws its last comparison, and only the cause says that it was a wait. */
-function messageOf({ message, cause }: SerializedError): string {
-  return cause?.message?.startsWith('Matcher did not succeed in') === true ? `${cause.message} ${message}` : message
 }

@@ -19,13 +19,21 @@ export interface RunResult {
   readonly unhandledErrors: readonly string[]
 }
 
-/** The timeouts of Vitest, of Playwright, and of the waits `until` and `expect.poll`. */
+/** The timeouts of Vitest, of Playwright, of `until`, and of an `expect.poll` that got no answer. */
 const TIMEOUT =
-  /^(?:(?:Test|Hook) timed out in \d+ms|[\w.]+: Timeout \d+ms exceeded|Waited \d+ ms in vain|Matcher did not succeed in)/
+  /^(?:(?:Test|Hook) timed out in \d+ms|[\w.]+: Timeout \d+ms exceeded|Waited \d+ ms in vain|expect\.poll\(\) \w+ didn't resolve in time)/
+/** An `until` whose last try failed an `expect`. */
+const WRONG_AT_LAST = /; last: AssertionError/
 
 /** A machine that stalls causes timeouts, so such a file may run again. A wrong value is a failure at once. */
 export function hasOnlyTimedOut({ failures }: FileResult): boolean {
-  return failures.length > 0 && failures.every(({ message }) => TIMEOUT.test(message))
+  return failures.length > 0 && failures.every(({ message }) => TIMEOUT.test(message) && !WRONG_AT_LAST.test(message))
+}
+
+/** The second run of a file. A test that had timed out must pass in it, and not be skipped. */
+export function afterRerun(first: FileResult, second: FileResult): FileResult {
+  const unproven = first.failures.filter(({ name }) => second.skipped.includes(name))
+  return { ...second, failures: [...second.failures, ...unproven] }
 }
 
 export function failureLines(files: readonly FileResult[]): string[] {

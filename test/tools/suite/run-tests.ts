@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { failureLines, type FileResult, hasOnlyTimedOut, type RunResult } from './results.ts'
+import { afterRerun, failureLines, type FileResult, hasOnlyTimedOut, type RunResult } from './results.ts'
 
 export const REPORTS = '.cache/suite'
 
@@ -23,14 +23,17 @@ export function runTests(stages: readonly string[], options: readonly string[] =
   process.stdout.write(`\nTimed out, so these files run once more:\n  ${failureLines(timedOut).join('\n  ')}\n`)
   const names = timedOut.map(({ file }) => file)
   const second = runVitest(['--maxWorkers=2', ...names], `${stages.join('-')}-again`)
-  const files = first.files.map((result) => second.files.find(({ file }) => file === result.file) ?? result)
+  const files = first.files.map((result) => {
+    const again = second.files.find(({ file }) => file === result.file)
+    return again === undefined ? result : afterRerun(result, again)
+  })
   return { files, timedOut, errors: [...first.unhandledErrors, ...second.unhandledErrors] }
 }
 
 function runVitest(args: readonly string[], name: string): RunResult {
   const report = join(REPORTS, `${name}.json`)
-  const reporters = ['--reporter=default', '--reporter=./test/tools/suite/results-reporter.ts']
-  const { status } = spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...reporters, ...args], {
+  const always = ['--allowOnly=false', '--reporter=default', '--reporter=./test/tools/suite/results-reporter.ts']
+  const { status } = spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...always, ...args], {
     stdio: 'inherit',
     env: { ...process.env, RESULTS_FILE: report },
   })

@@ -1,17 +1,16 @@
-import { afterEach } from 'vitest'
+import { onTestFinished } from 'vitest'
 import { ClusterClient } from '../../../src-main/explorer/cluster-client.ts'
 import type { TerminalSessionOptions } from '../../../src-main/terminal/session-options.ts'
 import type { MemoryNodes } from '../explorer/memory-nodes.ts'
 import { nodeAt } from '../explorer/memory-nodes.ts'
 import { closeTerminals, terminal, type OpenTerminal } from './open-terminal.ts'
 
-afterEach(closeTerminals)
-
 /** A terminal on a cluster in memory, at its first prompt. */
 export async function terminalOn(
   nodes: MemoryNodes,
   options: Partial<TerminalSessionOptions> = {},
 ): Promise<OpenTerminal> {
+  onTestFinished(closeTerminals)
   const opened = terminal({
     client: new ClusterClient({ seed: nodeAt(1), path: nodes.path(), mode: 'follow' }),
     ...options,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { hasOnlyTimedOut } from '../../../tools/suite/results.ts'
+import { afterRerun, hasOnlyTimedOut } from '../../../tools/suite/results.ts'
 import { hasPassed, summaryText } from '../../../tools/suite/summary.ts'
 
 const fileWith = (...messages) => ({
@@ -21,7 +21,7 @@ const runOf = (outcome, more = {}) => ({
 it.each([
   'Test timed out in 120000ms.\nIf this is a long-running test',
   'Hook timed out in 120000ms.',
-  'Matcher did not succeed in time. expected 1 to be 2',
+  "expect.poll() function didn't resolve in time.",
   'locator.click: Timeout 30000ms exceeded.\nCall log:',
   'Waited 25000 ms in vain until the cluster is ok; last: false',
 ])('a file may run again after: %s', (message) => {
@@ -32,6 +32,17 @@ it.each([
 it('no file runs again that has passed, or has a wrong value that mentions a timeout', () => {
   expect(hasOnlyTimedOut(fileWith())).toBe(false)
   expect(hasOnlyTimedOut(fileWith("expected 'Test timed out in 5ms' to be 'OK'"))).toBe(false)
+})
+
+it('no file runs again after a wait that has ended with a wrong value', () => {
+  const message = "Waited 25000 ms in vain until it is back; last: AssertionError: expected null to be 'kept'"
+  expect(hasOnlyTimedOut(fileWith(message))).toBe(false)
+})
+
+it('a test that has timed out must pass in the second run', () => {
+  const first = fileWith('Test timed out in 5ms.')
+  expect(afterRerun(first, { ...fileWith(), skipped: ['another'] }).failures).toEqual([])
+  expect(afterRerun(first, { ...fileWith(), skipped: ['moves'] }).failures).toEqual(first.failures)
 })
 
 it('fails for a check, a test or an unhandled error, but not for a timeout that did not repeat', () => {
