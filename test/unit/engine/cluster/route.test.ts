@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type RouteRequest, routeBlocked, routeCommand, servesSlot } from '../../../../src-main/engine/cluster/route.ts'
 import { redirectText } from '../../../../src-main/engine/cluster/redirect-reply.ts'
+import { sixNodes } from './lone-node.ts'
 import { VirtualCluster } from './virtual-cluster.ts'
 
 const PORTS = [7000, 7001, 7002, 7003, 7004, 7005]
@@ -123,5 +124,12 @@ describe('routing a command', () => {
     const plain = { isReadonlyClient: false, isWrite: true }
     expect(routeBlocked(cluster.at(7000).core, 0, plain)).toBeUndefined()
     expect(routeBlocked(cluster.at(7000).core, 16383, plain)).toMatchObject({ kind: 'moved' })
+  })
+
+  it('tells a blocked client that nobody serves its slot', () => {
+    expect(routeBlocked(sixNodes(1).core, 500, { isReadonlyClient: false, isWrite: true })).toEqual({
+      kind: 'clusterdown',
+      why: 'unbound',
+    })
   })
 })
