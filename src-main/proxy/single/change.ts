@@ -20,12 +20,13 @@ const ADDING =
 const POPPING = /^b?[lrsz]m?pop(min|max)?$/
 const EXPIRING = /^p?expire(at)?$/
 const ZADD_OPTION = /^([nx]x|[gl]t|ch|incr)$/i
-/** All function libraries count as one key. */
-const FUNCTIONS: Change = { kind: 'replace', keys: ['\0functions'], elements: [] }
+/** The function libraries count as the fields of one key. */
+const FUNCTIONS: readonly Bytes[] = ['\0functions']
+const LIBRARY_NAME = /^#!\w+ name=(\w+)\r?\n/
 const NONE: readonly Bytes[] = []
 
 export function changeOf({ name, args, keys, hasKeys }: CommandFacts): Change {
-  if (name === 'function' && /^(load|delete|flush)$/i.test(args[1] ?? '')) return FUNCTIONS
+  if (name === 'function' && /^(load|delete|flush)$/i.test(args[1] ?? '')) return changeOfLibraries(args)
   const elements = elementsOf(name, args)
   if (elements !== undefined) return { kind: 'element', keys, elements }
   const kind = kindOf(name, args)
@@ -35,6 +36,15 @@ export function changeOf({ name, args, keys, hasKeys }: CommandFacts): Change {
     keys: name === 'sort' ? keys.slice(1) : hasKeys && keys.length === 0 ? args.slice(1) : keys,
     elements: NONE,
   }
+}
+
+/** A first line in any other form than the usual one may name any library. */
+function changeOfLibraries(args: readonly Bytes[]): Change {
+  const verb = args[1]!.toLowerCase()
+  const library = verb === 'delete' ? args[2] : verb === 'load' ? LIBRARY_NAME.exec(args.at(-1)!)?.[1] : undefined
+  return library === undefined
+    ? { kind: 'replace', keys: FUNCTIONS, elements: NONE }
+    : { kind: 'element', keys: FUNCTIONS, elements: [library.toLowerCase()] }
 }
 
 /** Such an expiry deletes the key. */

@@ -169,8 +169,16 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     const pairs = Array.from({ length: 10 }, () => [connect(), connect()] as const)
     await nodes[2]!.crash()
     pairs.forEach(([first], at) => first.write(load(at, 'old')))
-    await delay(500)
-    const later = await Promise.all(pairs.map(([, second], at) => second.ask(load(at, 'new'))))
+    // A busy proxy accepts connections late, and what it reads within 100 ms has no order.
+    await until('the proxy has read them', async () => {
+      const libraries = await nodes[0]!.call('function', 'list')
+      return Array.isArray(libraries) && libraries.length === pairs.length
+    })
+    await delay(200)
+    // Far enough apart to have an order, which must not count between different libraries.
+    const later = await Promise.all(
+      pairs.map(([, second], at) => delay(30 * at).then(() => second.ask(load(at, 'new')))),
+    )
     await Promise.all(pairs.map(([first]) => first.read(1)))
     expect([later, await connect().say(...pairs.map((_, at) => `FCALL f${at} 1 a`))]).toEqual([
       pairs.map((_, at) => `$2\r\nl${at}`),

@@ -5,7 +5,7 @@ import { neighbourAddresses } from '../../../../src-main/explorer/connect/nat-ca
 import { proposeNatMap } from '../../../../src-main/explorer/connect/nat-probe.ts'
 import { NetworkPath } from '../../../../src-main/explorer/connect/network-path.ts'
 import { TopologyWatch } from '../../../../src-main/explorer/topology-watch.ts'
-import { freePorts } from '../../../tools/support/free-ports.ts'
+import { freePortRow, freePorts } from '../../../tools/support/free-ports.ts'
 import { isMissing } from '../../../tools/support/program.ts'
 import { startNodes, stopNodes, type ServerKind, type TestNode } from '../../../tools/support/redis-nodes.ts'
 import { until } from '../../../tools/support/until.ts'
@@ -46,8 +46,8 @@ for (const kind of ['slotscope', 'redis-server'] as ServerKind[]) {
       beforeAll(async () => {
         nodes = await startCluster(kind, 3, 0)
         others = await startNodes(kind, 1)
-        const ports = await freePorts(1)
-        relays = await Promise.all(nodes.map((node, i) => startRelay(node.port, i === 0 ? ports[0] : ports[0]! + i)))
+        const firstPort = await freePortRow(nodes.length)
+        relays = await Promise.all(nodes.map((node, i) => startRelay(node.port, firstPort + i)))
         deadPorts = await freePorts(3)
         // The bus stays where it is, as between containers that reach each other while nobody outside does.
         for (const [i, node] of nodes.entries()) {
