@@ -1,3 +1,4 @@
+import { asciiLower } from '../../engine/ascii.ts'
 import type { Bytes } from '../../engine/bytes.ts'
 import type { CommandFacts } from '../command-facts.ts'
 
@@ -40,11 +41,11 @@ export function changeOf({ name, args, keys, hasKeys }: CommandFacts): Change {
 
 /** A first line in any other form than the usual one may name any library. */
 function changeOfLibraries(args: readonly Bytes[]): Change {
-  const verb = args[1]!.toLowerCase()
+  const verb = asciiLower(args[1]!)
   const library = verb === 'delete' ? args[2] : verb === 'load' ? LIBRARY_NAME.exec(args.at(-1)!)?.[1] : undefined
   return library === undefined
     ? { kind: 'replace', keys: FUNCTIONS, elements: NONE }
-    : { kind: 'element', keys: FUNCTIONS, elements: [library.toLowerCase()] }
+    : { kind: 'element', keys: FUNCTIONS, elements: [asciiLower(library)] }
 }
 
 /** Such an expiry deletes the key. */
