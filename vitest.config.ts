@@ -1,10 +1,44 @@
 import { join } from 'node:path'
-import { defineConfig } from 'vitest/config'
+import { defaultExclude, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { mixedOrder } from './test/tools/suite/file-order.ts'
 import { reusingPool } from './test/tools/suite/reusing-pool.ts'
+import { ALL_REAL_KINDS, REAL_KINDS, type ServerKind } from './test/tools/support/server-kinds.ts'
+import { IS_FULL } from './test/tools/support/tier.ts'
 
 // Tests start thousands of processes, which load the same modules.
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, '.cache/compiled')
+
+/** On all their kinds these files take hours, so in the full tier each kind has a run of its own. */
+const SPLIT_BY_KIND: Record<string, readonly ServerKind[]> = {
+  'test/integration/deploy/kubernetes.test.ts': ALL_REAL_KINDS,
+  'test/integration/trib/crash.test.ts': [...REAL_KINDS, 'slotscope'],
+}
+
+function withServers(name: string, include: string[], exclude: string[], env = {}): TestProjectInlineConfiguration {
+  return {
+    test: {
+      name,
+      include,
+      exclude: [...defaultExclude, ...exclude],
+      env,
+      testTimeout: 120_000,
+      hookTimeout: 120_000,
+      fsModuleCache: true,
+      pool: reusingPool,
+      isolate: false,
+      expect: { poll: { timeout: 25_000 } },
+      alias: { './worker-entry.ts': join(import.meta.dirname, 'test/tools/support/built-worker-entry.ts') },
+      globalSetup: ['test/tools/suite/build-first.ts'],
+      // Their hooks run in reverse order after a file, so the timers are real again for the first.
+      setupFiles: ['test/tools/suite/between-files.ts', 'test/tools/suite/restore-globals.ts'],
+    },
+  }
+}
+
+function onKind(kind: ServerKind): TestProjectInlineConfiguration {
+  const files = Object.keys(SPLIT_BY_KIND).filter((file) => SPLIT_BY_KIND[file]!.includes(kind))
+  return withServers(kind, files, [], { SLOTSCOPE_ONLY_KIND: kind })
+}
 
 export default defineConfig({
   test: {
@@ -12,23 +46,25 @@ export default defineConfig({
     maxWorkers: 5,
     sequence: {
       sequencer: mixedOrder(
+        'trib/crash',
+        'machines/restarts',
+        'machines/units',
+        'machines/lost-files',
         'deploy/kubernetes',
         'guards/failovers',
         'packaging/installed',
-        'machines/units',
         'packaging/installed-suites',
         'guards/syncs',
         'e2e/looks',
+        'trib/fix',
         'deploy/export',
         'trib/atomic',
-        'machines/restarts',
         'trib/atomic-crash',
         'deploy/compose',
         'trib/transcripts',
         'machines/unsaved-syncs',
         'proxy/write-order',
         'deploy/review',
-        'trib/crash',
         'guards/saved-keys',
         'topology/trials',
         'guards/upgrades',
@@ -47,22 +83,8 @@ export default defineConfig({
           setupFiles: ['test/tools/suite/restore-globals.ts'],
         },
       },
-      {
-        test: {
-          name: 'servers',
-          include: ['test/{integration,e2e}/**/*.test.ts'],
-          testTimeout: 120_000,
-          hookTimeout: 120_000,
-          fsModuleCache: true,
-          pool: reusingPool,
-          isolate: false,
-          expect: { poll: { timeout: 25_000 } },
-          alias: { './worker-entry.ts': join(import.meta.dirname, 'test/tools/support/built-worker-entry.ts') },
-          globalSetup: ['test/tools/suite/build-first.ts'],
-          // Their hooks run in reverse order after a file, so the timers are real again for the first.
-          setupFiles: ['test/tools/suite/between-files.ts', 'test/tools/suite/restore-globals.ts'],
-        },
-      },
+      withServers('servers', ['test/{integration,e2e}/**/*.test.ts'], IS_FULL ? Object.keys(SPLIT_BY_KIND) : []),
+      ...(IS_FULL ? (['slotscope', ...ALL_REAL_KINDS] as const).map(onKind) : []),
     ],
   },
 })

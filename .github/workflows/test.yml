@@ -22,8 +22,13 @@ jobs:
     container:
       image: mambaorg/micromamba:debian12
       options: --user root --privileged --init --shm-size 10g
+    # The full tier takes longer than one job may.
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '[1, 2, 3, 4]' || '[0]') }}
     env:
-      TIER: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'full' || '' }}
+      TIER: ${{ matrix.part > 0 && format('full --part {0}/4', matrix.part) || '' }}
     timeout-minutes: 360
     steps:
       - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends git

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { lacksNamespaces } from '../../tools/support/network-namespace.ts'
 import { isMissing, slotscope } from '../../tools/support/program.ts'
 import { isKindMissing } from '../../tools/support/server-kinds.ts'
-import { IS_FULL } from '../../tools/support/tier.ts'
+import { IS_FULL, kindsOfRun } from '../../tools/support/tier.ts'
 import { until } from '../../tools/support/until.ts'
 import { ControlPlane, isKubernetesMissing } from './control-plane.ts'
 import { expectSuccess, kindsOr } from './export-lab.ts'
@@ -13,11 +13,12 @@ import { Release } from './release.ts'
 
 const WHAT = 'the export for Kubernetes'
 const SLOW = { timeout: 600_000 }
-const KINDS = kindsOr('valkey-9.0')
+const KINDS = kindsOfRun(kindsOr('valkey-9.0'))
 let plane: ControlPlane
 
 describe.skipIf(
-  isKubernetesMissing(WHAT) ||
+  KINDS.length === 0 ||
+    isKubernetesMissing(WHAT) ||
     lacksNamespaces(WHAT) ||
     isMissing('busybox', WHAT) ||
     isMissing('openssl', WHAT) ||

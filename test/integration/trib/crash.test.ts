@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { KIND_NAMES, REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'
-import { IS_FULL } from '../../tools/support/tier.ts'
+import { IS_FULL, kindsOfRun } from '../../tools/support/tier.ts'
 import { CrashLab } from './crash/crash-lab.ts'
 import { pointsOfTier, tryCrashPoints } from './crash/crash-points.ts'
 import { CRASH_SUBJECTS } from './crash/crash-subjects.ts'
@@ -18,7 +18,7 @@ const QUICK_SUBJECTS: Partial<Record<ServerKind, readonly string[]>> = {
 }
 
 /** `trib` is killed right after a command it sends, at every point; whatever is left, resume finishes and rollback restores. */
-describeOn(KINDS, 'killed after any single command, on %s', (kind) => {
+describeOn(kindsOfRun(KINDS), 'killed after any single command, on %s', (kind) => {
   let lab: CrashLab
 
   beforeAll(async () => {

@@ -10,10 +10,9 @@ const LONG_SHARE = 0.7
  * @param longNames how the files that take minutes end, without `.test.ts`. They begin in this order
  */
 export function inMixedOrder(paths: readonly string[], longNames: readonly string[]): string[] {
-  const longPlaceOf = (path: string): number => longNames.findIndex((name) => path.endsWith(`/${name}.test.ts`))
   const folderOf = (path: string): string | undefined => /.*\/test\/(e2e|\w+\/\w+)/.exec(path)?.[1]
-  const sorted = paths.toSorted((a, b) => longPlaceOf(a) - longPlaceOf(b) || a.localeCompare(b))
-  return [...Map.groupBy(sorted, (path) => (longPlaceOf(path) === -1 ? folderOf(path) : LONG))]
+  const groupOf = (path: string): string | undefined => (placeAmong(longNames, path) === -1 ? folderOf(path) : LONG)
+  return [...Map.groupBy(sorted(paths, longNames), groupOf)]
     .flatMap(([folder, files]) =>
       files.map((path, index) => ({
         path,
@@ -24,11 +23,34 @@ export function inMixedOrder(paths: readonly string[], longNames: readonly strin
     .map(({ path }) => path)
 }
 
+/** Deals the files out in turn, so that each part gets its share of the long ones. @param part from 1 */
+export function partOf(paths: readonly string[], longNames: readonly string[], part: number, count: number): string[] {
+  return sorted(paths, longNames).filter((_, index) => index % count === part - 1)
+}
+
+function placeAmong(longNames: readonly string[], path: string): number {
+  return longNames.findIndex((name) => path.endsWith(`/${name}.test.ts`))
+}
+
+function sorted(paths: readonly string[], longNames: readonly string[]): string[] {
+  return paths.toSorted((a, b) => placeAmong(longNames, a) - placeAmong(longNames, b) || a.localeCompare(b))
+}
+
+/** Several projects may run the same file. */
+function chosenBy(files: TestSpecification[], choose: (paths: string[]) => string[]): Promise<TestSpecification[]> {
+  const byPath = new Map(files.map((file) => [`${file.project.name}:${file.moduleId}`, file]))
+  return Promise.resolve(choose([...byPath.keys()]).map((path) => byPath.get(path)!))
+}
+
 export function mixedOrder(...longNames: readonly string[]): TestSequencerConstructor {
   return class extends BaseSequencer {
+    override shard(files: TestSpecification[]): Promise<TestSpecification[]> {
+      const { index, count } = this.ctx.config.shard!
+      return chosenBy(files, (paths) => partOf(paths, longNames, index, count))
+    }
+
     override sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-      const byPath = new Map(files.map((file) => [file.moduleId, file]))
-      return Promise.resolve(inMixedOrder([...byPath.keys()], longNames).map((path) => byPath.get(path)!))
+      return chosenBy(files, (paths) => inMixedOrder(paths, longNames))
     }
   }
 }

@@ -20,6 +20,7 @@ function fileResult(module: TestModule): FileResult {
   )
   return {
     file: module.relativeModuleId,
+    project: module.project.name,
     seconds: module.diagnostic().duration / 1000,
     passedCount: [...module.children.allTests('passed')].length,
     skipped: [...module.children.allTests('skipped')].map(({ fullName }) => fullName),

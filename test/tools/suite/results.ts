@@ -7,6 +7,8 @@ export interface Failure {
 export interface FileResult {
   /** From the project's folder. */
   readonly file: string
+  /** Vitest's project. In the full tier some files run in one for each server kind. */
+  readonly project: string
   readonly seconds: number
   readonly passedCount: number
   readonly skipped: readonly string[]

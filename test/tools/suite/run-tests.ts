@@ -22,10 +22,11 @@ export function runTests(stages: readonly string[], options: readonly string[] =
   if (timedOut.length === 0) return { files: first.files, timedOut, errors: first.unhandledErrors }
   process.stdout.write(`\nTimed out, so these files run once more:\n  ${failureLines(timedOut).join('\n  ')}\n`)
   const names = timedOut.map(({ file }) => file)
-  const second = runVitest(['--maxWorkers=2', ...names], `${stages.join('-')}-again`)
+  const projects = new Set(timedOut.map(({ project }) => `--project=${project}`))
+  const second = runVitest(['--maxWorkers=2', ...projects, ...names], `${stages.join('-')}-again`)
   const files = first.files.map((result) => {
-    const again = second.files.find(({ file }) => file === result.file)
-    return again === undefined ? result : afterRerun(result, again)
+    const again = second.files.find(({ file, project }) => file === result.file && project === result.project)
+    return again === undefined || !timedOut.includes(result) ? result : afterRerun(result, again)
   })
   return { files, timedOut, errors: [...first.unhandledErrors, ...second.unhandledErrors] }
 }

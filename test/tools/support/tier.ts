@@ -15,3 +15,9 @@ export function variants<const T>(all: readonly T[], ...quick: readonly T[]): re
 export function amount(variable: string, quick: number, full: number): number {
   return Number(process.env[variable] ?? byTier(quick, full))
 }
+
+/** For a file that vitest.config.ts runs once for each kind in the full tier: the kind of this run. */
+export function kindsOfRun<T extends string>(kinds: readonly T[]): readonly T[] {
+  const only = process.env['SLOTSCOPE_ONLY_KIND']
+  return only === undefined ? kinds : kinds.filter((kind) => kind === only)
+}
