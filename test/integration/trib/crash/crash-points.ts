@@ -1,5 +1,6 @@
+import { dirname } from 'node:path'
 import { expect } from 'vitest'
-import { amount } from '../../../tools/support/tier.ts'
+import { IS_FULL } from '../../../tools/support/tier.ts'
 import type { CrashLab } from './crash-lab.ts'
 import type { CrashSubject } from './crash-subject.ts'
 
@@ -21,6 +22,8 @@ interface Tally {
 export interface Strides {
   readonly from: number
   readonly stride: number
+  /** Of the commands after which a kill leaves the same on the servers and on disk, only the first counts. */
+  readonly isByState?: boolean
 }
 
 /** So many commands, evenly spread over those that come once all is read and the operation begins; `turn` shifts them. */
@@ -29,10 +32,14 @@ export interface Spread {
   readonly turn?: number
 }
 
-/** `npm test` tries a few points, and `npm run test:full` each. TRIB_CRASH_STRIDE=5 tries every fifth, and TRIB_CRASH_FROM=100 begins at the hundredth. */
+/**
+ * `npm test` tries a few points, and `npm run test:full` each state that a kill can leave. TRIB_CRASH_STRIDE=1 tries every command, 5 every
+ * fifth, and TRIB_CRASH_FROM=100 begins at the hundredth.
+ */
 export function pointsOfTier(few: Spread, from?: number): Strides | Spread {
-  const stride = amount('TRIB_CRASH_STRIDE', 0, 1)
-  return stride === 0 ? few : { stride, from: Number(process.env['TRIB_CRASH_FROM'] ?? from ?? stride) }
+  const stride = Number(process.env['TRIB_CRASH_STRIDE'] ?? 0)
+  if (stride > 0) return { stride, from: Number(process.env['TRIB_CRASH_FROM'] ?? from ?? stride) }
+  return IS_FULL ? { stride: 1, from: 1, isByState: true } : few
 }
 
 /** Kills a run of `trib` after each of some commands it sends, and has resume and rollback in turn put right what is left. */
@@ -43,7 +50,7 @@ export async function tryCrashPoints(
   name = subject.name,
 ): Promise<void> {
   await subject.prepare(lab)
-  const counting: Record<string, string> = 'count' in which ? { CRASH_JOURNALS: lab.journals } : {}
+  const counting = countingFor(lab, which)
   const tally: Tally = {
     commands: await lab.commandCount(subject, counting),
     points: 0,
@@ -59,14 +66,23 @@ export async function tryCrashPoints(
     for (const point of spreadPoints(tally.commands, which)) await crash(point)
     // A run that has to wait less sends fewer commands, and may have ended before its point.
     for (let point = 1; tally.rolledBack === 0 && point <= 2; point++) await crash(point)
-    expect(tally.rolledBack, 'rollbacks, of which each follows a resume').toBeGreaterThan(0)
   } else for (const point of stridePoints(tally.commands, which)) await crash(point)
+  if ('count' in which || which.isByState)
+    expect(tally.rolledBack, 'rollbacks, of which each follows a resume').toBeGreaterThan(0)
   process.stdout.write(`crash points of ${name}: ${JSON.stringify(tally)}\n`)
+}
+
+function countingFor(lab: CrashLab, which: Strides | Spread): Record<string, string> {
+  if ('count' in which) return { CRASH_JOURNALS: lab.journals }
+  return which.isByState ? { CRASH_STATE: dirname(lab.journals) } : {}
 }
 
 function stridePoints(commandCount: number, { from, stride }: Strides): number[] {
   const first = from < 0 ? Math.max(1, commandCount + from) : from
-  return Array.from({ length: Math.max(0, Math.ceil((commandCount - first) / stride)) }, (_, i) => first + i * stride)
+  return Array.from(
+    { length: Math.max(0, Math.ceil((commandCount + 1 - first) / stride)) },
+    (_, i) => first + i * stride,
+  )
 }
 
 function spreadPoints(commandCount: number, { count, turn = 0 }: Spread): number[] {
