@@ -217,6 +217,38 @@ describe.skipIf(
   })
 
   it.runIf(IS_FULL).each(KINDS)(
+    'on %s, a replica finds its primary at a new address of which only other nodes have told it',
+    SLOW,
+    async (kind) => {
+      const release = new Release(plane, kind, `${kind}-moved`)
+      const { lab, kubelet, application } = release
+      const [primary, replica, address] = ['shop-shard-0-0', 'shop-shard-0-1', '192.0.2.99']
+      const route = async (verb: string): Promise<string> =>
+        expectSuccess(
+          await lab.network.run(kubelet.pod(replica).object.metadata.uid, ['ip', 'route', verb, 'blackhole', address]),
+        )
+      try {
+        release.showLogsOnFailure()
+        await release.start(false)
+        await release.untilCopied()
+        release.holdBack(primary, replica)
+        kubelet.nextAddresses.set(primary, address)
+        await kubelet.lose([kubelet.pod(primary), kubelet.pod(replica)])
+        await until('its pod has been made again', () => kubelet.pod(replica))
+        await route('add')
+        release.holdBack()
+        const knowsAddress = async () => (await release.ask(kubelet.pod(replica), 'cluster', 'nodes')).includes(address)
+        await until('it has heard of the address', knowsAddress, 100_000)
+        await route('del')
+        await release.untilReady()
+        expect(await application.countKeys()).toBe(1000)
+      } finally {
+        await release.close()
+      }
+    },
+  )
+
+  it.runIf(IS_FULL).each(KINDS)(
     'on %s, a shard that has lost all its volumes stays down until the steps of the README give its keys up',
     SLOW,
     async (kind) => {

@@ -30,6 +30,9 @@ const IMAGE_TOOLS = [
   'tr',
 ]
 
+/** In the place of docker-init, or of a pod's pause process: a shell that waits reaps every child. */
+export const INIT = ['sh', '-c', `"$@" & trap 'kill $!' TERM; while kill -0 $! 2>/dev/null; do wait $!; done`, 'init']
+
 /** The tools of an image, or `machine` for all that this machine has. */
 export type Tools = 'debian' | 'busybox' | 'machine'
 

@@ -5,7 +5,7 @@ import { parse } from 'yaml'
 import type { Finished } from '../../tools/support/program.ts'
 import { until } from '../../tools/support/until.ts'
 import { DONE, type ExportLab } from './export-lab.ts'
-import { type MainProcess, PaperContainer, type Tools } from './paper-container.ts'
+import { INIT, type MainProcess, PaperContainer, type Tools } from './paper-container.ts'
 import type { Env } from './paper-network.ts'
 
 interface Service {
@@ -34,9 +34,6 @@ export const HOST_IP = '192.0.2.1'
 const CLIENT_IP = '192.0.2.2'
 /** Docker gives a new volume the owner that its folder has in the image. */
 const DATA_UID = 999
-
-/** As docker-init does it: a shell that waits reaps every child. */
-const INIT = ['sh', '-c', `"$@" & trap 'kill $!' TERM; while kill -0 $! 2>/dev/null; do wait $!; done`, 'init']
 
 /** As docker-proxy does it. */
 const FORWARDER = `

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { IContainer, IPodSpec, IProbe } from 'kubernetes-models/v1'
 import type { Finished } from '../../tools/support/program.ts'
-import type { MainProcess, PaperContainer } from './paper-container.ts'
+import { INIT, type MainProcess, type PaperContainer } from './paper-container.ts'
 import type { Env } from './paper-network.ts'
 
 export interface PodObject {
@@ -34,9 +34,11 @@ export class PaperPod {
     this.address = address
     this.#container = container
     this.#spec = object.spec.containers[0]!
-    this.#words = [...this.#spec.command!, ...(this.#spec.args ?? [])].map((word) =>
+    const init = object.spec.shareProcessNamespace === true ? INIT : []
+    const words = [...this.#spec.command!, ...(this.#spec.args ?? [])].map((word) =>
       word.replaceAll(/\$\((\w+)\)/g, (whole, name: string) => env[name] ?? whole),
     )
+    this.#words = [...init, ...words]
     this.#main = this.#run()
     void this.#probe(this.#spec.readinessProbe!, (isPassing) => (this.isReady = isPassing))
     void this.#probe(

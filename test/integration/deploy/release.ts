@@ -108,12 +108,8 @@ export class Release {
   showLogsOnFailure(): void {
     onTestFailed(async () => {
       for (const pod of this.kubelet.pods) {
-        const log = pod.log
-          .split('\n')
-          .filter((line) => !line.includes('unmatched pid'))
-          .join('\n')
         const { stdout } = await pod.exec(['sh', '/etc/cluster/cli.sh', 'cluster', 'nodes'])
-        process.stderr.write(`--- ${pod.object.metadata.name} ${pod.address}\n${stdout}${log.slice(-2500)}\n`)
+        process.stderr.write(`--- ${pod.object.metadata.name} ${pod.address}\n${stdout}${pod.log.slice(-2500)}\n`)
       }
     })
   }

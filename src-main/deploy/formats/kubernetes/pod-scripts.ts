@@ -175,6 +175,15 @@ meet_all() {
 
 follow() { [ "$(ask "$SELF" cluster replicate "$(ask "$1" cluster myid)")" = OK ] && echo "This pod is now a replica of $1."; }
 
+# A replica that has learnt its primary's new address from a third node keeps connecting to the old one.
+reconnect() (
+  primary=$(ask "$SELF" cluster nodes | awk '$3 ~ /myself/ { id = $4 } { sub(/@.*/, "", $2); address[$1] = $2 } END { print address[id]; exit id == "" }') || exit 1
+  case "$NODES " in *" $primary "*) ;; *) exit 0 ;; esac
+  host=$(field "$SELF" master_host info replication | grep .) || exit 1
+  [ "$host" != "\${primary%:*}" ] || exit 0
+  [ "$(id_of "$primary")" = "$(primary_of "$SELF")" ] && serves_slots "$primary" && follow "$primary"
+)
+
 # A pod comes back at another address. So a primary has lost its volume if it does not answer, and all pods do, with other ids.
 LOST_FLAGS='noaddr|fail'
 ${REPLACE_LOST_PRIMARY}
@@ -188,7 +197,8 @@ are_slots_free() {
 }
 
 take_place() {
-  if is_replica "$SELF" || serves_slots "$SELF"; then return; fi
+  if is_replica "$SELF"; then reconnect; return; fi
+  if serves_slots "$SELF"; then return; fi
   is_free "$SELF" || return 1
   first=$SELF mates=''
   for pod in $(other_pods "$SHARD"); do
