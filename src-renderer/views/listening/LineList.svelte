@@ -152,7 +152,8 @@
   }
 
   .input {
-    flex: 0 1 240px;
+    flex: 1 1 90px;
+    max-width: 240px;
     min-width: 90px;
     color: var(--ink);
   }

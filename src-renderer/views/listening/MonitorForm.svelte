@@ -66,7 +66,7 @@
 
 <form class="part" onsubmit={submit}>
   {#if !isRunning}<p class="cost" data-testid="monitor-cost">{text.cost}</p>{/if}
-  <div class="across">
+  <div class="across start">
     <label class="across">
       <span class="field-label">{text.duration}</span>
       <select class="input" data-testid="monitor-duration" disabled={isRunning} bind:value={durationS}>
@@ -156,6 +156,10 @@
     border-radius: var(--radius);
     background: var(--warn-soft);
     font-size: var(--text-small);
+  }
+
+  .start {
+    flex-wrap: wrap;
   }
 
   .field-label {

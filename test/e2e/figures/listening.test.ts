@@ -69,8 +69,12 @@ describe.skipIf(isMissing(CHROMIUM, 'pub/sub and MONITOR in the page')).each(sto
         await page.getByTestId('lines-pause').click()
         const publisher = new Redis({ port: ports[0]! })
         onTestFinished(() => publisher.disconnect())
-        await publisher.eval("for at = 1, 6000 do redis.call('publish', 'news.flood', 'number ' .. at) end", 0)
-        await expect.poll(() => textOf('lines-counts'), WAIT).toContain('6,000')
+        // In portions: a node that is silent for five seconds counts as lost, which adds lines.
+        for (let last = 1000; last <= 6000; last += 1000) {
+          const script = `for at = ${last - 999}, ${last} do redis.call('publish', 'news.flood', 'number ' .. at) end`
+          await publisher.eval(script, 0)
+          await expect.poll(() => textOf('lines-counts'), WAIT).toContain(last.toLocaleString('en-US'))
+        }
         await page.getByTestId('lines-pause').click()
         await untilListed('number 6000')
         expect([
