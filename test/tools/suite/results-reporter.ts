@@ -1,9 +1,14 @@
 import { writeFileSync } from 'node:fs'
 import type { Reporter, SerializedError, TestModule } from 'vitest/node'
-import type { FileResult, RunResult } from './results.ts'
+import { failureLines, type FileResult, type RunResult } from './results.ts'
 
 /** Writes a `RunResult` to RESULTS_FILE. Vitest's own JSON report lacks unhandled errors, and the messages of timeouts. */
 export default class ResultsReporter implements Reporter {
+  /** Vitest prints its messages only at the end, which in the full tier is hours later. */
+  onTestModuleEnd(module: TestModule): void {
+    for (const line of failureLines([fileResult(module)])) process.stdout.write(`  ${line}\n`)
+  }
+
   onTestRunEnd(modules: readonly TestModule[], errors: readonly SerializedError[]): void {
     const result: RunResult = {
       files: modules.map(fileResult),
