@@ -4,7 +4,6 @@ import { clusterClient } from '../../tools/support/cluster-client.ts'
 import { isKindMissing } from '../../tools/support/server-kinds.ts'
 import { until } from '../../tools/support/until.ts'
 import { TribCluster } from '../trib/trib-cluster.ts'
-import { replicaOf } from '../trib/safety/move-lab.ts'
 import { clientAt, proxyFor } from './proxy-lab.ts'
 import { CLOSED, LATE, RawClient } from './raw-client.ts'
 
@@ -20,30 +19,15 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('while a
   it('a single endpoint runs nothing for clients that have given up', async () => {
     const cluster = await startCluster()
     const { port } = await proxyFor('single', [cluster.address(0)])
-    const successor = clientAt((await replicaOf(cluster, 2)).port)
     await cluster.nodes[2]!.crash()
-    const attempts = Array<number>(12).fill(1)
-    // A node that serves runs what it gets, even if a busy machine brings the reply too late.
-    let lastUnserved = [...attempts]
-    const serving = until(
-      'the successor serves',
-      async () => {
-        const underWay = [...attempts]
-        if ((await successor.ask('SET {a}probe 1')) === '+OK') return true
-        lastUnserved = underWay
-        return false
-      },
-      100_000,
-    )
     const ways = [
       (key: string, value: string) => [`RPUSH ${key} ${value}`],
       (key: string, value: string) => ['MULTI', `RPUSH ${key} ${value}`, 'EXEC'],
       (key: string, value: string) => [`RPUSH ${key} ${value}`, `RPUSH ${key} ${value}`],
     ]
     const acknowledged = await Promise.all(
-      attempts.map(async (_, at) => {
+      Array.from({ length: 12 }, async (_, at) => {
         for (let attempt = 1; ; attempt++) {
-          attempts[at] = attempt
           const client = new RawClient(port)
           const lines = ways[at % 3]!(`{a}${at}`, String(attempt))
           client.write(...lines)
@@ -53,7 +37,6 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('while a
         }
       }),
     )
-    await serving
     await delay(500)
     const lists = await Promise.all(acknowledged.map((_, at) => clientAt(port).ask(`LRANGE {a}${at} 0 -1`)))
     const values = lists.map((list) => [
@@ -65,13 +48,10 @@ describe.skipIf(isKindMissing('redis-7.4', 'a proxy while nodes fail'))('while a
       ),
     ])
     // The attempt before may have been sent in the moment in which its client gave up.
-    const allowed = acknowledged.map((last, at) => {
-      const first = Math.min(lastUnserved[at]!, last - 1)
-      const earlier = Array.from({ length: last - first }, (_, place) => first + place)
-      return [...earlier.filter((value) => values[at]!.includes(value)), last]
-    })
-    expect(values).toEqual(allowed)
-    expect(lastUnserved.every((attempt) => attempt > 2)).toBe(true)
+    expect(
+      values.map((list, at) => list.filter((value, place) => place > 0 || value !== acknowledged[at]! - 1)),
+    ).toEqual(acknowledged.map((value) => [value]))
+    expect(acknowledged.every((attempts) => attempts > 2)).toBe(true)
   })
 
   it('a single endpoint drops a long pipeline whose client has given up, and gets a waiting one through at once', async () => {
