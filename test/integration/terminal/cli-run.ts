@@ -1,8 +1,9 @@
 import { spawn } from 'node:child_process'
 import { Readable, Writable } from 'node:stream'
 import { cliCommand } from '../../../src-main/cli/cli.ts'
+import { withoutTimesTaken } from '../../tools/support/time-taken.ts'
 
-/** What a run printed, byte for byte as latin1 text. */
+/** What a run printed, byte for byte as latin1 text, without times taken. */
 export interface CliRun {
   readonly code: number
   readonly stdout: string
@@ -36,7 +37,7 @@ export async function ourCli(argv: readonly string[], options: CliRunOptions = {
     env: { HOME: '/nonexistent', ...options.env },
     isTty: options.isTty ?? false,
   })
-  return { code, stdout: stdout.text, stderr: stderr.text }
+  return { code, stdout: withoutTimesTaken(stdout.text), stderr: stderr.text }
 }
 
 /** The real redis-cli, with a bounded wait. */
@@ -51,7 +52,7 @@ export function realCli(argv: readonly string[], options: CliRunOptions = {}, pr
     child.on('error', reject)
     child.on('close', (code) => {
       clearTimeout(timer)
-      resolve({ code: code ?? -1, stdout, stderr })
+      resolve({ code: code ?? -1, stdout: withoutTimesTaken(stdout), stderr })
     })
     // A redis-cli that refuses its options ends before it reads.
     child.stdin.on('error', () => undefined)

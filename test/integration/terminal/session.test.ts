@@ -46,6 +46,13 @@ describe.skipIf(isMissing('redis-server', 'terminal sessions against real server
     expect(lastRows(await t.type('get key:test:2\r'), 2)[0]).toBe('"value-2"')
   })
 
+  it('says how long a slow command took', async () => {
+    const t = terminal({ client: follow() })
+    await t.type('blpop {key:test:1}empty 0.6\r')
+    await until('the time', () => /\(nil\)\r\n\(\d+\.\d\ds\)\r\n/.test(t.raw()))
+    expect(Number(/\(([\d.]+)s\)/.exec(t.raw())![1])).toBeGreaterThanOrEqual(0.59)
+  })
+
   it('says why keys cross slots, dimmed, with the slot of each', async () => {
     const t = terminal({ client: follow() })
     const text = await t.type('mset a 1 b 2\r')

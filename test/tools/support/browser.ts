@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core'
 import { onPath } from './program.ts'
+import { withoutTimesTaken } from './time-taken.ts'
 
 /** A headless shell comes first: it has no browser window's processes, and takes a fifth less CPU time. */
 const PROGRAM_NAMES = [
@@ -77,15 +78,8 @@ export async function screenshot(page: Page, name: string): Promise<void> {
   if (PICTURES !== undefined) await page.screenshot({ path: join(PICTURES, `${name}.png`) })
 }
 
-/** Like redis-cli, a terminal says how long a slow command took. On a busy machine, any command may be slow. */
-const TIME_TAKEN = /^\(\d+\.\d\ds\)$/
-
 /** The text a terminal shows, without trailing blanks, empty rows at the end, and times taken. */
 export async function terminalText(page: Page): Promise<string> {
   const rows = await page.locator('[data-testid=terminal]:visible .xterm-rows > div').allInnerTexts()
-  return rows
-    .map((row) => row.replaceAll('\u00a0', ' ').trimEnd())
-    .filter((row) => !TIME_TAKEN.test(row))
-    .join('\n')
-    .trimEnd()
+  return withoutTimesTaken(rows.map((row) => row.replaceAll('\u00a0', ' ').trimEnd()).join('\n')).trimEnd()
 }

@@ -1,4 +1,5 @@
 import { codePointWidth } from '../../../src-main/terminal/display-width.ts'
+import { withoutTimesTaken } from '../../tools/support/time-taken.ts'
 
 /**
  * As much of a terminal as the line editor uses: it shows what a person would see after a stream of escape sequences.
@@ -17,16 +18,14 @@ export class VirtualScreen {
     this.columns = columns
   }
 
-  /** The text of all rows, without trailing blanks. */
+  /** The text of all rows, without trailing blanks and times taken. */
   get text(): string {
-    return this.rows
-      .map((row) =>
-        Array.from({ length: row.length }, (_, at) => row[at] ?? ' ')
-          .join('')
-          .trimEnd(),
-      )
-      .join('\n')
-      .trimEnd()
+    const rows = this.rows.map((row) =>
+      Array.from({ length: row.length }, (_, at) => row[at] ?? ' ')
+        .join('')
+        .trimEnd(),
+    )
+    return withoutTimesTaken(rows.join('\n')).trimEnd()
   }
 
   get cursor(): { row: number; column: number } {

@@ -106,10 +106,6 @@ const CASES: readonly Case[] = [
   ...['--ldb', '--ldb-sync-mode'].map((option) => ({
     line: `${option} --eval SCRIPT text , x`,
     input: 's\np\ne 1 + 1\nc\n',
-    differs: [
-      'equal but for the time that a slow step took',
-      (text: string) => text.replaceAll(/^\([\d.]+s\)\n/gm, ''),
-    ] as const,
   })),
   { line: '--askpass --user me acl whoami', input: 'pw\n' },
   { line: '-x echo', input: 'two\nlines é' },
