@@ -3,6 +3,7 @@ import type { NetworkPath } from '../explorer/connect/network-path.ts'
 import type { Greeting } from './greeting.ts'
 import type { Recorder } from './report/recorder.ts'
 import type { KnownScripts } from './single/known-scripts.ts'
+import type { LibraryChanges } from './single/library-changes.ts'
 import type { LongCursors } from './single/long-cursors.ts'
 import type { WriteOrder } from './single/write-order.ts'
 import type { SlotMap } from './slot-map.ts'
@@ -15,6 +16,7 @@ export interface ProxyParts {
   readonly scripts: KnownScripts
   readonly cursors: LongCursors
   readonly writeOrder: WriteOrder
+  readonly libraryChanges: LibraryChanges
   /** A pipeline keeps its order only for each key. */
   readonly hasParallelPipelines: boolean
   /** What every connection begins with. It has the proxy's login if that is lent. */

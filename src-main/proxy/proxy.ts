@@ -20,7 +20,9 @@ import { RecordingSession } from './recording/recording-session.ts'
 import { ReplyEditor } from './recording/reply-editor.ts'
 import { errorReply } from './replies.ts'
 import { Recorder, type RecorderOptions, type Visitor } from './report/recorder.ts'
+import { PATIENCE_MS } from './single/errand.ts'
 import { KnownScripts } from './single/known-scripts.ts'
+import { LibraryChanges } from './single/library-changes.ts'
 import { LongCursors } from './single/long-cursors.ts'
 import { SingleSession } from './single/single-session.ts'
 import { WriteOrder } from './single/write-order.ts'
@@ -75,6 +77,7 @@ export class ClusterProxy {
       scripts: new KnownScripts(this.#budget.scriptBytes),
       cursors: new LongCursors(),
       writeOrder: new WriteOrder(this.#budget.writtenKeyBytes),
+      libraryChanges: new LibraryChanges(PATIENCE_MS),
       hasParallelPipelines: options.hasParallelPipelines === true,
       refusalOf: refusalReply,
     }

@@ -39,13 +39,18 @@ export function changeOf({ name, args, keys, hasKeys }: CommandFacts): Change {
   }
 }
 
-/** A first line in any other form than the usual one may name any library. */
-function changeOfLibraries(args: readonly Bytes[]): Change {
+/** The one library that a FUNCTION command changes. A first line in any other form than the usual one may name any library. */
+export function libraryOf(args: readonly Bytes[]): Bytes | undefined {
   const verb = asciiLower(args[1]!)
   const library = verb === 'delete' ? args[2] : verb === 'load' ? LIBRARY_NAME.exec(args.at(-1)!)?.[1] : undefined
+  return library === undefined ? undefined : asciiLower(library)
+}
+
+function changeOfLibraries(args: readonly Bytes[]): Change {
+  const library = libraryOf(args)
   return library === undefined
     ? { kind: 'replace', keys: FUNCTIONS, elements: NONE }
-    : { kind: 'element', keys: FUNCTIONS, elements: [asciiLower(library)] }
+    : { kind: 'element', keys: FUNCTIONS, elements: [library] }
 }
 
 /** Such an expiry deletes the key. */

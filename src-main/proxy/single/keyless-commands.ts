@@ -4,6 +4,7 @@ import { SINGLE_ENDPOINT_FIELD } from '../../explorer/replication/server-report.
 import type { CommandFacts } from '../command-facts.ts'
 import { elementsOf } from '../reply-cutter.ts'
 import { arrayReply, errorReply, integerOf, integerReply, isError, withText } from '../replies.ts'
+import { libraryOf } from './change.ts'
 import { scanCluster } from './cluster-scan.ts'
 import type { Courier } from './courier.ts'
 import type { KnownScripts } from './known-scripts.ts'
@@ -71,6 +72,9 @@ function thenScripts(note: (scripts: KnownScripts, args: readonly Bytes[]) => vo
   }
 }
 
+const changeLibraries: Way = (command, courier) =>
+  courier.parts.libraryChanges.run(libraryOf(command.args), () => allPrimaries(first)(command, courier))
+
 const scriptExists: Way = (command, courier) => {
   const join: Join = (replies) => {
     const lists = replies.map(elementsOf)
@@ -95,9 +99,8 @@ const WAYS: ReadonlyMap<string, Way> = new Map([
   ['dbsize', allPrimaries(sum)],
   ['keys', allPrimaries(allKeys)],
   ['randomkey', allPrimaries(anyKey)],
-  ...['flushall', 'flushdb', 'function|load', 'function|delete', 'function|flush'].map(
-    (name) => [name, allPrimaries(first)] as const,
-  ),
+  ...['flushall', 'flushdb'].map((name) => [name, allPrimaries(first)] as const),
+  ...['function|load', 'function|delete', 'function|flush'].map((name) => [name, changeLibraries] as const),
   ['script|load', thenScripts((scripts, args) => scripts.keep(args[2]!))],
   ['script|flush', thenScripts((scripts) => scripts.clear())],
   ['script|exists', scriptExists],

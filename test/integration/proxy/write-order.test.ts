@@ -158,6 +158,26 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     expect(await loader.ask('SET c again')).toBe('+OK')
   })
 
+  it('gives all primaries the same library when two clients change it at the same moment', async () => {
+    const { nodes, connect } = await proxyBefore(shared)
+    const load = (text: string): string[] => [
+      'FUNCTION',
+      'LOAD',
+      'REPLACE',
+      `#!lua name=both\nredis.register_function('both', function() return '${text}' end)`,
+    ]
+    const used = connect()
+    for (let round = 0; round < 40; round++) {
+      // The new connection has to open its links first, and they open one by one.
+      const first = connect().ask(round % 2 === 0 ? load('first') : 'FUNCTION FLUSH')
+      await delay(round % 8)
+      await Promise.all([first, used.ask(load('second'))])
+      const lists = await Promise.all(nodes.slice(0, 3).map((node) => node.call('function', 'list', 'withcode')))
+      expect(lists).toEqual(Array(3).fill(lists[0]))
+    }
+    expect(await used.ask('FUNCTION FLUSH')).toBe('+OK')
+  })
+
   it('lets no library that has waited for a failover replace a later one', async () => {
     const { nodes, connect } = await startOwn(1)
     const load = (at: number, text: string): string[] => [
