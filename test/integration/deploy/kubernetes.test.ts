@@ -222,7 +222,8 @@ describe.skipIf(
     async (kind) => {
       const release = new Release(plane, kind, `${kind}-moved`)
       const { lab, kubelet, application } = release
-      const [primary, replica, address] = ['shop-shard-0-0', 'shop-shard-0-1', '192.0.2.99']
+      const [primary, replica] = ['shop-shard-0-0', 'shop-shard-0-1']
+      let address = '192.0.2.99'
       const route = async (verb: string): Promise<string> =>
         expectSuccess(
           await lab.network.run(kubelet.pod(replica).object.metadata.uid, ['ip', 'route', verb, 'blackhole', address]),
@@ -240,6 +241,17 @@ describe.skipIf(
         const knowsAddress = async () => (await release.ask(kubelet.pod(replica), 'cluster', 'nodes')).includes(address)
         await until('it has heard of the address', knowsAddress, 100_000)
         await route('del')
+        await release.untilReady()
+        // Once more, with a replica that keeps running. It could take over if its primary came back late.
+        await release.ask(kubelet.pod(replica), 'config', 'set', 'cluster-replica-no-failover', 'yes')
+        address = '192.0.2.98'
+        await route('add')
+        kubelet.nextAddresses.set(primary, address)
+        await kubelet.lose([kubelet.pod(primary)])
+        await until('it has heard of the next address', knowsAddress, 100_000)
+        await route('del')
+        const link = new RegExp(`master_host:${address}[^]*master_link_status:up`)
+        await until('it is connected', async () => link.test(await release.ask(kubelet.pod(replica), 'info')), 100_000)
         await release.untilReady()
         expect(await application.countKeys()).toBe(1000)
       } finally {

@@ -64,7 +64,10 @@ within 90 has_turn || echo 'A pod with a higher number is still stopping.'
 /** Each pod joins the cluster by itself. A Job could not be applied twice, and would not run again when pods come back at new addresses. */
 export function podScripts(deployment: Deployment): DeployFile[] {
   return [
-    startNodeScript(`${deployment.layout.name}.$POD_NAMESPACE`, `sh "$HERE/join.sh" &\n${THROUGH_ENTRYPOINT}`),
+    startNodeScript(
+      `${deployment.layout.name}.$POD_NAMESPACE`,
+      `SERVER_PID=$$ sh "$HERE/join.sh" &\n${THROUGH_ENTRYPOINT}`,
+    ),
     beforeStartScript(),
     allowSyncsScript('. "$HERE/pods.sh"\nmates() { nodes_of $(other_pods "$SHARD"); }\n'),
     JOIN,
@@ -156,9 +159,11 @@ done
   )
 }
 
+const RECONNECT_SECONDS = 3
+
 const JOIN = clusterScript(
   'join.sh',
-  'Runs beside the server until it knows all pods at their present addresses, and has its place in its shard.',
+  'Runs beside the server until it knows all pods at their present addresses, and has its place in its shard.\nFor as long as the server runs, it also keeps a replica connected to the present address of its primary.',
   `. "$HERE/pods.sh"
 
 # Sets NODES to the pods that answer, and MISSING to those that this node does not know at their address yet.
@@ -175,14 +180,24 @@ meet_all() {
 
 follow() { [ "$(ask "$SELF" cluster replicate "$(ask "$1" cluster myid)")" = OK ] && echo "This pod is now a replica of $1."; }
 
-# A replica that has learnt its primary's new address from a third node keeps connecting to the old one.
-reconnect() (
-  primary=$(ask "$SELF" cluster nodes | awk '$3 ~ /myself/ { id = $4 } { sub(/@.*/, "", $2); address[$1] = $2 } END { print address[id]; exit id == "" }') || exit 1
-  case "$NODES " in *" $primary "*) ;; *) exit 0 ;; esac
+# A replica of Redis that has learnt its primary's new address from a third node keeps connecting to the old one.
+# This prints the primary's id and that new address.
+moved_primary() (
+  # BusyBox's timeout would leave a process behind each time.
+  TIMEOUT=
   host=$(field "$SELF" master_host info replication | grep .) || exit 1
-  [ "$host" != "\${primary%:*}" ] || exit 0
-  [ "$(id_of "$primary")" = "$(primary_of "$SELF")" ] && serves_slots "$primary" && follow "$primary"
+  ask "$SELF" cluster nodes | awk -v old="$host" '$3 ~ /myself/ { id = $4 } { sub(/@.*/, "", $2); address[$1] = $2 }
+    END { host = address[id]; sub(/:[0-9]*$/, "", host); if (host == "" || host == old) exit 1; print id, address[id] }'
 )
+# Only a replica without keys may follow a primary without slots, as in a new shard.
+reconnect() (
+  moved=$(moved_primary) || exit 0
+  id=\${moved% *} primary=\${moved#* }
+  [ "$(id_of "$primary")" = "$id" ] && has "$(nodes_of $(other_pods))" "$primary" || exit 0
+  serves_slots "$primary" || [ "$(ask "$SELF" info keyspace | grep .)" = '# Keyspace' ] || exit 0
+  [ "$(moved_primary)" != "$moved" ] || [ "$(ask "$SELF" cluster replicate "$id")" != OK ] || echo "This pod now follows its primary at $primary."
+)
+stay_connected() { while kill -0 "$SERVER_PID" 2>/dev/null; do reconnect || :; sleep ${RECONNECT_SECONDS}; done; }
 
 # A pod comes back at another address. So a primary has lost its volume if it does not answer, and all pods do, with other ids.
 LOST_FLAGS='noaddr|fail'
@@ -197,8 +212,7 @@ are_slots_free() {
 }
 
 take_place() {
-  if is_replica "$SELF"; then reconnect; return; fi
-  if serves_slots "$SELF"; then return; fi
+  if is_replica "$SELF" || serves_slots "$SELF"; then return; fi
   is_free "$SELF" || return 1
   first=$SELF mates=''
   for pod in $(other_pods "$SHARD"); do
@@ -218,6 +232,7 @@ take_place() {
 
 has_loaded() { ask "$SELF" ping | grep -qx PONG; }
 until has_loaded; do sleep 0.5; done
+stay_connected &
 rounds=0
 until meet_all; take_place && [ -z "$MISSING" ]; do
   rounds=$((rounds + 1))
