@@ -230,6 +230,8 @@ const UNJUDGED: Wordings<UnjudgedCode> = {
   'unknown-image': (image) => `What the image ${image} starts is not known.`,
   'unknown-command': (command) => `What ${command} does is not known.`,
   'unread-script': (where) => `A script could not be followed (${where}).`,
+  'bash-syntax': (where) =>
+    `A script that is run by sh uses syntax of bash (${where}). It was read as bash would run it, but sh may fail or do something else.`,
   'no-server-found': () => 'It seems to be about Redis or Valkey, but no server was found that it starts.',
   elsewhere: (address) => `Whether a server is at ${address} cannot be told from these files.`,
   'which-machine': (port) =>

@@ -6,6 +6,7 @@ import { Findings } from './findings.ts'
 import type { Image } from './images.ts'
 import { OPENED, shownPath } from './opened-files.ts'
 import { reportAbsent } from './settings/read-settings.ts'
+import type { BashSyntax } from './shell/bash-syntax.ts'
 import { type Call, optionsOf, type Program, type Status, type System, topContext } from './shell/call.ts'
 import { Scope } from './shell/scope.ts'
 import { ScriptReader } from './shell/script-reader.ts'
@@ -195,8 +196,18 @@ export class Machine implements System {
   }
 
   usesBash(): void {
-    if (/alpine|busybox/.test(this.setup.image?.name ?? '') && !this.files.own.files.has('/bin/bash'))
+    if (this.#hasBusyBox && !this.files.own.files.has('/bin/bash'))
       this.findings.add('unknown-value', [this.setup.name], `bash (${this.setup.image!.name})`)
+  }
+
+  usesBashSyntax(script: string, syntax: readonly BashSyntax[]): void {
+    const lacking = syntax.find(({ isInBusyBox }) => !isInBusyBox || !this.#hasBusyBox)
+    if (lacking !== undefined)
+      this.findings.add('bash-syntax', [this.setup.name], `${posix.basename(script)}: ${lacking.text}`)
+  }
+
+  get #hasBusyBox(): boolean {
+    return /alpine|busybox/.test(this.setup.image?.name ?? '')
   }
 
   mayStop(script: string): void {

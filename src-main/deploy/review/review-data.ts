@@ -127,6 +127,7 @@ export type UnjudgedCode =
   | 'unknown-image'
   | 'unknown-command'
   | 'unread-script'
+  | 'bash-syntax'
   | 'no-server-found'
   | 'elsewhere'
   | 'which-machine'

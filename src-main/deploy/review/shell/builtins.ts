@@ -94,7 +94,9 @@ export const BUILTINS: ReadonlyMap<string, Program> = new Map(
       ),
     ),
     shift: succeeding(({ args, scope }) => (scope.args = scope.args?.slice(Number(args[0] ?? 1)))),
-    unset: succeeding(({ args, scope }) => args.forEach((name) => scope.variables.delete(name))),
+    unset: succeeding(({ args, scope }) =>
+      args.forEach((name) => (args[0] === '-f' ? scope.undefine(name) : scope.variables.delete(name))),
+    ),
     let: succeeding(({ args, scope }) => args.forEach((expression) => numberOf(expression, scope))),
   }),
 )

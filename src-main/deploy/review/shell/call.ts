@@ -1,4 +1,5 @@
 import type { FileTree } from '../file-tree.ts'
+import type { BashSyntax } from './bash-syntax.ts'
 import type { Scope } from './scope.ts'
 
 /** Whether a command succeeds; undefined if reading can't tell. */
@@ -55,6 +56,8 @@ export interface System {
   mistake(code: 'crlf-script' | 'failing-command', detail: string): void
   /** A script is run by bash, which not every image has. */
   usesBash(): void
+  /** A script that is run by sh may fail, or do something else than was read. */
+  usesBashSyntax(script: string, syntax: readonly BashSyntax[]): void
   /** Whether the script gets beyond this point is not known. */
   mayStop(script: string): void
   /** The script doesn't end by itself. */

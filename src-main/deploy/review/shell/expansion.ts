@@ -3,7 +3,7 @@ import { bounded, filled, isUnknown, NotFollowed, unknown, unsetVariable } from 
 import { calculate } from './arithmetic.ts'
 import { globPattern, quotedForGlob } from './patterns.ts'
 import type { Scope } from './scope.ts'
-import type { Command, Part, VariablePart, Word } from './syntax.ts'
+import { BRACES, type Command, type Part, type VariablePart, type Word } from './syntax.ts'
 
 /** More than the slots of a cluster. */
 export const MOST_WORDS = 20_000
@@ -50,7 +50,7 @@ function withoutBraces(word: Word): Word[] {
   if (!word.some((part) => part.kind === 'text' && part.text.includes('{'))) return [word]
   let words: Word[] = [[]]
   for (const part of word) {
-    const pieces = part.kind === 'text' && !part.isQuoted ? part.text.split(/\{(\d+\.\.\d+|[^{},]*,[^{}]*)\}/) : []
+    const pieces = part.kind === 'text' && !part.isQuoted ? part.text.split(BRACES) : []
     const choices =
       pieces.length < 2
         ? [[part]]

@@ -129,7 +129,8 @@ class Parser extends WordParser {
     const header = this.#token(/function[ \t]+([\w:.-]+)(?:[ \t]*\([ \t]*\))?|([\w:.-]+)[ \t]*\([ \t]*\)/y)
     if (header === undefined) return undefined
     this.#lineEnds()
-    return { kind: 'function', name: header[1] ?? header[2]!, body: this.nested(() => this.#command()) }
+    const body = this.nested(() => this.#command())
+    return { kind: 'function', name: header[1] ?? header[2]!, hasKeyword: header[1] !== undefined, body }
   }
 
   #closed(): Command {

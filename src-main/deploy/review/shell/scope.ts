@@ -7,6 +7,9 @@ const OF_THE_SYSTEM = /^(RANDOM|SECONDS|UID|EUID|PPID|LINENO|OSTYPE|BASHPID|BASH
 /** The value of a flag that scripts run as a command, as in `if $is_ready`. */
 export const TRUE_OR_FALSE = unknown('true_or_false')
 
+/** The body of a function whose definition depends on a condition that is not known. */
+export const UNKNOWN_BODY: Command = { kind: 'list', commands: [] }
+
 export interface SavedVariable {
   readonly name: string
   readonly value: readonly string[] | undefined
@@ -22,6 +25,8 @@ export class Scope {
   /** `$1` and so on; undefined if the user gives them. */
   args: readonly string[] | undefined = []
   scriptPath = 'sh'
+  /** False in a script that is run by sh. */
+  isBash = true
   exportsAll = false
   /** `set -e`. */
   exitsOnError = false
@@ -69,6 +74,10 @@ export class Scope {
     this.functions = new Map(this.functions).set(name, body)
   }
 
+  undefine(name: string): void {
+    this.functions = new Map([...this.functions].filter(([other]) => other !== name))
+  }
+
   saved(name: string): SavedVariable {
     return { name, value: this.variables.get(name), isExported: this.exported.has(name) }
   }
@@ -100,7 +109,7 @@ export class Scope {
     })
   }
 
-  /** Becomes what holds after any of these ways: a variable on which they differ is unknown. */
+  /** Becomes what holds after any of these ways: a variable or function on which they differ is unknown. */
   join([first, ...others]: readonly Scope[]): void {
     Object.assign(this, first)
     for (const other of others) {
@@ -114,7 +123,13 @@ export class Scope {
           ])
       }
       for (const name of other.exported) this.exported.add(name)
-      if (other.functions !== this.functions) this.functions = new Map([...this.functions, ...other.functions])
+      if (other.functions !== this.functions) this.functions = joined(this.functions, other.functions)
     }
   }
+}
+
+function joined(mine: Scope['functions'], theirs: Scope['functions']): Scope['functions'] {
+  return new Map(
+    [...mine, ...theirs].map(([name, body]) => [name, mine.get(name) === theirs.get(name) ? body : UNKNOWN_BODY]),
+  )
 }

@@ -1,5 +1,6 @@
 import { posix } from 'node:path'
 import { isUnknown, NotFollowed, PERHAPS, unknown } from '../unknown.ts'
+import { bashSyntaxIn } from './bash-syntax.ts'
 import { BUILTINS } from './builtins.ts'
 import { type Call, type Context, not, type Status, type Stream, type System, topContext } from './call.ts'
 import { both, either, holds } from './conditions.ts'
@@ -9,16 +10,17 @@ import { findScript } from './find-script.ts'
 import { isQuestion, isReaction, JUMP } from './intent.ts'
 import { parseScript } from './parser.ts'
 import { globPattern } from './patterns.ts'
-import { type SavedVariable, Scope } from './scope.ts'
+import { type SavedVariable, Scope, UNKNOWN_BODY } from './scope.ts'
+import { isLikeBash, operandsOfShell, SHELL, shellNamedBy } from './shells.ts'
 import { type Assignment, type Command, literal, type Redirect, type SimpleCommand } from './syntax.ts'
 import { inputOf, print, TEXT_TOOLS } from './text-tools.ts'
-import { WRAPPERS } from './wrappers.ts'
+import { unwrapped, WRAPPERS } from './wrappers.ts'
 
 type Of<Kind> = Command & { readonly kind: Kind }
 type Jump = 'exit' | 'return' | 'break' | 'continue'
 
 /** These parts of an export start no server and change no setting, and reading them for each node would take most of the steps. */
-const RUN_TIME_GUARDS = new Set(['before-start.sh', 'allow-syncs.sh', 'replace_lost_primary'])
+const RUN_TIME_GUARDS = new Set(['before-start.sh', 'allow-syncs.sh', 'replace_lost_primary', 'stay_connected'])
 const MOST_DEPTH = 300
 const MOST_ROUNDS = 1000
 const MOST_TRIES = 20
@@ -26,7 +28,6 @@ const MOST_TRIES = 20
 const MOST_IDLE_ROUNDS = 10
 /** The output of `cat file || echo default` is one value, and not two lines. */
 const UNKNOWN_OR_DEFAULT = new RegExp(`^(⟦[^⟧]*⟧\n)${PERHAPS}.*\n$`)
-const SHELL = /^(ba|a|da|z)?sh$/
 
 /**
  * Works out what a script would do, by reading it: nothing is run. Where a condition depends on the running system, it reads each way, and
@@ -105,6 +106,7 @@ export class ScriptReader implements Expanding {
         !context.isTested &&
         /^(simple|pipe|subshell)$/.test(command.kind)
       if (isFatal && this.#system.hasSureFailure) this.#jump ??= 'exit'
+      else if (isFatal && !context.isBackground) this.#mayStop()
       return this.#lastStatus
     } finally {
       this.#depth--
@@ -408,9 +410,18 @@ export class ScriptReader implements Expanding {
       this.#assign(assignment)
       if (!isLasting || fields[0] === 'export') this.scope.exported.add(assignment.name)
     }
-    const status = fields.length === 0 ? this.#lastStatus : this.#call(fields, context)
+    const status = fields.length === 0 ? this.#lastStatus : this.#functionOrCall(fields, context)
     if (!isLasting) this.scope.restore(before)
     return status
+  }
+
+  /** Only the shell itself finds a function: `exec`, `command` and wrappers don't. */
+  #functionOrCall(words: readonly string[], context: Context): Status {
+    const [name = '', ...args] = words
+    const body = this.scope.functions.get(name)
+    if (body === undefined) return this.#call(words, context)
+    if (body === UNKNOWN_BODY) throw new NotFollowed(`the function ${name}, which is defined under a condition`)
+    return (this.#system.isExport && RUN_TIME_GUARDS.has(name)) || this.#function(body, args, context)
   }
 
   #call(words: readonly string[], context: Context): Status {
@@ -418,11 +429,8 @@ export class ScriptReader implements Expanding {
       throw new NotFollowed('commands that are nested too deeply')
     const [program = '', ...args] = words
     const name = posix.basename(program)
-    const body = this.scope.functions.get(program)
-    if (this.#system.isExport && RUN_TIME_GUARDS.has(name) && body !== undefined) return true
-    if (body !== undefined) return this.#function(body, args, context)
     if (JUMP.test(program)) return this.#leave(program as Jump, args[0])
-    if (program === 'eval') return this.#run(parseScript(args.join(' ')), context)
+    if (program === 'eval') return this.#run(this.#parse(args.join(' ')), context)
     if (program === 'exec') return args.length === 0 || this.#leave('exit', undefined, this.#call(args, context))
     if (program === 'source' || program === '.') return this.#source(args[0] ?? '', context)
     if (program === 'which' || program === 'type' || (program === 'command' && args[0] === '-v'))
@@ -430,8 +438,8 @@ export class ScriptReader implements Expanding {
     if (name === 'xargs') return this.#xargs(args, context)
     if (name === 'timeout' && args.some((arg) => /-(server|sentinel)$/.test(arg))) this.#mayStop()
     if (name === 'bash') this.#system.usesBash()
-    if (WRAPPERS.has(name)) return this.#wrapped(args, WRAPPERS.get(name)!, context)
-    if (SHELL.test(name)) return this.#shell(args, context)
+    if (WRAPPERS.has(name)) return this.#wrapped(name, args, context)
+    if (SHELL.test(name)) return this.#shell(isLikeBash(name), args, context)
     const call = this.#callOf(program, args, context)
     const path = this.scriptAt(program)
     const known =
@@ -440,9 +448,12 @@ export class ScriptReader implements Expanding {
       FILE_TOOLS.get(name) ??
       (path !== undefined && !name.endsWith('.rb') ? undefined : this.#system.program(name))
     if (known !== undefined) return known(call)
-    const isScript = path !== undefined && !/^#!(?!.*\b(ba|a|da|z)?sh\b)/.test(this.#system.files.textOf(path))
-    if (isScript && /^#!.*bash/.test(this.#system.files.textOf(path))) this.#system.usesBash()
-    return isScript ? this.#script(path, args, context) : this.#system.otherProgram(call)
+    const text = path === undefined ? '' : this.#system.files.textOf(path)
+    const shell = shellNamedBy(text)
+    if (path === undefined || (shell === undefined && text.startsWith('#!'))) return this.#system.otherProgram(call)
+    if (shell === 'bash') this.#system.usesBash()
+    // Without `#!`, the calling shell runs it.
+    return this.#script(shell === undefined ? this.scope.isBash : isLikeBash(shell), path, args, context)
   }
 
   /** A program that the review knows is taken to be there. An image's entrypoint is there only in that image. */
@@ -487,21 +498,14 @@ export class ScriptReader implements Expanding {
       this.scope.isOpen = true
       return void this.#mayStop()
     }
-    return this.#until('return', () => this.#run(parseScript(file.text), context))
+    return this.#until('return', () => this.#run(this.#parse(file.text), context))
   }
 
-  #wrapped(args: readonly string[], operandCount: number, context: Context): Status {
-    const rest = [...args]
+  #wrapped(name: string, args: readonly string[], context: Context): Status {
+    const { assignments, words } = unwrapped(name, args)
     const scope = this.scope.copy()
-    while (/^-|^\w+=/.test(rest[0] ?? '')) {
-      const word = rest.shift()!
-      if (word === '-u' || word === '-s') rest.shift()
-      if (!word.startsWith('-')) BUILTINS.get('export')!({ ...this.#callOf('export', [word], context), scope })
-    }
-    return (
-      rest.length <= operandCount ||
-      new ScriptReader(this.#system, scope, this.#depth + 1).#call(rest.slice(operandCount), context)
-    )
+    BUILTINS.get('export')!({ ...this.#callOf('export', assignments, context), scope })
+    return words.length === 0 || new ScriptReader(this.#system, scope, this.#depth + 1).#call(words, context)
   }
 
   #xargs(args: readonly string[], context: Context): Status {
@@ -510,41 +514,44 @@ export class ScriptReader implements Expanding {
     return this.#call([...(args.length === 0 ? ['echo'] : args), ...words], { ...context, input: undefined })
   }
 
-  #shell(args: readonly string[], context: Context): Status {
-    const at = args.findIndex((arg, index) => !arg.startsWith('-') && !/^-[a-z]*o$/.test(args[index - 1] ?? ''))
-    if (at === -1 && context.input === undefined) return void this.#system.keepsRunning()
-    if (at === -1) return this.#process(context.input!.text, 'sh', [], { ...context, input: undefined })
-    if (args.slice(0, at).some((arg) => /^-[a-z]*c[a-z]*$/.test(arg)))
-      return this.#process(args[at]!, args[at + 1] ?? 'sh', args.slice(at + 2), context)
-    return this.#script(
-      this.scriptAt(`./${args[at]}`.replace(/^\.\/\//, '/')) ?? this.scriptAt(args[at]!) ?? args[at]!,
-      args.slice(at + 1),
-      context,
-    )
+  #shell(isBash: boolean, args: readonly string[], context: Context): Status {
+    const { operands, isText } = operandsOfShell(args)
+    const [first, ...rest] = operands
+    if (first === undefined && context.input === undefined) return void this.#system.keepsRunning()
+    if (first === undefined)
+      return this.#process(isBash, context.input!.text, 'sh', [], { ...context, input: undefined })
+    if (isText) return this.#process(isBash, first, rest[0] ?? 'sh', rest.slice(1), context)
+    const path = this.scriptAt(`./${first}`.replace(/^\.\/\//, '/')) ?? this.scriptAt(first) ?? first
+    return this.#script(isBash, path, rest, context)
   }
 
   scriptAt(program: string): string | undefined {
     return findScript(program, this.scope, this.#system.files)
   }
 
-  #script(path: string, args: readonly string[], context: Context): Status {
+  #script(isBash: boolean, path: string, args: readonly string[], context: Context): Status {
     const file = this.#system.files.read(posix.resolve(this.scope.folder, path))
     if (file === undefined)
       return this.#system.otherProgram(this.#callOf(path.includes('/') ? path : `./${path}`, args, context))
     if (/\r/.test(file.text.slice(0, file.text.indexOf('\n') + 1 || undefined)))
       this.#system.mistake('crlf-script', file.origin ?? path)
     if (this.#system.isExport && RUN_TIME_GUARDS.has(posix.basename(path))) return true
-    return this.#guarded(file.origin ?? path, () => this.#process(file.text, path, args, context))
+    return this.#guarded(file.origin ?? path, () => this.#process(isBash, file.text, path, args, context))
   }
 
-  #process(text: string, scriptPath: string, args: readonly string[], context: Context): Status {
+  #process(isBash: boolean, text: string, scriptPath: string, args: readonly string[], context: Context): Status {
     const scope = new Scope(this.scope.environment, this.scope.folder, this.scope.isOpen)
     scope.scriptPath = scriptPath
+    scope.isBash = isBash
     scope.args = args.length === 1 && args[0] === unknown('arguments') ? undefined : args
-    return new ScriptReader(this.#system, scope, this.#depth).#runToEnd(parseScript(text), {
-      ...context,
-      isTested: false,
-    })
+    const reader = new ScriptReader(this.#system, scope, this.#depth)
+    return reader.#runToEnd(reader.#parse(text), { ...context, isTested: false })
+  }
+
+  #parse(text: string): Command {
+    const script = parseScript(text)
+    if (!this.scope.isBash) this.#system.usesBashSyntax(this.scope.scriptPath, bashSyntaxIn(script))
+    return script
   }
 }
 

@@ -54,9 +54,12 @@ export type Command =
       readonly word: Word
       readonly branches: readonly { readonly patterns: readonly Word[]; readonly body: Command }[]
     }
-  | { readonly kind: 'function'; readonly name: string; readonly body: Command }
+  | { readonly kind: 'function'; readonly name: string; readonly hasKeyword: boolean; readonly body: Command }
   | { readonly kind: 'test'; readonly words: readonly Word[] }
   | { readonly kind: 'arithmetic'; readonly expression: Word }
+
+/** What bash expands in `{1..6}` and `{a,b}`. */
+export const BRACES = /\{(\d+\.\.\d+|[^{},]*,[^{}]*)\}/
 
 export const NOTHING: Command = { kind: 'list', commands: [] }
 

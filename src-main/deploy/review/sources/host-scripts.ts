@@ -4,6 +4,7 @@ import { type Deployment, isClustered, isOn, listeningPorts, valueOf } from '../
 import { FileTree, isWithin } from '../file-tree.ts'
 import { Machine } from '../machine.ts'
 import { OPENED, openedPath, shownPath } from '../opened-files.ts'
+import { shellNamedBy } from '../shell/shells.ts'
 import { unknown } from '../unknown.ts'
 import { MAKES_CLUSTER, STARTS_SERVER } from './container.ts'
 import { hostPrograms } from './docker-commands.ts'
@@ -118,6 +119,12 @@ function processesOf(text: string): string[] {
   return [...text.matchAll(/^[\w-]+:[ \t]*(.+)/gm)].map(([, command]) => `(${command}\n) &`)
 }
 
+/** Make runs recipes with sh unless it is told otherwise. A script without `#!` is run by the user's own shell. */
+function shellOf({ text }: DeployFile, hasRecipes: boolean): string {
+  if (!hasRecipes) return shellNamedBy(text) ?? 'bash'
+  return /^SHELL\b.*bash/m.test(text) ? 'bash' : 'sh'
+}
+
 function follow(docker: Docker, file: DeployFile): Machine {
   const path = openedPath(file.path)
   const machine = hostMachine(docker, file.path, posix.dirname(path))
@@ -127,7 +134,8 @@ function follow(docker: Docker, file: DeployFile): Machine {
     : PROCFILE.test(path)
       ? processesOf(file.text)
       : undefined
-  for (const words of parts?.map((part) => ['sh', '-c', part]) ?? [['sh', path, unknown('arguments')]]) {
+  const shell = shellOf(file, parts !== undefined)
+  for (const words of parts?.map((part) => [shell, '-c', part]) ?? [[shell, path, unknown('arguments')]]) {
     machine.isBlocked = false
     machine.follow(words)
   }

@@ -18,6 +18,55 @@ it.each(SCRIPTS)('finds the ports in %j', (script, ports) => {
   expect([nodes.map(({ port }) => port), findings.filter(({ level }) => level !== 'warning')]).toEqual([ports, []])
 })
 
+describe('an entrypoint that may start no server is not passed', () => {
+  const START = 'redis-server --appendonly yes'
+  const entrypoint = (script: string, shell = 'sh', image = 'redis:7.2') => ({
+    'compose.yaml': `services: { a: { image: "${image}", entrypoint: /in/go.sh, volumes: [".:/in"] } }`,
+    'go.sh': `#!/bin/${shell}\n${script}\n`,
+  })
+
+  it.each([
+    [`set -e; [ -n "$NAME" ] || (echo missing >&2; exit 1); exec ${START}`, 'run-time-step'],
+    [`set -e; (exit 1); exec ${START}`, 'run-time-step'],
+    [`set -e; true && false; exec ${START}`, 'run-time-step'],
+    [`set -e; if true; then false; fi; exec ${START}`, 'run-time-step'],
+    [`s() { exec ${START}; }; if [ "$(id -u)" = 0 ]; then s() { :; }; fi; s`, 'unread-script'],
+    [`if [ "$(id -u)" = 0 ]; then s() { exec ${START}; }; fi; s`, 'unread-script'],
+    ...['exec s', 'nohup s', 'command s', 'exec gosu redis s', 'unset -f s; s'].map((call) => [
+      `s() { ${START}; }; ${call}`,
+      'unknown-command',
+    ]),
+  ])('%s', (script, code) => expect(unjudged(entrypoint(script))).toContain(code))
+
+  it.each([
+    ['echo {1..2}', false],
+    ['for n in {1,2}; do :; done', false],
+    ['list=(1 2)', false],
+    ['a=1; a+=2', false],
+    ['((1))', false],
+    ['cat <<< a', false],
+    ['declare a', false],
+    ['a=b; echo "$(echo ${a^^})"', false],
+    ['function f { :; }', true],
+    ['[[ a ]]', true],
+    ['[ a == a ]', true],
+    ['echo -e a', true],
+    ['echo a &> /dev/null', true],
+    ['a=b; echo ${a/b/c}', true],
+    ['set -o pipefail', true],
+    ["eval '[[ a ]]'", true],
+  ])('%s, which only bash is sure to know', (line, isInBusyBox) => {
+    const isNamed = (shell: string, image?: string) =>
+      unjudged(entrypoint(`${line}\nexec ${START}`, shell, image)).includes('bash-syntax')
+    expect([isNamed('sh'), isNamed('sh', 'redis:7.2-alpine'), isNamed('bash')]).toEqual([true, !isInBusyBox, false])
+  })
+
+  it('but one in the syntax of POSIX is', () => {
+    const script = `set -eu; a=\${B:-x}; f() { echo "{1,2}" \${a#x} $((1 + 2)); }; f 2>&1; [ $a = y ] && false; exec ${START}`
+    expect(unjudged(entrypoint(script))).toEqual([])
+  })
+})
+
 describe('a script that would not work', () => {
   it.each([
     ['redis-server --daemonize yes', 'container-ends a'],
