@@ -16,6 +16,7 @@ export class ClientLinks {
   readonly #onTraffic: () => void
   #isPaused = false
   #only: NodeLink | undefined
+  #mustRead = false
 
   /** @param onTraffic a link has received something, or has room again */
   constructor(path: NetworkPath, onTraffic: () => void) {
@@ -35,7 +36,7 @@ export class ClientLinks {
 
   open(node: NodeAddress, greeting: Greeting): NodeLink {
     const link = new NodeLink(node, this.#path, greeting, this.#onTraffic)
-    link.setPaused(this.#isPaused)
+    link.setPaused(this.#isPaused && !this.#mustRead)
     this.#links.add(link)
     link.onClosed(() => this.#links.delete(link))
     return link
@@ -46,7 +47,19 @@ export class ClientLinks {
     if (isPaused === this.#isPaused && only === this.#only) return
     this.#isPaused = isPaused
     this.#only = only
-    for (const link of this.#links) link.setPaused(isPaused || (only !== undefined && link !== only))
+    this.#applyPause()
+  }
+
+  /** For a command with short replies that other clients wait for. They are read even if this client doesn't read. */
+  async withoutPause<T>(work: () => Promise<T> | T): Promise<T> {
+    this.#mustRead = true
+    this.#applyPause()
+    try {
+      return await work()
+    } finally {
+      this.#mustRead = false
+      this.#applyPause()
+    }
   }
 
   /** What waits for a link is never sent. Each node learns that the client has gone, and drops what it has put off, as under CLIENT PAUSE. */
@@ -59,5 +72,10 @@ export class ClientLinks {
 
   close(): void {
     for (const link of [...this.#links]) link.close()
+  }
+
+  #applyPause(): void {
+    for (const link of this.#links)
+      link.setPaused(!this.#mustRead && (this.#isPaused || (this.#only !== undefined && link !== this.#only)))
   }
 }

@@ -73,7 +73,9 @@ function thenScripts(note: (scripts: KnownScripts, args: readonly Bytes[]) => vo
 }
 
 const changeLibraries: Way = (command, courier) =>
-  courier.parts.libraryChanges.run(libraryOf(command.args), () => allPrimaries(first)(command, courier))
+  courier.parts.libraryChanges.run(libraryOf(command.args), () =>
+    courier.port.links.withoutPause(() => allPrimaries(first)(command, courier)),
+  )
 
 const scriptExists: Way = (command, courier) => {
   const join: Join = (replies) => {

@@ -178,6 +178,22 @@ describe.skipIf(isKindMissing('redis-7.4', 'the order of writes through a proxy'
     expect(await used.ask('FUNCTION FLUSH')).toBe('+OK')
   })
 
+  it('lets no client that does not read hold up the changes of libraries', async () => {
+    const { nodes, connect } = await proxyBefore(shared)
+    await nodes[0]!.call('setrange', 'b', 16_000_000, 'x')
+    const load = (name: string): string[] => [
+      'FUNCTION',
+      'LOAD',
+      `#!lua name=${name}\nredis.register_function('${name}', function() end)`,
+    ]
+    const stalled = connect()
+    stalled.socket.pause()
+    stalled.write('GET b', load('stalled'))
+    const isLoaded = async () => JSON.stringify(await nodes[0]!.call('function', 'list')).includes('stalled')
+    await until('its library is loaded', isLoaded)
+    expect(await connect().ask('FUNCTION FLUSH')).toBe('+OK')
+  })
+
   it('lets no library that has waited for a failover replace a later one', async () => {
     const { nodes, connect } = await startOwn(1)
     const load = (at: number, text: string): string[] => [
