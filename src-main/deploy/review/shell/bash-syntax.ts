@@ -14,6 +14,7 @@ export interface BashSyntax {
   readonly isInBusyBox: boolean
 }
 
+const BASH_VARIABLE = /^(RANDOM|SECONDS|E?UID|OSTYPE|BASH\w+)$/
 const COMMANDS: readonly (readonly [pattern: RegExp, text: string, isInBusyBox: boolean])[] = [
   [/^source /, 'source', true],
   [/^let /, 'let', true],
@@ -21,6 +22,7 @@ const COMMANDS: readonly (readonly [pattern: RegExp, text: string, isInBusyBox: 
   [/^set .*pipefail/, 'pipefail', true],
   [/^(\[|test) .* == /, '==', true],
   [/^(declare|typeset) /, 'declare', false],
+  [/^shopt /, 'shopt', false],
   [/^(pushd|popd)\b/, 'pushd', false],
   [/^read (-\w+ )*-\w*a/, 'read -a', false],
 ]
@@ -51,12 +53,17 @@ function syntaxOf(node: Command | Part | Assignment | Redirect): BashSyntax | un
     case 'for':
       return bracesIn(node.words)
     case 'function':
+      if (/\W/.test(node.name)) return { text: `${node.name}()`, isInBusyBox: false }
       return node.hasKeyword ? { text: 'function', isInBusyBox: true } : undefined
+    case 'text':
+      return node.hasDollarQuotes === true ? { text: "$'…'", isInBusyBox: true } : undefined
     case 'test':
       return { text: '[[', isInBusyBox: true }
     case 'arithmetic':
       return 'isQuoted' in node ? undefined : { text: '((', isInBusyBox: false }
     case 'variable': {
+      if (BASH_VARIABLE.test(node.name) && !/[-=+]/.test(node.operator))
+        return { text: `$${node.name}`, isInBusyBox: node.name === 'RANDOM' }
       const isInBusyBox = node.index === undefined && node.prefix !== '!' && !/^[,^]/.test(node.operator)
       const isPosix = isInBusyBox && !/^(\/|:$)/.test(node.operator)
       return isPosix ? undefined : { text: `\${${node.prefix}${node.name}${node.operator}…}`, isInBusyBox }

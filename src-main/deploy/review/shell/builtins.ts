@@ -1,10 +1,10 @@
 import { posix } from 'node:path'
 import { asciiTrim } from '../../../engine/ascii.ts'
 import { isUnknown, unknown } from '../unknown.ts'
-import { optionsOf, type Program } from './call.ts'
+import { isNotZero, optionsOf, type Program } from './call.ts'
 import { holds } from './conditions.ts'
 import { numberOf, splitAtSeparators } from './expansion.ts'
-import { TRUE_OR_FALSE } from './scope.ts'
+import { type Scope, TRUE_OR_FALSE } from './scope.ts'
 
 /* The commands that change the shell's own state. Those that run other commands are in the script reader. */
 
@@ -23,19 +23,39 @@ const read: Program = ({ args, input, scope }) => {
         : ((fields[at] && at === operands.length - 1 ? fields.slice(at).join(' ') : fields[at]) ??
             (isUnknown(line) ? unknown(name) : '')),
     )
-  return isUnknown(line) ? undefined : true
+  // With an empty delimiter it reads to the end of the input, which counts as a failure.
+  return options.get('d')?.[0] === '' ? false : isUnknown(line) ? undefined : true
+}
+
+const SHELL_OPTIONS = [
+  ['exportsAll', 'allexport', 'a'],
+  ['exitsOnError', 'errexit', 'e'],
+  ['exitsOnUnset', 'nounset', 'u'],
+  ['hasPipefail', 'pipefail', undefined],
+] as const
+
+/** Those of `set`, of a `#!` line or of the shell's own command line. */
+export function setOptions(scope: Scope, options: readonly string[]): void {
+  for (const [at, option] of options.entries()) {
+    if (!/^[-+][a-zA-Z]+$/.test(option)) continue
+    for (const [property, name, letter] of SHELL_OPTIONS)
+      if (options[at + 1] === name || (letter !== undefined && option.includes(letter)))
+        scope[property] = option.startsWith('-')
+  }
 }
 
 const set: Program = ({ args, scope }) => {
   const options = args.slice(0, args.includes('--') ? args.indexOf('--') : undefined)
   if (options.length < args.length) scope.args = args.slice(options.length + 1)
   else if (/^[^-+]/.test(args[0] ?? '')) scope.args = args
-  for (const [at, option] of options.entries())
-    if (/^[-+][a-z]*a/.test(option) || options[at + 1] === 'allexport') scope.exportsAll = option.startsWith('-')
-  for (const [at, option] of options.entries())
-    if (/^[-+][a-z]*e/.test(option) || options[at + 1] === 'errexit') scope.exitsOnError = option.startsWith('-')
-  for (const [at, option] of options.entries())
-    if (options[at + 1] === 'pipefail') scope.hasPipefail = option.startsWith('-')
+  setOptions(scope, options)
+  return true
+}
+
+const shift: Program = ({ args, scope }) => {
+  const count = Number(args[0] ?? 1)
+  if (scope.args !== undefined && count > scope.args.length && !scope.args.some(isUnknown)) return false
+  scope.args = scope.args?.slice(count)
   return true
 }
 
@@ -93,10 +113,10 @@ export const BUILTINS: ReadonlyMap<string, Program> = new Map(
         scope.set('DIRSTACK', scope.list('DIRSTACK')?.slice(1) ?? [])
       ),
     ),
-    shift: succeeding(({ args, scope }) => (scope.args = scope.args?.slice(Number(args[0] ?? 1)))),
+    shift,
     unset: succeeding(({ args, scope }) =>
       args.forEach((name) => (args[0] === '-f' ? scope.undefine(name) : scope.variables.delete(name))),
     ),
-    let: succeeding(({ args, scope }) => args.forEach((expression) => numberOf(expression, scope))),
+    let: ({ args, scope }) => isNotZero(args.map((expression) => numberOf(expression, scope)).at(-1) ?? 0),
   }),
 )

@@ -85,6 +85,10 @@ export function not(status: Status): Status {
   return status === undefined ? undefined : !status
 }
 
+export function isNotZero(value: number): Status {
+  return Number.isNaN(value) ? undefined : value !== 0
+}
+
 /** Options and operands of a tool. @param withValue the letters of the options that take a value */
 export function optionsOf(
   args: readonly string[],

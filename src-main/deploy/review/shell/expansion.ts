@@ -11,6 +11,8 @@ export const MOST_WORDS = 20_000
 export interface Expanding {
   readonly scope: Scope
   outputOf(command: Command): string
+  /** The shell may end here. */
+  mayStop(): void
   /** The paths that match a pattern. */
   glob(pattern: string): string[]
 }
@@ -148,13 +150,16 @@ function variableValues(part: VariablePart, shell: Expanding): readonly string[]
   const sign = /^:?([-=+?])$/.exec(operator)?.[1]
   if (sign === '+') return [isSet(part, shell) ? textOfWord(operand, shell) : '']
   if (sign !== undefined && !isSet(part, shell)) {
+    if (sign === '?') shell.mayStop()
     const value = sign === '?' ? filled(unsetVariable(name)) : textOfWord(operand, shell)
     if (sign !== '-') shell.scope.set(name, value)
     return [value]
   }
   if (operator === ':?' && isUnknown(shell.scope.get(name))) shell.scope.set(name, filled(shell.scope.get(name)))
   const isList = indexOf(part, shell) === '@'
-  const values = storedValues(part, shell) ?? (isList ? [] : [shell.scope.unset(name)])
+  const stored = storedValues(part, shell)
+  if (stored === undefined && !isList && shell.scope.exitsOnUnset) shell.mayStop()
+  const values = stored ?? (isList ? [] : [shell.scope.unset(name)])
   if (part.prefix === '#')
     return [
       values.some(isUnknown) && (!isList || values.length === 1)

@@ -63,8 +63,13 @@ class Parser extends WordParser {
     return isThere
   }
 
-  #listUntil(keyword: string): Command {
-    const list = this.list()
+  /** A shell refuses a body without a command, as one with only a comment. */
+  #body(): Command {
+    this.#lineEnds()
+    return this.#sees(LIST_END) ? this.fail() : this.list()
+  }
+
+  #listUntil(keyword: string, list = this.#body()): Command {
     return this.#keyword(keyword) ? list : this.fail()
   }
 
@@ -144,10 +149,14 @@ class Parser extends WordParser {
   }
 
   #if(): Command {
-    const [condition, body] = [this.#listUntil('then'), this.list()]
+    const [condition, body] = [this.#listUntil('then'), this.#body()]
     if (this.#keyword('elif')) return { kind: 'if', condition, body, otherwise: this.nested(() => this.#if()) }
-    this.#keyword('else')
-    return { kind: 'if', condition, body, otherwise: this.#listUntil('fi') }
+    return {
+      kind: 'if',
+      condition,
+      body,
+      otherwise: this.#listUntil('fi', this.#keyword('else') ? this.#body() : NOTHING),
+    }
   }
 
   #for(): Command {
@@ -164,7 +173,7 @@ class Parser extends WordParser {
 
   #loopBody(): Command {
     this.#token(/;/y)
-    this.#listUntil('do')
+    this.#listUntil('do', this.list())
     return this.#listUntil('done')
   }
 

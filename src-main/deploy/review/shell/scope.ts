@@ -30,6 +30,8 @@ export class Scope {
   exportsAll = false
   /** `set -e`. */
   exitsOnError = false
+  /** `set -u`. */
+  exitsOnUnset = false
   hasPipefail = false
   folder: string
   /** Whether there may be variables that no file names, as in the user's own shell. */

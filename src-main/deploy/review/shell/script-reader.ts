@@ -1,8 +1,8 @@
 import { posix } from 'node:path'
 import { isUnknown, NotFollowed, PERHAPS, unknown } from '../unknown.ts'
 import { bashSyntaxIn } from './bash-syntax.ts'
-import { BUILTINS } from './builtins.ts'
-import { type Call, type Context, not, type Status, type Stream, type System, topContext } from './call.ts'
+import { BUILTINS, setOptions } from './builtins.ts'
+import { type Call, type Context, isNotZero, not, type Status, type Stream, type System, topContext } from './call.ts'
 import { both, either, holds } from './conditions.ts'
 import { type Expanding, fieldsOfWords, MOST_WORDS, numberOf, patternOfWord, textOfWord } from './expansion.ts'
 import { FILE_TOOLS, writeTo } from './file-tools.ts'
@@ -11,7 +11,7 @@ import { isQuestion, isReaction, JUMP } from './intent.ts'
 import { parseScript } from './parser.ts'
 import { globPattern } from './patterns.ts'
 import { type SavedVariable, Scope, UNKNOWN_BODY } from './scope.ts'
-import { isLikeBash, operandsOfShell, SHELL, shellNamedBy } from './shells.ts'
+import { type Interpreter, interpreterOf, invocationOf, SHELL, shellNamedBy } from './shells.ts'
 import { type Assignment, type Command, literal, type Redirect, type SimpleCommand } from './syntax.ts'
 import { inputOf, print, TEXT_TOOLS } from './text-tools.ts'
 import { unwrapped, WRAPPERS } from './wrappers.ts'
@@ -104,9 +104,9 @@ export class ScriptReader implements Expanding {
         this.#lastStatus === false &&
         this.scope.exitsOnError &&
         !context.isTested &&
-        /^(simple|pipe|subshell)$/.test(command.kind)
+        /^(simple|pipe|subshell|test|arithmetic)$/.test(command.kind)
       if (isFatal && this.#system.hasSureFailure) this.#jump ??= 'exit'
-      else if (isFatal && !context.isBackground) this.#mayStop()
+      else if (isFatal && !context.isBackground) this.mayStop()
       return this.#lastStatus
     } finally {
       this.#depth--
@@ -165,13 +165,13 @@ export class ScriptReader implements Expanding {
         !this.#system.hasSureFailure &&
         /^(simple|redirected|pipe)$/.test(commands[at - 1]!.kind)
       )
-        this.#mayStop()
+        this.mayStop()
       status = this.#run(command, context)
     }
     return status
   }
 
-  #mayStop(): void {
+  mayStop(): void {
     this.#system.mayStop(posix.basename(this.scope.scriptPath))
   }
 
@@ -309,7 +309,7 @@ export class ScriptReader implements Expanding {
       if (goesOn === false || this.#jump !== undefined) return status
       if (goesOn === undefined) {
         // Waiting for a server is judged with the question that is put to it.
-        if (this.#system.progress.asked === asked) this.#mayStop()
+        if (this.#system.progress.asked === asked) this.mayStop()
         this.#someRounds(body, step, context)
         this.#system.keepsRunning()
         return true
@@ -320,7 +320,7 @@ export class ScriptReader implements Expanding {
       const mayHaveLeft = this.#left.length + this.#exitCount > leftBefore
       const isEndless = before === this.#state('', context.input)
       if (isEndless) this.#system.keepsRunning()
-      if (isEndless && !context.isBackground && (!mayHaveLeft || this.#system.progress.asked === asked)) this.#mayStop()
+      if (isEndless && !context.isBackground && (!mayHaveLeft || this.#system.progress.asked === asked)) this.mayStop()
       // A loop that tries until something answers needn't be read again.
       if (isEndless) return true
       if (mayHaveLeft && round >= MOST_TRIES) return void this.#someRounds(body, step, context)
@@ -347,7 +347,7 @@ export class ScriptReader implements Expanding {
     }
     if (start !== undefined && (this.#jump === 'exit' || this.#jump === 'return')) {
       this.#setAside('break', start)
-      this.#mayStop()
+      this.mayStop()
     }
     return status
   }
@@ -436,10 +436,10 @@ export class ScriptReader implements Expanding {
     if (program === 'which' || program === 'type' || (program === 'command' && args[0] === '-v'))
       return this.#which(args.at(-1) ?? '', context)
     if (name === 'xargs') return this.#xargs(args, context)
-    if (name === 'timeout' && args.some((arg) => /-(server|sentinel)$/.test(arg))) this.#mayStop()
+    if (name === 'timeout' && args.some((arg) => /-(server|sentinel)$/.test(arg))) this.mayStop()
     if (name === 'bash') this.#system.usesBash()
     if (WRAPPERS.has(name)) return this.#wrapped(name, args, context)
-    if (SHELL.test(name)) return this.#shell(isLikeBash(name), args, context)
+    if (SHELL.test(name)) return this.#shell(name, args, context)
     const call = this.#callOf(program, args, context)
     const path = this.scriptAt(program)
     const known =
@@ -452,8 +452,7 @@ export class ScriptReader implements Expanding {
     const shell = shellNamedBy(text)
     if (path === undefined || (shell === undefined && text.startsWith('#!'))) return this.#system.otherProgram(call)
     if (shell === 'bash') this.#system.usesBash()
-    // Without `#!`, the calling shell runs it.
-    return this.#script(shell === undefined ? this.scope.isBash : isLikeBash(shell), path, args, context)
+    return this.#script(interpreterOf(text, this.scope.isBash), path, args, context)
   }
 
   /** A program that the review knows is taken to be there. An image's entrypoint is there only in that image. */
@@ -472,7 +471,7 @@ export class ScriptReader implements Expanding {
 
   #leave(jump: Jump, code: string | undefined, status: Status = this.#lastStatus): Status {
     this.#jump = jump
-    if (jump === 'exit' && !this.#context.isCertain && !this.#context.isBackground) this.#mayStop()
+    if (jump === 'exit' && !this.#context.isCertain && !this.#context.isBackground) this.mayStop()
     if (jump === 'break' || jump === 'continue') {
       if (Number(code ?? 1) !== 1) throw new NotFollowed(`${jump} ${code}`)
       return true
@@ -496,7 +495,7 @@ export class ScriptReader implements Expanding {
     // Such a file mostly sets variables, and each that is used will show as unknown.
     if (file === undefined) {
       this.scope.isOpen = true
-      return void this.#mayStop()
+      return void this.mayStop()
     }
     return this.#until('return', () => this.#run(this.#parse(file.text), context))
   }
@@ -514,35 +513,36 @@ export class ScriptReader implements Expanding {
     return this.#call([...(args.length === 0 ? ['echo'] : args), ...words], { ...context, input: undefined })
   }
 
-  #shell(isBash: boolean, args: readonly string[], context: Context): Status {
-    const { operands, isText } = operandsOfShell(args)
+  #shell(name: string, args: readonly string[], context: Context): Status {
+    const { operands, isText, ...shell } = invocationOf(name, args)
     const [first, ...rest] = operands
     if (first === undefined && context.input === undefined) return void this.#system.keepsRunning()
     if (first === undefined)
-      return this.#process(isBash, context.input!.text, 'sh', [], { ...context, input: undefined })
-    if (isText) return this.#process(isBash, first, rest[0] ?? 'sh', rest.slice(1), context)
+      return this.#process(shell, context.input!.text, 'sh', [], { ...context, input: undefined })
+    if (isText) return this.#process(shell, first, rest[0] ?? 'sh', rest.slice(1), context)
     const path = this.scriptAt(`./${first}`.replace(/^\.\/\//, '/')) ?? this.scriptAt(first) ?? first
-    return this.#script(isBash, path, rest, context)
+    return this.#script(shell, path, rest, context)
   }
 
   scriptAt(program: string): string | undefined {
     return findScript(program, this.scope, this.#system.files)
   }
 
-  #script(isBash: boolean, path: string, args: readonly string[], context: Context): Status {
+  #script(shell: Interpreter, path: string, args: readonly string[], context: Context): Status {
     const file = this.#system.files.read(posix.resolve(this.scope.folder, path))
     if (file === undefined)
       return this.#system.otherProgram(this.#callOf(path.includes('/') ? path : `./${path}`, args, context))
     if (/\r/.test(file.text.slice(0, file.text.indexOf('\n') + 1 || undefined)))
       this.#system.mistake('crlf-script', file.origin ?? path)
     if (this.#system.isExport && RUN_TIME_GUARDS.has(posix.basename(path))) return true
-    return this.#guarded(file.origin ?? path, () => this.#process(isBash, file.text, path, args, context))
+    return this.#guarded(file.origin ?? path, () => this.#process(shell, file.text, path, args, context))
   }
 
-  #process(isBash: boolean, text: string, scriptPath: string, args: readonly string[], context: Context): Status {
+  #process(shell: Interpreter, text: string, scriptPath: string, args: readonly string[], context: Context): Status {
     const scope = new Scope(this.scope.environment, this.scope.folder, this.scope.isOpen)
     scope.scriptPath = scriptPath
-    scope.isBash = isBash
+    scope.isBash = shell.isBash
+    setOptions(scope, shell.options)
     scope.args = args.length === 1 && args[0] === unknown('arguments') ? undefined : args
     const reader = new ScriptReader(this.#system, scope, this.#depth)
     return reader.#runToEnd(reader.#parse(text), { ...context, isTested: false })
@@ -558,8 +558,4 @@ export class ScriptReader implements Expanding {
 /** The home folder lies outside the opened one. */
 function withHome(word: string): string {
   return word.replace(/^~(?=\/|$)/, '/~')
-}
-
-function isNotZero(value: number): Status {
-  return Number.isNaN(value) ? undefined : value !== 0
 }

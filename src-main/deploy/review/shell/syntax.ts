@@ -1,10 +1,18 @@
 /* A script of sh or bash as a tree. */
 
 export type Part =
-  | { readonly kind: 'text'; readonly text: string; readonly isQuoted: boolean }
+  | TextPart
   | VariablePart
   | { readonly kind: 'output'; readonly command: Command; readonly isQuoted: boolean }
   | { readonly kind: 'arithmetic'; readonly expression: Word; readonly isQuoted: boolean }
+
+interface TextPart {
+  readonly kind: 'text'
+  readonly text: string
+  readonly isQuoted: boolean
+  /** It was written as `$'…'`. */
+  readonly hasDollarQuotes?: boolean
+}
 
 /** `$name`, or `${<prefix>name[index]<operator>operand}`. */
 export interface VariablePart {

@@ -69,7 +69,7 @@ export abstract class WordParser {
       for (const part of this.nested(() => this.part(end, isQuoted))) {
         const last = parts.at(-1)
         if (part.kind === 'text' && last?.kind === 'text' && last.isQuoted === part.isQuoted)
-          parts[parts.length - 1] = { ...last, text: last.text + part.text }
+          parts[parts.length - 1] = { ...last, ...part, text: last.text + part.text }
         else parts.push(part)
       }
     }
@@ -77,12 +77,13 @@ export abstract class WordParser {
   }
 
   private part(end: RegExp, isQuoted: boolean): Part[] {
-    const quoted = (text: string): Part[] => [{ kind: 'text', text, isQuoted: true }]
+    const quoted = (text: string, more = {}): Part[] => [{ kind: 'text', text, isQuoted: true, ...more }]
     if (this.take(/\\\n/y)) return []
     const escaped = this.take(!isQuoted ? /\\([^])/y : end.test('"') ? /\\([$`"\\])/y : /\\([$`\\])/y)
     if (escaped) return quoted(escaped[1]!)
     if (!isQuoted && this.take(/'/y)) return quoted(this.expect(/([^']*)'/y)[1]!)
-    if (!isQuoted && this.take(/\$'/y)) return quoted(unescaped(this.expect(/((?:[^'\\]|\\[^])*)'/y)[1]!))
+    if (!isQuoted && this.take(/\$'/y))
+      return quoted(unescaped(this.expect(/((?:[^'\\]|\\[^])*)'/y)[1]!), { hasDollarQuotes: true })
     if (!isQuoted && this.take(/"/y)) {
       const inside = this.parts(/"/, true)
       this.expect(/"/y)

@@ -30,6 +30,19 @@ describe('an entrypoint that may start no server is not passed', () => {
     [`set -e; (exit 1); exec ${START}`, 'run-time-step'],
     [`set -e; true && false; exec ${START}`, 'run-time-step'],
     [`set -e; if true; then false; fi; exec ${START}`, 'run-time-step'],
+    ...[
+      'set -eu; [ -n "$EXTRA" ] || :',
+      'set -o nounset; echo "$1"',
+      ': "${NAME:?missing}"',
+      'set -Ee; false',
+      'set -e; shift',
+      'set -e; n=0; ((n++))',
+      'set -e; let n=0',
+      'set -e; [[ a = b ]]',
+      "set -e; read -r -d '' text <<< a",
+    ].map((step) => [`${step}; exec ${START}`, 'run-time-step']),
+    [`exec sh -ec 'false; exec ${START}'`, 'run-time-step'],
+    [`if true; then\n# nothing\nfi; exec ${START}`, 'unread-script'],
     [`s() { exec ${START}; }; if [ "$(id -u)" = 0 ]; then s() { :; }; fi; s`, 'unread-script'],
     [`if [ "$(id -u)" = 0 ]; then s() { exec ${START}; }; fi; s`, 'unread-script'],
     ...['exec s', 'nohup s', 'command s', 'exec gosu redis s', 'unset -f s; s'].map((call) => [
@@ -39,6 +52,18 @@ describe('an entrypoint that may start no server is not passed', () => {
   ])('%s', (script, code) => expect(unjudged(entrypoint(script))).toContain(code))
 
   it.each([
+    ['sh -e', ['run-time-step']],
+    ['bash -eo pipefail', ['unread-script']],
+    ['sh -x', []],
+  ])('with a step that fails after #!/bin/%s', (shell, codes) =>
+    expect(unjudged(entrypoint(`false; exec ${START}`, shell))).toEqual(codes),
+  )
+
+  it.each([
+    ['start-it() { :; }', false],
+    ['shopt -s nullglob', false],
+    ['echo $UID', false],
+    ["echo a$'b'", true],
     ['echo {1..2}', false],
     ['for n in {1,2}; do :; done', false],
     ['list=(1 2)', false],
