@@ -25,6 +25,14 @@ function isOk(node: TestNode): Promise<boolean> {
   return node.text('cluster', 'info').then((info) => info.includes('cluster_state:ok'))
 }
 
+/** A primary that resolves a collision of epochs just before it dies may tell only some nodes. Those then refuse its replica their votes for good. */
+async function giveDistinctEpochs(realPrimaries: readonly TestNode[], ourPrimaries: readonly BusNode[]): Promise<void> {
+  let epoch = 0
+  for (const node of realPrimaries) await node.call('cluster', 'set-config-epoch', ++epoch)
+  for (const { runtime } of ourPrimaries)
+    expect(runtime.admin({ kind: 'set-config-epoch', epoch: BigInt(++epoch) })).toMatchObject({ ok: true })
+}
+
 afterEach(async () => {
   for (const node of ours.splice(0)) node.stop()
   await stopNodes(real.splice(0))
@@ -37,6 +45,7 @@ describe.skipIf(isMissing('redis-server', 'elections among both kinds of node'))
       const [primary, replica] = await startReal(2)
       const [a, b] = await startOurs(2)
       if (!primary || !replica || !a || !b) throw new Error('four nodes')
+      await giveDistinctEpochs([primary], [a, b])
       await primary.call('cluster', 'addslotsrange', 0, 5460)
       a.runtime.admin({ kind: 'add-slots', slots: range(5461, 10922) })
       b.runtime.admin({ kind: 'add-slots', slots: range(10923, 16383) })
@@ -75,6 +84,7 @@ describe.skipIf(isMissing('redis-server', 'elections among both kinds of node'))
       const [x, y] = await startReal(2)
       const [primary, replica] = await startOurs(2)
       if (!x || !y || !primary || !replica) throw new Error('four nodes')
+      await giveDistinctEpochs([x, y], [primary])
       primary.runtime.admin({ kind: 'add-slots', slots: range(0, 5460) })
       await x.call('cluster', 'addslotsrange', 5461, 10922)
       await y.call('cluster', 'addslotsrange', 10923, 16383)
