@@ -140,7 +140,8 @@ for (const kind of kinds) {
     })
 
     it('reports slots nobody serves, by number, and who disagrees', async () => {
-      for (const node of nodes.slice(0, 5)) await node.call('cluster', 'delslots', 7000, 7001)
+      // The owner comes first, or its next ping would give them back to it.
+      for (const at of [1, 0, 2, 3, 4]) await nodes[at]!.call('cluster', 'delslots', 7000, 7001)
       const { exitCode, stdout } = await trib(['check', addresses()[0]!])
       expect(stdout).toContain("[ERR] Nodes don't agree about configuration!\n")
       expect(stdout).toContain(
