@@ -196,7 +196,7 @@ const FINDINGS: Readonly<Record<ReviewCode, (detail: string) => string>> = {
   'unknown-command': (command) => `不知道 ${command} 会做什么。`,
   'unread-script': (where) => `有一个脚本无法读懂（${inChinese(where)}）。`,
   'bash-syntax': (where) =>
-    `一个由 sh 运行的脚本使用了 bash 的语法（${where}）。审查按 bash 的方式解读它，但 sh 可能出错或有不同的行为。`,
+    `一个由 sh 运行的脚本使用了 bash 的语法（${where}）。这里按 bash 的方式解读它，但 sh 可能出错或有不同的行为。`,
   'no-server-found': () => '它似乎与 Redis 或 Valkey 有关，但没有找到它启动的服务器。',
   elsewhere: (address) => `从这些文件无法判断 ${address} 上是否有服务器。`,
   'which-machine': (port) => `这些文件都使用端口 ${port}。只有各自用于不同的机器才可行，而文件中没有说明。`,

@@ -7,6 +7,7 @@ import { type RunningSandbox, SandboxRefusal, startSandbox } from '../../../src-
 import { freePortRow, freePorts } from '../../tools/support/free-ports.ts'
 import { type Finished, type Running, slotscope, startSlotscope } from '../../tools/support/program.ts'
 import { until } from '../../tools/support/until.ts'
+import { withoutTimesTaken } from '../../tools/support/time-taken.ts'
 
 /*
  * The data folder of an earlier release, as it left it: a sandbox of six nodes that was to be kept, a saved connection, and the journal of a
@@ -72,10 +73,9 @@ describe('what an earlier release left', () => {
       env,
       input: commands.join('\n'),
     })
-    // A slow answer is followed by the time it took.
-    const replies = stdout
+    const replies = withoutTimesTaken(stdout)
       .split('\n')
-      .filter((line) => !/^(->|\(\d+\.\d+s\))/.test(line))
+      .filter((line) => !line.startsWith('->'))
       .map((line) => line.replace(/^\d+\) /, ''))
     expect(replies.join(' ').trim()).toBe(
       '"Ada" "\\xff\\x00\\x01" (integer) 4102444800 "a" "b" "c" "1" "2" "3" "1906" (integer) 4 (integer) 1 "two" "-inf" "one" "1.5" (integer) 2 (integer) 3 (integer) 1',

@@ -23,8 +23,8 @@ const read: Program = ({ args, input, scope }) => {
         : ((fields[at] && at === operands.length - 1 ? fields.slice(at).join(' ') : fields[at]) ??
             (isUnknown(line) ? unknown(name) : '')),
     )
-  // With an empty delimiter it reads to the end of the input, which counts as a failure.
-  return options.get('d')?.[0] === '' ? false : isUnknown(line) ? undefined : true
+  // With an empty delimiter it reads a known text to its end, which counts as a failure. The output of `find -print0` is not known.
+  return isUnknown(line) ? undefined : options.get('d')?.[0] !== ''
 }
 
 const SHELL_OPTIONS = [

@@ -131,6 +131,7 @@ describe('a command after a step that may fail is read', () => {
     `ok=no; check() { if up; then ok=yes; return; fi; }; check; [ $ok = no ] || ${FLUSH}`,
     `down=no; for i in 1; do up || { down=yes; continue; }; done; [ $down = no ] || ${FLUSH}`,
     `while :; do up || continue; break; done; ${FLUSH}`,
+    `find /data -print0 | while read -r -d '' file; do ${FLUSH}; done`,
     `n=0; until up; do n=$((n + 1)); [ $n -lt 3 ] || ${FLUSH}; done`,
     `n=0; while :; do up && break; n=$((n + 1)); [ $n -lt 50 ] || ${FLUSH}; done`,
     `for i in {1..30}; do up; [ $i -lt 30 ] || ${FLUSH}; done`,
