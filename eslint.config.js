@@ -37,12 +37,12 @@ const textFunctions = [
 ].map((selector) => ({
   selector,
   message:
-    'Byte strings must not meet the text functions of JavaScript: src-main/engine/ascii.ts has the same for ASCII; for a blank in a pattern write [ \\t-\\r].',
+    'Byte strings must not meet the text functions of JavaScript: src-main/shared/ascii.ts has the same for ASCII; for a blank in a pattern write [ \\t-\\r].',
 }))
 
 const spreadNumbers = {
   selector: 'CallExpression[callee.object.name="Math"] > SpreadElement',
-  message: 'A long list ends in "Maximum call stack size exceeded": src-main/engine/extremes.ts takes any.',
+  message: 'A long list ends in "Maximum call stack size exceeded": src-main/shared/extremes.ts takes any.',
 }
 
 /** What all of src-main keeps to. */
@@ -87,7 +87,7 @@ export default ts.config(
     files: ['src-main/**/*.ts', 'src-renderer/**/*.{ts,svelte}', 'bin/*.js', 'dev/*.ts'],
     rules: { 'max-lines-per-function': ['error', { max: 60, IIFEs: true }] },
   },
-  { files: ['src-main/engine/ascii.ts'], rules: { 'no-restricted-syntax': ['error', noDefaultExport, spreadNumbers] } },
+  { files: ['src-main/shared/ascii.ts'], rules: { 'no-restricted-syntax': ['error', noDefaultExport, spreadNumbers] } },
   {
     files: [
       'src-main/engine/cluster/**/*.ts',

@@ -9,7 +9,7 @@ import { addressRequest, fileRequest, requestsIn } from './desktop/open-requests
 import { registerPageScheme, servePage } from './desktop/page-protocol.ts'
 import { KeychainSecrets } from './desktop/secrets.ts'
 import { isFirstInstance, moveWithHome } from './desktop/single-instance.ts'
-import { appDataFolder } from './sandbox/app-data.ts'
+import { appDataFolder } from './shared/system/app-data.ts'
 import { createServices } from './services/index.ts'
 import { historyPath } from './terminal/history-file.ts'
 

@@ -1,4 +1,4 @@
-import { textFromRawBytes } from '../engine/text.ts'
+import { textFromRawBytes } from '../shared/text.ts'
 import { linkAccess } from './cli-link.ts'
 import { BadArgument, commandArguments } from './cli-once.ts'
 import type { CliOptions } from './cli-options.ts'

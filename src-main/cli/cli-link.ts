@@ -1,15 +1,15 @@
-import { ClusterClient } from '../explorer/cluster-client.ts'
-import { type Credentials, givenCredentials } from '../explorer/credentials.ts'
-import type { CommandTrace } from '../explorer/hop-trace.ts'
-import { storyOf } from '../explorer/hop-story.ts'
-import { NetworkPath } from '../explorer/connect/network-path.ts'
+import { ClusterClient } from '../client/router/cluster-client.ts'
+import { type Credentials, givenCredentials } from '../client/credentials.ts'
+import type { CommandTrace } from '../client/router/hop-trace.ts'
+import { storyOf } from '../trace/hop-story.ts'
+import { NetworkPath } from '../client/transport/network-path.ts'
 import { ClusterLink } from '../terminal/cluster-link.ts'
 import { NodeLink } from '../terminal/node-link.ts'
 import type { Screen } from '../terminal/conversation.ts'
 import type { TribAccess } from '../trib/api.ts'
 import type { TerminalLink } from '../terminal/terminal-link.ts'
 import type { CliOptions } from './cli-options.ts'
-import { readTlsSettings } from '../explorer/connect/tls-files.ts'
+import { readTlsSettings } from '../client/transport/tls-files.ts'
 
 /**
  * The connection that the options ask for: to one node, with -c through a client that follows redirects, or with --sentinel to whoever
@@ -21,7 +21,7 @@ export async function openLink(options: CliOptions, screen: Screen): Promise<Ter
   const { credentials, tls } = linkAccess(options)
   const [{ SentinelLink }, { PrimaryFinder }] = await Promise.all([
     import('../terminal/sentinel-link.ts'),
-    import('../explorer/sentinel/primary-finder.ts'),
+    import('../topology/sentinel/primary-finder.ts'),
   ])
   const sentinels = [{ host: options.host, port: options.port }, ...options.moreSeeds]
   const { path = new NetworkPath({ seeds: sentinels, tls, trustsAnnounced: options.allowsForeignHosts }) } = options

@@ -1,5 +1,5 @@
 import { BadUrl, readServerUrl, type ServerUrl, type UrlSettings } from '../contract/server-url.ts'
-import { passwordOfEnvironment } from '../explorer/credentials.ts'
+import { passwordOfEnvironment } from '../client/credentials.ts'
 import { BadOption, readOption, rowNamed } from '../terminal/option-table.ts'
 import { defaultToolOptions, TOOL_OPTIONS } from '../terminal/tools/tool-options.ts'
 import { type CliOptions, COMMAND_OPTIONS, CONNECTION_OPTIONS } from './cli-option-table.ts'

@@ -1,5 +1,5 @@
-import type { Bytes } from '../engine/bytes.ts'
-import { withoutMark } from '../explorer/user-text.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import { withoutMark } from '../shared/user-text.ts'
 import { CommandBatch, LEAST_BATCH } from '../terminal/command-batch.ts'
 import { type LineCommand, readLineCommand } from '../terminal/line-command.ts'
 import type { CliParts } from './cli-parts.ts'

@@ -1,7 +1,7 @@
 import type { Writable } from 'node:stream'
-import type { Bytes } from '../engine/bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import type { Screen } from '../terminal/conversation.ts'
-import { safeTextFromBytes } from '../terminal/screen-safety.ts'
+import { safeTextFromBytes } from '../shared/quoting/screen-safety.ts'
 import type { CliIo } from './io.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { setDefaultResultOrder } from 'node:dns'
-import { bytesFromText } from '../engine/text.ts'
-import { UnreadableFile } from '../explorer/connect/tls-files.ts'
+import { bytesFromText } from '../shared/text.ts'
+import { UnreadableFile } from '../client/transport/tls-files.ts'
 import { Conversation } from '../terminal/conversation.ts'
 import { LineRunner } from '../terminal/line-runner.ts'
 import type { ReplyFormat } from '../terminal/reply-format.ts'

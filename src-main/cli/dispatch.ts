@@ -1,5 +1,5 @@
-import { asciiLower } from '../engine/ascii.ts'
-import { nearestWord } from '../explorer/suggestion.ts'
+import { asciiLower } from '../shared/ascii.ts'
+import { nearestWord } from '../shared/suggestion.ts'
 import { overview } from './help.ts'
 import type { CliCommand, CliIo } from './io.ts'
 import { versionLine } from './version.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
-import type { Bytes } from '../engine/bytes.ts'
-import { textFromBytes, textFromRawBytes } from '../engine/text.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import { textFromBytes, textFromRawBytes } from '../shared/text.ts'
 
 const OWN_WORDS = 2
 

@@ -1,5 +1,5 @@
-import { asciiLower } from '../engine/ascii.ts'
-import { didYouMean } from '../explorer/suggestion.ts'
+import { asciiLower } from '../shared/ascii.ts'
+import { didYouMean } from '../shared/suggestion.ts'
 import { fallbackDocs } from '../terminal/command-docs.ts'
 import { helpText } from '../terminal/help-text.ts'
 import { cliScreen } from './cli-screen.ts'

@@ -1,4 +1,4 @@
-import { asciiTrim, asciiUpper } from '../engine/ascii.ts'
+import { asciiTrim, asciiUpper } from '../shared/ascii.ts'
 import { SUBCOMMAND_HELP } from './help.ts'
 import { helpOf, subcommandsIn } from './help-pages.ts'
 import type { CliCommand } from './io.ts'

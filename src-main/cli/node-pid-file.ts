@@ -2,7 +2,7 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { NodeServices } from '../engine/node-services.ts'
 import { systemPath } from '../engine/ports/system-path.ts'
-import { bytesFromText } from '../engine/text.ts'
+import { bytesFromText } from '../shared/text.ts'
 
 /** Of a daemon whose configuration names none (CONFIG_DEFAULT_PID_FILE). */
 const USUAL_PID_FILE = '/var/run/redis.pid'

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process'
-import { asciiTrim } from '../engine/ascii.ts'
+import { asciiTrim } from '../shared/ascii.ts'
 import type { LogLevel } from '../engine/log.ts'
-import { bytesFromText } from '../engine/text.ts'
+import { bytesFromText } from '../shared/text.ts'
 import type { CliIo } from './io.ts'
 
 const NOTIFY_TIMEOUT_MS = 10_000

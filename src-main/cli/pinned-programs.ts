@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { appDataFolder } from '../sandbox/app-data.ts'
+import { appDataFolder } from '../shared/system/app-data.ts'
 
 /** An npm lock file: each package with its exact version and its checksum. `npm run pin` writes them. */
 export interface PinnedPackages {

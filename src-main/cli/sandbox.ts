@@ -1,13 +1,10 @@
-import { Option } from 'commander'
-import type { Command } from 'commander'
+import { Option, type Command } from 'commander'
 import type { AccessOptions } from '../sandbox/access/access.ts'
 import { listSandboxes, nodesIn } from '../sandbox/data-folder.ts'
-import { SANDBOX_ENGINES } from '../sandbox/engines.ts'
-import type { SandboxEngine } from '../sandbox/engines.ts'
+import { SANDBOX_ENGINES, type SandboxEngine } from '../sandbox/engines.ts'
 import type { NodeRole } from '../sandbox/modes/mode.ts'
 import { primaryNameOf, SANDBOX_MODES, type SandboxModeName } from '../sandbox/modes/modes.ts'
-import { ATOMIC_DIALECTS } from '../sandbox/options.ts'
-import type { AtomicDialects } from '../sandbox/options.ts'
+import { ATOMIC_DIALECTS, type AtomicDialects } from '../sandbox/options.ts'
 import { SandboxRefusal } from '../sandbox/refusal.ts'
 import { Sandbox } from '../sandbox/sandbox.ts'
 import type { SandboxNode, SandboxSnapshot } from '../sandbox/snapshot.ts'
@@ -17,7 +14,7 @@ import { type AccessFacts, accessFacts, connectingLines } from './sandbox-access
 import { addRequests } from './sandbox-requests.ts'
 import { untilSignalled } from './until-signalled.ts'
 import { wholeNumber } from './whole-number.ts'
-import { greatest, least } from '../engine/extremes.ts'
+import { greatest, least } from '../shared/extremes.ts'
 
 interface UpOptions extends AccessOptions {
   readonly name?: string

@@ -1,12 +1,11 @@
 import type { Command } from 'commander'
-import { ConnectFailure } from '../explorer/connect-failure.ts'
-import { bareHost } from '../explorer/connect/typed-address.ts'
-import type { Credentials, TlsSettings } from '../explorer/credentials.ts'
-import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { ConnectFailure } from '../client/connect-failure.ts'
+import { bareHost } from '../client/transport/typed-address.ts'
+import { type Credentials, type TlsSettings, givenCredentials, passwordOfEnvironment } from '../client/credentials.ts'
+import type { NodeAddress } from '../shared/address.ts'
 import { quietProgram } from './arguments.ts'
-import { givenCredentials, passwordOfEnvironment } from '../explorer/credentials.ts'
 import type { CliIo } from './io.ts'
-import { readTlsSettings, UnreadableFile } from '../explorer/connect/tls-files.ts'
+import { readTlsSettings, UnreadableFile } from '../client/transport/tls-files.ts'
 import { wholeNumber } from './whole-number.ts'
 
 /** The options that name a node and log in to it, spelled as in redis-cli. */

@@ -1,4 +1,4 @@
-import { safeText } from '../terminal/screen-safety.ts'
+import { safeText } from '../shared/quoting/screen-safety.ts'
 import type { TribRunner } from '../terminal/trib-dialog.ts'
 import type { TribAccess } from '../trib/api.ts'
 import { colorLine } from '../trib/transcript/color.ts'

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import type { ClientRedirect, ClientRedirectTotals } from '../explorer/client-redirect-data.ts'
+import type { ClientRedirect, ClientRedirectTotals } from '../trace/client-redirect-data.ts'
 import { id } from './fields.ts'
 
 /* Redirects that a sandbox's nodes send to any of their clients, including the user's own application. */

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
-import type { ConnectionReport, NatProposal, SecretKeeping } from '../explorer/connect/connection-data.ts'
-import type { ConnectionProfile, Environment, TlsProfile } from '../explorer/connect/profile.ts'
-import type { ServerKind } from '../explorer/topology.ts'
+import type { ConnectionReport, NatProposal, SecretKeeping } from '../profiles/connection-data.ts'
+import type { ConnectionProfile, Environment, TlsProfile } from '../profiles/profile.ts'
+import type { ServerKind } from '../topology/topology.ts'
 import { address, db, host, id, port } from './fields.ts'
 
 /* Connections: opening, testing, marking and saving them. */

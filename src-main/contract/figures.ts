@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import type { FigureHistory, Glance } from '../figures/history/history-data.ts'
+import type { FigureHistory, Glance } from '../metrics/history/history-data.ts'
 import type {
   BigCommands,
   ClientRow,
@@ -9,12 +9,12 @@ import type {
   LatencyEvents,
   NodeReport,
   Rows,
-} from '../figures/tables/table-data.ts'
+} from '../metrics/tables/table-data.ts'
 import { id } from './fields.ts'
 
-export type * from '../figures/history/history-data.ts'
-export type * from '../figures/silence.ts'
-export type * from '../figures/tables/table-data.ts'
+export type * from '../metrics/history/history-data.ts'
+export type * from '../metrics/silence.ts'
+export type * from '../metrics/tables/table-data.ts'
 
 /* The figures of each node. */
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import type { Databases, Destination } from '../explorer/reach/reach-data.ts'
+import type { Databases, Destination } from '../topology/connections/connections-data.ts'
 import type { KeyFacts, KeyListView } from '../keys/browse/browse-data.ts'
 import { id, key, keyFilter, keyspace, scanSpeed } from './fields.ts'
 

@@ -1,13 +1,6 @@
 import * as v from 'valibot'
-import type { CommandTrace } from '../explorer/hop-trace.ts'
-import type {
-  BelievedTable,
-  CommandKeys,
-  CrcWalk,
-  MigrationPicture,
-  NamesForSlot,
-  TagSkew,
-} from '../explorer/lab-data.ts'
+import type { CommandTrace } from '../client/router/hop-trace.ts'
+import type { BelievedTable, CommandKeys, CrcWalk, MigrationPicture, NamesForSlot, TagSkew } from '../lab/lab-data.ts'
 import { id, key, slot } from './fields.ts'
 
 /* The key-slot lab: how keys map to slots, and redirects caused on purpose. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import type { NodeLabel } from '../explorer/reach/reach-data.ts'
-import type { ActiveChannels, MonitorNews, Published, PubSubNews } from '../figures/listening/listening-data.ts'
+import type { NodeLabel } from '../topology/connections/connections-data.ts'
+import type { ActiveChannels, MonitorNews, Published, PubSubNews } from '../metrics/listening/listening-data.ts'
 import { id, keyspace } from './fields.ts'
 
 export type {
@@ -16,7 +16,7 @@ export type {
   Published,
   PubSubNews,
   Subscription,
-} from '../figures/listening/listening-data.ts'
+} from '../metrics/listening/listening-data.ts'
 
 /* Pub/sub and MONITOR over all nodes. Both belong to the calling page, and end when it goes. Names and messages are written as `exactText` writes them. */
 

@@ -1,12 +1,13 @@
 /* The plain data in call answers and events. */
 
-export type { CommandTrace, Hop, HopReply, NodeAddress } from '../explorer/hop-trace.ts'
+export type { CommandTrace, Hop, HopReply } from '../client/router/hop-trace.ts'
+export type { NodeAddress } from '../shared/address.ts'
 export type {
   ClientRedirect,
   ClientRedirectTotals,
   RedirectedApplication,
   RedirectedClient,
-} from '../explorer/client-redirect-data.ts'
+} from '../trace/client-redirect-data.ts'
 export type {
   BelievedTable,
   CommandKeys,
@@ -17,31 +18,30 @@ export type {
   NamesForSlot,
   TableMaking,
   TagSkew,
-} from '../explorer/lab-data.ts'
-export type { NodeTally, SlotTally, TraceTallies } from '../explorer/trace-counts.ts'
+} from '../lab/lab-data.ts'
+export type { NodeTally, SlotTally, TraceTallies } from '../client/router/trace-counts.ts'
 
-export type { Belief, NodeViewsPicture, ViewGroup } from '../explorer/node-views-data.ts'
-export type { SlotKey, SlotKeys, SlotKeysAt, SlotLoads, SlotMetric } from '../explorer/slot-load-data.ts'
-export type { NodeTrouble } from '../explorer/node-trouble.ts'
+export type { Belief, NodeViewsPicture, ViewGroup } from '../topology/node-views-data.ts'
+export type { SlotKey, SlotKeys, SlotKeysAt, SlotLoads, SlotMetric } from '../topology/slots/slot-load-data.ts'
+export type { NodeTrouble } from '../client/node-trouble.ts'
 export type {
   HistoryEntry,
   HistoryPicture,
   NodeName,
   SentinelNote,
   TopologyChange,
-} from '../explorer/topology-change.ts'
+} from '../topology/topology-change.ts'
 export type { AnswerRow, Answers } from '../terminal/broadcast/answers.ts'
 export type { Target } from '../terminal/broadcast/node-roll.ts'
 export type { OutputMode } from '../terminal/reply-format.ts'
 export type { TerminalState } from '../terminal/terminal-state.ts'
-export type { Environment } from '../explorer/connect/profile.ts'
-export type { MovedNode } from '../explorer/moved-node-data.ts'
-export type { ServerKind } from '../explorer/topology.ts'
-export type { PrimaryLink, ReplicationFacts, Resync } from '../explorer/replication/replication-data.ts'
-export type { Sentinel, SentinelEvent, SentinelGroup } from '../explorer/sentinel/sentinel-data.ts'
+export type { Environment } from '../profiles/profile.ts'
+export type { MovedNode } from '../topology/moved-node-data.ts'
+export type { ServerKind, Shard, Topology, TopologyNode } from '../topology/topology.ts'
+export type { PrimaryLink, ReplicationFacts, Resync } from '../topology/replication/replication-data.ts'
+export type { Sentinel, SentinelEvent, SentinelGroup } from '../topology/sentinel/sentinel-data.ts'
 export type { FindingCode } from '../trib/event.ts'
-export type { ConnectionReport, NatProposal, NodeReport, SeedReport } from '../explorer/connect/connection-data.ts'
-export type { Shard, Topology, TopologyNode } from '../explorer/topology.ts'
+export type { ConnectionReport, NatProposal, NodeReport, SeedReport } from '../profiles/connection-data.ts'
 export type { DeployFile, DeployFormat } from '../deploy/deploy-data.ts'
 export type { Review, ReviewCode, ReviewFinding } from '../deploy/review/review-data.ts'
 export type {
@@ -51,7 +51,7 @@ export type {
   Spread,
   Stretch,
   WeightedNode,
-} from '../partition/partition-data.ts'
+} from '../lab/partition/partition-data.ts'
 export type {
   FindingCode as ProxyFindingCode,
   ProxyFinding,
@@ -67,7 +67,7 @@ export type {
   StandingFaults,
 } from '../sandbox/faults/fault-data.ts'
 export type * from '../drills/drill-data.ts'
-export type * from '../explorer/reach/reach-data.ts'
+export type * from '../topology/connections/connections-data.ts'
 export type * from '../keys/walk/walk-data.ts'
 export type { ProxyState } from './proxy.ts'
 export type { AppInfo } from './app.ts'

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import type { Comparison } from '../partition/partition-data.ts'
+import type { Comparison } from '../lab/partition/partition-data.ts'
 import { id } from './fields.ts'
 
 /* The partitioning lab: the same keys under several schemes. */

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import type { NodeAddress } from '../explorer/hop-trace.ts'
+import type { NodeAddress } from '../shared/address.ts'
 import type { MEMORY_MB } from '../proxy/client/memory-limits.ts'
 import type { ProxyMode, ProxyReport } from '../proxy/report/report-data.ts'
 import { id, port } from './fields.ts'

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import type { NodeAddress } from '../explorer/hop-trace.ts'
+import type { NodeAddress } from '../shared/address.ts'
 import type { BarredFaults, StandingFaults } from '../sandbox/faults/fault-data.ts'
 import { id, port } from './fields.ts'
 import type { ConnectionInfo } from './connections.ts'

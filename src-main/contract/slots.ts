@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import type { SlotKeys, SlotLoads } from '../explorer/slot-load-data.ts'
+import type { SlotKeys, SlotLoads } from '../topology/slots/slot-load-data.ts'
 import { id, key, slot } from './fields.ts'
 
 /* Slots: which one a key belongs to, what they hold, and their load. */

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
-import type { NodeViewsPicture } from '../explorer/node-views-data.ts'
-import type { HistoryPicture } from '../explorer/topology-change.ts'
-import type { Topology } from '../explorer/topology.ts'
+import type { NodeViewsPicture } from '../topology/node-views-data.ts'
+import type { HistoryPicture } from '../topology/topology-change.ts'
+import type { Topology } from '../topology/topology.ts'
 import { id } from './fields.ts'
 
 /* A cluster's nodes: as they are, as each node sees them, and as they were. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import type { CommandTrace } from '../explorer/hop-trace.ts'
-import type { TraceTallies } from '../explorer/trace-counts.ts'
+import type { CommandTrace } from '../client/router/hop-trace.ts'
+import type { TraceTallies } from '../client/router/trace-counts.ts'
 import { id } from './fields.ts'
 
 /* Traces: each command with the nodes that were asked. */

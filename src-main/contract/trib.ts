@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import type { NodeAddress } from '../explorer/hop-trace.ts'
-import type { MovedNode } from '../explorer/moved-node-data.ts'
+import type { NodeAddress } from '../shared/address.ts'
+import type { MovedNode } from '../topology/moved-node-data.ts'
 import type { ChangePreview, ChangeProgress, KnownBackup } from '../trib/change-data.ts'
 import type { FindingCode, Verified } from '../trib/event.ts'
 import { address, host, id, port, slot } from './fields.ts'

@@ -1,5 +1,5 @@
-import { greatest } from '../engine/extremes.ts'
-import { SLOT_COUNT } from '../engine/key-slot.ts'
+import { greatest } from '../shared/extremes.ts'
+import { SLOT_COUNT } from '../shared/key-slot.ts'
 import type { ExportWarning } from './export-data.ts'
 
 export type SlotRanges = readonly (readonly [number, number])[]

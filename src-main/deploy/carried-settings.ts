@@ -1,6 +1,6 @@
 import { allDirectives } from '../engine/check-config.ts'
 import type { Directive } from '../engine/config/directive.ts'
-import { anyOf } from '../engine/text-patterns.ts'
+import { anyOf } from '../shared/text-patterns.ts'
 import type { Blueprint } from './blueprint.ts'
 
 /** Written even where they have their defaults, because those who deploy look for them, or because Redis 6.2 has another default. */

@@ -1,4 +1,4 @@
-import { least } from '../engine/extremes.ts'
+import { least } from '../shared/extremes.ts'
 import { type Blueprint, DeployRefusal, type Layout, numberSetting } from './blueprint.ts'
 import type { DeployFormat } from './deploy-data.ts'
 import type { ExportWarning } from './export-data.ts'

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { systemText } from '../explorer/connect-failure.ts'
+import { systemText } from '../client/connect-failure.ts'
 import { type Blueprint, DeployRefusal, type Layout } from './blueprint.ts'
 import type { DeployFile, DeployFormat } from './deploy-data.ts'
 import { type Deployment, deploymentOf } from './deployment.ts'

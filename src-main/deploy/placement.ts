@@ -1,6 +1,6 @@
 import { isIPv4 } from 'node:net'
-import { asciiTrim } from '../engine/ascii.ts'
-import { greatest } from '../engine/extremes.ts'
+import { asciiTrim } from '../shared/ascii.ts'
+import { greatest } from '../shared/extremes.ts'
 import { type Blueprint, BUS_OFFSET, DeployRefusal, type SlotRanges } from './blueprint.ts'
 import type { ExportWarning } from './export-data.ts'
 import { warnIf } from './warnings.ts'

@@ -1,9 +1,9 @@
 import { safeStorage } from 'electron'
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { isMissingFile } from '../explorer/connect/profile-text.ts'
-import type { ConnectionSecrets } from '../explorer/connect/profile.ts'
-import { SessionSecrets, type SecretKeeping, type SecretStore } from '../explorer/connect/secret-store.ts'
+import { isMissingFile } from '../profiles/profile-text.ts'
+import type { ConnectionSecrets } from '../profiles/profile.ts'
+import { SessionSecrets, type SecretKeeping, type SecretStore } from '../profiles/secret-store.ts'
 
 /** Encrypted secrets, in base64, by the id of their connection. */
 type Kept = Readonly<Record<string, string>>

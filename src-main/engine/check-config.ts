@@ -1,5 +1,5 @@
 import { checkUserLine } from './acl/startup.ts'
-import type { Bytes } from './bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import { ConfigError } from './config/config-error.ts'
 import { Config } from './config/config.ts'
 import { OTHER_SENTINEL_NAMES, skippedAs } from './config/other-versions.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from './bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import type { ClusterEvent } from './cluster/events.ts'
 import type { LogLevel } from './log.ts'
 import type { NodeServices } from './node-services.ts'

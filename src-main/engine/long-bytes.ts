@@ -1,4 +1,4 @@
-import type { Bytes } from './bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 
 /** Far below the maximum length of one string, and far above what an ordinary turn produces. */
 const PART_BYTES = 64 * 1024 * 1024

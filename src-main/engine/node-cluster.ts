@@ -10,7 +10,7 @@ import type { ClusterEvent } from './cluster/events.ts'
 import { openCluster } from './cluster/open-cluster.ts'
 import { ConfigError } from './config/config-error.ts'
 import type { Config } from './config/config.ts'
-import { keySlot } from './key-slot.ts'
+import { keySlot } from '../shared/key-slot.ts'
 import type { NodeServices } from './node-services.ts'
 import { lockFile, type Unlock } from './ports/socket-lock.ts'
 

@@ -1,4 +1,4 @@
-import type { Bytes } from './bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import type { Propagation } from './dispatch/propagation.ts'
 import { keepAccount } from './keyspace/database-memory.ts'
 import { followEncodingConfig } from './keyspace/encoding-config.ts'

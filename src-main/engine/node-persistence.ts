@@ -1,4 +1,4 @@
-import type { Bytes } from './bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import type { NodeServices } from './node-services.ts'
 import { snapshotFacts } from './node-snapshots.ts'
 import { AppendOnlyFile } from './persistence/aof.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from './bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import { replicationPortOf } from './config/own-ports.ts'
 import { emptyDatabasesOf } from './node-keyspace.ts'
 import type { NodeServices } from './node-services.ts'

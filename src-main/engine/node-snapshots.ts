@@ -1,4 +1,4 @@
-import type { Bytes } from './bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import type { Config } from './config/config.ts'
 import type { NodeServices } from './node-services.ts'
 import type { Clock } from './ports/clock.ts'

@@ -17,7 +17,7 @@ import type { ConfigFiles } from './ports/config-files.ts'
 import type { Unlock } from './ports/socket-lock.ts'
 import { systemConfigFiles } from './ports/system-config-files.ts'
 import type { DispatchTap } from './tap.ts'
-import { bytesFromText } from './text.ts'
+import { bytesFromText } from '../shared/text.ts'
 import { REDIS_VERSION, SERVER_VERSION } from './version.ts'
 
 const CRON_PERIOD_MS = 100

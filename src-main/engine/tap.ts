@@ -1,4 +1,4 @@
-import type { Bytes } from './bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import type { Client } from './client/client.ts'
 
 /** What an observer of a node can listen to. A missing method costs one comparison. */

@@ -1,8 +1,7 @@
 import { mkdirSync } from 'node:fs'
 import { parentPort } from 'node:worker_threads'
 import { BusBatches } from './bus-batches.ts'
-import type { AdminReply } from './cluster/admin/command.ts'
-import type { FoundingMember } from './cluster/admin/command.ts'
+import type { AdminReply, FoundingMember } from './cluster/admin/command.ts'
 import { ConfigError } from './config/config-error.ts'
 import type { EmbeddedNode } from './embedded-node.ts'
 import { FaultyMachine } from './faults/faulty-machine.ts'
@@ -12,7 +11,7 @@ import { startNode } from './node.ts'
 import { systemClock } from './ports/system-clock.ts'
 import { systemRandom } from './ports/system-random.ts'
 import { RedirectBatches } from './redirect-batches.ts'
-import { textFromBytes } from './text.ts'
+import { textFromBytes } from '../shared/text.ts'
 import type { WorkerReport, WorkerRequest } from './worker-messages.ts'
 
 /*

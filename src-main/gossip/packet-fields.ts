@@ -17,12 +17,12 @@ import {
   MFLAG_PAUSED,
   type PingExtensions,
 } from '../engine/bus/message.ts'
-import type { Bytes } from '../engine/bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import { FLAG_FAIL, FLAG_PFAIL, flagNames } from '../engine/cluster/flags.ts'
 import { hasSlot } from '../engine/cluster/slot-bitmap.ts'
 import { ownedRanges, rangeText } from '../engine/cluster/slot-ranges.ts'
-import { SLOT_COUNT } from '../engine/key-slot.ts'
-import { textFromBytes } from '../engine/text.ts'
+import { SLOT_COUNT } from '../shared/key-slot.ts'
+import { textFromBytes } from '../shared/text.ts'
 import type { FieldName, GossipLine, PacketDetails, PacketField, PacketRow } from './gossip-data.ts'
 
 /** How the inspector calls the node with this id. */

@@ -1,6 +1,6 @@
-import type { Bytes } from '../engine/bytes.ts'
-import type { CommandTable } from '../explorer/command-table.ts'
-import { slotOfKeys } from '../explorer/redirect.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import type { CommandTable } from '../client/commands/command-table.ts'
+import { slotOfKeys } from '../client/redirect.ts'
 
 /** What routing and the report need to know of a command. */
 export interface CommandFacts {

@@ -1,5 +1,5 @@
-import type { Bytes } from '../engine/bytes.ts'
-import { requestBytes } from '../engine/resp/request-bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import { requestBytes } from '../resp/request-bytes.ts'
 import type { Protocol } from './replies.ts'
 
 /** What a connection has told its node that changes the replies to later commands. Each new link of the connection begins with it. */

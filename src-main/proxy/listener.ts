@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
 import { createServer as createTlsServer } from 'node:tls'
-import { systemText } from '../explorer/connect-failure.ts'
+import { systemText } from '../client/connect-failure.ts'
 
 /** TLS toward applications: the contents of PEM files. With a CA, each application must show a certificate that it has signed. */
 export interface ListenTls {

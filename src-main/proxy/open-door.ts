@@ -1,5 +1,5 @@
-import { formatAddress, isLoopback } from '../explorer/address.ts'
-import type { Credentials } from '../explorer/credentials.ts'
+import { formatAddress, isLoopback } from '../shared/address.ts'
+import type { Credentials } from '../client/credentials.ts'
 import type { ProxyLogin } from './gate.ts'
 import { type ListenPlace, ProxyRefusal } from './listener.ts'
 import { NodeLink } from './node-link.ts'

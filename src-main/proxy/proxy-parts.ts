@@ -1,5 +1,5 @@
-import type { Bytes } from '../engine/bytes.ts'
-import type { NetworkPath } from '../explorer/connect/network-path.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import type { NetworkPath } from '../client/transport/network-path.ts'
 import type { Greeting } from './greeting.ts'
 import type { Recorder } from './report/recorder.ts'
 import type { KnownScripts } from './single/known-scripts.ts'

@@ -1,7 +1,7 @@
-import type { Bytes } from '../engine/bytes.ts'
-import { ReplyDecoder } from '../engine/resp/reply-decoder.ts'
-import type { RespValue } from '../engine/resp/reply-value.ts'
-import { bytesFromText } from '../engine/text.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import { ReplyDecoder } from '../resp/reply-decoder.ts'
+import type { RespValue } from '../resp/reply-value.ts'
+import { bytesFromText } from '../shared/text.ts'
 
 /* The proxy keeps replies as bytes. These functions make the few that it writes itself, and read the few that it must understand. */
 

@@ -1,5 +1,5 @@
-import type { Bytes } from '../engine/bytes.ts'
-import { REPLY_LIMITS, ReplyProtocolError } from '../engine/resp/reply-decoder.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import { REPLY_LIMITS, ReplyProtocolError } from '../resp/reply-decoder.ts'
 
 const ZERO = 48
 const LINES = new Set(Buffer.from('+-:_,#('))

@@ -1,4 +1,4 @@
-import { NodeConnection } from '../explorer/node-connection.ts'
+import { NodeConnection } from '../client/node-connection.ts'
 import type { NodePlace } from './modes/mode.ts'
 
 const ANSWER_TIMEOUT_MS = 10_000

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { ownMark, type ProcessMark } from '../engine/ports/living-process.ts'
-import { livingHolder, takeLockFile } from '../engine/ports/lock-file.ts'
+import { ownMark, type ProcessMark } from '../shared/system/living-process.ts'
+import { livingHolder, takeLockFile } from '../shared/system/lock-file.ts'
 
 /* The lock of a sandbox's folder, for many processes and threads that start and stop sandboxes at once. Only its holder deletes anything there. */
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseClusterNodes } from '../explorer/cluster-nodes-text.ts'
+import { parseClusterNodes } from '../client/replies/nodes.ts'
 import { memberIds, myselfIn, type NodeBeliefs } from './members.ts'
 import { CLUSTER_FILE } from './node-files.ts'
 import type { Membership } from './snapshot.ts'

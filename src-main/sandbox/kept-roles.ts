@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { NodeAddress } from '../explorer/hop-trace.ts'
+import type { NodeAddress } from '../shared/address.ts'
 import type { DataFolder } from './data-folder.ts'
 import type { NodeRole } from './modes/mode.ts'
 import type { NodeBoard } from './node-board.ts'

@@ -1,7 +1,7 @@
-import type { Bytes } from '../engine/bytes.ts'
-import { keySlot } from '../engine/key-slot.ts'
-import { replyBytes, replyItems } from '../engine/resp/reply-value.ts'
-import type { NodeConnection } from '../explorer/node-connection.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import { keySlot } from '../shared/key-slot.ts'
+import { replyBytes, replyItems } from '../resp/reply-value.ts'
+import type { NodeConnection } from '../client/node-connection.ts'
 import { SandboxRefusal } from './refusal.ts'
 
 const SCANNED_AT_ONCE = '1000'

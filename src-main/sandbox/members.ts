@@ -1,5 +1,5 @@
-import { SLOT_COUNT } from '../engine/key-slot.ts'
-import type { ClusterNodeLine } from '../explorer/cluster-nodes-text.ts'
+import { SLOT_COUNT } from '../shared/key-slot.ts'
+import type { ClusterNodeLine } from '../client/replies/nodes.ts'
 
 /* A node that has left or never joined would keep the others from agreeing, so a sandbox's next start leaves it out. */
 

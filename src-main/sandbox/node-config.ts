@@ -1,4 +1,4 @@
-import type { NodeAddress } from '../explorer/hop-trace.ts'
+import type { NodeAddress } from '../shared/address.ts'
 import { portSettings, provideUsersFile, sentinelLogins, serverLogins } from './access/node-access.ts'
 import type { Setting } from './modes/mode.ts'
 import { primaryNameOf, SANDBOX_MODES } from './modes/modes.ts'

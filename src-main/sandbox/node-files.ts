@@ -1,10 +1,10 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { asciiLower } from '../engine/ascii.ts'
-import type { Bytes } from '../engine/bytes.ts'
-import { splitInlineArguments } from '../engine/resp/inline.ts'
-import { textFromBytes } from '../engine/text.ts'
-import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { asciiLower } from '../shared/ascii.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import { splitInlineArguments } from '../shared/quoting/inline.ts'
+import { textFromBytes } from '../shared/text.ts'
+import type { NodeAddress } from '../shared/address.ts'
 import type { ConfigFile, Setting } from './modes/mode.ts'
 
 /*

@@ -1,7 +1,6 @@
-import type { RespValue } from '../engine/resp/reply-value.ts'
-import { replyBytes, replyItems } from '../engine/resp/reply-value.ts'
-import type { NodeAddress } from '../explorer/hop-trace.ts'
-import type { NodeConnection } from '../explorer/node-connection.ts'
+import { type RespValue, replyBytes, replyItems } from '../resp/reply-value.ts'
+import type { NodeAddress } from '../shared/address.ts'
+import type { NodeConnection } from '../client/node-connection.ts'
 import { connectTo } from './connect.ts'
 import type { NodePlace } from './modes/mode.ts'
 

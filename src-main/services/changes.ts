@@ -3,7 +3,7 @@ import type { CallAnswers, ValidArgument } from '../contract/contract.ts'
 import { Refusal } from '../contract/errors.ts'
 import type { Emit } from '../contract/session.ts'
 import type { ChangeInfo, ChangeOrigin, SourceLogin } from '../contract/trib.ts'
-import { NetworkPath } from '../explorer/connect/network-path.ts'
+import { NetworkPath } from '../client/transport/network-path.ts'
 import { restartMember } from '../sandbox/restart-member.ts'
 import {
   backupPath,
@@ -20,8 +20,13 @@ import {
   resumeOperation,
   rollBackOperation,
   runsWithoutPlan,
+  type ChangeRequest,
+  type JournalPlace,
+  type OperationPlan,
+  type RunHandles,
+  type RunStart,
+  type WantedChange,
 } from '../trib/api.ts'
-import type { ChangeRequest, JournalPlace, OperationPlan, RunHandles, RunStart, WantedChange } from '../trib/api.ts'
 import { fieldOfRefusal } from './change-fields.ts'
 import { endedOf, isAbout, isReversible, originOf, unfinishedOf } from './change-journals.ts'
 import { ClientLatency, nodesConcerned } from './client-latency.ts'

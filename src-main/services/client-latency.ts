@@ -1,8 +1,7 @@
 import type { ClientsWait } from '../contract/trib.ts'
-import { formatAddress } from '../explorer/address.ts'
-import type { NodeAddress } from '../explorer/hop-trace.ts'
-import { NodeConnection } from '../explorer/node-connection.ts'
-import type { Topology } from '../explorer/topology.ts'
+import { formatAddress, type NodeAddress } from '../shared/address.ts'
+import { NodeConnection } from '../client/node-connection.ts'
+import type { Topology } from '../topology/topology.ts'
 import type { OperationPlan, Step, TribAccess } from '../trib/api.ts'
 
 const ASK_EVERY_MS = 1000

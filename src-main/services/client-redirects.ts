@@ -1,6 +1,6 @@
 import type { ClientRedirectBatch, RedirectSource } from '../contract/client-redirects.ts'
 import type { Emit } from '../contract/session.ts'
-import { ClientRedirectLog } from '../explorer/client-redirect-log.ts'
+import { ClientRedirectLog } from '../trace/client-redirect-log.ts'
 import type { Sandbox } from '../sandbox/sandbox.ts'
 import type { CallerScope, CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'

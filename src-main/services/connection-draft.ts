@@ -1,5 +1,5 @@
 import type { ConnectionDraft } from '../contract/connections.ts'
-import type { ConnectionProfile, ConnectionSecrets } from '../explorer/connect/profile.ts'
+import type { ConnectionProfile, ConnectionSecrets } from '../profiles/profile.ts'
 
 /** The part of a draft without secrets, which may be saved and shown. */
 export function profileOf(draft: ConnectionDraft): ConnectionProfile {

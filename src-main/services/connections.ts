@@ -1,9 +1,9 @@
 import { Refusal } from '../contract/errors.ts'
 import type { ConnectionInfo } from '../contract/model.ts'
 import type { Emit } from '../contract/session.ts'
-import type { Whereabouts } from '../explorer/moved-nodes.ts'
-import type { Reach } from '../explorer/reach/reach.ts'
-import type { Keyspace } from '../explorer/reach/reach-data.ts'
+import type { Whereabouts } from '../topology/moved-nodes.ts'
+import type { Reach } from '../topology/connections/cluster-connections.ts'
+import type { Keyspace } from '../topology/connections/connections-data.ts'
 import { ConnectionEntry, type ConnectionRequest } from './connection-entry.ts'
 import { refusing } from './refusals.ts'
 

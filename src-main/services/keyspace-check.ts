@@ -1,6 +1,6 @@
 import { Refusal } from '../contract/errors.ts'
-import { ConnectFailure } from '../explorer/connect-failure.ts'
-import type { Reach } from '../explorer/reach/reach.ts'
+import { ConnectFailure } from '../client/connect-failure.ts'
+import type { Reach } from '../topology/connections/cluster-connections.ts'
 
 const MOST_NAMED = 20
 

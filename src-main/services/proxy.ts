@@ -1,7 +1,7 @@
 import type { ValidArgument } from '../contract/contract.ts'
 import { Refusal } from '../contract/errors.ts'
 import type { ProxyAnswers, ProxyState } from '../contract/proxy.ts'
-import { readTlsSettings } from '../explorer/connect/tls-files.ts'
+import { readTlsSettings } from '../client/transport/tls-files.ts'
 import type { ListenTls } from '../proxy/listener.ts'
 import type { ClusterProxy } from '../proxy/proxy.ts'
 import type { CallTable } from './call-table.ts'

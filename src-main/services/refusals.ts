@@ -1,14 +1,10 @@
-import { Refusal } from '../contract/errors.ts'
-import type { ErrorCode, RefusedField } from '../contract/errors.ts'
+import { Refusal, type ErrorCode, type RefusedField } from '../contract/errors.ts'
 import { DeployRefusal } from '../deploy/blueprint.ts'
-import { ConnectFailure } from '../explorer/connect-failure.ts'
-import { MigrationRefusal } from '../explorer/slot-migration.ts'
-import type { ConnectFailureReason } from '../explorer/connect-failure.ts'
+import { ConnectFailure, type ConnectFailureReason } from '../client/connect-failure.ts'
+import { MigrationRefusal } from '../lab/slot-migration.ts'
 import { ProxyRefusal } from '../proxy/listener.ts'
-import { SandboxRefusal } from '../sandbox/refusal.ts'
-import type { SandboxRefusalCode } from '../sandbox/refusal.ts'
-import { TribRefusal } from '../trib/api.ts'
-import type { TribRefusalCode } from '../trib/api.ts'
+import { SandboxRefusal, type SandboxRefusalCode } from '../sandbox/refusal.ts'
+import { TribRefusal, type TribRefusalCode } from '../trib/api.ts'
 
 /* Maps the errors of the modules below to the contract's error codes. */
 

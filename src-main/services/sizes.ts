@@ -1,6 +1,6 @@
 import { Refusal } from '../contract/errors.ts'
 import type { SizeAnswers } from '../contract/sizes.ts'
-import type { Keyspace } from '../explorer/reach/reach-data.ts'
+import type { Keyspace } from '../topology/connections/connections-data.ts'
 import { sizeCsv } from '../keys/sizes/size-csv.ts'
 import { SizeSurvey } from '../keys/sizes/size-survey.ts'
 import type { CallTable } from './call-table.ts'

@@ -1,7 +1,7 @@
 import type { KeySlotAnswer } from '../contract/model.ts'
-import { keySlotFacts, type KeySlotFacts } from '../explorer/key-slot-facts.ts'
-import type { TopologyWatch } from '../explorer/topology-watch.ts'
-import { keyFromTyped, offsetInTyped } from '../explorer/typed-key.ts'
+import { keySlotFacts, type KeySlotFacts } from '../lab/key-slot-facts.ts'
+import type { TopologyWatch } from '../topology/topology-watch.ts'
+import { keyFromTyped, offsetInTyped } from '../shared/quoting/typed-key.ts'
 import type { CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'
 

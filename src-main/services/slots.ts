@@ -1,7 +1,7 @@
 import { Refusal } from '../contract/errors.ts'
-import type { ClusterClient } from '../explorer/cluster-client.ts'
-import { keysOfSlot } from '../explorer/slot-keys.ts'
-import { SlotSurvey } from '../explorer/slot-survey.ts'
+import type { ClusterClient } from '../client/router/cluster-client.ts'
+import { keysOfSlot } from '../topology/slots/slot-keys.ts'
+import { SlotSurvey } from '../topology/slots/slot-survey.ts'
 import type { CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'
 

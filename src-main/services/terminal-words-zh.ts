@@ -1,5 +1,5 @@
-import { keySlot } from '../engine/key-slot.ts'
-import { argumentText } from '../explorer/command-text.ts'
+import { keySlot } from '../shared/key-slot.ts'
+import { argumentText } from '../client/commands/command-text.ts'
 import type { TerminalWords } from '../terminal/terminal-words.ts'
 
 const KEYS_SHOWN = 20

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { ValidArgument } from '../contract/contract.ts'
 import { Refusal } from '../contract/errors.ts'
-import type { NodeAddress } from '../explorer/hop-trace.ts'
+import type { NodeAddress } from '../shared/address.ts'
 import { ClusterLink } from '../terminal/cluster-link.ts'
 import { appendHistory, readHistory } from '../terminal/history-file.ts'
 import { History } from '../terminal/history.ts'

@@ -1,5 +1,5 @@
 import type { Events } from '../contract/contract.ts'
-import type { TraceLog } from '../explorer/trace-log.ts'
+import type { TraceLog } from '../client/router/trace-log.ts'
 
 const FRAME_MS = 16
 const MAX_TRACES_PER_FRAME = 400

@@ -1,4 +1,4 @@
-import { EXTENSIONS, exportTraces } from '../explorer/trace-export.ts'
+import { EXTENSIONS, exportTraces } from '../trace/trace-export.ts'
 import type { CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'
 

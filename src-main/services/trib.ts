@@ -1,5 +1,5 @@
 import type { TribReport } from '../contract/model.ts'
-import { movedNodes } from '../explorer/moved-nodes.ts'
+import { movedNodes } from '../topology/moved-nodes.ts'
 import { checkCluster } from '../trib/api.ts'
 import { linesOf } from '../trib/transcript/lines.ts'
 import type { CallTable } from './call-table.ts'

@@ -1,4 +1,4 @@
-import { type Bytes, plain } from '../engine/bytes.ts'
+import { type Bytes, plain } from '../shared/bytes.ts'
 import { MessageFramer } from '../engine/bus/framing.ts'
 import type { ClusterInput } from '../engine/cluster/inputs.ts'
 import type { Paths } from './paths.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../engine/bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import type { StepResult } from '../engine/cluster/core.ts'
 import type { ClusterInput } from '../engine/cluster/inputs.ts'
 import type { Write } from './ledger.ts'

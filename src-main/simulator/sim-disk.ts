@@ -1,4 +1,4 @@
-import type { Bytes } from '../engine/bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 
 /** What the disk holds after a power loss. */
 export type Aftermath = 'old' | 'new' | 'torn'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../engine/bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import type { ClusterConfig } from '../engine/cluster/config.ts'
 import type { ClusterEffect } from '../engine/cluster/effects.ts'
 import type { ClusterInput } from '../engine/cluster/inputs.ts'

@@ -1,5 +1,5 @@
 import type { SlotRange } from '../engine/cluster/slot-ranges.ts'
-import { SLOT_COUNT } from '../engine/key-slot.ts'
+import { SLOT_COUNT } from '../shared/key-slot.ts'
 import { Client } from './clients.ts'
 import type { FaultKind } from './faults/fault.ts'
 import { Digest } from './digest.ts'

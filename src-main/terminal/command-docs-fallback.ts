@@ -2,7 +2,7 @@
  * Documentation of the most used commands, for servers before 7.0, which have no COMMAND DOCS. One per line:
  * `NAME | group | syntax | summary`. Completion gets the names of other commands from the server's COMMAND.
  */
-import { asciiTrim } from '../engine/ascii.ts'
+import { asciiTrim } from '../shared/ascii.ts'
 const LINES = `
 APPEND | string | key value | Appends text to a string, or creates it
 ASKING | cluster | | Lets the next command use a slot that is being imported

@@ -1,6 +1,5 @@
-import { asciiUpper } from '../engine/ascii.ts'
-import { replyBytes, replyItems } from '../engine/resp/reply-value.ts'
-import type { RespValue } from '../engine/resp/reply-value.ts'
+import { asciiUpper } from '../shared/ascii.ts'
+import { replyBytes, replyItems, type RespValue } from '../resp/reply-value.ts'
 import { fallbackRows } from './command-docs-fallback.ts'
 
 /** What help, hints and completion know about a command or subcommand. */

@@ -1,4 +1,4 @@
-import { asciiUpper } from '../engine/ascii.ts'
+import { asciiUpper } from '../shared/ascii.ts'
 import type { CommandDocs } from './command-docs.ts'
 import { BEFORE_COMMAND } from './own-words.ts'
 

@@ -1,4 +1,4 @@
-import { ConnectFailure } from '../explorer/connect-failure.ts'
+import { ConnectFailure } from '../client/connect-failure.ts'
 
 /** A connection failure, worded as in redis-cli. Source: redis-cli.c, cliConnect and cliPrintContextError. */
 export function connectFailureLine(error: unknown): string {

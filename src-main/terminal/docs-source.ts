@@ -1,8 +1,7 @@
-import type { Bytes } from '../engine/bytes.ts'
-import type { RespValue } from '../engine/resp/reply-value.ts'
-import { ConnectFailure } from '../explorer/connect-failure.ts'
-import { docsFromCommandDocs, fallbackDocs } from './command-docs.ts'
-import type { CommandDocs } from './command-docs.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import type { RespValue } from '../resp/reply-value.ts'
+import { ConnectFailure } from '../client/connect-failure.ts'
+import { docsFromCommandDocs, fallbackDocs, type CommandDocs } from './command-docs.ts'
 
 /**
  * Loads the documentation of a server's commands, from COMMAND DOCS. If the server has none (before 7.0) or does not allow it, returns

@@ -1,7 +1,7 @@
-import { asciiLower, asciiUpper } from '../engine/ascii.ts'
-import type { Bytes } from '../engine/bytes.ts'
+import { asciiLower, asciiUpper } from '../shared/ascii.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import type { CommandDoc, CommandDocs } from './command-docs.ts'
-import { safeLine } from './screen-safety.ts'
+import { safeLine } from '../shared/quoting/screen-safety.ts'
 
 /** The output of `help` without a topic. */
 export const GENERAL_HELP = [

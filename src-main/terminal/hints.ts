@@ -1,6 +1,6 @@
-import { asciiUpper } from '../engine/ascii.ts'
-import { bytesFromText } from '../engine/text.ts'
-import { splitInlineArguments } from '../engine/resp/inline.ts'
+import { asciiUpper } from '../shared/ascii.ts'
+import { bytesFromText } from '../shared/text.ts'
+import { splitInlineArguments } from '../shared/quoting/inline.ts'
 import type { CommandDoc, CommandDocs } from './command-docs.ts'
 import { BEFORE_COMMAND } from './own-words.ts'
 

@@ -1,12 +1,10 @@
-import { asciiLower } from '../engine/ascii.ts'
-import type { Bytes } from '../engine/bytes.ts'
-import { splitInlineArguments } from '../engine/resp/inline.ts'
-import { textFromBytes, textFromRawBytes } from '../engine/text.ts'
-import { withHiddenSecrets } from '../explorer/hidden-secrets.ts'
-import { isTarget } from './broadcast/node-roll.ts'
-import type { Target } from './broadcast/node-roll.ts'
-import { modeNamed } from './reply-format.ts'
-import type { OutputMode } from './reply-format.ts'
+import { asciiLower } from '../shared/ascii.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import { splitInlineArguments } from '../shared/quoting/inline.ts'
+import { textFromBytes, textFromRawBytes } from '../shared/text.ts'
+import { withHiddenSecrets } from '../client/commands/hidden-secrets.ts'
+import { isTarget, type Target } from './broadcast/node-roll.ts'
+import { modeNamed, type OutputMode } from './reply-format.ts'
 
 const SECRET_OPTIONS = ['--pass', '-a', '-u', '--from-pass', '--cluster-from-pass', '--from-sentinel-pass']
 

@@ -1,9 +1,9 @@
-import type { Bytes } from '../engine/bytes.ts'
-import type { RespValue } from '../engine/resp/reply-value.ts'
-import { requestBytes } from '../engine/resp/request-bytes.ts'
-import { ConnectFailure } from '../explorer/connect-failure.ts'
-import type { NodeConnection } from '../explorer/node-connection.ts'
-import type { Request } from '../explorer/slot-pipeline.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import type { RespValue } from '../resp/reply-value.ts'
+import { requestBytes } from '../resp/request-bytes.ts'
+import { ConnectFailure } from '../client/connect-failure.ts'
+import type { NodeConnection } from '../client/node-connection.ts'
+import type { Request } from '../client/router/slot-pipeline.ts'
 
 /** The current connection of a terminal's link, and the listeners that stay when it is replaced. */
 export class LineConnection {

@@ -1,4 +1,4 @@
-import { asciiTrim } from '../engine/ascii.ts'
+import { asciiTrim } from '../shared/ascii.ts'
 import { CompletionCycle } from './completion-cycle.ts'
 import { cutToWidth, displayWidth } from './display-width.ts'
 import { HistorySearch } from './history-search.ts'
@@ -6,7 +6,7 @@ import type { History } from './history.ts'
 import type { Key, KeyName } from './key-decoder.ts'
 import { LineBuffer } from './line-buffer.ts'
 import { LineView } from './line-view.ts'
-import { safeLine } from './screen-safety.ts'
+import { safeLine } from '../shared/quoting/screen-safety.ts'
 
 export interface LineEditorOptions {
   readonly columns: number

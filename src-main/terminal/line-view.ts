@@ -1,5 +1,5 @@
 import { cutToWidth, displayWidth, graphemes } from './display-width.ts'
-import { safeLine } from './screen-safety.ts'
+import { safeLine } from '../shared/quoting/screen-safety.ts'
 
 /** What to show of the line being edited. */
 export interface LineFrame {

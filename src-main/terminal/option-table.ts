@@ -1,4 +1,4 @@
-import { didYouMean } from '../explorer/suggestion.ts'
+import { didYouMean } from '../shared/suggestion.ts'
 
 /** One option in the style of redis-cli: how the help shows it (`-a, --pass <password>`), what it means, and what it sets. */
 export type OptionRow<T> = readonly [usage: string, meaning: string, set: (options: T, value: string) => void]

@@ -1,4 +1,4 @@
-import { asciiTrim, asciiUpper } from '../engine/ascii.ts'
+import { asciiTrim, asciiUpper } from '../shared/ascii.ts'
 import { SUBCOMMAND_WORDS } from '../trib/command-line/help.ts'
 import type { CommandDoc, CommandDocs } from './command-docs.ts'
 

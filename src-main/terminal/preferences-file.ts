@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, join } from 'node:path'
-import { asciiTrim } from '../engine/ascii.ts'
-import { bytesFromText } from '../engine/text.ts'
-import { systemText } from '../explorer/connect-failure.ts'
-import { textOfFile } from '../explorer/user-text.ts'
+import { asciiTrim } from '../shared/ascii.ts'
+import { bytesFromText } from '../shared/text.ts'
+import { systemText } from '../client/connect-failure.ts'
+import { textOfFile } from '../shared/user-text.ts'
 import { type LineCommand, readLineCommand } from './line-command.ts'
 
 /** The `:set` lines of ~/.redisclirc or ~/.valkeyclirc. Any other line becomes a message: the file can't send commands. */

@@ -1,7 +1,7 @@
 import { History } from './history.ts'
 import type { Key } from './key-decoder.ts'
 import { LineEditor } from './line-editor.ts'
-import { safeLine } from './screen-safety.ts'
+import { safeLine } from '../shared/quoting/screen-safety.ts'
 
 /** Asks one question on a terminal and reads the answer, without history and hints. */
 export class Question {

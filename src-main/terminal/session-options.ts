@@ -1,4 +1,4 @@
-import type { ClusterClient } from '../explorer/cluster-client.ts'
+import type { ClusterClient } from '../client/router/cluster-client.ts'
 import type { Answers } from './broadcast/answers.ts'
 import type { History } from './history.ts'
 import type { LineCommand } from './line-command.ts'

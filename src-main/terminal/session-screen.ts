@@ -1,8 +1,8 @@
-import type { Bytes } from '../engine/bytes.ts'
-import { textFromBytes } from '../engine/text.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import { textFromBytes } from '../shared/text.ts'
 import type { Screen } from './conversation.ts'
 import type { BottomLine } from './progress-line.ts'
-import { safeText } from './screen-safety.ts'
+import { safeText } from '../shared/quoting/screen-safety.ts'
 
 /** The terminal of a session. Prints output above the bottom line, and escapes text from servers. */
 export class SessionScreen implements Screen {

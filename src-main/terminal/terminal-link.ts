@@ -1,8 +1,8 @@
-import type { Bytes } from '../engine/bytes.ts'
-import type { RespValue } from '../engine/resp/reply-value.ts'
-import type { ClientAccess } from '../explorer/cluster-client.ts'
-import type { NodeAddress } from '../explorer/hop-trace.ts'
-import type { Request } from '../explorer/slot-pipeline.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import type { RespValue } from '../resp/reply-value.ts'
+import type { ClientAccess } from '../client/router/cluster-client.ts'
+import type { NodeAddress } from '../shared/address.ts'
+import type { Request } from '../client/router/slot-pipeline.ts'
 
 /** A redirect that was followed. `to` is now the current node. */
 export interface FollowedRedirect {

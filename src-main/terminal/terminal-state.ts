@@ -1,4 +1,4 @@
-import type { NodeAddress } from '../explorer/hop-trace.ts'
+import type { NodeAddress } from '../shared/address.ts'
 import type { Progress } from '../trib/event.ts'
 import type { Target } from './broadcast/node-roll.ts'
 import type { OutputMode } from './reply-format.ts'

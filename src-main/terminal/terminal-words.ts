@@ -1,6 +1,6 @@
-import type { Bytes } from '../engine/bytes.ts'
-import { explainCrossSlot } from '../explorer/hop-story.ts'
-import type { CommandTrace } from '../explorer/hop-trace.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import { explainCrossSlot } from '../trace/hop-story.ts'
+import type { CommandTrace } from '../client/router/hop-trace.ts'
 
 /** A terminal's messages that redis-cli does not have, in one language. */
 export interface TerminalWords {

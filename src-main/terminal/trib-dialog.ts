@@ -1,4 +1,4 @@
-import type { Credentials } from '../explorer/credentials.ts'
+import type { Credentials } from '../client/credentials.ts'
 import type { Progress } from '../trib/api.ts'
 
 /** What a trib subcommand can use when it runs in a terminal session. */

@@ -1,5 +1,5 @@
-import { readTypedAddress } from '../explorer/connect/typed-address.ts'
-import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { readTypedAddress } from '../client/transport/typed-address.ts'
+import type { NodeAddress } from '../shared/address.ts'
 import { subcommandFirst, type SubcommandWords } from '../trib/command-line/arguments.ts'
 import { COMMON_OPTIONS } from '../trib/command-line/options.ts'
 import { SUBCOMMANDS } from '../trib/command-line/subcommands.ts'

@@ -1,7 +1,7 @@
-import { asciiLower } from '../engine/ascii.ts'
-import type { Bytes } from '../engine/bytes.ts'
-import type { RespValue } from '../engine/resp/reply-value.ts'
-import { type Credentials, credentialsOf } from '../explorer/credentials.ts'
+import { asciiLower } from '../shared/ascii.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import type { RespValue } from '../resp/reply-value.ts'
+import { type Credentials, credentialsOf } from '../client/credentials.ts'
 
 /** The login that AUTH or HELLO … AUTH asks for; undefined for other commands. */
 export function loginOf(args: readonly Bytes[]): Credentials | undefined {

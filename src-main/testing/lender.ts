@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { rmSync } from 'node:fs'
 import { connect, createServer, type Server } from 'node:net'
-import { isStillAlive } from '../engine/ports/living-process.ts'
+import { isStillAlive } from '../shared/system/living-process.ts'
 import type { Lending } from './lending.ts'
 
 /*

@@ -1,4 +1,4 @@
-import type { Bytes } from '../engine/bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import { keepLibrariesAside } from './backup/keep-aside.ts'
 import type { ClusterView } from './cluster-view.ts'
 import type { TribListener } from './event.ts'

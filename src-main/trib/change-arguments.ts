@@ -1,4 +1,4 @@
-import { formatAddress } from '../explorer/address.ts'
+import { formatAddress } from '../shared/address.ts'
 import type { MoveSettings } from './mover/move-settings.ts'
 import { rangesText } from './transcript/lines.ts'
 import type { WantedChange, WantedImport } from './wanted-change.ts'

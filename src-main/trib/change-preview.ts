@@ -1,5 +1,5 @@
-import { textFromBytes } from '../engine/text.ts'
-import { formatAddress } from '../explorer/address.ts'
+import { textFromBytes } from '../shared/text.ts'
+import { formatAddress } from '../shared/address.ts'
 import type { ChangePreview, MoveCost, PlannedBigKey } from './change-data.ts'
 import type { ChangeRequest } from './change.ts'
 import { argumentsFor } from './change-arguments.ts'

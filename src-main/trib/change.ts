@@ -1,5 +1,4 @@
-import { formatAddress } from '../explorer/address.ts'
-import type { NodeAddress } from '../explorer/hop-trace.ts'
+import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import { KeyOwners } from './backup/key-owners.ts'
 import { loadCluster, type ClusterView, type LoadedNode } from './cluster-view.ts'
 import type { TribEvent, TribListener } from './event.ts'
@@ -37,7 +36,7 @@ import { refuseSharedShardIds } from './shard-ids.ts'
 import { reportCheck, type ReportOptions } from './subcommands/check.ts'
 import { asRefusal, connectAll, type TribAccess } from './trib-node.ts'
 import { unlessGone } from './verify/holders.ts'
-import { greatest } from '../engine/extremes.ts'
+import { greatest } from '../shared/extremes.ts'
 
 /** What every subcommand that changes a cluster needs. */
 export interface ChangeRequest extends RunRequest {

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { sameAddress } from '../explorer/address.ts'
+import { sameAddress } from '../shared/address.ts'
 import { slotSignature } from './agreement.ts'
 import type { TribListener } from './event.ts'
 import { TribRefusal } from './refusal.ts'

@@ -1,6 +1,6 @@
-import { asciiLower } from '../engine/ascii.ts'
-import { replyBytes } from '../engine/resp/reply-value.ts'
-import { parseInfoFields } from '../explorer/cluster-nodes-text.ts'
+import { asciiLower } from '../shared/ascii.ts'
+import { replyBytes } from '../resp/reply-value.ts'
+import { parseInfoFields } from '../client/replies/info.ts'
 import type { TribNode } from './trib-node.ts'
 
 /** The fields of INFO commandstats. Undefined if this user may not ask. @throws ConnectFailure */

@@ -1,5 +1,5 @@
-import { replyBytes } from '../engine/resp/reply-value.ts'
-import { parseInfoFields } from '../explorer/cluster-nodes-text.ts'
+import { replyBytes } from '../resp/reply-value.ts'
+import { parseInfoFields } from '../client/replies/info.ts'
 import { TribRefusal } from './refusal.ts'
 import type { TribNode } from './trib-node.ts'
 

@@ -1,5 +1,5 @@
-import type { Bytes } from '../engine/bytes.ts'
-import { replyBytes, replyItems, type RespValue } from '../engine/resp/reply-value.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import { replyBytes, replyItems, type RespValue } from '../resp/reply-value.ts'
 import type { TribListener } from './event.ts'
 import { TribRefusal } from './refusal.ts'
 import { serverWords } from './server-words.ts'

@@ -1,5 +1,5 @@
-import type { Bytes } from '../engine/bytes.ts'
-import { replyBytes, replyItems, type RespValue } from '../engine/resp/reply-value.ts'
+import type { Bytes } from '../shared/bytes.ts'
+import { replyBytes, replyItems, type RespValue } from '../resp/reply-value.ts'
 import { commandFailed, PATIENT_MS } from './mover/slot-commands.ts'
 import { keyText } from './transcript/key-text.ts'
 import { durationText } from './transcript/lines.ts'

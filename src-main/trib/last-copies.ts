@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { SLOT_COUNT } from '../engine/key-slot.ts'
+import { SLOT_COUNT } from '../shared/key-slot.ts'
 import type { LoadedNode } from './cluster-view.ts'
 import { keyCountOf } from './databases.ts'
 import { infoOf } from './import/live/info-of.ts'

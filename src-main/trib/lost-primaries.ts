@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { formatAddress } from '../explorer/address.ts'
-import type { ConnectFailureReason } from '../explorer/connect-failure.ts'
+import { formatAddress } from '../shared/address.ts'
+import type { ConnectFailureReason } from '../client/connect-failure.ts'
 import { loadDespiteGossip, type ClusterView, type MissingNode } from './cluster-view.ts'
 import type { OperationContext } from './operation/operation-context.ts'
 import { TribRefusal } from './refusal.ts'

@@ -1,6 +1,7 @@
 import { isIP } from 'node:net'
-import { isLoopback, isThisMachine } from '../explorer/address.ts'
-import type { ClusterNodeLine } from '../explorer/cluster-nodes-text.ts'
+import { isLoopback } from '../shared/address.ts'
+import { isThisMachine } from '../shared/system/this-machine.ts'
+import type { ClusterNodeLine } from '../client/replies/nodes.ts'
 
 /** Where the other nodes reach a node, as CLUSTER MEET takes it. */
 export interface MeetingPoint {

@@ -1,4 +1,4 @@
-import { replyBytes, replyItems } from '../engine/resp/reply-value.ts'
+import { replyBytes, replyItems } from '../resp/reply-value.ts'
 import type { TribNode } from './trib-node.ts'
 
 /** One value of CONFIG GET; undefined if the node has no such setting or doesn't tell. @throws ConnectFailure */

@@ -1,4 +1,4 @@
-import { isLoopback } from '../explorer/address.ts'
+import { isLoopback } from '../shared/address.ts'
 import type { LoadedNode } from './cluster-view.ts'
 import { listedPoint, type MeetingPoint, newcomersPoint, whoIsMet } from './meeting-point.ts'
 import { settingOf } from './node-settings.ts'

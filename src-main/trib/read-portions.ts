@@ -1,4 +1,4 @@
-import type { Bytes } from '../engine/bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import { briefPortions, portionsOf } from './mover/brief-portions.ts'
 import { keySizes } from './mover/key-sizes.ts'
 import { roomAt } from './preflight/room.ts'

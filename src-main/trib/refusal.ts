@@ -1,4 +1,4 @@
-import type { ConnectFailure, ConnectFailureReason } from '../explorer/connect-failure.ts'
+import type { ConnectFailure, ConnectFailureReason } from '../client/connect-failure.ts'
 import { serverWords } from './server-words.ts'
 
 /** Every way in which a trib subcommand can be refused or fail. */

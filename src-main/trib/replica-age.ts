@@ -1,6 +1,6 @@
-import { replyBytes } from '../engine/resp/reply-value.ts'
+import { replyBytes } from '../resp/reply-value.ts'
 import { infoOf } from './import/live/info-of.ts'
-import { unixTimeMs } from '../explorer/server-time.ts'
+import { unixTimeMs } from '../client/server-time.ts'
 import type { TribNode } from './trib-node.ts'
 
 /** INFO counts whole seconds, and a replica notices a broken link a moment late. */

@@ -1,5 +1,5 @@
-import { replyBytes, replyItems } from '../engine/resp/reply-value.ts'
-import { replicationFactsIn } from '../explorer/replication/replication-info.ts'
+import { replyBytes, replyItems } from '../resp/reply-value.ts'
+import { replicationFactsIn } from '../topology/replication/replication-info.ts'
 import { keyCountOf } from './databases.ts'
 import { infoOf } from './import/live/info-of.ts'
 import { listedReplicas, type ListedReplica } from './mover/replicas-word.ts'

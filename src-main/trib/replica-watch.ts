@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import type { ReplicationFacts } from '../explorer/replication/replication-data.ts'
-import { replicationFactsIn } from '../explorer/replication/replication-info.ts'
+import type { ReplicationFacts } from '../topology/replication/replication-data.ts'
+import { replicationFactsIn } from '../topology/replication/replication-info.ts'
 import { infoOf } from './import/live/info-of.ts'
 import { listedReplicas, type ListedReplica } from './mover/replicas-word.ts'
 import type { NodePool } from './operation/node-pool.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../engine/bytes.ts'
+import type { Bytes } from '../shared/bytes.ts'
 import type { AtomicDialect } from './mover/atomic/atomic-server.ts'
 import { migrationFields, readRanges } from './mover/atomic/migration-fields.ts'
 import { offeredDialects } from './mover/atomic/offered-dialect.ts'

@@ -1,5 +1,5 @@
-import { replyBytes } from '../engine/resp/reply-value.ts'
-import { parseInfoFields } from '../explorer/cluster-nodes-text.ts'
+import { replyBytes } from '../resp/reply-value.ts'
+import { parseInfoFields } from '../client/replies/info.ts'
 import type { TribNode } from './trib-node.ts'
 
 /** What trib has to know about a server's make to treat it correctly. */

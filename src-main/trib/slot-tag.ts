@@ -1,4 +1,4 @@
-import { keySlot } from '../engine/key-slot.ts'
+import { keySlot } from '../shared/key-slot.ts'
 
 /** The smallest number whose decimal digits, as a hash tag, give this slot. */
 export function tagOf(slot: number): string {

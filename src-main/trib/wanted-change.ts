@@ -1,4 +1,4 @@
-import type { NodeAddress } from '../explorer/hop-trace.ts'
+import type { NodeAddress } from '../shared/address.ts'
 import { refuseUnfitFolder } from './backup/backup-shelf.ts'
 import type { ChangeRequest } from './change.ts'
 import type { LoadMeasure } from './operation/slot-loads.ts'

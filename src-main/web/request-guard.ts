@@ -1,6 +1,6 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
-import { asciiLower } from '../engine/ascii.ts'
+import { asciiLower } from '../shared/ascii.ts'
 
 /*
  * Who may talk to the web shell. Any website can make a browser send requests to 127.0.0.1, and with DNS rebinding even under that

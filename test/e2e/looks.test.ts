@@ -1,7 +1,7 @@
 import { Redis } from 'ioredis'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { startCluster } from '../integration/explorer/small-cluster.ts'
+import { startCluster } from '../integration/client/small-cluster.ts'
 import { CHROMIUM, type Look, PICTURES, screenshot } from '../tools/support/browser.ts'
 import { isMissing, onPath, tellSkipped } from '../tools/support/program.ts'
 import { type ServerKind, startNodes, stopNodes, type TestNode } from '../tools/support/redis-nodes.ts'

@@ -1,4 +1,4 @@
-import { greatest } from '../../engine/extremes.ts'
+import { greatest } from '../../shared/extremes.ts'
 import type { Deployment } from '../deployment.ts'
 import type { Part } from './readme.ts'
 

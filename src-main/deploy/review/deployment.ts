@@ -1,4 +1,4 @@
-import { asciiLower } from '../../engine/ascii.ts'
+import { asciiLower } from '../../shared/ascii.ts'
 import { parseMemory } from '../../engine/check-config.ts'
 import type { Store } from './file-tree.ts'
 import { Findings } from './findings.ts'

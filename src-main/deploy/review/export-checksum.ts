@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { anyOf } from '../../engine/text-patterns.ts'
+import { anyOf } from '../../shared/text-patterns.ts'
 import type { DeployFile } from '../deploy-data.ts'
 
 /* An export's scripts act on what servers reply, which reading can't follow. A checksum tells the review that they, and what they rely on, are as exported. */

@@ -1,4 +1,4 @@
-import { asciiLower } from '../../engine/ascii.ts'
+import { asciiLower } from '../../shared/ascii.ts'
 import { Store } from './file-tree.ts'
 import { type ServerVersion, versionOfTag } from './settings/versions.ts'
 

@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { anyOf } from '../../engine/text-patterns.ts'
+import { anyOf } from '../../shared/text-patterns.ts'
 import type { Deployment, Ping, Place, Server } from './deployment.ts'
 import { type FileTree, isWithin } from './file-tree.ts'
 import { Findings } from './findings.ts'

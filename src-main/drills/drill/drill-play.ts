@@ -1,4 +1,4 @@
-import { SLOT_COUNT } from '../../engine/key-slot.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import type { Fault } from '../../sandbox/faults/fault-data.ts'
 import { HOST } from '../../sandbox/host.ts'
 import { makeChange } from '../../trib/api.ts'

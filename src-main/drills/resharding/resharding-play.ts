@@ -1,4 +1,4 @@
-import { SLOT_COUNT } from '../../engine/key-slot.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import type { ReshardingPhase, RunReport, RunSettings } from '../drill-data.ts'
 import type { ExampleClient } from '../stage/example-client.ts'
 import { ExampleKeys } from '../stage/example-keys.ts'

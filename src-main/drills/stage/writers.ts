@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
+import { replyBytes, replyItems } from '../../resp/reply-value.ts'
 import type { ExampleClient } from './example-client.ts'
 import { isAccepted } from './node-links.ts'
 import { type CastShard, keyInSlot, type Stage } from './stage.ts'

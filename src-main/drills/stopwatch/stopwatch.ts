@@ -1,5 +1,6 @@
-import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
-import { type ClusterNodeLine, parseClusterNodes, parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
+import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
+import { type ClusterNodeLine, parseClusterNodes } from '../../client/replies/nodes.ts'
+import { parseInfoFields } from '../../client/replies/info.ts'
 import { STOPWATCH_MARKS, type StopwatchMark, type StopwatchReading } from '../drill-data.ts'
 import { type Command, isAccepted, type NodeLinks } from '../stage/node-links.ts'
 import { probeOf, type Stage } from '../stage/stage.ts'

@@ -1,4 +1,4 @@
-import { least } from '../../engine/extremes.ts'
+import { least } from '../../shared/extremes.ts'
 import type { LossFault, LossWindow, LostWrite, WriteLossOutcome } from '../drill-data.ts'
 import type { Write } from '../stage/write.ts'
 

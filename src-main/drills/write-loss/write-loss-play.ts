@@ -1,4 +1,4 @@
-import { replyBytes } from '../../engine/resp/reply-value.ts'
+import { replyBytes } from '../../resp/reply-value.ts'
 import type { RunReport, RunSettings, WriteLossOutcome, WriteLossReport } from '../drill-data.ts'
 import type { Play } from '../stage/play.ts'
 import type { Stage } from '../stage/stage.ts'

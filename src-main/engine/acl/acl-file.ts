@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { plainText } from '../config/plain-text.ts'
 import type { Disk } from '../ports/disk.ts'
 import type { Acl } from './acl.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** Similar events are counted as one entry if they are at most this far apart (ACL_LOG_GROUPING_MAX_TIME_DELTA). */
 const GROUPED_FOR_MS = 60_000

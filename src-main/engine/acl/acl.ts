@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Config } from '../config/config.ts'
 import { AclLog } from './acl-log.ts'
 import type { CommandCatalogue } from './command-catalogue.ts'

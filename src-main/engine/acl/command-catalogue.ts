@@ -1,5 +1,5 @@
-import { asciiLower } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { ACL_CATEGORIES, aclCategoriesOf } from '../commands/acl-categories.ts'
 import type { AclCategory, AnyCommand } from '../commands/any-command.ts'
 

@@ -1,5 +1,5 @@
-import { asciiTrim } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiTrim } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { ACL_CATEGORIES } from '../commands/acl-categories.ts'
 import type { AclCategory, AnyCommand } from '../commands/any-command.ts'
 import type { CommandCatalogue } from './command-catalogue.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** Rules ready to be applied, or the word that opens a selector which is never closed. */
 export type MergedRules = { readonly rules: readonly Bytes[] } | { readonly unmatched: Bytes }

@@ -1,5 +1,5 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** The SHA-256 of a password as 64 lower-case hexadecimal characters. The password itself is never stored. */
 export function passwordHash(password: Bytes): string {

@@ -1,5 +1,5 @@
-import { asciiLower } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { AnyCommand, KeySpecFlag } from '../commands/any-command.ts'
 import { hasKeys, type KeyAccess, keyAccessesIfWhole } from '../commands/key-access.ts'
 import { CHANNEL_USES } from './channel-uses.ts'

@@ -1,5 +1,5 @@
-import { asciiLower } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { CommandCatalogue } from './command-catalogue.ts'
 import { AclRuleError } from './rule-error.ts'
 import { READ_KEYS, type Selector, WRITE_KEYS } from './selector.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { ConfigError } from '../config/config-error.ts'
 import { DirectiveError } from '../config/directive.ts'
 import type { Acl } from './acl.ts'

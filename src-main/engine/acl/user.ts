@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { matchesAny } from './password-hash.ts'
 import { Selector } from './selector.ts'
 

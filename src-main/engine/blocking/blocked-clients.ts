@@ -1,6 +1,6 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Client } from '../client/client.ts'
-import { keySlot } from '../key-slot.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts'
 import type { Cancel, Clock } from '../ports/clock.ts'
 import { ReplyError } from '../reply-error.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { ListValue } from '../keyspace/types/list-value.ts'
 import { SortedSetValue } from '../keyspace/types/sorted-set-value.ts'
 import { StreamValue } from '../keyspace/types/stream-value.ts'

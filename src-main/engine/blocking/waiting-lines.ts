@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** Who waits for which key of which database, in order of arrival (redisDb's blocking_keys). */
 export class WaitingLines<Waiter> {

@@ -1,4 +1,4 @@
-import { type Bytes, plain } from '../bytes.ts'
+import { type Bytes, plain } from '../../shared/bytes.ts'
 
 const HIGH_ZERO = '\0\0\0\0'
 

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { MessageType } from './message.ts'
 
 /* What an observer of the cluster bus is told. Plain data, because it goes from the nodes' threads to the app. */

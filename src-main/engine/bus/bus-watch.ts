@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { ClusterCore } from '../cluster/core.ts'
 import type { ClusterEffect } from '../cluster/effects.ts'
 import type { ClusterEvent } from '../cluster/events.ts'

@@ -1,4 +1,4 @@
-import { type Bytes, detached } from '../bytes.ts'
+import { type Bytes, detached } from '../../shared/bytes.ts'
 import { readTerminated, readU16, readU32, readU64 } from './big-endian.ts'
 import { decodeExtensions, type DecodedExtensions } from './decode-extensions.ts'
 import {

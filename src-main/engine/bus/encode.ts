@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { padded, u16, u32, u64 } from './big-endian.ts'
 import {
   EXTENSION_FORGOTTEN_NODE,

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Wire, WireEvents } from './wire.ts'
 
 /** The bus ports that nodes of this thread listen on, by `host:port`. */

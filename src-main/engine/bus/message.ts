@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** Message types in wire order (cluster.h, CLUSTERMSG_TYPE_*), with the names that CLUSTER INFO uses for its counters. */
 export const MESSAGE_TYPES = [

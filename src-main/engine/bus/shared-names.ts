@@ -1,4 +1,4 @@
-import { type Bytes, detached } from '../bytes.ts'
+import { type Bytes, detached } from '../../shared/bytes.ts'
 import { NODE_ID_SIZE_BYTES } from './layout.ts'
 import { isNodeId } from './names.ts'
 

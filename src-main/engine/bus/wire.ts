@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** What happens on a connection. After `ended` there are no more events. */
 export interface WireEvents {

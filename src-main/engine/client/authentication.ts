@@ -1,5 +1,5 @@
 import { logFailedLogin } from '../acl/refusals.ts'
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { NodeServices } from '../node-services.ts'
 import { ReplyError } from '../reply-error.ts'
 import type { Client } from './client.ts'

@@ -1,5 +1,5 @@
-import { asciiLower } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Clock } from '../ports/clock.ts'
 import type { ReplicationPeer } from '../replication/replication-peer.ts'
 import { ReplyError } from '../reply-error.ts'

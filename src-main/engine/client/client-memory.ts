@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Client } from './client.ts'
 
 /** Bytes of an idle connection: its objects and its socket. */

@@ -1,7 +1,7 @@
 import type { AnyCommand } from '../commands/any-command.ts'
 import type { Cancel, Clock } from '../ports/clock.ts'
 import type { Client } from './client.ts'
-import { least } from '../extremes.ts'
+import { least } from '../../shared/extremes.ts'
 
 /** What a pause holds back: commands that may write, or all. */
 export type PauseMode = 'write' | 'all'

@@ -1,7 +1,7 @@
 import { chmodSync, rmSync } from 'node:fs'
 import { createServer, type ListenOptions, type Server, type Socket } from 'node:net'
-import { asciiUpper } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiUpper } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { NodeServices } from '../node-services.ts'
 import { systemPath } from '../ports/system-path.ts'
 import { TlsGate } from '../ports/tls-gate.ts'
@@ -10,8 +10,8 @@ import {
   ProtocolError,
   type RequestLimits,
   UNAUTHENTICATED_LIMITS,
-} from '../resp/request-decoder.ts'
-import { textFromBytes } from '../text.ts'
+} from '../../resp/request-decoder.ts'
+import { textFromBytes } from '../../shared/text.ts'
 import { deauthenticate } from './authentication.ts'
 import { Client, type TakenSocket } from './client.ts'
 import { ClientEviction } from './client-eviction.ts'

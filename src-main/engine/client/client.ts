@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import type { User } from '../acl/user.ts'
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { AnyCommand } from '../commands/any-command.ts'
 import type { FoundCommand } from '../commands/found-command.ts'
 import { EVERYWHERE } from '../dispatch/propagation.ts'
@@ -8,8 +8,8 @@ import type { Keyspace } from '../keyspace/keyspace.ts'
 import { isEncrypted } from '../ports/dial.ts'
 import { OutputLimitGuard } from '../replication/output-limit.ts'
 import type { ReplicaFacts } from '../replication/replica-facts.ts'
-import { RequestDecoder } from '../resp/request-decoder.ts'
-import { ReplyWriter } from '../resp/reply-writer.ts'
+import { RequestDecoder } from '../../resp/request-decoder.ts'
+import { ReplyWriter } from '../../resp/reply-writer.ts'
 import type { TrackingState } from '../tracking/tracking-state.ts'
 
 /** A command in a transaction. `flags` are those of this request (CommandSpec.flagsFor), by which EXEC is judged (queueMultiCommand). */

@@ -2,7 +2,7 @@
  * A web page can make a browser POST to a port on localhost, where the request line would run as an inline command (networking.c,
  * securityWarningCommand). It is recognised by its "HTTP/1.x" ending, because GET is a Redis command too.
  */
-import { asciiLower } from '../ascii.ts'
+import { asciiLower } from '../../shared/ascii.ts'
 
 const HTTP_REQUEST_LINE = /^[A-Za-z]{3,10} [^ ]+ HTTP\/\d(\.\d)?\r?\n/
 const TLS_CLIENT_HELLO = 0x16

@@ -1,5 +1,5 @@
 import { isReplica } from './node.ts'
-import { SLOT_COUNT } from '../key-slot.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import { assignSlot } from './slots.ts'
 import type { Step } from './step.ts'
 

@@ -1,4 +1,4 @@
-import { type Bytes, plain } from '../bytes.ts'
+import { type Bytes, plain } from '../../shared/bytes.ts'
 import { FLAG_HANDSHAKE, FLAG_MYSELF } from './flags.ts'
 import { type ClusterNode, isReplica } from './node.ts'
 import { lineParts } from './node-line.ts'

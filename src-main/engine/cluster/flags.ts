@@ -1,5 +1,5 @@
 /** Node flags as they travel on the bus and in `nodes.conf` (cluster.h, CLUSTER_NODE_*). */
-import { asciiLower } from '../ascii.ts'
+import { asciiLower } from '../../shared/ascii.ts'
 export const FLAG_PRIMARY = 1
 export const FLAG_REPLICA = 2
 export const FLAG_PFAIL = 4

@@ -1,4 +1,4 @@
-import { asciiLower } from '../ascii.ts'
+import { asciiLower } from '../../shared/ascii.ts'
 import type { GossipEntry } from '../bus/message.ts'
 import { sharedName } from '../bus/shared-names.ts'
 import { isBanned } from './blacklist.ts'

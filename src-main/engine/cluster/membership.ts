@@ -1,4 +1,4 @@
-import { asciiLower } from '../ascii.ts'
+import { asciiLower } from '../../shared/ascii.ts'
 import { FLAG_HANDSHAKE, FLAG_MEET } from './flags.ts'
 import { closeLink } from './links.ts'
 import { type ClusterNode, createNode, inHandshake, isTimedOut, removeReplica } from './node.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { flagNames } from './flags.ts'
 import { rangeText, type SlotRange } from './slot-ranges.ts'
 

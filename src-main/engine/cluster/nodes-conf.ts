@@ -1,9 +1,9 @@
-import { asciiLower, asciiTrim } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiLower, asciiTrim } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { isAddress, isHostname, isNodeId } from '../bus/names.ts'
 import { flagOfName } from './flags.ts'
-import { SLOT_COUNT } from '../key-slot.ts'
-import { type SlotRange } from './slot-ranges.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
+import type { SlotRange } from './slot-ranges.ts'
 
 /** One node line of `nodes.conf`. */
 export interface NodeLine {

@@ -1,5 +1,5 @@
 import { sharedName } from '../bus/shared-names.ts'
-import { detached } from '../bytes.ts'
+import { detached } from '../../shared/bytes.ts'
 import { maxEpoch } from './epochs.ts'
 import { FLAG_FAIL, FLAG_MYSELF } from './flags.ts'
 import { addReplica, type ClusterNode, createNode, isPrimary, isReplica, isTimedOut } from './node.ts'

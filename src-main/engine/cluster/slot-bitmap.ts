@@ -1,4 +1,4 @@
-import { type Bytes, plain } from '../bytes.ts'
+import { type Bytes, plain } from '../../shared/bytes.ts'
 import { SLOT_BITMAP_SIZE_BYTES } from '../bus/layout.ts'
 
 const BLOCK_SIZE_BYTES = 128

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { FLAG_MIGRATE_TO } from './flags.ts'
 import { type ClusterNode, shardPrimary } from './node.ts'
 import { bitmapOf, EMPTY_SPAN, isBitmapOf, slotSpan, type SlotSpan } from './slot-bitmap.ts'

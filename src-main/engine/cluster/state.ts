@@ -3,7 +3,7 @@ import type { ClusterLink, ClusterNode } from './node.ts'
 import { NodeTable } from './node-table.ts'
 import type { ReplicaSpread } from './replica-spread.ts'
 import { Supervision } from './supervision.ts'
-import { SLOT_COUNT } from '../key-slot.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
 
 /** A replica's bid to replace its failed primary (cluster.h, failover_auth_*). */
 export interface ElectionState {

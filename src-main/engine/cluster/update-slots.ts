@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { SLOT_BITMAP_SIZE_BYTES } from '../bus/layout.ts'
 import { type ClusterNode, shardPrimary } from './node.ts'
 import { followPrimary } from './roles.ts'

@@ -1,4 +1,4 @@
-import { SLOT_COUNT } from '../key-slot.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import { isPrimary } from './node.ts'
 import type { Step } from './step.ts'
 

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** The flags of COMMAND INFO, with Redis's names (commands.c, server.h CMD_*). */
 export type CommandFlag =

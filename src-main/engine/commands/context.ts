@@ -1,7 +1,7 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Client, ClientContext } from '../client/client.ts'
 import type { NodeServices } from '../node-services.ts'
-import type { ReplyWriter } from '../resp/reply-writer.ts'
+import type { ReplyWriter } from '../../resp/reply-writer.ts'
 
 /** Everything a command may use: its client, the client's database, and the node. Each client has one for its whole lifetime. */
 export interface CommandContext extends ClientContext {

@@ -1,4 +1,4 @@
-import { asciiTrim, asciiUpper } from '../ascii.ts'
+import { asciiTrim, asciiUpper } from '../../shared/ascii.ts'
 import type { AclCategory, CommandFlag } from './any-command.ts'
 import type { CommandSpec } from './command.ts'
 import { shownSyntax } from './server/helpers/syntax-tree.ts'

@@ -1,5 +1,5 @@
-import { asciiUpper } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiUpper } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { ReplyError } from '../reply-error.ts'
 
 /** Errors that many commands share, with Redis's wording (server.c, `shared`). */

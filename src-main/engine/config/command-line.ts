@@ -1,7 +1,7 @@
-import { asciiLower } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
-import { splitInlineArguments } from '../resp/inline.ts'
-import { quoted } from '../resp/quoted.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { splitInlineArguments } from '../../shared/quoting/inline.ts'
+import { quoted } from '../../shared/quoting/quoted.ts'
 
 /** What redis-server's arguments ask for, before any file is read. */
 export interface CommandLine {

@@ -1,5 +1,5 @@
-import type { Bytes } from '../bytes.ts'
-import { textFromBytes } from '../text.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { textFromBytes } from '../../shared/text.ts'
 import { REDIS_VERSION } from '../version.ts'
 
 /** The node cannot start with this configuration. The message is the whole text redis-server would print. */

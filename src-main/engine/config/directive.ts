@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** Why a value is refused, in Redis's words. Configuration file errors and CONFIG SET each add their own text around it. */
 export class DirectiveError extends Error {

@@ -1,5 +1,5 @@
-import { asciiLower, asciiTrim } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiLower, asciiTrim } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { type Directive, DirectiveError, rewriteOneLine } from './directive.ts'
 import { formatMemory, parseMemory } from './number-directive.ts'
 

@@ -1,5 +1,5 @@
-import { asciiLower } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { type Directive, DirectiveError, type DirectiveTraits, rewriteOneLine } from './directive.ts'
 
 /** The bounds of C's integer types, which appear in the errors of CONFIG SET. */

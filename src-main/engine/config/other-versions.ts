@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /*
  * What configuration files of other versions than Redis 7.0 may hold. These names are known in files and on the command line only. CONFIG GET

@@ -1,5 +1,5 @@
-import type { Bytes } from '../bytes.ts'
-import { bytesFromText } from '../text.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { bytesFromText } from '../../shared/text.ts'
 
 const UTF_8_MARK = /^\xef\xbb\xbf/
 const UTF_16_MARKS = new Map([

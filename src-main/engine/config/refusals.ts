@@ -1,7 +1,7 @@
-import { asciiTrim } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiTrim } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { type Directive, DirectiveError } from './directive.ts'
-import { quoted } from '../resp/quoted.ts'
+import { quoted } from '../../shared/quoting/quoted.ts'
 
 /** Host names must be shorter than this (NET_HOST_STR_LEN). */
 const MOST_HOST_CHARACTERS = 256

@@ -1,6 +1,6 @@
-import { asciiLower } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
-import { splitInlineArguments } from '../resp/inline.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { splitInlineArguments } from '../../shared/quoting/inline.ts'
 import type { RewrittenLine } from './directive.ts'
 import { skippedAs } from './other-versions.ts'
 

@@ -1,6 +1,6 @@
-import { asciiLower } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
-import { quoted } from '../resp/quoted.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { quoted } from '../../shared/quoting/quoted.ts'
 import { type Directive, DirectiveError, type DirectiveTraits, rewriteOneLine } from './directive.ts'
 
 /** A yes/no setting. */

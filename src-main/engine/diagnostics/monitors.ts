@@ -1,7 +1,7 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Client } from '../client/client.ts'
 import type { Config } from '../config/config.ts'
-import { quoted } from '../resp/quoted.ts'
+import { quoted } from '../../shared/quoting/quoted.ts'
 import { redacted } from './redaction.ts'
 
 /** The clients that sent MONITOR. They are shown each command that runs. */

@@ -1,5 +1,5 @@
-import { asciiLower } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Config } from '../config/config.ts'
 
 const HIDDEN = '(redacted)'

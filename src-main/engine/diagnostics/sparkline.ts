@@ -1,6 +1,6 @@
-import { asciiTrimEnd } from '../ascii.ts'
+import { asciiTrimEnd } from '../../shared/ascii.ts'
 import type { LatencyEvent } from './latency-monitor.ts'
-import { greatest, least } from '../extremes.ts'
+import { greatest, least } from '../../shared/extremes.ts'
 
 const MOST_COLUMNS = 80
 const ROWS = 4

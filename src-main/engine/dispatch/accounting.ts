@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Client } from '../client/client.ts'
 import type { FoundCommand } from '../commands/found-command.ts'
 import type { LiveSetting } from '../config/config.ts'

@@ -1,4 +1,4 @@
-import { asciiUpper } from '../ascii.ts'
+import { asciiUpper } from '../../shared/ascii.ts'
 import type { Client, Transaction } from '../client/client.ts'
 import { isLoopback } from '../client/loopback.ts'
 import type { CommandFlag } from '../commands/any-command.ts'

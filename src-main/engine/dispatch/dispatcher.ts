@@ -1,6 +1,6 @@
 import { loggedDenial, refusalText } from '../acl/refusals.ts'
-import { asciiTrimEnd } from '../ascii.ts'
-import { type Bytes, isTooLongToHold, TOO_LONG_TO_HOLD } from '../bytes.ts'
+import { asciiTrimEnd } from '../../shared/ascii.ts'
+import { type Bytes, isTooLongToHold, TOO_LONG_TO_HOLD } from '../../shared/bytes.ts'
 import type { Client, QueuedCommand } from '../client/client.ts'
 import type { Redirection } from '../cluster/route.ts'
 import type { AnyCommand } from '../commands/any-command.ts'

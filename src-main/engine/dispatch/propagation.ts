@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 const MULTI: readonly Bytes[] = ['MULTI']
 const EXEC: readonly Bytes[] = ['EXEC']

@@ -1,5 +1,5 @@
 import type { ClusterRuntime } from '../bus/cluster-runtime.ts'
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Client } from '../client/client.ts'
 import { redirectText } from '../cluster/redirect-reply.ts'
 import { type Redirection, routeCommand, servesSlot } from '../cluster/route.ts'
@@ -7,7 +7,7 @@ import type { AnyCommand } from '../commands/any-command.ts'
 import type { FoundCommand } from '../commands/found-command.ts'
 import type { CommandTable } from '../commands/table.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts'
-import { keySlot } from '../key-slot.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 
 const SHARD_PUBSUB: ReadonlySet<string> = new Set(['ssubscribe', 'sunsubscribe', 'spublish'])
 

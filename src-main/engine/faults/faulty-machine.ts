@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import type { Wire } from '../bus/wire.ts'
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { AppendDisk } from '../ports/append-disk.ts'
 import type { Clock } from '../ports/clock.ts'
 import type { Dial } from '../ports/dial.ts'

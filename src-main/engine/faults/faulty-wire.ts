@@ -1,5 +1,5 @@
 import type { Wire, WireEvents } from '../bus/wire.ts'
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { closeLanes, type Lanes } from './faulty-network.ts'
 import type { Pause } from './pause.ts'
 

@@ -1,5 +1,5 @@
-import type { Bytes } from '../bytes.ts'
-import { keySlot, SLOT_COUNT } from '../key-slot.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { keySlot, SLOT_COUNT } from '../../shared/key-slot.ts'
 import type { Clock } from '../ports/clock.ts'
 import type { KeyExpiries } from './key-expiries.ts'
 

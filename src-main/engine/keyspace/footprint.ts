@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { StreamValue } from './types/stream-value.ts'
 import type { Value } from './value.ts'
 

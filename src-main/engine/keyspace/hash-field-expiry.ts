@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Clock } from '../ports/clock.ts'
 import type { EventClass } from './event-class.ts'
 import { exchangeMembers } from './exchange.ts'

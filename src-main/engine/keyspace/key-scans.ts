@@ -1,5 +1,5 @@
-import type { Bytes } from '../bytes.ts'
-import { SLOT_COUNT } from '../key-slot.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import { ScanBuckets } from './scan-buckets.ts'
 import type { SlotKeys } from './slot-keys.ts'
 

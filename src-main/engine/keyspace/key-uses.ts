@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Random } from '../ports/random.ts'
 
 /** The count of a new key. It is above zero so that new keys aren't evicted right away (LFU_INIT_VAL). */

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { EventClass } from './event-class.ts'
 
 /** Learns what happens in a database. */

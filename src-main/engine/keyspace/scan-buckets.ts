@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** The end of the hash positions, where a scan ends. */
 const HASH_SPACE = 2 ** 32

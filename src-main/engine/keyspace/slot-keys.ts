@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** The keys of one slot: a Set of keys, or a Map whose values don't matter here. */
 export interface SlotKeys {

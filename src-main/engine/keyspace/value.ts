@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { EncodingLimits } from './encoding-limits.ts'
 import { integerFromText } from './integer-text.ts'
 import type { HashValue } from './types/hash-value.ts'

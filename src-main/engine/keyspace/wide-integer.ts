@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { integerFromText } from './integer-text.ts'
 
 /** An exact 64-bit integer: a number where that is exact, otherwise a bigint. Each value has only one form, so `===` and `<` work. */

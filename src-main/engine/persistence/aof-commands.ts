@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { HashValue } from '../keyspace/types/hash-value.ts'
 import { ListValue } from '../keyspace/types/list-value.ts'
 import { SetValue } from '../keyspace/types/set-value.ts'
@@ -6,7 +6,7 @@ import { SortedSetValue } from '../keyspace/types/sorted-set-value.ts'
 import type { Value } from '../keyspace/value.ts'
 import { FIELD_EXPIRIES, type FieldExpiries, readFieldExpiries } from '../replication/rdb/field-expiries.ts'
 import type { RdbItem } from '../replication/rdb/rdb-reader.ts'
-import { formatDouble } from '../resp/double.ts'
+import { formatDouble } from '../../resp/double.ts'
 import { streamCommandsOf } from './aof-stream-commands.ts'
 
 /** The most elements one command may have, as in Redis, because a server that loads longer ones would block (AOF_REWRITE_ITEMS_PER_CMD). */

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Config } from '../config/config.ts'
 import type { AppendDisk } from '../ports/append-disk.ts'
 import { type AofManifest, EMPTY_MANIFEST, formatAofManifest, parseAofManifest } from './aof-manifest.ts'

@@ -1,5 +1,5 @@
-import { asciiLower } from '../ascii.ts'
-import { type Bytes, LONGEST_BYTES } from '../bytes.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import { type Bytes, LONGEST_BYTES } from '../../shared/bytes.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts'
 import type { LogLevel } from '../log.ts'
 import type { AppendDisk } from '../ports/append-disk.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { LongBytes } from '../long-bytes.ts'
 import type { Clock } from '../ports/clock.ts'
 import type { AppendFile } from '../ports/append-disk.ts'

@@ -1,8 +1,8 @@
-import { asciiLower, asciiTrim } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
-import { splitInlineArguments } from '../resp/inline.ts'
-import { quoted } from '../resp/quoted.ts'
-import { greatest } from '../extremes.ts'
+import { asciiLower, asciiTrim } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { splitInlineArguments } from '../../shared/quoting/inline.ts'
+import { quoted } from '../../shared/quoting/quoted.ts'
+import { greatest } from '../../shared/extremes.ts'
 
 const LONGEST_LINE = 1024
 

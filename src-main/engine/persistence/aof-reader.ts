@@ -1,4 +1,4 @@
-import { type Bytes, LONGEST_BYTES } from '../bytes.ts'
+import { type Bytes, LONGEST_BYTES } from '../../shared/bytes.ts'
 
 const ASTERISK = 0x2a
 const DOLLAR = 0x24

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { ConsumerGroup } from '../keyspace/types/stream/consumer-group.ts'
 import { GREATEST_ID, idText, LEAST_ID } from '../keyspace/types/stream/stream-id.ts'
 import type { StreamNode } from '../keyspace/types/stream/stream-node.ts'

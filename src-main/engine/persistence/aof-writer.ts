@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { systemReason } from '../ports/system-error.ts'
 import type { AofDeps } from './aof-deps.ts'
 import type { AofFolder } from './aof-folder.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Disk } from './disk.ts'
 
 /** A file that is only written at its end. */

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** A node's working folder. Paths are relative to it, or absolute. */
 export interface Disk {

@@ -13,10 +13,10 @@ import {
   writeSync,
 } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { AppendDisk } from './append-disk.ts'
 import { openAppendFile } from './folder-append-file.ts'
-import { syncFolder } from './sync-folder.ts'
+import { syncFolder } from '../../shared/system/sync-folder.ts'
 import { systemPath } from './system-path.ts'
 
 const CHUNK_BYTES = 1024 * 1024

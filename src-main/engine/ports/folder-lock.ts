@@ -2,7 +2,7 @@ import { createHash, randomUUID } from 'node:crypto'
 import { linkSync, readdirSync, renameSync, rmSync, unlinkSync } from 'node:fs'
 import { connect, createServer, type Server } from 'node:net'
 import { setTimeout as delay } from 'node:timers/promises'
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 const AGAIN_MS = 5
 /** How the name of a claim ends. Processes of earlier releases look for the same. */

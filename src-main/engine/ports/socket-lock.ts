@@ -1,7 +1,7 @@
 import { closeSync, constants, openSync, realpathSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { digestOf, FolderLock, listening } from './folder-lock.ts'
 import { systemPath } from './system-path.ts'
 

@@ -1,4 +1,4 @@
-import { asciiUpper } from '../ascii.ts'
+import { asciiUpper } from '../../shared/ascii.ts'
 
 /** The system's reason in strerror's words ("No space left on device"), or the message of any other error. */
 export function systemReason(error: unknown): string {

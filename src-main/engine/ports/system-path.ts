@@ -1,5 +1,5 @@
-import type { Bytes } from '../bytes.ts'
-import { textFromBytes } from '../text.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { textFromBytes } from '../../shared/text.ts'
 
 /** Converts a path from a node's configuration for system calls: bytes in any encoding, but text on Windows. */
 export function systemPath(path: Bytes): string | Buffer {

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Config } from '../config/config.ts'
 import { EVENT_LETTERS, type EventClass } from '../keyspace/event-class.ts'
 import type { PubSub } from './pubsub.ts'

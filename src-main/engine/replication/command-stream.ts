@@ -1,6 +1,6 @@
-import { asciiLower } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
-import { RequestDecoder } from '../resp/request-decoder.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { RequestDecoder } from '../../resp/request-decoder.ts'
 
 export interface CommandStreamEvents {
   /** A command to run against a database. */

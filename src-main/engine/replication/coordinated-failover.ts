@@ -1,4 +1,4 @@
-import { asciiLower } from '../ascii.ts'
+import { asciiLower } from '../../shared/ascii.ts'
 import type { LogLevel } from '../log.ts'
 import type { Cancel, Clock } from '../ports/clock.ts'
 import type { ReplicaLink } from './replica-link.ts'

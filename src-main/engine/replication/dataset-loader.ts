@@ -1,6 +1,6 @@
 import { HashValue } from '../keyspace/types/hash-value.ts'
 import { FIELD_EXPIRIES, type FieldExpiries, readFieldExpiries } from './rdb/field-expiries.ts'
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts'
 import { RdbFormatError } from './rdb/rdb-format-error.ts'
 import { type RdbItem, RdbReader } from './rdb/rdb-reader.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { FullSync } from './full-sync.ts'
 import type { ReplicationHistory } from './history.ts'
 import { positionFields } from './position-fields.ts'
@@ -8,7 +8,7 @@ import type { ReplicationDeps } from './replication-deps.ts'
 import { SavedSync } from './saved-sync.ts'
 import type { StreamCursor } from './stream-buffer.ts'
 import { StreamedSync } from './streamed-sync.ts'
-import { least } from '../extremes.ts'
+import { least } from '../../shared/extremes.ts'
 
 const END_MARK_LENGTH = 40
 

@@ -1,8 +1,8 @@
-import { asciiLower } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { FOLLOWED_VERSION } from '../version.ts'
 import { REPLICATION_ID_LENGTH } from './history.ts'
-import { requestBytes } from '../resp/request-bytes.ts'
+import { requestBytes } from '../../resp/request-bytes.ts'
 
 /** What we tell the primary about ourselves and about our position in the stream. */
 export interface HandshakeFacts {

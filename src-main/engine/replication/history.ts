@@ -1,4 +1,4 @@
-import { asciiLower } from '../ascii.ts'
+import { asciiLower } from '../../shared/ascii.ts'
 import type { Random } from '../ports/random.ts'
 
 export const REPLICATION_ID_LENGTH = 40

@@ -1,4 +1,4 @@
-import { asciiTrimEnd } from '../ascii.ts'
+import { asciiTrimEnd } from '../../shared/ascii.ts'
 import { RdbFormatError } from './rdb/rdb-format-error.ts'
 
 const END_MARK_BYTES = 40

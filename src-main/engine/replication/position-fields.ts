@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { REPLICATION_ID_LENGTH, type StreamPosition } from './history.ts'
 
 const MAX_OFFSET = 2n ** 63n - 1n

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { TakenSocket } from '../client/client.ts'
 import { LongBytes } from '../long-bytes.ts'
 import { FullSyncs } from './full-syncs.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** What a client said about itself with REPLCONF before it asked for the stream (replconfCommand). */
 export class ReplicaFacts {

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Config } from '../config/config.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts'
 import type { LogLevel } from '../log.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** A connection that carries a replication stream, as CLIENT LIST and CLIENT KILL show it among the clients. */
 export interface ReplicationPeer {

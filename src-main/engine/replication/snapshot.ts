@@ -1,6 +1,6 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts'
-import { SLOT_COUNT } from '../key-slot.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import { keyFootprintBytes } from '../keyspace/footprint.ts'
 import { DelayedEntries } from './delayed-entries.ts'
 import { EntryOnItsWay } from './rdb/entry-on-its-way.ts'

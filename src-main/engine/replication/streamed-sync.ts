@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts'
 import type { Clock } from '../ports/clock.ts'
 import type { FullSync, FullSyncPoint } from './full-sync.ts'

@@ -1,5 +1,5 @@
-import { asciiLower } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { ReplyError } from '../reply-error.ts'
 import { LUA, type LuaThread } from './lua/lua-exports.ts'
 import type { LuaMachine } from './lua/lua-machine.ts'

@@ -1,5 +1,5 @@
-import type { Bytes } from '../bytes.ts'
-import type { ReplyWriter } from '../resp/reply-writer.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import type { ReplyWriter } from '../../resp/reply-writer.ts'
 import { LUA } from './lua/lua-exports.ts'
 import type { Sandbox } from './sandbox.ts'
 

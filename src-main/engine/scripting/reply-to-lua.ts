@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { LuaThread } from './lua/lua-exports.ts'
 import { type LuaMachine, MachineLost } from './lua/lua-machine.ts'
 

@@ -1,7 +1,7 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { CommandFlag } from '../commands/any-command.ts'
 import { ReplyError } from '../reply-error.ts'
-import { splitInlineArguments } from '../resp/inline.ts'
+import { splitInlineArguments } from '../../shared/quoting/inline.ts'
 
 /** The flags a script can declare (Redis documentation, "Lua API reference", Script flags), in the order of FUNCTION LIST. */
 export const SCRIPT_FLAGS = ['no-writes', 'allow-oom', 'allow-stale', 'no-cluster', 'allow-cross-slot-keys'] as const

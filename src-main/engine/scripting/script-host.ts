@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { BusyScript, type ScriptKind } from './busy-script.ts'
 import { LUA, type LuaThread, OUTCOME } from './lua/lua-exports.ts'
 import { type LuaMachine, MachineLost } from './lua/lua-machine.ts'

@@ -1,5 +1,5 @@
 import type { RefusingNode } from '../acl/refusals.ts'
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Client } from '../client/client.ts'
 import type { Redirection } from '../cluster/route.ts'
 import type { AnyCommand } from '../commands/any-command.ts'

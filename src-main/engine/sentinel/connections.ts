@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net'
-import type { Bytes } from '../bytes.ts'
-import { ReplyDecoder, type ReplyLimits, ReplyProtocolError } from '../resp/reply-decoder.ts'
-import type { RespValue } from '../resp/reply-value.ts'
-import { requestBytes } from '../resp/request-bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { ReplyDecoder, type ReplyLimits, ReplyProtocolError } from '../../resp/reply-decoder.ts'
+import type { RespValue } from '../../resp/reply-value.ts'
+import { requestBytes } from '../../resp/request-bytes.ts'
 
 /** An INFO is some kilobytes long. Whoever sends much more is no server that we want to watch. */
 const LIMITS: ReplyLimits = { depth: 8, bulkBytes: 16 * 1024 * 1024, elementCount: 64 * 1024, lineBytes: 64 * 1024 }

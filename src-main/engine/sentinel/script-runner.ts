@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path'
 import { Worker } from 'node:worker_threads'
-import type { Bytes } from '../bytes.ts'
-import { textFromBytes } from '../text.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { textFromBytes } from '../../shared/text.ts'
 import type { ScriptEvent, ScriptRequest } from './script-messages.ts'
 
 /**

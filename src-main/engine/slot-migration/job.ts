@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { type SlotSpan, spanText } from './slot-spans.ts'
 
 /** Whether this node is the source (`export`) or the target (`import`) of a migration. */

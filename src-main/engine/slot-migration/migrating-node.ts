@@ -1,5 +1,5 @@
 import type { ClusterRuntime } from '../bus/cluster-runtime.ts'
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Client } from '../client/client.ts'
 import type { ClientPause } from '../client/client-pause.ts'
 import type { AnyCommand } from '../commands/any-command.ts'

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net'
-import type { Bytes } from '../bytes.ts'
-import { requestBytes } from '../resp/request-bytes.ts'
-import { ProtocolError, RequestDecoder } from '../resp/request-decoder.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { requestBytes } from '../../resp/request-bytes.ts'
+import { ProtocolError, RequestDecoder } from '../../resp/request-decoder.ts'
 
 const LF = '\n'
 const MAX_LINE_BYTES = 64 * 1024

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { MigrationSession } from './migration-session.ts'
 import { SlotSender } from './slot-sender.ts'
 import { slotsOfSpans, spanArguments, spansHave } from './slot-spans.ts'

@@ -1,6 +1,6 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { isReplica } from '../cluster/node.ts'
-import { requestBytes } from '../resp/request-bytes.ts'
+import { requestBytes } from '../../resp/request-bytes.ts'
 import { MigrationSession } from './migration-session.ts'
 import { slotsOfSpans, spanArguments } from './slot-spans.ts'
 import { StagedSlots } from './staged-slots.ts'

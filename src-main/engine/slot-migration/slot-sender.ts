@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { LongBytes } from '../long-bytes.ts'
 import type { KeyEntry } from '../keyspace/key-slots.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** First and last slot, both included. */
 export type SlotSpan = readonly [first: number, last: number]

@@ -1,5 +1,5 @@
-import { asciiTrimEnd } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiTrimEnd } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Client } from '../client/client.ts'
 import { Keyspace } from '../keyspace/keyspace.ts'
 import { ReplyError } from '../reply-error.ts'

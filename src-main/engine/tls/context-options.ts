@@ -1,11 +1,11 @@
 import { constants } from 'node:crypto'
 import { resolve } from 'node:path'
 import { DEFAULT_CIPHERS, type SecureContextOptions } from 'node:tls'
-import { asciiLower } from '../ascii.ts'
-import type { Bytes } from '../bytes.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Config } from '../config/config.ts'
 import type { ConfigFiles } from '../ports/config-files.ts'
-import { textFromBytes } from '../text.ts'
+import { textFromBytes } from '../../shared/text.ts'
 
 /** Each version, and the option of OpenSSL that turns it off. */
 const VERSIONS = [

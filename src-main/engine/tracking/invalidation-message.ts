@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Client } from '../client/client.ts'
 
 /** The channel on which RESP2 clients hear of changes, on a connection of their own. */

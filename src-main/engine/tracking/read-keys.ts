@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** Which clients have read which key, by client id. The id of a client that left stays until the key changes (TrackingTable). */
 export class ReadKeys {

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { AnyCommand } from '../commands/any-command.ts'
 
 export interface TrackingOptions {

@@ -1,4 +1,4 @@
-import type { Bytes } from '../bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Client } from '../client/client.ts'
 
 /** The keys that clients WATCH. A change to one of them makes the watchers' transactions fail (multi.c). */

@@ -1,4 +1,4 @@
-import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
+import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import type { WalkProgress } from '../walk/walk-data.ts'
 
 interface Row {

@@ -1,8 +1,8 @@
-import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
-import { displayText } from '../../explorer/display-text.ts'
-import { bytesFromExact } from '../../explorer/exact-text.ts'
-import type { Reach } from '../../explorer/reach/reach.ts'
-import { sendRouted } from '../../explorer/reach/routed.ts'
+import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
+import { displayText } from '../../shared/quoting/display-text.ts'
+import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
+import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import { sendRouted } from '../../topology/connections/routed.ts'
 import type { KeyFacts } from './browse-data.ts'
 
 const MOST_TYPE_CHARS = 40

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** The pattern that matches these bytes and nothing else. */
 export function patternOfName(name: Bytes): Bytes {

@@ -1,8 +1,8 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import type { RespValue } from '../../engine/resp/reply-value.ts'
-import { unlessLost } from '../../explorer/connect-failure.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import type { Reach } from '../../explorer/reach/reach.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import type { RespValue } from '../../resp/reply-value.ts'
+import { unlessLost } from '../../client/connect-failure.ts'
+import type { NodeAddress } from '../../shared/address.ts'
+import type { Reach } from '../../topology/connections/cluster-connections.ts'
 
 /** @returns nothing if the node doesn't answer */
 export async function ask(

@@ -1,4 +1,4 @@
-import type { Keyspace, NodeLabel } from '../../explorer/reach/reach-data.ts'
+import type { Keyspace, NodeLabel } from '../../topology/connections/connections-data.ts'
 import type { KeyFilter, WalkProgress } from '../walk/walk-data.ts'
 
 export type ExportFormat = 'jsonl' | 'csv'

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes } from '../../engine/resp/reply-value.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { replyBytes } from '../../resp/reply-value.ts'
 import type { KeyFilter, WalkProgress } from '../walk/walk-data.ts'
 import { type Command, type Delivery, undone } from './courier.ts'
 import type { Job } from './job.ts'

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Value } from './piece.ts'
 
 const MOST_EXPIRING_FIELDS = 1_000_000

@@ -1,7 +1,7 @@
 /* Tells by its keys whether a node was emptied. Counters may not: Redis doesn't count a flush whose client has left before the answer. */
-import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes } from '../../engine/resp/reply-value.ts'
-import { sameAddress } from '../../explorer/address.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { replyBytes } from '../../resp/reply-value.ts'
+import { sameAddress } from '../../shared/address.ts'
 import type { Courier } from './courier.ts'
 import type { SourceState } from './source-state.ts'
 

@@ -1,7 +1,7 @@
 import { type FileHandle, open, rename, rm } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { extname, resolve } from 'node:path'
-import { asciiTrim } from '../../engine/ascii.ts'
+import { asciiTrim } from '../../shared/ascii.ts'
 import { onDisk } from './trouble.ts'
 
 /** Values may be secrets. */

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { TableColumns } from './bulk-data.ts'
 import type { Piece } from './piece.ts'
 

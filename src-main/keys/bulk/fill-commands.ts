@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { Command } from './courier.ts'
 import type { Loss } from './findings.ts'
 import type { TimedCommand } from './node-clocks.ts'

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { textFromBytes } from '../../engine/text.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { textFromBytes } from '../../shared/text.ts'
 import type { Remark } from './bulk-data.ts'
 import type { FileItem } from './file-item.ts'
 import { type Ledger, shownName } from './ledger.ts'

@@ -1,8 +1,8 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { keySlot } from '../../engine/key-slot.ts'
-import { formatAddress } from '../../explorer/address.ts'
-import { exactText } from '../../explorer/exact-text.ts'
-import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { keySlot } from '../../shared/key-slot.ts'
+import { formatAddress } from '../../shared/address.ts'
+import { exactText } from '../../shared/quoting/exact-text.ts'
+import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import type { Outcome, Problem, Tally } from './bulk-data.ts'
 import type { Result } from './trouble.ts'
 

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { bytesFromText } from '../../engine/text.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { bytesFromText } from '../../shared/text.ts'
 import { type FileItem, FLAWS, FORMAT_NAME, FORMAT_VERSION, type ItemParser } from './file-item.ts'
 import { shownName } from './ledger.ts'
 import type { Piece } from './piece.ts'

@@ -1,8 +1,7 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { formatAddress } from '../../explorer/address.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import type { Reach } from '../../explorer/reach/reach.ts'
-import { unixTimeMs } from '../../explorer/server-time.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { formatAddress, type NodeAddress } from '../../shared/address.ts'
+import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import { unixTimeMs } from '../../client/server-time.ts'
 import { ask } from './ask.ts'
 
 /** Stands for an expiry by this machine's clock. It becomes a number only when the command is sent, so that a wait or a second try doesn't put it off. */

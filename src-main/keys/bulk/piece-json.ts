@@ -1,8 +1,8 @@
 import { isUtf8 } from 'node:buffer'
 import * as v from 'valibot'
-import { asciiLower } from '../../engine/ascii.ts'
-import type { Bytes } from '../../engine/bytes.ts'
-import { bytesFromText } from '../../engine/text.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { bytesFromText } from '../../shared/text.ts'
 import { type Field, fieldExpiriesOf, LATEST_EXPIRY_MS, type Piece, type StreamState, type Value } from './piece.ts'
 import { KeyTrouble } from './trouble.ts'
 

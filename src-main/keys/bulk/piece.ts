@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /*
  * Exports hold elements, not dumps: servers refuse dumps of other kinds and newer versions, and a dump can't be read in

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { PIECE_BYTES, type Value } from './piece.ts'
 
 /** Replies of the usual size are left as they are. */

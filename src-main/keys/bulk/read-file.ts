@@ -1,4 +1,4 @@
-import { encodingOfFile } from '../../explorer/user-text.ts'
+import { encodingOfFile } from '../../shared/user-text.ts'
 import type { FileItem, ItemParser } from './file-item.ts'
 import { LinesParser } from './lines-parser.ts'
 import { TableParser } from './table-parser.ts'

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 import type { Command } from './courier.ts'
 import { type Field, LATEST_EXPIRY_MS, pairsOf, PIECE_BYTES, type Value } from './piece.ts'
 import { KeyTrouble } from './trouble.ts'

@@ -1,6 +1,6 @@
-import { formatAddress } from '../../explorer/address.ts'
-import { BYTE_ORDER_MARK, type Cell, csvLine } from '../../explorer/csv-text.ts'
-import type { Keyspace, NodeLabel } from '../../explorer/reach/reach-data.ts'
+import { formatAddress } from '../../shared/address.ts'
+import { BYTE_ORDER_MARK, type Cell, csvLine } from '../../shared/csv.ts'
+import type { Keyspace, NodeLabel } from '../../topology/connections/connections-data.ts'
 import type { Job } from './job.ts'
 
 const ROWS_AT_ONCE = 2000

@@ -1,10 +1,10 @@
-import { asciiLower } from '../../engine/ascii.ts'
-import { replyBytes } from '../../engine/resp/reply-value.ts'
-import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
-import type { Reach } from '../../explorer/reach/reach.ts'
-import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
-import type { ReplicationFacts } from '../../explorer/replication/replication-data.ts'
-import { replicationFactsIn } from '../../explorer/replication/replication-info.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import { replyBytes } from '../../resp/reply-value.ts'
+import { parseInfoFields } from '../../client/replies/info.ts'
+import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { NodeLabel } from '../../topology/connections/connections-data.ts'
+import type { ReplicationFacts } from '../../topology/replication/replication-data.ts'
+import { replicationFactsIn } from '../../topology/replication/replication-info.ts'
 import { ask, wholeIn } from './ask.ts'
 
 /** Commands that take all keys of a database or a slot away at once. */

@@ -1,8 +1,8 @@
 import Papa from 'papaparse'
-import { asciiLower, asciiTrim } from '../../engine/ascii.ts'
-import { anyOf } from '../../engine/text-patterns.ts'
-import { bytesFromText } from '../../engine/text.ts'
-import { exactText } from '../../explorer/exact-text.ts'
+import { asciiLower, asciiTrim } from '../../shared/ascii.ts'
+import { anyOf } from '../../shared/text-patterns.ts'
+import { bytesFromText } from '../../shared/text.ts'
+import { exactText } from '../../shared/quoting/exact-text.ts'
 import type { TableColumns } from './bulk-data.ts'
 import { BulkRefusal } from './trouble.ts'
 

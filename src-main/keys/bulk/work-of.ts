@@ -1,4 +1,4 @@
-import { bytesFromExact } from '../../explorer/exact-text.ts'
+import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import { deleteKeys, expireKeys } from './change-keys.ts'
 import { copyKeys } from './copy-keys.ts'
 import { ExportFile } from './export-file.ts'

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes } from '../../engine/resp/reply-value.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { replyBytes } from '../../resp/reply-value.ts'
 import { LENGTH_COMMANDS } from '../values/key-head.ts'
 import type { Command, Delivery } from './courier.ts'
 import { leastLength } from './draft.ts'

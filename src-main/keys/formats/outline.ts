@@ -1,4 +1,4 @@
-import { inQuotes } from '../../explorer/exact-text.ts'
+import { inQuotes } from '../../shared/quoting/exact-text.ts'
 import { DECODED_BYTES, DEEPEST_LEVEL, TOO_DEEP, TOO_LARGE } from './limits.ts'
 
 /** What an object of a decoded value looks like: one word, or a name with items and pairs in brackets. */

@@ -1,5 +1,5 @@
 import { unserialize } from 'php-serialize'
-import { exactText, inQuotes } from '../../explorer/exact-text.ts'
+import { exactText, inQuotes } from '../../shared/quoting/exact-text.ts'
 import { outline } from './outline.ts'
 
 const CLASS_NAME = Symbol('class name')

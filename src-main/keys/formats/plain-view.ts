@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer'
-import { inQuotes } from '../../explorer/exact-text.ts'
+import { inQuotes } from '../../shared/quoting/exact-text.ts'
 import type { PlainFormat, Shown } from './format-data.ts'
 import { EDITED, PART_BYTES } from './limits.ts'
 import { fitsTextField, typedText } from './typed-value.ts'

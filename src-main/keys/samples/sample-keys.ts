@@ -1,5 +1,5 @@
-import { type KeyCommand, sendRouted } from '../../explorer/reach/routed.ts'
-import type { Reach } from '../../explorer/reach/reach.ts'
+import { type KeyCommand, sendRouted } from '../../topology/connections/routed.ts'
+import type { Reach } from '../../topology/connections/cluster-connections.ts'
 
 type Sample = readonly [command: string, key: string, ...rest: string[]]
 

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { copyOf } from './cut-bytes.ts'
 
 export interface Tallied {

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { hashTagRange, keySlot } from '../../engine/key-slot.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { hashTagRange, keySlot } from '../../shared/key-slot.ts'
 import { cutBytes } from './cut-bytes.ts'
 import { NameTally } from './name-tally.ts'
 import { TopList } from './top-list.ts'

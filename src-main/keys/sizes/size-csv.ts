@@ -1,7 +1,7 @@
-import { SLOT_COUNT } from '../../engine/key-slot.ts'
-import { formatAddress } from '../../explorer/address.ts'
-import { type Cell, csvText } from '../../explorer/csv-text.ts'
-import { bytesFromExact } from '../../explorer/exact-text.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
+import { formatAddress } from '../../shared/address.ts'
+import { type Cell, csvText } from '../../shared/csv.ts'
+import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import { sum } from './joined-tallies.ts'
 import type { KeyGroup, SizedKey, SizeReport, SizeTable, SlotSizes } from './size-data.ts'
 

@@ -1,4 +1,4 @@
-import type { NodeLabel, ScanSpeed } from '../../explorer/reach/reach-data.ts'
+import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
 import type { KeyFilter, WalkProgress } from '../walk/walk-data.ts'
 
 /* Names are written as `exactText` writes them. */

@@ -1,6 +1,6 @@
-import { keySlot } from '../../engine/key-slot.ts'
-import { replyBytes } from '../../engine/resp/reply-value.ts'
-import { exactText } from '../../explorer/exact-text.ts'
+import { keySlot } from '../../shared/key-slot.ts'
+import { replyBytes } from '../../resp/reply-value.ts'
+import { exactText } from '../../shared/quoting/exact-text.ts'
 import { accepted, bytesOf, type KeyLine, numberOf } from './key-line.ts'
 import type { KeyHead } from './value-data.ts'
 

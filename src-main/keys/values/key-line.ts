@@ -1,9 +1,9 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
-import { textFromBytes } from '../../engine/text.ts'
-import type { Reach } from '../../explorer/reach/reach.ts'
-import type { ScanSpeed } from '../../explorer/reach/reach-data.ts'
-import { type Routed, sendRouted } from '../../explorer/reach/routed.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
+import { textFromBytes } from '../../shared/text.ts'
+import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ScanSpeed } from '../../topology/connections/connections-data.ts'
+import { type Routed, sendRouted } from '../../topology/connections/routed.ts'
 
 export type Command = readonly Bytes[]
 

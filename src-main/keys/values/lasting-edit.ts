@@ -1,4 +1,4 @@
-import { PrimaryCheck } from '../../explorer/reach/primary-check.ts'
+import { PrimaryCheck } from '../../topology/connections/primary-check.ts'
 import { applyEdit } from './edits.ts'
 import { KeyLine, ValueRefusal } from './key-line.ts'
 import type { Edit, EditOutcome } from './value-data.ts'

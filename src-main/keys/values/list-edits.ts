@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { type Check, replyIs, writeChecked, writeOnce } from './checked-write.ts'
 import { clipOf, isWhole, readClipped } from './clipped-read.ts'
 import { accepted, type Command, type KeyLine, numberOf, ValueRefusal } from './key-line.ts'

@@ -1,5 +1,5 @@
-import { replyBytes } from '../../engine/resp/reply-value.ts'
-import { bytesFromExact } from '../../explorer/exact-text.ts'
+import { replyBytes } from '../../resp/reply-value.ts'
+import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import type { FormatChoice } from '../formats/format-data.ts'
 import { type Formatter, isPlain } from '../formats/formatter.ts'
 import { PART_BYTES, WHOLE_BYTES } from '../formats/limits.ts'

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import type { RespValue } from '../../engine/resp/reply-value.ts'
+import type { RespValue } from '../../resp/reply-value.ts'
 import { accepted, type Command, type KeyLine } from './key-line.ts'
 
 /*

@@ -1,5 +1,5 @@
-import { replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
-import { bytesFromExact, exactText } from '../../explorer/exact-text.ts'
+import { replyItems, type RespValue } from '../../resp/reply-value.ts'
+import { bytesFromExact, exactText } from '../../shared/quoting/exact-text.ts'
 import { bytesOf, type KeyLine, numberOf } from './key-line.ts'
 import type { GroupDetail, StreamGroups } from './value-data.ts'
 

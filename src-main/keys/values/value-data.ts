@@ -1,4 +1,4 @@
-import type { NodeLabel } from '../../explorer/reach/reach-data.ts'
+import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import type { Shown, TypedValue } from '../formats/format-data.ts'
 
 /* Names of keys, fields, members, groups and consumers are written by `exactText`. */

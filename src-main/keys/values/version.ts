@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { WHOLE_BYTES } from '../formats/limits.ts'
 
 /** Tells values apart by their length and their first megabytes, which is all of any value that can be edited. Empty for one that isn't there. */

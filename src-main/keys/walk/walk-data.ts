@@ -1,4 +1,4 @@
-import type { NodeLabel, ScanLoad } from '../../explorer/reach/reach-data.ts'
+import type { NodeLabel, ScanLoad } from '../../topology/connections/connections-data.ts'
 
 /** Which keys are meant. A key must meet all that is given. */
 export interface KeyFilter {

@@ -1,10 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import {
-  AUTHENTICATED_LIMITS,
-  ProtocolError,
-  RequestDecoder,
-  type RequestLimits,
-} from '../../engine/resp/request-decoder.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { AUTHENTICATED_LIMITS, ProtocolError, RequestDecoder, type RequestLimits } from '../../resp/request-decoder.ts'
 import { Fifo } from '../fifo.ts'
 import { sizeBytesOf } from './memory-budget.ts'
 

@@ -1,5 +1,5 @@
-import type { NetworkPath } from '../../explorer/connect/network-path.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { NetworkPath } from '../../client/transport/network-path.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import type { Greeting } from '../greeting.ts'
 import { NodeLink } from '../node-link.ts'
 

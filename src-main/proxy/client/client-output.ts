@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { Fifo } from '../fifo.ts'
 import { DirectOutput } from './direct-output.ts'
 import { sizeBytesOf } from './memory-budget.ts'

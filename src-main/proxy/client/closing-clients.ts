@@ -1,5 +1,5 @@
-import { asciiLower } from '../../engine/ascii.ts'
-import type { Bytes } from '../../engine/bytes.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { factsOf } from '../command-facts.ts'
 import type { SlotMap } from '../slot-map.ts'
 

@@ -1,6 +1,6 @@
 import { writeSync } from 'node:fs'
 import type { Socket } from 'node:net'
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** Longer texts are rare, and seldom fit into the system's buffer at once. */
 const MOST_DIRECT_BYTES = 16 * 1024

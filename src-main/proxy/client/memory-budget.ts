@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { MEMORY_MB } from './memory-limits.ts'
 
 const MB = 1024 ** 2

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { NodeLink } from '../node-link.ts'
 
 /** Works on the requests of one connection. */

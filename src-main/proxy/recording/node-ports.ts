@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import { listen, type Listener, type ListenPlace, ProxyRefusal } from '../listener.ts'
 
 const LAST_PORT = 65535

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import type { Turn } from '../client/client-output.ts'
 import type { ClientPort } from '../client/client-port.ts'
 import { failureReply, type Protocol } from '../replies.ts'

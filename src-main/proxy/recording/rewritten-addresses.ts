@@ -1,9 +1,8 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
-import { parseAddress } from '../../explorer/address.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import { fieldMap } from '../../explorer/key-spec.ts'
-import { parseRedirect } from '../../explorer/redirect.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
+import { parseAddress, type NodeAddress } from '../../shared/address.ts'
+import { fieldMap } from '../../client/commands/key-spec.ts'
+import { parseRedirect } from '../../client/redirect.ts'
 import { decoded, encoded, errorReply, isError, messageOf, type Protocol } from '../replies.ts'
 
 export interface Rewriting {

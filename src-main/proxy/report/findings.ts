@@ -1,4 +1,4 @@
-import { hashTagRange } from '../../engine/key-slot.ts'
+import { hashTagRange } from '../../shared/key-slot.ts'
 import { settingFor } from './library-settings.ts'
 import type { FindingCode, HotSlot, ProxyCounts, ProxyFinding, ProxyMode } from './report-data.ts'
 

@@ -1,6 +1,6 @@
-import { type Bytes, detached } from '../../engine/bytes.ts'
-import { commandText } from '../../explorer/command-text.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import { type Bytes, detached } from '../../shared/bytes.ts'
+import { commandText } from '../../client/commands/command-text.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import type { FindingCode, ProxyCounts } from './report-data.ts'
 
 /** A client needs a moment to read the table, and commands that are under way get MOVED all the same. */

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto'
-import { detached } from '../../engine/bytes.ts'
-import { commandText } from '../../explorer/command-text.ts'
-import type { Hop } from '../../explorer/hop-trace.ts'
-import { typedFromKey } from '../../explorer/typed-key.ts'
+import { detached } from '../../shared/bytes.ts'
+import { commandText } from '../../client/commands/command-text.ts'
+import type { Hop } from '../../client/router/hop-trace.ts'
+import { typedFromKey } from '../../shared/quoting/typed-key.ts'
 import type { CommandFacts } from '../command-facts.ts'
 import type { LibraryTally } from './library-tally.ts'
 

@@ -1,4 +1,4 @@
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import type { SlotMap } from '../slot-map.ts'
 import type { ProxyOutage } from './report-data.ts'
 

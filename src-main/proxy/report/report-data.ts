@@ -1,4 +1,4 @@
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 
 /* What a proxy has seen. Plain data: it goes to the page as it is. */
 

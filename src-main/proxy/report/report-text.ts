@@ -1,5 +1,5 @@
-import { formatAddress } from '../../explorer/address.ts'
-import { argumentText } from '../../explorer/command-text.ts'
+import { formatAddress } from '../../shared/address.ts'
+import { argumentText } from '../../client/commands/command-text.ts'
 import type { ProxyFinding, ProxyOutage, ProxyReport } from './report-data.ts'
 
 const NOT_SEEN = 'The proxy does not see commands that a client refuses itself, or gives up on before it sends them.'

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import { asciiLower } from '../../engine/ascii.ts'
-import type { Bytes } from '../../engine/bytes.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** What is kept beside the text of a script. */
 const ENTRY_BYTES = 200

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 const WAYS = 16
 /** A fingerprint and a time for each way, and one more time. */

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { inTime } from '../../explorer/in-time.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { inTime } from '../../shared/timeout.ts'
 import { errorReply } from '../replies.ts'
 
 export const EARLIER_CHANGE_UNFINISHED = errorReply(

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { keySlot } from '../../engine/key-slot.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import type { CommandFacts } from '../command-facts.ts'
 import { elementsOf } from '../reply-cutter.ts'
 import { arrayReply, integerOf, integerReply, isError, OK } from '../replies.ts'

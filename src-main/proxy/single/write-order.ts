@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { errorReply } from '../replies.ts'
 import type { ChangeKind } from './change.ts'
 import { LaterWrites } from './later-writes.ts'

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import type { ClientPort } from '../client/client-port.ts'
 import type { CommandFacts } from '../command-facts.ts'
 import type { NodeLink } from '../node-link.ts'

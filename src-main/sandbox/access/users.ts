@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { asciiTrim } from '../../engine/ascii.ts'
-import type { Bytes } from '../../engine/bytes.ts'
+import { asciiTrim } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { plainText } from '../../engine/config/plain-text.ts'
-import { bytesFromText, textFromBytes } from '../../engine/text.ts'
+import { bytesFromText, textFromBytes } from '../../shared/text.ts'
 import { SandboxRefusal } from '../refusal.ts'
 
 /** As this user, the sandbox looks at its nodes and replicas copy. So the other users may have any rules, or none. */

@@ -7,7 +7,7 @@ import { withDeadline } from './deadline.ts'
 import type { NodeEndListener, NodeHost, NodeSpec } from './node-host.ts'
 import { NodeThread } from './node-thread.ts'
 import { workerEntry } from './worker-entry.ts'
-import { least } from '../../engine/extremes.ts'
+import { least } from '../../shared/extremes.ts'
 
 /** A node starts in milliseconds, but on a busy machine its thread may have to wait. */
 const START_TIMEOUT_MS = 60_000

@@ -1,8 +1,8 @@
-import { SLOT_COUNT } from '../../engine/key-slot.ts'
-import { countSlots, parseClusterNodes, parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
-import type { ClusterNodeLine } from '../../explorer/cluster-nodes-text.ts'
-import type { NodeConnection } from '../../explorer/node-connection.ts'
-import { replyBytes } from '../../engine/resp/reply-value.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
+import { countSlots, parseClusterNodes, type ClusterNodeLine } from '../../client/replies/nodes.ts'
+import { parseInfoFields } from '../../client/replies/info.ts'
+import type { NodeConnection } from '../../client/node-connection.ts'
+import { replyBytes } from '../../resp/reply-value.ts'
 import type { NodeIdentity, NodePlace, ReadyOptions } from './mode.ts'
 import { untilSettled } from './settling.ts'
 

@@ -1,5 +1,5 @@
 import type { FoundingMember } from '../../engine/cluster/admin/command.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import { createCluster } from '../../trib/api.ts'
 import { planCreate } from '../../trib/plan/create-plan.ts'
 import type { NodeHost } from '../hosts/node-host.ts'

@@ -1,6 +1,6 @@
-import { replyBytes } from '../../engine/resp/reply-value.ts'
-import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
-import type { NodeConnection } from '../../explorer/node-connection.ts'
+import { replyBytes } from '../../resp/reply-value.ts'
+import { parseInfoFields } from '../../client/replies/info.ts'
+import type { NodeConnection } from '../../client/node-connection.ts'
 import type { NodeIdentity, NodePlace, ReadyOptions } from './mode.ts'
 import { untilSettled, type Look } from './settling.ts'
 

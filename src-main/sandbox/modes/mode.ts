@@ -1,5 +1,5 @@
-import type { Credentials, TlsSettings } from '../../explorer/credentials.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { Credentials, TlsSettings } from '../../client/credentials.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import type { NodeHost } from '../hosts/node-host.ts'
 
 /** What a mode needs to know of the sandbox. */

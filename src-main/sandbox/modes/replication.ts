@@ -1,4 +1,4 @@
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import { untilInSync } from './in-sync.ts'
 import type { ConfigFile, ModePlan, SandboxMode } from './mode.ts'
 

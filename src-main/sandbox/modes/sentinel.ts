@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import type { ConfigFile, ModePlan, SandboxMode, Setting } from './mode.ts'
 import { replicationFiles } from './replication.ts'
 import { untilWatched } from './watched.ts'

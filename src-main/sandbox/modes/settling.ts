@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { ConnectFailure } from '../../explorer/connect-failure.ts'
-import type { NodeConnection } from '../../explorer/node-connection.ts'
+import { ConnectFailure } from '../../client/connect-failure.ts'
+import type { NodeConnection } from '../../client/node-connection.ts'
 import { connectTo } from '../connect.ts'
 import { SandboxRefusal } from '../refusal.ts'
 import type { NodeIdentity, NodePlace, ReadyOptions } from './mode.ts'

@@ -1,6 +1,5 @@
-import type { RespValue } from '../../engine/resp/reply-value.ts'
-import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
-import type { NodeConnection } from '../../explorer/node-connection.ts'
+import { type RespValue, replyBytes, replyItems } from '../../resp/reply-value.ts'
+import type { NodeConnection } from '../../client/node-connection.ts'
 import { lookAt, serverViewOf, type ServerView } from './in-sync.ts'
 import type { NodeIdentity, NodePlace, ReadyOptions } from './mode.ts'
 import { untilSettled, type Look } from './settling.ts'

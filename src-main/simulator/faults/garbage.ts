@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { u16, u32 } from '../../engine/bus/big-endian.ts'
 import { AT, HEADER_SIZE_BYTES, SIGNATURE } from '../../engine/bus/layout.ts'
 import { SimRandom } from '../sim-random.ts'

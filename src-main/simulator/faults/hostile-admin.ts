@@ -1,5 +1,5 @@
 import type { AdminCommand } from '../../engine/cluster/admin/command.ts'
-import { SLOT_COUNT } from '../../engine/key-slot.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import { BUS_PORT, CLIENT_PORT, type SimNode } from '../sim-node.ts'
 import { SimRandom } from '../sim-random.ts'
 import type { World } from '../world.ts'

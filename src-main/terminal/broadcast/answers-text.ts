@@ -1,9 +1,9 @@
-import { asciiTrimEnd } from '../../engine/ascii.ts'
+import { asciiTrimEnd } from '../../shared/ascii.ts'
 import { displayWidth } from '../display-width.ts'
 import { fitted, padded } from '../tables/text-table.ts'
 import type { Answers, AnswerRow } from './answers.ts'
 import type { TargetNode } from './node-roll.ts'
-import { greatest } from '../../engine/extremes.ts'
+import { greatest } from '../../shared/extremes.ts'
 
 const ODD = '\x1b[33m'
 const DIM = '\x1b[90m'

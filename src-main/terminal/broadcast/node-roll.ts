@@ -1,6 +1,5 @@
-import { parseClusterNodes } from '../../explorer/cluster-nodes-text.ts'
-import type { ClusterNodeLine } from '../../explorer/cluster-nodes-text.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import { parseClusterNodes, type ClusterNodeLine } from '../../client/replies/nodes.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 
 /** Where a command goes: to the prompt's node, or to several nodes at once. */
 export type Target = 'node' | 'masters' | 'replicas' | 'all'

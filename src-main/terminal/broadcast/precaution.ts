@@ -1,7 +1,7 @@
-import { asciiLower, asciiUpper } from '../../engine/ascii.ts'
-import type { Bytes } from '../../engine/bytes.ts'
-import { CommandTable } from '../../explorer/command-table.ts'
-import { isKnownToLook } from '../../explorer/connect/command-effect.ts'
+import { asciiLower, asciiUpper } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { CommandTable } from '../../client/commands/command-table.ts'
+import { isKnownToLook } from '../../client/commands/command-effect.ts'
 import type { TerminalLink } from '../terminal-link.ts'
 
 /** Commands that only make sense on one connection: they change its state, or never end. */

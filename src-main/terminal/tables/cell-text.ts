@@ -1,11 +1,10 @@
-import { asciiTrim, asciiTrimEnd } from '../../engine/ascii.ts'
-import type { Bytes } from '../../engine/bytes.ts'
-import { quoted } from '../../engine/resp/quoted.ts'
-import { replyItems } from '../../engine/resp/reply-value.ts'
-import type { RespValue } from '../../engine/resp/reply-value.ts'
-import { textFromBytes } from '../../engine/text.ts'
+import { asciiTrim, asciiTrimEnd } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { quoted } from '../../shared/quoting/quoted.ts'
+import { replyItems, type RespValue } from '../../resp/reply-value.ts'
+import { textFromBytes } from '../../shared/text.ts'
 import { formatReply, STANDARD_FORMAT } from '../reply-format.ts'
-import { safeLine } from '../screen-safety.ts'
+import { safeLine } from '../../shared/quoting/screen-safety.ts'
 
 /** A reply on one line, for a cell. Strings have quotes only if needed, and aggregates are JSON. */
 export function cellText(reply: RespValue): string {

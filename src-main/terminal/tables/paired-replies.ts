@@ -1,7 +1,6 @@
-import { asciiLower } from '../../engine/ascii.ts'
-import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
-import type { RespValue } from '../../engine/resp/reply-value.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 
 /** Commands whose RESP2 reply is a flat list: field, value, field, value. */
 const PAIRED = new Set([

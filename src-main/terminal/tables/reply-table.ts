@@ -1,15 +1,13 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
-import type { RespValue } from '../../engine/resp/reply-value.ts'
-import { bytesFromText, textFromBytes } from '../../engine/text.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
+import { bytesFromText, textFromBytes } from '../../shared/text.ts'
 import { formatStandard } from '../reply-format.ts'
-import { safeLine } from '../screen-safety.ts'
+import { safeLine } from '../../shared/quoting/screen-safety.ts'
 import { repliesWithText } from '../verbatim-command.ts'
 import { cellText } from './cell-text.ts'
 import { pairsOf, recordsOf } from './paired-replies.ts'
 import { tableOfText } from './text-replies.ts'
-import { tableLines } from './text-table.ts'
-import type { TextTable } from './text-table.ts'
+import { tableLines, type TextTable } from './text-table.ts'
 
 /**
  * Formats a reply as a table. Pairs get two columns, records get one column per field, and other lists are numbered. INFO, CLUSTER NODES

@@ -1,5 +1,5 @@
-import { asciiTrim } from '../../engine/ascii.ts'
-import { safeLine } from '../screen-safety.ts'
+import { asciiTrim } from '../../shared/ascii.ts'
+import { safeLine } from '../../shared/quoting/screen-safety.ts'
 import type { TextTable } from './text-table.ts'
 
 /** The columns for CLUSTER NODES. Ping times are left out, as they say little and take up room. */

@@ -1,6 +1,6 @@
-import { asciiTrimEnd } from '../../engine/ascii.ts'
+import { asciiTrimEnd } from '../../shared/ascii.ts'
 import { cutToWidth, displayWidth } from '../display-width.ts'
-import { greatest } from '../../engine/extremes.ts'
+import { greatest } from '../../shared/extremes.ts'
 
 /** A table for a terminal. Every cell is a single line of text that is safe to print. */
 export interface TextTable {

@@ -1,9 +1,9 @@
 import { createReadStream } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
-import type { Bytes } from '../../engine/bytes.ts'
-import { bytesFromText } from '../../engine/text.ts'
-import { systemText } from '../../explorer/connect-failure.ts'
-import { withoutMark } from '../../explorer/user-text.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { bytesFromText } from '../../shared/text.ts'
+import { systemText } from '../../client/connect-failure.ts'
+import { withoutMark } from '../../shared/user-text.ts'
 import { debugScript } from './lua-debugger.ts'
 import { ToolFailure, type ToolRun } from './tool.ts'
 

@@ -1,6 +1,6 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { quoted } from '../../engine/resp/quoted.ts'
-import { replyBytes } from '../../engine/resp/reply-value.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { quoted } from '../../shared/quoting/quoted.ts'
+import { replyBytes } from '../../resp/reply-value.ts'
 import { surveyKeys } from './key-survey.ts'
 import { type ToolRun, unlessError } from './tool.ts'
 

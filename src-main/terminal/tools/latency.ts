@@ -1,5 +1,4 @@
-import { formatAddress } from '../../explorer/address.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import type { OutputMode } from '../reply-format.ts'
 import { rounds } from './rounds.ts'
 import { type ToolRun, twoPlaces } from './tool.ts'

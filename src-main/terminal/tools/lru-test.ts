@@ -1,7 +1,7 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { keySlot } from '../../engine/key-slot.ts'
-import type { RespValue } from '../../engine/resp/reply-value.ts'
-import { type Request, SlotPipeline } from '../../explorer/slot-pipeline.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { keySlot } from '../../shared/key-slot.ts'
+import type { RespValue } from '../../resp/reply-value.ts'
+import { type Request, SlotPipeline } from '../../client/router/slot-pipeline.ts'
 import { type ToolRun, twoPlaces, unlessError } from './tool.ts'
 import { toolNodes } from './tool-nodes.ts'
 

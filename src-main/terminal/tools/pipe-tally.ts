@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { ToolRun } from './tool.ts'
 
 /** What --pipe counts and says, for one server and for a cluster. */

@@ -1,5 +1,5 @@
-import { ReplyDecoder } from '../../engine/resp/reply-decoder.ts'
-import { requestBytes } from '../../engine/resp/request-bytes.ts'
+import { ReplyDecoder } from '../../resp/reply-decoder.ts'
+import { requestBytes } from '../../resp/request-bytes.ts'
 import { formatReply, STANDARD_FORMAT } from '../reply-format.ts'
 import { MARK_BYTES, replconf, SyncStream } from './sync-stream.ts'
 import type { ToolRun } from './tool.ts'

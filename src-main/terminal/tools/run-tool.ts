@@ -1,5 +1,5 @@
-import { type ClientAccess, ClusterClient } from '../../explorer/cluster-client.ts'
-import { ConnectFailure } from '../../explorer/connect-failure.ts'
+import { type ClientAccess, ClusterClient } from '../../client/router/cluster-client.ts'
+import { ConnectFailure } from '../../client/connect-failure.ts'
 import { connectFailureLine } from '../connect-failure-line.ts'
 import { bigKeys } from './big-keys.ts'
 import { evalFile } from './eval.ts'

@@ -1,4 +1,4 @@
-import { quoted } from '../../engine/resp/quoted.ts'
+import { quoted } from '../../shared/quoting/quoted.ts'
 import { KeyWalk } from './key-walk.ts'
 import type { ToolRun } from './tool.ts'
 

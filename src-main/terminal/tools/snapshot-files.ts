@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto'
 import { type FileHandle, open, realpath, rename, rm } from 'node:fs/promises'
 import { existsSync, statSync } from 'node:fs'
-import { bytesFromText } from '../../engine/text.ts'
-import { systemText } from '../../explorer/connect-failure.ts'
+import { bytesFromText } from '../../shared/text.ts'
+import { systemText } from '../../client/connect-failure.ts'
 import { ToolFailure } from './tool.ts'
 
 /** Files that get their names only when all of them are whole, because an earlier snapshot under such a name may be the last good one. */

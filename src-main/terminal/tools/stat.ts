@@ -1,6 +1,5 @@
-import { replyBytes } from '../../engine/resp/reply-value.ts'
-import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
-import { databaseSizesIn } from '../../explorer/keyspace-info.ts'
+import { replyBytes } from '../../resp/reply-value.ts'
+import { parseInfoFields, databaseSizesIn } from '../../client/replies/info.ts'
 import { rounds } from './rounds.ts'
 import { type ToolRun, twoPlaces, unlessError } from './tool.ts'
 

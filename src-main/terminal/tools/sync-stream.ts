@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import type { NodeConnection } from '../../explorer/node-connection.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import type { NodeConnection } from '../../client/node-connection.ts'
 import { ToolFailure, type ToolRun } from './tool.ts'
 
 export const MARK_BYTES = 40

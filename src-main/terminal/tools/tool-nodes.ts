@@ -1,9 +1,9 @@
-import { replyBytes } from '../../engine/resp/reply-value.ts'
-import { textFromBytes } from '../../engine/text.ts'
-import { askClusterNodes, isClusterHello } from '../../explorer/cluster-nodes-substitute.ts'
-import { parseClusterNodes } from '../../explorer/cluster-nodes-text.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import { preferredEndpointType, withPreferredEndpoints } from '../../explorer/preferred-endpoints.ts'
+import { replyBytes } from '../../resp/reply-value.ts'
+import { textFromBytes } from '../../shared/text.ts'
+import { askClusterNodes, isClusterHello } from '../../client/replies/nodes-substitute.ts'
+import { parseClusterNodes } from '../../client/replies/nodes.ts'
+import type { NodeAddress } from '../../shared/address.ts'
+import { preferredEndpointType, withPreferredEndpoints } from '../../client/replies/preferred-endpoints.ts'
 import { ToolFailure, type ToolRun } from './tool.ts'
 
 /** The nodes that a tool works on. */

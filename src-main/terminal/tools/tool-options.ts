@@ -1,6 +1,6 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { splitInlineArguments } from '../../engine/resp/inline.ts'
-import { bytesFromText } from '../../engine/text.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { splitInlineArguments } from '../../shared/quoting/inline.ts'
+import { bytesFromText } from '../../shared/text.ts'
 import { BadOption, type OptionRow } from '../option-table.ts'
 
 /** If options name several tools, the first of this list runs, as in redis-cli. */

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Bytes } from '../../engine/bytes.ts'
-import type { RespValue } from '../../engine/resp/reply-value.ts'
-import type { ClusterClient } from '../../explorer/cluster-client.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import type { RespValue } from '../../resp/reply-value.ts'
+import type { ClusterClient } from '../../client/router/cluster-client.ts'
 import type { OutputMode } from '../reply-format.ts'
 import type { ToolOptions } from './tool-options.ts'
 

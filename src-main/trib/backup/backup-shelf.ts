@@ -1,7 +1,7 @@
 import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
-import { asciiTrim } from '../../engine/ascii.ts'
+import { asciiTrim } from '../../shared/ascii.ts'
 import type { KnownBackup } from '../change-data.ts'
 import type { JournalPlace } from '../operation/data-folder.ts'
 import { TribRefusal } from '../refusal.ts'

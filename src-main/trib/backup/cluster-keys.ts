@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { keySlot } from '../../engine/key-slot.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { LoadedNode } from '../cluster-view.ts'
 import { scanKeys } from '../key-scan.ts'

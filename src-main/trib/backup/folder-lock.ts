@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { ownMark } from '../../engine/ports/living-process.ts'
-import { takeLockFile } from '../../engine/ports/lock-file.ts'
+import { ownMark } from '../../shared/system/living-process.ts'
+import { takeLockFile } from '../../shared/system/lock-file.ts'
 import { TribRefusal } from '../refusal.ts'
 
 /**

@@ -9,8 +9,8 @@ import {
   openSync,
 } from 'node:fs'
 import { join } from 'node:path'
-import type { Bytes } from '../../engine/bytes.ts'
-import { keySlot } from '../../engine/key-slot.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import type { TribNode } from '../trib-node.ts'
 import { keyFileName, LIBRARY_FILE } from './backup-folder.ts'
 import { readKeys } from './key-reader.ts'

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { textOfFile } from '../../explorer/user-text.ts'
+import { textOfFile } from '../../shared/user-text.ts'
 import { TribRefusal } from '../refusal.ts'
 
 /** Says how many keys or libraries each file of a backup has. Older backups lack it. */

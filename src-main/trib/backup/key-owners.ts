@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { keySlot } from '../../engine/key-slot.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import { replicasOf, type LoadedNode } from '../cluster-view.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
 import type { OperationContext } from '../operation/operation-context.ts'

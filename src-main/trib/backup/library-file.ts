@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { TribListener } from '../event.ts'
 import type { Libraries } from '../function-libraries.ts'
 import { TribRefusal } from '../refusal.ts'

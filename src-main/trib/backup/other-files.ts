@@ -1,6 +1,6 @@
 import { readdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { greatest } from '../../engine/extremes.ts'
+import { greatest } from '../../shared/extremes.ts'
 import type { TribListener } from '../event.ts'
 import { TribRefusal } from '../refusal.ts'
 import { isSnapshot } from './snapshot-backup.ts'

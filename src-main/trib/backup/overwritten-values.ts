@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { TribListener } from '../event.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { shellLine } from '../shell-line.ts'

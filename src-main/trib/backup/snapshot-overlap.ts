@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib'
-import { keySlot } from '../../engine/key-slot.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { KeyFile } from './backup-folder.ts'

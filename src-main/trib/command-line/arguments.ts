@@ -1,11 +1,11 @@
-import { readTypedAddress } from '../../explorer/connect/typed-address.ts'
-import { givenCredentials, passwordOfEnvironment, type TlsSettings } from '../../explorer/credentials.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import { didYouMean } from '../../explorer/suggestion.ts'
-import { SLOT_COUNT } from '../../engine/key-slot.ts'
+import { readTypedAddress } from '../../client/transport/typed-address.ts'
+import { givenCredentials, passwordOfEnvironment, type TlsSettings } from '../../client/credentials.ts'
+import type { NodeAddress } from '../../shared/address.ts'
+import { didYouMean } from '../../shared/suggestion.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import type { SlotRange } from '../plan/allocate-slots.ts'
 import { COMMON_OPTIONS, SOURCE_LOGIN, type OptionSpec } from './options.ts'
-import { readTlsSettings, UnreadableFile } from '../../explorer/connect/tls-files.ts'
+import { readTlsSettings, UnreadableFile } from '../../client/transport/tls-files.ts'
 import {
   DEFAULT_MOVE_SETTINGS,
   MIGRATION_CHOICES,

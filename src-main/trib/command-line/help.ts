@@ -1,4 +1,4 @@
-import { asciiTrimEnd } from '../../engine/ascii.ts'
+import { asciiTrimEnd } from '../../shared/ascii.ts'
 import type { SubcommandWords } from './arguments.ts'
 import { COMMON_OPTIONS, MOVE_OPTIONS, type OptionSpec } from './options.ts'
 import { SUBCOMMANDS } from './subcommands.ts'

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { textOfFile } from '../../explorer/user-text.ts'
+import { textOfFile } from '../../shared/user-text.ts'
 import type { OperationPlan } from '../api.ts'
 import { UsageError } from './arguments.ts'
 

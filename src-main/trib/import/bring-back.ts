@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { counted } from '../transcript/counted.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { briefPortions } from '../mover/brief-portions.ts'

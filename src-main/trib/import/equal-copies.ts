@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { compareBusyKeys } from '../mover/busy-keys.ts'
 import { dropCopies, dropUnlessChanged, type CopiesToDrop } from '../safe-deletion.ts'
 import { haveSameFieldExpiries, longerLivedKeys } from './later-expiries.ts'

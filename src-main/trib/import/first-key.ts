@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { readKeys } from '../backup/key-reader.ts'
 import { restoreCommand } from '../backup/key-restorer.ts'
 import { callsIn, commandStatsOf } from '../command-calls.ts'

@@ -1,4 +1,4 @@
-import { ConnectFailure, failureOfReply } from '../../explorer/connect-failure.ts'
+import { ConnectFailure, failureOfReply } from '../../client/connect-failure.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
 import { refusalOfFailure, TribRefusal } from '../refusal.ts'
 import { SOURCE_SECRETS } from '../command-line/options.ts'

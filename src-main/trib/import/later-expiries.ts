@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { replyBytes, replyItems } from '../../resp/reply-value.ts'
 import { lookAtKeys, type SampledKey } from '../key-sample.ts'
 import { PATIENT_MS } from '../mover/slot-commands.ts'
 import type { TribNode } from '../trib-node.ts'

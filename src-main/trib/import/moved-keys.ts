@@ -1,6 +1,6 @@
 import { closeSync, createReadStream, existsSync, fdatasyncSync, openSync, rmSync, writeFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { TribRefusal } from '../refusal.ts'
 
 /** Keys that were sent together. */

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { keyFilesIn, LIBRARY_FILE } from '../backup/backup-folder.ts'
 import { batchesOf } from '../backup/key-files.ts'
 import { KeyOwners } from '../backup/key-owners.ts'

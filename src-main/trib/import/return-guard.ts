@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { formatAddress } from '../../explorer/address.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { formatAddress } from '../../shared/address.ts'
 import { keepAside, unusedFolder } from '../backup/keep-aside.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import type { ImportKeysStep } from '../plan/step.ts'

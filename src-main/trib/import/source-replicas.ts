@@ -1,6 +1,5 @@
-import { formatAddress, sameAddress } from '../../explorer/address.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import { replicationFactsIn } from '../../explorer/replication/replication-info.ts'
+import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
+import { replicationFactsIn } from '../../topology/replication/replication-info.ts'
 import { TribNode, type TribAccess } from '../trib-node.ts'
 import { unlessGone } from '../verify/holders.ts'
 import { refuseForeign, roleOf } from './live/find-source.ts'

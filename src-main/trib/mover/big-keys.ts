@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { BigKey } from '../event.ts'
 import { nodeTimeoutMsOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'

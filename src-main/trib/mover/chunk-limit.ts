@@ -1,4 +1,4 @@
-import { least } from '../../engine/extremes.ts'
+import { least } from '../../shared/extremes.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { roomAt } from '../preflight/room.ts'
 import type { TribNode } from '../trib-node.ts'

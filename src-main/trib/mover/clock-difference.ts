@@ -1,4 +1,4 @@
-import { unixTimeMs } from '../../explorer/server-time.ts'
+import { unixTimeMs } from '../../client/server-time.ts'
 import type { TribNode } from '../trib-node.ts'
 
 const SAMPLES = 5

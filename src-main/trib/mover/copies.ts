@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { keySlot } from '../../engine/key-slot.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import { keepAside } from '../backup/keep-aside.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import type { CopiedSlots } from '../operation/journal-record.ts'

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { keySlot } from '../../engine/key-slot.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import type { TribNode } from '../trib-node.ts'
 import { KeyMover } from './key-mover.ts'

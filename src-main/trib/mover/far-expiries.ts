@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { TribListener } from '../event.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { TribRefusal } from '../refusal.ts'

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { KeyCopy } from './restore-request.ts'
 import { put, putPart } from './wire-bytes.ts'
 

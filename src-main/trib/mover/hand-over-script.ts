@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 
 /** In an error of these scripts: the source has deleted keys. Only their last command comes after that, so after any other error it has all. */
 export const KEYS_DELETED = 'KEYSDELETED'

@@ -1,6 +1,6 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes, type RespValue } from '../../engine/resp/reply-value.ts'
-import { parseInfoFields } from '../../explorer/cluster-nodes-text.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
+import { parseInfoFields } from '../../client/replies/info.ts'
 import type { TribNode } from '../trib-node.ts'
 import { sendToHolder } from './send-to-holder.ts'
 

@@ -1,6 +1,6 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { authCommand, type Credentials } from '../../explorer/credentials.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { authCommand, type Credentials } from '../../client/credentials.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 
 export interface MigrateRequest {
   readonly target: NodeAddress

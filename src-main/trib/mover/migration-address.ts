@@ -1,6 +1,6 @@
 import { isIP } from 'node:net'
-import type { Credentials } from '../../explorer/credentials.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { Credentials } from '../../client/credentials.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import { settingOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../server-facts.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { beginString, endString, headOf, put } from './wire-bytes.ts'
 
 /** What a key is restored from: the value itself for a string, the DUMP payload for anything else. */

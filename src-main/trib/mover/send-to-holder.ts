@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import type { RespValue } from '../../engine/resp/reply-value.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import type { RespValue } from '../../resp/reply-value.ts'
 import type { TribNode } from '../trib-node.ts'
 import { PATIENT_MS } from './slot-commands.ts'
 

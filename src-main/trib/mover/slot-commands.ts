@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { replyBytes, replyItems, type RespValue } from '../../engine/resp/reply-value.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { inEachDatabase } from '../databases.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'

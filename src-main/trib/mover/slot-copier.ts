@@ -1,4 +1,4 @@
-import { greatest } from '../../engine/extremes.ts'
+import { greatest } from '../../shared/extremes.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { serverFacts } from '../server-facts.ts'
 import type { TribNode } from '../trib-node.ts'

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import type { Bytes } from '../../engine/bytes.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import { inEachDatabase } from '../databases.ts'
 import type { CopiedSlots } from '../operation/journal-record.ts'
 import type { StepContext } from '../operation/operation-context.ts'

@@ -1,5 +1,5 @@
 import { existsSync, rmSync } from 'node:fs'
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { keepAside, unusedFolder } from '../backup/keep-aside.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { shellLine } from '../shell-line.ts'

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import type { ClusterNodeLine } from '../../explorer/cluster-nodes-text.ts'
+import type { ClusterNodeLine } from '../../client/replies/nodes.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { Crc64 } from '../../engine/replication/rdb/crc64.ts'
 
 /* Writes very many short byte strings into one buffer. Joining them as strings and encoding the result would cost twice as much. */

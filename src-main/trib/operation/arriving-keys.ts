@@ -1,4 +1,4 @@
-import { formatAddress } from '../../explorer/address.ts'
+import { formatAddress } from '../../shared/address.ts'
 import type { TribEvent, TribListener } from '../event.ts'
 import type { MoveMeter } from '../mover/move-meter.ts'
 import { countSelected } from '../mover/slot-commands.ts'

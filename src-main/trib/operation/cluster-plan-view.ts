@@ -1,4 +1,4 @@
-import { formatAddress } from '../../explorer/address.ts'
+import { formatAddress } from '../../shared/address.ts'
 import type { ClusterView, LoadedNode } from '../cluster-view.ts'
 import type { PlannedNode } from '../plan/operation-plan.ts'
 import type { PlanPrimary } from '../plan/plan-primary.ts'

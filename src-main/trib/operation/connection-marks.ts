@@ -1,4 +1,4 @@
-import { replyBytes } from '../../engine/resp/reply-value.ts'
+import { replyBytes } from '../../resp/reply-value.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 

@@ -1,7 +1,7 @@
 import { accessSync, constants, mkdirSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
-import { appDataFolder, type Surroundings } from '../../sandbox/app-data.ts'
+import { appDataFolder, type Surroundings } from '../../shared/system/app-data.ts'
 
 /** Where journals and locks are kept. */
 export interface JournalPlace {

@@ -1,7 +1,7 @@
 import { closeSync, fdatasyncSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
-import { syncFolder } from '../../engine/ports/sync-folder.ts'
+import { syncFolder } from '../../shared/system/sync-folder.ts'
 import type { OperationKind, OperationPlan } from '../plan/operation-plan.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import { TribRefusal } from '../refusal.ts'

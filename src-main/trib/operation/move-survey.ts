@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { BigKey } from '../event.ts'
 import { BigKeyWatch } from '../mover/big-keys.ts'
 import { keySizes } from '../mover/key-sizes.ts'

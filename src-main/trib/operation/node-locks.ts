@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { ownMark, type ProcessMark } from '../../engine/ports/living-process.ts'
-import { livingHolder, takeLockFile } from '../../engine/ports/lock-file.ts'
+import { ownMark, type ProcessMark } from '../../shared/system/living-process.ts'
+import { livingHolder, takeLockFile } from '../../shared/system/lock-file.ts'
 import { TribRefusal } from '../refusal.ts'
 import { whyNotWritable } from './data-folder.ts'
 

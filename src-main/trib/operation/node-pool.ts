@@ -1,5 +1,4 @@
-import { formatAddress } from '../../explorer/address.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import type { PlannedNode } from '../plan/operation-plan.ts'
 import { TribRefusal } from '../refusal.ts'
 import { markConnection } from './connection-marks.ts'

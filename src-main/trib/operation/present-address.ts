@@ -1,6 +1,5 @@
-import { formatAddress, sameAddress } from '../../explorer/address.ts'
-import type { ClusterNodeLine } from '../../explorer/cluster-nodes-text.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
+import type { ClusterNodeLine } from '../../client/replies/nodes.ts'
 import { loadDespiteGossip } from '../cluster-view.ts'
 import type { PlannedNode } from '../plan/operation-plan.ts'
 import { TribNode, type TribAccess } from '../trib-node.ts'

@@ -1,5 +1,5 @@
 import type { PlanNode } from './plan-node.ts'
-import { greatest } from '../../engine/extremes.ts'
+import { greatest } from '../../shared/extremes.ts'
 
 export interface ReplicaPlacement<N extends PlanNode> {
   readonly replica: N

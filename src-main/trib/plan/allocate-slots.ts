@@ -1,4 +1,4 @@
-import { SLOT_COUNT } from '../../engine/key-slot.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
 /** Inclusive. */
 export type SlotRange = readonly [first: number, last: number]
 

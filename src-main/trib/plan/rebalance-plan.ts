@@ -1,4 +1,4 @@
-import { SLOT_COUNT } from '../../engine/key-slot.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import type { PlanPrimary, SlotMove } from './plan-primary.ts'
 
 export interface WeightedPrimary extends PlanPrimary {

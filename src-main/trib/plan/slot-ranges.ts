@@ -1,4 +1,4 @@
-import { rangesOf } from '../../explorer/slot-ranges.ts'
+import { rangesOf } from '../../shared/slots.ts'
 import type { SlotRange } from './allocate-slots.ts'
 
 export { rangesOf }

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { keySlot } from '../../engine/key-slot.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import { usualMemoryBytes } from '../../engine/replication/rdb/payload-facts.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { bigKey, bigKeyLimitBytes } from '../mover/big-keys.ts'

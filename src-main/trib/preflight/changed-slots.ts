@@ -1,4 +1,4 @@
-import type { ClusterNodeLine } from '../../explorer/cluster-nodes-text.ts'
+import type { ClusterNodeLine } from '../../client/replies/nodes.ts'
 import type { LoadedNode } from '../cluster-view.ts'
 import type { OperationPlan, SlotClaim } from '../plan/operation-plan.ts'
 import { rangesOf, slotsOf } from '../plan/slot-ranges.ts'

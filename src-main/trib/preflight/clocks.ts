@@ -1,4 +1,4 @@
-import { unixTimeMs } from '../../explorer/server-time.ts'
+import { unixTimeMs } from '../../client/server-time.ts'
 import { clockDifferenceMs } from '../mover/clock-difference.ts'
 import { TribRefusal } from '../refusal.ts'
 import { durationText } from '../transcript/lines.ts'

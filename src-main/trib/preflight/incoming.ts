@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { least } from '../../engine/extremes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { least } from '../../shared/extremes.ts'
 import type { KeyOwners } from '../backup/key-owners.ts'
 import {
   formatOf,

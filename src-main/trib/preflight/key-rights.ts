@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
-import { asciiLower } from '../../engine/ascii.ts'
-import type { Bytes } from '../../engine/bytes.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { inEachDatabase } from '../databases.ts'
 import { migrateCommand } from '../mover/migrate-command.ts'
 import { countKeys, countSelected, keysInSlots, sendInPortions } from '../mover/slot-commands.ts'

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { sameAddress } from '../../explorer/address.ts'
+import { sameAddress } from '../../shared/address.ts'
 import type { JournalState } from '../operation/journal-record.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import type { SourcePlace } from '../plan/step.ts'

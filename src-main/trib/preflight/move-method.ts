@@ -1,5 +1,5 @@
-import { asciiUpper } from '../../engine/ascii.ts'
-import { replyItems } from '../../engine/resp/reply-value.ts'
+import { asciiUpper } from '../../shared/ascii.ts'
+import { replyItems } from '../../resp/reply-value.ts'
 import { refuseMissingDatabases } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { commonDialect, offeredDialects } from '../mover/atomic/offered-dialect.ts'

@@ -1,4 +1,4 @@
-import { formatAddress } from '../../explorer/address.ts'
+import { formatAddress } from '../../shared/address.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { TribRefusal } from '../refusal.ts'

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import { Crc64 } from '../../engine/replication/rdb/crc64.ts'
 import {
   FOOTER_BYTES,
@@ -7,8 +7,8 @@ import {
   usualMemoryBytes,
   versionOf,
 } from '../../engine/replication/rdb/payload-facts.ts'
-import { replyBytes, replyItems } from '../../engine/resp/reply-value.ts'
-import { fieldMap } from '../../explorer/key-spec.ts'
+import { replyBytes, replyItems } from '../../resp/reply-value.ts'
+import { fieldMap } from '../../client/commands/key-spec.ts'
 import { sampleKeys } from '../key-sample.ts'
 import { keySizes } from '../mover/key-sizes.ts'
 import { PATIENT_MS } from '../mover/slot-commands.ts'

@@ -1,4 +1,4 @@
-import { ConnectFailure } from '../../explorer/connect-failure.ts'
+import { ConnectFailure } from '../../client/connect-failure.ts'
 import { keyCountOf } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { silentReplicas } from '../mover/replicas-word.ts'

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { replyBytes } from '../../engine/resp/reply-value.ts'
+import { replyBytes } from '../../resp/reply-value.ts'
 import { countCalls } from '../command-calls.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'

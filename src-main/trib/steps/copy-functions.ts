@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { TribListener } from '../event.ts'
 import { librariesOf, loadLibrary, notIn } from '../function-libraries.ts'
 import type { NodePool } from '../operation/node-pool.ts'

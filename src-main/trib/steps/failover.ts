@@ -1,4 +1,4 @@
-import { asciiUpper } from '../../engine/ascii.ts'
+import { asciiUpper } from '../../shared/ascii.ts'
 import { loadDespiteGossip } from '../cluster-view.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { viewsOf } from '../operation/settle.ts'

@@ -1,4 +1,4 @@
-import { replyBytes } from '../../engine/resp/reply-value.ts'
+import { replyBytes } from '../../resp/reply-value.ts'
 import { nodeTimeoutMsOf } from '../node-settings.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'

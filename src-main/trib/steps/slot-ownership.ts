@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import type { Bytes } from '../../engine/bytes.ts'
-import { replyItems } from '../../engine/resp/reply-value.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { replyItems } from '../../resp/reply-value.ts'
 import { followSources } from '../mover/follow-source.ts'
 import { hasHeard } from '../mover/hearing.ts'
 import { waitForOldPackets } from '../mover/old-packets.ts'

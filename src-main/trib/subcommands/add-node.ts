@@ -1,5 +1,4 @@
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
-import { formatAddress } from '../../explorer/address.ts'
+import { type NodeAddress, formatAddress } from '../../shared/address.ts'
 import { carryOut, refuseUnhealthy, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
 import type { ClusterView, LoadedNode } from '../cluster-view.ts'
 import { readNewcomers } from '../newcomers.ts'

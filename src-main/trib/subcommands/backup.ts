@@ -1,6 +1,5 @@
-import { formatAddress } from '../../explorer/address.ts'
-import { countSlots } from '../../explorer/cluster-nodes-text.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import { formatAddress, type NodeAddress } from '../../shared/address.ts'
+import { countSlots } from '../../client/replies/nodes.ts'
 import { slotSignature } from '../agreement.ts'
 import { BackupFolder, keyFileName, keyFilesIn, LIBRARY_FILE, UNFINISHED } from '../backup/backup-folder.ts'
 import { ClusterKeys } from '../backup/cluster-keys.ts'

@@ -1,4 +1,4 @@
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import { blockOf, loadCluster, type ClusterView } from '../cluster-view.ts'
 import type { Finding, NodeBlock, TribListener } from '../event.ts'
 import {
@@ -15,7 +15,7 @@ import { slotsOf } from '../plan/slot-ranges.ts'
 import { asRefusal, type TribAccess } from '../trib-node.ts'
 import { reportMigrations } from './check-migrations.ts'
 import { reportReplicaLinks } from './check-replicas.ts'
-import { SLOT_COUNT } from '../../engine/key-slot.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
 
 export interface CheckRequest extends TribAccess {
   readonly seed: NodeAddress

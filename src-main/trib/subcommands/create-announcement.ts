@@ -1,4 +1,4 @@
-import { countSlots } from '../../explorer/cluster-nodes-text.ts'
+import { countSlots } from '../../client/replies/nodes.ts'
 import type { TribListener } from '../event.ts'
 import type { AffinityVerdict } from '../plan/anti-affinity.ts'
 import { MIN_PRIMARIES_FOR_FAILOVER, type CreatePlan } from '../plan/create-plan.ts'

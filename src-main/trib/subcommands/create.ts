@@ -1,5 +1,4 @@
-import { formatAddress } from '../../explorer/address.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import { refuseCancelled } from '../cluster-join.ts'
 import type { TribListener } from '../event.ts'
 import { readNewcomers } from '../newcomers.ts'

@@ -1,4 +1,4 @@
-import { formatAddress } from '../../explorer/address.ts'
+import { formatAddress } from '../../shared/address.ts'
 import { carryOut, planMoves, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
 import type { ClusterView, LoadedNode } from '../cluster-view.ts'
 import { chooseNode } from '../node-choice.ts'

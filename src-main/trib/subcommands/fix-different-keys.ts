@@ -1,5 +1,5 @@
-import { asciiTrim } from '../../engine/ascii.ts'
-import type { Bytes } from '../../engine/bytes.ts'
+import { asciiTrim } from '../../shared/ascii.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import { inEachDatabase } from '../databases.ts'
 import type { TribListener } from '../event.ts'

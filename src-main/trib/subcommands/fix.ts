@@ -1,4 +1,4 @@
-import { SLOT_COUNT } from '../../engine/key-slot.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import { setTimeout as delay } from 'node:timers/promises'
 import { carryOut, type ChangeOutcome, type ChangeRequest } from '../change.ts'
 import type { ClusterView } from '../cluster-view.ts'

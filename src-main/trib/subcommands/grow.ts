@@ -1,4 +1,4 @@
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import {
   carryOut,
   planMoves,

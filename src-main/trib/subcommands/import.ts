@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
-import { formatAddress } from '../../explorer/address.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import { carryOut, refuseUnhealthy, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
 import { lookAtSource, overwriteQuestion } from '../import/describe-source.ts'
 import type { ImportKeysStep } from '../plan/step.ts'

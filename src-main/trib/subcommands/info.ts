@@ -1,5 +1,5 @@
-import { SLOT_COUNT } from '../../engine/key-slot.ts'
-import type { NodeAddress } from '../../explorer/hop-trace.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import { blockOf, loadCluster, type ClusterView } from '../cluster-view.ts'
 import { keyCountOf } from '../databases.ts'
 import type { Finding, TribListener } from '../event.ts'

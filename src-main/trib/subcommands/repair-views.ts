@@ -1,4 +1,4 @@
-import { formatAddress } from '../../explorer/address.ts'
+import { formatAddress } from '../../shared/address.ts'
 import type { ChangeRequest } from '../change.ts'
 import { loadCluster, type ClusterView, type MissingNode } from '../cluster-view.ts'
 import { waitFor } from '../operation/wait-joined.ts'

@@ -1,4 +1,4 @@
-import { asciiUpper } from '../../engine/ascii.ts'
+import { asciiUpper } from '../../shared/ascii.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import type { TribListener } from '../event.ts'
 import type { Repair } from '../plan/fix/slot-fact.ts'

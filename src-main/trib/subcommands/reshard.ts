@@ -1,4 +1,4 @@
-import { asciiTrim } from '../../engine/ascii.ts'
+import { asciiTrim } from '../../shared/ascii.ts'
 import { blockOf, type ClusterView, type LoadedNode } from '../cluster-view.ts'
 import {
   carryOut,
@@ -15,7 +15,7 @@ import type { SlotRange } from '../plan/allocate-slots.ts'
 import { computeReshardTable, movesOfTable, tableOfSlots, type ReshardRow } from '../plan/reshard-table.ts'
 import { TribRefusal } from '../refusal.ts'
 import { linesOf } from '../transcript/lines.ts'
-import { SLOT_COUNT } from '../../engine/key-slot.ts'
+import { SLOT_COUNT } from '../../shared/key-slot.ts'
 
 export interface ReshardRequest extends ChangeRequest {
   readonly slotCount?: number | undefined

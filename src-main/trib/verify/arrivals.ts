@@ -1,4 +1,4 @@
-import { keySlot } from '../../engine/key-slot.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import { OTHER_TYPE } from '../../engine/replication/rdb/payload-facts.ts'
 import type { Arrived, TribEvent } from '../event.ts'
 import type { SampledKey } from '../key-sample.ts'

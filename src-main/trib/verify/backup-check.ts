@@ -1,4 +1,4 @@
-import { keySlot } from '../../engine/key-slot.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import { readKeyFile } from '../backup/key-files.ts'
 import type { LoadedNode } from '../cluster-view.ts'
 import { callsIn, commandStatsOf } from '../command-calls.ts'

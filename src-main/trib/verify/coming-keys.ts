@@ -1,4 +1,4 @@
-import type { Bytes } from '../../engine/bytes.ts'
+import type { Bytes } from '../../shared/bytes.ts'
 import type { KeyFile } from '../backup/backup-folder.ts'
 import { batchesOf, livingKeys } from '../backup/key-files.ts'
 import { hasExpiringFields, typeOfPayload } from '../../engine/replication/rdb/payload-facts.ts'

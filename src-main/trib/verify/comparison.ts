@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { keySlot } from '../../engine/key-slot.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import type { TribEvent } from '../event.ts'
 import { waitForTrim } from '../node-keys.ts'
 import type { OperationContext } from '../operation/operation-context.ts'

@@ -1,6 +1,6 @@
 import { mkdirSync, rmSync } from 'node:fs'
-import { least } from '../../engine/extremes.ts'
-import { keySlot } from '../../engine/key-slot.ts'
+import { least } from '../../shared/extremes.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import { keyFilesIn } from '../backup/backup-folder.ts'
 import { keepAside, unusedFolder } from '../backup/keep-aside.ts'
 import type { SampledKey } from '../key-sample.ts'

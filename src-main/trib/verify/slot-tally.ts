@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib'
-import type { Bytes } from '../../engine/bytes.ts'
-import { keySlot } from '../../engine/key-slot.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 
 /** Each takes 8 bytes. Beyond this, the counts are too low, which raises no false alarm. */
 const MOST_KEYS = 20_000_000

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../engine/bytes.ts'
-import { keySlot } from '../../engine/key-slot.ts'
+import type { Bytes } from '../../shared/bytes.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import { inEachDatabase, keyCountOf } from '../databases.ts'
 import { librariesIfListed } from '../function-libraries.ts'
 import { countsBySlot, lookAtKeys, sampleKeys, type SampledKey } from '../key-sample.ts'

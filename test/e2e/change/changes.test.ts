@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { startCluster } from '../../integration/explorer/small-cluster.ts'
+import { startCluster } from '../../integration/client/small-cluster.ts'
 import { CHROMIUM } from '../../tools/support/browser.ts'
 import { isMissing, onPath } from '../../tools/support/program.ts'
 import { stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { keySlot } from '../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../src-main/shared/key-slot.ts'
 import { CHROMIUM } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { startNode, startNodes, stopNodes, untilClusterOk, type TestNode } from '../../tools/support/redis-nodes.ts'

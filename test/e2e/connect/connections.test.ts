@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { startCluster } from '../../integration/explorer/small-cluster.ts'
+import { startCluster } from '../../integration/client/small-cluster.ts'
 import { CHROMIUM, type Look, screenshot, terminalText } from '../../tools/support/browser.ts'
 import { makeCertificates, type Certificates } from '../../tools/support/certificates.ts'
 import { freePortRow, freePorts } from '../../tools/support/free-ports.ts'

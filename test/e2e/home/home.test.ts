@@ -1,7 +1,7 @@
 import { Cluster } from 'ioredis'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { startCluster } from '../../integration/explorer/small-cluster.ts'
+import { startCluster } from '../../integration/client/small-cluster.ts'
 import { CHROMIUM, screenshot, terminalText } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'

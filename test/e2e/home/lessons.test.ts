@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { keySlot } from '../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../src-main/shared/key-slot.ts'
 import { ask } from '../../integration/sandbox/ask.ts'
 import { CHROMIUM, terminalText } from '../../tools/support/browser.ts'
 import { isMissing } from '../../tools/support/program.ts'

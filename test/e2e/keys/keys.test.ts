@@ -1,7 +1,7 @@
 import { Cluster } from 'ioredis'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { keySlot } from '../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../src-main/shared/key-slot.ts'
 import { CHROMIUM, screenshot } from '../../tools/support/browser.ts'
 import { HOSTILE_CORPUS } from '../../tools/support/hostile-corpus.ts'
 import { isMissing } from '../../tools/support/program.ts'

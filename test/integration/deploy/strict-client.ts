@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from 'ioredis'
-import { keySlot } from '../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../src-main/shared/key-slot.ts'
 
 /*
  * A program: `fill`, `count` or `traffic`, then HOST:PORT, and for TLS the folder with the certificates. It follows MOVED and never tries

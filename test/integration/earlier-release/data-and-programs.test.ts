@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, wri
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { ProfileStore } from '../../../src-main/explorer/connect/profile-store.ts'
+import { ProfileStore } from '../../../src-main/profiles/profile-store.ts'
 import { type RunningSandbox, SandboxRefusal, startSandbox } from '../../../src-main/library.ts'
 import { freePortRow, freePorts } from '../../tools/support/free-ports.ts'
 import { type Finished, type Running, slotscope, startSlotscope } from '../../tools/support/program.ts'

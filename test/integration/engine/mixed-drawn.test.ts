@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
-import { keySlot } from '../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../src-main/shared/key-slot.ts'
 import { asExpected, compareKeys, readServers, type Seen } from '../../tools/support/people-data/compare-keys.ts'
 import type { KeyState } from '../../tools/support/people-data/key-state.ts'
 import { ServerData } from '../../tools/support/people-data/server-data.ts'

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { KeyListView } from '../../../src-main/contract/keys.ts'
-import { LineReader } from '../figures/listening-page.ts'
+import { LineReader } from '../metrics/listening-page.ts'
 import { WorkbenchLab } from '../services/workbench-lab.ts'
 import { startNodes, stopNodes, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, type ServerKind } from '../../tools/support/server-kinds.ts'

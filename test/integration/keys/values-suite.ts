@@ -9,8 +9,8 @@ import type {
   Place,
   TypedValue,
 } from '../../../src-main/contract/values.ts'
-import { keySlot } from '../../../src-main/engine/key-slot.ts'
-import { exactText } from '../../../src-main/explorer/exact-text.ts'
+import { keySlot } from '../../../src-main/shared/key-slot.ts'
+import { exactText } from '../../../src-main/shared/quoting/exact-text.ts'
 import type { BridgePage } from '../services/bridge-page.ts'
 import { until } from '../../tools/support/until.ts'
 

@@ -1,7 +1,7 @@
 import { Queue, Worker } from 'bullmq'
 import { Redis } from 'ioredis'
 import { describe, expect, it } from 'vitest'
-import { keySlot } from '../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../src-main/shared/key-slot.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { startProxy } from '../../tools/support/running-proxy.ts'
 import { isKindMissing, KIND_NAMES } from '../../tools/support/server-kinds.ts'

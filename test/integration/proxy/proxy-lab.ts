@@ -1,5 +1,5 @@
 import { onTestFinished } from 'vitest'
-import { keySlot } from '../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../src-main/shared/key-slot.ts'
 import type { ProxyMode } from '../../../src-main/proxy/report/report-data.ts'
 import type { TestNode } from '../../tools/support/redis-nodes.ts'
 import { type RunningProxy, startProxy } from '../../tools/support/running-proxy.ts'

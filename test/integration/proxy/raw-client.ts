@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
-import { requestBytes } from '../../../src-main/engine/resp/request-bytes.ts'
+import { requestBytes } from '../../../src-main/resp/request-bytes.ts'
 import { ReplyCutter } from '../../../src-main/proxy/reply-cutter.ts'
 
 /** Words with spaces between them, or the words themselves. */

@@ -1,6 +1,6 @@
-import { replyBytes } from '../../../src-main/engine/resp/reply-value.ts'
-import type { Credentials } from '../../../src-main/explorer/credentials.ts'
-import { NodeConnection } from '../../../src-main/explorer/node-connection.ts'
+import { replyBytes } from '../../../src-main/resp/reply-value.ts'
+import type { Credentials } from '../../../src-main/client/credentials.ts'
+import { NodeConnection } from '../../../src-main/client/node-connection.ts'
 
 /** What the node on that port of this machine answers: an error's message, or the text of any other reply. */
 export function ask(port: number, ...args: string[]): Promise<string> {

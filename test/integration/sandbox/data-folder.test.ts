@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { appDataFolder } from '../../../src-main/sandbox/app-data.ts'
+import { appDataFolder } from '../../../src-main/shared/system/app-data.ts'
 import { listSandboxes, takeDataFolder } from '../../../src-main/sandbox/data-folder.ts'
 
 let root: string

@@ -1,10 +1,9 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { ClusterClient } from '../../../src-main/explorer/cluster-client.ts'
+import { ClusterClient } from '../../../src-main/client/router/cluster-client.ts'
 import { NodeLink } from '../../../src-main/terminal/node-link.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { isMissing } from '../../tools/support/program.ts'
-import { startNodes, stopNodes, untilClusterOk } from '../../tools/support/redis-nodes.ts'
-import type { TestNode } from '../../tools/support/redis-nodes.ts'
+import { startNodes, stopNodes, untilClusterOk, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { until } from '../../tools/support/until.ts'
 import { closeTerminals, terminal } from '../../unit/terminal/open-terminal.ts'
 

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { quoted } from '../../../src-main/engine/resp/quoted.ts'
+import { quoted } from '../../../src-main/shared/quoting/quoted.ts'
 import { builtSlotscope, isMissing, slotscope } from '../../tools/support/program.ts'
 import { startNode, startNodes, stopNodes, type TestNode, untilClusterOk } from '../../tools/support/redis-nodes.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'

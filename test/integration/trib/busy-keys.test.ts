@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest'
-import { replyBytes, replyItems } from '../../../src-main/engine/resp/reply-value.ts'
+import { replyBytes, replyItems } from '../../../src-main/resp/reply-value.ts'
 import { compareBusyKeys } from '../../../src-main/trib/mover/busy-keys.ts'
 import { TribNode } from '../../../src-main/trib/trib-node.ts'
 import { Seeded } from '../../tools/fuzz/seeded.ts'

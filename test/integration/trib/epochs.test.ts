@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
-import { ConnectFailure } from '../../../src-main/explorer/connect-failure.ts'
+import { ConnectFailure } from '../../../src-main/client/connect-failure.ts'
 import { DEFAULT_MOVE_SETTINGS, reshard, rollBackOperation, TribRefusal } from '../../../src-main/trib/api.ts'
 import { beforeCommand } from '../../tools/support/before-command.ts'
 import { isKindMissing, KIND_NAMES, REAL_KINDS, type ServerKind } from '../../tools/support/server-kinds.ts'

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Redis } from 'ioredis'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
-import { ConnectFailure } from '../../../src-main/explorer/connect-failure.ts'
+import { ConnectFailure } from '../../../src-main/client/connect-failure.ts'
 import {
   backup,
   carryOutSaved,

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { namesForSlot } from '../../../src-main/explorer/key-for-slot.ts'
+import { namesForSlot } from '../../../src-main/lab/key-for-slot.ts'
 import type { TribEvent } from '../../../src-main/trib/api.ts'
 import { isKindMissing } from '../../tools/support/server-kinds.ts'
 import { TribCluster, writeKeys } from './trib-cluster.ts'

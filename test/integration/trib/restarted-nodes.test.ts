@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { keySlot } from '../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../src-main/shared/key-slot.ts'
 import {
   DEFAULT_MOVE_SETTINGS,
   fix,

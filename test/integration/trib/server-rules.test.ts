@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { keySlot } from '../../../src-main/engine/key-slot.ts'
-import { parseClusterNodes } from '../../../src-main/explorer/cluster-nodes-text.ts'
+import { keySlot } from '../../../src-main/shared/key-slot.ts'
+import { parseClusterNodes } from '../../../src-main/client/replies/nodes.ts'
 import { slotsOf } from '../../../src-main/trib/plan/slot-ranges.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { hiddenKeyCount } from '../../tools/support/own-state.ts'

@@ -1,5 +1,5 @@
-import { ClusterClient } from '../../../src-main/explorer/cluster-client.ts'
-import { NodeConnection } from '../../../src-main/explorer/node-connection.ts'
+import { ClusterClient } from '../../../src-main/client/router/cluster-client.ts'
+import { NodeConnection } from '../../../src-main/client/node-connection.ts'
 import { TerminalSession } from '../../../src-main/terminal/session.ts'
 import { freePorts } from '../support/free-ports.ts'
 import { startNode, type TestNode, untilClusterOk } from '../support/redis-nodes.ts'

@@ -1,13 +1,13 @@
 import { createServer, type Server, type Socket } from 'node:net'
-import { ReplyDecoder } from '../../../src-main/engine/resp/reply-decoder.ts'
-import { replyBytes, replyItems } from '../../../src-main/engine/resp/reply-value.ts'
-import { clusterNodesText } from '../../unit/explorer/cluster-nodes-sample.ts'
+import { ReplyDecoder } from '../../../src-main/resp/reply-decoder.ts'
+import { replyBytes, replyItems } from '../../../src-main/resp/reply-value.ts'
+import { clusterNodesText } from '../../unit/client/cluster-nodes-sample.ts'
 
 const FLAGS = /^(\S+ \S+ )(\S+)( .*)$/
 
 /**
  * A cluster that is only told of: every member answers CLUSTER NODES and INFO from an address of its own (127.1.x.y, which
- * Linux has on its loopback), and nothing else works. What the explorer reads of it is what a thousand servers would say.
+ * Linux has on its loopback), and nothing else works. What the app reads of it is what a thousand servers would say.
  */
 export class ToldCluster {
   readonly port: number

@@ -5,8 +5,8 @@ import { fileURLToPath } from 'node:url'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
 import type { Page } from 'playwright-core'
-import type { CommandTrace } from '../../../src-main/explorer/hop-trace.ts'
-import { TraceLog } from '../../../src-main/explorer/trace-log.ts'
+import type { CommandTrace } from '../../../src-main/client/router/hop-trace.ts'
+import { TraceLog } from '../../../src-main/client/router/trace-log.ts'
 import { BridgePage } from '../../integration/services/bridge-page.ts'
 import { launchChromium, openPage } from '../support/browser.ts'
 import { startSlotscope } from '../support/program.ts'
@@ -87,7 +87,7 @@ function percentile(values: readonly number[], share: number): number {
   return values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * share))] ?? Number.NaN
 }
 
-/** Traces of two hops each, as `explorer/command-run` makes them, into a log that somebody listens to. */
+/** Traces of two hops each, as `client/router/command-run.ts` makes them, into a log that somebody listens to. */
 function ownHopsPerSecond(): number {
   const log = new TraceLog()
   log.subscribe(() => undefined)

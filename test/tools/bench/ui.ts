@@ -57,7 +57,7 @@ export async function ui(): Promise<void> {
     const milliseconds = (value: number): string => `${value.toFixed(0)} ms`
     keepTable(
       'ui',
-      `the page in Chromium; ${NODES} nodes told to the explorer as CLUSTER NODES, ${UPDATES} failures and recoveries in each view`,
+      `the page in Chromium; ${NODES} nodes told to the app as CLUSTER NODES, ${UPDATES} failures and recoveries in each view`,
       [
         ['what', 'measured'],
         ['the whole page, gzipped', `${(pageBytes() / 1024).toFixed(0)} KB`],

@@ -1,5 +1,5 @@
-import { ReplyDecoder, ReplyProtocolError } from '../../../src-main/engine/resp/reply-decoder.ts'
-import { ProtocolError, RequestDecoder } from '../../../src-main/engine/resp/request-decoder.ts'
+import { ReplyDecoder, ReplyProtocolError } from '../../../src-main/resp/reply-decoder.ts'
+import { ProtocolError, RequestDecoder } from '../../../src-main/resp/request-decoder.ts'
 import type { FuzzTarget } from './target.ts'
 
 /** What a client may send a node. */

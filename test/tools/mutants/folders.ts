@@ -11,6 +11,7 @@ export const FOLDERS: Readonly<Record<string, readonly string[]>> = {
   'engine/replication': testsOf('engine/replication'),
   'engine/keyspace': testsOf('engine/keyspace'),
   'engine/persistence': testsOf('engine/persistence'),
-  explorer: testsOf('explorer'),
+  client: testsOf('client'),
+  topology: testsOf('topology'),
   terminal: testsOf('terminal'),
 }

@@ -1,4 +1,4 @@
-import { SLOT_COUNT } from '../../../src-main/engine/key-slot.ts'
+import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
 import { Seeded } from '../fuzz/seeded.ts'
 import { newestData } from '../support/kind-data.ts'
 import { hiddenKeyCount } from '../support/own-state.ts'

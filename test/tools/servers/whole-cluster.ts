@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { SLOT_COUNT } from '../../../src-main/engine/key-slot.ts'
-import { type ClusterNodeLine, countSlots, parseClusterNodes } from '../../../src-main/explorer/cluster-nodes-text.ts'
+import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
+import { type ClusterNodeLine, countSlots, parseClusterNodes } from '../../../src-main/client/replies/nodes.ts'
 import { run } from '../support/program.ts'
 import type { TestNode } from '../support/redis-nodes.ts'
 import { cliProgram } from '../support/server-kinds.ts'

@@ -1,4 +1,4 @@
-import { replyBytes, replyItems, type RespValue } from '../../../src-main/engine/resp/reply-value.ts'
+import { replyBytes, replyItems, type RespValue } from '../../../src-main/resp/reply-value.ts'
 import type { NodePlace } from '../../../src-main/sandbox/modes/mode.ts'
 import { withNode } from '../../../src-main/sandbox/connect.ts'
 

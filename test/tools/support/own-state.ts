@@ -1,4 +1,4 @@
-import { SLOT_COUNT } from '../../../src-main/engine/key-slot.ts'
+import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
 import type { TestNode } from './redis-nodes.ts'
 
 /** A node's own line of CLUSTER NODES, in words. */

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
-import type { Bytes } from '../../../src-main/engine/bytes.ts'
-import { bytesFromText } from '../../../src-main/engine/text.ts'
+import type { Bytes } from '../../../src-main/shared/bytes.ts'
+import { bytesFromText } from '../../../src-main/shared/text.ts'
 
 /** First and last letters of alphabets people write keys in; their UTF-8 has every byte from 80 to FF that UTF-8 can have. */
 const ALPHABETS: readonly (readonly [number, number])[] = [

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 // Loaded here, so that compiling its several hundred files doesn't count towards a test's time limit.
 import '../../../src-main/cli/cli.ts'
 import { runSlotscope } from '../../../src-main/cli/dispatch.ts'
-import { nearestWord } from '../../../src-main/explorer/suggestion.ts'
+import { nearestWord } from '../../../src-main/shared/suggestion.ts'
 
 function call(...argv: string[]): Promise<{ code: number; stdout: string; stderr: string }> {
   const written = { stdout: '', stderr: '' }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { BUILT_IN_DRILLS } from '../../../src-main/drills/drill/built-in-drills.ts'
 import { readDrill } from '../../../src-main/drills/drill/drill-file.ts'
 import { playedStep } from '../../../src-main/drills/drill/drill-steps.ts'
-import { textOfFile } from '../../../src-main/explorer/user-text.ts'
+import { textOfFile } from '../../../src-main/shared/user-text.ts'
 import { toldZh } from '../../../src-renderer/i18n/told-zh.ts'
 import { SAVED_FORMS } from '../../tools/support/saved-forms.ts'
 

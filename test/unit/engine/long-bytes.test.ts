@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { isTooLongToHold, LONGEST_BYTES } from '../../../src-main/engine/bytes.ts'
+import { isTooLongToHold, LONGEST_BYTES } from '../../../src-main/shared/bytes.ts'
 import { LongBytes } from '../../../src-main/engine/long-bytes.ts'
-import { ReplyWriter } from '../../../src-main/engine/resp/reply-writer.ts'
+import { ReplyWriter } from '../../../src-main/resp/reply-writer.ts'
 
 /** V8 makes no copy of what is repeated until somebody reads in it. */
 const HUGE = 'x'.repeat(300 * 1024 * 1024)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { NodeLabel } from '../../../src-main/explorer/reach/reach-data.ts'
+import type { NodeLabel } from '../../../src-main/topology/connections/connections-data.ts'
 import type { Outcome } from '../../../src-main/keys/bulk/bulk-data.ts'
 import { Ledger } from '../../../src-main/keys/bulk/ledger.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { bytesFromText } from '../../../src-main/engine/text.ts'
-import { bytesFromExact, exactText } from '../../../src-main/explorer/exact-text.ts'
+import { bytesFromText } from '../../../src-main/shared/text.ts'
+import { bytesFromExact, exactText } from '../../../src-main/shared/quoting/exact-text.ts'
 import { safePayload } from '../../../src-main/services/safe-payload.ts'
 import { HOSTILE_CORPUS } from '../../tools/support/hostile-corpus.ts'
 import { anyBytes } from '../../tools/support/words.ts'

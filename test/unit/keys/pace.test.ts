@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { Pace } from '../../../src-main/explorer/reach/pace.ts'
-import type { ScanSpeed } from '../../../src-main/explorer/reach/reach-data.ts'
+import { Pace } from '../../../src-main/topology/connections/pace.ts'
+import type { ScanSpeed } from '../../../src-main/topology/connections/connections-data.ts'
 
 function pacedNode() {
   const time = { nowMs: 1000, busyMs: 0 }

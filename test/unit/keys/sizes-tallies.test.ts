@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { keySlot } from '../../../src-main/engine/key-slot.ts'
-import { bytesFromText } from '../../../src-main/engine/text.ts'
-import { bytesFromExact } from '../../../src-main/explorer/exact-text.ts'
+import { keySlot } from '../../../src-main/shared/key-slot.ts'
+import { bytesFromText } from '../../../src-main/shared/text.ts'
+import { bytesFromExact } from '../../../src-main/shared/quoting/exact-text.ts'
 import { joinedTallies } from '../../../src-main/keys/sizes/joined-tallies.ts'
 import { ShardTally } from '../../../src-main/keys/sizes/shard-tally.ts'
 

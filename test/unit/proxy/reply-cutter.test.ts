@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import type { RespValue } from '../../../src-main/engine/resp/reply-value.ts'
+import type { RespValue } from '../../../src-main/resp/reply-value.ts'
 import { decoded, encoded } from '../../../src-main/proxy/replies.ts'
 import { elementsOf, ReplyCutter } from '../../../src-main/proxy/reply-cutter.ts'
 

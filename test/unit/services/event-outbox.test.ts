@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { EventName, Events } from '../../../src-main/contract/contract.ts'
-import type { CommandTrace } from '../../../src-main/explorer/hop-trace.ts'
+import type { CommandTrace } from '../../../src-main/client/router/hop-trace.ts'
 import { EventOutbox } from '../../../src-main/services/event-outbox.ts'
 
 let sent: [string, unknown][]

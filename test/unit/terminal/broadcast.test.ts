@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RespValue } from '../../../src-main/engine/resp/reply-value.ts'
+import type { RespValue } from '../../../src-main/resp/reply-value.ts'
 import { factsOf } from '../../../src-main/terminal/broadcast/answer-facts.ts'
 import { answerLines } from '../../../src-main/terminal/broadcast/answers-text.ts'
 import type { Answers } from '../../../src-main/terminal/broadcast/answers.ts'

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { TerminalState } from '../../../src-main/terminal/terminal-state.ts'
 import type { TribRunner } from '../../../src-main/terminal/trib-dialog.ts'
-import { memoryCluster } from '../explorer/memory-cluster.ts'
-import { type MemoryNodes, OK } from '../explorer/memory-nodes.ts'
+import { memoryCluster } from '../client/memory-cluster.ts'
+import { type MemoryNodes, OK } from '../client/memory-nodes.ts'
 import { until } from '../../tools/support/until.ts'
 import { answerTo, terminalOn } from './memory-terminal.ts'
 

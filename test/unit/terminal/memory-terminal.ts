@@ -1,8 +1,7 @@
 import { onTestFinished } from 'vitest'
-import { ClusterClient } from '../../../src-main/explorer/cluster-client.ts'
+import { ClusterClient } from '../../../src-main/client/router/cluster-client.ts'
 import type { TerminalSessionOptions } from '../../../src-main/terminal/session-options.ts'
-import type { MemoryNodes } from '../explorer/memory-nodes.ts'
-import { nodeAt } from '../explorer/memory-nodes.ts'
+import { type MemoryNodes, nodeAt } from '../client/memory-nodes.ts'
 import { closeTerminals, terminal, type OpenTerminal } from './open-terminal.ts'
 
 /** A terminal on a cluster in memory, at its first prompt. */

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import type { RespValue } from '../../../src-main/engine/resp/reply-value.ts'
-import { NetworkPath } from '../../../src-main/explorer/connect/network-path.ts'
+import type { RespValue } from '../../../src-main/resp/reply-value.ts'
+import { NetworkPath } from '../../../src-main/client/transport/network-path.ts'
 import { NodeLink, type NodeLinkOptions } from '../../../src-main/terminal/node-link.ts'
-import { MemoryNodes, nodeAt, OK } from '../explorer/memory-nodes.ts'
+import { MemoryNodes, nodeAt, OK } from '../client/memory-nodes.ts'
 
 let nodes: MemoryNodes
 let refused: string

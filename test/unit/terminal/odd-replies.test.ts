@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { RespValue } from '../../../src-main/engine/resp/reply-value.ts'
-import { textFromBytes } from '../../../src-main/engine/text.ts'
+import type { RespValue } from '../../../src-main/resp/reply-value.ts'
+import { textFromBytes } from '../../../src-main/shared/text.ts'
 import { answerLines } from '../../../src-main/terminal/broadcast/answers-text.ts'
 import { compareFacts } from '../../../src-main/terminal/broadcast/compare.ts'
 import { targetNodesIn, type Target } from '../../../src-main/terminal/broadcast/node-roll.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { ReplyDecoder } from '../../../src-main/engine/resp/reply-decoder.ts'
-import type { RespValue } from '../../../src-main/engine/resp/reply-value.ts'
+import { ReplyDecoder } from '../../../src-main/resp/reply-decoder.ts'
+import type { RespValue } from '../../../src-main/resp/reply-value.ts'
 import { formatPush, formatReply, formatStandard, STANDARD_FORMAT } from '../../../src-main/terminal/reply-format.ts'
 import { repliesWithText } from '../../../src-main/terminal/verbatim-command.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { RespValue } from '../../../src-main/engine/resp/reply-value.ts'
-import { ConnectFailure } from '../../../src-main/explorer/connect-failure.ts'
+import type { RespValue } from '../../../src-main/resp/reply-value.ts'
+import { ConnectFailure } from '../../../src-main/client/connect-failure.ts'
 import { docsFromCommandDocs, fallbackDocs, type CommandDocs } from '../../../src-main/terminal/command-docs.ts'
 import { completions } from '../../../src-main/terminal/completion.ts'
 import { loadDocs } from '../../../src-main/terminal/docs-source.ts'

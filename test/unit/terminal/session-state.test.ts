@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RespValue } from '../../../src-main/engine/resp/reply-value.ts'
+import type { RespValue } from '../../../src-main/resp/reply-value.ts'
 import { STANDARD_FORMAT } from '../../../src-main/terminal/reply-format.ts'
 import { SessionState } from '../../../src-main/terminal/session-state.ts'
 

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import type { RespValue } from '../../../src-main/engine/resp/reply-value.ts'
-import { ConnectFailure } from '../../../src-main/explorer/connect-failure.ts'
-import type { NodeAddress } from '../../../src-main/explorer/hop-trace.ts'
+import type { RespValue } from '../../../src-main/resp/reply-value.ts'
+import { ConnectFailure } from '../../../src-main/client/connect-failure.ts'
+import type { NodeAddress } from '../../../src-main/shared/address.ts'
 import { factsOf } from '../../../src-main/terminal/broadcast/answer-facts.ts'
 import { broadcast, listTargetNodes } from '../../../src-main/terminal/broadcast/broadcast.ts'
 import type { TargetNode } from '../../../src-main/terminal/broadcast/node-roll.ts'
 import { mayChange, notForSeveral } from '../../../src-main/terminal/broadcast/precaution.ts'
 import { formatTable } from '../../../src-main/terminal/tables/reply-table.ts'
 import type { TerminalLink } from '../../../src-main/terminal/terminal-link.ts'
-import { textFromBytes } from '../../../src-main/engine/text.ts'
+import { textFromBytes } from '../../../src-main/shared/text.ts'
 
 const bulk = (bytes: string): RespValue => ({ type: 'bulk', bytes })
 const integer = (value: number): RespValue => ({ type: 'integer', value: BigInt(value) })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { RespValue } from '../../../src-main/engine/resp/reply-value.ts'
-import { textFromBytes } from '../../../src-main/engine/text.ts'
+import type { RespValue } from '../../../src-main/resp/reply-value.ts'
+import { textFromBytes } from '../../../src-main/shared/text.ts'
 import { formatTable } from '../../../src-main/terminal/tables/reply-table.ts'
 import { tableLines } from '../../../src-main/terminal/tables/text-table.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ConnectFailure, type ConnectFailureReason } from '../../../src-main/explorer/connect-failure.ts'
+import { ConnectFailure, type ConnectFailureReason } from '../../../src-main/client/connect-failure.ts'
 import { connectFailureLine } from '../../../src-main/terminal/connect-failure-line.ts'
 import { isSecretLine, readLineCommand, type LineCommand } from '../../../src-main/terminal/line-command.ts'
 import { progressText, ProgressLine } from '../../../src-main/terminal/progress-line.ts'

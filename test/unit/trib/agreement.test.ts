@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { parseClusterNodes } from '../../../src-main/explorer/cluster-nodes-text.ts'
-import { rangesOf } from '../../../src-main/explorer/slot-ranges.ts'
+import { parseClusterNodes } from '../../../src-main/client/replies/nodes.ts'
+import { rangesOf } from '../../../src-main/shared/slots.ts'
 import { disagreements, slotSignature } from '../../../src-main/trib/agreement.ts'
 
 /** What a node says of who serves what: `a 0-99 200, b 100-199`. */

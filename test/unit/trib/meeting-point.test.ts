@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseClusterNodes } from '../../../src-main/explorer/cluster-nodes-text.ts'
+import { parseClusterNodes } from '../../../src-main/client/replies/nodes.ts'
 import { listedPoint, meetCommand, newcomersPoint, whoIsMet } from '../../../src-main/trib/meeting-point.ts'
 
 const ID = 'a'.repeat(40)

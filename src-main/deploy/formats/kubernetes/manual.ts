@@ -1,4 +1,4 @@
-import { greatest } from '../../../engine/extremes.ts'
+import { greatest } from '../../../shared/extremes.ts'
 import type { Deployment } from '../../deployment.ts'
 import { CHOOSE_BY_HAND } from '../../scripts/recovery-scripts.ts'
 import { TLS_FILES } from '../../scripts/secrets-script.ts'

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net'
-import { SLOT_COUNT } from '../../../engine/key-slot.ts'
-import { isLoopback } from '../../../explorer/address.ts'
+import { SLOT_COUNT } from '../../../shared/key-slot.ts'
+import { isLoopback } from '../../../shared/address.ts'
 import {
   bytesOf,
   type Creation,

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { asciiLower } from '../../../engine/ascii.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
 import { isSyncUser } from '../../scripts/sync-user.ts'
 import { type Deployment, type Login, type Server, valueOf } from '../deployment.ts'
 import type { ReviewCode } from '../review-data.ts'

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net'
-import { asciiLower } from '../../../engine/ascii.ts'
-import { isLoopback } from '../../../explorer/address.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
+import { isLoopback } from '../../../shared/address.ts'
 import { type Deployment, isStandIn, type Place, portsOf, type Server, valueOf } from '../deployment.ts'
 import { isUnknown, unsetVariablesIn } from '../unknown.ts'
 

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net'
-import { asciiLower } from '../../../engine/ascii.ts'
-import { greatest } from '../../../engine/extremes.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
+import { greatest } from '../../../shared/extremes.ts'
 import {
   type Deployment,
   hasUnknownImage,

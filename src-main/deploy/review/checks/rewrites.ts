@@ -1,5 +1,5 @@
 import { isIP } from 'node:net'
-import { asciiLower } from '../../../engine/ascii.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
 import { type Deployment, isStandIn, sentinelOption, type Server, valueOf } from '../deployment.ts'
 import { isBefore } from '../settings/versions.ts'
 import { isUnknown } from '../unknown.ts'

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net'
-import { isLoopback } from '../../../explorer/address.ts'
+import { isLoopback } from '../../../shared/address.ts'
 import {
   bytesOf,
   type Deployment,

@@ -1,4 +1,4 @@
-import { asciiLower } from '../../../engine/ascii.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
 import { LEAST_MEMORY_PER_MAXMEMORY } from '../../formats/kubernetes/sizes.ts'
 import { bytesOf, type Deployment, type Server, valueOf } from '../deployment.ts'
 import { isOlder, refusesSnapshot, versionText } from '../settings/versions.ts'

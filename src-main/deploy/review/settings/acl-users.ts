@@ -1,4 +1,4 @@
-import { asciiTrim } from '../../../engine/ascii.ts'
+import { asciiTrim } from '../../../shared/ascii.ts'
 import type { StoredFile } from '../file-tree.ts'
 import type { Findings } from '../findings.ts'
 import { isUnknown } from '../unknown.ts'

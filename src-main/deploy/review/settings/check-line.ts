@@ -1,7 +1,7 @@
-import { asciiLower } from '../../../engine/ascii.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
 import { isAclCategory, isCommand, isSkipped, refusalOfLine } from '../../../engine/check-config.ts'
-import { quoted } from '../../../engine/resp/quoted.ts'
-import { bytesFromText } from '../../../engine/text.ts'
+import { quoted } from '../../../shared/quoting/quoted.ts'
+import { bytesFromText } from '../../../shared/text.ts'
 import { isUnknown } from '../unknown.ts'
 import {
   isBefore,

@@ -1,13 +1,13 @@
 import { posix } from 'node:path'
-import { asciiLower, asciiTrim } from '../../../engine/ascii.ts'
+import { asciiLower, asciiTrim } from '../../../shared/ascii.ts'
 import {
   allDirectives,
   currentSentinelOption,
   readCommandLine,
   refusedSentinelLine,
 } from '../../../engine/check-config.ts'
-import { splitInlineArguments } from '../../../engine/resp/inline.ts'
-import { bytesFromText, textFromBytes } from '../../../engine/text.ts'
+import { splitInlineArguments } from '../../../shared/quoting/inline.ts'
+import { bytesFromText, textFromBytes } from '../../../shared/text.ts'
 import { isSyncUser } from '../../scripts/sync-user.ts'
 import type { FileTree } from '../file-tree.ts'
 import type { Findings } from '../findings.ts'

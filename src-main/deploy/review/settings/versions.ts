@@ -1,4 +1,4 @@
-import { anyOf } from '../../../engine/text-patterns.ts'
+import { anyOf } from '../../../shared/text-patterns.ts'
 
 /* In which settings the real servers differ from the parser of `slotscope node`, which knows those of all of them. */
 

@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { asciiTrim } from '../../../engine/ascii.ts'
+import { asciiTrim } from '../../../shared/ascii.ts'
 import { isUnknown, unknown } from '../unknown.ts'
 import { isNotZero, optionsOf, type Program } from './call.ts'
 import { holds } from './conditions.ts'

@@ -1,4 +1,4 @@
-import { asciiLower, asciiUpper } from '../../../engine/ascii.ts'
+import { asciiLower, asciiUpper } from '../../../shared/ascii.ts'
 import { bounded, filled, isUnknown, NotFollowed, unknown, unsetVariable } from '../unknown.ts'
 import { calculate } from './arithmetic.ts'
 import { globPattern, quotedForGlob } from './patterns.ts'

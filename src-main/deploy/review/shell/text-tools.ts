@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { asciiTrim } from '../../../engine/ascii.ts'
+import { asciiTrim } from '../../../shared/ascii.ts'
 import { bounded, isUnknown, NotFollowed, PERHAPS, unknown } from '../unknown.ts'
 import { type Call, optionsOf, type Program, type Status } from './call.ts'
 import { counted, numberOf } from './expansion.ts'

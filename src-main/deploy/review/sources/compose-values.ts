@@ -1,4 +1,4 @@
-import { asciiTrim } from '../../../engine/ascii.ts'
+import { asciiTrim } from '../../../shared/ascii.ts'
 import type { Publication } from '../deployment.ts'
 import { filled, unsetVariable } from '../unknown.ts'
 

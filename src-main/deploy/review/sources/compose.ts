@@ -1,6 +1,6 @@
 import { BlockList, isIP } from 'node:net'
 import { posix } from 'node:path'
-import { anyOf } from '../../../engine/text-patterns.ts'
+import { anyOf } from '../../../shared/text-patterns.ts'
 import type { DeployFile } from '../../deploy-data.ts'
 import type { Deployment } from '../deployment.ts'
 import { hostPath, openedPath, shownPath } from '../opened-files.ts'

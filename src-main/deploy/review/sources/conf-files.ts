@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { asciiLower } from '../../../engine/ascii.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
 import type { DeployFile } from '../../deploy-data.ts'
 import { openedPath } from '../opened-files.ts'
 import { startServer } from '../programs/server.ts'

@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { asciiTrim, asciiUpper } from '../../../engine/ascii.ts'
+import { asciiTrim, asciiUpper } from '../../../shared/ascii.ts'
 import type { Deployment } from '../deployment.ts'
 import { FileTree } from '../file-tree.ts'
 import type { Findings } from '../findings.ts'

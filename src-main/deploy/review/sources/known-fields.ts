@@ -1,4 +1,4 @@
-import { anyOf } from '../../../engine/text-patterns.ts'
+import { anyOf } from '../../../shared/text-patterns.ts'
 import { fieldsOf, textOf } from './compose-values.ts'
 
 /*

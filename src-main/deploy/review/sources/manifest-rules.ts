@@ -1,4 +1,4 @@
-import { anyOf } from '../../../engine/text-patterns.ts'
+import { anyOf } from '../../../shared/text-patterns.ts'
 import type { Findings } from '../findings.ts'
 import { at, type Fields, fieldsOf, listOf, textOf } from './compose-values.ts'
 

@@ -1,5 +1,5 @@
-import { SLOT_COUNT } from '../../../engine/key-slot.ts'
-import { type ClusterNodeLine, parseClusterNodes } from '../../../explorer/cluster-nodes-text.ts'
+import { SLOT_COUNT } from '../../../shared/key-slot.ts'
+import { type ClusterNodeLine, parseClusterNodes } from '../../../client/replies/nodes.ts'
 import type { DeployFile } from '../../deploy-data.ts'
 import { Findings, printable } from '../findings.ts'
 import type { Review, ReviewedNode } from '../review-data.ts'

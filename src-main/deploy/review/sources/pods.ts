@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { anyOf } from '../../../engine/text-patterns.ts'
+import { anyOf } from '../../../shared/text-patterns.ts'
 import { listeningPorts, type Place } from '../deployment.ts'
 import { isWithin, type Mount, Store } from '../file-tree.ts'
 import { Findings } from '../findings.ts'

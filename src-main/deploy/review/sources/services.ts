@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { asciiLower } from '../../../engine/ascii.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
 import type { Deployment, Place } from '../deployment.ts'
 import { FileTree, isWithin, type Mount, Store } from '../file-tree.ts'
 import { Findings } from '../findings.ts'

@@ -1,5 +1,5 @@
 import { isNodeId } from '../../bus/names.ts'
-import { SLOT_COUNT } from '../../key-slot.ts'
+import { SLOT_COUNT } from '../../../shared/key-slot.ts'
 import { FLAG_PRIMARY, FLAG_REPLICA } from '../flags.ts'
 import { addNode } from '../membership.ts'
 import { addReplica, type ClusterNode, createNode, isPrimary } from '../node.ts'

@@ -1,5 +1,5 @@
 import type { PingExtensions } from '../../bus/message.ts'
-import { detached } from '../../bytes.ts'
+import { detached } from '../../../shared/bytes.ts'
 import { ban, FORGET_BAN_MS, isBanned } from '../blacklist.ts'
 import { removeNode } from '../membership.ts'
 import type { ClusterNode } from '../node.ts'

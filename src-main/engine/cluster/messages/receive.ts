@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { decodeMessage, messageTypeOf } from '../../bus/decode.ts'
 import type { BusHeader, BusMessage } from '../../bus/message.ts'
 import { sharedNodeAt } from '../../bus/shared-names.ts'

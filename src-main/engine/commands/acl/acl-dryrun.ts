@@ -1,5 +1,5 @@
-import { asciiLower } from '../../ascii.ts'
-import type { Bytes } from '../../bytes.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { denialOf } from '../../acl/permission.ts'
 import { ReplyError } from '../../reply-error.ts'
 import type { AnyCommand } from '../any-command.ts'

@@ -1,6 +1,6 @@
 import { readAclFile } from '../../acl/acl-file.ts'
 import { closeConnectionsOf } from '../../acl/disconnections.ts'
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { NodeServices } from '../../node-services.ts'
 import { ReplyError } from '../../reply-error.ts'
 import type { CommandSpec } from '../command.ts'

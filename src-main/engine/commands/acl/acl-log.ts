@@ -1,5 +1,5 @@
 import type { AclLogEntry } from '../../acl/acl-log.ts'
-import { asciiLower } from '../../ascii.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
 import { readInteger } from '../arguments/integer.ts'
 import type { CommandSpec } from '../command.ts'
 import type { CommandContext } from '../context.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { fitsInt64 } from '../../keyspace/integer-text.ts'
 import { toWide, type WideInteger } from '../../keyspace/wide-integer.ts'
 import { invalidExpire } from '../reply-errors.ts'

@@ -1,5 +1,5 @@
-import { asciiTrimStart } from '../../ascii.ts'
-import type { Bytes } from '../../bytes.ts'
+import { asciiTrimStart } from '../../../shared/ascii.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { integerFromText } from '../../keyspace/integer-text.ts'
 import { notAFloat } from '../reply-errors.ts'
 

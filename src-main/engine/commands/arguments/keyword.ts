@@ -1,5 +1,5 @@
-import { asciiLower } from '../../ascii.ts'
-import type { Bytes } from '../../bytes.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 
 /** Whether an argument is this word, in upper or lower case. `word` must be in lower case. */
 export function isKeyword(argument: Bytes | undefined, word: string): boolean {

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 
 /** The mantissa of an 80-bit long double, in which Redis calculates INCRBYFLOAT on x86. */
 const MANTISSA_BITS = 64

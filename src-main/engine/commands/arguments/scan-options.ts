@@ -1,5 +1,5 @@
-import { asciiLower, asciiUpper } from '../../ascii.ts'
-import type { Bytes } from '../../bytes.ts'
+import { asciiLower, asciiUpper } from '../../../shared/ascii.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { ReplyError } from '../../reply-error.ts'
 import { syntaxError } from '../reply-errors.ts'
 import { GlobPattern } from './glob-pattern.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { readInteger } from '../arguments/integer.ts'
 import { firstKey, type CommandSpec } from '../command.ts'
 import { syntaxError } from '../reply-errors.ts'

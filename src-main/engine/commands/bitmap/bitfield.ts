@@ -3,7 +3,7 @@ import type { CommandContext } from '../context.ts'
 import { checkHoldable, existingString } from '../string/helpers/string-key.ts'
 import { fitBits, readBits, seenBySet, writeBits } from './helpers/bit-integer.ts'
 import { readOperations, type BitfieldOperation } from './helpers/bitfield-operations.ts'
-import { greatest } from '../../extremes.ts'
+import { greatest } from '../../../shared/extremes.ts'
 
 export const bitfield: CommandSpec = {
   name: 'bitfield',

@@ -1,10 +1,10 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { ReplyError } from '../../reply-error.ts'
 import { isKeyword } from '../arguments/keyword.ts'
 import type { CommandSpec } from '../command.ts'
 import { syntaxError } from '../reply-errors.ts'
 import { existingString } from '../string/helpers/string-key.ts'
-import { greatest } from '../../extremes.ts'
+import { greatest } from '../../../shared/extremes.ts'
 
 const OPERATIONS = ['and', 'or', 'xor', 'not'] as const
 type Operation = (typeof OPERATIONS)[number]

@@ -1,4 +1,4 @@
-import { SLOT_COUNT } from '../../key-slot.ts'
+import { SLOT_COUNT } from '../../../shared/key-slot.ts'
 import { ReplyError } from '../../reply-error.ts'
 import { readInteger } from '../arguments/integer.ts'
 import type { CommandSpec } from '../command.ts'

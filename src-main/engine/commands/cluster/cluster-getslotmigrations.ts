@@ -1,5 +1,5 @@
-import { asciiUpper } from '../../ascii.ts'
-import type { Bytes } from '../../bytes.ts'
+import { asciiUpper } from '../../../shared/ascii.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { type MigrationJob, type MigrationState, spansText } from '../../slot-migration/job.ts'
 import type { CommandSpec } from '../command.ts'
 import type { CommandContext } from '../context.ts'

@@ -1,4 +1,4 @@
-import { keySlot } from '../../key-slot.ts'
+import { keySlot } from '../../../shared/key-slot.ts'
 import type { CommandSpec } from '../command.ts'
 import { clusterDoc, clusterOf, TELLS } from './helpers/in-cluster.ts'
 

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { isReplica } from '../../cluster/node.ts'
 import { ReplyError } from '../../reply-error.ts'
 import type { CommandContext } from '../context.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { AdminCommand } from '../../cluster/admin/command.ts'
 import { isReplica } from '../../cluster/node.ts'
 import { ReplyError } from '../../reply-error.ts'

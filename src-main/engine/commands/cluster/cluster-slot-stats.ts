@@ -1,5 +1,5 @@
-import type { Bytes } from '../../bytes.ts'
-import { SLOT_COUNT } from '../../key-slot.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
+import { SLOT_COUNT } from '../../../shared/key-slot.ts'
 import { ReplyError } from '../../reply-error.ts'
 import { readAtLeast } from '../arguments/integer.ts'
 import { shardPrimary } from '../../cluster/node.ts'

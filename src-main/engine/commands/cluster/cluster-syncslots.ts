@@ -1,5 +1,5 @@
-import { asciiLower, asciiUpper } from '../../ascii.ts'
-import type { Bytes } from '../../bytes.ts'
+import { asciiLower, asciiUpper } from '../../../shared/ascii.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { ReplyError } from '../../reply-error.ts'
 import { slotsOfSpans } from '../../slot-migration/slot-spans.ts'
 import type { MigrationRequest } from '../../slot-migration/slot-migrations.ts'

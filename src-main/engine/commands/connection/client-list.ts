@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { ReplyError } from '../../reply-error.ts'
 import type { CommandSpec } from '../command.ts'
 import { syntaxError } from '../reply-errors.ts'

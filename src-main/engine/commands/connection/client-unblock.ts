@@ -1,4 +1,4 @@
-import { asciiLower } from '../../ascii.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
 import { ReplyError } from '../../reply-error.ts'
 import type { CommandSpec } from '../command.ts'
 import { subcommandSyntax } from '../reply-errors.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { Keyspace } from '../../keyspace/keyspace.ts'
 import type { StringForm } from '../../keyspace/string-form.ts'
 import { copyValue, stringEncoding, type Value } from '../../keyspace/value.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { REGISTER_COUNT } from '../../keyspace/hyperloglog/element-register.ts'
 import { cardinalityOf } from '../../keyspace/hyperloglog/hyperloglog.ts'
 import type { CommandSpec } from '../command.ts'

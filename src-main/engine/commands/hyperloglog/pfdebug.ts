@@ -1,5 +1,5 @@
-import { asciiLower } from '../../ascii.ts'
-import type { Bytes } from '../../bytes.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { REGISTER_COUNT } from '../../keyspace/hyperloglog/element-register.ts'
 import type { HyperLogLog } from '../../keyspace/hyperloglog/hyperloglog.ts'
 import { ReplyError } from '../../reply-error.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { ListValue } from '../../keyspace/types/list-value.ts'
 import { ReplyError } from '../../reply-error.ts'
 import { readAtLeast, readInteger } from '../arguments/integer.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { type CommandSpec, firstKey } from '../command.ts'
 import { sendOn } from './publish.ts'
 

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { FailoverRequest } from '../../replication/coordinated-failover.ts'
 import type { Replication } from '../../replication/replication.ts'
 import { ReplyError } from '../../reply-error.ts'

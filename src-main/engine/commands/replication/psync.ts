@@ -1,4 +1,4 @@
-import { asciiLower } from '../../ascii.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
 import { integerFromText } from '../../keyspace/integer-text.ts'
 import { ReplyError } from '../../reply-error.ts'
 import { isKeyword } from '../arguments/keyword.ts'

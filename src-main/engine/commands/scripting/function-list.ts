@@ -1,6 +1,6 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { ReplyError } from '../../reply-error.ts'
-import type { ReplyWriter } from '../../resp/reply-writer.ts'
+import type { ReplyWriter } from '../../../resp/reply-writer.ts'
 import type { Library } from '../../scripting/function-libraries.ts'
 import type { ScriptFunction } from '../../scripting/function-loader.ts'
 import { SCRIPT_FLAGS } from '../../scripting/script-flags.ts'

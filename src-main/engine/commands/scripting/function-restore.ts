@@ -1,5 +1,5 @@
-import { asciiLower } from '../../ascii.ts'
-import type { Bytes } from '../../bytes.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { ReplyError } from '../../reply-error.ts'
 import type { RestorePolicy } from '../../scripting/function-libraries.ts'
 import type { CommandSpec } from '../command.ts'

@@ -1,5 +1,5 @@
-import { asciiLower } from '../../ascii.ts'
-import type { Bytes } from '../../bytes.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { AnyCommand } from '../any-command.ts'
 import type { CommandSpec } from '../command.ts'
 import { syntaxError } from '../reply-errors.ts'

@@ -1,6 +1,6 @@
 import { memoryOverview, type MemoryOverview } from '../../eviction/memory-overview.ts'
 import type { NodeServices } from '../../node-services.ts'
-import type { ReplyWriter } from '../../resp/reply-writer.ts'
+import type { ReplyWriter } from '../../../resp/reply-writer.ts'
 import type { CommandSpec } from '../command.ts'
 
 export const memoryStats: CommandSpec = {

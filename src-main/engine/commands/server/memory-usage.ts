@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { CommandSpec } from '../command.ts'
 import { syntaxError } from '../reply-errors.ts'
 import { readInteger } from '../arguments/integer.ts'

@@ -1,4 +1,4 @@
-import { asciiLower } from '../../ascii.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
 import type { ShutdownRequest } from '../../orderly-shutdown.ts'
 import { ReplyError } from '../../reply-error.ts'
 import type { CommandSpec } from '../command.ts'

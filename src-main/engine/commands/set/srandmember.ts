@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { drawDistinct } from '../../keyspace/member-sampler.ts'
 import type { SetValue } from '../../keyspace/types/set-value.ts'
 import type { Random } from '../../ports/random.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { isKeyword } from '../arguments/keyword.ts'
 import { readMultiPop } from '../arguments/multi-pop.ts'
 import type { CommandSpec } from '../command.ts'

@@ -1,5 +1,5 @@
 import type { SortedSetValue } from '../../keyspace/types/sorted-set-value.ts'
-import { formatDouble } from '../../resp/double.ts'
+import { formatDouble } from '../../../resp/double.ts'
 import { replyScan } from '../arguments/member-scan.ts'
 import { readScanCursor } from '../arguments/scan-options.ts'
 import { firstKey, type CommandSpec } from '../command.ts'

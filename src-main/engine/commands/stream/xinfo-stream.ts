@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { idToBytes } from '../../keyspace/types/stream/id-bytes.ts'
 import { radixTreeNodes } from '../../keyspace/types/stream/radix-tree-size.ts'
 import { GREATEST_ID, idText, LEAST_ID } from '../../keyspace/types/stream/stream-id.ts'

@@ -1,5 +1,5 @@
 import { allKeys, type CommandSpec } from '../command.ts'
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { CommandContext } from '../context.ts'
 import { wrongArity } from '../reply-errors.ts'
 

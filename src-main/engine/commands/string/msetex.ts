@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { readExpiryTimeMs } from '../arguments/expiry-time.ts'
 import { readAtLeast } from '../arguments/integer.ts'
 import type { CommandSpec } from '../command.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { WideInteger } from '../../keyspace/wide-integer.ts'
 import { readExpiryTimeMs } from '../arguments/expiry-time.ts'
 import { isKeyword } from '../arguments/keyword.ts'

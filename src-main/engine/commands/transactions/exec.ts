@@ -1,5 +1,5 @@
 import { loggedDenial, lostRightText } from '../../acl/refusals.ts'
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { ReplyError } from '../../reply-error.ts'
 import type { AnyCommand } from '../any-command.ts'
 import type { CommandSpec } from '../command.ts'

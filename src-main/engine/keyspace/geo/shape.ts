@@ -1,4 +1,4 @@
-import { greatest, least } from '../../extremes.ts'
+import { greatest, least } from '../../../shared/extremes.ts'
 import type { Area, Point } from './cells.ts'
 import { degrees, distanceMeters, EARTH_RADIUS_METERS, northDistanceMeters, radians } from './distance.ts'
 

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 
 /** The number of registers (HLL_REGISTERS). The lowest 14 bits of a hash select one (HLL_P). */
 export const REGISTER_COUNT = 16384

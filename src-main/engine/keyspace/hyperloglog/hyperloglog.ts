@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { DENSE_BYTES, denseRegister, raiseDenseRegister, setDenseRegister } from './dense-registers.ts'
 import { REGISTER_COUNT, registerOf } from './element-register.ts'
 import { emptyHistogram, estimateCardinality, type RegisterHistogram } from './estimate.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { Random } from '../../ports/random.ts'
 import { DEFAULT_ENCODING_LIMITS, type EncodingLimits } from '../encoding-limits.ts'
 import { compareIntegerTexts, isIntegerText } from '../integer-text.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { DEFAULT_ENCODING_LIMITS, type EncodingLimits } from '../encoding-limits.ts'
 import { ScanBuckets } from '../scan-buckets.ts'
 import { ScoreIndex, type EntryVisitor } from './score-index.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { DEFAULT_ENCODING_LIMITS, type EncodingLimits } from '../encoding-limits.ts'
 import { addUint64, type WideInteger } from '../wide-integer.ts'
 import type { ConsumerGroup } from './stream/consumer-group.ts'

@@ -1,10 +1,10 @@
-import { type Bytes, isTooLongToHold, TOO_LONG_TO_HOLD } from '../../bytes.ts'
+import { type Bytes, isTooLongToHold, TOO_LONG_TO_HOLD } from '../../../shared/bytes.ts'
 import { LongBytes } from '../../long-bytes.ts'
 import type { Keyspace } from '../../keyspace/keyspace.ts'
 import { subtractInt64, type WideInteger } from '../../keyspace/wide-integer.ts'
 import type { NodeServices } from '../../node-services.ts'
 import { dumpPayloadBytes } from '../rdb/dump-payload.ts'
-import { requestBytes } from '../../resp/request-bytes.ts'
+import { requestBytes } from '../../../resp/request-bytes.ts'
 import { type TargetConnection, TransferError } from './target-connection.ts'
 
 /** How many times a key that keeps changing is sent. After that, MIGRATE fails for the keys that are left. */

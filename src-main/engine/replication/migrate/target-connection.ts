@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { Clock } from '../../ports/clock.ts'
 import { openEventOf } from '../../ports/dial.ts'
 

@@ -1,4 +1,4 @@
-import { type Bytes, LONGEST_BYTES } from '../../bytes.ts'
+import { type Bytes, LONGEST_BYTES } from '../../../shared/bytes.ts'
 import { RdbFormatError, tooLong } from './rdb-format-error.ts'
 
 /** Reads bytes from front to back and checks every read against the end. */

@@ -1,6 +1,6 @@
-import { asciiLower } from '../../ascii.ts'
-import type { Bytes } from '../../bytes.ts'
-import { formatDouble } from '../../resp/double.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
+import { formatDouble } from '../../../resp/double.ts'
 import type { ByteSource } from './byte-source.ts'
 import { corrupt } from './rdb-format-error.ts'
 

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { HashValue } from '../../keyspace/types/hash-value.ts'
 import { expiriesText } from './field-expiries.ts'
 import { FreezableIterator, largeValue, type ValueOnItsWay } from './large-value.ts'

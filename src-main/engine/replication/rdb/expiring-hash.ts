@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { EncodingLimits } from '../../keyspace/encoding-limits.ts'
 import { HashValue, LATEST_FIELD_EXPIRY_MS } from '../../keyspace/types/hash-value.ts'
 import type { ByteSink } from './byte-sink.ts'
@@ -7,7 +7,7 @@ import { readLength, writeLength } from './length.ts'
 import { decodeListpack } from './listpack.ts'
 import { corrupt, RdbFormatError } from './rdb-format-error.ts'
 import { readBlob, readString, writeString } from './string-encoding.ts'
-import { least } from '../../extremes.ts'
+import { least } from '../../../shared/extremes.ts'
 
 /** The first RDB version with hashes that have expiring fields (Redis 7.4). */
 export const EXPIRING_HASH_RDB_VERSION = 12

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { HashValue } from '../../keyspace/types/hash-value.ts'
 import type { Value } from '../../keyspace/value.ts'
 import { corrupt } from './rdb-format-error.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { EncodingLimits } from '../../keyspace/encoding-limits.ts'
 import { HashValue } from '../../keyspace/types/hash-value.ts'
 import { ListValue } from '../../keyspace/types/list-value.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { ByteSink } from './byte-sink.ts'
 import { writeLength } from './length.ts'
 import { encodeListpack, listpackElementBytes } from './listpack.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { integerFromText } from '../../keyspace/integer-text.ts'
 import { backLengthBytes } from '../../keyspace/types/stream/listpack-text.ts'
 import { ByteSink } from './byte-sink.ts'

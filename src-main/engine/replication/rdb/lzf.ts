@@ -1,4 +1,4 @@
-import { LONGEST_BYTES } from '../../bytes.ts'
+import { LONGEST_BYTES } from '../../../shared/bytes.ts'
 import { corrupt, tooLong } from './rdb-format-error.ts'
 
 const MAX_LITERAL = 32

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { HashValue } from '../../keyspace/types/hash-value.ts'
 import type { ListValue } from '../../keyspace/types/list-value.ts'
 import type { SetValue } from '../../keyspace/types/set-value.ts'

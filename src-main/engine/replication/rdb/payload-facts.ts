@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { HashValue } from '../../keyspace/types/hash-value.ts'
 import { ByteSource } from './byte-source.ts'
 import { crc64 } from './crc64.ts'

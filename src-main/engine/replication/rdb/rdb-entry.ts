@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { Value } from '../../keyspace/value.ts'
 import type { WideInteger } from '../../keyspace/wide-integer.ts'
 

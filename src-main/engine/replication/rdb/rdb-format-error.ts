@@ -1,4 +1,4 @@
-import { LONGEST_BYTES } from '../../bytes.ts'
+import { LONGEST_BYTES } from '../../../shared/bytes.ts'
 
 /**
  * Why serialised data was refused.

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { DEFAULT_ENCODING_LIMITS, type EncodingLimits } from '../../keyspace/encoding-limits.ts'
 import { toWide, type WideInteger } from '../../keyspace/wide-integer.ts'
 import { ByteSource } from './byte-source.ts'

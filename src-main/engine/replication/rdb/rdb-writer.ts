@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { ByteSink } from './byte-sink.ts'
 import { Crc64 } from './crc64.ts'
 import type { EntryOnItsWay } from './entry-on-its-way.ts'

@@ -1,4 +1,4 @@
-import { SLOT_COUNT } from '../../key-slot.ts'
+import { SLOT_COUNT } from '../../../shared/key-slot.ts'
 import type { ByteSource } from './byte-source.ts'
 import { skipModuleFields } from './foreign-object.ts'
 import { readLength, readUint64 } from './length.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { ENTRY_FLAG, FIXED_ELEMENTS } from '../../keyspace/types/stream/entry-cursor.ts'
 import { backLength, elementBytes, ListpackReader } from '../../keyspace/types/stream/listpack-text.ts'
 import { compareIds, type StreamId } from '../../keyspace/types/stream/stream-id.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { ByteSource } from './byte-source.ts'
 import { corrupt } from './rdb-format-error.ts'
 

@@ -1,4 +1,4 @@
-import { asciiUpper } from '../../ascii.ts'
+import { asciiUpper } from '../../../shared/ascii.ts'
 import type { LuaThread } from '../lua/lua-exports.ts'
 import type { LuaMachine } from '../lua/lua-machine.ts'
 import type { LuaTable } from '../lua/lua-table.ts'

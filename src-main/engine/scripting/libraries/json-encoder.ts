@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { LUA, type LuaThread } from '../lua/lua-exports.ts'
 import { generalNumberText } from '../number-text.ts'
 import type { JsonConfig } from './json-config.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { LuaThread } from '../lua/lua-exports.ts'
 import type { LuaMachine } from '../lua/lua-machine.ts'
 import type { LuaTable } from '../lua/lua-table.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { hostFunction } from './host-function.ts'
 import { makeLongJumps } from './long-jumps.ts'
 import { luaModule } from './lua-binary.ts'

@@ -2,7 +2,7 @@ import type { CommandSpec } from '../../commands/command.ts'
 import type { CommandContext } from '../../commands/context.ts'
 import type { Instance } from '../core/instance.ts'
 import { primaryNamed, sentinelOf, sentinelSubcommand, writeInstance, writeInstances } from './subcommand.ts'
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 
 const lists =
   (of: (ctx: CommandContext, name: Bytes) => Iterable<Instance>) =>

@@ -1,5 +1,5 @@
 import { integerFromText } from '../../keyspace/integer-text.ts'
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { ReplyError } from '../../reply-error.ts'
 import type { CommandContext } from '../../commands/context.ts'
 import { isIp } from '../core/address.ts'

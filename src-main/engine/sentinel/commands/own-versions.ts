@@ -1,4 +1,4 @@
-import { asciiLower } from '../../ascii.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
 import type { CommandSpec } from '../../commands/command.ts'
 import type { CommandContext } from '../../commands/context.ts'
 import { publishCommand } from '../../commands/pubsub/publish.ts'

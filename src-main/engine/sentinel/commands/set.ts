@@ -1,5 +1,5 @@
-import { asciiLower } from '../../ascii.ts'
-import type { Bytes } from '../../bytes.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { CommandContext } from '../../commands/context.ts'
 import { integerFromText } from '../../keyspace/integer-text.ts'
 import { ReplyError } from '../../reply-error.ts'

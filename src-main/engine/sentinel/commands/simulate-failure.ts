@@ -1,4 +1,4 @@
-import { asciiLower } from '../../ascii.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
 import { ReplyError } from '../../reply-error.ts'
 import { obey, sentinelSubcommand } from './subcommand.ts'
 

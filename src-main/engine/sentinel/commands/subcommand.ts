@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { CommandSpec } from '../../commands/command.ts'
 import type { CommandContext } from '../../commands/context.ts'
 import { ReplyError } from '../../reply-error.ts'

@@ -1,5 +1,5 @@
-import { asciiLower } from '../../ascii.ts'
-import type { Bytes } from '../../bytes.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 
 /** Where an instance is reached. Never changed in place, because several instances may hold the same one. */
 export interface Address {

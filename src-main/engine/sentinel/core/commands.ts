@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { isSameAddress } from './address.ts'
 import { report } from './events.ts'
 import { startFailover } from './failover.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { type CommandReply, runCommand } from './commands.ts'
 import type { SentinelEffect } from './effects.ts'
 import { report } from './events.ts'

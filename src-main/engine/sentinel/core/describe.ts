@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { announcedHost } from './address.ts'
 import { type Instance, isFailingOver, type OtherSentinel, type Primary, type Replica } from './instance.ts'
 import { pendingCount } from './instance-link.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { LogLevel } from '../../log.ts'
 import { announcedHost } from './address.ts'
 import { type Instance, type Primary, primaryOf } from './instance.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { announcedHost } from './address.ts'
 import { announce, report } from './events.ts'
 import { abandonFailover } from './failover-state.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { ServerRole } from './instance.ts'
 
 /** What a sentinel reads from a server's INFO. A fact that INFO doesn't give is undefined. */

@@ -1,6 +1,6 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { Random } from '../../ports/random.ts'
-import type { RespValue } from '../../resp/reply-value.ts'
+import type { RespValue } from '../../../resp/reply-value.ts'
 import type { SentinelCommand } from './commands.ts'
 
 /** The clock and random source of a step. `nowMs` is wall-clock time. */

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { Address } from './address.ts'
 
 /** What every watched instance has. Times are wall-clock milliseconds, 0 for never. */

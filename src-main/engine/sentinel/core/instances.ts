@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { type Address, addressText } from './address.ts'
 import { addressOf } from './find-address.ts'
 import { createLink } from './instance-link.ts'

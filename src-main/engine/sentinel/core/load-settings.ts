@@ -1,5 +1,5 @@
-import { asciiLower } from '../../ascii.ts'
-import type { Bytes } from '../../bytes.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { Primary } from './instance.ts'
 import { addPrimary, addReplica, addSentinel, type Refusal, refusalText } from './instances.ts'
 import { applyPrimaryChange, type PrimaryOptions, renameCommand } from './primary-changes.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { SentinelCore } from './core.ts'
 import type { SentinelEffect } from './effects.ts'
 import type { SentinelEnv } from './inputs.ts'

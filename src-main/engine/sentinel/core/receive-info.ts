@@ -1,4 +1,4 @@
-import { type Bytes, detached } from '../../bytes.ts'
+import { type Bytes, detached } from '../../../shared/bytes.ts'
 import { report } from './events.ts'
 import { addressOf, leadsTo } from './find-address.ts'
 import { type InfoFacts, readInfo } from './info-facts.ts'

@@ -1,4 +1,4 @@
-import { asciiLower } from '../../ascii.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
 import type { Primary, Replica } from './instance.ts'
 import type { Step } from './step.ts'
 

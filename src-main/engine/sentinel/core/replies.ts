@@ -1,5 +1,5 @@
-import type { Bytes } from '../../bytes.ts'
-import type { RespValue } from '../../resp/reply-value.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
+import type { RespValue } from '../../../resp/reply-value.ts'
 import { receiveHello } from './hello.ts'
 import type { Connection, Instance, OtherSentinel } from './instance.ts'
 import { closeConnection, request } from './links.ts'

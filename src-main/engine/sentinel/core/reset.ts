@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { type Address, isSameAddress } from './address.ts'
 import { report } from './events.ts'
 import { addressOf } from './find-address.ts'

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../bytes.ts'
-import { quoted } from '../../resp/quoted.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
+import { quoted } from '../../../shared/quoting/quoted.ts'
 import { announcedHost, isSameAddress } from './address.ts'
 import { currentAddress, type Primary } from './instance.ts'
 import type { SentinelState } from './state.ts'

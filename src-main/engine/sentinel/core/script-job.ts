@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 
 /** A script that runs or waits to run. */
 export interface ScriptJob {

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { Connection, Primary } from './instance.ts'
 import { defaultPeriods, type Periods } from './periods.ts'
 import type { ScriptJob } from './script-job.ts'

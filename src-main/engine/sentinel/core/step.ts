@@ -1,5 +1,5 @@
-import { asciiLower } from '../../ascii.ts'
-import type { Bytes } from '../../bytes.ts'
+import { asciiLower } from '../../../shared/ascii.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { LogLevel } from '../../log.ts'
 import type { Random } from '../../ports/random.ts'
 import type { ConnectionEffect, ObserverEffect, ScriptEffect, SentinelEffect } from './effects.ts'

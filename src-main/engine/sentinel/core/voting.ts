@@ -1,4 +1,4 @@
-import type { Bytes } from '../../bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { announce } from './events.ts'
 import { followEpoch } from './hello.ts'
 import type { Primary } from './instance.ts'

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../../engine/bytes.ts'
-import { ConnectFailure } from '../../../explorer/connect-failure.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
+import { ConnectFailure } from '../../../client/connect-failure.ts'
 import { clockDifferenceMs } from '../../mover/clock-difference.ts'
 import { refuseTarget, isLastingRefusal } from '../../mover/target-probe.ts'
 import type { StepContext } from '../../operation/operation-context.ts'

@@ -12,7 +12,7 @@ import {
 import { dirname } from 'node:path'
 import { createInterface } from 'node:readline'
 import { crc32 } from 'node:zlib'
-import type { Bytes } from '../../../engine/bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { FOOTER_BYTES } from '../../../engine/replication/rdb/payload-facts.ts'
 import { makePrivateFolder } from '../../operation/data-folder.ts'
 import type { OldSetting } from './source-lock.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../engine/bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { FOOTER_BYTES } from '../../../engine/replication/rdb/payload-facts.ts'
 import { keepAside, unusedFolder } from '../../backup/keep-aside.ts'
 import { readKeys } from '../../backup/key-reader.ts'

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import type { Bytes } from '../../../engine/bytes.ts'
-import { ConnectFailure } from '../../../explorer/connect-failure.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
+import { ConnectFailure } from '../../../client/connect-failure.ts'
 import { scanKeys } from '../../key-scan.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { ImportLiveStep } from '../../plan/step.ts'

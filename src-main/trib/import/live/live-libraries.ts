@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { Bytes } from '../../../engine/bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { keepLibrariesAside, unusedFolder } from '../../backup/keep-aside.ts'
 import type { NamedCode } from '../../backup/library-file.ts'
 import { carryLibraries, presentPrimaries } from '../../carry-libraries.ts'

@@ -1,6 +1,5 @@
-import { formatAddress, sameAddress } from '../../../explorer/address.ts'
-import { ConnectFailure } from '../../../explorer/connect-failure.ts'
-import type { NodeAddress } from '../../../explorer/hop-trace.ts'
+import { formatAddress, sameAddress, type NodeAddress } from '../../../shared/address.ts'
+import { ConnectFailure } from '../../../client/connect-failure.ts'
 import type { OperationContext } from '../../operation/operation-context.ts'
 import { waitFor } from '../../operation/wait-joined.ts'
 import { TribNode } from '../../trib-node.ts'

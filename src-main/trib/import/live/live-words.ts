@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../engine/bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import { counted } from '../../transcript/counted.ts'
 import { keyText } from '../../transcript/key-text.ts'
 import { durationText } from '../../transcript/lines.ts'

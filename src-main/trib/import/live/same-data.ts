@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../engine/bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { placeCopies, sealsAt, takeBackCopies, whatIsThere, type CopyOutcome } from '../../safe-deletion.ts'

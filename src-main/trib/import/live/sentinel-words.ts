@@ -1,4 +1,4 @@
-import { replyBytes, replyItems, type RespValue } from '../../../engine/resp/reply-value.ts'
+import { replyBytes, replyItems, type RespValue } from '../../../resp/reply-value.ts'
 import { TribRefusal } from '../../refusal.ts'
 import { keyText } from '../../transcript/key-text.ts'
 

@@ -1,5 +1,4 @@
-import type { NodeAddress } from '../../../explorer/hop-trace.ts'
-import { formatAddress } from '../../../explorer/address.ts'
+import { type NodeAddress, formatAddress } from '../../../shared/address.ts'
 import { settingOf } from '../../node-settings.ts'
 import { tryMarking, unmarkConnection } from '../../operation/connection-marks.ts'
 import type { OperationContext } from '../../operation/operation-context.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../engine/bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 
 /**
  * A Lua function for the seal of a stream of Redis 8.6 or later. Its DUMP ends with the ids that producers have sent lately (XADD IDMP),

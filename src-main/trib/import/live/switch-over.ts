@@ -1,4 +1,4 @@
-import { sameAddress } from '../../../explorer/address.ts'
+import { sameAddress } from '../../../shared/address.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { TribNode } from '../../trib-node.ts'
 import { readActivity } from '../../verify/activity.ts'

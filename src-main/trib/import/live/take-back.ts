@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../engine/bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import type { ImportLiveStep } from '../../plan/step.ts'
 import { sealsAt, takeBackCopies, type CopyOutcome } from '../../safe-deletion.ts'

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import type { Bytes } from '../../../engine/bytes.ts'
-import { least } from '../../../engine/extremes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
+import { least } from '../../../shared/extremes.ts'
 import type { StepContext } from '../../operation/operation-context.ts'
 import { presentPrimary } from '../../operation/present-primary.ts'
 import type { SlotMove } from '../../plan/plan-primary.ts'

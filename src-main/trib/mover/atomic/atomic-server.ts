@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../engine/bytes.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
 import type { SlotRange } from '../../plan/allocate-slots.ts'
 import type { TribNode } from '../../trib-node.ts'
 

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../../engine/bytes.ts'
-import { replyBytes, replyItems, type RespValue } from '../../../engine/resp/reply-value.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
+import { replyBytes, replyItems, type RespValue } from '../../../resp/reply-value.ts'
 import type { SlotRange } from '../../plan/allocate-slots.ts'
 
 /** The fields of each migration, from an array of field-value lists (RESP2). Undefined for any other reply. */

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../../engine/bytes.ts'
-import { replyItems, type RespValue } from '../../../engine/resp/reply-value.ts'
+import type { Bytes } from '../../../shared/bytes.ts'
+import { replyItems, type RespValue } from '../../../resp/reply-value.ts'
 import type { TribNode } from '../../trib-node.ts'
 import type { AtomicDialect, AtomicServer } from './atomic-server.ts'
 import { redisMigration } from './redis-migration.ts'

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { asciiUpper } from '../../../engine/ascii.ts'
-import { replyBytes, replyItems, type RespValue } from '../../../engine/resp/reply-value.ts'
+import { asciiUpper } from '../../../shared/ascii.ts'
+import { replyBytes, replyItems, type RespValue } from '../../../resp/reply-value.ts'
 import { callsIn, commandStatsOf, successfulCallsIn } from '../../command-calls.ts'
 import { infoOf } from '../../import/live/info-of.ts'
 import type { TribNode } from '../../trib-node.ts'

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { ReplyDecoder } from '../../../../src-main/engine/resp/reply-decoder.ts'
+import { ReplyDecoder } from '../../../../src-main/resp/reply-decoder.ts'
 import { until } from '../../../tools/support/until.ts'
 import { AttackedNode } from './attacked-node.ts'
 

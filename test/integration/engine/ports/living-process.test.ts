@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { isStillAlive, ownMark } from '../../../../src-main/engine/ports/living-process.ts'
+import { isStillAlive, ownMark } from '../../../../src-main/shared/system/living-process.ts'
 
 describe('the mark of a process', () => {
   it('is alive as long as the process is', async () => {

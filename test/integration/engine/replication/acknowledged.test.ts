@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
+import { requestBytes } from '../../../../src-main/resp/request-bytes.ts'
 import { MemoryNetwork } from '../../../unit/engine/replication/in-memory/memory-network.ts'
 import type { MemoryNode } from '../../../unit/engine/replication/in-memory/memory-node.ts'
 import { pairInSync } from './in-memory/pair.ts'

@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
+import { requestBytes } from '../../../../src-main/resp/request-bytes.ts'
 import { until } from '../../../tools/support/until.ts'
 import { RawConnection } from '../server/raw-connection.ts'
 import { startOurs } from './our-node.ts'

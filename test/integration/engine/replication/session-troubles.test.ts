@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { replicationInfo } from '../../../../src-main/engine/replication/info.ts'
-import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
+import { requestBytes } from '../../../../src-main/resp/request-bytes.ts'
 import { FOLLOWED_VERSION } from '../../../../src-main/engine/version.ts'
 import { MemoryNetwork } from '../../../unit/engine/replication/in-memory/memory-network.ts'
 import type { MemoryNode } from '../../../unit/engine/replication/in-memory/memory-node.ts'

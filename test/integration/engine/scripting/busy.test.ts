@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import type { Bytes } from '../../../../src-main/engine/bytes.ts'
+import type { Bytes } from '../../../../src-main/shared/bytes.ts'
 import { replyEnd } from '../commands/differential/reply-tree.ts'
 import { EmbeddedServer } from './embedded-server.ts'
 

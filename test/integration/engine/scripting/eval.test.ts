@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { Bytes } from '../../../../src-main/engine/bytes.ts'
+import type { Bytes } from '../../../../src-main/shared/bytes.ts'
 import { hasRedisServer, RealRedis } from '../commands/differential/real-redis.ts'
 import { EmbeddedServer } from './embedded-server.ts'
 import { evalScripts } from './eval-scripts.ts'

@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
-import type { Bytes } from '../../../../src-main/engine/bytes.ts'
-import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
-import { RequestDecoder } from '../../../../src-main/engine/resp/request-decoder.ts'
+import type { Bytes } from '../../../../src-main/shared/bytes.ts'
+import { requestBytes } from '../../../../src-main/resp/request-bytes.ts'
+import { RequestDecoder } from '../../../../src-main/resp/request-decoder.ts'
 import { until } from '../../../tools/support/until.ts'
 
 /** The other end of a migration, played by the test, which says nothing until it is told to. */

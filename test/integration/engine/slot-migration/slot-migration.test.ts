@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import { until } from '../../../tools/support/until.ts'
 import { RawPeer } from './raw-peer.ts'
 import { TwoPrimaries } from './two-primaries.ts'

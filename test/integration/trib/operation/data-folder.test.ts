@@ -6,7 +6,7 @@ import { tribCommand } from '../../../../src-main/cli/trib.ts'
 import { DEFAULT_MOVE_SETTINGS } from '../../../../src-main/trib/mover/move-settings.ts'
 import { journalPlace } from '../../../../src-main/trib/operation/data-folder.ts'
 import { lockNodes } from '../../../../src-main/trib/operation/node-locks.ts'
-import { startCluster } from '../../explorer/small-cluster.ts'
+import { startCluster } from '../../client/small-cluster.ts'
 import { stopNodes, type TestNode } from '../../../tools/support/redis-nodes.ts'
 import { type Captured, capture } from '../../../unit/trib/capture.ts'
 

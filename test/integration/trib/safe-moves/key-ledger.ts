@@ -1,4 +1,4 @@
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import type { TestNode } from '../../../tools/support/redis-nodes.ts'
 import type { TribCluster } from '../trib-cluster.ts'
 

@@ -1,5 +1,5 @@
 import { onTestFinished } from 'vitest'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import type { ServerKind, TestNode } from '../../../tools/support/redis-nodes.ts'
 import { TribCluster } from '../trib-cluster.ts'
 

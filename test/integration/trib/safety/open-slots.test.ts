@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import { keyFilesIn } from '../../../../src-main/trib/backup/backup-folder.ts'
 import { readKeyFile } from '../../../../src-main/trib/backup/key-files.ts'
 import { backup } from '../../../../src-main/trib/subcommands/backup.ts'

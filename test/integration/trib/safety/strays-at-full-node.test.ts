@@ -1,5 +1,5 @@
 import { expect, onTestFinished } from 'vitest'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import { TribNode } from '../../../../src-main/trib/trib-node.ts'
 import { takeSnapshot } from '../../../../src-main/trib/verify/snapshot.ts'
 import { judge } from '../../../../src-main/trib/verify/verdict.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import { runTrib } from '../../../../src-main/trib/command-line/run.ts'
 import * as hiddenKeys from '../../../../src-main/trib/preflight/hidden-keys.ts'
 import * as moves from '../../../../src-main/trib/preflight/moves.ts'

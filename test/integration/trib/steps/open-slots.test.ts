@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import { performStep, undoStep } from '../../../../src-main/trib/steps/step-specs.ts'
 import { Seeded } from '../../../tools/fuzz/seeded.ts'
 import { drawPeopleKeys } from '../../../tools/support/people-data/people-keys.ts'

@@ -9,7 +9,7 @@ import { tagOfSlot } from '../../../tools/support/people-data/slot-tags.ts'
 import { mixedCluster, temporaryFolder, trib } from '../../../unit/trib/command-line/paper-trib.ts'
 import type { PaperCluster } from '../../../unit/trib/steps/paper/paper-cluster.ts'
 import type { PaperNode } from '../../../unit/trib/steps/paper/paper-node.ts'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 
 let cluster: PaperCluster
 let first: PaperNode

@@ -1,9 +1,9 @@
 import { Cluster } from 'ioredis'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
-import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
-import { bytesFromText } from '../../../../src-main/engine/text.ts'
-import type { NodeAddress } from '../../../../src-main/explorer/hop-trace.ts'
-import { NodeConnection } from '../../../../src-main/explorer/node-connection.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
+import { requestBytes } from '../../../../src-main/resp/request-bytes.ts'
+import { bytesFromText } from '../../../../src-main/shared/text.ts'
+import type { NodeAddress } from '../../../../src-main/shared/address.ts'
+import { NodeConnection } from '../../../../src-main/client/node-connection.ts'
 
 export const KEY_COUNT = 1_000_000
 export const LARGE_KEY = 'report:large'

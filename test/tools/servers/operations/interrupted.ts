@@ -1,5 +1,5 @@
-import { SLOT_COUNT } from '../../../../src-main/engine/key-slot.ts'
-import { countSlots, parseClusterNodes } from '../../../../src-main/explorer/cluster-nodes-text.ts'
+import { SLOT_COUNT } from '../../../../src-main/shared/key-slot.ts'
+import { countSlots, parseClusterNodes } from '../../../../src-main/client/replies/nodes.ts'
 import { isMixed } from '../../support/kind-data.ts'
 import { until } from '../../support/until.ts'
 import { Complained, Refused } from '../complaint.ts'

@@ -1,4 +1,4 @@
-import { SLOT_COUNT } from '../../../../src-main/engine/key-slot.ts'
+import { SLOT_COUNT } from '../../../../src-main/shared/key-slot.ts'
 import { hasFunctions, isLoadable } from '../../support/kind-data.ts'
 import { loadLibrary } from '../../support/people-data/libraries.ts'
 import { untilClusterOk } from '../../support/redis-nodes.ts'

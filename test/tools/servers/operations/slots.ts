@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { SLOT_COUNT } from '../../../../src-main/engine/key-slot.ts'
+import { SLOT_COUNT } from '../../../../src-main/shared/key-slot.ts'
 import { SlotWorker, TAGS } from '../../../integration/trib/slot-worker.ts'
 import { Complained } from '../complaint.ts'
 import type { KindCluster } from '../kind-cluster.ts'

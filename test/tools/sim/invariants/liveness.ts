@@ -1,4 +1,4 @@
-import { SLOT_COUNT } from '../../../../src-main/engine/key-slot.ts'
+import { SLOT_COUNT } from '../../../../src-main/shared/key-slot.ts'
 import { type ClusterNode, countWorkingReplicas, isPrimary } from '../../../../src-main/engine/cluster/node.ts'
 import type { SimNode } from '../../../../src-main/simulator/sim-node.ts'
 import type { World } from '../../../../src-main/simulator/world.ts'

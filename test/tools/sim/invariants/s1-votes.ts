@@ -1,7 +1,7 @@
 import { readU64 } from '../../../../src-main/engine/bus/big-endian.ts'
 import { messageTypeOf } from '../../../../src-main/engine/bus/decode.ts'
 import { AT } from '../../../../src-main/engine/bus/layout.ts'
-import type { Bytes } from '../../../../src-main/engine/bytes.ts'
+import type { Bytes } from '../../../../src-main/shared/bytes.ts'
 import type { SimNode } from '../../../../src-main/simulator/sim-node.ts'
 import type { Checker, World } from '../../../../src-main/simulator/world.ts'
 

@@ -1,7 +1,7 @@
 import { AT } from '../../../../src-main/engine/bus/layout.ts'
 import { readU64 } from '../../../../src-main/engine/bus/big-endian.ts'
 import { messageTypeOf } from '../../../../src-main/engine/bus/decode.ts'
-import type { Bytes } from '../../../../src-main/engine/bytes.ts'
+import type { Bytes } from '../../../../src-main/shared/bytes.ts'
 import type { ClusterEvent } from '../../../../src-main/engine/cluster/events.ts'
 import type { StepResult } from '../../../../src-main/engine/cluster/core.ts'
 import type { ClusterInput } from '../../../../src-main/engine/cluster/inputs.ts'

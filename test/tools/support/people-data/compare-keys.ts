@@ -1,4 +1,4 @@
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import type { KeyState } from './key-state.ts'
 import type { HeldKey, ServerData } from './server-data.ts'
 

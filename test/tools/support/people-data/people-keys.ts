@@ -1,4 +1,4 @@
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import type { Seeded } from '../../fuzz/seeded.ts'
 import type { NewType } from '../kind-data.ts'
 import { drawNewValue } from './new-values.ts'

@@ -1,4 +1,4 @@
-import { keySlot, SLOT_COUNT } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot, SLOT_COUNT } from '../../../../src-main/shared/key-slot.ts'
 
 let tags: readonly string[] | undefined
 

@@ -6,7 +6,7 @@ import { Config } from '../../../../src-main/engine/config/config.ts'
 import { plainText } from '../../../../src-main/engine/config/plain-text.ts'
 import { folderDisk } from '../../../../src-main/engine/ports/folder-disk.ts'
 import { systemConfigFiles } from '../../../../src-main/engine/ports/system-config-files.ts'
-import { bytesFromText } from '../../../../src-main/engine/text.ts'
+import { bytesFromText } from '../../../../src-main/shared/text.ts'
 import { readUsers } from '../../../../src-main/sandbox/access/users.ts'
 import { SAVED_FORMS } from '../../../tools/support/saved-forms.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import { KeySlots } from '../../../../src-main/engine/keyspace/key-slots.ts'
 import { KeyTable } from '../../../../src-main/engine/keyspace/key-table.ts'
 

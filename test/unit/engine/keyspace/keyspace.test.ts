@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import { Keyspace } from '../../../../src-main/engine/keyspace/keyspace.ts'
 import { HashValue } from '../../../../src-main/engine/keyspace/types/hash-value.ts'
 import { SeededRandom, TestClock } from '../commands/differential/embedded-executor.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { loadAtOnce } from '../../../../src-main/engine/persistence/load-turns.ts'
-import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
+import { requestBytes } from '../../../../src-main/resp/request-bytes.ts'
 import { snapshotNow } from '../../../../src-main/engine/replication/snapshot.ts'
 import { KeptDataset, START_MS } from './kept-dataset.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type AofEnd, readAof } from '../../../../src-main/engine/persistence/aof-reader.ts'
-import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
+import { requestBytes } from '../../../../src-main/resp/request-bytes.ts'
 
 function read(text: string, pieceBytes: number): { commands: (readonly string[])[]; end: AofEnd } {
   const bytes = Buffer.from(text, 'latin1')

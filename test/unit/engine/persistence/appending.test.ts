@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
+import { requestBytes } from '../../../../src-main/resp/request-bytes.ts'
 import { PHRASES } from '../../../tools/support/people-data/people-values.ts'
 import { KeptDataset, START_MS } from './kept-dataset.ts'
 

@@ -3,7 +3,7 @@ import { Config } from '../../../../src-main/engine/config/config.ts'
 import { backgroundSavesOf } from '../../../../src-main/engine/persistence/background-saves.ts'
 import { StartupLoad } from '../../../../src-main/engine/persistence/startup-load.ts'
 import type { Replication } from '../../../../src-main/engine/replication/replication.ts'
-import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
+import { requestBytes } from '../../../../src-main/resp/request-bytes.ts'
 import { KeptDataset, START_MS } from './kept-dataset.ts'
 
 const ID = 'b'.repeat(40)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { CommandStream } from '../../../../src-main/engine/replication/command-stream.ts'
-import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
+import { requestBytes } from '../../../../src-main/resp/request-bytes.ts'
 
 function recorded(): { stream: CommandStream; events: string[]; applied: () => number } {
   const events: string[] = []

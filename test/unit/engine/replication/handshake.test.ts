@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Handshake, type HandshakeFacts } from '../../../../src-main/engine/replication/handshake.ts'
-import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
+import { requestBytes } from '../../../../src-main/resp/request-bytes.ts'
 
 const FACTS: HandshakeFacts = {
   user: '',

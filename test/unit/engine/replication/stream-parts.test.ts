@@ -4,7 +4,7 @@ import { CommandStream } from '../../../../src-main/engine/replication/command-s
 import { ReplicationHistory, type StreamPosition } from '../../../../src-main/engine/replication/history.ts'
 import { effectiveOutputLimit, outputLimitOf } from '../../../../src-main/engine/replication/output-limit.ts'
 import { positionFields, positionOf } from '../../../../src-main/engine/replication/position-fields.ts'
-import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
+import { requestBytes } from '../../../../src-main/resp/request-bytes.ts'
 import { StreamBuffer } from '../../../../src-main/engine/replication/stream-buffer.ts'
 import { SyncedOffset } from '../../../../src-main/engine/replication/synced-offset.ts'
 import { Seeded } from '../../../tools/fuzz/seeded.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Bytes } from '../../../../src-main/engine/bytes.ts'
+import type { Bytes } from '../../../../src-main/shared/bytes.ts'
 import { Config } from '../../../../src-main/engine/config/config.ts'
 import type { Disk } from '../../../../src-main/engine/ports/disk.ts'
 

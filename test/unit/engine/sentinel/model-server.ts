@@ -1,6 +1,6 @@
-import type { Bytes } from '../../../../src-main/engine/bytes.ts'
+import type { Bytes } from '../../../../src-main/shared/bytes.ts'
 import type { Random } from '../../../../src-main/engine/ports/random.ts'
-import type { RespValue } from '../../../../src-main/engine/resp/reply-value.ts'
+import type { RespValue } from '../../../../src-main/resp/reply-value.ts'
 
 export const bulk = (bytes: Bytes): RespValue => ({ type: 'bulk', bytes })
 export const simple = (text: Bytes): RespValue => ({ type: 'simple', text })

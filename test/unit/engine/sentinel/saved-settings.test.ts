@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Bytes } from '../../../../src-main/engine/bytes.ts'
-import { splitInlineArguments } from '../../../../src-main/engine/resp/inline.ts'
+import type { Bytes } from '../../../../src-main/shared/bytes.ts'
+import { splitInlineArguments } from '../../../../src-main/shared/quoting/inline.ts'
 import { LineError, openCore } from '../../../../src-main/engine/sentinel/core/open-core.ts'
 import type { SentinelCore } from '../../../../src-main/engine/sentinel/core/core.ts'
 import { seededRandom } from '../cluster/seeded-random.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Bytes } from '../../../../src-main/engine/bytes.ts'
+import type { Bytes } from '../../../../src-main/shared/bytes.ts'
 import type { CommandReply } from '../../../../src-main/engine/sentinel/core/commands.ts'
 import { settledGroup, typesOf } from './settled-group.ts'
 import type { VirtualSentinel, VirtualSentinels } from './virtual-sentinels.ts'

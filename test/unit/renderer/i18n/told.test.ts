@@ -3,7 +3,7 @@ import {
   ConnectFailure,
   type ConnectFailureReason,
   failureOfError,
-} from '../../../../src-main/explorer/connect-failure.ts'
+} from '../../../../src-main/client/connect-failure.ts'
 import { toldZh } from '../../../../src-renderer/i18n/told-zh.ts'
 
 const REASONS: Readonly<Record<ConnectFailureReason, string>> = {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { en } from '../../../../src-renderer/i18n/en.ts'
 import { troubleText } from '../../../../src-renderer/i18n/trouble-words.ts'
 import { zhCN } from '../../../../src-renderer/i18n/zh-CN.ts'
-import { ConnectFailure } from '../../../../src-main/explorer/connect-failure.ts'
+import { ConnectFailure } from '../../../../src-main/client/connect-failure.ts'
 
 const failure = new ConnectFailure('unreachable', { host: '127.0.0.1', port: 7001 }, 'Connection refused')
 const node = {

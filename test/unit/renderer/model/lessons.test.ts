@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Topology, TopologyNode } from '../../../../src-main/contract/model.ts'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import { en } from '../../../../src-renderer/i18n/en.ts'
 import { stepWords } from '../../../../src-renderer/i18n/trial-words.ts'
 import { zhCN } from '../../../../src-renderer/i18n/zh-CN.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parseCliOptions } from '../../../../src-main/cli/cli-options.ts'
-import { exportText, readProfiles } from '../../../../src-main/explorer/connect/profile-text.ts'
+import { exportText, readProfiles } from '../../../../src-main/profiles/profile-text.ts'
 import { parseAddressList, readAddressInput } from '../../../../src-renderer/model/address-input.ts'
 import {
   type ConnectFields,

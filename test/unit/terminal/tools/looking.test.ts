@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { spectrumRow } from '../../../../src-main/terminal/tools/latency-spectrum.ts'
 import { sizeText } from '../../../../src-main/terminal/tools/stat.ts'
 import { twoPlaces } from '../../../../src-main/terminal/tools/tool.ts'
-import type { Answer, Said } from '../../explorer/memory-nodes.ts'
+import type { Answer, Said } from '../../client/memory-nodes.ts'
 import { useStillTime } from '../../../tools/support/still-time.ts'
 import { HOST, moved, nodeLine, oneServer, tool, twoPrimaries, workOf } from './two-primaries.ts'
 

@@ -1,10 +1,10 @@
 import { Readable } from 'node:stream'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import { readOption } from '../../../../src-main/terminal/option-table.ts'
 import { runTool } from '../../../../src-main/terminal/tools/run-tool.ts'
 import type { ToolConsole } from '../../../../src-main/terminal/tools/tool.ts'
 import { defaultToolOptions, TOOL_OPTIONS } from '../../../../src-main/terminal/tools/tool-options.ts'
-import { type Answer, MemoryNodes, nodeAt, OK, type Said } from '../../explorer/memory-nodes.ts'
+import { type Answer, MemoryNodes, nodeAt, OK, type Said } from '../../client/memory-nodes.ts'
 
 export const HOST = nodeAt(1).host
 /** Keys `b` and `c` belong to node 1, and `a` to node 2. */

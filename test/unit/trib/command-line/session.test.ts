@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { NetworkPath } from '../../../../src-main/explorer/connect/network-path.ts'
+import { NetworkPath } from '../../../../src-main/client/transport/network-path.ts'
 import type { Progress, TribEvent } from '../../../../src-main/trib/api.ts'
 import { parseTribArguments, plainWords } from '../../../../src-main/trib/command-line/arguments.ts'
 import type { TribConsole } from '../../../../src-main/trib/command-line/console.ts'

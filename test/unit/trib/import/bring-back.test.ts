@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import { MovedKeys } from '../../../../src-main/trib/import/moved-keys.ts'
 import { undoStep } from '../../../../src-main/trib/steps/step-specs.ts'
 import { temporaryFolder } from '../command-line/paper-trib.ts'

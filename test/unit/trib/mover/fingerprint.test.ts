@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
+import { requestBytes } from '../../../../src-main/resp/request-bytes.ts'
 import { fingerprint, fingerprintOf } from '../../../../src-main/trib/mover/fingerprint.ts'
 import type { KeyCopy } from '../../../../src-main/trib/mover/restore-request.ts'
 import { bulksOf } from '../../../../src-main/trib/mover/slot-texts.ts'

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import type { MoveMeter } from '../../../../src-main/trib/mover/move-meter.ts'
 import { canCopySlots, SlotCopier } from '../../../../src-main/trib/mover/slot-copier.ts'
 import { DataCluster } from './data/data-cluster.ts'

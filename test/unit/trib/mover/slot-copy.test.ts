@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import type { Bytes } from '../../../../src-main/engine/bytes.ts'
+import type { Bytes } from '../../../../src-main/shared/bytes.ts'
 import type { TribEvent } from '../../../../src-main/trib/event.ts'
 import { type CopyOutcome, SlotCopy } from '../../../../src-main/trib/mover/slot-copy.ts'
 import { SlotTextReader } from '../../../../src-main/trib/mover/slot-texts.ts'

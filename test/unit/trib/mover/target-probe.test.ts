@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import {
   isLastingRefusal,
   refuseFullTarget,

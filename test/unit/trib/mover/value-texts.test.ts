@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import type { Bytes } from '../../../../src-main/engine/bytes.ts'
+import type { Bytes } from '../../../../src-main/shared/bytes.ts'
 import { typesOf, valueTexts } from '../../../../src-main/trib/mover/value-texts.ts'
 import { DataCluster } from './data/data-cluster.ts'
 import type { DataServer } from './data/data-server.ts'

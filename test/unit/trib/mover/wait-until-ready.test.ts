@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { parseClusterNodes, parseInfoFields } from '../../../../src-main/explorer/cluster-nodes-text.ts'
+import { parseClusterNodes } from '../../../../src-main/client/replies/nodes.ts'
+import { parseInfoFields } from '../../../../src-main/client/replies/info.ts'
 import { rivalEpoch as rivalEpochOf } from '../../../../src-main/trib/mover/wait-until-ready.ts'
 import type { NodeView } from '../../../../src-main/trib/trib-node.ts'
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { ConnectFailure } from '../../../../src-main/explorer/connect-failure.ts'
+import { ConnectFailure } from '../../../../src-main/client/connect-failure.ts'
 import type { TribEvent } from '../../../../src-main/trib/event.ts'
 import { Executor } from '../../../../src-main/trib/operation/executor.ts'
 import type { JournalRecord, JournalState } from '../../../../src-main/trib/operation/journal-record.ts'

@@ -1,7 +1,7 @@
 import { Duplex } from 'node:stream'
-import { RequestDecoder } from '../../../../src-main/engine/resp/request-decoder.ts'
-import { ConnectFailure } from '../../../../src-main/explorer/connect-failure.ts'
-import { NetworkPath } from '../../../../src-main/explorer/connect/network-path.ts'
+import { RequestDecoder } from '../../../../src-main/resp/request-decoder.ts'
+import { ConnectFailure } from '../../../../src-main/client/connect-failure.ts'
+import { NetworkPath } from '../../../../src-main/client/transport/network-path.ts'
 import type { PlannedNode } from '../../../../src-main/trib/plan/operation-plan.ts'
 
 /** A number, a text, an error, nothing, or several of them. */

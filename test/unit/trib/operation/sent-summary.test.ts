@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { requestBytes } from '../../../../src-main/engine/resp/request-bytes.ts'
+import { requestBytes } from '../../../../src-main/resp/request-bytes.ts'
 import { SentSummary } from '../../../../src-main/trib/operation/sent-summary.ts'
 import { migrateCommand } from '../../../../src-main/trib/mover/migrate-command.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RespValue } from '../../../../src-main/engine/resp/reply-value.ts'
+import type { RespValue } from '../../../../src-main/resp/reply-value.ts'
 import { databaseSizes } from '../../../../src-main/trib/databases.ts'
 import type { MigrationEnds } from '../../../../src-main/trib/mover/atomic/atomic-server.ts'
 import { redisMigration } from '../../../../src-main/trib/mover/atomic/redis-migration.ts'

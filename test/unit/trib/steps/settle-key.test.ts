@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import { performStep } from '../../../../src-main/trib/steps/step-specs.ts'
 import { PHRASES } from '../../../tools/support/people-data/people-values.ts'
 import { PaperCluster } from './paper/paper-cluster.ts'

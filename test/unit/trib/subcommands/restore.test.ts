@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import { libraryLines } from '../../../../src-main/trib/backup/library-file.ts'
 import { storedLine, type StoredKey } from '../../../../src-main/trib/backup/stored-key.ts'
 import { tagOfSlot } from '../../../tools/support/people-data/slot-tags.ts'

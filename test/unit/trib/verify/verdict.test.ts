@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { keySlot } from '../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import type { SampledKey } from '../../../../src-main/trib/key-sample.ts'
 import { readingOf } from '../../../../src-main/trib/verify/activity.ts'
 import { firstReading, withReading, type NodeActivity } from '../../../../src-main/trib/verify/activity-log.ts'

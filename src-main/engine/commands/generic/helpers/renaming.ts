@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { CommandContext } from '../../context.ts'
 import { noSuchKey } from '../../reply-errors.ts'
 import { moveKey } from './key-place.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { Keyspace } from '../../../keyspace/keyspace.ts'
 import { HashValue } from '../../../keyspace/types/hash-value.ts'
 

@@ -1,5 +1,5 @@
-import { asciiTrimStart } from '../../../ascii.ts'
-import type { Bytes } from '../../../bytes.ts'
+import { asciiTrimStart } from '../../../../shared/ascii.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { ListValue } from '../../../keyspace/types/list-value.ts'
 import { SetValue } from '../../../keyspace/types/set-value.ts'
 import { SortedSetValue } from '../../../keyspace/types/sorted-set-value.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { subtractInt64, toWide, type WideInteger } from '../../../keyspace/wide-integer.ts'
 import type { CommandContext } from '../../context.ts'
 

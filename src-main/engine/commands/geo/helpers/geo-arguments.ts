@@ -1,5 +1,5 @@
-import { asciiLower } from '../../../ascii.ts'
-import type { Bytes } from '../../../bytes.ts'
+import { asciiLower } from '../../../../shared/ascii.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { LATITUDE_LIMIT, LONGITUDE_LIMIT, type Point } from '../../../keyspace/geo/cells.ts'
 import { ReplyError } from '../../../reply-error.ts'
 import { fixedPoint } from '../../arguments/fixed-point.ts'

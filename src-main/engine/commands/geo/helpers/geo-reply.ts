@@ -1,5 +1,5 @@
 import type { Point } from '../../../keyspace/geo/cells.ts'
-import type { ReplyWriter } from '../../../resp/reply-writer.ts'
+import type { ReplyWriter } from '../../../../resp/reply-writer.ts'
 import { humanDouble } from '../../arguments/fixed-point.ts'
 
 const DECIMALS_SCALE = 10000

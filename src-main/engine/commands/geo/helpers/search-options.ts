@@ -1,5 +1,5 @@
-import { asciiLower } from '../../../ascii.ts'
-import type { Bytes } from '../../../bytes.ts'
+import { asciiLower } from '../../../../shared/ascii.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { Point } from '../../../keyspace/geo/cells.ts'
 import { pointOf } from '../../../keyspace/geo/geo-score.ts'
 import { centerOf, type Shape } from '../../../keyspace/geo/shape.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { Cell, Point } from '../../../keyspace/geo/cells.ts'
 import { pointOf, scoresIn } from '../../../keyspace/geo/geo-score.ts'
 import { cellsCovering } from '../../../keyspace/geo/search-cells.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { fitsInt64 } from '../../../keyspace/integer-text.ts'
 import { LATEST_FIELD_EXPIRY_MS } from '../../../keyspace/types/hash-value.ts'
 import type { ExpiryUnit } from '../../arguments/expiry-time.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { type HashValue, LATEST_FIELD_EXPIRY_MS } from '../../../keyspace/types/hash-value.ts'
 import { ReplyError } from '../../../reply-error.ts'
 import type { ExpiryUnit } from '../../arguments/expiry-time.ts'

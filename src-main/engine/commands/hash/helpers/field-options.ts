@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { ReplyError } from '../../../reply-error.ts'
 import { readInteger } from '../../arguments/integer.ts'
 import { isKeyword } from '../../arguments/keyword.ts'

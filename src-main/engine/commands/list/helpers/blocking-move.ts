@@ -1,5 +1,5 @@
 import { mayBlock } from '../../../blocking/may-block.ts'
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { CommandContext } from '../../context.ts'
 import { existingList, type ListEnd } from './list-key.ts'
 import { moveElement } from './moving.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { mayBlock } from '../../../blocking/may-block.ts'
 import { readBlockingTimeoutMs } from '../../arguments/blocking-timeout.ts'
 import type { CommandContext } from '../../context.ts'

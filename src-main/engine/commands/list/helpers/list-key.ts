@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { Keyspace } from '../../../keyspace/keyspace.ts'
 import { ListValue } from '../../../keyspace/types/list-value.ts'
 import { isKeyword } from '../../arguments/keyword.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { CommandContext } from '../../context.ts'
 import { existingList, listShrunk, popEvent, popOne, pushTo, type ListEnd } from './list-key.ts'
 

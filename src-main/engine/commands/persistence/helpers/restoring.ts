@@ -1,5 +1,5 @@
-import { asciiLower } from '../../../ascii.ts'
-import type { Bytes } from '../../../bytes.ts'
+import { asciiLower } from '../../../../shared/ascii.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { Value } from '../../../keyspace/value.ts'
 import { addInt64 } from '../../../keyspace/wide-integer.ts'
 import { decodeDumpPayload, isIntactDumpPayload } from '../../../replication/rdb/dump-payload.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 
 /** Whether the argument is SYNC, ASYNC or missing. */
 export function isFlushMode(word: Bytes | undefined): boolean {

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { ByteSink } from '../../../replication/rdb/byte-sink.ts'
 import { ByteSource } from '../../../replication/rdb/byte-source.ts'
 import { crc64 } from '../../../replication/rdb/crc64.ts'

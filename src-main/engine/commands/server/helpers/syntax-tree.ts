@@ -1,5 +1,5 @@
-import { asciiLower } from '../../../ascii.ts'
-import { anyOf } from '../../../text-patterns.ts'
+import { asciiLower } from '../../../../shared/ascii.ts'
+import { anyOf } from '../../../../shared/text-patterns.ts'
 
 /** One argument of a command, as COMMAND DOCS describes it. */
 export interface ArgumentNode {

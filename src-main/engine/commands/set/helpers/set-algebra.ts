@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { SetValue } from '../../../keyspace/types/set-value.ts'
 import type { CommandContext } from '../../context.ts'
 import { existingSet } from './set-key.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { Keyspace } from '../../../keyspace/keyspace.ts'
 import { SetValue } from '../../../keyspace/types/set-value.ts'
 import { wrongType } from '../../reply-errors.ts'

@@ -1,5 +1,5 @@
 import { mayBlock } from '../../../blocking/may-block.ts'
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { readBlockingTimeoutMs } from '../../arguments/blocking-timeout.ts'
 import type { CommandContext } from '../../context.ts'
 import { replyEntries, takeEntries, type ScoreEnd } from './popping.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { NEVER_COMPACT } from '../../../keyspace/encoding-limits.ts'
 import { SetValue } from '../../../keyspace/types/set-value.ts'
 import { SortedSetValue } from '../../../keyspace/types/sorted-set-value.ts'

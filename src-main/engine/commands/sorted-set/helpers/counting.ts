@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { EntryRange } from '../../arguments/range-bound.ts'
 import type { CommandContext } from '../../context.ts'
 import { existingSortedSet, ranksWithin } from './sorted-set-key.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { SortedSetValue } from '../../../keyspace/types/sorted-set-value.ts'
 import { ReplyError } from '../../../reply-error.ts'
 import { indexRange, type IndexRange } from '../../arguments/index-range.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { Keyspace } from '../../../keyspace/keyspace.ts'
 import { SortedSetValue } from '../../../keyspace/types/sorted-set-value.ts'
 import type { IndexRange } from '../../arguments/index-range.ts'

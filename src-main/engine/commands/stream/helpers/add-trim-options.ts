@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { GREATEST_ID, idText, type StreamId } from '../../../keyspace/types/stream/stream-id.ts'
 import type { TrimRule } from '../../../keyspace/types/stream/stream-trim.ts'
 import type { StreamValue } from '../../../keyspace/types/stream-value.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { ConsumerGroup } from '../../../keyspace/types/stream/consumer-group.ts'
 import { LEAST_ID, type StreamId } from '../../../keyspace/types/stream/stream-id.ts'
 import type { StreamValue } from '../../../keyspace/types/stream-value.ts'

@@ -1,5 +1,5 @@
 import { mayBlock } from '../../../blocking/may-block.ts'
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { Consumer, ConsumerGroup } from '../../../keyspace/types/stream/consumer-group.ts'
 import { compareIds, GREATEST_ID, idAfter, LEAST_ID, type StreamId } from '../../../keyspace/types/stream/stream-id.ts'
 import type { StreamValue } from '../../../keyspace/types/stream-value.ts'

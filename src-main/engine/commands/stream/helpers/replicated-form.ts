@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { ConsumerGroup, PendingEntry } from '../../../keyspace/types/stream/consumer-group.ts'
 import { idText } from '../../../keyspace/types/stream/stream-id.ts'
 

@@ -1,7 +1,7 @@
 import type { EntryCursor } from '../../../keyspace/types/stream/entry-cursor.ts'
 import { idText, type StreamId } from '../../../keyspace/types/stream/stream-id.ts'
 import type { StreamValue } from '../../../keyspace/types/stream-value.ts'
-import { ReplyWriter } from '../../../resp/reply-writer.ts'
+import { ReplyWriter } from '../../../../resp/reply-writer.ts'
 import type { CommandContext } from '../../context.ts'
 
 /** Replies with an entry: its id, and its fields and values. */

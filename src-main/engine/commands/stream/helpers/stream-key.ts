@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { Keyspace } from '../../../keyspace/keyspace.ts'
 import type { ConsumerGroup } from '../../../keyspace/types/stream/consumer-group.ts'
 import { StreamValue } from '../../../keyspace/types/stream-value.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { integerFromText } from '../../../keyspace/integer-text.ts'
 import type { WideInteger } from '../../../keyspace/wide-integer.ts'
 import { ReplyError } from '../../../reply-error.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 
 /** A run of bytes that both strings contain, with its first and last index in each. */
 export interface CommonRange {

@@ -1,4 +1,4 @@
-import { type Bytes, LONGEST_VALUE_BYTES } from '../../../bytes.ts'
+import { type Bytes, LONGEST_VALUE_BYTES } from '../../../../shared/bytes.ts'
 import type { Keyspace } from '../../../keyspace/keyspace.ts'
 import { ReplyError } from '../../../reply-error.ts'
 import type { CommandContext } from '../../context.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import type { WideInteger } from '../../wide-integer.ts'
 import { IdIndex } from './id-index.ts'
 import type { StreamId } from './stream-id.ts'

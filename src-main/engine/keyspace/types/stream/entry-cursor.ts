@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { addUint64, type WideInteger } from '../../wide-integer.ts'
 import { ListpackReader } from './listpack-text.ts'
 import type { StreamId } from './stream-id.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { toWide, type WideInteger } from '../../wide-integer.ts'
 import type { StreamId } from './stream-id.ts'
 

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { integerFromText } from '../../integer-text.ts'
 import { toWide, type WideInteger } from '../../wide-integer.ts'
 

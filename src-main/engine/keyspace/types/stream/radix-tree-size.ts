@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { ID_BYTES } from './id-bytes.ts'
 
 /**

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { addUint64, subtractInt64, toWide, uint64FromText, UINT64_MAX, type WideInteger } from '../../wide-integer.ts'
 
 /** The id of a stream entry: Unix milliseconds and a sequence number for entries of the same millisecond, both unsigned 64-bit integers. */

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../bytes.ts'
+import type { Bytes } from '../../../../shared/bytes.ts'
 import { subtractInt64 } from '../../wide-integer.ts'
 import { ENTRY_FLAG, EntryCursor, type EntryVisitor, FIXED_ELEMENTS } from './entry-cursor.ts'
 import { integerElement, textElement } from './listpack-text.ts'

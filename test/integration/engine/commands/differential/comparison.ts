@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import type { Bytes } from '../../../../../src-main/engine/bytes.ts'
-import { splitInlineArguments } from '../../../../../src-main/engine/resp/inline.ts'
+import type { Bytes } from '../../../../../src-main/shared/bytes.ts'
+import { splitInlineArguments } from '../../../../../src-main/shared/quoting/inline.ts'
 import { EmbeddedExecutor } from '../../../../unit/engine/commands/differential/embedded-executor.ts'
 import type { RealRedis } from './real-redis.ts'
 import { parseReply, shape, timeless, unordered } from './reply-tree.ts'

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { splitInlineArguments } from '../../../../../src-main/engine/resp/inline.ts'
+import { splitInlineArguments } from '../../../../../src-main/shared/quoting/inline.ts'
 import { EmbeddedExecutor } from '../../../../unit/engine/commands/differential/embedded-executor.ts'
 import { hasRedisServer, RealRedis } from './real-redis.ts'
 import { parseReply } from './reply-tree.ts'

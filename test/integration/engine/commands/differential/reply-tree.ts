@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../../../src-main/engine/bytes.ts'
+import type { Bytes } from '../../../../../src-main/shared/bytes.ts'
 
 /** A reply taken apart: what kind it is, its text, and what it holds. */
 export interface ReplyTree {

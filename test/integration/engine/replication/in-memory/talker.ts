@@ -1,4 +1,4 @@
-import { requestBytes } from '../../../../../src-main/engine/resp/request-bytes.ts'
+import { requestBytes } from '../../../../../src-main/resp/request-bytes.ts'
 import type { MemoryNetwork } from '../../../../unit/engine/replication/in-memory/memory-network.ts'
 import type { MemorySocket } from '../../../../unit/engine/replication/in-memory/memory-socket.ts'
 

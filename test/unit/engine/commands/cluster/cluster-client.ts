@@ -8,7 +8,7 @@ import { Keyspace } from '../../../../../src-main/engine/keyspace/keyspace.ts'
 import { systemClock } from '../../../../../src-main/engine/ports/system-clock.ts'
 import { systemRandom } from '../../../../../src-main/engine/ports/system-random.ts'
 import { ReplyError } from '../../../../../src-main/engine/reply-error.ts'
-import { ReplyWriter } from '../../../../../src-main/engine/resp/reply-writer.ts'
+import { ReplyWriter } from '../../../../../src-main/resp/reply-writer.ts'
 
 /** One client of a node whose bus is closed: the cluster commands with a real core and a real keyspace behind them. */
 export class ClusterClient {

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../../../src-main/engine/bytes.ts'
+import type { Bytes } from '../../../../../src-main/shared/bytes.ts'
 import type { CommandSpec } from '../../../../../src-main/engine/commands/command.ts'
 import type { CommandContext } from '../../../../../src-main/engine/commands/context.ts'
 import { CommandTable } from '../../../../../src-main/engine/commands/table.ts'
@@ -16,7 +16,7 @@ import { Keyspace } from '../../../../../src-main/engine/keyspace/keyspace.ts'
 import type { Clock } from '../../../../../src-main/engine/ports/clock.ts'
 import type { Random } from '../../../../../src-main/engine/ports/random.ts'
 import { ReplyError } from '../../../../../src-main/engine/reply-error.ts'
-import { ReplyWriter } from '../../../../../src-main/engine/resp/reply-writer.ts'
+import { ReplyWriter } from '../../../../../src-main/resp/reply-writer.ts'
 
 export const dataCommands: readonly CommandSpec[] = [
   ...genericCommands,

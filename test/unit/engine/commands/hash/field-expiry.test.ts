@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { splitInlineArguments } from '../../../../../src-main/engine/resp/inline.ts'
+import { splitInlineArguments } from '../../../../../src-main/shared/quoting/inline.ts'
 import { EmbeddedExecutor } from '../differential/embedded-executor.ts'
 
 const NOW_MS = 1_700_000_000_000

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Bytes } from '../../../../../src-main/engine/bytes.ts'
+import type { Bytes } from '../../../../../src-main/shared/bytes.ts'
 import {
   murmurHash64A,
   REGISTER_COUNT,

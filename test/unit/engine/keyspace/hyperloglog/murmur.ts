@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../../../src-main/engine/bytes.ts'
+import type { Bytes } from '../../../../../src-main/shared/bytes.ts'
 
 const MULTIPLIER = 0xc6a4a7935bd1e995n
 /** MULTIPLIER times this is 1, modulo 2^64. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RespValue } from '../../../../../src-main/engine/resp/reply-value.ts'
+import type { RespValue } from '../../../../../src-main/resp/reply-value.ts'
 import { lastingKeysIn, whatIsMissing } from '../../../../../src-main/trib/import/live/key-counts.ts'
 import { clusterWarnings, switchedLines, takenLines } from '../../../../../src-main/trib/import/live/live-words.ts'
 import { mayBeStream } from '../../../../../src-main/trib/import/live/read-copies.ts'

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../../../../src-main/engine/bytes.ts'
-import { keySlot } from '../../../../../src-main/engine/key-slot.ts'
+import type { Bytes } from '../../../../../src-main/shared/bytes.ts'
+import { keySlot } from '../../../../../src-main/shared/key-slot.ts'
 import { Seeded } from '../../../../tools/fuzz/seeded.ts'
 import { drawValue, PHRASES } from '../../../../tools/support/people-data/people-values.ts'
 import type { DataServer } from './data-server.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../../../src-main/engine/bytes.ts'
+import type { Bytes } from '../../../../../src-main/shared/bytes.ts'
 
 /* Replies as they go over the wire. */
 

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { keySlot } from '../../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../../src-main/shared/key-slot.ts'
 import { fingerprint } from '../../../../../src-main/trib/mover/fingerprint.ts'
 import { HAND_OVER_SAME_SCRIPT } from '../../../../../src-main/trib/mover/hand-over-script.ts'
 import { ModelSlots } from './model-slots.ts'

@@ -1,4 +1,4 @@
-import { keySlot } from '../../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../../src-main/shared/key-slot.ts'
 import { rangesOf } from '../../../../../src-main/trib/plan/slot-ranges.ts'
 import type { PaperNode } from './paper-node.ts'
 import type { Reply } from './paper-stream.ts'

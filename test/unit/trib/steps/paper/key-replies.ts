@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { keySlot } from '../../../../../src-main/engine/key-slot.ts'
+import { keySlot } from '../../../../../src-main/shared/key-slot.ts'
 import { ownerOf } from './cluster-replies.ts'
 import type { PaperNode, Session } from './paper-node.ts'
 import type { Reply } from './paper-stream.ts'

@@ -1,5 +1,5 @@
-import { ConnectFailure } from '../../../../../src-main/explorer/connect-failure.ts'
-import { NetworkPath } from '../../../../../src-main/explorer/connect/network-path.ts'
+import { ConnectFailure } from '../../../../../src-main/client/connect-failure.ts'
+import { NetworkPath } from '../../../../../src-main/client/transport/network-path.ts'
 import type { TribEvent } from '../../../../../src-main/trib/event.ts'
 import { MoveMeter } from '../../../../../src-main/trib/mover/move-meter.ts'
 import { DEFAULT_MOVE_SETTINGS } from '../../../../../src-main/trib/mover/move-settings.ts'

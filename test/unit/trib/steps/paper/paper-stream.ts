@@ -1,5 +1,5 @@
 import { Duplex } from 'node:stream'
-import { RequestDecoder } from '../../../../../src-main/engine/resp/request-decoder.ts'
+import { RequestDecoder } from '../../../../../src-main/resp/request-decoder.ts'
 
 /** What a server answers: a text, a number, nothing, a list, or an error. */
 export type Reply = string | number | null | Error | readonly Reply[]

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { Bytes } from '../../../../bytes.ts'
+import type { Bytes } from '../../../../../shared/bytes.ts'
 import type { Keyspace } from '../../../../keyspace/keyspace.ts'
 import { GREATEST_ID, LEAST_ID } from '../../../../keyspace/types/stream/stream-id.ts'
 import type { StreamValue } from '../../../../keyspace/types/stream-value.ts'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../../bytes.ts'
+import type { Bytes } from '../../../../../shared/bytes.ts'
 import { parseMemory } from '../../../../config/number-directive.ts'
 import { ReplyError } from '../../../../reply-error.ts'
 import { floatFromText } from '../../../arguments/float.ts'

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../../../bytes.ts'
-import { keySlot } from '../../../../key-slot.ts'
+import type { Bytes } from '../../../../../shared/bytes.ts'
+import { keySlot } from '../../../../../shared/key-slot.ts'
 import { stringEncoding } from '../../../../keyspace/value.ts'
 import { encodeDumpPayload } from '../../../../replication/rdb/dump-payload.ts'
 import type { CommandContext } from '../../../context.ts'

@@ -1,5 +1,5 @@
-import { asciiLower } from '../../../../ascii.ts'
-import type { Bytes } from '../../../../bytes.ts'
+import { asciiLower } from '../../../../../shared/ascii.ts'
+import type { Bytes } from '../../../../../shared/bytes.ts'
 import { persistenceInfo } from '../../../../persistence/info.ts'
 import type { NodeServices } from '../../../../node-services.ts'
 import { replicationInfo } from '../../../../replication/info.ts'

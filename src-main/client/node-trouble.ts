@@ -1,0 +1,52 @@
+/** All reasons why a node could not be used. */
+export type ConnectFailureReason =
+  | 'unreachable'
+  | 'timeout'
+  | 'not-a-cluster'
+  | 'not-redis'
+  | 'no-auth'
+  | 'wrong-password'
+  | 'no-permission'
+  | 'lost'
+  | 'refused'
+  /** The TLS handshake failed, or the certificate is not accepted. `detail` begins with "TLS: ". */
+  | 'tls'
+  /** The SSH server cannot be used. The address is the SSH server's. */
+  | 'tunnel'
+  /** The SSH server's key is not known yet, or has changed. `detail` begins with its fingerprint. */
+  | 'host-key'
+  /** A mapped address leads to a different node than expected. */
+  | 'wrong-node'
+  /** The address that a replica or a sentinel names leads to an unrelated server, or may do so. */
+  | 'wrong-server'
+  | 'unproven-server'
+  /** A machine that the user never named. It was not contacted. */
+  | 'foreign'
+
+/** Troubles that we learn from gossip or from the node itself, not from a failed connection. */
+export type ToldTrouble =
+  'failed' | 'doubted' | 'down' | 'suspected' | 'no-address' | 'joining' | 'link-down' | 'copying'
+
+/** Why a node is not ok, as data that can be shown in any language. Plain data: it goes to the renderer as it is. */
+export interface NodeTrouble {
+  readonly kind: ConnectFailureReason | ToldTrouble
+  /** The address we tried, `host:port`; empty for a `ToldTrouble`. */
+  readonly at: string
+  /** The original error text of the system or the server ("Connection refused"). */
+  readonly detail: string
+}
+
+/** The English texts for `ToldTrouble`. */
+export const TOLD: Readonly<Record<ToldTrouble, string>> = {
+  failed: 'a majority of primaries considers it failed (FAIL)',
+  doubted: 'a node cannot reach it (PFAIL)',
+  down: 'enough sentinels agree that it is down (ODOWN)',
+  suspected: 'a sentinel gets no answer from it (SDOWN)',
+  'no-address': 'its address is unknown',
+  joining: 'it is joining (handshake)',
+  'link-down': 'its link to the primary is down',
+  copying: 'it is copying all data from its primary (full resync)',
+}
+
+/** Of a server that a replica or a sentinel names. other: another one answers at its address. unproven: that may be so. */
+export type ServerDoubt = 'other' | 'unproven'

@@ -1,0 +1,27 @@
+export interface DatabaseSize {
+  readonly db: number
+  readonly keyCount: number
+}
+
+/** The databases that have keys, from the fields of INFO: `db3:keys=50,expires=0,avg_ttl=0`. */
+export function databaseSizesIn(info: ReadonlyMap<string, string>): DatabaseSize[] {
+  return [...info].flatMap(([name, value]) => {
+    const found = /^db(\d{1,10}):keys=(\d{1,15})\b/.exec(`${name}:${value}`)
+    return found === null ? [] : [{ db: Number(found[1]), keyCount: Number(found[2]) }]
+  })
+}
+
+/** Parses the `field:value` lines of CLUSTER INFO and INFO. */
+export function parseInfoFields(text: string): Map<string, string> {
+  const fields = new Map<string, string>()
+  for (const line of text.split(/\r?\n/)) {
+    const colon = line.indexOf(':')
+    if (colon > 0 && !line.startsWith('#')) fields.set(line.slice(0, colon), line.slice(colon + 1))
+  }
+  return fields
+}
+
+/** Whether these fields of INFO come from a sentinel. Valkey 9 has another name for the mode. */
+export function isSentinelInfo(info: ReadonlyMap<string, string>): boolean {
+  return (info.get('redis_mode') ?? info.get('server_mode')) === 'sentinel'
+}

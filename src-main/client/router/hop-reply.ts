@@ -1,0 +1,19 @@
+import type { RespValue } from '../../resp/reply-value.ts'
+import { replySummary } from '../commands/command-text.ts'
+import type { HopReply } from './hop-trace.ts'
+import { classifyError, parseRedirect } from '../redirect.ts'
+
+/** Longer error messages are cut in the trace: scripts can produce very long ones. */
+const MOST_MESSAGE_CHARS = 2000
+
+/** A node's reply as a trace keeps it. */
+export function hopReplyOf(reply: RespValue, askedHost: string): HopReply {
+  if (reply.type !== 'error') return { kind: 'reply', summary: replySummary(reply) }
+  const redirect = parseRedirect(reply.message, askedHost)
+  if (redirect) return redirect
+  const kind = classifyError(reply.message)
+  const message =
+    reply.message.length > MOST_MESSAGE_CHARS ? `${reply.message.slice(0, MOST_MESSAGE_CHARS)}…` : reply.message
+  if (kind !== 'other') return { kind, message }
+  return { kind: 'error', code: /^[A-Z]{1,32}/.exec(message)?.[0] ?? 'ERR', message }
+}

@@ -1,0 +1,23 @@
+import type { Bytes } from '../../shared/bytes.ts'
+import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
+import { ConnectFailure, failureOfReply } from '../connect-failure.ts'
+import type { NodeAddress } from '../../shared/address.ts'
+
+/**
+ * Checks that the node at a mapped address is the one in the map. A port forward may lead elsewhere by now, and two clusters must
+ * never be mixed. Does nothing if no id is expected.
+ * @throws ConnectFailure with reason `wrong-node`, or with the reason why the node did not give its id
+ */
+export async function checkIdentity(
+  address: NodeAddress,
+  expectedId: string | undefined,
+  ask: (args: readonly Bytes[]) => Promise<RespValue>,
+): Promise<void> {
+  if (expectedId === undefined) return
+  const reply = await ask(['CLUSTER', 'MYID'])
+  if (reply.type === 'error')
+    throw failureOfReply(reply.message, address) ?? new ConnectFailure('refused', address, reply.message)
+  const nodeId = replyBytes(reply) ?? ''
+  if (nodeId !== expectedId)
+    throw new ConnectFailure('wrong-node', address, `expected ${expectedId.slice(0, 8)}…, found ${nodeId.slice(0, 8)}…`)
+}

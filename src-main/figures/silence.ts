@@ -1,7 +1,0 @@
-import type { NodeTrouble } from '../explorer/node-trouble.ts'
-import type { NodeLabel } from '../explorer/reach/reach-data.ts'
-
-/** Why a node's figures are missing, all of them or those of one command. */
-export type Silence =
-  | { readonly kind: 'unanswered'; readonly node: NodeLabel; readonly trouble: NodeTrouble }
-  | { readonly kind: 'refused'; readonly node: NodeLabel; readonly command: string; readonly message: string }

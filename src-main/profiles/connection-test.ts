@@ -1,0 +1,77 @@
+import { failureOfError } from '../client/connect-failure.ts'
+import type { Credentials } from '../client/credentials.ts'
+import type { NodeAddress } from '../shared/address.ts'
+import type { Topology } from '../topology/topology.ts'
+import { TopologyWatch } from '../topology/topology-watch.ts'
+import type { ConnectionReport, SeedReport } from './connection-data.ts'
+import type { NetworkPath } from '../client/transport/network-path.ts'
+
+export interface ConnectionTest {
+  readonly seeds: readonly NodeAddress[]
+  readonly credentials: Credentials | undefined
+  readonly sentinelCredentials?: Credentials | undefined
+  readonly sentinelGroup?: string | undefined
+  readonly path: NetworkPath
+  readonly timeoutMs?: number
+}
+
+const TIMEOUT_MS = 3000
+
+/** Tries each seed and each node that a seed lists, and reports why one fails. Never throws because of a server. */
+export async function testConnection({
+  seeds,
+  timeoutMs = TIMEOUT_MS,
+  ...access
+}: ConnectionTest): Promise<ConnectionReport> {
+  const tried = await Promise.all(seeds.map((seed) => lookFrom(seed, { ...access, timeoutMs })))
+  const reports = tried.map(({ report }) => report)
+  const pictures = tried.flatMap(({ report, topology }) =>
+    topology === undefined ? [] : [{ seed: report.address, topology }],
+  )
+  const first = pictures[0]?.topology
+  return {
+    kind: first?.kind,
+    state: first?.state ?? 'unknown',
+    seeds: reports,
+    nodes: (first?.nodes ?? []).map(({ nodeId, host, port, role, health, answers = false, reason, trouble }) => ({
+      nodeId,
+      address: { host, port },
+      role,
+      health,
+      answers,
+      reason,
+      trouble,
+    })),
+    groups: first?.kind === 'sentinel' ? first.sentinelGroups?.map(({ name }) => name) : undefined,
+    strangers: pictures.filter(({ topology }) => !shareNode(first!, topology)).map(({ seed }) => seed),
+    hostKey: reports
+      .find(({ failure }) => failure?.reason === 'host-key')
+      ?.failure?.message.match(/SHA256:[A-Za-z0-9+/]{43}/)?.[0],
+  }
+}
+
+async function lookFrom(
+  seed: NodeAddress,
+  access: Omit<ConnectionTest, 'seeds'>,
+): Promise<{ report: SeedReport; topology: Topology | undefined }> {
+  const startedAt = performance.now()
+  const watch = new TopologyWatch({ seed, ...access, allowStandalone: true })
+  try {
+    const topology = await watch.refresh()
+    return { report: { address: seed, durationMs: performance.now() - startedAt, failure: undefined }, topology }
+  } catch (error) {
+    const { reason, message } = failureOfError(error, seed)
+    return {
+      report: { address: seed, durationMs: performance.now() - startedAt, failure: { reason, message } },
+      topology: undefined,
+    }
+  } finally {
+    watch.stop()
+  }
+}
+
+/** Whether two topologies have a node in common. Then they show the same cluster. */
+function shareNode(a: Topology, b: Topology): boolean {
+  const known = new Set(a.nodes.map(({ nodeId }) => nodeId))
+  return b.nodes.some(({ nodeId }) => known.has(nodeId))
+}

@@ -1,0 +1,182 @@
+import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
+import { textFromBytes } from '../../shared/text.ts'
+import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
+import { askClusterNodes } from '../../client/replies/nodes-substitute.ts'
+import { parseClusterNodes } from '../../client/replies/nodes.ts'
+import { parseInfoFields } from '../../client/replies/info.ts'
+import { ConnectFailure, unlessLost } from '../../client/connect-failure.ts'
+import type { NodeConnection } from '../../client/node-connection.ts'
+import { historyIdsIn, replicationFactsIn } from '../replication/replication-info.ts'
+import { SINGLE_ENDPOINT_FIELD } from '../replication/server-report.ts'
+import { isSameCluster, membershipOf, membershipOfLines } from '../same-cluster.ts'
+import type { Topology } from '../topology.ts'
+
+export interface IdentitySources {
+  /** The latest picture of the connection. */
+  topology(): Topology
+  /** Whether sentinels name this server as the primary. */
+  isNamedBySentinels(address: NodeAddress): boolean
+  /** A connection that nobody has checked. */
+  connect(address: NodeAddress): Promise<NodeConnection>
+}
+
+/** What a server without cluster mode says of itself. Without INFO it has no ids. */
+interface Server {
+  readonly connection: NodeConnection
+  readonly runId: string | undefined
+  /** Its replication id, and the one before its last promotion. */
+  readonly historyIds: readonly string[]
+  readonly isReplica: boolean
+  readonly isSingleEndpoint: boolean
+}
+
+/** In larger clusters, each node's list of all nodes is long, so a known owner of slots only gives its id. */
+const MOST_LISTED_NODES = 64
+const NOT_READY = /^(LOADING|BUSY|MASTERDOWN)\b/
+
+/**
+ * The data set that a piece of work was confirmed for. Addresses, group names and the picture can all come to lead elsewhere, so each socket
+ * has to prove that its server holds this data set before it is used. Once one has failed to, none is admitted any more.
+ */
+export class DataIdentity {
+  readonly #sources: IdentitySources
+  readonly #proofs = new WeakMap<NodeConnection, Promise<void>>()
+  readonly #runIds = new Set<string>()
+  readonly #historyIds: Set<string>
+  /** The address that was confirmed, without cluster mode. */
+  readonly #home: NodeAddress | undefined
+  #holder: Server | undefined
+  /** The last picture that was of this data set. */
+  #picture: Topology
+  #breach: string | undefined
+
+  constructor(sources: IdentitySources, home: NodeAddress | undefined, historyIds: readonly string[]) {
+    this.#sources = sources
+    this.#picture = sources.topology()
+    this.#home = home
+    this.#historyIds = new Set(historyIds)
+  }
+
+  /** Why the work must not go on. */
+  get breach(): string | undefined {
+    this.#follow()
+    return this.#breach
+  }
+
+  /** Never that of another cluster. */
+  get topology(): Topology {
+    this.#follow()
+    return this.#picture
+  }
+
+  /** @throws ConnectFailure */
+  async admit(connection: NodeConnection): Promise<NodeConnection> {
+    if (this.breach === undefined) {
+      if (!this.#proofs.has(connection))
+        this.#proofs.set(
+          connection,
+          this.#picture.kind === 'cluster' ? this.#proveNode(connection) : this.#proveServer(connection),
+        )
+      await this.#proofs.get(connection)!.catch((error: unknown) => {
+        this.#proofs.delete(connection)
+        throw error
+      })
+    }
+    if (this.#breach !== undefined) throw new ConnectFailure('refused', connection.address, 'it may hold other data')
+    return connection
+  }
+
+  #follow(): void {
+    const now = this.#sources.topology()
+    if (now === this.#picture || this.#breach !== undefined) return
+    const isSame =
+      this.#picture.kind === 'cluster'
+        ? now.kind === 'cluster' && isSameCluster(this.#picture, membershipOf(now))
+        : now.kind !== 'cluster'
+    if (isSame) this.#picture = now
+    else this.#breach = `${now.viewOf} does not belong to the cluster that the job was confirmed for.`
+  }
+
+  async #proveNode(connection: NodeConnection): Promise<void> {
+    const { address } = connection
+    if (this.#picture.nodes.length > MOST_LISTED_NODES) {
+      const nodeId = replyBytes(await connection.send(['CLUSTER', 'MYID']))
+      if (membershipOf(this.#picture).owners.some(({ primaryId }) => primaryId === nodeId)) return
+    }
+    const lines = parseClusterNodes(textOf(await askClusterNodes((args) => connection.send(args), address), address))
+    if (!isSameCluster(this.topology, membershipOfLines(lines)))
+      this.#breach ??= `${formatAddress(address)} does not belong to the cluster that the job was confirmed for.`
+  }
+
+  async #proveServer(connection: NodeConnection): Promise<void> {
+    const server = await serverAt(connection)
+    const doubt = await this.#doubtAbout(server)
+    if (doubt !== undefined) return void (this.#breach ??= `${formatAddress(connection.address)} ${doubt}.`)
+    const isNew = server.runId !== undefined && !this.#runIds.has(server.runId)
+    // A known server that has become a replica may copy anybody.
+    if (isNew || !server.isReplica) for (const id of server.historyIds) this.#historyIds.add(id)
+    if (server.runId !== undefined) this.#runIds.add(server.runId)
+    if (isNew || this.#holder === undefined) this.#holder = server
+  }
+
+  async #doubtAbout({
+    connection: { address },
+    runId,
+    historyIds,
+    isReplica,
+    isSingleEndpoint,
+  }: Server): Promise<string | undefined> {
+    if (isSingleEndpoint)
+      return 'is the single endpoint of a proxy, through which a job can’t check each node. Connect to the cluster itself'
+    const holder = this.#holder
+    if (holder === undefined && this.#home !== undefined && sameAddress(address, this.#home)) return undefined
+    if (runId === undefined || (holder !== undefined && holder.runId === undefined)) {
+      // While the first socket lives, its server has not left this address.
+      const isStillThere =
+        holder !== undefined &&
+        sameAddress(address, holder.connection.address) &&
+        (await unlessLost(holder.connection.send(['PING']))) !== undefined
+      return isStillThere
+        ? undefined
+        : 'was connected anew, and without INFO it can’t be checked whether it holds the data that the job was confirmed for'
+    }
+    if (this.#runIds.has(runId)) return undefined
+    const former = await this.#formerPrimary()
+    if (!historyIds.some((id) => this.#historyIds.has(id)))
+      return 'is not the server that the job was confirmed for, or it has restarted'
+    if (isReplica) throw new ConnectFailure('lost', address, 'it is not the primary yet')
+    return this.#sources.isNamedBySentinels(address) || former?.isReplica === true
+      ? undefined
+      : 'has a copy of the data that the job was confirmed for, but neither a sentinel nor the old primary says that it has taken over'
+  }
+
+  /** Asks the server that held the data until now, unless sentinels know better. One that is down says nothing. */
+  async #formerPrimary(): Promise<Server | undefined> {
+    const holder = this.#holder
+    if (holder === undefined || this.#picture.sentinelGroups !== undefined) return undefined
+    const now = await unlessLost(this.#sources.connect(holder.connection.address).then(serverAt))
+    return now?.runId === holder.runId ? now : undefined
+  }
+}
+
+async function serverAt(connection: NodeConnection): Promise<Server> {
+  const replies = await connection.pipeline([
+    ['INFO', 'server'],
+    ['INFO', 'replication'],
+  ])
+  const info = parseInfoFields(replies.map((reply) => textOf(reply, connection.address)).join('\r\n'))
+  return {
+    connection,
+    runId: info.get('run_id') || undefined,
+    historyIds: historyIdsIn(info),
+    isReplica: replicationFactsIn(info)?.link !== undefined,
+    isSingleEndpoint: info.has(SINGLE_ENDPOINT_FIELD),
+  }
+}
+
+/** @returns nothing for a refusal @throws ConnectFailure if the server may answer later */
+function textOf(reply: RespValue, address: NodeAddress): string {
+  if (reply.type !== 'error') return textFromBytes(replyBytes(reply) ?? '')
+  if (NOT_READY.test(reply.message)) throw new ConnectFailure('lost', address, reply.message)
+  return ''
+}

@@ -1,0 +1,133 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { replyBytes } from '../../resp/reply-value.ts'
+import { formatAddress } from '../../shared/address.ts'
+import { parseInfoFields } from '../../client/replies/info.ts'
+import { unlessLost } from '../../client/connect-failure.ts'
+import type { NodeConnection } from '../../client/node-connection.ts'
+import { PROMOTION_SHOWS_WITHIN_MS } from '../sentinel/primary-finder.ts'
+import type { Reach } from './cluster-connections.ts'
+import type { NodeLabel } from './connections-data.ts'
+import { hasPromotedReplica, isWatched, replicaCountAt } from './sentinel-signs.ts'
+
+interface Contact {
+  readonly connection: NodeConnection
+  /** Undefined for a user without INFO. */
+  readonly runId: string | undefined
+  /** Only of a primary whose sentinels can't be asked. */
+  readonly replicaCount: number | undefined
+}
+
+/** A node whose confirmed writes may be lost. `replaced`: it failed, lost its role or is about to. `unconfirmed`: no sentinel could be asked. */
+export interface Doubt {
+  readonly node: NodeLabel
+  readonly why: 'replaced' | 'unconfirmed'
+}
+
+/** Remembers the primaries that a piece of work used, and tells afterwards whether they still are what they were. */
+export class PrimaryCheck {
+  readonly #reach: Reach
+  /** How each node first answered. */
+  readonly #met = new Map<string, { readonly node: NodeLabel; readonly contact: Promise<Contact | undefined> }>()
+
+  constructor(reach: Reach) {
+    this.#reach = reach
+  }
+
+  get nodes(): NodeLabel[] {
+    return [...this.#met.values()].map(({ node }) => node)
+  }
+
+  /** Covers a node that has just answered. */
+  note(node: NodeLabel): void {
+    if (!this.#met.has(formatAddress(node))) this.#met.set(formatAddress(node), { node, contact: this.#contact(node) })
+  }
+
+  /** Covers the primaries that answer from now on, also before they get a command. */
+  async meetPrimaries(): Promise<void> {
+    await Promise.all(
+      this.#reach.primaries.map(async (node) => {
+        const contact = this.#contact(node)
+        if ((await contact) !== undefined) this.#met.set(formatAddress(node), { node, contact })
+      }),
+    )
+  }
+
+  /** Call it after the last command was answered. */
+  async doubts(): Promise<Doubt[]> {
+    const isConfirmed = await this.#lookAfresh()
+    const doubts = await Promise.all(
+      [...this.#met.values()].map(async ({ node, contact }): Promise<Doubt[]> => {
+        const isDemoted = node.role === 'primary' && this.#reach.labelAt(node).role === 'replica'
+        if (isDemoted || !this.#reach.staysPrimary(node) || !(await this.#isSameProcess(node, await contact)))
+          return [{ node, why: 'replaced' }]
+        const why = isConfirmed ? await this.#doubtBySigns(node, await contact) : 'unconfirmed'
+        return why === undefined ? [] : [{ node, why }]
+      }),
+    )
+    return doubts.flat()
+  }
+
+  /** Whether sentinels that can't be asked have promoted a replica of this node, by the latest picture. */
+  async isOvertaken(node: NodeLabel): Promise<boolean> {
+    return (
+      this.#mayHaveUnknownSentinels(node) &&
+      hasPromotedReplica(this.#reach.topology, node.nodeId) &&
+      (await this.#ask(node, isWatched)) === true
+    )
+  }
+
+  #mayHaveUnknownSentinels({ role }: NodeLabel): boolean {
+    return role === 'primary' && this.#reach.topology.kind !== 'cluster' && this.#reach.sentinelGroup === undefined
+  }
+
+  /** A failover takes one replica from the old primary at once, and the others soon after. */
+  async #doubtBySigns(node: NodeLabel, first: Contact | undefined): Promise<Doubt['why'] | undefined> {
+    const reach = this.#reach
+    if (!this.#mayHaveUnknownSentinels(node)) return undefined
+    const watched =
+      first?.replicaCount !== undefined ||
+      (await this.#ask(node, (connection) => isWatched(connection, hasPromotedReplica(reach.topology, node.nodeId))))
+    if (watched === false) return undefined
+    const { nodes } = reach.topology
+    if (watched === true && (nodes.length < 2 || nodes.some(({ answers }) => answers !== true)))
+      await sleep(PROMOTION_SHOWS_WITHIN_MS)
+    await reach.lookNow()
+    // Their first hello may have come only now.
+    if (reach.sentinelGroup !== undefined)
+      return !(await this.#lookAfresh()) ? 'unconfirmed' : reach.staysPrimary(node) ? undefined : 'replaced'
+    if (!reach.staysPrimary(node)) return 'replaced'
+    if (hasPromotedReplica(reach.topology, node.nodeId)) return watched === true ? 'replaced' : 'unconfirmed'
+    return watched === true && ((await this.#ask(node, replicaCountAt)) ?? 0) < Math.max(1, first?.replicaCount ?? 0)
+      ? 'unconfirmed'
+      : undefined
+  }
+
+  #ask<T>(node: NodeLabel, question: (connection: NodeConnection) => Promise<T>): Promise<T | undefined> {
+    return unlessLost(this.#reach.sharedTo(node).then(question))
+  }
+
+  /** @returns false if sentinels decide who the primary is, and none has said so just now */
+  async #lookAfresh(): Promise<boolean> {
+    const reach = this.#reach
+    if (reach.sentinelGroup === undefined) return reach.lookNow().then(() => true)
+    if (reach.sentinelGroup.isPartlyKnown === true) await sleep(PROMOTION_SHOWS_WITHIN_MS)
+    return reach.askSentinels()
+  }
+
+  /** A server that closes an idle connection has lost nothing. */
+  async #isSameProcess(node: NodeLabel, first: Contact | undefined): Promise<boolean> {
+    if ((await unlessLost(first?.connection.send(['PING']))) !== undefined) return true
+    return first?.runId !== undefined && first.runId === (await this.#contact(node))?.runId
+  }
+
+  #contact(node: NodeLabel): Promise<Contact | undefined> {
+    return this.#ask(node, async (connection) => ({
+      connection,
+      runId: parseInfoFields(replyBytes(await connection.send(['INFO', 'server'])) ?? '').get('run_id'),
+      replicaCount:
+        this.#mayHaveUnknownSentinels(node) && (await isWatched(connection)) === true
+          ? await replicaCountAt(connection)
+          : undefined,
+    }))
+  }
+}

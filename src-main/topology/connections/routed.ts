@@ -1,0 +1,123 @@
+import type { Bytes } from '../../shared/bytes.ts'
+import type { RespValue } from '../../resp/reply-value.ts'
+import { bytesFromText } from '../../shared/text.ts'
+import { formatAddress, type NodeAddress } from '../../shared/address.ts'
+import { failureOfError } from '../../client/connect-failure.ts'
+import type { NodeConnection } from '../../client/node-connection.ts'
+import { parseRedirect } from '../../client/redirect.ts'
+import type { Reach } from './cluster-connections.ts'
+import type { ScanSpeed } from './connections-data.ts'
+
+export interface KeyCommand {
+  readonly key: Bytes
+  /** A function is called just before the command is sent. */
+  readonly args: readonly Bytes[] | ((to: NodeAddress) => readonly Bytes[])
+}
+
+export interface Routed {
+  /** An error if there was no reply. */
+  readonly reply: RespValue
+  /** `unsent`: the command has not run. `lost`: it was sent but not answered, so it may have run. */
+  readonly fate: 'answered' | 'unsent' | 'lost'
+  /** The node that was asked last; undefined if nobody serves the key's slot. */
+  readonly at: NodeAddress | undefined
+  /** Whether that node needed ASKING. */
+  readonly isAsked: boolean
+  /** When its turn came, if it was answered. */
+  readonly sentAtMs?: number
+}
+
+export interface RouteOptions {
+  /** The node to ask first, instead of each key's owner. */
+  readonly first?: NodeAddress | undefined
+  /** With a speed, the commands count as a scan and wait for their turn. */
+  readonly speed?: ScanSpeed | undefined
+}
+
+interface Leg {
+  readonly index: number
+  readonly to: NodeAddress
+  readonly isAsked: boolean
+}
+
+/** Errors that pass by themselves, or with a failover. */
+export const PASSING = /^(LOADING|BUSY|CLUSTERDOWN|TRYAGAIN|MASTERDOWN|MOVED|ASK|READONLY)\b/
+export const NO_PRIMARY = 'these keys have no primary any more, or their server now copies another one'
+const MOST_HOPS = 5
+
+/**
+ * Sends commands about single keys, one pipeline a node, and follows MOVED and ASK. No command is sent again after it may have run.
+ * Never rejects. @returns the outcomes in the order of the commands
+ */
+export async function sendRouted(
+  reach: Reach,
+  commands: readonly KeyCommand[],
+  { first, speed }: RouteOptions = {},
+): Promise<Routed[]> {
+  const message = reach.topology.kind === 'cluster' ? 'CLUSTERDOWN Hash slot not served' : NO_PRIMARY
+  const outcomes: Routed[] = commands.map(() => ({
+    reply: { type: 'error', message },
+    fate: 'unsent',
+    at: undefined,
+    isAsked: false,
+  }))
+  let legs = commands.flatMap(({ key }, index): Leg[] => {
+    const to = first ?? reach.ownerOf(key)
+    return to === undefined ? [] : [{ index, to, isAsked: false }]
+  })
+  for (let hop = 0; hop < MOST_HOPS && legs.length > 0; hop++) {
+    if (hop === 1) reach.lookAgain()
+    await Promise.all(
+      [...Map.groupBy(legs, ({ to }) => formatAddress(to)).values()].map(async (together) => {
+        const answers = await sendTogether(reach, together, commands, speed)
+        together.forEach(({ index }, at) => (outcomes[index] = answers[at]!))
+      }),
+    )
+    legs = legs.flatMap(({ index, to }): Leg[] => {
+      const { reply } = outcomes[index]!
+      const redirect = reply.type === 'error' ? parseRedirect(reply.message, to.host) : undefined
+      return redirect === undefined ? [] : [{ index, to: redirect.to, isAsked: redirect.kind === 'ask' }]
+    })
+  }
+  return outcomes
+}
+
+async function sendTogether(
+  reach: Reach,
+  legs: readonly Leg[],
+  commands: readonly KeyCommand[],
+  speed: ScanSpeed | undefined,
+): Promise<Routed[]> {
+  const at = legs[0]!.to
+  const lineCount = legs.length + legs.filter(({ isAsked }) => isAsked).length
+  let isSent = false
+  let sentAtMs = 0
+  const send = (connection: NodeConnection): Promise<RespValue[]> => {
+    isSent = connection.isOpen
+    sentAtMs = Date.now()
+    return connection.pipeline(
+      legs.flatMap(({ index, isAsked }) => {
+        const { args } = commands[index]!
+        return [...(isAsked ? [['ASKING']] : []), typeof args === 'function' ? args(at) : args]
+      }),
+    )
+  }
+  try {
+    const connection = await reach.sharedTo(at)
+    const replies = await (speed === undefined
+      ? send(connection)
+      : reach.paceOf(at).take(speed, lineCount, () => send(connection)))
+    let next = -1
+    return legs.map(({ isAsked }) => ({
+      reply: replies[(next += isAsked ? 2 : 1)]!,
+      fate: 'answered',
+      at,
+      isAsked,
+      sentAtMs,
+    }))
+  } catch (error) {
+    reach.lookAgain()
+    const reply: RespValue = { type: 'error', message: bytesFromText(failureOfError(error, at).message) }
+    return legs.map(({ isAsked }) => ({ reply, fate: isSent ? 'lost' : 'unsent', at, isAsked }))
+  }
+}

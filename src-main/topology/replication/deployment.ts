@@ -1,0 +1,109 @@
+import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
+import type { NetworkPath } from '../../client/transport/network-path.ts'
+import { LatestAnswers } from '../latest-answers.ts'
+import { SentinelWatch, type SentinelWatchOptions } from '../sentinel/sentinel-watch.ts'
+import type { ShardLetters } from '../shard-letters.ts'
+import type { Sightings } from '../topology-snapshot.ts'
+import type { Shard } from '../topology.ts'
+import { Members } from './members.ts'
+import { idOfAddress } from './plain-line.ts'
+import { PlainShards } from './plain-shards.ts'
+import { ServerProofs } from './server-proofs.ts'
+import { askServer, type ServerReport } from './server-report.ts'
+import { walkServers } from './server-walk.ts'
+
+export type View = Pick<Sightings, 'kind' | 'viewOf' | 'lines' | 'clusterInfo' | 'barred' | 'sentinelGroups' | 'doubts'>
+
+/** A server that has answered. */
+export interface AnsweredVisit {
+  readonly address: NodeAddress
+  readonly report: ServerReport
+}
+
+/**
+ * Servers without cluster mode that belong together: a primary, its replicas, their replicas, and the sentinels that watch them. Any of
+ * them leads to all the others.
+ */
+export class Deployment {
+  readonly #reports: LatestAnswers<ServerReport>
+  readonly #members = new Members()
+  readonly #sentinels: SentinelWatch
+  readonly #proofs: ServerProofs
+  readonly #shards = new PlainShards()
+  /** Whom each server copies according to the sentinels, by node id. */
+  #toldSources: ReadonlyMap<string, string> = new Map()
+
+  constructor(options: SentinelWatchOptions, path: NetworkPath) {
+    this.#proofs = new ServerProofs(path)
+    this.#reports = new LatestAnswers(async (address) => askServer(await options.connections.to(address)))
+    this.#sentinels = new SentinelWatch(options)
+  }
+
+  /** Addresses of sentinels that can be asked for the deployment, too. */
+  get sentinels(): readonly NodeAddress[] {
+    return this.#sentinels.addresses
+  }
+
+  /** What the whole deployment looks like, starting from one server that has answered. */
+  async view({ address: asked, report: first }: AnsweredVisit): Promise<View> {
+    const { groups, watched } = await this.#sentinels.look(first.isSentinel ? asked : undefined, [
+      asked,
+      ...this.#members.addresses,
+    ])
+    const starts = [
+      ...(first.isSentinel ? [] : [asked]),
+      ...watched.map(({ address }) => address),
+      ...this.#members.addresses,
+    ]
+    const visits = await walkServers(starts, async (address) =>
+      sameAddress(address, asked) ? first : (await this.#reports.from(address)).report,
+    )
+    // Sentinels may know a server by another name than its replicas do.
+    const idOf = (address: NodeAddress): string => idOfAddress(visits.get(formatAddress(address))?.address ?? address)
+    const ids = new Map(watched.map(({ address }) => [idOfAddress(address), idOf(address)]))
+    this.#toldSources = new Map(
+      watched.flatMap(({ address, primary }) =>
+        primary === undefined ? [] : [[idOf(address), idOf(primary)] as const],
+      ),
+    )
+    const lines = this.#members.update(visits, watched, asked, Date.now())
+    const isAlone = lines.length < 2 && lines[0]?.role !== 'replica' && groups.length === 0
+    return {
+      kind: first.isSentinel ? 'sentinel' : isAlone ? 'standalone' : 'replication',
+      viewOf: asked,
+      lines,
+      doubts: this.#proofs.update(visits, watched, asked, Date.now()),
+      clusterInfo: new Map([['cluster_state', stateOf(lines, first.isSentinel)]]),
+      sentinelGroups:
+        groups.length === 0
+          ? undefined
+          : groups.map((group) => ({
+              ...group,
+              primaryId: ids.get(group.primaryId) ?? group.primaryId,
+              promotedId: group.promotedId && ids.get(group.promotedId),
+            })),
+    }
+  }
+
+  /** The shards of a view that was just taken. */
+  shardsOf({ lines, sentinelGroups = [] }: View, letters: ShardLetters): Shard[] {
+    return this.#shards.shardsOf(lines, this.#toldSources, sentinelGroups, letters)
+  }
+
+  /** Begins to listen to the sentinels: those that are known, and those that introduce themselves on the given server. */
+  listen(to: NodeAddress): void {
+    this.#sentinels.listen(to)
+  }
+
+  close(): void {
+    this.#sentinels.close()
+  }
+}
+
+/** `ok` as long as every primary answers; for a sentinel, as long as sentinels do not agree that one is down. */
+function stateOf(lines: View['lines'], isSentinel: boolean): string {
+  const primaries = lines.filter(({ role }) => role === 'primary')
+  if (primaries.length === 0) return 'unknown'
+  if (primaries.some(({ flags }) => flags.has('o_down'))) return 'fail'
+  return isSentinel || primaries.every(({ linkState }) => linkState === 'connected') ? 'ok' : 'unknown'
+}

@@ -1,0 +1,92 @@
+import { formatAddress, type NodeAddress } from '../../shared/address.ts'
+import type { NetworkPath } from '../../client/transport/network-path.ts'
+import type { WatchedServer } from '../sentinel/sentinel-report.ts'
+import { idOfAddress } from './plain-line.ts'
+import type { ServerDoubt } from '../../client/node-trouble.ts'
+import type { ServerReport } from './server-report.ts'
+import type { Visit } from './server-walk.ts'
+
+/** Undefined if nothing speaks for or against. */
+type Evidence = 'same' | ServerDoubt | undefined
+
+/** Sentinels ask a server for its run id every 10 s, so that long they may not know of a restart. */
+const RESTART_SHOWS_WITHIN_MS = 15_000
+
+/**
+ * A replica or a sentinel names a server by an address of its own network. From here that may lead to an unrelated server, as
+ * 127.0.0.1:6379 often does. This tells whether the server that answers is the one that they mean.
+ */
+export class ServerProofs {
+  readonly #path: Pick<NetworkPath, 'isLoopbackElsewhere'>
+  /** By node id. They outlast the witness. */
+  readonly #verdicts = new Map<string, 'same' | ServerDoubt>()
+  readonly #contradictedSinceMs = new Map<string, number>()
+
+  constructor(path: Pick<NetworkPath, 'isLoopbackElsewhere'>) {
+    this.#path = path
+  }
+
+  /** Takes the answers of one round. @returns the doubts by node id */
+  update(
+    visits: ReadonlyMap<string, Visit>,
+    watched: readonly WatchedServer[],
+    asked: NodeAddress,
+    nowMs: number,
+  ): ReadonlyMap<string, ServerDoubt> {
+    const found = new Map<Visit, Evidence>()
+    for (const { address, runId } of watched) {
+      const visit = visits.get(formatAddress(address))
+      if (visit?.report !== undefined) found.set(visit, runIdEvidence(runId, visit.report.runId))
+    }
+    // The asked server's word counts more, since the sentinels may be strangers too.
+    for (const [visit, evidence] of this.#chainFrom(visits.get(formatAddress(asked)), visits))
+      found.set(visit, evidence)
+    for (const [{ address }, evidence] of found) this.#judge(address, evidence, nowMs)
+    return new Map(
+      [...this.#verdicts].flatMap(([nodeId, verdict]) => (verdict === 'same' ? [] : [[nodeId, verdict] as const])),
+    )
+  }
+
+  /** The asked server, the one that it copies, and so on. */
+  #chainFrom(first: Visit | undefined, visits: ReadonlyMap<string, Visit>): Map<Visit, Evidence> {
+    const chain = new Map<Visit, Evidence>()
+    let evidence: Evidence = first && (this.#verdicts.get(idOfAddress(first.address)) ?? 'same')
+    for (let visit = first; visit?.report !== undefined && !chain.has(visit);) {
+      if (visit !== first || evidence === 'same') chain.set(visit, evidence)
+      const next = visit.report.primary && visits.get(formatAddress(visit.report.primary))
+      if (next === first) break
+      if (next?.report !== undefined && (evidence === 'same' || evidence === undefined))
+        evidence = linkEvidence(visit.report, next.report)
+      visit = next
+    }
+    return chain
+  }
+
+  #judge(address: NodeAddress, evidence: Evidence, nowMs: number): void {
+    const nodeId = idOfAddress(address)
+    const before = this.#verdicts.get(nodeId)
+    if (evidence !== 'other') this.#contradictedSinceMs.delete(nodeId)
+    else if (!this.#contradictedSinceMs.has(nodeId)) this.#contradictedSinceMs.set(nodeId, nowMs)
+    if (evidence === 'same') this.#verdicts.set(nodeId, evidence)
+    else if (
+      evidence === 'other' &&
+      (before !== 'same' || nowMs - this.#contradictedSinceMs.get(nodeId)! > RESTART_SHOWS_WITHIN_MS)
+    )
+      this.#verdicts.set(nodeId, evidence)
+    else if (before === undefined && (evidence === 'unproven' || this.#path.isLoopbackElsewhere(address)))
+      this.#verdicts.set(nodeId, 'unproven')
+  }
+}
+
+export function runIdEvidence(told: string | undefined, own: string | undefined): 'same' | 'other' | undefined {
+  if (!told || !own) return undefined
+  return told === own ? 'same' : 'other'
+}
+
+/** Without INFO, all that shows is whether the source has replicas at all. */
+function linkEvidence(replica: ServerReport, source: ServerReport): Evidence {
+  const [[historyId] = [], sourceIds = []] = [replica.historyIds, source.historyIds]
+  if (historyId !== undefined && sourceIds.includes(historyId)) return 'same'
+  if (historyId !== undefined && sourceIds.length > 0) return replica.isLinkUp ? 'other' : 'unproven'
+  return source.replicas.length === 0 && source.primary === undefined ? 'unproven' : undefined
+}

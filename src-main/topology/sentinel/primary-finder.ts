@@ -1,0 +1,182 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { bytesFromText, textFromBytes } from '../../shared/text.ts'
+import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
+import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
+import { ConnectFailure, failureOfReply } from '../../client/connect-failure.ts'
+import { firstToAnswer } from '../../client/transport/seeds.ts'
+import type { NetworkPath } from '../../client/transport/network-path.ts'
+import type { Credentials } from '../../client/credentials.ts'
+import { NodeConnection } from '../../client/node-connection.ts'
+import type { ServerDoubt } from '../../client/node-trouble.ts'
+import { runIdEvidence } from '../replication/server-proofs.ts'
+import { addressOf } from '../replication/server-report.ts'
+import { fieldsOf } from './sentinel-report.ts'
+
+export interface PrimaryFinderOptions {
+  /** The name under which the sentinels watch the primary. */
+  readonly name: string
+  /** At least one sentinel. The others are learnt from it. */
+  readonly sentinels: readonly NodeAddress[]
+  readonly path: NetworkPath
+  readonly credentials?: Credentials | undefined
+}
+
+/** A sentinel asks the replica that it promotes once a second, and then tells the others. */
+export const PROMOTION_SHOWS_WITHIN_MS = 2000
+const TIMEOUT_MS = 3000
+const LISTEN_AGAIN_MS = 1000
+
+/** Asks sentinels for the address of a primary, as their clients do, and tells when it changes. */
+export class PrimaryFinder {
+  readonly #options: PrimaryFinderOptions
+  #sentinels: readonly NodeAddress[]
+  #listener: ((primary: NodeAddress) => void) | undefined
+  #ear: NodeConnection | undefined
+  #timer: NodeJS.Timeout | undefined
+  #closed = false
+  /** Of the primary, as the sentinel last read it. */
+  #told:
+    | { readonly address: NodeAddress | undefined; readonly runId: string | undefined; readonly isFailingOver: boolean }
+    | undefined
+
+  constructor(options: PrimaryFinderOptions) {
+    this.#options = options
+    this.#sentinels = options.sentinels
+  }
+
+  get name(): string {
+    return this.#options.name
+  }
+
+  /** @throws ConnectFailure if no sentinel answers, if none knows the name, or if the primary is on a machine that the user never named */
+  async find(): Promise<NodeAddress> {
+    const { name, path } = this.#options
+    const primary = await firstToAnswer(this.#sentinels, async (sentinel) => {
+      const connection = await this.#open(sentinel)
+      try {
+        const [found, others, master] = await connection.pipeline(
+          [
+            ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', bytesFromText(name)],
+            ['SENTINEL', 'SENTINELS', bytesFromText(name)],
+            ['SENTINEL', 'MASTER', bytesFromText(name)],
+          ],
+          TIMEOUT_MS,
+        )
+        this.#learn(sentinel, others!)
+        this.#noteRunId(master!)
+        return addressIn(found!) ?? fail(sentinel, found!, name)
+      } finally {
+        connection.close()
+      }
+    })
+    if (path.isForeign(primary))
+      throw new ConnectFailure('foreign', primary, 'not asked, as it is another machine than the one you connected to')
+    return primary
+  }
+
+  /** Whether the server that answers from here, with this run id, may be another than the one that `find` has just named. */
+  doubtAbout(primary: NodeAddress, runId: string | undefined): ServerDoubt | undefined {
+    const told = this.#told
+    const evidence = runIdEvidence(
+      told?.address !== undefined && sameAddress(told.address, primary) ? told.runId : undefined,
+      runId,
+    )
+    if (evidence === undefined) return this.#options.path.isLoopbackElsewhere(primary) ? 'unproven' : undefined
+    return evidence === 'same' ? undefined : evidence
+  }
+
+  /** Whether what this server has taken until now will last. A primary that is being replaced takes writes for some seconds more. @throws ConnectFailure */
+  async staysPrimary(primary: NodeAddress): Promise<boolean> {
+    // Only the sentinel that leads a failover knows of it at once.
+    if (this.#sentinels.length > 1 || this.#told?.address === undefined) await sleep(PROMOTION_SHOWS_WITHIN_MS)
+    if (!sameAddress(await this.find(), primary)) return false
+    const told = this.#told!
+    return !told.isFailingOver || !sameAddress(told.address!, primary)
+  }
+
+  /** Calls `listener` with the new primary after each failover, as soon as a sentinel tells it. */
+  onSwitch(listener: (primary: NodeAddress) => void): void {
+    this.#listener = listener
+    void this.#listen()
+  }
+
+  close(): void {
+    this.#closed = true
+    clearTimeout(this.#timer)
+    this.#ear?.close()
+  }
+
+  /** Listens to one sentinel, and goes on with another when it is gone. */
+  async #listen(): Promise<void> {
+    try {
+      let first: NodeConnection | undefined
+      const ear = await firstToAnswer(this.#sentinels, async (sentinel) => {
+        const connection = await this.#open(sentinel)
+        first ??= connection
+        // A slow sentinel may let us in after another one did.
+        if (connection !== first) connection.close()
+        return first
+      })
+      this.#ear = ear
+      if (this.#closed) return ear.close()
+      ear.startStream(['SUBSCRIBE', '+switch-master'], (message) => this.#hear(message))
+      ear.onClosed(() => this.#listenAgain())
+    } catch {
+      this.#listenAgain()
+    }
+  }
+
+  #listenAgain(): void {
+    if (!this.#closed) this.#timer = setTimeout(() => void this.#listen(), LISTEN_AGAIN_MS)
+  }
+
+  /** `message +switch-master "NAME OLD-IP OLD-PORT NEW-IP NEW-PORT"` */
+  #hear(message: RespValue): void {
+    const [name, , , host, port] = textFromBytes(replyBytes(replyItems(message)?.[2]) ?? '').split(' ')
+    const primary = addressOf(host, port)
+    if (name === this.name && primary !== undefined && !this.#options.path.isForeign(primary)) this.#listener?.(primary)
+  }
+
+  #noteRunId(master: RespValue): void {
+    const fields = fieldsOf((replyItems(master) ?? []).map((field) => textFromBytes(replyBytes(field) ?? '')))
+    this.#told = {
+      address: addressOf(fields.get('ip'), fields.get('port')),
+      runId: fields.get('runid'),
+      isFailingOver: fields.get('flags')?.includes('failover_in_progress') === true,
+    }
+  }
+
+  /** Puts the sentinel that answered first, since the next question is likely to succeed there. */
+  #learn(answering: NodeAddress, others: RespValue): void {
+    const named = (replyItems(others) ?? []).flatMap((row) => {
+      const fields = (replyItems(row) ?? []).map((field) => textFromBytes(replyBytes(field) ?? ''))
+      return addressOf(fields[fields.indexOf('ip') + 1], fields[fields.indexOf('port') + 1]) ?? []
+    })
+    const all = [
+      answering,
+      ...this.#options.sentinels,
+      ...named.filter((address) => !this.#options.path.isForeign(address)),
+    ]
+    this.#sentinels = [...new Map(all.map((address) => [formatAddress(address), address])).values()]
+  }
+
+  #open(address: NodeAddress): Promise<NodeConnection> {
+    const { path, credentials } = this.#options
+    return NodeConnection.open({ address, path, credentials, connectTimeoutMs: TIMEOUT_MS })
+  }
+}
+
+function addressIn(reply: RespValue): NodeAddress | undefined {
+  const [host, port] = (replyItems(reply) ?? []).map((part) => textFromBytes(replyBytes(part) ?? ''))
+  return addressOf(host, port)
+}
+
+function fail(sentinel: NodeAddress, reply: RespValue, name: string): never {
+  if (reply.type !== 'error')
+    throw new ConnectFailure('refused', sentinel, `this sentinel watches no primary named ${name}`)
+  const message = textFromBytes(reply.message)
+  throw (
+    failureOfReply(message, sentinel) ??
+    new ConnectFailure('refused', sentinel, message.startsWith('ERR unknown command') ? 'it is no sentinel' : message)
+  )
+}

@@ -1,0 +1,167 @@
+import { formatAddress, type NodeAddress } from '../../shared/address.ts'
+import { visibleText } from '../../shared/quoting/display-text.ts'
+import { addressOf } from '../replication/server-report.ts'
+import type { WatchConnection } from '../watch-connection.ts'
+import type { SentinelOpinion } from './sentinel-data.ts'
+
+type Fields = ReadonlyMap<string, string>
+
+/** What one sentinel says. */
+export interface SentinelReport {
+  /** Empty before Redis 6.2, which has no SENTINEL MYID. */
+  readonly sentinelId: string
+  readonly groups: readonly GroupReport[]
+}
+
+/** What one sentinel says of one primary and of those around it. */
+export interface GroupReport {
+  readonly name: string
+  readonly quorum: number
+  readonly downAfterMs: number
+  readonly failoverTimeoutMs: number
+  readonly isPartlyKnown?: true | undefined
+  readonly primary: WatchedServer
+  readonly promoted?: NodeAddress | undefined
+  readonly replicas: readonly WatchedServer[]
+  readonly others: readonly OtherSentinel[]
+  readonly opinion: SentinelOpinion
+}
+
+/** What sentinels say of one server. */
+export interface WatchedServer {
+  readonly address: NodeAddress
+  /** As the sentinel last read it. */
+  readonly runId?: string | undefined
+  /** Whom it copies; undefined for a primary. */
+  readonly primary: NodeAddress | undefined
+  /** SDOWN: a sentinel gets no answer from it. */
+  readonly isSuspected: boolean
+  /** ODOWN: enough sentinels say so. */
+  readonly isDown: boolean
+  readonly isConnected: boolean
+}
+
+export interface OtherSentinel {
+  readonly sentinelId: string
+  readonly address: NodeAddress
+}
+
+/** More than any sentinel watches in practice. Limits what a hostile server can make us read. */
+const MOST_GROUPS = 256
+
+/**
+ * Asks a sentinel for everything that it tells this user. Begins with the words that all versions understand: MASTERS and SLAVES.
+ * @param wantedName the group that the user named, for a sentinel that doesn't list its groups
+ * @throws ConnectFailure
+ */
+export async function askSentinel(connection: WatchConnection, wantedName?: string): Promise<SentinelReport> {
+  const [id, listed] = await Promise.all([
+    connection.ask('SENTINEL', 'MYID'),
+    connection.tryList('SENTINEL', 'MASTERS'),
+  ])
+  const masters =
+    listed ??
+    (await Promise.all((await groupNames(connection, wantedName)).map((name) => masterNamed(name, connection))))
+  const groups = await Promise.all(masters.slice(0, MOST_GROUPS).map((master) => groupOf(fieldsOf(master), connection)))
+  return { sentinelId: id.ok ? visibleText(id.text) : '', groups: groups.filter((group) => group !== undefined) }
+}
+
+/** INFO and ROLE name the groups too. */
+async function groupNames(connection: WatchConnection, wantedName: string | undefined): Promise<string[]> {
+  const [info, [, inRole]] = await Promise.all([connection.ask('INFO', 'sentinel'), connection.askList('ROLE')])
+  const inInfo = [...(info.ok ? info.text : '').matchAll(/^master\d+:name=(.+),status=/gm)].map(([, name]) => name!)
+  return [
+    ...new Set([
+      ...(wantedName === undefined ? [] : [wantedName]),
+      ...inInfo,
+      ...(Array.isArray(inRole) ? inRole.map(String) : []),
+    ]),
+  ].slice(0, MOST_GROUPS)
+}
+
+/** A row as in SENTINEL MASTERS. Client libraries need no more than its address, so that may be all that the user gets. */
+async function masterNamed(name: string, connection: WatchConnection): Promise<readonly unknown[]> {
+  const row = await connection.tryList('SENTINEL', 'MASTER', name)
+  if (row !== undefined) return row
+  const [ip = '', port] = await connection.askList('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name)
+  return ['name', name, 'ip', ip, 'port', port]
+}
+
+async function groupOf(master: Fields, connection: WatchConnection): Promise<GroupReport | undefined> {
+  const name = master.get('name')
+  const primary = watchedIn(master, undefined)
+  if (name === undefined || primary === undefined) return undefined
+  const [slaves, sentinels] = await Promise.all([
+    connection.tryList('SENTINEL', 'SLAVES', name),
+    connection.tryList('SENTINEL', 'SENTINELS', name),
+  ])
+  const replicas = slaves ?? (await connection.askList('SENTINEL', 'REPLICAS', name))
+  const others = (sentinels ?? []).map(fieldsOf)
+  const promoted =
+    master.get('failover-state') === 'reconf_slaves'
+      ? replicas.map(fieldsOf).find((replica) => flagsOf(replica).has('promoted'))
+      : undefined
+  const promotedAt = promoted && addressOf(promoted.get('ip'), promoted.get('port'))
+  return {
+    name: visibleText(name),
+    quorum: countIn(master, 'quorum'),
+    downAfterMs: countIn(master, 'down-after-milliseconds'),
+    failoverTimeoutMs: countIn(master, 'failover-timeout'),
+    isPartlyKnown: !master.has('flags') || sentinels === undefined || undefined,
+    primary,
+    promoted: promotedAt,
+    replicas: replicas.flatMap((replica) => watchedIn(fieldsOf(replica), primary.address) ?? []),
+    others: others.flatMap((other) => otherIn(other) ?? []),
+    opinion: {
+      primary: visibleText(formatAddress(primary.address)),
+      isSuspected: primary.isSuspected,
+      isDown: primary.isDown,
+      isFailingOver: flagsOf(master).has('failover_in_progress'),
+      promoted: promotedAt && visibleText(formatAddress(promotedAt)),
+      configEpoch: countIn(master, 'config-epoch'),
+      othersKnown: others.length,
+      agreeingIds: others.filter((other) => flagsOf(other).has('master_down')).map(idIn),
+    },
+  }
+}
+
+function watchedIn(fields: Fields, primary: NodeAddress | undefined): WatchedServer | undefined {
+  const address = addressOf(fields.get('ip'), fields.get('port'))
+  const flags = flagsOf(fields)
+  return (
+    address && {
+      address,
+      runId: fields.get('runid') || undefined,
+      primary,
+      isSuspected: flags.has('s_down'),
+      isDown: flags.has('o_down'),
+      isConnected: !flags.has('disconnected'),
+    }
+  )
+}
+
+function otherIn(fields: Fields): OtherSentinel | undefined {
+  const address = addressOf(fields.get('ip'), fields.get('port'))
+  return address && { sentinelId: idIn(fields), address }
+}
+
+function idIn(fields: Fields): string {
+  return visibleText(fields.get('runid') ?? '')
+}
+
+function flagsOf(fields: Fields): ReadonlySet<string> {
+  return new Set((fields.get('flags') ?? '').split(','))
+}
+
+function countIn(fields: Fields, name: string): number {
+  const text = fields.get(name) ?? ''
+  return /^\d{1,15}$/.test(text) ? Number(text) : 0
+}
+
+/** Reads a flat list: field, value, field, value… */
+export function fieldsOf(list: unknown): Fields {
+  const items = Array.isArray(list) ? list.map(String) : []
+  const fields = new Map<string, string>()
+  for (let i = 0; i + 1 < items.length; i += 2) fields.set(items[i]!, items[i + 1]!)
+  return fields
+}
