@@ -6,7 +6,7 @@ import { NetworkPath } from '../client/transport/network-path.ts'
 import { ClusterLink } from '../terminal/cluster-link.ts'
 import { NodeLink } from '../terminal/node-link.ts'
 import type { Screen } from '../terminal/conversation.ts'
-import type { TribAccess } from '../trib/api.ts'
+import type { NodeAccess } from '../client/target.ts'
 import type { TerminalLink } from '../terminal/terminal-link.ts'
 import type { CliOptions } from './cli-options.ts'
 import { readTlsSettings } from '../client/transport/tls-files.ts'
@@ -63,7 +63,7 @@ function nodeOrClusterLink(options: CliOptions, screen: Screen): TerminalLink {
 }
 
 /** The credentials and TLS settings that the options give, for every node of the session. @throws UnreadableFile */
-export function linkAccess(options: CliOptions): TribAccess {
+export function linkAccess(options: CliOptions): NodeAccess {
   return {
     path: options.path,
     credentials: givenCredentials(options.username, options.password),

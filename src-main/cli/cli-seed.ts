@@ -1,6 +1,6 @@
 import { replyBytes, replyItems } from '../resp/reply-value.ts'
 import { textFromBytes } from '../shared/text.ts'
-import { parseInfoFields } from '../client/replies/info.ts'
+import { infoFields } from '../client/replies/info.ts'
 import { ConnectFailure } from '../client/connect-failure.ts'
 import type { Credentials } from '../client/credentials.ts'
 import { fieldMap } from '../client/commands/key-spec.ts'
@@ -54,8 +54,5 @@ async function askAs(credentials: Credentials | undefined, options: CliOptions):
 /** Every user may send HELLO, but servers before 6.2 only tell their mode in INFO. */
 async function modeOf(connection: NodeConnection): Promise<string | undefined> {
   const mode = replyBytes(fieldMap(await connection.send(['HELLO'], ANSWER_WITHIN_MS)).get('mode'))
-  return (
-    mode ??
-    parseInfoFields(replyBytes(await connection.send(['INFO', 'server'], ANSWER_WITHIN_MS)) ?? '').get('redis_mode')
-  )
+  return mode ?? infoFields(await connection.send(['INFO', 'server'], ANSWER_WITHIN_MS)).get('redis_mode')
 }

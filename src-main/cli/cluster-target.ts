@@ -1,10 +1,11 @@
 import { join } from 'node:path'
 import { type Command, InvalidArgumentError } from 'commander'
 import { NetworkPath } from '../client/transport/network-path.ts'
-import { credentialsOf, pathOfProfile } from '../profiles/profile-path.ts'
+import { targetOfProfile } from '../profiles/profile-path.ts'
 import { ProfileStore } from '../profiles/profile-store.ts'
 import { readTypedAddress } from '../client/transport/typed-address.ts'
-import { type Credentials, passwordOfEnvironment } from '../client/credentials.ts'
+import { passwordOfEnvironment } from '../client/credentials.ts'
+import type { OpenTarget } from '../client/target.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import { appDataFolder } from '../shared/system/app-data.ts'
 import type { CliIo } from './io.ts'
@@ -15,15 +16,6 @@ import { DEFAULT_TARGET, targetCredentials, type TargetOptions, targetTls, withL
 export interface ClusterOptions extends Omit<TargetOptions, 'host' | 'port'> {
   readonly connection?: string
   readonly allowForeignHosts?: boolean
-}
-
-export interface ClusterTarget {
-  readonly seed: NodeAddress
-  /** The caller closes it. */
-  readonly path: NetworkPath
-  readonly credentials: Credentials | undefined
-  /** Of a saved connection. */
-  readonly db?: number | undefined
 }
 
 export function withClusterOptions(program: Command): Command {
@@ -48,7 +40,7 @@ export function clusterTarget(
   seed: NodeAddress | undefined,
   options: ClusterOptions,
   io: CliIo,
-): ClusterTarget {
+): OpenTarget {
   const name = options.connection
   if (seed !== undefined && name === undefined) {
     return {
@@ -79,11 +71,6 @@ export function clusterTarget(
     sshPassphrase: io.env['SLOTSCOPE_SSH_PASSPHRASE'],
     tlsPassphrase: io.env['SLOTSCOPE_TLS_PASSPHRASE'],
   }
-  const path = pathOfProfile(profile, secrets)
-  return {
-    seed: path.natMap.announcedOf(profile.seeds[0]!),
-    path,
-    db: profile.db,
-    credentials: credentialsOf({ ...profile, username: options.user ?? profile.username }, secrets),
-  }
+  const target = targetOfProfile({ ...profile, username: options.user ?? profile.username }, secrets)
+  return { ...target, seed: target.path.natMap.announcedOf(target.seed) }
 }

@@ -1,4 +1,5 @@
-import type { RestartNode, TribAccess } from '../trib/api.ts'
+import type { RestartNode } from '../trib/api.ts'
+import type { NodeAccess } from '../client/target.ts'
 import { runTrib } from '../trib/command-line/run.ts'
 import type { CliIo } from './io.ts'
 import { processConsole } from './trib-console.ts'
@@ -7,7 +8,7 @@ const restartNode: RestartNode = async (...args) =>
   (await import('../sandbox/restart-member.ts')).restartMember(...args)
 
 /** `slotscope trib SUBCOMMAND …`: redis-trib's subcommands and syntax. `--json` prints events as JSON lines. */
-export async function tribCommand(argv: string[], io: CliIo, access?: TribAccess, database?: number): Promise<number> {
+export async function tribCommand(argv: string[], io: CliIo, access?: NodeAccess, database?: number): Promise<number> {
   const askSecret = async (question: string): Promise<string> =>
     (await import('./ask-password.ts')).askPassword(io, question)
   const saysYes = [io.env['REDISCLI_CLUSTER_YES'], io.env['VALKEYCLI_CLUSTER_YES']].includes('1')

@@ -59,16 +59,8 @@ const TLS_TEXTS: ReadonlyMap<string, string> = new Map([
 export function failureOfError(error: unknown, address: NodeAddress): ConnectFailure {
   if (error instanceof ConnectFailure) return error
   if (!(error instanceof Error)) return new ConnectFailure('lost', address, String(error))
-  if (error.name === 'ReplyProtocolError' || error.name === 'ParserError')
+  if (error.name === 'ReplyProtocolError')
     return new ConnectFailure('not-redis', address, error.message)
-  // ioredis's parser throws plain errors.
-  if (error.message.startsWith('Unknown RESP type'))
-    return new ConnectFailure('not-redis', address, error.message.replace(' Please report this.', ''))
-  // ioredis says this when a connection ends while in use.
-  if (error.message === 'Connection is closed.')
-    return new ConnectFailure('lost', address, 'Server closed the connection')
-  // ioredis says this when the server is there but slow.
-  if (error.message === 'Command timed out') return new ConnectFailure('timeout', address, error.message)
   const code = 'code' in error && typeof error.code === 'string' ? error.code : ''
   const detail = systemText(error)
   if (code === 'ETIMEDOUT') return new ConnectFailure('timeout', address, detail)
@@ -84,6 +76,15 @@ export function failureOfDoubt(doubt: ServerDoubt, address: NodeAddress): Connec
       ? 'this address leads to another server than the one that is meant'
       : 'it can’t be checked whether this address leads to the server that is meant'
   return new ConnectFailure(doubt === 'other' ? 'wrong-server' : 'unproven-server', address, detail)
+}
+
+export function foreignFailure(address: NodeAddress): ConnectFailure {
+  return new ConnectFailure('foreign', address, 'not asked, as it is another machine than the one you connected to')
+}
+
+/** For an error reply after which the connection is of no use. */
+export function refusalFailure(message: string, address: NodeAddress): ConnectFailure {
+  return failureOfReply(message, address) ?? new ConnectFailure('refused', address, message)
 }
 
 /** @returns undefined if the step fails because a node can't be used */

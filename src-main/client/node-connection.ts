@@ -5,29 +5,30 @@ import { ReplyDecoder } from '../resp/reply-decoder.ts'
 import { replyBytes, type RespValue } from '../resp/reply-value.ts'
 import { textFromBytes } from '../shared/text.ts'
 import { parseInfoFields, isSentinelInfo } from './replies/info.ts'
-import { authCommand, type Credentials, type TlsSettings } from './credentials.ts'
-import { ConnectFailure, failureOfError, failureOfReply } from './connect-failure.ts'
+import { authCommand } from './credentials.ts'
+import { ConnectFailure, failureOfError, refusalFailure } from './connect-failure.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import { noteOwnSocket } from './own-sockets.ts'
+import type { NodeAccess } from './target.ts'
 import { NetworkPath } from './transport/network-path.ts'
 import type { ReadOnlyGuard } from './transport/read-only-guard.ts'
 import type { NodeStream } from './transport/node-stream.ts'
 import { checkIdentity } from './transport/node-identity.ts'
 
-export interface NodeConnectionOptions {
+export interface NodeConnectionOptions extends NodeAccess {
   readonly address: NodeAddress
-  readonly credentials?: Credentials | undefined
-  readonly tls?: TlsSettings | boolean | undefined
-  /** How to reach the node. If given, `tls` is ignored. */
-  readonly path?: NetworkPath | undefined
   /** 3 sends HELLO 3. A server that does not know HELLO stays at RESP2. */
   readonly protocol?: 2 | 3 | undefined
   /** Database to SELECT. If the server refuses that, there is no connection. */
   readonly db?: number | undefined
+  /** It sends only a fixed set of reading commands, so the read-only guard need not fetch the node's command table for it. */
+  readonly onlyReads?: boolean | undefined
   readonly connectTimeoutMs?: number | undefined
   /** How long a reply may take; undefined sets no limit, which blocking commands need. */
   readonly commandTimeoutMs?: number | undefined
 }
+
+export type Send = (args: readonly Bytes[]) => Promise<RespValue>
 
 interface Waiting {
   /** Number of replies still to come. */
@@ -47,8 +48,8 @@ const PIECE_BYTES = 65_536
 export const READ_ONLY_NOW = 'the connection is read-only from now on'
 
 /**
- * A connection to one node. Sends commands as given and returns the replies in order, with their RESP types. Used for routed and typed
- * commands instead of ioredis, which does not tell status from bulk replies and rounds large integers.
+ * A connection to one node. Sends commands as given and returns the replies in order, with their RESP types. ioredis would not do: it
+ * does not tell status from bulk replies and rounds large integers.
  * Never retries. When the connection is lost, every waiting command fails and the connection stays closed.
  */
 export class NodeConnection {
@@ -70,7 +71,7 @@ export class NodeConnection {
     this.socket = socket
     this.address = options.address
     this.commandTimeoutMs = options.commandTimeoutMs
-    this.guard = options.path?.guard
+    this.guard = options.onlyReads === true ? undefined : options.path?.guard
     if (socket instanceof Socket) noteOwnSocket(socket)
     socket.on('data', this.onData)
     socket.on('error', (error) => this.fail(failureOfError(error, this.address)))
@@ -96,8 +97,9 @@ export class NodeConnection {
       await connection.applyGuard(timeoutMs)
       return connection
     } catch (error) {
+      const isLost = error === connection.failure && connection.failure?.reason === 'lost'
       connection.close()
-      throw error
+      throw isLost ? closedAtLogin(options.address, path) : error
     }
   }
 
@@ -276,14 +278,13 @@ export class NodeConnection {
     const reply = await this.send(auth, timeoutMs)
     if (reply.type !== 'error') return
     const info = textFromBytes(replyBytes(await this.send(['INFO', 'server'], timeoutMs)) ?? '')
-    if (!isSentinelInfo(parseInfoFields(info)))
-      throw failureOfReply(reply.message, this.address) ?? new ConnectFailure('refused', this.address, reply.message)
+    if (!isSentinelInfo(parseInfoFields(info))) throw refusalFailure(reply.message, this.address)
   }
 
   private async select(db: number, timeoutMs: number): Promise<void> {
     const reply = await this.send(['SELECT', String(db)], timeoutMs)
     if (reply.type !== 'error') return
-    throw failureOfReply(reply.message, this.address) ?? new ConnectFailure('refused', this.address, reply.message)
+    throw refusalFailure(reply.message, this.address)
   }
 
   private write(args: readonly Bytes[]): void {
@@ -337,7 +338,7 @@ export class NodeConnection {
     // A server sends a reply without a command only to reject the connection (maxclients, protected mode).
     this.fail(
       value.type === 'error'
-        ? (failureOfReply(value.message, this.address) ?? new ConnectFailure('refused', this.address, value.message))
+        ? refusalFailure(value.message, this.address)
         : new ConnectFailure('not-redis', this.address, 'it sent a reply without a command'),
     )
   }
@@ -352,4 +353,10 @@ export class NodeConnection {
     }
     for (const listener of this.closeListeners.splice(0)) listener(failure)
   }
+}
+
+/** A server that closes the connection at the first command usually wants TLS or a client certificate. */
+function closedAtLogin(address: NodeAddress, { speaksTls }: NetworkPath): ConnectFailure {
+  const question = speaksTls ? 'does it ask for a client certificate?' : 'is this a TLS port?'
+  return new ConnectFailure('lost', address, `it closed the connection without a reply; ${question}`)
 }

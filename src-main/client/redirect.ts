@@ -10,9 +10,6 @@ export interface Redirect {
   readonly to: NodeAddress
 }
 
-/** What an error reply means for routing. */
-export type ErrorClass = 'tryagain' | 'clusterdown' | 'crossslot' | 'other'
-
 const LAST_SLOT = 16383
 
 /**
@@ -28,13 +25,6 @@ export function parseRedirect(message: Bytes, askedHost: string): Redirect | und
   if (slot > LAST_SLOT || to === undefined) return undefined
   const host = to.host === '' || to.host === '?' ? askedHost : to.host
   return { kind: match[1] === 'ASK' ? 'ask' : 'moved', slot, to: { host, port: to.port } }
-}
-
-export function classifyError(message: Bytes): ErrorClass {
-  if (message.startsWith('TRYAGAIN')) return 'tryagain'
-  if (message.startsWith('CLUSTERDOWN')) return 'clusterdown'
-  if (message.startsWith('CROSSSLOT')) return 'crossslot'
-  return 'other'
 }
 
 /** The slot of a command's keys; `mixed` if they are in several slots, undefined without keys. */

@@ -2,7 +2,7 @@ import { greatest } from '../shared/extremes.ts'
 import { SLOT_COUNT } from '../shared/key-slot.ts'
 import { replyBytes, type RespValue } from '../resp/reply-value.ts'
 import { type ClusterNodeLine, countSlots, parseClusterNodes } from '../client/replies/nodes.ts'
-import { parseInfoFields } from '../client/replies/info.ts'
+import { infoFields } from '../client/replies/info.ts'
 import { ConnectFailure, failureOfReply } from '../client/connect-failure.ts'
 import { fieldMap } from '../client/commands/key-spec.ts'
 import { NodeConnection, type NodeConnectionOptions } from '../client/node-connection.ts'
@@ -57,7 +57,7 @@ export async function readBlueprint(options: NodeConnectionOptions): Promise<Blu
       ...ASKED.map((name) => ['CONFIG', 'GET', name]),
     ])
     const config = new Map(ASKED.map((name, at) => [name, replyBytes(fieldMap(replies[at]).get(name))]))
-    const info = parseInfoFields(replyBytes(server) ?? '')
+    const info = infoFields(server)
     const program = programOf(server!.type === 'error' ? versionFields(hello) : info)
     const { lines: settings, left } = carrySettings(config, program.server)
     const moduleNames = modulesOf(replyBytes(modules) ?? '')
@@ -124,7 +124,9 @@ async function readMemory(
 }
 
 function usedBytesOf(info: RespValue | undefined): number | undefined {
-  const digits = /^used_memory:(\d{1,15})\r?$/m.exec(replyBytes(info) ?? '')?.[1]
+  const digits = infoFields(info)
+    .get('used_memory')
+    ?.match(/^\d{1,15}$/)?.[0]
   return digits === undefined ? undefined : Number(digits)
 }
 

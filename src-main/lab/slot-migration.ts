@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises'
+import { infoFields } from '../client/replies/info.ts'
 import type { Bytes } from '../shared/bytes.ts'
 import { replyBytes, replyItems } from '../resp/reply-value.ts'
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import type { ClusterClient } from '../client/router/cluster-client.ts'
-import { parseInfoFields } from '../client/replies/info.ts'
 import type { MigrationCommand, MigrationPicture, MigrationStep } from './lab-data.ts'
 import type { Topology, TopologyNode } from '../topology/topology.ts'
 
@@ -129,9 +129,7 @@ export class SlotMigration {
   async #untilEpochIsKnown(): Promise<void> {
     for (let look = 0; look < EPOCH_LOOKS; look++) {
       const [source, target] = await Promise.all(
-        [this.#from, this.#to].map(async (end) =>
-          parseInfoFields(replyBytes(await this.#ask(end, ['CLUSTER', 'INFO'])) ?? ''),
-        ),
+        [this.#from, this.#to].map(async (end) => infoFields(await this.#ask(end, ['CLUSTER', 'INFO']))),
       )
       if (BigInt(target!.get('cluster_current_epoch') ?? 0) >= BigInt(source!.get('cluster_my_epoch') ?? 0)) return
       await delay(EPOCH_PAUSE_MS)

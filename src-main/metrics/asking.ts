@@ -1,7 +1,5 @@
 import type { Bytes } from '../shared/bytes.ts'
-import { replyBytes, type RespValue } from '../resp/reply-value.ts'
 import { formatAddress } from '../shared/address.ts'
-import { parseInfoFields } from '../client/replies/info.ts'
 import { failureOfError } from '../client/connect-failure.ts'
 import { exactText } from '../shared/quoting/exact-text.ts'
 import type { Reach } from '../topology/connections/cluster-connections.ts'
@@ -53,10 +51,6 @@ export function wholeLetters(bytes: Bytes, mostBytes: number): Bytes {
   let end = mostBytes
   while (end > Math.max(0, mostBytes - 3) && (bytes.charCodeAt(end) & 0xc0) === 0x80) end -= 1
   return bytes.slice(0, end)
-}
-
-export function infoFields(reply: RespValue | undefined): InfoFields {
-  return parseInfoFields(replyBytes(reply) ?? '')
 }
 
 /** @returns undefined for all that is not a decimal number, so that it shows as unknown and not as zero */

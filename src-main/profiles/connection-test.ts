@@ -1,17 +1,12 @@
 import { failureOfError } from '../client/connect-failure.ts'
-import type { Credentials } from '../client/credentials.ts'
+import type { OpenTarget } from '../client/target.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import type { Topology } from '../topology/topology.ts'
 import { TopologyWatch } from '../topology/topology-watch.ts'
 import type { ConnectionReport, SeedReport } from './connection-data.ts'
-import type { NetworkPath } from '../client/transport/network-path.ts'
 
-export interface ConnectionTest {
+export interface ConnectionTest extends Omit<OpenTarget, 'seed' | 'moreSeeds'> {
   readonly seeds: readonly NodeAddress[]
-  readonly credentials: Credentials | undefined
-  readonly sentinelCredentials?: Credentials | undefined
-  readonly sentinelGroup?: string | undefined
-  readonly path: NetworkPath
   readonly timeoutMs?: number
 }
 

@@ -1,9 +1,9 @@
+import { refusalFailure, ConnectFailure, failureOfError, failureOfReply } from '../client/connect-failure.ts'
 import type { Bytes } from '../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../resp/reply-value.ts'
 import { formatAddress, sameAddress, type NodeAddress } from '../shared/address.ts'
 import { askClusterNodes } from '../client/replies/nodes-substitute.ts'
 import { parseClusterNodes, type ClusterNodeLine } from '../client/replies/nodes.ts'
-import { ConnectFailure, failureOfError, failureOfReply } from '../client/connect-failure.ts'
 import { authCommand, type Credentials } from '../client/credentials.ts'
 import { inTurns } from '../shared/concurrency.ts'
 import { NodeConnection } from '../client/node-connection.ts'
@@ -12,14 +12,7 @@ import type { NatProposal } from './connection-data.ts'
 import { neighbourAddresses } from './nat-candidates.ts'
 import type { NetworkPath } from '../client/transport/network-path.ts'
 import { firstToAnswer } from '../client/transport/seeds.ts'
-
-export interface NatProbe {
-  readonly seeds: readonly NodeAddress[]
-  readonly credentials: Credentials | undefined
-  /** With the current NAT map, but without its node ids, so that any node may answer. */
-  readonly path: NetworkPath
-  readonly timeoutMs?: number
-}
+import type { ConnectionTest } from './connection-test.ts'
 
 const TIMEOUT_MS = 1500
 /** How many addresses are tried at once: enough to be quick, few enough for a bastion host. */
@@ -31,6 +24,7 @@ type Answer = { readonly nodeId: string } | { readonly failure: ConnectFailure }
  * Finds out where each node of a cluster can be reached. If a node's announced address does not lead to it, tries the other seeds, and
  * on the seed's host the node's own port, that port with the seed's offset, and the ports around the seed's. An address counts only
  * if the node there has the right id. The password goes only to a server that asks for one as Redis does.
+ * The path's address map must have no node ids, so that any node may answer.
  * @throws ConnectFailure when no seed answers, or the seed is not in cluster mode
  */
 export async function proposeNatMap({
@@ -38,7 +32,7 @@ export async function proposeNatMap({
   credentials,
   path,
   timeoutMs = TIMEOUT_MS,
-}: NatProbe): Promise<readonly NatProposal[]> {
+}: ConnectionTest): Promise<readonly NatProposal[]> {
   const ask = (address: NodeAddress): Promise<Answer> => identify(address, credentials, path, timeoutMs)
   const { seed, lines } = await firstToAnswer(seeds, (address) => readNodes(address, credentials, path, timeoutMs))
   const named = lines
@@ -137,8 +131,7 @@ async function identify(
       const login = await send(auth)
       reply = login.type === 'error' ? login : await send(['CLUSTER', 'MYID'])
     }
-    if (reply.type === 'error')
-      throw failureOfReply(reply.message, address) ?? new ConnectFailure('refused', address, reply.message)
+    if (reply.type === 'error') throw refusalFailure(reply.message, address)
     return { nodeId: replyBytes(reply) ?? '' }
   } catch (error) {
     return { failure: failureOfError(error, address) }

@@ -3,11 +3,25 @@ import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { ConnectFailure, type ConnectFailureReason } from '../client/connect-failure.ts'
 import { type Credentials, givenCredentials, type TlsSettings } from '../client/credentials.ts'
+import type { OpenTarget } from '../client/target.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import { NetworkPath } from '../client/transport/network-path.ts'
 import type { ConnectionProfile, ConnectionSecrets } from './profile.ts'
 import { ReadOnlyGuard } from '../client/transport/read-only-guard.ts'
 import { SshTunnel } from '../client/transport/ssh-tunnel.ts'
+
+/** @throws ConnectFailure naming a key or certificate file that cannot be read */
+export function targetOfProfile(profile: ConnectionProfile, secrets: ConnectionSecrets): OpenTarget {
+  return {
+    seed: profile.seeds[0]!,
+    moreSeeds: profile.seeds.slice(1),
+    path: pathOfProfile(profile, secrets),
+    credentials: credentialsOf(profile, secrets),
+    db: profile.db,
+    sentinelGroup: profile.sentinelGroup,
+    sentinelCredentials: credentialsOf({ username: profile.sentinelUsername }, { password: secrets.sentinelPassword }),
+  }
+}
 
 /** The network path to a profile's cluster. Reads the key and certificate files. @throws ConnectFailure naming a file that cannot be read */
 export function pathOfProfile(profile: ConnectionProfile, secrets: ConnectionSecrets): NetworkPath {
@@ -27,14 +41,6 @@ export function credentialsOf(
   { password }: ConnectionSecrets,
 ): Credentials | undefined {
   return givenCredentials(username, password)
-}
-
-/** Undefined if sentinels have no login of their own. */
-export function sentinelCredentialsOf(
-  { sentinelUsername }: Pick<ConnectionProfile, 'sentinelUsername'>,
-  { sentinelPassword }: ConnectionSecrets,
-): Credentials | undefined {
-  return credentialsOf({ username: sentinelUsername }, { password: sentinelPassword })
 }
 
 function tlsOf({ tls, seeds }: ConnectionProfile, { tlsPassphrase }: ConnectionSecrets): TlsSettings | undefined {

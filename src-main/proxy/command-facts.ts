@@ -53,10 +53,6 @@ export function factsOf(name: string, args: readonly Bytes[], table: CommandTabl
   }
 }
 
-export function isScript(name: string): boolean {
-  return /^(eval|evalsha|fcall)(_ro)?$/.test(name)
-}
-
 function countedKeys(name: string, args: readonly Bytes[]): Bytes[] | undefined {
   const at = COUNTS_KEYS_AT.get(name)
   return at === undefined ? undefined : args.slice(at + 1, at + 1 + Math.max(0, Number(args[at]) || 0))

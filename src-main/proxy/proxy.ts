@@ -25,11 +25,12 @@ import { LibraryChanges } from './single/library-changes.ts'
 import { LongCursors } from './single/long-cursors.ts'
 import { SingleSession } from './single/single-session.ts'
 import { WriteOrder } from './single/write-order.ts'
-import { type ClusterAccess, SlotMap } from './slot-map.ts'
+import type { OpenTarget } from '../client/target.ts'
+import { SlotMap } from './slot-map.ts'
 
 const SWEEP_EVERY_MS = 500
 
-export interface ProxyOptions extends ClusterAccess, RecorderOptions, MemoryLimits {
+export interface ProxyOptions extends OpenTarget, RecorderOptions, MemoryLimits {
   readonly place: ListenPlace
   readonly login: ProxyLogin
   /** The host that recorded applications are told. By default it is the address that each has connected to. */

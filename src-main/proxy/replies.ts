@@ -1,3 +1,4 @@
+import { classifyError, isOutage, isRedirect } from '../client/classify-error.ts'
 import type { Bytes } from '../shared/bytes.ts'
 import { ReplyDecoder } from '../resp/reply-decoder.ts'
 import type { RespValue } from '../resp/reply-value.ts'
@@ -102,4 +103,10 @@ export function withText(reply: Bytes, change: (text: Bytes) => Bytes): Bytes {
   return value.type === 'bulk' || value.type === 'verbatim'
     ? encoded({ ...value, bytes: change(value.bytes) }, 2)
     : reply
+}
+
+/** An error about where or when a command may run, and not about the command or the user's rights. */
+export function isRoutingError(reply: Bytes): boolean {
+  const message = isError(reply) ? messageOf(reply) : ''
+  return isRedirect(message) || isOutage(message) || classifyError(message) === 'crossslot'
 }

@@ -3,11 +3,11 @@ import { replyBytes, type RespValue } from '../resp/reply-value.ts'
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import { parseClusterNodes } from '../client/replies/nodes.ts'
 import { CommandTable } from '../client/commands/command-table.ts'
-import { ConnectFailure, failureOfReply } from '../client/connect-failure.ts'
-import type { NetworkPath } from '../client/transport/network-path.ts'
-import type { Credentials } from '../client/credentials.ts'
+import { refusalFailure, ConnectFailure } from '../client/connect-failure.ts'
 import { NodeConnection } from '../client/node-connection.ts'
+import { infoFields } from '../client/replies/info.ts'
 import { SlotCache } from '../client/router/slot-table.ts'
+import type { OpenTarget } from '../client/target.ts'
 import { isOutOfReach } from './node-link.ts'
 
 const ASK_TIMEOUT_MS = 3000
@@ -22,12 +22,6 @@ const COMMANDS_EVERY_MS = 1000
 const SEARCH_EVERY_MS = 1000
 /** How many nodes are asked at once whether they see a working cluster. */
 const SEARCHED_NODES = 5
-
-export interface ClusterAccess {
-  readonly seed: NodeAddress
-  readonly path: NetworkPath
-  readonly credentials?: Credentials | undefined
-}
 
 /** Who serves which slot, and which commands there are. Read with the proxy's own login, over a connection of its own. */
 export class SlotMap {
@@ -44,7 +38,7 @@ export class SlotMap {
   isDoubtful = false
   /** A primary has lost all its slots to a node that had none. */
   onFailover: ((from: NodeAddress, to: NodeAddress) => void) | undefined
-  readonly #access: ClusterAccess
+  readonly #access: OpenTarget
   readonly #cache = new SlotCache()
   readonly #owners = new Array<NodeAddress | undefined>(SLOT_COUNT).fill(undefined)
   readonly #nodes = new Map<string, NodeAddress>()
@@ -68,12 +62,12 @@ export class SlotMap {
   #timer: NodeJS.Timeout | undefined
   #isClosed = false
 
-  private constructor(access: ClusterAccess) {
+  private constructor(access: OpenTarget) {
     this.#access = access
   }
 
   /** @throws ConnectFailure */
-  static async read(access: ClusterAccess): Promise<SlotMap> {
+  static async read(access: OpenTarget): Promise<SlotMap> {
     const map = new SlotMap(access)
     try {
       await map.#readFrom(access.seed)
@@ -220,7 +214,7 @@ export class SlotMap {
   async #seesClusterDown(connection: NodeConnection): Promise<boolean> {
     const reply = this.#mayAskForState ? await connection.send(['CLUSTER', 'INFO']) : undefined
     if (reply?.type === 'error' && reply.message.startsWith('NOPERM')) this.#mayAskForState = false
-    return replyBytes(reply)?.includes('cluster_state:fail') === true
+    return infoFields(reply).get('cluster_state') === 'fail'
   }
 
   #open(address: NodeAddress): Promise<NodeConnection> {
@@ -276,11 +270,7 @@ export class SlotMap {
   async #ask(args: readonly string[]): Promise<RespValue> {
     const connection = this.#connection!
     const reply = await connection.send(args)
-    if (reply.type === 'error')
-      throw (
-        failureOfReply(reply.message, connection.address) ??
-        new ConnectFailure('refused', connection.address, reply.message)
-      )
+    if (reply.type === 'error') throw refusalFailure(reply.message, connection.address)
     return reply
   }
 

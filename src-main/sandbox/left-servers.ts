@@ -3,7 +3,7 @@ import { dirname } from 'node:path'
 import type { Bytes } from '../shared/bytes.ts'
 import { bytesFromText } from '../shared/text.ts'
 import { replyBytes, replyItems } from '../resp/reply-value.ts'
-import { parseInfoFields } from '../client/replies/info.ts'
+import { infoFields } from '../client/replies/info.ts'
 import type { NodeConnection } from '../client/node-connection.ts'
 import { connectTo } from './connect.ts'
 import { leftNodeFolders, type LeftNodeFolder } from './data-folder.ts'
@@ -52,6 +52,6 @@ async function folderOf(connection: NodeConnection): Promise<Bytes | undefined> 
   ])
   const [, folder] = replyItems(config) ?? []
   if (folder !== undefined) return replyBytes(folder)
-  const file = parseInfoFields(replyBytes(info) ?? '').get('config_file')
+  const file = infoFields(info).get('config_file')
   return file === undefined ? undefined : dirname(file)
 }

@@ -1,10 +1,12 @@
 import type { Bytes } from '../shared/bytes.ts'
 import { keySlot } from '../shared/key-slot.ts'
-import { replyBytes, replyItems } from '../resp/reply-value.ts'
+import { replyBytes } from '../resp/reply-value.ts'
 import type { NodeConnection } from '../client/node-connection.ts'
+import { databaseSizesIn, parseInfoFields } from '../client/replies/info.ts'
+import { scanNode } from '../client/scan.ts'
 import { SandboxRefusal } from './refusal.ts'
 
-const SCANNED_AT_ONCE = '1000'
+const SCANNED_AT_ONCE = 1000
 
 /** Finds the node that serves a slot; undefined if none does. */
 export type OwnerOf = (slot: number) => NodeConnection | undefined
@@ -18,22 +20,20 @@ export async function countLoneKeys(node: NodeConnection, ownerOf: OwnerOf): Pro
   // Only the first database of a cluster's node can be compared. Valkey 9 may have others.
   let lone = [...databases].reduce((sum, [database, keyCount]) => (database === 0 ? sum : sum + keyCount), 0)
   if ((databases.get(0) ?? 0) === 0) return lone
-  for (let cursor: Bytes = '0'; ;) {
-    const [next, found] = replyItems(await node.send(['SCAN', cursor, 'COUNT', SCANNED_AT_ONCE])) ?? []
-    cursor = replyBytes(next) ?? refuseSilent(node)
-    const keys = (replyItems(found) ?? []).map((key) => replyBytes(key) ?? '')
-    lone += keys.length - (await countSeen(keys, ownerOf))
-    if (cursor === '0') return lone
-  }
+  const pages = scanNode(
+    (args) => node.send(args),
+    { count: SCANNED_AT_ONCE },
+    () => refuseSilent(node),
+  )
+  for await (const { keys } of pages) lone += keys.length - (await countSeen(keys, ownerOf))
+  return lone
 }
 
 /** How many keys each database has. Those without keys are left out. */
 async function keyCounts(node: NodeConnection): Promise<Map<number, number>> {
   const reply = await node.send(['INFO', 'keyspace'])
   const text = (reply.type === 'error' ? undefined : replyBytes(reply)) ?? refuseSilent(node)
-  return new Map(
-    [...text.matchAll(/^db(\d+):keys=(\d+)/gm)].map(([, database, keyCount]) => [Number(database), Number(keyCount)]),
-  )
+  return new Map(databaseSizesIn(parseInfoFields(text)).map(({ db, keyCount }) => [db, keyCount]))
 }
 
 async function countSeen(keys: readonly Bytes[], ownerOf: OwnerOf): Promise<number> {

@@ -1,3 +1,4 @@
+import { ConnectionPool } from '../client/connection-pool.ts'
 import { type RespValue, replyBytes, replyItems } from '../resp/reply-value.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import type { NodeConnection } from '../client/node-connection.ts'
@@ -11,7 +12,7 @@ const ANSWER_TIMEOUT_MS = 2000
 export class RoleWatch {
   readonly #places: () => readonly NodePlace[]
   readonly #onRole: (port: number, primary: NodeAddress | undefined) => void
-  readonly #connections = new Map<number, NodeConnection>()
+  readonly #connections = new ConnectionPool<NodeConnection>()
   readonly #timer: NodeJS.Timeout
   #looking: Promise<void> | undefined
 
@@ -32,7 +33,7 @@ export class RoleWatch {
 
   close(): void {
     clearInterval(this.#timer)
-    for (const connection of this.#connections.values()) connection.close()
+    this.#connections.close()
   }
 
   async #askAll(): Promise<void> {
@@ -46,16 +47,9 @@ export class RoleWatch {
 
   /** @returns undefined if it doesn't answer: it may be paused, or has just ended */
   async #ask(place: NodePlace): Promise<RespValue | undefined> {
-    return this.#connectionTo(place)
+    return this.#connections
+      .get(String(place.port), () => connectTo(place, ANSWER_TIMEOUT_MS))
       .then((connection) => connection.send(['ROLE']))
       .catch(() => undefined)
-  }
-
-  async #connectionTo(place: NodePlace): Promise<NodeConnection> {
-    const known = this.#connections.get(place.port)
-    if (known?.isOpen === true) return known
-    const connection = await connectTo(place, ANSWER_TIMEOUT_MS)
-    this.#connections.set(place.port, connection)
-    return connection
   }
 }

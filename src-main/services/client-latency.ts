@@ -2,7 +2,8 @@ import type { ClientsWait } from '../contract/trib.ts'
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import { NodeConnection } from '../client/node-connection.ts'
 import type { Topology } from '../topology/topology.ts'
-import type { OperationPlan, Step, TribAccess } from '../trib/api.ts'
+import type { OperationPlan, Step } from '../trib/api.ts'
+import type { NodeAccess } from '../client/target.ts'
 
 const ASK_EVERY_MS = 1000
 /** Measuring must not become a load of its own. */
@@ -29,14 +30,14 @@ export class ClientLatency {
   /** Undefined until a node has answered. */
   seen: ClientsWait | undefined
   private readonly waits: number[] = []
-  private readonly access: TribAccess
+  private readonly access: NodeAccess
   private readonly onChange: () => void
   private readonly open = new Set<NodeConnection>()
   private readonly timers = new Set<NodeJS.Timeout>()
   private readonly lateness = new Lateness()
   private isStopped = false
 
-  constructor(nodes: readonly NodeAddress[], access: TribAccess, onChange: () => void) {
+  constructor(nodes: readonly NodeAddress[], access: NodeAccess, onChange: () => void) {
     this.access = access
     this.onChange = onChange
     for (const { host, port } of nodes) void this.watch({ host, port })

@@ -6,7 +6,7 @@ import { formatAddress, sameAddress, type NodeAddress } from '../shared/address.
 import { ClusterClient } from '../client/router/cluster-client.ts'
 import { ConnectFailure } from '../client/connect-failure.ts'
 import type { NetworkPath } from '../client/transport/network-path.ts'
-import { credentialsOf, pathOfProfile, sentinelCredentialsOf } from '../profiles/profile-path.ts'
+import { targetOfProfile } from '../profiles/profile-path.ts'
 import type { ConnectionProfile, ConnectionSecrets } from '../profiles/profile.ts'
 import type { Credentials } from '../client/credentials.ts'
 import { OutdatedClient } from '../lab/outdated-client.ts'
@@ -17,7 +17,7 @@ import { PrimaryFinder } from '../topology/sentinel/primary-finder.ts'
 import type { Topology } from '../topology/topology.ts'
 import { TopologyWatch } from '../topology/topology-watch.ts'
 import { TraceLog } from '../client/router/trace-log.ts'
-import type { TribAccess } from '../trib/api.ts'
+import type { NodeAccess } from '../client/target.ts'
 import { checkGroup, checkKeyspace } from './keyspace-check.ts'
 import { feedTraces } from './trace-feed.ts'
 
@@ -72,17 +72,13 @@ export class ConnectionEntry {
     this.#request = request
     this.#profile = profile
     this.#onStatus = onStatus
-    this.#path = pathOfProfile(profile, secrets)
-    this.credentials = credentialsOf(profile, secrets)
-    this.#sentinelCredentials = sentinelCredentialsOf(profile, secrets)
+    const target = targetOfProfile(profile, secrets)
+    this.#path = target.path
+    this.credentials = target.credentials
+    this.#sentinelCredentials = target.sentinelCredentials
     this.#group = profile.sentinelGroup
     this.watch = new TopologyWatch({
-      seed: profile.seeds[0]!,
-      moreSeeds: profile.seeds.slice(1),
-      path: this.#path,
-      credentials: this.credentials,
-      sentinelCredentials: this.#sentinelCredentials,
-      sentinelGroup: this.#group,
+      ...target,
       allowStandalone: true,
       onChange: (topology) => {
         this.#noteCluster(topology)
@@ -94,13 +90,7 @@ export class ConnectionEntry {
       onFailure: (failure) =>
         failure === undefined ? this.#setStatus('open') : this.#setStatus('broken', failure.message),
     })
-    this.#reach = new Reach({
-      seed: profile.seeds[0]!,
-      moreSeeds: profile.seeds.slice(1),
-      path: this.#path,
-      credentials: this.credentials,
-      watch: this.watch,
-    })
+    this.#reach = new Reach({ ...target, watch: this.watch })
     this.#endFeed = feedTraces(this.traceLog, (batch) => emit('trace.batch', { connectionId, ...batch }))
   }
 
@@ -149,7 +139,7 @@ export class ConnectionEntry {
   }
 
   /** What trib needs to reach this cluster. Read-only mode applies to it too. */
-  get access(): TribAccess & { readonly seed: NodeAddress } {
+  get access(): NodeAccess & { readonly seed: NodeAddress } {
     return { seed: this.#home, credentials: this.credentials, path: this.#path }
   }
 

@@ -5,7 +5,7 @@ import { ConnectFailure } from '../client/connect-failure.ts'
 import type { NatProposal } from '../profiles/connection-data.ts'
 import { type ConnectionTest, testConnection } from '../profiles/connection-test.ts'
 import { proposeNatMap } from '../profiles/nat-probe.ts'
-import { credentialsOf, pathOfProfile, sentinelCredentialsOf } from '../profiles/profile-path.ts'
+import { targetOfProfile } from '../profiles/profile-path.ts'
 import type { ConnectionProfile, ConnectionSecrets } from '../profiles/profile.ts'
 import type { CallTable } from './call-table.ts'
 import { profileOf, secretsOf } from './connection-draft.ts'
@@ -41,9 +41,7 @@ export function connectionCalls(connections: Connections, profiles: Profiles): C
     },
     'connection.test': async (draft) => {
       const { profile, secrets } = await requestOf(draft)
-      const report = await refusing(
-        withPath(profile, secrets, (access) => testConnection({ seeds: profile.seeds, ...access })),
-      )
+      const report = await refusing(withPath(profile, secrets, testConnection))
       if (report.kind !== undefined && (profile.db ?? profile.sentinelGroup) !== undefined)
         await refusing(tryKeyspace({ profile, secrets }))
       return report
@@ -52,9 +50,7 @@ export function connectionCalls(connections: Connections, profiles: Profiles): C
       const { profile, secrets } = await requestOf(draft)
       // Leaves out the node ids, because the probe is meant to find out which node answers where.
       const natMap = profile.natMap.map(({ announced, actual }) => ({ announced, actual }))
-      return refusing(
-        withPath({ ...profile, natMap }, secrets, (access) => searchNodes({ seeds: profile.seeds, ...access })),
-      )
+      return refusing(withPath({ ...profile, natMap }, secrets, searchNodes))
     },
     'connection.update': ({ connectionId, ...marks }) => {
       const entry = connections.get(connectionId)
@@ -102,17 +98,12 @@ async function searchNodes(test: ConnectionTest): Promise<readonly NatProposal[]
 async function withPath<T>(
   profile: ConnectionProfile,
   secrets: ConnectionSecrets,
-  work: (access: Omit<ConnectionTest, 'seeds'>) => Promise<T>,
+  work: (test: ConnectionTest) => Promise<T>,
 ): Promise<T> {
-  const path = pathOfProfile(profile, secrets)
+  const { seed, moreSeeds = [], ...access } = targetOfProfile(profile, secrets)
   try {
-    return await work({
-      path,
-      credentials: credentialsOf(profile, secrets),
-      sentinelCredentials: sentinelCredentialsOf(profile, secrets),
-      sentinelGroup: profile.sentinelGroup,
-    })
+    return await work({ ...access, seeds: [seed, ...moreSeeds] })
   } finally {
-    path.close()
+    access.path.close()
   }
 }

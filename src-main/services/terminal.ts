@@ -10,7 +10,7 @@ import { TerminalSession } from '../terminal/session.ts'
 import type { TerminalLink } from '../terminal/terminal-link.ts'
 import type { TerminalWords } from '../terminal/terminal-words.ts'
 import type { TribRunner } from '../terminal/trib-dialog.ts'
-import type { TribAccess } from '../trib/api.ts'
+import type { NodeAccess } from '../client/target.ts'
 import type { CallerScope, CallTable } from './call-table.ts'
 import type { ConnectionEntry } from './connection-entry.ts'
 import type { Connections } from './connections.ts'
@@ -20,7 +20,7 @@ import { CHINESE } from './terminal-words-zh.ts'
 /** What the shell provides for terminals. */
 export interface TerminalMeans {
   /** Makes the `trib` command of a terminal that connects with `access`. */
-  readonly trib: (access: TribAccess) => TribRunner
+  readonly trib: (access: NodeAccess) => TribRunner
   /** The file that keeps the history; undefined keeps it in memory until the app ends. */
   readonly historyFile: string | undefined
 }

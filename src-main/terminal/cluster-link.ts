@@ -1,3 +1,4 @@
+import { isRedirect } from '../client/classify-error.ts'
 import { asciiLower } from '../shared/ascii.ts'
 import type { Bytes } from '../shared/bytes.ts'
 import type { RespValue } from '../resp/reply-value.ts'
@@ -154,7 +155,7 @@ export class ClusterLink implements TerminalLink {
       const keys = await this.client.keysOf(args)
       return keys.length > 1 ? words.crossSlot(keys) : []
     }
-    return /^(MOVED|ASK) /.test(error) && this.lastStopped !== undefined ? [words.stopped[this.lastStopped]] : []
+    return isRedirect(error) && this.lastStopped !== undefined ? [words.stopped[this.lastStopped]] : []
   }
 
   drop(): void {

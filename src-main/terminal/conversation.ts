@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { isRedirect } from '../client/classify-error.ts'
 import { asciiLower } from '../shared/ascii.ts'
 import type { Bytes } from '../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../resp/reply-value.ts'
@@ -6,7 +7,7 @@ import { bytesFromText } from '../shared/text.ts'
 import { formatAddress, sameAddress, type NodeAddress } from '../shared/address.ts'
 import { isKnownToLook } from '../client/commands/command-effect.ts'
 import { ConnectFailure } from '../client/connect-failure.ts'
-import { parseRedirect } from '../client/redirect.ts'
+import { nextHop } from '../client/next-hop.ts'
 import { connectFailureLine } from './connect-failure-line.ts'
 import { helpText } from './help-text.ts'
 import type { KnownDocs } from './known-docs.ts'
@@ -246,7 +247,7 @@ export class Conversation {
     } = this
     if (!this.options.cluster || !inTransaction || !isJustBegun || isWatching || reply.type !== 'error')
       return undefined
-    const redirect = parseRedirect(reply.message, link.address.host)
+    const redirect = nextHop(reply.message, link.address)
     return redirect?.kind === 'moved' && link.access.path?.isForeign(redirect.to) === false ? redirect : undefined
   }
 
@@ -310,7 +311,7 @@ export class Conversation {
   }
 
   private isRedirect(reply: RespValue): boolean {
-    return reply.type === 'error' && parseRedirect(reply.message, this.link.address.host) !== undefined
+    return reply.type === 'error' && isRedirect(reply.message)
   }
 
   private async explain(args: readonly Bytes[]): Promise<void> {
@@ -374,9 +375,8 @@ export class Conversation {
 
   private streamReply(reply: RespValue): StreamEnd | undefined {
     this.noteError(reply)
-    const redirect =
-      this.options.cluster && reply.type === 'error' ? parseRedirect(reply.message, this.link.address.host) : undefined
-    if (redirect !== undefined) return { kind: 'redirected', redirect }
+    const next = this.options.cluster && reply.type === 'error' ? nextHop(reply.message, this.link.address) : undefined
+    if (next !== undefined && next.kind !== 'retry') return { kind: 'redirected', redirect: next }
     this.options.screen.reply(formatReply(reply, this.format))
     if (reply.type === 'error') return this.state.isSubscribed ? undefined : { kind: 'over' }
     const items = reply.type === 'array' || reply.type === 'push' ? reply.items : []

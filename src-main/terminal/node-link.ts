@@ -1,25 +1,22 @@
+import { foreignFailure, ConnectFailure } from '../client/connect-failure.ts'
 import { asciiLower } from '../shared/ascii.ts'
 import type { Bytes } from '../shared/bytes.ts'
 import type { RespValue } from '../resp/reply-value.ts'
 import type { ClientAccess } from '../client/router/cluster-client.ts'
-import { ConnectFailure } from '../client/connect-failure.ts'
-import { NetworkPath } from '../client/transport/network-path.ts'
-import { authCommand, type Credentials, type TlsSettings } from '../client/credentials.ts'
+import { authCommand, type Credentials } from '../client/credentials.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import { NodeConnection } from '../client/node-connection.ts'
 import type { Request } from '../client/router/slot-pipeline.ts'
+import { pathOf, type Target } from '../client/target.ts'
 import { LineConnection, streamOver } from './line-connection.ts'
 import type { OpenedLink, TerminalLink } from './terminal-link.ts'
 import { hasRun, loginOf, protocolOf } from './typed-login.ts'
 
-export interface NodeLinkOptions {
+export interface NodeLinkOptions extends Pick<Target, 'credentials' | 'tls' | 'followForeignHosts'> {
   readonly address: NodeAddress
-  readonly credentials?: Credentials | undefined
-  readonly tls?: TlsSettings | boolean | undefined
   /** Both 3 and '3-if-possible' (for redis-cli --json) send HELLO 3. A server that refuses it stays at RESP2. */
   readonly protocol?: 2 | 3 | '3-if-possible'
   readonly connectTimeoutMs?: number | undefined
-  readonly followForeignHosts?: boolean | undefined
 }
 
 /** A terminal's link to a single node, without redirects: redis-cli without -c. */
@@ -92,9 +89,8 @@ export class NodeLink implements TerminalLink {
   /** Opens a separate connection for this one command. */
   async sendBeside(address: NodeAddress, args: readonly Bytes[], timeoutMs: number): Promise<RespValue> {
     const { seed, credentials, tls, connectTimeoutMs, followForeignHosts } = this.access
-    const path = new NetworkPath({ seeds: [this.options.address, seed], tls, trustsAnnounced: followForeignHosts })
-    if (path.isForeign(address))
-      throw new ConnectFailure('foreign', address, 'not asked, as it is another machine than the one you connected to')
+    const path = pathOf({ seed: this.options.address, moreSeeds: [seed], tls, followForeignHosts })
+    if (path.isForeign(address)) throw foreignFailure(address)
     const connection = await NodeConnection.open({ address, credentials, path, db: this.db, connectTimeoutMs })
     try {
       return await connection.send(args, timeoutMs)

@@ -4,7 +4,7 @@ import type { Bytes } from '../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../resp/reply-value.ts'
 import { sameAddress, type NodeAddress } from '../shared/address.ts'
 import type { ClientAccess } from '../client/router/cluster-client.ts'
-import { parseInfoFields } from '../client/replies/info.ts'
+import { infoFields } from '../client/replies/info.ts'
 import { ConnectFailure, failureOfDoubt } from '../client/connect-failure.ts'
 import { inTime } from '../shared/timeout.ts'
 import type { PrimaryFinder } from '../topology/sentinel/primary-finder.ts'
@@ -167,7 +167,7 @@ export class SentinelLink implements TerminalLink {
   /** The sentinels' address for the primary may lead to another server from here. */
   private async refuseUnrelated(primary: NodeAddress): Promise<void> {
     const info = await inTime(this.inner.ask(['INFO', 'server']), ROLE_WITHIN_MS)
-    const doubt = this.finder.doubtAbout(primary, parseInfoFields(replyBytes(info) ?? '').get('run_id'))
+    const doubt = this.finder.doubtAbout(primary, infoFields(info).get('run_id'))
     if (doubt === undefined) return
     this.inner.drop()
     this.movedTo = primary

@@ -1,3 +1,4 @@
+import { isRedirect } from '../client/classify-error.ts'
 import { asciiLower } from '../shared/ascii.ts'
 import type { Bytes } from '../shared/bytes.ts'
 import type { RespValue } from '../resp/reply-value.ts'
@@ -94,7 +95,7 @@ export class SessionState {
   note(args: readonly Bytes[], reply: RespValue): void {
     const failed = reply.type === 'error'
     this.isJustBegun = false
-    this.wasRedirected ||= failed && /^(MOVED|ASK) /.test(reply.message)
+    this.wasRedirected ||= failed && isRedirect(reply.message)
     if (failed) this.noteWithheld(args)
     else if (loginOf(args) !== undefined) this.isLoginLost = false
     switch (asciiLower(args[0]!)) {

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { replyBytes, replyItems, type RespValue } from '../resp/reply-value.ts'
-import { parseInfoFields } from '../client/replies/info.ts'
+import { infoFields } from '../client/replies/info.ts'
 import { ConnectFailure } from '../client/connect-failure.ts'
 import type { NodeConnection } from '../client/node-connection.ts'
 import { connectTo } from '../sandbox/connect.ts'
@@ -90,7 +90,7 @@ async function lookAt(connection: NodeConnection): Promise<NodeLook> {
     ['CLUSTER', 'NODES'],
     ['SENTINEL', 'MASTERS'],
   ])
-  const fields = parseInfoFields(replyBytes(info) ?? '')
+  const fields = infoFields(info)
   const setup = [
     INFO_FIELDS.map((name) => fields.get(name)),
     [...pairsOf(config)].sort(),
@@ -147,6 +147,6 @@ async function catchesUp(replica: NodeConnection, offsets: ReadonlyMap<string | 
 }
 
 async function streamOf(connection: NodeConnection): Promise<{ id: string | undefined; offset: number }> {
-  const fields = parseInfoFields(replyBytes(await connection.send(['INFO', 'replication'])) ?? '')
+  const fields = infoFields(await connection.send(['INFO', 'replication']))
   return { id: fields.get('master_replid'), offset: Number(fields.get('master_repl_offset')) }
 }

@@ -6,7 +6,7 @@ import {
   withPreferredEndpoints,
   type EndpointType,
 } from '../client/replies/preferred-endpoints.ts'
-import type { WatchConnection } from './watch-connection.ts'
+import type { NodeConnection } from '../client/node-connection.ts'
 
 /** Not more often: CLUSTER SLOTS is long in a large cluster, and the preferred endpoint type hardly ever changes. */
 const READ_AGAIN_MS = 30_000
@@ -23,13 +23,13 @@ export class EndpointWatch {
   }
 
   /** Gives each line of CLUSTER NODES the address at which to dial the node. @throws ConnectFailure */
-  async apply(lines: readonly ClusterNodeLine[], from: WatchConnection): Promise<ClusterNodeLine[]> {
+  async apply(lines: readonly ClusterNodeLine[], from: NodeConnection): Promise<ClusterNodeLine[]> {
     const members = lines
       .map(({ nodeId, hostname, slotRanges }) => `${nodeId} ${hostname} ${slotRanges.length > 0}`)
       .sort()
       .join('\n')
     if (members !== this.#known || Date.now() - this.#readAtMs > READ_AGAIN_MS) {
-      this.#type = preferredEndpointType(await from.askValue('CLUSTER', 'SLOTS'), lines)
+      this.#type = preferredEndpointType(await from.send(['CLUSTER', 'SLOTS']), lines)
       this.#known = members
       this.#readAtMs = Date.now()
     }

@@ -4,7 +4,8 @@ import { ConnectFailure, failureOfReply } from '../client/connect-failure.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import type { ReplicationFacts } from './replication/replication-data.ts'
 import { replicationFactsIn } from './replication/replication-info.ts'
-import type { WatchAnswer, WatchConnection } from './watch-connection.ts'
+import { type TextReply, askText } from './ask.ts'
+import type { NodeConnection } from '../client/node-connection.ts'
 
 /** What one node says about itself, or why it could not be asked. */
 export interface NodeProbe {
@@ -58,11 +59,11 @@ export function failedProbe(failure: ConnectFailure): NodeProbe {
 }
 
 /** Asks one node about itself, in one round trip. @throws ConnectFailure */
-export async function probeNode(connection: WatchConnection, withView: boolean): Promise<ProbeWithView> {
+export async function probeNode(connection: NodeConnection, withView: boolean): Promise<ProbeWithView> {
   const [info, size, nodes] = await Promise.all([
-    connection.ask('INFO'),
-    connection.ask('DBSIZE'),
-    connection.ask('CLUSTER', 'NODES'),
+    askText(connection, 'INFO'),
+    askText(connection, 'DBSIZE'),
+    askText(connection, 'CLUSTER', 'NODES'),
   ])
   const fields = parseInfoFields(info.ok ? info.text : '')
   const barred = barredAmong({ INFO: info, DBSIZE: size, 'CLUSTER NODES': nodes })
@@ -85,12 +86,12 @@ export async function probeNode(connection: WatchConnection, withView: boolean):
 }
 
 /** The commands that the server refused because this user may not run them, or nobody may. */
-export function barredAmong(answers: Readonly<Record<string, WatchAnswer>>): string[] {
+export function barredAmong(answers: Readonly<Record<string, TextReply>>): string[] {
   return Object.keys(answers).filter((command) => isBarred(answers[command]!))
 }
 
 /** Whether a command is blocked by an ACL rule or by `rename-command`. */
-function isBarred(answer: WatchAnswer): boolean {
+function isBarred(answer: TextReply): boolean {
   return !answer.ok && /^(NOPERM|ERR unknown (sub)?command)/i.test(answer.message)
 }
 

@@ -1,6 +1,10 @@
+import { unlessLost } from '../client/connect-failure.ts'
+import { ConnectionPool } from '../client/connection-pool.ts'
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
-import type { WatchConnection } from './watch-connection.ts'
-import type { WatchConnections } from './watch-connections.ts'
+import type { NodeConnection } from '../client/node-connection.ts'
+import type { NodePool } from '../client/node-pool.ts'
+import { replyBytes, replyItems } from '../resp/reply-value.ts'
+import { textFromBytes } from '../shared/text.ts'
 
 export interface Message {
   /** The server that sent it. */
@@ -11,14 +15,13 @@ export interface Message {
 
 /** Listens to the messages of several servers, each over a connection of its own. */
 export class Subscriptions {
-  readonly #source: WatchConnections
+  readonly #source: NodePool
   readonly #pattern: string
   readonly #onMessage: (message: Message) => void
-  /** By address. Undefined while a connection is being opened. */
-  readonly #connections = new Map<string, WatchConnection | undefined>()
-  #closed = false
+  readonly #connections = new ConnectionPool<NodeConnection>()
+  #isClosed = false
 
-  constructor(source: WatchConnections, pattern: string, onMessage: (message: Message) => void) {
+  constructor(source: NodePool, pattern: string, onMessage: (message: Message) => void) {
     this.#source = source
     this.#pattern = pattern
     this.#onMessage = onMessage
@@ -27,30 +30,26 @@ export class Subscriptions {
   /** Listens to exactly these servers. Called again and again, so a server that does not answer is tried again at the next call. */
   listenTo(addresses: readonly NodeAddress[]): void {
     const wanted = new Map(addresses.map((address) => [formatAddress(address), address]))
-    for (const [key, connection] of this.#connections) {
-      if (connection === undefined || (wanted.has(key) && connection.isOpen)) continue
-      connection.close()
-      this.#connections.delete(key)
-    }
-    for (const [key, address] of wanted) if (!this.#connections.has(key)) void this.#listen(key, address)
+    this.#connections.close((name) => !wanted.has(name))
+    // The watch reports servers that do not answer.
+    for (const [name, address] of wanted) void unlessLost(this.#connections.get(name, () => this.#subscribe(address)))
   }
 
   close(): void {
-    this.#closed = true
-    for (const connection of this.#connections.values()) connection?.close()
-    this.#connections.clear()
+    this.#isClosed = true
+    this.#connections.close()
   }
 
-  /** Never rejects: the watch reports servers that do not answer, and a user may not be allowed to subscribe. */
-  async #listen(key: string, from: NodeAddress): Promise<void> {
-    this.#connections.set(key, undefined)
-    try {
-      const connection = await this.#source.open(from)
-      if (this.#closed) return connection.close()
-      this.#connections.set(key, connection)
-      await connection.subscribe(this.#pattern, (channel, text) => this.#onMessage({ from, channel, text }))
-    } catch {
-      if (this.#connections.get(key) === undefined) this.#connections.delete(key)
-    }
+  /** If the user may not subscribe, the connection stays open and silent, so that the command is not sent again. */
+  async #subscribe(from: NodeAddress): Promise<NodeConnection> {
+    const connection = await this.#source.open(from)
+    if (this.#isClosed) return connection
+    connection.startStream(['PSUBSCRIBE', this.#pattern], (reply) => {
+      const [kind, , channel = '', text = ''] = (replyItems(reply) ?? []).map((item) =>
+        textFromBytes(replyBytes(item) ?? ''),
+      )
+      if (kind === 'pmessage') this.#onMessage({ from, channel, text })
+    })
+    return connection
   }
 }

@@ -3,10 +3,10 @@ import { Batch } from '../shared/batch.ts'
 import { parseClusterNodes, type ClusterNodeLine } from '../client/replies/nodes.ts'
 import { parseInfoFields } from '../client/replies/info.ts'
 import { substituteClusterNodes } from '../client/replies/nodes-substitute.ts'
-import { NetworkPath } from '../client/transport/network-path.ts'
+import type { NetworkPath } from '../client/transport/network-path.ts'
 import { firstToAnswer } from '../client/transport/seeds.ts'
 import { ConnectFailure, failureOfError, failureOfReply } from '../client/connect-failure.ts'
-import type { Credentials, TlsSettings } from '../client/credentials.ts'
+import type { Credentials } from '../client/credentials.ts'
 import { barredAmong, failedProbe, probeNode, probeOf, type NodeProbe } from './node-probe.ts'
 import type { Whereabouts } from './moved-nodes.ts'
 import { EndpointWatch } from './endpoint-watch.ts'
@@ -20,21 +20,12 @@ import { pictureOf, samePicture } from './topology-snapshot.ts'
 import { TopologyHistory } from './topology-history.ts'
 import type { SentinelNote } from './topology-change.ts'
 import type { Topology, TopologyNode } from './topology.ts'
-import type { WatchConnection } from './watch-connection.ts'
-import { WatchConnections } from './watch-connections.ts'
+import type { NodeConnection } from '../client/node-connection.ts'
+import { NodePool } from '../client/node-pool.ts'
+import { pathOf, type Target } from '../client/target.ts'
+import { askHello, askText } from './ask.ts'
 
-export interface TopologyWatchOptions {
-  readonly seed: NodeAddress
-  readonly credentials?: Credentials | undefined
-  /** For sentinels, if they have another login than the servers. */
-  readonly sentinelCredentials?: Credentials | undefined
-  /** The group that the user named, for sentinels that don't list theirs to this user. */
-  readonly sentinelGroup?: string | undefined
-  readonly tls?: TlsSettings | boolean | undefined
-  /** Tried after `seed`, in order, if that does not answer. */
-  readonly moreSeeds?: readonly NodeAddress[] | undefined
-  /** How to reach the nodes. If given, `tls` is ignored. */
-  readonly path?: NetworkPath | undefined
+export interface TopologyWatchOptions extends Target {
   /** Called with each topology that differs from the previous one. */
   readonly onChange?: ((topology: Topology) => void) | undefined
   /** Called when no node answers, and with undefined once one does again. */
@@ -67,9 +58,9 @@ export class TopologyWatch {
   private readonly options: TopologyWatchOptions
   private readonly path: NetworkPath
   private readonly letters = new ShardLetters()
-  private readonly connections: WatchConnections
+  private readonly connections: NodePool
   /** The same as `connections`, unless sentinels have a login of their own. */
-  private readonly sentinelConnections: WatchConnections
+  private readonly sentinelConnections: NodePool
   private readonly probes = new Map<string, NodeProbe>()
   private readonly probing = new Set<string>()
   private readonly nodeViews = new NodeViews()
@@ -91,11 +82,17 @@ export class TopologyWatch {
 
   constructor(options: TopologyWatchOptions) {
     this.options = options
-    this.path =
-      options.path ?? new NetworkPath({ seeds: [options.seed, ...(options.moreSeeds ?? [])], tls: options.tls })
+    this.path = pathOf(options)
     this.endpoints = new EndpointWatch(this.path)
-    const connectionsAs = (credentials: Credentials | undefined): WatchConnections =>
-      new WatchConnections({ path: this.path, credentials, timeoutMs: options.timeoutMs ?? 2000 })
+    const { timeoutMs = 2000 } = options
+    const connectionsAs = (credentials: Credentials | undefined): NodePool =>
+      new NodePool({
+        path: this.path,
+        credentials,
+        onlyReads: true,
+        connectTimeoutMs: timeoutMs,
+        commandTimeoutMs: timeoutMs,
+      })
     this.connections = connectionsAs(options.credentials)
     this.sentinelConnections =
       options.sentinelCredentials === undefined ? this.connections : connectionsAs(options.sentinelCredentials)
@@ -198,7 +195,7 @@ export class TopologyWatch {
   }
 
   private async whoIsAt(address: NodeAddress): Promise<Whereabouts | undefined> {
-    const nodes = await (await this.connections.to(address)).ask('CLUSTER', 'NODES')
+    const nodes = await askText(await this.connections.shared(address), 'CLUSTER', 'NODES')
     const myself = parseClusterNodes(nodes.ok ? nodes.text : '').find(({ flags }) => flags.has('myself'))
     return myself && { address, myself }
   }
@@ -335,12 +332,15 @@ export class TopologyWatch {
   }
 
   /** @returns what a node of a cluster sees, or what another server says of itself, from which the deployment is found */
-  private async readViewOf(address: NodeAddress, connections: WatchConnections): Promise<View | AnsweredVisit> {
-    const connection = await connections.to(address)
-    const [nodes, info] = await Promise.all([connection.ask('CLUSTER', 'NODES'), connection.ask('CLUSTER', 'INFO')])
+  private async readViewOf(address: NodeAddress, connections: NodePool): Promise<View | AnsweredVisit> {
+    const connection = await connections.shared(address)
+    const [nodes, info] = await Promise.all([
+      askText(connection, 'CLUSTER', 'NODES'),
+      askText(connection, 'CLUSTER', 'INFO'),
+    ])
     const text = nodes.ok
       ? nodes.text
-      : await substituteClusterNodes(nodes.message, (args) => connection.askValue(...args), address)
+      : await substituteClusterNodes(nodes.message, (args) => connection.send(args), address)
     if (text !== undefined) {
       const lines = await this.endpoints.apply(parseClusterNodes(text), connection)
       return {
@@ -401,7 +401,7 @@ export class TopologyWatch {
     const { nodeId, address } = line
     this.probing.add(nodeId)
     try {
-      const answer = await probeNode(await this.connections.to(address), withView)
+      const answer = await probeNode(await this.connections.shared(address), withView)
       const probe = probeOf(nodeId, answer.probe, address)
       this.probes.set(nodeId, probe)
       if (probe.failure?.reason === 'wrong-node') throw probe.failure
@@ -418,9 +418,9 @@ export class TopologyWatch {
 }
 
 /** A server checks the user's rights before its own mode. HELLO tells the mode to every user. */
-async function lacksClusterMode({ reason }: ConnectFailure, connection: WatchConnection): Promise<boolean> {
+async function lacksClusterMode({ reason }: ConnectFailure, connection: NodeConnection): Promise<boolean> {
   if (reason !== 'no-permission') return reason === 'not-a-cluster'
-  return (await connection.askHello()).mode === 'standalone'
+  return (await askHello(connection)).mode === 'standalone'
 }
 
 /** Fills in the asked node's address: a node that has not met any other does not know its own. */

@@ -34,7 +34,8 @@ import { DEFAULT_MOVE_SETTINGS, type MoveSettings } from './mover/move-settings.
 import { chooseWay } from './mover/move-way.ts'
 import { refuseSharedShardIds } from './shard-ids.ts'
 import { reportCheck, type ReportOptions } from './subcommands/check.ts'
-import { asRefusal, connectAll, type TribAccess } from './trib-node.ts'
+import { asRefusal, connectAll } from './trib-node.ts'
+import type { NodeAccess } from '../client/target.ts'
 import { unlessGone } from './verify/holders.ts'
 import { greatest } from '../shared/extremes.ts'
 
@@ -270,7 +271,7 @@ async function preflightMembers(plan: OperationPlan, view: ClusterView, request:
 async function preflightNewPrimaries(
   { nodes, steps }: OperationPlan,
   view: ClusterView,
-  access: TribAccess,
+  access: NodeAccess,
 ): Promise<void> {
   const joiningIds = steps.flatMap((step) => (step.do === 'meet' ? (step.newcomerIds ?? []) : []))
   const joining = nodes.filter(
@@ -341,7 +342,7 @@ export function carryOutSaved(plan: OperationPlan, request: ChangeRequest): Prom
 async function refuseUsedNewcomers(
   { steps, nodes }: OperationPlan,
   view: ClusterView,
-  access: TribAccess,
+  access: NodeAccess,
 ): Promise<void> {
   const members = new Set(view.loaded.map(({ myself }) => myself.nodeId))
   const joining = steps

@@ -2,7 +2,8 @@ import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import { countSlots, type ClusterNodeLine } from '../client/replies/nodes.ts'
 import { ConnectFailure, failureOfError } from '../client/connect-failure.ts'
 import type { NodeBlock } from './event.ts'
-import { asRefusal, TribNode, type NodeView, type TribAccess } from './trib-node.ts'
+import { asRefusal, TribNode, type NodeView } from './trib-node.ts'
+import type { NodeAccess } from '../client/target.ts'
 
 /** A node that answered, with its own view. */
 export interface LoadedNode extends NodeView {
@@ -31,7 +32,7 @@ const NOT_ASKED = ['noaddr', 'handshake', 'fail']
  * Connects to the seed and to every node it knows of, and asks each for its own view.
  * @throws TribRefusal when the seed itself cannot be used
  */
-export async function loadCluster(seed: NodeAddress, access: TribAccess): Promise<ClusterView> {
+export async function loadCluster(seed: NodeAddress, access: NodeAccess): Promise<ClusterView> {
   const first = await loadSeed(seed, access)
   const others = first.lines.filter((line) => !line.flags.has('myself'))
   const results = await Promise.all(others.map((line) => loadOther(line, seed, access)))
@@ -70,7 +71,7 @@ export function replicasOf(primary: TribNode, members: readonly Pick<LoadedNode,
     .map(({ node }) => node)
 }
 
-async function loadSeed(seed: NodeAddress, access: TribAccess): Promise<LoadedNode> {
+async function loadSeed(seed: NodeAddress, access: NodeAccess): Promise<LoadedNode> {
   let node: TribNode | undefined
   try {
     node = await TribNode.connect(seed, access)
@@ -84,7 +85,7 @@ async function loadSeed(seed: NodeAddress, access: TribAccess): Promise<LoadedNo
 async function loadOther(
   line: ClusterNodeLine,
   seed: NodeAddress,
-  access: TribAccess,
+  access: NodeAccess,
 ): Promise<LoadedNode | MissingNode> {
   if (NOT_ASKED.some((flag) => line.flags.has(flag))) return { line, failure: undefined }
   return loadDespiteGossip(line, seed, access)
@@ -94,7 +95,7 @@ async function loadOther(
 export async function loadDespiteGossip(
   line: ClusterNodeLine,
   seed: NodeAddress,
-  access: TribAccess,
+  access: NodeAccess,
 ): Promise<LoadedNode | MissingNode> {
   if (line.address.port === 0) return { line, failure: undefined }
   let node: TribNode | undefined

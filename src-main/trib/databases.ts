@@ -1,5 +1,5 @@
+import { infoFields } from '../client/replies/info.ts'
 import { replyBytes } from '../resp/reply-value.ts'
-import { parseInfoFields } from '../client/replies/info.ts'
 import { TribRefusal } from './refusal.ts'
 import type { TribNode } from './trib-node.ts'
 
@@ -18,7 +18,7 @@ export async function databaseSizes(node: TribNode): Promise<DatabaseSize[]> {
   const keyspace = await node.send(['INFO', 'keyspace'])
   if (keyspace.type === 'error') return probedSizes(node)
   const sizes: DatabaseSize[] = []
-  for (const [field, value] of parseInfoFields(replyBytes(keyspace) ?? '')) {
+  for (const [field, value] of infoFields(keyspace)) {
     const database = /^db(\d+)$/.exec(field)?.[1]
     const keyCount = /^keys=(\d+)/.exec(value)?.[1]
     if (database !== undefined && keyCount !== undefined && keyCount !== '0')

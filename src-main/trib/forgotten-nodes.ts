@@ -3,7 +3,7 @@ import type { LoadedNode } from './cluster-view.ts'
 import { commandStatsOf } from './command-calls.ts'
 import { infoOf } from './import/live/info-of.ts'
 import { refuseStopped, TribRefusal } from './refusal.ts'
-import { serverFacts } from './server-facts.ts'
+import { serverFacts } from '../client/server-facts.ts'
 
 /** A node pings at least one other each second. */
 const LISTEN_MS = 4000

@@ -1,6 +1,7 @@
+import { infoFields } from '../client/replies/info.ts'
 import type { Bytes } from '../shared/bytes.ts'
-import { replyBytes, replyItems } from '../resp/reply-value.ts'
-import { parseInfoFields } from '../client/replies/info.ts'
+import type { RespValue } from '../resp/reply-value.ts'
+import { scanNode } from '../client/scan.ts'
 import { commandFailed, PATIENT_MS } from './mover/slot-commands.ts'
 import { TribRefusal } from './refusal.ts'
 import type { TribNode } from './trib-node.ts'
@@ -15,17 +16,13 @@ const RECENT_KEYS = 200_000
 export async function* scanKeys(node: TribNode): AsyncGenerator<readonly Bytes[]> {
   const before = await census(node)
   let namedCount = 0
-  let cursor = '0'
-  do {
-    const reply = await node.send(['SCAN', cursor, 'COUNT', String(SCAN_KEYS)], PATIENT_MS)
-    const [next, found] = replyItems(reply) ?? []
-    const nextCursor = replyBytes(next)
-    const keys = replyItems(found)
-    if (nextCursor === undefined || keys === undefined) throw commandFailed(node, 'SCAN', reply)
-    cursor = nextCursor
+  const refuse = (reply: RespValue): never => {
+    throw commandFailed(node, 'SCAN', reply)
+  }
+  for await (const { keys } of scanNode((args) => node.send(args, PATIENT_MS), { count: SCAN_KEYS }, refuse)) {
     namedCount += keys.length
-    yield keys.map((key) => replyBytes(key) ?? '')
-  } while (cursor !== '0')
+    yield keys
+  }
   refuseHidden(node, namedCount, before, await census(node))
 }
 
@@ -52,7 +49,7 @@ interface Census {
 
 async function census(node: TribNode): Promise<Census> {
   const [persistence, size] = await node.sendAll([['INFO', 'persistence'], ['DBSIZE']])
-  const changes = parseInfoFields(replyBytes(persistence) ?? '').get('rdb_changes_since_last_save')
+  const changes = infoFields(persistence).get('rdb_changes_since_last_save')
   return {
     keyCount: size?.type === 'integer' ? Number(size.value) : undefined,
     changeCount: changes === undefined ? undefined : Number(changes),

@@ -1,3 +1,4 @@
+import { parseClusterNodes } from '../client/replies/nodes.ts'
 import { replyBytes } from '../resp/reply-value.ts'
 import { infoOf } from './import/live/info-of.ts'
 import { unixTimeMs } from '../client/server-time.ts'
@@ -5,8 +6,6 @@ import type { TribNode } from './trib-node.ts'
 
 /** INFO counts whole seconds, and a replica notices a broken link a moment late. */
 const ROUNDING_S = 3
-/** In a line of CLUSTER NODES. */
-const PONG_FIELD = 5
 
 /**
  * For how many seconds a lost primary went on after this replica had lost its link to it. 0 if both happened together, or nobody tells.
@@ -30,11 +29,6 @@ export async function missedSeconds(
 /** By the witness's own clock. */
 async function silentSeconds(witness: TribNode, nodeId: string): Promise<number> {
   const [nodes, time] = await witness.sendAll([['CLUSTER', 'NODES'], ['TIME']])
-  const pongAtMs = Number(
-    (replyBytes(nodes) ?? '')
-      .split('\n')
-      .find((line) => line.startsWith(nodeId))
-      ?.split(' ')[PONG_FIELD] ?? 0,
-  )
+  const pongAtMs = parseClusterNodes(replyBytes(nodes) ?? '').find((line) => line.nodeId === nodeId)?.pongAtMs ?? 0
   return ((unixTimeMs(time!) ?? Date.now()) - pongAtMs) / 1000
 }

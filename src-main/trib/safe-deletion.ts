@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { SLOT_COUNT } from '../shared/key-slot.ts'
 import { setTimeout as delay } from 'node:timers/promises'
+import { isUnavailable, isRedirect, isOutage, classifyError } from '../client/classify-error.ts'
 import type { Bytes } from '../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../resp/reply-value.ts'
 import type { LoadedNode } from './cluster-view.ts'
@@ -14,7 +15,7 @@ import { waitForTrim, type Waiting } from './node-keys.ts'
 import type { OperationContext } from './operation/operation-context.ts'
 import { slotsOf } from './plan/slot-ranges.ts'
 import { TribRefusal } from './refusal.ts'
-import { serverFacts } from './server-facts.ts'
+import { serverFacts } from '../client/server-facts.ts'
 import type { TribNode } from './trib-node.ts'
 import { reachable } from './verify/holders.ts'
 
@@ -131,7 +132,7 @@ export async function whatIsThere(holder: TribNode, keys: readonly Bytes[]): Pro
       throw new TribRefusal('COMMAND_FAILED', [
         `[ERR] Node ${holder.name} does not say which keys it has: this user may not run EXISTS`,
       ])
-    refuseUnanswered(holder, replies, /^(CLUSTERDOWN|LOADING|BUSY|MASTERDOWN) /)
+    refuseUnanswered(holder, replies, isUnavailable)
     there.push(...some.filter((_, i) => isOne(replies[2 * i + 1])))
   }
   return there
@@ -160,14 +161,14 @@ async function whereabouts(node: TribNode, keys: readonly Bytes[]): Promise<Wher
       keys.slice(at, at + BATCH).map((key) => ['EXISTS', key]),
       PATIENT_MS,
     )
-    refuseUnanswered(node, replies, /^(?!MOVED |ASK )/)
+    refuseUnanswered(node, replies, (error) => !isRedirect(error))
     for (const reply of replies) words.push(reply.type !== 'integer' ? 'elsewhere' : isOne(reply) ? 'here' : 'gone')
   }
   return words
 }
 
-function refuseUnanswered(node: TribNode, replies: readonly RespValue[], errors: RegExp): void {
-  const failed = replies.find((reply) => reply.type === 'error' && errors.test(reply.message))
+function refuseUnanswered(node: TribNode, replies: readonly RespValue[], isFailure: (error: Bytes) => boolean): void {
+  const failed = replies.find((reply) => reply.type === 'error' && isFailure(reply.message))
   if (failed?.type === 'error')
     throw new TribRefusal('COMMAND_FAILED', [
       `[ERR] Node ${node.name} does not say which keys it has: ${failed.message}`,
@@ -398,9 +399,10 @@ function isWithoutScript(reply: RespValue | undefined): boolean {
 function outcomeOf(reply: RespValue): CopyOutcome {
   if (reply.type !== 'error') return { kind: 'done', seal: replyBytes(reply) ?? '' }
   if (/^(ERR )?TAKEN/.test(reply.message)) return { kind: 'taken' }
-  return /^(MOVED|ASK|TRYAGAIN|CLUSTERDOWN|LOADING|READONLY|MASTERDOWN|NOSCRIPT) ?/.test(reply.message)
-    ? { kind: 'elsewhere' }
-    : { kind: 'refused', message: reply.message }
+  const { message } = reply
+  const isElsewhere =
+    isRedirect(message) || isOutage(message) || classifyError(message) === 'readonly' || isWithoutScript(reply)
+  return isElsewhere ? { kind: 'elsewhere' } : { kind: 'refused', message }
 }
 
 /** How long to wait for expired keys, which count until the server has removed them. */

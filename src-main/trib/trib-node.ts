@@ -4,21 +4,13 @@ import type { Bytes } from '../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../resp/reply-value.ts'
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import { parseClusterNodes, type ClusterNodeLine } from '../client/replies/nodes.ts'
-import { parseInfoFields } from '../client/replies/info.ts'
-import { ConnectFailure, failureOfReply } from '../client/connect-failure.ts'
-import type { NetworkPath } from '../client/transport/network-path.ts'
-import type { Credentials, TlsSettings } from '../client/credentials.ts'
+import { parseInfoFields, infoFields } from '../client/replies/info.ts'
+import { ConnectFailure, refusalFailure } from '../client/connect-failure.ts'
 import { fieldMap } from '../client/commands/key-spec.ts'
+import { closeOnceOpen, ConnectionPool } from '../client/connection-pool.ts'
 import { NodeConnection } from '../client/node-connection.ts'
+import type { NodeAccess } from '../client/target.ts'
 import { refusalOfFailure, TribRefusal } from './refusal.ts'
-
-/** How trib connects to nodes and logs in. */
-export interface TribAccess {
-  readonly credentials?: Credentials | undefined
-  readonly tls?: TlsSettings | boolean | undefined
-  /** How nodes are reached. If it is given, `tls` is ignored. */
-  readonly path?: NetworkPath | undefined
-}
 
 /** What a node says about itself and the cluster, at one moment. */
 export interface NodeView {
@@ -48,13 +40,13 @@ export class TribNode {
   /** The database in which all its commands run. */
   readonly database: number
   private readonly connection: NodeConnection
-  private readonly access: TribAccess
+  private readonly access: NodeAccess
   /** More connections to the same node, by database and number. */
-  private readonly siblings = new Map<string, Promise<TribNode>>()
+  private readonly siblings = new ConnectionPool<TribNode>()
   private manyDatabases: Promise<boolean> | undefined
   private onSent: SentListener | undefined
 
-  private constructor(address: NodeAddress, access: TribAccess, database: number, connection: NodeConnection) {
+  private constructor(address: NodeAddress, access: NodeAccess, database: number, connection: NodeConnection) {
     this.address = address
     this.access = access
     this.database = database
@@ -62,7 +54,7 @@ export class TribNode {
   }
 
   /** @throws ConnectFailure, also if the server refuses the database */
-  static async connect(address: NodeAddress, access: TribAccess, database = 0): Promise<TribNode> {
+  static async connect(address: NodeAddress, access: NodeAccess, database = 0): Promise<TribNode> {
     const connection = await NodeConnection.open({
       address,
       ...access,
@@ -105,19 +97,11 @@ export class TribNode {
   }
 
   private sibling(database: number, number: number): Promise<TribNode> {
-    const name = `${database}:${number}`
-    const sibling = this.openSibling(database, this.siblings.get(name))
-    // Kept before anything is awaited: who asks for the same one meanwhile gets it, too.
-    this.siblings.set(name, sibling)
-    return sibling
-  }
-
-  private async openSibling(database: number, earlier: Promise<TribNode> | undefined): Promise<TribNode> {
-    const known = await earlier?.catch(() => undefined)
-    if (known?.isOpen === true) return known
-    const node = await TribNode.connect(this.address, this.access, database)
-    node.tellSent(this.onSent)
-    return node
+    return this.siblings.get(`${database}:${number}`, async () => {
+      const node = await TribNode.connect(this.address, this.access, database)
+      node.tellSent(this.onSent)
+      return node
+    })
   }
 
   /** Whether a cluster node has, or may have, numbered databases (Valkey 9, `cluster-databases`). @throws ConnectFailure */
@@ -146,7 +130,7 @@ export class TribNode {
     const version =
       replyBytes(fields.get('server')) === 'valkey'
         ? replyBytes(fields.get('version'))
-        : parseInfoFields(replyBytes(info) ?? '').get('valkey_version')
+        : infoFields(info).get('valkey_version')
     return Number.parseInt(version ?? '0') >= 9
   }
 
@@ -281,18 +265,12 @@ export class TribNode {
   }
 
   close(): void {
-    for (const sibling of this.siblings.values())
-      void sibling.then(
-        (node) => node.close(),
-        () => undefined,
-      )
-    this.siblings.clear()
+    this.siblings.close()
     this.connection.close()
   }
 
   private textOf(reply: RespValue): Bytes {
-    if (reply.type === 'error')
-      throw failureOfReply(reply.message, this.address) ?? new ConnectFailure('refused', this.address, reply.message)
+    if (reply.type === 'error') throw refusalFailure(reply.message, this.address)
     return replyBytes(reply) ?? ''
   }
 }
@@ -301,16 +279,12 @@ export class TribNode {
  * Connects to all nodes at once. If some fail, the first failure in the order given is thrown.
  * @throws TribRefusal
  */
-export async function connectAll(addresses: readonly NodeAddress[], access: TribAccess): Promise<TribNode[]> {
+export async function connectAll(addresses: readonly NodeAddress[], access: NodeAccess): Promise<TribNode[]> {
   const attempts = addresses.map((address) => TribNode.connect(address, access))
   try {
     return await allOrFirstFailure(attempts)
   } catch (error) {
-    for (const attempt of attempts)
-      void attempt.then(
-        (node) => node.close(),
-        () => undefined,
-      )
+    attempts.forEach(closeOnceOpen)
     throw asRefusal(error)
   }
 }

@@ -29,7 +29,6 @@ const SHORT: readonly Rule[] = [
   [/^Name or service not known$/, '未知的主机名'],
   [/^Temporary failure in name resolution$/, '域名解析暂时失败'],
   [/^Connection timed out$/, '连接超时'],
-  [/^Command timed out$/, '命令超时'],
   [/^Broken pipe$/, '管道已断开'],
   [/^Cannot assign requested address$/, '无法使用该地址'],
   [/^No such file or directory$/, '没有该文件或目录'],

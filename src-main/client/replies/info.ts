@@ -1,3 +1,5 @@
+import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
+
 export interface DatabaseSize {
   readonly db: number
   readonly keyCount: number
@@ -24,4 +26,9 @@ export function parseInfoFields(text: string): Map<string, string> {
 /** Whether these fields of INFO come from a sentinel. Valkey 9 has another name for the mode. */
 export function isSentinelInfo(info: ReadonlyMap<string, string>): boolean {
   return (info.get('redis_mode') ?? info.get('server_mode')) === 'sentinel'
+}
+
+/** No fields for an error reply. */
+export function infoFields(reply: RespValue | undefined): Map<string, string> {
+  return parseInfoFields(replyBytes(reply) ?? '')
 }

@@ -2,13 +2,12 @@ import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.t
 import { bytesFromText, textFromBytes } from '../../shared/text.ts'
 import type { NodeAddress } from '../../shared/address.ts'
 import { fieldMap } from '../commands/key-spec.ts'
+import type { Send } from '../node-connection.ts'
 
 /*
  * Client libraries read CLUSTER SLOTS or SHARDS, so their users often lack CLUSTER NODES. Its text is then made from one of those, without
  * what they don't tell: open slots, epochs, bus ports and doubts. SLOTS also leaves out nodes that serve no slot.
  */
-
-type Send = (args: readonly [string, ...string[]]) => Promise<RespValue>
 
 interface Member {
   readonly nodeId: string

@@ -13,6 +13,9 @@ export interface ClusterNodeLine {
   readonly flags: ReadonlySet<string>
   readonly role: 'primary' | 'replica' | 'unknown'
   readonly primaryId: string | undefined
+  /** Unix time by the asked node's clock; 0 if no ping is open. */
+  readonly pingSentAtMs: number
+  readonly pongAtMs: number
   readonly configEpoch: string
   readonly linkState: 'connected' | 'disconnected'
   /** Inclusive ranges in the order given. */
@@ -35,7 +38,7 @@ export function parseClusterNodes(text: string): ClusterNodeLine[] {
 
 function parseLine(line: string): ClusterNodeLine | undefined {
   const fields = asciiTrim(line).split(' ')
-  const [nodeId, endpoint, flagText, primary, , , configEpoch, linkState, ...slots] = fields
+  const [nodeId, endpoint, flagText, primary, pingSent, pong, configEpoch, linkState, ...slots] = fields
   if (nodeId === undefined || endpoint === undefined || flagText === undefined || !/^[0-9a-f]{40}$/i.test(nodeId))
     return undefined
   const flags = new Set(flagText.split(',').filter((flag) => flag !== 'noflags'))
@@ -45,6 +48,8 @@ function parseLine(line: string): ClusterNodeLine | undefined {
     flags,
     role: flags.has('master') ? 'primary' : flags.has('slave') || flags.has('replica') ? 'replica' : 'unknown',
     primaryId: primary === undefined || primary === '-' ? undefined : primary,
+    pingSentAtMs: Number(pingSent) || 0,
+    pongAtMs: Number(pong) || 0,
     configEpoch: /^\d+$/.test(configEpoch ?? '') ? configEpoch! : '0',
     linkState: linkState === 'connected' ? 'connected' : 'disconnected',
     ...parseSlots(slots),

@@ -4,23 +4,21 @@ import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.t
 import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
 import { CommandRun, type NodeDirectory, type RedirectListener, type RoutingMode, type RunHost } from './command-run.ts'
 import { CommandTable } from '../commands/command-table.ts'
-import { NetworkPath } from '../transport/network-path.ts'
-import { ConnectFailure } from '../connect-failure.ts'
+import { foreignFailure, ConnectFailure } from '../connect-failure.ts'
+import type { NetworkPath } from '../transport/network-path.ts'
+import { ConnectionPool } from '../connection-pool.ts'
 import type { Credentials } from '../credentials.ts'
+import { MAX_REDIRECTS } from '../next-hop.ts'
 import type { CommandTrace, Hop } from './hop-trace.ts'
 import { NodeConnection, type NodeConnectionOptions } from '../node-connection.ts'
 import { slotOfKeys } from '../redirect.ts'
+import { pathOf, type Target } from '../target.ts'
 import { SlotCache } from './slot-table.ts'
 import { TraceLog } from './trace-log.ts'
 
-export interface ClusterClientOptions extends Omit<NodeConnectionOptions, 'address'> {
-  readonly seed: NodeAddress
+export interface ClusterClientOptions extends Target, Omit<NodeConnectionOptions, 'address'> {
   readonly mode: RoutingMode
-  /** How to reach the nodes. If given, `tls` and `followForeignHosts` are ignored. */
-  readonly path?: NetworkPath | undefined
   readonly maxHops?: number | undefined
-  /** Follow redirects from a server on this machine to another machine. Off by default. */
-  readonly followForeignHosts?: boolean | undefined
   readonly traceLog?: TraceLog | undefined
   readonly directory?: NodeDirectory | undefined
   /** Nobody reads the traces, so the server's command table isn't fetched just to name keys in them. */
@@ -35,7 +33,6 @@ export interface TracedReply {
   readonly trace: CommandTrace
 }
 
-const DEFAULT_MAX_HOPS = 16
 const HOUSEKEEPING_TIMEOUT_MS = 5000
 
 /**
@@ -50,7 +47,7 @@ export class ClusterClient {
   private readonly options: ClusterClientOptions
   private readonly path: NetworkPath
   private readonly slots = new SlotCache()
-  private readonly connections = new Map<string, Promise<NodeConnection>>()
+  private readonly connections = new ConnectionPool<NodeConnection>()
   private credentials: Credentials | undefined
   private protocol: 2 | 3 | undefined
   private db: number | undefined
@@ -63,9 +60,7 @@ export class ClusterClient {
 
   constructor(options: ClusterClientOptions) {
     this.options = options
-    this.path =
-      options.path ??
-      new NetworkPath({ seeds: [options.seed], tls: options.tls, trustsAnnounced: options.followForeignHosts })
+    this.path = pathOf(options)
     this.at = options.seed
     this.credentials = options.credentials
     this.protocol = options.protocol
@@ -73,7 +68,7 @@ export class ClusterClient {
     this.traceLog = options.traceLog ?? new TraceLog()
     this.host = {
       mode: options.mode,
-      maxHops: options.maxHops ?? DEFAULT_MAX_HOPS,
+      maxHops: options.maxHops ?? MAX_REDIRECTS,
       isForeign: (address) => this.path.isForeign(address),
       slots: this.slots,
       directory: options.directory,
@@ -234,12 +229,7 @@ export class ClusterClient {
   /** Closes every connection. Commands still running fail. */
   close(): void {
     this.closed = true
-    for (const connection of this.connections.values())
-      void connection.then(
-        (open) => open.close(),
-        () => undefined,
-      )
-    this.connections.clear()
+    this.connections.close()
   }
 
   private async runOne(args: readonly Bytes[], listener: RedirectListener | undefined): Promise<TracedReply> {
@@ -305,24 +295,12 @@ export class ClusterClient {
 
   private async connectionTo(address: NodeAddress): Promise<NodeConnection> {
     if (this.closed) throw new ConnectFailure('lost', address, 'Connection closed')
-    if (this.isUnasked(address))
-      throw new ConnectFailure('foreign', address, 'not asked, as it is another machine than the one you connected to')
-    const key = formatAddress(address)
-    const known = await this.connections.get(key)
-    if (known?.isOpen === true) return known
+    if (this.isUnasked(address)) throw foreignFailure(address)
+    const { credentials, path, protocol, db } = this
     const { connectTimeoutMs, commandTimeoutMs } = this.options
-    const opening = NodeConnection.open({
-      address,
-      credentials: this.credentials,
-      path: this.path,
-      protocol: this.protocol,
-      db: this.db,
-      connectTimeoutMs,
-      commandTimeoutMs,
-    })
-    this.connections.set(key, opening)
-    opening.catch(() => this.connections.delete(key))
-    return opening
+    return this.connections.get(formatAddress(address), () =>
+      NodeConnection.open({ address, credentials, path, protocol, db, connectTimeoutMs, commandTimeoutMs }),
+    )
   }
 
   /** Whether only the cluster names this foreign machine, in CLUSTER NODES or CLUSTER SLOTS. The user chose the seed and the current node. */
@@ -332,20 +310,11 @@ export class ClusterClient {
 
   private drop(address: NodeAddress): void {
     this.inTransaction = false
-    this.closeConnection(formatAddress(address))
+    this.connections.close((name) => name === formatAddress(address))
   }
 
   /** Connections to other nodes have missed what the user told the current one. */
   private dropOthers(): void {
-    for (const key of this.connections.keys()) if (key !== formatAddress(this.at)) this.closeConnection(key)
-  }
-
-  private closeConnection(key: string): void {
-    const connection = this.connections.get(key)
-    this.connections.delete(key)
-    void connection?.then(
-      (open) => open.close(),
-      () => undefined,
-    )
+    this.connections.close((name) => name !== formatAddress(this.at))
   }
 }

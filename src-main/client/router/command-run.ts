@@ -7,10 +7,12 @@ import { failureOfError, type ConnectFailure } from '../connect-failure.ts'
 import { hopReplyOf } from './hop-reply.ts'
 import type { CommandTrace, Hop, HopReply } from './hop-trace.ts'
 import type { NodeConnection } from '../node-connection.ts'
-import { classifyError, parseRedirect, type Redirect } from '../redirect.ts'
+import { classifyError } from '../classify-error.ts'
+import type { Redirect } from '../redirect.ts'
 import type { SlotCache, SlotChange } from './slot-table.ts'
 import type { UnnumberedTrace } from './trace-log.ts'
 import { typedFromKey } from '../../shared/quoting/typed-key.ts'
+import { isScript, nextHop } from '../next-hop.ts'
 
 /** direct: returns redirects as replies. follow: like `redis-cli -c`. smart: picks nodes by the slot table, and retries. */
 export type RoutingMode = 'direct' | 'follow' | 'smart'
@@ -47,7 +49,7 @@ interface Target {
 }
 
 const MAX_TRYAGAIN_RETRIES = 6
-const MAX_CLUSTERDOWN_RETRIES = 3
+const MAX_OUTAGE_RETRIES = 3
 const FIRST_BACKOFF_MS = 25
 /** A node may be asked again while a new configuration spreads. More visits than this are a loop. */
 const MAX_VISITS = 3
@@ -160,13 +162,14 @@ export class CommandRun {
   /** Where to go after a reply; undefined when the reply is final. */
   private async afterReply(reply: RespValue, asked: Target): Promise<Target | undefined> {
     if (reply.type !== 'error' || this.host.mode === 'direct') return undefined
-    const redirect = parseRedirect(reply.message, asked.address.host)
-    if (redirect) return this.followRedirect(redirect)
+    // redis-cli also follows a redirect that a script has returned.
+    const script = this.host.mode === 'smart' && isScript(this.args[0] ?? '') ? { slot: this.slot } : undefined
+    const next = nextHop(reply.message, { host: asked.address.host, script })
+    if (next?.kind !== 'retry') return next && this.followRedirect(next)
     if (this.host.mode !== 'smart') return undefined
-    const kind = classifyError(reply.message)
-    if (kind === 'tryagain') return this.retryLater(asked, this.tryAgains++, MAX_TRYAGAIN_RETRIES)
-    if (kind === 'clusterdown') return this.retryLater(asked, this.downs++, MAX_CLUSTERDOWN_RETRIES)
-    return undefined
+    return classifyError(reply.message) === 'tryagain'
+      ? this.retryLater(asked, this.tryAgains++, MAX_TRYAGAIN_RETRIES)
+      : this.retryLater(asked, this.downs++, MAX_OUTAGE_RETRIES)
   }
 
   private async followRedirect(redirect: Redirect): Promise<Target | undefined> {

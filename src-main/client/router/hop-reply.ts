@@ -1,7 +1,8 @@
 import type { RespValue } from '../../resp/reply-value.ts'
 import { replySummary } from '../commands/command-text.ts'
 import type { HopReply } from './hop-trace.ts'
-import { classifyError, parseRedirect } from '../redirect.ts'
+import { classifyError } from '../classify-error.ts'
+import { parseRedirect } from '../redirect.ts'
 
 /** Longer error messages are cut in the trace: scripts can produce very long ones. */
 const MOST_MESSAGE_CHARS = 2000
@@ -14,6 +15,6 @@ export function hopReplyOf(reply: RespValue, askedHost: string): HopReply {
   const kind = classifyError(reply.message)
   const message =
     reply.message.length > MOST_MESSAGE_CHARS ? `${reply.message.slice(0, MOST_MESSAGE_CHARS)}…` : reply.message
-  if (kind !== 'other') return { kind, message }
+  if (kind === 'tryagain' || kind === 'clusterdown' || kind === 'crossslot') return { kind, message }
   return { kind: 'error', code: /^[A-Z]{1,32}/.exec(message)?.[0] ?? 'ERR', message }
 }

@@ -7,7 +7,7 @@ import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import type { RunHost } from './command-run.ts'
 import type { CommandTable } from '../commands/command-table.ts'
 import { ConnectFailure } from '../connect-failure.ts'
-import { parseRedirect } from '../redirect.ts'
+import { isScript, MAX_REDIRECTS, nextHop } from '../next-hop.ts'
 
 /** One command, or a whole transaction from MULTI to EXEC. */
 export interface Request {
@@ -52,10 +52,8 @@ interface Queue {
 /** A server answers nobody else during a transaction, so bundles stay small. */
 const MOST_IN_BUNDLE = 100
 const QUICK_RETRIES = 2
-const MOST_HOPS = 16
 const PAUSE_MS = 50
 const [ASKING, MULTI, EXEC] = [requestBytes(['ASKING']), requestBytes(['MULTI']), requestBytes(['EXEC'])]
-const NOT_NOW = /^(TRYAGAIN|CLUSTERDOWN|LOADING) /
 /** Commands that wait, which servers before 7.0 have no flag for. */
 const MAY_WAIT = /^(b[lrz]|xread|migrate)/
 
@@ -167,14 +165,18 @@ export class SlotPipeline {
   /** Whether the node turned the request away without running it, and it is worth another try. */
   private triesAgain(queue: Queue, replies: readonly RespValue[], node: NodeAddress): boolean {
     const message = refusalIn(replies)
-    const redirect = message === undefined ? undefined : parseRedirect(message, node.host)
-    if (message === undefined || (redirect === undefined && !NOT_NOW.test(message))) {
+    const hasScript = (): boolean => queue.requests[queue.next]!.commands.some(([name = '']) => isScript(name))
+    const next =
+      message === undefined
+        ? undefined
+        : nextHop(message, { host: node.host, script: hasScript() ? { slot: queue.slot } : undefined })
+    if (next === undefined) {
       queue.retries = 0
       return false
     }
-    if (!this.mayRetry(queue, redirect === undefined ? 0 : MOST_HOPS)) return false
-    if (redirect?.kind === 'ask') queue.askAt = redirect.to
-    else if (redirect !== undefined) this.host.slots.learn(queue.slot, redirect.to)
+    if (!this.mayRetry(queue, next.kind === 'retry' ? 0 : MAX_REDIRECTS)) return false
+    if (next.kind === 'ask') queue.askAt = next.to
+    if (next.kind === 'moved') this.host.slots.learn(queue.slot, next.to)
     return true
   }
 

@@ -1,6 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
-import { ConnectFailure, failureOfReply } from '../connect-failure.ts'
+import { ConnectFailure, refusalFailure } from '../connect-failure.ts'
 import type { NodeAddress } from '../../shared/address.ts'
 
 /**
@@ -15,8 +15,7 @@ export async function checkIdentity(
 ): Promise<void> {
   if (expectedId === undefined) return
   const reply = await ask(['CLUSTER', 'MYID'])
-  if (reply.type === 'error')
-    throw failureOfReply(reply.message, address) ?? new ConnectFailure('refused', address, reply.message)
+  if (reply.type === 'error') throw refusalFailure(reply.message, address)
   const nodeId = replyBytes(reply) ?? ''
   if (nodeId !== expectedId)
     throw new ConnectFailure('wrong-node', address, `expected ${expectedId.slice(0, 8)}…, found ${nodeId.slice(0, 8)}…`)

@@ -1,12 +1,16 @@
-import { keySlot } from '../../shared/key-slot.ts'
+import { Cluster, Command as IoredisCommand, type Redis } from 'ioredis'
+import { classifyError } from '../../client/classify-error.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
-import { parseRedirect, type Redirect } from '../../client/redirect.ts'
-import { SlotCache } from '../../client/router/slot-table.ts'
 import { HOST } from '../../sandbox/host.ts'
+import { asciiLower } from '../../shared/ascii.ts'
+import { keySlot } from '../../shared/key-slot.ts'
+import { inTime } from '../../shared/timeout.ts'
 import type { ClientHabit } from '../drill-data.ts'
-import { type Command, errorWordOf, NodeLinks } from './node-links.ts'
+import { type Command, errorWordOf } from './node-links.ts'
 
-const MOST_HOPS = 5
+/** How long ioredis itself waits after a failure before it reads the slot table. */
+const REFRESH_INTERVAL_MS = 100
+const REFRESH_TIMEOUT_MS = 500
 
 export interface Outcome {
   /** Undefined if the node has not answered. */
@@ -17,56 +21,138 @@ export interface Outcome {
   readonly ask: number
 }
 
+interface Call {
+  readonly slot: number
+  node: Redis | undefined
+  moved: number
+  ask: number
+  isAbandoned: boolean
+}
+
+/** ioredis reads its whole slot table after each MOVED. A drill can switch that off, to show what other libraries do. */
+class SwitchableCluster extends Cluster {
+  skipsRefresh = false
+
+  override refreshSlotsCache(...args: Parameters<Cluster['refreshSlotsCache']>): void {
+    if (!this.skipsRefresh) super.refreshSlotsCache(...args)
+  }
+}
+
 /**
- * A cluster client as applications have them: it keeps a slot table, follows redirects, and asks another node for the table after a failure.
- * It never sends a command again that may have been carried out.
+ * An application's client: ioredis routes the commands, and this class reports where they went. Its retries after a failure are off,
+ * because a drill counts each write once and must know whether it was acknowledged.
  */
 export class ExampleClient {
-  readonly #ports: readonly number[]
+  readonly #cluster: SwitchableCluster
+  readonly #calls = new WeakMap<IoredisCommand, Call>()
+  readonly #firstPort: number
+  readonly #timeoutMs: number
   readonly #habit: ClientHabit
-  readonly #links: NodeLinks
-  readonly #table = new SlotCache()
-  #reloadCount = 0
+  #refreshedAtMs = 0
 
-  constructor(ports: readonly number[], timeoutMs: number, habit: ClientHabit = 'learns') {
-    this.#ports = ports
+  constructor(ports: readonly number[], timeoutMs: number, habit: ClientHabit = 'reloads') {
+    this.#firstPort = ports[0]!
+    this.#timeoutMs = timeoutMs
     this.#habit = habit
-    this.#links = new NodeLinks(timeoutMs)
+    this.#cluster = new SwitchableCluster(
+      ports.map((port) => ({ host: HOST, port })),
+      {
+        lazyConnect: true,
+        enableReadyCheck: false,
+        retryDelayOnFailover: 0,
+        retryDelayOnClusterDown: 0,
+        slotsRefreshTimeout: REFRESH_TIMEOUT_MS,
+        redisOptions: { protocol: 2, enableReadyCheck: false, disableClientInfo: true, disconnectTimeout: 0 },
+      },
+    )
+    // Nodes fail on purpose here, and each command that this affects reports it.
+    this.#cluster.on('error', () => undefined).on('+node', (node: Redis) => this.#observe(node))
   }
 
-  /** Sends commands to the node that serves the first one's key, which is its first argument. */
-  async send(...commands: readonly Command[]): Promise<Outcome> {
-    const slot = keySlot(commands[0]![1]!)
-    const counts = { moved: 0, ask: 0 }
-    let isAsking = false
-    for (let port = this.#table.ownerOf(slot)?.port ?? this.#ports[0]!; ;) {
-      const replies: RespValue[] | undefined = (
-        await this.#links.pipeline(port, isAsking ? [['ASKING'], ...commands] : commands)
-      )?.slice(Number(isAsking))
-      const first: RespValue | undefined = replies?.[0]
-      const redirect: Redirect | undefined = first?.type === 'error' ? parseRedirect(first.message, HOST) : undefined
-      if (first === undefined || errorWordOf(first) === 'CLUSTERDOWN') await this.reload(port)
-      if (redirect === undefined || counts.moved + counts.ask === MOST_HOPS) return { replies, port, ...counts }
-      counts[redirect.kind]++
-      isAsking = redirect.kind === 'ask'
-      port = redirect.to.port
-      if (!isAsking && this.#habit === 'reloads') await this.#reloadFrom(port)
-      if (!isAsking && this.#habit !== 'forgets') this.#table.learn(slot, redirect.to)
-    }
+  /** If no node answers yet, ioredis keeps trying, and commands wait for it until their timeout. */
+  async connect(): Promise<void> {
+    await Promise.allSettled([this.#cluster.connect()])
   }
 
-  /** Fetches the slot table, each time from another node. */
-  reload(exceptPort?: number): Promise<void> {
-    const ports = this.#ports.filter((port) => port !== exceptPort)
-    return this.#reloadFrom(ports[this.#reloadCount++ % ports.length]!)
+  /** Sends a command to the node that serves its first argument, and then the others on the same connection. */
+  async send(first: Command, ...others: readonly Command[]): Promise<Outcome> {
+    const call: Call = { slot: keySlot(first[1]!), node: undefined, moved: 0, ask: 0, isAbandoned: false }
+    const replies = await inTime(this.#run(call, first, others), this.#timeoutMs)
+    call.isAbandoned = true
+    if (replies === undefined || errorWordOf(replies[0]) === 'CLUSTERDOWN') this.#refreshAfterFailure()
+    return { replies, port: call.node?.options.port ?? this.#firstPort, moved: call.moved, ask: call.ask }
   }
 
   close(): void {
-    this.#links.close()
+    this.#cluster.disconnect()
   }
 
-  async #reloadFrom(port: number): Promise<void> {
-    const reply = await this.#links.send(port, 'CLUSTER', 'SLOTS')
-    if (reply !== undefined) this.#table.load(reply, HOST)
+  async #run(call: Call, first: Command, others: readonly Command[]): Promise<RespValue[] | undefined> {
+    const replies = [await this.#route(call, ioredisCommand(first))]
+    if (replies[0] !== undefined && replies[0].type !== 'error')
+      for (const other of others) replies.push(await replyTo(call.node!.sendCommand(ioredisCommand(other))))
+    return replies.every((reply) => reply !== undefined) ? replies : undefined
   }
+
+  #route(call: Call, command: IoredisCommand): Promise<RespValue | undefined> {
+    this.#calls.set(command, call)
+    const result = this.#cluster.sendCommand(command)
+    // ioredis has just put its handling of redirects here.
+    const handleError = command.reject.bind(command)
+    command.reject = (error) => {
+      if (call.isAbandoned) return
+      const kind = classifyError(error.message)
+      if (kind === 'moved' || kind === 'ask') call[kind]++
+      if (kind === 'moved') this.#followMoved(call.slot, () => handleError(error))
+      else handleError(error)
+    }
+    return replyTo(result)
+  }
+
+  #followMoved(slot: number, follow: () => void): void {
+    const { slots } = this.#cluster
+    const before = slots[slot] ?? []
+    // The slots of a range share one list, in which ioredis would change the owner of them all.
+    slots[slot] = [...before]
+    this.#cluster.skipsRefresh = this.#habit !== 'reloads'
+    follow()
+    this.#cluster.skipsRefresh = false
+    if (this.#habit === 'forgets') slots[slot] = before
+  }
+
+  #refreshAfterFailure(): void {
+    if (this.#cluster.status !== 'ready' || performance.now() - this.#refreshedAtMs < REFRESH_INTERVAL_MS) return
+    this.#refreshedAtMs = performance.now()
+    this.#cluster.refreshSlotsCache()
+  }
+
+  /** ioredis doesn't say which node it has chosen for a command. */
+  #observe(node: Redis): void {
+    const send = node.sendCommand.bind(node)
+    node.sendCommand = (command, stream) => {
+      const call = this.#calls.get(command)
+      if (call !== undefined) call.node = node
+      return send(command, stream)
+    }
+  }
+}
+
+function ioredisCommand([name, ...args]: Command): IoredisCommand {
+  return new IoredisCommand(
+    asciiLower(name!),
+    args.map((arg) => Buffer.from(arg, 'latin1')),
+  )
+}
+
+/** @returns undefined if the connection has failed */
+function replyTo(result: unknown): Promise<RespValue | undefined> {
+  return Promise.resolve(result).then(respValue, ({ name, message }: Error) =>
+    name === 'ReplyError' ? { type: 'error', message } : undefined,
+  )
+}
+
+function respValue(reply: unknown): RespValue {
+  if (Buffer.isBuffer(reply)) return { type: 'bulk', bytes: reply.latin1Slice() }
+  if (Array.isArray(reply)) return { type: 'array', items: reply.map(respValue) }
+  return typeof reply === 'number' ? { type: 'integer', value: BigInt(reply) } : { type: 'nil' }
 }

@@ -1,37 +1,24 @@
+import { unlessLost } from '../../client/connect-failure.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { type ClusterNodeLine, parseClusterNodes } from '../../client/replies/nodes.ts'
-import { parseInfoFields } from '../../client/replies/info.ts'
-import { ConnectFailure } from '../../client/connect-failure.ts'
-import type { NodeConnection } from '../../client/node-connection.ts'
-import { connectTo } from '../../sandbox/connect.ts'
+import { infoFields } from '../../client/replies/info.ts'
+import { NodePool } from '../../client/node-pool.ts'
 import { HOST } from '../../sandbox/host.ts'
 
 export type Command = readonly Bytes[]
 
 /** A connection to each node that is asked, opened anew when it was lost. In a drill, a node that doesn't answer is no error. */
 export class NodeLinks {
-  readonly #connections = new Map<number, Promise<NodeConnection>>()
-  readonly #timeoutMs: number
-  #isClosed = false
+  readonly #pool: NodePool
 
   constructor(timeoutMs: number) {
-    this.#timeoutMs = timeoutMs
+    this.#pool = new NodePool({ connectTimeoutMs: timeoutMs, commandTimeoutMs: timeoutMs })
   }
 
   /** The replies; undefined if they have not all come in time. The commands may have been carried out all the same. */
-  async pipeline(port: number, commands: readonly Command[]): Promise<RespValue[] | undefined> {
-    if (this.#isClosed) return undefined
-    const opening = this.#connections.get(port) ?? connectTo({ host: HOST, port }, this.#timeoutMs)
-    this.#connections.set(port, opening)
-    try {
-      return await (await opening).pipeline(commands)
-    } catch (failure) {
-      if (!(failure instanceof ConnectFailure)) throw failure
-      if (this.#connections.get(port) === opening) this.#connections.delete(port)
-      closeOnceOpen(opening)
-      return undefined
-    }
+  pipeline(port: number, commands: readonly Command[]): Promise<RespValue[] | undefined> {
+    return unlessLost(this.#pool.shared({ host: HOST, port }).then((connection) => connection.pipeline(commands)))
   }
 
   async send(port: number, ...command: Command): Promise<RespValue | undefined> {
@@ -40,7 +27,7 @@ export class NodeLinks {
 
   /** The fields of INFO or CLUSTER INFO; none if the node doesn't answer. */
   async fields(port: number, ...command: Command): Promise<ReadonlyMap<string, string>> {
-    return parseInfoFields(replyBytes(await this.send(port, ...command)) ?? '')
+    return infoFields(await this.send(port, ...command))
   }
 
   /** What the node knows of the cluster; nothing if it doesn't answer. */
@@ -54,18 +41,8 @@ export class NodeLinks {
   }
 
   close(): void {
-    this.#isClosed = true
-    for (const opening of this.#connections.values()) closeOnceOpen(opening)
-    this.#connections.clear()
+    this.#pool.close()
   }
-}
-
-function closeOnceOpen(opening: Promise<NodeConnection>): void {
-  // One that never opened has nothing to close.
-  opening.then(
-    (connection) => connection.close(),
-    () => undefined,
-  )
 }
 
 export function isAccepted(reply: RespValue | undefined): boolean {

@@ -7,7 +7,7 @@ import { SandboxRefusal } from '../../sandbox/refusal.ts'
 import type { Sandbox } from '../../sandbox/sandbox.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import type { ClientHabit } from '../drill-data.ts'
-import { ExampleClient } from './example-client.ts'
+import type { ExampleClient } from './example-client.ts'
 import { type Command, errorWordOf, NodeLinks } from './node-links.ts'
 
 const LOOK_EVERY_MS = 20
@@ -59,8 +59,10 @@ export class Stage {
   }
 
   async openClient(timeoutMs = ANSWER_TIMEOUT_MS, habit?: ClientHabit): Promise<ExampleClient> {
+    // Loading ioredis would delay every start of the app.
+    const { ExampleClient } = await import('./example-client.ts')
     const client = this.#closedAtTheEnd(new ExampleClient(this.ports, timeoutMs, habit))
-    await client.reload()
+    await client.connect()
     return client
   }
 

@@ -1,6 +1,6 @@
+import { infoFields } from '../../client/replies/info.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { type ClusterNodeLine, parseClusterNodes } from '../../client/replies/nodes.ts'
-import { parseInfoFields } from '../../client/replies/info.ts'
 import { STOPWATCH_MARKS, type StopwatchMark, type StopwatchReading } from '../drill-data.ts'
 import { type Command, isAccepted, type NodeLinks } from '../stage/node-links.ts'
 import { probeOf, type Stage } from '../stage/stage.ts'
@@ -154,7 +154,7 @@ export class Stopwatch {
 }
 
 function ballotsIn(info: RespValue | undefined): Ballots {
-  const fields = parseInfoFields(replyBytes(info) ?? '')
+  const fields = infoFields(info)
   const countOf = (name: string): number => Number(fields.get(`cluster_stats_messages_${name}`) ?? 0)
   return { asked: countOf('auth-req_sent'), votes: countOf('auth-ack_received') }
 }

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { isTransient } from '../../client/classify-error.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
 import { displayText } from '../../shared/quoting/display-text.ts'
@@ -6,7 +7,7 @@ import type { NodeAddress } from '../../shared/address.ts'
 import { PrimaryCheck } from '../../topology/connections/primary-check.ts'
 import type { Reach } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
-import { type KeyCommand, PASSING, type Routed, sendRouted } from '../../topology/connections/routed.ts'
+import { type KeyCommand, type Routed, sendRouted } from '../../topology/connections/routed.ts'
 import { NodeClocks, type TimedCommand } from './node-clocks.ts'
 import type { Result } from './trouble.ts'
 
@@ -133,7 +134,7 @@ function isPlain(words: TimedCommand): words is Command {
 }
 
 function mayPass({ fate, reply }: Routed): boolean {
-  return fate !== 'answered' || (reply.type === 'error' && PASSING.test(reply.message))
+  return fate !== 'answered' || (reply.type === 'error' && isTransient(reply.message))
 }
 
 function deliveryOf(own: readonly Routed[], before: Delivery | undefined, triedAtMs: number): Delivery {

@@ -1,6 +1,5 @@
-import { replyBytes } from '../../resp/reply-value.ts'
+import { infoFields } from '../../client/replies/info.ts'
 import { formatAddress, sameAddress } from '../../shared/address.ts'
-import { parseInfoFields } from '../../client/replies/info.ts'
 import { readDatabases } from '../../topology/connections/databases.ts'
 import type { Reach } from '../../topology/connections/cluster-connections.ts'
 import type { Databases, NodeLabel } from '../../topology/connections/connections-data.ts'
@@ -19,7 +18,7 @@ export function memoryOfPrimaries(reach: Reach): Promise<NodeMemory[]> {
   return Promise.all(
     reach.primaries.map(async (node) => {
       const [info] = await ask(reach, node, [['INFO', 'memory']])
-      const fields = parseInfoFields(replyBytes(info) ?? '')
+      const fields = infoFields(info)
       const [mostBytes, usedBytes, uncountedBytes = 0] = ['maxmemory', 'used_memory', 'mem_not_counted_for_evict'].map(
         (name) => wholeIn(fields.get(name)),
       )

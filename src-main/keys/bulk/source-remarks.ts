@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { infoFields } from '../../client/replies/info.ts'
 import type { Bytes } from '../../shared/bytes.ts'
-import { replyBytes } from '../../resp/reply-value.ts'
 import { formatAddress, sameAddress } from '../../shared/address.ts'
 import { readDatabases } from '../../topology/connections/databases.ts'
 import type { Reach } from '../../topology/connections/cluster-connections.ts'
@@ -101,7 +101,7 @@ async function stateAfter(source: Reach, before: SourceState): Promise<SourceSta
   for (let poll = 0; poll < MOST_FREEING_POLLS; poll++) {
     const [memory] = await ask(source, before.node, [['INFO', 'memory']])
     await sleep(FREEING_POLL_MS)
-    if (!/^lazyfree_pending_objects:[1-9]/m.test(replyBytes(memory) ?? '')) return stateAt(source, before.node)
+    if (Number(infoFields(memory).get('lazyfree_pending_objects') ?? 0) === 0) return stateAt(source, before.node)
   }
   return { ...now, callCounts: undefined }
 }

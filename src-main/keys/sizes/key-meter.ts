@@ -1,7 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { isUnavailable, isRedirect } from '../../client/classify-error.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
+import { infoFields } from '../../client/replies/info.ts'
 import { displayText } from '../../shared/quoting/display-text.ts'
 import type { Reach } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
@@ -18,8 +20,6 @@ const LENGTH_COMMANDS: ReadonlyMap<Bytes, Bytes> = new Map([
   ['zset', 'ZCARD'],
   ['stream', 'XLEN'],
 ])
-/** While another shard fails over, this one can be scanned but refuses commands about keys. */
-const PASSING = /^(CLUSTERDOWN|TRYAGAIN|LOADING|BUSY)\b/
 const PATIENCE_MS = 25_000
 const RETRY_MS = 300
 const MOST_FAILURE_CHARS = 300
@@ -80,7 +80,9 @@ export class KeyMeter {
       ['INFO', 'memory'],
       ['CLIENT', 'NO-TOUCH', 'OFF'],
     ])
-    const policy = /^maxmemory_policy:([a-z-]{1,40})\r?$/m.exec(replyBytes(info) ?? '')?.[1]
+    const policy = infoFields(info)
+      .get('maxmemory_policy')
+      ?.match(/^[a-z-]{1,40}$/)?.[0]
     this.#hasNoTouch = noTouch?.type === 'simple'
     // A node that keeps its policy to itself is treated as if it counted uses.
     return {
@@ -94,7 +96,7 @@ export class KeyMeter {
     const commands = keys.flatMap((key) => asked.map((words) => ({ key, args: [...words, key] })))
     for (;;) {
       const outcomes = await sendRouted(this.#reach, commands, { first: this.#node, speed: this.#speed })
-      if (!outcomes.some(({ reply }) => reply.type === 'error' && PASSING.test(reply.message))) {
+      if (!outcomes.some(({ reply }) => reply.type === 'error' && isUnavailable(reply.message))) {
         this.#giveUpAtMs = undefined
         return outcomes
       }
@@ -116,7 +118,9 @@ export class KeyMeter {
     const replies = await this.#reach
       .paceOf(this.#node)
       .take(this.#speed, lines.length, () => connection.pipeline(lines))
-    const refusal = replies.find((reply) => reply.type === 'error' && !/^(MOVED|ASK|WRONGTYPE) /.test(reply.message))
+    const refusal = replies.find(
+      (reply) => reply.type === 'error' && !isRedirect(reply.message) && !reply.message.startsWith('WRONGTYPE'),
+    )
     if (refusal !== undefined) this.#note(refusal)
     let next = this.#hasNoTouch ? 1 : 0
     return found.map((each) => (LENGTH_COMMANDS.has(each.type) ? { ...each, length: numberIn(replies[next++]) } : each))

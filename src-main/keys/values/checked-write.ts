@@ -1,3 +1,4 @@
+import { isRedirect } from '../../client/classify-error.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
@@ -115,7 +116,7 @@ async function tryWatched(
   const [watched, ...replies] = (await connection.pipeline(looks.flatMap((command) => [...asking, command]))).filter(
     (_, at) => !isAsked || at % 2 === 1,
   )
-  if ([watched!, ...replies].some(isRedirect)) return undefined
+  if ([watched!, ...replies].some(isRedirectReply)) return undefined
   if (isBarred(watched!)) return 'no-transaction'
   accepted(watched!)
   const failed = failedCheck(checks, replies)
@@ -125,7 +126,7 @@ async function tryWatched(
   if (isBarred(begun)) return 'no-transaction'
   accepted(begun)
   const queued = await connection.pipeline(writes)
-  if (queued.some(isRedirect)) return undefined
+  if (queued.some(isRedirectReply)) return undefined
   if (
     queued.some((reply) => reply.type === 'error' && reply.message.startsWith('OOM ')) &&
     writes.every(([name]) => FREEING.test(name!))
@@ -134,7 +135,7 @@ async function tryWatched(
   queued.forEach(accepted)
   try {
     const result = await connection.send(['EXEC'])
-    if (result.type === 'nil' || isRedirect(result)) return undefined
+    if (result.type === 'nil' || isRedirectReply(result)) return undefined
     replyItems(accepted(result))?.forEach(accepted)
     return 'done'
   } catch (error) {
@@ -175,8 +176,8 @@ function holds({ version, isDenied = false }: Check, reply: RespValue): boolean 
   return (versionOf(replyBytes(replyItems(reply)?.[0] ?? reply)) === version) !== isDenied
 }
 
-function isRedirect(reply: RespValue): boolean {
-  return reply.type === 'error' && /^(MOVED|ASK) /.test(reply.message)
+function isRedirectReply(reply: RespValue): boolean {
+  return reply.type === 'error' && isRedirect(reply.message)
 }
 
 /** A single command that needs no check: the first of several with the same effect that this user may run. @throws ValueRefusal */

@@ -1,3 +1,4 @@
+import { isRedirect, classifyError } from '../../client/classify-error.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { textFromBytes } from '../../shared/text.ts'
@@ -56,7 +57,7 @@ export function accepted(reply: RespValue): RespValue {
   if (reply.type !== 'error') return reply
   if (reply.message.includes('WRONGTYPE')) throw new ValueRefusal('The key has another type by now.')
   // A user who may not send ASKING is sent back and forth.
-  if (/^(TRYAGAIN|ASK|MOVED) /.test(reply.message))
+  if (isRedirect(reply.message) || classifyError(reply.message) === 'tryagain')
     throw new ValueRefusal('The slot of this key is moving. Try again when it has arrived.')
   throw new ValueRefusal(textFromBytes(reply.message.replace(SCRIPT_WORDS, '')), reply)
 }

@@ -1,3 +1,4 @@
+import { isTransient } from '../../client/classify-error.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
@@ -5,9 +6,10 @@ import { sameAddress } from '../../shared/address.ts'
 import { displayText } from '../../shared/quoting/display-text.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
+import { scanPage } from '../../client/scan.ts'
 import type { Reach } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
-import { PASSING, sendRouted } from '../../topology/connections/routed.ts'
+import { sendRouted } from '../../topology/connections/routed.ts'
 import type { KeyFilter } from './walk-data.ts'
 
 /** About a millisecond of a server's time. */
@@ -23,7 +25,7 @@ export class ScanRefusal extends Error {
   override readonly name = 'ScanRefusal'
   readonly mayPass: boolean
 
-  constructor(message: Bytes, mayPass = PASSING.test(message)) {
+  constructor(message: Bytes, mayPass = isTransient(message)) {
     super(displayText(message, MOST_FAILURE_CHARS).text)
     this.mayPass = mayPass
   }
@@ -64,23 +66,17 @@ export class NodeScan {
     }
     const { pattern, type } = this.#filter
     const withType = type !== undefined && this.#canScanForType
-    const reply = await this.#send([
-      'SCAN',
-      this.#cursor,
-      ...(pattern === '' ? [] : ['MATCH', bytesFromExact(pattern)]),
-      'COUNT',
-      String(KEYS_A_STEP),
-      ...(withType ? ['TYPE', type] : []),
-    ])
-    if (withType && reply.type === 'error' && /^ERR (syntax|unknown type)/.test(reply.message)) {
-      this.#canScanForType = false
-      return []
-    }
-    if (reply.type === 'error') throw new ScanRefusal(reply.message)
-    const [first, second] = replyItems(reply) ?? []
-    const [cursor, keys] = [replyBytes(first), namesIn(second)]
-    if (cursor === undefined || keys === undefined) throw new ScanRefusal('the reply to SCAN is not a cursor with keys')
-    return this.#finish(await this.#matching(keys, withType), cursor)
+    const page = await scanPage((args) => this.#send(args), this.#cursor, {
+      count: KEYS_A_STEP,
+      pattern: pattern === '' ? undefined : bytesFromExact(pattern),
+      type: withType ? type : undefined,
+    })
+    if (!('rejected' in page)) return this.#finish(await this.#matching(page.keys, withType), page.cursor)
+    const { rejected } = page
+    if (rejected.type !== 'error') throw new ScanRefusal('the reply to SCAN is not a cursor with keys')
+    if (!withType || !/^ERR (syntax|unknown type)/.test(rejected.message)) throw new ScanRefusal(rejected.message)
+    this.#canScanForType = false
+    return []
   }
 
   #finish(keys: Bytes[], cursor: Bytes): Bytes[] {

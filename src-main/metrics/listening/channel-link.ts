@@ -7,10 +7,11 @@ import { exactText } from '../../shared/quoting/exact-text.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import type { Reach } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
-import { parseRedirect } from '../../client/redirect.ts'
 import { healthyNodes } from './healthy-nodes.ts'
 import type { ChannelKind, Gap, Subscription } from './listening-data.ts'
-import { mayPass, reasonOf } from './refusal-words.ts'
+import { isTransient } from '../../client/classify-error.ts'
+import { nextHop } from '../../client/next-hop.ts'
+import { reasonOf } from './refusal-words.ts'
 
 /** A subscription that the user wants. */
 export interface Wish {
@@ -175,9 +176,9 @@ export class ChannelLink {
   }
 
   #refuse(wish: Wish, error: Bytes): void {
-    const redirect = parseRedirect(error, this.node!.host)
-    if (redirect?.kind === 'moved') this.#redirectedTo = this.#reach.labelAt(redirect.to)
-    if (mayPass(error)) return this.#break('lost', reasonOf(error))
+    const next = nextHop(error, this.node!)
+    if (next?.kind === 'moved') this.#redirectedTo = this.#reach.labelAt(next.to)
+    if (isTransient(error)) return this.#break('lost', reasonOf(error))
     wish.state = 'refused'
     wish.reason = reasonOf(error)
   }

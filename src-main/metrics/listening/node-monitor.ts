@@ -9,7 +9,8 @@ import { cutBytes } from '../../keys/sizes/cut-bytes.ts'
 import { LineCutter } from './line-cutter.ts'
 import type { Gap, MonitoredNode } from './listening-data.ts'
 import type { RawLine } from './monitor-line.ts'
-import { mayPass, reasonOf } from './refusal-words.ts'
+import { isTransient } from '../../client/classify-error.ts'
+import { reasonOf } from './refusal-words.ts'
 
 export interface MonitorEars {
   onLine(raw: RawLine): void
@@ -134,7 +135,7 @@ export class NodeMonitor {
   #refuse(message: Bytes): void {
     if (this.#isOver) return
     this.#lose(reasonOf(message))
-    if (mayPass(message)) return this.#connection?.close()
+    if (isTransient(message)) return this.#connection?.close()
     this.#state = 'refused'
     this.stop()
   }

@@ -1,4 +1,5 @@
-import { infoFields, numberIn, shortText, type InfoFields } from '../asking.ts'
+import { infoFields } from '../../client/replies/info.ts'
+import { numberIn, shortText, type InfoFields } from '../asking.ts'
 import { fieldsOf, type Asker } from './survey.ts'
 import type { CommandCost, Rows } from './table-data.ts'
 

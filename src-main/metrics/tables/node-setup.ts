@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
+import { infoFields } from '../../client/replies/info.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
-import { infoFields } from '../asking.ts'
 import { itemsOf, pairsOf, type Asker } from './survey.ts'
 import type { DifferenceArea } from './table-data.ts'
 

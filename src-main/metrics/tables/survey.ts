@@ -1,3 +1,4 @@
+import { closeOnceOpen } from '../../client/connection-pool.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { inTime } from '../../shared/timeout.ts'
@@ -49,11 +50,7 @@ export async function survey<T>(reach: Reach, read: NodeReader<T>): Promise<Node
     } catch (error) {
       return { node, value: undefined, silences: [unanswered(node, error)] }
     } finally {
-      // A failure to open is in the outcome already.
-      opening.then(
-        (connection) => connection.close(),
-        () => undefined,
-      )
+      closeOnceOpen(opening)
     }
   })
   return {

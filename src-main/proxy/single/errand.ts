@@ -1,11 +1,13 @@
 import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises'
+import { isOutage } from '../../client/classify-error.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { ConnectFailure } from '../../client/connect-failure.ts'
+import { type NextHop, nextHop, isScript } from '../../client/next-hop.ts'
 import type { NodeAddress } from '../../shared/address.ts'
 import { inTime } from '../../shared/timeout.ts'
-import { parseRedirect, type Redirect } from '../../client/redirect.ts'
+import type { Redirect } from '../../client/redirect.ts'
 import type { ClientPort } from '../client/client-port.ts'
-import { type CommandFacts, isScript } from '../command-facts.ts'
+import type { CommandFacts } from '../command-facts.ts'
 import { GreetingRefused, isOutOfReach, LinkClosed, type NodeLink, type Waiter } from '../node-link.ts'
 import type { ProxyParts } from '../proxy-parts.ts'
 import { errorReply, failureReply, isError, messageOf } from '../replies.ts'
@@ -21,11 +23,6 @@ const SAME_OUTAGE_MS = 5000
 const MOST_PAUSE_MS = 100
 /** So many redirects in a row are followed without a pause. */
 const QUICK_HOPS = 3
-/** The node has not run the command, and it or another may do so soon. */
-const PASSING = /^-(TRYAGAIN|CLUSTERDOWN|LOADING|MASTERDOWN|UNBLOCKED force)/
-/** The same in the servers' own words. A script may return any error after it has written. */
-const PASSING_BEFORE_SCRIPT =
-  /^-(TRYAGAIN Multiple keys|CLUSTERDOWN (The cluster is down|Hash slot not served)|LOADING \w+ is loading|MASTERDOWN Link)(?!.* script: )/
 /** Any other error may come from a script that has written. */
 const BEFORE_SCRIPT =
   /^-(NOAUTH|NOPERM|NOSCRIPT|CROSSSLOT|TRYAGAIN|BUSY|ERR (max number|Error compiling|Function not found))/
@@ -91,9 +88,7 @@ export class Errand implements Attempt, Waiter {
     const { outcome } = this
     if (typeof outcome !== 'string') return undefined
     if (!isError(outcome) || outcome === OVERTAKEN_BY_OTHER) return outcome
-    return (isScript(this.command.name) ? PASSING_BEFORE_SCRIPT : PASSING).test(outcome) || this.#redirect !== undefined
-      ? undefined
-      : outcome
+    return this.#nextHop === undefined ? outcome : undefined
   }
 
   /** Makes one attempt, unless the application has gone. */
@@ -168,7 +163,7 @@ export class Errand implements Attempt, Waiter {
     const outcome = this.outcome!
     if (typeof outcome === 'string') return undefined
     const { failure, wasSent } = outcome
-    if (failure instanceof GreetingRefused) return PASSING.test(failure.reply) ? undefined : failure.reply
+    if (failure instanceof GreetingRefused) return isOutage(messageOf(failure.reply)) ? undefined : failure.reply
     if (wasSent && !this.command.isRead) return failureReply(new Error(`${failure.message} ${MAY_HAVE_RUN}`))
     return isOutOfReach(failure) ? undefined : failureReply(failure)
   }
@@ -278,11 +273,15 @@ export class Errand implements Attempt, Waiter {
     return true
   }
 
-  get #redirect(): Redirect | undefined {
+  get #nextHop(): NextHop | undefined {
     const { outcome, command, node } = this
-    const redirect =
-      typeof outcome === 'string' && isError(outcome) ? parseRedirect(messageOf(outcome), node.host) : undefined
-    return isScript(command.name) && redirect?.slot !== command.slot ? undefined : redirect
+    if (typeof outcome !== 'string' || !isError(outcome)) return undefined
+    return nextHop(messageOf(outcome), { host: node.host, script: isScript(command.name) ? command : undefined })
+  }
+
+  get #redirect(): Redirect | undefined {
+    const next = this.#nextHop
+    return next?.kind === 'retry' ? undefined : next
   }
 
   /** A script can return a redirect to any address, where the login must not be sent. */

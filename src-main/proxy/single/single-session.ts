@@ -1,14 +1,16 @@
+import { isRedirect } from '../../client/classify-error.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import { slotOfKeys } from '../../client/redirect.ts'
 import type { ClientPort } from '../client/client-port.ts'
 import { sizeBytesOf } from '../client/memory-budget.ts'
 import type { Session } from '../client/session.ts'
-import { type CommandFacts, isScript } from '../command-facts.ts'
+import type { CommandFacts } from '../command-facts.ts'
+import { isScript } from '../../client/next-hop.ts'
 import { userOf } from '../greeting.ts'
 import type { ProxyParts } from '../proxy-parts.ts'
+import { messageOf, arrayReply, bulkReply, bytesOf, errorReply, failureReply, isError, OK } from '../replies.ts'
 import { elementsOf } from '../reply-cutter.ts'
-import { arrayReply, bulkReply, bytesOf, errorReply, failureReply, isError, OK } from '../replies.ts'
 import type { Visitor } from '../report/recorder.ts'
 import { ConnectionCommands } from './connection-commands.ts'
 import { Courier } from './courier.ts'
@@ -245,7 +247,7 @@ export class SingleSession implements Session {
     if (name === 'exec') this.#transaction.discard()
     this.#transaction.spoil()
     const reply = await this.#courier.queueOnly(args)
-    return isError(reply) && !/^-(MOVED|ASK) /.test(reply) ? reply : notAvailable(command, 'in a transaction ')
+    return isError(reply) && !isRedirect(messageOf(reply)) ? reply : notAvailable(command, 'in a transaction ')
   }
 
   /** The first argument is most likely a key, and its node may be the only one that knows the command. One without keys, such as a renamed FLUSHALL, would reach that node alone. */

@@ -1,8 +1,8 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import type { CommandFacts } from '../command-facts.ts'
+import { isRoutingError, arrayReply, integerOf, integerReply, isError, OK } from '../replies.ts'
 import { elementsOf } from '../reply-cutter.ts'
-import { arrayReply, integerOf, integerReply, isError, OK } from '../replies.ts'
 import type { Courier } from './courier.ts'
 import { OVERTAKEN_BY_OTHER, OVERTAKEN_IN_PART } from './write-order.ts'
 
@@ -51,7 +51,7 @@ export async function runSplit({ name, args }: CommandFacts, courier: Courier): 
   const { wordsPerKey, isWrite, split, join } = SPLITTINGS.get(name)!
   // A server refuses the whole command if one key is forbidden. A node checks that before it sees that they are in several slots.
   const check = isWrite ? await courier.probe(args, keySlot(args[1]!)) : undefined
-  if (check !== undefined && !/^-(CROSSSLOT|MOVED|ASK|TRYAGAIN|CLUSTERDOWN|LOADING) /.test(check)) return check
+  if (check !== undefined && !isRoutingError(check)) return check
   const results: Bytes[] = []
   for (let first = 0; 1 + first * wordsPerKey < args.length; first += KEYS_AT_ONCE) {
     const parts = partsOf(args, wordsPerKey, first)

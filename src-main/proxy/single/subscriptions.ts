@@ -1,3 +1,4 @@
+import { isTransient } from '../../client/classify-error.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import { argumentText } from '../../client/commands/command-text.ts'
@@ -16,7 +17,6 @@ export type Kind = '' | 'p' | 's'
 const MESSAGE = /^\*[34]\r\n\$[78]\r\n[ps]?message\r\n/
 /** The first name in a message is that of the subscription. */
 const FROM_ALL_PRIMARIES = /^\*[34]\r\n\$[78]\r\np?message\r\n\$\d+\r\n__key/
-const PASSING = /^-(MOVED|ASK|TRYAGAIN|CLUSTERDOWN|LOADING|BUSY|ERR max number)/
 const SHARD_ENDED = '*3\r\n$12\r\nsunsubscribe\r\n'
 
 /** For each name that the application has subscribed to, the links on which the proxy has. */
@@ -136,7 +136,7 @@ export class Subscriptions {
   async #placeAgain(kind: Kind, name: Bytes): Promise<void> {
     const failure = await this.#place(kind, name)
     if (failure === undefined || this.#port.isClosed) return
-    if (typeof failure === 'string' && !PASSING.test(failure))
+    if (typeof failure === 'string' && !isTransient(messageOf(failure)))
       this.#port.closeAsNodeDid(
         `a node refused its subscription to ${argumentText(name)} with ${argumentText(messageOf(failure))}`,
       )
@@ -156,7 +156,7 @@ export class Subscriptions {
     const startedAtMs = performance.now()
     for (;;) {
       const failure = await this.#place(kind, name)
-      const isPassing = typeof failure === 'string' ? PASSING.test(failure) : failure !== undefined
+      const isPassing = typeof failure === 'string' ? isTransient(messageOf(failure)) : failure !== undefined
       if (!isPassing || !(await this.#courier.mayRetry(startedAtMs)))
         return typeof failure === 'object' ? failureReply(failure) : failure
     }

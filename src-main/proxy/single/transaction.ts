@@ -1,3 +1,4 @@
+import { isRedirect } from '../../client/classify-error.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import type { ConnectFailure } from '../../client/connect-failure.ts'
@@ -6,8 +7,8 @@ import { slotOfKeys } from '../../client/redirect.ts'
 import { sizeBytesOf } from '../client/memory-budget.ts'
 import type { CommandFacts } from '../command-facts.ts'
 import { LinkClosed, type NodeLink } from '../node-link.ts'
+import { isRoutingError, messageOf, errorReply, isError, OK } from '../replies.ts'
 import { elementsOf } from '../reply-cutter.ts'
-import { errorReply, isError, messageOf, OK } from '../replies.ts'
 import type { Courier } from './courier.ts'
 import { Errand } from './errand.ts'
 import { notAvailable } from './keyless-commands.ts'
@@ -64,7 +65,7 @@ class TransactionErrand extends Errand {
 
 /** A redirect stays one, so that the whole transaction is sent again. */
 export function whyAborted(refusal: Bytes): Bytes {
-  return /^-(MOVED|ASK|TRYAGAIN|CLUSTERDOWN|LOADING|CROSSSLOT) /.test(refusal)
+  return isRoutingError(refusal)
     ? refusal
     : errorReply(`EXECABORT Transaction discarded because of: ${messageOf(refusal)}`)
 }
@@ -182,7 +183,7 @@ export class Transaction {
     this.spoil()
     return this.#courier
       .queueOnly(args)
-      .then((reply) => (isError(reply) && !/^-(MOVED|ASK) /.test(reply) ? reply : errorReply(redisMessage)))
+      .then((reply) => (isError(reply) && !isRedirect(messageOf(reply)) ? reply : errorReply(redisMessage)))
   }
 
   #refuseCrossSlot(command: CommandFacts): Bytes {

@@ -1,6 +1,6 @@
 import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import { countSlots, parseClusterNodes, type ClusterNodeLine } from '../../client/replies/nodes.ts'
-import { parseInfoFields } from '../../client/replies/info.ts'
+import { parseInfoFields, infoFields } from '../../client/replies/info.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import type { NodeIdentity, NodePlace, ReadyOptions } from './mode.ts'
@@ -38,7 +38,7 @@ async function viewOf(connection: NodeConnection): Promise<NodeView> {
     ['CLUSTER', 'NODES'],
     ['INFO', 'replication'],
   ])
-  const state = parseInfoFields(replyBytes(info) ?? '').get('cluster_state') ?? 'unknown'
+  const state = infoFields(info).get('cluster_state') ?? 'unknown'
   const text = replyBytes(nodes) ?? ''
   const lines = parseClusterNodes(text)
   const { port } = connection.address

@@ -1,6 +1,6 @@
 import { replyBytes } from '../../resp/reply-value.ts'
 import { parseClusterNodes } from '../../client/replies/nodes.ts'
-import { parseInfoFields } from '../../client/replies/info.ts'
+import { infoFields } from '../../client/replies/info.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { myselfIn } from '../members.ts'
 import { cluster } from './cluster.ts'
@@ -36,7 +36,7 @@ async function identityOf(connection: NodeConnection): Promise<NodeIdentity | un
     ['INFO', 'persistence'],
     ['CLUSTER', 'NODES'],
   ])
-  if (parseInfoFields(replyBytes(persistence) ?? '').get('loading') === '1') return undefined
+  if (infoFields(persistence).get('loading') === '1') return undefined
   const myself = myselfIn(parseClusterNodes(replyBytes(nodes) ?? ''))
   return {
     port: connection.address.port,

@@ -1,5 +1,4 @@
-import { replyBytes } from '../../resp/reply-value.ts'
-import { parseInfoFields } from '../../client/replies/info.ts'
+import { infoFields } from '../../client/replies/info.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import type { NodeIdentity, NodePlace, ReadyOptions } from './mode.ts'
 import { untilSettled, type Look } from './settling.ts'
@@ -22,7 +21,7 @@ export function untilInSync(places: readonly NodePlace[], options: ReadyOptions)
 }
 
 export async function serverViewOf(connection: NodeConnection): Promise<ServerView> {
-  const fields = parseInfoFields(replyBytes(await connection.send(['INFO'])) ?? '')
+  const fields = infoFields(await connection.send(['INFO']))
   const replicas = [...fields].filter(([name]) => /^slave\d+$/.test(name)).map(([, facts]) => facts)
   return {
     port: connection.address.port,

@@ -1,8 +1,9 @@
+import { isRedirect } from '../../client/classify-error.ts'
 import type { Bytes } from '../../shared/bytes.ts'
-import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
+import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { inTurns } from '../../shared/concurrency.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
-import { parseRedirect } from '../../client/redirect.ts'
+import { scanNode } from '../../client/scan.ts'
 import { progressBar } from '../progress-line.ts'
 import { pause, ToolFailure, type ToolRun, unlessError } from './tool.ts'
 import { toolNodes, type ToolNodes, warnIfSlotsMoved } from './tool-nodes.ts'
@@ -44,39 +45,30 @@ export class KeyWalk {
   async *pages(usualCount: number, pagesPerPause: number): AsyncGenerator<KeyPage> {
     const { run } = this
     const { pattern, scanCount = usualCount, intervalMs } = run.options
-    const filter = [...(pattern === undefined ? [] : ['MATCH', pattern]), 'COUNT', String(scanCount)]
     let pageCount = 0
     let seenCount = 0
     for (const address of this.nodes.addresses) {
       const connection = await run.client.host.connectionTo(address)
-      let cursor: Bytes | undefined
-      while (cursor !== '0') {
-        if (run.signal.aborted) return
-        const page = readPage(await connection.send(['SCAN', cursor ?? '0', ...filter]))
-        cursor = page.cursor
+      if (run.signal.aborted) return
+      for await (const page of scanNode((args) => connection.send(args), { pattern, count: scanCount }, refuseScan)) {
         yield { keys: page.keys, ask: (commands) => askAbout(connection, commands) }
         // SCAN doesn't say how many keys didn't match.
         seenCount = Math.min(this.keyCount, seenCount + (pattern === undefined ? page.keys.length : scanCount))
         run.progress(`${progressBar(seenCount / Math.max(1, this.keyCount))}  ${seenCount} of ${this.keyCount} keys`)
         if (++pageCount % pagesPerPause === 0) await pause(run, intervalMs)
+        if (run.signal.aborted && page.cursor !== '0') return
       }
     }
     await warnIfSlotsMoved(run, this.nodes)
   }
 }
 
-function readPage(reply: RespValue): { cursor: Bytes; keys: Bytes[] } {
-  const [first, second] = replyItems(unlessError(reply, 'SCAN error')) ?? []
-  const [cursor, keys] = [replyBytes(first), replyItems(second)]
-  if (cursor === undefined || keys === undefined) throw new ToolFailure('Invalid response from SCAN!')
-  return { cursor, keys: keys.map((key) => replyBytes(key) ?? '') }
+function refuseScan(reply: RespValue): never {
+  unlessError(reply, 'SCAN error')
+  throw new ToolFailure('Invalid response from SCAN!')
 }
 
 async function askAbout(connection: NodeConnection, commands: readonly (readonly Bytes[])[]): Promise<RespValue[]> {
   const replies = await connection.pipeline(commands)
-  return replies.map((reply) =>
-    reply.type === 'error' && parseRedirect(reply.message, connection.address.host) !== undefined
-      ? { type: 'nil' }
-      : reply,
-  )
+  return replies.map((reply) => (reply.type === 'error' && isRedirect(reply.message) ? { type: 'nil' } : reply))
 }

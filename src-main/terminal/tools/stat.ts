@@ -1,5 +1,4 @@
-import { replyBytes } from '../../resp/reply-value.ts'
-import { parseInfoFields, databaseSizesIn } from '../../client/replies/info.ts'
+import { infoFields, databaseSizesIn } from '../../client/replies/info.ts'
 import { rounds } from './rounds.ts'
 import { type ToolRun, twoPlaces, unlessError } from './tool.ts'
 
@@ -16,7 +15,7 @@ const CHILDREN = [
 /** --stat. For a cluster, each row has the sums of its primaries. */
 export async function stat(run: ToolRun): Promise<number> {
   const infos = rounds(run, { pauseMs: run.options.intervalMs || 1000, atOnce: 32 }, async (connection) =>
-    parseInfoFields(replyBytes(unlessError(await connection.send(['INFO'], INFO_TIMEOUT_MS), 'ERROR')) ?? ''),
+    infoFields(unlessError(await connection.send(['INFO'], INFO_TIMEOUT_MS), 'ERROR')),
   )
   let rowCount = 0
   let lastRequests: number | undefined

@@ -3,27 +3,22 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
 import { ConnectFailure, failureOfDoubt, unlessLost } from '../../client/connect-failure.ts'
-import type { NetworkPath } from '../../client/transport/network-path.ts'
-import type { Credentials } from '../../client/credentials.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
+import { type ConnectionState, NodePool } from '../../client/node-pool.ts'
+import type { OpenTarget } from '../../client/target.ts'
 import type { SentinelGroup } from '../sentinel/sentinel-data.ts'
 import type { Topology, TopologyNode } from '../topology.ts'
 import type { TopologyWatch } from '../topology-watch.ts'
 import { DataIdentity } from './data-identity.ts'
-import { NodePool, type PoolTarget } from './node-pool.ts'
-import type { Pace } from './pace.ts'
+import { Pace } from './pace.ts'
 import type { Destination, Keyspace, NodeLabel } from './connections-data.ts'
 
-export interface ReachOptions {
-  /** As the user gave it. */
-  readonly seed: NodeAddress
-  readonly moreSeeds?: readonly NodeAddress[] | undefined
-  readonly path: NetworkPath
-  readonly credentials: Credentials | undefined
+export interface ReachOptions extends OpenTarget {
   /** It must have taken its first picture. */
   readonly watch: Pick<TopologyWatch, 'topology' | 'hurry' | 'refresh' | 'lookup'>
 }
 
+const REPLY_TIMEOUT_MS = 10_000
 const HURRY_MS = 5000
 const LOOK_LIMIT_MS = 1000
 /** Each server or sentinel that hangs holds a picture up, and a failover often has one. */
@@ -37,7 +32,9 @@ const LABELS = new WeakMap<Topology, readonly NodeLabel[]>()
 export class Reach {
   readonly keyspace: Keyspace
   readonly #options: ReachOptions
+  /** All keyspaces of one connection share the sockets and the paces. */
   readonly #pool: NodePool
+  readonly #paces: Map<string, Pace>
   /** The replicas that are read in place of their primaries, by shard. */
   readonly #standIns = new Map<string | undefined, NodeLabel>()
   /** The only servers that may be the primary; undefined for any. */
@@ -47,17 +44,19 @@ export class Reach {
   constructor(
     options: ReachOptions,
     keyspace: Keyspace = { db: 0 },
-    pool = new NodePool(options.path, options.credentials),
+    pool = new NodePool({ path: options.path, credentials: options.credentials, commandTimeoutMs: REPLY_TIMEOUT_MS }),
+    paces = new Map<string, Pace>(),
   ) {
     this.keyspace = keyspace
     this.#options = options
     this.#pool = pool
+    this.#paces = paces
     if (keyspace.fromReplica === true) this.#chooseStandIns()
   }
 
   /** The way to another keyspace of the same connection. It is closed together with this one. */
   in(keyspace: Keyspace): Reach {
-    return new Reach(this.#options, keyspace, this.#pool)
+    return new Reach(this.#options, keyspace, this.#pool, this.#paces)
   }
 
   /**
@@ -79,7 +78,7 @@ export class Reach {
         topology: () => this.#options.watch.topology!,
         isNamedBySentinels: (address) =>
           reach.sentinelGroup !== undefined && reach.#ownPrimaries.some((node) => sameAddress(node, address)),
-        connect: (address) => this.#pool.sharedTo(this.#targetAt(address)),
+        connect: (address) => this.#pool.shared(...this.#targetAt(address)),
       },
       reach.primaries[0],
       historyIds,
@@ -223,17 +222,19 @@ export class Reach {
 
   /** Every scan of a node goes through this. */
   paceOf(address: NodeAddress): Pace {
-    return this.#pool.paceOf(address)
+    const name = formatAddress(address)
+    if (!this.#paces.has(name)) this.#paces.set(name, new Pace())
+    return this.#paces.get(name)!
   }
 
   /** The connection that everybody shares. It is for short commands that leave no state behind. @throws ConnectFailure */
   async sharedTo(address: NodeAddress): Promise<NodeConnection> {
-    return this.#admit(await this.#pool.sharedTo(this.#targetAt(address)))
+    return this.#admit(await this.#pool.shared(...this.#targetAt(address)))
   }
 
   /** A connection of one's own, for WATCH, subscriptions and long replies. The caller closes it. @throws ConnectFailure */
   async open(address: NodeAddress): Promise<NodeConnection> {
-    const connection = await this.#pool.open(this.#targetAt(address))
+    const connection = await this.#pool.open(...this.#targetAt(address))
     await this.#admit(connection).catch((error: unknown) => {
       connection.close()
       throw error
@@ -261,14 +262,11 @@ export class Reach {
     return this.#identity?.admit(connection) ?? connection
   }
 
-  #targetAt({ host, port }: NodeAddress): PoolTarget {
+  #targetAt({ host, port }: NodeAddress): [NodeAddress, ConnectionState] {
     const address = { host, port }
-    return {
-      address,
-      db: this.keyspace.db,
-      isClusterReplica:
-        this.topology.kind === 'cluster' && [...this.#standIns.values()].some((node) => sameAddress(node, address)),
-    }
+    const isClusterReplica =
+      this.topology.kind === 'cluster' && [...this.#standIns.values()].some((node) => sameAddress(node, address))
+    return [address, { db: this.keyspace.db, isClusterReplica }]
   }
 
   get #ownPrimaries(): readonly NodeLabel[] {

@@ -1,3 +1,4 @@
+import { isUnavailable } from '../../client/classify-error.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { textFromBytes } from '../../shared/text.ts'
 import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
@@ -32,7 +33,6 @@ interface Server {
 
 /** In larger clusters, each node's list of all nodes is long, so a known owner of slots only gives its id. */
 const MOST_LISTED_NODES = 64
-const NOT_READY = /^(LOADING|BUSY|MASTERDOWN)\b/
 
 /**
  * The data set that a piece of work was confirmed for. Addresses, group names and the picture can all come to lead elsewhere, so each socket
@@ -177,6 +177,6 @@ async function serverAt(connection: NodeConnection): Promise<Server> {
 /** @returns nothing for a refusal @throws ConnectFailure if the server may answer later */
 function textOf(reply: RespValue, address: NodeAddress): string {
   if (reply.type !== 'error') return textFromBytes(replyBytes(reply) ?? '')
-  if (NOT_READY.test(reply.message)) throw new ConnectFailure('lost', address, reply.message)
+  if (isUnavailable(reply.message)) throw new ConnectFailure('lost', address, reply.message)
   return ''
 }

@@ -1,6 +1,6 @@
 import { least } from '../../shared/extremes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
-import { parseInfoFields, databaseSizesIn } from '../../client/replies/info.ts'
+import { databaseSizesIn, infoFields } from '../../client/replies/info.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import { inTurns } from '../../shared/concurrency.ts'
 import { fieldMap } from '../../client/commands/key-spec.ts'
@@ -42,7 +42,7 @@ async function databasesAt(reach: Reach, node: NodeLabel): Promise<Databases> {
   if (info!.type === 'error') return tryEach(reach, node)
   // A cluster without that setting has only database 0.
   const count = config!.type === 'error' ? undefined : Number(replyBytes(replyItems(config)?.[1]) ?? 1)
-  return { count, filled: databaseSizesIn(parseInfoFields(replyBytes(info) ?? '')), isCounted: true }
+  return { count, filled: databaseSizesIn(infoFields(info)), isCounted: true }
 }
 
 /** Selects one database after the other on a connection of its own, until the server refuses. */

@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { replyBytes } from '../../resp/reply-value.ts'
 import { formatAddress } from '../../shared/address.ts'
-import { parseInfoFields } from '../../client/replies/info.ts'
+import { infoFields } from '../../client/replies/info.ts'
 import { unlessLost } from '../../client/connect-failure.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { PROMOTION_SHOWS_WITHIN_MS } from '../sentinel/primary-finder.ts'
@@ -123,7 +122,7 @@ export class PrimaryCheck {
   #contact(node: NodeLabel): Promise<Contact | undefined> {
     return this.#ask(node, async (connection) => ({
       connection,
-      runId: parseInfoFields(replyBytes(await connection.send(['INFO', 'server'])) ?? '').get('run_id'),
+      runId: infoFields(await connection.send(['INFO', 'server'])).get('run_id'),
       replicaCount:
         this.#mayHaveUnknownSentinels(node) && (await isWatched(connection)) === true
           ? await replicaCountAt(connection)

@@ -3,8 +3,8 @@ import type { RespValue } from '../../resp/reply-value.ts'
 import { bytesFromText } from '../../shared/text.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import { failureOfError } from '../../client/connect-failure.ts'
+import { MAX_REDIRECTS, nextHop } from '../../client/next-hop.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
-import { parseRedirect } from '../../client/redirect.ts'
 import type { Reach } from './cluster-connections.ts'
 import type { ScanSpeed } from './connections-data.ts'
 
@@ -40,10 +40,7 @@ interface Leg {
   readonly isAsked: boolean
 }
 
-/** Errors that pass by themselves, or with a failover. */
-export const PASSING = /^(LOADING|BUSY|CLUSTERDOWN|TRYAGAIN|MASTERDOWN|MOVED|ASK|READONLY)\b/
 export const NO_PRIMARY = 'these keys have no primary any more, or their server now copies another one'
-const MOST_HOPS = 5
 
 /**
  * Sends commands about single keys, one pipeline a node, and follows MOVED and ASK. No command is sent again after it may have run.
@@ -65,7 +62,7 @@ export async function sendRouted(
     const to = first ?? reach.ownerOf(key)
     return to === undefined ? [] : [{ index, to, isAsked: false }]
   })
-  for (let hop = 0; hop < MOST_HOPS && legs.length > 0; hop++) {
+  for (let hop = 0; hop < MAX_REDIRECTS && legs.length > 0; hop++) {
     if (hop === 1) reach.lookAgain()
     await Promise.all(
       [...Map.groupBy(legs, ({ to }) => formatAddress(to)).values()].map(async (together) => {
@@ -75,8 +72,8 @@ export async function sendRouted(
     )
     legs = legs.flatMap(({ index, to }): Leg[] => {
       const { reply } = outcomes[index]!
-      const redirect = reply.type === 'error' ? parseRedirect(reply.message, to.host) : undefined
-      return redirect === undefined ? [] : [{ index, to: redirect.to, isAsked: redirect.kind === 'ask' }]
+      const next = reply.type === 'error' ? nextHop(reply.message, to) : undefined
+      return next === undefined || next.kind === 'retry' ? [] : [{ index, to: next.to, isAsked: next.kind === 'ask' }]
     })
   }
   return outcomes

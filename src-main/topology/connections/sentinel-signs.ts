@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { replyBytes, replyItems } from '../../resp/reply-value.ts'
-import { parseInfoFields } from '../../client/replies/info.ts'
+import { infoFields } from '../../client/replies/info.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { HELLO_CHANNEL } from '../sentinel/sentinel-hello.ts'
 import type { Topology } from '../topology.ts'
@@ -30,9 +30,7 @@ async function hasSubscribers(connection: NodeConnection): Promise<boolean | und
 
 /** @returns 0 if the user may not ask */
 export async function replicaCountAt(connection: NodeConnection): Promise<number> {
-  const listed = parseInfoFields(replyBytes(await connection.send(['INFO', 'replication'])) ?? '').get(
-    'connected_slaves',
-  )
+  const listed = infoFields(await connection.send(['INFO', 'replication'])).get('connected_slaves')
   if (listed !== undefined) return Number(listed)
   const acknowledged = await connection.send(['WAIT', '1', WAIT_LIMIT_MS])
   return acknowledged.type === 'integer' ? Number(acknowledged.value) : 0

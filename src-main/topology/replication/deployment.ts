@@ -35,7 +35,7 @@ export class Deployment {
 
   constructor(options: SentinelWatchOptions, path: NetworkPath) {
     this.#proofs = new ServerProofs(path)
-    this.#reports = new LatestAnswers(async (address) => askServer(await options.connections.to(address)))
+    this.#reports = new LatestAnswers(async (address) => askServer(await options.connections.shared(address)))
     this.#sentinels = new SentinelWatch(options)
   }
 

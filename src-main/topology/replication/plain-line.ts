@@ -45,6 +45,8 @@ export function plainLine({
     ]),
     role: isReplica ? 'replica' : 'primary',
     primaryId: primary && idOfAddress(primary),
+    pingSentAtMs: 0,
+    pongAtMs: 0,
     configEpoch: '0',
     linkState: isConnected ? 'connected' : 'disconnected',
     slotRanges: [],

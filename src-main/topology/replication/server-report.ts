@@ -1,6 +1,7 @@
 import { parseAddress, type NodeAddress } from '../../shared/address.ts'
 import { parseInfoFields, isSentinelInfo } from '../../client/replies/info.ts'
-import type { WatchConnection } from '../watch-connection.ts'
+import type { NodeConnection } from '../../client/node-connection.ts'
+import { askHello, askList, askText } from '../ask.ts'
 import { historyIdsIn } from './replication-info.ts'
 
 type Fields = ReadonlyMap<string, string>
@@ -25,11 +26,11 @@ export interface ServerReport {
 }
 
 /** Asks a server for INFO, and for ROLE or at last HELLO in case the user may not run INFO. @throws ConnectFailure */
-export async function askServer(connection: WatchConnection): Promise<ServerReport> {
-  const [info, role] = await Promise.all([connection.ask('INFO'), connection.askList('ROLE')])
+export async function askServer(connection: NodeConnection): Promise<ServerReport> {
+  const [info, role = []] = await Promise.all([askText(connection, 'INFO'), askList(connection, 'ROLE')])
   if (info.ok) return reportOfInfo(parseInfoFields(info.text))
   if (role.length > 0) return reportOfRole(role)
-  const hello = await connection.askHello()
+  const hello = await askHello(connection)
   return {
     runId: '',
     isSentinel: hello.mode === 'sentinel',

@@ -10,7 +10,7 @@ import { NodeConnection } from '../../client/node-connection.ts'
 import type { ServerDoubt } from '../../client/node-trouble.ts'
 import { runIdEvidence } from '../replication/server-proofs.ts'
 import { addressOf } from '../replication/server-report.ts'
-import { fieldsOf } from './sentinel-report.ts'
+import { fieldsOf } from '../ask.ts'
 
 export interface PrimaryFinderOptions {
   /** The name under which the sentinels watch the primary. */

@@ -1,7 +1,8 @@
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import { visibleText } from '../../shared/quoting/display-text.ts'
 import { addressOf } from '../replication/server-report.ts'
-import type { WatchConnection } from '../watch-connection.ts'
+import type { NodeConnection } from '../../client/node-connection.ts'
+import { askList, askText, fieldsOf } from '../ask.ts'
 import type { SentinelOpinion } from './sentinel-data.ts'
 
 type Fields = ReadonlyMap<string, string>
@@ -54,10 +55,10 @@ const MOST_GROUPS = 256
  * @param wantedName the group that the user named, for a sentinel that doesn't list its groups
  * @throws ConnectFailure
  */
-export async function askSentinel(connection: WatchConnection, wantedName?: string): Promise<SentinelReport> {
+export async function askSentinel(connection: NodeConnection, wantedName?: string): Promise<SentinelReport> {
   const [id, listed] = await Promise.all([
-    connection.ask('SENTINEL', 'MYID'),
-    connection.tryList('SENTINEL', 'MASTERS'),
+    askText(connection, 'SENTINEL', 'MYID'),
+    askList(connection, 'SENTINEL', 'MASTERS'),
   ])
   const masters =
     listed ??
@@ -67,8 +68,11 @@ export async function askSentinel(connection: WatchConnection, wantedName?: stri
 }
 
 /** INFO and ROLE name the groups too. */
-async function groupNames(connection: WatchConnection, wantedName: string | undefined): Promise<string[]> {
-  const [info, [, inRole]] = await Promise.all([connection.ask('INFO', 'sentinel'), connection.askList('ROLE')])
+async function groupNames(connection: NodeConnection, wantedName: string | undefined): Promise<string[]> {
+  const [info, [, inRole] = []] = await Promise.all([
+    askText(connection, 'INFO', 'sentinel'),
+    askList(connection, 'ROLE'),
+  ])
   const inInfo = [...(info.ok ? info.text : '').matchAll(/^master\d+:name=(.+),status=/gm)].map(([, name]) => name!)
   return [
     ...new Set([
@@ -80,22 +84,22 @@ async function groupNames(connection: WatchConnection, wantedName: string | unde
 }
 
 /** A row as in SENTINEL MASTERS. Client libraries need no more than its address, so that may be all that the user gets. */
-async function masterNamed(name: string, connection: WatchConnection): Promise<readonly unknown[]> {
-  const row = await connection.tryList('SENTINEL', 'MASTER', name)
+async function masterNamed(name: string, connection: NodeConnection): Promise<readonly unknown[]> {
+  const row = await askList(connection, 'SENTINEL', 'MASTER', name)
   if (row !== undefined) return row
-  const [ip = '', port] = await connection.askList('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name)
+  const [ip = '', port] = (await askList(connection, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name)) ?? []
   return ['name', name, 'ip', ip, 'port', port]
 }
 
-async function groupOf(master: Fields, connection: WatchConnection): Promise<GroupReport | undefined> {
+async function groupOf(master: Fields, connection: NodeConnection): Promise<GroupReport | undefined> {
   const name = master.get('name')
   const primary = watchedIn(master, undefined)
   if (name === undefined || primary === undefined) return undefined
   const [slaves, sentinels] = await Promise.all([
-    connection.tryList('SENTINEL', 'SLAVES', name),
-    connection.tryList('SENTINEL', 'SENTINELS', name),
+    askList(connection, 'SENTINEL', 'SLAVES', name),
+    askList(connection, 'SENTINEL', 'SENTINELS', name),
   ])
-  const replicas = slaves ?? (await connection.askList('SENTINEL', 'REPLICAS', name))
+  const replicas = slaves ?? (await askList(connection, 'SENTINEL', 'REPLICAS', name)) ?? []
   const others = (sentinels ?? []).map(fieldsOf)
   const promoted =
     master.get('failover-state') === 'reconf_slaves'
@@ -156,12 +160,4 @@ function flagsOf(fields: Fields): ReadonlySet<string> {
 function countIn(fields: Fields, name: string): number {
   const text = fields.get(name) ?? ''
   return /^\d{1,15}$/.test(text) ? Number(text) : 0
-}
-
-/** Reads a flat list: field, value, field, value… */
-export function fieldsOf(list: unknown): Fields {
-  const items = Array.isArray(list) ? list.map(String) : []
-  const fields = new Map<string, string>()
-  for (let i = 0; i + 1 < items.length; i += 2) fields.set(items[i]!, items[i + 1]!)
-  return fields
 }

@@ -2,7 +2,7 @@ import { formatAddress, sameAddress, type NodeAddress } from '../../shared/addre
 import { LatestAnswers } from '../latest-answers.ts'
 import { Subscriptions } from '../subscriptions.ts'
 import type { SentinelNote } from '../topology-change.ts'
-import type { WatchConnections } from '../watch-connections.ts'
+import type { NodePool } from '../../client/node-pool.ts'
 import type { SentinelGroup } from './sentinel-data.ts'
 import { parseSentinelEvent } from './sentinel-event.ts'
 import { sentinelGroups, silencedGroups, watchedServers, type SentinelVisit } from './sentinel-groups.ts'
@@ -13,9 +13,9 @@ import { askSentinel, type GroupReport, type SentinelReport, type WatchedServer 
 
 export interface SentinelWatchOptions {
   /** To the servers that they watch. */
-  readonly connections: WatchConnections
+  readonly connections: NodePool
   /** If sentinels have another login. */
-  readonly sentinelConnections?: WatchConnections
+  readonly sentinelConnections?: NodePool
   /** The group that the user named. */
   readonly sentinelGroup?: string | undefined
   /** Called with each event of each sentinel. */
@@ -45,7 +45,7 @@ export class SentinelWatch {
   constructor(options: SentinelWatchOptions) {
     const { connections, sentinelConnections = connections, onSentinelEvent } = options
     this.#reports = new LatestAnswers(async (address) =>
-      askSentinel(await sentinelConnections.to(address), options.sentinelGroup),
+      askSentinel(await sentinelConnections.shared(address), options.sentinelGroup),
     )
     this.#hellos = new Subscriptions(connections, HELLO_CHANNEL, ({ text }) => this.#know(senderOfHello(text)))
     this.#events = new Subscriptions(sentinelConnections, '*', ({ from, channel, text }) => {

@@ -1,3 +1,4 @@
+import { isRedirect } from '../../client/classify-error.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
@@ -47,7 +48,7 @@ export async function readKeys(
       const { before, dump, after, readAtMs } = answers[i]!
       const refusal = [before, dump, after].find((reply) => reply.type === 'error')
       if (refusal?.type === 'error') {
-        if (!/^(MOVED|ASK) /.test(refusal.message))
+        if (!isRedirect(refusal.message))
           throw new TribRefusal('COMMAND_FAILED', [
             `[ERR] Node ${node.name} did not return key ${keyText(key)}: ${refusal.message}`,
           ])

@@ -13,8 +13,8 @@ import {
   type JournalPlace,
   type MigrationChoice,
   type MoveSettings,
-  type TribAccess,
 } from '../api.ts'
+import type { NodeAccess } from '../../client/target.ts'
 
 /** Wrong arguments; the message says which. The exit code is 2. */
 export class UsageError extends Error {
@@ -162,7 +162,7 @@ export function givesAccess(options: ReadonlyMap<string, string>): boolean {
 export function accessOptions(
   options: ReadonlyMap<string, string>,
   env: Readonly<Record<string, string | undefined>>,
-): TribAccess {
+): NodeAccess {
   const password = options.get('pass') ?? (passwordOfEnvironment(env) || undefined)
   return {
     credentials: givenCredentials(options.get('user'), password),

@@ -1,4 +1,5 @@
-import type { Progress, RestartNode, TribAccess } from '../api.ts'
+import type { Progress, RestartNode } from '../api.ts'
+import type { NodeAccess } from '../../client/target.ts'
 
 /** Where a trib subcommand runs: the process's own streams, or the prompt of a terminal. */
 export interface TribConsole {
@@ -19,7 +20,7 @@ export interface TribConsole {
   onStop(stop: () => void): () => void
   readonly env: Readonly<Record<string, string | undefined>>
   /** Credentials and connection settings to use if the options give none. */
-  readonly access?: TribAccess | undefined
+  readonly access?: NodeAccess | undefined
   /** The database of the prompt or the connection. */
   readonly database?: number | undefined
   /** Restarts the nodes that this program runs itself. */

@@ -2,7 +2,8 @@ import { givenCredentials } from '../../client/credentials.ts'
 import { asciiTrim } from '../../shared/ascii.ts'
 import { shellLine } from '../shell-line.ts'
 import { linesOf } from '../transcript/lines.ts'
-import type { ChangeRequest, OperationPlan, RestartNode, TribAccess, TribEvent, TribListener } from '../api.ts'
+import type { ChangeRequest, OperationPlan, RestartNode, TribEvent, TribListener } from '../api.ts'
+import type { NodeAccess } from '../../client/target.ts'
 import { NetworkPath } from '../../client/transport/network-path.ts'
 import type { NodeAddress } from '../../shared/address.ts'
 import type { TribConsole } from './console.ts'
@@ -68,7 +69,7 @@ export class TribSession {
   }
 
   /** Credentials and TLS settings from the options, or else from the console. The console's network path is used either way. @throws UsageError */
-  get access(): TribAccess {
+  get access(): NodeAccess {
     const { options } = this.args
     const { access } = this.console
     return access !== undefined && !givesAccess(options)
@@ -77,7 +78,7 @@ export class TribSession {
   }
 
   /** Credentials and network path for the server that keys are imported from. */
-  get sourceAccess(): TribAccess {
+  get sourceAccess(): NodeAccess {
     const { options } = this.args
     const password = options.get('from-pass') ?? (this.io.env['SLOTSCOPE_FROM_AUTH'] || undefined)
     return {
@@ -89,7 +90,7 @@ export class TribSession {
   }
 
   /** The same for the sentinels that watch it. They often have the password of their servers, or none. */
-  get sentinelAccess(): TribAccess {
+  get sentinelAccess(): NodeAccess {
     const { options } = this.args
     const { credentials, path } = this.sourceAccess
     const password = options.get('from-sentinel-pass') ?? (this.io.env['SLOTSCOPE_FROM_SENTINEL_AUTH'] || undefined)

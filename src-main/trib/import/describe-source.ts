@@ -13,7 +13,8 @@ import { noWayBackWarning, refusesDumpsOf } from '../preflight/readable.ts'
 import { fullNodeWarning } from '../preflight/room.ts'
 import { differentUsers } from '../preflight/users.ts'
 import { counted } from '../transcript/counted.ts'
-import type { TribAccess, TribNode } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
+import type { TribNode } from '../trib-node.ts'
 import { connectSource } from './import-source.ts'
 import { infoOf } from './live/info-of.ts'
 import { clusterWarnings } from './live/live-words.ts'
@@ -61,7 +62,7 @@ async function refuseUnfitForMigrate(
 }
 
 interface SourceLook {
-  readonly sourceAccess?: TribAccess | undefined
+  readonly sourceAccess?: NodeAccess | undefined
   readonly replace?: boolean | undefined
   readonly settings?: MoveSettings | undefined
   /** A live import gives its warnings when it runs. */

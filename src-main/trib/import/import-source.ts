@@ -2,7 +2,8 @@ import { ConnectFailure, failureOfReply } from '../../client/connect-failure.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
 import { refusalOfFailure, TribRefusal } from '../refusal.ts'
 import { SOURCE_SECRETS } from '../command-line/options.ts'
-import { TribNode, type TribAccess } from '../trib-node.ts'
+import { TribNode } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 import { refuseClusterNode } from './refuse-cluster-node.ts'
 
 /**
@@ -12,7 +13,7 @@ import { refuseClusterNode } from './refuse-cluster-node.ts'
  */
 export async function connectSource(
   step: Pick<ImportKeysStep, 'host' | 'port' | 'db'>,
-  access: TribAccess | undefined,
+  access: NodeAccess | undefined,
 ): Promise<TribNode> {
   const node = await logInAtSource(step, access)
   try {
@@ -27,7 +28,7 @@ export async function connectSource(
 /** For a server that may be a sentinel. @throws TribRefusal that names the options to use if it asks for a password; ConnectFailure */
 export async function logInAtSource(
   step: Pick<ImportKeysStep, 'host' | 'port' | 'db'>,
-  access: TribAccess | undefined,
+  access: NodeAccess | undefined,
 ): Promise<TribNode> {
   let node: TribNode | undefined
   try {

@@ -1,5 +1,4 @@
-import { replyBytes } from '../../resp/reply-value.ts'
-import { parseInfoFields } from '../../client/replies/info.ts'
+import { infoFields } from '../../client/replies/info.ts'
 import { commandFailed } from '../mover/slot-commands.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -16,7 +15,7 @@ export async function refuseClusterNode(node: TribNode): Promise<void> {
 /** @throws TribRefusal, ConnectFailure */
 export async function isClusterNode(node: TribNode): Promise<boolean> {
   const info = await node.send(['INFO', 'cluster'])
-  if (info.type !== 'error') return parseInfoFields(replyBytes(info) ?? '').get('cluster_enabled') === '1'
+  if (info.type !== 'error') return infoFields(info).get('cluster_enabled') === '1'
   // This user may not run INFO. Only a cluster node accepts ASKING.
   const asking = await node.send(['ASKING'])
   if (asking.type !== 'error') return true

@@ -1,6 +1,7 @@
 import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
 import { replicationFactsIn } from '../../topology/replication/replication-info.ts'
-import { TribNode, type TribAccess } from '../trib-node.ts'
+import { TribNode } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 import { unlessGone } from '../verify/holders.ts'
 import { refuseForeign, roleOf } from './live/find-source.ts'
 import { infoOf } from './live/info-of.ts'
@@ -19,7 +20,7 @@ export async function replicaAddresses(server: TribNode): Promise<NodeAddress[]>
 export async function promotedReplicas(
   server: TribNode,
   former: readonly NodeAddress[],
-  access: TribAccess,
+  access: NodeAccess,
 ): Promise<string[]> {
   if (former.length === 0) return []
   const present = [server.address, ...(await replicaAddresses(server))]

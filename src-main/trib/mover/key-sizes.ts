@@ -1,6 +1,6 @@
+import { infoFields } from '../../client/replies/info.ts'
 import type { Bytes } from '../../shared/bytes.ts'
-import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
-import { parseInfoFields } from '../../client/replies/info.ts'
+import type { RespValue } from '../../resp/reply-value.ts'
 import type { TribNode } from '../trib-node.ts'
 import { sendToHolder } from './send-to-holder.ts'
 
@@ -52,7 +52,7 @@ export async function mayMeasureKeys(node: TribNode): Promise<boolean> {
 
 /** The size of all keys by a reply to INFO memory; Infinity if it doesn't say. Redis 8.0 reports a number near 2^64 for little data. */
 export function datasetBytes(info: RespValue): number {
-  const fields = parseInfoFields(replyBytes(info) ?? '')
+  const fields = infoFields(info)
   return Math.min(Number(fields.get('used_memory_dataset') ?? Infinity), Number(fields.get('used_memory') ?? Infinity))
 }
 

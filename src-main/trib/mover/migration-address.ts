@@ -3,7 +3,7 @@ import type { Credentials } from '../../client/credentials.ts'
 import type { NodeAddress } from '../../shared/address.ts'
 import { settingOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
-import { serverFacts } from '../server-facts.ts'
+import { serverFacts } from '../../client/server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 import { refuseOtherRoute } from './route-probe.ts'
 

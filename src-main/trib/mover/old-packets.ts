@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
-import { serverFacts } from '../server-facts.ts'
+import { serverFacts } from '../../client/server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 import { waitForPongs } from './open-pings.ts'
 

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
+import { parseClusterNodes } from '../../client/replies/nodes.ts'
 import type { TribNode } from '../trib-node.ts'
 import { textOrRefuse } from './slot-commands.ts'
 
@@ -26,9 +27,7 @@ export async function waitForPongs(node: TribNode, limitMs: number, peerId = '')
 
 /** Each as "NODE_ID PING_SENT", from CLUSTER NODES. Nothing is on its way to a node without a link. */
 async function openPings(node: TribNode): Promise<string[]> {
-  const lines = textOrRefuse(await node.send(['CLUSTER', 'NODES']), node, 'CLUSTER NODES').split('\n')
-  return lines.flatMap((line) => {
-    const [nodeId, , , , pingSent, , , linkState] = line.split(' ')
-    return linkState === 'connected' && pingSent !== '0' ? [`${nodeId} ${pingSent}`] : []
-  })
+  return parseClusterNodes(textOrRefuse(await node.send(['CLUSTER', 'NODES']), node, 'CLUSTER NODES'))
+    .filter(({ linkState, pingSentAtMs }) => linkState === 'connected' && pingSentAtMs !== 0)
+    .map(({ nodeId, pingSentAtMs }) => `${nodeId} ${pingSentAtMs}`)
 }

@@ -3,7 +3,7 @@ import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.t
 import { inEachDatabase } from '../databases.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
-import { serverFacts } from '../server-facts.ts'
+import { serverFacts } from '../../client/server-facts.ts'
 import { isWithoutReplicas, refuseSilentReplicas } from './replicas-word.ts'
 
 /** A node that is busy with a long MIGRATE or RESTORE answers late, but it answers. */

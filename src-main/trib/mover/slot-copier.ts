@@ -1,6 +1,6 @@
 import { greatest } from '../../shared/extremes.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
-import { serverFacts } from '../server-facts.ts'
+import { serverFacts } from '../../client/server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 import { countKeys } from './slot-commands.ts'
 import { SlotCopy, type CopyEnds } from './slot-copy.ts'

@@ -3,7 +3,7 @@ import { waitFor } from '../operation/wait-joined.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import type { TribNode } from '../trib-node.ts'
-import { serverFacts } from '../server-facts.ts'
+import { serverFacts } from '../../client/server-facts.ts'
 import { waitForOldPackets } from './old-packets.ts'
 import { PATIENT_MS, setEverySlot, setSlot } from './slot-commands.ts'
 

@@ -7,7 +7,7 @@ import { slotsOf } from '../plan/slot-ranges.ts'
 import { countHiddenKeys } from '../preflight/hidden-keys.ts'
 import { TribRefusal } from '../refusal.ts'
 import { runningImports } from '../running-imports.ts'
-import { serverFacts } from '../server-facts.ts'
+import { serverFacts } from '../../client/server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** A transaction of this many slots holds a server up for about a millisecond. */

@@ -6,7 +6,7 @@ import { offeredDialects } from '../mover/atomic/offered-dialect.ts'
 import { countKeys, keysInSlots } from '../mover/slot-commands.ts'
 import { canCopySlots } from '../mover/slot-copier.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
-import { serverFacts } from '../server-facts.ts'
+import { serverFacts } from '../../client/server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 import { moveMs, type Load, type MovePace } from './move-pace.ts'
 

@@ -1,15 +1,17 @@
+import { ConnectionPool } from '../../client/connection-pool.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import type { PlannedNode } from '../plan/operation-plan.ts'
 import { TribRefusal } from '../refusal.ts'
 import { markConnection } from './connection-marks.ts'
 import { PresentAddresses } from './present-address.ts'
-import { asRefusal, TribNode, type SentListener, type TribAccess } from '../trib-node.ts'
+import { asRefusal, TribNode, type SentListener } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 
 /** The nodes of an operation by id. Connects when a node is first needed, and again after the connection was lost, also at another address. */
 export class NodePool {
   private readonly planned: Map<string, PlannedNode>
-  private readonly open = new Map<string, Promise<TribNode>>()
-  private readonly access: TribAccess
+  private readonly open = new ConnectionPool<TribNode>()
+  private readonly access: NodeAccess
   private readonly seeds: readonly NodeAddress[]
   private readonly addresses: PresentAddresses
   private readonly onSent: SentListener | undefined
@@ -21,7 +23,7 @@ export class NodePool {
    */
   constructor(
     nodes: readonly PlannedNode[],
-    access: TribAccess & { readonly seed?: NodeAddress },
+    access: NodeAccess & { readonly seed?: NodeAddress },
     onSent?: SentListener,
   ) {
     this.planned = new Map(nodes.map((node) => [node.nodeId, node]))
@@ -37,15 +39,8 @@ export class NodePool {
   }
 
   /** @throws TribRefusal when the node is unknown or cannot be reached */
-  async get(nodeId: string): Promise<TribNode> {
-    const known = this.open.get(nodeId)
-    const node = await known
-    if (node?.isOpen === true) return node
-    if (this.open.get(nodeId) !== known) return this.get(nodeId)
-    const attempt = this.connect(nodeId)
-    this.open.set(nodeId, attempt)
-    attempt.catch(() => this.open.delete(nodeId))
-    return attempt
+  get(nodeId: string): Promise<TribNode> {
+    return this.open.get(nodeId, () => this.connect(nodeId))
   }
 
   all(nodeIds: readonly string[]): Promise<TribNode[]> {
@@ -79,12 +74,7 @@ export class NodePool {
   }
 
   close(): void {
-    for (const node of this.open.values())
-      void node.then(
-        (one) => one.close(),
-        () => undefined,
-      )
-    this.open.clear()
+    this.open.close()
   }
 
   private async connect(nodeId: string): Promise<TribNode> {

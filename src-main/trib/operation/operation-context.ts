@@ -6,7 +6,8 @@ import type { PlannedNode } from '../plan/operation-plan.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import type { Step } from '../plan/step.ts'
 import type { TribRefusal } from '../refusal.ts'
-import type { TribAccess, TribNode } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
+import type { TribNode } from '../trib-node.ts'
 import type { Expectation } from '../verify/expectation.ts'
 import type { CopiedSlots, CopiesMark, JournalState } from './journal-record.ts'
 import type { NodePool } from './node-pool.ts'
@@ -48,11 +49,11 @@ export interface OperationVerification extends MoveVerification {
 /** What every step of an operation may use. */
 export interface OperationContext {
   readonly nodes: NodePool
-  readonly access: TribAccess
+  readonly access: NodeAccess
   /** How to log in at the server that keys are imported from. Undefined if it needs no password. */
-  readonly sourceAccess?: TribAccess | undefined
+  readonly sourceAccess?: NodeAccess | undefined
   /** The same for the sentinels that watch it. */
-  readonly sentinelAccess?: TribAccess | undefined
+  readonly sentinelAccess?: NodeAccess | undefined
   /** Asks the user whether a live import should switch over. Undefined if there is no way to ask. */
   readonly askSwitchOver?: (() => Promise<boolean | undefined>) | undefined
   readonly settings: MoveSettings

@@ -2,7 +2,8 @@ import { formatAddress, sameAddress, type NodeAddress } from '../../shared/addre
 import type { ClusterNodeLine } from '../../client/replies/nodes.ts'
 import { loadDespiteGossip } from '../cluster-view.ts'
 import type { PlannedNode } from '../plan/operation-plan.ts'
-import { TribNode, type TribAccess } from '../trib-node.ts'
+import { TribNode } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 
 const MOST_ASKED = 8
 /** Steps that wait for a node ask many times a second. */
@@ -15,10 +16,10 @@ interface Gossip {
 
 /** Finds nodes that have come back at another address, as pods do, by asking the others. */
 export class PresentAddresses {
-  private readonly access: TribAccess
+  private readonly access: NodeAccess
   private readonly asked = new Map<string, { readonly atMs: number; readonly gossip: Promise<Gossip | undefined> }>()
 
-  constructor(access: TribAccess) {
+  constructor(access: NodeAccess) {
     this.access = access
   }
 

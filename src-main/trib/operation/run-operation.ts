@@ -16,7 +16,8 @@ import { refuseRemovingUsedNodes } from '../preflight/used-since.ts'
 import { TribRefusal } from '../refusal.ts'
 import { renewIds, renewIdsOfNewcomers } from '../steps/reset.ts'
 import { linesOf } from '../transcript/lines.ts'
-import { asRefusal, type TribAccess } from '../trib-node.ts'
+import { asRefusal } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 import { reachable } from '../verify/holders.ts'
 import { lossInMovedSlots } from '../verify/moved-earlier.ts'
 import { verifying } from '../verify/verification.ts'
@@ -34,7 +35,7 @@ import { hasJoinedOtherShard } from './present-primary.ts'
 import { closeAtReplicas, settle, settleEpochs } from './settle.ts'
 
 /** What every operation needs to run. */
-export interface RunRequest extends TribAccess, JournalPlace {
+export interface RunRequest extends NodeAccess, JournalPlace {
   readonly onEvent: TribListener
   /** Aborting it stops the operation at the next safe point. */
   readonly signal?: AbortSignal | undefined
@@ -43,13 +44,13 @@ export interface RunRequest extends TribAccess, JournalPlace {
   readonly changedSettings?: Partial<MoveSettings> | undefined
   /** Replaces the one in the settings, and can be changed meanwhile. */
   readonly throttle?: Readonly<Throttle> | undefined
-  readonly sourceAccess?: TribAccess | undefined
+  readonly sourceAccess?: NodeAccess | undefined
   readonly restartNode?: RestartNode | undefined
   /** The command line that does the same, without secrets. The journal keeps it for people. */
   readonly command?: string | undefined
   /** Who starts it. The journal keeps that for people, too. */
   readonly startedBy?: string | undefined
-  readonly sentinelAccess?: TribAccess | undefined
+  readonly sentinelAccess?: NodeAccess | undefined
   /** True is yes, false is another answer, and undefined means that nobody will answer. */
   readonly askSwitchOver?: (() => Promise<boolean | undefined>) | undefined
   /** Go on without the keys that the verification found missing, or with an import's source that has other keys by now. */

@@ -5,11 +5,11 @@ import { connectSource } from '../import/import-source.ts'
 import { refuseSourceWithoutTls } from '../import/source-tls.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import type { ImportKeysStep, RestoreKeysStep, Step } from '../plan/step.ts'
-import type { TribAccess } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 import { IncomingKeys } from './incoming.ts'
 
 interface Asking {
-  readonly sourceAccess?: TribAccess | undefined
+  readonly sourceAccess?: NodeAccess | undefined
   readonly settings?: MoveSettings | undefined
   readonly signal?: AbortSignal | undefined
 }

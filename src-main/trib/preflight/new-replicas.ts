@@ -4,8 +4,9 @@ import { settingOf } from '../node-settings.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import { TribRefusal } from '../refusal.ts'
-import { serverFacts } from '../server-facts.ts'
-import { connectAll, type TribAccess, type TribNode } from '../trib-node.ts'
+import { serverFacts } from '../../client/server-facts.ts'
+import { connectAll, type TribNode } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 import { refuseReplicaWithoutModules } from './module-keys.ts'
 import { areAlike, loadsAtReplica, payloadsOf } from './readable.ts'
 
@@ -18,7 +19,7 @@ import { areAlike, loadsAtReplica, payloadsOf } from './readable.ts'
 export async function preflightNewReplicas(
   plan: OperationPlan,
   view: ClusterView,
-  access: TribAccess,
+  access: NodeAccess,
 ): Promise<string[]> {
   const { steps, nodes, kind } = plan
   if (kind !== 'fix') await refuseOldFollowers(plan, view)

@@ -2,7 +2,7 @@ import { formatAddress } from '../../shared/address.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { TribRefusal } from '../refusal.ts'
-import { serverFacts } from '../server-facts.ts'
+import { serverFacts } from '../../client/server-facts.ts'
 
 /**
  * Refuses to begin moves of slots that are open, or may be. A third node may have some of their keys.

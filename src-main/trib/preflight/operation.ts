@@ -10,7 +10,8 @@ import type { OperationPlan, PlannedNode } from '../plan/operation-plan.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import type { MoveSlotsStep } from '../plan/step.ts'
-import { connectAll, type TribAccess, type TribNode } from '../trib-node.ts'
+import { connectAll, type TribNode } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 import { reachable } from '../verify/holders.ts'
 import { slotsOfStep } from '../verify/scope.ts'
 import type { Holder } from '../verify/snapshot.ts'
@@ -25,7 +26,7 @@ const TURN_MS = 600_000
 const POLL_MS = 100
 
 type Ends = Pick<ComingMove, 'source' | 'target' | 'slots'>
-type RunAccess = TribAccess &
+type RunAccess = NodeAccess &
   Pick<OperationContext, 'onEvent'> & {
     readonly signal?: AbortSignal | undefined
     readonly settings?: MoveSettings | undefined

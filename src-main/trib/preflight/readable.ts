@@ -16,7 +16,7 @@ import { slotsOf } from '../plan/slot-ranges.ts'
 import { readableBytes } from '../read-portions.ts'
 import { settingOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
-import { serverFacts } from '../server-facts.ts'
+import { serverFacts } from '../../client/server-facts.ts'
 import { tagOf } from '../slot-tag.ts'
 import type { TribNode } from '../trib-node.ts'
 

@@ -1,7 +1,7 @@
 import type { LoadedNode } from '../cluster-view.ts'
 import { commandStatsOf, successfulCallsIn } from '../command-calls.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
-import { serverFacts } from '../server-facts.ts'
+import { serverFacts } from '../../client/server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /* Redis replicates some writes wrongly, and nothing tells whether a replica has missed any. */

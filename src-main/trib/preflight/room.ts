@@ -1,5 +1,5 @@
 import { replyBytes } from '../../resp/reply-value.ts'
-import { parseInfoFields } from '../../client/replies/info.ts'
+import { infoFields } from '../../client/replies/info.ts'
 import { fieldMap } from '../../client/commands/key-spec.ts'
 import { sampleNames } from '../key-sample.ts'
 import { datasetBytes, keySizes, mayMeasureKeys } from '../mover/key-sizes.ts'
@@ -84,7 +84,7 @@ export async function fullNodeWarning(node: TribNode): Promise<string | undefine
 /** By the names of INFO memory. */
 async function memoryFacts(node: TribNode): Promise<ReadonlyMap<string, string> | undefined> {
   const info = await node.send(['INFO', 'memory'])
-  if (info.type !== 'error') return parseInfoFields(replyBytes(info) ?? '')
+  if (info.type !== 'error') return infoFields(info)
   const [settings, stats] = (
     await node.sendAll([
       ['CONFIG', 'GET', 'maxmemory*'],

@@ -3,10 +3,11 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { fieldMap } from '../../client/commands/key-spec.ts'
+import { scanNode } from '../../client/scan.ts'
 import { countCalls } from '../command-calls.ts'
 import { TribRefusal } from '../refusal.ts'
 import { RESYNC_ADVICE } from '../replica-link.ts'
-import { serverFacts } from '../server-facts.ts'
+import { serverFacts } from '../../client/server-facts.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'
 
@@ -79,14 +80,15 @@ export async function streamWithPendingEntries(node: TribNode, slots: ReadonlySe
 /** A bounded search, which finds none if this user may not scan. */
 async function someStreams(node: TribNode): Promise<Bytes[]> {
   const keys: Bytes[] = []
-  let cursor = '0'
   let scanCount = 0
-  do {
-    const [next, found] =
-      replyItems(await node.send(['SCAN', cursor, 'COUNT', String(SCAN_KEYS), 'TYPE', 'stream'])) ?? []
-    keys.push(...(replyItems(found) ?? []).flatMap((key) => replyBytes(key) ?? []))
-    cursor = replyBytes(next) ?? '0'
-  } while (cursor !== '0' && ++scanCount < MOST_SCANS && keys.length < MOST_STREAMS)
+  for await (const page of scanNode(
+    (args) => node.send(args),
+    { count: SCAN_KEYS, type: 'stream' },
+    () => undefined,
+  )) {
+    keys.push(...page.keys)
+    if (++scanCount >= MOST_SCANS || keys.length >= MOST_STREAMS) break
+  }
   return keys
 }
 

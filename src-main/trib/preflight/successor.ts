@@ -1,6 +1,5 @@
+import { infoFields } from '../../client/replies/info.ts'
 import { least } from '../../shared/extremes.ts'
-import { replyBytes } from '../../resp/reply-value.ts'
-import { parseInfoFields } from '../../client/replies/info.ts'
 import { keyCountOf } from '../databases.ts'
 import { infoOf } from '../import/live/info-of.ts'
 import { settingOf } from '../node-settings.ts'
@@ -68,7 +67,7 @@ async function lackingKeys(
 async function positionOf(
   node: TribNode,
 ): Promise<{ readonly offset: number; readonly keyCounts: ReadonlyMap<string, number> } | undefined> {
-  const info = parseInfoFields(replyBytes(await node.send(['INFO'])) ?? '')
+  const info = infoFields(await node.send(['INFO']))
   const offset = info.get('slave_repl_offset') ?? info.get('master_repl_offset')
   const keyCounts = new Map(
     [...info]

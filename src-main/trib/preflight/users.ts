@@ -5,7 +5,8 @@ import { settingOf } from '../node-settings.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
 import type { Step } from '../plan/step.ts'
 import { keyText } from '../transcript/key-text.ts'
-import { connectAll, type TribAccess, type TribNode } from '../trib-node.ts'
+import { connectAll, type TribNode } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 
 /** Their rules, by name. */
 export type Users = ReadonlyMap<Bytes, string>
@@ -28,7 +29,7 @@ const BY_VERSION = /^((skip-)?sanitize-payload|resetchannels|alldbs)$/
 export async function preflightUsers(
   { steps, nodes }: OperationPlan,
   view: ClusterView,
-  access: TribAccess,
+  access: NodeAccess,
 ): Promise<string[]> {
   const members = new Map(view.loaded.map(({ myself, node }) => [myself.nodeId, node]))
   const joiningIds = new Set(steps.flatMap((step) => (step.do === 'meet' ? (step.newcomerIds ?? []) : [])))

@@ -9,7 +9,8 @@ import { lateFieldsWarning } from '../preflight/replication-faults.ts'
 import { TribRefusal } from '../refusal.ts'
 import { replicaHolding } from '../replica-link.ts'
 import { refuseLosingRivals, refuseLosingStrays } from '../safe-deletion.ts'
-import type { NodeView, TribAccess, TribNode } from '../trib-node.ts'
+import type { NodeView, TribNode } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 import { shardMembers } from '../verify/holders.ts'
 import { waitOutOldVotes } from './old-votes.ts'
 
@@ -146,7 +147,7 @@ export async function refuseUnfitSuccessor(
   }
 }
 
-async function connectToPrimaryOf(replica: TribNode, access: TribAccess): Promise<TribNode | undefined> {
+async function connectToPrimaryOf(replica: TribNode, access: NodeAccess): Promise<TribNode | undefined> {
   const { myself, lines } = await replica.view()
   const line = lines.find(({ nodeId }) => nodeId === myself.primaryId)
   const loaded = line === undefined ? undefined : await loadDespiteGossip(line, replica.address, access)

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
-import { TribNode, type TribAccess } from '../trib-node.ts'
+import { TribNode } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 import { CopyRecord, removeCopyRecord } from '../import/live/copy-record.ts'
 import type { SourceAccess } from '../import/live/find-source.ts'
 import { LiveImport } from '../import/live/live-import.ts'
@@ -148,7 +149,7 @@ async function openAgain(record: CopyRecord, purpose: 'resume' | 'rollback', con
 
 async function withNode(
   address: { host: string; port: number },
-  access: TribAccess,
+  access: NodeAccess,
   act: (node: TribNode) => Promise<void>,
 ): Promise<void> {
   const node = await TribNode.connect(address, access)

@@ -2,7 +2,7 @@ import { replyBytes } from '../../resp/reply-value.ts'
 import { nodeTimeoutMsOf } from '../node-settings.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
-import { serverFacts } from '../server-facts.ts'
+import { serverFacts } from '../../client/server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** Servers count a shorter node timeout as this in an election. */

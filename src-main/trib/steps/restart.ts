@@ -1,5 +1,4 @@
-import { replyBytes } from '../../resp/reply-value.ts'
-import { parseInfoFields } from '../../client/replies/info.ts'
+import { infoFields } from '../../client/replies/info.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import { readSettledKeys, strayCountOf } from '../node-keys.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
@@ -9,7 +8,7 @@ import { isWeaker, persistenceOf, type Persistence } from '../preflight/persiste
 import { changedUsers, loginOf, usersOf, type Users } from '../preflight/users.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseLosingNode } from '../safe-deletion.ts'
-import { serverFacts } from '../server-facts.ts'
+import { serverFacts } from '../../client/server-facts.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { asRefusal, type TribNode } from '../trib-node.ts'
 import { unlessGone } from '../verify/holders.ts'
@@ -232,7 +231,7 @@ async function infoOf(node: TribNode): Promise<Map<string, string>> {
   const reply = await node.send(['INFO'])
   if (reply.type === 'error')
     throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${node.name} replied to INFO: ${reply.message}`])
-  return parseInfoFields(replyBytes(reply) ?? '')
+  return infoFields(reply)
 }
 
 /** A node that is about to restart, or has not come back yet, is no failure. */

@@ -19,7 +19,7 @@ import type {
 } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseLosingClaims } from '../safe-deletion.ts'
-import { serverFacts } from '../server-facts.ts'
+import { serverFacts } from '../../client/server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** Gives a node the slots that it doesn't serve yet. The command names each slot, because ADDSLOTSRANGE exists only since 7.0. */

@@ -8,7 +8,8 @@ import { leastReplicas } from '../plan/drain-plan.ts'
 import type { PlannedNode } from '../plan/operation-plan.ts'
 import type { Step } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
-import { connectAll, type TribAccess } from '../trib-node.ts'
+import { connectAll } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 
 export interface AddNodeRequest extends ChangeRequest {
   readonly newcomer: NodeAddress
@@ -84,7 +85,7 @@ async function choosePrimaryFor(view: ClusterView, { primary, onEvent }: AddNode
 export async function planNewcomers(
   addresses: readonly NodeAddress[],
   view: ClusterView,
-  access: TribAccess,
+  access: NodeAccess,
 ): Promise<PlannedNode[]> {
   const nodes = await connectAll(addresses, access)
   try {

@@ -20,14 +20,15 @@ import { countKeys } from '../mover/slot-commands.ts'
 import { findHidingNodes, hiddenKeyFindings } from '../operation/hidden-slots.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
 import { TribRefusal } from '../refusal.ts'
-import { serverFacts } from '../server-facts.ts'
-import { asRefusal, type TribAccess, type TribNode } from '../trib-node.ts'
+import { serverFacts } from '../../client/server-facts.ts'
+import { asRefusal, type TribNode } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 import { BackupCheck, type CheckedBackup } from '../verify/backup-check.ts'
 import { unlessGone } from '../verify/holders.ts'
 import { reportCheck } from './check.ts'
 import { counted } from '../transcript/counted.ts'
 
-export interface BackupRequest extends TribAccess {
+export interface BackupRequest extends NodeAccess {
   readonly seed: NodeAddress
   readonly folder: string
   readonly onEvent: TribListener

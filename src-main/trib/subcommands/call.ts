@@ -5,9 +5,10 @@ import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import type { ClusterNodeLine } from '../../client/replies/nodes.ts'
 import { loadCluster } from '../cluster-view.ts'
 import type { TribListener } from '../event.ts'
-import { asRefusal, type TribAccess } from '../trib-node.ts'
+import { asRefusal } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 
-export interface CallRequest extends TribAccess {
+export interface CallRequest extends NodeAccess {
   readonly seed: NodeAddress
   readonly command: readonly string[]
   readonly only?: 'masters' | 'replicas' | undefined

@@ -12,12 +12,13 @@ import {
 import { findHidingNodes, hiddenKeyFindings, uncountedWords, type HidingNode } from '../operation/hidden-slots.ts'
 import { readSlotFacts } from '../operation/slot-facts.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
-import { asRefusal, type TribAccess } from '../trib-node.ts'
+import { asRefusal } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 import { reportMigrations } from './check-migrations.ts'
 import { reportReplicaLinks } from './check-replicas.ts'
 import { SLOT_COUNT } from '../../shared/key-slot.ts'
 
-export interface CheckRequest extends TribAccess {
+export interface CheckRequest extends NodeAccess {
   readonly seed: NodeAddress
   readonly onEvent: TribListener
   /**

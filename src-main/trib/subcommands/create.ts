@@ -10,10 +10,11 @@ import { planCreate, refuseCreate, type CreatePlan } from '../plan/create-plan.t
 import { differentUsers } from '../preflight/users.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseSharedShardIds } from '../shard-ids.ts'
-import { asRefusal, connectAll, type NodeView, type TribAccess, type TribNode } from '../trib-node.ts'
+import { asRefusal, connectAll, type NodeView, type TribNode } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 import { announcePlan } from './create-announcement.ts'
 
-export interface CreateRequest extends TribAccess {
+export interface CreateRequest extends NodeAccess {
   readonly nodes: readonly NodeAddress[]
   /** Replicas for each primary. */
   readonly replicas: number

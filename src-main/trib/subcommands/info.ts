@@ -6,11 +6,12 @@ import type { Finding, TribListener } from '../event.ts'
 import { missingNodeFindings } from '../findings.ts'
 import { countKeys } from '../mover/slot-commands.ts'
 import { slotsOf } from '../plan/slot-ranges.ts'
-import { asRefusal, type TribAccess, type TribNode } from '../trib-node.ts'
+import { asRefusal, type TribNode } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 
 const MIGRATION_FIELDS = ['cluster_slot_migration_active_tasks', 'cluster_slot_migration_active_trim_running']
 
-export interface InfoRequest extends TribAccess {
+export interface InfoRequest extends NodeAccess {
   readonly seed: NodeAddress
   readonly onEvent: TribListener
 }

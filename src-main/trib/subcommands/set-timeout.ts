@@ -3,9 +3,10 @@ import { loadCluster } from '../cluster-view.ts'
 import type { TribListener } from '../event.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverWords } from '../server-words.ts'
-import { asRefusal, type TribAccess } from '../trib-node.ts'
+import { asRefusal } from '../trib-node.ts'
+import type { NodeAccess } from '../../client/target.ts'
 
-export interface SetTimeoutRequest extends TribAccess {
+export interface SetTimeoutRequest extends NodeAccess {
   readonly seed: NodeAddress
   readonly timeoutMs: number
   readonly onEvent: TribListener

@@ -33,8 +33,6 @@ describe('why a node could not be used', () => {
     [named('ReplyProtocolError', 'unknown type H'), 'not-redis', 'unknown type H'],
     [named('ParserError', 'Protocol error'), 'not-redis', 'Protocol error'],
     [new Error('Unknown RESP type "H". Please report this.'), 'not-redis', 'Unknown RESP type "H".'],
-    [new Error('Connection is closed.'), 'lost', 'Server closed the connection'],
-    [new Error('Command timed out'), 'timeout', 'Command timed out'],
     ['thrown', 'lost', 'thrown'],
   ])('is told by the error %s: %s', (error, reason, detail) => {
     expect(failureOfError(error, AT)).toMatchObject({ reason, detail, address: AT })

@@ -187,6 +187,8 @@ describe('what a node tells in lines', () => {
       flags: new Set(['myself', 'master']),
       role: 'primary',
       primaryId: undefined,
+      pingSentAtMs: 0,
+      pongAtMs: 0,
       configEpoch: '12',
       linkState: 'connected',
       slotRanges: [
@@ -201,6 +203,8 @@ describe('what a node tells in lines', () => {
       hostname: '',
       role: 'replica',
       primaryId: other,
+      pingSentAtMs: 0,
+      pongAtMs: 0,
       configEpoch: '0',
       linkState: 'disconnected',
     })

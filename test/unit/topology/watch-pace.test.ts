@@ -106,7 +106,7 @@ describe('a node that is slow to answer', () => {
     await pass(1000)
     expect(watch.topology!.nodes[1]).toMatchObject({
       health: 'unreachable',
-      trouble: { kind: 'timeout', detail: 'Command timed out' },
+      trouble: { kind: 'timeout', detail: 'no reply within 2000 ms' },
     })
     expect(watch.views.silent).toEqual([
       { nodeId: expect.any(String), reason: expect.stringContaining('224.0.0.7:2 did not answer in time') },

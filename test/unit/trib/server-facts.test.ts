@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readServerFacts } from '../../../src-main/trib/server-facts.ts'
+import { readServerFacts } from '../../../src-main/client/server-facts.ts'
 
 /** The first lines of INFO server, as the servers print them. */
 const REDIS_7 =

@@ -1,11 +1,11 @@
 import type { Bytes } from '../../../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../../resp/reply-value.ts'
-import { parseInfoFields } from '../../../client/replies/info.ts'
+import { infoFields } from '../../../client/replies/info.ts'
 import type { NodeAddress } from '../../../shared/address.ts'
 import { NodeConnection } from '../../../client/node-connection.ts'
 import { serverWords } from '../../server-words.ts'
 import { TribRefusal } from '../../refusal.ts'
-import type { TribAccess } from '../../trib-node.ts'
+import type { NodeAccess } from '../../../client/target.ts'
 
 /** What has changed at a server since somebody last took it. */
 export interface Changes {
@@ -42,7 +42,7 @@ export class ChangeFeed {
   }
 
   /** @throws TribRefusal if the server can't do this, ConnectFailure */
-  static async open(address: NodeAddress, { credentials, path, tls }: TribAccess): Promise<ChangeFeed> {
+  static async open(address: NodeAddress, { credentials, path, tls }: NodeAccess): Promise<ChangeFeed> {
     const connection = await NodeConnection.open({
       address,
       credentials,
@@ -56,7 +56,7 @@ export class ChangeFeed {
     try {
       const reply = await connection.send(['CLIENT', 'TRACKING', 'ON', 'BCAST'])
       if (reply.type !== 'error') return feed
-      const info = parseInfoFields(replyBytes(await connection.send(['INFO', 'server'])) ?? '')
+      const info = infoFields(await connection.send(['INFO', 'server']))
       throw refuseServer(`${address.host}:${address.port}`, info.get('redis_version'), reply.message)
     } catch (error) {
       connection.close()

@@ -1,7 +1,7 @@
 import { replyBytes, replyItems, type RespValue } from '../../../resp/reply-value.ts'
 import { bytesFromText, textFromBytes } from '../../../shared/text.ts'
 import { sameAddress, type NodeAddress } from '../../../shared/address.ts'
-import { parseInfoFields } from '../../../client/replies/info.ts'
+import { infoFields } from '../../../client/replies/info.ts'
 import { ConnectFailure, failureOfDoubt } from '../../../client/connect-failure.ts'
 import { NetworkPath } from '../../../client/transport/network-path.ts'
 import { runIdEvidence } from '../../../topology/replication/server-proofs.ts'
@@ -9,7 +9,8 @@ import { addressOf, reportOfInfo, reportOfRole } from '../../../topology/replica
 import { PrimaryFinder } from '../../../topology/sentinel/primary-finder.ts'
 import { SENTINEL_SECRETS } from '../../command-line/options.ts'
 import { refusalOfFailure, TribRefusal } from '../../refusal.ts'
-import { TribNode, type TribAccess } from '../../trib-node.ts'
+import { TribNode } from '../../trib-node.ts'
+import type { NodeAccess } from '../../../client/target.ts'
 import { unlessGone } from '../../verify/holders.ts'
 import { logInAtSource } from '../import-source.ts'
 import { sentinelAnswers } from './sentinel-answers.ts'
@@ -18,8 +19,8 @@ import type { SourcePlace } from '../../plan/step.ts'
 
 /** How to log in at the source's servers, and at the sentinels that watch them. */
 export interface SourceAccess {
-  readonly servers: TribAccess
-  readonly sentinels: TribAccess
+  readonly servers: NodeAccess
+  readonly sentinels: NodeAccess
 }
 
 export interface WantedSource {
@@ -69,7 +70,7 @@ async function refuseUnrelated(
 /** The primary's address, according to the sentinel that knows of the latest failover. @throws ConnectFailure */
 export async function findPrimary(
   { name, addresses }: NonNullable<SourcePlace['sentinels']>,
-  access: TribAccess,
+  access: NodeAccess,
 ): Promise<NodeAddress> {
   const { credentials, path, tls } = access
   const [latest] = await sentinelAnswers({ name, addresses }, access)
@@ -98,7 +99,7 @@ export function refuseForeign(named: readonly NodeAddress[], address: NodeAddres
 /** Whom a server copies, and who copies it. A user who may not run INFO is answered by ROLE. @throws ConnectFailure */
 export async function roleOf(node: TribNode): Promise<ReturnType<typeof reportOfInfo>> {
   const info = await node.send(['INFO'])
-  if (info.type !== 'error') return reportOfInfo(parseInfoFields(replyBytes(info) ?? ''))
+  if (info.type !== 'error') return reportOfInfo(infoFields(info))
   const [role, second, third, fourth] = replyItems(await node.send(['ROLE'])) ?? []
   const rows = (replyItems(third) ?? []).map((row) => (replyItems(row) ?? []).map(replyBytes))
   return reportOfRole([
@@ -109,7 +110,7 @@ export async function roleOf(node: TribNode): Promise<ReturnType<typeof reportOf
   ])
 }
 
-async function isSentinelAt(address: NodeAddress, access: TribAccess): Promise<boolean> {
+async function isSentinelAt(address: NodeAddress, access: NodeAccess): Promise<boolean> {
   const node = await logInAtSource({ ...address, db: 0 }, access)
   try {
     return (await roleOf(node)).isSentinel
@@ -121,7 +122,7 @@ async function isSentinelAt(address: NodeAddress, access: TribAccess): Promise<b
 async function askSentinel(
   address: NodeAddress,
   wanted: string | undefined,
-  access: TribAccess,
+  access: NodeAccess,
 ): Promise<{ chosen: string; others: NodeAddress[] }> {
   const sentinel = await connectSentinel(address, access)
   try {
@@ -147,7 +148,7 @@ async function askSentinel(
 /** The replicas that the sentinels know. Unlike a primary, they also name those that are down, and a primary that they have replaced. */
 export async function watchedReplicas(
   { name, addresses }: NonNullable<SourcePlace['sentinels']>,
-  access: TribAccess,
+  access: NodeAccess,
 ): Promise<NodeAddress[]> {
   const lists = await Promise.all(
     addresses.map((address) =>
@@ -169,7 +170,7 @@ function addressesIn(rows: RespValue): NodeAddress[] {
   })
 }
 
-async function connectSentinel(address: NodeAddress, access: TribAccess): Promise<TribNode> {
+async function connectSentinel(address: NodeAddress, access: NodeAccess): Promise<TribNode> {
   try {
     const sentinel = await TribNode.connect(address, access)
     const reply = await sentinel.send(['PING'])

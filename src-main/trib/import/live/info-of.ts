@@ -1,8 +1,7 @@
-import { replyBytes } from '../../../resp/reply-value.ts'
-import { parseInfoFields } from '../../../client/replies/info.ts'
+import { infoFields } from '../../../client/replies/info.ts'
 import type { TribNode } from '../../trib-node.ts'
 
 /** A section of INFO; empty if this user may not ask. @throws ConnectFailure */
 export async function infoOf(node: TribNode, section: string): Promise<ReadonlyMap<string, string>> {
-  return parseInfoFields(replyBytes(await node.send(['INFO', section])) ?? '')
+  return infoFields(await node.send(['INFO', section]))
 }

@@ -1,5 +1,4 @@
-import { replyBytes } from '../../../resp/reply-value.ts'
-import { parseInfoFields } from '../../../client/replies/info.ts'
+import { infoFields } from '../../../client/replies/info.ts'
 import type { TribNode } from '../../trib-node.ts'
 
 /**
@@ -14,7 +13,7 @@ export function lastingKeysIn(keyspace: ReadonlyMap<string, string>, db: number)
 /** Undefined if this user may not ask. @throws ConnectFailure */
 export async function countLastingKeys(node: TribNode, db: number): Promise<number | undefined> {
   const reply = await node.send(['INFO', 'keyspace'])
-  return reply.type === 'error' ? undefined : lastingKeysIn(parseInfoFields(replyBytes(reply) ?? ''), db)
+  return reply.type === 'error' ? undefined : lastingKeysIn(infoFields(reply), db)
 }
 
 export interface LastingCounts {

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { callsIn } from '../../command-calls.ts'
 import type { OperationContext } from '../../operation/operation-context.ts'
 import { TribRefusal } from '../../refusal.ts'
-import { serverFacts } from '../../server-facts.ts'
+import { serverFacts } from '../../../client/server-facts.ts'
 import type { TribNode } from '../../trib-node.ts'
 import { infoOf } from './info-of.ts'
 

@@ -5,7 +5,8 @@ import type { NodeAddress } from '../../../shared/address.ts'
 import { fieldMap } from '../../../client/commands/key-spec.ts'
 import { addressOf } from '../../../topology/replication/server-report.ts'
 import type { SourcePlace } from '../../plan/step.ts'
-import { TribNode, type TribAccess } from '../../trib-node.ts'
+import { TribNode } from '../../trib-node.ts'
+import type { NodeAccess } from '../../../client/target.ts'
 import { unlessGone } from '../../verify/holders.ts'
 
 /** A sentinel that takes longer counts as cut off. */
@@ -22,7 +23,7 @@ export interface SentinelAnswer {
 /** Whom each sentinel takes for the primary, the latest word first. One that is cut off from the others still names the primary that they have replaced. */
 export async function sentinelAnswers(
   { name, addresses }: NonNullable<SourcePlace['sentinels']>,
-  access: TribAccess,
+  access: NodeAccess,
 ): Promise<SentinelAnswer[]> {
   const answers = await Promise.all(
     addresses.map((address) =>
@@ -32,7 +33,7 @@ export async function sentinelAnswers(
   return answers.filter((answer) => answer !== undefined).sort((a, b) => b.configEpoch - a.configEpoch)
 }
 
-async function ask(address: NodeAddress, name: string, access: TribAccess): Promise<SentinelAnswer | undefined> {
+async function ask(address: NodeAddress, name: string, access: NodeAccess): Promise<SentinelAnswer | undefined> {
   const sentinel = await TribNode.connect(address, access)
   try {
     // During a failover, only the second names the new primary. It comes last, so that it is no older than the epoch.

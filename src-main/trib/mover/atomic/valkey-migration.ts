@@ -1,6 +1,5 @@
+import { infoFields } from '../../../client/replies/info.ts'
 import type { Bytes } from '../../../shared/bytes.ts'
-import { replyBytes } from '../../../resp/reply-value.ts'
-import { parseInfoFields } from '../../../client/replies/info.ts'
 import type { TribNode } from '../../trib-node.ts'
 import { commandFailed, PATIENT_MS } from '../slot-commands.ts'
 import type { AtomicServer, MigrationEnds, MigrationReport } from './atomic-server.ts'
@@ -51,7 +50,7 @@ function isGranted({ state }: MigrationReport): boolean {
 
 /** Undefined if this user may not ask, or the pause has ended. */
 async function pauseLeftMsOf(source: TribNode): Promise<number | undefined> {
-  const info = parseInfoFields(replyBytes(await source.send(['INFO', 'clients'], PATIENT_MS)) ?? '')
+  const info = infoFields(await source.send(['INFO', 'clients'], PATIENT_MS))
   const leftMs = Number(info.get('paused_timeout_milliseconds') ?? 0)
   return leftMs > 0 ? leftMs : undefined
 }

@@ -5,7 +5,7 @@ import { PrimaryFinder, type PrimaryFinderOptions } from '../../../../src-main/t
 import { SentinelWatch } from '../../../../src-main/topology/sentinel/sentinel-watch.ts'
 import { Subscriptions, type Message } from '../../../../src-main/topology/subscriptions.ts'
 import type { SentinelNote } from '../../../../src-main/topology/topology-change.ts'
-import { WatchConnections } from '../../../../src-main/topology/watch-connections.ts'
+import { NodePool } from '../../../../src-main/client/node-pool.ts'
 import { MemoryNodes, nodeAt, OK, type Said } from '../../client/memory-nodes.ts'
 import { stopWatches, watchOf } from '../watched-nodes.ts'
 import { answerTo, HOST, primaryRow, row, SENTINELS } from './shop-sentinels.ts'
@@ -36,12 +36,12 @@ async function pass(ms = 0): Promise<void> {
 const subscribed = (): string[] => nodes.heard.filter((line) => /subscribe/i.test(line))
 
 function publish(port: number, channel: string, text: string): Promise<void> {
-  nodes.tell(port, ['pmessage', '*', channel, text], /^psubscribe/)
+  nodes.tell(port, ['pmessage', '*', channel, text], /^PSUBSCRIBE/)
   return pass()
 }
 
-function openConnections(): WatchConnections {
-  const connections = new WatchConnections({ path: nodes.path(), credentials: undefined, timeoutMs: 2000 })
+function openConnections(): NodePool {
+  const connections = new NodePool({ path: nodes.path(), credentials: undefined, commandTimeoutMs: 2000 })
   onTestFinished(() => connections.close())
   return connections
 }
@@ -294,7 +294,7 @@ describe('listening to sentinels', () => {
     expect((await watch.look(undefined, [nodeAt(2)])).groups).toMatchObject([
       { name: 'shop', sentinels: { length: 3 } },
     ])
-    expect(subscribed()).toEqual([`2 psubscribe ${HELLO}`])
+    expect(subscribed()).toEqual([`2 PSUBSCRIBE ${HELLO}`])
   })
 
   it('tells their events but for routine, and votes by address', async () => {
@@ -306,7 +306,7 @@ describe('listening to sentinels', () => {
     await publish(12, '+role-change', 'master shop h 1')
     await publish(12, '+vote-for-leader', 'id13 4')
     await publish(11, '+vote-for-leader', 'stranger 4')
-    expect(subscribed()).toEqual(SENTINELS.map((port) => `${port} psubscribe *`))
+    expect(subscribed()).toEqual(SENTINELS.map((port) => `${port} PSUBSCRIBE *`))
     expect(notes).toMatchObject([
       { kind: 'sentinel', atMs: NOW, sentinel: `${HOST}:12`, event: { leader: `${HOST}:13` } },
       { sentinel: `${HOST}:11`, event: { leader: 'stranger' } },
@@ -341,7 +341,7 @@ describe('subscriptions', () => {
 
   it('are tried again where a server was down or hung up, but not where it forbids them', async () => {
     nodes.down.add(1)
-    said['3 psubscribe *'] = { error: 'NOPERM no' }
+    said['3 PSUBSCRIBE *'] = { error: 'NOPERM no' }
     await listenTo(1, 2, 3)
     await nodes.hangUp(2)
     await listenTo(1, 2, 3)
@@ -353,7 +353,7 @@ describe('subscriptions', () => {
     const opening = listenTo(1, 2)
     subscriptions.close()
     await opening
-    expect([nodes.openCount, subscribed()]).toEqual([0, ['1 psubscribe *']])
+    expect([nodes.openCount, subscribed()]).toEqual([0, ['1 PSUBSCRIBE *']])
   })
 })
 

@@ -35,7 +35,7 @@ function usualAnswers(port: number): Record<string, Said> {
 export function answerTo(words: readonly string[], port: number, said: Record<string, Said>): Said {
   const command = words.join(' ')
   const confirmation = /^p?subscribe /i.test(command)
-    ? [words[0] === 'SUBSCRIBE' ? 'subscribe' : 'psubscribe', words[1]!, 1]
+    ? [words[0] === 'SUBSCRIBE' ? 'subscribe' : 'PSUBSCRIBE', words[1]!, 1]
     : undefined
   return (
     said[`${port} ${command}`] ??

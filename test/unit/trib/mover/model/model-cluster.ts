@@ -12,7 +12,8 @@ import { DEFAULT_MOVE_SETTINGS, type MoveSettings } from '../../../../../src-mai
 import { NodePool } from '../../../../../src-main/trib/operation/node-pool.ts'
 import type { StepContext } from '../../../../../src-main/trib/operation/operation-context.ts'
 import type { TribRefusal } from '../../../../../src-main/trib/refusal.ts'
-import type { TribAccess, TribNode } from '../../../../../src-main/trib/trib-node.ts'
+import type { NodeAccess } from '../../../../../src-main/client/target.ts'
+import type { TribNode } from '../../../../../src-main/trib/trib-node.ts'
 import { PHRASES } from '../../../../tools/support/people-data/people-values.ts'
 import { tagOfSlot } from '../../../../tools/support/people-data/slot-tags.ts'
 import { ModelServer, type Session } from './model-server.ts'
@@ -22,7 +23,7 @@ import { useStillTime } from '../../../../tools/support/still-time.ts'
 /** Some primaries that trib reaches without a socket. None hears another's news by itself: `gossip` spreads them. */
 export class ModelCluster {
   readonly servers: readonly ModelServer[]
-  readonly access: TribAccess
+  readonly access: NodeAccess
   readonly events: TribEvent[] = []
   /** What the journal was told: the slots, and who is given copies of them. */
   readonly touched: { readonly slots: readonly number[]; readonly copies?: unknown }[] = []

@@ -1,8 +1,8 @@
 import { replyBytes } from '../resp/reply-value.ts'
-import { parseInfoFields } from '../client/replies/info.ts'
-import type { TribNode } from './trib-node.ts'
+import { parseInfoFields } from './replies/info.ts'
+import type { Send } from './node-connection.ts'
 
-/** What trib has to know about a server's make to treat it correctly. */
+/** What a server can do, and the known faults of its make and version. */
 export interface ServerFacts {
   /** The version of the Redis that it is, or is compatible with: 4.0.7 is 4_000_007. Undefined if INFO is forbidden. */
   readonly redisVersion: number | undefined
@@ -54,13 +54,13 @@ const NAMES: ReadonlySet<string | undefined> = new Set([undefined, 'redis', 'slo
 /** Version fields that Redis has. Any other belongs to a fork: valkey_version, keydb_version, dragonfly_version, ... */
 const VERSIONS: ReadonlySet<string> = new Set(['redis_version', 'gcc_version', 'node_version'])
 
-const known = new WeakMap<TribNode, Promise<ServerFacts>>()
+const known = new WeakMap<{ readonly send: Send }, Promise<ServerFacts>>()
 
 /**
  * Asks once for each connection.
  * @throws ConnectFailure
  */
-export function serverFacts(node: TribNode): Promise<ServerFacts> {
+export function serverFacts(node: { readonly send: Send }): Promise<ServerFacts> {
   const facts =
     known.get(node) ??
     node

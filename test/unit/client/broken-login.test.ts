@@ -2,13 +2,13 @@ import { Duplex } from 'node:stream'
 import { describe, expect, it } from 'vitest'
 import { NetworkPath } from '../../../src-main/client/transport/network-path.ts'
 import type { NodeStream } from '../../../src-main/client/transport/node-stream.ts'
-import { WatchConnection } from '../../../src-main/topology/watch-connection.ts'
-import { nodeAt } from '../client/memory-nodes.ts'
+import { NodeConnection } from '../../../src-main/client/node-connection.ts'
+import { nodeAt } from './memory-nodes.ts'
 
 const failing = (code: string): Error => Object.assign(new Error(code), { code })
 
 /** Looks at a node over a stream that breaks, at once or when the first command is sent. */
-function look(error: Error, isBrokenBefore: boolean): Promise<WatchConnection> {
+function look(error: Error, isBrokenBefore: boolean): Promise<NodeConnection> {
   const stream = new Duplex({ read: () => undefined, write: (_, __, done) => done(error) }).on('error', () => undefined)
   if (isBrokenBefore) stream.destroy(error)
   const forward = (): Promise<NodeStream> =>
@@ -19,11 +19,11 @@ function look(error: Error, isBrokenBefore: boolean): Promise<WatchConnection> {
         setTimeout: () => stream,
       }) as NodeStream,
     )
-  return WatchConnection.open({
+  return NodeConnection.open({
     address: nodeAt(1),
     path: new NetworkPath({ tunnel: { forward, close: () => undefined } }),
     credentials: { password: 'x' },
-    timeoutMs: 1000,
+    commandTimeoutMs: 1000,
   })
 }
 

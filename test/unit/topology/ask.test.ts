@@ -1,18 +1,24 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { parseClusterNodes } from '../../../src-main/client/replies/nodes.ts'
 import { EndpointWatch } from '../../../src-main/topology/endpoint-watch.ts'
-import { WatchConnection, type WatchConnectionOptions } from '../../../src-main/topology/watch-connection.ts'
+import { NodeConnection, type NodeConnectionOptions } from '../../../src-main/client/node-connection.ts'
+import { askList, askText } from '../../../src-main/topology/ask.ts'
 import { until } from '../../tools/support/until.ts'
 import { memberId } from '../client/cluster-nodes-sample.ts'
 import { MemoryNodes, nodeAt, type Answer, type Said } from '../client/memory-nodes.ts'
 
-const opened: WatchConnection[] = []
+const opened: NodeConnection[] = []
 afterEach(() => {
   opened.splice(0).forEach((connection) => connection.close())
   vi.restoreAllMocks()
 })
-async function connect(nodes: MemoryNodes, options: Partial<WatchConnectionOptions> = {}): Promise<WatchConnection> {
-  const connection = await WatchConnection.open({ address: nodeAt(1), path: nodes.path(), timeoutMs: 1000, ...options })
+async function connect(nodes: MemoryNodes, options: Partial<NodeConnectionOptions> = {}): Promise<NodeConnection> {
+  const connection = await NodeConnection.open({
+    address: nodeAt(1),
+    path: nodes.path(),
+    commandTimeoutMs: 1000,
+    ...options,
+  })
   opened.push(connection)
   return connection
 }
@@ -28,21 +34,21 @@ const answering: Answer = ([name]) => answers[name!]
 describe('looking at a node', () => {
   it('gives texts, lists and values, and errors as such', async () => {
     const connection = await connect(new MemoryNodes(answering))
-    expect([await connection.ask('TEXT'), await connection.ask('NUMBER'), await connection.ask('BAD')]).toEqual([
+    expect([
+      await askText(connection, 'TEXT'),
+      await askText(connection, 'NUMBER'),
+      await askText(connection, 'BAD'),
+    ]).toEqual([
       { ok: true, text: 'café' },
       { ok: true, text: '7' },
       { ok: false, message: 'ERR no' },
     ])
     expect([
-      await connection.askList('LIST'),
-      await connection.askList('TEXT'),
-      await connection.askList('BAD'),
-    ]).toEqual([['a', [1, null]], [], []])
-    expect([
-      await connection.askValue('TEXT'),
-      await connection.askValue('BAD'),
-      await connection.askValue('LIST'),
-    ]).toEqual([
+      await askList(connection, 'LIST'),
+      await askList(connection, 'TEXT'),
+      await askList(connection, 'BAD'),
+    ]).toEqual([['a', ['1', '']], [], undefined])
+    expect([await connection.send(['TEXT']), await connection.send(['BAD']), await connection.send(['LIST'])]).toEqual([
       { type: 'bulk', bytes: 'caf\xc3\xa9' },
       { type: 'error', message: 'ERR no' },
       {
@@ -56,9 +62,9 @@ describe('looking at a node', () => {
     expect(connection.isOpen).toBe(true)
   })
 
-  it.each(['ask', 'askList', 'askValue'] as const)('ends where no answer comes (%s)', async (way) => {
-    const connection = await connect(new MemoryNodes(answering), { timeoutMs: 20 })
-    await expect(connection[way]('SILENCE')).rejects.toMatchObject({ reason: 'timeout', address: nodeAt(1) })
+  it.each([askText, askList])('ends where no answer comes (%o)', async (ask) => {
+    const connection = await connect(new MemoryNodes(answering), { commandTimeoutMs: 20 })
+    await expect(ask(connection, 'SILENCE')).rejects.toMatchObject({ reason: 'timeout', address: nodeAt(1) })
     expect(connection.isOpen).toBe(false)
   })
 
