@@ -15,6 +15,7 @@ import { addRequests } from './sandbox-requests.ts'
 import { untilSignalled } from './until-signalled.ts'
 import { wholeNumber } from './whole-number.ts'
 import { greatest, least } from '../shared/extremes.ts'
+import { plural } from '../shared/plural.ts'
 
 interface UpOptions extends AccessOptions {
   readonly name?: string
@@ -178,7 +179,7 @@ function inWords(roles: readonly NodeRole[]): string {
   )
   const parts = counts
     .filter(([count, one]) => count > 0 || one === 'replica')
-    .map(([count, one, many]) => `${count} ${count === 1 ? one : many}`)
+    .map(([count, one, many]) => plural(count, one, many))
   return `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`
 }
 
@@ -188,7 +189,7 @@ function nodesInWords(nodes: readonly SandboxNode[], mode: SandboxModeName | und
   const members = nodes.filter(({ membership }) => membership === 'member')
   const others = nodes.length - members.length
   const beside =
-    others === 0 ? '' : `, with ${others === 1 ? '1 node that is no member' : `${others} nodes that are no members`}`
+    others === 0 ? '' : `, with ${plural(others, 'node that is no member', 'nodes that are no members')}`
   return `${inWords(members.map(({ role }) => role))}${beside}`
 }
 

@@ -2,6 +2,7 @@ import { asciiTrimEnd } from '../shared/ascii.ts'
 import { keySlot } from '../shared/key-slot.ts'
 import type { Bytes } from '../shared/bytes.ts'
 import { parseAddress, type NodeAddress } from '../shared/address.ts'
+import { LAST_SLOT } from '../shared/slots.ts'
 
 /** A parsed MOVED or ASK error. */
 export interface Redirect {
@@ -9,8 +10,6 @@ export interface Redirect {
   readonly slot: number
   readonly to: NodeAddress
 }
-
-const LAST_SLOT = 16383
 
 /**
  * Parses `MOVED slot host:port` and `ASK slot host:port`. An empty host or `?` means the host that answered

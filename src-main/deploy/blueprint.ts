@@ -1,8 +1,9 @@
 import { greatest } from '../shared/extremes.ts'
 import { SLOT_COUNT } from '../shared/key-slot.ts'
+import type { SlotRange } from '../shared/slots.ts'
 import type { ExportWarning } from './export-data.ts'
 
-export type SlotRanges = readonly (readonly [number, number])[]
+export type SlotRanges = readonly SlotRange[]
 
 /** All that an export takes from a cluster. It has no keys, users or secrets. */
 export interface Blueprint {

@@ -1,6 +1,7 @@
 import { SLOT_COUNT } from '../shared/key-slot.ts'
 import { replyBytes } from '../resp/reply-value.ts'
-import { countSlots, parseClusterNodes, type ClusterNodeLine } from '../client/replies/nodes.ts'
+import { countSlots } from '../shared/slots.ts'
+import { parseClusterNodes, type ClusterNodeLine } from '../client/replies/nodes.ts'
 import type { NodeConnection } from '../client/node-connection.ts'
 import { connectTo } from './connect.ts'
 import { HOST } from './host.ts'

@@ -1,3 +1,4 @@
+import { plural } from '../shared/plural.ts'
 import type { SandboxDescription } from './data-folder.ts'
 import type { SandboxEngine } from './engines.ts'
 import type { SandboxOptions } from './options.ts'
@@ -22,7 +23,7 @@ export function optionsOnKept(options: SandboxOptions, kept: SandboxDescription)
   // Servers behind a relay have written their hidden addresses into their files.
   if (names.every((name) => asked[name] === undefined || asked[name] === was[name]))
     return { ...options, ...was, relay: options.relay === true || kept.relay }
-  const nodes = `${kept.masters} ${kept.masters === 1 ? 'primary' : 'primaries'} with ${kept.replicas} ${kept.replicas === 1 ? 'replica' : 'replicas'} each`
+  const nodes = `${plural(kept.masters, 'primary', 'primaries')} with ${plural(kept.replicas, 'replica')} each`
   const where = `mode ${was.mode}, ${was.engine}, from port ${was.port}`
   throw new SandboxRefusal(
     'NAME_TAKEN',

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { formatAddress } from '../shared/address.ts'
 import type { NodeIdentity } from './modes/mode.ts'
 import { SandboxRefusal } from './refusal.ts'
 import type { Membership, SandboxNode } from './snapshot.ts'
@@ -81,7 +82,7 @@ export function findNode(nodes: readonly SandboxNode[], words: string): SandboxN
   const found = nodes.filter(
     (node) =>
       words === String(node.port) ||
-      words === `${node.host}:${node.port}` ||
+      words === formatAddress(node) ||
       (words.length >= 4 && node.nodeId.startsWith(words)),
   )
   const [node] = found

@@ -99,7 +99,7 @@ export class ConnectionEntry {
     const { host, port } = this.#address
     return {
       connectionId: this.connectionId,
-      name: name ?? `${seeds[0]!.host}:${seeds[0]!.port}`,
+      name: name ?? formatAddress(seeds[0]!),
       host,
       port,
       username,

@@ -10,6 +10,11 @@ export function formatAddress(address: NodeAddress): string {
   return `${address.host}:${address.port}`
 }
 
+/** `host:port` with brackets around an IPv6 address, as people type it. */
+export function displayAddress({ host, port }: NodeAddress): string {
+  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
+}
+
 /**
  * Reads `host:port`, splitting on the last colon so that IPv6 addresses may stay bare (redis#12266); brackets are accepted.
  * The host may be empty. Undefined when there is no valid port.

@@ -1,5 +1,9 @@
+import { SLOT_COUNT } from './key-slot.ts'
+
 /** The first and the last slot. */
-type SlotRange = readonly [first: number, last: number]
+export type SlotRange = readonly [first: number, last: number]
+
+export const LAST_SLOT = SLOT_COUNT - 1
 
 /** Runs of consecutive slots. @param slots ascending, without repeats */
 export function rangesOf(slots: readonly number[]): SlotRange[] {
@@ -10,4 +14,41 @@ export function rangesOf(slots: readonly number[]): SlotRange[] {
     else ranges.push([slot, slot])
   }
   return ranges
+}
+
+/** Every slot of the ranges, in their order. */
+export function slotsOf(ranges: readonly SlotRange[]): number[] {
+  const slots: number[] = []
+  for (const [first, last] of ranges) for (let slot = first; slot <= last; slot++) slots.push(slot)
+  return slots
+}
+
+/** The same slots as ascending runs, whatever order they came in. */
+export function normalRanges(ranges: readonly SlotRange[]): SlotRange[] {
+  return rangesOf([...new Set(slotsOf(ranges))].sort((a, b) => a - b))
+}
+
+export function countSlots(ranges: readonly SlotRange[]): number {
+  return ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0)
+}
+
+/** `0-5460,5463`: single slots stand alone. */
+export function rangesText(ranges: readonly SlotRange[]): string {
+  return ranges.map(([first, last]) => (first === last ? String(first) : `${first}-${last}`)).join(',')
+}
+
+/** The slots that nobody owns, as ascending ranges. */
+export function uncoveredRanges(owned: readonly SlotRange[]): SlotRange[] {
+  const gaps: SlotRange[] = []
+  let next = 0
+  for (const [first, last] of owned.toSorted((a, b) => a[0] - b[0])) {
+    if (first > next) gaps.push([next, first - 1])
+    next = Math.max(next, last + 1)
+  }
+  if (next < SLOT_COUNT) gaps.push([next, SLOT_COUNT - 1])
+  return gaps
+}
+
+export function rangesHave(ranges: readonly SlotRange[], slot: number): boolean {
+  return ranges.some(([first, last]) => slot >= first && slot <= last)
 }

@@ -62,7 +62,7 @@ export function isStreamCommand(args: readonly Bytes[]): boolean {
 }
 
 export function redirectLine({ slot, to }: FollowedRedirect): Bytes {
-  return `-> Redirected to slot [${slot}] located at ${to.host}:${to.port}\n`
+  return `-> Redirected to slot [${slot}] located at ${formatAddress(to)}\n`
 }
 
 const CONFIRMATIONS = new Set(['subscribe', 'psubscribe', 'ssubscribe'])

@@ -1,3 +1,5 @@
+import type { SlotRange } from '../shared/slots.ts'
+
 /* What nodes believe about each other. Plain data: it goes to the renderer as it is. */
 
 /** What one node believes about another node or itself, from its own CLUSTER NODES. */
@@ -11,7 +13,7 @@ export interface Belief {
   /** `host:port`; empty if unknown. */
   readonly address: string
   /** Inclusive, in the node's order. */
-  readonly slotRanges: readonly (readonly [number, number])[]
+  readonly slotRanges: readonly SlotRange[]
   readonly slotCount: number
 }
 

@@ -1,5 +1,6 @@
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
-import { countSlots, type ClusterNodeLine } from '../client/replies/nodes.ts'
+import { countSlots } from '../shared/slots.ts'
+import type { ClusterNodeLine } from '../client/replies/nodes.ts'
 import { visibleText } from '../shared/quoting/display-text.ts'
 import type { Belief, NodeViewsPicture, ViewGroup } from './node-views-data.ts'
 

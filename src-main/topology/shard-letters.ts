@@ -1,4 +1,5 @@
-import { countSlots, type ClusterNodeLine } from '../client/replies/nodes.ts'
+import { countSlots } from '../shared/slots.ts'
+import type { ClusterNodeLine } from '../client/replies/nodes.ts'
 import type { Shard } from './topology.ts'
 
 /**

@@ -1,4 +1,5 @@
 import type { NodeTrouble } from '../client/node-trouble.ts'
+import type { SlotRange } from '../shared/slots.ts'
 import type { Resync } from './replication/replication-data.ts'
 import type { SentinelEvent } from './sentinel/sentinel-data.ts'
 import type { TopologyNode } from './topology.ts'
@@ -55,7 +56,7 @@ export type TopologyChange =
   /** Slots moved to another shard; undefined means no owner. */
   | {
       readonly kind: 'slots'
-      readonly ranges: readonly (readonly [number, number])[]
+      readonly ranges: readonly SlotRange[]
       readonly count: number
       readonly from: string | undefined
       readonly to: string | undefined
@@ -63,7 +64,7 @@ export type TopologyChange =
   /** Slots were opened (at the source, the target or both), or closed again. */
   | {
       readonly kind: 'opened' | 'closed'
-      readonly slots: readonly (readonly [number, number])[]
+      readonly slots: readonly SlotRange[]
       readonly count: number
       readonly from: NodeName
       readonly to: NodeName

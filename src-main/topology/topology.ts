@@ -1,4 +1,5 @@
 import type { NodeTrouble, ServerDoubt } from '../client/node-trouble.ts'
+import type { SlotRange } from '../shared/slots.ts'
 import type { ReplicationFacts } from './replication/replication-data.ts'
 import type { SentinelGroup } from './sentinel/sentinel-data.ts'
 
@@ -42,7 +43,7 @@ export interface Shard {
   /** Failed primaries of this shard that were replaced by a replica and have no slots any more. Undefined if there are none. */
   readonly formerPrimaryIds?: readonly string[] | undefined
   /** Inclusive [first, last] pairs, ascending. */
-  readonly slotRanges: readonly (readonly [number, number])[]
+  readonly slotRanges: readonly SlotRange[]
   readonly slotCount: number
 }
 

@@ -4,6 +4,7 @@ import { keySlot } from '../shared/key-slot.ts'
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import { argumentText } from '../client/commands/command-text.ts'
 import type { CommandTrace, Hop } from '../client/router/hop-trace.ts'
+import { plural } from '../shared/plural.ts'
 import { keyFromTyped } from '../shared/quoting/typed-key.ts'
 
 /** Explains a trace in English: one line per hop, and a sentence on why each redirect happened and what it changed. */
@@ -19,7 +20,7 @@ export function storyOf(trace: CommandTrace): string[] {
   if (trace.outcome === 'crossslot' && trace.keys.length > 1)
     lines.push(...explainCrossSlot(trace.keys.map(keyFromTyped)).map((line) => `     ${line}`))
   lines.push(
-    `  done in ${trace.durationMs.toFixed(2)} ms, ${trace.hops.length} ${trace.hops.length === 1 ? 'hop' : 'hops'}`,
+    `  done in ${trace.durationMs.toFixed(2)} ms, ${plural(trace.hops.length, 'hop')}`,
   )
   return lines
 }

@@ -1,7 +1,6 @@
-import { rangesText } from './transcript/lines.ts'
+import { rangesText, rangesOf } from '../shared/slots.ts'
 import { SLOT_COUNT } from '../shared/key-slot.ts'
 import type { ClusterNodeLine } from '../client/replies/nodes.ts'
-import { rangesOf } from '../shared/slots.ts'
 
 /** Who serves which slots in one node's view, as one text that can be compared. redis-trib calls it the config signature. */
 export function slotSignature(lines: readonly ClusterNodeLine[]): string {

@@ -1,6 +1,6 @@
 import { formatAddress } from '../shared/address.ts'
 import type { MoveSettings } from './mover/move-settings.ts'
-import { rangesText } from './transcript/lines.ts'
+import { rangesText } from '../shared/slots.ts'
 import type { WantedChange, WantedImport } from './wanted-change.ts'
 
 /** The kinds that may move keys, and so take settings for it. */
@@ -49,7 +49,7 @@ function ownArguments(wanted: WantedChange, seed: string): string[] {
         'add-node',
         ...(wanted.asReplica === true ? ['--slave'] : []),
         ...(wanted.primaryId === undefined ? [] : ['--master-id', wanted.primaryId]),
-        `${wanted.host}:${wanted.port}`,
+        formatAddress(wanted),
         seed,
       ]
     case 'del-node':

@@ -1,5 +1,5 @@
 import type { Following, NodeBlock, Progress, Verified } from './event.ts'
-import type { SlotRange } from './plan/allocate-slots.ts'
+import type { SlotRange } from '../shared/slots.ts'
 
 /* Plain data that describes a change of a cluster. It crosses the bridge to the renderer as it is. */
 

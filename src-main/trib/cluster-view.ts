@@ -1,5 +1,6 @@
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
-import { countSlots, type ClusterNodeLine } from '../client/replies/nodes.ts'
+import { countSlots } from '../shared/slots.ts'
+import type { ClusterNodeLine } from '../client/replies/nodes.ts'
 import { ConnectFailure, failureOfError } from '../client/connect-failure.ts'
 import type { NodeBlock } from './event.ts'
 import { asRefusal, TribNode, type NodeView } from './trib-node.ts'

@@ -1,5 +1,5 @@
 import type { Bytes } from '../shared/bytes.ts'
-import type { SlotRange } from './plan/allocate-slots.ts'
+import type { SlotRange } from '../shared/slots.ts'
 import type { Step } from './plan/step.ts'
 
 /** Everything that `check` can find wrong with a cluster. */

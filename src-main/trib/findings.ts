@@ -1,12 +1,11 @@
 import { SLOT_COUNT } from '../shared/key-slot.ts'
 import { formatAddress } from '../shared/address.ts'
-import { rangesOf } from '../shared/slots.ts'
+import { rangesOf, rangesText } from '../shared/slots.ts'
 import { disagreements } from './agreement.ts'
 import type { ClusterView, MissingNode } from './cluster-view.ts'
 import type { Finding } from './event.ts'
 import type { SlotFact } from './plan/fix/slot-fact.ts'
-import { counted } from './transcript/counted.ts'
-import { rangesText } from './transcript/lines.ts'
+import { plural } from '../shared/plural.ts'
 
 /** Nodes that could not be asked, or that have failed according to gossip. */
 export function missingNodeFindings(view: ClusterView): Finding[] {
@@ -45,7 +44,7 @@ export function missingFinding({ line, failure, strangerId }: MissingNode): Find
   }
 }
 
-/** The stranger's CLUSTER NODES describes its own cluster. If it were counted in, we would plan with slots and keys that nobody here can reach. */
+/** The stranger's CLUSTER NODES describes its own cluster. If it were plural in, we would plan with slots and keys that nobody here can reach. */
 function strangerFinding(name: string, nodeId: string, strangerId: string): Finding {
   const details = [
     `A node that this cluster does not know answers there: ${strangerId}. If it lost its nodes.conf, forget the old id and add the node again.`,
@@ -113,7 +112,7 @@ export function coverageFinding(view: ClusterView): Finding | undefined {
     code: 'UNCOVERED_SLOTS',
     level: 'error',
     sentence: `Not all ${SLOT_COUNT} slots are covered by nodes.`,
-    details: [`Without an owner: ${rangesText(rangesOf(uncovered))} (${counted(uncovered.length, 'slot')})`],
+    details: [`Without an owner: ${rangesText(rangesOf(uncovered))} (${plural(uncovered.length, 'slot')})`],
   }
 }
 

@@ -6,7 +6,7 @@ import { databaseSizes, inEachDatabase } from './databases.ts'
 import { PATIENT_MS, sendInPortions, textOrRefuse } from './mover/slot-commands.ts'
 import type { OperationContext } from './operation/operation-context.ts'
 import { waitFor } from './operation/wait-joined.ts'
-import { slotsOf } from './plan/slot-ranges.ts'
+import { slotsOf } from '../shared/slots.ts'
 import { roomAt, unknownRoom } from './preflight/room.ts'
 import type { NodeView, TribNode } from './trib-node.ts'
 

@@ -1,9 +1,9 @@
 import type { TribListener } from './event.ts'
 import { bigKeySentence } from './mover/big-keys.ts'
 import type { MoveEstimate } from './operation/move-survey.ts'
-import { rangesOf } from './plan/slot-ranges.ts'
-import { counted } from './transcript/counted.ts'
-import { bytesText, rangesText } from './transcript/lines.ts'
+import { rangesOf, rangesText } from '../shared/slots.ts'
+import { plural } from '../shared/plural.ts'
+import { formatDecimalBytes } from '../shared/format.ts'
 
 /** Announces what a plan's moves add up to: changes of the slot map, keys, bytes, time, and keys that are too big. */
 export function announceEstimates(
@@ -16,7 +16,7 @@ export function announceEstimates(
     const ranges = rangesText(rangesOf([...move.slots].sort((a, b) => a - b)))
     onEvent({
       kind: 'note',
-      text: `    ${nameOf(move.sourceId)} -> ${nameOf(move.targetId)}: ${ranges} (${counted(move.slots.length, 'slot')}, ${counted(keyCount, 'key')}, about ${bytesText(sizeBytes)})`,
+      text: `    ${nameOf(move.sourceId)} -> ${nameOf(move.targetId)}: ${ranges} (${plural(move.slots.length, 'slot')}, ${plural(keyCount, 'key')}, about ${formatDecimalBytes(sizeBytes)})`,
     })
   }
   for (const { move, keyCount, sizeBytes, estimatedMs, sourceName, bigKeys } of estimates) {

@@ -1,4 +1,5 @@
 import type { ConnectFailure, ConnectFailureReason } from '../client/connect-failure.ts'
+import { formatAddress } from '../shared/address.ts'
 import { serverWords } from './server-words.ts'
 
 /** Every way in which a trib subcommand can be refused or fail. */
@@ -77,7 +78,7 @@ const CODES: Readonly<Record<ConnectFailureReason, TribRefusalCode>> = {
 
 /** Begins with redis-trib's words, and adds the reason, which redis-trib doesn't give. */
 export function refusalOfFailure(failure: ConnectFailure): TribRefusal {
-  const node = `${failure.address.host}:${failure.address.port}`
+  const node = formatAddress(failure.address)
   const code = CODES[failure.reason]
   if (failure.reason === 'not-a-cluster')
     return new TribRefusal(code, [`[ERR] Node ${node} is not configured as a cluster node.`])

@@ -4,7 +4,7 @@ import { keyCountOf } from './databases.ts'
 import { infoOf } from './import/live/info-of.ts'
 import { listedReplicas, type ListedReplica } from './mover/replicas-word.ts'
 import { countKeys } from './mover/slot-commands.ts'
-import { slotsOf } from './plan/slot-ranges.ts'
+import { slotsOf } from '../shared/slots.ts'
 import type { TribNode } from './trib-node.ts'
 import { readActivity } from './verify/activity.ts'
 

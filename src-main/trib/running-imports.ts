@@ -2,7 +2,7 @@ import type { Bytes } from '../shared/bytes.ts'
 import type { AtomicDialect } from './mover/atomic/atomic-server.ts'
 import { migrationFields, readRanges } from './mover/atomic/migration-fields.ts'
 import { offeredDialects } from './mover/atomic/offered-dialect.ts'
-import type { SlotRange } from './plan/allocate-slots.ts'
+import type { SlotRange } from '../shared/slots.ts'
 import type { TribNode } from './trib-node.ts'
 
 /** Slots that are arriving at a node by an atomic migration, whoever began it. CLUSTER NODES shows nothing of them. */

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { formatAddress, shardsByNode } from '../model/shard-groups.ts'
+  import { displayAddress } from '../../src-main/shared/address.ts'
+  import { shardsByNode } from '../model/shard-groups.ts'
   import { getApp } from '../state/app.svelte.ts'
   import ShardBadge from './ShardBadge.svelte'
 
@@ -27,7 +28,7 @@
     {#if over}<span aria-hidden="true">→</span><ShardBadge
         letter={shard?.letter}
         colorIndex={shard?.colorIndex}
-      /><code>{formatAddress(over)}</code>{/if}
+      /><code>{displayAddress(over)}</code>{/if}
   </div>
 {/if}
 

@@ -1,5 +1,5 @@
 import type { Belief } from '../../src-main/contract/model.ts'
-import { formatCount } from '../model/quantities.ts'
+import { formatCount } from '../../src-main/shared/format.ts'
 import { formatSlotRanges } from '../model/slot-ranges.ts'
 import type { Aspect } from '../model/view-matrix.ts'
 import type { Messages } from './en.ts'

@@ -1,4 +1,5 @@
 import type { NodeName, SentinelNote, TopologyChange } from '../../src-main/contract/model.ts'
+import type { SlotRange } from '../../src-main/shared/slots.ts'
 import { formatSlotRanges } from '../model/slot-ranges.ts'
 import type { Messages } from './en.ts'
 import { troubleText } from './trouble-words.ts'
@@ -84,7 +85,7 @@ export function nameText(node: NodeName | undefined): string {
   return node.shard === undefined ? node.address : `${node.shard} ${node.address}`
 }
 
-function slotsText(ranges: readonly (readonly [number, number])[]): string {
+function slotsText(ranges: readonly SlotRange[]): string {
   const { text, hiddenCount } = formatSlotRanges(ranges, RANGES_SHOWN)
   return hiddenCount === 0 ? text : `${text} …`
 }

@@ -1,10 +1,10 @@
-import { formatBytes, formatCount, formatDuration } from '../model/quantities.ts'
+import { formatBytes, formatCount, formatDuration } from '../../src-main/shared/format.ts'
+import { plural } from '../../src-main/shared/plural.ts'
 import { jobsEn } from './jobs-en.ts'
 
 /* Texts about changing a cluster. */
 
-const plural = (count: number, one: string, many: string) =>
-  count === 1 ? `1 ${one}` : `${formatCount(count)} ${many}`
+const grouped = (count: number, one: string, many: string) => plural(formatCount(count), one, many)
 
 export const changesEn = {
   jobs: jobsEn,
@@ -52,9 +52,9 @@ export const changesEn = {
       now: 'Now',
       after: 'After',
       label: (slots: number) =>
-        `All 16,384 slots before and after. ${plural(slots, 'slot changes', 'slots change')} hands; the table says whose.`,
+        `All 16,384 slots before and after. ${grouped(slots, 'slot changes', 'slots change')} hands; the table says whose.`,
       total: (slots: number, keys: number, bytes: number, ms: number) =>
-        `${plural(slots, 'slot', 'slots')}, ${plural(keys, 'key', 'keys')}, about ${formatBytes(bytes)}, in about ${formatDuration(ms)}`,
+        `${grouped(slots, 'slot', 'slots')}, ${grouped(keys, 'key', 'keys')}, about ${formatBytes(bytes)}, in about ${formatDuration(ms)}`,
       from: 'From',
       to: 'To',
       slots: 'Slots',
@@ -95,12 +95,12 @@ export const changesEn = {
       `“${key}” (${formatBytes(bytes)}, slot ${slot}) stops ${node} and its new node for about ${formatDuration(ms)}.`,
     bigKeysRefused: 'These keys would stop their nodes for long. Allow that, or choose other slots.',
     way: 'How slots move',
-    whole: (slots: number, command: string) => `${plural(slots, 'slot', 'slots')} as a whole, by ${command}`,
-    byKeys: (slots: number) => `${plural(slots, 'slot', 'slots')} key by key`,
+    whole: (slots: number, command: string) => `${grouped(slots, 'slot', 'slots')} as a whole, by ${command}`,
+    byKeys: (slots: number) => `${grouped(slots, 'slot', 'slots')} key by key`,
     repairs: 'What is wrong, and what may go wrong',
     risk: 'Risk: ',
     warnings: 'Warnings',
-    steps: (count: number) => plural(count, 'step', 'steps'),
+    steps: (count: number) => grouped(count, 'step', 'steps'),
     choices: 'Your choices',
     fields: {
       slotCount: 'How many slots',
@@ -148,9 +148,9 @@ export const changesEn = {
       label: 'Changes of clusters',
       at: (name: string) => `at ${name}`,
       stopping: 'Stopping at a safe point…',
-      slots: (done: number, all: number) => `${formatCount(done)} of ${plural(all, 'slot', 'slots')}`,
-      steps: (done: number, all: number) => `${done} of ${plural(all, 'step', 'steps')}`,
-      keys: (count: number, rate: number) => `${plural(count, 'key', 'keys')}, ${formatCount(rate)} a second`,
+      slots: (done: number, all: number) => `${formatCount(done)} of ${grouped(all, 'slot', 'slots')}`,
+      steps: (done: number, all: number) => `${done} of ${grouped(all, 'step', 'steps')}`,
+      keys: (count: number, rate: number) => `${grouped(count, 'key', 'keys')}, ${formatCount(rate)} a second`,
       most: (rate: number) => `at most ${formatCount(rate)}`,
       left: (ms: number) => `${formatDuration(ms)} left`,
       clients: (usualMs: number, worstMs: number) =>
@@ -185,21 +185,21 @@ export const changesEn = {
     verified: {
       title: (isComplete: boolean): string => (isComplete ? 'Verified' : 'Not fully verified'),
       inShort: (isComplete: boolean, before: number, after: number) =>
-        `${isComplete ? 'Verified' : 'Not fully verified'}: ${plural(before, 'key', 'keys')} before, ${formatCount(after)} after`,
+        `${isComplete ? 'Verified' : 'Not fully verified'}: ${grouped(before, 'key', 'keys')} before, ${formatCount(after)} after`,
       counts: (before: number, after: number, slots: number) =>
-        `${plural(before, 'key', 'keys')} before and ${formatCount(after)} after, counted in ${plural(slots, 'slot', 'slots')}.`,
-      sample: (count: number, types: string) => `Type and expiry of ${plural(count, 'key', 'keys')}: ${types}.`,
+        `${grouped(before, 'key', 'keys')} before and ${formatCount(after)} after, counted in ${grouped(slots, 'slot', 'slots')}.`,
+      sample: (count: number, types: string) => `Type and expiry of ${grouped(count, 'key', 'keys')}: ${types}.`,
       arrived: (count: number, sampled: number) =>
-        `${plural(count, 'key was', 'keys were')} to arrive: counted by slot, and ${formatCount(sampled)} looked up by name.`,
+        `${grouped(count, 'key was', 'keys were')} to arrive: counted by slot, and ${formatCount(sampled)} looked up by name.`,
       absent: (count: number) => `Not there: ${formatCount(count)}.`,
       diverged: (name: string) => `Replica ${name} has failed to run commands of its primary, and may lack keys.`,
-      libraries: (count: number) => `${plural(count, 'function library', 'function libraries')}.`,
-      gone: (count: number) => `At least ${plural(count, 'key', 'keys')} went meanwhile.`,
+      libraries: (count: number) => `${grouped(count, 'function library', 'function libraries')}.`,
+      gone: (count: number) => `At least ${grouped(count, 'key', 'keys')} went meanwhile.`,
       counters: (expired: number, evicted: number, commands: number) =>
-        `The servers counted ${formatCount(expired)} expired, ${formatCount(evicted)} evicted, and ${plural(commands, 'deleting command', 'deleting commands')} of clients.`,
+        `The servers counted ${formatCount(expired)} expired, ${formatCount(evicted)} evicted, and ${grouped(commands, 'deleting command', 'deleting commands')} of clients.`,
       noCounters: 'This user may not read INFO, which would show whether clients deleted them.',
       writtenOff: (count: number) =>
-        `This leaves out ${plural(count, 'key', 'keys')} that an earlier verification found missing.`,
+        `This leaves out ${grouped(count, 'key', 'keys')} that an earlier verification found missing.`,
       node: 'Node',
       before: 'Keys before',
       after: 'After',

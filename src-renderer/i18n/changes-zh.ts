@@ -1,4 +1,4 @@
-import { formatBytes, formatCount, formatDuration } from '../model/quantities.ts'
+import { formatBytes, formatCount, formatDuration } from '../../src-main/shared/format.ts'
 import type { changesEn } from './changes-en.ts'
 import type { Wording } from './en.ts'
 import { jobsZh } from './jobs-zh.ts'

@@ -1,6 +1,7 @@
+import { plural } from '../../src-main/shared/plural.ts'
+
 /* English: the connection dialog, saved connections, read-only mode. */
 
-const plural = (count: number, one: string, many: string) => (count === 1 ? `1 ${one}` : `${count} ${many}`)
 
 export const connectEn = {
   connect: {
@@ -107,7 +108,7 @@ export const connectEn = {
       sentinel: 'Sentinel',
       standalone: 'Standalone server',
     },
-    summary: (kind: string, ok: number, all: number) => `${kind}: ${ok} of ${plural(all, 'node', 'nodes')} reached`,
+    summary: (kind: string, ok: number, all: number) => `${kind}: ${ok} of ${plural(all, 'node')} reached`,
     noneAnswers: 'No server answers at these addresses.',
     strangers: (addresses: string) =>
       `Another cluster answers at ${addresses}. A connection is for one cluster only, so leave that out.`,
@@ -128,7 +129,7 @@ export const connectEn = {
     opening: 'connecting…',
     exchange: 'Export or import connections',
     exchangeLead: 'As JSON, without passwords, passphrases or keys.',
-    exportHeading: (count: number) => `Export ${plural(count, 'saved connection', 'saved connections')}`,
+    exportHeading: (count: number) => `Export ${plural(count, 'saved connection')}`,
     nothing: 'Nothing saved yet.',
     allOpen: 'All are open.',
     saveFile: 'Save file',
@@ -137,7 +138,7 @@ export const connectEn = {
     chooseFile: 'Choose file…',
     importNow: 'Import',
     imported: (count: number, skipped: number) =>
-      `${plural(count, 'connection', 'connections')} imported${skipped === 0 ? '' : `, ${skipped} skipped because they are not valid`}.`,
+      `${plural(count, 'connection')} imported${skipped === 0 ? '' : `, ${skipped} skipped because they are not valid`}.`,
   },
   guard: {
     readOnly: 'Read-only',

@@ -1,8 +1,8 @@
 import type { ExportWarning } from '../../src-main/contract/deploy.ts'
+import { plural } from '../../src-main/shared/plural.ts'
 
 /* English: exporting a deployment. */
 
-const counted = (count: number, one: string, many = `${one}s`) => `${count} ${count === 1 ? one : many}`
 
 export const deployEn = {
   deploy: {
@@ -35,9 +35,9 @@ export const deployEn = {
       folder: 'Folder',
       save: 'Save',
       saved: (count: number, folder: string) =>
-        `Saved ${counted(count, 'file')} in ${folder}. README.md says how to start it.`,
+        `Saved ${plural(count, 'file')} in ${folder}. README.md says how to start it.`,
       file: 'File to show',
-      fileCount: (count: number) => counted(count, 'file'),
+      fileCount: (count: number) => plural(count, 'file'),
     },
   },
 }

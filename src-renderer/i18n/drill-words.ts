@@ -1,5 +1,5 @@
 import type { Check, Expectation, Words } from '../../src-main/contract/model.ts'
-import { formatCount, formatExactly, formatMs } from '../model/quantities.ts'
+import { formatCount, formatExactly, formatMs } from '../../src-main/shared/format.ts'
 import { isFault, type StepAction } from '../model/runs.ts'
 import type { Messages } from './en.ts'
 import { faultText } from './fault-words.ts'

@@ -1,3 +1,5 @@
+import { plural } from '../../src-main/shared/plural.ts'
+
 /* English: drills and experiments. */
 
 export const drillsEn = {
@@ -42,7 +44,7 @@ export const drillsEn = {
       heading: 'Rehearse a bad day',
       lead: 'A drill breaks a cluster step by step while clients write to it, and checks what you would expect of it.',
       choice: 'Drill',
-      steps: (count: number) => (count === 1 ? '1 step' : `${count} steps`),
+      steps: (count: number) => plural(count, 'step'),
       yours: 'Your file',
       open: 'Open a drill…',
       tooLarge: 'A drill can have 100,000 characters at most.',

@@ -1,3 +1,4 @@
+import { plural } from '../../src-main/shared/plural.ts'
 import { adviceEn } from './advice-en.ts'
 import { actionsEn } from './actions-en.ts'
 import { changesEn } from './changes-en.ts'
@@ -31,7 +32,6 @@ import { withoutClusterEn } from './without-cluster-en.ts'
 
 /* English, and the shape every other language has to have. */
 
-const plural = (count: number, one: string, many: string) => (count === 1 ? `1 ${one}` : `${count} ${many}`)
 
 export const en = {
   /** A reason in the words of the services, which are English. */
@@ -103,7 +103,7 @@ export const en = {
     connect: 'Connect…',
     stop: (name: string) => `Stop sandbox ${name}`,
     disconnect: (name: string) => `Disconnect ${name}`,
-    nodes: (count: number) => plural(count, 'node', 'nodes'),
+    nodes: (count: number) => plural(count, 'node'),
     environments: { none: 'None', development: 'Development', staging: 'Staging', production: 'Production' },
     sandboxMark: 'Sandbox',
   },
@@ -147,7 +147,7 @@ export const en = {
     engine: 'Engine',
     engines: { embedded: 'Built in', 'redis-server': 'redis-server', 'valkey-server': 'valkey-server' },
     engineHint: { embedded: 'Runs inside Slotscope', external: 'Installed on this machine' },
-    total: (nodes: number) => `${plural(nodes, 'node', 'nodes')} in total`,
+    total: (nodes: number) => `${plural(nodes, 'node')} in total`,
     submit: 'Start',
   },
   errors: {
@@ -225,11 +225,11 @@ export const en = {
     missingPrimary: 'primary not listed',
     becamePrimary: 'now primary',
     becameReplica: 'now replica',
-    moving: (count: number) => `${plural(count, 'slot', 'slots')} migrating`,
+    moving: (count: number) => `${plural(count, 'slot')} migrating`,
     movingOneEnd: 'marked on one node only',
     nodeLabel: (address: string, role: string, shard: string, health: string) =>
       `${address}, ${role}${shard === '' ? '' : ` of shard ${shard}`}, ${health}`,
-    ringLabel: (shards: number) => `Ring of all 16,384 slots, divided among ${plural(shards, 'shard', 'shards')}`,
+    ringLabel: (shards: number) => `Ring of all 16,384 slots, divided among ${plural(shards, 'shard')}`,
     columns: {
       shard: 'Shard',
       node: 'Node',
@@ -279,7 +279,7 @@ export const en = {
     runCheck: 'Check this cluster',
     checking: 'Checking…',
     checkClean: 'All nodes agree, and all 16,384 slots have an owner.',
-    findings: (count: number) => `${plural(count, 'problem', 'problems')} found`,
+    findings: (count: number) => `${plural(count, 'problem')} found`,
     command: 'Equivalent command',
     back: 'Back to the cluster',
     more: (count: number) => `+${count} more`,

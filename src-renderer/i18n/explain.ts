@@ -1,4 +1,4 @@
-import { formatAddress } from '../model/shard-groups.ts'
+import { displayAddress } from '../../src-main/shared/address.ts'
 import { tagAdvice } from '../model/key-lookup.ts'
 import type { Explanation, Place } from '../model/trace-story.ts'
 import type { Messages } from './en.ts'
@@ -22,7 +22,7 @@ export function explain(explanation: Explanation, messages: Messages): string {
     case 'replica-refused':
       return why.replicaRefused(
         placeName(explanation.at),
-        explanation.primary === undefined ? '' : formatAddress(explanation.primary),
+        explanation.primary === undefined ? '' : displayAddress(explanation.primary),
       )
     case 'ended':
       return why.ended(placeName(explanation.at))
@@ -59,7 +59,7 @@ export function explain(explanation: Explanation, messages: Messages): string {
 
 /** `A (127.0.0.1:7000)`, or the address alone where no shard is known. */
 export function placeName(place: Place): string {
-  const address = formatAddress(place.address)
+  const address = displayAddress(place.address)
   return place.letter === undefined ? address : `${place.letter} (${address})`
 }
 

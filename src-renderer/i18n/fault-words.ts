@@ -1,5 +1,5 @@
 import type { Fault } from '../../src-main/contract/model.ts'
-import { formatExactly } from '../model/quantities.ts'
+import { formatExactly } from '../../src-main/shared/format.ts'
 import type { StandingFault } from '../model/standing-faults.ts'
 import type { Messages } from './en.ts'
 

@@ -1,4 +1,6 @@
-const nodes = (count: number): string => (count === 1 ? '1 node' : `${count} nodes`)
+import { plural } from '../../src-main/shared/plural.ts'
+
+const nodes = (count: number): string => plural(count, 'node')
 
 export const figuresEn = {
   figures: {

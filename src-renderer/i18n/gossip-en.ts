@@ -7,6 +7,7 @@ import type {
   PlaybackState,
   SimulatedFaultKind,
 } from '../../src-main/contract/gossip.ts'
+import { plural } from '../../src-main/shared/plural.ts'
 
 type Texts<Key extends string> = Readonly<Record<Key, string>>
 
@@ -190,7 +191,7 @@ const packets = {
   choose: 'Choose a packet to see its fields.',
   gone: 'This packet is no longer kept.',
   gossip: (entries: number, doubts: number) =>
-    `${entries} ${entries === 1 ? 'entry' : 'entries'}${doubts === 0 ? '' : `, ${doubts} in doubt`}`,
+    `${plural(entries, 'entry', 'entries')}${doubts === 0 ? '' : `, ${doubts} in doubt`}`,
   about: (node: string) => `about ${node}`,
   epoch: (epoch: string) => `epoch ${epoch}`,
   cut: 'This packet is too large to be kept whole. At most its start is shown.',

@@ -1,3 +1,5 @@
+import { plural } from '../../src-main/shared/plural.ts'
+
 /* English: Home, the settings, the tour, the glossary and the list of shortcuts. */
 
 const home = {
@@ -123,7 +125,7 @@ const glossary = {
   title: 'Glossary',
   lead: 'The words of Redis Cluster, each with its source.',
   search: 'Search for a word',
-  found: (count: number) => (count === 1 ? '1 term' : `${count} terms`),
+  found: (count: number) => plural(count, 'term'),
   none: 'No term matches. Try fewer words.',
 }
 

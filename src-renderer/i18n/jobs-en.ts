@@ -1,8 +1,9 @@
-import { formatCount, formatDuration } from '../model/quantities.ts'
+import { formatCount, formatDuration } from '../../src-main/shared/format.ts'
+import { plural } from '../../src-main/shared/plural.ts'
 
 /* English: creating a cluster, importing keys, backup and restore. */
 
-const keys = (count: number) => (count === 1 ? '1 key' : `${formatCount(count)} keys`)
+const keys = (count: number) => plural(formatCount(count), 'key')
 
 export const jobsEn = {
   keys,

@@ -1,4 +1,4 @@
-import { formatCount, formatDuration } from '../model/quantities.ts'
+import { formatCount, formatDuration } from '../../src-main/shared/format.ts'
 import type { Wording } from './en.ts'
 import type { jobsEn } from './jobs-en.ts'
 

@@ -1,5 +1,5 @@
 import type { TopologyNode } from '../../src-main/contract/model.ts'
-import { formatBytes, formatSeconds } from '../model/quantities.ts'
+import { formatBytes, formatSeconds } from '../../src-main/shared/format.ts'
 import type { Messages } from './en.ts'
 
 /** How a replica's link to its primary is doing, in a few words; undefined if the server does not say. */

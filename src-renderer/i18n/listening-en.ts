@@ -1,6 +1,7 @@
+import { plural } from '../../src-main/shared/plural.ts'
+
 /* English: pub/sub and MONITOR. */
 
-const counted = (count: string, one: string, many: string) => `${count} ${count === '1' ? one : many}`
 
 export const listeningEn = {
   listening: {
@@ -11,11 +12,11 @@ export const listeningEn = {
       clear: 'Clear',
       save: 'Save the lines as CSV',
       toEnd: 'Newest',
-      count: (count: string) => counted(count, 'line', 'lines'),
+      count: (count: string) => plural(count, 'line'),
       waiting: (count: string) => `${count} waiting`,
       dropped: (count: string) => `${count} dropped`,
       droppedRow: (count: string) =>
-        `${counted(count, 'line', 'lines')} came faster than the list takes them, and ${count === '1' ? 'was' : 'were'} dropped.`,
+        `${plural(count, 'line')} came faster than the list takes them, and ${count === '1' ? 'was' : 'were'} dropped.`,
       moved: 'Gap: the slot has left this node.',
       lost: (reason: string) => `Gap: ${reason}`,
       back: (time: string) => `Listening again after ${time}. What was sent meanwhile is lost.`,
@@ -39,7 +40,7 @@ export const listeningEn = {
       slot: (slot: number) => `slot ${slot}`,
       seeking: 'Looking for a node…',
       refused: 'Refused:',
-      messageCount: (count: string) => counted(count, 'message', 'messages'),
+      messageCount: (count: string) => plural(count, 'message'),
       ownEvents: 'Keyspace notifications don’t travel between nodes. These are only this node’s.',
       messages: 'Messages',
       noMessages: 'No messages yet',
@@ -51,7 +52,7 @@ export const listeningEn = {
       askTitle: (connection: string) => `Publish in “${connection}”?`,
       askLead: (channel: string) =>
         `This is production. Every application that listens to ${channel} gets the message, and it can’t be taken back.`,
-      received: (count: string) => `${counted(count, 'receiver', 'receivers')} on`,
+      received: (count: string) => `${plural(count, 'receiver')} on`,
       receivedHints: {
         channel:
           'A node only counts its own subscribers. Those on other nodes get the message too, so 0 doesn’t mean that nobody did.',

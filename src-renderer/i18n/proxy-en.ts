@@ -1,4 +1,5 @@
 import type { ProxyFinding } from '../../src-main/contract/model.ts'
+import { plural } from '../../src-main/shared/plural.ts'
 
 /* English: the proxy and its report. */
 
@@ -17,7 +18,7 @@ export const proxyEn = {
     start: 'Start',
     stop: 'Stop the proxy',
     stopLead: (count: number) =>
-      `${count === 1 ? '1 connection' : `${count} connections`} of applications will be closed. The report stays.`,
+      `${plural(count, 'connection')} of applications will be closed. The report stays.`,
     lend: 'Lend this connection’s login',
     lendHint: 'Otherwise applications log in to the cluster themselves.',
     password: 'Password for the proxy (none: any program here may use it)',

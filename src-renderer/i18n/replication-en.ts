@@ -1,6 +1,7 @@
+import { plural } from '../../src-main/shared/plural.ts'
+
 /* English: who copies whom, and the sentinels that watch. */
 
-const plural = (count: number, one: string, many: string) => (count === 1 ? `1 ${one}` : `${count} ${many}`)
 
 export const replicationEn = {
   replication: {
@@ -80,8 +81,8 @@ export const replicationEn = {
     },
     epochHint: 'The version of the configuration. It rises with every failover, and sentinels take over the newest.',
     opinion: { fine: 'up', suspected: 'suspected (SDOWN)', down: 'down (ODOWN)', failingOver: 'being replaced' },
-    agreeing: (count: number) => `${plural(count, 'other agrees', 'others agree')}`,
-    others: (count: number) => plural(count, 'other', 'others'),
+    agreeing: (count: number) => plural(count, 'other agrees', 'others agree'),
+    others: (count: number) => plural(count, 'other'),
     noAnswer: 'no answer',
     follow: (name: string) => `${name}: whoever is the primary`,
     openTerminal: 'Open a terminal on this sentinel',

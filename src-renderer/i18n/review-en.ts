@@ -1,8 +1,8 @@
 import type { ReviewFinding } from '../../src-main/contract/model.ts'
+import { plural } from '../../src-main/shared/plural.ts'
 
 /* English: reviewing the files of a deployment. */
 
-const counted = (count: number, one: string, many = `${one}s`) => `${count} ${count === 1 ? one : many}`
 
 export const reviewEn = {
   fileReview: {
@@ -19,8 +19,8 @@ export const reviewEn = {
       'Open the whole folder, so that mounted files, scripts and .env are read too. A nodes.conf can be opened as well.',
     tooLarge: 'These are more than 1,000 files, or more than 4 MB. Open the folder that has only the deployment.',
     shape: (primaries: number, replicas: number, sentinels: number | undefined) =>
-      `${counted(primaries, 'primary', 'primaries')}, ${counted(replicas, 'replica')}${sentinels === undefined ? '' : `, ${counted(sentinels, 'sentinel')}`}`,
-    nodeCount: (count: number) => counted(count, 'node'),
+      `${plural(primaries, 'primary', 'primaries')}, ${plural(replicas, 'replica')}${sentinels === undefined ? '' : `, ${plural(sentinels, 'sentinel')}`}`,
+    nodeCount: (count: number) => plural(count, 'node'),
     finding: (finding: ReviewFinding) => finding.text,
     caution: (english: string) => english,
     likewise: (details: readonly string[]) => `The same for ${details.join('; ')}.`,

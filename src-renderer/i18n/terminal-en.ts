@@ -1,6 +1,7 @@
+import { plural } from '../../src-main/shared/plural.ts'
+
 /* English: beside the terminal's screen. Where commands go, how replies look, replies side by side. */
 
-const plural = (count: number, one: string, many: string) => (count === 1 ? `1 ${one}` : `${count} ${many}`)
 
 export const terminalEn = {
   terminalTools: {
@@ -36,10 +37,10 @@ export const terminalEn = {
   },
   answers: {
     label: (command: string) => `Answers to ${command}`,
-    same: (nodes: number) => `${plural(nodes, 'node', 'nodes')}, the same answer`,
-    differ: (nodes: number) => `${plural(nodes, 'node', 'nodes')}, answers differ`,
+    same: (nodes: number) => `${plural(nodes, 'node')}, the same answer`,
+    differ: (nodes: number) => `${plural(nodes, 'node')}, answers differ`,
     differing: (nodes: number, rows: number, of: number) =>
-      `${plural(nodes, 'node', 'nodes')}, ${rows} of ${plural(of, 'line', 'lines')} ${rows === 1 ? 'differs' : 'differ'}`,
+      `${plural(nodes, 'node')}, ${rows} of ${plural(of, 'line')} ${rows === 1 ? 'differs' : 'differ'}`,
     only: 'Only differences',
     copy: 'Copy as text',
     close: 'Close answers',
@@ -48,7 +49,7 @@ export const terminalEn = {
     answer: 'Answer',
     odd: 'differs',
     missing: 'missing',
-    more: (count: number) => `Show ${plural(count, 'more line', 'more lines')}`,
+    more: (count: number) => `Show ${plural(count, 'more line')}`,
     cut: (count: number) => `${plural(count, 'more line is', 'more lines are')} not shown.`,
     none: 'No differences.',
   },

@@ -1,11 +1,12 @@
+import { plural } from '../../src-main/shared/plural.ts'
+
 /* English: views side by side, the timeline, the slot map, large clusters. */
 
-const plural = (count: number, one: string, many: string) => (count === 1 ? `1 ${one}` : `${count} ${many}`)
 
 export const topologyInsightEn = {
   insight: {
     modes: { graph: 'Graph', table: 'Table', views: 'Views', history: 'History' },
-    disputed: (count: number) => `views differ on ${plural(count, 'node', 'nodes')}`,
+    disputed: (count: number) => `views differ on ${plural(count, 'node')}`,
     filter: 'Find nodes by address, ID or shard',
     troubledOnly: 'Problems only',
     noNodeFits: 'No matching nodes.',
@@ -17,8 +18,8 @@ export const topologyInsightEn = {
       zoomOut: 'Zoom out',
       fit: 'Show all',
       hint: 'Scroll to zoom, drag to move',
-      replicas: (count: number) => plural(count, 'replica', 'replicas'),
-      troubled: (count: number) => `${plural(count, 'node', 'nodes')} with problems`,
+      replicas: (count: number) => plural(count, 'replica'),
+      troubled: (count: number) => `${plural(count, 'node')} with problems`,
     },
   },
   views: {
@@ -26,7 +27,7 @@ export const topologyInsightEn = {
     lead: 'Each column is the view of one node, taken from its own CLUSTER NODES. Each row is a node that this view describes.',
     allAgree: (count: number) =>
       count === 1 ? 'Only one node answered, so there is nothing to compare.' : `All ${count} nodes agree.`,
-    differ: (count: number) => `The nodes disagree about ${plural(count, 'node', 'nodes')}.`,
+    differ: (count: number) => `The nodes disagree about ${plural(count, 'node')}.`,
     differHint:
       'After a change, views differ for a moment until gossip has spread it. If they keep differing, look for a network partition, a node that missed a configuration update, or a slot with two owners.',
     onlyDisputed: 'Only differences',
@@ -37,7 +38,7 @@ export const topologyInsightEn = {
         ? '1 node did not answer, so its view is unknown.'
         : `${count} nodes did not answer, so their views are unknown.`,
     hidden: (count: number) => `${plural(count, 'more differing view is', 'more differing views are')} not shown.`,
-    agreedHidden: (count: number) => `${plural(count, 'node', 'nodes')} without differences not shown.`,
+    agreedHidden: (count: number) => `${plural(count, 'node')} without differences not shown.`,
     self: 'itself',
     unknownNode: 'does not know it',
     noAnswer: 'no answer',
@@ -81,7 +82,7 @@ export const topologyInsightEn = {
     pause: 'Pause',
     opened: 'Connection opened',
     nothing: 'No changes yet. Failovers, moved slots and nodes that join or leave will appear here.',
-    changes: (count: number) => plural(count, 'change', 'changes'),
+    changes: (count: number) => plural(count, 'change'),
     marks: {
       trouble: 'problem',
       promotion: 'new primary',
@@ -157,7 +158,7 @@ export const topologyInsightEn = {
     cpu: (micros: string) => `${micros} µs/s`,
     traffic: (bytes: string) => `${bytes}/s`,
     moving: (from: string, to: string) => `Migrating from ${from} to ${to}`,
-    movingCount: (count: number) => `${plural(count, 'slot', 'slots')} migrating`,
+    movingCount: (count: number) => `${plural(count, 'slot')} migrating`,
     nothingChosenHint: 'Click a slot, or drag to select several. Double-click a slot or press Enter to see its keys.',
     showKeys: 'Show keys',
     readingKeys: 'Reading keys…',

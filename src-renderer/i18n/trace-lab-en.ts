@@ -1,6 +1,7 @@
+import { plural } from '../../src-main/shared/plural.ts'
+
 /* English: the key-slot lab, and the trace panel except for its list. */
 
-const plural = (count: number, one: string, many: string) => (count === 1 ? `1 ${one}` : `${count} ${many}`)
 
 export const traceLabEn = {
   traceView: {
@@ -14,7 +15,7 @@ export const traceLabEn = {
     anyNode: 'any node',
     export: 'Export…',
     exportTitle: 'Export traces',
-    exportLead: (count: number) => `${plural(count, 'trace', 'traces')}, filtered as in the list.`,
+    exportLead: (count: number) => `${plural(count, 'trace')}, filtered as in the list.`,
     format: 'Format',
     formats: { json: 'JSON', mermaid: 'Mermaid', text: 'Text' },
     save: 'Save file',
@@ -128,7 +129,7 @@ export const traceLabEn = {
     stepsLead:
       'CRC16 (XMODEM) starts at 0. For each byte: XOR it into the upper 8 bits, then shift left eight times. Whenever a 1 is shifted out, XOR with 0x1021.',
     stepsEnd: (crc: string, slot: number) => `${crc} mod 16384, which keeps the lower 14 bits, is slot ${slot}.`,
-    stepsMore: (count: number) => `…and ${plural(count, 'more byte', 'more bytes')}.`,
+    stepsMore: (count: number) => `…and ${plural(count, 'more byte')}.`,
     tagRules: {
       'no-brace': 'There is no { in the key, so the whole key is hashed.',
       'not-closed': 'There is no } after the {, so this is not a hash tag: the whole key is hashed.',
@@ -195,7 +196,7 @@ export const traceLabEn = {
       makeTable: 'Slot table',
       wrong: (wrong: string) => `${wrong} of 16,384 slots wrong`,
       right: 'All slots correct',
-      learned: (count: number) => `${plural(count, 'slot', 'slots')} learned from MOVED`,
+      learned: (count: number) => `${plural(count, 'slot')} learned from MOVED`,
       command: 'Command',
       send: 'Send',
       keepsOld:
@@ -217,7 +218,7 @@ export const traceLabEn = {
         finished: 'Finished. The target now owns the slot.',
         undone: 'Undone. Everything is as it was before.',
       },
-      keysAt: (count: number) => plural(count, 'key', 'keys'),
+      keysAt: (count: number) => plural(count, 'key'),
       stepNames: {
         open: 'Start migrating',
         'move-one': 'Move one key',
@@ -235,7 +236,7 @@ export const traceLabEn = {
       confirmTitle: (step: string, slot: number) => `${step}: slot ${slot}`,
       confirmLead: 'These commands will be sent to the sandbox:',
       confirm: 'Send',
-      sent: (count: number) => `${plural(count, 'command', 'commands')} sent`,
+      sent: (count: number) => `${plural(count, 'command')} sent`,
       tryKeys: 'Try',
       openWarning: 'Finish or undo the migration before you leave.',
     },

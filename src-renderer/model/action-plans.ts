@@ -9,7 +9,8 @@ import {
   slotsOf,
   type WantedChange,
 } from './action.ts'
-import { SLOT_COUNT, type SlotRange } from './slot-ranges.ts'
+import { SLOT_COUNT } from '../../src-main/shared/key-slot.ts'
+import type { SlotRange } from '../../src-main/shared/slots.ts'
 
 /* Each action with its plan, or with the reason why there can't be one. */
 

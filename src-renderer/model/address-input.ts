@@ -7,16 +7,12 @@ import {
   URL_START,
   type UrlSettings,
 } from '../../src-main/contract/server-url.ts'
-
-interface Address {
-  readonly host: string
-  readonly port: number
-}
+import type { NodeAddress } from '../../src-main/shared/address.ts'
 
 /** What the address field says about a server. */
-export interface AddressInput extends Address, UrlSettings {
+export interface AddressInput extends NodeAddress, UrlSettings {
   /** The other addresses, if several were given. */
-  readonly more?: readonly Address[]
+  readonly more?: readonly NodeAddress[]
   /** The names of the parts of a URL that change nothing here. */
   readonly unused?: readonly string[]
 }
@@ -50,7 +46,7 @@ export function parseAddressInput(text: string): AddressInput | undefined {
  * Every address in a list that is separated by commas or blanks, however long it is.
  * @returns undefined if one of them is no address, or is a URL that says more than an address: that would be lost
  */
-export function parseAddressList(text: string): Address[] | undefined {
+export function parseAddressList(text: string): NodeAddress[] | undefined {
   const read = (text.match(ONE) ?? [])
     .flatMap((part) => part.trim().split(/(?<=\d)[\s;；]+/))
     .filter((part) => part !== '')
@@ -59,7 +55,7 @@ export function parseAddressList(text: string): Address[] | undefined {
 }
 
 /** Exactly one address, and nothing else. */
-export function parseAddress(text: string): Address | undefined {
+export function parseAddress(text: string): NodeAddress | undefined {
   const input = parseAddressInput(text)
   if (input === undefined) return undefined
   const { host, port, db = 0, ...rest } = input

@@ -1,10 +1,11 @@
 import type { Shard, TopologyNode } from '../../src-main/contract/model.ts'
+import { formatAddress } from '../../src-main/shared/address.ts'
 import { type Action, isGone, isWell, type Scene } from './action.ts'
 import { sandboxActions } from './actions.ts'
 import { addReplica, failover, handOver, plan, rebalance, removeNode, replicate } from './action-plans.ts'
 import { create, isBlank } from './jobs.ts'
 import { slotMoves } from './slot-moves.ts'
-import { SLOT_COUNT } from './slot-ranges.ts'
+import { SLOT_COUNT } from '../../src-main/shared/key-slot.ts'
 
 export type AdviceName =
   | 'blank'
@@ -114,7 +115,7 @@ function brokenReplicas(scene: AdviceScene): Advice[] {
         node.role === 'replica' && node.trouble?.kind === 'link-down' && !isLost(nodes.get(node.primaryId ?? '')),
     )
     .map((node) =>
-      advice('replica-behind', `${node.host}:${node.port}`, [
+      advice('replica-behind', formatAddress(node), [
         { name: 'terminal', act: { do: 'terminal', node: { host: node.host, port: node.port } } },
         sandboxActions(node, scene).find(({ name }) => name === 'sandbox-restart'),
       ]),
@@ -161,7 +162,7 @@ function unevenSlots(scene: AdviceScene): Advice[] {
   const primary = nodes.get(empty?.primaryId ?? '')
   if (primary !== undefined)
     return [
-      advice('no-slots', `${primary.host}:${primary.port}`, [
+      advice('no-slots', formatAddress(primary), [
         { name: 'take-slots', act: plan({ kind: 'rebalance', useEmptyPrimaries: true }) },
         replicate(primary, scene),
         removeNode(primary, scene),

@@ -1,6 +1,7 @@
 import type { BelievedTable, Topology } from '../../src-main/contract/model.ts'
-import { formatAddress } from './shard-groups.ts'
-import { SLOT_COUNT, type SlotRange, uncoveredRanges } from './slot-ranges.ts'
+import { displayAddress } from '../../src-main/shared/address.ts'
+import { SLOT_COUNT } from '../../src-main/shared/key-slot.ts'
+import { type SlotRange, uncoveredRanges } from '../../src-main/shared/slots.ts'
 
 /** How many slots of a client's slot table are wrong. This changes even if the table does not, because slots move in the cluster. */
 export function wrongSlotCount(
@@ -9,13 +10,13 @@ export function wrongSlotCount(
 ): number {
   const owned = shards.flatMap(({ primaryId, slotRanges }) => {
     const primary = nodes.find(({ nodeId }) => nodeId === primaryId)
-    return slotRanges.map((range) => ({ range, owner: primary && formatAddress(primary) }))
+    return slotRanges.map((range) => ({ range, owner: primary && displayAddress(primary) }))
   })
   const unowned = uncoveredRanges(owned.map(({ range }) => range)).map((range) => ({ range, owner: undefined }))
   const truth = [...owned, ...unowned]
   const right = ranges.flatMap(({ first, last, node }) =>
     truth
-      .filter(({ owner }) => owner === (node && formatAddress(node)))
+      .filter(({ owner }) => owner === (node && displayAddress(node)))
       .map(({ range }) => overlap([first, last], range)),
   )
   return SLOT_COUNT - right.reduce((sum, count) => sum + count, 0)

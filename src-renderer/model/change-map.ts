@@ -1,8 +1,9 @@
 import type { Topology } from '../../src-main/contract/model.ts'
 import type { ChangePreview } from '../../src-main/contract/trib.ts'
-import { formatAddress } from './shard-groups.ts'
+import { displayAddress } from '../../src-main/shared/address.ts'
 import { slotOwners } from './slot-colors.ts'
-import { countSlots, SLOT_COUNT } from './slot-ranges.ts'
+import { countSlots } from '../../src-main/shared/slots.ts'
+import { SLOT_COUNT } from '../../src-main/shared/key-slot.ts'
 
 /** A primary before and after a change. */
 export interface Holder {
@@ -36,7 +37,7 @@ export function changeMap(
   }
   const addresses = new Map([
     ...planned.map(({ nodeId, address }) => [nodeId, address] as const),
-    ...nodes.map((node) => [node.nodeId, formatAddress(node)] as const),
+    ...nodes.map((node) => [node.nodeId, displayAddress(node)] as const),
   ])
   const nextColor = shards.reduce((most, { colorIndex }) => Math.max(most, colorIndex), -1) + 1
   const [counts, countsAfter] = [before, after].map((owners) => countsOf(owners, indexes.size)) as [number[], number[]]

@@ -2,7 +2,7 @@ import type { CallArgument } from '../../src-main/contract/contract.ts'
 import type { SavedConnection } from '../../src-main/contract/connections.ts'
 import type { Environment } from '../../src-main/contract/model.ts'
 import { type AddressInput, parseAddress, parseAddressInput } from './address-input.ts'
-import { formatAddress } from './shard-groups.ts'
+import { displayAddress } from '../../src-main/shared/address.ts'
 import { cliCommand } from './shell-command.ts'
 
 export type ConnectionDraft = CallArgument<'connection.open'>
@@ -87,7 +87,7 @@ export function fieldsOf(saved: SavedConnection): ConnectFields {
   return {
     ...NEW_CONNECTION,
     profileId: saved.profileId,
-    address: saved.seeds.map(formatAddress).join(', '),
+    address: saved.seeds.map(displayAddress).join(', '),
     name: saved.name ?? '',
     username: saved.username ?? '',
     db: String(saved.db ?? ''),
@@ -104,13 +104,13 @@ export function fieldsOf(saved: SavedConnection): ConnectFields {
     servername: tls?.servername ?? '',
     skipVerify: tls?.skipVerify ?? false,
     useTunnel: tunnel !== undefined,
-    sshTarget: tunnel === undefined ? '' : `${tunnel.username}@${formatAddress(tunnel)}`,
+    sshTarget: tunnel === undefined ? '' : `${tunnel.username}@${displayAddress(tunnel)}`,
     sshKeyFile: tunnel?.keyFile ?? '',
     useAgent: tunnel?.useAgent ?? false,
     hostKey: tunnel?.hostKey ?? '',
     natMap: saved.natMap.map(({ announced, actual, nodeId }) => ({
-      announced: formatAddress(announced),
-      actual: formatAddress(actual),
+      announced: displayAddress(announced),
+      actual: displayAddress(actual),
       nodeId: nodeId ?? '',
     })),
   }

@@ -3,7 +3,7 @@ import type { ConnectionInfo, SandboxInfo, Topology, TopologyNode } from '../../
 import { type Scene, sceneOf } from './action.ts'
 import { adviceFor } from './advice.ts'
 import { healthLook } from './node-health.ts'
-import { formatAddress } from './shard-groups.ts'
+import { displayAddress } from '../../src-main/shared/address.ts'
 import { slotMoves } from './slot-moves.ts'
 
 export type AlertKind =
@@ -56,7 +56,7 @@ function alert(
   node?: Pick<TopologyNode, 'nodeId' | 'host' | 'port'>,
   value = 1,
 ): Alert {
-  return { kind, tone, node: node && { nodeId: node.nodeId, address: formatAddress(node) }, value }
+  return { kind, tone, node: node && { nodeId: node.nodeId, address: displayAddress(node) }, value }
 }
 
 function topologyAlerts(scene: Scene): Alert[] {

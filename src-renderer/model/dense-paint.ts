@@ -9,7 +9,7 @@ import {
 } from './dense-layout.ts'
 import { type Box, centreOf, type Point } from './geometry.ts'
 import { healthLook } from './node-health.ts'
-import { formatAddress } from './shard-groups.ts'
+import { displayAddress } from '../../src-main/shared/address.ts'
 import { clipText, shortenLeft } from './text-width.ts'
 import type { Size } from './slot-grid.ts'
 
@@ -145,7 +145,7 @@ function paintWords(
   ctx.fillStyle = color
   ctx.font = `${part.isPrimary ? 600 : 400} 12px ${ink.mono}`
   const room = box.width - 28 - letter.length * 7.4
-  const full = formatAddress(node)
+  const full = displayAddress(node)
   ctx.fillText(letter + (full.length * 7.4 <= room ? full : shortenLeft(full, room)), box.x + 8, y)
   if (!hasTwoLines) return
   ctx.font = `12px ${ink.sans}`

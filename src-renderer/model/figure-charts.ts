@@ -1,5 +1,5 @@
 import type { Measure } from './figure-rounds.ts'
-import { formatBytes, formatClock, formatCount, formatShare } from './quantities.ts'
+import { formatBytes, formatClock, formatCount, formatShare } from '../../src-main/shared/format.ts'
 
 export type ChartId = 'ops' | 'memory' | 'clients' | 'hits' | 'lag' | 'cpu' | 'network' | 'evictions'
 

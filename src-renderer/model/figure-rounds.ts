@@ -1,4 +1,5 @@
 import type { FigureHistory, NodeFigures } from '../../src-main/contract/figures.ts'
+import { formatAddress } from '../../src-main/shared/address.ts'
 import type { TimeRange } from './time-chart.ts'
 
 /* The history of figures as the page keeps it, and the lines that are drawn of it. */
@@ -25,10 +26,6 @@ export interface Measure {
 const KEPT_MS = 3_600_000
 const SHORTEST_RANGE_MS = 60_000
 
-export function addressOf({ host, port }: { readonly host: string; readonly port: number }): string {
-  return `${host}:${port}`
-}
-
 /** The known rounds with those of an answer, which replace all from their time on. */
 export function withRounds(
   known: readonly KeptRound[],
@@ -36,7 +33,7 @@ export function withRounds(
 ): readonly KeptRound[] {
   const [first, last] = [rounds[0], rounds.at(-1)]
   if (first === undefined || last === undefined) return known
-  const addresses = nodes.map(({ node }) => addressOf(node))
+  const addresses = nodes.map(({ node }) => formatAddress(node))
   const before = known.at(-1)?.places
   const places =
     before?.size === addresses.length && addresses.every((address, place) => before.get(address) === place)

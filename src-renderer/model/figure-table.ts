@@ -1,6 +1,6 @@
 import type { NodeReport, SheetCell } from '../../src-main/contract/figures.ts'
 import type { NodeLabel } from '../../src-main/contract/model.ts'
-import { addressOf } from './figure-rounds.ts'
+import { formatAddress } from '../../src-main/shared/address.ts'
 
 /* Tables of figures: one description of a column serves showing, sorting, filtering and saving. */
 
@@ -77,7 +77,7 @@ function sortKey<R>(column: Column<R>, row: R): number | string | undefined {
   if (column.kind === 'nodes') return column.of(row).length
   if (column.kind !== 'node') return column.of(row)
   const node = column.of(row)
-  return `${(node.shard ?? '').length} ${node.shard} ${node.role} ${addressOf(node)}`
+  return `${(node.shard ?? '').length} ${node.shard} ${node.role} ${formatAddress(node)}`
 }
 
 /** The rows of one node, or of all, that have `wanted` in one of their texts. */
@@ -95,7 +95,7 @@ export function matchingRows<R>(
   const hasNode = (row: R): boolean =>
     columns.some((column) =>
       (column.kind === 'node' ? [column.of(row)] : column.kind === 'nodes' ? column.of(row) : []).some(
-        (node) => addressOf(node) === address,
+        (node) => formatAddress(node) === address,
       ),
     )
   return rows.filter((row) => (wanted === '' || hasText(row)) && (address === '' || hasNode(row)))
@@ -128,7 +128,7 @@ export function sheetRemark<R>(
 ): SheetCell[] {
   const cells = columns.flatMap((column): SheetCell[] => {
     if (column.kind === 'node') return node === undefined ? [null, null, null] : nodeCells(node, words)
-    return [column.kind === 'nodes' && node !== undefined ? addressOf(node) : null]
+    return [column.kind === 'nodes' && node !== undefined ? formatAddress(node) : null]
   })
   return [...cells, remark]
 }
@@ -138,7 +138,7 @@ function sheetCells<R>(column: Column<R>, row: R, words: SheetWords): SheetCell[
     case 'node':
       return nodeCells(column.of(row), words)
     case 'nodes':
-      return [column.of(row).map(addressOf).join(' ')]
+      return [column.of(row).map(formatAddress).join(' ')]
     case 'time': {
       const atMs = column.of(row)
       return [atMs === undefined ? null : new Date(atMs).toISOString()]
@@ -151,5 +151,5 @@ function sheetCells<R>(column: Column<R>, row: R, words: SheetWords): SheetCell[
 }
 
 function nodeCells(node: NodeLabel, words: SheetWords): SheetCell[] {
-  return [addressOf(node), node.shard ?? null, words.roles[node.role]]
+  return [formatAddress(node), node.shard ?? null, words.roles[node.role]]
 }

@@ -1,5 +1,5 @@
 import type { NewsKind, PacketType } from '../../src-main/contract/gossip.ts'
-import { formatBytes } from './quantities.ts'
+import { formatBytes } from '../../src-main/shared/format.ts'
 
 /** As cluster.h names them, in the order in which the inspector lists them. They are the same in all languages. */
 export const PACKET_NAMES: Readonly<Record<PacketType, string>> = {

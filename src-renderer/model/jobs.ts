@@ -2,7 +2,7 @@ import type { NodeAddress } from '../../src-main/contract/model.ts'
 import type { ChangePreview } from '../../src-main/contract/trib.ts'
 import { plan } from './action-plans.ts'
 import type { Action, Scene, WantedChange } from './action.ts'
-import type { SlotRange } from './slot-ranges.ts'
+import type { SlotRange } from '../../src-main/shared/slots.ts'
 
 /* Jobs for a whole cluster: creating it, and bringing keys in or out. */
 

@@ -1,5 +1,5 @@
 import type { Shard, TopologyNode } from '../../src-main/contract/model.ts'
-import { formatAddress } from './shard-groups.ts'
+import { displayAddress } from '../../src-main/shared/address.ts'
 
 /** The search for nodes in a large cluster. */
 export interface NodeFilter {
@@ -16,6 +16,6 @@ export function nodeFits(node: TopologyNode, shard: Shard | undefined, { text, t
     .filter((word) => word !== '')
   if (words.length === 0) return true
   const letter = shard?.letter.toLowerCase()
-  const told = `${formatAddress(node)} ${node.hostname} ${node.nodeId} ${node.role} ${node.health}`.toLowerCase()
+  const told = `${displayAddress(node)} ${node.hostname} ${node.nodeId} ${node.role} ${node.health}`.toLowerCase()
   return words.every((word) => word === letter || (word.length > 1 && told.includes(word)))
 }

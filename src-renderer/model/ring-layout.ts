@@ -11,7 +11,7 @@ import {
 } from './geometry.ts'
 import { placeShard, ROOMY, shardHeight } from './shard-box.ts'
 import type { ShardGroup } from './shard-groups.ts'
-import { SLOT_COUNT } from './slot-ranges.ts'
+import { SLOT_COUNT } from '../../src-main/shared/key-slot.ts'
 import type { RingArc, ShardBox, SlotRing, Spoke, TopologyLayout } from './topology-layout.ts'
 
 const MAX_SHARDS = 8

@@ -81,11 +81,6 @@ export function nodeAt(
   )
 }
 
-/** `host:port`, with brackets around an IPv6 address. */
-export function formatAddress(address: { readonly host: string; readonly port: number }): string {
-  return address.host.includes(':') ? `[${address.host}]:${address.port}` : `${address.host}:${address.port}`
-}
-
 function byLetter(a: Shard, b: Shard): number {
   return a.letter.length - b.letter.length || (a.letter < b.letter ? -1 : 1)
 }

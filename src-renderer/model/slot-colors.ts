@@ -1,6 +1,6 @@
 import type { Topology } from '../../src-main/contract/model.ts'
 import { SHARD_COLOR_COUNT } from './shard-colors.ts'
-import { SLOT_COUNT } from './slot-ranges.ts'
+import { SLOT_COUNT } from '../../src-main/shared/key-slot.ts'
 
 export type Rgb = readonly [red: number, green: number, blue: number]
 

@@ -1,6 +1,6 @@
 import type { Shard, Topology } from '../../src-main/contract/model.ts'
 import { slotMoves } from './slot-moves.ts'
-import type { SlotRange } from './slot-ranges.ts'
+import type { SlotRange } from '../../src-main/shared/slots.ts'
 
 /** The slots of a selection that belong to one owner. */
 export interface OwnerPart {

@@ -1,5 +1,6 @@
 import type { Box, Point } from './geometry.ts'
-import { SLOT_COUNT, type SlotRange } from './slot-ranges.ts'
+import { SLOT_COUNT } from '../../src-main/shared/key-slot.ts'
+import type { SlotRange } from '../../src-main/shared/slots.ts'
 
 /* The 128 x 128 grid of all slots. Slot 0 is at the top left, and slots run row by row. */
 

@@ -9,7 +9,6 @@ import {
   type Point,
   straightPath,
 } from './geometry.ts'
-import type { SlotRange } from './slot-ranges.ts'
 import type { TopologyLayout } from './topology-layout.ts'
 
 /** Open slots that move from one node to another. */
@@ -40,17 +39,6 @@ export function slotMoves(topology: Topology): SlotMove[] {
     slots: [...each.out.union(each.in)].sort((a, b) => a - b),
     bothEnds: each.out.symmetricDifference(each.in).size === 0,
   }))
-}
-
-/** Joins consecutive slots into ranges. @param slots ascending, without duplicates */
-export function slotsAsRanges(slots: readonly number[]): SlotRange[] {
-  const ranges: [number, number][] = []
-  for (const slot of slots) {
-    const last = ranges.at(-1)
-    if (last !== undefined && last[1] === slot - 1) last[1] = slot
-    else ranges.push([slot, slot])
-  }
-  return ranges
 }
 
 export interface MoveEdge extends SlotMove {

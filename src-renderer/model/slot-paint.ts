@@ -1,6 +1,7 @@
 import type { OpenSlot } from './slot-facts.ts'
 import { cellBox, GRID_COLUMNS, type GridView, rangeOutline, type Size } from './slot-grid.ts'
-import { SLOT_COUNT, type SlotRange } from './slot-ranges.ts'
+import { SLOT_COUNT } from '../../src-main/shared/key-slot.ts'
+import type { SlotRange } from '../../src-main/shared/slots.ts'
 
 /** The CSS colours of what is drawn over the slots. */
 export interface SlotInk {

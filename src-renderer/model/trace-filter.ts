@@ -1,5 +1,5 @@
 import type { CommandTrace, Hop } from '../../src-main/contract/model.ts'
-import { formatAddress } from './shard-groups.ts'
+import { displayAddress } from '../../src-main/shared/address.ts'
 import { parseTraceQuery, type TraceQuery } from './trace-query.ts'
 import { hasFailed, replyLabel, wasRedirected } from './trace-story.ts'
 
@@ -30,12 +30,12 @@ function fits(trace: CommandTrace, { words, slot, node, key, minMs }: TraceQuery
 }
 
 function isAt(hop: Hop, wanted: string): boolean {
-  return hop.shard?.toLowerCase() === wanted || formatAddress(hop.node).includes(wanted)
+  return hop.shard?.toLowerCase() === wanted || displayAddress(hop.node).includes(wanted)
 }
 
 function mentions(trace: CommandTrace, wanted: string): boolean {
   if (trace.command.toLowerCase().includes(wanted) || String(trace.slot ?? '').includes(wanted)) return true
   return trace.hops.some(
-    (hop) => replyLabel(hop.reply).toLowerCase().includes(wanted) || formatAddress(hop.node).includes(wanted),
+    (hop) => replyLabel(hop.reply).toLowerCase().includes(wanted) || displayAddress(hop.node).includes(wanted),
   )
 }

@@ -1,5 +1,5 @@
 import type { CommandTrace, Hop, Topology } from '../../src-main/contract/model.ts'
-import { formatAddress } from './shard-groups.ts'
+import { displayAddress } from '../../src-main/shared/address.ts'
 import {
   endsServer,
   type Place,
@@ -44,7 +44,7 @@ export function sequenceOf(trace: CommandTrace, topology: Topology | undefined):
   const lanes: Place[] = []
   const laneByAddress = new Map<string, number>()
   const laneOf = (place: Place): number => {
-    const address = formatAddress(place.address)
+    const address = displayAddress(place.address)
     const known = laneByAddress.get(address)
     if (known !== undefined) return known
     laneByAddress.set(address, lanes.length)

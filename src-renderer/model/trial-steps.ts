@@ -1,6 +1,6 @@
 import type { CommandTrace, NodeAddress, Topology, TopologyNode } from '../../src-main/contract/model.ts'
 import { majorityOf } from './sentinel-look.ts'
-import { formatAddress } from './shard-groups.ts'
+import { displayAddress } from '../../src-main/shared/address.ts'
 import { type Scene, sentinelsIn, serverAt } from './trial-scene.ts'
 import type { Step, TrialFacts } from './trial-step.ts'
 
@@ -216,14 +216,14 @@ export function quorumSteps({ primary, group }: Scene): Steps {
     new Set(
       sentinelsIn(topology, group?.name)
         .filter(({ opinion }) => opinion !== undefined)
-        .map(formatAddress),
+        .map(displayAddress),
     )
   return [
     ...stopped.map((sentinel): TrialStep => ({
       id: 'stopSentinel',
       at: { host: sentinel.host, port: sentinel.port },
       command: 'SHUTDOWN',
-      isDone: ({ topology }) => !answering(topology).has(formatAddress(sentinel)),
+      isDone: ({ topology }) => !answering(topology).has(displayAddress(sentinel)),
     })),
     {
       id: 'hangAlone',
@@ -242,7 +242,7 @@ export function quorumSteps({ primary, group }: Scene): Steps {
       at: undefined,
       command: undefined,
       stopped,
-      isDone: ({ topology }) => stopped.every((sentinel) => answering(topology).has(formatAddress(sentinel))),
+      isDone: ({ topology }) => stopped.every((sentinel) => answering(topology).has(displayAddress(sentinel))),
     },
   ]
 }

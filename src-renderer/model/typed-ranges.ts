@@ -1,4 +1,5 @@
-import { SLOT_COUNT, type SlotRange } from './slot-ranges.ts'
+import { SLOT_COUNT } from '../../src-main/shared/key-slot.ts'
+import type { SlotRange } from '../../src-main/shared/slots.ts'
 
 /** Reads ranges of slots as people type or copy them: `0-99, 300`. @returns undefined if it is something else */
 export function readSlotRanges(text: string): SlotRange[] | undefined {

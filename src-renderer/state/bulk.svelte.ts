@@ -1,7 +1,7 @@
 import type { BulkOrder, BulkPreview, JobReport, NodeMemory, Problem } from '../../src-main/contract/bulk.ts'
 import type { ErrorCode, Result } from '../../src-main/contract/errors.ts'
 import type { KeyFilter } from '../../src-main/contract/model.ts'
-import { formatCount } from '../model/quantities.ts'
+import { formatCount } from '../../src-main/shared/format.ts'
 import type { KeyspaceAddress } from './connections.svelte.ts'
 import type { Surroundings } from './surroundings.ts'
 

@@ -1,6 +1,6 @@
 import type { ChangeInfo } from '../../src-main/contract/trib.ts'
 import type { Messages } from '../i18n/en.ts'
-import { formatDuration } from '../model/quantities.ts'
+import { formatDuration } from '../../src-main/shared/format.ts'
 import type { Connections } from './connections.svelte.ts'
 import type { Notices } from './notices.svelte.ts'
 

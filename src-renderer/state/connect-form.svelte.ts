@@ -1,6 +1,7 @@
 import type { SavedConnection } from '../../src-main/contract/connections.ts'
 import type { Result } from '../../src-main/contract/errors.ts'
 import type { ConnectionInfo, ConnectionReport, NatProposal } from '../../src-main/contract/model.ts'
+import { displayAddress } from '../../src-main/shared/address.ts'
 import type { Bridge } from '../bridge.ts'
 import type { ConnectStart } from './layout.svelte.ts'
 import {
@@ -65,8 +66,8 @@ export class ConnectForm {
   /** Adds the addresses that the probe has found to the address map, each bound to the node that answered there. */
   takeFound(): void {
     const rows = this.found.map(({ announced, actual, nodeId }) => ({
-      announced: addressText(announced),
-      actual: addressText(actual!),
+      announced: displayAddress(announced),
+      actual: displayAddress(actual!),
       nodeId,
     }))
     const kept = this.fields.natMap.filter((row) => !rows.some(({ announced }) => announced === row.announced))
@@ -96,8 +97,4 @@ export class ConnectForm {
     this.failure = result
     return undefined
   }
-}
-
-function addressText({ host, port }: { readonly host: string; readonly port: number }): string {
-  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
 }

@@ -2,7 +2,8 @@ import { SvelteSet } from 'svelte/reactivity'
 import type { Result } from '../../src-main/contract/errors.ts'
 import type { FigureHistory } from '../../src-main/contract/figures.ts'
 import type { Bridge } from '../bridge.ts'
-import { addressOf, nearestRound, rangeOf, withRounds, type KeptRound } from '../model/figure-rounds.ts'
+import { formatAddress } from '../../src-main/shared/address.ts'
+import { nearestRound, rangeOf, withRounds, type KeptRound } from '../model/figure-rounds.ts'
 
 export const SPANS_MS = [60_000, 300_000, 900_000, 3_600_000] as const
 export const ROLE_CHOICES = ['all', 'primary', 'replica'] as const
@@ -31,7 +32,7 @@ export class FigureCharts {
   readonly range = $derived(rangeOf(this.seen.rounds, this.spanMs))
   readonly rounds = $derived(this.seen.rounds.filter(({ atMs }) => atMs >= this.range.fromMs))
   readonly listed = $derived(this.seen.nodes.filter(({ node }) => this.role === 'all' || node.role === this.role))
-  readonly drawn = $derived(this.listed.map(({ node }) => node).filter((node) => !this.hidden.has(addressOf(node))))
+  readonly drawn = $derived(this.listed.map(({ node }) => node).filter((node) => !this.hidden.has(formatAddress(node))))
   /** Undefined while the newest figures are shown. */
   readonly cursor = $derived.by(() => {
     const atMs = this.pointedMs ?? this.pinnedMs

@@ -2,7 +2,7 @@ import type { Result } from '../../src-main/contract/errors.ts'
 import type { SlotKeys, SlotLoads, SlotMetric } from '../../src-main/contract/model.ts'
 import type { Bridge } from '../bridge.ts'
 import { slotOrKey } from '../model/slot-grid.ts'
-import type { SlotRange } from '../model/slot-ranges.ts'
+import type { SlotRange } from '../../src-main/shared/slots.ts'
 import { recall, remember } from './remembered.ts'
 
 export const SHADINGS = ['owner', 'keys', 'memory', 'cpu', 'traffic'] as const

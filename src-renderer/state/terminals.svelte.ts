@@ -1,7 +1,7 @@
 import type { Bridge } from '../bridge.ts'
 import type { Result } from '../../src-main/contract/errors.ts'
 import type { ConnectionInfo } from '../../src-main/contract/model.ts'
-import { formatAddress } from '../model/shard-groups.ts'
+import { displayAddress } from '../../src-main/shared/address.ts'
 import type { LanguageTag } from './language.svelte.ts'
 import { Typists } from './typing.ts'
 import { SessionWires, type TerminalScreen } from './session-wires.ts'
@@ -55,7 +55,7 @@ export class Terminals {
 
   /** Opens a tab. Its session starts once the screen knows its size. */
   open(connection: ConnectionInfo, node?: NodeTarget, follows?: string, db?: number): void {
-    const label = node === undefined ? (follows ?? connection.name) : formatAddress(node)
+    const label = node === undefined ? (follows ?? connection.name) : displayAddress(node)
     const tab = {
       tabId: this.#nextTabId++,
       connectionId: connection.connectionId,

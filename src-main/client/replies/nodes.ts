@@ -1,5 +1,6 @@
 import { asciiTrim } from '../../shared/ascii.ts'
 import type { NodeAddress } from '../../shared/address.ts'
+import { type SlotRange, LAST_SLOT } from '../../shared/slots.ts'
 
 /** One line of CLUSTER NODES. Keeps unknown flags and skips unknown fields. */
 export interface ClusterNodeLine {
@@ -19,12 +20,11 @@ export interface ClusterNodeLine {
   readonly configEpoch: string
   readonly linkState: 'connected' | 'disconnected'
   /** Inclusive ranges in the order given. */
-  readonly slotRanges: readonly (readonly [number, number])[]
+  readonly slotRanges: readonly SlotRange[]
   readonly migrating: readonly { readonly slot: number; readonly toNodeId: string }[]
   readonly importing: readonly { readonly slot: number; readonly fromNodeId: string }[]
 }
 
-const LAST_SLOT = 16383
 /** NET_HOST_STR_LEN: no node stores a longer host name. */
 const MOST_HOST_CHARS = 255
 
@@ -72,7 +72,7 @@ function parseEndpoint(endpoint: string): { address: NodeAddress; busPort: numbe
 }
 
 function parseSlots(fields: readonly string[]): Pick<ClusterNodeLine, 'slotRanges' | 'migrating' | 'importing'> {
-  const slotRanges: (readonly [number, number])[] = []
+  const slotRanges: SlotRange[] = []
   const migrating: { slot: number; toNodeId: string }[] = []
   const importing: { slot: number; fromNodeId: string }[] = []
   for (const field of fields) {
@@ -90,8 +90,4 @@ function parseSlots(fields: readonly string[]): Pick<ClusterNodeLine, 'slotRange
     if (first <= last && last <= LAST_SLOT) slotRanges.push([first, last])
   }
   return { slotRanges, migrating, importing }
-}
-
-export function countSlots(ranges: readonly (readonly [number, number])[]): number {
-  return ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0)
 }

@@ -1,5 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
-import { type SlotSpan, spanText } from './slot-spans.ts'
+import type { SlotRange } from '../../shared/slots.ts'
+import { spanText } from './slot-spans.ts'
 
 /** Whether this node is the source (`export`) or the target (`import`) of a migration. */
 export type MigrationRole = 'export' | 'import'
@@ -29,7 +30,7 @@ export interface MigrationJob {
   /** 40 hexadecimal characters, the same at the source and the target. */
   readonly name: Bytes
   readonly role: MigrationRole
-  readonly spans: readonly SlotSpan[]
+  readonly spans: readonly SlotRange[]
   sourceId: string
   readonly targetId: string
   /**

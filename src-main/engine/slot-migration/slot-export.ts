@@ -1,7 +1,8 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { MigrationSession } from './migration-session.ts'
 import { SlotSender } from './slot-sender.ts'
-import { slotsOfSpans, spanArguments, spansHave } from './slot-spans.ts'
+import { slotsOf, rangesHave } from '../../shared/slots.ts'
+import { spanArguments } from './slot-spans.ts'
 
 /** The snapshot waits while more than this is unsent. */
 const SEND_AHEAD_BYTES = 1024 * 1024
@@ -47,7 +48,7 @@ export class SlotExport extends MigrationSession {
 
   /** A command has changed a slot. `args` is the command as replicas get it. */
   changed(slot: number, args: readonly Bytes[]): void {
-    if (!this.isActive || !spansHave(this.job.spans, slot)) return
+    if (!this.isActive || !rangesHave(this.job.spans, slot)) return
     if (this.job.state !== 'granted') return this.sender?.changed(slot, args)
     // After the grant, the target takes over without reading any further changes. The deletes that follow once it owns the slot are expected.
     if (this.owns(slot))
@@ -60,7 +61,7 @@ export class SlotExport extends MigrationSession {
   /** The owner of some slot has changed. */
   ownershipChanged(): void {
     if (!this.isActive) return
-    const slots = slotsOfSpans(this.job.spans)
+    const slots = slotsOf(this.job.spans)
     const { core } = this.deps.cluster
     if (this.job.state === 'granted' && slots.every((slot) => core.slotOwner(slot)?.id === this.job.targetId))
       return this.end('success')

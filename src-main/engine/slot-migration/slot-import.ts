@@ -2,7 +2,8 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { isReplica } from '../cluster/node.ts'
 import { requestBytes } from '../../resp/request-bytes.ts'
 import { MigrationSession } from './migration-session.ts'
-import { slotsOfSpans, spanArguments } from './slot-spans.ts'
+import { slotsOf } from '../../shared/slots.ts'
+import { spanArguments } from './slot-spans.ts'
 import { StagedSlots } from './staged-slots.ts'
 
 /** How long after the grant we may still claim the slots. The source pauses its writes for longer than this, so that none can be lost. */
@@ -86,7 +87,7 @@ export class SlotImport extends MigrationSession {
     const { core } = this.deps.cluster
     return (
       !isReplica(core.myself) &&
-      slotsOfSpans(this.job.spans).every((slot) => core.slotOwner(slot)?.id === this.job.sourceId)
+      slotsOf(this.job.spans).every((slot) => core.slotOwner(slot)?.id === this.job.sourceId)
     )
   }
 
@@ -99,7 +100,7 @@ export class SlotImport extends MigrationSession {
     staged.adopt()
     const reply = this.isLate
       ? undefined
-      : cluster.admin({ kind: 'take-over-slots', slots: slotsOfSpans(this.job.spans), sourceId: this.job.sourceId })
+      : cluster.admin({ kind: 'take-over-slots', slots: slotsOf(this.job.spans), sourceId: this.job.sourceId })
     if (reply?.ok === true) return this.end('success')
     staged.dropServed()
     this.giveUp(reply === undefined ? 'Slots could not be taken over in time' : reply.error)

@@ -7,7 +7,7 @@ import type { MigratingNode } from './migrating-node.ts'
 import type { MigrationDeps, MigrationSession } from './migration-session.ts'
 import { SlotExport } from './slot-export.ts'
 import { SlotImport } from './slot-import.ts'
-import type { SlotSpan } from './slot-spans.ts'
+import type { SlotRange } from '../../shared/slots.ts'
 
 /** How many migrations are remembered after their end (cluster-slot-migration-log-max-len). */
 const LOG_LENGTH = 1000
@@ -16,7 +16,7 @@ const NAME_LENGTH = 40
 
 /** What a migration is about, whichever end starts it. */
 export interface MigrationRequest {
-  readonly spans: readonly SlotSpan[]
+  readonly spans: readonly SlotRange[]
   readonly sourceId: string
   readonly targetId: string
   /** Only set if the other end started the migration. */

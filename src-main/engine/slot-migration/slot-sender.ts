@@ -3,7 +3,7 @@ import { LongBytes } from '../long-bytes.ts'
 import type { KeyEntry } from '../keyspace/key-slots.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts'
 import { dumpPayloadBytes } from '../replication/rdb/dump-payload.ts'
-import { slotsOfSpans, type SlotSpan } from './slot-spans.ts'
+import { slotsOf, type SlotRange } from '../../shared/slots.ts'
 
 /** How many keys are written in one turn. Other clients wait a few milliseconds for that. */
 const KEYS_PER_STEP = 500
@@ -23,10 +23,10 @@ export class SlotSender {
   private current: { readonly slot: number; readonly left: Iterator<KeyEntry> } | undefined
   keyCount = 0
 
-  constructor(db: Keyspace, spans: readonly SlotSpan[], send: (bytes: Bytes) => void) {
+  constructor(db: Keyspace, spans: readonly SlotRange[], send: (bytes: Bytes) => void) {
     this.db = db
     this.send = send
-    this.waiting = slotsOfSpans(spans).reverse()
+    this.waiting = slotsOf(spans).reverse()
   }
 
   /** Writes keys for one turn. @returns true once the keys of all slots have been written */

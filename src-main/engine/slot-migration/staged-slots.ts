@@ -5,7 +5,7 @@ import { Keyspace } from '../keyspace/keyspace.ts'
 import { ReplyError } from '../reply-error.ts'
 import type { MigratingNode } from './migrating-node.ts'
 import { restoreArguments } from './slot-sender.ts'
-import { slotsOfSpans, type SlotSpan } from './slot-spans.ts'
+import { slotsOf, type SlotRange } from '../../shared/slots.ts'
 
 const UNOBSERVED = { expired: () => undefined, changed: () => undefined }
 
@@ -16,11 +16,11 @@ const UNOBSERVED = { expired: () => undefined, changed: () => undefined }
  */
 export class StagedSlots {
   private readonly node: MigratingNode
-  private readonly spans: readonly SlotSpan[]
+  private readonly spans: readonly SlotRange[]
   private readonly staged: Keyspace
   private readonly client: Client
 
-  constructor(node: MigratingNode, spans: readonly SlotSpan[]) {
+  constructor(node: MigratingNode, spans: readonly SlotRange[]) {
     this.node = node
     this.spans = spans
     this.staged = new Keyspace(node.datasetClock, UNOBSERVED, this.served.encodingLimits)
@@ -56,7 +56,7 @@ export class StagedSlots {
     const { node, served, staged } = this
     const isTold = node.replication.backlogState.isActive || node.config.boolean('appendonly')
     this.dropServed()
-    for (const slot of slotsOfSpans(this.spans)) {
+    for (const slot of slotsOf(this.spans)) {
       for (const entry of staged.slots.entriesIn(slot)) {
         const { key, value, expiresAtMs } = entry
         served.setFormed(key, value, staged.formOf(key))
@@ -69,7 +69,7 @@ export class StagedSlots {
   /** Deletes all keys of these slots from the served keyspace: strays, or keys that were adopted before the take-over failed. */
   dropServed(): void {
     const { node, served } = this
-    for (const slot of slotsOfSpans(this.spans)) {
+    for (const slot of slotsOf(this.spans)) {
       const keys = [...served.slots.keysIn(slot)]
       served.clearSlot(slot)
       for (const key of keys) node.propagate(0, ['DEL', key])

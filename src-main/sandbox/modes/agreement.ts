@@ -1,5 +1,6 @@
 import { SLOT_COUNT } from '../../shared/key-slot.ts'
-import { countSlots, parseClusterNodes, type ClusterNodeLine } from '../../client/replies/nodes.ts'
+import { countSlots } from '../../shared/slots.ts'
+import { parseClusterNodes, type ClusterNodeLine } from '../../client/replies/nodes.ts'
 import { parseInfoFields, infoFields } from '../../client/replies/info.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { replyBytes } from '../../resp/reply-value.ts'

@@ -4,6 +4,7 @@ import { fitted, padded } from '../tables/text-table.ts'
 import type { Answers, AnswerRow } from './answers.ts'
 import type { TargetNode } from './node-roll.ts'
 import { greatest } from '../../shared/extremes.ts'
+import { plural } from '../../shared/plural.ts'
 
 const ODD = '\x1b[33m'
 const DIM = '\x1b[90m'
@@ -77,7 +78,7 @@ function rowByRow(rows: readonly AnswerRow[], nodes: readonly TargetNode[]): str
 
 function footer({ rows, nodes }: Answers, hiddenCount: number): string {
   const differing = rows.filter(({ differs }) => differs).length
-  const count = nodes.length === 1 ? '1 node' : `${nodes.length} nodes`
+  const count = plural(nodes.length, 'node')
   const verdict =
     differing === 0
       ? 'the same answer'

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { hasOnlyExpiredFields } from '../../engine/replication/rdb/payload-facts.ts'
 import { TribRefusal } from '../refusal.ts'
-import { counted } from '../transcript/counted.ts'
+import { plural } from '../../shared/plural.ts'
 import { UNFINISHED, type KeyFile } from './backup-folder.ts'
 import { readSnapshot } from './snapshot-backup.ts'
 import { type KeyBatch, readStoredLine, type StoredKey } from './stored-key.ts'
@@ -54,6 +54,6 @@ export function livingKeys(
 /** The warning for the others. */
 export function expiredWords(keyCount: number, renewsTtl = false): string {
   if (renewsTtl)
-    return `Left out: ${counted(keyCount, 'key')} whose fields have all expired since the backup. --renew-ttl does not renew the fields of a hash.`
-  return `Left out: ${counted(keyCount, 'key')} that expired since the backup. --renew-ttl restores such keys, too.`
+    return `Left out: ${plural(keyCount, 'key')} whose fields have all expired since the backup. --renew-ttl does not renew the fields of a hash.`
+  return `Left out: ${plural(keyCount, 'key')} that expired since the backup. --renew-ttl restores such keys, too.`
 }

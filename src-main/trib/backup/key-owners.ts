@@ -3,7 +3,7 @@ import { keySlot } from '../../shared/key-slot.ts'
 import { replicasOf, type LoadedNode } from '../cluster-view.ts'
 import { SlotOwners } from '../import/slot-owners.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 

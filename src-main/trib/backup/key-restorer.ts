@@ -11,7 +11,7 @@ import { batchesOf, expiredWords, livingKeys } from './key-files.ts'
 import type { KeyOwners } from './key-owners.ts'
 import type { OverwrittenValues } from './overwritten-values.ts'
 import type { StoredKey } from './stored-key.ts'
-import { counted } from '../transcript/counted.ts'
+import { plural } from '../../shared/plural.ts'
 
 export interface RestoreChoices {
   readonly replace?: boolean | undefined
@@ -57,7 +57,7 @@ export class KeyRestorer {
   }
 
   get summary(): string {
-    return `${counted(this.keyCount, 'key')} restored, ${this.keptCount} already there and left alone.`
+    return `${plural(this.keyCount, 'key')} restored, ${this.keptCount} already there and left alone.`
   }
 
   private tellOthers(): void {
@@ -97,7 +97,7 @@ export class KeyRestorer {
       : 'Remove the cause first.'
     throw new TribRefusal('COMMAND_FAILED', [
       `[ERR] Node ${node.name} replied to RESTORE: ${refused.message}`,
-      `      ${counted(this.keyCount, 'key')} had been restored by then. ${advice}`,
+      `      ${plural(this.keyCount, 'key')} had been restored by then. ${advice}`,
     ])
   }
 }

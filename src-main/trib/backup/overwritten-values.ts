@@ -3,7 +3,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 import type { TribListener } from '../event.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { shellLine } from '../shell-line.ts'
-import { counted } from '../transcript/counted.ts'
+import { plural } from '../../shared/plural.ts'
 import type { TribNode } from '../trib-node.ts'
 import { keepAside, unusedFolder, usedFolders } from './keep-aside.ts'
 
@@ -65,7 +65,7 @@ export class OverwrittenValues {
     else if (this.saved.size > 0)
       this.onEvent({
         kind: 'note',
-        text: `${counted(this.saved.size, 'key')} overwritten. To bring the former values back: ${commands}`,
+        text: `${plural(this.saved.size, 'key')} overwritten. To bring the former values back: ${commands}`,
       })
   }
 

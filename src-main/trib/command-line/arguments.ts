@@ -3,7 +3,7 @@ import { givenCredentials, passwordOfEnvironment, type TlsSettings } from '../..
 import type { NodeAddress } from '../../shared/address.ts'
 import { didYouMean } from '../../shared/suggestion.ts'
 import { SLOT_COUNT } from '../../shared/key-slot.ts'
-import type { SlotRange } from '../plan/allocate-slots.ts'
+import type { SlotRange } from '../../shared/slots.ts'
 import { COMMON_OPTIONS, SOURCE_LOGIN, type OptionSpec } from './options.ts'
 import { readTlsSettings, UnreadableFile } from '../../client/transport/tls-files.ts'
 import {

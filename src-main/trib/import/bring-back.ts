@@ -1,6 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
-import { counted } from '../transcript/counted.ts'
+import { plural } from '../../shared/plural.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { briefPortions } from '../mover/brief-portions.ts'
 import { keySizes } from '../mover/key-sizes.ts'
@@ -103,7 +103,7 @@ export class BringBack {
       if (isSettled) absentCount += keys.length - (await present(source, keys)).length
     if (absentCount > 0)
       verification?.doubt(
-        `Neither ${source.name} nor the cluster has ${counted(absentCount, 'key')} that the import had moved. They have expired, or were deleted or lost.`,
+        `Neither ${source.name} nor the cluster has ${plural(absentCount, 'key')} that the import had moved. They have expired, or were deleted or lost.`,
       )
     await verification?.watchServer(source)
   }

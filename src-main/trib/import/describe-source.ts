@@ -12,7 +12,7 @@ import { weakerPersistenceWarning } from '../preflight/persistence.ts'
 import { noWayBackWarning, refusesDumpsOf } from '../preflight/readable.ts'
 import { fullNodeWarning } from '../preflight/room.ts'
 import { differentUsers } from '../preflight/users.ts'
-import { counted } from '../transcript/counted.ts'
+import { plural } from '../../shared/plural.ts'
 import type { NodeAccess } from '../../client/target.ts'
 import type { TribNode } from '../trib-node.ts'
 import { connectSource } from './import-source.ts'
@@ -76,7 +76,7 @@ interface SourceLook {
 
 /** Undefined if nothing would be overwritten. */
 export function overwriteQuestion(keyCount: number): string | undefined {
-  return keyCount === 0 ? undefined : `Overwrite about ${counted(keyCount, 'key')}? (type 'yes' to accept): `
+  return keyCount === 0 ? undefined : `Overwrite about ${plural(keyCount, 'key')}? (type 'yes' to accept): `
 }
 
 /**
@@ -106,7 +106,7 @@ export async function lookAtSource(
     if (overwrittenCount > 0)
       onEvent({
         kind: 'warning',
-        text: `The cluster has about ${counted(overwrittenCount, 'key')} of ${node.name} already. Their values are saved, and then overwritten.`,
+        text: `The cluster has about ${plural(overwrittenCount, 'key')} of ${node.name} already. Their values are saved, and then overwritten.`,
       })
     if (isDryRun === true) {
       onEvent({ kind: 'key-count', keyCount: await node.databaseSize() })

@@ -12,7 +12,7 @@ import type { OperationContext } from '../operation/operation-context.ts'
 import { RoomWatch } from '../preflight/room-watch.ts'
 import { refuseStopped } from '../refusal.ts'
 import { whatIsThere } from '../safe-deletion.ts'
-import { counted } from '../transcript/counted.ts'
+import { plural } from '../../shared/plural.ts'
 import type { TribNode } from '../trib-node.ts'
 import { dropEqualCopies } from './equal-copies.ts'
 import { namesOf } from './live/live-words.ts'
@@ -51,7 +51,7 @@ export async function restoreOverwritten(source: TribNode, context: OperationCon
   })
   if (otherCount === 0) return
   verification?.doubt(
-    `The cluster has other values than before the import for ${counted(otherCount, 'key')}. Clients may have written them, so they stay.`,
+    `The cluster has other values than before the import for ${plural(otherCount, 'key')}. Clients may have written them, so they stay.`,
   )
   overwritten.tell(owners.nodes[0]!.name)
 }
@@ -85,7 +85,7 @@ export async function doubtFormerValues(context: OperationContext): Promise<void
   const keys = context.verification?.isDisturbed === true ? await withFormerValues(() => true, context) : []
   if (keys.length === 0) return
   context.verification?.doubt(
-    `A master was restarted or replaced, and ${counted(keys.length, 'key')} have the same value as before the import: ${namesOf(keys, keys.length)}. If the source had other values, the cluster has lost those.`,
+    `A master was restarted or replaced, and ${plural(keys.length, 'key')} have the same value as before the import: ${namesOf(keys, keys.length)}. If the source had other values, the cluster has lost those.`,
   )
 }
 

@@ -3,7 +3,7 @@ import type { StepContext } from '../operation/operation-context.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../../client/server-facts.ts'
-import { counted } from '../transcript/counted.ts'
+import { plural } from '../../shared/plural.ts'
 import type { TribNode } from '../trib-node.ts'
 import { readMovedKeys, readSourceAtStart, type SourceFacts } from './moved-keys.ts'
 
@@ -35,7 +35,7 @@ export async function checkSameSource(
   const leftCount = Math.max(0, first.keyCount - movedCount)
   const isOtherProcess = now.runId !== first.runId && now.runId !== '' && first.runId !== ''
   if (!isOtherProcess && now.keyCount + movedCount + unsureCount >= first.keyCount / 2) return
-  const text = `${source.name} ${isOtherProcess ? 'was restarted or replaced' : 'has lost keys'} since this import began. It has ${counted(now.keyCount, 'key')}, and should have ${leftCount}.`
+  const text = `${source.name} ${isOtherProcess ? 'was restarted or replaced' : 'has lost keys'} since this import began. It has ${plural(now.keyCount, 'key')}, and should have ${leftCount}.`
   const isPlausible = now.keyCount === 0 || (now.keyCount <= leftCount && now.keyCount >= leftCount - unsureCount)
   if (isOtherProcess && !isPlausible && acceptsMissingKeys !== true)
     throw new TribRefusal('KEYS_MISSING', [

@@ -3,7 +3,7 @@ import { keySlot } from '../../shared/key-slot.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { presentPrimary } from '../operation/present-primary.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import { TribRefusal } from '../refusal.ts'
 
 /** Which node serves a key, according to the nodes themselves. */

@@ -1,7 +1,7 @@
 import type { StepContext } from '../operation/operation-context.ts'
 import { presentPrimary } from '../operation/present-primary.ts'
 import { waitFor } from '../operation/wait-joined.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import type { TribNode } from '../trib-node.ts'
 import { setEverySlot } from './slot-commands.ts'
 

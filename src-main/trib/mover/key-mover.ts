@@ -8,7 +8,7 @@ import type { TribNode } from '../trib-node.ts'
 import { dropCopies, whatIsThere } from '../safe-deletion.ts'
 import { BatchSize } from './batch-size.ts'
 import { keepAside } from '../backup/keep-aside.ts'
-import { counted } from '../transcript/counted.ts'
+import { plural } from '../../shared/plural.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { keySizes } from './key-sizes.ts'
 import { briefPortions } from './brief-portions.ts'
@@ -161,7 +161,7 @@ export class KeyMover {
     for (const key of back)
       this.context.onEvent({ kind: 'note', text: `*** May be back although it was deleted: ${keyText(key)}` })
     this.context.verification?.doubtForGood(
-      `${target.name} got ${counted(back.length, 'key')} after MIGRATE had timed out. Those that clients had removed at ${source.name} meanwhile are back.`,
+      `${target.name} got ${plural(back.length, 'key')} after MIGRATE had timed out. Those that clients had removed at ${source.name} meanwhile are back.`,
     )
   }
 
@@ -242,7 +242,7 @@ export class KeyMover {
     if (kept.length > 0)
       onEvent({
         kind: 'note',
-        text: `*** The target's values of ${counted(kept.length, 'key')} are saved in ${asideFolder}`,
+        text: `*** The target's values of ${plural(kept.length, 'key')} are saved in ${asideFolder}`,
       })
     return left
   }

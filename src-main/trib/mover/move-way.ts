@@ -1,6 +1,6 @@
 import type { SlotMove } from '../plan/plan-primary.ts'
 import { inEachDatabase, refuseMissingDatabases } from '../databases.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { AtomicDialect } from './atomic/atomic-server.ts'
 import { commonDialect } from './atomic/offered-dialect.ts'

@@ -2,9 +2,9 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import type { Credentials } from '../../client/credentials.ts'
-import type { NodeAddress } from '../../shared/address.ts'
+import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import { commandStatsOf } from '../command-calls.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { keySizes } from './key-sizes.ts'
@@ -38,7 +38,7 @@ export async function refuseOtherRoute(
   if (!/^(OK|IOERR)|Target instance/.test(words ?? '')) return
   if (before === undefined ? !/^(OK|IOERR)|BUSYKEY/.test(words!) : (await restoreStats(target)) !== before) return
   throw new TribRefusal('MOVE_FAILED', [
-    `[ERR] ${source.name} does not reach ${target.name} at ${address.host}:${address.port}. A copy of one key may have gone to another server.`,
+    `[ERR] ${source.name} does not reach ${target.name} at ${formatAddress(address)}. A copy of one key may have gone to another server.`,
     `      Set cluster-announce-ip at ${target.name} to the address that the other nodes use.`,
   ])
 }

@@ -1,5 +1,5 @@
 import type { SlotMove } from '../plan/plan-primary.ts'
-import { rangesOf } from '../plan/slot-ranges.ts'
+import { rangesOf } from '../../shared/slots.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 

@@ -1,7 +1,7 @@
 import type { StepContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import type { TribNode } from '../trib-node.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import { waitForOldPackets } from './old-packets.ts'

@@ -2,7 +2,7 @@ import { formatAddress } from '../../shared/address.ts'
 import type { TribEvent, TribListener } from '../event.ts'
 import type { MoveMeter } from '../mover/move-meter.ts'
 import { countSelected } from '../mover/slot-commands.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import type { NodePool } from './node-pool.ts'
 
 type Migration = Extract<TribEvent, { readonly kind: 'migration' }>

@@ -2,7 +2,7 @@ import { formatAddress } from '../../shared/address.ts'
 import type { ClusterView, LoadedNode } from '../cluster-view.ts'
 import type { PlannedNode } from '../plan/operation-plan.ts'
 import type { PlanPrimary } from '../plan/plan-primary.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 
 /** The nodes that answered, as a plan stores them. */
 export function plannedNodes(view: ClusterView): PlannedNode[] {

@@ -1,7 +1,7 @@
 import { dropLeftCopies } from '../mover/copies.ts'
 import type { SplitKeys } from '../mover/split-keys.ts'
 import type { Step } from '../plan/step.ts'
-import { normalRanges, rangesOf } from '../plan/slot-ranges.ts'
+import { normalRanges, rangesOf } from '../../shared/slots.ts'
 import { TribRefusal } from '../refusal.ts'
 import { endStep, lackOfStep, performStep, settleStep, undoStep } from '../steps/step-specs.ts'
 import { asRefusal } from '../trib-node.ts'

@@ -1,5 +1,5 @@
 import { countKeys } from '../mover/slot-commands.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import type { Step } from '../plan/step.ts'
 import type { OperationContext } from './operation-context.ts'
 

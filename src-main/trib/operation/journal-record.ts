@@ -1,6 +1,6 @@
 import type { Verified } from '../event.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
-import type { SlotRange } from '../plan/allocate-slots.ts'
+import type { SlotRange } from '../../shared/slots.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 
 /** The first line of a journal: everything that another process needs to go on, except passwords. */

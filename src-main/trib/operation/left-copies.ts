@@ -1,7 +1,7 @@
 import type { ClusterView, LoadedNode } from '../cluster-view.ts'
 import { hasBeenReplica } from '../mover/copies.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { JournalPlace } from './data-folder.ts'
 import { listAllJournals } from './journal.ts'

@@ -1,7 +1,7 @@
 import type { TribListener, Verified } from '../event.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
 import type { MoveMeter } from '../mover/move-meter.ts'
-import type { SlotRange } from '../plan/allocate-slots.ts'
+import type { SlotRange } from '../../shared/slots.ts'
 import type { PlannedNode } from '../plan/operation-plan.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
 import type { Step } from '../plan/step.ts'

@@ -2,9 +2,8 @@ import { asciiLower, asciiUpper } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { commandText } from '../../client/commands/command-text.ts'
 import { isKnownToLook } from '../../client/commands/command-effect.ts'
-import { rangesOf } from '../plan/slot-ranges.ts'
-import { counted } from '../transcript/counted.ts'
-import { rangesText } from '../transcript/lines.ts'
+import { rangesOf, rangesText } from '../../shared/slots.ts'
+import { plural } from '../../shared/plural.ts'
 import type { SentCommands } from '../trib-node.ts'
 
 /** Commands that only read keys. */
@@ -136,7 +135,7 @@ function lineOf({ node, words, times, keyCount, slots }: Group): string {
   if (words === 'EVAL')
     return `${node}> EVAL: the script that hands slots over, ${keyCount === 1 ? 'once' : `${keyCount} times`}`
   if (words === 'EVALSHA')
-    return `${node}> EVALSHA: the script that places and drops copies, for ${counted(keyCount, 'key')}`
-  if (keyCount > 0) return `${node}> ${words}: ${counted(keyCount, 'key')}`
+    return `${node}> EVALSHA: the script that places and drops copies, for ${plural(keyCount, 'key')}`
+  if (keyCount > 0) return `${node}> ${words}: ${plural(keyCount, 'key')}`
   return times === 1 ? `${node}> ${words}` : `${node}> ${words} (${times} times)`
 }

@@ -1,7 +1,7 @@
 import type { ClusterView, LoadedNode } from '../cluster-view.ts'
 import { countKeys } from '../mover/slot-commands.ts'
 import type { SlotFact } from '../plan/fix/slot-fact.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import { runningImports } from '../running-imports.ts'
 
 /**

@@ -1,6 +1,5 @@
 import { SLOT_COUNT } from '../../shared/key-slot.ts'
-/** Inclusive. */
-export type SlotRange = readonly [first: number, last: number]
+import type { SlotRange } from '../../shared/slots.ts'
 
 /**
  * Deals all slots to `primaryCount` primaries, and rounds the ranges as redis-trib does: three primaries get 0-5460, 5461-10922 and

@@ -1,5 +1,5 @@
 import type { SlotMove } from './plan-primary.ts'
-import { rangesOf } from './slot-ranges.ts'
+import { rangesOf } from '../../shared/slots.ts'
 import type { MoveSlotsStep } from './step.ts'
 
 /** Moves as steps, one for each pair of nodes. */

@@ -1,4 +1,4 @@
-import type { SlotRange } from './allocate-slots.ts'
+import type { SlotRange } from '../../shared/slots.ts'
 import type { Step } from './step.ts'
 
 export type OperationKind =

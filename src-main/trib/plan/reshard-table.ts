@@ -1,6 +1,5 @@
-import type { SlotRange } from './allocate-slots.ts'
+import { type SlotRange, normalRanges, slotsOf } from '../../shared/slots.ts'
 import type { PlanPrimary, SlotMove } from './plan-primary.ts'
-import { normalRanges, slotsOf } from './slot-ranges.ts'
 
 export interface ReshardRow {
   readonly sourceId: string

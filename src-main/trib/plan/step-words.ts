@@ -1,11 +1,12 @@
-import { counted } from '../transcript/counted.ts'
-import { rangeCount } from './slot-ranges.ts'
+import { formatAddress } from '../../shared/address.ts'
+import { plural } from '../../shared/plural.ts'
+import { countSlots } from '../../shared/slots.ts'
 import type { OperationPlan } from './operation-plan.ts'
 import type { Step } from './step.ts'
 
 /** The steps of a plan in words, with the addresses that its nodes had. */
 export function wordsOfPlan({ nodes, steps }: Pick<OperationPlan, 'nodes' | 'steps'>): string[] {
-  const names = new Map(nodes.map((node) => [node.nodeId, `${node.host}:${node.port}`]))
+  const names = new Map(nodes.map((node) => [node.nodeId, formatAddress(node)]))
   return steps.map((step) => stepWords(step, (nodeId) => names.get(nodeId) ?? nodeId))
 }
 
@@ -16,17 +17,17 @@ export function wordsOfPlan({ nodes, steps }: Pick<OperationPlan, 'nodes' | 'ste
 export function stepWords(step: Step, nameOf: (nodeId: string) => string): string {
   switch (step.do) {
     case 'move-slots':
-      return `move ${counted(rangeCount(step.ranges), 'slot')} from ${nameOf(step.sourceId)} to ${nameOf(step.targetId)}`
+      return `move ${plural(countSlots(step.ranges), 'slot')} from ${nameOf(step.sourceId)} to ${nameOf(step.targetId)}`
     case 'gather-keys':
       return `bring the keys of slot ${step.slot} from ${nameOf(step.sourceId)} to ${nameOf(step.targetId)}`
     case 'settle-key':
       return `keep the value that ${nameOf(step.keeps === 'owner' ? step.ownerId : step.holderId)} has of a key`
     case 'add-slots':
-      return `give ${counted(rangeCount(step.ranges), 'slot')} to ${nameOf(step.nodeId)}`
+      return `give ${plural(countSlots(step.ranges), 'slot')} to ${nameOf(step.nodeId)}`
     case 'set-owner':
-      return `make ${nameOf(step.nodeId)} the owner of ${counted(rangeCount(step.ranges), 'slot')}`
+      return `make ${nameOf(step.nodeId)} the owner of ${plural(countSlots(step.ranges), 'slot')}`
     case 'tell-owner':
-      return `tell ${nameOf(step.nodeId)} that ${nameOf(step.ownerId)} owns ${counted(rangeCount(step.ranges), 'slot')}`
+      return `tell ${nameOf(step.nodeId)} that ${nameOf(step.ownerId)} owns ${plural(countSlots(step.ranges), 'slot')}`
     case 'open-slot':
       return `open slot ${step.slot} at ${nameOf(step.nodeId)} (${step.state})`
     case 'close-slot':
@@ -54,9 +55,9 @@ export function stepWords(step: Step, nameOf: (nodeId: string) => string): strin
     case 'node-timeout':
       return `set the node timeout of ${step.previous.length} nodes to ${step.timeoutMs} ms`
     case 'import-keys':
-      return `import the keys of ${step.host}:${step.port}`
+      return `import the keys of ${formatAddress(step)}`
     case 'import-live':
-      return `import the keys of ${step.source.host}:${step.source.port}`
+      return `import the keys of ${formatAddress(step.source)}`
     case 'restore-keys':
       return `restore the keys in ${step.folder}`
     case 'failover':

@@ -1,4 +1,4 @@
-import type { SlotRange } from './allocate-slots.ts'
+import type { SlotRange } from '../../shared/slots.ts'
 
 /**
  * The small steps that an operation is made of. Each is plain data, so that it can be journalled before it is performed, repeated after a

@@ -1,7 +1,7 @@
 import type { ClusterNodeLine } from '../../client/replies/nodes.ts'
 import type { LoadedNode } from '../cluster-view.ts'
 import type { OperationPlan, SlotClaim } from '../plan/operation-plan.ts'
-import { rangesOf, slotsOf } from '../plan/slot-ranges.ts'
+import { rangesOf, slotsOf } from '../../shared/slots.ts'
 import type { Step } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
 import { slotsOfStep } from '../verify/scope.ts'

@@ -1,6 +1,6 @@
 import { countsBySlot } from '../key-sample.ts'
 import { countKeys } from '../mover/slot-commands.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'

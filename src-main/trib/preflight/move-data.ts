@@ -6,7 +6,7 @@ import { librariesObstacle, replacedLibrariesText } from '../mover/atomic/sent-l
 import type { MoveSettings } from '../mover/move-settings.ts'
 import { countKeys } from '../mover/slot-commands.ts'
 import { settingOf } from '../node-settings.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 import type { TribNode } from '../trib-node.ts'

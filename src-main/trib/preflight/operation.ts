@@ -8,7 +8,7 @@ import { hasJoinedOtherShard, presentPrimary } from '../operation/present-primar
 import { waitFor } from '../operation/wait-joined.ts'
 import type { OperationPlan, PlannedNode } from '../plan/operation-plan.ts'
 import type { SlotMove } from '../plan/plan-primary.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import type { MoveSlotsStep } from '../plan/step.ts'
 import { connectAll, type TribNode } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'

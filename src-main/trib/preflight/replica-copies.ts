@@ -1,7 +1,7 @@
 import type { LoadedNode } from '../cluster-view.ts'
 import { refuseLastCopies } from '../last-copies.ts'
 import type { OperationPlan } from '../plan/operation-plan.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import type { Step } from '../plan/step.ts'
 import { readReplicaLink } from '../replica-link.ts'
 

@@ -3,8 +3,8 @@ import { infoOf } from '../import/live/info-of.ts'
 import type { MemoryGuard } from '../mover/move-meter.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { TribRefusal } from '../refusal.ts'
-import { counted } from '../transcript/counted.ts'
-import { bytesText } from '../transcript/lines.ts'
+import { plural } from '../../shared/plural.ts'
+import { formatDecimalBytes } from '../../shared/format.ts'
 import type { TribNode } from '../trib-node.ts'
 import { unlessGone } from '../verify/holders.ts'
 import { MOST_COMPACT_BYTES } from './encodings.ts'
@@ -72,13 +72,13 @@ export class RoomWatch implements MemoryGuard {
       if (now === undefined) continue
       if (now.evictedCount > start.evictedCount)
         throw new TribRefusal('KEYS_MISSING', [
-          `[ERR] Verification failed: ${name} has evicted ${counted(now.evictedCount - start.evictedCount, 'key')} while it received keys.`,
+          `[ERR] Verification failed: ${name} has evicted ${plural(now.evictedCount - start.evictedCount, 'key')} while it received keys.`,
           ADVICE,
         ])
       const usualBytes = (MARGIN * keyCount * (start.room.freeBytes - now.room.freeBytes)) / Math.max(1, this.sentCount)
       if (RESERVE_BYTES + Math.max(mostBytes, usualBytes) <= now.room.freeBytes) continue
       throw new TribRefusal('TARGET_REFUSES', [
-        `[ERR] Node ${name} has only ${bytesText(now.room.freeBytes)} left under maxmemory, and would evict keys for the next ones (${now.room.policy}).`,
+        `[ERR] Node ${name} has only ${formatDecimalBytes(now.room.freeBytes)} left under maxmemory, and would evict keys for the next ones (${now.room.policy}).`,
         ADVICE,
       ])
     }

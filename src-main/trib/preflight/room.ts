@@ -4,7 +4,7 @@ import { fieldMap } from '../../client/commands/key-spec.ts'
 import { sampleNames } from '../key-sample.ts'
 import { datasetBytes, keySizes, mayMeasureKeys } from '../mover/key-sizes.ts'
 import { refuseStopped, TribRefusal } from '../refusal.ts'
-import { bytesText } from '../transcript/lines.ts'
+import { formatDecimalBytes } from '../../shared/format.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** How much more a node may hold. */
@@ -151,7 +151,7 @@ export function refuseWithoutRoom(
   allowsEviction: boolean,
 ): string | undefined {
   if (sizeBytes <= room.freeBytes) return undefined
-  const lack = `Node ${name} has ${bytesText(room.freeBytes)} left under maxmemory, and would get about ${bytesText(sizeBytes)}.`
+  const lack = `Node ${name} has ${formatDecimalBytes(room.freeBytes)} left under maxmemory, and would get about ${formatDecimalBytes(sizeBytes)}.`
   if (room.evicts && allowsEviction) return `${lack} It will evict keys (${room.policy}).`
   const advice = room.evicts
     ? `It would evict keys (${room.policy}). Raise maxmemory, or allow that with --allow-eviction.`

@@ -5,7 +5,7 @@ import { infoOf } from '../import/live/info-of.ts'
 import { settingOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import { RESYNC_ADVICE, skippedCommands } from '../replica-link.ts'
-import { bytesText } from '../transcript/lines.ts'
+import { formatDecimalBytes } from '../../shared/format.ts'
 import type { TribNode } from '../trib-node.ts'
 import { roomAt, unknownRoom } from './room.ts'
 
@@ -98,7 +98,7 @@ export async function lackOfRoom(replica: TribNode, primary: TribNode | undefine
   if (own.excessBytes <= (isAlike ? own.limitBytes * FULL_SHARE : 0)) return undefined
   const effect = own.evicts ? `evict keys (${own.policy})` : 'refuse writes'
   return new TribRefusal('TARGET_REFUSES', [
-    `[ERR] Replica ${replica.name} holds more than its maxmemory of ${bytesText(own.limitBytes)}. As a master it would ${effect}.`,
+    `[ERR] Replica ${replica.name} holds more than its maxmemory of ${formatDecimalBytes(own.limitBytes)}. As a master it would ${effect}.`,
     `      Raise its maxmemory${own.evicts ? ', or allow that with --allow-eviction' : ''}.`,
   ])
 }

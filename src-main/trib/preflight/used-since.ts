@@ -1,10 +1,9 @@
 import type { LoadedNode } from '../cluster-view.ts'
 import type { JournalState } from '../operation/journal-record.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
-import { rangesOf, slotsOf } from '../plan/slot-ranges.ts'
+import { rangesOf, slotsOf, rangesText } from '../../shared/slots.ts'
 import { TribRefusal } from '../refusal.ts'
 import { refuseLosingNode } from '../safe-deletion.ts'
-import { rangesText } from '../transcript/lines.ts'
 import type { TribNode } from '../trib-node.ts'
 import { reachable } from '../verify/holders.ts'
 

@@ -1,7 +1,8 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { least } from '../../shared/extremes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
-import { counted } from '../transcript/counted.ts'
+import { formatAddress } from '../../shared/address.ts'
+import { plural } from '../../shared/plural.ts'
 import { keyText } from '../transcript/key-text.ts'
 import { overwrittenByImport, type OverwrittenValues } from '../backup/overwritten-values.ts'
 import { carryLibraries, presentPrimaries } from '../carry-libraries.ts'
@@ -70,7 +71,7 @@ export const importKeys: StepSpec<ImportKeysStep> = {
       const why = step.copy
         ? 'Clients may have changed the copies in the cluster, so they stay'
         : 'There is no record of which keys this import has moved, so they stay in the cluster'
-      context.onEvent({ kind: 'warning', text: `${why}; ${step.host}:${step.port} is left as it is.` })
+      context.onEvent({ kind: 'warning', text: `${why}; ${formatAddress(step)} is left as it is.` })
       overwrittenByImport(context)?.tellLeft(context)
       return
     }
@@ -201,7 +202,7 @@ class ImportRun {
     }
     if (absent.size > 0)
       verification.refuseAbsent(
-        `A master was restarted or replaced, and the cluster lacks ${counted(absent.size, 'key')} that had arrived: ${namesOf(absent, absent.size)}. Unless they have expired or were deleted, the cluster has lost them.`,
+        `A master was restarted or replaced, and the cluster lacks ${plural(absent.size, 'key')} that had arrived: ${namesOf(absent, absent.size)}. Unless they have expired or were deleted, the cluster has lost them.`,
       )
   }
 
@@ -211,7 +212,7 @@ class ImportRun {
     for await (const keys of scanKeys(source)) {
       if (keys.length === 0) continue
       return context.verification?.doubt(
-        `${source.name} still has ${counted(await source.databaseSize(), 'key')}, such as ${keyText(keys[0]!)}: clients have written there meanwhile. Stop them and import again, or use --live.`,
+        `${source.name} still has ${plural(await source.databaseSize(), 'key')}, such as ${keyText(keys[0]!)}: clients have written there meanwhile. Stop them and import again, or use --live.`,
       )
     }
   }

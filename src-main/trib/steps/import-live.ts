@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { TribNode } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
+import { formatAddress } from '../../shared/address.ts'
 import { CopyRecord, removeCopyRecord } from '../import/live/copy-record.ts'
 import type { SourceAccess } from '../import/live/find-source.ts'
 import { LiveImport } from '../import/live/live-import.ts'
@@ -130,7 +131,7 @@ async function openAgain(record: CopyRecord, purpose: 'resume' | 'rollback', con
           : { kind: 'warning', text: warning },
       )
     }).catch((error: unknown) =>
-      missed.push(`    - ${address.host}:${address.port}: ${error instanceof Error ? error.message : String(error)}`),
+      missed.push(`    - ${formatAddress(address)}: ${error instanceof Error ? error.message : String(error)}`),
     )
   }
   if (missed.length > 0)

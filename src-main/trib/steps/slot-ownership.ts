@@ -8,7 +8,7 @@ import { isOnlyWithMasters, PATIENT_MS, setSlot, setSlots, type SlotState } from
 import { gatherKeys } from '../mover/stray-keys.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { presentPrimary } from '../operation/present-primary.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import type {
   AddSlotsStep,
   CloseSlotStep,

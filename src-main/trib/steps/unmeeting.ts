@@ -1,3 +1,4 @@
+import { formatAddress } from '../../shared/address.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import { refuseServingNode } from '../preflight/used-since.ts'
@@ -51,7 +52,7 @@ async function handshake(nodes: readonly TribNode[]): Promise<string | undefined
   for (const node of nodes) {
     const { lines } = await node.view()
     const other = lines.find(({ flags }) => flags.has('handshake'))
-    if (other !== undefined) return `${node.name} is shaking hands with ${other.address.host}:${other.address.port}.`
+    if (other !== undefined) return `${node.name} is shaking hands with ${formatAddress(other.address)}.`
   }
   return undefined
 }

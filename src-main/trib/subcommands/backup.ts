@@ -1,5 +1,5 @@
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
-import { countSlots } from '../../client/replies/nodes.ts'
+import { countSlots, slotsOf } from '../../shared/slots.ts'
 import { slotSignature } from '../agreement.ts'
 import { BackupFolder, keyFileName, keyFilesIn, LIBRARY_FILE, UNFINISHED } from '../backup/backup-folder.ts'
 import { ClusterKeys } from '../backup/cluster-keys.ts'
@@ -18,7 +18,6 @@ import { missingPrimaries, unlistedPrimaries } from '../lost-primaries.ts'
 import { MoveMeter, type Throttle } from '../mover/move-meter.ts'
 import { countKeys } from '../mover/slot-commands.ts'
 import { findHidingNodes, hiddenKeyFindings } from '../operation/hidden-slots.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
 import { TribRefusal } from '../refusal.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import { asRefusal, type TribNode } from '../trib-node.ts'
@@ -26,7 +25,7 @@ import type { NodeAccess } from '../../client/target.ts'
 import { BackupCheck, type CheckedBackup } from '../verify/backup-check.ts'
 import { unlessGone } from '../verify/holders.ts'
 import { reportCheck } from './check.ts'
-import { counted } from '../transcript/counted.ts'
+import { plural } from '../../shared/plural.ts'
 
 export interface BackupRequest extends NodeAccess {
   readonly seed: NodeAddress
@@ -125,18 +124,18 @@ function checkedEvent(
   lacksKeysOfReplicas: boolean,
   uncoveredCount: number,
 ): TribEvent {
-  const readBack = `${counted(keyCount, 'key')} in ${counted(slotCount, 'slot')} read back from the files`
+  const readBack = `${plural(keyCount, 'key')} in ${plural(slotCount, 'slot')} read back from the files`
   if (lacksKeysOfReplicas)
     return { kind: 'warning', text: `Not fully verified: ${readBack}. Keys that only a replica has are missing.` }
   if (uncoveredCount > 0)
     return {
       kind: 'warning',
-      text: `Not fully verified: ${readBack}. No known node serves ${counted(uncoveredCount, 'slot')}, so any keys of those are missing.`,
+      text: `Not fully verified: ${readBack}. No known node serves ${plural(uncoveredCount, 'slot')}, so any keys of those are missing.`,
     }
   if (evictedCount > 0)
     return {
       kind: 'warning',
-      text: `Not fully verified: ${readBack}. The servers evicted ${counted(evictedCount, 'key')} meanwhile, which may be missing.`,
+      text: `Not fully verified: ${readBack}. The servers evicted ${plural(evictedCount, 'key')} meanwhile, which may be missing.`,
     }
   if (doubtfulCount === 0)
     return { kind: 'note', text: `Verified: ${readBack}, and compared with the servers' counts.` }
@@ -199,7 +198,7 @@ async function keepKeys(
       const { host, port } = primary.node.address
       const name = keyFileName(`${host}-${port}-${primary.myself.nodeId}`, database)
       const count = await folder.write(name, metered(keys.servedBy(primary), meter, signal))
-      onEvent({ kind: 'note', text: `${counted(count, 'key')} written to '${name}'` })
+      onEvent({ kind: 'note', text: `${plural(count, 'key')} written to '${name}'` })
       keyCount += count
     }
   }
@@ -233,7 +232,7 @@ async function keepMoved(keys: ClusterKeys, folder: BackupFolder, onEvent: TribL
     name,
     keys.readElsewhere((sentence) => lost.push(sentence)),
   )
-  onEvent({ kind: 'note', text: `${counted(count, 'key')} that moved meanwhile written to '${name}'` })
+  onEvent({ kind: 'note', text: `${plural(count, 'key')} that moved meanwhile written to '${name}'` })
   if (keys.unreachableCount > 0)
     onEvent({
       kind: 'warning',

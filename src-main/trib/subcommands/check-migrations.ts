@@ -1,7 +1,7 @@
 import type { ClusterView } from '../cluster-view.ts'
 import type { TribListener } from '../event.ts'
 import { runningImports } from '../running-imports.ts'
-import { rangesText } from '../transcript/lines.ts'
+import { rangesText } from '../../shared/slots.ts'
 
 /**
  * Names the atomic migrations that are under way. They open no slot and end by themselves, so they are no findings.

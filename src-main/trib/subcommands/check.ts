@@ -11,7 +11,7 @@ import {
 } from '../findings.ts'
 import { findHidingNodes, hiddenKeyFindings, uncountedWords, type HidingNode } from '../operation/hidden-slots.ts'
 import { readSlotFacts } from '../operation/slot-facts.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import { asRefusal } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
 import { reportMigrations } from './check-migrations.ts'

@@ -1,4 +1,6 @@
-import { countSlots } from '../../client/replies/nodes.ts'
+import { formatAddress } from '../../shared/address.ts'
+import { plural } from '../../shared/plural.ts'
+import { countSlots } from '../../shared/slots.ts'
 import type { TribListener } from '../event.ts'
 import type { AffinityVerdict } from '../plan/anti-affinity.ts'
 import { MIN_PRIMARIES_FOR_FAILOVER, type CreatePlan } from '../plan/create-plan.ts'
@@ -21,7 +23,7 @@ export function announcePlan<N extends PlanNode>(plan: CreatePlan<N>, onEvent: T
   if (count < MIN_PRIMARIES_FOR_FAILOVER)
     onEvent({
       kind: 'warning',
-      text: `With ${count} master${count === 1 ? '' : 's'} no replica takes over by itself when one fails. That needs at least ${MIN_PRIMARIES_FOR_FAILOVER}.`,
+      text: `With ${plural(count, 'master')} no replica takes over by itself when one fails. That needs at least ${MIN_PRIMARIES_FOR_FAILOVER}.`,
     })
 }
 
@@ -60,5 +62,5 @@ function announceNodes<N extends PlanNode>(plan: CreatePlan<N>, onEvent: TribLis
 }
 
 function nameOf(node: PlanNode): string {
-  return `${node.host}:${node.port}`
+  return formatAddress(node)
 }

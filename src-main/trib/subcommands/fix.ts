@@ -13,11 +13,10 @@ import { planBelief, planRivalClaims, planStray, STRAY_RISK } from '../plan/fix/
 import { planOpenSlot } from '../plan/fix/open-slot.ts'
 import type { Repair, SlotFact } from '../plan/fix/slot-fact.ts'
 import { ownersFirst, planCoverage } from '../plan/fix/uncovered-slots.ts'
-import { rangesOf, rangeCount } from '../plan/slot-ranges.ts'
+import { rangesOf, countSlots, rangesText } from '../../shared/slots.ts'
 import type { Step } from '../plan/step.ts'
 import { TribRefusal, type TribRefusalCode } from '../refusal.ts'
 import { CANNOT_MOVE_ON } from '../steps/move-slots.ts'
-import { rangesText } from '../transcript/lines.ts'
 import { verifyingRepair } from '../verify/repair.ts'
 import { reportCheck, type CheckResult } from './check.ts'
 import { askAboutDifferentKeys, type Ask } from './fix-different-keys.ts'
@@ -180,7 +179,7 @@ class FixRun {
     for (const member of view.loaded) if (member.lines.length === 1) await refuseFormerMember(member)
     if (this.request.withUnreachable !== true) await refuseForgottenNodes(view.loaded, this.request.signal)
     onEvent({ kind: 'step', text: 'Fixing slots coverage...' })
-    const counts = new Map(view.loaded.map(({ myself }) => [myself.nodeId, rangeCount(myself.slotRanges)]))
+    const counts = new Map(view.loaded.map(({ myself }) => [myself.nodeId, countSlots(myself.slotRanges)]))
     const facts = await readRepairFacts(view, slots, this.request)
     const { none, single, several } = planCoverage(facts.bySlot, counts)
     const doubted = (repairs: readonly Repair[]): Repair[] => repairs.map((repair) => withDoubts(repair, facts))

@@ -1,4 +1,4 @@
-import type { NodeAddress } from '../../shared/address.ts'
+import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import {
   carryOut,
   planMoves,
@@ -41,11 +41,11 @@ export function grow(request: GrowRequest): Promise<ChangeOutcome> {
       ...primaries,
       ...placements.map(({ replica }) => ({ ...replica, role: 'replica' as const })),
     ]
-    for (const node of primaries) request.onEvent({ kind: 'note', text: `New master: ${node.host}:${node.port}` })
+    for (const node of primaries) request.onEvent({ kind: 'note', text: `New master: ${formatAddress(node)}` })
     for (const { replica, primary } of placements)
       request.onEvent({
         kind: 'note',
-        text: `Adding replica ${replica.host}:${replica.port} to ${primary.host}:${primary.port}`,
+        text: `Adding replica ${formatAddress(replica)} to ${formatAddress(primary)}`,
       })
     const moves = await planShareOfNewcomers(view, primaries, request)
     const replicates = placements.map(({ replica, primary }): Step => ({

@@ -5,7 +5,7 @@ import { keyCountOf } from '../databases.ts'
 import type { Finding, TribListener } from '../event.ts'
 import { missingNodeFindings } from '../findings.ts'
 import { countKeys } from '../mover/slot-commands.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import { asRefusal, type TribNode } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
 

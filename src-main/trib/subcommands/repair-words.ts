@@ -3,7 +3,7 @@ import type { ClusterView } from '../cluster-view.ts'
 import type { TribListener } from '../event.ts'
 import type { Repair } from '../plan/fix/slot-fact.ts'
 import type { Step } from '../plan/step.ts'
-import { rangesText } from '../transcript/lines.ts'
+import { rangesText } from '../../shared/slots.ts'
 
 /** If a repair has more commands than this, the others are counted, not listed. */
 const MOST_COMMANDS = 12

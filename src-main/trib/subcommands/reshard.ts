@@ -11,7 +11,7 @@ import {
 import type { TribListener } from '../event.ts'
 import { choosePrimary } from '../node-choice.ts'
 import { planPrimaries } from '../operation/cluster-plan-view.ts'
-import type { SlotRange } from '../plan/allocate-slots.ts'
+import type { SlotRange } from '../../shared/slots.ts'
 import { computeReshardTable, movesOfTable, tableOfSlots, type ReshardRow } from '../plan/reshard-table.ts'
 import { TribRefusal } from '../refusal.ts'
 import { linesOf } from '../transcript/lines.ts'

@@ -8,7 +8,7 @@ import { announceLibraries } from '../carry-libraries.ts'
 import { carryOut, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
 import type { RestoreKeysStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
-import { counted } from '../transcript/counted.ts'
+import { plural } from '../../shared/plural.ts'
 import { reportCheck } from './check.ts'
 
 export interface RestoreRequest extends ChangeRequest {
@@ -68,7 +68,7 @@ function announce(
   if (replace === true && presentCount > 0)
     onEvent({
       kind: 'warning',
-      text: `The cluster has ${counted(presentCount, 'key')} of this backup already. Their values are saved, and then overwritten.`,
+      text: `The cluster has ${plural(presentCount, 'key')} of this backup already. Their values are saved, and then overwritten.`,
     })
   if (renewsTtl === true && hasExpiringFields)
     onEvent({
@@ -83,7 +83,7 @@ function announce(
 /** Undefined if nothing would be overwritten. */
 function questionOf(keyCount: number, libraries: readonly string[]): string | undefined {
   const things = [
-    ...(keyCount === 0 ? [] : [counted(keyCount, 'key')]),
+    ...(keyCount === 0 ? [] : [plural(keyCount, 'key')]),
     ...libraries.map((name) => `function library ${name}`),
   ]
   return things.length === 0 ? undefined : `Overwrite ${things.join(', ')}? (type 'yes' to accept): `
@@ -91,5 +91,5 @@ function questionOf(keyCount: number, libraries: readonly string[]): string | un
 
 function dryRunWords({ keyCount, presentCount }: RestoreSurvey, replace: boolean): string {
   const others = presentCount === 0 ? '' : `, and ${presentCount} would be ${replace ? 'overwritten' : 'left alone'}`
-  return `${counted(keyCount - presentCount, 'key')} would be restored where there are none${others}.`
+  return `${plural(keyCount - presentCount, 'key')} would be restored where there are none${others}.`
 }

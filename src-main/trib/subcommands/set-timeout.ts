@@ -1,4 +1,4 @@
-import type { NodeAddress } from '../../shared/address.ts'
+import { type NodeAddress, formatAddress } from '../../shared/address.ts'
 import { loadCluster } from '../cluster-view.ts'
 import type { TribListener } from '../event.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -33,7 +33,7 @@ export async function setNodeTimeout(
     for (const { line } of view.missing)
       onEvent({
         kind: 'note',
-        text: `ERR setting node-timeout for ${line.address.host}:${line.address.port}: not reachable`,
+        text: `ERR setting node-timeout for ${formatAddress(line.address)}: not reachable`,
       })
     for (const { node } of view.loaded) {
       const [set, rewrite] = await node.sendAll([

@@ -1,6 +1,6 @@
 import type { ClusterView, LoadedNode } from '../cluster-view.ts'
 import type { WrongBelief } from '../plan/fix/contested-slots.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 
 /** Finds nodes that take a slot for somebody else's, or nobody's, although exactly one primary claims it. */
 export function wrongBeliefs(view: ClusterView): WrongBelief[] {

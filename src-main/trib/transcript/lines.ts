@@ -1,7 +1,8 @@
+import { formatDecimalBytes } from '../../shared/format.ts'
+import { rangesText } from '../../shared/slots.ts'
 import type { NodeBlock, Progress, TribEvent } from '../event.ts'
-import type { SlotRange } from '../plan/allocate-slots.ts'
 import { staysAfterRollback } from '../plan/stays-after-rollback.ts'
-import { counted } from './counted.ts'
+import { plural } from '../../shared/plural.ts'
 import { verifiedLines } from './verified-lines.ts'
 
 type EventOf<Kind> = Extract<TribEvent, { kind: Kind }>
@@ -38,7 +39,7 @@ export function linesOf(event: TribEvent): string[] {
       return event.way === 'keys'
         ? []
         : [
-            `    ${event.source} -> ${event.target}: ${counted(event.slotCount, 'slot')} as a whole, by ${event.command}`,
+            `    ${event.source} -> ${event.target}: ${plural(event.slotCount, 'slot')} as a whole, by ${event.command}`,
           ]
     case 'migration':
       return [migrationLine(event)]
@@ -67,11 +68,6 @@ export function linesOf(event: TribEvent): string[] {
   }
 }
 
-/** `0-5460,5463`: single slots stand alone. */
-export function rangesText(ranges: readonly SlotRange[]): string {
-  return ranges.map(([first, last]) => (first === last ? String(first) : `${first}-${last}`)).join(',')
-}
-
 /** redis-trib prints a dot for each key. Slots with more keys than this get the number, too. */
 const MOST_DOTS = 100
 
@@ -84,7 +80,7 @@ function primaryLine({ address, nodeId, keyCount, slotCount, replicaCount }: Eve
 }
 
 function estimateLine({ slotCount, keyCount, sizeBytes, estimatedMs }: EventOf<'estimate'>): string {
-  return `  To move: ${counted(slotCount, 'slot')}, ${counted(keyCount, 'key')}, about ${bytesText(sizeBytes)}, in about ${durationText(estimatedMs)}.`
+  return `  To move: ${plural(slotCount, 'slot')}, ${plural(keyCount, 'key')}, about ${formatDecimalBytes(sizeBytes)}, in about ${durationText(estimatedMs)}.`
 }
 
 function migrationLine({ ranges, source, target, state, message }: EventOf<'migration'>): string {
@@ -92,7 +88,7 @@ function migrationLine({ ranges, source, target, state, message }: EventOf<'migr
 }
 
 function followingLine({ keyCount, changesPerSecond, waitingCount, behindMs }: EventOf<'following'>): string {
-  return `    ${counted(keyCount, 'key')} copied, ${changesPerSecond} changes/s, ${waitingCount} waiting, ${durationText(behindMs)} behind`
+  return `    ${plural(keyCount, 'key')} copied, ${changesPerSecond} changes/s, ${waitingCount} waiting, ${durationText(behindMs)} behind`
 }
 
 function progressLine({ slotsDone, slotCount, keysDone, keyCount, keysPerSecond, leftMs }: Progress): string {
@@ -105,12 +101,6 @@ export function durationText(ms: number): string {
   if (ms < 1000) return `${Math.max(1, Math.round(ms))} ms`
   if (ms < 120_000) return `${(ms / 1000).toFixed(ms < 10_000 ? 1 : 0)} s`
   return `${Math.round(ms / 60_000)} min`
-}
-
-export function bytesText(sizeBytes: number): string {
-  if (sizeBytes >= 1e9) return `${(sizeBytes / 1e9).toFixed(1)} GB`
-  if (sizeBytes >= 1e6) return `${(sizeBytes / 1e6).toFixed(1)} MB`
-  return sizeBytes >= 1e3 ? `${(sizeBytes / 1e3).toFixed(1)} kB` : `${sizeBytes} B`
 }
 
 function plannedLines(node: NodeBlock): string[] {

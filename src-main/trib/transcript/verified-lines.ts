@@ -1,16 +1,16 @@
+import { plural } from '../../shared/plural.ts'
 import type { Arrived, Verified } from '../event.ts'
-import { counted } from './counted.ts'
 
 /** What was compared, and what came of it. */
 export function verifiedLines(verified: Verified): string[] {
   const { isComplete, keysBefore, keysAfter, slotCount, nodes, sampleCount, types, libraryCount, writtenOffCount } =
     verified
   const parts = [
-    `${counted(keysBefore, 'key')} before and ${keysAfter} after, counted in ${counted(slotCount, 'slot')} at ${counted(nodes.length, 'node')}`,
-    ...(sampleCount === 0 ? [] : [`type and expiry of ${counted(sampleCount, 'key')} (${types.join(', ')})`]),
+    `${plural(keysBefore, 'key')} before and ${keysAfter} after, plural in ${plural(slotCount, 'slot')} at ${plural(nodes.length, 'node')}`,
+    ...(sampleCount === 0 ? [] : [`type and expiry of ${plural(sampleCount, 'key')} (${types.join(', ')})`]),
     ...(libraryCount === undefined || libraryCount === 0
       ? []
-      : [`${libraryCount} function ${libraryCount === 1 ? 'library' : 'libraries'}`]),
+      : [plural(libraryCount, 'function library', 'function libraries')]),
   ]
   return [
     `${isComplete ? '[OK] Verified' : '[WARNING] Not fully verified'}: ${parts.join('; ')}.`,
@@ -21,7 +21,7 @@ export function verifiedLines(verified: Verified): string[] {
     ),
     ...(writtenOffCount === 0
       ? []
-      : [`     This leaves out ${counted(writtenOffCount, 'key')} that an earlier verification found missing.`]),
+      : [`     This leaves out ${plural(writtenOffCount, 'key')} that an earlier verification found missing.`]),
   ]
 }
 
@@ -30,23 +30,23 @@ function arrivedLine({ isComplete, keyCount, sampleCount, types, libraryCount, a
   const libraries =
     libraryCount === 0
       ? ''
-      : `, ${libraryCount} function ${libraryCount === 1 ? 'library' : 'libraries'} at each primary`
+      : `, ${plural(libraryCount, 'function library', 'function libraries')} at each primary`
   const cause = isComplete
     ? 'as clients or expiry have removed as many'
     : "and the servers' counters do not show that clients or expiry removed them"
-  return `     Of the ${counted(keyCount, 'key')} that were to arrive: counts by slot${sample}${libraries}.${absentCount === 0 ? '' : ` Not there: ${absentCount}, ${cause}.`}`
+  return `     Of the ${plural(keyCount, 'key')} that were to arrive: counts by slot${sample}${libraries}.${absentCount === 0 ? '' : ` Not there: ${absentCount}, ${cause}.`}`
 }
 
 function goneLines({ fewerCount, meanwhile }: Verified): string[] {
   if (fewerCount === 0)
     return (meanwhile?.evicted ?? 0) === 0
       ? []
-      : [`     The servers evicted ${counted(meanwhile!.evicted, 'key')} meanwhile.`]
-  const gone = `     At least ${counted(fewerCount, 'key')} went meanwhile.`
+      : [`     The servers evicted ${plural(meanwhile!.evicted, 'key')} meanwhile.`]
+  const gone = `     At least ${plural(fewerCount, 'key')} went meanwhile.`
   if (meanwhile === undefined)
     return [`${gone} This user may not read INFO, which would show whether clients deleted them.`]
   const evicted = meanwhile.evicted === 0 ? '' : `, ${meanwhile.evicted} evicted`
   return [
-    `${gone} The servers counted ${meanwhile.expired} expired${evicted}, and ${counted(meanwhile.deletingCommands, 'deleting command')} of clients.`,
+    `${gone} The servers plural ${meanwhile.expired} expired${evicted}, and ${plural(meanwhile.deletingCommands, 'deleting command')} of clients.`,
   ]
 }

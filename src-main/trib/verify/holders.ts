@@ -1,5 +1,5 @@
 import type { NodePool } from '../operation/node-pool.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import { TribRefusal } from '../refusal.ts'
 import { asRefusal } from '../trib-node.ts'
 import type { Holder } from './snapshot.ts'

@@ -1,5 +1,4 @@
-import { rangesOf } from '../plan/slot-ranges.ts'
-import { rangesText } from '../transcript/lines.ts'
+import { rangesOf, rangesText } from '../../shared/slots.ts'
 import type { ComparisonContext } from './comparison.ts'
 import { reachable, shardMembers } from './holders.ts'
 import type { VerifiedScope } from './scope.ts'

@@ -1,6 +1,6 @@
 import type { JournalState } from '../operation/journal-record.ts'
 import type { OperationContext } from '../operation/operation-context.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import { TribRefusal } from '../refusal.ts'
 import { holdersAmong, reachable, shardMembers } from './holders.ts'
 

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { NodePool } from '../operation/node-pool.ts'
 import { roomAt } from '../preflight/room.ts'
 import { ReplicaWatch } from '../replica-watch.ts'
-import { bytesText } from '../transcript/lines.ts'
+import { formatDecimalBytes } from '../../shared/format.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { ComparisonContext } from './comparison.ts'
 import { unlessGone } from './holders.ts'
@@ -42,7 +42,7 @@ async function warningsOf(nodeId: string, { nodes, signal }: ComparisonContext):
       : [`No replica of ${node.name} has its last keys yet. A failover now would lose them.`]),
     ...(room === undefined || room.evicts || room.excessBytes === 0
       ? []
-      : [`${node.name} holds ${bytesText(room.excessBytes)} more than its maxmemory, and refuses writes.`]),
+      : [`${node.name} holds ${formatDecimalBytes(room.excessBytes)} more than its maxmemory, and refuses writes.`]),
   ]
 }
 

@@ -1,7 +1,6 @@
-import { rangesOf } from '../plan/slot-ranges.ts'
-import { counted } from '../transcript/counted.ts'
+import { rangesOf, rangesText } from '../../shared/slots.ts'
+import { plural } from '../../shared/plural.ts'
 import { keyText } from '../transcript/key-text.ts'
-import { rangesText } from '../transcript/lines.ts'
 import type { Verified } from '../event.ts'
 import { keyCountOf, unexplainedChanges, type Evidence, type Verdict } from './verdict.ts'
 
@@ -56,16 +55,16 @@ export function failureLines(evidence: Evidence, verdict: Verdict): string[] {
     .map(({ name }) => name)
   const facts = [
     hasLostKeys &&
-      `${counted(fewerCount, 'key')} unaccounted for, in ${slots.length === 1 ? 'slot' : 'slots'} ${slotsText(slots)}.`,
+      `${plural(fewerCount, 'key')} unaccounted for, in ${slots.length === 1 ? 'slot' : 'slots'} ${slotsText(slots)}.`,
     strandedCount > 0 &&
-      `${counted(strandedCount, 'key')} left at ${stranding.join(', ')}, where no client can reach them. slotscope trib fix brings them to their owners.`,
-    lostHiddenCount > 0 && `${counted(lostHiddenCount, 'key')} gone that lay at a node which did not serve their slot.`,
-    changed.length > 0 && `${counted(changed.length, 'key')} with another type or expiry: ${namesOf(changed)}.`,
+      `${plural(strandedCount, 'key')} left at ${stranding.join(', ')}, where no client can reach them. slotscope trib fix brings them to their owners.`,
+    lostHiddenCount > 0 && `${plural(lostHiddenCount, 'key')} gone that lay at a node which did not serve their slot.`,
+    changed.length > 0 && `${plural(changed.length, 'key')} with another type or expiry: ${namesOf(changed)}.`,
     lostLibraries.length > 0 && `Function libraries are gone: ${lostLibraries.map(keyText).join(', ')}.`,
     hasLostKeys && missing.length > 0 && `Missing from the sample: ${namesOf(missing)}.`,
     hasLostKeys &&
       nodes.length > 0 &&
-      `Meanwhile ${counted(activity.expired, 'key')} expired, and clients sent ${counted(activity.removals + activity.deletes, 'deleting command')}.`,
+      `Meanwhile ${plural(activity.expired, 'key')} expired, and clients sent ${plural(activity.removals + activity.deletes, 'deleting command')}.`,
     ...disturbanceLines(evidence),
   ].filter((line) => line !== false)
   return facts.map((line, i) => (i === 0 ? `[ERR] Verification failed: ${line}` : `      ${line}`))

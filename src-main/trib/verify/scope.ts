@@ -1,5 +1,5 @@
 import type { OperationPlan } from '../plan/operation-plan.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import type { Step } from '../plan/step.ts'
 import type { SnapshotScope } from './snapshot.ts'
 

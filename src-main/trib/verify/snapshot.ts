@@ -5,7 +5,7 @@ import { librariesIfListed } from '../function-libraries.ts'
 import { countsBySlot, lookAtKeys, sampleKeys, type SampledKey } from '../key-sample.ts'
 import { countKeys, keysInSlots } from '../mover/slot-commands.ts'
 import { readNodeKeys, strayCountOf, type NodeKeys } from '../node-keys.ts'
-import { slotsOf } from '../plan/slot-ranges.ts'
+import { slotsOf } from '../../shared/slots.ts'
 import type { NodeView, TribNode } from '../trib-node.ts'
 
 /** A node whose keys count: a primary, or the replica of one that is gone. */

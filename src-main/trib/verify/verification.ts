@@ -8,7 +8,7 @@ import type { SlotMove } from '../plan/plan-primary.ts'
 import { canBeUndoneLater } from '../plan/stays-after-rollback.ts'
 import { TribRefusal } from '../refusal.ts'
 import { shellLine } from '../shell-line.ts'
-import { counted } from '../transcript/counted.ts'
+import { plural } from '../../shared/plural.ts'
 import type { TribNode } from '../trib-node.ts'
 import { Arrivals } from './arrivals.ts'
 import { loadBaseline, removeBaseline, saveBaseline } from './baseline.ts'
@@ -210,7 +210,7 @@ class Verification implements OperationVerification {
       this.writtenOffCount -= this.givenUp.count
     await this.watchOtherShards()
     for (const { name, count } of this.others.evictions)
-      this.doubt(`${name} has evicted ${counted(count, 'key')} meanwhile.`)
+      this.doubt(`${name} has evicted ${plural(count, 'key')} meanwhile.`)
     for (const text of await receiverWarnings(compared.evidence, this.context)) this.doubt(text)
     for (const text of [...changeWarnings(compared.evidence), ...(await openSlotWarnings(this.scope, this.context))])
       this.doubt(text)
@@ -219,7 +219,7 @@ class Verification implements OperationVerification {
       this.request.plan.kind === 'fix' && this.request.isOneOfSeries !== true ? newlyHiddenCount(compared.evidence) : 0
     if (hiddenCount > 0)
       this.doubt(
-        `No client can reach ${counted(hiddenCount, 'key')} now. slotscope trib fix brings them to the nodes that serve their slots.`,
+        `No client can reach ${plural(hiddenCount, 'key')} now. slotscope trib fix brings them to the nodes that serve their slots.`,
       )
     const verified = verifiedOf(compared.evidence, compared.verdict, this.writtenOffCount)
     return {
@@ -286,7 +286,7 @@ class Verification implements OperationVerification {
     if (now === undefined || count <= 0 || this.context.settings.allowsEviction === true) return
     this.evictedCounts.set(targetId, count)
     throw new TribRefusal('KEYS_MISSING', [
-      `[ERR] Verification failed: ${now.name} has evicted ${counted(count, 'key')} while it received ${received}.`,
+      `[ERR] Verification failed: ${now.name} has evicted ${plural(count, 'key')} while it received ${received}.`,
       '      Raise its maxmemory, or allow that with --allow-eviction.',
     ])
   }

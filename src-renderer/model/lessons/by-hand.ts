@@ -1,6 +1,6 @@
 import type { SandboxInfo, SandboxNodeInfo, Topology } from '../../../src-main/contract/model.ts'
 import { nodeAt, shardOf } from '../shard-groups.ts'
-import { SLOT_COUNT } from '../slot-ranges.ts'
+import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
 import { isWhole } from './scene.ts'
 import { isServed, type LessonStep, READ, sent, WRITE } from './steps.ts'
 

@@ -1,4 +1,4 @@
-import { SLOT_COUNT } from '../slot-ranges.ts'
+import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
 import type { TrialFacts } from '../trial-step.ts'
 import { type ClusterScene, isWhole } from './scene.ts'
 import { isServed, type LessonStep, READ, sent, WRITE } from './steps.ts'

@@ -1,6 +1,7 @@
 import type { Topology, TopologyNode } from '../../../src-main/contract/model.ts'
-import { formatAddress, shardOfSlot } from '../shard-groups.ts'
-import { SLOT_COUNT } from '../slot-ranges.ts'
+import { displayAddress } from '../../../src-main/shared/address.ts'
+import { shardOfSlot } from '../shard-groups.ts'
+import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
 import type { StepNames } from '../trial-step.ts'
 
 /** The only key that lessons write. */
@@ -43,7 +44,7 @@ export function servingPrimaries({ shards, nodes }: Topology): TopologyNode[] {
 
 /** The port is enough where all nodes are on one host. */
 export function nameIn({ nodes }: Topology, node: TopologyNode): string {
-  return nodes.every(({ host }) => host === node.host) ? String(node.port) : formatAddress(node)
+  return nodes.every(({ host }) => host === node.host) ? String(node.port) : displayAddress(node)
 }
 
 export function ownerIdIn(topology: Topology): string | undefined {

@@ -1,5 +1,6 @@
 import type { CommandTrace, HopReply, NodeAddress } from '../../../src-main/contract/model.ts'
-import { formatAddress, nodeAt } from '../shard-groups.ts'
+import { displayAddress } from '../../../src-main/shared/address.ts'
+import { nodeAt } from '../shard-groups.ts'
 import type { Step } from '../trial-step.ts'
 import { type ClusterScene, KEY, KEY_SLOT } from './scene.ts'
 
@@ -69,7 +70,7 @@ export function answered(expected: RegExp): TraceTest {
 /** A step that is done when a command that begins with the same two words was sent to this node, and went as expected. */
 export function sent(id: LessonStepId, at: NodeAddress, command: string, isExpected: TraceTest): LessonStep {
   const isIt = ({ command: typed, hops: [first] }: CommandTrace): boolean =>
-    first !== undefined && formatAddress(first.node) === formatAddress(at) && headOf(typed) === headOf(command)
+    first !== undefined && displayAddress(first.node) === displayAddress(at) && headOf(typed) === headOf(command)
   return { id, at, command, isDone: ({ traces }) => traces.some((trace) => isIt(trace) && isExpected(trace)) }
 }
 

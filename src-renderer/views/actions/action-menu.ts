@@ -4,7 +4,7 @@ import type { Point } from '../../model/geometry.ts'
 import type { Action, ActionName } from '../../model/action.ts'
 import { nodeActions, shardActions } from '../../model/actions.ts'
 import { linkActions, setActions } from '../../model/fault-actions.ts'
-import { formatAddress } from '../../model/shard-groups.ts'
+import { displayAddress } from '../../../src-main/shared/address.ts'
 import type { App } from '../../state/app.svelte.ts'
 import type { MenuEntry } from '../../state/menu.svelte.ts'
 import { ACTION_ICONS } from './action-icons.ts'
@@ -45,7 +45,7 @@ export function actionsOf(
     // A node that is selected with others stands for them all.
     if (node !== undefined && current.kind === 'ports' && current.ports.includes(node.port))
       return actionsOf({ ports: current.ports }, app)
-    return node && { label: formatAddress(node), actions: nodeActions(node, scene) }
+    return node && { label: displayAddress(node), actions: nodeActions(node, scene) }
   }
   const shard = scene.topology.shards.find(({ letter }) => letter === subject.letter)
   return shard && { label: app.messages.inspector.shard(shard.letter), actions: shardActions(shard, scene) }

@@ -1,10 +1,9 @@
 import type { NodeAddress } from '../../../src-main/contract/model.ts'
 import { faultText } from '../../i18n/fault-words.ts'
 import { parseAddressList } from '../../model/address-input.ts'
-import type { Act, Choice, Action, Joining, Scene } from '../../model/action.ts'
-import { sceneOf } from '../../model/action.ts'
-import { formatAddress } from '../../model/shard-groups.ts'
-import { formatShare } from '../../model/slot-ranges.ts'
+import { type Act, type Choice, type Action, type Joining, type Scene, sceneOf } from '../../model/action.ts'
+import { displayAddress } from '../../../src-main/shared/address.ts'
+import { formatSlotShare } from '../../model/slot-ranges.ts'
 import type { App } from '../../state/app.svelte.ts'
 import type { PaletteCommand } from '../../state/palette-command.ts'
 import { ACTION_ICONS } from './action-icons.ts'
@@ -64,12 +63,12 @@ function answersFor(choices: readonly Choice[], app: App, title: string): Palett
     const isServing = shard?.primaryId === nodeId
     return [
       {
-        name: formatAddress(node),
+        name: displayAddress(node),
         icon: 'topology',
         shard: { letter: shard?.letter, colorIndex: shard?.colorIndex, hollow: !isServing },
         note:
           isServing && shard.slotCount > 0
-            ? formatShare(shard.slotCount)
+            ? formatSlotShare(shard.slotCount)
             : isServing
               ? words.noSlots
               : words.role[node.role],
@@ -101,7 +100,7 @@ function askForAddress(joining: Joining, app: App, title: string): void {
       const newcomers = newcomersIn(typed)
       if (newcomers === undefined || (joining.isOne && newcomers.length > 1)) return undefined
       return {
-        name: text.add(newcomers.map(formatAddress).join(', ')),
+        name: text.add(newcomers.map(displayAddress).join(', ')),
         icon: ACTION_ICONS.grow,
         run: () => app.proposeChange(joining.wanted(newcomers)),
       }

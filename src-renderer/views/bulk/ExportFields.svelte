@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { BulkOrder, ExportFormat } from '../../../src-main/contract/bulk.ts'
-  import { formatClock } from '../../model/quantities.ts'
+  import { formatClock } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const {

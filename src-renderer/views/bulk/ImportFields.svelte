@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { BulkOrder } from '../../../src-main/contract/bulk.ts'
-  import { formatClock, formatCount } from '../../model/quantities.ts'
+  import { formatClock, formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const {

@@ -3,7 +3,7 @@
   import CopyButton from '../../components/CopyButton.svelte'
   import Icon from '../../components/Icon.svelte'
   import { saveTextFile } from '../../components/save-text-file.ts'
-  import { formatBytes, formatClock, formatDuration, formatExactly } from '../../model/quantities.ts'
+  import { formatBytes, formatClock, formatDuration, formatExactly } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { isRunning } from '../../state/bulk.svelte.ts'
   import FilterWords from '../keys/FilterWords.svelte'

@@ -2,10 +2,10 @@
   import { untrack } from 'svelte'
   import type { BulkOrder } from '../../../src-main/contract/bulk.ts'
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
+  import { formatAddress, displayAddress } from '../../../src-main/shared/address.ts'
   import Dialog from '../../components/Dialog.svelte'
   import Failure from '../../components/Failure.svelte'
   import { takesAllKeys } from '../../model/key-filter.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { KeyspaceAddress } from '../../state/connections.svelte.ts'
   import { watchDestination } from '../../state/keyspace-facts.svelte.ts'
@@ -46,10 +46,10 @@
   /** A connection without a name goes by the address that was typed, which may be a replica's or a sentinel's. */
   const sourceName = $derived.by(() => {
     const { isCluster, servers = [] } = (onlyReadsSource ? read : written).value ?? {}
-    return connection.name === `${connection.host}:${connection.port}` &&
+    return connection.name === formatAddress(connection) &&
       isCluster === false &&
       servers[0] !== undefined
-      ? formatAddress(servers[0])
+      ? displayAddress(servers[0])
       : connection.name
   })
   const asksName = $derived(

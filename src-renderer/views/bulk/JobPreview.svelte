@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { BulkOrder } from '../../../src-main/contract/bulk.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import FilterWords from '../keys/FilterWords.svelte'
   import WalkStrip from '../keys/WalkStrip.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { JobReport, Problem } from '../../../src-main/contract/bulk.ts'
   import NodeTag from '../../components/NodeTag.svelte'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const { job }: { job: JobReport } = $props()

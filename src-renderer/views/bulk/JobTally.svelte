@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { JobReport, NodeTally } from '../../../src-main/contract/bulk.ts'
   import NodeTag from '../../components/NodeTag.svelte'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { isRunning } from '../../state/bulk.svelte.ts'
 

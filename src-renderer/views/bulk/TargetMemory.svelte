@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { NodeMemory } from '../../../src-main/contract/bulk.ts'
   import NodeTag from '../../components/NodeTag.svelte'
-  import { formatBytes, formatCount } from '../../model/quantities.ts'
+  import { formatBytes, formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { KeyspaceAddress } from '../../state/connections.svelte.ts'
 

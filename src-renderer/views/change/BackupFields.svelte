@@ -2,7 +2,7 @@
   import { onMount } from 'svelte'
   import type { KnownBackup } from '../../../src-main/contract/trib.ts'
   import { backupName } from '../../model/jobs.ts'
-  import { formatBytes } from '../../model/quantities.ts'
+  import { formatBytes } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { WantedChange } from '../../state/changes.svelte.ts'
   import TextField from './TextField.svelte'

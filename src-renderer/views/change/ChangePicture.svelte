@@ -4,7 +4,7 @@
   import Icon from '../../components/Icon.svelte'
   import { effectsOf, type WantedChange } from '../../model/change-effects.ts'
   import { changeMap, moveRows } from '../../model/change-map.ts'
-  import { countSlots } from '../../model/slot-ranges.ts'
+  import { countSlots } from '../../../src-main/shared/slots.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import MoveTable from './MoveTable.svelte'
   import PlannedShards from './PlannedShards.svelte'

@@ -4,7 +4,7 @@
   import Icon from '../../components/Icon.svelte'
   import { saveTextFile } from '../../components/save-text-file.ts'
   import type { HistoryEntry } from '../../model/change-history.ts'
-  import { formatClock, formatDuration } from '../../model/quantities.ts'
+  import { formatClock, formatDuration } from '../../../src-main/shared/format.ts'
   import { runbook } from '../../model/runbook.ts'
   import { accessOptions } from '../../model/shell-command.ts'
   import { getApp } from '../../state/app.svelte.ts'

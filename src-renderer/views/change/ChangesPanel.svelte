@@ -2,7 +2,7 @@
   import { untrack } from 'svelte'
   import EmptyState from '../../components/EmptyState.svelte'
   import { historyOf } from '../../model/change-history.ts'
-  import { formatClock } from '../../model/quantities.ts'
+  import { formatClock } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import ChangeRecord from './ChangeRecord.svelte'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { parseAddressList } from '../../model/address-input.ts'
   import { createOf } from '../../model/jobs.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { WantedChange } from '../../state/changes.svelte.ts'
   import NumberField from './NumberField.svelte'
@@ -22,7 +22,7 @@
   function takeOthers(typed: string) {
     const nodes = [
       first,
-      ...(parseAddressList(typed) ?? []).filter((node) => formatAddress(node) !== formatAddress(first)),
+      ...(parseAddressList(typed) ?? []).filter((node) => displayAddress(node) !== displayAddress(first)),
     ]
     onchoose(isReplicasChosen ? { ...wanted, nodes } : createOf(nodes))
   }
@@ -35,8 +35,8 @@
 
 <TextField
   kind="lines"
-  label={text.others(formatAddress(first))}
-  value={wanted.nodes.slice(1).map(formatAddress).join('\n')}
+  label={text.others(displayAddress(first))}
+  value={wanted.nodes.slice(1).map(displayAddress).join('\n')}
   hint={text.othersHint}
   problem={problemOf('nodes')}
   judge={(typed) => (parseAddressList(typed) === undefined ? app.messages.actions.addressUnknown : undefined)}

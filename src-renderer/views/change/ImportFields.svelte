@@ -1,6 +1,6 @@
 <script lang="ts">
   import { parseAddressList } from '../../model/address-input.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { WantedChange } from '../../state/changes.svelte.ts'
   import LoginFields from './LoginFields.svelte'
@@ -26,7 +26,7 @@
 
 <TextField
   label={text.source}
-  value={wanted.source.host === '' ? '' : formatAddress(wanted.source)}
+  value={wanted.source.host === '' ? '' : displayAddress(wanted.source)}
   placeholder="host:port"
   {problem}
   {judge}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import ShardBadge from '../../components/ShardBadge.svelte'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { formatSlotRanges } from '../../model/slot-ranges.ts'
   import { readSlotRanges } from '../../model/typed-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'

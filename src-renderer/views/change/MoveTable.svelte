@@ -1,7 +1,7 @@
 <script lang="ts">
   import ShardBadge from '../../components/ShardBadge.svelte'
   import type { Holder, MoveRow } from '../../model/change-map.ts'
-  import { formatBytes, formatCount, formatDuration } from '../../model/quantities.ts'
+  import { formatBytes, formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const { rows }: { rows: readonly MoveRow[] } = $props()

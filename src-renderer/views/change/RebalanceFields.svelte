@@ -1,7 +1,7 @@
 <script lang="ts">
   import ShardBadge from '../../components/ShardBadge.svelte'
   import type { Holder } from '../../model/change-map.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { WantedChange } from '../../state/changes.svelte.ts'
   import NumberField from './NumberField.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { SHARD_COLOR_COUNT } from '../../model/shard-colors.ts'
   import { type ChangeMap, slotRuns } from '../../model/change-map.ts'
-  import { SLOT_COUNT } from '../../model/slot-ranges.ts'
+  import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const { map, movedCount }: { map: ChangeMap; movedCount: number } = $props()

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { UnfinishedOperation } from '../../../src-main/contract/trib.ts'
   import Icon from '../../components/Icon.svelte'
-  import { formatClock } from '../../model/quantities.ts'
+  import { formatClock } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   interface Props {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Verified } from '../../../src-main/contract/trib.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const { verified }: { verified: Verified } = $props()

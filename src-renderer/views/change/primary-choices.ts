@@ -1,5 +1,5 @@
 import type { Topology } from '../../../src-main/contract/model.ts'
-import { formatAddress } from '../../model/shard-groups.ts'
+import { displayAddress } from '../../../src-main/shared/address.ts'
 
 /** A primary as a choice in a list. */
 export interface PrimaryChoice {
@@ -17,7 +17,7 @@ export function primaryChoices({ shards, nodes }: Pick<Topology, 'shards' | 'nod
   return shards.flatMap(({ primaryId: nodeId, letter, colorIndex, slotCount }) => {
     const node = byId.get(nodeId)
     if (node === undefined) return []
-    const address = formatAddress(node)
+    const address = displayAddress(node)
     return [{ nodeId, address, letter, colorIndex, slotCount, name: `${letter} ${address}` }]
   })
 }

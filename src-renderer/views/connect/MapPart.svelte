@@ -1,6 +1,6 @@
 <script lang="ts">
   import Icon from '../../components/Icon.svelte'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { ConnectForm } from '../../state/connect-form.svelte.ts'
 
@@ -95,11 +95,11 @@
     <ul class="proposals" data-testid="map-proposals">
       {#each form.proposals as proposal (proposal.nodeId)}
         <li>
-          <span class="mono">{formatAddress(proposal.announced)}</span>
+          <span class="mono">{displayAddress(proposal.announced)}</span>
           <span class={TONES[proposal.verdict]}>
             {text.verdict[proposal.verdict]}
             {#if proposal.verdict === 'found' && proposal.actual}<span class="mono">
-                {formatAddress(proposal.actual)}
+                {displayAddress(proposal.actual)}
               </span>{/if}
           </span>
           {#if proposal.detail}<small>{app.messages.told(proposal.detail)}</small>{/if}

@@ -3,8 +3,8 @@
   import HealthMark from '../../components/HealthMark.svelte'
   import { troubleText } from '../../i18n/trouble-words.ts'
   import { healthLook } from '../../model/node-health.ts'
-  import { formatDuration } from '../../model/quantities.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { formatDuration } from '../../../src-main/shared/format.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const { report, onmap }: { report: ConnectionReport; onmap: () => void } = $props()
@@ -42,7 +42,7 @@
       </span>{/if}
   {/if}
   {#if report.strangers.length > 0}<p class="bad">
-      {text.strangers(report.strangers.map(formatAddress).join(', '))}
+      {text.strangers(report.strangers.map(displayAddress).join(', '))}
     </p>{/if}
   {#if someForeign}<p>{text.foreignNote}</p>{/if}
   {#if someAstray}<button type="button" class="button" onclick={onmap}>{text.tryMap}</button>{/if}
@@ -51,7 +51,7 @@
     {#each report.seeds as seed, index (index)}
       <li>
         <HealthMark {...healthLook(seed.failure === undefined ? 'ok' : 'unreachable')} />
-        <span class="mono">{formatAddress(seed.address)}</span>
+        <span class="mono">{displayAddress(seed.address)}</span>
         <span class="why">
           {seed.failure === undefined
             ? text.answers(formatDuration(Math.round(seed.durationMs)))
@@ -66,7 +66,7 @@
       {#each sorted.slice(0, SHOWN) as node (node.nodeId)}
         <li>
           <HealthMark {...healthLook(node.health)} />
-          <span class="mono">{formatAddress(node.address)}</span>
+          <span class="mono">{displayAddress(node.address)}</span>
           <span class="why">{app.messages.topology.role[node.role]} · {told(node)}</span>
         </li>
       {/each}

@@ -4,7 +4,7 @@
 
 <script lang="ts">
   import type { ReshardingReport } from '../../../src-main/contract/model.ts'
-  import { formatCount, formatDuration } from '../../model/quantities.ts'
+  import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
 
   /** What the example client has seen in one phase, as cells of a table. */
   const { figures }: { figures: ReshardingReport['phases']['moving'] } = $props()

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Run } from '../../../src-main/contract/model.ts'
   import { inLanguage } from '../../i18n/drill-words.ts'
-  import { formatCount, formatExactly } from '../../model/quantities.ts'
+  import { formatCount, formatExactly } from '../../../src-main/shared/format.ts'
   import { isOfKind, MARKS, type ReadingRow, readingGroups } from '../../model/runs.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import FigureTable from './FigureTable.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ReshardingReport } from '../../../src-main/contract/model.ts'
   import FindingCard from '../../components/FindingCard.svelte'
-  import { formatCount, formatDuration } from '../../model/quantities.ts'
+  import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import ClientCells, { CLIENT_COLUMNS } from './ClientCells.svelte'
   import FigureTable from './FigureTable.svelte'

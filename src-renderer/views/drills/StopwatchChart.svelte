@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { StopwatchReading } from '../../../src-main/contract/model.ts'
-  import { formatCount, formatMs } from '../../model/quantities.ts'
+  import { formatCount, formatMs } from '../../../src-main/shared/format.ts'
   import { MARKS, verdictOf } from '../../model/runs.ts'
   import { formatTick, percentAt, ticksIn } from '../../model/time-chart.ts'
   import { getApp } from '../../state/app.svelte.ts'

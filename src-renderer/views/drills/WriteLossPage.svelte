@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { formatCount, formatMs } from '../../model/quantities.ts'
+  import { formatCount, formatMs } from '../../../src-main/shared/format.ts'
   import { isOfKind, type RunOf } from '../../model/runs.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import NumberField from '../change/NumberField.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { LossWindow, WriteLossReport } from '../../../src-main/contract/model.ts'
   import FindingCard from '../../components/FindingCard.svelte'
-  import { formatCount, formatMs } from '../../model/quantities.ts'
+  import { formatCount, formatMs } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import Figures from './Figures.svelte'
   import FigureTable from './FigureTable.svelte'

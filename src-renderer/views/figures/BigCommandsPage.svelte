@@ -2,7 +2,7 @@
   import type { BigCommands, LoggedCommand, NodeReport } from '../../../src-main/contract/figures.ts'
   import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
   import { nodesBy, rowsWithNodes, type Column } from '../../model/figure-table.ts'
-  import { formatBytes } from '../../model/quantities.ts'
+  import { formatBytes } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { commandColumns, cutText, nodeColumn, timeColumn } from './columns.ts'
   import Remark from './Remark.svelte'

@@ -4,7 +4,8 @@
   import ShardBadge from '../../components/ShardBadge.svelte'
   import Term from '../../components/Term.svelte'
   import { formatTimeOfDay, type ChartKind } from '../../model/figure-charts.ts'
-  import { addressOf, figuresAt, linesOf } from '../../model/figure-rounds.ts'
+  import { formatAddress } from '../../../src-main/shared/address.ts'
+  import { figuresAt, linesOf } from '../../model/figure-rounds.ts'
   import type { TermId } from '../../model/terms.ts'
   import { percentAt } from '../../model/time-chart.ts'
   import { getApp } from '../../state/app.svelte.ts'
@@ -36,7 +37,7 @@
   const values = $derived(
     charts.drawn
       .flatMap((node) => {
-        const figures = figuresAt(charts.round, addressOf(node))
+        const figures = figuresAt(charts.round, formatAddress(node))
         const value = figures ? kind.of(figures) : undefined
         return value === undefined ? [] : [{ node, value }]
       })
@@ -46,7 +47,7 @@
   const emptyText = $derived.by(() => {
     if (kind.id === 'lag' && !charts.drawn.some(({ role }) => role === 'replica')) return text.noReplicas
     const isTold = (address: string): boolean => figuresAt(charts.rounds.at(-1), address)?.evictionsPerS !== undefined
-    return kind.id === 'hits' && charts.drawn.map(addressOf).some(isTold) ? text.noReads : text.nothing
+    return kind.id === 'hits' && charts.drawn.map(formatAddress).some(isTold) ? text.noReads : text.nothing
   })
 
   onMount(() => {
@@ -69,7 +70,7 @@
     if (target === undefined || widthPx === 0) return
     const timer = setTimeout(() => {
       const mostPoints = Math.max(LEAST_POINTS, Math.min(frame.widthPx, POINTS_A_CHART / nodes.length))
-      const lines = linesOf(rounds, nodes.map(addressOf), kind, { mostPoints, longestStepMs })
+      const lines = linesOf(rounds, nodes.map(formatAddress), kind, { mostPoints, longestStepMs })
       isEmpty = lines.values.every((line) => line.every((value) => value === null))
       target.draw({ ...frame, nodes, lines, range })
     })
@@ -97,7 +98,7 @@
       {@const { node, value } = values[0]}
       <span
         class="worst"
-        title="{kind.isLowBad ? text.lowest : text.highest}: {addressOf(node)}"
+        title="{kind.isLowBad ? text.lowest : text.highest}: {formatAddress(node)}"
         data-testid="chart-worst"
       >
         {#if values.length > 1}<span class="which">{kind.isLowBad ? text.lowest : text.highest}</span>{/if}

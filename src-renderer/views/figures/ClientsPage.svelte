@@ -2,7 +2,7 @@
   import type { ClientRow, NodeReport, Rows } from '../../../src-main/contract/figures.ts'
   import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
   import { rowsWithNodes, type Column } from '../../model/figure-table.ts'
-  import { formatBytes, formatSeconds } from '../../model/quantities.ts'
+  import { formatBytes, formatSeconds } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { cutText, nodeColumn } from './columns.ts'
   import ReportPage from './ReportPage.svelte'

@@ -3,7 +3,7 @@
   import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
   import { formatMicroseconds } from '../../model/figure-charts.ts'
   import { rowsWithNodes, type Column } from '../../model/figure-table.ts'
-  import { formatCount, formatShare } from '../../model/quantities.ts'
+  import { formatCount, formatShare } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { cutText, nodeColumn } from './columns.ts'
   import Remark from './Remark.svelte'

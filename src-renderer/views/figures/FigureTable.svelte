@@ -3,7 +3,7 @@
   import NodeTag from '../../components/NodeTag.svelte'
   import { formatMoment } from '../../model/figure-charts.ts'
   import { sortedRows, type Column, type Order } from '../../model/figure-table.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import LongText from './LongText.svelte'
   import NodeList from './NodeList.svelte'

@@ -2,7 +2,7 @@
   import type { LatencyEvents, LatencySpike, NodeReport } from '../../../src-main/contract/figures.ts'
   import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
   import { nodesBy, rowsWithNodes, type Column } from '../../model/figure-table.ts'
-  import { formatMs } from '../../model/quantities.ts'
+  import { formatMs } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { cutText, nodeColumn, settingLine, timeColumn } from './columns.ts'
   import Remark from './Remark.svelte'

@@ -8,7 +8,7 @@
   import Icon from '../../components/Icon.svelte'
   import { silenceText } from '../../i18n/figure-words.ts'
   import { formatTimeOfDay } from '../../model/figure-charts.ts'
-  import { addressOf } from '../../model/figure-rounds.ts'
+  import { formatAddress } from '../../../src-main/shared/address.ts'
   import {
     matchingRows,
     sheetHeading,
@@ -56,7 +56,7 @@
   let order = $derived<Order | undefined>(sortedBy === undefined ? undefined : { columnId: sortedBy, isFalling: true })
   const answer = $derived(result?.ok ? result.value : undefined)
   const reading = $derived(answer && read(answer))
-  const address = $derived(reading?.nodes.some((node) => addressOf(node) === wantedAddress) ? wantedAddress : '')
+  const address = $derived(reading?.nodes.some((node) => formatAddress(node) === wantedAddress) ? wantedAddress : '')
   const rows = $derived(matchingRows(reading?.rows ?? [], columns, filter, address))
 
   async function refresh() {
@@ -114,9 +114,9 @@
       onchange={({ currentTarget }) => (wantedAddress = currentTarget.value)}
     >
       <option value="">{text.allNodes}</option>
-      {#each reading?.nodes ?? [] as node (addressOf(node))}<option value={addressOf(node)}>
+      {#each reading?.nodes ?? [] as node (formatAddress(node))}<option value={formatAddress(node)}>
           {node.shard ?? '?'}
-          {addressOf(node)}
+          {formatAddress(node)}
         </option>{/each}
     </select>
     {#if answer}{@render tools?.(answer)}{/if}

@@ -2,9 +2,10 @@
   import type { FigureName, NodeFigures, SheetCell, WatchedNode } from '../../../src-main/contract/figures.ts'
   import Icon from '../../components/Icon.svelte'
   import { formatByteRate, formatRate, formatTimeOfDay } from '../../model/figure-charts.ts'
-  import { addressOf, figuresAt, type KeptRound } from '../../model/figure-rounds.ts'
+  import { formatAddress } from '../../../src-main/shared/address.ts'
+  import { figuresAt, type KeptRound } from '../../model/figure-rounds.ts'
   import { sheetHeading, sheetRow, type Column, type Order } from '../../model/figure-table.ts'
-  import { formatBytes, formatCount, formatShare } from '../../model/quantities.ts'
+  import { formatBytes, formatCount, formatShare } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { FigureCharts } from '../../state/figure-charts.svelte.ts'
   import { nodeColumn, timeColumn } from './columns.ts'
@@ -49,7 +50,7 @@
     figure('evictionsPerS', text.headings.evictions, formatRate),
   ])
   const rowsAt = (round: KeptRound | undefined, nodes: readonly WatchedNode[]): Row[] =>
-    nodes.map((watched) => ({ ...watched, atMs: round?.atMs, figures: figuresAt(round, addressOf(watched.node)) }))
+    nodes.map((watched) => ({ ...watched, atMs: round?.atMs, figures: figuresAt(round, formatAddress(watched.node)) }))
 
   function* sheetOf(
     rounds: readonly KeptRound[],
@@ -96,7 +97,7 @@
     data-testid="figures-draw-none"
     onclick={() =>
       draw(
-        charts.listed.map(({ node }) => addressOf(node)),
+        charts.listed.map(({ node }) => formatAddress(node)),
         false,
       )}
   >
@@ -130,7 +131,7 @@
   onsort={(chosen) => (order = chosen)}
 >
   {#snippet lead({ node })}
-    {@const address = addressOf(node)}
+    {@const address = formatAddress(node)}
     <input
       type="checkbox"
       aria-label={text.draw(address)}

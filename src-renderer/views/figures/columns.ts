@@ -2,7 +2,7 @@ import type { LoggedCommand, Rows } from '../../../src-main/contract/figures.ts'
 import type { NodeLabel } from '../../../src-main/contract/model.ts'
 import type { Messages } from '../../i18n/en.ts'
 import type { Column } from '../../model/figure-table.ts'
-import { formatCount } from '../../model/quantities.ts'
+import { formatCount } from '../../../src-main/shared/format.ts'
 
 /* What several tables have in common. */
 

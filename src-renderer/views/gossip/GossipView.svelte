@@ -2,7 +2,7 @@
   import { untrack } from 'svelte'
   import Failure from '../../components/Failure.svelte'
   import { formatMoment } from '../../model/gossip-words.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import NewsCard from './NewsCard.svelte'
   import NewsMaker from './NewsMaker.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts" generics="Kind extends string">
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
 
   interface Props {
     label: string

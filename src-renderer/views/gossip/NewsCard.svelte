@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { GossipPicture, NewsKind } from '../../../src-main/contract/gossip.ts'
   import { formatMoment, NEWS_TONES } from '../../model/gossip-words.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { BusInspection } from '../../state/bus-inspection.svelte.ts'
   import GossipCard from './GossipCard.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { PacketDetails } from '../../../src-main/contract/gossip.ts'
   import { formatMoment, PACKET_NAMES, PACKET_TONES } from '../../model/gossip-words.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const { packet }: { packet: PacketDetails } = $props()

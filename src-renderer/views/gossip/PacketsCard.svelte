@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { GossipPicture, PacketRow, PacketType } from '../../../src-main/contract/gossip.ts'
   import { formatMoment, PACKET_NAMES, PACKET_TONES } from '../../model/gossip-words.ts'
-  import { formatBytes } from '../../model/quantities.ts'
+  import { formatBytes } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { BusInspection } from '../../state/bus-inspection.svelte.ts'
   import GossipCard from './GossipCard.svelte'

@@ -2,7 +2,7 @@
   import type { GossipPicture, PlannedFault, PlaybackPlan } from '../../../src-main/contract/gossip.ts'
   import { saveTextFile } from '../../components/save-text-file.ts'
   import { formatAbout } from '../../model/gossip-words.ts'
-  import { formatCount, formatDuration } from '../../model/quantities.ts'
+  import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const { plan, picture }: { plan: PlaybackPlan; picture: GossipPicture | undefined } = $props()

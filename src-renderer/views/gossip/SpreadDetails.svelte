@@ -2,7 +2,7 @@
   import type { Spread } from '../../../src-main/contract/gossip.ts'
   import WithTerms from '../../components/WithTerms.svelte'
   import { PACKET_NAMES } from '../../model/gossip-words.ts'
-  import { formatCount, formatDuration } from '../../model/quantities.ts'
+  import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import SpreadPicture from './SpreadPicture.svelte'
 

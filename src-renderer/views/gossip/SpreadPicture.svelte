@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Spread } from '../../../src-main/contract/gossip.ts'
   import { NEWS_TONES } from '../../model/gossip-words.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { SPREAD_LEFT_PX, SPREAD_TOP_PX, spreadLayout } from '../../model/spread-layout.ts'
   import { getApp } from '../../state/app.svelte.ts'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Traffic } from '../../../src-main/contract/gossip.ts'
   import { formatAbout, formatRate } from '../../model/gossip-words.ts'
-  import { formatCount, formatShare } from '../../model/quantities.ts'
+  import { formatCount, formatShare } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import GossipCard from './GossipCard.svelte'
   import TrafficChart from './TrafficChart.svelte'

@@ -3,7 +3,7 @@
   import HealthMark from '../../components/HealthMark.svelte'
   import Icon from '../../components/Icon.svelte'
   import type { Alert } from '../../model/connection-alerts.ts'
-  import { formatBytes, formatClock, formatCount, formatShare } from '../../model/quantities.ts'
+  import { formatBytes, formatClock, formatCount, formatShare } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { showAlert } from './show-alert.ts'
 

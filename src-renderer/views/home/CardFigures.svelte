@@ -3,8 +3,8 @@
   import type { ConnectionInfo, Topology } from '../../../src-main/contract/model.ts'
   import WithTerms from '../../components/WithTerms.svelte'
   import { factsOf, type NodeCount } from '../../model/connection-facts.ts'
-  import { formatBytes, formatCount } from '../../model/quantities.ts'
-  import { SLOT_COUNT } from '../../model/slot-ranges.ts'
+  import { formatBytes, formatCount } from '../../../src-main/shared/format.ts'
+  import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const {

@@ -4,7 +4,7 @@
   import HealthMark from '../../components/HealthMark.svelte'
   import Icon from '../../components/Icon.svelte'
   import { alertsOf } from '../../model/connection-alerts.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import AlertList from './AlertList.svelte'
   import CardFigures from './CardFigures.svelte'
@@ -47,7 +47,7 @@
   const notes = $derived(
     [
       connection.sandboxId === undefined ? app.messages.connect.kind[connection.kind] : app.messages.rail.sandboxMark,
-      ...(connection.name === formatAddress(connection) ? [] : [formatAddress(connection)]),
+      ...(connection.name === displayAddress(connection) ? [] : [displayAddress(connection)]),
       ...(connection.readOnly ? [app.messages.guard.readOnly] : []),
     ].join(' · '),
   )

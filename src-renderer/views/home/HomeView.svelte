@@ -1,7 +1,7 @@
 <script lang="ts">
   import Failure from '../../components/Failure.svelte'
   import Icon from '../../components/Icon.svelte'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import StartProgress from '../start/StartProgress.svelte'
   import { startTour } from '../../state/tour-actions.ts'
@@ -58,7 +58,7 @@
         <h3 class="eyebrow">{text.notOpen}</h3>
         <ul class="resting">
           {#each connections.resting as { profileId, name, seeds, environment } (profileId)}
-            {@const address = formatAddress(seeds[0]!)}
+            {@const address = displayAddress(seeds[0]!)}
             <RestingCard
               name={name ?? address}
               note={address}

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { TribReport } from '../../../src-main/contract/model.ts'
   import CopyButton from '../../components/CopyButton.svelte'
-  import { formatClock } from '../../model/quantities.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { formatClock } from '../../../src-main/shared/format.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   interface Props {
@@ -32,7 +32,7 @@
       <p>{text.movedWhy}</p>
       <ul>
         {#each report.moved as { nodeId, actual, listed } (nodeId)}<li>
-            {text.movedFrom(formatAddress(actual), formatAddress(listed))}
+            {text.movedFrom(displayAddress(actual), displayAddress(listed))}
           </li>{/each}
       </ul>
       <p>{text.sendTo(viewOf)}</p>
@@ -50,7 +50,7 @@
     </ul>
   {/if}
   {#if report.astray.length > 0}
-    <p><strong>{text.astray(report.astray.map(formatAddress).join(', '))}</strong> {text.astrayHint}</p>
+    <p><strong>{text.astray(report.astray.map(displayAddress).join(', '))}</strong> {text.astrayHint}</p>
   {/if}
 </div>
 

@@ -1,15 +1,16 @@
 <script lang="ts">
-  import type { ConnectionInfo, Shard } from '../../../src-main/contract/model.ts'
-  import type { Topology } from '../../../src-main/contract/model.ts'
+  import type { ConnectionInfo, Shard, Topology } from '../../../src-main/contract/model.ts'
   import Failure from '../../components/Failure.svelte'
   import Icon from '../../components/Icon.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
   import { actionText } from '../../i18n/action-words.ts'
   import { clusterActions } from '../../model/actions.ts'
-  import { formatDuration } from '../../model/quantities.ts'
-  import { formatAddress, isDown } from '../../model/shard-groups.ts'
+  import { formatDuration } from '../../../src-main/shared/format.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { isDown } from '../../model/shard-groups.ts'
   import { accessOptions, cliCommand } from '../../model/shell-command.ts'
-  import { formatShare, slotRangesText, uncoveredRanges } from '../../model/slot-ranges.ts'
+  import { formatSlotShare, slotRangesText } from '../../model/slot-ranges.ts'
+  import { uncoveredRanges } from '../../../src-main/shared/slots.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { shapeOf } from '../../state/health-checks.svelte.ts'
   import { ACTION_ICONS } from '../actions/action-icons.ts'
@@ -57,7 +58,7 @@
   const follows = $derived(app.connections.addressOf(connection.connectionId).keyspace.group)
   const facts = $derived<Fact[]>([
     { name: text.state, value: app.messages.topology.states[topology.state], bad: topology.state === 'fail' },
-    { name: text.address, value: formatAddress(connection), mono: true },
+    { name: text.address, value: displayAddress(connection), mono: true },
     {
       name: text.primaries,
       value: String(topology.nodes.filter((node) => node.role === 'primary' && !former.has(node.nodeId)).length),
@@ -81,7 +82,7 @@
 
   function primaryOf({ primaryId }: Shard): string {
     const primary = topology.nodes.find(({ nodeId }) => nodeId === primaryId)
-    return primary === undefined ? app.messages.app.unknown : formatAddress(primary)
+    return primary === undefined ? app.messages.app.unknown : displayAddress(primary)
   }
 
   function check() {
@@ -107,7 +108,7 @@
               {slotRangesText(shard.slotRanges, 2, text.more) || app.messages.topology.noSlots}
             </span>
             {#if isDown(shard, topology)}<span class="share lost">{text.uncovered}</span>{:else}<span class="share">
-                {formatShare(shard.slotCount)}
+                {formatSlotShare(shard.slotCount)}
               </span>{/if}
           {:else}
             <span class="mono truncate">{primaryOf(shard)}</span>
@@ -163,7 +164,7 @@
   {#if !isCluster}<TrialList topology={app.topology ?? topology} {connection} />{/if}
   <ShellCommand
     command={isCluster
-      ? `slotscope trib check ${formatAddress(connection)}${accessOptions(connection, { asksPassword: true })}`
+      ? `slotscope trib check ${displayAddress(connection)}${accessOptions(connection, { asksPassword: true })}`
       : cliCommand(connection, connection, { routes: false, follows })}
   />
   {#if isCluster}<LessonOffer />{/if}

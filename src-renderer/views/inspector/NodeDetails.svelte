@@ -1,6 +1,5 @@
 <script lang="ts">
-  import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
-  import type { Shard, Topology, TopologyNode } from '../../../src-main/contract/model.ts'
+  import type { ConnectionInfo, Shard, Topology, TopologyNode } from '../../../src-main/contract/model.ts'
   import CopyButton from '../../components/CopyButton.svelte'
   import HealthMark from '../../components/HealthMark.svelte'
   import Icon from '../../components/Icon.svelte'
@@ -8,9 +7,10 @@
   import Term from '../../components/Term.svelte'
   import { troubleText } from '../../i18n/trouble-words.ts'
   import { serverLook } from '../../model/node-health.ts'
-  import { formatBytes, formatCount } from '../../model/quantities.ts'
+  import { formatBytes, formatCount } from '../../../src-main/shared/format.ts'
   import { cliCommand } from '../../model/shell-command.ts'
-  import { formatAddress, isFormerPrimary } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { isFormerPrimary } from '../../model/shard-groups.ts'
   import { formatSlotRanges } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import ActionButton from '../actions/ActionButton.svelte'
@@ -102,14 +102,14 @@
 
   function nameOf(nodeId: string | undefined): string {
     const other = topology.nodes.find((each) => each.nodeId === nodeId)
-    return other === undefined ? (nodeId?.slice(0, 8) ?? unknown) : formatAddress(other)
+    return other === undefined ? (nodeId?.slice(0, 8) ?? unknown) : displayAddress(other)
   }
 </script>
 
 <div class="stack">
   <header>
     <ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={node.role !== 'primary' || former} />
-    <strong class="mono">{formatAddress(node)}</strong>
+    <strong class="mono">{displayAddress(node)}</strong>
   </header>
   <p class="health {look.tone}">
     <HealthMark {...look} />{#if isCluster && (node.health === 'pfail' || node.health === 'fail')}<span>
@@ -118,7 +118,7 @@
           : app.messages.app.colon + troubleText(node, app.messages)}
       </span>{:else}{health}{/if}
   </p>
-  <ActionButton subject={{ nodeId: node.nodeId }} name={formatAddress(node)} />
+  <ActionButton subject={{ nodeId: node.nodeId }} name={displayAddress(node)} />
   {#if app.shownSandbox !== undefined && !connection.readOnly}<small>{app.messages.faults.hint}</small>{/if}
   <FactList {facts} />
   {#if isCluster}

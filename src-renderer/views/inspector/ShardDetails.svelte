@@ -3,9 +3,10 @@
   import HealthMark from '../../components/HealthMark.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
   import { healthLook } from '../../model/node-health.ts'
-  import { formatCount } from '../../model/quantities.ts'
-  import { formatAddress, isFormerPrimary, memberIds } from '../../model/shard-groups.ts'
-  import { formatShare, formatSlotRanges } from '../../model/slot-ranges.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { isFormerPrimary, memberIds } from '../../model/shard-groups.ts'
+  import { formatSlotShare, formatSlotRanges } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import ActionButton from '../actions/ActionButton.svelte'
   import FactList from './FactList.svelte'
@@ -26,7 +27,7 @@
 <div class="stack">
   <header>
     <ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} />{#if isCluster}<strong>
-        {formatShare(shard.slotCount)}
+        {formatSlotShare(shard.slotCount)}
       </strong>{/if}
   </header>
   <ActionButton subject={{ letter: shard.letter }} name={text.shard(shard.letter)} />
@@ -50,7 +51,7 @@
       <li>
         <button type="button" onclick={() => app.selection.node(node.nodeId)}>
           <HealthMark {...healthLook(node.health)} />
-          <span class="mono">{formatAddress(node)}</span>
+          <span class="mono">{displayAddress(node)}</span>
           <span class="role">
             {isFormerPrimary(shard, node.nodeId)
               ? app.messages.topology.replaced

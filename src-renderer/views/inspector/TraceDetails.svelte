@@ -1,12 +1,11 @@
 <script lang="ts">
-  import type { CommandTrace } from '../../../src-main/contract/model.ts'
-  import type { Topology } from '../../../src-main/contract/model.ts'
+  import type { CommandTrace, Topology } from '../../../src-main/contract/model.ts'
   import CopyButton from '../../components/CopyButton.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
   import WithTerms from '../../components/WithTerms.svelte'
   import { explain } from '../../i18n/explain.ts'
-  import { formatClock, formatDuration } from '../../model/quantities.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { formatClock, formatDuration } from '../../../src-main/shared/format.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { explainTrace, placeAt } from '../../model/trace-story.ts'
   import { traceAsText } from '../../model/trace-text.ts'
   import { getApp } from '../../state/app.svelte.ts'
@@ -59,13 +58,13 @@
             {#if change.before === undefined}{text.notKnown}{:else}
               {@const before = placeAt(change.before, topology)}
               <ShardBadge letter={before.letter} colorIndex={before.colorIndex} /><code>
-                {formatAddress(change.before)}
+                {displayAddress(change.before)}
               </code>
             {/if}
           </dd>
           <dt>{text.after}</dt>
           <dd>
-            <ShardBadge letter={after.letter} colorIndex={after.colorIndex} /><code>{formatAddress(change.after)}</code>
+            <ShardBadge letter={after.letter} colorIndex={after.colorIndex} /><code>{displayAddress(change.after)}</code>
           </dd>
         </dl>
       {/if}

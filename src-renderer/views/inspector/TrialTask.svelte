@@ -2,7 +2,7 @@
   import type { SandboxInfo } from '../../../src-main/contract/model.ts'
   import CopyButton from '../../components/CopyButton.svelte'
   import Icon from '../../components/Icon.svelte'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { shellWord } from '../../model/shell-command.ts'
   import type { AnyStep } from '../../model/trials.ts'
   import { getApp } from '../../state/app.svelte.ts'
@@ -46,7 +46,7 @@
     >
       <Icon name="terminal" size={14} />{step.isOpenEnded === true ? text.typeOpen : text.type}
     </button>
-    <small role="status">{isWaiting ? text.waiting : text.at(formatAddress(step.at))}</small>
+    <small role="status">{isWaiting ? text.waiting : text.at(displayAddress(step.at))}</small>
   </div>
 {:else if step.action !== undefined}
   <div class="actions">

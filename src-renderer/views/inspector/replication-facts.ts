@@ -1,7 +1,7 @@
 import type { TopologyNode } from '../../../src-main/contract/model.ts'
 import { linkText } from '../../i18n/link-words.ts'
 import type { Messages } from '../../i18n/en.ts'
-import { formatBytes, formatCount, formatSeconds } from '../../model/quantities.ts'
+import { formatBytes, formatCount, formatSeconds } from '../../../src-main/shared/format.ts'
 import type { Fact } from './FactList.svelte'
 
 /** What a server without cluster mode says of its replication. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Databases } from '../../../src-main/contract/model.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   interface Props {

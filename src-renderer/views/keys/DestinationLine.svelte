@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Destination } from '../../../src-main/contract/model.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { Latest } from '../../state/open-key.svelte.ts'
 
@@ -13,7 +13,7 @@
   function serversOf({ servers }: Destination): string {
     const named = servers
       .slice(0, MOST_NAMED)
-      .map((node) => (node.role === 'replica' ? text.replica(formatAddress(node)) : formatAddress(node)))
+      .map((node) => (node.role === 'replica' ? text.replica(displayAddress(node)) : displayAddress(node)))
       .join(', ')
     if (servers.length < 2) return named || text.nobody
     return text.shards(servers.length, servers.length > MOST_NAMED ? `${named}, …` : named)

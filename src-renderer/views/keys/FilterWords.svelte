@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { KeyFilter } from '../../../src-main/contract/model.ts'
-  import { formatExactly } from '../../model/quantities.ts'
+  import { formatExactly } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const { filter }: { filter: KeyFilter } = $props()

@@ -1,8 +1,9 @@
 <script lang="ts">
   import type { FolderRow, KeyFacts, KeyRow } from '../../../src-main/contract/keys.ts'
+  import { formatAddress } from '../../../src-main/shared/address.ts'
   import Icon from '../../components/Icon.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
-  import { formatBytes, formatCount, formatSeconds } from '../../model/quantities.ts'
+  import { formatBytes, formatCount, formatSeconds } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const { row, facts }: { row: KeyRow | FolderRow; facts: KeyFacts | undefined } = $props()
@@ -22,7 +23,7 @@
   <span class="name truncate"><bdi data-testid="key-label">{row.label}</bdi></span>
   <span class="fact" data-testid="folder-count">{formatCount(row.keyCount)}</span>
 {:else}
-  <span title={row.owner && text.place(row.slot, `${row.owner.host}:${row.owner.port}`)}>
+  <span title={row.owner && text.place(row.slot, formatAddress(row.owner))}>
     <ShardBadge letter={row.owner?.shard} colorIndex={row.owner?.colorIndex} />
   </span>
   <span class="name truncate" class:gone={isGone} title={row.name?.slice(0, 1000) ?? text.tooLong}>

@@ -5,7 +5,7 @@
   import Failure from '../../components/Failure.svelte'
   import Icon from '../../components/Icon.svelte'
   import { below } from '../../components/opens-menu.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { KeyResults } from '../../state/key-results.svelte.ts'
   import { ARRANGEMENTS } from '../../state/keys.svelte.ts'

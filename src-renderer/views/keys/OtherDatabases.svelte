@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { KeyspaceAddress } from '../../state/connections.svelte.ts'
   import { watchDatabases } from '../../state/keyspace-facts.svelte.ts'

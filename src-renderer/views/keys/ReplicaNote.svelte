@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Destination, NodeLabel } from '../../../src-main/contract/model.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { KeyspaceAddress } from '../../state/connections.svelte.ts'
   import { watchDestination } from '../../state/keyspace-facts.svelte.ts'
@@ -11,7 +11,7 @@
   const destination = watchDestination(app, () => address)
   const { servers = [], downPrimaries = [] } = $derived<Partial<Destination>>(destination.value ?? {})
   const replicas = $derived(servers.filter(({ role }) => role === 'replica'))
-  const listOf = (nodes: readonly NodeLabel[]): string => nodes.map(formatAddress).join(', ')
+  const listOf = (nodes: readonly NodeLabel[]): string => nodes.map(displayAddress).join(', ')
 
   function choose(fromReplica: boolean) {
     app.connections.choose({ ...address, keyspace: { ...address.keyspace, fromReplica } })

@@ -1,8 +1,9 @@
 <script lang="ts">
   import type { ShardProgress, WalkProgress } from '../../../src-main/contract/model.ts'
+  import { formatAddress } from '../../../src-main/shared/address.ts'
   import NodeTag from '../../components/NodeTag.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
-  import { formatCount, formatShare } from '../../model/quantities.ts'
+  import { formatCount, formatShare } from '../../../src-main/shared/format.ts'
   import { shardColor } from '../../model/shard-colors.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
@@ -18,7 +19,7 @@
   const most = $derived(`${Math.round(100 * progress.mostBusyShare)}%`)
 
   function wordsOf({ node, state, foundCount, keyCount }: ShardProgress): string {
-    return `${node.host}:${node.port} · ${text.states[state]} · ${text.found(formatCount(foundCount), keyCount === undefined ? '?' : formatCount(keyCount))}`
+    return `${formatAddress(node)} · ${text.states[state]} · ${text.found(formatCount(foundCount), keyCount === undefined ? '?' : formatCount(keyCount))}`
   }
 </script>
 

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { KeySlotAnswer } from '../../../src-main/contract/model.ts'
-  import type { Topology } from '../../../src-main/contract/model.ts'
+  import type { KeySlotAnswer, Topology } from '../../../src-main/contract/model.ts'
   import ShardBadge from '../../components/ShardBadge.svelte'
   import { shardColor } from '../../model/shard-colors.ts'
-  import { formatAddress, shardOf } from '../../model/shard-groups.ts'
-  import { SLOT_COUNT } from '../../model/slot-ranges.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { shardOf } from '../../model/shard-groups.ts'
+  import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import CrcSteps from './CrcSteps.svelte'
   import KeyWithTag from './KeyWithTag.svelte'
@@ -32,7 +32,7 @@
     <span class="owner" title={connected ? undefined : text.noOwnerHint}>
       {#if answer.owner !== undefined}
         <ShardBadge letter={answer.owner.shard} colorIndex={shard?.colorIndex} /><code data-testid="lookup-owner">
-          {formatAddress(answer.owner)}
+          {displayAddress(answer.owner)}
         </code>
       {:else}
         <span class="none" data-testid="lookup-owner">{connected ? text.unassigned : text.noOwner}</span>

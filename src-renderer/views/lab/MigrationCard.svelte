@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { ConnectionInfo, KeySlotAnswer, MigrationStep, Topology } from '../../../src-main/contract/model.ts'
   import ShardBadge from '../../components/ShardBadge.svelte'
-  import { formatAddress, shardOfSlot } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { shardOfSlot } from '../../model/shard-groups.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import MigrationDialog from './MigrationDialog.svelte'
   import MigrationState from './MigrationState.svelte'
@@ -22,7 +23,7 @@
         const node = topology?.nodes.find(
           (candidate) => candidate.nodeId === each.primaryId && candidate.health === 'ok',
         )
-        return node === undefined ? [] : [{ nodeId: node.nodeId, label: `${each.letter}  ${formatAddress(node)}` }]
+        return node === undefined ? [] : [{ nodeId: node.nodeId, label: `${each.letter}  ${displayAddress(node)}` }]
       }),
   )
   const target = $derived(targets.find(({ nodeId }) => nodeId === lab.toNodeId) ?? targets[0])

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MigrationPicture, MigrationStep } from '../../../src-main/contract/model.ts'
   import Dialog from '../../components/Dialog.svelte'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const {
@@ -34,7 +34,7 @@
   <p>{text.confirmLead}</p>
   <ol>
     {#each commands as { node, command }, index (index)}<li>
-        <small>{formatAddress(node)}</small><code>{command}</code>
+        <small>{displayAddress(node)}</small><code>{command}</code>
       </li>{/each}
   </ol>
   <footer>

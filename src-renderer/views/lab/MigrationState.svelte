@@ -3,7 +3,7 @@
   import Icon from '../../components/Icon.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
   import { inSequence } from '../../i18n/in-sequence.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { placeAt } from '../../model/trace-story.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
@@ -38,7 +38,7 @@
       <span class="end">
         <span>
           <ShardBadge letter={end.shard} colorIndex={placeAt(end, topology).colorIndex} /><code>
-            {formatAddress(end)}
+            {displayAddress(end)}
           </code>
         </span>
         <small data-testid={index === 0 ? 'keys-at-source' : 'keys-at-target'}>
@@ -83,7 +83,7 @@
       <summary>{text.sent(migration.sent.length)}</summary>
       <ol>
         {#each migration.sent as { node, command }, index (index)}<li>
-            <code>{formatAddress(node)}&gt; {command}</code>
+            <code>{displayAddress(node)}&gt; {command}</code>
           </li>{/each}
       </ol>
     </details>

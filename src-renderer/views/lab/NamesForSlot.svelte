@@ -3,7 +3,8 @@
   import CopyButton from '../../components/CopyButton.svelte'
   import EmptyState from '../../components/EmptyState.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
-  import { formatAddress, shardOfSlot } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { shardOfSlot } from '../../model/shard-groups.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import LabSheet from './LabSheet.svelte'
 
@@ -70,7 +71,7 @@
       <b class="mono">{slot}</b>
       {#if shard && owner}<span>
           {text.owner}
-          <ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} /> <code>{formatAddress(owner)}</code>
+          <ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} /> <code>{displayAddress(owner)}</code>
         </span>{/if}
     </header>
     {#if found.keys.length === 0}<p>{text.none}</p>{:else}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
 
   interface Bar {
     readonly label: string

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ConnectionInfo, Topology } from '../../../src-main/contract/model.ts'
   import { wrongSlotCount } from '../../model/believed-table.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { shardColor } from '../../model/shard-colors.ts'
   import { placeAt } from '../../model/trace-story.ts'
   import { getApp } from '../../state/app.svelte.ts'

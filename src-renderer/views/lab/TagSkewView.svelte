@@ -3,7 +3,7 @@
   import type { TagSkew } from '../../../src-main/contract/model.ts'
   import EmptyState from '../../components/EmptyState.svelte'
   import Icon from '../../components/Icon.svelte'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { shardColor } from '../../model/shard-colors.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import LabSheet from './LabSheet.svelte'

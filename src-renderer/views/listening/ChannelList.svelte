@@ -2,7 +2,7 @@
   import { untrack } from 'svelte'
   import type { ActiveChannels, Subscription } from '../../../src-main/contract/listening.ts'
   import NodeTag from '../../components/NodeTag.svelte'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import NameLink from '../sizes/NameLink.svelte'
 

@@ -4,7 +4,7 @@
   import EmptyState from '../../components/EmptyState.svelte'
   import Icon from '../../components/Icon.svelte'
   import NodeTag from '../../components/NodeTag.svelte'
-  import { formatBytes, formatClock, formatCount } from '../../model/quantities.ts'
+  import { formatBytes, formatClock, formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { FeedRow, LineFeed } from '../../state/line-feed.svelte.ts'
   import LineRows from './LineRows.svelte'

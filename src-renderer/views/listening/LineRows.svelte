@@ -1,6 +1,6 @@
 <script lang="ts">
   import NodeTag from '../../components/NodeTag.svelte'
-  import { formatClock, formatCount, formatDuration } from '../../model/quantities.ts'
+  import { formatClock, formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { visibleRows } from '../../model/row-window.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { FeedRow } from '../../state/line-feed.svelte.ts'

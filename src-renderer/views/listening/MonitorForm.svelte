@@ -6,7 +6,7 @@
   import Icon from '../../components/Icon.svelte'
   import NodeTag from '../../components/NodeTag.svelte'
   import TypedName from '../../components/TypedName.svelte'
-  import { formatBytes, formatCount, formatExactly, formatSeconds } from '../../model/quantities.ts'
+  import { formatBytes, formatCount, formatExactly, formatSeconds } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import ShardBadge from '../../components/ShardBadge.svelte'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import NameLink from '../sizes/NameLink.svelte'
   import TableCard from '../sizes/TableCard.svelte'

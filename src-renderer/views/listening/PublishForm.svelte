@@ -4,7 +4,7 @@
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import Failure from '../../components/Failure.svelte'
   import NodeTag from '../../components/NodeTag.svelte'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { KeyspaceAddress } from '../../state/connections.svelte.ts'
 

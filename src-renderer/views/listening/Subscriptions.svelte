@@ -4,7 +4,7 @@
   import Icon from '../../components/Icon.svelte'
   import NodeTag from '../../components/NodeTag.svelte'
   import Term from '../../components/Term.svelte'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import NameLink from '../sizes/NameLink.svelte'
 

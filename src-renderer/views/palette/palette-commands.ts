@@ -1,6 +1,6 @@
 import { searchWords } from '../../i18n/action-search.ts'
 import { anyNodeActions, clusterActions } from '../../model/actions.ts'
-import { formatAddress } from '../../model/shard-groups.ts'
+import { displayAddress } from '../../../src-main/shared/address.ts'
 import type { App } from '../../state/app.svelte.ts'
 import { ACTION_ICONS } from '../actions/action-icons.ts'
 import { runAction, sceneIn } from '../actions/run-action.ts'
@@ -131,7 +131,7 @@ function connectionCommands(app: App): PaletteCommand[] {
 
 function savedCommands(app: App): PaletteCommand[] {
   return app.connections.resting.map((profile) => ({
-    name: app.messages.saved.open(profile.name ?? formatAddress(profile.seeds[0]!)),
+    name: app.messages.saved.open(profile.name ?? displayAddress(profile.seeds[0]!)),
     icon: 'plug',
     run: () => void app.openSaved(profile.profileId),
   }))

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ProxyState } from '../../../src-main/contract/model.ts'
   import FindingCard from '../../components/FindingCard.svelte'
-  import { formatClock, formatCount, formatDuration, formatShare } from '../../model/quantities.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { formatClock, formatCount, formatDuration, formatShare } from '../../../src-main/shared/format.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import SkewBars from '../lab/SkewBars.svelte'
 
@@ -58,8 +58,8 @@
   <FindingCard tone="note" code="outage">
     <strong>
       {formatClock(sinceMs)} · {successor === undefined
-        ? text.unreachable(formatAddress(node), formatDuration(lengthMs), isOver)
-        : text.failover(formatAddress(node), formatAddress(successor), length)}
+        ? text.unreachable(displayAddress(node), formatDuration(lengthMs), isOver)
+        : text.failover(displayAddress(node), displayAddress(successor), length)}
     </strong>
     <p>{closedConnections === 0 ? '' : text.closed(formatCount(closedConnections))}{text.follows}</p>
   </FindingCard>

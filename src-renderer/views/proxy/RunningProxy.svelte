@@ -2,7 +2,7 @@
   import type { ProxyState } from '../../../src-main/contract/model.ts'
   import CopyButton from '../../components/CopyButton.svelte'
   import Icon from '../../components/Icon.svelte'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import ShellCommand from '../inspector/ShellCommand.svelte'
 
@@ -38,7 +38,7 @@
   <details>
     <summary>{text.nodePorts}</summary>
     <ul>
-      {#each proxy.nodePorts as { node, port } (port)}<li><code>{port} → {formatAddress(node)}</code></li>{/each}
+      {#each proxy.nodePorts as { node, port } (port)}<li><code>{port} → {displayAddress(node)}</code></li>{/each}
     </ul>
   </details>
 {/if}

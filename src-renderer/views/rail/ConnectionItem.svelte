@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import { worstTone } from '../../model/node-health.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import RailEntry from './RailEntry.svelte'
   import { connectionMark } from './rail-marks.ts'
@@ -14,14 +14,14 @@
   const tone = $derived(topology && worstTone(topology.nodes.map((node) => node.health)))
   // If the name is already the address, show the kind and size of the cluster instead.
   const what = $derived(
-    connection.name !== formatAddress(connection) || topology === undefined
-      ? formatAddress(connection)
+    connection.name !== displayAddress(connection) || topology === undefined
+      ? displayAddress(connection)
       : `${app.messages.connect.kind[topology.kind]} · ${text.nodes(topology.nodes.length)}`,
   )
   const note = $derived(
     connection.status === 'open'
       ? what
-      : `${app.messages.connectionStatus[connection.status]} · ${formatAddress(connection)}`,
+      : `${app.messages.connectionStatus[connection.status]} · ${displayAddress(connection)}`,
   )
 </script>
 

@@ -2,7 +2,7 @@
   import type { SandboxInfo } from '../../../src-main/contract/model.ts'
   import ConfirmDialog from '../../components/ConfirmDialog.svelte'
   import { worstTone } from '../../model/node-health.ts'
-  import { formatDuration } from '../../model/quantities.ts'
+  import { formatDuration } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import RailEntry from './RailEntry.svelte'
   import SandboxGrowth from './SandboxGrowth.svelte'

@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { SavedConnection } from '../../../src-main/contract/connections.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import RailEntry from './RailEntry.svelte'
 
   const { profile }: { profile: SavedConnection } = $props()
   const app = getApp()
   const text = $derived(app.messages.saved)
-  const address = $derived(formatAddress(profile.seeds[0]!))
+  const address = $derived(displayAddress(profile.seeds[0]!))
   const name = $derived(profile.name ?? address)
   let opening = $state(false)
 

@@ -2,7 +2,7 @@
   import { PARTITION_LIMITS } from '../../../src-main/contract/partition.ts'
   import FileButton from '../../components/FileButton.svelte'
   import { readTextFile } from '../../components/read-text-file.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const app = getApp()

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Comparison, SchemeResult } from '../../../src-main/contract/model.ts'
   import { PARTITION_LIMITS } from '../../../src-main/contract/partition.ts'
-  import { formatCount, formatShare } from '../../model/quantities.ts'
+  import { formatCount, formatShare } from '../../../src-main/shared/format.ts'
   import { arcsByNode, nodeLetter } from '../../model/scheme-picture.ts'
   import { shardColor } from '../../model/shard-colors.ts'
   import { getApp } from '../../state/app.svelte.ts'

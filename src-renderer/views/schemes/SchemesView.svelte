@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import Failure from '../../components/Failure.svelte'
-  import { formatCount, formatShare } from '../../model/quantities.ts'
+  import { formatCount, formatShare } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import KeyChoice from './KeyChoice.svelte'
   import NodeChips from './NodeChips.svelte'

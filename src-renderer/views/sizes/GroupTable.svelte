@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { KeyGroup, SizeReport } from '../../../src-main/contract/sizes.ts'
-  import { formatBytes, formatCount, formatShare } from '../../model/quantities.ts'
+  import { formatAddress } from '../../../src-main/shared/address.ts'
+  import { formatBytes, formatCount, formatShare } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import NameLink from './NameLink.svelte'
   import ShareBar from './ShareBar.svelte'
@@ -43,7 +44,7 @@
       return {
         share: sizesBytes[at]! / totalBytes,
         colorIndex: node.colorIndex,
-        title: `${node.host}:${node.port} · ${formatBytes(sizesBytes[at]!)}`,
+        title: `${formatAddress(node)} · ${formatBytes(sizesBytes[at]!)}`,
       }
     })
   }

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte'
   import type { SizedKey } from '../../../src-main/contract/sizes.ts'
   import NodeTag from '../../components/NodeTag.svelte'
-  import { formatBytes, formatCount } from '../../model/quantities.ts'
+  import { formatBytes, formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import NameLink from './NameLink.svelte'
   import TableCard from './TableCard.svelte'

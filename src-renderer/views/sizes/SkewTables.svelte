@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Amount, SizeReport } from '../../../src-main/contract/sizes.ts'
   import NodeTag from '../../components/NodeTag.svelte'
-  import { formatBytes, formatCount } from '../../model/quantities.ts'
+  import { formatBytes, formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import NameLink from './NameLink.svelte'
   import ShareBar from './ShareBar.svelte'

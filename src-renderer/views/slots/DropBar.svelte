@@ -1,7 +1,7 @@
 <script lang="ts">
   import ShardBadge from '../../components/ShardBadge.svelte'
-  import { formatAddress } from '../../model/shard-groups.ts'
-  import { formatShare } from '../../model/slot-ranges.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { formatSlotShare } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   /** Appears while slots are dragged: the primaries that can get them. */
@@ -30,8 +30,8 @@
         {@const node = nodes.get(shard.primaryId)}
         <li data-drop-node={shard.primaryId} class:over={carrying.overId === shard.primaryId}>
           <ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} />
-          {#if places.length <= NAMED && node}<code class="truncate">{formatAddress(node)}</code><small>
-              {shard.slotCount === 0 ? app.messages.topology.noSlots : formatShare(shard.slotCount)}
+          {#if places.length <= NAMED && node}<code class="truncate">{displayAddress(node)}</code><small>
+              {shard.slotCount === 0 ? app.messages.topology.noSlots : formatSlotShare(shard.slotCount)}
             </small>{/if}
         </li>
       {/each}

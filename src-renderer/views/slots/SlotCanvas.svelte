@@ -23,7 +23,7 @@
   } from '../../model/slot-grid.ts'
   import { paintSlots } from '../../model/slot-paint.ts'
   import { isSame } from '../../model/structural-sharing.ts'
-  import type { SlotRange } from '../../model/slot-ranges.ts'
+  import type { SlotRange } from '../../../src-main/shared/slots.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { sceneIn } from '../actions/run-action.ts'
   import { carrySlots, openSlotMenu } from './slot-actions.ts'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { SlotKey, SlotKeys } from '../../../src-main/contract/model.ts'
-  import { formatBytes, formatCount, formatDuration } from '../../model/quantities.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { formatBytes, formatCount, formatDuration } from '../../../src-main/shared/format.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const { keys }: { keys: SlotKeys } = $props()
@@ -24,8 +24,8 @@
   {#each keys.places as place (place.node.nodeId)}
     <h3 class="eyebrow">
       {place.why === 'owner'
-        ? text.keysAt(text.keyCount(formatCount(place.count)), formatAddress(place.node))
-        : text.importingAt(text.keyCount(formatCount(place.count)), formatAddress(place.node))}
+        ? text.keysAt(text.keyCount(formatCount(place.count)), displayAddress(place.node))
+        : text.importingAt(text.keyCount(formatCount(place.count)), displayAddress(place.node))}
     </h3>
     {#if place.failure !== undefined}
       <p class="problem">{app.messages.told(place.failure)}</p>

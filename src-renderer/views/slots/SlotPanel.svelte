@@ -5,11 +5,13 @@
   import ShardBadge from '../../components/ShardBadge.svelte'
   import WithTerms from '../../components/WithTerms.svelte'
   import { moveRange } from '../../model/action-plans.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { cliCommand } from '../../model/shell-command.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { openSlots, ownerParts } from '../../model/slot-facts.ts'
-  import { countSlots, formatShare, SLOT_COUNT } from '../../model/slot-ranges.ts'
+  import { countSlots } from '../../../src-main/shared/slots.ts'
+  import { formatSlotShare } from '../../model/slot-ranges.ts'
+  import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { runAction, sceneIn } from '../actions/run-action.ts'
   import FactList from '../inspector/FactList.svelte'
@@ -46,7 +48,7 @@
 
   function nameOf(nodeId: string): string {
     const node = topology.nodes.find((each) => each.nodeId === nodeId)
-    return node === undefined ? nodeId.slice(0, 8) : formatAddress(node)
+    return node === undefined ? nodeId.slice(0, 8) : displayAddress(node)
   }
 
   function sumText(sum: number | undefined): string {
@@ -78,7 +80,7 @@
     </header>
     {#if owner && primary}
       <button type="button" class="owner" onclick={() => app.selection.node(primary.nodeId)}>
-        <ShardBadge letter={owner.letter} colorIndex={owner.colorIndex} /><code>{formatAddress(primary)}</code>
+        <ShardBadge letter={owner.letter} colorIndex={owner.colorIndex} /><code>{displayAddress(primary)}</code>
       </button>
     {:else}<p class="problem">{text.nobody}</p>{/if}
     <FactList facts={[{ name: text.values[map.metric], value: sumText(parts[0]?.sum) }]} />
@@ -95,7 +97,7 @@
         <Icon name="close" size={14} />
       </button>
     </header>
-    <p>{text.slotCount(formatCount(countSlots([range])))} · {formatShare(countSlots([range]))}</p>
+    <p>{text.slotCount(formatCount(countSlots([range])))} · {formatSlotShare(countSlots([range]))}</p>
   {/if}
   {#if move && range}
     <button

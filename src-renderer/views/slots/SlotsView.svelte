@@ -3,11 +3,11 @@
   import EmptyState from '../../components/EmptyState.svelte'
   import Icon from '../../components/Icon.svelte'
   import { inSequence } from '../../i18n/in-sequence.ts'
-  import { formatClock, formatCount } from '../../model/quantities.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { formatClock, formatCount } from '../../../src-main/shared/format.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { slotOwners } from '../../model/slot-colors.ts'
   import { openSlots } from '../../model/slot-facts.ts'
-  import { SLOT_COUNT } from '../../model/slot-ranges.ts'
+  import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { SHADINGS } from '../../state/slot-map.svelte.ts'
   import { metricText } from './metric-words.ts'
@@ -50,7 +50,7 @@
     const primary = nodes.get(shard?.primaryId ?? '')
     const value = values?.[slot]
     const owner =
-      shard === undefined ? text.nobody : `${shard.letter} ${primary === undefined ? '' : formatAddress(primary)}`
+      shard === undefined ? text.nobody : `${shard.letter} ${primary === undefined ? '' : displayAddress(primary)}`
     return `${text.slot(slot)} · ${owner}${value === undefined ? '' : ` · ${value < 0 ? app.messages.app.unknown : metricText(map.metric, value, app.messages)}`}`
   }
 

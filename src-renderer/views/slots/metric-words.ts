@@ -1,6 +1,6 @@
 import type { SlotMetric } from '../../../src-main/contract/model.ts'
 import type { Messages } from '../../i18n/en.ts'
-import { formatBytes, formatCount } from '../../model/quantities.ts'
+import { formatBytes, formatCount } from '../../../src-main/shared/format.ts'
 
 /** A value of a metric with its unit. */
 export function metricText(metric: SlotMetric, value: number, messages: Messages): string {

@@ -1,6 +1,6 @@
 import { moveRange } from '../../model/action-plans.ts'
 import type { Point } from '../../model/geometry.ts'
-import type { SlotRange } from '../../model/slot-ranges.ts'
+import type { SlotRange } from '../../../src-main/shared/slots.ts'
 import type { App } from '../../state/app.svelte.ts'
 import { loadFor } from '../actions/carried.ts'
 import { openActionMenu } from '../actions/action-menu.ts'

@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { Answers } from '../../../src-main/contract/model.ts'
   import ShardBadge from '../../components/ShardBadge.svelte'
-  import { formatAddress, shardOf } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { shardOf } from '../../model/shard-groups.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const { node, connectionId }: { node: Answers['nodes'][number]; connectionId: string } = $props()
@@ -14,7 +15,7 @@
 
 <span class="node" title={app.messages.terminalTools.roles[node.role]}>
   {#if shard}<ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} hollow={node.role !== 'primary'} />{/if}
-  <span class="mono">{formatAddress(node)}</span>
+  <span class="mono">{displayAddress(node)}</span>
 </span>
 
 <style>

@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import Icon from '../../components/Icon.svelte'
-  import { formatAddress, groupByShard } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { groupByShard } from '../../model/shard-groups.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
   const { connection }: { connection: ConnectionInfo } = $props()
@@ -38,7 +39,7 @@
   <select data-testid="terminal-on" value="" onchange={open}>
     <option value="" disabled hidden>{text.on}</option>
     {#if connection.kind !== 'sentinel'}<option value="cluster">
-        {connection.kind === 'cluster' ? text.onCluster : formatAddress(connection)}
+        {connection.kind === 'cluster' ? text.onCluster : displayAddress(connection)}
       </option>{/if}
     {#each watched as { name } (name)}<option value="{FOLLOW}{name}">
         {app.messages.sentinels.follow(name)}
@@ -46,7 +47,7 @@
     {#each groups as { shard, primary, replicas } (shard?.letter ?? '?')}
       <optgroup label={shard?.letter ?? '?'}>
         {#each primary === undefined ? replicas : [primary, ...replicas] as node (node.nodeId)}
-          <option value={node.nodeId}>{text.onNode(formatAddress(node), text.roles[node.role])}</option>
+          <option value={node.nodeId}>{text.onNode(displayAddress(node), text.roles[node.role])}</option>
         {/each}
       </optgroup>
     {/each}

@@ -2,7 +2,8 @@
   import EmptyState from '../../components/EmptyState.svelte'
   import Icon from '../../components/Icon.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
-  import { formatAddress, nodeAt, shardOf } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { nodeAt, shardOf } from '../../model/shard-groups.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { TerminalTab } from '../../state/terminals.svelte.ts'
   import { TERMINAL_KEYS } from '../palette/shortcuts.ts'
@@ -27,7 +28,7 @@
   function labelOf(tab: TerminalTab): string {
     return tab.node === undefined
       ? tab.label
-      : formatAddress(insights.stateOf(tab.terminalId)?.address ?? tab.before?.at ?? tab.node)
+      : displayAddress(insights.stateOf(tab.terminalId)?.address ?? tab.before?.at ?? tab.node)
   }
 
   /** Scrolls the active tab into view, also when the window gets narrower or a label longer. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { OutputMode, Target, TerminalState } from '../../../src-main/contract/model.ts'
   import Icon from '../../components/Icon.svelte'
-  import { formatCount, formatDuration } from '../../model/quantities.ts'
+  import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { fractionDone, modeLine, targetLine } from '../../model/terminal-activity.ts'
   import { getApp } from '../../state/app.svelte.ts'
 

@@ -5,8 +5,8 @@
   import { actionText } from '../../i18n/action-words.ts'
   import { type Advice, adviceFor } from '../../model/advice.ts'
   import type { Action } from '../../model/action.ts'
-  import { formatCount } from '../../model/quantities.ts'
-  import { formatShare } from '../../model/slot-ranges.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
+  import { formatSlotShare } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { runAction, sceneIn } from '../actions/run-action.ts'
 
@@ -28,7 +28,7 @@
   const first = $derived(shown[0])
 
   function sentence({ name, about, count }: Advice): string {
-    return app.messages.matters[name](about, formatCount(count), formatShare(count))
+    return app.messages.matters[name](about, formatCount(count), formatSlotShare(count))
   }
 
   /** Which node is started is not clear from the sentence. */

@@ -21,9 +21,10 @@
   import type { Point } from '../../model/geometry.ts'
   import { nodeFits } from '../../model/node-filter.ts'
   import { SHARD_COLOR_COUNT } from '../../model/shard-colors.ts'
-  import { formatAddress, groupByShard, nodeAt, shardsByNode } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { groupByShard, nodeAt, shardsByNode } from '../../model/shard-groups.ts'
   import { slotMoves } from '../../model/slot-moves.ts'
-  import { formatShare } from '../../model/slot-ranges.ts'
+  import { formatSlotShare } from '../../model/slot-ranges.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { openActionMenu } from '../actions/action-menu.ts'
   import FaultLayer from '../faults/FaultLayer.svelte'
@@ -51,7 +52,7 @@
     new Map(
       topology.shards.map((shard) => [
         shard.letter,
-        shard.slotCount === 0 ? app.messages.topology.noSlots : formatShare(shard.slotCount),
+        shard.slotCount === 0 ? app.messages.topology.noSlots : formatSlotShare(shard.slotCount),
       ]),
     ),
   )
@@ -149,7 +150,7 @@
     if (node === undefined) return nodeId
     const words = app.messages.topology
     const letter = shards.get(nodeId)?.letter ?? ''
-    const label = words.nodeLabel(formatAddress(node), words.role[node.role], letter, words.health[node.health])
+    const label = words.nodeLabel(displayAddress(node), words.role[node.role], letter, words.health[node.health])
     return node.reason === undefined ? label : `${label} · ${troubleText(node, app.messages)}`
   }
 

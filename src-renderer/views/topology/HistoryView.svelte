@@ -2,7 +2,7 @@
   import { untrack } from 'svelte'
   import EmptyState from '../../components/EmptyState.svelte'
   import { changeText, nothingChangedText } from '../../i18n/change-words.ts'
-  import { formatClock, formatDuration } from '../../model/quantities.ts'
+  import { formatClock, formatDuration } from '../../../src-main/shared/format.ts'
   import { kindOfChange } from '../../model/time-line.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import MarkShape from './MarkShape.svelte'

@@ -4,10 +4,11 @@
   import { opensMenu } from '../../components/opens-menu.ts'
   import { troubleText } from '../../i18n/trouble-words.ts'
   import { healthLook } from '../../model/node-health.ts'
-  import { formatBytes, formatCount } from '../../model/quantities.ts'
+  import { formatBytes, formatCount } from '../../../src-main/shared/format.ts'
   import { shardColor } from '../../model/shard-colors.ts'
-  import { formatAddress, isFormerPrimary } from '../../model/shard-groups.ts'
-  import { formatShare } from '../../model/slot-ranges.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { isFormerPrimary } from '../../model/shard-groups.ts'
+  import { formatSlotShare } from '../../model/slot-ranges.ts'
   import { labelWidth, shortenLeft } from '../../model/text-width.ts'
   import type { NodeBox } from '../../model/topology-layout.ts'
   import { getApp } from '../../state/app.svelte.ts'
@@ -34,7 +35,7 @@
   const look = $derived(healthLook(node.health))
   const former = $derived(isFormerPrimary(shard, node.nodeId))
   const role = $derived(former ? text.replaced : text.role[node.role])
-  const address = $derived(formatAddress(node))
+  const address = $derived(displayAddress(node))
   const label = $derived(text.nodeLabel(address, role, shard?.letter ?? '', text.health[node.health]))
   const change = $derived(app.topologies.roleChange(node.nodeId))
   const changeText = $derived(
@@ -73,7 +74,7 @@
         : `${role} · ${text.keys(formatCount(node.keyCount))}`
     if (node.health === 'fail' && shard?.primaryId === node.nodeId && shard.slotCount > 0)
       return text.slotsLost(formatCount(shard.slotCount))
-    const share = shard === undefined || shard.slotCount === 0 ? text.noSlots : formatShare(shard.slotCount)
+    const share = shard === undefined || shard.slotCount === 0 ? text.noSlots : formatSlotShare(shard.slotCount)
     return node.keyCount === undefined || node.health !== 'ok'
       ? share
       : `${share} · ${text.keys(formatCount(node.keyCount))}`

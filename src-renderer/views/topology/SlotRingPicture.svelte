@@ -2,10 +2,10 @@
   import type { Shard, Topology } from '../../../src-main/contract/model.ts'
   import { opensMenu } from '../../components/opens-menu.ts'
   import { handSlots } from '../../model/action-plans.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { shardColor } from '../../model/shard-colors.ts'
   import { isDown } from '../../model/shard-groups.ts'
-  import { formatShare } from '../../model/slot-ranges.ts'
+  import { formatSlotShare } from '../../model/slot-ranges.ts'
   import type { SlotRing } from '../../model/topology-layout.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { loadFor } from '../actions/carried.ts'
@@ -68,7 +68,7 @@
       onkeydown={(event) => event.key === 'Enter' && select(event, shard.letter)}
     >
       <title>
-        {app.messages.inspector.shard(shard.letter)} · {formatShare(shard.slotCount)} · {shard.slotCount}
+        {app.messages.inspector.shard(shard.letter)} · {formatSlotShare(shard.slotCount)} · {shard.slotCount}
         {text.slotsShort}{isDown(shard, topology) ? ` · ${app.messages.inspector.uncovered}` : ''}{mayCarry
           ? ` · ${app.messages.actions.dragHint}`
           : ''}

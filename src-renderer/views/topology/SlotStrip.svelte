@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { Topology } from '../../../src-main/contract/model.ts'
   import { shardColor } from '../../model/shard-colors.ts'
-  import { SLOT_COUNT, slotRangesText } from '../../model/slot-ranges.ts'
+  import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
+  import { slotRangesText } from '../../model/slot-ranges.ts'
   import { isDown } from '../../model/shard-groups.ts'
   import { getApp } from '../../state/app.svelte.ts'
 

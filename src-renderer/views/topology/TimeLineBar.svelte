@@ -2,7 +2,7 @@
   import { untrack } from 'svelte'
   import Icon from '../../components/Icon.svelte'
   import { changeText, nothingChangedText } from '../../i18n/change-words.ts'
-  import { formatClock } from '../../model/quantities.ts'
+  import { formatClock } from '../../../src-main/shared/format.ts'
   import { entryAt, gravest, timeAtX, timeMarks, xOfTime } from '../../model/time-line.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import MarkShape from './MarkShape.svelte'

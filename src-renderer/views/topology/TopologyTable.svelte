@@ -8,10 +8,11 @@
   import { troubleText } from '../../i18n/trouble-words.ts'
   import { nodeFits } from '../../model/node-filter.ts'
   import { serverLook } from '../../model/node-health.ts'
-  import { formatBytes, formatCount } from '../../model/quantities.ts'
+  import { formatBytes, formatCount } from '../../../src-main/shared/format.ts'
   import { visibleRows } from '../../model/row-window.ts'
-  import { formatAddress, groupByShard, isFormerPrimary } from '../../model/shard-groups.ts'
-  import { formatShare, formatSlotRanges } from '../../model/slot-ranges.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { groupByShard, isFormerPrimary } from '../../model/shard-groups.ts'
+  import { formatSlotShare, formatSlotRanges } from '../../model/slot-ranges.ts'
   import { marksByPort } from '../../model/standing-faults.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import ActionButton from '../actions/ActionButton.svelte'
@@ -53,7 +54,7 @@
   /** Whom a replica copies, which may be another replica. */
   function sourceOf({ primaryId }: TopologyNode): string {
     const source = topology.nodes.find(({ nodeId }) => nodeId === primaryId)
-    return source === undefined ? '' : formatAddress(source)
+    return source === undefined ? '' : displayAddress(source)
   }
 
   function lag(node: TopologyNode): string {
@@ -109,7 +110,7 @@
         >
           <td><ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={!leads} /></td>
           <th scope="row">
-            <button type="button" class="mono" aria-pressed={isSelected}>{formatAddress(node)}</button>
+            <button type="button" class="mono" aria-pressed={isSelected}>{displayAddress(node)}</button>
           </th>
           <td>{node.role === 'primary' && !leads ? text.replaced : text.role[node.role]}</td>
           {#if !isCluster}<td class="mono">{sourceOf(node)}</td>{/if}
@@ -133,7 +134,7 @@
                 ? ` ${app.messages.inspector.more(ranges.hiddenCount)}`
                 : ''}
             </td>
-            <td class="number">{leads && shard ? formatShare(shard.slotCount) : ''}</td>{/if}
+            <td class="number">{leads && shard ? formatSlotShare(shard.slotCount) : ''}</td>{/if}
           <td class="number">{node.keyCount === undefined ? app.messages.app.unknown : formatCount(node.keyCount)}</td>
           {#if !isCluster}<td class="number">
               {node.replication === undefined ? app.messages.app.unknown : formatCount(node.replication.offset)}
@@ -143,7 +144,7 @@
           <td>
             {node.version === undefined ? app.messages.app.unknown : `${node.server ?? ''} ${node.version}`.trim()}
           </td>
-          <td class="actions"><ActionButton subject={{ nodeId: node.nodeId }} name={formatAddress(node)} isSmall /></td>
+          <td class="actions"><ActionButton subject={{ nodeId: node.nodeId }} name={displayAddress(node)} isSmall /></td>
         </tr>
       {/each}
       {#if seen.end < rows.length}<tr

@@ -4,8 +4,9 @@
   import HealthMark from '../../components/HealthMark.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
   import WithTerms from '../../components/WithTerms.svelte'
-  import { formatDuration } from '../../model/quantities.ts'
-  import { formatAddress, isFormerPrimary, shardsByNode } from '../../model/shard-groups.ts'
+  import { formatDuration } from '../../../src-main/shared/format.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { isFormerPrimary, shardsByNode } from '../../model/shard-groups.ts'
   import { SINGLE_COLUMNS_TO, viewMatrix } from '../../model/view-matrix.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import Disputes from './Disputes.svelte'
@@ -53,7 +54,7 @@
   function nameOf(nodeId: string): string {
     const node = nodes.get(nodeId)
     if (node === undefined) return nodeId.slice(0, 8)
-    return oneHost ? `:${node.port}` : formatAddress(node)
+    return oneHost ? `:${node.port}` : displayAddress(node)
   }
 </script>
 

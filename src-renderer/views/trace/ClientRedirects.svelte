@@ -2,8 +2,8 @@
   import type { Topology } from '../../../src-main/contract/model.ts'
   import EmptyState from '../../components/EmptyState.svelte'
   import Icon from '../../components/Icon.svelte'
-  import { formatCount } from '../../model/quantities.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { doesNotLearn } from '../../model/redirected-applications.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import RedirectRow from './RedirectRow.svelte'
@@ -74,7 +74,7 @@
       <EmptyState
         icon="plug"
         title={text.noneYet}
-        hint={text.noneYetHint(first === undefined ? '' : formatAddress(first))}
+        hint={text.noneYetHint(first === undefined ? '' : displayAddress(first))}
       />
     {:else}
       <div class="columns">

@@ -1,9 +1,8 @@
 <script lang="ts">
-  import type { CommandTrace } from '../../../src-main/contract/model.ts'
-  import type { Topology } from '../../../src-main/contract/model.ts'
+  import type { CommandTrace, Topology } from '../../../src-main/contract/model.ts'
   import ShardBadge from '../../components/ShardBadge.svelte'
-  import { formatDuration } from '../../model/quantities.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { formatDuration } from '../../../src-main/shared/format.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { placeOf, replyLabel, replyTone } from '../../model/trace-story.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
@@ -20,7 +19,7 @@
       <div>
         <p class="node">
           <ShardBadge letter={place.letter} colorIndex={place.colorIndex} hollow={place.isReplica} /><code>
-            {formatAddress(hop.node)}
+            {displayAddress(hop.node)}
           </code><span class="time">{formatDuration(hop.durationMs)}</span>
         </p>
         <p class="reason">{text.reason[hop.reason]}{hop.asking ? ` · ${text.asking}` : ''}</p>

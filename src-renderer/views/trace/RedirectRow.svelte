@@ -2,7 +2,7 @@
   import type { ClientRedirect, Topology } from '../../../src-main/contract/model.ts'
   import Icon from '../../components/Icon.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
-  import { formatClock } from '../../model/quantities.ts'
+  import { formatClock } from '../../../src-main/shared/format.ts'
   import { placeAt, replyLabel, replyTone } from '../../model/trace-story.ts'
   import { getApp } from '../../state/app.svelte.ts'
 

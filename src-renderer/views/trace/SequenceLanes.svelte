@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { formatDuration } from '../../model/quantities.ts'
+  import { formatDuration } from '../../../src-main/shared/format.ts'
   import { shardColor } from '../../model/shard-colors.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { CLIENT, HEAD, labelChars, LANE_HALF, laneGap, laneX, ROW, rowTop } from '../../model/sequence-layout.ts'
   import { clipText, shortenLeft } from '../../model/text-width.ts'
   import type { Sequence, SequenceRow } from '../../model/trace-sequence.ts'
@@ -32,7 +32,7 @@
     if (row.change === undefined) return row.isRead ? text.tableRead : text.tableSame
     return text.tableNow(
       row.change.slot,
-      `${row.change.after.letter ?? ''} ${formatAddress(row.change.after.address)}`.trim(),
+      `${row.change.after.letter ?? ''} ${displayAddress(row.change.after.address)}`.trim(),
     )
   }
 </script>
@@ -41,14 +41,14 @@
   <line class="life" x1={CLIENT} y1={HEAD} x2={CLIENT} y2={height} />
   <rect class="head" x={CLIENT - 50} y="8" width="100" height="28" rx="6" />
   <text class="name" x={CLIENT} y="26">{text.client}</text>
-  {#each sequence.lanes as lane, index (formatAddress(lane.address))}
+  {#each sequence.lanes as lane, index (displayAddress(lane.address))}
     <g style:--shard={shardColor(lane.colorIndex)}>
       <line class="life" x1={laneX(index, gap)} y1={HEAD} x2={laneX(index, gap)} y2={height} />
       <rect class="head node" x={laneX(index, gap) - LANE_HALF} y="8" width={2 * LANE_HALF} height="28" rx="6" />
       <rect class="badge" x={laneX(index, gap) - LANE_HALF + 6} y="12" width="20" height="20" rx="5" />
       <text class="letter" x={laneX(index, gap) - LANE_HALF + 16} y="26">{lane.letter ?? '?'}</text>
       <text class="name address" x={laneX(index, gap) + 12} y="26">
-        {shortenLeft(formatAddress(lane.address), 2 * LANE_HALF - 36)}
+        {shortenLeft(displayAddress(lane.address), 2 * LANE_HALF - 36)}
       </text>
     </g>
   {/each}

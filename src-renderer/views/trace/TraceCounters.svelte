@@ -2,8 +2,8 @@
   import type { Topology, TraceTallies } from '../../../src-main/contract/model.ts'
   import EmptyState from '../../components/EmptyState.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
-  import { formatCount, formatDuration } from '../../model/quantities.ts'
-  import { formatAddress } from '../../model/shard-groups.ts'
+  import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
   import { placeAt } from '../../model/trace-story.ts'
   import { getApp } from '../../state/app.svelte.ts'
 
@@ -45,9 +45,9 @@
           </tr>
         </thead>
         <tbody>
-          {#each tallies.nodes as node (formatAddress(node.node))}
+          {#each tallies.nodes as node (displayAddress(node.node))}
             {@const place = placeAt(node.node, topology)}
-            {@const address = formatAddress(node.node)}
+            {@const address = displayAddress(node.node)}
             <tr>
               <td>
                 <button

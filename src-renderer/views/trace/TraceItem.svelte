@@ -1,10 +1,9 @@
 <script lang="ts">
-  import type { CommandTrace } from '../../../src-main/contract/model.ts'
-  import type { Topology } from '../../../src-main/contract/model.ts'
+  import type { CommandTrace, Topology } from '../../../src-main/contract/model.ts'
   import Icon from '../../components/Icon.svelte'
   import ShardBadge from '../../components/ShardBadge.svelte'
   import { placeName } from '../../i18n/explain.ts'
-  import { formatClock, formatDuration } from '../../model/quantities.ts'
+  import { formatClock, formatDuration } from '../../../src-main/shared/format.ts'
   import { placeOf, replyLabel, replyTone } from '../../model/trace-story.ts'
   import { getApp } from '../../state/app.svelte.ts'
 

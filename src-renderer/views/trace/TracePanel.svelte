@@ -1,6 +1,6 @@
 <script lang="ts">
   import EmptyState from '../../components/EmptyState.svelte'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import ClientRedirects from './ClientRedirects.svelte'
   import ExportDialog from './ExportDialog.svelte'

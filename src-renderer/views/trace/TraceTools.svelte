@@ -4,7 +4,7 @@
   import Icon from '../../components/Icon.svelte'
   import Term from '../../components/Term.svelte'
   import { explain } from '../../i18n/explain.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { explainTrace } from '../../model/trace-story.ts'
   import { traceAsText } from '../../model/trace-text.ts'
   import { getApp } from '../../state/app.svelte.ts'

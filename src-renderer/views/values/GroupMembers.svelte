@@ -5,7 +5,7 @@
   import Icon from '../../components/Icon.svelte'
   import Term from '../../components/Term.svelte'
   import { formatTimeLeft } from '../../model/member-form.ts'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { Latest, type OpenKey } from '../../state/open-key.svelte.ts'
   import EditDialog from './EditDialog.svelte'

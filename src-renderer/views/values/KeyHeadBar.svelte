@@ -5,7 +5,7 @@
   import NodeTag from '../../components/NodeTag.svelte'
   import Term from '../../components/Term.svelte'
   import { formatTimeLeft } from '../../model/member-form.ts'
-  import { formatBytes, formatCount } from '../../model/quantities.ts'
+  import { formatBytes, formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import type { OpenKey } from '../../state/open-key.svelte.ts'
   import EditDialog from './EditDialog.svelte'

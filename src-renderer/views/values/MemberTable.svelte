@@ -4,7 +4,7 @@
   import Failure from '../../components/Failure.svelte'
   import Icon from '../../components/Icon.svelte'
   import { emptyMemberForm, formatTimeLeft, memberOf, timeOfEntry } from '../../model/member-form.ts'
-  import { formatBytes } from '../../model/quantities.ts'
+  import { formatBytes } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { Latest, type OpenKey } from '../../state/open-key.svelte.ts'
   import EditDialog from './EditDialog.svelte'

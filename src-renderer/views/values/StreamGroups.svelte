@@ -3,7 +3,7 @@
   import type { Place, StreamGroups } from '../../../src-main/contract/values.ts'
   import Failure from '../../components/Failure.svelte'
   import Term from '../../components/Term.svelte'
-  import { formatCount } from '../../model/quantities.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { Latest, type OpenKey } from '../../state/open-key.svelte.ts'
   import GroupMembers from './GroupMembers.svelte'

@@ -5,7 +5,7 @@
   import EmptyState from '../../components/EmptyState.svelte'
   import Failure from '../../components/Failure.svelte'
   import { KEY_TYPES } from '../../model/member-form.ts'
-  import { formatBytes } from '../../model/quantities.ts'
+  import { formatBytes } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { OpenKey } from '../../state/open-key.svelte.ts'
   import { getKeyspace } from '../keys/keyspace-context.ts'

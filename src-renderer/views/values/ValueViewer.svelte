@@ -4,7 +4,7 @@
   import CopyButton from '../../components/CopyButton.svelte'
   import Failure from '../../components/Failure.svelte'
   import Icon from '../../components/Icon.svelte'
-  import { formatBytes, formatCount } from '../../model/quantities.ts'
+  import { formatBytes, formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../state/app.svelte.ts'
   import { Latest, type OpenKey } from '../../state/open-key.svelte.ts'
   import DraftEditor from './DraftEditor.svelte'

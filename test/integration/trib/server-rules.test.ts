@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { keySlot } from '../../../src-main/shared/key-slot.ts'
 import { parseClusterNodes } from '../../../src-main/client/replies/nodes.ts'
-import { slotsOf } from '../../../src-main/trib/plan/slot-ranges.ts'
+import { slotsOf } from '../../../src-main/shared/slots.ts'
 import { freePorts } from '../../tools/support/free-ports.ts'
 import { hiddenKeyCount } from '../../tools/support/own-state.ts'
 import { startNode, type TestNode } from '../../tools/support/redis-nodes.ts'

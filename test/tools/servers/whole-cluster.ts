@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
-import { type ClusterNodeLine, countSlots, parseClusterNodes } from '../../../src-main/client/replies/nodes.ts'
+import { type ClusterNodeLine, parseClusterNodes } from '../../../src-main/client/replies/nodes.ts'
+import { countSlots } from '../../../src-main/shared/slots.ts'
 import { run } from '../support/program.ts'
 import type { TestNode } from '../support/redis-nodes.ts'
 import { cliProgram } from '../support/server-kinds.ts'

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { countSlots, parseClusterNodes } from '../../../src-main/client/replies/nodes.ts'
+import { countSlots } from '../../../src-main/shared/slots.ts'
+import { parseClusterNodes } from '../../../src-main/client/replies/nodes.ts'
 
 const A = '0123456789abcdef0123456789abcdef01234567'
 const B = 'f123456789abcdef0123456789abcdef01234567'

@@ -31,8 +31,6 @@ describe('why a node could not be used', () => {
     [coded('UNABLE_TO_DO'), 'tls', 'TLS: as it is'],
     [coded('EPROTO'), 'tls', 'TLS: as it is'],
     [named('ReplyProtocolError', 'unknown type H'), 'not-redis', 'unknown type H'],
-    [named('ParserError', 'Protocol error'), 'not-redis', 'Protocol error'],
-    [new Error('Unknown RESP type "H". Please report this.'), 'not-redis', 'Unknown RESP type "H".'],
     ['thrown', 'lost', 'thrown'],
   ])('is told by the error %s: %s', (error, reason, detail) => {
     expect(failureOfError(error, AT)).toMatchObject({ reason, detail, address: AT })

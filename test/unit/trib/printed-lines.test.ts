@@ -3,7 +3,9 @@ import type { NodeBlock, TribEvent } from '../../../src-main/trib/event.ts'
 import type { Step } from '../../../src-main/trib/plan/step.ts'
 import { colorLine } from '../../../src-main/trib/transcript/color.ts'
 import { keyText } from '../../../src-main/trib/transcript/key-text.ts'
-import { bytesText, durationText, linesOf, rangesText } from '../../../src-main/trib/transcript/lines.ts'
+import { formatDecimalBytes } from '../../../src-main/shared/format.ts'
+import { durationText, linesOf } from '../../../src-main/trib/transcript/lines.ts'
+import { rangesText } from '../../../src-main/shared/slots.ts'
 import { rollbackEnd } from '../../../src-main/trib/transcript/rollback-words.ts'
 
 const PRIMARY: NodeBlock = {
@@ -139,7 +141,7 @@ describe('what trib prints', () => {
     [2.5e8, '250.0 MB'],
     [1e9, '1.0 GB'],
     [1.25e12, '1250.0 GB'],
-  ])('%d bytes as %s', (bytes, text) => expect(bytesText(bytes)).toBe(text))
+  ])('%d bytes as %s', (bytes, text) => expect(formatDecimalBytes(bytes)).toBe(text))
   it('no slots as nothing', () => expect(rangesText([])).toBe(''))
 })
 

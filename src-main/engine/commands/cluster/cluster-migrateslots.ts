@@ -1,7 +1,8 @@
 import type { Bytes } from '../../../shared/bytes.ts'
 import { isReplica } from '../../cluster/node.ts'
 import { ReplyError } from '../../reply-error.ts'
-import { slotsOfSpans, spansOverlap } from '../../slot-migration/slot-spans.ts'
+import { slotsOf } from '../../../shared/slots.ts'
+import { spansOverlap } from '../../slot-migration/slot-spans.ts'
 import type { MigrationRequest } from '../../slot-migration/slot-migrations.ts'
 import { isKeyword } from '../arguments/keyword.ts'
 import type { CommandSpec } from '../command.ts'
@@ -29,7 +30,7 @@ export const clusterMigrateslots: CommandSpec = {
       if (!isKeyword(args[at], 'slotsrange')) throw syntaxError()
       const { spans, owner, next } = readOwnedSpans(ctx, args, at + 1)
       if (owner !== clusterOf(ctx).core.myself) throw new ReplyError('ERR Slots are not served by this node.')
-      const busy = slotsOfSpans(spans).find((slot) => ctx.node.slotMigrations.isOnItsWay(slot, 'export'))
+      const busy = slotsOf(spans).find((slot) => ctx.node.slotMigrations.isOnItsWay(slot, 'export'))
       if (busy !== undefined) throw new ReplyError(`ERR I am already migrating slot ${busy}.`)
       if (requests.some((other) => spansOverlap(other.spans, spans)))
         throw new ReplyError('ERR Slot ranges in migrations overlap')

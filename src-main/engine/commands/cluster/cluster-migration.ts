@@ -2,7 +2,8 @@ import type { Bytes } from '../../../shared/bytes.ts'
 import { type ClusterNode, isReplica } from '../../cluster/node.ts'
 import { ReplyError } from '../../reply-error.ts'
 import { type MigrationJob, type MigrationRole, type MigrationState, spansText } from '../../slot-migration/job.ts'
-import { type SlotSpan, slotsOfSpans, spansOfSlots, spansOverlap, spanText } from '../../slot-migration/slot-spans.ts'
+import { type SlotRange, slotsOf, rangesOf } from '../../../shared/slots.ts'
+import { spansOverlap, spanText } from '../../slot-migration/slot-spans.ts'
 import { isKeyword } from '../arguments/keyword.ts'
 import type { CommandSpec } from '../command.ts'
 import type { CommandContext } from '../context.ts'
@@ -55,7 +56,7 @@ export const clusterMigration: CommandSpec = {
 function startImport(ctx: CommandContext, args: readonly Bytes[]): void {
   const { slotMigrations } = ctx.node
   const slots = readSlotRanges(args, 'cluster|migration', 3).sort((a, b) => a - b)
-  const spans = spansOfSlots(slots)
+  const spans = rangesOf(slots)
   const source = sourceOf(ctx, slots, spans)
   const { myself } = clusterOf(ctx).core
   if (source === myself) throw new ReplyError('ERR this node is already the owner of the slot range')
@@ -67,7 +68,7 @@ function startImport(ctx: CommandContext, args: readonly Bytes[]): void {
 }
 
 /** The owner of the slots, if they can be imported now. @throws ReplyError if they can't (validateImportSlotRanges) */
-function sourceOf(ctx: CommandContext, slots: readonly number[], spans: readonly SlotSpan[]): ClusterNode {
+function sourceOf(ctx: CommandContext, slots: readonly number[], spans: readonly SlotRange[]): ClusterNode {
   const { core } = clusterOf(ctx)
   if (isReplica(core.myself)) throw new ReplyError('ERR slot migration not allowed on replica.')
   if (openBySetslot(ctx) !== undefined)
@@ -79,7 +80,7 @@ function sourceOf(ctx: CommandContext, slots: readonly number[], spans: readonly
     throw new ReplyError(`ERR overlapping import exists for slot range: ${spanText(overlapped)}`)
   const ownerless = slots.find((slot) => core.slotOwner(slot) === undefined)
   if (ownerless !== undefined) throw new ReplyError(`ERR slot has no owner: ${ownerless}`)
-  const owners = new Set(slotsOfSpans(spans).map((slot) => core.slotOwner(slot)!))
+  const owners = new Set(slotsOf(spans).map((slot) => core.slotOwner(slot)!))
   if (owners.size > 1) throw new ReplyError('ERR slots belong to different source nodes')
   return [...owners][0]!
 }

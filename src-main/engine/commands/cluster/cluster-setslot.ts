@@ -2,7 +2,7 @@ import type { Bytes } from '../../../shared/bytes.ts'
 import type { AdminCommand } from '../../cluster/admin/command.ts'
 import { isReplica } from '../../cluster/node.ts'
 import { ReplyError } from '../../reply-error.ts'
-import { spansHave } from '../../slot-migration/slot-spans.ts'
+import { rangesHave } from '../../../shared/slots.ts'
 import { isKeyword } from '../arguments/keyword.ts'
 import type { CommandSpec } from '../command.ts'
 import { CHANGES, clusterDoc, clusterOf, readSlot, runAdmin } from './helpers/in-cluster.ts'
@@ -21,7 +21,7 @@ export const clusterSetslot: CommandSpec = {
     const cluster = clusterOf(ctx)
     if (isReplica(cluster.core.myself)) throw new ReplyError('ERR Please use SETSLOT only with masters.')
     const slot = readSlot(args[2])
-    if (ctx.node.slotMigrations.pending().some(({ isPulled, spans }) => isPulled && spansHave(spans, slot))) {
+    if (ctx.node.slotMigrations.pending().some(({ isPulled, spans }) => isPulled && rangesHave(spans, slot))) {
       throw new ReplyError(
         `ERR Slot ${slot} is currently in an active atomic slot migration. CLUSTER SETSLOT cannot be used at this time. To perform a legacy slot migration instead, first cancel the ongoing task with CLUSTER MIGRATION CANCEL`,
       )

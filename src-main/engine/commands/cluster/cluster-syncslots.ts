@@ -1,7 +1,7 @@
 import { asciiLower, asciiUpper } from '../../../shared/ascii.ts'
 import type { Bytes } from '../../../shared/bytes.ts'
 import { ReplyError } from '../../reply-error.ts'
-import { slotsOfSpans } from '../../slot-migration/slot-spans.ts'
+import { slotsOf } from '../../../shared/slots.ts'
 import type { MigrationRequest } from '../../slot-migration/slot-migrations.ts'
 import { isKeyword } from '../arguments/keyword.ts'
 import type { CommandSpec } from '../command.ts'
@@ -51,7 +51,7 @@ function establish(ctx: CommandContext, args: readonly Bytes[]): void {
   if (sourceId === undefined || name === undefined || owned === undefined) throw syntaxError()
   if (core.node(sourceId) === undefined) throw new ReplyError('ERR Target node does not know the source node')
   if (sourceId === core.myself.id) throw new ReplyError('ERR Source node is target node itself')
-  if (slotsOfSpans(owned.spans).some((slot) => ctx.node.slotMigrations.isOnItsWay(slot, 'import')))
+  if (slotsOf(owned.spans).some((slot) => ctx.node.slotMigrations.isOnItsWay(slot, 'import')))
     throw new ReplyError('ERR Slot is already being imported on the target by a different migration')
   if (owned.owner.id !== sourceId) throw new ReplyError('ERR Target node does not agree about current slot ownership')
   const request: MigrationRequest = { name, spans: owned.spans, sourceId, targetId: core.myself.id, isPulled: false }

@@ -1,6 +1,5 @@
 /** The longest runs and the largest value that opcodes of the sparse encoding can hold (hyperloglog.c). */
 export const LONGEST_ZERO = 64
-export const LONGEST_XZERO = 16384
 export const LONGEST_VAL = 4
 export const LARGEST_VAL = 32
 

@@ -84,8 +84,6 @@ export const REGISTRY = -10000
 export const GLOBALS = -10002
 /** The pseudo-index of a C function's first upvalue (lua_upvalueindex). */
 export const FIRST_UPVALUE = GLOBALS - 1
-/** Asks for all results of a function (LUA_MULTRET). */
-export const ALL_RESULTS = -1
 
 /** Types of values (lua.h, LUA_T*). */
 export const LUA = {

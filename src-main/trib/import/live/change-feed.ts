@@ -1,7 +1,7 @@
 import type { Bytes } from '../../../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../../resp/reply-value.ts'
 import { infoFields } from '../../../client/replies/info.ts'
-import type { NodeAddress } from '../../../shared/address.ts'
+import { type NodeAddress, formatAddress } from '../../../shared/address.ts'
 import { NodeConnection } from '../../../client/node-connection.ts'
 import { serverWords } from '../../server-words.ts'
 import { TribRefusal } from '../../refusal.ts'
@@ -57,7 +57,7 @@ export class ChangeFeed {
       const reply = await connection.send(['CLIENT', 'TRACKING', 'ON', 'BCAST'])
       if (reply.type !== 'error') return feed
       const info = infoFields(await connection.send(['INFO', 'server']))
-      throw refuseServer(`${address.host}:${address.port}`, info.get('redis_version'), reply.message)
+      throw refuseServer(formatAddress(address), info.get('redis_version'), reply.message)
     } catch (error) {
       connection.close()
       throw error

@@ -1,6 +1,6 @@
 import { replyBytes, replyItems, type RespValue } from '../../../resp/reply-value.ts'
 import { bytesFromText, textFromBytes } from '../../../shared/text.ts'
-import { sameAddress, type NodeAddress } from '../../../shared/address.ts'
+import { sameAddress, type NodeAddress, formatAddress } from '../../../shared/address.ts'
 import { infoFields } from '../../../client/replies/info.ts'
 import { ConnectFailure, failureOfDoubt } from '../../../client/connect-failure.ts'
 import { NetworkPath } from '../../../client/transport/network-path.ts'
@@ -43,7 +43,7 @@ export async function findSource(
   if (!isSentinel && !(await isSentinelAt(address, access.servers))) {
     if (name !== undefined)
       throw new TribRefusal('BAD_ARGUMENT', [
-        `[ERR] ${address.host}:${address.port} is no sentinel, so it knows no names. Give a sentinel with --from-sentinel.`,
+        `[ERR] ${formatAddress(address)} is no sentinel, so it knows no names. Give a sentinel with --from-sentinel.`,
       ])
     return { ...address, db }
   }

@@ -6,7 +6,7 @@ import type { StepContext } from '../../operation/operation-context.ts'
 import type { ImportLiveStep } from '../../plan/step.ts'
 import { refuseThreadedWrites } from '../../preflight/threaded-writes.ts'
 import { TribRefusal } from '../../refusal.ts'
-import { counted } from '../../transcript/counted.ts'
+import { plural } from '../../../shared/plural.ts'
 import { keysOfServer } from '../../verify/coming-keys.ts'
 import type { ComingKeys } from '../../verify/expectation.ts'
 import { warnOfSource } from '../describe-source.ts'
@@ -175,7 +175,7 @@ export class LiveImport {
     const moreCount = sizes.reduce((sum, size) => sum + size, 0) - atSource
     if (moreCount > 0)
       verification.doubt(
-        `The cluster has ${counted(moreCount, 'key')} more than ${source.name}. One of its primaries was restarted or replaced meanwhile, so keys that were deleted may be back.`,
+        `The cluster has ${plural(moreCount, 'key')} more than ${source.name}. One of its primaries was restarted or replaced meanwhile, so keys that were deleted may be back.`,
       )
   }
 

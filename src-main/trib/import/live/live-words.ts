@@ -1,5 +1,5 @@
 import type { Bytes } from '../../../shared/bytes.ts'
-import { counted } from '../../transcript/counted.ts'
+import { plural } from '../../../shared/plural.ts'
 import { keyText } from '../../transcript/key-text.ts'
 import { durationText } from '../../transcript/lines.ts'
 import { callsIn } from '../../command-calls.ts'
@@ -15,7 +15,7 @@ export function namesOf(keys: Iterable<Bytes>, total: number): string {
 
 export function takenLines(taken: ReadonlySet<Bytes>): string[] {
   return [
-    `The cluster has ${counted(taken.size, 'key')} that this import did not bring, or that clients have changed there: ${namesOf(taken, taken.size)}`,
+    `The cluster has ${plural(taken.size, 'key')} that this import did not bring, or that clients have changed there: ${namesOf(taken, taken.size)}`,
     'They stay as they are, and there is no switch-over until they are deleted in the cluster. With --replace they are overwritten.',
   ]
 }
@@ -25,7 +25,7 @@ export function stoppedImportWarning(operationId: string): string {
 }
 
 export function keptCopiesWarning(source: string, keys: readonly Bytes[]): string {
-  return `${source} no longer has ${counted(keys.length, 'key')} that clients have changed in the cluster, as even PFCOUNT and SORT do. They stay there: ${namesOf(keys, keys.length)}`
+  return `${source} no longer has ${plural(keys.length, 'key')} that clients have changed in the cluster, as even PFCOUNT and SORT do. They stay there: ${namesOf(keys, keys.length)}`
 }
 
 export function lostWritesWarning(source: string): string {
@@ -73,7 +73,7 @@ export function switchedLines({
 }: SwitchedFacts): string[] {
   const held = heldMs === undefined ? '' : ` Writes had to wait for ${durationText(heldMs)}.`
   return [
-    `The cluster ${hasEvicted ? 'was given' : 'has'} all ${lacksLibraries ? 'keys ' : ''}of ${source}: ${counted(keyCount, 'key')}.${held}`,
+    `The cluster ${hasEvicted ? 'was given' : 'has'} all ${lacksLibraries ? 'keys ' : ''}of ${source}: ${plural(keyCount, 'key')}.${held}`,
     ...(hasEvicted ? ['It has evicted keys meanwhile, so it may lack some of them.'] : []),
     ...(lacksLibraries ? ['Function libraries were left out: see the warnings above.'] : []),
     ...(isLocked

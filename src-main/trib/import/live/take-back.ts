@@ -11,7 +11,7 @@ import type { SourceAccess } from './find-source.ts'
 import { LiveCopier } from './live-copier.ts'
 import { LiveLibraries } from './live-libraries.ts'
 import { LiveSource } from './live-source.ts'
-import { counted } from '../../transcript/counted.ts'
+import { plural } from '../../../shared/plural.ts'
 import { namesOf } from './live-words.ts'
 import { refuseSameData } from './same-data.ts'
 import { isLocked } from './source-lock.ts'
@@ -112,7 +112,7 @@ export class TakeBack {
     const changed = stayed.length === 0 ? '' : ` Copied before, and changed since: ${namesOf(stayed, stayed.length)}`
     onEvent({
       kind: 'warning',
-      text: `The cluster keeps ${counted(leftCount, 'key')}. What clients wrote there does not come back to ${source}.${changed}`,
+      text: `The cluster keeps ${plural(leftCount, 'key')}. What clients wrote there does not come back to ${source}.${changed}`,
     })
   }
 }

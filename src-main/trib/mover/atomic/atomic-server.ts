@@ -1,5 +1,5 @@
 import type { Bytes } from '../../../shared/bytes.ts'
-import type { SlotRange } from '../../plan/allocate-slots.ts'
+import type { SlotRange } from '../../../shared/slots.ts'
 import type { TribNode } from '../../trib-node.ts'
 
 /** Whose commands move slots as a whole: Valkey's since 9.0, sent to the source, or Redis's since 8.4, sent to the target. */

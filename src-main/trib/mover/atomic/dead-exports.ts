@@ -1,4 +1,4 @@
-import { slotsOf } from '../../plan/slot-ranges.ts'
+import { slotsOf } from '../../../shared/slots.ts'
 import type { TribNode } from '../../trib-node.ts'
 import { offeredDialects } from './offered-dialect.ts'
 import { cancelTask, tasksIfTold } from './redis-migration.ts'

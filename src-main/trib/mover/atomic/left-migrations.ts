@@ -1,5 +1,5 @@
 import type { StepContext } from '../../operation/operation-context.ts'
-import { slotsOf } from '../../plan/slot-ranges.ts'
+import { slotsOf } from '../../../shared/slots.ts'
 import type { AtomicServer, MigrationEnds } from './atomic-server.ts'
 import { followMigration } from './atomic-mover.ts'
 import { cancelDeadExports } from './dead-exports.ts'

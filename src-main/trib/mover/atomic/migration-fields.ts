@@ -1,6 +1,6 @@
 import type { Bytes } from '../../../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../../resp/reply-value.ts'
-import type { SlotRange } from '../../plan/allocate-slots.ts'
+import type { SlotRange } from '../../../shared/slots.ts'
 
 /** The fields of each migration, from an array of field-value lists (RESP2). Undefined for any other reply. */
 export function migrationFields(reply: RespValue): ReadonlyMap<string, Bytes>[] | undefined {

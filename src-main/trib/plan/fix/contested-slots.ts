@@ -1,5 +1,4 @@
-import type { SlotRange } from '../allocate-slots.ts'
-import { rangesOf, slotsOf } from '../slot-ranges.ts'
+import { type SlotRange, rangesOf, slotsOf } from '../../../shared/slots.ts'
 import type { SetOwnerStep, Step, TellOwnerStep } from '../step.ts'
 import { gatherSteps, mostKeys, tellAllSteps } from './single-owner.ts'
 import type { Repair, SlotFact } from './slot-fact.ts'

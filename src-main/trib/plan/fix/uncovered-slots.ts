@@ -1,4 +1,4 @@
-import { rangesOf } from '../slot-ranges.ts'
+import { rangesOf } from '../../../shared/slots.ts'
 import type { Step } from '../step.ts'
 import { gatherSteps, mostKeys, singleOwnerSteps } from './single-owner.ts'
 import type { Repair, SlotFact } from './slot-fact.ts'

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Shard, TopologyNode } from '../../../../src-main/contract/model.ts'
   import { backlogRing, type RingReplica } from '../../../model/backlog-ring.ts'
-  import { formatBytes } from '../../../model/quantities.ts'
+  import { formatBytes } from '../../../../src-main/shared/format.ts'
   import { shardColor } from '../../../model/shard-colors.ts'
-  import { formatAddress } from '../../../model/shard-groups.ts'
+  import { displayAddress } from '../../../../src-main/shared/address.ts'
   import { getApp } from '../../../state/app.svelte.ts'
 
   interface Props {
@@ -22,7 +22,7 @@
 
   function nameOf(nodeId: string): string {
     const node = replicas.find((replica) => replica.node.nodeId === nodeId)?.node
-    return node === undefined ? '' : formatAddress(node)
+    return node === undefined ? '' : displayAddress(node)
   }
 </script>
 
@@ -32,7 +32,7 @@
       width={SIZE.width}
       height={SIZE.height}
       role="img"
-      aria-label={`${text.backlogOf(formatAddress(primary))}${app.messages.app.colon}${text.details.held(formatBytes(ring.heldBytes), formatBytes(ring.sizeBytes))}`}
+      aria-label={`${text.backlogOf(displayAddress(primary))}${app.messages.app.colon}${text.details.held(formatBytes(ring.heldBytes), formatBytes(ring.sizeBytes))}`}
     >
       <circle class="track" cx={CENTRE.x} cy={CENTRE.y} r={(RADIUS.inner + RADIUS.outer) / 2} />
       {#if ring.heldBytes > 0}<path class="held" d={ring.heldPath} />{/if}

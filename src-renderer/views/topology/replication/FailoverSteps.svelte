@@ -2,7 +2,7 @@
   import Icon from '../../../components/Icon.svelte'
   import { eventText } from '../../../i18n/change-words.ts'
   import { FAILOVER_STEPS, type Action, type FailoverStep, type FailoverStory } from '../../../model/failover-story.ts'
-  import { formatDuration } from '../../../model/quantities.ts'
+  import { formatDuration } from '../../../../src-main/shared/format.ts'
   import { getApp } from '../../../state/app.svelte.ts'
 
   /** The steps of a failover: explained beforehand, and with who did what and when once there was one. */

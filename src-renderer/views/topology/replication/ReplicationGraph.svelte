@@ -4,7 +4,8 @@
   import WithTerms from '../../../components/WithTerms.svelte'
   import type { Box, Point } from '../../../model/geometry.ts'
   import { replicationTree } from '../../../model/replication-tree.ts'
-  import { formatAddress, groupByShard, type ShardGroup } from '../../../model/shard-groups.ts'
+  import { displayAddress } from '../../../../src-main/shared/address.ts'
+  import { groupByShard, type ShardGroup } from '../../../model/shard-groups.ts'
   import { shardColor } from '../../../model/shard-colors.ts'
   import { getApp } from '../../../state/app.svelte.ts'
   import { openActionMenu } from '../../actions/action-menu.ts'
@@ -48,7 +49,7 @@
       (current.kind === 'trace'
         ? app.traces.of(connectionId).traces.find(({ id }) => id === current.traceId)
         : undefined)
-    return new Set(trace?.hops.map(({ node }) => formatAddress(node)))
+    return new Set(trace?.hops.map(({ node }) => displayAddress(node)))
   })
 
   let canvas: HTMLElement
@@ -140,7 +141,7 @@
               {card}
               {shard}
               {portTells}
-              isAsked={asked.has(formatAddress(card.node))}
+              isAsked={asked.has(displayAddress(card.node))}
             />{/each}
         </div>
       </div>

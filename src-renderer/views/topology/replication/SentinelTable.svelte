@@ -4,7 +4,7 @@
   import Term from '../../../components/Term.svelte'
   import { troubleText } from '../../../i18n/trouble-words.ts'
   import { opinionLook } from '../../../model/sentinel-look.ts'
-  import { formatAddress } from '../../../model/shard-groups.ts'
+  import { displayAddress } from '../../../../src-main/shared/address.ts'
   import { getApp } from '../../../state/app.svelte.ts'
 
   /** What each sentinel believes of the primary, side by side. */
@@ -20,7 +20,7 @@
 
   function nameOf(sentinelId: string): string {
     const found = group.sentinels.find((sentinel) => sentinel.sentinelId === sentinelId)
-    return found === undefined ? sentinelId.slice(0, 8) : formatAddress(found)
+    return found === undefined ? sentinelId.slice(0, 8) : displayAddress(found)
   }
 </script>
 
@@ -36,13 +36,13 @@
       </tr>
     </thead>
     <tbody>
-      {#each group.sentinels as sentinel (formatAddress(sentinel))}
+      {#each group.sentinels as sentinel (displayAddress(sentinel))}
         {@const { opinion } = sentinel}
         {@const look = opinionLook(opinion)}
         <tr data-testid="sentinel-{sentinel.port}" data-opinion={look.word}>
           <th scope="row">
             <button type="button" class="mono" title={text.openTerminal} onclick={() => openTerminal(sentinel)}>
-              {formatAddress(sentinel)}
+              {displayAddress(sentinel)}
             </button>
           </th>
           {#if opinion === undefined}
@@ -50,7 +50,7 @@
               <span class="state"><HealthMark tone={look.tone} shape={look.shape} />{text.noAnswer}</span>
             </td>
           {:else}
-            <td class="mono" class:differs={primary !== undefined && opinion.primary !== formatAddress(primary)}>
+            <td class="mono" class:differs={primary !== undefined && opinion.primary !== displayAddress(primary)}>
               {opinion.primary}
             </td>
             <td>

@@ -3,9 +3,9 @@
   import type { SentinelGroup, Topology } from '../../../../src-main/contract/model.ts'
   import WithTerms from '../../../components/WithTerms.svelte'
   import { latestFailover } from '../../../model/failover-story.ts'
-  import { formatSeconds } from '../../../model/quantities.ts'
+  import { formatSeconds } from '../../../../src-main/shared/format.ts'
   import { majorityOf } from '../../../model/sentinel-look.ts'
-  import { formatAddress } from '../../../model/shard-groups.ts'
+  import { displayAddress } from '../../../../src-main/shared/address.ts'
   import { getApp } from '../../../state/app.svelte.ts'
   import FailoverSteps from './FailoverSteps.svelte'
   import SentinelTable from './SentinelTable.svelte'
@@ -30,7 +30,7 @@
 
   function primaryOf({ primaryId }: SentinelGroup): string {
     const node = topology.nodes.find(({ nodeId }) => nodeId === primaryId)
-    return node === undefined ? app.messages.app.unknown : formatAddress(node)
+    return node === undefined ? app.messages.app.unknown : displayAddress(node)
   }
 
   /** Why a failover could not happen now. */

@@ -5,10 +5,10 @@
   import { linkText, nextText } from '../../../i18n/link-words.ts'
   import { troubleText } from '../../../i18n/trouble-words.ts'
   import { serverLook } from '../../../model/node-health.ts'
-  import { formatCount } from '../../../model/quantities.ts'
+  import { formatCount } from '../../../../src-main/shared/format.ts'
   import type { TreeCard } from '../../../model/replication-tree.ts'
   import { shardColor } from '../../../model/shard-colors.ts'
-  import { formatAddress } from '../../../model/shard-groups.ts'
+  import { displayAddress } from '../../../../src-main/shared/address.ts'
   import { labelWidth, shortenLeft } from '../../../model/text-width.ts'
   import { getApp } from '../../../state/app.svelte.ts'
   import { openActionMenu } from '../../actions/action-menu.ts'
@@ -32,7 +32,7 @@
   const BESIDE_NAME = 74
   const name = $derived.by(() => {
     const room = card.width - BESIDE_NAME
-    if (labelWidth(formatAddress(node), 'mono') <= room) return formatAddress(node)
+    if (labelWidth(displayAddress(node), 'mono') <= room) return displayAddress(node)
     return portTells ? `:${node.port}` : shortenLeft(node.host, room)
   })
   const look = $derived(serverLook(node))

@@ -2,9 +2,9 @@
   import type { SentinelGroup } from '../../../../src-main/contract/model.ts'
   import HealthMark from '../../../components/HealthMark.svelte'
   import { opensMenu } from '../../../components/opens-menu.ts'
-  import { formatSeconds } from '../../../model/quantities.ts'
+  import { formatSeconds } from '../../../../src-main/shared/format.ts'
   import { majorityOf, opinionLook } from '../../../model/sentinel-look.ts'
-  import { formatAddress } from '../../../model/shard-groups.ts'
+  import { displayAddress } from '../../../../src-main/shared/address.ts'
   import { getApp } from '../../../state/app.svelte.ts'
   import { openActionMenu } from '../../actions/action-menu.ts'
   import { pickedPorts, pickNode } from '../../faults/picking.ts'
@@ -26,7 +26,7 @@
   <button type="button" class="all" data-testid="watched-by" onclick={() => app.layout.chooseTopologyMode('views')}>
     {app.messages.replication.watchedBy(group.name)}
   </button>
-  {#each group.sentinels as sentinel (formatAddress(sentinel))}
+  {#each group.sentinels as sentinel (displayAddress(sentinel))}
     {@const look = opinionLook(sentinel.opinion)}
     {@const { port } = sentinel}
     <button
@@ -42,7 +42,7 @@
       )}
     >
       <HealthMark tone={look.tone} shape={look.shape} size={12} /><span class="mono">
-        {isOneHost ? `:${sentinel.port}` : formatAddress(sentinel)}
+        {isOneHost ? `:${sentinel.port}` : displayAddress(sentinel)}
       </span>
       {#if look.word !== 'fine'}{look.word === 'silent' ? text.noAnswer : text.opinion[look.word]}{/if}
     </button>

@@ -1,5 +1,6 @@
 import { SLOT_COUNT } from '../../../../src-main/shared/key-slot.ts'
-import { countSlots, parseClusterNodes } from '../../../../src-main/client/replies/nodes.ts'
+import { countSlots } from '../../../../src-main/shared/slots.ts'
+import { parseClusterNodes } from '../../../../src-main/client/replies/nodes.ts'
 import { isMixed } from '../../support/kind-data.ts'
 import { until } from '../../support/until.ts'
 import { Complained, Refused } from '../complaint.ts'

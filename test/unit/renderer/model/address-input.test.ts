@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parseAddressInput } from '../../../../src-renderer/model/address-input.ts'
-import { formatAddress } from '../../../../src-renderer/model/shard-groups.ts'
+import { displayAddress } from '../../../../src-main/shared/address.ts'
 
 describe('parseAddressInput', () => {
   it.each([
@@ -49,9 +49,9 @@ describe('parseAddressInput', () => {
   })
 })
 
-describe('formatAddress', () => {
+describe('displayAddress', () => {
   it('puts IPv6 into brackets', () => {
-    expect(formatAddress({ host: '::1', port: 1 })).toBe('[::1]:1')
-    expect(formatAddress({ host: 'h', port: 1 })).toBe('h:1')
+    expect(displayAddress({ host: '::1', port: 1 })).toBe('[::1]:1')
+    expect(displayAddress({ host: 'h', port: 1 })).toBe('h:1')
   })
 })

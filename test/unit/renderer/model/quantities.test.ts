@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { formatBytes, formatCount, formatDuration } from '../../../../src-renderer/model/quantities.ts'
+import { formatBytes, formatCount, formatDuration } from '../../../../src-main/shared/format.ts'
 
 describe('durations, sizes and counts', () => {
   it('choose a unit that reads well', () => {

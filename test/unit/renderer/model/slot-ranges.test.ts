@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import {
-  countSlots,
-  formatShare,
-  formatSlotRanges,
-  uncoveredRanges,
-} from '../../../../src-renderer/model/slot-ranges.ts'
-import { slotsAsRanges } from '../../../../src-renderer/model/slot-moves.ts'
+import { countSlots, uncoveredRanges, rangesOf } from '../../../../src-main/shared/slots.ts'
+import { formatSlotShare, formatSlotRanges } from '../../../../src-renderer/model/slot-ranges.ts'
 
 describe('formatSlotRanges', () => {
   it('writes single slots and ranges, and counts what it leaves out', () => {
@@ -29,14 +24,14 @@ describe('formatSlotRanges', () => {
   })
 })
 
-describe('formatShare', () => {
+describe('formatSlotShare', () => {
   it.each([
     [0, '0%'],
     [1, '<0.1%'],
     [5461, '33.3%'],
     [8192, '50%'],
     [16384, '100%'],
-  ])('%i slots are %s', (slots, share) => expect(formatShare(slots)).toBe(share))
+  ])('%i slots are %s', (slots, share) => expect(formatSlotShare(slots)).toBe(share))
 })
 
 describe('uncoveredRanges', () => {
@@ -75,7 +70,7 @@ describe('uncoveredRanges', () => {
   })
 })
 
-describe('countSlots and slotsAsRanges', () => {
+describe('countSlots and rangesOf', () => {
   it('count inclusive ends and join neighbours', () => {
     expect(
       countSlots([
@@ -83,7 +78,7 @@ describe('countSlots and slotsAsRanges', () => {
         [10, 19],
       ]),
     ).toBe(11)
-    expect(slotsAsRanges([1, 2, 3, 7, 9, 10])).toEqual([
+    expect(rangesOf([1, 2, 3, 7, 9, 10])).toEqual([
       [1, 3],
       [7, 7],
       [9, 10],

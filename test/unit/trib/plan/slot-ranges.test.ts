@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { moveSteps } from '../../../../src-main/trib/plan/move-steps.ts'
-import { normalRanges, rangeCount, rangesOf, slotsOf } from '../../../../src-main/trib/plan/slot-ranges.ts'
+import { normalRanges, countSlots, rangesOf, slotsOf } from '../../../../src-main/shared/slots.ts'
 
 const SLOTS = [0, 1, 2, 5, 7, 8, 16383]
 const RANGES = [
@@ -13,8 +13,8 @@ const RANGES = [
 it('slots are told as ranges, and back', () => {
   expect(rangesOf(SLOTS)).toEqual(RANGES)
   expect(slotsOf(RANGES)).toEqual(SLOTS)
-  expect(rangeCount(RANGES)).toBe(7)
-  expect(rangeCount([])).toBe(0)
+  expect(countSlots(RANGES)).toBe(7)
+  expect(countSlots([])).toBe(0)
 })
 
 it('ranges that overlap or come in any order name each slot once', () => {

@@ -2,7 +2,8 @@ import type { Bytes } from '../../../../shared/bytes.ts'
 import type { ClusterNode } from '../../../cluster/node.ts'
 import { integerFromText } from '../../../keyspace/integer-text.ts'
 import { ReplyError } from '../../../reply-error.ts'
-import { spansOverlap, type SlotSpan, spanText } from '../../../slot-migration/slot-spans.ts'
+import { spansOverlap, spanText } from '../../../slot-migration/slot-spans.ts'
+import type { SlotRange } from '../../../../shared/slots.ts'
 import type { CommandContext } from '../../context.ts'
 import { clusterOf, readSlot } from './in-cluster.ts'
 
@@ -11,7 +12,7 @@ export const NAME_LENGTH = 40
 
 /** Slot ranges that have the same owner, and the index of the next argument. */
 export interface OwnedSpans {
-  readonly spans: readonly SlotSpan[]
+  readonly spans: readonly SlotRange[]
   readonly owner: ClusterNode
   readonly next: number
 }
@@ -21,7 +22,7 @@ export interface OwnedSpans {
  * @throws ReplyError with Valkey's wording (parseSlotRangesOrReply)
  */
 export function readOwnedSpans(ctx: CommandContext, args: readonly Bytes[], from: number): OwnedSpans {
-  const spans: SlotSpan[] = []
+  const spans: SlotRange[] = []
   let owner: ClusterNode | undefined
   let at = from
   for (; at < args.length && integerFromText(args[at]!) !== undefined; at += 2) {

@@ -1,7 +1,7 @@
 import type { Repair, SlotFact } from '../../../../../src-main/trib/plan/fix/slot-fact.ts'
 import type { Step } from '../../../../../src-main/trib/plan/step.ts'
 import { stepWords } from '../../../../../src-main/trib/plan/step-words.ts'
-import { rangesText } from '../../../../../src-main/trib/transcript/lines.ts'
+import { rangesText } from '../../../../../src-main/shared/slots.ts'
 
 /** What primaries say of a slot, one text each: `a owns it, 3 keys, to b`, `b from a`, `c`. Node a is shown as A. */
 export function factsOf(...texts: readonly string[]): SlotFact[] {

@@ -1,5 +1,5 @@
 import { keySlot } from '../../../../../src-main/shared/key-slot.ts'
-import { rangesOf } from '../../../../../src-main/trib/plan/slot-ranges.ts'
+import { rangesOf } from '../../../../../src-main/shared/slots.ts'
 import type { PaperNode } from './paper-node.ts'
 import type { Reply } from './paper-stream.ts'
 

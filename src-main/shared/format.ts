@@ -61,3 +61,10 @@ export function formatClock(unixMs: number): string {
 export function formatShare(share: number): string {
   return `${(100 * share).toFixed(share > 0 && share < 0.0995 ? 1 : 0)}%`
 }
+
+/** Bytes in units of 1000, as trib prints them: `1.5 kB`. */
+export function formatDecimalBytes(sizeBytes: number): string {
+  if (sizeBytes >= 1e9) return `${(sizeBytes / 1e9).toFixed(1)} GB`
+  if (sizeBytes >= 1e6) return `${(sizeBytes / 1e6).toFixed(1)} MB`
+  return sizeBytes >= 1e3 ? `${(sizeBytes / 1e3).toFixed(1)} kB` : `${sizeBytes} B`
+}
