@@ -1,11 +1,11 @@
 import { mount } from 'svelte'
 import '@xterm/xterm/css/xterm.css'
-import './styles/tokens.css'
-import './styles/base.css'
-import './styles/controls.css'
-import AppRoot from './App.svelte'
+import './ui/styles/tokens.css'
+import './ui/styles/base.css'
+import './ui/styles/controls.css'
+import AppRoot from './app/App.svelte'
 import { connectBridge } from './bridge/connect-bridge.ts'
-import { App } from './state/app.svelte.ts'
+import { App } from './app/app-state.svelte.ts'
 
 const target = document.getElementById('app')
 if (target === null) throw new Error('index.html has no #app')

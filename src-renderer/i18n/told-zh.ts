@@ -10,7 +10,7 @@ import { SIZES } from './told-sizes-zh.ts'
 import { FIGURES } from './told-figures-zh.ts'
 import { LISTENING } from './told-listening-zh.ts'
 import { WAYS } from './told-ways-zh.ts'
-import { troubleZh } from './trouble-zh.ts'
+import { troubleZh } from '../features/topology/texts/trouble-zh.ts'
 
 /* 简体中文：服务端以英文给出的原因。Redis 服务器自己的话（ERR …）保持原样。 */
 

@@ -1,8 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import type { NodeFigures } from '../../../src-main/contract/figures.ts'
-import { formatAxisValue, formatMicroseconds, formatRate } from '../../../src-renderer/model/figure-charts.ts'
-import { figuresAt, linesOf, rangeOf, withRounds, type KeptRound } from '../../../src-renderer/model/figure-rounds.ts'
-import { matchingRows, sortedRows, type Column } from '../../../src-renderer/model/figure-table.ts'
+import {
+  formatAxisValue,
+  formatMicroseconds,
+  formatRate,
+} from '../../../src-renderer/features/metrics/metric-charts.ts'
+import {
+  figuresAt,
+  linesOf,
+  rangeOf,
+  withRounds,
+  type KeptRound,
+} from '../../../src-renderer/features/metrics/metric-rounds.ts'
+import { matchingRows, sortedRows, type Column } from '../../../src-renderer/features/metrics/metric-table.ts'
 import { nodeAt } from './samples.ts'
 
 const OPS = { of: ({ opsPerS }: NodeFigures) => opsPerS }

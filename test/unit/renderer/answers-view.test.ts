@@ -6,8 +6,8 @@ import {
   isSingleValue,
   shownRows,
   startsWithDifferences,
-} from '../../../src-renderer/model/answers-view.ts'
-import { fractionDone, modeLine, targetLine } from '../../../src-renderer/model/terminal-activity.ts'
+} from '../../../src-renderer/features/terminal/answers-view.ts'
+import { fractionDone, modeLine, targetLine } from '../../../src-renderer/features/terminal/terminal-activity.ts'
 
 const row = (label: string, cells: (string | null)[]): AnswerRow => {
   const differs = new Set(cells).size > 1

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { hiddenAbovePx, scrollHeightPx, scrollTopShowing } from '../../../src-renderer/model/long-scroll.ts'
+import { hiddenAbovePx, scrollHeightPx, scrollTopShowing } from '../../../src-renderer/ui/long-scroll.ts'
 
 it.each([5, 1000, 2_000_000])(
   'every one of %i rows can be scrolled into sight, in an element that a browser allows',

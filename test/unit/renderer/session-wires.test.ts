@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { SessionWires } from '../../../src-renderer/state/session-wires.ts'
+import { SessionWires } from '../../../src-renderer/app/session-wires.ts'
 
 function screen() {
   const written: string[] = []

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { SHARD_COLOR_COUNT } from '../../../src-renderer/model/shard-colors.ts'
-import { terminalTheme } from '../../../src-renderer/views/terminal/terminal-theme.ts'
+import { SHARD_COLOR_COUNT } from '../../../src-renderer/ui/shard-colors.ts'
+import { terminalTheme } from '../../../src-renderer/features/terminal/terminal-theme.ts'
 
-const css = readFileSync(new URL('../../../src-renderer/styles/tokens.css', import.meta.url), 'utf8')
+const css = readFileSync(new URL('../../../src-renderer/ui/styles/tokens.css', import.meta.url), 'utf8')
 const AA = 4.5
 
 const themes = [

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Events } from '../../../src-main/contract/contract.ts'
-import { TraceInbox } from '../../../src-renderer/state/trace-inbox.ts'
+import { TraceInbox } from '../../../src-renderer/features/trace/trace-inbox.ts'
 import { hop, OK, trace } from './trace-samples.ts'
 
 type Batch = Events['trace.batch']

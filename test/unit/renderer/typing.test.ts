@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { Typing } from '../../../src-renderer/state/typing.ts'
+import { Typing } from '../../../src-renderer/ui/typing.ts'
 
 /** Calls that are answered when the test says so. */
 function slowCalls(): { sent: string[]; typing: Typing; answer: () => Promise<void> } {

@@ -6,7 +6,7 @@ import {
   Screens,
   type Visit,
   withNewIds,
-} from '../../../src-renderer/state/visit.ts'
+} from '../../../src-renderer/app/visit.ts'
 
 describe('what is kept of a terminal for a reload', () => {
   it('is what was said, without passwords that were typed and without the last prompt', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readTextFile } from '../../../../src-renderer/components/read-text-file.ts'
+import { readTextFile } from '../../../../src-renderer/ui/read-text-file.ts'
 
 describe('a file that its user chose', () => {
   it('is read as the spreadsheet saved it', async () => {

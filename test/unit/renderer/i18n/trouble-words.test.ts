@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { en } from '../../../../src-renderer/i18n/en.ts'
-import { troubleText } from '../../../../src-renderer/i18n/trouble-words.ts'
+import { troubleText } from '../../../../src-renderer/features/topology/trouble-words.ts'
 import { zhCN } from '../../../../src-renderer/i18n/zh-CN.ts'
 import { ConnectFailure } from '../../../../src-main/client/connect-failure.ts'
 

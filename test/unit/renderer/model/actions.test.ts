@@ -1,8 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import type { SandboxInfo, Topology, TopologyNode } from '../../../../src-main/contract/model.ts'
-import { type Act, type Action, sceneOf } from '../../../../src-renderer/model/action.ts'
-import { growBy, moveRange } from '../../../../src-renderer/model/action-plans.ts'
-import { anyNodeActions, clusterActions, nodeActions, shardActions } from '../../../../src-renderer/model/actions.ts'
+import { type Act, type Action, sceneOf } from '../../../../src-renderer/features/actions/action.ts'
+import { growBy, moveRange } from '../../../../src-renderer/features/actions/action-plans.ts'
+import {
+  anyNodeActions,
+  clusterActions,
+  nodeActions,
+  shardActions,
+} from '../../../../src-renderer/features/actions/actions.ts'
 import { nodeId, sampleTopology, sandboxOf } from '../topology-samples.ts'
 
 const [A, B, C, A1] = [0, 1, 2, 3].map((number) => nodeId(number))

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseAddressInput } from '../../../../src-renderer/model/address-input.ts'
+import { parseAddressInput } from '../../../../src-renderer/features/connect/address-input.ts'
 import { displayAddress } from '../../../../src-main/shared/address.ts'
 
 describe('parseAddressInput', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Shard, Topology, TopologyNode } from '../../../../src-main/contract/model.ts'
-import { adviceFor, type AdviceScene } from '../../../../src-renderer/model/advice.ts'
-import { sceneOf } from '../../../../src-renderer/model/action.ts'
+import { adviceFor, type AdviceScene } from '../../../../src-renderer/features/topology/inspector/advice.ts'
+import { sceneOf } from '../../../../src-renderer/features/actions/action.ts'
 import { nodeId, sampleTopology, sandboxOf } from '../topology-samples.ts'
 
 const [A, B, C, A1, B1] = [0, 1, 2, 3, 4].map((number) => nodeId(number)) as [string, string, string, string, string]

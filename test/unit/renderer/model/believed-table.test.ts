@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { wrongSlotCount } from '../../../../src-renderer/model/believed-table.ts'
+import { wrongSlotCount } from '../../../../src-renderer/features/lab/believed-table.ts'
 import { sampleTopology } from '../topology-samples.ts'
 
 const topology = sampleTopology(3)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Topology } from '../../../../src-main/contract/model.ts'
 import type { ChangePreview } from '../../../../src-main/contract/trib.ts'
-import { changeMap, moveRows, slotRuns } from '../../../../src-renderer/model/change-map.ts'
+import { changeMap, moveRows, slotRuns } from '../../../../src-renderer/features/change/change-map.ts'
 
 const shard = (letter: string, colorIndex: number, ...slotRanges: [number, number][]) => ({
   letter,

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { ChangeInfo, ChangePreview } from '../../../../src-main/contract/trib.ts'
-import { effectsOf, graveActionOf, type WantedChange } from '../../../../src-renderer/model/change-effects.ts'
-import { historyOf } from '../../../../src-renderer/model/change-history.ts'
-import { canSlow, nextPace, shareDone } from '../../../../src-renderer/model/change-progress.ts'
-import { runbook } from '../../../../src-renderer/model/runbook.ts'
-import { readSlotRanges } from '../../../../src-renderer/model/typed-ranges.ts'
+import { effectsOf, graveActionOf, type WantedChange } from '../../../../src-renderer/features/change/change-effects.ts'
+import { historyOf } from '../../../../src-renderer/features/change/change-history.ts'
+import { canSlow, nextPace, shareDone } from '../../../../src-renderer/features/change/change-progress.ts'
+import { runbook } from '../../../../src-renderer/features/change/runbook.ts'
+import { readSlotRanges } from '../../../../src-renderer/features/change/typed-ranges.ts'
 
 const MOVING = { slotsDone: 5, slotCount: 10, keysDone: 30, keyCount: 40, keysPerSecond: 800, leftMs: undefined }
 const CHANGE: ChangeInfo = {

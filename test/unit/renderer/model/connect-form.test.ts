@@ -5,7 +5,7 @@ import {
   NEW_CONNECTION,
   shellCommandOf,
   type ConnectFields,
-} from '../../../../src-renderer/model/connect-form.ts'
+} from '../../../../src-renderer/features/connect/connect-form.ts'
 
 const fields = (changes: Partial<ConnectFields>): ConnectFields => ({ ...NEW_CONNECTION, ...changes })
 const draft = (changes: Partial<ConnectFields>) => {

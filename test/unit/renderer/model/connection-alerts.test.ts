@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Topology, TopologyNode } from '../../../../src-main/contract/model.ts'
-import { type AlertScene, alertsOf } from '../../../../src-renderer/model/connection-alerts.ts'
-import { factsOf } from '../../../../src-renderer/model/connection-facts.ts'
+import { type AlertScene, alertsOf } from '../../../../src-renderer/features/home/connection-alerts.ts'
+import { factsOf } from '../../../../src-renderer/features/home/connection-facts.ts'
 import { nodeId, sampleTopology, sandboxOf } from '../topology-samples.ts'
 
 const HEALTHY = sampleTopology(3)

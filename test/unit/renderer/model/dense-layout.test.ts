@@ -9,9 +9,9 @@ import {
   tileShown,
   WHOLE,
   zoomDense,
-} from '../../../../src-renderer/model/dense-layout.ts'
-import { centreOf } from '../../../../src-renderer/model/geometry.ts'
-import { groupByShard } from '../../../../src-renderer/model/shard-groups.ts'
+} from '../../../../src-renderer/features/topology/dense-layout.ts'
+import { centreOf } from '../../../../src-renderer/ui/geometry.ts'
+import { groupByShard } from '../../../../src-renderer/features/topology/shard-groups.ts'
 import { sampleNode, sampleTopology } from '../topology-samples.ts'
 
 const size = { width: 904, height: 440 }

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { HistoryEntry, SentinelEvent } from '../../../../src-main/contract/model.ts'
-import { FAILOVER_STEPS, latestFailover } from '../../../../src-renderer/model/failover-story.ts'
+import {
+  FAILOVER_STEPS,
+  latestFailover,
+} from '../../../../src-renderer/features/topology/replication/failover-story.ts'
 
 type Told = readonly [atMs: number, sentinel: string, name: string, event?: Partial<SentinelEvent>]
 

@@ -2,16 +2,21 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { FaultyLink, SandboxInfo } from '../../../../src-main/contract/model.ts'
 import { en } from '../../../../src-renderer/i18n/en.ts'
-import { faultText, standingText } from '../../../../src-renderer/i18n/fault-words.ts'
+import { faultText, standingText } from '../../../../src-renderer/features/sandbox/faults/fault-words.ts'
 import { zhCN } from '../../../../src-renderer/i18n/zh-CN.ts'
-import { sceneOf } from '../../../../src-renderer/model/action.ts'
-import { anyNodeActions } from '../../../../src-renderer/model/actions.ts'
-import { faultActions, healAll, linkActions, setActions } from '../../../../src-renderer/model/fault-actions.ts'
-import { distanceToBox } from '../../../../src-renderer/model/geometry.ts'
-import { caughtBy, lassoOutline } from '../../../../src-renderer/model/lasso.ts'
-import { areDrawn, linkLines } from '../../../../src-renderer/model/link-lines.ts'
-import { layoutTopology } from '../../../../src-renderer/model/ring-or-grid.ts'
-import { marksByPort, standingFaults } from '../../../../src-renderer/model/standing-faults.ts'
+import { sceneOf } from '../../../../src-renderer/features/actions/action.ts'
+import { anyNodeActions } from '../../../../src-renderer/features/actions/actions.ts'
+import {
+  faultActions,
+  healAll,
+  linkActions,
+  setActions,
+} from '../../../../src-renderer/features/sandbox/faults/fault-actions.ts'
+import { distanceToBox } from '../../../../src-renderer/ui/geometry.ts'
+import { caughtBy, lassoOutline } from '../../../../src-renderer/features/topology/lasso.ts'
+import { areDrawn, linkLines } from '../../../../src-renderer/features/topology/link-lines.ts'
+import { layoutTopology } from '../../../../src-renderer/features/topology/ring-or-grid.ts'
+import { marksByPort, standingFaults } from '../../../../src-renderer/features/sandbox/faults/standing-faults.ts'
 import { sampleTopology, sandboxOf } from '../topology-samples.ts'
 
 const TOPOLOGY = sampleTopology(3)

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { boxesOverlap } from '../../../../src-renderer/model/geometry.ts'
-import { hopLegs } from '../../../../src-renderer/model/hop-path.ts'
-import { moveEdges, slotMoves } from '../../../../src-renderer/model/slot-moves.ts'
-import { layoutTopology } from '../../../../src-renderer/model/ring-or-grid.ts'
+import { boxesOverlap } from '../../../../src-renderer/ui/geometry.ts'
+import { hopLegs } from '../../../../src-renderer/features/trace/hop-path.ts'
+import { moveEdges, slotMoves } from '../../../../src-renderer/features/topology/slot-moves.ts'
+import { layoutTopology } from '../../../../src-renderer/features/topology/ring-or-grid.ts'
 import { nodeId, sampleTopology } from '../topology-samples.ts'
 import { at, hop, OK, trace } from '../trace-samples.ts'
 

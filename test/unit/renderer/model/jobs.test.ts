@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { parseAddressList } from '../../../../src-renderer/model/address-input.ts'
-import { backupName, plannedShards } from '../../../../src-renderer/model/jobs.ts'
+import { parseAddressList } from '../../../../src-renderer/features/connect/address-input.ts'
+import { backupName, plannedShards } from '../../../../src-renderer/features/change/jobs.ts'
 
 it('takes every address of a long list, however it is separated', () => {
   const nodes = Array.from({ length: 40 }, (_, i) => ({ host: `10.0.0.${i}`, port: 7000 }))

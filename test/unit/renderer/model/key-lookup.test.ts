@@ -7,7 +7,7 @@ import {
   shellWord,
   slotCommand,
   tagAdvice,
-} from '../../../../src-renderer/model/key-lookup.ts'
+} from '../../../../src-renderer/features/lab/key-lookup.ts'
 
 const answer = (key: string, slot: number) => ({ key, crc16: slot, slot, tag: undefined, owner: undefined })
 

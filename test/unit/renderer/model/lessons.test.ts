@@ -2,13 +2,18 @@ import { describe, expect, it } from 'vitest'
 import type { Topology, TopologyNode } from '../../../../src-main/contract/model.ts'
 import { keySlot } from '../../../../src-main/shared/key-slot.ts'
 import { en } from '../../../../src-renderer/i18n/en.ts'
-import { stepWords } from '../../../../src-renderer/i18n/trial-words.ts'
+import { stepWords } from '../../../../src-renderer/features/learn/trial-words.ts'
 import { zhCN } from '../../../../src-renderer/i18n/zh-CN.ts'
-import { lessonAt, type LessonId, type LessonPlace, LESSONS } from '../../../../src-renderer/model/lessons/lessons.ts'
-import { TAG_SLOT } from '../../../../src-renderer/model/lessons/routing.ts'
-import { KEY, KEY_SLOT } from '../../../../src-renderer/model/lessons/scene.ts'
-import { type LessonStep, type LessonStepId, READ } from '../../../../src-renderer/model/lessons/steps.ts'
-import type { TrialFacts } from '../../../../src-renderer/model/trial-step.ts'
+import {
+  lessonAt,
+  type LessonId,
+  type LessonPlace,
+  LESSONS,
+} from '../../../../src-renderer/features/learn/lessons/lessons.ts'
+import { TAG_SLOT } from '../../../../src-renderer/features/learn/lessons/routing.ts'
+import { KEY, KEY_SLOT } from '../../../../src-renderer/features/learn/lessons/scene.ts'
+import { type LessonStep, type LessonStepId, READ } from '../../../../src-renderer/features/learn/lessons/steps.ts'
+import type { TrialFacts } from '../../../../src-renderer/features/learn/trial-step.ts'
 import { nodeId, sampleNode, sampleTopology, sandboxOf } from '../topology-samples.ts'
 import { at, hop, OK, trace } from '../trace-samples.ts'
 

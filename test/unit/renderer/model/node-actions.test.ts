@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { SandboxNodeInfo } from '../../../../src-main/contract/model.ts'
-import { nodeActions, replicasEach } from '../../../../src-renderer/model/node-actions.ts'
+import { nodeActions, replicasEach } from '../../../../src-renderer/features/sandbox/node-actions.ts'
 
 const node = (change: Partial<SandboxNodeInfo> = {}): SandboxNodeInfo => ({
   nodeId: 'a',

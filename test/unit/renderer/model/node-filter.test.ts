@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { nodeFits } from '../../../../src-renderer/model/node-filter.ts'
+import { nodeFits } from '../../../../src-renderer/features/topology/node-filter.ts'
 import { nodeId, sampleNode, sampleTopology } from '../topology-samples.ts'
 
 const { shards } = sampleTopology(3)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { worstTone } from '../../../../src-renderer/model/node-health.ts'
+import { worstTone } from '../../../../src-renderer/features/topology/node-health.ts'
 
 describe('worstTone', () => {
   it('is the gravest, and muted while nothing is known', () => {

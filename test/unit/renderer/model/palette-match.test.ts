@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { searchWords } from '../../../../src-renderer/i18n/action-search.ts'
-import { actionsEn } from '../../../../src-renderer/i18n/actions-en.ts'
-import { actionsZh } from '../../../../src-renderer/i18n/actions-zh.ts'
-import type { ActionName } from '../../../../src-renderer/model/action.ts'
-import { bestMatches, matchScore } from '../../../../src-renderer/model/palette-match.ts'
+import { searchWords } from '../../../../src-renderer/features/actions/action-search.ts'
+import { actionsEn } from '../../../../src-renderer/features/actions/texts/actions-en.ts'
+import { actionsZh } from '../../../../src-renderer/features/actions/texts/actions-zh.ts'
+import type { ActionName } from '../../../../src-renderer/features/actions/action.ts'
+import { bestMatches, matchScore } from '../../../../src-renderer/app/palette/palette-match.ts'
 
 describe('palette matching', () => {
   it('needs the letters in order and prefers the starts of words', () => {

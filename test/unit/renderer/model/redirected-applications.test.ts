@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { RedirectedApplication } from '../../../../src-main/contract/model.ts'
-import { doesNotLearn } from '../../../../src-renderer/model/redirected-applications.ts'
+import { doesNotLearn } from '../../../../src-renderer/features/trace/redirected-applications.ts'
 
 const asking = (moved: number, repeated: number, connections: number): boolean =>
   doesNotLearn({ moved, repeated, connections } as RedirectedApplication)

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { denseLayout, nodeShown, WHOLE } from '../../../../src-renderer/model/dense-layout.ts'
-import type { Box } from '../../../../src-renderer/model/geometry.ts'
-import { groupByShard } from '../../../../src-renderer/model/shard-groups.ts'
-import { layoutTopology } from '../../../../src-renderer/model/ring-or-grid.ts'
+import { denseLayout, nodeShown, WHOLE } from '../../../../src-renderer/features/topology/dense-layout.ts'
+import type { Box } from '../../../../src-renderer/ui/geometry.ts'
+import { groupByShard } from '../../../../src-renderer/features/topology/shard-groups.ts'
+import { layoutTopology } from '../../../../src-renderer/features/topology/ring-or-grid.ts'
 import { sampleTopology } from '../topology-samples.ts'
 
 const size = { width: 900, height: 560 }

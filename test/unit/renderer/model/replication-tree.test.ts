@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { ReplicationFacts, TopologyNode } from '../../../../src-main/contract/model.ts'
-import { backlogRing } from '../../../../src-renderer/model/backlog-ring.ts'
-import { replicationTree } from '../../../../src-renderer/model/replication-tree.ts'
-import { boxesOverlap } from '../../../../src-renderer/model/geometry.ts'
+import { backlogRing } from '../../../../src-renderer/features/topology/replication/backlog-ring.ts'
+import { replicationTree } from '../../../../src-renderer/features/topology/replication/replication-tree.ts'
+import { boxesOverlap } from '../../../../src-renderer/ui/geometry.ts'
 import { nodeId, sampleNode } from '../topology-samples.ts'
 
 const replica = (number: number, source: number, changes: Partial<TopologyNode> = {}): TopologyNode =>

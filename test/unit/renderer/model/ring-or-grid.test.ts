@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { boxesOverlap, centreOf, distanceToBox } from '../../../../src-renderer/model/geometry.ts'
-import { layoutTopology } from '../../../../src-renderer/model/ring-or-grid.ts'
+import { boxesOverlap, centreOf, distanceToBox } from '../../../../src-renderer/ui/geometry.ts'
+import { layoutTopology } from '../../../../src-renderer/features/topology/ring-or-grid.ts'
 import { nodeId, sampleNode, sampleTopology } from '../topology-samples.ts'
 
 const sizes = [

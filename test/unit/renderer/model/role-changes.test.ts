@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { roleChanges } from '../../../../src-renderer/model/role-changes.ts'
+import { roleChanges } from '../../../../src-renderer/features/topology/role-changes.ts'
 import { nodeId, sampleTopology } from '../topology-samples.ts'
 
 describe('roleChanges', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { visibleRows } from '../../../../src-renderer/model/row-window.ts'
+import { visibleRows } from '../../../../src-renderer/ui/row-window.ts'
 
 describe('visibleRows', () => {
   it('keeps to the list, however it is scrolled', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { DrillStep, Run, RunEngine, StopwatchReading } from '../../../../src-main/contract/model.ts'
-import { expectationText, inLanguage, measuredText } from '../../../../src-renderer/i18n/drill-words.ts'
+import { expectationText, inLanguage, measuredText } from '../../../../src-renderer/features/drills/drill-words.ts'
 import { en } from '../../../../src-renderer/i18n/en.ts'
 import {
   dueAction,
@@ -10,8 +10,8 @@ import {
   readingGroups,
   verdictOf,
   withRun,
-} from '../../../../src-renderer/model/runs.ts'
-import { barsPath, formatTick, rowsFor, ticksIn } from '../../../../src-renderer/model/time-chart.ts'
+} from '../../../../src-renderer/features/drills/runs.ts'
+import { barsPath, formatTick, rowsFor, ticksIn } from '../../../../src-renderer/features/metrics/time-chart.ts'
 
 const READING: StopwatchReading = {
   nodeTimeoutMs: 1000,

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { parseCliOptions } from '../../../../src-main/cli/cli-options.ts'
 import { exportText, readProfiles } from '../../../../src-main/profiles/profile-text.ts'
-import { parseAddressList, readAddressInput } from '../../../../src-renderer/model/address-input.ts'
+import { parseAddressList, readAddressInput } from '../../../../src-renderer/features/connect/address-input.ts'
 import {
   type ConnectFields,
   draftOf,
   NEW_CONNECTION,
   shellCommandOf,
-} from '../../../../src-renderer/model/connect-form.ts'
-import { takesAllKeys } from '../../../../src-renderer/model/key-filter.ts'
+} from '../../../../src-renderer/features/connect/connect-form.ts'
+import { takesAllKeys } from '../../../../src-renderer/features/keys/key-filter.ts'
 
 const TWO = { host: 'a', port: 26379, more: [{ host: 'b', port: 26380 }] }
 const form = (fields: Partial<ConnectFields>) => draftOf({ ...NEW_CONNECTION, ...fields })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Topology } from '../../../../src-main/contract/model.ts'
-import { groupByShard } from '../../../../src-renderer/model/shard-groups.ts'
+import { groupByShard } from '../../../../src-renderer/features/topology/shard-groups.ts'
 import { sampleNode, sampleTopology } from '../topology-samples.ts'
 
 const portsOf = (topology: Topology) =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { parseHex, slotColors, slotOwners } from '../../../../src-renderer/model/slot-colors.ts'
-import { openSlots, ownerParts } from '../../../../src-renderer/model/slot-facts.ts'
+import { parseHex, slotColors, slotOwners } from '../../../../src-renderer/features/slots/slot-colors.ts'
+import { openSlots, ownerParts } from '../../../../src-renderer/features/slots/slot-facts.ts'
 import { nodeId, sampleTopology } from '../topology-samples.ts'
 
 const palette = {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { centreOf } from '../../../../src-renderer/model/geometry.ts'
+import { centreOf } from '../../../../src-renderer/ui/geometry.ts'
 import {
   cellBox,
   fitGrid,
@@ -10,7 +10,7 @@ import {
   slotByKey,
   slotOrKey,
   zoomGrid,
-} from '../../../../src-renderer/model/slot-grid.ts'
+} from '../../../../src-renderer/features/slots/slot-grid.ts'
 
 const size = { width: 640, height: 512 }
 const slots = fc.integer({ min: 0, max: 16383 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { GRID_COLUMNS } from '../../../../src-renderer/model/slot-grid.ts'
-import { paintSlots } from '../../../../src-renderer/model/slot-paint.ts'
+import { GRID_COLUMNS } from '../../../../src-renderer/features/slots/slot-grid.ts'
+import { paintSlots } from '../../../../src-renderer/features/slots/slot-paint.ts'
 
 const CELL = 4
 const SLOTS = 16384

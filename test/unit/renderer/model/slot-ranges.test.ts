@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { countSlots, uncoveredRanges, rangesOf } from '../../../../src-main/shared/slots.ts'
-import { formatSlotShare, formatSlotRanges } from '../../../../src-renderer/model/slot-ranges.ts'
+import { formatSlotShare, formatSlotRanges } from '../../../../src-renderer/ui/slot-ranges.ts'
 
 describe('formatSlotRanges', () => {
   it('writes single slots and ranges, and counts what it leaves out', () => {

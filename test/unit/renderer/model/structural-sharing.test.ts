@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isSame, shareUnchanged } from '../../../../src-renderer/model/structural-sharing.ts'
+import { isSame, shareUnchanged } from '../../../../src-renderer/ui/structural-sharing.ts'
 
 describe('shareUnchanged', () => {
   const item = (id: string, value: unknown) => ({ id, value })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { en } from '../../../../src-renderer/i18n/en.ts'
 import { zhCN } from '../../../../src-renderer/i18n/zh-CN.ts'
-import { partsOf, termsMatching } from '../../../../src-renderer/model/terms.ts'
+import { partsOf, termsMatching } from '../../../../src-renderer/features/learn/terms.ts'
 
 describe('terms in a text', () => {
   it('are marked once each, and the text stays whole', () => {

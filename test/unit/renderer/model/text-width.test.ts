@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { labelWidth, shortenLeft } from '../../../../src-renderer/model/text-width.ts'
+import { labelWidth, shortenLeft } from '../../../../src-renderer/ui/text-width.ts'
 
 describe('labels', () => {
   it('count ideographs as wide and keep the telling end of an address', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { HistoryEntry, TopologyChange } from '../../../../src-main/contract/model.ts'
-import { entryAt, gravest, timeAtX, timeMarks, xOfTime } from '../../../../src-renderer/model/time-line.ts'
+import { entryAt, gravest, timeAtX, timeMarks, xOfTime } from '../../../../src-renderer/features/topology/time-line.ts'
 
 const node = { nodeId: 'a', address: '127.0.0.1:7000', shard: 'A' }
 const failing: TopologyChange = { kind: 'health', node, before: 'ok', after: 'fail', reason: undefined }

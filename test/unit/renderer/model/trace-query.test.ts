@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { filterTraces } from '../../../../src-renderer/model/trace-filter.ts'
-import { parseTraceQuery, toggleTerm } from '../../../../src-renderer/model/trace-query.ts'
+import { filterTraces } from '../../../../src-renderer/features/trace/trace-filter.ts'
+import { parseTraceQuery, toggleTerm } from '../../../../src-renderer/features/trace/trace-query.ts'
 import { hop, OK, trace } from '../trace-samples.ts'
 
 describe('the filter as typed', () => {

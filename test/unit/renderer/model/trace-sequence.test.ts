@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { en } from '../../../../src-renderer/i18n/en.ts'
-import { explainStep } from '../../../../src-renderer/i18n/explain-step.ts'
+import { explainStep } from '../../../../src-renderer/features/trace/explain-step.ts'
 import { zhCN } from '../../../../src-renderer/i18n/zh-CN.ts'
-import { sequenceOf } from '../../../../src-renderer/model/trace-sequence.ts'
+import { sequenceOf } from '../../../../src-renderer/features/trace/trace-sequence.ts'
 import { at, hop, OK, trace } from '../trace-samples.ts'
 
 describe('a trace as a sequence of messages', () => {

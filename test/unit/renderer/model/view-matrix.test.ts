@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Belief, NodeViewsPicture } from '../../../../src-main/contract/model.ts'
-import { partiesOf, viewMatrix } from '../../../../src-renderer/model/view-matrix.ts'
+import { partiesOf, viewMatrix } from '../../../../src-renderer/features/topology/view-matrix.ts'
 
 const primary: Belief = {
   role: 'primary',

@@ -1,0 +1,35 @@
+import type { AppRequest } from '../../src-main/contract/app.ts'
+import type { App } from './app-state.svelte.ts'
+import { startTour } from '../features/learn/tour-actions.ts'
+
+/** Does what the desktop around the page asks for: its menu, links and files that were opened with the app. */
+export function runRequest(request: AppRequest, app: App): void {
+  const { layout, connections } = app
+  switch (request.kind) {
+    case 'start-sandbox':
+      return void app.startSandbox()
+    case 'connect':
+      return layout.openConnect()
+    case 'exchange':
+      layout.dialog = 'exchange'
+      return
+    case 'new-terminal':
+      // Without a cluster there is nothing to talk to, and the page says how to get one.
+      return connections.selected === undefined ? layout.showDock('terminal') : app.openTerminal(connections.selected)
+    case 'home':
+      layout.view = 'home'
+      return
+    case 'tour':
+      return void startTour(app)
+    case 'settings':
+    case 'shortcuts':
+    case 'glossary':
+      return layout.openSheet(request.kind)
+    case 'open-address':
+      return layout.openConnect({ address: request.address })
+    case 'remember':
+      return app.rememberForGood()
+    case 'import':
+      return layout.importTexts([request.text])
+  }
+}

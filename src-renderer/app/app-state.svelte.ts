@@ -1,0 +1,479 @@
+import { createContext } from 'svelte'
+import type { CallArgument } from '../../src-main/contract/contract.ts'
+import type { ErrorCode } from '../../src-main/contract/errors.ts'
+import type { AppInfo, ConnectionInfo, Fault, NodeAddress, SandboxInfo } from '../../src-main/contract/model.ts'
+import type { Bridge, LinkStatus } from '../bridge.ts'
+import { type NodeAction, replicasEach } from '../features/sandbox/node-actions.ts'
+import { asPast } from '../features/topology/past-picture.ts'
+import { AdviceBoard } from '../features/topology/inspector/advice-board.svelte.ts'
+import { Bulk } from '../features/keys/bulk/bulk.svelte.ts'
+import { Carrying } from '../ui/carrying.svelte.ts'
+import { tellEnded } from '../features/change/change-ends.ts'
+import { Changes, type ChangeSettings, type WantedChange } from '../features/change/changes.svelte.ts'
+import { ClientRedirects } from '../features/trace/client-redirects.svelte.ts'
+import { Connections } from '../features/connect/connections.svelte.ts'
+import { Deploy } from '../features/deploy/deploy.svelte.ts'
+import { Drills } from '../features/drills/drills.svelte.ts'
+import { Figures } from '../features/metrics/metrics.svelte.ts'
+import { Gossip } from '../features/gossip/gossip.svelte.ts'
+import { HealthChecks } from '../features/change/health-checks.svelte.ts'
+import { Keys } from '../features/keys/keys.svelte.ts'
+import { Lab } from '../features/lab/lab.svelte.ts'
+import { Language } from '../i18n/language.svelte.ts'
+import { LastUse } from './last-use.svelte.ts'
+import { DOCK_TABS, Layout, VIEWS } from './layout.svelte.ts'
+import { Listening } from '../features/metrics/listening/listening.svelte.ts'
+import { KeyLookup } from '../features/lab/lookup.svelte.ts'
+import { PopUpMenu } from '../ui/menu-state.svelte.ts'
+import { NodeSearch } from '../features/topology/node-search.svelte.ts'
+import { Notices } from '../ui/notices-state.svelte.ts'
+import { ProxyDesk } from '../features/proxy/proxy.svelte.ts'
+import { Sandboxes } from '../features/sandbox/sandboxes.svelte.ts'
+import { Schemes } from '../features/lab/schemes/schemes.svelte.ts'
+import { Selection } from './selection.svelte.ts'
+import { Settings } from './settings/settings.svelte.ts'
+import { Sizes } from '../features/keys/sizes/sizes.svelte.ts'
+import { SlotMap } from '../features/slots/slot-map.svelte.ts'
+import { TerminalInsights } from '../features/terminal/terminal-insights.svelte.ts'
+import { Terminals, type NodeTarget } from '../features/terminal/terminals.svelte.ts'
+import { Theme } from './theme.svelte.ts'
+import { TimeLine } from '../features/topology/time-line.svelte.ts'
+import { Topologies } from '../features/topology/topologies.svelte.ts'
+import { Tour } from '../features/learn/tour.svelte.ts'
+import { TraceView } from '../features/trace/trace-view.svelte.ts'
+import { Traces } from '../features/trace/traces.svelte.ts'
+import { Trials } from '../features/learn/trials.svelte.ts'
+import { Values } from '../features/keys/values/values.svelte.ts'
+import { keepVisit, recallVisit, Screens, type Visit, withNewIds } from './visit.ts'
+
+/** What the connect dialog can mend when a saved connection does not open: a password may be gone with the keychain. */
+const MENDED_IN_DIALOG: ReadonlySet<ErrorCode> = new Set([
+  'NO_AUTH',
+  'WRONG_PASSWORD',
+  'TLS_FAILED',
+  'TUNNEL_FAILED',
+  'HOST_KEY',
+])
+
+export const [getApp, setApp] = createContext<App>()
+
+/** Ctrl-U clears the line that the user is typing. */
+export const CLEAR_LINE = '\x15'
+
+/** The state of the whole window. Each area has its own part; actions that involve several areas are here. */
+export class App {
+  readonly language = new Language()
+  readonly theme = new Theme()
+  readonly layout = new Layout()
+  readonly notices = new Notices()
+  readonly selection = new Selection()
+  readonly nodeSearch = new NodeSearch()
+  readonly menu = new PopUpMenu()
+  readonly carrying = new Carrying()
+  readonly adviceBoard = new AdviceBoard()
+  readonly sandboxes: Sandboxes
+  readonly connections: Connections
+  readonly lastUse: LastUse
+  readonly topologies: Topologies
+  readonly timeLine: TimeLine
+  readonly traces: Traces
+  readonly traceView = new TraceView()
+  readonly clientRedirects: ClientRedirects
+  readonly checks: HealthChecks
+  readonly changes: Changes
+  readonly terminals: Terminals
+  readonly terminalInsights: TerminalInsights
+  readonly lookup: KeyLookup
+  readonly lab: Lab
+  readonly slotMap: SlotMap
+  readonly schemes: Schemes
+  readonly proxy: ProxyDesk
+  readonly deploy: Deploy
+  readonly drills: Drills
+  readonly gossip: Gossip
+  readonly keys: Keys
+  readonly values: Values
+  readonly bulk: Bulk
+  readonly sizes: Sizes
+  readonly figures: Figures
+  readonly listening: Listening
+  readonly settings = new Settings()
+  readonly trials = new Trials()
+  readonly tour = new Tour()
+  info = $state.raw<AppInfo | undefined>(undefined)
+  link = $state<LinkStatus>('connecting')
+  /** False until the first lists have arrived. Until then, an empty window does not mean that there is nothing to show. */
+  loaded = $state(false)
+  readonly bridge: Bridge
+  /** The terminals' screens, so that their text can be kept for a reload. */
+  readonly screens = new Screens()
+  /** While connections of the last use are being opened again. */
+  goingOn = $state(false)
+  #isRemembered = false
+  #isFirstLoad = true
+  /** Connections that have been shown before. A new one opens a terminal on its own. */
+  #shown: readonly string[] = []
+
+  constructor(bridge: Bridge) {
+    this.bridge = bridge
+    this.sandboxes = new Sandboxes(bridge)
+    this.connections = new Connections(bridge)
+    this.lastUse = new LastUse(this.connections, this.sandboxes)
+    this.topologies = new Topologies(bridge)
+    this.timeLine = new TimeLine(bridge)
+    this.traces = new Traces(bridge)
+    this.clientRedirects = new ClientRedirects(bridge, this.notices)
+    this.checks = new HealthChecks(bridge)
+    this.changes = new Changes(bridge, {
+      ended: (change) => tellEnded(change, this),
+      failed: (failure) => this.notices.fail(failure),
+    })
+    this.terminals = new Terminals(bridge)
+    this.terminalInsights = new TerminalInsights(bridge, this.notices)
+    this.lookup = new KeyLookup(bridge)
+    this.lab = new Lab(bridge)
+    this.slotMap = new SlotMap(bridge)
+    this.schemes = new Schemes(bridge)
+    this.proxy = new ProxyDesk(bridge)
+    this.deploy = new Deploy(bridge)
+    this.drills = new Drills(bridge, this.notices)
+    this.gossip = new Gossip(bridge)
+    this.keys = new Keys(this)
+    this.values = new Values(this)
+    this.bulk = new Bulk(this)
+    this.sizes = new Sizes(this)
+    this.figures = new Figures(this)
+    this.listening = new Listening(this)
+    bridge.onLink((status) => {
+      this.link = status
+      if (status === 'open') void this.#load()
+    })
+    bridge.on('connection.changed', () => {
+      this.#dropTerminalsOfGone()
+      this.#showFirstSelected()
+    })
+  }
+
+  get messages() {
+    return this.language.messages
+  }
+
+  /** On the first start there is only a start button. The panels appear with the first cluster. */
+  get inUse(): boolean {
+    return this.connections.selected !== undefined || this.terminals.tabs.length > 0
+  }
+
+  /** The latest topology of the selected connection. */
+  get topology() {
+    return this.topologies.of(this.connections.selectedId)
+  }
+
+  /** The topology to show: the one chosen on the time line, or else the latest. */
+  get shownTopology() {
+    const { topology } = this
+    const isSilent = this.connections.selected?.status === 'broken'
+    return (
+      this.timeLine.pictureOf(this.connections.selectedId) ??
+      (isSilent && topology !== undefined ? asPast(topology) : topology)
+    )
+  }
+
+  /** The sandbox whose faults belong to the topology that is shown. Those of the past are not known. */
+  get shownSandbox(): SandboxInfo | undefined {
+    const { selectedId } = this.connections
+    return selectedId === undefined || this.timeLine.pictureOf(selectedId) !== undefined
+      ? undefined
+      : this.sandboxes.ofConnection(selectedId)
+  }
+
+  /** @returns whether it started; `sandboxes.failure` says why not */
+  async startSandbox(options: CallArgument<'sandbox.up'> = {}): Promise<boolean> {
+    const started = await this.sandboxes.start(options)
+    if (started === undefined) {
+      // The start view and the start dialog show the failure themselves. Everywhere else it needs a notice.
+      if (
+        this.sandboxes.failure !== undefined &&
+        this.connections.selected !== undefined &&
+        this.layout.dialog !== 'start'
+      )
+        this.notices.fail(this.sandboxes.failure)
+      return false
+    }
+    await this.#showSandbox(started)
+    return true
+  }
+
+  /** Starts a stopped sandbox again with the data it had. */
+  async startAgain(sandboxId: string): Promise<void> {
+    const result = await this.sandboxes.startAgain(sandboxId)
+    if (result.ok) await this.#showSandbox(result.value)
+    else this.notices.fail(result)
+  }
+
+  /** Connects to a sandbox that runs in a shell and shows it. */
+  async connectSandbox(sandboxId: string): Promise<void> {
+    const result = await this.sandboxes.connect(sandboxId)
+    if (!result.ok) return this.notices.fail(result)
+    await Promise.all([this.sandboxes.refresh(), this.connections.refresh()])
+    await this.showConnection(result.value.connectionId)
+  }
+
+  /** Starts a further shard for a sandbox's cluster, and opens the plan by which it joins and gets its share of slots. */
+  async growSandbox(sandboxId: string): Promise<void> {
+    const sandbox = this.sandboxes.list.find((each) => each.sandboxId === sandboxId)
+    if (sandbox === undefined) return
+    const replicas = replicasEach(sandbox.nodes)
+    await this.#proposeWithNodes(sandbox, replicas + 1, (nodes) => ({ kind: 'grow', nodes, replicas }))
+  }
+
+  /** Starts a node for a sandbox's cluster, and opens the plan by which it becomes a replica of this primary. */
+  async addSandboxReplica(sandboxId: string, primaryId: string): Promise<void> {
+    const sandbox = this.sandboxes.list.find((each) => each.sandboxId === sandboxId)
+    if (sandbox !== undefined)
+      await this.#proposeWithNodes(sandbox, 1, ([node]) => ({ kind: 'add-node', ...node!, asReplica: true, primaryId }))
+  }
+
+  /** Stops, starts or freezes a node of a sandbox, or removes one that is no member. `nodeActions` says what is possible. */
+  async actOnSandboxNode(sandboxId: string, port: number, action: NodeAction): Promise<void> {
+    const result = await this.sandboxes.actOnNode(sandboxId, port, action)
+    if (!result.ok) this.notices.fail(result)
+  }
+
+  async causeFaults(sandboxId: string, faults: readonly Fault[]): Promise<void> {
+    for (const fault of faults) {
+      const result = await this.sandboxes.cause(sandboxId, fault)
+      if (!result.ok) return this.notices.fail(result)
+    }
+  }
+
+  async #proposeWithNodes(
+    { sandboxId, connectionId }: SandboxInfo,
+    count: number,
+    wantedFor: (nodes: NodeAddress[]) => WantedChange,
+  ): Promise<void> {
+    if (this.sandboxes.growing !== undefined) return
+    if (connectionId === undefined) await this.connectSandbox(sandboxId)
+    else if (this.connections.selectedId !== connectionId) await this.showConnection(connectionId)
+    if (this.sandboxes.ofConnection(this.connections.selectedId ?? '')?.sandboxId !== sandboxId) return
+    const started = await this.sandboxes.grow(sandboxId, count)
+    if (started.ok) this.proposeChange(wantedFor([...started.value]))
+    else this.notices.fail(started)
+  }
+
+  async removeSandbox(sandboxId: string): Promise<void> {
+    const result = await this.sandboxes.remove(sandboxId)
+    if (!result.ok) this.notices.fail(result)
+    await this.sandboxes.refresh()
+  }
+
+  async #showSandbox(started: SandboxInfo): Promise<void> {
+    await Promise.all([this.sandboxes.refresh(), this.connections.refresh()])
+    const connectionId =
+      this.sandboxes.list.find((sandbox) => sandbox.sandboxId === started.sandboxId)?.connectionId ??
+      started.connectionId
+    if (connectionId !== undefined) await this.showConnection(connectionId)
+  }
+
+  async stopSandbox(sandboxId: string): Promise<void> {
+    const result = await this.sandboxes.stop(sandboxId)
+    if (!result.ok) this.notices.fail(result)
+    await Promise.all([this.sandboxes.refresh(), this.connections.refresh()])
+  }
+
+  /** Asks first if it would interrupt a change. */
+  async disconnect(connectionId: string): Promise<void> {
+    if (this.changes.runningAt(connectionId) === undefined) return this.#disconnect(connectionId)
+    const { disconnectTitle, disconnectLead, disconnect } = this.messages.changes
+    const name = this.connections.list.find((connection) => connection.connectionId === connectionId)?.name ?? ''
+    this.layout.confirm({
+      title: disconnectTitle,
+      lead: disconnectLead(name),
+      action: disconnect,
+      run: () => void this.#disconnect(connectionId),
+    })
+  }
+
+  async #disconnect(connectionId: string): Promise<void> {
+    const result = await this.connections.close(connectionId)
+    if (!result.ok) this.notices.fail(result)
+    await this.connections.refresh()
+    this.#dropTerminalsOfGone()
+  }
+
+  /** Opens a saved connection and shows it. */
+  async openSaved(profileId: string): Promise<void> {
+    const result = await this.connections.openSaved(profileId)
+    await this.connections.refresh()
+    if (!result.ok)
+      return MENDED_IN_DIALOG.has(result.code)
+        ? this.layout.openConnect({ profileId, failure: result })
+        : this.notices.fail(result)
+    await this.showConnection(result.value.connectionId)
+  }
+
+  /** Opens again what was open when the app was last used, with its terminals. */
+  async goOn(): Promise<void> {
+    const { visit, offered } = this.lastUse
+    if (visit === undefined || this.goingOn) return
+    this.goingOn = true
+    const results = await Promise.all(offered.map(async (kept) => ({ kept, result: await this.lastUse.reopen(kept) })))
+    await Promise.all([this.sandboxes.refresh(), this.connections.refresh()])
+    for (const { result } of results) if (!result.ok) this.notices.fail(result)
+    this.#returnTo(
+      withNewIds(
+        visit,
+        Object.fromEntries(
+          results.map(({ kept, result }) => [kept.connectionId, result.ok ? result.value : undefined]),
+        ),
+      ),
+    )
+    this.lastUse.visit = undefined
+    this.goingOn = false
+    if (this.connections.selectedId !== undefined) await this.#select(this.connections.selectedId)
+  }
+
+  /** Goes to a connection that the user has asked for. Home shows all of them, so it gives way. */
+  showConnection(connectionId: string): Promise<void> {
+    if (this.layout.view === 'home') this.layout.view = 'topology'
+    return this.#select(connectionId)
+  }
+
+  /** Selects a connection, loads its topology and traces, and shows a terminal for it. */
+  async #select(connectionId: string): Promise<void> {
+    this.#shown = [...this.#shown, connectionId]
+    if (this.connections.selectedId !== connectionId) this.selection.clear()
+    this.connections.select(connectionId)
+    const connection = this.connections.selected
+    if (connection === undefined) return
+    // Which primary a terminal follows is known only with the topology.
+    if (connection.kind === 'sentinel') await this.topologies.load(connectionId)
+    const { isSpread } = this.layout
+    if (!this.terminals.hasTabFor(connectionId)) this.openTerminal(connection)
+    else this.terminals.showFor(connectionId)
+    // Nobody has asked for this terminal.
+    this.layout.isSpread = isSpread
+    await Promise.all([
+      this.topologies.load(connectionId),
+      this.traces.load(connectionId),
+      this.changes.load(connectionId),
+    ])
+  }
+
+  /** Opens the plan of a change to the selected cluster. Nothing is done until the user starts it there. */
+  proposeChange(wanted: WantedChange, settings?: ChangeSettings): void {
+    const { selected } = this.connections
+    if (selected === undefined) return
+    if (selected.readOnly) return this.notices.fail({ code: 'READ_ONLY', message: '' })
+    void this.changes.propose(selected.connectionId, wanted, settings)
+    this.layout.dialog = 'change'
+  }
+
+  closeChange(): void {
+    this.changes.drop()
+    this.layout.dialog = undefined
+  }
+
+  /** Opens a terminal on a node, on the primary of a name that sentinels watch, or where the connection leads. It begins in the chosen database. */
+  openTerminal(connection: ConnectionInfo, node?: NodeTarget, follows?: string): void {
+    this.layout.showDock('terminal')
+    const { db, group } = this.connections.addressOf(connection.connectionId).keyspace
+    this.terminals.open(connection, node, follows ?? (node === undefined ? group : undefined), db)
+  }
+
+  /** Types into a terminal on this node. Takes one that is already there, if possible, and replaces the line that was being typed. */
+  typeAt(connection: ConnectionInfo, node: NodeTarget, data: string): void {
+    const isThere = ({ host, port }: NodeTarget): boolean => host === node.host && port === node.port
+    const tab = this.terminals.tabs.find(({ connectionId, closedReason, follows, terminalId, ...each }) => {
+      const at = this.terminalInsights.stateOf(terminalId)?.address ?? each.node
+      return (
+        connectionId === connection.connectionId &&
+        closedReason === undefined &&
+        follows === undefined &&
+        at !== undefined &&
+        isThere(at)
+      )
+    })
+    if (tab === undefined) this.openTerminal(connection, node)
+    else {
+      this.layout.showDock('terminal')
+      this.terminals.activate(tab.tabId)
+    }
+    const { activeId } = this.terminals
+    if (activeId !== undefined) this.terminals.typeFor(activeId, `${CLEAR_LINE}${data}`)
+  }
+
+  /** Saves the state of the page for the last time: what closes after this does so because the app ends. */
+  rememberForGood(): void {
+    this.keepVisit()
+    this.#isRemembered = true
+  }
+
+  /** Saves the state of the page, so that a reload of this tab or the next start can restore it. An offer that nobody has taken up yet stays. */
+  keepVisit(): void {
+    if (this.#isRemembered || !this.loaded || this.goingOn || (!this.inUse && this.lastUse.visit !== undefined)) return
+    const { terminals, connections, layout } = this
+    const tabs = terminals.tabs.map(({ tabId, connectionId, label, node, follows, db, terminalId }) => ({
+      connectionId,
+      label,
+      node,
+      follows,
+      db: this.terminalInsights.stateOf(terminalId)?.db ?? db,
+      at: this.terminalInsights.stateOf(terminalId)?.address,
+      isActive: tabId === terminals.activeId,
+      lines: this.screens.linesOf(tabId),
+    }))
+    keepVisit({
+      connections: this.lastUse.open,
+      connectionId: connections.selectedId,
+      view: layout.view,
+      dockTab: layout.dockTab,
+      tabs,
+    })
+  }
+
+  #returnTo({ connectionId, view, dockTab, tabs }: Visit): void {
+    const isOpen = (id: string | undefined): boolean =>
+      this.connections.list.some((connection) => connection.connectionId === id)
+    if (isOpen(connectionId)) this.connections.select(connectionId)
+    this.layout.view = VIEWS.find((known) => known === view) ?? this.layout.view
+    this.layout.dockTab = DOCK_TABS.find((known) => known === dockTab) ?? 'terminal'
+    this.terminals.restore(tabs.filter((tab) => isOpen(tab.connectionId)))
+  }
+
+  async #load(): Promise<void> {
+    const [info] = await Promise.all([
+      this.bridge.call('app.info', {}),
+      this.sandboxes.refresh(),
+      this.connections.refresh(),
+    ])
+    if (info.ok) this.info = info.value
+    void this.clientRedirects.resume()
+    void this.drills.load()
+    const visit = this.#isFirstLoad ? recallVisit() : undefined
+    this.#isFirstLoad = false
+    if (visit !== undefined) this.#returnTo(visit)
+    this.loaded = true
+    const { selectedId, list } = this.connections
+    // The rail shows the health of every connection, not only of the selected one.
+    for (const { connectionId } of list) {
+      if (connectionId === selectedId) continue
+      void this.topologies.load(connectionId)
+      void this.changes.load(connectionId)
+    }
+    if (selectedId !== undefined) await this.#select(selectedId)
+  }
+
+  /** Shows a connection that was opened elsewhere and became selected because there was no other. */
+  #showFirstSelected(): void {
+    const { selectedId } = this.connections
+    if (this.loaded && !this.goingOn && selectedId !== undefined && !this.#shown.includes(selectedId))
+      void this.#select(selectedId)
+  }
+
+  #dropTerminalsOfGone(): void {
+    for (const tab of this.terminals.tabs) {
+      if (!this.connections.list.some((connection) => connection.connectionId === tab.connectionId))
+        this.terminals.close(tab.tabId)
+    }
+  }
+}

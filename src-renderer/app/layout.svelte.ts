@@ -1,0 +1,181 @@
+import type { Result } from '../../src-main/contract/errors.ts'
+import type { AskedFault } from '../features/actions/action.ts'
+import type { Question } from './palette/palette-command.ts'
+import { recall, recallNumber, remember } from './remembered.ts'
+
+export const TAB_VIEWS = ['topology', 'lookup', 'slots', 'proxy', 'deploy', 'drills', 'keys', 'figures'] as const
+export const VIEWS = [...TAB_VIEWS, 'home'] as const
+export type View = (typeof VIEWS)[number]
+export const DOCK_TABS = ['terminal', 'trace', 'changes'] as const
+export type DockTab = (typeof DOCK_TABS)[number]
+export const TOPOLOGY_MODES = ['graph', 'table', 'views', 'history'] as const
+export type TopologyMode = (typeof TOPOLOGY_MODES)[number]
+
+/** In a narrower window, the inspector is only in the upper part, and only while something is selected or the user asks for it. */
+export const NARROW_WIDTH_PX = 1180
+const LOW_HEIGHT_PX = 800
+
+const LIMITS = {
+  rail: { min: 176, max: 360, initial: innerWidth < NARROW_WIDTH_PX ? 200 : 232 },
+  inspector: { min: 240, max: 520, initial: innerWidth < NARROW_WIDTH_PX ? 272 : 304 },
+  dock: { min: 120, max: 640, initial: innerHeight < LOW_HEIGHT_PX ? 232 : 276 },
+} as const
+export type Pane = keyof typeof LIMITS
+export const PANES: readonly Pane[] = ['rail', 'inspector', 'dock']
+
+/** Dialogs that hold nothing that closing them would lose. */
+const SHEETS = ['settings', 'shortcuts', 'glossary'] as const
+type Sheet = (typeof SHEETS)[number]
+
+export interface ConnectStart {
+  /** The saved connection to edit; without it the dialog is for a new one. */
+  readonly profileId?: string
+  /** An address that somebody has clicked. */
+  readonly address?: string
+  /** Why the saved connection could not be opened. */
+  readonly failure?: Extract<Result<unknown>, { ok: false }>
+}
+
+export interface Confirmation {
+  readonly title: string
+  readonly lead: string
+  /** The label of the confirming button. */
+  readonly action: string
+  /** Nothing is lost by it, so the button doesn't warn. */
+  readonly isHarmless?: boolean
+  run(): void
+}
+
+/** The sizes of the panes and what each of them shows. Sizes and some choices are remembered. */
+export class Layout {
+  view = $state<View>('topology')
+  dockTab = $state<DockTab>('terminal')
+  topologyMode = $state<TopologyMode>(recall('topologyMode', TOPOLOGY_MODES) ?? 'graph')
+  timeLineShown = $state(recall('timeLine', ['yes', 'no'] as const) !== 'no')
+  /** While a page takes the room of the dock and the inspector. Asking for either ends it. */
+  isSpread = $state(false)
+  #inspectorShown = $state(recall('inspectorShown', ['yes', 'no'] as const) !== 'no')
+  #dockShown = $state(true)
+  sizes = $state<Record<Pane, number>>({
+    rail: initialSize('rail'),
+    inspector: initialSize('inspector'),
+    dock: initialSize('dock'),
+  })
+  windowWidth = $state(innerWidth)
+  /** Whether the user has opened the inspector in a narrow window without selecting anything. */
+  inspectorAsked = $state(false)
+  dialog = $state<
+    'connect' | 'start' | 'palette' | 'question' | 'confirm' | 'exchange' | 'change' | 'fault' | Sheet | undefined
+  >(undefined)
+  /** What the palette asks while `dialog` is 'question'. */
+  question = $state.raw<Question | undefined>(undefined)
+  confirmation = $state.raw<Confirmation | undefined>(undefined)
+  askedFault = $state.raw<AskedFault | undefined>(undefined)
+  /** What the connect dialog begins with. */
+  connectStart = $state.raw<ConnectStart>({})
+  /** Files with saved connections, which the exchange dialog imports as it opens. */
+  droppedTexts = $state.raw<readonly string[]>([])
+
+  get narrow(): boolean {
+    return this.windowWidth < NARROW_WIDTH_PX
+  }
+
+  get inspectorShown(): boolean {
+    return this.#inspectorShown && !this.isSpread
+  }
+
+  /** Whether a wide window has the inspector, where the view leaves room for it. */
+  get inspectorWanted(): boolean {
+    return this.#inspectorShown
+  }
+
+  set inspectorWanted(wanted: boolean) {
+    this.#inspectorShown = wanted
+    remember('inspectorShown', wanted ? 'yes' : 'no')
+  }
+
+  get dockShown(): boolean {
+    return this.#dockShown && !this.isSpread
+  }
+
+  set dockShown(shown: boolean) {
+    this.#dockShown = shown
+    if (shown) this.isSpread = false
+  }
+
+  resize(pane: Pane, size: number): void {
+    this.sizes[pane] = clampSize(pane, size)
+    remember(`size.${pane}`, this.sizes[pane])
+  }
+
+  showInspector(shown: boolean): void {
+    this.#inspectorShown = shown
+    if (shown) this.isSpread = false
+    if (!this.narrow) remember('inspectorShown', shown ? 'yes' : 'no')
+  }
+
+  chooseTopologyMode(mode: TopologyMode): void {
+    this.topologyMode = mode
+    remember('topologyMode', mode)
+  }
+
+  showTimeLine(shown: boolean): void {
+    this.timeLineShown = shown
+    remember('timeLine', shown ? 'yes' : 'no')
+  }
+
+  openConnect(start: ConnectStart = {}): void {
+    this.connectStart = start
+    this.dialog = 'connect'
+  }
+
+  /** Does nothing while another dialog is open that the user may have typed into. */
+  openSheet(sheet: Sheet): void {
+    if ([undefined, 'palette', ...SHEETS].includes(this.dialog)) this.dialog = sheet
+  }
+
+  /** Asks before something that can't be undone, or that the user may not expect. */
+  confirm(confirmation: Confirmation): void {
+    this.confirmation = confirmation
+    this.dialog = 'confirm'
+  }
+
+  ask(question: Question): void {
+    this.question = question
+    this.dialog = 'question'
+  }
+
+  askFault(asked: AskedFault): void {
+    this.askedFault = asked
+    this.dialog = 'fault'
+  }
+
+  importTexts(texts: readonly string[]): void {
+    this.droppedTexts = texts
+    this.dialog = 'exchange'
+  }
+
+  /** Closes the dialog, and forgets what it was opened with. */
+  closeDialog(): void {
+    this.dialog = undefined
+    this.droppedTexts = []
+    this.connectStart = {}
+  }
+
+  showDock(tab: DockTab): void {
+    this.dockTab = tab
+    this.dockShown = true
+  }
+}
+
+export function limitsOf(pane: Pane): { readonly min: number; readonly max: number; readonly initial: number } {
+  return LIMITS[pane]
+}
+
+function initialSize(pane: Pane): number {
+  return clampSize(pane, recallNumber(`size.${pane}`) ?? LIMITS[pane].initial)
+}
+
+function clampSize(pane: Pane, size: number): number {
+  return Math.round(Math.min(Math.max(size, LIMITS[pane].min), LIMITS[pane].max))
+}

@@ -1,0 +1,92 @@
+import type { App } from '../app-state.svelte.ts'
+import { FIGURE_PAGES } from '../../features/metrics/metrics.svelte.ts'
+import type { PaletteCommand } from './palette-command.ts'
+import { startTour, turnTour } from '../../features/learn/tour-actions.ts'
+import { HOME_KEYS, keyName, SETTINGS_KEYS, SHORTCUTS_KEYS } from './shortcuts.ts'
+
+export function dataCommands({ messages, layout, keys, figures }: App): PaletteCommand[] {
+  const {
+    tabs,
+    app: { colon },
+  } = messages
+  const keyPages = (['browse', 'sizes', 'bulk'] as const).map((page): PaletteCommand => ({
+    name: `${tabs.keys}${colon}${messages.keys.pages[page]}`,
+    icon: 'list',
+    isAside: true,
+    ...(page === keys.page ? { keys: keyName('7') } : {}),
+    run: () => {
+      keys.page = page
+      layout.view = 'keys'
+    },
+  }))
+  const figurePages = FIGURE_PAGES.map((page): PaletteCommand => ({
+    name: `${tabs.figures}${colon}${messages.figures.pages[page]}`,
+    icon: 'chart',
+    isAside: true,
+    words: ['metrics'],
+    ...(page === figures.page ? { keys: keyName('8') } : {}),
+    run: () => {
+      figures.page = page
+      layout.view = 'figures'
+    },
+  }))
+  return [...keyPages, ...figurePages]
+}
+
+export function homeCommands(app: App): PaletteCommand[] {
+  const { messages, layout } = app
+  return [
+    {
+      name: messages.home.command,
+      icon: 'home',
+      keys: HOME_KEYS,
+      words: ['overview', 'alerts', '概览', '告警'],
+      isAside: true,
+      run: () => (layout.view = 'home'),
+    },
+    {
+      name: messages.settings.title,
+      icon: 'gear',
+      keys: SETTINGS_KEYS,
+      words: ['preferences', 'options', '偏好'],
+      isAside: true,
+      run: () => layout.openSheet('settings'),
+    },
+    {
+      name: messages.shortcuts.title,
+      icon: 'keyboard',
+      keys: SHORTCUTS_KEYS,
+      words: ['help', '帮助'],
+      isAside: true,
+      run: () => layout.openSheet('shortcuts'),
+    },
+    {
+      name: messages.glossary.title,
+      icon: 'book',
+      words: ['help', 'terms', '帮助'],
+      isAside: true,
+      run: () => layout.openSheet('glossary'),
+    },
+    ...(app.sandboxes.starting
+      ? []
+      : [
+          {
+            name: messages.tour.start,
+            icon: 'flag' as const,
+            words: ['help', '帮助'],
+            isAside: true,
+            run: () => void startTour(app),
+          },
+        ]),
+  ]
+}
+
+/** The shortest way on by keyboard, once the focus has left the tour. */
+export function tourCommands(app: App): PaletteCommand[] {
+  const { tour, messages } = app
+  if (tour.step === undefined) return []
+  return [
+    { name: messages.tour.nextCommand, icon: 'flag', run: () => void turnTour(1, app) },
+    { name: messages.tour.leave, icon: 'close', run: () => tour.end() },
+  ]
+}

@@ -1,0 +1,153 @@
+import { searchWords } from '../../features/actions/action-search.ts'
+import { anyNodeActions, clusterActions } from '../../features/actions/actions.ts'
+import { displayAddress } from '../../../src-main/shared/address.ts'
+import type { App } from '../app-state.svelte.ts'
+import { ACTION_ICONS } from '../../features/actions/action-icons.ts'
+import { runAction, sceneIn } from '../../features/actions/run-action.ts'
+import { terminalCommands } from '../../features/terminal/terminal-commands.ts'
+import type { PaletteCommand } from './palette-command.ts'
+import { drillCommands, drillStepCommands } from './drill-commands.ts'
+import { dataCommands, homeCommands, tourCommands } from './home-commands.ts'
+import { lessonCommands, stepCommands } from './lesson-commands.ts'
+import { keyName, TERMINAL_KEYS } from './shortcuts.ts'
+
+/** The commands that are possible right now, the most useful first. */
+export function paletteCommands(app: App): PaletteCommand[] {
+  return [
+    ...tourCommands(app),
+    ...stepCommands(app),
+    ...drillStepCommands(app),
+    ...clusterCommands(app),
+    ...placeCommands(app),
+    ...actionCommands(app),
+    ...terminalCommands(app),
+    ...connectionCommands(app),
+    ...savedCommands(app),
+    ...homeCommands(app),
+    ...dataCommands(app),
+    ...lessonCommands(app),
+    ...appearanceCommands(app),
+  ]
+}
+
+function clusterCommands(app: App): PaletteCommand[] {
+  const text = app.messages.palette
+  const commands: PaletteCommand[] = [
+    { name: text.startSandbox, icon: 'play', run: () => void app.startSandbox() },
+    { name: text.startOptions, icon: 'options', run: () => (app.layout.dialog = 'start') },
+    { name: text.connect, icon: 'plug', run: () => app.layout.openConnect() },
+    { name: app.messages.saved.exchange, icon: 'exchange', run: () => (app.layout.dialog = 'exchange') },
+  ]
+  return app.sandboxes.starting ? commands.slice(2) : commands
+}
+
+/** What can be done to the selected cluster. A command that can't be done now would only say so. */
+function actionCommands(app: App): PaletteCommand[] {
+  const scene = sceneIn(app)
+  if (scene === undefined) return []
+  return [...clusterActions(scene), ...anyNodeActions(scene)]
+    .filter((action) => 'act' in action)
+    .map((action) => ({
+      name: app.messages.actions.commands[action.name],
+      icon: ACTION_ICONS[action.name],
+      words: searchWords(action.name),
+      run: () => runAction(action, app),
+    }))
+}
+
+function wayCommands({ messages: { palette: text }, layout, lab, deploy }: App): PaletteCommand[] {
+  const showSchemes = (): void => {
+    layout.view = 'lookup'
+    lab.page = 'schemes'
+  }
+  const showDeploy = (page: typeof deploy.page) => (): void => {
+    layout.view = 'deploy'
+    deploy.page = page
+  }
+  return [
+    { name: text.showSchemes, icon: 'slots', run: showSchemes },
+    { name: text.showProxy, icon: 'exchange', keys: keyName('4'), run: () => (layout.view = 'proxy') },
+    { name: text.showExport, icon: 'box', keys: keyName('5'), run: showDeploy('export') },
+    { name: text.showReview, icon: 'box', run: showDeploy('review') },
+  ]
+}
+
+function placeCommands(app: App): PaletteCommand[] {
+  const text = app.messages.palette
+  const { layout, terminals } = app
+  const connection = app.connections.selected
+  return [
+    { name: text.showTopology, icon: 'topology', keys: keyName('1'), run: () => (layout.view = 'topology') },
+    { name: text.showSlots, icon: 'slots', keys: keyName('3'), run: () => (layout.view = 'slots') },
+    ...(connection === undefined
+      ? []
+      : (['views', 'history'] as const).map((mode) => ({
+          name: mode === 'views' ? text.showViews : text.showHistory,
+          icon: 'topology' as const,
+          run: () => showMode(app, mode),
+        }))),
+    ...(connection === undefined || connection.kind === 'cluster'
+      ? []
+      : [{ name: app.messages.trials.offer, icon: 'play' as const, run: () => showTrials(app) }]),
+    ...wayCommands(app),
+    ...drillCommands(app),
+    { name: text.lookUpKey, icon: 'key', keys: keyName('2'), run: () => (layout.view = 'lookup') },
+    {
+      name: text.focusTerminal,
+      icon: 'terminal',
+      keys: TERMINAL_KEYS,
+      run: () => {
+        layout.showDock('terminal')
+        terminals.focus()
+      },
+    },
+    { name: text.showTraces, icon: 'trace', run: () => layout.showDock('trace') },
+    ...(connection === undefined
+      ? []
+      : [{ name: text.newTerminal, icon: 'plus' as const, run: () => app.openTerminal(connection) }]),
+  ]
+}
+
+function showMode(app: App, mode: 'views' | 'history'): void {
+  app.layout.view = 'topology'
+  app.layout.chooseTopologyMode(mode)
+}
+
+/** The inspector lists them while nothing is selected. */
+function showTrials(app: App): void {
+  app.layout.view = 'topology'
+  app.selection.clear()
+  app.layout.showInspector(true)
+  app.layout.inspectorAsked = true
+}
+
+function connectionCommands(app: App): PaletteCommand[] {
+  return app.connections.list.map((connection) => ({
+    name: app.messages.palette.selectConnection(connection.name),
+    icon: 'plug',
+    run: () => void app.showConnection(connection.connectionId),
+  }))
+}
+
+function savedCommands(app: App): PaletteCommand[] {
+  return app.connections.resting.map((profile) => ({
+    name: app.messages.saved.open(profile.name ?? displayAddress(profile.seeds[0]!)),
+    icon: 'plug',
+    run: () => void app.openSaved(profile.profileId),
+  }))
+}
+
+function appearanceCommands(app: App): PaletteCommand[] {
+  const text = app.messages.palette
+  const { themes } = app.messages.top
+  return [
+    ...(['system', 'light', 'dark'] as const).map((choice) => ({
+      name: text.switchTheme(themes[choice]),
+      icon: choice === 'light' ? ('sun' as const) : choice === 'dark' ? ('moon' as const) : ('display' as const),
+      run: () => app.theme.choose(choice),
+    })),
+    { name: text.switchLanguage, icon: 'display', run: () => app.language.toggle() },
+    { name: text.toggleInspector, icon: 'sidebar', run: () => app.layout.showInspector(!app.layout.inspectorShown) },
+    { name: text.toggleDock, icon: 'dock', run: () => (app.layout.dockShown = !app.layout.dockShown) },
+  ]
+}

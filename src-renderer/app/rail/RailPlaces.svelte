@@ -1,0 +1,78 @@
+<script lang="ts">
+  import Icon from '../../ui/Icon.svelte'
+  import { getApp } from '../app-state.svelte.ts'
+  import { HOME_KEYS, PALETTE_KEYS } from '../palette/shortcuts.ts'
+
+  const app = getApp()
+  const text = $derived(app.messages.top)
+</script>
+
+<div class="places">
+  <button type="button" class="palette" aria-label={text.palette} onclick={() => (app.layout.dialog = 'palette')}>
+    <Icon name="search" size={14} /><span class="truncate">{text.paletteShort}</span><kbd>{PALETTE_KEYS}</kbd>
+  </button>
+  <button
+    type="button"
+    class="home"
+    data-testid="rail-home"
+    aria-current={app.layout.view === 'home' ? 'page' : undefined}
+    title={HOME_KEYS}
+    onclick={() => (app.layout.view = 'home')}
+  >
+    <Icon name="home" size={14} />{app.messages.tabs.home}
+  </button>
+</div>
+
+<style>
+  .places {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-1);
+    padding: var(--space-2) var(--space-2) 0;
+  }
+
+  button {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    border-radius: var(--radius);
+    text-align: left;
+    cursor: pointer;
+  }
+
+  .truncate {
+    flex: 1;
+  }
+
+  .palette {
+    height: 28px;
+    padding: 0 4px 0 8px;
+    border: 1px solid var(--line);
+    background: var(--surface-sunken);
+    color: var(--ink-faint);
+    font-size: var(--text-small);
+    white-space: nowrap;
+  }
+
+  .palette:hover {
+    border-color: var(--line-strong);
+    color: var(--ink);
+  }
+
+  .home {
+    gap: 10px;
+    height: 30px;
+    padding: 0 12px;
+    border: 0;
+    background: none;
+    font-weight: 600;
+  }
+
+  .home:hover {
+    background: var(--surface-hover);
+  }
+
+  .home[aria-current] {
+    background: var(--accent-soft);
+  }
+</style>

@@ -1,0 +1,42 @@
+<script lang="ts">
+  import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
+  import Dialog from '../../ui/Dialog.svelte'
+  import TypedName from '../../ui/TypedName.svelte'
+  import { getApp } from '../app-state.svelte.ts'
+
+  const { connection, onclose, onallow }: { connection: ConnectionInfo; onclose: () => void; onallow: () => void } =
+    $props()
+  const app = getApp()
+  const text = $derived(app.messages.guard)
+  let mayGoOn = $state(false)
+
+  function submit(event: SubmitEvent) {
+    event.preventDefault()
+    if (mayGoOn) onallow()
+  }
+</script>
+
+<Dialog title={text.offTitle} lead={text.offLead(connection.name)} testId="write-dialog" {onclose}>
+  <form onsubmit={submit}>
+    <TypedName {connection} testId="write-name" onjudged={(isRight) => (mayGoOn = isRight)} />
+    <footer>
+      <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
+      <button type="submit" class="button primary" data-testid="write-allow" disabled={!mayGoOn}>
+        {text.offSubmit}
+      </button>
+    </footer>
+  </form>
+</Dialog>
+
+<style>
+  form {
+    display: grid;
+    gap: var(--space-4);
+  }
+
+  footer {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--space-2);
+  }
+</style>

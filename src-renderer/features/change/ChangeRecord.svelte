@@ -1,0 +1,196 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
+  import Icon from '../../ui/Icon.svelte'
+  import { saveTextFile } from '../../ui/save-text-file.ts'
+  import type { HistoryEntry } from './change-history.ts'
+  import { formatClock, formatDuration } from '../../../src-main/shared/format.ts'
+  import { runbook } from './runbook.ts'
+  import { accessOptions } from '../../ui/shell-command.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import ShellCommand from '../topology/inspector/ShellCommand.svelte'
+  import FinishDialog from './FinishDialog.svelte'
+  import VerifiedKeys from './VerifiedKeys.svelte'
+
+  const { entry, connection }: { entry: HistoryEntry; connection: ConnectionInfo } = $props()
+  const app = getApp()
+  const text = $derived(app.messages.changes.history)
+  const title = $derived(app.messages.changes.titles[entry.kind] ?? entry.kind)
+  const LOOK_EVERY_MS = 1500
+  /** All of them are in the runbook. */
+  const LINES_SHOWN = 1000
+  let lines = $state.raw<readonly string[]>([])
+  let isTakingBack = $state(false)
+  const command = $derived(
+    entry.command === undefined ? undefined : entry.command + accessOptions(connection, { asksPassword: true }),
+  )
+
+  const isLive = $derived(entry.state === 'running' || entry.state === 'elsewhere')
+  const operationId = $derived(entry.operationId)
+
+  /** Asks only for what is new. */
+  async function look() {
+    const known = lines
+    const result = await app.changes.record(connection.connectionId, entry, known.length)
+    if (result.ok && lines === known && result.value.lines.length > 0) lines = [...known, ...result.value.lines]
+  }
+
+  // Depends on nothing else of the entry, which is a new one with each bit of progress.
+  $effect(() => {
+    void operationId
+    const timer = isLive ? setInterval(() => void look(), LOOK_EVERY_MS) : undefined
+    untrack(() => void look())
+    return () => clearInterval(timer)
+  })
+
+  function moment(atMs: number): string {
+    return `${new Date(atMs).toLocaleDateString(app.language.tag)} ${formatClock(atMs).slice(0, 8)}`
+  }
+
+  /** The log is stored with full times; people read the time of day. */
+  function local(line: string): string {
+    const [, at, rest] = /^(\d{4}-\d\d-\d\dT[\d:.]+Z) (.*)$/s.exec(line) ?? []
+    return at === undefined ? line : `${formatClock(Date.parse(at))} ${rest}`
+  }
+
+  const facts = $derived<[string, string][]>([
+    [text.cluster, connection.name],
+    [text.outcome, text.state[entry.state]],
+    ...(entry.startedBy === undefined ? [] : ([[text.startedBy, entry.startedBy]] satisfies [string, string][])),
+    [text.started, moment(entry.startedAtMs)],
+    ...(entry.endedAtMs === undefined
+      ? []
+      : ([
+          [text.ended, moment(entry.endedAtMs)],
+          [text.took, formatDuration(entry.endedAtMs - entry.startedAtMs)],
+        ] satisfies [string, string][])),
+  ])
+
+  function save() {
+    const words = {
+      title: `${title}: ${connection.name}`,
+      facts,
+      steps: text.steps,
+      command: text.command,
+      log: text.log,
+      told: app.messages.told,
+    }
+    saveTextFile(
+      `${entry.id}.md`,
+      runbook(entry, command === undefined ? undefined : `npx ${command}`, lines, words),
+      'text/markdown',
+    )
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div class="record" role="region" aria-label={title} tabindex="0" data-testid="change-record">
+  <header>
+    <h3>{title}</h3>
+    <dl>
+      {#each facts.slice(1) as [name, value] (name)}<div>
+          <dt>{name}</dt>
+          <dd>{value}</dd>
+        </div>{/each}
+    </dl>
+    {#if entry.isReversible && !connection.readOnly}<button
+        type="button"
+        class="button"
+        data-testid="change-reverse"
+        onclick={() => (isTakingBack = true)}
+      >
+        {app.messages.changes.strip.takeBack}
+      </button>{/if}
+    <button type="button" class="button" data-testid="change-runbook" onclick={save}>
+      <Icon name="copy" size={14} />{text.save}
+    </button>
+  </header>
+  {#if entry.message}<p class="message">{app.messages.told(entry.message)}</p>{/if}
+  {#if entry.verified}<VerifiedKeys verified={entry.verified} />{/if}
+  {#if entry.steps.length > 0}
+    <ol>
+      {#each entry.steps as step, index (index)}<li>{app.messages.told(step)}</li>{/each}
+    </ol>
+    {#if entry.stepCount > entry.steps.length}<p>
+        {app.messages.changes.strip.others(entry.stepCount - entry.steps.length)}
+      </p>{/if}
+  {/if}
+  {#if command !== undefined}<ShellCommand {command} />{/if}
+  <h4>{text.log}</h4>
+  {#if lines.length === 0}<p class="soft">{text.noLog}</p>{:else}<pre data-testid="change-log">{lines
+        .slice(-LINES_SHOWN)
+        .map(local)
+        .join('\n')}</pre>{/if}
+</div>
+{#if isTakingBack && operationId !== undefined}<FinishDialog
+    {connection}
+    how="rollback"
+    operation={{ ...entry, operationId }}
+    onclose={() => (isTakingBack = false)}
+  />{/if}
+
+<style>
+  .record {
+    display: grid;
+    flex: 1;
+    gap: var(--space-2);
+    align-content: start;
+    min-width: 0;
+    padding: var(--space-3) var(--space-4);
+    overflow: auto;
+  }
+
+  .record:focus-visible {
+    outline-offset: -3px;
+  }
+
+  header,
+  dl {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 2px var(--space-4);
+  }
+
+  h3 {
+    flex: 1;
+  }
+
+  dl {
+    flex: 1 0 100%;
+    order: 1;
+  }
+
+  dl div {
+    display: flex;
+    gap: 6px;
+  }
+
+  dt,
+  .soft {
+    color: var(--ink-soft);
+  }
+
+  h4 {
+    font-size: var(--text-body);
+    font-weight: 600;
+  }
+
+  ol {
+    padding-left: 28px;
+    list-style: decimal;
+  }
+
+  .message {
+    color: var(--bad);
+    overflow-wrap: anywhere;
+  }
+
+  pre {
+    margin: 0;
+    font-family: var(--mono);
+    font-size: var(--text-small);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,73 @@
+<script lang="ts">
+  import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
+  import type { SourceLogin, UnfinishedOperation } from '../../../src-main/contract/trib.ts'
+  import Dialog from '../../ui/Dialog.svelte'
+  import TypedName from '../../ui/TypedName.svelte'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import LoginFields from './LoginFields.svelte'
+
+  interface Props {
+    connection: ConnectionInfo
+    how: 'resume' | 'rollback'
+    operation: Pick<UnfinishedOperation, 'operationId' | 'kind' | 'steps' | 'keysStay'>
+    onclose: () => void
+  }
+  const { connection, how, operation, onclose }: Props = $props()
+  const app = getApp()
+  const text = $derived(app.messages.changes.strip)
+  const STEPS_SHOWN = 8
+  const steps = $derived(operation.steps)
+  const action = $derived(how === 'resume' ? 'goOn' : operation.keysStay ? 'giveUp' : 'takeBack')
+  let isConfirmed = $state(false)
+  let login: SourceLogin | undefined
+
+  async function submit(event: SubmitEvent) {
+    event.preventDefault()
+    if (!isConfirmed) return
+    const finishing = app.changes.finish(connection.connectionId, operation.operationId, how, login)
+    onclose()
+    const result = await finishing
+    if (!result.ok) app.notices.fail(result)
+  }
+</script>
+
+<!-- Asks what is needed to go on with an operation or to take it back. -->
+<Dialog title={text.finishTitle[action]} lead={connection.name} testId="finish-dialog" {onclose}>
+  <form onsubmit={submit}>
+    <ol>
+      {#each steps.slice(0, STEPS_SHOWN) as step, index (index)}<li>{app.messages.told(step)}</li>{/each}
+    </ol>
+    {#if steps.length > STEPS_SHOWN}<p>{text.others(steps.length - STEPS_SHOWN)}</p>{/if}
+    {#if operation.kind === 'import' && action !== 'giveUp'}
+      {#if action === 'takeBack'}<p>{app.messages.jobs.import.takeBackLead}</p>{/if}
+      <p>{app.messages.jobs.import.loginAgain}</p>
+      <LoginFields hasSentinels onchoose={(typed) => (login = typed)} />
+    {/if}
+    <TypedName {connection} testId="finish-name" onjudged={(isRight) => (isConfirmed = isRight)} />
+    <footer>
+      <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
+      <button type="submit" class="button primary" data-testid="finish-start" disabled={!isConfirmed}>
+        {text[action]}
+      </button>
+    </footer>
+  </form>
+</Dialog>
+
+<style>
+  form {
+    display: grid;
+    gap: var(--space-4);
+  }
+
+  ol {
+    padding-left: 24px;
+    list-style: decimal;
+    overflow-wrap: anywhere;
+  }
+
+  footer {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--space-2);
+  }
+</style>

@@ -1,0 +1,79 @@
+<script lang="ts">
+  import { parseAddressList } from '../connect/address-input.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import type { WantedChange } from './changes.svelte.ts'
+  import LoginFields from './LoginFields.svelte'
+  import NumberField from './NumberField.svelte'
+  import TextField from './TextField.svelte'
+
+  interface Props {
+    wanted: Extract<WantedChange, { kind: 'import' }>
+    problem: string | undefined
+    onchoose: (wanted: WantedChange) => void
+  }
+  const { wanted, problem, onchoose }: Props = $props()
+  const app = getApp()
+  const text = $derived(app.messages.jobs.import)
+  const WAYS = ['live', 'copy', 'move'] as const
+  const isSentinel = $derived(wanted.isSentinel === true)
+
+  /** A URI may ask for TLS, a user or a database, and none of that may be dropped silently. */
+  function judge(typed: string): string | undefined {
+    return typed.includes('://') || parseAddressList(typed)?.length !== 1 ? text.oneAddress : undefined
+  }
+</script>
+
+<TextField
+  label={text.source}
+  value={wanted.source.host === '' ? '' : displayAddress(wanted.source)}
+  placeholder="host:port"
+  {problem}
+  {judge}
+  testId="change-source"
+  onchoose={(typed) => onchoose({ ...wanted, source: parseAddressList(typed)![0]! })}
+/>
+<label class="check">
+  <input
+    type="checkbox"
+    data-testid="change-is-sentinel"
+    checked={isSentinel}
+    onchange={(event) =>
+      onchoose({ ...wanted, isSentinel: event.currentTarget.checked, way: 'live', primaryName: undefined })}
+  /><span>{text.isSentinel}</span>
+</label>
+{#if isSentinel}
+  <TextField
+    label={text.primaryName}
+    value={wanted.primaryName ?? ''}
+    placeholder={text.onlyOne}
+    testId="change-primary-name"
+    onchoose={(name) => onchoose({ ...wanted, primaryName: name.trim() || undefined })}
+  />
+{/if}
+<LoginFields hasSentinels={isSentinel} onchoose={(login) => onchoose({ ...wanted, login })} />
+{#if !isSentinel}
+  <fieldset>
+    <legend class="field-label">{app.messages.changes.fields.mode}</legend>
+    {#each WAYS as way (way)}
+      <label class="check">
+        <input
+          type="radio"
+          name="way"
+          data-testid="change-way-{way}"
+          checked={wanted.way === way}
+          onchange={() => onchoose({ ...wanted, way })}
+        /><span>{text.ways[way]}</span>
+      </label>
+    {/each}
+  </fieldset>
+{/if}
+<NumberField
+  label={text.database}
+  value={wanted.db}
+  least={0}
+  most={100_000}
+  placeholder="0"
+  testId="change-database"
+  onchoose={(db) => onchoose({ ...wanted, db })}
+/>

@@ -1,0 +1,93 @@
+<script lang="ts">
+  import ShardBadge from '../../ui/ShardBadge.svelte'
+  import type { Holder, MoveRow } from './change-map.ts'
+  import { formatBytes, formatCount, formatDuration } from '../../../src-main/shared/format.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+
+  const { rows }: { rows: readonly MoveRow[] } = $props()
+  const app = getApp()
+  const text = $derived(app.messages.changes.map)
+  const SHOWN = 8
+  let all = $state(false)
+  const shown = $derived(all ? rows : rows.slice(0, SHOWN))
+</script>
+
+{#snippet place(holder: Holder | undefined)}
+  {#if holder !== undefined}<span class="place">
+      <ShardBadge letter={holder.letter ?? '+'} colorIndex={holder.colorIndex} /><span class="mono">
+        {holder.address}
+      </span>{#if holder.letter === undefined}<small>{text.joins}</small>{/if}
+    </span>{/if}
+{/snippet}
+
+<table data-testid="change-moves">
+  <thead>
+    <tr>
+      <th scope="col">{text.from}</th><th scope="col">{text.to}</th><th scope="col">{text.slots}</th><th scope="col">
+        {text.keys}
+      </th><th scope="col">{text.size}</th><th scope="col">{text.time}</th>
+    </tr>
+  </thead>
+  <tbody>
+    {#each shown as row, index (index)}
+      <tr>
+        <td>{@render place(row.source)}</td>
+        <td>{@render place(row.target)}</td>
+        <td>{formatCount(row.slotCount)}</td>
+        {#if row.cost === undefined}<td></td><td></td><td></td>
+        {:else}<td>{formatCount(row.cost.keyCount)}</td><td>{formatBytes(row.cost.sizeBytes)}</td><td>
+            {formatDuration(row.cost.estimatedMs)}
+          </td>{/if}
+      </tr>
+    {/each}
+  </tbody>
+</table>
+{#if rows.length > shown.length}<button type="button" class="button quiet" onclick={() => (all = true)}>
+    {text.more(rows.length - shown.length)}
+  </button>{/if}
+
+<style>
+  table {
+    width: 100%;
+    border-collapse: collapse;
+  }
+
+  th {
+    color: var(--ink-faint);
+    font-size: var(--text-small);
+    font-weight: 600;
+  }
+
+  th,
+  td {
+    padding: 3px 8px 3px 0;
+    text-align: left;
+    white-space: nowrap;
+  }
+
+  th:nth-child(n + 3),
+  td:nth-child(n + 3) {
+    padding-right: 0;
+    padding-left: 8px;
+    text-align: right;
+  }
+
+  tbody tr {
+    border-top: 1px solid var(--line);
+  }
+
+  .place {
+    display: inline-flex;
+    align-items: center;
+    gap: 6px;
+  }
+
+  small {
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+  }
+
+  .button {
+    justify-self: start;
+  }
+</style>

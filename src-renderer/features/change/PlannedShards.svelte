@@ -1,0 +1,66 @@
+<script lang="ts">
+  import type { ChangePreview } from '../../../src-main/contract/trib.ts'
+  import Icon from '../../ui/Icon.svelte'
+  import { plannedShards } from './jobs.ts'
+  import { formatSlotRanges } from '../../ui/slot-ranges.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+
+  /** A new cluster: who gets which slots, and what the loss of a machine would mean. */
+  const { layout }: { layout: NonNullable<ChangePreview['layout']> } = $props()
+  const app = getApp()
+  const text = $derived(app.messages.jobs.create)
+</script>
+
+<table data-testid="change-layout">
+  <thead>
+    <tr>
+      <th>{app.messages.changes.map.slots}</th><th>{text.primary}</th><th>{text.itsReplicas}</th><th>
+        {text.ifHostFails}
+      </th>
+    </tr>
+  </thead>
+  <tbody>
+    {#each plannedShards(layout) as { slotRanges, primary, replicas, outlivesHost } (primary)}
+      <tr>
+        <td class="mono">{formatSlotRanges(slotRanges, 1).text}</td>
+        <td class="mono">{primary}</td>
+        <td class="mono">
+          {#each replicas as replica (replica)}<div>{replica}</div>{:else}–{/each}
+        </td>
+        <td>
+          <span class:lost={!outlivesHost}>
+            <Icon name={outlivesHost ? 'done' : 'alert'} size={14} />{outlivesHost ? text.outlives : text.lost}
+          </span>
+        </td>
+      </tr>
+    {/each}
+  </tbody>
+</table>
+
+<style>
+  table {
+    border-collapse: collapse;
+  }
+
+  th {
+    color: var(--ink-faint);
+    font-size: var(--text-small);
+    text-align: left;
+  }
+
+  td {
+    padding: 4px 8px 4px 0;
+    border-top: 1px solid var(--line);
+    overflow-wrap: anywhere;
+  }
+
+  span {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+  }
+
+  .lost {
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,84 @@
+<script lang="ts">
+  import type { UnfinishedOperation } from '../../../src-main/contract/trib.ts'
+  import Icon from '../../ui/Icon.svelte'
+  import { formatClock } from '../../../src-main/shared/format.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+
+  interface Props {
+    operation: UnfinishedOperation
+    /** How many more there are. */
+    others: number
+    /** False on a read-only connection. */
+    mayChange: boolean
+    onfinish: (how: 'resume' | 'rollback') => void
+  }
+  const { operation, others, mayChange, onfinish }: Props = $props()
+  const app = getApp()
+  const text = $derived(app.messages.changes.strip)
+  /** Stopped because somebody wanted it. */
+  const isPaused = $derived(operation.failure?.startsWith('Stopped ') === true)
+  const status = $derived.by(() => {
+    if (operation.isUnderWay) return text.elsewhere
+    if (operation.isRollingBack) return text.halfBack
+    return isPaused ? text.paused : text.interrupted
+  })
+  const startedAt = $derived(formatClock(Date.parse(operation.startedAt)).slice(0, 5))
+
+  function showDetails() {
+    app.changes.shownId = operation.operationId
+    app.layout.showDock('changes')
+  }
+</script>
+
+<div class="change" data-testid="change-unfinished">
+  <Icon name="alert" size={14} />
+  <strong>{app.messages.changes.titles[operation.kind] ?? operation.kind}</strong>
+  <span class="soft">
+    {status} · {startedAt} · {text.steps(operation.stepsDone, operation.stepCount)}
+    {#if others > 0}{text.others(others)}{/if}
+  </span>
+  <span class="reason truncate" title={operation.failure}>
+    {operation.failure === undefined || isPaused ? '' : app.messages.told(operation.failure)}
+  </span>
+  {#if mayChange && !operation.isUnderWay}
+    {#if !operation.isRollingBack}<button
+        type="button"
+        class="button primary"
+        data-testid="change-go-on"
+        onclick={() => onfinish('resume')}
+      >
+        {text.goOn}
+      </button>{/if}
+    <button type="button" class="button" data-testid="change-take-back" onclick={() => onfinish('rollback')}>
+      {operation.keysStay ? text.giveUp : text.takeBack}
+    </button>
+  {/if}
+  <button type="button" class="button quiet" data-testid="change-details" onclick={showDetails}>{text.details}</button>
+</div>
+
+<style>
+  .change {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px var(--space-2);
+    padding: 6px var(--space-4);
+    background: var(--warn-soft);
+    color: var(--warn);
+  }
+
+  strong {
+    color: var(--ink);
+  }
+
+  .soft,
+  .reason {
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+  }
+
+  .reason {
+    flex: 1 1 0;
+    min-width: 80px;
+  }
+</style>

@@ -1,0 +1,66 @@
+import type { CallArgument } from '../../../src-main/contract/contract.ts'
+import type { ChangePreview } from '../../../src-main/contract/trib.ts'
+
+export type WantedChange = CallArgument<'trib.plan'>['wanted']
+
+/** What clients of the cluster notice of a change. */
+export type ChangeEffect =
+  | 'asked'
+  | 'whole'
+  | 'paused'
+  | 'forced'
+  | 'unvoted'
+  | 'copied'
+  | 'leaves'
+  | 'patient'
+  | 'restarted'
+  | 'nothing'
+  | JobEffect
+type JobEffect = 'live' | 'copy' | 'move' | 'clusterClients' | 'scanned' | 'kept' | 'overwritten'
+
+export function effectsOf(
+  wanted: WantedChange,
+  { steps, ways, moves }: Pick<ChangePreview, 'steps' | 'ways' | 'moves'>,
+): ChangeEffect[] {
+  if (wanted.kind === 'create') return []
+  if (wanted.kind === 'import') return [wanted.way, 'kept', 'clusterClients']
+  if (wanted.kind === 'backup') return ['scanned']
+  if (wanted.kind === 'restore') return [wanted.replace === true ? 'overwritten' : 'kept']
+  const does = (...kinds: readonly string[]): boolean => steps.some((step) => kinds.includes(step.do))
+  const isWhole = ways.some(({ way }) => way === 'atomic')
+  const failover = { plain: 'paused', force: 'forced', takeover: 'unvoted' } as const
+  const effects: readonly (ChangeEffect | false)[] = [
+    // A node that joins by the same plan is asked for its way when its turn comes.
+    moves.length > 0 && (!isWhole || ways.some(({ way }) => way === 'keys')) && 'asked',
+    isWhole && 'whole',
+    wanted.kind === 'failover' && failover[wanted.mode],
+    wanted.kind !== 'failover' && wanted.kind !== 'restart' && does('failover') && 'forced',
+    does('restart') && 'restarted',
+    does('replicate') && wanted.kind !== 'del-node' && wanted.kind !== 'shrink' && 'copied',
+    does('reset', 'shutdown') && 'leaves',
+    does('node-timeout') && 'patient',
+  ]
+  const noticed = effects.filter((effect) => effect !== false)
+  return noticed.length === 0 && steps.length > 0 ? ['nothing'] : noticed
+}
+
+/** What can't be taken back. The button names it. */
+export type GraveAction = 'takeover' | 'shutdown' | 'forget' | 'givesUpLost' | 'overwrite'
+
+export function graveActionOf(wanted: WantedChange): GraveAction | undefined {
+  switch (wanted.kind) {
+    case 'failover':
+      return wanted.mode === 'takeover' ? 'takeover' : undefined
+    case 'forget':
+      return 'forget'
+    case 'del-node':
+    case 'shrink':
+      return wanted.shutdown === true ? 'shutdown' : undefined
+    case 'fix':
+      return wanted.givesUpLost === true ? 'givesUpLost' : undefined
+    case 'restore':
+      return wanted.replace === true ? 'overwrite' : undefined
+    default:
+      return undefined
+  }
+}

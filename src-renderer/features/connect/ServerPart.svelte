@@ -1,0 +1,160 @@
+<script lang="ts">
+  import { BadUrl } from '../../../src-main/contract/server-url.ts'
+  import { readAddressInput } from './address-input.ts'
+  import { unusedParts } from './connect-form.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import type { ConnectForm } from './connect-form.svelte.ts'
+  import { ENVIRONMENTS } from './connections.svelte.ts'
+
+  const { form, secretsKept }: { form: ConnectForm; secretsKept: boolean } = $props()
+  const app = getApp()
+  const text = $derived(app.messages.connect)
+  const read = $derived(readAddressInput(form.fields.address))
+  const url = $derived(read instanceof BadUrl ? undefined : read)
+  const unused = $derived(url === undefined ? [] : unusedParts(url, form.fields))
+  const problem = $derived(
+    read instanceof BadUrl && (read.kind === 'unknown' || read.kind === 'conflict')
+      ? text.urlProblems[read.kind](read.part)
+      : text.addressInvalid,
+  )
+
+  function selectAll(input: HTMLInputElement) {
+    input.focus()
+    input.select()
+  }
+</script>
+
+<div class="form-stack">
+  <label class="field">
+    <span>{text.address}</span>
+    <input
+      class="input mono"
+      name="address"
+      {@attach selectAll}
+      placeholder={text.addressPlaceholder}
+      bind:value={form.fields.address}
+      oninput={() => (form.invalid = undefined)}
+      aria-invalid={form.invalid === 'address'}
+      autocomplete="off"
+      spellcheck="false"
+      required
+    />
+    {#if form.invalid === 'address'}
+      <span class="problem" role="alert">{problem}</span>
+    {:else if unused.length > 0}
+      <small class="unused" role="status" data-testid="url-unused">{text.urlUnused(unused.join(', '))}</small>
+    {:else}
+      <small>{text.addressHint}</small>
+    {/if}
+  </label>
+  <div class="form-row login">
+    <label class="field">
+      <span>{text.username}</span><input
+        class="input"
+        name="username"
+        placeholder={text.usernamePlaceholder}
+        bind:value={form.fields.username}
+        autocomplete="off"
+        spellcheck="false"
+      />
+    </label>
+    <label class="field">
+      <span>{text.password}</span>
+      <input
+        class="input"
+        type="password"
+        name="password"
+        placeholder={secretsKept ? text.passwordKept : text.passwordPlaceholder}
+        bind:value={form.fields.password}
+        autocomplete="off"
+      />
+    </label>
+    <label class="field">
+      <span>{text.db}</span>
+      <input
+        class="input"
+        name="db"
+        inputmode="numeric"
+        placeholder={String(url?.db ?? 0)}
+        bind:value={form.fields.db}
+        oninput={() => (form.invalid = undefined)}
+        aria-invalid={form.invalid === 'db'}
+        autocomplete="off"
+      />
+    </label>
+  </div>
+  {#if form.invalid === 'db'}<p class="problem" role="alert">{text.dbInvalid}</p>{/if}
+  <div class="form-row three">
+    <label class="field">
+      <span>{text.name}</span><input
+        class="input"
+        name="name"
+        maxlength="60"
+        placeholder={text.namePlaceholder}
+        bind:value={form.fields.name}
+        autocomplete="off"
+      />
+    </label>
+    <label class="field">
+      <span>{text.environment}</span>
+      <select class="input" name="environment" bind:value={form.fields.environment}>
+        {#each ENVIRONMENTS as each (each)}<option value={each}>{app.messages.rail.environments[each]}</option>{/each}
+      </select>
+    </label>
+    <label class="field">
+      <span>{text.color}</span>
+      <span class="color">
+        <i
+          style:background={form.fields.color === ''
+            ? `var(--environment-${form.fields.environment})`
+            : `var(--shard-${form.fields.color})`}
+        ></i>
+        <select class="input" name="color" bind:value={form.fields.color}>
+          <option value="">{text.colorOwn}</option>
+          {#each text.colors as name, index (index)}<option value={String(index)}>{name}</option>{/each}
+        </select>
+      </span>
+    </label>
+  </div>
+  <label class="check">
+    <input type="checkbox" name="readOnly" bind:checked={form.fields.readOnly} />
+    <span><strong>{text.readOnly}</strong><br />{text.readOnlyHint}</span>
+  </label>
+  <label class="check">
+    <input type="checkbox" name="trustsAnnounced" bind:checked={form.fields.trustsAnnounced} />
+    <span><strong>{text.trust}</strong><br />{text.trustHint}</span>
+  </label>
+</div>
+
+<style>
+  .login {
+    grid-template-columns: 1fr 1fr 96px;
+  }
+
+  .unused {
+    color: var(--warn);
+  }
+
+  .three {
+    grid-template-columns: 1.3fr 1fr 1fr;
+  }
+
+  small {
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+  }
+
+  .color {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+  }
+
+  i {
+    flex: none;
+    width: 14px;
+    height: 14px;
+    border: 1px solid var(--line-strong);
+    border-radius: 50%;
+  }
+</style>

@@ -1,0 +1,19 @@
+import { readTextFile } from '../../ui/read-text-file.ts'
+import type { App } from '../../app/app-state.svelte.ts'
+
+function hasFiles({ dataTransfer }: DragEvent): boolean {
+  return dataTransfer?.types.includes('Files') === true
+}
+
+/** Without this the browser would leave the page and show the file. */
+export function allowFiles(event: DragEvent): void {
+  if (hasFiles(event)) event.preventDefault()
+}
+
+/** Imports saved connections from files that are dropped anywhere on the window. */
+export async function takeFiles(event: DragEvent, app: App): Promise<void> {
+  if (!hasFiles(event)) return
+  event.preventDefault()
+  const files = [...(event.dataTransfer?.files ?? [])]
+  if (files.length > 0) app.layout.importTexts(await Promise.all(files.map(readTextFile)))
+}

@@ -1,0 +1,64 @@
+<script lang="ts">
+  import type { Check } from '../../../src-main/contract/model.ts'
+  import HealthMark from '../../ui/HealthMark.svelte'
+  import { expectationText, measuredText } from './drill-words.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+
+  const { checks, isInline = false }: { checks: readonly Check[]; isInline?: boolean } = $props()
+  const app = getApp()
+  const LOOKS = {
+    ahead: { tone: 'muted', shape: 'question' },
+    checking: { tone: 'muted', shape: 'dots' },
+    met: { tone: 'ok', shape: 'check' },
+    missed: { tone: 'bad', shape: 'cross' },
+  } as const
+</script>
+
+{#if checks.length > 0}
+  <ul class:inline={isInline}>
+    {#each checks as check, index (index)}
+      {@const status = app.messages.drills.drill.checks[check.status]}
+      <li class={check.status} data-testid="drill-check" data-status={check.status}>
+        <span class="mark" role="img" aria-label={status} title={status}><HealthMark {...LOOKS[check.status]} /></span>
+        <span>
+          {expectationText(check.expectation, app.messages)}<strong>{measuredText(check, app.messages)}</strong>
+        </span>
+      </li>
+    {/each}
+  </ul>
+{/if}
+
+<style>
+  ul {
+    display: grid;
+    gap: 2px var(--space-4);
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+  }
+
+  .inline {
+    display: flex;
+    flex-wrap: wrap;
+  }
+
+  li {
+    display: flex;
+    gap: 6px;
+  }
+
+  .mark {
+    display: flex;
+    padding-top: 2px;
+  }
+
+  strong {
+    margin-left: var(--space-2);
+    color: var(--ink);
+    font-weight: 600;
+  }
+
+  .missed,
+  .missed strong {
+    color: var(--bad);
+  }
+</style>

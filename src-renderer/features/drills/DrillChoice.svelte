@@ -1,0 +1,125 @@
+<script lang="ts">
+  import CopyButton from '../../ui/CopyButton.svelte'
+  import Failure from '../../ui/Failure.svelte'
+  import FileButton from '../../ui/FileButton.svelte'
+  import { readTextFile } from '../../ui/read-text-file.ts'
+  import { saveTextFile } from '../../ui/save-text-file.ts'
+  import { inLanguage } from './drill-words.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+
+  /* The drills to choose from, and the file behind the chosen one. */
+  const app = getApp()
+  const drills = app.drills
+  const text = $derived(app.messages.drills.drill)
+  const MOST_CHARS = 100_000
+  const MOST_BYTES_A_CHAR = 4
+  const listings = $derived([...drills.builtIn, ...(drills.own === undefined ? [] : [drills.own])])
+  const chosen = $derived(drills.chosen)
+  let isYamlShown = $state(false)
+
+  async function open(file: File) {
+    const yaml = file.size > MOST_CHARS * MOST_BYTES_A_CHAR ? undefined : await readTextFile(file)
+    if (yaml === undefined || yaml.length > MOST_CHARS)
+      drills.fileFailure = { name: file.name, code: 'REFUSED', message: text.tooLarge }
+    else await drills.read(file.name, yaml)
+  }
+</script>
+
+<fieldset aria-label={text.choice}>
+  {#each listings as listing, index (index)}
+    {@const isOwn = listing === drills.own}
+    <label class="check" class:chosen={listing === chosen}>
+      <input
+        type="radio"
+        name="drill"
+        data-testid="drill-choice-{isOwn ? 'own' : listing.name}"
+        checked={listing === chosen}
+        onchange={() => (drills.chosen = listing)}
+      />
+      <span>
+        <strong>{inLanguage(listing.title, app.language.tag)}</strong><br />{isOwn
+          ? `${text.yours} · `
+          : ''}{text.steps(listing.stepCount)}
+      </span>
+    </label>
+  {/each}
+</fieldset>
+{#if chosen?.about !== undefined}<p data-testid="drill-about">{inLanguage(chosen.about, app.language.tag)}</p>{/if}
+<div class="files">
+  <FileButton label={text.open} testId="drill-file" onchoose={([file]) => void open(file!)} />
+  {#if chosen !== undefined}
+    <button
+      type="button"
+      class="button quiet"
+      data-testid="drill-yaml-toggle"
+      aria-expanded={isYamlShown}
+      onclick={() => (isYamlShown = !isYamlShown)}
+    >
+      {text.yaml}
+    </button>
+    <button
+      type="button"
+      class="button quiet"
+      data-testid="drill-save"
+      onclick={() => saveTextFile(`${chosen.name || 'drill'}.yaml`, chosen.yaml, 'application/yaml')}
+    >
+      {text.save}
+    </button>
+    {#if isYamlShown}<CopyButton text={() => chosen.yaml} label={app.messages.app.copy} showLabel />{/if}
+  {/if}
+</div>
+{#if drills.fileFailure !== undefined}
+  <div class="refused" data-testid="drill-file-failure">
+    <strong class="mono">{drills.fileFailure.name}</strong><Failure failure={drills.fileFailure} />
+  </div>
+{/if}
+{#if isYamlShown && chosen !== undefined}<textarea
+    readonly
+    class="input mono"
+    wrap="off"
+    rows="14"
+    aria-label="YAML"
+    data-testid="drill-yaml"
+    value={chosen.yaml}></textarea>{/if}
+
+<style>
+  fieldset {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(176px, 1fr));
+    gap: var(--space-2);
+    margin: 0;
+    padding: 0;
+    border: 0;
+  }
+
+  label {
+    padding: var(--space-2) var(--space-3);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius);
+    background: var(--surface);
+  }
+
+  label,
+  p,
+  .refused {
+    overflow-wrap: anywhere;
+  }
+
+  .chosen {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+  }
+
+  .files {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    align-items: center;
+  }
+
+  textarea {
+    font-family: var(--mono);
+    font-size: var(--text-small);
+    resize: vertical;
+  }
+</style>

@@ -1,0 +1,44 @@
+<script lang="ts">
+  import { inLanguage } from './drill-words.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import DrillChoice from './DrillChoice.svelte'
+  import DrillSteps from './DrillSteps.svelte'
+  import ReadingsTable from './ReadingsTable.svelte'
+  import RunSheet from './RunSheet.svelte'
+
+  const app = getApp()
+  const drills = app.drills
+  const text = $derived(app.messages.drills.drill)
+  const run = $derived(drills.shown('drill'))
+  const title = $derived(
+    run?.report?.title ??
+      [...drills.builtIn, drills.own].find((listing) => listing?.yaml === run?.settings.yaml)?.title,
+  )
+</script>
+
+<RunSheet
+  heading={text.heading}
+  lead={text.lead}
+  settings={drills.chosen && {
+    kind: 'drill',
+    engine: drills.engine,
+    yaml: drills.chosen.yaml,
+    isGuided: drills.isGuided,
+  }}
+  {run}
+  title={title === undefined ? text.choice : inLanguage(title, app.language.tag)}
+>
+  {#snippet choices()}<DrillChoice />{/snippet}
+  {#snippet fields()}
+    <label class="field">
+      <span>{text.who}</span>
+      <select class="input" data-testid="drill-guided" bind:value={drills.isGuided}>
+        <option value={true}>{text.guided}</option><option value={false}>{text.unguided}</option>
+      </select>
+    </label>
+  {/snippet}
+  {#snippet report()}
+    {#if run?.report !== undefined}<DrillSteps {run} report={run.report} />{/if}
+  {/snippet}
+  {#snippet earlier()}<ReadingsTable shown={run} />{/snippet}
+</RunSheet>

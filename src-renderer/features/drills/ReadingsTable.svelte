@@ -1,0 +1,66 @@
+<script lang="ts">
+  import type { Run } from '../../../src-main/contract/model.ts'
+  import { inLanguage } from './drill-words.ts'
+  import { formatCount, formatExactly } from '../../../src-main/shared/format.ts'
+  import { isOfKind, MARKS, type ReadingRow, readingGroups } from './runs.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import FigureTable from './MetricTable.svelte'
+  import RunLink from './RunLink.svelte'
+
+  /** The scores and stopwatch readings of all finished runs, engine beside engine. */
+  const { shown }: { shown: Run | undefined } = $props()
+  const app = getApp()
+  const text = $derived(app.messages.drills.stopwatch)
+  const groups = $derived(readingGroups(app.drills.runs))
+  /** The first write is where the time without service ends. */
+  const STAGES = MARKS.filter((mark) => mark !== 'written')
+
+  function nameOf({ run }: ReadingRow): string {
+    return isOfKind(run, 'drill')
+      ? inLanguage(run.report!.title, app.language.tag)
+      : `${text.faults[run.settings.fault]} · ${formatExactly(run.settings.nodeTimeoutMs)}`
+  }
+
+  const count = (timeMs: number | undefined): string => (timeMs === undefined ? '–' : formatCount(Math.round(timeMs)))
+</script>
+
+{#if groups.length > 0}
+  <FigureTable
+    label={app.messages.drills.run.earlier}
+    isHeaded
+    note={text.inMs}
+    words={[text.what, app.messages.drills.run.engine]}
+    numbers={[text.score, ...STAGES.map((mark) => text.marks[mark]), text.withoutService]}
+    testId="readings"
+  >
+    {#each groups as rows (rows[0]!.run.runId)}
+      <tbody>
+        {#each rows as row, index (row.run.runId)}
+          {@const { run } = row}
+          {@const score = isOfKind(run, 'drill') ? run.report : undefined}
+          {@const readings = row.readings.length === 0 ? [undefined] : row.readings}
+          <tr data-engine={run.settings.engine}>
+            {#if index === 0}<th scope="rowgroup" rowspan={rows.length}>{nameOf(row)}</th>{/if}
+            <td><RunLink {run} {shown} /></td>
+            <td class="number" class:bad={score !== undefined && score.metCount < score.checkCount}>
+              {score === undefined ? '' : `${score.metCount}/${score.checkCount}`}
+            </td>
+            {#each STAGES as mark (mark)}<td class="number">
+                {#each readings as reading, at (at)}<div>{count(reading?.marksMs[mark])}</div>{/each}
+              </td>{/each}
+            <td class="number">
+              {#each readings as reading, at (at)}<div><strong>{count(reading?.withoutServiceMs)}</strong></div>{/each}
+            </td>
+          </tr>
+        {/each}
+      </tbody>
+    {/each}
+  </FigureTable>
+{/if}
+
+<style>
+  th {
+    overflow-wrap: anywhere;
+    min-width: 130px;
+  }
+</style>

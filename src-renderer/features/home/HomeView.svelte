@@ -1,0 +1,150 @@
+<script lang="ts">
+  import Failure from '../../ui/Failure.svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import StartProgress from '../sandbox/StartProgress.svelte'
+  import { startTour } from '../learn/tour-actions.ts'
+  import ConnectionCard from './ConnectionCard.svelte'
+  import RestingCard from './RestingCard.svelte'
+
+  const app = getApp()
+  const text = $derived(app.messages.home)
+  const { connections, sandboxes } = app
+  const unopened = $derived(
+    sandboxes.list.filter(({ origin, connectionId }) => origin !== 'app' && connectionId === undefined),
+  )
+
+  // The panels belong to one connection.
+  $effect(() => {
+    app.layout.isSpread = true
+    return () => (app.layout.isSpread = false)
+  })
+</script>
+
+<div class="scroll" data-testid="home">
+  <div class="page">
+    <header>
+      <h2>{text.heading}</h2>
+      <button
+        type="button"
+        class="button"
+        data-testid="tour-start"
+        disabled={sandboxes.starting}
+        onclick={() => void startTour(app)}
+      >
+        <Icon name="flag" size={14} />{app.messages.tour.start}
+      </button>
+    </header>
+    {#if sandboxes.starting}<StartProgress progress={sandboxes.progress} />{/if}
+    {#if connections.list.length > 0}
+      <ul class="open">
+        {#each connections.list as connection (connection.connectionId)}<ConnectionCard {connection} />{/each}
+      </ul>
+    {:else if app.loaded && !sandboxes.starting}
+      <div class="none">
+        <p>{text.none}</p>
+        <button type="button" class="button primary" onclick={() => void app.startSandbox()}>
+          <Icon name="play" size={14} />{app.messages.start.button}
+        </button>
+        <button type="button" class="button" onclick={() => app.layout.openConnect()}>
+          <Icon name="plug" size={14} />{app.messages.rail.connect}
+        </button>
+      </div>
+      {#if sandboxes.failure !== undefined}<Failure failure={sandboxes.failure} testId="start-error" />{/if}
+    {/if}
+    {#if unopened.length + connections.resting.length > 0}
+      <section>
+        <h3 class="eyebrow">{text.notOpen}</h3>
+        <ul class="resting">
+          {#each connections.resting as { profileId, name, seeds, environment } (profileId)}
+            {@const address = displayAddress(seeds[0]!)}
+            <RestingCard
+              name={name ?? address}
+              note={address}
+              {environment}
+              action={text.open}
+              open={() => app.openSaved(profileId)}
+            />
+          {/each}
+          {#each unopened as { sandboxId, name, origin } (sandboxId)}
+            {#if origin === 'kept'}
+              <RestingCard
+                {name}
+                note={text.stoppedSandbox}
+                action={app.messages.start.submit}
+                open={() => app.startAgain(sandboxId)}
+              />
+            {:else}
+              <RestingCard
+                {name}
+                note={text.shellSandbox}
+                action={text.open}
+                open={() => app.connectSandbox(sandboxId)}
+              />
+            {/if}
+          {/each}
+        </ul>
+      </section>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .scroll {
+    position: relative;
+    height: 100%;
+    overflow: auto;
+  }
+
+  .page {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-4);
+    max-width: 1500px;
+    margin: auto;
+    padding: var(--space-4) var(--space-5) var(--space-5);
+  }
+
+  header,
+  .none {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+  }
+
+  h2 {
+    flex: 1;
+    font-size: var(--text-title);
+  }
+
+  ul {
+    display: grid;
+    gap: var(--space-4);
+  }
+
+  .open {
+    grid-template-columns: repeat(auto-fill, minmax(min(360px, 100%), 1fr));
+  }
+
+  .resting {
+    grid-template-columns: repeat(auto-fill, minmax(min(280px, 100%), 1fr));
+    gap: var(--space-2) var(--space-4);
+    margin-top: var(--space-2);
+  }
+
+  .none {
+    justify-content: center;
+    padding: var(--space-6);
+    border: 1px dashed var(--line-strong);
+    border-radius: var(--radius-large);
+  }
+
+  .none p {
+    width: 100%;
+    margin-bottom: var(--space-2);
+    color: var(--ink-soft);
+    text-align: center;
+  }
+</style>

@@ -1,0 +1,168 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import type { ConnectionInfo, KeyFilter } from '../../../src-main/contract/model.ts'
+  import EmptyState from '../../ui/EmptyState.svelte'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import { ALL_KEYS } from './keys.svelte.ts'
+  import { SCAN_SPEEDS } from '../../app/settings/settings.svelte.ts'
+  import NewKeyDialog from './values/NewKeyDialog.svelte'
+  import ValuePanel from './values/ValuePanel.svelte'
+  import FilterFields from './FilterFields.svelte'
+  import KeyList from './KeyList.svelte'
+  import WalkStrip from './WalkStrip.svelte'
+
+  const { connection }: { connection: ConnectionInfo } = $props()
+  const app = getApp()
+  const keys = app.keys
+  const text = $derived(app.messages.keys)
+  const { results, opened } = $derived(keys)
+  const searched = $derived(results?.filter ?? ALL_KEYS)
+  let typed = $derived<KeyFilter | undefined>(searched)
+  let form = $state<HTMLFormElement>()
+  let isMaking = $state(false)
+  /** What a new key's name begins with: the folder of the one that is open. */
+  const prefix = $derived(
+    opened === undefined || opened.startsWith('"') || !opened.includes(app.settings.separator)
+      ? ''
+      : opened.slice(0, opened.lastIndexOf(app.settings.separator) + app.settings.separator.length),
+  )
+
+  $effect(() => {
+    if (keys.needsScan && app.link === 'open' && app.topology !== undefined) untrack(() => keys.scanAgain())
+  })
+
+  function search(event: Event) {
+    event.preventDefault()
+    if (typed !== undefined) keys.search(typed)
+  }
+
+  function focusSearch(event: KeyboardEvent) {
+    if (
+      !(event.ctrlKey || event.metaKey) ||
+      event.key !== 'f' ||
+      document.querySelector('dialog[open], .xterm:focus-within') !== null
+    )
+      return
+    event.preventDefault()
+    form?.querySelector('input')?.select()
+  }
+
+  /** The user has made, renamed or deleted a key. */
+  function replace(removed: string | undefined, added: string | undefined) {
+    keys.opened = added
+    void results?.note({ ...(removed !== undefined && { removed }), ...(added !== undefined && { added }) })
+  }
+</script>
+
+<svelte:window onkeydown={focusSearch} />
+
+<div class="browse">
+  <form
+    role="search"
+    bind:this={form}
+    onsubmit={search}
+    onchange={(event) => event.target instanceof HTMLSelectElement && search(event)}
+  >
+    <FilterFields
+      filter={searched}
+      isCluster={connection.kind === 'cluster'}
+      testId="keys"
+      onchange={(filter) => (typed = filter)}
+    />
+    <button type="submit" class="button" data-testid="keys-search" disabled={typed === undefined}>{text.search}</button>
+  </form>
+  <div class="panes">
+    <div class="list">
+      {#if results !== undefined}
+        {#key results}<KeyList {connection} {results} onnew={() => (isMaking = true)} />{/key}
+      {/if}
+    </div>
+    <div class="value">
+      {#if opened === undefined}
+        <EmptyState icon="key" title={text.choose} hint={text.chooseHint} />
+      {:else}
+        {#key opened}
+          {@const name = untrack(() => opened)}
+          <ValuePanel
+            {connection}
+            {name}
+            onchanged={() => void results?.readFacts(true)}
+            onrenamed={(renamed) => replace(name, renamed)}
+            ongone={() => replace(name, undefined)}
+          />
+        {/key}
+      {/if}
+    </div>
+  </div>
+  {#if results?.view?.progress !== undefined}
+    <div class="foot">
+      <WalkStrip progress={results.view.progress} />
+      <select
+        class="input"
+        data-testid="keys-speed"
+        aria-label={text.speed}
+        title={text.speed}
+        bind:value={app.settings.scanSpeed}
+        onchange={() => results.load()}
+      >
+        {#each SCAN_SPEEDS as speed (speed)}<option value={speed}>{text.speeds[speed]}</option>{/each}
+      </select>
+    </div>
+  {/if}
+</div>
+{#if isMaking}
+  <NewKeyDialog
+    {connection}
+    {prefix}
+    oncreated={(name) => replace(undefined, name)}
+    onclose={() => (isMaking = false)}
+  />
+{/if}
+
+<style>
+  .browse,
+  .list {
+    display: flex;
+    flex-direction: column;
+    height: 100%;
+  }
+
+  form,
+  .foot {
+    display: flex;
+    flex: none;
+    align-items: start;
+    gap: var(--space-2);
+    padding: var(--space-2) var(--space-3);
+    background: var(--surface);
+  }
+
+  form .button {
+    min-height: 32px;
+  }
+
+  .panes {
+    display: grid;
+    flex: 1;
+    grid-template: minmax(0, 1fr) / clamp(300px, 42%, 460px) minmax(0, 1fr);
+    min-height: 0;
+    border-top: 1px solid var(--line);
+  }
+
+  .list {
+    border-right: 1px solid var(--line);
+    background: var(--surface);
+  }
+
+  .foot {
+    padding-block: 6px;
+    border-top: 1px solid var(--line);
+  }
+
+  .foot select {
+    width: auto;
+    min-height: 22px;
+    padding: 0 4px;
+    font-size: var(--text-small);
+  }
+</style>

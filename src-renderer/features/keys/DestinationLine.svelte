@@ -1,0 +1,60 @@
+<script lang="ts">
+  import type { Destination } from '../../../src-main/contract/model.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import type { Latest } from './values/open-key.svelte.ts'
+
+  const { destination, verb }: { destination: Latest<Destination>; verb: 'writes' | 'reads' } = $props()
+  const MOST_NAMED = 3
+  const app = getApp()
+  const text = $derived(app.messages.keys.destination)
+  const { value, failure } = $derived(destination)
+
+  function serversOf({ servers }: Destination): string {
+    const named = servers
+      .slice(0, MOST_NAMED)
+      .map((node) => (node.role === 'replica' ? text.replica(displayAddress(node)) : displayAddress(node)))
+      .join(', ')
+    if (servers.length < 2) return named || text.nobody
+    return text.shards(servers.length, servers.length > MOST_NAMED ? `${named}, …` : named)
+  }
+</script>
+
+<div class="destination" data-testid="destination-{verb}">
+  {#if failure !== undefined}
+    <p class="warn">{app.messages.told(failure.message)}</p>
+  {:else if value !== undefined}
+    <p>
+      {text[verb]}
+      <strong>{serversOf(value)}</strong>
+      {#if value.group !== undefined}· {text.group} <strong><bdi>{value.group}</bdi></strong>{/if}
+      · <strong>{text.database(value.db)}</strong>
+    </p>
+    {#if value.typedReplica !== undefined}<p class:warn={verb === 'writes'}>
+        {text.typedReplica[verb](value.typedReplica)}
+      </p>{/if}
+  {/if}
+</div>
+
+<style>
+  .destination {
+    flex: none;
+    min-height: calc(1lh + 12px);
+    padding: 6px var(--space-3);
+    border-radius: var(--radius);
+    background: var(--surface-sunken);
+    overflow-wrap: anywhere;
+  }
+
+  p {
+    margin: 0;
+  }
+
+  strong {
+    font-weight: 600;
+  }
+
+  .warn {
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,28 @@
+<script lang="ts">
+  import type { KeyFilter } from '../../../src-main/contract/model.ts'
+  import { formatExactly } from '../../../src-main/shared/format.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+
+  const { filter }: { filter: KeyFilter } = $props()
+  const app = getApp()
+  const text = $derived(app.messages.keys.filter)
+  const conditions = $derived.by(() => {
+    const { type, expiry, slots } = filter
+    const expires = typeof expiry === 'number' ? text.within(formatExactly(expiry * 1000)) : expiry && text[expiry]
+    return [type && text.ofType(type), slots && text.inSlots(...slots), expires]
+      .filter((words) => words !== undefined)
+      .map((words) => ` ${words}`)
+      .join('')
+  })
+</script>
+
+<span>
+  {#if filter.pattern === ''}{text.allKeys}{:else}{text.matching}
+    <code><bdi>{filter.pattern}</bdi></code>{/if}{conditions}
+</span>
+
+<style>
+  code {
+    overflow-wrap: anywhere;
+  }
+</style>

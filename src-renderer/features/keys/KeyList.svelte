@@ -1,0 +1,193 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
+  import EmptyState from '../../ui/EmptyState.svelte'
+  import Failure from '../../ui/Failure.svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import { below } from '../../ui/opens-menu.ts'
+  import { formatCount } from '../../../src-main/shared/format.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import type { KeyResults } from './key-results.svelte.ts'
+  import { ARRANGEMENTS } from './keys.svelte.ts'
+  import ExactName from './ExactName.svelte'
+  import { jobEntries } from './key-menu.ts'
+  import KeyRows from './KeyRows.svelte'
+  import OtherDatabases from './OtherDatabases.svelte'
+
+  const { connection, results, onnew }: { connection: ConnectionInfo; results: KeyResults; onnew: () => void } =
+    $props()
+  const TICK_MS = 100
+  const TICKS_A_LOAD = 3
+  /** Keys expire and slots move while the list stands still. */
+  const TICKS_A_REFRESH = 30
+  const app = getApp()
+  const keys = app.keys
+  const text = $derived(app.messages.keys)
+  const { view, filter } = $derived(results)
+  const isFiltered = $derived(filter.pattern !== '' || (filter.type ?? filter.expiry ?? filter.slots) !== undefined)
+  const isPartial = $derived(view?.progress?.isComplete === false)
+  const count = $derived(
+    view && (view.state === 'ended' && isPartial ? text.atLeast : text.counts[view.state])(formatCount(view.keyCount)),
+  )
+
+  $effect(() => {
+    const { separator } = keys
+    untrack(() => void results.arrange(separator))
+  })
+
+  $effect(() => {
+    let ticks = 0
+    const timer = setInterval(() => {
+      if (document.hidden || results.failure !== undefined) return
+      const isDue = ++ticks % TICKS_A_REFRESH === 0
+      const isGrowing = results.view?.state === 'scanning' || results.busyCount > 0
+      if (isDue || (isGrowing && ticks % TICKS_A_LOAD === 0)) void results.load()
+      void results.readFacts(isDue)
+    }, TICK_MS)
+    return () => clearInterval(timer)
+  })
+
+  function searchInside() {
+    const isQuoted = /^".*"$/.test(filter.pattern)
+    keys.search({ pattern: isQuoted ? `"*${filter.pattern.slice(1, -1)}*"` : `*${filter.pattern}*` })
+  }
+</script>
+
+<div class="head">
+  <strong class="truncate" data-testid="keys-count" data-state={view?.state}>{count ?? ''}</strong>
+  <div class="segmented" role="group" aria-label={text.arrangement}>
+    {#each ARRANGEMENTS as each (each)}
+      <button
+        type="button"
+        data-testid="keys-{each}"
+        aria-pressed={keys.arrangement === each}
+        onclick={() => keys.arrange(each)}
+      >
+        {text[each]}
+      </button>
+    {/each}
+  </div>
+  {#if view?.state === 'scanning'}
+    <button
+      type="button"
+      class="icon-button"
+      data-testid="keys-pause"
+      aria-label={text.pause}
+      title={text.pause}
+      onclick={() => results.pause(true)}
+    >
+      <Icon name="pause" />
+    </button>
+  {:else}
+    <button
+      type="button"
+      class="icon-button"
+      data-testid="keys-refresh"
+      aria-label={text.refresh}
+      title={text.refresh}
+      onclick={() => keys.scanAgain()}
+    >
+      <Icon name="restart" />
+    </button>
+  {/if}
+  <button
+    type="button"
+    class="icon-button"
+    data-testid="keys-new"
+    aria-label={text.newKey}
+    title={connection.readOnly ? text.readOnly : text.newKey}
+    disabled={connection.readOnly}
+    onclick={onnew}
+  >
+    <Icon name="plus" />
+  </button>
+  <button
+    type="button"
+    class="icon-button"
+    data-testid="keys-bulk"
+    aria-haspopup="menu"
+    aria-label={text.bulk}
+    title={text.bulk}
+    onclick={({ currentTarget }) =>
+      app.menu.open({
+        label: text.bulk,
+        entries: jobEntries(app, connection, filter),
+        at: below(currentTarget),
+        opener: currentTarget,
+      })}
+  >
+    <Icon name="more" />
+  </button>
+</div>
+{#if view?.state === 'paused'}
+  <p class="note">
+    {text.paused}<button type="button" class="button" data-testid="keys-resume" onclick={() => results.pause(false)}>
+      {text.loadAll}
+    </button>
+  </p>
+{:else if view?.state === 'full'}
+  <p class="note">{text.full}</p>
+{/if}
+<ExactName {results} />
+<div class="body">
+  {#if results.failure !== undefined}
+    <div class="failure"><Failure failure={results.failure} /></div>
+  {:else if view !== undefined && view.keyCount > 0}
+    <KeyRows {connection} {results} />
+  {:else if view?.state === 'ended' && view.progress === undefined}
+    <EmptyState icon="search" title={text.noSuchName}>
+      <button type="button" class="button" data-testid="keys-search-inside" onclick={searchInside}>
+        {text.searchInside}
+      </button>
+    </EmptyState>
+  {:else if view?.state === 'ended' && !isPartial}
+    {#if isFiltered}<EmptyState icon="search" title={text.noMatch} />{:else}<EmptyState
+        icon="key"
+        title={text.none}
+        hint={text.noneHint}
+      >
+        <OtherDatabases address={results.address} words="elsewhere" />
+      </EmptyState>{/if}
+  {:else if view !== undefined}
+    <EmptyState icon="search" title={text.noneYet} />
+  {/if}
+</div>
+
+<style>
+  .head,
+  .note {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 2px;
+    padding: 6px var(--space-2) 6px var(--space-3);
+    border-bottom: 1px solid var(--line);
+  }
+
+  strong {
+    flex: 1;
+    font-weight: 600;
+    font-variant-numeric: tabular-nums;
+  }
+
+  .icon-button:disabled {
+    cursor: default;
+    opacity: 0.5;
+  }
+
+  .note {
+    justify-content: space-between;
+    gap: var(--space-2);
+    background: var(--warn-soft);
+    font-size: var(--text-small);
+  }
+
+  .body {
+    flex: 1;
+    min-height: 0;
+  }
+
+  .failure {
+    padding: var(--space-3);
+  }
+</style>

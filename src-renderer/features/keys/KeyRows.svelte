@@ -1,0 +1,188 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
+  import { opensMenu } from '../../ui/opens-menu.ts'
+  import type { Point } from '../../ui/geometry.ts'
+  import { hiddenAbovePx, scrollHeightPx, scrollTopShowing } from '../../ui/long-scroll.ts'
+  import { visibleRows } from '../../ui/row-window.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import type { KeyResults } from './key-results.svelte.ts'
+  import { rowEntries } from './key-menu.ts'
+  import KeyLine from './KeyLine.svelte'
+
+  const { connection, results }: { connection: ConnectionInfo; results: KeyResults } = $props()
+  const ROW_HEIGHT_PX = 28
+  const app = getApp()
+  const id = $props.id()
+
+  let scroller = $state<HTMLElement>()
+  let scrollTopPx = $state(untrack(() => results.scrollTopPx))
+  let viewHeightPx = $state(0)
+  /** The row that the keyboard is at. */
+  let active = $state(0)
+  const list = $derived({ rowCount: results.view?.rowCount ?? 0, rowHeightPx: ROW_HEIGHT_PX, viewHeightPx })
+  const abovePx = $derived(hiddenAbovePx(list, scrollTopPx))
+  const inSight = $derived(visibleRows(list.rowCount, ROW_HEIGHT_PX, abovePx, viewHeightPx, 0))
+
+  $effect(() => {
+    const { first, end } = inSight
+    untrack(() => results.lookAt({ first, end }))
+  })
+  $effect(() => {
+    scroller?.scrollTo({ top: untrack(() => scrollTopPx) })
+  })
+
+  function choose(index: number) {
+    const row = results.rowAt(index)
+    active = index
+    if (row === undefined) return
+    if (row.name === undefined) app.notices.fail({ code: 'REFUSED', message: app.messages.keys.tooLong })
+    else if (row.kind === 'folder') void results.fold(row.name, !row.isOpen)
+    else app.keys.opened = row.name
+  }
+
+  function moveTo(index: number) {
+    active = Math.max(0, Math.min(index, list.rowCount - 1))
+    scroller?.scrollTo({ top: scrollTopShowing(list, scrollTopPx, active) })
+  }
+
+  function moveToParent(depth: number) {
+    let index = active
+    while ((results.rowAt(index)?.depth ?? -1) >= depth) index--
+    if (results.rowAt(index) !== undefined) moveTo(index)
+  }
+
+  function onkeydown(event: KeyboardEvent) {
+    const row = results.rowAt(active)
+    const pageRows = Math.max(1, Math.floor(viewHeightPx / ROW_HEIGHT_PX) - 1)
+    const steps: Record<string, number> = {
+      ArrowDown: 1,
+      ArrowUp: -1,
+      PageDown: pageRows,
+      PageUp: -pageRows,
+      Home: -Infinity,
+      End: Infinity,
+    }
+    const isOpen = row?.kind === 'folder' ? row.isOpen : undefined
+    if (event.key in steps) moveTo(active + steps[event.key]!)
+    else if (
+      event.key === 'Enter' ||
+      event.key === ' ' ||
+      (event.key === 'ArrowRight' && isOpen === false) ||
+      (event.key === 'ArrowLeft' && isOpen === true)
+    )
+      choose(active)
+    else if (event.key === 'ArrowRight' && isOpen === true) moveTo(active + 1)
+    else if (event.key === 'ArrowLeft' && row !== undefined) moveToParent(row.depth)
+    else return
+    event.preventDefault()
+  }
+
+  function indexAt({ target }: Event): number | undefined {
+    const index = target instanceof Element ? target.closest<HTMLElement>('[data-index]')?.dataset['index'] : undefined
+    return index === undefined ? undefined : Number(index)
+  }
+
+  function onclick(event: MouseEvent) {
+    const index = indexAt(event)
+    if (index !== undefined) choose(index)
+  }
+
+  function openMenu(at: Point, opener: Element, event: Event) {
+    active = indexAt(event) ?? active
+    const row = results.rowAt(active)
+    const { left, bottom } = document.getElementById(`${id}-${active}`)?.getBoundingClientRect() ?? {
+      left: at.x,
+      bottom: at.y,
+    }
+    if (row !== undefined)
+      app.menu.open({
+        label: row.label,
+        entries: rowEntries(app, connection, results.filter, row),
+        at: event instanceof KeyboardEvent ? { x: left, y: bottom } : at,
+        opener,
+      })
+  }
+</script>
+
+<div
+  class="scroller"
+  role="tree"
+  tabindex="0"
+  data-testid="key-rows"
+  aria-label={app.messages.keys.list}
+  aria-busy={results.busyCount > 0}
+  aria-activedescendant={active >= inSight.first && active < inSight.end ? `${id}-${active}` : undefined}
+  bind:this={scroller}
+  bind:clientHeight={viewHeightPx}
+  onscroll={({ currentTarget }) => (results.scrollTopPx = scrollTopPx = currentTarget.scrollTop)}
+  {onkeydown}
+  {onclick}
+  {@attach opensMenu(openMenu)}
+>
+  <div class="content" style:height="{scrollHeightPx(list)}px">
+    <div class="rows" style:translate="0 {scrollTopPx - abovePx + inSight.first * ROW_HEIGHT_PX}px">
+      {#each Array.from({ length: inSight.end - inSight.first }, (_, at) => inSight.first + at) as index (index)}
+        {@const row = results.rowAt(index)}
+        <div
+          class="row"
+          class:active={index === active}
+          id="{id}-{index}"
+          role="treeitem"
+          data-index={index}
+          data-testid={row && `${row.kind}-row`}
+          aria-level={(row?.depth ?? 0) + 1}
+          aria-expanded={row?.kind === 'folder' ? row.isOpen : undefined}
+          aria-selected={row?.kind === 'key' && row.name !== undefined && row.name === app.keys.opened}
+          style:height="{ROW_HEIGHT_PX}px"
+        >
+          {#if row === undefined}…{:else}<KeyLine
+              {row}
+              facts={row.kind === 'key' && row.name !== undefined ? results.facts[row.name] : undefined}
+            />{/if}
+        </div>
+      {/each}
+    </div>
+  </div>
+</div>
+
+<style>
+  .scroller {
+    height: 100%;
+    overflow: hidden auto;
+    outline: 0;
+    overflow-anchor: none;
+    contain: strict;
+  }
+
+  .scroller[aria-busy='true'],
+  .scroller[aria-busy='true'] .row {
+    cursor: progress;
+  }
+
+  .content {
+    overflow: clip;
+  }
+
+  .row {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    padding: 0 var(--space-3) 0 var(--space-2);
+    cursor: pointer;
+    contain: strict;
+  }
+
+  .row:hover {
+    background: var(--surface-hover);
+  }
+
+  .row[aria-selected='true'] {
+    background: var(--accent-soft);
+  }
+
+  .scroller:focus-visible .active {
+    outline: 2px solid var(--focus);
+    outline-offset: -2px;
+  }
+</style>

@@ -1,0 +1,49 @@
+<script lang="ts">
+  import type { BulkOrder } from '../../../../src-main/contract/bulk.ts'
+  import { formatClock, formatCount } from '../../../../src-main/shared/format.ts'
+  import { getApp } from '../../../app/app-state.svelte.ts'
+
+  const {
+    proposed,
+    onchange,
+  }: { proposed: Extract<BulkOrder, { kind: 'import' }>; onchange: (order: BulkOrder | undefined) => void } = $props()
+  const app = getApp()
+  const text = $derived(app.messages.bulk)
+  const id = $props.id()
+  const file = $derived(app.bulk.preview?.file)
+
+  let restartsExpiries = $derived(proposed.restartsExpiries === true)
+
+  $effect(() => {
+    onchange({ ...proposed, restartsExpiries })
+  })
+</script>
+
+{#if file !== undefined && file.refusal === undefined && file.expiringCount > 0}
+  <fieldset aria-label={text.expiries} data-testid="bulk-expiries">
+    {#if file.columns !== undefined}
+      <p>{text.ttlsFromNow(formatCount(file.expiringCount))}</p>
+    {:else}
+      <label class="check">
+        <input type="radio" name={id} value={false} bind:group={restartsExpiries} /><span>
+          <strong>{text.keepExpiries}</strong><br />{text.expired(formatCount(file.expiredCount))}
+        </span>
+      </label>
+      {#if file.madeAtMs !== undefined}
+        {@const madeAt = `${new Date(file.madeAtMs).toLocaleDateString('sv')} ${formatClock(file.madeAtMs).slice(0, 5)}`}
+        <label class="check">
+          <input type="radio" name={id} value={true} data-testid="bulk-restart" bind:group={restartsExpiries} /><span>
+            <strong>{text.restartExpiries}</strong><br />{text.restartHint(madeAt)}
+          </span>
+        </label>
+      {/if}
+    {/if}
+  </fieldset>
+{/if}
+
+<style>
+  p {
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+  }
+</style>

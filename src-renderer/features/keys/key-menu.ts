@@ -1,0 +1,55 @@
+import type { FolderRow, KeyRow } from '../../../src-main/contract/keys.ts'
+import type { ConnectionInfo, KeyFilter } from '../../../src-main/contract/model.ts'
+import type { App } from '../../app/app-state.svelte.ts'
+import type { MenuEntry } from '../../ui/menu-state.svelte.ts'
+
+const JOBS = [
+  { kind: 'export', icon: 'disk', writes: false },
+  { kind: 'copy', icon: 'copy', writes: false },
+  { kind: 'expire', icon: 'hourglass', writes: true },
+  { kind: 'delete', icon: 'trash', writes: true },
+] as const
+
+/** Bulk work on the keys of a filter. */
+export function jobEntries(
+  app: App,
+  { connectionId, readOnly }: ConnectionInfo,
+  filter: KeyFilter,
+  whyNot?: string,
+): MenuEntry[] {
+  const text = app.messages.keys
+  return JOBS.map(({ kind, icon, writes }) => ({
+    id: `keys-${kind}`,
+    label: text.jobs[kind],
+    icon,
+    isApart: kind === 'delete',
+    whyNot: whyNot ?? (writes && readOnly ? text.readOnly : undefined),
+    run: () => app.bulk.propose(kind, connectionId, filter),
+  }))
+}
+
+export function rowEntries(
+  app: App,
+  connection: ConnectionInfo,
+  searched: KeyFilter,
+  row: KeyRow | FolderRow,
+): MenuEntry[] {
+  const text = app.messages.keys
+  const { name } = row
+  if (name === undefined) return []
+  const copy: MenuEntry = {
+    id: 'keys-copy-name',
+    label: text.copyName,
+    icon: 'copy',
+    run: () => void navigator.clipboard.writeText(name),
+  }
+  if (row.kind === 'key' || row.pattern === undefined) return [copy]
+  const filter = { ...searched, pattern: row.pattern }
+  // A filter has one pattern, so the folder's would replace the search's and might match more than the list shows.
+  const whyNot = ['', '*', row.pattern].includes(searched.pattern) ? undefined : text.notWithPattern
+  return [
+    copy,
+    { id: 'keys-only-folder', label: text.onlyFolder, icon: 'search', run: () => app.keys.search(filter) },
+    ...jobEntries(app, connection, filter, whyNot),
+  ]
+}

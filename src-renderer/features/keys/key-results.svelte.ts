@@ -1,0 +1,148 @@
+import type { Result } from '../../../src-main/contract/errors.ts'
+import type { FolderRow, KeyFacts, KeyListView, KeyRow } from '../../../src-main/contract/keys.ts'
+import type { KeyFilter } from '../../../src-main/contract/model.ts'
+import type { RowWindow } from '../../ui/row-window.ts'
+import type { KeyspaceAddress } from '../connect/connections.svelte.ts'
+import type { Surroundings } from '../../app/surroundings.ts'
+
+/** Rows above and below those in sight, so that scrolling a little shows no gap. */
+const SPARE_ROWS = 50
+const MOST_ROWS = 300
+
+interface Search {
+  readonly address: KeyspaceAddress
+  readonly filter: KeyFilter
+  readonly separator: string | undefined
+}
+
+/** The page's end of one search: the rows near those in sight, and the facts of their keys. */
+export class KeyResults {
+  readonly address: KeyspaceAddress
+  readonly filter: KeyFilter
+  view = $state.raw<KeyListView | undefined>(undefined)
+  facts = $state.raw<Readonly<Record<string, KeyFacts>>>(byName([]))
+  failure = $state.raw<Extract<Result<unknown>, { ok: false }> | undefined>(undefined)
+  /** Folders are being opened or arranged. */
+  busyCount = $state(0)
+  /** Where the list was when the user left it. */
+  scrollTopPx = 0
+  readonly #around: Surroundings
+  readonly #searchId: Promise<string | undefined>
+  readonly #onFoundByName: (name: string) => void
+  #inSight: RowWindow = { first: 0, end: 0 }
+  #isLoading = false
+  #isLoadDue = false
+  #isReadingFacts = false
+
+  constructor(around: Surroundings, { address, filter, separator }: Search, onFoundByName: (name: string) => void) {
+    this.#around = around
+    this.#onFoundByName = onFoundByName
+    this.address = address
+    this.filter = filter
+    this.#searchId = around.bridge
+      .call('keys.search', { ...address, filter, separator, speed: around.settings.scanSpeed })
+      .then((result) => this.#valueOf(result)?.searchId)
+    void this.load()
+  }
+
+  /** Undefined while it is on its way. */
+  rowAt(index: number): KeyRow | FolderRow | undefined {
+    return this.view?.rows[index - this.view.first]
+  }
+
+  lookAt(inSight: RowWindow): void {
+    this.#inSight = inSight
+    const { first = 0, rows = [], rowCount = 0 } = this.view ?? {}
+    const [from, to] = [Math.max(0, inSight.first - SPARE_ROWS / 2), Math.min(rowCount, inSight.end + SPARE_ROWS / 2)]
+    if (from < first || to > first + rows.length) void this.load()
+  }
+
+  /** One call is under way at a time, so fast scrolling asks only for where it has got to. */
+  async load(): Promise<void> {
+    this.#isLoadDue = true
+    if (this.#isLoading) return
+    this.#isLoading = true
+    const searchId = await this.#searchId
+    while (this.#isLoadDue && searchId !== undefined) {
+      this.#isLoadDue = false
+      const first = Math.max(0, this.#inSight.first - SPARE_ROWS)
+      const count = Math.min(MOST_ROWS, this.#inSight.end + SPARE_ROWS - first)
+      const view = this.#valueOf(
+        await this.#around.bridge.call('keys.rows', { searchId, first, count, speed: this.#around.settings.scanSpeed }),
+      )
+      if (view !== undefined) this.#take(view)
+    }
+    this.#isLoading = false
+  }
+
+  #take(view: KeyListView): void {
+    const hasJustEnded = view.state === 'ended' && this.view?.state !== 'ended'
+    this.view = view
+    if (hasJustEnded && view.progress === undefined && view.keyCount === 1)
+      this.#onFoundByName(view.rows.find(({ kind }) => kind === 'key')?.name ?? this.filter.pattern)
+  }
+
+  /** The names of the keys in sight. */
+  get #namesInSight(): string[] {
+    const { first, end } = this.#inSight
+    const rows = Array.from({ length: Math.min(end - first, MOST_ROWS) }, (_, at) => this.rowAt(first + at))
+    return rows.flatMap((row) => (row?.kind === 'key' && row.name !== undefined ? [row.name] : []))
+  }
+
+  /** @param areAllDue false asks only if a key in sight has no facts yet */
+  async readFacts(areAllDue: boolean): Promise<void> {
+    const names = this.#namesInSight
+    if (this.#isReadingFacts || !names.some((name) => areAllDue || this.facts[name] === undefined)) return
+    this.#isReadingFacts = true
+    const result = await this.#around.bridge.call('keys.facts', { ...this.address, names })
+    this.facts = byName(
+      result.ok
+        ? result.value
+        : names.map((name) => ({
+            name,
+            type: undefined,
+            ttlMs: undefined,
+            sizeBytes: undefined,
+            failure: result.message,
+          })),
+    )
+    this.#isReadingFacts = false
+  }
+
+  pause(isPaused: boolean): Promise<void> {
+    return this.#change((searchId) => this.#around.bridge.call('keys.pause', { searchId, isPaused }))
+  }
+
+  arrange(separator: string | undefined): Promise<void> {
+    return this.#change((searchId) => this.#around.bridge.call('keys.arrange', { searchId, separator }))
+  }
+
+  fold(folder: string, isOpen: boolean): Promise<void> {
+    return this.#change((searchId) => this.#around.bridge.call('keys.fold', { searchId, folder, isOpen }))
+  }
+
+  note(change: { readonly added?: string; readonly removed?: string }): Promise<void> {
+    return this.#change((searchId) => this.#around.bridge.call('keys.note', { searchId, ...change }))
+  }
+
+  async #change(call: (searchId: string) => Promise<Result<null>>): Promise<void> {
+    const searchId = await this.#searchId
+    if (searchId === undefined) return
+    this.busyCount++
+    this.#valueOf(await call(searchId))
+    this.busyCount--
+    await this.load()
+  }
+
+  #valueOf<T>(result: Result<T>): T | undefined {
+    this.failure = result.ok ? undefined : result
+    return result.ok ? result.value : undefined
+  }
+}
+
+/** Without a prototype, since a key may be called `constructor`. */
+function byName(facts: readonly KeyFacts[]): Record<string, KeyFacts> {
+  const all: Record<string, KeyFacts> = Object.create(null)
+  for (const each of facts) all[each.name] = each
+  return all
+}

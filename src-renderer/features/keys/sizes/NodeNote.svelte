@@ -1,0 +1,54 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import type { ShardSizes } from '../../../../src-main/contract/sizes.ts'
+  import NodeTag from '../../../ui/NodeTag.svelte'
+  import { getApp } from '../../../app/app-state.svelte.ts'
+
+  const {
+    lead,
+    shards,
+    testId,
+    children,
+  }: { lead: string; shards: readonly ShardSizes[]; testId: string; children?: Snippet } = $props()
+  const MOST_NAMED = 8
+  const app = getApp()
+</script>
+
+<!-- Says which nodes a table lacks, each with its eviction policy. -->
+{#if shards.length > 0}
+  <div data-testid={testId}>
+    <p>{lead}</p>
+    <ul>
+      {#each shards.slice(0, MOST_NAMED) as { node, limits }, at (at)}<li>
+          <NodeTag {node} /> <code>{limits?.policy ?? ''}</code>
+        </li>{/each}
+      {#if shards.length > MOST_NAMED}<li>{app.messages.sizes.moreNodes(shards.length - MOST_NAMED)}</li>{/if}
+    </ul>
+    {@render children?.()}
+  </div>
+{/if}
+
+<style>
+  div {
+    display: grid;
+    justify-items: start;
+    gap: var(--space-2);
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius);
+    background: var(--surface-sunken);
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+  }
+
+  ul,
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-4);
+  }
+
+  li {
+    gap: var(--space-2);
+  }
+</style>

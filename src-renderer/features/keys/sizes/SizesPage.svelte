@@ -1,0 +1,90 @@
+<script lang="ts">
+  import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
+  import { getApp } from '../../../app/app-state.svelte.ts'
+  import KeyTable from './KeyTable.svelte'
+  import NodeNote from './NodeNote.svelte'
+  import SkewTables from './SkewTables.svelte'
+  import SurveyFrame from './SurveyFrame.svelte'
+
+  const { connection }: { connection: ConnectionInfo } = $props()
+  const app = getApp()
+  const text = $derived(app.messages.sizes)
+  const { connectionId } = $derived(connection)
+  const isCluster = $derived(connection.kind === 'cluster')
+  const types = $derived([...new Set(app.sizes.report?.longest.map(({ type }) => type))].sort())
+  let chosenType = $state('')
+  const type = $derived(types.includes(chosenType) ? chosenType : '')
+
+  function showMonitor() {
+    app.figures.page = 'monitor'
+    app.layout.view = 'figures'
+  }
+</script>
+
+<SurveyFrame {connection}>
+  {#snippet children(report)}
+    {@const uncounted = report.shards.filter(({ limits }) => limits?.countsUses === false)}
+    {@const emptyText = report.keyCount === 0 ? text.nothing : undefined}
+    <div class="cards">
+      <KeyTable {connectionId} table="biggest" keys={report.biggest} {isCluster} {emptyText} />
+      <KeyTable
+        {connectionId}
+        table="longest"
+        keys={report.longest.filter((key) => type === '' || key.type === type)}
+        {isCluster}
+        {emptyText}
+      >
+        {#snippet tools()}
+          <select
+            class="input"
+            data-testid="sizes-longest-type"
+            aria-label={text.columns.type}
+            bind:value={() => type, (value) => (chosenType = value)}
+          >
+            <option value="">{text.allTypes}</option>
+            {#each types as each (each)}<option value={each}>{each}</option>{/each}
+          </select>
+        {/snippet}
+        {#snippet notes()}
+          <NodeNote
+            lead={text.noLengths}
+            shards={report.shards.filter(({ limits }) => limits?.skipsLengths)}
+            testId="sizes-no-lengths"
+          />
+        {/snippet}
+      </KeyTable>
+      <KeyTable {connectionId} table="hottest" keys={report.hottest} {isCluster} {emptyText}>
+        {#snippet notes()}
+          <NodeNote lead={text.noCounters} shards={uncounted} testId="sizes-no-counters">
+            <button type="button" class="button" data-testid="sizes-to-monitor" onclick={showMonitor}>
+              {text.toMonitor}
+            </button>
+          </NodeNote>
+        {/snippet}
+      </KeyTable>
+      {#if isCluster}<SkewTables {connectionId} {report} />{/if}
+    </div>
+  {/snippet}
+</SurveyFrame>
+
+<style>
+  .cards {
+    --table-height: 256px;
+
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 540px), 1fr));
+    gap: var(--space-3);
+  }
+
+  .cards > :global(:last-child:nth-child(odd)) {
+    grid-column: 1 / -1;
+  }
+
+  select {
+    width: auto;
+    max-width: 160px;
+    min-height: 26px;
+    padding-block: 0;
+    font-size: var(--text-small);
+  }
+</style>

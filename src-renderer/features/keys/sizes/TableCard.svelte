@@ -1,0 +1,134 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import Icon from '../../../ui/Icon.svelte'
+  import WithTerms from '../../../ui/WithTerms.svelte'
+  import { getApp } from '../../../app/app-state.svelte.ts'
+
+  interface Props {
+    heading: string
+    hint?: string | undefined
+    testId: string
+    /** A cell of the class `name` takes the width that is left, and one of the class `number` stands at the right. */
+    columns: readonly (readonly [label: string, kind?: 'name' | 'number'])[]
+    isEmpty: boolean
+    /** What to say instead of an empty table. */
+    emptyText?: string | undefined
+    onsave: () => void
+    tools?: Snippet
+    notes?: Snippet
+    /** The rows. */
+    children: Snippet
+  }
+  const { heading, hint, testId, columns, isEmpty, emptyText, onsave, tools, notes, children }: Props = $props()
+  const app = getApp()
+  const id = $props.id()
+</script>
+
+<section data-testid={testId} aria-labelledby={id}>
+  <div class="top">
+    <h3 {id}>{heading}</h3>
+    {@render tools?.()}
+    <button
+      type="button"
+      class="icon-button"
+      data-testid="{testId}-save"
+      aria-label={app.messages.sizes.save(heading)}
+      disabled={isEmpty}
+      onclick={onsave}
+    >
+      <Icon name="disk" />CSV
+    </button>
+  </div>
+  {#if hint}<p><WithTerms text={hint} /></p>{/if}
+  {@render notes?.()}
+  {#if !isEmpty}
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <div class="rows" role="group" aria-labelledby={id} tabindex="0">
+      <table>
+        <thead>
+          <tr>
+            {#each columns as [label, kind], at (at)}<th scope="col" class={kind}>{label}</th>{/each}
+          </tr>
+        </thead>
+        <tbody>{@render children()}</tbody>
+      </table>
+    </div>
+  {:else if emptyText}
+    <p>{emptyText}</p>
+  {/if}
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    gap: var(--space-1);
+    min-width: 0;
+    padding: var(--space-2) var(--space-3) var(--space-3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--surface-raised);
+  }
+
+  .top {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+  }
+
+  h3 {
+    flex: 1;
+    font-size: var(--text-body);
+  }
+
+  .icon-button:disabled {
+    cursor: default;
+    opacity: 0.5;
+  }
+
+  p {
+    color: var(--ink-faint);
+    font-size: var(--text-small);
+  }
+
+  .rows {
+    max-height: var(--table-height, 300px);
+    overflow: auto;
+  }
+
+  table {
+    width: 100%;
+    border-spacing: 0;
+    font-size: var(--text-small);
+  }
+
+  th {
+    position: sticky;
+    z-index: 1;
+    top: 0;
+    background: var(--surface-raised);
+    color: var(--ink-faint);
+    font-weight: 500;
+    text-align: left;
+  }
+
+  th,
+  table :global(td) {
+    height: 27px;
+    padding: 0 6px;
+    border-bottom: 1px solid var(--line);
+    white-space: nowrap;
+  }
+
+  table :global(.number) {
+    text-align: right;
+  }
+
+  table :global(.name) {
+    width: 100%;
+    min-width: 90px;
+    max-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+</style>

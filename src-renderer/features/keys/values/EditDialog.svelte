@@ -1,0 +1,78 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import Dialog from '../../../ui/Dialog.svelte'
+  import { getApp } from '../../../app/app-state.svelte.ts'
+  import type { EditResult } from './values.svelte.ts'
+  import WritesTo from '../WritesTo.svelte'
+
+  interface Props {
+    title: string
+    lead?: string
+    /** The only key that changes, if that is known. */
+    key?: string
+    /** The label of the confirming button. */
+    action: string
+    isGrave?: boolean
+    isReady?: boolean
+    run: () => Promise<EditResult>
+    onclose: () => void
+    children: Snippet
+  }
+  const { title, lead, key, action, isGrave = false, isReady = true, run, onclose, children }: Props = $props()
+  const app = getApp()
+  let result = $state.raw<EditResult>()
+  let isBusy = $state(false)
+  const problem = $derived(app.values.problemOf(result))
+  let form = $state<HTMLFormElement>()
+
+  async function submit(event: SubmitEvent) {
+    event.preventDefault()
+    isBusy = true
+    const answer = await run()
+    isBusy = false
+    result = answer
+    if (answer.outcome === 'done') onclose()
+    // The dialog goes when its key does, and the user may have closed it.
+    else if (!form?.isConnected) app.notices.fail({ code: 'REFUSED', message: app.values.problemOf(answer)! })
+  }
+</script>
+
+<!-- It stays open, with what was typed, until the edit is done. -->
+<Dialog {title} {lead} {onclose} testId="value-dialog">
+  <form class="form-stack" onsubmit={submit} bind:this={form}>
+    {@render children()}
+    <WritesTo {key} />
+    {#if problem}<p class="problem" role="alert" data-testid="value-dialog-problem">{problem}</p>{/if}
+    <footer>
+      <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
+      <button
+        type="submit"
+        class="button primary"
+        class:grave={isGrave}
+        disabled={isBusy || !isReady}
+        data-testid="value-dialog-submit"
+      >
+        {action}
+      </button>
+    </footer>
+  </form>
+</Dialog>
+
+<style>
+  footer {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--space-2);
+  }
+
+  .problem {
+    overflow-wrap: anywhere;
+  }
+
+  .grave,
+  .grave:hover:not(:disabled) {
+    border-color: var(--bad);
+    background: var(--bad);
+    color: var(--surface-raised);
+  }
+</style>

@@ -1,0 +1,49 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { TIME_UNITS_MS } from './member-form.ts'
+  import { getApp } from '../../../app/app-state.svelte.ts'
+
+  interface Props {
+    /** Without a time, it never expires. The field shows it rounded. */
+    ttlMs: number | undefined
+    oninput?: () => void
+  }
+  // eslint-disable-next-line prefer-const -- a prop that is bound needs `let`, and all props stand in one declaration
+  let { ttlMs = $bindable(), oninput }: Props = $props()
+  const app = getApp()
+  const words = $derived(app.messages.values)
+  const UNITS = ['never', 's', 'min', 'h', 'd'] as const
+  const LONGEST_MS = 100 * 365 * TIME_UNITS_MS.d
+  const firstMs = untrack(() => ttlMs)
+  const firstUnit =
+    firstMs === undefined
+      ? 'never'
+      : ((['d', 'h', 'min'] as const).find((each) => firstMs >= 10 * TIME_UNITS_MS[each]) ?? 's')
+  let unit = $state<(typeof UNITS)[number]>(firstUnit)
+  let count = $state(
+    firstMs === undefined || firstUnit === 'never' ? 60 : Math.max(1, Math.round(firstMs / TIME_UNITS_MS[firstUnit])),
+  )
+
+  $effect(() => {
+    ttlMs = unit === 'never' ? undefined : count * TIME_UNITS_MS[unit]
+  })
+</script>
+
+<div class="field" role="group" aria-label={words.expiresAfter} {oninput}>
+  <span>{words.expiresAfter}</span>
+  <div class="form-row">
+    {#if unit !== 'never'}<input
+        class="input"
+        name="count"
+        type="number"
+        min="1"
+        max={LONGEST_MS / TIME_UNITS_MS[unit]}
+        required
+        aria-label={words.expiresAfter}
+        bind:value={count}
+      />{/if}
+    <select class="input" name="unit" aria-label={words.unit} bind:value={unit}>
+      {#each UNITS as each (each)}<option value={each}>{words.units[each]}</option>{/each}
+    </select>
+  </div>
+</div>

@@ -1,0 +1,150 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import type { GroupDetail, Place } from '../../../../src-main/contract/values.ts'
+  import Failure from '../../../ui/Failure.svelte'
+  import Icon from '../../../ui/Icon.svelte'
+  import Term from '../../../ui/Term.svelte'
+  import { formatTimeLeft } from './member-form.ts'
+  import { formatCount } from '../../../../src-main/shared/format.ts'
+  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { Latest, type OpenKey } from './open-key.svelte.ts'
+  import EditDialog from './EditDialog.svelte'
+  import Pager from './Pager.svelte'
+
+  const {
+    open,
+    group,
+    isReadOnly,
+    onopen,
+  }: { open: OpenKey; group: string; isReadOnly: boolean; onopen: (place: Place) => void } = $props()
+  const app = getApp()
+  const words = $derived(app.messages.values)
+  const latest = new Latest<GroupDetail>()
+  let cursors = $state.raw<readonly (string | undefined)[]>([undefined])
+  let askedId = $state<string>()
+
+  $effect(() => {
+    void open.revision
+    const order = { ...open.address, group, cursor: cursors.at(-1) }
+    untrack(() => void latest.take(app.values.around.bridge.call('values.group', order)))
+  })
+</script>
+
+{#if latest.failure}<div class="value-failure"><Failure failure={latest.failure} /></div>{/if}
+{#if latest.value}
+  {@const { consumers, consumerCount, pending, next } = latest.value}
+  <h3 class="eyebrow truncate">{words.consumers}{app.messages.app.colon}<bdi>{group}</bdi></h3>
+  {#if consumers.length > 0}
+    <table class="value-table" aria-label={words.consumers}>
+      <thead>
+        <tr>
+          <th>{words.consumer}</th><th class="number">{words.pending}</th><th class="number time">{words.idle}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {#each consumers as { name, pendingCount, idleMs }, at (at)}
+          <tr data-testid="consumer-row">
+            <td class="mono"><bdi>{name}</bdi></td><td class="number">{formatCount(pendingCount)}</td><td
+              class="number"
+            >
+              {formatTimeLeft(idleMs)}
+            </td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+    {#if consumerCount > consumers.length}<p class="value-bar value-faint">
+        {words.someOf(consumers.length, consumerCount)}
+      </p>{/if}
+  {:else}
+    <p class="value-bar value-faint">{words.none}</p>
+  {/if}
+  <h3 class="eyebrow"><Term term="pending-entry" text={words.pendingEntries} /></h3>
+  {#if pending.length > 0}
+    <table class="value-table" aria-label={words.pendingEntries}>
+      <thead>
+        <tr>
+          <th class="id">{words.id}</th><th>{words.consumer}</th><th class="number time">{words.idle}</th><th
+            class="number count"
+          >
+            {words.deliveries}
+          </th><th class="tool"><span class="visually-hidden">{words.acknowledge}</span></th>
+        </tr>
+      </thead>
+      <tbody>
+        {#each pending as { id, consumer, idleMs, deliveryCount }, at (at)}
+          <tr data-testid="pending-row">
+            <td class="mono">
+              <button type="button" class="opener" onclick={() => onopen({ type: 'stream', id, fieldIndex: 0 })}>
+                {id}
+              </button>
+            </td>
+            <td class="mono" title={consumer}><bdi>{consumer}</bdi></td>
+            <td class="number">{formatTimeLeft(idleMs)}</td>
+            <td class="number">{formatCount(deliveryCount)}</td>
+            <td class="tool">
+              <button
+                type="button"
+                class="icon-button"
+                aria-label="{words.acknowledge} {id}"
+                title={isReadOnly ? app.messages.errors.READ_ONLY : words.acknowledge}
+                disabled={isReadOnly}
+                data-testid="pending-acknowledge"
+                onclick={() => (askedId = id)}
+              >
+                <Icon name="check" size={14} />
+              </button>
+            </td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  {:else}
+    <p class="value-bar value-faint">{words.none}</p>
+  {/if}
+  <Pager
+    {cursors}
+    onturn={(turned) => (cursors = turned)}
+    {next}
+    isLoading={latest.isLoading}
+    rowCount={pending.length}
+  />
+{/if}
+
+{#if askedId !== undefined}
+  {@const id = askedId}
+  <EditDialog
+    key={open.address.key}
+    title={words.acknowledgeTitle}
+    lead={words.acknowledgeLead}
+    action={words.acknowledge}
+    run={() => open.edit({ kind: 'acknowledge', group, id })}
+    onclose={() => (askedId = undefined)}
+  >
+    <p class="mono">{id}</p>
+  </EditDialog>
+{/if}
+
+<style>
+  h3 {
+    padding: var(--space-4) var(--space-3) 0;
+    color: var(--ink);
+  }
+
+  .id {
+    width: 132px;
+  }
+
+  .value-table .number.time {
+    width: 88px;
+  }
+
+  .value-table .number.count {
+    width: 86px;
+  }
+
+  .value-table .tool {
+    width: 36px;
+    padding: 0;
+  }
+</style>

@@ -1,0 +1,222 @@
+<script lang="ts">
+  import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
+  import CopyButton from '../../../ui/CopyButton.svelte'
+  import Icon from '../../../ui/Icon.svelte'
+  import NodeTag from '../../../ui/NodeTag.svelte'
+  import Term from '../../../ui/Term.svelte'
+  import { formatTimeLeft } from './member-form.ts'
+  import { formatBytes, formatCount } from '../../../../src-main/shared/format.ts'
+  import { getApp } from '../../../app/app-state.svelte.ts'
+  import type { OpenKey } from './open-key.svelte.ts'
+  import EditDialog from './EditDialog.svelte'
+  import ExpiryDialog from './ExpiryDialog.svelte'
+
+  const { open, connection }: { open: OpenKey; connection: ConnectionInfo } = $props()
+  const app = getApp()
+  const words = $derived(app.messages.values)
+  const name = $derived(open.address.key)
+  const head = $derived(open.head.value)
+  const isThere = $derived(head !== undefined && head.type !== 'none')
+  const isLocked = $derived(connection.readOnly || !isThere)
+  const MOST_SHOWN_CHARS = 500
+  const shownName = $derived(name.length > MOST_SHOWN_CHARS ? `${name.slice(0, MOST_SHOWN_CHARS)}…` : name)
+  let asked = $state<'expiry' | 'rename' | 'delete'>()
+  let newName = $state('')
+  let leftMs = $state(0)
+  const close = () => (asked = undefined)
+
+  $effect(() => {
+    if (head?.ttlMs === undefined || head.ttlMs < 0) return
+    const endMs = open.readAtMs + head.ttlMs
+    leftMs = head.ttlMs
+    const timer = setInterval(() => {
+      leftMs = endMs - performance.now()
+      if (leftMs > 0) return
+      clearInterval(timer)
+      void open.refresh()
+    }, 1000)
+    return () => clearInterval(timer)
+  })
+
+  function ask(what: typeof asked) {
+    newName = name
+    asked = what
+  }
+
+  async function rename() {
+    const result = await open.edit({ kind: 'rename', to: newName })
+    if (['both', 'unknown', 'unconfirmed'].includes(result.outcome)) app.keys.outdate()
+    return result
+  }
+</script>
+
+<div class="head">
+  <div class="value-bar">
+    <h2 class="rest mono" title={shownName} data-testid="value-name"><bdi>{shownName}</bdi></h2>
+    <span class="tools">
+      <CopyButton text={() => name} label={words.copyName} />
+      <button
+        type="button"
+        class="icon-button"
+        aria-label={words.refresh}
+        title={words.refresh}
+        data-testid="value-refresh"
+        onclick={() => open.refresh()}
+      >
+        <Icon name="restart" size={14} />
+      </button>
+      {#each [['expiry', 'clock', words.setExpiry], ['rename', 'edit', words.rename], ['delete', 'trash', words.deleteKey]] as const as [what, icon, label] (what)}
+        <button
+          type="button"
+          class="icon-button"
+          aria-label={label}
+          title={connection.readOnly ? app.messages.errors.READ_ONLY : label}
+          disabled={isLocked}
+          data-testid="value-{what}"
+          onclick={() => ask(what)}
+        >
+          <Icon name={icon} size={14} />
+        </button>
+      {/each}
+    </span>
+  </div>
+  {#if head}
+    <dl data-testid="value-facts">
+      {#if isThere}
+        <div>
+          <dt class="visually-hidden">{words.type}</dt>
+          <dd><span class="type">{head.type}</span></dd>
+        </div>
+        {#if head.length !== undefined}<div>
+            <dt>{head.type === 'string' ? words.bytes : words.length}</dt>
+            <dd data-testid="value-length">{formatCount(head.length)}</dd>
+          </div>{/if}
+        {#if head.memoryBytes !== undefined}<div>
+            <dt>{words.memory}</dt>
+            <dd>{formatBytes(head.memoryBytes)}</dd>
+          </div>{/if}
+        {#if head.ttlMs !== undefined}<div>
+            <dt><Term term="expiry" text={words.expires} /></dt>
+            <dd data-testid="value-ttl">{head.ttlMs < 0 ? words.never : words.after(formatTimeLeft(leftMs))}</dd>
+          </div>{/if}
+        {#if head.encoding !== undefined}<div>
+            <dt>{words.encoding}</dt>
+            <dd>{head.encoding}</dd>
+          </div>{/if}
+      {/if}
+      {#if head.slot !== undefined}<div>
+          <dt><Term term="slot" text={words.slot} /></dt>
+          <dd>{head.slot}</dd>
+        </div>{/if}
+      <div>
+        <dt class="visually-hidden">{words.node}</dt>
+        <dd><NodeTag node={head.node} /></dd>
+      </div>
+    </dl>
+  {/if}
+  {#if connection.readOnly}<p class="value-faint locked">
+      <Icon name="lock" size={12} />{app.messages.errors.READ_ONLY}
+    </p>{/if}
+</div>
+
+{#if asked === 'expiry'}
+  <ExpiryDialog {open} ttlMs={(head?.ttlMs ?? -1) < 0 ? undefined : leftMs} onclose={close} />
+{:else if asked === 'rename'}
+  <EditDialog
+    title={words.rename}
+    lead={head?.slot === undefined ? words.renameLead : words.renameLeadInCluster}
+    action={words.rename}
+    isReady={newName !== name}
+    run={rename}
+    onclose={close}
+  >
+    <!-- svelte-ignore a11y_autofocus -->
+    <label class="field">
+      <span>{words.newName}</span><input
+        class="input mono"
+        name="name"
+        bind:value={newName}
+        required
+        autofocus
+        autocomplete="off"
+        spellcheck="false"
+      />
+    </label>
+  </EditDialog>
+{:else if asked === 'delete'}
+  <EditDialog
+    key={open.address.key}
+    title={words.deleteTitle}
+    lead={words.deleteLead}
+    action={words.delete}
+    isGrave
+    run={() => open.edit({ kind: 'delete' }, () => (open.draft = undefined))}
+    onclose={close}
+  >
+    <p class="mono doomed"><bdi>{shownName}</bdi></p>
+  </EditDialog>
+{/if}
+
+<style>
+  .head {
+    flex: none;
+    padding-bottom: var(--space-2);
+    border-bottom: 1px solid var(--line);
+  }
+
+  .value-bar {
+    flex-wrap: nowrap;
+    padding-bottom: var(--space-1);
+  }
+
+  h2 {
+    display: -webkit-box;
+    overflow: hidden;
+    font-size: var(--text-body);
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    overflow-wrap: anywhere;
+  }
+
+  .tools,
+  .locked,
+  dl,
+  dl div {
+    display: flex;
+    align-items: center;
+  }
+
+  dl {
+    flex-wrap: wrap;
+    gap: var(--space-1) var(--space-3);
+    padding: 0 var(--space-3);
+    font-size: var(--text-small);
+  }
+
+  dl div {
+    gap: var(--space-1);
+  }
+
+  dt {
+    color: var(--ink-faint);
+  }
+
+  .type {
+    padding: 1px 7px;
+    border-radius: var(--radius-small);
+    background: var(--accent-soft);
+    color: var(--accent-strong);
+    font-weight: 600;
+  }
+
+  .locked {
+    gap: var(--space-1);
+    padding: var(--space-1) var(--space-3) 0;
+  }
+
+  .doomed {
+    overflow: hidden;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,108 @@
+<script lang="ts">
+  import { onMount, untrack } from 'svelte'
+  import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
+  import type { Edit } from '../../../../src-main/contract/values.ts'
+  import EmptyState from '../../../ui/EmptyState.svelte'
+  import Failure from '../../../ui/Failure.svelte'
+  import { KEY_TYPES } from './member-form.ts'
+  import { formatBytes } from '../../../../src-main/shared/format.ts'
+  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { OpenKey } from './open-key.svelte.ts'
+  import { getKeyspace } from '../keyspace-context.ts'
+  import Collection from './Collection.svelte'
+  import DraftEditor from './DraftEditor.svelte'
+  import KeyHeadBar from './KeyHeadBar.svelte'
+  import ValueViewer from './ValueViewer.svelte'
+  import './values.css'
+
+  interface Props {
+    connection: ConnectionInfo
+    name: string
+    onchanged: () => void
+    onrenamed: (name: string) => void
+    ongone: () => void
+  }
+  const { connection, name, onchanged, onrenamed, ongone }: Props = $props()
+  const app = getApp()
+  const address = getKeyspace()
+  const words = $derived(app.messages.values)
+  const { download } = app.values
+  const open = untrack(() => new OpenKey(app.values, { ...address, key: name }, edited))
+  const head = $derived(open.head.value)
+  const type = $derived(KEY_TYPES.find((each) => each === head?.type))
+  /** The key has gone, or has got another type, while it was edited. */
+  const isDraftStranded = $derived(
+    head !== undefined && open.draft !== undefined && open.draft.place.type !== head.type,
+  )
+  let isShown = true
+
+  function edited(edit: Edit, isGone: boolean) {
+    // The list would take the news for that of the key that is open by now.
+    if (!isShown) app.keys.outdate()
+    else if (edit.kind === 'rename') onrenamed(edit.to)
+    else if (isGone) ongone()
+    else onchanged()
+  }
+
+  onMount(() => {
+    void open.refresh()
+    return () => {
+      isShown = false
+      open.close()
+    }
+  })
+</script>
+
+<section class="panel" aria-label={words.panel} data-testid="value-panel" aria-busy={open.head.isLoading}>
+  <KeyHeadBar {open} {connection} />
+  {#if download.progress}
+    {@const { name: savedName, doneBytes, sizeBytes } = download.progress}
+    <div class="value-bar saving" data-testid="value-saving">
+      <span class="rest truncate">{words.saving} <bdi class="mono">{savedName}</bdi></span>
+      <progress value={doneBytes} max={Math.max(1, sizeBytes)} aria-label={words.saving}></progress>
+      <span class="value-faint">{formatBytes(doneBytes)} / {formatBytes(sizeBytes)}</span>
+      <button type="button" class="button" data-testid="value-saving-cancel" onclick={() => download.cancel()}>
+        {app.messages.app.cancel}
+      </button>
+    </div>
+  {/if}
+  {#if open.head.failure}<div class="value-failure">
+      <Failure failure={open.head.failure} testId="value-failure" />
+    </div>{/if}
+  {#if isDraftStranded}
+    <DraftEditor {open} current={null} isReadOnly={connection.readOnly} />
+  {:else if head?.type === 'none'}
+    <div class="value-scroll" data-testid="value-gone">
+      <EmptyState icon="hourglass" title={words.gone} hint={words.goneHint} />
+    </div>
+  {:else if type === 'string'}
+    <ValueViewer {open} place={{ type }} isReadOnly={connection.readOnly} />
+  {:else if type !== undefined}
+    {#key type}<Collection {open} {type} isReadOnly={connection.readOnly} />{/key}
+  {:else if head !== undefined}
+    <div class="value-scroll">
+      <EmptyState icon="box" title={words.unknownType(head.type)} hint={words.unknownTypeHint} />
+    </div>
+  {/if}
+</section>
+
+<style>
+  .panel {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-width: 0;
+    height: 100%;
+    min-height: 0;
+    background: var(--surface);
+  }
+
+  .saving {
+    border-bottom: 1px solid var(--line);
+  }
+
+  progress {
+    width: 70px;
+    accent-color: var(--accent);
+  }
+</style>

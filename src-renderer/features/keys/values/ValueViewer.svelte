@@ -1,0 +1,190 @@
+<script lang="ts">
+  import { type Snippet, untrack } from 'svelte'
+  import type { FormatChoice, OpenedValue, Place } from '../../../../src-main/contract/values.ts'
+  import CopyButton from '../../../ui/CopyButton.svelte'
+  import Failure from '../../../ui/Failure.svelte'
+  import Icon from '../../../ui/Icon.svelte'
+  import { formatBytes, formatCount } from '../../../../src-main/shared/format.ts'
+  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { Latest, type OpenKey } from './open-key.svelte.ts'
+  import DraftEditor from './DraftEditor.svelte'
+  import LongText from './LongText.svelte'
+
+  interface Props {
+    open: OpenKey
+    place: Place
+    isReadOnly: boolean
+    /** What a member has beside its value. */
+    above?: Snippet<[OpenedValue | null | undefined]>
+    onsaved?: () => void
+  }
+  const { open, place, isReadOnly, above, onsaved }: Props = $props()
+  const app = getApp()
+  const words = $derived(app.messages.values)
+  const CHOICES = ['text', 'exact', 'hex', 'json', 'msgpack', 'gzip', 'zstd', 'java', 'php', 'pickle'] as const
+  const latest = new Latest<OpenedValue | null>()
+  const opened = $derived(latest.value)
+  let format = $state<FormatChoice>('auto')
+  let part = $state(0)
+  let editButton = $state<HTMLButtonElement>()
+  let wantsFocus = false
+  const found = $derived(opened?.formats.map((each) => words.formats[each]).join(' › ') ?? '')
+  const whyNotEditable = $derived.by(() => {
+    if (isReadOnly) return app.messages.errors.READ_ONLY
+    if (!opened || opened.editable) return undefined
+    if (opened.formats.length > 1 || !['text', 'exact', 'json'].includes(opened.formats[0]!))
+      return words.formatReadOnly
+    return opened.isTooLongToEdit ? words.tooLongToEdit : words.hasHidden
+  })
+
+  $effect(() => {
+    void open.revision
+    const order = { ...open.address, place, format, part }
+    untrack(() => void latest.take(app.values.around.bridge.call('values.open', order)))
+  })
+
+  $effect(() => {
+    if (editButton && wantsFocus) editButton.focus()
+    wantsFocus = open.draft !== undefined
+  })
+
+  function turnTo(wanted: number) {
+    // Of a long value, the other parts are read in the format that the first one was found to have.
+    if (opened?.formats.length === 1) format = opened.formats[0]!
+    part = Math.max(0, Math.min(Math.floor(wanted) || 0, (opened?.partCount ?? 1) - 1))
+  }
+
+  function textOf(base64: string): string {
+    return new TextDecoder('utf-8', { ignoreBOM: true }).decode(
+      Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0)),
+    )
+  }
+
+  function edit() {
+    if (opened?.editable)
+      open.draft = { place, version: opened.version, original: opened.editable, text: opened.editable.text }
+  }
+</script>
+
+{@render above?.(opened)}
+{#if latest.failure}<div class="value-failure"><Failure failure={latest.failure} /></div>{/if}
+{#if open.draft}
+  <DraftEditor {open} current={opened} {isReadOnly} {onsaved} />
+{:else if opened === null}
+  <p class="value-note" role="status">{words.memberGone}</p>
+{:else if opened}
+  <div class="value-bar">
+    <select
+      class="input"
+      aria-label={words.format}
+      data-testid="value-format"
+      bind:value={format}
+      onchange={() => (part = 0)}
+    >
+      <option value="auto">{format === 'auto' ? words.detected(found) : words.detect}</option>
+      {#each CHOICES as each (each)}<option value={each}>{words.formats[each]}</option>{/each}
+    </select>
+    <span class="rest value-faint truncate">{latest.isLoading ? words.loading : formatBytes(opened.sizeBytes)}</span>
+    {#if opened.storedBase64 === undefined || opened.formats[0] === 'json'}<CopyButton
+        text={() => opened.text}
+        label={opened.partCount > 1 ? words.copyPart : words.copyValue}
+      />{/if}
+    {#if opened.storedBase64 !== undefined}
+      {@const {
+        storedBase64,
+        formats: [shownAs],
+        partCount,
+      } = opened}
+      <CopyButton
+        text={() => textOf(storedBase64)}
+        label={shownAs === 'text' && partCount > 1 ? words.copyPart : words.copyStored}
+        shownLabel={shownAs === 'json' ? words.stored : undefined}
+      />
+    {/if}
+    <button
+      type="button"
+      class="icon-button"
+      aria-label={words.saveFile}
+      title={opened.canBeSaved ? words.saveFile : words.tooLongToSave}
+      disabled={!opened.canBeSaved || app.values.download.progress !== undefined}
+      data-testid="value-download"
+      onclick={() => app.values.download.start({ ...open.address, place }, opened.sizeBytes)}
+    >
+      <Icon name="disk" size={14} />
+    </button>
+    {#if place.type !== 'stream'}<button
+        type="button"
+        class="button"
+        disabled={whyNotEditable !== undefined}
+        title={whyNotEditable}
+        data-testid="value-edit"
+        onclick={edit}
+        bind:this={editButton}
+      >
+        {words.edit}
+      </button>{/if}
+  </div>
+  {#if opened.problem}<p class="value-note" role="status" data-testid="value-problem">
+      {words.notDecoded(app.messages.told(opened.problem))}
+    </p>{/if}
+  {#key opened.part}<LongText text={opened.text} label={words.value} isWrapped={opened.formats[0] !== 'hex'} />{/key}
+  {#if opened.partCount > 1}
+    <div class="value-bar foot" data-testid="value-parts">
+      <span class="rest value-faint">{opened.editable ? words.inParts : words.capped}</span>
+      <button
+        type="button"
+        class="icon-button back"
+        aria-label={words.previous}
+        title={words.previous}
+        disabled={opened.part === 0}
+        onclick={() => turnTo(opened.part - 1)}
+      >
+        <Icon name="arrow" size={14} />
+      </button>
+      <input
+        class="input"
+        type="number"
+        min="1"
+        max={opened.partCount}
+        aria-label={words.part}
+        value={opened.part + 1}
+        data-testid="value-part"
+        onchange={(event) => turnTo(event.currentTarget.valueAsNumber - 1)}
+      />
+      <span class="value-faint">/ {formatCount(opened.partCount)}</span>
+      <button
+        type="button"
+        class="icon-button"
+        aria-label={words.next}
+        title={words.next}
+        disabled={opened.part + 1 === opened.partCount}
+        data-testid="value-next-part"
+        onclick={() => turnTo(opened.part + 1)}
+      >
+        <Icon name="arrow" size={14} />
+      </button>
+    </div>
+  {:else if whyNotEditable && !isReadOnly && place.type !== 'stream'}
+    <p class="value-bar foot value-faint">{whyNotEditable}</p>
+  {/if}
+{:else if !latest.failure}
+  <p class="value-bar value-faint">{words.loading}</p>
+{/if}
+
+<style>
+  select {
+    max-width: 55%;
+  }
+
+  .foot {
+    border-top: 1px solid var(--line);
+  }
+
+  .foot input.input {
+    width: 72px;
+  }
+
+  .back {
+    scale: -1 1;
+  }
+</style>

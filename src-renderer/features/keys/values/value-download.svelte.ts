@@ -1,0 +1,79 @@
+import type { Place, ValuePiece } from '../../../../src-main/contract/values.ts'
+import type { KeyspaceAddress } from '../../connect/connections.svelte.ts'
+import type { Surroundings } from '../../../app/surroundings.ts'
+
+interface Progress {
+  readonly name: string
+  readonly doneBytes: number
+  readonly sizeBytes: number
+}
+
+const KEPT_MS = 60_000
+
+/** Fetches one value in pieces, and saves it as a file once it is whole. */
+export class ValueDownload {
+  progress = $state.raw<Progress>()
+  readonly #around: Surroundings
+  #run = 0
+
+  constructor(around: Surroundings) {
+    this.#around = around
+  }
+
+  async start(
+    from: KeyspaceAddress & { readonly key: string; readonly place: Place },
+    sizeBytes: number,
+  ): Promise<void> {
+    const run = ++this.#run
+    const { bridge, language, notices } = this.#around
+    const pieces: Blob[] = []
+    let first: ValuePiece | undefined
+    let doneBytes = 0
+    do {
+      this.progress = { name: from.key, doneBytes, sizeBytes: first?.sizeBytes ?? sizeBytes }
+      const result = await bridge.call('values.piece', { ...from, startByte: doneBytes })
+      if (run !== this.#run) return
+      const piece = result.ok ? result.value : null
+      first ??= piece ?? undefined
+      if (
+        piece === null ||
+        piece.sizeBytes !== first?.sizeBytes ||
+        piece.version !== first.version ||
+        (piece.base64 === '' && piece.sizeBytes > 0)
+      ) {
+        this.cancel()
+        return notices.fail(
+          result.ok ? { code: 'REFUSED', message: language.messages.values.changedWhileSaved } : result,
+        )
+      }
+      pieces.push(blobOf(piece.base64))
+      doneBytes += pieces.at(-1)!.size
+    } while (doneBytes < first.sizeBytes)
+    this.cancel()
+    if (doneBytes > first.sizeBytes)
+      return notices.fail({ code: 'REFUSED', message: language.messages.values.changedWhileSaved })
+    save(
+      `${from.key.replace(/[^\p{L}\p{N}_-]+/gu, '_').slice(0, 60)}.bin`,
+      new Blob(pieces, { type: 'application/octet-stream' }),
+    )
+  }
+
+  cancel(): void {
+    this.#run++
+    this.progress = undefined
+  }
+}
+
+function blobOf(base64: string): Blob {
+  const text = atob(base64)
+  const bytes = new Uint8Array(text.length)
+  for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at)
+  return new Blob([bytes])
+}
+
+function save(name: string, blob: Blob): void {
+  const link = Object.assign(document.createElement('a'), { href: URL.createObjectURL(blob), download: name })
+  link.click()
+  // Firefox reads the URL only after click() has returned.
+  setTimeout(() => URL.revokeObjectURL(link.href), KEPT_MS)
+}

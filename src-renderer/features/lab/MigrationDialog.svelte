@@ -1,0 +1,79 @@
+<script lang="ts">
+  import type { MigrationPicture, MigrationStep } from '../../../src-main/contract/model.ts'
+  import Dialog from '../../ui/Dialog.svelte'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+
+  const {
+    migration,
+    step,
+    onclose,
+    onconfirm,
+  }: {
+    migration: MigrationPicture
+    step: MigrationStep
+    onclose: () => void
+    onconfirm: (step: MigrationStep) => void
+  } = $props()
+  const app = getApp()
+  const text = $derived(app.messages.lab.redirects)
+  const commands = $derived(migration.next.find((each) => each.step === step)?.commands ?? [])
+
+  function confirm() {
+    onconfirm(step)
+    onclose()
+  }
+</script>
+
+<Dialog
+  title={text.confirmTitle(text.stepNames[step], migration.slot)}
+  lead={text.stepHints[step]}
+  testId="migration-dialog"
+  {onclose}
+>
+  <p>{text.confirmLead}</p>
+  <ol>
+    {#each commands as { node, command }, index (index)}<li>
+        <small>{displayAddress(node)}</small><code>{command}</code>
+      </li>{/each}
+  </ol>
+  <footer>
+    <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
+    <button type="button" class="button primary" data-testid="migration-confirm" onclick={confirm}>
+      {text.confirm}
+    </button>
+  </footer>
+</Dialog>
+
+<style>
+  p {
+    color: var(--ink-soft);
+  }
+
+  ol {
+    display: grid;
+    gap: 6px;
+    max-height: 280px;
+    padding: var(--space-3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--surface-sunken);
+    overflow: auto;
+  }
+
+  li {
+    display: grid;
+    overflow-wrap: anywhere;
+  }
+
+  small {
+    color: var(--ink-faint);
+    font-size: var(--text-small);
+  }
+
+  footer {
+    display: flex;
+    gap: var(--space-2);
+    justify-content: flex-end;
+  }
+</style>

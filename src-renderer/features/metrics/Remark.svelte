@@ -1,0 +1,63 @@
+<script lang="ts">
+  import type { NodeLabel } from '../../../src-main/contract/model.ts'
+  import CopyButton from '../../ui/CopyButton.svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import NodeList from './NodeList.svelte'
+
+  interface Props {
+    text: string
+    nodes?: readonly NodeLabel[]
+    allCount?: number
+    isWarning?: boolean
+    /** The command that turns on what is off. */
+    remedy?: string | undefined
+    testId?: string
+  }
+  const { text, nodes, allCount, isWarning = false, remedy, testId = 'figures-remark' }: Props = $props()
+  const app = getApp()
+</script>
+
+<div class="remark" class:warning={isWarning} data-testid={testId}>
+  <p>
+    <span>
+      {#if isWarning}<Icon name="alert" size={14} />{/if}{text}
+    </span>
+    {#if nodes}<NodeList {nodes} {allCount} />{/if}
+  </p>
+  {#if remedy}<p>
+      {app.messages.figures.slow.turnOn}<code>{remedy}</code><CopyButton
+        text={() => remedy}
+        label={app.messages.figures.copyCommand}
+      />
+    </p>{/if}
+</div>
+
+<style>
+  .remark {
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+    overflow-wrap: anywhere;
+  }
+
+  .warning {
+    padding: 6px var(--space-3);
+    border-radius: var(--radius);
+    background: var(--warn-soft);
+    color: var(--ink);
+  }
+
+  p {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) 0.35em;
+  }
+
+  p > span > :global(svg) {
+    display: inline-block;
+    margin-right: 6px;
+    color: var(--warn);
+    vertical-align: -2px;
+  }
+</style>

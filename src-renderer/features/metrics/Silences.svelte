@@ -1,0 +1,14 @@
+<script lang="ts">
+  import type { Silence } from '../../../src-main/contract/figures.ts'
+  import { silenceText } from './metric-words.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import Remark from './Remark.svelte'
+
+  const { silences, nodeCount }: { silences: readonly Silence[]; nodeCount: number } = $props()
+  const app = getApp()
+  const byCause = $derived([...Map.groupBy(silences, (silence) => silenceText(silence, app.messages))])
+</script>
+
+{#each byCause as [text, group] (text)}
+  <Remark {text} nodes={group.map(({ node }) => node)} allCount={nodeCount} isWarning testId="figures-silence" />
+{/each}

@@ -1,0 +1,77 @@
+<script lang="ts">
+  import type { CommandLog, LoggedCommand, NodeReport } from '../../../src-main/contract/figures.ts'
+  import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
+  import { formatMicroseconds } from './metric-charts.ts'
+  import { nodesBy, rowsWithNodes, type Column } from './metric-table.ts'
+  import Term from '../../ui/Term.svelte'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import { commandColumns, cutText, nodeColumn, settingLine, timeColumn } from './columns.ts'
+  import Remark from './Remark.svelte'
+  import ReportPage from './ReportPage.svelte'
+
+  type Row = LoggedCommand & { readonly node: NodeLabel; readonly threshold: number | undefined }
+
+  const { connection }: { connection: ConnectionInfo } = $props()
+  const app = getApp()
+  const { slow: text, table, units, big } = $derived(app.messages.figures)
+  const columns = $derived<Column<Row>[]>([
+    timeColumn(table),
+    nodeColumn(table),
+    {
+      id: 'took',
+      title: text.took,
+      kind: 'number',
+      of: ({ amount }) => amount,
+      format: formatMicroseconds,
+      unit: units.us,
+    },
+    ...commandColumns<Row>(table),
+    {
+      id: 'threshold',
+      title: text.threshold,
+      kind: 'number',
+      of: ({ threshold }) => threshold,
+      format: (us) => (us < 0 ? big.off : formatMicroseconds(us)),
+      unit: units.us,
+    },
+  ])
+
+  const read = (report: NodeReport<CommandLog>) => ({
+    nodes: report.answers.map(({ node }) => node),
+    rows: rowsWithNodes(report, ({ rows, threshold }) => rows.map((row) => ({ ...row, threshold }))),
+    cut: cutText(
+      report.answers.map(({ value }) => value),
+      text.cut,
+    ),
+    empty: text.empty,
+  })
+</script>
+
+<ReportPage
+  page="slow"
+  ask={() => app.bridge.call('figures.slowLog', { connectionId: connection.connectionId })}
+  {read}
+  {columns}
+  sortedBy="time"
+>
+  {#snippet tools()}<Term term="slow-log" text={app.messages.figures.pages.slow} />{/snippet}
+  {#snippet remarks({ answers, nodeCount })}
+    {#each nodesBy(answers, ({ threshold }) => threshold) as [threshold, nodes] (String(threshold))}
+      {#if threshold !== undefined && threshold < 0}
+        <Remark
+          text={text.off}
+          {nodes}
+          allCount={nodeCount}
+          isWarning
+          remedy={settingLine(nodeCount, 'slowlog-log-slower-than', 10_000)}
+        />
+      {:else}
+        <Remark
+          text={threshold === undefined ? text.untold : text.from(formatMicroseconds(threshold))}
+          {nodes}
+          allCount={nodeCount}
+        />
+      {/if}
+    {/each}
+  {/snippet}
+</ReportPage>

@@ -1,0 +1,110 @@
+<script lang="ts">
+  import type { ChannelKind, Subscription } from '../../../../src-main/contract/listening.ts'
+  import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
+  import Icon from '../../../ui/Icon.svelte'
+  import NodeTag from '../../../ui/NodeTag.svelte'
+  import Term from '../../../ui/Term.svelte'
+  import { formatCount } from '../../../../src-main/shared/format.ts'
+  import { getApp } from '../../../app/app-state.svelte.ts'
+  import NameLink from '../../keys/sizes/NameLink.svelte'
+
+  const { connection, subscriptions }: { connection: ConnectionInfo; subscriptions: readonly Subscription[] } = $props()
+  const KINDS = ['channel', 'pattern', 'shard'] as const
+  const app = getApp()
+  const text = $derived(app.messages.listening.pubsub)
+  const { connectionId } = $derived(connection)
+  const isCluster = $derived(connection.kind === 'cluster')
+  let kind = $state<ChannelKind>('channel')
+  let name = $state('')
+
+  async function subscribe(event: SubmitEvent) {
+    event.preventDefault()
+    const sent = name
+    const answer = await app.listening.ask('pubsub.subscribe', { connectionId, kind, name })
+    if (answer !== undefined && name === sent) name = ''
+  }
+</script>
+
+<form class="part" onsubmit={subscribe}>
+  <h3>{text.subscriptions}</h3>
+  <div class="segmented" role="group" aria-label={text.kind}>
+    {#each KINDS as each (each)}<button
+        type="button"
+        data-testid="subscribe-{each}"
+        aria-pressed={kind === each}
+        onclick={() => (kind = each)}
+      >
+        {text.kinds[each]}
+      </button>{/each}
+  </div>
+  <div class="across">
+    <input
+      class="input"
+      data-testid="subscribe-name"
+      aria-label={text.kinds[kind]}
+      placeholder={kind === 'pattern' ? 'news.*' : 'news'}
+      maxlength="1024"
+      spellcheck="false"
+      autocomplete="off"
+      bind:value={name}
+    />
+    <button type="submit" class="button primary" data-testid="subscribe" disabled={name === ''}>
+      {text.subscribe}
+    </button>
+  </div>
+  {#if isCluster}<p class="hint">
+      {#if kind === 'shard'}<Term term="shard-channel" text={text.kinds.shard} />{app.messages.app.colon}{/if}{text
+        .kindHints[kind]}
+    </p>{/if}
+  <ul class="part">
+    {#each subscriptions as each (`${each.kind} ${each.name}`)}
+      <li data-testid="subscription" data-state={each.state}>
+        <div class="across">
+          <div class="name"><NameLink name={each.name} /></div>
+          <span class="hint">{text.messageCount(formatCount(each.messageCount))}</span>
+          <button
+            type="button"
+            class="icon-button"
+            data-testid="unsubscribe"
+            aria-label={text.unsubscribe(each.name)}
+            onclick={() => app.listening.ask('pubsub.unsubscribe', { connectionId, kind: each.kind, name: each.name })}
+          >
+            <Icon name="close" />
+          </button>
+        </div>
+        <div class="across facts">
+          <span class="hint">{text.kinds[each.kind]}{each.slot === undefined ? '' : ` · ${text.slot(each.slot)}`}</span>
+          {#if each.node !== undefined}<NodeTag node={each.node} />{/if}
+        </div>
+        {#if each.state !== 'listening'}<p class="hint warn">
+            {text[each.state]}
+            {app.messages.told(each.reason ?? '')}
+          </p>{/if}
+        {#if isCluster && each.name.startsWith('__key')}<p class="hint warn">{text.ownEvents}</p>{/if}
+      </li>
+    {/each}
+  </ul>
+</form>
+
+<style>
+  .segmented {
+    justify-self: start;
+  }
+
+  li {
+    padding: 0 2px 6px var(--space-2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--surface-raised);
+  }
+
+  .name {
+    flex: 1;
+    min-width: 0;
+  }
+
+  .facts {
+    flex-wrap: wrap;
+    row-gap: 0;
+  }
+</style>

@@ -1,0 +1,10 @@
+import type { Silence } from '../../../src-main/contract/figures.ts'
+import type { Messages } from '../../i18n/en.ts'
+
+/** Why a node's figures are missing. It doesn't name the node, so that all with the same cause can share a line. */
+export function silenceText(silence: Silence, { figures, told }: Messages): string {
+  if (silence.kind === 'refused') return figures.silence.refused(silence.command, told(silence.message))
+  return silence.trouble.kind === 'foreign'
+    ? figures.silence.foreign
+    : figures.silence.unanswered(told(silence.trouble.detail))
+}

@@ -1,0 +1,69 @@
+import type { SheetCell } from '../../../src-main/contract/figures.ts'
+import { saveTextFile } from '../../ui/save-text-file.ts'
+import { formatDateAndTime } from './metric-charts.ts'
+import { FigureCharts } from './metric-charts.svelte.ts'
+import type { Surroundings } from '../../app/surroundings.ts'
+
+export const FIGURE_PAGES = [
+  'charts',
+  'memory',
+  'slow',
+  'latency',
+  'clients',
+  'commands',
+  'big',
+  'differences',
+  'pubsub',
+  'monitor',
+] as const
+export type FigurePage = (typeof FIGURE_PAGES)[number]
+
+const ROWS_A_CALL = 200
+
+export class Figures {
+  page = $state<FigurePage>('charts')
+  isSaving = $state(false)
+  readonly #around: Surroundings
+  #charts: FigureCharts | undefined
+  #endCharts: (() => void) | undefined
+
+  constructor(around: Surroundings) {
+    this.#around = around
+  }
+
+  /** Only those of the last connection are kept, for the services have the history of all. */
+  chartsOf(connectionId: string): FigureCharts {
+    if (this.#charts?.connectionId !== connectionId) {
+      this.#endCharts?.()
+      // Derived values stop with the effect in which they were made, and these must outlive the page that asks for them.
+      this.#endCharts = $effect.root(() => void (this.#charts = new FigureCharts(this.#around.bridge, connectionId)))
+    }
+    return this.#charts!
+  }
+
+  /** Saves rows as a CSV file. They are taken in portions, so a long table needs no long task. */
+  async save(name: string, rows: Iterable<SheetCell[]>): Promise<void> {
+    const parts: string[] = []
+    this.isSaving = true
+    try {
+      for (const portion of portionsOf(rows)) {
+        const result = await this.#around.bridge.call('figures.csv', { rows: portion, isFirst: parts.length === 0 })
+        if (!result.ok) return this.#around.notices.fail(result)
+        parts.push(result.value)
+      }
+      saveTextFile(`${name}-${formatDateAndTime(Date.now()).replace(/[ :]/g, '-')}.csv`, parts.join(''), 'text/csv')
+    } finally {
+      this.isSaving = false
+    }
+  }
+}
+
+function* portionsOf<T>(rows: Iterable<T>): Generator<T[]> {
+  let portion: T[] = []
+  for (const row of rows) {
+    if (portion.push(row) < ROWS_A_CALL) continue
+    yield portion
+    portion = []
+  }
+  if (portion.length > 0) yield portion
+}

@@ -1,0 +1,123 @@
+<script lang="ts">
+  import type { SlotKey, SlotKeys } from '../../../src-main/contract/model.ts'
+  import { formatBytes, formatCount, formatDuration } from '../../../src-main/shared/format.ts'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+
+  const { keys }: { keys: SlotKeys } = $props()
+  const app = getApp()
+  const text = $derived(app.messages.slots)
+
+  function lookUp({ name }: SlotKey) {
+    app.lookup.text = name
+    app.lab.page = 'keys'
+    app.layout.view = 'lookup'
+  }
+
+  function ttl({ ttlMs }: SlotKey): string {
+    if (ttlMs === undefined || ttlMs < -1) return app.messages.app.unknown
+    return ttlMs === -1 ? text.noExpiry : formatDuration(ttlMs)
+  }
+</script>
+
+<div data-testid="slot-keys">
+  {#each keys.places as place (place.node.nodeId)}
+    <h3 class="eyebrow">
+      {place.why === 'owner'
+        ? text.keysAt(text.keyCount(formatCount(place.count)), displayAddress(place.node))
+        : text.importingAt(text.keyCount(formatCount(place.count)), displayAddress(place.node))}
+    </h3>
+    {#if place.failure !== undefined}
+      <p class="problem">{app.messages.told(place.failure)}</p>
+    {:else if place.keys.length === 0}
+      <p>{text.noKeys}</p>
+    {:else}
+      {#if place.count > place.keys.length}<p>{text.firstKeys(place.keys.length)}</p>{/if}
+      <table>
+        <thead>
+          <tr>
+            <th>{text.keyColumns.key}</th><th>{text.keyColumns.type}</th><th>{text.keyColumns.ttl}</th><th
+              class="number"
+            >
+              {text.keyColumns.size}
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {#each place.keys as key, index (index)}
+            <tr data-testid="slot-key">
+              <th scope="row">
+                {#if key.isExact}<button type="button" class="mono" title={text.lookUp} onclick={() => lookUp(key)}>
+                    {key.name}
+                  </button>{:else}<code title={key.name}>{key.name}</code>{/if}
+              </th>
+              <td>{key.type ?? app.messages.app.unknown}</td>
+              <td>{ttl(key)}</td>
+              <td class="number">
+                {key.sizeBytes === undefined ? app.messages.app.unknown : formatBytes(key.sizeBytes)}
+              </td>
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    {/if}
+  {:else}
+    <p class="problem">{text.nobody}</p>
+  {/each}
+</div>
+
+<style>
+  div {
+    display: grid;
+    gap: 6px;
+  }
+
+  p:not(.problem) {
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+  }
+
+  table {
+    width: 100%;
+    table-layout: fixed;
+    border-collapse: collapse;
+  }
+
+  th,
+  td {
+    padding: 3px var(--space-2) 3px 0;
+    border-bottom: 1px solid var(--line);
+    font-size: var(--text-small);
+    font-weight: 400;
+    text-align: left;
+    white-space: nowrap;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+
+  thead th {
+    color: var(--ink-soft);
+    font-weight: 600;
+  }
+
+  thead th:not(:first-child) {
+    width: 68px;
+  }
+
+  button {
+    max-width: 100%;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--accent-strong);
+    text-align: left;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    cursor: pointer;
+  }
+
+  .number {
+    padding-right: 0;
+    text-align: right;
+  }
+</style>

@@ -1,0 +1,110 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import type { TerminalTab } from './terminals.svelte.ts'
+  import { TerminalScreenView } from './terminal-screen.ts'
+  import { terminalTheme } from './terminal-theme.ts'
+
+  const { tab, active }: { tab: TerminalTab; active: boolean } = $props()
+  const app = getApp()
+  const { terminals } = app
+  const text = $derived(app.messages.terminal)
+  let screen = $state.raw<TerminalScreenView | undefined>(undefined)
+
+  /** Creates the screen, which lives as long as the tab. The session starts once the screen's size is known. */
+  function attachScreen(host: HTMLElement) {
+    return untrack(() => {
+      const { tabId } = tab
+      const view = new TerminalScreenView(host, {
+        theme: terminalTheme(app.theme.shown),
+        label: text.label(tab.label),
+        input: (data) => terminals.input(tabId, data),
+        resize: (columns, rows) => terminals.resize(tabId, columns, rows),
+      })
+      screen = view
+      if (tab.before !== undefined && tab.before.lines.length > 0) view.write(`${tab.before.lines.join('\r\n')}\r\n`)
+      const forget = app.screens.add(tabId, view)
+      view.whenSized((columns, rows) => void terminals.startSession(tab, view, { columns, rows }, app.language.tag))
+      return () => {
+        forget()
+        view.dispose()
+        screen = undefined
+      }
+    })
+  }
+
+  function reopen() {
+    const view = screen
+    if (view === undefined) return
+    terminals.markReopening(tab.tabId)
+    view.write('\r\n')
+    void terminals.startSession(tab, view, { columns: view.columns, rows: view.rows }, app.language.tag)
+    view.focus()
+  }
+
+  $effect(() => {
+    screen?.setTheme(terminalTheme(app.theme.shown))
+  })
+  let servedRequests = -1
+  let wasShown = false
+  $effect(() => {
+    const { focusRequests } = terminals
+    const isShown = active && app.layout.dockTab === 'terminal'
+    // A dialog that closes gives the focus back to where it was, unless the terminal was asked for meanwhile.
+    if (isShown && app.layout.dialog !== undefined) return
+    if (isShown && (!wasShown || servedRequests !== focusRequests)) screen?.focus()
+    wasShown = isShown
+    servedRequests = focusRequests
+  })
+</script>
+
+<div class="pane" class:active data-testid={active ? 'terminal' : undefined}>
+  <div class="screen" {@attach attachScreen}></div>
+  {#if tab.closedReason !== undefined}
+    <div class="ended" role="status">
+      <span>{text.closed(app.messages.told(tab.closedReason))}</span>
+      <button type="button" class="button" onclick={reopen}>{text.reopen}</button>
+    </div>
+  {/if}
+</div>
+
+<style>
+  .pane {
+    position: absolute;
+    inset: 0;
+    display: flex;
+    flex-direction: column;
+    visibility: hidden;
+  }
+
+  .active {
+    visibility: visible;
+  }
+
+  .screen {
+    flex: 1;
+    min-height: 0;
+    overflow: hidden;
+  }
+
+  /* The padding must be on xterm's own element, because the fit addon subtracts no other. */
+  .screen :global(.xterm) {
+    height: 100%;
+    padding: 8px 4px 6px 12px;
+  }
+
+  .screen :global(.xterm .xterm-viewport) {
+    background: transparent;
+  }
+
+  .ended {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--space-3);
+    padding: 6px var(--space-3);
+    border-top: 1px solid var(--line);
+    background: var(--warn-soft);
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,241 @@
+<script lang="ts">
+  import EmptyState from '../../ui/EmptyState.svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import ShardBadge from '../../ui/ShardBadge.svelte'
+  import { displayAddress } from '../../../src-main/shared/address.ts'
+  import { nodeAt, shardOf } from '../topology/shard-groups.ts'
+  import { getApp } from '../../app/app-state.svelte.ts'
+  import type { TerminalTab } from './terminals.svelte.ts'
+  import { TERMINAL_KEYS } from '../../app/palette/shortcuts.ts'
+  import AnswersPanel from './AnswersPanel.svelte'
+  import NewTerminal from './NewTerminal.svelte'
+  import TerminalTools from './TerminalTools.svelte'
+
+  const app = getApp()
+  const text = $derived(app.messages.terminal)
+  const { terminals } = app
+  const connection = $derived(app.connections.selected)
+
+  const insights = app.terminalInsights
+  const active = $derived(terminals.tabs.find((tab) => tab.tabId === terminals.activeId))
+  const activeState = $derived(insights.stateOf(active?.terminalId))
+  const isCluster = $derived(
+    app.connections.list.find(({ connectionId }) => connectionId === active?.connectionId)?.kind === 'cluster',
+  )
+  const answers = $derived(insights.answersOf(active?.terminalId))
+
+  /** A tab that was opened for a node shows the node of its current prompt, because that is where commands go. */
+  function labelOf(tab: TerminalTab): string {
+    return tab.node === undefined
+      ? tab.label
+      : displayAddress(insights.stateOf(tab.terminalId)?.address ?? tab.before?.at ?? tab.node)
+  }
+
+  /** Scrolls the active tab into view, also when the window gets narrower or a label longer. */
+  function keepInSight(item: HTMLElement) {
+    const watch = new ResizeObserver(() => item.scrollIntoView({ block: 'nearest', inline: 'nearest' }))
+    watch.observe(item)
+    if (item.parentElement !== null) watch.observe(item.parentElement)
+    return () => watch.disconnect()
+  }
+
+  /** The shard of the node that the prompt is at. Redirects change it. */
+  function badgeOf(tab: TerminalTab) {
+    const topology = app.topologies.of(tab.connectionId)
+    const address = insights.stateOf(tab.terminalId)?.address ?? tab.node
+    const node = topology === undefined || address === undefined ? undefined : nodeAt(topology, address)
+    const shard = topology === undefined || node === undefined ? undefined : shardOf(topology, node.nodeId)
+    return shard === undefined
+      ? undefined
+      : { letter: shard.letter, colorIndex: shard.colorIndex, hollow: node?.role !== 'primary' }
+  }
+</script>
+
+<div class="panel">
+  {#if terminals.tabs.length === 0}
+    <EmptyState
+      icon="terminal"
+      title={text.none}
+      hint={connection === undefined ? text.needsConnection : text.noneHint}
+    >
+      {#if connection !== undefined}
+        <button type="button" class="button" onclick={() => app.openTerminal(connection)}>{text.open}</button>
+      {/if}
+    </EmptyState>
+  {:else}
+    <div class="bar">
+      <div class="row">
+        <div class="tabs" role="group" aria-label={text.tabs}>
+          {#each terminals.tabs as tab (tab.tabId)}
+            {@const badge = badgeOf(tab)}
+            {@const isActive = tab.tabId === terminals.activeId}
+            <div class="tab-item" class:active={isActive} {@attach isActive ? keepInSight : undefined}>
+              <button
+                type="button"
+                class="name"
+                aria-pressed={isActive}
+                data-terminal-tab={isActive ? 'active' : undefined}
+                onclick={() => terminals.activate(tab.tabId)}
+              >
+                {#if badge}<ShardBadge {...badge} />{/if}
+                <span class="truncate">{labelOf(tab)}</span>
+              </button>
+              <button
+                type="button"
+                class="close"
+                aria-label={text.close(labelOf(tab))}
+                onclick={() => terminals.close(tab.tabId)}
+              >
+                <Icon name="close" size={12} />
+              </button>
+            </div>
+          {/each}
+        </div>
+        {#if connection !== undefined}<NewTerminal {connection} />{/if}
+      </div>
+      <span class="way-out"><kbd>{TERMINAL_KEYS}</kbd> {text.wayOut}</span>
+      {#if active?.terminalId !== undefined && activeState !== undefined}<TerminalTools
+          terminalId={active.terminalId}
+          doing={activeState}
+          {isCluster}
+        />{/if}
+    </div>
+    <div class="beside" class:answered={answers !== undefined}>
+      <div class="panes">
+        {#each terminals.tabs as tab (tab.tabId)}
+          <!-- Loaded with the first terminal: xterm is a quarter of all scripts, and the page is there sooner without it. -->
+          {#await import('./TerminalPane.svelte') then { default: TerminalPane }}
+            <TerminalPane {tab} active={tab.tabId === terminals.activeId} />
+          {/await}
+        {/each}
+      </div>
+      {#if active?.terminalId !== undefined && answers !== undefined}
+        {@const { terminalId, connectionId } = active}
+        <AnswersPanel
+          {answers}
+          {connectionId}
+          onclose={() => {
+            insights.closeAnswers(terminalId)
+            terminals.focus()
+          }}
+        />
+      {/if}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .panel {
+    display: flex;
+    flex-direction: column;
+    height: 100%;
+    container-type: inline-size;
+  }
+
+  .bar {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: var(--space-3);
+    padding: 4px var(--space-2);
+    border-bottom: 1px solid var(--line);
+  }
+
+  .row,
+  .tabs {
+    display: flex;
+    align-items: center;
+    gap: 2px;
+    min-width: 0;
+  }
+
+  .row {
+    flex: 1;
+  }
+
+  .tabs {
+    overflow-x: auto;
+    scrollbar-width: none;
+  }
+
+  .tab-item {
+    display: flex;
+    flex: none;
+    align-items: center;
+    border-radius: var(--radius);
+    color: var(--ink-soft);
+  }
+
+  .active {
+    background: var(--surface-hover);
+    color: var(--ink);
+  }
+
+  button {
+    color: inherit;
+  }
+
+  .name {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    max-width: 200px;
+    height: 26px;
+    padding: 0 2px 0 10px;
+    border: 0;
+    background: none;
+    font-size: var(--text-small);
+    font-weight: 500;
+    cursor: pointer;
+  }
+
+  .close {
+    display: grid;
+    place-items: center;
+    width: 24px;
+    height: 26px;
+    padding: 0;
+    border: 0;
+    background: none;
+    cursor: pointer;
+    opacity: 0.7;
+  }
+
+  .close:hover {
+    opacity: 1;
+  }
+
+  /* The Tab key completes commands in the terminal, so this tells keyboard users how to leave it. */
+  .way-out {
+    display: none;
+    flex: none;
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+    white-space: nowrap;
+  }
+
+  .panel:has(:global(.xterm-helper-textarea:focus)) .way-out {
+    display: block;
+  }
+
+  .beside {
+    display: grid;
+    flex: 1;
+    grid-template-columns: minmax(0, 1fr);
+    min-height: 0;
+  }
+
+  .answered {
+    grid-template-columns: minmax(280px, 2fr) minmax(0, 3fr);
+  }
+
+  .answered > :global(section) {
+    border-left: 1px solid var(--line);
+  }
+
+  .panes {
+    position: relative;
+    min-height: 0;
+    background: var(--terminal-bg);
+  }
+</style>

@@ -1,0 +1,198 @@
+import type { Bridge } from '../../bridge.ts'
+import type { Result } from '../../../src-main/contract/errors.ts'
+import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
+import { displayAddress } from '../../../src-main/shared/address.ts'
+import type { LanguageTag } from '../../i18n/language.svelte.ts'
+import { Typists } from '../../ui/typing.ts'
+import { SessionWires, type TerminalScreen } from '../../app/session-wires.ts'
+
+export interface NodeTarget {
+  readonly host: string
+  readonly port: number
+}
+
+/** One tab of the terminal panel. */
+export interface TerminalTab {
+  readonly tabId: number
+  readonly connectionId: string
+  readonly label: string
+  /** The node it was opened for; undefined for the connection's default node. */
+  readonly node: NodeTarget | undefined
+  /** The name under which sentinels watch the primary that it follows, whoever that is; undefined for a terminal that stays. */
+  readonly follows: string | undefined
+  /** The database that its session begins in; undefined for the connection's. */
+  readonly db?: number | undefined
+  /** The session's id while it is running. */
+  readonly terminalId: string | undefined
+  /** Why the session has ended. */
+  readonly closedReason: string | undefined
+  /** For a tab restored after a reload: the text of its old screen, and the node that its prompt showed. */
+  readonly before?: { readonly lines: readonly string[]; readonly at: NodeTarget | undefined } | undefined
+}
+
+/** The part of a tab that survives a reload. */
+export interface KeptTab
+  extends Pick<TerminalTab, 'connectionId' | 'label' | 'node' | 'follows' | 'db'>, NonNullable<TerminalTab['before']> {
+  readonly isActive: boolean
+}
+
+/** The terminal tabs, and the connections between their sessions and screens. */
+export class Terminals {
+  tabs = $state.raw<readonly TerminalTab[]>([])
+  activeId = $state<number | undefined>(undefined)
+  /** Goes up with every request to move the keyboard focus to the terminal. */
+  focusRequests = $state(0)
+  readonly #bridge: Bridge
+  readonly #wires = new SessionWires()
+  readonly #typists = new Typists((terminalId, data) => this.#type(terminalId, data))
+  #nextTabId = 1
+
+  constructor(bridge: Bridge) {
+    this.#bridge = bridge
+    bridge.on('terminal.output', ({ terminalId, data }) => this.#wires.output(terminalId, data))
+    bridge.on('terminal.closed', ({ terminalId, reason }) => this.#ended(terminalId, reason))
+  }
+
+  /** Opens a tab. Its session starts once the screen knows its size. */
+  open(connection: ConnectionInfo, node?: NodeTarget, follows?: string, db?: number): void {
+    const label = node === undefined ? (follows ?? connection.name) : displayAddress(node)
+    const tab = {
+      tabId: this.#nextTabId++,
+      connectionId: connection.connectionId,
+      label,
+      node,
+      follows,
+      db,
+      terminalId: undefined,
+      closedReason: undefined,
+    }
+    this.tabs = [...this.tabs, tab]
+    this.activate(tab.tabId)
+  }
+
+  /** Restores the tabs from before a reload. Each gets a new session. */
+  restore(kept: readonly KeptTab[]): void {
+    for (const { connectionId, label, node, follows, db, lines, at, isActive } of kept) {
+      const tab = {
+        tabId: this.#nextTabId++,
+        connectionId,
+        label,
+        node,
+        follows,
+        db,
+        terminalId: undefined,
+        closedReason: undefined,
+        before: { lines, at },
+      }
+      this.tabs = [...this.tabs, tab]
+      if (isActive) this.activeId = tab.tabId
+    }
+    this.activeId ??= this.tabs.at(-1)?.tabId
+  }
+
+  activate(tabId: number): void {
+    this.activeId = tabId
+    this.focus()
+  }
+
+  focus(): void {
+    this.focusRequests += 1
+  }
+
+  hasTabFor(connectionId: string): boolean {
+    return this.tabs.some((tab) => tab.connectionId === connectionId)
+  }
+
+  /** Shows a terminal of this connection. If the current tab already is one, it stays. */
+  showFor(connectionId: string): void {
+    const active = this.tabs.find((tab) => tab.tabId === this.activeId)
+    if (active?.connectionId === connectionId) return
+    const tab = this.tabs.findLast((each) => each.connectionId === connectionId)
+    if (tab !== undefined) this.activeId = tab.tabId
+  }
+
+  /** Starts the session of a tab. */
+  async startSession(
+    tab: TerminalTab,
+    screen: TerminalScreen,
+    size: { readonly columns: number; readonly rows: number },
+    language: LanguageTag,
+  ): Promise<Result<{ readonly terminalId: string }>> {
+    const { connectionId, follows, db } = tab
+    const node = follows === undefined ? (tab.before?.at ?? tab.node) : undefined
+    const result = await this.#bridge.call('terminal.open', {
+      connectionId,
+      db,
+      ...size,
+      language,
+      ...(node === undefined ? {} : { node }),
+      ...(follows === undefined ? {} : { follows }),
+    })
+    if (!result.ok) {
+      this.#markEnded(tab.tabId, result.message)
+      return result
+    }
+    const { terminalId } = result.value
+    if (!this.tabs.some((each) => each.tabId === tab.tabId)) {
+      void this.#bridge.call('terminal.close', { terminalId })
+      return result
+    }
+    this.#wires.join(terminalId, tab.tabId, screen)
+    this.#change(tab.tabId, { terminalId })
+    this.input(tab.tabId, this.#wires.takeInput(tab.tabId))
+    return result
+  }
+
+  /** Types into a tab for the user, as soon as its session has started. */
+  typeFor(tabId: number, data: string): void {
+    if (this.#wires.sessionOf(tabId) === undefined) this.#wires.keepInput(tabId, data)
+    else this.input(tabId, data)
+  }
+
+  input(tabId: number, data: string): void {
+    const terminalId = this.#wires.sessionOf(tabId)
+    if (terminalId === undefined || data === '') return
+    this.#typists.type(terminalId, data)
+  }
+
+  async #type(terminalId: string, data: string): Promise<void> {
+    const result = await this.#bridge.call('terminal.input', { terminalId, data })
+    if (!result.ok && result.code === 'NOT_FOUND') this.#ended(terminalId, result.message)
+  }
+
+  resize(tabId: number, columns: number, rows: number): void {
+    const terminalId = this.#wires.sessionOf(tabId)
+    if (terminalId !== undefined) void this.#bridge.call('terminal.resize', { terminalId, columns, rows })
+  }
+
+  close(tabId: number): void {
+    const terminalId = this.#wires.sessionOf(tabId)
+    if (terminalId !== undefined) {
+      this.#wires.part(terminalId)
+      this.#typists.forget(terminalId)
+      void this.#bridge.call('terminal.close', { terminalId })
+    }
+    const index = this.tabs.findIndex((tab) => tab.tabId === tabId)
+    this.tabs = this.tabs.filter((tab) => tab.tabId !== tabId)
+    if (this.activeId === tabId) this.activeId = (this.tabs[index] ?? this.tabs.at(-1))?.tabId
+  }
+
+  #ended(terminalId: string, reason: string): void {
+    const tabId = this.#wires.part(terminalId)
+    this.#typists.forget(terminalId)
+    if (tabId !== undefined) this.#markEnded(tabId, reason)
+  }
+
+  #markEnded(tabId: number, reason: string): void {
+    this.#change(tabId, { terminalId: undefined, closedReason: reason })
+  }
+
+  /** Marks a tab whose session has ended as starting again. Its screen keeps its text. */
+  markReopening(tabId: number): void {
+    this.#change(tabId, { closedReason: undefined })
+  }
+
+  #change(tabId: number, change: Partial<TerminalTab>): void {
+    this.tabs = this.tabs.map((tab) => (tab.tabId === tabId ? { ...tab, ...change } : tab))
+  }
+}

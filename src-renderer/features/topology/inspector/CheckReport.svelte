@@ -1,0 +1,101 @@
+<script lang="ts">
+  import type { TribReport } from '../../../../src-main/contract/model.ts'
+  import CopyButton from '../../../ui/CopyButton.svelte'
+  import { formatClock } from '../../../../src-main/shared/format.ts'
+  import { displayAddress } from '../../../../src-main/shared/address.ts'
+  import { getApp } from '../../../app/app-state.svelte.ts'
+
+  interface Props {
+    report: TribReport
+    atMs: number
+    /** Whether the cluster has changed since the check. */
+    outdated: boolean
+    /** The node whose view was checked. It needs to be told about nodes that have moved. */
+    viewOf: string
+  }
+  const { report, atMs, outdated, viewOf }: Props = $props()
+  const app = getApp()
+  const text = $derived(app.messages.advice)
+  const words = $derived(app.messages.inspector)
+  const isClean = $derived(report.findings.length === 0 && report.moved.length === 0 && report.astray.length === 0)
+</script>
+
+<div class="report" class:clean={isClean && !outdated} class:outdated role="status" data-testid="trib-report">
+  <p class="when">
+    {text.checkedAt(formatClock(atMs).slice(0, 8))}{outdated ? ' · ' : ''}{#if outdated}<strong>
+        {text.outdated}
+      </strong>{/if}
+  </p>
+  {#if report.moved.length > 0}
+    <section data-testid="moved-nodes">
+      <strong>{text.moved(report.moved.length)}</strong>
+      <p>{text.movedWhy}</p>
+      <ul>
+        {#each report.moved as { nodeId, actual, listed } (nodeId)}<li>
+            {text.movedFrom(displayAddress(actual), displayAddress(listed))}
+          </li>{/each}
+      </ul>
+      <p>{text.sendTo(viewOf)}</p>
+      {#each report.moved as { nodeId, command } (nodeId)}<div class="command">
+          <code>{command}</code><CopyButton text={() => command} label={app.messages.app.copy} />
+        </div>{/each}
+    </section>
+  {/if}
+  {#if isClean}
+    <p>{words.checkClean}</p>
+  {:else if report.findings.length > 0}
+    <strong>{words.findings(report.findings.length)}</strong>
+    <ul>
+      {#each report.findings as finding, index (index)}<li>{app.messages.told(finding.sentence)}</li>{/each}
+    </ul>
+  {/if}
+  {#if report.astray.length > 0}
+    <p><strong>{text.astray(report.astray.map(displayAddress).join(', '))}</strong> {text.astrayHint}</p>
+  {/if}
+</div>
+
+<style>
+  .report,
+  section {
+    display: grid;
+    gap: var(--space-2);
+  }
+
+  .report {
+    padding: var(--space-3);
+    border-radius: var(--radius);
+    background: var(--warn-soft);
+    overflow-wrap: anywhere;
+  }
+
+  .clean {
+    background: var(--ok-soft);
+    color: var(--ok);
+  }
+
+  .outdated {
+    background: var(--surface-hover);
+    color: var(--ink-soft);
+  }
+
+  .when {
+    font-size: var(--text-small);
+  }
+
+  ul {
+    display: grid;
+    gap: var(--space-1);
+    padding-left: var(--space-4);
+    list-style: disc;
+  }
+
+  .command {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    padding-left: var(--space-2);
+    border-radius: var(--radius-small);
+    background: var(--surface-raised);
+    color: var(--ink);
+  }
+</style>

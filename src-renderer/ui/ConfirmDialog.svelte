@@ -1,0 +1,47 @@
+<script lang="ts">
+  import { getApp } from '../app/app-state.svelte.ts'
+  import Dialog from './Dialog.svelte'
+
+  interface Props {
+    title: string
+    lead: string
+    /** The label of the confirming button. */
+    action: string
+    /** Whether the action cannot be undone. */
+    grave?: boolean
+    testId: string
+    onclose: () => void
+    onconfirm: () => void
+  }
+  const { title, lead, action, grave = false, testId, onclose, onconfirm }: Props = $props()
+  const app = getApp()
+
+  function confirm() {
+    onclose()
+    onconfirm()
+  }
+</script>
+
+<Dialog {title} {lead} {testId} {onclose}>
+  <footer>
+    <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
+    <button type="button" class="button primary" class:grave data-testid="{testId}-confirm" onclick={confirm}>
+      {action}
+    </button>
+  </footer>
+</Dialog>
+
+<style>
+  footer {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--space-2);
+  }
+
+  .grave,
+  .grave:hover:not(:disabled) {
+    border-color: var(--bad);
+    background: var(--bad);
+    color: var(--surface-raised);
+  }
+</style>

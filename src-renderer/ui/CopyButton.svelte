@@ -1,0 +1,33 @@
+<script lang="ts">
+  import { getApp } from '../app/app-state.svelte.ts'
+  import Icon from './Icon.svelte'
+
+  interface Props {
+    text: () => string
+    label: string
+    showLabel?: boolean
+    /** Some words of the label, where all of it would be too long. */
+    shownLabel?: string | undefined
+  }
+  const { text, label, showLabel = false, shownLabel = showLabel ? label : undefined }: Props = $props()
+  const app = getApp()
+  const SHOWN_MS = 1_600
+  let copied = $state(false)
+
+  async function copy() {
+    try {
+      await navigator.clipboard.writeText(text())
+    } catch (error) {
+      app.notices.fail({ code: 'REFUSED', message: error instanceof Error ? error.message : String(error) })
+      return
+    }
+    copied = true
+    setTimeout(() => (copied = false), SHOWN_MS)
+  }
+</script>
+
+<button type="button" class="icon-button" onclick={copy} aria-label={label} title={label}>
+  <Icon name={copied ? 'done' : 'copy'} size={14} />
+  {#if shownLabel !== undefined}<span>{copied ? app.messages.app.copied : shownLabel}</span>{/if}
+</button>
+<span class="visually-hidden" role="status">{copied ? app.messages.app.copied : ''}</span>

@@ -1,0 +1,43 @@
+<script lang="ts">
+  import type { ErrorCode } from '../../src-main/contract/errors.ts'
+  import { getApp } from '../app/app-state.svelte.ts'
+  import Icon from './Icon.svelte'
+
+  const { failure, testId }: { failure: { readonly code: ErrorCode; readonly message: string }; testId?: string } =
+    $props()
+  const app = getApp()
+  const hints: Readonly<Partial<Record<ErrorCode, string>>> = $derived(app.messages.errorHints)
+  const hint = $derived(hints[failure.code])
+</script>
+
+<div role="alert" data-testid={testId}>
+  <Icon name="alert" />
+  <div>
+    <strong>{app.messages.errors[failure.code]}</strong>
+    {#if failure.message}<p>{app.messages.told(failure.message)}</p>{/if}
+    {#if hint}<p>{hint}</p>{/if}
+  </div>
+</div>
+
+<style>
+  [role='alert'] {
+    display: flex;
+    gap: var(--space-2);
+    padding: var(--space-3);
+    border-radius: var(--radius);
+    background: var(--bad-soft);
+    color: var(--bad);
+    text-align: left;
+  }
+
+  div div {
+    display: grid;
+    gap: 2px;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+
+  p {
+    color: var(--ink-soft);
+  }
+</style>

@@ -1,0 +1,32 @@
+<script lang="ts">
+  import type { ConnectionInfo } from '../../src-main/contract/model.ts'
+  import { getApp } from '../app/app-state.svelte.ts'
+
+  interface Props {
+    connection: Pick<ConnectionInfo, 'name' | 'environment'>
+    testId: string
+    /** Is told whether the user may go on. */
+    onjudged: (isRight: boolean) => void
+  }
+  const { connection, testId, onjudged }: Props = $props()
+  const app = getApp()
+  let typed = $state('')
+  const isAsked = $derived(connection.environment === 'production')
+
+  $effect(() => {
+    onjudged(!isAsked || typed === connection.name)
+  })
+</script>
+
+<!-- Nobody changes a cluster in production by a slip: its name has to be typed. -->
+{#if isAsked}
+  <label class="field">
+    <span>{app.messages.guard.offType(connection.name)}</span><input
+      class="input"
+      data-testid={testId}
+      bind:value={typed}
+      autocomplete="off"
+      spellcheck="false"
+    />
+  </label>
+{/if}
