@@ -5,13 +5,13 @@ import { existsSync, realpathSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
-const LEAST_NODE = [20, 19]
+const MIN_NODE = [20, 19]
 const script = realpathSync(fileURLToPath(import.meta.url))
 const built = join(dirname(dirname(script)), 'out', 'main')
 
 function fits(version) {
   const [major, minor] = version.split('.').map(Number)
-  return major > LEAST_NODE[0] || (major === LEAST_NODE[0] && minor >= LEAST_NODE[1])
+  return major > MIN_NODE[0] || (major === MIN_NODE[0] && minor >= MIN_NODE[1])
 }
 
 /** Node 22 and later can keep compiled code. Its usual place is in /tmp, where another user could have prepared it. */
@@ -32,7 +32,7 @@ async function start() {
     await import(pathToFileURL(join(built, 'cli.js')).href)
   } else {
     const { runWithNewerNode } = await import(pathToFileURL(join(built, 'newer-node.js')).href)
-    await runWithNewerNode(script, LEAST_NODE.join('.'))
+    await runWithNewerNode(script, MIN_NODE.join('.'))
   }
 }
 

@@ -70,7 +70,9 @@ function viteConfig(root: string, reloadServer: Server, nonce: string): InlineCo
       warmup: { clientFiles: ['main.ts'] },
       // Files are served without the token, so only those of the page.
       fs: {
-        allow: ['src-renderer', 'src-main/contract', 'src-main/shared', 'node_modules'].map((path) => realpathSync(join(root, path))),
+        allow: ['src-renderer', 'src-main/contract', 'src-main/shared', 'node_modules'].map((path) =>
+          realpathSync(join(root, path)),
+        ),
       },
     },
   }

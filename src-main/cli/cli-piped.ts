@@ -1,6 +1,6 @@
 import type { Bytes } from '../shared/bytes.ts'
 import { withoutMark } from '../shared/user-text.ts'
-import { CommandBatch, LEAST_BATCH } from '../terminal/command-batch.ts'
+import { CommandBatch, MIN_BATCH } from '../terminal/command-batch.ts'
 import { type LineCommand, readLineCommand } from '../terminal/line-command.ts'
 import type { CliParts } from './cli-parts.ts'
 
@@ -28,7 +28,7 @@ async function runLines(parts: CliParts): Promise<void> {
       await batch.flush()
       if (command.kind === 'quit') return
       await runAlone(parts, command)
-      if (parts.options.pipelines && lines.length >= LEAST_BATCH) await batch.prepare()
+      if (parts.options.pipelines && lines.length >= MIN_BATCH) await batch.prepare()
     }
     // Whoever writes to us may wait for these replies.
     await batch.flush()

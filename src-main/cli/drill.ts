@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs'
 import { InvalidArgumentError, Option, type Command } from 'commander'
 import { CLIENT_HABITS, LOSS_FAULTS, type RunEngine } from '../drills/drill-data.ts'
 import { BUILT_IN_DRILLS } from '../drills/drill/built-in-drills.ts'
-import { BadDrill, MOST_DRILL_CHARS } from '../drills/drill/drill-file.ts'
+import { BadDrill, MAX_DRILL_CHARS } from '../drills/drill/drill-file.ts'
 import { builtInDrills } from '../drills/drill/drill-list.ts'
 import { systemText } from '../client/connect-failure.ts'
 import { textOfFile, UnreadableText } from '../shared/user-text.ts'
@@ -131,8 +131,8 @@ function engines(text: string): RunEngine[] {
 function drillText(nameOrPath: string): string {
   try {
     if (BUILT_IN_DRILLS.has(nameOrPath)) return BUILT_IN_DRILLS.get(nameOrPath)!
-    if (statSync(nameOrPath).size > 4 * MOST_DRILL_CHARS)
-      throw new BadDrill(`A drill may have at most ${MOST_DRILL_CHARS} characters.`)
+    if (statSync(nameOrPath).size > 4 * MAX_DRILL_CHARS)
+      throw new BadDrill(`A drill may have at most ${MAX_DRILL_CHARS} characters.`)
     return textOfFile(readFileSync(nameOrPath))
   } catch (error) {
     if (error instanceof UnreadableText) throw new BadDrill(error.message)

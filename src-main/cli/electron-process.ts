@@ -14,7 +14,7 @@ export interface Obstacle {
 const STARTING_MS = 10_000
 /** Chromium's helpers may hold on to its standard error after it has ended. */
 const LAST_WORDS_MS = 1_000
-const MOST_KEPT_CHARS = 8_000
+const MAX_KEPT_CHARS = 8_000
 
 /** What Chromium and the system's loader say when no window can open, and what that means to the user. */
 function causeIn(said: string, binary: string, env: CliIo['env']): string | undefined {
@@ -86,7 +86,7 @@ function watchStart(child: ChildProcess, binary: string, io: CliIo): Start {
   }
   child.stderr!.setEncoding('utf8').on('data', (text: string) => {
     io.stderr.write(text)
-    said = (said + text).slice(-MOST_KEPT_CHARS)
+    said = (said + text).slice(-MAX_KEPT_CHARS)
     if (start.cause !== undefined || performance.now() - start.at > STARTING_MS) return
     start.cause = causeIn(said, binary, io.env)
     // Without a display some versions hang for minutes instead of ending.

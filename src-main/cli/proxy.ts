@@ -4,7 +4,7 @@ import { argumentText } from '../client/commands/command-text.ts'
 import { readTlsSettings } from '../client/transport/tls-files.ts'
 import { storyOf } from '../trace/hop-story.ts'
 import type { UnnumberedTrace } from '../client/router/trace-log.ts'
-import { LEAST_CLIENT_MEMORY_MB, MEMORY_MB } from '../proxy/client/memory-limits.ts'
+import { MIN_CLIENT_MEMORY_MB, MEMORY_MB } from '../proxy/client/memory-limits.ts'
 import type { ProxyLogin } from '../proxy/gate.ts'
 import { type ListenTls, ProxyRefusal } from '../proxy/listener.ts'
 import { ClusterProxy } from '../proxy/proxy.ts'
@@ -66,7 +66,7 @@ export async function proxyCommand(argv: string[], io: CliIo): Promise<number> {
     .option(
       '--max-client-memory-mb <mb>',
       'for one client (default: half of that); a value needs three times its size',
-      wholeNumber(LEAST_CLIENT_MEMORY_MB, MEMORY_MB.most),
+      wholeNumber(MIN_CLIENT_MEMORY_MB, MEMORY_MB.most),
     )
     .option('--bind <host>', 'the address to listen on', '127.0.0.1')
     .option('--announce <host>', 'the host that recorded clients are told, if not the one they connected to')

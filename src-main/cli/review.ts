@@ -1,6 +1,6 @@
 import { accessSync, constants, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { isMissedIfAbsent, isReviewed, MOST_REVIEWED, UNREVIEWED_FOLDER } from '../contract/review.ts'
+import { isMissedIfAbsent, isReviewed, MAX_REVIEWED, UNREVIEWED_FOLDER } from '../contract/review.ts'
 import { DeployRefusal } from '../deploy/blueprint.ts'
 import type { Review, ReviewedNode, ReviewFinding } from '../deploy/review/review-data.ts'
 import { reviewFiles } from '../deploy/review/review.ts'
@@ -9,8 +9,8 @@ import { encodingOfFile, textOfFile, UnreadableText } from '../shared/user-text.
 import { quietProgram, runProgram } from './arguments.ts'
 import type { CliIo } from './io.ts'
 
-const MOST_FOLDERS = 20_000
-const MOST_NAMES_SHOWN = 12
+const MAX_FOLDERS = 20_000
+const MAX_NAMES_SHOWN = 12
 const MARKS = { problem: '[ERR]', warning: '[WARNING]', unjudged: '[NOT JUDGED]' } as const
 
 /** `slotscope review FILE|FOLDER`. Ends with 1 if it has found a problem. */
@@ -50,8 +50,8 @@ async function inputOf({ stdin }: CliIo): Promise<string> {
   let bytes = Buffer.alloc(0)
   for await (const chunk of stdin) {
     bytes = Buffer.concat([bytes, Buffer.from(chunk as Uint8Array)])
-    if (bytes.length > MOST_REVIEWED.chars)
-      throw new DeployRefusal(`The input has more than ${MOST_REVIEWED.chars / 1e6} MB.`)
+    if (bytes.length > MAX_REVIEWED.chars)
+      throw new DeployRefusal(`The input has more than ${MAX_REVIEWED.chars / 1e6} MB.`)
   }
   return textOf(bytes)
 }
@@ -61,15 +61,15 @@ function reviewAt(path: string): Review {
   const entry = statSync(path).isDirectory() ? undefined : basename(path)
   const folder = entry === undefined ? path : dirname(path)
   const fits = (names: readonly string[]): boolean =>
-    names.length <= MOST_REVIEWED.files &&
-    names.reduce((sum, name) => sum + statSync(join(folder, name)).size, 0) <= MOST_REVIEWED.chars
+    names.length <= MAX_REVIEWED.files &&
+    names.reduce((sum, name) => sum + statSync(join(folder, name)).size, 0) <= MAX_REVIEWED.chars
   const listing = listingOf(folder)
   const around = listing && [...new Set([...(entry === undefined ? [] : [entry]), ...listing.names])]
   const names =
     around !== undefined && fits(around) ? around : entry !== undefined && fits([entry]) ? [entry] : undefined
   if (names === undefined)
     throw new DeployRefusal(
-      `${path} has more than ${MOST_REVIEWED.files} such files, or more than ${MOST_REVIEWED.chars / 1e6} MB of them. Put the deployment into a folder of its own.`,
+      `${path} has more than ${MAX_REVIEWED.files} such files, or more than ${MAX_REVIEWED.chars / 1e6} MB of them. Put the deployment into a folder of its own.`,
     )
   const wouldBeOpened = (name: string): boolean =>
     isMissedIfAbsent(name) && !listing!.unread.some((place) => `${name}/`.startsWith(`${place}/`))
@@ -83,14 +83,14 @@ function reviewAt(path: string): Review {
 function listingOf(folder: string): { readonly names: string[]; readonly unread: string[] } | undefined {
   const [names, unread, folders] = [[] as string[], [] as string[], ['']]
   for (const inner of folders) {
-    if (folders.length > MOST_FOLDERS) return undefined
+    if (folders.length > MAX_FOLDERS) return undefined
     for (const found of readdirSync(join(folder, inner), { withFileTypes: true })) {
       const name = inner + found.name
       if (!found.isDirectory() && !found.isSymbolicLink() && !isReviewed(name)) continue
       if (!isReadable(join(folder, name))) unread.push(name)
       else if (found.isDirectory())
         folders.push(
-          ...(UNREVIEWED_FOLDER.test(found.name) || name.split('/').length > MOST_REVIEWED.depth ? [] : [`${name}/`]),
+          ...(UNREVIEWED_FOLDER.test(found.name) || name.split('/').length > MAX_REVIEWED.depth ? [] : [`${name}/`]),
         )
       else (isReviewed(name) && statSync(join(folder, name)).isFile() ? names : unread).push(name)
     }
@@ -134,8 +134,8 @@ function nodeText({ role, port, busPort, announced, published, slots }: Reviewed
 
 function namesText(names: readonly string[]): string {
   return (
-    names.slice(0, MOST_NAMES_SHOWN).join(', ') +
-    (names.length > MOST_NAMES_SHOWN ? ` and ${names.length - MOST_NAMES_SHOWN} more` : '')
+    names.slice(0, MAX_NAMES_SHOWN).join(', ') +
+    (names.length > MAX_NAMES_SHOWN ? ` and ${names.length - MAX_NAMES_SHOWN} more` : '')
   )
 }
 

@@ -188,8 +188,7 @@ function nodesInWords(nodes: readonly SandboxNode[], mode: SandboxModeName | und
   if (mode === 'empty') return `${nodes.length} nodes that are not a cluster yet`
   const members = nodes.filter(({ membership }) => membership === 'member')
   const others = nodes.length - members.length
-  const beside =
-    others === 0 ? '' : `, with ${plural(others, 'node that is no member', 'nodes that are no members')}`
+  const beside = others === 0 ? '' : `, with ${plural(others, 'node that is no member', 'nodes that are no members')}`
   return `${inWords(members.map(({ role }) => role))}${beside}`
 }
 

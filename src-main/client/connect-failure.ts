@@ -59,8 +59,7 @@ const TLS_TEXTS: ReadonlyMap<string, string> = new Map([
 export function failureOfError(error: unknown, address: NodeAddress): ConnectFailure {
   if (error instanceof ConnectFailure) return error
   if (!(error instanceof Error)) return new ConnectFailure('lost', address, String(error))
-  if (error.name === 'ReplyProtocolError')
-    return new ConnectFailure('not-redis', address, error.message)
+  if (error.name === 'ReplyProtocolError') return new ConnectFailure('not-redis', address, error.message)
   const code = 'code' in error && typeof error.code === 'string' ? error.code : ''
   const detail = systemText(error)
   if (code === 'ETIMEDOUT') return new ConnectFailure('timeout', address, detail)

@@ -14,7 +14,7 @@ export const clientRedirectSchemas = {
 /** Why a cluster can or cannot report redirects: only embedded nodes have a tap. */
 export type RedirectSource = 'embedded' | 'real-server' | 'no-sandbox'
 
-export interface RedirectsPicture {
+export interface RedirectsSnapshot {
   readonly source: RedirectSource
   /** Oldest first. */
   readonly redirects: readonly ClientRedirect[]
@@ -22,7 +22,7 @@ export interface RedirectsPicture {
 }
 
 export interface ClientRedirectAnswers {
-  'redirects.watch': RedirectsPicture
+  'redirects.watch': RedirectsSnapshot
   'redirects.unwatch': null
   'redirects.clear': null
 }

@@ -6,7 +6,7 @@ import { connectionSchemas, type ConnectionAnswers, type ConnectionEvents } from
 import { deploySchemas, type DeployAnswers } from './deploy.ts'
 import { reviewSchemas, type ReviewAnswers } from './review.ts'
 import { drillSchemas, type DrillAnswers, type DrillEvents } from './drills.ts'
-import { figureSchemas, type FigureAnswers, type FigureEvents } from './figures.ts'
+import { metricSchemas, type MetricAnswers, type MetricEvents } from './metrics.ts'
 import { gossipSchemas, type GossipAnswers, type GossipEvents } from './gossip.ts'
 import { keySchemas, type KeyAnswers } from './keys.ts'
 import { labSchemas, type LabAnswers } from './lab.ts'
@@ -50,7 +50,7 @@ export const callSchemas = {
   ...valueSchemas,
   ...bulkSchemas,
   ...sizeSchemas,
-  ...figureSchemas,
+  ...metricSchemas,
   ...listeningSchemas,
   ...tourSchemas,
 } as const
@@ -79,7 +79,7 @@ export interface CallAnswers
     BulkAnswers,
     BulkMemoryAnswers,
     SizeAnswers,
-    FigureAnswers,
+    MetricAnswers,
     ListeningAnswers,
     TourAnswers {}
 
@@ -99,7 +99,7 @@ export interface Events
     ValueEvents,
     BulkEvents,
     SizeEvents,
-    FigureEvents,
+    MetricEvents,
     ListeningEvents {}
 
 export type CallName = keyof typeof callSchemas

@@ -1,5 +1,12 @@
 import * as v from 'valibot'
-import type { GossipPicture, NewsKind, PacketDetails, PacketType, PlaybackPlan, Spread } from '../gossip/gossip-data.ts'
+import type {
+  GossipSnapshot,
+  NewsKind,
+  PacketDetails,
+  PacketType,
+  PlaybackPlan,
+  Spread,
+} from '../gossip/gossip-data.ts'
 import { id } from './fields.ts'
 
 /*
@@ -86,7 +93,7 @@ export interface GossipAnswers {
   'gossip.play': PlaybackPlan
   'gossip.steer': null
   'gossip.stop': null
-  'gossip.look': GossipPicture
+  'gossip.look': GossipSnapshot
   /** Null if it is no longer kept. */
   'gossip.spread': Spread | null
   'gossip.packet': PacketDetails | null

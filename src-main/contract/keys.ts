@@ -7,7 +7,7 @@ import { id, key, keyFilter, keyspace, scanSpeed } from './fields.ts'
 
 export type * from '../keys/browse/browse-data.ts'
 
-const MOST_ROWS = 300
+const MAX_ROWS = 300
 const count = v.pipe(v.number(), v.integer(), v.minValue(0))
 /** Without one, the keys are a plain list. */
 const separator = v.optional(v.pipe(v.string(), v.minLength(1), v.maxLength(16)))
@@ -15,13 +15,13 @@ const separator = v.optional(v.pipe(v.string(), v.minLength(1), v.maxLength(16))
 export const keySchemas = {
   /** Ends the page's last search and begins a new one. */
   'keys.search': v.object({ connectionId: id, keyspace, filter: keyFilter, separator, speed: scanSpeed }),
-  'keys.rows': v.object({ searchId: id, first: count, count: v.pipe(count, v.maxValue(MOST_ROWS)), speed: scanSpeed }),
+  'keys.rows': v.object({ searchId: id, first: count, count: v.pipe(count, v.maxValue(MAX_ROWS)), speed: scanSpeed }),
   'keys.pause': v.object({ searchId: id, isPaused: v.boolean() }),
   'keys.arrange': v.object({ searchId: id, separator }),
   'keys.fold': v.object({ searchId: id, folder: key, isOpen: v.boolean() }),
   /** Tells the list of a key that the user has made, renamed or deleted. */
   'keys.note': v.object({ searchId: id, added: v.optional(key), removed: v.optional(key) }),
-  'keys.facts': v.object({ connectionId: id, keyspace, names: v.pipe(v.array(key), v.maxLength(MOST_ROWS)) }),
+  'keys.facts': v.object({ connectionId: id, keyspace, names: v.pipe(v.array(key), v.maxLength(MAX_ROWS)) }),
   /** The databases of a keyspace's servers, and how many keys each has. */
   'keys.databases': v.object({ connectionId: id, keyspace }),
   /** The servers that get the commands for one key, or for any. It asks no server. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import type { CommandTrace } from '../client/router/hop-trace.ts'
-import type { BelievedTable, CommandKeys, CrcWalk, MigrationPicture, NamesForSlot, TagSkew } from '../lab/lab-data.ts'
+import type { BelievedTable, CommandKeys, CrcWalk, MigrationSnapshot, NamesForSlot, TagSkew } from '../lab/lab-data.ts'
 import { id, key, slot } from './fields.ts'
 
 /* The key-slot lab: how keys map to slots, and redirects caused on purpose. */
@@ -43,7 +43,7 @@ export interface LabAnswers {
   'lab.skew': TagSkew
   'lab.table': BelievedTable
   'lab.send': { readonly trace: CommandTrace; readonly table: BelievedTable }
-  'lab.migration.plan': MigrationPicture
-  'lab.migration.state': { readonly migration: MigrationPicture | undefined }
-  'lab.migration.step': MigrationPicture
+  'lab.migration.plan': MigrationSnapshot
+  'lab.migration.state': { readonly migration: MigrationSnapshot | undefined }
+  'lab.migration.step': MigrationSnapshot
 }

@@ -13,7 +13,7 @@ export type {
   CommandKeys,
   CommandWord,
   CrcWalk,
-  MigrationPicture,
+  MigrationSnapshot,
   MigrationStep,
   NamesForSlot,
   TableMaking,
@@ -21,12 +21,12 @@ export type {
 } from '../lab/lab-data.ts'
 export type { NodeTally, SlotTally, TraceTallies } from '../client/router/trace-counts.ts'
 
-export type { Belief, NodeViewsPicture, ViewGroup } from '../topology/node-views-data.ts'
+export type { Belief, NodeViewsSnapshot, ViewGroup } from '../topology/node-views-data.ts'
 export type { SlotKey, SlotKeys, SlotKeysAt, SlotLoads, SlotMetric } from '../topology/slots/slot-load-data.ts'
 export type { NodeTrouble } from '../client/node-trouble.ts'
 export type {
   HistoryEntry,
-  HistoryPicture,
+  HistorySnapshot,
   NodeName,
   SentinelNote,
   TopologyChange,

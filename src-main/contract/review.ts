@@ -3,7 +3,7 @@ import type { Review } from '../deploy/review/review-data.ts'
 
 /* Reviewing the files of a deployment. */
 
-export const MOST_REVIEWED = { files: 1000, chars: 4_000_000, depth: 6 } as const
+export const MAX_REVIEWED = { files: 1000, chars: 4_000_000, depth: 6 } as const
 
 /** Folders of other people's code. */
 export const UNREVIEWED_FOLDER = /^(node_modules|\.git|\.github|vendor|\.?venv)$/
@@ -23,7 +23,7 @@ export function isReviewed(path: string): boolean {
   const folders = path.split('/')
   return (
     REVIEWED_NAME.test(folders.pop()!) &&
-    folders.length <= MOST_REVIEWED.depth &&
+    folders.length <= MAX_REVIEWED.depth &&
     !folders.some((folder) => UNREVIEWED_FOLDER.test(folder))
   )
 }
@@ -38,8 +38,8 @@ const text = (mostChars: number) => v.pipe(v.string(), v.maxLength(mostChars))
 export const reviewSchemas = {
   'deploy.review': v.object({
     files: v.pipe(
-      v.array(v.object({ path: text(4096), text: text(MOST_REVIEWED.chars) })),
-      v.maxLength(MOST_REVIEWED.files),
+      v.array(v.object({ path: text(4096), text: text(MAX_REVIEWED.chars) })),
+      v.maxLength(MAX_REVIEWED.files),
     ),
     /** These are all files of a folder that are reviewed, so one that is not among them doesn't exist. */
     isFolder: v.optional(v.boolean()),

@@ -1,7 +1,7 @@
 import { bulkTimeLimitsS } from './bulk.ts'
 import { connectionTimeLimitsS } from './connections.ts'
 import type { CallName } from './contract.ts'
-import { figureTimeLimitsS } from './figures.ts'
+import { metricTimeoutsS } from './metrics.ts'
 import { labTimeLimitsS } from './lab.ts'
 import { listeningTimeLimitsS } from './listening.ts'
 import { sandboxTimeLimitsS } from './sandboxes.ts'
@@ -19,7 +19,7 @@ const LIMITS_S: Readonly<Partial<Record<CallName, number>>> = {
   ...valueTimeLimitsS,
   ...bulkTimeLimitsS,
   ...sizeTimeLimitsS,
-  ...figureTimeLimitsS,
+  ...metricTimeoutsS,
   ...listeningTimeLimitsS,
 }
 

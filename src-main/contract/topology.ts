@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import type { NodeViewsPicture } from '../topology/node-views-data.ts'
-import type { HistoryPicture } from '../topology/topology-change.ts'
+import type { NodeViewsSnapshot } from '../topology/node-views-data.ts'
+import type { HistorySnapshot } from '../topology/topology-change.ts'
 import type { Topology } from '../topology/topology.ts'
 import { id } from './fields.ts'
 
@@ -20,8 +20,8 @@ export const topologySchemas = {
 
 export interface TopologyAnswers {
   'topology.get': Topology
-  'topology.views': NodeViewsPicture
-  'topology.history': HistoryPicture
+  'topology.views': NodeViewsSnapshot
+  'topology.history': HistorySnapshot
   'topology.at': Topology
 }
 

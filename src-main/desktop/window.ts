@@ -4,7 +4,7 @@ import { APP_PAGE } from './app-origin.ts'
 import { besideOf, MIN_SIZE, onScreen, readWindowState, type WindowState, writeWindowState } from './window-state.ts'
 
 /** The last resort. On Wayland Electron may never say that a hidden window is painted (electron/electron#48859); there a loaded page is enough. */
-const MOST_HIDDEN_MS = 10_000
+const MAX_HIDDEN_MS = 10_000
 
 /** Opens a window with our page, where the last one was closed, or beside the one in front. */
 export function openWindow(log: (line: string) => void): BrowserWindow {
@@ -57,7 +57,7 @@ function showWhenPainted(window: BrowserWindow, { isMaximized, isFullScreen }: W
     if (isFullScreen) window.setFullScreen(true)
     window.show()
   }
-  const timer = setTimeout(show, MOST_HIDDEN_MS)
+  const timer = setTimeout(show, MAX_HIDDEN_MS)
   window.once('ready-to-show', show)
   if (process.platform === 'linux') window.webContents.once('did-finish-load', show)
 }

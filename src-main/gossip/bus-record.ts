@@ -1,7 +1,7 @@
 import type { BusMember, BusReport, PacketType, SeenPacket } from '../engine/bus/bus-report.ts'
 import { PACKETS_OF_A_TYPE } from '../engine/bus/bus-watch.ts'
 import { predictHeartbeats } from './formula.ts'
-import type { GossipPicture, GossipQuery, NewsRow, PacketDetails, PacketRow, Spread } from './gossip-data.ts'
+import type { GossipSnapshot, GossipQuery, NewsRow, PacketDetails, PacketRow, Spread } from './gossip-data.ts'
 import { type News, NewsBoard, unawareOf } from './news-board.ts'
 import { packetDetails, packetRow } from './packet-fields.ts'
 import { TrafficMeter } from './traffic-meter.ts'
@@ -12,7 +12,7 @@ export interface NamedMember extends BusMember {
 }
 
 /** A node that has been reset comes back under another id, and old news still speak of the old one. */
-const MOST_NAMES = 5000
+const MAX_NAMES = 5000
 /** Of the id, for a node that is not watched. */
 const SHORT_ID_LENGTH = 8
 
@@ -43,7 +43,7 @@ export class BusRecord {
     this.#members = members
     for (const { nodeId, name } of members) this.#names.set(nodeId, name)
     for (const nodeId of this.#names.keys()) {
-      if (this.#names.size <= MOST_NAMES) break
+      if (this.#names.size <= MAX_NAMES) break
       this.#names.delete(nodeId)
     }
     const ids = members.filter((member) => member.isRunning && isInCluster(member)).map(({ nodeId }) => nodeId)
@@ -61,7 +61,7 @@ export class BusRecord {
   }
 
   /** @param reportedMs the time up to which all has been reported */
-  look(query: GossipQuery, nowMs: number, reportedMs = nowMs): GossipPicture {
+  look(query: GossipQuery, nowMs: number, reportedMs = nowMs): GossipSnapshot {
     const running = this.#runningIds.size
     const { knownNodes = 0, nodeTimeoutMs = 0 } = this.#members.find(({ nodeId }) => this.#runningIds.has(nodeId)) ?? {}
     const traffic = this.#meter.read(

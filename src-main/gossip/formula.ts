@@ -3,8 +3,8 @@ import { GOSSIP_ENTRY_SIZE_BYTES, HEADER_SIZE_BYTES } from '../engine/bus/layout
 import type { Prediction } from './gossip-data.ts'
 
 /** As in engine/cluster/gossip-choice.ts. */
-const LEAST_ENTRIES = 3
-const MOST_ENTRIES = 50
+const MIN_ENTRIES = 3
+const MAX_ENTRIES = 50
 
 /**
  * The heartbeats of a calm cluster. Each node pings one node a second, and every node that it hasn't heard of for half the node timeout; each
@@ -15,7 +15,7 @@ export function predictHeartbeats(
   { knownNodes, nodeTimeoutMs }: Pick<BusMember, 'knownNodes' | 'nodeTimeoutMs'>,
 ): Prediction {
   // Nodes that are down send nothing, but the others still gossip about them.
-  const entries = Math.min(Math.max(LEAST_ENTRIES, Math.floor(knownNodes / 10)), MOST_ENTRIES, knownNodes - 2)
+  const entries = Math.min(Math.max(MIN_ENTRIES, Math.floor(knownNodes / 10)), MAX_ENTRIES, knownNodes - 2)
   const packetBytes = HEADER_SIZE_BYTES + entries * GOSSIP_ENTRY_SIZE_BYTES
   const pingsPerS = 1 + (nodes - 1) / (nodeTimeoutMs / 2000)
   const leastBytesPerS = nodes * 2 * packetBytes

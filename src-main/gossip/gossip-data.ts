@@ -146,7 +146,7 @@ export interface GossipQuery {
   readonly news: NewsKind | 'all'
 }
 
-export interface GossipPicture {
+export interface GossipSnapshot {
   readonly nowMs: number
   readonly nodes: number
   readonly running: number

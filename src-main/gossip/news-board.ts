@@ -22,7 +22,7 @@ interface Topic {
 export const NEWS_OF_A_KIND = 100
 /** Enough for all nodes of a small cluster. */
 const LEARNERS_WITH_PACKET = 12
-const MOST_TOPICS = 10_000
+const MAX_TOPICS = 10_000
 
 const TOPICS: Readonly<Record<NewsKind, string>> = {
   suspected: 'health',
@@ -79,7 +79,7 @@ export class NewsBoard {
     if (known?.claim === claim) return known
     const topic = { claim, news: {} }
     this.#topics.set(key, topic)
-    if (this.#topics.size > MOST_TOPICS) this.#topics.delete(this.#topics.keys().next().value!)
+    if (this.#topics.size > MAX_TOPICS) this.#topics.delete(this.#topics.keys().next().value!)
     return topic
   }
 

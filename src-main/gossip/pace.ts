@@ -2,9 +2,9 @@ import { CRON_PERIOD_MS } from '../engine/cluster/cron.ts'
 import type { PlaybackState, Speed, Steering } from './gossip-data.ts'
 
 /** A simulation that has fallen further behind does not hurry to catch up. */
-const MOST_LAG_MS = 250
+const MAX_LAG_MS = 250
 /** Shorter waits cost more than anybody would notice. */
-const LEAST_WAIT_MS = 2
+const MIN_WAIT_MS = 2
 const MEASURED_OVER_MS = 1500
 
 /** The same moment in both times. */
@@ -69,8 +69,8 @@ export class Pace {
     if (this.#motion === 'stepping' || this.#speed === 'max' || this.#isHurried) return 0
     const realMs = this.#realMs()
     const waitMs = this.#anchor.realMs + (virtualMs - this.#anchor.virtualMs) / this.#speed - realMs
-    if (waitMs < -MOST_LAG_MS) this.#anchor = { virtualMs, realMs }
-    if (waitMs < LEAST_WAIT_MS) return 0
+    if (waitMs < -MAX_LAG_MS) this.#anchor = { virtualMs, realMs }
+    if (waitMs < MIN_WAIT_MS) return 0
     this.shownMs = Math.max(this.shownMs, virtualMs - waitMs * this.#speed)
     return waitMs
   }

@@ -28,7 +28,7 @@ import type { FieldName, GossipLine, PacketDetails, PacketField, PacketRow } fro
 /** How the inspector calls the node with this id. */
 export type NameOf = (nodeId: string) => string
 
-const MOST_RANGES = 24
+const MAX_RANGES = 24
 const MESSAGE_FLAGS = [
   [MFLAG_PAUSED, 'PAUSED'],
   [MFLAG_FORCEACK, 'FORCEACK'],
@@ -154,8 +154,8 @@ function extensionFields({ hostname, shardId, forgotten = [] }: PingExtensions, 
 function slotsText(bitmap: Bytes): string {
   const ranges = ownedRanges(Array.from({ length: SLOT_COUNT }, (_, slot) => hasSlot(bitmap, slot) || undefined))
   return [
-    ...ranges.slice(0, MOST_RANGES).map(rangeText),
-    ...(ranges.length > MOST_RANGES ? [`… +${ranges.length - MOST_RANGES}`] : []),
+    ...ranges.slice(0, MAX_RANGES).map(rangeText),
+    ...(ranges.length > MAX_RANGES ? [`… +${ranges.length - MAX_RANGES}`] : []),
   ].join(' ')
 }
 

@@ -1,7 +1,7 @@
 import { BusWatch, LEARNINGS_WITH_PACKET, memberOf } from '../engine/bus/bus-watch.ts'
 import type { SimNode } from '../simulator/sim-node.ts'
 import { BusRecord } from './bus-record.ts'
-import type { GossipPicture, GossipQuery, PacketDetails, Speed, Spread, Steering } from './gossip-data.ts'
+import type { GossipSnapshot, GossipQuery, PacketDetails, Speed, Spread, Steering } from './gossip-data.ts'
 import { Pace } from './pace.ts'
 import { simulatedName } from './plan.ts'
 import type { Scenario } from './scenario-file.ts'
@@ -20,7 +20,7 @@ export type PlaybackRequest =
   | { readonly kind: 'steer'; readonly steering: Steering }
 
 export interface PlaybackAnswers {
-  look: GossipPicture
+  look: GossipSnapshot
   spread: Spread | null
   packet: PacketDetails | null
   steer: null

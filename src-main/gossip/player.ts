@@ -10,12 +10,9 @@ export class PlaybackEnded extends Error {
 }
 
 /** Past this the thread ends, and the app goes on. In Electron the heaps of all threads share 4 GB. */
-const MOST_HEAP_MB = Math.min(
-  process.versions['electron'] === undefined ? 8192 : 3072,
-  Math.floor(totalmem() / 2 ** 21),
-)
+const MAX_HEAP_MB = Math.min(process.versions['electron'] === undefined ? 8192 : 3072, Math.floor(totalmem() / 2 ** 21))
 /** Room for a wave of pings in a large cluster. Messages that outlive a collection would pile up in the old generation. */
-const YOUNG_GENERATION_MB = Math.min(384, Math.floor(MOST_HEAP_MB / 8))
+const YOUNG_GENERATION_MB = Math.min(384, Math.floor(MAX_HEAP_MB / 8))
 
 /** Runs a playback in a thread, and asks it questions. */
 export class Player {
@@ -24,7 +21,7 @@ export class Player {
   readonly #waiting: { resolve(answer: never): void; reject(failure: Error): void }[] = []
   #ended: PlaybackEnded | undefined
 
-  constructor(order: PlaybackOrder, mostHeapMb = MOST_HEAP_MB) {
+  constructor(order: PlaybackOrder, mostHeapMb = MAX_HEAP_MB) {
     const workerData: PlaybackThreadData = { order, posted: this.#posted }
     const resourceLimits = { maxOldGenerationSizeMb: mostHeapMb, maxYoungGenerationSizeMb: YOUNG_GENERATION_MB }
     this.#worker = new Worker(threadEntry(), { name: 'slotscope-simulator', workerData, resourceLimits, execArgv: [] })

@@ -2,7 +2,7 @@ import { BUS_REPORT_EVERY_MS, busClockMs } from '../engine/bus-batches.ts'
 import type { BusMember, BusReport } from '../engine/bus/bus-report.ts'
 import type { Sandbox } from '../sandbox/sandbox.ts'
 import { BusRecord } from './bus-record.ts'
-import type { GossipPicture, GossipQuery } from './gossip-data.ts'
+import type { GossipSnapshot, GossipQuery } from './gossip-data.ts'
 
 /** A second counts as over when the threads have had time to report it. */
 const REPORTED_AFTER_MS = 3 * BUS_REPORT_EVERY_MS
@@ -30,7 +30,7 @@ export class SandboxBus {
     if (this.#records.size === 0) this.#sandbox.observeBus(undefined)
   }
 
-  look(record: BusRecord, query: GossipQuery): GossipPicture {
+  look(record: BusRecord, query: GossipQuery): GossipSnapshot {
     const nowMs = busClockMs()
     this.#nameMembers(record)
     return record.look(query, nowMs, nowMs - REPORTED_AFTER_MS)

@@ -13,10 +13,10 @@ export class ScenarioRefusal extends Error {
   override readonly name = 'ScenarioRefusal'
 }
 
-export const MOST_NODES = 1000
+export const MAX_NODES = 1000
 const HOUR_MS = 3_600_000
-const MOST_FAULTS = 1000
-const MOST_DRIFT_PERCENT = 50
+const MAX_FAULTS = 1000
+const MAX_DRIFT_PERCENT = 50
 
 function number(least: number, most: number) {
   const message = `must be a number from ${least} to ${most}`
@@ -49,14 +49,14 @@ const fault = v.pipe(
   record({
     kind: oneOf(FAULT_KINDS),
     atMs: number(0, HOUR_MS),
-    nodes: list(whole(0, MOST_NODES - 1), MOST_NODES),
+    nodes: list(whole(0, MAX_NODES - 1), MAX_NODES),
     forMs: number(0, HOUR_MS),
     amount: number(-24 * HOUR_MS, 24 * HOUR_MS),
   }),
   v.forward(
     v.check(
-      ({ kind, amount }) => kind !== 'clock-drift' || Math.abs(amount) <= MOST_DRIFT_PERCENT,
-      `must be a number from -${MOST_DRIFT_PERCENT} to ${MOST_DRIFT_PERCENT}`,
+      ({ kind, amount }) => kind !== 'clock-drift' || Math.abs(amount) <= MAX_DRIFT_PERCENT,
+      `must be a number from -${MAX_DRIFT_PERCENT} to ${MAX_DRIFT_PERCENT}`,
     ),
     ['amount'],
   ),
@@ -70,8 +70,8 @@ const schedule = v.pipe(
   record({
     seed,
     weather: oneOf(WEATHERS),
-    nodes: whole(2, MOST_NODES),
-    primaries: whole(1, MOST_NODES),
+    nodes: whole(2, MAX_NODES),
+    primaries: whole(1, MAX_NODES),
     nodeTimeoutMs,
     replicaValidityFactor: whole(0, 1000),
     replPingPeriodSeconds: whole(1, 3600),
@@ -80,7 +80,7 @@ const schedule = v.pipe(
     replicationLagMs: number(0, 60_000),
     clients: whole(0, 10),
     faultPhaseMs: number(0, HOUR_MS),
-    faults: list(fault, MOST_FAULTS),
+    faults: list(fault, MAX_FAULTS),
   }),
   v.forward(
     v.check(({ nodes, primaries }) => primaries <= nodes, 'must not be more than the nodes'),
@@ -91,7 +91,7 @@ const schedule = v.pipe(
 const OF_SCHEDULE = record({ about: text, family: text, schedule })
 const OF_LARGE = record({
   about: text,
-  large: record({ nodes: whole(6, MOST_NODES), kill: whole(0, MOST_NODES), nodeTimeoutMs, seed }),
+  large: record({ nodes: whole(6, MAX_NODES), kill: whole(0, MAX_NODES), nodeTimeoutMs, seed }),
 })
 
 /** @throws ScenarioRefusal */

@@ -11,7 +11,7 @@ type Phase = PlaybackState['phase']
 const FORMED_AT_ONCE = 100
 /** After the faults: long enough for a failover, and for the traffic to be calm again. */
 const RECOVERY_TIMEOUTS = 5
-const LEAST_RECOVERY_MS = 12_000
+const MIN_RECOVERY_MS = 12_000
 /** So that the last mean of the traffic, which spans a node timeout, has none of the elections in it. */
 const SPARE_MS = 2000
 
@@ -69,7 +69,7 @@ export class ScenarioRun {
     })
     if (world.failed) return
     endAllFaults(world)
-    this.#recover(Math.max(LEAST_RECOVERY_MS, RECOVERY_TIMEOUTS * nodeTimeoutMs))
+    this.#recover(Math.max(MIN_RECOVERY_MS, RECOVERY_TIMEOUTS * nodeTimeoutMs))
   }
 
   #lose({ kill, nodeTimeoutMs }: LargeCluster): void {
@@ -77,7 +77,7 @@ export class ScenarioRun {
     const heirs = world.nodes.slice(world.schedule.primaries)
     this.#enter('faults', () => heirs.filter((node) => node.isPrimary).length / Math.max(1, kill))
     world.run(IDLE_MS)
-    if (losePrimaries(world, kill)) this.#recover(Math.max(LEAST_RECOVERY_MS, nodeTimeoutMs + SPARE_MS))
+    if (losePrimaries(world, kill)) this.#recover(Math.max(MIN_RECOVERY_MS, nodeTimeoutMs + SPARE_MS))
     else if (!world.failed)
       this.#problem = `not all primaries were replaced within ${REPLACED_WITHIN_TIMEOUTS} node timeouts`
   }

@@ -1,5 +1,5 @@
 import type { PacketCount, PacketType, SecondTally } from '../engine/bus/bus-report.ts'
-import type { GossipPicture, Traffic } from './gossip-data.ts'
+import type { GossipSnapshot, Traffic } from './gossip-data.ts'
 
 interface Second {
   heartbeatBytes: number
@@ -9,7 +9,7 @@ interface Second {
 }
 
 const KEPT_SECONDS = 120
-const LEAST_MEAN_S = 10
+const MIN_MEAN_S = 10
 const SILENT: Readonly<Second> = { heartbeatBytes: 0, otherBytes: 0, heartbeats: 0, pings: 0 }
 
 /** Counts packets and bytes: by type since the start, and second by second for the last minutes. */
@@ -17,7 +17,7 @@ export class TrafficMeter {
   readonly #totals = new Map<PacketType, PacketCount>()
   readonly #seconds = new Map<number, Second>()
 
-  get totals(): GossipPicture['totals'] {
+  get totals(): GossipSnapshot['totals'] {
     return [...this.#totals].map(([type, count]) => ({ type, ...count }))
   }
 
@@ -50,7 +50,7 @@ export class TrafficMeter {
       ...(this.#seconds.get(from + at) ?? SILENT),
     }))
     // Nodes that met at the same time ping in waves, one every half node timeout.
-    const recent = seconds.slice(-Math.max(LEAST_MEAN_S, Math.ceil(nodeTimeoutMs / 1000)))
+    const recent = seconds.slice(-Math.max(MIN_MEAN_S, Math.ceil(nodeTimeoutMs / 1000)))
     const sum = (name: keyof Second): number => recent.reduce((total, second) => total + second[name], 0)
     const overS = recent.length
     return {

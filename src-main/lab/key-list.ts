@@ -18,7 +18,7 @@ const TYPE = /^(string|hash|list|set|zset|stream|none)$/i
 const NUMBER = /^[-+]?[\d.,]+(e[-+]?\d+)?$/i
 const SEPARATORS = ['\t', ';', ',']
 /** How many rows of titles and notes may come before the header. */
-const MOST_ROWS_ABOVE = 10
+const MAX_ROWS_ABOVE = 10
 const LINE_END = /\r\n|\r|\n/
 /** A first line in which spreadsheets name their separator. */
 const SEPARATOR_LINE = /^sep=.(\r\n|\r|\n)/i
@@ -57,7 +57,7 @@ function tableOf(text: string, separator: string): Table {
 
 /** The cells below a header "key"; undefined if there is none. Rows above the header must have fewer cells or begin with `#`. */
 function keysUnderHeader(rows: readonly Row[]): string[] | undefined {
-  const at = rows.slice(0, MOST_ROWS_ABOVE).findIndex((row) => row.length > 1 && row.some(isKeyHeader))
+  const at = rows.slice(0, MAX_ROWS_ABOVE).findIndex((row) => row.length > 1 && row.some(isKeyHeader))
   if (at === -1) return undefined
   const header = rows[at]!
   if (rows.slice(0, at).some((row) => filled(row) >= filled(header) && !row[0]!.startsWith('#'))) return undefined
@@ -116,7 +116,7 @@ function keysOfLines(lines: readonly string[]): string[] {
 /** The index of the first key. Skips a header, or a title: a first line with spaces, then an empty line, then keys without spaces. */
 function firstKeyAt(lines: readonly string[]): number {
   const header = lines
-    .slice(0, MOST_ROWS_ABOVE)
+    .slice(0, MAX_ROWS_ABOVE)
     .findIndex(
       (line, at) => isKeyHeader(line) && (at === 0 || isBlank(lines[at - 1]!) || lines[at - 1]!.startsWith('#')),
     )

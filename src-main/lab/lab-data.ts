@@ -114,7 +114,7 @@ export interface MigrationCommand {
 }
 
 /** A slot that the user migrates step by step, to watch ASK redirects. */
-export interface MigrationPicture {
+export interface MigrationSnapshot {
   readonly slot: number
   readonly from: NodeAddress & { readonly nodeId: string; readonly shard: string }
   readonly to: NodeAddress & { readonly nodeId: string; readonly shard: string }

@@ -7,7 +7,7 @@ import type { BelievedTable, TableMaking } from './lab-data.ts'
 import type { Topology } from '../topology/topology.ts'
 
 /** The real state of the cluster, to compare an outdated client's slot table with. */
-export interface TruePicture {
+export interface TrueTopology {
   readonly topology: Topology | undefined
   ownerOf(slot: number): { readonly node: NodeAddress } | undefined
 }
@@ -18,11 +18,11 @@ export interface TruePicture {
  */
 export class OutdatedClient {
   readonly #client: ClusterClient
-  readonly #truth: TruePicture
+  readonly #truth: TrueTopology
   #making: TableMaking = 'fresh'
   #learnedCount = 0
 
-  constructor(options: Omit<ClusterClientOptions, 'mode'>, truth: TruePicture) {
+  constructor(options: Omit<ClusterClientOptions, 'mode'>, truth: TrueTopology) {
     this.#client = new ClusterClient({ ...options, mode: 'smart' })
     this.#truth = truth
   }

@@ -4,7 +4,7 @@ import type { Bytes } from '../shared/bytes.ts'
 import { replyBytes, replyItems } from '../resp/reply-value.ts'
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import type { ClusterClient } from '../client/router/cluster-client.ts'
-import type { MigrationCommand, MigrationPicture, MigrationStep } from './lab-data.ts'
+import type { MigrationCommand, MigrationSnapshot, MigrationStep } from './lab-data.ts'
 import type { Topology, TopologyNode } from '../topology/topology.ts'
 
 /** Says why a step is not possible, in a message for the user. */
@@ -21,7 +21,7 @@ const SENT_KEPT = 200
 const EPOCH_LOOKS = 50
 const EPOCH_PAUSE_MS = 100
 
-type End = MigrationPicture['from'] & Pick<TopologyNode, 'ip'>
+type End = MigrationSnapshot['from'] & Pick<TopologyNode, 'ip'>
 
 /** Migrates one slot step by step, and can undo it, with the commands that `redis-cli --cluster` would send. */
 export class SlotMigration {
@@ -31,7 +31,7 @@ export class SlotMigration {
   readonly #from: End
   readonly #to: End
   readonly #sent: MigrationCommand[] = []
-  #phase: MigrationPicture['phase'] = 'planned'
+  #phase: MigrationSnapshot['phase'] = 'planned'
 
   /** @throws MigrationRefusal when the slot has no owner or is already open, or when the target is not another primary */
   constructor(slot: number, toNodeId: string, client: ClusterClient, topology: () => Topology | undefined) {
@@ -55,7 +55,7 @@ export class SlotMigration {
     return this.#phase === 'open'
   }
 
-  async picture(): Promise<MigrationPicture> {
+  async picture(): Promise<MigrationSnapshot> {
     const [keysAtSource, keysAtTarget] = await Promise.all([this.#countKeys(this.#from), this.#countKeys(this.#to)])
     const next = this.#possible(keysAtSource).map((step) => ({ step, commands: this.#preview(step) }))
     return {
@@ -71,7 +71,7 @@ export class SlotMigration {
   }
 
   /** Takes one step. @throws MigrationRefusal when it is not possible now or a node refuses; ConnectFailure */
-  async take(step: MigrationStep): Promise<MigrationPicture> {
+  async take(step: MigrationStep): Promise<MigrationSnapshot> {
     const isPossible = step === 'open' ? this.#phase === 'planned' : this.#phase === 'open'
     if (!isPossible) throw new MigrationRefusal(`this step is not possible while the slot is ${this.#phase}`)
     if (step === 'open') await this.#open()

@@ -2,7 +2,7 @@ import type { Bytes } from '../shared/bytes.ts'
 import { formatAddress } from '../shared/address.ts'
 import { failureOfError } from '../client/connect-failure.ts'
 import { exactText } from '../shared/quoting/exact-text.ts'
-import type { Reach } from '../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../topology/connections/connections-data.ts'
 import type { Silence } from './silence.ts'
 
@@ -10,18 +10,18 @@ export type InfoFields = ReadonlyMap<string, Bytes>
 
 const LONGEST_TEXT_BYTES = 1000
 
-/** Each server once. A node that came back with a new id leaves a failed twin at its address, which would count its figures twice. */
-export function serversOf(reach: Pick<Reach, 'nodes' | 'topology'>): NodeLabel[] {
+/** Each server once. A node that came back with a new id leaves a failed twin at its address, which would count its metrics twice. */
+export function serversOf(cluster: Pick<ClusterConnections, 'nodes' | 'topology'>): NodeLabel[] {
   const failedIds = new Set(
-    reach.topology.nodes.filter(({ health }) => health === 'fail' || health === 'noaddr').map(({ nodeId }) => nodeId),
+    cluster.topology.nodes.filter(({ health }) => health === 'fail' || health === 'noaddr').map(({ nodeId }) => nodeId),
   )
   const byAddress = new Map<string, NodeLabel>()
-  for (const node of reach.nodes) {
+  for (const node of cluster.nodes) {
     const twin = byAddress.get(formatAddress(node))
     if (twin === undefined || failedIds.has(twin.nodeId)) byAddress.set(formatAddress(node), node)
   }
   const kept = new Set(byAddress.values())
-  return reach.nodes.filter((node) => kept.has(node))
+  return cluster.nodes.filter((node) => kept.has(node))
 }
 
 export function unanswered(node: NodeLabel, error: unknown): Silence {

@@ -20,10 +20,10 @@ export async function testConnection({
 }: ConnectionTest): Promise<ConnectionReport> {
   const tried = await Promise.all(seeds.map((seed) => lookFrom(seed, { ...access, timeoutMs })))
   const reports = tried.map(({ report }) => report)
-  const pictures = tried.flatMap(({ report, topology }) =>
+  const snapshots = tried.flatMap(({ report, topology }) =>
     topology === undefined ? [] : [{ seed: report.address, topology }],
   )
-  const first = pictures[0]?.topology
+  const first = snapshots[0]?.topology
   return {
     kind: first?.kind,
     state: first?.state ?? 'unknown',
@@ -38,7 +38,7 @@ export async function testConnection({
       trouble,
     })),
     groups: first?.kind === 'sentinel' ? first.sentinelGroups?.map(({ name }) => name) : undefined,
-    strangers: pictures.filter(({ topology }) => !shareNode(first!, topology)).map(({ seed }) => seed),
+    strangers: snapshots.filter(({ topology }) => !shareNode(first!, topology)).map(({ seed }) => seed),
     hostKey: reports
       .find(({ failure }) => failure?.reason === 'host-key')
       ?.failure?.message.match(/SHA256:[A-Za-z0-9+/]{43}/)?.[0],

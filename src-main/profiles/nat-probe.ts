@@ -5,7 +5,7 @@ import { formatAddress, sameAddress, type NodeAddress } from '../shared/address.
 import { askClusterNodes } from '../client/replies/nodes-substitute.ts'
 import { parseClusterNodes, type ClusterNodeLine } from '../client/replies/nodes.ts'
 import { authCommand, type Credentials } from '../client/credentials.ts'
-import { inTurns } from '../shared/concurrency.ts'
+import { mapConcurrently } from '../shared/concurrency.ts'
 import { NodeConnection } from '../client/node-connection.ts'
 import { preferredEndpointType, withPreferredEndpoints } from '../client/replies/preferred-endpoints.ts'
 import type { NatProposal } from './connection-data.ts'
@@ -41,13 +41,13 @@ export async function proposeNatMap({
         address.port > 0 && address.host !== '' && !flags.has('noaddr') && !flags.has('handshake'),
     )
     .toSorted(byAddress)
-  const answers = await inTurns(named, AT_ONCE, ({ address }) =>
+  const answers = await mapConcurrently(named, AT_ONCE, ({ address }) =>
     path.isForeign(address) ? Promise.resolve({ failure: new ConnectFailure('foreign', address, '') }) : ask(address),
   )
   const missing = named.filter((line, i) => idOf(answers[i]!) !== line.nodeId)
   const places =
     missing.length === 0 ? [] : candidates(seed, seeds, lines, missing).filter((place) => !path.isForeign(place))
-  const found = await inTurns(places, AT_ONCE, ask)
+  const found = await mapConcurrently(places, AT_ONCE, ask)
   const placeOf = new Map(places.map((place, i) => [idOf(found[i]!), place]))
   return named.map((line, i) => proposalFor(line, answers[i]!, placeOf.get(line.nodeId), path))
 }

@@ -12,10 +12,10 @@ import { bareHost } from '../client/transport/typed-address.ts'
 
 /* Profiles as JSON, for the connections file and for import and export. The text may come from anywhere, so every field is checked. */
 
-export const MOST_PROFILES = 1000
+export const MAX_PROFILES = 1000
 const FORMATS: readonly unknown[] = [1, 2]
-const MOST_SEEDS = 32
-const MOST_NAT_ENTRIES = 1000
+const MAX_SEEDS = 32
+const MAX_NAT_ENTRIES = 1000
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -41,7 +41,7 @@ export function readProfiles(text: string): {
   if (!FORMATS.includes(file?.['slotscopeConnections']) || !Array.isArray(rows))
     throw new Error(`This is no list of Slotscope connections.${problem}`)
   const profiles = rows
-    .slice(0, MOST_PROFILES)
+    .slice(0, MAX_PROFILES)
     .map(profileOf)
     .filter((profile) => profile !== undefined)
   return { profiles, skippedCount: rows.length - profiles.length }
@@ -62,7 +62,7 @@ function parsed(text: string): { readonly value: unknown; readonly problem: stri
 
 function profileOf(row: unknown): (ConnectionProfile & { profileId?: string }) | undefined {
   const fields = fieldsOf(row)
-  const seeds = listOf(fields?.['seeds'], MOST_SEEDS, addressOf)
+  const seeds = listOf(fields?.['seeds'], MAX_SEEDS, addressOf)
   if (fields === undefined || seeds.length === 0) return undefined
   const keyspace = keyspaceOf(fields)
   if (keyspace === undefined) return undefined
@@ -82,7 +82,7 @@ function profileOf(row: unknown): (ConnectionProfile & { profileId?: string }) |
     trustsAnnounced: fields['trustsAnnounced'] === true,
     tls: tlsOf(fields['tls']),
     tunnel: tunnelOf(fields['tunnel']),
-    natMap: listOf(fields['natMap'], MOST_NAT_ENTRIES, natEntryOf),
+    natMap: listOf(fields['natMap'], MAX_NAT_ENTRIES, natEntryOf),
   }
 }
 

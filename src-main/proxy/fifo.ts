@@ -1,4 +1,4 @@
-const MOST_DEAD_ITEMS = 1024
+const MAX_DEAD_ITEMS = 1024
 
 /** A queue. An array's own `shift` moves all other items up, which a long pipeline can't afford. */
 export class Fifo<T> {
@@ -25,7 +25,7 @@ export class Fifo<T> {
     const item = this.#items[this.#at]
     if (item === undefined) return undefined
     this.#items[this.#at++] = undefined
-    if (this.#at > MOST_DEAD_ITEMS && this.#at > this.size) {
+    if (this.#at > MAX_DEAD_ITEMS && this.#at > this.size) {
       this.#items = this.#items.slice(this.#at)
       this.#at = 0
     }

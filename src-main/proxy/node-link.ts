@@ -6,7 +6,7 @@ import type { NetworkPath } from '../client/transport/network-path.ts'
 import { checkIdentity } from '../client/transport/node-identity.ts'
 import { abort, type NodeStream } from '../client/transport/node-stream.ts'
 import type { NodeAddress } from '../shared/address.ts'
-import { inTime } from '../shared/timeout.ts'
+import { withTimeout } from '../shared/timeout.ts'
 import { noteOwnSocket } from '../client/own-sockets.ts'
 import { Fifo } from './fifo.ts'
 import { commandsOf, type Greeting } from './greeting.ts'
@@ -16,7 +16,7 @@ import { ReplyCutter } from './reply-cutter.ts'
 const CONNECT_TIMEOUT_MS = 5000
 const SILENCE_MS = 2000
 /** More is written at once, without a wait for the end of the turn. */
-const MOST_GATHERED_BYTES = 256 * 1024
+const MAX_GATHERED_BYTES = 256 * 1024
 const LINK_BYTES = 4096
 const CERTIFICATE_LOGIN = errorReply(
   'ERR A node takes the certificate of the proxy for a login, and has no RESET to end it. Give the proxy another certificate, or lend its login.',
@@ -122,7 +122,7 @@ export class NodeLink {
     if (waiter !== undefined) this.#waiters.push(waiter)
     if (this.#output === '') setImmediate(this.#flush)
     this.#output += requestBytes(args)
-    if (this.#output.length > MOST_GATHERED_BYTES) this.#flush()
+    if (this.#output.length > MAX_GATHERED_BYTES) this.#flush()
   }
 
   /** @throws ConnectFailure */
@@ -217,7 +217,7 @@ export class NodeLink {
     const unlisten = this.onClosed(reject)
     this.#greeters.push(resolve)
     this.#stream!.write(requestBytes(args), 'latin1')
-    const reply = await inTime(promise, CONNECT_TIMEOUT_MS).finally(unlisten)
+    const reply = await withTimeout(promise, CONNECT_TIMEOUT_MS).finally(unlisten)
     if (reply === undefined)
       throw new ConnectFailure('timeout', this.address, `no reply within ${CONNECT_TIMEOUT_MS} ms`)
     return reply

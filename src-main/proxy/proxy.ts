@@ -19,7 +19,7 @@ import { RecordingSession } from './recording/recording-session.ts'
 import { ReplyEditor } from './recording/reply-editor.ts'
 import { errorReply } from './replies.ts'
 import { Recorder, type RecorderOptions, type Visitor } from './report/recorder.ts'
-import { PATIENCE_MS } from './single/errand.ts'
+import { RETRY_TIMEOUT_MS } from './single/pending-request.ts'
 import { KnownScripts } from './single/known-scripts.ts'
 import { LibraryChanges } from './single/library-changes.ts'
 import { LongCursors } from './single/long-cursors.ts'
@@ -77,7 +77,7 @@ export class ClusterProxy {
       scripts: new KnownScripts(this.#budget.scriptBytes),
       cursors: new LongCursors(),
       writeOrder: new WriteOrder(this.#budget.writtenKeyBytes),
-      libraryChanges: new LibraryChanges(PATIENCE_MS),
+      libraryChanges: new LibraryChanges(RETRY_TIMEOUT_MS),
       hasParallelPipelines: options.hasParallelPipelines === true,
       refusalOf: refusalReply,
     }

@@ -6,17 +6,17 @@ import { CommandTable } from '../client/commands/command-table.ts'
 import { refusalFailure, ConnectFailure } from '../client/connect-failure.ts'
 import { NodeConnection } from '../client/node-connection.ts'
 import { infoFields } from '../client/replies/info.ts'
-import { SlotCache } from '../client/router/slot-table.ts'
+import { SlotTable } from '../client/router/slot-table.ts'
 import type { OpenTarget } from '../client/target.ts'
 import { isOutOfReach } from './node-link.ts'
 
 const ASK_TIMEOUT_MS = 3000
 /** Redirects come by the thousand, and each would ask for the table. */
-const LEAST_PAUSE_MS = 100
+const MIN_PAUSE_MS = 100
 /** A node that is cut off closes no connection. Only the table tells that it was replaced. */
 const REFRESH_EVERY_MS = 2000
 /** A hostile server could name addresses without end. */
-const MOST_NODES = 4000
+const MAX_NODES = 4000
 /** Each mistyped command asks for the table of commands, which is large. */
 const COMMANDS_EVERY_MS = 1000
 const SEARCH_EVERY_MS = 1000
@@ -39,7 +39,7 @@ export class SlotMap {
   /** A primary has lost all its slots to a node that had none. */
   onFailover: ((from: NodeAddress, to: NodeAddress) => void) | undefined
   readonly #access: OpenTarget
-  readonly #cache = new SlotCache()
+  readonly #cache = new SlotTable()
   readonly #owners = new Array<NodeAddress | undefined>(SLOT_COUNT).fill(undefined)
   readonly #nodes = new Map<string, NodeAddress>()
   readonly #listeners = new Set<(gone: readonly NodeAddress[]) => void>()
@@ -107,8 +107,8 @@ export class SlotMap {
   /** The one object for an address, by which links and ports are looked up. @throws ConnectFailure if the cluster has named too many */
   node({ host, port }: NodeAddress): NodeAddress {
     const key = formatAddress({ host, port })
-    if (!this.#nodes.has(key) && this.#nodes.size >= MOST_NODES)
-      throw new ConnectFailure('refused', { host, port }, `the cluster has named more than ${MOST_NODES} addresses`)
+    if (!this.#nodes.has(key) && this.#nodes.size >= MAX_NODES)
+      throw new ConnectFailure('refused', { host, port }, `the cluster has named more than ${MAX_NODES} addresses`)
     if (!this.#nodes.has(key)) this.#nodes.set(key, { host, port })
     return this.#nodes.get(key)!
   }
@@ -159,7 +159,7 @@ export class SlotMap {
   }
 
   /** Resolves once the table was read after this call. If no node answers, the old table stays. */
-  refresh(leastPauseMs = LEAST_PAUSE_MS): Promise<void> {
+  refresh(leastPauseMs = MIN_PAUSE_MS): Promise<void> {
     this.#nextReading ??= this.#reading.then(async () => {
       const pauseMs = this.#readAtMs + leastPauseMs - performance.now()
       if (pauseMs > 0) await new Promise((resolve) => setTimeout(resolve, pauseMs))

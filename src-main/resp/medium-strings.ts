@@ -4,7 +4,7 @@ import type { Bytes } from '../shared/bytes.ts'
  * Most keys and members have these lengths. V8 compiles String.fromCharCode inline if it knows the number of characters. That takes a third
  * of the time of Buffer's latin1Slice, which calls into C++. So there is one function for each length.
  */
-const LEAST_BYTES = 13
+const MIN_BYTES = 13
 const MAKERS: readonly ((b: Buffer, i: number) => Bytes)[] = [
   (b, i) =>
     String.fromCharCode(
@@ -166,6 +166,6 @@ const MAKERS: readonly ((b: Buffer, i: number) => Bytes)[] = [
 
 /** The bytes from `start` to `end` (exclusive) of a buffer. Faster than latin1Slice for 13 to 20 bytes. */
 export function mediumString(buffer: Buffer, start: number, end: number): Bytes {
-  const make = MAKERS[end - start - LEAST_BYTES]
+  const make = MAKERS[end - start - MIN_BYTES]
   return make === undefined ? buffer.latin1Slice(start, end) : make(buffer, start)
 }

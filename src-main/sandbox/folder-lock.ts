@@ -9,8 +9,8 @@ import { livingHolder, takeLockFile } from '../shared/system/lock-file.ts'
 const LOCK_FILE = 'lock.json'
 const ASKING = `${LOCK_FILE}.asked-`
 /** Taking the lock is a few system calls. Whoever needs longer than this has been stopped, in a debugger for one. */
-const PATIENCE_MS = 5000
-const MOST_PAUSE_MS = 5
+const RETRY_TIMEOUT_MS = 5000
+const MAX_PAUSE_MS = 5
 /** A file from the taking of a lock that is older than this was left by a crash. */
 const LEFT_AFTER_MS = 60_000
 
@@ -22,7 +22,7 @@ export function holderOf(path: string): number | undefined {
 /** Locks the folder, and creates it if it is missing. @returns the process that has it already, if one does */
 export function lockFolder(path: string): number | undefined {
   const mark = ownMark()
-  const deadline = performance.now() + PATIENCE_MS
+  const deadline = performance.now() + RETRY_TIMEOUT_MS
   for (;;) {
     const holder = holderOf(path)
     if (holder !== undefined) return holder
@@ -33,7 +33,7 @@ export function lockFolder(path: string): number | undefined {
       // Its last holder has just removed the folder.
       if ((failure as NodeJS.ErrnoException).code !== 'ENOENT' || performance.now() > deadline) throw failure
     }
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, Math.random() * MOST_PAUSE_MS)
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, Math.random() * MAX_PAUSE_MS)
   }
 }
 

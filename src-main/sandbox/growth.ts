@@ -9,7 +9,7 @@ import { placeOf } from './places.ts'
 import { SandboxRefusal } from './refusal.ts'
 import type { SandboxNodes } from './sandbox-nodes.ts'
 
-const MOST_NODES_AT_ONCE = 100
+const MAX_NODES_AT_ONCE = 100
 
 /**
  * Starts empty nodes beside those of a cluster. They join by a plan of trib's, like any other empty node.
@@ -18,8 +18,8 @@ const MOST_NODES_AT_ONCE = 100
 export async function addNodes(nodes: SandboxNodes, count: number): Promise<NodeAddress[]> {
   if (SANDBOX_MODES[nodes.plan.mode].hasBus !== true)
     throw new SandboxRefusal('UNSUPPORTED', 'only a cluster takes further nodes')
-  if (!Number.isInteger(count) || count < 1 || count > MOST_NODES_AT_ONCE)
-    throw new SandboxRefusal('BAD_OPTIONS', `1 to ${MOST_NODES_AT_ONCE} nodes can be added at once, not ${count}`)
+  if (!Number.isInteger(count) || count < 1 || count > MAX_NODES_AT_ONCE)
+    throw new SandboxRefusal('BAD_OPTIONS', `1 to ${MAX_NODES_AT_ONCE} nodes can be added at once, not ${count}`)
   const { board } = nodes
   const ports = await nodes.startNew(
     () => reserveUnused(nodes, count),

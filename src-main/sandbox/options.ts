@@ -131,7 +131,7 @@ function checkAmount(
  * Two nodes in different threads are connected by two sockets. With more nodes than this, they would need more file descriptors than
  * systems allow.
  */
-const MOST_NODES_ON_SOCKETS = 128
+const MAX_NODES_ON_SOCKETS = 128
 
 /**
  * The fewest threads that still make use of the machine. Starting a thread costs tens of milliseconds and megabytes, and the nodes of a
@@ -139,7 +139,7 @@ const MOST_NODES_ON_SOCKETS = 128
  */
 export function defaultThreadCount(nodes: number, cores = availableParallelism()): number {
   const nodesPerThread = 3
-  if (nodes > MOST_NODES_ON_SOCKETS) return 1
+  if (nodes > MAX_NODES_ON_SOCKETS) return 1
   return Math.max(1, Math.min(Math.ceil(nodes / nodesPerThread), Math.max(2, cores - 1)))
 }
 

@@ -17,7 +17,7 @@ const reserved = new Set<number>()
 /** How far above a sandbox's last port further nodes look for theirs before they take any. */
 const NEAR = 1000
 /** Above this, a port has no bus port. */
-const MOST_CLIENT_PORT = 55_535
+const MAX_CLIENT_PORT = 55_535
 
 /** Ports held for one sandbox until `release()`. No other sandbox on this machine takes them, even while no node listens on them. */
 export interface PortReservation {
@@ -78,7 +78,7 @@ export function setAside(host: string, ports: readonly number[]): Promise<Releas
  */
 export async function reserveNear(host: string, count: number, port: number): Promise<PortReservation> {
   const near = await inTurn(() =>
-    searchPorts(host, count, WITH_BUS, [port + 1, Math.min(port + NEAR, MOST_CLIENT_PORT)]),
+    searchPorts(host, count, WITH_BUS, [port + 1, Math.min(port + NEAR, MAX_CLIENT_PORT)]),
   )
   return near ?? reservePorts(host, count)
 }

@@ -13,7 +13,7 @@ import { settleRoles } from './settle-roles.ts'
 import type { SandboxStep } from './snapshot.ts'
 import { startOrder } from './start-order.ts'
 
-const LEAST_AGREE_TIMEOUT_MS = 30_000
+const MIN_AGREE_TIMEOUT_MS = 30_000
 /** Every two nodes open two connections to each other, and a busy machine takes its time over them. */
 const AGREE_TIMEOUT_PER_NODE_MS = 600
 /** For replicas on kept data that may have been left without a way to their primary. Loading and copying don't count. */
@@ -124,7 +124,7 @@ export class SandboxStart {
     const timeoutMs =
       isKept && this.#mode.files !== undefined
         ? KEPT_REPLICAS_TIMEOUT_MS
-        : Math.max(LEAST_AGREE_TIMEOUT_MS, nodes * AGREE_TIMEOUT_PER_NODE_MS)
+        : Math.max(MIN_AGREE_TIMEOUT_MS, nodes * AGREE_TIMEOUT_PER_NODE_MS)
     return { timeoutMs, signal: this.#signal, mayStayInDoubt: isKept }
   }
 

@@ -1,7 +1,7 @@
 import type { BulkAnswers, JobReport } from '../contract/bulk.ts'
 import type { ValidArgument } from '../contract/contract.ts'
 import { Refusal } from '../contract/errors.ts'
-import type { Reach } from '../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../topology/connections/cluster-connections.ts'
 import type { Keyspace } from '../topology/connections/connections-data.ts'
 import { Job } from '../keys/bulk/job.ts'
 import { shownName } from '../keys/bulk/ledger.ts'
@@ -12,29 +12,33 @@ import { BulkRefusal } from '../keys/bulk/trouble.ts'
 import { watchForSwap } from '../keys/bulk/wipe-watch.ts'
 import { workOf } from '../keys/bulk/work-of.ts'
 import type { CallerScope, CallTable } from './call-table.ts'
-import type { Grounds } from './grounds.ts'
+import type { ServiceContext } from './service-context.ts'
 
-const MOST_RUNNING = 4
-const MOST_KEPT = 12
-const MOST_SHOWN_PROBLEMS = 100
+const MAX_RUNNING = 4
+const MAX_KEPT = 12
+const MAX_SHOWN_PROBLEMS = 100
 const NEWS_MS = 250
 
 /** The jobs of all pages, and each page's preview and file. */
 export class BulkJobs {
-  readonly #grounds: Grounds
+  readonly #context: ServiceContext
   /** The oldest first. */
   readonly #jobs = new Map<string, { readonly job: Job; readonly ended: Promise<void> }>()
   readonly #previews = new Map<string, Preview>()
   /** The data that each page's dialog has counted, which is what its user confirms. */
   readonly #counted = new Map<
     string,
-    { readonly connectionId: string; readonly reach: Reach; readonly swap: () => Promise<string | undefined> }
+    {
+      readonly connectionId: string
+      readonly reach: ClusterConnections
+      readonly swap: () => Promise<string | undefined>
+    }
   >()
   readonly #spools = new Map<string, Spool>()
 
-  constructor(grounds: Grounds) {
-    this.#grounds = grounds
-    grounds.onPageClosed((sessionId) => this.dismiss(sessionId))
+  constructor(context: ServiceContext) {
+    this.#context = context
+    context.onPageClosed((sessionId) => this.dismiss(sessionId))
   }
 
   get reports(): JobReport[] {
@@ -92,14 +96,14 @@ export class BulkJobs {
     { connectionId, keyspace, order, speed }: ValidArgument<'bulk.start'>,
     sessionId: string,
   ): Promise<JobReport> {
-    const { connections } = this.#grounds
+    const { connections } = this.#context
     const source = connections.get(connectionId)
     const target =
       order.kind === 'export'
         ? undefined
         : connections.getForChange(order.kind === 'copy' ? order.targetId : connectionId)
-    if (this.running.length >= MOST_RUNNING)
-      throw new BulkRefusal(`${MOST_RUNNING} jobs are running already; wait for one, or stop it`)
+    if (this.running.length >= MAX_RUNNING)
+      throw new BulkRefusal(`${MAX_RUNNING} jobs are running already; wait for one, or stop it`)
     const from = this.#confirmed(sessionId, connectionId, source.reachOf(keyspace))
     const sameKeyspace = target === source ? from.keyspace : undefined
     const toChange =
@@ -137,7 +141,7 @@ export class BulkJobs {
     }
     this.#jobs.set(job.jobId, { job, ended })
     const oldest = [...this.#jobs.values()].find((each) => each.job.isOver)
-    if (this.#jobs.size > MOST_KEPT && oldest !== undefined) this.#jobs.delete(oldest.job.jobId)
+    if (this.#jobs.size > MAX_KEPT && oldest !== undefined) this.#jobs.delete(oldest.job.jobId)
     this.tell()
     return job.report
   }
@@ -149,7 +153,7 @@ export class BulkJobs {
   }
 
   tell(): void {
-    this.#grounds.broadcast('bulk.changed', { jobs: this.reports })
+    this.#context.broadcast('bulk.changed', { jobs: this.reports })
   }
 
   async close(): Promise<void> {
@@ -158,15 +162,15 @@ export class BulkJobs {
     await Promise.all([...this.#jobs.values()].map(({ ended }) => ended))
   }
 
-  #pinForDialog(sessionId: string, connectionId: string, keyspace: Keyspace | undefined): Reach {
-    const reach = this.#grounds.connections.get(connectionId).reachOf(keyspace).pinned()
+  #pinForDialog(sessionId: string, connectionId: string, keyspace: Keyspace | undefined): ClusterConnections {
+    const reach = this.#context.connections.get(connectionId).reachOf(keyspace).pinned()
     this.#counted.set(sessionId, { connectionId, reach, swap: watchForSwap(reach) })
     return reach
   }
 
-  #confirmed(sessionId: string, connectionId: string, asked: Reach): Reach {
+  #confirmed(sessionId: string, connectionId: string, asked: ClusterConnections): ClusterConnections {
     const counted = this.#counted.get(sessionId)
-    const nameOf = ({ keyspace: { db, group, fromReplica = false } }: Reach): string =>
+    const nameOf = ({ keyspace: { db, group, fromReplica = false } }: ClusterConnections): string =>
       JSON.stringify([db, group, fromReplica])
     return counted?.connectionId === connectionId && nameOf(counted.reach) === nameOf(asked)
       ? counted.reach
@@ -189,7 +193,7 @@ export class BulkJobs {
   }
 
   #log(error: unknown): void {
-    this.#grounds.log(`bulk work failed: ${error instanceof Error ? error.stack : String(error)}`)
+    this.#context.log(`bulk work failed: ${error instanceof Error ? error.stack : String(error)}`)
   }
 }
 
@@ -205,7 +209,7 @@ export function bulkCalls(jobs: BulkJobs): CallTable<keyof BulkAnswers> {
     'bulk.problems': ({ jobId }) =>
       jobs
         .get(jobId)
-        .ledger.entries(0, MOST_SHOWN_PROBLEMS)
+        .ledger.entries(0, MAX_SHOWN_PROBLEMS)
         .map(({ key, ...entry }) => ({ ...entry, key: key === undefined ? undefined : shownName(key) })),
     'bulk.report': ({ jobId, from }) => reportTable(jobs.get(jobId), from),
   }

@@ -1,11 +1,19 @@
 import type { ChangeOrigin, EndedOperation, UnfinishedOperation } from '../contract/trib.ts'
-import { canBeUndoneLater, folderOfJournal, isUnderWay, staysAfterRollback, wordsOfPlan } from '../trib/api.ts'
-import type { JournalPlace, JournalState, OperationPlan } from '../trib/api.ts'
+import {
+  canBeUndoneLater,
+  folderOfJournal,
+  isUnderWay,
+  staysAfterRollback,
+  wordsOfPlan,
+  type JournalPlace,
+  type JournalState,
+  type OperationPlan,
+} from '../trib/api.ts'
 
 /* Journals as the page lists them. */
 
 /** Of each operation in a list. Its record has them all. */
-const MOST_STEPS = 100
+const MAX_STEPS = 100
 /** Journals of earlier releases may have it in their command line. It must not reach a runbook. */
 const SENTINEL_PASSWORD = / --from-sentinel-pass (?:'[^']*'|\\'|[^ '])+/g
 
@@ -65,6 +73,6 @@ function factsOf(header: JournalState['header']): Omit<EndedOperation, 'endedAt'
     kind,
     startedAt,
     stepCount: steps.length,
-    steps: wordsOfPlan({ nodes, steps: steps.slice(0, MOST_STEPS) }),
+    steps: wordsOfPlan({ nodes, steps: steps.slice(0, MAX_STEPS) }),
   }
 }

@@ -62,9 +62,9 @@ interface Begun extends Pick<Change, 'connectionId' | 'kind' | 'operationKind' |
   readonly start: RunStart
 }
 
-const MOST_PLANS = 50
-const MOST_CHANGES = 50
-const MOST_ENDED = 100
+const MAX_PLANS = 50
+const MAX_CHANGES = 50
+const MAX_ENDED = 100
 /** How long a running change may take to reach a safe point when the app ends. */
 const CLOSE_MS = 10_000
 
@@ -100,7 +100,7 @@ export class Changes {
     const { preview, plan } = await refusing(previewed(), (refusal) => fieldOfRefusal(wanted, refusal))
     const planId = randomUUID()
     this.#plans.set(planId, { connectionId, wanted, plan, login, request: { ...request, command: preview.command } })
-    forgetOldest(this.#plans, MOST_PLANS, () => true)
+    forgetOldest(this.#plans, MAX_PLANS, () => true)
     return { planId, preview }
   }
 
@@ -194,7 +194,7 @@ export class Changes {
         .map((journal) => unfinishedOf(journal, this.#place)),
       ended: journals
         .filter(({ outcome }) => outcome !== undefined)
-        .slice(0, MOST_ENDED)
+        .slice(0, MAX_ENDED)
         .map(endedOf),
     }
   }
@@ -256,7 +256,7 @@ export class Changes {
       latency,
     }
     this.#changes.set(change.changeId, change)
-    forgetOldest(this.#changes, MOST_CHANGES, (one) => !one.run.isRunning)
+    forgetOldest(this.#changes, MAX_CHANGES, (one) => !one.run.isRunning)
     return infoOf(change)
   }
 

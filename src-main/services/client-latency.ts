@@ -7,17 +7,17 @@ import type { NodeAccess } from '../client/target.ts'
 
 const ASK_EVERY_MS = 1000
 /** Measuring must not become a load of its own. */
-const MOST_NODES = 40
-/** Of these, the middle one is the usual one. */
-const MOST_WAITS = 600
+const MAX_NODES = 40
+/** For the median. */
+const MAX_SAMPLES = 600
 /** How often this process looks whether it is late itself. */
 const TICK_MS = 5
 
 /** The nodes whose clients may notice a change: those that give, take or lead. All primaries, if the plan is not known. */
 export function nodesConcerned(plan: OperationPlan | undefined, topology: Topology | undefined): NodeAddress[] {
-  if (plan === undefined) return (topology?.nodes ?? []).filter(({ role }) => role === 'primary').slice(0, MOST_NODES)
+  if (plan === undefined) return (topology?.nodes ?? []).filter(({ role }) => role === 'primary').slice(0, MAX_NODES)
   const ids = new Set(plan.steps.flatMap(idsOf))
-  return plan.nodes.filter(({ nodeId }) => ids.has(nodeId)).slice(0, MOST_NODES)
+  return plan.nodes.filter(({ nodeId }) => ids.has(nodeId)).slice(0, MAX_NODES)
 }
 
 function idsOf(step: Step): string[] {
@@ -85,7 +85,7 @@ export class ClientLatency {
   private take(exactMs: number, at: string): void {
     const waitMs = Math.round(exactMs * 100) / 100
     this.waits.push(waitMs)
-    if (this.waits.length > MOST_WAITS) this.waits.shift()
+    if (this.waits.length > MAX_SAMPLES) this.waits.shift()
     const usualMs = this.waits.toSorted((a, b) => a - b)[Math.floor(this.waits.length / 2)]!
     this.seen = {
       usualMs,

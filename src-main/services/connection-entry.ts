@@ -10,7 +10,7 @@ import { targetOfProfile } from '../profiles/profile-path.ts'
 import type { ConnectionProfile, ConnectionSecrets } from '../profiles/profile.ts'
 import type { Credentials } from '../client/credentials.ts'
 import { OutdatedClient } from '../lab/outdated-client.ts'
-import { Reach } from '../topology/connections/cluster-connections.ts'
+import { ClusterConnections } from '../topology/connections/cluster-connections.ts'
 import type { Keyspace } from '../topology/connections/connections-data.ts'
 import { isSameCluster, membershipOf } from '../topology/same-cluster.ts'
 import { PrimaryFinder } from '../topology/sentinel/primary-finder.ts'
@@ -51,8 +51,8 @@ export class ConnectionEntry {
   readonly #endFeed: () => void
   readonly #closeListeners = new Set<() => void | Promise<void>>()
   #profile: ConnectionProfile
-  readonly #reach: Reach
-  /** The picture's kind doesn't tell this while no sentinel answers. */
+  readonly #reach: ClusterConnections
+  /** The snapshot's kind doesn't tell this while no sentinel answers. */
   #isToSentinel = false
   /** Once set it stays, whatever groups the sentinels get or lose. */
   #group: string | undefined
@@ -61,7 +61,7 @@ export class ConnectionEntry {
   #reason: string | undefined
   /** Kind, address and group, as the pages know them. */
   #told = ''
-  #lastPicture: Topology | undefined
+  #lastSnapshot: Topology | undefined
   /** Until the user turns read-only off. */
   #hasChangedCluster = false
 
@@ -90,7 +90,7 @@ export class ConnectionEntry {
       onFailure: (failure) =>
         failure === undefined ? this.#setStatus('open') : this.#setStatus('broken', failure.message),
     })
-    this.#reach = new Reach({ ...target, watch: this.watch })
+    this.#reach = new ClusterConnections({ ...target, watch: this.watch })
     this.#endFeed = feedTraces(this.traceLog, (batch) => emit('trace.batch', { connectionId, ...batch }))
   }
 
@@ -143,14 +143,14 @@ export class ConnectionEntry {
     return { seed: this.#home, credentials: this.credentials, path: this.#path }
   }
 
-  /** The way to its nodes for figures, which need no Sentinel group. @throws Refusal before the first picture */
-  get reach(): Reach {
+  /** The way to its nodes for metrics, which need no Sentinel group. @throws Refusal before the first snapshot */
+  get reach(): ClusterConnections {
     if (this.watch.topology === undefined) throw new Refusal('REFUSED', 'the first picture is still being taken')
     return this.#reach.in(this.#keyspace)
   }
 
   /** The way to the keys of one database and group; by default the connection's own. @throws Refusal if the group is missing or unknown */
-  reachOf(asked: Keyspace = this.#keyspace): Reach {
+  reachOf(asked: Keyspace = this.#keyspace): ClusterConnections {
     const { reach } = this
     const keyspace = { ...asked, group: asked.group ?? this.#group }
     checkGroup(keyspace.group, this.#isToSentinel ? this.#groupNames : undefined, formatAddress(this.#address))
@@ -290,8 +290,8 @@ export class ConnectionEntry {
 
   /** Name and environment were chosen for the first cluster, so edits and terminals must not go on in another one unasked. */
   #noteCluster(topology: Topology): void {
-    const before = this.#lastPicture
-    this.#lastPicture = topology
+    const before = this.#lastSnapshot
+    this.#lastSnapshot = topology
     if (before?.kind !== 'cluster' || topology.kind !== 'cluster' || this.#request.sandboxId !== undefined) return
     const now = membershipOf(topology)
     if (now.owners.length === 0 || isSameCluster(before, now)) return

@@ -2,7 +2,7 @@ import { Refusal } from '../contract/errors.ts'
 import type { ConnectionInfo } from '../contract/model.ts'
 import type { Emit } from '../contract/session.ts'
 import type { Whereabouts } from '../topology/moved-nodes.ts'
-import type { Reach } from '../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../topology/connections/cluster-connections.ts'
 import type { Keyspace } from '../topology/connections/connections-data.ts'
 import { ConnectionEntry, type ConnectionRequest } from './connection-entry.ts'
 import { refusing } from './refusals.ts'
@@ -57,7 +57,7 @@ export class Connections {
   }
 
   /** The way to keys that are to be changed. @throws Refusal, READ_ONLY also while a replica is read */
-  reachForChange(connectionId: string, keyspace: Keyspace | undefined): Reach {
+  reachForChange(connectionId: string, keyspace: Keyspace | undefined): ClusterConnections {
     const reach = this.getForChange(connectionId).reachOf(keyspace)
     if (reach.isReadOnly) throw new Refusal('READ_ONLY', 'a replica is being read, so nothing can be changed')
     // What a writable replica takes reaches nobody else, and is gone with its next full sync.

@@ -8,7 +8,7 @@ import type { CallTable } from './call-table.ts'
 import { readable } from './refusals.ts'
 import type { Sandboxes } from './sandbox.ts'
 
-const MOST_RUNS = 50
+const MAX_RUNS = 50
 
 /** The drills and experiments of this app. Their sandboxes are among the app's own, so the page shows them like any other. */
 export class Rehearsals {
@@ -49,7 +49,7 @@ export class Rehearsals {
     await this.#all.at(-1)?.end()
     this.#refuseWhileOneRuns()
     const rehearsal = new Rehearsal(settings, this.#theatre, (run) => this.#emit('drill.changed', run))
-    if (this.#all.push(rehearsal) > MOST_RUNS) this.#all.shift()
+    if (this.#all.push(rehearsal) > MAX_RUNS) this.#all.shift()
     return rehearsal.run
   }
 

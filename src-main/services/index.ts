@@ -20,9 +20,9 @@ import { reviewCalls } from './review.ts'
 import { dispatch } from './dispatch.ts'
 import { drillCalls, Rehearsals } from './drills.ts'
 import { EventOutbox } from './event-outbox.ts'
-import { figureCalls } from './figures.ts'
+import { metricCalls } from './metrics.ts'
 import { gossipCalls, GossipWatches } from './gossip.ts'
-import type { Grounds } from './grounds.ts'
+import type { ServiceContext } from './service-context.ts'
 import { keyCalls } from './keys.ts'
 import { LabBenches, labCalls } from './lab.ts'
 import { listeningCalls } from './listening.ts'
@@ -78,8 +78,13 @@ export function createServices(options: ServicesOptions): Services {
   const rehearsals = new Rehearsals(sandboxes, broadcast)
   const keySets = new Map<string, KeySet>()
   const pageListeners = [terminals, clientRedirects, gossip, lab].map((part) => part.closeOf.bind(part))
-  const grounds: Grounds = { connections, broadcast, log, onPageClosed: (listener) => pageListeners.push(listener) }
-  const bulk = new BulkJobs(grounds)
+  const context: ServiceContext = {
+    connections,
+    broadcast,
+    log,
+    onPageClosed: (listener) => pageListeners.push(listener),
+  }
+  const bulk = new BulkJobs(context)
   const table: CallTable = {
     ...appCalls({ version, shell }),
     ...sandboxCalls(sandboxes),
@@ -94,7 +99,7 @@ export function createServices(options: ServicesOptions): Services {
     ...applicationCalls(connections),
     ...drillCalls(rehearsals),
     ...gossipCalls(gossip),
-    ...dataCalls(grounds, bulk),
+    ...dataCalls(context, bulk),
   }
 
   const openSession = (sink: EventSink): Session => {
@@ -132,16 +137,16 @@ function applicationCalls(connections: Connections) {
   return { ...proxyCalls(new Proxies(connections)), ...deployCalls(connections), ...reviewCalls() }
 }
 
-function dataCalls(grounds: Grounds, bulk: BulkJobs) {
+function dataCalls(context: ServiceContext, bulk: BulkJobs) {
   return {
-    ...keyCalls(grounds),
-    ...valueCalls(grounds),
+    ...keyCalls(context),
+    ...valueCalls(context),
     ...bulkCalls(bulk),
-    ...bulkMemoryCalls(grounds),
-    ...sizeCalls(grounds),
-    ...figureCalls(grounds),
-    ...listeningCalls(grounds),
-    ...tourCalls(grounds),
+    ...bulkMemoryCalls(context),
+    ...sizeCalls(context),
+    ...metricCalls(context),
+    ...listeningCalls(context),
+    ...tourCalls(context),
   }
 }
 

@@ -8,28 +8,28 @@ import type { Keyspace } from '../topology/connections/connections-data.ts'
 import { factsOfKeys } from '../keys/browse/key-facts.ts'
 import { KeySearch, type KeySearchOptions } from '../keys/browse/key-search.ts'
 import type { CallTable } from './call-table.ts'
-import type { Grounds } from './grounds.ts'
+import type { ServiceContext } from './service-context.ts'
 
 /** The one search of each page. It ends with its page or its connection. */
 class Searches {
-  readonly #grounds: Grounds
+  readonly #context: ServiceContext
   readonly #ofPage = new Map<
     string,
     { readonly searchId: string; readonly search: KeySearch; readonly unlisten: () => void }
   >()
 
-  constructor(grounds: Grounds) {
-    this.#grounds = grounds
-    grounds.onPageClosed((sessionId) => this.#end(sessionId))
+  constructor(context: ServiceContext) {
+    this.#context = context
+    context.onPageClosed((sessionId) => this.#end(sessionId))
   }
 
   begin(sessionId: string, connectionId: string, keyspace: Keyspace | undefined, options: KeySearchOptions): string {
-    const connection = this.#grounds.connections.get(connectionId)
+    const connection = this.#context.connections.get(connectionId)
     const search = new KeySearch(connection.reachOf(keyspace), options)
     const searchId = randomUUID()
     this.#end(sessionId)
     this.#ofPage.set(sessionId, { searchId, search, unlisten: connection.onClosed(() => this.#end(sessionId)) })
-    search.run().catch((failure: unknown) => this.#grounds.log(`keys.search failed: ${String(failure)}`))
+    search.run().catch((failure: unknown) => this.#context.log(`keys.search failed: ${String(failure)}`))
     return searchId
   }
 
@@ -48,8 +48,8 @@ class Searches {
   }
 }
 
-export function keyCalls(grounds: Grounds): CallTable<keyof KeyAnswers> {
-  const searches = new Searches(grounds)
+export function keyCalls(context: ServiceContext): CallTable<keyof KeyAnswers> {
+  const searches = new Searches(context)
   return {
     'keys.search': ({ connectionId, keyspace, filter, separator, speed }, { sessionId }) => ({
       searchId: searches.begin(sessionId, connectionId, keyspace, {
@@ -84,11 +84,11 @@ export function keyCalls(grounds: Grounds): CallTable<keyof KeyAnswers> {
       return null
     },
     'keys.facts': ({ connectionId, keyspace, names }) =>
-      factsOfKeys(grounds.connections.get(connectionId).reachOf(keyspace), names),
+      factsOfKeys(context.connections.get(connectionId).reachOf(keyspace), names),
     'keys.databases': ({ connectionId, keyspace }) =>
-      readDatabases(grounds.connections.get(connectionId).reachOf(keyspace)),
+      readDatabases(context.connections.get(connectionId).reachOf(keyspace)),
     'keys.destination': ({ connectionId, keyspace, key }) =>
-      grounds.connections
+      context.connections
         .get(connectionId)
         .reachOf(keyspace)
         .destinationOf(key === undefined ? undefined : bytesFromExact(key)),

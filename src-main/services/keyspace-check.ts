@@ -1,8 +1,8 @@
 import { Refusal } from '../contract/errors.ts'
 import { ConnectFailure } from '../client/connect-failure.ts'
-import type { Reach } from '../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../topology/connections/cluster-connections.ts'
 
-const MOST_NAMED = 20
+const MAX_NAMED = 20
 
 /**
  * Refuses a Sentinel group that is missing or unknown.
@@ -27,13 +27,13 @@ export function checkGroup(group: string | undefined, watched: readonly string[]
       'REFUSED',
       `The sentinel ${address} watches no group ${group}, or its user may not run SENTINEL GET-MASTER-ADDR-BY-NAME.`,
     )
-  const names = `${watched.toSorted().slice(0, MOST_NAMED).join(', ')}${watched.length > MOST_NAMED ? ', …' : ''}`
+  const names = `${watched.toSorted().slice(0, MAX_NAMED).join(', ')}${watched.length > MAX_NAMED ? ', …' : ''}`
   if (group === undefined) throw new Refusal('REFUSED', `Choose a Sentinel group first: ${names}.`)
   if (!watched.includes(group)) throw new Refusal('REFUSED', `The sentinels watch no group ${group}, only ${names}.`)
 }
 
 /** Refuses a database that the servers don't have or don't allow. A server that is down can't say, and is asked with each new socket. */
-export async function checkKeyspace(reach: Reach): Promise<void> {
+export async function checkKeyspace(reach: ClusterConnections): Promise<void> {
   const { db } = reach.keyspace
   const node = reach.primaries.find(({ nodeId }) =>
     reach.topology.nodes.some((each) => each.nodeId === nodeId && each.answers !== false),

@@ -2,26 +2,26 @@ import type { ValidArgument } from '../contract/contract.ts'
 import { Refusal } from '../contract/errors.ts'
 import type { ListeningAnswers } from '../contract/listening.ts'
 import { bytesFromExact } from '../shared/quoting/exact-text.ts'
-import type { Reach } from '../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../topology/connections/cluster-connections.ts'
 import { activeChannels } from '../metrics/listening/active-channels.ts'
 import { lineCsv } from '../metrics/listening/line-csv.ts'
 import { MonitorRun } from '../metrics/listening/monitor-run.ts'
 import { publish } from '../metrics/listening/publish.ts'
-import { MOST_SUBSCRIPTIONS, Subscriber } from '../metrics/listening/subscriber.ts'
+import { MAX_SUBSCRIPTIONS, Subscriber } from '../metrics/listening/subscriber.ts'
 import type { CallerScope, CallTable } from './call-table.ts'
-import type { Grounds } from './grounds.ts'
+import type { ServiceContext } from './service-context.ts'
 
 type Calls<Area extends string> = CallTable<Extract<keyof ListeningAnswers, `${Area}.${string}`>>
 
 type Where = ValidArgument<'pubsub.clear'>
 
-export function listeningCalls(grounds: Grounds): CallTable<keyof ListeningAnswers> {
-  return { ...pubSubCalls(grounds), ...monitorCalls(grounds) }
+export function listeningCalls(context: ServiceContext): CallTable<keyof ListeningAnswers> {
+  return { ...pubSubCalls(context), ...monitorCalls(context) }
 }
 
-function pubSubCalls(grounds: Grounds): Calls<'pubsub'> {
-  const { connections, log } = grounds
-  const subscribers = new Listeners<Subscriber>(grounds)
+function pubSubCalls(context: ServiceContext): Calls<'pubsub'> {
+  const { connections, log } = context
+  const subscribers = new Listeners<Subscriber>(context)
   const groups = new WeakMap<Subscriber, string | undefined>()
   /** The messages of two Sentinel groups have nothing to do with each other, so another group gets a new subscriber. */
   function subscriberOf({ connectionId, keyspace }: Where, caller: CallerScope): Subscriber {
@@ -35,7 +35,7 @@ function pubSubCalls(grounds: Grounds): Calls<'pubsub'> {
     groups.set(subscriber, group)
     return subscribers.set(connectionId, caller, subscriber)
   }
-  const reachOf = ({ connectionId, keyspace }: Where): Reach =>
+  const reachOf = ({ connectionId, keyspace }: Where): ClusterConnections =>
     connections.get(connectionId).reachOf({ db: 0, group: keyspace?.group })
 
   return {
@@ -45,7 +45,7 @@ function pubSubCalls(grounds: Grounds): Calls<'pubsub'> {
       if (!subscriberOf(where, caller).subscribe(kind, bytesFromExact(name)))
         throw new Refusal(
           'REFUSED',
-          `at most ${MOST_SUBSCRIPTIONS} subscriptions at a time; a pattern covers many channels`,
+          `at most ${MAX_SUBSCRIPTIONS} subscriptions at a time; a pattern covers many channels`,
         )
       return null
     },
@@ -69,9 +69,9 @@ function pubSubCalls(grounds: Grounds): Calls<'pubsub'> {
   }
 }
 
-function monitorCalls(grounds: Grounds): Calls<'monitor'> {
-  const { connections, log } = grounds
-  const runs = new Listeners<MonitorRun>(grounds)
+function monitorCalls(context: ServiceContext): Calls<'monitor'> {
+  const { connections, log } = context
+  const runs = new Listeners<MonitorRun>(context)
 
   return {
     'monitor.nodes': ({ connectionId }) => connections.get(connectionId).reach.nodes,
@@ -103,10 +103,10 @@ function monitorCalls(grounds: Grounds): Calls<'monitor'> {
 
 /** One listener for each page and connection. It is stopped when either goes, or when another takes its place. */
 class Listeners<T extends { stop(): void }> {
-  readonly #connections: Grounds['connections']
+  readonly #connections: ServiceContext['connections']
   readonly #all = new Map<string, { readonly sessionId: string; readonly listener: T; end(): void }>()
 
-  constructor({ connections, onPageClosed }: Grounds) {
+  constructor({ connections, onPageClosed }: ServiceContext) {
     this.#connections = connections
     onPageClosed((sessionId) => this.#all.forEach((each) => each.sessionId === sessionId && each.end()))
   }

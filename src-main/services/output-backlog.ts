@@ -5,7 +5,7 @@ const TAIL_LINES = 4000
 const HEAD_CHARS = 96 * 1024
 const TAIL_CHARS = 384 * 1024
 /** Up to this length nothing is left out. */
-const MOST_CHARS = 512 * 1024
+const MAX_CHARS = 512 * 1024
 
 /**
  * Terminal output that waits to be sent. If it gets too long, whole lines are cut from the middle: the beginning says what the
@@ -21,7 +21,7 @@ export class OutputBacklog {
   add(data: string): void {
     if (this.#isCut) this.#tail += data
     else this.#head += data
-    if (!this.#isCut && this.#head.length > MOST_CHARS) {
+    if (!this.#isCut && this.#head.length > MAX_CHARS) {
       const end = endOfHead(this.#head)
       this.#tail = this.#head.slice(end)
       this.#head = this.#head.slice(0, end)

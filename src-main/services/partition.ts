@@ -6,7 +6,7 @@ import { bytesFromText } from '../shared/text.ts'
 import { keysOfList } from '../lab/key-list.ts'
 import { textOfBrowser } from '../shared/user-text.ts'
 import { compareSchemes } from '../lab/partition/compare.ts'
-import { exampleKeys, type KeySet, keySetOf, MOST_KEYS } from '../lab/partition/key-set.ts'
+import { exampleKeys, type KeySet, keySetOf, MAX_KEYS } from '../lab/partition/key-set.ts'
 import { scanKeys } from '../lab/partition/scan-keys.ts'
 import type { CallTable } from './call-table.ts'
 import type { Connections } from './connections.ts'
@@ -43,9 +43,9 @@ async function keysOf(
   if (source.from === 'text') {
     const all = readable(() => keysOfList(textOfBrowser(source.text)))
     // Lists are often sorted, so their first keys would be no fair sample.
-    const step = Math.max(1, all.length / MOST_KEYS)
+    const step = Math.max(1, all.length / MAX_KEYS)
     return {
-      keys: Array.from({ length: Math.min(all.length, MOST_KEYS) }, (_, at) =>
+      keys: Array.from({ length: Math.min(all.length, MAX_KEYS) }, (_, at) =>
         bytesFromText(all[Math.floor(at * step)]!),
       ),
       isSample: step > 1,

@@ -9,7 +9,7 @@ const HIDDEN =
 const HIDDEN_IN_PROSE = new RegExp(`(?!\\u200c|\\u200d)(?:${HIDDEN.source})`, 'g')
 
 /** No string that a page shows is longer than this. */
-const MOST_CHARS = 1_000_000
+const MAX_CHARS = 1_000_000
 
 /**
  * Makes every string in `value` safe to show: invisible characters become `\uXXXX`, and strings that are too long are cut. Returns
@@ -27,7 +27,7 @@ function made(value: unknown, hidden: RegExp): unknown {
 }
 
 function safeString(text: string, hidden: RegExp): string {
-  const cut = text.length > MOST_CHARS ? `${text.slice(0, MOST_CHARS)}…` : text
+  const cut = text.length > MAX_CHARS ? `${text.slice(0, MAX_CHARS)}…` : text
   return cut.replace(hidden, (characters) =>
     [...Array(characters.length).keys()]
       .map((i) => `\\u${characters.charCodeAt(i).toString(16).padStart(4, '0')}`)

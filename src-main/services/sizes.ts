@@ -4,7 +4,7 @@ import type { Keyspace } from '../topology/connections/connections-data.ts'
 import { sizeCsv } from '../keys/sizes/size-csv.ts'
 import { SizeSurvey } from '../keys/sizes/size-survey.ts'
 import type { CallTable } from './call-table.ts'
-import type { Grounds } from './grounds.ts'
+import type { ServiceContext } from './service-context.ts'
 
 interface Asked {
   readonly connectionId: string
@@ -12,7 +12,7 @@ interface Asked {
 }
 
 /** Calls about the sizes of keys. Each keyspace of a connection keeps its last survey. */
-export function sizeCalls({ connections, log, onPageClosed }: Grounds): CallTable<keyof SizeAnswers> {
+export function sizeCalls({ connections, log, onPageClosed }: ServiceContext): CallTable<keyof SizeAnswers> {
   const surveys = new Map<string, { readonly survey: SizeSurvey; readonly sessionId: string }>()
   const nameOf = ({ connectionId, keyspace }: Asked): string => {
     const { db, group, fromReplica = false } = connections.get(connectionId).reachOf(keyspace).keyspace

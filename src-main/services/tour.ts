@@ -2,9 +2,9 @@ import { Refusal } from '../contract/errors.ts'
 import type { TourAnswers } from '../contract/tour.ts'
 import { addSampleKeys } from '../keys/samples/sample-keys.ts'
 import type { CallTable } from './call-table.ts'
-import type { Grounds } from './grounds.ts'
+import type { ServiceContext } from './service-context.ts'
 
-export function tourCalls({ connections }: Grounds): CallTable<keyof TourAnswers> {
+export function tourCalls({ connections }: ServiceContext): CallTable<keyof TourAnswers> {
   return {
     'tour.samples': async ({ connectionId }) => {
       const { info, reach } = connections.getForChange(connectionId)

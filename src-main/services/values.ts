@@ -11,7 +11,7 @@ import { readMembers } from '../keys/values/member-pages.ts'
 import { openValue, readPiece } from '../keys/values/open-value.ts'
 import { readGroup, readGroups } from '../keys/values/stream-groups.ts'
 import type { CallTable } from './call-table.ts'
-import type { Grounds } from './grounds.ts'
+import type { ServiceContext } from './service-context.ts'
 
 interface KeyAddress {
   readonly connectionId: string
@@ -19,7 +19,7 @@ interface KeyAddress {
   readonly key: string
 }
 
-export function valueCalls({ connections }: Grounds): CallTable<keyof ValueAnswers> {
+export function valueCalls({ connections }: ServiceContext): CallTable<keyof ValueAnswers> {
   const formatter = new Formatter()
 
   async function withKey<T>(

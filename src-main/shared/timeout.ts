@@ -1,5 +1,5 @@
 /** Waits for an answer, but not for longer than `limitMs`. A later one is ignored. @returns undefined if it is late */
-export function inTime<T>(answer: Promise<T>, limitMs: number): Promise<T | undefined> {
+export function withTimeout<T>(answer: Promise<T>, limitMs: number): Promise<T | undefined> {
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<undefined>((resolve) => {
     timer = setTimeout(() => resolve(undefined), limitMs)

@@ -7,7 +7,7 @@ export class UnreadableText extends Error {
 
 const WAY_OUT = 'Save it as UTF-8 (spreadsheets call that "CSV UTF-8") and open it again.'
 /** Share of ASCII characters that marks UTF-16, where each has a zero byte. Any list has some, if only line ends, separators or braces. */
-const LEAST_SHARE_OF_ZEROS = 0.05
+const MIN_SHARE_OF_ZEROS = 0.05
 
 type ByteOrder = 'utf-16le' | 'utf-16be'
 
@@ -72,7 +72,7 @@ function orderByZeros(bytes: Uint8Array): ByteOrder | undefined {
   for (let at = bytes.indexOf(0); at !== -1; at = bytes.indexOf(0, at + 1)) zeros[at % 2]!++
   const [even, odd] = zeros as [number, number]
   if (
-    Math.max(even, odd) < (LEAST_SHARE_OF_ZEROS * bytes.length) / 2 ||
+    Math.max(even, odd) < (MIN_SHARE_OF_ZEROS * bytes.length) / 2 ||
     Math.max(even, odd) < 4 * Math.min(even, odd) ||
     even === odd
   )

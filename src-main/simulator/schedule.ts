@@ -1,14 +1,14 @@
 import type { FaultEvent } from './faults/fault.ts'
 import { drawFault } from './faults/draw.ts'
 import { SimRandom } from './sim-random.ts'
-import type { Weather } from './weather.ts'
+import type { FaultProfile } from './fault-profile.ts'
 
-export { type Weather, WEATHERS } from './weather.ts'
+export { type FaultProfile, WEATHERS } from './fault-profile.ts'
 
 /** Everything a run is determined by. Plain data: a failing one is saved as a scenario. */
 export interface Schedule {
   readonly seed: number
-  readonly weather: Weather
+  readonly weather: FaultProfile
   readonly nodes: number
   readonly primaries: number
   readonly nodeTimeoutMs: number
@@ -28,14 +28,14 @@ export interface ScheduleOptions {
   readonly seed: number
   /** Drawn from 3 to 12 unless given. */
   readonly nodes?: number
-  readonly weather?: Weather
+  readonly weather?: FaultProfile
 }
 
 /** Draws a schedule: the same options always give the same one. */
 export function drawSchedule(options: ScheduleOptions): Schedule {
   const random = new SimRandom(options.seed).fork('schedule')
   const nodes = options.nodes ?? random.between(3, 12)
-  const weather = options.weather ?? drawWeather(random)
+  const weather = options.weather ?? drawFaultProfile(random)
   const base = {
     seed: options.seed,
     weather,
@@ -53,7 +53,7 @@ export function drawSchedule(options: ScheduleOptions): Schedule {
   return { ...base, faults: drawFaults(random, base) }
 }
 
-function drawWeather(random: SimRandom): Weather {
+function drawFaultProfile(random: SimRandom): FaultProfile {
   const draw = random.below(100)
   if (draw < 12) return 'calm'
   if (draw < 80) return 'rough'

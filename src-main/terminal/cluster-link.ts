@@ -86,7 +86,7 @@ export class ClusterLink implements TerminalLink {
       return this.slotsReply.message.includes('cluster support disabled') && this.line.sendMany(requests)
     // Until the first redirect, the current node may go by another name than the cluster has for it.
     if (!host.slots.nodes().some((node) => sameAddress(node, this.address))) return false
-    const pipeline = new SlotPipeline(host, { seed: this.address, patienceMs: 0 })
+    const pipeline = new SlotPipeline(host, { seed: this.address, retryTimeoutMs: 0 })
     await pipeline.send(requests)
     if (pipeline.hasGivenUp) this.slotsReply = undefined
     const last = requests.findLast(({ outcome }) => outcome?.kind === 'answered')?.outcome

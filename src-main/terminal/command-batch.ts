@@ -14,8 +14,8 @@ import { formatReply } from './reply-format.ts'
 import type { TerminalLink } from './terminal-link.ts'
 
 /** With fewer commands than this, reading the server's command table costs more than pipelining saves. */
-export const LEAST_BATCH = 64
-const MOST_BATCH = 4096
+export const MIN_BATCH = 64
+const MAX_BATCH = 4096
 /** All replies of a batch are in memory at once, so batches shrink when replies are large. */
 const WANTED_REPLY_BYTES = 16 * 1024 * 1024
 const PRINT_BYTES = 64 * 1024
@@ -32,7 +32,7 @@ export class CommandBatch {
   private table: CommandTable | undefined
   private isOff: boolean
   private requests: Request[] = []
-  private size = LEAST_BATCH
+  private size = MIN_BATCH
   private unprinted = ''
 
   constructor(conversation: Conversation, link: TerminalLink, screen: Screen) {
@@ -89,7 +89,7 @@ export class CommandBatch {
         const replyBytes = await this.show(requests, from)
         this.size = Math.max(
           2,
-          Math.min(MOST_BATCH, this.size * 4, Math.floor((WANTED_REPLY_BYTES * requests.length) / (replyBytes + 1))),
+          Math.min(MAX_BATCH, this.size * 4, Math.floor((WANTED_REPLY_BYTES * requests.length) / (replyBytes + 1))),
         )
         at += requests.length
       } else await this.conversation.issue(all[at++]!.commands[0]!)

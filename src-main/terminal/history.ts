@@ -1,7 +1,7 @@
 /** Enough lines for a long working day. redis-cli keeps 100. */
 const DEFAULT_CAPACITY = 1000
 /** Longer lines are not kept. Nobody wants to edit them again, and a thousand of them would fill the memory. */
-const MOST_CHARS = 64 * 1024
+const MAX_CHARS = 64 * 1024
 
 /** The newest lines entered, oldest first. Must not contain secrets, so callers check `isSecretLine` first. */
 export class History {
@@ -23,7 +23,7 @@ export class History {
 
   /** Adds a line, unless it is empty, repeats the newest one or is too long. Drops the oldest if full. @returns whether it was added */
   add(line: string): boolean {
-    if (line === '' || line === this.at(1) || line.length > MOST_CHARS) return false
+    if (line === '' || line === this.at(1) || line.length > MAX_CHARS) return false
     this.lines.push(line)
     if (this.lines.length > this.capacity) this.lines.shift()
     return true

@@ -6,12 +6,12 @@ import { sameAddress, type NodeAddress } from '../shared/address.ts'
 import type { ClientAccess } from '../client/router/cluster-client.ts'
 import { infoFields } from '../client/replies/info.ts'
 import { ConnectFailure, failureOfDoubt } from '../client/connect-failure.ts'
-import { inTime } from '../shared/timeout.ts'
+import { withTimeout } from '../shared/timeout.ts'
 import type { PrimaryFinder } from '../topology/sentinel/primary-finder.ts'
 import type { FollowedRedirect, OpenedLink, TerminalLink } from './terminal-link.ts'
 
 /** During a failover, sentinels may name a server that is not the primary yet, or no longer. How long to try again. */
-const PATIENCE_MS = 6000
+const RETRY_TIMEOUT_MS = 6000
 const TRY_AGAIN_MS = 250
 const ROLE_WITHIN_MS = 1000
 
@@ -149,7 +149,7 @@ export class SentinelLink implements TerminalLink {
   }
 
   private async openPrimary(): Promise<OpenedLink> {
-    const giveUpAt = performance.now() + PATIENCE_MS
+    const giveUpAt = performance.now() + RETRY_TIMEOUT_MS
     for (;;) {
       const primary = await this.finder.find()
       this.movedTo = undefined
@@ -166,7 +166,7 @@ export class SentinelLink implements TerminalLink {
 
   /** The sentinels' address for the primary may lead to another server from here. */
   private async refuseUnrelated(primary: NodeAddress): Promise<void> {
-    const info = await inTime(this.inner.ask(['INFO', 'server']), ROLE_WITHIN_MS)
+    const info = await withTimeout(this.inner.ask(['INFO', 'server']), ROLE_WITHIN_MS)
     const doubt = this.finder.doubtAbout(primary, infoFields(info).get('run_id'))
     if (doubt === undefined) return
     this.inner.drop()
@@ -176,7 +176,7 @@ export class SentinelLink implements TerminalLink {
 
   /** A server that does not answer in time is no primary. A user who may not run ROLE has to trust the sentinel. */
   private async isPrimary(): Promise<boolean> {
-    const reply = await inTime(this.inner.ask(['ROLE']), ROLE_WITHIN_MS)
+    const reply = await withTimeout(this.inner.ask(['ROLE']), ROLE_WITHIN_MS)
     return reply?.type === 'error' || replyBytes(replyItems(reply)?.[0]) === 'master'
   }
 

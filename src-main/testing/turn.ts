@@ -7,7 +7,7 @@ import { type Answer, onMessages, type Request, send, type Wish } from './messag
 import type { Order } from './test-options.ts'
 
 /** A lender that nobody has needed for a while may end just as we connect. */
-const MOST_ATTEMPTS = 3
+const MAX_ATTEMPTS = 3
 const LOST = "the process that runs the tests' sandboxes has ended"
 const TOO_EARLY =
   'the sandbox is not there yet: use it in a test or a hook, and begin a top-level before() of node:test with "await sandbox.ready()"'
@@ -67,7 +67,7 @@ export class Turn {
   }
 
   async #take(): Promise<void> {
-    for (let attempt = 1; attempt <= MOST_ATTEMPTS && !this.#isFinished; attempt++) {
+    for (let attempt = 1; attempt <= MAX_ATTEMPTS && !this.#isFinished; attempt++) {
       this.#listenTo(await reachLender(runnerPid()))
       const answer = await this.#exchange({
         verb: 'take',

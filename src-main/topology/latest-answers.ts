@@ -1,6 +1,6 @@
 import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import { ConnectFailure, failureOfError } from '../client/connect-failure.ts'
-import { inTime } from '../shared/timeout.ts'
+import { withTimeout } from '../shared/timeout.ts'
 
 /** What a server said last, or why it did not. */
 export type LatestAnswer<T> =
@@ -25,7 +25,7 @@ export class LatestAnswers<T> {
   async from(address: NodeAddress): Promise<LatestAnswer<T>> {
     const key = formatAddress(address)
     const pending = this.#pending.get(key) ?? this.#begin(key, address)
-    await inTime(pending, ANSWER_WITHIN_MS)
+    await withTimeout(pending, ANSWER_WITHIN_MS)
     return (
       this.#answers.get(key) ?? {
         report: undefined,

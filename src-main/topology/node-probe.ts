@@ -42,7 +42,7 @@ export function probeOf(nodeId: string, probe: NodeProbe, address: NodeAddress):
 }
 
 /** Limits the version and product name that a hostile server can send. */
-const MOST_NAME_CHARS = 64
+const MAX_NAME_CHARS = 64
 
 export function failedProbe(failure: ConnectFailure): NodeProbe {
   return {
@@ -75,8 +75,8 @@ export async function probeNode(connection: NodeConnection, withView: boolean): 
     keyCount: size.ok
       ? databaseSizesIn(fields).reduce((sum, { db, keyCount }) => (db === 0 ? sum : sum + keyCount), Number(size.text))
       : undefined,
-    version: (fields.get('valkey_version') ?? fields.get('redis_version'))?.slice(0, MOST_NAME_CHARS),
-    server: serverOf(fields)?.slice(0, MOST_NAME_CHARS),
+    version: (fields.get('valkey_version') ?? fields.get('redis_version'))?.slice(0, MAX_NAME_CHARS),
+    server: serverOf(fields)?.slice(0, MAX_NAME_CHARS),
     replicationOffset: offsetOf(fields),
     primaryLink: linkOf(fields),
     replication: nodes.ok ? undefined : replicationFactsIn(fields),

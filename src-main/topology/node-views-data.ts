@@ -22,12 +22,12 @@ export interface ViewGroup {
   readonly viewerIds: readonly string[]
   /** When the oldest of these views was read, Unix ms. */
   readonly oldestAtMs: number
-  /** For each subject an index into the picture's `beliefs`; -1 if these nodes do not know the subject. */
+  /** For each subject an index into the snapshot's `beliefs`; -1 if these nodes do not know the subject. */
   readonly beliefs: readonly number[]
 }
 
 /** The views of all nodes, for comparing them. */
-export interface NodeViewsPicture {
+export interface NodeViewsSnapshot {
   readonly takenAtMs: number
   readonly nodeCount: number
   /** Ids of the nodes that the beliefs are about: all nodes in a small cluster, or else those on which the views differ. */

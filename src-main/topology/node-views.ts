@@ -2,7 +2,7 @@ import { formatAddress, type NodeAddress } from '../shared/address.ts'
 import { countSlots } from '../shared/slots.ts'
 import type { ClusterNodeLine } from '../client/replies/nodes.ts'
 import { visibleText } from '../shared/quoting/display-text.ts'
-import type { Belief, NodeViewsPicture, ViewGroup } from './node-views-data.ts'
+import type { Belief, NodeViewsSnapshot, ViewGroup } from './node-views-data.ts'
 
 /** Up to this many nodes, each gets a row. Larger clusters show only nodes on which the views differ. */
 const ALL_SHOWN_TO = 64
@@ -91,7 +91,7 @@ export class NodeViews {
   }
 
   /** Compares the views. @param nodeIds the nodes of the topology on screen, in its order */
-  picture(nodeIds: readonly string[], atMs: number): NodeViewsPicture {
+  picture(nodeIds: readonly string[], atMs: number): NodeViewsSnapshot {
     const disputed = this.disputed(nodeIds)
     const subjects = nodeIds.length <= ALL_SHOWN_TO ? nodeIds : disputed.slice(0, MAX_SUBJECTS)
     const groups = this.#groupsOver(subjects, nodeIds)

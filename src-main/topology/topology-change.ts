@@ -84,7 +84,7 @@ export interface HistoryEntry {
   readonly moreChanges: number
 }
 
-export interface HistoryPicture {
+export interface HistorySnapshot {
   readonly openedAtMs: number
   /** Oldest first, and only those after the entry that the caller already has. */
   readonly entries: readonly HistoryEntry[]

@@ -1,4 +1,4 @@
-import type { HistoryEntry, HistoryPicture, SentinelNote } from './topology-change.ts'
+import type { HistoryEntry, HistorySnapshot, SentinelNote } from './topology-change.ts'
 import { topologyChanges } from './topology-diff.ts'
 import type { Topology, TopologyNode } from './topology.ts'
 
@@ -46,7 +46,7 @@ export class TopologyHistory {
   }
 
   /** The entries after the one with this id, or all entries without an id. */
-  since(id = -1): HistoryPicture {
+  since(id = -1): HistorySnapshot {
     const entries = this.#moments
       .filter((moment) => moment.id > id)
       .map(({ id: entryId, atMs, changes, moreChanges }) => ({ id: entryId, atMs, changes, moreChanges }))

@@ -26,7 +26,7 @@ export interface Sightings {
 }
 
 /** Builds the topology from one round. Pure: equal sightings give equal topologies. */
-export function pictureOf(sightings: Sightings, shards: readonly Shard[]): Topology {
+export function snapshotOf(sightings: Sightings, shards: readonly Shard[]): Topology {
   const state = sightings.clusterInfo.get('cluster_state')
   const nodes = sightings.lines
     .map((line) => nodeOf(line, sightings))
@@ -153,6 +153,6 @@ function replicationOf(line: ClusterNodeLine, { kind, probes }: Sightings): Repl
 }
 
 /** Whether two topologies are equal except for their time. */
-export function samePicture(a: Topology, b: Topology): boolean {
+export function sameSnapshot(a: Topology, b: Topology): boolean {
   return JSON.stringify({ ...a, takenAtMs: 0 }) === JSON.stringify({ ...b, takenAtMs: 0 })
 }

@@ -13,10 +13,10 @@ import { EndpointWatch } from './endpoint-watch.ts'
 import { type AnsweredVisit, Deployment, type View } from './replication/deployment.ts'
 import { askServer } from './replication/server-report.ts'
 import { NodeViews } from './node-views.ts'
-import type { NodeViewsPicture } from './node-views-data.ts'
+import type { NodeViewsSnapshot } from './node-views-data.ts'
 import { isSameCluster, membershipOfLines } from './same-cluster.ts'
 import { ShardLetters } from './shard-letters.ts'
-import { pictureOf, samePicture } from './topology-snapshot.ts'
+import { snapshotOf, sameSnapshot } from './topology-snapshot.ts'
 import { TopologyHistory } from './topology-history.ts'
 import type { SentinelNote } from './topology-change.ts'
 import type { Topology, TopologyNode } from './topology.ts'
@@ -70,7 +70,7 @@ export class TopologyWatch {
   private readonly events = new Batch<SentinelNote>(EVENTS_WITHIN_MS, (notes) => this.noteEvents(notes))
   /** The id of the node that answered at each address. A seed may have been given by another name than the cluster uses. */
   private readonly identities = new Map<string, string>()
-  private picture: Topology | undefined
+  private snapshot: Topology | undefined
   private round: Promise<Topology> | undefined
   private timer: NodeJS.Timeout | undefined
   private viewedFrom: NodeAddress | undefined
@@ -115,12 +115,12 @@ export class TopologyWatch {
   }
 
   get topology(): Topology | undefined {
-    return this.picture
+    return this.snapshot
   }
 
   /** What the nodes believe about each other, as last read. */
-  get views(): NodeViewsPicture {
-    return this.nodeViews.picture(this.picture?.nodes.map(({ nodeId }) => nodeId) ?? [], Date.now())
+  get views(): NodeViewsSnapshot {
+    return this.nodeViews.picture(this.snapshot?.nodes.map(({ nodeId }) => nodeId) ?? [], Date.now())
   }
 
   /** The node whose view was read last; the seed if none was read yet. */
@@ -130,7 +130,7 @@ export class TopologyWatch {
 
   /** The id and shard letter of the node at an address. This makes the watch a NodeDirectory for traces. */
   lookup(address: NodeAddress): { nodeId: string; shard: string | undefined } | undefined {
-    const nodes = this.picture?.nodes ?? []
+    const nodes = this.snapshot?.nodes ?? []
     const selfId = this.identities.get(formatAddress(address))
     const node =
       nodes.find(
@@ -142,10 +142,10 @@ export class TopologyWatch {
 
   /** The primary that owns a slot in the latest topology. */
   ownerOf(slot: number): { node: TopologyNode; shard: string } | undefined {
-    const shard = this.picture?.shards.find((candidate) =>
+    const shard = this.snapshot?.shards.find((candidate) =>
       candidate.slotRanges.some(([first, last]) => first <= slot && slot <= last),
     )
-    const node = shard && this.picture?.nodes.find((candidate) => candidate.nodeId === shard.primaryId)
+    const node = shard && this.snapshot?.nodes.find((candidate) => candidate.nodeId === shard.primaryId)
     return shard && node && { node, shard: shard.letter }
   }
 
@@ -187,7 +187,7 @@ export class TopologyWatch {
   async whereabouts(): Promise<Whereabouts[]> {
     const { seed, moreSeeds = [] } = this.options
     const found = await Promise.allSettled(
-      (this.picture?.kind === 'sentinel' ? [] : [seed, ...moreSeeds]).map((address) => this.whoIsAt(address)),
+      (this.snapshot?.kind === 'sentinel' ? [] : [seed, ...moreSeeds]).map((address) => this.whoIsAt(address)),
     )
     return found.flatMap((answer) =>
       answer.status === 'fulfilled' && answer.value !== undefined ? [answer.value] : [],
@@ -202,7 +202,7 @@ export class TopologyWatch {
 
   private letterOf(node: TopologyNode): string | undefined {
     const primaryId = node.role === 'replica' ? node.primaryId : node.nodeId
-    return this.picture?.shards.find(
+    return this.snapshot?.shards.find(
       (shard) => shard.primaryId === primaryId || shard.formerPrimaryIds?.includes(node.nodeId) === true,
     )?.letter
   }
@@ -232,14 +232,14 @@ export class TopologyWatch {
   private async look(): Promise<Topology> {
     const view = await this.readView()
     // If one round is not enough to probe all nodes, the first topology comes without any probes, to be quick.
-    if (this.picture !== undefined || view.lines.length <= PROBES_PER_ROUND) await this.probeAll(view)
+    if (this.snapshot !== undefined || view.lines.length <= PROBES_PER_ROUND) await this.probeAll(view)
     else this.busyUntilMs = Date.now() + BUSY_AFTER_CHANGE_MS
     if (this.stopped) throw new ConnectFailure('lost', view.viewOf, 'Connection closed')
     const disputedCount = this.nodeViews.lastingDisputeCount(
       view.lines.map(({ nodeId }) => nodeId),
       Date.now(),
     )
-    const topology = pictureOf(
+    const topology = snapshotOf(
       { takenAtMs: Date.now(), ...view, probes: this.probes, disputedCount },
       view.kind === 'cluster' ? this.letters.shardsOf(view.lines) : this.deployment.shardsOf(view, this.letters),
     )
@@ -249,18 +249,18 @@ export class TopologyWatch {
   }
 
   private show(topology: Topology): void {
-    const before = this.picture
-    this.picture = topology
-    if (before && samePicture(before, topology)) return
+    const before = this.snapshot
+    this.snapshot = topology
+    if (before && sameSnapshot(before, topology)) return
     this.history.note(topology)
     if (before) this.busyUntilMs = Math.max(this.busyUntilMs, Date.now() + BUSY_AFTER_CHANGE_MS)
     this.options.onChange?.(topology)
   }
 
   private noteEvents(notes: readonly SentinelNote[]): void {
-    if (this.picture === undefined || this.stopped) return
-    this.history.noteEvents(this.picture, notes)
-    this.options.onChange?.(this.picture)
+    if (this.snapshot === undefined || this.stopped) return
+    this.history.noteEvents(this.snapshot, notes)
+    this.options.onChange?.(this.snapshot)
     this.hurry(BUSY_AFTER_CHANGE_MS)
   }
 
@@ -285,29 +285,29 @@ export class TopologyWatch {
 
   /** A node that was removed from its cluster knows only itself. As long as one of the others answers, it is no seed any more. */
   private hasLeft(view: View | AnsweredVisit): boolean {
-    if ('report' in view || view.kind !== 'cluster' || view.lines.length !== 1 || this.picture?.kind !== 'cluster')
+    if ('report' in view || view.kind !== 'cluster' || view.lines.length !== 1 || this.snapshot?.kind !== 'cluster')
       return false
     const [{ nodeId, slotRanges }] = view.lines as readonly [ClusterNodeLine]
-    return slotRanges.length === 0 && this.picture.nodes.some((node) => node.nodeId !== nodeId)
+    return slotRanges.length === 0 && this.snapshot.nodes.some((node) => node.nodeId !== nodeId)
   }
 
   /** Such a node is passed over too, as long as one of the known cluster answers. */
   private isOfOtherCluster(view: View | AnsweredVisit): boolean {
     return (
       !('report' in view) &&
-      this.picture?.kind === 'cluster' &&
-      !isSameCluster(this.picture, membershipOfLines(view.lines))
+      this.snapshot?.kind === 'cluster' &&
+      !isSameCluster(this.snapshot, membershipOfLines(view.lines))
     )
   }
 
   /** Whom to ask for the view: the seeds first, then healthy nodes, then the others. */
   private candidates(): NodeAddress[] {
-    const known = (this.picture?.nodes ?? []).filter(
+    const known = (this.snapshot?.nodes ?? []).filter(
       (node) => node.host !== '' && node.port > 0 && !this.path.isForeign(node),
     )
     const sorted = known.toSorted((a, b) => Number(b.health === 'ok') - Number(a.health === 'ok'))
     const { seed, moreSeeds = [] } = this.options
-    const sentinels = this.picture?.kind === 'sentinel' ? this.deployment.sentinels : []
+    const sentinels = this.snapshot?.kind === 'sentinel' ? this.deployment.sentinels : []
     const all = [seed, ...moreSeeds, ...sentinels, ...sorted.map(({ host, port }) => ({ host, port }))]
     return [...new Map(all.map((address) => [formatAddress(address), address])).values()]
   }
@@ -320,7 +320,7 @@ export class TopologyWatch {
       const found = await this.readViewOf(address, this.sentinelConnections)
       if ('report' in found && found.report.isSentinel) return found
     } catch (error) {
-      if (!(error instanceof ConnectFailure) || !LOGIN_REASONS.has(error.reason) || this.picture?.kind === 'sentinel')
+      if (!(error instanceof ConnectFailure) || !LOGIN_REASONS.has(error.reason) || this.snapshot?.kind === 'sentinel')
         throw error
       const found = await this.readViewOf(address, this.connections).catch((second: unknown) =>
         Promise.reject(this.options.credentials === undefined ? error : second),

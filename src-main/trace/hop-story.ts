@@ -19,9 +19,7 @@ export function storyOf(trace: CommandTrace): string[] {
   lines.push(...changeLines(trace), ...stoppedLines(trace))
   if (trace.outcome === 'crossslot' && trace.keys.length > 1)
     lines.push(...explainCrossSlot(trace.keys.map(keyFromTyped)).map((line) => `     ${line}`))
-  lines.push(
-    `  done in ${trace.durationMs.toFixed(2)} ms, ${plural(trace.hops.length, 'hop')}`,
-  )
+  lines.push(`  done in ${trace.durationMs.toFixed(2)} ms, ${plural(trace.hops.length, 'hop')}`)
   return lines
 }
 

@@ -8,7 +8,7 @@ import { asRefusal } from './trib-node.ts'
 import { linesOf } from './transcript/lines.ts'
 
 /** How many lines of a run's output are kept. */
-const MOST_LINES = 2000
+const MAX_LINES = 2000
 const RECENT_LINES = 40
 
 /** What a run gets: a listener for its events, and the signal that stops it. */
@@ -186,7 +186,7 @@ export class ChangeRun {
 
   private keep(lines: readonly string[]): void {
     this.lines.push(...lines)
-    if (this.lines.length > MOST_LINES) this.lines.splice(0, this.lines.length - MOST_LINES)
+    if (this.lines.length > MAX_LINES) this.lines.splice(0, this.lines.length - MAX_LINES)
   }
 
   private change(changes: Partial<Omit<ChangeProgress, 'recentLines'>>): void {

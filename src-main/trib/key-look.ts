@@ -1,6 +1,6 @@
 import type { Bytes } from '../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../resp/reply-value.ts'
-import { commandFailed, PATIENT_MS } from './mover/slot-commands.ts'
+import { commandFailed, LONG_TIMEOUT_MS } from './mover/slot-commands.ts'
 import { keyText } from './transcript/key-text.ts'
 import { durationText } from './transcript/lines.ts'
 import type { TribNode } from './trib-node.ts'
@@ -60,7 +60,7 @@ async function askAll(node: TribNode, commands: readonly Bytes[][]): Promise<Res
   const replies = (
     await node.sendAll(
       commands.flatMap((command) => [['ASKING'], command]),
-      PATIENT_MS,
+      LONG_TIMEOUT_MS,
     )
   ).filter((_, i) => i % 2 === 1)
   replies.forEach((reply, i) => {

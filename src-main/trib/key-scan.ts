@@ -2,7 +2,7 @@ import { infoFields } from '../client/replies/info.ts'
 import type { Bytes } from '../shared/bytes.ts'
 import type { RespValue } from '../resp/reply-value.ts'
 import { scanNode } from '../client/scan.ts'
-import { commandFailed, PATIENT_MS } from './mover/slot-commands.ts'
+import { commandFailed, LONG_TIMEOUT_MS } from './mover/slot-commands.ts'
 import { TribRefusal } from './refusal.ts'
 import type { TribNode } from './trib-node.ts'
 
@@ -19,7 +19,7 @@ export async function* scanKeys(node: TribNode): AsyncGenerator<readonly Bytes[]
   const refuse = (reply: RespValue): never => {
     throw commandFailed(node, 'SCAN', reply)
   }
-  for await (const { keys } of scanNode((args) => node.send(args, PATIENT_MS), { count: SCAN_KEYS }, refuse)) {
+  for await (const { keys } of scanNode((args) => node.send(args, LONG_TIMEOUT_MS), { count: SCAN_KEYS }, refuse)) {
     namedCount += keys.length
     yield keys
   }

@@ -14,7 +14,7 @@ export interface KnownMember {
 }
 
 /** Shorter beginnings of ids could easily mean something else. */
-const LEAST_ID_CHARS = 4
+const MIN_ID_CHARS = 4
 
 /**
  * Finds a node that answers, by its id, the beginning of its id, or `host:port` in any spelling.
@@ -64,7 +64,7 @@ export async function chooseNode(
 export async function findMember(
   members: readonly KnownMember[],
   text: string,
-  leastIdChars = LEAST_ID_CHARS,
+  leastIdChars = MIN_ID_CHARS,
 ): Promise<KnownMember | undefined> {
   const id = asciiLower(text)
   const exact = members.find(({ nodeId }) => nodeId === id)

@@ -3,7 +3,7 @@ import { SLOT_COUNT } from '../shared/key-slot.ts'
 import { replyItems, type RespValue } from '../resp/reply-value.ts'
 import type { ClusterNodeLine } from '../client/replies/nodes.ts'
 import { databaseSizes, inEachDatabase } from './databases.ts'
-import { PATIENT_MS, sendInPortions, textOrRefuse } from './mover/slot-commands.ts'
+import { LONG_TIMEOUT_MS, sendInPortions, textOrRefuse } from './mover/slot-commands.ts'
 import type { OperationContext } from './operation/operation-context.ts'
 import { waitFor } from './operation/wait-joined.ts'
 import { slotsOf } from '../shared/slots.ts'
@@ -159,7 +159,7 @@ function keysOf(node: TribNode, slots: readonly number[], replies: readonly Resp
 
 /** The keys of the selected database; by INFO for users who may not run DBSIZE. */
 async function totalOf(node: TribNode): Promise<number> {
-  const reply = await node.send(['DBSIZE'], PATIENT_MS)
+  const reply = await node.send(['DBSIZE'], LONG_TIMEOUT_MS)
   if (reply.type === 'integer') return Number(reply.value)
   return (await databaseSizes(node)).find(({ database }) => database === node.database)?.keyCount ?? 0
 }
@@ -173,7 +173,7 @@ export async function inTransaction(
   node: TribNode,
   commands: readonly (readonly Bytes[])[],
 ): Promise<readonly RespValue[] | undefined> {
-  const replies = await node.sendAll([['MULTI'], ...commands, ['EXEC']], PATIENT_MS)
+  const replies = await node.sendAll([['MULTI'], ...commands, ['EXEC']], LONG_TIMEOUT_MS)
   const items = replyItems(replies.at(-1))
   return items?.length === commands.length ? items : undefined
 }

@@ -6,14 +6,14 @@ import type { TribNode } from './trib-node.ts'
 
 /** A reply may be larger than its value is in memory, and buffers grow in steps. */
 const SHARE_OF_ROOM = 1 / 8
-const LEAST_BYTES = 16_000
+const MIN_BYTES = 16_000
 /** Where sizes are not known, this many keys are read at a time. */
 const UNMEASURED_KEYS = 4
 
 /** How many bytes of values may be read at once. Replies count as a node's memory until they are sent, and it may evict keys for them. @throws ConnectFailure */
 export async function readableBytes(node: TribNode): Promise<number> {
   const room = await roomAt(node)
-  return room?.evicts === true ? Math.max(LEAST_BYTES, room.freeBytes * SHARE_OF_ROOM) : Infinity
+  return room?.evicts === true ? Math.max(MIN_BYTES, room.freeBytes * SHARE_OF_ROOM) : Infinity
 }
 
 /**

@@ -57,7 +57,8 @@ export class ReplicaWatch {
         const isUnused = line === undefined || (line.role === 'primary' && line.slotRanges.length === 0)
         if (nodeId === myself.nodeId || !(isUnused || primaryId === myself.nodeId)) return false
         return (
-          (await inTime(unlessGone(async () => (await nodes.get(nodeId)).view())))?.myself.primaryId === myself.nodeId
+          (await withTimeout(unlessGone(async () => (await nodes.get(nodeId)).view())))?.myself.primaryId ===
+          myself.nodeId
         )
       }),
     )
@@ -130,7 +131,7 @@ export class ReplicaWatch {
       const [view, info] = await Promise.all([node.view(), infoOf(node, 'replication')])
       return { ...view, name: node.name, facts: replicationFactsIn(info) }
     })
-    return inTime(asked.finally(() => this.silentIds.delete(replicaId)))
+    return withTimeout(asked.finally(() => this.silentIds.delete(replicaId)))
   }
 }
 
@@ -147,6 +148,6 @@ export function takeoverIn(
   }
 }
 
-function inTime<T>(answer: Promise<T>): Promise<T | undefined> {
+function withTimeout<T>(answer: Promise<T>): Promise<T | undefined> {
   return Promise.race([answer, delay(ANSWER_MS, undefined, { ref: false })])
 }

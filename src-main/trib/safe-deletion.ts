@@ -26,7 +26,7 @@ import { reachable } from './verify/holders.ts'
  */
 
 /** A node that is busy with a long command answers late, but it answers. */
-const PATIENT_MS = 90_000
+const LONG_TIMEOUT_MS = 90_000
 const BATCH = 1000
 
 export interface CopiesToDrop {
@@ -89,18 +89,18 @@ export async function dropUnlessChanged(
   key: Bytes,
   isSafe: () => Promise<boolean>,
 ): Promise<boolean | undefined> {
-  const isWatched = (await holder.send(['WATCH', key], PATIENT_MS)).type !== 'error'
+  const isWatched = (await holder.send(['WATCH', key], LONG_TIMEOUT_MS)).type !== 'error'
   try {
     if (!(await isSafe())) return false
-    if (!isWatched || (await holder.send(['MULTI'], PATIENT_MS)).type === 'error') return undefined
-    const [, done] = await holder.sendAll([['DEL', key], ['EXEC']], PATIENT_MS)
+    if (!isWatched || (await holder.send(['MULTI'], LONG_TIMEOUT_MS)).type === 'error') return undefined
+    const [, done] = await holder.sendAll([['DEL', key], ['EXEC']], LONG_TIMEOUT_MS)
     if (done?.type === 'error') return undefined
     const isDropped = replyItems(done)?.[0]?.type === 'integer'
     if (isDropped) onEvent({ kind: 'deletion', node: holder.name, seenAt: owner.name, keys: [key] })
     return isDropped
   } finally {
     // It would make the next transaction on this connection fail.
-    if (isWatched && holder.isOpen) await holder.send(['UNWATCH'], PATIENT_MS)
+    if (isWatched && holder.isOpen) await holder.send(['UNWATCH'], LONG_TIMEOUT_MS)
   }
 }
 
@@ -110,7 +110,7 @@ export async function dropUnlessChanged(
  * @throws ConnectFailure
  */
 export async function flushEmptyNode(node: TribNode, onEvent: TribListener): Promise<boolean> {
-  if ((await node.send(['FLUSHALL'], PATIENT_MS)).type === 'error') return false
+  if ((await node.send(['FLUSHALL'], LONG_TIMEOUT_MS)).type === 'error') return false
   onEvent({ kind: 'deletion', node: node.name, seenAt: 'nowhere, as it has no keys', keys: [], isFlush: true })
   return true
 }
@@ -125,7 +125,7 @@ export async function whatIsThere(holder: TribNode, keys: readonly Bytes[]): Pro
     const some = keys.slice(at, at + BATCH)
     const replies = await holder.sendAll(
       some.flatMap((key) => [['ASKING'], ['EXISTS', key]]),
-      PATIENT_MS,
+      LONG_TIMEOUT_MS,
     )
     const isForbidden = replies.some((reply) => reply.type === 'error' && /^NOPERM .*'exists'/.test(reply.message))
     if (isForbidden)
@@ -159,7 +159,7 @@ async function whereabouts(node: TribNode, keys: readonly Bytes[]): Promise<Wher
   for (let at = 0; at < keys.length; at += BATCH) {
     const replies = await node.sendAll(
       keys.slice(at, at + BATCH).map((key) => ['EXISTS', key]),
-      PATIENT_MS,
+      LONG_TIMEOUT_MS,
     )
     refuseUnanswered(node, replies, (error) => !isRedirect(error))
     for (const reply of replies) words.push(reply.type !== 'integer' ? 'elsewhere' : isOne(reply) ? 'here' : 'gone')
@@ -187,7 +187,7 @@ async function deleteSeen(
     // cluster mode refuses it, which does no harm.
     const replies = await holder.sendAll(
       keys.slice(at, at + BATCH).flatMap((key) => [['ASKING'], ['DEL', key]]),
-      PATIENT_MS,
+      LONG_TIMEOUT_MS,
     )
     const failed = replies.find((reply, i) => i % 2 === 1 && reply.type === 'error')
     if (failed?.type === 'error')
@@ -345,7 +345,7 @@ export async function takeBackCopies({
 }: CopiesToTakeBack): Promise<(CopyOutcome | undefined)[]> {
   const answers = await source.sendAll(
     copies.map(({ key }) => ['EXISTS', key]),
-    PATIENT_MS,
+    LONG_TIMEOUT_MS,
   )
   const refused = answers.find(({ type }) => type !== 'integer')
   if (refused !== undefined)
@@ -380,12 +380,12 @@ async function runSealScript(owner: TribNode, calls: readonly (readonly Bytes[])
   const send = (some: readonly (readonly Bytes[])[]): Promise<RespValue[]> =>
     owner.sendAll(
       some.map((args) => ['EVALSHA', SEALED_COPY_SHA, '1', ...args]),
-      PATIENT_MS,
+      LONG_TIMEOUT_MS,
     )
   const replies = await send(calls)
   const unknown = calls.filter((_, i) => isWithoutScript(replies[i]))
   if (unknown.length === 0) return replies.map(outcomeOf)
-  const loaded = await owner.send(['SCRIPT', 'LOAD', SEALED_COPY_SCRIPT], PATIENT_MS)
+  const loaded = await owner.send(['SCRIPT', 'LOAD', SEALED_COPY_SCRIPT], LONG_TIMEOUT_MS)
   if (loaded.type === 'error')
     throw new TribRefusal('COMMAND_FAILED', [`[ERR] Node ${owner.name} replied to SCRIPT LOAD: ${loaded.message}`])
   const later = await send(unknown)

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import CarriedLoad from '../ui/CarriedLoad.svelte'
+  import DragPreview from '../ui/DragPreview.svelte'
   import ConfirmDialog from '../ui/ConfirmDialog.svelte'
   import LinkBanner from '../ui/LinkBanner.svelte'
   import Menu from '../ui/Menu.svelte'
@@ -99,7 +99,7 @@
   </div>
 </div>
 <Notices />
-<CarriedLoad />
+<DragPreview />
 {#if app.menu.current !== undefined}
   {#key app.menu.current}
     <Menu menu={app.menu.current} onclose={() => app.menu.close()} />

@@ -9,7 +9,7 @@
   import DeployView from '../features/deploy/DeployView.svelte'
   import DrillsView from '../features/drills/DrillsView.svelte'
   import DrillStrip from '../features/drills/DrillStrip.svelte'
-  import FiguresView from '../features/metrics/MetricsView.svelte'
+  import MetricsView from '../features/metrics/MetricsView.svelte'
   import HomeView from '../features/home/HomeView.svelte'
   import KeysView from '../features/keys/KeysView.svelte'
   import LabView from '../features/lab/LabView.svelte'
@@ -111,7 +111,7 @@
     {:else if layout.view === 'keys' && app.connections.selected !== undefined}
       <KeysView connection={app.connections.selected} />
     {:else if layout.view === 'figures' && app.connections.selected !== undefined}
-      <FiguresView connection={app.connections.selected} />
+      <MetricsView connection={app.connections.selected} />
     {:else if layout.view === 'slots'}
       <SlotsView />
     {:else}

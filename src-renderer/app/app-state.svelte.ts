@@ -7,7 +7,7 @@ import { type NodeAction, replicasEach } from '../features/sandbox/node-actions.
 import { asPast } from '../features/topology/past-picture.ts'
 import { AdviceBoard } from '../features/topology/inspector/advice-board.svelte.ts'
 import { Bulk } from '../features/keys/bulk/bulk.svelte.ts'
-import { Carrying } from '../ui/carrying.svelte.ts'
+import { DragState } from '../ui/drag.svelte.ts'
 import { tellEnded } from '../features/change/change-ends.ts'
 import { Changes, type ChangeSettings, type WantedChange } from '../features/change/changes.svelte.ts'
 import { ClientRedirects } from '../features/trace/client-redirects.svelte.ts'
@@ -47,7 +47,7 @@ import { Values } from '../features/keys/values/values.svelte.ts'
 import { keepVisit, recallVisit, Screens, type Visit, withNewIds } from './visit.ts'
 
 /** What the connect dialog can mend when a saved connection does not open: a password may be gone with the keychain. */
-const MENDED_IN_DIALOG: ReadonlySet<ErrorCode> = new Set([
+const FIXED_IN_DIALOG: ReadonlySet<ErrorCode> = new Set([
   'NO_AUTH',
   'WRONG_PASSWORD',
   'TLS_FAILED',
@@ -69,7 +69,7 @@ export class App {
   readonly selection = new Selection()
   readonly nodeSearch = new NodeSearch()
   readonly menu = new PopUpMenu()
-  readonly carrying = new Carrying()
+  readonly drag = new DragState()
   readonly adviceBoard = new AdviceBoard()
   readonly sandboxes: Sandboxes
   readonly connections: Connections
@@ -305,7 +305,7 @@ export class App {
     const result = await this.connections.openSaved(profileId)
     await this.connections.refresh()
     if (!result.ok)
-      return MENDED_IN_DIALOG.has(result.code)
+      return FIXED_IN_DIALOG.has(result.code)
         ? this.layout.openConnect({ profileId, failure: result })
         : this.notices.fail(result)
     await this.showConnection(result.value.connectionId)

@@ -24,14 +24,13 @@ import { keysEn } from '../features/keys/texts/keys-en.ts'
 import { valuesEn } from '../features/keys/values/texts/values-en.ts'
 import { bulkEn } from '../features/keys/bulk/texts/bulk-en.ts'
 import { sizesEn } from '../features/keys/sizes/texts/sizes-en.ts'
-import { figuresEn } from '../features/metrics/texts/metrics-en.ts'
+import { metricsEn } from '../features/metrics/texts/metrics-en.ts'
 import { listeningEn } from '../features/metrics/listening/texts/listening-en.ts'
 import { homeEn } from '../features/home/texts/home-en.ts'
 import { gossipEn } from '../features/gossip/texts/gossip-en.ts'
 import { withoutClusterEn } from '../features/topology/replication/texts/without-cluster-en.ts'
 
 /* English, and the shape every other language has to have. */
-
 
 export const en = {
   /** A reason in the words of the services, which are English. */
@@ -62,7 +61,7 @@ export const en = {
   ...valuesEn,
   ...bulkEn,
   ...sizesEn,
-  ...figuresEn,
+  ...metricsEn,
   ...listeningEn,
   ...homeEn,
   app: {

@@ -1,3 +1,3 @@
 import type { Rule } from './told-rules.ts'
 
-export const FIGURES: readonly Rule[] = []
+export const METRICS: readonly Rule[] = []

@@ -7,7 +7,7 @@ import { KEYS } from './told-keys-zh.ts'
 import { VALUES } from './told-values-zh.ts'
 import { BULK } from './told-bulk-zh.ts'
 import { SIZES } from './told-sizes-zh.ts'
-import { FIGURES } from './told-figures-zh.ts'
+import { METRICS } from './told-figures-zh.ts'
 import { LISTENING } from './told-listening-zh.ts'
 import { WAYS } from './told-ways-zh.ts'
 import { troubleZh } from '../features/topology/texts/trouble-zh.ts'
@@ -207,7 +207,7 @@ const RULES: readonly Rule[] = [
   ...VALUES,
   ...BULK,
   ...SIZES,
-  ...FIGURES,
+  ...METRICS,
   ...LISTENING,
 ]
 

@@ -25,7 +25,7 @@ import { keysZh } from '../features/keys/texts/keys-zh.ts'
 import { valuesZh } from '../features/keys/values/texts/values-zh.ts'
 import { bulkZh } from '../features/keys/bulk/texts/bulk-zh.ts'
 import { sizesZh } from '../features/keys/sizes/texts/sizes-zh.ts'
-import { figuresZh } from '../features/metrics/texts/metrics-zh.ts'
+import { metricsZh } from '../features/metrics/texts/metrics-zh.ts'
 import { listeningZh } from '../features/metrics/listening/texts/listening-zh.ts'
 import { homeZh } from '../features/home/texts/home-zh.ts'
 import { gossipZh } from '../features/gossip/texts/gossip-zh.ts'
@@ -61,7 +61,7 @@ export const zhCN: Messages = {
   ...valuesZh,
   ...bulkZh,
   ...sizesZh,
-  ...figuresZh,
+  ...metricsZh,
   ...listeningZh,
   ...homeZh,
   app: {

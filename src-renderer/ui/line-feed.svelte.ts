@@ -4,8 +4,8 @@ import type { Line, LineBatch, ListPlace } from '../../src-main/contract/listeni
 /** A line, or the place of lines that came too fast to be fetched. */
 export type FeedRow = Line | { readonly kind: 'dropped'; readonly id: number; readonly count: number }
 
-export const MOST_ROWS = 5000
-const MOST_CHARS = 4_000_000
+export const MAX_ROWS = 5000
+const MAX_CHARS = 4_000_000
 const REFRESH_MS = 250
 
 /** The latest lines of pub/sub or MONITOR, which it fetches batch by batch while they are in sight. */
@@ -79,8 +79,8 @@ function newest(rows: readonly FeedRow[]): readonly FeedRow[] {
   let chars = 0
   const lastTooMany = rows.findLastIndex(
     (row, at) =>
-      (chars += row.kind === 'heard' ? row.source.length + row.text.length : 0) > MOST_CHARS ||
-      rows.length - at > MOST_ROWS,
+      (chars += row.kind === 'heard' ? row.source.length + row.text.length : 0) > MAX_CHARS ||
+      rows.length - at > MAX_ROWS,
   )
   return rows.slice(lastTooMany + 1)
 }

@@ -1,6 +1,6 @@
 /* Browsers have no element higher than some million pixels. A longer list scrolls faster than its scroll bar, by a fixed factor. */
 
-const MOST_HEIGHT_PX = 8_000_000
+const MAX_HEIGHT_PX = 8_000_000
 
 export interface LongList {
   readonly rowCount: number
@@ -10,7 +10,7 @@ export interface LongList {
 
 /** The height to give the content. */
 export function scrollHeightPx({ rowCount, rowHeightPx }: LongList): number {
-  return Math.min(rowCount * rowHeightPx, MOST_HEIGHT_PX)
+  return Math.min(rowCount * rowHeightPx, MAX_HEIGHT_PX)
 }
 
 /** How many pixels of the list are above the view. */
@@ -28,5 +28,5 @@ export function scrollTopShowing(list: LongList, scrollTopPx: number, index: num
 
 function speedOf(list: LongList): number {
   const heightPx = list.rowCount * list.rowHeightPx
-  return heightPx <= MOST_HEIGHT_PX ? 1 : (heightPx - list.viewHeightPx) / (MOST_HEIGHT_PX - list.viewHeightPx)
+  return heightPx <= MAX_HEIGHT_PX ? 1 : (heightPx - list.viewHeightPx) / (MAX_HEIGHT_PX - list.viewHeightPx)
 }

@@ -1,8 +1,6 @@
 import { SLOT_COUNT } from '../../src-main/shared/key-slot.ts'
 import type { SlotRange } from '../../src-main/shared/slots.ts'
 
-
-
 /** Formats ranges as `0–5460, 9252`. Shows at most `limit` of them; `hiddenCount` is the number of the others. */
 export function formatSlotRanges(
   ranges: readonly SlotRange[],

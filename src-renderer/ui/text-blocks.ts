@@ -1,13 +1,13 @@
 const BLOCK_CHARS = 4096
-const MOST_LINES = 100
+const MAX_LINES = 100
 
 /** Cuts a text after line ends where it can, so that the browser needs to lay out only the blocks in sight. Joined, they are the text again. */
 export function textBlocks(text: string): string[] {
   const blocks: string[] = []
   for (let start = 0; start < text.length;) {
     const ahead = text.slice(start, start + BLOCK_CHARS)
-    const lines = ahead.split('\n', MOST_LINES + 1)
-    const isLast = start + ahead.length === text.length && lines.length <= MOST_LINES
+    const lines = ahead.split('\n', MAX_LINES + 1)
+    const isLast = start + ahead.length === text.length && lines.length <= MAX_LINES
     const block = isLast
       ? ahead
       : lines.length > 1

@@ -1,5 +1,5 @@
 /** The most text to send in one call. This is far below the contract's limit, so a long paste arrives in pieces. */
-const MOST_CHARS = 128 * 1024
+const MAX_CHARS = 128 * 1024
 
 /**
  * Sends what is typed or pasted into one terminal, in order and one call at a time. Text that arrives during a call goes into the
@@ -53,7 +53,7 @@ export class Typists {
 
 /** The length of the next piece. Does not split a surrogate pair, because a single half would be lost on the way. */
 function lengthOfPiece(text: string): number {
-  if (text.length <= MOST_CHARS) return text.length
-  const last = text.charCodeAt(MOST_CHARS - 1)
-  return last >= 0xd800 && last <= 0xdbff ? MOST_CHARS - 1 : MOST_CHARS
+  if (text.length <= MAX_CHARS) return text.length
+  const last = text.charCodeAt(MAX_CHARS - 1)
+  return last >= 0xd800 && last <= 0xdbff ? MAX_CHARS - 1 : MAX_CHARS
 }

@@ -8,7 +8,7 @@ import { type Box, changedShare, cover, thumbnailOf } from '../tools/support/thu
 const FOLDER = join(import.meta.dirname, 'kept-pictures')
 export const IS_RENEWING = process.env['RENEW_GOLDENS'] === '1'
 /** Ports, ids and times are others in each run. */
-const MOST_CHANGED_SHARE = 0.02
+const MAX_CHANGED_SHARE = 0.02
 /** What these show depends on the timing of gossip. Only their places and sizes are compared. */
 const RESTLESS = ['terminal', 'answers', 'history', 'time-line'].map((id) => `[data-testid=${id}]:visible`).join()
 
@@ -33,6 +33,6 @@ export async function differenceFromKept(page: Page, name: string): Promise<stri
     writeFileSync(file, PNG.sync.write(thumbnail, { colorType: 2 }))
   }
   const share = existsSync(file) ? changedShare(PNG.sync.read(readFileSync(file)), thumbnail) : 1
-  if (share <= MOST_CHANGED_SHARE) return undefined
+  if (share <= MAX_CHANGED_SHARE) return undefined
   return `${(100 * share).toFixed(1)} % of it look different. Run this file with SLOTSCOPE_PICTURES=FOLDER and look at ${name}.png; if it is right, run it with RENEW_GOLDENS=1.`
 }

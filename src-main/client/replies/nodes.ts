@@ -26,7 +26,7 @@ export interface ClusterNodeLine {
 }
 
 /** NET_HOST_STR_LEN: no node stores a longer host name. */
-const MOST_HOST_CHARS = 255
+const MAX_HOST_CHARS = 255
 
 /** Parses CLUSTER NODES (3.0 to 8, Valkey). Skips lines that are no valid node, so that the others still show. */
 export function parseClusterNodes(text: string): ClusterNodeLine[] {
@@ -65,9 +65,9 @@ function parseEndpoint(endpoint: string): { address: NodeAddress; busPort: numbe
   const port = Number(hostPort.slice(colon + 1)) || 0
   const busPort = at === -1 ? port + 10000 : Number(main.slice(at + 1)) || 0
   return {
-    address: { host: hostPort.slice(0, colon).slice(0, MOST_HOST_CHARS), port },
+    address: { host: hostPort.slice(0, colon).slice(0, MAX_HOST_CHARS), port },
     busPort,
-    hostname: (extras.find((extra) => !extra.includes('=')) ?? '').slice(0, MOST_HOST_CHARS),
+    hostname: (extras.find((extra) => !extra.includes('=')) ?? '').slice(0, MAX_HOST_CHARS),
   }
 }
 

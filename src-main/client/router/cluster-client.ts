@@ -13,7 +13,7 @@ import type { CommandTrace, Hop } from './hop-trace.ts'
 import { NodeConnection, type NodeConnectionOptions } from '../node-connection.ts'
 import { slotOfKeys } from '../redirect.ts'
 import { pathOf, type Target } from '../target.ts'
-import { SlotCache } from './slot-table.ts'
+import { SlotTable } from './slot-table.ts'
 import { TraceLog } from './trace-log.ts'
 
 export interface ClusterClientOptions extends Target, Omit<NodeConnectionOptions, 'address'> {
@@ -46,7 +46,7 @@ export class ClusterClient {
   readonly host: RunHost
   private readonly options: ClusterClientOptions
   private readonly path: NetworkPath
-  private readonly slots = new SlotCache()
+  private readonly slots = new SlotTable()
   private readonly connections = new ConnectionPool<NodeConnection>()
   private credentials: Credentials | undefined
   private protocol: 2 | 3 | undefined

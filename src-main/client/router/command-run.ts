@@ -9,7 +9,7 @@ import type { CommandTrace, Hop, HopReply } from './hop-trace.ts'
 import type { NodeConnection } from '../node-connection.ts'
 import { classifyError } from '../classify-error.ts'
 import type { Redirect } from '../redirect.ts'
-import type { SlotCache, SlotChange } from './slot-table.ts'
+import type { SlotTable, SlotChange } from './slot-table.ts'
 import type { UnnumberedTrace } from './trace-log.ts'
 import { typedFromKey } from '../../shared/quoting/typed-key.ts'
 import { isScript, nextHop } from '../next-hop.ts'
@@ -34,7 +34,7 @@ export interface RunHost {
   readonly maxHops: number
   /** Whether the user never named this machine. A redirect must not take the password there. */
   isForeign(address: NodeAddress): boolean
-  readonly slots: SlotCache
+  readonly slots: SlotTable
   readonly directory: NodeDirectory | undefined
   connectionTo(address: NodeAddress): Promise<NodeConnection>
   moveTo(address: NodeAddress): void

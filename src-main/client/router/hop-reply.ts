@@ -5,7 +5,7 @@ import { classifyError } from '../classify-error.ts'
 import { parseRedirect } from '../redirect.ts'
 
 /** Longer error messages are cut in the trace: scripts can produce very long ones. */
-const MOST_MESSAGE_CHARS = 2000
+const MAX_MESSAGE_CHARS = 2000
 
 /** A node's reply as a trace keeps it. */
 export function hopReplyOf(reply: RespValue, askedHost: string): HopReply {
@@ -14,7 +14,7 @@ export function hopReplyOf(reply: RespValue, askedHost: string): HopReply {
   if (redirect) return redirect
   const kind = classifyError(reply.message)
   const message =
-    reply.message.length > MOST_MESSAGE_CHARS ? `${reply.message.slice(0, MOST_MESSAGE_CHARS)}…` : reply.message
+    reply.message.length > MAX_MESSAGE_CHARS ? `${reply.message.slice(0, MAX_MESSAGE_CHARS)}…` : reply.message
   if (kind === 'tryagain' || kind === 'clusterdown' || kind === 'crossslot') return { kind, message }
   return { kind: 'error', code: /^[A-Z]{1,32}/.exec(message)?.[0] ?? 'ERR', message }
 }

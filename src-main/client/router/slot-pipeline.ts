@@ -28,7 +28,7 @@ export interface PipelineOptions {
   /** Asked for slots whose owner is unknown. */
   readonly seed: NodeAddress
   /** How long to try again while a slot can't be served, as during a failover. */
-  readonly patienceMs: number
+  readonly retryTimeoutMs: number
   readonly replyTimeoutMs?: number | undefined
   readonly signal?: AbortSignal | undefined
 }
@@ -50,7 +50,7 @@ interface Queue {
 }
 
 /** A server answers nobody else during a transaction, so bundles stay small. */
-const MOST_IN_BUNDLE = 100
+const MAX_IN_BUNDLE = 100
 const QUICK_RETRIES = 2
 const PAUSE_MS = 50
 const [ASKING, MULTI, EXEC] = [requestBytes(['ASKING']), requestBytes(['MULTI']), requestBytes(['EXEC'])]
@@ -139,7 +139,7 @@ export class SlotPipeline {
   private bundleSize({ requests, next, bundlesFrom }: Queue): number {
     let size = 0
     if (this.mayUseMulti && next >= bundlesFrom)
-      while (size < MOST_IN_BUNDLE && requests[next + size]?.mayBundle === true) size++
+      while (size < MAX_IN_BUNDLE && requests[next + size]?.mayBundle === true) size++
     return Math.max(1, size)
   }
 
@@ -182,9 +182,9 @@ export class SlotPipeline {
 
   private mayRetry(queue: Queue, leastRetries: number): boolean {
     if (queue.retries++ === 0) queue.stuckSinceMs = performance.now()
-    const isPatient =
-      performance.now() - queue.stuckSinceMs < this.options.patienceMs && this.options.signal?.aborted !== true
-    if (isPatient || queue.retries <= leastRetries) return true
+    const hasTimeLeft =
+      performance.now() - queue.stuckSinceMs < this.options.retryTimeoutMs && this.options.signal?.aborted !== true
+    if (hasTimeLeft || queue.retries <= leastRetries) return true
     this.hasGivenUp = true
     return false
   }

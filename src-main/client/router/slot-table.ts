@@ -14,7 +14,7 @@ export interface SlotChange {
  * Stores nodes by id, since another node may take over an address (phpredis#2646). A node known only from a redirect is stored by its
  * address until CLUSTER SLOTS gives its id.
  */
-export class SlotCache {
+export class SlotTable {
   private readonly owners: (string | undefined)[] = new Array<string | undefined>(SLOT_COUNT).fill(undefined)
   private readonly addresses = new Map<string, NodeAddress>()
   private readonly idsByAddress = new Map<string, string>()

@@ -12,7 +12,7 @@ import { hostAddress, inFolder, machineFiles, machineScripts } from './machines.
 
 const SUBNETS = { primaries: '172.30.0', replicas: '172.30.1' } as const
 const FIRST_HOST = 11
-const MOST_NODES = 240
+const MAX_NODES = 240
 const CONF = '/usr/local/etc/redis/redis.conf'
 const SCRIPTS = '/etc/cluster'
 const SECRETS = '/run/secrets'
@@ -62,8 +62,8 @@ export function composeFiles(deployment: Deployment): ExportedFile[] {
 }
 
 function ownFiles(deployment: Deployment, own: readonly PlannedNode[]): DeployFile[] {
-  if (own.length > MOST_NODES)
-    throw new DeployRefusal(`A compose file is for one machine, and takes at most ${MOST_NODES} nodes.`)
+  if (own.length > MAX_NODES)
+    throw new DeployRefusal(`A compose file is for one machine, and takes at most ${MAX_NODES} nodes.`)
   const addressOf =
     deployment.hosts.length > 1 ? hostAddress : ({ port }: PlannedNode): string => `$ANNOUNCE_IP:${port}`
   return [

@@ -128,10 +128,10 @@ export interface Ping {
 }
 
 /** A few seconds at most. */
-const MOST_STEPS = 400_000
+const MAX_STEPS = 400_000
 /** Enough for 40 nodes on one machine. */
-const MOST_EXPORT_STEPS = 800_000
-export const MOST_SERVERS = 5000
+const MAX_EXPORT_STEPS = 800_000
+export const MAX_SERVERS = 5000
 
 /** All that the files would start. */
 export class Deployment {
@@ -170,7 +170,7 @@ export class Deployment {
 
   /** @throws NotFollowed */
   spend(steps: number): void {
-    if ((this.#budget.steps += steps) > (this.isExport ? MOST_EXPORT_STEPS : MOST_STEPS))
+    if ((this.#budget.steps += steps) > (this.isExport ? MAX_EXPORT_STEPS : MAX_STEPS))
       throw new NotFollowed('too many commands')
   }
 

@@ -2,7 +2,7 @@ import { posix } from 'node:path'
 import { globPattern } from './shell/patterns.ts'
 import { filled, NotFollowed, unknown } from './unknown.ts'
 
-const MOST_STORED_CHARS = 40_000_000
+const MAX_STORED_CHARS = 40_000_000
 
 export interface StoredFile {
   readonly text: string
@@ -54,7 +54,7 @@ export class Store {
   /** @throws NotFollowed */
   put(path: string, file: StoredFile): void {
     this.#writtenChars += 100 + (file.origin === undefined ? file.text.length : 0)
-    if (this.#writtenChars > MOST_STORED_CHARS) throw new NotFollowed('too many files')
+    if (this.#writtenChars > MAX_STORED_CHARS) throw new NotFollowed('too many files')
     this.files.set(path, file)
     this.addFolder(posix.dirname(path))
   }

@@ -38,10 +38,10 @@ export class NotFollowed extends Error {
   override readonly name = 'NotFollowed'
 }
 
-const MOST_VALUE_CHARS = 1_000_000
+const MAX_VALUE_CHARS = 1_000_000
 
 /** A script may double a text in a loop. @throws NotFollowed */
 export function bounded(text: string): string {
-  if (text.length > MOST_VALUE_CHARS) throw new NotFollowed('a text of more than 1 MB')
+  if (text.length > MAX_VALUE_CHARS) throw new NotFollowed('a text of more than 1 MB')
   return text
 }

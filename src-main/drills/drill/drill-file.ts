@@ -5,7 +5,7 @@ import { SandboxRefusal } from '../../sandbox/refusal.ts'
 import { type Drill, drillSchema } from './drill-schema.ts'
 import { isFault, nodeNames, playedStep } from './drill-steps.ts'
 
-export const MOST_DRILL_CHARS = 100_000
+export const MAX_DRILL_CHARS = 100_000
 
 /** A drill's file that can't be used. The message names the line. */
 export class BadDrill extends Error {
@@ -16,7 +16,7 @@ type Path = readonly unknown[]
 
 /** @throws BadDrill */
 export function readDrill(yaml: string): Drill {
-  if (yaml.length > MOST_DRILL_CHARS) throw new BadDrill(`A drill may have at most ${MOST_DRILL_CHARS} characters.`)
+  if (yaml.length > MAX_DRILL_CHARS) throw new BadDrill(`A drill may have at most ${MAX_DRILL_CHARS} characters.`)
   const lineCounter = new LineCounter()
   const document = parseDocument(tidied(yaml), { lineCounter, prettyErrors: false })
   const refuse = (offset: number, reason: string): never => {

@@ -20,7 +20,7 @@ const LEAD_MS = 500
 /** Until `finish-reshard`, a reshard is slowed down to about this time. So it is still going on when the user has found the next step. */
 const RESHARD_S = 300
 /** The writers go on while a drill waits, and their lists would fill the memory of a machine that is left alone. */
-const MOST_WAIT_MINUTES = 30
+const MAX_WAIT_MINUTES = 30
 const LINK_FAULTS: readonly unknown[] = ['cut', 'slow', 'lossy']
 
 interface Step extends Omit<DrillStep, 'status' | 'checks'> {
@@ -146,10 +146,10 @@ export class DrillPlay implements Play {
     step.status = 'due'
     const who = await this.#stage.until(
       async () => ((await notice.hasHappened()) ? 'user' : this.#isAsked && 'drill'),
-      MOST_WAIT_MINUTES * 60_000,
+      MAX_WAIT_MINUTES * 60_000,
       notice.everyMs,
     )
-    if (who === undefined) throw new RunFailure(`nobody has done this step for ${MOST_WAIT_MINUTES} minutes`)
+    if (who === undefined) throw new RunFailure(`nobody has done this step for ${MAX_WAIT_MINUTES} minutes`)
     return who === 'user'
   }
 

@@ -4,7 +4,7 @@ import type { RespValue } from '../../resp/reply-value.ts'
 import { HOST } from '../../sandbox/host.ts'
 import { asciiLower } from '../../shared/ascii.ts'
 import { keySlot } from '../../shared/key-slot.ts'
-import { inTime } from '../../shared/timeout.ts'
+import { withTimeout } from '../../shared/timeout.ts'
 import type { ClientHabit } from '../drill-data.ts'
 import { type Command, errorWordOf } from './node-links.ts'
 
@@ -77,7 +77,7 @@ export class ExampleClient {
   /** Sends a command to the node that serves its first argument, and then the others on the same connection. */
   async send(first: Command, ...others: readonly Command[]): Promise<Outcome> {
     const call: Call = { slot: keySlot(first[1]!), node: undefined, moved: 0, ask: 0, isAbandoned: false }
-    const replies = await inTime(this.#run(call, first, others), this.#timeoutMs)
+    const replies = await withTimeout(this.#run(call, first, others), this.#timeoutMs)
     call.isAbandoned = true
     if (replies === undefined || errorWordOf(replies[0]) === 'CLUSTERDOWN') this.#refreshAfterFailure()
     return { replies, port: call.node?.options.port ?? this.#firstPort, moved: call.moved, ask: call.ask }

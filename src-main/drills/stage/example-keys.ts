@@ -1,6 +1,6 @@
 import { keySlot } from '../../shared/key-slot.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
-import { SlotCache } from '../../client/router/slot-table.ts'
+import { SlotTable } from '../../client/router/slot-table.ts'
 import { HOST } from '../../sandbox/host.ts'
 import { type Command, isAccepted } from './node-links.ts'
 import { RunFailure, type Stage } from './stage.ts'
@@ -62,7 +62,7 @@ export class ExampleKeys {
     isFit: (index: number, reply: RespValue) => boolean,
   ): Promise<number | undefined> {
     const links = this.#stage.openLinks(BATCH_TIMEOUT_MS)
-    const table = new SlotCache()
+    const table = new SlotTable()
     let unfit = 0
     try {
       table.load((await links.send(this.#stage.runningPorts[0] ?? 0, 'CLUSTER', 'SLOTS')) ?? { type: 'nil' }, HOST)

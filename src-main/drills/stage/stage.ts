@@ -12,8 +12,8 @@ import { type Command, errorWordOf, NodeLinks } from './node-links.ts'
 
 const LOOK_EVERY_MS = 20
 const ANSWER_TIMEOUT_MS = 2000
-/** For what only a fault of the program or a machine that stands still would keep from happening. */
-const PATIENCE_MS = 60_000
+/** Upper bound for any wait. Only a bug or a stalled machine reaches it. */
+const TIMEOUT_MS = 60_000
 
 /** A primary with its replicas, as they were when the run began. */
 export interface CastShard {
@@ -148,7 +148,7 @@ export class Stage {
     ask: () => T | false | undefined | Promise<T | false | undefined>,
     everyMs?: number,
   ): Promise<T> {
-    const timeoutMs = PATIENCE_MS + 6 * this.nodeTimeoutMs
+    const timeoutMs = TIMEOUT_MS + 6 * this.nodeTimeoutMs
     const answer = await this.until(ask, timeoutMs, everyMs)
     if (answer === undefined) throw new RunFailure(`waited ${Math.round(timeoutMs / 1000)} s in vain until ${what}`)
     return answer

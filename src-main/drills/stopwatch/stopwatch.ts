@@ -8,7 +8,7 @@ import { predictFailover } from './prediction.ts'
 
 const LOOK_EVERY_MS = 10
 /** Each look costs time in this thread, which would make all of them late in a large cluster. */
-const MOST_WITNESSES = 4
+const MAX_WITNESSES = 4
 
 /** How often a replica has asked for votes, and how many it has got, since it started. */
 interface Ballots {
@@ -70,7 +70,7 @@ export class Stopwatch {
       lostPort,
       probe,
       votesNeeded: Math.floor(primaries.length / 2) + 1,
-      witnesses: leftOf(primaries).slice(0, MOST_WITNESSES),
+      witnesses: leftOf(primaries).slice(0, MAX_WITNESSES),
       candidates,
     })
   }

@@ -16,7 +16,7 @@ const TAIL_MS = 700
 const WRITE_PAUSE_MS = 5
 const SLOW_FOR_MS = 1000
 const SLOW_DELAY_MS = 400
-const LEAST_STRETCH_MS = 100
+const MIN_STRETCH_MS = 100
 
 /** Hits the first primary while writers append, heals it, and then looks which acknowledged writes are gone. */
 export class WriteLossPlay implements Play {
@@ -48,7 +48,7 @@ export class WriteLossPlay implements Play {
     if (this.#writers === undefined) return undefined
     const writes = this.#writers.all.flatMap((writer) => writer.writes)
     const acknowledged = writes.filter(({ isAcknowledged }) => isAcknowledged).length
-    const stretchMs = LEAST_STRETCH_MS * Math.ceil(this.#settings.nodeTimeoutMs / 3000)
+    const stretchMs = MIN_STRETCH_MS * Math.ceil(this.#settings.nodeTimeoutMs / 3000)
     return {
       kind: 'write-loss',
       stretchMs,

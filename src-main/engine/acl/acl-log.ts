@@ -3,7 +3,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 /** Similar events are counted as one entry if they are at most this far apart (ACL_LOG_GROUPING_MAX_TIME_DELTA). */
 const GROUPED_FOR_MS = 60_000
 /** How many of the newest entries are searched for a similar one. */
-const MOST_COMPARED = 10
+const MAX_COMPARED = 10
 
 export interface AclEvent {
   readonly reason: 'command' | 'key' | 'channel' | 'auth'
@@ -29,7 +29,7 @@ export class AclLog {
 
   add(event: AclEvent, nowMs: number, maxLength: number): void {
     const alike = this.entries
-      .slice(0, MOST_COMPARED)
+      .slice(0, MAX_COMPARED)
       .find((entry) => isAlike(entry, event) && Math.abs(nowMs - entry.updatedAtMs) <= GROUPED_FOR_MS)
     const others = this.entries.filter((entry) => entry !== alike)
     const entry = {

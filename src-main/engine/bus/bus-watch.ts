@@ -31,11 +31,11 @@ export interface WatchedStep {
 export const PACKETS_OF_A_TYPE = 60
 /** So many learnings of one report come with their packet. */
 export const LEARNINGS_WITH_PACKET = 2000
-const MOST_LEARNINGS = 50_000
-const MOST_SECONDS = 300
+const MAX_LEARNINGS = 50_000
+const MAX_SECONDS = 300
 /** Enough for a heartbeat that tells about a thousand nodes. */
-const MOST_KEPT_BYTES = 128 * 1024
-const MOST_PUBLISHED_BYTES = 256
+const MAX_KEPT_BYTES = 128 * 1024
+const MAX_PUBLISHED_BYTES = 256
 
 /** Watches the steps of cluster cores, real or simulated: counts the packets that arrive, keeps the newest, and notes what each node learns. */
 export class BusWatch {
@@ -94,14 +94,14 @@ export class BusWatch {
     const last = this.#tallies.at(-1)
     if (last?.second === second) return last
     const tally = { second, byType: {} }
-    if (this.#tallies.push(tally) > MOST_SECONDS) this.#tallies.shift()
+    if (this.#tallies.push(tally) > MAX_SECONDS) this.#tallies.shift()
     return tally
   }
 
   #learned(step: WatchedStep, event: ClusterEvent, packet: SeenPacket | undefined, atMs: number): boolean {
     const kind = newsOf(step.core, event)
     if (kind === undefined || !('nodeId' in event)) return false
-    if (this.#learnings.length >= MOST_LEARNINGS) this.#dropped++
+    if (this.#learnings.length >= MAX_LEARNINGS) this.#dropped++
     else {
       this.#learnings.push({
         kind,
@@ -166,17 +166,17 @@ function shortened(packet: SeenPacket): SeenPacket {
   const { type, bytes } = packet
   const isPublished = type === 'publish' || type === 'publishshard'
   const decoded =
-    isPublished && bytes.length > HEADER_SIZE_BYTES + MOST_PUBLISHED_BYTES ? decodeMessage(bytes) : undefined
+    isPublished && bytes.length > HEADER_SIZE_BYTES + MAX_PUBLISHED_BYTES ? decodeMessage(bytes) : undefined
   if (decoded?.ok === true && 'channel' in decoded.message) {
     const { channel, message } = decoded.message
     return {
       ...packet,
       bytes: encodeMessage({
         ...decoded.message,
-        channel: channel.slice(0, MOST_PUBLISHED_BYTES),
-        message: message.slice(0, MOST_PUBLISHED_BYTES),
+        channel: channel.slice(0, MAX_PUBLISHED_BYTES),
+        message: message.slice(0, MAX_PUBLISHED_BYTES),
       }),
     }
   }
-  return bytes.length > MOST_KEPT_BYTES ? { ...packet, bytes: '' } : packet
+  return bytes.length > MAX_KEPT_BYTES ? { ...packet, bytes: '' } : packet
 }

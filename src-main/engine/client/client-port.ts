@@ -23,7 +23,7 @@ import { foreignProtocol, HTTP_ANSWER, isHttpHeaderCommand } from './cross-proto
 /** How much unread input is kept for a client that has not authenticated (networking.c: 1 MB). */
 const UNAUTHENTICATED_INPUT_BYTES = 1024 * 1024
 /** The lowest value of client-query-buffer-limit. Below it, the setting need not be read. */
-const LEAST_INPUT_LIMIT_BYTES = 1024 * 1024
+const MIN_INPUT_LIMIT_BYTES = 1024 * 1024
 /**
  * How much one client may send before timers, the bus and other clients get their turn. libuv would read up to 2 MB at a time, which
  * is seconds of short requests (redis-server reads 16 KB at a time, networking.c readQueryFromClient).
@@ -294,7 +294,7 @@ export class ClientPort {
   }
 
   private isInputTooLong(client: Client): boolean {
-    if (client.decoder.pendingBytes <= LEAST_INPUT_LIMIT_BYTES) return false
+    if (client.decoder.pendingBytes <= MIN_INPUT_LIMIT_BYTES) return false
     const limit = client.isAuthenticated
       ? this.node.config.memoryBytes('client-query-buffer-limit')
       : UNAUTHENTICATED_INPUT_BYTES

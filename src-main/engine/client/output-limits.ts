@@ -4,7 +4,7 @@ import { type OutputLimit, outputLimitOf } from '../replication/output-limit.ts'
 import type { Client } from './client.ts'
 
 /** The hard limit where the configuration sets none, because all nodes of a sandbox share the memory of one process. */
-const MOST_OUTPUT_BYTES = 2 * 1024 ** 3
+const MAX_OUTPUT_BYTES = 2 * 1024 ** 3
 /** Until a client has authenticated, hardly any output may wait for it (CVE-2025-21605). */
 const UNAUTHENTICATED: ClassLimit = { hardBytes: 1024 * 1024, softBytes: 0, softSeconds: 0, leastBytes: 1024 * 1024 }
 
@@ -53,6 +53,6 @@ export class OutputLimits {
 }
 
 function limited(limit: OutputLimit): ClassLimit {
-  const hardBytes = limit.hardBytes === 0 ? MOST_OUTPUT_BYTES : limit.hardBytes
+  const hardBytes = limit.hardBytes === 0 ? MAX_OUTPUT_BYTES : limit.hardBytes
   return { ...limit, hardBytes, leastBytes: limit.softBytes === 0 ? hardBytes : Math.min(hardBytes, limit.softBytes) }
 }

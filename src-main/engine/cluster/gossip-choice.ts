@@ -12,7 +12,7 @@ const YOUNG_LINK_ENTRIES = 32
  * a higher limit would neither spread a failure sooner nor save a ping. In a cluster of a thousand, a tenth of the
  * nodes is 10 KB per heartbeat.
  */
-const MOST_ENTRIES = 50
+const MAX_ENTRIES = 50
 /** How long a newcomer is mentioned in every message. */
 export const NEWCOMER_MS = 1000
 
@@ -30,8 +30,8 @@ export function chooseGossip(step: Step, link: ClusterLink): GossipEntry[] {
   const entries = newcomersFor(step, link)
   let fresh = state.nodes.size - 2 - entries.length
   const least = step.nowMs - link.createdMs < YOUNG_LINK_MS ? YOUNG_LINK_ENTRIES : 3
-  const share = Math.min(Math.floor(state.nodes.size / 10), MOST_ENTRIES) - entries.length
-  const wanted = entries.length + Math.min(Math.max(least, share), fresh, step.config.mostGossipEntries ?? MOST_ENTRIES)
+  const share = Math.min(Math.floor(state.nodes.size / 10), MAX_ENTRIES) - entries.length
+  const wanted = entries.length + Math.min(Math.max(least, share), fresh, step.config.mostGossipEntries ?? MAX_ENTRIES)
   let tries = (wanted - entries.length) * 3
   while (fresh > 0 && entries.length < wanted && tries > 0) {
     // A draw brings each limit at most one nearer, so this many are needed in any case.

@@ -7,7 +7,7 @@ import { commandFacts } from './command-facts.ts'
 import { FoundCommand } from './found-command.ts'
 
 /** Clients normally use one or two spellings of a name, all upper or all lower case. Beyond this many spellings, lookups take the slower way. */
-const MOST_WRITTEN_NAMES = 1024
+const MAX_WRITTEN_NAMES = 1024
 
 /** All commands of a node, by name. Dispatch knows their `Context` and runs them; all others only look them up. */
 export class CommandTable<Context = never> {
@@ -70,7 +70,7 @@ export class CommandTable<Context = never> {
     const found = this.found.get(spec)!
     if (!found.hasArity(args.length))
       throw new ReplyError(`ERR wrong number of arguments for '${found.fullName}' command`)
-    if (top.subcommands === undefined && this.plainByWrittenName.size < MOST_WRITTEN_NAMES)
+    if (top.subcommands === undefined && this.plainByWrittenName.size < MAX_WRITTEN_NAMES)
       this.plainByWrittenName.set(name, found)
     return found
   }

@@ -20,7 +20,7 @@ export interface LinePlace {
 }
 
 /** Without a limit, files that include each other would be read forever. */
-const MOST_NESTED_INCLUDES = 16
+const MAX_NESTED_INCLUDES = 16
 
 /**
  * Reads configuration text line by line. Skips comments and blank lines, follows `include`, and passes everything else to `apply`. If
@@ -47,7 +47,7 @@ function readLine(place: LinePlace, files: ConfigFiles, apply: (line: ConfigLine
   if (first === undefined) return
   const name = asciiLower(first)
   if (name !== 'include' || words.length !== 1) return apply({ name, words, place })
-  if (depth >= MOST_NESTED_INCLUDES) throw new DirectiveError('Too many levels of included configuration files')
+  if (depth >= MAX_NESTED_INCLUDES) throw new DirectiveError('Too many levels of included configuration files')
   readConfigText(readConfigFile(words[0]!, files), files, apply, depth + 1)
 }
 

@@ -84,14 +84,14 @@ export const oomScoreAdjValuesDirective: Directive = {
 
 /** Loopback only, as in the redis.conf that ships with Redis: a node must not be reachable from outside unless the user asks for it. */
 const DEFAULT_BIND = '127.0.0.1 -::1'
-const MOST_BIND_ADDRESSES = 16
+const MAX_BIND_ADDRESSES = 16
 
 export const bindDirective: Directive = {
   name: 'bind',
   multi: true,
   defaultValue: DEFAULT_BIND,
   parse(words) {
-    if (words.length > MOST_BIND_ADDRESSES) throw new DirectiveError('Too many bind addresses specified.')
+    if (words.length > MAX_BIND_ADDRESSES) throw new DirectiveError('Too many bind addresses specified.')
     return words.join(' ')
   },
   rewrite: (value) => (value === DEFAULT_BIND ? [] : [{ line: `bind ${value || '""'}`, isForced: true }]),

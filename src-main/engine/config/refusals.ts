@@ -4,7 +4,7 @@ import { type Directive, DirectiveError } from './directive.ts'
 import { quoted } from '../../shared/quoting/quoted.ts'
 
 /** Host names must be shorter than this (NET_HOST_STR_LEN). */
-const MOST_HOST_CHARACTERS = 256
+const MAX_HOST_CHARACTERS = 256
 const TITLE_VARIABLES = new Set([
   'title',
   'listen-addr',
@@ -35,7 +35,7 @@ export function refuseActiveDefrag(value: 'yes' | 'no'): string | undefined {
 }
 
 export function refuseHostname(value: Bytes): string | undefined {
-  if (value.length >= MOST_HOST_CHARACTERS) return `Hostnames must be less than ${MOST_HOST_CHARACTERS} characters`
+  if (value.length >= MAX_HOST_CHARACTERS) return `Hostnames must be less than ${MAX_HOST_CHARACTERS} characters`
   if (!/^[A-Za-z0-9.-]*$/.test(value)) return 'Hostnames may only contain alphanumeric characters, hyphens or dots'
   return undefined
 }

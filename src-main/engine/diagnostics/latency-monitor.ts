@@ -1,7 +1,7 @@
 import type { Config, LiveSetting } from '../config/config.ts'
 
 /** Samples kept per event (LATENCY_TS_LEN). */
-const MOST_SAMPLES = 160
+const MAX_SAMPLES = 160
 
 export interface LatencySample {
   readonly atSeconds: number
@@ -40,7 +40,7 @@ export class LatencyMonitor {
     if (last?.atSeconds === sample.atSeconds)
       event.samples[event.samples.length - 1] = last.latencyMs > sample.latencyMs ? last : sample
     else event.samples.push(sample)
-    if (event.samples.length > MOST_SAMPLES) event.samples.shift()
+    if (event.samples.length > MAX_SAMPLES) event.samples.shift()
   }
 
   all(): readonly LatencyEvent[] {

@@ -4,8 +4,8 @@ import type { Config, LiveSetting } from '../config/config.ts'
 import { redacted } from './redaction.ts'
 
 /** An entry keeps at most this many arguments, and of each argument this many bytes (slowlog.h). */
-const MOST_ARGUMENTS = 32
-const MOST_ARGUMENT_BYTES = 128
+const MAX_ARGUMENTS = 32
+const MAX_ARGUMENT_BYTES = 128
 
 export interface SlowlogEntry {
   readonly id: number
@@ -62,12 +62,12 @@ export class Slowlog {
 }
 
 function shortened(args: readonly Bytes[]): readonly Bytes[] {
-  const shown = args.length > MOST_ARGUMENTS ? args.slice(0, MOST_ARGUMENTS - 1) : args
+  const shown = args.length > MAX_ARGUMENTS ? args.slice(0, MAX_ARGUMENTS - 1) : args
   const kept = shown.map((arg) =>
-    arg.length > MOST_ARGUMENT_BYTES
-      ? `${arg.slice(0, MOST_ARGUMENT_BYTES)}... (${arg.length - MOST_ARGUMENT_BYTES} more bytes)`
+    arg.length > MAX_ARGUMENT_BYTES
+      ? `${arg.slice(0, MAX_ARGUMENT_BYTES)}... (${arg.length - MAX_ARGUMENT_BYTES} more bytes)`
       : arg,
   )
-  if (shown.length < args.length) kept.push(`... (${args.length - MOST_ARGUMENTS + 1} more arguments)`)
+  if (shown.length < args.length) kept.push(`... (${args.length - MAX_ARGUMENTS + 1} more arguments)`)
   return kept
 }

@@ -2,13 +2,13 @@ import { asciiTrimEnd } from '../../shared/ascii.ts'
 import type { LatencyEvent } from './latency-monitor.ts'
 import { greatest, least } from '../../shared/extremes.ts'
 
-const MOST_COLUMNS = 80
+const MAX_COLUMNS = 80
 const ROWS = 4
 const LEVELS = ['_', 'o', '#'] as const
 
 /** Draws the samples of an event as columns of characters, oldest on the left, each with its age below (LATENCY GRAPH). */
 export function sparkline(event: LatencyEvent, nowSeconds: number): string {
-  const samples = event.samples.slice(-MOST_COLUMNS)
+  const samples = event.samples.slice(-MAX_COLUMNS)
   const latencies = samples.map(({ latencyMs }) => latencyMs)
   const [lowMs, highMs] = [least(latencies), greatest(latencies)]
   const header = `${event.name} - high ${highMs} ms, low ${lowMs} ms (all time high ${event.maxMs} ms)`

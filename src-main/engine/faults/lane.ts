@@ -9,7 +9,7 @@ import type { FaultyLink } from './standing-faults.ts'
 
 /** Linux sends a lost packet again after this time, and doubles it with each further loss (TCP_RTO_MIN). */
 const FIRST_RESEND_MS = 200
-const MOST_RESENDS = 8
+const MAX_RESENDS = 8
 /** As a full TCP window does, this much makes the sender wait. */
 const WINDOW_BYTES = 4 * 1024 * 1024
 
@@ -119,7 +119,7 @@ export class Lane {
   #drawResendingMs(): number {
     const lossPercent = this.#fault?.lossPercent ?? 0
     let losses = 0
-    while (lossPercent > 0 && losses < MOST_RESENDS && this.#setting.random.below(100) < lossPercent) losses++
+    while (lossPercent > 0 && losses < MAX_RESENDS && this.#setting.random.below(100) < lossPercent) losses++
     return FIRST_RESEND_MS * (2 ** losses - 1)
   }
 }

@@ -6,7 +6,7 @@ import type { SlotKeys } from './slot-keys.ts'
 /** A slot with at least this many keys keeps its iterator, so that the next draw doesn't start from its first key again. */
 const CROWDED = 16
 /** How many crowded slots keep their iterator. Beyond that, the oldest iterator is dropped. */
-const MOST_PLACES = 256
+const MAX_PLACES = 256
 
 /** Where the last draw from a crowded slot stopped. */
 interface Place {
@@ -59,7 +59,7 @@ export class KeySampler {
   }
 
   private remember(slot: number, place: Place): void {
-    if (!this.places.has(slot) && this.places.size >= MOST_PLACES) this.places.delete(this.places.keys().next().value!)
+    if (!this.places.has(slot) && this.places.size >= MAX_PLACES) this.places.delete(this.places.keys().next().value!)
     this.places.set(slot, place)
   }
 }

@@ -2,7 +2,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { keyHash } from './key-hash.ts'
 import type { Value } from './value.ts'
 
-const LEAST_CELLS = 8
+const MIN_CELLS = 8
 /** The highest fill level. At three quarters, a search checks two or three cells, which share a cache line. */
 export const FULLEST = 0.75
 /** No key has been found yet, or the last one found has been removed. */
@@ -22,8 +22,8 @@ type Page = (Bytes | Value | undefined)[]
  */
 export class KeyTable {
   /** Pairs of a key's hash and its position plus one. A position field of 0 marks an empty cell. */
-  private cells = new Int32Array(2 * LEAST_CELLS)
-  private mask = LEAST_CELLS - 1
+  private cells = new Int32Array(2 * MIN_CELLS)
+  private mask = MIN_CELLS - 1
   /** Pairs of a key and its value. Positions count on from page to page. */
   private pages: Page[] = []
   private end = 0
@@ -68,7 +68,7 @@ export class KeyTable {
     this.free.push(place)
     this.count--
     this.lastPlace = NOWHERE
-    if (this.count * 8 <= this.mask && this.mask >= LEAST_CELLS) this.compact()
+    if (this.count * 8 <= this.mask && this.mask >= MIN_CELLS) this.compact()
     return value
   }
 
@@ -147,7 +147,7 @@ export class KeyTable {
   /** Shrinks the table and its pages after most keys have been removed. */
   private compact(): void {
     const { cells, pages } = this
-    this.resize(Math.max(LEAST_CELLS, (this.mask + 1) / 4))
+    this.resize(Math.max(MIN_CELLS, (this.mask + 1) / 4))
     this.pages = []
     this.end = 0
     this.free = []

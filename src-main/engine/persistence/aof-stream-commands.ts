@@ -1,6 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import type { ConsumerGroup } from '../keyspace/types/stream/consumer-group.ts'
-import { GREATEST_ID, idText, LEAST_ID } from '../keyspace/types/stream/stream-id.ts'
+import { GREATEST_ID, idText, MIN_ID } from '../keyspace/types/stream/stream-id.ts'
 import type { StreamNode } from '../keyspace/types/stream/stream-node.ts'
 import type { StreamValue } from '../keyspace/types/stream-value.ts'
 
@@ -23,7 +23,7 @@ export function* streamCommandsOf(key: Bytes, stream: StreamValue): Generator<re
 
 function additions(key: Bytes, node: StreamNode): readonly (readonly Bytes[])[] {
   const commands: (readonly Bytes[])[] = []
-  node.visit(LEAST_ID, GREATEST_ID, (entry) => void commands.push(['XADD', key, idText(entry.id), ...entry.pairs()]))
+  node.visit(MIN_ID, GREATEST_ID, (entry) => void commands.push(['XADD', key, idText(entry.id), ...entry.pairs()]))
   return commands
 }
 

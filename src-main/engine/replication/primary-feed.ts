@@ -11,7 +11,7 @@ import { StreamBuffer } from './stream-buffer.ts'
 
 const NO_DATABASE = -1
 /** CONFIG SET raises a smaller size to this. A configuration file may set less (resizeReplicationBacklog). */
-const LEAST_BACKLOG_BYTES = 16 * 1024
+const MIN_BACKLOG_BYTES = 16 * 1024
 
 /** Where a replica wants to continue the stream. SYNC has no such request; a PSYNC without a history has the id `?`. */
 export interface ContinuationRequest {
@@ -81,8 +81,8 @@ export class PrimaryFeed {
       this.limit = effectiveOutputLimit(deps.config)
     })
     deps.config.onChange('repl-backlog-size', () => {
-      if (deps.config.memoryBytes('repl-backlog-size') < LEAST_BACKLOG_BYTES)
-        deps.config.note('repl-backlog-size', String(LEAST_BACKLOG_BYTES))
+      if (deps.config.memoryBytes('repl-backlog-size') < MIN_BACKLOG_BYTES)
+        deps.config.note('repl-backlog-size', String(MIN_BACKLOG_BYTES))
       this.limit = effectiveOutputLimit(deps.config)
       this.backlog?.resize(deps.config.memoryBytes('repl-backlog-size'))
     })

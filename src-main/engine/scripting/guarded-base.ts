@@ -5,7 +5,7 @@ import type { LuaMachine } from './lua/lua-machine.ts'
 
 const INT_MAX = 2 ** 31 - 1
 /** Longer code would exceed Lua's memory anyway. */
-const MOST_CODE_BYTES = 64 * 1024 * 1024
+const MAX_CODE_BYTES = 64 * 1024 * 1024
 
 type Guard = (thread: LuaThread, native: (thread: LuaThread) => number) => number
 
@@ -148,7 +148,7 @@ function loadPieces(lua: LuaMachine, thread: LuaThread): number {
     const piece = lua.toBytes(thread, -1)!
     if (piece === '') break
     code += piece
-    if (code.length > MOST_CODE_BYTES) return lua.fail(thread, 'not enough memory')
+    if (code.length > MAX_CODE_BYTES) return lua.fail(thread, 'not enough memory')
     api.lua_settop(thread, -2)
   }
   return loaded(lua, thread, code, name)

@@ -12,7 +12,7 @@ const PAUSE_BELOW_BYTES = 64 * 1024
  * How much we keep for a target that reads changes more slowly than they come. Beyond that, the migration fails
  * (client-output-buffer-limit replica).
  */
-const MOST_UNSENT_BYTES = 256 * 1024 * 1024
+const MAX_UNSENT_BYTES = 256 * 1024 * 1024
 /** How long writes wait for the target to take over (cluster_mf_timeout times CLUSTER_MF_PAUSE_MULT). */
 export const PAUSE_MS = 10_000
 
@@ -134,7 +134,7 @@ export class SlotExport extends MigrationSession {
     const { link } = this
     if (link === undefined) return
     link.send(bytes)
-    if (link.unsentBytes > MOST_UNSENT_BYTES) this.deps.soon(() => this.fail('Client output buffer limit was reached'))
+    if (link.unsentBytes > MAX_UNSENT_BYTES) this.deps.soon(() => this.fail('Client output buffer limit was reached'))
   }
 
   /** True while a long script is suspended in the middle of its changes. Neither a snapshot nor a pause may come in between. */

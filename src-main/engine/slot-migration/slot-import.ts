@@ -86,8 +86,7 @@ export class SlotImport extends MigrationSession {
   private get mayTakeOver(): boolean {
     const { core } = this.deps.cluster
     return (
-      !isReplica(core.myself) &&
-      slotsOf(this.job.spans).every((slot) => core.slotOwner(slot)?.id === this.job.sourceId)
+      !isReplica(core.myself) && slotsOf(this.job.spans).every((slot) => core.slotOwner(slot)?.id === this.job.sourceId)
     )
   }
 

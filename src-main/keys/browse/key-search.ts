@@ -1,13 +1,13 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import { bytesFromExact, exactText } from '../../shared/quoting/exact-text.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { sendRouted } from '../../topology/connections/routed.ts'
 import { KeyWalk } from '../walk/key-walk.ts'
 import type { KeyFilter } from '../walk/walk-data.ts'
 import type { KeyListView } from './browse-data.ts'
-import { MOST_PATTERN_CHARS, shownRow } from './key-rows.ts'
+import { MAX_PATTERN_CHARS, shownRow } from './key-rows.ts'
 import { KeyTree } from './key-tree.ts'
 import { nameOfPattern, patternOfName } from './name-patterns.ts'
 
@@ -32,7 +32,7 @@ const FEW_KEYS = 30
 /** One search, and the keys that it has found. They stay here; the page only gets the rows in sight. */
 export class KeySearch {
   readonly tree: KeyTree
-  readonly #reach: Reach
+  readonly #cluster: ClusterConnections
   readonly #options: KeySearchOptions
   readonly #limits: SearchLimits
   #walk: KeyWalk | undefined
@@ -41,8 +41,8 @@ export class KeySearch {
   #nameBytes = 0
   #exactName: KeyListView['exactName']
 
-  constructor(reach: Reach, options: KeySearchOptions) {
-    this.#reach = reach
+  constructor(cluster: ClusterConnections, options: KeySearchOptions) {
+    this.#cluster = cluster
     this.#options = options
     this.#limits = options.limits ?? USUAL_LIMITS
     this.#pauseAtCount = this.#limits.firstKeyCount
@@ -63,7 +63,7 @@ export class KeySearch {
     const { tree } = this
     const { keyCount, rowCount } = tree
     const rows = Array.from({ length: Math.max(0, Math.min(count, rowCount - first)) }, (_, at) =>
-      shownRow(tree.rowAt(first + at)!, tree, this.#reach),
+      shownRow(tree.rowAt(first + at)!, tree, this.#cluster),
     )
     return {
       state: this.#state,
@@ -107,7 +107,7 @@ export class KeySearch {
   async #find(): Promise<void> {
     if ((await this.#lookUpName()) || this.#state === 'ended') return
     const { filter, speed } = this.#options
-    this.#walk = new KeyWalk(this.#reach, { filter, speed, onKeys: (keys) => this.#take(keys) })
+    this.#walk = new KeyWalk(this.#cluster, { filter, speed, onKeys: (keys) => this.#take(keys) })
     if (this.#state === 'paused') this.#walk.pause()
     await this.#walk.run()
   }
@@ -129,12 +129,12 @@ export class KeySearch {
     if (nameOfPattern(typed) === typed || (await this.#exists(typed)) !== true) return
     if (this.#isByPatternOnly) this.tree.add(typed)
     const only = exactText(patternOfName(typed))
-    this.#exactName = { name: exactText(typed), pattern: only.length <= MOST_PATTERN_CHARS ? only : undefined }
+    this.#exactName = { name: exactText(typed), pattern: only.length <= MAX_PATTERN_CHARS ? only : undefined }
   }
 
   /** @returns undefined if its owner doesn't tell */
   async #exists(key: Bytes): Promise<boolean | undefined> {
-    const [sent] = await sendRouted(this.#reach, [{ key, args: ['TYPE', key] }])
+    const [sent] = await sendRouted(this.#cluster, [{ key, args: ['TYPE', key] }])
     const type = replyBytes(sent!.reply)
     return type === undefined ? undefined : type !== 'none'
   }

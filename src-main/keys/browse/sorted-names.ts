@@ -1,6 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
 
-const MOST_IN_BLOCK = 512
+const MAX_IN_BLOCK = 512
 
 /** A set of names in the order of their bytes. It is kept in small blocks, so that millions arrive one by one and nothing is ever sorted as a whole. */
 export class SortedNames {
@@ -21,7 +21,7 @@ export class SortedNames {
     const place = placeIn(block, name)
     if (block[place] === name) return false
     block.splice(place, 0, name)
-    if (block.length > MOST_IN_BLOCK) this.#blocks.splice(at + 1, 0, block.splice(MOST_IN_BLOCK / 2))
+    if (block.length > MAX_IN_BLOCK) this.#blocks.splice(at + 1, 0, block.splice(MAX_IN_BLOCK / 2))
     this.#changeSize(1)
     return true
   }

@@ -1,7 +1,7 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import type { KeyFilter, WalkProgress } from '../walk/walk-data.ts'
-import { type Command, type Delivery, undone } from './courier.ts'
+import { type Command, type Delivery, undone } from './retrying-sender.ts'
 import type { Job } from './job.ts'
 import type { Result } from './trouble.ts'
 import { WipeWatch } from './wipe-watch.ts'

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { Value } from './piece.ts'
 
-const MOST_EXPIRING_FIELDS = 1_000_000
+const MAX_EXPIRING_FIELDS = 1_000_000
 /** An expiry is worked out when its reply has arrived, so it is a little late. */
 const EXPIRY_SLACK_MS = 1000
 
@@ -40,7 +40,7 @@ export class Digest {
   equals(later: Digest): boolean {
     const dueMs = Date.now() + EXPIRY_SLACK_MS
     const isKept = ([hash, expiresAtMs]: [bigint, number]): boolean => later.#expiring.has(hash) || expiresAtMs <= dueMs
-    if (this.#expiring.size >= MOST_EXPIRING_FIELDS) return this.#total === later.#total
+    if (this.#expiring.size >= MAX_EXPIRING_FIELDS) return this.#total === later.#total
     return (
       this.#sum === later.#sum &&
       [...this.#expiring].every(isKept) &&
@@ -59,7 +59,7 @@ export class Digest {
       .update(content, 'latin1')
       .digest()
       .readBigUInt64BE()
-    if (expiresAtMs === undefined || this.#expiring.size >= MOST_EXPIRING_FIELDS) this.#sum += hash
+    if (expiresAtMs === undefined || this.#expiring.size >= MAX_EXPIRING_FIELDS) this.#sum += hash
     else this.#expiring.set(hash, expiresAtMs)
   }
 }

@@ -3,7 +3,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import { replyBytes, replyItems } from '../../resp/reply-value.ts'
 import { LENGTH_COMMANDS } from '../values/key-head.ts'
-import type { Command, Delivery, Errand } from './courier.ts'
+import type { Command, Delivery, Errand } from './retrying-sender.ts'
 import { fillCommands, lossesWithout, type StreamFeature } from './fill-commands.ts'
 import { type Loss, unreadParts } from './findings.ts'
 import type { TimedCommand } from './node-clocks.ts'
@@ -22,7 +22,7 @@ export const PART_LOST = 'a part of its value was lost on the node while it was 
 /** A draft that nobody finishes goes away by itself. */
 export const DRAFT_TTL_MS = String(60 * 60 * 1000)
 /** To find an ending that keeps the slot, some 16,000 names are hashed. */
-const MOST_TRIED_NAME_BYTES = 1000
+const MAX_TRIED_NAME_BYTES = 1000
 
 export function leastLength({ length = 0, fieldExpiries }: Extent, atMs: number): number {
   return Math.max(0, length - fieldExpiries.filter((expiresAtMs) => expiresAtMs <= atMs).length)
@@ -55,7 +55,7 @@ export class Draft implements Extent {
   }
 
   /** The first piece clears the draft, so it can be sent again. The last reply is the draft's length. */
-  errandFor(piece: Piece, lacking: ReadonlySet<StreamFeature>): Errand {
+  requestFor(piece: Piece, lacking: ReadonlySet<StreamFeature>): Errand {
     const value = this.#withoutExpiredFields(piece.value)
     const measure = [LENGTH_COMMANDS.get(value.form) ?? 'EXISTS', this.name]
     const commands = [
@@ -70,7 +70,7 @@ export class Draft implements Extent {
     return { key: this.name, commands, isOnce: piece.part > 1 }
   }
 
-  /** Takes the answer to the last errand. A full node may have evicted the draft, and a replica that took over may lack parts. @returns what is wrong */
+  /** Takes the answer to the last request. A full node may have evicted the draft, and a replica that took over may lack parts. @returns what is wrong */
   confirm({ failure, replies, answeredAtMs }: Delivery): string | undefined {
     const { value, commands } = this.#sent!
     const repliesTo = (...names: readonly unknown[]): Delivery['replies'] =>
@@ -138,7 +138,7 @@ export class DraftNames {
     let name = `${stem}{${tagOfSlot(slot)}}`
     // After a brace that makes no tag, no other does.
     for (let tried = 0; keySlot(name) !== slot; tried++) {
-      if (key.length > MOST_TRIED_NAME_BYTES) return this.apartFrom(key)
+      if (key.length > MAX_TRIED_NAME_BYTES) return this.apartFrom(key)
       name = `${stem}:${tried.toString(36)}`
     }
     return name

@@ -2,11 +2,11 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import { sameAddress } from '../../shared/address.ts'
-import type { Courier } from './courier.ts'
+import type { RetryingSender } from './retrying-sender.ts'
 import type { SourceState } from './source-state.ts'
 
 /** A smaller fall is put down to clients. */
-export const LEAST_KEPT_SHARE = 0.9
+export const MIN_KEPT_SHARE = 0.9
 const NEARLY_ALL_SHARE = 0.9
 /** So few keys come and go on any busy server. */
 const FEW_KEYS = 100
@@ -18,7 +18,7 @@ const FEW_KEYS = 100
  * @returns undefined if many keys went, but no key of the sample belongs to this node
  */
 export async function wasEmptied(
-  courier: Courier,
+  sender: RetryingSender,
   before: SourceState,
   now: SourceState,
   sample: readonly Bytes[],
@@ -28,10 +28,10 @@ export async function wasEmptied(
   const freedCount = (now.freedCount ?? NaN) - (before.freedCount ?? NaN)
   if (!(
     keyCount >= FEW_KEYS &&
-    (unexpiredFall(before, now) > keyCount * (1 - LEAST_KEPT_SHARE) || freedCount >= keyCount * NEARLY_ALL_SHARE)
+    (unexpiredFall(before, now) > keyCount * (1 - MIN_KEPT_SHARE) || freedCount >= keyCount * NEARLY_ALL_SHARE)
   ))
     return false
-  const deliveries = await courier.deliver(sample.map((key) => ({ key, commands: [['PTTL', key]] })))
+  const deliveries = await sender.deliver(sample.map((key) => ({ key, commands: [['PTTL', key]] })))
   const own = deliveries.filter(({ at }) => at === undefined || sameAddress(at, before.node))
   const goneCount = own.filter(({ replies: [ttl] }) => (replyBytes(ttl) ?? '-2') === '-2').length
   return own.length === 0 ? undefined : goneCount >= own.length * NEARLY_ALL_SHARE

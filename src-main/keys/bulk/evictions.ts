@@ -1,7 +1,7 @@
 import { infoFields } from '../../client/replies/info.ts'
 import { formatAddress, sameAddress } from '../../shared/address.ts'
 import { readDatabases } from '../../topology/connections/databases.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { Databases, NodeLabel } from '../../topology/connections/connections-data.ts'
 import { ask, wholeIn } from './ask.ts'
 import type { NodeMemory } from './bulk-data.ts'
@@ -14,10 +14,10 @@ interface Counts extends Partial<SourceState> {
   readonly isAnswering: boolean
 }
 
-export function memoryOfPrimaries(reach: Reach): Promise<NodeMemory[]> {
+export function memoryOfPrimaries(cluster: ClusterConnections): Promise<NodeMemory[]> {
   return Promise.all(
-    reach.primaries.map(async (node) => {
-      const [info] = await ask(reach, node, [['INFO', 'memory']])
+    cluster.primaries.map(async (node) => {
+      const [info] = await ask(cluster, node, [['INFO', 'memory']])
       const fields = infoFields(info)
       const [mostBytes, usedBytes, uncountedBytes = 0] = ['maxmemory', 'used_memory', 'mem_not_counted_for_evict'].map(
         (name) => wholeIn(fields.get(name)),
@@ -48,9 +48,9 @@ export class EvictionWatch {
   }
 
   static async begin(job: Job): Promise<EvictionWatch> {
-    const { reach } = job.writer
-    const watch = new EvictionWatch(job, await Promise.all(reach.primaries.map((node) => countsAt(reach, node))))
-    if (watch.countsKeys) watch.#databases = await readDatabases(reach)
+    const { cluster } = job.writer
+    const watch = new EvictionWatch(job, await Promise.all(cluster.primaries.map((node) => countsAt(cluster, node))))
+    if (watch.countsKeys) watch.#databases = await readDatabases(cluster)
     return watch
   }
 
@@ -62,14 +62,14 @@ export class EvictionWatch {
   /** @param addedCount by how many keys the job has made the target grow, if `countsKeys` */
   async end(addedCount: number): Promise<void> {
     const {
-      reach,
+      cluster,
       primaryCheck: { nodes: answeredNodes },
     } = this.#job.writer
-    if (reach.isClosed || answeredNodes.length === 0) return
+    if (cluster.isClosed || answeredNodes.length === 0) return
     const nodes = new Map(
       [...this.#before.map(({ node }) => node), ...answeredNodes].map((node) => [formatAddress(node), node]),
     )
-    const after = await Promise.all([...nodes.values()].map((node) => countsAt(reach, node)))
+    const after = await Promise.all([...nodes.values()].map((node) => countsAt(cluster, node)))
     // A node that no longer answers is reported as one that has failed.
     const evictedCounts = after
       .filter(({ node, isAnswering }) => isAnswering && answeredNodes.some((each) => sameAddress(each, node)))
@@ -90,8 +90,8 @@ export class EvictionWatch {
 
   /** By how many keys the target's other databases have shrunk. */
   async #missingElsewhere(): Promise<number> {
-    const { reach } = this.#job.writer
-    const [before, after] = [this.#databases!, await readDatabases(reach)]
+    const { cluster } = this.#job.writer
+    const [before, after] = [this.#databases!, await readDatabases(cluster)]
     if (!before.isCounted || !after.isCounted) {
       this.#job.remark({
         text: 'Without INFO and SELECT it can’t be checked whether the target evicted keys of its other databases.',
@@ -99,7 +99,7 @@ export class EvictionWatch {
       })
       return 0
     }
-    const others = before.filled.filter(({ db }) => db !== reach.keyspace.db)
+    const others = before.filled.filter(({ db }) => db !== cluster.keyspace.db)
     return others.reduce(
       (sum, { db, keyCount }) =>
         sum + Math.max(0, keyCount - (after.filled.find((each) => each.db === db)?.keyCount ?? 0)),
@@ -124,8 +124,8 @@ export class EvictionWatch {
   }
 }
 
-async function countsAt(reach: Reach, node: NodeLabel): Promise<Counts> {
-  const state = await stateAt(reach, node)
+async function countsAt(cluster: ClusterConnections, node: NodeLabel): Promise<Counts> {
+  const state = await stateAt(cluster, node)
   return { ...state, node, isAnswering: state !== undefined }
 }
 

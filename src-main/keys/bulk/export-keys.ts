@@ -18,7 +18,7 @@ import { scanToRead } from './source-remarks.ts'
 import { KeyTrouble } from './trouble.ts'
 
 /** Excel cuts a cell after 32,767 characters. */
-const MOST_CELL_CHARS = 32_767
+const MAX_CELL_CHARS = 32_767
 const TOO_LARGE = 'its value is too large for a cell of a spreadsheet (JSON Lines has no such limit)'
 
 export async function exportKeys(
@@ -139,8 +139,8 @@ function tableSink(job: Job, file: ExportFile, node: NodeLabel): KeySink {
 
 function cellOf({ value }: Piece): Cell {
   const cell = value.form === 'string' ? { bytes: value.bytes } : jsonText(jsonOfValue(value))
-  if ((typeof cell === 'string' ? cell : cell.bytes).length > 3 * MOST_CELL_CHARS) return undefined
-  return csvLine([cell]).replaceAll('""', '"').length > MOST_CELL_CHARS ? undefined : cell
+  if ((typeof cell === 'string' ? cell : cell.bytes).length > 3 * MAX_CELL_CHARS) return undefined
+  return csvLine([cell]).replaceAll('""', '"').length > MAX_CELL_CHARS ? undefined : cell
 }
 
 /** A small value comes in pieces too if the node doesn't tell sizes. @returns undefined as soon as it is too large for a cell */

@@ -1,5 +1,5 @@
 import type { Bytes } from '../../shared/bytes.ts'
-import type { Command } from './courier.ts'
+import type { Command } from './retrying-sender.ts'
 import type { Loss } from './findings.ts'
 import type { TimedCommand } from './node-clocks.ts'
 import type { Field, PendingEntry, StreamGroup, StreamState, Value } from './piece.ts'

@@ -37,7 +37,7 @@ export type Finding = keyof typeof GAPS | keyof typeof NOTES
 export type Loss = readonly [finding: Finding, count: number]
 
 export const FINDING_TEXTS: Readonly<Record<Finding, string>> = { ...GAPS, ...NOTES }
-const MOST_NAMES = 3
+const MAX_NAMES = 3
 
 export function isGap(finding: Finding): boolean {
   return finding in GAPS
@@ -59,7 +59,7 @@ export class Findings {
     if (count === 0) return
     const found = this.#found.get(finding) ?? { count: 0, keys: new Set() }
     found.count += count
-    if (key !== undefined && found.keys.size < MOST_NAMES) found.keys.add(shownName(key))
+    if (key !== undefined && found.keys.size < MAX_NAMES) found.keys.add(shownName(key))
     this.#found.set(finding, found)
   }
 }

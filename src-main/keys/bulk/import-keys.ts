@@ -135,7 +135,7 @@ class Intake {
 
   #record({ line, piece: { key, expiresAtMs } }: Line, result: WriteResult): void {
     const { findings, writer } = this.#job
-    this.#check.record({ key, line, node: writer.labelOf(result.at) ?? writer.reach.ownerOf(key) }, result)
+    this.#check.record({ key, line, node: writer.labelOf(result.at) ?? writer.cluster.ownerOf(key) }, result)
     if (result.outcome === 'gone') findings.add('expiredKeys', key)
     if (
       result.outcome === 'done' &&

@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto'
 import type { Bytes } from '../../shared/bytes.ts'
 import { sameAddress } from '../../shared/address.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { KeyWalk, type KeyWalkOptions } from '../walk/key-walk.ts'
 import type { KeyFilter, WalkProgress } from '../walk/walk-data.ts'
 import type { BulkOrder, JobReport, NodeTally, Remark } from './bulk-data.ts'
-import { Courier } from './courier.ts'
+import { RetryingSender } from './retrying-sender.ts'
 import { Findings } from './findings.ts'
 import { Ledger } from './ledger.ts'
 import { BulkRefusal } from './trouble.ts'
@@ -16,14 +16,14 @@ export interface JobOptions {
   readonly connectionName: string
   readonly order: BulkOrder
   readonly speed: ScanSpeed
-  readonly source: Reach
+  readonly source: ClusterConnections
   /** Where the job writes; undefined for an export. */
-  readonly target: Reach | undefined
+  readonly target: ClusterConnections | undefined
   readonly targetName?: string | undefined
 }
 
 /** The job has waited for a failed shard once already. */
-const SECOND_PATIENCE_MS = 1000
+const SECOND_TIMEOUT_MS = 1000
 
 /** One run of an order: what all kinds of work share, and the verdict. */
 export class Job {
@@ -31,8 +31,8 @@ export class Job {
   readonly options: JobOptions
   readonly ledger = new Ledger()
   readonly findings = new Findings()
-  readonly reader: Courier
-  readonly writer: Courier
+  readonly reader: RetryingSender
+  readonly writer: RetryingSender
   /** How much of its file an import has read. */
   fileShare = 0
   saved: JobReport['saved']
@@ -50,8 +50,8 @@ export class Job {
 
   constructor(options: JobOptions) {
     this.options = options
-    this.reader = new Courier(options.source, options.speed, () => this.isHalted())
-    this.writer = new Courier(options.target ?? options.source, options.speed, () => this.isHalted())
+    this.reader = new RetryingSender(options.source, options.speed, () => this.isHalted())
+    this.writer = new RetryingSender(options.target ?? options.source, options.speed, () => this.isHalted())
   }
 
   get isOver(): boolean {
@@ -148,8 +148,8 @@ export class Job {
 
   /** Hands over all matching keys. A scan can miss keys whose slots move, so it is then made a second time. @returns the last scan */
   async scan(filter: KeyFilter, onKeys: KeyWalkOptions['onKeys']): Promise<WalkProgress> {
-    // The picture may be from before the last move or failover.
-    await this.options.source.lookNow()
+    // The snapshot may be from before the last move or failover.
+    await this.options.source.refreshTopology()
     const first = await this.#walkOnce({ filter, onKeys })
     const last =
       first.haveSlotsMoved && first.shards.every(({ state }) => state === 'done')
@@ -169,7 +169,7 @@ export class Job {
     const hasFailed = scanned.shards.some(({ state }) => state === 'failed')
     const checked = await this.#walkOnce({
       filter,
-      patienceMs: hasFailed ? SECOND_PATIENCE_MS : undefined,
+      retryTimeoutMs: hasFailed ? SECOND_TIMEOUT_MS : undefined,
       onKeys: (keys, node) => keys.forEach((key) => onLeft(key, node)),
     })
     const isNews = ({ node }: WalkProgress['shards'][number]): boolean =>
@@ -193,11 +193,11 @@ export class Job {
 
   /** A primary confirms a write before its replicas have it. */
   async remarkOnShakenNodes(
-    courier = this.writer,
+    sender = this.writer,
     ifReplaced = 'This primary failed or was replaced during the job, so writes that it had confirmed may be lost.',
   ): Promise<void> {
     if (this.isHalted()) return
-    for (const { node, why } of await courier.primaryCheck.doubts())
+    for (const { node, why } of await sender.primaryCheck.doubts())
       this.remark({
         text:
           why === 'replaced'

@@ -3,7 +3,7 @@ import { replyBytes } from '../../resp/reply-value.ts'
 import { formatAddress } from '../../shared/address.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { LENGTH_COMMANDS } from '../values/key-head.ts'
-import { type Command, type Courier, type Delivery, reasonOf, tookMs } from './courier.ts'
+import { type Command, type RetryingSender, type Delivery, reasonOf, tookMs } from './retrying-sender.ts'
 import { type Field, type Piece, PIECE_BYTES, type Value } from './piece.ts'
 import { portionsOf as partsOf } from './portions.ts'
 import { PieceReader, type Sighting } from './read-in-pieces.ts'
@@ -39,21 +39,21 @@ const SAMPLE_COUNT = '64'
 /** On the high side, since a small value is read with one command. */
 const GUESSED_ELEMENT_BYTES = 4096
 /** One command for such a value holds a server up for some milliseconds. */
-const MOST_BUSY_BYTES = 4 * 1024 * 1024
-const MOST_HASH_READS = 10
+const MAX_BUSY_BYTES = 4 * 1024 * 1024
+const MAX_HASH_READS = 10
 /** The first byte of the dump of a hash without fields that expire. */
 const PLAIN_HASH_DUMP = /^[\x04\x09\x0d\x10]/
 
 /** Reads keys with their values and expiries, and never much more than one piece at a time. */
 export class KeyReader {
-  readonly #courier: Courier
+  readonly #sender: RetryingSender
   readonly #pieces: PieceReader
   /** The addresses of nodes whose hashes have no fields that expire. */
   readonly #withoutFieldExpiry = new Set<string>()
 
-  constructor(courier: Courier) {
-    this.#courier = courier
-    this.#pieces = new PieceReader(courier)
+  constructor(sender: RetryingSender) {
+    this.#sender = sender
+    this.#pieces = new PieceReader(sender)
   }
 
   /** `asDump`: whether small values come as DUMP gives them. `foundAt`: where a scan found the keys. */
@@ -67,11 +67,11 @@ export class KeyReader {
       bytesOf(sighting) <= PIECE_BYTES && (asDump || sighting.type !== 'stream')
     const large = sightings.filter((sighting) => !isSmall(sighting))
     for (const portion of portionsOf(sightings.filter(isSmall))) {
-      if (this.#courier.isHalted()) return
+      if (this.#sender.isHalted()) return
       large.push(...(await this.#readWhole(portion, sink, asDump)))
     }
     for (const sighting of large) {
-      if (this.#courier.isHalted()) return
+      if (this.#sender.isHalted()) return
       await this.#readLarge(sighting, sink).catch((error: unknown) => sink.miss(sighting.key, resultOf(error)))
     }
   }
@@ -86,7 +86,7 @@ export class KeyReader {
       await sink.takeLarge(sighting, this.#pieces.read(sighting))
     } catch (error) {
       const hasChanged = error instanceof KeyTrouble && error.outcome === 'failed' && error.message === CHANGED
-      if (!hasChanged || !READS.has(sighting.type) || bytesOf(sighting) > MOST_BUSY_BYTES) throw error
+      if (!hasChanged || !READS.has(sighting.type) || bytesOf(sighting) > MAX_BUSY_BYTES) throw error
       const inParts: KeySink = {
         ...sink,
         takeWhole: async ([whole]) => whole && sink.takeLarge(sighting, piecesOf(whole)),
@@ -96,7 +96,7 @@ export class KeyReader {
   }
 
   async #look(keys: readonly Bytes[], foundAt: NodeLabel | undefined, sink: KeySink): Promise<Sighting[]> {
-    const deliveries = await this.#courier.deliver(
+    const deliveries = await this.#sender.deliver(
       keys.map((key) => ({
         key,
         commands: [
@@ -117,7 +117,7 @@ export class KeyReader {
         for (const reply of [typeReply, pttl])
           if (reply?.type === 'error') throw new KeyTrouble(reasonOf(reply.message))
         const type = bytesIn(typeReply)
-        if (type === 'none' && foundAt !== undefined && !isAsked && this.#courier.labelOf(at)?.shard !== foundAt.shard)
+        if (type === 'none' && foundAt !== undefined && !isAsked && this.#sender.labelOf(at)?.shard !== foundAt.shard)
           throw new KeyTrouble('it is on a node that does not serve its slot, so it can’t be read')
         if (type === 'none') throw new KeyTrouble('', 'gone')
         return [
@@ -137,7 +137,7 @@ export class KeyReader {
   async #withGuessedSizes(sightings: readonly Sighting[]): Promise<Sighting[]> {
     const isUnsized = ({ type, sizeBytes }: Sighting): boolean => sizeBytes === undefined && LENGTH_COMMANDS.has(type)
     const unsized = sightings.filter(isUnsized)
-    const deliveries = await this.#courier.deliver(
+    const deliveries = await this.#sender.deliver(
       unsized.map(({ key, type }) => ({ key, commands: [[LENGTH_COMMANDS.get(type)!, key]] })),
     )
     const guessed = unsized.map((sighting, index) => {
@@ -155,7 +155,7 @@ export class KeyReader {
    */
   async #readWhole(portion: readonly Sighting[], sink: KeySink, asDump: boolean): Promise<Sighting[]> {
     const readOf = (type: string): Command => (asDump ? undefined : READS.get(type)) ?? ['DUMP']
-    const deliveries = await this.#courier.deliver(
+    const deliveries = await this.#sender.deliver(
       portion.map(({ key, type }) => ({
         key,
         commands: [
@@ -195,8 +195,8 @@ export class KeyReader {
   async #withFieldExpiries(hashes: readonly Piece[], sink: KeySink, unsure: Set<Bytes>): Promise<Piece[]> {
     const whole: Piece[] = []
     let open = hashes
-    for (let round = 0; round < MOST_HASH_READS && open.length > 0; round++) {
-      const deliveries = await this.#courier.deliver(
+    for (let round = 0; round < MAX_HASH_READS && open.length > 0; round++) {
+      const deliveries = await this.#sender.deliver(
         open.map(({ key, value }) => ({ key, commands: hashQuestions(key, value) })),
       )
       open = open.flatMap((before, index) =>

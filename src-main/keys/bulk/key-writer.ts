@@ -1,7 +1,7 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import { formatAddress } from '../../shared/address.ts'
-import { type Courier, type Delivery, type Errand, tookMs, undone } from './courier.ts'
+import { type RetryingSender, type Delivery, type Errand, tookMs, undone } from './retrying-sender.ts'
 import { clearCommand, Draft, DRAFT_TTL_MS, DraftNames, expiryCommand, type Extent, PART_LOST } from './draft.ts'
 import { featuresOf, probeOf, type StreamFeature } from './fill-commands.ts'
 import type { Loss } from './findings.ts'
@@ -17,7 +17,7 @@ export const WRITE_TOLERANCE_MS = 3000
 const FIELDS_LATE = 'the target took so long that its fields would expire too late'
 const FORBIDDEN_KEY = /^NOPERM.* access .*key/
 const HELD_UP_MS = 1000
-const MOST_EXPIRY_ROUNDS = 2
+const MAX_EXPIRY_ROUNDS = 2
 const EXISTS = 'a key of that name exists already'
 const NO_DRAFT =
   'this user may write neither slotscope:draft:* nor a name that begins with this key’s, where its value is built'
@@ -60,7 +60,7 @@ interface Write {
  * and then renamed. So a key that is replaced stays until its successor is complete.
  */
 export class KeyWriter {
-  readonly #courier: Courier
+  readonly #sender: RetryingSender
   readonly #replaces: boolean
   readonly #tellsNew: boolean
   readonly #names = new DraftNames()
@@ -71,8 +71,8 @@ export class KeyWriter {
   #draftsBeside = false
 
   /** @param tellsNew whether to ask if a key exists before it is replaced */
-  constructor(courier: Courier, replaces: boolean, tellsNew = false) {
-    this.#courier = courier
+  constructor(sender: RetryingSender, replaces: boolean, tellsNew = false) {
+    this.#sender = sender
     this.#replaces = replaces
     this.#tellsNew = tellsNew
   }
@@ -110,9 +110,9 @@ export class KeyWriter {
     for (const write of writes) {
       const { key, part, value } = write.piece
       if (part === 1) write.draft = new Draft(isBeside ? this.#names.beside(key) : this.#names.apartFrom(key))
-      errands.push(write.draft!.errandFor(write.piece, await this.#lackingFor(write.draft!.name, value)))
+      errands.push(write.draft!.requestFor(write.piece, await this.#lackingFor(write.draft!.name, value)))
     }
-    const deliveries = await this.#courier.deliver(errands)
+    const deliveries = await this.#sender.deliver(errands)
     const forbidden = writes.filter((write, index) => {
       const reason = write.draft!.confirm(deliveries[index]!)
       const isForbidden = FORBIDDEN_KEY.test(reason ?? '') && write.piece.part === 1
@@ -135,10 +135,10 @@ export class KeyWriter {
   /** A draft that can't expire would stay for ever, so it is not begun. */
   async #thoseThatCanExpire(writes: readonly Write[]): Promise<Write[]> {
     for (const write of writes.filter(({ piece }) => piece.part === 1)) {
-      const owner = this.#courier.reach.ownerOf(write.piece.key)
+      const owner = this.#sender.cluster.ownerOf(write.piece.key)
       if (!this.#expiryRefusals.has(owner?.nodeId)) {
         const name = this.#names.apartFrom(write.piece.key)
-        const { failure } = (await this.#courier.deliver([{ key: name, commands: [clearCommand(name)] }]))[0]!
+        const { failure } = (await this.#sender.deliver([{ key: name, commands: [clearCommand(name)] }]))[0]!
         this.#expiryRefusals.set(owner?.nodeId, isUnavailable(failure) ? failure : undefined)
       }
       const reason = this.#expiryRefusals.get(owner?.nodeId)
@@ -151,10 +151,10 @@ export class KeyWriter {
   async #lackingFor(key: Bytes, value: Value): Promise<Set<StreamFeature>> {
     const lacking = new Set<StreamFeature>()
     for (const feature of featuresOf(value)) {
-      const owner = this.#courier.reach.ownerOf(key)
+      const owner = this.#sender.cluster.ownerOf(key)
       const id = `${owner && formatAddress(owner)} ${feature}`
       if (!this.#isLacking.has(id)) {
-        const { failure = '', loss } = (await this.#courier.deliver([{ key, commands: [probeOf(feature, key)] }]))[0]!
+        const { failure = '', loss } = (await this.#sender.deliver([{ key, commands: [probeOf(feature, key)] }]))[0]!
         const isLacking = isUnavailable(failure) || failure.startsWith('ERR wrong number of arguments')
         if (isLacking || (loss === undefined && /^(ERR|NOGROUP)/.test(failure))) this.#isLacking.set(id, isLacking)
       }
@@ -168,9 +168,9 @@ export class KeyWriter {
     const due = writes.filter(({ result }) => result === undefined)
     const existing =
       this.#replaces && this.#tellsNew
-        ? await this.#courier.deliver(due.map(({ piece: { key } }) => ({ key, commands: [['EXISTS', key]] })))
+        ? await this.#sender.deliver(due.map(({ piece: { key } }) => ({ key, commands: [['EXISTS', key]] })))
         : []
-    const deliveries = await this.#courier.deliver(due.map((write) => this.#publishErrand(write)))
+    const deliveries = await this.#sender.deliver(due.map((write) => this.#publishRequest(write)))
     due.forEach(
       (write, index) =>
         (write.result = resultOf(
@@ -206,9 +206,9 @@ export class KeyWriter {
         commands: commands.filter(([name]) => name === 'HPEXPIRE'),
       }))
       .filter(({ commands }) => commands.length > 0)
-    for (let round = 0; round < MOST_EXPIRY_ROUNDS; round++) {
+    for (let round = 0; round < MAX_EXPIRY_ROUNDS; round++) {
       const late = due.filter(({ delivery }) => tookMs(delivery) > HELD_UP_MS || delivery.failure !== undefined)
-      due = (await this.#courier.deliver(late)).map((delivery, index) => ({ ...late[index]!, delivery }))
+      due = (await this.#sender.deliver(late)).map((delivery, index) => ({ ...late[index]!, delivery }))
     }
     for (const { write, delivery } of due) {
       const reason = delivery.failure ?? (tookMs(delivery) > WRITE_TOLERANCE_MS ? FIELDS_LATE : undefined)
@@ -216,7 +216,7 @@ export class KeyWriter {
     }
   }
 
-  #publishErrand({ piece: { key, value, expiresAtMs }, draft, isCopied }: Write): Errand {
+  #publishRequest({ piece: { key, value, expiresAtMs }, draft, isCopied }: Write): Errand {
     const ttlMs = expiresAtMs === undefined ? undefined : { untilMs: expiresAtMs }
     if (draft !== undefined) {
       const placing =
@@ -246,7 +246,7 @@ export class KeyWriter {
     const names = writes.flatMap(({ draft, isCopied, result }) =>
       draft === undefined || (result?.outcome === 'done' && isCopied !== true) ? [] : [draft.name],
     )
-    await this.#courier.deliver(
+    await this.#sender.deliver(
       names.map((name) => ({
         key: name,
         commands: [

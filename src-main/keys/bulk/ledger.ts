@@ -12,7 +12,7 @@ const LIMITS = { memoryBytes: 128 * 1024 * 1024, failures: 50_000, others: 10_00
 const ENTRY_BYTES = 64
 /** One large map would hold up the thread each time it grows. */
 const MAP_COUNT = 64
-const MOST_NAME_BYTES = 500
+const MAX_NAME_BYTES = 500
 const TAKEN = -1
 
 interface Row {
@@ -34,7 +34,7 @@ export interface Origin {
 }
 
 export function shownName(key: Bytes): string {
-  return key.length > MOST_NAME_BYTES ? `${exactText(key.slice(0, MOST_NAME_BYTES))}…` : exactText(key)
+  return key.length > MAX_NAME_BYTES ? `${exactText(key.slice(0, MAX_NAME_BYTES))}…` : exactText(key)
 }
 
 /** Counts what became of each key, node by node. A key that comes again, as with any SCAN or after a failover, is counted once. */

@@ -3,7 +3,7 @@ import { bytesFromText } from '../../shared/text.ts'
 import { type FileItem, FLAWS, FORMAT_NAME, FORMAT_VERSION, type ItemParser } from './file-item.ts'
 import { shownName } from './ledger.ts'
 import type { Piece } from './piece.ts'
-import { MOST_LINE_CHARS, pieceOfJson } from './piece-json.ts'
+import { MAX_LINE_CHARS, pieceOfJson } from './piece-json.ts'
 import { BulkRefusal, KeyTrouble } from './trouble.ts'
 
 const PARTS_MISSING = 'a part of its value is missing in the file'
@@ -28,7 +28,7 @@ export class LinesParser implements ItemParser {
     lines[0] = this.#rest + lines[0]!
     this.#rest = isLast ? '' : lines.pop()!
     const items = lines.flatMap((line) => this.#itemsOf(line))
-    if (this.#rest.length > MOST_LINE_CHARS) throw new BulkRefusal(`line ${this.#line + 1} is longer than 16 MB`)
+    if (this.#rest.length > MAX_LINE_CHARS) throw new BulkRefusal(`line ${this.#line + 1} is longer than 16 MB`)
     return isLast ? [...items, ...this.#breakOpen(), ...(this.#awaitsEnd ? [{ flaw: FLAWS.cut }] : [])] : items
   }
 

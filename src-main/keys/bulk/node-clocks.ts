@@ -1,6 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import { unixTimeMs } from '../../client/server-time.ts'
 import { ask } from './ask.ts'
 
@@ -13,8 +13,8 @@ export type TimedCommand = readonly (Bytes | TimeLeft)[]
 
 const KEPT_MS = 60_000
 /** Expiries are late by up to the time that TIME has taken. */
-const MOST_ROUND_TRIP_MS = 1000
-const MOST_SAMPLES = 3
+const MAX_ROUND_TRIP_MS = 1000
+const MAX_SAMPLES = 3
 /** The commands that set a key's expiry, in the form that takes a Unix time. */
 const ABSOLUTE: ReadonlyMap<unknown, (args: Bytes[]) => Bytes[]> = new Map([
   ['PEXPIRE', (args: Bytes[]) => args.with(0, 'PEXPIREAT')],
@@ -27,17 +27,17 @@ const ABSOLUTE: ReadonlyMap<unknown, (args: Bytes[]) => Bytes[]> = new Map([
  * puts off. To correct it afterwards could undo what a client has written meanwhile.
  */
 export class NodeClocks {
-  readonly #reach: Reach
+  readonly #cluster: ClusterConnections
   /** By address. Without `aheadMs`, the node gets TTLs. */
   readonly #clocks = new Map<string, { readonly readAtMs: number; readonly aheadMs: number | undefined }>()
 
-  constructor(reach: Reach) {
-    this.#reach = reach
+  constructor(cluster: ClusterConnections) {
+    this.#cluster = cluster
   }
 
   /** Reads the clocks of the nodes that serve these keys, unless they are known. */
   async learn(keys: readonly Bytes[]): Promise<void> {
-    const keysByOwner = new Map(keys.map((key) => [this.#reach.ownerOf(key), key]))
+    const keysByOwner = new Map(keys.map((key) => [this.#cluster.ownerOf(key), key]))
     await Promise.all(
       [...keysByOwner].map(async ([node, key]) => {
         if (
@@ -63,12 +63,12 @@ export class NodeClocks {
   }
 
   async #aheadMsOf(node: NodeAddress, key: Bytes): Promise<number | undefined> {
-    for (let sample = 0; sample < MOST_SAMPLES; sample++) {
+    for (let sample = 0; sample < MAX_SAMPLES; sample++) {
       const askedAtMs = Date.now()
-      const [time] = await ask(this.#reach, node, [['TIME']])
+      const [time] = await ask(this.#cluster, node, [['TIME']])
       const nodeMs = time && unixTimeMs(time)
       if (nodeMs === undefined) return undefined
-      if (Date.now() - askedAtMs <= MOST_ROUND_TRIP_MS)
+      if (Date.now() - askedAtMs <= MAX_ROUND_TRIP_MS)
         return (await this.#takesUnixTimes(node, key)) ? Math.ceil(nodeMs - askedAtMs) : undefined
     }
     return undefined
@@ -76,7 +76,7 @@ export class NodeClocks {
 
   /** Neither command changes anything, since its last word is no number. A node says so only if it knows the command and the user may run it. */
   async #takesUnixTimes(node: NodeAddress, key: Bytes): Promise<boolean> {
-    const replies = await ask(this.#reach, node, [
+    const replies = await ask(this.#cluster, node, [
       ['PEXPIREAT', key, '?'],
       ['SET', key, '', 'PXAT', '?'],
     ])

@@ -8,7 +8,7 @@ import { KeyTrouble } from './trouble.ts'
 
 /* Keys as JSON. Bytes that are UTF-8 are a string, and all others are {"base64": "…"}. */
 
-export const MOST_LINE_CHARS = 16 * 1024 * 1024
+export const MAX_LINE_CHARS = 16 * 1024 * 1024
 const ASCII = /^[\0-\x7f]*$/
 /** They would end a line or turn its text around in an editor. */
 const UNSEEN = /[\x7f-\x9f\xad\u061c\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff]/g
@@ -112,7 +112,7 @@ const EXAMPLES: Readonly<Record<string, string>> = {
   stream: '{"entries":[["1-0",["field","value"]]]}',
 }
 /** In 1973. A Unix time in seconds, or a TTL, is less. */
-const LEAST_EXPIRY_MS = 1e11
+const MIN_EXPIRY_MS = 1e11
 const DUMP = v.pipe(
   v.strictObject({ dump: base64 }),
   v.transform(({ dump }) => ({ form: 'dump', bytes: dump }) as const),
@@ -142,7 +142,7 @@ export function lineOfPiece({ key, type, expiresAtMs, part, hasMore, value }: Pi
     ...(part > 1 || hasMore ? { part, more: hasMore } : {}),
     value: jsonOfValue(value),
   })
-  if (line.length > MOST_LINE_CHARS) throw new KeyTrouble('its elements are too large for a line of 16 MB')
+  if (line.length > MAX_LINE_CHARS) throw new KeyTrouble('its elements are too large for a line of 16 MB')
   return `${line}\n`
 }
 
@@ -180,7 +180,7 @@ export function valueOfJson(type: string, data: unknown, isWhole: boolean): Valu
 
 /** Such a key would count as expired, and be left out. */
 function refuseAncient(expiriesMs: readonly number[]): void {
-  if (expiriesMs.some((expiresAtMs) => expiresAtMs < LEAST_EXPIRY_MS))
+  if (expiriesMs.some((expiresAtMs) => expiresAtMs < MIN_EXPIRY_MS))
     throw new KeyTrouble('its expiry is not a Unix time in milliseconds, like 1900000000000')
 }
 

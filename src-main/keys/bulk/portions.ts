@@ -2,7 +2,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { PIECE_BYTES, type Value } from './piece.ts'
 
 /** Replies of the usual size are left as they are. */
-const MOST_BYTES = 4 * PIECE_BYTES
+const MAX_BYTES = 4 * PIECE_BYTES
 
 /** How many elements are asked for goes by the size of earlier ones, so a reply can be far larger than a piece. This cuts it up. */
 export async function* inPortions(values: AsyncIterable<Value>): AsyncGenerator<Value> {
@@ -10,10 +10,10 @@ export async function* inPortions(values: AsyncIterable<Value>): AsyncGenerator<
 }
 
 export function portionsOf(value: Value): Value[] {
-  if (value.form === 'string' && value.bytes.length > MOST_BYTES)
-    return Array.from({ length: Math.ceil(value.bytes.length / MOST_BYTES) }, (_, at) => ({
+  if (value.form === 'string' && value.bytes.length > MAX_BYTES)
+    return Array.from({ length: Math.ceil(value.bytes.length / MAX_BYTES) }, (_, at) => ({
       form: 'string',
-      bytes: value.bytes.slice(at * MOST_BYTES, (at + 1) * MOST_BYTES),
+      bytes: value.bytes.slice(at * MAX_BYTES, (at + 1) * MAX_BYTES),
     }))
   if ('members' in value) return cut(value.members, ({ length }) => length).map((members) => ({ ...value, members }))
   if (value.form === 'hash')
@@ -29,7 +29,7 @@ function cut<T>(elements: readonly T[], sizeOf: (element: T) => number): T[][] {
   const portions: T[][] = [[]]
   let sizeBytes = 0
   for (const element of elements) {
-    if (sizeBytes > 0 && sizeBytes + sizeOf(element) > MOST_BYTES) {
+    if (sizeBytes > 0 && sizeBytes + sizeOf(element) > MAX_BYTES) {
       portions.push([])
       sizeBytes = 0
     }

@@ -1,5 +1,5 @@
 import type { Bytes } from '../../shared/bytes.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { KeyWalk } from '../walk/key-walk.ts'
 import type { KeyFilter } from '../walk/walk-data.ts'
@@ -12,9 +12,9 @@ import { itemsOfFile } from './read-file.ts'
 import type { Spool } from './spool.ts'
 import { BulkRefusal } from './trouble.ts'
 
-const MOST_NAMES = 6
+const MAX_NAMES = 6
 const NAMES_A_BATCH = 2
-const MOST_BAD_LINES = 3
+const MAX_BAD_LINES = 3
 
 /** Counts what a job would work on, and changes nothing. */
 export class Preview {
@@ -40,18 +40,18 @@ export class Preview {
       previewId: this.#previewId,
       isOver: this.#isOver,
       keyCount,
-      names: [...new Set([...this.#names, ...this.#spareNames])].slice(0, MOST_NAMES),
+      names: [...new Set([...this.#names, ...this.#spareNames])].slice(0, MAX_NAMES),
       walk,
       file: this.#file,
     }
   }
 
-  async ofKeys(reach: Reach, filter: KeyFilter, speed: ScanSpeed): Promise<void> {
+  async ofKeys(cluster: ClusterConnections, filter: KeyFilter, speed: ScanSpeed): Promise<void> {
     const onKeys = (keys: readonly Bytes[]): void =>
       keys
-        .slice(0, MOST_NAMES)
+        .slice(0, MAX_NAMES)
         .forEach((key, index) => name(index < NAMES_A_BATCH ? this.#names : this.#spareNames, key))
-    this.#walk = new KeyWalk(reach, { filter, speed, onKeys })
+    this.#walk = new KeyWalk(cluster, { filter, speed, onKeys })
     await this.#walk.run().finally(() => (this.#isOver = true))
   }
 
@@ -99,7 +99,7 @@ export class Preview {
     else if ('bad' in item)
       this.#note({
         badCount: badCount + 1,
-        firstBad: [...firstBad, { line: item.line, reason: item.bad }].slice(0, MOST_BAD_LINES),
+        firstBad: [...firstBad, { line: item.line, reason: item.bad }].slice(0, MAX_BAD_LINES),
       })
     else if ('origin' in item) this.#origin = item.origin
     else if ('columns' in item || 'madeAtMs' in item) this.#note(item)
@@ -118,5 +118,5 @@ export class Preview {
 }
 
 function name(names: Set<string>, key: Bytes): void {
-  if (names.size < MOST_NAMES) names.add(shownName(key))
+  if (names.size < MAX_NAMES) names.add(shownName(key))
 }

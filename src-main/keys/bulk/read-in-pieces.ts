@@ -4,7 +4,7 @@ import { sameAddress, type NodeAddress } from '../../shared/address.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { LENGTH_COMMANDS } from '../values/key-head.ts'
-import { type Command, type Courier, reasonOf } from './courier.ts'
+import { type Command, type RetryingSender, reasonOf } from './retrying-sender.ts'
 import { Digest } from './digest.ts'
 import { type Piece, PIECE_BYTES, type Value } from './piece.ts'
 import { inPortions } from './portions.ts'
@@ -45,24 +45,24 @@ const SCANS: ReadonlyMap<string, string> = new Map([
   ['zset', 'ZSCAN'],
 ])
 /** The types of modules can only be read at once. */
-const MOST_DUMP_BYTES = 8 * 1024 * 1024
-const MOST_EXPIRY_READS = 3
+const MAX_DUMP_BYTES = 8 * 1024 * 1024
+const MAX_EXPIRY_READS = 3
 
 /** Reads keys with several commands each, over connections of its own, which WATCH needs. */
 export class PieceReader {
-  readonly #courier: Courier
+  readonly #sender: RetryingSender
   #idle: NodeConnection[] = []
 
-  constructor(courier: Courier) {
-    this.#courier = courier
+  constructor(sender: RetryingSender) {
+    this.#sender = sender
   }
 
   /** The last piece comes only if the key has stayed the same all the while. @throws KeyTrouble */
   async *read(sighting: Sighting): AsyncGenerator<Piece> {
     let connection: NodeConnection | undefined
     try {
-      connection = this.#takeIdle(sighting.at) ?? (await this.#courier.reach.open(sighting.at))
-      yield* piecesOf(connection, askerOf(this.#courier, connection, sighting), sighting)
+      connection = this.#takeIdle(sighting.at) ?? (await this.#sender.cluster.open(sighting.at))
+      yield* piecesOf(connection, askerOf(this.#sender, connection, sighting), sighting)
     } catch (error) {
       throw error instanceof ConnectFailure ? new KeyTrouble(error.message) : error
     } finally {
@@ -141,11 +141,15 @@ async function isStillSame(ask: Ask, sighting: Sighting, first: Digest): Promise
   )
 }
 
-function askerOf({ reach, speed, isHalted }: Courier, connection: NodeConnection, { at, isAsked }: Sighting): Ask {
+function askerOf(
+  { cluster, speed, isHalted }: RetryingSender,
+  connection: NodeConnection,
+  { at, isAsked }: Sighting,
+): Ask {
   const together = async (commands: readonly Command[], readCount = 1): Promise<RespValue[]> => {
     if (isHalted()) throw new KeyTrouble('the job was stopped in the middle of this key', 'skipped')
     let sentAtMs = 0
-    const all = await reach.paceOf(at).take(speed, commands.length, () => {
+    const all = await cluster.paceOf(at).take(speed, commands.length, () => {
       sentAtMs = performance.now()
       return connection.pipeline(isAsked ? commands.flatMap((command) => [['ASKING'], command]) : commands)
     })
@@ -158,7 +162,7 @@ function askerOf({ reach, speed, isHalted }: Courier, connection: NodeConnection
       )
     )
       return replies
-    if (readCount === MOST_EXPIRY_READS) throw new KeyTrouble('the server answers too slowly to tell when it expires')
+    if (readCount === MAX_EXPIRY_READS) throw new KeyTrouble('the server answers too slowly to tell when it expires')
     return together(commands, readCount + 1)
   }
   return Object.assign(async (command: Command) => (await together([command]))[0]!, { together })
@@ -174,7 +178,7 @@ async function* valuesOf(ask: Ask, { key, type, sizeBytes }: Sighting): AsyncGen
   else if (type === 'list') yield* listValues(ask, key)
   else if (type === 'stream') yield* streamValues(ask, key, sizeBytes)
   else if (SCANS.has(type)) yield* scannedValues(ask, key, type)
-  else if ((sizeBytes ?? 0) > MOST_DUMP_BYTES)
+  else if ((sizeBytes ?? 0) > MAX_DUMP_BYTES)
     throw new KeyTrouble('a value of this type can only be read at once, and this one has more than 8 MB')
   else yield await dumpOf(ask, key)
 }

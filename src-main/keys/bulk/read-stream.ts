@@ -14,7 +14,7 @@ import { CHANGED, KeyTrouble } from './trouble.ts'
 type Named = ReadonlyMap<Bytes, RespValue | undefined>
 
 const PENDING_AT_ONCE = 1000
-const MOST_PENDING = 20_000
+const MAX_PENDING = 20_000
 /** The default of both IDMP-DURATION and IDMP-MAXSIZE. */
 const USUAL_IDMP = '100'
 const LAST_SEQUENCE = 2n ** 64n - 1n
@@ -80,7 +80,7 @@ function stateIn(info: Named, groups: readonly StreamGroup[]): StreamState {
 
 async function groupsOf(ask: Ask, key: Bytes): Promise<StreamGroup[]> {
   const infos = itemsIn(await ask(['XINFO', 'GROUPS', key])).map(namedIn)
-  if (infos.reduce((sum, info) => sum + Number(bytesIn(info.get('pending'))), 0) > MOST_PENDING)
+  if (infos.reduce((sum, info) => sum + Number(bytesIn(info.get('pending'))), 0) > MAX_PENDING)
     throw new KeyTrouble('its groups have more than 20,000 pending entries')
   const groups: StreamGroup[] = []
   for (const info of infos) {
@@ -103,7 +103,7 @@ async function groupsOf(ask: Ask, key: Bytes): Promise<StreamGroup[]> {
 /** A group that was set back has pending entries beyond its last id. */
 async function pendingOf(ask: Ask, key: Bytes, group: Bytes): Promise<PendingEntry[]> {
   const pending: PendingEntry[] = []
-  for (let start = '-'; pending.length <= MOST_PENDING;) {
+  for (let start = '-'; pending.length <= MAX_PENDING;) {
     const rows = itemsIn(await ask(['XPENDING', key, group, start, '+', String(PENDING_AT_ONCE)])).map(listIn)
     for (const [id = '', consumer = '', idleMs, count = ''] of rows)
       pending.push([id, consumer, idleMs === '-1' ? 0 : Math.max(0, Date.now() - Number(idleMs)), count])

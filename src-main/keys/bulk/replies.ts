@@ -1,6 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
-import type { Command } from './courier.ts'
+import type { Command } from './retrying-sender.ts'
 import { type Field, LATEST_EXPIRY_MS, pairsOf, PIECE_BYTES, type Value } from './piece.ts'
 import { KeyTrouble } from './trouble.ts'
 
@@ -12,7 +12,7 @@ export interface Ask {
 }
 
 export const FIRST_COUNT = 16
-const MOST_COUNT = 2000
+const MAX_COUNT = 2000
 /** The TTL of a key or field that doesn't exist. */
 /** Both clocks count whole milliseconds. */
 const CLOCK_STEP_MS = 2
@@ -95,7 +95,7 @@ export function isUnavailable(failure: string | undefined): boolean {
 /** How many elements to ask for next, so that they make about one piece. */
 export function nextCount(count: number, got: readonly Bytes[]): number {
   const sizeBytes = got.reduce((sum, { length }) => sum + length, 1)
-  return Math.max(1, Math.min(MOST_COUNT, 4 * count, Math.floor((count * PIECE_BYTES) / sizeBytes)))
+  return Math.max(1, Math.min(MAX_COUNT, 4 * count, Math.floor((count * PIECE_BYTES) / sizeBytes)))
 }
 
 function senseless(): never {

@@ -3,7 +3,7 @@ import { replyBytes } from '../../resp/reply-value.ts'
 import { sameAddress } from '../../shared/address.ts'
 import { parseInfoFields } from '../../client/replies/info.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import { ask } from './ask.ts'
 import { BulkRefusal } from './trouble.ts'
 
@@ -15,7 +15,7 @@ const PROBE_TTL_MS = '60000'
  * @returns undefined if the users' rights don't allow to tell
  * @throws BulkRefusal
  */
-export async function isSameKeyspace(one: Reach, other: Reach): Promise<boolean | undefined> {
+export async function isSameKeyspace(one: ClusterConnections, other: ClusterConnections): Promise<boolean | undefined> {
   if (one.keyspace.db !== other.keyspace.db) return false
   if (one.topology.kind === 'cluster' || other.topology.kind === 'cluster')
     return one.nodes.some(({ nodeId }) => other.nodes.some((node) => node.nodeId === nodeId))
@@ -37,7 +37,7 @@ export async function isSameKeyspace(one: Reach, other: Reach): Promise<boolean 
  * Settles it by a key that the target gets for a moment. Its name may have to begin like an existing key's, for an ACL pattern such as `app:*`.
  * @returns undefined if no such key can be written and read, or the source is a replica, which may lag
  */
-export async function showsKeyOf(source: Reach, target: Reach): Promise<boolean | undefined> {
+export async function showsKeyOf(source: ClusterConnections, target: ClusterConnections): Promise<boolean | undefined> {
   const [from, to] = [source.primaries[0], target.primaries[0]]
   if (from === undefined || to === undefined || source.keyspace.fromReplica === true) return undefined
   const stems = (
@@ -61,22 +61,22 @@ export async function showsKeyOf(source: Reach, target: Reach): Promise<boolean 
 }
 
 /** A replica has its primary's replication id. Empty for a user without INFO. */
-async function idsOf(reach: Reach): Promise<string[]> {
-  const reply = await (await reach.sharedTo(reach.primaries[0]!)).send(['INFO'])
+async function idsOf(cluster: ClusterConnections): Promise<string[]> {
+  const reply = await (await cluster.sharedTo(cluster.primaries[0]!)).send(['INFO'])
   const info = parseInfoFields(reply.type === 'error' ? '' : (replyBytes(reply) ?? ''))
   return [info.get('run_id'), info.get('master_replid')].filter((id) => id !== undefined)
 }
 
 /** A server numbers its clients in the order in which they come, so a number out of that order is another server's. */
-async function mayShareClients(one: Reach, other: Reach): Promise<boolean | undefined> {
+async function mayShareClients(one: ClusterConnections, other: ClusterConnections): Promise<boolean | undefined> {
   const [first, between, last] = [await newClientId(one), await newClientId(other), await newClientId(one)]
   return first === undefined || between === undefined || last === undefined
     ? undefined
     : first < between && between < last
 }
 
-async function newClientId(reach: Reach): Promise<bigint | undefined> {
-  const connection = await reach.open(reach.primaries[0]!)
+async function newClientId(cluster: ClusterConnections): Promise<bigint | undefined> {
+  const connection = await cluster.open(cluster.primaries[0]!)
   const reply = await connection.send(['CLIENT', 'ID']).finally(() => connection.close())
   return reply.type === 'integer' ? reply.value : undefined
 }

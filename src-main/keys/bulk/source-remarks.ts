@@ -3,20 +3,20 @@ import { infoFields } from '../../client/replies/info.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { formatAddress, sameAddress } from '../../shared/address.ts'
 import { readDatabases } from '../../topology/connections/databases.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import type { KeyWalkOptions } from '../walk/key-walk.ts'
 import type { KeyFilter } from '../walk/walk-data.ts'
 import { ask } from './ask.ts'
-import { hasLostNearlyAll, LEAST_KEPT_SHARE, wasEmptied } from './emptying.ts'
+import { hasLostNearlyAll, MIN_KEPT_SHARE, wasEmptied } from './emptying.ts'
 import type { Job } from './job.ts'
 import { isUnknownCommand } from './replies.ts'
 import { hasOtherHistory, type SourceState, stateAt, wereReset, wipesBetween } from './source-state.ts'
 
-const MOST_NAMED = 32
+const MAX_NAMED = 32
 const SAMPLE_COUNT = 200
 const FREEING_POLL_MS = 250
-const MOST_FREEING_POLLS = 20
+const MAX_FREEING_POLLS = 20
 
 /** A scan for a copy or an export. A primary that starts again empty, or a replica that lacks keys, would make it look whole. */
 export async function scanToRead(job: Job, filter: KeyFilter, onKeys: KeyWalkOptions['onKeys']): Promise<void> {
@@ -90,15 +90,15 @@ async function watchSource(
 }
 
 /** Redis 8 empties a database at once, but counts the FLUSHALL or FLUSHDB only when the memory is freed. So a fall in keys waits for that. */
-async function stateAfter(source: Reach, before: SourceState): Promise<SourceState | undefined> {
+async function stateAfter(source: ClusterConnections, before: SourceState): Promise<SourceState | undefined> {
   const now = await stateAt(source, before.node)
   if (
     now?.callCounts === undefined ||
     wipesBetween(before, now).length > 0 ||
-    !((now.keyCount ?? NaN) < (before.keyCount ?? NaN) * LEAST_KEPT_SHARE)
+    !((now.keyCount ?? NaN) < (before.keyCount ?? NaN) * MIN_KEPT_SHARE)
   )
     return now
-  for (let poll = 0; poll < MOST_FREEING_POLLS; poll++) {
+  for (let poll = 0; poll < MAX_FREEING_POLLS; poll++) {
     const [memory] = await ask(source, before.node, [['INFO', 'memory']])
     await sleep(FREEING_POLL_MS)
     if (Number(infoFields(memory).get('lazyfree_pending_objects') ?? 0) === 0) return stateAt(source, before.node)
@@ -150,7 +150,7 @@ function losses(before: SourceState, now: SourceState): string[] {
     ...wipes.map(
       (name) => `${name} ran on this server while it was read, so keys may be missing or be from another database.`,
     ),
-    ...(!isTold && countNow < countBefore * LEAST_KEPT_SHARE
+    ...(!isTold && countNow < countBefore * MIN_KEPT_SHARE
       ? [
           `This server’s keys fell from ${figure(countBefore)} to ${figure(countNow)} while it was read, and INFO did not tell why.`,
         ]
@@ -174,7 +174,7 @@ async function remarkOnOtherDatabases(job: Job): Promise<void> {
     .map((each) => `${each.keyCount} in database ${each.db}`)
   if (others.length > 0)
     job.remark({
-      text: `Only database ${db} was read. Keys in other databases are not included: ${others.slice(0, MOST_NAMED).join(', ')}${others.length > MOST_NAMED ? ', …' : ''}.`,
+      text: `Only database ${db} was read. Keys in other databases are not included: ${others.slice(0, MAX_NAMED).join(', ')}${others.length > MAX_NAMED ? ', …' : ''}.`,
       isGap: false,
     })
   else if (!isCounted && count !== 1 && job.isFlawless)

@@ -1,7 +1,7 @@
 import { asciiLower } from '../../shared/ascii.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import { parseInfoFields } from '../../client/replies/info.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import type { ReplicationFacts } from '../../topology/replication/replication-data.ts'
 import { replicationFactsIn } from '../../topology/replication/replication-info.ts'
@@ -54,8 +54,8 @@ export function wereReset(before: SourceState['callCounts'], now: SourceState['c
 }
 
 /** @returns undefined if the node doesn't answer */
-export async function stateAt(reach: Reach, node: NodeLabel): Promise<SourceState | undefined> {
-  const [size, ...sections] = await ask(reach, node, [
+export async function stateAt(cluster: ClusterConnections, node: NodeLabel): Promise<SourceState | undefined> {
+  const [size, ...sections] = await ask(cluster, node, [
     ['DBSIZE'],
     ['INFO', 'stats'],
     ['INFO', 'replication'],
@@ -78,7 +78,7 @@ export async function stateAt(reach: Reach, node: NodeLabel): Promise<SourceStat
     expiredCount: wholeIn(info.get('expired_keys')),
     freedCount:
       freedCount === undefined ? undefined : freedCount + (wholeIn(info.get('lazyfree_pending_objects')) ?? 0),
-    hasExpiringFields: /\b(subexpiry|keys_with_volatile_items)=[1-9]/.test(info.get(`db${reach.keyspace.db}`) ?? ''),
+    hasExpiringFields: /\b(subexpiry|keys_with_volatile_items)=[1-9]/.test(info.get(`db${cluster.keyspace.db}`) ?? ''),
     callCounts: sections.at(-1)!.type === 'error' ? undefined : new Map(calls),
   }
 }

@@ -67,13 +67,13 @@ const OTHER_FORMS: readonly (readonly [RegExp, string])[] = [
   ],
 ]
 const DELIMITERS = [',', ';', '\t', '|']
-const MOST_LINES_ABOVE = 20
-const MOST_NAME_CHARS = 40
-const MOST_SHOWN_COLUMNS = 50
+const MAX_LINES_ABOVE = 20
+const MAX_NAME_CHARS = 40
+const MAX_SHOWN_COLUMNS = 50
 
 /** @param head the first lines of a file @throws BulkRefusal */
 export function headerIn(head: string): Header {
-  const lines = head.split(/(?<=\n|\r(?!\n))/, MOST_LINES_ABOVE)
+  const lines = head.split(/(?<=\n|\r(?!\n))/, MAX_LINES_ABOVE)
   for (const [index, text] of lines.entries()) {
     for (const delimiter of DELIMITERS) {
       const cellsOf = (line: string): string[] =>
@@ -119,7 +119,7 @@ export function columnsOf({ cells, columns }: Header): TableColumns {
   const ignored = names.filter((_, at) => !used.includes(at))
   return {
     used: names.filter((_, at) => used.includes(at)),
-    ignored: ignored.length > MOST_SHOWN_COLUMNS ? [...ignored.slice(0, MOST_SHOWN_COLUMNS), '…'] : ignored,
+    ignored: ignored.length > MAX_SHOWN_COLUMNS ? [...ignored.slice(0, MAX_SHOWN_COLUMNS), '…'] : ignored,
   }
 }
 
@@ -133,7 +133,7 @@ function refuseTelling(cell: string): void {
 }
 
 function shown(cell: string): string {
-  return exactText(bytesFromText([...asciiTrim(cell)].slice(0, MOST_NAME_CHARS).join('')))
+  return exactText(bytesFromText([...asciiTrim(cell)].slice(0, MAX_NAME_CHARS).join('')))
 }
 
 function nameOf(cell: string): string {

@@ -14,7 +14,7 @@ const TOTALS = /^((grand )?total|sum|合计|总计):?$/i
 /** From here on, a TTL is more likely a Unix time, or a number that stands for "never". */
 const DECADES_S = 20 * 365 * 86_400
 const DATE = /^(19|2[01])\d\d(0[1-9]|1[0-2])(0[1-9]|[12]\d|3[01])$/
-const MOST_ROW_CHARS = 2 * 1024 * 1024
+const MAX_ROW_CHARS = 2 * 1024 * 1024
 /** A quote counts only at the very start of a cell, so a separator or line end after this one has ended the cell. */
 const SPLIT_IN_QUOTES = /^ +"([^"]|"")*$/
 const LINE_END = /\r\n|\r|\n/g
@@ -65,7 +65,7 @@ export class TableParser implements ItemParser {
           ]
         : this.#itemsOf(cells, line, raw)
     })
-    if (this.#rest.length > MOST_ROW_CHARS)
+    if (this.#rest.length > MAX_ROW_CHARS)
       throw new BulkRefusal(`the row at line ${this.#line} is longer than 2 MB; a closing quote may be missing`)
     return [...head, ...items]
   }

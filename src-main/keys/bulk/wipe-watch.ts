@@ -1,6 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { sameAddress } from '../../shared/address.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import { wasEmptied } from './emptying.ts'
 import type { Job } from './job.ts'
 import { hasOtherHistory, type SourceState, stateAt, wipesBetween } from './source-state.ts'
@@ -9,12 +9,12 @@ const SAMPLE_COUNT = 1000
 const RESYNCED = 'This replica has copied other data since its keys were counted.'
 
 /** Call it when a dialog begins to count, and its result before the job starts. That gives the reason if the database may have been exchanged. */
-export function watchForSwap(reach: Reach): () => Promise<string | undefined> {
-  const [node] = reach.primaries
-  if (reach.topology.kind === 'cluster' || node === undefined) return async () => undefined
-  const first = stateAt(reach, node)
+export function watchForSwap(cluster: ClusterConnections): () => Promise<string | undefined> {
+  const [node] = cluster.primaries
+  if (cluster.topology.kind === 'cluster' || node === undefined) return async () => undefined
+  const first = stateAt(cluster, node)
   return async () => {
-    const [before, now] = [await first, await stateAt(reach, node)]
+    const [before, now] = [await first, await stateAt(cluster, node)]
     if (before === undefined || now === undefined) return undefined
     return whyExchanged(wipesBetween(before, now)) ?? (hasCopiedOtherData(before, now) ? RESYNCED : undefined)
   }
@@ -45,8 +45,8 @@ export class WipeWatch {
   }
 
   static async begin(job: Job): Promise<WipeWatch> {
-    const { reach } = job.writer
-    const states = await Promise.all(reach.primaries.map((node) => stateAt(reach, node)))
+    const { cluster } = job.writer
+    const states = await Promise.all(cluster.primaries.map((node) => stateAt(cluster, node)))
     return new WipeWatch(
       job,
       states.flatMap((state) => state ?? []),
@@ -55,7 +55,7 @@ export class WipeWatch {
 
   /** After SWAPDB or REPLICAOF the same socket leads to other keys. Clusters don't have these commands. */
   async stopIfSwapped(): Promise<void> {
-    if (this.#job.writer.reach.topology.kind === 'cluster') return
+    if (this.#job.writer.cluster.topology.kind === 'cluster') return
     await this.#meetSuccessor()
     const why = whyExchanged((await this.#wipes()).map(({ name }) => name))
     if (why !== undefined) this.#job.abort(why)
@@ -77,7 +77,7 @@ export class WipeWatch {
     if (wipes.length > 0 || this.#kept.length === 0 || this.#job.isHalted()) return
     await Promise.all(
       this.#before.map(async (before) => {
-        const now = writer.reach.staysPrimary(before.node) ? await stateAt(writer.reach, before.node) : undefined
+        const now = writer.cluster.staysPrimary(before.node) ? await stateAt(writer.cluster, before.node) : undefined
         if (now === undefined || (await wasEmptied(writer, before, now, this.#kept)) !== true) return
         this.#job.remark({
           text: 'This server seems to have been emptied during the job, so keys that were skipped as existing are gone.',
@@ -90,21 +90,21 @@ export class WipeWatch {
 
   /** Nobody has seen a promoted replica's counters before, so any SWAPDB among them may have come since the confirmation. */
   async #meetSuccessor(): Promise<void> {
-    const { reach } = this.#job.writer
-    const node = reach.primaries.find((primary) => !this.#before.some((known) => sameAddress(known.node, primary)))
-    const state = node && (await stateAt(reach, node))
+    const { cluster } = this.#job.writer
+    const node = cluster.primaries.find((primary) => !this.#before.some((known) => sameAddress(known.node, primary)))
+    const state = node && (await stateAt(cluster, node))
     if (state !== undefined)
       this.#before.push({ ...state, callCounts: state.callCounts && new Map([...state.callCounts, ['swapdb', 0]]) })
   }
 
   /** A node that no longer answers is reported as one that has failed. */
   async #wipes(): Promise<{ readonly name: string; readonly node: SourceState['node'] }[]> {
-    const { reach } = this.#job.writer
+    const { cluster } = this.#job.writer
     const found = await Promise.all(
       this.#before.map(async (before) => {
         const now =
-          before.callCounts !== undefined && !this.#job.isHalted() && reach.staysPrimary(before.node)
-            ? await stateAt(reach, before.node)
+          before.callCounts !== undefined && !this.#job.isHalted() && cluster.staysPrimary(before.node)
+            ? await stateAt(cluster, before.node)
             : undefined
         return now === undefined ? [] : wipesBetween(before, now).map((name) => ({ name, node: before.node }))
       }),

@@ -1,7 +1,7 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import { LENGTH_COMMANDS } from '../values/key-head.ts'
-import type { Command, Delivery } from './courier.ts'
+import type { Command, Delivery } from './retrying-sender.ts'
 import { leastLength } from './draft.ts'
 import { EvictionWatch } from './evictions.ts'
 import type { Job } from './job.ts'
@@ -12,7 +12,7 @@ import { WipeWatch } from './wipe-watch.ts'
 /* Written keys are read back, because a full node confirms a write and evicts the key later. */
 
 /** When this much is remembered, the keys so far are read back early. */
-const MOST_BYTES = 48 * 1024 * 1024
+const MAX_BYTES = 48 * 1024 * 1024
 /** About what a remembered key takes beside its names. */
 const ENTRY_BYTES = 256
 const KEYS_AT_ONCE = 500
@@ -80,7 +80,7 @@ export class WriteCheck {
 
   async afterBatch(): Promise<void> {
     await this.#wipes.stopIfSwapped()
-    if (this.#uncheckedBytes < MOST_BYTES) return
+    if (this.#uncheckedBytes < MAX_BYTES) return
     const intact = await this.#readBack(this.#takeUnchecked())
     const step = Math.ceil(intact.length / SAMPLE_COUNT)
     for (const entry of intact.filter((_, index) => index % step === 0)) this.#samples.set(entry.written.key, entry)

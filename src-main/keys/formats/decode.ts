@@ -13,7 +13,7 @@ import { typedJson } from './typed-value.ts'
 
 export type Decoding = Compression | Serialisation | 'auto'
 
-const MOST_LAYERS = 3
+const MAX_LAYERS = 3
 const OUTLINES: Readonly<Record<Serialisation, (bytes: Buffer) => string>> = {
   json: jsonOutline,
   msgpack: msgpackOutline,
@@ -38,7 +38,7 @@ export function decode(value: Buffer, choice: Decoding, part: number): Shown {
   try {
     for (
       let layer = isCompression ? choice : compressionOf(bytes);
-      layer !== undefined && layers.length < MOST_LAYERS;
+      layer !== undefined && layers.length < MAX_LAYERS;
       layer = compressionOf(bytes)
     ) {
       bytes = decompress(bytes, layer)

@@ -9,7 +9,7 @@ import { compressionOf, serialisationOf } from './signatures.ts'
 
 /* The thread has limits on time and heap, which the libraries lack. */
 
-const MOST_HEAP_MB = 384
+const MAX_HEAP_MB = 384
 const DECODING_LIMIT_MS = 5000
 const IDLE_MS = 30_000
 
@@ -68,7 +68,7 @@ export class Formatter {
       this.stop()
       const { code } = error as NodeJS.ErrnoException
       if (code === 'ABORT_ERR') return `it takes more than ${this.#limitMs / 1000} s`
-      if (code === 'ERR_WORKER_OUT_OF_MEMORY') return `it would take more than ${MOST_HEAP_MB} MB`
+      if (code === 'ERR_WORKER_OUT_OF_MEMORY') return `it would take more than ${MAX_HEAP_MB} MB`
       throw error
     }
   }
@@ -81,7 +81,7 @@ async function startThread(): Promise<Worker> {
   )
   const worker = new Worker(entry, {
     name: 'slotscope-formats',
-    resourceLimits: { maxOldGenerationSizeMb: MOST_HEAP_MB },
+    resourceLimits: { maxOldGenerationSizeMb: MAX_HEAP_MB },
     execArgv: [],
   })
   // A thread that is being ended may still run out of memory. While an answer is awaited, `once` reports its errors.

@@ -2,13 +2,13 @@ import { decode, ExtData } from '@msgpack/msgpack'
 import { outline } from './outline.ts'
 
 /** The library makes room for an array before it reads the items. */
-const MOST_ITEMS = 1_000_000
+const MAX_ITEMS = 1_000_000
 
 export function msgpackOutline(bytes: Buffer): string {
   // An object would reorder keys that are numbers, and takes no others than those and strings. So it only gets their places in this list.
   const keys: unknown[] = []
   const mapKeyConverter = (key: unknown): string => `k${keys.push(key) - 1}`
-  const root = decode(bytes, { useBigInt64: true, maxArrayLength: Math.min(bytes.length, MOST_ITEMS), mapKeyConverter })
+  const root = decode(bytes, { useBigInt64: true, maxArrayLength: Math.min(bytes.length, MAX_ITEMS), mapKeyConverter })
   return outline(root, (value) => {
     if (value instanceof Date) return `timestamp ${value.toJSON()}`
     if (value instanceof ExtData) return { name: `extension ${value.type}`, items: [value.data] }

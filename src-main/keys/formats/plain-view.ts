@@ -14,7 +14,7 @@ export interface Stretch {
 
 const LINE_BYTES = 16
 /** In Base64 it stays below the length at which texts for the page are cut. */
-const MOST_COPIED_BYTES = 512 * 1024
+const MAX_COPIED_BYTES = 512 * 1024
 /** A part ends after a whole character, which may take three more bytes. */
 export const STRETCH_BYTES = PART_BYTES.text + 4
 
@@ -66,7 +66,7 @@ export function plainView(stretch: Stretch, format: PlainFormat, wantedPart: num
 
 /** @returns undefined if a clipboard can't hold these bytes as text, or they are too many to send along */
 export function forClipboard(bytes: Buffer): string | undefined {
-  return bytes.length <= MOST_COPIED_BYTES && isUtf8(bytes) ? bytes.toString('base64') : undefined
+  return bytes.length <= MAX_COPIED_BYTES && isUtf8(bytes) ? bytes.toString('base64') : undefined
 }
 
 /** The first place from `at` on that is not inside a character of UTF-8. */

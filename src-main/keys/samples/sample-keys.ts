@@ -1,5 +1,5 @@
 import { type KeyCommand, sendRouted } from '../../topology/connections/routed.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 
 type Sample = readonly [command: string, key: string, ...rest: string[]]
 
@@ -38,13 +38,13 @@ const IF_MISSING =
 
 /** Adds those of the sample keys that are missing. `failure` is the first error, if some could not be added. */
 export async function addSampleKeys(
-  reach: Reach,
+  cluster: ClusterConnections,
 ): Promise<{ readonly addedCount: number; readonly failure: string | undefined }> {
   const commands = SAMPLES.map(([command, key, ...rest]): KeyCommand => ({
     key,
     args: ['EVAL', IF_MISSING, '1', key, command, ...rest],
   }))
-  const replies = (await sendRouted(reach, commands)).map(({ reply }) => reply)
+  const replies = (await sendRouted(cluster, commands)).map(({ reply }) => reply)
   return {
     addedCount: replies.filter((reply) => reply.type === 'integer' && Number(reply.value) === 1).length,
     failure: replies.find((reply) => reply.type === 'error')?.message,

@@ -5,7 +5,7 @@ import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import { infoFields } from '../../client/replies/info.ts'
 import { displayText } from '../../shared/quoting/display-text.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { type Routed, sendRouted } from '../../topology/connections/routed.ts'
 import { cutBytes } from './cut-bytes.ts'
@@ -20,25 +20,25 @@ const LENGTH_COMMANDS: ReadonlyMap<Bytes, Bytes> = new Map([
   ['zset', 'ZCARD'],
   ['stream', 'XLEN'],
 ])
-const PATIENCE_MS = 25_000
+const RETRY_TIMEOUT_MS = 25_000
 const RETRY_MS = 300
-const MOST_FAILURE_CHARS = 300
-const MOST_TYPE_BYTES = 64
+const MAX_FAILURE_CHARS = 300
+const MAX_TYPE_BYTES = 64
 
 /** Measures the keys of one node. TYPE, MEMORY USAGE and OBJECT FREQ don't count as uses of a key; the commands for lengths do. */
 export class KeyMeter {
   limits: NodeLimits | undefined
   missedCount = 0
   failure: string | undefined
-  readonly #reach: Reach
+  readonly #cluster: ClusterConnections
   readonly #node: NodeLabel
   readonly #speed: ScanSpeed
   readonly #signal: AbortSignal
   #hasNoTouch = false
   #giveUpAtMs: number | undefined
 
-  constructor(reach: Reach, node: NodeLabel, speed: ScanSpeed, signal: AbortSignal) {
-    this.#reach = reach
+  constructor(cluster: ClusterConnections, node: NodeLabel, speed: ScanSpeed, signal: AbortSignal) {
+    this.#cluster = cluster
     this.#node = node
     this.#speed = speed
     this.#signal = signal
@@ -48,7 +48,7 @@ export class KeyMeter {
   async measure(keys: readonly Bytes[]): Promise<Measured[]> {
     this.limits ??= await this.#unlessLost(this.#learnLimits())
     const asked = [['TYPE'], ['MEMORY', 'USAGE'], ...(this.limits?.countsUses === true ? [['OBJECT', 'FREQ']] : [])]
-    const outcomes = await this.#askPatiently(keys, asked)
+    const outcomes = await this.#askWithRetries(keys, asked)
     if (this.#signal.aborted) return []
     const found = keys.flatMap((key, index): Measured[] => {
       const [type, size, frequency] = outcomes
@@ -64,7 +64,7 @@ export class KeyMeter {
         : [
             {
               key,
-              type: cutBytes(name, MOST_TYPE_BYTES),
+              type: cutBytes(name, MAX_TYPE_BYTES),
               sizeBytes: numberIn(size),
               length: undefined,
               frequency: numberIn(frequency),
@@ -75,7 +75,7 @@ export class KeyMeter {
   }
 
   async #learnLimits(): Promise<NodeLimits> {
-    const connection = await this.#reach.sharedTo(this.#node)
+    const connection = await this.#cluster.sharedTo(this.#node)
     const [info, noTouch] = await connection.pipeline([
       ['INFO', 'memory'],
       ['CLIENT', 'NO-TOUCH', 'OFF'],
@@ -92,15 +92,15 @@ export class KeyMeter {
     }
   }
 
-  async #askPatiently(keys: readonly Bytes[], asked: readonly (readonly Bytes[])[]): Promise<Routed[]> {
+  async #askWithRetries(keys: readonly Bytes[], asked: readonly (readonly Bytes[])[]): Promise<Routed[]> {
     const commands = keys.flatMap((key) => asked.map((words) => ({ key, args: [...words, key] })))
     for (;;) {
-      const outcomes = await sendRouted(this.#reach, commands, { first: this.#node, speed: this.#speed })
+      const outcomes = await sendRouted(this.#cluster, commands, { first: this.#node, speed: this.#speed })
       if (!outcomes.some(({ reply }) => reply.type === 'error' && isUnavailable(reply.message))) {
         this.#giveUpAtMs = undefined
         return outcomes
       }
-      this.#giveUpAtMs ??= performance.now() + PATIENCE_MS
+      this.#giveUpAtMs ??= performance.now() + RETRY_TIMEOUT_MS
       if (this.#signal.aborted || performance.now() > this.#giveUpAtMs) return outcomes
       await sleep(RETRY_MS)
     }
@@ -114,8 +114,8 @@ export class KeyMeter {
     const lines = this.#hasNoTouch
       ? [['CLIENT', 'NO-TOUCH', 'ON'], ...commands, ['CLIENT', 'NO-TOUCH', 'OFF']]
       : commands
-    const connection = await this.#reach.sharedTo(this.#node)
-    const replies = await this.#reach
+    const connection = await this.#cluster.sharedTo(this.#node)
+    const replies = await this.#cluster
       .paceOf(this.#node)
       .take(this.#speed, lines.length, () => connection.pipeline(lines))
     const refusal = replies.find(
@@ -140,7 +140,7 @@ export class KeyMeter {
     if (reply.type !== 'error') return
     if (this.limits !== undefined && reply.message.startsWith('ERR An LFU'))
       this.limits = { ...this.limits, countsUses: false }
-    else this.failure = displayText(reply.message, MOST_FAILURE_CHARS).text
+    else this.failure = displayText(reply.message, MAX_FAILURE_CHARS).text
   }
 }
 

@@ -4,7 +4,7 @@ import { copyOf } from './cut-bytes.ts'
 export interface Tallied {
   count: number
   sizeBytes: number
-  /** If not, the name may have been forgotten once, and its figures may be too low. */
+  /** If not, the name may have been forgotten once, and its metrics may be too low. */
   readonly isExact: boolean
 }
 

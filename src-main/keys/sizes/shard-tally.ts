@@ -27,9 +27,9 @@ export interface TallyRules {
 
 export const LISTED_KEYS = 100
 export const LISTED_KEYS_A_TYPE = 25
-const MOST_NAME_BYTES = 1024
-const MOST_PREFIX_BYTES = 200
-const MOST_TYPES = 64
+const MAX_NAME_BYTES = 1024
+const MAX_PREFIX_BYTES = 200
+const MAX_TYPES = 64
 
 /** What is known of the keys of one shard. Its size doesn't grow with their number. */
 export class ShardTally {
@@ -40,7 +40,7 @@ export class ShardTally {
   readonly hottest = new TopList<Ranked>(LISTED_KEYS)
   readonly longest = new Map<Bytes, TopList<Ranked>>()
   readonly slots = new Map<number, { keyCount: number; sizeBytes: number }>()
-  readonly types = new NameTally(MOST_TYPES)
+  readonly types = new NameTally(MAX_TYPES)
   /** Each ends with the separator, unless it is cut. The empty one stands for keys without a prefix. */
   readonly prefixes: NameTally
   readonly tags: NameTally
@@ -61,13 +61,13 @@ export class ShardTally {
     this.types.add(type, sizeBytes)
     this.prefixes.add(prefixOf(key, this.#rules), sizeBytes)
     const tag = hashTagRange(key)
-    if (tag !== undefined && tag.end - tag.start <= MOST_PREFIX_BYTES)
+    if (tag !== undefined && tag.end - tag.start <= MAX_PREFIX_BYTES)
       this.tags.add(key.slice(tag.start, tag.end), sizeBytes)
     const inSlot = this.slots.get(slot) ?? { keyCount: 0, sizeBytes: 0 }
     inSlot.keyCount++
     inSlot.sizeBytes += sizeBytes
     this.slots.set(slot, inSlot)
-    this.#rank({ ...measured, key: cutBytes(key, MOST_NAME_BYTES), isCut: key.length > MOST_NAME_BYTES, slot })
+    this.#rank({ ...measured, key: cutBytes(key, MAX_NAME_BYTES), isCut: key.length > MAX_NAME_BYTES, slot })
   }
 
   #rank(ranked: Ranked): void {
@@ -93,5 +93,5 @@ function prefixOf(key: Bytes, { separator, depth }: TallyRules): Bytes {
     if (at === -1) break
     end = at + separator.length
   }
-  return cutBytes(key.slice(0, end), MOST_PREFIX_BYTES)
+  return cutBytes(key.slice(0, end), MAX_PREFIX_BYTES)
 }

@@ -65,7 +65,7 @@ export interface KeyGroup extends Amount {
   readonly name: string | undefined
   /** What finds these keys, if anything does. */
   readonly filter: KeyFilter | undefined
-  /** If not, there were too many names to count them all, and the figures may be too low. */
+  /** If not, there were too many names to count them all, and the metrics may be too low. */
   readonly isExact: boolean
   /** In the order of the report's shards. */
   readonly keyCounts: readonly number[]

@@ -1,6 +1,6 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { bytesFromText } from '../../shared/text.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { KeyWalk } from '../walk/key-walk.ts'
 import type { ShardProgress, WalkProgress } from '../walk/walk-data.ts'
@@ -18,12 +18,12 @@ interface Pass extends TalliedShard {
 
 const KEYS_A_STEP = 500
 /** Shared out among the shards, since a report joins them all in one go. */
-const MOST_NAMES = 12_000
+const MAX_NAMES = 12_000
 const FEWEST_NAMES_A_SHARD = 200
 
 /** Measures the keys of all primaries. Its report can be read at any time. */
 export class SizeSurvey {
-  readonly #reach: Reach
+  readonly #cluster: ClusterConnections
   readonly #choices: SurveyChoices
   readonly #walk: KeyWalk
   readonly #passes: Pass[] = []
@@ -32,10 +32,10 @@ export class SizeSurvey {
   #hasEnded = false
   #progressAtStop: WalkProgress | undefined
 
-  constructor(reach: Reach, choices: SurveyChoices) {
-    this.#reach = reach
+  constructor(cluster: ClusterConnections, choices: SurveyChoices) {
+    this.#cluster = cluster
     this.#choices = choices
-    this.#walk = new KeyWalk(reach, {
+    this.#walk = new KeyWalk(cluster, {
       filter: choices.filter,
       speed: choices.speed,
       onKeys: (keys, node) => this.#take(keys, node),
@@ -65,7 +65,7 @@ export class SizeSurvey {
       keyCount: sum(shards.map(({ keyCount }) => keyCount)),
       sizeBytes: sum(shards.map(({ sizeBytes }) => sizeBytes)),
       shards,
-      ...joinedTallies(passes, this.#choices.filter, this.#reach.topology.kind === 'cluster'),
+      ...joinedTallies(passes, this.#choices.filter, this.#cluster.topology.kind === 'cluster'),
     }
   }
 
@@ -113,13 +113,13 @@ export class SizeSurvey {
     const tally = new ShardTally({
       separator: bytesFromText(separator),
       depth,
-      mostNames: Math.max(FEWEST_NAMES_A_SHARD, Math.floor(MOST_NAMES / shards.length)),
+      mostNames: Math.max(FEWEST_NAMES_A_SHARD, Math.floor(MAX_NAMES / shards.length)),
     })
     return (this.#passes[index] = {
       node,
       restartCount,
       tally,
-      meter: new KeyMeter(this.#reach, node, speed, this.#stopped.signal),
+      meter: new KeyMeter(this.#cluster, node, speed, this.#stopped.signal),
       foundCount: 0,
     })
   }

@@ -29,7 +29,7 @@ export interface CheckedWrite {
   readonly withoutTransaction?: () => Promise<EditOutcome>
 }
 
-const MOST_TRIES = 20
+const MAX_TRIES = 20
 /** A command in the script is forbidden or renamed. Only outside of scripts do all servers say which. */
 const BARRED_IN_SCRIPT =
   /Unknown (Redis )?command called|Invalid command passed|ACL failure in script|The user executing the script can't/
@@ -87,11 +87,11 @@ export async function writeChecked(line: KeyLine, plan: CheckedWrite): Promise<E
 }
 
 async function writeWatched(line: KeyLine, plan: CheckedWrite): Promise<EditOutcome | 'no-transaction'> {
-  for (let tryCount = 0; tryCount < MOST_TRIES; tryCount++) {
+  for (let tryCount = 0; tryCount < MAX_TRIES; tryCount++) {
     // This finds the node that has the key now.
     const [found] = await line.send([['TYPE', line.key]])
     accepted(found!.reply)
-    const connection = await line.reach.open(found!.at!)
+    const connection = await line.cluster.open(found!.at!)
     try {
       const outcome = await tryWatched(connection, line, plan, found!.isAsked)
       if (outcome !== undefined) return outcome

@@ -1,4 +1,4 @@
-import { Courier } from '../bulk/courier.ts'
+import { RetryingSender } from '../bulk/retrying-sender.ts'
 import { isGap } from '../bulk/findings.ts'
 import { KeyReader } from '../bulk/key-reader.ts'
 import { KeyWriter, type WriteResult } from '../bulk/key-writer.ts'
@@ -10,10 +10,10 @@ import type { EditOutcome } from './value-data.ts'
  * @returns `lacking` for a copy of a stream without some of its state @throws ValueRefusal
  */
 export async function copyByElements(source: KeyLine, target: KeyLine): Promise<EditOutcome | 'lacking'> {
-  const courier = new Courier(source.reach, 'fast', () => false)
-  const writer = new KeyWriter(courier, false)
+  const sender = new RetryingSender(source.cluster, 'fast', () => false)
+  const writer = new KeyWriter(sender, false)
   let result: WriteResult | undefined
-  const reader = new KeyReader(courier)
+  const reader = new KeyReader(sender)
   await reader
     .read([source.key], {
       miss: (_, missed) => (result = missed),
@@ -41,8 +41,8 @@ export async function copyByElements(source: KeyLine, target: KeyLine): Promise<
 }
 
 /** Reads a key as a copy would, and keeps nothing. */
-export async function readThrough({ reach, key }: KeyLine): Promise<void> {
-  const reader = new KeyReader(new Courier(reach, 'fast', () => false))
+export async function readThrough({ cluster, key }: KeyLine): Promise<void> {
+  const reader = new KeyReader(new RetryingSender(cluster, 'fast', () => false))
   await reader
     .read([key], {
       // What keeps the key from being read stops the copy too, which says so.

@@ -15,7 +15,7 @@ export const LENGTH_COMMANDS: ReadonlyMap<string, string> = new Map([
 
 /** @throws ValueRefusal */
 export async function readHead(line: KeyLine): Promise<KeyHead> {
-  const { key, reach } = line
+  const { key, cluster } = line
   const [typed, ttl, encoding, memory] = await line.send([
     ['TYPE', key],
     ['PTTL', key],
@@ -30,8 +30,8 @@ export async function readHead(line: KeyLine): Promise<KeyHead> {
   return {
     type: exactText(type),
     encoding: encodingName && exactText(encodingName),
-    slot: reach.topology.kind === 'cluster' ? keySlot(key) : undefined,
-    node: reach.labelAt(typed!.at!),
+    slot: cluster.topology.kind === 'cluster' ? keySlot(key) : undefined,
+    node: cluster.labelAt(typed!.at!),
     memoryBytes: numberOf(memory!.reply),
     length: lengthCommand === undefined ? undefined : numberOf((await line.ask([lengthCommand, key]))[0]),
     ttlMs,

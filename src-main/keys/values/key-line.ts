@@ -2,7 +2,7 @@ import { isRedirect, classifyError } from '../../client/classify-error.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { textFromBytes } from '../../shared/text.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { type Routed, sendRouted } from '../../topology/connections/routed.ts'
 
@@ -25,17 +25,17 @@ export class ValueRefusal extends Error {
 
 /** The way to one key, wherever its slot is. */
 export class KeyLine {
-  readonly reach: Reach
+  readonly cluster: ClusterConnections
   readonly key: Bytes
 
-  constructor(reach: Reach, key: Bytes) {
-    this.reach = reach
+  constructor(cluster: ClusterConnections, key: Bytes) {
+    this.cluster = cluster
     this.key = key
   }
 
   send(commands: readonly Command[], speed?: ScanSpeed): Promise<Routed[]> {
     return sendRouted(
-      this.reach,
+      this.cluster,
       commands.map((args) => ({ key: this.key, args })),
       { speed },
     )

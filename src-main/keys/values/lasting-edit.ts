@@ -9,13 +9,13 @@ import type { Edit, EditOutcome } from './value-data.ts'
  * @throws ValueRefusal, ConnectFailure: nothing was changed then
  */
 export async function applyLastingEdit(line: KeyLine, edit: Edit): Promise<EditOutcome> {
-  const { reach } = line
+  const { cluster } = line
   // An announced address may lead to another cluster from here.
-  if (reach.topology.kind === 'cluster') return applyEdit(new KeyLine(reach.pinned(), line.key), edit)
-  if (reach.sentinelGroup !== undefined) await reach.askSentinels()
-  const [primary] = reach.primaries
-  const check = new PrimaryCheck(reach)
-  if (primary !== undefined && (!reach.staysPrimary(primary) || (await check.isOvertaken(primary))))
+  if (cluster.topology.kind === 'cluster') return applyEdit(new KeyLine(cluster.pinned(), line.key), edit)
+  if (cluster.sentinelGroup !== undefined) await cluster.askSentinels()
+  const [primary] = cluster.primaries
+  const check = new PrimaryCheck(cluster)
+  if (primary !== undefined && (!cluster.staysPrimary(primary) || (await check.isOvertaken(primary))))
     throw new ValueRefusal('Sentinels are replacing the primary, so nothing was written. Try again in a moment.')
   if (primary !== undefined) check.note(primary)
   const outcome = await applyEdit(line, edit)

@@ -19,7 +19,7 @@ export interface PageOrder {
   readonly speed?: ScanSpeed | undefined
 }
 
-const MOST_ROWS = 100
+const MAX_ROWS = 100
 const FEWEST_ROWS = 5
 /** About what one page may make the server read. */
 const PAGE_BYTES = 16 * 1024 * 1024
@@ -36,8 +36,8 @@ export async function readMembers(line: KeyLine, order: PageOrder): Promise<Memb
   ).map(numberOf)
   const count =
     memoryBytes === 0
-      ? MOST_ROWS
-      : Math.max(FEWEST_ROWS, Math.min(MOST_ROWS, Math.floor((PAGE_BYTES * length) / memoryBytes)))
+      ? MAX_ROWS
+      : Math.max(FEWEST_ROWS, Math.min(MAX_ROWS, Math.floor((PAGE_BYTES * length) / memoryBytes)))
   if (type === 'stream') return entryPage(line, order, count)
   if (type === 'list') return listPage(line, order, count, length)
   return type === 'zset' && pattern === '' ? rankPage(line, order, count) : scanPage(line, type, order, count)
@@ -126,7 +126,7 @@ async function scanPage(
     at = clipOf(next)?.bytes ?? '0'
   } while (at !== '0' && found.size < count / 2 && performance.now() < untilMs)
   const isCompact = start === '0' && at === '0' && roundCount === 1
-  const end = isCompact ? Number(skipped) + MOST_ROWS : found.size
+  const end = isCompact ? Number(skipped) + MAX_ROWS : found.size
   const scanned = [...found.values()].slice(isCompact ? Number(skipped) : 0, end)
   // A name such as `a[b]` doesn't match itself as a pattern. It leads the first page, and is on no other.
   const name = bytesFromExact(pattern)

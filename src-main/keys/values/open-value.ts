@@ -14,7 +14,7 @@ type Found = Clip & Pick<OpenedValue, 'score' | 'ttlMs' | 'fieldNames'>
 
 /** In Base64 it stays below the length at which texts for the page are cut. */
 const PIECE_BYTES = 512 * 1024
-const MOST_FIELD_NAMES = 500
+const MAX_FIELD_NAMES = 500
 
 /** @returns null if nothing is at that place @throws ValueRefusal */
 export async function openValue(
@@ -95,7 +95,7 @@ async function findMember(
       value && {
         ...value,
         fieldNames: strings
-          .slice(0, 2 * MOST_FIELD_NAMES)
+          .slice(0, 2 * MAX_FIELD_NAMES)
           .filter((_, at) => at % 2 === 0)
           .map(previewOf),
       }

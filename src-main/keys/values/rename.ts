@@ -15,7 +15,7 @@ import type { EditOutcome, KeyHead } from './value-data.ts'
 import { versionOf } from './version.ts'
 
 /** DUMP holds the server up while it runs, so a key that is clearly too large is not even tried. */
-const MOST_MEMORY_BYTES = 8 * WHOLE_BYTES
+const MAX_MEMORY_BYTES = 8 * WHOLE_BYTES
 const TOO_LARGE = `The new name is in another slot, and only keys of up to ${WHOLE_BYTES / 1024 / 1024} MB are moved there. A name with the same hash tag works for any size.`
 
 const NOT_KEPT = 'The copy under the new name was gone at once, as on a node that evicts keys. The key keeps its name.'
@@ -23,7 +23,7 @@ const LACKING =
   'RESTORE is refused, and other commands can’t copy all of this stream’s pending entries or IDMP state. The key keeps its name.'
 /** By how much two readings of one expiry may differ, beyond the time that they took. */
 const EXPIRY_SLACK_MS = 50
-const MOST_READS = 3
+const MAX_READS = 3
 const REPLICA_WAIT_MS = '2000'
 
 /** A key as it was before it was copied. */
@@ -41,8 +41,8 @@ interface Original {
 
 /** Never overwrites a key. @throws ValueRefusal */
 export async function rename(line: KeyLine, to: Bytes): Promise<EditOutcome> {
-  if (line.reach.topology.kind === 'cluster' && keySlot(line.key) !== keySlot(to))
-    return moveToSlot(line, new KeyLine(line.reach, to))
+  if (line.cluster.topology.kind === 'cluster' && keySlot(line.key) !== keySlot(to))
+    return moveToSlot(line, new KeyLine(line.cluster, to))
   return writeOnce(line, [['RENAMENX', line.key, to]], (reply) => {
     if (reply.type === 'error' && reply.message.startsWith('ERR no such key')) return 'gone'
     return numberOf(accepted(reply)) === 1 ? 'done' : 'exists'
@@ -80,7 +80,7 @@ async function readOriginal(source: KeyLine): Promise<Original | undefined> {
   const { key } = source
   const head = await readHead(source)
   if (head.type === 'none') return undefined
-  if (Math.max(head.memoryBytes ?? 0, head.length ?? 0) > MOST_MEMORY_BYTES) throw new ValueRefusal(TOO_LARGE)
+  if (Math.max(head.memoryBytes ?? 0, head.length ?? 0) > MAX_MEMORY_BYTES) throw new ValueRefusal(TOO_LARGE)
   const deletion = await deletionOf(source)
   const askedAtMs = performance.now()
   const [expiry, ttl] = await source.ask(['PEXPIRETIME', key], ['PTTL', key])
@@ -95,7 +95,7 @@ async function readOriginal(source: KeyLine): Promise<Original | undefined> {
 async function settled(source: KeyLine, before: Original, readCount = 1): Promise<Original | undefined> {
   await readThrough(source)
   const now = await readOriginal(source)
-  return now === undefined || now.dump.version === before.dump.version || readCount === MOST_READS
+  return now === undefined || now.dump.version === before.dump.version || readCount === MAX_READS
     ? now
     : settled(source, now, readCount + 1)
 }
@@ -133,12 +133,12 @@ async function finish(
 async function connectionTo(line: KeyLine): Promise<NodeConnection> {
   const [found] = await line.send([['TYPE', line.key]])
   accepted(found!.reply)
-  return line.reach.sharedTo(found!.at!)
+  return line.cluster.sharedTo(found!.at!)
 }
 
 /** A failover could otherwise lose the copy after the original is gone. WAIT covers only what was written over its own connection. */
 async function isReplicated(target: KeyLine, { node }: KeyHead, writtenOver: NodeConnection): Promise<boolean> {
-  if (!target.reach.nodes.some(({ shard, role }) => shard === node.shard && role === 'replica')) return true
+  if (!target.cluster.nodes.some(({ shard, role }) => shard === node.shard && role === 'replica')) return true
   if ((await connectionTo(target)) !== writtenOver) return false
   const reply = await writtenOver.send(['WAIT', '1', REPLICA_WAIT_MS])
   return isBarred(reply) || (numberOf(reply) ?? 0) > 0

@@ -32,13 +32,13 @@ function harmlessForm([name, key]: Command): Command {
 
 /** The command with which this user can delete the key. Nothing is deleted. @throws ValueRefusal, ConnectFailure */
 export async function deletionOf(line: KeyLine): Promise<Command> {
-  const { key, reach } = line
+  const { key, cluster } = line
   // A key that is renamed to itself stays as it is, but must be one that the user may write.
   const [renamed] = await line.send([['RENAMENX', key, key]])
   if (renamed!.fate !== 'answered' || isAboutKey(renamed!.reply)) accepted(renamed!.reply)
   // No redirect is followed: it only comes once this node has let the command through.
   const replies = await (
-    await reach.sharedTo(renamed!.at!)
+    await cluster.sharedTo(renamed!.at!)
   ).pipeline(DELETIONS.map((name) => [name, key + randomUUID()]))
   const name = DELETIONS.find((_, at) => !isBarred(replies[at]!) || isAboutKey(replies[at]!))
   if (name === undefined) accepted(replies.at(-1)!)

@@ -3,15 +3,15 @@ import { bytesFromExact, exactText } from '../../shared/quoting/exact-text.ts'
 import { bytesOf, type KeyLine, numberOf } from './key-line.ts'
 import type { GroupDetail, StreamGroups } from './value-data.ts'
 
-const MOST_GROUPS = 200
-const MOST_CONSUMERS = 100
+const MAX_GROUPS = 200
+const MAX_CONSUMERS = 100
 const PAGE_ROWS = 100
-const MOST_NAME_BYTES = 4096
+const MAX_NAME_BYTES = 4096
 
 /** @throws ValueRefusal */
 export async function readGroups(line: KeyLine): Promise<StreamGroups> {
   const all = replyItems(await line.read(['XINFO', 'GROUPS', line.key])) ?? []
-  const groups = all.slice(0, MOST_GROUPS).map((group) => ({
+  const groups = all.slice(0, MAX_GROUPS).map((group) => ({
     name: nameOf(fieldOf(group, 'name')),
     consumerCount: numberOf(fieldOf(group, 'consumers')) ?? 0,
     pendingCount: numberOf(fieldOf(group, 'pending')) ?? 0,
@@ -33,7 +33,7 @@ export async function readGroup(line: KeyLine, name: string, cursor = '-'): Prom
   const busiest = all
     .map((reply) => ({ reply, pendingCount: numberOf(fieldOf(reply, 'pending')) ?? 0 }))
     .sort((one, other) => other.pendingCount - one.pendingCount)
-  const consumers = busiest.slice(0, MOST_CONSUMERS).map(({ reply, pendingCount }) => ({
+  const consumers = busiest.slice(0, MAX_CONSUMERS).map(({ reply, pendingCount }) => ({
     name: nameOf(fieldOf(reply, 'name')),
     pendingCount,
     idleMs: numberOf(fieldOf(reply, 'idle')) ?? 0,
@@ -57,5 +57,5 @@ function fieldOf(reply: RespValue, name: string): RespValue | undefined {
 
 function nameOf(reply: RespValue | undefined): string {
   const bytes = bytesOf(reply)
-  return bytes.length > MOST_NAME_BYTES ? `${exactText(bytes.slice(0, MOST_NAME_BYTES))}…` : exactText(bytes)
+  return bytes.length > MAX_NAME_BYTES ? `${exactText(bytes.slice(0, MAX_NAME_BYTES))}…` : exactText(bytes)
 }

@@ -5,7 +5,7 @@ import { replyBytes } from '../../resp/reply-value.ts'
 import { parseClusterNodes } from '../../client/replies/nodes.ts'
 import { ConnectFailure, unlessLost } from '../../client/connect-failure.ts'
 import { BUSY_SHARES } from '../../topology/connections/pace.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { NO_PRIMARY } from '../../topology/connections/routed.ts'
 import type { Topology } from '../../topology/topology.ts'
@@ -16,7 +16,7 @@ export interface KeyWalkOptions {
   readonly filter: KeyFilter
   readonly speed: ScanSpeed
   /** How long to wait for a primary that has failed, or for its replica. */
-  readonly patienceMs?: number | undefined
+  readonly retryTimeoutMs?: number | undefined
   /** Gets up to about 1,000 keys at a time. The node's scan waits until it is done. A key may come twice, as with any SCAN. */
   onKeys(keys: readonly Bytes[], node: NodeLabel): void | Promise<void>
 }
@@ -31,14 +31,14 @@ interface Lane {
 }
 
 /** Longer than a failover takes with the usual node timeout of 15 s. */
-const USUAL_PATIENCE_MS = 25_000
+const DEFAULT_RETRY_TIMEOUT_MS = 25_000
 const RETRY_MS = 300
-const PASSING_REASONS: ReadonlySet<ConnectFailure['reason']> = new Set(['unreachable', 'timeout', 'lost'])
+const TRANSIENT_REASONS: ReadonlySet<ConnectFailure['reason']> = new Set(['unreachable', 'timeout', 'lost'])
 
 /** Scans all primaries side by side, each with a cursor of its own, and follows a shard through a failover. */
 export class KeyWalk {
   speed: ScanSpeed
-  readonly #reach: Reach
+  readonly #cluster: ClusterConnections
   readonly #options: KeyWalkOptions
   readonly #lanes: readonly Lane[]
   readonly #slotsAtStart: string
@@ -51,15 +51,15 @@ export class KeyWalk {
   #isStopped = false
   #pause: PromiseWithResolvers<void> | undefined
 
-  constructor(reach: Reach, options: KeyWalkOptions) {
-    const { topology } = reach
+  constructor(cluster: ClusterConnections, options: KeyWalkOptions) {
+    const { topology } = cluster
     this.speed = options.speed
-    this.#reach = reach
+    this.#cluster = cluster
     this.#options = options
     this.#slotsAtStart = slotsText(topology)
     this.#shardsAtStart = topology.shards
     this.#unservedSlotCount = unservedSlotCount(topology, options.filter)
-    this.#lanes = reach.primaries
+    this.#lanes = cluster.primaries
       .filter((node) => mayHold(topology, node, options.filter))
       .map((node) => ({ node, scan: undefined, state: 'scanning', foundCount: 0, restartCount: 0, failure: undefined }))
   }
@@ -69,7 +69,7 @@ export class KeyWalk {
       ...lane,
       doneShare: scan?.doneShare ?? 0,
       keyCount: scan?.keyCount,
-      load: this.#reach.paceOf(lane.node).load,
+      load: this.#cluster.paceOf(lane.node).load,
     }))
     const forbiddenCount = this.#lanes.reduce((sum, { scan }) => sum + (scan?.forbiddenCount ?? 0), 0)
     const isComplete =
@@ -146,11 +146,11 @@ export class KeyWalk {
         return await lane.scan!.next()
       } catch (error) {
         if (!(error instanceof ConnectFailure || error instanceof ScanRefusal)) throw error
-        giveUpAtMs ??= performance.now() + this.#patienceMs(lane.node)
+        giveUpAtMs ??= performance.now() + this.#retryTimeoutMs(lane.node)
         lane.failure = error.message
-        lane.state = mayPass(error) && performance.now() < giveUpAtMs ? 'waiting' : 'failed'
+        lane.state = mayRetry(error) && performance.now() < giveUpAtMs ? 'waiting' : 'failed'
         if (lane.state === 'failed') return undefined
-        this.#reach.lookAgain()
+        this.#cluster.markStale()
         await sleep(RETRY_MS)
       }
     }
@@ -159,7 +159,7 @@ export class KeyWalk {
 
   /** @throws ScanRefusal if the server that was scanned may hold the keys of others by now */
   #primaryOf({ node }: Lane): NodeLabel {
-    const { primaries, topology } = this.#reach
+    const { primaries, topology } = this.#cluster
     if (topology.kind === 'cluster') return primaries.find(({ shard }) => shard === node.shard) ?? node
     if (primaries[0] === undefined) throw new ScanRefusal(NO_PRIMARY, false)
     return primaries[0]
@@ -169,35 +169,35 @@ export class KeyWalk {
     if (lane.foundCount > 0 || (lane.scan?.doneShare ?? 0) > 0) lane.restartCount++
     lane.node = node
     lane.foundCount = 0
-    lane.scan = new NodeScan(this.#reach, node, this.#options.filter, () => this.speed)
+    lane.scan = new NodeScan(this.#cluster, node, this.#options.filter, () => this.speed)
   }
 
   /** Nobody takes over from a primary without replicas, so only a broken connection is worth another try. */
-  #patienceMs({ shard }: NodeLabel): number {
-    const hasReplica = this.#reach.nodes.some((node) => node.shard === shard && node.role === 'replica')
-    return this.#options.patienceMs ?? (hasReplica ? USUAL_PATIENCE_MS : 10 * RETRY_MS)
+  #retryTimeoutMs({ shard }: NodeLabel): number {
+    const hasReplica = this.#cluster.nodes.some((node) => node.shard === shard && node.role === 'replica')
+    return this.#options.retryTimeoutMs ?? (hasReplica ? DEFAULT_RETRY_TIMEOUT_MS : 10 * RETRY_MS)
   }
 
   get #isOver(): boolean {
-    return this.#isStopped || this.#reach.isClosed
+    return this.#isStopped || this.#cluster.isClosed
   }
 
-  /** A short scan ends before the next picture is due, and would not learn of a move. */
+  /** A short scan ends before the next snapshot is due, and would not learn of a move. */
   async #lookAtSlotsOnceMore(): Promise<void> {
     if (this.#isOver) return
     await Promise.all([
-      this.#reach.lookNow(),
+      this.#cluster.refreshTopology(),
       ...this.#lanes.filter(({ state }) => state === 'done').map(({ node }) => this.#askForOwnSlots(node)),
     ])
     this.#noteMoves()
   }
 
-  /** The picture has the slots as one node saw them, some time ago. A primary that doesn't answer fails its scan, or the checks of a job. */
+  /** The snapshot has the slots as one node saw them, some time ago. A primary that doesn't answer fails its scan, or the checks of a job. */
   async #askForOwnSlots(node: NodeLabel): Promise<void> {
-    const { kind, barred = [] } = this.#reach.topology
+    const { kind, barred = [] } = this.#cluster.topology
     if (kind !== 'cluster' || barred.includes('CLUSTER NODES') || this.#isOver) return
     const reply = await unlessLost(
-      this.#reach.sharedTo(node).then((connection) => connection.send(['CLUSTER', 'NODES'])),
+      this.#cluster.sharedTo(node).then((connection) => connection.send(['CLUSTER', 'NODES'])),
     )
     const own = parseClusterNodes(replyBytes(reply) ?? '').find(({ flags }) => flags.has('myself'))
     if (own?.role !== 'primary') return
@@ -210,7 +210,7 @@ export class KeyWalk {
   }
 
   #noteMoves(): void {
-    const { topology } = this.#reach
+    const { topology } = this.#cluster
     if (topology === this.#lastSeen || topology.kind !== 'cluster') return
     this.#lastSeen = topology
     this.#haveSlotsMoved ||=
@@ -219,8 +219,8 @@ export class KeyWalk {
   }
 }
 
-function mayPass(failure: ConnectFailure | ScanRefusal): boolean {
-  return failure instanceof ScanRefusal ? failure.mayPass : PASSING_REASONS.has(failure.reason)
+function mayRetry(failure: ConnectFailure | ScanRefusal): boolean {
+  return failure instanceof ScanRefusal ? failure.mayRetry : TRANSIENT_REASONS.has(failure.reason)
 }
 
 /** By letter, which a shard keeps in a failover. */

@@ -7,7 +7,7 @@ import { displayText } from '../../shared/quoting/display-text.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { scanPage } from '../../client/scan.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { sendRouted } from '../../topology/connections/routed.ts'
 import type { KeyFilter } from './walk-data.ts'
@@ -15,19 +15,19 @@ import type { KeyFilter } from './walk-data.ts'
 /** About a millisecond of a server's time. */
 const KEYS_A_STEP = 1000
 /** GETKEYSINSLOT has no cursor, so a fuller slot is scanned for. */
-const MOST_KEYS_OF_SLOT = 5000
-const MOST_FAILURE_CHARS = 300
+const MAX_KEYS_OF_SLOT = 5000
+const MAX_FAILURE_CHARS = 300
 /** SCAN also lists the keys that an ACL forbids. A forbidden command is "no permissions to run". */
 const FORBIDDEN_KEY = /^NOPERM .*permissions to access/i
 
 /** A node has answered with an error. */
 export class ScanRefusal extends Error {
   override readonly name = 'ScanRefusal'
-  readonly mayPass: boolean
+  readonly mayRetry: boolean
 
-  constructor(message: Bytes, mayPass = isTransient(message)) {
-    super(displayText(message, MOST_FAILURE_CHARS).text)
-    this.mayPass = mayPass
+  constructor(message: Bytes, mayRetry = isTransient(message)) {
+    super(displayText(message, MAX_FAILURE_CHARS).text)
+    this.mayRetry = mayRetry
   }
 }
 
@@ -36,7 +36,7 @@ export class NodeScan {
   keyCount: number | undefined
   isDone = false
   forbiddenCount = 0
-  readonly #reach: Reach
+  readonly #cluster: ClusterConnections
   readonly #node: NodeLabel
   readonly #filter: KeyFilter
   readonly #speed: () => ScanSpeed
@@ -46,8 +46,8 @@ export class NodeScan {
   /** SCAN knows TYPE from Redis 6 on. */
   #canScanForType = true
 
-  constructor(reach: Reach, node: NodeLabel, filter: KeyFilter, speed: () => ScanSpeed) {
-    this.#reach = reach
+  constructor(cluster: ClusterConnections, node: NodeLabel, filter: KeyFilter, speed: () => ScanSpeed) {
+    this.#cluster = cluster
     this.#node = node
     this.#filter = filter
     this.#speed = speed
@@ -87,24 +87,22 @@ export class NodeScan {
   }
 
   async #begin(): Promise<void> {
-    const connection = (this.#connection = await this.#reach.sharedTo(this.#node))
+    const connection = (this.#connection = await this.#cluster.sharedTo(this.#node))
     const size = await connection.send(['DBSIZE'])
     if (size.type === 'integer') this.keyCount = Number(size.value)
-    await this.#reach.paceOf(this.#node).timeRoundTrip(() => connection.send(['PING']))
+    await this.#cluster.paceOf(this.#node).timeRoundTrip(() => connection.send(['PING']))
   }
 
   async #keysOfOneSlot(): Promise<Bytes[] | undefined> {
     const { slots, pattern } = this.#filter
-    if (slots === undefined || slots[0] !== slots[1] || pattern !== '' || this.#reach.topology.kind !== 'cluster')
+    if (slots === undefined || slots[0] !== slots[1] || pattern !== '' || this.#cluster.topology.kind !== 'cluster')
       return undefined
-    const keys = namesIn(
-      await this.#send(['CLUSTER', 'GETKEYSINSLOT', String(slots[0]), String(MOST_KEYS_OF_SLOT + 1)]),
-    )
-    return keys !== undefined && keys.length <= MOST_KEYS_OF_SLOT ? keys : undefined
+    const keys = namesIn(await this.#send(['CLUSTER', 'GETKEYSINSLOT', String(slots[0]), String(MAX_KEYS_OF_SLOT + 1)]))
+    return keys !== undefined && keys.length <= MAX_KEYS_OF_SLOT ? keys : undefined
   }
 
   #send(args: readonly Bytes[]): Promise<RespValue> {
-    return this.#reach.paceOf(this.#node).take(this.#speed(), 1, () => this.#connection!.send(args))
+    return this.#cluster.paceOf(this.#node).take(this.#speed(), 1, () => this.#connection!.send(args))
   }
 
   /** Applies the parts of the filter that the server has not applied. */
@@ -118,7 +116,7 @@ export class NodeScan {
 
   async #keep(keys: Bytes[], command: Bytes, isKept: (answer: Bytes | undefined) => boolean): Promise<Bytes[]> {
     const outcomes = await sendRouted(
-      this.#reach,
+      this.#cluster,
       keys.map((key) => ({ key, args: [command, key] })),
       { first: this.#node, speed: this.#speed() },
     )

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 
-export const MOST_KEYS = 100_000
+export const MAX_KEYS = 100_000
 
 /** Different keys, with the numbers that the schemes go by. These are computed once, since users try many changes on the same keys. */
 export interface KeySet {

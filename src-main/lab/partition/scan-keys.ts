@@ -1,17 +1,17 @@
 import { refusalFailure, foreignFailure } from '../../client/connect-failure.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
-import { inTurns } from '../../shared/concurrency.ts'
+import { mapConcurrently } from '../../shared/concurrency.ts'
 import { NodeConnection, type NodeConnectionOptions } from '../../client/node-connection.ts'
 import { scanNode } from '../../client/scan.ts'
-import { MOST_KEYS } from './key-set.ts'
+import { MAX_KEYS } from './key-set.ts'
 
 const KEYS_PER_CALL = 1000
 /** A table that was once large is mostly empty, so the calls are limited, too. */
 const MAX_CALLS = 1000
 const NODES_AT_ONCE = 8
 const ASK_TIMEOUT_MS = 10_000
-const MOST_KEY_BYTES = 1024
+const MAX_KEY_BYTES = 1024
 
 /**
  * Names of keys from all primaries. If there are more than the lab takes, each primary gives its share, so that the sample is as uneven as
@@ -20,12 +20,14 @@ const MOST_KEY_BYTES = 1024
 export async function scanKeys(
   primaries: readonly (NodeConnectionOptions & { readonly keyCount: number | undefined })[],
 ): Promise<{ readonly keys: Bytes[]; readonly isSample: boolean }> {
-  const total = primaries.reduce((sum, { keyCount }) => sum + (keyCount ?? MOST_KEYS), 0)
-  const limitOf = (keyCount = MOST_KEYS): number =>
-    total <= MOST_KEYS ? MOST_KEYS : Math.floor((keyCount * MOST_KEYS) / total)
-  const scans = await inTurns(primaries, NODES_AT_ONCE, (primary) => sampleNode(primary, limitOf(primary.keyCount)))
+  const total = primaries.reduce((sum, { keyCount }) => sum + (keyCount ?? MAX_KEYS), 0)
+  const limitOf = (keyCount = MAX_KEYS): number =>
+    total <= MAX_KEYS ? MAX_KEYS : Math.floor((keyCount * MAX_KEYS) / total)
+  const scans = await mapConcurrently(primaries, NODES_AT_ONCE, (primary) =>
+    sampleNode(primary, limitOf(primary.keyCount)),
+  )
   const keys = scans.flatMap((scan) => scan.keys)
-  return { keys: keys.slice(0, MOST_KEYS), isSample: keys.length > MOST_KEYS || scans.some(({ isWhole }) => !isWhole) }
+  return { keys: keys.slice(0, MAX_KEYS), isSample: keys.length > MAX_KEYS || scans.some(({ isWhole }) => !isWhole) }
 }
 
 async function sampleNode(
@@ -47,7 +49,7 @@ async function sampleNode(
   try {
     for await (const page of scanNode((args) => connection.send(args), { count: KEYS_PER_CALL }, refuse)) {
       cursor = page.cursor
-      for (const key of page.keys) keys.push(key.slice(0, MOST_KEY_BYTES))
+      for (const key of page.keys) keys.push(key.slice(0, MAX_KEY_BYTES))
       if (keys.length >= limit || ++callCount >= MAX_CALLS) break
     }
   } finally {

@@ -1,5 +1,5 @@
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
-import type { FigureAlert } from './history-data.ts'
+import type { MetricAlert } from './history-data.ts'
 import { amount, ratePerS, type Reading } from './reading.ts'
 
 const NEARLY_FULL_SHARE = 0.9
@@ -12,13 +12,13 @@ export function alertsOf(
   now: Reading,
   before: Reading | undefined,
   lastingLagBytes: number,
-): FigureAlert[] {
+): MetricAlert[] {
   const share = (used: number, limit: string): number => (amount(now, limit) ? used / amount(now, limit)! : 0)
   const rate = (counter: string): number => (before && ratePerS(counter, now, before)) ?? 0
   // The server leaves the buffers of replicas and of the append-only file out when it compares with maxmemory.
   const memory = share((amount(now, 'used_memory') ?? 0) - (amount(now, 'mem_not_counted_for_evict') ?? 0), 'maxmemory')
   const clients = share(amount(now, 'connected_clients') ?? 0, 'maxclients')
-  const values: readonly (readonly [FigureAlert['kind'], number])[] = [
+  const values: readonly (readonly [MetricAlert['kind'], number])[] = [
     ['save-failed', SAVE_STATES.some((name) => now.fields.get(name) === 'err') ? 1 : 0],
     ['rejected', rate('rejected_connections')],
     ['memory', memory >= NEARLY_FULL_SHARE ? memory : 0],

@@ -1,7 +1,7 @@
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import type { Silence } from '../silence.ts'
 
-export type FigureName =
+export type MetricName =
   | 'opsPerS'
   | 'usedBytes'
   | 'clientCount'
@@ -13,13 +13,13 @@ export type FigureName =
   | 'evictionsPerS'
 
 /** One node at one moment. What its server doesn't tell is missing. */
-export type NodeFigures = Readonly<Partial<Record<FigureName, number | undefined>>>
+export type NodeMetrics = Readonly<Partial<Record<MetricName, number | undefined>>>
 
 /** All nodes at one moment. */
-export interface FigureRound {
+export interface MetricRound {
   readonly atMs: number
   /** In the order of the nodes; null for one that did not answer. */
-  readonly figures: readonly (NodeFigures | null)[]
+  readonly figures: readonly (NodeMetrics | null)[]
 }
 
 export interface WatchedNode {
@@ -30,10 +30,10 @@ export interface WatchedNode {
   readonly sharesProcess: boolean
 }
 
-export interface FigureHistory {
+export interface MetricHistory {
   readonly nodes: readonly WatchedNode[]
   /** Oldest first. */
-  readonly rounds: readonly FigureRound[]
+  readonly rounds: readonly MetricRound[]
   /** There are later rounds, which did not fit into this answer. */
   readonly hasMore: boolean
   readonly everyMs: number
@@ -42,7 +42,7 @@ export interface FigureHistory {
   readonly silences: readonly Silence[]
 }
 
-/** A connection in a few figures, summed over the nodes that answered. The answer to `figures.glance`. */
+/** A connection in a few metrics, summed over the nodes that answered. The answer to `metrics.glance`. */
 export interface Glance {
   readonly answeredCount: number
   readonly nodeCount: number
@@ -51,10 +51,10 @@ export interface Glance {
   readonly opsTrail: readonly number[]
   readonly usedBytes: number | undefined
   readonly clientCount: number | undefined
-  readonly alerts: readonly FigureAlert[]
+  readonly alerts: readonly MetricAlert[]
 }
 
-export interface FigureAlert {
+export interface MetricAlert {
   /** `value` is a share of the limit for memory and clients, a count a second for evictions and rejected, bytes for lag, and 1 for save-failed. */
   readonly kind: 'memory' | 'clients' | 'evictions' | 'rejected' | 'lag' | 'save-failed'
   readonly node: NodeLabel

@@ -1,5 +1,5 @@
 import { numberIn, type InfoFields } from '../asking.ts'
-import type { NodeFigures } from './history-data.ts'
+import type { NodeMetrics } from './history-data.ts'
 
 /** One answer to INFO. */
 export interface Reading {
@@ -20,12 +20,12 @@ const COUNTERS = [
   'rejected_connections',
 ]
 /** A server's clock that disagrees with ours by more than this factor has been set. */
-const MOST_CLOCK_FACTOR = 4
+const MAX_CLOCK_FACTOR = 4
 /** Offsets that were told further apart differ by what was written in between. */
 const SAME_MOMENT_MS = 500
 
-/** A node's figures, all but its lag. Rates are unknown for the one step in which its counters started again. */
-export function figuresOf(now: Reading, before: Reading | undefined): NodeFigures {
+/** A node's metrics, all but its lag. Rates are unknown for the one step in which its counters started again. */
+export function metricsOf(now: Reading, before: Reading | undefined): NodeMetrics {
   const levels = { usedBytes: amount(now, 'used_memory'), clientCount: amount(now, 'connected_clients') }
   if (before === undefined) return { ...levels, ...ownRates(now) }
   const rate = (name: string): number | undefined => ratePerS(name, now, before)
@@ -65,7 +65,7 @@ export function amount({ fields }: Reading, name: string): number | undefined {
 }
 
 /** The first reading has nothing to be compared with, but the server measures some rates itself. */
-function ownRates(now: Reading): NodeFigures {
+function ownRates(now: Reading): NodeMetrics {
   const bytes = (name: string): number | undefined => {
     const kilobytes = amount(now, name)
     return kilobytes === undefined ? undefined : kilobytes * 1024
@@ -101,5 +101,5 @@ function growthPerS(counter: string, now: Reading, before: Reading): number | un
 function msBetween(now: Reading, before: Reading): number {
   const hereMs = now.atMs - before.atMs
   const thereMs = ((amount(now, 'server_time_usec') ?? NaN) - (amount(before, 'server_time_usec') ?? NaN)) / 1000
-  return thereMs > hereMs / MOST_CLOCK_FACTOR && thereMs < hereMs * MOST_CLOCK_FACTOR ? thereMs : hereMs
+  return thereMs > hereMs / MAX_CLOCK_FACTOR && thereMs < hereMs * MAX_CLOCK_FACTOR ? thereMs : hereMs
 }

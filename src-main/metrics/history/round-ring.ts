@@ -1,6 +1,6 @@
-import type { FigureName, FigureRound, NodeFigures } from './history-data.ts'
+import type { MetricName, MetricRound, NodeMetrics } from './history-data.ts'
 
-const NAMES: readonly FigureName[] = [
+const NAMES: readonly MetricName[] = [
   'opsPerS',
   'usedBytes',
   'clientCount',
@@ -15,9 +15,9 @@ const NAMES: readonly FigureName[] = [
 const WIDTH = NAMES.length + 1
 const KEPT_MS = 3_600_000
 /** In case the clock is set back, so that no round grows old. */
-const MOST_ROUNDS = 2000
+const MAX_ROUNDS = 2000
 
-/** The figures of all nodes at one moment, packed: an hour has tens of thousands of them. */
+/** The metrics of all nodes at one moment, packed: an hour has tens of thousands of them. */
 export class Round {
   readonly atMs: number
   /** The place of each node, by its address. Rounds with the same nodes share it. */
@@ -31,7 +31,7 @@ export class Round {
   }
 
   /** Adds to what is known of a node. */
-  note(address: string, figures: NodeFigures): void {
+  note(address: string, figures: NodeMetrics): void {
     const place = this.places.get(address)
     if (place === undefined) return
     this.#values[place * WIDTH] = 1
@@ -42,10 +42,10 @@ export class Round {
   }
 
   /** @returns null if the node did not answer */
-  of(address: string): NodeFigures | null {
+  of(address: string): NodeMetrics | null {
     const place = this.places.get(address)
     if (place === undefined || this.#values[place * WIDTH] !== 1) return null
-    const figures: Partial<Record<FigureName, number>> = {}
+    const figures: Partial<Record<MetricName, number>> = {}
     NAMES.forEach((name, index) => {
       const value = this.#values[place * WIDTH + 1 + index]!
       if (Number.isFinite(value)) figures[name] = value
@@ -53,8 +53,8 @@ export class Round {
     return figures
   }
 
-  /** @returns undefined if no node told this figure */
-  sum(name: FigureName): number | undefined {
+  /** @returns undefined if no node told this metric */
+  sum(name: MetricName): number | undefined {
     let sum: number | undefined
     for (let at = 1 + NAMES.indexOf(name); at < this.#values.length; at += WIDTH)
       if (Number.isFinite(this.#values[at])) sum = (sum ?? 0) + this.#values[at]!
@@ -78,7 +78,7 @@ export class RoundRing {
     this.#rounds = [
       ...this.#rounds.filter(({ atMs }) => atMs > round.atMs - KEPT_MS && atMs < round.atMs),
       round,
-    ].slice(-MOST_ROUNDS)
+    ].slice(-MAX_ROUNDS)
   }
 
   last(count: number): Round[] {
@@ -86,7 +86,7 @@ export class RoundRing {
   }
 
   /** At most `most` rounds from a time on, and always the newest one if there is no other. */
-  from(fromMs: number, addresses: readonly string[], most: number): { rounds: FigureRound[]; hasMore: boolean } {
+  from(fromMs: number, addresses: readonly string[], most: number): { rounds: MetricRound[]; hasMore: boolean } {
     const later = this.#rounds.filter(({ atMs }) => atMs >= fromMs)
     const taken = later.length === 0 ? this.last(1) : later.slice(0, most)
     return {

@@ -1,13 +1,13 @@
 import { infoFields } from '../../client/replies/info.ts'
 import { formatAddress } from '../../shared/address.ts'
-import { inTime } from '../../shared/timeout.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import { withTimeout } from '../../shared/timeout.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { late, refused, serversOf, unanswered } from '../asking.ts'
 import type { Silence } from '../silence.ts'
 import { alertsOf } from './alerts.ts'
-import type { FigureHistory, Glance, WatchedNode } from './history-data.ts'
-import { amount, figuresOf, lagBytes, type Reading } from './reading.ts'
+import type { MetricHistory, Glance, WatchedNode } from './history-data.ts'
+import { amount, metricsOf, lagBytes, type Reading } from './reading.ts'
 import { RoundRing, type Round } from './round-ring.ts'
 
 /*
@@ -15,7 +15,7 @@ import { RoundRing, type Round } from './round-ring.ts'
  * most 6 MB per connection.
  */
 
-export type SampledReach = Pick<Reach, 'nodes' | 'topology' | 'sharedTo'>
+export type SampledConnections = Pick<ClusterConnections, 'nodes' | 'topology' | 'sharedTo'>
 
 interface NodeState {
   now?: Reading | undefined
@@ -32,16 +32,16 @@ const MS_A_NODE = 50
 /** Somebody who has not asked for this long has stopped looking. */
 const LOOK_MS = 12_000
 /** A round shows after this time, without the nodes that are late. They are filled in when they answer. */
-const PATIENCE_MS = 1000
+const RETRY_TIMEOUT_MS = 1000
 /** Nodes that are asked in one turn of the event loop. */
 const PORTION = 25
 const PORTION_REST_MS = 20
-const MOST_FIGURES_AN_ANSWER = 2000
+const MAX_METRICS_PER_ANSWER = 2000
 const TRAIL_LENGTH = 60
 
-/** Asks every node of a connection for INFO, from the first look until it is stopped, and keeps the figures of the last hour. */
+/** Asks every node of a connection for INFO, from the first look until it is stopped, and keeps the metrics of the last hour. */
 export class Sampler {
-  readonly #reach: SampledReach
+  readonly #cluster: SampledConnections
   readonly #log: (line: string) => void
   readonly #ring = new RoundRing()
   readonly #states = new Map<string, NodeState>()
@@ -53,21 +53,21 @@ export class Sampler {
   #nodeCount = 0
   #isStopped = false
 
-  constructor(reach: SampledReach, log: (line: string) => void) {
-    this.#reach = reach
+  constructor(cluster: SampledConnections, log: (line: string) => void) {
+    this.#cluster = cluster
     this.#log = log
   }
 
   /** @param fromMs the time of the newest round that the caller has. It comes again, because late nodes may have been filled in. */
-  async history(fromMs: number): Promise<FigureHistory> {
+  async history(fromMs: number): Promise<MetricHistory> {
     await this.#look('charts')
-    const nodes = serversOf(this.#reach)
+    const nodes = serversOf(this.#cluster)
     return {
       nodes: nodes.map((node) => this.#watched(node)),
       ...this.#ring.from(
         fromMs,
         nodes.map(formatAddress),
-        Math.max(2, Math.floor(MOST_FIGURES_AN_ANSWER / nodes.length)),
+        Math.max(2, Math.floor(MAX_METRICS_PER_ANSWER / nodes.length)),
       ),
       everyMs: this.#everyMs(EVERY_MS.charts),
       longestStepMs: 2 * this.#everyMs(EVERY_MS.nobody),
@@ -77,7 +77,7 @@ export class Sampler {
 
   async glance(): Promise<Glance> {
     await this.#look('glance')
-    const nodes = serversOf(this.#reach)
+    const nodes = serversOf(this.#cluster)
     // A sum without the nodes that are only late would look like a drop.
     const rounds = this.#ring.last(TRAIL_LENGTH).slice(0, nodes.some((node) => this.#isOnlyLate(node)) ? -1 : undefined)
     const newest = rounds.at(-1)
@@ -129,7 +129,7 @@ export class Sampler {
     this.#timer = undefined
     this.#begunAtMs = performance.now()
     try {
-      await this.#takeRound(serversOf(this.#reach))
+      await this.#takeRound(serversOf(this.#cluster))
     } catch (error) {
       this.#log(`figures could not be taken: ${error instanceof Error ? error.stack : String(error)}`)
     }
@@ -141,7 +141,7 @@ export class Sampler {
     this.#current = round
     this.#nodeCount = nodes.length
     for (const address of this.#states.keys()) if (!round.places.has(address)) this.#states.delete(address)
-    const pairs = copyingPairs(this.#reach, nodes)
+    const pairs = copyingPairs(this.#cluster, nodes)
     const answers: Promise<void>[] = []
     let portion = 0
     for (const node of nodes) {
@@ -158,7 +158,7 @@ export class Sampler {
       )
       if (isAwaited) answers.push(answer)
     }
-    await inTime(Promise.all(answers), PATIENCE_MS)
+    await withTimeout(Promise.all(answers), RETRY_TIMEOUT_MS)
     this.#ring.add(round)
   }
 
@@ -172,7 +172,7 @@ export class Sampler {
   async #ask(node: NodeLabel, state: NodeState, round: Round): Promise<void> {
     state.isAsked = true
     try {
-      const reply = await (await this.#reach.sharedTo(node)).send(['INFO'])
+      const reply = await (await this.#cluster.sharedTo(node)).send(['INFO'])
       state.silence = reply.type === 'error' ? refused(node, 'INFO', reply.message) : undefined
       if (reply.type === 'error') return
       state.before = state.now
@@ -180,7 +180,7 @@ export class Sampler {
       // An answer that comes after the next round has begun says nothing about the moment at which it was asked for.
       if (round !== this.#current) return
       state.round = round
-      round.note(formatAddress(node), figuresOf(state.now, state.before))
+      round.note(formatAddress(node), metricsOf(state.now, state.before))
     } catch (error) {
       state.silence = unanswered(node, error)
     } finally {
@@ -229,7 +229,7 @@ interface Pair {
 }
 
 /** The pairs in which each node takes part, by its address. */
-function copyingPairs({ topology }: SampledReach, nodes: readonly NodeLabel[]): Map<string, Pair[]> {
+function copyingPairs({ topology }: SampledConnections, nodes: readonly NodeLabel[]): Map<string, Pair[]> {
   const addresses = new Map(nodes.map((node) => [node.nodeId, formatAddress(node)]))
   const pairs = new Map(nodes.map((node): [string, Pair[]] => [formatAddress(node), []]))
   for (const { nodeId, primaryId } of topology.nodes) {

@@ -3,49 +3,49 @@ import { keySlot } from '../../shared/key-slot.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import { exactText } from '../../shared/quoting/exact-text.ts'
-import { inTurns } from '../../shared/concurrency.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import { mapConcurrently } from '../../shared/concurrency.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { cutBytes } from '../../keys/sizes/cut-bytes.ts'
 import type { ActiveChannel, ActiveChannels } from './listening-data.ts'
-import { reasonOf } from './refusal-words.ts'
-import { MOST_CHANNEL_BYTES } from './subscriber.ts'
+import { reasonOf } from './error-text.ts'
+import { MAX_CHANNEL_BYTES } from './subscriber.ts'
 
 const KINDS = [
   { kind: 'channel', list: 'CHANNELS', count: 'NUMSUB' },
   { kind: 'shard', list: 'SHARDCHANNELS', count: 'SHARDNUMSUB' },
 ] as const
 /** Of each kind. */
-const MOST_CHANNELS = 100
+const MAX_CHANNELS = 100
 const NODES_AT_ONCE = 16
 
 /** A node only knows its own subscribers. So all are asked for their channels first, and then all for the subscribers of each. */
-export async function activeChannels(reach: Reach, pattern: Bytes): Promise<ActiveChannels> {
-  const { nodes, topology } = reach
+export async function activeChannels(cluster: ClusterConnections, pattern: Bytes): Promise<ActiveChannels> {
+  const { nodes, topology } = cluster
   const failures = new Map<NodeLabel, string>()
   const names = KINDS.map(() => new Set<Bytes>())
   let isCut = false
-  const answering = await inTurns(nodes, NODES_AT_ONCE, async (node) => {
+  const answering = await mapConcurrently(nodes, NODES_AT_ONCE, async (node) => {
     const replies = await ask(
-      reach,
+      cluster,
       node,
       KINDS.map(({ list }) => ['PUBSUB', list, ...(pattern === '' ? [] : [pattern])]),
       failures,
     )
     replies.forEach((reply, at) => {
       for (const name of (replyItems(reply) ?? [])
-        .slice(0, MOST_CHANNELS + 1)
+        .slice(0, MAX_CHANNELS + 1)
         .flatMap((item) => replyBytes(item) ?? [])) {
-        if (names[at]!.size < MOST_CHANNELS) names[at]!.add(name)
+        if (names[at]!.size < MAX_CHANNELS) names[at]!.add(name)
         else isCut ||= !names[at]!.has(name)
       }
     })
     return replies.length === 0 ? [] : [node]
   })
   const commands = [...KINDS.map(({ count }, at) => ['PUBSUB', count, ...names[at]!]), ['PUBSUB', 'NUMPAT']]
-  const counted = await inTurns(answering.flat(), NODES_AT_ONCE, async (node) => ({
+  const counted = await mapConcurrently(answering.flat(), NODES_AT_ONCE, async (node) => ({
     node,
-    replies: await ask(reach, node, commands, failures),
+    replies: await ask(cluster, node, commands, failures),
   }))
   const countsIn = (pick: (replies: readonly RespValue[]) => RespValue | undefined): ActiveChannel['subscribers'] =>
     counted
@@ -54,8 +54,8 @@ export async function activeChannels(reach: Reach, pattern: Bytes): Promise<Acti
   const channels = KINDS.flatMap(({ kind }, at) =>
     [...names[at]!].map((name, index): ActiveChannel => ({
       kind,
-      name: exactText(cutBytes(name, MOST_CHANNEL_BYTES)),
-      isCut: name.length > MOST_CHANNEL_BYTES,
+      name: exactText(cutBytes(name, MAX_CHANNEL_BYTES)),
+      isCut: name.length > MAX_CHANNEL_BYTES,
       slot: kind === 'shard' && topology.kind === 'cluster' ? keySlot(name) : undefined,
       subscribers: countsIn((replies) => replyItems(replies[at])?.[2 * index + 1]),
     })),
@@ -70,13 +70,13 @@ export async function activeChannels(reach: Reach, pattern: Bytes): Promise<Acti
 
 /** On a connection of its own, for the list of channels can be long. @returns no replies if the node can't be asked */
 async function ask(
-  reach: Reach,
+  cluster: ClusterConnections,
   node: NodeLabel,
   commands: readonly (readonly Bytes[])[],
   failures: Map<NodeLabel, string>,
 ): Promise<RespValue[]> {
   try {
-    const connection = await reach.open(node)
+    const connection = await cluster.open(node)
     const replies = await connection.pipeline(commands).finally(() => connection.close())
     // Servers before 7.0 have no shard channels, which is no failure.
     const refusal = replies.find(

@@ -5,13 +5,13 @@ import { sameAddress } from '../../shared/address.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import { exactText } from '../../shared/quoting/exact-text.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { healthyNodes } from './healthy-nodes.ts'
 import type { ChannelKind, Gap, Subscription } from './listening-data.ts'
 import { isTransient } from '../../client/classify-error.ts'
 import { nextHop } from '../../client/next-hop.ts'
-import { reasonOf } from './refusal-words.ts'
+import { reasonOf } from './error-text.ts'
 
 /** A subscription that the user wants. */
 export interface Wish {
@@ -38,13 +38,13 @@ const RETRY_MS = 250
 const QUICK_TRIES = 3
 const BEAT_MS = 1000
 /** A node that hangs or is cut off closes no connection. */
-const MOST_SILENT_BEATS = 5
+const MAX_SILENT_BEATS = 5
 
 /** One connection for subscriptions, which moves to wherever they can be served. It has either all classic ones, or one shard channel. */
 export class ChannelLink {
   /** The node that it listens to, or tries to. */
   node: NodeLabel | undefined
-  readonly #reach: Reach
+  readonly #cluster: ClusterConnections
   readonly #ears: LinkEars
   readonly #shardChannel: Bytes | undefined
   #wishes: readonly Wish[] = []
@@ -59,8 +59,8 @@ export class ChannelLink {
   #last: { readonly channel: Bytes; readonly message: Bytes; readonly through: (Wish | undefined)[] } | undefined
   #isClosed = false
 
-  constructor(reach: Reach, ears: LinkEars, shardChannel?: Bytes) {
-    this.#reach = reach
+  constructor(cluster: ClusterConnections, ears: LinkEars, shardChannel?: Bytes) {
+    this.#cluster = cluster
     this.#ears = ears
     this.#shardChannel = shardChannel
   }
@@ -85,10 +85,10 @@ export class ChannelLink {
   async run(): Promise<void> {
     const beat = setInterval(() => this.#beat(), BEAT_MS)
     try {
-      while (!this.#isClosed && !this.#reach.isClosed) {
+      while (!this.#isClosed && !this.#cluster.isClosed) {
         await this.#listenAt(this.#nextNode())
         if (this.#isClosed) return
-        this.#reach.lookAgain()
+        this.#cluster.markStale()
         // A node that drops us again and again, as it does in a flood, is not asked without a pause either.
         if (Date.now() - this.#confirmedAtMs < RETRY_MS || ++this.#tryCount > QUICK_TRIES)
           await sleep(RETRY_MS, undefined, { ref: false })
@@ -101,8 +101,8 @@ export class ChannelLink {
   #nextNode(): NodeLabel | undefined {
     const redirectedTo = this.#redirectedTo
     this.#redirectedTo = undefined
-    if (this.#shardChannel !== undefined) return redirectedTo ?? this.#reach.ownerOf(this.#shardChannel)
-    const nodes = healthyNodes(this.#reach)
+    if (this.#shardChannel !== undefined) return redirectedTo ?? this.#cluster.ownerOf(this.#shardChannel)
+    const nodes = healthyNodes(this.#cluster)
     return nodes[(nodes.findIndex(({ nodeId }) => nodeId === this.node?.nodeId) + 1) % nodes.length]
   }
 
@@ -110,7 +110,7 @@ export class ChannelLink {
     if (node === undefined) return this.#break('lost', 'no node serves this channel')
     this.node = node
     try {
-      const connection = await this.#reach.open(node)
+      const connection = await this.#cluster.open(node)
       if (this.#isClosed) return connection.close()
       this.#connection = connection
       this.#due = []
@@ -177,7 +177,7 @@ export class ChannelLink {
 
   #refuse(wish: Wish, error: Bytes): void {
     const next = nextHop(error, this.node!)
-    if (next?.kind === 'moved') this.#redirectedTo = this.#reach.labelAt(next.to)
+    if (next?.kind === 'moved') this.#redirectedTo = this.#cluster.labelAt(next.to)
     if (isTransient(error)) return this.#break('lost', reasonOf(error))
     wish.state = 'refused'
     wish.reason = reasonOf(error)
@@ -185,20 +185,20 @@ export class ChannelLink {
 
   #beat(): void {
     if (this.#connection === undefined) return
-    if (++this.#silentBeats > MOST_SILENT_BEATS)
-      return this.#break('lost', `no reply within ${MOST_SILENT_BEATS * BEAT_MS} ms`)
-    this.node = this.#reach.labelAt(this.node!)
+    if (++this.#silentBeats > MAX_SILENT_BEATS)
+      return this.#break('lost', `no reply within ${MAX_SILENT_BEATS * BEAT_MS} ms`)
+    this.node = this.#cluster.labelAt(this.node!)
     if (this.#hasOwnerChanged()) return this.#break('moved')
     this.#send(['PING'], undefined)
   }
 
   /** A primary that was replaced keeps its subscribers, and Redis 7.0 doesn't tell them when the slot leaves the shard later. */
   #hasOwnerChanged(): boolean {
-    const owner = this.#shardChannel === undefined ? undefined : this.#reach.ownerOf(this.#shardChannel)
+    const owner = this.#shardChannel === undefined ? undefined : this.#cluster.ownerOf(this.#shardChannel)
     return (
       owner !== undefined &&
       !sameAddress(owner, this.node!) &&
-      this.#reach.topology.takenAtMs > this.#confirmedAtMs + 2 * BEAT_MS
+      this.#cluster.topology.takenAtMs > this.#confirmedAtMs + 2 * BEAT_MS
     )
   }
 

@@ -5,8 +5,8 @@ import { CommandTable } from '../../client/commands/command-table.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import { csvText } from '../../shared/csv.ts'
 import { bytesFromExact } from '../../shared/quoting/exact-text.ts'
-import { inTime } from '../../shared/timeout.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import { withTimeout } from '../../shared/timeout.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { healthyNodes } from './healthy-nodes.ts'
 import { lineCsv, wordPatterns } from './line-csv.ts'
@@ -22,7 +22,7 @@ const TABLE_LIMIT_MS = 3000
 /** One run of MONITOR over several nodes. Their lines arrive in bursts, so each batch is put in the order of the nodes' clocks. */
 export class MonitorRun {
   readonly ring = new LineRing(shownCommand)
-  readonly #reach: Reach
+  readonly #cluster: ClusterConnections
   readonly #monitors: readonly NodeMonitor[]
   readonly #tally: UseTally
   readonly #durationMs: number
@@ -31,20 +31,20 @@ export class MonitorRun {
   #timers: NodeJS.Timeout[] = []
   #words: readonly RegExp[] = []
 
-  constructor(reach: Reach, nodes: readonly NodeLabel[], durationS: number) {
-    this.#reach = reach
+  constructor(cluster: ClusterConnections, nodes: readonly NodeLabel[], durationS: number) {
+    this.#cluster = cluster
     this.#durationMs = durationS * 1000
     this.#tally = new UseTally(nodes.length)
-    this.#tally.db = reach.keyspace.db
+    this.#tally.db = cluster.keyspace.db
     this.#monitors = nodes.map(
       (node) =>
-        new NodeMonitor(reach, node, { onLine: (raw) => this.#hear(raw), onGap: (gap) => this.ring.addGap(gap) }),
+        new NodeMonitor(cluster, node, { onLine: (raw) => this.#hear(raw), onGap: (gap) => this.ring.addGap(gap) }),
     )
   }
 
   /** Ends when its time is over or it is stopped. */
   async run(): Promise<void> {
-    await inTime(this.#learnKeys(), TABLE_LIMIT_MS)
+    await withTimeout(this.#learnKeys(), TABLE_LIMIT_MS)
     if (this.#state !== 'running') return
     let tickedAtMs = (this.#startedAtMs = performance.now())
     const tick = (): void => {
@@ -110,7 +110,7 @@ export class MonitorRun {
   }
 
   get #uses(): ReturnType<UseTally['report']> {
-    return this.#tally.report(this.#reach.topology.kind === 'cluster')
+    return this.#tally.report(this.#cluster.topology.kind === 'cluster')
   }
 
   #hear(raw: RawLine): void {
@@ -120,9 +120,9 @@ export class MonitorRun {
   }
 
   #tick(elapsedMs: number): void {
-    const labels = new Map(this.#reach.nodes.map((node) => [node.nodeId, node]))
+    const labels = new Map(this.#cluster.nodes.map((node) => [node.nodeId, node]))
     const silent = new Set(
-      this.#reach.topology.nodes.filter(({ answers }) => answers === false).map(({ nodeId }) => nodeId),
+      this.#cluster.topology.nodes.filter(({ answers }) => answers === false).map(({ nodeId }) => nodeId),
     )
     for (const monitor of this.#monitors) {
       const { nodeId } = monitor.status.node
@@ -132,9 +132,9 @@ export class MonitorRun {
   }
 
   async #learnKeys(): Promise<void> {
-    for (const node of healthyNodes(this.#reach).slice(0, 3)) {
+    for (const node of healthyNodes(this.#cluster).slice(0, 3)) {
       try {
-        const table = CommandTable.fromReply(await (await this.#reach.sharedTo(node)).send(['COMMAND']))
+        const table = CommandTable.fromReply(await (await this.#cluster.sharedTo(node)).send(['COMMAND']))
         if (table.size > 0) return void (this.#tally.table = table)
       } catch (error) {
         // The next node may answer. If none does, `knowsKeys` says so.

@@ -3,26 +3,26 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { requestBytes } from '../../resp/request-bytes.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { cutBytes } from '../../keys/sizes/cut-bytes.ts'
 import { LineCutter } from './line-cutter.ts'
 import type { Gap, MonitoredNode } from './listening-data.ts'
 import type { RawLine } from './monitor-line.ts'
 import { isTransient } from '../../client/classify-error.ts'
-import { reasonOf } from './refusal-words.ts'
+import { reasonOf } from './error-text.ts'
 
 export interface MonitorEars {
   onLine(raw: RawLine): void
   onGap(gap: Gap): void
 }
 
-const MOST_LINE_BYTES = 4096
+const MAX_LINE_BYTES = 4096
 const RETRY_MS = 500
 
 /** MONITOR on one node. After a break it connects again, until it is stopped or the node refuses. */
 export class NodeMonitor {
-  readonly #reach: Reach
+  readonly #cluster: ClusterConnections
   readonly #ears: MonitorEars
   #node: NodeLabel
   #connection: NodeConnection | undefined
@@ -34,8 +34,8 @@ export class NodeMonitor {
   #byteCount = 0
   #lastTick = { lineCount: 0, byteCount: 0, linesPerS: 0, bytesPerS: 0 }
 
-  constructor(reach: Reach, node: NodeLabel, ears: MonitorEars) {
-    this.#reach = reach
+  constructor(cluster: ClusterConnections, node: NodeLabel, ears: MonitorEars) {
+    this.#cluster = cluster
     this.#node = node
     this.#ears = ears
   }
@@ -61,7 +61,7 @@ export class NodeMonitor {
     }
   }
 
-  /** Works out the rates, and takes over the node's role and health from the latest picture. */
+  /** Works out the rates, and takes over the node's role and health from the latest snapshot. */
   tick(elapsedMs: number, node: NodeLabel | undefined, answers: boolean): void {
     const perS = (count: number): number => Math.round((1000 * count) / Math.max(1, elapsedMs))
     const [lineCount, byteCount] = [this.#lineCount, this.#byteCount]
@@ -85,7 +85,7 @@ export class NodeMonitor {
   /** @returns why it has ended */
   async #listen(): Promise<ConnectFailure> {
     try {
-      const connection = (this.#connection = await this.#reach.open(this.#node))
+      const connection = (this.#connection = await this.#cluster.open(this.#node))
       if (this.#isOver) connection.close()
       else this.#begin(connection)
       return await new Promise((resolve) => connection.onClosed(resolve))
@@ -97,13 +97,13 @@ export class NodeMonitor {
 
   /** A read-only connection doesn't hand over its socket. Its own decoder gives up at a line of 1 MB, which makes a gap. */
   #begin(connection: NodeConnection): void {
-    if (this.#reach.isReadOnly) {
+    if (this.#cluster.isReadOnly) {
       return connection.startStream(['MONITOR'], (reply) => {
-        if (reply.type === 'simple') this.#hear(cutBytes(reply.text, MOST_LINE_BYTES), reply.text.length)
+        if (reply.type === 'simple') this.#hear(cutBytes(reply.text, MAX_LINE_BYTES), reply.text.length)
         else if (reply.type === 'error') this.#refuse(reply.message)
       })
     }
-    const cutter = new LineCutter(MOST_LINE_BYTES + 1, (start, sizeBytes) =>
+    const cutter = new LineCutter(MAX_LINE_BYTES + 1, (start, sizeBytes) =>
       start.startsWith('+') ? this.#hear(start.slice(1), sizeBytes - 1) : this.#refuse(start.slice(1)),
     )
     const socket = connection.takeSocket()

@@ -1,22 +1,22 @@
 import type { Bytes } from '../../shared/bytes.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import { sendRouted } from '../../topology/connections/routed.ts'
 import { healthyNodes } from './healthy-nodes.ts'
 import type { Published } from './listening-data.ts'
-import { reasonOf } from './refusal-words.ts'
+import { reasonOf } from './error-text.ts'
 
 /** Sends a message once, and never again: it may have arrived although its node didn't answer. @returns the reason if it failed */
 export async function publish(
-  reach: Reach,
+  cluster: ClusterConnections,
   kind: 'channel' | 'shard',
   channel: Bytes,
   message: Bytes,
 ): Promise<Published | string> {
   const command = { key: channel, args: [kind === 'shard' ? 'SPUBLISH' : 'PUBLISH', channel, message] }
   const { reply, fate, at } = (
-    await sendRouted(reach, [command], { first: kind === 'shard' ? undefined : healthyNodes(reach)[0] })
+    await sendRouted(cluster, [command], { first: kind === 'shard' ? undefined : healthyNodes(cluster)[0] })
   )[0]!
-  if (reply.type === 'integer') return { node: reach.labelAt(at!), receiverCount: Number(reply.value) }
+  if (reply.type === 'integer') return { node: cluster.labelAt(at!), receiverCount: Number(reply.value) }
   const reason = reply.type === 'error' ? reasonOf(reply.message) : 'the reply is not a number'
   return fate === 'lost' ? `the message may or may not have been published: ${reason}` : reason
 }

@@ -1,7 +1,7 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import { exactText } from '../../shared/quoting/exact-text.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { cutBytes } from '../../keys/sizes/cut-bytes.ts'
 import { ChannelLink, type LinkEars, type Wish } from './channel-link.ts'
@@ -18,14 +18,14 @@ interface RawMessage {
 }
 
 /** Each shard channel takes a connection. */
-export const MOST_SUBSCRIPTIONS = 32
-const MOST_MESSAGE_BYTES = 16 * 1024
-export const MOST_CHANNEL_BYTES = 1024
+export const MAX_SUBSCRIPTIONS = 32
+const MAX_MESSAGE_BYTES = 16 * 1024
+export const MAX_CHANNEL_BYTES = 1024
 
 /** The subscriptions of one page to one cluster, and the messages they bring. */
 export class Subscriber {
   readonly ring = new LineRing(shownMessage)
-  readonly #reach: Reach
+  readonly #cluster: ClusterConnections
   readonly #onFault: (failure: unknown) => void
   readonly #links = new Map<Wish, ChannelLink>()
   readonly #ears: LinkEars = {
@@ -34,8 +34,8 @@ export class Subscriber {
   }
 
   /** @param onFault gets what nobody expected */
-  constructor(reach: Reach, onFault: (failure: unknown) => void) {
-    this.#reach = reach
+  constructor(cluster: ClusterConnections, onFault: (failure: unknown) => void) {
+    this.#cluster = cluster
     this.#onFault = onFault
   }
 
@@ -43,10 +43,10 @@ export class Subscriber {
   subscribe(kind: ChannelKind, name: Bytes): boolean {
     if (this.#find(kind, name)?.state === 'refused') this.unsubscribe(kind, name)
     if (this.#find(kind, name) !== undefined) return true
-    if (this.#links.size >= MOST_SUBSCRIPTIONS) return false
+    if (this.#links.size >= MAX_SUBSCRIPTIONS) return false
     const wish: Wish = { kind, name, state: 'seeking', reason: undefined, messageCount: 0 }
     const shared = kind === 'shard' ? undefined : [...this.#links].find(([other]) => other.kind !== 'shard')?.[1]
-    const link = shared ?? new ChannelLink(this.#reach, this.#ears, kind === 'shard' ? name : undefined)
+    const link = shared ?? new ChannelLink(this.#cluster, this.#ears, kind === 'shard' ? name : undefined)
     this.#links.set(wish, link)
     link.add(wish)
     if (shared === undefined) link.run().catch(this.#onFault)
@@ -61,7 +61,7 @@ export class Subscriber {
   }
 
   read(place: ListPlace): PubSubNews {
-    const isCluster = this.#reach.topology.kind === 'cluster'
+    const isCluster = this.#cluster.topology.kind === 'cluster'
     const subscriptions = [...this.#links].map(([{ name, ...wish }, { node }]) => ({
       ...wish,
       name: exactText(name),
@@ -81,7 +81,7 @@ export class Subscriber {
   }
 
   #keep(node: NodeLabel, wholeChannel: Bytes, message: Bytes): void {
-    const [channel, start] = [cutBytes(wholeChannel, MOST_CHANNEL_BYTES), cutBytes(message, MOST_MESSAGE_BYTES)]
+    const [channel, start] = [cutBytes(wholeChannel, MAX_CHANNEL_BYTES), cutBytes(message, MAX_MESSAGE_BYTES)]
     this.ring.add(
       {
         atMs: Date.now(),

@@ -12,11 +12,11 @@ import { monitoredCommand, type RawLine } from './monitor-line.ts'
 import { usedKeyPositions } from './used-keys.ts'
 
 const LISTED = 20
-const MOST_COMMANDS = 1000
-const MOST_KEYS = 6000
+const MAX_COMMANDS = 1000
+const MAX_KEYS = 6000
 const FEWEST_KEYS_A_NODE = 100
-const MOST_NAME_BYTES = 512
-const MOST_COMMAND_BYTES = 64
+const MAX_NAME_BYTES = 512
+const MAX_COMMAND_BYTES = 64
 /** What is read of all lines in a second, at most. Some 25,000 usual commands fit into it. */
 const TALLIED_BYTES_PER_S = 2_000_000
 
@@ -26,7 +26,7 @@ export class UseTally {
   table: CommandTable | undefined
   /** Keys of other databases are other keys, and are not counted. */
   db = 0
-  readonly #commands = new NameTally(MOST_COMMANDS)
+  readonly #commands = new NameTally(MAX_COMMANDS)
   readonly #nodes = new Map<string, { node: NodeLabel; readonly keys: NameTally }>()
   readonly #mostKeys: number
   readonly #random: () => number
@@ -36,7 +36,7 @@ export class UseTally {
   #offeredBytes = 0
 
   constructor(nodeCount: number, random: () => number = Math.random) {
-    this.#mostKeys = Math.max(FEWEST_KEYS_A_NODE, Math.floor(MOST_KEYS / nodeCount))
+    this.#mostKeys = Math.max(FEWEST_KEYS_A_NODE, Math.floor(MAX_KEYS / nodeCount))
     this.#random = random
   }
 
@@ -65,9 +65,9 @@ export class UseTally {
       talliedCount: this.#talliedCount,
       knowsKeys: this.table !== undefined,
       keys: keys.items.map(([key, count, isExact, node]) => {
-        const isCut = key.length > MOST_NAME_BYTES
+        const isCut = key.length > MAX_NAME_BYTES
         return {
-          name: exactText(cutBytes(key, MOST_NAME_BYTES)),
+          name: exactText(cutBytes(key, MAX_NAME_BYTES)),
           isCut,
           count,
           isExact: isExact && isWhole,
@@ -88,13 +88,13 @@ export class UseTally {
     if (command === undefined) return
     const { args, db } = command
     this.#talliedCount++
-    this.#commands.add(asciiUpper(args[0]!.slice(0, MOST_COMMAND_BYTES)), 0)
+    this.#commands.add(asciiUpper(args[0]!.slice(0, MAX_COMMAND_BYTES)), 0)
     if (db !== this.db) return
     const ofNode = this.#nodes.get(raw.node.nodeId) ?? { node: raw.node, keys: new NameTally(this.#mostKeys) }
     ofNode.node = raw.node
     this.#nodes.set(raw.node.nodeId, ofNode)
     const wholeCount = args.length - (raw.sizeBytes > raw.start.length ? 1 : 0)
     for (const at of this.table === undefined ? [] : usedKeyPositions(this.table, args))
-      if (at < wholeCount) ofNode.keys.add(args[at]!.slice(0, MOST_NAME_BYTES + 1), 0)
+      if (at < wholeCount) ofNode.keys.add(args[at]!.slice(0, MAX_NAME_BYTES + 1), 0)
   }
 }

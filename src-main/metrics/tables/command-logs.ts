@@ -8,7 +8,7 @@ import { shortText, wholeLetters } from '../asking.ts'
 import { itemsOf, numberOf, timeOf, type Asker } from './survey.ts'
 import type { BigCommands, CommandLog, LoggedCommand } from './table-data.ts'
 
-const MOST_ENTRIES = 256
+const MAX_ENTRIES = 256
 const LONGEST_COMMAND_BYTES = 1000
 /** Servers cut long arguments after 128 bytes, also in the middle of a letter. */
 const CUT_BY_SERVER = /^([^]{128})(\.\.\. \(\d+ more bytes\))$/
@@ -39,7 +39,7 @@ async function readLog(
   setting: string,
   mostRows: number,
 ): Promise<CommandLog | undefined> {
-  const count = Math.min(mostRows, MOST_ENTRIES)
+  const count = Math.min(mostRows, MAX_ENTRIES)
   const entries = await asker.ask(command, 'GET', String(count), ...kind)
   if (entries === undefined) return undefined
   const rows = itemsOf(entries).slice(0, count).map(loggedCommand)

@@ -38,7 +38,7 @@ const OWN_SETTING = new RegExp(
     '.*[-_]cpulist',
   ].join('|')})$`,
 )
-const MOST_GROUPS = 5000
+const MAX_GROUPS = 5000
 const VALUES_A_TURN = 20_000
 /** Of a long value, this much is shown before the place where it differs. */
 const LEAD_BYTES = 200
@@ -68,7 +68,7 @@ export async function differencesIn({ answers, ...report }: NodeReport<NodeSetup
   }
   let groupCount = 0
   const rows = NATURES.flatMap((nature) => found.filter((each) => each.nature === nature)).filter(
-    ({ groups }) => (groupCount += groups.length) <= MOST_GROUPS,
+    ({ groups }) => (groupCount += groups.length) <= MAX_GROUPS,
   )
   const toldCounts = Object.fromEntries(
     AREAS.map((area) => [area, answers.filter(({ value }) => value[area] !== undefined).length]),

@@ -4,13 +4,13 @@ import { itemsOf, numberOf, timeOf, type Asker } from './survey.ts'
 import type { LatencyEvents, LatencySpike } from './table-data.ts'
 
 /** Servers know some twenty kinds of events. */
-const MOST_EVENTS = 64
+const MAX_EVENTS = 64
 
 /** The newest spikes of each event, so that a frequent one doesn't push out a rare one. */
 export async function readLatencyEvents(asker: Asker): Promise<LatencyEvents | undefined> {
   const latest = await asker.ask('LATENCY', 'LATEST')
   if (latest === undefined) return undefined
-  const events = itemsOf(latest).slice(0, MOST_EVENTS).map(itemsOf)
+  const events = itemsOf(latest).slice(0, MAX_EVENTS).map(itemsOf)
   const spikes = await Promise.all(
     events.map(async ([name, time, duration, worst]): Promise<LatencySpike[]> => {
       const event = replyBytes(name) ?? ''

@@ -1,10 +1,10 @@
 import { closeOnceOpen } from '../../client/connection-pool.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
-import { inTime } from '../../shared/timeout.ts'
-import { inTurns } from '../../shared/concurrency.ts'
+import { withTimeout } from '../../shared/timeout.ts'
+import { mapConcurrently } from '../../shared/concurrency.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { late, numberIn, refused, serversOf, unanswered } from '../asking.ts'
 import type { Silence } from '../silence.ts'
@@ -29,20 +29,20 @@ interface Outcome<T> {
   readonly silences: readonly Silence[]
 }
 
-const MOST_ROWS = 3000
+const MAX_ROWS = 3000
 const NODES_AT_ONCE = 16
 const NODE_LIMIT_MS = 6000
 
 /** Asks all nodes, replicas too, each on a connection of its own, because replies may be long. One that fails or hangs is named, and left out. */
-export async function survey<T>(reach: Reach, read: NodeReader<T>): Promise<NodeReport<T>> {
+export async function survey<T>(cluster: ClusterConnections, read: NodeReader<T>): Promise<NodeReport<T>> {
   const takenAtMs = Date.now()
-  const nodes = serversOf(reach)
-  const mostRows = Math.ceil(MOST_ROWS / nodes.length)
-  const outcomes = await inTurns(nodes, NODES_AT_ONCE, async (node): Promise<Outcome<T>> => {
-    const opening = reach.open(node)
+  const nodes = serversOf(cluster)
+  const mostRows = Math.ceil(MAX_ROWS / nodes.length)
+  const outcomes = await mapConcurrently(nodes, NODES_AT_ONCE, async (node): Promise<Outcome<T>> => {
+    const opening = cluster.open(node)
     try {
       return (
-        (await inTime(
+        (await withTimeout(
           opening.then((connection) => readNode(node, connection, mostRows, read)),
           NODE_LIMIT_MS,
         )) ?? { node, value: undefined, silences: [late(node)] }

@@ -4,7 +4,7 @@ import { Fifo } from '../fifo.ts'
 import { sizeBytesOf } from './memory-budget.ts'
 
 /** With its headers, a request must fit into one string. */
-const MOST_REQUEST_BYTES = 500_000_000
+const MAX_REQUEST_BYTES = 500_000_000
 /** Servers since 7.0 take any number of arguments. The memory budget is the limit. */
 export const CLIENT_LIMITS: RequestLimits = { ...AUTHENTICATED_LIMITS, argumentCount: 0x7fffffff }
 
@@ -57,7 +57,7 @@ export class ClientInput {
     if (args === undefined) return undefined
     this.aheadBytes = this.#decoder.pendingBytes + this.#chunkBytes
     this.#waitingBytes = sizeBytesOf(args)
-    if (this.#waitingBytes > MOST_REQUEST_BYTES)
+    if (this.#waitingBytes > MAX_REQUEST_BYTES)
       throw new ProtocolError('the proxy takes no command of more than 500 MB')
     return (this.waiting = args)
   }

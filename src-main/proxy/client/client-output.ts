@@ -4,7 +4,7 @@ import { Fifo } from '../fifo.ts'
 import { DirectOutput } from './direct-output.ts'
 import { sizeBytesOf } from './memory-budget.ts'
 
-const MOST_GATHERED_BYTES = 64 * 1024
+const MAX_GATHERED_BYTES = 64 * 1024
 
 /** The place of a reply among those of its connection. */
 export interface Turn {
@@ -90,9 +90,9 @@ export class ClientOutput {
   }
 
   gather(bytes: Bytes): void {
-    if (bytes.length > MOST_GATHERED_BYTES) this.flush()
+    if (bytes.length > MAX_GATHERED_BYTES) this.flush()
     this.#gathered += bytes
-    if (this.#gathered.length > MOST_GATHERED_BYTES) this.flush()
+    if (this.#gathered.length > MAX_GATHERED_BYTES) this.flush()
   }
 
   flush(): void {

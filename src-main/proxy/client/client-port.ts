@@ -16,14 +16,14 @@ import type { RunningTime } from './running-time.ts'
 import type { Session } from './session.ts'
 
 /** Requests of one connection that may wait for their replies. Further ones stay in its socket. */
-const MOST_OPEN_REQUESTS = 2048
-const MOST_OPEN_BYTES = 1024 ** 2
+const MAX_OPEN_REQUESTS = 2048
+const MAX_OPEN_BYTES = 1024 ** 2
 /** What a client may send ahead before it is no longer read. */
-const MOST_AHEAD_BYTES = 512 * 1024
+const MAX_AHEAD_BYTES = 512 * 1024
 /** More than the ten arguments of 16 KB that a server takes before a login. */
-const MOST_BYTES_BEFORE_LOGIN = 192 * 1024
+const MAX_BYTES_BEFORE_LOGIN = 192 * 1024
 /** While a client leaves more unread, its links are not read. */
-const MOST_UNREAD_BYTES = 256 * 1024
+const MAX_UNREAD_BYTES = 256 * 1024
 const CONNECTION_BYTES = 4096
 const STALL_MS = 100
 /** A socket that is closed with unread input is reset, and the client may then miss the last reply. */
@@ -101,7 +101,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
 
   /** Whether as many requests are kept for their replies as may be. */
   get isFull(): boolean {
-    return this.#output.owedCount >= MOST_OPEN_REQUESTS || this.#output.requestBytes >= MOST_OPEN_BYTES
+    return this.#output.owedCount >= MAX_OPEN_REQUESTS || this.#output.requestBytes >= MAX_OPEN_BYTES
   }
 
   /** Whether requests wait that the session has not taken. */
@@ -217,7 +217,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
       ),
     )
     this.close()
-    if (!wasReading || this.#output.unreadBytes > MOST_UNREAD_BYTES) this.socket.destroy()
+    if (!wasReading || this.#output.unreadBytes > MAX_UNREAD_BYTES) this.socket.destroy()
     this.#parts.onDisconnected(reason)
   }
 
@@ -238,7 +238,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
   }
 
   get #isReadingSlowly(): boolean {
-    return !this.socket.destroyed && this.#output.unreadBytes > MOST_UNREAD_BYTES
+    return !this.socket.destroyed && this.#output.unreadBytes > MAX_UNREAD_BYTES
   }
 
   #onEnd(): void {
@@ -300,8 +300,8 @@ export class ClientPort implements MemoryUser, ClosingClient {
     if (this.isClosed) return
     const { aheadBytes, waiting } = this.#input
     const isFarAhead = this.hasLogin
-      ? waiting !== undefined && aheadBytes >= MOST_AHEAD_BYTES + this.#output.unreadBytes
-      : aheadBytes >= MOST_BYTES_BEFORE_LOGIN
+      ? waiting !== undefined && aheadBytes >= MAX_AHEAD_BYTES + this.#output.unreadBytes
+      : aheadBytes >= MAX_BYTES_BEFORE_LOGIN
     // A client that writes a whole pipeline before it reads would wait for ever. So its requests or its replies are kept, whichever are fewer.
     this.links.setPaused(this.#isReadingSlowly && !isFarAhead, this.#session!.awaitedLink)
     if (isFarAhead && !this.hasLogin && !this.#isBusy) void this.#checkLogin()
@@ -342,7 +342,7 @@ export class ClientPort implements MemoryUser, ClosingClient {
       const args = this.#nextRequest()
       if (args === undefined || (this.isFull && !(this.#session!.forwardsAll && this.#isReadingSlowly))) return
       // Sending it would copy it again.
-      if (this.#input.heldBytes > MOST_OPEN_BYTES && !this.#fitsBudget()) return
+      if (this.#input.heldBytes > MAX_OPEN_BYTES && !this.#fitsBudget()) return
       const name = asciiLower(args[0]!)
       // A web page can post to a local port. Redis drops such connections, too (securityWarningCommand).
       if (name === 'post' || name === 'host:') return this.close()

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net'
 import type { Bytes } from '../../shared/bytes.ts'
 
 /** Longer texts are rare, and seldom fit into the system's buffer at once. */
-const MOST_DIRECT_BYTES = 16 * 1024
+const MAX_DIRECT_BYTES = 16 * 1024
 
 /** What Node keeps under a socket; its typings leave it out. On Windows the descriptor is -1. */
 interface WithHandle {
@@ -28,7 +28,7 @@ export class DirectOutput {
     // Once it is closed, its descriptor may be another file's.
     if (!socket.writable) return
     const written =
-      this.#fd >= 0 && bytes.length <= MOST_DIRECT_BYTES && socket.writableLength === 0 ? this.#writeNow(bytes) : 0
+      this.#fd >= 0 && bytes.length <= MAX_DIRECT_BYTES && socket.writableLength === 0 ? this.#writeNow(bytes) : 0
     if (written < bytes.length) socket.write(bytes.slice(written), 'latin1')
   }
 

@@ -30,7 +30,7 @@ const REPLICATING: ReadonlySet<string> = new Set(['sync', 'psync'])
 const ABOUT_CONNECTION: ReadonlySet<string> = new Set(['hello', 'reset', 'cluster'])
 /** What a link keeps for a command that is not traced. */
 const WAITER_BYTES = 8
-const MOST_UNSENT_BYTES = 1024 ** 2
+const MAX_UNSENT_BYTES = 1024 ** 2
 const EXECABORT = errorReply('EXECABORT Transaction discarded because of previous errors.')
 
 /** A command on its way to the node. */
@@ -110,7 +110,7 @@ export class RecordingSession implements Session {
 
   take(name: string, args: readonly Bytes[]): boolean {
     const link = this.#link
-    if (link === undefined || (this.#port.isFull && link.unsentBytes > MOST_UNSENT_BYTES)) return false
+    if (link === undefined || (this.#port.isFull && link.unsentBytes > MAX_UNSENT_BYTES)) return false
     const refusal = this.#refusalOf(name, args)
     // Only the node can put the error between the replies of a stream. It repeats the name of an unknown command.
     if (refusal !== undefined)
@@ -246,7 +246,7 @@ export class RecordingSession implements Session {
   }
 
   #stream(name: string, args: readonly Bytes[], link: NodeLink): boolean {
-    if ((this.#streamedTables === undefined && !this.#port.isIdle) || link.unsentBytes > MOST_UNSENT_BYTES) return false
+    if ((this.#streamedTables === undefined && !this.#port.isIdle) || link.unsentBytes > MAX_UNSENT_BYTES) return false
     this.#streamedTables = (this.#streamedTables ?? 0) + Number(asksForAddresses(name, args))
     this.#port.presence.noteProgress()
     link.send(args, undefined)

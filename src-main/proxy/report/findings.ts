@@ -3,7 +3,7 @@ import { settingFor } from './library-settings.ts'
 import type { FindingCode, HotSlot, ProxyCounts, ProxyFinding, ProxyMode } from './report-data.ts'
 
 /** Fewer commands say nothing about rates. */
-const LEAST_COMMANDS = 100
+const MIN_COMMANDS = 100
 const HOT_SHARE = 0.2
 
 /** What a library has done by itself, and not because of a failover. */
@@ -50,7 +50,7 @@ const RULES: readonly Rule[] = [
     level: 'problem',
     isAboutRouting: true,
     countOf: ({ moved, ask }) => moved + ask,
-    holds: (count, { commands }) => commands >= LEAST_COMMANDS && count >= commands / 100,
+    holds: (count, { commands }) => commands >= MIN_COMMANDS && count >= commands / 100,
     seen: 'Redirects, each of which costs a round trip',
     advice: 'That is normal while slots move. At other times the client has no slot table, or an old one.',
   },
@@ -190,7 +190,7 @@ function findingBy(
 
 function hotSlotFinding(slots: readonly HotSlot[], total: number): ProxyFinding[] {
   const [hottest] = slots
-  if (hottest === undefined || total < LEAST_COMMANDS || hottest.commands < HOT_SHARE * total) return []
+  if (hottest === undefined || total < MIN_COMMANDS || hottest.commands < HOT_SHARE * total) return []
   const found = {
     library: '',
     count: hottest.commands,

@@ -7,10 +7,10 @@ import type { CommandFacts } from '../command-facts.ts'
 import type { LibraryTally } from './library-tally.ts'
 
 /** A command that isn't sent again within this time has ended with its redirect. */
-const PATIENCE_MS = 2000
-const MOST_OPEN = 10_000
+const RETRY_TIMEOUT_MS = 2000
+const MAX_OPEN = 10_000
 /** The memory budget doesn't count these keys. */
-const MOST_KEY_BYTES = 1024 ** 2
+const MAX_KEY_BYTES = 1024 ** 2
 const STRING_BYTES = 32
 const COMPARED_ARGUMENTS = 16
 const COMPARED_BYTES = 256
@@ -58,7 +58,7 @@ export class OpenJourneys {
 
   /** @returns false if there is no room for it */
   keep(journey: Journey, command: CommandFacts): boolean {
-    if (this.#count >= MOST_OPEN || this.#keyBytes >= MOST_KEY_BYTES) return false
+    if (this.#count >= MAX_OPEN || this.#keyBytes >= MAX_KEY_BYTES) return false
     const signature = signatureOf(command)
     const others = this.#waiting.get(signature)
     if (others === undefined) this.#waiting.set(signature, [journey])
@@ -80,7 +80,7 @@ export class OpenJourneys {
   }
 
   takeOverdue(nowMs: number): Journey[] {
-    const isOverdue = ({ repliedAtMs }: Journey): boolean => nowMs - repliedAtMs > PATIENCE_MS
+    const isOverdue = ({ repliedAtMs }: Journey): boolean => nowMs - repliedAtMs > RETRY_TIMEOUT_MS
     const overdue = [...this.#waiting.values()].flat().filter(isOverdue)
     for (const [signature, journeys] of this.#waiting) {
       if (journeys.every(isOverdue)) this.#waiting.delete(signature)

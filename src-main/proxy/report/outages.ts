@@ -8,7 +8,7 @@ const BEFORE_MS = 3000
 const AFTER_MS = 5000
 /** A node that leaves commands unanswered for so long hangs, even if it accepts connections. */
 const HUNG_MS = 2000
-const MOST_KEPT = 20
+const MAX_KEPT = 20
 
 interface Outage {
   readonly node: NodeAddress
@@ -112,7 +112,7 @@ export class Outages {
   #end(outage: Outage, nowMs: number): void {
     outage.untilMs = nowMs
     this.#open.delete(outage.node)
-    this.#ended = [...this.#ended, outage].slice(-MOST_KEPT)
+    this.#ended = [...this.#ended, outage].slice(-MAX_KEPT)
   }
 }
 

@@ -19,10 +19,10 @@ import { Outages } from './outages.ts'
 import type { FindingCode, HotSlot, ProxyCounts, ProxyMode, ProxyReport } from './report-data.ts'
 
 const SHORT_CONNECTION_MS = 1000
-const MOST_LIBRARIES = 32
+const MAX_LIBRARIES = 32
 const HOT_SLOTS_SHOWN = 8
 /** More hops of one command are counted, but not kept. */
-const MOST_HOPS = 32
+const MAX_HOPS = 32
 const NEXT_REASONS: Readonly<Partial<Record<HopReply['kind'], Hop['reason']>>> = {
   moved: 'moved',
   ask: 'ask',
@@ -133,7 +133,7 @@ export class Recorder {
     }
     const hop = this.#hopOf(attempt, outcome, journey, nowMs)
     this.#countHop(hop, attempt, journey, nowMs)
-    journey.hops[Math.min(journey.hops.length, MOST_HOPS - 1)] = hop
+    journey.hops[Math.min(journey.hops.length, MAX_HOPS - 1)] = hop
     journey.repliedAtMs = nowMs
     if (NEXT_REASONS[hop.reply.kind] === undefined || !this.#journeys.keep(journey, command)) this.#end(journey)
   }
@@ -180,7 +180,7 @@ export class Recorder {
   }
 
   #library(name: string): LibraryTally {
-    if (!this.#libraries.has(name) && this.#libraries.size >= MOST_LIBRARIES) return this.#libraries.get('')!
+    if (!this.#libraries.has(name) && this.#libraries.size >= MAX_LIBRARIES) return this.#libraries.get('')!
     if (!this.#libraries.has(name)) this.#libraries.set(name, new LibraryTally(name))
     return this.#libraries.get(name)!
   }

@@ -4,19 +4,19 @@ import type { NodeAddress } from '../../shared/address.ts'
 import type { CommandFacts } from '../command-facts.ts'
 import { greetingAfter, helloOption } from '../greeting.ts'
 import { bulkReply, integerReply, isError, nilReply } from '../replies.ts'
-import type { Courier } from './courier.ts'
+import type { Forwarder } from './forwarder.ts'
 import { notAvailable } from './keyless-commands.ts'
 
 let lastId = 0
 
 /** AUTH, HELLO, SELECT and CLIENT: commands about the connection itself, which stands for several links. */
 export class ConnectionCommands {
-  readonly #courier: Courier
+  readonly #forwarder: Forwarder
   readonly #id = ++lastId
   #name: Bytes = ''
 
-  constructor(courier: Courier) {
-    this.#courier = courier
+  constructor(forwarder: Forwarder) {
+    this.#forwarder = forwarder
   }
 
   get heldBytes(): number {
@@ -25,8 +25,8 @@ export class ConnectionCommands {
 
   /** @param watching the node of a WATCH */
   async greet({ name, args }: CommandFacts, watching: NodeAddress | undefined): Promise<Bytes> {
-    const { greeting } = this.#courier
-    const reply = await this.#courier.greet(args, greetingAfter(greeting, name, args)!, watching)
+    const { greeting } = this.#forwarder
+    const reply = await this.#forwarder.greet(args, greetingAfter(greeting, name, args)!, watching)
     if (name !== 'hello' || isError(reply)) return reply
     const nameAt = helloOption(args, 'setname')
     if (nameAt !== undefined) this.#name = args[nameAt + 1]!
@@ -39,16 +39,16 @@ export class ConnectionCommands {
     const subcommand = asciiLower(command.args[1] ?? '')
     if (!['id', 'getname', 'setname', 'setinfo'].includes(subcommand)) return notAvailable(command)
     // Only a node knows whether this user may, and whether the name is valid.
-    const reply = await this.#courier.probe(command.args)
+    const reply = await this.#forwarder.probe(command.args)
     if (isError(reply)) return reply
     if (subcommand === 'setname') this.#name = command.args[2]!
     if (subcommand === 'getname')
-      return this.#name === '' ? nilReply(this.#courier.greeting.protocol) : bulkReply(this.#name)
+      return this.#name === '' ? nilReply(this.#forwarder.greeting.protocol) : bulkReply(this.#name)
     return subcommand === 'id' ? integerReply(this.#id) : reply
   }
 
   reset(): Promise<void> {
     this.#name = ''
-    return this.#courier.reset()
+    return this.#forwarder.reset()
   }
 }

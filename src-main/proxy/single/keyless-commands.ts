@@ -6,24 +6,24 @@ import { elementsOf } from '../reply-cutter.ts'
 import { arrayReply, errorReply, integerOf, integerReply, isError, withText } from '../replies.ts'
 import { libraryOf } from './change.ts'
 import { scanCluster } from './cluster-scan.ts'
-import type { Courier } from './courier.ts'
+import type { Forwarder } from './forwarder.ts'
 import type { KnownScripts } from './known-scripts.ts'
 
 /* What a single endpoint does with commands that have no keys and leave nothing on their connection. */
 
-type Way = (command: CommandFacts, courier: Courier) => Promise<Bytes> | Bytes
+type Way = (command: CommandFacts, forwarder: Forwarder) => Promise<Bytes> | Bytes
 type Join = (replies: readonly Bytes[]) => Bytes
 
-const MOST_COMPARED_KEYS = 50_000
+const MAX_COMPARED_KEYS = 50_000
 
-const anyPrimary: Way = (command, courier) => courier.ask(command)
+const anyPrimary: Way = (command, forwarder) => forwarder.ask(command)
 /** Sent again if its reply is lost. */
-const harmless: Way = (command, courier) => courier.ask({ ...command, isRead: true })
+const harmless: Way = (command, forwarder) => forwarder.ask({ ...command, isRead: true })
 const noCluster: Way = () => errorReply('ERR This instance has cluster support disabled')
 
 function allPrimaries(join: Join): Way {
-  return async (command, courier) => {
-    const replies = await courier.askAll(command)
+  return async (command, forwarder) => {
+    const replies = await forwarder.askAll(command)
     return typeof replies === 'string' ? replies : join(replies)
   }
 }
@@ -34,7 +34,7 @@ const union: Join = (replies) => arrayReply([...new Set(replies.flatMap(elements
 /** A key is at two nodes only if it moves just then. To look for it among millions would take many times their memory. */
 const allKeys: Join = (replies) => {
   const count = replies.reduce((total, reply) => total + parseInt(reply.slice(1, 12)), 0)
-  return count <= MOST_COMPARED_KEYS
+  return count <= MAX_COMPARED_KEYS
     ? union(replies)
     : replies.reduce((joined, reply) => joined + reply.slice(reply.indexOf('\n') + 1), `*${count}\r\n`)
 }
@@ -53,7 +53,7 @@ const anyKey: Join = (replies) => {
   return keys[randomTurn++ % keys.length] ?? replies[0]!
 }
 
-const info: Way = async (command, courier) => withText(await harmless(command, courier), asStandalone)
+const info: Way = async (command, forwarder) => withText(await harmless(command, forwarder), asStandalone)
 
 /** A tool that follows the addresses of replicas would reach one shard, and take it for all. */
 function asStandalone(text: Bytes): Bytes {
@@ -65,30 +65,30 @@ function asStandalone(text: Bytes): Bytes {
 }
 
 function thenScripts(note: (scripts: KnownScripts, args: readonly Bytes[]) => void): Way {
-  return async (command, courier) => {
-    const reply = await allPrimaries(first)(command, courier)
-    if (!isError(reply)) note(courier.parts.scripts, command.args)
+  return async (command, forwarder) => {
+    const reply = await allPrimaries(first)(command, forwarder)
+    if (!isError(reply)) note(forwarder.parts.scripts, command.args)
     return reply
   }
 }
 
-const changeLibraries: Way = (command, courier) =>
-  courier.parts.libraryChanges.run(libraryOf(command.args), () =>
-    courier.port.links.withoutPause(() => allPrimaries(first)(command, courier)),
+const changeLibraries: Way = (command, forwarder) =>
+  forwarder.parts.libraryChanges.run(libraryOf(command.args), () =>
+    forwarder.port.links.withoutPause(() => allPrimaries(first)(command, forwarder)),
   )
 
-const scriptExists: Way = (command, courier) => {
+const scriptExists: Way = (command, forwarder) => {
   const join: Join = (replies) => {
     const lists = replies.map(elementsOf)
     return arrayReply(
       command.args
         .slice(2)
         .map((sha, at) =>
-          integerReply(Number(courier.parts.scripts.has(sha) || lists.every((list) => integerOf(list[at]!) === 1))),
+          integerReply(Number(forwarder.parts.scripts.has(sha) || lists.every((list) => integerOf(list[at]!) === 1))),
         ),
     )
   }
-  return allPrimaries(join)(command, courier)
+  return allPrimaries(join)(command, forwarder)
 }
 
 const WAYS: ReadonlyMap<string, Way> = new Map([
@@ -114,13 +114,13 @@ const WAYS: ReadonlyMap<string, Way> = new Map([
   ...['cluster', 'asking', 'readonly', 'readwrite'].map((name) => [name, noCluster] as const),
 ])
 
-export function runKeyless(command: CommandFacts, courier: Courier): Promise<Bytes> | Bytes {
+export function runKeyless(command: CommandFacts, forwarder: Forwarder): Promise<Bytes> | Bytes {
   const { name, args } = command
   const way =
     WAYS.get(name) ??
     WAYS.get(`${name}|${asciiLower(args[1] ?? '')}`) ??
     (/^help$/i.test(args[1] ?? '') && args.length === 2 && CONTAINERS.has(name) ? harmless : undefined)
-  return way === undefined ? notAvailable(command) : way(command, courier)
+  return way === undefined ? notAvailable(command) : way(command, forwarder)
 }
 
 const NOT_AVAILABLE = 'through a single endpoint: there are several servers behind it'

@@ -1,5 +1,5 @@
 import type { Bytes } from '../../shared/bytes.ts'
-import { inTime } from '../../shared/timeout.ts'
+import { withTimeout } from '../../shared/timeout.ts'
 import { errorReply } from '../replies.ts'
 
 export const EARLIER_CHANGE_UNFINISHED = errorReply(
@@ -27,7 +27,7 @@ export class LibraryChanges {
     const earlier = this.#enqueue(library, own.promise)
     try {
       const hasTurn = earlier.then(() => true)
-      return (await inTime(hasTurn, this.#timeoutMs)) ? await change() : EARLIER_CHANGE_UNFINISHED
+      return (await withTimeout(hasTurn, this.#timeoutMs)) ? await change() : EARLIER_CHANGE_UNFINISHED
     } finally {
       own.resolve()
     }

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto'
 
-const MOST_KEPT = 10_000
+const MAX_KEPT = 10_000
 /** Cursors from here on are handles. All stay below 2^63, as some clients keep a cursor in a signed number. */
 const FIRST_HANDLE = 2n ** 62n
 
@@ -13,7 +13,7 @@ export class LongCursors {
     if (cursor < FIRST_HANDLE) return cursor
     const handle = FIRST_HANDLE + BigInt(randomInt(2 ** 48 - 1))
     this.#cursors.set(handle, cursor)
-    if (this.#cursors.size > MOST_KEPT) this.#cursors.delete(this.#cursors.keys().next().value!)
+    if (this.#cursors.size > MAX_KEPT) this.#cursors.delete(this.#cursors.keys().next().value!)
     return handle
   }
 

@@ -4,7 +4,7 @@ import { Fifo } from '../fifo.ts'
 
 /** A published message has reached all nodes by then. */
 const SPREAD_MS = 500
-const MOST_REMEMBERED = 4096
+const MAX_REMEMBERED = 4096
 const ENTRY_BYTES = 256
 
 interface Seen {
@@ -45,7 +45,7 @@ export class MessageCopies {
   }
 
   #forgetUntil(oldestMs: number): void {
-    while (this.#order.size > MOST_REMEMBERED || (this.#order.first?.atMs ?? Infinity) < oldestMs)
+    while (this.#order.size > MAX_REMEMBERED || (this.#order.first?.atMs ?? Infinity) < oldestMs)
       this.#counts.delete(this.#order.shift()!.id)
   }
 }

@@ -3,7 +3,7 @@ import { keySlot } from '../../shared/key-slot.ts'
 import type { CommandFacts } from '../command-facts.ts'
 import { isRoutingError, arrayReply, integerOf, integerReply, isError, OK } from '../replies.ts'
 import { elementsOf } from '../reply-cutter.ts'
-import type { Courier } from './courier.ts'
+import type { Forwarder } from './forwarder.ts'
 import { OVERTAKEN_BY_OTHER, OVERTAKEN_IN_PART } from './write-order.ts'
 
 /** Each part that is under way takes memory, and the time of all clients. */
@@ -47,17 +47,17 @@ export function canBeSplit({ name, args }: CommandFacts): boolean {
 }
 
 /** Runs the parts in batches. They are not one step: if one fails, others have run all the same, and the reply is its error. */
-export async function runSplit({ name, args }: CommandFacts, courier: Courier): Promise<Bytes> {
+export async function runSplit({ name, args }: CommandFacts, forwarder: Forwarder): Promise<Bytes> {
   const { wordsPerKey, isWrite, split, join } = SPLITTINGS.get(name)!
   // A server refuses the whole command if one key is forbidden. A node checks that before it sees that they are in several slots.
-  const check = isWrite ? await courier.probe(args, keySlot(args[1]!)) : undefined
+  const check = isWrite ? await forwarder.probe(args, keySlot(args[1]!)) : undefined
   if (check !== undefined && !isRoutingError(check)) return check
   const results: Bytes[] = []
   for (let first = 0; 1 + first * wordsPerKey < args.length; first += KEYS_AT_ONCE) {
     const parts = partsOf(args, wordsPerKey, first)
-    courier.replyBytes += parts.length * PART_BYTES
-    const replies = await Promise.all(parts.map((part) => courier.ask(courier.factsOf(name, part.args))))
-    courier.replyBytes -= parts.length * PART_BYTES
+    forwarder.replyBytes += parts.length * PART_BYTES
+    const replies = await Promise.all(parts.map((part) => forwarder.ask(forwarder.factsOf(name, part.args))))
+    forwarder.replyBytes -= parts.length * PART_BYTES
     const error = replies.find(isError)
     if (error !== undefined) return error === OVERTAKEN_BY_OTHER ? OVERTAKEN_IN_PART : error
     replies.forEach((reply, part) =>

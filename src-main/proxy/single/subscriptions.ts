@@ -8,7 +8,7 @@ import { sizeBytesOf } from '../client/memory-budget.ts'
 import { GreetingRefused, LinkClosed, type NodeLink } from '../node-link.ts'
 import { elementsOf } from '../reply-cutter.ts'
 import { arrayReply, bulkReply, bytesOf, failureReply, integerReply, isError, messageOf, nilReply } from '../replies.ts'
-import type { Courier } from './courier.ts'
+import type { Forwarder } from './forwarder.ts'
 import { MessageCopies } from './message-copies.ts'
 
 /** The letter before `subscribe`: channels, patterns and shard channels. */
@@ -30,7 +30,7 @@ export class Subscriptions {
   readonly #held: Readonly<Record<Kind, Held>> = { '': new Map(), p: new Map(), s: new Map() }
   readonly #links = new Map<NodeAddress, NodeLink>()
   readonly #copies = new MessageCopies()
-  readonly #courier: Courier
+  readonly #forwarder: Forwarder
   readonly #port: ClientPort
   /** The shard channel that the proxy is leaving just now. Nodes also end such subscriptions by themselves, in the same words. */
   #leaving: Bytes | undefined
@@ -42,9 +42,9 @@ export class Subscriptions {
   #isFollowing = false
   #unlisten: (() => void) | undefined
 
-  constructor(courier: Courier) {
-    this.#courier = courier
-    this.#port = courier.port
+  constructor(forwarder: Forwarder) {
+    this.#forwarder = forwarder
+    this.#port = forwarder.port
   }
 
   get heldBytes(): number {
@@ -57,7 +57,7 @@ export class Subscriptions {
 
   /** @returns the confirmations, or one error if a node refuses any of the names */
   subscribe(kind: Kind, names: readonly Bytes[]): Promise<Bytes> {
-    this.#unlisten ??= this.#courier.parts.map.onRead((gone) => this.#follow(gone))
+    this.#unlisten ??= this.#forwarder.parts.map.onRead((gone) => this.#follow(gone))
     return this.#inTurn(async () => {
       const early: Bytes[] = (this.#early = [])
       const reply = await this.#addAll(kind, names).finally(() => ([this.#early, this.#earlyBytes] = [undefined, 0]))
@@ -77,7 +77,7 @@ export class Subscriptions {
       const held = this.#held[kind]
       const left = names.length > 0 ? names : [...held.keys()]
       // With nothing to leave, no node would see the command.
-      const reply = left.some((name) => held.has(name)) ? '' : await this.#courier.probe([`${kind}unsubscribe`])
+      const reply = left.some((name) => held.has(name)) ? '' : await this.#forwarder.probe([`${kind}unsubscribe`])
       if (reply.startsWith('-NOPERM')) return reply
       return (await this.#leaveAll(kind, left)) || this.#confirmation(`${kind}unsubscribe`, undefined, kind)
     })
@@ -114,7 +114,7 @@ export class Subscriptions {
         held.set(name, new Set())
         this.#nameBytes += sizeBytesOf([name])
       }
-      const refusal = (await this.#checkRight(kind, name)) ?? (await this.#placePatiently(kind, name))
+      const refusal = (await this.#checkRight(kind, name)) ?? (await this.#placeWithRetries(kind, name))
       if (refusal !== undefined) return this.#takeBack(kind, added).then(() => refusal)
       confirmations += this.#confirmation(`${kind}subscribe`, name, kind)
     }
@@ -140,7 +140,7 @@ export class Subscriptions {
       this.#port.closeAsNodeDid(
         `a node refused its subscription to ${argumentText(name)} with ${argumentText(messageOf(failure))}`,
       )
-    else if (this.#courier.parts.map.refusal !== undefined)
+    else if (this.#forwarder.parts.map.refusal !== undefined)
       this.#port.closeAsNodeDid('its subscription has lost its node, and the proxy can’t read the slot table')
   }
 
@@ -152,12 +152,12 @@ export class Subscriptions {
     return reply?.startsWith('-NOPERM') === true ? reply : undefined
   }
 
-  async #placePatiently(kind: Kind, name: Bytes): Promise<Bytes | undefined> {
+  async #placeWithRetries(kind: Kind, name: Bytes): Promise<Bytes | undefined> {
     const startedAtMs = performance.now()
     for (;;) {
       const failure = await this.#place(kind, name)
-      const isPassing = typeof failure === 'string' ? isTransient(messageOf(failure)) : failure !== undefined
-      if (!isPassing || !(await this.#courier.mayRetry(startedAtMs)))
+      const mayRetry = typeof failure === 'string' ? isTransient(messageOf(failure)) : failure !== undefined
+      if (!mayRetry || !(await this.#forwarder.mayRetry(startedAtMs)))
         return typeof failure === 'object' ? failureReply(failure) : failure
     }
   }
@@ -182,7 +182,7 @@ export class Subscriptions {
 
   /** Each node tells only of its own keys, so keyspace notifications are fetched from all. Other messages reach every node. */
   #nodesFor(kind: Kind, name: Bytes, links: ReadonlySet<NodeLink>): readonly NodeAddress[] {
-    const { map } = this.#courier.parts
+    const { map } = this.#forwarder.parts
     if (kind === 's' || !name.startsWith('__key'))
       return links.size > 0 ? [] : [(kind === 's' ? map.ownerOf(keySlot(name)) : undefined) ?? map.home]
     // A primary that has become a replica would tell of the same keys again.
@@ -233,7 +233,7 @@ export class Subscriptions {
   #linkTo(node: NodeAddress): NodeLink {
     const known = this.#links.get(node)
     if (known !== undefined) return known
-    const { parts, greeting } = this.#courier
+    const { parts, greeting } = this.#forwarder
     const link = this.#port.links.open(node, { ...greeting, protocol: 2 })
     link.takesPush = (reply) => this.#takePush(reply, link)
     link.onClosed((failure) => {
@@ -251,7 +251,7 @@ export class Subscriptions {
 
   /** A node that still runs has dropped the subscriber on purpose. To subscribe again would hide that messages were thrown away. */
   async #disconnectIfAlive(node: NodeAddress): Promise<void> {
-    const link = this.#port.links.open(node, this.#courier.greeting)
+    const link = this.#port.links.open(node, this.#forwarder.greeting)
     const isAlive = await link
       .ask(['PING'])
       .then(
@@ -277,7 +277,7 @@ export class Subscriptions {
     const ended = reply.startsWith(SHARD_ENDED) ? bytesOf(elementsOf(reply)[1]!) : undefined
     if (ended === undefined || ended === this.#leaving) return false
     this.#held.s.get(ended)?.delete(link)
-    void this.#courier.parts.map.refresh()
+    void this.#forwarder.parts.map.refresh()
     return true
   }
 
@@ -287,11 +287,11 @@ export class Subscriptions {
   }
 
   #inProtocol(message: Bytes): Bytes {
-    return this.#courier.greeting.protocol === 3 ? `>${message.slice(1)}` : message
+    return this.#forwarder.greeting.protocol === 3 ? `>${message.slice(1)}` : message
   }
 
   #confirmation(word: string, name: Bytes | undefined, kind: Kind): Bytes {
-    const { protocol } = this.#courier.greeting
+    const { protocol } = this.#forwarder.greeting
     return arrayReply(
       [bulkReply(word), name === undefined ? nilReply(protocol) : bulkReply(name), integerReply(this.#countOf(kind))],
       protocol === 3 ? '>' : '*',

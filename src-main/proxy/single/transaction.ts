@@ -9,8 +9,8 @@ import type { CommandFacts } from '../command-facts.ts'
 import { LinkClosed, type NodeLink } from '../node-link.ts'
 import { isRoutingError, messageOf, errorReply, isError, OK } from '../replies.ts'
 import { elementsOf } from '../reply-cutter.ts'
-import type { Courier } from './courier.ts'
-import { Errand } from './errand.ts'
+import type { Forwarder } from './forwarder.ts'
+import { PendingRequest } from './pending-request.ts'
 import { notAvailable } from './keyless-commands.ts'
 
 export const CROSSSLOT = errorReply("CROSSSLOT Keys in request don't hash to the same slot")
@@ -18,8 +18,8 @@ const EXECABORT = errorReply('EXECABORT Transaction discarded because of previou
 /** Commands without keys that any one node answers as a lone server would. */
 const QUEUED_WITHOUT_KEYS: ReadonlySet<string> = new Set(['ping', 'echo', 'time', 'publish', 'unwatch'])
 
-/** MULTI, the queued commands and EXEC as one errand. */
-class TransactionErrand extends Errand {
+/** MULTI, the queued commands and EXEC as one request. */
+class TransactionRequest extends PendingRequest {
   queued: readonly CommandFacts[] = []
 
   protected override get commands(): readonly CommandFacts[] {
@@ -74,16 +74,16 @@ export function whyAborted(refusal: Bytes): Bytes {
 export class Transaction {
   /** Of its commands, and of its WATCH commands. */
   heldBytes = 0
-  readonly #courier: Courier
+  readonly #forwarder: Forwarder
   #queued: CommandFacts[] | undefined
   #isSpoilt = false
   /** A WATCH has failed that a lone server would have accepted. */
   #lacksWatch = false
   /** The WATCH commands that nodes have accepted. */
-  #watches: Errand[] = []
+  #watches: PendingRequest[] = []
 
-  constructor(courier: Courier) {
-    this.#courier = courier
+  constructor(forwarder: Forwarder) {
+    this.#forwarder = forwarder
   }
 
   get isOpen(): boolean {
@@ -101,7 +101,7 @@ export class Transaction {
   async begin(command: CommandFacts): Promise<Bytes> {
     if (this.isOpen) return this.#refuseInside(command, 'ERR MULTI calls can not be nested')
     // Asking would end a WATCH.
-    const refusal = this.#watches.length > 0 ? undefined : await this.#courier.checkMulti()
+    const refusal = this.#watches.length > 0 ? undefined : await this.#forwarder.checkMulti()
     if (refusal !== undefined) return refusal
     this.#queued = []
     return OK
@@ -129,13 +129,13 @@ export class Transaction {
 
   async watch(command: CommandFacts): Promise<Bytes> {
     if (this.isOpen) return this.#refuseInside(command, 'ERR WATCH inside MULTI is not allowed')
-    const errand = this.#courier.errand({ ...command, isRead: true })
-    const reply = await errand.finish()
+    const request = this.#forwarder.request({ ...command, isRead: true })
+    const reply = await request.finish()
     if (isError(reply)) {
       this.noteUnwatched(reply)
       return reply
     }
-    this.#watches.push(errand)
+    this.#watches.push(request)
     this.heldBytes += sizeBytesOf(command.args)
     return reply
   }
@@ -172,22 +172,22 @@ export class Transaction {
     this.discard()
     if (reply[0] === '*' && queued.some(({ name }) => name.startsWith('eval')))
       elementsOf(reply).forEach((element, at) =>
-        this.#courier.parts.scripts.noteReply(queued[at]!.name, queued[at]!.args, element),
+        this.#forwarder.parts.scripts.noteReply(queued[at]!.name, queued[at]!.args, element),
       )
     return reply
   }
 
   /** Valkey 9 aborts the transaction for it, and Redis only refuses the command. */
   #refuseInside({ args }: CommandFacts, redisMessage: string): Promise<Bytes> | Bytes {
-    if (!this.#courier.parts.map.commands.flagsOf(args).has('no_multi')) return errorReply(redisMessage)
+    if (!this.#forwarder.parts.map.commands.flagsOf(args).has('no_multi')) return errorReply(redisMessage)
     this.spoil()
-    return this.#courier
+    return this.#forwarder
       .queueOnly(args)
       .then((reply) => (isError(reply) && !isRedirect(messageOf(reply)) ? reply : errorReply(redisMessage)))
   }
 
   #refuseCrossSlot(command: CommandFacts): Bytes {
-    const { parts, visitor } = this.#courier
+    const { parts, visitor } = this.#forwarder
     const nowMs = performance.now()
     const [first] = command.keys as [Bytes]
     const other = command.keys.find((key) => keySlot(key) !== keySlot(first))!
@@ -206,25 +206,25 @@ export class Transaction {
   }
 
   async #send(command: CommandFacts, queued: readonly CommandFacts[]): Promise<Bytes> {
-    const { parts, greeting } = this.#courier
+    const { parts, greeting } = this.#forwarder
     const [watch] = this.#watches
-    const errand = new TransactionErrand(command, this.#courier, watch?.node)
-    errand.queued = queued
+    const request = new TransactionRequest(command, this.#forwarder, watch?.node)
+    request.queued = queued
     // A NOSCRIPT in the middle of a transaction could not be made up for.
-    errand.preparations = [
+    request.preparations = [
       ...new Set(queued.flatMap(({ name, args }) => parts.scripts.spelledOut(name, args)?.[1] ?? [])),
     ].map((body) => ['SCRIPT', 'LOAD', body])
     // Only the link that has watched knows whether the keys have changed. If it can't run the transaction, they count as changed.
     const changed = greeting.protocol === 3 ? '_\r\n' : '*-1\r\n'
     if (this.#lacksWatch) return changed
-    if (watch === undefined) return errand.finish()
+    if (watch === undefined) return request.finish()
     if (this.#watches.some(({ link }) => link !== watch.link || !link!.isUsable)) return changed
     // ASK has said only where the watched keys are. Another one may still be at the node that gives the slot away.
     const watched = new Set(watch.asking ? this.#watches.flatMap((each) => each.command.keys) : [])
     if (watch.asking && !command.keys.every((key) => watched.has(key))) return changed
-    errand.asking = watch.asking
-    await errand.attempt()
-    const mayHaveRun = typeof errand.outcome === 'object' && errand.outcome.wasSent
-    return errand.reply ?? (mayHaveRun ? errand.finish() : changed)
+    request.asking = watch.asking
+    await request.attempt()
+    const mayHaveRun = typeof request.outcome === 'object' && request.outcome.wasSent
+    return request.reply ?? (mayHaveRun ? request.finish() : changed)
   }
 }

@@ -16,7 +16,7 @@ const CONCURRENT_MS = 100
 /** Other clients wait at least so long for one that has closed. What they write afterwards is later, however soon it came. */
 const OVERDUE_MS = 1000
 /** Each listed key takes memory that the budget doesn't count. A write with more is listed under its slot. */
-const MOST_LISTED_KEYS = 16
+const MAX_LISTED_KEYS = 16
 /** In place of the slot, for a write that has none. */
 const WHOLE_NODE = -1
 
@@ -119,7 +119,7 @@ export class WriteOrder {
 }
 
 function placesOf(write: Write): readonly Place[] {
-  return write.isFlush || write.keys.length > MOST_LISTED_KEYS ? [slotOf(write)] : write.keys
+  return write.isFlush || write.keys.length > MAX_LISTED_KEYS ? [slotOf(write)] : write.keys
 }
 
 function slotOf({ slot }: Write): number {
@@ -138,7 +138,7 @@ function concurrentUntilMs({ arrivedAtMs, writer }: Write): number {
 
 /** FLUSHALL goes to each primary by itself, and of some commands only a node knows the slot. */
 function mayMeet(listed: Write, write: Write): boolean {
-  if (listed.keys.length > MOST_LISTED_KEYS && !write.isFlush && !write.keys.some((key) => listed.hasKey(key)))
+  if (listed.keys.length > MAX_LISTED_KEYS && !write.isFlush && !write.keys.some((key) => listed.hasKey(key)))
     return false
   return (slotOf(listed) !== WHOLE_NODE && slotOf(write) !== WHOLE_NODE) || listed.node === write.node
 }

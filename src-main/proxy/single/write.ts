@@ -5,7 +5,7 @@ import type { CommandFacts } from '../command-facts.ts'
 import type { NodeLink } from '../node-link.ts'
 import { type Change, changeOf } from './change.ts'
 
-const MOST_SILENCE_MS = 30_000
+const MAX_SILENCE_MS = 30_000
 
 export type Writer = Pick<ClientPort, 'presence'>
 
@@ -50,7 +50,7 @@ export class Write {
 
   /** It was sent, and its outcome may never show: its client doesn't read, or its link has been silent for longer than a failover takes. */
   get isStalled(): boolean {
-    return this.sentOn !== undefined && (this.sentOn.isPaused || performance.now() - this.#sentAtMs > MOST_SILENCE_MS)
+    return this.sentOn !== undefined && (this.sentOn.isPaused || performance.now() - this.#sentAtMs > MAX_SILENCE_MS)
   }
 
   hasKey(key: Bytes): boolean {

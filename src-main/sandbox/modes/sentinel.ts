@@ -10,7 +10,7 @@ const SENTINELS = 3
 /** The fewest sentinels that must agree that the primary is down: a majority of them. */
 const QUORUM = 2
 /** Sentinel waits three minutes before it tries a failed failover again, which is long for somebody who watches. */
-const LEAST_FAILOVER_TIMEOUT_MS = 10_000
+const MIN_FAILOVER_TIMEOUT_MS = 10_000
 
 /** A primary with replicas, and sentinels that replace the primary when it fails. */
 export const sentinel: SandboxMode = {
@@ -40,7 +40,7 @@ function sentinelFiles(nodes: readonly NodeAddress[], primary: NodeAddress, { no
       `myid ${self.id}`,
       `monitor ${PRIMARY_NAME} ${primary.host} ${primary.port} ${QUORUM}`,
       `down-after-milliseconds ${PRIMARY_NAME} ${nodeTimeoutMs}`,
-      `failover-timeout ${PRIMARY_NAME} ${Math.max(LEAST_FAILOVER_TIMEOUT_MS, 2 * nodeTimeoutMs)}`,
+      `failover-timeout ${PRIMARY_NAME} ${Math.max(MIN_FAILOVER_TIMEOUT_MS, 2 * nodeTimeoutMs)}`,
       ...others.map(({ host, port, id }) => `known-sentinel ${PRIMARY_NAME} ${host} ${port} ${id}`),
     ]
     return { kind: 'sentinel', settings: lines.map((line): Setting => ['sentinel', line]) }

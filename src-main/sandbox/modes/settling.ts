@@ -5,8 +5,8 @@ import { connectTo } from '../connect.ts'
 import { SandboxRefusal } from '../refusal.ts'
 import type { NodeIdentity, NodePlace, ReadyOptions } from './mode.ts'
 
-const LEAST_POLL_INTERVAL_MS = 15
-const MOST_POLL_INTERVAL_MS = 500
+const MIN_POLL_INTERVAL_MS = 15
+const MAX_POLL_INTERVAL_MS = 500
 /** A hundred nodes that start at once on a busy machine can keep their threads busy for seconds. */
 const REPLY_TIMEOUT_MS = 20_000
 
@@ -67,5 +67,5 @@ function connect(place: NodePlace): Promise<NodeConnection> {
  * less often.
  */
 function pollIntervalMs(nodes: number): number {
-  return Math.min(MOST_POLL_INTERVAL_MS, Math.max(LEAST_POLL_INTERVAL_MS, (nodes * nodes) / 50))
+  return Math.min(MAX_POLL_INTERVAL_MS, Math.max(MIN_POLL_INTERVAL_MS, (nodes * nodes) / 50))
 }

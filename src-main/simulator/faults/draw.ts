@@ -1,5 +1,5 @@
 import type { SimRandom } from '../sim-random.ts'
-import type { Weather } from '../weather.ts'
+import type { FaultProfile } from '../fault-profile.ts'
 import { FAULT_KINDS, type FaultEvent, type FaultKind, isWork } from './fault.ts'
 
 const CLOCK_KINDS: readonly FaultKind[] = ['clock-jump', 'clock-drift']
@@ -19,7 +19,7 @@ const HOSTILE = [
   'hostile-admin' as const,
 ]
 
-const KINDS_OF: Readonly<Record<Weather, readonly FaultKind[]>> = {
+const KINDS_OF: Readonly<Record<FaultProfile, readonly FaultKind[]>> = {
   calm: CALM,
   rough: ROUGH,
   wild: WILD,
@@ -30,7 +30,7 @@ const KINDS_OF: Readonly<Record<Weather, readonly FaultKind[]>> = {
 export function drawFault(
   random: SimRandom,
   schedule: {
-    readonly weather: Weather
+    readonly weather: FaultProfile
     readonly nodes: number
     readonly nodeTimeoutMs: number
     readonly faultPhaseMs: number

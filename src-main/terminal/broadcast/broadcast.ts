@@ -3,7 +3,7 @@ import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
 import { textFromBytes } from '../../shared/text.ts'
 import { askClusterNodes } from '../../client/replies/nodes-substitute.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
-import { inTurns } from '../../shared/concurrency.ts'
+import { mapConcurrently } from '../../shared/concurrency.ts'
 import { preferredEndpointType, withPreferredEndpoints } from '../../client/replies/preferred-endpoints.ts'
 import { connectFailureLine } from '../connect-failure-line.ts'
 import { safeLine } from '../../shared/quoting/screen-safety.ts'
@@ -51,7 +51,7 @@ export async function broadcast(
   args: readonly Bytes[],
   onFailure?: FailureListener,
 ): Promise<Answers> {
-  const facts = await inTurns(nodes, AT_ONCE, (node) => answerOf(link, node, args, onFailure))
+  const facts = await mapConcurrently(nodes, AT_ONCE, (node) => answerOf(link, node, args, onFailure))
   const rows = compareFacts(facts)
   const shown = rows.slice(0, MAX_ROWS).map((row) => ({ ...row, cells: row.cells.map(cut) }))
   return {

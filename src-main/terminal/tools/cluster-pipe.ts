@@ -45,7 +45,7 @@ export class ClusterPipe {
     this.timeoutMs = run.options.pipeTimeoutSeconds * 1000 || undefined
     this.pipeline = new SlotPipeline(run.client.host, {
       seed: run.client.current,
-      patienceMs: this.timeoutMs ?? Infinity,
+      retryTimeoutMs: this.timeoutMs ?? Infinity,
       replyTimeoutMs: this.timeoutMs,
       signal: run.signal,
     })

@@ -1,7 +1,7 @@
 import { isRedirect } from '../../client/classify-error.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../resp/reply-value.ts'
-import { inTurns } from '../../shared/concurrency.ts'
+import { mapConcurrently } from '../../shared/concurrency.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { scanNode } from '../../client/scan.ts'
 import { progressBar } from '../progress-line.ts'
@@ -33,7 +33,9 @@ export class KeyWalk {
   /** Reaches every node before the first key is shown. @throws ToolFailure, ConnectFailure */
   static async open(run: ToolRun): Promise<KeyWalk> {
     const nodes = await toolNodes(run)
-    const sizes = await inTurns(nodes.addresses, NODES_AT_ONCE, (address) => run.client.sendTo(address, ['DBSIZE']))
+    const sizes = await mapConcurrently(nodes.addresses, NODES_AT_ONCE, (address) =>
+      run.client.sendTo(address, ['DBSIZE']),
+    )
     return new KeyWalk(
       run,
       nodes,

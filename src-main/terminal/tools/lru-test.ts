@@ -42,7 +42,7 @@ async function senderFor(run: ToolRun): Promise<Sender> {
   if ((await toolNodes(run)).layout === undefined)
     return async (commands) => (await client.currentConnection()).pipeline(commands)
   await client.host.refreshSlots()
-  const pipeline = new SlotPipeline(client.host, { seed: client.current, patienceMs: 0 })
+  const pipeline = new SlotPipeline(client.host, { seed: client.current, retryTimeoutMs: 0 })
   return async (commands) => {
     const requests = commands.map((args): Request => ({ commands: [args], slot: keySlot(args[1]!), mayBundle: true }))
     await pipeline.send(requests)

@@ -1,5 +1,5 @@
 import { ConnectFailure } from '../../client/connect-failure.ts'
-import { inTurns } from '../../shared/concurrency.ts'
+import { mapConcurrently } from '../../shared/concurrency.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { connectFailureLine } from '../connect-failure-line.ts'
 import { pause, type ToolRun } from './tool.ts'
@@ -25,7 +25,9 @@ export async function* rounds<T>(
     try {
       if (nodes.layout !== undefined && performance.now() - listedAtMs > LIST_EVERY_MS)
         [nodes, listedAtMs] = [await toolNodes(run), performance.now()]
-      yield await inTurns(nodes.addresses, pace.atOnce, async (address) => ask(await client.host.connectionTo(address)))
+      yield await mapConcurrently(nodes.addresses, pace.atOnce, async (address) =>
+        ask(await client.host.connectionTo(address)),
+      )
       hasWorked = true
       await pause(run, pace.pauseMs)
     } catch (error) {

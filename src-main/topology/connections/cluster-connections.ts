@@ -13,25 +13,25 @@ import { DataIdentity } from './data-identity.ts'
 import { Pace } from './pace.ts'
 import type { Destination, Keyspace, NodeLabel } from './connections-data.ts'
 
-export interface ReachOptions extends OpenTarget {
-  /** It must have taken its first picture. */
+export interface ClusterConnectionsOptions extends OpenTarget {
+  /** It must have taken its first snapshot. */
   readonly watch: Pick<TopologyWatch, 'topology' | 'hurry' | 'refresh' | 'lookup'>
 }
 
 const REPLY_TIMEOUT_MS = 10_000
 const HURRY_MS = 5000
 const LOOK_LIMIT_MS = 1000
-/** Each server or sentinel that hangs holds a picture up, and a failover often has one. */
+/** Each server or sentinel that hangs holds a snapshot up, and a failover often has one. */
 const SENTINELS_LIMIT_MS = 4000
 const LABELS = new WeakMap<Topology, readonly NodeLabel[]>()
 
 /**
- * The way to every node of one open connection, for all who read or change its keys and figures. It leads to one keyspace for all its
- * life, through redirects, failovers and new sockets. Nothing that it sends is traced.
+ * Connections to all nodes of a deployment, for everything that reads or changes its keys and metrics. They stay in one keyspace for all
+ * their life, through redirects, failovers and new sockets. Nothing that it sends is traced.
  */
-export class Reach {
+export class ClusterConnections {
   readonly keyspace: Keyspace
-  readonly #options: ReachOptions
+  readonly #options: ClusterConnectionsOptions
   /** All keyspaces of one connection share the sockets and the paces. */
   readonly #pool: NodePool
   readonly #paces: Map<string, Pace>
@@ -42,7 +42,7 @@ export class Reach {
   #identity: DataIdentity | undefined
 
   constructor(
-    options: ReachOptions,
+    options: ClusterConnectionsOptions,
     keyspace: Keyspace = { db: 0 },
     pool = new NodePool({ path: options.path, credentials: options.credentials, commandTimeoutMs: REPLY_TIMEOUT_MS }),
     paces = new Map<string, Pace>(),
@@ -54,36 +54,38 @@ export class Reach {
     if (keyspace.fromReplica === true) this.#chooseStandIns()
   }
 
-  /** The way to another keyspace of the same connection. It is closed together with this one. */
-  in(keyspace: Keyspace): Reach {
-    return new Reach(this.#options, keyspace, this.#pool, this.#paces)
+  /** The same for another keyspace. It is closed together with this one. */
+  in(keyspace: Keyspace): ClusterConnections {
+    return new ClusterConnections(this.#options, keyspace, this.#pool, this.#paces)
   }
 
   /**
-   * The same way for long work, bound to the data that it leads to now. It follows a failover, but not a server that is told to copy a stranger,
+   * A copy for long work, bound to the data that it leads to now. It follows a failover, but not a server that is told to copy a stranger,
    * and uses no socket whose server can't prove that it holds that data.
    */
-  pinned(): Reach {
-    const reach = this.in(this.keyspace)
+  pinned(): ClusterConnections {
+    const cluster = this.in(this.keyspace)
     const [primary] = this.#ownPrimaries
     if (this.topology.kind !== 'cluster' && this.keyspace.group === undefined)
-      reach.#memberIds = new Set(this.nodes.filter(({ shard }) => shard === primary?.shard).map(({ nodeId }) => nodeId))
+      cluster.#memberIds = new Set(
+        this.nodes.filter(({ shard }) => shard === primary?.shard).map(({ nodeId }) => nodeId),
+      )
     // They vouch for a replica that takes over from a primary that is down already.
     const shardIds = new Set(this.nodes.filter(({ shard }) => shard === primary?.shard).map(({ nodeId }) => nodeId))
     const historyIds = this.topology.nodes.flatMap(({ nodeId, replication }) =>
       shardIds.has(nodeId) ? (replication?.historyId ?? []) : [],
     )
-    reach.#identity = new DataIdentity(
+    cluster.#identity = new DataIdentity(
       {
         topology: () => this.#options.watch.topology!,
         isNamedBySentinels: (address) =>
-          reach.sentinelGroup !== undefined && reach.#ownPrimaries.some((node) => sameAddress(node, address)),
+          cluster.sentinelGroup !== undefined && cluster.#ownPrimaries.some((node) => sameAddress(node, address)),
         connect: (address) => this.#pool.shared(...this.#targetAt(address)),
       },
-      reach.primaries[0],
+      cluster.primaries[0],
       historyIds,
     )
-    return reach
+    return cluster
   }
 
   /** Why the server that holds these keys must not be used, if it may be an unrelated one. */
@@ -93,7 +95,7 @@ export class Reach {
     return doubt && failureOfDoubt(doubt, primary!).message
   }
 
-  /** Why a pinned way no longer leads to its data. */
+  /** Why a pinned copy no longer leads to its data. */
   get breach(): string | undefined {
     return this.#identity?.breach
   }
@@ -105,7 +107,7 @@ export class Reach {
     return this.breach
   }
 
-  /** The latest picture. */
+  /** The latest snapshot. */
   get topology(): Topology {
     return this.#identity?.topology ?? this.#options.watch.topology!
   }
@@ -138,7 +140,7 @@ export class Reach {
     )
   }
 
-  /** By the latest picture, which may be some seconds old; undefined if nobody serves the key's slot. */
+  /** By the latest snapshot, which may be some seconds old; undefined if nobody serves the key's slot. */
   ownerOf(key: Bytes): NodeLabel | undefined {
     const { kind, shards } = this.topology
     if (kind !== 'cluster') return this.primaries[0]
@@ -167,7 +169,7 @@ export class Reach {
     }
   }
 
-  /** The label of the node that a redirect names, also if the picture doesn't have it yet. */
+  /** The label of the node that a redirect names, also if the snapshot doesn't have it yet. */
   labelAt(address: NodeAddress): NodeLabel {
     return (
       this.nodes.find((node) => sameAddress(node, address)) ?? {
@@ -195,14 +197,14 @@ export class Reach {
     )
   }
 
-  /** Something says that the picture is out of date. */
-  lookAgain(): void {
+  /** Something says that the snapshot is out of date. */
+  markStale(): void {
     this.#options.watch.hurry(HURRY_MS)
   }
 
-  /** Takes a new picture, but waits for it only for a moment: a node that hangs holds it up. @returns whether it came */
-  lookNow(limitMs = LOOK_LIMIT_MS): Promise<boolean> {
-    // If no node answers, the old picture stays, and the connection shows that it is broken.
+  /** Takes a new snapshot, but waits for it only for a moment: a node that hangs holds it up. @returns whether it came */
+  refreshTopology(limitMs = LOOK_LIMIT_MS): Promise<boolean> {
+    // If no node answers, the old snapshot stays, and the connection shows that it is broken.
     const looked = this.#options.watch.refresh().then(
       () => true,
       () => false,
@@ -210,12 +212,12 @@ export class Reach {
     return Promise.race([looked, sleep(limitMs, false, { ref: false })])
   }
 
-  /** Takes a picture with what the sentinels say from now on. @returns whether one of this group has answered */
+  /** Takes a snapshot with what the sentinels say from now on. @returns whether one of this group has answered */
   async askSentinels(): Promise<boolean> {
     // The first may join a look that has asked them already.
-    await this.lookNow(SENTINELS_LIMIT_MS)
+    await this.refreshTopology(SENTINELS_LIMIT_MS)
     return (
-      (await this.lookNow(SENTINELS_LIMIT_MS)) &&
+      (await this.refreshTopology(SENTINELS_LIMIT_MS)) &&
       this.sentinelGroup?.sentinels.some(({ opinion }) => opinion !== undefined) === true
     )
   }
@@ -251,7 +253,7 @@ export class Reach {
       const nodeNow = (): TopologyNode | undefined =>
         this.topology.nodes.find((node) => sameAddress(node, connection.address))
       // One that was silent until now has not been compared with what its replica or sentinel says.
-      if (nodeNow()?.answers === false && nodeNow()?.doubt === undefined) await this.lookNow()
+      if (nodeNow()?.answers === false && nodeNow()?.doubt === undefined) await this.refreshTopology()
       const doubt = nodeNow()?.doubt
       if (doubt !== undefined) throw failureOfDoubt(doubt, connection.address)
     } else if (this.#identity === undefined) {

@@ -1,6 +1,6 @@
 import type { DatabaseSize } from '../../client/replies/info.ts'
 
-/** Says whose a key or a figure is. */
+/** Says whose a key or a metric is. */
 export interface NodeLabel {
   readonly nodeId: string
   readonly host: string

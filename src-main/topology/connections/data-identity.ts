@@ -13,7 +13,7 @@ import { isSameCluster, membershipOf, membershipOfLines } from '../same-cluster.
 import type { Topology } from '../topology.ts'
 
 export interface IdentitySources {
-  /** The latest picture of the connection. */
+  /** The latest snapshot of the connection. */
   topology(): Topology
   /** Whether sentinels name this server as the primary. */
   isNamedBySentinels(address: NodeAddress): boolean
@@ -32,10 +32,10 @@ interface Server {
 }
 
 /** In larger clusters, each node's list of all nodes is long, so a known owner of slots only gives its id. */
-const MOST_LISTED_NODES = 64
+const MAX_LISTED_NODES = 64
 
 /**
- * The data set that a piece of work was confirmed for. Addresses, group names and the picture can all come to lead elsewhere, so each socket
+ * The data set that a piece of work was confirmed for. Addresses, group names and the snapshot can all come to lead elsewhere, so each socket
  * has to prove that its server holds this data set before it is used. Once one has failed to, none is admitted any more.
  */
 export class DataIdentity {
@@ -46,7 +46,7 @@ export class DataIdentity {
   /** The address that was confirmed, without cluster mode. */
   readonly #home: NodeAddress | undefined
   #holder: Server | undefined
-  /** The last picture that was of this data set. */
+  /** The last snapshot that was of this data set. */
   #picture: Topology
   #breach: string | undefined
 
@@ -99,7 +99,7 @@ export class DataIdentity {
 
   async #proveNode(connection: NodeConnection): Promise<void> {
     const { address } = connection
-    if (this.#picture.nodes.length > MOST_LISTED_NODES) {
+    if (this.#picture.nodes.length > MAX_LISTED_NODES) {
       const nodeId = replyBytes(await connection.send(['CLUSTER', 'MYID']))
       if (membershipOf(this.#picture).owners.some(({ primaryId }) => primaryId === nodeId)) return
     }

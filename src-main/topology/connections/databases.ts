@@ -2,21 +2,23 @@ import { least } from '../../shared/extremes.ts'
 import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.ts'
 import { databaseSizesIn, infoFields } from '../../client/replies/info.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
-import { inTurns } from '../../shared/concurrency.ts'
+import { mapConcurrently } from '../../shared/concurrency.ts'
 import { fieldMap } from '../../client/commands/key-spec.ts'
-import type { Reach } from './cluster-connections.ts'
+import type { ClusterConnections } from './cluster-connections.ts'
 import type { Databases, NodeLabel } from './connections-data.ts'
 
 const NODES_AT_ONCE = 16
 /** For a user without INFO, each database is selected in turn. Servers have 16 unless they are told otherwise. */
-const MOST_TRIED = 256
+const MAX_TRIED = 256
 const UNKNOWN: Databases = { count: undefined, filled: [], isCounted: false }
 
 /** The databases of a keyspace's servers, with the keys of all primaries added up. Never rejects because of a server. */
-export async function readDatabases(reach: Reach): Promise<Databases> {
+export async function readDatabases(cluster: ClusterConnections): Promise<Databases> {
   // The chosen database may be one that the servers don't have, and the user has to see the others then.
-  const first = reach.in({ ...reach.keyspace, db: 0 })
-  const all = await inTurns(first.primaries, NODES_AT_ONCE, (node) => databasesAt(first, node).catch(unknownIfLost))
+  const first = cluster.in({ ...cluster.keyspace, db: 0 })
+  const all = await mapConcurrently(first.primaries, NODES_AT_ONCE, (node) =>
+    databasesAt(first, node).catch(unknownIfLost),
+  )
   const counts = all.flatMap(({ count }) => count ?? [])
   const filled = [
     ...Map.groupBy(
@@ -31,26 +33,26 @@ export async function readDatabases(reach: Reach): Promise<Databases> {
   }
 }
 
-async function databasesAt(reach: Reach, node: NodeLabel): Promise<Databases> {
-  const setting = reach.topology.kind === 'cluster' ? 'cluster-databases' : 'databases'
+async function databasesAt(cluster: ClusterConnections, node: NodeLabel): Promise<Databases> {
+  const setting = cluster.topology.kind === 'cluster' ? 'cluster-databases' : 'databases'
   const [info, config] = await (
-    await reach.sharedTo(node)
+    await cluster.sharedTo(node)
   ).pipeline([
     ['INFO', 'keyspace'],
     ['CONFIG', 'GET', setting],
   ])
-  if (info!.type === 'error') return tryEach(reach, node)
+  if (info!.type === 'error') return tryEach(cluster, node)
   // A cluster without that setting has only database 0.
   const count = config!.type === 'error' ? undefined : Number(replyBytes(replyItems(config)?.[1]) ?? 1)
   return { count, filled: databaseSizesIn(infoFields(info)), isCounted: true }
 }
 
 /** Selects one database after the other on a connection of its own, until the server refuses. */
-async function tryEach(reach: Reach, node: NodeLabel): Promise<Databases> {
-  const connection = await reach.open(node)
+async function tryEach(cluster: ClusterConnections, node: NodeLabel): Promise<Databases> {
+  const connection = await cluster.open(node)
   const filled = []
   try {
-    for (let db = 0; db < MOST_TRIED; db++) {
+    for (let db = 0; db < MAX_TRIED; db++) {
       const [selected, size] = await connection.pipeline([db === 0 ? ['PING'] : ['SELECT', String(db)], ['DBSIZE']])
       if (db > 0 && selected!.type === 'error')
         return selected!.message.startsWith('NOPERM') && !hasOneDatabase(await connection.send(['HELLO']))

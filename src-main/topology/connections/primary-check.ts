@@ -4,7 +4,7 @@ import { infoFields } from '../../client/replies/info.ts'
 import { unlessLost } from '../../client/connect-failure.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
 import { PROMOTION_SHOWS_WITHIN_MS } from '../sentinel/primary-finder.ts'
-import type { Reach } from './cluster-connections.ts'
+import type { ClusterConnections } from './cluster-connections.ts'
 import type { NodeLabel } from './connections-data.ts'
 import { hasPromotedReplica, isWatched, replicaCountAt } from './sentinel-signs.ts'
 
@@ -24,12 +24,12 @@ export interface Doubt {
 
 /** Remembers the primaries that a piece of work used, and tells afterwards whether they still are what they were. */
 export class PrimaryCheck {
-  readonly #reach: Reach
+  readonly #cluster: ClusterConnections
   /** How each node first answered. */
   readonly #met = new Map<string, { readonly node: NodeLabel; readonly contact: Promise<Contact | undefined> }>()
 
-  constructor(reach: Reach) {
-    this.#reach = reach
+  constructor(cluster: ClusterConnections) {
+    this.#cluster = cluster
   }
 
   get nodes(): NodeLabel[] {
@@ -44,7 +44,7 @@ export class PrimaryCheck {
   /** Covers the primaries that answer from now on, also before they get a command. */
   async meetPrimaries(): Promise<void> {
     await Promise.all(
-      this.#reach.primaries.map(async (node) => {
+      this.#cluster.primaries.map(async (node) => {
         const contact = this.#contact(node)
         if ((await contact) !== undefined) this.#met.set(formatAddress(node), { node, contact })
       }),
@@ -56,8 +56,8 @@ export class PrimaryCheck {
     const isConfirmed = await this.#lookAfresh()
     const doubts = await Promise.all(
       [...this.#met.values()].map(async ({ node, contact }): Promise<Doubt[]> => {
-        const isDemoted = node.role === 'primary' && this.#reach.labelAt(node).role === 'replica'
-        if (isDemoted || !this.#reach.staysPrimary(node) || !(await this.#isSameProcess(node, await contact)))
+        const isDemoted = node.role === 'primary' && this.#cluster.labelAt(node).role === 'replica'
+        if (isDemoted || !this.#cluster.staysPrimary(node) || !(await this.#isSameProcess(node, await contact)))
           return [{ node, why: 'replaced' }]
         const why = isConfirmed ? await this.#doubtBySigns(node, await contact) : 'unconfirmed'
         return why === undefined ? [] : [{ node, why }]
@@ -66,51 +66,51 @@ export class PrimaryCheck {
     return doubts.flat()
   }
 
-  /** Whether sentinels that can't be asked have promoted a replica of this node, by the latest picture. */
+  /** Whether sentinels that can't be asked have promoted a replica of this node, by the latest snapshot. */
   async isOvertaken(node: NodeLabel): Promise<boolean> {
     return (
       this.#mayHaveUnknownSentinels(node) &&
-      hasPromotedReplica(this.#reach.topology, node.nodeId) &&
+      hasPromotedReplica(this.#cluster.topology, node.nodeId) &&
       (await this.#ask(node, isWatched)) === true
     )
   }
 
   #mayHaveUnknownSentinels({ role }: NodeLabel): boolean {
-    return role === 'primary' && this.#reach.topology.kind !== 'cluster' && this.#reach.sentinelGroup === undefined
+    return role === 'primary' && this.#cluster.topology.kind !== 'cluster' && this.#cluster.sentinelGroup === undefined
   }
 
   /** A failover takes one replica from the old primary at once, and the others soon after. */
   async #doubtBySigns(node: NodeLabel, first: Contact | undefined): Promise<Doubt['why'] | undefined> {
-    const reach = this.#reach
+    const cluster = this.#cluster
     if (!this.#mayHaveUnknownSentinels(node)) return undefined
     const watched =
       first?.replicaCount !== undefined ||
-      (await this.#ask(node, (connection) => isWatched(connection, hasPromotedReplica(reach.topology, node.nodeId))))
+      (await this.#ask(node, (connection) => isWatched(connection, hasPromotedReplica(cluster.topology, node.nodeId))))
     if (watched === false) return undefined
-    const { nodes } = reach.topology
+    const { nodes } = cluster.topology
     if (watched === true && (nodes.length < 2 || nodes.some(({ answers }) => answers !== true)))
       await sleep(PROMOTION_SHOWS_WITHIN_MS)
-    await reach.lookNow()
+    await cluster.refreshTopology()
     // Their first hello may have come only now.
-    if (reach.sentinelGroup !== undefined)
-      return !(await this.#lookAfresh()) ? 'unconfirmed' : reach.staysPrimary(node) ? undefined : 'replaced'
-    if (!reach.staysPrimary(node)) return 'replaced'
-    if (hasPromotedReplica(reach.topology, node.nodeId)) return watched === true ? 'replaced' : 'unconfirmed'
+    if (cluster.sentinelGroup !== undefined)
+      return !(await this.#lookAfresh()) ? 'unconfirmed' : cluster.staysPrimary(node) ? undefined : 'replaced'
+    if (!cluster.staysPrimary(node)) return 'replaced'
+    if (hasPromotedReplica(cluster.topology, node.nodeId)) return watched === true ? 'replaced' : 'unconfirmed'
     return watched === true && ((await this.#ask(node, replicaCountAt)) ?? 0) < Math.max(1, first?.replicaCount ?? 0)
       ? 'unconfirmed'
       : undefined
   }
 
   #ask<T>(node: NodeLabel, question: (connection: NodeConnection) => Promise<T>): Promise<T | undefined> {
-    return unlessLost(this.#reach.sharedTo(node).then(question))
+    return unlessLost(this.#cluster.sharedTo(node).then(question))
   }
 
   /** @returns false if sentinels decide who the primary is, and none has said so just now */
   async #lookAfresh(): Promise<boolean> {
-    const reach = this.#reach
-    if (reach.sentinelGroup === undefined) return reach.lookNow().then(() => true)
-    if (reach.sentinelGroup.isPartlyKnown === true) await sleep(PROMOTION_SHOWS_WITHIN_MS)
-    return reach.askSentinels()
+    const cluster = this.#cluster
+    if (cluster.sentinelGroup === undefined) return cluster.refreshTopology().then(() => true)
+    if (cluster.sentinelGroup.isPartlyKnown === true) await sleep(PROMOTION_SHOWS_WITHIN_MS)
+    return cluster.askSentinels()
   }
 
   /** A server that closes an idle connection has lost nothing. */

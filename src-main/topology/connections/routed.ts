@@ -5,7 +5,7 @@ import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import { failureOfError } from '../../client/connect-failure.ts'
 import { MAX_REDIRECTS, nextHop } from '../../client/next-hop.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
-import type { Reach } from './cluster-connections.ts'
+import type { ClusterConnections } from './cluster-connections.ts'
 import type { ScanSpeed } from './connections-data.ts'
 
 export interface KeyCommand {
@@ -47,11 +47,11 @@ export const NO_PRIMARY = 'these keys have no primary any more, or their server 
  * Never rejects. @returns the outcomes in the order of the commands
  */
 export async function sendRouted(
-  reach: Reach,
+  cluster: ClusterConnections,
   commands: readonly KeyCommand[],
   { first, speed }: RouteOptions = {},
 ): Promise<Routed[]> {
-  const message = reach.topology.kind === 'cluster' ? 'CLUSTERDOWN Hash slot not served' : NO_PRIMARY
+  const message = cluster.topology.kind === 'cluster' ? 'CLUSTERDOWN Hash slot not served' : NO_PRIMARY
   const outcomes: Routed[] = commands.map(() => ({
     reply: { type: 'error', message },
     fate: 'unsent',
@@ -59,14 +59,14 @@ export async function sendRouted(
     isAsked: false,
   }))
   let legs = commands.flatMap(({ key }, index): Leg[] => {
-    const to = first ?? reach.ownerOf(key)
+    const to = first ?? cluster.ownerOf(key)
     return to === undefined ? [] : [{ index, to, isAsked: false }]
   })
   for (let hop = 0; hop < MAX_REDIRECTS && legs.length > 0; hop++) {
-    if (hop === 1) reach.lookAgain()
+    if (hop === 1) cluster.markStale()
     await Promise.all(
       [...Map.groupBy(legs, ({ to }) => formatAddress(to)).values()].map(async (together) => {
-        const answers = await sendTogether(reach, together, commands, speed)
+        const answers = await sendTogether(cluster, together, commands, speed)
         together.forEach(({ index }, at) => (outcomes[index] = answers[at]!))
       }),
     )
@@ -80,7 +80,7 @@ export async function sendRouted(
 }
 
 async function sendTogether(
-  reach: Reach,
+  cluster: ClusterConnections,
   legs: readonly Leg[],
   commands: readonly KeyCommand[],
   speed: ScanSpeed | undefined,
@@ -100,10 +100,10 @@ async function sendTogether(
     )
   }
   try {
-    const connection = await reach.sharedTo(at)
+    const connection = await cluster.sharedTo(at)
     const replies = await (speed === undefined
       ? send(connection)
-      : reach.paceOf(at).take(speed, lineCount, () => send(connection)))
+      : cluster.paceOf(at).take(speed, lineCount, () => send(connection)))
     let next = -1
     return legs.map(({ isAsked }) => ({
       reply: replies[(next += isAsked ? 2 : 1)]!,
@@ -113,7 +113,7 @@ async function sendTogether(
       sentAtMs,
     }))
   } catch (error) {
-    reach.lookAgain()
+    cluster.markStale()
     const reply: RespValue = { type: 'error', message: bytesFromText(failureOfError(error, at).message) }
     return legs.map(({ isAsked }) => ({ reply, fate: isSent ? 'lost' : 'unsent', at, isAsked }))
   }

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
 import type { ClusterNodeLine } from '../../client/replies/nodes.ts'
 
-/* Describes servers without cluster mode as lines of CLUSTER NODES, so that one topology picture fits all kinds of servers. */
+/* Describes servers without cluster mode as lines of CLUSTER NODES, so that one topology snapshot fits all kinds of servers. */
 
 /** Makes a node id from the address: such a server has none, and its run id changes with each start. */
 export function idOfAddress(address: NodeAddress): string {

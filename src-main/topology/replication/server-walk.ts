@@ -10,7 +10,7 @@ export interface Visit {
 }
 
 /** Far more servers than replicate from each other in practice. Limits what a hostile server can make us ask. */
-const MOST_SERVERS = 256
+const MAX_SERVERS = 256
 
 /**
  * Asks servers, then those that they copy or that copy them, and so on. A server with several addresses appears once: a seed may be
@@ -28,7 +28,7 @@ export async function walkServers(
     const due = new Map(
       next
         .filter((address) => !reports.has(formatAddress(address)))
-        .slice(0, MOST_SERVERS - reports.size)
+        .slice(0, MAX_SERVERS - reports.size)
         .map((address) => [formatAddress(address), address]),
     )
     const answers = await Promise.all(

@@ -7,7 +7,7 @@ const ROLES = new Map([
   ['sentinel', 'sentinel'],
 ] as const)
 /** Far longer than any message of a sentinel. Limits what a hostile server can make us keep. */
-const MOST_CHARS = 512
+const MAX_CHARS = 512
 
 /**
  * Reads a message of a sentinel's event channels. Most have the form `master NAME IP PORT DETAIL` or
@@ -19,8 +19,8 @@ export function parseSentinelEvent(
   message: string,
   addressOf: (sentinelId: string) => string | undefined,
 ): SentinelEvent {
-  const name = visibleText(channel.slice(0, MOST_CHARS))
-  const words = visibleText(message.slice(0, MOST_CHARS)).split(' ')
+  const name = visibleText(channel.slice(0, MAX_CHARS))
+  const words = visibleText(message.slice(0, MAX_CHARS)).split(' ')
   const nothing = {
     name,
     group: undefined,

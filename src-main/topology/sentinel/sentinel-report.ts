@@ -48,7 +48,7 @@ export interface OtherSentinel {
 }
 
 /** More than any sentinel watches in practice. Limits what a hostile server can make us read. */
-const MOST_GROUPS = 256
+const MAX_GROUPS = 256
 
 /**
  * Asks a sentinel for everything that it tells this user. Begins with the words that all versions understand: MASTERS and SLAVES.
@@ -63,7 +63,7 @@ export async function askSentinel(connection: NodeConnection, wantedName?: strin
   const masters =
     listed ??
     (await Promise.all((await groupNames(connection, wantedName)).map((name) => masterNamed(name, connection))))
-  const groups = await Promise.all(masters.slice(0, MOST_GROUPS).map((master) => groupOf(fieldsOf(master), connection)))
+  const groups = await Promise.all(masters.slice(0, MAX_GROUPS).map((master) => groupOf(fieldsOf(master), connection)))
   return { sentinelId: id.ok ? visibleText(id.text) : '', groups: groups.filter((group) => group !== undefined) }
 }
 
@@ -80,7 +80,7 @@ async function groupNames(connection: NodeConnection, wantedName: string | undef
       ...inInfo,
       ...(Array.isArray(inRole) ? inRole.map(String) : []),
     ]),
-  ].slice(0, MOST_GROUPS)
+  ].slice(0, MAX_GROUPS)
 }
 
 /** A row as in SENTINEL MASTERS. Client libraries need no more than its address, so that may be all that the user gets. */

@@ -31,7 +31,7 @@ export interface SentinelRound {
 /** A server reports the role that it should have. That is nothing new. */
 const ROUTINE: ReadonlySet<string> = new Set(['+role-change'])
 /** Far more sentinels than a deployment has. Limits what a hostile server can make us ask. */
-const MOST_SENTINELS = 64
+const MAX_SENTINELS = 64
 
 /** Finds the sentinels of a deployment, asks them for what they believe, and listens to what they do. */
 export class SentinelWatch {
@@ -109,7 +109,7 @@ export class SentinelWatch {
   }
 
   #know(address: NodeAddress | undefined): void {
-    if (address !== undefined && this.#known.size < MOST_SENTINELS) this.#known.set(formatAddress(address), address)
+    if (address !== undefined && this.#known.size < MAX_SENTINELS) this.#known.set(formatAddress(address), address)
   }
 
   /** Sentinels name each other until SENTINEL RESET. One that no other names any more is gone for good. */

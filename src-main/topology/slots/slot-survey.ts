@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
 import type { NodeAddress } from '../../shared/address.ts'
-import { inTurns } from '../../shared/concurrency.ts'
+import { mapConcurrently } from '../../shared/concurrency.ts'
 import type { SlotLoads, SlotMetric } from './slot-load-data.ts'
 import { SlotMeter, UNKNOWN } from './slot-meter.ts'
 import { readSlotStats } from '../../client/replies/slot-stats.ts'
@@ -84,7 +84,7 @@ export class SlotSurvey {
     const topology = this.#topology()
     if (topology === undefined) return
     const nodes = new Map(topology.nodes.map((node) => [node.nodeId, node]))
-    await inTurns(topology.shards, NODES_AT_ONCE, async (shard) => {
+    await mapConcurrently(topology.shards, NODES_AT_ONCE, async (shard) => {
       if (this.#isWanted) await this.#read(shard, nodes.get(shard.primaryId))
     })
     for (const slot of unserved(topology.shards)) this.#meter.forget(slot)

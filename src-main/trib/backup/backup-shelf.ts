@@ -9,7 +9,7 @@ import { keyFilesIn, LAYOUT_FILE } from './backup-folder.ts'
 
 /* Where the app keeps backups. It has no working folder that users would know, so a plain name means a folder beside the journals. */
 
-const MOST_LISTED = 50
+const MAX_LISTED = 50
 
 function shelfOf({ journalFolder }: JournalPlace): string {
   return join(journalFolder, 'backups')
@@ -27,7 +27,7 @@ export function backupPath(typed: string, place: JournalPlace): string {
 /** Backups that were given a plain name, and values that operations saved before they overwrote or deleted them. The newest first. */
 export function knownBackups(place: JournalPlace): KnownBackup[] {
   const all = [...backupsIn(shelfOf(place), false), ...backupsIn(join(place.journalFolder, 'aside'), true)]
-  return all.sort((a, b) => b.madeAtMs - a.madeAtMs).slice(0, MOST_LISTED)
+  return all.sort((a, b) => b.madeAtMs - a.madeAtMs).slice(0, MAX_LISTED)
 }
 
 function backupsIn(parent: string, isAside: boolean): KnownBackup[] {

@@ -3,7 +3,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
 import { keyText } from '../transcript/key-text.ts'
-import { PATIENT_MS } from '../mover/slot-commands.ts'
+import { LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import { readPortions } from '../read-portions.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -20,7 +20,7 @@ const ROUNDS = 20
 /** PTTL of a key without expiry. */
 const FOR_EVER = -1
 /** PTTL says 0 for less than a millisecond, but to RESTORE 0 means no expiry. */
-const LEAST_TTL_MS = 1
+const MIN_TTL_MS = 1
 
 /**
  * Reads values and expiries. Clients may write between the two, and a new value must neither get the old one's expiry nor lose its own. So
@@ -81,7 +81,7 @@ async function askAll(node: TribNode, keys: readonly Bytes[], importedSlots: Rea
       ['PTTL', key],
     ].flatMap((question) => [...asking, question])
   })
-  const replies = await node.sendAll(questions, PATIENT_MS)
+  const replies = await node.sendAll(questions, LONG_TIMEOUT_MS)
   const answers = replies.filter((_, i) => questions[i]![0] !== 'ASKING')
   const readAtMs = Date.now()
   return keys.map((_, i) => ({
@@ -103,6 +103,6 @@ function kindOf(ttlMs: number): 'expires' | 'for ever' | 'gone' {
 
 function expiry(ttlMs: number, readAtMs: number): Pick<StoredKey, 'ttlMs' | 'endsAtMs'> {
   if (ttlMs === FOR_EVER) return { ttlMs: 0 }
-  const leftMs = Math.max(LEAST_TTL_MS, ttlMs)
+  const leftMs = Math.max(MIN_TTL_MS, ttlMs)
   return { ttlMs: leftMs, endsAtMs: readAtMs + leftMs }
 }

@@ -3,7 +3,7 @@ import { usualMemoryBytes } from '../../engine/replication/rdb/payload-facts.ts'
 import type { TribListener } from '../event.ts'
 import { LATEST_END_MS } from '../mover/far-expiries.ts'
 import type { MoveMeter } from '../mover/move-meter.ts'
-import { PATIENT_MS } from '../mover/slot-commands.ts'
+import { LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import { refuseStopped, TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import type { KeyFile } from './backup-folder.ts'
@@ -85,7 +85,7 @@ export class KeyRestorer {
       )
     const replies = await node.sendAll(
       keys.map((key) => restoreCommand(key, this.choices)),
-      PATIENT_MS,
+      LONG_TIMEOUT_MS,
     )
     const refused = replies.find((reply) => reply.type === 'error' && !reply.message.includes('BUSYKEY'))
     const busyCount = replies.filter((reply) => reply.type === 'error' && reply.message.includes('BUSYKEY')).length

@@ -10,7 +10,7 @@ const CHECKSUM_BYTES = 8
 const VALUE_BITS = 20n
 const NAME_BITS = 44
 /** Far more than chance would give. */
-const MOST_SUSPECTS = 1_000_000
+const MAX_SUSPECTS = 1_000_000
 /** Before Redis 7.0, a replica computes expiry times by its own clock. */
 const EXPIRY_TOLERANCE_MS = 2000
 
@@ -56,7 +56,7 @@ export class SnapshotOverlap {
   private suspects(): Set<bigint> {
     const sorted = this.hashes.subarray(0, this.count).sort()
     const suspects = new Set<bigint>()
-    for (let i = 1; i < sorted.length && suspects.size < MOST_SUSPECTS; i++) {
+    for (let i = 1; i < sorted.length && suspects.size < MAX_SUSPECTS; i++) {
       if (sorted[i] !== sorted[i - 1] && sorted[i]! >> VALUE_BITS === sorted[i - 1]! >> VALUE_BITS)
         suspects.add(sorted[i]! >> VALUE_BITS)
     }

@@ -3,7 +3,7 @@ import { TribRefusal } from '../refusal.ts'
 import { keyText } from '../transcript/key-text.ts'
 
 /** In base64 it must fit into one string, and V8's end at 536 million characters. */
-const MOST_DUMP_BYTES = 400_000_000
+const MAX_DUMP_BYTES = 400_000_000
 
 /** A key as a backup stores it. */
 export interface StoredKey {
@@ -27,9 +27,9 @@ export interface KeyBatch {
  * @throws TribRefusal BIG_KEYS
  */
 export function storedLine({ key, dump, ttlMs, endsAtMs }: StoredKey): string {
-  if (key.length + dump.length > MOST_DUMP_BYTES)
+  if (key.length + dump.length > MAX_DUMP_BYTES)
     throw new TribRefusal('BIG_KEYS', [
-      `[ERR] Key ${keyText(key)} takes ${Math.round(dump.length / 1e6)} MB, and trib saves keys of up to ${MOST_DUMP_BYTES / 1e6} MB.`,
+      `[ERR] Key ${keyText(key)} takes ${Math.round(dump.length / 1e6)} MB, and trib saves keys of up to ${MAX_DUMP_BYTES / 1e6} MB.`,
       "      The node's RDB file (BGSAVE) has it.",
     ])
   return JSON.stringify([base64(key), ttlMs, base64(dump), ...(endsAtMs === undefined ? [] : [endsAtMs])])

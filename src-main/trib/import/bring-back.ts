@@ -6,7 +6,7 @@ import { briefPortions } from '../mover/brief-portions.ts'
 import { keySizes } from '../mover/key-sizes.ts'
 import { shortenFarExpiries } from '../mover/far-expiries.ts'
 import { migrateCommand } from '../mover/migrate-command.ts'
-import { commandFailed, PATIENT_MS } from '../mover/slot-commands.ts'
+import { commandFailed, LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import type { StepContext } from '../operation/operation-context.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
 import { refuseEarlyFieldExpiry } from '../preflight/clocks.ts'
@@ -22,7 +22,7 @@ import { ReturnGuard } from './return-guard.ts'
 import { SlotOwners } from './slot-owners.ts'
 
 /** How many of the keys that could not go back are named. */
-const MOST_NAMED = 10
+const MAX_NAMED = 10
 
 /**
  * Moves the keys that an import brought in back to their server, with the values they have now, whoever changed them. If the server has a
@@ -83,10 +83,10 @@ export class BringBack {
     await this.guard.refuseReplaced()
     this.context.onEvent({ kind: 'note', text: `*** ${broughtCount} keys are back at ${this.source.name}` })
     if (this.left.length === 0) return this.verify(movedKeysPath)
-    const more = this.left.length > MOST_NAMED ? [`    and ${this.left.length - MOST_NAMED} more`] : []
+    const more = this.left.length > MAX_NAMED ? [`    and ${this.left.length - MAX_NAMED} more`] : []
     throw new TribRefusal('BUSY_KEYS', [
       `*** ${this.left.length} key(s) stay in the cluster, because ${this.source.name} has them, too:`,
-      ...this.left.slice(0, MOST_NAMED).map((key) => `    - ${key}`),
+      ...this.left.slice(0, MAX_NAMED).map((key) => `    - ${key}`),
       ...more,
       'Their values may differ. Rename each at one of the two, and roll back again.',
     ])
@@ -200,7 +200,7 @@ function refuseFailure(owner: TribNode, reply: RespValue): void {
 async function present(node: TribNode, keys: readonly Bytes[]): Promise<Bytes[]> {
   const replies = await node.sendAll(
     keys.map((key) => ['EXISTS', key]),
-    PATIENT_MS,
+    LONG_TIMEOUT_MS,
   )
   return keys.filter((_, i) => {
     const reply = replies[i]!

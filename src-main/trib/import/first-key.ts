@@ -4,7 +4,7 @@ import { readKeys } from '../backup/key-reader.ts'
 import { restoreCommand } from '../backup/key-restorer.ts'
 import { callsIn, commandStatsOf } from '../command-calls.ts'
 import type { TribListener } from '../event.ts'
-import { PATIENT_MS } from '../mover/slot-commands.ts'
+import { LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import { TribRefusal } from '../refusal.ts'
 import { dropUnlessChanged, whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -97,7 +97,7 @@ async function copyThroughThisMachine({ sender, receiver, key }: FirstKey): Prom
   const {
     stored: [stored],
   } = await readKeys(sender, [key], new Set())
-  return stored === undefined ? NO_KEY : receiver.send(restoreCommand(stored, { replace: true }), PATIENT_MS)
+  return stored === undefined ? NO_KEY : receiver.send(restoreCommand(stored, { replace: true }), LONG_TIMEOUT_MS)
 }
 
 /** Undefined if this user may not ask, or the node has not even counted the EXISTS that it has just answered. */

@@ -1,7 +1,7 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes, replyItems } from '../../resp/reply-value.ts'
 import { lookAtKeys, type SampledKey } from '../key-sample.ts'
-import { PATIENT_MS } from '../mover/slot-commands.ts'
+import { LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** The two nodes are asked at different moments, and MIGRATE sends a time that is older when it arrives. */
@@ -23,10 +23,13 @@ export async function longerLivedKeys(node: TribNode, other: TribNode, keys: rea
 
 /** Whether the fields of a hash expire at the same times at both nodes. True of other types. @throws ConnectFailure */
 export async function haveSameFieldExpiries(node: TribNode, other: TribNode, key: Bytes): Promise<boolean> {
-  const fields = replyItems(await node.send(['HKEYS', key], PATIENT_MS))?.map((field) => replyBytes(field) ?? '') ?? []
+  const fields =
+    replyItems(await node.send(['HKEYS', key], LONG_TIMEOUT_MS))?.map((field) => replyBytes(field) ?? '') ?? []
   if (fields.length === 0) return true
   const replies = await Promise.all(
-    [node, other].map((one) => one.send(['HPEXPIRETIME', key, 'FIELDS', String(fields.length), ...fields], PATIENT_MS)),
+    [node, other].map((one) =>
+      one.send(['HPEXPIRETIME', key, 'FIELDS', String(fields.length), ...fields], LONG_TIMEOUT_MS),
+    ),
   )
   // A server that lacks the command has no such expiries.
   const [own, theirs] = replies.map((reply) => replyItems(reply)?.map(replyBytes))

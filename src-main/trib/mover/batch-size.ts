@@ -1,9 +1,9 @@
 /** How long one MIGRATE may block its source and target. Clients of both wait meanwhile. */
 const TARGET_MS = 15
 const FIRST_KEYS = 128
-const MOST_KEYS = 1000
+const MAX_KEYS = 1000
 /** Smaller batches of ordinary keys gain nothing: what they cost is the round trip. */
-const LEAST_KEYS = 100
+const MIN_KEYS = 100
 /** If so few keys take longer than this, their values must be large. */
 const LARGE_VALUES_MS = 150
 /** The lowest cost seen is raised by this factor with every batch, in case the keys get larger. */
@@ -33,7 +33,7 @@ export class BatchSize {
     if (this.fixed || keyCount === 0) return
     this.keyMs = Math.min(this.keyMs * FORGETTING, Math.max(tookMs, 0.1) / keyCount)
     const fitting = Math.floor(TARGET_MS / this.keyMs)
-    const least = tookMs > LARGE_VALUES_MS ? 1 : LEAST_KEYS
-    this.keys = Math.max(least, Math.min(fitting, this.keys * 2, MOST_KEYS))
+    const least = tookMs > LARGE_VALUES_MS ? 1 : MIN_KEYS
+    this.keys = Math.max(least, Math.min(fitting, this.keys * 2, MAX_KEYS))
   }
 }

@@ -4,7 +4,7 @@ import { nodeTimeoutMsOf } from '../node-settings.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { datasetBytes, keySizes } from './key-sizes.ts'
-import { PATIENT_MS } from './slot-commands.ts'
+import { LONG_TIMEOUT_MS } from './slot-commands.ts'
 
 /** How much of a large value DUMP, transfer and RESTORE get done, in bytes of memory per millisecond. A cautious estimate. */
 const BYTES_PER_MS = 50_000
@@ -30,7 +30,10 @@ export class BigKeyWatch {
 
   /** @param member the node of the cluster whose timeout counts */
   static async of(node: TribNode, member = node): Promise<BigKeyWatch> {
-    const [limitBytes, info] = await Promise.all([bigKeyLimitBytes(member), node.send(['INFO', 'memory'], PATIENT_MS)])
+    const [limitBytes, info] = await Promise.all([
+      bigKeyLimitBytes(member),
+      node.send(['INFO', 'memory'], LONG_TIMEOUT_MS),
+    ])
     return new BigKeyWatch(limitBytes, datasetBytes(info))
   }
 
@@ -47,7 +50,9 @@ export class BigKeyWatch {
 
 /** @param member a node of the cluster @throws ConnectFailure */
 export async function bigKeyLimitBytes(member: TribNode): Promise<number> {
-  return ((await nodeTimeoutMsOf(member, PATIENT_MS)) ?? USUAL_NODE_TIMEOUT_MS) * SHARE_OF_NODE_TIMEOUT * BYTES_PER_MS
+  return (
+    ((await nodeTimeoutMsOf(member, LONG_TIMEOUT_MS)) ?? USUAL_NODE_TIMEOUT_MS) * SHARE_OF_NODE_TIMEOUT * BYTES_PER_MS
+  )
 }
 
 export function bigKey(key: Bytes, slot: number, sizeBytes: number): BigKey {

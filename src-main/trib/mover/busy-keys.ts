@@ -4,7 +4,7 @@ import { replyBytes, replyItems } from '../../resp/reply-value.ts'
 import { lookAtKeys } from '../key-sample.ts'
 import type { TribNode } from '../trib-node.ts'
 import { briefPortions } from './brief-portions.ts'
-import { PATIENT_MS } from './slot-commands.ts'
+import { LONG_TIMEOUT_MS } from './slot-commands.ts'
 import { typesOf, valueTexts } from './value-texts.ts'
 
 /** DEBUG DIGEST-VALUE of a key that does not exist. */
@@ -79,7 +79,7 @@ async function digests(
   keys: readonly Bytes[],
 ): Promise<readonly [Fingerprints, Fingerprints] | undefined> {
   const replies = await Promise.all(
-    [source, target].map((node) => node.send(['DEBUG', 'DIGEST-VALUE', ...keys], PATIENT_MS)),
+    [source, target].map((node) => node.send(['DEBUG', 'DIGEST-VALUE', ...keys], LONG_TIMEOUT_MS)),
   )
   const [left, right] = replies.map((reply) =>
     replyItems(reply)

@@ -8,7 +8,7 @@ import { unlessGone } from '../verify/holders.ts'
 const PACKET_BYTES = 4096
 /** Two chunks are under way at a time, and buffers grow in steps. */
 const SHARE_OF_ROOM = 1 / 8
-const LEAST_SLOTS = 4
+const MIN_SLOTS = 4
 /** Where a memory guard counts on every byte of the room. */
 const GUARDED_SLOTS = 8
 
@@ -47,5 +47,5 @@ export class ChunkLimit {
 }
 
 function slotsFitting(freeBytes: number | undefined, linkCount: number): number {
-  return Math.max(LEAST_SLOTS, Math.floor(((freeBytes ?? Infinity) * SHARE_OF_ROOM) / (PACKET_BYTES * linkCount)))
+  return Math.max(MIN_SLOTS, Math.floor(((freeBytes ?? Infinity) * SHARE_OF_ROOM) / (PACKET_BYTES * linkCount)))
 }

@@ -6,7 +6,7 @@ import { TribRefusal } from '../refusal.ts'
 import { ReplicaWatch, takeoverIn } from '../replica-watch.ts'
 import type { TribNode } from '../trib-node.ts'
 import { DEFAULT_MOVE_SETTINGS } from './move-settings.ts'
-import { PATIENT_MS } from './slot-commands.ts'
+import { LONG_TIMEOUT_MS } from './slot-commands.ts'
 import { UnreplicatedKeys } from './unreplicated-keys.ts'
 
 /** An election begins no sooner than this after a primary has failed. */
@@ -21,7 +21,7 @@ const SHORT_NODE_TIMEOUT_MS = 2000
 const BLOCKING_SHARE = 0.75
 /** A key that is not a big one takes less than this share of the node timeout. */
 const COMMAND_SHARE = 0.25
-const LEAST_TIMEOUT_MS = 1500
+const MIN_TIMEOUT_MS = 1500
 
 type Context = Pick<OperationContext, 'nodes' | 'onEvent' | 'signal' | 'settings' | 'asideFolder'>
 
@@ -61,8 +61,7 @@ export class FailoverGuard {
     const { replicaIds } = replicas
     const { migrateTimeoutMs, moveBigKeys } = context.settings
     const isGiven = migrateTimeoutMs !== DEFAULT_MOVE_SETTINGS.migrateTimeoutMs
-    const wantedMs =
-      moveBigKeys || isGiven ? migrateTimeoutMs : Math.max(LEAST_TIMEOUT_MS, nodeTimeoutMs * COMMAND_SHARE)
+    const wantedMs = moveBigKeys || isGiven ? migrateTimeoutMs : Math.max(MIN_TIMEOUT_MS, nodeTimeoutMs * COMMAND_SHARE)
     this.timeoutMs =
       replicaIds.length === 0
         ? migrateTimeoutMs
@@ -127,7 +126,7 @@ export class FailoverGuard {
     if (this.target.isOpen && performance.now() - this.confirmedAtMs < CONFIRMED_MS) return
     if (this.replicas.replicaIds.length > 0) return this.askOnce()
     // Any answer over the old connection proves that the same process is still there.
-    await this.target.send(['PING'], PATIENT_MS)
+    await this.target.send(['PING'], LONG_TIMEOUT_MS)
     this.confirmedAtMs = performance.now()
   }
 

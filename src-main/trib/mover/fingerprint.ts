@@ -9,7 +9,7 @@ export type Strings = readonly Bytes[] | { readonly raw: Buffer; readonly bounds
 /** How MessagePack begins an array or a string: with the length in the same byte, or in 8, 16 or 32 more bits. */
 const [FIX_ARRAY, ARRAY_16, ARRAY_32] = [0x90, 0xdc, 0xdd]
 const [FIX_STRING, STRING_8, STRING_16, STRING_32] = [0xa0, 0xd9, 0xda, 0xdb]
-const MOST_HEAD_BYTES = 5
+const MAX_HEAD_BYTES = 5
 
 /**
  * Stands for all keys of a slot with their values and expiry times. `HAND_OVER_SAME_SCRIPT` computes the same from what the source has.
@@ -36,7 +36,7 @@ export function fingerprintOf(copies: ReadonlyMap<Bytes, KeyCopy>, withEnds: boo
 
 function packed(strings: Strings): Buffer {
   if ('raw' in strings) return packedParts(strings.raw, strings.bounds)
-  const out = Buffer.allocUnsafe(strings.reduce((sum, { length }) => sum + MOST_HEAD_BYTES + length, MOST_HEAD_BYTES))
+  const out = Buffer.allocUnsafe(strings.reduce((sum, { length }) => sum + MAX_HEAD_BYTES + length, MAX_HEAD_BYTES))
   let at = arrayHead(out, strings.length)
   for (const bytes of strings) at = put(out, stringHead(out, at, bytes.length), bytes)
   return out.subarray(0, at)

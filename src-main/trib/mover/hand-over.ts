@@ -8,7 +8,7 @@ import { serverFacts } from '../../client/server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 import { nameOwner } from './hearing.ts'
 import { waitForPongs } from './open-pings.ts'
-import { PATIENT_MS, setSlot, setSlots } from './slot-commands.ts'
+import { LONG_TIMEOUT_MS, setSlot, setSlots } from './slot-commands.ts'
 
 type Ends = Pick<SlotMove, 'sourceId' | 'targetId'>
 type Nodes = Pick<StepContext, 'nodes'>
@@ -42,7 +42,7 @@ export async function takeSlots(
  * before it has raised its epoch, and a packet of the source could take them back with their keys.
  */
 async function mayRunTransactions(node: TribNode): Promise<boolean> {
-  return (await node.sendAll([['MULTI'], ['EXEC']], PATIENT_MS)).every(({ type }) => type !== 'error')
+  return (await node.sendAll([['MULTI'], ['EXEC']], LONG_TIMEOUT_MS)).every(({ type }) => type !== 'error')
 }
 
 /**
@@ -55,7 +55,7 @@ async function takeWithOnePacket(target: TribNode, slots: readonly number[], tar
   const quiet = slots.slice(0, -1).flatMap((slot) => [setSlot(slot, ['STABLE']), setSlot(slot, ['NODE', targetId])])
   const replies = await target.sendAll(
     [['MULTI'], ...quiet, setSlot(slots.at(-1)!, ['NODE', targetId]), ['EXEC']],
-    PATIENT_MS,
+    LONG_TIMEOUT_MS,
   )
   return replyItems(replies.at(-1))?.every(({ type }) => type !== 'error') ?? false
 }

@@ -8,7 +8,7 @@ const BATCH = 500
 /** A key that seems no larger has too few elements for a server to have left any out. */
 const SURE_BYTES = 128
 /** A server goes through this many elements in some tenths of a second. */
-const MOST_SAMPLES = '1000000'
+const MAX_SAMPLES = '1000000'
 /** Keys that seem this large together are measured in one write, during which the server serves nobody else. */
 const BYTES_AT_ONCE = 8_000_000
 const STRING_OVERHEAD_BYTES = 48
@@ -38,7 +38,7 @@ export async function keySizes(node: TribNode, keys: readonly Bytes[]): Promise<
   for (const positions of isAllowed ? toMeasure(sizes) : []) {
     const measured = await ask(
       positions.map((at) => keys[at]!),
-      (key) => ['MEMORY', 'USAGE', key, 'SAMPLES', MOST_SAMPLES],
+      (key) => ['MEMORY', 'USAGE', key, 'SAMPLES', MAX_SAMPLES],
     )
     for (const [i, at] of positions.entries()) sizes[at] = numberIn(measured[i]!) || sizes[at]!
   }

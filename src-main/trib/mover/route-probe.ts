@@ -9,10 +9,10 @@ import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
 import { keySizes } from './key-sizes.ts'
 import { migrateCommand } from './migrate-command.ts'
-import { PATIENT_MS } from './slot-commands.ts'
+import { LONG_TIMEOUT_MS } from './slot-commands.ts'
 
 const DRAWS = 20
-const MOST_BYTES = 1_000_000
+const MAX_BYTES = 1_000_000
 /** A source that reaches itself answers nobody for this long. */
 const TIMEOUT_MS = 1500
 
@@ -32,7 +32,7 @@ export async function refuseOtherRoute(
   const before = await restoreStats(target)
   const reply = await source.send(
     migrateCommand({ target: address, keys: [key], timeoutMs: TIMEOUT_MS, copy: true, credentials }),
-    PATIENT_MS,
+    LONG_TIMEOUT_MS,
   )
   const words = reply.type === 'error' ? reply.message : replyBytes(reply)
   if (!/^(OK|IOERR)|Target instance/.test(words ?? '')) return
@@ -49,11 +49,11 @@ async function foreignKey(source: TribNode, target: TribNode): Promise<Bytes | u
   const slots = new Set(slotsOf(own.slotRanges).filter((slot) => !taken.has(slot)))
   const drawn = await source.sendAll(
     Array.from({ length: DRAWS }, () => ['RANDOMKEY']),
-    PATIENT_MS,
+    LONG_TIMEOUT_MS,
   )
   const keys = drawn.flatMap((reply) => (reply.type === 'bulk' && slots.has(keySlot(reply.bytes)) ? [reply.bytes] : []))
   const sizes = await keySizes(source, keys)
-  return keys.find((_, i) => sizes[i]! <= MOST_BYTES)
+  return keys.find((_, i) => sizes[i]! <= MAX_BYTES)
 }
 
 /** Undefined if this user may not ask. */

@@ -5,15 +5,15 @@ export interface SlotChunk {
 }
 
 /** A node writes nodes.conf once per turn of its event loop, however many slots changed in it. So it is cheaper to change many at a time. */
-const MOST_SLOTS = 512
+const MAX_SLOTS = 512
 const FIRST_SLOTS = 64
-const LEAST_SLOTS = 8
+const MIN_SLOTS = 8
 /** How long the state changes of one chunk may keep the nodes busy. If they take longer, nodes miss pings, and others take them for failed. */
 const TARGET_MS = 250
 /** In open slots clients pay for ASK, so not too many keys are in open slots at once. */
-const MOST_KEYS = 128_000
+const MAX_KEYS = 128_000
 /** So many keys move in a moment, whatever the throttle. */
-const LEAST_KEYS = 1000
+const MIN_KEYS = 1000
 
 /**
  * Chooses how many slots change their state together. Every slot that is handed over is broadcast to all nodes, which costs more the more
@@ -31,7 +31,7 @@ export class ChunkSize {
   /** @param tookMs how long it took to open and hand over this many slots */
   learn(slotCount: number, tookMs: number): void {
     const fitting = Math.floor((slotCount * TARGET_MS) / Math.max(tookMs, 1))
-    this.slots = Math.max(LEAST_SLOTS, Math.min(fitting, this.slots * 2, MOST_SLOTS))
+    this.slots = Math.max(MIN_SLOTS, Math.min(fitting, this.slots * 2, MAX_SLOTS))
   }
 }
 
@@ -49,7 +49,7 @@ export function* chunksOf(
   let first = 0
   let keys = 0
   for (let i = 0; i < slots.length; i++) {
-    const mostKeys = Math.max(LEAST_KEYS, Math.min(keysPerSecond() ?? MOST_KEYS, MOST_KEYS))
+    const mostKeys = Math.max(MIN_KEYS, Math.min(keysPerSecond() ?? MAX_KEYS, MAX_KEYS))
     const isFull = i > first && (i - first >= size.current || keys + counts[i]! > mostKeys)
     if (isFull) {
       yield { slots: slots.slice(first, i), counts: counts.slice(first, i) }

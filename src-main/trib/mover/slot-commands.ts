@@ -7,7 +7,7 @@ import { serverFacts } from '../../client/server-facts.ts'
 import { isWithoutReplicas, refuseSilentReplicas } from './replicas-word.ts'
 
 /** A node that is busy with a long MIGRATE or RESTORE answers late, but it answers. */
-export const PATIENT_MS = 90_000
+export const LONG_TIMEOUT_MS = 90_000
 
 export type SlotState = readonly ['IMPORTING' | 'MIGRATING' | 'NODE', nodeId: string] | readonly ['STABLE']
 
@@ -88,7 +88,7 @@ async function importAgain(node: TribNode, slots: readonly number[], [word]: Slo
   const importing = (await node.view()).myself.importing.filter(({ slot }) => slots.includes(slot))
   await node.sendAll(
     importing.map(({ slot, fromNodeId }) => setSlot(slot, ['IMPORTING', fromNodeId])),
-    PATIENT_MS,
+    LONG_TIMEOUT_MS,
   )
 }
 
@@ -99,7 +99,7 @@ async function sendSetSlots(
 ): Promise<(Bytes | undefined)[]> {
   const replies = await node.sendAll(
     slots.map((slot) => setSlot(slot, state)),
-    PATIENT_MS,
+    LONG_TIMEOUT_MS,
   )
   return replies.map((reply) => (reply.type === 'error' ? reply.message : undefined))
 }
@@ -125,7 +125,7 @@ export async function countKeys(node: TribNode, slots: readonly number[]): Promi
 export async function countSelected(node: TribNode, slots: readonly number[]): Promise<number[]> {
   const replies = await node.sendAll(
     slots.map((slot) => ['CLUSTER', 'COUNTKEYSINSLOT', String(slot)]),
-    PATIENT_MS,
+    LONG_TIMEOUT_MS,
   )
   return replies.map((reply) => Number(textOrRefuse(reply, node, 'CLUSTER COUNTKEYSINSLOT')))
 }
@@ -141,7 +141,7 @@ export async function keysInSlots(
 ): Promise<Bytes[][]> {
   const replies = await node.sendAll(
     slots.map((slot, i) => ['CLUSTER', 'GETKEYSINSLOT', String(slot), String(limits[i])]),
-    PATIENT_MS,
+    LONG_TIMEOUT_MS,
   )
   return replies.map((reply) => {
     const items = replyItems(reply)
@@ -157,7 +157,7 @@ const PORTION_COMMANDS = 300
 export async function sendInPortions(node: TribNode, commands: readonly (readonly Bytes[])[]): Promise<RespValue[]> {
   const replies: RespValue[] = []
   for (let at = 0; at < commands.length; at += PORTION_COMMANDS)
-    replies.push(...(await node.sendAll(commands.slice(at, at + PORTION_COMMANDS), PATIENT_MS)))
+    replies.push(...(await node.sendAll(commands.slice(at, at + PORTION_COMMANDS), LONG_TIMEOUT_MS)))
   return replies
 }
 

@@ -9,9 +9,9 @@ import { isLastingRefusal, refuseTarget } from './target-probe.ts'
 import { isCrowded, type SlotWithKeys, worthCopying } from './worth-copying.ts'
 
 /** While the keys of one slot are read, those of another are written, and a third is handed over. */
-const LEAST_LANES = 3
+const MIN_LANES = 3
 /** Slots with few keys share writes and reads, which cost more than the keys do. */
-const MOST_LANES = 24
+const MAX_LANES = 24
 const KEYS_UNDER_WAY = 6000
 
 /**
@@ -68,8 +68,8 @@ export class SlotCopier {
       fitting.filter((_, i) => there[i] === 0),
     )
     const laneCount = Math.max(
-      LEAST_LANES,
-      Math.min(MOST_LANES, Math.floor(KEYS_UNDER_WAY / greatest(waiting.map(({ keyCount }) => keyCount)))),
+      MIN_LANES,
+      Math.min(MAX_LANES, Math.floor(KEYS_UNDER_WAY / greatest(waiting.map(({ keyCount }) => keyCount)))),
     )
     const settled = await Promise.allSettled(Array.from({ length: laneCount }, () => this.work(waiting, opened)))
     const failed = settled.find((one) => one.status === 'rejected')

@@ -14,7 +14,7 @@ import {
   TTLS_CAME,
 } from './hand-over-script.ts'
 import { restoreRequest, type KeyCopy } from './restore-request.ts'
-import { countSelected, keysInSlots, PATIENT_MS } from './slot-commands.ts'
+import { countSelected, keysInSlots, LONG_TIMEOUT_MS } from './slot-commands.ts'
 import type { SlotTextReader, SlotTexts } from './slot-texts.ts'
 import { isCrowded } from './worth-copying.ts'
 
@@ -138,7 +138,7 @@ export class SlotCopy {
     const [values, keyspace] = await source.exchange(
       requestBytes(['MGET', ...keys]) + requestBytes(['INFO', 'keyspace']),
       2,
-      PATIENT_MS,
+      LONG_TIMEOUT_MS,
     )
     const texts = replyItems(values!)
     if (texts === undefined) return false
@@ -146,7 +146,7 @@ export class SlotCopy {
     const dumps = await source.exchange(
       others.map((key) => requestBytes(['DUMP', key])).join(''),
       others.length,
-      PATIENT_MS,
+      LONG_TIMEOUT_MS,
     )
     if (dumps.some((reply) => reply.type === 'error')) return false
     this.hasTtls = !(replyBytes(keyspace) ?? '').includes('expires=0')
@@ -175,7 +175,7 @@ export class SlotCopy {
   private async endsOf(keys: readonly Bytes[]): Promise<readonly number[] | undefined> {
     let text = ''
     for (const key of keys) text += `*2\r\n$11\r\nPEXPIRETIME\r\n$${key.length}\r\n${key}\r\n`
-    const replies = await this.ends.source.exchange(text, keys.length, PATIENT_MS)
+    const replies = await this.ends.source.exchange(text, keys.length, LONG_TIMEOUT_MS)
     const ends = replies.map((reply) => (reply.type === 'integer' ? Number(reply.value) : undefined))
     return ends.every((end) => end !== undefined) ? ends : undefined
   }
@@ -184,7 +184,7 @@ export class SlotCopy {
   private async write(request: Buffer, keyCount: number): Promise<Written> {
     const { target } = this.ends
     const [replies, [count]] = await Promise.all([
-      target.exchange(request, keyCount, PATIENT_MS),
+      target.exchange(request, keyCount, LONG_TIMEOUT_MS),
       countSelected(target, [this.slot]),
     ])
     return { replies, count: count! }
@@ -247,7 +247,7 @@ export class SlotCopy {
   private async evaluate(args: readonly Bytes[], keys: () => Iterable<Bytes>): Promise<RespValue> {
     const { source, target, guard, onEvent, onUnanswered } = this.ends
     await guard.confirm()
-    const reply = await source.send(['EVAL', ...args], PATIENT_MS).catch((error: unknown) => {
+    const reply = await source.send(['EVAL', ...args], LONG_TIMEOUT_MS).catch((error: unknown) => {
       onUnanswered(this.slot)
       throw error
     })

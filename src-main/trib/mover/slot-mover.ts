@@ -27,7 +27,7 @@ import { SlotCopier } from './slot-copier.ts'
 import { isStop, stoppedAtSafePoint, stoppedMove } from './stopping.ts'
 import { refuseFullTarget, tryTarget } from './target-probe.ts'
 import { SourceGuard } from './source-guard.ts'
-import { MOST_COPIED_BYTES } from './worth-copying.ts'
+import { MAX_COPIED_BYTES } from './worth-copying.ts'
 
 /** How many keys of one slot are fetched at once. */
 const FETCH_KEYS = 4000
@@ -374,7 +374,7 @@ export class SlotMover {
         const big = this.watch.bigOf(slot, keys, sizes)
         if (big.length > 0 && !this.context.settings.moveBigKeys) throw refuseBigKeys(big, source.name)
         const slotBytes = sizes.reduce((sum, size) => sum + size, 0)
-        if (slotBytes > MOST_COPIED_BYTES) large.add(slot)
+        if (slotBytes > MAX_COPIED_BYTES) large.add(slot)
         chunkBytes += slotBytes
       }
     }

@@ -4,7 +4,7 @@ import { requestBytes } from '../../resp/request-bytes.ts'
 import type { TribNode } from '../trib-node.ts'
 import { fingerprint } from './fingerprint.ts'
 import type { KeyCopy } from './restore-request.ts'
-import { PATIENT_MS } from './slot-commands.ts'
+import { LONG_TIMEOUT_MS } from './slot-commands.ts'
 import { beginString, endString, put, putPart } from './wire-bytes.ts'
 
 /** An array of bulk strings as it came over the wire. */
@@ -50,7 +50,10 @@ export class SlotTextReader {
   private async readTexts(slot: number, limit: number): Promise<SlotTexts | undefined> {
     const { source } = this
     const keys = bulksOf(
-      await source.exchangeRaw(requestBytes(['CLUSTER', 'GETKEYSINSLOT', String(slot), String(limit)]), PATIENT_MS),
+      await source.exchangeRaw(
+        requestBytes(['CLUSTER', 'GETKEYSINSLOT', String(slot), String(limit)]),
+        LONG_TIMEOUT_MS,
+      ),
     )
     if (keys === undefined || keys.bounds.length === 0) return undefined
     const request = Buffer.concat([
@@ -59,8 +62,8 @@ export class SlotTextReader {
     ])
     // INFO comes after the values. If the node has no key with an expiry now, and none when it hands over, any in between don't matter.
     const [reply, keyspace] = await Promise.all([
-      source.exchangeRaw(request, PATIENT_MS),
-      source.send(['INFO', 'keyspace'], PATIENT_MS),
+      source.exchangeRaw(request, LONG_TIMEOUT_MS),
+      source.send(['INFO', 'keyspace'], LONG_TIMEOUT_MS),
     ])
     const values = bulksOf(reply)
     const isTimeless = (replyBytes(keyspace) ?? '').includes('expires=0')

@@ -4,7 +4,7 @@ import { keyText } from '../transcript/key-text.ts'
 import { asRefusal } from '../trib-node.ts'
 
 /** The folder has them all. */
-const MOST_NAMED = 20
+const MAX_NAMED = 20
 
 /**
  * Keys with two values, neither of which is a mere copy: one had reached the target of a move when its source was lost, and the node that
@@ -27,8 +27,8 @@ export function splitHeadline({ keys, holder, owner }: SplitKeys): string {
 /** Which keys, where both values are, and how to get the earlier one back. */
 export function splitDetails({ keys, owner, folder }: SplitKeys): string[] {
   return [
-    ...keys.slice(0, MOST_NAMED).map((key) => `      - ${keyText(key)}`),
-    ...(keys.length > MOST_NAMED ? [`      and ${keys.length - MOST_NAMED} more`] : []),
+    ...keys.slice(0, MAX_NAMED).map((key) => `      - ${keyText(key)}`),
+    ...(keys.length > MAX_NAMED ? [`      and ${keys.length - MAX_NAMED} more`] : []),
     `      The cluster keeps the values of ${owner}. The earlier values are saved in ${folder}`,
     `      To get one back, rename its key. Then, once the lost node is back or forgotten: slotscope trib restore ${owner} ${folder}`,
   ]

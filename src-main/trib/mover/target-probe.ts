@@ -2,7 +2,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { tagOf } from '../slot-tag.ts'
 import { TribRefusal } from '../refusal.ts'
 import type { TribNode } from '../trib-node.ts'
-import { PATIENT_MS } from './slot-commands.ts'
+import { LONG_TIMEOUT_MS } from './slot-commands.ts'
 
 /** Refusals of RESTORE that MIGRATE would get as well, and that don't go away by themselves: full memory, a newer payload, no disk. */
 const LASTING = /OOM|DUMP payload version|Bad data format|MISCONF|READONLY/
@@ -27,7 +27,7 @@ export function refuseTarget(target: Pick<TribNode, 'name'>, error: Bytes): Trib
  * @throws TribRefusal TARGET_REFUSES, ConnectFailure
  */
 export async function tryTarget(source: TribNode, target: TribNode, slot: number, key: Bytes): Promise<void> {
-  const dump = await source.send(['DUMP', key], PATIENT_MS)
+  const dump = await source.send(['DUMP', key], LONG_TIMEOUT_MS)
   // The key has expired since it was listed, or this user may not read it. MIGRATE will say more.
   if (dump.type !== 'bulk') return
   const error = await sendProbe(target, slot, dump.bytes)
@@ -52,7 +52,7 @@ export async function forbidsRestoring(target: TribNode, slot: number): Promise<
 async function sendProbe(target: TribNode, slot: number, dump: Bytes): Promise<Bytes> {
   const reply = await target.send(
     ['RESTORE-ASKING', `slotscope:probe:{${tagOf(slot)}}`, '1', dump, 'ABSTTL'],
-    PATIENT_MS,
+    LONG_TIMEOUT_MS,
   )
   return reply.type === 'error' ? reply.message : ''
 }

@@ -5,7 +5,7 @@ import { slotsOf } from '../../shared/slots.ts'
 import type { TribNode } from '../trib-node.ts'
 import { serverFacts } from '../../client/server-facts.ts'
 import { waitForOldPackets } from './old-packets.ts'
-import { PATIENT_MS, setEverySlot, setSlot } from './slot-commands.ts'
+import { LONG_TIMEOUT_MS, setEverySlot, setSlot } from './slot-commands.ts'
 
 type Ends = Pick<SlotMove, 'sourceId' | 'targetId'>
 
@@ -56,7 +56,8 @@ async function takeAndOpen(target: TribNode, slots: readonly number[], ends: End
       setSlot(slot, ['NODE', ends.targetId]),
       setSlot(slot, ['MIGRATING', ends.sourceId]),
     ])
-    if (both.length > 0) await target.sendAll(opensSlotsInScripts ? [['MULTI'], ...both, ['EXEC']] : both, PATIENT_MS)
+    if (both.length > 0)
+      await target.sendAll(opensSlotsInScripts ? [['MULTI'], ...both, ['EXEC']] : both, LONG_TIMEOUT_MS)
     const refused = await notTurned(target, some)
     // Tried once more, so that a refusal comes in the server's own words.
     await setEverySlot(target, refused, ['NODE', ends.targetId])

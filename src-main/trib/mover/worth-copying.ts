@@ -8,12 +8,12 @@ export interface SlotWithKeys {
 }
 
 /** All values of a copied slot are in our memory and in the nodes' buffers at once. */
-export const MOST_COPIED_BYTES = 4_000_000
+export const MAX_COPIED_BYTES = 4_000_000
 /** Handing over a copied slot blocks its node while it checks all the keys once more: some 50 ms for this many short strings. */
-const MOST_KEYS = 25_000
+const MAX_KEYS = 25_000
 const CROWDED_KEYS = 5000
 /** A copy is read twice and passes through this process. Above this size that costs more than MIGRATE's waiting does. */
-const MOST_KEY_BYTES = 600
+const MAX_KEY_BYTES = 600
 /** Fewer keys than this move in a moment either way. */
 const SAMPLED_FROM_KEYS = 2000
 const SAMPLE_KEYS = 32
@@ -36,15 +36,15 @@ export async function worthCopying(source: TribNode, slots: readonly SlotWithKey
 async function haveLargeValues(source: TribNode, slots: readonly SlotWithKeys[]): Promise<boolean> {
   if (slots.reduce((sum, { keyCount }) => sum + keyCount, 0) < SAMPLED_FROM_KEYS) return false
   const sizes = await sampleSizes(source, slots.slice(0, SAMPLE_KEYS))
-  return sizes.filter((size) => size > MOST_KEY_BYTES).length > sizes.length / 2
+  return sizes.filter((size) => size > MAX_KEY_BYTES).length > sizes.length / 2
 }
 
 /** A server that doesn't tell sizes says 0, and then the slot may be of any size. */
 async function isSmallEnough(source: TribNode, crowded: SlotWithKeys): Promise<boolean> {
-  if (crowded.keyCount > MOST_KEYS) return false
+  if (crowded.keyCount > MAX_KEYS) return false
   const sizes = await sampleSizes(source, [crowded])
   const slotBytes = (sizes.reduce((sum, size) => sum + size, 0) / sizes.length) * crowded.keyCount
-  return slotBytes > 0 && slotBytes <= MOST_COPIED_BYTES
+  return slotBytes > 0 && slotBytes <= MAX_COPIED_BYTES
 }
 
 async function sampleSizes(source: TribNode, slots: readonly SlotWithKeys[]): Promise<number[]> {

@@ -6,7 +6,7 @@ import { SentSummary } from './sent-summary.ts'
 
 /** Commands that follow each other faster than this share a line. */
 const WRITE_EVERY_MS = 250
-const MOST_CHARS = 4_000_000
+const MAX_CHARS = 4_000_000
 
 /**
  * What an operation did and sent, as lines for people. It is written a moment later, so that it holds up no move: what must survive a crash is
@@ -50,7 +50,7 @@ export class OperationLog {
     const at = new Date().toISOString()
     const text = lines.map((line) => `${at} ${line}\n`).join('')
     this.charCount += text.length
-    this.isFull = this.charCount > MOST_CHARS
+    this.isFull = this.charCount > MAX_CHARS
     try {
       makePrivateFolder(join(this.path, '..'))
       appendFileSync(this.path, this.isFull ? `${text}${at} This log is full. What follows is not in it.\n` : text, {

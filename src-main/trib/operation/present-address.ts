@@ -5,7 +5,7 @@ import type { PlannedNode } from '../plan/operation-plan.ts'
 import { TribNode } from '../trib-node.ts'
 import type { NodeAccess } from '../../client/target.ts'
 
-const MOST_ASKED = 8
+const MAX_ASKED = 8
 /** Steps that wait for a node ask many times a second. */
 const FRESH_MS = 1000
 
@@ -47,7 +47,7 @@ export class PresentAddresses {
     )
     // If nobody knows the node, the caller reports why it could not be reached.
     const gossip = Promise.any(
-      [...addresses.values()].slice(0, MOST_ASKED).map((address) => this.ask(address, node.nodeId)),
+      [...addresses.values()].slice(0, MAX_ASKED).map((address) => this.ask(address, node.nodeId)),
     ).catch(() => undefined)
     this.asked.set(node.nodeId, { atMs: performance.now(), gossip })
     return gossip

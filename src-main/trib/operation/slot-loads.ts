@@ -4,7 +4,7 @@ import { fieldMap } from '../../client/commands/key-spec.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import { countsBySlot, sampleNames } from '../key-sample.ts'
 import { keySizes } from '../mover/key-sizes.ts'
-import { countKeys, PATIENT_MS } from '../mover/slot-commands.ts'
+import { countKeys, LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import type { PlanPrimary } from '../plan/plan-primary.ts'
 import { bytesPerKey } from '../preflight/room.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -52,7 +52,7 @@ async function loadsOfNode(
 }
 
 async function slotStats(node: TribNode, measure: LoadMeasure): Promise<Map<number, number> | undefined> {
-  const reply = await node.send(['CLUSTER', 'SLOT-STATS', 'SLOTSRANGE', '0', '16383'], PATIENT_MS)
+  const reply = await node.send(['CLUSTER', 'SLOT-STATS', 'SLOTSRANGE', '0', '16383'], LONG_TIMEOUT_MS)
   const rows = replyItems(reply)
   if (rows === undefined) return undefined
   const stats = new Map<number, number>()

@@ -5,13 +5,13 @@ import { durationText } from '../transcript/lines.ts'
 import type { TribNode } from '../trib-node.ts'
 import { readActivity } from '../verify/activity.ts'
 
-const MOST_AHEAD_MS = 2000
+const MAX_AHEAD_MS = 2000
 const ADVICE = '      Set the clocks right first.'
 
 /** A replica has its primary's expiry times, and goes by its own clock once it has taken over. @throws ConnectFailure */
 export async function clockAhead(replica: TribNode, primary: TribNode): Promise<TribRefusal | undefined> {
   const aheadMs = (await clockDifferenceMs(primary, replica)) ?? 0
-  if (aheadMs <= MOST_AHEAD_MS) return undefined
+  if (aheadMs <= MAX_AHEAD_MS) return undefined
   return new TribRefusal('NOT_SYNCED', [
     `[ERR] The clock of ${replica.name} is ${durationText(aheadMs)} ahead of that of ${primary.name}. As a master it would let keys expire early.`,
     ADVICE,
@@ -25,7 +25,7 @@ export async function clockAhead(replica: TribNode, primary: TribNode): Promise<
  */
 export async function refuseEarlyFieldExpiry(source: TribNode, target: TribNode): Promise<string | undefined> {
   const aheadMs = await clockDifferenceMs(source, target)
-  if (aheadMs !== undefined && aheadMs <= MOST_AHEAD_MS) return undefined
+  if (aheadMs !== undefined && aheadMs <= MAX_AHEAD_MS) return undefined
   const reading = await readActivity(source)
   if (reading !== undefined && reading.volatileHashes + reading.activity.fieldExpiries === 0) return undefined
   if (aheadMs !== undefined) refuseFieldsAt(target, aheadMs, source.name)
@@ -43,7 +43,7 @@ export async function refuseEarlyRestoredFields(target: TribNode): Promise<void>
 
 /** Call it before a hash with expiring fields is sent. @throws TribRefusal TARGET_REFUSES */
 export function refuseFieldsAt(target: Pick<TribNode, 'name'>, aheadMs: number, sourceName: string): void {
-  if (aheadMs <= MOST_AHEAD_MS) return
+  if (aheadMs <= MAX_AHEAD_MS) return
   throw new TribRefusal('TARGET_REFUSES', [
     `[ERR] The clock of ${target.name} is ${durationText(aheadMs)} ahead of that of ${sourceName}. Fields of hashes would expire early there.`,
     ADVICE,

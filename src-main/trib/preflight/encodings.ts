@@ -4,7 +4,7 @@ import type { TribNode } from '../trib-node.ts'
 import type { Room } from './room.ts'
 
 /** No compact value is larger under the servers' default limits. */
-export const MOST_COMPACT_BYTES = 128_000
+export const MAX_COMPACT_BYTES = 128_000
 /** The size of an integer, a score or an element's header. */
 const ELEMENT_BYTES = 10
 
@@ -56,7 +56,7 @@ async function lowerLimit(source: TribNode, target: TribNode): Promise<Differenc
     const settings = 'length' in encoding ? [encoding.entries, encoding.length] : [encoding.entries]
     const values = await Promise.all(settings.map((setting) => numberOf(source, setting)))
     const [entryCount = 0, lengthBytes = 0] = values
-    if (entryCount * (ELEMENT_BYTES + encoding.stringsPerEntry * lengthBytes) <= MOST_COMPACT_BYTES) continue
+    if (entryCount * (ELEMENT_BYTES + encoding.stringsPerEntry * lengthBytes) <= MAX_COMPACT_BYTES) continue
     for (const [i, setting] of settings.entries())
       if ((await numberOf(target, setting)) < values[i]!)
         return { setting, value: values[i]!, effect: 'keep large values compact' }

@@ -13,7 +13,7 @@ import { lookAtKeys } from '../key-sample.ts'
 import { scanKeys } from '../key-scan.ts'
 import { keySizes } from '../mover/key-sizes.ts'
 import type { MoveSettings } from '../mover/move-settings.ts'
-import { PATIENT_MS } from '../mover/slot-commands.ts'
+import { LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import { refuseStopped } from '../refusal.ts'
 import { whatIsThere } from '../safe-deletion.ts'
 import type { TribNode } from '../trib-node.ts'
@@ -140,7 +140,7 @@ export class IncomingKeys {
       keys.map(({ key }) => key),
     )) {
       if (one === undefined || one.type === 'none' || payloads.has(one.type)) continue
-      const dump = await source.send(['DUMP', one.key], PATIENT_MS)
+      const dump = await source.send(['DUMP', one.key], LONG_TIMEOUT_MS)
       if (dump.type === 'bulk') payloads.set(one.type, { type: one.type, dump: dump.bytes })
     }
   }

@@ -11,7 +11,7 @@ import { replyBytes, replyItems } from '../../resp/reply-value.ts'
 import { fieldMap } from '../../client/commands/key-spec.ts'
 import { sampleKeys } from '../key-sample.ts'
 import { keySizes } from '../mover/key-sizes.ts'
-import { PATIENT_MS } from '../mover/slot-commands.ts'
+import { LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import { slotsOf } from '../../shared/slots.ts'
 import { readableBytes } from '../read-portions.ts'
 import { settingOf } from '../node-settings.ts'
@@ -32,7 +32,7 @@ export type Readability = 'readable' | 'unknown' | { readonly type: Bytes; reado
 
 const SAMPLE_KEYS = 1000
 /** DUMP or RESTORE of a larger key would hold up its node. */
-const MOST_PAYLOAD_BYTES = 4_000_000
+const MAX_PAYLOAD_BYTES = 4_000_000
 const UNREADABLE = /payload version|Bad data format/
 /** Servers before 7.0 have no FUNCTION, and none of them reads a later version of RDB than this. */
 const LAST_VERSION_WITHOUT_FUNCTIONS = 9
@@ -54,11 +54,11 @@ export async function payloadsOf(node: TribNode, counts: ReadonlyMap<number, num
       .map(({ key }) => key)
     const [sizes, mostBytes] = [await keySizes(database, names), await mostPayloadBytes(node)]
     const small = names.find((_, i) => sizes[i]! <= mostBytes)
-    const dump = small === undefined ? undefined : await database.send(['DUMP', small], PATIENT_MS)
+    const dump = small === undefined ? undefined : await database.send(['DUMP', small], LONG_TIMEOUT_MS)
     if (dump?.type === 'bulk') payloads.push({ type, dump: dump.bytes })
   }
   if (payloads.length > 0) return payloads
-  const functions = await node.send(['FUNCTION', 'DUMP'], PATIENT_MS)
+  const functions = await node.send(['FUNCTION', 'DUMP'], LONG_TIMEOUT_MS)
   if (functions.type === 'bulk') return [emptyString(versionOf(functions.bytes))]
   return (await lacksFunctions(node)) ? [emptyString(LAST_VERSION_WITHOUT_FUNCTIONS)] : []
 }
@@ -91,12 +91,12 @@ export async function readabilityAt(node: TribNode, payloads: readonly Payload[]
 
 /** How large a value may be that a node dumps or loads for a probe. Its payload counts as memory, for which the node may evict keys. @throws ConnectFailure */
 export async function mostPayloadBytes(node: TribNode): Promise<number> {
-  return Math.min(MOST_PAYLOAD_BYTES, await readableBytes(node))
+  return Math.min(MAX_PAYLOAD_BYTES, await readableBytes(node))
 }
 
 /** A server reads the value before it sees that the key has expired long ago, and then stores nothing. */
 async function tryRestore(node: TribNode, name: Bytes, { type, dump }: Payload): Promise<Readability> {
-  const reply = await node.send(['RESTORE', name, '1', dump, 'ABSTTL'], PATIENT_MS)
+  const reply = await node.send(['RESTORE', name, '1', dump, 'ABSTTL'], LONG_TIMEOUT_MS)
   if (reply.type !== 'error') return 'readable'
   return UNREADABLE.test(reply.message) ? { type, reply: reply.message } : 'unknown'
 }
@@ -108,7 +108,7 @@ async function tryVersion(node: TribNode, { type, dump }: Payload): Promise<Read
     return version > LAST_VERSION_WITHOUT_FUNCTIONS
       ? { type, reply: `it reads no version ${version} of RDB` }
       : 'unknown'
-  const reply = await node.send(['FUNCTION', 'RESTORE', emptyString(version).dump], PATIENT_MS)
+  const reply = await node.send(['FUNCTION', 'RESTORE', emptyString(version).dump], LONG_TIMEOUT_MS)
   const message = reply.type === 'error' ? reply.message : ''
   if (UNREADABLE.test(message)) return { type, reply: message }
   if (isOfModule({ type, dump }) && (await moduleNames(node))?.length === 0) return { type, reply: 'it has no modules' }

@@ -7,10 +7,10 @@ import { plural } from '../../shared/plural.ts'
 import { formatDecimalBytes } from '../../shared/format.ts'
 import type { TribNode } from '../trib-node.ts'
 import { unlessGone } from '../verify/holders.ts'
-import { MOST_COMPACT_BYTES } from './encodings.ts'
+import { MAX_COMPACT_BYTES } from './encodings.ts'
 import { RESERVE_BYTES, roomAt, type Room } from './room.ts'
 
-const MOST_KEYS = 20
+const MAX_KEYS = 20
 /** Other sources may have a batch on its way to the same node. */
 const BATCHES_UNDER_WAY = 3
 /** A value in a compact encoding may take this many times the memory at a node whose limits for such encodings are lower. */
@@ -57,14 +57,14 @@ export class RoomWatch implements MemoryGuard {
   }
 
   get mostKeysAtOnce(): number {
-    return Math.min(MOST_KEYS, Math.max(1, this.sentCount))
+    return Math.min(MAX_KEYS, Math.max(1, this.sentCount))
   }
 
   /** Where sizes are not known, the keys so far tell how much room the next ones need. */
   async admit(keyCount: number, sizes: readonly number[], receiver?: string): Promise<void> {
     const mostBytes =
       BATCHES_UNDER_WAY *
-      sizes.reduce((sum, size) => sum + size * (size <= MOST_COMPACT_BYTES ? COMPACT_GROWTH : MARGIN), 0)
+      sizes.reduce((sum, size) => sum + size * (size <= MAX_COMPACT_BYTES ? COMPACT_GROWTH : MARGIN), 0)
     for (const [nodeId, start] of this.atStart) {
       const name = this.nodes.nameOf(nodeId)
       const now =

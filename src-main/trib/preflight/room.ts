@@ -21,7 +21,7 @@ export interface Room {
 /** Only nodes with a limit are measured, so this may be generous. */
 export const SAMPLE_KEYS = 10_000
 /** This takes some seconds. */
-const MOST_MEASURED_KEYS = 1_000_000
+const MAX_MEASURED_KEYS = 1_000_000
 /** For the buffers of connections and of the cluster bus. */
 export const RESERVE_BYTES = 500_000
 
@@ -108,7 +108,7 @@ async function memoryFacts(node: TribNode): Promise<ReadonlyMap<string, string> 
 export async function keysToMeasure(source: TribNode, freeBytes: number): Promise<number> {
   return Number((await memoryFacts(source))?.get('used_memory') ?? Infinity) <= freeBytes
     ? SAMPLE_KEYS
-    : MOST_MEASURED_KEYS
+    : MAX_MEASURED_KEYS
 }
 
 /**

@@ -14,12 +14,12 @@ import type { TribNode } from '../trib-node.ts'
 /** XADD takes IDMP since 8.6. */
 const IDMP_SINCE = 8_006_000
 const SCAN_KEYS = 1000
-const MOST_SCANS = 200
-const MOST_STREAMS = 1000
+const MAX_SCANS = 200
+const MAX_STREAMS = 1000
 const LOOKS = 3
 const POLL_MS = 100
 /** Of a replica that is further behind, nothing is known. */
-const MOST_LAGGING_ENTRIES = 10_000
+const MAX_LAGGING_ENTRIES = 10_000
 
 /**
  * A replica that gets an XADD with IDMP late, as after its restart, may take it for a duplicate. It reports no error.
@@ -51,12 +51,12 @@ async function isLacking(held: RespValue, primary: TribNode, key: Bytes): Promis
   const [heldId, ownId] = [held, own].map((info) => replyBytes(fieldMap(info).get('last-generated-id')))
   if (heldId === undefined || ownId === undefined) return false
   const later =
-    replyItems(await primary.send(['XRANGE', key, `(${heldId}`, ownId, 'COUNT', String(MOST_LAGGING_ENTRIES)]))
-      ?.length ?? MOST_LAGGING_ENTRIES
+    replyItems(await primary.send(['XRANGE', key, `(${heldId}`, ownId, 'COUNT', String(MAX_LAGGING_ENTRIES)]))
+      ?.length ?? MAX_LAGGING_ENTRIES
   // Entries that the replica has yet to get may have been trimmed already.
   const isTrimmed = later > 0 && later >= numberIn(own, 'length')
   return (
-    later < MOST_LAGGING_ENTRIES &&
+    later < MAX_LAGGING_ENTRIES &&
     !isTrimmed &&
     numberIn(own, 'entries-added') - later > numberIn(held, 'entries-added')
   )
@@ -87,7 +87,7 @@ async function someStreams(node: TribNode): Promise<Bytes[]> {
     () => undefined,
   )) {
     keys.push(...page.keys)
-    if (++scanCount >= MOST_SCANS || keys.length >= MOST_STREAMS) break
+    if (++scanCount >= MAX_SCANS || keys.length >= MAX_STREAMS) break
   }
   return keys
 }

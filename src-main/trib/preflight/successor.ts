@@ -10,11 +10,11 @@ import type { TribNode } from '../trib-node.ts'
 import { roomAt, unknownRoom } from './room.ts'
 
 /** No command makes a key with fewer bytes of the replication stream than this. */
-const LEAST_BYTES_PER_KEY = 7
+const MIN_BYTES_PER_KEY = 7
 /** Without offsets to compare, a replica may lack this share of the keys because it lags. */
 const LAGGING_SHARE = 0.01
 const SURE_LOOKS = 3
-const MOST_LOOKS = 100
+const MAX_LOOKS = 100
 /** A node that is within this share of its limit counts as just full. */
 const FULL_SHARE = 0.05
 
@@ -38,7 +38,7 @@ export async function divergenceOf(replica: TribNode, primary: TribNode): Promis
 /** While clients write, only looks at which the two are close show a small lack. One that finds none ends the search. */
 async function surelyLacking(replica: TribNode, primary: TribNode): Promise<number> {
   const sureCounts: number[] = []
-  for (let look = 0; look < MOST_LOOKS && sureCounts.length < SURE_LOOKS; look++) {
+  for (let look = 0; look < MAX_LOOKS && sureCounts.length < SURE_LOOKS; look++) {
     const { fewerCount, explainedCount } = await lackingKeys(replica, primary)
     if (fewerCount <= 0) return 0
     if (fewerCount > explainedCount) sureCounts.push(fewerCount - explainedCount)
@@ -57,7 +57,7 @@ async function lackingKeys(
       (sum, [database, count]) => sum + Math.max(0, count - (own.keyCounts.get(database) ?? 0)),
       0,
     )
-    return { fewerCount, explainedCount: Math.ceil(Math.abs(theirs.offset - own.offset) / LEAST_BYTES_PER_KEY) }
+    return { fewerCount, explainedCount: Math.ceil(Math.abs(theirs.offset - own.offset) / MIN_BYTES_PER_KEY) }
   }
   const [before, ownCount, after] = [await keyCountOf(primary), await keyCountOf(replica), await keyCountOf(primary)]
   return { fewerCount: Math.floor(Math.min(before, after) * (1 - LAGGING_SHARE)) - ownCount, explainedCount: 0 }

@@ -6,7 +6,7 @@ import { serverFacts } from '../../client/server-facts.ts'
 import type { TribNode } from '../trib-node.ts'
 
 /** Servers count a shorter node timeout as this in an election. */
-const LEAST_NODE_TIMEOUT_MS = 1000
+const MIN_NODE_TIMEOUT_MS = 1000
 /** CLIENT LIST gives ages in whole seconds. */
 const ROUNDING_MS = 1000
 const RESETS_VOTES = /^Valkey (?!7\.|8\.0\.)/
@@ -23,7 +23,7 @@ export async function waitOutOldVotes(
   const ageMs = await leastVoteAgeMs(replica)
   const timeoutMs = ageMs === undefined ? undefined : await nodeTimeoutMsOf(replica)
   if (ageMs === undefined || timeoutMs === undefined) return
-  const validMs = 2 * Math.max(timeoutMs, LEAST_NODE_TIMEOUT_MS)
+  const validMs = 2 * Math.max(timeoutMs, MIN_NODE_TIMEOUT_MS)
   if (ageMs > validMs + ROUNDING_MS) return
   const endsAtMs = performance.now() + 2 * validMs + ROUNDING_MS - ageMs
   const reason = `${replica.name} may have won an election a moment ago, and can stand again only after four node timeouts.`

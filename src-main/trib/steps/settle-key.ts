@@ -3,7 +3,7 @@ import { keepAside } from '../backup/keep-aside.ts'
 import { shortenFarExpiries } from '../mover/far-expiries.ts'
 import { migrateCommand } from '../mover/migrate-command.ts'
 import { migrationAddress } from '../mover/migration-address.ts'
-import { commandFailed, PATIENT_MS } from '../mover/slot-commands.ts'
+import { commandFailed, LONG_TIMEOUT_MS } from '../mover/slot-commands.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import type { SettleKeyStep } from '../plan/step.ts'
 import { TribRefusal } from '../refusal.ts'
@@ -49,7 +49,7 @@ async function overwrite(
       replace: true,
       credentials: access.credentials,
     }),
-    PATIENT_MS,
+    LONG_TIMEOUT_MS,
   )
   if (reply.type === 'error') throw commandFailed(holder, 'MIGRATE', reply)
 }

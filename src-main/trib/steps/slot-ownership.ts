@@ -4,7 +4,7 @@ import { replyItems } from '../../resp/reply-value.ts'
 import { followSources } from '../mover/follow-source.ts'
 import { hasHeard } from '../mover/hearing.ts'
 import { waitForOldPackets } from '../mover/old-packets.ts'
-import { isOnlyWithMasters, PATIENT_MS, setSlot, setSlots, type SlotState } from '../mover/slot-commands.ts'
+import { isOnlyWithMasters, LONG_TIMEOUT_MS, setSlot, setSlots, type SlotState } from '../mover/slot-commands.ts'
 import { gatherKeys } from '../mover/stray-keys.ts'
 import type { StepContext, StepSpec } from '../operation/operation-context.ts'
 import { presentPrimary } from '../operation/present-primary.ts'
@@ -88,7 +88,7 @@ async function claim(node: TribNode, slots: readonly number[]): Promise<string |
     missing.length === 0
       ? []
       : [...missing.map((slot) => slotsCommand('DELSLOTS', [slot])), slotsCommand('ADDSLOTS', missing)]
-  const done = (await node.sendAll([['MULTI'], ...takes, ['CLUSTER', 'BUMPEPOCH'], ['EXEC']], PATIENT_MS)).at(-1)!
+  const done = (await node.sendAll([['MULTI'], ...takes, ['CLUSTER', 'BUMPEPOCH'], ['EXEC']], LONG_TIMEOUT_MS)).at(-1)!
   const refused =
     done.type === 'error'
       ? done
@@ -137,7 +137,10 @@ async function dropClaim(node: TribNode, slots: readonly number[]): Promise<void
 async function handClaimOver(node: TribNode, slots: readonly number[], ownerId: string): Promise<void> {
   const commands = [slotsCommand('DELSLOTS', slots), ...slots.map((slot) => setSlot(slot, ['NODE', ownerId]))]
   const { opensSlotsInScripts } = await serverFacts(node)
-  const replies = await node.sendAll(opensSlotsInScripts ? [['MULTI'], ...commands, ['EXEC']] : commands, PATIENT_MS)
+  const replies = await node.sendAll(
+    opensSlotsInScripts ? [['MULTI'], ...commands, ['EXEC']] : commands,
+    LONG_TIMEOUT_MS,
+  )
   const failed = replies.find((reply) => reply.type === 'error')
   if (failed?.type === 'error')
     throw new TribRefusal('COMMAND_FAILED', [

@@ -41,7 +41,7 @@ export interface BackupRequest extends NodeAccess {
 /** Names the file for keys that had left the owner of their slot when that was read. */
 const MOVED = 'moved-meanwhile'
 /** How many of the keys that nobody can reach are named. */
-const MOST_NAMED = 10
+const MAX_NAMED = 10
 
 /**
  * Saves the layout in nodes.json, as redis-cli writes it, and every primary's keys in files of DUMP payloads, one key per line. Any server
@@ -239,10 +239,10 @@ async function keepMoved(keys: ClusterKeys, folder: BackupFolder, onEvent: TribL
       text: `No client can reach ${keys.unreachableCount} of them. They may be copies of keys that were deleted: resume or fix, and back up again.`,
     })
   if (lost.length === 0) return count
-  const more = lost.length > MOST_NAMED ? [`    and ${lost.length - MOST_NAMED} more`] : []
+  const more = lost.length > MAX_NAMED ? [`    and ${lost.length - MAX_NAMED} more`] : []
   throw new TribRefusal('NEEDS_FIX', [
     `[ERR] ${lost.length} key(s) are at nodes that do not serve their slot, where nobody can read them:`,
-    ...lost.slice(0, MOST_NAMED).map((one) => `    ${one}`),
+    ...lost.slice(0, MAX_NAMED).map((one) => `    ${one}`),
     ...more,
     '    Bring them to their owners first: slotscope trib fix',
   ])

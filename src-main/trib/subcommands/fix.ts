@@ -335,8 +335,8 @@ async function settledBeliefs(view: ClusterView): Promise<ReturnType<typeof wron
   for (;;) {
     const views = await Promise.all(view.loaded.map(async ({ node }) => ({ node, ...(await node.view()) })))
     const beliefs = wrongBeliefs({ ...view, loaded: views })
-    const patienceMs = beliefs.every(({ isReplica }) => isReplica) ? REPLICA_GOSSIP_MS : GOSSIP_MS
-    if (beliefs.length === 0 || performance.now() - startedAt > patienceMs) return beliefs
+    const retryTimeoutMs = beliefs.every(({ isReplica }) => isReplica) ? REPLICA_GOSSIP_MS : GOSSIP_MS
+    if (beliefs.length === 0 || performance.now() - startedAt > retryTimeoutMs) return beliefs
     await delay(100)
   }
 }

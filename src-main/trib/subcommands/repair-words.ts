@@ -6,7 +6,7 @@ import type { Step } from '../plan/step.ts'
 import { rangesText } from '../../shared/slots.ts'
 
 /** If a repair has more commands than this, the others are counted, not listed. */
-const MOST_COMMANDS = 12
+const MAX_COMMANDS = 12
 
 /** Explains a repair before it is carried out: what was found, why it matters, which commands will be sent, and what may go wrong. */
 export function announceRepair({ lines, why, risk, steps }: Repair, view: ClusterView, onEvent: TribListener): void {
@@ -15,9 +15,8 @@ export function announceRepair({ lines, why, risk, steps }: Repair, view: Cluste
   onEvent({ kind: 'repair', why, risk })
   onEvent({ kind: 'note', text: `    Why: ${why}` })
   const commands = steps.flatMap((step) => commandsOf(step, view))
-  for (const command of commands.slice(0, MOST_COMMANDS)) onEvent({ kind: 'note', text: `    Command: ${command}` })
-  if (commands.length > MOST_COMMANDS)
-    onEvent({ kind: 'note', text: `    and ${commands.length - MOST_COMMANDS} more` })
+  for (const command of commands.slice(0, MAX_COMMANDS)) onEvent({ kind: 'note', text: `    Command: ${command}` })
+  if (commands.length > MAX_COMMANDS) onEvent({ kind: 'note', text: `    and ${commands.length - MAX_COMMANDS} more` })
   onEvent({ kind: 'note', text: `    Risk: ${risk}` })
 }
 

@@ -12,7 +12,7 @@ export interface SetTimeoutRequest extends NodeAccess {
   readonly onEvent: TribListener
 }
 
-const LEAST_MS = 100
+const MIN_MS = 100
 
 /**
  * Sets cluster-node-timeout at every node, and saves it in the node's configuration file if there is one.
@@ -22,10 +22,8 @@ export async function setNodeTimeout(
   request: SetTimeoutRequest,
 ): Promise<{ readonly okCount: number; readonly errorCount: number }> {
   const { timeoutMs, onEvent } = request
-  if (timeoutMs < LEAST_MS)
-    throw new TribRefusal('BAD_ARGUMENT', [
-      `Setting a node timeout of less than ${LEAST_MS} milliseconds is a bad idea.`,
-    ])
+  if (timeoutMs < MIN_MS)
+    throw new TribRefusal('BAD_ARGUMENT', [`Setting a node timeout of less than ${MIN_MS} milliseconds is a bad idea.`])
   const view = await loadCluster(request.seed, request)
   try {
     onEvent({ kind: 'step', text: 'Reconfiguring node timeout in every cluster node...' })

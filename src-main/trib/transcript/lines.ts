@@ -38,9 +38,7 @@ export function linesOf(event: TribEvent): string[] {
     case 'move-way':
       return event.way === 'keys'
         ? []
-        : [
-            `    ${event.source} -> ${event.target}: ${plural(event.slotCount, 'slot')} as a whole, by ${event.command}`,
-          ]
+        : [`    ${event.source} -> ${event.target}: ${plural(event.slotCount, 'slot')} as a whole, by ${event.command}`]
     case 'migration':
       return [migrationLine(event)]
     case 'slot-moved':
@@ -69,10 +67,10 @@ export function linesOf(event: TribEvent): string[] {
 }
 
 /** redis-trib prints a dot for each key. Slots with more keys than this get the number, too. */
-const MOST_DOTS = 100
+const MAX_DOTS = 100
 
 function dots(keyCount: number): string {
-  return keyCount <= MOST_DOTS ? '.'.repeat(keyCount) : `${'.'.repeat(MOST_DOTS)} ${keyCount} keys`
+  return keyCount <= MAX_DOTS ? '.'.repeat(keyCount) : `${'.'.repeat(MAX_DOTS)} ${keyCount} keys`
 }
 
 function primaryLine({ address, nodeId, keyCount, slotCount, replicaCount }: EventOf<'primary-info'>): string {

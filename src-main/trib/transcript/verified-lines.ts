@@ -28,9 +28,7 @@ export function verifiedLines(verified: Verified): string[] {
 function arrivedLine({ isComplete, keyCount, sampleCount, types, libraryCount, absentCount }: Arrived): string {
   const sample = sampleCount === 0 ? '' : `, type and expiry of ${sampleCount} (${types.join(', ')})`
   const libraries =
-    libraryCount === 0
-      ? ''
-      : `, ${plural(libraryCount, 'function library', 'function libraries')} at each primary`
+    libraryCount === 0 ? '' : `, ${plural(libraryCount, 'function library', 'function libraries')} at each primary`
   const cause = isComplete
     ? 'as clients or expiry have removed as many'
     : "and the servers' counters do not show that clients or expiry removed them"

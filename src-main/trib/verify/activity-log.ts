@@ -22,7 +22,7 @@ export interface NodeActivity {
 }
 
 /** A node that has just started has no rate to speak of. */
-const LEAST_UPTIME_MS = 60_000
+const MIN_UPTIME_MS = 60_000
 /** Clients may be this much busier than they were on average. */
 const BURST = 10
 
@@ -52,7 +52,7 @@ export function withReading(known: NodeActivity, now: Reading, isAfterCrash: boo
   const hasRestarted = now.runId !== last.runId
   const isReset = hasRestarted || Object.values({ ...grown, streamErrors: 0 }).some((count) => count < 0)
   const added = isReset ? now.activity : grown
-  const ratePerMs = (last.activity.removals + last.activity.deletes) / Math.max(last.uptimeMs, LEAST_UPTIME_MS)
+  const ratePerMs = (last.activity.removals + last.activity.deletes) / Math.max(last.uptimeMs, MIN_UPTIME_MS)
   return {
     ...known,
     last: now,

@@ -11,7 +11,7 @@ import type { ComingKeys } from './expectation.ts'
 import { SlotTally } from './slot-tally.ts'
 
 /** A type's sample is halved when it reaches this size. */
-const MOST_OF_A_TYPE = 4000
+const MAX_OF_A_TYPE = 4000
 
 interface TypeSample {
   keys: SampledKey[]
@@ -29,7 +29,7 @@ class Listing {
     if (one.endsAtMs === undefined) this.tally.add(one.database, one.key)
     const sample = this.byType.get(one.type) ?? { keys: [], seenCount: 0, stride: 1 }
     this.byType.set(one.type, sample)
-    if (sample.seenCount++ % sample.stride !== 0 || sample.keys.push(one) < MOST_OF_A_TYPE) return
+    if (sample.seenCount++ % sample.stride !== 0 || sample.keys.push(one) < MAX_OF_A_TYPE) return
     sample.keys = sample.keys.filter((_, i) => i % 2 === 0)
     sample.stride *= 2
   }

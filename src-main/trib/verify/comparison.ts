@@ -102,7 +102,7 @@ export class Comparison {
 
   /** Compares everything. @throws TribRefusal if a shard doesn't answer; ConnectFailure */
   compareAll(strays: Evidence['strays'] = this.scope.slots && 'any'): Promise<Compared> {
-    return this.lookAgain({ before: this.before, strays, isPartial: this.scope.slots !== undefined }, async () => {
+    return this.markStale({ before: this.before, strays, isPartial: this.scope.slots !== undefined }, async () => {
       const holders = await this.allHolders()
       if (this.scope.slots === undefined) await Promise.all(holders.map(({ node }) => waitForTrim(node, this.context)))
       return this.withSlotsElsewhere(holders, await takeSnapshot(holders, { slots: this.scope.slots, sampleSize: 0 }))
@@ -140,7 +140,7 @@ export class Comparison {
       counts,
       sample: this.before.sample.filter(({ key }) => wanted.has(keySlot(key))),
     }
-    return this.lookAgain(
+    return this.markStale(
       { before, isPartial: true },
       async () => {
         const node = await this.context.nodes.get(ownerId)
@@ -154,7 +154,7 @@ export class Comparison {
     )
   }
 
-  private async lookAgain(
+  private async markStale(
     given: Pick<Evidence, 'before' | 'strays' | 'isPartial'>,
     look: () => Promise<[readonly Holder[], Snapshot]>,
     firstIds?: readonly string[],

@@ -3,7 +3,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 
 /** Each takes 8 bytes. Beyond this, the counts are too low, which raises no false alarm. */
-const MOST_KEYS = 20_000_000
+const MAX_KEYS = 20_000_000
 
 /**
  * How many different keys each slot has at least. SCAN may name a key twice, and so may several files. Keys are told apart by a checksum,
@@ -14,7 +14,7 @@ export class SlotTally {
   private keyCount = 0
 
   add(database: number, key: Bytes): void {
-    if (this.keyCount++ >= MOST_KEYS) return
+    if (this.keyCount++ >= MAX_KEYS) return
     const slot = keySlot(key)
     const own = this.checksums.get(slot) ?? []
     own.push(crc32(key, database))

@@ -13,13 +13,13 @@
   const listId = $props.id()
 
   /** A question may be about a thousand nodes. */
-  const MOST_SHOWN = 100
+  const MAX_SHOWN = 100
   let query = $state('')
   let chosen = $state(0)
   const commands = $derived(question?.answers ?? paletteCommands(app))
   const typed = $derived(question?.read?.(query))
   const matches = $derived(
-    [...(typed === undefined ? [] : [typed]), ...bestMatches(commands, query)].slice(0, MOST_SHOWN),
+    [...(typed === undefined ? [] : [typed]), ...bestMatches(commands, query)].slice(0, MAX_SHOWN),
   )
   const title = $derived(question?.title ?? text.label)
   const placeholder = $derived(question?.placeholder ?? text.placeholder)

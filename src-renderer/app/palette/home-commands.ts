@@ -1,5 +1,5 @@
 import type { App } from '../app-state.svelte.ts'
-import { FIGURE_PAGES } from '../../features/metrics/metrics.svelte.ts'
+import { METRIC_PAGES } from '../../features/metrics/metrics.svelte.ts'
 import type { PaletteCommand } from './palette-command.ts'
 import { startTour, turnTour } from '../../features/learn/tour-actions.ts'
 import { HOME_KEYS, keyName, SETTINGS_KEYS, SHORTCUTS_KEYS } from './shortcuts.ts'
@@ -19,7 +19,7 @@ export function dataCommands({ messages, layout, keys, figures }: App): PaletteC
       layout.view = 'keys'
     },
   }))
-  const figurePages = FIGURE_PAGES.map((page): PaletteCommand => ({
+  const metricPages = METRIC_PAGES.map((page): PaletteCommand => ({
     name: `${tabs.figures}${colon}${messages.figures.pages[page]}`,
     icon: 'chart',
     isAside: true,
@@ -30,7 +30,7 @@ export function dataCommands({ messages, layout, keys, figures }: App): PaletteC
       layout.view = 'figures'
     },
   }))
-  return [...keyPages, ...figurePages]
+  return [...keyPages, ...metricPages]
 }
 
 export function homeCommands(app: App): PaletteCommand[] {

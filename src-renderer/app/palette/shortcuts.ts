@@ -97,13 +97,13 @@ function toggleSheet(sheet: 'settings' | 'shortcuts', layout: Layout): void {
 }
 
 /** Whether Escape closes or ends something else than the selection. */
-function isNeeded(event: KeyboardEvent, { layout, menu, carrying }: App): boolean {
+function isNeeded(event: KeyboardEvent, { layout, menu, drag }: App): boolean {
   const isTermOpen = document.querySelector('[popover=auto]:popover-open') !== null
   return (
     isTermOpen ||
     layout.dialog !== undefined ||
     menu.current !== undefined ||
-    carrying.load !== undefined ||
+    drag.load !== undefined ||
     isInTerminal(event) ||
     isInField(event)
   )

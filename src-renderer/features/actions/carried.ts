@@ -1,7 +1,7 @@
 import type { Action } from './action.ts'
 import type { Point } from '../../ui/geometry.ts'
 import type { App } from '../../app/app-state.svelte.ts'
-import type { Load } from '../../ui/carrying.svelte.ts'
+import type { Load } from '../../ui/drag.svelte.ts'
 import { run } from './run-action.ts'
 
 /** Makes an action that needs a node into something to drag: dropping it on a node chooses that one. Undefined if nothing can be chosen. */

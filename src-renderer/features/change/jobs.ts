@@ -7,7 +7,7 @@ import type { SlotRange } from '../../../src-main/shared/slots.ts'
 /* Jobs for a whole cluster: creating it, and bringing keys in or out. */
 
 /** With fewer, no majority is left to replace a failed one. */
-const LEAST_PRIMARIES = 3
+const MIN_PRIMARIES = 3
 
 /** Whether this is a server in cluster mode that has met nobody and has no slots. */
 export function isBlank({ topology }: Scene): boolean {
@@ -27,7 +27,7 @@ export function createOf(nodes: readonly NodeAddress[]): WantedChange {
   return {
     kind: 'create',
     nodes: nodes.map(({ host, port }) => ({ host, port })),
-    replicas: nodes.length >= 2 * LEAST_PRIMARIES ? 1 : 0,
+    replicas: nodes.length >= 2 * MIN_PRIMARIES ? 1 : 0,
   }
 }
 

@@ -19,7 +19,7 @@ export interface AddressInput extends NodeAddress, UrlSettings {
 
 const DEFAULT_PORT = 6379
 
-const MOST_ADDRESSES = 32
+const MAX_ADDRESSES = 32
 
 /** Matches one address. In a URI, a comma before the `@` is part of the password. */
 const ONE = new RegExp(String.raw`${URL_START}(?:(?!\s*,\s*${URL_START})[^@\n])*@[^,，、\n]*|[^,，、\n]+`, 'gi')
@@ -64,7 +64,7 @@ export function parseAddress(text: string): NodeAddress | undefined {
 
 function inputOf({ addresses, settings, unused }: ServerUrl): AddressInput {
   if (addresses.some(({ host }) => host === '')) throw new BadUrl('form')
-  const [first, ...more] = addresses.slice(0, MOST_ADDRESSES).map(({ host, port = DEFAULT_PORT }) => ({ host, port }))
+  const [first, ...more] = addresses.slice(0, MAX_ADDRESSES).map(({ host, port = DEFAULT_PORT }) => ({ host, port }))
   return { ...first!, ...settings, ...(more.length > 0 && { more }), ...(unused.length > 0 && { unused }) }
 }
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isReviewed, MOST_REVIEWED } from '../../../src-main/contract/review.ts'
+  import { isReviewed, MAX_REVIEWED } from '../../../src-main/contract/review.ts'
   import EmptyState from '../../ui/EmptyState.svelte'
   import Failure from '../../ui/Failure.svelte'
   import FileButton from '../../ui/FileButton.svelte'
@@ -34,7 +34,7 @@
   }
 
   async function open(name: string, files: readonly File[], isFolder = false) {
-    if (files.length > MOST_REVIEWED.files || files.reduce((sum, { size }) => sum + size, 0) > MOST_REVIEWED.chars) {
+    if (files.length > MAX_REVIEWED.files || files.reduce((sum, { size }) => sum + size, 0) > MAX_REVIEWED.chars) {
       review.shown = { name, result: { ok: false, code: 'REFUSED', message: text.tooLarge } }
       return
     }
@@ -84,7 +84,7 @@
         class="input"
         rows="5"
         spellcheck="false"
-        maxlength={MOST_REVIEWED.chars}
+        maxlength={MAX_REVIEWED.chars}
         data-testid="review-paste"
         oninput={({ currentTarget }) => showPasted(currentTarget.value)}></textarea>
     </label>

@@ -11,15 +11,15 @@
   const app = getApp()
   const drills = app.drills
   const text = $derived(app.messages.drills.drill)
-  const MOST_CHARS = 100_000
-  const MOST_BYTES_A_CHAR = 4
+  const MAX_CHARS = 100_000
+  const MAX_BYTES_A_CHAR = 4
   const listings = $derived([...drills.builtIn, ...(drills.own === undefined ? [] : [drills.own])])
   const chosen = $derived(drills.chosen)
   let isYamlShown = $state(false)
 
   async function open(file: File) {
-    const yaml = file.size > MOST_CHARS * MOST_BYTES_A_CHAR ? undefined : await readTextFile(file)
-    if (yaml === undefined || yaml.length > MOST_CHARS)
+    const yaml = file.size > MAX_CHARS * MAX_BYTES_A_CHAR ? undefined : await readTextFile(file)
+    if (yaml === undefined || yaml.length > MAX_CHARS)
       drills.fileFailure = { name: file.name, code: 'REFUSED', message: text.tooLarge }
     else await drills.read(file.name, yaml)
   }

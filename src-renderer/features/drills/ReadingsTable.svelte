@@ -4,7 +4,7 @@
   import { formatCount, formatExactly } from '../../../src-main/shared/format.ts'
   import { isOfKind, MARKS, type ReadingRow, readingGroups } from './runs.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
-  import FigureTable from './MetricTable.svelte'
+  import MetricTable from './MetricTable.svelte'
   import RunLink from './RunLink.svelte'
 
   /** The scores and stopwatch readings of all finished runs, engine beside engine. */
@@ -25,7 +25,7 @@
 </script>
 
 {#if groups.length > 0}
-  <FigureTable
+  <MetricTable
     label={app.messages.drills.run.earlier}
     isHeaded
     note={text.inMs}
@@ -55,7 +55,7 @@
         {/each}
       </tbody>
     {/each}
-  </FigureTable>
+  </MetricTable>
 {/if}
 
 <style>

@@ -4,7 +4,7 @@
   import { getApp } from '../../app/app-state.svelte.ts'
   import NumberField from '../change/NumberField.svelte'
   import ClientCells, { CLIENT_COLUMNS } from './ClientCells.svelte'
-  import FigureTable from './MetricTable.svelte'
+  import MetricTable from './MetricTable.svelte'
   import ReshardingReport from './ReshardingReport.svelte'
   import RunLink from './RunLink.svelte'
   import RunSheet from './RunSheet.svelte'
@@ -63,7 +63,7 @@
   {/snippet}
   {#snippet earlier()}
     {#if finished.length > 0}
-      <FigureTable
+      <MetricTable
         label={app.messages.drills.run.earlier}
         isHeaded
         note={text.whileMoving}
@@ -80,7 +80,7 @@
             </tr>
           {/each}
         </tbody>
-      </FigureTable>
+      </MetricTable>
     {/if}
   {/snippet}
 </RunSheet>

@@ -4,7 +4,7 @@
   import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
   import ClientCells, { CLIENT_COLUMNS } from './ClientCells.svelte'
-  import FigureTable from './MetricTable.svelte'
+  import MetricTable from './MetricTable.svelte'
   import TimeLanes, { type Lane } from './TimeLanes.svelte'
 
   const { report }: { report: ReshardingReport } = $props()
@@ -68,7 +68,7 @@
     laneHeightPx={42}
   />
 {/if}
-<FigureTable
+<MetricTable
   label={text.phase}
   words={[text.phase]}
   numbers={CLIENT_COLUMNS.map((column) => text.figures[column])}
@@ -81,7 +81,7 @@
       </tr>
     {/each}
   </tbody>
-</FigureTable>
+</MetricTable>
 {#if errorKinds.length > 0}
   <FindingCard tone="warn" code="errors">
     <strong>

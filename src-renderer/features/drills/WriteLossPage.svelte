@@ -3,7 +3,7 @@
   import { isOfKind, type RunOf } from './runs.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
   import NumberField from '../change/NumberField.svelte'
-  import FigureTable from './MetricTable.svelte'
+  import MetricTable from './MetricTable.svelte'
   import RunLink from './RunLink.svelte'
   import RunSheet from './RunSheet.svelte'
   import WriteLossReport from './WriteLossReport.svelte'
@@ -80,7 +80,7 @@
   {/snippet}
   {#snippet earlier()}
     {#if finished.length > 0}
-      <FigureTable
+      <MetricTable
         label={words.earlier}
         isHeaded
         words={[words.engine, words.fault, text.knobs, text.columns.window]}
@@ -107,7 +107,7 @@
             </tr>
           {/each}
         </tbody>
-      </FigureTable>
+      </MetricTable>
     {/if}
   {/snippet}
 </RunSheet>

@@ -4,7 +4,7 @@
   import { formatCount, formatMs } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
   import Figures from './Metrics.svelte'
-  import FigureTable from './MetricTable.svelte'
+  import MetricTable from './MetricTable.svelte'
   import TimeLanes, { type Lane } from './TimeLanes.svelte'
 
   const { report }: { report: WriteLossReport } = $props()
@@ -86,7 +86,7 @@
 {#if outcome !== undefined && outcome.examples.length > 0}
   <details>
     <summary data-testid="loss-examples-toggle">{text.examples}</summary>
-    <FigureTable
+    <MetricTable
       label={text.examples}
       words={[text.columns.key, text.columns.value, text.columns.window]}
       numbers={[text.columns.port, text.columns.at]}
@@ -101,7 +101,7 @@
           </tr>
         {/each}
       </tbody>
-    </FigureTable>
+    </MetricTable>
   </details>
 {/if}
 

@@ -19,7 +19,7 @@ export type StepAction = NonNullable<DrillStep['action']>
 export const MARKS: readonly StopwatchMark[] = ['suspected', 'failed', 'asked', 'voted', 'promoted', 'written']
 const ENGINE_ORDER = ['embedded', 'redis-server', 'valkey-server']
 /** As many as the app keeps. */
-const MOST_RUNS = 50
+const MAX_RUNS = 50
 
 export function isOfKind<K extends RunKind>(run: Run | undefined, kind: K): run is RunOf<K> {
   return run?.settings.kind === kind
@@ -32,7 +32,7 @@ export function isGoing({ status }: Run): boolean {
 export function withRun(runs: readonly Run[], run: Run): readonly Run[] {
   return runs.some(({ runId }) => runId === run.runId)
     ? runs.map((each) => (each.runId === run.runId ? run : each))
-    : [...runs, run].slice(-MOST_RUNS)
+    : [...runs, run].slice(-MAX_RUNS)
 }
 
 /** How far a run is, from 0 to 1; undefined where nobody can tell. */

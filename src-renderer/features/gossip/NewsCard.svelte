@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { GossipPicture, NewsKind } from '../../../src-main/contract/gossip.ts'
+  import type { GossipSnapshot, NewsKind } from '../../../src-main/contract/gossip.ts'
   import { formatMoment, NEWS_TONES } from './gossip-words.ts'
   import { formatCount } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
@@ -9,7 +9,7 @@
   import { roving } from './roving.ts'
   import SpreadDetails from './SpreadDetails.svelte'
 
-  const { inspection, picture }: { inspection: BusInspection; picture: GossipPicture } = $props()
+  const { inspection, picture }: { inspection: BusInspection; picture: GossipSnapshot } = $props()
   const app = getApp()
   const text = $derived(app.messages.gossip.news)
   const kinds = $derived(

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { GossipPicture, PacketRow, PacketType } from '../../../src-main/contract/gossip.ts'
+  import type { GossipSnapshot, PacketRow, PacketType } from '../../../src-main/contract/gossip.ts'
   import { formatMoment, PACKET_NAMES, PACKET_TONES } from './gossip-words.ts'
   import { formatBytes } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
@@ -9,7 +9,7 @@
   import PacketFields from './PacketFields.svelte'
   import { roving } from './roving.ts'
 
-  const { inspection, picture }: { inspection: BusInspection; picture: GossipPicture } = $props()
+  const { inspection, picture }: { inspection: BusInspection; picture: GossipSnapshot } = $props()
   const app = getApp()
   const text = $derived(app.messages.gossip.packets)
   const types = $derived(

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import type { GossipPicture, PlannedFault, PlaybackPlan } from '../../../src-main/contract/gossip.ts'
+  import type { GossipSnapshot, PlannedFault, PlaybackPlan } from '../../../src-main/contract/gossip.ts'
   import { saveTextFile } from '../../ui/save-text-file.ts'
   import { formatAbout } from './gossip-words.ts'
   import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
 
-  const { plan, picture }: { plan: PlaybackPlan; picture: GossipPicture | undefined } = $props()
-  const MOST_NAMED = 3
-  const MOST_FAULTS = 30
+  const { plan, picture }: { plan: PlaybackPlan; picture: GossipSnapshot | undefined } = $props()
+  const MAX_NAMED = 3
+  const MAX_FAULTS = 30
   const app = getApp()
   const gossip = app.gossip
   const text = $derived(app.messages.gossip.playback)
@@ -15,8 +15,8 @@
   const phase = $derived(playback?.phase ?? 'forming')
 
   function wordsOf({ kind, nodes, forMs }: PlannedFault): string {
-    const more = nodes.length > MOST_NAMED ? [text.more(formatCount(nodes.length - MOST_NAMED))] : []
-    const who = [...nodes.slice(0, MOST_NAMED), ...more].join(' ')
+    const more = nodes.length > MAX_NAMED ? [text.more(formatCount(nodes.length - MAX_NAMED))] : []
+    const who = [...nodes.slice(0, MAX_NAMED), ...more].join(' ')
     return [text.kinds[kind], who, forMs === undefined ? '' : text.lasts(formatDuration(forMs))]
       .filter((part) => part !== '')
       .join(' · ')
@@ -66,7 +66,7 @@
       {text.ended(app.messages.told(playback.problem))}
     </p>{/if}
   <ol>
-    {#each plan.faults.slice(0, MOST_FAULTS) as fault, index (index)}
+    {#each plan.faults.slice(0, MAX_FAULTS) as fault, index (index)}
       {@const atMs = fault.atMs + (playback?.formedMs ?? 0)}
       {@const hasBegun = playback?.formedMs !== undefined && picture!.nowMs >= atMs}
       {@const isIdle = playback?.idleFaults.includes(index) === true}
@@ -77,7 +77,7 @@
           </span>{/if}
       </li>
     {/each}
-    {#if plan.faults.length > MOST_FAULTS}<li>{text.more(formatCount(plan.faults.length - MOST_FAULTS))}</li>{/if}
+    {#if plan.faults.length > MAX_FAULTS}<li>{text.more(formatCount(plan.faults.length - MAX_FAULTS))}</li>{/if}
   </ol>
 </section>
 

@@ -6,9 +6,9 @@
   import NumberField from '../change/NumberField.svelte'
   import GossipCard from './GossipCard.svelte'
 
-  const MOST_NODES = 1000
-  const MOST_SEED = 999_999_999
-  const MOST_FILE_BYTES = 500_000
+  const MAX_NODES = 1000
+  const MAX_SEED = 999_999_999
+  const MAX_FILE_BYTES = 500_000
   const app = getApp()
   const gossip = app.gossip
   const form = gossip.form
@@ -31,8 +31,8 @@
 
   async function open([file]: readonly File[]) {
     if (file === undefined) return
-    if (file.size > MOST_FILE_BYTES)
-      gossip.failure = { ok: false, code: 'REFUSED', message: text.tooLarge(file.name, `${MOST_FILE_BYTES / 1000} KB`) }
+    if (file.size > MAX_FILE_BYTES)
+      gossip.failure = { ok: false, code: 'REFUSED', message: text.tooLarge(file.name, `${MAX_FILE_BYTES / 1000} KB`) }
     else await gossip.play({ from: 'scenario', text: await readTextFile(file) })
   }
 </script>
@@ -51,7 +51,7 @@
         label={text.seed}
         value={form.seed}
         least={0}
-        most={MOST_SEED}
+        most={MAX_SEED}
         testId="gossip-seed"
         onchoose={(seed) => (form.seed = seed!)}
       />
@@ -59,7 +59,7 @@
         label={text.nodes}
         value={form.seedNodes}
         least={3}
-        most={MOST_NODES}
+        most={MAX_NODES}
         placeholder={text.drawn}
         testId="gossip-seed-nodes"
         onchoose={(nodes) => (form.seedNodes = nodes)}
@@ -74,7 +74,7 @@
         label={text.nodes}
         value={form.nodes}
         least={6}
-        most={MOST_NODES}
+        most={MAX_NODES}
         testId="gossip-large-nodes"
         onchoose={(nodes) => (form.nodes = nodes!)}
       />
@@ -82,7 +82,7 @@
         label={text.kill}
         value={form.kill}
         least={0}
-        most={MOST_NODES}
+        most={MAX_NODES}
         testId="gossip-large-kill"
         onchoose={(kill) => (form.kill = kill!)}
       />
@@ -99,7 +99,7 @@
         label={text.seed}
         value={form.seed}
         least={0}
-        most={MOST_SEED}
+        most={MAX_SEED}
         testId="gossip-large-seed"
         onchoose={(seed) => (form.seed = seed!)}
       />

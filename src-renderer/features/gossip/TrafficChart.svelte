@@ -5,9 +5,9 @@
 
   const { traffic }: { traffic: Traffic } = $props()
   const [TOP_PX, BASE_PX, HEIGHT_PX] = [22, 132, 148]
-  const LEAST_BARS = 30
+  const MIN_BARS = 30
   /** A burst that is higher than so many times the formula is cut off, or the calm seconds could not be seen. */
-  const MOST_TIMES = 3
+  const MAX_TIMES = 3
   const app = getApp()
   const text = $derived(app.messages.gossip.traffic)
   let width = $state(0)
@@ -16,9 +16,9 @@
     seconds.reduce((most, { heartbeatBytes, otherBytes }) => Math.max(most, heartbeatBytes + otherBytes), 1),
   )
   const top = $derived(
-    predicted === undefined ? peak : Math.min(Math.max(peak, predicted.bytesPerS), MOST_TIMES * predicted.bytesPerS),
+    predicted === undefined ? peak : Math.min(Math.max(peak, predicted.bytesPerS), MAX_TIMES * predicted.bytesPerS),
   )
-  const barPx = $derived(width / Math.max(LEAST_BARS, seconds.length))
+  const barPx = $derived(width / Math.max(MIN_BARS, seconds.length))
   const yOf = (sizeBytes: number): number => BASE_PX - Math.min(1, sizeBytes / top) * (BASE_PX - TOP_PX)
 </script>
 
@@ -34,7 +34,7 @@
         <rect class="heartbeats" width={barPx * 0.8} y={yOf(heartbeatBytes)} height={BASE_PX - yOf(heartbeatBytes)} />
         <rect class="others" width={barPx * 0.8} y={yOf(all)} height={yOf(heartbeatBytes) - yOf(all)} />
         {#if all > top}<path d="M0 {TOP_PX - 2}h{barPx * 0.8}l{-barPx * 0.4} -5z" />{/if}
-        {#if second % (seconds.length > 2 * LEAST_BARS ? 20 : 10) === 0 && index * barPx < width - 36}<text
+        {#if second % (seconds.length > 2 * MIN_BARS ? 20 : 10) === 0 && index * barPx < width - 36}<text
             y={HEIGHT_PX - 2}
           >
             {second} s

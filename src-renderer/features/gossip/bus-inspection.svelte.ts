@@ -1,6 +1,6 @@
 import type { Result } from '../../../src-main/contract/errors.ts'
 import type {
-  GossipPicture,
+  GossipSnapshot,
   GossipSource,
   NewsKind,
   NewsRow,
@@ -18,7 +18,7 @@ const SAME_WAVE_MS = 2000
 
 /** What the inspector shows of one cluster bus, and what the user has chosen in it. A new watch or simulation gets a new one. */
 export class BusInspection {
-  picture = $state.raw<GossipPicture | undefined>(undefined)
+  picture = $state.raw<GossipSnapshot | undefined>(undefined)
   packets = $state.raw<readonly PacketRow[]>([])
   spread = $state.raw<Spread | undefined>(undefined)
   /** Null if the packet that was asked for is no longer kept. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Glance } from '../../../src-main/contract/figures.ts'
+  import type { Glance } from '../../../src-main/contract/metrics.ts'
   import type { ConnectionInfo, Topology } from '../../../src-main/contract/model.ts'
   import WithTerms from '../../ui/WithTerms.svelte'
   import { factsOf, type NodeCount } from './connection-facts.ts'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Glance } from '../../../src-main/contract/figures.ts'
+  import type { Glance } from '../../../src-main/contract/metrics.ts'
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import HealthMark from '../../ui/HealthMark.svelte'
   import Icon from '../../ui/Icon.svelte'
@@ -23,7 +23,7 @@
       connection,
       topology,
       sandbox: app.sandboxes.ofConnection(connectionId),
-      figureAlerts: glance?.alerts ?? [],
+      metricAlerts: glance?.alerts ?? [],
     }),
   )
   const health = $derived.by(() => {

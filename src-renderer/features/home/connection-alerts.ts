@@ -1,4 +1,4 @@
-import type { FigureAlert } from '../../../src-main/contract/figures.ts'
+import type { MetricAlert } from '../../../src-main/contract/metrics.ts'
 import type { ConnectionInfo, SandboxInfo, Topology, TopologyNode } from '../../../src-main/contract/model.ts'
 import { type Scene, sceneOf } from '../actions/action.ts'
 import { adviceFor } from '../topology/inspector/advice.ts'
@@ -19,7 +19,7 @@ export type AlertKind =
   | 'no-replica'
   | 'slots-open'
   | 'views-differ'
-  | FigureAlert['kind']
+  | MetricAlert['kind']
 
 /** Something about a connection that its operator should know. */
 export interface Alert {
@@ -27,7 +27,7 @@ export interface Alert {
   readonly tone: 'bad' | 'warn'
   /** The node that it is about, unless it is about all of them. */
   readonly node?: { readonly nodeId: string; readonly address: string } | undefined
-  /** A count of slots or nodes, or the value of a `FigureAlert`. */
+  /** A count of slots or nodes, or the value of a `MetricAlert`. */
   readonly value: number
 }
 
@@ -35,17 +35,17 @@ export interface AlertScene {
   readonly connection: Pick<ConnectionInfo, 'status'>
   readonly topology: Topology | undefined
   readonly sandbox: SandboxInfo | undefined
-  readonly figureAlerts: readonly FigureAlert[]
+  readonly metricAlerts: readonly MetricAlert[]
 }
 
-const GRAVE_FIGURES: ReadonlySet<AlertKind> = new Set(['rejected', 'save-failed'])
+const SEVERE_METRICS: ReadonlySet<AlertKind> = new Set(['rejected', 'save-failed'])
 
 /** The gravest first. Of a connection that is lost nothing else is said, because nothing else is known. */
-export function alertsOf({ connection, topology, sandbox, figureAlerts }: AlertScene): Alert[] {
+export function alertsOf({ connection, topology, sandbox, metricAlerts }: AlertScene): Alert[] {
   if (connection.status === 'broken') return [alert('connection-lost', 'bad')]
   const alerts = [
     ...(topology === undefined ? [] : topologyAlerts(sceneOf(topology, true, sandbox))),
-    ...figureAlerts.map(({ kind, node, value }) => alert(kind, GRAVE_FIGURES.has(kind) ? 'bad' : 'warn', node, value)),
+    ...metricAlerts.map(({ kind, node, value }) => alert(kind, SEVERE_METRICS.has(kind) ? 'bad' : 'warn', node, value)),
   ]
   return [...alerts.filter(({ tone }) => tone === 'bad'), ...alerts.filter(({ tone }) => tone === 'warn')]
 }

@@ -1,8 +1,8 @@
 import type { Alert, AlertKind } from './connection-alerts.ts'
 import type { App } from '../../app/app-state.svelte.ts'
-import type { FigurePage } from '../metrics/metrics.svelte.ts'
+import type { MetricPage } from '../metrics/metrics.svelte.ts'
 
-const FIGURE_PAGES: Partial<Record<AlertKind, FigurePage>> = {
+const METRIC_PAGES: Partial<Record<AlertKind, MetricPage>> = {
   memory: 'charts',
   evictions: 'charts',
   lag: 'charts',
@@ -16,7 +16,7 @@ export function showAlert({ kind, node }: Alert, connectionId: string, app: App)
   const { layout, selection } = app
   void app.showConnection(connectionId)
   app.timeLine.goLive()
-  const page = FIGURE_PAGES[kind]
+  const page = METRIC_PAGES[kind]
   if (page !== undefined) {
     app.figures.page = page
     layout.view = 'figures'

@@ -1,4 +1,4 @@
-import type { Glance } from '../../../src-main/contract/figures.ts'
+import type { Glance } from '../../../src-main/contract/metrics.ts'
 import type { Bridge } from '../../bridge.ts'
 
 const EVERY_MS = 2000

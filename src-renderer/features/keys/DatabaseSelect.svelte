@@ -13,12 +13,12 @@
   const { db, databases, testId, onchoose, onfocus }: Props = $props()
   const USUAL_COUNT = 16
   /** Beyond these, only databases that have keys are listed. */
-  const MOST_LISTED = 64
+  const MAX_LISTED = 64
   const OTHER = 'other'
   const app = getApp()
   const text = $derived(app.messages.keys.keyspace)
   const { count, filled = [], isCounted = false } = $derived<Partial<Databases>>(databases ?? {})
-  const listedCount = $derived(Math.min(count ?? USUAL_COUNT, MOST_LISTED))
+  const listedCount = $derived(Math.min(count ?? USUAL_COUNT, MAX_LISTED))
   const numbers = $derived([
     ...Array(listedCount).keys(),
     ...[db, ...filled.map((each) => each.db)]

@@ -5,18 +5,18 @@
   import type { Latest } from './values/open-key.svelte.ts'
 
   const { destination, verb }: { destination: Latest<Destination>; verb: 'writes' | 'reads' } = $props()
-  const MOST_NAMED = 3
+  const MAX_NAMED = 3
   const app = getApp()
   const text = $derived(app.messages.keys.destination)
   const { value, failure } = $derived(destination)
 
   function serversOf({ servers }: Destination): string {
     const named = servers
-      .slice(0, MOST_NAMED)
+      .slice(0, MAX_NAMED)
       .map((node) => (node.role === 'replica' ? text.replica(displayAddress(node)) : displayAddress(node)))
       .join(', ')
     if (servers.length < 2) return named || text.nobody
-    return text.shards(servers.length, servers.length > MOST_NAMED ? `${named}, …` : named)
+    return text.shards(servers.length, servers.length > MAX_NAMED ? `${named}, …` : named)
   }
 </script>
 

@@ -8,7 +8,7 @@
 
   const { row, facts }: { row: KeyRow | FolderRow; facts: KeyFacts | undefined } = $props()
   /** Deeper rows would leave no room for the name. */
-  const MOST_INDENTS = 6
+  const MAX_INDENTS = 6
   const app = getApp()
   const text = $derived(app.messages.keys)
   const isGone = $derived(facts?.type === 'none')
@@ -17,7 +17,7 @@
   )
 </script>
 
-<span class="indent" style:width="{14 * Math.min(row.depth, MOST_INDENTS)}px"></span>
+<span class="indent" style:width="{14 * Math.min(row.depth, MAX_INDENTS)}px"></span>
 {#if row.kind === 'folder'}
   <span class="twist" class:open={row.isOpen}><Icon name="chevron" size={14} /></span>
   <span class="name truncate"><bdi data-testid="key-label">{row.label}</bdi></span>

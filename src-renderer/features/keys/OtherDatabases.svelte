@@ -5,14 +5,14 @@
   import { watchDatabases } from './keyspace-facts.svelte.ts'
 
   const { address, words }: { address: KeyspaceAddress; words: 'elsewhere' | 'notIncluded' } = $props()
-  const MOST_NAMED = 16
+  const MAX_NAMED = 16
   const app = getApp()
   const text = $derived(app.messages.keys.keyspace)
   const databases = watchDatabases(app, () => address)
   const others = $derived(databases.value?.filled.filter(({ db }) => db !== address.keyspace.db) ?? [])
   const sizes = $derived([
-    ...others.slice(0, MOST_NAMED).map(({ db, keyCount }) => text.size(db, formatCount(keyCount))),
-    ...(others.length > MOST_NAMED ? ['…'] : []),
+    ...others.slice(0, MAX_NAMED).map(({ db, keyCount }) => text.size(db, formatCount(keyCount))),
+    ...(others.length > MAX_NAMED ? ['…'] : []),
   ])
 </script>
 

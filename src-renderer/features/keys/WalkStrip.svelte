@@ -8,7 +8,7 @@
   import { getApp } from '../../app/app-state.svelte.ts'
 
   const { progress }: { progress: WalkProgress } = $props()
-  const MOST_SHARDS = 12
+  const MAX_SHARDS = 12
   const app = getApp()
   const text = $derived(app.messages.keys.walk)
   const { shards } = $derived(progress)
@@ -26,7 +26,7 @@
 <div class="walk" data-testid="walk">
   <div class="line">
     <ul aria-label={text.label}>
-      {#each shards.slice(0, MOST_SHARDS) as shard, at (at)}
+      {#each shards.slice(0, MAX_SHARDS) as shard, at (at)}
         <li title={wordsOf(shard)} data-testid="walk-shard" data-state={shard.state}>
           <ShardBadge letter={shard.node.shard} colorIndex={shard.node.colorIndex} />
           <span class="count">
@@ -42,20 +42,20 @@
           </span>
         </li>
       {/each}
-      {#if shards.length > MOST_SHARDS}<li>{text.more(shards.length - MOST_SHARDS)}</li>{/if}
+      {#if shards.length > MAX_SHARDS}<li>{text.more(shards.length - MAX_SHARDS)}</li>{/if}
     </ul>
     <span class="load" data-testid="walk-load" data-share={isRunning ? busyShare : 0}>
       {isRunning ? text.load(formatShare(busyShare), most, formatCount(commandsPerS)) : text.idle(most)}
     </span>
   </div>
   <div class="troubles" role="status" data-testid="walk-troubles">
-    {#each troubled.slice(0, MOST_SHARDS) as { node, state, failure }, at (at)}
+    {#each troubled.slice(0, MAX_SHARDS) as { node, state, failure }, at (at)}
       <p class={state}>
         <NodeTag {node} />
         {state === 'waiting' ? text.waiting : text.failed} <span class="why">{app.messages.told(failure ?? '')}</span>
       </p>
     {/each}
-    {#if troubled.length > MOST_SHARDS}<p>{text.more(troubled.length - MOST_SHARDS)}</p>{/if}
+    {#if troubled.length > MAX_SHARDS}<p>{text.more(troubled.length - MAX_SHARDS)}</p>{/if}
     {#if progress.haveSlotsMoved}<p>{text.moved}</p>{/if}
     {#if progress.forbiddenCount > 0}<p>{text.forbidden(formatCount(progress.forbiddenCount))}</p>{/if}
     {#if progress.unservedSlotCount > 0}<p class="failed">

@@ -3,11 +3,11 @@ import type { FolderRow, KeyFacts, KeyListView, KeyRow } from '../../../src-main
 import type { KeyFilter } from '../../../src-main/contract/model.ts'
 import type { RowWindow } from '../../ui/row-window.ts'
 import type { KeyspaceAddress } from '../connect/connections.svelte.ts'
-import type { Surroundings } from '../../app/surroundings.ts'
+import type { FeatureContext } from '../../app/feature-context.ts'
 
 /** Rows above and below those in sight, so that scrolling a little shows no gap. */
 const SPARE_ROWS = 50
-const MOST_ROWS = 300
+const MAX_ROWS = 300
 
 interface Search {
   readonly address: KeyspaceAddress
@@ -26,7 +26,7 @@ export class KeyResults {
   busyCount = $state(0)
   /** Where the list was when the user left it. */
   scrollTopPx = 0
-  readonly #around: Surroundings
+  readonly #around: FeatureContext
   readonly #searchId: Promise<string | undefined>
   readonly #onFoundByName: (name: string) => void
   #inSight: RowWindow = { first: 0, end: 0 }
@@ -34,7 +34,7 @@ export class KeyResults {
   #isLoadDue = false
   #isReadingFacts = false
 
-  constructor(around: Surroundings, { address, filter, separator }: Search, onFoundByName: (name: string) => void) {
+  constructor(around: FeatureContext, { address, filter, separator }: Search, onFoundByName: (name: string) => void) {
     this.#around = around
     this.#onFoundByName = onFoundByName
     this.address = address
@@ -66,7 +66,7 @@ export class KeyResults {
     while (this.#isLoadDue && searchId !== undefined) {
       this.#isLoadDue = false
       const first = Math.max(0, this.#inSight.first - SPARE_ROWS)
-      const count = Math.min(MOST_ROWS, this.#inSight.end + SPARE_ROWS - first)
+      const count = Math.min(MAX_ROWS, this.#inSight.end + SPARE_ROWS - first)
       const view = this.#valueOf(
         await this.#around.bridge.call('keys.rows', { searchId, first, count, speed: this.#around.settings.scanSpeed }),
       )
@@ -85,7 +85,7 @@ export class KeyResults {
   /** The names of the keys in sight. */
   get #namesInSight(): string[] {
     const { first, end } = this.#inSight
-    const rows = Array.from({ length: Math.min(end - first, MOST_ROWS) }, (_, at) => this.rowAt(first + at))
+    const rows = Array.from({ length: Math.min(end - first, MAX_ROWS) }, (_, at) => this.rowAt(first + at))
     return rows.flatMap((row) => (row?.kind === 'key' && row.name !== undefined ? [row.name] : []))
   }
 

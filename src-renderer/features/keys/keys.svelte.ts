@@ -2,7 +2,7 @@ import type { KeyFilter } from '../../../src-main/contract/model.ts'
 import { keyspaceId } from '../connect/connections.svelte.ts'
 import { KeyResults } from './key-results.svelte.ts'
 import { recall, remember } from '../../app/remembered.ts'
-import type { Surroundings } from '../../app/surroundings.ts'
+import type { FeatureContext } from '../../app/feature-context.ts'
 
 export const KEY_PAGES = ['browse', 'sizes', 'bulk'] as const
 export const ARRANGEMENTS = ['tree', 'flat'] as const
@@ -15,9 +15,9 @@ export class Keys {
   #results = $state.raw<KeyResults | undefined>(undefined)
   #isOutdated = $state(false)
   #opened = $state.raw<{ readonly keyspaceId: string | undefined; readonly name: string } | undefined>(undefined)
-  readonly #around: Surroundings
+  readonly #around: FeatureContext
 
-  constructor(around: Surroundings) {
+  constructor(around: FeatureContext) {
     this.#around = around
     // The services forget a search when its page is cut off.
     around.bridge.onLink((status) => status === 'offline' && this.outdate())

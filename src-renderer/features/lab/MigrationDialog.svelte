@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MigrationPicture, MigrationStep } from '../../../src-main/contract/model.ts'
+  import type { MigrationSnapshot, MigrationStep } from '../../../src-main/contract/model.ts'
   import Dialog from '../../ui/Dialog.svelte'
   import { displayAddress } from '../../../src-main/shared/address.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
@@ -10,7 +10,7 @@
     onclose,
     onconfirm,
   }: {
-    migration: MigrationPicture
+    migration: MigrationSnapshot
     step: MigrationStep
     onclose: () => void
     onconfirm: (step: MigrationStep) => void

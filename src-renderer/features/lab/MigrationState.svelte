@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ConnectionInfo, MigrationPicture, MigrationStep, Topology } from '../../../src-main/contract/model.ts'
+  import type { ConnectionInfo, MigrationSnapshot, MigrationStep, Topology } from '../../../src-main/contract/model.ts'
   import Icon from '../../ui/Icon.svelte'
   import ShardBadge from '../../ui/ShardBadge.svelte'
   import { inSequence } from '../../i18n/in-sequence.ts'
@@ -8,7 +8,7 @@
   import { getApp } from '../../app/app-state.svelte.ts'
 
   interface Props {
-    migration: MigrationPicture
+    migration: MigrationSnapshot
     topology: Topology | undefined
     connection: ConnectionInfo
     /** Opens a dialog that asks the user to confirm a step. */

@@ -12,7 +12,7 @@
   const text = $derived(app.messages.lab.redirects)
   const MAKINGS = ['fresh', 'shifted', 'single'] as const
   // The minimum width of a range, in slots. Otherwise a single slot would be thinner than a pixel.
-  const LEAST_WIDTH = 60
+  const MIN_WIDTH = 60
   const wrongCount = $derived(
     lab.table === undefined
       ? 0
@@ -50,7 +50,7 @@
     <svg height="14" preserveAspectRatio="none" viewBox="0 0 16384 14" aria-hidden="true">
       {#each believed as range (range.first)}<rect
           x={range.first}
-          width={Math.max(LEAST_WIDTH, range.last - range.first + 1)}
+          width={Math.max(MIN_WIDTH, range.last - range.first + 1)}
           height="14"
           style:fill={range.color}
         />{/each}
@@ -60,7 +60,7 @@
       {#each topology?.shards ?? [] as shard (shard.letter)}
         {#each shard.slotRanges as [first, last] (first)}<rect
             x={first}
-            width={Math.max(LEAST_WIDTH, last - first + 1)}
+            width={Math.max(MIN_WIDTH, last - first + 1)}
             height="14"
             style:fill={shardColor(shard.colorIndex)}
           />{/each}

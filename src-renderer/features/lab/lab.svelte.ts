@@ -2,7 +2,7 @@ import type { Result } from '../../../src-main/contract/errors.ts'
 import type {
   BelievedTable,
   CommandTrace,
-  MigrationPicture,
+  MigrationSnapshot,
   MigrationStep,
   TableMaking,
 } from '../../../src-main/contract/model.ts'
@@ -24,7 +24,7 @@ export class Lab {
   toNodeId = $state('')
   table = $state.raw<BelievedTable | undefined>(undefined)
   trace = $state.raw<CommandTrace | undefined>(undefined)
-  migration = $state.raw<MigrationPicture | undefined>(undefined)
+  migration = $state.raw<MigrationSnapshot | undefined>(undefined)
   failure = $state.raw<Failed | undefined>(undefined)
   busy = $state(false)
   readonly #bridge: Bridge

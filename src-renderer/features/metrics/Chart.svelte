@@ -5,15 +5,15 @@
   import Term from '../../ui/Term.svelte'
   import { formatTimeOfDay, type ChartKind } from './metric-charts.ts'
   import { formatAddress } from '../../../src-main/shared/address.ts'
-  import { figuresAt, linesOf } from './metric-rounds.ts'
+  import { metricsAt, linesOf } from './metric-rounds.ts'
   import type { TermId } from '../learn/terms.ts'
   import { percentAt } from './time-chart.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
-  import type { FigureCharts } from './metric-charts.svelte.ts'
+  import type { MetricCharts } from './metric-charts.svelte.ts'
   import type { Plot } from './plot.ts'
 
   /** `isOfProcess`: the figure is that of a process which several nodes may share. */
-  const { kind, charts, isOfProcess }: { kind: ChartKind; charts: FigureCharts; isOfProcess: boolean } = $props()
+  const { kind, charts, isOfProcess }: { kind: ChartKind; charts: MetricCharts; isOfProcess: boolean } = $props()
   const app = getApp()
   const text = $derived(app.messages.figures.charts)
   const title = $derived(isOfProcess ? text.processTitle : text.titles[kind.id])
@@ -21,8 +21,8 @@
   const term = $derived(TERMS[kind.id])
   const EDGES_PX = { top: 8, right: 22, bottom: 22, left: 52 }
   const POINTS_A_CHART = 6000
-  const LEAST_POINTS = 30
-  const MOST_READ_OUT = 8
+  const MIN_POINTS = 30
+  const MAX_READ_OUT = 8
   const READ_OUT_PX = 260
   let element: HTMLElement
   let widthPx = $state(0)
@@ -37,7 +37,7 @@
   const values = $derived(
     charts.drawn
       .flatMap((node) => {
-        const figures = figuresAt(charts.round, formatAddress(node))
+        const figures = metricsAt(charts.round, formatAddress(node))
         const value = figures ? kind.of(figures) : undefined
         return value === undefined ? [] : [{ node, value }]
       })
@@ -46,7 +46,7 @@
   const cursorPercent = $derived(charts.cursor && percentAt(charts.cursor.atMs, charts.range))
   const emptyText = $derived.by(() => {
     if (kind.id === 'lag' && !charts.drawn.some(({ role }) => role === 'replica')) return text.noReplicas
-    const isTold = (address: string): boolean => figuresAt(charts.rounds.at(-1), address)?.evictionsPerS !== undefined
+    const isTold = (address: string): boolean => metricsAt(charts.rounds.at(-1), address)?.evictionsPerS !== undefined
     return kind.id === 'hits' && charts.drawn.map(formatAddress).some(isTold) ? text.noReads : text.nothing
   })
 
@@ -69,7 +69,7 @@
     const [target, frame] = [plot, { widthPx, heightPx, edgesPx: EDGES_PX, theme: app.theme.shown }]
     if (target === undefined || widthPx === 0) return
     const timer = setTimeout(() => {
-      const mostPoints = Math.max(LEAST_POINTS, Math.min(frame.widthPx, POINTS_A_CHART / nodes.length))
+      const mostPoints = Math.max(MIN_POINTS, Math.min(frame.widthPx, POINTS_A_CHART / nodes.length))
       const lines = linesOf(rounds, nodes.map(formatAddress), kind, { mostPoints, longestStepMs })
       isEmpty = lines.values.every((line) => line.every((value) => value === null))
       target.draw({ ...frame, nodes, lines, range })
@@ -146,10 +146,10 @@
           style:right={readOutSide === 'left' ? `${100 - cursorPercent!}%` : undefined}
         >
           <strong>{formatTimeOfDay(charts.cursor.atMs)}</strong>
-          {#each values.slice(0, MOST_READ_OUT) as { node, value }, at (at)}<div>
+          {#each values.slice(0, MAX_READ_OUT) as { node, value }, at (at)}<div>
               <NodeTag {node} />{kind.format(value)}
             </div>{/each}
-          {#if values.length > MOST_READ_OUT}{app.messages.figures.table.moreNodes(values.length - MOST_READ_OUT)}{/if}
+          {#if values.length > MAX_READ_OUT}{app.messages.figures.table.moreNodes(values.length - MAX_READ_OUT)}{/if}
         </div>
       {/if}
     </div>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { CommandCost, NodeReport, Rows } from '../../../src-main/contract/figures.ts'
+  import type { CommandCost, NodeReport, Rows } from '../../../src-main/contract/metrics.ts'
   import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
   import { formatMicroseconds } from './metric-charts.ts'
   import { rowsWithNodes, type Column } from './metric-table.ts'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Difference, Differences } from '../../../src-main/contract/figures.ts'
+  import type { Difference, Differences } from '../../../src-main/contract/metrics.ts'
   import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
   import type { Column } from './metric-table.ts'
   import { getApp } from '../../app/app-state.svelte.ts'

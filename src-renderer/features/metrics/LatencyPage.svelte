@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LatencyEvents, LatencySpike, NodeReport } from '../../../src-main/contract/figures.ts'
+  import type { LatencyEvents, LatencySpike, NodeReport } from '../../../src-main/contract/metrics.ts'
   import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
   import { nodesBy, rowsWithNodes, type Column } from './metric-table.ts'
   import { formatMs } from '../../../src-main/shared/format.ts'

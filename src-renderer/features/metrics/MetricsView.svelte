@@ -2,7 +2,7 @@
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import PageSwitch from '../../ui/PageSwitch.svelte'
   import { getApp } from '../../app/app-state.svelte.ts'
-  import { FIGURE_PAGES } from './metrics.svelte.ts'
+  import { METRIC_PAGES } from './metrics.svelte.ts'
   import MonitorPage from './listening/MonitorPage.svelte'
   import PubSubPage from './listening/PubSubPage.svelte'
   import MemoryPage from '../keys/sizes/MemoryPage.svelte'
@@ -27,7 +27,7 @@
 
 <PageSwitch
   label={app.messages.tabs.figures}
-  pages={FIGURE_PAGES}
+  pages={METRIC_PAGES}
   names={app.messages.figures.pages}
   selected={figures.page}
   testId="figures-page"

@@ -7,7 +7,7 @@
   const { nodes, allCount }: { nodes: readonly NodeLabel[]; allCount?: number | undefined } = $props()
   const app = getApp()
   const text = $derived(app.messages.figures.table)
-  const MOST_SHOWN = 6
+  const MAX_SHOWN = 6
   let isWhole = $state(false)
 </script>
 
@@ -15,10 +15,10 @@
   <span>{text.everyNode(allCount)}</span>
 {:else}
   <span class="nodes">
-    {#each isWhole ? nodes : nodes.slice(0, MOST_SHOWN) as node, at (at)}<NodeTag {node} />{/each}
-    {#if nodes.length > MOST_SHOWN}
+    {#each isWhole ? nodes : nodes.slice(0, MAX_SHOWN) as node, at (at)}<NodeTag {node} />{/each}
+    {#if nodes.length > MAX_SHOWN}
       <button type="button" class="icon-button" aria-expanded={isWhole} onclick={() => (isWhole = !isWhole)}>
-        {isWhole ? text.fewer : text.moreNodes(nodes.length - MOST_SHOWN)}
+        {isWhole ? text.fewer : text.moreNodes(nodes.length - MAX_SHOWN)}
       </button>
     {/if}
   </span>

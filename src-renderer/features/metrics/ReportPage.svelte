@@ -1,7 +1,7 @@
 <script lang="ts" generics="A extends { takenAtMs: number; nodeCount: number; silences: readonly Silence[] }, R">
   import { onMount, type Snippet } from 'svelte'
   import type { Result } from '../../../src-main/contract/errors.ts'
-  import type { Silence } from '../../../src-main/contract/figures.ts'
+  import type { Silence } from '../../../src-main/contract/metrics.ts'
   import type { NodeLabel } from '../../../src-main/contract/model.ts'
   import EmptyState from '../../ui/EmptyState.svelte'
   import Failure from '../../ui/Failure.svelte'
@@ -19,8 +19,8 @@
     type Order,
   } from './metric-table.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
-  import type { FigurePage } from './metrics.svelte.ts'
-  import FigureTable from './MetricTable.svelte'
+  import type { MetricPage } from './metrics.svelte.ts'
+  import MetricTable from './MetricTable.svelte'
   import Remark from './Remark.svelte'
   import Silences from './Silences.svelte'
 
@@ -33,7 +33,7 @@
     readonly empty: string
   }
   interface Props {
-    page: FigurePage
+    page: MetricPage
     ask: (filter: string) => Promise<Result<A>>
     read: (answer: A) => Reading
     columns: readonly Column<R>[]
@@ -150,7 +150,7 @@
     {#if reading.cut}<Remark text={reading.cut} testId="figures-cut" />{/if}
     <div class="body">
       {#if rows.length > 0}
-        {#key `${filter} ${address}`}<FigureTable
+        {#key `${filter} ${address}`}<MetricTable
             label={app.messages.figures.pages[page]}
             {columns}
             {rows}

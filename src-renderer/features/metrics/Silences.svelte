@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Silence } from '../../../src-main/contract/figures.ts'
+  import type { Silence } from '../../../src-main/contract/metrics.ts'
   import { silenceText } from './metric-words.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
   import Remark from './Remark.svelte'

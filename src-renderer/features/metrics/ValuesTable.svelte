@@ -1,23 +1,23 @@
 <script lang="ts">
-  import type { FigureName, NodeFigures, SheetCell, WatchedNode } from '../../../src-main/contract/figures.ts'
+  import type { MetricName, NodeMetrics, SheetCell, WatchedNode } from '../../../src-main/contract/metrics.ts'
   import Icon from '../../ui/Icon.svelte'
   import { formatByteRate, formatRate, formatTimeOfDay } from './metric-charts.ts'
   import { formatAddress } from '../../../src-main/shared/address.ts'
-  import { figuresAt, type KeptRound } from './metric-rounds.ts'
+  import { metricsAt, type KeptRound } from './metric-rounds.ts'
   import { sheetHeading, sheetRow, type Column, type Order } from './metric-table.ts'
   import { formatBytes, formatCount, formatShare } from '../../../src-main/shared/format.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
-  import type { FigureCharts } from './metric-charts.svelte.ts'
+  import type { MetricCharts } from './metric-charts.svelte.ts'
   import { nodeColumn, timeColumn } from './columns.ts'
-  import FigureTable from './MetricTable.svelte'
+  import MetricTable from './MetricTable.svelte'
 
-  type Row = WatchedNode & { readonly atMs: number | undefined; readonly figures: NodeFigures | null | undefined }
+  type Row = WatchedNode & { readonly atMs: number | undefined; readonly figures: NodeMetrics | null | undefined }
 
-  const { charts }: { charts: FigureCharts } = $props()
+  const { charts }: { charts: MetricCharts } = $props()
   const app = getApp()
   const { charts: text, table, units, sheet } = $derived(app.messages.figures)
   let order = $state<Order>()
-  const figure = (id: FigureName, title: string, format: (value: number) => string, unit = ''): Column<Row> => ({
+  const figure = (id: MetricName, title: string, format: (value: number) => string, unit = ''): Column<Row> => ({
     id,
     title,
     kind: 'number',
@@ -50,7 +50,7 @@
     figure('evictionsPerS', text.headings.evictions, formatRate),
   ])
   const rowsAt = (round: KeptRound | undefined, nodes: readonly WatchedNode[]): Row[] =>
-    nodes.map((watched) => ({ ...watched, atMs: round?.atMs, figures: figuresAt(round, formatAddress(watched.node)) }))
+    nodes.map((watched) => ({ ...watched, atMs: round?.atMs, figures: metricsAt(round, formatAddress(watched.node)) }))
 
   function* sheetOf(
     rounds: readonly KeptRound[],
@@ -122,7 +122,7 @@
     <Icon name={app.figures.isSaving ? 'hourglass' : 'disk'} size={14} />{text.saveHistory}
   </button>
 </div>
-<FigureTable
+<MetricTable
   label={text.nodes}
   {columns}
   rows={rowsAt(charts.round, charts.listed)}
@@ -139,7 +139,7 @@
       onchange={({ currentTarget }) => draw([address], currentTarget.checked)}
     />
   {/snippet}
-</FigureTable>
+</MetricTable>
 
 <style>
   .heading {

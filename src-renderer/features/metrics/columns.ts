@@ -1,4 +1,4 @@
-import type { LoggedCommand, Rows } from '../../../src-main/contract/figures.ts'
+import type { LoggedCommand, Rows } from '../../../src-main/contract/metrics.ts'
 import type { NodeLabel } from '../../../src-main/contract/model.ts'
 import type { Messages } from '../../i18n/en.ts'
 import type { Column } from './metric-table.ts'

@@ -1,6 +1,6 @@
 import { SvelteSet } from 'svelte/reactivity'
 import type { Result } from '../../../src-main/contract/errors.ts'
-import type { FigureHistory } from '../../../src-main/contract/figures.ts'
+import type { MetricHistory } from '../../../src-main/contract/metrics.ts'
 import type { Bridge } from '../../bridge.ts'
 import { formatAddress } from '../../../src-main/shared/address.ts'
 import { nearestRound, rangeOf, withRounds, type KeptRound } from './metric-rounds.ts'
@@ -8,13 +8,13 @@ import { nearestRound, rangeOf, withRounds, type KeptRound } from './metric-roun
 export const SPANS_MS = [60_000, 300_000, 900_000, 3_600_000] as const
 export const ROLE_CHOICES = ['all', 'primary', 'replica'] as const
 
-type Seen = Omit<FigureHistory, 'rounds' | 'hasMore'> & { readonly rounds: readonly KeptRound[] }
+type Seen = Omit<MetricHistory, 'rounds' | 'hasMore'> & { readonly rounds: readonly KeptRound[] }
 
 const NOTHING: Seen = { nodes: [], rounds: [], silences: [], everyMs: 0, longestStepMs: 0 }
 const ASK_EVERY_MS = 1000
 
 /** The history of one connection, and which part of it the charts show. */
-export class FigureCharts {
+export class MetricCharts {
   readonly connectionId: string
   spanMs = $state<number>(SPANS_MS[1])
   role = $state<(typeof ROLE_CHOICES)[number]>('all')

@@ -1,4 +1,4 @@
-import type { FigureHistory, NodeFigures } from '../../../src-main/contract/figures.ts'
+import type { MetricHistory, NodeMetrics } from '../../../src-main/contract/metrics.ts'
 import { formatAddress } from '../../../src-main/shared/address.ts'
 import type { TimeRange } from './time-chart.ts'
 
@@ -8,7 +8,7 @@ export interface KeptRound {
   readonly atMs: number
   /** The place of each node in `figures`, by its address. */
   readonly places: ReadonlyMap<string, number>
-  readonly figures: readonly (NodeFigures | null)[]
+  readonly figures: readonly (NodeMetrics | null)[]
 }
 
 export interface Lines {
@@ -18,7 +18,7 @@ export interface Lines {
 }
 
 export interface Measure {
-  of(figures: NodeFigures): number | undefined
+  of(figures: NodeMetrics): number | undefined
   /** Whether the lowest value is the one to worry about. */
   readonly isLowBad?: boolean
 }
@@ -29,7 +29,7 @@ const SHORTEST_RANGE_MS = 60_000
 /** The known rounds with those of an answer, which replace all from their time on. */
 export function withRounds(
   known: readonly KeptRound[],
-  { nodes, rounds }: Pick<FigureHistory, 'nodes' | 'rounds'>,
+  { nodes, rounds }: Pick<MetricHistory, 'nodes' | 'rounds'>,
 ): readonly KeptRound[] {
   const [first, last] = [rounds[0], rounds.at(-1)]
   if (first === undefined || last === undefined) return known
@@ -46,7 +46,7 @@ export function withRounds(
 }
 
 /** @returns null if the node did not answer, undefined if it was not known then */
-export function figuresAt(round: KeptRound | undefined, address: string): NodeFigures | null | undefined {
+export function metricsAt(round: KeptRound | undefined, address: string): NodeMetrics | null | undefined {
   return round?.figures[round.places.get(address) ?? -1]
 }
 
@@ -94,7 +94,7 @@ export function linesOf(
 function worstOf(rounds: readonly KeptRound[], address: string, measure: Measure): number | null {
   let worst: number | null = null
   for (const round of rounds) {
-    const figures = figuresAt(round, address)
+    const figures = metricsAt(round, address)
     if (figures === null) return null
     const value = figures && measure.of(figures)
     if (value !== undefined && (worst === null || (measure.isLowBad ? value < worst : value > worst))) worst = value

@@ -1,4 +1,4 @@
-import type { NodeReport, SheetCell } from '../../../src-main/contract/figures.ts'
+import type { NodeReport, SheetCell } from '../../../src-main/contract/metrics.ts'
 import type { NodeLabel } from '../../../src-main/contract/model.ts'
 import { formatAddress } from '../../../src-main/shared/address.ts'
 

@@ -1,4 +1,4 @@
-import type { Silence } from '../../../src-main/contract/figures.ts'
+import type { Silence } from '../../../src-main/contract/metrics.ts'
 import type { Messages } from '../../i18n/en.ts'
 
 /** Why a node's figures are missing. It doesn't name the node, so that all with the same cause can share a line. */

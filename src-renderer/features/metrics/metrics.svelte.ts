@@ -1,10 +1,10 @@
-import type { SheetCell } from '../../../src-main/contract/figures.ts'
+import type { SheetCell } from '../../../src-main/contract/metrics.ts'
 import { saveTextFile } from '../../ui/save-text-file.ts'
 import { formatDateAndTime } from './metric-charts.ts'
-import { FigureCharts } from './metric-charts.svelte.ts'
-import type { Surroundings } from '../../app/surroundings.ts'
+import { MetricCharts } from './metric-charts.svelte.ts'
+import type { FeatureContext } from '../../app/feature-context.ts'
 
-export const FIGURE_PAGES = [
+export const METRIC_PAGES = [
   'charts',
   'memory',
   'slow',
@@ -16,27 +16,27 @@ export const FIGURE_PAGES = [
   'pubsub',
   'monitor',
 ] as const
-export type FigurePage = (typeof FIGURE_PAGES)[number]
+export type MetricPage = (typeof METRIC_PAGES)[number]
 
 const ROWS_A_CALL = 200
 
 export class Figures {
-  page = $state<FigurePage>('charts')
+  page = $state<MetricPage>('charts')
   isSaving = $state(false)
-  readonly #around: Surroundings
-  #charts: FigureCharts | undefined
+  readonly #around: FeatureContext
+  #charts: MetricCharts | undefined
   #endCharts: (() => void) | undefined
 
-  constructor(around: Surroundings) {
+  constructor(around: FeatureContext) {
     this.#around = around
   }
 
   /** Only those of the last connection are kept, for the services have the history of all. */
-  chartsOf(connectionId: string): FigureCharts {
+  chartsOf(connectionId: string): MetricCharts {
     if (this.#charts?.connectionId !== connectionId) {
       this.#endCharts?.()
       // Derived values stop with the effect in which they were made, and these must outlive the page that asks for them.
-      this.#endCharts = $effect.root(() => void (this.#charts = new FigureCharts(this.#around.bridge, connectionId)))
+      this.#endCharts = $effect.root(() => void (this.#charts = new MetricCharts(this.#around.bridge, connectionId)))
     }
     return this.#charts!
   }

@@ -28,7 +28,7 @@ export function formatTick(atMs: number): string {
 }
 
 /** A bar is never lower than this, or three lost writes among thousands would not show. */
-const LEAST_BAR_PERCENT = 4
+const MIN_BAR_PERCENT = 4
 
 /** The outline of bars in a box of 100 by 100, one for each stretch of time. */
 export function barsPath(
@@ -42,7 +42,7 @@ export function barsPath(
     .map((value, index) => {
       if (value <= 0) return ''
       const startMs = startsMs[index]!
-      const top = 100 - Math.max(LEAST_BAR_PERCENT, (100 * value) / most)
+      const top = 100 - Math.max(MIN_BAR_PERCENT, (100 * value) / most)
       return `M${percentAt(startMs, range).toFixed(2)} 100V${top.toFixed(1)}H${percentAt(startMs + stretchMs, range).toFixed(2)}V100z`
     })
     .join('')

@@ -6,29 +6,29 @@
 
   /** Appears while slots are dragged: the primaries that can get them. */
   const app = getApp()
-  const { carrying } = app
+  const { drag } = app
   /** Beyond this number only the letters fit. */
   const NAMED = 12
   /** The map has the places of all others, and a bar with five hundred takes its time to appear. */
-  const MOST_SHOWN = 60
+  const MAX_SHOWN = 60
   const nodes = $derived(new Map(app.topology?.nodes.map((node) => [node.nodeId, node])))
   const all = $derived(
-    carrying.load === undefined
+    drag.load === undefined
       ? []
-      : (app.topology?.shards ?? []).filter(({ primaryId }) => carrying.load?.drops.has(primaryId)),
+      : (app.topology?.shards ?? []).filter(({ primaryId }) => drag.load?.drops.has(primaryId)),
   )
   const places = $derived(
-    all.length > MOST_SHOWN ? all.toSorted((a, b) => a.slotCount - b.slotCount).slice(0, MOST_SHOWN) : all,
+    all.length > MAX_SHOWN ? all.toSorted((a, b) => a.slotCount - b.slotCount).slice(0, MAX_SHOWN) : all,
   )
 </script>
 
-{#if carrying.load}
+{#if drag.load}
   <div class="bar" data-testid="drop-bar">
     <p>{app.messages.actions.dropOn}</p>
     <ul class:brief={places.length > NAMED}>
       {#each places as shard (shard.letter)}
         {@const node = nodes.get(shard.primaryId)}
-        <li data-drop-node={shard.primaryId} class:over={carrying.overId === shard.primaryId}>
+        <li data-drop-node={shard.primaryId} class:over={drag.overId === shard.primaryId}>
           <ShardBadge letter={shard.letter} colorIndex={shard.colorIndex} />
           {#if places.length <= NAMED && node}<code class="truncate">{displayAddress(node)}</code><small>
               {shard.slotCount === 0 ? app.messages.topology.noSlots : formatSlotShare(shard.slotCount)}

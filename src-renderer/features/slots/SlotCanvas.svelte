@@ -232,7 +232,7 @@
   function move(event: PointerEvent & { currentTarget: HTMLElement }) {
     const at = pointOf(event)
     const slot = slotAtPoint(view, at)
-    hovered = slot === undefined || app.carrying.load !== undefined ? undefined : { slot, at }
+    hovered = slot === undefined || app.drag.load !== undefined ? undefined : { slot, at }
     if (grip !== undefined) {
       setView(panGrid(view, event.clientX - grip.x, event.clientY - grip.y, size))
       grip = { x: event.clientX, y: event.clientY }

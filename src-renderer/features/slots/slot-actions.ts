@@ -20,7 +20,7 @@ export function carrySlots(
       loadFor(moveRange([first, last], scene), app.messages.actions.slotRange(first, last), app, places.ownerAt)
     )
   }
-  app.carrying.grab(event, { load, tapped: places.tapped })
+  app.drag.grab(event, { load, tapped: places.tapped })
 }
 
 /** The menu of the shard that owns a slot, and what can be done to the slots themselves. */

@@ -29,7 +29,7 @@ export function slotOwners({ shards }: Pick<Topology, 'shards'>): Int32Array {
 
 const PLAIN_SHADE = 0.78
 const UNKNOWN_SHADE = 0.2
-const LEAST_SHADE = 0.3
+const MIN_SHADE = 0.3
 
 /**
  * The colour of each slot, as RGBA. The hue shows the owner, the shade the load. The scale is logarithmic, because otherwise a
@@ -69,5 +69,5 @@ export function mostOf(values: readonly number[] | undefined): number {
 function shadeOf(value: number | undefined, isMeasured: boolean, most: number): number {
   if (!isMeasured) return PLAIN_SHADE
   if (value === undefined || value < 0) return UNKNOWN_SHADE
-  return most === 0 ? LEAST_SHADE : LEAST_SHADE + (1 - LEAST_SHADE) * (Math.log1p(value) / most)
+  return most === 0 ? MIN_SHADE : MIN_SHADE + (1 - MIN_SHADE) * (Math.log1p(value) / most)
 }

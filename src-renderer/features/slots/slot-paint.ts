@@ -128,10 +128,10 @@ function paintOpen(ctx: CanvasRenderingContext2D, { view, open, phase, ink }: Sl
   }
 }
 
-const LEAST_RING_PX = 8
+const MIN_RING_PX = 8
 
 function paintSelection(ctx: CanvasRenderingContext2D, { view, ink }: SlotPicture, range: SlotRange): void {
-  if (range[0] === range[1] && view.cell < LEAST_RING_PX) return ringCell(ctx, view, range[0], ink)
+  if (range[0] === range[1] && view.cell < MIN_RING_PX) return ringCell(ctx, view, range[0], ink)
   const [start, ...rest] = rangeOutline(range).map((corner) => ({
     x: view.x + corner.x * view.cell,
     y: view.y + corner.y * view.cell,
@@ -159,7 +159,7 @@ function ringCell(ctx: CanvasRenderingContext2D, view: GridView, slot: number, i
   ] as const) {
     ctx.strokeStyle = color
     ctx.lineWidth = width
-    circle(ctx, box.x + view.cell / 2, box.y + view.cell / 2, LEAST_RING_PX)
+    circle(ctx, box.x + view.cell / 2, box.y + view.cell / 2, MIN_RING_PX)
   }
 }
 

@@ -17,9 +17,9 @@ const REFUSED_OSC = [0, 1, 2, 4, 7, 8, 9, 10, 11, 12, 21, 50, 52, 104, 110, 111,
 const SCROLLBACK_LINES = 5_000
 const RESIZE_PAUSE_MS = 60
 /** xterm throws an exception if more than 50 MB wait to be drawn, so we stop far below that. */
-const MOST_UNDRAWN_CHARS = 8 * 1024 * 1024
+const MAX_UNDRAWN_CHARS = 8 * 1024 * 1024
 /** How much output to hold back beyond that. Only the end is kept, because that is what the screen will show. */
-const MOST_HELD_CHARS = 1024 * 1024
+const MAX_HELD_CHARS = 1024 * 1024
 
 /** An xterm.js screen in an element. Takes output, and reports keystrokes and size changes. */
 export class TerminalScreenView implements TerminalScreen {
@@ -84,14 +84,14 @@ export class TerminalScreenView implements TerminalScreen {
 
   write(data: string): void {
     if (data === '') return
-    if (this.#undrawnChars > MOST_UNDRAWN_CHARS) {
+    if (this.#undrawnChars > MAX_UNDRAWN_CHARS) {
       this.#hold(data)
       return
     }
     this.#undrawnChars += data.length
     this.#terminal.write(data, () => {
       this.#undrawnChars -= data.length
-      if (this.#held === '' || this.#undrawnChars > MOST_UNDRAWN_CHARS / 2) return
+      if (this.#held === '' || this.#undrawnChars > MAX_UNDRAWN_CHARS / 2) return
       const held = this.#held
       this.#held = ''
       this.write(held)
@@ -115,9 +115,9 @@ export class TerminalScreenView implements TerminalScreen {
   #hold(data: string): void {
     const all = this.#held + data
     this.#held =
-      all.length <= MOST_HELD_CHARS
+      all.length <= MAX_HELD_CHARS
         ? all
-        : `\x1b[0m\r\n[…]\r\n${all.slice(all.indexOf('\n', all.length - MOST_HELD_CHARS) + 1)}`
+        : `\x1b[0m\r\n[…]\r\n${all.slice(all.indexOf('\n', all.length - MAX_HELD_CHARS) + 1)}`
   }
 
   setTheme(theme: ITheme): void {

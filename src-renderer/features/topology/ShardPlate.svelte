@@ -10,7 +10,7 @@
   const selected = $derived(app.selection.current.kind === 'shard' && app.selection.current.letter === box.letter)
   const primaryId = $derived(app.shownTopology?.shards.find(({ letter }) => letter === box.letter)?.primaryId)
   /** Whether what is dragged can be dropped here. */
-  const isPlace = $derived(primaryId !== undefined && app.carrying.load?.drops.has(primaryId) === true)
+  const isPlace = $derived(primaryId !== undefined && app.drag.load?.drops.has(primaryId) === true)
 </script>
 
 <g
@@ -18,7 +18,7 @@
   class:selected
   class:loose={box.letter === undefined}
   class:place={isPlace}
-  class:over={isPlace && app.carrying.overId === primaryId}
+  class:over={isPlace && app.drag.overId === primaryId}
   data-drop-node={primaryId}
   {@attach opensMenu(
     (at, opener) => box.letter !== undefined && openActionMenu({ letter: box.letter }, at, opener, app),

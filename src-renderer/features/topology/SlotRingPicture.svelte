@@ -37,7 +37,7 @@
           )
         : undefined
     }
-    app.carrying.grab(event, { load })
+    app.drag.grab(event, { load })
   }
 </script>
 

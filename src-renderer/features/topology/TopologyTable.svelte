@@ -144,7 +144,9 @@
           <td>
             {node.version === undefined ? app.messages.app.unknown : `${node.server ?? ''} ${node.version}`.trim()}
           </td>
-          <td class="actions"><ActionButton subject={{ nodeId: node.nodeId }} name={displayAddress(node)} isSmall /></td>
+          <td class="actions">
+            <ActionButton subject={{ nodeId: node.nodeId }} name={displayAddress(node)} isSmall />
+          </td>
         </tr>
       {/each}
       {#if seen.end < rows.length}<tr

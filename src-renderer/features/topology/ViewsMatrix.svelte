@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { NodeViewsPicture, Topology } from '../../../src-main/contract/model.ts'
+  import type { NodeViewsSnapshot, Topology } from '../../../src-main/contract/model.ts'
   import EmptyState from '../../ui/EmptyState.svelte'
   import HealthMark from '../../ui/HealthMark.svelte'
   import ShardBadge from '../../ui/ShardBadge.svelte'
@@ -16,7 +16,7 @@
   const app = getApp()
   const text = $derived(app.messages.views)
   const REFRESH_MS = 1_000
-  let picture = $state.raw<NodeViewsPicture | undefined>(undefined)
+  let picture = $state.raw<NodeViewsSnapshot | undefined>(undefined)
   let onlyDisputed = $state(false)
 
   const nodes = $derived(new Map(topology.nodes.map((node) => [node.nodeId, node])))

@@ -20,11 +20,11 @@ type Link = Omit<LinkLine, 'path' | 'handle'>
 type Curve = readonly [start: Point, control: Point, end: Point]
 
 /** More lines than this show nothing any more. The nodes then carry the marks. */
-const MOST_LINES = 40
+const MAX_LINES = 40
 const WORST_FIRST: readonly LinkTrouble[] = ['cut', 'slow', 'lossy']
 const HANDLE_RADIUS = 9
 /** Between nodes that are closer, a straight line has no room for its button. */
-const LEAST_GAP = 24
+const MIN_GAP = 24
 const BULGE = 16
 const BOWS = [0, 40, -40, 80, -80]
 /** Shares of the way, from the middle outwards. */
@@ -32,7 +32,7 @@ const HANDLE_PLACES = Array.from({ length: 23 }, (_, index) => 0.5 + (-1) ** ind
 
 /** Whether all faulty links get a line. */
 export function areDrawn(ways: readonly FaultyLink[]): boolean {
-  return ways.length <= 2 * MOST_LINES && faultyLinks(ways).length <= MOST_LINES
+  return ways.length <= 2 * MAX_LINES && faultyLinks(ways).length <= MAX_LINES
 }
 
 export function linkLines(
@@ -81,7 +81,7 @@ function curvesBetween(from: Box, to: Box, middleX: number): Curve[] {
   const [start, end] = [exitOf(from, b), exitOf(to, a)]
   const length = Math.hypot(end.x - start.x, end.y - start.y)
   const across =
-    length < LEAST_GAP
+    length < MIN_GAP
       ? []
       : BOWS.map((bow): Curve => [
           start,

@@ -17,9 +17,9 @@ export const SPREAD_LEFT_PX = 64
 export const SPREAD_TOP_PX = 24
 const RIGHT_PX = 28
 const ROW_PX = 20
-const MOST_NAMED_ROWS = 14
+const MAX_NAMED_ROWS = 14
 const DENSE_HEIGHT_PX = 180
-const LEAST_SPAN_MS = 10
+const MIN_SPAN_MS = 10
 
 /** Time is logarithmic: most nodes learn a thing within milliseconds, and a node that was away, minutes later. */
 export function spreadLayout({ learners, unaware }: Spread, widthPx: number): SpreadLayout {
@@ -29,9 +29,9 @@ export function spreadLayout({ learners, unaware }: Spread, widthPx: number): Sp
     learners.flatMap(({ from, way }) => (way === 'told' && from !== undefined && !learned.has(from) ? [from] : [])),
   )
   const names = [...new Set([...tellers, ...learned, ...unaware])]
-  const isDense = names.length > MOST_NAMED_ROWS
+  const isDense = names.length > MAX_NAMED_ROWS
   const rowPx = isDense ? DENSE_HEIGHT_PX / names.length : ROW_PX
-  const decades = Math.ceil(Math.log10(Math.max(LEAST_SPAN_MS, learners.at(-1)?.afterMs ?? 0)))
+  const decades = Math.ceil(Math.log10(Math.max(MIN_SPAN_MS, learners.at(-1)?.afterMs ?? 0)))
   const xOf = (afterMs: number): number =>
     round(
       SPREAD_LEFT_PX +

@@ -1,4 +1,4 @@
-import type { Belief, NodeViewsPicture } from '../../../src-main/contract/model.ts'
+import type { Belief, NodeViewsSnapshot } from '../../../src-main/contract/model.ts'
 
 /** The aspects in which a node's belief can differ from the majority's. `known`: whether it has heard of the other node at all. */
 export const ASPECTS = ['known', 'health', 'role', 'primary', 'slots', 'epoch', 'link', 'address'] as const
@@ -32,7 +32,7 @@ export interface ViewMatrix {
 export const SINGLE_COLUMNS_TO = 12
 
 /** What each node believes about each other node. @param order node ids in display order */
-export function viewMatrix(picture: NodeViewsPicture, order: readonly string[]): ViewMatrix {
+export function viewMatrix(picture: NodeViewsSnapshot, order: readonly string[]): ViewMatrix {
   const groups = picture.nodeCount <= SINGLE_COLUMNS_TO ? singleColumns(picture, order) : picture.groups
   const columns = groups.map(({ viewerIds, oldestAtMs }) => ({ viewerIds, oldestAtMs }))
   const rows = picture.subjects.map((nodeId, subject): MatrixRow => {
@@ -64,7 +64,7 @@ export function partiesOf(matrix: ViewMatrix, row: MatrixRow, aspect: Aspect): P
   return [...parties.values()].sort((a, b) => b.viewerIds.length - a.viewerIds.length)
 }
 
-function singleColumns({ groups }: NodeViewsPicture, order: readonly string[]): NodeViewsPicture['groups'] {
+function singleColumns({ groups }: NodeViewsSnapshot, order: readonly string[]): NodeViewsSnapshot['groups'] {
   const place = new Map(order.map((nodeId, index) => [nodeId, index]))
   return groups
     .flatMap((group) => group.viewerIds.map((viewerId) => ({ ...group, viewerIds: [viewerId] })))

@@ -1,7 +1,7 @@
 import { SvelteMap } from 'svelte/reactivity'
 import type {
   ClientRedirectBatch,
-  RedirectsPicture,
+  RedirectsSnapshot,
   RedirectSource,
 } from '../../../src-main/contract/client-redirects.ts'
 import type { ClientRedirect, ClientRedirectTotals } from '../../../src-main/contract/model.ts'
@@ -92,6 +92,6 @@ function withBatches(record: RedirectRecord, batches: readonly ClientRedirectBat
   }
 }
 
-function recordOf({ source, redirects, totals }: RedirectsPicture): RedirectRecord {
+function recordOf({ source, redirects, totals }: RedirectsSnapshot): RedirectRecord {
   return { source, isWatched: source === 'embedded', redirects, totals, notShownCount: 0 }
 }

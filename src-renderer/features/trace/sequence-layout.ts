@@ -8,8 +8,8 @@ export const CLIENT = 62
 /** Half the width of a node's name plate. */
 export const LANE_HALF = 70
 
-const LEAST_GAP = 145
-const MOST_GAP = 300
+const MIN_GAP = 145
+const MAX_GAP = 300
 /** The gap between the client and the first node is wider by this factor, because the messages are written there. */
 const FIRST_GAP = 1.25
 const LETTER_WIDTH = 7.3
@@ -17,7 +17,7 @@ const LETTER_WIDTH = 7.3
 /** The distance between two node lanes. All lanes fit into `room`, unless that would make the names unreadable. */
 export function laneGap(lanes: number, room: number): number {
   const free = room - CLIENT - LANE_HALF - 12
-  return Math.min(MOST_GAP, Math.max(LEAST_GAP, Math.floor(free / (Math.max(1, lanes) - 1 + FIRST_GAP))))
+  return Math.min(MAX_GAP, Math.max(MIN_GAP, Math.floor(free / (Math.max(1, lanes) - 1 + FIRST_GAP))))
 }
 
 /** X position of a node's lane. */

@@ -40,10 +40,10 @@ export class PaperPod {
     )
     this.#words = [...init, ...words]
     this.#main = this.#run()
-    void this.#probe(this.#spec.readinessProbe!, (isPassing) => (this.isReady = isPassing))
+    void this.#probe(this.#spec.readinessProbe!, (mayRetry) => (this.isReady = mayRetry))
     void this.#probe(
       this.#spec.livenessProbe!,
-      (isPassing) => isPassing || this.troubles.push(`${object.metadata.name} is not live`),
+      (mayRetry) => mayRetry || this.troubles.push(`${object.metadata.name} is not live`),
     )
   }
 
@@ -98,7 +98,7 @@ export class PaperPod {
 
   async #probe(
     { exec, initialDelaySeconds = 0, periodSeconds, failureThreshold }: IProbe,
-    onResult: (isPassing: boolean) => unknown,
+    onResult: (mayRetry: boolean) => unknown,
   ): Promise<void> {
     await sleep(initialDelaySeconds * 1000, undefined, { ref: false })
     for (let failures = 0; !this.#isEnding; await sleep(periodSeconds! * 1000)) {

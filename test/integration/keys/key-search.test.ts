@@ -4,7 +4,7 @@ import { keySlot } from '../../../src-main/shared/key-slot.ts'
 import { NetworkPath } from '../../../src-main/client/transport/network-path.ts'
 import type { Credentials } from '../../../src-main/client/credentials.ts'
 import { exactText } from '../../../src-main/shared/quoting/exact-text.ts'
-import { Reach } from '../../../src-main/topology/connections/cluster-connections.ts'
+import { ClusterConnections } from '../../../src-main/topology/connections/cluster-connections.ts'
 import { sendRouted } from '../../../src-main/topology/connections/routed.ts'
 import { TopologyWatch } from '../../../src-main/topology/topology-watch.ts'
 import { factsOfKeys } from '../../../src-main/keys/browse/key-facts.ts'
@@ -38,11 +38,11 @@ const statesOf = (search: KeySearch): string[] =>
     .progress!.shards.map(({ state }) => state)
     .sort()
 
-async function reachAt({ port }: TestNode, credentials?: Credentials): Promise<Reach> {
+async function reachAt({ port }: TestNode, credentials?: Credentials): Promise<ClusterConnections> {
   const seed = { host: '127.0.0.1', port }
   const path = new NetworkPath({ seeds: [seed] })
   const watch = new TopologyWatch({ seed, path, credentials, allowStandalone: true, onChange: () => undefined })
-  const reach = new Reach({ seed, path, credentials, watch })
+  const reach = new ClusterConnections({ seed, path, credentials, watch })
   onTestFinished(() => {
     watch.stop()
     reach.close()
@@ -51,7 +51,11 @@ async function reachAt({ port }: TestNode, credentials?: Credentials): Promise<R
   return reach
 }
 
-async function searched(reach: Reach, filter: Partial<KeyFilter>, limits?: SearchLimits): Promise<KeySearch> {
+async function searched(
+  reach: ClusterConnections,
+  filter: Partial<KeyFilter>,
+  limits?: SearchLimits,
+): Promise<KeySearch> {
   const search = new KeySearch(reach, {
     filter: { pattern: '', ...filter },
     separator: undefined,

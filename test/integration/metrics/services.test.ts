@@ -1,6 +1,6 @@
 import { Redis } from 'ioredis'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import type { FigureHistory, NodeFigures } from '../../../src-main/contract/figures.ts'
+import type { MetricHistory, NodeMetrics } from '../../../src-main/contract/metrics.ts'
 import { WorkbenchLab } from '../services/workbench-lab.ts'
 import { HostileServer } from '../../tools/support/hostile-server.ts'
 import { until } from '../../tools/support/until.ts'
@@ -18,9 +18,9 @@ describe('the figures of a sandbox', () => {
   let lab: WorkbenchLab
   let ports: number[]
 
-  const history = (connectionId = lab.connectionId): Promise<FigureHistory> =>
+  const history = (connectionId = lab.connectionId): Promise<MetricHistory> =>
     lab.page.value('figures.history', { connectionId, fromMs: 0 })
-  const lineOf = ({ nodes, rounds }: FigureHistory, port: number): (NodeFigures | null)[] =>
+  const lineOf = ({ nodes, rounds }: MetricHistory, port: number): (NodeMetrics | null)[] =>
     rounds.map(({ figures }) => figures[nodes.findIndex(({ node }) => node.port === port)]!)
   const tables = (connectionId: string) =>
     Promise.all(TABLES.map((call) => lab.page.value(call, { connectionId, filter: '' })))

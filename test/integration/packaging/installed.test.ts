@@ -175,5 +175,5 @@ for (const { from, major } of cases)
 
 it('the package names the Nodes that it works with', () => {
   const { engines } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { engines: { node: string } }
-  expect(readFileSync(builtSlotscope(), 'utf8')).toContain(`LEAST_NODE = [${engines.node.slice(2).replace('.', ', ')}]`)
+  expect(readFileSync(builtSlotscope(), 'utf8')).toContain(`MIN_NODE = [${engines.node.slice(2).replace('.', ', ')}]`)
 })

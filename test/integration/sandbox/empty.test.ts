@@ -9,7 +9,7 @@ import { until } from '../../tools/support/until.ts'
 import { ask } from './ask.ts'
 
 /** For a busy machine. */
-const PATIENT_MS = 30_000
+const LONG_TIMEOUT_MS = 30_000
 let folder: string
 let sandbox: Sandbox
 
@@ -47,14 +47,14 @@ describe.each(['embedded', 'redis-server'] as const)('a sandbox of empty nodes (
       await until(
         'the third node knows the first',
         async () => (await ask(port + 2, 'CLUSTER', 'REPLICATE', nodes[0]!.nodeId)) === 'OK',
-        PATIENT_MS,
+        LONG_TIMEOUT_MS,
       )
       await expect
-        .poll(standing, { timeout: PATIENT_MS })
+        .poll(standing, { timeout: LONG_TIMEOUT_MS })
         .toEqual(['primary', 'primary', 'replica', 'waiting', 'waiting', 'waiting'])
       expect(sandbox.snapshot.mode).toBe('cluster')
       expect(await sandbox.addNodes()).toHaveLength(1)
-      await until('it takes a key', async () => (await ask(port, 'SET', 'b', 'kept')) === 'OK', PATIENT_MS)
+      await until('it takes a key', async () => (await ask(port, 'SET', 'b', 'kept')) === 'OK', LONG_TIMEOUT_MS)
 
       await sandbox.stop()
       expect((await start()).mode).toBe('cluster')

@@ -14,7 +14,7 @@ import { ask } from './ask.ts'
 const HOST = '127.0.0.1'
 const KEYS = 300
 /** For a busy machine. */
-const PATIENT_MS = 30_000
+const LONG_TIMEOUT_MS = 30_000
 let folder: string
 let sandbox: RunningSandbox
 
@@ -92,7 +92,7 @@ describe.each(['embedded', 'redis-server'] as const)('a sandbox of %s nodes', (e
       await until(
         'the list shows who joined',
         () => replicas.every((port) => nodeAt(port)?.role === 'replica') && sandbox.addresses.length === 6,
-        PATIENT_MS,
+        LONG_TIMEOUT_MS,
       )
       await expect(sandbox.removeNode(primary)).rejects.toMatchObject({
         code: 'UNSUPPORTED',
@@ -100,7 +100,7 @@ describe.each(['embedded', 'redis-server'] as const)('a sandbox of %s nodes', (e
       })
 
       await change({ kind: 'shrink', nodeIds: [`${HOST}:${first}`] })
-      await until('a shard has left', () => nodeAt(first)?.membership === 'left', PATIENT_MS)
+      await until('a shard has left', () => nodeAt(first)?.membership === 'left', LONG_TIMEOUT_MS)
       await sandbox.removeNode(first)
       expect(existsSync(join(folder, 'lab', `node-${first}`))).toBe(false)
       // Its data is a copy of the primary's.
@@ -109,21 +109,21 @@ describe.each(['embedded', 'redis-server'] as const)('a sandbox of %s nodes', (e
       await until(
         'a replica has ended',
         () => nodeAt(leaving)?.membership === 'left' && nodeAt(leaving)?.status === 'stopped',
-        PATIENT_MS,
+        LONG_TIMEOUT_MS,
       )
 
       await sandbox.kill(primary)
       await until(
         'the other replica has taken over',
         () => nodeAt(successor)?.role === 'primary' && nodeAt(primary)?.role === 'replica',
-        PATIENT_MS,
+        LONG_TIMEOUT_MS,
       )
       await startAgain()
       expect(sandbox.nodes.map(({ port }) => port)).toEqual([first + 1, first + 2, primary, successor])
       await until(
         'the roles are as they were',
         () => nodeAt(successor)?.role === 'primary' && nodeAt(primary)?.role === 'replica',
-        PATIENT_MS,
+        LONG_TIMEOUT_MS,
       )
       expect(await lostKeys()).toEqual([])
     },

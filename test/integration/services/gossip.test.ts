@@ -1,6 +1,6 @@
 import { Redis } from 'ioredis'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import type { GossipPicture, GossipQuery, GossipSource, NewsKind, Spread } from '../../../src-main/contract/gossip.ts'
+import type { GossipSnapshot, GossipQuery, GossipSource, NewsKind, Spread } from '../../../src-main/contract/gossip.ts'
 import { Player } from '../../../src-main/gossip/player.ts'
 import { freePortRow } from '../../tools/support/free-ports.ts'
 import { isMissing } from '../../tools/support/program.ts'
@@ -13,7 +13,7 @@ let lab: WorkbenchLab
 beforeAll(async () => void (lab = await WorkbenchLab.open({ name: 'gossip' })))
 afterAll(() => lab.close())
 
-const look = (of: GossipSource, query: Partial<GossipQuery> = {}, page = lab.page): Promise<GossipPicture> =>
+const look = (of: GossipSource, query: Partial<GossipQuery> = {}, page = lab.page): Promise<GossipSnapshot> =>
   page.value('gossip.look', { of, packets: 'all', news: 'all', ...query })
 const threadCount = (): number => (process.report.getReport() as { workers: unknown[] }).workers.length
 

@@ -17,9 +17,9 @@ import { openJsonSocket } from './soak/json-socket.ts'
 
 const ENGINES = { slotscope: 'embedded', 'redis-8': 'redis-server', 'valkey-9': 'valkey-server' } as const
 type Kind = keyof typeof ENGINES
-const MOST_TASK_MS = 100
-const MOST_GROWTH_BYTES = 5 * 2 ** 20
-const MOST_SHARE = 0.1
+const MAX_TASK_MS = 100
+const MAX_GROWTH_BYTES = 5 * 2 ** 20
+const MAX_SHARE = 0.1
 
 interface Measured {
   readonly scanS: number
@@ -64,16 +64,14 @@ export async function keys([minutesText = '10', ...named]: readonly string[]): P
     ],
   )
   if (!all.every(isWithinLimits))
-    throw new Error(
-      `A task took over ${MOST_TASK_MS} ms, a heap grew by over 5 MB, or a scan took more than its share.`,
-    )
+    throw new Error(`A task took over ${MAX_TASK_MS} ms, a heap grew by over 5 MB, or a scan took more than its share.`)
 }
 
 function isWithinLimits({ tasksMs, largeTasksMs, heapsBytes, serverShare }: Measured): boolean {
   const isCalm = (side: keyof OfBoth): boolean =>
-    Math.max(tasksMs[side], largeTasksMs[side]) <= MOST_TASK_MS &&
-    heapsBytes.at(-1)![side] - heapsBytes[0]![side] <= MOST_GROWTH_BYTES
-  return isCalm('page') && isCalm('app') && serverShare <= MOST_SHARE
+    Math.max(tasksMs[side], largeTasksMs[side]) <= MAX_TASK_MS &&
+    heapsBytes.at(-1)![side] - heapsBytes[0]![side] <= MAX_GROWTH_BYTES
+  return isCalm('page') && isCalm('app') && serverShare <= MAX_SHARE
 }
 
 async function measureOn(kind: Kind, minutes: number): Promise<Measured> {

@@ -16,7 +16,7 @@ const MINUTE_MS = 60_000
 /** Long enough for a failover at the sandbox's node timeout of 5 s. */
 const FAULT_MS = 13_000
 const RECOVERY_LIMIT_MS = 45_000
-const MOST_GROWTH_PERCENT = 5
+const MAX_GROWTH_PERCENT = 5
 
 type Call = <N extends CallName>(name: N, arg: CallArgument<N>) => Promise<CallAnswers[N]>
 
@@ -98,7 +98,7 @@ async function soakFor(minutes: number, call: Call, threads: InspectedThreads): 
       ],
       ['unhandled rejections', String(unhandled)],
     ])
-    if (growthPercent >= MOST_GROWTH_PERCENT || unhandled !== 0) process.exitCode = 1
+    if (growthPercent >= MAX_GROWTH_PERCENT || unhandled !== 0) process.exitCode = 1
   } finally {
     await load.stop()
   }

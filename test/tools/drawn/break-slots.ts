@@ -6,7 +6,7 @@ import { uncoverSlots } from '../support/uncover-slots.ts'
 import type { DrawnCluster } from './drawn-cluster.ts'
 import type { Strays } from './drawn-hazards.ts'
 
-const MOST_KEYS = 1000
+const MAX_KEYS = 1000
 
 /** What other tools and people leave behind: slots half moved, closed at one end or both, keys astray, slots that nobody serves. */
 export async function breakSlots(
@@ -18,7 +18,7 @@ export async function breakSlots(
   for (const slot of slots.slice(0, 1 + random.below(4))) {
     await target.call('cluster', 'setslot', slot, 'importing', ids[0]!)
     await source.call('cluster', 'setslot', slot, 'migrating', ids[1]!)
-    const keys = (await source.call('cluster', 'getkeysinslot', slot, MOST_KEYS)) as string[]
+    const keys = (await source.call('cluster', 'getkeysinslot', slot, MAX_KEYS)) as string[]
     const moved = keys.filter((key) => /^[\x21-\x7e]+$/.test(key)).slice(0, random.below(keys.length + 1))
     if (moved.length > 0) await source.call('migrate', '127.0.0.1', target.port, '', 0, 5000, 'keys', ...moved)
     const closed = random.below(4)

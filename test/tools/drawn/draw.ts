@@ -44,7 +44,7 @@ export interface Draw {
   readonly writerCount: number
 }
 
-const MOST_INTERRUPTIONS = 5
+const MAX_INTERRUPTIONS = 5
 
 /** Each question has chance of its own, so that a new answer to one leaves the others as they were. */
 export function chance(seed: number, question: number): Seeded {
@@ -57,7 +57,7 @@ type Setting = Pick<Draw, 'versions' | 'operation' | 'replicas' | 'memoryLimit' 
 export function drawRun(seed: number): Draw {
   const setting = drawSetting(seed)
   const random = chance(seed, 3)
-  const count = random.below(MOST_INTERRUPTIONS + 1)
+  const count = random.below(MAX_INTERRUPTIONS + 1)
   const interruptions = Array.from({ length: count }, () => drawInterruption(random, setting))
   const isRolledBack = count > 0 && random.below(3) === 0
   return {

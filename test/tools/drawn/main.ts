@@ -18,9 +18,9 @@ says more), else they are new ones. Of any ten seeds in a row, three draw Redis 
 is kept in .cache/drawn/SEED.txt.`
 
 const FOLDER = resolve(import.meta.dirname, '../../../.cache/drawn')
-const MOST_SEED = 1_000_000_000
+const MAX_SEED = 1_000_000_000
 const LINES_SHOWN = 8
-const MOST_PASSED_OVER = 100_000
+const MAX_PASSED_OVER = 100_000
 
 const values = readScriptOptions(USAGE, {
   runs: { type: 'string' },
@@ -31,7 +31,7 @@ const values = readScriptOptions(USAGE, {
 const runCount = wholeNumber(values.runs ?? (values.seed === undefined ? '10' : '1'), '--runs', USAGE, 1)
 const jobs = wholeNumber(values.jobs, '--jobs', USAGE, 1)
 const firstSeeds = values.seed?.map((seed) => wholeNumber(seed, '--seed', USAGE)) ?? [
-  Math.floor(Math.random() * MOST_SEED),
+  Math.floor(Math.random() * MAX_SEED),
 ]
 if (DRAWN_KINDS.some((kind) => isKindMissing(kind, 'a seed draws from all kinds of servers'))) process.exit(1)
 
@@ -39,7 +39,7 @@ function drawsFrom(firstSeed: number): Draw[] {
   const wanted = new RegExp(values.only)
   const draws: Draw[] = []
   for (let seed = firstSeed; draws.length < runCount; seed++) {
-    if (draws.length === 0 && seed > firstSeed + MOST_PASSED_OVER) throw new Error(`No seed draws ${values.only}.`)
+    if (draws.length === 0 && seed > firstSeed + MAX_PASSED_OVER) throw new Error(`No seed draws ${values.only}.`)
     const draw = drawRun(seed)
     if (wanted.test(drawLine(draw))) draws.push(draw)
   }

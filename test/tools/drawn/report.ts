@@ -8,8 +8,8 @@ import type { TribRun } from './trib-runs.ts'
 import { isWell } from './verdict.ts'
 import { FALSE_ALARM, says, VERIFICATION_WORDS } from './verification-lines.ts'
 
-const MOST_NAMED = 12
-const MOST_OUTPUT = 4000
+const MAX_NAMED = 12
+const MAX_OUTPUT = 4000
 
 /** A run in a line: what was drawn, and how it came out. */
 export function resultLine(result: DrawnResult): string {
@@ -84,7 +84,7 @@ export function failureText(result: DrawnResult): string {
     const ones = differences.filter((one) => one.kind === kind)
     return ones.length === 0
       ? []
-      : [`${ones.length} ${kind}:`, ...ones.slice(0, MOST_NAMED).map(({ text }) => `  ${text}`)]
+      : [`${ones.length} ${kind}:`, ...ones.slice(0, MAX_NAMED).map(({ text }) => `  ${text}`)]
   })
   const said = runs.map(({ argv, interruption, wasStruck, durationMs, finished: { code, stdout, stderr } }) => {
     const how =
@@ -107,7 +107,7 @@ export function failureText(result: DrawnResult): string {
 }
 
 function shortened(text: string): string {
-  return text.length <= MOST_OUTPUT ? text : `${text.slice(0, MOST_OUTPUT / 2)}\n[…]\n${text.slice(-MOST_OUTPUT / 2)}`
+  return text.length <= MAX_OUTPUT ? text : `${text.slice(0, MAX_OUTPUT / 2)}\n[…]\n${text.slice(-MAX_OUTPUT / 2)}`
 }
 
 function countOf(differences: readonly Difference[], kind: Difference['kind']): number {

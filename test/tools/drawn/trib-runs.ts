@@ -10,7 +10,7 @@ import { explainingHazard, isLasting, type Hazard } from './refusals.ts'
 import { says } from './verification-lines.ts'
 
 const PRELOAD = preloading(new URL('./interrupt-at.ts', import.meta.url))
-const MOST_MS = 90_000
+const MAX_MS = 90_000
 const POLL_MS = 5
 /** How often somebody tries to end an operation that nothing disturbs any more. */
 const QUIET_TRIES = 5
@@ -190,7 +190,7 @@ export class TribRuns {
             INTERRUPT_KIND: interruption.kind,
             INTERRUPT_FILE: file,
           }
-    const running = slotscope(['trib', ...argv], { env: { ...this.env(), ...interrupting }, timeoutMs: MOST_MS })
+    const running = slotscope(['trib', ...argv], { env: { ...this.env(), ...interrupting }, timeoutMs: MAX_MS })
     const acted = interruption === undefined ? Promise.resolve(false) : this.actOnce(interruption, file, running)
     const finished = await running
     const wasStruck = (await acted) || existsSync(`${file}.struck`)

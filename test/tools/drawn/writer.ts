@@ -11,7 +11,7 @@ const TURNS_IN_BURST = 4
 const PAUSE_MS = 20
 const RETRY_MS = 50
 /** For how long a command may fail, once nobody disturbs the cluster any more. */
-const PATIENCE_MS = 30_000
+const RETRY_TIMEOUT_MS = 30_000
 /** Around its end a key may be there or not. */
 const EXPIRY_TOLERANCE_MS = 1000
 
@@ -170,7 +170,7 @@ export class Writer {
       } catch (error) {
         // A live import has switched over. The command was not run.
         if (this.client instanceof Redis && String(error).includes('NOREPLICAS')) return undefined
-        if (Date.now() > this.stopsAtMs + PATIENCE_MS) {
+        if (Date.now() > this.stopsAtMs + RETRY_TIMEOUT_MS) {
           this.complaints.push(`writer ${this.index} could not do ${[verb, ...words].join(' ')}: ${String(error)}`)
           return undefined
         }

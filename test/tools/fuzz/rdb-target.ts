@@ -4,7 +4,7 @@ import { ListValue } from '../../../src-main/engine/keyspace/types/list-value.ts
 import { SetValue } from '../../../src-main/engine/keyspace/types/set-value.ts'
 import { SortedSetValue } from '../../../src-main/engine/keyspace/types/sorted-set-value.ts'
 import { ConsumerGroup } from '../../../src-main/engine/keyspace/types/stream/consumer-group.ts'
-import { GREATEST_ID, LEAST_ID } from '../../../src-main/engine/keyspace/types/stream/stream-id.ts'
+import { GREATEST_ID, MIN_ID } from '../../../src-main/engine/keyspace/types/stream/stream-id.ts'
 import { StreamValue } from '../../../src-main/engine/keyspace/types/stream-value.ts'
 import type { Value } from '../../../src-main/engine/keyspace/value.ts'
 import { PayloadReceiver } from '../../../src-main/engine/replication/payload-receiver.ts'
@@ -119,8 +119,8 @@ function withChecksum(input: Buffer): Buffer {
 function use(value: Value): void {
   if (!(value instanceof StreamValue)) return
   let count = 0
-  value.visit(LEAST_ID, GREATEST_ID, (read) => void (count += read.pairs().length + 1))
-  value.visitReverse(LEAST_ID, GREATEST_ID, (read) => void (count -= read.pairs().length + 1))
+  value.visit(MIN_ID, GREATEST_ID, (read) => void (count += read.pairs().length + 1))
+  value.visitReverse(MIN_ID, GREATEST_ID, (read) => void (count -= read.pairs().length + 1))
   if (count !== 0) throw new Error('a stream reads otherwise from its other end')
   decodeDumpPayload(encodeDumpPayload(value))
 }

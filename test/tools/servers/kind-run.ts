@@ -8,7 +8,7 @@ import type { Operation } from './operation.ts'
 import { create } from './operations/membership.ts'
 import { brokenParts } from './whole-cluster.ts'
 
-const LEAST_PRIMARIES = 3
+const MIN_PRIMARIES = 3
 
 /** What came of one operation on one kind of server, or two. */
 export interface Outcome {
@@ -65,7 +65,7 @@ async function isFit(cluster: KindCluster): Promise<boolean> {
   return (
     !isMixed(cluster.versions) &&
     (await cluster.primaries()).filter(({ slotCount, replicas }) => slotCount > 0 && replicas.length > 0).length >=
-      LEAST_PRIMARIES
+      MIN_PRIMARIES
   )
 }
 

@@ -4,14 +4,14 @@ import { AT } from '../../../src-main/engine/bus/layout.ts'
 import type { MessageType } from '../../../src-main/engine/bus/message.ts'
 import { isPrimary } from '../../../src-main/engine/cluster/node.ts'
 import type { ClusterState } from '../../../src-main/engine/cluster/state.ts'
-import type { Weather } from '../../../src-main/simulator/schedule.ts'
+import type { FaultProfile } from '../../../src-main/simulator/schedule.ts'
 import type { SimNode } from '../../../src-main/simulator/sim-node.ts'
 import type { Tampering } from '../../../src-main/simulator/world.ts'
 
 /** A bug, the invariant that must notice it, and under which weather it shows. */
 export interface InjectedBug {
   readonly family: string
-  readonly weather: Weather
+  readonly weather: FaultProfile
   readonly nodes: number
   /** A fresh one for every run: bugs may remember things. */
   readonly make: () => Tampering

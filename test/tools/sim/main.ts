@@ -4,7 +4,7 @@ import { type JobReport, runInJobs, serveJobs } from './jobs.ts'
 import { runLarge } from './large.ts'
 import { minimise } from './minimise.ts'
 import { writeScenario } from './scenario.ts'
-import { type Weather, WEATHERS } from '../../../src-main/simulator/schedule.ts'
+import { type FaultProfile, WEATHERS } from '../../../src-main/simulator/schedule.ts'
 import { runSentinelSeeds } from './sentinel/run-seeds.ts'
 import { runSimulation, type SimulationResult } from './simulate.ts'
 import { Totals } from './totals.ts'
@@ -101,7 +101,7 @@ function run(seed: number): SimulationResult {
   return runSimulation({ seed, ...onLine, ...nodes, ...weather })
 }
 
-function weatherOf(text: string): Weather {
+function weatherOf(text: string): FaultProfile {
   const weather = WEATHERS.find((known) => known === text)
   if (!weather) throw new Error(`--weather is one of ${WEATHERS.join(', ')}`)
   return weather

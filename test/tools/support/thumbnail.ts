@@ -3,7 +3,7 @@ import { PNG } from 'pngjs'
 /** A square of this many pixels a side becomes one. Single letters blur away; panels, shapes and colours stay. */
 const CELL_PIXELS = 16
 /** Of 255, in any of red, green and blue. */
-const LEAST_SEEN_DIFFERENCE = 20
+const MIN_SEEN_DIFFERENCE = 20
 const CHANNELS = [0, 1, 2, 3]
 const GREY = [128, 128, 128, 255]
 
@@ -46,7 +46,7 @@ export function changedShare(before: PNG, after: PNG): number {
   for (let at = 0; at < 4 * pixelCount; at += 4) {
     if (
       CHANNELS.some(
-        (channel) => Math.abs(before.data[at + channel]! - after.data[at + channel]!) >= LEAST_SEEN_DIFFERENCE,
+        (channel) => Math.abs(before.data[at + channel]! - after.data[at + channel]!) >= MIN_SEEN_DIFFERENCE,
       )
     )
       changedCount++

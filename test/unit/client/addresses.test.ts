@@ -5,7 +5,7 @@ import { formatAddress, isLoopback, parseAddress, sameAddress } from '../../../s
 import { isThisMachine } from '../../../src-main/shared/system/this-machine.ts'
 import { NetworkPath } from '../../../src-main/client/transport/network-path.ts'
 import { displayText, visibleText } from '../../../src-main/shared/quoting/display-text.ts'
-import { SlotCache } from '../../../src-main/client/router/slot-table.ts'
+import { SlotTable } from '../../../src-main/client/router/slot-table.ts'
 import { MemoryNodes } from './memory-nodes.ts'
 
 const at = (host: string, port = 1) => ({ host, port })
@@ -118,8 +118,8 @@ describe('a slot table', () => {
   const integer = (value: number): RespValue => ({ type: 'integer', value: BigInt(value) })
   const array = (...items: RespValue[]): RespValue => ({ type: 'array', items })
   const node = (host: RespValue, port: RespValue, ...id: RespValue[]): RespValue => array(host, port, ...id)
-  const loaded = (...rows: RespValue[]): SlotCache => {
-    const cache = new SlotCache()
+  const loaded = (...rows: RespValue[]): SlotTable => {
+    const cache = new SlotTable()
     expect(cache.load(array(...rows), 'asked')).toBe(true)
     return cache
   }

@@ -3,7 +3,7 @@ import { CommandRun, type RunHost } from '../../../src-main/client/router/comman
 import { ConnectFailure, type ConnectFailureReason } from '../../../src-main/client/connect-failure.ts'
 import type { NodeAddress } from '../../../src-main/shared/address.ts'
 import type { NodeConnection } from '../../../src-main/client/node-connection.ts'
-import { SlotCache } from '../../../src-main/client/router/slot-table.ts'
+import { SlotTable } from '../../../src-main/client/router/slot-table.ts'
 
 const [OLD, NEW] = [7001, 7002].map((port) => ({ host: '127.0.0.1', port })) as [NodeAddress, NodeAddress]
 const SLOT = 7
@@ -12,7 +12,7 @@ const SLOT = 7
 class Cluster implements RunHost {
   readonly mode = 'smart'
   readonly maxHops = 16
-  readonly slots = new SlotCache()
+  readonly slots = new SlotTable()
   readonly directory = undefined
   readonly asked: number[] = []
   private readonly reason: ConnectFailureReason

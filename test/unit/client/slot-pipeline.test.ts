@@ -27,7 +27,7 @@ async function send(nodes: MemoryNodes, lines: string[], options: Partial<Pipeli
       mayBundle: isPlain(commands[0]!, table),
     }
   })
-  const pipeline = new SlotPipeline(client.host, { seed: nodeAt(1), patienceMs: 1000, ...options })
+  const pipeline = new SlotPipeline(client.host, { seed: nodeAt(1), retryTimeoutMs: 1000, ...options })
   await pipeline.send(requests)
   client.close()
   const told = requests.map(({ outcome }) =>
@@ -66,7 +66,7 @@ it('lets no command overtake one that is sent on with ASK', async () => {
 
 it('sends a transaction on as a whole after MOVED, and what follows it straight there', async () => {
   const nodes = twoPrimaries(([name], port) => (name === 'set' && port === 1 ? moved('b', 3) : undefined))
-  expect(await send(nodes, ['multi; set b 1; exec', 'set b 2'], { patienceMs: 0 })).toEqual(['3 array', '3 OK'])
+  expect(await send(nodes, ['multi; set b 1; exec', 'set b 2'], { retryTimeoutMs: 0 })).toEqual(['3 array', '3 OK'])
   expect([workOf(nodes).slice(3).join(), performance.now()]).toEqual(['3 multi,3 set b 1,3 exec,3 set b 2', 5000])
 })
 
@@ -103,7 +103,7 @@ it.each(['TRYAGAIN', 'CLUSTERDOWN', 'LOADING'])(
 
 it('leaves a loop of redirects', async () => {
   const nodes = twoPrimaries(([name], port) => (name === 'get' ? moved('b', 3 - port) : undefined))
-  expect([await send(nodes, ['get b'], { patienceMs: 0 }), workOf(nodes).length, performance.now()]).toEqual([
+  expect([await send(nodes, ['get b'], { retryTimeoutMs: 0 }), workOf(nodes).length, performance.now()]).toEqual([
     ['1 error', 'gave up'],
     17,
     5700,
@@ -115,7 +115,7 @@ it('finds the successor of a dead primary', async () => {
     second === 'SLOTS' && performance.now() > 5500 ? [[0, 16383, [HOST, 3, '3']]] : undefined,
   )
   nodes.down.add(2)
-  expect(await send(nodes, ['get a', 'get b'], { patienceMs: 100 })).toEqual(['unsent', '1 OK', 'gave up'])
+  expect(await send(nodes, ['get a', 'get b'], { retryTimeoutMs: 100 })).toEqual(['unsent', '1 OK', 'gave up'])
   expect(await send(nodes, ['get a'])).toEqual(['3 OK'])
 })
 

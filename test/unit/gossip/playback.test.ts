@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import type { GossipPicture, PacketDetails } from '../../../src-main/gossip/gossip-data.ts'
+import type { GossipSnapshot, PacketDetails } from '../../../src-main/gossip/gossip-data.ts'
 import { NEWS_OF_A_KIND } from '../../../src-main/gossip/news-board.ts'
 import { scenarioFor } from '../../../src-main/gossip/wanted-scenario.ts'
 import { runSimulation } from '../../tools/sim/simulate.ts'
 import { Played, sixNodes } from './played.ts'
 import { byTier } from '../../tools/support/tier.ts'
 
-const packetCount = ({ totals }: GossipPicture): number => totals.reduce((sum, { packets }) => sum + packets, 0)
+const packetCount = ({ totals }: GossipSnapshot): number => totals.reduce((sum, { packets }) => sum + packets, 0)
 const valuesOf = (packet: PacketDetails | null): Record<string, string> =>
   Object.fromEntries(packet!.fields.map(({ name, value, node }) => [name, node ?? value]))
 
@@ -131,7 +131,7 @@ it('a seed plays the run that the tests of the simulator check', () => {
 
 describe('steering', () => {
   it('steps by one packet, by a tick and to the next news, and changes nothing in the run', () => {
-    const seen: GossipPicture[] = []
+    const seen: GossipSnapshot[] = []
     const stepped = new Played(
       sixNodes([{}]),
       function* (played) {

@@ -1,5 +1,5 @@
 import type {
-  GossipPicture,
+  GossipSnapshot,
   GossipQuery,
   NewsRow,
   PacketDetails,
@@ -66,8 +66,8 @@ export class Played {
     this.#playback.play()
   }
 
-  look(query: Partial<GossipQuery> = {}): GossipPicture {
-    return this.#playback.answer({ kind: 'look', query: { packets: 'all', news: 'all', ...query } }) as GossipPicture
+  look(query: Partial<GossipQuery> = {}): GossipSnapshot {
+    return this.#playback.answer({ kind: 'look', query: { packets: 'all', news: 'all', ...query } }) as GossipSnapshot
   }
 
   /** Oldest first. */

@@ -12,7 +12,7 @@ import { keysOfList } from '../../../src-main/lab/key-list.ts'
 import { fieldMap, parseKeySpec, positionsOf } from '../../../src-main/client/commands/key-spec.ts'
 import { preferredEndpointType } from '../../../src-main/client/replies/preferred-endpoints.ts'
 import { parseRedirect } from '../../../src-main/client/redirect.ts'
-import { SlotCache } from '../../../src-main/client/router/slot-table.ts'
+import { SlotTable } from '../../../src-main/client/router/slot-table.ts'
 import { readSlotStats } from '../../../src-main/client/replies/slot-stats.ts'
 import { tagSkew } from '../../../src-main/lab/tag-skew.ts'
 import { textOfBrowser, textOfFile } from '../../../src-main/shared/user-text.ts'
@@ -102,7 +102,7 @@ describe('what a node says of slots', () => {
     [[0, 5, ['h', 0]]],
     [[0, 5, ['h', 65536]]],
   ])('changes no owner by the row %j', (row) => {
-    const cache = new SlotCache()
+    const cache = new SlotTable()
     cache.load(reply([[-1, 16384, ['h', 65535]], row]), 'asked')
     expect([-1, 0, 16383, 16384].map((slot) => cache.ownerOf(slot))).toEqual([
       undefined,
@@ -113,7 +113,7 @@ describe('what a node says of slots', () => {
   })
 
   it.each([null, '', '?'])('replaces all that was known, and means its own host by %j', (host) => {
-    const cache = new SlotCache()
+    const cache = new SlotTable()
     cache.load(reply([[0, 9, ['h', 2, ID], ['h', 3, 'gone']]]), 'asked')
     cache.load(reply([[0, 0, [host, 1, ID]]]), 'asked')
     expect([cache.nodes(), cache.ownerOf(1), cache.nodeIdAt(at(3))]).toEqual([[at(1, 'asked')], undefined, undefined])

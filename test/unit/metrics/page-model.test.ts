@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import type { NodeFigures } from '../../../src-main/contract/figures.ts'
+import type { NodeMetrics } from '../../../src-main/contract/metrics.ts'
 import {
   formatAxisValue,
   formatMicroseconds,
   formatRate,
 } from '../../../src-renderer/features/metrics/metric-charts.ts'
 import {
-  figuresAt,
+  metricsAt,
   linesOf,
   rangeOf,
   withRounds,
@@ -15,7 +15,7 @@ import {
 import { matchingRows, sortedRows, type Column } from '../../../src-renderer/features/metrics/metric-table.ts'
 import { nodeAt } from './samples.ts'
 
-const OPS = { of: ({ opsPerS }: NodeFigures) => opsPerS }
+const OPS = { of: ({ opsPerS }: NodeMetrics) => opsPerS }
 const ADDRESS = '127.0.0.1:1'
 
 /** One node's operations by the second; null where it did not answer. */
@@ -34,12 +34,12 @@ function joined(
 describe('the history in the page', () => {
   it('takes a round again once a late node is in it, and keeps an hour', () => {
     const rounds = joined(joined([], { 0: 1, 10: 2, 20: null }), { 20: 3, 3605: 4 })
-    expect(rounds.map((round) => figuresAt(round, ADDRESS)?.opsPerS)).toEqual([2, 3, 4])
+    expect(rounds.map((round) => metricsAt(round, ADDRESS)?.opsPerS)).toEqual([2, 3, 4])
     expect(rangeOf(rounds, 300_000)).toEqual({ fromMs: 3_305_000, toMs: 3_605_000 })
   })
 
   it('never gives the figures of one node to another that took its place in the list', () => {
-    expect(joined(joined([], { 0: 1 }), { 2: 9 }, 2).map((round) => figuresAt(round, ADDRESS)?.opsPerS)).toEqual([
+    expect(joined(joined([], { 0: 1 }), { 2: 9 }, 2).map((round) => metricsAt(round, ADDRESS)?.opsPerS)).toEqual([
       1,
       undefined,
     ])

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { alertsOf } from '../../../src-main/metrics/history/alerts.ts'
-import { figuresOf, lagBytes, type Reading } from '../../../src-main/metrics/history/reading.ts'
+import { metricsOf, lagBytes, type Reading } from '../../../src-main/metrics/history/reading.ts'
 import { RoundRing } from '../../../src-main/metrics/history/round-ring.ts'
 import { nodeAt } from './samples.ts'
 
@@ -44,7 +44,7 @@ describe('the figures of two readings', () => {
   }
 
   it('are what the counters grew by in a second', () => {
-    expect(figuresOf(reading(2000, later), reading(0))).toEqual({
+    expect(metricsOf(reading(2000, later), reading(0))).toEqual({
       usedBytes: 500,
       clientCount: 3,
       opsPerS: 100,
@@ -57,15 +57,15 @@ describe('the figures of two readings', () => {
   })
 
   it('have no hit rate if no key was looked up', () => {
-    expect(figuresOf(reading(2000), reading(0))).toMatchObject({ opsPerS: 0, hitShare: undefined })
+    expect(metricsOf(reading(2000), reading(0))).toMatchObject({ opsPerS: 0, hitShare: undefined })
   })
 
   it('have no rates across a restart, even if the counters are higher than before', () => {
-    expect(figuresOf(reading(2000, { ...later, run_id: 'b' }), reading(0))).toEqual({ usedBytes: 500, clientCount: 3 })
+    expect(metricsOf(reading(2000, { ...later, run_id: 'b' }), reading(0))).toEqual({ usedBytes: 500, clientCount: 3 })
   })
 
   it('keep only the processor across CONFIG RESETSTAT, even if the busy counters have passed their old values', () => {
-    expect(figuresOf(reading(2000, { ...later, total_connections_received: 0 }), reading(0))).toEqual({
+    expect(metricsOf(reading(2000, { ...later, total_connections_received: 0 }), reading(0))).toEqual({
       usedBytes: 500,
       clientCount: 3,
       cpuShare: 0.5,
@@ -78,7 +78,7 @@ describe('the figures of two readings', () => {
     ['its clock was set back', -5_000_000, 100],
   ])('are right if %s', (_what, serverStepUs, opsPerS) => {
     expect(
-      figuresOf(
+      metricsOf(
         reading(2000, { ...later, server_time_usec: 1e15 + serverStepUs }),
         reading(0, { server_time_usec: 1e15 }),
       ).opsPerS,
@@ -88,7 +88,7 @@ describe('the figures of two readings', () => {
   it.each(['', 'NaN', '-1', '1e999', '0x10', '=1+1', '9'.repeat(400)])(
     'are unknown where the server says %j',
     (text) => {
-      expect(figuresOf(reading(2000, { used_memory: text, total_commands_processed: text }), reading(0))).toMatchObject(
+      expect(metricsOf(reading(2000, { used_memory: text, total_commands_processed: text }), reading(0))).toMatchObject(
         { usedBytes: undefined, opsPerS: undefined, clientCount: 3 },
       )
     },
@@ -96,7 +96,7 @@ describe('the figures of two readings', () => {
 
   it('begin with the rates that the server measures itself', () => {
     expect(
-      figuresOf(reading(0, { instantaneous_ops_per_sec: 7, instantaneous_input_kbps: '1.50' }), undefined),
+      metricsOf(reading(0, { instantaneous_ops_per_sec: 7, instantaneous_input_kbps: '1.50' }), undefined),
     ).toEqual({ usedBytes: 500, clientCount: 3, opsPerS: 7, inBytesPerS: 1536 })
   })
 })

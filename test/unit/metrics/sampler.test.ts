@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { RespValue } from '../../../src-main/resp/reply-value.ts'
 import type { NodeLabel } from '../../../src-main/topology/connections/connections-data.ts'
-import type { FigureHistory, FigureRound } from '../../../src-main/metrics/history/history-data.ts'
-import { Sampler, type SampledReach } from '../../../src-main/metrics/history/sampler.ts'
+import type { MetricHistory, MetricRound } from '../../../src-main/metrics/history/history-data.ts'
+import { Sampler, type SampledConnections } from '../../../src-main/metrics/history/sampler.ts'
 import { nodeAt, replyOf } from './samples.ts'
 
 /** Nodes in virtual time. Each runs as many commands a second as its port says. */
@@ -21,18 +21,18 @@ class Scene {
       nodes: nodes.map(({ nodeId }) => ({ nodeId, health: failedIds.includes(nodeId) ? 'fail' : 'ok' })),
     }
     const reach = { nodes, topology, sharedTo: async ({ port }: NodeLabel) => ({ send: () => send(port) }) }
-    this.sampler = new Sampler(reach as unknown as SampledReach, (line) => expect.unreachable(line))
+    this.sampler = new Sampler(reach as unknown as SampledConnections, (line) => expect.unreachable(line))
   }
 
   /** Looks at the charts once a second. */
-  async watch(seconds: number): Promise<FigureHistory> {
+  async watch(seconds: number): Promise<MetricHistory> {
     for (let second = 0; second < seconds; second++)
       await Promise.all([this.sampler.history(Infinity), vi.advanceTimersByTimeAsync(1000)])
     return this.sampler.history(0)
   }
 }
 
-const column = ({ rounds }: FigureHistory, place: number): unknown[] =>
+const column = ({ rounds }: MetricHistory, place: number): unknown[] =>
   rounds.map(({ figures }) => figures[place] && figures[place].opsPerS)
 
 describe('sampling', () => {
@@ -92,7 +92,7 @@ describe('sampling', () => {
       20,
       true,
     ])
-    const rounds: FigureRound[] = [...answer.rounds]
+    const rounds: MetricRound[] = [...answer.rounds]
     answer = await scene.sampler.history(rounds.at(-1)!.atMs)
     expect([new Set([...rounds, ...answer.rounds].map(({ atMs }) => atMs)).size, answer.hasMore]).toEqual([30, false])
   })

@@ -5,7 +5,7 @@ import { ConnectFailure } from '../../../src-main/client/connect-failure.ts'
 import { displayText } from '../../../src-main/shared/quoting/display-text.ts'
 import { failedProbe } from '../../../src-main/topology/node-probe.ts'
 import { ShardLetters } from '../../../src-main/topology/shard-letters.ts'
-import { pictureOf } from '../../../src-main/topology/topology-snapshot.ts'
+import { snapshotOf } from '../../../src-main/topology/topology-snapshot.ts'
 
 describe('text of a server, for people', () => {
   it.each(['user:1000', '键:1', 'ключ', '{tag}<script>', 'emoji 🔑'])('leaves %s as it is', (text) => {
@@ -46,7 +46,7 @@ describe('a picture of a hostile cluster', () => {
       ['cluster_current_epoch', '\u202e1'],
       ['cluster_slots_assigned', 'many'],
     ])
-    const picture = pictureOf(
+    const picture = snapshotOf(
       {
         takenAtMs: 1,
         kind: 'cluster',

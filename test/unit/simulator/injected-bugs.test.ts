@@ -14,7 +14,12 @@ const SEEDS: Readonly<Record<string, readonly number[]>> = {
 
 function families(seed: number, name: string): string[] {
   const bug = INJECTED_BUGS[name]!
-  const { violations } = runSimulation({ seed, nodes: bug.nodes, weather: bug.weather, tampering: bug.make() })
+  const { violations } = runSimulation({
+    seed,
+    nodes: bug.nodes,
+    weather: bug.weather,
+    tampering: bug.make(),
+  })
   return violations.map(({ family }) => family)
 }
 
@@ -36,7 +41,12 @@ describe('a bug put into the cluster is caught', { timeout: 120_000 }, () => {
 
   it('and its schedule shrinks to what it takes', () => {
     const bug = INJECTED_BUGS['a minority goes on serving']!
-    const { schedule } = runSimulation({ seed: 2, nodes: bug.nodes, weather: bug.weather, tampering: bug.make() })
+    const { schedule } = runSimulation({
+      seed: 2,
+      nodes: bug.nodes,
+      weather: bug.weather,
+      tampering: bug.make(),
+    })
     const smallest = minimise({ schedule, family: 'S4', makeTampering: bug.make, budget: 40 })
     expect(smallest.faults.length).toBeLessThan(schedule.faults.length)
     expect(runSimulation({ seed: 2, schedule: smallest, tampering: bug.make() }).violations[0]?.family).toBe('S4')

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parseClusterNodes } from '../../../src-main/client/replies/nodes.ts'
-import { pictureOf } from '../../../src-main/topology/topology-snapshot.ts'
+import { snapshotOf } from '../../../src-main/topology/topology-snapshot.ts'
 import { memberId } from '../client/cluster-nodes-sample.ts'
 
 it.each(['a:9 b:1 c:5 c:6', 'c:6 c:5 b:1 a:9', 'b:1 a:9 c:6 c:5', 'c:5 a:9 c:6 b:1'])(
@@ -12,7 +12,7 @@ it.each(['a:9 b:1 c:5 c:6', 'c:6 c:5 b:1 a:9', 'b:1 a:9 c:6 c:5', 'c:5 a:9 c:6 b
         .map((address, member) => `${memberId(member)} ${address}@1 master - 0 0 1 connected`)
         .join('\n'),
     )
-    const { nodes } = pictureOf(
+    const { nodes } = snapshotOf(
       {
         takenAtMs: 1,
         kind: 'cluster',

@@ -3,7 +3,7 @@ import { parseClusterNodes } from '../../../src-main/client/replies/nodes.ts'
 import { parseInfoFields } from '../../../src-main/client/replies/info.ts'
 import { ConnectFailure } from '../../../src-main/client/connect-failure.ts'
 import { failedProbe, type NodeProbe } from '../../../src-main/topology/node-probe.ts'
-import { pictureOf, samePicture, type Sightings } from '../../../src-main/topology/topology-snapshot.ts'
+import { snapshotOf, sameSnapshot, type Sightings } from '../../../src-main/topology/topology-snapshot.ts'
 import type { Shard, Topology, TopologyNode } from '../../../src-main/topology/topology.ts'
 import { memberId } from '../client/cluster-nodes-sample.ts'
 
@@ -19,7 +19,7 @@ function picture(
   more: Partial<Sightings> = {},
   shards: readonly Shard[] = [],
 ): Topology {
-  return pictureOf(
+  return snapshotOf(
     {
       takenAtMs: 5,
       kind: 'cluster',
@@ -158,7 +158,7 @@ describe('how a cluster is', () => {
 
   it('is the same at another time, and another with another node', () => {
     const known = picture(line(1, 'master'))
-    expect([samePicture(known, { ...known, takenAtMs: 9 }), samePicture(known, picture(line(2, 'master')))]).toEqual([
+    expect([sameSnapshot(known, { ...known, takenAtMs: 9 }), sameSnapshot(known, picture(line(2, 'master')))]).toEqual([
       true,
       false,
     ])

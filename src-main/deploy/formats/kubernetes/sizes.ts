@@ -6,10 +6,10 @@ import { warnIf } from '../../warnings.ts'
 const MIB = 1024 ** 2
 const UNITS = { Ti: 1024 ** 4, Gi: 1024 ** 3, Mi: MIB } as const
 const USUAL_MEMORY_BYTES = UNITS.Gi
-const LEAST_MEMORY_BYTES = 256 * MIB
-const LEAST_STORAGE_BYTES = 10 * UNITS.Gi
+const MIN_MEMORY_BYTES = 256 * MIB
+const MIN_STORAGE_BYTES = 10 * UNITS.Gi
 /** Buffers and fragmentation come on top of maxmemory. */
-export const LEAST_MEMORY_PER_MAXMEMORY = 1.25
+export const MIN_MEMORY_PER_MAXMEMORY = 1.25
 
 /** A deployment whose maxmemory fits its pods. */
 export interface Sized {
@@ -25,17 +25,17 @@ export function sizesOf({ settings, usedBytes, unmeasured = [], layout }: Deploy
   const maxmemoryBytes = numberSetting(settings, 'maxmemory')
   const usualBytes =
     maxmemoryBytes > 0
-      ? Math.max(roundUp(2 * maxmemoryBytes, MIB), LEAST_MEMORY_BYTES)
+      ? Math.max(roundUp(2 * maxmemoryBytes, MIB), MIN_MEMORY_BYTES)
       : Math.max(roundUp(4 * usedBytes, UNITS.Gi), USUAL_MEMORY_BYTES)
   const memoryBytes = layout.memory === undefined ? usualBytes : bytesOf(layout.memory)
-  const leastBytes = Math.max(roundUp(LEAST_MEMORY_PER_MAXMEMORY * maxmemoryBytes, MIB), 64 * MIB)
+  const leastBytes = Math.max(roundUp(MIN_MEMORY_PER_MAXMEMORY * maxmemoryBytes, MIB), 64 * MIB)
   if (memoryBytes < leastBytes)
     throw new DeployRefusal(
       `A pod needs at least ${quantity(leastBytes)} of memory, or it is killed before it reaches maxmemory.`,
     )
   const storageBytes =
     layout.storage === undefined
-      ? Math.max(roundUp(2 * memoryBytes, UNITS.Gi), LEAST_STORAGE_BYTES)
+      ? Math.max(roundUp(2 * memoryBytes, UNITS.Gi), MIN_STORAGE_BYTES)
       : bytesOf(layout.storage)
   const addedMaxmemory = maxmemoryBytes > 0 ? undefined : `${Math.floor(memoryBytes / 2 / MIB)}mb`
   return {

@@ -59,20 +59,20 @@ function writesSnapshot(server: Server): boolean {
   return server.directives.get('save')?.[0] !== '' || server.directives.has('replicaof') || isClustered(server)
 }
 
-const LEAST_MAXMEMORY_BYTES = 1_000_000
-const LEAST_TIMEOUT_MS = 100
+const MIN_MAXMEMORY_BYTES = 1_000_000
+const MIN_TIMEOUT_MS = 100
 
 /** Values that the server takes, but that were meant as megabytes or seconds. */
 function checkUnits({ findings }: Deployment, server: Server): void {
   const maxmemoryBytes = bytesOf(server, 'maxmemory')
-  if (maxmemoryBytes > 0 && maxmemoryBytes < LEAST_MAXMEMORY_BYTES)
+  if (maxmemoryBytes > 0 && maxmemoryBytes < MIN_MAXMEMORY_BYTES)
     findings.add('tiny-value', [server.name], `maxmemory ${valueOf(server, 'maxmemory')}`)
   const timeouts = [
     ['cluster-node-timeout', isClustered(server) ? valueOf(server, 'cluster-node-timeout') : undefined],
     ...server.sentinelLines.filter(([option]) => /^(down-after-milliseconds|failover-timeout)$/.test(option!)),
   ]
   for (const words of timeouts)
-    if (Number(words.at(-1)) < LEAST_TIMEOUT_MS) findings.add('tiny-value', [server.name], words.join(' '))
+    if (Number(words.at(-1)) < MIN_TIMEOUT_MS) findings.add('tiny-value', [server.name], words.join(' '))
 }
 
 /** Settings that change who is reached or takes over, in ways that are not followed. */

@@ -1,5 +1,5 @@
 import { asciiLower } from '../../../shared/ascii.ts'
-import { LEAST_MEMORY_PER_MAXMEMORY } from '../../formats/kubernetes/sizes.ts'
+import { MIN_MEMORY_PER_MAXMEMORY } from '../../formats/kubernetes/sizes.ts'
 import { bytesOf, type Deployment, type Server, valueOf } from '../deployment.ts'
 import { isOlder, refusesSnapshot, versionText } from '../settings/versions.ts'
 import { isUnknown } from '../unknown.ts'
@@ -27,7 +27,7 @@ export function checkReplicaMemory(
   primary: Server,
 ): void {
   if (!primary.isWhole || isUnknown(valueOf(primary, 'maxmemory') ?? '')) return
-  const neededBytes = bytesOf(primary, 'maxmemory') * LEAST_MEMORY_PER_MAXMEMORY || primary.memoryLimitBytes || Infinity
+  const neededBytes = bytesOf(primary, 'maxmemory') * MIN_MEMORY_PER_MAXMEMORY || primary.memoryLimitBytes || Infinity
   if (neededBytes > memoryLimitBytes)
     findings.add('replica-memory', [name], `${Math.round(memoryLimitBytes / 2 ** 20)} MiB`)
 }

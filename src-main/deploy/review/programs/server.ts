@@ -1,7 +1,7 @@
 import { posix } from 'node:path'
 import { isSyncUser } from '../../scripts/sync-user.ts'
 import { machineOf } from '../checks/reach.ts'
-import { isClustered, isOn, MOST_SERVERS, portsOf, type Server, type StoredPath, valueOf } from '../deployment.ts'
+import { isClustered, isOn, MAX_SERVERS, portsOf, type Server, type StoredPath, valueOf } from '../deployment.ts'
 import type { FileTree } from '../file-tree.ts'
 import { BITNAMI_SENTINEL_FILE } from '../images.ts'
 import type { Machine } from '../machine.ts'
@@ -17,7 +17,7 @@ const FILE_SETTINGS = ['aclfile', 'tls-cert-file', 'tls-key-file', 'tls-ca-cert-
 export function startServer(machine: Machine, call: Call, isStarted = true): Status {
   const { deployment, image, name, place } = machine.setup
   if (/^(-v|--version|-h|--help)$/.test(call.args[0] ?? '')) return printUnknown(call)
-  if (deployment.servers.length >= MOST_SERVERS) throw new NotFollowed(`more than ${MOST_SERVERS} servers`)
+  if (deployment.servers.length >= MAX_SERVERS) throw new NotFollowed(`more than ${MAX_SERVERS} servers`)
   const { files, findings } = machine
   const isSentinel = call.program.endsWith('sentinel')
   const { configFile, folder, ...settings } = readSettings({

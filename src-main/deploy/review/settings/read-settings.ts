@@ -17,7 +17,7 @@ import { reportRepeatedUsers, userLinesIn } from './acl-users.ts'
 import { failsLater, type Line, type LineReader, NOT_KNOWN, refusalOf } from './check-line.ts'
 import { isBefore, versionText } from './versions.ts'
 
-const MOST_INCLUDES = 50
+const MAX_INCLUDES = 50
 const ALIASES: ReadonlyMap<string, string> = new Map([
   ['primaryauth', 'masterauth'],
   ['primaryuser', 'masteruser'],
@@ -142,7 +142,7 @@ class FileReader {
       (file.hasMark === true || (/\r[^\n]/.test(file.text) && !file.text.includes('\n')))
     )
       this.#start.findings.add('file-encoding', [file.origin])
-    if (++this.#fileCount > MOST_INCLUDES) this.#start.findings.add('unread-part', [this.#start.name], 'include')
+    if (++this.#fileCount > MAX_INCLUDES) this.#start.findings.add('unread-part', [this.#start.name], 'include')
     else if (file === undefined) reportAbsent(path, this.#start)
     else return this.text(file.text, file.origin ?? shownPath(path), true, isMain)
     this.isWhole = false

@@ -19,12 +19,12 @@ const LEVELS: readonly Readonly<Record<string, Operation>>[] = [
   { '+': (a, b) => a + b, '-': (a, b) => a - b },
   { '*': (a, b) => a * b, '/': (a, b) => Math.trunc(a / b), '%': (a, b) => a % b },
 ]
-const MOST_TOKENS = 200
+const MAX_TOKENS = 200
 
 /** The value of `$(( text ))`; NaN if it is unknown or uses more than the usual operators. */
 export function calculate(text: string, numbers: Numbers): number {
   const tokens = text.match(/\w+|\+\+|--|&&|\|\||[-+*/%<>=!]=?|[^ \t\n]/g) ?? []
-  if (tokens.length > MOST_TOKENS) return NaN
+  if (tokens.length > MAX_TOKENS) return NaN
   const store = (name: string, value: number): number => (numbers.set(name, value), value)
   const operand = (): number => {
     const token = tokens.shift() ?? ''

@@ -6,7 +6,7 @@ import type { Scope } from './scope.ts'
 import { BRACES, type Command, type Part, type VariablePart, type Word } from './syntax.ts'
 
 /** More than the slots of a cluster. */
-export const MOST_WORDS = 20_000
+export const MAX_WORDS = 20_000
 
 export interface Expanding {
   readonly scope: Scope
@@ -30,7 +30,7 @@ export function patternOfWord(word: Word, shell: Expanding): string {
 /** The arguments that words become, after braces, variables, splitting and wildcards. */
 export function fieldsOfWords(words: readonly Word[], shell: Expanding): string[] {
   const fields = words.flatMap(withoutBraces).flatMap((word) => split(word, shell))
-  if (fields.length > MOST_WORDS) throw new NotFollowed(`more than ${MOST_WORDS} words`)
+  if (fields.length > MAX_WORDS) throw new NotFollowed(`more than ${MAX_WORDS} words`)
   return fields
 }
 
@@ -44,7 +44,7 @@ export function numberOf(expression: string, scope: Scope): number {
 /** `first` to `last`, as `seq` and `{1..6}` count. */
 export function counted(first: number, last: number, step: number): string[] {
   const length = Math.max(0, Math.floor((last - first) / step) + 1)
-  if (!(length <= MOST_WORDS)) throw new NotFollowed(`more than ${MOST_WORDS} words`)
+  if (!(length <= MAX_WORDS)) throw new NotFollowed(`more than ${MAX_WORDS} words`)
   return Array.from({ length }, (_, at) => String(first + at * step))
 }
 
@@ -64,7 +64,7 @@ function withoutBraces(word: Word): Word[] {
             })),
           )
     for (const choice of choices) {
-      if (words.length * choice.length > MOST_WORDS) throw new NotFollowed(`more than ${MOST_WORDS} words`)
+      if (words.length * choice.length > MAX_WORDS) throw new NotFollowed(`more than ${MAX_WORDS} words`)
       words = words.flatMap((before) => choice.map((each) => [...before, each]))
     }
   }

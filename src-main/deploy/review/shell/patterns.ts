@@ -1,7 +1,7 @@
 import { NotFollowed } from '../unknown.ts'
 
 /** Patterns come from the reviewed files. With more open repeats than this, or a repeated group, matching could take minutes. */
-const MOST_REPEATS = 5
+const MAX_REPEATS = 5
 const CLASSES: Readonly<Record<string, string>> = {
   space: ' \\t-\\r',
   blank: ' \\t',
@@ -16,7 +16,7 @@ const CLASSES: Readonly<Record<string, string>> = {
 function compiled(source: string, flags: string): RegExp {
   const plain = source.replace(/\[:(\w+):\]/g, (whole, name: string) => CLASSES[name] ?? whole)
   const bare = plain.replace(/\\.|\[[^\]]*\]/g, 'x')
-  if (/\)([*+]|\{\d*,|\{\d\d)/.test(bare) || (bare.match(/[*+]|,\}/g) ?? []).length > MOST_REPEATS)
+  if (/\)([*+]|\{\d*,|\{\d\d)/.test(bare) || (bare.match(/[*+]|,\}/g) ?? []).length > MAX_REPEATS)
     throw new NotFollowed('a pattern with many repeats')
   try {
     return new RegExp(plain, flags)

@@ -4,7 +4,7 @@ import { bashSyntaxIn } from './bash-syntax.ts'
 import { BUILTINS, setOptions } from './builtins.ts'
 import { type Call, type Context, isNotZero, not, type Status, type Stream, type System, topContext } from './call.ts'
 import { both, either, holds } from './conditions.ts'
-import { type Expanding, fieldsOfWords, MOST_WORDS, numberOf, patternOfWord, textOfWord } from './expansion.ts'
+import { type Expanding, fieldsOfWords, MAX_WORDS, numberOf, patternOfWord, textOfWord } from './expansion.ts'
 import { FILE_TOOLS, writeTo } from './file-tools.ts'
 import { findScript } from './find-script.ts'
 import { isQuestion, isReaction, JUMP } from './intent.ts'
@@ -21,11 +21,11 @@ type Jump = 'exit' | 'return' | 'break' | 'continue'
 
 /** These parts of an export start no server and change no setting, and reading them for each node would take most of the steps. */
 const RUN_TIME_GUARDS = new Set(['before-start.sh', 'allow-syncs.sh', 'replace_lost_primary', 'stay_connected'])
-const MOST_DEPTH = 300
-const MOST_ROUNDS = 1000
-const MOST_TRIES = 20
+const MAX_DEPTH = 300
+const MAX_ROUNDS = 1000
+const MAX_TRIES = 20
 /** A loop that has only asked servers so many times in a row is waiting for them. Exports do that for each pair of nodes. */
-const MOST_IDLE_ROUNDS = 10
+const MAX_IDLE_ROUNDS = 10
 /** The output of `cat file || echo default` is one value, and not two lines. */
 const UNKNOWN_OR_DEFAULT = new RegExp(`^(⟦[^⟧]*⟧\n)${PERHAPS}.*\n$`)
 
@@ -93,7 +93,7 @@ export class ScriptReader implements Expanding {
 
   #run(command: Command, context: Context): Status {
     this.#system.spend(1 + (this.scope.variables.size + this.scope.functions.size) / 100)
-    if (this.#depth >= MOST_DEPTH) throw new NotFollowed('commands that are nested too deeply')
+    if (this.#depth >= MAX_DEPTH) throw new NotFollowed('commands that are nested too deeply')
     const outer = this.#context
     this.#context = this.#left.length > 0 ? { ...context, isCertain: false } : context
     this.#depth++
@@ -302,7 +302,7 @@ export class ScriptReader implements Expanding {
   #while({ condition, body, step }: Of<'while'>, context: Context): Status {
     const leftBefore = this.#left.length + this.#exitCount
     let status: Status = true
-    for (let round = 0; round < MOST_ROUNDS; round++) {
+    for (let round = 0; round < MAX_ROUNDS; round++) {
       const before = this.#state('', context.input)
       const { asked } = this.#system.progress
       const goesOn = this.#tested(condition, context)
@@ -323,9 +323,9 @@ export class ScriptReader implements Expanding {
       if (isEndless && !context.isBackground && (!mayHaveLeft || this.#system.progress.asked === asked)) this.mayStop()
       // A loop that tries until something answers needn't be read again.
       if (isEndless) return true
-      if (mayHaveLeft && round >= MOST_TRIES) return void this.#someRounds(body, step, context)
+      if (mayHaveLeft && round >= MAX_TRIES) return void this.#someRounds(body, step, context)
     }
-    throw new NotFollowed(`a loop of more than ${MOST_ROUNDS} rounds`)
+    throw new NotFollowed(`a loop of more than ${MAX_ROUNDS} rounds`)
   }
 
   #for({ name, words, body }: Of<'for'>, context: Context): Status {
@@ -335,7 +335,7 @@ export class ScriptReader implements Expanding {
     let status: Status = true
     for (
       let [at, idleRounds, before] = [0, 0, ''];
-      at < values.length && idleRounds < MOST_IDLE_ROUNDS && this.#jump === undefined;
+      at < values.length && idleRounds < MAX_IDLE_ROUNDS && this.#jump === undefined;
       at++
     ) {
       const { asked } = this.#system.progress
@@ -392,7 +392,7 @@ export class ScriptReader implements Expanding {
   #assign({ name, index, isAppend, isArray, values }: Assignment): void {
     const old = this.scope.variables.get(name) ?? []
     if (isArray)
-      return this.scope.set(name, [...(isAppend ? old : []), ...fieldsOfWords(values, this)].slice(0, MOST_WORDS))
+      return this.scope.set(name, [...(isAppend ? old : []), ...fieldsOfWords(values, this)].slice(0, MAX_WORDS))
     const value = textOfWord(values[0]!, this)
     const at = index === undefined ? 0 : numberOf(textOfWord(index, this), this.scope)
     if (index === undefined) this.scope.set(name, (isAppend ? (old[0] ?? '') : '') + value)
@@ -425,7 +425,7 @@ export class ScriptReader implements Expanding {
   }
 
   #call(words: readonly string[], context: Context): Status {
-    if (this.#depth >= MOST_DEPTH || words.length > 2 * MOST_WORDS)
+    if (this.#depth >= MAX_DEPTH || words.length > 2 * MAX_WORDS)
       throw new NotFollowed('commands that are nested too deeply')
     const [program = '', ...args] = words
     const name = posix.basename(program)

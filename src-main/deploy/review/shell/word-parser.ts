@@ -1,7 +1,7 @@
 import { NotFollowed } from '../unknown.ts'
 import type { Command, Part, VariablePart, Word } from './syntax.ts'
 
-const MOST_DEPTH = 100
+const MAX_DEPTH = 100
 const WORD_END = /[ \t\n;&|<>()]/
 
 /** Reads the words of a script: quotes, variables and substitutions. */
@@ -46,7 +46,7 @@ export abstract class WordParser {
   }
 
   protected nested<T>(read: () => T): T {
-    if (++this.depth > MOST_DEPTH) this.fail()
+    if (++this.depth > MAX_DEPTH) this.fail()
     const result = read()
     this.depth--
     return result

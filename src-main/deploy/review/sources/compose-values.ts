@@ -6,7 +6,7 @@ import { filled, unsetVariable } from '../unknown.ts'
 
 export type Fields = Readonly<Record<string, unknown>>
 
-const MOST_PORTS_IN_RANGE = 2000
+const MAX_PORTS_IN_RANGE = 2000
 
 export function fieldsOf(value: unknown): Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {}
@@ -129,7 +129,7 @@ export function publicationsOf(entry: unknown): Publication[] | undefined {
   const [lowest = 0, highest = lowest] = published.split('-').map(Number)
   // Of a range of the host's ports for one port of the container, Docker takes any that is free.
   const firstOnHost = first === last && highest > lowest ? 0 : lowest
-  const length = Math.min(MOST_PORTS_IN_RANGE, Math.max(0, last - first + 1))
+  const length = Math.min(MAX_PORTS_IN_RANGE, Math.max(0, last - first + 1))
   return Array.from({ length }, (_, index) => ({
     hostIp: hostIp === '0.0.0.0' ? '' : hostIp,
     hostPort: firstOnHost && firstOnHost + index,

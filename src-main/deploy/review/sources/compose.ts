@@ -20,8 +20,8 @@ import { COMPOSE_FILE, COMPOSE_NETWORK, COMPOSE_SERVICE, COMPOSE_VOLUME, otherFi
 import { type Docker, newService, type Service } from './services.ts'
 import { documentsOf } from './yaml-file.ts'
 
-const MOST_EXTENDS = 8
-const MOST_COPIES = 100
+const MAX_EXTENDS = 8
+const MAX_COPIES = 100
 const SERVICE_KEY = anyOf(
   /^(x-.*|annotations|attach|blkio_config|build|cap_(add|drop)|cgroup(_parent)?|command|configs|container_name)$/,
   /^(cpu.*|credential_spec|depends_on|deploy|develop|device.*|dns.*|dockerfile|domainname|driver_opts|entrypoint)$/,
@@ -130,7 +130,7 @@ function serviceOf(deployment: Deployment, { name, file, compose, variables }: S
     const path = textOf(at(parent, 'file'))
     from = path === '' ? from : (composeAt(deployment, hostPath(service.folder, path)) ?? {})
     const base =
-      depth < MOST_EXTENDS
+      depth < MAX_EXTENDS
         ? fieldsOf(from['services'] ?? from)[textOf(parent) || textOf(at(parent, 'service'))]
         : undefined
     // The paths of a file in another folder would count from there.
@@ -179,8 +179,8 @@ function sharedFiles(
 /** One service for each container of `deploy.replicas` or `scale`. */
 function copiesOf(service: Service): Service[] {
   const count = Number(at(service.fields, 'deploy.replicas') ?? service.fields['scale'] ?? 1)
-  if (!(count <= MOST_COPIES)) service.findings.add('unread-part', [service.name], 'deploy.replicas')
-  return count > 1 && count <= MOST_COPIES
+  if (!(count <= MAX_COPIES)) service.findings.add('unread-part', [service.name], 'deploy.replicas')
+  return count > 1 && count <= MAX_COPIES
     ? Array.from({ length: count }, (_, index) => ({ ...service, name: `${service.name}-${index + 1}` }))
     : [service]
 }

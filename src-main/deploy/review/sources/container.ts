@@ -1,4 +1,4 @@
-import { LEAST_MEMORY_PER_MAXMEMORY } from '../../formats/kubernetes/sizes.ts'
+import { MIN_MEMORY_PER_MAXMEMORY } from '../../formats/kubernetes/sizes.ts'
 import { bytesOf, type Deployment, isOn, type Place, valueOf } from '../deployment.ts'
 import { FileTree, isWithin, type Mount } from '../file-tree.ts'
 import type { Findings } from '../findings.ts'
@@ -41,7 +41,7 @@ export interface Container {
 }
 
 /** Docker's own minimum, and about what an empty server takes. */
-const LEAST_MEMORY_BYTES = 6 * 2 ** 20
+const MIN_MEMORY_BYTES = 6 * 2 ** 20
 const USUAL_PORTS = [6379, 26379]
 export const WELL_KNOWN =
   /(^|\/)(nginx|httpd|haproxy|traefik|postgres|mysql|mariadb|mongo|rabbitmq|memcached|grafana|prometheus|node|python|php|ruby|golang|openjdk)(:|$)|insight|exporter|commander/
@@ -124,9 +124,9 @@ function checkMemory({ name, memoryLimitBytes }: Container, { servers, findings 
       bytesOf(server, 'maxmemory') === 0 &&
       !isUnknown(valueOf(server, 'maxmemory') ?? ''),
   )
-  if (memoryLimitBytes < LEAST_MEMORY_BYTES) findings.add('tiny-value', [name], `memory: ${memoryLimitBytes}`)
+  if (memoryLimitBytes < MIN_MEMORY_BYTES) findings.add('tiny-value', [name], `memory: ${memoryLimitBytes}`)
   else if (
-    servers.reduce((sum, server) => sum + bytesOf(server, 'maxmemory'), 0) * LEAST_MEMORY_PER_MAXMEMORY >
+    servers.reduce((sum, server) => sum + bytesOf(server, 'maxmemory'), 0) * MIN_MEMORY_PER_MAXMEMORY >
     memoryLimitBytes
   )
     findings.add('over-memory-limit', [name], limit)

@@ -11,7 +11,7 @@ import { followPod, type Pod } from './pods.ts'
 import type { Docker } from './services.ts'
 import { documentsOf, KUBECTL_TAGS } from './yaml-file.ts'
 
-const MOST_PODS = 1000
+const MAX_PODS = 1000
 /** Where each kind keeps the template of its pods, and the API version that Kubernetes has served since 1.16 or 1.25. */
 const WORKLOADS: ReadonlyMap<string, readonly [template: string, apiVersion: string]> = new Map([
   ['StatefulSet', ['spec.template', 'apps/v1']],
@@ -213,9 +213,9 @@ function podsOf(deployment: Deployment, object: Fields): Pod[] {
   for (const field of [...(path === '' ? [] : otherFields(object, WORKLOAD)), ...otherFields(template, POD)])
     findings.add('unread-part', [name], field)
   const count = Number(at(object, 'spec.replicas') ?? 1)
-  if (kind === 'DaemonSet' || !(count + deployment.places.length <= MOST_PODS))
+  if (kind === 'DaemonSet' || !(count + deployment.places.length <= MAX_PODS))
     findings.add('unknown-value', [name], 'replicas')
-  return Array.from({ length: count + deployment.places.length <= MOST_PODS ? Math.max(0, count) : 1 }, (_, index) => {
+  return Array.from({ length: count + deployment.places.length <= MAX_PODS ? Math.max(0, count) : 1 }, (_, index) => {
     const podName = kind === 'StatefulSet' ? `${name}-${index}` : count === 1 ? name : `${name}-${index + 1}`
     const place = deployment.addPlace('pod', podName, {
       networks: new Map([['', undefined]]),

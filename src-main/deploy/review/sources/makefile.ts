@@ -10,7 +10,7 @@ export interface Recipe {
   readonly unread: string | undefined
 }
 
-const MOST_NESTING = 20
+const MAX_NESTING = 20
 const REFERENCE = /\$(?:\$|\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\)|\{(?:[^{}]|\{[^{}]*\})*\}|[@<^*])/g
 
 /** The recipes of a Makefile. Make puts a variable in as text, before the shell sees quotes. */
@@ -70,7 +70,7 @@ function variablesOf(text: string): Map<string, string> {
 
 /** @param unread gets what is not followed @throws NotFollowed */
 function expanded(text: string, variables: ReadonlyMap<string, string>, unread: string[], depth = 0): string {
-  if (depth > MOST_NESTING) throw new NotFollowed('a variable of make that refers to itself')
+  if (depth > MAX_NESTING) throw new NotFollowed('a variable of make that refers to itself')
   return bounded(
     text.replace(REFERENCE, (reference) => {
       const inner = reference.length === 2 ? reference[1]! : reference.slice(2, -1)

@@ -26,16 +26,16 @@ export function refuseHugePairs(count: number): void {
 }
 
 /** The least that a drawn member adds to a reply: `$0`, an empty text, and two line ends. */
-const LEAST_DRAW_BYTES = 6
+const MIN_DRAW_BYTES = 6
 /** Drawing more than this would block all other clients for many seconds. */
-const MOST_DRAWN_BYTES = 500 * 1024 * 1024
+const MAX_DRAWN_BYTES = 500 * 1024 * 1024
 
 /**
  * Draws with repetition can go on without end. If the reply is sure to exceed the client's output limit, this disconnects the client before
  * drawing. Redis does so in the middle of it (CLIENT_CLOSE_ASAP).
  */
 export function refuseEndless({ client, node }: CommandContext, count: number): void {
-  if (count >= 0 || -count * LEAST_DRAW_BYTES <= Math.min(node.outputLimits.hardBytes(client), MOST_DRAWN_BYTES)) return
+  if (count >= 0 || -count * MIN_DRAW_BYTES <= Math.min(node.outputLimits.hardBytes(client), MAX_DRAWN_BYTES)) return
   node.log('warning', `Client ${client.address} closed for overcoming of output buffer limits.`)
   client.destroy()
   throw new ReplyError('ERR The reply would be longer than the output buffer limit allows')

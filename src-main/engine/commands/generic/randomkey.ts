@@ -1,7 +1,7 @@
 import type { CommandSpec } from '../command.ts'
 
 /** Without a limit, the search would never end where all keys have expired and none may be removed (dbRandomKey). */
-const MOST_TRIES = 100
+const MAX_TRIES = 100
 
 export const randomkey: CommandSpec = {
   name: 'randomkey',
@@ -20,7 +20,7 @@ export const randomkey: CommandSpec = {
     let key = ctx.db.slots.randomKey(ctx.node.random)
     for (
       let tries = 1;
-      key !== undefined && !ctx.db.has(key) && !(ctx.db.onlyHidesExpired && tries === MOST_TRIES);
+      key !== undefined && !ctx.db.has(key) && !(ctx.db.onlyHidesExpired && tries === MAX_TRIES);
       tries++
     ) {
       key = ctx.db.slots.randomKey(ctx.node.random)

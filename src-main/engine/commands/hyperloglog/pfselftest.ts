@@ -9,7 +9,7 @@ import { sparseLimitBytes } from './helpers/hyperloglog-key.ts'
 /** How often all registers are filled at random. Redis does it a thousand times, which would block this node's other clients for a second. */
 const REGISTER_ROUNDS = 20
 /** How many elements to count. Enough for the checks below to mean something, and few enough not to block other clients for long. */
-const MOST_ELEMENTS = 1_000_000
+const MAX_ELEMENTS = 1_000_000
 const STANDARD_ERROR = 1.04 / Math.sqrt(REGISTER_COUNT)
 
 export const pfselftest: CommandSpec = {
@@ -54,7 +54,7 @@ function testError(random: Random, sparseBytes: number): void {
   const dense = HyperLogLog.empty()
   dense.makeDense()
   let checkpoint = 1
-  for (let count = 1; count <= MOST_ELEMENTS; count++) {
+  for (let count = 1; count <= MAX_ELEMENTS; count++) {
     const element = `${seed}${count}`
     dense.add(element, sparseBytes)
     sparse.add(element, sparseBytes)

@@ -25,7 +25,7 @@ export const memoryDoctor: CommandSpec = {
 const WORTH_A_LOOK_BYTES = 5 * 1024 * 1024
 const CLIENT_BUFFERS_A_CLIENT_BYTES = 200 * 1024
 const REPLICA_BUFFERS_A_REPLICA_BYTES = 10 * 1024 * 1024
-const MOST_SCRIPTS = 1000
+const MAX_SCRIPTS = 1000
 
 function diagnosis(node: NodeServices): string {
   const overview = memoryOverview(node)
@@ -54,7 +54,7 @@ const CHECKS: readonly Check[] = [
       ? 'Big replica buffers: replicas cannot follow the stream of writes. See INFO replication.'
       : undefined,
   (node) =>
-    node.scripting.scripts.size.count > MOST_SCRIPTS
+    node.scripting.scripts.size.count > MAX_SCRIPTS
       ? `Many scripts: ${node.scripting.scripts.size.count} are cached. Scripts should take their data as arguments, not have it in their text.`
       : undefined,
 ]

@@ -1,7 +1,7 @@
 import type { Bytes } from '../../../shared/bytes.ts'
 import type { PendingEntry } from '../../keyspace/types/stream/consumer-group.ts'
 import type { IdIndex } from '../../keyspace/types/stream/id-index.ts'
-import { idText, LEAST_ID, type StreamId } from '../../keyspace/types/stream/stream-id.ts'
+import { idText, MIN_ID, type StreamId } from '../../keyspace/types/stream/stream-id.ts'
 import { ReplyError } from '../../reply-error.ts'
 import { ReplyWriter } from '../../../resp/reply-writer.ts'
 import { isKeyword } from '../arguments/keyword.ts'
@@ -60,7 +60,7 @@ export const xautoclaim: CommandSpec = {
       }
     }
     ctx.reply.array(3)
-    ctx.reply.bulk(idText(candidates[at]?.id ?? LEAST_ID))
+    ctx.reply.bulk(idText(candidates[at]?.id ?? MIN_ID))
     ctx.reply.array(claimedCount)
     ctx.reply.raw(claimed.take())
     ctx.reply.bulks(deleted)

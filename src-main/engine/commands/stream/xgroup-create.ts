@@ -6,7 +6,7 @@ import { groupSubcommand, readGroupOptions, readGroupPosition, streamForGroups }
 import { readId } from './helpers/id-argument.ts'
 import { existingStream } from './helpers/stream-key.ts'
 
-const MOST_ARGUMENTS = 8
+const MAX_ARGUMENTS = 8
 
 export const xgroupCreate = groupSubcommand({
   name: 'create',
@@ -23,7 +23,7 @@ export const xgroupCreate = groupSubcommand({
     const name = args[3]!
     const { makesStream, entriesRead } = readGroupOptions(args, true)
     const existing = makesStream ? existingStream(ctx.db, key) : streamForGroups(ctx, key)
-    if (args.length > MOST_ARGUMENTS) throw subcommandSyntax(args)
+    if (args.length > MAX_ARGUMENTS) throw subcommandSyntax(args)
     const position = readGroupPosition(args[4]!, existing, readId)
     if (existing?.groups.has(name) === true) throw new ReplyError('BUSYGROUP Consumer Group name already exists')
     const stream = existing ?? new StreamValue(ctx.db.encodingLimits)

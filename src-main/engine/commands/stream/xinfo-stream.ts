@@ -1,7 +1,7 @@
 import type { Bytes } from '../../../shared/bytes.ts'
 import { idToBytes } from '../../keyspace/types/stream/id-bytes.ts'
 import { radixTreeNodes } from '../../keyspace/types/stream/radix-tree-size.ts'
-import { GREATEST_ID, idText, LEAST_ID } from '../../keyspace/types/stream/stream-id.ts'
+import { GREATEST_ID, idText, MIN_ID } from '../../keyspace/types/stream/stream-id.ts'
 import type { StreamValue } from '../../keyspace/types/stream-value.ts'
 import { readInteger } from '../arguments/integer.ts'
 import { isKeyword } from '../arguments/keyword.ts'
@@ -74,15 +74,15 @@ function replyEdges({ reply }: CommandContext, stream: StreamValue): void {
   reply.integer(stream.groups.size)
   reply.bulk('first-entry')
   if (stream.length === 0) reply.nil()
-  else stream.visit(LEAST_ID, GREATEST_ID, (entry) => (replyEntry(reply, entry), false))
+  else stream.visit(MIN_ID, GREATEST_ID, (entry) => (replyEntry(reply, entry), false))
   reply.bulk('last-entry')
   if (stream.length === 0) reply.nil()
-  else stream.visitReverse(LEAST_ID, GREATEST_ID, (entry) => (replyEntry(reply, entry), false))
+  else stream.visitReverse(MIN_ID, GREATEST_ID, (entry) => (replyEntry(reply, entry), false))
 }
 
 function replyContent(ctx: CommandContext, stream: StreamValue, count: number): void {
   ctx.reply.bulk('entries')
-  replyRange(ctx, stream, { start: LEAST_ID, end: GREATEST_ID, count })
+  replyRange(ctx, stream, { start: MIN_ID, end: GREATEST_ID, count })
   ctx.reply.bulk('groups')
   replyFullGroups(ctx, stream, count)
 }

@@ -1,5 +1,5 @@
 import type { Bytes } from '../../../shared/bytes.ts'
-import { compareIds, isZeroId, LEAST_ID, type StreamId } from '../../keyspace/types/stream/stream-id.ts'
+import { compareIds, isZeroId, MIN_ID, type StreamId } from '../../keyspace/types/stream/stream-id.ts'
 import type { WideInteger } from '../../keyspace/wide-integer.ts'
 import { ReplyError } from '../../reply-error.ts'
 import { isKeyword } from '../arguments/keyword.ts'
@@ -49,7 +49,7 @@ function readOptions(
   id: StreamId,
 ): { entriesAdded: WideInteger | undefined; maxDeletedId: StreamId } {
   let entriesAdded: WideInteger | undefined
-  let maxDeletedId = LEAST_ID
+  let maxDeletedId = MIN_ID
   for (let at = 3; at < args.length; at += 2) {
     const value = args[at + 1]
     if (value === undefined) throw syntaxError()

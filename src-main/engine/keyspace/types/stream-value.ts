@@ -3,7 +3,7 @@ import { DEFAULT_ENCODING_LIMITS, type EncodingLimits } from '../encoding-limits
 import { addUint64, type WideInteger } from '../wide-integer.ts'
 import type { ConsumerGroup } from './stream/consumer-group.ts'
 import type { EntryVisitor } from './stream/entry-cursor.ts'
-import { compareIds, GREATEST_ID, LEAST_ID, type StreamId } from './stream/stream-id.ts'
+import { compareIds, GREATEST_ID, MIN_ID, type StreamId } from './stream/stream-id.ts'
 import { StreamNode } from './stream/stream-node.ts'
 
 /** The size limit of a node, whatever is configured. It is Redis's (STREAM_LISTPACK_MAX_SIZE), and below the longest string of V8. */
@@ -25,11 +25,11 @@ export class StreamValue {
   readonly type = 'stream'
   length = 0
   /** The lowest id of an existing entry; 0-0 for an empty stream. */
-  firstId: StreamId = LEAST_ID
+  firstId: StreamId = MIN_ID
   /** The highest id ever used. New entries must have a higher one. */
-  lastId: StreamId = LEAST_ID
+  lastId: StreamId = MIN_ID
   /** The highest id that XDEL has removed. */
-  maxDeletedId: StreamId = LEAST_ID
+  maxDeletedId: StreamId = MIN_ID
   /** How many entries were ever added, including those removed since. */
   entriesAdded: WideInteger = 0
   readonly groups = new Map<Bytes, ConsumerGroup>()
@@ -107,8 +107,8 @@ export class StreamValue {
 
   /** The highest id of an existing entry; 0-0 for an empty stream (streamLastValidID). */
   lastEntryId(): StreamId {
-    let found = LEAST_ID
-    this.visitReverse(LEAST_ID, GREATEST_ID, (entry) => {
+    let found = MIN_ID
+    this.visitReverse(MIN_ID, GREATEST_ID, (entry) => {
       found = entry.id
       return false
     })
@@ -127,8 +127,8 @@ export class StreamValue {
 
   /** Call after deleting entries, to find the new first one. */
   refreshFirstId(): void {
-    this.firstId = LEAST_ID
-    this.visit(LEAST_ID, GREATEST_ID, (entry) => {
+    this.firstId = MIN_ID
+    this.visit(MIN_ID, GREATEST_ID, (entry) => {
       this.firstId = entry.id
       return false
     })

@@ -17,7 +17,7 @@ import { readBlob, readString } from './string-encoding.ts'
 import { decodeZiplist } from './ziplist.ts'
 
 /** A value with fewer parts is read in one go. If it is cut short, starting again costs little. */
-const LEAST_PARTS = 256
+const MIN_PARTS = 256
 
 /**
  * A value that is read part by part, one element or packed node at a time. Parts that have been read are kept while the
@@ -95,7 +95,7 @@ export function beginLargeObject(
   if (type === OBJECT_TYPE.hashMetadata) source.int64LE()
   const count = readLength(source)
   source.returnTo(start)
-  return count < LEAST_PARTS ? undefined : begin(source, limits, type)
+  return count < MIN_PARTS ? undefined : begin(source, limits, type)
 }
 
 /** `add` returns whether the part was new. */

@@ -11,9 +11,9 @@ import { writeStreamNode, writeStreamRest } from './stream-writer.ts'
 import { writeString } from './string-encoding.ts'
 
 /** A value with fewer elements is written in one go. */
-const LEAST_ELEMENTS = 1000
+const MIN_ELEMENTS = 1000
 /** The same limit for the nodes of a stream. Each of them holds about a hundred entries. */
-const LEAST_NODES = 20
+const MIN_NODES = 20
 
 /** A value that is being written to a file element by element, as it was when writing started. */
 export interface ValueOnItsWay {
@@ -29,9 +29,9 @@ export interface ValueOnItsWay {
 /** Undefined for a value that is written in one go. */
 export function largeValue(value: Value): ValueOnItsWay | undefined {
   if (typeof value === 'string') return undefined
-  if (value instanceof StreamValue) return value.nodes.length < LEAST_NODES ? undefined : new StreamOnItsWay(value)
-  if (value instanceof ListValue) return value.length < LEAST_ELEMENTS ? undefined : listOnItsWay(value)
-  if (value.size < LEAST_ELEMENTS) return undefined
+  if (value instanceof StreamValue) return value.nodes.length < MIN_NODES ? undefined : new StreamOnItsWay(value)
+  if (value instanceof ListValue) return value.length < MIN_ELEMENTS ? undefined : listOnItsWay(value)
+  if (value.size < MIN_ELEMENTS) return undefined
   // A packed value is written as one string, however large it is.
   if (value instanceof HashValue)
     return value.encoding() === 'listpack' ? undefined : pairsOnTheirWay(OBJECT_TYPE.hash, value.fields, writeString)

@@ -14,7 +14,7 @@ interface Integration {
 }
 
 /** The first V8 that knows the flag. Node 20 has 11.3, Node 22 has 12.4. */
-const LEAST_V8 = 12
+const MIN_V8 = 12
 
 let known: { readonly integration: Integration | undefined } | undefined
 
@@ -28,7 +28,7 @@ function findIntegration(): Integration | undefined {
   const own = WebAssembly as unknown as Partial<Integration>
   if (own.Suspending !== undefined && own.promising !== undefined) return own as Integration
   // Older ones complain about a flag they don't know on standard error.
-  if (parseInt(process.versions.v8) < LEAST_V8) return undefined
+  if (parseInt(process.versions.v8) < MIN_V8) return undefined
   setFlagsFromString('--experimental-wasm-jspi')
   const { Suspending, promising } = runInNewContext('WebAssembly') as Partial<Integration>
   return Suspending !== undefined && promising !== undefined ? { Suspending, promising } : undefined

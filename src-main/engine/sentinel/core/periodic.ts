@@ -5,7 +5,7 @@ import { ping, request } from './links.ts'
 import type { Step } from './step.ts'
 
 /** How many requests may wait for their replies before no more are sent, for each entry that shares the link. */
-const MOST_PENDING = 100
+const MAX_PENDING = 100
 
 /** Sends the PING, INFO and hello that are due (sentinelSendPeriodicCommands). */
 export function sendPeriodicRequests(step: Step, instance: Instance): void {
@@ -14,7 +14,7 @@ export function sendPeriodicRequests(step: Step, instance: Instance): void {
     state: { periods },
   } = step
   const { link } = instance
-  if (link.isDisconnected || pendingCount(link) >= MOST_PENDING * link.owners) return
+  if (link.isDisconnected || pendingCount(link) >= MAX_PENDING * link.owners) return
   if (instance.kind !== 'sentinel' && (instance.infoMs === 0 || nowMs - instance.infoMs > infoPeriod(step, instance)))
     request(step, instance, 'info', ['INFO'])
   const pingPeriodMs = Math.min(instance.downAfterMs, periods.ping)

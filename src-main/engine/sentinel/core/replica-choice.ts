@@ -7,7 +7,7 @@ const FRESH_PINGS = 5
 /** While the primary is up, INFO comes less often. */
 const FRESH_INFOS = 3
 /** A replica that had lost its primary for more than this many `down-after-milliseconds` before we did is too old. */
-const MOST_DOWN_TIMES = 10
+const MAX_DOWN_TIMES = 10
 
 /**
  * The replica to promote: the one with the lowest priority number, then with the most data, then with the smallest run id. Undefined if none is
@@ -25,7 +25,7 @@ function isFit(
     return false
   const infoValidityMs = primary.isDown ? periods.ping * FRESH_PINGS : periods.info * FRESH_INFOS
   const downMs = primary.isDown ? nowMs - primary.downSinceMs : 0
-  return nowMs - infoMs <= infoValidityMs && primaryLinkDownMs <= downMs + primary.downAfterMs * MOST_DOWN_TIMES
+  return nowMs - infoMs <= infoValidityMs && primaryLinkDownMs <= downMs + primary.downAfterMs * MAX_DOWN_TIMES
 }
 
 function byFitness(one: Replica, other: Replica): number {

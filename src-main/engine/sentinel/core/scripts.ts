@@ -2,16 +2,16 @@ import type { Bytes } from '../../../shared/bytes.ts'
 import type { SentinelState } from './state.ts'
 import type { Step } from './step.ts'
 
-const MOST_QUEUED = 256
-const MOST_RUNNING = 16
-const MOST_TRIES = 10
+const MAX_QUEUED = 256
+const MAX_RUNNING = 16
+const MAX_TRIES = 10
 /** A script that ends with this asks to be run again. */
 const EXIT_RETRY = 1
 
 /** Queues a script. If too many wait, the oldest is dropped (sentinelScheduleScriptExecution). */
 export function scheduleScript(state: SentinelState, path: Bytes, args: readonly Bytes[]): void {
   state.scripts.push({ id: ++state.lastScriptId, path, args, isRunning: false, pid: 0, tries: 0, startMs: 0 })
-  if (state.scripts.length <= MOST_QUEUED) return
+  if (state.scripts.length <= MAX_QUEUED) return
   const oldest = state.scripts.findIndex((job) => !job.isRunning)
   state.scripts.splice(oldest, 1)
 }
@@ -25,7 +25,7 @@ export function handleScripts(step: Step): void {
   const { state, nowMs } = step
   let running = runningCount(state)
   for (const job of state.scripts) {
-    if (job.isRunning || running >= MOST_RUNNING || job.startMs > nowMs) continue
+    if (job.isRunning || running >= MAX_RUNNING || job.startMs > nowMs) continue
     running++
     job.isRunning = true
     job.startMs = nowMs
@@ -57,7 +57,7 @@ export function scriptEnded(step: Step, scriptId: number, exitCode: number, sign
   step.event('debug', '-script-child', `${job.pid} ${exitCode} ${signal}`)
   job.isRunning = false
   job.pid = 0
-  if ((signal !== 0 || exitCode === EXIT_RETRY) && job.tries < MOST_TRIES) {
+  if ((signal !== 0 || exitCode === EXIT_RETRY) && job.tries < MAX_TRIES) {
     job.startMs = nowMs + state.periods.scriptRetry * 2 ** (job.tries - 1)
     return
   }

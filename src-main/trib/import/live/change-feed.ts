@@ -20,7 +20,7 @@ export interface Changes {
 
 const TIMEOUT_MS = 5000
 /** More changed keys than this are not listed: looking at all keys is quicker then, and takes less memory. */
-const MOST_KEYS = 2_000_000
+const MAX_KEYS = 2_000_000
 
 /**
  * Hears from a server which keys have changed, expired or been evicted since it was opened, in whichever database. Uses CLIENT TRACKING in
@@ -97,7 +97,7 @@ export class ChangeFeed {
     this.sinceMs ??= performance.now()
     const keys = replyItems(list)
     this.isFlushed ||= keys === undefined
-    this.isCut ||= this.keys.size > MOST_KEYS
+    this.isCut ||= this.keys.size > MAX_KEYS
     this.toldCount += keys?.length ?? 0
     if (!this.isCut) for (const key of keys ?? []) this.keys.add(replyBytes(key) ?? '')
   }

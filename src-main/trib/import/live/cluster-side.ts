@@ -50,7 +50,7 @@ export class ClusterSide {
    * Whether another node serves a slot than at the last call, or a node was restarted or flushed. Then copies may be lost.
    */
   async hasChanged(): Promise<boolean> {
-    await this.lookAgain()
+    await this.markStale()
     const nodes = await this.nodes()
     const readings = await Promise.all(nodes.map(readActivity))
     // Without INFO, a new connection is the only sign of a restart.
@@ -74,7 +74,7 @@ export class ClusterSide {
   }
 
   /** Asks the nodes again who serves what. */
-  async lookAgain(): Promise<void> {
+  async markStale(): Promise<void> {
     this.owners = await SlotOwners.of(this.context)
   }
 

@@ -22,7 +22,7 @@ import {
   type NewCopy,
 } from '../../safe-deletion.ts'
 import { keyText } from '../../transcript/key-text.ts'
-import { PATIENT_MS } from '../../mover/slot-commands.ts'
+import { LONG_TIMEOUT_MS } from '../../mover/slot-commands.ts'
 import type { TribNode } from '../../trib-node.ts'
 import type { ClusterSide } from './cluster-side.ts'
 import type { CopyRecord } from './copy-record.ts'
@@ -32,11 +32,11 @@ import { mayBeStream, readCopies, type SourceKey } from './read-copies.ts'
 
 /** So many batches are on their way at a time: one is read while others are written. */
 const LANES = 4
-const MOST_KEYS = 500
+const MAX_KEYS = 500
 /** As much as one batch should hold. */
 const BATCH_BYTES = 4_000_000
 /** How long keys may wait for a node of the cluster that doesn't answer, or for a slot that is moving. */
-const CLUSTER_PATIENCE_MS = 90_000
+const CLUSTER_TIMEOUT_MS = 90_000
 const TRY_AGAIN_MS = 100
 
 export interface CopierParts {
@@ -85,13 +85,13 @@ export class LiveCopier {
       await this.inLanes(due, how)
       due = this.later.splice(0)
       if (due.length === 0) return
-      if (performance.now() - startedAt > CLUSTER_PATIENCE_MS)
+      if (performance.now() - startedAt > CLUSTER_TIMEOUT_MS)
         throw new TribRefusal('MOVE_FAILED', [
           `[ERR] No node of the cluster takes ${keyText(due[0]!)} and ${due.length - 1} other keys.`,
         ])
       this.refuseStopped()
       await delay(TRY_AGAIN_MS)
-      await this.parts.cluster.lookAgain()
+      await this.parts.cluster.markStale()
       await this.settleUnsure()
     }
   }
@@ -104,10 +104,10 @@ export class LiveCopier {
     const { record, cluster } = this.parts
     const keys = [...record.keys()]
     const different: Bytes[] = []
-    for (let at = 0; at < keys.length; at += MOST_KEYS) {
+    for (let at = 0; at < keys.length; at += MAX_KEYS) {
       this.refuseStopped()
       const seals = await cluster.atOwners(
-        keys.slice(at, at + MOST_KEYS).map((key) => ({ key })),
+        keys.slice(at, at + MAX_KEYS).map((key) => ({ key })),
         (owner, own) =>
           sealsAt(
             owner,
@@ -123,13 +123,13 @@ export class LiveCopier {
   /** Saves and deletes the copies of all keys that the source lacks, after it was told that a database was emptied. @throws TribRefusal, ConnectFailure */
   async dropGone(): Promise<void> {
     const keys = [...this.parts.record.keys()]
-    for (let at = 0; at < keys.length; at += MOST_KEYS) {
+    for (let at = 0; at < keys.length; at += MAX_KEYS) {
       this.refuseStopped()
-      const some = keys.slice(at, at + MOST_KEYS)
+      const some = keys.slice(at, at + MAX_KEYS)
       // It may have been another database, and then nothing needs saving.
       const there = await this.parts.source.node.sendAll(
         some.map((key) => ['EXISTS', key]),
-        PATIENT_MS,
+        LONG_TIMEOUT_MS,
       )
       await this.takeBack(
         some.filter((_, i) => replyBytes(there[i]) !== '1'),
@@ -147,8 +147,8 @@ export class LiveCopier {
   async settleUnsure(): Promise<void> {
     const { source, record, cluster } = this.parts
     const unsure = [...record.unsure].map((key) => ({ key }))
-    for (let at = 0; at < unsure.length; at += MOST_KEYS) {
-      const seals = await cluster.atOwners(unsure.slice(at, at + MOST_KEYS), async (owner, own) => {
+    for (let at = 0; at < unsure.length; at += MAX_KEYS) {
+      const seals = await cluster.atOwners(unsure.slice(at, at + MAX_KEYS), async (owner, own) => {
         const found = await sealsAt(
           owner,
           own.map(({ key }) => key),
@@ -191,7 +191,7 @@ export class LiveCopier {
           at,
           (at += Math.max(
             1,
-            Math.min(memoryGuard?.mostKeysAtOnce ?? MOST_KEYS, MOST_KEYS, Math.floor(BATCH_BYTES / this.keyBytes)),
+            Math.min(memoryGuard?.mostKeysAtOnce ?? MAX_KEYS, MAX_KEYS, Math.floor(BATCH_BYTES / this.keyBytes)),
           )),
         )
         if (meter === undefined) await memoryGuard?.admit(batch.length, await keySizes(source.node, batch))
@@ -241,7 +241,7 @@ export class LiveCopier {
     const there = await cluster.atOwners(fresh, async (owner, own) => {
       const replies = await owner.sendAll(
         own.map(({ key }) => ['EXISTS', key]),
-        PATIENT_MS,
+        LONG_TIMEOUT_MS,
       )
       return replies.map((reply) =>
         reply.type === 'integer'

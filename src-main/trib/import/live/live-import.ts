@@ -31,11 +31,11 @@ const ASK_EVERY_MS = 2000
 const CHUNK = 4000
 /** How long writes may be held at the first attempt to switch over. It doubles with each. */
 const FIRST_HOLD_MS = 500
-const MOST_ATTEMPTS = 6
+const MAX_ATTEMPTS = 6
 /** How long a wanted switch-over waits for keys that the cluster has of its own. */
-const TAKEN_PATIENCE_MS = 15_000
+const TAKEN_TIMEOUT_MS = 15_000
 /** Their names and seals are kept in memory. */
-const MOST_KEYS = 10_000_000
+const MAX_KEYS = 10_000_000
 /** Clients may well have deleted most of so few. */
 const FEW_KEYS = 10
 
@@ -117,7 +117,7 @@ export class LiveImport {
         const end = await this.keepingTrack(() => this.trySwitchOver(FIRST_HOLD_MS * 2 ** attempt))
         if (end?.kind === 'switched') return this.ended(end)
         isCompared = !this.needsLook
-        if (++attempt === MOST_ATTEMPTS)
+        if (++attempt === MAX_ATTEMPTS)
           throw new TribRefusal('MOVE_FAILED', [
             `[ERR] ${this.source.name} could not be switched over. It serves as before.`,
             ...(end?.kind === 'look-again' ? [`      ${end.why}`] : []),
@@ -195,7 +195,7 @@ export class LiveImport {
     const now = performance.now()
     if (taken.size === 0) this.waitingSinceMs = undefined
     else this.waitingSinceMs ??= now
-    if (now - (this.waitingSinceMs ?? now) > TAKEN_PATIENCE_MS)
+    if (now - (this.waitingSinceMs ?? now) > TAKEN_TIMEOUT_MS)
       throw new TribRefusal(
         'BUSY_KEYS',
         takenLines(taken).map((line, i) => `${i === 0 ? '[ERR]' : '     '} ${line}`),
@@ -299,9 +299,9 @@ export class LiveImport {
     await this.libraries.follow(source.node, 'always')
     const keyCount = await source.node.databaseSize()
     context.onEvent({ kind: 'step', text: `Copying ${keyCount} keys from DB ${this.step.source.db} of ${source.name}` })
-    if (keyCount > MOST_KEYS)
+    if (keyCount > MAX_KEYS)
       throw new TribRefusal('BAD_ARGUMENT', [
-        `[ERR] ${source.name} has ${keyCount} keys. A live import takes at most ${MOST_KEYS}.`,
+        `[ERR] ${source.name} has ${keyCount} keys. A live import takes at most ${MAX_KEYS}.`,
       ])
     const meter = context.meter.again()
     meter.expect(0, keyCount)

@@ -15,7 +15,7 @@ import type { SourcePlace } from '../../plan/step.ts'
 const FAILOVER_MS = 180_000
 const POLL_MS = 200
 /** Replicas may copy from replicas. */
-const MOST_HOPS = 5
+const MAX_HOPS = 5
 
 type Context = Pick<OperationContext, 'onEvent' | 'signal'>
 
@@ -171,7 +171,7 @@ export class LiveSource {
 /** Connects to the server at this place or, if it is a replica, to its primary. @throws TribRefusal, ConnectFailure */
 async function openPrimary(place: SourcePlace, access: SourceAccess): Promise<Pick<LiveSource, 'node' | 'feed'>> {
   let address: NodeAddress = place
-  for (let hops = 0; hops < MOST_HOPS; hops++) {
+  for (let hops = 0; hops < MAX_HOPS; hops++) {
     const node = await connectSource({ host: address.host, port: address.port, db: place.db }, access.servers)
     try {
       const { primary } = await roleOf(node)

@@ -5,12 +5,12 @@ import { durationText } from '../../transcript/lines.ts'
 import { callsIn } from '../../command-calls.ts'
 
 /** How many keys are named. */
-const MOST_NAMED = 10
+const MAX_NAMED = 10
 
 /** Names of keys on one line. */
 export function namesOf(keys: Iterable<Bytes>, total: number): string {
-  const named = [...keys].slice(0, MOST_NAMED).map(keyText).join(', ')
-  return total > MOST_NAMED ? `${named} and ${total - MOST_NAMED} more` : named
+  const named = [...keys].slice(0, MAX_NAMED).map(keyText).join(', ')
+  return total > MAX_NAMED ? `${named} and ${total - MAX_NAMED} more` : named
 }
 
 export function takenLines(taken: ReadonlySet<Bytes>): string[] {

@@ -2,7 +2,7 @@ import type { Bytes } from '../../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../../resp/reply-value.ts'
 import { unixTimeMs } from '../../../client/server-time.ts'
 import { LATEST_END_MS } from '../../mover/far-expiries.ts'
-import { commandFailed, PATIENT_MS } from '../../mover/slot-commands.ts'
+import { commandFailed, LONG_TIMEOUT_MS } from '../../mover/slot-commands.ts'
 import { keyText } from '../../transcript/key-text.ts'
 import { TribRefusal } from '../../refusal.ts'
 import type { TribNode } from '../../trib-node.ts'
@@ -26,7 +26,7 @@ export async function readCopies(source: TribNode, keys: readonly Bytes[]): Prom
       ['PEXPIRETIME', key],
       ['DUMP', key],
     ]),
-    PATIENT_MS,
+    LONG_TIMEOUT_MS,
   )
   const first = replies[0]
   if (first?.type === 'error' && /unknown command/i.test(first.message)) return readWithTtl(source, keys)
@@ -43,7 +43,7 @@ async function readWithTtl(source: TribNode, keys: readonly Bytes[]): Promise<So
         ['DUMP', key],
       ]),
     ],
-    PATIENT_MS,
+    LONG_TIMEOUT_MS,
   )
   const nowMs = Math.floor(unixTimeMs(time!) ?? Date.now())
   return keys.map((key, i) => {

@@ -15,7 +15,7 @@ export interface OldSetting {
   readonly value: string
 }
 
-const LEAST_REPLICAS = 'min-replicas-to-write'
+const MIN_REPLICAS = 'min-replicas-to-write'
 /** With 0, a server doesn't count its replicas at all. */
 const GREATEST_LAG = 'min-replicas-max-lag'
 const USUAL_LAG = '10'
@@ -30,7 +30,7 @@ const TURN_POLL_MS = 100
 /** The settings that keep a server from writing, as they are now. Undefined if it doesn't let us read or change them, as hosted ones may. */
 export async function writeSettingsOf(node: TribNode): Promise<OldSetting[] | undefined> {
   const settings: OldSetting[] = []
-  for (const name of [GREATEST_LAG, LEAST_REPLICAS]) {
+  for (const name of [GREATEST_LAG, MIN_REPLICAS]) {
     const value = await settingOf(node, name)
     if (value === undefined || (await node.send(['CONFIG', 'SET', name, value])).type === 'error') return undefined
     settings.push({ ...plain(node.address), name, value })
@@ -47,17 +47,17 @@ export async function lockWrites(node: TribNode, settings: readonly OldSetting[]
     settings.find(({ name }) => name === GREATEST_LAG)?.value === '0'
       ? [['CONFIG', 'SET', GREATEST_LAG, USUAL_LAG]]
       : []
-  await node.run(...lag, ['CONFIG', 'SET', LEAST_REPLICAS, wasLocked(settings) ? SHARED_COUNT : UNREACHABLE_COUNT])
+  await node.run(...lag, ['CONFIG', 'SET', MIN_REPLICAS, wasLocked(settings) ? SHARED_COUNT : UNREACHABLE_COUNT])
 }
 
 /** Whether a live import keeps the server from writing. @throws ConnectFailure */
 export async function isLocked(node: TribNode): Promise<boolean> {
-  return isLock(await settingOf(node, LEAST_REPLICAS))
+  return isLock(await settingOf(node, MIN_REPLICAS))
 }
 
 /** Whether another import has switched over behind the lock that this one has set. @throws ConnectFailure */
 export async function isReliedOn(node: TribNode, settings: readonly OldSetting[]): Promise<boolean> {
-  return !wasLocked(settings) && (await settingOf(node, LEAST_REPLICAS)) === SHARED_COUNT
+  return !wasLocked(settings) && (await settingOf(node, MIN_REPLICAS)) === SHARED_COUNT
 }
 
 const isLock = (count: string | undefined): boolean => count === UNREACHABLE_COUNT || count === SHARED_COUNT
@@ -71,7 +71,7 @@ export async function restoreSettings(node: TribNode, settings: readonly OldSett
 
 /** Whether the import of another database had locked the server before. */
 export function wasLocked(settings: readonly OldSetting[]): boolean {
-  return isLock(oldestOf(settings).get(LEAST_REPLICAS))
+  return isLock(oldestOf(settings).get(MIN_REPLICAS))
 }
 
 /** A setting may have been changed, restored and changed again. */
@@ -111,7 +111,7 @@ export async function keepSettings(node: TribNode): Promise<boolean> {
 export async function unlockFile(node: TribNode): Promise<string | undefined> {
   const reply = await node.send(['CONFIG', 'REWRITE'])
   if (reply.type !== 'error' || reply.message.includes('without a config file')) return undefined
-  return `${node.name} has its old settings again, but has not saved them (${reply.message}). If its configuration file has "${LEAST_REPLICAS} ${UNREACHABLE_COUNT}", remove that line, or it will refuse writes after a restart.`
+  return `${node.name} has its old settings again, but has not saved them (${reply.message}). If its configuration file has "${MIN_REPLICAS} ${UNREACHABLE_COUNT}", remove that line, or it will refuse writes after a restart.`
 }
 
 /** By server, in the order in which they were changed. */

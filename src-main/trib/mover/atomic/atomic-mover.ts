@@ -23,9 +23,9 @@ const POLL_MS = 50
  * Each migration is one snapshot and one pause of writes, and can't be stopped halfway without starting again. So it takes no more keys
  * than we would want to send twice.
  */
-const MOST_KEYS = 200_000
+const MAX_KEYS = 200_000
 /** A target that keeps retrying has a reason that won't go away by itself. */
-const MOST_RETRIES = 3
+const MAX_RETRIES = 3
 /** A migration that reports the same state for this long is given up. redis-cli waits an hour, too. */
 const STALLED_MS = 3_600_000
 /** How long to wait for another migration to end. Others of this operation may be running at the same node. */
@@ -267,7 +267,7 @@ export async function followMigration(
       pauseEndsAt = askedAt + report.pauseLeftMs
     // The source may not have noticed yet that the previous migration was cancelled.
     if (isBusy(report.message) && performance.now() < turnEndsAt) excusedRetries = report.retries
-    const isInVain = report.retries - excusedRetries >= MOST_RETRIES || performance.now() - saidAt > STALLED_MS
+    const isInVain = report.retries - excusedRetries >= MAX_RETRIES || performance.now() - saidAt > STALLED_MS
     if (!isCancelling && (context.signal?.aborted === true || isInVain || (await wouldDropWrites?.()) === true)) {
       isCancelling = await server.cancel(ends, name)
       if (isInVain && isCancelling) return { ...report, outcome: 'failed' }
@@ -304,7 +304,7 @@ function* jobsOf(slots: readonly number[], counts: readonly number[], mostRanges
   let rangeCount = 0
   for (let i = 0; i < slots.length; i++) {
     if (slots[i] !== slots[i - 1]! + 1) rangeCount++
-    if (i > first && (keys + counts[i]! > MOST_KEYS || rangeCount > mostRanges)) {
+    if (i > first && (keys + counts[i]! > MAX_KEYS || rangeCount > mostRanges)) {
       yield { slots: slots.slice(first, i), counts: counts.slice(first, i) }
       first = i
       keys = 0

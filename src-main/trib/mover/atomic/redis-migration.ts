@@ -1,7 +1,7 @@
 import type { Bytes } from '../../../shared/bytes.ts'
 import { replyBytes, type RespValue } from '../../../resp/reply-value.ts'
 import type { TribNode } from '../../trib-node.ts'
-import { commandFailed, PATIENT_MS } from '../slot-commands.ts'
+import { commandFailed, LONG_TIMEOUT_MS } from '../slot-commands.ts'
 import type { AtomicServer, MigrationReport } from './atomic-server.ts'
 import { migrationFields, rangeArguments, readRanges } from './migration-fields.ts'
 
@@ -22,7 +22,7 @@ export const redisMigration: AtomicServer = {
     const retried = (await tasksIfTold(target, 'import')).find(({ state }) => state === 'failed')
     if (retried !== undefined)
       return { refusal: `ERR task ${retried.name} is already in progress, and is being tried again` }
-    const reply = await target.send(['CLUSTER', 'MIGRATION', 'IMPORT', ...rangeArguments(ranges)], PATIENT_MS)
+    const reply = await target.send(['CLUSTER', 'MIGRATION', 'IMPORT', ...rangeArguments(ranges)], LONG_TIMEOUT_MS)
     const name = replyBytes(reply)
     if (name === undefined || reply.type === 'error')
       return { refusal: reply.type === 'error' ? reply.message : 'ERR CLUSTER MIGRATION IMPORT gave no task id' }
@@ -30,7 +30,7 @@ export const redisMigration: AtomicServer = {
   },
 
   async reports({ target }) {
-    const reply = await target.send(STATUS, PATIENT_MS)
+    const reply = await target.send(STATUS, LONG_TIMEOUT_MS)
     const tasks = tasksOf(reply, 'import')
     if (tasks === undefined) throw commandFailed(target, 'CLUSTER MIGRATION STATUS', reply)
     return tasks
@@ -55,7 +55,7 @@ export const redisMigration: AtomicServer = {
  * @throws ConnectFailure
  */
 export async function tasksIfTold(node: TribNode, operation: 'import' | 'migrate'): Promise<MigrationReport[]> {
-  return tasksOf(await node.send(STATUS, PATIENT_MS), operation) ?? []
+  return tasksOf(await node.send(STATUS, LONG_TIMEOUT_MS), operation) ?? []
 }
 
 function tasksOf(reply: RespValue, operation: 'import' | 'migrate'): MigrationReport[] | undefined {
@@ -76,6 +76,6 @@ function tasksOf(reply: RespValue, operation: 'import' | 'migrate'): MigrationRe
 
 /** @throws TribRefusal, ConnectFailure */
 export async function cancelTask(node: TribNode, name: Bytes): Promise<void> {
-  const reply = await node.send(['CLUSTER', 'MIGRATION', 'CANCEL', 'ID', name], PATIENT_MS)
+  const reply = await node.send(['CLUSTER', 'MIGRATION', 'CANCEL', 'ID', name], LONG_TIMEOUT_MS)
   if (reply.type === 'error') throw commandFailed(node, 'CLUSTER MIGRATION CANCEL', reply)
 }

@@ -1,7 +1,7 @@
 import { infoFields } from '../../../client/replies/info.ts'
 import type { Bytes } from '../../../shared/bytes.ts'
 import type { TribNode } from '../../trib-node.ts'
-import { commandFailed, PATIENT_MS } from '../slot-commands.ts'
+import { commandFailed, LONG_TIMEOUT_MS } from '../slot-commands.ts'
 import type { AtomicServer, MigrationEnds, MigrationReport } from './atomic-server.ts'
 import { migrationFields, rangeArguments, readRanges } from './migration-fields.ts'
 
@@ -17,7 +17,7 @@ export const valkeyMigration: AtomicServer = {
   async begin(ends, ranges) {
     const reply = await ends.source.send(
       ['CLUSTER', 'MIGRATESLOTS', 'SLOTSRANGE', ...rangeArguments(ranges), 'NODE', ends.targetId],
-      PATIENT_MS,
+      LONG_TIMEOUT_MS,
     )
     if (reply.type === 'error') return { refusal: reply.message }
     const wanted = rangeArguments(ranges).join()
@@ -40,7 +40,7 @@ export const valkeyMigration: AtomicServer = {
   async cancel({ source }, name) {
     const running = (await allExports({ source })).filter((report) => report.outcome === 'running')
     if (running.some((report) => report.name !== name)) return false
-    return (await source.send(['CLUSTER', 'CANCELSLOTMIGRATIONS'], PATIENT_MS)).type !== 'error'
+    return (await source.send(['CLUSTER', 'CANCELSLOTMIGRATIONS'], LONG_TIMEOUT_MS)).type !== 'error'
   },
 }
 
@@ -50,7 +50,7 @@ function isGranted({ state }: MigrationReport): boolean {
 
 /** Undefined if this user may not ask, or the pause has ended. */
 async function pauseLeftMsOf(source: TribNode): Promise<number | undefined> {
-  const info = infoFields(await source.send(['INFO', 'clients'], PATIENT_MS))
+  const info = infoFields(await source.send(['INFO', 'clients'], LONG_TIMEOUT_MS))
   const leftMs = Number(info.get('paused_timeout_milliseconds') ?? 0)
   return leftMs > 0 ? leftMs : undefined
 }
@@ -62,7 +62,7 @@ async function exportsOf(ends: MigrationEnds): Promise<MigrationReport[]> {
 async function allExports({
   source,
 }: Pick<MigrationEnds, 'source'>): Promise<(MigrationReport & { readonly targetId: Bytes | undefined })[]> {
-  const reply = await source.send(['CLUSTER', 'GETSLOTMIGRATIONS'], PATIENT_MS)
+  const reply = await source.send(['CLUSTER', 'GETSLOTMIGRATIONS'], LONG_TIMEOUT_MS)
   const all = migrationFields(reply)
   if (all === undefined) throw commandFailed(source, 'CLUSTER GETSLOTMIGRATIONS', reply)
   return all

@@ -2,7 +2,6 @@ import { plural } from '../../../../src-main/shared/plural.ts'
 
 /* English: the connection dialog, saved connections, read-only mode. */
 
-
 export const connectEn = {
   connect: {
     title: 'Connect to a cluster',

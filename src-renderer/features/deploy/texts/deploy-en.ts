@@ -3,7 +3,6 @@ import { plural } from '../../../../src-main/shared/plural.ts'
 
 /* English: exporting a deployment. */
 
-
 export const deployEn = {
   deploy: {
     pages: { export: 'Export', review: 'Review files' },

@@ -3,7 +3,6 @@ import { plural } from '../../../../src-main/shared/plural.ts'
 
 /* English: reviewing the files of a deployment. */
 
-
 export const reviewEn = {
   fileReview: {
     heading: 'Would it work?',

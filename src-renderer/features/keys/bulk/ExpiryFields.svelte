@@ -7,7 +7,7 @@
     onchange,
   }: { proposed: Extract<BulkOrder, { kind: 'expire' }>; onchange: (order: BulkOrder | undefined) => void } = $props()
   const UNITS_S = [1, 60, 3600, 86400] as const
-  const MOST_AMOUNT = 1_000_000
+  const MAX_AMOUNT = 1_000_000
   const app = getApp()
   const text = $derived(app.messages.bulk)
   const id = $props.id()
@@ -18,7 +18,7 @@
   let unitS = $derived(givenUnitS)
   let amount = $derived<number | null>(givenS / givenUnitS)
   const isValid = $derived(
-    !expires || (amount !== null && Number.isInteger(amount) && amount >= 1 && amount <= MOST_AMOUNT),
+    !expires || (amount !== null && Number.isInteger(amount) && amount >= 1 && amount <= MAX_AMOUNT),
   )
 
   $effect(() => {
@@ -34,7 +34,7 @@
     class="input"
     type="number"
     min="1"
-    max={MOST_AMOUNT}
+    max={MAX_AMOUNT}
     data-testid="bulk-amount"
     aria-label={text.amount}
     aria-invalid={!isValid}

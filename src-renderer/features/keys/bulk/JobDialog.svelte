@@ -46,9 +46,7 @@
   /** A connection without a name goes by the address that was typed, which may be a replica's or a sentinel's. */
   const sourceName = $derived.by(() => {
     const { isCluster, servers = [] } = (onlyReadsSource ? read : written).value ?? {}
-    return connection.name === formatAddress(connection) &&
-      isCluster === false &&
-      servers[0] !== undefined
+    return connection.name === formatAddress(connection) && isCluster === false && servers[0] !== undefined
       ? displayAddress(servers[0])
       : connection.name
   })

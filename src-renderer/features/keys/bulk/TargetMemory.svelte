@@ -6,7 +6,7 @@
   import type { KeyspaceAddress } from '../../connect/connections.svelte.ts'
 
   const { address }: { address: KeyspaceAddress } = $props()
-  const MOST_SHOWN = 3
+  const MAX_SHOWN = 3
   const app = getApp()
   const text = $derived(app.messages.bulk)
   let nodes = $state.raw<readonly NodeMemory[]>([])
@@ -29,13 +29,13 @@
 </script>
 
 <div data-testid="bulk-memory">
-  {#each limited.slice(0, MOST_SHOWN) as { node, freeBytes, policy, evicts }, at (at)}
+  {#each limited.slice(0, MAX_SHOWN) as { node, freeBytes, policy, evicts }, at (at)}
     <p class:evicts>
       <NodeTag {node} /> · {text.memoryFree(formatBytes(freeBytes), policy)}
       {evicts ? text.memoryEvicts : text.memoryRefuses}
     </p>
   {/each}
-  {#if limited.length > MOST_SHOWN}<p>{text.memoryMore(formatCount(limited.length - MOST_SHOWN))}</p>{/if}
+  {#if limited.length > MAX_SHOWN}<p>{text.memoryMore(formatCount(limited.length - MAX_SHOWN))}</p>{/if}
   {#if nodes.some(({ memory }) => memory === undefined)}
     <p>{text.memoryUnknown}</p>
   {:else if nodes.length > 0 && limited.length === 0}

@@ -3,7 +3,7 @@ import type { ErrorCode, Result } from '../../../../src-main/contract/errors.ts'
 import type { KeyFilter } from '../../../../src-main/contract/model.ts'
 import { formatCount } from '../../../../src-main/shared/format.ts'
 import type { KeyspaceAddress } from '../../connect/connections.svelte.ts'
-import type { Surroundings } from '../../../app/surroundings.ts'
+import type { FeatureContext } from '../../../app/feature-context.ts'
 
 const UPLOAD_BYTES = 512 * 1024
 
@@ -19,7 +19,7 @@ export function isRunning({ endedAtMs }: JobReport): boolean {
 
 /** The jobs of all connections, and the one that the user is about to start. */
 export class Bulk {
-  readonly around: Surroundings
+  readonly around: FeatureContext
   jobs = $state.raw<readonly JobReport[]>([])
   /** The filter in the form of the page. */
   filter = $state.raw<KeyFilter>({ pattern: '' })
@@ -37,7 +37,7 @@ export class Bulk {
   /** The files of imports, for running them again. */
   #files: readonly { readonly jobId: string; readonly file: File }[] = []
 
-  constructor(around: Surroundings) {
+  constructor(around: FeatureContext) {
     this.around = around
     around.bridge.on('bulk.changed', ({ jobs }) => this.#take(jobs))
     around.bridge.on('bulk.previewed', (preview) => {

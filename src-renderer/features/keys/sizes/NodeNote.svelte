@@ -10,7 +10,7 @@
     testId,
     children,
   }: { lead: string; shards: readonly ShardSizes[]; testId: string; children?: Snippet } = $props()
-  const MOST_NAMED = 8
+  const MAX_NAMED = 8
   const app = getApp()
 </script>
 
@@ -19,10 +19,10 @@
   <div data-testid={testId}>
     <p>{lead}</p>
     <ul>
-      {#each shards.slice(0, MOST_NAMED) as { node, limits }, at (at)}<li>
+      {#each shards.slice(0, MAX_NAMED) as { node, limits }, at (at)}<li>
           <NodeTag {node} /> <code>{limits?.policy ?? ''}</code>
         </li>{/each}
-      {#if shards.length > MOST_NAMED}<li>{app.messages.sizes.moreNodes(shards.length - MOST_NAMED)}</li>{/if}
+      {#if shards.length > MAX_NAMED}<li>{app.messages.sizes.moreNodes(shards.length - MAX_NAMED)}</li>{/if}
     </ul>
     {@render children?.()}
   </div>

@@ -9,9 +9,9 @@
   }
   const { parts, mark }: Props = $props()
   /** A hundred shards in a hundred rows would be too many elements, and too thin to see. */
-  const MOST_PARTS = 16
+  const MAX_PARTS = 16
   const drawn = $derived(
-    parts.length <= MOST_PARTS
+    parts.length <= MAX_PARTS
       ? parts
       : [{ share: parts.reduce((sum, { share }) => sum + share, 0), colorIndex: undefined, title: undefined }],
   )

@@ -9,7 +9,7 @@
 
   const { connectionId, report }: { connectionId: string; report: SizeReport } = $props()
   const ORDERS = ['slotsByKeys', 'slotsBySize'] as const
-  const FIGURES = ['keyCount', 'sizeBytes'] as const
+  const METRICS = ['keyCount', 'sizeBytes'] as const
   const app = getApp()
   const text = $derived(app.messages.sizes)
   const names = $derived(text.columns)
@@ -45,7 +45,7 @@
   {#each shards as shard, at (at)}
     <tr>
       <td><NodeTag node={shard.node} /></td>
-      {#each FIGURES as figure (figure)}
+      {#each METRICS as figure (figure)}
         <td class="number">{figure === 'keyCount' ? formatCount(shard.keyCount) : formatBytes(shard.sizeBytes)}</td>
         <td>
           <ShareBar

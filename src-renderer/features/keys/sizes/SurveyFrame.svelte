@@ -19,7 +19,7 @@
   }: { connection: ConnectionInfo; hasMenu?: boolean; children: Snippet<[SizeReport]> } = $props()
   const SAMPLES = [1, 10, 100, 1000]
   const PARTS = ['a', 'b', 'c']
-  const MOST_TROUBLES = 6
+  const MAX_TROUBLES = 6
   const app = getApp()
   const sizes = app.sizes
   const text = $derived(app.messages.sizes)
@@ -112,7 +112,7 @@
           <span class="faint">{text.began(formatClock(report.startedAtMs).slice(0, 8))}</span>
         </p>
         <WalkStrip progress={report.progress} />
-        {#each troubled.slice(0, MOST_TROUBLES) as { node, missedCount, unsizedCount, failure }, at (at)}
+        {#each troubled.slice(0, MAX_TROUBLES) as { node, missedCount, unsizedCount, failure }, at (at)}
           <p class="warn" data-testid="sizes-trouble">
             <NodeTag {node} />
             {missedCount > 0 ? text.missed(formatCount(missedCount)) : ''}
@@ -120,7 +120,7 @@
             <span class="faint">{app.messages.told(failure ?? '')}</span>
           </p>
         {/each}
-        {#if troubled.length > MOST_TROUBLES}<p class="warn">{text.moreNodes(troubled.length - MOST_TROUBLES)}</p>{/if}
+        {#if troubled.length > MAX_TROUBLES}<p class="warn">{text.moreNodes(troubled.length - MAX_TROUBLES)}</p>{/if}
       </div>
       {@render children(report)}
     </div>

@@ -2,7 +2,7 @@ import type { KeyFilter } from '../../../../src-main/contract/model.ts'
 import type { SizeReport, SizeTable } from '../../../../src-main/contract/sizes.ts'
 import { saveTextFile } from '../../../ui/save-text-file.ts'
 import { type KeyspaceAddress, keyspaceId } from '../../connect/connections.svelte.ts'
-import type { Surroundings } from '../../../app/surroundings.ts'
+import type { FeatureContext } from '../../../app/feature-context.ts'
 
 const REFRESH_MS = 500
 
@@ -13,13 +13,13 @@ export class Sizes {
   oneIn = $state(1)
   depth = $state(1)
   report = $state.raw<SizeReport | undefined>(undefined)
-  readonly #around: Surroundings
+  readonly #around: FeatureContext
   #keyspaceId: string | undefined
   #timer: ReturnType<typeof setTimeout> | undefined
   /** An answer only counts if nothing has been asked since. */
   #askedCount = 0
 
-  constructor(around: Surroundings) {
+  constructor(around: FeatureContext) {
     this.#around = around
   }
 

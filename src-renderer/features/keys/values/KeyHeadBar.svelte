@@ -18,8 +18,8 @@
   const head = $derived(open.head.value)
   const isThere = $derived(head !== undefined && head.type !== 'none')
   const isLocked = $derived(connection.readOnly || !isThere)
-  const MOST_SHOWN_CHARS = 500
-  const shownName = $derived(name.length > MOST_SHOWN_CHARS ? `${name.slice(0, MOST_SHOWN_CHARS)}…` : name)
+  const MAX_SHOWN_CHARS = 500
+  const shownName = $derived(name.length > MAX_SHOWN_CHARS ? `${name.slice(0, MAX_SHOWN_CHARS)}…` : name)
   let asked = $state<'expiry' | 'rename' | 'delete'>()
   let newName = $state('')
   let leftMs = $state(0)

@@ -8,7 +8,7 @@
   let { type, form = $bindable() }: { type: NewMember['type']; form: MemberForm } = $props()
   const app = getApp()
   const words = $derived(app.messages.values)
-  const MOST_FIELDS = 100
+  const MAX_FIELDS = 100
 </script>
 
 {#if type === 'stream'}
@@ -58,7 +58,7 @@
     <button
       type="button"
       class="button"
-      disabled={form.fields.length >= MOST_FIELDS}
+      disabled={form.fields.length >= MAX_FIELDS}
       onclick={() => form.fields.push({ name: '', text: '' })}
     >
       <Icon name="plus" size={14} />{words.anotherField}

@@ -1,6 +1,6 @@
 import type { Place, ValuePiece } from '../../../../src-main/contract/values.ts'
 import type { KeyspaceAddress } from '../../connect/connections.svelte.ts'
-import type { Surroundings } from '../../../app/surroundings.ts'
+import type { FeatureContext } from '../../../app/feature-context.ts'
 
 interface Progress {
   readonly name: string
@@ -13,10 +13,10 @@ const KEPT_MS = 60_000
 /** Fetches one value in pieces, and saves it as a file once it is whole. */
 export class ValueDownload {
   progress = $state.raw<Progress>()
-  readonly #around: Surroundings
+  readonly #around: FeatureContext
   #run = 0
 
-  constructor(around: Surroundings) {
+  constructor(around: FeatureContext) {
     this.#around = around
   }
 

@@ -1,7 +1,7 @@
 import { SvelteMap } from 'svelte/reactivity'
 import type { Edit, EditOutcome, Place, TypedValue } from '../../../../src-main/contract/values.ts'
 import { type KeyspaceAddress, keyspaceId } from '../../connect/connections.svelte.ts'
-import type { Surroundings } from '../../../app/surroundings.ts'
+import type { FeatureContext } from '../../../app/feature-context.ts'
 import { ValueDownload } from './value-download.svelte.ts'
 
 export interface KeyAddress extends KeyspaceAddress {
@@ -21,11 +21,11 @@ export type EditResult = { readonly outcome: EditOutcome } | { readonly outcome:
 
 /** What outlasts the panel of one key: drafts, and a file that is being saved. */
 export class Values {
-  readonly around: Surroundings
+  readonly around: FeatureContext
   readonly download: ValueDownload
   readonly #drafts = new SvelteMap<string, Draft>()
 
-  constructor(around: Surroundings) {
+  constructor(around: FeatureContext) {
     this.around = around
     this.download = new ValueDownload(around)
   }

@@ -6,9 +6,9 @@ import { isServed, type LessonStep, READ, sent, WRITE } from './steps.ts'
 
 const PRIMARIES = 3
 /** Each node takes two steps, and more of the same teach nothing. */
-const MOST_NODES = 9
+const MAX_NODES = 9
 /** The first with CLUSTER ADDSLOTSRANGE. */
-const LEAST_VERSION = 7
+const MIN_VERSION = 7
 
 /** Whether the lesson can begin on these nodes, or go on where it was left. */
 export function canBuild({ mode, nodes }: SandboxInfo, topology: Topology): boolean {
@@ -17,10 +17,10 @@ export function canBuild({ mode, nodes }: SandboxInfo, topology: Topology): bool
       slotRanges.length === 0 ||
       slotRanges.join() === rangeOf(nodes.findIndex(({ nodeId }) => nodeId === primaryId)).join(),
   )
-  const isOld = topology.nodes.some(({ version }) => version !== undefined && Number.parseInt(version) < LEAST_VERSION)
+  const isOld = topology.nodes.some(({ version }) => version !== undefined && Number.parseInt(version) < MIN_VERSION)
   return (
     mode === 'empty' &&
-    nodes.length <= MOST_NODES &&
+    nodes.length <= MAX_NODES &&
     nodes.every(({ status }) => status === 'running') &&
     isAsTaught &&
     !isOld

@@ -7,7 +7,7 @@
   import NameLink from '../../keys/sizes/NameLink.svelte'
 
   const { connectionId, subscriptions }: { connectionId: string; subscriptions: readonly Subscription[] } = $props()
-  const MOST_NODES = 8
+  const MAX_NODES = 8
   const app = getApp()
   const text = $derived(app.messages.listening.pubsub)
   /** When our own subscriptions change or move, so does the list. */
@@ -40,11 +40,11 @@
 
 {#snippet perNode(counts: ActiveChannels['patterns'])}
   <div class="counts">
-    {#each counts.slice(0, MOST_NODES) as { node, count }, at (at)}<span class="across">
+    {#each counts.slice(0, MAX_NODES) as { node, count }, at (at)}<span class="across">
         <NodeTag {node} /><strong>{formatCount(count)}</strong>
       </span>{/each}
-    {#if counts.length > MOST_NODES}<span class="hint">
-        {app.messages.sizes.moreNodes(counts.length - MOST_NODES)}
+    {#if counts.length > MAX_NODES}<span class="hint">
+        {app.messages.sizes.moreNodes(counts.length - MAX_NODES)}
       </span>{/if}
   </div>
 {/snippet}
@@ -64,12 +64,12 @@
     <button type="submit" class="button" data-testid="channels-look">{text.look}{isLooking ? '…' : ''}</button>
   </div>
   {#if active !== undefined}
-    {#each active.failures.slice(0, MOST_NODES) as { node, reason }, at (at)}<p class="hint warn">
+    {#each active.failures.slice(0, MAX_NODES) as { node, reason }, at (at)}<p class="hint warn">
         <NodeTag {node} />
         {app.messages.told(reason)}
       </p>{/each}
-    {#if active.failures.length > MOST_NODES}<p class="hint warn">
-        {app.messages.sizes.moreNodes(active.failures.length - MOST_NODES)}
+    {#if active.failures.length > MAX_NODES}<p class="hint warn">
+        {app.messages.sizes.moreNodes(active.failures.length - MAX_NODES)}
       </p>{/if}
     {#if active.channels.length === 0}<p class="hint">{text.noChannels}</p>{/if}
     {#if active.isCut}<p class="hint warn">{text.moreChannels}</p>{/if}

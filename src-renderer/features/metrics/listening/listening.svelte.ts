@@ -2,7 +2,7 @@ import type { CallAnswers, CallArgument, CallName } from '../../../../src-main/c
 import type { MonitorNews, PubSubNews } from '../../../../src-main/contract/listening.ts'
 import { saveTextFile } from '../../../ui/save-text-file.ts'
 import { LineFeed } from '../../../ui/line-feed.svelte.ts'
-import type { Surroundings } from '../../../app/surroundings.ts'
+import type { FeatureContext } from '../../../app/feature-context.ts'
 
 interface Feeds {
   readonly connectionId: string
@@ -12,10 +12,10 @@ interface Feeds {
 
 /** Pub/sub and MONITOR. The services keep the subscriptions and the latest lines of each connection, so only those of one are kept here. */
 export class Listening {
-  readonly #around: Surroundings
+  readonly #around: FeatureContext
   #feeds: Feeds | undefined
 
-  constructor(around: Surroundings) {
+  constructor(around: FeatureContext) {
     this.#around = around
   }
 

@@ -2,7 +2,7 @@ import { plural } from '../../../../src-main/shared/plural.ts'
 
 const nodes = (count: number): string => plural(count, 'node')
 
-export const figuresEn = {
+export const metricsEn = {
   figures: {
     pages: {
       charts: 'Charts',

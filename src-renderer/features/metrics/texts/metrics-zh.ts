@@ -1,6 +1,6 @@
-import type { figuresEn } from './metrics-en.ts'
+import type { metricsEn } from './metrics-en.ts'
 
-export const figuresZh: typeof figuresEn = {
+export const metricsZh: typeof metricsEn = {
   figures: {
     pages: {
       charts: '图表',

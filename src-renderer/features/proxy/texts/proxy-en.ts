@@ -17,8 +17,7 @@ export const proxyEn = {
     memory: 'Memory for all clients (one may use half)',
     start: 'Start',
     stop: 'Stop the proxy',
-    stopLead: (count: number) =>
-      `${plural(count, 'connection')} of applications will be closed. The report stays.`,
+    stopLead: (count: number) => `${plural(count, 'connection')} of applications will be closed. The report stays.`,
     lend: 'Lend this connection’s login',
     lendHint: 'Otherwise applications log in to the cluster themselves.',
     password: 'Password for the proxy (none: any program here may use it)',

@@ -10,7 +10,7 @@
   const text = $derived(app.messages.faults.clock)
   const UNIT_MS = { seconds: 1000, minutes: 60_000, hours: 3_600_000, days: 86_400_000 } as const
   const UNITS = ['seconds', 'minutes', 'hours', 'days'] as const
-  const MOST_MS = 3650 * UNIT_MS.days
+  const MAX_MS = 3650 * UNIT_MS.days
   const { sandboxId, ports } = untrack(() => asked)
   // What a drill asks for is filled in.
   const due = app.drills.dueAction(sandboxId)
@@ -39,7 +39,7 @@
       label={text.by}
       value={count}
       least={1}
-      most={MOST_MS / UNIT_MS[unit]}
+      most={MAX_MS / UNIT_MS[unit]}
       testId="fault-count"
       onchoose={(value) => (count = value!)}
     />

@@ -11,7 +11,7 @@
   /** The faults that last, and the button that ends them. */
   const { sandbox }: { sandbox: SandboxInfo } = $props()
   const app = getApp()
-  const MOST_SHOWN = 5
+  const MAX_SHOWN = 5
   const faults = $derived(standingFaults(sandbox))
   const cure = $derived.by(() => {
     const scene = sceneIn(app)
@@ -22,12 +22,12 @@
 {#if faults.length > 0}
   <div data-testid="fault-strip">
     <ul aria-label={app.messages.faults.label} aria-live="polite">
-      {#each faults.slice(0, MOST_SHOWN) as fault, index (index)}
+      {#each faults.slice(0, MAX_SHOWN) as fault, index (index)}
         <li class:cut={fault.kind === 'cut'}>
           <Icon name={FAULT_ICONS[fault.kind]} size={14} />{standingText(fault, app.messages)}
         </li>
       {/each}
-      {#if faults.length > MOST_SHOWN}<li>{app.messages.faults.more(faults.length - MOST_SHOWN)}</li>{/if}
+      {#if faults.length > MAX_SHOWN}<li>{app.messages.faults.more(faults.length - MAX_SHOWN)}</li>{/if}
     </ul>
     {#if cure !== undefined}<button
         type="button"

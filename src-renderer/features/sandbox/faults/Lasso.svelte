@@ -2,7 +2,7 @@
   import type { Box, Point } from '../../../ui/geometry.ts'
   import { caughtBy, lassoOutline } from '../../topology/lasso.ts'
   import { getApp } from '../../../app/app-state.svelte.ts'
-  import { dropNextClick } from '../../../ui/carrying.svelte.ts'
+  import { dropNextClick } from '../../../ui/drag.svelte.ts'
   import { openActionMenu } from '../../actions/action-menu.ts'
   import { pick, pickedPorts } from './picking.ts'
 

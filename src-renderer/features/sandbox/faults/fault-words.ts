@@ -3,11 +3,11 @@ import { formatExactly } from '../../../../src-main/shared/format.ts'
 import type { StandingFault } from './standing-faults.ts'
 import type { Messages } from '../../../i18n/en.ts'
 
-const MOST_NAMED = 6
+const MAX_NAMED = 6
 
 export function portsText(ports: readonly number[], { faults }: Messages): string {
-  const named = ports.slice(0, MOST_NAMED).join(faults.comma)
-  return ports.length <= MOST_NAMED ? named : faults.andMore(named, ports.length - MOST_NAMED)
+  const named = ports.slice(0, MAX_NAMED).join(faults.comma)
+  return ports.length <= MAX_NAMED ? named : faults.andMore(named, ports.length - MAX_NAMED)
 }
 
 /** A fault as an order: "Cut 7000 off from the others". */

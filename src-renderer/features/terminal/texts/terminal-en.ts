@@ -2,7 +2,6 @@ import { plural } from '../../../../src-main/shared/plural.ts'
 
 /* English: beside the terminal's screen. Where commands go, how replies look, replies side by side. */
 
-
 export const terminalEn = {
   terminalTools: {
     target: 'Send commands to',

@@ -64,7 +64,9 @@
           </dd>
           <dt>{text.after}</dt>
           <dd>
-            <ShardBadge letter={after.letter} colorIndex={after.colorIndex} /><code>{displayAddress(change.after)}</code>
+            <ShardBadge letter={after.letter} colorIndex={after.colorIndex} /><code>
+              {displayAddress(change.after)}
+            </code>
           </dd>
         </dl>
       {/if}

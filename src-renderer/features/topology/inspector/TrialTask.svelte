@@ -15,7 +15,7 @@
   const text = $derived(app.messages.trials)
 
   /** How long to wait for an effect before the same command can be typed again. */
-  const PATIENCE_MS = 4000
+  const RETRY_TIMEOUT_MS = 4000
   let isPressed = $state(false)
   const isWaiting = $derived(
     isPressed || (step.action !== undefined && app.changes.runningAt(app.connections.selectedId ?? '') !== undefined),
@@ -26,7 +26,7 @@
     await doStep(app)
     // A plan that was closed can be opened again at once.
     if (app.layout.dialog === 'change') isPressed = false
-    else setTimeout(() => (isPressed = false), PATIENCE_MS)
+    else setTimeout(() => (isPressed = false), RETRY_TIMEOUT_MS)
   }
 </script>
 

@@ -2,7 +2,6 @@ import { plural } from '../../../../src-main/shared/plural.ts'
 
 /* English: views side by side, the timeline, the slot map, large clusters. */
 
-
 export const topologyInsightEn = {
   insight: {
     modes: { graph: 'Graph', table: 'Table', views: 'Views', history: 'History' },

@@ -2,7 +2,6 @@ import { plural } from '../../../../src-main/shared/plural.ts'
 
 /* English: the key-slot lab, and the trace panel except for its list. */
 
-
 export const traceLabEn = {
   traceView: {
     modes: 'Show traces as',

@@ -38,7 +38,7 @@ const SEQUENCES = amount('SLOTSCOPE_SEQUENCES', 30, 230)
 /** The same ones each time, so that a difference comes from a change. Others are worth a try after changes to commands. */
 const SEED = Number(process.env.SLOTSCOPE_SEED ?? 901)
 /** However slow the machine: a comparison of a few says nothing. */
-const LEAST_SEQUENCES = 100
+const MIN_SEQUENCES = 100
 const STANDALONE = ['--save', '', '--appendonly', 'no', '--enable-debug-command', 'yes']
 const CLUSTERED = [
   '--cluster-enabled',
@@ -173,7 +173,7 @@ async function expectEqualReplies(
       endOnFailure: false,
       interruptAfterTimeLimit: 100_000,
     })
-    expect(compared, 'sequences compared within the time limit').toBeGreaterThanOrEqual(Math.min(runs, LEAST_SEQUENCES))
+    expect(compared, 'sequences compared within the time limit').toBeGreaterThanOrEqual(Math.min(runs, MIN_SEQUENCES))
   } finally {
     for (const wire of wires) wire.close()
   }

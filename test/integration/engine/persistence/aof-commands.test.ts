@@ -10,7 +10,7 @@ import { STREAM_DATASET } from '../replication/rdb/stream-dataset.ts'
 
 const NOW_MS = 1_700_000_000_000
 /** Redis's own limit: a command with more elements would hold up a server that loads it. */
-const MOST_ELEMENTS = 64
+const MAX_ELEMENTS = 64
 
 type Words = readonly (string | number | Buffer)[]
 
@@ -93,7 +93,7 @@ describe('a dataset as commands', () => {
       rewritten(
         executorWith([[name, 'key', ...Array.from({ length: count }, (_, index) => elementOf(index)).flat()]]),
       ).map((command) => (command.length - 2) / words)
-    expect([lengthsOf(1), lengthsOf(MOST_ELEMENTS), lengthsOf(150)]).toEqual([[1], [64], [64, 64, 22]])
+    expect([lengthsOf(1), lengthsOf(MAX_ELEMENTS), lengthsOf(150)]).toEqual([[1], [64], [64, 64, 22]])
   })
 
   it('says what a function, an expiry and the expiry of a field are', () => {

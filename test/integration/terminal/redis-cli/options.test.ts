@@ -27,8 +27,8 @@ interface Case {
 }
 
 const withoutFigures = (text: string): string => text.replaceAll(/\d+(\.\d+[KM]?)? */g, '#')
-const FIGURES: Difference = ['equal but for the measured figures', withoutFigures]
-const ANY_COUNT: Difference = [FIGURES[0], (text) => [...new Set(withoutFigures(text).split('\n'))].join('\n')]
+const METRICS: Difference = ['equal but for the measured figures', withoutFigures]
+const ANY_COUNT: Difference = [METRICS[0], (text) => [...new Set(withoutFigures(text).split('\n'))].join('\n')]
 const SUMMARY: Difference = [
   'equal lines, with the heading and the order of types of redis-cli 7.0',
   (text) =>
@@ -115,13 +115,13 @@ const CASES: readonly Case[] = [
   { line: '--pipe-timeout 1 --pipe', input: 'blpop nothing 0\r\n', exitCode: 1 },
   { line: '--rdb -', differs: SNAPSHOT },
   { line: '--functions-rdb -', differs: SNAPSHOT },
-  { line: '--latency -i 0.1', differs: FIGURES },
+  { line: '--latency -i 0.1', differs: METRICS },
   { line: '--intrinsic-latency 1', differs: ANY_COUNT },
-  { line: '--stat', until: /\(\+0\).*\n/, differs: FIGURES },
+  { line: '--stat', until: /\(\+0\).*\n/, differs: METRICS },
   { line: '--latency-history -i 0.05', until: /range\n/, differs: ANY_COUNT },
-  { line: '--latency-dist -i 0.05', until: /m\?.*\n/, differs: FIGURES },
+  { line: '--latency-dist -i 0.05', until: /m\?.*\n/, differs: METRICS },
   { line: '--replica', until: /"ping"\n/i },
-  { line: '--lru-test 100 -n 2', until: /\n/, differs: FIGURES },
+  { line: '--lru-test 100 -n 2', until: /\n/, differs: METRICS },
   { line: '--help', differs: OWN },
   { line: '--version', differs: OWN },
 ]

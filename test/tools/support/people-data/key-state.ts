@@ -23,7 +23,7 @@ const UNUSED = new Set([
   'iids-added=0',
   'iids-duplicates=0',
 ])
-const MOST_VECTORS = 1_000_000
+const MAX_VECTORS = 1_000_000
 
 /** The command that reads a whole value of a type; of a vector set, its elements. */
 export function readCommand(type: string, name: Buffer): readonly (string | Buffer)[] {
@@ -43,7 +43,7 @@ export function readCommand(type: string, name: Buffer): readonly (string | Buff
     case 'array':
       return ['ARSCAN', name, '0', String(Number.MAX_SAFE_INTEGER)]
     case 'vectorset':
-      return ['VRANDMEMBER', name, String(MOST_VECTORS)]
+      return ['VRANDMEMBER', name, String(MAX_VECTORS)]
     default:
       throw new Error(`No reader for values of type ${type}.`)
   }

@@ -28,9 +28,9 @@ export interface PeopleOptions {
   readonly keyCount: number
 }
 
-const MOST_IN_CROWD = 2500
+const MAX_IN_CROWD = 2500
 /** Some of them are large. */
-const MOST_OF_EVERY_KIND = 250
+const MAX_OF_EVERY_KIND = 250
 const OF_EACH_NEW_TYPE = 12
 
 /** Data as people have it: the same seed and options give the same keys, their expiry times apart, which are drawn from `nowMs` on. */
@@ -40,7 +40,7 @@ export function drawPeopleKeys(random: Seeded, options: PeopleOptions): PeopleKe
     ...draws.sessions(Math.round(options.keyCount * 0.3)),
     ...draws.crowds(Math.round(options.keyCount * 0.5)),
     ...draws.caches(Math.round(options.keyCount * 0.1)),
-    ...draws.ofEveryKind(Math.min(Math.round(options.keyCount * 0.1), MOST_OF_EVERY_KIND)),
+    ...draws.ofEveryKind(Math.min(Math.round(options.keyCount * 0.1), MAX_OF_EVERY_KIND)),
     ...draws.large(),
     ...draws.ofNewTypes(),
   ]
@@ -85,7 +85,7 @@ class Draws {
     const keys: PeopleKey[] = []
     for (const slot of this.options.slots) {
       if (keys.length >= count) break
-      keys.push(...this.crowd(tagOfSlot(slot), Math.min(count - keys.length, MOST_IN_CROWD)))
+      keys.push(...this.crowd(tagOfSlot(slot), Math.min(count - keys.length, MAX_IN_CROWD)))
     }
     return keys
   }

@@ -9,7 +9,7 @@ import { SetValue } from '../../../../src-main/engine/keyspace/types/set-value.t
 import { SortedSetValue } from '../../../../src-main/engine/keyspace/types/sorted-set-value.ts'
 import { StreamValue } from '../../../../src-main/engine/keyspace/types/stream-value.ts'
 import { ConsumerGroup } from '../../../../src-main/engine/keyspace/types/stream/consumer-group.ts'
-import { LEAST_ID } from '../../../../src-main/engine/keyspace/types/stream/stream-id.ts'
+import { MIN_ID } from '../../../../src-main/engine/keyspace/types/stream/stream-id.ts'
 import type { Value } from '../../../../src-main/engine/keyspace/value.ts'
 import { Seeded } from '../../../tools/fuzz/seeded.ts'
 import { NOW_MS, quietKeyspace } from './watched-keyspace.ts'
@@ -21,7 +21,7 @@ function streamOf(entries: number, pending = 0, groups = 1): StreamValue {
   const stream = new StreamValue()
   for (let ms = 1; ms <= entries; ms++) stream.append({ ms, seq: 0 }, ['field', 'value'])
   for (let number = 0; number < groups; number++) {
-    const group = new ConsumerGroup(`group${number}`, LEAST_ID, 0)
+    const group = new ConsumerGroup(`group${number}`, MIN_ID, 0)
     const consumer = group.createConsumer('consumer', NOW_MS)
     for (let ms = 1; ms <= pending; ms++) group.deliver({ ms, seq: 0 }, consumer, NOW_MS)
     stream.groups.set(group.name, group)

@@ -41,11 +41,11 @@ describe('the alerts of a connection', () => {
   })
 
   it('put the gravest first, also among those of the figures', () => {
-    const figureAlerts = [
+    const metricAlerts = [
       { kind: 'memory', node: NODE, value: 0.95 },
       { kind: 'save-failed', node: NODE, value: 1 },
     ] as const
-    expect(told(withNodes({ 7000: { health: 'pfail' } }), { figureAlerts })).toEqual([
+    expect(told(withNodes({ 7000: { health: 'pfail' } }), { metricAlerts })).toEqual([
       'save-failed 7001 1',
       'pfail 7000 1',
       'memory 7001 0.95',
@@ -75,7 +75,7 @@ it('the keys of a connection are those of its primaries, and a sum with a gap sa
 })
 
 function told(topology: Topology, changes: Partial<AlertScene> = {}): string[] {
-  return alertsOf({ connection: { status: 'open' }, topology, sandbox: undefined, figureAlerts: [], ...changes }).map(
+  return alertsOf({ connection: { status: 'open' }, topology, sandbox: undefined, metricAlerts: [], ...changes }).map(
     ({ kind, node, value }) => `${kind} ${node?.address.slice(-4) ?? '-'} ${value}`,
   )
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Belief, NodeViewsPicture } from '../../../../src-main/contract/model.ts'
+import type { Belief, NodeViewsSnapshot } from '../../../../src-main/contract/model.ts'
 import { partiesOf, viewMatrix } from '../../../../src-renderer/features/topology/view-matrix.ts'
 
 const primary: Belief = {
@@ -18,7 +18,7 @@ const replica: Belief = { ...primary, role: 'replica', primaryId: 'a', slotRange
 function picture(
   nodeCount: number,
   groups: readonly (readonly [viewers: readonly string[], beliefs: readonly number[]])[],
-): NodeViewsPicture {
+): NodeViewsSnapshot {
   return {
     takenAtMs: 10,
     nodeCount,

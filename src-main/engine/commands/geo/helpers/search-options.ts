@@ -10,7 +10,7 @@ import { readInteger } from '../../arguments/integer.ts'
 import { syntaxError } from '../../reply-errors.ts'
 import { readBox, readPoint, readRadius } from './geo-arguments.ts'
 
-const LEAST_VERTICES = 3
+const MIN_VERTICES = 3
 
 /** The command of the GEORADIUS and GEOSEARCH family whose arguments are read. */
 export interface SearchForm {
@@ -199,8 +199,8 @@ function maySearchBy(kind: NonNullable<SearchRequest['extent']>['kind'], { exten
 function readPolygon(args: readonly Bytes[], at: number, request: SearchRequest): number {
   const count = integerFromText(args[at + 1]!)
   if (count === undefined) throw new ReplyError('ERR invalid number of vertices')
-  if (count < LEAST_VERTICES || args.length < at + 2 + Number(count) * 2)
-    throw new ReplyError(`ERR GEOSEARCH BYPOLYGON must have at least ${LEAST_VERTICES} vertices`)
+  if (count < MIN_VERTICES || args.length < at + 2 + Number(count) * 2)
+    throw new ReplyError(`ERR GEOSEARCH BYPOLYGON must have at least ${MIN_VERTICES} vertices`)
   const vertices = Array.from({ length: Number(count) }, (_, index) =>
     readPoint(args[at + 2 + index * 2]!, args[at + 3 + index * 2]!),
   )

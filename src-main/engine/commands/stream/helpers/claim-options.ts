@@ -1,5 +1,5 @@
 import type { Bytes } from '../../../../shared/bytes.ts'
-import { LEAST_ID, type StreamId } from '../../../keyspace/types/stream/stream-id.ts'
+import { MIN_ID, type StreamId } from '../../../keyspace/types/stream/stream-id.ts'
 import type { WideInteger } from '../../../keyspace/wide-integer.ts'
 import { ReplyError } from '../../../reply-error.ts'
 import { isKeyword } from '../../arguments/keyword.ts'
@@ -29,7 +29,7 @@ export function readClaimOptions(args: readonly Bytes[], nowMs: number): ClaimOp
   let retryCount: WideInteger = -1
   let isForced = false
   let isIdOnly = false
-  let lastId = LEAST_ID
+  let lastId = MIN_ID
   for (; at < args.length; at++) {
     const word = args[at]!
     const hasMore = at + 1 < args.length

@@ -1,6 +1,6 @@
 import type { Bytes } from '../../../../shared/bytes.ts'
 import type { ConsumerGroup } from '../../../keyspace/types/stream/consumer-group.ts'
-import { LEAST_ID, type StreamId } from '../../../keyspace/types/stream/stream-id.ts'
+import { MIN_ID, type StreamId } from '../../../keyspace/types/stream/stream-id.ts'
 import type { StreamValue } from '../../../keyspace/types/stream-value.ts'
 import type { WideInteger } from '../../../keyspace/wide-integer.ts'
 import { ReplyError } from '../../../reply-error.ts'
@@ -68,7 +68,7 @@ export function readGroupPosition(
   stream: StreamValue | undefined,
   readOther: (text: Bytes) => StreamId,
 ): StreamId {
-  return text === '$' ? (stream?.lastId ?? LEAST_ID) : readOther(text)
+  return text === '$' ? (stream?.lastId ?? MIN_ID) : readOther(text)
 }
 
 /** The stream under a key. @throws ReplyError WRONGTYPE, or if the key doesn't exist */

@@ -4,7 +4,7 @@ import {
   idAfter,
   idBefore,
   idFromText,
-  LEAST_ID,
+  MIN_ID,
   type StreamId,
 } from '../../../keyspace/types/stream/stream-id.ts'
 import { UINT64_MAX } from '../../../keyspace/wide-integer.ts'
@@ -57,6 +57,6 @@ function readEnd(text: Bytes): StreamId {
 }
 
 function extremeOf(text: Bytes): StreamId | undefined {
-  if (text === '-') return LEAST_ID
+  if (text === '-') return MIN_ID
   return text === '+' ? GREATEST_ID : undefined
 }

@@ -1,7 +1,7 @@
 import { mayBlock } from '../../../blocking/may-block.ts'
 import type { Bytes } from '../../../../shared/bytes.ts'
 import type { Consumer, ConsumerGroup } from '../../../keyspace/types/stream/consumer-group.ts'
-import { compareIds, GREATEST_ID, idAfter, LEAST_ID, type StreamId } from '../../../keyspace/types/stream/stream-id.ts'
+import { compareIds, GREATEST_ID, idAfter, MIN_ID, type StreamId } from '../../../keyspace/types/stream/stream-id.ts'
 import type { StreamValue } from '../../../keyspace/types/stream-value.ts'
 import { ReplyError } from '../../../reply-error.ts'
 import type { CommandContext } from '../../context.ts'
@@ -41,7 +41,7 @@ function readPosition(ctx: CommandContext, { group }: ReadOptions, key: Bytes, t
       throw new ReplyError(
         'ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.',
       )
-    return stream?.lastId ?? LEAST_ID
+    return stream?.lastId ?? MIN_ID
   }
   if (text !== '>') return readId(text)
   if (group === undefined)
@@ -127,7 +127,7 @@ function serveStream(ctx: CommandContext, options: ReadOptions, key: Bytes, afte
 }
 
 function startAfter(id: StreamId): StreamId {
-  return idAfter(id) ?? LEAST_ID
+  return idAfter(id) ?? MIN_ID
 }
 
 /** The reading consumer. Created at its first read. With NOACK, replicas are told of it here, because they won't get an XCLAIM. */

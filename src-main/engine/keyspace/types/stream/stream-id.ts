@@ -7,7 +7,7 @@ export interface StreamId {
   readonly seq: WideInteger
 }
 
-export const LEAST_ID: StreamId = { ms: 0, seq: 0 }
+export const MIN_ID: StreamId = { ms: 0, seq: 0 }
 export const GREATEST_ID: StreamId = { ms: UINT64_MAX, seq: UINT64_MAX }
 
 /** Negative if the first id comes before the second, 0 if they are equal, positive if it comes after (streamCompareID). */

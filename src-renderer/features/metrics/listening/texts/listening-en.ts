@@ -2,7 +2,6 @@ import { plural } from '../../../../../src-main/shared/plural.ts'
 
 /* English: pub/sub and MONITOR. */
 
-
 export const listeningEn = {
   listening: {
     list: {

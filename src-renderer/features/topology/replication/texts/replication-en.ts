@@ -2,7 +2,6 @@ import { plural } from '../../../../../src-main/shared/plural.ts'
 
 /* English: who copies whom, and the sentinels that watch. */
 
-
 export const replicationEn = {
   replication: {
     /** Why a replica gets only what it missed, or everything anew. */

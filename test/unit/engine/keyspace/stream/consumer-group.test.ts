@@ -11,7 +11,7 @@ import {
   compareIds,
   GREATEST_ID,
   idAfter,
-  LEAST_ID,
+  MIN_ID,
   type StreamId,
 } from '../../../../../src-main/engine/keyspace/types/stream/stream-id.ts'
 
@@ -115,7 +115,7 @@ describe('a copy of a stream', () => {
 
   it('lists groups and consumers by the bytes of their names', () => {
     const stream = new StreamValue()
-    for (const name of ['b', 'a', 'B', 'aa']) stream.groups.set(name, new ConsumerGroup(name, LEAST_ID, undefined))
+    for (const name of ['b', 'a', 'B', 'aa']) stream.groups.set(name, new ConsumerGroup(name, MIN_ID, undefined))
     expect(stream.sortedGroups().map(({ name }) => name)).toEqual(['B', 'a', 'aa', 'b'])
     const group = stream.groups.get('a')!
     for (const name of ['b', 'a', 'B', 'aa']) group.createConsumer(name, 0)

@@ -11,7 +11,7 @@ import {
   idBefore,
   idFromText,
   idText,
-  LEAST_ID,
+  MIN_ID,
   type StreamId,
 } from '../../../../../src-main/engine/keyspace/types/stream/stream-id.ts'
 import { trimStream } from '../../../../../src-main/engine/keyspace/types/stream/stream-trim.ts'
@@ -56,7 +56,7 @@ describe('a stream id', () => {
       }),
     )
     expect(idAfter(GREATEST_ID)).toBeUndefined()
-    expect(idBefore(LEAST_ID)).toBeUndefined()
+    expect(idBefore(MIN_ID)).toBeUndefined()
   })
 
   it('is read from its text and from its bytes', () => {
@@ -126,7 +126,7 @@ describe('a stream', () => {
           const left = all.map((id, at) => ({ id, pairs: pairs[at]! })).filter(({ id }) => !deleted.has(idText(id)))
           const [start, end] = compareIds(one, other) <= 0 ? [one, other] : [other, one]
           for (const [from, to] of [
-            [LEAST_ID, GREATEST_ID],
+            [MIN_ID, GREATEST_ID],
             [start, end],
           ] as const) {
             const expected = left.filter(({ id }) => compareIds(id, from) >= 0 && compareIds(id, to) <= 0)
@@ -138,8 +138,8 @@ describe('a stream', () => {
             expect(backwards).toEqual(expected)
           }
           expect(stream.length).toBe(left.length)
-          expect(stream.firstId).toEqual(left[0]?.id ?? LEAST_ID)
-          expect(stream.lastEntryId()).toEqual(left.at(-1)?.id ?? LEAST_ID)
+          expect(stream.firstId).toEqual(left[0]?.id ?? MIN_ID)
+          expect(stream.lastEntryId()).toEqual(left.at(-1)?.id ?? MIN_ID)
           for (const id of all) expect(stream.has(id)).toBe(!deleted.has(idText(id)))
         },
       ),

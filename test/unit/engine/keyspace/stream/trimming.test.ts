@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_ENCODING_LIMITS } from '../../../../../src-main/engine/keyspace/encoding-limits.ts'
 import { StreamValue } from '../../../../../src-main/engine/keyspace/types/stream-value.ts'
-import { idFromText, LEAST_ID, type StreamId } from '../../../../../src-main/engine/keyspace/types/stream/stream-id.ts'
+import { idFromText, MIN_ID, type StreamId } from '../../../../../src-main/engine/keyspace/types/stream/stream-id.ts'
 import { type TrimRule, trimStream } from '../../../../../src-main/engine/keyspace/types/stream/stream-trim.ts'
 import { UINT64_MAX } from '../../../../../src-main/engine/keyspace/wide-integer.ts'
 
@@ -50,7 +50,7 @@ describe('XTRIM', () => {
     for (const ms of [2, 15]) stream.delete(id(ms))
     expect([trimStream(stream, rule), stream.length, stream.firstId.ms]).toEqual([removed, 33 - removed, first])
     const left: unknown[] = []
-    stream.visit(LEAST_ID, id(100), (entry) => void left.push(entry.id.ms))
+    stream.visit(MIN_ID, id(100), (entry) => void left.push(entry.id.ms))
     expect([left.length, left[0] ?? 0]).toEqual([33 - removed, first])
   })
 })
@@ -95,9 +95,9 @@ describe('a stream', () => {
     stream.delete(id(2))
     stream.refreshFirstId()
     expect([stream.firstId, stream.lastId, stream.lastEntryId(), stream.nodes.length, stream.has(id(2))]).toEqual([
-      LEAST_ID,
+      MIN_ID,
       id(3),
-      LEAST_ID,
+      MIN_ID,
       0,
       false,
     ])

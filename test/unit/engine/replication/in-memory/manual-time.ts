@@ -3,7 +3,7 @@ import type { Cancel, Clock } from '../../../../../src-main/engine/ports/clock.t
 /** The two clocks of a machine have nothing in common. */
 const START_MS = 1_700_000_000_000
 const START_MONOTONIC_MS = 5000
-const MOST_TURNS = 200_000
+const MAX_TURNS = 200_000
 
 interface Timer {
   atMs: number
@@ -46,7 +46,7 @@ export class ManualTime implements Clock {
   /** Turn after turn until nothing is left to do at this moment. */
   settle(): void {
     for (let turns = 0; this.waiting.length > 0; turns++) {
-      if (turns === MOST_TURNS) throw new Error('There is always something left to do.')
+      if (turns === MAX_TURNS) throw new Error('There is always something left to do.')
       this.turn()
     }
   }

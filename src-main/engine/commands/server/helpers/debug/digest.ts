@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { Bytes } from '../../../../../shared/bytes.ts'
 import type { Keyspace } from '../../../../keyspace/keyspace.ts'
-import { GREATEST_ID, LEAST_ID } from '../../../../keyspace/types/stream/stream-id.ts'
+import { GREATEST_ID, MIN_ID } from '../../../../keyspace/types/stream/stream-id.ts'
 import type { StreamValue } from '../../../../keyspace/types/stream-value.ts'
 import type { Value } from '../../../../keyspace/value.ts'
 
@@ -49,7 +49,7 @@ function mixValue(digest: Digest, value: Value, hasExpiry: boolean): void {
 
 /** Adds the entries in their order. Consumer groups don't count. */
 function mixStream(digest: Digest, stream: StreamValue): void {
-  stream.visit(LEAST_ID, GREATEST_ID, (entry) => {
+  stream.visit(MIN_ID, GREATEST_ID, (entry) => {
     digest.mix(`${entry.ms}.${entry.seq}`)
     for (const text of entry.pairs()) digest.mix(text)
   })

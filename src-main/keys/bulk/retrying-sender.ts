@@ -5,7 +5,7 @@ import type { RespValue } from '../../resp/reply-value.ts'
 import { displayText } from '../../shared/quoting/display-text.ts'
 import type { NodeAddress } from '../../shared/address.ts'
 import { PrimaryCheck } from '../../topology/connections/primary-check.ts'
-import type { Reach } from '../../topology/connections/cluster-connections.ts'
+import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
 import { type KeyCommand, type Routed, sendRouted } from '../../topology/connections/routed.ts'
 import { NodeClocks, type TimedCommand } from './node-clocks.ts'
@@ -35,12 +35,12 @@ export interface Delivery {
 }
 
 /** A failover takes less with the usual node timeout. Without replicas there is none to wait for. */
-const PATIENCE_MS = { withReplicas: 25_000, without: 3000 }
+const RETRY_TIMEOUT_MS = { withReplicas: 25_000, without: 3000 }
 const RETRY_MS = 300
-const MOST_REASON_CHARS = 300
+const MAX_REASON_CHARS = 300
 
 export function reasonOf(message: Bytes): string {
-  return displayText(message, MOST_REASON_CHARS).text
+  return displayText(message, MAX_REASON_CHARS).text
 }
 
 export function tookMs({ sentAtMs, answeredAtMs }: Delivery): number {
@@ -54,8 +54,8 @@ export function undone({ failure, loss, at }: Delivery, whySkipped?: string): Re
 }
 
 /** Takes the commands of a job to their nodes, and waits out failovers and moves of slots. */
-export class Courier {
-  readonly reach: Reach
+export class RetryingSender {
+  readonly cluster: ClusterConnections
   readonly speed: ScanSpeed
   readonly isHalted: () => boolean
   /** Covers each node that has answered. */
@@ -65,20 +65,20 @@ export class Courier {
   readonly #labels = new WeakMap<NodeAddress, NodeLabel>()
   readonly #clocks: NodeClocks
 
-  constructor(reach: Reach, speed: ScanSpeed, isHalted: () => boolean) {
-    this.reach = reach
+  constructor(cluster: ClusterConnections, speed: ScanSpeed, isHalted: () => boolean) {
+    this.cluster = cluster
     this.speed = speed
     this.isHalted = isHalted
-    this.primaryCheck = new PrimaryCheck(reach)
-    this.#clocks = new NodeClocks(reach)
+    this.primaryCheck = new PrimaryCheck(cluster)
+    this.#clocks = new NodeClocks(cluster)
   }
 
   labelOf(at: NodeAddress | undefined): NodeLabel | undefined {
-    if (at !== undefined && !this.#labels.has(at)) this.#labels.set(at, this.reach.labelAt(at))
+    if (at !== undefined && !this.#labels.has(at)) this.#labels.set(at, this.cluster.labelAt(at))
     return at && this.#labels.get(at)
   }
 
-  /** Tries each errand at least once, also in a job that is being stopped. Never rejects. */
+  /** Tries each request at least once, also in a job that is being stopped. Never rejects. */
   async deliver(errands: readonly Errand[]): Promise<Delivery[]> {
     const deliveries: Delivery[] = []
     let open = errands.map((_, index) => index)
@@ -88,7 +88,7 @@ export class Courier {
       )
       const triedAtMs = Date.now()
       const routed = await sendRouted(
-        this.reach,
+        this.cluster,
         open.flatMap((index) => errands[index]!.commands.map((words) => this.#keyCommand(errands[index]!.key, words))),
         { speed: this.speed },
       )
@@ -96,13 +96,13 @@ export class Courier {
       const troubled = open.filter((index) => {
         const own = routed.slice(next, (next += errands[index]!.commands.length))
         deliveries[index] = deliveryOf(own, deliveries[index], triedAtMs)
-        return own.some(mayPass) && errands[index]!.isOnce !== true
+        return own.some(mayRetry) && errands[index]!.isOnce !== true
       })
       const shardOf = (index: number): string | undefined => this.labelOf(deliveries[index]!.at)?.shard
       this.#note(routed, new Set(troubled.map(shardOf)))
       open = troubled.filter((index) => performance.now() < this.#giveUpAtMs.get(shardOf(index))!)
       if (open.length === 0 || this.isHalted()) break
-      this.reach.lookAgain()
+      this.cluster.markStale()
       await sleep(RETRY_MS)
     }
     return deliveries
@@ -123,7 +123,7 @@ export class Courier {
         this.#giveUpAtMs.set(
           shard,
           performance.now() +
-            PATIENCE_MS[this.reach.nodes.some(({ role }) => role === 'replica') ? 'withReplicas' : 'without'],
+            RETRY_TIMEOUT_MS[this.cluster.nodes.some(({ role }) => role === 'replica') ? 'withReplicas' : 'without'],
         )
     }
   }
@@ -133,7 +133,7 @@ function isPlain(words: TimedCommand): words is Command {
   return words.every((word) => typeof word === 'string')
 }
 
-function mayPass({ fate, reply }: Routed): boolean {
+function mayRetry({ fate, reply }: Routed): boolean {
   return fate !== 'answered' || (reply.type === 'error' && isTransient(reply.message))
 }
 

@@ -6,7 +6,7 @@ import type { Notices } from '../ui/notices-state.svelte.ts'
 import type { Settings } from './settings/settings.svelte.ts'
 
 /** The parts of the window that the states of keys and figures use. */
-export interface Surroundings {
+export interface FeatureContext {
   readonly bridge: Bridge
   readonly connections: Connections
   readonly language: Language

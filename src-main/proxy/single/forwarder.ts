@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../shared/bytes.ts'
 import { ConnectFailure } from '../../client/connect-failure.ts'
 import type { NodeAddress } from '../../shared/address.ts'
-import { inTime } from '../../shared/timeout.ts'
+import { withTimeout } from '../../shared/timeout.ts'
 import type { ClientPort } from '../client/client-port.ts'
 import { type CommandFacts, factsOf } from '../command-facts.ts'
 import { firstGreeting, type Greeting, keyOf } from '../greeting.ts'
@@ -10,7 +10,7 @@ import { GreetingRefused, isOutOfReach, LinkClosed, type NodeLink } from '../nod
 import type { ProxyParts } from '../proxy-parts.ts'
 import { errorReply, failureReply, isError, isNoAuth } from '../replies.ts'
 import type { Visitor } from '../report/recorder.ts'
-import { Errand, PATIENCE_MS, type Sender } from './errand.ts'
+import { PendingRequest, RETRY_TIMEOUT_MS, type Sender } from './pending-request.ts'
 import { OVERTAKEN_BY_OTHER, OVERTAKEN_IN_PART } from './write-order.ts'
 
 export const PRIMARIES_UNKNOWN = errorReply(
@@ -24,7 +24,7 @@ const HUNG_MS = 2000
 const AFTER_LOGIN = /^-(NOPERM|BUSY|LOADING|MASTERDOWN|MISCONF|NOREPLICAS|ERR unknown command)/
 
 /** Takes the commands of one application's connection to the nodes, over one link for each, as the user that it has logged in as. */
-export class Courier implements Sender {
+export class Forwarder implements Sender {
   readonly parts: ProxyParts
   readonly port: ClientPort
   readonly visitor: Visitor
@@ -83,19 +83,19 @@ export class Courier implements Sender {
     return link
   }
 
-  errand(command: CommandFacts, node?: NodeAddress): Errand {
-    return new Errand(command, this, node)
+  request(command: CommandFacts, node?: NodeAddress): PendingRequest {
+    return new PendingRequest(command, this, node)
   }
 
   /** The reply of the node that serves the command's slot, or of any primary if it has none. */
   ask(command: CommandFacts): Promise<Bytes> {
-    return this.errand(command).finish()
+    return this.request(command).finish()
   }
 
   /** Waits for the next reading of the table. @returns false if the command must not be tried again */
   async mayRetry(startedAtMs: number): Promise<boolean> {
     const { map } = this.parts
-    if (performance.now() - startedAtMs > PATIENCE_MS) return false
+    if (performance.now() - startedAtMs > RETRY_TIMEOUT_MS) return false
     map.searchBetterSource()
     return this.port.presence.mayRetryAfter(() => Promise.all([map.refresh(), delay(RETRY_PAUSE_MS)]))
   }
@@ -116,18 +116,18 @@ export class Courier implements Sender {
       if (needsAll && map.refusal !== undefined) return tableRefused(map.refusal, replies.size > 0)
       const { primaries } = map
       const isDoubtful = needsAll && map.isDoubtful
-      const errands = await Promise.all(
-        primaries.filter((node) => !replies.has(node)).map((node) => this.errand(command, node).attempt()),
+      const requests = await Promise.all(
+        primaries.filter((node) => !replies.has(node)).map((node) => this.request(command, node).attempt()),
       )
-      for (const { node, reply } of errands)
+      for (const { node, reply } of requests)
         if (reply !== undefined && !reply.startsWith('-READONLY')) replies.set(node, reply)
-      const late = errands.filter(({ node }) => !replies.has(node))
+      const late = requests.filter(({ node }) => !replies.has(node))
       const all = primaries.map((node) => replies.get(node)!)
       if (all.includes(OVERTAKEN_BY_OTHER))
         return all.every((reply) => reply === OVERTAKEN_BY_OTHER) ? OVERTAKEN_BY_OTHER : OVERTAKEN_IN_PART
       if (late.length === 0 && (!isDoubtful || all.some(isError)))
         return all.some(isError) ? firstErrorOf(command, all) : all
-      const hopeless = late.map((errand) => errand.hopelessReply()).find((reply) => reply !== undefined)
+      const hopeless = late.map((request) => request.hopelessReply()).find((reply) => reply !== undefined)
       if (hopeless !== undefined) return hopeless
       if (!(await this.mayRetry(startedAtMs))) return late[0]?.lastReply() ?? PRIMARIES_UNKNOWN
     }
@@ -251,7 +251,7 @@ export class Courier implements Sender {
       if (this.port.presence.isGone) return failureReply(new Error('The connection is closed.'))
       const node = nodes.shift()!
       const answer = ask(node).catch((failure: ConnectFailure) => failure)
-      const outcome = nodes.length === 0 ? await answer : ((await inTime(answer, HUNG_MS)) ?? this.#giveUpOn(node))
+      const outcome = nodes.length === 0 ? await answer : ((await withTimeout(answer, HUNG_MS)) ?? this.#giveUpOn(node))
       // A node that is full says so as soon as it has accepted the link, and closes it.
       const reply =
         typeof outcome === 'string' && outcome.startsWith(FULL) ? new GreetingRefused(node, outcome) : outcome

@@ -1,8 +1,8 @@
 import type { Emit } from '../contract/session.ts'
 import type { Connections } from './connections.ts'
 
-/** What the calls about keys and figures are built on. */
-export interface Grounds {
+/** What the services for keys and metrics depend on. */
+export interface ServiceContext {
   readonly connections: Connections
   /** Sends an event to all pages. */
   readonly broadcast: Emit

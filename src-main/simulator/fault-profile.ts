@@ -4,4 +4,4 @@
  */
 export const WEATHERS = ['calm', 'rough', 'wild', 'hostile'] as const
 
-export type Weather = (typeof WEATHERS)[number]
+export type FaultProfile = (typeof WEATHERS)[number]

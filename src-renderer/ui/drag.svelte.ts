@@ -9,7 +9,7 @@ export interface Load {
   readonly nodeAt?: (at: Point) => string | undefined
 }
 
-interface Grip {
+interface DragHandle {
   /** Undefined if it can't be moved. Called when the pointer has left the spot, so that a click costs nothing. */
   readonly load: () => Load | undefined
   /** The pointer was released where it was pressed. */
@@ -19,14 +19,14 @@ interface Grip {
 const DRAG_FROM_PX = 5
 
 /** What the user drags, and over which primary it is. Elements with `data-drop-node` are the places to drop it. */
-export class Carrying {
+export class DragState {
   load = $state.raw<Load | undefined>(undefined)
   at = $state.raw<Point>({ x: 0, y: 0 })
   overId = $state.raw<string | undefined>(undefined)
   #end: (() => void) | undefined
 
   /** Takes hold of something. It moves once the pointer has gone some pixels. */
-  grab(event: PointerEvent, grip: Grip): void {
+  grab(event: PointerEvent, grip: DragHandle): void {
     if (event.button !== 0 || this.#end !== undefined) return
     const start = { x: event.clientX, y: event.clientY }
     const listening = new AbortController()
@@ -35,7 +35,7 @@ export class Carrying {
     this.#end = () => {
       listening.abort()
       cancelAnimationFrame(frame)
-      document.documentElement.classList.remove('carrying')
+      document.documentElement.classList.remove('dragging')
       this.#end = this.load = this.overId = undefined
     }
     addEventListener(
@@ -44,7 +44,7 @@ export class Carrying {
         if (this.load === undefined && Math.hypot(x - start.x, y - start.y) < DRAG_FROM_PX) return
         this.load ??= grip.load()
         if (this.load === undefined) return this.#end?.()
-        document.documentElement.classList.add('carrying')
+        document.documentElement.classList.add('dragging')
         cancelAnimationFrame(frame)
         frame = requestAnimationFrame(() => this.#moveTo({ x, y }))
       },
@@ -76,7 +76,7 @@ export class Carrying {
     this.overId = id !== undefined && this.load?.drops.has(id) === true ? id : undefined
   }
 
-  #release(at: Point, { tapped }: Grip): void {
+  #release(at: Point, { tapped }: DragHandle): void {
     const { load } = this
     if (load !== undefined) {
       this.#moveTo(at)

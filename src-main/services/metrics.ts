@@ -1,4 +1,4 @@
-import type { FigureAnswers } from '../contract/figures.ts'
+import type { MetricAnswers } from '../contract/metrics.ts'
 import { bytesFromExact } from '../shared/quoting/exact-text.ts'
 import { Sampler } from '../metrics/history/sampler.ts'
 import { readClients } from '../metrics/tables/clients.ts'
@@ -10,10 +10,10 @@ import { readLatencyEvents } from '../metrics/tables/latency-events.ts'
 import { readSetup } from '../metrics/tables/node-setup.ts'
 import { survey } from '../metrics/tables/survey.ts'
 import type { CallTable } from './call-table.ts'
-import type { Grounds } from './grounds.ts'
+import type { ServiceContext } from './service-context.ts'
 
-/** Calls about the figures of each node. A connection's history begins with the first call that needs it. */
-export function figureCalls({ connections, log }: Grounds): CallTable<keyof FigureAnswers> {
+/** Calls about the metrics of each node. A connection's history begins with the first call that needs it. */
+export function metricCalls({ connections, log }: ServiceContext): CallTable<keyof MetricAnswers> {
   const samplers = new Map<string, Sampler>()
 
   const samplerOf = (connectionId: string): Sampler => {

@@ -1,6 +1,6 @@
 import { Redis } from 'ioredis'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import type { NodeFigures, NodeReport } from '../../../src-main/contract/figures.ts'
+import type { NodeMetrics, NodeReport } from '../../../src-main/contract/metrics.ts'
 import { WorkbenchLab } from '../services/workbench-lab.ts'
 import { startNodes, stopNodes, untilClusterOk, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { isKindMissing, isValkey, KIND_NAMES } from '../../tools/support/server-kinds.ts'
@@ -22,7 +22,7 @@ beforeAll(async () => {
 afterAll(() => lab?.close())
 
 /** Each node's figures in the rounds from a time on. */
-async function linesOf(connectionId: string, nodes: readonly TestNode[], fromMs = 0): Promise<NodeFigures[][]> {
+async function linesOf(connectionId: string, nodes: readonly TestNode[], fromMs = 0): Promise<NodeMetrics[][]> {
   const history = await lab.page.value('figures.history', { connectionId, fromMs })
   return nodes.map(({ port }) =>
     history.rounds.flatMap(({ figures }) => figures[history.nodes.findIndex(({ node }) => node.port === port)] ?? []),

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import type { FigureHistory, Glance } from '../metrics/history/history-data.ts'
+import type { MetricHistory, Glance } from '../metrics/history/history-data.ts'
 import type {
   BigCommands,
   ClientRow,
@@ -23,7 +23,7 @@ const cell = v.union([v.number(), v.string(), v.null(), v.object({ exact: v.stri
 
 export type SheetCell = v.InferInput<typeof cell>
 
-export const figureSchemas = {
+export const metricSchemas = {
   /** A connection in a few figures. From this call or the next one on, its nodes are sampled until it closes. */
   'figures.glance': ofConnection,
   /** The rounds from a time on. Calls keep the sampling at its quickest for a few seconds. */
@@ -45,7 +45,7 @@ export const figureSchemas = {
 /** Nodes are asked in turns, and each that hangs takes some seconds of its turn. */
 const SURVEY_S = 180
 
-export const figureTimeLimitsS = {
+export const metricTimeoutsS = {
   'figures.slowLog': SURVEY_S,
   'figures.latency': SURVEY_S,
   'figures.clients': SURVEY_S,
@@ -54,9 +54,9 @@ export const figureTimeLimitsS = {
   'figures.differences': SURVEY_S,
 } as const
 
-export interface FigureAnswers {
+export interface MetricAnswers {
   'figures.glance': Glance
-  'figures.history': FigureHistory
+  'figures.history': MetricHistory
   'figures.slowLog': NodeReport<CommandLog>
   'figures.latency': NodeReport<LatencyEvents>
   'figures.clients': NodeReport<Rows<ClientRow>>
@@ -66,4 +66,4 @@ export interface FigureAnswers {
   'figures.csv': string
 }
 
-export type FigureEvents = Record<never, never>
+export type MetricEvents = Record<never, never>

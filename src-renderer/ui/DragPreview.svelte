@@ -6,25 +6,23 @@
 
   /** What the user drags, beside the pointer, and where it would go. */
   const app = getApp()
-  const { carrying } = app
+  const { drag } = app
   const shards = $derived(
-    carrying.load === undefined || app.topology === undefined ? undefined : shardsByNode(app.topology),
+    drag.load === undefined || app.topology === undefined ? undefined : shardsByNode(app.topology),
   )
-  const over = $derived(app.topology?.nodes.find(({ nodeId }) => nodeId === carrying.overId))
-  const isAtTheEdge = $derived(carrying.at.x > innerWidth / 2)
+  const over = $derived(app.topology?.nodes.find(({ nodeId }) => nodeId === drag.overId))
+  const isAtTheEdge = $derived(drag.at.x > innerWidth / 2)
   const shard = $derived(over && shards?.get(over.nodeId))
 </script>
 
-{#if carrying.load}
+{#if drag.load}
   <div
     class:ready={over !== undefined}
-    style:transform="translate({carrying.at.x}px, {carrying.at.y}px){isAtTheEdge
-      ? ' translateX(calc(-100% - 28px))'
-      : ''}"
+    style:transform="translate({drag.at.x}px, {drag.at.y}px){isAtTheEdge ? ' translateX(calc(-100% - 28px))' : ''}"
     data-testid="carried"
     role="status"
   >
-    <span>{carrying.load.label}</span>
+    <span>{drag.load.label}</span>
     {#if over}<span aria-hidden="true">→</span><ShardBadge
         letter={shard?.letter}
         colorIndex={shard?.colorIndex}

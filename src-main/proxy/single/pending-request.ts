@@ -4,7 +4,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 import type { ConnectFailure } from '../../client/connect-failure.ts'
 import { type NextHop, nextHop, isScript } from '../../client/next-hop.ts'
 import type { NodeAddress } from '../../shared/address.ts'
-import { inTime } from '../../shared/timeout.ts'
+import { withTimeout } from '../../shared/timeout.ts'
 import type { Redirect } from '../../client/redirect.ts'
 import type { ClientPort } from '../client/client-port.ts'
 import type { CommandFacts } from '../command-facts.ts'
@@ -16,11 +16,11 @@ import { Write } from './write.ts'
 import { OVERTAKEN_BY_OTHER } from './write-order.ts'
 
 /** Twice the default node timeout: long enough for a failover. */
-export const PATIENCE_MS = 30_000
+export const RETRY_TIMEOUT_MS = 30_000
 export const MAY_HAVE_RUN = 'The command may or may not have run.'
 /** Commands that follow one which has waited in vain belong to the same outage. Each would otherwise hold up the connection for as long again. */
 const SAME_OUTAGE_MS = 5000
-const MOST_PAUSE_MS = 100
+const MAX_PAUSE_MS = 100
 /** So many redirects in a row are followed without a pause. */
 const QUICK_HOPS = 3
 /** Any other error may come from a script that has written. */
@@ -29,7 +29,7 @@ const BEFORE_SCRIPT =
 const NONE = [] as const
 const IGNORED: Waiter = { onReply: () => undefined, onLost: () => undefined }
 
-/** The connection on whose behalf an errand runs. */
+/** The connection on whose behalf a request runs. */
 export interface Sender {
   readonly parts: ProxyParts
   readonly port: ClientPort
@@ -50,7 +50,7 @@ export interface Sender {
 export type Outcome = Bytes | { readonly failure: ConnectFailure; readonly wasSent: boolean }
 
 /** One command for one node, with all its attempts. */
-export class Errand implements Attempt, Waiter {
+export class PendingRequest implements Attempt, Waiter {
   readonly command: CommandFacts
   readonly visitor: Visitor
   /** When its command reached the proxy. */
@@ -72,7 +72,7 @@ export class Errand implements Attempt, Waiter {
   #askingRefusal: Bytes | undefined
   #write: Write | undefined
   #isFinishing = false
-  #onOutcome: ((errand: Errand) => void) | undefined
+  #onOutcome: ((request: PendingRequest) => void) | undefined
 
   /** @param node if it is not the owner of the command's slot */
   constructor(command: CommandFacts, sender: Sender, node?: NodeAddress) {
@@ -92,7 +92,7 @@ export class Errand implements Attempt, Waiter {
   }
 
   /** Makes one attempt, unless the application has gone. */
-  send(onOutcome: (errand: Errand) => void): void {
+  send(onOutcome: (request: PendingRequest) => void): void {
     const { sender } = this
     this.#onOutcome = onOutcome
     this.release()
@@ -109,7 +109,7 @@ export class Errand implements Attempt, Waiter {
     this.inOrder(link, () => this.#sendOn(link))
   }
 
-  attempt(): Promise<Errand> {
+  attempt(): Promise<PendingRequest> {
     return new Promise((resolve) => this.send(resolve))
   }
 
@@ -229,7 +229,7 @@ export class Errand implements Attempt, Waiter {
 
   async #waitFor(other: Write): Promise<void> {
     const changed = other.changed.then(() => true)
-    while (!this.sender.port.presence.isGone && !other.isStalled) if (await inTime(changed, MOST_PAUSE_MS)) break
+    while (!this.sender.port.presence.isGone && !other.isStalled) if (await withTimeout(changed, MAX_PAUSE_MS)) break
     // The other client's next write may be earlier too, and is listed only now.
     await nextTurn()
   }
@@ -268,7 +268,7 @@ export class Errand implements Attempt, Waiter {
 
   #givesUp(): boolean {
     const isSameOutage = this.#redirect === undefined && performance.now() - this.sender.gaveUpAtMs < SAME_OUTAGE_MS
-    if (this.#waitedMs <= PATIENCE_MS && !isSameOutage) return false
+    if (this.#waitedMs <= RETRY_TIMEOUT_MS && !isSameOutage) return false
     this.sender.gaveUpAtMs = performance.now()
     return true
   }
@@ -309,10 +309,10 @@ export class Errand implements Attempt, Waiter {
     const isRedirected = this.#redirect !== undefined
     if (isRedirected && retries < QUICK_HOPS) return !presence.isGone
     // It has waited behind an earlier command, which has read the table.
-    if (retries === 0 && this.#waitedMs > MOST_PAUSE_MS) return presence.mayRetryAfter(() => Promise.resolve())
+    if (retries === 0 && this.#waitedMs > MAX_PAUSE_MS) return presence.mayRetryAfter(() => Promise.resolve())
     const isUnserved = !isRedirected && !(typeof this.outcome === 'string' && this.outcome.startsWith('-TRYAGAIN'))
     return presence.mayRetryAfter(async () => {
-      await delay(Math.min(MOST_PAUSE_MS, 2 ** retries))
+      await delay(Math.min(MAX_PAUSE_MS, 2 ** retries))
       if (!isUnserved) return
       if (retries > 0) map.searchBetterSource()
       await map.refresh()
