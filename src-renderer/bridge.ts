@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { CallAnswers, CallArgument, CallName, EventName, Events } from '../src-main/contract/contract.ts'
 import type { Result } from '../src-main/contract/errors.ts'
 
@@ -12,3 +13,5 @@ export interface Bridge {
   /** Calls `handler` with the current status now and after every change. */
   onLink(handler: (status: LinkStatus) => void): () => void
 }
+
+export const [getBridge, setBridge] = createContext<Bridge>()

@@ -1,13 +1,29 @@
 import * as v from 'valibot'
 import type { NodeAddress } from '../shared/address.ts'
 import type { MovedNode } from '../topology/moved-node-data.ts'
-import type { ChangePreview, ChangeProgress, KnownBackup } from '../trib/change-data.ts'
-import type { FindingCode, Verified } from '../trib/event.ts'
+import type {
+  ChangeOrigin,
+  ClientsWait,
+  UnfinishedOperation,
+  EndedOperation,
+  ChangePreview,
+  ChangeProgress,
+  KnownBackup,
+} from '../trib/change/change-data.ts'
+import type { FindingCode } from '../trib/event.ts'
 import { address, host, id, port, slot } from './fields.ts'
 
 /* Checking a cluster, and changing it: plan, preview, run, stop, resume, roll back. */
 
-export type { ChangePreview, KnownBackup, PlannedMove } from '../trib/change-data.ts'
+export type {
+  ChangeOrigin,
+  ChangePreview,
+  ClientsWait,
+  EndedOperation,
+  KnownBackup,
+  UnfinishedOperation,
+  PlannedMove,
+} from '../trib/change/change-data.ts'
 export type { Verified } from '../trib/event.ts'
 
 const operationId = v.pipe(v.string(), v.maxLength(100), v.regex(/^[\w-]+$/))
@@ -141,16 +157,6 @@ export interface TribReport {
   readonly astray: readonly NodeAddress[]
 }
 
-/** What is known of each change, whether it runs, was interrupted or has ended. */
-export interface ChangeOrigin {
-  /** The command line that does the same; undefined for operations of earlier releases. */
-  readonly command?: string | undefined
-  /** The connection that started it, with its user; undefined for a shell. */
-  readonly startedBy?: string | undefined
-  /** It can be given up but not taken back: the keys that it has written stay. */
-  readonly keysStay?: boolean | undefined
-}
-
 /** A change that this app is running or has run. */
 export interface ChangeInfo extends ChangeProgress, ChangeOrigin {
   readonly changeId: string
@@ -164,49 +170,6 @@ export interface ChangeInfo extends ChangeProgress, ChangeOrigin {
   /** Undefined while it runs. */
   readonly endedAtMs: number | undefined
   readonly clients: ClientsWait | undefined
-}
-
-/** How long clients of the nodes concerned wait for an answer, measured by a PING a second. */
-export interface ClientsWait {
-  readonly usualMs: number
-  readonly worstMs: number
-  /** `host:port` of the node that took so long. */
-  readonly worstAt: string
-}
-
-/** An operation whose journal has no final entry. */
-export interface UnfinishedOperation extends ChangeOrigin {
-  readonly operationId: string
-  readonly kind: string
-  /** ISO 8601. */
-  readonly startedAt: string
-  readonly stepCount: number
-  readonly stepsDone: number
-  readonly isRollingBack: boolean
-  /** Whether a process on this machine is at it right now, a shell for example. */
-  readonly isUnderWay: boolean
-  /** Why it stopped; undefined if its process was killed. */
-  readonly failure: string | undefined
-  /** The first of its steps in words, in order. */
-  readonly steps: readonly string[]
-}
-
-/** An operation that was carried out or rolled back, by this app or in a shell. */
-export interface EndedOperation extends ChangeOrigin {
-  readonly operationId: string
-  readonly kind: string
-  /** ISO 8601. */
-  readonly startedAt: string
-  /** ISO 8601; undefined for operations of earlier releases. */
-  readonly endedAt: string | undefined
-  readonly outcome: 'done' | 'rolled-back'
-  /** Undefined if it touched no key, and for operations of earlier releases. */
-  readonly verified?: Verified | undefined
-  /** A live import can be taken back even now. */
-  readonly isReversible?: boolean | undefined
-  readonly stepCount: number
-  /** The first of its steps in words, in order. */
-  readonly steps: readonly string[]
 }
 
 export interface TribAnswers {

@@ -78,12 +78,8 @@ export function createServices(options: ServicesOptions): Services {
   const rehearsals = new Rehearsals(sandboxes, broadcast)
   const keySets = new Map<string, KeySet>()
   const pageListeners = [terminals, clientRedirects, gossip, lab].map((part) => part.closeOf.bind(part))
-  const context: ServiceContext = {
-    connections,
-    broadcast,
-    log,
-    onPageClosed: (listener) => pageListeners.push(listener),
-  }
+  const onPageClosed: ServiceContext['onPageClosed'] = (listener) => pageListeners.push(listener)
+  const context: ServiceContext = { connections, broadcast, log, onPageClosed }
   const bulk = new BulkJobs(context)
   const table: CallTable = {
     ...appCalls({ version, shell }),

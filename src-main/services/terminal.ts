@@ -15,7 +15,7 @@ import type { CallerScope, CallTable } from './call-table.ts'
 import type { ConnectionEntry } from './connection-entry.ts'
 import type { Connections } from './connections.ts'
 import { refusing } from './refusals.ts'
-import { CHINESE } from './terminal-words-zh.ts'
+import { CHINESE } from '../terminal/words-zh.ts'
 
 /** What the shell provides for terminals. */
 export interface TerminalMeans {

@@ -44,7 +44,7 @@ export function missingFinding({ line, failure, strangerId }: MissingNode): Find
   }
 }
 
-/** The stranger's CLUSTER NODES describes its own cluster. If it were plural in, we would plan with slots and keys that nobody here can reach. */
+/** The stranger's CLUSTER NODES describes its own cluster. If it were counted in, we would plan with slots and keys that nobody here can reach. */
 function strangerFinding(name: string, nodeId: string, strangerId: string): Finding {
   const details = [
     `A node that this cluster does not know answers there: ${strangerId}. If it lost its nodes.conf, forget the old id and add the node again.`,

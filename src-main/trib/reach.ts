@@ -1,6 +1,6 @@
 import { isLoopback } from '../shared/address.ts'
 import type { LoadedNode } from './cluster-view.ts'
-import { listedPoint, type MeetingPoint, newcomersPoint, whoIsMet } from './meeting-point.ts'
+import { listedPoint, type MeetingPoint, newcomersPoint, whoIsMet } from './join/meeting-point.ts'
 import { settingOf } from './node-settings.ts'
 import { TribRefusal } from './refusal.ts'
 import type { TribNode } from './trib-node.ts'

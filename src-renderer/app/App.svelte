@@ -1,13 +1,13 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import DragPreview from '../ui/DragPreview.svelte'
+  import DragPreview from './DragPreview.svelte'
   import ConfirmDialog from '../ui/ConfirmDialog.svelte'
-  import LinkBanner from '../ui/LinkBanner.svelte'
+  import LinkBanner from './LinkBanner.svelte'
   import Menu from '../ui/Menu.svelte'
   import Notices from '../ui/Notices.svelte'
   import SplitHandle from '../ui/SplitHandle.svelte'
   import { BackButton } from './back-button.ts'
-  import { setApp, type App } from './app-state.svelte.ts'
+  import type { App } from './app-state.svelte.ts'
   import { noticeStep } from '../features/learn/trial-actions.ts'
   import { runRequest } from './app-requests.ts'
   import Centre from './Centre.svelte'
@@ -27,9 +27,10 @@
   import TourCard from '../features/learn/TourCard.svelte'
   import { allowFiles, takeFiles } from '../features/connect/dropped-files.ts'
   import { runShortcut } from './palette/shortcuts.ts'
+  import { provideState } from './provide-state.ts'
 
   const { app }: { app: App } = $props()
-  setApp(untrack(() => app))
+  provideState(untrack(() => app))
   const KEEP_EVERY_MS = 10_000
 
   const layout = $derived(app.layout)

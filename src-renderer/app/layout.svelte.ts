@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { Result } from '../../src-main/contract/errors.ts'
 import type { AskedFault } from '../features/actions/action.ts'
 import type { Question } from './palette/palette-command.ts'
@@ -179,3 +180,5 @@ function initialSize(pane: Pane): number {
 function clampSize(pane: Pane, size: number): number {
   return Math.round(Math.min(Math.max(size, LIMITS[pane].min), LIMITS[pane].max))
 }
+
+export const [getLayout, setLayout] = createContext<Layout>()

@@ -1,3 +1,5 @@
+import { createContext } from 'svelte'
+
 export type Selected =
   | { readonly kind: 'none' }
   | { readonly kind: 'node'; readonly nodeId: string }
@@ -44,3 +46,5 @@ export class Selection {
     return this.current.kind === 'node' && this.current.nodeId === nodeId
   }
 }
+
+export const [getSelection, setSelection] = createContext<Selection>()

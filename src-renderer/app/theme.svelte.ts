@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import { recall, remember } from './remembered.ts'
 
 const CHOICES = ['system', 'light', 'dark'] as const
@@ -42,3 +43,5 @@ export class Theme {
     this.choose(CHOICES[(CHOICES.indexOf(this.choice) + 1) % CHOICES.length] ?? 'system')
   }
 }
+
+export const [getTheme, setTheme] = createContext<Theme>()

@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import { en, type Messages } from './en.ts'
 import { zhCN } from './zh-CN.ts'
 import { recall, remember } from '../app/remembered.ts'
@@ -30,3 +31,5 @@ export function languageOf(preferred: readonly string[]): LanguageTag {
   const known = preferred.map((tag) => tag.toLowerCase()).find((tag) => tag.startsWith('zh') || tag.startsWith('en'))
   return known?.startsWith('zh') ? 'zh-CN' : 'en'
 }
+
+export const [getLanguage, setLanguage] = createContext<Language>()

@@ -7,7 +7,6 @@ import { KEYS } from './told-keys-zh.ts'
 import { VALUES } from './told-values-zh.ts'
 import { BULK } from './told-bulk-zh.ts'
 import { SIZES } from './told-sizes-zh.ts'
-import { METRICS } from './told-figures-zh.ts'
 import { LISTENING } from './told-listening-zh.ts'
 import { WAYS } from './told-ways-zh.ts'
 import { troubleZh } from '../features/topology/texts/trouble-zh.ts'
@@ -112,7 +111,7 @@ const FINDINGS: readonly Rule[] = [
   [/^Node (\w+) has no known address\.$/, (node) => `节点 ${node} 的地址未知。`],
   [/^Sorry, can't connect to node \S+ +(.+)$/s, (why) => toldZh(why)],
   [/^Sorry, can't connect to node (\S+)$/, (node) => `无法连接节点 ${node}。`],
-  [/^Node (\S+) \(\w+\) is not at its address any more\.$/, (node) => `节点 ${node} 已不在其地址上。`],
+  [/^Node (\S+) \(\w+\) is no longer at its address\.$/, (node) => `节点 ${node} 已不在其地址上。`],
   [/^Nodes don't agree about configuration!$/, '各节点的配置不一致。'],
   [
     /^Node (\S+) has slots in (importing|migrating) state \((.+)\)\.$/,
@@ -207,7 +206,6 @@ const RULES: readonly Rule[] = [
   ...VALUES,
   ...BULK,
   ...SIZES,
-  ...METRICS,
   ...LISTENING,
 ]
 

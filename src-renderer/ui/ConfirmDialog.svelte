@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app/app-state.svelte.ts'
+  import { getLanguage } from '../i18n/language.svelte.ts'
   import Dialog from './Dialog.svelte'
 
   interface Props {
@@ -14,7 +14,7 @@
     onconfirm: () => void
   }
   const { title, lead, action, grave = false, testId, onclose, onconfirm }: Props = $props()
-  const app = getApp()
+  const i18n = getLanguage()
 
   function confirm() {
     onclose()
@@ -24,7 +24,7 @@
 
 <Dialog {title} {lead} {testId} {onclose}>
   <footer>
-    <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
+    <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
     <button type="button" class="button primary" class:grave data-testid="{testId}-confirm" onclick={confirm}>
       {action}
     </button>

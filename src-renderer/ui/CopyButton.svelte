@@ -1,6 +1,7 @@
 <script lang="ts">
-  import { getApp } from '../app/app-state.svelte.ts'
+  import { getLanguage } from '../i18n/language.svelte.ts'
   import Icon from './Icon.svelte'
+  import { getNotices } from './notices-state.svelte.ts'
 
   interface Props {
     text: () => string
@@ -10,7 +11,8 @@
     shownLabel?: string | undefined
   }
   const { text, label, showLabel = false, shownLabel = showLabel ? label : undefined }: Props = $props()
-  const app = getApp()
+  const notices = getNotices()
+  const i18n = getLanguage()
   const SHOWN_MS = 1_600
   let copied = $state(false)
 
@@ -18,7 +20,7 @@
     try {
       await navigator.clipboard.writeText(text())
     } catch (error) {
-      app.notices.fail({ code: 'REFUSED', message: error instanceof Error ? error.message : String(error) })
+      notices.fail({ code: 'REFUSED', message: error instanceof Error ? error.message : String(error) })
       return
     }
     copied = true
@@ -28,6 +30,6 @@
 
 <button type="button" class="icon-button" onclick={copy} aria-label={label} title={label}>
   <Icon name={copied ? 'done' : 'copy'} size={14} />
-  {#if shownLabel !== undefined}<span>{copied ? app.messages.app.copied : shownLabel}</span>{/if}
+  {#if shownLabel !== undefined}<span>{copied ? i18n.messages.app.copied : shownLabel}</span>{/if}
 </button>
-<span class="visually-hidden" role="status">{copied ? app.messages.app.copied : ''}</span>
+<span class="visually-hidden" role="status">{copied ? i18n.messages.app.copied : ''}</span>

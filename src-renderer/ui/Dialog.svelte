@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { getApp } from '../app/app-state.svelte.ts'
+  import { getLanguage } from '../i18n/language.svelte.ts'
   import Icon from './Icon.svelte'
 
   interface Props {
@@ -13,7 +13,7 @@
     children: Snippet
   }
   const { title, lead, testId, wide = false, onclose, children }: Props = $props()
-  const app = getApp()
+  const i18n = getLanguage()
   const headingId = $props.id()
 
   /** Uses the browser's own modal dialog, which traps the focus, restores it afterwards, and closes on Escape. */
@@ -48,7 +48,7 @@
         <h2 id={headingId}>{title}</h2>
         {#if lead}<p>{lead}</p>{/if}
       </div>
-      <button type="button" class="icon-button" onclick={onclose} aria-label={app.messages.app.close}>
+      <button type="button" class="icon-button" onclick={onclose} aria-label={i18n.messages.app.close}>
         <Icon name="close" />
       </button>
     </header>

@@ -1,20 +1,20 @@
 <script lang="ts">
   import type { ErrorCode } from '../../src-main/contract/errors.ts'
-  import { getApp } from '../app/app-state.svelte.ts'
+  import { getLanguage } from '../i18n/language.svelte.ts'
   import Icon from './Icon.svelte'
 
   const { failure, testId }: { failure: { readonly code: ErrorCode; readonly message: string }; testId?: string } =
     $props()
-  const app = getApp()
-  const hints: Readonly<Partial<Record<ErrorCode, string>>> = $derived(app.messages.errorHints)
+  const i18n = getLanguage()
+  const hints: Readonly<Partial<Record<ErrorCode, string>>> = $derived(i18n.messages.errorHints)
   const hint = $derived(hints[failure.code])
 </script>
 
 <div role="alert" data-testid={testId}>
   <Icon name="alert" />
   <div>
-    <strong>{app.messages.errors[failure.code]}</strong>
-    {#if failure.message}<p>{app.messages.told(failure.message)}</p>{/if}
+    <strong>{i18n.messages.errors[failure.code]}</strong>
+    {#if failure.message}<p>{i18n.messages.told(failure.message)}</p>{/if}
     {#if hint}<p>{hint}</p>{/if}
   </div>
 </div>

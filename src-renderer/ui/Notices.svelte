@@ -1,23 +1,25 @@
 <script lang="ts">
-  import { getApp } from '../app/app-state.svelte.ts'
+  import { getLanguage } from '../i18n/language.svelte.ts'
   import Icon from './Icon.svelte'
+  import { getNotices } from './notices-state.svelte.ts'
 
-  const app = getApp()
+  const notices = getNotices()
+  const i18n = getLanguage()
 </script>
 
 <ul aria-live="polite">
-  {#each app.notices.shown as notice (notice.id)}
+  {#each notices.shown as notice (notice.id)}
     <li class:ok={notice.tone === 'ok'}>
       <Icon name={notice.tone === 'ok' ? 'done' : 'alert'} />
       <div>
-        <strong>{notice.tone === 'bad' ? app.messages.errors[notice.code] : notice.title}</strong>
-        {#if notice.message}<p>{app.messages.told(notice.message)}</p>{/if}
+        <strong>{notice.tone === 'bad' ? i18n.messages.errors[notice.code] : notice.title}</strong>
+        {#if notice.message}<p>{i18n.messages.told(notice.message)}</p>{/if}
       </div>
       <button
         type="button"
         class="icon-button"
-        onclick={() => app.notices.dismiss(notice.id)}
-        aria-label={app.messages.app.dismiss}
+        onclick={() => notices.dismiss(notice.id)}
+        aria-label={i18n.messages.app.dismiss}
       >
         <Icon name="close" size={14} />
       </button>

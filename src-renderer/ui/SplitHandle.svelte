@@ -1,6 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app/app-state.svelte.ts'
-  import { limitsOf, type Pane } from '../app/layout.svelte.ts'
+  import { getLayout, limitsOf, type Pane } from '../app/layout.svelte.ts'
 
   interface Props {
     pane: Pane
@@ -11,16 +10,16 @@
     sign: 1 | -1
   }
   const { pane, label, direction, sign }: Props = $props()
-  const app = getApp()
+  const layout = getLayout()
   const limits = $derived(limitsOf(pane))
   const KEY_STEP_PX = 16
 
   function drag(event: PointerEvent & { currentTarget: HTMLElement }) {
     const handle = event.currentTarget
     const start = position(event)
-    const size = app.layout.sizes[pane]
+    const size = layout.sizes[pane]
     handle.setPointerCapture(event.pointerId)
-    const move = (moved: PointerEvent) => app.layout.resize(pane, size + (position(moved) - start) * sign)
+    const move = (moved: PointerEvent) => layout.resize(pane, size + (position(moved) - start) * sign)
     handle.addEventListener('pointermove', move)
     handle.addEventListener('lostpointercapture', () => handle.removeEventListener('pointermove', move), { once: true })
     event.preventDefault()
@@ -36,7 +35,7 @@
     const backward = direction === 'column' ? 'ArrowLeft' : 'ArrowUp'
     if (event.key !== forward && event.key !== backward) return
     event.preventDefault()
-    app.layout.resize(pane, app.layout.sizes[pane] + (event.key === forward ? KEY_STEP_PX : -KEY_STEP_PX) * sign)
+    layout.resize(pane, layout.sizes[pane] + (event.key === forward ? KEY_STEP_PX : -KEY_STEP_PX) * sign)
   }
 </script>
 
@@ -48,7 +47,7 @@
   tabindex="0"
   aria-label={label}
   aria-orientation={direction === 'column' ? 'vertical' : 'horizontal'}
-  aria-valuenow={app.layout.sizes[pane]}
+  aria-valuenow={layout.sizes[pane]}
   aria-valuemin={limits.min}
   aria-valuemax={limits.max}
   onpointerdown={drag}

@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { TermId } from '../features/learn/terms.ts'
-  import { getApp } from '../app/app-state.svelte.ts'
+  import { getLanguage } from '../i18n/language.svelte.ts'
   import TermSource from './TermSource.svelte'
 
   /** A word that explains itself when it is pressed. The explanation takes the focus, so that screen readers read it; Escape gives it back. */
   const { term, text }: { term: TermId; text: string } = $props()
-  const app = getApp()
+  const i18n = getLanguage()
   const id = $props.id()
-  const words = $derived(app.messages.terms[term])
+  const words = $derived(i18n.messages.terms[term])
   const GAP_PX = 8
   let button: HTMLButtonElement
   let note: HTMLElement

@@ -1,15 +1,15 @@
 <script lang="ts">
   import { TERM_SOURCES, type TermId } from '../features/learn/term-sources.ts'
-  import { getApp } from '../app/app-state.svelte.ts'
+  import { getLanguage } from '../i18n/language.svelte.ts'
 
   /** The link opens in a new tab, which the desktop app hands to the user's browser. */
   const { term }: { term: TermId } = $props()
-  const app = getApp()
+  const i18n = getLanguage()
   const source = $derived(TERM_SOURCES[term])
 </script>
 
 <span>
-  {app.messages.termSource}<a href={source.url} target="_blank" rel="noreferrer" lang="en" data-testid="term-source">
+  {i18n.messages.termSource}<a href={source.url} target="_blank" rel="noreferrer" lang="en" data-testid="term-source">
     {source.title}
   </a>
 </span>

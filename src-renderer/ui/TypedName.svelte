@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ConnectionInfo } from '../../src-main/contract/model.ts'
-  import { getApp } from '../app/app-state.svelte.ts'
+  import { getLanguage } from '../i18n/language.svelte.ts'
 
   interface Props {
     connection: Pick<ConnectionInfo, 'name' | 'environment'>
@@ -9,7 +9,7 @@
     onjudged: (isRight: boolean) => void
   }
   const { connection, testId, onjudged }: Props = $props()
-  const app = getApp()
+  const i18n = getLanguage()
   let typed = $state('')
   const isAsked = $derived(connection.environment === 'production')
 
@@ -21,7 +21,7 @@
 <!-- Nobody changes a cluster in production by a slip: its name has to be typed. -->
 {#if isAsked}
   <label class="field">
-    <span>{app.messages.guard.offType(connection.name)}</span><input
+    <span>{i18n.messages.guard.offType(connection.name)}</span><input
       class="input"
       data-testid={testId}
       bind:value={typed}

@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { ErrorCode } from '../../src-main/contract/errors.ts'
 
 export type Notice = { readonly id: number; readonly message: string } & (
@@ -31,3 +32,5 @@ export class Notices {
     this.shown = this.shown.filter((notice) => notice.id !== id)
   }
 }
+
+export const [getNotices, setNotices] = createContext<Notices>()

@@ -2,7 +2,7 @@ import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:f
 import { homedir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { asciiTrim } from '../../shared/ascii.ts'
-import type { KnownBackup } from '../change-data.ts'
+import type { KnownBackup } from '../change/change-data.ts'
 import type { JournalPlace } from '../operation/data-folder.ts'
 import { TribRefusal } from '../refusal.ts'
 import { keyFilesIn, LAYOUT_FILE } from './backup-folder.ts'

@@ -15,7 +15,7 @@ import type {
   SetEpochStep,
   ShutdownStep,
 } from '../plan/step.ts'
-import { waitUntilAgreed as waitForAgreement, waitUntilOk } from '../cluster-join.ts'
+import { waitUntilAgreed as waitForAgreement, waitUntilOk } from '../join/cluster-join.ts'
 import { refuseUnsyncedReplica } from '../preflight/replica-sync.ts'
 import { refuseServingNode } from '../preflight/used-since.ts'
 import { TribRefusal } from '../refusal.ts'

@@ -1,7 +1,13 @@
 import { type NodeAddress, formatAddress } from '../../shared/address.ts'
-import { carryOut, refuseUnhealthy, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
+import {
+  carryOut,
+  refuseUnhealthy,
+  withLoadedCluster,
+  type ChangeOutcome,
+  type ChangeRequest,
+} from '../change/change.ts'
 import type { ClusterView, LoadedNode } from '../cluster-view.ts'
-import { readNewcomers } from '../newcomers.ts'
+import { readNewcomers } from '../join/newcomers.ts'
 import { chooseNode } from '../node-choice.ts'
 import { plannedNode, planPrimaries } from '../operation/cluster-plan-view.ts'
 import { leastReplicas } from '../plan/drain-plan.ts'

@@ -1,5 +1,5 @@
 import { formatAddress } from '../../shared/address.ts'
-import { carryOut, planMoves, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
+import { carryOut, planMoves, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change/change.ts'
 import type { ClusterView, LoadedNode } from '../cluster-view.ts'
 import { chooseNode } from '../node-choice.ts'
 import { planPrimaries } from '../operation/cluster-plan-view.ts'

@@ -1,4 +1,4 @@
-import type { ChangeRequest } from '../change.ts'
+import type { ChangeRequest } from '../change/change.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import { countBySettingImporting, findHidingNodes, type HidingNode } from '../operation/hidden-slots.ts'
 import { readSlotFacts } from '../operation/slot-facts.ts'

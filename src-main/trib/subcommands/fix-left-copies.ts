@@ -1,4 +1,4 @@
-import { withLoadedCluster, type ChangeRequest } from '../change.ts'
+import { withLoadedCluster, type ChangeRequest } from '../change/change.ts'
 import type { SplitKeys } from '../mover/split-keys.ts'
 import { journalsWithCopies, stepsWithCopies } from '../operation/left-copies.ts'
 import { dropCopiesOf } from '../operation/run-operation.ts'

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { asciiUpper } from '../../shared/ascii.ts'
-import { carryOut, type ChangeRequest } from '../change.ts'
+import { carryOut, type ChangeRequest } from '../change/change.ts'
 import { type ClusterView, type LoadedNode, type MissingNode, loadCluster } from '../cluster-view.ts'
 import type { ClusterNodeLine } from '../../client/replies/nodes.ts'
 import { replicationFactsIn } from '../../topology/replication/replication-info.ts'

@@ -1,6 +1,6 @@
 import { SLOT_COUNT } from '../../shared/key-slot.ts'
 import { setTimeout as delay } from 'node:timers/promises'
-import { carryOut, type ChangeOutcome, type ChangeRequest } from '../change.ts'
+import { carryOut, type ChangeOutcome, type ChangeRequest } from '../change/change.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import type { Finding } from '../event.ts'
 import { contestedSlots, openSlotFindings, uncoveredSlots } from '../findings.ts'

@@ -1,4 +1,4 @@
-import { carryOut, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
+import { carryOut, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change/change.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import { addressesOf, findMember, type KnownMember } from '../node-choice.ts'
 import { refuseForgettingKeys } from '../preflight/open-slots.ts'

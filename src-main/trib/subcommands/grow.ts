@@ -6,7 +6,7 @@ import {
   withLoadedCluster,
   type ChangeOutcome,
   type ChangeRequest,
-} from '../change.ts'
+} from '../change/change.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import { planPrimaries } from '../operation/cluster-plan-view.ts'
 import { allocateReplicas, interleaveHosts } from '../plan/allocate-replicas.ts'

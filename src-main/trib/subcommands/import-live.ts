@@ -1,7 +1,13 @@
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { formatAddress } from '../../shared/address.ts'
-import { carryOut, refuseUnhealthy, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
+import {
+  carryOut,
+  refuseUnhealthy,
+  withLoadedCluster,
+  type ChangeOutcome,
+  type ChangeRequest,
+} from '../change/change.ts'
 import { findSource, type WantedSource } from '../import/live/find-source.ts'
 import { lookAtSource, overwriteQuestion } from '../import/describe-source.ts'
 import { infoOf } from '../import/live/info-of.ts'

@@ -1,7 +1,13 @@
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { formatAddress, type NodeAddress } from '../../shared/address.ts'
-import { carryOut, refuseUnhealthy, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
+import {
+  carryOut,
+  refuseUnhealthy,
+  withLoadedCluster,
+  type ChangeOutcome,
+  type ChangeRequest,
+} from '../change/change.ts'
 import { lookAtSource, overwriteQuestion } from '../import/describe-source.ts'
 import type { ImportKeysStep } from '../plan/step.ts'
 

@@ -6,7 +6,7 @@ import {
   withLoadedCluster,
   type ChangeOutcome,
   type ChangeRequest,
-} from '../change.ts'
+} from '../change/change.ts'
 import { findNode } from '../node-choice.ts'
 import { planPrimaries } from '../operation/cluster-plan-view.ts'
 import { readSlotLoads, type LoadMeasure } from '../operation/slot-loads.ts'

@@ -1,5 +1,5 @@
 import { formatAddress } from '../../shared/address.ts'
-import type { ChangeRequest } from '../change.ts'
+import type { ChangeRequest } from '../change/change.ts'
 import { loadCluster, type ClusterView, type MissingNode } from '../cluster-view.ts'
 import { waitFor } from '../operation/wait-joined.ts'
 import { TribRefusal } from '../refusal.ts'

@@ -1,4 +1,4 @@
-import { carryOut, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
+import { carryOut, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change/change.ts'
 import { chooseNode } from '../node-choice.ts'
 import { TribRefusal } from '../refusal.ts'
 

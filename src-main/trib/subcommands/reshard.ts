@@ -7,7 +7,7 @@ import {
   withLoadedCluster,
   type ChangeOutcome,
   type ChangeRequest,
-} from '../change.ts'
+} from '../change/change.ts'
 import type { TribListener } from '../event.ts'
 import { choosePrimary } from '../node-choice.ts'
 import { planPrimaries } from '../operation/cluster-plan-view.ts'

@@ -1,4 +1,10 @@
-import { carryOut, refuseUnhealthy, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
+import {
+  carryOut,
+  refuseUnhealthy,
+  withLoadedCluster,
+  type ChangeOutcome,
+  type ChangeRequest,
+} from '../change/change.ts'
 import type { ClusterView, LoadedNode } from '../cluster-view.ts'
 import { stepWords } from '../plan/step-words.ts'
 import type { AgreedStep, Step } from '../plan/step.ts'

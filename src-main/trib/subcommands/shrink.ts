@@ -1,4 +1,10 @@
-import { carryOut, refuseUnhealthy, withLoadedCluster, type ChangeOutcome, type ChangeRequest } from '../change.ts'
+import {
+  carryOut,
+  refuseUnhealthy,
+  withLoadedCluster,
+  type ChangeOutcome,
+  type ChangeRequest,
+} from '../change/change.ts'
 import type { ClusterView } from '../cluster-view.ts'
 import { chooseNode } from '../node-choice.ts'
 import { drainSteps, removalSteps, telling } from './del-node.ts'

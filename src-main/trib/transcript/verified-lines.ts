@@ -6,7 +6,7 @@ export function verifiedLines(verified: Verified): string[] {
   const { isComplete, keysBefore, keysAfter, slotCount, nodes, sampleCount, types, libraryCount, writtenOffCount } =
     verified
   const parts = [
-    `${plural(keysBefore, 'key')} before and ${keysAfter} after, plural in ${plural(slotCount, 'slot')} at ${plural(nodes.length, 'node')}`,
+    `${plural(keysBefore, 'key')} before and ${keysAfter} after, counted in ${plural(slotCount, 'slot')} at ${plural(nodes.length, 'node')}`,
     ...(sampleCount === 0 ? [] : [`type and expiry of ${plural(sampleCount, 'key')} (${types.join(', ')})`]),
     ...(libraryCount === undefined || libraryCount === 0
       ? []
@@ -45,6 +45,6 @@ function goneLines({ fewerCount, meanwhile }: Verified): string[] {
     return [`${gone} This user may not read INFO, which would show whether clients deleted them.`]
   const evicted = meanwhile.evicted === 0 ? '' : `, ${meanwhile.evicted} evicted`
   return [
-    `${gone} The servers plural ${meanwhile.expired} expired${evicted}, and ${plural(meanwhile.deletingCommands, 'deleting command')} of clients.`,
+    `${gone} The servers counted ${meanwhile.expired} expired${evicted}, and ${plural(meanwhile.deletingCommands, 'deleting command')} of clients.`,
   ]
 }

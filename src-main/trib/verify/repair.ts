@@ -1,4 +1,4 @@
-import { withLoadedCluster, type ChangeRequest } from '../change.ts'
+import { withLoadedCluster, type ChangeRequest } from '../change/change.ts'
 import type { TribEvent } from '../event.ts'
 import { plannedNodes } from '../operation/cluster-plan-view.ts'
 import { NodePool } from '../operation/node-pool.ts'

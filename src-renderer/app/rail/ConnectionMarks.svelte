@@ -1,11 +1,15 @@
 <script lang="ts">
+  import { getConnections } from '../../features/connect/connections.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import Icon from '../../ui/Icon.svelte'
-  import { getApp } from '../app-state.svelte.ts'
+  import { getNotices } from '../../ui/notices-state.svelte.ts'
   import WriteDialog from './WriteDialog.svelte'
 
-  const app = getApp()
-  const text = $derived(app.messages.guard)
-  const connection = $derived(app.connections.selected)
+  const i18n = getLanguage()
+  const connections = getConnections()
+  const notices = getNotices()
+  const text = $derived(i18n.messages.guard)
+  const connection = $derived(connections.selected)
   const color = $derived(
     connection === undefined
       ? 'transparent'
@@ -16,8 +20,8 @@
   let asking = $state(false)
 
   async function bind(connectionId: string, readOnly: boolean) {
-    const result = await app.connections.update({ connectionId, readOnly })
-    if (!result.ok) app.notices.fail(result)
+    const result = await connections.update({ connectionId, readOnly })
+    if (!result.ok) notices.fail(result)
   }
 </script>
 
@@ -25,7 +29,7 @@
   <div class="strip" style:background={color}></div>
   <div class="marks" role="group" aria-label={text.label} style:--mark={color}>
     {#if connection.environment !== 'none'}<span class="environment" data-testid="environment-badge">
-        <i></i>{app.messages.rail.environments[connection.environment]}
+        <i></i>{i18n.messages.rail.environments[connection.environment]}
       </span>{/if}
     {#if connection.via.tls}<span class="via">{text.tls}</span>{/if}
     {#if connection.via.tunnel !== undefined}

@@ -1,25 +1,27 @@
 <script lang="ts">
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import Icon from '../../ui/Icon.svelte'
-  import { getApp } from '../app-state.svelte.ts'
+  import { getLayout } from '../layout.svelte.ts'
   import { HOME_KEYS, PALETTE_KEYS } from '../palette/shortcuts.ts'
 
-  const app = getApp()
-  const text = $derived(app.messages.top)
+  const i18n = getLanguage()
+  const layout = getLayout()
+  const text = $derived(i18n.messages.top)
 </script>
 
 <div class="places">
-  <button type="button" class="palette" aria-label={text.palette} onclick={() => (app.layout.dialog = 'palette')}>
+  <button type="button" class="palette" aria-label={text.palette} onclick={() => (layout.dialog = 'palette')}>
     <Icon name="search" size={14} /><span class="truncate">{text.paletteShort}</span><kbd>{PALETTE_KEYS}</kbd>
   </button>
   <button
     type="button"
     class="home"
     data-testid="rail-home"
-    aria-current={app.layout.view === 'home' ? 'page' : undefined}
+    aria-current={layout.view === 'home' ? 'page' : undefined}
     title={HOME_KEYS}
-    onclick={() => (app.layout.view = 'home')}
+    onclick={() => (layout.view = 'home')}
   >
-    <Icon name="home" size={14} />{app.messages.tabs.home}
+    <Icon name="home" size={14} />{i18n.messages.tabs.home}
   </button>
 </div>
 

@@ -1,12 +1,16 @@
 <script lang="ts">
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import Icon from '../../ui/Icon.svelte'
-  import { getApp } from '../app-state.svelte.ts'
+  import { getLayout } from '../layout.svelte.ts'
   import { SETTINGS_KEYS, SHORTCUTS_KEYS } from '../palette/shortcuts.ts'
+  import { getTheme } from '../theme.svelte.ts'
 
-  const app = getApp()
-  const text = $derived(app.messages.top)
-  const themeIcon = $derived(({ system: 'display', light: 'sun', dark: 'moon' } as const)[app.theme.choice])
-  const themeLabel = $derived(text.theme(text.themes[app.theme.choice]))
+  const i18n = getLanguage()
+  const theme = getTheme()
+  const layout = getLayout()
+  const text = $derived(i18n.messages.top)
+  const themeIcon = $derived(({ system: 'display', light: 'sun', dark: 'moon' } as const)[theme.choice])
+  const themeLabel = $derived(text.theme(text.themes[theme.choice]))
   const SHEETS = [
     { sheet: 'settings', icon: 'gear', keys: SETTINGS_KEYS },
     { sheet: 'shortcuts', icon: 'keyboard', keys: SHORTCUTS_KEYS },
@@ -16,14 +20,14 @@
 
 <div data-testid="rail-tools">
   {#each SHEETS as { sheet, icon, keys } (sheet)}
-    {@const { title } = app.messages[sheet]}
+    {@const { title } = i18n.messages[sheet]}
     <button
       type="button"
       class="icon-button"
       data-testid="open-{sheet}"
       aria-label={title}
       title={keys === undefined ? title : `${title} (${keys})`}
-      onclick={() => app.layout.openSheet(sheet)}
+      onclick={() => layout.openSheet(sheet)}
     >
       <Icon name={icon} />
     </button>
@@ -32,7 +36,7 @@
     type="button"
     class="icon-button"
     data-testid="theme-toggle"
-    onclick={() => app.theme.next()}
+    onclick={() => theme.next()}
     aria-label={themeLabel}
     title={themeLabel}
   >
@@ -42,7 +46,7 @@
     type="button"
     class="icon-button"
     data-testid="language-toggle"
-    onclick={() => app.language.toggle()}
+    onclick={() => i18n.toggle()}
     aria-label={text.language}
     title={text.language}
   >

@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import Dialog from '../../ui/Dialog.svelte'
   import TypedName from '../../ui/TypedName.svelte'
-  import { getApp } from '../app-state.svelte.ts'
 
   const { connection, onclose, onallow }: { connection: ConnectionInfo; onclose: () => void; onallow: () => void } =
     $props()
-  const app = getApp()
-  const text = $derived(app.messages.guard)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.guard)
   let mayGoOn = $state(false)
 
   function submit(event: SubmitEvent) {
@@ -20,7 +20,7 @@
   <form onsubmit={submit}>
     <TypedName {connection} testId="write-name" onjudged={(isRight) => (mayGoOn = isRight)} />
     <footer>
-      <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
+      <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
       <button type="submit" class="button primary" data-testid="write-allow" disabled={!mayGoOn}>
         {text.offSubmit}
       </button>

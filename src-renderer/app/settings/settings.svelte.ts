@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { ScanSpeed } from '../../../src-main/contract/model.ts'
 import { recall, recallData, remember } from '../remembered.ts'
 
@@ -39,3 +40,5 @@ function recalledSeparator(): string {
 export function isSeparator(text: unknown): text is string {
   return typeof text === 'string' && text !== '' && text.length <= LONGEST_SEPARATOR
 }
+
+export const [getSettings, setSettings] = createContext<Settings>()

@@ -3,8 +3,10 @@
   import type { KnownBackup } from '../../../src-main/contract/trib.ts'
   import { backupName } from './jobs.ts'
   import { formatBytes } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
-  import type { WantedChange } from './changes.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getNotices } from '../../ui/notices-state.svelte.ts'
+  import { getConnections } from '../connect/connections.svelte.ts'
+  import { type WantedChange, getChanges } from './changes.svelte.ts'
   import TextField from './TextField.svelte'
 
   interface Props {
@@ -13,18 +15,21 @@
     onchoose: (wanted: WantedChange) => void
   }
   const { wanted, problem, onchoose }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.jobs.backup)
+  const i18n = getLanguage()
+  const connections = getConnections()
+  const changes = getChanges()
+  const notices = getNotices()
+  const text = $derived(i18n.messages.jobs.backup)
   const FLAGS = ['replace', 'renewsTtl', 'isPartial'] as const
   let known = $state.raw<readonly KnownBackup[]>([])
   const isKnown = $derived(known.some(({ folder }) => folder === wanted.folder))
 
   onMount(async () => {
     if (wanted.kind === 'backup')
-      return onchoose({ ...wanted, folder: backupName(app.connections.selected?.name ?? '', new Date()) })
-    const result = await app.changes.backups()
+      return onchoose({ ...wanted, folder: backupName(connections.selected?.name ?? '', new Date()) })
+    const result = await changes.backups()
     if (result.ok) known = result.value
-    else app.notices.fail(result)
+    else notices.fail(result)
   })
 </script>
 
@@ -42,9 +47,9 @@
             onchange={() => onchoose({ ...wanted, folder })}
           />
           <span>
-            <strong>{isAside ? text.aside(name) : name}</strong><br />{new Date(madeAtMs).toLocaleString(
-              app.language.tag,
-            )} · {formatBytes(sizeBytes)}
+            <strong>{isAside ? text.aside(name) : name}</strong><br />{new Date(madeAtMs).toLocaleString(i18n.tag)} · {formatBytes(
+              sizeBytes,
+            )}
           </span>
         </label>
       {/each}

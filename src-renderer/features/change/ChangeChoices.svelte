@@ -3,8 +3,8 @@
   import type { ChangePreview } from '../../../src-main/contract/trib.ts'
   import type { RefusedField } from '../../../src-main/contract/errors.ts'
   import { changeMap } from './change-map.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
-  import type { ChangeDraft, WantedChange } from './changes.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { type ChangeDraft, type WantedChange, getChanges } from './changes.svelte.ts'
   import BackupFields from './BackupFields.svelte'
   import CreateFields from './CreateFields.svelte'
   import ImportFields from './ImportFields.svelte'
@@ -17,14 +17,14 @@
 
   const { draft, preview, topology }: { draft: ChangeDraft; preview: ChangePreview | undefined; topology: Topology } =
     $props()
-  const app = getApp()
-  const { changes } = app
+  const changes = getChanges()
+  const i18n = getLanguage()
   const primaries = $derived(primaryChoices(topology))
   const refusal = $derived(changes.plan?.ok === false && !changes.isPlanning ? changes.plan : undefined)
   const holders = $derived(preview === undefined ? [] : changeMap(topology, preview).holders)
 
   function problemOf(field: RefusedField): string | undefined {
-    return refusal?.about === field ? app.messages.told(refusal.message) : undefined
+    return refusal?.about === field ? i18n.messages.told(refusal.message) : undefined
   }
 
   function choose(wanted: WantedChange) {
@@ -32,7 +32,7 @@
   }
 </script>
 
-<div class="choices" role="group" aria-label={app.messages.changes.choices} data-testid="change-choices">
+<div class="choices" role="group" aria-label={i18n.messages.changes.choices} data-testid="change-choices">
   {#if draft.wanted.kind === 'reshard' || draft.wanted.kind === 'move-slots'}
     <MoveFields wanted={draft.wanted} {primaries} {problemOf} onchoose={choose} />
   {:else if draft.wanted.kind === 'rebalance'}
@@ -54,7 +54,7 @@
       onchoose={(settings) => changes.revise(draft.wanted, settings)}
     />
   {:else if preview?.keyCount !== undefined}
-    {@const { pace, noLimit } = app.messages.changes.fields}
+    {@const { pace, noLimit } = i18n.messages.changes.fields}
     <NumberField
       label={pace}
       value={draft.settings.keysPerSecond}
@@ -75,7 +75,7 @@
           onchange={(event) =>
             changes.revise(draft.wanted, { ...draft.settings, allowsEviction: event.currentTarget.checked })}
         />
-        <span>{app.messages.changes.fields.eviction}</span>
+        <span>{i18n.messages.changes.fields.eviction}</span>
       </label>
       {#if refusal?.about === 'eviction'}<p class="problem" role="alert">{problemOf('eviction')}</p>{/if}
     </div>

@@ -5,14 +5,14 @@
   import { effectsOf, type WantedChange } from './change-effects.ts'
   import { changeMap, moveRows } from './change-map.ts'
   import { countSlots } from '../../../src-main/shared/slots.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import MoveTable from './MoveTable.svelte'
   import PlannedShards from './PlannedShards.svelte'
   import SlotMaps from './SlotMaps.svelte'
 
   const { preview, wanted, topology }: { preview: ChangePreview; wanted: WantedChange; topology: Topology } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.changes)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.changes)
   const STEPS_SHOWN = 100
   /** Longer lists are folded, and those that say no more than the table does. */
   const FEW_STEPS = 5
@@ -50,7 +50,7 @@
   </section>
 {/if}
 {#if preview.keyCount !== undefined}<p class="total" data-testid="change-total">
-    {app.messages.jobs.keys(preview.keyCount)}
+    {i18n.messages.jobs.keys(preview.keyCount)}
   </p>{/if}
 {#if preview.layout?.length}<PlannedShards layout={preview.layout} />{/if}
 {#if preview.bigKeys.length > 0 || warnings.length > 0}
@@ -60,7 +60,7 @@
       {#each preview.bigKeys as { key, slot, node, sizeBytes, stopMs }, index (index)}<li>
           {text.bigKey(key, slot, node, sizeBytes, stopMs)}
         </li>{/each}
-      {#each warnings as warning, index (index)}<li>{app.messages.told(warning)}</li>{/each}
+      {#each warnings as warning, index (index)}<li>{i18n.messages.told(warning)}</li>{/each}
     </ul>
   </section>
 {/if}
@@ -69,7 +69,7 @@
     <h3>{text.repairs}</h3>
     <ul>
       {#each preview.repairs.slice(0, STEPS_SHOWN) as { why, risk }, index (index)}<li>
-          {app.messages.told(why)} <span class="soft">{text.risk}{app.messages.told(risk)}</span>
+          {i18n.messages.told(why)} <span class="soft">{text.risk}{i18n.messages.told(risk)}</span>
         </li>{/each}
     </ul>
   </section>
@@ -91,7 +91,7 @@
           {way === 'atomic' ? text.whole(slotCount, command) : text.byKeys(slotCount)}{#if why !== ''}<span
               class="soft"
             >
-              {app.messages.app.colon}{app.messages.told(why)}
+              {i18n.messages.app.colon}{i18n.messages.told(why)}
             </span>{/if}
         </li>
       {/each}
@@ -103,7 +103,7 @@
     <summary>{text.steps(preview.steps.length)}</summary>
     <ol data-testid="change-steps">
       {#each preview.steps.slice(0, STEPS_SHOWN) as step, index (index)}<li>
-          {app.messages.told(step.words)}{#if step.commands}<code class="soft">{step.commands}</code>{/if}
+          {i18n.messages.told(step.words)}{#if step.commands}<code class="soft">{step.commands}</code>{/if}
         </li>{/each}
     </ol>
     {#if preview.steps.length > STEPS_SHOWN}<p class="soft">

@@ -7,15 +7,17 @@
   import { formatClock, formatDuration } from '../../../src-main/shared/format.ts'
   import { runbook } from './runbook.ts'
   import { accessOptions } from '../../ui/shell-command.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import ShellCommand from '../topology/inspector/ShellCommand.svelte'
   import FinishDialog from './FinishDialog.svelte'
   import VerifiedKeys from './VerifiedKeys.svelte'
+  import { getChanges } from './changes.svelte.ts'
 
   const { entry, connection }: { entry: HistoryEntry; connection: ConnectionInfo } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.changes.history)
-  const title = $derived(app.messages.changes.titles[entry.kind] ?? entry.kind)
+  const i18n = getLanguage()
+  const changes = getChanges()
+  const text = $derived(i18n.messages.changes.history)
+  const title = $derived(i18n.messages.changes.titles[entry.kind] ?? entry.kind)
   const LOOK_EVERY_MS = 1500
   /** All of them are in the runbook. */
   const LINES_SHOWN = 1000
@@ -31,7 +33,7 @@
   /** Asks only for what is new. */
   async function look() {
     const known = lines
-    const result = await app.changes.record(connection.connectionId, entry, known.length)
+    const result = await changes.record(connection.connectionId, entry, known.length)
     if (result.ok && lines === known && result.value.lines.length > 0) lines = [...known, ...result.value.lines]
   }
 
@@ -44,7 +46,7 @@
   })
 
   function moment(atMs: number): string {
-    return `${new Date(atMs).toLocaleDateString(app.language.tag)} ${formatClock(atMs).slice(0, 8)}`
+    return `${new Date(atMs).toLocaleDateString(i18n.tag)} ${formatClock(atMs).slice(0, 8)}`
   }
 
   /** The log is stored with full times; people read the time of day. */
@@ -73,7 +75,7 @@
       steps: text.steps,
       command: text.command,
       log: text.log,
-      told: app.messages.told,
+      told: i18n.messages.told,
     }
     saveTextFile(
       `${entry.id}.md`,
@@ -99,20 +101,20 @@
         data-testid="change-reverse"
         onclick={() => (isTakingBack = true)}
       >
-        {app.messages.changes.strip.takeBack}
+        {i18n.messages.changes.strip.takeBack}
       </button>{/if}
     <button type="button" class="button" data-testid="change-runbook" onclick={save}>
       <Icon name="copy" size={14} />{text.save}
     </button>
   </header>
-  {#if entry.message}<p class="message">{app.messages.told(entry.message)}</p>{/if}
+  {#if entry.message}<p class="message">{i18n.messages.told(entry.message)}</p>{/if}
   {#if entry.verified}<VerifiedKeys verified={entry.verified} />{/if}
   {#if entry.steps.length > 0}
     <ol>
-      {#each entry.steps as step, index (index)}<li>{app.messages.told(step)}</li>{/each}
+      {#each entry.steps as step, index (index)}<li>{i18n.messages.told(step)}</li>{/each}
     </ol>
     {#if entry.stepCount > entry.steps.length}<p>
-        {app.messages.changes.strip.others(entry.stepCount - entry.steps.length)}
+        {i18n.messages.changes.strip.others(entry.stepCount - entry.steps.length)}
       </p>{/if}
   {/if}
   {#if command !== undefined}<ShellCommand {command} />{/if}

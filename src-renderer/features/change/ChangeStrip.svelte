@@ -1,17 +1,23 @@
 <script lang="ts">
   import type { UnfinishedOperation } from '../../../src-main/contract/trib.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getNotices } from '../../ui/notices-state.svelte.ts'
+  import { getConnections } from '../connect/connections.svelte.ts'
   import FinishDialog from './FinishDialog.svelte'
   import RunningChange from './RunningChange.svelte'
   import UnfinishedChange from './UnfinishedChange.svelte'
+  import { getChanges } from './changes.svelte.ts'
 
-  const app = getApp()
-  const text = $derived(app.messages.changes.strip)
-  const connection = $derived(app.connections.selected)
-  const unfinished = $derived(connection === undefined ? [] : app.changes.of(connection.connectionId).unfinished)
+  const i18n = getLanguage()
+  const connections = getConnections()
+  const changes = getChanges()
+  const notices = getNotices()
+  const text = $derived(i18n.messages.changes.strip)
+  const connection = $derived(connections.selected)
+  const unfinished = $derived(connection === undefined ? [] : changes.of(connection.connectionId).unfinished)
   /** What runs here comes first, then what runs at other clusters. */
   const running = $derived(
-    app.changes.running.toSorted(
+    changes.running.toSorted(
       (a, b) =>
         Number(b.connectionId === connection?.connectionId) - Number(a.connectionId === connection?.connectionId),
     ),
@@ -25,8 +31,8 @@
   async function finish(operation: UnfinishedOperation, how: 'resume' | 'rollback') {
     if (connection === undefined) return
     if (connection.environment === 'production' || operation.kind === 'import') return void (asked = { operation, how })
-    const result = await app.changes.finish(connection.connectionId, operation.operationId, how)
-    if (!result.ok) app.notices.fail(result)
+    const result = await changes.finish(connection.connectionId, operation.operationId, how)
+    if (!result.ok) notices.fail(result)
   }
 </script>
 

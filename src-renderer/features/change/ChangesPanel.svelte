@@ -3,13 +3,16 @@
   import EmptyState from '../../ui/EmptyState.svelte'
   import { historyOf } from './change-history.ts'
   import { formatClock } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getConnections } from '../connect/connections.svelte.ts'
   import ChangeRecord from './ChangeRecord.svelte'
+  import { getChanges } from './changes.svelte.ts'
 
-  const app = getApp()
-  const { changes } = app
-  const text = $derived(app.messages.changes)
-  const connection = $derived(app.connections.selected)
+  const changes = getChanges()
+  const i18n = getLanguage()
+  const connections = getConnections()
+  const text = $derived(i18n.messages.changes)
+  const connection = $derived(connections.selected)
   const connectionId = $derived(connection?.connectionId)
   const entries = $derived(connection === undefined ? [] : historyOf(changes.of(connection.connectionId)))
   const shown = $derived(
@@ -28,7 +31,7 @@
     const [date, today] = [new Date(atMs), new Date()]
     return date.toDateString() === today.toDateString()
       ? formatClock(atMs).slice(0, 8)
-      : `${date.toLocaleDateString(app.language.tag)} ${formatClock(atMs).slice(0, 5)}`
+      : `${date.toLocaleDateString(i18n.tag)} ${formatClock(atMs).slice(0, 5)}`
   }
 </script>
 

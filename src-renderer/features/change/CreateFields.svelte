@@ -2,7 +2,7 @@
   import { parseAddressList } from '../connect/address-input.ts'
   import { createOf } from './jobs.ts'
   import { displayAddress } from '../../../src-main/shared/address.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import type { WantedChange } from './changes.svelte.ts'
   import NumberField from './NumberField.svelte'
   import TextField from './TextField.svelte'
@@ -13,8 +13,8 @@
     onchoose: (wanted: WantedChange) => void
   }
   const { wanted, problemOf, onchoose }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.jobs.create)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.jobs.create)
   const first = $derived(wanted.nodes[0]!)
   let isReplicasChosen = $state(false)
 
@@ -39,7 +39,7 @@
   value={wanted.nodes.slice(1).map(displayAddress).join('\n')}
   hint={text.othersHint}
   problem={problemOf('nodes')}
-  judge={(typed) => (parseAddressList(typed) === undefined ? app.messages.actions.addressUnknown : undefined)}
+  judge={(typed) => (parseAddressList(typed) === undefined ? i18n.messages.actions.addressUnknown : undefined)}
   testId="change-nodes"
   onchoose={takeOthers}
 />

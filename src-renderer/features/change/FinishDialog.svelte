@@ -3,8 +3,10 @@
   import type { SourceLogin, UnfinishedOperation } from '../../../src-main/contract/trib.ts'
   import Dialog from '../../ui/Dialog.svelte'
   import TypedName from '../../ui/TypedName.svelte'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getNotices } from '../../ui/notices-state.svelte.ts'
   import LoginFields from './LoginFields.svelte'
+  import { getChanges } from './changes.svelte.ts'
 
   interface Props {
     connection: ConnectionInfo
@@ -13,8 +15,10 @@
     onclose: () => void
   }
   const { connection, how, operation, onclose }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.changes.strip)
+  const i18n = getLanguage()
+  const changes = getChanges()
+  const notices = getNotices()
+  const text = $derived(i18n.messages.changes.strip)
   const STEPS_SHOWN = 8
   const steps = $derived(operation.steps)
   const action = $derived(how === 'resume' ? 'goOn' : operation.keysStay ? 'giveUp' : 'takeBack')
@@ -24,10 +28,10 @@
   async function submit(event: SubmitEvent) {
     event.preventDefault()
     if (!isConfirmed) return
-    const finishing = app.changes.finish(connection.connectionId, operation.operationId, how, login)
+    const finishing = changes.finish(connection.connectionId, operation.operationId, how, login)
     onclose()
     const result = await finishing
-    if (!result.ok) app.notices.fail(result)
+    if (!result.ok) notices.fail(result)
   }
 </script>
 
@@ -35,17 +39,17 @@
 <Dialog title={text.finishTitle[action]} lead={connection.name} testId="finish-dialog" {onclose}>
   <form onsubmit={submit}>
     <ol>
-      {#each steps.slice(0, STEPS_SHOWN) as step, index (index)}<li>{app.messages.told(step)}</li>{/each}
+      {#each steps.slice(0, STEPS_SHOWN) as step, index (index)}<li>{i18n.messages.told(step)}</li>{/each}
     </ol>
     {#if steps.length > STEPS_SHOWN}<p>{text.others(steps.length - STEPS_SHOWN)}</p>{/if}
     {#if operation.kind === 'import' && action !== 'giveUp'}
-      {#if action === 'takeBack'}<p>{app.messages.jobs.import.takeBackLead}</p>{/if}
-      <p>{app.messages.jobs.import.loginAgain}</p>
+      {#if action === 'takeBack'}<p>{i18n.messages.jobs.import.takeBackLead}</p>{/if}
+      <p>{i18n.messages.jobs.import.loginAgain}</p>
       <LoginFields hasSentinels onchoose={(typed) => (login = typed)} />
     {/if}
     <TypedName {connection} testId="finish-name" onjudged={(isRight) => (isConfirmed = isRight)} />
     <footer>
-      <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
+      <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
       <button type="submit" class="button primary" data-testid="finish-start" disabled={!isConfirmed}>
         {text[action]}
       </button>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { parseAddressList } from '../connect/address-input.ts'
   import { displayAddress } from '../../../src-main/shared/address.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import type { WantedChange } from './changes.svelte.ts'
   import LoginFields from './LoginFields.svelte'
   import NumberField from './NumberField.svelte'
@@ -13,8 +13,8 @@
     onchoose: (wanted: WantedChange) => void
   }
   const { wanted, problem, onchoose }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.jobs.import)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.jobs.import)
   const WAYS = ['live', 'copy', 'move'] as const
   const isSentinel = $derived(wanted.isSentinel === true)
 
@@ -54,7 +54,7 @@
 <LoginFields hasSentinels={isSentinel} onchoose={(login) => onchoose({ ...wanted, login })} />
 {#if !isSentinel}
   <fieldset>
-    <legend class="field-label">{app.messages.changes.fields.mode}</legend>
+    <legend class="field-label">{i18n.messages.changes.fields.mode}</legend>
     {#each WAYS as way (way)}
       <label class="check">
         <input

@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { SourceLogin } from '../../../src-main/contract/trib.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import TextField from './TextField.svelte'
 
   /** How to log in at the servers that keys are imported from. */
   const { hasSentinels, onchoose }: { hasSentinels: boolean; onchoose: (login: SourceLogin | undefined) => void } =
     $props()
-  const app = getApp()
-  const text = $derived(app.messages.jobs.import)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.jobs.import)
   const typed = $state({ username: '', password: '', sentinelPassword: '' })
 
   function take(change: Partial<typeof typed>) {

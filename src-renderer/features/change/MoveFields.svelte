@@ -3,7 +3,7 @@
   import { formatCount } from '../../../src-main/shared/format.ts'
   import { formatSlotRanges } from '../../ui/slot-ranges.ts'
   import { readSlotRanges } from './typed-ranges.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import type { WantedChange } from './changes.svelte.ts'
   import NumberField from './NumberField.svelte'
   import type { PrimaryChoice } from './primary-choices.ts'
@@ -17,8 +17,8 @@
     onchoose: (wanted: Move) => void
   }
   const { wanted, primaries, problemOf, onchoose }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.changes.fields)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.changes.fields)
   const sources = $derived(primaries.filter(({ nodeId, slotCount }) => nodeId !== wanted.to && slotCount > 0))
   const isAll = $derived(
     wanted.kind === 'reshard' &&

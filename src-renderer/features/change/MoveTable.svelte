@@ -2,11 +2,11 @@
   import ShardBadge from '../../ui/ShardBadge.svelte'
   import type { Holder, MoveRow } from './change-map.ts'
   import { formatBytes, formatCount, formatDuration } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { rows }: { rows: readonly MoveRow[] } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.changes.map)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.changes.map)
   const SHOWN = 8
   let all = $state(false)
   const shown = $derived(all ? rows : rows.slice(0, SHOWN))

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import type { WantedChange } from './changes.svelte.ts'
   import NumberField from './NumberField.svelte'
   import type { PrimaryChoice } from './primary-choices.ts'
@@ -11,8 +11,8 @@
     onchoose: (wanted: WantedChange) => void
   }
   const { wanted, primaries, problemOf, onchoose }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.changes.fields)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.changes.fields)
   const MODES = ['plain', 'force', 'takeover'] as const
 </script>
 

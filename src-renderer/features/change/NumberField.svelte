@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   interface Props {
     label: string
@@ -14,7 +14,7 @@
     onchoose: (value: number | undefined) => void
   }
   const { label, value, least, most, placeholder, problem, unit, testId, onchoose }: Props = $props()
-  const app = getApp()
+  const i18n = getLanguage()
   const problemId = $props.id()
   const given = $derived(value === undefined ? '' : String(value))
   // What was typed stays until another value is given, also while it is no number yet.
@@ -24,7 +24,7 @@
     (typed.trim() === '' && isOptional) ||
       (/^\d{1,9}$/.test(typed.trim()) && Number(typed) >= least && Number(typed) <= most),
   )
-  const complaint = $derived(isRight ? problem : app.messages.changes.fields.wholeNumber(least, most))
+  const complaint = $derived(isRight ? problem : i18n.messages.changes.fields.wholeNumber(least, most))
 
   function take() {
     if (isRight) onchoose(typed.trim() === '' ? undefined : Number(typed))

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import type { ChangeSettings } from './changes.svelte.ts'
   import NumberField from './NumberField.svelte'
 
@@ -11,8 +11,8 @@
     onchoose: (settings: ChangeSettings) => void
   }
   const { settings, hasBigKeys, problem, onchoose }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.changes.fields)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.changes.fields)
   const WAYS = ['auto', 'atomic', 'keys'] as const
   const isWhole = $derived(settings.migration === 'atomic')
   const isStopped = $derived(hasBigKeys && settings.moveBigKeys !== true)
@@ -71,7 +71,7 @@
           onchange={(event) => onchoose({ ...settings, moveBigKeys: event.currentTarget.checked })}
         /><span>{text.bigKeys}</span>
       </label>
-      {#if isStopped}<span class="problem" role="alert">{app.messages.changes.bigKeysRefused}</span>{/if}
+      {#if isStopped}<span class="problem" role="alert">{i18n.messages.changes.bigKeysRefused}</span>{/if}
     {/if}
   </div>
 </details>

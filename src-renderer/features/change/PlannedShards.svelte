@@ -3,18 +3,18 @@
   import Icon from '../../ui/Icon.svelte'
   import { plannedShards } from './jobs.ts'
   import { formatSlotRanges } from '../../ui/slot-ranges.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   /** A new cluster: who gets which slots, and what the loss of a machine would mean. */
   const { layout }: { layout: NonNullable<ChangePreview['layout']> } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.jobs.create)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.jobs.create)
 </script>
 
 <table data-testid="change-layout">
   <thead>
     <tr>
-      <th>{app.messages.changes.map.slots}</th><th>{text.primary}</th><th>{text.itsReplicas}</th><th>
+      <th>{i18n.messages.changes.map.slots}</th><th>{text.primary}</th><th>{text.itsReplicas}</th><th>
         {text.ifHostFails}
       </th>
     </tr>

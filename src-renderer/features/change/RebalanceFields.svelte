@@ -2,7 +2,7 @@
   import ShardBadge from '../../ui/ShardBadge.svelte'
   import type { Holder } from './change-map.ts'
   import { formatCount } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import type { WantedChange } from './changes.svelte.ts'
   import NumberField from './NumberField.svelte'
   import type { PrimaryChoice } from './primary-choices.ts'
@@ -17,8 +17,8 @@
     onchoose: (wanted: Rebalance) => void
   }
   const { wanted, primaries, holders, problemOf, onchoose }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.changes.fields)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.changes.fields)
   const MEASURES = ['slots', 'keys', 'memory', 'cpu'] as const
   const USUAL_THRESHOLD = 2
   const SHOWN = 60
@@ -96,7 +96,7 @@
     {/each}
   </div>
   {#if primaries.length > shown.length}<button type="button" class="button quiet" onclick={() => (all = true)}>
-      {app.messages.changes.map.more(primaries.length - shown.length)}
+      {i18n.messages.changes.map.more(primaries.length - shown.length)}
     </button>{/if}
   {#if problemOf('weights') !== undefined}<span class="problem" role="alert">{problemOf('weights')}</span>{/if}
   <span class="hint">{text.weightsHint}</span>

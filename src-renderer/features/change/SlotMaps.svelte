@@ -2,11 +2,13 @@
   import { SHARD_COLOR_COUNT } from '../../ui/shard-colors.ts'
   import { type ChangeMap, slotRuns } from './change-map.ts'
   import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getTheme } from '../../app/theme.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { map, movedCount }: { map: ChangeMap; movedCount: number } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.changes.map)
+  const i18n = getLanguage()
+  const theme = getTheme()
+  const text = $derived(i18n.messages.changes.map)
   const TICKS = [0, 4096, 8192, 12288, 16383] as const
   const HEIGHT = 20
   /** Slots that stay are pale, so that those that move are seen first. */
@@ -16,7 +18,7 @@
 
   function paint(which: 0 | 1) {
     return (canvas: HTMLCanvasElement) => {
-      void app.theme.shown
+      void theme.shown
       const ctx = canvas.getContext('2d')
       if (ctx === null || width === 0) return
       const style = getComputedStyle(document.documentElement)

@@ -2,7 +2,9 @@
   import type { UnfinishedOperation } from '../../../src-main/contract/trib.ts'
   import Icon from '../../ui/Icon.svelte'
   import { formatClock } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLayout } from '../../app/layout.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getChanges } from './changes.svelte.ts'
 
   interface Props {
     operation: UnfinishedOperation
@@ -13,8 +15,10 @@
     onfinish: (how: 'resume' | 'rollback') => void
   }
   const { operation, others, mayChange, onfinish }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.changes.strip)
+  const i18n = getLanguage()
+  const changes = getChanges()
+  const layout = getLayout()
+  const text = $derived(i18n.messages.changes.strip)
   /** Stopped because somebody wanted it. */
   const isPaused = $derived(operation.failure?.startsWith('Stopped ') === true)
   const status = $derived.by(() => {
@@ -25,20 +29,20 @@
   const startedAt = $derived(formatClock(Date.parse(operation.startedAt)).slice(0, 5))
 
   function showDetails() {
-    app.changes.shownId = operation.operationId
-    app.layout.showDock('changes')
+    changes.shownId = operation.operationId
+    layout.showDock('changes')
   }
 </script>
 
 <div class="change" data-testid="change-unfinished">
   <Icon name="alert" size={14} />
-  <strong>{app.messages.changes.titles[operation.kind] ?? operation.kind}</strong>
+  <strong>{i18n.messages.changes.titles[operation.kind] ?? operation.kind}</strong>
   <span class="soft">
     {status} · {startedAt} · {text.steps(operation.stepsDone, operation.stepCount)}
     {#if others > 0}{text.others(others)}{/if}
   </span>
   <span class="reason truncate" title={operation.failure}>
-    {operation.failure === undefined || isPaused ? '' : app.messages.told(operation.failure)}
+    {operation.failure === undefined || isPaused ? '' : i18n.messages.told(operation.failure)}
   </span>
   {#if mayChange && !operation.isUnderWay}
     {#if !operation.isRollingBack}<button

@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { Verified } from '../../../src-main/contract/trib.ts'
   import { formatCount } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { verified }: { verified: Verified } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.changes.verified)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.changes.verified)
 </script>
 
 <section class:unsure={!verified.isComplete} aria-label={text.title(verified.isComplete)} data-testid="change-verified">

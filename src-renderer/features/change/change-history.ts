@@ -1,10 +1,10 @@
 import type { CallAnswers } from '../../../src-main/contract/contract.ts'
 import type {
   ChangeInfo,
+  Verified,
   ChangeOrigin,
   EndedOperation,
   UnfinishedOperation,
-  Verified,
 } from '../../../src-main/contract/trib.ts'
 import { isUnderWay } from './change-progress.ts'
 

@@ -1,4 +1,5 @@
 import { SvelteMap } from 'svelte/reactivity'
+import { createContext } from 'svelte'
 import type { CallAnswers, CallArgument } from '../../../src-main/contract/contract.ts'
 import type { Result } from '../../../src-main/contract/errors.ts'
 import type { ChangeInfo, KnownBackup, SourceLogin } from '../../../src-main/contract/trib.ts'
@@ -186,3 +187,5 @@ export class Changes {
     if (!result.ok) this.#told.failed(result)
   }
 }
+
+export const [getChanges, setChanges] = createContext<Changes>()

@@ -6,11 +6,15 @@
   import Failure from '../../ui/Failure.svelte'
   import type { Result } from '../../../src-main/contract/errors.ts'
   import { saveTextFile } from '../../ui/save-text-file.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getBridge } from '../../bridge.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getConnections } from './connections.svelte.ts'
 
   const { dropped, onclose }: { dropped: readonly string[]; onclose: () => void } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.saved)
+  const i18n = getLanguage()
+  const bridge = getBridge()
+  const connections = getConnections()
+  const text = $derived(i18n.messages.saved)
   let exported = $state.raw<{ text: string; count: number }>({ text: '', count: 0 })
   let pasted = $state('')
   let failure = $state.raw<Extract<Result<unknown>, { ok: false }> | undefined>(undefined)
@@ -22,7 +26,7 @@
   })
 
   async function read() {
-    const result = await app.bridge.call('profile.export', {})
+    const result = await bridge.call('profile.export', {})
     if (result.ok) exported = result.value
     else failure = result
   }
@@ -32,7 +36,7 @@
     failure = outcome = undefined
     const total = { count: 0, skippedCount: 0 }
     for (const text of contents) {
-      const result = await app.bridge.call('profile.import', { text })
+      const result = await bridge.call('profile.import', { text })
       if (!result.ok) {
         failure = result
         break
@@ -42,7 +46,7 @@
       outcome = { ...total }
     }
     if (failure === undefined) pasted = ''
-    await Promise.all([read(), app.connections.refresh()])
+    await Promise.all([read(), connections.refresh()])
   }
 
   async function choose(event: Event & { currentTarget: HTMLInputElement }) {
@@ -65,7 +69,7 @@
         <button type="button" class="button" onclick={() => saveTextFile('connections.slotscope', exported.text)}>
           {text.saveFile}
         </button>
-        <CopyButton text={() => exported.text} label={app.messages.app.copy} showLabel />
+        <CopyButton text={() => exported.text} label={i18n.messages.app.copy} showLabel />
       </div>
     {/if}
     <h3>{text.importHeading}</h3>

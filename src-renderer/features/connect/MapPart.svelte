@@ -1,12 +1,12 @@
 <script lang="ts">
   import Icon from '../../ui/Icon.svelte'
   import { displayAddress } from '../../../src-main/shared/address.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import type { ConnectForm } from './connect-form.svelte.ts'
 
   const { form }: { form: ConnectForm } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.connect)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.connect)
   const TONES = { direct: 'ok', mapped: 'ok', found: 'found', stranger: 'bad', lost: 'bad' } as const
 
   function add() {
@@ -102,7 +102,7 @@
                 {displayAddress(proposal.actual)}
               </span>{/if}
           </span>
-          {#if proposal.detail}<small>{app.messages.told(proposal.detail)}</small>{/if}
+          {#if proposal.detail}<small>{i18n.messages.told(proposal.detail)}</small>{/if}
         </li>
       {/each}
     </ul>

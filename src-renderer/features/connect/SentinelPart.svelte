@@ -1,11 +1,11 @@
 <script lang="ts">
   import { parseAddressInput } from './address-input.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import type { ConnectForm } from './connect-form.svelte.ts'
 
   const { form, secretsKept }: { form: ConnectForm; secretsKept: boolean } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.connect.sentinel)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.connect.sentinel)
   const listId = $props.id()
   const url = $derived(parseAddressInput(form.fields.address))
   const groups = $derived(form.report?.groups ?? [])
@@ -38,7 +38,7 @@
       <span>{text.username}</span><input
         class="input"
         name="sentinelUsername"
-        placeholder={url?.sentinelUsername ?? app.messages.connect.usernamePlaceholder}
+        placeholder={url?.sentinelUsername ?? i18n.messages.connect.usernamePlaceholder}
         bind:value={form.fields.sentinelUsername}
         autocomplete="off"
         spellcheck="false"

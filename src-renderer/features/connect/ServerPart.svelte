@@ -2,13 +2,13 @@
   import { BadUrl } from '../../../src-main/contract/server-url.ts'
   import { readAddressInput } from './address-input.ts'
   import { unusedParts } from './connect-form.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import type { ConnectForm } from './connect-form.svelte.ts'
   import { ENVIRONMENTS } from './connections.svelte.ts'
 
   const { form, secretsKept }: { form: ConnectForm; secretsKept: boolean } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.connect)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.connect)
   const read = $derived(readAddressInput(form.fields.address))
   const url = $derived(read instanceof BadUrl ? undefined : read)
   const unused = $derived(url === undefined ? [] : unusedParts(url, form.fields))
@@ -98,7 +98,7 @@
     <label class="field">
       <span>{text.environment}</span>
       <select class="input" name="environment" bind:value={form.fields.environment}>
-        {#each ENVIRONMENTS as each (each)}<option value={each}>{app.messages.rail.environments[each]}</option>{/each}
+        {#each ENVIRONMENTS as each (each)}<option value={each}>{i18n.messages.rail.environments[each]}</option>{/each}
       </select>
     </label>
     <label class="field">

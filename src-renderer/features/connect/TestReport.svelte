@@ -5,11 +5,11 @@
   import { healthLook } from '../topology/node-health.ts'
   import { formatDuration } from '../../../src-main/shared/format.ts'
   import { displayAddress } from '../../../src-main/shared/address.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { report, onmap }: { report: ConnectionReport; onmap: () => void } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.connect)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.connect)
   const reached = $derived(report.nodes.filter(({ answers }) => answers).length)
   const someAstray = $derived(report.kind === 'cluster' && reached < report.nodes.length)
   /** A large cluster may have a thousand nodes. Those with problems come first. */
@@ -24,7 +24,7 @@
 
   function told(node: NodeReport): string {
     if (isForeign(node)) return text.notAsked
-    return `${app.messages.topology.health[node.health]}${node.reason === undefined ? '' : `${app.messages.app.colon}${troubleText(node, app.messages)}`}`
+    return `${i18n.messages.topology.health[node.health]}${node.reason === undefined ? '' : `${i18n.messages.app.colon}${troubleText(node, i18n.messages)}`}`
   }
 
   function bringIntoSight(section: HTMLElement) {
@@ -38,7 +38,7 @@
   {:else}
     <strong>{text.summary(text.kind[report.kind], reached, report.nodes.length)}</strong>
     {#if report.kind === 'cluster'}<span>
-        {app.messages.topology.stateLabel}{app.messages.app.colon}{app.messages.topology.states[report.state]}
+        {i18n.messages.topology.stateLabel}{i18n.messages.app.colon}{i18n.messages.topology.states[report.state]}
       </span>{/if}
   {/if}
   {#if report.strangers.length > 0}<p class="bad">
@@ -55,7 +55,7 @@
         <span class="why">
           {seed.failure === undefined
             ? text.answers(formatDuration(Math.round(seed.durationMs)))
-            : app.messages.told(seed.failure.message)}
+            : i18n.messages.told(seed.failure.message)}
         </span>
       </li>
     {/each}
@@ -67,11 +67,11 @@
         <li>
           <HealthMark {...healthLook(node.health)} />
           <span class="mono">{displayAddress(node.address)}</span>
-          <span class="why">{app.messages.topology.role[node.role]} · {told(node)}</span>
+          <span class="why">{i18n.messages.topology.role[node.role]} · {told(node)}</span>
         </li>
       {/each}
     </ul>
-    {#if sorted.length > SHOWN}<p>{app.messages.inspector.more(sorted.length - SHOWN)}</p>{/if}
+    {#if sorted.length > SHOWN}<p>{i18n.messages.inspector.more(sorted.length - SHOWN)}</p>{/if}
   {/if}
 </section>
 

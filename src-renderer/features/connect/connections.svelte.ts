@@ -1,4 +1,5 @@
 import { SvelteMap } from 'svelte/reactivity'
+import { createContext } from 'svelte'
 import type { CallArgument } from '../../../src-main/contract/contract.ts'
 import type { Result } from '../../../src-main/contract/errors.ts'
 import type { SavedConnection } from '../../../src-main/contract/connections.ts'
@@ -91,3 +92,5 @@ export class Connections {
     if (this.selected === undefined) this.selectedId = this.list.at(-1)?.connectionId
   }
 }
+
+export const [getConnections, setConnections] = createContext<Connections>()

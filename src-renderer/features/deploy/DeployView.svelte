@@ -1,18 +1,19 @@
 <script lang="ts">
   import PageSwitch from '../../ui/PageSwitch.svelte'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import ExportPage from './ExportPage.svelte'
   import ReviewPage from './ReviewPage.svelte'
+  import { getDeploy } from './deploy.svelte.ts'
 
-  const app = getApp()
-  const deploy = app.deploy
+  const deploy = getDeploy()
+  const i18n = getLanguage()
   const PAGES = ['export', 'review'] as const
 </script>
 
 <PageSwitch
-  label={app.messages.tabs.deploy}
+  label={i18n.messages.tabs.deploy}
   pages={PAGES}
-  names={app.messages.deploy.pages}
+  names={i18n.messages.deploy.pages}
   selected={deploy.page}
   testId="deploy-page"
   onselect={(page) => (deploy.page = page)}

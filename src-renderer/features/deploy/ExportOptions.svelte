@@ -1,9 +1,11 @@
 <script lang="ts">
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getDeploy } from './deploy.svelte.ts'
 
-  const app = getApp()
-  const form = app.deploy.form
-  const text = $derived(app.messages.deploy.export)
+  const deploy = getDeploy()
+  const i18n = getLanguage()
+  const form = deploy.form
+  const text = $derived(i18n.messages.deploy.export)
   const isKubernetes = $derived(form.format === 'kubernetes')
   const switches = $derived([
     'withTls',

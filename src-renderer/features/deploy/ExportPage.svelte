@@ -1,17 +1,20 @@
 <script lang="ts">
   import Failure from '../../ui/Failure.svelte'
   import FindingCard from '../../ui/FindingCard.svelte'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import NumberField from '../change/NumberField.svelte'
+  import { getConnections } from '../connect/connections.svelte.ts'
   import LabSheet from '../lab/LabSheet.svelte'
   import ExportOptions from './ExportOptions.svelte'
   import FilePreview from './FilePreview.svelte'
+  import { getDeploy } from './deploy.svelte.ts'
 
-  const app = getApp()
-  const deploy = app.deploy
+  const deploy = getDeploy()
+  const i18n = getLanguage()
+  const connections = getConnections()
   const form = deploy.form
-  const text = $derived(app.messages.deploy.export)
-  const cluster = $derived(app.connections.selected?.kind === 'cluster' ? app.connections.selected : undefined)
+  const text = $derived(i18n.messages.deploy.export)
+  const cluster = $derived(connections.selected?.kind === 'cluster' ? connections.selected : undefined)
   const connectionId = $derived(cluster?.connectionId)
   const choices = $derived(deploy.choices(connectionId))
   const usualFolder = $derived(`~/${form.name.trim()}-${form.format}`)

@@ -1,12 +1,14 @@
 <script lang="ts">
   import type { DeployFile } from '../../../src-main/contract/model.ts'
   import CopyButton from '../../ui/CopyButton.svelte'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getDeploy } from './deploy.svelte.ts'
 
   const { files }: { files: readonly DeployFile[] } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.deploy.export)
-  const shown = $derived(files.find(({ path }) => path === app.deploy.shownPath) ?? files[0]!)
+  const i18n = getLanguage()
+  const deploy = getDeploy()
+  const text = $derived(i18n.messages.deploy.export)
+  const shown = $derived(files.find(({ path }) => path === deploy.shownPath) ?? files[0]!)
 </script>
 
 <div class="preview">
@@ -16,12 +18,12 @@
       aria-label={text.file}
       data-testid="deploy-file"
       value={shown.path}
-      onchange={({ currentTarget }) => (app.deploy.shownPath = currentTarget.value)}
+      onchange={({ currentTarget }) => (deploy.shownPath = currentTarget.value)}
     >
       {#each files as { path } (path)}<option value={path}>{path}</option>{/each}
     </select>
     <span>{text.fileCount(files.length)}</span>
-    <CopyButton text={() => shown.text} label={app.messages.app.copy} showLabel />
+    <CopyButton text={() => shown.text} label={i18n.messages.app.copy} showLabel />
   </header>
   <textarea readonly class="mono" wrap="off" aria-label={shown.path} data-testid="deploy-preview" value={shown.text}
   ></textarea>

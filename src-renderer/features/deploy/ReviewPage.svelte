@@ -4,13 +4,15 @@
   import Failure from '../../ui/Failure.svelte'
   import FileButton from '../../ui/FileButton.svelte'
   import { readTextFile } from '../../ui/read-text-file.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import LabSheet from '../lab/LabSheet.svelte'
   import ReviewResult from './ReviewResult.svelte'
+  import { getDeploy } from './deploy.svelte.ts'
 
-  const app = getApp()
-  const review = app.deploy.review
-  const text = $derived(app.messages.fileReview)
+  const deploy = getDeploy()
+  const i18n = getLanguage()
+  const review = deploy.review
+  const text = $derived(i18n.messages.fileReview)
   /** As many tutorials have it: no bus ports, and no announced address. */
   const EXAMPLE = `services:\n${[1, 2, 3, 4, 5, 6].map(exampleService).join('')}`
 

@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { Review } from '../../../src-main/contract/model.ts'
   import FindingCard from '../../ui/FindingCard.svelte'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { name, review }: { name: string; review: Review } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.fileReview)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.fileReview)
   const { nodes, shape, findings, others } = $derived(review)
   const hasContainers = $derived(nodes.some(({ published }) => published !== undefined))
   const hasSlots = $derived(nodes.some(({ slots }) => slots !== undefined))

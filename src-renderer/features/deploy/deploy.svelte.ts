@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { CallArgument } from '../../../src-main/contract/contract.ts'
 import type { DeployAnswers } from '../../../src-main/contract/deploy.ts'
 import type { Result } from '../../../src-main/contract/errors.ts'
@@ -89,3 +90,5 @@ export class Deploy {
     this.saved = await this.#bridge.call('deploy.save', { ...choices, folder })
   }
 }
+
+export const [getDeploy, setDeploy] = createContext<Deploy>()

@@ -2,10 +2,10 @@
   import type { Check } from '../../../src-main/contract/model.ts'
   import HealthMark from '../../ui/HealthMark.svelte'
   import { expectationText, measuredText } from './drill-words.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { checks, isInline = false }: { checks: readonly Check[]; isInline?: boolean } = $props()
-  const app = getApp()
+  const i18n = getLanguage()
   const LOOKS = {
     ahead: { tone: 'muted', shape: 'question' },
     checking: { tone: 'muted', shape: 'dots' },
@@ -17,11 +17,11 @@
 {#if checks.length > 0}
   <ul class:inline={isInline}>
     {#each checks as check, index (index)}
-      {@const status = app.messages.drills.drill.checks[check.status]}
+      {@const status = i18n.messages.drills.drill.checks[check.status]}
       <li class={check.status} data-testid="drill-check" data-status={check.status}>
         <span class="mark" role="img" aria-label={status} title={status}><HealthMark {...LOOKS[check.status]} /></span>
         <span>
-          {expectationText(check.expectation, app.messages)}<strong>{measuredText(check, app.messages)}</strong>
+          {expectationText(check.expectation, i18n.messages)}<strong>{measuredText(check, i18n.messages)}</strong>
         </span>
       </li>
     {/each}

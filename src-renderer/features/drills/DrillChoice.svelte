@@ -5,12 +5,13 @@
   import { readTextFile } from '../../ui/read-text-file.ts'
   import { saveTextFile } from '../../ui/save-text-file.ts'
   import { inLanguage } from './drill-words.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getDrills } from './drills.svelte.ts'
 
   /* The drills to choose from, and the file behind the chosen one. */
-  const app = getApp()
-  const drills = app.drills
-  const text = $derived(app.messages.drills.drill)
+  const drills = getDrills()
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.drills.drill)
   const MAX_CHARS = 100_000
   const MAX_BYTES_A_CHAR = 4
   const listings = $derived([...drills.builtIn, ...(drills.own === undefined ? [] : [drills.own])])
@@ -37,14 +38,14 @@
         onchange={() => (drills.chosen = listing)}
       />
       <span>
-        <strong>{inLanguage(listing.title, app.language.tag)}</strong><br />{isOwn
-          ? `${text.yours} · `
-          : ''}{text.steps(listing.stepCount)}
+        <strong>{inLanguage(listing.title, i18n.tag)}</strong><br />{isOwn ? `${text.yours} · ` : ''}{text.steps(
+          listing.stepCount,
+        )}
       </span>
     </label>
   {/each}
 </fieldset>
-{#if chosen?.about !== undefined}<p data-testid="drill-about">{inLanguage(chosen.about, app.language.tag)}</p>{/if}
+{#if chosen?.about !== undefined}<p data-testid="drill-about">{inLanguage(chosen.about, i18n.tag)}</p>{/if}
 <div class="files">
   <FileButton label={text.open} testId="drill-file" onchoose={([file]) => void open(file!)} />
   {#if chosen !== undefined}
@@ -65,7 +66,7 @@
     >
       {text.save}
     </button>
-    {#if isYamlShown}<CopyButton text={() => chosen.yaml} label={app.messages.app.copy} showLabel />{/if}
+    {#if isYamlShown}<CopyButton text={() => chosen.yaml} label={i18n.messages.app.copy} showLabel />{/if}
   {/if}
 </div>
 {#if drills.fileFailure !== undefined}

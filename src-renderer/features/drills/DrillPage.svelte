@@ -1,14 +1,15 @@
 <script lang="ts">
   import { inLanguage } from './drill-words.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import DrillChoice from './DrillChoice.svelte'
   import DrillSteps from './DrillSteps.svelte'
   import ReadingsTable from './ReadingsTable.svelte'
   import RunSheet from './RunSheet.svelte'
+  import { getDrills } from './drills.svelte.ts'
 
-  const app = getApp()
-  const drills = app.drills
-  const text = $derived(app.messages.drills.drill)
+  const drills = getDrills()
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.drills.drill)
   const run = $derived(drills.shown('drill'))
   const title = $derived(
     run?.report?.title ??
@@ -26,7 +27,7 @@
     isGuided: drills.isGuided,
   }}
   {run}
-  title={title === undefined ? text.choice : inLanguage(title, app.language.tag)}
+  title={title === undefined ? text.choice : inLanguage(title, i18n.tag)}
 >
   {#snippet choices()}<DrillChoice />{/snippet}
   {#snippet fields()}

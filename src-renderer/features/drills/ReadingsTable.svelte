@@ -3,21 +3,23 @@
   import { inLanguage } from './drill-words.ts'
   import { formatCount, formatExactly } from '../../../src-main/shared/format.ts'
   import { isOfKind, MARKS, type ReadingRow, readingGroups } from './runs.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import MetricTable from './MetricTable.svelte'
   import RunLink from './RunLink.svelte'
+  import { getDrills } from './drills.svelte.ts'
 
   /** The scores and stopwatch readings of all finished runs, engine beside engine. */
   const { shown }: { shown: Run | undefined } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.drills.stopwatch)
-  const groups = $derived(readingGroups(app.drills.runs))
+  const i18n = getLanguage()
+  const drills = getDrills()
+  const text = $derived(i18n.messages.drills.stopwatch)
+  const groups = $derived(readingGroups(drills.runs))
   /** The first write is where the time without service ends. */
   const STAGES = MARKS.filter((mark) => mark !== 'written')
 
   function nameOf({ run }: ReadingRow): string {
     return isOfKind(run, 'drill')
-      ? inLanguage(run.report!.title, app.language.tag)
+      ? inLanguage(run.report!.title, i18n.tag)
       : `${text.faults[run.settings.fault]} · ${formatExactly(run.settings.nodeTimeoutMs)}`
   }
 
@@ -26,10 +28,10 @@
 
 {#if groups.length > 0}
   <MetricTable
-    label={app.messages.drills.run.earlier}
+    label={i18n.messages.drills.run.earlier}
     isHeaded
     note={text.inMs}
-    words={[text.what, app.messages.drills.run.engine]}
+    words={[text.what, i18n.messages.drills.run.engine]}
     numbers={[text.score, ...STAGES.map((mark) => text.marks[mark]), text.withoutService]}
     testId="readings"
   >

@@ -1,17 +1,18 @@
 <script lang="ts">
   import { formatCount } from '../../../src-main/shared/format.ts'
   import { isOfKind, type RunOf } from './runs.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import NumberField from '../change/NumberField.svelte'
   import ClientCells, { CLIENT_COLUMNS } from './ClientCells.svelte'
   import MetricTable from './MetricTable.svelte'
   import ReshardingReport from './ReshardingReport.svelte'
   import RunLink from './RunLink.svelte'
   import RunSheet from './RunSheet.svelte'
+  import { getDrills } from './drills.svelte.ts'
 
-  const app = getApp()
-  const drills = app.drills
-  const text = $derived(app.messages.drills.resharding)
+  const drills = getDrills()
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.drills.resharding)
   const HABITS = ['learns', 'reloads', 'forgets'] as const
   const form = $derived(drills.resharding)
   const run = $derived(drills.shown('resharding'))
@@ -64,10 +65,10 @@
   {#snippet earlier()}
     {#if finished.length > 0}
       <MetricTable
-        label={app.messages.drills.run.earlier}
+        label={i18n.messages.drills.run.earlier}
         isHeaded
         note={text.whileMoving}
-        words={[app.messages.drills.run.engine, app.messages.drills.stopwatch.what]}
+        words={[i18n.messages.drills.run.engine, i18n.messages.drills.stopwatch.what]}
         numbers={CLIENT_COLUMNS.map((column) => text.figures[column])}
         testId="resharding-runs"
       >

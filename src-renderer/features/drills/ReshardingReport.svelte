@@ -2,14 +2,14 @@
   import type { ReshardingReport } from '../../../src-main/contract/model.ts'
   import FindingCard from '../../ui/FindingCard.svelte'
   import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import ClientCells, { CLIENT_COLUMNS } from './ClientCells.svelte'
   import MetricTable from './MetricTable.svelte'
   import TimeLanes, { type Lane } from './TimeLanes.svelte'
 
   const { report }: { report: ReshardingReport } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.drills.resharding)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.drills.resharding)
   const { stretches, stretchMs, wrongKeys } = $derived(report)
   const PHASES = ['before', 'moving', 'after'] as const
   const moving = $derived(stretches.filter(({ phase }) => phase === 'moving'))
@@ -17,7 +17,7 @@
 
   const lanes = $derived.by((): Lane[] => {
     const format = (count: number): string =>
-      app.messages.drills.run.perSecond(formatCount(Math.round((count * 1000) / stretchMs)))
+      i18n.messages.drills.run.perSecond(formatCount(Math.round((count * 1000) / stretchMs)))
     const counted = (id: 'operations' | 'errors' | 'moved' | 'ask', color: string): Lane => ({
       id,
       name: text.figures[id],
@@ -85,9 +85,9 @@
 {#if errorKinds.length > 0}
   <FindingCard tone="warn" code="errors">
     <strong>
-      {text.figures.errors}{app.messages.app.colon}{errorKinds
+      {text.figures.errors}{i18n.messages.app.colon}{errorKinds
         .map(([kind, count]) => `${kind} × ${formatCount(count)}`)
-        .join(app.messages.faults.comma)}
+        .join(i18n.messages.faults.comma)}
     </strong>
   </FindingCard>
 {/if}

@@ -1,20 +1,22 @@
 <script lang="ts">
   import type { Run } from '../../../src-main/contract/model.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getDrills } from './drills.svelte.ts'
 
   /** Names the engine of a run in a table, and leads to its report. */
   const { run, shown }: { run: Run; shown: Run | undefined } = $props()
-  const app = getApp()
+  const i18n = getLanguage()
+  const drills = getDrills()
 </script>
 
 <button
   type="button"
-  title={app.messages.drills.run.show}
+  title={i18n.messages.drills.run.show}
   aria-current={run.runId === shown?.runId}
   data-testid="run-show"
-  onclick={() => app.drills.show(run)}
+  onclick={() => drills.show(run)}
 >
-  {app.messages.start.engines[run.settings.engine]}
+  {i18n.messages.start.engines[run.settings.engine]}
 </button>
 
 <style>

@@ -3,13 +3,13 @@
   import { formatCount, formatMs } from '../../../src-main/shared/format.ts'
   import { MARKS, verdictOf } from './runs.ts'
   import { formatTick, percentAt, ticksIn } from '../metrics/time-chart.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import Figures from './Metrics.svelte'
 
   /** The stages of one failover on a time line: a dot for what was measured, on a bar for what the rules allow. */
   const { reading }: { reading: StopwatchReading } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.drills.stopwatch)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.drills.stopwatch)
   const range = $derived({
     fromMs: 0,
     toMs: 1.04 * Math.max(...MARKS.flatMap((mark) => [reading.predictedMs[mark].mostMs, reading.marksMs[mark] ?? 0])),
@@ -25,7 +25,7 @@
       name: text.withoutService,
       value: reading.withoutServiceMs === undefined ? undefined : formatMs(reading.withoutServiceMs),
     },
-    { id: 'node-timeout', name: app.messages.drills.run.nodeTimeout, value: formatMs(reading.nodeTimeoutMs) },
+    { id: 'node-timeout', name: i18n.messages.drills.run.nodeTimeout, value: formatMs(reading.nodeTimeoutMs) },
     { id: 'successor', name: text.successor, value: `${reading.lostPort} → ${reading.successorPort ?? '?'}` },
     { id: 'votes', name: text.votes, value: text.votesOf(reading.votes, reading.votesNeeded) },
   ]}

@@ -1,13 +1,14 @@
 <script lang="ts">
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import NumberField from '../change/NumberField.svelte'
   import ReadingsTable from './ReadingsTable.svelte'
   import RunSheet from './RunSheet.svelte'
   import StopwatchChart from './StopwatchChart.svelte'
+  import { getDrills } from './drills.svelte.ts'
 
-  const app = getApp()
-  const drills = app.drills
-  const text = $derived(app.messages.drills.stopwatch)
+  const drills = getDrills()
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.drills.stopwatch)
   const FAULTS = ['kill', 'pause', 'cut'] as const
   const run = $derived(drills.shown('stopwatch'))
 </script>
@@ -21,13 +22,13 @@
 >
   {#snippet fields()}
     <label class="field">
-      <span>{app.messages.drills.run.fault}</span>
+      <span>{i18n.messages.drills.run.fault}</span>
       <select class="input" data-testid="run-fault" bind:value={drills.stopwatch.fault}>
         {#each FAULTS as fault (fault)}<option value={fault}>{text.faults[fault]}</option>{/each}
       </select>
     </label>
     <NumberField
-      label={app.messages.drills.run.nodeTimeout}
+      label={i18n.messages.drills.run.nodeTimeout}
       value={drills.stopwatch.nodeTimeoutMs}
       least={500}
       most={30_000}

@@ -16,7 +16,7 @@
   import { pointOf } from '../../ui/pointer.ts'
   import { labelWidth } from '../../ui/text-width.ts'
   import { barsPath, formatTick, percentAt, rowsFor, ticksIn, type TimeRange } from '../metrics/time-chart.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   /* Several measures over the same time, one below the other. Pointing at a time shows their values there. */
   interface Props {
@@ -31,7 +31,7 @@
     laneHeightPx: number
   }
   const { label, startsMs, stretchMs, lanes, bands, moments = [], laneHeightPx }: Props = $props()
-  const app = getApp()
+  const i18n = getLanguage()
   const ROW_PX = 18
   let width = $state(0)
   let pointedMs = $state<number | undefined>(undefined)
@@ -69,7 +69,7 @@
           {pointed >= 0
             ? format(values[pointed] ?? 0)
             : values.some((value) => value > 0)
-              ? app.messages.drills.run.upTo(format(Math.max(...values)))
+              ? i18n.messages.drills.run.upTo(format(Math.max(...values)))
               : '–'}
         </small>
       </p>

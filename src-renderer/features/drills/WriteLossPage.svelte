@@ -1,17 +1,18 @@
 <script lang="ts">
   import { formatCount, formatMs } from '../../../src-main/shared/format.ts'
   import { isOfKind, type RunOf } from './runs.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import NumberField from '../change/NumberField.svelte'
   import MetricTable from './MetricTable.svelte'
   import RunLink from './RunLink.svelte'
   import RunSheet from './RunSheet.svelte'
   import WriteLossReport from './WriteLossReport.svelte'
+  import { getDrills } from './drills.svelte.ts'
 
-  const app = getApp()
-  const drills = app.drills
-  const text = $derived(app.messages.drills.loss)
-  const words = $derived(app.messages.drills.run)
+  const drills = getDrills()
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.drills.loss)
+  const words = $derived(i18n.messages.drills.run)
   const FAULTS = ['kill', 'minority-cut', 'slow-replica', 'restart-empty'] as const
   const form = $derived(drills.writeLoss)
   const run = $derived(drills.shown('write-loss'))
@@ -98,7 +99,7 @@
                 {outcome!.windows
                   .filter(({ lost }) => lost > 0)
                   .map(({ window }) => text.windows[window])
-                  .join(app.messages.faults.comma) || '–'}
+                  .join(i18n.messages.faults.comma) || '–'}
               </td>
               <td class="number">{formatMs(each.settings.nodeTimeoutMs)}</td>
               <td class="number">{formatCount(acknowledged)}</td>

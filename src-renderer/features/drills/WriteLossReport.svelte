@@ -2,14 +2,14 @@
   import type { LossWindow, WriteLossReport } from '../../../src-main/contract/model.ts'
   import FindingCard from '../../ui/FindingCard.svelte'
   import { formatCount, formatMs } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import Figures from './Metrics.svelte'
   import MetricTable from './MetricTable.svelte'
   import TimeLanes, { type Lane } from './TimeLanes.svelte'
 
   const { report }: { report: WriteLossReport } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.drills.loss)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.drills.loss)
   const { stretches, stretchMs, outcome } = $derived(report)
   const WINDOW_COLORS: Readonly<Record<LossWindow, string>> = {
     'not-replicated': 'var(--redirect)',
@@ -21,7 +21,7 @@
 
   const lanes = $derived.by((): Lane[] => {
     const format = (count: number): string =>
-      app.messages.drills.run.perSecond(formatCount(Math.round((count * 1000) / stretchMs)))
+      i18n.messages.drills.run.perSecond(formatCount(Math.round((count * 1000) / stretchMs)))
     const acknowledged = stretches.map((each) => each.acknowledged)
     return [
       { id: 'acknowledged', name: text.acknowledged, color: 'var(--accent)', values: acknowledged, format },

@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { ErrorCode } from '../../../src-main/contract/errors.ts'
 import type {
   ClientHabit,
@@ -152,3 +153,5 @@ export class Drills {
     }
   }
 }
+
+export const [getDrills, setDrills] = createContext<Drills>()

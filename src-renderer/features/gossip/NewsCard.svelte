@@ -2,7 +2,7 @@
   import type { GossipSnapshot, NewsKind } from '../../../src-main/contract/gossip.ts'
   import { formatMoment, NEWS_TONES } from './gossip-words.ts'
   import { formatCount } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import type { BusInspection } from './bus-inspection.svelte.ts'
   import GossipCard from './GossipCard.svelte'
   import KindChips from './KindChips.svelte'
@@ -10,8 +10,8 @@
   import SpreadDetails from './SpreadDetails.svelte'
 
   const { inspection, picture }: { inspection: BusInspection; picture: GossipSnapshot } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.gossip.news)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.gossip.news)
   const kinds = $derived(
     (Object.keys(NEWS_TONES) as NewsKind[])
       .map((kind) => ({ kind, name: text.kinds[kind], count: picture.newsCounts[kind] ?? 0, tone: NEWS_TONES[kind] }))

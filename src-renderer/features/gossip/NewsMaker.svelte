@@ -1,11 +1,12 @@
 <script lang="ts">
   import type { SandboxInfo } from '../../../src-main/contract/model.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
-  import type { SandboxFault } from './gossip.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getGossip, type SandboxFault } from './gossip.svelte.ts'
 
   const { sandbox }: { sandbox: SandboxInfo } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.gossip.sandbox)
+  const i18n = getLanguage()
+  const gossip = getGossip()
+  const text = $derived(i18n.messages.gossip.sandbox)
   let chosenPort = $state<number>()
   let isBusy = $state(false)
   const node = $derived(sandbox.nodes.find(({ port }) => port === chosenPort) ?? sandbox.nodes[0])
@@ -17,7 +18,7 @@
   async function disturb(kind: 'kill' | 'restart' | 'cut' | 'heal') {
     if (node === undefined || isBusy) return
     isBusy = true
-    await app.gossip.disturb(sandbox.sandboxId, { kind, ports: [node.port] } as SandboxFault)
+    await gossip.disturb(sandbox.sandboxId, { kind, ports: [node.port] } as SandboxFault)
     isBusy = false
   }
 </script>

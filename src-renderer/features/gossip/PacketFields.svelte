@@ -2,11 +2,11 @@
   import type { PacketDetails } from '../../../src-main/contract/gossip.ts'
   import { formatMoment, PACKET_NAMES, PACKET_TONES } from './gossip-words.ts'
   import { formatCount } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { packet }: { packet: PacketDetails } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.gossip.packets)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.gossip.packets)
   const parts = $derived(
     (
       [

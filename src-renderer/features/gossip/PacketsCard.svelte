@@ -2,7 +2,7 @@
   import type { GossipSnapshot, PacketRow, PacketType } from '../../../src-main/contract/gossip.ts'
   import { formatMoment, PACKET_NAMES, PACKET_TONES } from './gossip-words.ts'
   import { formatBytes } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import type { BusInspection } from './bus-inspection.svelte.ts'
   import GossipCard from './GossipCard.svelte'
   import KindChips from './KindChips.svelte'
@@ -10,8 +10,8 @@
   import { roving } from './roving.ts'
 
   const { inspection, picture }: { inspection: BusInspection; picture: GossipSnapshot } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.gossip.packets)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.gossip.packets)
   const types = $derived(
     (Object.keys(PACKET_NAMES) as PacketType[]).flatMap((kind) => {
       const total = picture.totals.find(({ type }) => type === kind)

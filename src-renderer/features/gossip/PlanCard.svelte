@@ -3,14 +3,15 @@
   import { saveTextFile } from '../../ui/save-text-file.ts'
   import { formatAbout } from './gossip-words.ts'
   import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getGossip } from './gossip.svelte.ts'
 
   const { plan, picture }: { plan: PlaybackPlan; picture: GossipSnapshot | undefined } = $props()
   const MAX_NAMED = 3
   const MAX_FAULTS = 30
-  const app = getApp()
-  const gossip = app.gossip
-  const text = $derived(app.messages.gossip.playback)
+  const gossip = getGossip()
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.gossip.playback)
   const playback = $derived(picture?.playback)
   const phase = $derived(playback?.phase ?? 'forming')
 
@@ -63,7 +64,7 @@
   </div>
   {#if plan.about !== ''}<p class="about">{plan.about}</p>{/if}
   {#if playback?.problem !== undefined}<p class="problem" role="alert">
-      {text.ended(app.messages.told(playback.problem))}
+      {text.ended(i18n.messages.told(playback.problem))}
     </p>{/if}
   <ol>
     {#each plan.faults.slice(0, MAX_FAULTS) as fault, index (index)}

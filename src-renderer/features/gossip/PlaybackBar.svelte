@@ -2,16 +2,17 @@
   import type { PlaybackState, Speed } from '../../../src-main/contract/gossip.ts'
   import Icon from '../../ui/Icon.svelte'
   import { formatAbout } from './gossip-words.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getGossip } from './gossip.svelte.ts'
 
   const { state }: { state: PlaybackState | undefined } = $props()
   const SPEEDS: readonly Speed[] = [0.01, 0.1, 1, 5, 20, 'max']
   const STEPS = ['packet', 'tick', 'news'] as const
   /** A machine that manages this much of the chosen speed keeps up. */
   const KEEPS_UP = 0.8
-  const app = getApp()
-  const gossip = app.gossip
-  const text = $derived(app.messages.gossip.playback)
+  const gossip = getGossip()
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.gossip.playback)
   const isPaused = $derived(state?.motion === 'paused')
   const isOver = $derived(state?.phase === 'over')
   const reached = $derived(

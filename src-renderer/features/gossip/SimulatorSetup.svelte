@@ -2,17 +2,18 @@
   import FileButton from '../../ui/FileButton.svelte'
   import { readTextFile } from '../../ui/read-text-file.ts'
   import WithTerms from '../../ui/WithTerms.svelte'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import NumberField from '../change/NumberField.svelte'
   import GossipCard from './GossipCard.svelte'
+  import { getGossip } from './gossip.svelte.ts'
 
   const MAX_NODES = 1000
   const MAX_SEED = 999_999_999
   const MAX_FILE_BYTES = 500_000
-  const app = getApp()
-  const gossip = app.gossip
+  const gossip = getGossip()
+  const i18n = getLanguage()
   const form = gossip.form
-  const text = $derived(app.messages.gossip.setup)
+  const text = $derived(i18n.messages.gossip.setup)
 
   function playSeed(event: SubmitEvent) {
     event.preventDefault()

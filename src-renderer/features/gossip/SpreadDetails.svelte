@@ -3,13 +3,13 @@
   import WithTerms from '../../ui/WithTerms.svelte'
   import { PACKET_NAMES } from './gossip-words.ts'
   import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import SpreadPicture from './SpreadPicture.svelte'
 
   const { spread, onpacket }: { spread: Spread; onpacket: (packetId: number) => void } = $props()
   const FIRST_ROWS = 30
-  const app = getApp()
-  const text = $derived(app.messages.gossip.news)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.gossip.news)
   let wholeId = $state<number>()
   const { learners, unaware } = $derived(spread)
   const most = $derived(wholeId === spread.newsId ? Infinity : FIRST_ROWS)

@@ -3,11 +3,11 @@
   import { NEWS_TONES } from './gossip-words.ts'
   import { formatCount } from '../../../src-main/shared/format.ts'
   import { SPREAD_LEFT_PX, SPREAD_TOP_PX, spreadLayout } from '../topology/spread-layout.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { spread }: { spread: Spread } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.gossip.news)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.gossip.news)
   let width = $state(0)
   const layout = $derived(spreadLayout(spread, width))
   const labelX = SPREAD_LEFT_PX - 12

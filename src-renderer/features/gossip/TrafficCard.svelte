@@ -2,13 +2,13 @@
   import type { Traffic } from '../../../src-main/contract/gossip.ts'
   import { formatAbout, formatRate } from './gossip-words.ts'
   import { formatCount, formatShare } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import GossipCard from './GossipCard.svelte'
   import TrafficChart from './TrafficChart.svelte'
 
   const { traffic }: { traffic: Traffic } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.gossip.traffic)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.gossip.traffic)
   const { measured, predicted } = $derived(traffic)
 </script>
 

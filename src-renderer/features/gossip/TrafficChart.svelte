@@ -1,15 +1,15 @@
 <script lang="ts">
   import type { Traffic } from '../../../src-main/contract/gossip.ts'
   import { formatRate } from './gossip-words.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { traffic }: { traffic: Traffic } = $props()
   const [TOP_PX, BASE_PX, HEIGHT_PX] = [22, 132, 148]
   const MIN_BARS = 30
   /** A burst that is higher than so many times the formula is cut off, or the calm seconds could not be seen. */
   const MAX_TIMES = 3
-  const app = getApp()
-  const text = $derived(app.messages.gossip.traffic)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.gossip.traffic)
   let width = $state(0)
   const { seconds, predicted } = $derived(traffic)
   const peak = $derived(

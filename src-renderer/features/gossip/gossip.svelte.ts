@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { CallArgument } from '../../../src-main/contract/contract.ts'
 import type { BusAccess, GossipSource, PlaybackPlan, Speed, Steering } from '../../../src-main/contract/gossip.ts'
 import type { Bridge } from '../../bridge.ts'
@@ -85,3 +86,5 @@ export class Gossip {
     await this.#bridge.call('gossip.stop', {})
   }
 }
+
+export const [getGossip, setGossip] = createContext<Gossip>()

@@ -5,15 +5,15 @@
   import { factsOf, type NodeCount } from './connection-facts.ts'
   import { formatBytes, formatCount } from '../../../src-main/shared/format.ts'
   import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const {
     kind,
     topology,
     glance,
   }: { kind: ConnectionInfo['kind']; topology: Topology | undefined; glance: Glance | undefined } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.home)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.home)
   const facts = $derived(topology && factsOf(topology))
   const counted = (count: number | undefined) => (count === undefined ? undefined : formatCount(Math.round(count)))
   const ofNodes = (nodes: NodeCount | undefined) => ({
@@ -66,14 +66,14 @@
         class:unknown={figure.value === undefined}
         class:bad={'isBad' in figure && figure.isBad}
       >
-        {figure.value ?? app.messages.app.unknown}
+        {figure.value ?? i18n.messages.app.unknown}
       </dd>
     </div>
   {/each}
   <div class="operations">
     <dt>{text.figures.operations}</dt>
     <dd class:unknown={glance?.opsPerS === undefined}>
-      <span data-testid="home-operations">{counted(glance?.opsPerS) ?? app.messages.app.unknown}</span>
+      <span data-testid="home-operations">{counted(glance?.opsPerS) ?? i18n.messages.app.unknown}</span>
       {#if trail !== undefined}
         <svg viewBox="0 0 100 30" preserveAspectRatio="none" aria-hidden="true" data-testid="home-trail">
           <polygon points="0,30 {trail} 100,30" /><polyline points={trail} />

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Environment } from '../../../src-main/contract/model.ts'
   import HealthMark from '../../ui/HealthMark.svelte'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   /** A saved connection or a sandbox that is not open. Nothing is asked of it, so its health is unknown. */
   interface Props {
@@ -12,7 +12,7 @@
     open: () => Promise<void>
   }
   const { name, note, environment = 'none', action, open }: Props = $props()
-  const app = getApp()
+  const i18n = getLanguage()
   let isOpening = $state(false)
 
   async function run() {
@@ -28,18 +28,18 @@
     <strong class="truncate" title={name}>{name}</strong>
     <small class="truncate" title={note}>
       {#if environment !== 'none'}<b style:color="var(--environment-{environment})">
-          {app.messages.rail.environments[environment]}
+          {i18n.messages.rail.environments[environment]}
         </b>&nbsp;·&nbsp;{/if}{note}
     </small>
   </span>
   <button
     type="button"
     class="button"
-    aria-label="{action}{app.messages.app.colon}{name}"
+    aria-label="{action}{i18n.messages.app.colon}{name}"
     disabled={isOpening}
     onclick={() => void run()}
   >
-    {isOpening ? app.messages.saved.opening : action}
+    {isOpening ? i18n.messages.saved.opening : action}
   </button>
 </li>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Databases } from '../../../src-main/contract/model.ts'
   import { formatCount } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   interface Props {
     db: number
@@ -15,8 +15,8 @@
   /** Beyond these, only databases that have keys are listed. */
   const MAX_LISTED = 64
   const OTHER = 'other'
-  const app = getApp()
-  const text = $derived(app.messages.keys.keyspace)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.keys.keyspace)
   const { count, filled = [], isCounted = false } = $derived<Partial<Databases>>(databases ?? {})
   const listedCount = $derived(Math.min(count ?? USUAL_COUNT, MAX_LISTED))
   const numbers = $derived([

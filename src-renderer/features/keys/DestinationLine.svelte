@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { Destination } from '../../../src-main/contract/model.ts'
   import { displayAddress } from '../../../src-main/shared/address.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import type { Latest } from './values/open-key.svelte.ts'
 
   const { destination, verb }: { destination: Latest<Destination>; verb: 'writes' | 'reads' } = $props()
   const MAX_NAMED = 3
-  const app = getApp()
-  const text = $derived(app.messages.keys.destination)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.keys.destination)
   const { value, failure } = $derived(destination)
 
   function serversOf({ servers }: Destination): string {
@@ -22,7 +22,7 @@
 
 <div class="destination" data-testid="destination-{verb}">
   {#if failure !== undefined}
-    <p class="warn">{app.messages.told(failure.message)}</p>
+    <p class="warn">{i18n.messages.told(failure.message)}</p>
   {:else if value !== undefined}
     <p>
       {text[verb]}

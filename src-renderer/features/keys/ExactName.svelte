@@ -1,15 +1,17 @@
 <script lang="ts">
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import type { KeyResults } from './key-results.svelte.ts'
+  import { getKeys } from './keys.svelte.ts'
 
   const { results }: { results: KeyResults } = $props()
-  const app = getApp()
-  const words = $derived(app.messages.values)
+  const i18n = getLanguage()
+  const keys = getKeys()
+  const words = $derived(i18n.messages.values)
   const exact = $derived(results.view?.exactName)
 
   function choose({ name, pattern }: NonNullable<typeof exact>) {
-    if (pattern === undefined) app.keys.show(name)
-    else app.keys.search({ pattern })
+    if (pattern === undefined) keys.show(name)
+    else keys.search({ pattern })
   }
 </script>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { KeyFilter } from '../../../src-main/contract/model.ts'
   import { readSlotRanges } from '../change/typed-ranges.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   interface Props {
     filter: KeyFilter
@@ -14,8 +14,8 @@
   const { filter, isCluster, testId = 'filter', onchange }: Props = $props()
   const TYPES = ['string', 'hash', 'list', 'set', 'zset', 'stream']
   const EXPIRIES = ['any', 'never', 'some', 60, 3600, 86400] as const
-  const app = getApp()
-  const text = $derived(app.messages.keys.filter)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.keys.filter)
   const id = $props.id()
 
   let pattern = $derived(filter.pattern)

@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { KeyFilter } from '../../../src-main/contract/model.ts'
   import { formatExactly } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { filter }: { filter: KeyFilter } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.keys.filter)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.keys.filter)
   const conditions = $derived.by(() => {
     const { type, expiry, slots } = filter
     const expires = typeof expiry === 'number' ? text.within(formatExactly(expiry * 1000)) : expiry && text[expiry]

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getTopologies } from '../topology/topologies.svelte.ts'
 
   const {
     connectionId,
@@ -7,9 +8,10 @@
     testId,
     onchoose,
   }: { connectionId: string; group: string | undefined; testId: string; onchoose: (group: string) => void } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.keys.keyspace)
-  const watched = $derived(app.topologies.of(connectionId)?.sentinelGroups?.map(({ name }) => name) ?? [])
+  const i18n = getLanguage()
+  const topologies = getTopologies()
+  const text = $derived(i18n.messages.keys.keyspace)
+  const watched = $derived(topologies.of(connectionId)?.sentinelGroups?.map(({ name }) => name) ?? [])
   /** The chosen one stays in the menu if the sentinels lose it, so that the menu never shows another. */
   const names = $derived((group === undefined || watched.includes(group) ? watched : [...watched, group]).toSorted())
 </script>

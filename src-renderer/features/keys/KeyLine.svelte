@@ -4,13 +4,13 @@
   import Icon from '../../ui/Icon.svelte'
   import ShardBadge from '../../ui/ShardBadge.svelte'
   import { formatBytes, formatCount, formatSeconds } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { row, facts }: { row: KeyRow | FolderRow; facts: KeyFacts | undefined } = $props()
   /** Deeper rows would leave no room for the name. */
   const MAX_INDENTS = 6
-  const app = getApp()
-  const text = $derived(app.messages.keys)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.keys)
   const isGone = $derived(facts?.type === 'none')
   const timeLeft = $derived(
     facts?.ttlMs === undefined || facts.ttlMs < 0 ? undefined : formatSeconds(Math.ceil(facts.ttlMs / 1000)),
@@ -32,7 +32,7 @@
   {#if timeLeft !== undefined}<span class="fact expires" title={text.expiresIn(timeLeft)}>
       <Icon name="hourglass" size={11} />{timeLeft}
     </span>{/if}
-  <span class="fact type truncate" data-testid="key-type" title={facts?.failure && app.messages.told(facts.failure)}>
+  <span class="fact type truncate" data-testid="key-type" title={facts?.failure && i18n.messages.told(facts.failure)}>
     {isGone ? text.gone : (facts?.type ?? (facts === undefined ? '' : '?'))}
   </span>
   <span class="fact size">{facts?.sizeBytes === undefined ? '' : formatBytes(facts.sizeBytes)}</span>

@@ -5,12 +5,12 @@
   import ShardBadge from '../../ui/ShardBadge.svelte'
   import { formatCount, formatShare } from '../../../src-main/shared/format.ts'
   import { shardColor } from '../../ui/shard-colors.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { progress }: { progress: WalkProgress } = $props()
   const MAX_SHARDS = 12
-  const app = getApp()
-  const text = $derived(app.messages.keys.walk)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.keys.walk)
   const { shards } = $derived(progress)
   const troubled = $derived(shards.filter(({ state }) => state === 'waiting' || state === 'failed'))
   const busyShare = $derived(Math.max(0, ...shards.map(({ load }) => load.busyShare)))
@@ -52,7 +52,7 @@
     {#each troubled.slice(0, MAX_SHARDS) as { node, state, failure }, at (at)}
       <p class={state}>
         <NodeTag {node} />
-        {state === 'waiting' ? text.waiting : text.failed} <span class="why">{app.messages.told(failure ?? '')}</span>
+        {state === 'waiting' ? text.waiting : text.failed} <span class="why">{i18n.messages.told(failure ?? '')}</span>
       </p>
     {/each}
     {#if troubled.length > MAX_SHARDS}<p>{text.more(troubled.length - MAX_SHARDS)}</p>{/if}

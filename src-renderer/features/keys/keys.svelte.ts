@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { KeyFilter } from '../../../src-main/contract/model.ts'
 import { keyspaceId } from '../connect/connections.svelte.ts'
 import { KeyResults } from './key-results.svelte.ts'
@@ -91,3 +92,5 @@ export class Keys {
     this.#around.layout.view = 'keys'
   }
 }
+
+export const [getKeys, setKeys] = createContext<Keys>()

@@ -5,11 +5,11 @@
   import { tagAdvice } from './key-lookup.ts'
   import { shardColor } from '../../ui/shard-colors.ts'
   import { shardOfSlot } from '../topology/shard-groups.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { answer, topology }: { answer: CommandKeys; topology: Topology | undefined } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.lab.line)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.lab.line)
   const slots = $derived([...new Set(answer.words.map((word) => word.slot).filter((slot) => slot !== undefined))])
   const tone = $derived(answer.verdict === 'one-slot' || answer.verdict === 'no-keys' ? 'ok' : 'warn')
   const verdict = $derived(

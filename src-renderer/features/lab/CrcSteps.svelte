@@ -1,15 +1,17 @@
 <script lang="ts">
   import type { CrcWalk } from '../../../src-main/contract/model.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getBridge } from '../../bridge.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { key }: { key: string } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.lab)
+  const i18n = getLanguage()
+  const bridge = getBridge()
+  const text = $derived(i18n.messages.lab)
   let walk = $state.raw<CrcWalk | undefined>(undefined)
 
   $effect(() => {
     const asked = key
-    void app.bridge.call('lab.crc', { key: asked }).then((result) => {
+    void bridge.call('lab.crc', { key: asked }).then((result) => {
       if (result.ok && asked === key) walk = result.value
     })
   })

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { KeySlotAnswer } from '../../../src-main/contract/model.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { answer }: { answer: KeySlotAnswer } = $props()
-  const app = getApp()
+  const i18n = getLanguage()
   const parts = $derived.by(() => {
     const { key, tag } = answer
     return tag === undefined
@@ -13,7 +13,7 @@
 </script>
 
 <code class="key">
-  {#if answer.key === ''}<i>{app.messages.lookup.emptyName}</i>{:else}{parts.before}<mark
+  {#if answer.key === ''}<i>{i18n.messages.lookup.emptyName}</i>{:else}{parts.before}<mark
       class:whole={answer.tag === undefined}
     >
       {parts.hashed}

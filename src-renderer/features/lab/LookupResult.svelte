@@ -5,22 +5,26 @@
   import { displayAddress } from '../../../src-main/shared/address.ts'
   import { shardOf } from '../topology/shard-groups.ts'
   import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLayout } from '../../app/layout.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getSlotMap } from '../slots/slot-map.svelte.ts'
   import CrcSteps from './CrcSteps.svelte'
   import KeyWithTag from './KeyWithTag.svelte'
 
   const { answer, connected, topology }: { answer: KeySlotAnswer; connected: boolean; topology: Topology | undefined } =
     $props()
-  const app = getApp()
-  const text = $derived(app.messages.lookup)
+  const i18n = getLanguage()
+  const layout = getLayout()
+  const slotMap = getSlotMap()
+  const text = $derived(i18n.messages.lookup)
   const shard = $derived(
     topology === undefined || answer.owner === undefined ? undefined : shardOf(topology, answer.owner.nodeId),
   )
   let stepping = $state(false)
 
   function toMap() {
-    app.layout.view = 'slots'
-    app.slotMap.jumpTo(answer.slot)
+    layout.view = 'slots'
+    slotMap.jumpTo(answer.slot)
   }
 
   const hashed = $derived(answer.tag?.text ?? answer.key)
@@ -65,7 +69,7 @@
   <div class="foot">
     <p>{answer.tag === undefined ? text.wholeKey : text.tagNote(answer.tag.text)}</p>
     {#if connected}<button type="button" class="icon-button" data-testid="lookup-to-map" onclick={toMap}>
-        {app.messages.slots.toMap}
+        {i18n.messages.slots.toMap}
       </button>{/if}
     <button
       type="button"
@@ -74,7 +78,7 @@
       aria-expanded={stepping}
       onclick={() => (stepping = !stepping)}
     >
-      {stepping ? app.messages.lab.hideSteps : app.messages.lab.steps}
+      {stepping ? i18n.messages.lab.hideSteps : i18n.messages.lab.steps}
     </button>
   </div>
   {#if stepping}<CrcSteps key={answer.key} />{/if}

@@ -3,14 +3,17 @@
   import ShardBadge from '../../ui/ShardBadge.svelte'
   import { displayAddress } from '../../../src-main/shared/address.ts'
   import { shardOfSlot } from '../topology/shard-groups.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getBridge } from '../../bridge.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import MigrationDialog from './MigrationDialog.svelte'
   import MigrationState from './MigrationState.svelte'
+  import { getLab } from './lab.svelte.ts'
 
   const { connection, topology }: { connection: ConnectionInfo; topology: Topology | undefined } = $props()
-  const app = getApp()
-  const lab = app.lab
-  const text = $derived(app.messages.lab.redirects)
+  const lab = getLab()
+  const i18n = getLanguage()
+  const bridge = getBridge()
+  const text = $derived(i18n.messages.lab.redirects)
   let answer = $state.raw<KeySlotAnswer | undefined>(undefined)
   let asking = $state<MigrationStep | undefined>(undefined)
   const shard = $derived(
@@ -34,7 +37,7 @@
   $effect(() => {
     const asked = lab.key
     void topology?.shards
-    void app.bridge.call('slot.lookup', { keys: [asked] }).then((result) => {
+    void bridge.call('slot.lookup', { keys: [asked] }).then((result) => {
       if (result.ok && asked === lab.key) answer = result.value[0]
     })
   })

@@ -2,7 +2,7 @@
   import type { MigrationSnapshot, MigrationStep } from '../../../src-main/contract/model.ts'
   import Dialog from '../../ui/Dialog.svelte'
   import { displayAddress } from '../../../src-main/shared/address.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const {
     migration,
@@ -15,8 +15,8 @@
     onclose: () => void
     onconfirm: (step: MigrationStep) => void
   } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.lab.redirects)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.lab.redirects)
   const commands = $derived(migration.next.find((each) => each.step === step)?.commands ?? [])
 
   function confirm() {
@@ -38,7 +38,7 @@
       </li>{/each}
   </ol>
   <footer>
-    <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
+    <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
     <button type="button" class="button primary" data-testid="migration-confirm" onclick={confirm}>
       {text.confirm}
     </button>

@@ -5,7 +5,8 @@
   import { inSequence } from '../../i18n/in-sequence.ts'
   import { displayAddress } from '../../../src-main/shared/address.ts'
   import { placeAt } from '../trace/trace-story.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getLab } from './lab.svelte.ts'
 
   interface Props {
     migration: MigrationSnapshot
@@ -15,9 +16,9 @@
     onask: (step: MigrationStep) => void
   }
   const { migration, topology, connection, onask }: Props = $props()
-  const app = getApp()
-  const lab = app.lab
-  const text = $derived(app.messages.lab.redirects)
+  const lab = getLab()
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.lab.redirects)
   const key = $derived(
     /^[!#-&(-[\]-~]+$/.test(lab.key) ? lab.key : `"${lab.key.replaceAll(/["\\]/g, String.raw`\$&`)}"`,
   )

@@ -4,12 +4,13 @@
   import { formatCount } from '../../../src-main/shared/format.ts'
   import { shardColor } from '../../ui/shard-colors.ts'
   import { placeAt } from '../trace/trace-story.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getLab } from './lab.svelte.ts'
 
   const { connection, topology }: { connection: ConnectionInfo; topology: Topology | undefined } = $props()
-  const app = getApp()
-  const lab = app.lab
-  const text = $derived(app.messages.lab.redirects)
+  const lab = getLab()
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.lab.redirects)
   const MAKINGS = ['fresh', 'shifted', 'single'] as const
   // The minimum width of a range, in slots. Otherwise a single slot would be thinner than a pixel.
   const MIN_WIDTH = 60

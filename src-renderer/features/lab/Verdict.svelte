@@ -2,11 +2,11 @@
   import Icon from '../../ui/Icon.svelte'
   import WithTerms from '../../ui/WithTerms.svelte'
   import type { KeysVerdict } from './key-lookup.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { verdict, onuse }: { verdict: KeysVerdict; onuse: (keys: readonly string[]) => void } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.lookup)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.lookup)
   const ADVICE_SHOWN = 6
 </script>
 

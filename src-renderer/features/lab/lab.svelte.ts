@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { Result } from '../../../src-main/contract/errors.ts'
 import type {
   BelievedTable,
@@ -85,3 +86,5 @@ export class Lab {
     return result.ok ? result.value : undefined
   }
 }
+
+export const [getLab, setLab] = createContext<Lab>()

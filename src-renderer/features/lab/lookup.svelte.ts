@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { KeySlotAnswer } from '../../../src-main/contract/model.ts'
 import type { Result } from '../../../src-main/contract/errors.ts'
 import type { Bridge } from '../../bridge.ts'
@@ -40,3 +41,5 @@ export class KeyLookup {
     if (result.ok) this.answers = result.value
   }
 }
+
+export const [getKeyLookup, setKeyLookup] = createContext<KeyLookup>()

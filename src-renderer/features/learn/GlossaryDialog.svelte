@@ -2,15 +2,17 @@
   import Dialog from '../../ui/Dialog.svelte'
   import TermSource from '../../ui/TermSource.svelte'
   import { termsMatching } from './terms.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLayout } from '../../app/layout.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
-  const app = getApp()
-  const text = $derived(app.messages.glossary)
+  const i18n = getLanguage()
+  const layout = getLayout()
+  const text = $derived(i18n.messages.glossary)
   let query = $state('')
-  const found = $derived(termsMatching(query, app.messages.terms))
+  const found = $derived(termsMatching(query, i18n.messages.terms))
 </script>
 
-<Dialog title={text.title} lead={text.lead} testId="glossary" wide onclose={() => app.layout.closeDialog()}>
+<Dialog title={text.title} lead={text.lead} testId="glossary" wide onclose={() => layout.closeDialog()}>
   <!-- svelte-ignore a11y_autofocus -->
   <input
     class="input"
@@ -29,9 +31,9 @@
       <dl>
         {#each found as term (term)}
           <div data-testid="glossary-entry" data-term={term}>
-            <dt>{app.messages.terms[term].name}</dt>
+            <dt>{i18n.messages.terms[term].name}</dt>
             <dd>
-              {#each app.messages.terms[term].meaning as paragraph (paragraph)}<p>{paragraph}</p>{/each}<TermSource
+              {#each i18n.messages.terms[term].meaning as paragraph (paragraph)}<p>{paragraph}</p>{/each}<TermSource
                 {term}
               />
             </dd>

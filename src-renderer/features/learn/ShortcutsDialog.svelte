@@ -1,15 +1,17 @@
 <script lang="ts">
   import Dialog from '../../ui/Dialog.svelte'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLayout } from '../../app/layout.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import { shortcutGroups } from './shortcut-groups.ts'
 
-  const app = getApp()
-  const text = $derived(app.messages.shortcuts)
+  const i18n = getLanguage()
+  const layout = getLayout()
+  const text = $derived(i18n.messages.shortcuts)
 </script>
 
-<Dialog title={text.title} testId="shortcuts" wide="all" onclose={() => app.layout.closeDialog()}>
+<Dialog title={text.title} testId="shortcuts" wide="all" onclose={() => layout.closeDialog()}>
   <div class="groups">
-    {#each shortcutGroups(app.messages) as { id, rows } (id)}
+    {#each shortcutGroups(i18n.messages) as { id, rows } (id)}
       <section data-testid="shortcuts-{id}">
         <h3 class="eyebrow">{text.groups[id]}</h3>
         <dl>

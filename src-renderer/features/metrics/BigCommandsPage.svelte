@@ -3,7 +3,8 @@
   import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
   import { nodesBy, rowsWithNodes, type Column } from './metric-table.ts'
   import { formatBytes } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getBridge } from '../../bridge.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import { commandColumns, cutText, nodeColumn, timeColumn } from './columns.ts'
   import Remark from './Remark.svelte'
   import ReportPage from './ReportPage.svelte'
@@ -15,8 +16,9 @@
   }
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const app = getApp()
-  const { big: text, slow, table, units } = $derived(app.messages.figures)
+  const i18n = getLanguage()
+  const bridge = getBridge()
+  const { big: text, slow, table, units } = $derived(i18n.messages.figures)
   const KINDS = ['requests', 'replies'] as const
   const thresholdText = (sizeBytes: number | undefined): string =>
     sizeBytes === undefined ? table.unknown : sizeBytes < 0 ? text.off : formatBytes(sizeBytes)
@@ -63,7 +65,7 @@
 
 <ReportPage
   page="big"
-  ask={() => app.bridge.call('figures.bigCommands', { connectionId: connection.connectionId })}
+  ask={() => bridge.call('figures.bigCommands', { connectionId: connection.connectionId })}
   {read}
   {columns}
   sortedBy="time"

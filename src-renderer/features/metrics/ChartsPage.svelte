@@ -5,17 +5,19 @@
   import Failure from '../../ui/Failure.svelte'
   import Icon from '../../ui/Icon.svelte'
   import { CHARTS, formatTimeOfDay } from './metric-charts.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import { ROLE_CHOICES, SPANS_MS } from './metric-charts.svelte.ts'
   import Chart from './Chart.svelte'
   import Remark from './Remark.svelte'
   import Silences from './Silences.svelte'
   import ValuesTable from './ValuesTable.svelte'
+  import { getFigures } from './metrics.svelte.ts'
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.figures.charts)
-  const charts = app.figures.chartsOf(untrack(() => connection.connectionId))
+  const i18n = getLanguage()
+  const figures = getFigures()
+  const text = $derived(i18n.messages.figures.charts)
+  const charts = figures.chartsOf(untrack(() => connection.connectionId))
   const sharesProcess = $derived(charts.listed.some((watched) => watched.sharesProcess))
   const lastIndex = $derived(charts.rounds.length - 1)
   const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve))
@@ -28,7 +30,7 @@
   }
 </script>
 
-<section aria-label={app.messages.figures.pages.charts} data-testid="figures-charts">
+<section aria-label={i18n.messages.figures.pages.charts} data-testid="figures-charts">
   {#if charts.failure}<Failure failure={charts.failure} />{/if}
   {#if charts.round}
     <div class="content">
@@ -89,7 +91,7 @@
       {#if sharesProcess}<Remark text={text.shared} />{/if}
     </div>
   {:else if !charts.failure}
-    <EmptyState icon="chart" title={app.messages.figures.table.asking} />
+    <EmptyState icon="chart" title={i18n.messages.figures.table.asking} />
   {/if}
 </section>
 

@@ -3,15 +3,17 @@
   import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
   import { rowsWithNodes, type Column } from './metric-table.ts'
   import { formatBytes, formatSeconds } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getBridge } from '../../bridge.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import { cutText, nodeColumn } from './columns.ts'
   import ReportPage from './ReportPage.svelte'
 
   type Row = ClientRow & { readonly node: NodeLabel }
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const app = getApp()
-  const { clients: text, table, units } = $derived(app.messages.figures)
+  const i18n = getLanguage()
+  const bridge = getBridge()
+  const { clients: text, table, units } = $derived(i18n.messages.figures)
   let hidesOwn = $state(false)
   const columns = $derived<Column<Row>[]>([
     nodeColumn(table),
@@ -60,7 +62,7 @@
 
 <ReportPage
   page="clients"
-  ask={(filter) => app.bridge.call('figures.clients', { connectionId: connection.connectionId, filter })}
+  ask={(filter) => bridge.call('figures.clients', { connectionId: connection.connectionId, filter })}
   {read}
   {columns}
   sortedBy="memory"

@@ -4,7 +4,8 @@
   import { formatMicroseconds } from './metric-charts.ts'
   import { rowsWithNodes, type Column } from './metric-table.ts'
   import { formatCount, formatShare } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getBridge } from '../../bridge.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import { cutText, nodeColumn } from './columns.ts'
   import Remark from './Remark.svelte'
   import ReportPage from './ReportPage.svelte'
@@ -12,8 +13,9 @@
   type Row = CommandCost & { readonly node: NodeLabel }
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const app = getApp()
-  const { commands: text, table, units } = $derived(app.messages.figures)
+  const i18n = getLanguage()
+  const bridge = getBridge()
+  const { commands: text, table, units } = $derived(i18n.messages.figures)
   const time = $derived({ kind: 'number', format: formatMicroseconds, unit: units.us } as const)
   const count = { kind: 'number', format: formatCount } as const
   const columns = $derived<Column<Row>[]>([
@@ -54,7 +56,7 @@
 
 <ReportPage
   page="commands"
-  ask={() => app.bridge.call('figures.commands', { connectionId: connection.connectionId })}
+  ask={() => bridge.call('figures.commands', { connectionId: connection.connectionId })}
   {read}
   {columns}
   sortedBy="total"

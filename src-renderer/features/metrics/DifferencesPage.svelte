@@ -2,7 +2,8 @@
   import type { Difference, Differences } from '../../../src-main/contract/metrics.ts'
   import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
   import type { Column } from './metric-table.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getBridge } from '../../bridge.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import { cutText } from './columns.ts'
   import Remark from './Remark.svelte'
   import ReportPage from './ReportPage.svelte'
@@ -17,8 +18,9 @@
   }
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.figures.differences)
+  const i18n = getLanguage()
+  const bridge = getBridge()
+  const text = $derived(i18n.messages.figures.differences)
   /** Passwords come with the users. */
   const AREAS = ['version', 'config', 'user', 'function', 'module'] as const
   let showsExpected = $state(false)
@@ -84,7 +86,7 @@
 
 <ReportPage
   page="differences"
-  ask={() => app.bridge.call('figures.differences', { connectionId: connection.connectionId })}
+  ask={() => bridge.call('figures.differences', { connectionId: connection.connectionId })}
   {read}
   {columns}
   groupOf={({ difference }) => difference}

@@ -3,7 +3,8 @@
   import type { ConnectionInfo, NodeLabel } from '../../../src-main/contract/model.ts'
   import { nodesBy, rowsWithNodes, type Column } from './metric-table.ts'
   import { formatMs } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getBridge } from '../../bridge.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import { cutText, nodeColumn, settingLine, timeColumn } from './columns.ts'
   import Remark from './Remark.svelte'
   import ReportPage from './ReportPage.svelte'
@@ -11,8 +12,9 @@
   type Row = LatencySpike & { readonly node: NodeLabel; readonly thresholdMs: number | undefined }
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const app = getApp()
-  const { latency: text, slow, table, units, big } = $derived(app.messages.figures)
+  const i18n = getLanguage()
+  const bridge = getBridge()
+  const { latency: text, slow, table, units, big } = $derived(i18n.messages.figures)
   const columns = $derived<Column<Row>[]>([
     timeColumn(table),
     nodeColumn(table),
@@ -49,7 +51,7 @@
 
 <ReportPage
   page="latency"
-  ask={() => app.bridge.call('figures.latency', { connectionId: connection.connectionId })}
+  ask={() => bridge.call('figures.latency', { connectionId: connection.connectionId })}
   {read}
   {columns}
   sortedBy="time"

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   /** A server's text. It keeps its own direction, and a long one is cut until it is asked for. */
   const { text, mostLetters }: { text: string; mostLetters: number } = $props()
-  const app = getApp()
-  const words = $derived(app.messages.figures.table)
+  const i18n = getLanguage()
+  const words = $derived(i18n.messages.figures.table)
   const letters = $derived(text.length > mostLetters ? [...text] : [])
   const isLong = $derived(letters.length > mostLetters)
   let wholeText = $state<string>()

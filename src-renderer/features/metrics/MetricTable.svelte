@@ -4,7 +4,7 @@
   import { formatMoment } from './metric-charts.ts'
   import { sortedRows, type Column, type Order } from './metric-table.ts'
   import { formatCount } from '../../../src-main/shared/format.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import LongText from './LongText.svelte'
   import NodeList from './NodeList.svelte'
 
@@ -21,8 +21,8 @@
     leadTitle?: string
   }
   const { label, columns, rows, order, onsort, groupOf, lead, leadTitle }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.figures.table)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.figures.table)
   /** More rows at once would hold up a slow machine for a tenth of a second. */
   const PAGE_ROWS = 25
   const SHORT_LETTERS = 32
@@ -50,7 +50,7 @@
 {#snippet value(column: Column<R>, row: R)}
   {#if column.kind === 'node'}
     <NodeTag node={column.of(row)} /><span class="visually-hidden">
-      {app.messages.figures.sheet.roles[column.of(row).role]}
+      {i18n.messages.figures.sheet.roles[column.of(row).role]}
     </span>
   {:else if column.kind === 'nodes'}
     <NodeList nodes={column.of(row)} />

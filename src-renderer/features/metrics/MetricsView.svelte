@@ -1,8 +1,9 @@
 <script lang="ts">
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import PageSwitch from '../../ui/PageSwitch.svelte'
-  import { getApp } from '../../app/app-state.svelte.ts'
-  import { METRIC_PAGES } from './metrics.svelte.ts'
+  import { getLayout } from '../../app/layout.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { METRIC_PAGES, getFigures } from './metrics.svelte.ts'
   import MonitorPage from './listening/MonitorPage.svelte'
   import PubSubPage from './listening/PubSubPage.svelte'
   import MemoryPage from '../keys/sizes/MemoryPage.svelte'
@@ -15,20 +16,21 @@
   import SlowLogPage from './SlowLogPage.svelte'
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const app = getApp()
-  const figures = app.figures
+  const figures = getFigures()
+  const layout = getLayout()
+  const i18n = getLanguage()
 
   // Eight charts and wide tables need the whole window.
   $effect(() => {
-    app.layout.isSpread = true
-    return () => (app.layout.isSpread = false)
+    layout.isSpread = true
+    return () => (layout.isSpread = false)
   })
 </script>
 
 <PageSwitch
-  label={app.messages.tabs.figures}
+  label={i18n.messages.tabs.figures}
   pages={METRIC_PAGES}
-  names={app.messages.figures.pages}
+  names={i18n.messages.figures.pages}
   selected={figures.page}
   testId="figures-page"
   onselect={(page) => (figures.page = page)}

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { NodeLabel } from '../../../src-main/contract/model.ts'
   import NodeTag from '../../ui/NodeTag.svelte'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   /** If they are all of `allCount` nodes, they are counted instead of named. */
   const { nodes, allCount }: { nodes: readonly NodeLabel[]; allCount?: number | undefined } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.figures.table)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.figures.table)
   const MAX_SHOWN = 6
   let isWhole = $state(false)
 </script>

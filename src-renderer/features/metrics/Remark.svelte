@@ -2,7 +2,7 @@
   import type { NodeLabel } from '../../../src-main/contract/model.ts'
   import CopyButton from '../../ui/CopyButton.svelte'
   import Icon from '../../ui/Icon.svelte'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import NodeList from './NodeList.svelte'
 
   interface Props {
@@ -15,7 +15,7 @@
     testId?: string
   }
   const { text, nodes, allCount, isWarning = false, remedy, testId = 'figures-remark' }: Props = $props()
-  const app = getApp()
+  const i18n = getLanguage()
 </script>
 
 <div class="remark" class:warning={isWarning} data-testid={testId}>
@@ -26,9 +26,9 @@
     {#if nodes}<NodeList {nodes} {allCount} />{/if}
   </p>
   {#if remedy}<p>
-      {app.messages.figures.slow.turnOn}<code>{remedy}</code><CopyButton
+      {i18n.messages.figures.slow.turnOn}<code>{remedy}</code><CopyButton
         text={() => remedy}
-        label={app.messages.figures.copyCommand}
+        label={i18n.messages.figures.copyCommand}
       />
     </p>{/if}
 </div>

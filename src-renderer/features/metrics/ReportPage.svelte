@@ -18,8 +18,8 @@
     type Column,
     type Order,
   } from './metric-table.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
-  import type { MetricPage } from './metrics.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { type MetricPage, getFigures } from './metrics.svelte.ts'
   import MetricTable from './MetricTable.svelte'
   import Remark from './Remark.svelte'
   import Silences from './Silences.svelte'
@@ -45,8 +45,9 @@
     remarks?: Snippet<[A]>
   }
   const { page, ask, read, columns, sortedBy, groupOf, isSearched = false, tools, remarks }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.figures.table)
+  const i18n = getLanguage()
+  const figures = getFigures()
+  const text = $derived(i18n.messages.figures.table)
   const TYPING_MS = 400
   let result = $state.raw<Result<A>>()
   let isAsking = $state(false)
@@ -83,19 +84,19 @@
   })
 
   function save() {
-    const words = app.messages.figures.sheet
-    void app.figures.save(`figures-${page}`, [
+    const words = i18n.messages.figures.sheet
+    void figures.save(`figures-${page}`, [
       sheetHeading(columns, words),
       ...sortedRows(rows, columns, order).map((row) => sheetRow(row, columns, words)),
       ...(answer?.silences ?? []).map((silence) =>
-        sheetRemark(silence.node, silenceText(silence, app.messages).replace(/[:：]$/, ''), columns, words),
+        sheetRemark(silence.node, silenceText(silence, i18n.messages).replace(/[:：]$/, ''), columns, words),
       ),
       ...(reading?.cut === undefined ? [] : [sheetRemark(undefined, reading.cut, columns, words)]),
     ])
   }
 </script>
 
-<section aria-label={app.messages.figures.pages[page]} aria-busy={isAsking} data-testid="figures-{page}">
+<section aria-label={i18n.messages.figures.pages[page]} aria-busy={isAsking} data-testid="figures-{page}">
   <div class="bar">
     <input
       class="input"
@@ -135,7 +136,7 @@
         type="button"
         class="button"
         data-testid="figures-save"
-        disabled={answer === undefined || app.figures.isSaving}
+        disabled={answer === undefined || figures.isSaving}
         onclick={save}
       >
         <Icon name="disk" size={14} />{text.save}
@@ -151,7 +152,7 @@
     <div class="body">
       {#if rows.length > 0}
         {#key `${filter} ${address}`}<MetricTable
-            label={app.messages.figures.pages[page]}
+            label={i18n.messages.figures.pages[page]}
             {columns}
             {rows}
             {groupOf}

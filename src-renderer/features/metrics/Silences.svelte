@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Silence } from '../../../src-main/contract/metrics.ts'
   import { silenceText } from './metric-words.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import Remark from './Remark.svelte'
 
   const { silences, nodeCount }: { silences: readonly Silence[]; nodeCount: number } = $props()
-  const app = getApp()
-  const byCause = $derived([...Map.groupBy(silences, (silence) => silenceText(silence, app.messages))])
+  const i18n = getLanguage()
+  const byCause = $derived([...Map.groupBy(silences, (silence) => silenceText(silence, i18n.messages))])
 </script>
 
 {#each byCause as [text, group] (text)}

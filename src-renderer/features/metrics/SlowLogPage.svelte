@@ -4,7 +4,8 @@
   import { formatMicroseconds } from './metric-charts.ts'
   import { nodesBy, rowsWithNodes, type Column } from './metric-table.ts'
   import Term from '../../ui/Term.svelte'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getBridge } from '../../bridge.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import { commandColumns, cutText, nodeColumn, settingLine, timeColumn } from './columns.ts'
   import Remark from './Remark.svelte'
   import ReportPage from './ReportPage.svelte'
@@ -12,8 +13,9 @@
   type Row = LoggedCommand & { readonly node: NodeLabel; readonly threshold: number | undefined }
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const app = getApp()
-  const { slow: text, table, units, big } = $derived(app.messages.figures)
+  const i18n = getLanguage()
+  const bridge = getBridge()
+  const { slow: text, table, units, big } = $derived(i18n.messages.figures)
   const columns = $derived<Column<Row>[]>([
     timeColumn(table),
     nodeColumn(table),
@@ -49,12 +51,12 @@
 
 <ReportPage
   page="slow"
-  ask={() => app.bridge.call('figures.slowLog', { connectionId: connection.connectionId })}
+  ask={() => bridge.call('figures.slowLog', { connectionId: connection.connectionId })}
   {read}
   {columns}
   sortedBy="time"
 >
-  {#snippet tools()}<Term term="slow-log" text={app.messages.figures.pages.slow} />{/snippet}
+  {#snippet tools()}<Term term="slow-log" text={i18n.messages.figures.pages.slow} />{/snippet}
   {#snippet remarks({ answers, nodeCount })}
     {#each nodesBy(answers, ({ threshold }) => threshold) as [threshold, nodes] (String(threshold))}
       {#if threshold !== undefined && threshold < 0}

@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { SheetCell } from '../../../src-main/contract/metrics.ts'
 import { saveTextFile } from '../../ui/save-text-file.ts'
 import { formatDateAndTime } from './metric-charts.ts'
@@ -67,3 +68,5 @@ function* portionsOf<T>(rows: Iterable<T>): Generator<T[]> {
   }
   if (portion.length > 0) yield portion
 }
+
+export const [getFigures, setFigures] = createContext<Figures>()

@@ -2,13 +2,15 @@
   import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
   import { PROXY_MEMORY_MB } from '../../../src-main/contract/proxy.ts'
   import Icon from '../../ui/Icon.svelte'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import NumberField from '../change/NumberField.svelte'
+  import { getProxyDesk } from './proxy.svelte.ts'
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const app = getApp()
-  const desk = app.proxy
-  const text = $derived(app.messages.proxy)
+  const proxy = getProxyDesk()
+  const i18n = getLanguage()
+  const desk = proxy
+  const text = $derived(i18n.messages.proxy)
   const MODES = ['recording', 'single'] as const
   const FILES = ['certFile', 'keyFile', 'caFile'] as const
 

@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { Result } from '../../../src-main/contract/errors.ts'
 import type { ProxyMode, ProxyState } from '../../../src-main/contract/model.ts'
 import { PROXY_MEMORY_MB } from '../../../src-main/contract/proxy.ts'
@@ -75,3 +76,5 @@ export class ProxyDesk {
     if (result.ok) this.state = result.value
   }
 }
+
+export const [getProxyDesk, setProxyDesk] = createContext<ProxyDesk>()

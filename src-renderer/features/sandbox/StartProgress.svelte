@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { SandboxProgress } from '../../../src-main/contract/model.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { progress }: { progress: SandboxProgress | undefined } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.start.progress)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.start.progress)
   const STEPS = ['ports', 'nodes', 'create', 'agree', 'ready'] as const
   const step = $derived(progress?.step ?? 'ports')
   const share = $derived.by(() => {

@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { CallArgument } from '../../../src-main/contract/contract.ts'
 import type {
   ConnectionInfo,
@@ -91,3 +92,5 @@ export class Sandboxes {
     return this.list.find((sandbox) => sandbox.connectionId === connectionId)
   }
 }
+
+export const [getSandboxes, setSandboxes] = createContext<Sandboxes>()

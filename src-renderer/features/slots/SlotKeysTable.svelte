@@ -2,20 +2,26 @@
   import type { SlotKey, SlotKeys } from '../../../src-main/contract/model.ts'
   import { formatBytes, formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { displayAddress } from '../../../src-main/shared/address.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLayout } from '../../app/layout.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getLab } from '../lab/lab.svelte.ts'
+  import { getKeyLookup } from '../lab/lookup.svelte.ts'
 
   const { keys }: { keys: SlotKeys } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.slots)
+  const i18n = getLanguage()
+  const lookup = getKeyLookup()
+  const lab = getLab()
+  const layout = getLayout()
+  const text = $derived(i18n.messages.slots)
 
   function lookUp({ name }: SlotKey) {
-    app.lookup.text = name
-    app.lab.page = 'keys'
-    app.layout.view = 'lookup'
+    lookup.text = name
+    lab.page = 'keys'
+    layout.view = 'lookup'
   }
 
   function ttl({ ttlMs }: SlotKey): string {
-    if (ttlMs === undefined || ttlMs < -1) return app.messages.app.unknown
+    if (ttlMs === undefined || ttlMs < -1) return i18n.messages.app.unknown
     return ttlMs === -1 ? text.noExpiry : formatDuration(ttlMs)
   }
 </script>
@@ -28,7 +34,7 @@
         : text.importingAt(text.keyCount(formatCount(place.count)), displayAddress(place.node))}
     </h3>
     {#if place.failure !== undefined}
-      <p class="problem">{app.messages.told(place.failure)}</p>
+      <p class="problem">{i18n.messages.told(place.failure)}</p>
     {:else if place.keys.length === 0}
       <p>{text.noKeys}</p>
     {:else}
@@ -51,10 +57,10 @@
                     {key.name}
                   </button>{:else}<code title={key.name}>{key.name}</code>{/if}
               </th>
-              <td>{key.type ?? app.messages.app.unknown}</td>
+              <td>{key.type ?? i18n.messages.app.unknown}</td>
               <td>{ttl(key)}</td>
               <td class="number">
-                {key.sizeBytes === undefined ? app.messages.app.unknown : formatBytes(key.sizeBytes)}
+                {key.sizeBytes === undefined ? i18n.messages.app.unknown : formatBytes(key.sizeBytes)}
               </td>
             </tr>
           {/each}

@@ -1,23 +1,25 @@
 <script lang="ts">
   import { mostOf } from './slot-colors.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import { metricText } from './metric-words.ts'
+  import { getSlotMap } from './slot-map.svelte.ts'
 
   const {
     values,
     hasUnserved,
     movingCount,
   }: { values: readonly number[] | undefined; hasUnserved: boolean; movingCount: number } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.slots)
+  const i18n = getLanguage()
+  const slotMap = getSlotMap()
+  const text = $derived(i18n.messages.slots)
   const unknownCount = $derived(values?.filter((value) => value < 0).length ?? 0)
 </script>
 
 <ul class="legend">
   {#if values !== undefined}
     <li>
-      {metricText(app.slotMap.metric, 0, app.messages)} <span class="scale" aria-hidden="true"></span>
-      {metricText(app.slotMap.metric, mostOf(values), app.messages)}
+      {metricText(slotMap.metric, 0, i18n.messages)} <span class="scale" aria-hidden="true"></span>
+      {metricText(slotMap.metric, mostOf(values), i18n.messages)}
     </li>
     {#if unknownCount > 0}<li><span class="swatch unknown" aria-hidden="true"></span>{text.legendUnknown}</li>{/if}
   {/if}

@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { Result } from '../../../src-main/contract/errors.ts'
 import type { SlotKeys, SlotLoads, SlotMetric } from '../../../src-main/contract/model.ts'
 import type { Bridge } from '../../bridge.ts'
@@ -106,3 +107,5 @@ export class SlotMap {
     this.keysFailure = result.ok ? undefined : result
   }
 }
+
+export const [getSlotMap, setSlotMap] = createContext<SlotMap>()

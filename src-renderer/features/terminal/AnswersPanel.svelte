@@ -3,13 +3,13 @@
   import CopyButton from '../../ui/CopyButton.svelte'
   import Icon from '../../ui/Icon.svelte'
   import { answersAsText, differingCount, isSingleValue, shownRows, startsWithDifferences } from './answers-view.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import AnswerList from './AnswerList.svelte'
   import AnswerTable from './AnswerTable.svelte'
 
   const { answers, connectionId, onclose }: { answers: Answers; connectionId: string; onclose: () => void } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.answers)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.answers)
   let chosen = $state.raw<{ answers: Answers; only: boolean } | undefined>(undefined)
   const single = $derived(isSingleValue(answers))
   const differing = $derived(differingCount(answers))
@@ -29,7 +29,7 @@
     <div class="what">
       <strong class="mono truncate">{answers.command}</strong>
       <span class:differs={differing > 0}>
-        {app.messages.terminalTools.targets[answers.target]}{app.messages.app.colon}{verdict}
+        {i18n.messages.terminalTools.targets[answers.target]}{i18n.messages.app.colon}{verdict}
       </span>
     </div>
     {#if !single}

@@ -3,12 +3,16 @@
   import Icon from '../../ui/Icon.svelte'
   import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { fractionDone, modeLine, targetLine } from './terminal-activity.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getTerminalInsights } from './terminal-insights.svelte.ts'
+  import { getTerminals } from './terminals.svelte.ts'
 
   const { terminalId, doing, isCluster }: { terminalId: string; doing: TerminalState; isCluster: boolean } = $props()
-  const app = getApp()
-  const insights = app.terminalInsights
-  const text = $derived(app.messages.terminalTools)
+  const terminalInsights = getTerminalInsights()
+  const i18n = getLanguage()
+  const terminals = getTerminals()
+  const insights = terminalInsights
+  const text = $derived(i18n.messages.terminalTools)
   const TARGETS: readonly Target[] = ['node', 'masters', 'replicas', 'all']
   const MODES: readonly OutputMode[] = ['standard', 'table', 'json', 'raw', 'csv', 'quoted-json']
   const words = $derived(
@@ -26,17 +30,17 @@
 
   function chooseTarget(event: Event & { currentTarget: HTMLSelectElement }) {
     void insights.chooseTarget(terminalId, event.currentTarget.value as Target)
-    app.terminals.focus()
+    terminals.focus()
   }
 
   function chooseMode(event: Event & { currentTarget: HTMLSelectElement }) {
     void insights.chooseMode(terminalId, event.currentTarget.value as OutputMode)
-    app.terminals.focus()
+    terminals.focus()
   }
 
   function stop() {
     void insights.stop(terminalId)
-    app.terminals.focus()
+    terminals.focus()
   }
 </script>
 
@@ -78,7 +82,7 @@
       data-testid="terminal-target"
       value={doing.target}
       disabled={!isCluster}
-      title={isCluster ? text.same(text.target, targetLine(doing.target)) : app.messages.withoutCluster.nothingToAsk}
+      title={isCluster ? text.same(text.target, targetLine(doing.target)) : i18n.messages.withoutCluster.nothingToAsk}
       onchange={chooseTarget}
     >
       {#each TARGETS as target (target)}<option value={target}>{text.targets[target]}</option>{/each}

@@ -1,4 +1,5 @@
 import { SvelteMap } from 'svelte/reactivity'
+import { createContext } from 'svelte'
 import type { Bridge } from '../../bridge.ts'
 import type { Answers, OutputMode, Target, TerminalState } from '../../../src-main/contract/model.ts'
 import type { Notices } from '../../ui/notices-state.svelte.ts'
@@ -61,3 +62,5 @@ function keep<T>(map: SvelteMap<string, T>, terminalId: string, value: T): void 
     map.delete(oldest)
   }
 }
+
+export const [getTerminalInsights, setTerminalInsights] = createContext<TerminalInsights>()

@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { Bridge } from '../../bridge.ts'
 import type { Result } from '../../../src-main/contract/errors.ts'
 import type { ConnectionInfo } from '../../../src-main/contract/model.ts'
@@ -196,3 +197,5 @@ export class Terminals {
     this.tabs = this.tabs.map((tab) => (tab.tabId === tabId ? { ...tab, ...change } : tab))
   }
 }
+
+export const [getTerminals, setTerminals] = createContext<Terminals>()

@@ -1,11 +1,11 @@
 <script lang="ts">
   import CopyButton from '../../ui/CopyButton.svelte'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   /** Commands that this user may not run. The information they would give is missing from the topology. */
   const { commands, username }: { commands: readonly string[]; username: string } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.advice)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.advice)
   const missing = $derived(commands.map((command) => text.tells[command] ?? command).join(text.and))
   const rule = $derived(
     `ACL SETUSER ${username} ${commands.map((command) => `+${command.toLowerCase().replace(' ', '|')}`).join(' ')}`,
@@ -15,7 +15,7 @@
 <p role="status" data-testid="barred">
   <span>{text.barred(username, commands.join(', '), missing)}</span>
   <span class="fix">
-    {text.barredFix} <code>{rule}</code><CopyButton text={() => rule} label={app.messages.app.copy} />
+    {text.barredFix} <code>{rule}</code><CopyButton text={() => rule} label={i18n.messages.app.copy} />
   </span>
 </p>
 

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { beliefText } from './belief-words.ts'
   import { partiesOf, type ViewMatrix } from './view-matrix.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { matrix, nameOf }: { matrix: ViewMatrix; nameOf: (nodeId: string) => string } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.views)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.views)
   const NAMES_SHOWN = 6
   const ROWS_SHOWN = 40
   const rows = $derived(matrix.rows.filter((row) => row.disputed.length > 0).slice(0, ROWS_SHOWN))
@@ -28,7 +28,7 @@
           <dd>
             {#each partiesOf(matrix, row, aspect) as party, index (index)}
               <span>
-                {text.statement(names(party.viewerIds), beliefText(aspect, party.belief, app.messages, nameOf))}
+                {text.statement(names(party.viewerIds), beliefText(aspect, party.belief, i18n.messages, nameOf))}
               </span>
             {/each}
           </dd>

@@ -4,15 +4,21 @@
   import { changeText, nothingChangedText } from '../change/change-words.ts'
   import { formatClock, formatDuration } from '../../../src-main/shared/format.ts'
   import { kindOfChange } from './time-line.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLayout } from '../../app/layout.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getConnections } from '../connect/connections.svelte.ts'
   import MarkShape from './MarkShape.svelte'
+  import { getTimeLine } from './time-line.svelte.ts'
 
   const { connectionId }: { connectionId: string } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.timeLine)
-  const nothing = $derived(nothingChangedText(app.connections.selected?.kind, app.messages))
+  const i18n = getLanguage()
+  const connections = getConnections()
+  const timeLine = getTimeLine()
+  const layout = getLayout()
+  const text = $derived(i18n.messages.timeLine)
+  const nothing = $derived(nothingChangedText(connections.selected?.kind, i18n.messages))
   const CHANGES_SHOWN = 12
-  const entries = $derived(app.timeLine.of(connectionId).entries)
+  const entries = $derived(timeLine.of(connectionId).entries)
   const rows = $derived(
     entries
       .map((entry, index) => ({
@@ -21,15 +27,15 @@
       }))
       .toReversed(),
   )
-  const shownId = $derived(app.timeLine.shownEntry(connectionId)?.id)
+  const shownId = $derived(timeLine.shownEntry(connectionId)?.id)
 
   $effect(() => {
     const asked = connectionId
-    untrack(() => void app.timeLine.load(asked))
+    untrack(() => void timeLine.load(asked))
   })
 
   async function show(entryId: number) {
-    await app.timeLine.choose(connectionId, entryId)
+    await timeLine.choose(connectionId, entryId)
   }
 </script>
 
@@ -49,7 +55,7 @@
             {#if entry.changes.length === 0}<li>{text.opened}</li>{/if}
             {#each entry.changes.slice(0, CHANGES_SHOWN) as change, index (index)}
               <li data-kind={change.kind}>
-                <MarkShape kind={kindOfChange(change)} /><span>{changeText(change, app.messages)}</span>
+                <MarkShape kind={kindOfChange(change)} /><span>{changeText(change, i18n.messages)}</span>
               </li>
             {/each}
             {#if entry.changes.length > CHANGES_SHOWN || entry.moreChanges > 0}
@@ -61,7 +67,7 @@
           <button
             type="button"
             class="icon-button"
-            onclick={() => void show(entry.id).then(() => app.layout.chooseTopologyMode('graph'))}
+            onclick={() => void show(entry.id).then(() => layout.chooseTopologyMode('graph'))}
           >
             {text.showGraph}
           </button>

@@ -6,7 +6,7 @@
   import { healthLook } from './node-health.ts'
   import { shardOf } from './shard-groups.ts'
   import type { MatrixCell } from './view-matrix.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   interface Props {
     cell: MatrixCell
@@ -17,8 +17,8 @@
     nameOf: (nodeId: string) => string
   }
   const { cell, nodeId, own, topology, nameOf }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.views)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.views)
   const belief = $derived(cell.belief)
   const first = $derived(cell.differs[0])
   // The shard follows from the primary that the viewer believes in. A node that missed a failover still shows the old one.
@@ -28,7 +28,7 @@
       .filter((aspect) => belief === undefined || aspect !== 'primary' || belief.role === 'replica')
       .map(
         (aspect) =>
-          `${text.aspects[aspect]}${app.messages.app.colon}${beliefText(aspect, belief, app.messages, nameOf)}`,
+          `${text.aspects[aspect]}${i18n.messages.app.colon}${beliefText(aspect, belief, i18n.messages, nameOf)}`,
       )
       .join('\n'),
   )
@@ -47,17 +47,17 @@
     {:else}
       <HealthMark {...healthLook(belief.health)} />
       {#if first !== undefined}
-        <b>{cell.differs.map((aspect) => beliefText(aspect, belief, app.messages, nameOf)).join(', ')}</b>
+        <b>{cell.differs.map((aspect) => beliefText(aspect, belief, i18n.messages, nameOf)).join(', ')}</b>
       {:else if own}
         <i>{text.self}</i>
       {:else if belief.health !== 'ok'}
-        {app.messages.topology.health[belief.health]}
+        {i18n.messages.topology.health[belief.health]}
       {:else}
         {#if shard}<ShardBadge
             letter={shard.letter}
             colorIndex={shard.colorIndex}
             hollow={belief.role !== 'primary'}
-          />{/if}{beliefText('role', belief, app.messages, nameOf)}
+          />{/if}{beliefText('role', belief, i18n.messages, nameOf)}
       {/if}
       {#if belief.linkState === 'disconnected' && !cell.differs.includes('link')}<span class="cut">
           {text.says.link.disconnected}

@@ -1,17 +1,17 @@
 <script lang="ts">
   import type { MoveEdge } from './slot-moves.ts'
   import { labelWidth } from '../../ui/text-width.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   /** @param quiet leaves out the labels, because the hops of a trace are drawn in the same place */
   const { edges, quiet }: { edges: readonly MoveEdge[]; quiet: boolean } = $props()
-  const app = getApp()
+  const i18n = getLanguage()
 
   function label(edge: MoveEdge): string {
     const [only] = edge.slots
     return edge.slots.length === 1 && only !== undefined
-      ? app.messages.trace.slot(only)
-      : app.messages.topology.moving(edge.slots.length)
+      ? i18n.messages.trace.slot(only)
+      : i18n.messages.topology.moving(edge.slots.length)
   }
 </script>
 
@@ -32,7 +32,7 @@
   {@const text = label(edge)}
   {@const width = labelWidth(text) + 18}
   <g class:half={!edge.bothEnds} data-testid="slot-move">
-    <title>{text}{edge.bothEnds ? '' : ` · ${app.messages.topology.movingOneEnd}`}</title>
+    <title>{text}{edge.bothEnds ? '' : ` · ${i18n.messages.topology.movingOneEnd}`}</title>
     <path class="edge" d={edge.path} marker-end="url(#move-arrow)" />
     {#if !quiet}
       <rect x={edge.middle.x - width / 2} y={edge.middle.y - 11} {width} height="22" rx="11" />

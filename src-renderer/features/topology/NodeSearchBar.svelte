@@ -1,9 +1,11 @@
 <script lang="ts">
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getNodeSearch } from './node-search.svelte.ts'
 
   const { shown, all }: { shown: number; all: number } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.insight)
+  const i18n = getLanguage()
+  const nodeSearch = getNodeSearch()
+  const text = $derived(i18n.messages.insight)
 </script>
 
 <div class="search">
@@ -13,14 +15,14 @@
     aria-label={text.filter}
     placeholder={text.filter}
     data-testid="node-search"
-    bind:value={app.nodeSearch.text}
+    bind:value={nodeSearch.text}
     autocomplete="off"
     spellcheck="false"
   />
   <label>
-    <input type="checkbox" data-testid="troubled-only" bind:checked={app.nodeSearch.troubledOnly} />{text.troubledOnly}
+    <input type="checkbox" data-testid="troubled-only" bind:checked={nodeSearch.troubledOnly} />{text.troubledOnly}
   </label>
-  {#if app.nodeSearch.isOn}<span role="status">{text.nodesShown(shown, all)}</span>{/if}
+  {#if nodeSearch.isOn}<span role="status">{text.nodesShown(shown, all)}</span>{/if}
 </div>
 
 <style>

@@ -4,10 +4,12 @@
   import { SLOT_COUNT } from '../../../src-main/shared/key-slot.ts'
   import { slotRangesText } from '../../ui/slot-ranges.ts'
   import { isDown } from './shard-groups.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getSelection } from '../../app/selection.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { topology, width }: { topology: Topology; width: number } = $props()
-  const app = getApp()
+  const selection = getSelection()
+  const i18n = getLanguage()
   const MARGIN = 16
   const scale = $derived((width - 2 * MARGIN) / SLOT_COUNT)
   const TICKS = [0, 4096, 8192, 12288, 16383] as const
@@ -23,13 +25,13 @@
     <g
       style:--shard={shardColor(shard.colorIndex)}
       class:down={isDown(shard, topology)}
-      class:faded={app.selection.current.kind === 'shard' && app.selection.current.letter !== shard.letter}
+      class:faded={selection.current.kind === 'shard' && selection.current.letter !== shard.letter}
     >
       <title>
-        {app.messages.inspector.shard(shard.letter)} · {slotRangesText(
+        {i18n.messages.inspector.shard(shard.letter)} · {slotRangesText(
           shard.slotRanges,
           6,
-          app.messages.inspector.more,
+          i18n.messages.inspector.more,
         )}
       </title>
       {#each shard.slotRanges as [first, last] (first)}

@@ -4,19 +4,23 @@
   import { changeText, nothingChangedText } from '../change/change-words.ts'
   import { formatClock } from '../../../src-main/shared/format.ts'
   import { entryAt, gravest, timeAtX, timeMarks, xOfTime } from './time-line.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getConnections } from '../connect/connections.svelte.ts'
   import MarkShape from './MarkShape.svelte'
+  import { getTimeLine } from './time-line.svelte.ts'
 
   const { connectionId }: { connectionId: string } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.timeLine)
-  const nothing = $derived(nothingChangedText(app.connections.selected?.kind, app.messages))
+  const i18n = getLanguage()
+  const connections = getConnections()
+  const timeLine = getTimeLine()
+  const text = $derived(i18n.messages.timeLine)
+  const nothing = $derived(nothingChangedText(connections.selected?.kind, i18n.messages))
   const TICK_MS = 1_000
   const STEP_MS = 1_200
 
-  const past = $derived(app.timeLine.of(connectionId))
-  const isPast = $derived(app.timeLine.pictureOf(connectionId) !== undefined)
-  const shown = $derived(app.timeLine.shownEntry(connectionId))
+  const past = $derived(timeLine.of(connectionId))
+  const isPast = $derived(timeLine.pictureOf(connectionId) !== undefined)
+  const shown = $derived(timeLine.shownEntry(connectionId))
   const happened = $derived(past.entries.filter((entry) => entry.changes.length > 0))
   let width = $state(0)
   let nowMs = $state(Date.now())
@@ -34,12 +38,12 @@
   const sentence = $derived(
     shown === undefined || shown.changes.length === 0
       ? text.opened
-      : shown.changes.map((change) => changeText(change, app.messages)).join(' · '),
+      : shown.changes.map((change) => changeText(change, i18n.messages)).join(' · '),
   )
 
   $effect(() => {
     const asked = connectionId
-    untrack(() => void app.timeLine.load(asked))
+    untrack(() => void timeLine.load(asked))
     const timer = setInterval(() => (nowMs = Date.now()), TICK_MS)
     return () => clearInterval(timer)
   })
@@ -47,15 +51,15 @@
   $effect(() => {
     if (!playing) return
     const timer = setInterval(() => {
-      if (app.timeLine.pictureOf(connectionId) === undefined) playing = false
-      else void app.timeLine.step(connectionId, 1)
+      if (timeLine.pictureOf(connectionId) === undefined) playing = false
+      else void timeLine.step(connectionId, 1)
     }, STEP_MS)
     return () => clearInterval(timer)
   })
 
   async function play() {
     const first = past.entries[0]
-    if (!playing && !isPast && first !== undefined) await app.timeLine.choose(connectionId, first.id)
+    if (!playing && !isPast && first !== undefined) await timeLine.choose(connectionId, first.id)
     playing = !playing
   }
 
@@ -63,7 +67,7 @@
     if (track === undefined) return
     const entry = entryAt(past.entries, timeAtX(scale, event.clientX - track.getBoundingClientRect().left))
     playing = false
-    if (entry !== undefined && entry.id !== shown?.id) void app.timeLine.choose(connectionId, entry.id)
+    if (entry !== undefined && entry.id !== shown?.id) void timeLine.choose(connectionId, entry.id)
   }
 
   function grab(event: PointerEvent & { currentTarget: HTMLElement }) {
@@ -82,8 +86,8 @@
     if (step === 0 && target === undefined) return
     event.preventDefault()
     event.stopPropagation()
-    if (target !== undefined) void app.timeLine.choose(connectionId, target.id)
-    else if (step !== 0) void app.timeLine.step(connectionId, step)
+    if (target !== undefined) void timeLine.choose(connectionId, target.id)
+    else if (step !== 0) void timeLine.step(connectionId, step)
   }
 </script>
 
@@ -96,7 +100,7 @@
       title={text.earlier}
       disabled={index <= 0}
       data-testid="time-earlier"
-      onclick={() => app.timeLine.step(connectionId, -1)}
+      onclick={() => timeLine.step(connectionId, -1)}
     >
       <Icon name="arrow" size={14} />
     </button>
@@ -118,7 +122,7 @@
       title={text.later}
       disabled={!isPast}
       data-testid="time-later"
-      onclick={() => app.timeLine.step(connectionId, 1)}
+      onclick={() => timeLine.step(connectionId, 1)}
     >
       <Icon name="arrow" size={14} />
     </button>
@@ -148,7 +152,7 @@
           title={mark.entries
             .map(
               (entry) =>
-                `${formatClock(entry.atMs)} ${entry.changes.map((change) => changeText(change, app.messages)).join(' · ')}`,
+                `${formatClock(entry.atMs)} ${entry.changes.map((change) => changeText(change, i18n.messages)).join(' · ')}`,
             )
             .join('\n')}
           data-testid="time-mark"
@@ -172,7 +176,7 @@
     class:on={!isPast}
     disabled={!isPast}
     data-testid="time-live"
-    onclick={() => app.timeLine.goLive()}
+    onclick={() => timeLine.goLive()}
   >
     {isPast ? text.backToLive : text.live}
   </button>

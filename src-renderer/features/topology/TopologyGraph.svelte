@@ -6,8 +6,10 @@
   import { shareUnchanged } from '../../ui/structural-sharing.ts'
   import { layoutTopology } from './ring-or-grid.ts'
   import type { NodeBox } from './topology-layout.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getSelection } from '../../app/selection.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import FaultLayer from '../sandbox/faults/FaultLayer.svelte'
+  import { getTraces } from '../trace/traces.svelte.ts'
   import HopPath from './HopPath.svelte'
   import MoveEdges from './MoveEdges.svelte'
   import NodeMark from './NodeMark.svelte'
@@ -17,8 +19,10 @@
   import SlotStrip from './SlotStrip.svelte'
 
   const { topology, connectionId }: { topology: Topology; connectionId: string } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.topology)
+  const i18n = getLanguage()
+  const traces = getTraces()
+  const selection = getSelection()
+  const text = $derived(i18n.messages.topology)
 
   let width = $state(0)
   let height = $state(0)
@@ -40,14 +44,14 @@
 
   const show = new TraceShow()
   $effect(() => {
-    const { latest } = app.traces
+    const { latest } = traces
     if (latest?.connectionId === connectionId) show.play(latest.trace)
   })
   $effect(() => () => show.stop())
   const selectedTrace = $derived.by(() => {
-    const { current } = app.selection
+    const { current } = selection
     return current.kind === 'trace'
-      ? app.traces.of(connectionId).traces.find((trace) => trace.id === current.traceId)
+      ? traces.of(connectionId).traces.find((trace) => trace.id === current.traceId)
       : undefined
   })
   // Selecting a trace stops the animation of another one. A command that runs later is animated again.
@@ -69,7 +73,7 @@
       height={layout.height}
       role="group"
       aria-label={text.label}
-      onclick={() => app.selection.clear()}
+      onclick={() => selection.clear()}
     >
       {#if layout.ring}
         <SlotRingPicture ring={layout.ring} {topology} />

@@ -8,13 +8,17 @@
   import { displayAddress } from '../../../src-main/shared/address.ts'
   import { isFormerPrimary, shardsByNode } from './shard-groups.ts'
   import { SINGLE_COLUMNS_TO, viewMatrix } from './view-matrix.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getSelection } from '../../app/selection.svelte.ts'
+  import { getBridge } from '../../bridge.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import Disputes from './Disputes.svelte'
   import MatrixCell from './MatrixCell.svelte'
 
   const { topology, connectionId }: { topology: Topology; connectionId: string } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.views)
+  const i18n = getLanguage()
+  const bridge = getBridge()
+  const selection = getSelection()
+  const text = $derived(i18n.messages.views)
   const REFRESH_MS = 1_000
   let picture = $state.raw<NodeViewsSnapshot | undefined>(undefined)
   let onlyDisputed = $state(false)
@@ -38,7 +42,7 @@
   $effect(() => {
     const asked = connectionId
     const refresh = async () => {
-      const result = await app.bridge.call('topology.views', { connectionId: asked })
+      const result = await bridge.call('topology.views', { connectionId: asked })
       if (result.ok) picture = result.value
     }
     void refresh()
@@ -85,19 +89,19 @@
                   )}"
                 >
                   {#if column.viewerIds.length === 1}
-                    <button type="button" onclick={() => app.selection.node(column.viewerIds[0] ?? '')}>
+                    <button type="button" onclick={() => selection.node(column.viewerIds[0] ?? '')}>
                       <ShardBadge
                         letter={shard?.letter}
                         colorIndex={shard?.colorIndex}
                         hollow={isHollow(column.viewerIds[0] ?? '')}
                       /><code>{nameOf(column.viewerIds[0] ?? '')}</code>
                     </button>
-                  {:else}<b>{app.messages.rail.nodes(column.viewerIds.length)}</b>{/if}
+                  {:else}<b>{i18n.messages.rail.nodes(column.viewerIds.length)}</b>{/if}
                 </th>
               {/each}
               {#each silentColumns as { nodeId, reason } (nodeId)}
                 {@const shard = shards.get(nodeId)}
-                <th scope="col" title={app.messages.told(reason ?? '')}>
+                <th scope="col" title={i18n.messages.told(reason ?? '')}>
                   <span class="who">
                     <ShardBadge letter={shard?.letter} colorIndex={shard?.colorIndex} hollow={isHollow(nodeId)} /><code>
                       {nameOf(nodeId)}
@@ -112,7 +116,7 @@
               {@const shard = shards.get(row.nodeId)}
               <tr data-testid="matrix-row">
                 <th scope="row">
-                  <button type="button" onclick={() => app.selection.node(row.nodeId)}>
+                  <button type="button" onclick={() => selection.node(row.nodeId)}>
                     <ShardBadge
                       letter={shard?.letter}
                       colorIndex={shard?.colorIndex}
@@ -132,7 +136,7 @@
                 {/each}
                 {#each silentColumns as { nodeId, reason } (nodeId)}<td
                     class="silent"
-                    title={app.messages.told(reason ?? '')}
+                    title={i18n.messages.told(reason ?? '')}
                   >
                     {text.noAnswer}
                   </td>{/each}
@@ -144,7 +148,7 @@
     {/if}
     <Disputes {matrix} {nameOf} />
     <ul class="notes">
-      <li><WithTerms text={app.messages.topology.howNodesAgree} /></li>
+      <li><WithTerms text={i18n.messages.topology.howNodesAgree} /></li>
       {#if picture.silent.length > 0}<li>{text.silent(picture.silent.length)}</li>{/if}
       {#if picture.hiddenGroupCount > 0}<li>{text.hidden(picture.hiddenGroupCount)}</li>{/if}
       {#if picture.subjects.length < picture.nodeCount}<li>

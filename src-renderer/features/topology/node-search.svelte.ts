@@ -1,3 +1,5 @@
+import { createContext } from 'svelte'
+
 /** The search for nodes in a large cluster. The table and the graph share it. */
 export class NodeSearch {
   text = $state('')
@@ -7,3 +9,5 @@ export class NodeSearch {
     return this.troubledOnly || this.text.trim() !== ''
   }
 }
+
+export const [getNodeSearch, setNodeSearch] = createContext<NodeSearch>()

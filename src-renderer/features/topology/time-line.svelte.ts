@@ -1,4 +1,5 @@
 import { SvelteMap } from 'svelte/reactivity'
+import { createContext } from 'svelte'
 import type { HistoryEntry, Topology } from '../../../src-main/contract/model.ts'
 import type { Bridge } from '../../bridge.ts'
 
@@ -94,3 +95,5 @@ export class TimeLine {
     this.chosen = undefined
   }
 }
+
+export const [getTimeLine, setTimeLine] = createContext<TimeLine>()

@@ -1,4 +1,5 @@
 import { SvelteMap } from 'svelte/reactivity'
+import { createContext } from 'svelte'
 import type { Topology } from '../../../src-main/contract/model.ts'
 import type { Bridge } from '../../bridge.ts'
 import { shareUnchanged } from '../../ui/structural-sharing.ts'
@@ -56,3 +57,5 @@ function shared(before: Topology, after: Topology): Topology {
     nodes: shareUnchanged(before.nodes, after.nodes, (node) => node.nodeId),
   }
 }
+
+export const [getTopologies, setTopologies] = createContext<Topologies>()

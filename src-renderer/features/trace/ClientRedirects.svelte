@@ -5,15 +5,19 @@
   import { formatCount } from '../../../src-main/shared/format.ts'
   import { displayAddress } from '../../../src-main/shared/address.ts'
   import { doesNotLearn } from './redirected-applications.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getConnections } from '../connect/connections.svelte.ts'
   import RedirectRow from './RedirectRow.svelte'
+  import { getClientRedirects } from './client-redirects.svelte.ts'
 
   const { connectionId, topology }: { connectionId: string; topology: Topology | undefined } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.traceView)
-  const record = $derived(app.clientRedirects.of(connectionId))
+  const i18n = getLanguage()
+  const clientRedirects = getClientRedirects()
+  const connections = getConnections()
+  const text = $derived(i18n.messages.traceView)
+  const record = $derived(clientRedirects.of(connectionId))
   const isSandbox = $derived(
-    app.connections.list.find((connection) => connection.connectionId === connectionId)?.sandboxId !== undefined,
+    connections.list.find((connection) => connection.connectionId === connectionId)?.sandboxId !== undefined,
   )
   const SHOWN = 60
   const newest = $derived(record?.redirects.slice(-SHOWN).toReversed() ?? [])
@@ -28,7 +32,7 @@
         type="button"
         class="button primary"
         data-testid="watch-clients"
-        onclick={() => void app.clientRedirects.watch(connectionId)}
+        onclick={() => void clientRedirects.watch(connectionId)}
       >
         <Icon name="play" size={14} />{text.watch}
       </button>
@@ -41,7 +45,7 @@
     <header>
       {#if record.isWatched}
         <span class="live"><i></i>{text.watching}</span>
-        <button type="button" class="icon-button" onclick={() => void app.clientRedirects.unwatch(connectionId)}>
+        <button type="button" class="icon-button" onclick={() => void clientRedirects.unwatch(connectionId)}>
           {text.stopWatching}
         </button>
       {:else}
@@ -49,7 +53,7 @@
           type="button"
           class="icon-button"
           data-testid="watch-clients"
-          onclick={() => void app.clientRedirects.watch(connectionId)}
+          onclick={() => void clientRedirects.watch(connectionId)}
         >
           <Icon name="play" size={14} />{text.watch}
         </button>
@@ -57,9 +61,9 @@
       <button
         type="button"
         class="icon-button"
-        aria-label={app.messages.trace.clear}
-        title={app.messages.trace.clear}
-        onclick={() => void app.clientRedirects.clear(connectionId)}
+        aria-label={i18n.messages.trace.clear}
+        title={i18n.messages.trace.clear}
+        onclick={() => void clientRedirects.clear(connectionId)}
       >
         <Icon name="trash" size={14} />
       </button>

@@ -3,26 +3,30 @@
   import Dialog from '../../ui/Dialog.svelte'
   import Failure from '../../ui/Failure.svelte'
   import type { CallAnswers } from '../../../src-main/contract/contract.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getBridge } from '../../bridge.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getNotices } from '../../ui/notices-state.svelte.ts'
 
   const {
     connectionId,
     traceIds,
     onclose,
   }: { connectionId: string; traceIds: readonly number[]; onclose: () => void } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.traceView)
+  const i18n = getLanguage()
+  const notices = getNotices()
+  const bridge = getBridge()
+  const text = $derived(i18n.messages.traceView)
   const FORMATS = ['json', 'mermaid', 'text'] as const
   const SHOWN_CHARS = 20_000
   const MIME = { json: 'application/json', mmd: 'text/vnd.mermaid', txt: 'text/plain' } as const
 
   let format = $state<(typeof FORMATS)[number]>('mermaid')
   let exported = $state.raw<CallAnswers['trace.export'] | undefined>(undefined)
-  let failure = $state.raw<Parameters<typeof app.notices.fail>[0] | undefined>(undefined)
+  let failure = $state.raw<Parameters<typeof notices.fail>[0] | undefined>(undefined)
 
   $effect(() => {
     const wanted = format
-    void app.bridge.call('trace.export', { connectionId, format: wanted, traceIds: [...traceIds] }).then((result) => {
+    void bridge.call('trace.export', { connectionId, format: wanted, traceIds: [...traceIds] }).then((result) => {
       if (wanted !== format) return
       failure = result.ok ? undefined : result
       exported = result.ok ? result.value : undefined
@@ -58,7 +62,7 @@
   <pre tabindex="0" data-testid="export-preview">{exported?.text.slice(0, SHOWN_CHARS) ?? ''}</pre>
   {#if (exported?.text.length ?? 0) > SHOWN_CHARS}<p>{text.tooLong}</p>{/if}
   <footer>
-    <CopyButton text={() => exported?.text ?? ''} label={app.messages.app.copy} showLabel />
+    <CopyButton text={() => exported?.text ?? ''} label={i18n.messages.app.copy} showLabel />
     <button
       type="button"
       class="button primary"

@@ -4,11 +4,11 @@
   import { formatDuration } from '../../../src-main/shared/format.ts'
   import { displayAddress } from '../../../src-main/shared/address.ts'
   import { placeOf, replyLabel, replyTone } from './trace-story.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { trace, topology }: { trace: CommandTrace; topology: Topology | undefined } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.trace)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.trace)
 </script>
 
 <ol>

@@ -4,10 +4,10 @@
   import ShardBadge from '../../ui/ShardBadge.svelte'
   import { formatClock } from '../../../src-main/shared/format.ts'
   import { placeAt, replyLabel, replyTone } from './trace-story.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { redirect, topology }: { redirect: ClientRedirect; topology: Topology | undefined } = $props()
-  const app = getApp()
+  const i18n = getLanguage()
   const at = $derived(placeAt(redirect.node, topology))
   const to = $derived(
     redirect.reply.kind === 'moved' || redirect.reply.kind === 'ask' ? placeAt(redirect.reply.to, topology) : undefined,
@@ -17,7 +17,7 @@
 <li data-testid="client-redirect">
   <time>{formatClock(redirect.atMs)}</time>
   <span class="who truncate" title={`${redirect.client.name} ${redirect.client.address} ${redirect.client.library}`}>
-    {redirect.client.name === '' ? app.messages.traceView.unnamed : redirect.client.name}
+    {redirect.client.name === '' ? i18n.messages.traceView.unnamed : redirect.client.name}
     <small>{redirect.client.address}</small>
   </span>
   <code class="truncate" title={redirect.command}>{redirect.command}</code>

@@ -5,12 +5,12 @@
   import { CLIENT, HEAD, labelChars, LANE_HALF, laneGap, laneX, ROW, rowTop } from './sequence-layout.ts'
   import { clipText, shortenLeft } from '../../ui/text-width.ts'
   import type { Sequence, SequenceRow } from './trace-sequence.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { sequence, shown, command, room }: { sequence: Sequence; shown: number; command: string; room: number } =
     $props()
-  const app = getApp()
-  const text = $derived(app.messages.traceView)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.traceView)
 
   const gap = $derived(laneGap(sequence.lanes.length, room))
   const width = $derived(laneX(sequence.lanes.length - 1, gap) + LANE_HALF + 8)

@@ -4,7 +4,7 @@
   import { placeName } from './explain.ts'
   import { rowTop } from './sequence-layout.ts'
   import { sequenceOf } from './trace-sequence.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import Icon from '../../ui/Icon.svelte'
   import SequenceLanes from './SequenceLanes.svelte'
 
@@ -13,8 +13,8 @@
     topology,
     stepwise = false,
   }: { trace: CommandTrace; topology: Topology | undefined; stepwise?: boolean } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.traceView)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.traceView)
   const sequence = $derived(sequenceOf(trace, topology))
   const count = $derived(sequence.rows.length)
   const STEP_MS = 1_100
@@ -124,11 +124,11 @@
         </button>{/if}
     </div>
     <p data-testid="sequence-say" aria-live="polite">
-      {current === undefined ? '' : explainStep(current, app.messages)}
+      {current === undefined ? '' : explainStep(current, i18n.messages)}
     </p>
     <ul class="visually-hidden">
       {#each sequence.rows.slice(0, shown) as row, index (index)}
-        <li>{row.kind === 'table' ? '' : `${placeName(row.place)}: ${row.text}. `}{explainStep(row, app.messages)}</li>
+        <li>{row.kind === 'table' ? '' : `${placeName(row.place)}: ${row.text}. `}{explainStep(row, i18n.messages)}</li>
       {/each}
     </ul>
   </footer>

@@ -5,11 +5,15 @@
   import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { displayAddress } from '../../../src-main/shared/address.ts'
   import { placeAt } from './trace-story.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getBridge } from '../../bridge.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
+  import { getTraceView } from './trace-view.svelte.ts'
 
   const { connectionId, topology }: { connectionId: string; topology: Topology | undefined } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.traceView)
+  const i18n = getLanguage()
+  const bridge = getBridge()
+  const traceView = getTraceView()
+  const text = $derived(i18n.messages.traceView)
   const REFRESH_MS = 500
   let tallies = $state.raw<TraceTallies>({ slots: [], slotCount: 0, nodes: [] })
   const busiest = $derived(Math.max(1, ...tallies.slots.map((slot) => slot.commands)))
@@ -17,7 +21,7 @@
   $effect(() => {
     const asked = connectionId
     const refresh = async () => {
-      const result = await app.bridge.call('trace.tallies', { connectionId: asked })
+      const result = await bridge.call('trace.tallies', { connectionId: asked })
       if (result.ok) tallies = result.value
     }
     void refresh()
@@ -54,7 +58,7 @@
                   type="button"
                   data-testid="tally-node"
                   title={text.showOnly(address)}
-                  onclick={() => app.traceView.toggle('node', address)}
+                  onclick={() => traceView.toggle('node', address)}
                 >
                   <ShardBadge
                     letter={node.shard ?? place.letter}
@@ -92,8 +96,8 @@
                 <button
                   type="button"
                   data-testid="tally-slot"
-                  title={text.showOnly(app.messages.trace.slot(slot.slot))}
-                  onclick={() => app.traceView.toggle('slot', slot.slot)}
+                  title={text.showOnly(i18n.messages.trace.slot(slot.slot))}
+                  onclick={() => traceView.toggle('slot', slot.slot)}
                 >
                   <code>{slot.slot}</code>
                 </button>

@@ -5,7 +5,8 @@
   import { placeName } from './explain.ts'
   import { formatClock, formatDuration } from '../../../src-main/shared/format.ts'
   import { placeOf, replyLabel, replyTone } from './trace-story.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getSelection } from '../../app/selection.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
 
   interface Props {
     trace: CommandTrace
@@ -18,9 +19,10 @@
     brief?: boolean
   }
   const { trace, topology, top, height, position, count, brief = false }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.trace)
-  const selected = $derived(app.selection.current.kind === 'trace' && app.selection.current.traceId === trace.id)
+  const i18n = getLanguage()
+  const selection = getSelection()
+  const text = $derived(i18n.messages.trace)
+  const selected = $derived(selection.current.kind === 'trace' && selection.current.traceId === trace.id)
   const hops = $derived(trace.hops.map((hop) => ({ hop, place: placeOf(hop, topology), reply: replyLabel(hop.reply) })))
 </script>
 
@@ -37,7 +39,7 @@
   data-testid="trace-item"
   style:transform="translateY({top}px)"
   style:height="{height}px"
-  onclick={() => app.selection.trace(trace.id)}
+  onclick={() => selection.trace(trace.id)}
 >
   <time>{formatClock(trace.startedAtMs)}</time>
   <code class="command truncate" title={trace.command}>{trace.command}</code>

@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { CommandTrace, Topology } from '../../../src-main/contract/model.ts'
   import { visibleRows } from '../../ui/row-window.ts'
-  import { getApp } from '../../app/app-state.svelte.ts'
+  import { getSelection } from '../../app/selection.svelte.ts'
+  import { getLanguage } from '../../i18n/language.svelte.ts'
   import TraceItem from './TraceItem.svelte'
 
   const {
@@ -11,7 +12,8 @@
   }: { shown: readonly CommandTrace[]; topology: Topology | undefined; brief?: boolean } = $props()
   const ROW_HEIGHT = 36
   const STICK_WITHIN_PX = 8
-  const app = getApp()
+  const selection = getSelection()
+  const i18n = getLanguage()
 
   let scrollTop = $state(0)
   let viewHeight = $state(0)
@@ -36,11 +38,11 @@
     const step = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
     if (step === 0) return
     event.preventDefault()
-    const { current } = app.selection
+    const { current } = selection
     const index = current.kind === 'trace' ? shown.findIndex((trace) => trace.id === current.traceId) : shown.length
     const next = shown[Math.min(Math.max(index + step, 0), shown.length - 1)]
     if (next === undefined) return
-    app.selection.trace(next.id)
+    selection.trace(next.id)
     const top = shown.indexOf(next) * ROW_HEIGHT
     if (list !== undefined && (top < scrollTop || top + ROW_HEIGHT > scrollTop + viewHeight))
       list.scrollTop = top - viewHeight / 2
@@ -51,7 +53,7 @@
   class="list"
   role="listbox"
   tabindex="0"
-  aria-label={app.messages.trace.label}
+  aria-label={i18n.messages.trace.label}
   data-testid="trace-list"
   bind:this={list}
   bind:clientHeight={viewHeight}

@@ -1,4 +1,5 @@
 import { SvelteMap } from 'svelte/reactivity'
+import { createContext } from 'svelte'
 import type {
   ClientRedirectBatch,
   RedirectsSnapshot,
@@ -95,3 +96,5 @@ function withBatches(record: RedirectRecord, batches: readonly ClientRedirectBat
 function recordOf({ source, redirects, totals }: RedirectsSnapshot): RedirectRecord {
   return { source, isWatched: source === 'embedded', redirects, totals, notShownCount: 0 }
 }
+
+export const [getClientRedirects, setClientRedirects] = createContext<ClientRedirects>()

@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { CommandTrace } from '../../../src-main/contract/model.ts'
 import { filterTraces, type TraceFilter } from './trace-filter.ts'
 import { toggleTerm } from './trace-query.ts'
@@ -21,3 +22,5 @@ export class TraceView {
     this.mode = 'list'
   }
 }
+
+export const [getTraceView, setTraceView] = createContext<TraceView>()

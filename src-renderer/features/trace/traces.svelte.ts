@@ -1,4 +1,5 @@
 import { SvelteMap } from 'svelte/reactivity'
+import { createContext } from 'svelte'
 import type { CommandTrace, TraceCounters } from '../../../src-main/contract/model.ts'
 import type { Bridge } from '../../bridge.ts'
 import { KeySlots } from '../keys/key-slots.svelte.ts'
@@ -66,3 +67,5 @@ function append(before: readonly CommandTrace[], more: readonly CommandTrace[]):
   const lastId = before.at(-1)?.id ?? -1
   return [...before, ...more.filter((trace) => trace.id > lastId)].slice(-KEPT)
 }
+
+export const [getTraces, setTraces] = createContext<Traces>()

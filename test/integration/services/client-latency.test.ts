@@ -2,7 +2,7 @@ import { createServer, type Server, type Socket } from 'node:net'
 import { setTimeout as delay } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { OperationPlan } from '../../../src-main/trib/api.ts'
-import { ClientLatency, nodesConcerned } from '../../../src-main/services/client-latency.ts'
+import { ClientLatency, nodesConcerned } from '../../../src-main/trib/change/client-latency.ts'
 
 let server: Server
 let port: number

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { originOf } from '../../../src-main/services/change-journals.ts'
+import { originOf } from '../../../src-main/trib/change/change-journals.ts'
 import { shellLine } from '../../../src-main/trib/shell-line.ts'
 
 it.each(['plain', "it's a 'secret' ", ''])(

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { carryOut, type ChangeRequest } from '../../../src-main/trib/change.ts'
+import { carryOut, type ChangeRequest } from '../../../src-main/trib/change/change.ts'
 import { loadCluster } from '../../../src-main/trib/cluster-view.ts'
 import type { Step } from '../../../src-main/trib/plan/step.ts'
 import { useStillTime } from '../../tools/support/still-time.ts'

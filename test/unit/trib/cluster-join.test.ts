@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { type JoinWait, waitUntilAgreed, waitUntilMet, waitUntilOk } from '../../../src-main/trib/cluster-join.ts'
+import { type JoinWait, waitUntilAgreed, waitUntilMet, waitUntilOk } from '../../../src-main/trib/join/cluster-join.ts'
 import { useStillTime } from '../../tools/support/still-time.ts'
 import { PaperCluster } from './steps/paper/paper-cluster.ts'
 

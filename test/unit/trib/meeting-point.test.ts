@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parseClusterNodes } from '../../../src-main/client/replies/nodes.ts'
-import { listedPoint, meetCommand, newcomersPoint, whoIsMet } from '../../../src-main/trib/meeting-point.ts'
+import { listedPoint, meetCommand, newcomersPoint, whoIsMet } from '../../../src-main/trib/join/meeting-point.ts'
 
 const ID = 'a'.repeat(40)
 const OTHER_ID = 'b'.repeat(40)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readNewcomers } from '../../../src-main/trib/newcomers.ts'
+import { readNewcomers } from '../../../src-main/trib/join/newcomers.ts'
 import { meetingPoints } from '../../../src-main/trib/reach.ts'
 import { TribNode } from '../../../src-main/trib/trib-node.ts'
 import { UNDIALLED_HOST } from '../../tools/support/undialled-address.ts'

@@ -1,17 +1,18 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getKeys } from '../keys.svelte.ts'
   import JobDialog from './JobDialog.svelte'
+  import { getBulk } from './bulk.svelte.ts'
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const app = getApp()
-  const { bulk } = app
+  const bulk = getBulk()
+  const keys = getKeys()
 
   $effect(() => {
     if (!bulk.hasChangedKeys) return
     bulk.hasChangedKeys = false
-    untrack(() => app.keys.outdate())
+    untrack(() => keys.outdate())
   })
 
   // Nobody would see the count of a dialog that is gone.

@@ -2,15 +2,18 @@
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
   import EmptyState from '../../../ui/EmptyState.svelte'
   import FileButton from '../../../ui/FileButton.svelte'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getConnections } from '../../connect/connections.svelte.ts'
   import FilterFields from '../FilterFields.svelte'
   import JobCard from './JobCard.svelte'
+  import { getBulk } from './bulk.svelte.ts'
 
   const { connection }: { connection: ConnectionInfo } = $props()
   const KINDS = ['export', 'copy', 'expire', 'delete'] as const
-  const app = getApp()
-  const { bulk } = app
-  const text = $derived(app.messages.bulk)
+  const bulk = getBulk()
+  const i18n = getLanguage()
+  const connections = getConnections()
+  const text = $derived(i18n.messages.bulk)
   const { connectionId, readOnly } = $derived(connection)
   const isCluster = $derived(connection.kind === 'cluster')
   let isValid = $state(true)
@@ -18,8 +21,7 @@
   const jobs = $derived(
     bulk.jobs.filter(
       (job) =>
-        job.connectionId === connectionId ||
-        !app.connections.list.some((open) => open.connectionId === job.connectionId),
+        job.connectionId === connectionId || !connections.list.some((open) => open.connectionId === job.connectionId),
     ),
   )
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { BulkOrder } from '../../../../src-main/contract/bulk.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   const {
     proposed,
@@ -8,8 +8,8 @@
   }: { proposed: Extract<BulkOrder, { kind: 'expire' }>; onchange: (order: BulkOrder | undefined) => void } = $props()
   const UNITS_S = [1, 60, 3600, 86400] as const
   const MAX_AMOUNT = 1_000_000
-  const app = getApp()
-  const text = $derived(app.messages.bulk)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.bulk)
   const id = $props.id()
   const givenS = $derived(proposed.seconds ?? 3600)
   const givenUnitS = $derived(UNITS_S.findLast((each) => givenS % each === 0)!)

@@ -1,15 +1,15 @@
 <script lang="ts">
   import type { BulkOrder, ExportFormat } from '../../../../src-main/contract/bulk.ts'
   import { formatClock } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   const {
     proposed,
     onchange,
   }: { proposed: Extract<BulkOrder, { kind: 'export' }>; onchange: (order: BulkOrder | undefined) => void } = $props()
   const FORMATS = ['jsonl', 'csv'] as const
-  const app = getApp()
-  const text = $derived(app.messages.bulk)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.bulk)
   const id = $props.id()
   const stamp = `${new Date().toLocaleDateString('sv')}-${formatClock(Date.now()).slice(0, 8).replaceAll(':', '')}`
 

@@ -1,16 +1,18 @@
 <script lang="ts">
   import type { BulkOrder } from '../../../../src-main/contract/bulk.ts'
   import { formatClock, formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getBulk } from './bulk.svelte.ts'
 
   const {
     proposed,
     onchange,
   }: { proposed: Extract<BulkOrder, { kind: 'import' }>; onchange: (order: BulkOrder | undefined) => void } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.bulk)
+  const i18n = getLanguage()
+  const bulk = getBulk()
+  const text = $derived(i18n.messages.bulk)
   const id = $props.id()
-  const file = $derived(app.bulk.preview?.file)
+  const file = $derived(bulk.preview?.file)
 
   let restartsExpiries = $derived(proposed.restartsExpiries === true)
 

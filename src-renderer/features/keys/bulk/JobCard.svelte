@@ -4,8 +4,8 @@
   import Icon from '../../../ui/Icon.svelte'
   import { saveTextFile } from '../../../ui/save-text-file.ts'
   import { formatBytes, formatClock, formatDuration, formatExactly } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
-  import { isRunning } from './bulk.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { isRunning, getBulk } from './bulk.svelte.ts'
   import FilterWords from '../FilterWords.svelte'
   import WalkStrip from '../WalkStrip.svelte'
   import JobProblems from './JobProblems.svelte'
@@ -14,13 +14,13 @@
 
   /** `isElsewhere`: it ran on another connection than the one that is shown. */
   const { job, isElsewhere }: { job: JobReport; isElsewhere: boolean } = $props()
-  const app = getApp()
-  const { bulk } = app
-  const text = $derived(app.messages.bulk)
+  const bulk = getBulk()
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.bulk)
   const id = $props.id()
   const { order, saved } = $derived(job)
   const started = $derived(formatClock(job.startedAtMs).slice(0, 8))
-  const { sourceName } = $derived(app.messages.keys.keyspace)
+  const { sourceName } = $derived(i18n.messages.keys.keyspace)
   const details = $derived(
     [
       sourceName(job.connectionName, job.keyspace.db, job.keyspace.group),
@@ -107,7 +107,7 @@
     <p class="saved">
       {text.savedAs(formatBytes(saved.sizeBytes))} <code data-testid="bulk-saved">{saved.path}</code><CopyButton
         text={() => saved.path}
-        label={app.messages.app.copy}
+        label={i18n.messages.app.copy}
       />
     </p>
   {/if}

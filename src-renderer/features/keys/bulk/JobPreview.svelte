@@ -1,15 +1,17 @@
 <script lang="ts">
   import type { BulkOrder } from '../../../../src-main/contract/bulk.ts'
   import { formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import FilterWords from '../FilterWords.svelte'
   import WalkStrip from '../WalkStrip.svelte'
   import RemarkList from './RemarkList.svelte'
+  import { getBulk } from './bulk.svelte.ts'
 
   const { order }: { order: BulkOrder } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.bulk)
-  const { preview, sentShare, failure } = $derived(app.bulk)
+  const i18n = getLanguage()
+  const bulk = getBulk()
+  const text = $derived(i18n.messages.bulk)
+  const { preview, sentShare, failure } = $derived(bulk)
   const file = $derived(preview?.file)
   const count = $derived.by(() => {
     if (sentShare !== undefined) return text.sending
@@ -56,12 +58,12 @@
   {#if order.kind !== 'import' && preview?.isOver === false}<p class="hint">{text.needNotWait}</p>{/if}
   <div role="status" class="troubles" data-testid="bulk-file-troubles">
     {#if file?.refusal !== undefined}
-      <p class="problem">{app.messages.told(file.refusal)}</p>
+      <p class="problem">{i18n.messages.told(file.refusal)}</p>
     {:else if file !== undefined}
-      {#if file.flaw !== undefined}<p class="problem">{app.messages.told(file.flaw)}</p>{/if}
+      {#if file.flaw !== undefined}<p class="problem">{i18n.messages.told(file.flaw)}</p>{/if}
       {#if file.badCount > 0}<p class="problem">{text.badLines(formatCount(file.badCount))}</p>{/if}
       {#each file.firstBad as { line, reason }, at (at)}<p class="hint">
-          {text.line(formatCount(line))} · {app.messages.told(reason)}
+          {text.line(formatCount(line))} · {i18n.messages.told(reason)}
         </p>{/each}
       {#if file.remarks.length > 0}<RemarkList remarks={file.remarks} testId="bulk-file-remarks" />{/if}
     {/if}

@@ -2,11 +2,13 @@
   import type { JobReport, Problem } from '../../../../src-main/contract/bulk.ts'
   import NodeTag from '../../../ui/NodeTag.svelte'
   import { formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getBulk } from './bulk.svelte.ts'
 
   const { job }: { job: JobReport } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.bulk)
+  const i18n = getLanguage()
+  const bulk = getBulk()
+  const text = $derived(i18n.messages.bulk)
   const asked = $derived(`${job.listedCount} ${job.state}`)
   const jobId = $derived(job.jobId)
   let isOpen = $state(false)
@@ -15,7 +17,7 @@
   $effect(() => {
     const askedFor = asked
     if (isOpen)
-      void app.bulk
+      void bulk
         .problemsOf(jobId)
         .then((listed) => (problems = askedFor === asked || problems.length === 0 ? listed : problems))
   })
@@ -45,7 +47,7 @@
               {#if node !== undefined}<NodeTag {node} />{/if}
             </td>
             <td class:bad={outcome !== 'skipped'}>{text.outcomes[outcome]}</td>
-            <td>{app.messages.told(reason)}</td>
+            <td>{i18n.messages.told(reason)}</td>
           </tr>
         {/each}
       </tbody>

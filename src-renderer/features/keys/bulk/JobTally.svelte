@@ -2,13 +2,13 @@
   import type { JobReport, NodeTally } from '../../../../src-main/contract/bulk.ts'
   import NodeTag from '../../../ui/NodeTag.svelte'
   import { formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { isRunning } from './bulk.svelte.ts'
 
   const { job }: { job: JobReport } = $props()
   const OUTCOMES = ['done', 'gone', 'skipped', 'failed', 'unknown'] as const
-  const app = getApp()
-  const text = $derived(app.messages.bulk)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.bulk)
   const names = $derived({ ...text.outcomes, done: text.done[job.order.kind] })
   const showsLeft = $derived(job.order.kind === 'delete' && !isRunning(job))
 </script>

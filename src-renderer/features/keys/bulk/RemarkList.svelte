@@ -1,18 +1,18 @@
 <script lang="ts">
   import type { Remark } from '../../../../src-main/contract/bulk.ts'
   import NodeTag from '../../../ui/NodeTag.svelte'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   const { remarks, testId }: { remarks: readonly Remark[]; testId: string } = $props()
-  const app = getApp()
+  const i18n = getLanguage()
 </script>
 
 <ul data-testid={testId}>
   {#each remarks as { text, node, detail, keys = [], isGap }, at (at)}
     <li class:gap={isGap}>
       {#if node !== undefined}<NodeTag {node} /> ·{/if}
-      {app.messages.told(text)}
-      {#if detail !== undefined}<span class="detail">{app.messages.told(detail)}</span>{/if}
+      {i18n.messages.told(text)}
+      {#if detail !== undefined}<span class="detail">{i18n.messages.told(detail)}</span>{/if}
       {#if keys.length > 0}<span class="detail keys">
           {#each keys as key (key)}<code class="truncate" title={key}><bdi>{key}</bdi></code>{/each}
         </span>{/if}

@@ -2,13 +2,15 @@
   import type { NodeMemory } from '../../../../src-main/contract/bulk.ts'
   import NodeTag from '../../../ui/NodeTag.svelte'
   import { formatBytes, formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import type { KeyspaceAddress } from '../../connect/connections.svelte.ts'
+  import { getBulk } from './bulk.svelte.ts'
 
   const { address }: { address: KeyspaceAddress } = $props()
   const MAX_SHOWN = 3
-  const app = getApp()
-  const text = $derived(app.messages.bulk)
+  const i18n = getLanguage()
+  const bulk = getBulk()
+  const text = $derived(i18n.messages.bulk)
   let nodes = $state.raw<readonly NodeMemory[]>([])
   /** Those that evict first, and of them the fullest. */
   const limited = $derived(
@@ -23,7 +25,7 @@
 
   $effect(() => {
     let isCurrent = true
-    void app.bulk.memoryOf(address).then((told) => (nodes = isCurrent ? told : nodes))
+    void bulk.memoryOf(address).then((told) => (nodes = isCurrent ? told : nodes))
     return () => (isCurrent = false)
   })
 </script>

@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { BulkOrder, BulkPreview, JobReport, NodeMemory, Problem } from '../../../../src-main/contract/bulk.ts'
 import type { ErrorCode, Result } from '../../../../src-main/contract/errors.ts'
 import type { KeyFilter } from '../../../../src-main/contract/model.ts'
@@ -224,3 +225,5 @@ function base64Of(piece: Blob): Promise<string | undefined> {
     reader.readAsDataURL(piece)
   })
 }
+
+export const [getBulk, setBulk] = createContext<Bulk>()

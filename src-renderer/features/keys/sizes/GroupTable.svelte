@@ -2,10 +2,12 @@
   import type { KeyGroup, SizeReport } from '../../../../src-main/contract/sizes.ts'
   import { formatAddress } from '../../../../src-main/shared/address.ts'
   import { formatBytes, formatCount, formatShare } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getKeys } from '../keys.svelte.ts'
   import NameLink from './NameLink.svelte'
   import ShareBar from './ShareBar.svelte'
   import TableCard from './TableCard.svelte'
+  import { getSizes } from './sizes.svelte.ts'
 
   interface Props {
     connectionId: string
@@ -15,8 +17,10 @@
     counted: readonly number[]
   }
   const { connectionId, report, table, counted }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.sizes)
+  const i18n = getLanguage()
+  const sizes = getSizes()
+  const keys = getKeys()
+  const text = $derived(i18n.messages.sizes)
   const names = $derived(text.columns)
   const sum = (numbers: readonly number[]) => counted.reduce((total, at) => total + numbers[at]!, 0)
   const totalBytes = $derived(Math.max(1, sum(report.shards.map(({ sizeBytes }) => sizeBytes))))
@@ -65,7 +69,7 @@
   ]}
   isEmpty={rows.length === 0}
   emptyText={text.nothing}
-  onsave={() => app.sizes.save(connectionId, table)}
+  onsave={() => sizes.save(connectionId, table)}
 >
   {#each rows as { name, filter, label, sign, keyCounts, sizesBytes }, at (at)}
     {@const [keyCount, sizeBytes] = [sum(keyCounts), sum(sizesBytes)] as const}
@@ -73,7 +77,7 @@
       <td class="name">
         {#if name === undefined}<em>{label}</em>{:else}<NameLink
             {name}
-            onclick={filter && (() => app.keys.search(filter))}
+            onclick={filter && (() => keys.search(filter))}
           />{/if}
       </td>
       <td class="number">{sign}{formatCount(keyCount)}</td>

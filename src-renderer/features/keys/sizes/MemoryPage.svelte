@@ -1,15 +1,17 @@
 <script lang="ts">
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import GroupTable from './GroupTable.svelte'
   import SurveyFrame from './SurveyFrame.svelte'
+  import { getSizes } from './sizes.svelte.ts'
 
   const { connection }: { connection: ConnectionInfo } = $props()
   const ALL = -1
-  const app = getApp()
-  const text = $derived(app.messages.sizes)
+  const i18n = getLanguage()
+  const sizes = getSizes()
+  const text = $derived(i18n.messages.sizes)
   let chosen = $state(ALL)
-  const shownAt = $derived(chosen < (app.sizes.report?.shards.length ?? 0) ? chosen : ALL)
+  const shownAt = $derived(chosen < (sizes.report?.shards.length ?? 0) ? chosen : ALL)
 </script>
 
 <SurveyFrame {connection} hasMenu>

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte'
   import type { ShardSizes } from '../../../../src-main/contract/sizes.ts'
   import NodeTag from '../../../ui/NodeTag.svelte'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   const {
     lead,
@@ -11,7 +11,7 @@
     children,
   }: { lead: string; shards: readonly ShardSizes[]; testId: string; children?: Snippet } = $props()
   const MAX_NAMED = 8
-  const app = getApp()
+  const i18n = getLanguage()
 </script>
 
 <!-- Says which nodes a table lacks, each with its eviction policy. -->
@@ -22,7 +22,7 @@
       {#each shards.slice(0, MAX_NAMED) as { node, limits }, at (at)}<li>
           <NodeTag {node} /> <code>{limits?.policy ?? ''}</code>
         </li>{/each}
-      {#if shards.length > MAX_NAMED}<li>{app.messages.sizes.moreNodes(shards.length - MAX_NAMED)}</li>{/if}
+      {#if shards.length > MAX_NAMED}<li>{i18n.messages.sizes.moreNodes(shards.length - MAX_NAMED)}</li>{/if}
     </ul>
     {@render children?.()}
   </div>

@@ -1,23 +1,29 @@
 <script lang="ts">
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLayout } from '../../../app/layout.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getFigures } from '../../metrics/metrics.svelte.ts'
   import KeyTable from './KeyTable.svelte'
   import NodeNote from './NodeNote.svelte'
   import SkewTables from './SkewTables.svelte'
   import SurveyFrame from './SurveyFrame.svelte'
+  import { getSizes } from './sizes.svelte.ts'
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.sizes)
+  const i18n = getLanguage()
+  const sizes = getSizes()
+  const figures = getFigures()
+  const layout = getLayout()
+  const text = $derived(i18n.messages.sizes)
   const { connectionId } = $derived(connection)
   const isCluster = $derived(connection.kind === 'cluster')
-  const types = $derived([...new Set(app.sizes.report?.longest.map(({ type }) => type))].sort())
+  const types = $derived([...new Set(sizes.report?.longest.map(({ type }) => type))].sort())
   let chosenType = $state('')
   const type = $derived(types.includes(chosenType) ? chosenType : '')
 
   function showMonitor() {
-    app.figures.page = 'monitor'
-    app.layout.view = 'figures'
+    figures.page = 'monitor'
+    layout.view = 'figures'
   }
 </script>
 

@@ -2,16 +2,20 @@
   import type { Amount, SizeReport } from '../../../../src-main/contract/sizes.ts'
   import NodeTag from '../../../ui/NodeTag.svelte'
   import { formatBytes, formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getKeys } from '../keys.svelte.ts'
   import NameLink from './NameLink.svelte'
   import ShareBar from './ShareBar.svelte'
   import TableCard from './TableCard.svelte'
+  import { getSizes } from './sizes.svelte.ts'
 
   const { connectionId, report }: { connectionId: string; report: SizeReport } = $props()
   const ORDERS = ['slotsByKeys', 'slotsBySize'] as const
   const METRICS = ['keyCount', 'sizeBytes'] as const
-  const app = getApp()
-  const text = $derived(app.messages.sizes)
+  const i18n = getLanguage()
+  const sizes = getSizes()
+  const keys = getKeys()
+  const text = $derived(i18n.messages.sizes)
   const names = $derived(text.columns)
   const { shards, choices } = $derived(report)
   /** With fewer keys than slots, one key a slot is as even as it gets. */
@@ -40,7 +44,7 @@
   testId="sizes-nodes"
   columns={[[names.node], [names.keys, 'number'], [names.even], [names.size, 'number'], [names.even]]}
   isEmpty={shards.length === 0}
-  onsave={() => app.sizes.save(connectionId, 'nodes')}
+  onsave={() => sizes.save(connectionId, 'nodes')}
 >
   {#each shards as shard, at (at)}
     <tr>
@@ -73,7 +77,7 @@
   ]}
   isEmpty={report[order].length === 0}
   emptyText={text.nothing}
-  onsave={() => app.sizes.save(connectionId, order)}
+  onsave={() => sizes.save(connectionId, order)}
 >
   {#snippet tools()}
     <div class="segmented" role="group" aria-label={text.slotsBy}>
@@ -93,7 +97,7 @@
         <NameLink
           name={String(each.slot)}
           label={text.showSlot(each.slot)}
-          onclick={() => app.keys.search({ ...choices.filter, slots: [each.slot, each.slot] })}
+          onclick={() => keys.search({ ...choices.filter, slots: [each.slot, each.slot] })}
         />
       </td>
       <td class="name">

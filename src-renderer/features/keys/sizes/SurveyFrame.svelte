@@ -6,10 +6,13 @@
   import Icon from '../../../ui/Icon.svelte'
   import NodeTag from '../../../ui/NodeTag.svelte'
   import { formatBytes, formatClock, formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getSettings } from '../../../app/settings/settings.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getConnections } from '../../connect/connections.svelte.ts'
   import FilterFields from '../FilterFields.svelte'
   import KeyspaceMenu from '../KeyspaceMenu.svelte'
   import WalkStrip from '../WalkStrip.svelte'
+  import { getSizes } from './sizes.svelte.ts'
 
   /** `hasMenu`: the page around it has no menu of databases. */
   const {
@@ -20,9 +23,11 @@
   const SAMPLES = [1, 10, 100, 1000]
   const PARTS = ['a', 'b', 'c']
   const MAX_TROUBLES = 6
-  const app = getApp()
-  const sizes = app.sizes
-  const text = $derived(app.messages.sizes)
+  const sizes = getSizes()
+  const i18n = getLanguage()
+  const connections = getConnections()
+  const settings = getSettings()
+  const text = $derived(i18n.messages.sizes)
   const { connectionId } = $derived(connection)
   const { report } = $derived(sizes)
   const troubled = $derived(report?.shards.filter(({ failure }) => failure !== undefined) ?? [])
@@ -35,7 +40,7 @@
 
   $effect(() => {
     const id = connectionId
-    void app.connections.shownId
+    void connections.shownId
     return untrack(() => sizes.watch(id))
   })
 
@@ -82,7 +87,7 @@
     </select>
     <select class="input" data-testid="sizes-depth" aria-label={text.depth} title={text.depth} bind:value={sizes.depth}>
       {#each PARTS.keys() as at (at)}<option value={at + 1}>
-          {text.parts([...PARTS.slice(0, at + 1), ''].join(app.settings.separator))}
+          {text.parts([...PARTS.slice(0, at + 1), ''].join(settings.separator))}
         </option>{/each}
     </select>
     <button
@@ -117,7 +122,7 @@
             <NodeTag {node} />
             {missedCount > 0 ? text.missed(formatCount(missedCount)) : ''}
             {unsizedCount > 0 ? text.unsized(formatCount(unsizedCount)) : ''}
-            <span class="faint">{app.messages.told(failure ?? '')}</span>
+            <span class="faint">{i18n.messages.told(failure ?? '')}</span>
           </p>
         {/each}
         {#if troubled.length > MAX_TROUBLES}<p class="warn">{text.moreNodes(troubled.length - MAX_TROUBLES)}</p>{/if}

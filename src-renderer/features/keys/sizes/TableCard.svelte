@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte'
   import Icon from '../../../ui/Icon.svelte'
   import WithTerms from '../../../ui/WithTerms.svelte'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   interface Props {
     heading: string
@@ -20,7 +20,7 @@
     children: Snippet
   }
   const { heading, hint, testId, columns, isEmpty, emptyText, onsave, tools, notes, children }: Props = $props()
-  const app = getApp()
+  const i18n = getLanguage()
   const id = $props.id()
 </script>
 
@@ -32,7 +32,7 @@
       type="button"
       class="icon-button"
       data-testid="{testId}-save"
-      aria-label={app.messages.sizes.save(heading)}
+      aria-label={i18n.messages.sizes.save(heading)}
       disabled={isEmpty}
       onclick={onsave}
     >

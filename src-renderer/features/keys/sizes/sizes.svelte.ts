@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { KeyFilter } from '../../../../src-main/contract/model.ts'
 import type { SizeReport, SizeTable } from '../../../../src-main/contract/sizes.ts'
 import { saveTextFile } from '../../../ui/save-text-file.ts'
@@ -84,3 +85,5 @@ export class Sizes {
     if (this.report?.state === 'running') this.#timer = setTimeout(() => void this.#refresh(connectionId), REFRESH_MS)
   }
 }
+
+export const [getSizes, setSizes] = createContext<Sizes>()

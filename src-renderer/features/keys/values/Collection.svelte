@@ -1,15 +1,15 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte'
   import type { CollectionType, Place } from '../../../../src-main/contract/values.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import type { OpenKey } from './open-key.svelte.ts'
   import MemberDetail from './MemberDetail.svelte'
   import MemberTable from './MemberTable.svelte'
   import StreamGroups from './StreamGroups.svelte'
 
   const { open, type, isReadOnly }: { open: OpenKey; type: CollectionType; isReadOnly: boolean } = $props()
-  const app = getApp()
-  const words = $derived(app.messages.values)
+  const i18n = getLanguage()
+  const words = $derived(i18n.messages.values)
   let place = $state.raw<Place | undefined>(untrack(() => open.draft?.place))
   let page = $state<'entries' | 'groups'>('entries')
   let opener: Element | null = null

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { OpenedValue } from '../../../../src-main/contract/values.ts'
   import CopyButton from '../../../ui/CopyButton.svelte'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import type { OpenKey } from './open-key.svelte.ts'
-  import type { EditResult } from './values.svelte.ts'
+  import { type EditResult, getValues } from './values.svelte.ts'
   import WritesTo from '../WritesTo.svelte'
   import LongText from './LongText.svelte'
 
@@ -15,8 +15,9 @@
     onsaved?: (() => void) | undefined
   }
   const { open, current, isReadOnly, onsaved }: Props = $props()
-  const app = getApp()
-  const words = $derived(app.messages.values)
+  const i18n = getLanguage()
+  const values = getValues()
+  const words = $derived(i18n.messages.values)
   const draft = $derived(open.draft)
   /** Somebody else's value, which the user sees before they may replace it. */
   const rival = $derived(current && current.version !== draft?.version ? current : undefined)
@@ -25,7 +26,7 @@
   const isExplained = $derived(
     (result?.outcome === 'changed' && rival !== undefined) || (result?.outcome === 'gone' && current === null),
   )
-  const problem = $derived(isExplained ? undefined : app.values.problemOf(result))
+  const problem = $derived(isExplained ? undefined : values.problemOf(result))
   const isRivalCapped = $derived(rival !== undefined && rival.partCount > 1 && rival.editable === undefined)
   const canSave = $derived(!isBusy && !isReadOnly && current !== null && !isRivalCapped)
 

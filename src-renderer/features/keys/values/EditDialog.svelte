@@ -1,8 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import Dialog from '../../../ui/Dialog.svelte'
-  import { getApp } from '../../../app/app-state.svelte.ts'
-  import type { EditResult } from './values.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getNotices } from '../../../ui/notices-state.svelte.ts'
+  import { type EditResult, getValues } from './values.svelte.ts'
   import WritesTo from '../WritesTo.svelte'
 
   interface Props {
@@ -19,10 +20,12 @@
     children: Snippet
   }
   const { title, lead, key, action, isGrave = false, isReady = true, run, onclose, children }: Props = $props()
-  const app = getApp()
+  const values = getValues()
+  const notices = getNotices()
+  const i18n = getLanguage()
   let result = $state.raw<EditResult>()
   let isBusy = $state(false)
-  const problem = $derived(app.values.problemOf(result))
+  const problem = $derived(values.problemOf(result))
   let form = $state<HTMLFormElement>()
 
   async function submit(event: SubmitEvent) {
@@ -33,7 +36,7 @@
     result = answer
     if (answer.outcome === 'done') onclose()
     // The dialog goes when its key does, and the user may have closed it.
-    else if (!form?.isConnected) app.notices.fail({ code: 'REFUSED', message: app.values.problemOf(answer)! })
+    else if (!form?.isConnected) notices.fail({ code: 'REFUSED', message: values.problemOf(answer)! })
   }
 </script>
 
@@ -44,7 +47,7 @@
     <WritesTo {key} />
     {#if problem}<p class="problem" role="alert" data-testid="value-dialog-problem">{problem}</p>{/if}
     <footer>
-      <button type="button" class="button" onclick={onclose}>{app.messages.app.cancel}</button>
+      <button type="button" class="button" onclick={onclose}>{i18n.messages.app.cancel}</button>
       <button
         type="submit"
         class="button primary"

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { formatTimeLeft } from './member-form.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import type { OpenKey } from './open-key.svelte.ts'
   import type { EditResult } from './values.svelte.ts'
   import EditDialog from './EditDialog.svelte'
@@ -13,8 +13,8 @@
     ttlMs,
     onclose,
   }: { open: OpenKey; field?: string; ttlMs: number | undefined; onclose: () => void } = $props()
-  const app = getApp()
-  const words = $derived(app.messages.values)
+  const i18n = getLanguage()
+  const words = $derived(i18n.messages.values)
   let chosenMs = $state(untrack(() => ttlMs))
   let isTouched = $state(false)
 

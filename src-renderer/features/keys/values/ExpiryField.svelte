@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { TIME_UNITS_MS } from './member-form.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   interface Props {
     /** Without a time, it never expires. The field shows it rounded. */
@@ -10,8 +10,8 @@
   }
   // eslint-disable-next-line prefer-const -- a prop that is bound needs `let`, and all props stand in one declaration
   let { ttlMs = $bindable(), oninput }: Props = $props()
-  const app = getApp()
-  const words = $derived(app.messages.values)
+  const i18n = getLanguage()
+  const words = $derived(i18n.messages.values)
   const UNITS = ['never', 's', 'min', 'h', 'd'] as const
   const LONGEST_MS = 100 * 365 * TIME_UNITS_MS.d
   const firstMs = untrack(() => ttlMs)

@@ -6,10 +6,11 @@
   import Term from '../../../ui/Term.svelte'
   import { formatTimeLeft } from './member-form.ts'
   import { formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { Latest, type OpenKey } from './open-key.svelte.ts'
   import EditDialog from './EditDialog.svelte'
   import Pager from './Pager.svelte'
+  import { getValues } from './values.svelte.ts'
 
   const {
     open,
@@ -17,8 +18,9 @@
     isReadOnly,
     onopen,
   }: { open: OpenKey; group: string; isReadOnly: boolean; onopen: (place: Place) => void } = $props()
-  const app = getApp()
-  const words = $derived(app.messages.values)
+  const i18n = getLanguage()
+  const values = getValues()
+  const words = $derived(i18n.messages.values)
   const latest = new Latest<GroupDetail>()
   let cursors = $state.raw<readonly (string | undefined)[]>([undefined])
   let askedId = $state<string>()
@@ -26,14 +28,14 @@
   $effect(() => {
     void open.revision
     const order = { ...open.address, group, cursor: cursors.at(-1) }
-    untrack(() => void latest.take(app.values.around.bridge.call('values.group', order)))
+    untrack(() => void latest.take(values.around.bridge.call('values.group', order)))
   })
 </script>
 
 {#if latest.failure}<div class="value-failure"><Failure failure={latest.failure} /></div>{/if}
 {#if latest.value}
   {@const { consumers, consumerCount, pending, next } = latest.value}
-  <h3 class="eyebrow truncate">{words.consumers}{app.messages.app.colon}<bdi>{group}</bdi></h3>
+  <h3 class="eyebrow truncate">{words.consumers}{i18n.messages.app.colon}<bdi>{group}</bdi></h3>
   {#if consumers.length > 0}
     <table class="value-table" aria-label={words.consumers}>
       <thead>
@@ -87,7 +89,7 @@
                 type="button"
                 class="icon-button"
                 aria-label="{words.acknowledge} {id}"
-                title={isReadOnly ? app.messages.errors.READ_ONLY : words.acknowledge}
+                title={isReadOnly ? i18n.messages.errors.READ_ONLY : words.acknowledge}
                 disabled={isReadOnly}
                 data-testid="pending-acknowledge"
                 onclick={() => (askedId = id)}

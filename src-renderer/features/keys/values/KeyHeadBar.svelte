@@ -6,14 +6,16 @@
   import Term from '../../../ui/Term.svelte'
   import { formatTimeLeft } from './member-form.ts'
   import { formatBytes, formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getKeys } from '../keys.svelte.ts'
   import type { OpenKey } from './open-key.svelte.ts'
   import EditDialog from './EditDialog.svelte'
   import ExpiryDialog from './ExpiryDialog.svelte'
 
   const { open, connection }: { open: OpenKey; connection: ConnectionInfo } = $props()
-  const app = getApp()
-  const words = $derived(app.messages.values)
+  const i18n = getLanguage()
+  const keys = getKeys()
+  const words = $derived(i18n.messages.values)
   const name = $derived(open.address.key)
   const head = $derived(open.head.value)
   const isThere = $derived(head !== undefined && head.type !== 'none')
@@ -45,7 +47,7 @@
 
   async function rename() {
     const result = await open.edit({ kind: 'rename', to: newName })
-    if (['both', 'unknown', 'unconfirmed'].includes(result.outcome)) app.keys.outdate()
+    if (['both', 'unknown', 'unconfirmed'].includes(result.outcome)) keys.outdate()
     return result
   }
 </script>
@@ -70,7 +72,7 @@
           type="button"
           class="icon-button"
           aria-label={label}
-          title={connection.readOnly ? app.messages.errors.READ_ONLY : label}
+          title={connection.readOnly ? i18n.messages.errors.READ_ONLY : label}
           disabled={isLocked}
           data-testid="value-{what}"
           onclick={() => ask(what)}
@@ -115,7 +117,7 @@
     </dl>
   {/if}
   {#if connection.readOnly}<p class="value-faint locked">
-      <Icon name="lock" size={12} />{app.messages.errors.READ_ONLY}
+      <Icon name="lock" size={12} />{i18n.messages.errors.READ_ONLY}
     </p>{/if}
 </div>
 

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { textBlocks } from '../../../ui/text-blocks.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   const { text, label, isWrapped = true }: { text: string; label: string; isWrapped?: boolean } = $props()
-  const app = getApp()
+  const i18n = getLanguage()
 </script>
 
 <!-- The keyboard can scroll only what takes the focus. -->
@@ -17,7 +17,7 @@
   data-testid="value-text"
 >
   {#each textBlocks(text) as block, at (at)}<div class:later={at > 0}>{block}</div>{:else}<span class="value-faint">
-      {app.messages.values.empty}
+      {i18n.messages.values.empty}
     </span>{/each}
 </div>
 

@@ -2,7 +2,7 @@
   import type { OpenedValue, Place } from '../../../../src-main/contract/values.ts'
   import Icon from '../../../ui/Icon.svelte'
   import { formatTimeLeft, timeOfEntry } from './member-form.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import type { OpenKey } from './open-key.svelte.ts'
   import EditDialog from './EditDialog.svelte'
   import ExpiryDialog from './ExpiryDialog.svelte'
@@ -16,12 +16,12 @@
     onback: () => void
   }
   const { open, place, isReadOnly, onmove, onback }: Props = $props()
-  const app = getApp()
-  const words = $derived(app.messages.values)
+  const i18n = getLanguage()
+  const words = $derived(i18n.messages.values)
   const label = $derived(
     place.type === 'list' ? words.item(place.index) : place.type === 'stream' ? place.id : place.name.slice(0, 300),
   )
-  const lockReason = $derived(isReadOnly ? app.messages.errors.READ_ONLY : undefined)
+  const lockReason = $derived(isReadOnly ? i18n.messages.errors.READ_ONLY : undefined)
   /** With the value that the user saw when they asked. */
   let asked = $state.raw<{ readonly what: 'remove' | 'score' | 'expiry'; readonly seen: OpenedValue }>()
   let score = $state('')
@@ -65,7 +65,7 @@
             data-testid="member-score"
             onclick={() => ask('score', opened)}
           >
-            {words.score}{app.messages.app.colon}{opened.score}
+            {words.score}{i18n.messages.app.colon}{opened.score}
           </button>
         {:else if opened.ttlMs !== undefined}
           <button
@@ -76,7 +76,7 @@
             data-testid="member-expiry"
             onclick={() => ask('expiry', opened)}
           >
-            {words.expires}{app.messages.app.colon}{opened.ttlMs < 0
+            {words.expires}{i18n.messages.app.colon}{opened.ttlMs < 0
               ? words.never
               : words.after(formatTimeLeft(opened.ttlMs))}
           </button>
@@ -123,7 +123,7 @@
     onclose={close}
   >
     <p class="mono truncate">
-      <bdi>{label}</bdi>{#if place.type === 'list'}{app.messages.app.colon}<bdi>{text.slice(0, 100)}</bdi>{/if}
+      <bdi>{label}</bdi>{#if place.type === 'list'}{i18n.messages.app.colon}<bdi>{text.slice(0, 100)}</bdi>{/if}
     </p>
   </EditDialog>
 {:else if asked?.what === 'score' && place.type === 'zset'}

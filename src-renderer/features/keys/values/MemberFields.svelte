@@ -2,12 +2,12 @@
   import type { NewMember } from '../../../../src-main/contract/values.ts'
   import Icon from '../../../ui/Icon.svelte'
   import type { MemberForm } from './member-form.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   // eslint-disable-next-line prefer-const -- a prop that is bound needs `let`, and all props stand in one declaration
   let { type, form = $bindable() }: { type: NewMember['type']; form: MemberForm } = $props()
-  const app = getApp()
-  const words = $derived(app.messages.values)
+  const i18n = getLanguage()
+  const words = $derived(i18n.messages.values)
   const MAX_FIELDS = 100
 </script>
 

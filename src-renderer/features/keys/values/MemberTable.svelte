@@ -5,11 +5,13 @@
   import Icon from '../../../ui/Icon.svelte'
   import { emptyMemberForm, formatTimeLeft, memberOf, timeOfEntry } from './member-form.ts'
   import { formatBytes } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getSettings } from '../../../app/settings/settings.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { Latest, type OpenKey } from './open-key.svelte.ts'
   import EditDialog from './EditDialog.svelte'
   import MemberFields from './MemberFields.svelte'
   import Pager from './Pager.svelte'
+  import { getValues } from './values.svelte.ts'
 
   const {
     open,
@@ -17,8 +19,10 @@
     isReadOnly,
     onopen,
   }: { open: OpenKey; type: CollectionType; isReadOnly: boolean; onopen: (place: Place) => void } = $props()
-  const app = getApp()
-  const words = $derived(app.messages.values)
+  const i18n = getLanguage()
+  const settings = getSettings()
+  const values = getValues()
+  const words = $derived(i18n.messages.values)
   const latest = new Latest<MemberPage>()
   const rows = $derived(latest.value?.rows ?? [])
   const hasExpiry = $derived(rows.some(({ ttlMs }) => ttlMs !== undefined))
@@ -34,14 +38,14 @@
 
   $effect(() => {
     void open.revision
-    const order = { ...open.address, type, pattern, isReversed, speed: app.settings.scanSpeed }
+    const order = { ...open.address, type, pattern, isReversed, speed: settings.scanSpeed }
     const first = cursors.at(-1)
     // A call never rejects: its failure is in `latest.failure`, which is shown below.
     void untrack(async () => {
       // A search goes on until it has found something.
       let cursor = first
       do {
-        const page = await latest.take(app.values.around.bridge.call('values.members', { ...order, cursor }))
+        const page = await latest.take(values.around.bridge.call('values.members', { ...order, cursor }))
         cursor = page?.rows.length === 0 && isFiltered ? page.next : undefined
       } while (cursor !== undefined)
     })
@@ -90,7 +94,7 @@
     type="button"
     class="button"
     disabled={isReadOnly}
-    title={isReadOnly ? app.messages.errors.READ_ONLY : undefined}
+    title={isReadOnly ? i18n.messages.errors.READ_ONLY : undefined}
     data-testid="members-add"
     onclick={() => (isAdding = true)}
   >

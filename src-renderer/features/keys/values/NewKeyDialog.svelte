@@ -2,12 +2,13 @@
   import { untrack } from 'svelte'
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
   import { emptyMemberForm, KEY_TYPES, memberOf } from './member-form.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { getKeyspace } from '../keyspace-context.ts'
   import EditDialog from './EditDialog.svelte'
   import ExpiryField from './ExpiryField.svelte'
   import MemberFields from './MemberFields.svelte'
   import './values.css'
+  import { getValues } from './values.svelte.ts'
 
   const {
     connection,
@@ -15,9 +16,10 @@
     oncreated,
     onclose,
   }: { connection: ConnectionInfo; prefix: string; oncreated: (name: string) => void; onclose: () => void } = $props()
-  const app = getApp()
+  const i18n = getLanguage()
+  const values = getValues()
   const address = getKeyspace()
-  const words = $derived(app.messages.values)
+  const words = $derived(i18n.messages.values)
   let name = $state(untrack(() => prefix))
   let type = $state<(typeof KEY_TYPES)[number]>('string')
   let form = $state(emptyMemberForm())
@@ -25,7 +27,7 @@
 
   async function create() {
     const key = name
-    const result = await app.values.edit({ ...address, key }, { kind: 'create', member: memberOf(type, form), ttlMs })
+    const result = await values.edit({ ...address, key }, { kind: 'create', member: memberOf(type, form), ttlMs })
     if (result.outcome === 'done') oncreated(key)
     return result
   }
@@ -33,7 +35,7 @@
 
 <EditDialog
   title={words.newKey}
-  lead={connection.readOnly ? app.messages.errors.READ_ONLY : words.newKeyLead}
+  lead={connection.readOnly ? i18n.messages.errors.READ_ONLY : words.newKeyLead}
   action={words.create}
   isReady={!connection.readOnly}
   run={create}

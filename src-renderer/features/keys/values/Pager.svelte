@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   interface Props {
     /** Where each page up to the shown one starts. */
@@ -10,8 +10,8 @@
     onturn: (cursors: readonly (string | undefined)[]) => void
   }
   const { cursors, next, isLoading, rowCount, onturn }: Props = $props()
-  const app = getApp()
-  const words = $derived(app.messages.values)
+  const i18n = getLanguage()
+  const words = $derived(i18n.messages.values)
 </script>
 
 {#if cursors.length > 1 || next !== undefined}

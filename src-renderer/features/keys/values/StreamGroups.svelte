@@ -4,13 +4,15 @@
   import Failure from '../../../ui/Failure.svelte'
   import Term from '../../../ui/Term.svelte'
   import { formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { Latest, type OpenKey } from './open-key.svelte.ts'
   import GroupMembers from './GroupMembers.svelte'
+  import { getValues } from './values.svelte.ts'
 
   const { open, isReadOnly, onopen }: { open: OpenKey; isReadOnly: boolean; onopen: (place: Place) => void } = $props()
-  const app = getApp()
-  const words = $derived(app.messages.values)
+  const i18n = getLanguage()
+  const values = getValues()
+  const words = $derived(i18n.messages.values)
   const latest = new Latest<StreamGroups>()
   const groups = $derived(latest.value?.groups ?? [])
   let chosen = $state<string>()
@@ -18,7 +20,7 @@
 
   $effect(() => {
     void open.revision
-    untrack(() => void latest.take(app.values.around.bridge.call('values.groups', open.address)))
+    untrack(() => void latest.take(values.around.bridge.call('values.groups', open.address)))
   })
 </script>
 
@@ -48,7 +50,7 @@
             <td class="mono" title={lastDeliveredId}>{lastDeliveredId}</td>
             <td class="number">{formatCount(consumerCount)}</td>
             <td class="number short">{formatCount(pendingCount)}</td>
-            <td class="number short">{lag === undefined ? app.messages.app.unknown : formatCount(lag)}</td>
+            <td class="number short">{lag === undefined ? i18n.messages.app.unknown : formatCount(lag)}</td>
           </tr>
         {/each}
       </tbody>

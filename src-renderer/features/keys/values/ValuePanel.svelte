@@ -6,7 +6,8 @@
   import Failure from '../../../ui/Failure.svelte'
   import { KEY_TYPES } from './member-form.ts'
   import { formatBytes } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getKeys } from '../keys.svelte.ts'
   import { OpenKey } from './open-key.svelte.ts'
   import { getKeyspace } from '../keyspace-context.ts'
   import Collection from './Collection.svelte'
@@ -14,6 +15,7 @@
   import KeyHeadBar from './KeyHeadBar.svelte'
   import ValueViewer from './ValueViewer.svelte'
   import './values.css'
+  import { getValues } from './values.svelte.ts'
 
   interface Props {
     connection: ConnectionInfo
@@ -23,11 +25,13 @@
     ongone: () => void
   }
   const { connection, name, onchanged, onrenamed, ongone }: Props = $props()
-  const app = getApp()
+  const i18n = getLanguage()
+  const values = getValues()
+  const keys = getKeys()
   const address = getKeyspace()
-  const words = $derived(app.messages.values)
-  const { download } = app.values
-  const open = untrack(() => new OpenKey(app.values, { ...address, key: name }, edited))
+  const words = $derived(i18n.messages.values)
+  const { download } = values
+  const open = untrack(() => new OpenKey(values, { ...address, key: name }, edited))
   const head = $derived(open.head.value)
   const type = $derived(KEY_TYPES.find((each) => each === head?.type))
   /** The key has gone, or has got another type, while it was edited. */
@@ -38,7 +42,7 @@
 
   function edited(edit: Edit, isGone: boolean) {
     // The list would take the news for that of the key that is open by now.
-    if (!isShown) app.keys.outdate()
+    if (!isShown) keys.outdate()
     else if (edit.kind === 'rename') onrenamed(edit.to)
     else if (isGone) ongone()
     else onchanged()
@@ -62,7 +66,7 @@
       <progress value={doneBytes} max={Math.max(1, sizeBytes)} aria-label={words.saving}></progress>
       <span class="value-faint">{formatBytes(doneBytes)} / {formatBytes(sizeBytes)}</span>
       <button type="button" class="button" data-testid="value-saving-cancel" onclick={() => download.cancel()}>
-        {app.messages.app.cancel}
+        {i18n.messages.app.cancel}
       </button>
     </div>
   {/if}

@@ -5,10 +5,11 @@
   import Failure from '../../../ui/Failure.svelte'
   import Icon from '../../../ui/Icon.svelte'
   import { formatBytes, formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { Latest, type OpenKey } from './open-key.svelte.ts'
   import DraftEditor from './DraftEditor.svelte'
   import LongText from './LongText.svelte'
+  import { getValues } from './values.svelte.ts'
 
   interface Props {
     open: OpenKey
@@ -19,8 +20,9 @@
     onsaved?: () => void
   }
   const { open, place, isReadOnly, above, onsaved }: Props = $props()
-  const app = getApp()
-  const words = $derived(app.messages.values)
+  const i18n = getLanguage()
+  const values = getValues()
+  const words = $derived(i18n.messages.values)
   const CHOICES = ['text', 'exact', 'hex', 'json', 'msgpack', 'gzip', 'zstd', 'java', 'php', 'pickle'] as const
   const latest = new Latest<OpenedValue | null>()
   const opened = $derived(latest.value)
@@ -30,7 +32,7 @@
   let wantsFocus = false
   const found = $derived(opened?.formats.map((each) => words.formats[each]).join(' › ') ?? '')
   const whyNotEditable = $derived.by(() => {
-    if (isReadOnly) return app.messages.errors.READ_ONLY
+    if (isReadOnly) return i18n.messages.errors.READ_ONLY
     if (!opened || opened.editable) return undefined
     if (opened.formats.length > 1 || !['text', 'exact', 'json'].includes(opened.formats[0]!))
       return words.formatReadOnly
@@ -40,7 +42,7 @@
   $effect(() => {
     void open.revision
     const order = { ...open.address, place, format, part }
-    untrack(() => void latest.take(app.values.around.bridge.call('values.open', order)))
+    untrack(() => void latest.take(values.around.bridge.call('values.open', order)))
   })
 
   $effect(() => {
@@ -106,9 +108,9 @@
       class="icon-button"
       aria-label={words.saveFile}
       title={opened.canBeSaved ? words.saveFile : words.tooLongToSave}
-      disabled={!opened.canBeSaved || app.values.download.progress !== undefined}
+      disabled={!opened.canBeSaved || values.download.progress !== undefined}
       data-testid="value-download"
-      onclick={() => app.values.download.start({ ...open.address, place }, opened.sizeBytes)}
+      onclick={() => values.download.start({ ...open.address, place }, opened.sizeBytes)}
     >
       <Icon name="disk" size={14} />
     </button>
@@ -125,7 +127,7 @@
       </button>{/if}
   </div>
   {#if opened.problem}<p class="value-note" role="status" data-testid="value-problem">
-      {words.notDecoded(app.messages.told(opened.problem))}
+      {words.notDecoded(i18n.messages.told(opened.problem))}
     </p>{/if}
   {#key opened.part}<LongText text={opened.text} label={words.value} isWrapped={opened.formats[0] !== 'hex'} />{/key}
   {#if opened.partCount > 1}

@@ -1,4 +1,5 @@
 import { SvelteMap } from 'svelte/reactivity'
+import { createContext } from 'svelte'
 import type { Edit, EditOutcome, Place, TypedValue } from '../../../../src-main/contract/values.ts'
 import { type KeyspaceAddress, keyspaceId } from '../../connect/connections.svelte.ts'
 import type { FeatureContext } from '../../../app/feature-context.ts'
@@ -59,3 +60,5 @@ export class Values {
 function nameOf(address: KeyAddress): string {
   return `${keyspaceId(address)} ${address.key}`
 }
+
+export const [getValues, setValues] = createContext<Values>()

@@ -3,12 +3,17 @@
   import FileButton from '../../../ui/FileButton.svelte'
   import { readTextFile } from '../../../ui/read-text-file.ts'
   import { formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getConnections } from '../../connect/connections.svelte.ts'
+  import { getLab } from '../lab.svelte.ts'
+  import { getSchemes } from './schemes.svelte.ts'
 
-  const app = getApp()
-  const schemes = app.schemes
-  const text = $derived(app.messages.schemes.keys)
-  const connection = $derived(app.connections.selected)
+  const schemes = getSchemes()
+  const i18n = getLanguage()
+  const connections = getConnections()
+  const lab = getLab()
+  const text = $derived(i18n.messages.schemes.keys)
+  const connection = $derived(connections.selected)
   const count = $derived(formatCount(schemes.comparison?.keyCount ?? 0))
   const status = $derived.by(() => {
     const { keys } = schemes
@@ -35,12 +40,12 @@
     >
       {text.example}
     </button>{/if}
-  {#if app.lab.skewText.trim() !== '' && app.lab.skewText.length <= PARTITION_LIMITS.textChars}
+  {#if lab.skewText.trim() !== '' && lab.skewText.length <= PARTITION_LIMITS.textChars}
     <button
       type="button"
       class="button"
       data-testid="schemes-lab-keys"
-      onclick={() => void schemes.useKeys({ from: 'text', text: app.lab.skewText }, app.messages.lab.pages.skew)}
+      onclick={() => void schemes.useKeys({ from: 'text', text: lab.skewText }, i18n.messages.lab.pages.skew)}
     >
       {text.lab}
     </button>

@@ -3,11 +3,12 @@
   import Icon from '../../../ui/Icon.svelte'
   import ShardBadge from '../../../ui/ShardBadge.svelte'
   import { nodeLetter, withNewNode } from './scheme-picture.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getSchemes } from './schemes.svelte.ts'
 
-  const app = getApp()
-  const schemes = app.schemes
-  const text = $derived(app.messages.schemes.nodes)
+  const schemes = getSchemes()
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.schemes.nodes)
   const nodes = $derived(schemes.nodes)
   const WEIGHTS = Array.from({ length: PARTITION_LIMITS.weight }, (_, at) => at + 1)
 </script>

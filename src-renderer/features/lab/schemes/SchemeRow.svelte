@@ -4,11 +4,13 @@
   import { formatCount, formatShare } from '../../../../src-main/shared/format.ts'
   import { arcsByNode, nodeLetter } from './scheme-picture.ts'
   import { shardColor } from '../../../ui/shard-colors.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getSchemes } from './schemes.svelte.ts'
 
   const { result, comparison }: { result: SchemeResult; comparison: Comparison } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.schemes)
+  const i18n = getLanguage()
+  const schemes = getSchemes()
+  const text = $derived(i18n.messages.schemes)
   const words = $derived(text.kinds[result.scheme])
   const { before, after, movedCount, missCount, redirectCount, example } = $derived(result)
   const tallest = $derived(Math.max(...after.keyCounts.map(({ count, fairCount }) => Math.max(count, fairCount))))
@@ -41,9 +43,9 @@
             min="1"
             max={PARTITION_LIMITS.virtualNodes}
             data-testid="schemes-virtual"
-            bind:value={app.schemes.virtualNodes}
-            oninput={() => void app.schemes.compare()}
-          />{text.points(app.schemes.virtualNodes)}
+            bind:value={schemes.virtualNodes}
+            oninput={() => void schemes.compare()}
+          />{text.points(schemes.virtualNodes)}
         </label>
       {/if}
     </h3>

@@ -2,14 +2,15 @@
   import { onMount } from 'svelte'
   import Failure from '../../../ui/Failure.svelte'
   import { formatCount, formatShare } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import KeyChoice from './KeyChoice.svelte'
   import NodeChips from './NodeChips.svelte'
   import SchemeRow from './SchemeRow.svelte'
+  import { getSchemes } from './schemes.svelte.ts'
 
-  const app = getApp()
-  const schemes = app.schemes
-  const text = $derived(app.messages.schemes)
+  const schemes = getSchemes()
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.schemes)
   const comparison = $derived(schemes.comparison)
   const hasChanged = $derived(comparison?.schemes[0]?.before !== undefined)
 

@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { CallArgument } from '../../../../src-main/contract/contract.ts'
 import type { Result } from '../../../../src-main/contract/errors.ts'
 import type { Comparison, WeightedNode } from '../../../../src-main/contract/model.ts'
@@ -72,3 +73,5 @@ export class Schemes {
     this.#isComparing = false
   }
 }
+
+export const [getSchemes, setSchemes] = createContext<Schemes>()

@@ -3,13 +3,15 @@
   import type { ActiveChannels, Subscription } from '../../../../src-main/contract/listening.ts'
   import NodeTag from '../../../ui/NodeTag.svelte'
   import { formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import NameLink from '../../keys/sizes/NameLink.svelte'
+  import { getListening } from './listening.svelte.ts'
 
   const { connectionId, subscriptions }: { connectionId: string; subscriptions: readonly Subscription[] } = $props()
   const MAX_NODES = 8
-  const app = getApp()
-  const text = $derived(app.messages.listening.pubsub)
+  const i18n = getLanguage()
+  const listening = getListening()
+  const text = $derived(i18n.messages.listening.pubsub)
   /** When our own subscriptions change or move, so does the list. */
   const own = $derived(subscriptions.map(({ name, state, node }) => `${name} ${state} ${node?.nodeId}`).join())
   let pattern = $state('')
@@ -27,7 +29,7 @@
     isOutdated = isLooking
     if (isLooking) return
     isLooking = true
-    active = await app.listening.ask('pubsub.channels', { connectionId, pattern })
+    active = await listening.ask('pubsub.channels', { connectionId, pattern })
     isLooking = false
     if (isOutdated) await look()
   }
@@ -44,7 +46,7 @@
         <NodeTag {node} /><strong>{formatCount(count)}</strong>
       </span>{/each}
     {#if counts.length > MAX_NODES}<span class="hint">
-        {app.messages.sizes.moreNodes(counts.length - MAX_NODES)}
+        {i18n.messages.sizes.moreNodes(counts.length - MAX_NODES)}
       </span>{/if}
   </div>
 {/snippet}
@@ -66,10 +68,10 @@
   {#if active !== undefined}
     {#each active.failures.slice(0, MAX_NODES) as { node, reason }, at (at)}<p class="hint warn">
         <NodeTag {node} />
-        {app.messages.told(reason)}
+        {i18n.messages.told(reason)}
       </p>{/each}
     {#if active.failures.length > MAX_NODES}<p class="hint warn">
-        {app.messages.sizes.moreNodes(active.failures.length - MAX_NODES)}
+        {i18n.messages.sizes.moreNodes(active.failures.length - MAX_NODES)}
       </p>{/if}
     {#if active.channels.length === 0}<p class="hint">{text.noChannels}</p>{/if}
     {#if active.isCut}<p class="hint warn">{text.moreChannels}</p>{/if}
@@ -82,7 +84,7 @@
                 {name}
                 {isCut}
                 label={text.subscribeTo(name)}
-                onclick={() => app.listening.ask('pubsub.subscribe', { connectionId, kind, name })}
+                onclick={() => listening.ask('pubsub.subscribe', { connectionId, kind, name })}
               />
             </div>
             {#if kind === 'shard'}<span class="hint">

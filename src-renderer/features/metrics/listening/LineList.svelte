@@ -5,7 +5,7 @@
   import Icon from '../../../ui/Icon.svelte'
   import NodeTag from '../../../ui/NodeTag.svelte'
   import { formatBytes, formatClock, formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import type { FeedRow, LineFeed } from '../../../ui/line-feed.svelte.ts'
   import LineRows from './LineRows.svelte'
 
@@ -19,8 +19,8 @@
     onsave: () => void
   }
   const { feed, label, emptyTitle, emptyHint, onfilter, onclear, onsave }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.listening.list)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.listening.list)
   const shown = $derived(feed.fitting)
   const listId = $derived(feed.news?.listId)
   const waitingCount = $derived(feed.isPaused ? (feed.news?.waitingCount ?? 0) : 0)
@@ -114,7 +114,7 @@
         <button
           type="button"
           class="icon-button"
-          aria-label={app.messages.app.close}
+          aria-label={i18n.messages.app.close}
           onclick={() => (picked = undefined)}
         >
           <Icon name="close" />

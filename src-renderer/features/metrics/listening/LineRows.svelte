@@ -2,7 +2,7 @@
   import NodeTag from '../../../ui/NodeTag.svelte'
   import { formatClock, formatCount, formatDuration } from '../../../../src-main/shared/format.ts'
   import { visibleRows } from '../../../ui/row-window.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import type { FeedRow } from '../../../ui/line-feed.svelte.ts'
 
   interface Props {
@@ -15,8 +15,8 @@
   const { rows, label, chosenId, onchoose }: Props = $props()
   const ROW_PX = 26
   const SHOWN_CHARS = 300
-  const app = getApp()
-  const text = $derived(app.messages.listening.list)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.listening.list)
   const id = $props.id()
   let list = $state<HTMLElement>()
   let scrollTop = $state(0)
@@ -48,7 +48,7 @@
       ? text.back(formatDuration(row.lastedMs ?? 0))
       : row.kind === 'moved'
         ? text.moved
-        : text.lost(app.messages.told(row.reason ?? ''))
+        : text.lost(i18n.messages.told(row.reason ?? ''))
   }
 
   function choose(row: FeedRow) {

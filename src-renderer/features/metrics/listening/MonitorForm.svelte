@@ -7,7 +7,9 @@
   import NodeTag from '../../../ui/NodeTag.svelte'
   import TypedName from '../../../ui/TypedName.svelte'
   import { formatBytes, formatCount, formatExactly, formatSeconds } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getTopologies } from '../../topology/topologies.svelte.ts'
+  import { getListening } from './listening.svelte.ts'
 
   interface Props {
     connection: ConnectionInfo
@@ -17,12 +19,14 @@
   }
   const { connection, news, onstart, onstop }: Props = $props()
   const DURATIONS_S = [10, 60, 300, 1800]
-  const app = getApp()
-  const text = $derived(app.messages.listening.monitor)
+  const i18n = getLanguage()
+  const topologies = getTopologies()
+  const listening = getListening()
+  const text = $derived(i18n.messages.listening.monitor)
   const isRunning = $derived(news?.state === 'running')
   const statuses = $derived(new Map(news?.nodes.map((each) => [each.node.nodeId, each])))
   const members = $derived(
-    app.topologies
+    topologies
       .of(connection.connectionId)
       ?.nodes.map(({ nodeId, role }) => nodeId + role)
       .join(),
@@ -42,7 +46,7 @@
   $effect(() => {
     void members
     void untrack(
-      async () => (nodes = (await app.listening.ask('monitor.nodes', { connectionId: connection.connectionId })) ?? []),
+      async () => (nodes = (await listening.ask('monitor.nodes', { connectionId: connection.connectionId })) ?? []),
     )
   })
 
@@ -118,12 +122,12 @@
             /><NodeTag {node} />
           </label>
           {#if status !== undefined}<span class="hint last">
-              {app.messages.listening.list.count(formatCount(status.lineCount))}
+              {i18n.messages.listening.list.count(formatCount(status.lineCount))}
             </span>{/if}
         {/if}
         {#if status !== undefined && status.state !== 'listening' && status.state !== 'ended'}<p class="hint warn">
             {text.states[status.state]}
-            {app.messages.told(status.reason ?? '')}
+            {i18n.messages.told(status.reason ?? '')}
           </p>{/if}
       </li>
     {/each}
@@ -141,7 +145,7 @@
     <form class="form-stack" onsubmit={confirm}>
       <TypedName {connection} testId="monitor-typed" onjudged={(isRight) => (isSure = isRight)} />
       <div class="across">
-        <button type="button" class="button last" onclick={() => (isAsking = false)}>{app.messages.app.cancel}</button>
+        <button type="button" class="button last" onclick={() => (isAsking = false)}>{i18n.messages.app.cancel}</button>
         <button type="submit" class="button primary" data-testid="monitor-confirm" disabled={!isSure}>
           {text.start}
         </button>

@@ -2,18 +2,23 @@
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
   import ShardBadge from '../../../ui/ShardBadge.svelte'
   import { formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getBridge } from '../../../bridge.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getKeys } from '../../keys/keys.svelte.ts'
   import NameLink from '../../keys/sizes/NameLink.svelte'
   import TableCard from '../../keys/sizes/TableCard.svelte'
   import BesideLines from './BesideLines.svelte'
   import LineList from './LineList.svelte'
   import MonitorForm from './MonitorForm.svelte'
+  import { getListening } from './listening.svelte.ts'
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const app = getApp()
-  const listening = app.listening
-  const text = $derived(app.messages.listening.monitor)
-  const names = $derived(app.messages.sizes.columns)
+  const listening = getListening()
+  const i18n = getLanguage()
+  const bridge = getBridge()
+  const keys = getKeys()
+  const text = $derived(i18n.messages.listening.monitor)
+  const names = $derived(i18n.messages.sizes.columns)
   // svelte-ignore state_referenced_locally (each connection gets a page of its own)
   const { connectionId, commands: feed } = listening.feedsOf(connection.connectionId)
   const { news } = $derived(feed)
@@ -24,7 +29,7 @@
   )
 
   // No node should pay for lines that nobody sees. If the link is down, the services have stopped it themselves.
-  $effect(() => () => void app.bridge.call('monitor.stop', { connectionId }))
+  $effect(() => () => void bridge.call('monitor.stop', { connectionId }))
 
   function start(nodeIds: string[], durationS: number) {
     feed.isPaused = false
@@ -50,7 +55,7 @@
       >
         {#each news.keys as { name, isCut, count, isExact, node }, at (at)}
           <tr>
-            <td class="name"><NameLink {name} {isCut} onclick={() => app.keys.show(name)} /></td>
+            <td class="name"><NameLink {name} {isCut} onclick={() => keys.show(name)} /></td>
             <td title="{node.host}:{node.port}">
               <span class="across">
                 <ShardBadge letter={node.shard} colorIndex={node.colorIndex} hollow={node.role === 'replica'} /><code>

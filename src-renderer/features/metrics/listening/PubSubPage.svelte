@@ -1,17 +1,18 @@
 <script lang="ts">
   import type { ConnectionInfo } from '../../../../src-main/contract/model.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import GroupMenu from '../../keys/GroupMenu.svelte'
   import BesideLines from './BesideLines.svelte'
   import ChannelList from './ChannelList.svelte'
   import LineList from './LineList.svelte'
   import PublishForm from './PublishForm.svelte'
   import Subscriptions from './Subscriptions.svelte'
+  import { getListening } from './listening.svelte.ts'
 
   const { connection }: { connection: ConnectionInfo } = $props()
-  const app = getApp()
-  const listening = app.listening
-  const text = $derived(app.messages.listening.pubsub)
+  const listening = getListening()
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.listening.pubsub)
   // svelte-ignore state_referenced_locally (each connection gets a page of its own)
   const { connectionId, messages: feed } = listening.feedsOf(connection.connectionId)
   const subscriptions = $derived(feed.news?.subscriptions ?? [])

@@ -5,13 +5,18 @@
   import Failure from '../../../ui/Failure.svelte'
   import NodeTag from '../../../ui/NodeTag.svelte'
   import { formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
-  import type { KeyspaceAddress } from '../../connect/connections.svelte.ts'
+  import { getLayout } from '../../../app/layout.svelte.ts'
+  import { getBridge } from '../../../bridge.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getConnections, type KeyspaceAddress } from '../../connect/connections.svelte.ts'
 
   const { connection }: { connection: ConnectionInfo } = $props()
   const KINDS = ['channel', 'shard'] as const
-  const app = getApp()
-  const text = $derived(app.messages.listening.pubsub)
+  const i18n = getLanguage()
+  const connections = getConnections()
+  const layout = getLayout()
+  const bridge = getBridge()
+  const text = $derived(i18n.messages.listening.pubsub)
   let kind = $state<(typeof KINDS)[number]>('channel')
   let name = $state('')
   let message = $state('')
@@ -22,12 +27,12 @@
 
   function submit(event: SubmitEvent) {
     event.preventDefault()
-    const address = app.connections.addressOf(connection.connectionId)
+    const address = connections.addressOf(connection.connectionId)
     const { group } = address.keyspace
     if (connection.environment !== 'production') return void publish(address)
     const where =
-      group === undefined ? connection.name : `${connection.name} (${app.messages.keys.destination.group} ${group})`
-    app.layout.confirm({
+      group === undefined ? connection.name : `${connection.name} (${i18n.messages.keys.destination.group} ${group})`
+    layout.confirm({
       title: text.askTitle(where),
       lead: text.askLead(name),
       action: text.publish,
@@ -39,7 +44,7 @@
     if (isSending) return
     isSending = true
     outcome = undefined
-    outcome = { kind, result: await app.bridge.call('pubsub.publish', { ...address, kind, name, message }) }
+    outcome = { kind, result: await bridge.call('pubsub.publish', { ...address, kind, name, message }) }
     isSending = false
   }
 </script>

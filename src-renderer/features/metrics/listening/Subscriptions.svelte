@@ -5,13 +5,15 @@
   import NodeTag from '../../../ui/NodeTag.svelte'
   import Term from '../../../ui/Term.svelte'
   import { formatCount } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import NameLink from '../../keys/sizes/NameLink.svelte'
+  import { getListening } from './listening.svelte.ts'
 
   const { connection, subscriptions }: { connection: ConnectionInfo; subscriptions: readonly Subscription[] } = $props()
   const KINDS = ['channel', 'pattern', 'shard'] as const
-  const app = getApp()
-  const text = $derived(app.messages.listening.pubsub)
+  const i18n = getLanguage()
+  const listening = getListening()
+  const text = $derived(i18n.messages.listening.pubsub)
   const { connectionId } = $derived(connection)
   const isCluster = $derived(connection.kind === 'cluster')
   let kind = $state<ChannelKind>('channel')
@@ -20,7 +22,7 @@
   async function subscribe(event: SubmitEvent) {
     event.preventDefault()
     const sent = name
-    const answer = await app.listening.ask('pubsub.subscribe', { connectionId, kind, name })
+    const answer = await listening.ask('pubsub.subscribe', { connectionId, kind, name })
     if (answer !== undefined && name === sent) name = ''
   }
 </script>
@@ -53,7 +55,7 @@
     </button>
   </div>
   {#if isCluster}<p class="hint">
-      {#if kind === 'shard'}<Term term="shard-channel" text={text.kinds.shard} />{app.messages.app.colon}{/if}{text
+      {#if kind === 'shard'}<Term term="shard-channel" text={text.kinds.shard} />{i18n.messages.app.colon}{/if}{text
         .kindHints[kind]}
     </p>{/if}
   <ul class="part">
@@ -67,7 +69,7 @@
             class="icon-button"
             data-testid="unsubscribe"
             aria-label={text.unsubscribe(each.name)}
-            onclick={() => app.listening.ask('pubsub.unsubscribe', { connectionId, kind: each.kind, name: each.name })}
+            onclick={() => listening.ask('pubsub.unsubscribe', { connectionId, kind: each.kind, name: each.name })}
           >
             <Icon name="close" />
           </button>
@@ -78,7 +80,7 @@
         </div>
         {#if each.state !== 'listening'}<p class="hint warn">
             {text[each.state]}
-            {app.messages.told(each.reason ?? '')}
+            {i18n.messages.told(each.reason ?? '')}
           </p>{/if}
         {#if isCluster && each.name.startsWith('__key')}<p class="hint warn">{text.ownEvents}</p>{/if}
       </li>

@@ -1,3 +1,4 @@
+import { createContext } from 'svelte'
 import type { CallAnswers, CallArgument, CallName } from '../../../../src-main/contract/contract.ts'
 import type { MonitorNews, PubSubNews } from '../../../../src-main/contract/listening.ts'
 import { saveTextFile } from '../../../ui/save-text-file.ts'
@@ -48,3 +49,5 @@ export class Listening {
     if (file !== undefined) saveTextFile(`${name}.csv`, file.text, 'text/csv')
   }
 }
+
+export const [getListening, setListening] = createContext<Listening>()

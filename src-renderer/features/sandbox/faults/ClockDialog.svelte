@@ -1,19 +1,21 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import type { AskedFault } from '../../actions/action.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import NumberField from '../../change/NumberField.svelte'
+  import { getDrills } from '../../drills/drills.svelte.ts'
   import FaultForm from './FaultForm.svelte'
 
   const { asked }: { asked: AskedFault } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.faults.clock)
+  const i18n = getLanguage()
+  const drills = getDrills()
+  const text = $derived(i18n.messages.faults.clock)
   const UNIT_MS = { seconds: 1000, minutes: 60_000, hours: 3_600_000, days: 86_400_000 } as const
   const UNITS = ['seconds', 'minutes', 'hours', 'days'] as const
   const MAX_MS = 3650 * UNIT_MS.days
   const { sandboxId, ports } = untrack(() => asked)
   // What a drill asks for is filled in.
-  const due = app.drills.dueAction(sandboxId)
+  const due = drills.dueAction(sandboxId)
   const firstMs = due?.kind === 'clock-jump' ? due.byMs : UNIT_MS.hours
   const firstUnit = UNITS.findLast((each) => firstMs % UNIT_MS[each] === 0) ?? 'seconds'
 
@@ -30,7 +32,7 @@
 >
   <div class="row">
     <label class="field">
-      <span>{app.messages.faults.links.way}</span>
+      <span>{i18n.messages.faults.links.way}</span>
       <select class="input" data-testid="fault-way" bind:value={way}>
         {#each ['ahead', 'back'] as const as each (each)}<option value={each}>{text.ways[each]}</option>{/each}
       </select>

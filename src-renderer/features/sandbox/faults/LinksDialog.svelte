@@ -3,19 +3,23 @@
   import type { Fault } from '../../../../src-main/contract/model.ts'
   import type { AskedFault } from '../../actions/action.ts'
   import type { LinkTrouble } from './standing-faults.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import NumberField from '../../change/NumberField.svelte'
+  import { getDrills } from '../../drills/drills.svelte.ts'
+  import { getSandboxes } from '../sandboxes.svelte.ts'
   import FaultForm from './FaultForm.svelte'
 
   const { asked }: { asked: AskedFault } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.faults.links)
+  const i18n = getLanguage()
+  const sandboxes = getSandboxes()
+  const drills = getDrills()
+  const text = $derived(i18n.messages.faults.links)
   const KINDS = ['cut', 'slow', 'lossy'] as const
   const WAYS = ['both', 'out', 'in'] as const
   const { sandboxId, ports, others } = untrack(() => asked)
-  const all = app.sandboxes.list.find((each) => each.sandboxId === sandboxId)?.nodes.map(({ port }) => port) ?? []
+  const all = sandboxes.list.find((each) => each.sandboxId === sandboxId)?.nodes.map(({ port }) => port) ?? []
   // What a drill asks for is filled in.
-  const due = app.drills.dueAction(sandboxId)
+  const due = drills.dueAction(sandboxId)
 
   let kind = $state<LinkTrouble>(KINDS.find((each) => each === due?.kind) ?? 'slow')
   let way = $state<(typeof WAYS)[number]>(
@@ -60,7 +64,7 @@
           aria-pressed={kind === each}
           onclick={() => (kind = each)}
         >
-          {app.messages.faults.marks[each]}
+          {i18n.messages.faults.marks[each]}
         </button>{/each}
     </div>
     <span>{text.hints[kind]}</span>

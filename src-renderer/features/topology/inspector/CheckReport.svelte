@@ -3,7 +3,7 @@
   import CopyButton from '../../../ui/CopyButton.svelte'
   import { formatClock } from '../../../../src-main/shared/format.ts'
   import { displayAddress } from '../../../../src-main/shared/address.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   interface Props {
     report: TribReport
@@ -14,9 +14,9 @@
     viewOf: string
   }
   const { report, atMs, outdated, viewOf }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.advice)
-  const words = $derived(app.messages.inspector)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.advice)
+  const words = $derived(i18n.messages.inspector)
   const isClean = $derived(report.findings.length === 0 && report.moved.length === 0 && report.astray.length === 0)
 </script>
 
@@ -37,7 +37,7 @@
       </ul>
       <p>{text.sendTo(viewOf)}</p>
       {#each report.moved as { nodeId, command } (nodeId)}<div class="command">
-          <code>{command}</code><CopyButton text={() => command} label={app.messages.app.copy} />
+          <code>{command}</code><CopyButton text={() => command} label={i18n.messages.app.copy} />
         </div>{/each}
     </section>
   {/if}
@@ -46,7 +46,7 @@
   {:else if report.findings.length > 0}
     <strong>{words.findings(report.findings.length)}</strong>
     <ul>
-      {#each report.findings as finding, index (index)}<li>{app.messages.told(finding.sentence)}</li>{/each}
+      {#each report.findings as finding, index (index)}<li>{i18n.messages.told(finding.sentence)}</li>{/each}
     </ul>
   {/if}
   {#if report.astray.length > 0}

@@ -1,17 +1,17 @@
 <script lang="ts">
   import Term from '../../../ui/Term.svelte'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import LessonList from './LessonList.svelte'
 
-  const app = getApp()
-  const text = $derived(app.messages.lessons)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.lessons)
 </script>
 
 <section>
   <h3 class="eyebrow">{text.heading}</h3>
   <p>{text.lead}</p>
   <LessonList />
-  <p><Term term="limits" text={app.messages.terms.limits.name} /></p>
+  <p><Term term="limits" text={i18n.messages.terms.limits.name} /></p>
 </section>
 
 <style>

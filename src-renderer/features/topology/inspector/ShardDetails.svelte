@@ -7,13 +7,15 @@
   import { displayAddress } from '../../../../src-main/shared/address.ts'
   import { isFormerPrimary, memberIds } from '../shard-groups.ts'
   import { formatSlotShare, formatSlotRanges } from '../../../ui/slot-ranges.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getSelection } from '../../../app/selection.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import ActionButton from '../../actions/ActionButton.svelte'
   import FactList from './FactList.svelte'
 
   const { shard, topology }: { shard: Shard; topology: Topology } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.inspector)
+  const i18n = getLanguage()
+  const selection = getSelection()
+  const text = $derived(i18n.messages.inspector)
   const RANGES_SHOWN = 24
   const isCluster = $derived(topology.kind === 'cluster')
   const ranges = $derived(formatSlotRanges(shard.slotRanges, RANGES_SHOWN))
@@ -40,7 +42,7 @@
           value:
             ranges.hiddenCount > 0
               ? `${ranges.text} ${text.more(ranges.hiddenCount)}`
-              : ranges.text || app.messages.topology.noSlots,
+              : ranges.text || i18n.messages.topology.noSlots,
           mono: true,
         },
       ]}
@@ -49,13 +51,13 @@
   <ul>
     {#each nodes as node (node.nodeId)}
       <li>
-        <button type="button" onclick={() => app.selection.node(node.nodeId)}>
+        <button type="button" onclick={() => selection.node(node.nodeId)}>
           <HealthMark {...healthLook(node.health)} />
           <span class="mono">{displayAddress(node)}</span>
           <span class="role">
             {isFormerPrimary(shard, node.nodeId)
-              ? app.messages.topology.replaced
-              : app.messages.topology.role[node.role]}
+              ? i18n.messages.topology.replaced
+              : i18n.messages.topology.role[node.role]}
           </span>
         </button>
       </li>

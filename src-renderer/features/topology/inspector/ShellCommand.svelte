@@ -1,9 +1,9 @@
 <script lang="ts">
   import CopyButton from '../../../ui/CopyButton.svelte'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   const { command, caption }: { command: string; caption?: string } = $props()
-  const app = getApp()
+  const i18n = getLanguage()
   /** `slotscope` is not in PATH, but npx finds it in the project's folder. */
   const line = $derived(`npx ${command}`)
   // The line may break only between words. The browser would also break after a hyphen, as in `-p`.
@@ -11,11 +11,11 @@
 </script>
 
 <figure>
-  <figcaption class="eyebrow">{caption ?? app.messages.inspector.command}</figcaption>
+  <figcaption class="eyebrow">{caption ?? i18n.messages.inspector.command}</figcaption>
   <div>
     <code>
       {#each words as word, index (index)}<span>{word}</span>{/each}
-    </code><CopyButton text={() => line} label={app.messages.app.copy} />
+    </code><CopyButton text={() => line} label={i18n.messages.app.copy} />
   </div>
 </figure>
 

@@ -1,13 +1,13 @@
 <script lang="ts">
   import Icon from '../../../ui/Icon.svelte'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   const { number, isDone, isNow }: { number: number; isDone: boolean; isNow: boolean } = $props()
-  const app = getApp()
+  const i18n = getLanguage()
 </script>
 
 {#if isDone && !isNow}
-  <span class="done" role="img" aria-label={app.messages.lessons.done}><Icon name="done" size={12} /></span>
+  <span class="done" role="img" aria-label={i18n.messages.lessons.done}><Icon name="done" size={12} /></span>
 {:else}
   <span class:now={isNow}>{number}</span>
 {/if}

@@ -8,21 +8,23 @@
   import { displayAddress } from '../../../../src-main/shared/address.ts'
   import { explainTrace, placeAt } from '../../trace/trace-story.ts'
   import { traceAsText } from '../../trace/trace-text.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
   import KeyWithTag from '../../lab/KeyWithTag.svelte'
   import HopTimeline from '../../trace/HopTimeline.svelte'
+  import { getTraces } from '../../trace/traces.svelte.ts'
 
   const { trace, topology }: { trace: CommandTrace; topology: Topology } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.trace)
-  const why = $derived(explain(explainTrace(trace, topology), app.messages))
+  const i18n = getLanguage()
+  const traces = getTraces()
+  const text = $derived(i18n.messages.trace)
+  const why = $derived(explain(explainTrace(trace, topology), i18n.messages))
   const change = $derived(trace.slotTableChange)
   const isCluster = $derived(topology.kind === 'cluster')
-  const keySlots = $derived(app.traces.keySlots.of(trace))
+  const keySlots = $derived(traces.keySlots.of(trace))
 
   // The slots are looked up in advance only for new traces, not for those from an earlier visit.
   $effect(() => {
-    void app.traces.keySlots.askFor([trace])
+    void traces.keySlots.askFor([trace])
   })
 </script>
 

@@ -4,7 +4,7 @@
   import { formatBytes } from '../../../../src-main/shared/format.ts'
   import { shardColor } from '../../../ui/shard-colors.ts'
   import { displayAddress } from '../../../../src-main/shared/address.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   interface Props {
     primary: TopologyNode | undefined
@@ -13,8 +13,8 @@
     shard: Shard | undefined
   }
   const { primary, replicas, shard }: Props = $props()
-  const app = getApp()
-  const text = $derived(app.messages.replication)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.replication)
   const SIZE = { width: 172, height: 172 }
   const CENTRE = { x: 84, y: 88 }
   const RADIUS = { inner: 46, outer: 57 }
@@ -32,7 +32,7 @@
       width={SIZE.width}
       height={SIZE.height}
       role="img"
-      aria-label={`${text.backlogOf(displayAddress(primary))}${app.messages.app.colon}${text.details.held(formatBytes(ring.heldBytes), formatBytes(ring.sizeBytes))}`}
+      aria-label={`${text.backlogOf(displayAddress(primary))}${i18n.messages.app.colon}${text.details.held(formatBytes(ring.heldBytes), formatBytes(ring.sizeBytes))}`}
     >
       <circle class="track" cx={CENTRE.x} cy={CENTRE.y} r={(RADIUS.inner + RADIUS.outer) / 2} />
       {#if ring.heldBytes > 0}<path class="held" d={ring.heldPath} />{/if}

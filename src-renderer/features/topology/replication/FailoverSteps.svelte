@@ -3,12 +3,12 @@
   import { eventText } from '../../change/change-words.ts'
   import { FAILOVER_STEPS, type Action, type FailoverStep, type FailoverStory } from './failover-story.ts'
   import { formatDuration } from '../../../../src-main/shared/format.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   /** The steps of a failover: explained beforehand, and with who did what and when once there was one. */
   const { story }: { story: FailoverStory | undefined } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.sentinels)
+  const i18n = getLanguage()
+  const text = $derived(i18n.messages.sentinels)
   const reached = $derived(FAILOVER_STEPS.findLastIndex((step) => (story?.actions[step].length ?? 0) > 0))
   const title = $derived.by(() => {
     if (story === undefined) return text.story.none
@@ -49,7 +49,7 @@
 <section aria-label={title} data-testid="failover" data-outcome={story?.outcome ?? 'none'}>
   <h4 class={story?.outcome}>{title}</h4>
   {#if story?.gaveUp !== undefined}<p class="gave-up">
-      {app.messages.sentinelEvents.told(story.gaveUp.sentinel, eventText(story.gaveUp, app.messages))}
+      {i18n.messages.sentinelEvents.told(story.gaveUp.sentinel, eventText(story.gaveUp, i18n.messages))}
     </p>{/if}
   <ol>
     {#each FAILOVER_STEPS as step, index (step)}

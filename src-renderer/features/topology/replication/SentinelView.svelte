@@ -6,7 +6,8 @@
   import { formatSeconds } from '../../../../src-main/shared/format.ts'
   import { majorityOf } from './sentinel-look.ts'
   import { displayAddress } from '../../../../src-main/shared/address.ts'
-  import { getApp } from '../../../app/app-state.svelte.ts'
+  import { getLanguage } from '../../../i18n/language.svelte.ts'
+  import { getTimeLine } from '../time-line.svelte.ts'
   import FailoverSteps from './FailoverSteps.svelte'
   import SentinelTable from './SentinelTable.svelte'
 
@@ -15,22 +16,23 @@
     groups,
     connectionId,
   }: { topology: Topology; groups: readonly SentinelGroup[]; connectionId: string } = $props()
-  const app = getApp()
-  const text = $derived(app.messages.sentinels)
+  const i18n = getLanguage()
+  const timeLine = getTimeLine()
+  const text = $derived(i18n.messages.sentinels)
   /** What had happened until the moment that is shown. */
   const entries = $derived.by(() => {
-    const shownId = app.timeLine.shownEntry(connectionId)?.id
-    return app.timeLine.of(connectionId).entries.filter(({ id }) => shownId === undefined || id <= shownId)
+    const shownId = timeLine.shownEntry(connectionId)?.id
+    return timeLine.of(connectionId).entries.filter(({ id }) => shownId === undefined || id <= shownId)
   })
 
   $effect(() => {
     const asked = connectionId
-    untrack(() => void app.timeLine.load(asked))
+    untrack(() => void timeLine.load(asked))
   })
 
   function primaryOf({ primaryId }: SentinelGroup): string {
     const node = topology.nodes.find(({ nodeId }) => nodeId === primaryId)
-    return node === undefined ? app.messages.app.unknown : displayAddress(node)
+    return node === undefined ? i18n.messages.app.unknown : displayAddress(node)
   }
 
   /** Why a failover could not happen now. */

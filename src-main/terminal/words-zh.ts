@@ -1,6 +1,6 @@
 import { keySlot } from '../shared/key-slot.ts'
 import { argumentText } from '../client/commands/command-text.ts'
-import type { TerminalWords } from '../terminal/terminal-words.ts'
+import type { TerminalWords } from './terminal-words.ts'
 
 const KEYS_SHOWN = 20
 

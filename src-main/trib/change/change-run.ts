@@ -1,11 +1,11 @@
 import type { ChangeProgress } from './change-data.ts'
-import type { TribEvent, TribListener } from './event.ts'
-import type { Throttle } from './mover/move-meter.ts'
-import { stepWords } from './plan/step-words.ts'
-import type { Step } from './plan/step.ts'
-import { TribRefusal } from './refusal.ts'
-import { asRefusal } from './trib-node.ts'
-import { linesOf } from './transcript/lines.ts'
+import type { TribEvent, TribListener } from '../event.ts'
+import type { Throttle } from '../mover/move-meter.ts'
+import { stepWords } from '../plan/step-words.ts'
+import type { Step } from '../plan/step.ts'
+import { TribRefusal } from '../refusal.ts'
+import { asRefusal } from '../trib-node.ts'
+import { linesOf } from '../transcript/lines.ts'
 
 /** How many lines of a run's output are kept. */
 const MAX_LINES = 2000

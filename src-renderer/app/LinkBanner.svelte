@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { getApp } from '../app/app-state.svelte.ts'
-  import Icon from './Icon.svelte'
+  import { getApp } from './app-state.svelte.ts'
+  import Icon from '../ui/Icon.svelte'
 
   const app = getApp()
   const text = $derived(app.messages.app)

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { displayAddress } from '../../src-main/shared/address.ts'
   import { shardsByNode } from '../features/topology/shard-groups.ts'
-  import { getApp } from '../app/app-state.svelte.ts'
-  import ShardBadge from './ShardBadge.svelte'
+  import { getApp } from './app-state.svelte.ts'
+  import ShardBadge from '../ui/ShardBadge.svelte'
 
   /** What the user drags, beside the pointer, and where it would go. */
   const app = getApp()

@@ -1,5 +1,5 @@
-import type { Following, NodeBlock, Progress, Verified } from './event.ts'
-import type { SlotRange } from '../shared/slots.ts'
+import type { Following, NodeBlock, Progress, Verified } from '../event.ts'
+import type { SlotRange } from '../../shared/slots.ts'
 
 /* Plain data that describes a change of a cluster. It crosses the bridge to the renderer as it is. */
 
@@ -127,4 +127,57 @@ export interface ChangeProgress {
   /** It can be resumed or rolled back. */
   readonly isUnfinished: boolean
   readonly recentLines: readonly string[]
+}
+
+/** What is known of each change, whether it runs, was interrupted or has ended. */
+export interface ChangeOrigin {
+  /** The command line that does the same; undefined for operations of earlier releases. */
+  readonly command?: string | undefined
+  /** The connection that started it, with its user; undefined for a shell. */
+  readonly startedBy?: string | undefined
+  /** It can be given up but not taken back: the keys that it has written stay. */
+  readonly keysStay?: boolean | undefined
+}
+
+/** How long clients of the nodes concerned wait for an answer, measured by a PING a second. */
+export interface ClientsWait {
+  readonly usualMs: number
+  readonly worstMs: number
+  /** `host:port` of the node that took so long. */
+  readonly worstAt: string
+}
+
+/** An operation whose journal has no final entry. */
+export interface UnfinishedOperation extends ChangeOrigin {
+  readonly operationId: string
+  readonly kind: string
+  /** ISO 8601. */
+  readonly startedAt: string
+  readonly stepCount: number
+  readonly stepsDone: number
+  readonly isRollingBack: boolean
+  /** Whether a process on this machine is at it right now, a shell for example. */
+  readonly isUnderWay: boolean
+  /** Why it stopped; undefined if its process was killed. */
+  readonly failure: string | undefined
+  /** The first of its steps in words, in order. */
+  readonly steps: readonly string[]
+}
+
+/** An operation that was carried out or rolled back, by this app or in a shell. */
+export interface EndedOperation extends ChangeOrigin {
+  readonly operationId: string
+  readonly kind: string
+  /** ISO 8601. */
+  readonly startedAt: string
+  /** ISO 8601; undefined for operations of earlier releases. */
+  readonly endedAt: string | undefined
+  readonly outcome: 'done' | 'rolled-back'
+  /** Undefined if it touched no key, and for operations of earlier releases. */
+  readonly verified?: Verified | undefined
+  /** A live import can be taken back even now. */
+  readonly isReversible?: boolean | undefined
+  readonly stepCount: number
+  /** The first of its steps in words, in order. */
+  readonly steps: readonly string[]
 }

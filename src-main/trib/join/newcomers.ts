@@ -1,9 +1,9 @@
-import type { LoadedNode } from './cluster-view.ts'
-import { databaseSizes } from './databases.ts'
-import { refuseFormerMember } from './forgotten-nodes.ts'
-import { refuseUnreachable } from './reach.ts'
-import { TribRefusal } from './refusal.ts'
-import { allOrFirstFailure, type TribNode } from './trib-node.ts'
+import type { LoadedNode } from '../cluster-view.ts'
+import { databaseSizes } from '../databases.ts'
+import { refuseFormerMember } from '../forgotten-nodes.ts'
+import { refuseUnreachable } from '../reach.ts'
+import { TribRefusal } from '../refusal.ts'
+import { allOrFirstFailure, type TribNode } from '../trib-node.ts'
 
 /**
  * Checks that nodes can join each other and the members of a cluster: each is a different node, knows no others, serves no slots, has no

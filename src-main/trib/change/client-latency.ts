@@ -1,9 +1,9 @@
-import type { ClientsWait } from '../contract/trib.ts'
-import { formatAddress, type NodeAddress } from '../shared/address.ts'
-import { NodeConnection } from '../client/node-connection.ts'
-import type { Topology } from '../topology/topology.ts'
-import type { OperationPlan, Step } from '../trib/api.ts'
-import type { NodeAccess } from '../client/target.ts'
+import type { ClientsWait } from './change-data.ts'
+import { formatAddress, type NodeAddress } from '../../shared/address.ts'
+import { NodeConnection } from '../../client/node-connection.ts'
+import type { Topology } from '../../topology/topology.ts'
+import type { OperationPlan, Step } from '../api.ts'
+import type { NodeAccess } from '../../client/target.ts'
 
 const ASK_EVERY_MS = 1000
 /** Measuring must not become a load of its own. */

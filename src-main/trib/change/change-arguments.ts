@@ -1,6 +1,6 @@
-import { formatAddress } from '../shared/address.ts'
-import type { MoveSettings } from './mover/move-settings.ts'
-import { rangesText } from '../shared/slots.ts'
+import { formatAddress } from '../../shared/address.ts'
+import type { MoveSettings } from '../mover/move-settings.ts'
+import { rangesText } from '../../shared/slots.ts'
 import type { WantedChange, WantedImport } from './wanted-change.ts'
 
 /** The kinds that may move keys, and so take settings for it. */

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import { sameAddress } from '../shared/address.ts'
-import { slotSignature } from './agreement.ts'
-import type { TribListener } from './event.ts'
-import { TribRefusal } from './refusal.ts'
-import type { NodeView, TribNode } from './trib-node.ts'
+import { sameAddress } from '../../shared/address.ts'
+import { slotSignature } from '../agreement.ts'
+import type { TribListener } from '../event.ts'
+import { TribRefusal } from '../refusal.ts'
+import type { NodeView, TribNode } from '../trib-node.ts'
 
 /** A node and the role it is going to have. */
 export interface JoiningNode {

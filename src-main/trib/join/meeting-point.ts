@@ -1,7 +1,7 @@
 import { isIP } from 'node:net'
-import { isLoopback } from '../shared/address.ts'
-import { isThisMachine } from '../shared/system/this-machine.ts'
-import type { ClusterNodeLine } from '../client/replies/nodes.ts'
+import { isLoopback } from '../../shared/address.ts'
+import { isThisMachine } from '../../shared/system/this-machine.ts'
+import type { ClusterNodeLine } from '../../client/replies/nodes.ts'
 
 /** Where the other nodes reach a node, as CLUSTER MEET takes it. */
 export interface MeetingPoint {

@@ -1,4 +1,4 @@
-import type { ChangeOrigin, EndedOperation, UnfinishedOperation } from '../contract/trib.ts'
+import type { ChangeOrigin, EndedOperation, UnfinishedOperation } from './change-data.ts'
 import {
   canBeUndoneLater,
   folderOfJournal,
@@ -8,7 +8,7 @@ import {
   type JournalPlace,
   type JournalState,
   type OperationPlan,
-} from '../trib/api.ts'
+} from '../api.ts'
 
 /* Journals as the page lists them. */
 

@@ -1,3 +1,0 @@
-import type { Rule } from './told-rules.ts'
-
-export const METRICS: readonly Rule[] = []
