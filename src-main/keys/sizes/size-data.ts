@@ -1,3 +1,4 @@
+import type { JobStatus } from '../../shared/job-status.ts'
 import type { NodeLabel, ScanSpeed } from '../../topology/connections/connections-data.ts'
 import type { KeyFilter, WalkProgress } from '../walk/walk-data.ts'
 
@@ -75,7 +76,7 @@ export interface KeyGroup extends Amount {
 /** All amounts are of the measured keys. Nothing is projected from a sample. */
 export interface SizeReport extends Amount {
   readonly choices: SurveyChoices
-  readonly state: 'running' | 'ended' | 'stopped'
+  readonly state: Exclude<JobStatus, 'stopping' | 'failed'>
   readonly startedAtMs: number
   readonly progress: WalkProgress
   /** Keys that the scan has found, measured or not. */

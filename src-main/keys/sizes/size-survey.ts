@@ -58,7 +58,7 @@ export class SizeSurvey {
     )
     return {
       choices: this.#choices,
-      state: this.#progressAtStop !== undefined ? 'stopped' : this.#hasEnded ? 'ended' : 'running',
+      state: this.#progressAtStop !== undefined ? 'stopped' : this.#hasEnded ? 'done' : 'running',
       startedAtMs: this.#startedAtMs,
       progress,
       foundCount: sum(passes.map(({ foundCount }) => foundCount)),

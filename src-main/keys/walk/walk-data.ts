@@ -1,3 +1,4 @@
+import type { JobEnd } from '../../shared/job-status.ts'
 import type { NodeLabel, ScanLoad } from '../../topology/connections/connections-data.ts'
 
 /** Which keys are meant. A key must meet all that is given. */
@@ -17,7 +18,7 @@ export interface ShardProgress {
   /** The primary that is scanned now, or was scanned last. */
   readonly node: NodeLabel
   /** `waiting`: its primary has failed, and the scan waits for it or for a replica to take over. */
-  readonly state: 'scanning' | 'waiting' | 'done' | 'failed' | 'stopped'
+  readonly state: 'scanning' | 'waiting' | JobEnd
   /** From 0 to 1. It is an estimate, since SCAN doesn't count the keys that don't match. */
   readonly doneShare: number
   /** All keys that the node had when its scan began; undefined if it didn't say. */

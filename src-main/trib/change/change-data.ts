@@ -1,3 +1,4 @@
+import type { JobStatus } from '../../shared/job-status.ts'
 import type { Following, NodeBlock, Progress, Verified } from '../event.ts'
 import type { SlotRange } from '../../shared/slots.ts'
 
@@ -97,7 +98,7 @@ export interface KnownBackup {
 
 /** How far a change has come, or how it ended. */
 export interface ChangeProgress {
-  readonly status: 'running' | 'stopping' | 'done' | 'stopped' | 'failed'
+  readonly status: JobStatus
   /** The id that resume and rollback take; undefined until there is a journal. */
   readonly operationId: string | undefined
   readonly stepCount: number

@@ -1,5 +1,6 @@
 <script lang="ts">
   import ShardBadge from '../../ui/ShardBadge.svelte'
+  import DataTable from '../../ui/DataTable.svelte'
   import type { Holder, MoveRow } from './change-map.ts'
   import { formatBytes, formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { getLanguage } from '../../i18n/language.svelte.ts'
@@ -20,7 +21,7 @@
     </span>{/if}
 {/snippet}
 
-<table data-testid="change-moves">
+<DataTable large nowrap padding="3px 8px 3px 0" data-testid="change-moves">
   <thead>
     <tr>
       <th scope="col">{text.from}</th><th scope="col">{text.to}</th><th scope="col">{text.slots}</th><th scope="col">
@@ -41,39 +42,17 @@
       </tr>
     {/each}
   </tbody>
-</table>
+</DataTable>
 {#if rows.length > shown.length}<button type="button" class="button quiet" onclick={() => (all = true)}>
     {text.more(rows.length - shown.length)}
   </button>{/if}
 
 <style>
-  table {
-    width: 100%;
-    border-collapse: collapse;
-  }
-
-  th {
-    color: var(--ink-faint);
-    font-size: var(--text-small);
-    font-weight: 600;
-  }
-
-  th,
-  td {
-    padding: 3px 8px 3px 0;
-    text-align: left;
-    white-space: nowrap;
-  }
-
   th:nth-child(n + 3),
   td:nth-child(n + 3) {
     padding-right: 0;
     padding-left: 8px;
     text-align: right;
-  }
-
-  tbody tr {
-    border-top: 1px solid var(--line);
   }
 
   .place {

@@ -3,6 +3,7 @@
   import Icon from '../../ui/Icon.svelte'
   import { plannedShards } from './jobs.ts'
   import { formatSlotRanges } from '../../ui/slot-ranges.ts'
+  import DataTable from '../../ui/DataTable.svelte'
   import { getLanguage } from '../../i18n/language.svelte.ts'
 
   /** A new cluster: who gets which slots, and what the loss of a machine would mean. */
@@ -11,7 +12,7 @@
   const text = $derived(i18n.messages.jobs.create)
 </script>
 
-<table data-testid="change-layout">
+<DataTable large padding="4px 8px 4px 0" data-testid="change-layout">
   <thead>
     <tr>
       <th>{i18n.messages.changes.map.slots}</th><th>{text.primary}</th><th>{text.itsReplicas}</th><th>
@@ -35,22 +36,10 @@
       </tr>
     {/each}
   </tbody>
-</table>
+</DataTable>
 
 <style>
-  table {
-    border-collapse: collapse;
-  }
-
-  th {
-    color: var(--ink-faint);
-    font-size: var(--text-small);
-    text-align: left;
-  }
-
   td {
-    padding: 4px 8px 4px 0;
-    border-top: 1px solid var(--line);
     overflow-wrap: anywhere;
   }
 

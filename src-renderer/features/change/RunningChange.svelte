@@ -2,6 +2,7 @@
   import type { ChangeInfo } from '../../../src-main/contract/trib.ts'
   import Icon from '../../ui/Icon.svelte'
   import ShardBadge from '../../ui/ShardBadge.svelte'
+  import JobProgress from '../../ui/JobProgress.svelte'
   import { canSlow, nextPace, shareDone } from './change-progress.ts'
   import { shardsByNode } from '../topology/shard-groups.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
@@ -65,7 +66,7 @@
   {#if change.request !== undefined}<span class="request" role="status" data-testid="change-request">
       <Icon name="alert" size={14} />{app.messages.told(change.request)}
     </span>{/if}
-  <progress max="100" value={percent} aria-label={title}></progress>
+  <JobProgress label={title} share={percent / 100} grows />
   <span class="figures" data-testid="change-figures">
     {#if change.status === 'stopping'}<span>{text.stopping}</span>
     {:else if change.following !== undefined}
@@ -182,25 +183,5 @@
     display: flex;
     align-items: center;
     gap: 4px;
-  }
-
-  progress {
-    flex: 1 1 80px;
-    min-width: 80px;
-    height: 8px;
-    border: 0;
-    border-radius: 4px;
-    background: var(--surface-hover);
-    overflow: hidden;
-    appearance: none;
-  }
-
-  progress::-webkit-progress-bar {
-    background: var(--surface-hover);
-  }
-
-  progress::-webkit-progress-value {
-    background: var(--accent);
-    transition: width var(--smooth);
   }
 </style>

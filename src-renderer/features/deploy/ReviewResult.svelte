@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Review } from '../../../src-main/contract/model.ts'
   import FindingCard from '../../ui/FindingCard.svelte'
+  import DataTable from '../../ui/DataTable.svelte'
   import { getLanguage } from '../../i18n/language.svelte.ts'
 
   const { name, review }: { name: string; review: Review } = $props()
@@ -42,7 +43,7 @@
   <FindingCard tone="ok" code="none"><strong>{text.nothing}</strong></FindingCard>
 {/each}
 {#if nodes.length > 0}
-  <table data-testid="review-nodes">
+  <DataTable padding="5px 8px 5px 0" data-testid="review-nodes">
     <thead>
       <tr>
         <th>{text.columns.node}</th>
@@ -65,7 +66,7 @@
         </tr>
       {/each}
     </tbody>
-  </table>
+  </DataTable>
 {/if}
 {#if others.length > 0}<p class="others">{text.others(others.join(', '))}</p>{/if}
 
@@ -92,21 +93,8 @@
     overflow-wrap: anywhere;
   }
 
-  table {
-    width: 100%;
-    border-collapse: collapse;
-    font-size: var(--text-small);
-    text-align: left;
-  }
-
   th,
   td {
-    padding: 5px var(--space-2) 5px 0;
-    border-bottom: 1px solid var(--line);
     overflow-wrap: anywhere;
-  }
-
-  thead th {
-    color: var(--ink-faint);
   }
 </style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
+  import DataTable from '../../ui/DataTable.svelte'
 
   interface Props {
     label: string
@@ -22,7 +23,7 @@
 <!-- The keyboard can scroll it sideways. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div role="group" tabindex="0" aria-label={label}>
-  <table data-testid={testId}>
+  <DataTable padding="5px 8px" data-testid={testId}>
     <thead>
       <tr>
         {#each words as name, index (index)}<th scope="col">{name}</th>{/each}
@@ -30,7 +31,7 @@
       </tr>
     </thead>
     {@render children()}
-  </table>
+  </DataTable>
 </div>
 
 <style>
@@ -53,43 +54,23 @@
     overflow-x: auto;
   }
 
-  table {
-    width: 100%;
-    border-collapse: collapse;
-    font-size: var(--text-small);
-  }
-
-  table :global(:is(th, td)) {
-    padding: 5px var(--space-2);
-    font-weight: 400;
-    text-align: left;
-  }
-
   thead th {
     background: var(--surface-sunken);
-    color: var(--ink-soft);
-    font-weight: 600;
     vertical-align: bottom;
   }
 
-  table :global(tbody) {
-    border-top: 1px solid var(--line);
+  /* Lines separate the groups of rows. */
+  div :global(tbody:last-child tr > *),
+  div :global(tbody tr:not(:last-child) > *) {
+    border-bottom: 0;
   }
 
-  table :global(.number) {
-    text-align: right;
-  }
-
-  table :global(td.number) {
-    white-space: nowrap;
-  }
-
-  table :global(.bad) {
+  div :global(.bad) {
     color: var(--bad);
     font-weight: 700;
   }
 
-  table :global(tr:has([aria-current='true']) td) {
+  div :global(tr:has([aria-current='true']) td) {
     background: var(--accent-soft);
   }
 </style>

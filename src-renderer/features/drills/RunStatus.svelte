@@ -2,6 +2,7 @@
   import type { Run } from '../../../src-main/contract/model.ts'
   import FindingCard from '../../ui/FindingCard.svelte'
   import Icon from '../../ui/Icon.svelte'
+  import JobProgress from '../../ui/JobProgress.svelte'
   import { isGoing, progressOf } from './runs.ts'
   import { getApp } from '../../app/app-state.svelte.ts'
   import { connectionOf, showSandbox } from './show-sandbox.ts'
@@ -16,10 +17,7 @@
   <h3>{title}<span>{app.messages.start.engines[run.settings.engine]}</span></h3>
   <div class="tools">
     {#if isGoing(run)}
-      {#if share === undefined}<progress aria-label={text.status[run.status]}></progress>{:else}<progress
-          aria-label={text.status[run.status]}
-          value={share}
-        ></progress>{/if}
+      <JobProgress label={text.status[run.status]} {share} widthPx={96} />
     {/if}
     <span role="status" data-testid="run-status">{text.status[run.status]}</span>
     {#if connectionOf(run, app) !== undefined}<button
@@ -73,10 +71,5 @@
   h3 span {
     display: inline-block;
     margin-left: var(--space-2);
-  }
-
-  progress {
-    width: 96px;
-    accent-color: var(--accent);
   }
 </style>

@@ -162,30 +162,11 @@
     padding: var(--space-3) var(--space-4) var(--space-4);
   }
 
-  .cards :global(table) {
-    width: 100%;
-    border-collapse: collapse;
-    font-size: var(--text-small);
-  }
-
   .cards :global(:is(th, td)) {
-    padding: 3px var(--space-2);
-    border-bottom: 1px solid var(--line);
-    text-align: left;
     vertical-align: baseline;
   }
 
-  .cards :global(th) {
-    font-weight: 500;
-  }
-
   .cards :global(thead th) {
-    color: var(--ink-faint);
-    white-space: nowrap;
-  }
-
-  .cards :global(.number) {
-    text-align: right;
     white-space: nowrap;
   }
 

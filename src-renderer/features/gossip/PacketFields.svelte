@@ -3,6 +3,7 @@
   import { formatMoment, PACKET_NAMES, PACKET_TONES } from './gossip-words.ts'
   import { formatCount } from '../../../src-main/shared/format.ts'
   import { getLanguage } from '../../i18n/language.svelte.ts'
+  import DataTable from '../../ui/DataTable.svelte'
 
   const { packet }: { packet: PacketDetails } = $props()
   const i18n = getLanguage()
@@ -42,7 +43,7 @@
   {#if packet.lines.length > 0}
     {@const columns = text.lineColumns}
     <h4>{text.lines}</h4>
-    <table data-testid="gossip-lines">
+    <DataTable padding="3px 8px" data-testid="gossip-lines">
       <thead>
         <tr>
           <th>{columns.node}</th><th class="meaning">{columns.address}</th><th>{columns.flags}</th><th class="number">
@@ -61,11 +62,11 @@
           </tr>
         {/each}
       </tbody>
-    </table>
+    </DataTable>
   {/if}
   {#if packet.fields.length > 0}
     <h4>{text.header}</h4>
-    <table>
+    <DataTable padding="3px 8px">
       <thead>
         <tr>
           <th class="number">{text.columns.at}</th><th>{text.columns.field}</th><th>{text.columns.value}</th><th
@@ -89,7 +90,7 @@
           </tr>
         {/each}
       </tbody>
-    </table>
+    </DataTable>
   {/if}
 </div>
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { GossipSnapshot, PlannedFault, PlaybackPlan } from '../../../src-main/contract/gossip.ts'
   import { saveTextFile } from '../../ui/save-text-file.ts'
+  import JobProgress from '../../ui/JobProgress.svelte'
   import { formatAbout } from './gossip-words.ts'
   import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { getLanguage } from '../../i18n/language.svelte.ts'
@@ -35,9 +36,11 @@
       )}
     </strong>
     <label>
-      <span data-testid="gossip-phase">{text.phases[phase]}</span>{#if phase !== 'over'}<progress
-          value={playback?.progress ?? 0}
-        ></progress>{/if}
+      <span data-testid="gossip-phase">{text.phases[phase]}</span>{#if phase !== 'over'}<JobProgress
+          label={text.phases[phase]}
+          share={playback?.progress ?? 0}
+          widthPx={72}
+        />{/if}
     </label>
     <div class="tools">
       <button
@@ -112,11 +115,6 @@
     max-height: 4.5em;
     overflow: hidden;
     overflow-wrap: anywhere;
-  }
-
-  progress {
-    width: 72px;
-    accent-color: var(--accent);
   }
 
   .tools {

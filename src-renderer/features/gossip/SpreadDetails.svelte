@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Spread } from '../../../src-main/contract/gossip.ts'
   import WithTerms from '../../ui/WithTerms.svelte'
+  import DataTable from '../../ui/DataTable.svelte'
   import { PACKET_NAMES } from './gossip-words.ts'
   import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { getLanguage } from '../../i18n/language.svelte.ts'
@@ -30,7 +31,7 @@
   </div>
   <p class="lesson"><WithTerms text={text.lessons[spread.kind]} /></p>
   <SpreadPicture {spread} />
-  <table>
+  <DataTable padding="3px 8px">
     <thead>
       <tr>
         <th>{text.columns.node}</th><th class="number">{text.columns.after}</th><th colspan="2">{text.columns.how}</th>
@@ -50,7 +51,7 @@
         </tr>
       {/each}
     </tbody>
-  </table>
+  </DataTable>
   {#if unaware.length > 0}<p class="faint">
       {text.unaware}
       {unaware.slice(0, most).join(' ')}{unaware.length > most ? ' …' : ''}

@@ -5,6 +5,7 @@
   import { getLanguage } from '../../i18n/language.svelte.ts'
   import GossipCard from './GossipCard.svelte'
   import TrafficChart from './TrafficChart.svelte'
+  import DataTable from '../../ui/DataTable.svelte'
 
   const { traffic }: { traffic: Traffic } = $props()
   const i18n = getLanguage()
@@ -22,7 +23,7 @@
     <TrafficChart {traffic} />
     {#if predicted !== undefined}
       {@const { nodes, nodeTimeoutMs, headerBytes, entryBytes, entries, packetBytes, pingsPerS, bytesPerS } = predicted}
-      <table>
+      <DataTable padding="3px 8px">
         <thead>
           <tr>
             <td></td><th class="number">{text.formula}</th><th class="number">
@@ -63,7 +64,7 @@
             </td>
           </tr>
         </tbody>
-      </table>
+      </DataTable>
     {/if}
   </div>
   {#if predicted !== undefined}<p class="lesson">{text.lesson(formatRate(predicted.leastBytesPerS))}</p>{/if}

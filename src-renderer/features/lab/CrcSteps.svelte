@@ -2,6 +2,7 @@
   import type { CrcWalk } from '../../../src-main/contract/model.ts'
   import { getBridge } from '../../bridge.ts'
   import { getLanguage } from '../../i18n/language.svelte.ts'
+  import DataTable from '../../ui/DataTable.svelte'
 
   const { key }: { key: string } = $props()
   const i18n = getLanguage()
@@ -37,7 +38,7 @@
     <p>{text.stepsLead}</p>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="frame" role="region" tabindex="0" aria-label={text.steps}>
-      <table>
+      <DataTable sticky nowrap padding="2px 10px">
         <thead>
           <tr>
             <th></th><th>{text.stepByte}</th><th>{text.stepBefore}</th><th>{text.stepAfter}</th><th>{text.stepBits}</th>
@@ -55,7 +56,7 @@
             </tr>
           {/each}
         </tbody>
-      </table>
+      </DataTable>
     </div>
     {#if walk.hashedBytes > walk.steps.length}<p>{text.stepsMore(walk.hashedBytes - walk.steps.length)}</p>{/if}
     <p class="end">{text.stepsEnd(hex(walk.crc16, 4), walk.slot)}</p>
@@ -86,26 +87,8 @@
     overflow: auto;
   }
 
-  table {
-    width: 100%;
-    border-collapse: collapse;
+  tbody {
     font: var(--text-small) / 1.5 var(--mono);
-  }
-
-  th {
-    position: sticky;
-    top: 0;
-    background: var(--surface-sunken);
-    color: var(--ink-soft);
-    font-family: var(--sans);
-    font-weight: 500;
-    text-align: left;
-  }
-
-  th,
-  td {
-    padding: 2px 10px;
-    white-space: nowrap;
   }
 
   .at {

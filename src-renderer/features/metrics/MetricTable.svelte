@@ -1,6 +1,7 @@
 <script lang="ts" generics="R">
   import type { Snippet } from 'svelte'
   import NodeTag from '../../ui/NodeTag.svelte'
+  import DataTable from '../../ui/DataTable.svelte'
   import { formatMoment } from './metric-charts.ts'
   import { sortedRows, type Column, type Order } from './metric-table.ts'
   import { formatCount } from '../../../src-main/shared/format.ts'
@@ -68,7 +69,7 @@
 
 <div class="figure-table">
   <div class="rows" bind:this={scroller}>
-    <table aria-label={label} data-testid="figures-table">
+    <DataTable sticky nowrap aria-label={label} data-testid="figures-table">
       <thead>
         <tr>
           {#if lead}<th scope="col" class="lead"><span class="visually-hidden">{leadTitle}</span></th>{/if}
@@ -109,7 +110,7 @@
           </tr>
         {/each}
       </tbody>
-    </table>
+    </DataTable>
   </div>
   {#if lastPage > 0}
     <div class="pager">
@@ -148,20 +149,8 @@
     overflow: auto;
   }
 
-  table {
-    width: 100%;
-    border-spacing: 0;
-    font-size: var(--text-small);
-  }
-
   th {
-    position: sticky;
-    top: 0;
     padding: 0;
-    border-bottom: 1px solid var(--line);
-    background: var(--surface-sunken);
-    text-align: left;
-    white-space: nowrap;
   }
 
   th button {
@@ -178,10 +167,8 @@
   }
 
   td {
-    padding: 4px 6px;
     line-height: 20px;
     vertical-align: top;
-    white-space: nowrap;
   }
 
   td:first-child,
@@ -198,12 +185,8 @@
     vertical-align: top;
   }
 
-  tr + tr:not(.continues) td {
-    border-top: 1px solid var(--line);
-  }
-
-  .number {
-    text-align: right;
+  tr:has(+ .continues) td {
+    border-bottom: 0;
   }
 
   td.number + td:not(.number),

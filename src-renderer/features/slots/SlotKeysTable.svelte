@@ -6,6 +6,7 @@
   import { getLanguage } from '../../i18n/language.svelte.ts'
   import { getLab } from '../lab/lab.svelte.ts'
   import { getKeyLookup } from '../lab/lookup.svelte.ts'
+  import DataTable from '../../ui/DataTable.svelte'
 
   const { keys }: { keys: SlotKeys } = $props()
   const i18n = getLanguage()
@@ -39,7 +40,7 @@
       <p>{text.noKeys}</p>
     {:else}
       {#if place.count > place.keys.length}<p>{text.firstKeys(place.keys.length)}</p>{/if}
-      <table>
+      <DataTable fixed nowrap padding="3px 8px 3px 0">
         <thead>
           <tr>
             <th>{text.keyColumns.key}</th><th>{text.keyColumns.type}</th><th>{text.keyColumns.ttl}</th><th
@@ -65,7 +66,7 @@
             </tr>
           {/each}
         </tbody>
-      </table>
+      </DataTable>
     {/if}
   {:else}
     <p class="problem">{text.nobody}</p>
@@ -83,27 +84,10 @@
     font-size: var(--text-small);
   }
 
-  table {
-    width: 100%;
-    table-layout: fixed;
-    border-collapse: collapse;
-  }
-
   th,
   td {
-    padding: 3px var(--space-2) 3px 0;
-    border-bottom: 1px solid var(--line);
-    font-size: var(--text-small);
-    font-weight: 400;
-    text-align: left;
-    white-space: nowrap;
     overflow: hidden;
     text-overflow: ellipsis;
-  }
-
-  thead th {
-    color: var(--ink-soft);
-    font-weight: 600;
   }
 
   thead th:not(:first-child) {
@@ -124,6 +108,5 @@
 
   .number {
     padding-right: 0;
-    text-align: right;
   }
 </style>

@@ -3,12 +3,13 @@
   import { getApp } from '../../app/app-state.svelte.ts'
   import AnswerCell from './AnswerCell.svelte'
   import AnswerNode from './AnswerNode.svelte'
+  import DataTable from '../../ui/DataTable.svelte'
 
   const { answers, connectionId }: { answers: Answers; connectionId: string } = $props()
   const text = $derived(getApp().messages.answers)
 </script>
 
-<table>
+<DataTable sticky padding="4px 12px">
   <thead><tr><th scope="col">{text.node}</th><th scope="col">{text.answer}</th></tr></thead>
   <tbody>
     {#each answers.nodes as node, at (node.nodeId)}
@@ -18,30 +19,12 @@
       </tr>
     {/each}
   </tbody>
-</table>
+</DataTable>
 
 <style>
-  table {
-    width: 100%;
-    border-collapse: collapse;
-    font-size: var(--text-small);
-  }
-
   th,
   td {
-    padding: 4px var(--space-3);
-    border-bottom: 1px solid var(--line);
-    font-weight: 400;
-    text-align: left;
     vertical-align: top;
-  }
-
-  thead th {
-    position: sticky;
-    top: 0;
-    background: var(--surface-sunken);
-    color: var(--ink-soft);
-    font-weight: 500;
   }
 
   th:first-child {

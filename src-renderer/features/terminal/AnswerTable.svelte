@@ -3,6 +3,7 @@
   import { getApp } from '../../app/app-state.svelte.ts'
   import AnswerCell from './AnswerCell.svelte'
   import AnswerNode from './AnswerNode.svelte'
+  import DataTable from '../../ui/DataTable.svelte'
 
   const { answers, rows, connectionId }: { answers: Answers; rows: readonly AnswerRow[]; connectionId: string } =
     $props()
@@ -13,7 +14,7 @@
   const count = $derived(wanted?.rows === rows ? wanted.count : PAGE)
 </script>
 
-<table>
+<DataTable sticky padding="3px 12px">
   <thead>
     <tr>
       <th scope="col">{text.field}</th>
@@ -32,7 +33,7 @@
       </tr>
     {/each}
   </tbody>
-</table>
+</DataTable>
 {#if rows.length > count}
   <button type="button" class="button quiet" onclick={() => (wanted = { rows, count: count + PAGE })}>
     {text.more(Math.min(PAGE, rows.length - count))}
@@ -40,31 +41,11 @@
 {/if}
 
 <style>
-  table {
-    min-width: 100%;
-    border-collapse: separate;
-    border-spacing: 0;
-    font-size: var(--text-small);
-  }
-
   th,
   td {
     min-width: 96px;
     max-width: 340px;
-    padding: 3px var(--space-3);
-    border-bottom: 1px solid var(--line);
-    font-weight: 400;
-    text-align: left;
     vertical-align: top;
-  }
-
-  thead th {
-    position: sticky;
-    top: 0;
-    z-index: 1;
-    background: var(--surface-sunken);
-    color: var(--ink-soft);
-    font-weight: 500;
   }
 
   th:first-child {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { OutputMode, Target, TerminalState } from '../../../src-main/contract/model.ts'
   import Icon from '../../ui/Icon.svelte'
+  import JobProgress from '../../ui/JobProgress.svelte'
   import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { fractionDone, modeLine, targetLine } from './terminal-activity.ts'
   import { getLanguage } from '../../i18n/language.svelte.ts'
@@ -54,7 +55,7 @@
     >
       {#if doing.progress}
         {@const { slotsDone, slotCount, keysDone, keyCount, keysPerSecond, leftMs } = doing.progress}
-        <progress value={fractionDone(doing.progress)} max="1" aria-label={text.operation}></progress>
+        <JobProgress label={text.operation} share={fractionDone(doing.progress)} widthPx={96} />
         <span
           class="figures"
           title={text.progress(
@@ -133,12 +134,6 @@
     height: 8px;
     border-radius: 50%;
     background: var(--accent);
-  }
-
-  progress {
-    width: 96px;
-    height: 6px;
-    accent-color: var(--accent);
   }
 
   .figures {

@@ -2,6 +2,7 @@
   import type { Topology } from '../../../src-main/contract/model.ts'
   import EmptyState from '../../ui/EmptyState.svelte'
   import Icon from '../../ui/Icon.svelte'
+  import DataTable from '../../ui/DataTable.svelte'
   import { formatCount } from '../../../src-main/shared/format.ts'
   import { displayAddress } from '../../../src-main/shared/address.ts'
   import { doesNotLearn } from './redirected-applications.ts'
@@ -85,7 +86,7 @@
         <!-- Focusable, so that the keyboard can scroll it. -->
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
         <div class="applications" role="region" tabindex="0" aria-label={text.clients}>
-          <table data-testid="redirected-applications">
+          <DataTable padding="4px 5px" data-testid="redirected-applications">
             <thead>
               <tr>
                 <th>{text.application}</th><th class="number">{text.connections}</th><th class="number">MOVED</th><th
@@ -108,7 +109,7 @@
                 </tr>
               {/each}
             </tbody>
-          </table>
+          </DataTable>
           {#each deaf as application (application.label)}
             <p class="advice" data-testid="does-not-learn">
               <Icon name="alert" size={14} />{text.doesNotLearn(application.label)}
@@ -192,33 +193,13 @@
     }
   }
 
-  table {
-    width: 100%;
-    border-collapse: collapse;
-    font-size: var(--text-small);
-  }
-
   th {
-    color: var(--ink-soft);
-    font-weight: 500;
-    text-align: left;
     white-space: nowrap;
-  }
-
-  th,
-  td {
-    padding: 4px 5px;
-    border-bottom: 1px solid var(--line);
   }
 
   .label {
     max-width: 140px;
     font-weight: 600;
-  }
-
-  .number {
-    text-align: right;
-    white-space: nowrap;
   }
 
   /* A long heading takes two lines rather than the numbers' room. */

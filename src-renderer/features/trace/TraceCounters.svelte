@@ -2,6 +2,7 @@
   import type { Topology, TraceTallies } from '../../../src-main/contract/model.ts'
   import EmptyState from '../../ui/EmptyState.svelte'
   import ShardBadge from '../../ui/ShardBadge.svelte'
+  import DataTable from '../../ui/DataTable.svelte'
   import { formatCount, formatDuration } from '../../../src-main/shared/format.ts'
   import { displayAddress } from '../../../src-main/shared/address.ts'
   import { placeAt } from './trace-story.ts'
@@ -36,7 +37,7 @@
   <div class="tables" data-testid="trace-tallies">
     <div>
       <h3 class="eyebrow">{text.byNode}</h3>
-      <table>
+      <DataTable padding="3px 6px">
         <thead>
           <tr>
             <th>
@@ -76,11 +77,11 @@
             </tr>
           {/each}
         </tbody>
-      </table>
+      </DataTable>
     </div>
     <div>
       <h3 class="eyebrow">{text.bySlot}</h3>
-      <table>
+      <DataTable padding="3px 6px">
         <thead>
           <tr>
             <th>{text.columns.slot}</th><th class="bar-head"
@@ -114,7 +115,7 @@
             </tr>
           {/each}
         </tbody>
-      </table>
+      </DataTable>
       {#if tallies.slotCount > tallies.slots.length}<p>
           {text.moreSlots(tallies.slots.length, tallies.slotCount)}
         </p>{/if}
@@ -138,29 +139,6 @@
     .tables {
       grid-template-columns: 1fr;
     }
-  }
-
-  table {
-    width: 100%;
-    border-collapse: collapse;
-    font-size: var(--text-small);
-  }
-
-  th {
-    color: var(--ink-soft);
-    font-weight: 500;
-    text-align: left;
-  }
-
-  th,
-  td {
-    padding: 3px 6px;
-    border-bottom: 1px solid var(--line);
-  }
-
-  .number {
-    text-align: right;
-    white-space: nowrap;
   }
 
   td button {

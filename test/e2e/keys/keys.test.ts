@@ -110,7 +110,7 @@ describe.skipIf(isMissing(CHROMIUM, 'the list of keys in the page')).each(LOOKS)
       await page.getByTestId('keys-page-sizes').click()
       await page.getByTestId('sizes-start').click()
       // Rows change their places while it runs.
-      await page.locator('[data-testid=sizes-summary][data-state=ended]').waitFor(WAIT)
+      await page.locator('[data-testid=sizes-summary][data-state=done]').waitFor(WAIT)
       await page.getByRole('button', { name: 'shop:队列' }).first().click()
       // The list still has the key that was found by its name, and must not open that one again.
       await expect.poll(() => page.getByTestId('value-panel').innerText(), WAIT).toContain('shop:队列')

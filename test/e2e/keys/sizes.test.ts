@@ -42,7 +42,7 @@ describe.skipIf(isMissing(CHROMIUM, 'big and hot keys in the page')).each(storyL
 
         await openSizes()
         await page.getByTestId('sizes-start').click()
-        await page.locator('[data-testid=sizes-summary][data-state=ended]').waitFor(WAIT)
+        await page.locator('[data-testid=sizes-summary][data-state=done]').waitFor(WAIT)
         expect(await page.getByTestId('sizes-summary').innerText()).toContain('502')
         expect([
           await firstRow('biggest').innerText(),

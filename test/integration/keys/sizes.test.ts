@@ -54,7 +54,7 @@ it('names of any bytes come back exactly, and stay text in CSV', async () => {
 
 it('a sample says of how many keys it is, also in CSV', async () => {
   expect(await survey({ filter: { pattern: '{a}*' }, oneIn: 100 })).toMatchObject({
-    state: 'ended',
+    state: 'done',
     keyCount: 100,
     foundCount: 9995,
   })

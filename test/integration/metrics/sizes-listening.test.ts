@@ -27,7 +27,7 @@ async function connectedTo({ port }: TestNode, readOnly = false): Promise<string
 
 function untilReport(
   connectionId: string,
-  holds = ({ state }: SizeReport): boolean => state === 'ended',
+  holds = ({ state }: SizeReport): boolean => state === 'done',
 ): Promise<SizeReport> {
   return until(
     'the survey is so far',

@@ -3,6 +3,7 @@
   import CopyButton from '../../../ui/CopyButton.svelte'
   import Icon from '../../../ui/Icon.svelte'
   import { saveTextFile } from '../../../ui/save-text-file.ts'
+  import JobProgress from '../../../ui/JobProgress.svelte'
   import { formatBytes, formatClock, formatDuration, formatExactly } from '../../../../src-main/shared/format.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { isRunning, getBulk } from './bulk.svelte.ts'
@@ -93,7 +94,7 @@
     {/if}
   </header>
   {#if isRunning(job)}
-    <progress aria-label={text.progress} value={job.doneShare}></progress>
+    <JobProgress label={text.progress} share={job.doneShare} />
     {#if job.walk !== undefined}<WalkStrip progress={job.walk} />{/if}
   {/if}
   {#if job.remarks.length > 0 || job.state === 'stopped'}
@@ -171,10 +172,5 @@
   .stopped {
     background: var(--warn-soft);
     color: var(--warn);
-  }
-
-  progress {
-    width: 100%;
-    accent-color: var(--accent);
   }
 </style>

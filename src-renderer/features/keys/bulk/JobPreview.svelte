@@ -6,6 +6,7 @@
   import WalkStrip from '../WalkStrip.svelte'
   import RemarkList from './RemarkList.svelte'
   import { getBulk } from './bulk.svelte.ts'
+  import JobProgress from '../../../ui/JobProgress.svelte'
 
   const { order }: { order: BulkOrder } = $props()
   const i18n = getLanguage()
@@ -37,7 +38,7 @@
     <strong data-testid="bulk-count" aria-live={preview?.isOver ? 'polite' : 'off'}>{count}</strong>
   </div>
   {#if preview?.walk !== undefined}<WalkStrip progress={preview.walk} />{/if}
-  {#if fileShare !== undefined}<progress aria-label={text.progress} max="2" value={fileShare}></progress>{/if}
+  {#if fileShare !== undefined}<JobProgress label={text.progress} share={fileShare / 2} />{/if}
   {#if file?.refusal === undefined}
     <ul class="names" aria-label={text.someNames} data-testid="bulk-names">
       {#each preview?.names ?? [] as name (name)}<li class="truncate" title={name}><bdi>{name}</bdi></li>{/each}
@@ -91,11 +92,6 @@
   strong {
     font-variant-numeric: tabular-nums;
     white-space: nowrap;
-  }
-
-  progress {
-    width: 100%;
-    accent-color: var(--accent);
   }
 
   /* Its room is kept from the start, so that the buttons don't move under the pointer. */

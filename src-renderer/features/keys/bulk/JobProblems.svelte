@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { JobReport, Problem } from '../../../../src-main/contract/bulk.ts'
   import NodeTag from '../../../ui/NodeTag.svelte'
+  import DataTable from '../../../ui/DataTable.svelte'
   import { formatCount } from '../../../../src-main/shared/format.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { getBulk } from './bulk.svelte.ts'
@@ -27,7 +28,7 @@
   <summary data-testid="bulk-problems">{text.problems(formatCount(job.listedCount + job.unlistedCount))}</summary>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, so the keyboard must reach it) -->
   <div class="rows" tabindex="0" role="group" aria-label={text.problems(formatCount(problems.length))}>
-    <table>
+    <DataTable fixed padding="3px 8px 3px 0">
       <thead>
         <tr>
           <th class="key">{text.key}</th><th class="node">{text.node}</th><th class="outcome">{text.outcome}</th><th>
@@ -51,7 +52,7 @@
           </tr>
         {/each}
       </tbody>
-    </table>
+    </DataTable>
   </div>
   {#if problems.length > 0 && job.listedCount > problems.length}
     <p>
@@ -73,28 +74,16 @@
     overflow: auto;
   }
 
-  table {
-    width: 100%;
-    border-collapse: collapse;
-    font-size: var(--text-small);
-    table-layout: fixed;
-  }
-
   th,
   td {
-    padding: 3px var(--space-2) 3px 0;
-    border-bottom: 1px solid var(--line);
     overflow-wrap: anywhere;
-    text-align: left;
     vertical-align: top;
   }
 
-  th,
   p,
   .line {
     color: var(--ink-soft);
     font-size: var(--text-small);
-    font-weight: inherit;
   }
 
   .key {

@@ -111,7 +111,7 @@
       <div class="summary">
         <p data-testid="sizes-summary" data-state={report.state}>
           <strong role="status" class:warn={!isRunning && !isWhole}>
-            {report.state === 'ended' && !isWhole ? text.incomplete : text.states[report.state]}
+            {report.state === 'done' && !isWhole ? text.incomplete : text.states[report.state]}
           </strong>
           <span class:warn={report.choices.oneIn > 1}>{totalsOf(report)}</span>
           <span class="faint">{text.began(formatClock(report.startedAtMs).slice(0, 8))}</span>

@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte'
   import Icon from '../../../ui/Icon.svelte'
   import WithTerms from '../../../ui/WithTerms.svelte'
+  import DataTable from '../../../ui/DataTable.svelte'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
 
   interface Props {
@@ -44,14 +45,14 @@
   {#if !isEmpty}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="rows" role="group" aria-labelledby={id} tabindex="0">
-      <table>
+      <DataTable sticky nowrap padding="0 6px">
         <thead>
           <tr>
             {#each columns as [label, kind], at (at)}<th scope="col" class={kind}>{label}</th>{/each}
           </tr>
         </thead>
         <tbody>{@render children()}</tbody>
-      </table>
+      </DataTable>
     </div>
   {:else if emptyText}
     <p>{emptyText}</p>
@@ -96,35 +97,16 @@
     overflow: auto;
   }
 
-  table {
-    width: 100%;
-    border-spacing: 0;
-    font-size: var(--text-small);
-  }
-
   th {
-    position: sticky;
-    z-index: 1;
-    top: 0;
     background: var(--surface-raised);
-    color: var(--ink-faint);
-    font-weight: 500;
-    text-align: left;
   }
 
   th,
-  table :global(td) {
+  tbody :global(td) {
     height: 27px;
-    padding: 0 6px;
-    border-bottom: 1px solid var(--line);
-    white-space: nowrap;
   }
 
-  table :global(.number) {
-    text-align: right;
-  }
-
-  table :global(.name) {
+  .rows :global(.name) {
     width: 100%;
     min-width: 90px;
     max-width: 0;

@@ -4,6 +4,7 @@
   import Failure from '../../../ui/Failure.svelte'
   import Icon from '../../../ui/Icon.svelte'
   import Term from '../../../ui/Term.svelte'
+  import DataTable from '../../../ui/DataTable.svelte'
   import { formatTimeLeft } from './member-form.ts'
   import { formatCount } from '../../../../src-main/shared/format.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
@@ -37,7 +38,7 @@
   {@const { consumers, consumerCount, pending, next } = latest.value}
   <h3 class="eyebrow truncate">{words.consumers}{i18n.messages.app.colon}<bdi>{group}</bdi></h3>
   {#if consumers.length > 0}
-    <table class="value-table" aria-label={words.consumers}>
+    <DataTable sticky fixed nowrap padding="0 4px 0 12px" class="value-table" aria-label={words.consumers}>
       <thead>
         <tr>
           <th>{words.consumer}</th><th class="number">{words.pending}</th><th class="number time">{words.idle}</th>
@@ -54,7 +55,7 @@
           </tr>
         {/each}
       </tbody>
-    </table>
+    </DataTable>
     {#if consumerCount > consumers.length}<p class="value-bar value-faint">
         {words.someOf(consumers.length, consumerCount)}
       </p>{/if}
@@ -63,7 +64,7 @@
   {/if}
   <h3 class="eyebrow"><Term term="pending-entry" text={words.pendingEntries} /></h3>
   {#if pending.length > 0}
-    <table class="value-table" aria-label={words.pendingEntries}>
+    <DataTable sticky fixed nowrap padding="0 4px 0 12px" class="value-table" aria-label={words.pendingEntries}>
       <thead>
         <tr>
           <th class="id">{words.id}</th><th>{words.consumer}</th><th class="number time">{words.idle}</th><th
@@ -100,7 +101,7 @@
           </tr>
         {/each}
       </tbody>
-    </table>
+    </DataTable>
   {:else}
     <p class="value-bar value-faint">{words.none}</p>
   {/if}
@@ -137,15 +138,15 @@
     width: 132px;
   }
 
-  .value-table .number.time {
+  th.number.time {
     width: 88px;
   }
 
-  .value-table .number.count {
+  th.number.count {
     width: 86px;
   }
 
-  .value-table .tool {
+  :global(.value-table) .tool {
     width: 36px;
     padding: 0;
   }

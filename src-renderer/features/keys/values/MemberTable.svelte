@@ -3,6 +3,7 @@
   import type { CollectionType, MemberPage, Place } from '../../../../src-main/contract/values.ts'
   import Failure from '../../../ui/Failure.svelte'
   import Icon from '../../../ui/Icon.svelte'
+  import DataTable from '../../../ui/DataTable.svelte'
   import { emptyMemberForm, formatTimeLeft, memberOf, timeOfEntry } from './member-form.ts'
   import { formatBytes } from '../../../../src-main/shared/format.ts'
   import { getSettings } from '../../../app/settings/settings.svelte.ts'
@@ -103,7 +104,7 @@
 </form>
 {#if latest.failure}<div class="value-failure"><Failure failure={latest.failure} /></div>{/if}
 <div class="value-scroll" bind:this={scroller}>
-  <table class="value-table {type}" aria-label={words.types[type]}>
+  <DataTable sticky fixed nowrap padding="0 4px 0 12px" class="value-table {type}" aria-label={words.types[type]}>
     <thead>
       <tr>
         <th class="label">{words.columns[type][0]}</th>
@@ -127,7 +128,7 @@
         </tr>
       {/each}
     </tbody>
-  </table>
+  </DataTable>
   {#if rows.length === 0 && !latest.failure}<p class="value-bar value-faint" role="status">
       {latest.isLoading ? words.loading : words.nothingFound}
     </p>{/if}
@@ -153,19 +154,19 @@
 {/if}
 
 <style>
-  .hash .label {
+  :global(.value-table.hash) .label {
     width: 32%;
   }
 
-  .list .label {
+  :global(.value-table.list) .label {
     width: 84px;
   }
 
-  .stream .label {
+  :global(.value-table.stream) .label {
     width: 140px;
   }
 
-  .zset .preview {
+  :global(.value-table.zset) .preview {
     width: 30%;
   }
 

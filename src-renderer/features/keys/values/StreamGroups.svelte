@@ -3,6 +3,7 @@
   import type { Place, StreamGroups } from '../../../../src-main/contract/values.ts'
   import Failure from '../../../ui/Failure.svelte'
   import Term from '../../../ui/Term.svelte'
+  import DataTable from '../../../ui/DataTable.svelte'
   import { formatCount } from '../../../../src-main/shared/format.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
   import { Latest, type OpenKey } from './open-key.svelte.ts'
@@ -27,7 +28,7 @@
 {#if latest.failure}<div class="value-failure"><Failure failure={latest.failure} /></div>{/if}
 <div class="value-scroll">
   {#if groups.length > 0}
-    <table class="value-table" aria-label={words.groups}>
+    <DataTable sticky fixed nowrap padding="0 4px 0 12px" class="value-table" aria-label={words.groups}>
       <thead>
         <tr>
           <th><Term term="consumer-group" text={words.group} /></th><th>{words.lastDelivered}</th><th
@@ -54,7 +55,7 @@
           </tr>
         {/each}
       </tbody>
-    </table>
+    </DataTable>
     {#if latest.value!.groupCount > groups.length}<p class="value-bar value-faint">
         {words.someOf(groups.length, latest.value!.groupCount)}
       </p>{/if}
@@ -65,11 +66,11 @@
 </div>
 
 <style>
-  .value-table .number.short {
+  th.number.short {
     width: 72px;
   }
 
-  .value-table .number.wide {
+  th.number.wide {
     width: 92px;
   }
 </style>

@@ -4,6 +4,7 @@
   import type { Edit } from '../../../../src-main/contract/values.ts'
   import EmptyState from '../../../ui/EmptyState.svelte'
   import Failure from '../../../ui/Failure.svelte'
+  import JobProgress from '../../../ui/JobProgress.svelte'
   import { KEY_TYPES } from './member-form.ts'
   import { formatBytes } from '../../../../src-main/shared/format.ts'
   import { getLanguage } from '../../../i18n/language.svelte.ts'
@@ -63,7 +64,7 @@
     {@const { name: savedName, doneBytes, sizeBytes } = download.progress}
     <div class="value-bar saving" data-testid="value-saving">
       <span class="rest truncate">{words.saving} <bdi class="mono">{savedName}</bdi></span>
-      <progress value={doneBytes} max={Math.max(1, sizeBytes)} aria-label={words.saving}></progress>
+      <JobProgress label={words.saving} share={doneBytes / Math.max(1, sizeBytes)} widthPx={70} />
       <span class="value-faint">{formatBytes(doneBytes)} / {formatBytes(sizeBytes)}</span>
       <button type="button" class="button" data-testid="value-saving-cancel" onclick={() => download.cancel()}>
         {i18n.messages.app.cancel}
@@ -103,10 +104,5 @@
 
   .saving {
     border-bottom: 1px solid var(--line);
-  }
-
-  progress {
-    width: 70px;
-    accent-color: var(--accent);
   }
 </style>

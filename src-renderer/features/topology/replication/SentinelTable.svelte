@@ -2,6 +2,7 @@
   import type { SentinelGroup, Topology } from '../../../../src-main/contract/model.ts'
   import HealthMark from '../../../ui/HealthMark.svelte'
   import Term from '../../../ui/Term.svelte'
+  import DataTable from '../../../ui/DataTable.svelte'
   import { troubleText } from '../trouble-words.ts'
   import { opinionLook } from './sentinel-look.ts'
   import { displayAddress } from '../../../../src-main/shared/address.ts'
@@ -25,7 +26,7 @@
 </script>
 
 <div class="frame">
-  <table data-testid="sentinels">
+  <DataTable large sticky nowrap padding="0 12px" data-testid="sentinels">
     <thead>
       <tr>
         <th>{text.columns.sentinel}</th>
@@ -71,7 +72,7 @@
         </tr>
       {/each}
     </tbody>
-  </table>
+  </DataTable>
 </div>
 
 <style>
@@ -82,31 +83,13 @@
     overflow: auto;
   }
 
-  table {
-    width: 100%;
-    border-collapse: separate;
-    border-spacing: 0;
-    white-space: nowrap;
-  }
-
   th,
   td {
     height: 34px;
-    padding: 0 var(--space-3);
-    font-weight: 400;
-    text-align: left;
   }
 
   thead th {
     height: 30px;
-    background: var(--surface-sunken);
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-    font-weight: 600;
-  }
-
-  tbody tr > * {
-    border-top: 1px solid var(--line);
   }
 
   button {
@@ -146,9 +129,5 @@
 
   small {
     margin-left: 6px;
-  }
-
-  .number {
-    text-align: right;
   }
 </style>

@@ -12,7 +12,7 @@ export const sizesEn = {
     empty: 'No keys measured yet',
     emptyHint:
       'Slotscope scans every primary and asks for each key’s type, memory and length. It changes nothing, takes only a small share of each node’s time, and can be stopped.',
-    states: { running: 'Measuring…', ended: 'Done.', stopped: 'Stopped early, so the figures are incomplete.' },
+    states: { running: 'Measuring…', done: 'Done.', stopped: 'Stopped early, so the figures are incomplete.' },
     incomplete: 'Ended, but the figures are incomplete.',
     totals: (keys: string, size: string) => `${keys} ${keys === '1' ? 'key takes' : 'keys take'} ${size}.`,
     sampled: (keys: string, found: string, size: string) =>

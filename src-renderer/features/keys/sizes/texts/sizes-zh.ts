@@ -14,7 +14,7 @@ export const sizesZh: typeof sizesEn = {
     empty: '尚未测量任何键',
     emptyHint:
       'Slotscope 会扫描每个主节点，查询每个键的类型、内存和长度。它不做任何修改，只占用节点的一小部分时间，并且可以随时停止。',
-    states: { running: '正在测量…', ended: '已完成。', stopped: '已提前停止，数据不完整。' },
+    states: { running: '正在测量…', done: '已完成。', stopped: '已提前停止，数据不完整。' },
     incomplete: '已结束，但数据不完整。',
     totals: (keys, size) => `${keys} 个键共占 ${size}。`,
     sampled: (keys, found, size) => `这是抽样：${found} 个键中的 ${keys} 个，共占 ${size}。所有数字都只针对样本。`,
