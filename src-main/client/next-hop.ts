@@ -7,9 +7,9 @@ import { parseRedirect, type Redirect } from './redirect.ts'
 export const MAX_REDIRECTS = 16
 
 const SCRIPT_COMMANDS = new Set(['eval', 'evalsha', 'eval_ro', 'evalsha_ro', 'fcall', 'fcall_ro'])
-/** The outages in the servers' own words. */
+/** The outages in the servers' own words. A script that a replica refuses gets MOVED, not MASTERDOWN. */
 const OUTAGE_BEFORE_SCRIPT =
-  /^(TRYAGAIN Multiple keys|CLUSTERDOWN (The cluster is down|Hash slot not served)|LOADING \w+ is loading|MASTERDOWN Link)(?!.* script: )/
+  /^(TRYAGAIN Multiple keys|CLUSTERDOWN (The cluster is down|Hash slot not served)|LOADING \w+ is loading)(?!.* script: )/
 
 export interface Attempt {
   /** The host that answered, which a redirect may leave out. */

@@ -2,11 +2,10 @@ import { Socket } from 'node:net'
 import type { Bytes } from '../shared/bytes.ts'
 import { requestBytes } from '../resp/request-bytes.ts'
 import { ReplyDecoder } from '../resp/reply-decoder.ts'
-import { replyBytes, type RespValue } from '../resp/reply-value.ts'
-import { textFromBytes } from '../shared/text.ts'
-import { parseInfoFields, isSentinelInfo } from './replies/info.ts'
+import type { RespValue } from '../resp/reply-value.ts'
+import { isSentinelInfo, infoFields } from './replies/info.ts'
 import { authCommand } from './credentials.ts'
-import { ConnectFailure, failureOfError, refusalFailure } from './connect-failure.ts'
+import { ConnectFailure, failureOfError, refusalFailure, unlessLost } from './connect-failure.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import { noteOwnSocket } from './own-sockets.ts'
 import type { NodeAccess } from './target.ts'
@@ -277,8 +276,9 @@ export class NodeConnection {
   private async login(auth: Bytes[], timeoutMs: number): Promise<void> {
     const reply = await this.send(auth, timeoutMs)
     if (reply.type !== 'error') return
-    const info = textFromBytes(replyBytes(await this.send(['INFO', 'server'], timeoutMs)) ?? '')
-    if (!isSentinelInfo(parseInfoFields(info))) throw refusalFailure(reply.message, this.address)
+    // A server that is full closes the connection after its error, which says more than the loss.
+    const info = await unlessLost(this.send(['INFO', 'server'], timeoutMs))
+    if (!isSentinelInfo(infoFields(info))) throw refusalFailure(reply.message, this.address)
   }
 
   private async select(db: number, timeoutMs: number): Promise<void> {

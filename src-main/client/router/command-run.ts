@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Bytes } from '../../shared/bytes.ts'
 import type { RespValue } from '../../resp/reply-value.ts'
 import { formatAddress, sameAddress, type NodeAddress } from '../../shared/address.ts'
+import { keySlot } from '../../shared/key-slot.ts'
 import { commandText } from '../commands/command-text.ts'
 import { failureOfError, type ConnectFailure } from '../connect-failure.ts'
 import { hopReplyOf } from './hop-reply.ts'
@@ -163,13 +164,19 @@ export class CommandRun {
   private async afterReply(reply: RespValue, asked: Target): Promise<Target | undefined> {
     if (reply.type !== 'error' || this.host.mode === 'direct') return undefined
     // redis-cli also follows a redirect that a script has returned.
-    const script = this.host.mode === 'smart' && isScript(this.args[0] ?? '') ? { slot: this.slot } : undefined
+    const script = this.host.mode === 'smart' && isScript(this.args[0] ?? '') ? { slot: this.scriptSlot } : undefined
     const next = nextHop(reply.message, { host: asked.address.host, script })
     if (next?.kind !== 'retry') return next && this.followRedirect(next)
     if (this.host.mode !== 'smart') return undefined
     return classifyError(reply.message) === 'tryagain'
       ? this.retryLater(asked, this.tryAgains++, MAX_TRYAGAIN_RETRIES)
       : this.retryLater(asked, this.downs++, MAX_OUTAGE_RETRIES)
+  }
+
+  /** From the arguments, because a user may lack the right to read the command table. */
+  private get scriptSlot(): number | undefined {
+    const [, , keyCount, key] = this.args
+    return Number(keyCount) > 0 && key !== undefined ? keySlot(key) : undefined
   }
 
   private async followRedirect(redirect: Redirect): Promise<Target | undefined> {

@@ -10,7 +10,7 @@ import { type Command, errorWordOf } from './node-links.ts'
 
 /** How long ioredis itself waits after a failure before it reads the slot table. */
 const REFRESH_INTERVAL_MS = 100
-const REFRESH_TIMEOUT_MS = 500
+const REFRESH_TIMEOUT_MS = 250
 
 export interface Outcome {
   /** Undefined if the node has not answered. */

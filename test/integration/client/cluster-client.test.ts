@@ -1,10 +1,12 @@
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net'
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { ClusterClient, type ClusterClientOptions } from '../../../src-main/client/router/cluster-client.ts'
 import { ConnectFailure } from '../../../src-main/client/connect-failure.ts'
+import { SlotPipeline } from '../../../src-main/client/router/slot-pipeline.ts'
 import { NetworkPath } from '../../../src-main/client/transport/network-path.ts'
 import { storyOf } from '../../../src-main/trace/hop-story.ts'
 import type { NodeAddress } from '../../../src-main/shared/address.ts'
+import { keySlot } from '../../../src-main/shared/key-slot.ts'
 import { isMissing } from '../../tools/support/program.ts'
 import { stopNodes, type ServerKind, type TestNode } from '../../tools/support/redis-nodes.ts'
 import { startCluster } from './small-cluster.ts'
@@ -53,6 +55,39 @@ for (const kind of kinds) {
         slotTableChange: { slot: 9252, before: undefined, after: at(1) },
       })
       expect((await follow.sendTraced(['get', 'key:test:2'])).trace.hops).toHaveLength(1)
+    })
+
+    it.each(['TRYAGAIN the lock is taken', 'CLUSTERDOWN says the script', 'LOADING my cache'])(
+      'runs a script once that writes and then returns %s',
+      async (error) => {
+        const smart = client({ seed: at(0), mode: 'smart' })
+        await smart.connect()
+        const script = (key: string) => ['EVAL', "redis.call('incr', KEYS[1]) return {err=ARGV[1]}", '1', key, error]
+        const [alone, piped] = [`alone:${error}`, `piped:${error}`]
+        await smart.send(script(alone))
+        const pipeline = new SlotPipeline(smart.host, { seed: at(0), retryTimeoutMs: 500 })
+        await pipeline.send([{ commands: [script(piped)], slot: keySlot(piped), mayBundle: false }])
+        const once = { type: 'bulk', bytes: '1' }
+        expect([await smart.send(['GET', alone]), await smart.send(['GET', piped])]).toEqual([once, once])
+      },
+    )
+
+    it('follows MOVED with a script of a user who may not read the command table', async () => {
+      for (const node of nodes) await node.call('acl', 'setuser', 'app', 'on', '>pw', '~*', '+@all', '-command')
+      const smart = client({ seed: at(0), mode: 'smart', credentials: { username: 'app', password: 'pw' } })
+      const { reply, trace } = await smart.sendTraced(['EVAL', "return redis.call('incr', KEYS[1])", '1', '{foo}app'])
+      expect([reply, trace.hops.map(({ reason }) => reason)]).toEqual([
+        { type: 'integer', value: 1n },
+        ['connected', 'moved'],
+      ])
+    })
+
+    it('says that a server is full, also when it has a password to send', async () => {
+      await nodes[0]!.call('config', 'set', 'maxclients', '1')
+      onTestFinished(() => nodes[0]!.call('config', 'set', 'maxclients', '1000'))
+      await expect(client({ seed: at(0), mode: 'direct', credentials: { password: 'pw' } }).connect()).rejects.toThrow(
+        /max number of clients/,
+      )
     })
 
     it('asks the owner first in smart mode', async () => {

@@ -55,6 +55,7 @@ describe('the next hop', () => {
     ['LOADING Valkey is loading the dataset in memory', 'retry'],
     ['TRYAGAIN Multiple keys request during rehashing of slot', 'retry'],
     ['TRYAGAIN the lock is taken', undefined],
+    ['MASTERDOWN Link with MASTER is down', undefined],
     ['CLUSTERDOWN The cluster is down script: 12ab, on @user_script:1.', undefined],
   ])('of a script in slot 5 after %s', (error, kind) => {
     expect(nextHop(error, { ...asked, script: { slot: 5 } })?.kind).toBe(kind)
