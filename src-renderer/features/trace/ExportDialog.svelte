@@ -5,7 +5,7 @@
   import type { CallAnswers } from '../../../src-main/contract/contract.ts'
   import { getBridge } from '../../bridge.ts'
   import { getLanguage } from '../../i18n/language.svelte.ts'
-  import { getNotices } from '../../ui/notices-state.svelte.ts'
+  import type { Notices } from '../../ui/notices-state.svelte.ts'
 
   const {
     connectionId,
@@ -13,7 +13,6 @@
     onclose,
   }: { connectionId: string; traceIds: readonly number[]; onclose: () => void } = $props()
   const i18n = getLanguage()
-  const notices = getNotices()
   const bridge = getBridge()
   const text = $derived(i18n.messages.traceView)
   const FORMATS = ['json', 'mermaid', 'text'] as const
@@ -22,7 +21,7 @@
 
   let format = $state<(typeof FORMATS)[number]>('mermaid')
   let exported = $state.raw<CallAnswers['trace.export'] | undefined>(undefined)
-  let failure = $state.raw<Parameters<typeof notices.fail>[0] | undefined>(undefined)
+  let failure = $state.raw<Parameters<Notices['fail']>[0] | undefined>(undefined)
 
   $effect(() => {
     const wanted = format
