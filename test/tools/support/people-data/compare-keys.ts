@@ -1,5 +1,5 @@
 import { keySlot } from '../../../../src-main/shared/key-slot.ts'
-import type { KeyState } from './key-state.ts'
+import { comparableText, type KeyState } from './key-state.ts'
 import type { HeldKey, ServerData } from './server-data.ts'
 
 /** What must be there, by `keyId`. */
@@ -82,7 +82,7 @@ function differenceOf(
   const found = places[0]!.state
   if (found === undefined) return [{ kind: 'lost', text: `${text}, out of reach` }]
   const expected = `; expected ${stateText(state)}`
-  if (found.type !== state.type || found.text !== state.text)
+  if (found.type !== state.type || comparableText(found, state) !== state.text)
     return [{ kind: 'wrong value', text: `${text + expected}${whereTheyDiffer(found.text, state.text)}` }]
   return isSameExpiry(found.expiresAtMs, state.expiresAtMs) ? [] : [{ kind: 'wrong expiry', text: text + expected }]
 }

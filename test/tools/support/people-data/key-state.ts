@@ -5,6 +5,8 @@ export interface KeyState {
   readonly text: string
   /** Undefined for a key that stays. */
   readonly expiresAtMs: number | undefined
+  /** A stream on Redis 6.2, which doesn't count added and deleted entries. A newer replica of that server does. */
+  readonly lacksCounters?: true
 }
 
 export type Reply = Buffer | string | number | null | readonly Reply[]
@@ -56,7 +58,16 @@ export function keyState(
   expiresAtMs: number | undefined,
   fieldExpiries: readonly Reply[] = [],
 ): KeyState {
-  return { type, text: canonical(type, value, fieldExpiries), expiresAtMs }
+  const state = { type, text: canonical(type, value, fieldExpiries), expiresAtMs }
+  const lacksCounters =
+    type === 'stream' && Array.isArray(value) && !value.some((item) => textOf(item) === 'entries-added')
+  return lacksCounters ? { ...state, lacksCounters } : state
+}
+
+/** The text of a value, without what the server that gave `expected` could not tell. */
+export function comparableText({ text }: KeyState, expected: KeyState): string {
+  if (expected.lacksCounters !== true) return text
+  return text.replace(/^(length=\d+\nlast-generated-id=.*\n)(max-deleted-entry-id=.*\n)?(entries-added=.*\n)?/, '$1')
 }
 
 function canonical(type: string, value: Reply, fieldExpiries: readonly Reply[]): string {
