@@ -71,7 +71,7 @@ export class NodeConnection {
     this.address = options.address
     this.commandTimeoutMs = options.commandTimeoutMs
     this.guard = options.onlyReads === true ? undefined : options.path?.guard
-    if (socket instanceof Socket) noteOwnSocket(socket)
+    if (socket instanceof Socket) noteOwnSocket(socket, this.address)
     socket.on('data', this.onData)
     socket.on('error', (error) => this.fail(failureOfError(error, this.address)))
     socket.on('close', () => this.fail(new ConnectFailure('lost', this.address, 'Server closed the connection')))

@@ -202,7 +202,7 @@ export class NodeLink {
 
   #listenTo(stream: NodeStream): void {
     this.#stream = stream
-    if (stream instanceof Socket) noteOwnSocket(stream)
+    if (stream instanceof Socket) noteOwnSocket(stream, this.address)
     stream.setKeepAlive(true, CONNECT_TIMEOUT_MS)
     stream.on('data', (chunk: Buffer) => this.#receive(chunk))
     stream.on('drain', this.#onTraffic)

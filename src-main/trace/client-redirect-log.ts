@@ -43,7 +43,9 @@ export class ClientRedirectLog {
   record(reports: readonly RedirectReport[], dropped: number): void {
     this.#dropped += dropped
     for (const each of reports) {
-      const report = isOwnSocket(each.clientAddress) ? { ...each, clientName: OWN_NAME } : each
+      const report = isOwnSocket(each.clientAddress, { host: this.#host, port: Number(each.key) })
+        ? { ...each, clientName: OWN_NAME }
+        : each
       this.#ring[this.#nextId % this.#ring.length] = report
       this.#nextId++
       this.#count(report)

@@ -62,7 +62,7 @@ export function shownCommand(raw: RawLine): Heard {
 }
 
 /** Whether it is one of the commands with which this app keeps an eye on the node. */
-export function isOwnLook(start: Bytes): boolean {
+export function isOwnLook({ start, node }: RawLine): boolean {
   const client = LOOKING.exec(start)?.[1]
-  return client !== undefined && isOwnSocket(client)
+  return client !== undefined && isOwnSocket(client, node)
 }

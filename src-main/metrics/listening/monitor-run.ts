@@ -114,7 +114,7 @@ export class MonitorRun {
   }
 
   #hear(raw: RawLine): void {
-    if (isOwnLook(raw.start)) return
+    if (isOwnLook(raw)) return
     this.#tally.offer(raw)
     if (this.#words.every((word) => word.test(raw.start))) this.ring.add(raw, raw.start.length)
   }

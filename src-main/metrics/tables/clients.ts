@@ -3,6 +3,7 @@ import { asciiLower } from '../../shared/ascii.ts'
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import { isOwnSocket } from '../../client/own-sockets.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import { numberIn, shortText } from '../asking.ts'
 import { fieldsOf, type Asker } from './survey.ts'
 import type { ClientRow, Rows } from './table-data.ts'
@@ -14,10 +15,15 @@ const SEARCHED = /(?:^| )(?:addr|name|user|lib-name|lib-ver|cmd|flags)=([^ ]*)/g
 /** A node's clients that have `wanted` in one of their texts. If they are too many, those that hold the most memory. */
 export async function readClients(asker: Asker, wanted: Bytes): Promise<Rows<ClientRow> | undefined> {
   const reply = await asker.ask('CLIENT', 'LIST')
-  return reply && clientsIn(replyBytes(reply) ?? '', asciiLower(wanted), asker.mostRows)
+  return reply && clientsIn(replyBytes(reply) ?? '', asciiLower(wanted), asker.mostRows, asker.node)
 }
 
-export async function clientsIn(list: Bytes, wanted: Bytes, mostRows: number): Promise<Rows<ClientRow>> {
+export async function clientsIn(
+  list: Bytes,
+  wanted: Bytes,
+  mostRows: number,
+  node: NodeAddress,
+): Promise<Rows<ClientRow>> {
   let kept: { readonly line: Bytes; readonly memoryBytes: number }[] = []
   let totalCount = 0
   const trim = (): void => void (kept = kept.sort((a, b) => b.memoryBytes - a.memoryBytes).slice(0, mostRows))
@@ -37,10 +43,10 @@ export async function clientsIn(list: Bytes, wanted: Bytes, mostRows: number): P
     await nextTurn()
   }
   trim()
-  return { rows: kept.map(({ line }) => clientRow(line)), totalCount }
+  return { rows: kept.map(({ line }) => clientRow(line, node)), totalCount }
 }
 
-function clientRow(line: Bytes): ClientRow {
+function clientRow(line: Bytes, node: NodeAddress): ClientRow {
   const fields = fieldsOf(line, ' ')
   const text = (name: string): string => (fields.get(name) ? shortText(fields.get(name)!) : '')
   const number = (name: string): number | undefined => numberIn(fields.get(name))
@@ -55,6 +61,6 @@ function clientRow(line: Bytes): ClientRow {
     idleS: number('idle'),
     memoryBytes: number('tot-mem'),
     outputBytes: number('omem'),
-    isOwn: isOwnSocket(fields.get('addr') ?? ''),
+    isOwn: isOwnSocket(fields.get('addr') ?? '', node),
   }
 }

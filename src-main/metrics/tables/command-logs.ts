@@ -4,6 +4,7 @@ import { exactText, inQuotes } from '../../shared/quoting/exact-text.ts'
 import { withHiddenSecrets } from '../../client/commands/hidden-secrets.ts'
 import { isOwnSocket } from '../../client/own-sockets.ts'
 import { infoFields } from '../../client/replies/info.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import { shortText, wholeLetters } from '../asking.ts'
 import { itemsOf, numberOf, timeOf, type Asker } from './survey.ts'
 import type { BigCommands, CommandLog, LoggedCommand } from './table-data.ts'
@@ -42,12 +43,14 @@ async function readLog(
   const count = Math.min(mostRows, MAX_ENTRIES)
   const entries = await asker.ask(command, 'GET', String(count), ...kind)
   if (entries === undefined) return undefined
-  const rows = itemsOf(entries).slice(0, count).map(loggedCommand)
+  const rows = itemsOf(entries)
+    .slice(0, count)
+    .map((entry) => loggedCommand(entry, asker.node))
   const length = rows.length < count ? undefined : numberOf(await asker.ask(command, 'LEN', ...kind))
   return { rows, totalCount: Math.max(length ?? 0, rows.length), threshold: await asker.setting(setting) }
 }
 
-export function loggedCommand(entry: RespValue): LoggedCommand {
+export function loggedCommand(entry: RespValue, node: NodeAddress): LoggedCommand {
   const [, time, amount, args, address, name] = itemsOf(entry)
   const clientAddress = replyBytes(address) ?? ''
   const clientName = replyBytes(name) ?? ''
@@ -57,7 +60,7 @@ export function loggedCommand(entry: RespValue): LoggedCommand {
     command: commandLine(itemsOf(args).map((arg) => replyBytes(arg) ?? '')),
     clientAddress: clientAddress && shortText(clientAddress),
     clientName: clientName && shortText(clientName),
-    isOwn: isOwnSocket(clientAddress),
+    isOwn: isOwnSocket(clientAddress, node),
   }
 }
 

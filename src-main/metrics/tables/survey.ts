@@ -4,6 +4,7 @@ import { replyBytes, replyItems, type RespValue } from '../../resp/reply-value.t
 import { withTimeout } from '../../shared/timeout.ts'
 import { mapConcurrently } from '../../shared/concurrency.ts'
 import type { NodeConnection } from '../../client/node-connection.ts'
+import type { NodeAddress } from '../../shared/address.ts'
 import type { ClusterConnections } from '../../topology/connections/cluster-connections.ts'
 import type { NodeLabel } from '../../topology/connections/connections-data.ts'
 import { late, numberIn, refused, serversOf, unanswered } from '../asking.ts'
@@ -12,6 +13,7 @@ import type { NodeReport } from './table-data.ts'
 
 /** Asks one node. */
 export interface Asker {
+  readonly node: NodeAddress
   /** The node's part of the rows that an answer may have. */
   readonly mostRows: number
   /** @returns undefined if the node refuses, which the report then says */
@@ -69,6 +71,7 @@ async function readNode<T>(
 ): Promise<Outcome<T>> {
   const refusals = new Map<string, Silence>()
   const value = await read({
+    node,
     mostRows,
     ask: async (...args) => {
       const reply = await connection.send(args)

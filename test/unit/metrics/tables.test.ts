@@ -14,7 +14,7 @@ import { HOSTILE_CORPUS } from '../../tools/support/hostile-corpus.ts'
 import { nodeAt, replyOf, type Plain } from './samples.ts'
 
 describe('an entry of the slow log', () => {
-  const commandOf = (...args: string[]): string => loggedCommand(replyOf([1, 2, 3, args, '', ''])).command
+  const commandOf = (...args: string[]): string => loggedCommand(replyOf([1, 2, 3, args, '', '']), nodeAt(0)).command
 
   it('reads as it would be typed, in any script and of any bytes', () => {
     expect(commandOf('SET', bytesFromText('用户:1'), 'a b', '', '\xff\n')).toBe('SET 用户:1 "a b" "" "\\xff\\n"')
@@ -35,7 +35,7 @@ describe('an entry of the slow log', () => {
   it.each<Plain>(['OK', 7, [[]], [1, '9'.repeat(20), 'soon', 'GET']])(
     'is unknown where the server sends %j',
     (entry) => {
-      expect(loggedCommand(replyOf(entry))).toEqual({
+      expect(loggedCommand(replyOf(entry), nodeAt(0))).toEqual({
         atMs: undefined,
         amount: undefined,
         command: '',
@@ -55,16 +55,16 @@ describe('a long list of clients', () => {
   ).join('')
 
   it('is cut to those with the most memory', async () => {
-    const { rows, totalCount } = await clientsIn(list, '', 3)
+    const { rows, totalCount } = await clientsIn(list, '', 3, nodeAt(0))
     expect([rows.map(({ memoryBytes }) => memoryBytes), totalCount]).toEqual([[2499, 2498, 2497], 2500])
   })
 
   it('is searched before it is cut, and only in its texts', async () => {
-    expect(await clientsIn(list, 'shop', 3)).toMatchObject({
+    expect(await clientsIn(list, 'shop', 3, nodeAt(0))).toMatchObject({
       totalCount: 1,
       rows: [{ address: '10.0.0.1:3', name: 'Shop=1', ageS: 5, idleS: undefined, lastCommand: '' }],
     })
-    expect((await clientsIn(list, 'age', 3)).totalCount).toBe(0)
+    expect((await clientsIn(list, 'age', 3, nodeAt(0))).totalCount).toBe(0)
   })
 })
 
@@ -87,6 +87,7 @@ describe('differences', () => {
       nodes.map(async (replies, at) => ({
         node: nodeAt(at),
         value: await readSetup({
+          node: nodeAt(at),
           mostRows: 1,
           setting: async () => undefined,
           ask: async (name) => (name in replies ? replyOf(replies[name]!) : undefined),

@@ -91,14 +91,16 @@ describe('several addresses of one name', () => {
 
 describe('our own sockets', () => {
   it('are known by their address until they close', async () => {
-    const socket = await openTcp({ host: '127.0.0.1', port: await greeting() }, 5000)
+    const server = { host: '127.0.0.1', port: await greeting() }
+    const socket = await openTcp(server, 5000)
     const address = `127.0.0.1:${socket.localPort}`
-    expect(isOwnSocket(address)).toBe(false)
-    noteOwnSocket(socket)
-    expect(isOwnSocket(address)).toBe(true)
+    expect(isOwnSocket(address, server)).toBe(false)
+    noteOwnSocket(socket, server)
+    expect(isOwnSocket(address, server)).toBe(true)
+    expect(isOwnSocket(address, { ...server, port: server.port + 1 }), 'at another server').toBe(false)
     socket.destroy()
-    await until('it is closed', () => !isOwnSocket(address))
-    noteOwnSocket(socket)
-    expect(isOwnSocket(address)).toBe(false)
+    await until('it is closed', () => !isOwnSocket(address, server))
+    noteOwnSocket(socket, server)
+    expect(isOwnSocket(address, server)).toBe(false)
   })
 })
