@@ -1,12 +1,11 @@
 import { ClusterClient } from '../client/router/cluster-client.ts'
 import { type Credentials, givenCredentials } from '../client/credentials.ts'
 import type { CommandTrace } from '../client/router/hop-trace.ts'
+import { pathOf, seedsOf, type NodeAccess } from '../client/target.ts'
 import { storyOf } from '../trace/hop-story.ts'
-import { NetworkPath } from '../client/transport/network-path.ts'
 import { ClusterLink } from '../terminal/cluster-link.ts'
 import { NodeLink } from '../terminal/node-link.ts'
 import type { Screen } from '../terminal/conversation.ts'
-import type { NodeAccess } from '../client/target.ts'
 import type { TerminalLink } from '../terminal/terminal-link.ts'
 import type { CliOptions } from './cli-options.ts'
 import { readTlsSettings } from '../client/transport/tls-files.ts'
@@ -23,8 +22,15 @@ export async function openLink(options: CliOptions, screen: Screen): Promise<Ter
     import('../terminal/sentinel-link.ts'),
     import('../topology/sentinel/primary-finder.ts'),
   ])
-  const sentinels = [{ host: options.host, port: options.port }, ...options.moreSeeds]
-  const { path = new NetworkPath({ seeds: sentinels, tls, trustsAnnounced: options.allowsForeignHosts }) } = options
+  const seed = { host: options.host, port: options.port }
+  const target = {
+    seed,
+    moreSeeds: options.moreSeeds,
+    path: options.path,
+    tls,
+    followForeignHosts: options.allowsForeignHosts,
+  }
+  const [sentinels, path] = [seedsOf(target), pathOf(target)]
   return new SentinelLink(
     link,
     new PrimaryFinder({ name: options.sentinel, sentinels, credentials: sentinelLogin(options) ?? credentials, path }),

@@ -1,11 +1,10 @@
 import { join } from 'node:path'
 import { type Command, InvalidArgumentError } from 'commander'
-import { NetworkPath } from '../client/transport/network-path.ts'
 import { targetOfProfile } from '../profiles/profile-path.ts'
 import { ProfileStore } from '../profiles/profile-store.ts'
 import { readTypedAddress } from '../client/transport/typed-address.ts'
 import { passwordOfEnvironment } from '../client/credentials.ts'
-import type { OpenTarget } from '../client/target.ts'
+import { pathOf, type OpenTarget } from '../client/target.ts'
 import type { NodeAddress } from '../shared/address.ts'
 import { appDataFolder } from '../shared/system/app-data.ts'
 import type { CliIo } from './io.ts'
@@ -46,7 +45,7 @@ export function clusterTarget(
     return {
       seed,
       credentials: targetCredentials(options, io),
-      path: new NetworkPath({ seeds: [seed], tls: targetTls(options), trustsAnnounced: options.allowForeignHosts }),
+      path: pathOf({ seed, tls: targetTls(options), followForeignHosts: options.allowForeignHosts }),
     }
   }
   if (seed !== undefined || name === undefined)

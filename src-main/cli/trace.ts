@@ -5,10 +5,11 @@ import { bytesFromText } from '../shared/text.ts'
 import { splitInlineArguments } from '../shared/quoting/inline.ts'
 import { ClusterClient } from '../client/router/cluster-client.ts'
 import { ConnectFailure } from '../client/connect-failure.ts'
-import { NetworkPath } from '../client/transport/network-path.ts'
+import type { NetworkPath } from '../client/transport/network-path.ts'
 import { storyOf } from '../trace/hop-story.ts'
 import { spoilTable } from '../lab/outdated-client.ts'
 import type { CommandTrace } from '../client/router/hop-trace.ts'
+import { pathOf } from '../client/target.ts'
 import { TopologyWatch } from '../topology/topology-watch.ts'
 import { traceMermaid } from '../trace/trace-mermaid.ts'
 import { runProgram } from './arguments.ts'
@@ -60,19 +61,12 @@ export async function traceCommand(argv: string[], io: CliIo): Promise<number> {
 
 async function traceAll(command: readonly string[], options: TraceOptions, io: CliIo): Promise<number> {
   try {
-    return await traceOver(pathOf(options), command, options, io)
+    const seed = namedTarget(options) ?? DEFAULT_TARGET
+    const path = pathOf({ seed, tls: targetTls(options), followForeignHosts: options.allowForeignHosts })
+    return await traceOver(path, command, options, io)
   } catch (error) {
     return tellFailure(error, io)
   }
-}
-
-/** @throws UnreadableFile */
-function pathOf(options: TraceOptions): NetworkPath {
-  return new NetworkPath({
-    seeds: [namedTarget(options) ?? DEFAULT_TARGET],
-    tls: targetTls(options),
-    trustsAnnounced: options.allowForeignHosts,
-  })
 }
 
 async function traceOver(

@@ -143,13 +143,13 @@ export class ConnectionEntry {
     return { seed: this.#home, credentials: this.credentials, path: this.#path }
   }
 
-  /** The way to its nodes for metrics, which need no Sentinel group. @throws Refusal before the first snapshot */
+  /** Connections to its nodes for metrics, which need no Sentinel group. @throws Refusal before the first snapshot */
   get reach(): ClusterConnections {
     if (this.watch.topology === undefined) throw new Refusal('REFUSED', 'the first picture is still being taken')
     return this.#reach.in(this.#keyspace)
   }
 
-  /** The way to the keys of one database and group; by default the connection's own. @throws Refusal if the group is missing or unknown */
+  /** Connections to the keys of one database and group; by default the connection's own. @throws Refusal if the group is missing or unknown */
   reachOf(asked: Keyspace = this.#keyspace): ClusterConnections {
     const { reach } = this
     const keyspace = { ...asked, group: asked.group ?? this.#group }

@@ -56,7 +56,7 @@ export class Connections {
     return entry
   }
 
-  /** The way to keys that are to be changed. @throws Refusal, READ_ONLY also while a replica is read */
+  /** Connections for keys that are to be changed. @throws Refusal, READ_ONLY also while a replica is read */
   reachForChange(connectionId: string, keyspace: Keyspace | undefined): ClusterConnections {
     const reach = this.getForChange(connectionId).reachOf(keyspace)
     if (reach.isReadOnly) throw new Refusal('READ_ONLY', 'a replica is being read, so nothing can be changed')

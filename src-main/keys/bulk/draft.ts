@@ -3,7 +3,7 @@ import type { Bytes } from '../../shared/bytes.ts'
 import { keySlot } from '../../shared/key-slot.ts'
 import { replyBytes, replyItems } from '../../resp/reply-value.ts'
 import { LENGTH_COMMANDS } from '../values/key-head.ts'
-import type { Command, Delivery, Errand } from './retrying-sender.ts'
+import type { Command, Delivery, KeyRequest } from './retrying-sender.ts'
 import { fillCommands, lossesWithout, type StreamFeature } from './fill-commands.ts'
 import { type Loss, unreadParts } from './findings.ts'
 import type { TimedCommand } from './node-clocks.ts'
@@ -55,7 +55,7 @@ export class Draft implements Extent {
   }
 
   /** The first piece clears the draft, so it can be sent again. The last reply is the draft's length. */
-  requestFor(piece: Piece, lacking: ReadonlySet<StreamFeature>): Errand {
+  requestFor(piece: Piece, lacking: ReadonlySet<StreamFeature>): KeyRequest {
     const value = this.#withoutExpiredFields(piece.value)
     const measure = [LENGTH_COMMANDS.get(value.form) ?? 'EXISTS', this.name]
     const commands = [

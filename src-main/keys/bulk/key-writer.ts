@@ -1,7 +1,7 @@
 import type { Bytes } from '../../shared/bytes.ts'
 import { replyBytes } from '../../resp/reply-value.ts'
 import { formatAddress } from '../../shared/address.ts'
-import { type RetryingSender, type Delivery, type Errand, tookMs, undone } from './retrying-sender.ts'
+import { type RetryingSender, type Delivery, type KeyRequest, tookMs, undone } from './retrying-sender.ts'
 import { clearCommand, Draft, DRAFT_TTL_MS, DraftNames, expiryCommand, type Extent, PART_LOST } from './draft.ts'
 import { featuresOf, probeOf, type StreamFeature } from './fill-commands.ts'
 import type { Loss } from './findings.ts'
@@ -106,13 +106,13 @@ export class KeyWriter {
   async #fill(all: readonly Write[]): Promise<void> {
     const writes = await this.#thoseThatCanExpire(all)
     const isBeside = this.#draftsBeside
-    const errands: Errand[] = []
+    const requests: KeyRequest[] = []
     for (const write of writes) {
       const { key, part, value } = write.piece
       if (part === 1) write.draft = new Draft(isBeside ? this.#names.beside(key) : this.#names.apartFrom(key))
-      errands.push(write.draft!.requestFor(write.piece, await this.#lackingFor(write.draft!.name, value)))
+      requests.push(write.draft!.requestFor(write.piece, await this.#lackingFor(write.draft!.name, value)))
     }
-    const deliveries = await this.#sender.deliver(errands)
+    const deliveries = await this.#sender.deliver(requests)
     const forbidden = writes.filter((write, index) => {
       const reason = write.draft!.confirm(deliveries[index]!)
       const isForbidden = FORBIDDEN_KEY.test(reason ?? '') && write.piece.part === 1
@@ -124,7 +124,7 @@ export class KeyWriter {
     })
     await this.#correctFieldExpiries(
       writes.flatMap((write, index) =>
-        write.result === undefined ? [{ write, errand: errands[index]!, delivery: deliveries[index]! }] : [],
+        write.result === undefined ? [{ write, request: requests[index]!, delivery: deliveries[index]! }] : [],
       ),
     )
     if (isBeside || forbidden.length === 0) return
@@ -197,10 +197,10 @@ export class KeyWriter {
 
   /** A field's TTL counts from when the node runs the command, so one that waited there ends too late. No client writes to a draft, so it can be set again. */
   async #correctFieldExpiries(
-    sent: readonly { readonly write: Write; readonly errand: Errand; readonly delivery: Delivery }[],
+    sent: readonly { readonly write: Write; readonly request: KeyRequest; readonly delivery: Delivery }[],
   ): Promise<void> {
     let due = sent
-      .map(({ errand: { key, commands }, ...rest }) => ({
+      .map(({ request: { key, commands }, ...rest }) => ({
         ...rest,
         key,
         commands: commands.filter(([name]) => name === 'HPEXPIRE'),
@@ -216,7 +216,7 @@ export class KeyWriter {
     }
   }
 
-  #publishRequest({ piece: { key, value, expiresAtMs }, draft, isCopied }: Write): Errand {
+  #publishRequest({ piece: { key, value, expiresAtMs }, draft, isCopied }: Write): KeyRequest {
     const ttlMs = expiresAtMs === undefined ? undefined : { untilMs: expiresAtMs }
     if (draft !== undefined) {
       const placing =

@@ -14,7 +14,7 @@ import type { Result } from './trouble.ts'
 export type Command = readonly Bytes[]
 
 /** Commands for one slot, which are sent again together if the node is in passing trouble. */
-export interface Errand {
+export interface KeyRequest {
   readonly key: Bytes
   readonly commands: readonly TimedCommand[]
   /** For commands that would do harm if they ran twice. */
@@ -79,24 +79,26 @@ export class RetryingSender {
   }
 
   /** Tries each request at least once, also in a job that is being stopped. Never rejects. */
-  async deliver(errands: readonly Errand[]): Promise<Delivery[]> {
+  async deliver(requests: readonly KeyRequest[]): Promise<Delivery[]> {
     const deliveries: Delivery[] = []
-    let open = errands.map((_, index) => index)
+    let open = requests.map((_, index) => index)
     while (open.length > 0) {
       await this.#clocks.learn(
-        open.flatMap((index) => (errands[index]!.commands.every(isPlain) ? [] : [errands[index]!.key])),
+        open.flatMap((index) => (requests[index]!.commands.every(isPlain) ? [] : [requests[index]!.key])),
       )
       const triedAtMs = Date.now()
       const routed = await sendRouted(
         this.cluster,
-        open.flatMap((index) => errands[index]!.commands.map((words) => this.#keyCommand(errands[index]!.key, words))),
+        open.flatMap((index) =>
+          requests[index]!.commands.map((words) => this.#keyCommand(requests[index]!.key, words)),
+        ),
         { speed: this.speed },
       )
       let next = 0
       const troubled = open.filter((index) => {
-        const own = routed.slice(next, (next += errands[index]!.commands.length))
+        const own = routed.slice(next, (next += requests[index]!.commands.length))
         deliveries[index] = deliveryOf(own, deliveries[index], triedAtMs)
-        return own.some(mayRetry) && errands[index]!.isOnce !== true
+        return own.some(mayRetry) && requests[index]!.isOnce !== true
       })
       const shardOf = (index: number): string | undefined => this.labelOf(deliveries[index]!.at)?.shard
       this.#note(routed, new Set(troubled.map(shardOf)))
